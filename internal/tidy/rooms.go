@@ -1,7 +1,6 @@
 package tidy
 
 import (
-	"cmp"
 	"fmt"
 	"go/ast"
 	"maps"
@@ -114,12 +113,11 @@ func StaleTenancies(sources []*Source) []Fault {
 	return faults
 }
 
-// roomRow is a row of the table of rooms in docs/ARCHITECTURE.md: name, what it is, what it knows.
-var roomRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\| ([^|]+) \\|$")
+// roomRow is a row of the package table in docs/ARCHITECTURE.md: name and purpose.
+var roomRow = regexp.MustCompile("^\\| (`[^`|]+`|root) \\|[^|]+\\|$")
 
-// Rooms reports differences between the table of arrows and the table of rooms in
-// docs/ARCHITECTURE.md, whose text is handed in: every room has one row there, which says what it
-// is and which rooms it knows.
+// Rooms reports differences between the import table and the package table in
+// docs/ARCHITECTURE.md, whose text is handed in: every package has exactly one row there.
 func Rooms(architecture string) []Fault {
 	const page = "docs/ARCHITECTURE.md"
 	var faults []Fault
@@ -140,9 +138,6 @@ func Rooms(architecture string) []Fault {
 		case !known:
 			fault.What = "row of room " + room + ", which has no line in the table of arrows"
 			fault.Fix = "take the row out, or add the line in " + tableFile
-		case m[2] != knows(room):
-			fault.What = fmt.Sprintf("room %s knows %q, the tables say %q", room, m[2], knows(room))
-			fault.Fix = "write in the last column what the tables say, or change the tables"
 		}
 		rows[room] = true
 		if fault.What != "" {
@@ -153,30 +148,11 @@ func Rooms(architecture string) []Fault {
 		if !rows[room] {
 			faults = append(faults, Fault{
 				File: page, What: "room " + room + " has no row in the table of rooms",
-				Fix: "add \"| " + quoted(room) + " | what it is | " + knows(room) + " |\"",
+				Fix: "add \"| " + quoted(room) + " | its purpose |\" (two columns)",
 			})
 		}
 	}
 	return faults
-}
-
-// knows writes the arrows of a room as the last column of docs/ARCHITECTURE.md has them.
-func knows(room string) string {
-	if arrows[room] == everything {
-		return "all"
-	}
-	list := func(rooms string) string {
-		names := strings.Fields(rooms)
-		for i, name := range names {
-			names[i] = quoted(name)
-		}
-		return strings.Join(names, ", ")
-	}
-	text := cmp.Or(list(arrows[room]), "nothing")
-	if tests := testArrows[room]; tests != "" {
-		text += "; its tests " + list(tests)
-	}
-	return text
 }
 
 // quoted writes the name of a room as docs/ARCHITECTURE.md does.

@@ -389,14 +389,12 @@ func TestModulesRule(t *testing.T) {
 }
 
 func TestRoomsRule(t *testing.T) {
-	restore(t, &testArrows, map[string]string{"db": "wal"})
 	restore(t, &arrows, map[string]string{".": "", "db": ". db/sql", "wal": everything})
-	const fine = "| room | what it is | knows |\n|---|---|---|\n| root | Words. | nothing |\n" +
-		"| `db` | Tables. | root, `db/sql`; its tests `wal` |\n| `wal` | The log. | all |\n"
+	const fine = "| Package | Purpose |\n|---|---|\n| root | Words. |\n" +
+		"| `db` | Tables. |\n| `wal` | The log. |\n"
 	expect(t, fine, Rooms(fine))
-	text := strings.Replace(fine, "Tables. | root, ", "want `knows` | ", 1) +
-		"| `wal` | want `second row of room wal` | all |\n" +
-		"| `attic` | want `row of room attic` | root |\n"
+	text := fine + "| `wal` | want `second row of room wal` |\n" +
+		"| `attic` | want `row of room attic` |\n"
 	expect(t, text, Rooms(text))
 	for _, room := range []string{"root", "`db`", "`wal`"} {
 		text := strings.Replace(fine, "| "+room+" |", "|  |", 1)

@@ -10,8 +10,8 @@ const everything = "*"
 
 // arrows says, for every package, which of our packages it imports. Arrows point down only. The
 // table matches the tree both ways: a package without a line fails the test, and so does a line
-// without a package, and an arrow that no file needs. docs/ARCHITECTURE.md has the same table, with
-// what each package is.
+// without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
+// package is.
 var arrows = map[string]string{
 	".":               "",
 	"vfs":             "",
