@@ -100,13 +100,27 @@ func (r *Reservations) Reserve(
 	}
 	f, err := r.dir.fsys.OpenReadWrite(keyPath(r.dir.Path, r.name, requestsSuffix))
 	if err == nil {
-		err = errors.Join(f.Sync(), f.Close())
+		err = errors.Join(r.dir.rewriteRequests(ctx, r.name), f.Sync(), f.Close())
 	}
 	if err != nil {
 		return 0, fmt.Errorf("reserve request numbers of %s, which takes a directory "+
 			"that can be written: %w", r.name, err)
 	}
 	return first, nil
+}
+
+// rewriteRequests makes the file of a client dirty. After a failed sync it is clean, although the
+// disk has an older number.
+func (d *Directory) rewriteRequests(ctx context.Context, name string) error {
+	f, err := d.lockRequests(ctx, name)
+	if err != nil {
+		return err
+	}
+	taken, err := readRequests(f)
+	if err == nil {
+		_, err = f.WriteAt(requestsText(taken), 0)
+	}
+	return errors.Join(err, f.Close())
 }
 
 // refill takes count numbers, from one on or later, from the file, and returns the first.

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"testing/synctest"
 
 	"juno"
 	"juno/vfs"
@@ -191,4 +192,36 @@ func TestDamagedReservations(t *testing.T) {
 	if first, err := r.Take(ended, 1, 1); !errors.Is(err, context.Canceled) {
 		t.Errorf("beside another program that does not end: got %d, %v", first, err)
 	}
+}
+
+// A reservation after a failed sync is durable, even if its numbers were taken ahead.
+func TestReserveAfterFailedSync(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // the clock stands: numbers are taken ahead
+		mem := vfs.NewMem()
+		d := create(t, mem)
+		disk := vfs.NewFault(mem)
+		d.fsys = disk
+		r := d.Reservations("alice")
+		if _, err := r.Reserve(t.Context(), 1, 1); err != nil {
+			t.Fatal(err)
+		}
+		disk.Before(func(op vfs.Op) error {
+			if op.Kind == vfs.OpSync {
+				return vfs.ErrInjected
+			}
+			return nil
+		})
+		if _, err := r.Reserve(t.Context(), 1, 1); !errors.Is(err, vfs.ErrInjected) {
+			t.Fatalf("got %v", err)
+		}
+		disk.Before(nil)
+		reserved, err := r.Reserve(t.Context(), 1, 1)
+		if err != nil {
+			t.Fatal(err)
+		}
+		d.fsys = mem.CrashClone(0)
+		if end, err := d.takenRequests("alice"); err != nil || end <= reserved {
+			t.Errorf("numbers from %d on are free (%v), %d was reserved", end, err, reserved)
+		}
+	})
 }

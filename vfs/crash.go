@@ -89,7 +89,7 @@ func (c *cloner) clone(n *memNode) *memNode {
 		to.data = bytes.Clone(to.durable)
 	default:
 		to.data, to.durable = bytes.Clone(n.data), bytes.Clone(n.durable)
-		to.pending = slices.Clone(n.pending)
+		to.pending, to.dropped = slices.Clone(n.pending), maps.Clone(n.dropped)
 	}
 	return to
 }

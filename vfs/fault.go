@@ -230,9 +230,10 @@ func (w *faultFile) write(p []byte, offset int64, do func([]byte) (int, error)) 
 	return n, err
 }
 
-// Sync makes the bytes and the length durable.
+// Sync makes the bytes and the length durable. If it fails, a Mem drops the dirty pages.
 func (w *faultFile) Sync() error {
 	if _, err := w.f.op(OpSync, w.Name(), 0, 0, 0); err != nil {
+		dropDirtyPages(w.File)
 		return err
 	}
 	return w.File.Sync()

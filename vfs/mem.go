@@ -34,6 +34,8 @@ type memNode struct {
 	data    []byte     // a file's bytes
 	durable []byte     // its bytes as of the last Sync
 	pending []memWrite // what happened between the two, oldest first
+	// pages that a failed Sync marked clean, and that were not written since
+	dropped map[int64]bool
 
 	names        map[string]*memNode // a directory's names
 	durableNames map[string]*memNode // its names as of the last SyncDir
@@ -285,6 +287,7 @@ func (op memNaming) apply(names map[string]*memNode) {
 func (n *memNode) write(op memWrite) {
 	n.data = op.apply(n.data)
 	n.pending = append(n.pending, op)
+	n.dirtyAgain(op)
 }
 
 func (op memWrite) apply(b []byte) []byte {

@@ -20,8 +20,10 @@
 //     zeros. Unsynced names survive or not, each on its own; a rename is never half done;
 //   - a process that is killed without a power failure loses nothing ([Mem.Clone]).
 //
-// After a failed Sync the state of the file on disk is unknown, and the kernel may have dropped
-// the pages: trying again proves nothing. The process must stop and recover from what is there.
+// After a failed Sync the state of the file on disk is unknown. Linux marks the dirty pages clean:
+// they stay readable, also for the next process, and no later Sync writes them unless they are
+// written to again. Mem does the same when a Fault fails a Sync. So the process must stop, and
+// recovery must rewrite whatever it keeps and does not know to be durable.
 //
 // The package does not buffer, log, or start goroutines. It repeats only what failed for want of a
 // file descriptor; see [Patiently].

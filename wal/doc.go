@@ -4,7 +4,7 @@
 // # Concepts
 //
 // A [Log] is a directory of append-only segment files. They hold the entries of one cluster's log
-// and the records that consensus must not lose. Nothing that was written is ever overwritten.
+// and the records that consensus must not lose. Nothing that was written is ever changed.
 //
 // A [Batch] holds what one step of the consensus core writes: a truncation, entries, and records,
 // each of them optional. A batch takes effect as a whole or not at all, and costs one write and one
@@ -60,6 +60,9 @@
 //   - Its shape says so. What a crash tears is missing: sectors that were never written read as
 //     zeros, or the end was never written. A batch that has its last byte, and no empty sector
 //     where the damage is, was written as a whole and changed later.
+//
+// Open rewrites the batches that it keeps after the offset in DURABLE before it syncs them: after
+// a failed sync the kernel serves them from its cache, and would never write them to the disk.
 //
 // Two cases cannot be decided. After a power failure the very last batch, not yet noted in DURABLE,
 // may be damaged in a way that looks like missing sectors. Such a batch is removed. Conversely, a

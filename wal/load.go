@@ -20,6 +20,16 @@ type contents struct {
 	bytes     int64      // length of the last one's file
 	tornBytes int64      // at its end, to be cut
 	marker    *marker
+	unsynced  []byte // the end of the last one, up to parser.end, that is not known to be durable
+}
+
+// durableEnd returns up to where the last segment is known to be durable.
+func (c *contents) durableEnd() int64 {
+	end := c.parser.firstBatchEnd
+	if c.marker.segment == c.last().number() {
+		end = max(end, c.marker.offset)
+	}
+	return min(end, c.parser.end)
 }
 
 // view returns the log as readers are to see it. The newest state is in the last segment.

@@ -92,7 +92,14 @@ func (m *marker) write(segment uint64, offset int64) error {
 	if m.segment == segment && m.offset == offset {
 		return nil
 	}
-	m.number++
+	return m.rewrite(segment, offset)
+}
+
+// rewrite is write that does not trust the newest slot to be on the disk: its sync may have failed.
+func (m *marker) rewrite(segment uint64, offset int64) error {
+	if m.segment != segment || m.offset != offset {
+		m.number++
+	}
 	m.segment, m.offset, m.synced = segment, offset, false
 	slot := appendMarkerSlot(m.buf[:0], m.number, segment, offset)
 	_, err := m.file.WriteAt(slot, int64(m.number%2)*markerSlotSpacing)

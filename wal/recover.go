@@ -1,6 +1,7 @@
 package wal
 
 import (
+	"bytes"
 	"fmt"
 	"path/filepath"
 
@@ -15,6 +16,10 @@ func (l *Log) show(c *contents) error {
 	}
 	l.view.Store(v)
 	l.durable.Store(&v.tip)
+	if l.lock != nil {
+		// Kept, not read again: the kernel may evict pages that never reached the disk.
+		c.unsynced = bytes.Clone(c.parser.b[c.durableEnd():c.parser.end])
+	}
 	c.parser.b, c.parser.entry = nil, juno.Entry{} // 32 MiB and more, which Mend does not need
 	l.unmended = c
 	return nil
@@ -98,6 +103,12 @@ func (l *Log) mend(c *contents) error {
 		}
 		l.allocated = p.end
 	}
+	// After a failed sync these bytes are readable, but no sync writes them until they are dirty.
+	if len(c.unsynced) > 0 {
+		if _, err := l.file.file.WriteAt(c.unsynced, c.durableEnd()); err != nil {
+			return err
+		}
+	}
 	if err := l.file.file.Sync(); err != nil {
 		return err
 	}
@@ -118,7 +129,7 @@ func (l *Log) openMarker(c *contents) error {
 	}
 	l.marker = c.marker
 	l.marker.file = f
-	if err := l.marker.write(l.file.number, l.durableEnd); err != nil {
+	if err := l.marker.rewrite(l.file.number, l.durableEnd); err != nil {
 		return err
 	}
 	if err := l.marker.sync(); err != nil {

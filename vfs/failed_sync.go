@@ -1,0 +1,59 @@
+package vfs
+
+import "bytes"
+
+// pageBytes is the unit in which the kernel tracks what must be written to the disk.
+const pageBytes = 4096
+
+// dropDirtyPages does to a file of a Mem what Linux does after a failed sync. It leaves other
+// files alone.
+func dropDirtyPages(file File) {
+	switch f := file.(type) {
+	case *faultFile:
+		dropDirtyPages(f.File)
+	case *lockedMemFile:
+		dropDirtyPages(f.File)
+	case *memFile:
+		f.m.mu.Lock()
+		defer f.m.mu.Unlock()
+		f.node.dropDirtyPages()
+	}
+}
+
+// dropDirtyPages marks the dirty pages clean without writing them. The length is metadata: the
+// next sync still makes it durable.
+func (n *memNode) dropDirtyPages() {
+	if n.dropped == nil {
+		n.dropped = map[int64]bool{}
+	}
+	var lengths []memWrite
+	for _, op := range n.pending {
+		if op.truncate {
+			lengths = append(lengths, op)
+		}
+		for page, end := op.pages(); page < end; page++ {
+			n.dropped[page] = true
+		}
+	}
+	n.pending = append(lengths, memWrite{offset: int64(len(n.data)), truncate: true})
+}
+
+// dirtyAgain schedules the whole of each dropped page that a write has touched.
+func (n *memNode) dirtyAgain(op memWrite) {
+	for page, end := op.pages(); page < end && len(n.dropped) > 0; page++ {
+		if n.dropped[page] {
+			delete(n.dropped, page)
+			from := page * pageBytes
+			data := bytes.Clone(n.data[from:min(from+pageBytes, int64(len(n.data)))])
+			n.pending = append(n.pending, memWrite{offset: from, data: data})
+		}
+	}
+}
+
+// pages returns the first page that a write touches, and the one after the last.
+func (op memWrite) pages() (first, end int64) {
+	if len(op.data) == 0 {
+		return 0, 0
+	}
+	return op.offset / pageBytes, (op.offset+int64(len(op.data))-1)/pageBytes + 1
+}
