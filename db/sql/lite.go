@@ -170,7 +170,7 @@ func (c *conn) exec(text string) error {
 func (c *conn) harden() error {
 	limits := []struct{ limit, value int32 }{
 		{lite.SQLITE_LIMIT_LENGTH, valueBytesMax},
-		{lite.SQLITE_LIMIT_SQL_LENGTH, 4 * statementBytesMax}, // rewriting makes it longer
+		{lite.SQLITE_LIMIT_SQL_LENGTH, rewrittenBytesMax},
 		{lite.SQLITE_LIMIT_COLUMN, columnsMax},
 		{lite.SQLITE_LIMIT_EXPR_DEPTH, liteDepthMax},
 		{lite.SQLITE_LIMIT_COMPOUND_SELECT, compoundMax},

@@ -38,6 +38,9 @@ func nearest(word string, known []string) string {
 	best, bestDistance := "", max(2, len(word)/3+1)
 	word = strings.ToLower(word)
 	for _, k := range known {
+		if len(k) > 2*tooLong {
+			continue
+		}
 		if d := distance(word, strings.ToLower(k)); d < bestDistance {
 			best, bestDistance = k, d
 		}

@@ -13,8 +13,7 @@ type rewriter struct {
 	edits edits
 	// false while the columns of a common table expression are only being found out
 	emit     bool
-	work     int         // nodes visited
-	selects  int         // and SELECTs
+	selects  int         // SELECTs visited
 	ors      bool        // a condition has an OR
 	asOfUses int         // how often a hidden as_of column was named
 	moment   juno.Millis // the latest one that AS OF names in the text
@@ -24,10 +23,8 @@ type rewriter struct {
 	converts map[*expr]conversion // of parameters
 	// contracts returns the tables of contracts; nil: none can be had.
 	contracts func() *contractSet
+	rewriteBudget
 }
-
-// rewriteWorkMax bounds the visits: nested WITH clauses are walked several times each.
-const rewriteWorkMax = 1 << 20
 
 // plan is a statement that may run: what SQLite gets, and what its answer looks like.
 type plan struct {
@@ -92,20 +89,17 @@ func makePlan(
 	return p, nil
 }
 
-func (w *rewriter) step(offset int) {
-	if w.work++; w.work > rewriteWorkMax {
-		fail(offset, "", "statement too complex: more than %d parts", rewriteWorkMax)
-	}
-}
-
 func (w *rewriter) wrap(e *expr, open, close string) {
+	w.scan(e.start, len(open)+len(close))
 	if w.emit {
+		w.lengthen(e.start, len(open)+len(close))
 		w.edits.wrap(e.start, e.end, open, close)
 	}
 }
 
 func (w *rewriter) replace(start, end int, text string) {
 	if w.emit {
+		w.lengthen(start, len(text))
 		w.edits.replace(start, end, text)
 	}
 }
@@ -159,12 +153,15 @@ type cteEntry struct {
 	scope   *cteScope
 	busy    bool
 	columns []column
+	parts   int // of its query, with the common table expressions that it reads
 }
 
-func (s *cteScope) find(name string) *cteEntry {
+// findCTE returns the common table expression of a name, nil if there is none.
+func (w *rewriter) findCTE(s *cteScope, name name) *cteEntry {
 	for ; s != nil; s = s.outer {
+		w.search(name.start, name.text, len(s.entries))
 		for _, e := range s.entries {
-			if strings.EqualFold(e.def.name.text, name) {
+			if strings.EqualFold(e.def.name.text, name.text) {
 				return e
 			}
 		}
@@ -213,8 +210,12 @@ func (w *rewriter) cteColumns(e *cteEntry) []column {
 	return columns
 }
 
+// cteWalk walks the query of an entry. SQLite compiles it where it is read, not where it stands.
 func (w *rewriter) cteWalk(e *cteEntry, s *selectStmt) []column {
+	outside := w.expanded
+	w.expanded, e.parts = 0, 0 // a recursive reference is no copy
 	columns := derived(w.selectStmt(s, nil, e.scope))
+	w.expanded, e.parts = outside, w.expanded
 	return rename(columns, e.def.columns, e.def.name)
 }
 
@@ -242,6 +243,7 @@ func derived(columns []column) []column {
 // selectStmt walks a whole SELECT and returns its result columns.
 func (w *rewriter) selectStmt(s *selectStmt, outer *scope, ctes *cteScope) []column {
 	w.step(s.start)
+	w.scan(s.start, s.end-s.start)
 	w.selects++
 	if len(s.with) > 0 {
 		ctes = w.with(s.with, ctes)
@@ -323,6 +325,7 @@ func (w *rewriter) core(c *core, outer *scope, ctes *cteScope) ([]column, *scope
 	var columns []column
 	for _, r := range c.results {
 		columns = append(columns, w.result(r, sc)...)
+		checkWidth(c.start, len(columns))
 	}
 	sc.aliases = columns
 	if c.where != nil {
@@ -341,6 +344,7 @@ func (w *rewriter) core(c *core, outer *scope, ctes *cteScope) ([]column, *scope
 
 func (w *rewriter) values(c *core, sc *scope) []column {
 	width := len(c.values[0])
+	checkWidth(c.start, width)
 	parts := make([][]part, width)
 	for _, row := range c.values {
 		if len(row) != width {
@@ -376,6 +380,7 @@ func (w *rewriter) result(r *resultColumn, sc *scope) []column {
 		// SQLite names the column after the text it gets; keep the text that was written.
 		c.name = w.text[r.expr.start:r.expr.end]
 		if w.emit {
+			w.lengthen(r.expr.start, len(c.name))
 			w.edits.alias(r.expr.end, ` AS "`+strings.ReplaceAll(c.name, `"`, `""`)+`"`)
 		}
 	}
@@ -385,10 +390,14 @@ func (w *rewriter) result(r *resultColumn, sc *scope) []column {
 // star returns the columns of * or table.*.
 func (w *rewriter) star(r *resultColumn, sc *scope) []column {
 	var columns []column
+	if r.table != nil {
+		w.search(r.table.start, r.table.text, len(sc.items))
+	}
 	for _, item := range sc.items {
 		if r.table != nil && !strings.EqualFold(item.name, r.table.text) {
 			continue
 		}
+		w.visit(-1, len(item.columns))
 		for _, c := range item.columns {
 			if !c.hidden && (!c.joined || r.table != nil) {
 				columns = append(columns, column{name: c.name, kind: c.kind})
@@ -427,6 +436,7 @@ func (w *rewriter) resultTerm(plain *expr, columns []column) (kind, bool) {
 		}
 		fail(plain.start, "", "ORDER BY term %s: there are %d columns", plain.text, len(columns))
 	case plain.op == opName && len(plain.names) == 1:
+		w.search(plain.start, plain.names[0].text, len(columns))
 		for _, c := range columns {
 			if strings.EqualFold(c.name, plain.names[0].text) {
 				return c.kind, true
@@ -480,6 +490,7 @@ func (w *rewriter) window(d *window, sc *scope) {
 	}
 	if d.isRange && len(d.frame) > 0 {
 		for _, t := range w.windowOrder(d, sc) {
+			w.read(t.expr.start, 1)
 			if t.expr.kind.money {
 				fail(d.frame[0].start, "use ROWS or GROUPS",
 					"RANGE over amounts would calculate in floating point")
@@ -494,6 +505,7 @@ func (w *rewriter) windowOrder(d *window, sc *scope) []*orderTerm {
 		if d.order != nil || d.base == nil {
 			return d.order
 		}
+		w.scan(d.base.start, len(d.base.text))
 		base := sc.windows[strings.ToLower(d.base.text)]
 		if base == nil {
 			fail(d.base.start, "", "no such window: %s", d.base.text)

@@ -147,6 +147,7 @@ func (w *rewriter) lookup(e *expr, s *scope) *column {
 	if len(e.names) == 3 && !strings.EqualFold(e.names[0].text, "main") {
 		return nil
 	}
+	w.search(e.start, w.text[e.start:e.end], width(s.items)+len(s.aliases))
 	for i := range s.items {
 		item := &s.items[i]
 		if len(e.names) > 1 && !strings.EqualFold(item.name, e.names[len(e.names)-2].text) {

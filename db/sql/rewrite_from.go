@@ -60,12 +60,15 @@ func (w *rewriter) table(item *joinItem, sc *scope) {
 	if item.alias != nil {
 		alias = item.alias.text
 	}
-	if e := sc.ctes.find(name); e != nil {
+	if e := w.findCTE(sc.ctes, *item.table); e != nil {
 		if item.args != nil || item.asOf != nil {
 			fail(item.table.start, "write AS OF where WITH "+name+" reads a table",
 				"%s is no table of the ledger", name)
 		}
-		sc.items = append(sc.items, scopeItem{name: alias, columns: derived(w.cteColumns(e))})
+		columns := w.cteColumns(e)
+		w.visit(item.table.start, len(columns))
+		w.expand(item.table.start, e.parts)
+		sc.items = append(sc.items, scopeItem{name: alias, columns: derived(columns)})
 		return
 	}
 	t, names := findTable(name), tableNames
@@ -87,6 +90,7 @@ func (w *rewriter) table(item *joinItem, sc *scope) {
 	}
 	w.local = w.local || t.local
 	money := w.tableArgs(t, item, sc)
+	w.visit(item.table.start, len(t.columns))
 	columns := make([]column, 0, len(t.columns))
 	for _, c := range t.columns {
 		k := c.kind
@@ -257,8 +261,10 @@ func article(c class) string {
 
 // joined handles USING and NATURAL: columns of one name are compared and become one.
 func (w *rewriter) joined(item *joinItem, sc *scope, before int) {
-	names := map[string]int{}
+	names, all := map[string]int{}, width(sc.items)
+	w.read(-1, all)
 	for _, n := range item.using {
+		w.search(n.start, n.text, all)
 		names[strings.ToLower(n.text)] = n.start
 		if findColumn(sc.items[:before], n.text) == nil ||
 			findColumn(sc.items[before:], n.text) == nil {
@@ -269,10 +275,12 @@ func (w *rewriter) joined(item *joinItem, sc *scope, before int) {
 		right := sc.items[i].columns
 		for j := range right {
 			c := &right[j]
+			w.scan(-1, len(c.name))
 			at, wanted := names[strings.ToLower(c.name)]
 			if !wanted && !(item.natural && !c.hidden) {
 				continue
 			}
+			w.search(-1, c.name, all)
 			left := findColumn(sc.items[:before], c.name)
 			if left == nil {
 				continue

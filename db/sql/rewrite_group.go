@@ -81,6 +81,7 @@ const termBytesMax = 1000
 
 // written returns an expression without the blanks and capitals that do not matter.
 func (g *groups) written(e *expr) string {
+	g.w.scan(e.start, e.end-e.start)
 	return strings.Join(strings.Fields(strings.ToLower(g.w.text[e.start:e.end])), "")
 }
 
@@ -159,6 +160,7 @@ func (w *rewriter) oneCurrency(e *expr, sc *scope) {
 	if item == nil {
 		return
 	}
+	w.search(e.start, item.name, len(sc.items))
 	for i := range sc.items {
 		if other := &sc.items[i]; other != item && strings.EqualFold(other.name, item.name) {
 			return // SQLite could not tell them apart

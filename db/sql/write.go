@@ -166,6 +166,7 @@ func (p *writeParser) returning() {
 		} else {
 			p.returnedColumn()
 		}
+		checkWidth(p.peek().start, len(p.write.Returning))
 		if !p.symbol(",") {
 			return
 		}
