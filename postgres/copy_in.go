@@ -68,7 +68,11 @@ func (s *session) copyIn(p *portal) error {
 	}); err != nil {
 		return err
 	}
-	s.complete("COPY", int64(s.tellRefused(outcomes)))
+	applied, err := s.tally(w, outcomes)
+	if err != nil {
+		return err
+	}
+	s.complete("COPY", int64(applied))
 	return nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"juno"
@@ -185,13 +186,12 @@ func unanswered(err error, first juno.RequestID, count int) error {
 
 // report tells what became of each row.
 func (s *session) report(p *portal, w *juno.Write, outcomes []juno.Outcome) error {
-	if len(outcomes) == 1 && len(w.Returning) == 0 && outcomes[0].Result.Status != juno.StatusOK {
-		return refused(&outcomes[0])
+	applied, err := s.tally(w, outcomes)
+	if err != nil {
+		return err
 	}
-	applied := s.tellRefused(outcomes)
 	if len(w.Returning) > 0 {
 		for i := range outcomes {
-			var err error
 			s.out.out, err = appendRow(s.out.out, p.columns, w.Row(i, &outcomes[i]))
 			if err != nil {
 				return err
@@ -201,6 +201,35 @@ func (s *session) report(p *portal, w *juno.Write, outcomes []juno.Outcome) erro
 	s.complete(w.Tag(applied), 0)
 	return nil
 }
+
+// tally returns how many rows of an INSERT, CALL or COPY were applied. A refusal is an error
+// wherever the result would pass for success: if no row was applied, or if RETURNING would show the
+// refused row like the others. A statement that returns status or error_code has asked to be told.
+func (s *session) tally(w *juno.Write, outcomes []juno.Outcome) (applied int, err error) {
+	told := slices.ContainsFunc(w.Returning, func(r juno.Returned) bool {
+		return r.Of == "status" || r.Of == "error_code"
+	})
+	if len(outcomes) == 1 && !told && isRefused(outcomes[0]) {
+		return 0, refused(&outcomes[0])
+	}
+	applied = s.tellRefused(outcomes)
+	if told || applied == len(outcomes) || applied > 0 && len(w.Returning) == 0 {
+		return applied, nil
+	}
+	first := slices.IndexFunc(outcomes, isRefused)
+	f := refused(&outcomes[first])
+	f.message = fmt.Sprintf("row %d was refused: %s", first+1, f.message)
+	f.detail += fmt.Sprintf(" Rows applied: %d of %d.", applied, len(outcomes))
+	if applied > 0 {
+		// In the message, which every driver shows: whoever repeats the statement pays twice.
+		f.message += fmt.Sprintf(" (%d of %d rows were applied and stay in the ledger)", applied,
+			len(outcomes))
+		f.hint = "Send only the refused rows again. RETURNING status tells the outcome of each row."
+	}
+	return applied, f
+}
+
+func isRefused(o juno.Outcome) bool { return o.Result.Status != juno.StatusOK }
 
 // warningsMax is how many refused rows of a statement are explained.
 const warningsMax = 100
