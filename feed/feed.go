@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"time"
 
 	"juno"
@@ -27,7 +28,7 @@ type Options struct {
 	// Warn is told what goes wrong and is tried again. It may be nil.
 	Warn func(string)
 	// PauseMin and PauseMax are how long a feed waits before it tries again, at first and at last.
-	// Defaults: 100 ms and a minute.
+	// Jitter shortens each pause by up to half. Defaults: 100 ms and a minute.
 	PauseMin, PauseMax time.Duration
 }
 
@@ -129,7 +130,7 @@ func (f *feed) step(ctx context.Context) error {
 
 // try does something again and again, with growing pauses, until it succeeds or cannot.
 func (f *feed) try(ctx context.Context, what string, do func() error) error {
-	pause, failed := f.PauseMin, 0
+	pause, failed := min(f.PauseMin, f.PauseMax), 0
 	for {
 		err := do()
 		var permanent permanentError
@@ -145,18 +146,20 @@ func (f *feed) try(ctx context.Context, what string, do func() error) error {
 		if failed++; failed&(failed-1) == 0 { // the 1st, 2nd, 4th, 8th, …
 			f.Warn(fmt.Sprintf("%s from entry %d, try %d: %v", what, f.at.Next, failed, err))
 		}
-		var late *laterError
-		if errors.As(err, &late) {
-			pause = max(pause, late.after)
+		var asked time.Duration
+		if late := (*laterError)(nil); errors.As(err, &late) {
+			asked = min(late.after, f.PauseMax)
 		}
-		again := time.NewTimer(min(pause, f.PauseMax))
+		pause = max(pause, asked)
+		// Jitter keeps feeds that failed together from trying again together.
+		again := time.NewTimer(max(pause-rand.N(pause/2+1), asked))
 		select {
 		case <-again.C:
 		case <-ctx.Done():
 			again.Stop()
 			return ctx.Err()
 		}
-		pause *= 2
+		pause += min(pause, f.PauseMax-pause) // doubles up to the bound, without overflow
 	}
 }
 
