@@ -74,6 +74,8 @@ var arrows = map[string]string{
 	"cmd/juno":   everything,
 	"chaos":      everything,
 	"chaos/liar": ". cluster cluster/consensus server vfs",
+	// Tests only: compatibility with releases.
+	"internal/compat": everything,
 	// Tests only: the clients of others.
 	"clients/postgres": everything,
 	// Tests only: the attacker of verify.

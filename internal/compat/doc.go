@@ -1,0 +1,12 @@
+// Package compat tests that this version keeps the promises of docs/UPGRADING.md to every release.
+// It has tests only.
+//
+// Without flags the tests use what the releases left in testdata: their ledgers must open, verify
+// and replay to the same results and state hashes, and their flags, routes, JSON fields and SQL
+// columns must still exist.
+//
+// With -releases (make compat) they also build the releases from the Git history, compare the Go
+// API, and run released programs against current ones.
+//
+// internal/compat/testdata/README.md says how to record a release or a corrected result.
+package compat

@@ -1,0 +1,110 @@
+package compat
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+var record = flag.String("record", "",
+	"let TestRecord write the missing expectations of the release with this `commit`")
+
+// sampleQueries are asked of every copy of a ledger: directories, exports, archives and clusters.
+var sampleQueries = []query{
+	{SQL: "SELECT name, currency, balance, owner_key, status FROM accounts" +
+		" ORDER BY name, currency"},
+	{SQL: "SELECT currency, sum(balance) AS total FROM accounts GROUP BY currency" +
+		" ORDER BY currency"},
+	{SQL: "SELECT name, currency, balance FROM accounts AS OF 18 WHERE balance <> 0" +
+		" ORDER BY name, currency"},
+	{SQL: "SELECT transfer_id, source, target, currency, amount, kind, memo, actor, committed_at" +
+		" FROM transfers ORDER BY log_index, op"},
+	{SQL: "SELECT log_index, status, error_code, body FROM commands ORDER BY log_index"},
+	{SQL: "SELECT log_index, name, currency, delta, balance FROM accounts_history" +
+		" WHERE delta <> 0 ORDER BY log_index, name, currency, balance"},
+	{SQL: "SELECT log_index, kind, hash FROM log WHERE log_index <= 50 ORDER BY log_index"},
+	{SQL: "SELECT key_id, subject, role FROM keys ORDER BY key_id"},
+}
+
+// unrecordedTables describe the program or one node, not the ledger's history.
+var unrecordedTables = strings.Fields(
+	"tables columns functions settings nodes snapshots evidence denied proofs")
+
+// TestRecord writes what a release says about the data that testdata/make.sh made with it. It
+// leaves existing files alone.
+func TestRecord(t *testing.T) {
+	if *record == "" {
+		t.Skip("needs -releases -record COMMIT")
+	}
+	r := release(*record)
+	p := r.program(t)
+	s := surfaceOf(t, p, r)
+	if !r.has("surface.txt") {
+		text := strings.Join(s.lines(), "\n") + "\n"
+		check(t, os.WriteFile(r.file("surface.txt"), []byte(text), 0o644))
+	}
+	f := facts{Contracts: s["command hopper"]}
+	for _, file := range rowFiles {
+		dir := filepath.Join(r.unpack(t, file.fixture), file.inside)
+		queries := sampleQueries
+		if strings.HasSuffix(file.name, "tables.json") {
+			queries = wholeTables(t, p, dir)
+		} else if file.fixture == "single" {
+			f.Single = hashesOf(t, p, dir)
+		} else {
+			f.Cluster = hashesOf(t, p, dir)
+		}
+		var elements []string
+		for _, q := range p.ask(t, []string{dir}, queries) {
+			elements = append(elements,
+				fmt.Sprintf(`{"sql": %s, "rows": %s}`, encode(t, q.SQL), rowLines(q.Rows)))
+		}
+		if !r.has(file.name) {
+			writeList(t, r.file(file.name), elements)
+		}
+	}
+	if !r.has("facts.json") {
+		text, err := json.MarshalIndent(f, "", " ")
+		check(t, err)
+		check(t, os.WriteFile(r.file("facts.json"), append(text, '\n'), 0o644))
+	}
+}
+
+// wholeTables returns a query for all columns of each table.
+func wholeTables(t *testing.T, p program, dir string) (queries []query) {
+	t.Helper()
+	results := p.shell(t, []string{dir}, "SELECT name, usage FROM tables",
+		"SELECT table_name, name FROM columns")
+	for _, table := range results[0] {
+		var columns []string
+		for _, c := range results[1] {
+			if c["table_name"] == table["name"] {
+				columns = append(columns, fmt.Sprintf("%q", c["name"]))
+			}
+		}
+		name := fmt.Sprint(table["name"])
+		if !takesArguments(table) && !slices.Contains(unrecordedTables, name) {
+			queries = append(queries,
+				query{SQL: "SELECT " + strings.Join(columns, ", ") + " FROM " + name})
+		}
+	}
+	return queries
+}
+
+var stateHash = regexp.MustCompile(`state hash at the end is (\w+)`)
+
+func hashesOf(t *testing.T, p program, dir string) hashes {
+	t.Helper()
+	states := submatches(stateHash, p.run(t, "verify", dir))
+	if len(states) == 0 {
+		t.Fatal("juno verify prints no state hash")
+	}
+	status := decodeAll[[]row](t, p.run(t, "status", dir, "--format", "json"))
+	return hashes{State: states[0], Ledger: fmt.Sprint(status[0][0]["ledger"])}
+}

@@ -1,0 +1,194 @@
+package compat
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"testing"
+)
+
+// release is the commit of a released version, and the name of its folder in testdata.
+type release string
+
+// releases lists every release, oldest first.
+var releases = []release{"5d3b088", "ddd072e"}
+
+var withReleases = flag.Bool("releases", false,
+	"also run the tests that build the releases from the Git history")
+
+const moduleRoot = "../.."
+
+// binaries is the temporary directory of the programs that this run has built.
+var binaries string
+
+func TestMain(m *testing.M) {
+	var err error
+	if binaries, err = os.MkdirTemp("", "juno-compat-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(binaries)
+	m.Run()
+}
+
+// eachRelease runs a parallel subtest for every release.
+func eachRelease(t *testing.T, test func(*testing.T, release)) {
+	t.Parallel()
+	for _, r := range releases {
+		t.Run(string(r), func(t *testing.T) {
+			t.Parallel()
+			test(t, r)
+		})
+	}
+}
+
+// current returns the juno program of the working tree.
+func current(t *testing.T) program {
+	t.Helper()
+	return program(once(t, "current", func() (string, error) {
+		// go test reruns a cached test if a directory that it listed has changed. This package
+		// does not import the program's sources, so list them.
+		err := filepath.WalkDir(moduleRoot, func(_ string, d fs.DirEntry, err error) error {
+			if err == nil && d.IsDir() && (d.Name() == ".git" || d.Name() == "node_modules") {
+				return filepath.SkipDir
+			}
+			return nil
+		})
+		if err != nil {
+			return "", err
+		}
+		return build(moduleRoot, "current")
+	}))
+}
+
+// program returns the juno program of the release. It skips the test without -releases.
+func (r release) program(t *testing.T) program {
+	t.Helper()
+	source := r.source(t)
+	return program(once(t, "program "+string(r), func() (string, error) {
+		return build(source, string(r))
+	}))
+}
+
+// source returns a directory with the release's sources, which must not be changed. It skips the
+// test without -releases. The path is the same in every run, so that Go's build cache applies.
+func (r release) source(t *testing.T) string {
+	t.Helper()
+	if !*withReleases {
+		t.Skip("needs -releases: run make compat")
+	}
+	return once(t, "source "+string(r), func() (string, error) {
+		cache, err := os.UserCacheDir()
+		if err != nil {
+			return "", err
+		}
+		dir := filepath.Join(cache, "juno-releases", string(r))
+		if _, err := os.Stat(dir); err == nil {
+			return dir, nil
+		}
+		return dir, r.extract(dir)
+	})
+}
+
+// extract creates dir atomically, with the files of the release's commit.
+func (r release) extract(dir string) error {
+	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
+		return err
+	}
+	partial, err := os.MkdirTemp(filepath.Dir(dir), "partial-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(partial)
+	tar := filepath.Join(binaries, string(r)+".tar")
+	if _, err := tool(moduleRoot, "git", "archive", "-o", tar, string(r)); err != nil {
+		return fmt.Errorf("%w\nin a shallow clone, run git fetch --unshallow", err)
+	}
+	if _, err := tool(partial, "tar", "xf", tar); err != nil {
+		return err
+	}
+	if err = os.Rename(partial, dir); os.IsExist(err) {
+		return nil // another run was faster
+	}
+	return err
+}
+
+func build(source, name string) (string, error) {
+	path := filepath.Join(binaries, "juno-"+name)
+	_, err := tool(source, "go", "build", "-buildvcs=false", "-o", path, "./cmd/juno")
+	return path, err
+}
+
+var onces sync.Map
+
+// once calls f for the first test that asks for key, and gives its result to all of them.
+func once(t *testing.T, key string, f func() (string, error)) string {
+	t.Helper()
+	first, _ := onces.LoadOrStore(key, sync.OnceValues(f))
+	value, err := first.(func() (string, error))()
+	check(t, err)
+	return value
+}
+
+// file returns the path of one of the release's fixtures.
+func (r release) file(name string) string { return filepath.Join("testdata", string(r), name) }
+
+// has reports whether the release has a fixture.
+func (r release) has(name string) bool {
+	_, err := os.Stat(r.file(name))
+	return err == nil
+}
+
+// unpack returns a new copy of one of the release's directories: single, cluster, archive, dataset.
+func (r release) unpack(t *testing.T, name string) string {
+	t.Helper()
+	to := t.TempDir()
+	_, err := tool(".", "tar", "xzf", r.file(name+".tar.gz"), "--no-same-owner", "-C", to)
+	check(t, err)
+	return filepath.Join(to, name)
+}
+
+// load decodes one of the release's JSON files.
+func (r release) load(t *testing.T, name string, into any) {
+	t.Helper()
+	text, err := os.ReadFile(r.file(name))
+	check(t, err)
+	check(t, json.Unmarshal(text, into))
+}
+
+// facts are what a release reported about its fixtures.
+type facts struct {
+	Contracts bool   `json:"contracts"`
+	Single    hashes `json:"single"`
+	Cluster   hashes `json:"cluster"`
+}
+
+type hashes struct {
+	State  string `json:"state"`
+	Ledger string `json:"ledger"`
+}
+
+func (r release) facts(t *testing.T) (f facts) {
+	t.Helper()
+	r.load(t, "facts.json", &f)
+	return f
+}
+
+// tool runs a command in dir and returns its standard output.
+func tool(dir, name string, args ...string) (string, error) {
+	cmd := exec.Command(name, args...)
+	cmd.Dir = dir
+	r := capture(cmd)
+	return r.stdout, r.err
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
