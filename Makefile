@@ -16,6 +16,9 @@ export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false)
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
+# Where `make install` puts Juno. DESTDIR, if set, is put before it.
+PREFIX ?= /usr/local
+
 # How long each fuzz target runs; CI has less patience than a night has.
 FUZZTIME ?= $(if $(CI),5s,10s)
 # How many seeds `make sim` runs.
@@ -55,7 +58,7 @@ RECEIPTS ?= 2000
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
-.PHONY: help build build-engines demo test test-clients test-engines check fmt fmt-check vet lint race \
+.PHONY: help build install build-engines demo test test-clients test-engines check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-datasets bench-engines clean picture setup setup-cc setup-clients
 
@@ -65,6 +68,9 @@ help: ## list the targets
 build: setup ## build bin/juno
 	@mkdir -p bin
 	CGO_ENABLED=0 go build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/juno ./cmd/juno
+
+install: build ## install juno, its man page, completions and manual (make install PREFIX=$HOME/.local)
+	deploy/install "$(DESTDIR)$(PREFIX)"
 
 build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by CometBFT
 	go -C engines/cometbft build -mod=mod -trimpath -ldflags "-X main.version=$(VERSION)" \
@@ -164,7 +170,7 @@ chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS
 
 packages: build ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	deploy/package "$(VERSION)" packages
-	go test -count=1 -v -run 'Test(Package|BillOfMaterials)$$' ./cmd/juno -package $(CURDIR)/dist
+	go test -count=1 -v -run 'Test(Package|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
 
 static: setup ## make programs for Linux, macOS and Windows in dist/
 	deploy/package "$(VERSION)" static

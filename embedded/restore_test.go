@@ -133,7 +133,7 @@ func TestKeysThatOthersMayReadAreWarnedOf(t *testing.T) {
 	}
 }
 
-// The log of an open ledger is copied as docs/OPERATIONS.md says: DURABLE first, then the segments
+// The log of an open ledger is copied as juno backup does it: DURABLE first, then the segments
 // that there were. What was acknowledged before is in the copy.
 func TestCopyOfAnOpenLedger(t *testing.T) {
 	path := newLedger(t, true)
@@ -185,7 +185,7 @@ func TestCopyOfAnOpenLedger(t *testing.T) {
 	<-load
 }
 
-// Whoever goes back to an older log on purpose, as docs/OPERATIONS.md says, has a ledger that
+// Whoever goes back to an older log on purpose, as docs/RECOVERY.md says, has a ledger that
 // verifies again: what is left of the history that was given up can be removed.
 func TestAnAbandonedFutureIsForgotten(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "books")

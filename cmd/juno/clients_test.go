@@ -12,9 +12,9 @@ import (
 )
 
 var clientsFlag = flag.Bool("clients", false,
-	"have TestDemoShell run the README's programs in other languages")
+	"have TestDemoShell run the programs of docs/CLIENTS.md that are not in Go")
 
-// clients run the README's programs: in which language, where, with what.
+// clients run the programs of docs/CLIENTS.md: in which language, where, with what.
 var clients = []struct {
 	language, directory string
 	run                 []string
@@ -25,13 +25,13 @@ var clients = []struct {
 	{"js", "typescript", []string{"node", "--input-type=module", "-e"}},
 }
 
-// tryClients runs the README's programs against the gateway of the demo. Lines that are comments
+// tryClients runs those programs against the gateway of the demo. Lines that are comments
 // say what they print.
 func tryClients(t *testing.T, address, sql string) {
 	t.Helper()
 	comment := regexp.MustCompile(`(?m)^(?:#|//) (.*)$`)
 	for _, c := range clients {
-		for _, program := range typist.Blocks(t, readme, c.language) {
+		for _, program := range typist.Blocks(t, clientsPage, c.language) {
 			var want []string
 			for _, m := range comment.FindAllStringSubmatch(program, -1) {
 				want = append(want, m[1])
@@ -42,7 +42,7 @@ func tryClients(t *testing.T, address, sql string) {
 			cmd.Dir = filepath.Join("..", "..", "clients", c.directory)
 			out, err := cmd.CombinedOutput()
 			if err != nil || len(want) == 0 || !typist.Matches(want, string(out)) {
-				t.Errorf("the README's program in %s prints\n%s(%v), want\n%s", c.language, out,
+				t.Errorf("the page's program in %s prints\n%s(%v), want\n%s", c.language, out,
 					err, strings.Join(want, "\n"))
 			}
 		}

@@ -15,9 +15,27 @@ import (
 // readme is the page that everybody begins with.
 var readme = filepath.Join("..", "..", "README.md")
 
+// clientsPage has the example programs.
+var clientsPage = filepath.Join("..", "..", "docs", "CLIENTS.md")
+
 // TestReadmeSession types the README's session into one shell.
 func TestReadmeSession(t *testing.T) {
 	typeSession(t, readme)
+}
+
+// TestTutorialSession does so with the tutorial.
+func TestTutorialSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "TUTORIAL.md"))
+}
+
+// TestHTTPSession does so with the examples of the HTTP API.
+func TestHTTPSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "HTTP.md"))
+}
+
+// TestRecoverySession does so with backup, restore and the recovery of a voter.
+func TestRecoverySession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "RECOVERY.md"))
 }
 
 // TestContractsSession does so with the session of the page on contracts.
@@ -56,9 +74,10 @@ func typeSession(t *testing.T, page string) {
 	typist.Session(t, page, filepath.Dir(program))
 }
 
-// TestReadmeProgram runs the README's Go program and compares what it prints with its comment.
-func TestReadmeProgram(t *testing.T) {
-	for _, program := range typist.Blocks(t, readme, "go") {
+// TestClientsProgram runs the Go program of docs/CLIENTS.md and compares its output with its
+// comment.
+func TestClientsProgram(t *testing.T) {
+	for _, program := range typist.Blocks(t, clientsPage, "go") {
 		built := filepath.Join(t.TempDir(), "program")
 		buildHere(t, program, built)
 		cmd := exec.Command(built)
@@ -75,7 +94,7 @@ func TestReadmeProgram(t *testing.T) {
 			}
 		}
 		if string(got) != want.String() {
-			t.Errorf("the README's program prints\n%s, want\n%s", got, want.String())
+			t.Errorf("the program prints\n%s, want\n%s", got, want.String())
 		}
 	}
 }

@@ -13,7 +13,7 @@ import (
 )
 
 // The exit codes of juno status for a cluster, worst first. Where several apply, the process ends
-// with the lowest. They are a contract with scripts; docs/OPERATIONS.md has the same list.
+// with the lowest. They are a contract with scripts; docs/REFERENCE.md has the same list.
 const (
 	exitContradiction cli.ExitCode = 10 // states differ, or a node is quarantined
 	exitNoQuorum      cli.ExitCode = 11
@@ -233,7 +233,7 @@ func (s *clusterState) judge(n *nodeState) {
 	}
 	if r.Quarantine != "" {
 		s.add(exitContradiction, n, "quarantined: %s; its evidence is in the folder quarantine of "+
-			"its directory: compare it with the other nodes, see docs/OPERATIONS.md", r.Quarantine)
+			"its directory: compare it with the other nodes, see docs/RECOVERY.md", r.Quarantine)
 	}
 	if n.behind > client.LagMax || n.behindSeconds > behindMax.Seconds() {
 		s.add(exitBehind, n, "behind by %d entries, %.0f seconds", n.behind, n.behindSeconds)
