@@ -58,7 +58,7 @@ RECEIPTS ?= 2000
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
-.PHONY: help build install build-engines demo test test-clients test-engines check fmt fmt-check vet lint race \
+.PHONY: help build install build-engines demo test test-clients test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-datasets bench-engines clean picture setup setup-cc setup-clients
 
@@ -103,7 +103,12 @@ test-engines: setup ## test ledgers on CometBFT: the same states, crashes, and v
 	go -C engines/cometbft test -mod=mod -count=1 .
 	go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -v ./juno-comet -rounds $(FAULTS)
 
-check: fmt-check vet lint test test-clients test-engines packages race fuzz peers ## everything CI runs, about ten minutes on two cores
+# Builds the releases from the Git history; 5d3b088 links libzmq.
+compat: setup-cc ## test against the releases: data, Go API, and their programs with today's
+	@.ci/setup python
+	go test -count=1 ./internal/compat -releases
+
+check: fmt-check vet lint test test-clients test-engines compat packages race fuzz peers ## everything CI runs, about ten minutes on two cores
 
 picture: setup-clients ## make the README's picture of the pages anew
 	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png

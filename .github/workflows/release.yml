@@ -16,6 +16,10 @@ jobs:
     container: docker.io/library/golang:1.26-bookworm
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # make compat builds the releases from the history
+      # The checkout belongs to another user than the container's.
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run
       - run: make clean packages static
         env:

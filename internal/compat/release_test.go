@@ -49,20 +49,24 @@ func eachRelease(t *testing.T, test func(*testing.T, release)) {
 // current returns the juno program of the working tree.
 func current(t *testing.T) program {
 	t.Helper()
+	listTree(t)
 	return program(once(t, "current", func() (string, error) {
-		// go test reruns a cached test if a directory that it listed has changed. This package
-		// does not import the program's sources, so list them.
-		err := filepath.WalkDir(moduleRoot, func(_ string, d fs.DirEntry, err error) error {
+		return build(moduleRoot, "current")
+	}))
+}
+
+// listTree lists the module's directories. These tests build sources that they do not import, and
+// go test reruns a cached test only if something that it imported, read or listed has changed.
+func listTree(t *testing.T) {
+	t.Helper()
+	once(t, "tree", func() (string, error) {
+		return "", filepath.WalkDir(moduleRoot, func(_ string, d fs.DirEntry, err error) error {
 			if err == nil && d.IsDir() && (d.Name() == ".git" || d.Name() == "node_modules") {
 				return filepath.SkipDir
 			}
 			return nil
 		})
-		if err != nil {
-			return "", err
-		}
-		return build(moduleRoot, "current")
-	}))
+	})
 }
 
 // program returns the juno program of the release. It skips the test without -releases.

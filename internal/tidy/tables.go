@@ -171,6 +171,7 @@ var tenancies = []tenancy{
 	{room: "postgres", module: "github.com/xdg-go/scram"},
 	{room: "verify", module: "golang.org/x/mod", file: "verify/note.go"},
 	{room: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
+	{room: "internal/compat", module: "golang.org/x/exp/apidiff"},
 	{room: "feed", module: "github.com/nats-io/nats.go"},
 	{room: "feed", module: "github.com/nats-io/nats-server/v2"},
 }

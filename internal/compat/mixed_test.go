@@ -1,0 +1,130 @@
+package compat
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// openAccounts gives alice 100 USD, and bob an empty account.
+func openAccounts(t *testing.T, client program, c *cluster) {
+	t.Helper()
+	client.shell(t, c.as("bank"), "CreateCurrency USD 2")
+	client.shell(t, c.as("alice"), "CreateAccount alice")
+	client.shell(t, c.as("bob"), "CreateAccount bob")
+	client.shell(t, c.as("bank"), "AdjustAccount alice 100 USD")
+}
+
+// paidPerUse is what useCluster moves to bob.
+const paidPerUse = 4
+
+// useCluster does what a client does: it pays, is refused, reads, fetches a receipt and asks for
+// the status. bob holds the given balance before. Each of the verifiers checks the receipt.
+func useCluster(t *testing.T, client program, c *cluster, balance int, verifiers ...program) {
+	t.Helper()
+	paid := client.shell(t, c.as("alice"),
+		"transfer(alice->bob, 1 USD)", "batch test:3 transfer(alice->bob, 1 USD)")[0][0]
+	if paid["status"] != "ok" {
+		t.Fatalf("payment: %v", paid)
+	}
+	shell := append([]string{"shell", "--format", "json"}, c.as("alice")...)
+	refused := client.try(t, append(shell, "-c", "transfer(alice->bob, 999 USD)")...)
+	if refused.code != 1 || !strings.Contains(refused.stdout, `"E-FUNDS"`) {
+		t.Errorf("overdraft: want exit code 1 and E-FUNDS, got %+v", refused)
+	}
+	for _, consistency := range []string{"quorum", "ordered"} {
+		rows := client.shell(t, append(c.as("bob"), "--read", consistency),
+			"SELECT balance FROM accounts WHERE name = 'bob'")[0]
+		if want := fmt.Sprintf("[map[balance:%d]]", balance+paidPerUse); fmt.Sprint(rows) != want {
+			t.Errorf("%s read: %v, want %s", consistency, rows, want)
+		}
+	}
+	checkReceipt(t, client, c, fmt.Sprint(paid["log_index"]), verifiers...)
+	status := c.status(t, client)
+	for n := range c.running {
+		if !strings.Contains(status, fmt.Sprint("node", n)) {
+			t.Errorf("the status lacks node%d:\n%s", n, status)
+		}
+	}
+}
+
+// checkReceipt fetches the receipt of an entry, and has every verifier check it.
+func checkReceipt(t *testing.T, client program, c *cluster, index string, verifiers ...program) {
+	t.Helper()
+	receipt := filepath.Join(t.TempDir(), "receipt.json")
+	client.run(t, "receipt", "--connect", c.dir, index, "-o", receipt)
+	for _, verifier := range verifiers {
+		verifier.run(t, "verify", receipt)
+	}
+}
+
+// The nodes of a release are upgraded one by one. The released and the current client work at
+// every stage: with released nodes only, with each mixture, and with current nodes only.
+func TestNodeByNode(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		old, now := r.program(t), current(t)
+		if r == "5d3b088" {
+			t.Skip("its clients cannot read version 3 of signed results")
+		}
+		c := newCluster(t, old)
+		c.start(t, old, 1, 2, 3, 4)
+		openAccounts(t, old, c)
+		balance := 0
+		for upgraded := 0; upgraded <= 4 && !t.Failed(); upgraded++ {
+			if upgraded > 0 {
+				c.start(t, now, upgraded)
+			}
+			for _, client := range []program{old, now} {
+				t.Logf("%d nodes upgraded, client %s", upgraded, filepath.Base(string(client)))
+				useCluster(t, client, c, balance, old, now)
+				balance += paidPerUse
+			}
+		}
+		c.stop(t, 1, 2, 3, 4)
+		for n := 1; n <= 4; n++ {
+			now.run(t, "verify", c.node(n))
+		}
+	})
+}
+
+// A released client follows the membership changes of its fixture, which current nodes serve, and
+// gets a receipt from an earlier epoch.
+func TestReleasedClientAcrossEpochs(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		old, c := r.program(t), r.cluster(t)
+		if r == "5d3b088" {
+			t.Skip("its clients cannot read version 3 of signed results")
+		}
+		c.start(t, current(t), fixtureNodes...)
+		old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
+		checkReceipt(t, old, c, "17", old, current(t))
+	})
+}
+
+// The Python client of a release works with the current gateway, and the reverse.
+func TestPythonClient(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		released := filepath.Join(r.source(t), "clients", "python")
+		if _, err := os.Stat(released); err != nil {
+			t.Skip("the release has no Python client")
+		}
+		for module, gateway := range map[string]program{
+			released: current(t),
+			filepath.Join(moduleRoot, "clients", "python"): r.program(t),
+		} {
+			dir := r.unpack(t, "single")
+			cmd := exec.CommandContext(t.Context(), "python3", "-B", "testdata/use_gateway.py",
+				gateway.gateway(t, dir), filepath.Join(dir, "keys", "alice.key"))
+			cmd.Env = append(os.Environ(), "PYTHONPATH="+module)
+			got := capture(cmd)
+			check(t, got.err)
+			const want = "applied\nrefused\n[['31.12']]\nproven\ntransfer(alice->bob, 1 USD)\n"
+			if got.stdout != want {
+				t.Errorf("%s with %s:\n%s\nwant:\n%s", module, gateway, got.stdout, want)
+			}
+		}
+	})
+}
