@@ -89,12 +89,16 @@ const (
 // of kind KindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root over the
 // bodies (32, RFC 6962 §2.1). Canonical bytes: body, place among the sheets (uvarint), number of
 // sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
+//
+// The version is 3. Version 2 has only status (1), code, value and message (text each) of a result.
 type AnswerSheet struct {
 	Node   NodeID
 	Term   Term  // the node is in; with it, whom it takes for the leader
 	Client KeyID // the key whose commands these are
 	Upto   Pos   // the newest entry that the node has executed
 	Items  []AnswerItem
+	// Legacy selects version 2, of release 5d3b088. It omits a program's gas, place and effects.
+	Legacy bool
 
 	place, sheets int
 	path          []Hash
@@ -103,7 +107,27 @@ type AnswerSheet struct {
 	Signature     Signature
 }
 
-const answerSheetVersion = 3
+const (
+	answerSheetVersion = 3
+	legacySheetVersion = 2
+)
+
+func (s *AnswerSheet) version() byte {
+	if s.Legacy {
+		return legacySheetVersion
+	}
+	return answerSheetVersion
+}
+
+// legacyItems returns items with only those parts of their results that version 2 has.
+func legacyItems(items []AnswerItem) []AnswerItem {
+	items = slices.Clone(items)
+	for i := range items {
+		r := &items[i].Result
+		*r = Result{Status: r.Status, Code: r.Code, Value: r.Value, Message: r.Message}
+	}
+	return items
+}
 
 // follows reports whether an item belongs to the same run as the one before it.
 func (a *AnswerItem) follows(before *AnswerItem) bool {
@@ -112,11 +136,15 @@ func (a *AnswerItem) follows(before *AnswerItem) bool {
 }
 
 func (s *AnswerSheet) appendBody(b []byte) []byte {
-	b = AppendU32(append(b, answerSheetVersion), uint32(s.Node))
+	b = AppendU32(append(b, s.version()), uint32(s.Node))
 	b = append(AppendU64(b, uint64(s.Term)), s.Client[:]...)
 	b = AppendUvarint(AppendPos(b, s.Upto), uint64(len(s.Items)))
 	b = slices.Grow(b, len(s.Items)*HashBytes)
-	for rest := s.Items; len(rest) > 0; {
+	rest := s.Items
+	if s.Legacy {
+		rest = legacyItems(rest)
+	}
+	for len(rest) > 0 {
 		n := 1
 		for n < len(rest) && rest[n].follows(&rest[n-1]) {
 			n++
@@ -124,7 +152,10 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 		a := &rest[0]
 		b = AppendUvarint(AppendUvarint(b, uint64(a.Request)), uint64(a.Index))
 		b = AppendUvarint(AppendUvarint(b, uint64(a.Time)), uint64(n))
-		b = AppendResult(b, &a.Result)
+		at := len(b)
+		if b = AppendResult(b, &a.Result); s.Legacy {
+			b = slices.Delete(b, at, at+1) // there a result has no version of its own
+		}
 		for i := range rest[:n] {
 			b = append(b, rest[i].Asked[:]...)
 		}
@@ -134,7 +165,8 @@ func (s *AnswerSheet) appendBody(b []byte) []byte {
 }
 
 // SignAnswers signs all sheets of one node with one signature. It panics if there are more than
-// AnswerSheetsMax. A sheet that is changed afterwards has to be signed again.
+// AnswerSheetsMax, or if only some are Legacy. A sheet that is changed afterwards has to be signed
+// again.
 func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 	if len(sheets) == 0 || len(sheets) > AnswerSheetsMax {
 		panic(fmt.Sprintf("sign %d sheets of answers, want 1 to %d", len(sheets), AnswerSheetsMax))
@@ -142,20 +174,23 @@ func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
 	leaves := make([]Hash, len(sheets))
 	var body []byte
 	for i, s := range sheets {
+		if s.Legacy != sheets[0].Legacy {
+			panic("sign sheets of answers of two versions together")
+		}
 		body = s.appendBody(body[:0])
 		leaves[i] = MerkleLeaf(body)
 		s.leaf, s.place, s.sheets = leaves[i], i, len(sheets)
 	}
 	root := merklePaths(leaves, func(i int, path []Hash) { sheets[i].path = path })
-	e := Seal(key, cluster, KindAnswers, answersBody(sheets[0].Node, len(sheets), root))
+	e := Seal(key, cluster, KindAnswers, sheets[0].signedBody(root))
 	for _, s := range sheets {
 		s.Key, s.Signature = e.Key, e.Signature
 	}
 }
 
-func answersBody(node NodeID, sheets int, root Hash) []byte {
-	b := AppendU32([]byte{answerSheetVersion}, uint32(node))
-	return append(AppendUvarint(b, uint64(sheets)), root[:]...)
+func (s *AnswerSheet) signedBody(root Hash) []byte {
+	b := AppendU32([]byte{s.version()}, uint32(s.Node))
+	return append(AppendUvarint(b, uint64(s.sheets)), root[:]...)
 }
 
 // Envelope returns the sheet as a statement to be opened by a Keyring. Its signer must be Node.
@@ -165,7 +200,7 @@ func (s *AnswerSheet) Envelope() Envelope {
 		root = Hash{} // a path of the wrong length leads nowhere, and nobody has signed that
 	}
 	return Envelope{
-		Kind: KindAnswers, Key: s.Key, Body: answersBody(s.Node, s.sheets, root),
+		Kind: KindAnswers, Key: s.Key, Body: s.signedBody(root),
 		Signature: s.Signature,
 	}
 }
@@ -203,8 +238,9 @@ func (d *Decoder) AnswerSheet() *AnswerSheet {
 }
 
 func (d *Decoder) answerSheetBody() *AnswerSheet {
-	d.Version(answerSheetVersion, "answers")
-	s := &AnswerSheet{Node: NodeID(d.U32()), Term: Term(d.U64())}
+	s := &AnswerSheet{Legacy: d.Rest() > 0 && d.b[d.off] == legacySheetVersion}
+	d.Version(s.version(), "answers")
+	s.Node, s.Term = NodeID(d.U32()), Term(d.U64())
 	copy(s.Client[:], d.Fixed(KeyIDBytes))
 	s.Upto = d.Pos()
 	count := d.Count(AnswersMax)
@@ -214,18 +250,22 @@ func (d *Decoder) answerSheetBody() *AnswerSheet {
 	// What is left bounds what is allocated, whatever the count says.
 	s.Items = make([]AnswerItem, 0, min(count, d.Rest()/HashBytes))
 	for len(s.Items) < count && d.err == nil {
-		s.Items = d.answerRun(s.Items, count)
+		s.Items = d.answerRun(s.Items, count, s.Legacy)
 	}
 	return s
 }
 
 // answerRun appends the items of a run to those before it, of count in all.
-func (d *Decoder) answerRun(items []AnswerItem, count int) []AnswerItem {
+func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []AnswerItem {
 	var a AnswerItem
 	a.Request, a.Index = RequestID(d.Uvarint()), Index(d.Uvarint())
 	a.Time = Millis(d.Uvarint())
 	n := d.Count(count - len(items))
-	a.Result = d.Result()
+	if legacy {
+		a.Result = d.resultOf(resultVersion)
+	} else {
+		a.Result = d.Result()
+	}
 	last := RequestID(n) - 1
 	if d.err == nil && (n == 0 || a.Request == 0 || a.Index == 0 || a.Time < 0 ||
 		a.Request+last < a.Request || a.Index+Index(last) < a.Index) {

@@ -127,6 +127,11 @@ func (d *Decoder) Result() (r Result) {
 	if d.err == nil && version != resultVersion && version != programVersion {
 		d.fail("result version %d, want %d or %d", version, resultVersion, programVersion)
 	}
+	return d.resultOf(version)
+}
+
+// resultOf reads what follows the version of a result.
+func (d *Decoder) resultOf(version byte) (r Result) {
 	r.Status = Status(d.U8())
 	if d.err == nil && r.Status != StatusOK && r.Status != StatusRefused {
 		d.fail("unknown status %d", r.Status)

@@ -91,7 +91,8 @@ func Open(path string, o Options) (*Server, error) {
 	}
 	connections := &links{journal: s.journal}
 	s.net = &transport{
-		Listen: o.Listen, Software: o.Software, Serve: s.serve, Warn: warn,
+		Listen: o.Listen, Software: o.Software, Serve: s.serve, ServeLegacy: s.serveLegacy,
+		Warn:      warn,
 		Addresses: settings.Addresses, Changed: connections.changed, Over: settings.Transport,
 	}
 	connect := s.net.Connect
@@ -136,6 +137,12 @@ func Open(path string, o Options) (*Server, error) {
 func (s *Server) serve(client juno.PublicKey, request []byte, reply func([]byte)) {
 	if r := s.serving(); r != nil {
 		r.Serve(client, request, reply)
+	}
+}
+
+func (s *Server) serveLegacy(client juno.PublicKey, request []byte, reply func([]byte)) {
+	if r := s.serving(); r != nil {
+		r.ServeLegacy(client, request, reply)
 	}
 }
 

@@ -33,6 +33,8 @@ type transport struct {
 	Changed func(wire.PeerStatus)
 	// Serve gets the requests of clients; nil: no clients.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
+	// ServeLegacy gets those of clients of release 5d3b088.
+	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// Warn, if not nil, is told of peers that cannot be reached, and why.
 	Warn func(text string)
 
@@ -111,7 +113,8 @@ func (w *transport) listen() error {
 	listen := w.ownAddress()
 	endpoint, err := listeners[w.Over](wire.Config{
 		Cluster: w.link.Cluster, ID: w.link.ID, Key: w.key, Software: w.Software, Listen: listen,
-		Deliver: w.link.Deliver, Serve: w.Serve, RequestBytesMax: rpc.FrameBytesMax,
+		Deliver: w.link.Deliver, Serve: w.Serve, ServeLegacy: w.ServeLegacy,
+		RequestBytesMax: rpc.FrameBytesMax,
 		OnChange: func(s wire.PeerStatus) {
 			if w.Changed != nil {
 				w.Changed(s)

@@ -31,6 +31,7 @@ type frameIn struct {
 	client juno.PublicKey
 	frame  []byte
 	reply  func([]byte)
+	legacy bool // see ServeLegacy
 }
 
 type frameQueue struct {

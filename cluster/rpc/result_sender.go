@@ -239,11 +239,31 @@ func (b *sheetBatch) send() {
 	if !ok {
 		return // between two epochs: clients ask again
 	}
-	b.server.signed.Add(1)
-	juno.SignAnswers(key, b.server.cfg.Cluster, b.sheets)
+	b.sendVersion(key, false)
+	b.sendVersion(key, true)
+}
+
+// sendVersion signs the sheets in one version, and sends them to the sessions that read it.
+func (b *sheetBatch) sendVersion(key juno.PrivateKey, legacy bool) {
+	reads := func(s *session) bool { return s.legacy == legacy }
+	var sheets []*juno.AnswerSheet
+	var to []sheetTarget
 	for i, t := range b.to {
+		if slices.ContainsFunc(t.sessions, reads) {
+			b.sheets[i].Legacy = legacy
+			sheets, to = append(sheets, b.sheets[i]), append(to, t)
+		}
+	}
+	if len(sheets) == 0 {
+		return
+	}
+	b.server.signed.Add(1)
+	juno.SignAnswers(key, b.server.cfg.Cluster, sheets)
+	for i, t := range to {
 		for _, s := range t.sessions {
-			s.send(t.number, &Answers{Sheet: b.sheets[i]})
+			if reads(s) {
+				s.send(t.number, &Answers{Sheet: sheets[i]})
+			}
 		}
 	}
 }

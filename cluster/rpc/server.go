@@ -73,9 +73,13 @@ func (s *Server) Close() {
 // it is kept and called later, from other goroutines, and must not block. Serve returns at once;
 // the frame is the server's from then on.
 func (s *Server) Serve(client juno.PublicKey, frame []byte, reply func([]byte)) {
-	if !s.intake.put(&frameIn{client, frame, reply}, s.wait.Go) {
-		h, _ := decodeHeader(juno.NewDecoder(frame))
-		reply(AppendResponse(nil, h, newError(CodeBusy)))
+	s.serve(&frameIn{client: client, frame: frame, reply: reply})
+}
+
+func (s *Server) serve(f *frameIn) {
+	if !s.intake.put(f, s.wait.Go) {
+		h, _ := decodeHeader(juno.NewDecoder(f.frame))
+		f.reply(AppendResponse(nil, h, newError(CodeBusy)))
 	}
 }
 
@@ -87,7 +91,7 @@ func (s *Server) handle(f *frameIn) {
 		f.reply(AppendResponse(nil, h, e))
 		return
 	}
-	c, refusal := s.session(sessionName{f.client, h.Session}, f.reply)
+	c, refusal := s.session(sessionName{f.client, h.Session}, f)
 	if refusal != nil {
 		f.reply(AppendResponse(nil, h, refusal))
 		return
@@ -105,7 +109,7 @@ func (s *Server) handle(f *frameIn) {
 }
 
 // session returns the session of that name, opened if need be, and notes that it was heard of.
-func (s *Server) session(name sessionName, reply func([]byte)) (*session, *Error) {
+func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
@@ -118,12 +122,15 @@ func (s *Server) session(name sessionName, reply func([]byte)) (*session, *Error
 		if full || len(s.byKey[key]) >= clientSessionsMax {
 			return nil, &Error{Code: CodeBusy, Text: "busy: too many sessions", Offset: -1}
 		}
-		c = &session{name: name, key: key, admin: admin, requests: make(map[uint64]*request)}
+		c = &session{
+			name: name, key: key, admin: admin, legacy: f.legacy,
+			requests: make(map[uint64]*request),
+		}
 		s.sessions[name] = c
 		s.byKey[key] = append(s.byKey[key], c)
 	}
 	c.mu.Lock()
-	c.reply, c.heard = reply, time.Now()
+	c.reply, c.heard = f.reply, time.Now()
 	c.mu.Unlock()
 	return c, nil
 }

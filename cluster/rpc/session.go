@@ -16,9 +16,10 @@ type sessionName struct {
 
 // session is one running client.
 type session struct {
-	name  sessionName
-	key   juno.KeyID
-	admin bool // of an administrator
+	name   sessionName
+	key    juno.KeyID
+	admin  bool // of an administrator
+	legacy bool // see ServeLegacy
 
 	mu       sync.Mutex
 	reply    func([]byte) // of the newest request: where the client is now

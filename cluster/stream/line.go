@@ -14,6 +14,7 @@ const answersMax = 8
 type line struct {
 	wake    Wake
 	session *wire.Session // nil until the hello is accepted; belongs to the executor
+	legacy  bool          // what the channel says of the other end, if it has a method Legacy
 
 	mu      sync.Mutex
 	answers [][]byte
@@ -29,6 +30,9 @@ func (l *line) Answer(frame []byte) {
 	l.mu.Unlock()
 	l.Schedule()
 }
+
+// Legacy tells the listener whose connection this is; see wire.Config.ServeLegacy.
+func (l *line) Legacy() bool { return l.legacy }
 
 // Schedule implements wire.Line.
 func (l *line) Schedule() { l.wake.Signal() }

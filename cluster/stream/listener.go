@@ -115,6 +115,9 @@ func (l *listener) serve(conn net.Conn) {
 		dismiss(conn)
 		return
 	}
+	if old, tells := channel.(interface{ Legacy() bool }); tells {
+		line.legacy = old.Legacy()
+	}
 	channel = &frames{Channel: channel}
 	socket.setLive()
 	done := make(chan struct{})

@@ -64,6 +64,9 @@ type Config struct {
 	// nothing once the client has disconnected. A response must not change afterwards. If Serve
 	// is nil, clients are refused.
 	Serve func(client juno.PublicKey, request []byte, reply func(response []byte))
+	// ServeLegacy, if not nil, takes the place of Serve for clients that connect as those of
+	// release 5d3b088 do: their Line has a method Legacy that returns true.
+	ServeLegacy func(client juno.PublicKey, request []byte, reply func(response []byte))
 	// OnChange, if not nil, is called when both connections to a peer are up, when one breaks,
 	// and when one fails for another reason than before; from the goroutine of Deliver.
 	OnChange func(PeerStatus)

@@ -93,7 +93,11 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 			l.Remove(s)
 			return
 		}
-		l.cfg.Serve(s.key, frame, s.reply)
+		if s.legacy {
+			l.cfg.ServeLegacy(s.key, frame, s.reply)
+		} else {
+			l.cfg.Serve(s.key, frame, s.reply)
+		}
 	case frame == nil || !s.authorized:
 		l.Gate.refuse(refusedFrame, nil, 0)
 	default:
@@ -192,6 +196,8 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	}
 	r := rolePeer
 	if h.Purpose == PurposeClient {
+		old, tells := line.(interface{ Legacy() bool })
+		s.legacy = tells && old.Legacy() && l.cfg.ServeLegacy != nil
 		s.use = l.uses[h.Key]
 		s.use.conns++
 		if r = roleClient; l.allowlist.lookup(h.Key).admin {

@@ -60,6 +60,7 @@ type channel struct {
 	wake   stream.Wake
 	side   side
 	shared curveKey // of this connection alone
+	legacy bool     // the other end has greeted as libzmq does
 
 	sent     uint64 // number of the last message to the other end
 	received uint64 // and of the last one from there

@@ -48,20 +48,29 @@ func newGreeting(server byte) (g [greetingBytes]byte) {
 // errForeign is a remote end that does not speak ZeroMQ, or not with CURVE.
 var errForeign = errors.New("it does not speak ZeroMQ 4 with CURVE encryption")
 
-// greet exchanges the greetings.
-func greet(conn net.Conn, server byte) error {
-	ours := newGreeting(server)
+// greet exchanges the greetings. The server listens first: libzmq sends its signature alone and
+// waits for that of the other end, and this package sends its greeting in one write.
+func (c *channel) greet(conn net.Conn) (err error) {
+	var theirs [greetingBytes]byte
+	have, ours := 0, newGreeting(0)
+	if c.side == serverSide {
+		if have, err = conn.Read(theirs[:]); err != nil {
+			return err
+		}
+		c.legacy, ours = have == versionAt, newGreeting(1)
+	}
 	if _, err := conn.Write(ours[:]); err != nil {
 		return err
 	}
-	var theirs [greetingBytes]byte
-	if _, err := io.ReadFull(conn, theirs[:1]); err != nil {
-		return err
+	if have == 0 {
+		if have, err = io.ReadFull(conn, theirs[:1]); err != nil {
+			return err
+		}
 	}
 	if theirs[0] != ours[0] { // whoever speaks something else may say no more
 		return errForeign
 	}
-	if _, err := io.ReadFull(conn, theirs[1:]); err != nil {
+	if _, err := io.ReadFull(conn, theirs[have:]); err != nil {
 		return err
 	}
 	if theirs[9]&1 == 0 || theirs[versionAt] < 3 ||
@@ -70,6 +79,10 @@ func greet(conn net.Conn, server byte) error {
 	}
 	return nil
 }
+
+// Legacy reports whether the client connected through libzmq. Release 5d3b088 is the only one that
+// does, and nothing else that its clients send tells them from those of ddd072e.
+func (c *channel) Legacy() bool { return c.legacy }
 
 // The commands of the handshake, each after the length of its name, and their lengths (ZeroMQ
 // RFC 26). What they carry is
@@ -198,7 +211,7 @@ func (h *handshaker) Accept(
 	_ context.Context, conn net.Conn, wake stream.Wake, admit func(wire.HandshakeKey) error,
 ) (stream.Channel, wire.HandshakeKey, error) {
 	c := newChannel(conn, wake, serverSide)
-	if err := greet(conn, 1); err != nil {
+	if err := c.greet(conn); err != nil {
 		return nil, curveKey{}, err
 	}
 	hello, err := c.readCommand(commandHello, helloBytes, helloBytes)
@@ -271,7 +284,7 @@ func (h *handshaker) Connect(
 	_ context.Context, conn net.Conn, wake stream.Wake, server wire.HandshakeKey,
 ) (stream.Channel, error) {
 	c := newChannel(conn, wake, clientSide)
-	if err := greet(conn, 0); err != nil {
+	if err := c.greet(conn); err != nil {
 		return nil, err
 	}
 	ours, err := newPair()

@@ -66,9 +66,6 @@ func checkReceipt(t *testing.T, client program, c *cluster, index string, verifi
 func TestNodeByNode(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
-		if r == "5d3b088" {
-			t.Skip("its clients cannot read version 3 of signed results")
-		}
 		c := newCluster(t, old)
 		c.start(t, old, 1, 2, 3, 4)
 		openAccounts(t, old, c)
@@ -95,9 +92,6 @@ func TestNodeByNode(t *testing.T) {
 func TestReleasedClientAcrossEpochs(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
 		old, c := r.program(t), r.cluster(t)
-		if r == "5d3b088" {
-			t.Skip("its clients cannot read version 3 of signed results")
-		}
 		c.start(t, current(t), fixtureNodes...)
 		old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
 		checkReceipt(t, old, c, "17", old, current(t))
