@@ -47,6 +47,10 @@ type ImportOptions struct {
 	StateBytesMax int64
 	// Progress, which may be nil, is told how many elements and entries were taken in.
 	Progress func(n uint64)
+	// TrustState accepts a state that one node of several has signed and no quorum has certified,
+	// as in the default exports of clusters of release 5d3b088. All other checks apply, and the
+	// verdict goes on saying that the state is not proven.
+	TrustState bool
 }
 
 // Import makes a ledger of an export in path, which must be empty or absent. Everything is verified
@@ -70,7 +74,7 @@ func ImportFrom(
 	ctx context.Context, path string, o ImportOptions, read func(to snapshot.Receiver) error,
 ) (info ImportInfo, err error) {
 	i := &importer{
-		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys,
+		ctx: ctx, fsys: vfs.OS{}, path: path, keys: o.Keys, trust: o.TrustState,
 		audit: files.NewExportAudit(files.Options{
 			Pinned: o.Pinned, Known: o.Known, SkipSignatures: true, SkipReplay: true,
 			StateBytesMax: o.StateBytesMax, StateKept: true,
@@ -96,6 +100,7 @@ type importer struct {
 	fsys  vfs.FS
 	path  string
 	keys  string
+	trust bool
 	audit *files.ExportAudit
 	dir   *datadir.Directory
 	room  *room
@@ -221,10 +226,48 @@ func (i *importer) Record(r juno.Record) error {
 // End implements snapshot.Receiver.
 func (i *importer) End() error { return errors.Join(i.audit.End(), i.openLog()) }
 
-// finish writes what is left, if everything in the export is proven.
+// accept returns why the export must not be imported. It is a *verify.ClaimError if only the proof
+// of the state is missing.
+func (i *importer) accept() error {
+	v := i.info.Verdict
+	if v.Verified() {
+		return nil
+	}
+	var claim *verify.ClaimError
+	if !errors.As(v.Missing, &claim) {
+		return errors.New(v.Problem())
+	}
+	for n := range v.Findings {
+		if f := &v.Findings[n]; !f.OK {
+			return fmt.Errorf("%s; %s", v.Problem(), f)
+		}
+	}
+	if !i.trust {
+		return claim
+	}
+	// The ledger opens only a snapshot whose signer it knows.
+	members, err := verify.FromGenesis(i.dir.Genesis, i.info.Cluster)
+	if err == nil {
+		err = members.ExtendAll(i.audit.Epochs())
+	}
+	if err != nil {
+		return err
+	}
+	ring, err := members.NodeKeys()
+	if err != nil {
+		return err
+	}
+	if err := i.state.manifest.Check(ring); err != nil {
+		return fmt.Errorf("the export does not show whose key signed its state; export again, or "+
+			"use the export of a founding node with its first key: %w", err)
+	}
+	return nil
+}
+
+// finish writes what is left, if the export is accepted.
 func (i *importer) finish() error {
-	if problem := i.info.Verdict.Problem(); problem != "" {
-		return fmt.Errorf("import: %w: %s", ErrNotProven, problem)
+	if err := i.accept(); err != nil {
+		return fmt.Errorf("import: %w: %w", ErrNotProven, err)
 	}
 	if err := i.flush(); err != nil {
 		return err

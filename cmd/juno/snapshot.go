@@ -86,14 +86,26 @@ func setupExportLedger(set *flag.FlagSet) cli.Action {
 	}
 }
 
+// unprovenExportAdvice is for an export in which nothing is wrong, and whose state lacks a proof.
+const unprovenExportAdvice = "Default exports of clusters of release 5d3b088 are like this. " +
+	"Export again from an upgraded node. If this file is all you have and you trust its source: " +
+	"juno snapshot import --trust-state"
+
 func setupImport(set *flag.FlagSet) cli.Action {
+	trust := set.Bool("trust-state", false,
+		"accept a state that one node has signed and no quorum has certified")
 	return importFlags(set, func(
 		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
 	) error {
+		o.TrustState = *trust
 		return takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
 			embedded.ImportInfo, error,
 		) {
-			return embedded.Import(ctx, words[0], words[1], o)
+			info, err := embedded.Import(ctx, words[0], words[1], o)
+			if errors.As(err, new(*verify.ClaimError)) {
+				err = fmt.Errorf("%w. %s", err, unprovenExportAdvice)
+			}
+			return info, err
 		})
 	})
 }
@@ -241,6 +253,9 @@ func printImport(c cli.Console, path string, info embedded.ImportInfo) {
 	}
 	fmt.Fprintf(c.Out, "ledger %s%s in %s, up to %d/%s\n", info.Cluster, pinned, path,
 		info.Tip.Index, info.Tip.Hash)
+	if missing := info.Verdict.Missing; missing != nil {
+		fmt.Fprintf(c.Out, "trusted, not proven: %s\n", juno.Clean(missing.Error()))
+	}
 	if info.State > 0 {
 		fmt.Fprintf(c.Out, "it holds no history before %d: AS OF an earlier index is an error\n",
 			info.State)

@@ -156,7 +156,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 	if err != nil {
 		return err
 	}
-	return report(c, path, verdict, v.format, time.Since(started))
+	return report(c, path, kind, verdict, v.format, time.Since(started))
 }
 
 // parsePin reads the hash of the ledger that somebody expects; empty stands for any.
@@ -295,7 +295,8 @@ func verifyPath(
 
 // report prints the findings and turns them into an exit code.
 func report(
-	c cli.Console, path string, v *verify.Verdict, format string, took time.Duration,
+	c cli.Console, path string, kind pathKind, v *verify.Verdict, format string,
+	took time.Duration,
 ) error {
 	switch {
 	case format == "json":
@@ -313,6 +314,10 @@ func report(
 				v.Ledger,
 				took)
 		} else {
+			if kind == kindCarrier && errors.As(v.Missing, new(*verify.ClaimError)) {
+				fmt.Fprintf(c.Out, "not proven: nothing wrong was found, but no quorum has "+
+					"certified the state. %s\n", unprovenExportAdvice)
+			}
 			if assumed := v.Assumed(); assumed != "" {
 				if v.Witnessed == nil {
 					assumed += " (--known)"

@@ -112,10 +112,10 @@ func TestExports(t *testing.T) {
 					dir := filepath.Join(t.TempDir(), "imported")
 					if r == "5d3b088" && prefix+name == "cluster-tail" {
 						importUnproven(t, export, dir)
-						return
+					} else {
+						verifies(t, export, ledger, "")
+						current(t).run(t, "snapshot", "import", export, dir)
 					}
-					verifies(t, export, ledger, "")
-					current(t).run(t, "snapshot", "import", export, dir)
 					sameRows(t, []string{dir}, want)
 				})
 			}
@@ -129,6 +129,7 @@ func importUnproven(t *testing.T, export, dir string) {
 	if got := current(t).try(t, "snapshot", "import", export, dir); got.code != 3 {
 		t.Fatalf("import of an unproven state: exit code %d, want 3: %v", got.code, got.err)
 	}
+	current(t).run(t, "snapshot", "import", "--trust-state", export, dir)
 }
 
 func TestCluster(t *testing.T) {

@@ -142,13 +142,18 @@ func (x *ExportAudit) Manifest(m *snapshot.Manifest) error {
 		x.memory = audit.NewMemory(x.options.roomFor(nil))
 		x.audit.State = x.memory
 	}
-	base, err := (&States{members: x.members}).Prove(m)
+	states := &States{members: x.members}
+	base, err := states.Prove(m)
 	var claim *verify.ClaimError
 	switch {
 	case err == nil:
 		v.Base = base
 	case errors.As(err, &claim):
 		v.Missing = err
+		if err := states.checkSigner(m); err != nil {
+			x.found = append(x.found, bad(checkSnapshot, m.Pos.Index,
+				"the signature of "+m.Node.String(), "another one", err))
+		}
 	default:
 		x.found = append(x.found, bad(checkSnapshot, m.Pos.Index, "a proof of its state",
 			"one that is not", err))
@@ -255,10 +260,12 @@ func (x *ExportAudit) Verdict(err error) (*verify.Verdict, error) {
 		v.Proven = x.auditor.Proven()
 	}
 	x.options.judgeKnown(v, x.known, x.knows)
+	// A state without entries lacks only its proof, which Missing says: nothing in it is wrong.
+	onlyClaimed := v.Missing != nil && v.Held == v.Start
 	if err != nil {
 		v.Findings = append(v.Findings, bad(checkFile, x.tip.Index+1, "a complete export",
 			"a damaged one", err))
-	} else if v.Head() != v.Held { // rule: export-head
+	} else if v.Head() != v.Held && !onlyClaimed { // rule: export-head
 		newest := "none that is valid"
 		if v.Head().Index > 0 {
 			newest = "the newest is of " + v.Head().String()

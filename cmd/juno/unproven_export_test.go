@@ -1,0 +1,51 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno/internal/cli"
+)
+
+// TestUnprovenExport: a default export of a cluster of 5d3b088 is not proven, which is no forgery,
+// and can be imported on trust.
+func TestUnprovenExport(t *testing.T) {
+	top := unpackOld(t, "cluster")
+	file, dir := filepath.Join(top, "part.juno"), filepath.Join(top, "imported")
+	wantNothing := func() {
+		t.Helper()
+		if _, err := os.Stat(dir); !errors.Is(err, os.ErrNotExist) {
+			t.Fatalf("a refused import left a directory: %v", err)
+		}
+	}
+	for _, args := range [][]string{{"verify", file}, {"snapshot", "import", file, dir}} {
+		code, out, _ := runOld(args...)
+		for _, want := range []string{"not proven", "Export again", "--trust-state"} {
+			if code != cli.ExitVerify || !strings.Contains(out, want) ||
+				strings.Contains(out, "NOT what was written") {
+				t.Errorf("%s: exit code %d, want %q:\n%s", args[0], code, want, out)
+			}
+		}
+	}
+	wantNothing()
+
+	// Trust waives the certificate, and no other check.
+	trusted := []string{"snapshot", "import", "--trust-state"}
+	other := "1234" + strings.Repeat("0", 60)
+	wantOld(t, cli.ExitVerify, "BAD", append(trusted, file, dir, "--ledger", other)...)
+	wantOld(t, cli.ExitVerify, "BAD", append(trusted, file, dir, "--known", "407/"+other)...)
+	wantOld(t, cli.ExitVerify, "whose key signed",
+		append(trusted, filepath.Join(top, "rotated.juno"), dir)...)
+	wantNothing()
+
+	wantOld(t, cli.ExitOK, "trusted, not proven", append(trusted, file, dir)...)
+	const balances = "SELECT name, currency, balance FROM accounts ORDER BY 1, 2"
+	_, want, _ := runOld("shell", filepath.Join(top, "node2"), "-c", balances)
+	if code, got, says := runOld("shell", dir, "-c", balances); code != cli.ExitOK || got != want {
+		t.Errorf("exit code %d: %s\ngot\n%s\nwant\n%s", code, says, got, want)
+	}
+	wantOld(t, cli.ExitVerify, "node1's word only", "verify", dir)
+}
