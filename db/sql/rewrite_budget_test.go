@@ -98,3 +98,16 @@ func TestLargeStatementsRun(t *testing.T) {
 		}
 	}
 }
+
+// TestFlatteningIsBounded: SQLite substitutes the expression of a subquery for every use of its
+// column. The rewriter cannot know where it will; SQLite's memory limit ends such a statement.
+func TestFlatteningIsBounded(t *testing.T) {
+	e := newLedger().engine(t, Options{})
+	_, err := ask(e, chainOf("coalesce(x, x, x, x) x", 30)+" SELECT x FROM a30")
+	if err == nil || !strings.Contains(err.Error(), "needs more memory") {
+		t.Errorf("got %v, want an error about memory", err)
+	}
+	if got, err := ask(e, "SELECT 1"); got != "1\n" || err != nil {
+		t.Errorf("afterwards: %q, %v", got, err)
+	}
+}
