@@ -92,9 +92,37 @@ func TestNodeByNode(t *testing.T) {
 func TestReleasedClientAcrossEpochs(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
 		old, c := r.program(t), r.cluster(t)
+		if r == "5d3b088" {
+			t.Skip("its clients cannot be told that the fixture's nodes have moved")
+		}
 		c.start(t, current(t), fixtureNodes...)
 		old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")
 		checkReceipt(t, old, c, "17", old, current(t))
+	})
+}
+
+// A released client gets its results without accusing a current node, before and after a change of
+// the membership, and a receipt from before the change.
+func TestReleasedClientAfterRotation(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		old, now := r.program(t), current(t)
+		c := newCluster(t, old)
+		c.start(t, now, 1, 2, 3, 4)
+		openAccounts(t, old, c)
+		pay := func() {
+			t.Helper()
+			got := old.try(t, append([]string{
+				"shell", "--format", "json", "-c", "transfer(alice->bob, 1 USD)",
+			}, c.as("alice")...)...)
+			if got.err != nil || got.stderr != "" {
+				t.Fatalf("payment: %+v", got)
+			}
+		}
+		pay()
+		early := old.shell(t, c.as("alice"), "transfer(alice->bob, 1 USD)")[0][0]["log_index"]
+		now.run(t, "node", "rotate", c.node(2), "--connect", c.dir)
+		pay()
+		checkReceipt(t, old, c, fmt.Sprint(early), old, now)
 	})
 }
 
