@@ -204,18 +204,27 @@ const modeReasonBytesMax = 1024
 // Canonical bytes, the payload of an entry of type EntryMode: version (1), halted (1), nonce
 // (uvarint, above that of every mode change before it), reason (text), approvals of
 // administrators (count, then key id (8) and signature (64) each, ascending by key id, over
-// everything before the count).
+// everything before the count). An upgrade has version 2, and Rules (1) in place of halted.
 type ModeChange struct {
 	Halted    bool
 	Nonce     uint64
 	Reason    string // for people; may be empty
 	Approvals []Approval
+	// Rules, if not 0, makes the change an upgrade to that rules version, at least RulesJournal.
+	// Like a resume, it ends a halt with a lower nonce. It is ignored if Halted is set.
+	Rules uint8
 }
 
-const modeChangeVersion = 1
+const (
+	modeChangeVersion = 1
+	upgradeVersion    = 2
+)
 
 func (m *ModeChange) body() []byte {
 	b := AppendBool([]byte{modeChangeVersion}, m.Halted)
+	if m.Rules != 0 && !m.Halted {
+		b = []byte{upgradeVersion, m.Rules}
+	}
 	return AppendText(AppendUvarint(b, m.Nonce), m.Reason)
 }
 
@@ -230,8 +239,17 @@ func (m *ModeChange) Payload() []byte { return appendApprovals(m.body(), m.Appro
 // ParseModeChange reads the payload of an entry of type EntryMode.
 func ParseModeChange(payload []byte) (*ModeChange, error) {
 	d := NewDecoder(payload)
-	d.Version(modeChangeVersion, "mode change")
-	m := &ModeChange{Halted: d.Bool(), Nonce: d.Uvarint(), Reason: d.Text(modeReasonBytesMax)}
+	m := &ModeChange{}
+	if len(payload) > 0 && payload[0] == upgradeVersion {
+		d.Version(upgradeVersion, "upgrade")
+		if m.Rules = d.U8(); m.Rules < RulesJournal {
+			d.Fail("upgrade to rules version %d", m.Rules)
+		}
+	} else {
+		d.Version(modeChangeVersion, "mode change")
+		m.Halted = d.Bool()
+	}
+	m.Nonce, m.Reason = d.Uvarint(), d.Text(modeReasonBytesMax)
 	m.Approvals = d.approvals(adminsMax)
 	if err := d.Done(); err != nil {
 		return nil, fmt.Errorf("mode change: %w", err)
@@ -245,6 +263,10 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 	if m.Nonce <= newest {
 		return fmt.Errorf("mode change %d: change %d was made already; use a higher number",
 			m.Nonce, newest)
+	}
+	if m.Rules > RulesVersion() {
+		return fmt.Errorf("upgrade to rules version %d, this program knows %d", m.Rules,
+			RulesVersion())
 	}
 	return checkApprovals(present, cluster, KindMode, m.body(), m.Approvals)
 }

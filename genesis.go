@@ -25,8 +25,8 @@ type Genesis struct {
 	Open    bool
 	Config  EpochConfig
 	Clients []ClientKey // in this order; every name once
-	// Contracts is the version of the rules by which the ledger runs programs and moves money, for
-	// ever; 0: it runs none until an operator enables them, by those of version 1.
+	// Contracts is the rules version that the ledger begins with; ModeChange.Rules raises it. With
+	// 0 the ledger runs no programs until an operator enables them, which gives version 1.
 	Contracts uint8
 }
 
@@ -34,11 +34,17 @@ const (
 	genesisVersion = 1
 	// programsVersion is that of a genesis with contracts, which end it.
 	programsVersion = 2
-	// ContractsVersion is the newest version of the rules of contracts.
+	// ContractsVersion is the rules version that introduced genesis version 2. New ledgers get
+	// RulesVersion.
 	ContractsVersion = 2
 	// ContractsMovable is the version since which no amount moves that is not Movable.
 	ContractsMovable = 2
+	// RulesJournal is the rules version since which a ledger executes LanguageJournal.
+	RulesJournal = 3
 )
+
+// RulesVersion returns the newest rules version that this program executes.
+func RulesVersion() uint8 { return RulesJournal }
 
 const genesisTag = "juno1/genesis"
 
@@ -115,9 +121,9 @@ func (g *Genesis) Check() error {
 		return fmt.Errorf("genesis: epoch %d created at %d, want epoch 0 and a time after 1970",
 			g.Config.Epoch, g.Created)
 	}
-	if g.Contracts > ContractsVersion {
-		return fmt.Errorf("genesis: contracts of version %d, this program knows %d", g.Contracts,
-			ContractsVersion)
+	if g.Contracts > RulesVersion() {
+		return fmt.Errorf("genesis: rules version %d, this program knows %d", g.Contracts,
+			RulesVersion())
 	}
 	names := make(map[string]bool, len(g.Clients))
 	for _, c := range g.Clients {

@@ -29,8 +29,56 @@ var adminVerbs = []string{
 	VerbInputQuery, VerbContracts,
 }
 
-// DetectLanguage returns the language that a text is written in. It looks at the text alone, so
-// that the writer of a command and all who execute it agree.
+// journalVerbs are the first words of commands in LanguageJournal.
+var journalVerbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "Group"}
+
+// CommandLanguage returns the language to sign a text with. It differs from DetectLanguage in two
+// ways: it knows LanguageJournal, and a CodeMark in a string or a comment of a journal command or a
+// program does not end a memo.
+func CommandLanguage(text string) Language {
+	trimmed := strings.TrimLeft(text, Blanks)
+	word := trimmed
+	if i := strings.IndexAny(word, Blanks+`"{`); i >= 0 {
+		word = word[:i]
+	}
+	marked := strings.Contains(trimmed, CodeMark)
+	switch {
+	case slices.Contains(journalVerbs, word) && (!marked || marksAreText(trimmed, false)):
+		return LanguageJournal
+	case marked && (trimmed[0] == '(' || trimmed[0] == ';') && marksAreText(trimmed, true):
+		return LanguageHopper
+	}
+	return DetectLanguage(text)
+}
+
+// marksAreText reports whether every CodeMark of s is in a string or a comment, and all strings and
+// parentheses are closed. Outside of parentheses only a program has comments.
+func marksAreText(s string, program bool) bool {
+	depth, quoted, comment := 0, false, false
+	for i := 0; i < len(s); i++ {
+		switch c := s[i]; {
+		case comment:
+			comment = c != '\n'
+		case quoted && c == '\\':
+			i++
+		case c == '"':
+			quoted = !quoted
+		case quoted:
+		case c == ';':
+			comment = program || depth > 0
+		case c == '(':
+			depth++
+		case c == ')':
+			depth--
+		case c == '\\' || strings.HasPrefix(s[i:], CodeMark):
+			return false
+		}
+	}
+	return !quoted && depth == 0
+}
+
+// DetectLanguage returns the language of a text as rules versions 0 to 2 define it, for ever. To
+// sign a command, use CommandLanguage.
 func DetectLanguage(text string) Language {
 	trimmed := strings.TrimLeft(text, Blanks)
 	if strings.HasPrefix(trimmed, VerbTransfer) {

@@ -86,6 +86,18 @@ const (
 	CodeRange    Code = "E-RANGE"       // a number outside what is allowed there
 )
 
+// The refusals that RulesJournal adds.
+const (
+	CodeBalance   Code = "E-BALANCE"   // postings do not sum to zero in a currency
+	CodeReference Code = "E-REFERENCE" // a reference was used for other content, or not at all
+	CodeReversed  Code = "E-REVERSED"  // the entry was reversed already
+	CodePeriod    Code = "E-PERIOD"    // the books are closed for the date, or cannot be yet
+	CodeStatus    Code = "E-STATUS"    // an account is frozen or closed, or cannot be closed
+	CodeCeiling   Code = "E-CEILING"   // the balance would rise above its ceiling
+	CodeName      Code = "E-NAME"      // a new name has invisible characters, or looks like another
+	CodeConflict  Code = "E-CONFLICT"  // a precondition of a group does not hold
+)
+
 const (
 	resultVersion  = 1
 	programVersion = 2 // of the result of a program

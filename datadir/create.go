@@ -223,7 +223,7 @@ type creation struct {
 func (c *creation) makeGenesis() (err error) {
 	o := &c.options
 	g := &juno.Genesis{
-		Created: o.Created, Open: o.Open, Contracts: juno.ContractsVersion,
+		Created: o.Created, Open: o.Open, Contracts: juno.RulesVersion(),
 		Config: juno.EpochConfig{
 			FirstLeader: 1, CheckpointEvery: o.CheckpointEvery,
 		},

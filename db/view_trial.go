@@ -31,7 +31,7 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 		return nil, err
 	}
 	c := juno.Command{
-		Key: records[0].ID, Language: juno.DetectLanguage(command), Text: command,
+		Key: records[0].ID, Language: juno.CommandLanguage(command), Text: command,
 	}
 	t, err := v.apply().Try(pointView{v.l.store, v.at}, next, records, &c)
 	if err != nil {

@@ -106,7 +106,7 @@ func (w *World) makeGenesis() {
 		})
 	}
 	if w.plan.Contracts {
-		g.Contracts = juno.ContractsVersion
+		g.Contracts = juno.RulesVersion()
 	}
 	for i := range uint32(w.plan.Clients) + 1 {
 		g.Clients = append(g.Clients, juno.ClientKey{

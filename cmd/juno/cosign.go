@@ -171,7 +171,7 @@ func (t *terms) begun(
 		return nil, nil, err
 	}
 	c = &juno.Command{
-		Language: juno.DetectLanguage(text), Text: text, Request: request, Gas: t.gas,
+		Language: juno.CommandLanguage(text), Text: text, Request: request, Gas: t.gas,
 	}
 	var ids []juno.KeyID
 	var here []juno.PrivateKey

@@ -7,6 +7,7 @@ import (
 	"juno/db/hopper"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/journal"
 	"juno/shell"
 )
 
@@ -37,7 +38,7 @@ func (languages) Detect(text string) shell.Detection {
 		strings.HasPrefix(text, "/*") {
 		return shell.Detection{}
 	}
-	language := juno.DetectLanguage(text)
+	language := juno.CommandLanguage(text)
 	program := language == juno.LanguageHopper
 	if program && !strings.HasPrefix(text, "(") && !strings.HasPrefix(text, ";") {
 		return shell.Detection{}
@@ -61,7 +62,14 @@ func openBrackets(text string) int {
 // Misread implements shell.Text. The reader is the ledger's own. What another version may
 // understand is the ledger's to refuse.
 func (languages) Misread(text string) *juno.Result {
-	_, refusal := state.Parse(juno.DetectLanguage(text), text)
+	language := juno.CommandLanguage(text)
+	if language == juno.LanguageJournal {
+		if _, err := journal.Parse(text); err != nil && err.Code == juno.CodeSyntax {
+			return &juno.Result{Status: juno.StatusRefused, Code: err.Code, Message: err.Error()}
+		}
+		return nil
+	}
+	_, refusal := state.Parse(language, text)
 	if refusal == nil || refusal.Code != juno.CodeSyntax {
 		return nil
 	}

@@ -58,6 +58,9 @@ func (b *books) entry(e *juno.Entry, r *juno.Result) error {
 }
 
 func (b *books) post(name, currency string, amount juno.Amount, index juno.Index) error {
+	if name == state.TransitAccount {
+		return nil // it has no balance; the sums of the currencies cover it
+	}
 	before, _, _, err := b.holds(name, currency)
 	if err != nil {
 		return err

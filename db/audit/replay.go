@@ -70,8 +70,8 @@ func (r *replay) begin(view state.View, o *Options) error {
 	slices.SortFunc(r.recorded, func(a, b RecordedState) int {
 		return cmp.Compare(a.Index, b.Index)
 	})
-	for _, kind := range []byte(state.Kinds) {
-		err := view.Scan([]byte{kind}, nil, func(key, value []byte) bool {
+	for _, kind := range state.AllKinds() {
+		err := view.Scan([]byte{byte(kind)}, nil, func(key, value []byte) bool {
 			r.hash.Add(key, value)
 			return true
 		})

@@ -69,7 +69,8 @@ func (m *machine) debit(pos Pos, in context, name, currency string, amount Rat) 
 	m.checkAmount(pos, currency, m.currency(pos, currency), amount)
 	m.demand(pos, a.Guard, in, "debit account "+name)
 	left := subRat(m.balance(pos, name, currency), amount)
-	if a.Floor && left.sign() < 0 { // rule: amount-funds
+	short := a.Floor && left.sign() < 0 && !m.mayOverdraw(pos, name, currency, left)
+	if short { // rule: amount-funds
 		m.fail(pos, CodeFunds, "account %s has no %s %s: %s are missing", name, amount.decimal(),
 			currency, negRat(left).decimal())
 	}
@@ -134,12 +135,13 @@ func vaultOf(name string) (module string, ok bool) {
 
 // createAccount makes an account with a guard. The name of a key, k: and its digits, is an account
 // that this key alone may debit, for ever: whoever pays it needs to ask nobody.
-func (m *machine) createAccount(pos Pos, name string, g *Guard) {
+func (m *machine) createAccount(pos Pos, in context, name string, g *Guard) {
 	m.checkName(pos, name)
 	m.checkPrincipal(pos, name, g)
 	if m.read(pos, Item{Kind: ItemAccount, Name: name}) != nil {
 		m.fail(pos, CodeExists, "account %q exists", name)
 	}
+	m.claim(pos, in, Item{Kind: ItemAccount, Name: name})
 	m.write(pos, Item{Kind: ItemAccount, Name: name}, &Account{Guard: g, Floor: true},
 		int64(len(name))+g.bytes())
 	m.did(pos, Op{Kind: OpAccount, Account: name, Value: g})
@@ -175,6 +177,8 @@ func (m *machine) defineGuard(pos Pos, in context, name string, g *Guard) {
 	item := Item{Kind: ItemGuard, Name: name}
 	if old, ok := m.read(pos, item).(*Guard); ok {
 		m.demand(pos, old, in, "change the guard "+name)
+	} else {
+		m.claim(pos, in, item)
 	}
 	m.write(pos, item, g, int64(len(name))+g.bytes())
 	m.did(pos, Op{Kind: OpGuard, Name: name, Value: g})
@@ -183,7 +187,7 @@ func (m *machine) defineGuard(pos Pos, in context, name string, g *Guard) {
 // scaleMax bounds the decimal places of a currency.
 const scaleMax = juno.MinorScaleMax
 
-func (m *machine) defineCurrency(pos Pos, code string, scale Int, g *Guard) {
+func (m *machine) defineCurrency(pos Pos, in context, code string, scale Int, g *Guard) {
 	places, ok := scale.Int64()
 	if !ok || places > scaleMax {
 		m.fail(pos, CodeRange, "%s decimal places, at most %d", scale, scaleMax)
@@ -196,6 +200,7 @@ func (m *machine) defineCurrency(pos Pos, code string, scale Int, g *Guard) {
 	if m.read(pos, Item{Kind: ItemCurrency, Name: code}) != nil {
 		m.fail(pos, CodeExists, "currency %q exists", code)
 	}
+	m.claim(pos, in, Item{Kind: ItemCurrency, Name: code})
 	c := &Currency{Scale: int(places), Issuer: g}
 	m.write(pos, Item{Kind: ItemCurrency, Name: code}, c, int64(len(code))+g.bytes())
 	m.did(pos, Op{Kind: OpCurrency, Currency: code, Value: g})

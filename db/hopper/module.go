@@ -178,6 +178,8 @@ func (m *machine) deploy(f *Form, text string) {
 					"is %s", name, old.Guard)
 		}
 		before, next.Version = m.module(f.Pos, name), old.Version+1
+	} else {
+		m.claim(f.Pos, context{}, item)
 	}
 	next.Guard = m.run(f.List[2], typeGuard).(*Guard)
 

@@ -29,6 +29,7 @@ var guardFunctions = []builtIn{
 		}, "one of the keys signed",
 	},
 	{"(guard-ref (name Text)) Guard", 2, func(m *machine, pos Pos, _ context, args []Value) Value {
+		m.checkDefined(pos, text(args[0]))
 		return m.namedGuard(pos, GuardRef, text(args[0]))
 	}, "the guard with that name lets through, as it is then"},
 	{
@@ -213,8 +214,9 @@ var ledgerFunctions = []builtIn{
 		"(payable? (name Text)) Bool ledger", 5,
 		func(m *machine, pos Pos, _ context, args []Value) Value {
 			a, ok := m.read(pos, Item{Kind: ItemAccount, Name: text(args[0])}).(*Account)
-			return Bool(ok && a.Vault == "" && !strings.HasPrefix(text(args[0]), systemPrefix))
-		}, "whether deposit! can pay it: it exists, and is no vault",
+			return Bool(ok && a.Vault == "" && !strings.HasPrefix(text(args[0]), systemPrefix) &&
+				m.isOpen(text(args[0])))
+		}, "whether deposit! can pay it: it exists, is open, and is no vault",
 	},
 	{
 		"(guard-of (account Text)) Guard ledger", 5,
@@ -224,8 +226,8 @@ var ledgerFunctions = []builtIn{
 	},
 	{
 		"(create-account! (name Text) (guard Guard)) Unit", 60,
-		func(m *machine, pos Pos, _ context, args []Value) Value {
-			m.createAccount(pos, text(args[0]), args[1].(*Guard))
+		func(m *machine, pos Pos, in context, args []Value) Value {
+			m.createAccount(pos, in, text(args[0]), args[1].(*Guard))
 			return Unit{}
 		}, "makes an account, which never falls below zero",
 	},
@@ -245,8 +247,8 @@ var ledgerFunctions = []builtIn{
 	},
 	{
 		"(define-currency! (code Text) (places Nat) (issuer Guard)) Unit", 60,
-		func(m *machine, pos Pos, _ context, args []Value) Value {
-			m.defineCurrency(pos, text(args[0]), args[1].(Int), args[2].(*Guard))
+		func(m *machine, pos Pos, in context, args []Value) Value {
+			m.defineCurrency(pos, in, text(args[0]), args[1].(Int), args[2].(*Guard))
 			return Unit{}
 		}, "makes a currency with so many decimal places",
 	},

@@ -33,7 +33,7 @@ func calledCommand(text string) (command string, ok bool) {
 	}
 	command = strings.Trim(text[l.pos:], ";"+juno.Blanks)
 	return command, strings.HasPrefix(command, "(") ||
-		command != "" && juno.DetectLanguage(command) != juno.LanguageHopper
+		command != "" && juno.CommandLanguage(command) != juno.LanguageHopper
 }
 
 // calls reads CALL name(arguments).

@@ -1,5 +1,7 @@
 package state
 
+import "juno/internal/journal"
+
 // View is the state right before an entry: the elements that all earlier entries left behind.
 type View interface {
 	// Get returns the value of an element, nil if there is none. The bytes stay unchanged until
@@ -28,7 +30,8 @@ type Effects struct {
 	// Ops holds the movements of money, in order; they are those of Operations.
 	Ops []Op
 
-	arena []byte
+	statements []journal.Applied // of a command of juno.LanguageJournal
+	arena      []byte
 }
 
 // Reset empties the effects and keeps their memory.
@@ -36,4 +39,5 @@ func (fx *Effects) Reset() {
 	clear(fx.Writes)
 	clear(fx.Ops)
 	fx.Writes, fx.Ops, fx.arena = fx.Writes[:0], fx.Ops[:0], fx.arena[:0]
+	fx.statements = fx.statements[:0]
 }

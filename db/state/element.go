@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // Kind is the first byte of an element's key and says what its value is.
@@ -29,10 +30,18 @@ const (
 	// r | module | 0 | table | 0 | key: a record, or none where it was deleted
 	KindRow   Kind = 'r'
 	KindParam Kind = 'x' // x | name: a parameter of the ledger
+
+	// Since juno.RulesJournal.
+	kindBooks     Kind = journal.BooksKind
+	kindReference Kind = journal.ReferenceKind
+	kindClaim     Kind = 's' // s | class (1) | name: see claims.go
 )
 
-// Kinds are all of them, in the order of their keys.
+// Kinds are those of rules version 2, in the order of their keys. AllKinds has those of today.
 const Kinds = "abceghjkmprwx"
+
+// AllKinds returns the kinds of elements, in the order of their keys.
+func AllKinds() []Kind { return []Kind("abceghjklmnprswx") }
 
 // Admits reports whether what may be appended to the log depends on elements of the kind
 // (LoadPrefix). Of the others there can be far more than fit into memory.
@@ -64,7 +73,7 @@ const (
 	IssuanceAccount = hopper.Issuance
 	// TransitAccount stands for money that a program has taken out of an account and not yet put
 	// into another one. It is empty before and after every command, so it has no element.
-	TransitAccount = "sys:transit"
+	TransitAccount = journal.Transit
 	// DefaultCurrency is the currency of the prototype's commands: ISO 4217's "no currency". It
 	// exists from the genesis on and has no fixed scale.
 	DefaultCurrency = "XXX"
@@ -154,7 +163,7 @@ type ElementKey struct {
 	Currency string     // currency, or currency of a balance
 	Key      juno.KeyID // key record
 	Table    string     // row; Name is its module
-	Row      string     // row
+	Row      string     // row; or a reference, whose client is Name
 }
 
 // ParseKey takes the key of an element apart. It accepts exactly what the Append functions give
@@ -180,11 +189,17 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		account, currency, found := bytes.Cut(rest, []byte{separator})
 		k.Name, k.Currency = string(account), string(currency)
 		ok = found && validName(account) && juno.ValidCurrency(currency)
+	case kindReference:
+		reference, client, found := bytes.Cut(rest, []byte{separator})
+		k.Name, k.Row = string(client), string(reference)
+		ok = found && validName(reference) && validName(client)
+	case kindClaim:
+		ok = len(rest) > 0
 	case KindCurrency:
 		k.Currency, ok = string(rest), juno.ValidCurrency(rest)
 	case KindKey:
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
-	case KindConfig, KindLedger, KindMode, KindProgress:
+	case KindConfig, KindLedger, KindMode, KindProgress, kindBooks:
 		ok = len(rest) == 0
 	}
 	if !ok {

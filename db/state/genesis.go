@@ -22,6 +22,9 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 		return nil, err
 	}
 	progress := Progress{Time: g.Created, Trace: genesisTrace(g.ID())}
+	if g.Contracts >= juno.RulesJournal {
+		progress.quiet = 1
+	}
 	all := []Element{
 		{keyConfig, juno.AppendConfig(nil, &g.Config)},
 		{keyLedger, AppendLedger(nil, &Ledger{Cluster: g.ID(), Open: g.Open, Created: g.Created})},

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // slot is one account, in the currency of the command that touches it.
@@ -17,6 +18,7 @@ type slot struct {
 	floor   bool
 	public  bool
 	guard   *hopper.Guard // instead of owner and public, of accounts that a program made
+	terms   *journal.Terms
 
 	before  []byte // value of the balance element before the command
 	balance Balance
@@ -42,16 +44,25 @@ func (r *run) execute(st *Statement) (juno.Result, error) {
 	case VerbContracts:
 		err = r.enableContracts()
 	}
+	if err == nil {
+		err = r.checkSlots(st.Currency)
+	}
 	if err != nil {
-		refusal, ok := errors.AsType[*Refusal](err)
-		if !ok {
-			return juno.Result{}, err
-		}
-		r.fx.Ops = r.fx.Ops[:0]
-		return refusal.Result(), nil
+		return r.refused(err)
 	}
 	r.writeSlots(st.Currency)
 	return result, nil
+}
+
+// refused discards what the command did, and returns a *Refusal as its result. Any other error is
+// one of the view.
+func (r *run) refused(err error) (juno.Result, error) {
+	refusal, ok := errors.AsType[*Refusal](err)
+	if !ok {
+		return juno.Result{}, err
+	}
+	r.fx.Reset()
+	return refusal.Result(), nil
 }
 
 // writeSlots turns what the command did to accounts into writes.
@@ -97,12 +108,12 @@ func (r *run) slot(name, currency string) (int, error) {
 		return 0, err
 	}
 	if value != nil {
-		account, owner, err := decodeAccount(value)
+		account, owner, err := decodeAccount(value, r.m.terms)
 		if err != nil {
 			return 0, err
 		}
 		s.exists, s.owner, s.floor, s.public = true, owner, account.Floor, account.Public
-		s.guard = account.Guard
+		s.guard, s.terms = account.Guard, account.terms
 		if s.before, err = r.view.Get(AppendBalanceKey(r.m.key[:0], name, currency)); err != nil {
 			return 0, err
 		}
@@ -129,15 +140,7 @@ func (r *run) open() (bool, error) {
 // currency looks a currency up and refuses an amount that is finer than it allows, and signers who
 // issue it and may not.
 func (r *run) currency(code string, amount juno.Amount, issues bool) error {
-	value, err := r.view.Get(AppendCurrencyKey(r.m.key[:0], code))
-	if err != nil {
-		return err
-	}
-	if value == nil {
-		return refuse(juno.CodeCurrency, "no currency %s; an operator makes it with "+
-			"CreateCurrency %s 2", code, code)
-	}
-	c, err := ParseCurrency(value)
+	c, err := r.readCurrency(code)
 	if err != nil {
 		return err
 	}
@@ -154,6 +157,18 @@ func (r *run) currency(code string, amount juno.Amount, issues bool) error {
 			code, c.Scale, amount)
 	}
 	return r.movable(code, amount)
+}
+
+func (r *run) readCurrency(code string) (Currency, error) {
+	value, err := r.view.Get(AppendCurrencyKey(r.m.key[:0], code))
+	if err != nil {
+		return Currency{}, err
+	}
+	if value == nil {
+		return Currency{}, refuse(juno.CodeCurrency, "no currency %s; an operator makes it with "+
+			"CreateCurrency %s 2", code, code)
+	}
+	return ParseCurrency(value)
 }
 
 // movable refuses amounts that could make a balance too large for the payments of others, in
@@ -206,15 +221,19 @@ func (r *run) mayDebit(s *slot) error {
 		if ok, err := r.satisfied(s.guard); ok || err != nil {
 			return err
 		}
+	} else if s.public || string(s.owner) == r.client {
+		return nil
+	}
+	return r.refuseDebit(s)
+}
+
+func (r *run) refuseDebit(s *slot) *Refusal {
+	if s.guard != nil {
 		return refuse(juno.CodeAuth, "the signers may not debit account %s; its guard is %s",
-			s.name,
-			s.guard)
+			s.name, s.guard)
 	}
-	if !s.public && string(s.owner) != r.client {
-		return refuse(juno.CodeAuth, "account %s belongs to %s, %s may not debit it",
-			s.name, s.owner, r.client)
-	}
-	return nil
+	return refuse(juno.CodeAuth, "account %s belongs to %s, %s may not debit it",
+		s.name, s.owner, r.client)
 }
 
 // endpoint returns the slot of one end of a hop. In a ledger that is open, transfer(…) makes the
@@ -234,7 +253,7 @@ func (r *run) endpoint(name string, st *Statement) (int, error) {
 		return 0, refuse(juno.CodeAccount, "no account %s; make it with CreateAccount", name)
 	}
 	r.create(i, true)
-	return i, nil
+	return i, r.admitAccount(name, r.client)
 }
 
 // create makes the account of a slot, owned by the signer.
@@ -252,8 +271,10 @@ func (r *run) move(source, target int, op *Op) error {
 		return refuseRange(op.Source, op)
 	}
 	if from.floor && left.Sign() < 0 {
-		return refuse(juno.CodeFunds, "%s holds %s %s, %s too little to pay %s",
-			op.Source, from.balance.Amount, op.Currency, left.Neg(), op.Amount)
+		change := balanceChange{op.Source, op.Currency, from.balance.Amount, left, true, from.terms}
+		if err := r.checkFloor(&change); err != nil {
+			return err
+		}
 	}
 	from.balance.Amount = left
 	to := &r.m.slots[target]
@@ -319,8 +340,7 @@ func (r *run) createAccount(st *Statement) error {
 	if reserved(name) {
 		return refuseReserved(name)
 	}
-	key := AppendAccountKey(r.m.key[:0], name)
-	value, err := r.view.Get(key)
+	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
 	if err != nil {
 		return err
 	}
@@ -331,11 +351,14 @@ func (r *run) createAccount(st *Statement) error {
 	if err != nil {
 		return err
 	}
+	if err := r.admitAccount(name, r.client); err != nil {
+		return err
+	}
 	account := Account{
 		Owner: r.client, Floor: !open, Public: open,
 		Created: r.entry.Index, Opened: r.entry.Time,
 	}
-	r.fx.write(key, nil, AppendAccount(r.m.value[:0], &account))
+	r.fx.write(AppendAccountKey(r.m.key[:0], name), nil, AppendAccount(r.m.value[:0], &account))
 	return nil
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // signersMax bounds the decoded keys that a machine keeps; beyond it, it starts over.
@@ -23,6 +24,12 @@ type Machine struct {
 	key     []byte // each key is used up before the next one is made
 	value   []byte // likewise
 	hashed  []byte
+
+	staged  staged
+	command journal.Command
+	changes []balanceChange
+	terms   termsCache
+	clients map[string]juno.KeyID // a key that each of them was seen to have
 
 	interpreter *hopper.Interpreter // made when a program comes
 }
@@ -40,6 +47,8 @@ const scratchBytes = 1024
 func NewMachine() *Machine {
 	return &Machine{
 		signers: make(map[juno.KeyID]*signer),
+		terms:   make(termsCache),
+		clients: make(map[string]juno.KeyID),
 		key:     make([]byte, 0, scratchBytes),
 		value:   make([]byte, 0, scratchBytes),
 	}
@@ -203,12 +212,35 @@ func (r *run) command() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
-	return r.statement(&c)
+	result, err := r.statement(&c)
+	if r.progress.Journal() && len(r.fx.Writes) > 0 {
+		r.progress.quiet = r.entry.Index + 1
+	}
+	return result, err
 }
 
 // statement does what the text of a command says.
 func (r *run) statement(c *juno.Command) (juno.Result, error) {
+	if c.Language == juno.LanguageJournal && r.progress.Journal() {
+		return r.journal(c)
+	}
 	st, refusal := ParseInto(c.Language, c.Text, r.m.route)
+	switch {
+	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust: // the same under all rules
+	case r.progress.Journal():
+		if language := juno.CommandLanguage(c.Text); language != c.Language {
+			if strings.Trim(c.Text, juno.Blanks) != "" {
+				return refuseLanguage(language, c.Language).Result(), nil
+			}
+		} else if language == juno.LanguageHopper && isProgram(c.Text) {
+			return r.program(c)
+		}
+	case c.Language == juno.LanguageHoplite && adjustsWithMemo(c.Text):
+		refusal = needsUpgrade
+	case refusal != nil && refusal.Code == juno.CodeLanguage &&
+		juno.CommandLanguage(c.Text) != juno.DetectLanguage(c.Text):
+		refusal = needsUpgrade
+	}
 	if refusal != nil {
 		return r.other(c, refusal)
 	}
@@ -218,11 +250,9 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 
 // other runs what parse has no verb for, or refuses it where the ledger runs no programs.
 func (r *run) other(c *juno.Command, refusal *Refusal) (juno.Result, error) {
-	text := strings.TrimLeft(c.Text, juno.Blanks)
 	if refusal.Code != juno.CodeLanguage || c.Language == juno.LanguageAdmin ||
 		juno.DetectLanguage(c.Text) != c.Language ||
-		c.Language == juno.LanguageHopper && !strings.HasPrefix(text, "(") &&
-			!strings.HasPrefix(text, ";") { // a word that is no verb
+		c.Language == juno.LanguageHopper && !isProgram(c.Text) { // a word that is no verb
 		return refusal.Result(), nil
 	}
 	if version, err := r.contracts(); err != nil || version == 0 {
@@ -230,6 +260,16 @@ func (r *run) other(c *juno.Command, refusal *Refusal) (juno.Result, error) {
 	}
 	return r.program(c)
 }
+
+// isProgram reports whether a text begins as a program does.
+func isProgram(text string) bool {
+	text = strings.TrimLeft(text, juno.Blanks)
+	return strings.HasPrefix(text, "(") || strings.HasPrefix(text, ";")
+}
+
+// needsUpgrade refuses, under earlier rules, what only juno.RulesJournal executes.
+var needsUpgrade = refuse(juno.CodeLanguage, "this command needs rules version %d: an "+
+	"administrator raises the ledger to it with juno upgrade", juno.RulesJournal)
 
 func (r *run) batchHead() (juno.Result, error) {
 	h, err := juno.ParseBatchHead(r.entry.Payload)

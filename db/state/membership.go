@@ -72,7 +72,7 @@ func (r *run) config() (juno.Result, error) {
 	return accepted, nil
 }
 
-// mode halts or resumes, which Prefix judged.
+// mode halts, resumes or upgrades, which Prefix judged.
 func (r *run) mode() (juno.Result, error) {
 	c, err := juno.ParseModeChange(r.entry.Payload)
 	if err != nil {
@@ -84,5 +84,8 @@ func (r *run) mode() (juno.Result, error) {
 	}
 	mode := Mode{Halted: c.Halted, Nonce: c.Nonce, Set: r.entry.Index}
 	r.fx.write(keyMode, before, AppendMode(r.m.value[:0], mode))
+	if c.Rules != 0 {
+		return accepted, r.upgrade(c.Rules)
+	}
 	return accepted, nil
 }

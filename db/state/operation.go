@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // OpKind says what a movement of money is.
@@ -50,6 +51,13 @@ func Operations(c *juno.Command, r *juno.Result) []Op {
 	if r.Status != juno.StatusOK {
 		return nil
 	}
+	if c.Language == juno.LanguageJournal {
+		statements, err := journal.Executed(c.Text, r)
+		if err != nil {
+			return nil
+		}
+		return appendJournalOps(nil, statements)
+	}
 	if r.Gas != 0 {
 		did, err := hopper.ParseEffects([]byte(r.Program))
 		if err != nil {
@@ -81,12 +89,33 @@ func (st *Statement) AppendOps(ops []Op) []Op {
 	case VerbAdjust:
 		op := Op{
 			Kind: OpIssue, Source: IssuanceAccount, Target: st.Accounts[0],
-			Currency: st.Currency, Amount: st.Amount.Abs(),
+			Currency: st.Currency, Amount: st.Amount.Abs(), Memo: st.Memo,
 		}
 		if st.Amount.Sign() < 0 {
 			op.Kind, op.Source, op.Target = OpRedeem, op.Target, op.Source
 		}
 		ops = append(ops, op)
+	}
+	return ops
+}
+
+// appendJournalOps appends the payments of journal entries, numbered from 0.
+func appendJournalOps(ops []Op, statements []journal.Applied) []Op {
+	var few [4]journal.Transfer
+	for i := range statements {
+		e := &statements[i].Entry
+		for _, t := range journal.AppendTransfers(few[:0], e.Postings) {
+			op := Op{
+				Number: len(ops), Source: t.Source, Target: t.Target, Currency: t.Currency,
+				Amount: t.Amount, Label: e.Reference, Memo: e.Memo,
+			}
+			if t.Source == IssuanceAccount {
+				op.Kind = OpIssue
+			} else if t.Target == IssuanceAccount {
+				op.Kind = OpRedeem
+			}
+			ops = append(ops, op)
+		}
 	}
 	return ops
 }

@@ -33,8 +33,7 @@ func ParseInto(language juno.Language, text string, accounts []string) (Statemen
 		return Statement{}, refuse(juno.CodeSyntax, "empty command")
 	}
 	if found := juno.DetectLanguage(text); found != language {
-		return Statement{}, refuse(juno.CodeLanguage,
-			"the text is in language %d, the command says %d", found, language)
+		return Statement{}, refuseLanguage(found, language)
 	}
 	st := Statement{Accounts: accounts[:0], Currency: DefaultCurrency}
 	var r *Refusal
@@ -53,6 +52,11 @@ func ParseInto(language juno.Language, text string, accounts []string) (Statemen
 		return Statement{}, r
 	}
 	return st, nil
+}
+
+func refuseLanguage(found, signed juno.Language) *Refusal {
+	return refuse(juno.CodeLanguage, "the text is in language %d, the command says %d", found,
+		signed)
 }
 
 // noVerb refuses what only a ledger with contracts may understand; see (*run).other.

@@ -15,12 +15,23 @@ func (st *Statement) parseHoplite(text string) *Refusal {
 			st.Memo, s.rest = data, program
 		}
 		if !s.take(juno.VerbTransfer) {
+			if adjustsWithMemo(text) {
+				return st.parseAdmin(s.rest)
+			}
 			st.Verb = VerbPrimitive
 			return st.parsePrimitive(&s)
 		}
 	}
 	st.Verb = VerbTransfer
 	return st.parseRoute(&s)
+}
+
+// adjustsWithMemo reports whether a text is an AdjustAccount after a memo, which ledgers execute
+// since juno.RulesJournal.
+func adjustsWithMemo(text string) bool {
+	_, command, _ := strings.Cut(text, juno.CodeMark)
+	whole, rest := scanner{text}, scanner{command}
+	return !whole.take(juno.VerbTransfer) && rest.word() == juno.VerbAdjust
 }
 
 // parseRoute reads what stands after "transfer(".

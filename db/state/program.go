@@ -65,27 +65,49 @@ func contractsValue(version uint8) []byte {
 
 // program runs what no verb is: a command in Hopper, or a program of the prototype.
 func (r *run) program(c *juno.Command) (juno.Result, error) {
+	language, memo, text := c.Language, "", c.Text
+	if data, program, found := strings.Cut(text, juno.CodeMark); found &&
+		language == juno.LanguageHoplite {
+		memo, text = data, program
+		if r.progress.Journal() && juno.CommandLanguage(text) == juno.LanguageHopper {
+			language = juno.LanguageHopper
+		}
+	}
+	out, err := r.interpret(language, memo, text, int64(min(c.Gas, hopper.GasMax)))
+	if err != nil {
+		return juno.Result{}, err
+	}
+	r.fx.Ops = ProgramOps(r.fx.Ops, out.Ops, memo)
+	return r.outcome(out, juno.ResultTextBytesMax), nil
+}
+
+// interpret runs a program and, unless it fails, stages what it changed.
+func (r *run) interpret(
+	language juno.Language, memo, text string, gas int64,
+) (out *hopper.Outcome, err error) {
 	env, err := r.env()
 	if err != nil {
-		return juno.Result{}, err
+		return nil, err
 	}
-	env.Gas = int64(min(c.Gas, hopper.GasMax))
-	text := c.Text
-	if data, program, found := strings.Cut(text, juno.CodeMark); found &&
-		c.Language == juno.LanguageHoplite {
-		env.Data, text = data, program
-	}
-	var out *hopper.Outcome
-	view := &programView{run: r}
-	if c.Language == juno.LanguageHoplite {
-		out, err = r.m.programs().ExecHoplite(view, env, text, DefaultCurrency)
+	env.Gas, env.Data = gas, memo
+	r.stage()
+	if language == juno.LanguageHoplite {
+		out, err = r.m.programs().ExecHoplite(r.programState(), env, text, DefaultCurrency)
 	} else {
-		out, err = r.m.programs().Exec(view, env, text)
+		out, err = r.m.programs().Exec(r.programState(), env, text)
 	}
 	if err != nil {
-		return juno.Result{}, err
+		return nil, err
 	}
-	return r.outcome(out, env.Data)
+	for i := 0; i < len(out.Diff) && err == nil; i++ {
+		if err = r.checkItem(&out.Diff[i], text); err == nil {
+			err = r.writeItem(&out.Diff[i])
+		}
+	}
+	if refusal, ok := errors.AsType[*Refusal](err); ok {
+		out.Err, err = atStart(refusal.Code, refusal.Message), nil
+	}
+	return out, err
 }
 
 // env says what a program knows of its entry and of who signed it.
@@ -162,23 +184,23 @@ func (m *Machine) programs() *hopper.Interpreter {
 	return m.interpreter
 }
 
-// outcome turns what a program did into a result and into effects.
-func (r *run) outcome(out *hopper.Outcome, memo string) (juno.Result, error) {
+// outcome turns what a program did into a result. If that is a refusal, it discards the effects.
+func (r *run) outcome(out *hopper.Outcome, valueBytesMax int) juno.Result {
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
 	effects := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}
 	if out.Err == nil {
 		short := true
 		if out.Value != (hopper.Unit{}) {
-			result.Value, short = hopper.FormatWithin(out.Value, juno.ResultTextBytesMax)
+			result.Value, short = hopper.FormatWithin(out.Value, valueBytesMax)
 		}
 		if !short {
-			out.Err = tooLong(juno.CodeSize, "the value is too long for an answer")
+			out.Err = atStart(juno.CodeSize, "the value is too long for an answer")
 		}
 	}
 	r.m.hashed = hopper.AppendEffects(append(r.m.hashed[:0], effectsTag...), effects)
 	record := r.m.hashed[len(effectsTag):]
 	if out.Err == nil && len(record) > hopper.EffectsBytesMax {
-		out.Err = tooLong(hopper.CodeWrites, fmt.Sprintf("what the command does needs %d bytes, "+
+		out.Err = atStart(hopper.CodeWrites, fmt.Sprintf("what the command does needs %d bytes, "+
 			"at most %d: change less, or in several commands", len(record), hopper.EffectsBytesMax))
 	}
 	if e := out.Err; e != nil {
@@ -188,20 +210,15 @@ func (r *run) outcome(out *hopper.Outcome, memo string) (juno.Result, error) {
 	}
 	result.Effects = sha256.Sum256(r.m.hashed)
 	if out.Err != nil {
-		return result, nil
+		r.fx.Reset()
+		return result
 	}
 	result.Program = string(record)
-	r.fx.Ops = ProgramOps(r.fx.Ops, out.Ops, memo)
-	for i := range out.Diff {
-		if err := r.writeItem(&out.Diff[i]); err != nil {
-			return juno.Result{}, err
-		}
-	}
-	return result, nil
+	return result
 }
 
-// tooLong says that a command did more than can be kept.
-func tooLong(code juno.Code, message string) *hopper.Error {
+// atStart is an error of a program as a whole.
+func atStart(code juno.Code, message string) *hopper.Error {
 	at := hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1}
 	return &hopper.Error{Code: code, Pos: at, Message: message}
 }

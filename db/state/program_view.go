@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"strings"
 
+	"juno"
 	"juno/db/hopper"
 )
 
@@ -79,11 +80,7 @@ func parseItem(i hopper.Item, value []byte) (hopper.Value, error) {
 		return hopper.RatOfAmount(b.Amount), err
 	case hopper.ItemCurrency:
 		c, err := ParseCurrency(value)
-		issuer := c.Guard
-		if issuer == nil {
-			issuer = hopper.OperatorGuard()
-		}
-		return &hopper.Currency{Scale: int(c.Scale), Issuer: issuer}, err
+		return &hopper.Currency{Scale: int(c.Scale), Issuer: c.IssueGuard()}, err
 	case hopper.ItemModule:
 		return hopper.ParseModule(value)
 	}
@@ -106,6 +103,9 @@ func (a *Account) DebitGuard() *hopper.Guard {
 	}
 	return hopper.ClientGuard(a.Owner)
 }
+
+// IssueGuard returns who may issue the currency.
+func (c *Currency) IssueGuard() *hopper.Guard { return cmp.Or(c.Guard, hopper.OperatorGuard()) }
 
 // writeItem turns a change that a program made into one of an element.
 func (r *run) writeItem(c *hopper.Change) error {
@@ -136,30 +136,16 @@ func (r *run) writeItem(c *hopper.Change) error {
 	case *hopper.Module:
 		after = hopper.AppendModule(nil, v)
 	case hopper.Rat:
-		if after, err = balanceAfter(r.m.value[:0], before, v); err != nil {
-			return err
+		amount, err := v.Amount()
+		if err != nil {
+			return errAmount
 		}
+		return r.putBalance(key, before, amount)
 	default:
 		after = hopper.AppendValue(nil, v)
 	}
-	r.fx.write(key, before, after)
+	r.m.staged.put(key, before, after)
 	return nil
-}
-
-// balanceAfter appends the value of a balance that was before.
-func balanceAfter(b, before []byte, to hopper.Rat) ([]byte, error) {
-	var last Balance
-	if before != nil {
-		var err error
-		if last, err = ParseBalance(before); err != nil {
-			return nil, err
-		}
-	}
-	amount, err := to.Amount()
-	if err != nil {
-		return nil, errAmount
-	}
-	return AppendBalance(b, Balance{Amount: amount, Changes: last.Changes + 1}), nil
 }
 
 // validModule reports whether a name can be that of a module.
@@ -170,4 +156,7 @@ func validModule(name string) bool {
 
 // Contracts shows a state as programs see it, for whoever tries them: nothing of what they do
 // remains.
-func Contracts(v View) hopper.State { return &programView{run: &run{m: NewMachine(), view: v}} }
+func Contracts(v View) hopper.State {
+	r, _ := NewMachine().trial(v, &juno.Entry{}) // a view that fails will fail the program, too
+	return r.programState()
+}

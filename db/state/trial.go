@@ -17,10 +17,11 @@ type Trial struct {
 func (m *Machine) Try(
 	view View, e *juno.Entry, signers []*juno.KeyRecord, c *juno.Command,
 ) (*Trial, error) {
-	r := run{
-		m: m, view: view, entry: e, fx: &Effects{}, signer: signers[0],
-		cosigners: signers[1:], client: signers[0].Subject,
+	r, err := m.trial(view, e)
+	if err != nil {
+		return nil, err
 	}
+	r.signer, r.cosigners, r.client = signers[0], signers[1:], signers[0].Subject
 	result, err := r.statement(c)
 	if err != nil {
 		return nil, err
@@ -29,7 +30,7 @@ func (m *Machine) Try(
 	if result.Status != juno.StatusOK {
 		return t, nil
 	}
-	if result.Gas != 0 {
+	if result.Gas != 0 && c.Language != juno.LanguageJournal {
 		did, err := hopper.ParseEffects([]byte(result.Program))
 		if err == nil {
 			t.Effects = *did
@@ -39,11 +40,17 @@ func (m *Machine) Try(
 	if st, refusal := Parse(c.Language, c.Text); refusal == nil {
 		t.Ops = st.Did()
 	}
+	for i := range r.fx.statements {
+		t.Ops = append(t.Ops, r.fx.statements[i].Operations()...)
+	}
 	for i := range r.fx.Writes {
 		w := &r.fx.Writes[i]
 		key, err := ParseKey(w.Key)
 		if err != nil {
 			return nil, err
+		}
+		if key.Kind == kindBooks || key.Kind == kindReference || key.Kind == kindClaim {
+			continue // no items of programs
 		}
 		change, err := ItemChange(key.item(), w.Before, w.After)
 		if err != nil {
@@ -52,6 +59,17 @@ func (m *Machine) Try(
 		t.Diff = append(t.Diff, change)
 	}
 	return t, nil
+}
+
+// trial returns a run of which nothing remains. The view need not have the session elements, so
+// "expect unchanged" holds in it.
+func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
+	r := &run{m: m, view: view, entry: e, fx: &Effects{}}
+	version, err := r.contracts()
+	if version >= juno.RulesJournal {
+		r.progress.quiet = 1
+	}
+	return r, err
 }
 
 // item returns the item of programs that an element is.
@@ -96,7 +114,11 @@ func (m *Machine) Call(
 	view View, e *juno.Entry, function string, args []juno.Value,
 ) (juno.Value, error) {
 	env := hopper.Env{Time: hopper.Time(e.Time) * 1000, Index: e.Index}
-	out, err := m.programs().Call(&programView{run: &run{m: m, view: view}}, &env, function, args)
+	r, err := m.trial(view, e)
+	if err != nil {
+		return juno.Value{}, err
+	}
+	out, err := m.programs().Call(r.programState(), &env, function, args)
 	if err != nil {
 		return juno.Value{}, err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // Values of elements. Each has one encoding; a parser accepts nothing else. All but Balance begin
@@ -26,17 +27,29 @@ type Account struct {
 	// and the module whose vault it is.
 	Guard *hopper.Guard
 	Vault string
+
+	terms *journal.Terms // set by Open and SetAccount; nil if neither has touched the account
+}
+
+// Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md says;
+// nil if neither Open nor SetAccount has touched it.
+func (a *Account) Terms() []byte {
+	if a.terms == nil {
+		return nil
+	}
+	return journal.AppendTerms(nil, a.terms)
 }
 
 const (
 	accountFloor   = 1
 	accountPublic  = 2
 	accountGuarded = 4
+	accountTerms   = 8
 )
 
 // AppendAccount appends the canonical bytes of a: version (1), flags (1: bit 0 floor, bit 1
-// public, bit 2 guarded), created (uvarint), opened (uvarint), owner (text); if it is guarded vault
-// (text) and guard (hopper.AppendValue).
+// public, bit 2 guarded, bit 3 terms), created (uvarint), opened (uvarint), owner (text); its terms
+// if it has any (length-prefixed); if it is guarded vault (text) and guard (hopper.AppendValue).
 func AppendAccount(b []byte, a *Account) []byte {
 	flags := byte(0)
 	if a.Floor {
@@ -48,9 +61,15 @@ func AppendAccount(b []byte, a *Account) []byte {
 	if a.Guard != nil {
 		flags |= accountGuarded
 	}
+	if a.terms != nil {
+		flags |= accountTerms
+	}
 	b = juno.AppendUvarint(append(b, valueVersion, flags), uint64(a.Created))
 	b = juno.AppendUvarint(b, uint64(a.Opened))
-	if b = juno.AppendText(b, a.Owner); a.Guard != nil {
+	if b = juno.AppendText(b, a.Owner); a.terms != nil {
+		b = juno.AppendBytes(b, a.Terms())
+	}
+	if a.Guard != nil {
 		b = hopper.AppendValue(juno.AppendText(b, a.Vault), a.Guard)
 	}
 	return b
@@ -58,23 +77,28 @@ func AppendAccount(b []byte, a *Account) []byte {
 
 // ParseAccount reads what AppendAccount wrote.
 func ParseAccount(value []byte) (Account, error) {
-	a, owner, err := decodeAccount(value)
+	a, owner, err := decodeAccount(value, nil)
 	a.Owner = string(owner)
 	return a, err
 }
 
 // decodeAccount is ParseAccount without a copy of the owner's name: it runs twice per transfer.
-func decodeAccount(value []byte) (a Account, owner []byte, err error) {
+func decodeAccount(value []byte, known termsCache) (a Account, owner []byte, err error) {
 	d := juno.NewDecoder(value)
 	d.Version(valueVersion, "account")
 	flags := d.U8()
-	if flags > accountFloor|accountPublic|accountGuarded {
+	if flags > accountFloor|accountPublic|accountGuarded|accountTerms {
 		d.Fail("account with flags %d", flags)
 	}
 	a.Floor, a.Public = flags&accountFloor != 0, flags&accountPublic != 0
 	a.Created, a.Opened = juno.Index(d.Uvarint()), millis(d)
 	if owner = d.Bytes(juno.NameBytesMax); !utf8.Valid(owner) {
 		d.Fail("owner %q", owner)
+	}
+	if flags&accountTerms != 0 {
+		if a.terms, err = known.parse(d.Bytes(d.Rest())); err != nil {
+			d.Fail("terms: %v", err)
+		}
 	}
 	if flags&accountGuarded != 0 {
 		a.Vault = d.Text(juno.NameBytesMax)
@@ -224,12 +248,29 @@ type Progress struct {
 	// both 0 between batches.
 	BatchHead juno.Index
 	BatchLeft int
+
+	// quiet is 1 more than the index of the newest command that changed an element, or of the entry
+	// that brought juno.RulesJournal. It is 0 under earlier rules.
+	quiet juno.Index
 }
 
+// progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
+// know these rules cannot load a state that has it.
+const progressJournalVersion = 2
+
+// Journal reports whether the ledger follows juno.RulesJournal.
+func (p *Progress) Journal() bool { return p.quiet != 0 }
+
 // AppendProgress appends the canonical bytes of p: version (1), index (uvarint), time (uvarint),
-// trace (32), batch head (uvarint), batch left (uvarint).
+// trace (32), batch head (uvarint), batch left (uvarint). Version 2 has, after the version, the
+// index since which no command changed an element (uvarint).
 func AppendProgress(b []byte, p *Progress) []byte {
-	b = juno.AppendUvarint(append(b, valueVersion), uint64(p.Index))
+	if p.Journal() {
+		b = juno.AppendUvarint(append(b, progressJournalVersion), uint64(p.quiet))
+	} else {
+		b = append(b, valueVersion)
+	}
+	b = juno.AppendUvarint(b, uint64(p.Index))
 	b = append(juno.AppendUvarint(b, uint64(p.Time)), p.Trace[:]...)
 	return juno.AppendUvarint(juno.AppendUvarint(b, uint64(p.BatchHead)), uint64(p.BatchLeft))
 }
@@ -237,7 +278,14 @@ func AppendProgress(b []byte, p *Progress) []byte {
 // ParseProgress reads what AppendProgress wrote.
 func ParseProgress(value []byte) (p Progress, err error) {
 	d := juno.NewDecoder(value)
-	d.Version(valueVersion, "progress")
+	if len(value) > 0 && value[0] == progressJournalVersion {
+		d.Version(progressJournalVersion, "progress")
+		if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
+			d.Fail("progress of version 2 without an index")
+		}
+	} else {
+		d.Version(valueVersion, "progress")
+	}
 	p.Index, p.Time, p.Trace = juno.Index(d.Uvarint()), millis(d), d.Hash()
 	p.BatchHead, p.BatchLeft = juno.Index(d.Uvarint()), d.Count(juno.BatchCommandsMax)
 	if (p.BatchHead == 0) != (p.BatchLeft == 0) || p.BatchHead > p.Index {

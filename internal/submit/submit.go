@@ -47,7 +47,7 @@ const (
 func Commands(texts []string) ([]juno.Command, error) {
 	commands := make([]juno.Command, len(texts))
 	for i, t := range texts {
-		commands[i] = juno.Command{Language: juno.DetectLanguage(t), Text: t, Request: 1}
+		commands[i] = juno.Command{Language: juno.CommandLanguage(t), Text: t, Request: 1}
 		err := commands[i].Check()
 		if err == nil {
 			err = checkNewAccount(t)

@@ -30,7 +30,10 @@ var arrows = map[string]string{
 	"db/hopper/hoplite":        ".",
 	"db/hopper/script":         ". db/hopper",
 	"contracts":                "",
-	"db/state":                 ". db/hopper",
+	"internal/iso4217":         "",
+	"internal/lookalike":       "",
+	"internal/journal":         ". db/hopper",
+	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
 	"db/sql":                   ". internal/heap",
 	"internal/heap":            "",
 	"db/audit":                 ". db/state verify",
@@ -107,7 +110,7 @@ var testArrows = map[string]string{
 // pure lists the rooms that are functions of their inputs: the same inputs give the same bytes
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
-	postgres/dialect postgres/system verify`)
+	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.
@@ -143,6 +146,8 @@ var tenancies = []tenancy{
 	// A handshake of TLS signs with a node's key, and nothing that the ledger holds.
 	{room: "cluster/tls", module: "crypto/ed25519", file: "cluster/tls/identity.go"},
 	{room: ".", module: "golang.org/x/text", file: "names.go"},
+	{room: "internal/lookalike", module: "golang.org/x/text"},
+	{room: "internal/lookalike", module: "github.com/mtibben/confusables"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},

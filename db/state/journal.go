@@ -1,0 +1,174 @@
+package state
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// journalOpsMax bounds the operations of the programs and reversals of one command: as many as the
+// effects of a result can hold.
+const journalOpsMax = 10_000
+
+// journalRun is the execution of one command of juno.LanguageJournal.
+type journalRun struct {
+	*run
+	parsed *journal.Command
+	group  *journal.Digest // of the command, if it is a group
+	gas    int64           // for all its programs together
+	did    hopper.Outcome  // of its programs and reversals
+}
+
+// errProgram ends a command whose program failed; journalRun.did says why.
+var errProgram = errors.New("the program failed")
+
+// journal executes a command atomically, or refuses it and changes nothing.
+func (r *run) journal(c *juno.Command) (juno.Result, error) {
+	j := journalRun{
+		run: r, parsed: &r.m.command, gas: hopper.GasDefault,
+		did: hopper.Outcome{Value: hopper.Unit{}},
+	}
+	if err := j.parsed.Parse(c.Text); err != nil {
+		return refuse(err.Code, "%v", err).Result(), nil
+	}
+	if c.Gas != 0 {
+		j.gas = int64(min(c.Gas, hopper.GasMax))
+	}
+	r.stage()
+	first, err := j.repeats()
+	if first != nil {
+		return first.Replay(), nil
+	}
+	if err == nil {
+		err = j.statements()
+	}
+	if err != nil && err != errProgram {
+		return r.refused(err)
+	}
+	r.fx.Ops = appendJournalOps(r.fx.Ops, r.fx.statements)
+	if err == nil && len(j.did.Ops) == 0 {
+		return accepted, nil
+	}
+	return r.outcome(&j.did, journal.ValueBytesMax), nil
+}
+
+func (j *journalRun) statements() error {
+	if err := j.checkExpectations(); err != nil {
+		return err
+	}
+	if j.parsed.Reference != "" {
+		err := j.putReference(j.parsed.Reference, &journal.Reference{Content: *j.group})
+		if err != nil {
+			return err
+		}
+	}
+	for i := range j.parsed.Statements {
+		st := journal.Applied{Statement: j.parsed.Statements[i]}
+		j.fx.statements = append(j.fx.statements, st)
+		if err := j.step(i, &j.fx.statements[i]); err != nil {
+			return j.located(i, err)
+		}
+	}
+	return nil
+}
+
+func (j *journalRun) step(i int, st *journal.Applied) error {
+	switch st.Verb {
+	case journal.Open:
+		return j.openAccount(&st.Account)
+	case journal.SetAccount:
+		return j.setAccount(&st.Account)
+	case journal.CloseBooks:
+		return j.closeBooks(st.Through)
+	}
+	return j.book(i, st)
+}
+
+// located says in a refusal which statement of a group it is about.
+func (j *journalRun) located(i int, err error) error {
+	if !j.parsed.Group {
+		return err
+	}
+	place := fmt.Sprintf("statement %d of the group: ", i+1)
+	if refusal, ok := errors.AsType[*Refusal](err); ok {
+		return refuse(refusal.Code, "%s%s", place, refusal.Message)
+	}
+	if err == errProgram {
+		j.did.Err.Message = place + j.did.Err.Message
+	}
+	return err
+}
+
+func (j *journalRun) checkExpectations() error {
+	for _, e := range j.parsed.Expect {
+		if e.Account == "" {
+			if changed := j.progress.quiet - 1; changed > e.Since {
+				return refuse(juno.CodeConflict, "entry %d changed the ledger after entry %d",
+					changed, e.Since)
+			}
+			continue
+		}
+		if _, err := j.existing(e.Account); err != nil {
+			return err
+		}
+		value, err := j.view.Get(AppendBalanceKey(j.m.key[:0], e.Account, e.Currency))
+		if err != nil {
+			return err
+		}
+		b, err := balanceOf(value)
+		if err != nil {
+			return err
+		}
+		if b.Changes != e.Version {
+			return refuse(juno.CodeConflict, "the balance of %s in %s has version %d, not %d",
+				e.Account, e.Currency, b.Changes, e.Version)
+		}
+	}
+	return nil
+}
+
+// record adds the operations of a statement to those that the result carries.
+func (j *journalRun) record(i int, ops []hopper.Op) error {
+	j.did.Ops = append(j.did.Ops, hopper.Op{Kind: journal.OpStatement, Version: i})
+	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
+		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
+			"command", journalOpsMax)
+	}
+	return nil
+}
+
+var keyBooks = []byte{byte(kindBooks)}
+
+// closedThrough returns the last day of the closed period, 0 for none, and its element.
+func (j *journalRun) closedThrough() (journal.Date, []byte, error) {
+	value, err := j.view.Get(keyBooks)
+	if err != nil {
+		return 0, nil, err
+	}
+	through, err := journal.ParseBooks(value)
+	return through, value, err
+}
+
+func (j *journalRun) closeBooks(through journal.Date) error {
+	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
+		return err
+	} else if !ok {
+		return refuse(juno.CodeAuth, "only an operator may close the books")
+	}
+	closed, before, err := j.closedThrough()
+	switch today := journal.DateOf(j.entry.Time); {
+	case err != nil:
+		return err
+	case through >= today:
+		return refuse(juno.CodePeriod, "%s is not over: today is %s in UTC", through, today)
+	case through < closed:
+		return refuse(juno.CodePeriod, "the books are closed through %s, and cannot be reopened",
+			closed)
+	case through > closed:
+		j.m.staged.put(keyBooks, before, journal.AppendBooks(j.m.value[:0], through))
+	}
+	return nil
+}

@@ -1,0 +1,193 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// existing returns an account, or refuses its name.
+func (j *journalRun) existing(name string) (*Account, error) {
+	a, err := j.account(name)
+	if a == nil && err == nil {
+		return nil, refuseMissing(name)
+	}
+	return a, err
+}
+
+func (j *journalRun) openAccount(s *journal.Settings) error {
+	if reserved(s.Name) {
+		return refuseReserved(s.Name)
+	}
+	if strings.Contains(s.Name, juno.CodeMark) {
+		return refuse(juno.CodeName, "%s is not allowed in the name of an account", juno.CodeMark)
+	}
+	if a, err := j.account(s.Name); err != nil {
+		return err
+	} else if a != nil {
+		return refuse(juno.CodeExists, "account %s exists already", s.Name)
+	}
+	open, err := j.open()
+	if err != nil {
+		return err
+	}
+	a := Account{
+		Owner: cmp.Or(s.Owner, j.client), Floor: !open, Public: open && s.Owner == "",
+		Created: j.entry.Index, Opened: j.entry.Time,
+		terms: &journal.Terms{Status: journal.StatusOpen, Namespace: true},
+	}
+	if err := j.checkClient(a.Owner); err != nil {
+		return err
+	}
+	if err := j.admitAccount(s.Name, a.Owner); err != nil {
+		return err
+	}
+	return j.configure(&a, s)
+}
+
+// checkClient refuses a name that no key was ever registered under.
+func (j *journalRun) checkClient(name string) error {
+	if name == j.client {
+		return nil
+	}
+	// The map only saves the scan: what it says is checked against the view.
+	if id, ok := j.m.clients[name]; ok {
+		if k, err := j.m.signer(j.view, id); err != nil || k != nil && k.Subject == name {
+			return err
+		}
+	}
+	found, failed := false, error(nil)
+	err := j.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
+		var k juno.KeyRecord
+		if k, failed = ParseKeyRecord(value); failed == nil {
+			j.m.clients[k.Subject], found = k.ID, found || k.Subject == name
+		}
+		return failed == nil
+	})
+	if err = cmp.Or(err, failed); err != nil || found {
+		return err
+	}
+	return refuse(juno.CodeKey, "no client %q; an operator registers it with juno key new", name)
+}
+
+func (j *journalRun) setAccount(s *journal.Settings) error {
+	if strings.HasPrefix(s.Name, "sys:") || strings.HasPrefix(s.Name, "v:") {
+		return refuseReserved(s.Name)
+	}
+	a, err := j.existing(s.Name)
+	if err != nil {
+		return err
+	}
+	if a.terms == nil {
+		a.terms = &journal.Terms{Status: journal.StatusOpen}
+	}
+	if err := j.checkMaySet(a, s); err != nil {
+		return err
+	}
+	if s.Status == journal.StatusClosed {
+		if err := j.checkEmpty(s.Name); err != nil {
+			return err
+		}
+	}
+	return j.configure(a, s)
+}
+
+// checkMaySet refuses signers who may not change an account so. Operators may change everything.
+// The owner of an open account may close it, and change all but limits that an operator set.
+func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
+	if operator, err := j.authorized(hopper.OperatorGuard()); operator || err != nil {
+		return err
+	}
+	owner, err := j.authorized(a.DebitGuard())
+	switch status := a.terms.Status; {
+	case err != nil:
+		return err
+	case !owner:
+		return refuse(juno.CodeAuth, "only its owner or an operator may change account %s", s.Name)
+	case status != journal.StatusOpen:
+		return refuse(juno.CodeAuth, "account %s is %s: only an operator may change it", s.Name,
+			status)
+	case s.Status == journal.StatusFrozen:
+		return refuse(juno.CodeAuth, "only an operator may freeze an account")
+	case s.ChangesLimits() && a.terms.Managed:
+		return refuse(juno.CodeAuth, "an operator set the limits of account %s: only an operator "+
+			"may change them", s.Name)
+	}
+	return nil
+}
+
+// checkEmpty refuses to close an account that has a balance.
+func (j *journalRun) checkEmpty(name string) error {
+	prefix := AppendBalancePrefix(nil, name)
+	var failed error
+	err := j.view.Scan(prefix, nil, func(key, value []byte) bool {
+		var b Balance
+		if b, failed = ParseBalance(value); failed == nil && b.Amount.Sign() != 0 {
+			failed = refuse(juno.CodeStatus, "account %s holds %s %s, and cannot be closed", name,
+				b.Amount, key[len(prefix):])
+		}
+		return failed == nil
+	})
+	return cmp.Or(err, failed)
+}
+
+// configure applies settings to an account, and writes it.
+func (j *journalRun) configure(a *Account, s *journal.Settings) error {
+	if err := j.checkLimits(s); err != nil {
+		return err
+	}
+	env, err := j.env()
+	if err != nil {
+		return err
+	}
+	operator := slices.ContainsFunc(env.Signers, func(s hopper.Signer) bool { return s.Operator })
+	t := a.terms.With(s, journal.Signer{Client: j.client, Key: j.signer.Public, Operator: operator})
+	t.Managed = t.Managed || operator && s.ChangesLimits()
+	if len(t.Tags) > journal.TagsMax || max(len(t.Floors), len(t.Ceilings)) > journal.LimitsMax {
+		return refuse(juno.CodeSize, "an account has at most %d tags, and limits in %d currencies",
+			journal.TagsMax, journal.LimitsMax)
+	}
+	for _, floor := range t.Floors {
+		if ceiling, ok := t.Ceiling(floor.Currency); ok && floor.Amount.Cmp(ceiling) > 0 {
+			return refuse(juno.CodeRange, "the floor of %s %s is above the ceiling of %s",
+				floor.Amount, floor.Currency, ceiling)
+		}
+	}
+	a.terms, a.Floor = t, a.Floor || s.FloorZero
+	key := AppendAccountKey(j.m.key[:0], s.Name)
+	before, err := j.view.Get(key)
+	if err == nil {
+		j.m.staged.put(key, before, AppendAccount(j.m.value[:0], a))
+	}
+	return err
+}
+
+// checkLimits refuses limits that do not fit their currency, and a negative floor without the
+// authority of the issuer: it creates money that can be spent.
+func (j *journalRun) checkLimits(s *journal.Settings) error {
+	for _, l := range slices.Concat(s.Floors, s.Ceilings) {
+		if err := j.currency(l.Currency, l.Amount.Abs(), false); err != nil {
+			return err
+		}
+	}
+	for _, l := range s.Floors {
+		if l.Amount.Sign() >= 0 {
+			continue
+		}
+		c, err := j.readCurrency(l.Currency)
+		if err != nil {
+			return err
+		}
+		if ok, err := j.authorized(c.IssueGuard()); err != nil {
+			return err
+		} else if !ok {
+			return refuse(juno.CodeAuth, "a negative floor needs the authority to issue %s; its "+
+				"guard is %s", l.Currency, c.IssueGuard())
+		}
+	}
+	return nil
+}

@@ -1,0 +1,162 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// book executes a Post or a Reverse, the i-th statement of the command, and completes its
+// postings.
+func (j *journalRun) book(i int, st *journal.Applied) error {
+	e := &st.Entry
+	if err := j.checkUnused(e.Reference); err != nil {
+		return err
+	}
+	if e.Date != 0 { // the commit day is never closed
+		if closed, _, err := j.closedThrough(); err != nil {
+			return err
+		} else if e.Date <= closed {
+			return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed "+
+				"through %s", e.Date, closed)
+		}
+	}
+	var ref journal.Reference
+	var err error
+	switch {
+	case e.Program != "":
+		ref.Value, err = j.runProgram(i, st)
+	case e.Reverses != "":
+		err = j.reverse(i, st)
+	default:
+		err = j.post(e.Postings)
+	}
+	if err != nil || e.Reference == "" {
+		return err
+	}
+	ref.Statement, ref.Postings = i, e.Postings
+	ref.Content = j.digest(j.parsed.Statements[i].AppendContent)
+	return j.putReference(e.Reference, &ref)
+}
+
+// runProgram executes "Post … run", and returns the value that the result will have.
+func (j *journalRun) runProgram(i int, st *journal.Applied) (value string, err error) {
+	// A limit of 0 would be the default; no program is as cheap as 1.
+	out, err := j.interpret(juno.LanguageHopper, st.Entry.Memo, st.Entry.Program,
+		max(j.gas-j.did.Gas, 1))
+	if err != nil {
+		return "", err
+	}
+	if j.did.Gas += out.Gas; out.Err != nil {
+		j.did.Err = out.Err
+		return "", errProgram
+	}
+	st.Ops, j.did.Diff = out.Ops, append(j.did.Diff, out.Diff...)
+	for n := range out.Ops {
+		st.Entry.Postings = journal.AppendPostings(st.Entry.Postings, &out.Ops[n])
+	}
+	if !j.parsed.Group && out.Value != (hopper.Unit{}) {
+		j.did.Value = out.Value
+		value, _ = hopper.FormatWithin(out.Value, journal.ValueBytesMax) // outcome refuses more
+	}
+	return value, j.record(i, out.Ops)
+}
+
+func (j *journalRun) reverse(i int, st *journal.Applied) (err error) {
+	if st.Entry.Postings, err = j.reversed(st.Entry.Reverses); err != nil {
+		return err
+	}
+	if err := j.record(i, st.Operations()); err != nil {
+		return err
+	}
+	return j.post(st.Entry.Postings)
+}
+
+// post applies balanced postings. Limits are checked after all of them.
+func (j *journalRun) post(postings []journal.Posting) error {
+	currency, excess, err := journal.Imbalance(postings)
+	if err != nil {
+		return refuse(juno.CodeNumSize, "the sum in %s needs more than %d bits", currency,
+			juno.AmountBitsMax)
+	}
+	if currency != "" {
+		more, less := "debits", "credits"
+		if excess.Sign() < 0 {
+			more, less = less, more
+		}
+		return refuse(juno.CodeBalance, "the entry does not balance: %s exceed %s by %s %s", more,
+			less, excess.Abs(), currency)
+	}
+	j.m.changes = j.m.changes[:0]
+	for i := range postings {
+		if err := j.apply(&postings[i]); err != nil {
+			return err
+		}
+	}
+	for i := range j.m.changes {
+		if err := j.checkChange(&j.m.changes[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// apply writes the balance after one posting, and notes the change for the limits.
+func (j *journalRun) apply(p *journal.Posting) error {
+	if reserved(p.Account) {
+		return refuseReserved(p.Account)
+	}
+	if err := j.currency(p.Currency, p.Amount, false); err != nil {
+		return err
+	}
+	j.m.slots = j.m.slots[:0]
+	if _, err := j.slot(p.Account, p.Currency); err != nil {
+		return err
+	}
+	s := &j.m.slots[0]
+	if !s.exists {
+		return refuseMissing(p.Account)
+	}
+	if p.Debit {
+		if err := j.checkDebit(s); err != nil {
+			return err
+		}
+	}
+	after, err := s.balance.Amount.Add(p.Change())
+	if err != nil {
+		return refuseRange(p.Account, &Op{Currency: p.Currency})
+	}
+	j.change(s, p.Currency).after = after
+	return j.putBalance(AppendBalanceKey(j.m.key[:0], p.Account, p.Currency), s.before, after)
+}
+
+// change returns what the entry does to a balance, which it notes on first touch.
+func (j *journalRun) change(s *slot, currency string) *balanceChange {
+	for i := range j.m.changes {
+		if c := &j.m.changes[i]; c.account == s.name && c.currency == currency {
+			return c
+		}
+	}
+	j.m.changes = append(j.m.changes, balanceChange{
+		account: s.name, currency: currency, before: s.balance.Amount, floor: s.floor,
+		terms: s.terms,
+	})
+	return &j.m.changes[len(j.m.changes)-1]
+}
+
+// checkDebit is mayDebit, where a cosigner may be the owner, too.
+func (j *journalRun) checkDebit(s *slot) error {
+	if s.guard == nil && (s.public || string(s.owner) == j.client) {
+		return nil
+	}
+	g := (&Account{Owner: string(s.owner), Guard: s.guard}).DebitGuard()
+	if ok, err := j.authorized(g); ok || err != nil {
+		return err
+	}
+	return j.refuseDebit(s)
+}
+
+func refuseMissing(account string) *Refusal {
+	return refuse(juno.CodeAccount, "no account %s; create it with Open %s", account,
+		journal.Quote(account))
+}

@@ -1,0 +1,105 @@
+package state
+
+import (
+	"cmp"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// referenceBytesMax bounds the element of a reference. Only a program can reach it.
+const referenceBytesMax = 128 << 10
+
+// reference returns what the sender used a reference for, nil if for nothing, and its element.
+func (j *journalRun) reference(name string) (*journal.Reference, []byte, error) {
+	value, err := j.view.Get(journal.AppendReferenceKey(j.m.key[:0], name, j.client))
+	if value == nil || err != nil {
+		return nil, nil, err
+	}
+	ref, err := journal.ParseReference(value)
+	return &ref, value, err
+}
+
+// repeats returns the first use of the command's first reference, if that was for the same content.
+// A use for other content is refused.
+func (j *journalRun) repeats() (*journal.Reference, error) {
+	c := j.parsed
+	name := c.Reference
+	for i := range c.Statements {
+		name = cmp.Or(name, c.Statements[i].Entry.Reference)
+	}
+	if name == "" {
+		return nil, nil
+	}
+	if c.Group {
+		j.group = new(j.digest(c.AppendContent))
+	}
+	first, _, err := j.reference(name)
+	switch {
+	case first == nil || err != nil:
+		return nil, err
+	case c.Group && first.Group != nil && *first.Group == *j.group,
+		!c.Group && first.Content == j.digest(c.Statements[0].AppendContent):
+		return first, nil
+	}
+	return nil, refuseUsed(name, first)
+}
+
+func (j *journalRun) digest(appendContent func([]byte) []byte) journal.Digest {
+	j.m.hashed = appendContent(j.m.hashed[:0])
+	return journal.DigestOf(j.m.hashed)
+}
+
+func refuseUsed(name string, first *journal.Reference) *Refusal {
+	return refuse(juno.CodeReference, "reference %q was used by entry %d for other content", name,
+		first.Index)
+}
+
+// checkUnused refuses a reference of a group that was used. repeats has looked at that of any
+// other command.
+func (j *journalRun) checkUnused(name string) error {
+	if name == "" || !j.parsed.Group {
+		return nil
+	}
+	first, _, err := j.reference(name)
+	if first == nil || err != nil {
+		return err
+	}
+	return refuseUsed(name, first)
+}
+
+// putReference records the first use of a reference.
+func (j *journalRun) putReference(name string, ref *journal.Reference) error {
+	ref.Index, ref.Time, ref.Group = j.entry.Index, j.entry.Time, j.group
+	value := journal.AppendReference(j.m.value[:0], ref)
+	if len(value) > referenceBytesMax {
+		return refuse(juno.CodeSize, "the postings of an entry with a reference take %d bytes, "+
+			"at most %d", len(value), referenceBytesMax)
+	}
+	j.m.staged.put(journal.AppendReferenceKey(j.m.key[:0], name, j.client), nil, value)
+	return nil
+}
+
+// reversed marks an entry as reversed, and returns its postings with debit and credit swapped.
+func (j *journalRun) reversed(name string) ([]journal.Posting, error) {
+	ref, before, err := j.reference(name)
+	switch {
+	case err != nil:
+		return nil, err
+	case ref == nil:
+		return nil, refuse(juno.CodeReference, "%s has no entry with the reference %q", j.client,
+			name)
+	case ref.ReversedBy != 0:
+		return nil, refuse(juno.CodeReversed, "%q was reversed by entry %d", name, ref.ReversedBy)
+	case len(ref.Postings) == 0:
+		return nil, refuse(juno.CodeReference, "%q has no postings: it is a group, or a program "+
+			"that moved no money", name)
+	}
+	ref.ReversedBy = j.entry.Index
+	j.m.staged.put(journal.AppendReferenceKey(j.m.key[:0], name, j.client), before,
+		journal.AppendReference(j.m.value[:0], ref))
+	for i := range ref.Postings {
+		ref.Postings[i].Debit = !ref.Postings[i].Debit
+	}
+	return ref.Postings, nil
+}

@@ -1,0 +1,135 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// balanceChange is what one entry does to one balance, with the limits of its account.
+type balanceChange struct {
+	account, currency string
+	before, after     juno.Amount
+	floor             bool           // Account.Floor
+	terms             *journal.Terms // may be nil
+}
+
+// checkChange refuses a change that the status or the limits of the account forbid. Every way to
+// move money ends here. A balance that is beyond a limit may move towards it.
+func (r *run) checkChange(c *balanceChange) error {
+	if c.terms != nil && c.terms.Status != journal.StatusOpen {
+		return refuse(juno.CodeStatus, "account %s is %s", c.account, c.terms.Status)
+	}
+	direction := c.after.Cmp(c.before)
+	if direction < 0 {
+		return r.checkFloor(c)
+	}
+	if direction == 0 || c.terms == nil {
+		return nil
+	}
+	if ceiling, ok := c.terms.Ceiling(c.currency); ok && c.after.Cmp(ceiling) > 0 {
+		return refuse(juno.CodeCeiling, "%s would hold %s %s, above its ceiling of %s", c.account,
+			c.after, c.currency, ceiling)
+	}
+	return nil
+}
+
+// checkFloor refuses a balance that falls below the floor of its account.
+func (r *run) checkFloor(c *balanceChange) error {
+	if c.terms != nil {
+		if floor, ok := c.terms.Floor(c.currency); ok && c.after.Cmp(floor) < 0 {
+			return refuse(juno.CodeFunds, "%s would hold %s %s, below its floor of %s", c.account,
+				c.after, c.currency, floor)
+		} else if ok {
+			return nil
+		}
+	}
+	if !c.floor || c.after.Sign() >= 0 {
+		return nil
+	}
+	why := ""
+	if c.terms != nil && c.terms.Unlimited != nil {
+		if ok, err := r.issues(c.terms.Unlimited, c.currency); ok || err != nil {
+			return err
+		}
+		why = "; floor none was set by " + c.terms.Unlimited.Client + ", who may not issue " +
+			c.currency
+	}
+	paid, _ := c.before.Sub(c.after)
+	return refuse(juno.CodeFunds, "%s holds %s %s, %s too little to pay %s%s", c.account, c.before,
+		c.currency, c.after.Neg(), paid, why)
+}
+
+// issues reports whether a signer alone may issue a currency now.
+func (r *run) issues(s *journal.Signer, currency string) (bool, error) {
+	c, err := r.readCurrency(currency)
+	if err != nil || c.Guard == nil {
+		return s.Operator, err
+	}
+	signer := hopper.Signer{Key: hopper.Key(s.Key), Client: s.Client, Operator: s.Operator}
+	return r.passes(c.Guard, []hopper.Signer{signer})
+}
+
+// guardGasMax bounds one test of a guard outside of a program. A journal command may need
+// thousands of them.
+const guardGasMax = 4_000
+
+// passes reports whether signers satisfy a guard.
+func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
+	env := hopper.Env{
+		Signers: signers, Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
+		Gas: guardGasMax,
+	}
+	return r.m.programs().Satisfied(&programView{run: r}, &env, g)
+}
+
+// authorized reports whether the signers of the command satisfy a guard.
+func (r *run) authorized(g *hopper.Guard) (bool, error) {
+	env, err := r.env()
+	if err != nil {
+		return false, err
+	}
+	return r.passes(g, env.Signers)
+}
+
+// checkSlots is checkChange for what a transfer or an adjustment did.
+func (r *run) checkSlots(currency string) error {
+	for i := range r.m.slots {
+		s := &r.m.slots[i]
+		if s.terms == nil {
+			continue
+		}
+		before, err := balanceOf(s.before)
+		if err != nil {
+			return err
+		}
+		change := balanceChange{s.name, currency, before.Amount, s.balance.Amount, s.floor, s.terms}
+		if err := r.checkChange(&change); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// termsCache holds parsed terms by their bytes: most accounts of a ledger share a few. They are
+// never changed. A nil cache holds nothing.
+type termsCache map[string]*journal.Terms
+
+const (
+	termsCachedMax      = 1024
+	termsCachedBytesMax = 512
+)
+
+func (c termsCache) parse(b []byte) (*journal.Terms, error) {
+	if t := c[string(b)]; t != nil {
+		return t, nil
+	}
+	t, err := journal.ParseTerms(b)
+	if err == nil && c != nil && len(b) <= termsCachedBytesMax {
+		if len(c) == termsCachedMax {
+			clear(c)
+		}
+		c[string(b)] = t
+	}
+	return t, err
+}

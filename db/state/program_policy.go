@@ -1,0 +1,150 @@
+package state
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/iso4217"
+	"juno/internal/journal"
+)
+
+// bundledModules are the contracts that ship with Juno. Users trust these names, so only operators
+// deploy them. The list is part of juno.RulesJournal.
+var bundledModules = strings.Fields(`approval auction delivery escrow factoring fees hold limits
+	netting recurring reversal savings vesting`)
+
+// policyView is the programView of a ledger under juno.RulesJournal. The interpreter finds its
+// further methods by their names.
+type policyView struct{ programView }
+
+// programState returns the state as a program sees it.
+func (r *run) programState() hopper.State {
+	if r.progress.Journal() {
+		return &policyView{programView{run: r}}
+	}
+	return &programView{run: r}
+}
+
+// Reserved returns who may create an item and why, or nil if anybody may.
+func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err error) {
+	switch i.Kind {
+	case hopper.ItemAccount:
+		g, parent, err := v.run.namespace(i.Name)
+		return g, "an account under " + parent + ":", err
+	case hopper.ItemCurrency:
+		if _, ok := iso4217.Places(i.Name); ok {
+			return hopper.OperatorGuard(), "the ISO 4217 currency " + i.Name, nil
+		}
+	case hopper.ItemModule:
+		if slices.Contains(bundledModules, i.Name) {
+			return hopper.OperatorGuard(), "a module named like the bundled contract " + i.Name, nil
+		}
+	case hopper.ItemGuard:
+		if claimed, err := v.run.claim(claimGuard, i.Name); claimed != "" || err != nil {
+			return hopper.OperatorGuard(), "the guard " + i.Name + ", which is referred to", err
+		}
+	}
+	return nil, "", nil
+}
+
+// MayOverdraw reports whether the floor of an account lets a balance be that negative.
+func (v *policyView) MayOverdraw(account, currency string, left juno.Amount) (bool, error) {
+	a, err := v.run.account(account)
+	if a == nil || err != nil {
+		return false, err
+	}
+	err = v.run.checkFloor(&balanceChange{
+		account: account, currency: currency, after: left, floor: a.Floor, terms: a.terms,
+	})
+	if _, refused := errors.AsType[*Refusal](err); refused {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// IsOpen reports whether an account is neither frozen nor closed.
+func (v *policyView) IsOpen(account string) (bool, error) {
+	a, err := v.run.account(account)
+	return a == nil || a.terms == nil || a.terms.Status == journal.StatusOpen, err
+}
+
+// checkItem refuses a change of a program that the rules forbid and that the interpreter cannot
+// know of. text is the program.
+func (r *run) checkItem(c *hopper.Change, text string) error {
+	switch {
+	case !r.progress.Journal():
+	case c.Item.Kind == hopper.ItemAccount && c.Before == nil:
+		return r.claimName(c.Item.Name, r.client)
+	case c.Item.Kind == hopper.ItemModule:
+		return r.claimModule(c.Item.Name, text)
+	case c.Item.Kind == hopper.ItemBalance:
+		return r.checkProgramBalance(c)
+	}
+	return nil
+}
+
+func (r *run) checkProgramBalance(c *hopper.Change) error {
+	a, err := r.account(c.Item.Name)
+	if err != nil || a == nil || a.terms == nil {
+		return err
+	}
+	change := balanceChange{
+		account: c.Item.Name, currency: c.Item.Part, floor: a.Floor, terms: a.terms,
+	}
+	if before, ok := c.Before.(hopper.Rat); ok {
+		change.before, _ = before.Amount() // it was read from one
+	}
+	if change.after, err = c.After.(hopper.Rat).Amount(); err != nil {
+		return errAmount
+	}
+	return r.checkChange(&change)
+}
+
+// deployedByOperator is no name of a client.
+const deployedByOperator = "\x00"
+
+// claimModule records who deploys a module. An upgrade keeps the rows and vaults of the version
+// before, so one over another client's version has to name that version by its hash.
+func (r *run) claimModule(name, text string) error {
+	env, err := r.env()
+	if err != nil {
+		return err
+	}
+	key := appendClaimKey(nil, claimModule, name)
+	before, err := r.view.Get(key)
+	if err != nil {
+		return err
+	}
+	last := string(before)
+	signed := slices.ContainsFunc(env.Signers, func(s hopper.Signer) bool {
+		return s.Client == last
+	})
+	if last != "" && last != deployedByOperator && !signed && !pins(text, name) {
+		return refuse(hopper.CodeGovern, "module %s was deployed by %s, and an upgrade adopts "+
+			"its rows and vaults: review them, then put (use %s :hash HASH) before the module",
+			name, last, name)
+	}
+	deployer := r.client
+	if env.Signers[0].Operator {
+		deployer = deployedByOperator
+	}
+	r.m.staged.put(key, before, []byte(deployer))
+	return nil
+}
+
+// pins reports whether a program, which ran, has (use NAME :hash …) before it deploys the module.
+func pins(text, module string) bool {
+	forms, _ := hopper.Read(hopper.CommandSource, text)
+	for _, f := range forms {
+		if len(f.List) < 2 || f.List[1].Name != module {
+			continue
+		}
+		if head := f.List[0].Name; head == "module" || head == "use" && len(f.List) == 4 {
+			return head == "use"
+		}
+	}
+	return false
+}

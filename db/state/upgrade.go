@@ -1,0 +1,106 @@
+package state
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/lookalike"
+)
+
+// upgrade raises the rules version, unless the ledger has it already. It reads all accounts and
+// rows once, to make the claims that a ledger that began with these rules would have.
+func (r *run) upgrade(version uint8) error {
+	if version > juno.RulesVersion() {
+		return fmt.Errorf("upgrade to rules version %d, this program knows %d", version,
+			juno.RulesVersion())
+	}
+	if r.progress.Journal() {
+		return nil
+	}
+	key := AppendParamKey(nil, ParamContracts)
+	before, err := r.view.Get(key)
+	if err != nil {
+		return err
+	}
+	r.fx.write(key, before, contractsValue(version))
+	r.progress.quiet = r.entry.Index + 1
+	if err := r.claimAccounts(); err != nil {
+		return err
+	}
+	return r.claimUndefinedGuards()
+}
+
+// claimAccounts claims the skeleton of every account; of several, for the first in byte order.
+func (r *run) claimAccounts() error {
+	claimed := make(map[string]bool)
+	return r.view.Scan([]byte{byte(KindAccount)}, nil, func(key, _ []byte) bool {
+		if name := string(key[1:]); !reserved(name) {
+			if skeleton := lookalike.Skeleton(name); !claimed[skeleton] {
+				claimed[skeleton] = true
+				r.fx.write(appendClaimKey(r.m.key[:0], claimAccount, skeleton), nil, key[1:])
+			}
+		}
+		return true
+	})
+}
+
+// claimUndefinedGuards reserves for operators the names that stored guards refer to and that
+// nobody has defined: whoever defined one would satisfy those guards.
+func (r *run) claimUndefinedGuards() error {
+	names := make(map[string]bool)
+	for _, kind := range []Kind{KindAccount, KindCurrency, KindGuard, KindModule, KindRow} {
+		var failed error
+		err := r.view.Scan([]byte{byte(kind)}, nil, func(_, value []byte) bool {
+			var v hopper.Value
+			v, failed = parseItem((&ElementKey{Kind: kind}).item(), value)
+			if failed == nil {
+				collectGuardNames(hopper.Describe(v), names)
+			}
+			return failed == nil
+		})
+		if err = cmp.Or(err, failed); err != nil {
+			return err
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		defined, err := (&programView{run: r}).Get(hopper.Item{Kind: hopper.ItemGuard, Name: name})
+		if err != nil {
+			return err
+		}
+		if defined == nil {
+			r.fx.write(appendClaimKey(r.m.key[:0], claimGuard, name), nil, []byte(name))
+		}
+	}
+	return nil
+}
+
+// collectGuardNames adds the names that the guards in a value refer to.
+func collectGuardNames(v hopper.Value, names map[string]bool) {
+	var parts []hopper.Value
+	switch v := v.(type) {
+	case *hopper.Guard:
+		if v.Kind == hopper.GuardRef {
+			names[v.Name] = true
+		}
+		for _, g := range v.Parts {
+			parts = append(parts, g)
+		}
+	case *hopper.Record:
+		parts = v.Fields
+	case hopper.List:
+		parts = v
+	case hopper.Tuple:
+		parts = v
+	case hopper.Option:
+		parts = append(parts, v.Some)
+	case *hopper.Signed:
+		parts = append(parts, v.Value)
+	}
+	for _, part := range parts {
+		collectGuardNames(part, names)
+	}
+}

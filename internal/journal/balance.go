@@ -1,0 +1,28 @@
+package journal
+
+import "juno"
+
+// Imbalance returns the first currency in which postings do not sum to zero, with the debits less
+// the credits in it; "" if they balance. The error is a sum beyond juno.AmountBitsMax.
+func Imbalance(postings []Posting) (currency string, excess juno.Amount, err error) {
+	var few [4]Limit
+	sums := few[:0]
+	for i := range postings {
+		p, at := &postings[i], 0
+		for at < len(sums) && sums[at].Currency != p.Currency {
+			at++
+		}
+		if at == len(sums) {
+			sums = append(sums, Limit{Currency: p.Currency})
+		}
+		if sums[at].Amount, err = sums[at].Amount.Sub(p.Change()); err != nil {
+			return p.Currency, excess, err
+		}
+	}
+	for _, sum := range sums {
+		if sum.Amount.Sign() != 0 {
+			return sum.Currency, sum.Amount, nil
+		}
+	}
+	return "", excess, nil
+}

@@ -1,0 +1,166 @@
+package journal
+
+import "juno"
+
+// Limits of a command, besides juno.CommandTextBytesMax.
+const (
+	// TagsMax bounds the tags of an entry or an account.
+	TagsMax = 32
+	// TagValueBytesMax bounds the value of a tag. Its key and a reference are names
+	// (juno.CheckName).
+	TagValueBytesMax = 1024
+	// LimitsMax bounds the currencies in which an account has a floor or a ceiling.
+	LimitsMax = 64
+)
+
+// Command is the text of a command, parsed. Its strings may be parts of that text.
+type Command struct {
+	// Statements apply in order and atomically. There is exactly one unless Group is set.
+	Statements []Statement
+	Group      bool
+	Reference  string // of a group; optional
+	Nonce      string // of a group; see Entry.Nonce
+	Expect     []Expectation
+}
+
+// Expectation is a precondition of a group. With an Account, its balance in Currency has changed
+// exactly Version times. Without one, no command has changed anything after the entry Since.
+type Expectation struct {
+	Account  string
+	Currency string
+	Version  uint64
+	Since    juno.Index
+}
+
+// Statement is one step of a command. Only the field of its verb is set.
+type Statement struct {
+	Verb    Verb
+	Entry   Entry    // Post, Reverse
+	Account Settings // Open, SetAccount
+	Through Date     // CloseBooks
+}
+
+// Verb says what a statement does.
+type Verb uint8
+
+// The verbs.
+const (
+	Open Verb = iota + 1
+	Post
+	Reverse
+	SetAccount
+	CloseBooks
+)
+
+var verbNames = []string{"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks"}
+
+const groupWord = "Group"
+
+// String returns the verb as it is written.
+func (v Verb) String() string { return verbNames[v] }
+
+// Verb returns the first word of the command.
+func (c *Command) Verb() string {
+	if c.Group {
+		return groupWord
+	}
+	return c.Statements[0].Verb.String()
+}
+
+// Entry is a journal entry: postings that sum to zero in each currency.
+type Entry struct {
+	Reference string // unique per client, permanently; optional
+	Date      Date   // 0 stands for the commit day
+	Memo      string
+	Tags      []Tag // sorted by key, each key once
+	// Nonce makes the texts of equal entries differ. It is not part of the entry's content.
+	Nonce string
+
+	// One of these three gives the postings.
+	Postings []Posting
+	Program  string // Hopper
+	Reverses string // reference of an earlier entry of the same client
+}
+
+// Posting is one line of an entry. A debit lowers the stored balance, a credit raises it.
+type Posting struct {
+	Account  string
+	Debit    bool
+	Amount   juno.Amount // never negative
+	Currency string
+}
+
+// Change returns what the posting adds to the stored balance.
+func (p *Posting) Change() juno.Amount {
+	if p.Debit {
+		return p.Amount.Neg()
+	}
+	return p.Amount
+}
+
+// Tag is a key with a value.
+type Tag struct{ Key, Value string }
+
+// Settings is what Open or SetAccount says about an account. Zero fields say nothing.
+type Settings struct {
+	Name   string
+	Owner  string // Open only
+	Status Status // SetAccount only
+	Kind   Kind
+	// FloorNone ("floor none") and FloorZero ("floor 0") replace all floors, and CeilingNone
+	// removes all ceilings. Floors and Ceilings apply after them.
+	FloorNone, FloorZero, CeilingNone bool
+	Floors, Ceilings                  []Limit // sorted by currency, each once
+	Tags                              []Tag   // as in Entry; an empty value removes the tag
+}
+
+// ChangesLimits reports whether the settings say anything about floors or ceilings.
+func (s *Settings) ChangesLimits() bool {
+	return s.FloorNone || s.FloorZero || s.CeilingNone || len(s.Floors)+len(s.Ceilings) > 0
+}
+
+// Limit is a floor or a ceiling of the stored balance in one currency.
+type Limit struct {
+	Currency string
+	Amount   juno.Amount
+}
+
+// Kind is the class of an account in reports. The numbers are part of the format; 0 is none.
+type Kind uint8
+
+// The kinds of accounts.
+const (
+	Asset Kind = iota + 1
+	Liability
+	Equity
+	Income
+	Expense
+)
+
+var kindNames = []string{"", "asset", "liability", "equity", "income", "expense"}
+
+// String returns the kind as it is written, "" for none.
+func (k Kind) String() string { return kindNames[k] }
+
+// Book returns a stored balance as reports show it: debits raise assets and expenses.
+func (k Kind) Book(stored juno.Amount) juno.Amount {
+	if k == Asset || k == Expense {
+		return stored.Neg()
+	}
+	return stored
+}
+
+// Status says whether an account takes postings. The numbers are part of the format.
+type Status uint8
+
+// The statuses of accounts.
+const (
+	StatusOpen Status = iota + 1
+	StatusFrozen
+	StatusClosed
+)
+
+var statusNames = []string{"", "open", "frozen", "closed"}
+
+// String returns the status as it is written.
+func (s Status) String() string { return statusNames[s] }

@@ -1,0 +1,27 @@
+// Package journal defines the commands of juno.LanguageJournal: their syntax, their canonical text,
+// and the journal entries that follow from a logged command and its result. Package db/state
+// executes them. The package is pure.
+//
+// # Syntax
+//
+//	command    = statement | group
+//	group      = "Group" { "ref" TEXT | "nonce" TEXT | expect }
+//	             "{" statement { ";" statement } "}"
+//	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N )
+//	statement  = "Open" TEXT { setting | "owner" TEXT }
+//	           | "SetAccount" TEXT { setting | "status" ( "open" | "frozen" | "closed" ) }
+//	           | "Post" { header } ( posting { "," posting } | "run" PROGRAM )
+//	           | "Reverse" TEXT { header }
+//	           | "CloseBooks" DATE
+//	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
+//	           | "tag" TEXT TEXT
+//	header     = "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT | "nonce" TEXT
+//	posting    = ( "debit" | "credit" ) TEXT amount
+//	amount     = NUMBER CURRENCY
+//
+// TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
+// is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A
+// command may end with a semicolon.
+//
+// What the parser accepts, and the code with which it refuses, is part of rules version 3.
+package journal

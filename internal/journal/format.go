@@ -1,0 +1,143 @@
+package journal
+
+import (
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// String returns the canonical text of the command. Texts are quoted, so no value is read as
+// syntax; currencies and programs are written as they are. Parse reports values that are invalid.
+func (c *Command) String() string { return string(c.appendText(nil, true)) }
+
+// String returns the canonical text of the statement, which is a command.
+func (st *Statement) String() string { return string(st.appendText(nil, true)) }
+
+// AppendContent appends what a reference of the group stands for: its text without nonces.
+func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
+
+// AppendContent appends what a reference of the entry stands for: its text without the nonce.
+func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
+
+func (c *Command) appendText(b []byte, nonces bool) []byte {
+	if !c.Group {
+		return c.Statements[0].appendText(b, nonces)
+	}
+	b = appendClause(append(b, groupWord...), " ref ", c.Reference)
+	if nonces {
+		b = appendClause(b, " nonce ", c.Nonce)
+	}
+	for _, e := range c.Expect {
+		if e.Account == "" {
+			b = strconv.AppendUint(append(b, " expect unchanged since "...), uint64(e.Since), 10)
+			continue
+		}
+		b = append(appendClause(b, " expect ", e.Account), " "+e.Currency+" version "...)
+		b = strconv.AppendUint(b, e.Version, 10)
+	}
+	separator := " { "
+	for i := range c.Statements {
+		b = c.Statements[i].appendText(append(b, separator...), nonces)
+		separator = "; "
+	}
+	return append(b, " }"...)
+}
+
+func (st *Statement) appendText(b []byte, nonces bool) []byte {
+	b = append(b, st.Verb.String()...)
+	switch st.Verb {
+	case Open, SetAccount:
+		return st.Account.appendText(b)
+	case CloseBooks:
+		return st.Through.appendText(append(b, ' '))
+	}
+	e := &st.Entry
+	b = appendClause(appendClause(b, " ", e.Reverses), " ref ", e.Reference)
+	if e.Date != 0 {
+		b = e.Date.appendText(append(b, " date "...))
+	}
+	if b = appendTags(appendClause(b, " memo ", e.Memo), e.Tags); nonces {
+		b = appendClause(b, " nonce ", e.Nonce)
+	}
+	if e.Program != "" {
+		return append(append(b, " run "...), e.Program...)
+	}
+	for i := range e.Postings {
+		p := &e.Postings[i]
+		if i > 0 {
+			b = append(b, ',')
+		}
+		side := " credit "
+		if p.Debit {
+			side = " debit "
+		}
+		b = appendAmount(appendQuoted(append(b, side...), p.Account), p.Amount, p.Currency)
+	}
+	return b
+}
+
+func (s *Settings) appendText(b []byte) []byte {
+	b = appendClause(appendQuoted(append(b, ' '), s.Name), " owner ", s.Owner)
+	if s.Status != 0 {
+		b = append(b, " status "+s.Status.String()...)
+	}
+	if s.Kind != 0 {
+		b = append(b, " kind "+s.Kind.String()...)
+	}
+	if s.FloorNone {
+		b = append(b, " floor none"...)
+	}
+	if s.FloorZero {
+		b = append(b, " floor 0"...)
+	}
+	for _, l := range s.Floors {
+		b = appendAmount(append(b, " floor"...), l.Amount, l.Currency)
+	}
+	if s.CeilingNone {
+		b = append(b, " ceiling none"...)
+	}
+	for _, l := range s.Ceilings {
+		b = appendAmount(append(b, " ceiling"...), l.Amount, l.Currency)
+	}
+	return appendTags(b, s.Tags)
+}
+
+// appendClause appends a keyword and its text, unless the text is empty.
+func appendClause(b []byte, keyword, text string) []byte {
+	if text == "" {
+		return b
+	}
+	return appendQuoted(append(b, keyword...), text)
+}
+
+func appendTags(b []byte, tags []Tag) []byte {
+	for _, t := range tags {
+		b = appendQuoted(append(appendQuoted(append(b, " tag "...), t.Key), ' '), t.Value)
+	}
+	return b
+}
+
+func appendAmount(b []byte, a juno.Amount, currency string) []byte {
+	return append(append(append(append(b, ' '), a.String()...), ' '), currency...)
+}
+
+// Quote returns a text as commands take it: on one line, and without juno.CodeMark.
+func Quote(text string) string { return string(appendQuoted(nil, text)) }
+
+func appendQuoted(b []byte, text string) []byte {
+	b = append(b, '"')
+	for i := range len(text) {
+		switch c := text[i]; {
+		case c == '"' || c == '\\':
+			b = append(b, '\\', c)
+		case c == '\n':
+			b = append(b, `\n`...)
+		case c < ' ' || c == '#' && strings.HasPrefix(text[i:], juno.CodeMark):
+			b = append(strconv.AppendUint(append(b, `\u{`...), uint64(c), 16), '}')
+		default:
+			b = append(b, c)
+		}
+	}
+	return append(b, '"')
+}

@@ -1,0 +1,257 @@
+package journal
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+)
+
+// Parse reads the text of a command. It checks the form only: not the balance of an entry, nor
+// whether accounts and currencies exist.
+func Parse(text string) (*Command, *Error) {
+	c := new(Command)
+	if err := c.Parse(text); err != nil {
+		return nil, err
+	}
+	return c, nil
+}
+
+// Parse is the function Parse, reusing the memory of c. After an error c is undefined.
+func (c *Command) Parse(text string) *Error {
+	var postings []Posting
+	if len(c.Statements) > 0 {
+		postings = c.Statements[0].Entry.Postings[:0]
+	}
+	*c = Command{Statements: c.Statements[:0]}
+	s := scanner{text: text}
+	if c.Group = s.takeWord(groupWord); c.Group {
+		s.group(c)
+	} else {
+		c.Statements = append(c.Statements, Statement{Entry: Entry{Postings: postings}})
+		s.statement(&c.Statements[0])
+	}
+	s.take(';')
+	if s.peek(); s.at < len(text) {
+		s.want("the end of the command")
+	}
+	return s.err
+}
+
+func (s *scanner) group(c *Command) {
+	for s.err == nil && !s.take('{') {
+		switch word := s.word(); word {
+		case "ref":
+			s.once(word, c.Reference != "")
+			c.Reference = s.name("a reference")
+		case "nonce":
+			s.once(word, c.Nonce != "")
+			c.Nonce = s.name("a nonce")
+		case "expect":
+			c.Expect = append(c.Expect, s.expectation())
+		default:
+			s.want("ref, expect, or { and the statements of the group")
+		}
+	}
+	for s.err == nil {
+		c.Statements = append(c.Statements, Statement{})
+		s.statement(&c.Statements[len(c.Statements)-1])
+		more := s.take(';')
+		if s.take('}') {
+			return
+		}
+		if !more {
+			s.want("; or }")
+		}
+	}
+}
+
+func (s *scanner) expectation() (e Expectation) {
+	if s.takeWord("unchanged") {
+		if !s.takeWord("since") {
+			s.want("since")
+		}
+		e.Since = juno.Index(s.count("a log index"))
+		return e
+	}
+	e.Account, e.Currency = s.name("an account"), s.currency()
+	if !s.takeWord("version") {
+		s.want("version")
+	}
+	e.Version = s.count("a version number")
+	return e
+}
+
+func (s *scanner) statement(st *Statement) {
+	st.Verb = Verb(s.oneOf(verbNames, "Open, Post, Reverse, SetAccount or CloseBooks"))
+	switch st.Verb {
+	case Open, SetAccount:
+		s.settings(st.Verb, &st.Account)
+	case Post:
+		s.header(&st.Entry)
+		s.body(&st.Entry)
+	case Reverse:
+		st.Entry.Reverses = s.name("the reference of the entry to reverse")
+		if s.header(&st.Entry); !s.ended() {
+			s.want("ref, date, memo or tag")
+		}
+	case CloseBooks:
+		st.Through = s.date()
+	}
+}
+
+// oneOf takes one of names[1:], and returns its index.
+func (s *scanner) oneOf(names []string, what string) int {
+	i := slices.Index(names, s.word())
+	if i <= 0 {
+		s.want(what)
+	}
+	return max(i, 0)
+}
+
+// ended reports whether a statement ends here.
+func (s *scanner) ended() bool {
+	c := s.peek()
+	return c == ';' || c == '}' || s.at == len(s.text)
+}
+
+// once refuses a clause that was given before.
+func (s *scanner) once(clause string, given bool) {
+	if given {
+		s.fail(juno.CodeSyntax, "%s is given twice", clause)
+	}
+}
+
+func (s *scanner) header(e *Entry) {
+	for s.err == nil {
+		switch word := s.word(); word {
+		case "ref":
+			s.once(word, e.Reference != "")
+			e.Reference = s.name("a reference")
+		case "date":
+			s.once(word, e.Date != 0)
+			e.Date = s.date()
+		case "memo":
+			s.once(word, e.Memo != "")
+			e.Memo = s.quoted("a memo")
+		case "nonce":
+			s.once(word, e.Nonce != "")
+			e.Nonce = s.name("a nonce")
+		case "tag":
+			e.Tags = s.tag(e.Tags)
+		default:
+			s.at = s.token
+			return
+		}
+	}
+}
+
+func (s *scanner) body(e *Entry) {
+	if s.takeWord("run") {
+		e.Program = s.program()
+		return
+	}
+	for more := true; more && s.err == nil; more = s.take(',') {
+		side := s.word()
+		switch {
+		case side == "debit" || side == "credit":
+		case len(e.Postings) == 0:
+			s.want("ref, date, memo, tag, debit, credit or run")
+		default:
+			s.want("debit or credit")
+		}
+		p := Posting{Debit: side == "debit", Account: s.name("an account")}
+		s.peek()
+		number := s.token
+		if p.Amount, p.Currency = s.amount(); p.Amount.Sign() < 0 {
+			s.token = number
+			s.fail(juno.CodeAmount, "a posting has no sign: swap debit and credit instead")
+		}
+		e.Postings = append(e.Postings, p)
+	}
+	if !s.ended() {
+		s.want("a comma and the next posting; ref, date, memo and tag precede the postings")
+	}
+}
+
+// tag takes a key and a value, and inserts them in order.
+func (s *scanner) tag(tags []Tag) []Tag {
+	t := Tag{Key: s.name("the key of a tag")}
+	at, given := slices.BinarySearchFunc(tags, t, compareTags)
+	if given {
+		s.once("tag "+Quote(t.Key), given)
+	}
+	if t.Value = s.quoted("the value of a tag"); len(t.Value) > TagValueBytesMax {
+		s.fail(juno.CodeSize, "the value of a tag has %d bytes, at most %d", len(t.Value),
+			TagValueBytesMax)
+	}
+	if len(tags) == TagsMax {
+		s.fail(juno.CodeSize, "more than %d tags", TagsMax)
+	}
+	return slices.Insert(tags, at, t)
+}
+
+func compareTags(a, b Tag) int { return cmp.Compare(a.Key, b.Key) }
+
+func compareLimits(a, b Limit) int { return cmp.Compare(a.Currency, b.Currency) }
+
+func (s *scanner) settings(verb Verb, a *Settings) {
+	a.Name = s.name("an account")
+	clauses := "kind, owner, floor, ceiling or tag"
+	if verb == SetAccount {
+		clauses = "status, kind, floor, ceiling or tag"
+		if s.ended() {
+			s.want(clauses)
+		}
+	}
+	for !s.ended() {
+		switch word := s.word(); {
+		case word == "kind":
+			s.once(word, a.Kind != 0)
+			a.Kind = Kind(s.oneOf(kindNames, "asset, liability, equity, income or expense"))
+		case word == "owner" && verb == Open:
+			s.once(word, a.Owner != "")
+			a.Owner = s.name("a client")
+		case word == "status" && verb == SetAccount:
+			s.once(word, a.Status != 0)
+			a.Status = Status(s.oneOf(statusNames, "open, frozen or closed"))
+		case word == "floor":
+			s.floor(a)
+		case word == "ceiling" && s.takeWord("none"):
+			a.CeilingNone = true
+		case word == "ceiling":
+			a.Ceilings = s.limit(word, a.Ceilings)
+		case word == "tag":
+			a.Tags = s.tag(a.Tags)
+		default:
+			s.want(clauses)
+		}
+	}
+}
+
+func (s *scanner) floor(a *Settings) {
+	ahead := *s
+	none := ahead.takeWord("none")
+	if !none && (!ahead.takeWord("0") || juno.ValidCurrency(ahead.nextWord())) {
+		a.Floors = s.limit("floor", a.Floors)
+		return
+	}
+	*s = ahead
+	s.once("the floor of all currencies", a.FloorNone || a.FloorZero)
+	a.FloorNone, a.FloorZero = none, !none
+}
+
+// nextWord returns the word that comes next, without taking it.
+func (s scanner) nextWord() string { return s.word() }
+
+// limit takes an amount, and inserts it in order.
+func (s *scanner) limit(clause string, limits []Limit) []Limit {
+	var l Limit
+	l.Amount, l.Currency = s.amount()
+	at, given := slices.BinarySearchFunc(limits, l, compareLimits)
+	s.once("the "+clause+" in "+l.Currency, given)
+	if len(limits) == LimitsMax {
+		s.fail(juno.CodeSize, "a %s in more than %d currencies", clause, LimitsMax)
+	}
+	return slices.Insert(limits, at, l)
+}
