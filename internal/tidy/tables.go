@@ -68,6 +68,7 @@ var arrows = map[string]string{
 		"snapshot verify verify/files wal witness internal/submit vfs",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
+	"internal/bookfile": ". internal/iso4217",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
@@ -148,6 +149,8 @@ var tenancies = []tenancy{
 	{room: ".", module: "golang.org/x/text", file: "names.go"},
 	{room: "internal/lookalike", module: "golang.org/x/text"},
 	{room: "internal/lookalike", module: "github.com/mtibben/confusables"},
+	{room: "internal/bookfile", module: "golang.org/x/text"},
+	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},

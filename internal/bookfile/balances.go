@@ -1,0 +1,191 @@
+package bookfile
+
+import (
+	"errors"
+	"slices"
+
+	"juno"
+)
+
+// chain is the running balance of one currency.
+type chain struct {
+	currency string
+	moved    juno.Amount // by all rows so far
+	opening  juno.Amount // implied by the first balance
+	known    bool        // a row had a balance
+	line     int         // of the last one
+}
+
+// reading is one way in which rows and balances can belong together.
+type reading struct {
+	order       []int32
+	owed        bool // the balance rises with money that goes out
+	feeIncluded bool
+}
+
+// orderRows puts the oldest row first, and checks the balances that a statement gives.
+func (f *File) orderRows() error {
+	if f.Shape == Journal || len(f.order) == 0 {
+		return nil
+	}
+	days := make([]Date, f.rows.count())
+	var r row
+	for _, i := range f.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		days[i] = f.date(&r)
+	}
+	forward, backward := f.order, slices.Clone(f.order)
+	slices.Reverse(backward)
+	if days[forward[0]] > days[backward[0]] {
+		forward, backward = backward, forward
+	}
+	f.order = forward
+	stated := slices.Contains(f.kinds, openingRow) || slices.Contains(f.kinds, closingRow)
+	if f.Shape != Statement || f.options.account == "" || !f.has(roleBalance) && !stated {
+		return nil
+	}
+	// Some banks list the days in one order and the rows of a day in the other.
+	orders := [][]int32{forward, reverseWithinDays(forward, days), backward}
+	var first error
+	for _, owed := range []bool{false, true} {
+		for _, feeIncluded := range []bool{f.feeIncluded, !f.feeIncluded} {
+			for _, order := range orders {
+				err := f.tryReading(reading{order, owed, feeIncluded})
+				var wrong *wrongBalance
+				if !errors.As(err, &wrong) {
+					return err
+				}
+				if first == nil {
+					first = wrong.error
+				}
+			}
+			if !f.has(roleFee) || f.has(roleNet) {
+				break
+			}
+		}
+	}
+	return first
+}
+
+// wrongBalance is the error of a reading that does not fit.
+type wrongBalance struct{ error }
+
+func reverseWithinDays(order []int32, days []Date) []int32 {
+	order = slices.Clone(order)
+	for start, end := 0, 0; start < len(order); start = end {
+		for end < len(order) && days[order[end]] == days[order[start]] {
+			end++
+		}
+		slices.Reverse(order[start:end])
+	}
+	return order
+}
+
+// tryReading adopts a reading if every balance of the file fits it.
+func (f *File) tryReading(how reading) error {
+	f.feeIncluded = how.feeIncluded
+	chains, err := f.followBalances(how)
+	if err == nil && len(chains) == 1 {
+		err = f.checkStatedBalances(&chains[0])
+	}
+	if err != nil {
+		return err
+	}
+	// The balance of a card is what its holder owes. Elsewhere it means that the signs are wrong.
+	if how.owed && !f.options.negate && KindOf(f.options.account) != "liability" {
+		return f.Errorf(Cell{int(how.order[len(how.order)-1]), f.at[roleBalance]}, "the balance "+
+			"rises with the amounts that go out: give --negate if they come in, or an --account "+
+			"under liabilities if the balance is owed")
+	}
+	f.order, f.checked = how.order, append(f.checked, "balances")
+	for _, c := range chains {
+		if c.known && c.opening.Sign() != 0 {
+			f.note("the balance before the first row is %s; it is not posted",
+				Money(c.opening, c.currency))
+		}
+	}
+	return nil
+}
+
+func (f *File) followBalances(how reading) (chains []chain, err error) {
+	var r row
+	at := map[string]int{}
+	for _, i := range how.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return nil, err
+		}
+		m, err := f.movement(&r)
+		if err != nil {
+			return nil, err
+		}
+		balance, err := f.amount(&r, roleBalance)
+		if err != nil {
+			return nil, err
+		}
+		if _, ok := at[m.currency]; !ok {
+			at[m.currency], chains = len(chains), append(chains, chain{currency: m.currency})
+		}
+		c, net := &chains[at[m.currency]], m.net()
+		if how.owed {
+			net = net.Neg()
+		}
+		if c.moved = plus(c.moved, net); !balance.present {
+			continue
+		}
+		if !c.known {
+			c.opening, c.known = minus(balance.Amount, c.moved), true
+		}
+		if want := plus(c.opening, c.moved); !want.Equal(balance.Amount) {
+			return nil, &wrongBalance{f.fault(&r, balance.column, "wrong running balance: the "+
+				"balance on line %d and the amounts since give %s, a difference of %s", c.line,
+				Money(want, c.currency), Money(minus(balance.Amount, want).Abs(), c.currency))}
+		}
+		c.line = r.line
+	}
+	return chains, nil
+}
+
+// checkStatedBalances compares the opening and the closing balance with the rows. A file with
+// several of either has them for pages or months, and is checked by its running balance alone.
+func (f *File) checkStatedBalances(c *chain) error {
+	for _, kind := range []rowKind{openingRow, closingRow} {
+		i := slices.Index(f.kinds, kind)
+		if i < 0 || slices.Contains(f.kinds[i+1:], kind) {
+			continue
+		}
+		var r row
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		stated, want := f.statedBalance(&r), c.opening
+		name := "opening"
+		if kind == closingRow {
+			name, want = "closing", plus(want, c.moved)
+		}
+		switch {
+		case !stated.present:
+		case !c.known && kind == openingRow:
+			c.opening, c.known = stated.Amount, true
+		case c.known && !stated.Equal(want):
+			return &wrongBalance{f.fault(&r, stated.column, "wrong %s balance: the rows give %s",
+				name, Money(want, c.currency))}
+		}
+	}
+	return nil
+}
+
+// statedBalance returns the last amount of a row.
+func (f *File) statedBalance(r *row) amount {
+	like := f.money[0]
+	if f.has(roleBalance) {
+		like = f.at[roleBalance]
+	}
+	for i := len(r.cells) - 1; i >= 0; i-- {
+		if a, err := f.amountAt(r, i, like); err == nil && a.present && !isWrittenDate(r.cells[i]) {
+			return a
+		}
+	}
+	return amount{}
+}

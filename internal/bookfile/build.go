@@ -1,0 +1,326 @@
+package bookfile
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// The accounts that are used where no option names one.
+const (
+	defaultCounterAccount = "suspense"
+	defaultFeeAccount     = "expenses:fees"
+)
+
+// builder turns rows into entries.
+type builder struct {
+	*File
+	visit func(*builder) error
+
+	entry       Entry
+	id          string
+	label       string // of a journal's entry
+	first, last int    // lines of the entry
+	sums        sums
+	comments    []string
+	moved       movement // of a statement's row
+	conversions memoized[bool]
+}
+
+// build calls visit with each entry, which has no reference yet.
+func (f *File) build(visit func(*builder) error) error {
+	b := &builder{File: f, visit: visit}
+	add := map[Shape]func(*row) error{
+		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
+	}[f.Shape]
+	var r row
+	for n, i := range f.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		if err := add(&r); err != nil {
+			return err
+		}
+		if n%4096 == 0 && f.rows.ctx.Err() != nil {
+			return f.rows.ctx.Err()
+		}
+	}
+	if f.Shape == Journal {
+		return b.finishJournalEntry()
+	}
+	return nil
+}
+
+// begin starts an entry with what its first row says.
+func (b *builder) begin(r *row) error {
+	e := &b.entry
+	*e = Entry{Date: b.date(r), Tags: e.Tags[:0], Postings: e.Postings[:0]}
+	e.DateCell, e.ReferenceCell = r.cell(b.at[roleDate]), r.cell(b.idColumn())
+	b.id, b.first, b.last = r.text(b.idColumn()), r.line, r.line
+	b.sums, b.comments = b.sums[:0], b.comments[:0]
+	if e.Date == 0 {
+		return b.fault(r, b.at[roleDate], "the date is missing")
+	}
+	described := false
+	for _, i := range b.texts {
+		text, r := r.text(i), b.columns[i].role
+		switch {
+		case text == "" || text == e.Memo:
+		case b.Shape == Journal && (described || r == roleNote):
+		case e.Memo == "":
+			e.Memo, described = text, r == roleMemo
+		default:
+			e.Memo, described = e.Memo+" | "+text, r == roleMemo
+		}
+	}
+	if kind := r.text(b.at[roleType]); e.Memo == "" {
+		e.Memo = kind
+	} else {
+		b.tag("type", kind)
+	}
+	b.tag("code", r.text(b.at[roleCode]))
+	if b.Shape != Statement && b.has(roleID) {
+		b.tag("reference", r.text(b.at[roleReference]))
+	}
+	return nil
+}
+
+func (b *builder) tag(name, value string) {
+	if value != "" {
+		b.entry.Tags = append(b.entry.Tags, Tag{name, value})
+	}
+}
+
+// post adds a posting to an account that an option names.
+func (b *builder) post(account string, a juno.Amount, currency string, from Cell) {
+	b.entry.Postings = append(b.entry.Postings, Posting{
+		Account: account, Amount: a, Currency: currency,
+		AccountCell: Cell{from.row, noColumn}, AmountCell: from,
+	})
+	b.sums.add(currency, a)
+}
+
+// postTo adds a posting to the account that a column names.
+func (b *builder) postTo(r *row, to role, a juno.Amount, currency string, from int) error {
+	name := accountName(r.text(b.at[to]))
+	if n := len(name); n > 2 && name[0] == '[' && name[n-1] == ']' && b.Shape == Journal {
+		name = name[1 : n-1] // a balanced virtual posting of hledger
+	}
+	if name == "" {
+		return b.fault(r, b.at[to], "the account is missing")
+	}
+	b.post(name, a, currency, r.cell(from))
+	b.entry.Postings[len(b.entry.Postings)-1].AccountCell = r.cell(b.at[to])
+	return nil
+}
+
+func (b *builder) postFee(r *row, m *movement) {
+	if m.fee.Sign() != 0 {
+		account := cmp.Or(b.options.feeAccount, defaultFeeAccount)
+		b.post(account, m.fee, m.currency, r.cell(b.at[roleFee]))
+	}
+}
+
+// addMovement makes an entry of a row of a statement.
+func (b *builder) addMovement(r *row) (err error) {
+	if err := b.begin(r); err != nil {
+		return err
+	}
+	if b.moved, err = b.movement(r); err != nil {
+		return err
+	}
+	m := &b.moved
+	if b.options.account != "" {
+		b.post(b.options.account, m.net(), m.currency, r.cell(m.gross.column))
+	} else if err := b.postTo(r, roleAccount, m.net(), m.currency, m.gross.column); err != nil {
+		return err
+	}
+	b.postFee(r, m)
+	other, from := m.gross.Neg(), m.gross.column
+	if r.raw(b.at[roleCounterAccount]) == "" {
+		b.post(b.otherAccount(r), other, m.currency, r.cell(from))
+	} else if err = b.postTo(r, roleCounterAccount, other, m.currency, from); err != nil {
+		return err
+	}
+	return b.visit(b)
+}
+
+// otherAccount chooses the other side of a statement's row.
+func (b *builder) otherAccount(r *row) string {
+	kind := r.text(b.at[roleType])
+	for _, p := range b.options.patterns {
+		matches := func(i int) bool { return r.raw(i) != "" && p.text.MatchString(r.text(i)) }
+		if slices.ContainsFunc(b.texts, matches) || matches(b.at[roleType]) {
+			return p.account
+		}
+	}
+	if !b.has(roleType) { // PayPal's monthly statement has the type in its description
+		if kind = r.text(b.at[roleMemo]); !strings.Contains(strings.ToLower(kind), "currency") {
+			kind = ""
+		}
+	}
+	if b.options.conversionAccount != "" && b.conversions.get(kind, isConversion) {
+		return b.options.conversionAccount
+	}
+	return cmp.Or(b.options.counterAccount, defaultCounterAccount)
+}
+
+func isConversion(kind string) bool {
+	return slices.ContainsFunc(words(kind), func(w string) bool { return conversionWords[fold(w)] })
+}
+
+// addPayment makes an entry of a row of a payment list: the target is debited.
+func (b *builder) addPayment(r *row) error {
+	if err := b.begin(r); err != nil {
+		return err
+	}
+	m, err := b.movement(r)
+	if err != nil {
+		return err
+	}
+	source, target := roleCreditAccount, roleDebitAccount
+	if b.Transfers {
+		if source, target = roleSource, roleTarget; m.gross.Sign() < 0 {
+			return b.fault(r, m.gross.column, "a payment is not negative: swap source and target")
+		}
+	}
+	paid, received, currency := m.gross.Amount, m.net(), m.currency
+	if !b.has(roleNet) && !b.has(roleGross) { // the fee comes on top
+		paid, received = plus(paid, m.fee), paid
+	}
+	other, err := b.amount(r, roleTargetAmount)
+	if err != nil {
+		return err
+	}
+	from := m.gross.column
+	if other.present {
+		if received, from = other.Amount, other.column; r.raw(b.at[roleTargetCurrency]) != "" ||
+			other.unit != "" || b.columns[from].unit != "" {
+			currency, err = b.currency(r, other, roleTargetCurrency)
+		}
+	}
+	err = cmp.Or(err, b.postTo(r, target, received, currency, from),
+		b.postTo(r, source, paid.Neg(), m.currency, m.gross.column))
+	if err != nil {
+		return err
+	}
+	b.postFee(r, &m)
+	if err := b.balance("the payment"); err != nil {
+		return err
+	}
+	return b.visit(b)
+}
+
+// addPosting adds a row of a journal to its entry.
+func (b *builder) addPosting(r *row) error {
+	m, err := b.movement(r)
+	if err != nil {
+		return err
+	}
+	if b.startsEntry(r, &m) {
+		if err := b.finishJournalEntry(); err != nil {
+			return err
+		}
+		if err := b.begin(r); err != nil {
+			return err
+		}
+		b.label, b.entryCurrency = r.text(b.key), m.currency
+	} else if date := b.date(r); date != 0 && date != b.entry.Date {
+		return b.fault(r, b.at[roleDate], "%s has the date %s on line %d, and does not balance "+
+			"before this line", b.entryName(), b.entry.Date, b.first)
+	}
+	if len(b.entry.Postings) == postingsMax {
+		return b.fault(r, noColumn, "%s, which begins on line %d, has more than %d postings",
+			b.entryName(), b.first, postingsMax)
+	}
+	b.first, b.last = min(b.first, r.line), max(b.last, r.line)
+	for _, i := range b.texts {
+		text := r.text(i)
+		if text != "" && !strings.Contains(b.entry.Memo, text) &&
+			!slices.Contains(b.comments, text) {
+			b.comments = append(b.comments, text)
+		}
+	}
+	return b.postTo(r, roleAccount, m.gross.Amount, m.currency, m.gross.column)
+}
+
+// startsEntry reports whether a row of a journal begins another entry. Without a key, a date does
+// where only first rows have one, and otherwise the row after the one that balanced the entry.
+func (b *builder) startsEntry(r *row, m *movement) bool {
+	if len(b.entry.Postings) == 0 {
+		return true
+	}
+	key, date := r.text(b.key), b.date(r)
+	switch {
+	case key != "" && key != b.label:
+		return true
+	case date == 0:
+		return false
+	case key != "":
+		return date != b.entry.Date && len(b.sums.open()) == 0
+	case b.undated || date != b.entry.Date:
+		return true
+	}
+	return len(b.entry.Postings) > 1 && len(b.sums.open()) == 0 && m.gross.Sign() != 0
+}
+
+func (b *builder) entryName() string {
+	if b.label == "" {
+		return "the entry"
+	}
+	return fmt.Sprintf("entry %.60s", strings.Trim(fmt.Sprintf("%q", b.label), `"`))
+}
+
+func (b *builder) finishJournalEntry() error {
+	if len(b.entry.Postings) == 0 {
+		return nil
+	}
+	if slices.ContainsFunc(b.sums, func(s sum) bool { return s.amount.Sign() != 0 }) {
+		if err := b.balance(b.entryName()); err != nil {
+			return err
+		}
+	}
+	if b.has(roleEntry) && !allDigits(b.label) {
+		b.tag("entry", b.label)
+	}
+	b.tag("comment", strings.Join(b.comments, "\n"))
+	return b.visit(b)
+}
+
+// balance completes an exchange of two currencies with the conversion account, and refuses any
+// other entry that does not sum to zero.
+func (b *builder) balance(name string) error {
+	open := b.sums.open()
+	if len(open) == 0 {
+		return nil
+	}
+	at := b.entry.Postings[0].AmountCell
+	exchange := len(open) == 2 && open[0].amount.Sign() != open[1].amount.Sign()
+	if exchange && b.options.conversionAccount != "" {
+		for _, s := range open {
+			b.post(b.options.conversionAccount, s.amount.Neg(), s.currency, at)
+		}
+		return nil
+	}
+	switch {
+	case b.last == b.first:
+	case len(b.entry.Postings) == 2:
+		name += fmt.Sprintf(" (lines %d and %d)", b.first, b.last)
+	default:
+		name += fmt.Sprintf(" (lines %d to %d)", b.first, b.last)
+	}
+	if exchange {
+		return b.Errorf(at, "%s exchanges %s and %s: give --conversion-account", name,
+			Money(open[0].amount.Abs(), open[0].currency),
+			Money(open[1].amount.Abs(), open[1].currency))
+	}
+	excess := "debits exceed credits"
+	if open[0].amount.Sign() < 0 {
+		excess = "credits exceed debits"
+	}
+	return b.Errorf(at, "%s does not balance: %s by %s", name, excess,
+		Money(open[0].amount.Abs(), open[0].currency))
+}

@@ -1,0 +1,232 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// column is what is known about one column of a file.
+type column struct {
+	meaning
+	name    string // in the header
+	unit    string // the currency that the header names
+	given   bool   // the role is from --columns
+	numbers numberColumn
+	values  valueSurvey
+}
+
+// columnOption is one item of --columns: the role of the next column, or of the one with a name.
+type columnOption struct {
+	name string
+	role role
+}
+
+func parseColumns(list string) (options []columnOption, err error) {
+	for item := range strings.SplitSeq(list, ",") {
+		var o columnOption
+		if at := strings.LastIndexByte(item, '='); at >= 0 {
+			o.name, item = strings.TrimSpace(item[:at]), item[at+1:]
+		}
+		item = strings.ToLower(strings.TrimSpace(item))
+		if at := slices.Index(roleNames[:], item); at >= 0 {
+			o.role = role(at)
+		} else if o.role = meanings[fold(item)].role; o.role == roleNone && item != "" {
+			return nil, fmt.Errorf("%q is none of %s", item, strings.Join(roleNames[:], ", "))
+		}
+		if len(options) > 0 && (o.name == "") != (options[0].name == "") {
+			return nil, errors.New("give either a role for each column, or NAME=ROLE for some")
+		}
+		options = append(options, o)
+	}
+	return options, nil
+}
+
+// positional reports whether --columns lists the columns in their order.
+func (o *Options) positional() bool { return len(o.columns) > 0 && o.columns[0].name == "" }
+
+// nameColumn returns the column that a cell of the header describes.
+func (f *File) nameColumn(name string) column {
+	name = strings.TrimPrefix(name, typedMark)
+	c := column{name: strings.Clone(name)}
+	if len(name) > 100 {
+		return c
+	}
+	name = strings.ReplaceAll(plain(name), "#", " no ")
+	c.meaning = meanings[fold(name)]
+	// "Betrag (€)", "Amount in EUR" and "created_utc" are known names with a qualifier.
+	parts := strings.FieldsFunc(name, func(r rune) bool {
+		return strings.ContainsRune(" _()[]", r)
+	})
+	var kept []string
+	for _, part := range parts {
+		switch {
+		case len(parts) > 1 && isKnownUnit(part) && (c.role == roleNone || fold(part) == ""):
+			c.unit = strings.Clone(part)
+		case !strings.EqualFold(part, "utc") && !strings.EqualFold(part, "gmt"):
+			kept = append(kept, part)
+		}
+	}
+	short := strings.Join(kept, " ")
+	bare, _, _ := strings.Cut(name, "(")
+	for _, other := range []string{short, strings.TrimSuffix(short, " in"), bare} {
+		if c.role == roleNone {
+			c.meaning = meanings[fold(other)]
+		}
+	}
+	for _, loose := range looseNames {
+		if c.role != roleNone {
+			break
+		}
+		if slices.ContainsFunc(words(name), func(w string) bool { return loose.words[fold(w)] }) {
+			c.meaning = meaning{loose.role, looseRank}
+			break
+		}
+	}
+	for _, o := range f.options.columns {
+		if o.name != "" && sameName(o.name, c.name) {
+			c.meaning, c.given = meaning{o.role, -1}, true
+		}
+	}
+	return c
+}
+
+func sameName(a, b string) bool {
+	return strings.EqualFold(a, b) || fold(a) != "" && fold(a) == fold(b)
+}
+
+// headerScore is 0 unless the cells name a date and an amount, and grows with the known names.
+func (f *File) headerScore(cells []string) (score int) {
+	var date, money bool
+	for _, cell := range cells[:min(len(cells), columnsMax)] {
+		if _, isDate := lexDate(cell); isDate && !allDigits(cell) {
+			return 0
+		}
+		r := f.nameColumn(cell).role
+		date = date || r == roleDate
+		money = money || r >= roleAmount && r <= roleNet
+		if r != roleNone {
+			score++
+		}
+	}
+	if !date || !money {
+		return 0
+	}
+	return score
+}
+
+// assignRoles gives each role to its best column, and leaves the other columns without one.
+func (f *File) assignRoles(header *row) error {
+	for r := range f.at {
+		f.at[r] = noColumn
+	}
+	for i := range f.columns {
+		c := &f.columns[i]
+		if best := f.at[c.role]; best == noColumn || c.rank < f.columns[best].rank {
+			f.at[c.role] = i
+		}
+	}
+	f.dropNeedlessRoles()
+	for i := range f.columns {
+		c := &f.columns[i]
+		best := f.at[c.role]
+		switch {
+		case c.role == roleNone || best == i:
+		case c.role >= rolePayee:
+		case best != noColumn && c.rank == f.columns[best].rank &&
+			(c.given || c.role >= roleDate && c.role <= roleCredit):
+			return f.fault(header, i, "column %d is a %q column too: say with --columns which "+
+				"one counts", best+1, roleNames[c.role])
+		default:
+			c.role = roleNone
+		}
+		if c.role >= roleAmount && c.role <= roleBalance {
+			f.money = append(f.money, i)
+		}
+	}
+	return f.requireRoles(header)
+}
+
+func (f *File) has(r role) bool { return f.at[r] != noColumn }
+
+// drop takes roles from their columns, unless --columns gave them.
+func (f *File) drop(all ...role) {
+	for _, r := range all {
+		if f.has(r) && !f.columns[f.at[r]].given {
+			f.columns[f.at[r]].role, f.at[r] = roleNone, noColumn
+		}
+	}
+}
+
+// dropNeedlessRoles settles which of several money columns count.
+func (f *File) dropNeedlessRoles() {
+	loose := func(r role) bool { return f.has(r) && f.columns[f.at[r]].rank == looseRank }
+	whole := f.has(roleAmount) && !loose(roleAmount) || f.has(roleGross) || f.has(roleNet)
+	if f.has(roleDebit) != f.has(roleCredit) && (whole || f.has(roleAmount)) ||
+		whole && loose(roleDebit) {
+		f.drop(roleDebit, roleCredit)
+	}
+	switch {
+	case f.has(roleDebit) && f.has(roleCredit):
+		if f.drop(roleGross, roleNet); loose(roleAmount) {
+			f.drop(roleAmount)
+		}
+	case f.has(roleGross) && f.has(roleNet), loose(roleAmount) && whole:
+		f.drop(roleAmount)
+	case f.has(roleAmount):
+		if f.drop(roleGross); !f.has(roleFee) {
+			f.drop(roleNet)
+		}
+	}
+	if !f.has(roleSource) || !f.has(roleTarget) {
+		f.drop(roleSource, roleTarget)
+	}
+	if !f.has(roleSource) && !f.has(roleDebitAccount) {
+		f.drop(roleTargetAmount, roleTargetCurrency)
+	}
+	if f.has(roleAmount) && !f.has(roleGross) && f.has(roleFee) {
+		f.feeIncluded = fold(f.columns[f.at[roleFee]].name) == fold("total fees")
+	}
+}
+
+func (f *File) requireRoles(header *row) error {
+	missing := ""
+	switch {
+	case !f.has(roleDate):
+		missing = "date"
+	case f.has(roleDebit) != f.has(roleCredit):
+		if only := max(f.at[roleDebit], f.at[roleCredit]); !f.columns[only].given {
+			return f.fault(header, only, "the column of the opposite side was not found: name "+
+				"both with --columns NAME=debit,NAME=credit")
+		}
+	case !f.has(roleAmount) && !f.has(roleDebit) && !f.has(roleGross) && !f.has(roleNet):
+		missing = "amount"
+	}
+	if missing != "" {
+		return f.fault(header, noColumn, "no column is the %s: name it with --columns", missing)
+	}
+	return nil
+}
+
+// listTexts orders the text columns by role and name, so that a memo does not depend on the order
+// of the columns.
+func (f *File) listTexts() {
+	for i, c := range f.columns {
+		if c.role >= rolePayee || c.role == roleReference && f.Shape == Statement {
+			f.texts = append(f.texts, i)
+		}
+	}
+	place := func(c column) role {
+		if c.role == roleReference {
+			return roles
+		}
+		return c.role
+	}
+	slices.SortStableFunc(f.texts, func(i, j int) int {
+		a, b := f.columns[i], f.columns[j]
+		return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a.rank, b.rank),
+			cmp.Compare(fold(a.name), fold(b.name)))
+	})
+}

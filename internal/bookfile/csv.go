@@ -1,0 +1,145 @@
+package bookfile
+
+import (
+	"bufio"
+	"encoding/csv"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"unicode/utf8"
+)
+
+const csvBuffer = 64 << 10
+
+// readText fills the spool from a CSV or TSV file.
+func (f *File) readText(data *io.SectionReader) error {
+	text, err := detectText(data, f.options.encoding)
+	if err != nil {
+		return err
+	}
+	head, err := io.ReadAll(io.LimitReader(text.open(), 4*csvBuffer))
+	if err != nil {
+		return err
+	}
+	separator := f.findSeparator(string(head))
+	f.format = fmt.Sprintf("%s text separated by %q", text.name, separator)
+	err = f.readRecords(text, separator, false)
+	var syntax *csv.ParseError
+	if !errors.As(err, &syntax) {
+		return err
+	}
+	// Banks leave quotation marks in a text as they are. That is unambiguous within one line.
+	if err := f.rows.reset(); err != nil {
+		return err
+	}
+	if err = f.readRecords(text, separator, true); !errors.Is(err, errSpansLines) {
+		return err
+	}
+	return &Error{Line: syntax.StartLine, Cause: "a quotation mark is not closed, or is not " +
+		"doubled inside a quoted cell"}
+}
+
+var errSpansLines = errors.New("a cell with stray quotation marks spans lines")
+
+func newCSV(r io.Reader, separator rune, lazy bool) *csv.Reader {
+	in := csv.NewReader(bufio.NewReaderSize(r, csvBuffer))
+	in.Comma, in.LazyQuotes, in.FieldsPerRecord = separator, lazy, -1
+	in.TrimLeadingSpace = separator != '\t'
+	return in
+}
+
+func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
+	source := &rowLimit{r: text.open()}
+	in := newCSV(source, separator, lazy)
+	in.ReuseRecord = true
+	for width, short := 0, false; ; {
+		cells, err := in.Read()
+		switch {
+		case err == io.EOF:
+			f.lastRowCut = short && source.last != '\n'
+			return nil
+		case source.exceeded:
+			return tooLong(source.startLine + 1)
+		case err != nil:
+			return err
+		}
+		line, _ := in.FieldPos(0)
+		source.start = in.InputOffset()
+		source.startLine, _ = in.FieldPos(len(cells) - 1)
+		for i := 0; lazy && i < len(cells); i++ {
+			if strings.Contains(cells[i], "\n") {
+				return errSpansLines
+			}
+		}
+		width, short = len(cells), len(cells) < width
+		if f.rows.count() < headRowsMax && cleanCell(strings.Join(cells, "")) != "" {
+			f.headWidths[line] = width
+		}
+		if err := f.rows.add(line, cells); err != nil {
+			return err
+		}
+	}
+}
+
+// rowLimit stops a CSV reader before it has buffered much more than the longest row.
+type rowLimit struct {
+	r           io.Reader
+	read, start int64 // offsets of the next byte, and of the current row
+	startLine   int   // the last line before the current row
+	last        byte
+	exceeded    bool
+}
+
+func (l *rowLimit) Read(p []byte) (int, error) {
+	if l.exceeded = l.read-l.start > rowBytesMax; l.exceeded {
+		return 0, io.ErrShortBuffer
+	}
+	n, err := l.r.Read(p)
+	if l.read += int64(n); n > 0 {
+		l.last = p[n-1]
+	}
+	return n, err
+}
+
+// findSeparator returns the separator that a first line "sep=" names, or else the one under which
+// the beginning of the file looks most like a table.
+func (f *File) findSeparator(head string) rune {
+	first, _, _ := strings.Cut(head, "\n")
+	if named, ok := strings.CutPrefix(strings.ToLower(strings.Trim(first, `"`)), "sep="); ok {
+		if r, _ := utf8.DecodeRuneInString(named); strings.ContainsRune(",;\t|:~^", r) {
+			return r
+		}
+	}
+	best, bestScore := ',', 0
+	for _, separator := range ",;\t|" {
+		in, score := newCSV(strings.NewReader(head), separator, true), 0
+		for range headRowsMax {
+			cells, err := in.Read()
+			if err != nil {
+				break
+			}
+			score += f.tableScore(cleanRow(cells))
+		}
+		if score > bestScore {
+			best, bestScore = separator, score
+		}
+	}
+	return best
+}
+
+// tableScore says how much a row looks like a header or like data.
+func (f *File) tableScore(cells []string) int {
+	if len(cells) < 2 || len(cells) > columnsMax {
+		return 0
+	}
+	if f.headerScore(cells) > 0 {
+		return 1000 * headRowsMax
+	}
+	for _, cell := range cells {
+		if _, ok := lexDate(cell); ok && !allDigits(cell) {
+			return 1000
+		}
+	}
+	return min(len(cells), 9)
+}

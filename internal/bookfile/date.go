@@ -1,0 +1,334 @@
+package bookfile
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+)
+
+// Date is a day without a zone, as the decimal number YYYYMMDD.
+type Date int32
+
+// String returns the date as YYYY-MM-DD.
+func (d Date) String() string {
+	text := []byte("0000-00-00")
+	for _, at := range [...]int{9, 8, 6, 5, 3, 2, 1, 0} {
+		text[at] += byte(d % 10)
+		d /= 10
+	}
+	return string(text)
+}
+
+// Time returns the beginning of the day in UTC.
+func (d Date) Time() time.Time {
+	return time.Date(int(d/10000), time.Month(d/100%100), int(d%100), 0, 0, 0, 0, time.UTC)
+}
+
+func dateOf(t time.Time) Date { return newDate(t.Year(), int(t.Month()), t.Day()) }
+
+// newDate returns 0 if there is no such day. A year outside 1900 to 2199 is a typing error.
+func newDate(year, month, day int) Date {
+	if year < 1900 || year > 2199 || month < 1 || month > 12 || day < 1 || day > 31 {
+		return 0
+	}
+	d := Date(year*10000 + month*100 + day)
+	if day > 28 && d.Time().Day() != day {
+		return 0
+	}
+	return d
+}
+
+// The orders in which a date can be read.
+const (
+	dmy = iota
+	mdy
+	ymd
+	orders
+)
+
+var orderNames = [orders]string{"dmy", "mdy", "ymd"}
+
+// dateText is a cell that has the form of a date.
+type dateText struct {
+	readings  [orders]Date // 0 where the order gives no day
+	usual     int          // the order that the form implies, or orders
+	shortYear bool
+	serial    bool // a count of days, as spreadsheets store dates
+}
+
+func fixedDate(d Date) dateText { return dateText{readings: [orders]Date{d, d, d}, usual: orders} }
+
+// lexDate reads a date and ignores a time after it: the day is the one that is written.
+func lexDate(cell string) (d dateText, ok bool) {
+	if len(cell) > 64 {
+		return d, false
+	}
+	s := plain(strings.TrimPrefix(cell, typedMark))
+	whole, fraction, _ := strings.Cut(strings.Replace(s, ",", ".", 1), ".")
+	if allDigits(whole) && (fraction == "" || allDigits(fraction)) {
+		return lexDigits(whole)
+	}
+	if len(s) > 8 && allDigits(s[:8]) && isTime(s[8:]) {
+		return lexDigits(s[:8])
+	}
+	var numbers [3]string
+	n, month, monthAt, dots := 0, 0, 0, 0
+	for s != "" && n+min(month, 1) < 3 {
+		token := s[:tokenEnd(s)]
+		s = s[len(token):]
+		switch {
+		case isDigit(token[0]):
+			numbers[n], n = token, n+1
+		case token == ".":
+			dots++
+		case len(token) == 1 && strings.Contains(" /-,'", token):
+		case months[fold(token)] > 0 && (month == 0 || n == 0): // "mar." is also a weekday
+			month, monthAt = months[fold(token)], n
+		case !dateFillers[fold(token)]:
+			return d, false
+		}
+	}
+	switch {
+	case n+min(month, 1) < 3 || !isTime(s):
+		return d, false
+	case month > 0:
+		return namedDate(numbers[0], numbers[1], month, monthAt), true
+	}
+	return numericDate(numbers[0], numbers[1], numbers[2], dots == 2), true
+}
+
+// tokenEnd returns the length of the digits, the letters or the one other byte that s begins with.
+func tokenEnd(s string) int {
+	for i, r := range s {
+		digit := r < 0x80 && isDigit(byte(r))
+		if digit != isDigit(s[0]) || !digit && !unicode.IsLetter(r) {
+			return max(i, 1)
+		}
+	}
+	return len(s)
+}
+
+var timeOfDay = regexp.MustCompile(`^(?:\.?|Z|[+-]\d\d:\d\d|` +
+	`(?:T|,? +|,? +(?:at|um|à|om|-) +|:)\d\d?[:.h]?\d\d[^;|\t,]*(?:,\d+)?)$`)
+
+func isTime(s string) bool {
+	if len(s) == len(" 00:00:00") && (s[0] == ' ' || s[0] == 'T') && s[3] == ':' && s[6] == ':' {
+		return true
+	}
+	return s == "" || timeOfDay.MatchString(s)
+}
+
+// lexDigits reads a date without separators.
+func lexDigits(s string) (dateText, bool) {
+	n, _ := strconv.ParseInt(s, 10, 64)
+	switch len(s) {
+	case 5:
+		d := fixedDate(dateOf(time.Date(1899, 12, 30+int(n), 0, 0, 0, 0, time.UTC)))
+		d.serial = true
+		return d, n >= 20000 && n < 80000
+	case 6:
+		return numericDate(s[:2], s[2:4], s[4:], false), true
+	case 8, 14:
+		d := numericDate(s[:2], s[2:4], s[4:8], false)
+		d.readings[ymd], d.usual = dayOf(s[:4], s[4:6], s[6:8]), ymd
+		return d, true
+	case 10:
+		return fixedDate(dateOf(time.Unix(n, 0).UTC())), s[0] == '1'
+	case 13:
+		return fixedDate(dateOf(time.UnixMilli(n).UTC())), s[0] == '1'
+	}
+	return dateText{}, false
+}
+
+func numericDate(a, b, c string, dotted bool) dateText {
+	if len(a) == 4 {
+		return fixedDate(dayOf(a, b, c))
+	}
+	d := dateText{usual: orders, shortYear: len(c) == 2}
+	d.readings = [orders]Date{dmy: dayOf(c, b, a), mdy: dayOf(c, a, b), ymd: dayOf(a, b, c)}
+	if dotted {
+		d.usual = dmy
+	}
+	return d
+}
+
+func namedDate(a, b string, month, monthAt int) dateText {
+	m := strconv.Itoa(month)
+	if len(a) == 4 {
+		return fixedDate(dayOf(a, m, b))
+	}
+	d := fixedDate(dayOf(b, m, a))
+	if len(b) == 2 && monthAt == 1 {
+		d.readings[ymd], d.usual = dayOf(a, m, b), dmy
+	}
+	return d
+}
+
+// dayOf reads a year of two digits as POSIX does: 69 is 1969, and 68 is 2068.
+func dayOf(year, month, day string) Date {
+	if len(year) != 2 && len(year) != 4 || len(month) > 2 || len(day) > 2 {
+		return 0
+	}
+	y, _ := strconv.Atoi(year)
+	m, _ := strconv.Atoi(month)
+	d, _ := strconv.Atoi(day)
+	if len(year) == 2 {
+		y = 1969 + (y+31)%100
+	}
+	return newDate(y, m, d)
+}
+
+var months = func() map[string]int {
+	all := map[string]int{}
+	for i, names := range [...]string{
+		"jan january januar jänner jän janvier janv enero ene januari",
+		"feb february februar février févr fév febrero februari",
+		"mar march märz mär mrz mars marzo maart mrt",
+		"apr april avril avr abril abr",
+		"may mai mayo mei",
+		"jun june juni juin junio",
+		"jul july juli juillet juil julio",
+		"aug august août aoû agosto ago augustus",
+		"sep sept september septembre septiembre set",
+		"oct october oktober okt octobre octubre",
+		"nov november novembre noviembre",
+		"dec december dezember dez décembre diciembre dic",
+	} {
+		for name := range strings.FieldsSeq(names) {
+			all[fold(name)] = i + 1
+		}
+	}
+	return all
+}()
+
+var dateFillers = keywords(`st, nd, rd, th, er, of, de, del, den, le,
+		mon, tue, tues, wed, thu, thur, thurs, fri, sat, sun, mo, di, mi, do, fr, sa, so, ma, wo,
+		vr, za, zo, lun, mer, jeu, ven, sam, dim, mié, jue, vie, sáb, dom,
+		monday, tuesday, wednesday, thursday, friday, saturday, sunday,
+		montag, dienstag, mittwoch, donnerstag, freitag, samstag, sonntag,
+		lundi, mardi, mercredi, jeudi, vendredi, samedi, dimanche,
+		lunes, martes, miércoles, jueves, viernes, sábado, domingo,
+		maandag, dinsdag, woensdag, donderdag, vrijdag, zaterdag, zondag`)
+
+// dateColumn decides the order of the dates in a column.
+type dateColumn struct {
+	lastCell string // most rows have the date of the row before
+	last     dateText
+	lastOK   bool
+
+	order      int
+	fits       [orders]int  // number of cells that the order reads
+	firstBad   [orders]*int // row
+	low, high  [orders]Date
+	differ     [orders]*int // first row in which the two other orders give different days
+	usual      [orders]bool
+	shortYears bool
+}
+
+func (c *dateColumn) lex(cell string) (dateText, bool) {
+	if cell != c.lastCell {
+		c.last, c.lastOK = lexDate(cell)
+		c.lastCell = cell
+	}
+	return c.last, c.lastOK
+}
+
+func (c *dateColumn) survey(d dateText, index int) {
+	if d.usual < orders {
+		c.usual[d.usual] = true
+	}
+	c.shortYears = c.shortYears || d.shortYear
+	for o, day := range d.readings {
+		if c.differ[o] == nil && d.readings[(o+1)%orders] != d.readings[(o+2)%orders] {
+			c.differ[o] = new(index)
+		}
+		if day == 0 {
+			if c.firstBad[o] == nil {
+				c.firstBad[o] = new(index)
+			}
+			continue
+		}
+		if c.fits[o]++; c.low[o] == 0 || day < c.low[o] {
+			c.low[o] = day
+		}
+		c.high[o] = max(c.high[o], day)
+	}
+}
+
+// candidates returns the orders that are left after the survey, at least one.
+func (c *dateColumn) candidates(option string) (left []int) {
+	best := dmy
+	for o := range orders {
+		if option == orderNames[o] || option == "" && c.usual[o] && (o == dmy || c.fits[o] > 0) {
+			return []int{o}
+		}
+		if c.fits[o] > c.fits[best] {
+			best = o
+		}
+	}
+	span := func(o int) time.Duration { return c.high[o].Time().Sub(c.low[o].Time()) }
+	for o := range orders {
+		fits := c.firstBad[o] == nil
+		// Where days are read as years of two digits, a few weeks spread over decades.
+		for other := range orders {
+			if fits && c.shortYears && (o == ymd) != (other == ymd) && c.firstBad[other] == nil &&
+				span(o) > 360*24*time.Hour && span(o)/4 > span(other) {
+				fits = false
+			}
+		}
+		if fits {
+			left = append(left, o)
+		}
+	}
+	if len(left) == 0 {
+		return []int{best}
+	}
+	return left
+}
+
+// decideDates chooses the order of the date column.
+func (f *File) decideDates() error {
+	c, column := &f.dates, f.at[roleDate]
+	left := c.candidates(f.options.dateOrder)
+	c.order = left[0]
+	if bad := c.firstBad[c.order]; bad != nil {
+		cause := "there is no such day"
+		if c.differ[dmy] != nil || c.differ[mdy] != nil {
+			cause += fmt.Sprintf(" in the order %s, which %s", orderNames[c.order],
+				map[bool]string{
+					true:  "--date-order gives",
+					false: "the column has (--date-order changes it)",
+				}[f.options.dateOrder != ""])
+		}
+		return f.Errorf(Cell{*bad, column}, "%s", cause)
+	}
+	for _, other := range left[1:] {
+		if at := c.differ[dmy+mdy+ymd-c.order-other]; at != nil {
+			var r row
+			if err := f.rows.read(*at, &r); err != nil {
+				return err
+			}
+			d, _ := lexDate(r.raw(column))
+			return f.fault(&r, column, "the dates are ambiguous: this is %s with --date-order %s, "+
+				"and %s with --date-order %s", d.readings[c.order], orderNames[c.order],
+				d.readings[other], orderNames[other])
+		}
+	}
+	return nil
+}
+
+// date returns the date of a row, or 0 if it has none.
+func (f *File) date(r *row) Date {
+	d, ok := f.dates.lex(r.raw(f.at[roleDate]))
+	if !ok {
+		return 0
+	}
+	day := d.readings[f.dates.order]
+	if d.serial && f.since1904 {
+		day = dateOf(day.Time().AddDate(0, 0, 1462))
+	}
+	return day
+}

@@ -1,0 +1,182 @@
+package bookfile
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+)
+
+// notesMax is how many skipped rows are named one by one.
+const notesMax = 20
+
+// File is a file whose interpretation is settled. One goroutine may use it at a time.
+type File struct {
+	Shape Shape
+	// Transfers says that a payment list names sources and targets, not debits and credits.
+	Transfers bool
+	// Skipped counts the rows that their status excludes.
+	Skipped int
+	// Notes say what the file has and the entries have not: skipped rows, an opening balance.
+	Notes []string
+
+	options Options
+	rows    spool
+
+	format     string
+	workbook   bool
+	since1904  bool        // the workbook counts days from 1904
+	lastRowCut bool        // the last row is short and has no line end
+	headWidths map[int]int // cells of the first lines, with the empty ones at their end
+
+	header        []string
+	first         int // row after the header
+	guessed       bool
+	columns       []column
+	at            [roles]int // column of each role
+	money, texts  []int      // columns
+	key           int        // column that groups a journal's rows
+	titleCurrency string
+	entryCurrency string // of the first row of a journal's current entry
+
+	kinds       []rowKind // of each row
+	order       []int32   // the rows of data, as they are posted
+	dates       dateColumn
+	undated     bool // some rows of data have no date
+	feeIncluded bool // the amount column is net of the fee
+	uniqueIDs   bool
+	rowNumbers  bool
+	checked     []string
+
+	namedSymbol string // the symbol that --currency was taken for
+	units       memoized[resolved]
+	sides       memoized[side]
+	statuses    memoized[status]
+}
+
+// Open reads a file and settles its interpretation. The context also bounds later calls.
+func Open(ctx context.Context, path string, options Options) (*File, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	info, err := file.Stat()
+	switch {
+	case err != nil:
+		return nil, err
+	case info.IsDir():
+		return nil, errors.New("it is a directory, not a file")
+	case info.Mode().IsRegular():
+		return read(ctx, io.NewSectionReader(file, 0, info.Size()), options)
+	}
+	return Read(ctx, file, options)
+}
+
+// Read is [Open] for a stream, which it copies to a temporary file.
+func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
+	scratch, err := scratchFile()
+	if err != nil {
+		return nil, err
+	}
+	defer closeScratch(scratch)
+	size, err := io.Copy(scratch, io.LimitReader(r, fileBytesMax+1))
+	if err != nil {
+		return nil, err
+	}
+	return read(ctx, io.NewSectionReader(scratch, 0, size), options)
+}
+
+func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
+	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
+	for _, step := range []func() error{
+		func() error { return f.decode(data) },
+		f.findLayout, f.survey, f.checkTotals, f.orderRows, f.surveyIDs,
+	} {
+		if err := step(); err != nil {
+			return nil, cmp.Or(f.Close(), err)
+		}
+	}
+	return f, nil
+}
+
+func (f *File) decode(data *io.SectionReader) error {
+	if data.Size() > fileBytesMax {
+		return fmt.Errorf("a file has at most %d GiB: split it", fileBytesMax>>30)
+	}
+	head := make([]byte, 16)
+	if _, err := data.ReadAt(head, 0); err != nil && err != io.EOF {
+		return err
+	}
+	err := refuseOtherFormats(head)
+	switch f.workbook = bytes.HasPrefix(head, []byte("PK\x03\x04")); {
+	case err != nil:
+	case f.workbook:
+		err = f.readWorkbook(data)
+	default:
+		err = f.readText(data)
+	}
+	if err != nil {
+		return err
+	}
+	f.kinds = make([]rowKind, f.rows.count())
+	return f.rows.finish()
+}
+
+// Close removes the spool.
+func (f *File) Close() error { return f.rows.reset() }
+
+// Rows returns the number of rows that are posted.
+func (f *File) Rows() int { return len(f.order) }
+
+func (f *File) note(format string, args ...any) {
+	f.Notes = append(f.Notes, fmt.Sprintf(format, args...))
+}
+
+// Interpretation describes how the file is read, one fact in each pair of a name and a text.
+func (f *File) Interpretation() [][2]string {
+	shape := string(f.Shape)
+	if f.Shape == Statement && f.options.account != "" {
+		shape += " of " + f.options.account
+	}
+	var used, ignored []string
+	for i, c := range f.columns {
+		name := fmt.Sprintf("%.40q", c.name)
+		if c.name == "" {
+			name = fmt.Sprintf("column %d", i+1)
+		}
+		switch {
+		case c.role >= roleAmount && c.role <= roleBalance:
+			used = append(used, fmt.Sprintf("%s = %s (decimal %q)", roleNames[c.role], name,
+				markBytes[c.numbers.mark]))
+		case c.role != roleNone:
+			used = append(used, roleNames[c.role]+" = "+name)
+		case c.name != "":
+			ignored = append(ignored, name)
+		}
+	}
+	if f.guessed {
+		shape += ", without a header"
+	}
+	dates := orderNames[f.dates.order]
+	if f.dates.differ == [orders]*int{} {
+		dates = "unambiguous"
+	}
+	references := "from content and occurrence number"
+	if f.uniqueIDs {
+		references = fmt.Sprintf("from column %d", f.idColumn()+1)
+	}
+	return [][2]string{
+		{"format", f.format},
+		{"shape", shape},
+		{"columns", strings.Join(used, ", ")},
+		{"ignored", cmp.Or(strings.Join(ignored, ", "), "none")},
+		{"dates", dates},
+		{"references", references},
+		{"checked", strings.Join(append([]string{"entries"}, f.checked...), ", ")},
+	}
+}

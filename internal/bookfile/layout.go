@@ -1,0 +1,247 @@
+package bookfile
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+var errEmpty = errors.New("the file is empty")
+
+// findLayout finds the header, the first row of the table and the role of each column.
+func (f *File) findLayout() error {
+	head := make([]row, min(f.rows.count(), 2*headRowsMax))
+	for i := 0; i < len(head); i++ {
+		if err := f.rows.read(i, &head[i]); err != nil {
+			return err
+		}
+		if f.rows.ends[i] > 8*rowBytesMax {
+			head = head[:i+1]
+		}
+	}
+	if len(head) == 0 {
+		return errEmpty
+	}
+	header := f.findHeader(head)
+	var err error
+	switch {
+	case f.options.positional():
+		f.placeColumns(head, header)
+	case header != nil:
+		err = f.readHeader(head, header)
+	default:
+		err = f.guessColumns(head)
+	}
+	if err != nil {
+		return err
+	}
+	if header == nil {
+		header = &head[min(f.first, len(head)-1)]
+	}
+	f.readTitle(head[:f.first])
+	return f.assignRoles(header)
+}
+
+// findHeader returns the row with most column names before the first row of data, or nil.
+func (f *File) findHeader(head []row) (header *row) {
+	best := 0
+	for i := range head[:min(len(head), headRowsMax)] {
+		if score := f.headerScore(head[i].cells); score > best {
+			header, best = &head[i], score
+		} else if header != nil && slices.ContainsFunc(head[i].cells, isWrittenDate) &&
+			len(head[i].cells) > 2 {
+			break
+		}
+	}
+	return header
+}
+
+// isWrittenDate reports whether a cell is a date, and could not as well be a number.
+func isWrittenDate(cell string) bool {
+	d, ok := lexDate(cell)
+	if !ok || d.readings == [orders]Date{} {
+		return false
+	}
+	if allDigits(cell) {
+		return len(cell) == len("20060102") && d.readings[ymd] != 0
+	}
+	n, isNumber := lexNumber(cell)
+	return !isNumber || !n.fits(point) && !n.fits(comma)
+}
+
+func (f *File) readHeader(head []row, header *row) error {
+	f.first, f.header = header.index+1, slices.Clone(header.cells)
+	for i, name := range header.cells {
+		c := f.nameColumn(name)
+		// Valuta is a currency in Dutch, and a value date in German.
+		if c.role == roleCurrency && !c.given && f.first < len(head) &&
+			isWrittenDate(head[f.first].raw(i)) {
+			c.meaning = meaning{roleDate, looseRank - 1}
+		}
+		f.columns = append(f.columns, c)
+	}
+	for _, o := range f.options.columns {
+		named := func(c column) bool { return sameName(o.name, c.name) }
+		if !slices.ContainsFunc(f.columns, named) {
+			return f.fault(header, noColumn, "--columns names %q, which the header lacks", o.name)
+		}
+	}
+	if f.first < len(head) && isUnitsRow(&head[f.first]) {
+		for i := range f.columns {
+			if unit := strings.Trim(head[f.first].text(i), "()[]"); isKnownUnit(unit) {
+				f.columns[i].unit = strings.Clone(unit)
+			}
+		}
+	}
+	// A column without a name is ignored. In a text file, a cell beyond the header is a fault.
+	width := max(len(header.cells), f.headWidths[header.line])
+	if f.workbook {
+		width = columnsMax
+	}
+	for len(f.columns) < min(width, columnsMax) {
+		f.columns = append(f.columns, column{})
+	}
+	return nil
+}
+
+func isUnitsRow(r *row) bool {
+	return !slices.ContainsFunc(r.cells, func(cell string) bool {
+		return strings.ContainsFunc(cell, unicode.IsDigit)
+	})
+}
+
+// placeColumns applies a --columns that lists the columns in their order.
+func (f *File) placeColumns(head []row, header *row) {
+	date, money := noColumn, noColumn
+	for i, o := range f.options.columns {
+		c := column{meaning: meaning{o.role, -1}, given: true}
+		if header != nil {
+			named := f.nameColumn(header.raw(i))
+			c.name, c.unit = named.name, named.unit
+		}
+		if f.columns = append(f.columns, c); o.role == roleDate {
+			date = i
+		} else if o.role >= roleAmount && o.role <= roleNet {
+			money = i
+		}
+	}
+	if header != nil {
+		f.first, f.header = header.index+1, slices.Clone(header.cells)
+	}
+	for ; header == nil && f.first < len(head); f.first++ {
+		r := &head[f.first]
+		_, isDate := lexDate(r.raw(date))
+		_, isNumber := lexNumber(r.raw(money))
+		if cell := r.text(date); isDate || isNumber && (cell == "" || isDigit(cell[0])) {
+			break
+		}
+	}
+	// The list may end before the last column.
+	width := columnsMax
+	if header != nil {
+		width = max(len(header.cells), min(f.headWidths[header.line], columnsMax))
+	}
+	for len(f.columns) < width {
+		f.columns = append(f.columns, column{})
+	}
+}
+
+// guessColumns reads a file without a header, if it has one date and one amount in every row.
+func (f *File) guessColumns(head []row) error {
+	dated := func(r row) bool {
+		return len(r.cells) > 1 && slices.ContainsFunc(r.cells, isWrittenDate)
+	}
+	refuse := func(r *row) error {
+		return f.fault(r, noColumn, "found no header that names a date and an amount (the line "+
+			"has %.100s): give --columns, such as --columns date,amount,-,memo",
+			fmt.Sprintf("%q", r.cells))
+	}
+	f.first = slices.IndexFunc(head, dated)
+	if f.first < 0 {
+		return refuse(&head[0])
+	}
+	for i := range head[:f.first] {
+		if len(head[i].cells) >= max(len(head[f.first].cells), 3) { // a header of unknown names
+			return refuse(&head[i])
+		}
+	}
+	rows := slices.DeleteFunc(slices.Clone(head[f.first:]), func(r row) bool { return !dated(r) })
+	var count [roles]int
+	for i := range columnsMax {
+		c := column{meaning: meaning{guessRole(rows, i), i}}
+		count[c.role]++
+		f.columns = append(f.columns, c)
+	}
+	if count[roleDate] != 1 || count[roleAmount] != 1 || count[roleCode] > 1 ||
+		count[roleDebit] > 0 || count[roleCurrency] > 1 {
+		return refuse(&head[0])
+	}
+	for i := range f.columns {
+		if f.columns[i].role == roleCode {
+			f.columns[i].role = roleNone
+		}
+	}
+	f.guessed = true
+	return nil
+}
+
+// guessRole returns the role that the values of a column suggest. Whole numbers in some of the
+// rows are a roleCode; other numbers in some of the rows are a roleDebit.
+func guessRole(rows []row, i int) role {
+	var filled, dates, numbers, whole, units, sides, texts int
+	for _, r := range rows {
+		cell := r.raw(i)
+		_, isNumber := lexNumber(cell)
+		switch {
+		case isBlank(cell):
+			continue
+		case isWrittenDate(cell):
+			dates++
+		case isNumber && !strings.ContainsFunc(cell, unicode.IsLetter):
+			if numbers++; allDigits(r.text(i)) {
+				whole++
+			}
+		case isKnownUnit(cell):
+			units++
+		case sideOf(cell) != noSide:
+			sides++
+		case strings.ContainsFunc(cell, unicode.IsLetter):
+			texts++
+		}
+		filled++
+	}
+	switch {
+	case dates == len(rows):
+		return roleDate
+	case numbers == len(rows) || numbers > whole && filled == len(rows) && numbers > texts:
+		return roleAmount
+	case units == len(rows):
+		return roleCurrency
+	case sides == len(rows):
+		return roleDirection
+	case texts+units+sides > 0:
+		return roleMemo
+	case numbers > whole:
+		return roleDebit
+	case numbers > 0:
+		return roleCode
+	}
+	return roleNone
+}
+
+// readTitle notes the balances and the currency that the rows above the table give.
+func (f *File) readTitle(title []row) {
+	for i := range title {
+		r := &title[i]
+		if kind := labelKind(r.cells); kind == openingRow || kind == closingRow {
+			f.kinds[i] = kind
+		}
+		label := meanings[fold(r.text(0))]
+		if len(r.cells) == 2 && label.role == roleCurrency && len(r.text(1)) == 3 &&
+			isKnownUnit(r.text(1)) && symbols[unitKey(r.text(1))] == nil {
+			f.titleCurrency = strings.Clone(unitKey(r.text(1)))
+		}
+	}
+}

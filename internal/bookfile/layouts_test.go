@@ -1,0 +1,49 @@
+package bookfile
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+)
+
+// describe prints the entries of a file, or why it is refused.
+func describe(t testing.TB, data []byte, options string) string {
+	entries, f, err := entriesOf(data, optionsOf(t, options))
+	if err != nil {
+		return "refused: " + err.Error() + "\n"
+	}
+	var b strings.Builder
+	for _, e := range entries {
+		fmt.Fprintf(&b, "%s %q", e.Date, e.Memo)
+		if !e.Derived {
+			fmt.Fprintf(&b, " ref=%s", e.Reference)
+		}
+		for _, tag := range e.Tags {
+			fmt.Fprintf(&b, " %s=%q", tag.Name, tag.Value)
+		}
+		for _, p := range e.Postings {
+			fmt.Fprintf(&b, "; %s %s %s", p.Account, p.Amount, p.Currency)
+		}
+		b.WriteString("\n")
+	}
+	for _, note := range f.Notes {
+		b.WriteString("note: " + note + "\n")
+	}
+	return b.String()
+}
+
+// TestLayouts reads the files of testdata/*.txt. The first line of each has the options, or "-".
+func TestLayouts(t *testing.T) {
+	for _, path := range []string{"testdata/layouts.txt", "testdata/refusals.txt"} {
+		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
+			options, text, _ := strings.Cut(d.Input+"\n", "\n")
+			got := describe(t, []byte(text), strings.TrimPrefix(options, "-"))
+			if refused := strings.HasPrefix(got, "refused"); refused != (d.Cmd == "refuse") {
+				t.Errorf("%s: %s", d.Pos, got)
+			}
+			return got
+		})
+	}
+}

@@ -1,0 +1,153 @@
+package bookfile
+
+import "juno"
+
+// movement is the money of one row.
+type movement struct {
+	gross    amount      // before the fee; positive is a debit, or money that comes in
+	fee      juno.Amount // positive is a cost
+	currency string
+}
+
+func (m *movement) net() juno.Amount { return minus(m.gross.Amount, m.fee) }
+
+// movement reads the money columns of a row.
+func (f *File) movement(r *row) (m movement, err error) {
+	if m.gross, err = f.signedAmount(r); err != nil {
+		return m, err
+	}
+	if f.Shape != Journal && (f.has(roleFee) || f.has(roleNet)) {
+		if err := f.readFee(r, &m); err != nil {
+			return m, err
+		}
+	}
+	m.currency, err = f.currency(r, m.gross, roleCurrency)
+	return m, err
+}
+
+// signedAmount reads an amount from its one column, or from a debit and a credit column.
+func (f *File) signedAmount(r *row) (amount, error) {
+	a, err := f.directedAmount(r, f.mainAmount())
+	if err != nil {
+		return a, err
+	}
+	if f.has(roleDebit) || f.has(roleCredit) {
+		sided, err := f.sidedAmount(r)
+		switch {
+		case err != nil:
+			return a, err
+		case a.present && sided.present && !f.agree(a, sided):
+			return a, f.fault(r, a.column, "the amount is not that of the debit and credit columns")
+		case sided.present && a.unit != "":
+			a.Amount = sided.Amount
+		case sided.present || a.column == noColumn:
+			a = sided
+		}
+	}
+	if !a.present && !f.mayLackAmount(r) {
+		return a, f.fault(r, a.column, "the amount is missing")
+	}
+	return a, nil
+}
+
+// mayLackAmount reports whether a row without an amount means zero. Journals leave both sides of a
+// zero posting empty, and their entries must balance anyway; spreadsheets show zero as a dash.
+func (f *File) mayLackAmount(r *row) bool {
+	return f.Shape == Journal && f.has(roleDebit) || r.raw(f.at[f.mainAmount()]) != "" ||
+		r.raw(f.at[roleDebit]) != "" || r.raw(f.at[roleCredit]) != ""
+}
+
+// agree compares a row's amount with its debit and credit. Accounting programs sign the amount by
+// the kind of the account, so that in a journal only the size can be compared.
+func (f *File) agree(a, sided amount) bool {
+	if f.Shape == Statement && f.columns[a.column].numbers.signed() {
+		return a.Equal(sided.Amount)
+	}
+	return a.Abs().Equal(sided.Abs())
+}
+
+// directedAmount reads an amount and gives it the sign of the direction column.
+func (f *File) directedAmount(r *row, of role) (amount, error) {
+	a, err := f.amount(r, of)
+	if err == nil && a.Sign() != 0 && f.has(roleDirection) {
+		s := f.sides.get(r.text(f.at[roleDirection]), sideOf)
+		signed := f.columns[a.column].numbers.signed()
+		switch {
+		case s == noSide && !signed:
+			err = f.fault(r, f.at[roleDirection], "not a direction, such as debit or credit")
+		case s != noSide && signed && f.lowers(s) != (a.Sign() < 0):
+			err = f.fault(r, a.column, "the sign contradicts the direction %.20q: ignore one of "+
+				"them with --columns", r.text(f.at[roleDirection]))
+		case !signed && f.lowers(s):
+			a.Amount = a.Neg()
+		}
+	}
+	if f.options.negate {
+		a.Amount = a.Neg()
+	}
+	return a, err
+}
+
+func (f *File) sidedAmount(r *row) (amount, error) {
+	total := amount{column: max(f.at[roleDebit], f.at[roleCredit])}
+	for s, of := range [...]role{debitSide: roleDebit, creditSide: roleCredit} {
+		if side(s) == noSide {
+			continue
+		}
+		a, err := f.amount(r, of)
+		if err != nil {
+			return a, err
+		}
+		if !a.present {
+			continue
+		}
+		// Some files repeat the side as a sign. Otherwise a negative amount is a correction.
+		c := &f.columns[a.column].numbers
+		switch lowers := f.lowers(side(s)); {
+		case c.sides[s] > 0:
+		case lowers && c.negative > c.positive && (f.Shape == Statement || c.positive == 0 &&
+			f.has(roleDebit) && f.columns[f.at[roleDebit]].numbers.negative == 0):
+		case lowers:
+			a.Amount = a.Neg()
+		}
+		if a.Sign() != 0 || !total.present {
+			total.column, total.unit = a.column, a.unit
+		}
+		total.Amount, total.present = plus(total.Amount, a.Amount), true
+	}
+	if f.options.negate {
+		total.Amount = total.Neg()
+	}
+	return total, nil
+}
+
+// readFee completes a movement whose gross amount holds the main amount column.
+func (f *File) readFee(r *row, m *movement) error {
+	fee, err := f.amount(r, roleFee)
+	if err != nil {
+		return err
+	}
+	// Fees are mostly costs, whichever sign the file gives them.
+	if m.fee = fee.Amount; fee.present {
+		if c := &f.columns[fee.column].numbers; c.negative+c.sides[debitSide] > c.positive {
+			m.fee = fee.Neg()
+		}
+	}
+	if m.gross.column == f.at[roleNet] || f.feeIncluded && !f.has(roleNet) {
+		m.gross.Amount = plus(m.gross.Amount, m.fee)
+		return nil
+	}
+	net, err := f.directedAmount(r, roleNet)
+	if err != nil || !net.present {
+		return err
+	}
+	if m.fee = minus(m.gross.Amount, net.Amount); !m.fee.Abs().Equal(fee.Abs()) {
+		if !f.has(roleFee) {
+			return f.fault(r, net.column, "the net amount differs from the gross amount and there "+
+				"is no fee column: say with --columns which one is the amount")
+		}
+		return f.fault(r, net.column, "the net amount is not the gross amount %s less the fee %s",
+			m.gross.Amount, fee.Abs())
+	}
+	return nil
+}

@@ -1,0 +1,190 @@
+package bookfile
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"regexp"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"juno"
+)
+
+// Options say what a file does not. The zero value detects everything; [Options.Set] changes it.
+type Options struct {
+	account, counterAccount, feeAccount, conversionAccount string
+
+	currency  string
+	dateOrder string
+	decimal   string
+	encoding  string
+	sheet     string
+	negate    bool
+	columns   []columnOption
+	symbols   map[string]string // currency codes by symbol
+	statuses  map[string]bool   // whether rows are posted, by folded status
+	patterns  []pattern
+}
+
+// pattern chooses the other account of the rows of a statement whose text it matches.
+type pattern struct {
+	text    *regexp.Regexp
+	account string
+}
+
+// Account returns the account that a statement is of.
+func (o *Options) Account() string { return o.account }
+
+// Set sets the option that a flag or a line of a rules file names. The options match, symbol,
+// post-status and skip-status add to their earlier values; the others replace them.
+func (o *Options) Set(name, value string) (err error) {
+	switch name {
+	case "account":
+		o.account, err = accountOption(value)
+	case "counter-account":
+		o.counterAccount, err = accountOption(value)
+	case "fee-account":
+		o.feeAccount, err = accountOption(value)
+	case "conversion-account":
+		o.conversionAccount, err = accountOption(value)
+	case "currency":
+		o.currency, err = currencyOption(value)
+	case "date-order":
+		o.dateOrder, err = oneOf(strings.ToLower(value), orderNames[:]...)
+	case "decimal":
+		o.decimal, err = oneOf(value, ".", ",")
+	case "encoding":
+		o.encoding = value
+		_, err = namedEncoding(value)
+	case "sheet":
+		o.sheet = value
+	case "negate":
+		o.negate, err = Switch(value)
+	case "columns":
+		o.columns, err = parseColumns(value)
+	case "symbol":
+		err = o.addSymbol(value)
+	case "post-status", "skip-status":
+		if o.statuses == nil {
+			o.statuses = map[string]bool{}
+		}
+		o.statuses[fold(value)] = name == "post-status"
+	case "match":
+		err = o.addPattern(value)
+	default:
+		err = errors.New("no such option")
+	}
+	return err
+}
+
+// Switch reads the value of an option that is on or off. No value means on.
+func Switch(value string) (bool, error) {
+	value = strings.ToLower(value)
+	if value == "" {
+		return true, nil
+	}
+	_, err := oneOf(value, "true", "yes", "false", "no")
+	return value == "true" || value == "yes", err
+}
+
+func oneOf(value string, allowed ...string) (string, error) {
+	for _, a := range allowed {
+		if value == a {
+			return value, nil
+		}
+	}
+	return "", fmt.Errorf("want one of %q", allowed)
+}
+
+func accountOption(value string) (string, error) {
+	name := accountName(norm.NFC.String(value))
+	return name, juno.CheckName(name)
+}
+
+func currencyOption(value string) (string, error) {
+	code := strings.ToUpper(value)
+	if !juno.ValidCurrency(code) {
+		return "", errors.New("want a currency code such as USD")
+	}
+	return code, nil
+}
+
+func (o *Options) addSymbol(value string) (err error) {
+	words := strings.Fields(value)
+	if len(words) != 2 {
+		return errors.New("want a symbol and a currency code, such as $ CAD")
+	}
+	if o.symbols == nil {
+		o.symbols = map[string]string{}
+	}
+	o.symbols[unitKey(words[0])], err = currencyOption(words[1])
+	return err
+}
+
+func (o *Options) addPattern(value string) error {
+	at := strings.LastIndex(value, "->")
+	if at < 0 || strings.TrimSpace(value[:at]) == "" {
+		return errors.New("want PATTERN -> ACCOUNT")
+	}
+	text, err := regexp.Compile("(?im)" + norm.NFC.String(strings.TrimSpace(value[:at])))
+	if err != nil {
+		return err
+	}
+	account, err := accountOption(unquote(strings.TrimSpace(value[at+2:])))
+	o.patterns = append(o.patterns, pattern{text, account})
+	return err
+}
+
+// ReadRules calls set for each line of a rules file, with the line's first word and the rest.
+// Blank lines and lines that begin with # are skipped.
+func ReadRules(path string, set func(name, value string) error) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	data, err := io.ReadAll(io.LimitReader(file, rulesBytesMax+1))
+	if err != nil {
+		return err
+	}
+	if len(data) > rulesBytesMax {
+		return fmt.Errorf("%s: a rules file has at most %d MiB", path, rulesBytesMax>>20)
+	}
+	text, err := detectText(io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data))), "")
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
+	}
+	lines := bufio.NewScanner(text.open())
+	lines.Buffer(nil, 4*rulesBytesMax)
+	for n := 1; lines.Scan(); n++ {
+		line := strings.TrimSpace(lines.Text())
+		if line == "" || line[0] == '#' {
+			continue
+		}
+		name, value := line, ""
+		if at := strings.IndexAny(line, " \t=:"); at >= 0 {
+			name, value = line[:at], strings.TrimSpace(line[at:])
+			if value[0] == '=' || line[at] == ':' {
+				value = strings.TrimSpace(value[1:])
+			}
+		}
+		name = strings.ToLower(strings.TrimPrefix(name, "--"))
+		if err := set(name, unquote(value)); err != nil {
+			return fmt.Errorf("%s: line %d: %.40q %.60q: %w", path, n, name, value, err)
+		}
+	}
+	return lines.Err()
+}
+
+// unquote removes quotation marks that enclose the whole of s.
+func unquote(s string) string {
+	if len(s) >= 2 && s[0] == '"' && strings.IndexByte(s[1:], '"') == len(s)-2 {
+		return s[1 : len(s)-1]
+	}
+	return s
+}

@@ -1,0 +1,149 @@
+package bookfile
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"encoding/hex"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// References are stored in ledgers for ever. A change to how they are computed would make the
+// next import of a known file add every entry again; TestReferencesAreStable pins them.
+const (
+	derivedPrefix     = "import:"
+	referenceBytesMax = 128
+)
+
+// idColumn returns the column that may identify entries. The reference of a statement is a text
+// that payers choose, and may choose again next month.
+func (f *File) idColumn() int {
+	if f.has(roleID) || f.Shape == Statement {
+		return f.at[roleID]
+	}
+	return f.at[roleReference]
+}
+
+// surveyIDs decides whether the id column identifies the entries.
+func (f *File) surveyIDs() error {
+	if f.idColumn() == noColumn {
+		return nil
+	}
+	type first struct{ content, line uint32 }
+	seen := map[uint64]first{}
+	var h hasher
+	unique, numbers, count, low, high := true, true, 0, 2, 0
+	err := f.build(func(b *builder) error {
+		if b.id == "" {
+			return nil
+		}
+		n, err := strconv.Atoi(strings.TrimSuffix(b.id, ".0"))
+		numbers, count, low, high = numbers && err == nil, count+1, min(low, n), max(high, n)
+		id, content := sha256.Sum256([]byte(b.idReference())), h.content(b)
+		key := binary.BigEndian.Uint64(id[:])
+		this := first{binary.BigEndian.Uint32(content[:]), uint32(b.first)}
+		earlier, repeated := seen[key]
+		if !repeated {
+			seen[key] = this
+		} else if unique = false; earlier.content == this.content && f.has(roleID) {
+			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
+				"one, or ignore the column with --columns if both count", earlier.line)
+		}
+		return nil
+	})
+	f.rowNumbers = unique && numbers && low >= 0 && low <= 1 && high < low+count
+	f.uniqueIDs = unique && !f.rowNumbers
+	return err
+}
+
+// idReference returns the reference that the entry's id gives. The ids of a statement are unique
+// only within its account.
+func (b *builder) idReference() string {
+	reference := b.id
+	if b.Shape == Statement {
+		reference = b.entry.Postings[0].Account + "/" + b.id
+	}
+	if len(reference) > referenceBytesMax || juno.CheckName(reference) != nil {
+		sum := sha256.Sum256([]byte(reference))
+		return derivedPrefix + "id:" + hex.EncodeToString(sum[:16])
+	}
+	return reference
+}
+
+// hasher computes the hash of what an entry says, whatever the file's spelling.
+type hasher struct {
+	data     []byte
+	postings []Posting
+}
+
+// content leaves out what the options choose, so that changed rules add no entry again, and what
+// changes between downloads: row numbers, statuses, comments, running balances.
+func (h *hasher) content(b *builder) [sha256.Size]byte {
+	e := &b.entry
+	h.data = binary.BigEndian.AppendUint32(h.data[:0], uint32(e.Date))
+	for word := range strings.FieldsSeq(e.Memo) {
+		h.text(word)
+	}
+	h.text("")
+	if id := strings.TrimSuffix(b.id, ".0"); !allDigits(id) {
+		h.text(id)
+	} else {
+		h.text("")
+	}
+	h.postings = h.postings[:0]
+	for i, p := range e.Postings {
+		if b.Shape == Statement && i == 0 ||
+			b.Shape != Statement && p.AccountCell.column != noColumn {
+			h.postings = append(h.postings, p)
+		}
+	}
+	slices.SortFunc(h.postings, func(p, q Posting) int {
+		if c := strings.Compare(p.Account, q.Account); c != 0 {
+			return c
+		}
+		if c := strings.Compare(p.Currency, q.Currency); c != 0 {
+			return c
+		}
+		return p.Amount.Cmp(q.Amount)
+	})
+	for _, p := range h.postings {
+		h.text(p.Account)
+		h.text(p.Currency)
+		h.text(p.Amount.String())
+	}
+	return sha256.Sum256(h.data)
+}
+
+func (h *hasher) text(s string) {
+	h.data = append(binary.AppendUvarint(h.data, uint64(len(s))), s...)
+}
+
+// Each calls visit with every entry, oldest first if the file lists them newest first. It stops at
+// the first error, which is an [*Error] if the file is at fault. The entry and its slices are
+// reused, and its strings share memory with other rows: clone what is kept.
+func (f *File) Each(visit func(*Entry) error) error {
+	var h hasher
+	occurrences := map[uint64]uint32{}
+	return f.build(func(b *builder) error {
+		e, content := &b.entry, h.content(b)
+		key := binary.BigEndian.Uint64(content[:])
+		n := occurrences[key] + 1
+		occurrences[key] = n
+		text := hex.AppendEncode(append(h.data[:0], derivedPrefix...), content[:12])
+		e.Reference = string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
+		e.Derived = true
+		switch {
+		case b.id == "" || f.rowNumbers:
+		case f.uniqueIDs:
+			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
+		default:
+			if b.tag("id", b.id); n == 1 {
+				e.Alias = b.idReference()
+			}
+		}
+		return visit(e)
+	})
+}

@@ -1,0 +1,73 @@
+package bookfile
+
+// status is what a cell of the status column says about its row.
+type status uint8
+
+const (
+	unknownStatus status = iota
+	postedStatus
+	pendingStatus
+	failedStatus
+)
+
+func (f *File) statusOf(cell string) status {
+	word := fold(cell)
+	posted, given := f.options.statuses[word]
+	switch {
+	case given && !posted:
+		return failedStatus
+	case given, word == "", postedWords[word]: // hledger's marks * and ! fold to nothing
+		return postedStatus
+	case pendingWords[word]:
+		return pendingStatus
+	case failedWords[word]:
+		return failedStatus
+	}
+	return unknownStatus
+}
+
+// statusKind says whether a row of data is posted or skipped.
+func (f *File) statusKind(r *row) (rowKind, error) {
+	cell := r.text(f.at[roleStatus])
+	if cell == "" {
+		return dataRow, nil
+	}
+	switch f.statuses.get(cell, f.statusOf) {
+	case postedStatus:
+		return dataRow, nil
+	case pendingStatus:
+		// In a journal, pending means not yet reconciled; the entry is in the books.
+		if f.has(roleAccount) && f.options.account == "" {
+			return dataRow, nil
+		}
+		return skippedRow, nil
+	case failedStatus:
+		return skippedRow, nil
+	}
+	return dataRow, f.fault(r, f.at[roleStatus], "unknown status: add a line "+
+		"\"post-status %.40s\" or \"skip-status %.40[1]s\" to --rules, or ignore the column "+
+		"with --columns %q", cell, f.columns[f.at[roleStatus]].name+"=-")
+}
+
+// ambiguousStatusNames are names that other columns have too: a state can be Ohio.
+var ambiguousStatusNames = keywords("state, estado, état, info")
+
+// vetStatusColumn takes the role from a column with an ambiguous name if none of its first values
+// is a status.
+func (f *File) vetStatusColumn() error {
+	if !f.has(roleStatus) || !ambiguousStatusNames[fold(f.columns[f.at[roleStatus]].name)] {
+		return nil
+	}
+	var r row
+	for i := f.first; i < min(f.first+headRowsMax, f.rows.count()); i++ {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		cell := r.text(f.at[roleStatus])
+		if len(fold(cell)) > 2 && f.statusOf(cell) != unknownStatus {
+			return nil
+		}
+	}
+	f.drop(roleStatus)
+	return nil
+}

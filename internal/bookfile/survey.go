@@ -1,0 +1,335 @@
+package bookfile
+
+import (
+	"cmp"
+	"hash/maphash"
+	"slices"
+	"strings"
+)
+
+// rowKind says what a row of a file is.
+type rowKind uint8
+
+const (
+	textRow rowKind = iota // a title, a footer, a repeated header
+	dataRow
+	skippedRow // data that its status excludes
+	totalRow
+	openingRow
+	closingRow
+)
+
+// valueSurvey is what the cells of a column without a known role, or of a type column, suggest.
+type valueSurvey struct {
+	sides [creditSide + 1]int
+	long  bool // some direction is a word, not a letter
+}
+
+// survey classifies every row and collects what decides the forms of the columns.
+func (f *File) survey() error {
+	if err := f.vetStatusColumn(); err != nil {
+		return err
+	}
+	var r row
+	var keys keySurvey
+	for i := f.first; i < f.rows.count(); i++ {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		kind, err := f.classify(&r)
+		if f.kinds[i] = kind; err == nil && kind == dataRow {
+			f.order = append(f.order, int32(i))
+			err = f.surveyRow(&r)
+			keys.add(f, &r)
+		}
+		if err != nil {
+			return err
+		}
+		if kind == skippedRow {
+			if f.Skipped++; f.Skipped <= notesMax {
+				f.note("line %d is skipped: its status is %.40q", r.line, r.text(f.at[roleStatus]))
+			}
+		}
+	}
+	if f.Skipped > notesMax {
+		f.note("%d more lines are skipped for their status", f.Skipped-notesMax)
+	}
+	if last := f.rows.count() - 1; f.lastRowCut && f.kinds[last] == dataRow {
+		return f.Errorf(Cell{last, noColumn}, "the file ends in the middle of this row")
+	}
+	if err := f.decideShape(&keys); err != nil {
+		return err
+	}
+	f.findDirection()
+	if err := cmp.Or(f.decideDates(), f.decideNumbers()); err != nil {
+		return err
+	}
+	if f.Shape == Journal && keys.scattered && !keys.gaps {
+		return f.gatherEntries()
+	}
+	return nil
+}
+
+func (f *File) classify(r *row) (rowKind, error) {
+	date := r.raw(f.at[roleDate])
+	_, dated := f.dates.lex(date)
+	if !dated && slices.Equal(r.cells, f.header) {
+		return textRow, nil
+	}
+	money := slices.IndexFunc(f.money, func(i int) bool {
+		return i != f.at[roleBalance] && strings.ContainsAny(plain(r.raw(i)), "0123456789")
+	}) >= 0
+	account := r.raw(f.at[roleAccount])
+	switch {
+	case dated && (money && f.has(roleAccount) || money && len(f.order) == 0):
+	case dated && money:
+		if memo := r.raw(f.at[roleMemo]); len(memo) < 24 && mayBeClosing(memo) &&
+			closingWords[fold(memo)] {
+			return closingRow, nil
+		}
+	case dated:
+		if kind := labelKind(r.cells); kind != dataRow && kind != totalRow {
+			return kind, nil
+		}
+	case date == "" && account != "" && money && !totalWords[fold(account)]:
+	case date != "" && isDigit(r.text(f.at[roleDate])[0]) && (money || len(r.cells) > 2 ||
+		!strings.Contains(date, " ")):
+	default:
+		if kind := labelKind(r.cells); kind != dataRow {
+			return kind, nil
+		}
+		if !money {
+			return textRow, nil
+		}
+		if f.onlyMoney(r) && len(f.order) > 0 {
+			return totalRow, nil
+		}
+	}
+	return f.statusKind(r)
+}
+
+// mayBeClosing spares most memos the cost of being folded.
+func mayBeClosing(memo string) bool {
+	memo = strings.ToLower(memo)
+	return strings.Contains(memo, "al") || strings.Contains(memo, "sold") ||
+		strings.Contains(memo, "stand") || strings.Contains(memo, "forward")
+}
+
+// onlyMoney reports whether a row has nothing but amounts, as a total without a label has.
+func (f *File) onlyMoney(r *row) bool {
+	for i, cell := range r.cells {
+		if cell != "" && i != f.at[roleCurrency] && !slices.Contains(f.money, i) {
+			return false
+		}
+	}
+	return true
+}
+
+// labelKind returns the kind of row that the first words of a cell announce, or dataRow.
+func labelKind(cells []string) rowKind {
+	for _, cell := range cells {
+		if cell == "" || len(cell) > 200 || isDigit(cell[0]) {
+			continue
+		}
+		all := words(cell)
+		for n := min(len(all), 3); n > 0; n-- {
+			switch start := fold(strings.Join(all[:n], "")); {
+			case openingWords[start]:
+				return openingRow
+			case closingWords[start]:
+				return closingRow
+			case balanceWords[start] && (n == len(all) || isDigit(all[n][0]) || asOfWords[all[n]]):
+				return textRow
+			}
+		}
+		if len(all) > 1 && totalPrefixes[all[0]] {
+			all = all[1:]
+		}
+		if slices.ContainsFunc(all, func(w string) bool { return countWords[w] }) &&
+			(totalWords[all[0]] || countWords[all[0]]) {
+			return textRow
+		}
+		if len(all) > 0 && totalWords[all[0]] {
+			return totalRow
+		}
+	}
+	return dataRow
+}
+
+func (f *File) surveyRow(r *row) error {
+	if len(r.cells) > len(f.columns) {
+		return f.fault(r, len(r.cells)-1, "the row has %d cells and the header %d: a cell that "+
+			"contains the separator needs quotation marks", len(r.cells), len(f.columns))
+	}
+	cell := r.raw(f.at[roleDate])
+	if d, ok := f.dates.lex(cell); ok {
+		f.dates.survey(d, r.index)
+	} else if cell != "" {
+		return f.fault(r, f.at[roleDate], "not a date")
+	} else if f.undated = true; r.raw(f.at[roleAccount]) == "" {
+		return f.fault(r, f.at[roleDate], "the date is missing")
+	}
+	for _, i := range f.money {
+		if cell := r.raw(i); !isBlank(cell) {
+			if n, ok := lexNumber(cell); !ok || !f.columns[i].numbers.survey(&n, r.index) {
+				return f.fault(r, i, "not a number")
+			}
+		}
+	}
+	for i, cell := range r.cells {
+		// A type column is looked at whole; another one until a cell is no direction.
+		if c := &f.columns[i]; cell != "" && (c.role == roleType ||
+			c.role == roleNone && !c.given && c.values.sides[noSide] == 0) {
+			c.values.sides[f.sides.get(cell, sideOf)]++
+			c.values.long = c.values.long || len(cell) > 1
+		}
+	}
+	return nil
+}
+
+// sideOf returns the side that a cell of a direction column names.
+func sideOf(cell string) side {
+	switch word := fold(cell); {
+	case outWords[word] || plain(cell) == "-":
+		return debitSide
+	case inWords[word] || cell == "+":
+		return creditSide
+	}
+	return noSide
+}
+
+// findDirection looks for a direction column by its values, if the amounts have no signs: without
+// it, every payment would be read as a receipt.
+func (f *File) findDirection() {
+	main := f.mainAmount()
+	if f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) || f.Shape == Payments ||
+		f.columns[f.at[main]].numbers.signed() {
+		return
+	}
+	for i := range f.columns {
+		c := &f.columns[i]
+		n := c.values.sides
+		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
+			(c.role == roleType && f.Shape == Statement ||
+				n[debitSide]+n[creditSide] == len(f.order)) {
+			f.drop(c.role)
+			c.role, f.at[roleDirection] = roleDirection, i
+			return
+		}
+	}
+}
+
+// mainAmount returns the role of the column that has a row's amount, if one column has it.
+func (f *File) mainAmount() role {
+	for _, r := range [...]role{roleAmount, roleGross} {
+		if f.has(r) {
+			return r
+		}
+	}
+	return roleNet
+}
+
+// keySurvey finds out whether the rows of a file with an account column belong together.
+type keySurvey struct {
+	account  string
+	accounts bool // more than one
+
+	seed      maphash.Seed
+	seen      map[uint64]struct{}
+	last      uint64
+	repeats   bool // rows share a key
+	scattered bool // and are not adjacent
+	gaps      bool // rows lack a key or a date
+}
+
+// keyColumn returns the column that may group the rows of a journal.
+func (f *File) keyColumn() int {
+	for _, r := range [...]role{roleEntry, roleID, roleReference} {
+		if f.has(r) {
+			return f.at[r]
+		}
+	}
+	return noColumn
+}
+
+func (f *File) entryKey(seed maphash.Seed, r *row) uint64 {
+	return maphash.Comparable(seed, [2]string{r.text(f.keyColumn()), r.text(f.at[roleDate])})
+}
+
+func (k *keySurvey) add(f *File, r *row) {
+	if !f.has(roleAccount) {
+		return
+	}
+	account := r.text(f.at[roleAccount])
+	if k.seen == nil {
+		k.account, k.seed, k.seen = account, maphash.MakeSeed(), map[uint64]struct{}{}
+	}
+	k.accounts = k.accounts || account != k.account
+	if r.raw(f.keyColumn()) == "" || r.raw(f.at[roleDate]) == "" {
+		k.gaps = true
+		return
+	}
+	key := f.entryKey(k.seed, r)
+	if key == k.last {
+		k.repeats = true
+	} else if _, seen := k.seen[key]; seen {
+		k.repeats, k.scattered = true, true
+	} else {
+		k.seen[key] = struct{}{}
+	}
+	k.last = key
+}
+
+// gatherEntries brings the rows of each entry together, in a ledger that is sorted by account.
+func (f *File) gatherEntries() error {
+	seed, firstRow := maphash.MakeSeed(), map[uint64]int32{}
+	group := make([]int32, f.rows.count())
+	var r row
+	for _, i := range f.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		key := f.entryKey(seed, &r)
+		if _, seen := firstRow[key]; !seen {
+			firstRow[key] = i
+		}
+		group[i] = firstRow[key]
+	}
+	slices.SortStableFunc(f.order, func(a, b int32) int { return cmp.Compare(group[a], group[b]) })
+	return nil
+}
+
+func (f *File) decideShape(keys *keySurvey) error {
+	given := f.options.account != ""
+	signed := f.has(f.mainAmount()) && f.columns[f.at[f.mainAmount()]].numbers.signed()
+	grouped := keys.repeats && (f.has(roleEntry) || f.has(roleID)) || f.undated
+	at := Cell{max(f.first-1, 0), noColumn}
+	switch {
+	case f.has(roleDebitAccount) && f.has(roleCreditAccount):
+		f.Shape = Payments
+		f.drop(roleSource, roleTarget)
+	case f.has(roleSource) && f.has(roleTarget) && (!given || !signed && !f.has(roleBalance)):
+		f.Shape, f.Transfers = Payments, true
+	case f.has(roleAccount) && f.has(roleCounterAccount) && !given:
+		f.Shape = Statement
+	case f.has(roleAccount) && (keys.accounts && (grouped || !given) || !given && f.has(roleEntry)),
+		f.has(roleAccount) && len(f.order) == 0:
+		f.Shape = Journal
+		if f.key = f.keyColumn(); !f.has(roleEntry) && !keys.repeats && !keys.gaps {
+			f.key = noColumn
+		}
+	case !given:
+		return f.Errorf(at, "the file is a statement of one account: name that account with "+
+			"--account, such as --account assets:bank")
+	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
+		at.column = f.at[roleAccount]
+		return f.Errorf(at, "the column names several accounts: leave out --account to read a "+
+			"journal, or give --columns %q or %[2]q", f.columns[at.column].name+"=counter-account",
+			f.columns[at.column].name+"=-")
+	default:
+		f.Shape = Statement
+		f.drop(roleAccount, roleEntry, roleSource, roleTarget, roleTargetAmount, roleTargetCurrency)
+	}
+	f.listTexts()
+	return nil
+}

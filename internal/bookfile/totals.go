@@ -1,0 +1,152 @@
+package bookfile
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// tallyKey says which cells a tally adds up.
+type tallyKey struct {
+	column   int
+	currency string // as written
+	skipped  bool
+}
+
+// tally holds the sum of the amounts that come in, and of those that go out.
+type tally struct{ in, out juno.Amount }
+
+type tallies map[tallyKey]tally
+
+func (t tallies) add(key tallyKey, x tally) {
+	old, ok := t[key]
+	if !ok {
+		key.currency = strings.Clone(key.currency)
+	}
+	t[key] = tally{plus(old.in, x.in), plus(old.out, x.out)}
+}
+
+// checkTotals compares each total row with the rows since the last one, or with all rows above it.
+// A total above the first row is that of the whole file.
+func (f *File) checkTotals() error {
+	datedTotal, err := f.endsWithDatedTotal()
+	if err != nil || !datedTotal && !slices.Contains(f.kinds, totalRow) {
+		return err
+	}
+	section, whole := tallies{}, tallies{}
+	var r row
+	var above []int
+	for i := f.first; i < f.rows.count(); i++ {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		// A dated row named Total can as well be a purchase of fuel: its amount decides.
+		if datedTotal && i == int(f.order[len(f.order)-1]) && f.checkTotal(&r, section) == nil {
+			f.kinds[i], f.order, datedTotal = totalRow, f.order[:len(f.order)-1], false
+		}
+		switch kind := f.kinds[i]; {
+		case kind == dataRow || kind == skippedRow:
+			f.tallyRow(&r, section, kind == skippedRow)
+		case kind == totalRow && len(section)+len(whole) == 0:
+			above = append(above, i)
+		case kind == totalRow:
+			for key, x := range section {
+				whole.add(key, x)
+			}
+			if f.checkTotal(&r, section) != nil {
+				if err := f.checkTotal(&r, whole); err != nil {
+					return err
+				}
+			}
+			clear(section)
+		}
+	}
+	for key, x := range section {
+		whole.add(key, x)
+	}
+	for _, i := range above {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		if err := f.checkTotal(&r, whole); err != nil {
+			return err
+		}
+	}
+	if slices.Contains(f.kinds, totalRow) {
+		f.checked = append(f.checked, "totals")
+	}
+	return nil
+}
+
+func (f *File) endsWithDatedTotal() (bool, error) {
+	if len(f.order) < 3 || f.Shape != Statement {
+		return false, nil
+	}
+	var r row
+	err := f.rows.read(int(f.order[len(f.order)-1]), &r)
+	isTotal := func(i int) bool { return totalWords[fold(r.text(i))] }
+	return slices.ContainsFunc(f.texts, isTotal), err
+}
+
+func (f *File) tallyRow(r *row, into tallies, skipped bool) {
+	for _, column := range f.money {
+		a, err := f.amountAt(r, column, column)
+		if err != nil || column == f.at[roleBalance] {
+			continue // only a skipped row can have a cell that is no number
+		}
+		x := tally{in: a.Amount}
+		if a.Sign() < 0 {
+			x = tally{out: a.Amount}
+		} else if f.has(roleDirection) && column != f.at[roleFee] &&
+			f.lowers(f.sides.get(r.text(f.at[roleDirection]), sideOf)) {
+			x = tally{out: a.Neg()}
+		}
+		into.add(tallyKey{column, r.text(f.at[roleCurrency]), skipped}, x)
+	}
+}
+
+func (f *File) checkTotal(r *row, of tallies) error {
+	currency := r.text(f.at[roleCurrency])
+	if !isUnit(currency) {
+		currency = ""
+	}
+	// "Total debits" is the sum of one side, and "Total" is not.
+	oneSide := slices.ContainsFunc(r.cells, func(cell string) bool {
+		return len(words(cell)) > 1 && labelKind([]string{cell}) == totalRow
+	})
+	for _, column := range f.money {
+		if column == f.at[roleBalance] || !strings.ContainsAny(r.text(column), "0123456789") {
+			continue
+		}
+		stated, err := f.amountAt(r, column, column)
+		if err != nil {
+			return err
+		}
+		var posted, all tally
+		for key, x := range of {
+			if key.column == column &&
+				(currency == "" || strings.EqualFold(key.currency, currency)) {
+				if all = (tally{plus(all.in, x.in), plus(all.out, x.out)}); !key.skipped {
+					posted = tally{plus(posted.in, x.in), plus(posted.out, x.out)}
+				}
+			}
+		}
+		if !f.isTotalOf(stated, posted, oneSide) && !f.isTotalOf(stated, all, oneSide) {
+			return f.fault(r, column, "wrong total: the rows add up to %s",
+				Money(plus(posted.in, posted.out), ""))
+		}
+	}
+	return nil
+}
+
+func (f *File) isTotalOf(stated amount, t tally, oneSide bool) bool {
+	sum, size := plus(t.in, t.out), stated.Abs()
+	switch {
+	case stated.column != f.at[f.mainAmount()] && size.Equal(sum.Abs()):
+		return true
+	case f.has(roleDirection) && (size.Equal(minus(t.in, t.out)) || size.Equal(sum.Abs())):
+		return true
+	}
+	return stated.Equal(sum) || oneSide && (size.Equal(t.in) || size.Equal(t.out.Abs()))
+}

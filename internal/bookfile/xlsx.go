@@ -1,0 +1,153 @@
+package bookfile
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// readWorkbook fills the spool from the one sheet of a workbook that holds a table.
+func (f *File) readWorkbook(data *io.SectionReader) (err error) {
+	dir, err := os.MkdirTemp("", "juno-import-")
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	path := filepath.Join(dir, "cells.xlsx")
+	parts, err := copyCellParts(data, path)
+	if err != nil {
+		return err
+	}
+	book, err := excelize.OpenFile(path, excelize.Options{
+		UnzipSizeLimit: fileBytesMax, UnzipXMLSizeLimit: 128 << 10, TmpDir: dir,
+	})
+	if book != nil {
+		defer book.Close()
+	}
+	if err != nil {
+		return damaged(err)
+	}
+	w := workbook{book, parts}
+	sheet, err := f.chooseSheet(w)
+	if err != nil {
+		return err
+	}
+	properties, err := book.GetWorkbookProps()
+	if err != nil {
+		return damaged(err)
+	}
+	f.since1904 = properties.Date1904 != nil && *properties.Date1904
+	f.format = fmt.Sprintf("workbook, sheet %q", sheet)
+	return w.each(sheet, func(line int, cells []string) (bool, error) {
+		return true, f.rows.add(line, cells)
+	})
+}
+
+func damaged(err error) error { return fmt.Errorf("the workbook is damaged: %w", err) }
+
+type workbook struct {
+	*excelize.File
+	parts *cellParts
+}
+
+// chooseSheet returns the sheet that the option names, or the only visible one with a table.
+func (f *File) chooseSheet(w workbook) (string, error) {
+	all := w.GetSheetList()
+	if len(all) > sheetsMax {
+		return "", fmt.Errorf("a workbook has at most %d sheets", sheetsMax)
+	}
+	var filled, tables []string
+	for _, name := range all {
+		if f.options.sheet != "" {
+			if strings.EqualFold(name, f.options.sheet) {
+				return name, nil
+			}
+			continue
+		}
+		if visible, _ := w.GetSheetVisible(name); !visible || w.parts.sheets[name] == nil {
+			continue
+		}
+		rows, header := 0, false
+		err := w.each(name, func(_ int, cells []string) (bool, error) {
+			if cells = cleanRow(cells); len(cells) > 0 {
+				rows, header = rows+1, f.headerScore(cells) > 0
+			}
+			return !header && rows < headRowsMax, nil
+		})
+		if err != nil {
+			return "", err
+		}
+		if rows > 0 {
+			filled = append(filled, name)
+		}
+		if header {
+			tables = append(tables, name)
+		}
+	}
+	if len(tables) == 0 {
+		tables = filled
+	}
+	switch {
+	case f.options.sheet != "":
+		return "", fmt.Errorf("--sheet %q: the workbook has the sheets %q", f.options.sheet, all)
+	case len(tables) == 0:
+		return "", errEmpty
+	case len(tables) > 1:
+		return "", fmt.Errorf("the sheets %q all hold tables: choose one with --sheet", tables)
+	}
+	return tables[0], nil
+}
+
+// each visits the rows of a sheet until visit returns false. Cells that are numbers get typedMark.
+func (w workbook) each(sheet string, visit func(line int, cells []string) (bool, error)) error {
+	part := w.parts.sheets[sheet]
+	if part == nil {
+		return fmt.Errorf("sheet %q has no cells", sheet)
+	}
+	numeric, err := scanPart(part, "row", rowBytesMax)
+	if err != nil {
+		return fmt.Errorf("sheet %q: %w", sheet, err)
+	}
+	rows, err := w.Rows(sheet)
+	if err != nil {
+		return damaged(err)
+	}
+	defer rows.Close()
+	// Rows ends silently at malformed XML, so the scan says how many rows there are.
+	for line := 1; line <= len(numeric); line++ {
+		if !rows.Next() {
+			return damaged(fmt.Errorf("sheet %q: row %d cannot be read", sheet, line))
+		}
+		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
+		if err != nil {
+			return damaged(err)
+		}
+		for i, cell := range cells {
+			cells[i] = cellText(cell, numeric[line-1].has(i))
+		}
+		if more, err := visit(line, cells); err != nil || !more {
+			return err
+		}
+	}
+	return nil
+}
+
+var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
+
+// cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
+// spreadsheet shows: the rest is the error of binary floating point.
+func cellText(cell string, numeric bool) string {
+	if numeric {
+		if x, err := strconv.ParseFloat(cell, 64); err == nil {
+			x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', 14, 64), 64)
+			return typedMark + strconv.FormatFloat(x, 'f', -1, 64)
+		}
+	}
+	return cellControls.Replace(cell)
+}
