@@ -68,8 +68,9 @@ type Outcome struct {
 	Index   Index
 	Time    Millis // of the entry
 	Result  Result
-	// Replayed says that the command was in the log already: Result is its first result, and
-	// nothing was executed now.
+	// Replayed says that the command was in the log already, under its request number or its
+	// reference: Index, Time and Result are those of the first time, and nothing was executed now.
+	// The Result of a repeated reference has the first value, without gas and effects.
 	Replayed bool
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/replay"
 )
 
 // Carry hands on a command that some client of the ledger has signed, whoever that is, and waits
@@ -83,6 +84,7 @@ func (k *carried) round(ctx context.Context, few bool) (done bool, err error) {
 				k.outcome = juno.Outcome{
 					Request: item.Request, Index: item.Index, Time: item.Time, Result: item.Result,
 				}
+				replay.Resolve(&k.outcome)
 			}
 		case *rpc.Verdicts:
 			if len(r.Items) == 0 {

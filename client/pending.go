@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/replay"
 )
 
 // command is a request that an outcome is wanted for, or that had one lately.
@@ -234,6 +235,7 @@ func (c *Client) believe(k *command, s *juno.AnswerSheet) {
 		Request: k.request, Index: a.Index, Time: a.Time, Result: a.Result,
 		Replayed: a.Index <= k.floor,
 	}
+	replay.Resolve(&o)
 	if k.asked != (juno.Hash{}) && a.Asked != k.asked {
 		o = juno.Outcome{
 			Request: k.request, Index: a.Index,

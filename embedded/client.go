@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/replay"
 	"juno/internal/submit"
 )
 
@@ -276,6 +277,7 @@ func (s *submission) wait(ctx context.Context, most int) {
 		}
 		for i, o := range outcomes {
 			o.Request = s.outcomes[w.from+i].Request
+			replay.Resolve(&o)
 			s.outcomes[w.from+i] = o
 		}
 		s.done += w.count

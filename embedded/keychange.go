@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/replay"
 	"juno/internal/submit"
 )
 
@@ -133,7 +134,9 @@ func await(ctx context.Context, ticket *cluster.Ticket) (juno.Outcome, error) {
 	if err != nil {
 		return juno.Outcome{}, err
 	}
-	return outcomes[0], nil
+	o := outcomes[0]
+	replay.Resolve(&o)
+	return o, nil
 }
 
 // finishKeyChanges finishes what a process that ended in the middle of a change of keys has left.

@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/replay"
 )
 
 // submission is the body of POST /v1/commands: a command or a text.
@@ -36,7 +37,7 @@ type outcome struct {
 	Message string     `json:"message,omitempty"`
 	Value   string     `json:"value,omitempty"`
 	Gas     uint64     `json:"gas,omitempty"`
-	// Replayed says that the command was in the log already, and nothing ran now.
+	// Replayed says that the command, or its reference, was in the log already: nothing ran now.
 	Replayed bool `json:"replayed,omitempty"`
 }
 
@@ -171,6 +172,10 @@ func (g *Gateway) request(w http.ResponseWriter, r *http.Request) error {
 	}
 	if a.Status == statusRefused {
 		a.Message, a.Value = a.Value, ""
+	}
+	if first, ok := replay.First(&juno.Result{Value: a.Value, Gas: a.Gas}); ok {
+		a.Status, a.Index, a.Time = statusApplied, first.Index, first.Time.String()
+		a.Value, a.Replayed = first.Result.Value, true
 	}
 	return answerJSON(w, http.StatusOK, &a)
 }

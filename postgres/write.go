@@ -166,7 +166,9 @@ func (s *session) submit(ctx context.Context, texts []string) ([]juno.Outcome, e
 		err = unanswered(juno.Unanswered(outcomes), first, len(outcomes))
 	}
 	if err == nil {
-		s.tx.head = max(s.tx.head, outcomes[len(outcomes)-1].Index)
+		for i := range outcomes { // a replay names an earlier entry
+			s.tx.head = max(s.tx.head, outcomes[i].Index)
+		}
 	}
 	return outcomes, err
 }

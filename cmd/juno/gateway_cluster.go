@@ -157,11 +157,20 @@ func (l *farLedger) AwaitExecuted(ctx context.Context, index juno.Index) error {
 	}
 }
 
-// seen returns an outcome once reads see it, or will soon.
-func (l *farLedger) seen(ctx context.Context, o *juno.Outcome) {
+// seen returns once reads see the outcomes, or will soon.
+func (l *farLedger) seen(ctx context.Context, outcomes ...juno.Outcome) {
 	ctx, cancel := context.WithTimeout(ctx, seenWithin)
 	defer cancel()
-	_ = l.AwaitExecuted(ctx, o.Index)
+	newest, replayed := juno.Index(0), false
+	for i := range outcomes {
+		newest, replayed = max(newest, outcomes[i].Index), replayed || outcomes[i].Replayed
+	}
+	if replayed { // a repeated reference has an entry of its own, which its outcome does not name
+		if head, err := l.client.Newest(ctx); err == nil {
+			l.note(head)
+		}
+	}
+	_ = l.AwaitExecuted(ctx, newest)
 }
 
 // Reading implements gateway.Cluster.
@@ -216,8 +225,8 @@ func (d distant) Submit(ctx context.Context, payload []byte) (juno.Outcome, erro
 	known := d.Head().Index
 	o, err := d.client.Carry(ctx, payload)
 	if err == nil {
-		o.Replayed = o.Index <= known
-		d.seen(ctx, &o)
+		o.Replayed = o.Replayed || o.Index <= known
+		d.seen(ctx, o)
 	}
 	return o, err
 }
@@ -344,9 +353,7 @@ func (s farSigner) Reserve(ctx context.Context, count int) (juno.RequestID, erro
 
 // await returns outcomes once reads see them, or will soon.
 func (s farSigner) await(ctx context.Context, outcomes []juno.Outcome) []juno.Outcome {
-	if len(outcomes) > 0 {
-		s.seen(ctx, &outcomes[len(outcomes)-1])
-	}
+	s.seen(ctx, outcomes...)
 	return outcomes
 }
 

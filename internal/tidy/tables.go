@@ -32,7 +32,8 @@ var arrows = map[string]string{
 	"contracts":                "",
 	"internal/iso4217":         "",
 	"internal/lookalike":       "",
-	"internal/journal":         ". db/hopper",
+	"internal/replay":          ".",
+	"internal/journal":         ". db/hopper internal/replay",
 	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
 	"db/sql":                   ". internal/heap",
 	"internal/heap":            "",
@@ -50,10 +51,10 @@ var arrows = map[string]string{
 	"cluster/tls":              ". cluster/stream cluster/wire",
 	"cluster/rpc":              ".",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"verify",
+		"internal/replay verify",
 	"cluster/sim":        ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell":              ".",
-	"gateway":            ". gateway/explorer",
+	"gateway":            ". internal/replay gateway/explorer",
 	"gateway/explorer":   ".",
 	"feed":               ". vfs",
 	"objects":            "vfs",
@@ -65,7 +66,7 @@ var arrows = map[string]string{
 	"postgres/system":    "",
 	"postgres/reference": "", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
-		"snapshot verify verify/files wal witness internal/submit vfs",
+		"snapshot verify verify/files wal witness internal/replay internal/submit vfs",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217",
@@ -111,7 +112,8 @@ var testArrows = map[string]string{
 // pure lists the rooms that are functions of their inputs: the same inputs give the same bytes
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
-	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify`)
+	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
+	internal/replay`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

@@ -1,0 +1,30 @@
+package client_test
+
+import (
+	"context"
+	"testing"
+
+	"juno"
+)
+
+func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	w := newTown(t, 4)
+	c := w.client(ctx, "bank")
+	w.pay(ctx, c, 1, juno.Single)
+	const post = `Post ref "r" debit "000" 1 XXX, credit "001" 1 XXX`
+	outcomes, err := c.Submit(ctx, []string{post, post}, juno.Batch, nil)
+	if err != nil || outcomes[0].Replayed || outcomes[0].Result.Status != juno.StatusOK {
+		t.Fatalf("%+v, %v", outcomes, err)
+	}
+	want := outcomes[0]
+	want.Replayed, want.Request = true, outcomes[1].Request
+	asked, err := c.Ask(ctx, want.Request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if outcomes[1] != want || asked[0] != want {
+		t.Errorf("got %+v, and when asked again %+v; want %+v", outcomes[1], asked[0], want)
+	}
+}

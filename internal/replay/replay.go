@@ -1,0 +1,50 @@
+package replay
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+)
+
+const (
+	prefix = "replay of entry "
+	atTime = " at "
+)
+
+// Result returns the result of a command that repeats the entry at index. Its value is "replay of
+// entry 17 at TIME", followed by a line with the first value if there was one.
+func Result(index juno.Index, at juno.Millis, firstValue string) juno.Result {
+	value := prefix + strconv.FormatUint(uint64(index), 10) + atTime + at.String()
+	if firstValue != "" {
+		value += "\n" + firstValue
+	}
+	return juno.Result{Status: juno.StatusOK, Value: value}
+}
+
+// First returns the first outcome that a result of Result stands for. No other result reads as
+// one: the value of a program comes with gas, and each line of an observation has tabs.
+func First(r *juno.Result) (first juno.Outcome, ok bool) {
+	rest, ok := strings.CutPrefix(r.Value, prefix)
+	if !ok || r.Gas != 0 {
+		return first, false
+	}
+	line, value, _ := strings.Cut(rest, "\n")
+	number, instant, _ := strings.Cut(line, atTime)
+	index, err1 := strconv.ParseUint(number, 10, 64)
+	t, err2 := time.Parse(time.RFC3339, instant)
+	return juno.Outcome{
+		Index: juno.Index(index), Time: juno.Millis(t.UnixMilli()), Replayed: true,
+		Result: juno.Result{Status: juno.StatusOK, Value: value},
+	}, err1 == nil && err2 == nil
+}
+
+// Resolve replaces the outcome of a command that repeated a reference with the first outcome,
+// marked Replayed. It keeps the request number, and leaves other outcomes as they are.
+func Resolve(o *juno.Outcome) {
+	if first, ok := First(&o.Result); ok && o.Err == nil {
+		first.Request = o.Request
+		*o = first
+	}
+}
