@@ -7,7 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"juno/embedded"
 	"juno/internal/cli"
+	"juno/snapshot"
 )
 
 // TestUnprovenExport: a default export of a cluster of 5d3b088 is not proven, which is no forgery,
@@ -48,4 +50,32 @@ func TestUnprovenExport(t *testing.T) {
 		t.Errorf("exit code %d: %s\ngot\n%s\nwant\n%s", code, says, got, want)
 	}
 	wantOld(t, cli.ExitVerify, "node1's word only", "verify", dir)
+}
+
+// forgedSigner spoils the signature of the manifest on its way to a receiver.
+type forgedSigner struct{ snapshot.Receiver }
+
+func (f forgedSigner) Manifest(m *snapshot.Manifest) error {
+	m.Signature[0] ^= 1
+	return f.Receiver.Manifest(m)
+}
+
+// TestUnprovenExportForged: a state that not even its node has signed is wrong, with trust too.
+func TestUnprovenExportForged(t *testing.T) {
+	top := unpackOld(t, "cluster")
+	f, err := os.Open(filepath.Join(top, "part.juno"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close()
+	info, err := embedded.ImportFrom(t.Context(), filepath.Join(top, "imported"),
+		embedded.ImportOptions{TrustState: true}, func(to snapshot.Receiver) error {
+			return snapshot.Import(t.Context(), f, forgedSigner{to}, nil)
+		})
+	if !errors.Is(err, embedded.ErrNotProven) {
+		t.Fatalf("got %v", err)
+	}
+	if first := info.Verdict.Findings[0]; first.OK || first.Expected != "the signature of node1" {
+		t.Errorf("got %+v", first)
+	}
 }
