@@ -44,14 +44,16 @@ type Client struct {
 	next juno.RequestID // no number from it on was used here or is in the log; 0: not known yet
 	// numbered is when numbers were taken last, or asked for.
 	numbered time.Time
-	commands map[juno.RequestID]*command
-	settled  []juno.RequestID // in commands, for late answers; oldest first
-	units    []*unit          // under way, as they were sent
-	queue    []*unit          // those that were not sent yet
-	latency  time.Duration    // of commands, usual
-	awaited  time.Time        // until when what only the leader has is left in its queue
-	reached  time.Time        // when the latest one was sent that the leader alone answered
-	head     juno.Head        // the newest that is believed
+	// callerCounts says that SetNext was called: nothing but this client's requests moves next.
+	callerCounts bool
+	commands     map[juno.RequestID]*command
+	settled      []juno.RequestID // in commands, for late answers; oldest first
+	units        []*unit          // under way, as they were sent
+	queue        []*unit          // those that were not sent yet
+	latency      time.Duration    // of commands, usual
+	awaited      time.Time        // until when what only the leader has is left in its queue
+	reached      time.Time        // when the latest one was sent that the leader alone answered
+	head         juno.Head        // the newest that is believed
 }
 
 // Open returns a client once the membership is proven, by the genesis in the configuration or by

@@ -27,6 +27,9 @@ type Options struct {
 	Software string
 	// OnEvidence may be nil; see Config.
 	OnEvidence func(Evidence)
+	// OnChange, if not nil, is told when the connection to a node is up (nil), and why it is not.
+	// It is called from any goroutine, and must return soon.
+	OnChange func(node juno.NodeID, problem error)
 }
 
 // ErrNotAdmitted is the state of the connection to a node that does not admit the client's key: the
@@ -64,6 +67,9 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 		NumbersSpread: NumbersSpread,
 		Cluster:       g.ID(), Genesis: g, Key: key, OnEvidence: o.OnEvidence,
 		Dial: dialer(dial, g.ID(), key, o.Software),
+	}
+	if o.OnChange != nil {
+		cfg.Dial = observed(cfg.Dial, o.OnChange)
 	}
 	if name != "" {
 		cfg.Reserved = dir.Reservations(name)
@@ -124,6 +130,16 @@ func dialer(
 			return nil, err
 		}
 		return conn{c}, nil
+	}
+}
+
+// observed returns a Dial that also reports the state of every connection to onChange.
+func observed(dial Dial, onChange func(juno.NodeID, error)) Dial {
+	return func(node Node, receive func([]byte), changed func(error)) (Conn, error) {
+		return dial(node, receive, func(problem error) {
+			changed(problem)
+			onChange(node.ID, problem)
+		})
 	}
 }
 

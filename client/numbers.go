@@ -32,7 +32,7 @@ const (
 func (c *Client) freshNumbers(ctx context.Context) error {
 	asked := time.Now()
 	c.mu.Lock()
-	fresh := c.next != 0 && asked.Sub(c.numbered) <= numbersIdle ||
+	fresh := c.callerCounts || c.next != 0 && asked.Sub(c.numbered) <= numbersIdle ||
 		c.next == 0 && c.findNext(asked.Add(-numbersIdle))
 	c.mu.Unlock()
 	if fresh {
@@ -66,6 +66,12 @@ func (c *Client) takeBy(
 ) (juno.RequestID, error) {
 	c.mu.Lock()
 	from := c.next
+	if c.callerCounts {
+		c.next += juno.RequestID(n)
+		c.mu.Unlock()
+		_, err := take(ctx, from+juno.RequestID(n), 0) // keeps other programs away from them
+		return from, err
+	}
 	c.mu.Unlock()
 	first, err := take(ctx, from, n)
 	if err == nil {
@@ -112,7 +118,7 @@ func (c *Client) findNext(since time.Time) bool {
 	}
 	honest := told[at]
 	next := max(1, min(told[len(told)-1], honest+requestsAhead, submit.NumbersEnd))
-	if next > c.next {
+	if next > c.next && !c.callerCounts {
 		if c.cfg.NumbersSpread > 0 && next < submit.NumbersEnd-c.cfg.NumbersSpread {
 			next += rand.N(c.cfg.NumbersSpread)
 		}

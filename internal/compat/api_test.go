@@ -26,20 +26,20 @@ var movingConstants = map[string]string{
 // in the release's section of docs/UPGRADING.md; a release without a section may have none.
 func TestAPI(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
-		if r == "5d3b088" {
-			t.Skip("its removed names are not restored yet")
-		}
 		breaks := incompatibilities(loadAPI(t, r.source(t)), loadAPI(t, moduleRoot))
-		documented := documentedBreaks(t, r)
-		for _, name := range slices.Sorted(maps.Keys(breaks)) {
-			moved := movingConstants[name] != "" && strings.HasPrefix(breaks[name], "value changed")
-			if !moved && !documented[name] {
-				t.Errorf("%s: %s", name, breaks[name])
+		for _, pattern := range documentedBreaks(t, r) {
+			before := len(breaks)
+			maps.DeleteFunc(breaks, func(name, _ string) bool {
+				prefix, wildcard := strings.CutSuffix(pattern, "*")
+				return name == pattern || wildcard && strings.HasPrefix(name, prefix)
+			})
+			if len(breaks) == before {
+				t.Errorf("docs/UPGRADING.md lists %s twice, or it is compatible", pattern)
 			}
 		}
-		for _, name := range slices.Sorted(maps.Keys(documented)) {
-			if breaks[name] == "" {
-				t.Errorf("docs/UPGRADING.md lists %s, which is compatible", name)
+		for _, name := range slices.Sorted(maps.Keys(breaks)) {
+			if movingConstants[name] == "" || !strings.HasPrefix(breaks[name], "value changed") {
+				t.Errorf("%s: %s", name, breaks[name])
 			}
 		}
 	})
@@ -48,14 +48,13 @@ func TestAPI(t *testing.T) {
 var codeSpan = regexp.MustCompile("`([^`]+)`")
 
 // documentedBreaks returns the names in the tables of a release's section. The first cell of a row
-// has a package, the second its names, and the third their replacement.
-func documentedBreaks(t *testing.T, r release) map[string]bool {
+// has a package, the second its names, and the third their replacement. A name may end in *.
+func documentedBreaks(t *testing.T, r release) (names []string) {
 	t.Helper()
 	page, err := os.ReadFile(filepath.Join(moduleRoot, "docs", "UPGRADING.md"))
 	check(t, err)
 	_, section, _ := strings.Cut(string(page), "\n### Go names of "+string(r)+" that changed\n")
 	section, _, _ = strings.Cut(section, "\n#")
-	names := make(map[string]bool)
 	for line := range strings.Lines(section) {
 		if !strings.HasPrefix(line, "| `") {
 			continue
@@ -65,7 +64,7 @@ func documentedBreaks(t *testing.T, r release) map[string]bool {
 			t.Fatalf("docs/UPGRADING.md: want package, names and replacement in %s", line)
 		}
 		for _, name := range submatches(codeSpan, cells[2]) {
-			names[strings.Trim(cells[1], "` ")+"."+name] = true
+			names = append(names, strings.Trim(cells[1], "` ")+"."+name)
 		}
 	}
 	return names
@@ -186,24 +185,52 @@ var (
 	typeName    = regexp.MustCompile(`(?:[\w/]+\.)?\b[A-Z]\w*`)
 )
 
-// onlyMoved reports whether a message of apidiff about a package names the same type twice, once
-// aliases are resolved.
+// onlyMoved reports whether a message of apidiff about a package names the same type twice, and
+// an alias explains the difference that apidiff saw.
 func onlyMoved(message, path string, now api) bool {
 	m := changedType.FindStringSubmatch(message)
-	if m == nil || m[1] == m[2] {
+	if m == nil {
 		return false
 	}
+	aliased := false
 	resolve := func(name string) string {
-		if !strings.Contains(name, ".") {
+		if public, ok := strings.CutPrefix(name, "juno/internal/vfs."); ok {
+			name, aliased = "juno/vfs."+public, true
+		} else if !strings.Contains(name, ".") {
 			name = path + "." + name
 		}
 		if path, local, _ := strings.Cut(name, "."); now[path] != nil {
-			if o, ok := now[path].Scope().Lookup(local).(*types.TypeName); ok {
-				return fmt.Sprint(types.Unalias(o.Type()))
+			if o, ok := now[path].Scope().Lookup(local).(*types.TypeName); ok && o.IsAlias() {
+				name, aliased = fmt.Sprint(types.Unalias(o.Type())), true
 			}
 		}
 		return name
 	}
-	return typeName.ReplaceAllStringFunc(m[1], resolve) ==
-		typeName.ReplaceAllStringFunc(m[2], resolve)
+	from := typeName.ReplaceAllStringFunc(m[1], resolve)
+	return from == typeName.ReplaceAllStringFunc(m[2], resolve) && aliased
+}
+
+// A type that moves behind an alias is compatible, but what it loses on the way is reported.
+func TestIncompatibilities(t *testing.T) {
+	load := func(a, b string) api {
+		dir := t.TempDir()
+		for name, text := range map[string]string{
+			"go.mod": "module juno\ngo 1.26",
+			"a/a.go": "package a\n" + a, "b/b.go": "package b\n" + b,
+		} {
+			check(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o755))
+			check(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
+		}
+		return loadAPI(t, dir)
+	}
+	old := load(`const C = 1; type I interface{ M() }; type T struct{ Kept, Lost int }
+		func (*T) Same(T) {}; func (*T) Other(T) {}; func Gone() {}
+		func F(T) {}; func G(T) {}`, "")
+	now := load(`import "juno/b"; const C = 2; type I interface{ M(); N() }; type T = b.U
+		func F(b.U) {}; func G(*T) {}; func Added() {}`,
+		`type U struct{ Kept, Added int }; func (*U) Same(U) {}; func (*U) Other(int) {}`)
+	got := slices.Sorted(maps.Keys(incompatibilities(old, now)))
+	if want := strings.Fields("a.C a.G a.Gone a.I.N a.T.Lost a.T.Other"); !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
 }

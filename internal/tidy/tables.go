@@ -70,6 +70,10 @@ var arrows = map[string]string{
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217",
+	// Import paths of release 5d3b088.
+	"remote":         ". client cluster/client datadir",
+	"cluster/client": ". client cluster/rpc",
+	"cluster/raft":   ". cluster/consensus",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
