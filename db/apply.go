@@ -72,6 +72,12 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 			return result, err
 		}
 	}
+	if fx.Annotated(e.Time) {
+		l.annotated.Store(uint64(e.Index))
+		if all := l.batch.annotated; len(all) == 0 || all[len(all)-1] != blockOf(e.Index) {
+			l.batch.annotated = append(all, blockOf(e.Index))
+		}
+	}
 	l.batch.entry(e, &result)
 	l.batch.quiet = l.machine.BatchLeft() == 0
 	return result, nil

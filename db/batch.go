@@ -26,6 +26,8 @@ type batch struct {
 	others  []record      // results, request anchors
 	times   []juno.Millis // one per entry
 
+	annotated []uint64 // the blocks with entries for the indexes, ascending
+
 	touched  []*session      // while it is filled
 	sessions []state.Element // touched ones, with their values at the end of the batch
 
@@ -44,6 +46,7 @@ func (b *batch) reset() {
 	*b = batch{
 		writes: b.writes[:0], indexes: b.indexes[:0], others: b.others[:0], times: b.times[:0],
 		touched: b.touched[:0], sessions: b.sessions[:0], arena: b.arena[:0],
+		annotated: b.annotated[:0],
 	}
 }
 

@@ -10,6 +10,10 @@ import (
 // The key spaces of the store, by first byte. Those of elements are the lower-case letters of
 // state.Kind, so that elements lie in the order of their own keys, all in one stretch.
 const (
+	spaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
+	spaceDate     = 'D' // D | block (8): the dates of those entries
+	spaceTag      = 'G' // G | key | 0 | hash of the value (8) | block (8): entries with a tag
+	spaceIndexed  = 'I' // I: A, D and G are complete, at sync points
 	spaceBucket   = 'B' // B | balance key | 0 | bucket (4): later changes of a busy balance
 	spaceLanes    = 'L' // L: the set hash, at sync points
 	spaceIdentity = 'M' // M: what ledger this is
@@ -24,6 +28,7 @@ const (
 )
 
 var (
+	keyIndexed  = []byte{spaceIndexed}
 	keyLanes    = []byte{spaceLanes}
 	keyIdentity = []byte{spaceIdentity}
 	keyReach    = []byte{spaceReach}

@@ -86,6 +86,7 @@ type Ledger struct {
 	times     *times
 	signers   atomic.Pointer[map[juno.KeyID]string] // key to client
 	epochs    atomic.Pointer[[]epoch]
+	annotated atomic.Uint64 // no later entry has anything for the indexes
 
 	readings readings
 	modules  atomic.Pointer[moduleTables] // of contracts, as a statement last saw them

@@ -130,6 +130,9 @@ func begin(
 	if err := s.upgrade(held); err != nil {
 		return nil, err
 	}
+	if err := l.loadIndexes(point.Pos.Index); err != nil {
+		return nil, err
+	}
 	failed := func(err error) { _ = l.fail(err) }
 	s.log.failed.Store(&failed)
 	go l.projector.run()

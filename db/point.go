@@ -57,7 +57,8 @@ func (p *projector) makePoint() error {
 	if err := p.l.store.sync(); err != nil {
 		return err
 	}
-	if err := p.l.store.write([]record{{keyPoint, appendPoint(nil, &point), at}}); err != nil {
+	named := []record{indexedRecord(point.Pos.Index), {keyPoint, appendPoint(nil, &point), at}}
+	if err := p.l.store.write(named); err != nil {
 		return err
 	}
 	clear(records)

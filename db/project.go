@@ -38,6 +38,9 @@ func (p *projector) project(batches []*batch) error {
 	go func() {
 		err := p.l.store.write(p.records)
 		if err == nil {
+			err = p.index(batches)
+		}
+		if err == nil {
 			p.advance(last.last)
 		}
 		written <- err

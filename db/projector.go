@@ -71,6 +71,8 @@ type projector struct {
 	records  []record
 	runs     runs
 	waiting  []request
+	// unindexed are the blocks whose indexes are still to be written, ascending.
+	unindexed []uint64
 }
 
 func newProjector(l *Ledger) *projector {

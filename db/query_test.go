@@ -143,7 +143,8 @@ func TestOpenings(t *testing.T) {
 		{
 			"SELECT count(*) FROM accounts_history WHERE name = 'A' AND currency = 'XXX'", "2",
 		},
-		{"SELECT count(DISTINCT owner_key) FROM accounts_history WHERE name = 'A'", "1"},
+		// Anybody may spend from an account of an open ledger.
+		{"SELECT count(DISTINCT owner_key) FROM accounts_history WHERE name = 'A'", "0"},
 	}
 	for _, c := range cases {
 		if got := strings.Join(query(t, engine, c.text), ";"); got != c.want {

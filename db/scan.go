@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/journal"
 )
 
 // depth says how far entries are decoded.
@@ -17,7 +18,8 @@ const (
 	depthEntry   depth = iota // the entry and its place in the chain
 	depthActor                // the command and who signed it
 	depthCommand              // its result and what it does
-	depthOps                  // and the movements of money
+	depthBook                 // its statements, or the movements of a verb
+	depthOps                  // and all movements of money
 )
 
 // decoded is an entry with what a table needs of it. Strings are parts of the payload.
@@ -30,9 +32,21 @@ type decoded struct {
 	verb      string
 	actor     string
 	result    juno.Result
-	ops       []state.Op
-	accounts  []string // those that the statement names
-	currency  string   // the one that it names
+	ops       []state.Op // of a verb
+	accounts  []string   // those that the statement names
+	currency  string     // the one that it names
+
+	// Of a journal command or a program that was applied.
+	statements []journal.Applied
+	moves      *journal.Movements
+}
+
+// lines returns the postings of a journal command or a program.
+func (e *decoded) lines() []journal.Line {
+	if e.moves == nil {
+		return nil
+	}
+	return e.moves.Lines
 }
 
 // decoder turns entries into decoded ones.
@@ -40,6 +54,8 @@ type decoder struct {
 	l       *Ledger
 	signers map[juno.KeyID]string
 	depth   depth
+	command journal.Command
+	moves   journal.Movements
 }
 
 func (l *Ledger) newDecoder(d depth) *decoder {
@@ -57,11 +73,14 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 		return nil, err
 	}
 	var m memory
-	if d.depth == depthOps && len(all) > 1 { // most commands move money once, between two accounts
+	if d.depth >= depthBook && len(all) > 1 { // most commands move money once, between two accounts
 		m.ops, m.accounts = make([]state.Op, 0, len(all)), make([]string, 2*len(all))
 	}
 	for i := range all {
 		d.decode(&all[i], results, &m)
+		if err := d.book(&all[i]); err != nil {
+			return nil, damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", all[i].Index, err))
+		}
 	}
 	return all, nil
 }
@@ -149,10 +168,11 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	if d.depth == depthActor {
 		return
 	}
+	if c.Language == juno.LanguageJournal {
+		return
+	}
 	if e.result.Gas != 0 {
-		if e.verb = "program"; d.depth >= depthOps {
-			e.ops = state.Operations(&c, &e.result)
-		}
+		e.verb = "program"
 		return
 	}
 	st, refusal := state.ParseInto(c.Language, c.Text, m.route())
@@ -160,13 +180,37 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 		return
 	}
 	e.verb = st.Verb.String()
-	if d.depth < depthOps || e.result.Status != juno.StatusOK {
+	if d.depth < depthBook || e.result.Status != juno.StatusOK {
 		return
 	}
 	start := len(m.ops)
 	m.ops = st.AppendOps(m.ops)
 	e.ops = m.ops[start:len(m.ops):len(m.ops)]
 	e.accounts, e.currency = st.Accounts, st.Currency
+}
+
+// book decodes a journal command or a program.
+func (d *decoder) book(e *decoded) (err error) {
+	isJournal := e.command.Language == juno.LanguageJournal
+	if !e.isCommand || d.depth < depthCommand || !isJournal && e.result.Gas == 0 {
+		return nil
+	}
+	if d.depth == depthCommand {
+		if isJournal && d.command.Parse(e.command.Text) == nil {
+			e.verb = d.command.Verb()
+		}
+		return nil
+	}
+	if e.statements, err = journal.Statements(&e.command, &e.result); err != nil {
+		return err
+	}
+	if d.depth == depthOps && len(e.statements) > 0 {
+		d.moves.Set(e.statements)
+		e.moves = &journal.Movements{
+			Lines: slices.Clone(d.moves.Lines), Payments: slices.Clone(d.moves.Payments),
+		}
+	}
+	return nil
 }
 
 // keyOp shows a change of keys as the request that it is.

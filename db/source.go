@@ -101,6 +101,13 @@ type view struct {
 	keys    map[string][]juno.KeyRecord // of clients, by name
 	// attested is the stretch that the last certificate read covers.
 	attested sql.Range
+
+	day       dayText
+	last      *decoded // the entry that entryAt read last
+	tail      []record // of the indexes, for the entries after the last complete block
+	hasTail   bool
+	issuers   map[issuance]bool // right after the entry issuersAt
+	issuersAt juno.Index
 }
 
 // Index returns the index that the view shows.

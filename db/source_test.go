@@ -86,6 +86,7 @@ func (o *oracle) moves(e *juno.Entry, ops []state.Op) {
 			Currency: op.Currency, Amount: op.Amount, Scale: o.scales[op.Currency],
 			Kind:      op.Kind.String(),
 			Reference: op.Label, Memo: op.Memo, Actor: "alice", CommittedAt: e.Time,
+			Date: e.Time.String()[:10],
 		})
 		for _, side := range "DC" {
 			account, amount := op.Source, op.Amount.Neg()
@@ -102,6 +103,7 @@ func (o *oracle) moves(e *juno.Entry, ops []state.Op) {
 				LogIndex: e.Index, Op: uint32(op.Number),
 				Account: account, Currency: op.Currency, Side: byte(side),
 				Amount: op.Amount, BalanceAfter: running[key], Actor: "alice", CommittedAt: e.Time,
+				Date: e.Time.String()[:10], Memo: op.Memo,
 			})
 		}
 	}
@@ -151,7 +153,7 @@ func (o *oracle) account(t *testing.T, k state.ElementKey, at juno.Index) sql.Ac
 		Name: k.Name, Currency: k.Currency, Scale: o.scales[k.Currency],
 		HasFloor: a.Floor, Status: "open", OpenedIndex: a.Created, OpenedAt: a.Opened,
 	}
-	if a.Owner == "alice" {
+	if a.Owner == "alice" && !a.Public {
 		row.OwnerKey = o.w.client.Public().ID()
 	}
 	key := string(state.AppendBalanceKey(nil, k.Name, k.Currency))

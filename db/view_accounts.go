@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/journal"
 )
 
 // Accounts returns the accounts in byte order of name and currency. An account that never held
@@ -103,7 +104,7 @@ func (v *view) fillFor(
 	scan *sql.AccountScan, row *sql.AccountRow, a *state.Account, value []byte, changed juno.Index,
 ) error {
 	if scan.NoDetails {
-		row.Status = accountOpen
+		row.Status = journal.StatusOpen.String()
 		return v.fillBalance(row, value, changed)
 	}
 	return v.fill(row, a, value, changed, v.at)
@@ -114,15 +115,16 @@ func (v *view) fillFor(
 func (v *view) fill(
 	row *sql.AccountRow, a *state.Account, value []byte, changed, at juno.Index,
 ) (err error) {
-	row.Status, row.HasFloor, row.Scale = accountOpen, a.Floor, sql.ScaleNone
+	row.Scale = sql.ScaleNone
+	if err := v.fillTerms(row, a, at); err != nil {
+		return err
+	}
 	row.OpenedIndex, row.OpenedAt = a.Created, a.Opened
 	if a.Guard != nil {
 		row.Guard = a.Guard.String()
 	}
-	if a.Owner != "" {
-		if row.OwnerKey, err = v.owner(a.Owner, at); err != nil {
-			return err
-		}
+	if row.OwnerKey, err = v.soleKey(a.DebitGuard(), at); err != nil {
+		return err
 	}
 	if value == nil {
 		return nil
@@ -147,9 +149,6 @@ func (v *view) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index
 	row.UpdatedAt, err = v.l.times.at(changed)
 	return err
 }
-
-// accountOpen is the only status that accounts have so far.
-const accountOpen = "open"
 
 // accountJoin walks accounts and their balances side by side: both are in order of the name.
 type accountJoin struct {
@@ -284,6 +283,7 @@ func (v *view) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 		rows = append(rows, sql.CurrencyRow{
 			Name: string(key[1:]), Scale: c.Scale,
 			Issuer: state.IssuanceAccount, CreatedIndex: c.Created,
+			IssuerGuard: c.IssueGuard().String(),
 		})
 		return true
 	})

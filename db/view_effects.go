@@ -2,6 +2,7 @@ package db
 
 import (
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/db/hopper"
@@ -12,10 +13,7 @@ import (
 // Operations returns what commands did.
 func (v *view) Operations(scan sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
 	make := func(rows []sql.OperationRow, e *decoded) ([]sql.OperationRow, error) {
-		all, err := e.operations()
-		if err != nil {
-			return nil, damaged(v.l.store.dir, err)
-		}
+		all := e.operations()
 		for i := range all {
 			if kind == "" || kind == string(all[i].Kind) {
 				row := operationRow(i, &all[i])
@@ -41,19 +39,25 @@ func (e *decoded) effects() (*hopper.Effects, error) {
 }
 
 // operations returns what a command did, whether it was a program or a verb.
-func (e *decoded) operations() ([]hopper.Op, error) {
-	did, err := e.effects()
-	if err != nil || !e.isCommand || e.result.Status != juno.StatusOK {
-		return nil, err
+func (e *decoded) operations() []hopper.Op {
+	if !e.isCommand || e.result.Status != juno.StatusOK {
+		return nil
 	}
-	if did != nil {
-		return did.Ops, nil
+	if e.command.Language == juno.LanguageJournal {
+		var all []hopper.Op
+		for i := range e.statements {
+			all = append(all, e.statements[i].Operations()...)
+		}
+		return all
+	}
+	if len(e.statements) > 0 {
+		return e.statements[0].Ops
 	}
 	st, refusal := state.Parse(e.command.Language, e.command.Text)
 	if refusal != nil {
-		return nil, nil // a change of keys
+		return nil // a change of keys
 	}
-	return st.Did(), nil
+	return st.Did()
 }
 
 func operationRow(number int, o *hopper.Op) sql.OperationRow {
@@ -82,9 +86,9 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 			return nil, damaged(v.l.store.dir, err)
 		}
 		var all []hopper.Change
-		if did != nil {
+		if did != nil && e.command.Language != juno.LanguageJournal {
 			all = did.Diff
-		} else if all, err = v.nativeDiff(e); err != nil {
+		} else if all, err = v.nativeDiff(e, did); err != nil {
 			return nil, err
 		}
 		for i := range all {
@@ -93,7 +97,7 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 				After: formatItem(all[i].After), Actor: e.actor, CommittedAt: e.Time,
 			})
 		}
-		return rows, nil
+		return v.appendBookDiffs(rows, e)
 	}
 	return rowsOfEntries(v, v.newEntryScan(scan, depthOps), scan.Descending, make), nil
 }
@@ -105,9 +109,9 @@ func formatItem(v hopper.Value) string {
 	return hopper.Format(v)
 }
 
-// nativeDiff returns what a verb changed, which its elements tell: they are read right before and
-// right after the entry.
-func (v *view) nativeDiff(e *decoded) ([]hopper.Change, error) {
+// nativeDiff returns what a verb or a journal command changed, which its elements tell: they are
+// read right before and right after the entry. programs is what those within it did; it may be nil.
+func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change, error) {
 	if !e.isCommand || e.result.Status != juno.StatusOK {
 		return nil, nil
 	}
@@ -120,9 +124,21 @@ func (v *view) nativeDiff(e *decoded) ([]hopper.Change, error) {
 	case juno.VerbContracts:
 		items = append(items, hopper.Item{Kind: hopper.ItemParam, Name: state.ParamContracts})
 	}
+	for _, name := range e.opened() {
+		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: name})
+	}
 	for _, of := range e.touched() {
 		items = append(items,
 			hopper.Item{Kind: hopper.ItemBalance, Name: of.account, Part: of.currency})
+	}
+	if programs != nil {
+		for _, c := range programs.Diff {
+			items = append(items, c.Item)
+		}
+	}
+	if len(e.statements) > 0 {
+		slices.SortFunc(items, hopper.Item.Compare)
+		items = slices.Compact(items)
 	}
 	var all []hopper.Change
 	for _, item := range items {

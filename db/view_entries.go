@@ -1,12 +1,16 @@
 package db
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/journal"
 )
 
 // rowScan makes rows of entries: none, one or many per entry, in order, or in reverse order where
@@ -56,7 +60,10 @@ func parseTransferID(id string) (juno.Index, bool) {
 
 // Transfers returns the movements of money.
 func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
-	entries, err := v.opScan(scan.Range, scan.TransferID, scan.Source, scan.Target,
+	q := &lookup{labels: true, EntryScan: books.EntryScan{
+		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+	}}
+	entries, err := v.opScan(scan.Range, scan.TransferID, q, scan.Source, scan.Target,
 		scan.Account)
 	if err != nil {
 		return nil, err
@@ -72,39 +79,64 @@ func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], er
 func (v *view) transferRows(
 	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
 ) ([]sql.TransferRow, error) {
-	for i := range e.ops {
-		op := &e.ops[i]
+	add := func(op *state.Op, place int, date journal.Date) error {
 		if scan.Source != "" && op.Source != scan.Source ||
 			scan.Target != "" && op.Target != scan.Target ||
-			scan.Account != "" && op.Source != scan.Account && op.Target != scan.Account {
-			continue
+			scan.Account != "" && op.Source != scan.Account && op.Target != scan.Account ||
+			scan.Reference != "" && op.Label != scan.Reference ||
+			scan.Entry != 0 && scan.Entry != place+1 {
+			return nil
 		}
 		scale, err := v.scale(op.Currency)
-		if err != nil {
-			return nil, err
-		}
 		rows = append(rows, sql.TransferRow{
 			LogIndex: e.Index, Op: uint32(op.Number),
 			Source: op.Source, Target: op.Target, Currency: op.Currency, Amount: op.Amount,
 			Scale: scale, Kind: op.Kind.String(), Reference: op.Label, Memo: op.Memo,
-			Actor: e.actor, CommittedAt: e.Time,
+			Actor: e.actor, CommittedAt: e.Time, Date: v.dateOf(date, e.Time), Entry: uint32(place),
 		})
+		return err
+	}
+	for i := range e.ops {
+		if err := add(&e.ops[i], 0, 0); err != nil {
+			return nil, err
+		}
+	}
+	for i := 0; e.moves != nil && i < len(e.moves.Payments); i++ {
+		p := &e.moves.Payments[i]
+		entry := &e.statements[p.Statement].Entry
+		op := state.Op{
+			Number: p.Op, Kind: state.OpKind(p.Kind()), Source: p.Source, Target: p.Target,
+			Currency: p.Currency, Amount: p.Amount, Label: cmp.Or(entry.Reference, p.Label),
+			Memo: entry.Memo,
+		}
+		if err := add(&op, p.Statement, entry.Date); err != nil {
+			return nil, err
+		}
 	}
 	return rows, nil
 }
 
 // opScan returns the entries that can hold the movements asked for.
-func (v *view) opScan(r sql.Range, id string, accounts ...string) (entryScan, error) {
+func (v *view) opScan(r sql.Range, id string, q *lookup, accounts ...string) (entryScan, error) {
 	if id != "" {
 		index, ok := parseTransferID(id)
-		if !ok || index < r.From || index >= r.To || index < v.firstEntry(index) {
+		if !ok {
 			return &pointScan{index: noIndex}, nil
 		}
-		return v.entriesAt(depthOps, onceIndex(index)), nil
+		r.From, r.To = max(r.From, index), min(r.To, index+1)
 	}
+	found, err := v.candidates(r, q)
+	if err != nil {
+		return nil, err
+	}
+	all := &spanScan{v: v, r: r, rest: found}
+	if found.count() <= 1 {
+		return all, nil
+	}
+	r.From, r.To = found[0].from, found[len(found)-1].to
 	var best *indexMerge
 	for _, account := range accounts {
-		if account == "" {
+		if account == "" || account == state.TransitAccount { // which has no history
 			continue
 		}
 		m, err := v.accountIndexes(account, r)
@@ -115,11 +147,21 @@ func (v *view) opScan(r sql.Range, id string, accounts ...string) (entryScan, er
 			best = m
 		}
 	}
-	// Reading an entry by its index costs about as much as reading pointCost in a row.
-	if best == nil || best.count*pointCost > uint64(r.To-min(r.From, r.To)) {
-		return v.newEntryScan(r, depthOps), nil
+	if best == nil {
+		return all, nil
 	}
-	return v.entriesAt(depthOps, best.next), nil
+	// Reading an entry by its index costs about as much as reading pointCost in a row. Of the
+	// account's entries only the candidates are read, but all of them are stepped over.
+	if best.count*pointCost > uint64(r.To-r.From) || best.count > found.count()*pointCost {
+		return all, nil
+	}
+	return v.entriesAt(depthOps, func() (juno.Index, bool, error) {
+		for {
+			if index, ok, err := best.next(); !ok || err != nil || found.has(index) {
+				return index, ok, err
+			}
+		}
+	}), nil
 }
 
 // pointCost is how many entries in a row cost as much as one that is looked up.
@@ -140,60 +182,6 @@ func onceIndex(index juno.Index) func() (juno.Index, bool, error) {
 		given = true
 		return index, true, nil
 	}
-}
-
-// Postings returns the two sides of every movement, the debit first.
-func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
-	entries, err := v.opScan(scan.Range, scan.TransferID, scan.Account)
-	if err != nil {
-		return nil, err
-	}
-	ordered := !scan.Descending && scan.TransferID == "" && scan.Account == ""
-	p := &postings{v: v, carried: newCarried(v, ordered)}
-	return rowsOfEntries(v, entries, scan.Descending, p.rows), nil
-}
-
-// postings computes the balance after each posting.
-type postings struct {
-	v       *view
-	carried *carried
-}
-
-func (p *postings) rows(rows []sql.PostingRow, e *decoded) ([]sql.PostingRow, error) {
-	p.carried.begin()
-	for i := range e.ops {
-		op := &e.ops[i]
-		row := sql.PostingRow{
-			LogIndex: e.Index, Op: uint32(op.Number),
-			Currency: op.Currency, Amount: op.Amount, Actor: e.actor, CommittedAt: e.Time,
-		}
-		for _, side := range [...]byte{'D', 'C'} {
-			var err error
-			row.Side, row.Account = side, op.Source
-			amount := op.Amount.Neg()
-			if side == 'C' {
-				row.Account, amount = op.Target, op.Amount
-			}
-			row.BalanceAfter, err = p.post(e.Index, row.Account, op.Currency, amount)
-			if err != nil {
-				return nil, err
-			}
-			rows = append(rows, row)
-		}
-	}
-	return rows, nil
-}
-
-// post returns the balance after amount was added.
-func (p *postings) post(
-	index juno.Index, account, currency string, amount juno.Amount,
-) (juno.Amount, error) {
-	b, err := p.carried.before(index, balanceOf{account, currency})
-	if err != nil {
-		return juno.Amount{}, err
-	}
-	b.Amount, err = b.Amount.Add(amount)
-	return b.Amount, err
 }
 
 // Log returns the entries.

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/journal"
 )
 
 // AccountChanges returns one row per change of a balance, and one for the opening of an account
@@ -186,15 +187,15 @@ func (m *indexMerge) next() (juno.Index, bool, error) {
 
 // changeRows makes the rows of accounts_history.
 type changeRows struct {
-	v       *view
-	account state.Account // of all rows, if actors is set
-	opening bool          // the account's opening is still to be shown
-	actors  *actors
-	row     sql.AccountChangeRow
+	v        *view
+	account  state.Account // of all rows, if actors is set
+	opening  bool          // the account's opening is still to be shown
+	actors   *actors
+	row      sql.AccountChangeRow
+	accounts map[string]accountVersion
 
 	// What follows is for rows of all accounts.
-	carried  *carried
-	accounts map[string]*state.Account
+	carried *carried
 }
 
 // ofAccount returns the next row of an account, its opening where it was made.
@@ -210,8 +211,12 @@ func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRo
 		if err != nil {
 			return nil, err
 		}
+		a, err := c.accountOf(name, made)
+		if err != nil {
+			return nil, err
+		}
 		c.row = c.newRow(e, name, "")
-		return &c.row, c.fill(&c.row, &c.account, change{index: made}, nil)
+		return &c.row, c.fill(&c.row, a, change{index: made}, nil)
 	}
 	return c.ofChange(m)
 }
@@ -240,8 +245,12 @@ func (c *changeRows) ofChange(m *indexMerge) (*sql.AccountChangeRow, error) {
 	if err != nil {
 		return nil, err
 	}
+	a, err := c.accountOf(k.Name, at.index)
+	if err != nil {
+		return nil, err
+	}
 	c.row = c.newRow(e, k.Name, k.Currency)
-	return &c.row, c.fill(&c.row, &c.account, at, s.before(earlier))
+	return &c.row, c.fill(&c.row, a, at, s.before(earlier))
 }
 
 // ofEntry appends the rows of all balances that an entry changed, in the order in which its
@@ -251,7 +260,7 @@ func (c *changeRows) ofEntry(
 ) ([]sql.AccountChangeRow, error) {
 	c.carried.begin()
 	for _, of := range e.touched() {
-		if e.result.Gas == 0 && len(e.ops) > 0 {
+		if len(e.ops) > 0 {
 			row, err := c.ofVerb(e, of)
 			if err != nil {
 				return nil, err
@@ -266,12 +275,12 @@ func (c *changeRows) ofEntry(
 		}
 		c.carried.forget(of)
 		changes := value != nil && changed == e.Index
-		if !changes && e.verb != createVerb {
-			continue
-		}
-		a, err := c.accountOf(of.account)
+		a, err := c.accountOf(of.account, e.Index)
 		if err != nil {
 			return nil, err
+		}
+		if !changes && (of.currency != "" && e.verb != createVerb || a.Created != e.Index) {
+			continue
 		}
 		if !changes {
 			value, of.currency = nil, ""
@@ -287,7 +296,7 @@ func (c *changeRows) ofEntry(
 
 // ofVerb returns the row of a balance that a verb changed. Its movements say all that has changed.
 func (c *changeRows) ofVerb(e *decoded, of balanceOf) (row sql.AccountChangeRow, err error) {
-	a, err := c.accountOf(of.account)
+	a, err := c.accountOf(of.account, e.Index)
 	if err != nil {
 		return row, err
 	}
@@ -322,17 +331,35 @@ func (c *changeRows) ofVerb(e *decoded, of balanceOf) (row sql.AccountChangeRow,
 	return row, err
 }
 
-// accountOf returns an account, which is read once.
-func (c *changeRows) accountOf(name string) (*state.Account, error) {
-	if a := c.accounts[name]; a != nil {
-		return a, nil
-	}
-	a, _, err := c.v.accountOf(name)
+// accountVersion is an account as it was right after each of the entries [from, to].
+type accountVersion struct {
+	*state.Account
+	from, to juno.Index
+}
+
+// accountOf returns an account as it was right after an entry. Most never change, and are read
+// once.
+func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, error) {
+	known := c.accounts[name]
 	if c.accounts == nil || len(c.accounts) >= carriedMax {
-		c.accounts = make(map[string]*state.Account)
+		c.accounts = make(map[string]accountVersion)
 	}
-	c.accounts[strings.Clone(name)] = &a
-	return &a, err
+	for known.Account == nil || at < known.from || at > known.to {
+		if known.to = at; known.Account == nil {
+			known.to = c.v.at
+		}
+		value, changed, err := c.v.l.store.element(state.AppendAccountKey(nil, name), known.to)
+		if err != nil || value == nil {
+			return &state.Account{}, err
+		}
+		a, err := state.ParseAccount(value)
+		if err != nil {
+			return nil, damaged(c.v.l.store.dir, fmt.Errorf("account %.80q: %w", name, err))
+		}
+		known.Account, known.from = &a, changed
+		c.accounts[strings.Clone(name)] = known
+	}
+	return known.Account, nil
 }
 
 // touched returns the balances that an entry may have changed, each once.
@@ -340,7 +367,7 @@ func (e *decoded) touched() []balanceOf {
 	if !e.isCommand || e.result.Status != juno.StatusOK {
 		return nil
 	}
-	all := make([]balanceOf, 0, 2*len(e.ops)+len(e.accounts))
+	all := make([]balanceOf, 0, 2*len(e.ops)+len(e.accounts)+len(e.lines()))
 	var seen map[balanceOf]bool // where there are many
 	if cap(all) > 16 {
 		seen = make(map[balanceOf]bool, cap(all))
@@ -360,7 +387,37 @@ func (e *decoded) touched() []balanceOf {
 	for _, name := range e.accounts {
 		add(balanceOf{name, e.currency})
 	}
+	for _, l := range e.lines() {
+		add(balanceOf{l.Account, l.Currency})
+	}
+	if opened := e.opened(); len(opened) > 0 {
+		named := make(map[string]bool, len(all))
+		for _, of := range all {
+			named[of.account] = true
+		}
+		for _, name := range opened {
+			if !named[name] {
+				add(balanceOf{account: name})
+			}
+		}
+	}
 	return all
+}
+
+// opened returns the accounts that a journal command or a program may have made.
+func (e *decoded) opened() (names []string) {
+	for i := range e.statements {
+		st := &e.statements[i]
+		if st.Verb == journal.Open {
+			names = append(names, st.Account.Name)
+		}
+		for j := range st.Ops {
+			if o := &st.Ops[j]; o.Account != "" && !o.MovesMoney() {
+				names = append(names, o.Account)
+			}
+		}
+	}
+	return names
 }
 
 // fill completes a row that has its name and currency. before is the value before the change, nil

@@ -119,6 +119,10 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if err != nil {
 		return nil, err
 	}
+	rules, closed, err := v.bookSettings()
+	if err != nil {
+		return nil, err
+	}
 	epochs := v.epochsAt()
 	e := epochs[len(epochs)-1]
 	c, since := e.config, e.from-1
@@ -126,6 +130,7 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	return rowsOf(v, []sql.SettingRow{
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},
 		{Name: "checkpoint_every", Value: number(c.CheckpointEvery), SetIndex: since},
+		closed,
 		{Name: "cluster", Value: ledger.Cluster.String()},
 		{Name: "created_at", Value: ledger.Created.String()},
 		{Name: "epoch", Value: number(uint64(c.Epoch)), SetIndex: since},
@@ -133,6 +138,7 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 		{Name: "halted", Value: strconv.FormatBool(mode.Halted), SetIndex: mode.Set},
 		{Name: "open", Value: strconv.FormatBool(ledger.Open)},
 		{Name: "quorum", Value: strconv.Itoa(c.Quorum()), SetIndex: since},
+		rules,
 		{Name: "voters", Value: strconv.Itoa(len(c.Voters)), SetIndex: since},
 	}, nil)
 }

@@ -152,6 +152,7 @@ type joinItem struct {
 
 	table *name // table or table-valued function
 	args  []*expr
+	close int // place of the bracket after args
 	asOf  *asOf
 	end   int // of the table with its arguments, where an alias goes
 	sel   *selectStmt

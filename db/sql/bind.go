@@ -31,6 +31,8 @@ func (s *slot) convert(v *juno.Value) (juno.Value, error) {
 		return s.exact(v)
 	case toInstant:
 		return s.instant(v)
+	case toDate:
+		return s.date(v)
 	}
 	if v.Kind == juno.Instant {
 		return juno.TextValue(juno.Millis(v.Integer).String()), nil

@@ -39,6 +39,17 @@ func (e *edits) replace(start, end int, text string) {
 	e.replaced = append(e.replaced, replacement{start, end, text})
 }
 
+// replaceAgain is replace for a stretch that may have been replaced a moment ago.
+func (e *edits) replaceAgain(start, end int, text string) {
+	for i := len(e.replaced) - 1; i >= 0 && e.replaced[i].start >= start; i-- {
+		if r := &e.replaced[i]; r.start == start && r.end == end {
+			r.text = text
+			return
+		}
+	}
+	e.replace(start, end, text)
+}
+
 // insertion is one change in the order it is carried out.
 type insertion struct {
 	at, skip int    // skip: bytes of the original that are left out

@@ -16,6 +16,9 @@ func TestKeys(t *testing.T) {
 		if table.Function || table.Name == "trial" { // which wants a command
 			continue
 		}
+		if strings.HasPrefix(table.Name, "journal") || table.Name == "entry_references" {
+			continue // only package db has them, and tests their keys
+		}
 		var filled []string
 		for _, c := range table.Columns {
 			if c.NotNull {

@@ -39,6 +39,8 @@ type kind struct {
 	// base says that the expression is a column of one of our tables, and so carries that
 	// column's collation and affinity in SQLite.
 	base bool
+	// date says that a text is an accounting date.
+	date bool
 	// as is what an integer stands for: Boolean or LogIndex; Null: it is a number.
 	as juno.ValueKind
 }

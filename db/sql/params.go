@@ -22,6 +22,7 @@ const (
 	asIs      conversion = iota
 	toExact              // an amount, in its canonical text
 	toInstant            // a time, in its canonical text
+	toDate               // what an accounting date is compared with
 	conversions
 )
 

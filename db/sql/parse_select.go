@@ -236,10 +236,11 @@ func (p *parser) table(item *joinItem) {
 		if !p.isSymbol(0, ")") {
 			item.args = p.exprList()
 		}
+		item.close = p.peek().start
 		p.wantSymbol(")")
 	}
 	if p.startsAsOf() {
-		if item.args != nil {
+		if t := findTable(table.text); item.args != nil && (t == nil || !t.pastArgs) {
 			fail(p.peek().start, "", "%s(…) takes no AS OF", table.text)
 		}
 		item.asOf = p.asOf()

@@ -129,6 +129,15 @@ func (o *result) blob(s string) {
 
 func (o *result) amount(a juno.Amount) { o.bytes(appendAmount(o.buf[:0], a)) }
 
+// optional shows an amount if there is one, otherwise NULL.
+func (o *result) optional(a juno.Amount, present bool) {
+	if present {
+		o.amount(a)
+	} else {
+		o.null()
+	}
+}
+
 // minor shows an amount in units of 10^-scale, NULL where the currency has none. It is exact like
 // the amount itself: an integer would be too small for currencies of many places, and what is left
 // out of a sum is missed by nobody.

@@ -33,10 +33,11 @@ func (w *rewriter) isTime(e *expr) bool {
 func (w *rewriter) compare(all ...*expr) {
 	w.takesLike(all...)
 	exact, instant, money, real := false, false, false, false
-	numbers := false
+	numbers, date := false, false
 	for _, e := range all {
 		exact = exact || e.kind.class == classExact
 		instant = instant || e.kind.class == classInstant
+		date = date || e.kind.date
 		money = money || e.kind.money
 		real = real || e.kind.class == classReal
 		numbers = numbers || e.kind.class == classInteger
@@ -58,6 +59,7 @@ func (w *rewriter) compare(all ...*expr) {
 					"cannot compare a number with text that may hold an amount")
 			}
 		}
+	case date && w.compareDates(all):
 	case instant:
 		for _, e := range all {
 			w.coerceInstant(e)
@@ -289,6 +291,7 @@ func (k kind) with(other kind) kind {
 	both := kind{class: k.class, money: k.money || other.money, base: k.base && other.base}
 	switch {
 	case k.class == other.class:
+		both.date = k.date && other.date
 		if k.as == other.as {
 			both.as = k.as
 		}

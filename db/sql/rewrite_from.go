@@ -123,7 +123,7 @@ func (w *rewriter) contractTable(t *tableInfo, item *joinItem) string {
 
 // tableArgs walks what stands in brackets after a table, or after AS OF.
 func (w *rewriter) tableArgs(t *tableInfo, item *joinItem, sc *scope) (money bool) {
-	if item.asOf != nil {
+	if item.asOf != nil && !t.pastArgs {
 		w.asOf(t, item, sc)
 		return false
 	}
@@ -141,9 +141,14 @@ func (w *rewriter) tableArgs(t *tableInfo, item *joinItem, sc *scope) (money boo
 		money = money || k.money
 		if t.timeTravel {
 			w.wantIndex(a, k)
+		} else if t.argument(i).date {
+			w.wantDate(t, a, k)
 		} else if !t.foreign {
 			w.wantArgument(t, t.argument(i).class, a, k)
 		}
+	}
+	if item.asOf != nil {
+		w.asOf(t, item, sc)
 	}
 	return money
 }
@@ -177,7 +182,7 @@ func (w *rewriter) wantArgument(t *tableInfo, takes class, a *expr, k kind) {
 // asOf turns AS OF into the table's hidden argument.
 func (w *rewriter) asOf(t *tableInfo, item *joinItem, sc *scope) {
 	a := item.asOf
-	if !t.timeTravel {
+	if !t.timeTravel && !t.pastArgs {
 		fail(a.words[0].start, "", "%s has no past: AS OF is for tables of the ledger", t.name)
 	}
 	if a.isNow() {
@@ -204,6 +209,10 @@ func (w *rewriter) asOf(t *tableInfo, item *joinItem, sc *scope) {
 		}
 	} else {
 		w.wantIndex(a.instant, k)
+	}
+	if t.pastArgs { // the moment becomes the last argument
+		w.replace(item.close, item.close+1, strings.Repeat(", NULL", t.args[1]-len(item.args))+",")
+		open = open[1:]
 	}
 	w.replace(a.words[0].start, a.words[0].end, open)
 	for _, t := range a.words[1:] {

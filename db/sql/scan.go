@@ -144,7 +144,7 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 // takes reports whether a scan can use the operator on the column.
 func (c *columnInfo) takes(op byte) bool {
 	switch c.push {
-	case pushIndex, pushTime, pushName:
+	case pushIndex, pushTime, pushName, pushDate:
 		return true
 	case pushCovers:
 		return op == '<' || op == 'l' || op == '='
@@ -233,7 +233,11 @@ func (p *planner) estimate() {
 		rows = 1
 		p.info.FidxFlags |= lite.SQLITE_INDEX_SCAN_UNIQUE
 	case p.equal["log_index"], p.equal["transfer_id"]:
-		rows = 2
+		if rows = 2; p.equal["entry"] {
+			rows = 1.5
+		}
+	case p.equal["reference"]:
+		rows = 3
 	case p.hasLookup():
 		rows = math.Min(rows, math.Max(p.bound.few, 1))
 	case p.low && p.covers:
@@ -264,7 +268,7 @@ func (p *planner) isUnique() bool {
 func (p *planner) hasLookup() bool {
 	for name := range p.equal {
 		switch p.bound.columns[p.bound.column(name)].push {
-		case pushName, pushSource, pushTarget, pushAccount, pushClient:
+		case pushName, pushSource, pushTarget, pushAccount, pushClient, pushTagKey, pushDate:
 			return true
 		}
 	}
@@ -371,6 +375,10 @@ func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
 		return nil
 	case c.push == pushCovers:
 		s.narrowCovers(args, i)
+	case c.push == pushEntry:
+		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n >= 0 && n < math.MaxInt32 {
+			s.entries.Entry = int(n) + 1
+		}
 	case c.push == pushRequest:
 		if n := args.integer(i); storage == lite.SQLITE_INTEGER && n > 0 {
 			s.request = juno.RequestID(n)
@@ -494,6 +502,10 @@ func (s *scan) narrowText(c condition, text string) {
 		s.narrowName(c.op, text)
 		return
 	}
+	if c.push == pushDate {
+		s.narrowDate(c.op, text)
+		return
+	}
 	var place *string
 	switch c.push {
 	case pushName:
@@ -510,6 +522,12 @@ func (s *scan) narrowText(c condition, text string) {
 		place = &s.account
 	case pushClient:
 		place = &s.client
+	case pushReference:
+		place = &s.entries.Reference
+	case pushTagKey:
+		place = &s.entries.TagKey
+	case pushTagValue:
+		place = &s.entries.TagValue
 	default:
 		return
 	}

@@ -71,7 +71,7 @@ type View interface {
 	// Transfers returns the transfers in order of (log index, op). With Account, Source or Target
 	// set a source may walk that account's history instead of the log.
 	Transfers(scan TransferScan) (Cursor[TransferRow], error)
-	// Postings returns the postings in order of (log index, op), the debit before the credit.
+	// Postings returns the postings in order of (log index, op); of one op the debit comes first.
 	// With Account set a source walks that account's history instead of the log.
 	Postings(scan PostingScan) (Cursor[PostingRow], error)
 	// Commands returns the commands in order of log index.
@@ -150,7 +150,7 @@ type AccountScan struct {
 	NameFrom, NameTo string
 	RowsHint         int
 	NoOwner          bool // nobody reads OwnerKey
-	NoDetails        bool // nor Scale, Floor, Guard, OpenedIndex and OpenedAt
+	NoDetails        bool // nor Scale, Floor, Guard, Status, the opening, Kind, Ceiling and Tags
 }
 
 // AccountChangeScan narrows the history of accounts. Empty fields do not narrow.
@@ -162,9 +162,12 @@ type AccountChangeScan struct {
 // TransferScan narrows transfers. Empty fields do not narrow.
 type TransferScan struct {
 	Range
-	TransferID     string
-	Source, Target string
-	Account        string // either of the two
+	TransferID       string
+	Source, Target   string
+	Account          string // either of the two
+	Reference        string
+	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
+	Entry            int    // 1 more than the place of the journal entry within its command
 }
 
 // PostingScan narrows postings. Empty fields do not narrow.
@@ -174,6 +177,10 @@ type PostingScan struct {
 	Account    string
 	// NoBalance says that nobody will read BalanceAfter: a source may leave it zero.
 	NoBalance bool
+
+	Reference        string
+	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
+	Entry            int    // 1 more than the place of the journal entry within its command
 }
 
 // ProofScan narrows proofs.

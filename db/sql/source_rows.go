@@ -28,7 +28,11 @@ type AccountRow struct {
 	OpenedAt     juno.Millis
 	UpdatedIndex juno.Index
 	UpdatedAt    juno.Millis
-	Version      uint64 // how many changes the account has seen; 1 after its creation
+	Version      uint64      // how many changes the account has seen; 1 after its creation
+	Kind         string      // "asset", "liability", "equity", "income", "expense"; empty: none
+	Ceiling      juno.Amount // the balance must not go above it
+	HasCeiling   bool
+	Tags         string // a JSON object; empty: none
 }
 
 // AccountChangeRow is an account right after one change of it.
@@ -48,6 +52,7 @@ type CurrencyRow struct {
 	Issuer       string // the issuance account
 	Supply       juno.Amount
 	CreatedIndex juno.Index
+	IssuerGuard  string // who may issue it
 }
 
 // TransferRow is one movement from one account to another.
@@ -64,6 +69,8 @@ type TransferRow struct {
 	Memo        string
 	Actor       string
 	CommittedAt juno.Millis
+	Date        string // accounting date, YYYY-MM-DD
+	Entry       uint32 // place of its journal entry within the command, from 0
 }
 
 // TransferID returns the name of the movement.
@@ -77,7 +84,7 @@ func AppendTransferID(b []byte, index juno.Index, op uint32) []byte {
 	return strconv.AppendUint(append(strconv.AppendUint(b, uint64(index), 10), '.'), uint64(op), 10)
 }
 
-// PostingRow is one side of a transfer. Per transfer and currency debits equal credits.
+// PostingRow is a debit or a credit. Per journal entry and currency debits equal credits.
 type PostingRow struct {
 	LogIndex     juno.Index
 	Op           uint32
@@ -88,6 +95,14 @@ type PostingRow struct {
 	BalanceAfter juno.Amount
 	Actor        string
 	CommittedAt  juno.Millis
+	Date         string // accounting date, YYYY-MM-DD
+	Reference    string
+	Memo         string
+	Entry        uint32 // place of its journal entry within the command, from 0
+	// TransferShift is the Op of its transfer less its own. NoTransfer says that it belongs to no
+	// single transfer.
+	TransferShift int32
+	NoTransfer    bool
 }
 
 // CommandRow is one client command and what became of it.

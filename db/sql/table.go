@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/db/internal/books"
 )
 
 // asOfColumn is the hidden column of every table of the ledger that says at which log index it is
@@ -31,6 +32,7 @@ type tableInfo struct {
 	few       float64 // rows left by an equality on a column that has a lookup
 	// timeTravel says that the table has a hidden column as_of; foreign that SQLite implements it.
 	timeTravel, foreign bool
+	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	open                func(r *run, s *scan) (reader, error)
 }
@@ -59,6 +61,11 @@ const (
 	pushAccount
 	pushClient
 	pushRequest
+	pushReference
+	pushEntry
+	pushTagKey
+	pushTagValue
+	pushDate   // bounds the accounting date
 	pushCovers // bounds the first entry of what is attested, from above
 	pushAsOf   // which moment is read
 	pushArg    // argument of a table-valued function
@@ -75,6 +82,7 @@ type scan struct {
 	source, target   string
 	account, client  string
 	request          juno.RequestID
+	entries          books.EntryScan
 	coversTo         juno.Index // 0: any
 	arguments        [3]argument
 	none             bool // the conditions contradict each other
@@ -123,6 +131,7 @@ type rows[R any] struct {
 	asOf   int // place of the column as_of among the fields
 	// given are the arguments of a table-valued function, whose columns stand there instead.
 	given *[3]argument
+	args  int // how many such columns there are
 }
 
 func (r *rows[R]) next() (bool, error) {
@@ -135,9 +144,9 @@ func (r *rows[R]) column(i int, out *result) {
 	switch {
 	case i < r.asOf:
 		r.fields[i].get(out, r.row)
-	case r.given != nil:
+	case i < r.asOf+r.args:
 		r.given[i-r.asOf].show(out)
-	case i == r.asOf:
+	case i == r.asOf+r.args:
 		out.integer(int64(r.at))
 	default:
 		r.fields[i-1].get(out, r.row)
@@ -276,6 +285,7 @@ var known struct {
 func catalog() []*tableInfo {
 	known.once.Do(func() {
 		known.tables = append(ledgerTables(), functionTables()...)
+		known.tables = append(known.tables, bookTables()...)
 		known.tables = append(known.tables, jsonTables()...)
 		known.byName = map[string]*tableInfo{}
 		for _, t := range known.tables {
@@ -330,8 +340,11 @@ func (t *tableInfo) info() juno.TableInfo {
 var filled = map[string]string{
 	"accounts":         "name balance",
 	"accounts_history": "name balance delta log_index committed_at",
-	"transfers":        "currency amount committed_at",
-	"postings":         "currency amount committed_at",
+	"transfers":        "currency amount committed_at date entry",
+	"postings":         "currency amount committed_at date entry",
+	"journal":          "date committed_at",
+	"journal_tags":     "value",
+	"entry_references": "log_index digest",
 	"commands":         "committed_at",
 	"log":              "committed_at",
 	"operations":       "committed_at",
@@ -375,5 +388,6 @@ func ledgerTables() []*tableInfo {
 		modulesTable(), programFunctionsTable(), guardsTable(), operationsTable(), eventsTable(),
 		diffsTable(),
 		trialTable(),
+		journalTable(), journalTagsTable(), referencesTable(),
 	}
 }

@@ -18,16 +18,10 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		f("balance_minor", kindExact, pushNone,
 			"balance in its smallest unit; NULL: the currency has none",
 			func(o *result, r *R) { o.minor(of(r).Balance, of(r).Scale) }),
-		f("owner_key", kindText, pushNone, "key that may spend from the account",
+		f("owner_key", kindText, pushNone, "key that may spend from it; NULL: no single one",
 			func(o *result, r *R) { o.keyID(of(r).OwnerKey) }),
 		f("floor", kindExact, pushNone, "the balance never goes below it; NULL: no floor",
-			func(o *result, r *R) {
-				if of(r).HasFloor {
-					o.amount(of(r).Floor)
-				} else {
-					o.null()
-				}
-			}),
+			func(o *result, r *R) { o.optional(of(r).Floor, of(r).HasFloor) }),
 		f("guard", kindText, pushNone, "who may spend from it, where a contract has said so",
 			func(o *result, r *R) { o.text(of(r).Guard) }),
 		f("status", kindText, pushNone, "open, frozen or closed",
@@ -40,8 +34,15 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 			func(o *result, r *R) { o.index(of(r).UpdatedIndex) }),
 		f("updated_at", kindInstant, pushNone, "when it last changed",
 			func(o *result, r *R) { o.time(of(r).UpdatedAt) }),
-		f("version", kindInteger, pushNone, "number of changes",
+		f("version", kindInteger, pushNone, "number of changes of the balance, as expect takes it",
 			func(o *result, r *R) { o.unsigned(of(r).Version) }),
+		f("kind", kindText, pushNone, kindDoc, func(o *result, r *R) { o.text(of(r).Kind) }),
+		f("book_balance", kindExact, pushNone, bookBalanceDoc,
+			func(o *result, r *R) { o.amount(bookBalance(of(r).Kind, of(r).Balance)) }),
+		f("ceiling", kindExact, pushNone, "the balance never rises above it; NULL: no ceiling",
+			func(o *result, r *R) { o.optional(of(r).Ceiling, of(r).HasCeiling) }),
+		f("tags", kindText, pushNone, "its tags as a JSON object; NULL: it has none",
+			func(o *result, r *R) { o.text(of(r).Tags) }),
 		hidden(f(accountKeyColumn, kindText, pushNone, "name and currency",
 			func(o *result, r *R) { o.string(of(r).Name + "/" + of(r).Currency) })),
 	}
@@ -57,7 +58,10 @@ func accountsTable() *tableInfo {
 		key:   accountKeyColumn + ", as_of",
 		order: []string{"name", "currency"}, unique: [][]string{{"name", "currency"}},
 		perEntry: 0.2, few: 2, costly: "owner_key", bare: "balance",
-		details: []string{"balance_minor", "floor", "guard", "opened_index", "opened_at"},
+		details: []string{
+			"balance_minor", "floor", "guard", "status", "opened_index", "opened_at", "kind",
+			"book_balance", "ceiling", "tags",
+		},
 	}, accountFields(func(r *AccountRow) *AccountRow { return r }),
 		func(v View, s *scan) (Cursor[AccountRow], error) {
 			scan := AccountScan{
@@ -75,8 +79,9 @@ func accountsTable() *tableInfo {
 func accountChangesTable() *tableInfo {
 	type row = AccountChangeRow
 	fields := accountFields(func(r *row) *AccountRow { return &r.AccountRow })
-	last := len(fields) - 1 // hidden, and after those that are shown
-	fields = slices.Insert(fields, last,
+	// The columns of the change keep their released places, before those from kind on.
+	place := slices.IndexFunc(fields, func(of field[row]) bool { return of.name == "kind" })
+	fields = slices.Insert(fields, place,
 		f("change", kindText, pushNone, "created: the account was made; changed: its balance",
 			func(o *result, r *row) { o.text(r.Change) }),
 		f("delta", kindExact, pushNone, "balance after minus balance before",
@@ -122,6 +127,8 @@ func currenciesTable() *tableInfo {
 			func(o *result, r *row) { o.amount(r.Supply) }),
 		f("created_index", kindIndex, pushNone, "log index it was created at",
 			func(o *result, r *row) { o.index(r.CreatedIndex) }),
+		f("issuer_guard", kindText, pushNone, "who may issue it",
+			func(o *result, r *row) { o.text(r.IssuerGuard) }),
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Currencies() })
 }
 
@@ -151,7 +158,7 @@ func transfersTable() *tableInfo {
 			func(o *result, r *row) { o.minor(r.Amount, r.Scale) }),
 		f("kind", kindText, pushNone, "what sort of movement it is",
 			func(o *result, r *row) { o.text(r.Kind) }),
-		f("reference", kindText, pushNone, "the client's own reference",
+		f("reference", kindText, pushReference, "the client's own reference",
 			func(o *result, r *row) { o.text(r.Reference) }),
 		f("memo", kindText, pushNone, "the client's remark",
 			func(o *result, r *row) { o.text(r.Memo) }),
@@ -159,10 +166,13 @@ func transfersTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Actor) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		dateField(func(r *row) (string, juno.Millis) { return r.Date, r.CommittedAt }),
+		entryField(func(r *row) uint32 { return r.Entry }),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		return v.Transfers(TransferScan{
 			Range: s.Range, TransferID: s.transfer, Source: s.source,
-			Target: s.target,
+			Target: s.target, Reference: s.entries.Reference, Entry: s.entries.Entry,
+			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
 		})
 	})
 }
@@ -170,7 +180,7 @@ func transfersTable() *tableInfo {
 func postingsTable() *tableInfo {
 	type row = PostingRow
 	return table(tableInfo{
-		name: "postings", doc: "double entry: one debit and one credit per transfer",
+		name: "postings", doc: "double entry: the debits and credits of every journal entry",
 		key:   "log_index, op, side, account, as_of",
 		order: []string{"log_index", "op"}, backward: true, perEntry: 2, few: 100,
 		costly: "balance_after",
@@ -179,8 +189,14 @@ func postingsTable() *tableInfo {
 			func(o *result, r *row) { o.index(r.LogIndex) }),
 		f("op", kindInteger, pushNone, "place within its command",
 			func(o *result, r *row) { o.integer(int64(r.Op)) }),
-		f("transfer_id", kindText, pushTransfer, "transfer it belongs to",
-			func(o *result, r *row) { o.transferID(r.LogIndex, r.Op) }),
+		f("transfer_id", kindText, pushTransfer, "transfer it belongs to; NULL: no single one",
+			func(o *result, r *row) {
+				if r.NoTransfer {
+					o.null()
+				} else {
+					o.transferID(r.LogIndex, r.Op+uint32(r.TransferShift))
+				}
+			}),
 		f("account", kindText, pushAccount, "account it is posted to",
 			func(o *result, r *row) { o.text(r.Account) }),
 		f("currency", kindText, pushNone, "what the amount is in",
@@ -195,10 +211,17 @@ func postingsTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.Actor) }),
 		f("committed_at", kindInstant, pushTime, "commit time of the entry",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		dateField(func(r *row) (string, juno.Millis) { return r.Date, r.CommittedAt }),
+		f("reference", kindText, pushReference, "the client's own reference for the entry",
+			func(o *result, r *row) { o.text(r.Reference) }),
+		f("memo", kindText, pushNone, "the client's remark",
+			func(o *result, r *row) { o.text(r.Memo) }),
+		entryField(func(r *row) uint32 { return r.Entry }),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		return v.Postings(PostingScan{
 			Range: s.Range, TransferID: s.transfer, Account: s.account,
-			NoBalance: s.cheap,
+			NoBalance: s.cheap, Reference: s.entries.Reference, Entry: s.entries.Entry,
+			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
 		})
 	})
 }
@@ -212,7 +235,7 @@ func settingsTable() *tableInfo {
 		f("name", kindText, pushNone, "name of the setting",
 			func(o *result, r *row) { o.string(r.Name) }),
 		f("value", kindText, pushNone, "its value",
-			func(o *result, r *row) { o.string(r.Value) }),
+			func(o *result, r *row) { o.text(r.Value) }),
 		f("set_index", kindIndex, pushNone, "log index it was set at",
 			func(o *result, r *row) { o.index(r.SetIndex) }),
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Settings() })

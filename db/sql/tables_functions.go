@@ -102,7 +102,10 @@ func functionTable[R any](t tableInfo, fields []field[R],
 			return nil, err
 		}
 		given := s.arguments
-		return &rows[R]{cursor: cursor, fields: fields, asOf: len(fields), given: &given}, nil
+		return &rows[R]{
+			cursor: cursor, fields: fields, at: s.at, asOf: len(fields), given: &given,
+			args: t.args[1],
+		}, nil
 	}
 	return &t
 }

@@ -31,6 +31,7 @@ type Effects struct {
 	Ops []Op
 
 	statements []journal.Applied // of a command of juno.LanguageJournal
+	movements  journal.Movements // memory for computing Ops
 	arena      []byte
 }
 

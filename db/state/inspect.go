@@ -49,3 +49,16 @@ func describeItem(i hopper.Item, value []byte) (hopper.Value, error) {
 	v, err := parseItem(i, value)
 	return hopper.Describe(v), err
 }
+
+// Unlimited reports whether the "floor none" of an account would cover a currency in entry e, right
+// after a state.
+func (m *Machine) Unlimited(view View, e *juno.Entry, a *Account, currency string) (bool, error) {
+	if a.terms == nil || a.terms.Unlimited == nil {
+		return false, nil
+	}
+	r, err := m.trial(view, e)
+	if err != nil {
+		return false, err
+	}
+	return r.issues(a.terms.Unlimited, currency)
+}

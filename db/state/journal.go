@@ -48,7 +48,7 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 	if err != nil && err != errProgram {
 		return r.refused(err)
 	}
-	r.fx.Ops = appendJournalOps(r.fx.Ops, r.fx.statements)
+	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, r.fx.statements)
 	if err == nil && len(j.did.Ops) == 0 {
 		return accepted, nil
 	}

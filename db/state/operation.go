@@ -1,10 +1,9 @@
 package state
 
 import (
-	"strings"
+	"cmp"
 
 	"juno"
-	"juno/db/hopper"
 	"juno/internal/journal"
 )
 
@@ -51,23 +50,12 @@ func Operations(c *juno.Command, r *juno.Result) []Op {
 	if r.Status != juno.StatusOK {
 		return nil
 	}
-	if c.Language == juno.LanguageJournal {
-		statements, err := journal.Executed(c.Text, r)
+	if c.Language == juno.LanguageJournal || r.Gas != 0 {
+		statements, err := journal.Statements(c, r)
 		if err != nil {
 			return nil
 		}
-		return appendJournalOps(nil, statements)
-	}
-	if r.Gas != 0 {
-		did, err := hopper.ParseEffects([]byte(r.Program))
-		if err != nil {
-			return nil
-		}
-		memo, _, _ := strings.Cut(c.Text, juno.CodeMark)
-		if c.Language != juno.LanguageHoplite || len(memo) == len(c.Text) {
-			memo = ""
-		}
-		return ProgramOps(nil, did.Ops, memo)
+		return appendJournalOps(nil, new(journal.Movements), statements)
 	}
 	st, refusal := Parse(c.Language, c.Text)
 	if refusal != nil {
@@ -99,23 +87,34 @@ func (st *Statement) AppendOps(ops []Op) []Op {
 	return ops
 }
 
-// appendJournalOps appends the payments of journal entries, numbered from 0.
-func appendJournalOps(ops []Op, statements []journal.Applied) []Op {
-	var few [4]journal.Transfer
-	for i := range statements {
-		e := &statements[i].Entry
-		for _, t := range journal.AppendTransfers(few[:0], e.Postings) {
-			op := Op{
-				Number: len(ops), Source: t.Source, Target: t.Target, Currency: t.Currency,
-				Amount: t.Amount, Label: e.Reference, Memo: e.Memo,
-			}
-			if t.Source == IssuanceAccount {
-				op.Kind = OpIssue
-			} else if t.Target == IssuanceAccount {
-				op.Kind = OpRedeem
-			}
-			ops = append(ops, op)
-		}
+// appendJournalOps appends the payments of the statements of a command. It overwrites m.
+func appendJournalOps(ops []Op, m *journal.Movements, statements []journal.Applied) []Op {
+	m.Set(statements)
+	for i := range m.Payments {
+		p := &m.Payments[i]
+		e := &statements[p.Statement].Entry
+		ops = append(ops, Op{
+			Number: p.Op, Kind: OpKind(p.Kind()), Source: p.Source, Target: p.Target,
+			Currency: p.Currency, Amount: p.Amount, Label: cmp.Or(e.Reference, p.Label),
+			Memo: e.Memo,
+		})
 	}
 	return ops
+}
+
+// Annotated reports whether the entry, committed at t, has what only an index finds again: a date
+// other than its commit day, a tag, or the label of a transfer.
+func (fx *Effects) Annotated(t juno.Millis) bool {
+	for i := range fx.statements {
+		e := &fx.statements[i].Entry
+		if len(e.Tags) > 0 || e.Date != 0 && e.Date != journal.DateOf(t) {
+			return true
+		}
+	}
+	for i := 0; i < len(fx.Ops) && len(fx.statements) == 0; i++ {
+		if fx.Ops[i].Label != "" {
+			return true
+		}
+	}
+	return false
 }

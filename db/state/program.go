@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // ParamContracts is the parameter that says since when a ledger runs programs, and in which version
@@ -77,7 +78,7 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 	if err != nil {
 		return juno.Result{}, err
 	}
-	r.fx.Ops = ProgramOps(r.fx.Ops, out.Ops, memo)
+	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, journal.OfProgram(out.Ops, memo))
 	return r.outcome(out, juno.ResultTextBytesMax), nil
 }
 
@@ -229,28 +230,8 @@ const effectsTag = "juno1/effects"
 // language, which has the same bound.
 var errAmount = errors.New("a program left a balance beyond its limit")
 
-// ProgramOps appends the movements of money among the operations of a program. Money that is in no
-// account for a while, because the program holds it, is in TransitAccount.
+// ProgramOps appends the payments among the operations of a program. TransitAccount is the
+// counterparty only where several accounts pay several others.
 func ProgramOps(ops []Op, all []hopper.Op, memo string) []Op {
-	for i := range all {
-		o := &all[i]
-		op := Op{Number: i, Source: o.Account, Target: o.Target, Currency: o.Currency, Memo: memo}
-		switch o.Kind {
-		case hopper.OpTransfer:
-			op.Label = o.Name
-		case hopper.OpDebit:
-			op.Target = TransitAccount
-		case hopper.OpCredit:
-			op.Source, op.Target = TransitAccount, o.Account
-		case hopper.OpMint:
-			op.Kind, op.Source, op.Target = OpIssue, IssuanceAccount, TransitAccount
-		case hopper.OpBurn:
-			op.Kind, op.Source, op.Target = OpRedeem, TransitAccount, IssuanceAccount
-		default:
-			continue
-		}
-		op.Amount, _ = o.Amount.Amount()
-		ops = append(ops, op)
-	}
-	return ops
+	return appendJournalOps(ops, new(journal.Movements), journal.OfProgram(all, memo))
 }

@@ -9,7 +9,7 @@ import (
 // Public reports types of internal packages in what a package offers to programs outside this
 // module: they could not name them. Tests, commands and internal packages offer nothing.
 func Public(s *Source) []Fault {
-	if s.Test || s.AST.Name.Name == "main" || strings.HasPrefix(s.Room, "internal/") {
+	if s.Test || s.AST.Name.Name == "main" || strings.Contains("/"+s.Room, "/internal/") {
 		return nil
 	}
 	hidden := make(map[string]string) // by the name in this file

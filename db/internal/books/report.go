@@ -1,0 +1,160 @@
+package books
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// Separator divides the name of an account into the names of its parents.
+const Separator = ":"
+
+// Line is one line of a financial statement, in one currency.
+type Line struct {
+	Section  string
+	Account  string // empty in the total of a section
+	Currency string
+	// Amount is the balance of the account itself, if HasAmount is set. Total includes the
+	// accounts below it.
+	Amount, Total juno.Amount
+	HasAmount     bool
+	Depth         int // number of segments in Account
+}
+
+// The sections that are not the kind of an account.
+const (
+	retainedEarnings  = "retained earnings"
+	unclassified      = "unclassified"
+	liabilitiesEquity = "liabilities and equity"
+	netIncome         = "net income"
+)
+
+// BalanceSheet returns assets, liabilities, equity, retained earnings (income less expenses),
+// accounts without a kind, and the sum of all but the assets, which equals the assets.
+func BalanceSheet(balances []Balance) ([]Line, error) {
+	r := report{balances: balances}
+	r.section(journal.Asset)
+	r.section(journal.Liability)
+	r.section(journal.Equity)
+	r.sum(retainedEarnings, true, journal.Income, journal.Expense)
+	r.section(0)
+	r.sum(liabilitiesEquity, false,
+		journal.Liability, journal.Equity, journal.Income, journal.Expense, 0)
+	return r.lines, r.err
+}
+
+// IncomeStatement returns the income and the expenses between two sets of balances, and their
+// difference.
+func IncomeStatement(before, after []Balance) ([]Line, error) {
+	r := report{balances: slices.Clone(after)}
+	for _, b := range before {
+		b.Stored = b.Stored.Neg()
+		r.balances = append(r.balances, b)
+	}
+	r.section(journal.Income)
+	r.section(journal.Expense)
+	r.sum(netIncome, false, journal.Income, journal.Expense)
+	return r.lines, r.err
+}
+
+// report collects lines. It keeps the first error, which is a sum that is too large.
+type report struct {
+	balances []Balance
+	lines    []Line
+	err      error
+}
+
+type place struct{ account, currency string }
+
+func (r *report) add(sum *juno.Amount, a juno.Amount) {
+	var err error
+	*sum, err = sum.Add(a)
+	r.err = cmp.Or(r.err, err)
+}
+
+// section appends the accounts of a kind that are not zero, each after its parents, and then the
+// total in each currency.
+func (r *report) section(kind journal.Kind) {
+	own := make(map[place]juno.Amount)
+	for _, b := range r.balances {
+		if b.Kind == kind {
+			at := place{b.Account, b.Currency}
+			sum := own[at]
+			r.add(&sum, kind.Book(b.Stored))
+			own[at] = sum
+		}
+	}
+	lines := make(map[place]*Line)
+	line := func(account, currency string) *Line {
+		l := lines[place{account, currency}]
+		if l == nil {
+			l = &Line{
+				Section: cmp.Or(kind.String(), unclassified), Account: account, Currency: currency,
+			}
+			if account != "" {
+				l.Depth = strings.Count(account, Separator) + 1
+			}
+			lines[place{account, currency}] = l
+		}
+		return l
+	}
+	for at, amount := range own {
+		if amount.Sign() == 0 {
+			continue
+		}
+		l := line(at.account, at.currency)
+		l.Amount, l.HasAmount = amount, true
+		for name := at.account; name != ""; {
+			r.add(&line(name, at.currency).Total, amount)
+			name = name[:max(strings.LastIndex(name, Separator), 0)]
+		}
+		r.add(&line("", at.currency).Total, amount)
+	}
+	for _, l := range slices.SortedFunc(maps.Values(lines), compareLines) {
+		r.lines = append(r.lines, *l)
+	}
+}
+
+// compareLines orders accounts as a tree, and totals last.
+func compareLines(a, b *Line) int {
+	if (a.Account == "") != (b.Account == "") {
+		return len(b.Account) - len(a.Account)
+	}
+	x, y := a.Account, b.Account
+	for x != y {
+		first, restX, moreX := strings.Cut(x, Separator)
+		second, restY, moreY := strings.Cut(y, Separator)
+		if first != second {
+			return strings.Compare(first, second)
+		}
+		if !moreX || !moreY {
+			return len(x) - len(y)
+		}
+		x, y = restX, restY
+	}
+	return strings.Compare(a.Currency, b.Currency)
+}
+
+// sum appends, for each currency in which they have a balance, the credits less the debits of all
+// accounts of some kinds. If own is set no other line shows these accounts.
+func (r *report) sum(section string, own bool, kinds ...journal.Kind) {
+	sums := make(map[string]juno.Amount)
+	for _, b := range r.balances {
+		if slices.Contains(kinds, b.Kind) {
+			sum := sums[b.Currency]
+			r.add(&sum, b.Stored)
+			sums[b.Currency] = sum
+		}
+	}
+	for _, currency := range slices.Sorted(maps.Keys(sums)) {
+		l := Line{Section: section, Currency: currency, Total: sums[currency], HasAmount: own}
+		if own {
+			l.Amount = l.Total
+		}
+		r.lines = append(r.lines, l)
+	}
+}

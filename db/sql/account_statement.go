@@ -1,0 +1,215 @@
+package sql
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// datedStatement computes account_statement. It reads the balances before and after the period and
+// the postings within it separately, and refuses an answer in which they disagree.
+type datedStatement struct {
+	*report
+	root     string
+	accounts []string // root and those below it
+	kind     string   // of the first of them that has one
+	from, to journal.Date
+}
+
+const (
+	// lastDate is the end of a period that has none.
+	lastDate journal.Date = 9999_12_31
+	// accountScansMax is up to how many accounts are read one by one. Of more, all postings of the
+	// period are read.
+	accountScansMax = 16
+)
+
+func (c *datedStatement) covers(account string) bool {
+	rest, ok := strings.CutPrefix(account, c.root)
+	return ok && (rest == "" || strings.HasPrefix(rest, books.Separator))
+}
+
+func (c *datedStatement) rows() (_ []datedRow, err error) {
+	if c.root = c.arguments[0].text; c.root == "" {
+		return nil, refuse("", "account_statement wants the name of an account")
+	}
+	if c.from, c.to, err = c.period("account_statement", 1, true); err != nil {
+		return nil, err
+	}
+	if err := c.findAccounts(); err != nil {
+		return nil, err
+	}
+	if c.run.first > 1 && c.from == 0 {
+		return nil, c.run.lacks()
+	}
+	sums, err := c.sums(dayBefore(c.from))
+	if err != nil {
+		return nil, err
+	}
+	closing, err := c.sums(cmp.Or(c.to, lastDate))
+	if err != nil {
+		return nil, err
+	}
+	postings, err := c.postings()
+	if err != nil {
+		return nil, err
+	}
+	for i := range postings {
+		currency := postings[i].Currency
+		sums[currency] = cmp.Or(sums[currency], new(juno.Amount))
+	}
+	rows := c.totals(nil, statementOpening, c.from, sums)
+	for _, row := range postings {
+		sum, change := sums[row.Currency], row.Amount
+		if row.Side == 'D' {
+			change = change.Neg()
+		}
+		if *sum, err = sum.Add(change); err != nil {
+			return nil, err
+		}
+		row.balance = bookBalance(c.kind, *sum)
+		rows = append(rows, row)
+	}
+	return c.totals(rows, statementClosing, c.to, sums), c.check(sums, closing)
+}
+
+// check compares what the postings lead to with the closing balances.
+func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
+	currencies := slices.AppendSeq(slices.Collect(maps.Keys(sums)), maps.Keys(closing))
+	for _, currency := range slices.Sorted(slices.Values(currencies)) {
+		zero := new(juno.Amount)
+		got, want := cmp.Or(sums[currency], zero), cmp.Or(closing[currency], zero)
+		if !got.Equal(*want) {
+			return refuse("juno verify finds the first entry that is wrong",
+				"the postings of %.80q in %s add up to %s, and its balance is %s", c.root,
+				currency, got, want)
+		}
+	}
+	return nil
+}
+
+func (c *datedStatement) findAccounts() error {
+	accounts, err := c.view.Accounts(AccountScan{
+		NameFrom: c.root, NameTo: c.root + ";", NoOwner: true, // ; follows the separator
+	})
+	if err != nil {
+		return err
+	}
+	defer accounts.Close()
+	for {
+		row, err := accounts.Next()
+		switch {
+		case err != nil:
+			return err
+		case row == nil && len(c.accounts) == 0:
+			return refuse("SELECT DISTINCT name FROM accounts lists those that there are",
+				"no account %.80q at entry %d", c.root, c.at)
+		case row == nil:
+			return nil
+		case !c.covers(row.Name):
+			continue
+		}
+		c.kind = cmp.Or(c.kind, row.Kind)
+		if len(c.accounts) <= accountScansMax && !slices.Contains(c.accounts, row.Name) {
+			c.accounts = append(c.accounts, row.Name)
+		}
+	}
+}
+
+// sums returns the stored balances of the accounts at the end of a date, by currency.
+func (c *datedStatement) sums(date journal.Date) (map[string]*juno.Amount, error) {
+	balances, err := c.balances(date, c.root)
+	sums := make(map[string]*juno.Amount)
+	for i := 0; i < len(balances) && err == nil; i++ {
+		if b := &balances[i]; c.covers(b.Account) {
+			sum := cmp.Or(sums[b.Currency], new(juno.Amount))
+			*sum, err = sum.Add(b.Stored)
+			sums[b.Currency] = sum
+		}
+	}
+	return sums, err
+}
+
+// postings returns the postings of the period by date, and within a date in the order of the log.
+func (c *datedStatement) postings() (rows []datedRow, err error) {
+	scan := PostingScan{
+		Range: Range{From: 1, To: c.at + 1}, NoBalance: true,
+		DateFrom: dateText(c.from), DateTo: dateText(c.to),
+	}
+	accounts := c.accounts
+	if len(accounts) > accountScansMax {
+		accounts = []string{""}
+	}
+	for _, scan.Account = range accounts {
+		if rows, err = c.appendPostings(rows, scan); err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(rows, func(a, b datedRow) int {
+		return cmp.Or(strings.Compare(a.Date, b.Date), cmp.Compare(a.LogIndex, b.LogIndex),
+			cmp.Compare(a.Op, b.Op), cmp.Compare(b.Side, a.Side))
+	})
+	return rows, nil
+}
+
+func (c *datedStatement) appendPostings(rows []datedRow, scan PostingScan) ([]datedRow, error) {
+	postings, err := c.view.Postings(scan)
+	if err != nil {
+		return nil, err
+	}
+	defer postings.Close()
+	for {
+		p, err := postings.Next()
+		if p == nil || err != nil {
+			return rows, err
+		}
+		if !c.covers(p.Account) {
+			continue
+		}
+		row := datedRow{PostingRow: *p, line: statementPosting}
+		// Copies, which keep no stretch of the log in memory.
+		for _, text := range []*string{&row.Account, &row.Currency, &row.Reference, &row.Memo} {
+			*text = strings.Clone(*text)
+		}
+		texts := len(p.Account) + len(p.Reference) + len(p.Memo)
+		if err := c.keep(reportRowBytes + texts); err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+}
+
+// totals appends a balance for each currency.
+func (c *datedStatement) totals(
+	rows []datedRow, line string, date journal.Date, sums map[string]*juno.Amount,
+) []datedRow {
+	for _, currency := range slices.Sorted(maps.Keys(sums)) {
+		rows = append(rows, datedRow{
+			PostingRow: PostingRow{Account: c.root, Currency: currency, Date: dateText(date)},
+			line:       line, balance: bookBalance(c.kind, *sums[currency]),
+		})
+	}
+	return rows
+}
+
+func dateText(date journal.Date) string {
+	if date == 0 {
+		return ""
+	}
+	return date.String()
+}
+
+// bookBalance returns a stored balance with the sign of a kind of account, given by its name.
+func bookBalance(kind string, stored juno.Amount) juno.Amount {
+	for k := journal.Asset; k <= journal.Expense && kind != ""; k++ {
+		if k.String() == kind {
+			return k.Book(stored)
+		}
+	}
+	return stored
+}

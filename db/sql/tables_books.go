@@ -1,0 +1,229 @@
+package sql
+
+import (
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// The reports by accounting date. They are functions that take AS OF, and are computed in memory,
+// within the budget of the statement.
+
+// reportRowBytes is about what a row of a report takes in memory, without its texts.
+const reportRowBytes = 256
+
+// report is the computation of one report.
+type report struct {
+	*scan
+	view  View
+	books bookView
+	taken int64 // bytes of the budget
+}
+
+// keep accounts for a row with some bytes of text.
+func (r *report) keep(text int) error {
+	n := int64(reportRowBytes + text)
+	err := r.run.take(n)
+	if err == nil {
+		r.taken += n
+	}
+	return err
+}
+
+// balances returns the balances at the end of a date, none for the date 0. Each may make lines for
+// its parents, too.
+func (r *report) balances(date journal.Date, prefix string) (all []books.Balance, err error) {
+	if date == 0 {
+		return nil, nil
+	}
+	err = r.books.Balances(date, prefix, func(b books.Balance) error {
+		all = append(all, b)
+		return r.keep(len(b.Account) + strings.Count(b.Account, books.Separator)*reportRowBytes/2)
+	})
+	return all, err
+}
+
+// reportRows gives the memory of a report back at the end.
+type reportRows[R any] struct {
+	inMemory[R]
+	run   *run
+	taken int64
+}
+
+// Close implements Cursor.
+func (c *reportRows[R]) Close() { c.run.drop(c.taken) }
+
+// reportTable is functionTable for a report. Its hidden column as_of follows the arguments.
+func reportTable[R any](
+	t tableInfo, fields []field[R], compute func(*report) ([]R, error),
+) *tableInfo {
+	t.pastArgs = true
+	info := functionTable(t, fields, func(r *run, s *scan) (Cursor[R], error) {
+		v, err := r.view(s.at)
+		if err != nil {
+			return nil, err
+		}
+		defer r.release(v)
+		c := &report{scan: s, view: v.View}
+		if c.books, err = booksOf(v.View); err != nil {
+			return nil, err
+		}
+		rows, err := compute(c)
+		if err != nil {
+			r.drop(c.taken)
+			return nil, err
+		}
+		return &reportRows[R]{inMemory[R]{rows}, r, c.taken}, nil
+	})
+	info.columns = append(info.columns, columnInfo{
+		name: asOfColumn, kind: kindIndex, hidden: true, push: pushAsOf,
+	})
+	return info
+}
+
+func balancesTable() *tableInfo {
+	type row = books.Balance
+	return reportTable(tableInfo{
+		name: "balances", usage: "balances(date)", args: [2]int{1, 1}, takes: []kind{kindDate},
+		doc:   "the balances that are not zero at the end of an accounting date",
+		order: []string{"account", "currency"},
+	}, []field[row]{
+		f("account", kindText, pushNone, "name of the account",
+			func(o *result, r *row) { o.string(r.Account) }),
+		f("kind", kindText, pushNone, kindDoc,
+			func(o *result, r *row) { o.text(r.Kind.String()) }),
+		f("currency", kindText, pushNone, "what the balance is in",
+			func(o *result, r *row) { o.string(r.Currency) }),
+		f("net_debit", kindExact, pushNone, "debits less credits",
+			func(o *result, r *row) { o.amount(r.Stored.Neg()) }),
+		f("book_balance", kindExact, pushNone, bookBalanceDoc,
+			func(o *result, r *row) { o.amount(r.Kind.Book(r.Stored)) }),
+	}, func(r *report) ([]row, error) {
+		date, err := r.dateArgument("balances", 0, false)
+		if err != nil {
+			return nil, err
+		}
+		return r.balances(date, "")
+	})
+}
+
+const (
+	kindDoc        = "asset, liability, equity, income or expense; NULL: it has no kind"
+	bookBalanceDoc = "debits less credits for an asset or an expense, otherwise credits less debits"
+)
+
+func lineFields() []field[books.Line] {
+	type row = books.Line
+	return []field[row]{
+		f("section", kindText, pushNone, "kind of the accounts, or the name of a result",
+			func(o *result, r *row) { o.string(r.Section) }),
+		f("account", kindText, pushNone, "an account or a parent of one; NULL: the whole section",
+			func(o *result, r *row) { o.text(r.Account) }),
+		f("currency", kindText, pushNone, "what the amounts are in",
+			func(o *result, r *row) { o.string(r.Currency) }),
+		f("amount", kindExact, pushNone, "of the account itself; NULL: the row is only a total",
+			func(o *result, r *row) { o.optional(r.Amount, r.HasAmount) }),
+		f("total", kindExact, pushNone, "of the account and all below it",
+			func(o *result, r *row) { o.amount(r.Total) }),
+		f("depth", kindInteger, pushNone, "number of segments in account",
+			func(o *result, r *row) { o.integer(int64(r.Depth)) }),
+	}
+}
+
+func balanceSheetTable() *tableInfo {
+	return reportTable(tableInfo{
+		name: "balance_sheet", usage: "balance_sheet(date)", args: [2]int{1, 1},
+		takes: []kind{kindDate},
+		doc:   "assets, liabilities and equity at the end of an accounting date, with subtotals",
+	}, lineFields(), func(r *report) ([]books.Line, error) {
+		date, err := r.dateArgument("balance_sheet", 0, false)
+		if err != nil {
+			return nil, err
+		}
+		balances, err := r.balances(date, "")
+		if err != nil {
+			return nil, err
+		}
+		return books.BalanceSheet(balances)
+	})
+}
+
+func incomeStatementTable() *tableInfo {
+	return reportTable(tableInfo{
+		name: "income_statement", usage: "income_statement(from, to)", args: [2]int{2, 2},
+		takes: []kind{kindDate, kindDate},
+		doc:   "income and expenses of the accounting dates from and to inclusive, with subtotals",
+	}, lineFields(), func(r *report) ([]books.Line, error) {
+		from, to, err := r.period("income_statement", 0, false)
+		if err != nil {
+			return nil, err
+		}
+		before, err := r.balances(dayBefore(from), "")
+		if err != nil {
+			return nil, err
+		}
+		after, err := r.balances(to, "")
+		if err != nil {
+			return nil, err
+		}
+		return books.IncomeStatement(before, after)
+	})
+}
+
+// datedRow is one line of a statement by accounting date. A balance has no side and no log index.
+type datedRow struct {
+	PostingRow
+	line    string
+	balance juno.Amount
+}
+
+const statementPosting = "posting"
+
+func accountStatementTable() *tableInfo {
+	type row = datedRow
+	return reportTable(tableInfo{
+		name: "account_statement", usage: "account_statement(account [, from [, to]])",
+		args: [2]int{1, 3}, takes: []kind{kindText, kindDate, kindDate},
+		doc: "an account and those below it by accounting date, from and to inclusive",
+	}, []field[row]{
+		f("date", kindDate, pushNone, "accounting date",
+			func(o *result, r *row) { o.text(r.Date) }),
+		f("line", kindText, pushNone, "opening, posting or closing",
+			func(o *result, r *row) { o.string(r.line) }),
+		f("account", kindText, pushNone, "account it is posted to",
+			func(o *result, r *row) { o.string(r.Account) }),
+		f("currency", kindText, pushNone, "what the amounts are in",
+			func(o *result, r *row) { o.string(r.Currency) }),
+		f("debit", kindExact, pushNone, "amount of a debit",
+			func(o *result, r *row) { o.optional(r.Amount, r.Side == 'D') }),
+		f("credit", kindExact, pushNone, "amount of a credit",
+			func(o *result, r *row) { o.optional(r.Amount, r.Side == 'C') }),
+		f("book_balance", kindExact, pushNone, "balance of all the accounts after the line",
+			func(o *result, r *row) { o.amount(r.balance) }),
+		f("reference", kindText, pushNone, "the client's own reference",
+			func(o *result, r *row) { o.text(r.Reference) }),
+		f("memo", kindText, pushNone, "the client's remark",
+			func(o *result, r *row) { o.text(r.Memo) }),
+		f("log_index", kindIndex, pushNone, "log entry of the posting",
+			func(o *result, r *row) { o.index(r.LogIndex) }),
+		f("entry", kindInteger, pushNone, "place of its journal entry in the command",
+			func(o *result, r *row) {
+				if r.LogIndex == 0 {
+					o.null()
+				} else {
+					o.integer(int64(r.Entry))
+				}
+			}),
+	}, func(r *report) ([]row, error) {
+		return (&datedStatement{report: r}).rows()
+	})
+}
+
+// bookTables returns the reports by accounting date.
+func bookTables() []*tableInfo {
+	return []*tableInfo{
+		balancesTable(), balanceSheetTable(), incomeStatementTable(), accountStatementTable(),
+	}
+}

@@ -1,0 +1,157 @@
+package sql
+
+import (
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// bookView is what a View of package db has for the accounting tables.
+type bookView interface {
+	// Journal returns the journal entries in order of log index and place.
+	Journal(r Range, scan books.EntryScan) (Cursor[books.Entry], error)
+	// References returns the references in byte order of reference and client; "" asks for all.
+	References(name string) (Cursor[books.Reference], error)
+	// Balances yields the balances that are not zero at the end of an accounting date, in byte
+	// order of account and currency, of the accounts whose names begin with prefix.
+	Balances(date journal.Date, prefix string, yield func(books.Balance) error) error
+}
+
+func booksOf(v View) (bookView, error) {
+	if b, ok := v.(bookView); ok {
+		return b, nil
+	}
+	return nil, refuse("", "this source has no journal")
+}
+
+func openJournal(v View, s *scan) (Cursor[books.Entry], error) {
+	b, err := booksOf(v)
+	if err != nil {
+		return nil, err
+	}
+	return b.Journal(s.Range, s.entries)
+}
+
+// entryField is the column that, with log_index, joins the rows of one journal entry.
+func entryField[R any](get func(*R) uint32) field[R] {
+	return f("entry", kindInteger, pushEntry, "place of the journal entry in its command, from 0",
+		func(o *result, r *R) { o.integer(int64(get(r))) })
+}
+
+// dateField is the accounting date. Where a source gives none it is the commit day.
+func dateField[R any](get func(*R) (string, juno.Millis)) field[R] {
+	return f("date", kindDate, pushDate, "accounting date; the commit day in UTC if none was given",
+		func(o *result, r *R) {
+			date, committed := get(r)
+			if date == "" {
+				date = journal.DateOf(committed).String()
+			}
+			o.string(date)
+		})
+}
+
+func journalTable() *tableInfo {
+	type row = books.Entry
+	return table(tableInfo{
+		name: "journal", doc: "journal entries, one row each; postings has their lines",
+		key: "log_index, entry, as_of", order: []string{"log_index", "entry"}, backward: true,
+		unique: [][]string{{"log_index", "entry"}}, perEntry: 1, few: 100, costly: "reversed_by",
+	}, []field[row]{
+		f("log_index", kindIndex, pushIndex, "log entry that holds it",
+			func(o *result, r *row) { o.index(r.LogIndex) }),
+		f("actor", kindText, pushNone, "who signed the command",
+			func(o *result, r *row) { o.text(r.Actor) }),
+		f("reference", kindText, pushReference, "the client's own reference",
+			func(o *result, r *row) { o.text(r.Reference) }),
+		dateField(func(r *row) (string, juno.Millis) { return r.Date, r.CommittedAt }),
+		f("memo", kindText, pushNone, "the client's remark",
+			func(o *result, r *row) { o.text(r.Memo) }),
+		f("tags", kindText, pushNone, "its tags as a JSON object; NULL: it has none",
+			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) }),
+		f("reverses", kindIndex, pushNone, "log index of the entry that it reverses",
+			func(o *result, r *row) { o.index(r.Reverses) }),
+		f("reversed_by", kindIndex, pushNone, "log index of the entry that reverses it",
+			func(o *result, r *row) { o.index(r.ReversedBy) }),
+		f("committed_at", kindInstant, pushTime, "commit time of the entry",
+			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		f("reverses_reference", kindText, pushNone, "reference of the entry that it reverses",
+			func(o *result, r *row) { o.text(r.ReversesReference) }),
+		entryField(func(r *row) uint32 { return r.Entry }),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		s.entries.NoReversedBy = s.cheap
+		return openJournal(v, s)
+	})
+}
+
+// tagRow is one tag of a journal entry.
+type tagRow struct {
+	*books.Entry
+	journal.Tag
+}
+
+// tagRows makes a row of each tag of some entries.
+type tagRows struct {
+	Cursor[books.Entry]
+	row  tagRow
+	rest []journal.Tag
+}
+
+// Next implements Cursor.
+func (c *tagRows) Next() (*tagRow, error) {
+	for len(c.rest) == 0 {
+		e, err := c.Cursor.Next()
+		if e == nil || err != nil {
+			return nil, err
+		}
+		c.row.Entry, c.rest = e, e.Tags
+	}
+	c.row.Tag, c.rest = c.rest[0], c.rest[1:]
+	return &c.row, nil
+}
+
+func journalTagsTable() *tableInfo {
+	type row = tagRow
+	return table(tableInfo{
+		name: "journal_tags", doc: "the tags of journal entries, indexed by key and value",
+		key: `log_index, entry, "key", as_of`, order: []string{"log_index", "entry"},
+		backward: true, perEntry: 1, few: 50,
+	}, []field[row]{
+		f("log_index", kindIndex, pushIndex, "log entry that holds the journal entry",
+			func(o *result, r *row) { o.index(r.LogIndex) }),
+		entryField(func(r *row) uint32 { return r.Entry.Entry }),
+		f("key", kindText, pushTagKey, "key of the tag",
+			func(o *result, r *row) { o.string(r.Key) }),
+		f("value", kindText, pushTagValue, "its value",
+			func(o *result, r *row) { o.string(r.Value) }),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		s.entries.Tagged, s.entries.NoReversedBy = true, true
+		entries, err := openJournal(v, s)
+		return &tagRows{Cursor: entries}, err
+	})
+}
+
+func referencesTable() *tableInfo {
+	type row = books.Reference
+	return table(tableInfo{
+		name: "entry_references", doc: "every reference that a client has used, from the state",
+		key: "reference, actor, as_of", order: []string{"reference", "actor"},
+		unique: [][]string{{"reference", "actor"}}, perEntry: 1, few: 1,
+	}, []field[row]{
+		f("actor", kindText, pushNone, "client whose reference it is",
+			func(o *result, r *row) { o.string(r.Actor) }),
+		f("reference", kindText, pushReference, "the reference",
+			func(o *result, r *row) { o.string(r.Reference) }),
+		f("log_index", kindIndex, pushNone, "log entry that used it first",
+			func(o *result, r *row) { o.index(r.LogIndex) }),
+		f("reversed_by", kindIndex, pushNone, "log index of the entry that reverses it",
+			func(o *result, r *row) { o.index(r.ReversedBy) }),
+		f("digest", kindText, pushNone, "hash of the content that a retry must repeat, hexadecimal",
+			func(o *result, r *row) { o.hex(r.Digest[:]) }),
+	}, func(v View, s *scan) (Cursor[row], error) {
+		b, err := booksOf(v)
+		if err != nil {
+			return nil, err
+		}
+		return b.References(s.entries.Reference)
+	})
+}

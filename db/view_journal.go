@@ -1,0 +1,125 @@
+package db
+
+import (
+	"bytes"
+	"fmt"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// dayText is the text of the last date that was asked for: most rows share it.
+type dayText struct {
+	day        journal.Date
+	begin, end juno.Millis // the day's first and last millisecond
+	text       string
+}
+
+// dateOf returns the accounting date of an entry that was committed at t; date may be 0.
+func (v *view) dateOf(date journal.Date, t juno.Millis) string {
+	d := &v.day
+	if date == 0 {
+		if d.day != 0 && d.begin <= t && t <= d.end {
+			return d.text
+		}
+		date = journal.DateOf(t)
+	}
+	if date != d.day {
+		*d = dayText{date, juno.Millis(date.Time().UnixMilli()), endOf(date), date.String()}
+	}
+	return d.text
+}
+
+// Journal returns the journal entries in order of log index and place. A command of the earlier
+// languages is one entry if it moved money.
+func (v *view) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entry], error) {
+	q := &lookup{EntryScan: scan}
+	entries, err := v.opScan(r, "", q)
+	if err != nil {
+		return nil, err
+	}
+	rows := func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
+		return v.journalRows(rows, e, q)
+	}
+	return rowsOfEntries(v, entries, r.Descending, rows), nil
+}
+
+func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.Entry, error) {
+	row := books.Entry{LogIndex: e.Index, Actor: e.actor, CommittedAt: e.Time}
+	if len(e.ops) > 0 {
+		row.Date, row.Memo = v.dateOf(0, e.Time), e.ops[0].Memo
+		return append(rows, row), nil
+	}
+	if e.command.Language != juno.LanguageJournal && (e.moves == nil || len(e.moves.Lines) == 0) {
+		return rows, nil
+	}
+	for i := range e.statements {
+		st := &e.statements[i]
+		entry := &st.Entry
+		if st.Verb != journal.Post && st.Verb != journal.Reverse ||
+			q.Entry != 0 && q.Entry != i+1 || q.Reference != "" && q.Reference != entry.Reference {
+			continue
+		}
+		row.Entry, row.Date = uint32(i), v.dateOf(entry.Date, e.Time)
+		row.Reference, row.Memo, row.Tags = entry.Reference, entry.Memo, entry.Tags
+		row.ReversesReference = entry.Reverses
+		reversed, err := v.reference(entry.Reverses, e.actor)
+		if err != nil {
+			return nil, err
+		}
+		row.Reverses = reversed.Index
+		if !q.NoReversedBy {
+			own, err := v.reference(entry.Reference, e.actor)
+			if err != nil {
+				return nil, err
+			}
+			row.ReversedBy = own.ReversedBy
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// reference returns what a client used a reference for; nothing if the reference is empty.
+func (v *view) reference(name, client string) (journal.Reference, error) {
+	if name == "" {
+		return journal.Reference{}, nil
+	}
+	key := journal.AppendReferenceKey(nil, name, client)
+	ref, _, err := parsed(v.l.store, key, v.at, journal.ParseReference)
+	return ref, err
+}
+
+// References returns the references in byte order of reference and client: all, or those with one
+// name.
+func (v *view) References(name string) (sql.Cursor[books.Reference], error) {
+	prefix := []byte{journal.ReferenceKind}
+	if name != "" {
+		prefix = journal.AppendReferenceKey(nil, name, "")
+	}
+	w := v.l.store.newWalk(prefix, v.at)
+	var row books.Reference
+	over := false
+	next := func() (*books.Reference, error) {
+		if over {
+			return nil, nil
+		}
+		more, err := w.next()
+		if over = !more; over || err != nil {
+			return nil, err
+		}
+		ref, err := journal.ParseReference(w.value)
+		if err != nil {
+			return nil, damaged(v.l.store.dir, fmt.Errorf("reference %.80q: %w", w.key, err))
+		}
+		reference, client, _ := bytes.Cut(w.key[1:], []byte{0})
+		row = books.Reference{
+			Actor: string(client), Reference: string(reference),
+			LogIndex: ref.Index, ReversedBy: ref.ReversedBy, Digest: ref.Content,
+		}
+		return &row, nil
+	}
+	return &cursor[books.Reference]{ctx: v.ctx, next: next, end: w.close}, nil
+}

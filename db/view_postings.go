@@ -1,0 +1,92 @@
+package db
+
+import (
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// Postings returns the postings of journal entries as they were written, and the two sides of every
+// other movement, the debit first.
+func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
+	q := &lookup{EntryScan: books.EntryScan{
+		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+	}}
+	entries, err := v.opScan(scan.Range, scan.TransferID, q, scan.Account)
+	if err != nil {
+		return nil, err
+	}
+	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()
+	p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, ordered)}
+	return rowsOfEntries(v, entries, scan.Descending, p.ofEntry), nil
+}
+
+// postings computes the balance after each posting.
+type postings struct {
+	v       *view
+	scan    *sql.PostingScan
+	q       *lookup
+	carried *carried
+}
+
+func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRow, err error) {
+	p.carried.begin()
+	for i := range e.ops {
+		op := &e.ops[i]
+		entry := journal.Entry{Memo: op.Memo}
+		line := journal.Line{Op: op.Number, Payment: op.Number, Posting: journal.Posting{
+			Account: op.Source, Debit: true, Amount: op.Amount, Currency: op.Currency,
+		}}
+		if rows, err = p.add(rows, e, &entry, &line); err != nil {
+			return nil, err
+		}
+		line.Account, line.Debit = op.Target, false
+		if rows, err = p.add(rows, e, &entry, &line); err != nil {
+			return nil, err
+		}
+	}
+	lines := e.lines()
+	for i := 0; i < len(lines) && err == nil; i++ {
+		rows, err = p.add(rows, e, &e.statements[lines[i].Statement].Entry, &lines[i])
+	}
+	return rows, err
+}
+
+// add appends the row of a posting, if the scan asks for it.
+func (p *postings) add(
+	rows []sql.PostingRow, e *decoded, entry *journal.Entry, l *journal.Line,
+) ([]sql.PostingRow, error) {
+	if p.scan.Account != "" && l.Account != p.scan.Account {
+		return rows, nil
+	}
+	var after juno.Amount
+	if !p.scan.NoBalance {
+		b, err := p.carried.before(e.Index, balanceOf{l.Account, l.Currency})
+		if err == nil {
+			b.Amount, err = b.Amount.Add(l.Change())
+		}
+		if err != nil {
+			return nil, err
+		}
+		after = b.Amount
+	}
+	if p.q.Entry != 0 && p.q.Entry != l.Statement+1 ||
+		p.q.Reference != "" && p.q.Reference != entry.Reference {
+		return rows, nil
+	}
+	row := sql.PostingRow{
+		LogIndex: e.Index, Op: uint32(l.Op), Account: l.Account, Currency: l.Currency, Side: 'C',
+		Amount: l.Amount, BalanceAfter: after, Actor: e.actor, CommittedAt: e.Time,
+		Date: p.v.dateOf(entry.Date, e.Time), Reference: entry.Reference, Memo: entry.Memo,
+		Entry: uint32(l.Statement), TransferShift: int32(l.Payment - l.Op),
+		NoTransfer: l.Payment == journal.NoPayment,
+	}
+	if l.Debit {
+		row.Side = 'D'
+	}
+	if !p.q.admits(l.Statement, row.Date) {
+		return rows, nil
+	}
+	return append(rows, row), nil
+}
