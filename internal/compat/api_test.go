@@ -73,12 +73,30 @@ func documentedBreaks(t *testing.T, r release) (names []string) {
 // api is the importable packages of a module, by path.
 type api map[string]*types.Package
 
-// loadAPI compiles a module and reads the types of its packages.
+// loadAPI reads the packages of a source tree, those of its consensus engines included.
 func loadAPI(t *testing.T, dir string) api {
 	t.Helper()
 	listTree(t)
-	out, err := tool(dir, "go", "list", "-buildvcs=false", "-export", "-deps",
-		"-json=ImportPath,Name,Export,DepOnly,GoFiles", "./...")
+	packages := loadModule(t, dir)
+	engines, _ := filepath.Glob(filepath.Join(dir, "engines", "*", "go.mod"))
+	for _, file := range engines {
+		// These modules are built with -mod=mod, which must not change the tree.
+		engine, copies := filepath.Dir(file), t.TempDir()
+		_, err := tool(engine, "cp", "go.mod", "go.sum", copies)
+		check(t, err)
+		maps.Copy(packages,
+			loadModule(t, engine, "-mod=mod", "-modfile="+filepath.Join(copies, "go.mod")))
+	}
+	return packages
+}
+
+// loadModule compiles a module and reads the types of its packages.
+func loadModule(t *testing.T, dir string, flags ...string) api {
+	t.Helper()
+	out, err := tool(dir, "go", slices.Concat([]string{"list"}, flags, []string{
+		"-buildvcs=false", "-export", "-deps", "-json=ImportPath,Name,Export,DepOnly,GoFiles",
+		"./...",
+	})...)
 	check(t, err)
 	type listed struct {
 		ImportPath, Name, Export string
