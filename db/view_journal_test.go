@@ -132,7 +132,8 @@ var journalCases = []queryCase{
 			"6.0|expenses:rent|assets:bank|30|transfer|rent|NULL;" +
 			"6.2|assets:cash|sys:transit|5|transfer|NULL|NULL;" +
 			"6.3|assets:bank|sys:transit|6|transfer|NULL|NULL;" +
-			"6.4|sys:transit|equity|7|transfer|NULL|NULL;6.5|sys:transit|tax|4|transfer|NULL|NULL;" +
+			"6.4|sys:transit|equity|7|transfer|NULL|NULL;" +
+			"6.5|sys:transit|tax|4|transfer|NULL|NULL;" +
 			"7.0|assets:bank|expenses:rent|30|transfer|undo|NULL;" +
 			"8.0|sys:issuance|ann|20|issue|NULL|wire 88;9.2|sys:issuance|a|9|issue|fund|NULL;" +
 			"10.0|a|b|4|transfer|NULL|order 7;10.2|b|sys:issuance|1|redeem|NULL|order 7",
