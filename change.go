@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 )
 
 // ErrNotApproved: a change lacks the approvals that its membership asks for, or has bad ones.
@@ -211,7 +212,8 @@ type ModeChange struct {
 	Reason    string // for people; may be empty
 	Approvals []Approval
 	// Rules, if not 0, makes the change an upgrade to that rules version, at least RulesJournal.
-	// Like a resume, it ends a halt with a lower nonce. It is ignored if Halted is set.
+	// Like a resume, it ends a halt with a lower nonce. It is ignored if Halted is set. Where a
+	// ledger has no administrators, all its voters approve with their node keys.
 	Rules uint8
 }
 
@@ -268,5 +270,24 @@ func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint
 		return fmt.Errorf("upgrade to rules version %d, this program knows %d", m.Rules,
 			RulesVersion())
 	}
+	if m.Rules != 0 && !m.Halted && present.AdminThreshold == 0 {
+		return m.checkVoters(present, cluster)
+	}
 	return checkApprovals(present, cluster, KindMode, m.body(), m.Approvals)
+}
+
+// checkVoters wants the approval of every voter and of nobody else. It takes the place of the
+// administrators' for the upgrade of a ledger that has none.
+func (m *ModeChange) checkVoters(present *EpochConfig, cluster ClusterID) error {
+	message := AppendSigningBytes(nil, KindMode, cluster, m.body())
+	for _, v := range present.Voters {
+		if len(m.Approvals) != len(present.Voters) || !slices.ContainsFunc(m.Approvals,
+			func(a Approval) bool {
+				return a.Key == v.Public.ID() && VerifySignature(v.Public, message, a.Signature)
+			}) {
+			return fmt.Errorf("%w: epoch %d has no administrators, so exactly its %d voters must "+
+				"approve an upgrade", ErrNotApproved, present.Epoch, len(present.Voters))
+		}
+	}
+	return nil
 }

@@ -46,18 +46,40 @@ const (
 // RulesVersion returns the newest rules version that this program executes.
 func RulesVersion() uint8 { return RulesJournal }
 
+// rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
+// it. The version is not in a field of its own, so that clients and verifiers of receipts, which
+// execute nothing, read the genesis of a ledger whose rules are newer than they are.
+const rulesTag = "juno1/rules"
+
+// nonce returns the nonce as it is encoded.
+func (g *Genesis) nonce() Hash {
+	nonce := g.Nonce
+	if g.Contracts >= RulesJournal {
+		nonce[copy(nonce[:], rulesTag)] = g.Contracts
+	}
+	return nonce
+}
+
+// taggedRules returns the rules version that Nonce names, if it names one.
+func (g *Genesis) taggedRules() (uint8, bool) {
+	rules := g.Nonce[len(rulesTag)]
+	return rules, string(g.Nonce[:len(rulesTag)]) == rulesTag && rules >= RulesJournal
+}
+
 const genesisTag = "juno1/genesis"
 
 // AppendGenesis appends the canonical bytes of g: version (1), created (8), nonce (32), open (1),
 // membership, clients (count, then name (text), role (1), public key (32)). With contracts it has
-// version 2, and their version (1) at its end.
+// version 2, and their version (1) at its end. From RulesJournal on that byte stays 2, and the
+// first 12 bytes of the nonce are replaced by "juno1/rules" and the rules version.
 func AppendGenesis(b []byte, g *Genesis) []byte {
 	version := byte(genesisVersion)
 	if g.Contracts != 0 {
 		version = programsVersion
 	}
 	b = AppendU64(append(b, version), uint64(g.Created))
-	b = AppendBool(append(b, g.Nonce[:]...), g.Open)
+	nonce := g.nonce()
+	b = AppendBool(append(b, nonce[:]...), g.Open)
 	b = AppendConfig(b, &g.Config)
 	b = AppendUvarint(b, uint64(len(g.Clients)))
 	for _, c := range g.Clients {
@@ -65,7 +87,7 @@ func AppendGenesis(b []byte, g *Genesis) []byte {
 		b = append(b, c.Public[:]...)
 	}
 	if g.Contracts != 0 {
-		b = append(b, g.Contracts)
+		b = append(b, min(g.Contracts, ContractsVersion))
 	}
 	return b
 }
@@ -93,8 +115,11 @@ func (d *Decoder) Genesis() *Genesis {
 		g.Clients = append(g.Clients, c)
 	}
 	if version == programsVersion {
-		if g.Contracts = d.U8(); d.err == nil && g.Contracts == 0 {
-			d.fail("contracts of version 0")
+		if g.Contracts = d.U8(); g.Contracts == 0 || g.Contracts > ContractsVersion {
+			d.fail("contracts of version %d, this program knows 1 and 2", g.Contracts)
+		}
+		if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
+			g.Contracts = rules
 		}
 	}
 	if d.err == nil {
@@ -121,9 +146,8 @@ func (g *Genesis) Check() error {
 		return fmt.Errorf("genesis: epoch %d created at %d, want epoch 0 and a time after 1970",
 			g.Config.Epoch, g.Created)
 	}
-	if g.Contracts > RulesVersion() {
-		return fmt.Errorf("genesis: rules version %d, this program knows %d", g.Contracts,
-			RulesVersion())
+	if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
+		return fmt.Errorf("genesis: rules version %d, and a nonce that says %d", g.Contracts, rules)
 	}
 	names := make(map[string]bool, len(g.Clients))
 	for _, c := range g.Clients {

@@ -56,6 +56,10 @@ type NodeReport struct {
 	Inbound InboundReport
 	Work    WorkReport
 
+	// Rules is the rules version in force, and RulesMax the newest that the program executes.
+	// Programs that know only versions up to 2 report neither.
+	Rules, RulesMax int
+
 	Peers  []PeerReport  // at most reportPeersMax
 	Alarms []AlarmReport // oldest first
 }
@@ -184,6 +188,8 @@ func (r *NodeReport) fields() []reportField {
 		{"sync replies sent", &r.Work.SyncReplies},
 		{"signatures made", &r.Work.Signed},
 		{"signatures checked", &r.Work.Verified},
+		{"rules version", &r.Rules},
+		{"rules version max", &r.RulesMax},
 	}
 }
 

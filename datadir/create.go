@@ -360,8 +360,10 @@ func (d *Directory) beginNode(id juno.NodeID) error {
 		return err
 	}
 	cluster := d.Genesis.ID()
-	log, err := wal.Create(wal.Options{FS: d.fsys, Dir: d.LogPath(), Cluster: cluster},
-		juno.Pos{Hash: cluster})
+	log, err := wal.Create(wal.Options{
+		FS: d.fsys, Dir: d.LogPath(), Cluster: cluster,
+		Fenced: d.Genesis.Contracts >= juno.RulesJournal,
+	}, juno.Pos{Hash: cluster})
 	if err == nil {
 		err = log.Close()
 	}

@@ -53,7 +53,9 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	if err != nil {
 		return err
 	}
-	c := snapshot.Cargo{Genesis: l.dir.Genesis, Epochs: epochs, After: after}
+	c := snapshot.Cargo{
+		Genesis: l.dir.Genesis, Epochs: epochs, After: after, Fenced: l.log.wal().Fenced(),
+	}
 	records := after + 1
 	if start := l.log.wal().Start().Index; after < start {
 		if after > 0 {
@@ -124,7 +126,7 @@ func (l *Ledger) export(
 		return info, err
 	}
 	cargo := snapshot.Cargo{
-		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s,
+		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s, Fenced: l.log.wal().Fenced(),
 		Entries: l.log.wal().Entries(info.From, info.To), Records: l.proofs(info.State, info.To),
 	}
 	info.Bytes, err = write(cargo)

@@ -96,21 +96,22 @@ func ImportFrom(
 // importer takes in an export, and shows all of it to an audit. The directory counts when the
 // verdict is known.
 type importer struct {
-	ctx   context.Context
-	fsys  vfs.FS
-	path  string
-	keys  string
-	trust bool
-	audit *files.ExportAudit
-	dir   *datadir.Directory
-	room  *room
-	log   *wal.Log
-	info  ImportInfo
-	state *stateFiller
-	start juno.Pos
-	proof *juno.QuorumCertificate // the newest
-	batch wal.Batch
-	size  int
+	ctx    context.Context
+	fsys   vfs.FS
+	path   string
+	keys   string
+	trust  bool
+	fenced bool // the genesis or the state has rules that earlier releases do not know
+	audit  *files.ExportAudit
+	dir    *datadir.Directory
+	room   *room
+	log    *wal.Log
+	info   ImportInfo
+	state  *stateFiller
+	start  juno.Pos
+	proof  *juno.QuorumCertificate // the newest
+	batch  wal.Batch
+	size   int
 }
 
 // importBatchBytes is how much is synced at a time.
@@ -121,7 +122,7 @@ func (i *importer) Genesis(g *juno.Genesis) error {
 	if err := i.audit.Genesis(g); err != nil {
 		return err
 	}
-	i.info.Cluster, i.start = g.ID(), juno.Pos{Hash: g.ID()}
+	i.info.Cluster, i.start, i.fenced = g.ID(), juno.Pos{Hash: g.ID()}, fencedFromStart(g)
 	var err error
 	if i.dir, err = datadir.Begin(i.path, g); err != nil {
 		return fmt.Errorf("import into %s: %w", i.path, err)
@@ -149,6 +150,7 @@ func (i *importer) Element(e snapshot.Element) error {
 	if err != nil {
 		return err
 	}
+	i.fenced = i.fenced || showsRaisedRules(i.dir.Genesis, e)
 	return i.state.put(e)
 }
 
@@ -181,7 +183,7 @@ func (i *importer) openLog() (err error) {
 	if i.log == nil {
 		i.log, err = wal.Create(wal.Options{
 			FS: i.fsys, Dir: i.dir.LogPath(),
-			Cluster: i.info.Cluster,
+			Cluster: i.info.Cluster, Fenced: i.fenced,
 		}, i.start)
 	}
 	return err
@@ -195,6 +197,9 @@ func (i *importer) flush() error {
 	for n := range i.batch.Entries {
 		e := &i.batch.Entries[n]
 		i.batch.Tip = juno.Pos{Index: e.Index, Hash: e.ChainHash(i.batch.Tip.Hash)}
+	}
+	if err := fenceBefore(i.log, i.dir.Genesis, i.batch.Entries); err != nil {
+		return err
 	}
 	err := i.log.AppendSync(&i.batch)
 	i.batch, i.size = wal.Batch{}, 0

@@ -151,6 +151,9 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if err := l.log.wal().Mend(); err != nil {
 		return nil, err
 	}
+	if err := l.fenceForState(); err != nil {
+		return nil, err
+	}
 	l.snapshots.prepare(l)
 	l.loadDenied()
 	if err := l.startNode(&o); err != nil {
@@ -217,7 +220,7 @@ func (l *Ledger) openLog() error {
 	}
 	o := wal.Options{
 		FS: l.fsys, Dir: l.dir.LogPath(), Cluster: l.cluster, Held: l.heldPosition(),
-		SegmentBytes: l.segmentBytes,
+		SegmentBytes: l.segmentBytes, Fenced: fencedFromStart(l.dir.Genesis),
 	}
 	log, err := wal.OpenUnmended(o)
 	if errors.Is(err, wal.ErrNoLog) && o.Held == (juno.Pos{}) {

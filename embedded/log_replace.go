@@ -78,7 +78,7 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	first.Records = append(carried, first.Records...)
 	o := l.options
 	path := o.Dir
-	o.Dir, o.Held = path+nextLogSuffix, juno.Pos{}
+	o.Dir, o.Held, o.Fenced = path+nextLogSuffix, juno.Pos{}, l.log.Fenced()
 	if err := removeDir(o.FS, o.Dir); err != nil {
 		return err
 	}
@@ -86,7 +86,10 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(next.AppendSync(first), next.Close(), l.log.Close()); err != nil {
+	if err = fenceBefore(next, l.dir.Genesis, first.Entries); err == nil {
+		err = next.AppendSync(first)
+	}
+	if err := errors.Join(err, next.Close(), l.log.Close()); err != nil {
 		return err
 	}
 	if err := renameSynced(o.FS, path, path+oldLogSuffix); err != nil {

@@ -15,6 +15,10 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	if err != nil {
 		return nil, err
 	}
+	rules, err := l.db().Rules(ctx)
+	if err != nil {
+		return nil, err
+	}
 	log, state, snapshots := l.DiskBytes()
 	r := &juno.NodeReport{
 		Node: status.ID, Role: status.Role.String(), Observing: status.Observing,
@@ -31,6 +35,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		QueuedJobs:     status.QueuedJobs, FramesDropped: status.Dropped,
 		LogBytes: log, StateBytes: state, SnapshotBytes: snapshots,
 		DiskFreeBytes: l.DiskFreeBytes(), Work: status.Work,
+		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
 	}
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{

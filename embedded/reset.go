@@ -42,8 +42,9 @@ func Reset(path string) error {
 		}
 	}
 	cluster := dir.Genesis.ID()
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: cluster},
-		juno.Pos{Hash: cluster})
+	log, err := wal.Create(wal.Options{
+		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: cluster, Fenced: fencedFromStart(dir.Genesis),
+	}, juno.Pos{Hash: cluster})
 	if err != nil {
 		return errors.Join(fmt.Errorf("reset %s", path), err)
 	}

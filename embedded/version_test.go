@@ -59,8 +59,8 @@ func TestFilesOfANewerVersion(t *testing.T) {
 			return err
 		}, `want "juno key 1"`},
 		{
-			filepath.Join(path, logName, "00000001.wal"), "JUNOWAL\x01", "JUNOWAL\x02", opens,
-			"written by a newer version of Juno: format 2, this program knows 1",
+			filepath.Join(path, logName, "00000001.wal"), "JUNOWAL\x02", "JUNOWAL\x03", opens,
+			"written by a newer version of Juno: format 3, this program knows 2",
 		},
 		{filepath.Join(path, logName, "DURABLE"), "JUNODUR\x01", "JUNODUR\x02", opens, ""},
 		{filepath.Join(path, heldName), "\x01", "\x02", opens, ""},
@@ -71,7 +71,7 @@ func TestFilesOfANewerVersion(t *testing.T) {
 			}
 			return all[0].Err
 		}, "version 2, this program knows 1"},
-		{carrier, "juno carrier 2", "juno carrier 3", func() error {
+		{carrier, "juno carrier 3", "juno carrier 4", func() error {
 			_, err := files.Export(ctx, carrier, files.Options{})
 			return err
 		}, "not a Juno carrier: it begins with"},

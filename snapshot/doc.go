@@ -47,7 +47,8 @@
 //
 // # Carrier, to the byte
 //
-// The 16 bytes "juno carrier 2\n\x00", then one zstd stream of frames. A frame is type (1), length
+// The 16 bytes "juno carrier 2\n\x00" (3 in place of 2 if it is fenced, see [Cargo]),
+// then one zstd stream of frames. A frame is type (1), length
 // of the body (4, big-endian), body, CRC-32C over all that (4). In this order:
 //
 //	type  body

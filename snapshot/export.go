@@ -27,13 +27,20 @@ type Cargo struct {
 	Entries iter.Seq2[juno.Entry, error]
 	// Records are in the order of their indexes.
 	Records iter.Seq2[juno.Record, error]
+	// Fenced writes format 3, which programs that do not know juno.RulesJournal refuse. A genesis
+	// of these rules implies it.
+	Fenced bool
 }
 
 // Export writes a carrier to w. It writes much and in small pieces; the caller brings the buffer
 // and makes the file durable. Entries and records may be reused between two steps. After an error
 // what was written is no carrier: it has no end.
 func Export(ctx context.Context, w io.Writer, c Cargo) error {
-	f, err := newFrameWriter(w)
+	magic := carrierMagic
+	if c.Fenced || c.Genesis.Contracts >= juno.RulesJournal {
+		magic = carrierMagic3
+	}
+	f, err := newFrameWriter(w, magic)
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}

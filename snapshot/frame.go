@@ -16,9 +16,11 @@ import (
 )
 
 // carrierMagic begins every carrier; the digit is the version of the format. Version 1, which is
-// still read, has no frames of epochs, and all records after all entries.
+// still read, has no frames of epochs, and all records after all entries. Version 3 has the
+// layout of version 2, see Cargo.Fenced.
 const (
 	carrierMagic  = "juno carrier 2\n\x00"
+	carrierMagic3 = "juno carrier 3\n\x00"
 	carrierMagic1 = "juno carrier 1\n\x00"
 )
 
@@ -66,8 +68,8 @@ type frameWriter struct {
 	sum  hash.Hash // over all frames
 }
 
-func newFrameWriter(w io.Writer) (*frameWriter, error) {
-	if _, err := io.WriteString(w, carrierMagic); err != nil {
+func newFrameWriter(w io.Writer, magic string) (*frameWriter, error) {
+	if _, err := io.WriteString(w, magic); err != nil {
 		return nil, err
 	}
 	z, err := zstd.NewWriter(w, zstd.WithWindowSize(windowBytesMax/2), zstd.WithEncoderCRC(true))
@@ -125,7 +127,7 @@ func newFrameReader(r io.Reader) (*frameReader, error) {
 	_, err := io.ReadFull(r, magic)
 	version := 2
 	switch {
-	case err == nil && string(magic) == carrierMagic:
+	case err == nil && (string(magic) == carrierMagic || string(magic) == carrierMagic3):
 	case err == nil && string(magic) == carrierMagic1:
 		version = 1
 	default:

@@ -85,7 +85,7 @@
 //
 //	offset size field
 //	     0    7 "JUNOWAL"
-//	     7    1 version, 1
+//	     7    1 version: 1, or 2 from the segment on that [Log.Fence] began
 //	     8    8 number of the segment, as in its name
 //	    16    8 number of the oldest segment of the log when this one was begun
 //	    24   32 cluster id

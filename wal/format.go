@@ -13,6 +13,8 @@ import (
 const (
 	segmentMagic  = "JUNOWAL"
 	formatVersion = 1
+	// fencedVersion has the layout of version 1. See Log.Fence.
+	fencedVersion = 2
 
 	segmentHeaderBytes = 108
 	batchHeaderBytes   = 13
@@ -90,12 +92,20 @@ type segmentHeader struct {
 	cluster juno.ClusterID
 	base    juno.Pos // the tip when the segment was begun
 	salt    uint64
+	fenced  bool
+}
+
+func (h *segmentHeader) version() byte {
+	if h.fenced {
+		return fencedVersion
+	}
+	return formatVersion
 }
 
 func appendSegmentHeader(b []byte, h *segmentHeader) []byte {
 	from := len(b)
 	b = append(b, segmentMagic...)
-	b = append(b, formatVersion)
+	b = append(b, h.version())
 	b = juno.AppendU64(b, h.number)
 	b = juno.AppendU64(b, h.oldest)
 	b = append(b, h.cluster[:]...)
@@ -115,15 +125,16 @@ func parseSegmentHeader(b []byte) (h segmentHeader, err error) {
 	if string(b[:7]) != segmentMagic {
 		return h, fmt.Errorf("segment begins with %q, want %q", b[:7], segmentMagic)
 	}
-	if v := b[7]; v > formatVersion {
-		return h, fmt.Errorf("%w: format %d, this program knows %d", ErrVersion, v, formatVersion)
+	if v := b[7]; v > fencedVersion {
+		return h, fmt.Errorf("%w: format %d, this program knows %d", ErrVersion, v, fencedVersion)
 	}
 	stored := binary.BigEndian.Uint32(b[segmentHeaderBytes-checksumBytes:])
 	if got := crc32.Checksum(b[:segmentHeaderBytes-checksumBytes], castagnoli); got != stored {
 		return h, fmt.Errorf("segment header: checksum %08x, stored %08x", got, stored)
 	}
 	d := juno.NewDecoder(b[7 : segmentHeaderBytes-checksumBytes])
-	d.Version(formatVersion, "segment")
+	h.fenced = b[7] == fencedVersion
+	d.Version(h.version(), "segment")
 	h.number, h.oldest = d.U64(), d.U64()
 	h.cluster = d.Hash()
 	h.base = d.Pos()

@@ -106,7 +106,9 @@ func create(o *Options, start juno.Pos) error {
 	if err != nil {
 		return err
 	}
-	h := segmentHeader{number: 1, oldest: 1, cluster: o.Cluster, base: start, salt: salt}
+	h := segmentHeader{
+		number: 1, oldest: 1, cluster: o.Cluster, base: start, salt: salt, fenced: o.Fenced,
+	}
 	_, err = createSegment(o, &h, nil)
 	return err
 }

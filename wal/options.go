@@ -45,6 +45,8 @@ type Options struct {
 	// after it; a log that ends before it, or has another hash there, is ErrDiverged. Create
 	// ignores it.
 	Held juno.Pos
+	// Fenced gives format 2 to every segment that is begun, see Log.Fence.
+	Fenced bool
 }
 
 func (o *Options) complete() error {

@@ -96,7 +96,7 @@ func (l *Log) begin(oldest uint64) error {
 	}
 	h := segmentHeader{
 		number: sealed.number() + 1, oldest: oldest, cluster: l.cluster,
-		base: l.encoder.tip, salt: salt,
+		base: l.encoder.tip, salt: salt, fenced: l.options.Fenced || sealed.header.fenced,
 	}
 	g, err := createSegment(&l.options, &h, v.stateRecords())
 	if err != nil {

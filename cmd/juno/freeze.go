@@ -41,15 +41,16 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 		s := signingFlags(set)
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}
-			return changeMode(ctx, c, words[0], s, change)
+			return changeMode(ctx, c, words[0], s, change, haltOrResume)
 		}
 	}
 }
 
-// changeMode signs a change of the mode, or the one that was begun elsewhere, and hands it in. It
-// speaks to nobody with --sign-only.
+// changeMode signs a change of the mode, or the one that was begun elsewhere, and has submit hand
+// it in once it is approved. It speaks to nobody with --sign-only.
 func changeMode(
 	ctx context.Context, c cli.Console, path string, s *signing, change *juno.ModeChange,
+	submit func(context.Context, cli.Console, *connection, *juno.ModeChange) error,
 ) error {
 	change, err := s.modeChange(change)
 	if err != nil {
@@ -84,11 +85,26 @@ func changeMode(
 	if missing := k.Members().AdminThreshold - len(change.Approvals); missing > 0 {
 		return s.unfinished(c, change.Payload(), len(change.Approvals), missing)
 	}
+	return submit(ctx, c, k, change)
+}
+
+// submitMode hands in an approved change, and returns how many voters confirm it.
+func submitMode(ctx context.Context, k *connection, change *juno.ModeChange) (int, error) {
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
 	said, err := k.ChangeMode(within, change)
 	if err != nil {
-		return fmt.Errorf("%w; see juno status --connect %s", err, path)
+		return 0, fmt.Errorf("%w; see juno status --connect %s", err, k.path)
+	}
+	return said, nil
+}
+
+func haltOrResume(
+	ctx context.Context, c cli.Console, k *connection, change *juno.ModeChange,
+) error {
+	said, err := submitMode(ctx, k, change)
+	if err != nil {
+		return err
 	}
 	text := "resumed; confirmed by %d of %d voters\n"
 	if change.Halted {
@@ -114,6 +130,10 @@ func (s *signing) modeChange(fresh *juno.ModeChange) (*juno.ModeChange, error) {
 	change, err := juno.ParseModeChange(payload)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", *s.with, err)
+	}
+	if change.Rules != fresh.Rules {
+		return nil, cli.Usagef("%s holds a change for another subcommand, or another rules version",
+			*s.with)
 	}
 	if change.Halted != fresh.Halted {
 		return nil, cli.Usagef("%s holds a change for the other verb: freeze halts, resume ends "+

@@ -29,7 +29,7 @@ func program() *cli.Program {
 		initVerb, serverVerb, shellVerb, gatewayVerb, tokenVerb, feedVerb,
 		demo.Verb(demoTools(p)), verifyVerb, witnessVerb, snapshotVerb, exportVerb, datasetVerb,
 		archiveVerb, restoreVerb, receiptVerb, logVerb, backupVerb, keyVerb, nodeVerb, freezeVerb,
-		resumeVerb, statusVerb, hopperVerb, bench.Verb(version), p.CompletionVerb(),
+		resumeVerb, upgradeVerb, statusVerb, hopperVerb, bench.Verb(version), p.CompletionVerb(),
 		p.ManualVerb(), versionVerb,
 	}
 	return p

@@ -26,8 +26,11 @@
 //	e                            juno.EpochConfig: the membership in force
 //	g                            Ledger: cluster, open or not, when made
 //	k | key id                   juno.KeyRecord
+//	l                            the day through which the books are closed
 //	m                            Mode: halted or not
+//	n | reference | 0 | client   what a client used a reference for
 //	p                            Progress: index, time, trace, place in a client batch; session
+//	s | class | name             who has a right to a name
 //	w | client                   Window: the request ids of a client; session
 //
 // Values are documented to the byte at their Append functions. Session elements change with every
@@ -43,8 +46,9 @@
 //	DATA##CODEtransfer(…)                         the same, with a memo
 //	(#transfer "A" "B" (% n d) "LABEL")           one hop, with a label
 //
-// AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. All other
-// texts in Hoplite and Hopper are refused with juno.CodeLanguage.
+// AMOUNT is n%d in the default currency, or a number and a currency: 12.50 USD, 1%3 GOLD. Other
+// texts in Hoplite and Hopper are programs. Package internal/journal has the syntax of the commands
+// that juno.RulesJournal adds.
 //
 // In an open ledger, which has the rules of the prototype, an account is created when a transfer
 // names it, anyone may debit it without limit, and anyone may adjust balances and create
@@ -62,7 +66,7 @@
 // # What it does not do
 //
 // The package does not verify signatures of clients, except on demand in [Prefix.Verify], and does
-// not know of terms, leaders and chain hashes. It looks elements up by key only. A command that was
-// refused because it is a program stays refused for ever. A later version that executes programs
-// has to begin at an entry that says so; otherwise replay would change history.
+// not know of terms, leaders and chain hashes. It looks elements up by key only. A command that the
+// rules version refused stays refused for ever: a later version begins at an entry that says so,
+// because otherwise replay would change history.
 package state

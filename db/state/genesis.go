@@ -17,6 +17,9 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 	if err := g.Check(); err != nil {
 		return nil, err
 	}
+	if err := checkRules(g.Contracts); err != nil {
+		return nil, err
+	}
 	ring, err := g.Keyring()
 	if err != nil {
 		return nil, err

@@ -25,8 +25,13 @@ const GuardOperators = "ops"
 const enabledVersion = 1
 
 // contracts returns the version of the rules by which the ledger runs programs, 0 if it runs none.
-func (r *run) contracts() (int64, error) {
-	value, err := r.view.Get(AppendParamKey(r.m.key[:0], ParamContracts))
+func (r *run) contracts() (uint8, error) { return Rules(r.view) }
+
+var keyRules = AppendParamKey(nil, ParamContracts)
+
+// Rules returns the rules version of a state; 0 if the ledger runs no programs.
+func Rules(view View) (uint8, error) {
+	value, err := view.Get(keyRules)
 	if value == nil || err != nil {
 		return 0, err
 	}
@@ -36,10 +41,10 @@ func (r *run) contracts() (int64, error) {
 	}
 	n, ok := v.(hopper.Int)
 	version, fits := n.Int64()
-	if !ok || !fits {
+	if !ok || !fits || version != int64(uint8(version)) {
 		return 0, fmt.Errorf("parameter %s: %v is no version", ParamContracts, v)
 	}
-	return version, nil
+	return uint8(version), nil
 }
 
 // enableContracts lets a ledger run programs from here on, which its genesis did not.

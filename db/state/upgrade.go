@@ -11,15 +11,20 @@ import (
 	"juno/internal/lookalike"
 )
 
+// checkRules stops a program that would compute other balances than the ledger has.
+func checkRules(version uint8) error {
+	if version > juno.RulesVersion() {
+		return fmt.Errorf("the ledger has rules version %d, this program knows %d: use a newer one",
+			version, juno.RulesVersion())
+	}
+	return nil
+}
+
 // upgrade raises the rules version, unless the ledger has it already. It reads all accounts and
 // rows once, to make the claims that a ledger that began with these rules would have.
 func (r *run) upgrade(version uint8) error {
-	if version > juno.RulesVersion() {
-		return fmt.Errorf("upgrade to rules version %d, this program knows %d", version,
-			juno.RulesVersion())
-	}
-	if r.progress.Journal() {
-		return nil
+	if err := checkRules(version); err != nil || r.progress.Journal() {
+		return err
 	}
 	key := AppendParamKey(nil, ParamContracts)
 	before, err := r.view.Get(key)

@@ -1,0 +1,143 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/internal/cli"
+)
+
+var upgradeVerb = cli.Verb{
+	Name:    "upgrade",
+	Summary: "raise a ledger to the newest rules version",
+	Help: `  juno upgrade books                  a ledger in one directory, not in use
+  juno upgrade --connect town         a cluster
+  juno upgrade --connect town --sign-only up --by ann        and on another machine:
+  juno upgrade --connect town --with up --by ben
+
+Rules version 3 adds journal entries. First install this program on every node: the upgrade is
+refused unless every voter reports that it can run the new rules. Administrators approve it; in a
+ledger that has none, the key of its node does.
+
+An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
+exports. Their clients keep working.
+`,
+	Args:  "[DIR]",
+	Setup: setupUpgrade,
+}
+
+func setupUpgrade(set *flag.FlagSet) cli.Action {
+	far := set.String("connect", "", "upgrade the cluster of this client `directory`")
+	s := signingFlags(set)
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		path, _, err := place(words, *far, "")
+		if err != nil {
+			return err
+		}
+		members, err := membersOnDisk(path)
+		if err != nil {
+			return err
+		}
+		change := &juno.ModeChange{Rules: juno.RulesVersion(), Nonce: nowMillis()}
+		switch {
+		case members.AdminThreshold > 0:
+			return changeMode(ctx, c, path, s, change, upgradeCluster)
+		case *far != "" || *s.by != "" || *s.signOnly != "" || *s.with != "":
+			return cli.Usagef("%s has no administrators, so its node approves the upgrade: stop "+
+				"the node and run juno upgrade with its directory, without flags", path)
+		}
+		return upgradeDirectory(ctx, c, path, change)
+	}
+}
+
+// upgradeDirectory upgrades a ledger of one node and no administrators.
+func upgradeDirectory(
+	ctx context.Context, c cli.Console, path string, change *juno.ModeChange,
+) (err error) {
+	ledger, err := openLedger(c, path)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	report, err := ledger.Report(ctx)
+	if err != nil {
+		return err
+	}
+	if report.Rules >= int(change.Rules) {
+		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", report.Rules)
+		return nil
+	}
+	key, err := ledger.Directory().NodeKey()
+	if err != nil {
+		return err
+	}
+	change.Approve(key, ledger.Directory().Genesis.ID())
+	o, err := ledger.Propose(ctx, juno.EntryMode, change.Payload())
+	if err == nil {
+		err = ended(&o)
+	}
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, o.Index)
+	return nil
+}
+
+// upgradeStatusWithin is how long the nodes have to say which rules they can run.
+const upgradeStatusWithin = 10 * time.Second
+
+// upgradeCluster submits an approved upgrade, if every voter can run the rules.
+func upgradeCluster(
+	ctx context.Context, c cli.Console, k *connection, change *juno.ModeChange,
+) error {
+	within, cancel := context.WithTimeout(ctx, upgradeStatusWithin)
+	nodes := k.Client.Status(within)
+	cancel()
+	var obstacles []error
+	done := true
+	for i := range nodes {
+		n := &nodes[i]
+		switch err := upgradeObstacle(n, int(change.Rules)); {
+		case err != nil && n.Voter:
+			obstacles = append(obstacles, err)
+		case err != nil:
+			fmt.Fprintf(c.Err, "warning: observer %v\n", err)
+		}
+		done = done && (!n.Voter || n.Err == nil && n.Report.Rules >= int(change.Rules))
+	}
+	if done {
+		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", change.Rules)
+		return nil
+	}
+	if len(obstacles) > 0 {
+		return fmt.Errorf("not upgraded:\n%w", errors.Join(obstacles...))
+	}
+	said, err := submitMode(ctx, k, change)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Out, "upgraded to rules version %d; confirmed by %d of %d voters\n", change.Rules,
+		said, len(k.Members().Voters))
+	return nil
+}
+
+// upgradeObstacle returns why a node is not ready for a rules version, or nil.
+func upgradeObstacle(n *client.NodeStatus, rules int) error {
+	switch {
+	case n.Err != nil:
+		return fmt.Errorf("%s does not answer (%w): start it with this release, or remove it",
+			n.Node.ID, n.Err)
+	case n.Report.RulesMax < rules:
+		return fmt.Errorf("%s runs juno %s, which cannot run rules version %d: install this "+
+			"release there", n.Node.ID, juno.Clean(n.Report.Version), rules)
+	case n.Report.Halted:
+		return fmt.Errorf("%s is halted, and an upgrade would end that: run juno resume first",
+			n.Node.ID)
+	}
+	return nil
+}

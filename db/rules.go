@@ -1,0 +1,16 @@
+package db
+
+import (
+	"context"
+
+	"juno/db/state"
+)
+
+// Rules returns the rules version after the newest applied entry. It waits until that is projected.
+func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
+	at := l.Applied()
+	if err := l.projector.await(ctx, at); err != nil {
+		return 0, err
+	}
+	return state.Rules(pointView{l.store, at})
+}

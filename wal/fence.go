@@ -1,0 +1,20 @@
+package wal
+
+// Fence durably raises the log to format 2, which programs that know only format 1 refuse with
+// ErrVersion. The caller does so before it appends an entry that those programs would execute in
+// another way. The formats differ in nothing else, and a log never returns to format 1.
+//
+// Only the goroutine that appends may call it. Its error is ErrFailed.
+func (l *Log) Fence() error {
+	if err := l.usable(); err != nil || l.Fenced() {
+		return err
+	}
+	l.options.Fenced = true
+	if err := l.roll(l.view.Load().last().header.oldest); err != nil {
+		return l.fail(err)
+	}
+	return nil
+}
+
+// Fenced reports whether the log has format 2.
+func (l *Log) Fenced() bool { return l.view.Load().last().header.fenced }
