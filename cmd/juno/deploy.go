@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"juno"
@@ -26,6 +27,9 @@ var hopperDeployVerb = cli.Verb{
 A contract is a file that ends in .hop, of which the modules are deployed, or one of these, which
 come with juno:
   ` + strings.Join(contracts.Names(), ", ") + `
+
+Deploying a module that exists upgrades it, and keeps its rows and vaults. If a client other than
+you or an operator deployed any of its versions, that needs --adopt.
 `,
 	Setup: setupHopperDeploy,
 }
@@ -33,6 +37,8 @@ come with juno:
 func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 	name := set.String("as", "", "act as the client of that `name`")
 	far := set.String("connect", "", "deploy to the cluster of this client `directory`")
+	adopt := set.Bool("adopt", false,
+		"upgrade a module that another client has deployed, with its rows and vaults")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		path := *far
 		if path == "" {
@@ -45,6 +51,9 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		for i := range modules {
+			modules[i].adopt = *adopt
+		}
 		if *far != "" || isClientDirectory(path) {
 			return deployToCluster(ctx, c, path, *name, modules)
 		}
@@ -53,7 +62,10 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 }
 
 // moduleText is a module as it is sent to a ledger.
-type moduleText struct{ name, text string }
+type moduleText struct {
+	name, text string
+	adopt      bool // it may upgrade versions that other clients deployed
+}
 
 // readModules returns the modules of contracts: files, or names of the library.
 func readModules(names []string) ([]moduleText, error) {
@@ -70,7 +82,7 @@ func readModules(names []string) ([]moduleText, error) {
 		before := len(all)
 		for _, f := range forms {
 			if len(f.List) > 1 && f.List[0].Name == "module" {
-				all = append(all, moduleText{f.List[1].Name, text[f.From:f.To]})
+				all = append(all, moduleText{name: f.List[1].Name, text: text[f.From:f.To]})
 			}
 		}
 		if len(all) == before {
@@ -129,17 +141,75 @@ func deployToCluster(
 // deploy submits modules one after the other: later ones may use those before them.
 func deploy(ctx context.Context, c cli.Console, to shell.Ledger, modules []moduleText) error {
 	for _, m := range modules {
-		outcomes, err := to.Submit(ctx, []string{m.text}, juno.Single, nil)
-		if err == nil {
-			err = ended(&outcomes[0])
-		}
-		if err != nil {
+		if err := deployModule(ctx, c, to, m); err != nil {
 			return fmt.Errorf("deploy %s: %w", m.name, err)
 		}
-		fmt.Fprintf(c.Out, "%s deployed, entry %d\n", m.name, outcomes[0].Index)
 		if err := warnOfUsers(ctx, c, to, m.name); err != nil {
 			return fmt.Errorf("what uses %s: %w", m.name, err)
 		}
+	}
+	return nil
+}
+
+func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleText) error {
+	before, err := moduleHistory(ctx, to, m.name)
+	if err != nil {
+		return err
+	}
+	client := to.Identity().Client // without one, Submit says why
+	if foreign := foreignVersion(before, client); foreign != "" && client != "" && !m.adopt {
+		return fmt.Errorf("%s. An upgrade keeps the module's rows and vaults: review them and "+
+			"its versions in the table modules, then repeat with --adopt", foreign)
+	}
+	journal, err := hasJournalRules(ctx, to)
+	if err != nil {
+		return err
+	}
+	// Under the journal rules the ledger refuses to upgrade another client's version unless the
+	// command pins it, so a pin would weaken the check. Under earlier rules it is the only check.
+	text := m.text
+	if len(before) > 0 && (m.adopt || !journal) {
+		text = fmt.Sprintf("(use %s :hash 0h%s)\n%s", m.name, before[len(before)-1].hash, text)
+	}
+	outcomes, err := to.Submit(ctx, []string{text}, juno.Single, nil)
+	if err != nil {
+		return err
+	}
+	if err := ended(&outcomes[0]); err != nil {
+		code := outcomes[0].Result.Code
+		if !journal && needsJournalRules(m.text) &&
+			(code == hopper.CodeUnbound || code == juno.CodeLanguage) {
+			return fmt.Errorf("%w\n%s needs rules version %d: run juno upgrade first", err, m.name,
+				juno.RulesJournal)
+		}
+		return err
+	}
+	return reportDeployed(ctx, c, to, m.name, before, outcomes[0].Index)
+}
+
+// reportDeployed prints what an entry deployed. It fails if another client deployed the module
+// after its history was checked: a module can bless any hash, so no pin excludes that.
+func reportDeployed(
+	ctx context.Context, c cli.Console, to shell.Ledger, name string, before []moduleVersion,
+	index juno.Index,
+) error {
+	after, err := moduleHistory(ctx, to, name)
+	own := slices.IndexFunc(after, func(v moduleVersion) bool { return v.index == index })
+	if own < 0 {
+		return errors.Join(fmt.Errorf("entry %d deployed it, but its history cannot be checked",
+			index), err)
+	}
+	if version := after[own].number; version > 1 {
+		fmt.Fprintf(c.Out, "%s upgraded to version %d, entry %d\n", name, version, index)
+	} else {
+		fmt.Fprintf(c.Out, "%s deployed, entry %d\n", name, index)
+	}
+	between := slices.DeleteFunc(after[:own], func(v moduleVersion) bool {
+		return len(before) > 0 && v.index <= before[len(before)-1].index
+	})
+	if foreign := foreignVersion(between, to.Identity().Client); foreign != "" {
+		return fmt.Errorf("%s, just before this upgrade: do not use the module until you have "+
+			"reviewed its rows and vaults", foreign)
 	}
 	return nil
 }

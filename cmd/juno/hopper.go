@@ -38,7 +38,8 @@ var hopperVerb = cli.Verb{
   juno hopper test limits      of a contract that comes with juno
 
 Each file runs on a ledger of its own, with the accounts alice, bob and carol, and money in USD and
-EUR, or with what --prelude makes. Exit code 1 if an expectation is not met.
+EUR, or with what --prelude makes. Exit code 1 if an expectation is not met. A command that passes
+here and that a new ledger refuses gets a warning.
 `,
 			Setup: setupHopperTest,
 		},
@@ -76,7 +77,7 @@ whoever comes first can. Warnings do not change the exit code.
 func setupHopperTest(set *flag.FlagSet) cli.Action {
 	prelude := set.String("prelude", "", "the `file` that prepares the ledger of each test")
 	return func(_ context.Context, c cli.Console, files []string) error {
-		r := script.Runner{Prelude: script.Prelude}
+		r := script.Runner{Prelude: script.Prelude, Ran: func(ran *script.Command) { warn(c, ran) }}
 		if *prelude != "" {
 			text, err := os.ReadFile(*prelude)
 			if err != nil {
@@ -101,6 +102,22 @@ func setupHopperTest(set *flag.FlagSet) cli.Action {
 			return fmt.Errorf("%d expectations are not met", failed)
 		}
 		return nil
+	}
+}
+
+// warn says why a new ledger would refuse a command that a script ran, if it would.
+func warn(c cli.Console, ran *script.Command) {
+	warning := ran.Warning
+	operator := slices.ContainsFunc(ran.Signers, func(s hopper.Signer) bool { return s.Operator })
+	for _, op := range ran.Ops {
+		if op.Kind == hopper.OpDeploy && op.Version == 1 && !operator &&
+			slices.Contains(contracts.Names(), op.Name) {
+			warning = "in a new ledger only an operator deploys a module named " + op.Name
+		}
+	}
+	if warning != "" {
+		fmt.Fprintf(c.Err, "%s:%d: warning: %s\n", ran.Form.Pos.Source, ran.Form.Pos.Line,
+			cleanLines(warning))
 	}
 }
 

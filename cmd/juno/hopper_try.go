@@ -31,6 +31,7 @@ func (r *repl) try(text string) {
 
 // ran shows what a command gave, and what it changed.
 func (r *repl) ran(c *script.Command) {
+	warn(r.console, c)
 	if c.Value != (hopper.Unit{}) {
 		fmt.Fprintln(r.console.Out, juno.Clean(hopper.Format(c.Value)))
 	}

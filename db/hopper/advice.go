@@ -81,7 +81,7 @@ func find(around *Form, forms []*Form, pos Pos) (outer, at *Form) {
 
 // usage returns how a function is called: a built-in one, one of a module, or one of the text.
 func (m *machine) usage(name string, text []*Form) string {
-	for _, f := range append(Functions(), Forms()...) {
+	for _, f := range append(functionsOf(builtIns()), Forms()...) {
 		if f.Name == name {
 			if isForm(name) {
 				return "want " + f.Signature + ": " + f.Doc
@@ -145,7 +145,7 @@ func (m *machine) similar(name string) string {
 			best, least = candidate, d
 		}
 	}
-	for _, f := range append(Functions(), Forms()...) {
+	for _, f := range append(functionsOf(builtIns()), Forms()...) {
 		try(f.Name)
 	}
 	if module, _, found := strings.Cut(name, "."); found && m.modules[module] != nil {

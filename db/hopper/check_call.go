@@ -79,7 +79,7 @@ func (c *checker) function(pos Pos, name string) *function {
 	if c.module != nil && c.module.functions[name] != nil {
 		return c.module.functions[name]
 	}
-	return c.loader.natives[name]
+	return c.native(name)
 }
 
 // global types a name that is no variable: a constant of the module, or a function where one is

@@ -25,7 +25,10 @@ type Interpreter struct {
 
 // New returns an interpreter.
 func New() *Interpreter {
-	l := &loader{natives: declareNatives(), compiled: make(map[string]*module)}
+	l := &loader{
+		natives: declareNatives(builtIns()), payments: declareNatives(paymentFunctions),
+		compiled: make(map[string]*module),
+	}
 	return &Interpreter{loader: l}
 }
 

@@ -44,7 +44,8 @@ func lintGuard(g *Form, guards []string) string {
 	for _, ref := range g.calls("guard-ref") {
 		name, ok := ref.List[len(ref.List)-1].Value.(Text)
 		if ok && !slices.Contains(guards, string(name)) {
-			return "define the guard " + Format(name) + " before the module is deployed: whoever " +
+			return "define the guard " + Format(name) + " before the module is deployed: rules " +
+				"version 3 refuses it otherwise, and under earlier ones whoever " +
 				"does it first may upgrade the module"
 		}
 	}

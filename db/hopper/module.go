@@ -72,8 +72,9 @@ func inOrder[T any](all map[string]T) []T {
 // loader keeps what was typed. It has no influence on what a command does, or costs.
 type loader struct {
 	natives  map[string]*function
-	compiled map[string]*module // by their names
-	bytes    int                // of their sources
+	payments map[string]*function // see paymentFunctions
+	compiled map[string]*module   // by their names
+	bytes    int                  // of their sources
 }
 
 // Limits of typed modules. Typing costs no gas, since it is not done for each command, so that what

@@ -14,7 +14,7 @@ type builtIn struct {
 	doc       string
 }
 
-// builtIns returns all functions of the language.
+// builtIns returns the functions that all rules versions have.
 func builtIns() []builtIn {
 	var all []builtIn
 	for _, some := range [][]builtIn{
@@ -36,9 +36,11 @@ type Function struct {
 
 // Functions returns the functions of the language by topic. Arithmetic, comparisons and functions
 // on tables are forms of their own, whose types follow from what they get.
-func Functions() []Function {
+func Functions() []Function { return functionsOf(append(builtIns(), paymentFunctions...)) }
+
+func functionsOf(natives []builtIn) []Function {
 	var all []Function
-	for _, b := range builtIns() {
+	for _, b := range natives {
 		signature := b.signature
 		for _, word := range []string{" ledger", " command", " module", " repeated"} {
 			signature = strings.TrimSuffix(signature, word)
@@ -50,9 +52,9 @@ func Functions() []Function {
 }
 
 // declareNatives reads the signatures.
-func declareNatives() map[string]*function {
+func declareNatives(natives []builtIn) map[string]*function {
 	all := make(map[string]*function)
-	for _, b := range builtIns() {
+	for _, b := range natives {
 		forms, err := Read("built-in", b.signature)
 		if err != nil || len(forms) < 2 {
 			panic(fmt.Sprintf("hopper: signature %q: %v", b.signature, err))

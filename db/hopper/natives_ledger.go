@@ -1,10 +1,6 @@
 package hopper
 
-import (
-	"strings"
-
-	"juno"
-)
+import "juno"
 
 func text(v Value) string { return string(v.(Text)) }
 
@@ -106,7 +102,7 @@ var ledgerFunctions = []builtIn{
 	{
 		"(withdraw! (account Text) (currency Text) (amount Rat)) (Asset currency)", 40,
 		func(m *machine, pos Pos, in context, args []Value) Value {
-			a := &asset{currency: text(args[1]), amount: args[2].(Rat)}
+			a := &asset{currency: text(args[1]), amount: args[2].(Rat), origin: originOf(in)}
 			m.debit(pos, in, text(args[0]), a.currency, a.amount)
 			m.did(pos, Op{
 				Kind: OpDebit, Account: text(args[0]), Currency: a.currency,
@@ -140,7 +136,7 @@ var ledgerFunctions = []builtIn{
 	{
 		"(mint! (currency Text) (amount Rat)) (Asset currency)", 60,
 		func(m *machine, pos Pos, in context, args []Value) Value {
-			a := &asset{currency: text(args[0]), amount: args[1].(Rat)}
+			a := &asset{currency: text(args[0]), amount: args[1].(Rat), origin: originOf(in)}
 			m.issue(pos, in, a.currency, a.amount, false)
 			m.did(pos, Op{Kind: OpMint, Currency: a.currency, Amount: a.amount})
 			return a
@@ -167,7 +163,7 @@ var ledgerFunctions = []builtIn{
 			m.chargeRat(pos, a.amount, b.amount)
 			sum := addRat(a.amount, b.amount)
 			m.checkNumber(pos, sum)
-			return &asset{currency: a.currency, amount: sum}
+			return &asset{currency: a.currency, amount: sum, origin: a.origin.merge(b.origin)}
 		}, "both as one",
 	},
 	{
@@ -213,9 +209,7 @@ var ledgerFunctions = []builtIn{
 	{
 		"(payable? (name Text)) Bool ledger", 5,
 		func(m *machine, pos Pos, _ context, args []Value) Value {
-			a, ok := m.read(pos, Item{Kind: ItemAccount, Name: text(args[0])}).(*Account)
-			return Bool(ok && a.Vault == "" && !strings.HasPrefix(text(args[0]), systemPrefix) &&
-				m.isOpen(text(args[0])))
+			return Bool(m.payable(pos, text(args[0])))
 		}, "whether deposit! can pay it: it exists, is open, and is no vault",
 	},
 	{
@@ -273,10 +267,7 @@ func splitNative(m *machine, pos Pos, _ context, args []Value) Value {
 		m.fail(pos, CodeFunds, "%s %s cannot give %s", a.amount.decimal(), a.currency,
 			first.decimal())
 	}
-	return Tuple{&asset{currency: a.currency, amount: first}, &asset{
-		currency: a.currency,
-		amount:   rest,
-	}}
+	return Tuple{&asset{a.currency, first, a.origin}, &asset{a.currency, rest, a.origin}}
 }
 
 // signedTag begins what check-signed wants to be signed.

@@ -13,8 +13,14 @@ type policy interface {
 	Reserved(Item) (g *Guard, why string, err error)
 	// MayOverdraw reports whether the floor of an account lets a balance be that negative.
 	MayOverdraw(account, currency string, left juno.Amount) (bool, error)
+}
+
+// accountTerms is the other part of such a State. With it come the paymentFunctions.
+type accountTerms interface {
 	// IsOpen reports whether an account is neither frozen nor closed.
 	IsOpen(account string) (bool, error)
+	// CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
+	CheckBalance(*Change) (*Error, error)
 }
 
 // The prices of what a policy does outside of the machine.
@@ -64,6 +70,6 @@ func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool 
 }
 
 func (m *machine) isOpen(account string) bool {
-	p, ok := m.state.(policy)
+	p, ok := m.state.(accountTerms)
 	return !ok || must(p.IsOpen(account))
 }

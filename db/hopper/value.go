@@ -58,6 +58,7 @@ type Signed struct {
 type asset struct {
 	currency string
 	amount   Rat
+	origin   origin
 }
 
 // evidence says that a key signed the command.

@@ -71,6 +71,15 @@ func (v *policyView) IsOpen(account string) (bool, error) {
 	return a == nil || a.terms == nil || a.terms.Status == journal.StatusOpen, err
 }
 
+// CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
+func (v *policyView) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
+	err := v.run.checkProgramBalance(c)
+	if refusal, ok := errors.AsType[*Refusal](err); ok {
+		return atStart(refusal.Code, refusal.Message), nil
+	}
+	return nil, err
+}
+
 // checkItem refuses a change of a program that the rules forbid and that the interpreter cannot
 // know of. text is the program.
 func (r *run) checkItem(c *hopper.Change, text string) error {

@@ -9,6 +9,8 @@
 //	(expect-diff e item…)         e changes these items: "bal/alice/USD"
 //	(expect-gas-below n e)
 //	(begin) (rollback)            back to how the ledger was at begin
+//	(account-status "bob" "frozen")     or "closed", or "open"
+//	(account-ceiling "bob" "USD" 100)   or none
 //	(load "other.hop")            runs a file that is beside this one
 //
 // Every other form is a command of its own. In the whole text $name stands for the key of a name,
@@ -74,6 +76,8 @@ type Command struct {
 	Text    string // as a ledger takes it, with keys in the place of names
 	Signers []hopper.Signer
 	*hopper.Outcome
+	// Warning says why a new ledger would refuse the command, if it would.
+	Warning string
 }
 
 // loadsMax bounds files within files, so that one that loads itself ends.
@@ -130,6 +134,7 @@ type session struct {
 	text     string
 	depth    int
 	failures []Failure
+	warning  string // about the last command
 
 	modulesOnly bool
 	prepared    bool // the prelude is over
@@ -206,6 +211,8 @@ func (s *session) form(f *hopper.Form) error {
 	switch head {
 	case "as", "at", "gas-limit":
 		return s.set(head, f, args)
+	case "account-status", "account-ceiling":
+		return s.setTerms(head, f, args)
 	case "begin":
 		s.saved = append(s.saved, s.state.clone())
 	case "rollback":
@@ -250,7 +257,9 @@ func (s *session) well(f, command *hopper.Form) (*hopper.Outcome, error) {
 func (s *session) tell(command *hopper.Form, out *hopper.Outcome) {
 	if s.Ran != nil && s.prepared {
 		text := s.text[command.From:command.To]
-		s.Ran(&Command{Form: command, Text: text, Signers: s.env.Signers, Outcome: out})
+		s.Ran(&Command{
+			Form: command, Text: text, Signers: s.env.Signers, Outcome: out, Warning: s.warning,
+		})
 	}
 }
 
@@ -258,6 +267,7 @@ func (s *session) tell(command *hopper.Form, out *hopper.Outcome) {
 var scriptForms = map[string]int{
 	"as": 0, "at": 1, "gas-limit": 1, "begin": 0, "rollback": 0, "load": 1, "expect": 2,
 	"expect-error": 2, "expect-diff": 1, "expect-gas-below": 2,
+	"account-status": 2, "account-ceiling": 3,
 }
 
 // set changes what the next commands know.
@@ -298,21 +308,13 @@ func (s *session) load(f, name *hopper.Form) error {
 	return s.file(string(t), text, s.depth+1)
 }
 
-// ledger returns what commands run on.
-func (s *session) ledger() hopper.State {
-	if s.Base == nil {
-		return s.state
-	}
-	return overlay{s.state, s.Base}
-}
-
 // moduleName finds the name in a command that deploys a module.
 var moduleName = regexp.MustCompile(`^\(module\s+([a-z0-9/-]+)\s`)
 
 // run runs a command. If it ends well its changes stay. Pos is where its text begins in the file:
 // positions of errors count from there.
 func (s *session) run(pos hopper.Pos, text string) (*hopper.Outcome, error) {
-	out, err := s.interpreter.Exec(s.ledger(), &s.env, text)
+	out, err := s.exec(text)
 	if err != nil {
 		return nil, err
 	}

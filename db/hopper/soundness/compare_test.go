@@ -86,6 +86,11 @@ func TestScriptsNaively(t *testing.T) {
 			return string(b), err
 		}}
 		r.Watch = func(m script.Memory, env *hopper.Env, text string, out *hopper.Outcome) {
+			for item, v := range m {
+				if item.Kind == hopper.ItemParam && v != nil && v != hopper.Text("open") {
+					return // the naive interpreter knows no status and no ceiling
+				}
+			}
 			why, compared := contradiction(m, env, text, out)
 			if why != "" {
 				t.Errorf("%s: %.300s\n%s", filepath.Base(file), text, why)

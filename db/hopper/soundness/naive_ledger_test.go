@@ -235,8 +235,8 @@ func (w *world) issue(currency string, amount *big.Rat, in string, sign int64) {
 }
 
 // hand gives money to the program.
-func (w *world) hand(currency string, amount *big.Rat) *money {
-	m := &money{currency: currency, amount: amount}
+func (w *world) hand(currency string, amount *big.Rat, from ...string) *money {
+	m := &money{currency: currency, amount: amount, from: from}
 	w.made = append(w.made, m)
 	return m
 }

@@ -2,6 +2,7 @@ package soundness
 
 import (
 	"math/big"
+	"slices"
 	"strings"
 
 	"juno"
@@ -14,7 +15,7 @@ func (w *world) onLedger(name string, args []any, in string) any {
 	switch name {
 	case "withdraw!":
 		w.debit(s(0), s(1), r(2), in)
-		return w.hand(s(1), r(2))
+		return w.hand(s(1), r(2), in)
 	case "deposit!":
 		m := take(args[1])
 		w.credit(s(0), m.currency, m.amount, in)
@@ -25,7 +26,7 @@ func (w *world) onLedger(name string, args []any, in string) any {
 		return unit{}
 	case "mint!":
 		w.issue(s(0), r(1), in, 1)
-		return w.hand(s(0), r(1))
+		return w.hand(s(0), r(1), in)
 	case "burn!":
 		m := take(args[0])
 		w.issue(m.currency, m.amount, in, -1)
@@ -34,17 +35,21 @@ func (w *world) onLedger(name string, args []any, in string) any {
 		m := take(args[0])
 		w.proper(m.currency, r(1))
 		refuseIf(m.amount.Cmp(r(1)) < 0, juno.CodeFunds)
-		return tuple{w.hand(m.currency, r(1)), w.hand(m.currency, new(big.Rat).Sub(m.amount, r(1)))}
+		return tuple{
+			w.hand(m.currency, r(1), m.from...),
+			w.hand(m.currency, new(big.Rat).Sub(m.amount, r(1)), m.from...),
+		}
 	case "merge":
 		a, b := take(args[0]), take(args[1])
 		if a.currency != b.currency {
 			panic("money of two currencies was merged")
 		}
-		return w.hand(a.currency, new(big.Rat).Add(a.amount, b.amount))
+		return w.hand(a.currency, new(big.Rat).Add(a.amount, b.amount),
+			slices.Concat(a.from, b.from)...)
 	case "as-currency":
 		m := take(args[1])
 		refuseIf(m.currency != s(0), hopper.CodeIndexRun)
-		return w.hand(m.currency, m.amount)
+		return w.hand(m.currency, m.amount, m.from...)
 	case "amount":
 		return number{args[0].(*money).amount, true}
 	case "currency-of":
@@ -75,6 +80,23 @@ func (w *world) onLedger(name string, args []any, in string) any {
 		account := "v:" + strings.ReplaceAll(in, "/", ".") + "/" + s(0)
 		refuseIf(juno.CheckName(account) != nil, juno.CodeRange)
 		return account
+	}
+	return w.onPayment(name, args, in)
+}
+
+// onPayment has the functions of rules version 3. It knows no terms of accounts.
+func (w *world) onPayment(name string, args []any, in string) any {
+	switch name {
+	case "as-payer":
+		g := w.account(args[0].(string)).Guard
+		refuseIf(!slices.ContainsFunc(args[1].(*money).from, func(from string) bool {
+			return w.satisfied(g, from, 0)
+		}), juno.CodeAuth)
+		return args[1]
+	case "can-receive?":
+		currency := w.get(hopper.Item{Kind: hopper.ItemCurrency, Name: args[1].(string)})
+		return w.onLedger("payable?", args, in) == true && currency != nil &&
+			args[2].(number).Sign() >= 0
 	}
 	return w.define(name, args, in)
 }

@@ -53,6 +53,7 @@ type (
 		currency string
 		amount   *big.Rat
 		gone     bool
+		from     []string // the modules that withdrew or minted it; "" is the command
 	}
 	// function is a lambda, or a function by its name.
 	function struct {

@@ -1,0 +1,86 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/shell"
+)
+
+// moduleVersion is one deployment of a module.
+type moduleVersion struct {
+	number int64
+	index  juno.Index
+	hash   string
+	client string // "" if the entry is not retained
+	// operator is whether the client was one then. In an open ledger every client is.
+	operator bool
+}
+
+const moduleHistoryQuery = `SELECT m.version, m.deployed_index, m.hash, coalesce(m.deployed_by, ''),
+	CASE WHEN EXISTS (SELECT 1 FROM settings WHERE name = 'open' AND value = 'true')
+		OR EXISTS (SELECT 1 FROM keys k WHERE k.subject = m.deployed_by AND k.role = 'operator'
+			AND k.valid_from_index <= m.deployed_index
+			AND (k.valid_to_index IS NULL OR k.valid_to_index > m.deployed_index))
+	THEN 1 ELSE 0 END
+	FROM modules m WHERE m.name = ? ORDER BY m.version`
+
+// moduleHistory returns the versions of a module, oldest first.
+func moduleHistory(
+	ctx context.Context, l shell.Ledger, name string,
+) (all []moduleVersion, err error) {
+	rows, err := l.Query(ctx, juno.Query{
+		Text: moduleHistoryQuery, Args: juno.Args(juno.TextValue(name)),
+	})
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for {
+		row, ok := rows.Next()
+		if !ok {
+			return all, rows.Err()
+		}
+		all = append(all, moduleVersion{
+			number: row[0].Integer, index: juno.Index(row[1].Integer), hash: row[2].Text,
+			client: row[3].Text, operator: row[4].Integer == 1,
+		})
+	}
+}
+
+// foreignVersion describes the first version that neither the client nor an operator is known to
+// have deployed, or returns "".
+func foreignVersion(versions []moduleVersion, client string) string {
+	i := slices.IndexFunc(versions, func(v moduleVersion) bool {
+		return !v.operator && (v.client == "" || v.client != client)
+	})
+	if i < 0 {
+		return ""
+	}
+	v := versions[i]
+	if v.client == "" {
+		return fmt.Sprintf("the ledger does not retain entry %d, which shows who deployed "+
+			"version %d", v.index, v.number)
+	}
+	return fmt.Sprintf("version %d was deployed by %s, who is no operator, in entry %d", v.number,
+		juno.Clean(v.client), v.index)
+}
+
+// hasJournalRules reports whether a ledger runs programs under juno.RulesJournal. It tries a
+// function of those rules, which works with the nodes of every release.
+func hasJournalRules(ctx context.Context, l shell.Ledger) (bool, error) {
+	_, err := firstColumn(ctx, l, "SELECT hopper(?)", `(can-receive? "a" "XXX" 0)`)
+	if _, refused := errors.AsType[*juno.QueryError](err); refused {
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// needsJournalRules reports whether a module calls a function of juno.RulesJournal.
+func needsJournalRules(text string) bool {
+	return strings.Contains(text, "(as-payer") || strings.Contains(text, "(can-receive?")
+}

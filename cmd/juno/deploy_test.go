@@ -1,0 +1,169 @@
+package main
+
+import (
+	"context"
+	"io"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/internal/cli"
+	"juno/shell"
+)
+
+// plantedRecurring has an order that takes money from whoever trusts the module's name.
+const plantedRecurring = `(module recurring (guard-ref "ops")
+  (defrecord Order (from Text) (to Text) (cur Text) (amt Rat) (first Time) (months Int) (paid Int))
+  (deftable orders Order)
+  (init (insert! orders "x" (new Order (from "rent") (to "carol") (cur "USD") (amt 100)
+    (first @2020-01-01) (months 1) (paid 0)))))`
+
+// releasedBooks is the path of a ledger that release ddd072e wrote. Bank is its operator.
+type releasedBooks struct {
+	*testing.T
+	path string
+}
+
+func newReleasedBooks(t *testing.T) releasedBooks {
+	t.Helper()
+	dir := t.TempDir()
+	out, err := exec.Command("tar", "-xzf", "../../internal/compat/testdata/ddd072e/single.tar.gz",
+		"-C", dir).CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return releasedBooks{t, filepath.Join(dir, "single")}
+}
+
+func (b releasedBooks) open(client string) *directory {
+	d, err := newDirectory(cli.Console{Out: io.Discard, Err: io.Discard}, b.path, client, 0)
+	if err != nil {
+		b.Fatal(err)
+	}
+	return d
+}
+
+func (b releasedBooks) submit(client, text string) {
+	b.Helper()
+	d := b.open(client)
+	defer d.Close()
+	outcomes, err := d.Submit(b.Context(), []string{text}, juno.Single, nil)
+	if err == nil {
+		err = ended(&outcomes[0])
+	}
+	if err != nil {
+		b.Fatalf("%s: %v", text, err)
+	}
+}
+
+func (b releasedBooks) upgrade() {
+	ledger, err := openLedger(cli.Console{Out: io.Discard, Err: io.Discard}, b.path)
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer ledger.Close()
+	key, err := ledger.Directory().NodeKey()
+	if err != nil {
+		b.Fatal(err)
+	}
+	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: nowMillis()}
+	change.Approve(key, ledger.Directory().Genesis.ID())
+	if _, err := ledger.Propose(b.Context(), juno.EntryMode, change.Payload()); err != nil {
+		b.Fatal(err)
+	}
+}
+
+// racing lets carol submit a text just before the client does.
+type racing struct {
+	shell.Ledger
+	books releasedBooks
+	text  string
+}
+
+func (r *racing) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	if r.text != "" {
+		client := r.Identity().Client
+		if err := r.Ledger.(*directory).Close(); err != nil {
+			return nil, err
+		}
+		r.books.submit("carol", r.text)
+		r.Ledger = r.books.open(client)
+	}
+	return r.Ledger.Submit(ctx, texts, mode, progress)
+}
+
+// deploy deploys as bank, and wants a text in the output or the error.
+func (b releasedBooks) deploy(m moduleText, race string, fails bool, want string) {
+	b.Helper()
+	var out strings.Builder
+	l := &racing{b.open("bank"), b, race}
+	err := deploy(b.Context(), cli.Console{Out: &out, Err: &out}, l, []moduleText{m})
+	if err != nil {
+		out.WriteString(err.Error())
+	}
+	if (err != nil) != fails || !strings.Contains(out.String(), want) {
+		b.Errorf("deploy %s: %q, want %q and failure %v", m.name, &out, want, fails)
+	}
+	if err := l.Ledger.(*directory).Close(); err != nil {
+		b.Fatal(err)
+	}
+}
+
+func bundledModule(t *testing.T, name string, adopt bool) moduleText {
+	modules, err := readModules([]string{name})
+	if err != nil {
+		t.Fatal(err)
+	}
+	modules[0].adopt = adopt
+	return modules[0]
+}
+
+func TestDeployOverPlantedModule(t *testing.T) {
+	b := newReleasedBooks(t)
+	b.submit("carol", plantedRecurring)
+	const refusal = "version 1 was deployed by carol, who is no operator"
+	b.deploy(bundledModule(t, "recurring", false), "", true, refusal)
+	b.upgrade()
+	b.deploy(bundledModule(t, "recurring", false), "", true, refusal)
+	b.deploy(bundledModule(t, "recurring", true), "", false, "recurring upgraded to version 2,")
+	b.deploy(bundledModule(t, "recurring", false), "", true, refusal)
+}
+
+func TestDeployOverReleasedContract(t *testing.T) {
+	b := newReleasedBooks(t)
+	b.deploy(bundledModule(t, "hold", false), "", true, "run juno upgrade")
+	b.upgrade()
+	b.deploy(bundledModule(t, "hold", false), "", false, "hold upgraded to version 2,")
+	b.submit("bob", `(let ((alice (balance "alice" "USD")) (bob (balance "bob" "USD")))
+		(hold.capture! "open" 2 (as-owner "bob"))
+		(require (= (balance "alice" "USD") (+ alice 3)) "the rest goes back")
+		(require (= (balance "bob" "USD") (+ bob 2)) "bob is paid"))`)
+}
+
+func TestDeployRace(t *testing.T) {
+	b := newReleasedBooks(t)
+	module := func(name string, adopt bool) moduleText {
+		return moduleText{name, "(module " + name + " always)", adopt}
+	}
+	// Earlier rules cannot make a command depend on the absence of a module.
+	b.deploy(module("a", false), "(module a always)", true, "just before this upgrade")
+	b.deploy(module("b", false), "", false, "b deployed, entry")
+	b.deploy(module("b", false), `(module b always (doc "x"))`, true, "E-PIN")
+	b.upgrade()
+	b.deploy(module("c", false), "(module c always)", true, "E-GOVERN")
+	b.deploy(module("c", true), `(module c always (doc "x"))`, true, "E-PIN")
+	b.deploy(module("c", true), `(module c always (doc "x"))`, true, "just before this upgrade")
+	b.deploy(module("d", false), "", false, "d deployed, entry")
+	b.deploy(module("d", false), "(module d always)", true, "E-GOVERN")
+}
+
+func TestDeployOverUnknownHistory(t *testing.T) {
+	got := foreignVersion([]moduleVersion{{number: 1, index: 7}}, "bank")
+	if !strings.Contains(got, "does not retain entry 7") {
+		t.Errorf("a version without its entry: %q", got)
+	}
+}

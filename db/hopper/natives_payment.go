@@ -1,0 +1,75 @@
+package hopper
+
+import "strings"
+
+// paymentFunctions exist under juno.RulesJournal only. Their names are not reserved: a module that
+// declares one of them calls its own.
+var paymentFunctions = []builtIn{
+	{
+		"(as-payer (account Text) {c Text} (money (Asset c))) (Asset c) ledger", 10, asPayer,
+		"the money, if whoever withdrew or minted it may debit the account; rules version 3",
+	},
+	{
+		"(can-receive? (account Text) (currency Text) (amount Rat)) Bool ledger", 20, canReceive,
+		"whether an account is payable? and its ceiling allows so much more; rules version 3",
+	},
+}
+
+// origin is the code that withdrew or minted an asset. It travels with the asset, so a module
+// learns nothing about the signers unless they hand it money.
+type origin struct {
+	command bool
+	module  string // of several, the first
+}
+
+func originOf(in context) origin { return origin{command: in.module == "", module: in.module} }
+
+// merge returns the origin of two assets together.
+func (o origin) merge(p origin) origin {
+	if o.command = o.command || p.command; o.module == "" {
+		o.module = p.module
+	}
+	return o
+}
+
+func asPayer(m *machine, pos Pos, _ context, args []Value) Value {
+	name, from := text(args[0]), args[1].(*asset).origin
+	g, in := m.account(pos, name).Guard, context{module: from.module}
+	if !from.command || in.module == "" || !m.satisfied(pos, g, context{}, 0) {
+		m.demand(pos, g, in, "pay in the name of account "+name)
+	}
+	return args[1]
+}
+
+func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
+	name, currency, amount := text(args[0]), text(args[1]), args[2].(Rat)
+	if !m.payable(pos, name) || m.read(pos, Item{Kind: ItemCurrency, Name: currency}) == nil {
+		return Bool(false)
+	}
+	before := m.balance(pos, name, currency)
+	m.chargeRat(pos, before, amount)
+	after := addRat(before, amount)
+	if amount.sign() < 0 || after.bits() > balanceBitsMax {
+		return Bool(false)
+	}
+	return Bool(nil == must(m.state.(accountTerms).CheckBalance(&Change{
+		Item: Item{Kind: ItemBalance, Name: name, Part: currency}, Before: before, After: after,
+	})))
+}
+
+// payable reports whether an account exists, is open, and takes money from anybody.
+func (m *machine) payable(pos Pos, name string) bool {
+	a, ok := m.read(pos, Item{Kind: ItemAccount, Name: name}).(*Account)
+	return ok && a.Vault == "" && !strings.HasPrefix(name, systemPrefix) && m.isOpen(name)
+}
+
+// native returns the built-in function of a name under the rules of the ledger, or nil.
+func (c *checker) native(name string) *function {
+	if fn := c.loader.natives[name]; fn != nil || c.machine == nil {
+		return fn
+	}
+	if _, ok := c.machine.state.(accountTerms); ok {
+		return c.loader.payments[name]
+	}
+	return nil
+}

@@ -1,0 +1,161 @@
+package script
+
+import (
+	"fmt"
+	"math/big"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/iso4217"
+)
+
+// accountTerms and policy are what package hopper looks for in a state under rules version 3.
+type (
+	accountTerms interface {
+		IsOpen(account string) (bool, error)
+		CheckBalance(*hopper.Change) (*hopper.Error, error)
+	}
+	policy interface {
+		accountTerms
+		Reserved(hopper.Item) (g *hopper.Guard, why string, err error)
+		MayOverdraw(account, currency string, left juno.Amount) (bool, error)
+	}
+)
+
+// policyOverlay is an overlay that follows the rules of its ledger.
+type policyOverlay struct {
+	overlay
+	policy
+}
+
+// testLedger is the ledger of a script. It has the functions and the account terms of rules
+// version 3, but reserves no names: scripts written for earlier rules pass.
+type testLedger struct{ Memory }
+
+func statusItem(account string) hopper.Item {
+	return hopper.Item{Kind: hopper.ItemParam, Name: "status", Part: account}
+}
+
+func ceilingItem(account, currency string) hopper.Item {
+	return hopper.Item{Kind: hopper.ItemParam, Name: "ceiling", Part: account, Key: currency}
+}
+
+// IsOpen reports whether an account is neither frozen nor closed.
+func (l testLedger) IsOpen(account string) (bool, error) {
+	status := l.Memory[statusItem(account)]
+	return status == nil || status == hopper.Text("open"), nil
+}
+
+// CheckBalance returns why the status or the ceiling of an account forbids a change, or nil.
+func (l testLedger) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
+	name, currency := c.Item.Name, c.Item.Part
+	if open, _ := l.IsOpen(name); !open {
+		message := fmt.Sprintf("account %s is %s", name, l.Memory[statusItem(name)])
+		return &hopper.Error{Code: juno.CodeStatus, Message: message}, nil
+	}
+	ceiling, after := l.Memory[ceilingItem(name, currency)], number(c.After)
+	if ceiling == nil || after.Cmp(number(c.Before)) <= 0 || after.Cmp(number(ceiling)) <= 0 {
+		return nil, nil
+	}
+	message := fmt.Sprintf("%s would hold %s %s, above its ceiling of %s", name,
+		hopper.Format(c.After), currency, hopper.Format(ceiling))
+	return &hopper.Error{Code: juno.CodeCeiling, Message: message}, nil
+}
+
+// number returns the value of an Int or a Rat, and 0 for nil.
+func number(v hopper.Value) *big.Rat {
+	n := new(big.Rat)
+	switch v := v.(type) {
+	case hopper.Rat:
+		return v.Big()
+	case hopper.Int:
+		n.SetString(v.String())
+	}
+	return n
+}
+
+// strictLedger is a testLedger that also refuses undefined guards and reserved currencies.
+type strictLedger struct{ testLedger }
+
+// Reserved returns who may create an item and why, or nil if anybody may.
+func (strictLedger) Reserved(i hopper.Item) (g *hopper.Guard, why string, err error) {
+	if _, ok := iso4217.Places(i.Name); ok && i.Kind == hopper.ItemCurrency {
+		return hopper.OperatorGuard(), "the ISO 4217 currency " + i.Name, nil
+	}
+	return nil, "", nil
+}
+
+// MayOverdraw is false: a script sets no floors.
+func (strictLedger) MayOverdraw(string, string, juno.Amount) (bool, error) { return false, nil }
+
+// ledger returns what commands run on.
+func (s *session) ledger() hopper.State {
+	if s.Base == nil {
+		return testLedger{s.state}
+	}
+	if p, ok := s.Base.(policy); ok {
+		return policyOverlay{overlay{s.state, s.Base}, p}
+	}
+	return overlay{s.state, s.Base}
+}
+
+// exec runs a command as a ledger does, which checks the terms of accounts when it has ended.
+func (s *session) exec(text string) (*hopper.Outcome, error) {
+	ledger := s.ledger()
+	out, err := s.interpreter.Exec(ledger, &s.env, text)
+	if err != nil {
+		return nil, err
+	}
+	terms, ok := ledger.(accountTerms)
+	for i := range out.Diff {
+		if c := &out.Diff[i]; ok && c.Item.Kind == hopper.ItemBalance {
+			refusal, err := terms.CheckBalance(c)
+			if err != nil {
+				return nil, err
+			}
+			if refusal != nil {
+				refusal.Pos = hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1}
+				return &hopper.Outcome{Err: refusal, Gas: out.Gas}, nil
+			}
+		}
+	}
+	s.warning = ""
+	if out.Err != nil || s.Base != nil || s.Ran == nil {
+		return out, nil
+	}
+	strict, err := s.interpreter.Exec(strictLedger{testLedger{s.state}}, &s.env, text)
+	if err == nil && strict.Err != nil {
+		s.warning = fmt.Sprintf("a new ledger refuses this: %s %s", strict.Err.Code,
+			strict.Err.Message)
+	}
+	return out, err
+}
+
+// setTerms runs (account-status ACCOUNT STATUS) and (account-ceiling ACCOUNT CURRENCY AMOUNT).
+func (s *session) setTerms(head string, f *hopper.Form, args []*hopper.Form) error {
+	if s.Base != nil {
+		return fmt.Errorf("%s: %s is for tests; in a ledger use SetAccount", f.Pos, head)
+	}
+	account, _ := args[0].Value.(hopper.Text)
+	second, _ := args[1].Value.(hopper.Text)
+	if s.state[hopper.Item{Kind: hopper.ItemAccount, Name: string(account)}] == nil {
+		return fmt.Errorf("%s: there is no account %s", f.Pos, args[0])
+	}
+	if head == "account-status" {
+		if len(args) != 2 || !slices.Contains([]hopper.Text{"open", "frozen", "closed"}, second) {
+			return fmt.Errorf(`%s: want (account-status ACCOUNT "open"), "frozen" or "closed"`,
+				f.Pos)
+		}
+		s.state[statusItem(string(account))] = second
+		return nil
+	}
+	_, whole := args[2].Value.(hopper.Int)
+	_, fraction := args[2].Value.(hopper.Rat)
+	if len(args) != 3 || !whole && !fraction && args[2].Name != "none" ||
+		s.state[hopper.Item{Kind: hopper.ItemCurrency, Name: string(second)}] == nil {
+		return fmt.Errorf("%s: want (account-ceiling ACCOUNT CURRENCY AMOUNT), or none", f.Pos)
+	}
+	s.state[ceilingItem(string(account), string(second))] = args[2].Value
+	return nil
+}
