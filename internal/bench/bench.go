@@ -17,17 +17,18 @@ import (
 
 // plan says how much is measured.
 type plan struct {
-	samples  int           // runs of each measure
-	warmup   time.Duration // before a run, not counted
-	length   time.Duration // of a run
-	entries  int           // of the large ledger
-	accounts int           // of the ledger whose memory is measured
-	nodes    string        // sizes of the clusters
-	over     string        // transports that each size is measured with; empty: the default
-	kills    int           // of leaders
-	soak     time.Duration // how long a cluster is kept under load for its memory; 0: not at all
-	profiles string        // directory for CPU profiles of nodes; empty: none
-	within   time.Duration // that all clusters are measured in
+	samples    int           // runs of each measure
+	warmup     time.Duration // before a run, not counted
+	length     time.Duration // of a run
+	entries    int           // of the large ledger
+	accounts   int           // of the ledger whose memory is measured
+	references int           // of the ledger on which journal measures a second time
+	nodes      string        // sizes of the clusters
+	over       string        // transports that each size is measured with; empty: the default
+	kills      int           // of leaders
+	soak       time.Duration // how long a cluster is kept under load for its memory; 0: not at all
+	profiles   string        // directory for CPU profiles of nodes; empty: none
+	within     time.Duration // that all clusters are measured in
 }
 
 // bench is one run of the verb.
@@ -61,10 +62,11 @@ var parts = []part{
 	{"crypto", (*bench).crypto},
 }
 
-// others are no part of "all": programs is for the page about contracts; the rest start
+// others are no part of "all": programs and journal are for pages of their own; the rest start
 // processes.
 var others = []part{
 	{"programs", (*bench).programs},
+	{"journal", (*bench).journal},
 	{"gateway", (*bench).gateway},
 	{"cluster", (*bench).cluster},
 	{"alone", (*bench).alone},
@@ -84,9 +86,10 @@ func Verb(version string) cli.Verb {
   juno bench many --with ./juno-before     in turn with another program, and the ratios
 
 Measures: many, batch, query, verify, restart, size, memory, crypto, all (of these); programs, which
-compares contracts with verbs; gateway, on the large ledger; cluster; alone, which is one command at
-a time in a cluster of 4; and rest, a cluster of 20 that has nothing to do. With clusters comes what
-their nodes use for each command, or second. System calls are counted on Linux, for root.
+compares contracts with built-in commands; journal, which compares Post with transfer; gateway, on
+the large ledger; cluster; alone, which is one command at a time in a cluster of 4; and rest, an
+idle cluster of 20. Clusters also report what their nodes use for each command, or second. System
+calls are counted on Linux, for root.
 Ledgers are made where temporary files are (TMPDIR), on the real disk and with real syncs, and
 removed. With JUNO_CPUPROFILE in its environment any verb writes its CPU profile to that file.
 `,
@@ -104,6 +107,8 @@ func setup(set *flag.FlagSet, version string) cli.Action {
 	set.DurationVar(&b.plan.warmup, "warmup", 500*time.Millisecond, "before a run, not counted")
 	set.IntVar(&b.plan.entries, "entries", 1_000_000, "entries of the large ledger")
 	set.IntVar(&b.plan.accounts, "accounts", 1_000_000, "accounts when memory is measured")
+	set.IntVar(&b.plan.references, "references", 5_000_000,
+		"references in the ledger before journal measures a second time")
 	set.StringVar(&b.plan.over, "transport", "",
 		"measure clusters over each of these, `zmq,tls`; empty: over what juno init selects")
 	set.StringVar(&b.plan.nodes, "nodes", "1,4,8,12,16,20",
