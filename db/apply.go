@@ -68,6 +68,9 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 		}
 		l.batch.write(w, e.Index)
 		l.cache.put(w.Key, w.After, e.Index)
+		if isReference(w.Key) {
+			l.filter.add(w.Key)
+		}
 		if err := l.notice(w, e.Index); err != nil {
 			return result, err
 		}
@@ -193,6 +196,11 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 			return s.value, nil
 		}
 		return nil, nil
+	}
+	if isReference(key) {
+		if absent, err := v.filter.excludes(v.store, key); absent || err != nil {
+			return nil, err
+		}
 	}
 	start := len(v.scratch)
 	b, ok := v.cache.get(v.scratch, key)

@@ -77,6 +77,7 @@ type Ledger struct {
 	machine  *state.Machine
 	effects  state.Effects
 	cache    *cache
+	filter   *referenceFilter
 	sessions map[string]*session
 	scratch  []byte // what View.Get returned for this entry
 	batch    *batch // what was applied and not handed to the projector yet

@@ -197,7 +197,7 @@ func (l *Ledger) load(point *Point) error {
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet = true
 	l.applied.Store(&standing{at, point.Time})
-	l.cache.projected = at
+	l.cache.projected, l.filter = at, newReferenceFilter(at)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := l.store.scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}
