@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
+	"time"
 
 	"juno"
 	"juno/cluster"
@@ -334,7 +335,17 @@ type snapshotter struct {
 	done   chan struct{}
 	beside sync.WaitGroup // what must not hold up the others
 	ledger *Ledger
+	// rested is when the next automatic snapshot may begin. The goroutine of work has it.
+	rested time.Time
 }
+
+// References make the state grow with the log, so a snapshot at every checkpoint would cost ever
+// more for each entry. After one of snapshotLargeElements or more, checkpoints get none for
+// snapshotRest times as long as it took: a busy node spends at most a tenth of its time on them.
+const (
+	snapshotLargeElements = 200_000
+	snapshotRest          = 9
+)
 
 // snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
 // disk is slower than that, some are left out.
@@ -373,7 +384,14 @@ func (s *snapshotter) due(point db.Point) {
 	s.put(func(ctx context.Context) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		_, err := s.ledger.writeSnapshot(ctx, point, nil)
+		begun := time.Now()
+		if begun.Before(s.rested) {
+			return
+		}
+		info, err := s.ledger.writeSnapshot(ctx, point, nil)
+		if info.Elements >= snapshotLargeElements {
+			s.rested = time.Now().Add(snapshotRest * time.Since(begun))
+		}
 		if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
 			s.ledger.warn(fmt.Sprintf("automatic snapshot: %v", err))
 		}
