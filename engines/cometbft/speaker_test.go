@@ -99,7 +99,7 @@ func (s *speaker) submit(client *embedded.Client, texts []string, mode juno.Mode
 
 func (s *speaker) text() string {
 	amount, id := 1+s.random.IntN(60), s.random.IntN(40)
-	switch s.random.IntN(12) {
+	switch s.random.IntN(16) {
 	case 0:
 		return "CreateAccount " + s.account()
 	case 1, 2:
@@ -119,6 +119,14 @@ func (s *speaker) text() string {
 			s.account(), s.account(), s.account(), amount)
 	case 9:
 		return fmt.Sprintf(`(hold.capture! "h%d" %d (as-owner %q))`, id, amount, s.account())
+	case 11, 12:
+		return fmt.Sprintf(`Post ref "r%d" date 2026-01-31 debit %q 5 XXX, credit %q 5 XXX`, id,
+			s.account(), s.account())
+	case 13:
+		return fmt.Sprintf(`Reverse "r%d"`, id)
+	case 14:
+		return fmt.Sprintf(`Group { Open "a:%d" floor none; `+
+			`Post run (transfer! "a:%[1]d" %q "XXX" 1) }`, id, s.account())
 	case 10:
 		return fmt.Sprintf("DATA##CODEtransfer(%s->%s, %d%%1)", s.account(), s.account(), amount)
 	}

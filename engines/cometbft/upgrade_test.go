@@ -1,0 +1,93 @@
+package cometbft
+
+import (
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"juno"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// lowerRules turns a new directory into one of rules version 2.
+func lowerRules(t *testing.T, path string) {
+	t.Helper()
+	dir, err := datadir.Open(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	g := *dir.Genesis
+	g.Contracts, g.Nonce = juno.ContractsVersion, juno.Hash{}
+	err = os.WriteFile(filepath.Join(path, "genesis"), juno.AppendGenesis(nil, &g), 0o600)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := os.RemoveAll(dir.LogPath()); err != nil {
+		t.Fatal(err)
+	}
+	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID()},
+		juno.Pos{Hash: g.ID()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := log.Close(); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// An upgrade has the same effect on both engines, and fences the log of this one too.
+func TestUpgradeOnBothEngines(t *testing.T) {
+	one, other := newPair(t)
+	lowerRules(t, one)
+	lowerRules(t, other)
+	said := newJournal()
+	own, err := embedded.Open(one, embedded.Options{Answer: said.add})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer own.Close()
+	comet := drive(t, other, nil)
+	said.take(own)
+	bank, err := own.Client("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	open := func(want juno.Code) {
+		t.Helper()
+		o, err := bank.Submit(t.Context(), []string{`Open "a" floor none`}, juno.Single, nil)
+		if err != nil || o[0].Err != nil || o[0].Result.Code != want {
+			t.Fatalf("%+v, %v, want code %q", o, err, want)
+		}
+	}
+	open(juno.CodeLanguage)
+	key, err := own.Directory().NodeKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: 1}
+	change.Approve(key, own.Directory().Genesis.ID())
+	o, err := own.Propose(t.Context(), juno.EntryMode, change.Payload())
+	if err != nil || o.Err != nil {
+		t.Fatal(err, o.Err)
+	}
+	open("")
+	repeat(t, said, own, comet, rand.New(rand.NewPCG(*seed, 0)))
+	if got, want := stateHash(t, comet.Ledger), stateHash(t, own); got != want {
+		t.Errorf("state %s, want %s", got, want)
+	}
+	if err := comet.Close(); err != nil {
+		t.Fatal(err)
+	}
+	log, err := wal.OpenReadOnly(wal.Options{FS: vfs.OS{}, Dir: comet.Directory().LogPath()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	if !log.Fenced() {
+		t.Error("the log is not fenced")
+	}
+}
