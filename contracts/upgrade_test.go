@@ -11,6 +11,7 @@ import (
 
 	"juno/db/hopper"
 	"juno/db/hopper/script"
+	"juno/internal/rules2"
 )
 
 // TestUpgrade starts the example of each contract on the text of release ddd072e, and upgrades it
@@ -47,8 +48,8 @@ func balancesAfter(t *testing.T, name, before, after string) map[string]string {
 		if file == "current" {
 			return Text(name)
 		}
-		text, err := os.ReadFile(filepath.Join("testdata", file, name+extension))
-		return string(text), err
+		text, err := rules2.Text(name)
+		return text, err
 	}
 	r.Ran = func(c *script.Command) {
 		for _, change := range c.Diff {

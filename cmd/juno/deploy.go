@@ -14,6 +14,7 @@ import (
 	"juno/contracts"
 	"juno/db/hopper"
 	"juno/internal/cli"
+	"juno/internal/rules2"
 	"juno/shell"
 )
 
@@ -65,13 +66,16 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 type moduleText struct {
 	name, text string
 	adopt      bool // it may upgrade versions that other clients deployed
+	bundled    bool
 }
 
 // readModules returns the modules of contracts: files, or names of the library.
-func readModules(names []string) ([]moduleText, error) {
+func readModules(names []string) ([]moduleText, error) { return readWith(contractText, names) }
+
+func readWith(read func(name string) (string, error), names []string) ([]moduleText, error) {
 	var all []moduleText
 	for _, name := range names {
-		text, err := contractText(name)
+		text, err := read(name)
 		if err != nil {
 			return nil, err
 		}
@@ -82,7 +86,10 @@ func readModules(names []string) ([]moduleText, error) {
 		before := len(all)
 		for _, f := range forms {
 			if len(f.List) > 1 && f.List[0].Name == "module" {
-				all = append(all, moduleText{name: f.List[1].Name, text: text[f.From:f.To]})
+				all = append(all, moduleText{
+					name: f.List[1].Name, text: text[f.From:f.To],
+					bundled: filepath.Ext(name) != ".hop",
+				})
 			}
 		}
 		if len(all) == before {
@@ -164,6 +171,15 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	journal, err := hasJournalRules(ctx, to)
 	if err != nil {
 		return err
+	}
+	if m.bundled && !journal && needsJournalRules(m.text) {
+		earlier, err := readWith(rules2.Text, []string{m.name})
+		if err != nil {
+			return err
+		}
+		m.text = earlier[0].text
+		fmt.Fprintf(c.Err, "warning: this ledger's rules allow only the earlier %s, which accepts "+
+			"any name as the payer: run juno upgrade, then deploy it again\n", m.name)
 	}
 	// Under the journal rules the ledger refuses to upgrade another client's version unless the
 	// command pins it, so a pin would weaken the check. Under earlier rules it is the only check.

@@ -135,9 +135,13 @@ func TestDeployOverPlantedModule(t *testing.T) {
 
 func TestDeployOverReleasedContract(t *testing.T) {
 	b := newReleasedBooks(t)
-	b.deploy(bundledModule(t, "hold", false), "", true, "run juno upgrade")
+	b.deploy(bundledModule(t, "hold", false), "", false, "run juno upgrade, then deploy")
+	b.submit("alice", `(hold.place! "h9" "alice" "bob" @2099-01-01 (withdraw! "alice" "USD" 1))`)
+	copied := bundledModule(t, "hold", false)
+	copied.bundled = false
+	b.deploy(copied, "", true, "run juno upgrade first")
 	b.upgrade()
-	b.deploy(bundledModule(t, "hold", false), "", false, "hold upgraded to version 2,")
+	b.deploy(bundledModule(t, "hold", false), "", false, "hold upgraded to version 3,")
 	b.submit("bob", `(let ((alice (balance "alice" "USD")) (bob (balance "bob" "USD")))
 		(hold.capture! "open" 2 (as-owner "bob"))
 		(require (= (balance "alice" "USD") (+ alice 3)) "the rest goes back")
@@ -147,7 +151,7 @@ func TestDeployOverReleasedContract(t *testing.T) {
 func TestDeployRace(t *testing.T) {
 	b := newReleasedBooks(t)
 	module := func(name string, adopt bool) moduleText {
-		return moduleText{name, "(module " + name + " always)", adopt}
+		return moduleText{name: name, text: "(module " + name + " always)", adopt: adopt}
 	}
 	// Earlier rules cannot make a command depend on the absence of a module.
 	b.deploy(module("a", false), "(module a always)", true, "just before this upgrade")

@@ -30,6 +30,7 @@ var arrows = map[string]string{
 	"db/hopper/hoplite":        ".",
 	"db/hopper/script":         ". db/hopper internal/iso4217",
 	"contracts":                "",
+	"internal/rules2":          "",
 	"internal/iso4217":         "",
 	"internal/lookalike":       "",
 	"internal/replay":          ".",
@@ -102,7 +103,7 @@ var testArrows = map[string]string{
 	// Every transport runs the same tests.
 	"cluster/tls": "cluster/wire/wiretest",
 	"cluster/zmq": "cluster/wire/wiretest",
-	"contracts":   "db/hopper db/hopper/script",
+	"contracts":   "db/hopper db/hopper/script internal/rules2",
 	"db/state":    "contracts",
 	"dataset":     "datadir embedded internal/mutate/rules",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",

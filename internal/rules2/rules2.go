@@ -1,0 +1,17 @@
+// Package rules2 holds the bundled contracts for ledgers that are not upgraded to rules version 3.
+//
+// They are the texts of release ddd072e, and never change. Those of package contracts call
+// functions that earlier rules do not have, so juno hopper deploy falls back to these. They accept
+// any name as the payer.
+package rules2
+
+import "embed"
+
+//go:embed *.hop
+var files embed.FS
+
+// Text returns the file of a contract: a comment and one module.
+func Text(name string) (string, error) {
+	text, err := files.ReadFile(name + ".hop")
+	return string(text), err
+}
