@@ -3,6 +3,8 @@ package juno
 import (
 	"slices"
 	"strings"
+
+	"juno/internal/syntax"
 )
 
 // CodeMark stands between the data of a command and its program: "data##CODEprogram".
@@ -29,21 +31,14 @@ var adminVerbs = []string{
 	VerbInputQuery, VerbContracts,
 }
 
-// journalVerbs are the first words of commands in LanguageJournal.
-var journalVerbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "Group"}
-
 // CommandLanguage returns the language to sign a text with. It differs from DetectLanguage in two
 // ways: it knows LanguageJournal, and a CodeMark in a string or a comment of a journal command or a
 // program does not end a memo.
 func CommandLanguage(text string) Language {
 	trimmed := strings.TrimLeft(text, Blanks)
-	word := trimmed
-	if i := strings.IndexAny(word, Blanks+`"{`); i >= 0 {
-		word = word[:i]
-	}
 	marked := strings.Contains(trimmed, CodeMark)
 	switch {
-	case slices.Contains(journalVerbs, word) && (!marked || marksAreText(trimmed, false)):
+	case syntax.Verb(trimmed) != "" && (!marked || marksAreText(trimmed, false)):
 		return LanguageJournal
 	case marked && (trimmed[0] == '(' || trimmed[0] == ';') && marksAreText(trimmed, true):
 		return LanguageHopper

@@ -1,6 +1,10 @@
 package juno
 
-import "testing"
+import (
+	"encoding/json"
+	"os"
+	"testing"
+)
 
 func TestDetectLanguage(t *testing.T) {
 	for _, row := range []struct {
@@ -35,6 +39,26 @@ func TestDetectLanguage(t *testing.T) {
 	} {
 		if got := DetectLanguage(row.text); got != row.want {
 			t.Errorf("%q is in language %d, want %d", row.text, got, row.want)
+		}
+	}
+}
+
+// The clients in other languages are tested with the same vectors.
+func TestLanguageVectors(t *testing.T) {
+	var vectors []struct {
+		Text     string
+		Language Language
+	}
+	data, err := os.ReadFile("testdata/languages.json")
+	if err == nil {
+		err = json.Unmarshal(data, &vectors)
+	}
+	if err != nil || len(vectors) == 0 {
+		t.Fatalf("%d vectors, %v", len(vectors), err)
+	}
+	for _, v := range vectors {
+		if got := CommandLanguage(v.Text); got != v.Language {
+			t.Errorf("%q is in language %d, want %d", v.Text, got, v.Language)
 		}
 	}
 }

@@ -15,12 +15,20 @@ func CutTrial(statement string) (command string, clients []string, ok bool) {
 		rest = rest[len(word):]
 	}
 	command = strings.TrimRight(strings.TrimSpace(rest), ";"+Blanks)
-	i := strings.LastIndex(strings.ToUpper(command), " AS ")
-	if i <= 0 || strings.ContainsAny(command[i:], `")`) {
+	i := len(command) - len(" AS ")
+	for i > 0 && !beginsWithAs(command[i:]) {
+		i--
+	}
+	if i <= 0 || strings.ContainsAny(command[i:], `")}`) {
 		return command, nil, true
 	}
 	for name := range strings.SplitSeq(command[i+len(" AS "):], ",") {
 		clients = append(clients, strings.TrimSpace(name))
 	}
 	return strings.TrimSpace(command[:i]), clients, true
+}
+
+// beginsWithAs reports whether four or more bytes begin with the word AS between blanks.
+func beginsWithAs(text string) bool {
+	return strings.EqualFold(text[1:3], "AS") && strings.Trim(text[:1]+text[3:4], Blanks) == ""
 }

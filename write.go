@@ -48,13 +48,22 @@ type WrittenColumn struct {
 
 // WrittenTables are the tables that an INSERT can name, and what it gives of their rows.
 var WrittenTables = map[string][]WrittenColumn{
-	"accounts": {{Name: "name", Kind: Text}},
+	"accounts": {
+		{Name: "name", Kind: Text},
+		{Name: "kind", Kind: Text, Optional: true},
+		{Name: "owner", Kind: Text, Optional: true},
+		{Name: "floor", Kind: Exact, Optional: true},
+		{Name: "ceiling", Kind: Exact, Optional: true},
+		{Name: "currency", Kind: Text, Optional: true},
+	},
 	"transfers": {
 		{Name: "source", Kind: Text},
 		{Name: "target", Kind: Text},
 		{Name: "amount", Kind: Exact},
 		{Name: "currency", Kind: Text},
 		{Name: "memo", Kind: Text, Optional: true},
+		{Name: "reference", Kind: Text, Optional: true},
+		{Name: "date", Kind: Text, Optional: true},
 	},
 }
 
@@ -76,21 +85,21 @@ func (w *Write) Add(row []Value) error {
 	if len(row) != len(w.Columns) {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
 	}
-	var r writtenRow
+	r := writtenRow{into: w.Into}
 	for i, column := range w.Columns {
 		if err := r.set(column, &row[i]); err != nil {
 			return err
 		}
 	}
-	text, err := r.command(w.Into)
+	text, err := r.command()
 	if err != nil {
 		return err
 	}
 	w.Texts = append(w.Texts, text)
 	if len(w.Returning) > 0 {
 		given := slices.Clone(row)
-		if i := slices.Index(w.Columns, "amount"); i >= 0 {
-			given[i] = AmountValue(r.amount) // it may have come as an integer or a text
+		for i, column := range w.Columns {
+			given[i] = r.returned(column, given[i])
 		}
 		w.given = append(w.given, given)
 	}
@@ -211,8 +220,28 @@ func (e *CellError) Unwrap() error { return e.Err }
 
 // writtenRow is one row of an INSERT.
 type writtenRow struct {
+	into                                 string
 	source, target, currency, memo, name string
 	amount                               Amount
+	// clauses are by column, and not nil if the row has one of journalColumns.
+	clauses map[string]string
+}
+
+// returned gives a value the kind of its column: an amount may have come as an integer or a text.
+func (r *writtenRow) returned(column string, given Value) Value {
+	switch {
+	case column == "amount":
+		return AmountValue(r.amount)
+	case given.Kind == Null:
+	case column == "date":
+		return TextValue(r.clauses[column])
+	case column == "floor" || column == "ceiling":
+		if a, err := given.amount(); err == nil {
+			return AmountValue(a)
+		}
+		return Value{} // none
+	}
+	return given
 }
 
 func (r *writtenRow) set(column string, v *Value) (err error) {
@@ -220,13 +249,15 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 	switch {
 	case column == "amount":
 		r.amount, err = v.amount()
+	case slices.Contains(journalColumns, column):
+		err = r.clause(column, v)
 	case text == nil:
 		err = errors.New("the ledger fills this column")
 	case v.Kind == Text:
 		*text = v.Text
 	case v.Kind != Null:
 		err = fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
-	case column != "memo":
+	case column != "memo" && (column != "currency" || r.into != "accounts"):
 		err = errors.New("NULL where a value is wanted")
 	}
 	if err != nil {
@@ -235,9 +266,14 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 	return nil
 }
 
-func (r *writtenRow) command(into string) (string, error) {
-	if into == "accounts" {
+func (r *writtenRow) command() (string, error) {
+	switch {
+	case r.into == "accounts" && r.clauses != nil:
+		return r.open()
+	case r.into == "accounts":
 		return AccountText(r.name)
+	case r.clauses != nil:
+		return r.post()
 	}
 	return TransferText(r.source, r.target, r.amount, r.currency, r.memo)
 }

@@ -129,7 +129,11 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return s, fmt.Errorf("read settings: %w", err)
 	}
-	for i, line := range strings.Split(string(b), "\n") {
+	text := strings.TrimPrefix(string(b), "\ufeff")
+	if strings.IndexByte(text, 0) >= 0 {
+		return s, fmt.Errorf("%s has zero bytes, as UTF-16 has: save it as UTF-8", file)
+	}
+	for i, line := range strings.Split(lineEnds.Replace(text), "\n") {
 		line = strings.TrimSpace(line)
 		if line == "" || line[0] == '#' {
 			continue
@@ -151,6 +155,8 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 	}
 	return s, nil
 }
+
+var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
 var settingNames = []string{
 	"snapshots_kept",

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -20,9 +21,13 @@ func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 	if o.Format == "binary" {
 		return &copyTuples{rest: data}
 	}
-	l := &copyLines{CopyOptions: o, rest: data}
-	if o.Header {
-		_, _ = l.next() // what is wrong with its quotes, the rows after it tell
+	l := &copyLines{CopyOptions: o, rest: bytes.TrimPrefix(data, []byte("\ufeff"))}
+	if bytes.IndexByte(data, 0) >= 0 {
+		l.err = errors.New("the data has zero bytes, as UTF-16 has: save it as UTF-8")
+	} else if o.Header {
+		if _, err := l.next(); err != nil {
+			l.err = fmt.Errorf("the header before it: %w", err)
+		}
 	}
 	return l
 }
@@ -31,9 +36,15 @@ func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 type copyLines struct {
 	*dialect.CopyOptions
 	rest []byte
+	err  error // of the data as a whole
+	// feeds is set once a line has ended with LF or CRLF. From then on a lone CR is data.
+	feeds bool
 }
 
 func (l *copyLines) next() (row [][]byte, err error) {
+	if l.err != nil {
+		return nil, l.err
+	}
 	if len(l.rest) == 0 || bytes.Equal(bytes.TrimRight(l.rest, "\r\n"), []byte(`\.`)) {
 		return nil, nil
 	}
@@ -60,10 +71,13 @@ func (l *copyLines) end() (found, more bool) {
 		l.rest = l.rest[1:]
 		return true, true
 	case l.rest[0] == '\n':
-		l.rest = l.rest[1:]
+		l.rest, l.feeds = l.rest[1:], true
 		return true, false
 	case bytes.HasPrefix(l.rest, []byte("\r\n")):
-		l.rest = l.rest[2:]
+		l.rest, l.feeds = l.rest[2:], true
+		return true, false
+	case l.rest[0] == '\r' && !l.feeds:
+		l.rest = l.rest[1:]
 		return true, false
 	}
 	return false, false

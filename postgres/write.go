@@ -21,6 +21,9 @@ var refusedStates = map[juno.Code]string{
 	juno.CodeAccount: "23503", juno.CodeCurrency: "23503", juno.CodeExists: "23505",
 	juno.CodeReserved: "42939", juno.CodeAuth: "42501", juno.CodeKey: "28000",
 	juno.CodeSyntax: "42601", juno.CodeLanguage: "0A000", juno.CodeSize: "54000",
+	juno.CodeBalance: "23514", juno.CodeCeiling: "23514", juno.CodePeriod: "23514",
+	juno.CodeReference: "23505", juno.CodeReversed: "23505", juno.CodeStatus: "55000",
+	juno.CodeName: "42602", juno.CodeConflict: "40001",
 }
 
 // mayWrite refuses to write for who only reads.

@@ -64,7 +64,7 @@ func (t *tally) refusals() int {
 // bulk runs `batch test:N` or `many test:N`.
 func (s *session) bulk(ctx context.Context, u unit) error {
 	b := u.bulk
-	if err := s.misread(b.text); err != nil {
+	if err := s.misread(b.text, u.line); err != nil {
 		return err
 	}
 	how, label, mode := "individually", "many", juno.Single
@@ -119,10 +119,11 @@ func (s *session) tellTally(t *tally, elapsed time.Duration) error {
 	perSecond := rate(int64(t.ok+t.refusals()), elapsed)
 	if !s.format.forPeople() {
 		rows := table("commands", "ok", "refused", "unknown", "failed", "first_index", "last_index",
-			"milliseconds", "per_second")
+			"milliseconds", "per_second", "replayed")
 		rows.Add(integerValue(t.sent), integerValue(t.ok), integerValue(t.refusals()),
 			integerValue(t.unknown), integerValue(t.failed), indexOrNull(t.first),
-			indexOrNull(t.last), integerValue(elapsed.Milliseconds()), integerValue(perSecond))
+			indexOrNull(t.last), integerValue(elapsed.Milliseconds()), integerValue(perSecond),
+			integerValue(t.replayed))
 		return s.answer(rows)
 	}
 	out, err := s.output()

@@ -14,7 +14,7 @@ import (
 
 // command sends one ledger command and prints what became of it.
 func (s *session) command(ctx context.Context, u unit) error {
-	if err := s.misread(u.text); err != nil {
+	if err := s.misread(u.text, u.line); err != nil {
 		return err
 	}
 	if s.ledger.Identity().Client == "" && reads(u.text) {
@@ -54,11 +54,15 @@ func (s *session) command(ctx context.Context, u unit) error {
 	return nil
 }
 
-// misread refuses a command that no ledger can read, before it is signed.
-func (s *session) misread(text string) error {
+// misread refuses a command that no ledger can read, before it is signed. It begins at a line of
+// the input, while the positions in a message count from the beginning of the command.
+func (s *session) misread(text string, line int) error {
 	result := s.ledger.Misread(text)
 	if result == nil {
 		return nil
+	}
+	if s.source != "" && line > 1 && juno.CommandLanguage(text) == juno.LanguageJournal {
+		result.Message += fmt.Sprintf(" (the command begins at line %d of %s)", line, s.source)
 	}
 	if err := s.tell(&juno.Outcome{Result: *result}, 0); err != nil {
 		return err

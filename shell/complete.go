@@ -102,6 +102,12 @@ var verbs = []verb{
 	{"CreateCurrency ", "CreateCurrency USD 2", "a new currency, with 2 decimal places"},
 	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD takes it back"},
 	{"transfer(", "transfer(alice->bob, 12.50 USD)", "move money; a->b->c is a route"},
+	{"Open ", `Open "bank" kind asset`, "also owner, floor, ceiling, tag"},
+	{"Post ", `Post debit "a" 5 USD, credit …`, "a journal entry; before it ref, date, memo, tag"},
+	{"Reverse ", `Reverse "inv-17"`, "undo the entry with this reference, once"},
+	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, floor, ceiling, tag"},
+	{"CloseBooks ", "CloseBooks 2026-01-31", "refuse entries dated on or before that day"},
+	{"Group ", `Group { Open "a"; Post … }`, "several of these five, all or none"},
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a program, on as many lines as it takes"},
 	{"ObserveAccount ", "ObserveAccount alice", "its balances, as an entry of the log"},
 	{"ObserveAccounts", "ObserveAccounts", "likewise of all accounts"},
@@ -132,6 +138,8 @@ func (c *completer) complete(earlier, text string) completion {
 	switch {
 	case strings.HasPrefix(text, `\`):
 		return c.backslash(text)
+	case isJournal(earlier + "\n" + text):
+		return c.journal(earlier+"\n"+text, len(earlier)+1)
 	case strings.HasPrefix(earlier+text, "("):
 		return c.program(text)
 	case earlier == "" && !strings.ContainsAny(text, " \n(;:"):
@@ -281,9 +289,11 @@ func (c *completer) sql(text string, skip int) completion {
 func insertions() []string {
 	var all []string
 	for table, columns := range juno.WrittenTables { // order: choose sorts
-		names := make([]string, len(columns))
-		for i, c := range columns {
-			names[i] = c.Name
+		var names []string
+		for _, c := range columns {
+			if !c.Optional || c.Name == "memo" {
+				names = append(names, c.Name)
+			}
 		}
 		all = append(all, table+" ("+strings.Join(names, ", ")+") VALUES (")
 	}

@@ -140,6 +140,9 @@ func (s *session) why(ctx context.Context, args []string) error {
 	if err == nil && !found {
 		text = none
 	}
+	if found {
+		text += advice(text)
+	}
 	if err != nil {
 		return err
 	}

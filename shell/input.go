@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 // statementBytesMax bounds what is collected until a statement is complete; the SQL engine takes
@@ -49,13 +50,14 @@ type assembler struct {
 	pending string // what is not complete yet
 	begins  int    // line where pending begins
 	program bool   // pending is a ledger command
+	journal bool   // and that is a journal command
 }
 
 // open says whether more lines are needed.
 func (a *assembler) open() bool { return a.pending != "" }
 
 // clear forgets what is not complete.
-func (a *assembler) clear() { a.pending, a.program = "", false }
+func (a *assembler) clear() { a.pending, a.program, a.journal = "", false, false }
 
 // add takes one line, without its end, and returns what is complete now.
 func (a *assembler) add(line string) ([]unit, error) {
@@ -95,7 +97,7 @@ func (a *assembler) end() ([]unit, error) {
 	if a.pending == "" {
 		return nil, nil
 	}
-	text, program := a.pending, a.program
+	text, program := a.pending, a.program && !a.journal
 	a.clear()
 	if program { // the ledger says what is missing
 		return []unit{{kind: unitCommand, text: withoutHabit(text), line: a.begins}}, nil
@@ -129,15 +131,20 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 	u := unit{line: a.begins}
 	switch {
 	case text[0] == ';':
-		return nil, len(line) - len(afterSemicolons(line)), nil
+		return nil, len(line) - len(a.afterSemicolons(line)), nil
 	case strings.HasPrefix(text, `\`):
 		u.kind, u.text = unitBackslash, strings.TrimSpace(line[1:])
 	case isBulk(line):
 		b, err := parseBulk(strings.TrimSpace(line))
+		if err == nil {
+			err = checkComments(b.text)
+		}
 		if err != nil {
 			return nil, 0, err
 		}
 		u.kind, u.text, u.bulk = unitBulk, line, b
+	case a.reader.Detect(line).Language == juno.LanguageJournal:
+		return a.journalCommand(text, more)
 	case a.reader.Detect(line).Command:
 		return a.command(line, more)
 	case !beginsSQL(text):
@@ -150,9 +157,9 @@ func (a *assembler) first(text string, more bool) ([]unit, int, error) {
 
 // afterSemicolons returns the SQL after semicolons that end nothing. Anything else after them is
 // a comment of a program, which needs no place in the ledger.
-func afterSemicolons(line string) string {
+func (a *assembler) afterSemicolons(line string) string {
 	rest := strings.TrimLeft(line, "; \t")
-	if rest == "" || !beginsSQL(rest) {
+	if rest == "" || !beginsSQL(rest) || a.reader.Detect(rest).Command {
 		return ""
 	}
 	return rest
@@ -179,6 +186,9 @@ func (a *assembler) statements(text string, more bool) (units []unit, n int, err
 // command takes the ledger command in a line. If it is a program with an open bracket, it waits in
 // a.pending for the lines that belong to it.
 func (a *assembler) command(line string, more bool) ([]unit, int, error) {
+	if err := checkComments(line); err != nil {
+		return nil, 0, err
+	}
 	if more && a.reader.Detect(line).Open {
 		a.pending, a.program = line, true
 		return nil, 0, nil
@@ -190,6 +200,22 @@ func (a *assembler) command(line string, more bool) ([]unit, int, error) {
 	return []unit{{kind: unitCommand, text: body, line: a.begins}}, len(line), nil
 }
 
+// journalCommand takes the journal command that a text begins with, and the semicolons after it.
+// If it is not complete, it waits in a.pending.
+func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) {
+	c, ok := syntax.Cut(text)
+	switch {
+	case ok && c.Open && more:
+		a.pending, a.program, a.journal = text, true, true
+		return nil, 0, nil
+	case !ok || juno.CommandLanguage(c.Text) != juno.LanguageJournal: // it would be a memo
+		return nil, 0, fmt.Errorf("the command from line %d is not complete before its %s",
+			a.begins, juno.CodeMark)
+	}
+	rest := strings.TrimLeft(text[c.End:], "; \t")
+	return []unit{{kind: unitCommand, text: c.Text, line: a.begins}}, len(text) - len(rest), nil
+}
+
 // goOn adds a line to the program in a.pending, all of whose lines left a bracket open.
 func (a *assembler) goOn(line string) ([]unit, error) {
 	text := a.pending + "\n" + line
@@ -197,6 +223,10 @@ func (a *assembler) goOn(line string) ([]unit, error) {
 		a.clear()
 		return nil, fmt.Errorf("program from line %d is longer than %d bytes",
 			a.begins, juno.CommandTextBytesMax)
+	}
+	if a.journal {
+		a.clear()
+		return a.take(text, true)
 	}
 	if a.reader.Detect(text).Open {
 		a.pending = text
@@ -295,14 +325,52 @@ func parseBulk(line string) (bulk, error) {
 
 // lines reads lines of a file or a pipe.
 type lines struct {
-	r *bufio.Reader
+	r     *bufio.Reader
+	begun bool
+	// returns is set if the first line ends with a lone CR. Then every CR ends a line, and queued
+	// are the lines that were read with the last one.
+	returns bool
+	queued  []string
 }
 
-func newLines(r io.Reader) *lines { return &lines{bufio.NewReaderSize(r, 64<<10)} }
+func newLines(r io.Reader) *lines { return &lines{r: bufio.NewReaderSize(r, 64<<10)} }
 
 // next returns the next line without its end, or io.EOF. A line that is too long or no UTF-8 is
 // an error: whatever it is, it is no text for a ledger.
 func (l *lines) next() (string, error) {
+	if len(l.queued) == 0 {
+		line, err := l.toLineFeed()
+		if !l.begun {
+			l.begun, l.returns = true, endsWithReturn(line)
+		}
+		if err != nil || !l.returns {
+			return line, err
+		}
+		l.queued = strings.Split(strings.TrimSuffix(line, "\r"), "\r")
+	}
+	line := l.queued[0]
+	l.queued = l.queued[1:]
+	return line, nil
+}
+
+// endsWithReturn reports whether a lone CR ends the first line of a text: one in quotes is data.
+func endsWithReturn(text string) bool {
+	line, _, found := strings.Cut(strings.TrimSuffix(text, "\r"), "\r")
+	var quote rune
+	for i, c := range line {
+		switch {
+		case quote == 0 && (c == ';' || strings.HasPrefix(line[i:], "--")):
+			return found // what follows may be a comment, with any quotes
+		case quote == 0 && (c == '\'' || c == '"'):
+			quote = c
+		case c == quote:
+			quote = 0
+		}
+	}
+	return found && quote == 0
+}
+
+func (l *lines) toLineFeed() (string, error) {
 	var long []byte
 	for {
 		part, err := l.r.ReadSlice('\n')
@@ -314,6 +382,8 @@ func (l *lines) next() (string, error) {
 			continue
 		case err != nil && (len(long) == 0 || !errors.Is(err, io.EOF)):
 			return "", err
+		case slices.Contains(long, 0):
+			return "", errors.New("the text has zero bytes, as UTF-16 has: save it as UTF-8")
 		case !utf8.Valid(long):
 			return "", fmt.Errorf("the text is not UTF-8: %.40q", long)
 		}

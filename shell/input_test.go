@@ -108,6 +108,9 @@ func TestLines(t *testing.T) {
 		{"last line without an end", "a\nb", "a|b|EOF"},
 		{"empty lines", "\n\na\n", "||a|EOF"},
 		{"no UTF-8", "a\n\xff\n", "a|the text is not UTF-8: \"\\xff\\n\""},
+		{"CR", "-- it's\ra\r\rb\r\nc", "-- it's|a||b|c|EOF"},
+		{"CR in a string", "SELECT 'a\rb'\nc\rd", "SELECT 'a\rb'|c\rd|EOF"},
+		{"UTF-16", ";\x00\n\x00", "the text has zero bytes, as UTF-16 has: save it as UTF-8"},
 		{"too long", long, "a line is longer than 1048576 bytes"},
 	} {
 		l := newLines(strings.NewReader(c.text))

@@ -124,7 +124,12 @@ func (s *session) tellInserted(
 
 // entries names those that hold the commands of one statement.
 func entries(outcomes []juno.Outcome) string {
-	first, last := outcomes[0].Index, outcomes[len(outcomes)-1].Index
+	first, last := outcomes[0].Index, outcomes[0].Index
+	for i := range outcomes { // a replay names an earlier entry
+		if index := outcomes[i].Index; index != 0 {
+			first, last = min(first, index), max(last, index)
+		}
+	}
 	if first == last {
 		return fmt.Sprintf("entry %d", first)
 	}

@@ -307,7 +307,7 @@ def read_genesis(r):
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
     if g.version == 2:
-        want(r.number(1) in (1, 2), "contracts of a version that this program does not know")
+        want(r.number(1) in (1, 2, 3), "a rules version that this program does not know")
     g.ledger = sha256(b"juno1/genesis", r.data)
     want(g.membership.epoch == 0, "a genesis of a later epoch")
     want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
@@ -979,10 +979,44 @@ class Ledger:
             time.sleep(1)
 
 
-def language_of(text):
-    """Returns the number of the language that a command is written in."""
-    verb = re.match(r"[ \t\r\n]*(transfer\()?([A-Z][A-Za-z]+)?", text)
-    return 1 if verb[1] else 0 if verb[2] else 2
+MARK = "##CODE"
+ADMIN_VERB = re.compile(
+    r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
+    r"|EnableContracts)([ \t\r\n]|\Z)"
+)
+JOURNAL_VERB = re.compile(r'(Open|Post|Reverse|SetAccount|CloseBooks|Group)([ \t\r\n"{]|\Z)')
+# A string, a comment, or the beginning of a Hoplite primitive, which is the group.
+PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
+
+
+def language_of(text: str) -> int:
+    """Returns the number of the language to sign a command with (docs/RECEIPTS.md)."""
+    text = text.lstrip(" \t\r\n")
+    marked = MARK in text
+    if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
+        return 3
+    if marked and text[0] in "(;" and marks_are_text(text, program=True):
+        return 2
+    if ADMIN_VERB.match(text):
+        return 0
+    return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def marks_are_text(text: str, program: bool) -> bool:
+    """Says whether every MARK is in a string or a comment, and all strings and parentheses are
+    closed. Outside parentheses only a program has comments."""
+    depth, quoted, comment, escaped = 0, False, False, False
+    for i, c in enumerate(text):
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        elif c == "\\" or text.startswith(MARK, i):
+            return False
+        else:
+            quoted, comment = c == '"', c == ";" and (program or depth > 0)
+            depth += (c == "(") - (c == ")")
+    return not quoted and depth == 0
 
 
 def read_key(path):

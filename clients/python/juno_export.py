@@ -91,8 +91,12 @@ def read_epoch_record(r):
 
 
 def read_mode_change(r):
-    r.version(1)
-    change = Thing(halted=r.number(1, 1), nonce=r.uvarint())
+    if r.version(1, 2) == 2:  # an upgrade, which ends a halt as a resume does
+        want(r.number(1) == 3, "an upgrade to a rules version that this program does not know")
+        halted = 0
+    else:
+        halted = r.number(1, 1)
+    change = Thing(halted=halted, nonce=r.uvarint())
     r.text(1024)  # why
     change.body, change.approvals = r.since(0), juno.read_approvals(r, 100)
     return change

@@ -215,7 +215,7 @@ func (r *repl) answer(ctx context.Context, text string) bool {
 // forShell reports whether a text is one of the other languages that juno shell knows.
 func forShell(text string) bool {
 	word, _, _ := strings.Cut(strings.ToUpper(strings.TrimSpace(text)), " ")
-	return !strings.HasPrefix(word, "(") && juno.DetectLanguage(text) != juno.LanguageHopper ||
+	return !strings.HasPrefix(word, "(") && juno.CommandLanguage(text) != juno.LanguageHopper ||
 		slices.Contains([]string{"SELECT", "EXPLAIN", "WITH", "VALUES"}, word) ||
 		strings.HasPrefix(word, `\`)
 }

@@ -41,7 +41,8 @@ type logRow struct {
 	Key     string         `json:"key_id,omitempty"`
 	Request juno.RequestID `json:"request_id,omitempty"`
 	Text    string         `json:"body,omitempty"`
-	Payload string         `json:"payload,omitempty"` // of what is no command
+	Payload string         `json:"payload,omitempty"`       // of what is no command
+	Rules   uint8          `json:"rules_version,omitempty"` // of an upgrade
 }
 
 func setupLog(set *flag.FlagSet) cli.Action {
@@ -136,6 +137,11 @@ func toLogRow(e *juno.Chained) logRow {
 	}
 	if e.Type != juno.EntryCommand {
 		row.Payload = hex.EncodeToString(e.Payload)
+		if e.Type == juno.EntryMode {
+			if change, err := juno.ParseModeChange(e.Payload); err == nil {
+				row.Rules = change.Rules
+			}
+		}
 		return row
 	}
 	if command, err := juno.ParseCommand(e.Payload); err == nil {
@@ -149,6 +155,9 @@ func printEntry(w io.Writer, e *juno.Chained) error {
 	what := fmt.Sprintf("%d bytes", len(e.Payload))
 	if e.Type == juno.EntryCommand {
 		what = fmt.Sprintf("%s#%d %q", row.Key, row.Request, row.Text)
+	}
+	if row.Rules != 0 {
+		what = fmt.Sprintf("upgrade to rules version %d", row.Rules)
 	}
 	_, err := fmt.Fprintf(w, "%8d  %s  %s  %-10s  %s  %s\n", e.Index, row.Time, row.Term, row.Kind,
 		e.Hash.Short(), what)

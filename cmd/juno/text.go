@@ -8,6 +8,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/journal"
+	"juno/internal/syntax"
 	"juno/shell"
 )
 
@@ -31,26 +32,79 @@ func (languages) Detect(text string) shell.Detection {
 		word = text[:i]
 	}
 	word = strings.ToLower(word)
-	if word == "call" && strings.Contains(text, juno.CodeMark) {
-		word = "" // a memo may begin so
-	}
-	if sqlWords[word] || strings.HasPrefix(text, "--") ||
+	if sqlWords[word] && !isMemo(word, text) || strings.HasPrefix(text, "--") ||
 		strings.HasPrefix(text, "/*") {
 		return shell.Detection{}
 	}
 	language := juno.CommandLanguage(text)
+	if c, ok := syntax.Cut(text); ok && (language == juno.LanguageJournal || beginsJournal(c)) {
+		return shell.Detection{Command: true, Language: juno.LanguageJournal, Open: c.Open}
+	}
+	if isOpenProgram(text) {
+		return shell.Detection{Command: true, Language: juno.LanguageHopper, Open: true}
+	}
 	program := language == juno.LanguageHopper
 	if program && !strings.HasPrefix(text, "(") && !strings.HasPrefix(text, ";") {
 		return shell.Detection{}
 	}
-	return shell.Detection{Command: true, Language: language, Open: openBrackets(text) > 0}
+	open := openBrackets(language, text) > 0
+	return shell.Detection{Command: true, Language: language, Open: open}
+}
+
+// isMemo reports whether a text that begins with a word of SQL is a command with a memo: its mark
+// is part of the first statement, and in no string or comment of it.
+func isMemo(word, text string) bool {
+	memo, _, marked := strings.Cut(text, juno.CodeMark)
+	switch {
+	case !marked:
+		return false
+	case word != "call":
+		return statementsEnded(memo) == 1
+	case statementsEnded(memo) > 0:
+		return true
+	}
+	// "Call Ann's bank": the apostrophe opens no string, since nothing closes it.
+	_, journal := syntax.Cut(strings.TrimLeft(text[len(word):], juno.Blanks))
+	return !journal && statementsEnded(text+"\n") == 0
+}
+
+// statementsEnded returns how many statements a semicolon after the text would leave complete; 0 if
+// it would be in a string or a comment.
+func statementsEnded(text string) int {
+	all := sql.Split(text + ";x")
+	if last := len(all) - 1; last > 0 && all[last].Offset == len(text)+1 {
+		return last
+	}
+	return 0
+}
+
+// beginsJournal reports whether what precedes a mark in a comment, or in the next statement, is a
+// journal command or the beginning of one, and so no memo.
+func beginsJournal(c syntax.Command) bool {
+	_, err := journal.Parse(c.Text)
+	return err == nil || c.Open && strings.ContainsAny(c.Text, `"{(`) &&
+		(err.Offset == len(c.Text) || c.Text[err.Offset] == '(')
+}
+
+// isOpenProgram reports whether a text is the beginning of a program with a mark in a comment or a
+// closed string. Sent as it is, it would be a memo and a command.
+func isOpenProgram(text string) bool {
+	before, _, marked := strings.Cut(text, juno.CodeMark)
+	return marked && strings.HasPrefix(text, "(") && hopper.Unclosed(text) > 0 &&
+		!endsInCode(before) && endsInCode(text+"\n")
+}
+
+// endsInCode reports whether the end of a program's text is in neither a string nor a comment.
+func endsInCode(text string) bool {
+	text = strings.Repeat("(", strings.Count(text, ")")+strings.Count(text, "}")) + text
+	return hopper.Unclosed(text+"(") > hopper.Unclosed(text)
 }
 
 func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
 
 // openBrackets counts brackets that are not closed, of a program; other commands are one line.
-func openBrackets(text string) int {
-	if _, program, ok := strings.Cut(text, juno.CodeMark); ok {
+func openBrackets(language juno.Language, text string) int {
+	if _, program, ok := strings.Cut(text, juno.CodeMark); ok && language != juno.LanguageHopper {
 		text = program
 	}
 	if !strings.HasPrefix(strings.TrimLeft(text, juno.Blanks), "(") {
@@ -64,10 +118,24 @@ func openBrackets(text string) int {
 func (languages) Misread(text string) *juno.Result {
 	language := juno.CommandLanguage(text)
 	if language == juno.LanguageJournal {
-		if _, err := journal.Parse(text); err != nil && err.Code == juno.CodeSyntax {
+		if _, err := journal.Parse(text); err != nil {
 			return &juno.Result{Status: juno.StatusRefused, Code: err.Code, Message: err.Error()}
 		}
 		return nil
+	}
+	memo, program, marked := strings.Cut(text, juno.CodeMark)
+	if marked && language == juno.LanguageHoplite {
+		if strings.HasPrefix(memo, "(") && !endsInCode(memo) && endsInCode(memo+"\n") {
+			// The ledger would take the program for a memo, and run its comment.
+			return &juno.Result{
+				Status: juno.StatusRefused, Code: juno.CodeSyntax,
+				Message: "the parentheses do not match, and a comment has " + juno.CodeMark,
+			}
+		}
+		if strings.HasPrefix(strings.TrimLeft(program, juno.Blanks), "(") &&
+			juno.CommandLanguage(program) == juno.LanguageHopper {
+			return nil // the interpreter reads it
+		}
 	}
 	_, refusal := state.Parse(language, text)
 	if refusal == nil || refusal.Code != juno.CodeSyntax {

@@ -1,6 +1,10 @@
 package sql
 
-import "strings"
+import (
+	"strings"
+
+	"juno/internal/syntax"
+)
 
 // tokenKind says what a token is; the lexer follows SQLite's own tokenizer, so that both always
 // agree where a string or a comment ends.
@@ -16,6 +20,7 @@ const (
 	tokenDecimal                  // 12.5, 1e3
 	tokenSymbol                   // an operator or a bracket
 	tokenParam                    // ?, ?1, $1, :name, @name, $name
+	tokenCommand                  // a whole journal command after CALL, which has quotes of its own
 	tokenBad                      // a character that starts nothing, or an open string
 )
 
@@ -33,6 +38,7 @@ type lexer struct {
 	openComment bool
 	// calls lets words go on as the names of contracts' functions do: open-fund!, payable?
 	calls bool
+	call  syntax.Call
 }
 
 func isSpace(c byte) bool {
@@ -94,11 +100,18 @@ func (l *lexer) next() token {
 		return token{tokenEnd, len(l.text), len(l.text)}
 	}
 	kind := l.scan()
+	l.call.Next(l.text[start:l.pos])
 	return token{kind, start, l.pos}
 }
 
 // scan moves past one token and returns its kind.
 func (l *lexer) scan() tokenKind {
+	if l.call.Expected() {
+		if c, ok := syntax.Cut(l.text[l.pos:]); ok {
+			l.pos += len(c.Text)
+			return tokenCommand
+		}
+	}
 	c := l.at(0)
 	switch {
 	case c == '\'':

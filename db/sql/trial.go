@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 
 	lite "modernc.org/sqlite/lib"
 )
@@ -70,6 +71,9 @@ func explainCall(text string) string {
 	command, clients, ok := juno.CutTrial(text)
 	if !ok {
 		return text
+	}
+	if c, ok := syntax.Cut(command); ok && c.End == len(command) {
+		command = c.Text // without comments
 	}
 	quote := func(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
 	return "SELECT what, item, before, after FROM trial WHERE command = " + quote(command) +

@@ -153,6 +153,12 @@ func (p *writeParser) columnList() {
 			fail(p.columns[0].start, "", "%s is missing among the columns", c.Name)
 		}
 	}
+	named := p.write.Columns
+	if i := slices.Index(named, "currency"); i >= 0 && p.write.Into == "accounts" &&
+		!slices.Contains(named, "floor") && !slices.Contains(named, "ceiling") {
+		fail(p.columns[i].start, "an account can hold every currency",
+			"currency of accounts cannot be written without floor or ceiling")
+	}
 }
 
 // returning reads the columns of the answer, after RETURNING.

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/journal"
+	"juno/internal/syntax"
 )
 
 // A CALL is written in one of two ways:
@@ -32,8 +34,32 @@ func calledCommand(text string) (command string, ok bool) {
 		return "", false
 	}
 	command = strings.Trim(text[l.pos:], ";"+juno.Blanks)
+	if t := l.next(); t.kind == tokenCommand {
+		c, _ := syntax.Cut(text[t.start:])
+		checkJournal(c.Text, t.start)
+		for t = l.next(); t.kind != tokenEnd; t = l.next() {
+			if text[t.start:t.end] != ";" {
+				fail(t.start, "Group { …; … } makes one command of several",
+					"syntax error near %.60q", text[t.start:t.end])
+			}
+		}
+		return c.Text, true
+	}
 	return command, strings.HasPrefix(command, "(") ||
 		command != "" && juno.CommandLanguage(command) != juno.LanguageHopper
+}
+
+// checkJournal refuses a journal command that does not parse. It begins at offset start.
+func checkJournal(command string, start int) {
+	_, err := journal.Parse(command)
+	if err == nil || err.Code != juno.CodeSyntax { // the ledger refuses the others, with their code
+		return
+	}
+	hint := ""
+	if rest := command[err.Offset:]; rest != "" && strings.IndexByte("$?:'", rest[0]) >= 0 {
+		hint = "a command takes texts in double quotes, and no parameters; INSERT takes them"
+	}
+	fail(start+err.Offset, hint, "syntax error: %s", err.Cause)
 }
 
 // calls reads CALL name(arguments).

@@ -2,9 +2,9 @@ package journal
 
 import (
 	"strconv"
-	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 // String returns the canonical text of the command. Texts are quoted, so no value is read as
@@ -72,13 +72,13 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		if p.Debit {
 			side = " debit "
 		}
-		b = appendAmount(appendQuoted(append(b, side...), p.Account), p.Amount, p.Currency)
+		b = appendAmount(syntax.AppendQuoted(append(b, side...), p.Account), p.Amount, p.Currency)
 	}
 	return b
 }
 
 func (s *Settings) appendText(b []byte) []byte {
-	b = appendClause(appendQuoted(append(b, ' '), s.Name), " owner ", s.Owner)
+	b = appendClause(syntax.AppendQuoted(append(b, ' '), s.Name), " owner ", s.Owner)
 	if s.Status != 0 {
 		b = append(b, " status "+s.Status.String()...)
 	}
@@ -108,12 +108,13 @@ func appendClause(b []byte, keyword, text string) []byte {
 	if text == "" {
 		return b
 	}
-	return appendQuoted(append(b, keyword...), text)
+	return syntax.AppendQuoted(append(b, keyword...), text)
 }
 
 func appendTags(b []byte, tags []Tag) []byte {
 	for _, t := range tags {
-		b = appendQuoted(append(appendQuoted(append(b, " tag "...), t.Key), ' '), t.Value)
+		b = syntax.AppendQuoted(append(b, " tag "...), t.Key)
+		b = syntax.AppendQuoted(append(b, ' '), t.Value)
 	}
 	return b
 }
@@ -123,21 +124,4 @@ func appendAmount(b []byte, a juno.Amount, currency string) []byte {
 }
 
 // Quote returns a text as commands take it: on one line, and without juno.CodeMark.
-func Quote(text string) string { return string(appendQuoted(nil, text)) }
-
-func appendQuoted(b []byte, text string) []byte {
-	b = append(b, '"')
-	for i := range len(text) {
-		switch c := text[i]; {
-		case c == '"' || c == '\\':
-			b = append(b, '\\', c)
-		case c == '\n':
-			b = append(b, `\n`...)
-		case c < ' ' || c == '#' && strings.HasPrefix(text[i:], juno.CodeMark):
-			b = append(strconv.AppendUint(append(b, `\u{`...), uint64(c), 16), '}')
-		default:
-			b = append(b, c)
-		}
-	}
-	return append(b, '"')
-}
+func Quote(text string) string { return syntax.Quote(text) }

@@ -14,6 +14,7 @@ import (
 type Error struct {
 	Code         juno.Code
 	Line, Column int // from 1; the column counts characters
+	Offset       int // the same place in bytes, from 0
 	Cause        string
 }
 
@@ -38,7 +39,7 @@ func (s *scanner) fail(code juno.Code, format string, args ...any) {
 	}
 	before := s.text[:s.token]
 	s.err = &Error{
-		Code: code, Line: strings.Count(before, "\n") + 1,
+		Code: code, Offset: s.token, Line: strings.Count(before, "\n") + 1,
 		Column: utf8.RuneCountInString(before[strings.LastIndexByte(before, '\n')+1:]) + 1,
 		Cause:  fmt.Sprintf(format, args...),
 	}

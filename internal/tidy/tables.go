@@ -13,7 +13,7 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
 // package is.
 var arrows = map[string]string{
-	".":               "",
+	".":               "internal/syntax",
 	"vfs":             "",
 	"internal/tidy":   "",
 	"internal/ports":  "",
@@ -33,11 +33,12 @@ var arrows = map[string]string{
 	"internal/rules2":          "",
 	"internal/iso4217":         "",
 	"internal/lookalike":       "",
+	"internal/syntax":          "",
 	"internal/replay":          ".",
-	"internal/journal":         ". db/hopper internal/replay",
+	"internal/journal":         ". db/hopper internal/replay internal/syntax",
 	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
 	"db/internal/books":        ". internal/journal",
-	"db/sql":                   ". db/internal/books internal/heap internal/journal",
+	"db/sql":                   ". db/internal/books internal/heap internal/journal internal/syntax",
 	"internal/heap":            "",
 	"db/audit":                 ". db/state verify",
 	"verify":                   ".",
@@ -56,7 +57,7 @@ var arrows = map[string]string{
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/replay verify",
 	"cluster/sim":        ". cluster/consensus contracts db/hopper db/state wal vfs",
-	"shell":              ".",
+	"shell":              ". internal/syntax",
 	"gateway":            ". internal/replay gateway/explorer",
 	"gateway/explorer":   ".",
 	"feed":               ". vfs",
@@ -64,7 +65,7 @@ var arrows = map[string]string{
 	"dataset":            ". objects verify",
 	"archive":            ". objects snapshot",
 	"postgres":           ". postgres/catalog postgres/dialect",
-	"postgres/dialect":   ". postgres/system",
+	"postgres/dialect":   ". postgres/system internal/syntax",
 	"postgres/catalog":   ". postgres/system internal/heap",
 	"postgres/system":    "",
 	"postgres/reference": "", // for tests
@@ -121,7 +122,7 @@ var testArrows = map[string]string{
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/replay`)
+	internal/replay internal/syntax`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

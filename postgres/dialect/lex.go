@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 // tokenKind says what a token is. The lexer follows that of PostgreSQL, so that client and server
@@ -21,6 +22,7 @@ const (
 	tokenParam                     // $1
 	tokenOperator                  // +, ||, ~*, ::
 	tokenSymbol                    // ( ) [ ] , ; : .
+	tokenCommand                   // a whole journal command after CALL, without comments
 )
 
 // token is one word of a statement, client[start:end].
@@ -43,6 +45,7 @@ type lexer struct {
 	faultAt int
 	// Up to signsEnd there are operators, and from signs on each is a + or a -. See operators.
 	signs, signsEnd int
+	call            syntax.Call
 }
 
 func isSpace(c byte) bool {
@@ -129,6 +132,7 @@ func (l *lexer) next() token {
 	switch {
 	case l.pos >= len(l.text):
 		t.start = len(l.text)
+	case l.command(&t):
 	case c == '\'':
 		t.kind, t.text = tokenString, l.strings(false)
 	case c == '"':
@@ -163,7 +167,21 @@ func (l *lexer) next() token {
 		}
 	}
 	t.end = l.pos
+	l.call.Next(l.text[t.start:t.end])
 	return t
+}
+
+// command reads a journal command into t, if one comes next. Its quotes are not PostgreSQL's.
+func (l *lexer) command(t *token) bool {
+	if !l.call.Expected() {
+		return false
+	}
+	c, ok := syntax.Cut(l.text[l.pos:])
+	if ok {
+		t.kind, t.text = tokenCommand, c.Text
+		l.pos += len(c.Text)
+	}
+	return ok
 }
 
 // lower folds a word as PostgreSQL does: letters of ASCII only.

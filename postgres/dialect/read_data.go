@@ -50,8 +50,14 @@ func (p *parser) insert(s *Statement) {
 // Only parameters and strings are PostgreSQL's.
 func (p *parser) callCommand(s *Statement) {
 	s.Verb, s.Tag = Call, "CALL"
-	w := &writer{}
 	after := p.peek().start
+	if t := p.peekAt(1); t.kind == tokenCommand { // every byte keeps its place
+		p.pos += 2
+		s.Text = "CALL" + strings.Repeat(" ", t.start-after-len("CALL")) + t.text
+		s.places, s.verbatim = []place{{0, after}}, true
+		return
+	}
+	w := &writer{}
 	for p.peek().kind != tokenEnd && !p.isSymbol(0, ";") {
 		t := p.take()
 		if space := p.text[after:t.start]; strings.ContainsAny(space, "-/") {

@@ -7,7 +7,8 @@
 export { Refused, whole, type Hex } from "./bytes.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
+export { languageOf } from "./language.ts";
 export { Ledger, Problem, Unavailable, Unknown } from "./ledger.ts";
-export type { Entry, Options, Outcome } from "./ledger.ts";
+export type { Entry, JournalEntry, Options, Outcome } from "./ledger.ts";
 export { verify } from "./receipt.ts";
 export { goodSignature, readKey, type Key } from "./signatures.ts";

@@ -2,6 +2,7 @@
 
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
 import { readGenesis } from "./formats.ts";
+import { languageOf } from "./language.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 
 /** What a gateway says instead of an answer. */
@@ -49,6 +50,16 @@ export interface Entry {
   prev_hash: Hex;
   payload_hash: Hex;
   command?: { status: string; client?: string; text?: string; code?: string; result?: string };
+  journal?: JournalEntry[]; // what a journal command posted
+}
+
+export interface JournalEntry {
+  reference?: string;
+  date: string;
+  memo?: string;
+  tags?: Record<string, string>;
+  reverses?: string;
+  postings: { account: string; side: "debit" | "credit"; amount: string; currency: string }[];
 }
 
 const pause = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
@@ -164,10 +175,4 @@ async function* lines(body: ReadableStream<Uint8Array>): AsyncGenerator<string> 
   } finally {
     await reader.cancel();
   }
-}
-
-/** Returns the number of the language that a command is written in. */
-function languageOf(text: string): number {
-  if (/^\s*transfer\(/.test(text)) return 1;
-  return /^\s*[A-Z][A-Za-z]/.test(text) ? 0 : 2;
 }

@@ -1,0 +1,68 @@
+package gateway
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"juno"
+	"juno/db/sql"
+)
+
+// outcomeOf returns the outcome that a request is answered with.
+func (s *site) outcomeOf(method, path, body string) (o outcome) {
+	s.t.Helper()
+	w := s.ask(method, path, body)
+	if err := json.Unmarshal(w.Body.Bytes(), &o); err != nil || w.Code != http.StatusOK {
+		s.t.Fatalf("%s: status %d, %v: %s", body, w.Code, err, w.Body)
+	}
+	return o
+}
+
+func (s *site) send(field, value string) outcome {
+	s.t.Helper()
+	return s.outcomeOf("POST", "/v1/commands", fmt.Sprintf("{%q:%q}", field, value))
+}
+
+func newSigningSite(t *testing.T) *site {
+	s := newSite(t, Options{})
+	s.Gateway = New(s.ledger, Options{Sign: s.alice, ParseWrite: sql.ParseWrite})
+	return s
+}
+
+func TestRepeatedReference(t *testing.T) {
+	s := newSigningSite(t)
+	const post = `Post ref "r" debit "alice" 1 USD, credit "bob" 1 USD`
+	first := s.send("text", post)
+	if first.Status != statusApplied || first.Replayed {
+		t.Fatalf("%+v", first)
+	}
+	key, err := s.ledger.Directory().ClientKey("alice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	signed := juno.Command{Language: juno.LanguageJournal, Text: post, Request: 100}
+	signed.Sign(key, s.ledger.Genesis().ID())
+	for _, c := range [][2]string{
+		{"command", base64.StdEncoding.EncodeToString(signed.Payload())},
+		{"text", post},
+		{"sql", "CALL " + post},
+		{"sql", "INSERT INTO transfers (source, target, amount, currency, reference) " +
+			"VALUES ('alice', 'bob', 1, 'USD', 'r')"},
+	} {
+		got, want := s.send(c[0], c[1]), first
+		want.Replayed, want.Request = true, got.Request
+		if asked := s.outcomeOf("GET", got.Request, ""); got != want || asked != want {
+			t.Errorf("%s: %+v, and when asked again %+v; want %+v", c[1], got, asked, want)
+		}
+	}
+	other := s.send("text", `Post ref "r" debit "alice" 2 USD, credit "bob" 2 USD`)
+	if other.Status != statusRefused || other.Code != juno.CodeReference {
+		t.Errorf("other content: %+v", other)
+	}
+	if w := s.ask("POST", "/v1/commands", `{"sql":"CALL Post x"}`); w.Code != 400 {
+		t.Errorf("a syntax error: status %d: %s", w.Code, w.Body)
+	}
+}

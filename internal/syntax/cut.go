@@ -1,0 +1,170 @@
+package syntax
+
+import (
+	"slices"
+	"strings"
+)
+
+const blanks = " \t\r\n"
+
+var verbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "Group"}
+
+// Verb returns the first word of a text if it is that of a journal command, and otherwise "".
+func Verb(text string) string {
+	const longest = len("SetAccount")
+	word := text[:min(len(text), longest+1)]
+	if i := strings.IndexAny(word, blanks+`"{`); i >= 0 {
+		word = word[:i]
+	}
+	if !slices.Contains(verbs, word) {
+		return ""
+	}
+	return word
+}
+
+// Command is a journal command that stands among other statements.
+type Command struct {
+	// Text is the command. Its SQL comments are replaced by blanks, so that it has the lines and
+	// offsets of the source, and it ends with its last token.
+	Text string
+	// End is the offset of the semicolon that ends it, or else the length of the source.
+	End int
+	// Open reports that more must follow: a quote, bracket or comment is not closed, the last token
+	// is a comma, or a Post or a Group has no body yet.
+	Open bool
+}
+
+// Cut returns the journal command that a source begins with. It ends at the first semicolon outside
+// quotes, braces and programs. If the source begins with another word, or with a memo that begins
+// with such a verb, ok is false.
+func Cut(source string) (c Command, ok bool) {
+	verb := Verb(source)
+	if verb == "" {
+		return c, false
+	}
+	s := cutter{source: source, bodiless: verb == "Post" || verb == "Group"}
+	for s.at < len(source) && (source[s.at] != ';' || s.braces > 0 || s.parens > 0) {
+		if strings.HasPrefix(source[s.at:], Mark) {
+			return c, false
+		}
+		s.token()
+	}
+	text := []byte(source[:s.last])
+	for _, comment := range s.comments {
+		for i := comment[0]; i < min(comment[1], len(text)); i++ {
+			if text[i] != '\n' {
+				text[i] = ' '
+			}
+		}
+	}
+	open := s.unclosed || s.braces > 0 || s.parens > 0 || s.bodiless || source[s.last-1] == ','
+	c = Command{Text: string(text), End: s.at, Open: open && s.at == len(source)}
+	return c, !s.unclosed || !strings.Contains(c.Text, Mark)
+}
+
+// cutter walks over the tokens of a command.
+type cutter struct {
+	source         string
+	at, last       int // last is the end of the last token
+	braces, parens int
+	unclosed       bool // a quote or a comment
+	bodiless       bool
+	comments       [][2]int
+}
+
+// token moves past one token, blank or comment.
+func (s *cutter) token() {
+	rest := s.source[s.at:]
+	switch c := rest[0]; {
+	case strings.IndexByte(blanks, c) >= 0:
+		s.at++
+		return
+	case s.parens == 0 && strings.HasPrefix(rest, "--"):
+		s.comment(lineLength(rest, "\r\n"))
+		return
+	case s.parens == 0 && strings.HasPrefix(rest, "/*"):
+		if n := strings.Index(rest[2:], "*/"); n >= 0 {
+			s.comment(n + len("/**/"))
+			return
+		}
+		s.at, s.unclosed = len(s.source), true // it stays in the text, which does not parse
+	case s.parens > 0 && c == ';':
+		s.at += lineLength(rest, "\n")
+	case c == '"':
+		s.quoted()
+	case isLetter(c):
+		n := 1
+		for n < len(rest) && isLetter(rest[n]) {
+			n++
+		}
+		word := rest[:n]
+		s.bodiless = s.bodiless && word != "debit" && word != "credit" && word != "run"
+		s.at += n
+	default:
+		s.bracket(c)
+		s.at++
+	}
+	s.last = s.at
+}
+
+func (s *cutter) comment(n int) {
+	s.comments = append(s.comments, [2]int{s.at, s.at + n})
+	s.at += n
+}
+
+func (s *cutter) quoted() {
+	for s.at++; s.at < len(s.source); s.at++ {
+		switch s.source[s.at] {
+		case '\\':
+			s.at++
+		case '"':
+			s.at++
+			return
+		}
+	}
+	s.at, s.unclosed = len(s.source), true
+}
+
+func (s *cutter) bracket(c byte) {
+	switch {
+	case c == '(':
+		s.parens++
+	case c == ')':
+		s.parens = max(s.parens-1, 0)
+	case s.parens > 0:
+	case c == '{':
+		s.braces, s.bodiless = s.braces+1, false
+	case c == '}':
+		s.braces = max(s.braces-1, 0)
+	}
+}
+
+func lineLength(text, ends string) int {
+	if n := strings.IndexAny(text, ends); n >= 0 {
+		return n
+	}
+	return len(text)
+}
+
+func isLetter(c byte) bool { return c|0x20 >= 'a' && c|0x20 <= 'z' }
+
+// Call follows the tokens of SQL, to tell a lexer where a journal command may stand: after CALL or
+// EXPLAIN CALL at the beginning of a statement. The zero Call is at the beginning of one.
+type Call struct{ other, called bool }
+
+// Next takes note of a token, as it is written.
+func (c *Call) Next(token string) {
+	switch {
+	case token == ";":
+		*c = Call{}
+	case c.other:
+		c.called = false
+	case strings.EqualFold(token, "CALL"):
+		*c = Call{other: true, called: true}
+	default:
+		c.other = !strings.EqualFold(token, "EXPLAIN")
+	}
+}
+
+// Expected reports whether a command may come next.
+func (c *Call) Expected() bool { return c.called }

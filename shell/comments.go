@@ -1,0 +1,31 @@
+package shell
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"juno"
+)
+
+// trailingComment finds what reads as a comment after an unquoted name. "flat #3" is a name.
+var trailingComment = regexp.MustCompile(`[ \t](--|/\*|//|#([^0-9]|$))|(--|#)[ \t]`)
+
+// checkComments refuses a command of which a reader would take a part for a comment, while the
+// ledger would take it for a memo or a name.
+func checkComments(command string) error {
+	commented := strings.HasPrefix(command, "#") || strings.HasPrefix(command, "//")
+	if commented && !strings.HasPrefix(command, juno.CodeMark) {
+		return fmt.Errorf("%q looks like a comment, but would run as a command; begin a comment "+
+			"with --, and write such a memo with Post or INSERT", clip(command))
+	}
+	for _, verb := range []string{juno.VerbCreateAccount, juno.VerbObserve} {
+		name, found := strings.CutPrefix(command, verb)
+		if found && strings.TrimLeft(name, " \t") != name && trailingComment.MatchString(name) &&
+			!strings.HasPrefix(strings.TrimLeft(name, " \t"), `"`) {
+			return fmt.Errorf("%q: the comment would become part of the name; put it on a line of "+
+				"its own, after --, or write the name in double quotes", clip(command))
+		}
+	}
+	return nil
+}

@@ -1,0 +1,103 @@
+package shell
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/syntax"
+)
+
+// journalClauses are the keywords of each verb.
+var journalClauses = map[string][]string{
+	"Open":       {"kind", "owner", "floor", "ceiling", "tag"},
+	"SetAccount": {"status", "kind", "floor", "ceiling", "tag"},
+	"Post":       {"ref", "date", "memo", "tag", "debit", "credit", "run"},
+	"Reverse":    {"ref", "date", "memo", "tag"},
+	"Group":      {"ref", "expect", "{"},
+}
+
+var journalStatements = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks"}
+
+// journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
+var journalValues = map[string][]string{
+	"kind":   {"asset", "liability", "equity", "income", "expense"},
+	"status": {"open", "frozen", "closed"},
+	"floor":  {"none"}, "ceiling": {"none"}, "expect": {"unchanged"}, "unchanged": {"since"},
+	",": {"debit", "credit"}, "{": journalStatements, ";": journalStatements,
+	"ref": nil, "date": nil, "memo": nil, "tag": nil, "owner": nil, "since": nil,
+	"Open": nil, "Reverse": nil, "CloseBooks": nil, "}": nil,
+}
+
+// beforeAccount are the tokens that the name of an existing account follows.
+var beforeAccount = []string{"debit", "credit", "SetAccount", "expect"}
+
+// journalToken matches a quoted text, whose closing quote is its submatch, a delimiter, or a word.
+var journalToken = regexp.MustCompile(`(?s)"(?:[^"\\]|\\.?)*("?)|[,;{}]|[^\s",;{}]+`)
+
+// isJournal reports whether a text is a journal command whose verb is complete.
+func isJournal(text string) bool {
+	text = strings.TrimLeft(text, juno.Blanks)
+	_, ok := syntax.Cut(text)
+	return ok && syntax.Verb(text) != text
+}
+
+// journal completes in a journal command; only the part of text from skip on is in the editor.
+func (c *completer) journal(text string, skip int) completion {
+	var tokens []string
+	verb, start := "", len(text)
+	for _, m := range journalToken.FindAllStringSubmatchIndex(text, -1) {
+		token := text[m[0]:m[1]]
+		closed := m[3] > m[2] || strings.Contains(",;{}", token)
+		if m[1] == len(text) && !closed {
+			start = m[0]
+			break
+		}
+		if tokens = append(tokens, token); syntax.Verb(token) != "" {
+			verb = token
+		}
+	}
+	if start < skip || len(tokens) == 0 {
+		return completion{}
+	}
+	word, last := text[start:], tokens[len(tokens)-1]
+	candidates, isValue := journalValues[last]
+	switch {
+	case slices.Contains(beforeAccount, last) && (last != "expect" || strings.HasPrefix(word, `"`)):
+		return c.quotedAccounts(start-skip, word)
+	case isValue:
+	case verb == "Post" && slices.Contains(tokens[lastIndex(tokens, verb):], "run"):
+		return c.program(text[skip:])
+	case last[0] >= '0' && last[0] <= '9' && tokens[len(tokens)-2] != "date" || last[0] == '-':
+		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
+	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
+	default:
+		candidates = journalClauses[verb]
+	}
+	spaced := make([]string, len(candidates))
+	for i := range candidates {
+		spaced[i] = candidates[i] + " "
+	}
+	return choose(start-skip, word, spaced)
+}
+
+func lastIndex(tokens []string, token string) int {
+	i := len(tokens) - 1
+	for i > 0 && tokens[i] != token {
+		i--
+	}
+	return i
+}
+
+var unescaper = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
+
+// quotedAccounts completes the name of an account, with or without its opening quote.
+func (c *completer) quotedAccounts(start int, word string) completion {
+	prefix := unescaper.Replace(strings.TrimPrefix(word, `"`))
+	names := c.accounts(start, prefix, "").choices
+	for i := range names {
+		names[i] = syntax.Quote(names[i]) + " "
+	}
+	return choose(start, "", names)
+}
