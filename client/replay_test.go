@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/datadir"
 )
 
 func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
@@ -26,5 +27,20 @@ func TestRepeatedReferenceReturnsFirstOutcome(t *testing.T) {
 	}
 	if outcomes[1] != want || asked[0] != want {
 		t.Errorf("got %+v, and when asked again %+v; want %+v", outcomes[1], asked[0], want)
+	}
+
+	dir, err := datadir.Open(w.paths[0])
+	if err != nil {
+		t.Fatal(err)
+	}
+	key, err := dir.ClientKey("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want.Request += 10
+	signed := juno.Command{Language: juno.LanguageJournal, Text: post, Request: want.Request}
+	signed.Sign(key, dir.Genesis.ID())
+	if o, err := c.Carry(ctx, signed.Payload()); err != nil || o != want {
+		t.Errorf("Carry: %+v, %v; want %+v", o, err, want)
 	}
 }

@@ -231,6 +231,8 @@ func readEntries(
 	}
 	defer commands.Close()
 	command, _ := commands.Next()
+	journal := journalReader{ledger: l, to: to}
+	defer journal.close()
 	var line []byte
 	for e, more := entries.Next(); more; e, more = entries.Next() {
 		line = appendFields(append(line[:0], '{'), e, "index", "time", "term", "type", "hash",
@@ -239,6 +241,12 @@ func readEntries(
 			line = appendFields(append(line, `,"command":{`...), command[1:], "client", "key",
 				"request", "kind", "text", "status", "code", "result", "gas")
 			line = append(line, '}')
+			if command[6].Text == statusApplied &&
+				juno.CommandLanguage(command[5].Text) == juno.LanguageJournal {
+				if line, err = journal.appendMember(ctx, line, e[0].Integer); err != nil {
+					return err
+				}
+			}
 			command, _ = commands.Next()
 		}
 		if err := use(append(line, '}', '\n')); err != nil {

@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -64,5 +66,44 @@ func TestRepeatedReference(t *testing.T) {
 	}
 	if w := s.ask("POST", "/v1/commands", `{"sql":"CALL Post x"}`); w.Code != 400 {
 		t.Errorf("a syntax error: status %d: %s", w.Code, w.Body)
+	}
+}
+
+func TestFeedCarriesJournalEntries(t *testing.T) {
+	s := newSigningSite(t)
+	const (
+		post = `Post ref "r" date 2026-01-31 memo "m" tag "k" "v" debit "alice" 1.5 USD, ` +
+			`credit "bob" 1.5 USD`
+		paid = `"postings":[{"account":"alice","side":"debit","amount":"1.5","currency":"USD"},` +
+			`{"account":"bob","side":"credit","amount":"1.5","currency":"USD"}]`
+	)
+	commands := []struct{ text, want string }{
+		{post, `[{"date":"2026-01-31","reference":"r","memo":"m","tags":{"k":"v"},` + paid + `}]`},
+		{"transfer(alice->bob, 1 USD)", ""},
+		{post, ""},
+		{`Post debit "alice" 1 USD`, ""},
+		{`Open "c"`, ""},
+		{
+			`Group { Open "d"; Post date 2026-02-01 run (+ 1 1); ` +
+				`Post date 2026-02-02 run (transfer! "alice" "bob" "USD" 1.5) }`,
+			`[{"date":"2026-02-01","postings":[]},{"date":"2026-02-02",` + paid + `}]`,
+		},
+		{
+			`Reverse "r" date 2026-02-03`, `[{"date":"2026-02-03","reverses":"r",` +
+				strings.NewReplacer("debit", "credit", "credit", "debit").Replace(paid) + `}]`,
+		},
+	}
+	for _, c := range commands {
+		s.send("text", c.text)
+	}
+	lines := slices.Collect(strings.Lines(s.ask("GET", "/v1/entries?from=7", "").Body.String()))
+	for i, c := range commands {
+		var e struct{ Journal json.RawMessage }
+		if err := json.Unmarshal([]byte(lines[i]), &e); err != nil || string(e.Journal) != c.want {
+			t.Errorf("%s: %v\n got %s\nwant %s", c.text, err, e.Journal, c.want)
+		}
+		if one := s.ask("GET", fmt.Sprint("/v1/entries/", 7+i), "").Body.String(); one != lines[i] {
+			t.Errorf("%s: alone it is %s", c.text, one)
+		}
 	}
 }

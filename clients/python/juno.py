@@ -307,7 +307,7 @@ def read_genesis(r):
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
     if g.version == 2:
-        want(r.number(1) in (1, 2, 3), "a rules version that this program does not know")
+        want(r.number(1) in (1, 2), "contracts of a version that this program does not know")
     g.ledger = sha256(b"juno1/genesis", r.data)
     want(g.membership.epoch == 0, "a genesis of a later epoch")
     want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")

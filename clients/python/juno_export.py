@@ -26,10 +26,10 @@ def verify(path, pinned=None):
     must be of."""
     with open(path, "rb", buffering=0) as file:
         magic = file.read(16)
-        want(magic in (b"juno carrier 1\n\0", b"juno carrier 2\n\0"), "this is no export")
+        want(magic in [b"juno carrier %d\n\0" % n for n in (1, 2, 3)], "this is no export")
         unpack = ["zstd", "-dcqq", "--memory=8MB"]
         with subprocess.Popen(unpack, stdin=file, stdout=subprocess.PIPE) as unpacked:
-            log = read_frames(unpacked.stdout, magic[13:14] == b"2", pinned)
+            log = read_frames(unpacked.stdout, magic[13:14] != b"1", pinned)
     want(unpacked.returncode == 0, "this export is damaged")
     log.settle(True)
     want(log.proven == log.tip, f"nothing proves the entries behind {log.proven[0]}")
@@ -91,12 +91,13 @@ def read_epoch_record(r):
 
 
 def read_mode_change(r):
-    if r.version(1, 2) == 2:  # an upgrade, which ends a halt as a resume does
+    upgrade = r.version(1, 2) == 2
+    if upgrade:  # it ends a halt as a resume does
         want(r.number(1) == 3, "an upgrade to a rules version that this program does not know")
         halted = 0
     else:
         halted = r.number(1, 1)
-    change = Thing(halted=halted, nonce=r.uvarint())
+    change = Thing(upgrade=upgrade, halted=halted, nonce=r.uvarint())
     r.text(1024)  # why
     change.body, change.approvals = r.since(0), juno.read_approvals(r, 100)
     return change
@@ -189,7 +190,11 @@ class Log:
     def mode(self, e):
         change = whole(e.payload, read_mode_change)
         want(change.nonce > self.nonce, "a halt or resume that was there before")
-        juno.check_approvals(self.ledger, self.members, MODE, change)
+        approvers = self.members
+        if change.upgrade and not approvers.threshold:  # without administrators, all voters approve
+            voters = {key_id(key): key for key in approvers.voters.values()}
+            approvers = Thing(admins=voters, threshold=len(voters))
+        juno.check_approvals(self.ledger, approvers, MODE, change)
         self.halted, self.nonce = change.halted, change.nonce
 
     def signer(self, id):

@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"strconv"
 
@@ -9,8 +10,8 @@ import (
 )
 
 // accountsSQL lists accounts in order of their names, and goes on after one in a currency.
-const accountsSQL = "SELECT name, currency, fixed(balance, currency) AS balance, " +
-	"updated_index, updated_at FROM accounts " +
+const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, " +
+	"kind, status AS account_status, updated_index, updated_at FROM accounts " +
 	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
 	"ORDER BY name, currency LIMIT ?5"
 
@@ -59,22 +60,27 @@ type accountPage struct {
 func (a *accountPage) Heading() string { return a.Name }
 
 const (
-	accountSQL = "SELECT currency, fixed(balance, currency) AS balance, " +
-		"fixed(floor, currency) AS floor, version AS changes, updated_index, updated_at " +
+	// accountSQL takes further columns. Limits apply to the stored balance.
+	accountSQL = "SELECT currency, fixed(book_balance, currency) AS balance, %s" +
+		"fixed(floor, currency) AS floor, fixed(ceiling, currency) AS ceiling, " +
+		"version AS changes, updated_index, updated_at " +
 		"FROM accounts WHERE name = ? ORDER BY currency LIMIT ?"
-	accountFactsSQL = "SELECT status, guard AS may_spend, owner_key, opened_index, opened_at " +
-		"FROM accounts WHERE name = ? LIMIT 1"
-	// historySQL names the other side of a movement, where there is one only.
-	historySQL = "SELECT h.log_index, h.committed_at, fixed(h.delta, h.currency) AS delta, " +
-		"fixed(h.balance, h.currency) AS balance, h.currency, (SELECT CASE count(*) WHEN 1 " +
+	storedColumn    = "fixed(accounts.balance, currency) AS stored_balance, "
+	accountFactsSQL = "SELECT status, kind, tags, guard AS may_spend, owner_key, opened_index, " +
+		"opened_at FROM accounts WHERE name = ? LIMIT 1"
+	// historySQL names the other side of a movement and its memo, where there is one only.
+	historySQL = "SELECT h.log_index, h.committed_at, fixed(h.delta * ?4, h.currency) AS delta, " +
+		"fixed(h.balance * ?4, h.currency) AS balance, h.currency, (SELECT CASE count(*) WHEN 1 " +
 		"THEN max(iif(t.source = h.name, t.target, t.source)) END FROM transfers t " +
 		"WHERE t.log_index = h.log_index AND t.currency = h.currency " +
-		"AND (t.source = h.name OR t.target = h.name)) AS counterparty, h.actor " +
-		"FROM accounts_history h WHERE h.name = ? AND h.log_index < ? " +
-		"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?"
+		"AND (t.source = h.name OR t.target = h.name)) AS counterparty, " +
+		"(SELECT CASE count(*) WHEN 1 THEN max(j.memo) END FROM journal j " +
+		"WHERE j.log_index = h.log_index) AS memo, h.actor " +
+		"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
+		"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?3"
 	// chartSQL reads a balance at moments that are equally far from each other: the cost does not
 	// depend on how often it changed.
-	chartSQL = "SELECT l.committed_at, approx(coalesce(balance(?1, s.value, ?2), 0)) " +
+	chartSQL = "SELECT l.committed_at, approx(coalesce(balance(?1, s.value, ?2), 0) * ?6) " +
 		"FROM generate_series(?3, ?4, ?5) s JOIN log l ON l.log_index = s.value"
 )
 
@@ -95,7 +101,15 @@ func buildAccount(v *visit) (any, error) {
 	if a.Facts == nil {
 		return nil, missing("account " + juno.Clean(name) + " at entry " + indexText(v.At))
 	}
-	_, err = v.table(&a.Balances, partsMax, accountSQL, who, juno.IntegerValue(partsMax))
+	sign, err := v.bookSign(name)
+	if err != nil {
+		return nil, err
+	}
+	text := fmt.Sprintf(accountSQL, "")
+	if sign < 0 {
+		text = fmt.Sprintf(accountSQL, storedColumn)
+	}
+	_, err = v.table(&a.Balances, partsMax, text, who, juno.IntegerValue(partsMax))
 	if err != nil {
 		return nil, err
 	}
@@ -107,7 +121,7 @@ func buildAccount(v *visit) (any, error) {
 		a.History.Newer = v.here()
 	}
 	more, err := v.table(&a.History, listRows, historySQL, who, juno.IndexValue(before),
-		juno.IntegerValue(listRows+1))
+		juno.IntegerValue(listRows+1), juno.IntegerValue(sign))
 	if err != nil {
 		return nil, err
 	}
@@ -115,6 +129,15 @@ func buildAccount(v *visit) (any, error) {
 		a.History.Older = v.here(paramBefore, strconv.FormatInt(a.History.last[0].Integer, 10))
 	}
 	return a, a.chart(v, name)
+}
+
+// bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1.
+func (v *visit) bookSign(name string) (int64, error) {
+	row, err := v.one("SELECT kind FROM accounts WHERE name = ? LIMIT 1", juno.TextValue(name))
+	if row != nil && (row[0].Text == "asset" || row[0].Text == "expense") {
+		return -1, err
+	}
+	return 1, err
 }
 
 // chart chooses the currency that is asked for, or the one that changed most often.
@@ -148,6 +171,10 @@ func (v *visit) serveChart(w http.ResponseWriter) error {
 	from = min(from, to)
 	step := max((to-from)/chartPoints, 1)
 	from = to - (to-from)/step*step // so that the last point is this moment
+	sign, err := v.bookSign(v.values.Get("name"))
+	if err != nil {
+		return err
+	}
 	points := [2][]float64{{}, {}}
 	err = v.each(chartSQL, func(row []juno.Value) {
 		at, err := juno.ParseMillis(row[0].Text)
@@ -160,7 +187,7 @@ func (v *visit) serveChart(w http.ResponseWriter) error {
 			points[1] = append(points[1], balance)
 		}
 	}, juno.TextValue(v.values.Get("name")), juno.TextValue(v.values.Get("currency")),
-		juno.IndexValue(from), juno.IndexValue(to), juno.IndexValue(step))
+		juno.IndexValue(from), juno.IndexValue(to), juno.IndexValue(step), juno.IntegerValue(sign))
 	if err != nil {
 		return err
 	}

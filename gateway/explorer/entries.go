@@ -67,17 +67,19 @@ type Fact struct {
 
 // entryPage is an entry with all that is known of it.
 type entryPage struct {
-	Index      juno.Index
-	Newer      string
-	Older      string
-	Status     Cell
-	Body       string // of the command, as its client signed it
-	Command    []Fact
-	Log        []Fact
-	Transfers  Table
-	Changes    Table
-	Signatures Table
-	Receipt    string
+	Index       juno.Index
+	Newer       string
+	Older       string
+	Status      Cell
+	Body        string // of the command, as its client signed it
+	Command     []Fact
+	Log         []Fact
+	Posted      []posted // of a journal command
+	AllPostings string   // where they are, if some are not shown
+	Transfers   Table
+	Changes     Table
+	Signatures  Table
+	Receipt     string
 }
 
 // Heading returns the title of the page.
@@ -135,6 +137,11 @@ func buildEntry(v *visit) (any, error) {
 		}
 		if body != nil {
 			e.Body = cleanLines(body[0].Text)
+		}
+		if body != nil && juno.CommandLanguage(body[0].Text) == juno.LanguageJournal {
+			if err := e.journal(v); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if _, err = v.table(&e.Transfers, partsMax, entryTransfersSQL, at, most); err != nil {

@@ -64,6 +64,7 @@ func pages() []page {
 		{"/", "Overview", "overview", buildOverview, false},
 		{"/entries", "Entries", "list", buildEntries, false},
 		{"/entries/{index}", "Entry", "entry", buildEntry, true},
+		{"/journal", "Journal", "list", buildJournal, false},
 		{"/transfers", "Transfers", "list", buildTransfers, false},
 		{"/accounts", "Accounts", "list", buildAccounts, false},
 		{"/account", "Account", "account", buildAccount, true},

@@ -2,7 +2,10 @@ package explorer_test
 
 import (
 	"context"
+	"errors"
 	"net/http/httptest"
+	"os"
+	"path/filepath"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -11,6 +14,8 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/gateway"
+	"juno/vfs"
+	"juno/wal"
 )
 
 // books is a ledger in this process, as a gateway wants it.
@@ -111,7 +116,7 @@ func (s *site) submit(t testing.TB, client, text string) {
 		t.Fatal(err)
 	}
 	s.sent++
-	c := juno.Command{Request: s.sent, Language: juno.DetectLanguage(text), Text: text}
+	c := juno.Command{Request: s.sent, Language: juno.CommandLanguage(text), Text: text}
 	c.Sign(key, s.ledger.Genesis().ID())
 	outcome, err := s.ledger.Submit(t.Context(), c.Payload())
 	if err != nil || outcome.Err != nil {
@@ -119,10 +124,11 @@ func (s *site) submit(t testing.TB, client, text string) {
 	}
 }
 
-// serve serves a ledger with the scene. A command comes every seven hours.
+// serve serves a ledger with the scene. A command comes every seven hours. Its rules are those
+// that accept turnedName: ledgers that began with them keep such names.
 func serve(t testing.TB, o gateway.Options) *site {
 	t.Helper()
-	s := serveEmpty(t, o)
+	s := serveRules(t, o, juno.ContractsVersion)
 	for _, step := range scene {
 		s.submit(t, step.client, step.text)
 		s.pass(7 * time.Hour)
@@ -132,12 +138,39 @@ func serve(t testing.TB, o gateway.Options) *site {
 
 func serveEmpty(t testing.TB, o gateway.Options) *site {
 	t.Helper()
+	return serveRules(t, o, juno.RulesVersion())
+}
+
+// setRules gives a ledger without entries another rules version, and with it another genesis.
+func setRules(d *datadir.Directory, rules uint8) error {
+	if d.Genesis.Contracts == rules {
+		return nil
+	}
+	d.Genesis.Contracts, d.Genesis.Nonce = rules, juno.Hash{1}
+	id := d.Genesis.ID()
+	if err := os.RemoveAll(d.LogPath()); err != nil {
+		return err
+	}
+	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
+		juno.Pos{Hash: id})
+	if err != nil {
+		return err
+	}
+	return errors.Join(log.Close(),
+		os.WriteFile(filepath.Join(d.Path, "genesis"), juno.AppendGenesis(nil, d.Genesis), 0o600))
+}
+
+func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
+	t.Helper()
 	s := &site{}
 	s.clock.Store(int64(begin))
 	path := t.TempDir()
-	_, err := datadir.Create(path, datadir.Options{
+	d, err := datadir.Create(path, datadir.Options{
 		Clients: []string{"bank", "alice", "bob"}, Created: begin,
 	})
+	if err == nil {
+		err = setRules(d, rules)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

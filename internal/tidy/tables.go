@@ -38,12 +38,13 @@ var arrows = map[string]string{
 	"internal/journal":         ". db/hopper internal/replay internal/syntax",
 	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
 	"db/internal/books":        ". internal/journal",
-	"db/sql":                   ". db/internal/books internal/heap internal/journal internal/syntax",
-	"internal/heap":            "",
-	"db/audit":                 ". db/state verify",
-	"verify":                   ".",
-	"witness":                  ". verify vfs",
-	"verify/files":             ". datadir db/audit db/state vfs snapshot verify wal",
+	"db/sql": ". db/internal/books internal/heap " +
+		"internal/journal internal/syntax",
+	"internal/heap": "",
+	"db/audit":      ". db/state verify",
+	"verify":        ".",
+	"witness":       ". verify vfs",
+	"verify/files":  ". datadir db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
 		"internal/journal verify vfs",
 	"cluster/consensus":     ".",
@@ -115,7 +116,7 @@ var testArrows = map[string]string{
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded postgres/reference",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "datadir embedded gateway",
+	"gateway/explorer": "datadir embedded gateway wal",
 }
 
 // pure lists the rooms that are functions of their inputs: the same inputs give the same bytes

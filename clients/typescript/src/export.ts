@@ -14,9 +14,9 @@ import { checkKey, checkSignature, keyID, MODE, POSSESSION } from "./signatures.
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. */
 export function verifyExport(file: Uint8Array, ledger?: Hex): string[] {
-  const magic = /^juno carrier ([12])\n\0$/.exec(new TextDecoder().decode(file.subarray(0, 16)));
+  const magic = /^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(file.subarray(0, 16)));
   want(magic, "this is no export");
-  const log = readFrames(unpack(file.subarray(16)), magic[1] === "2", ledger);
+  const log = readFrames(unpack(file.subarray(16)), magic[1] !== "1", ledger);
   const { ledger: its, tip } = log;
   log.settle(true);
   want(same(log.proven, tip), `nothing proves the entries behind ${log.proven.index}`);
@@ -220,7 +220,13 @@ class Log {
     } else if (type === "mode") {
       const change = whole(e.payload, formats.readModeChange);
       want(change.nonce > this.mode.nonce, "a halt or resume that was there before");
-      checkApprovals(this.ledger, this.members, MODE, change.body, change.approvals);
+      let approvers = this.members;
+      if (change.upgrade && !approvers.threshold) {
+        // Without administrators, all voters approve.
+        const admins = new Map([...approvers.voters.values()].map((key) => [keyID(key), key]));
+        approvers = { ...approvers, admins, threshold: admins.size };
+      }
+      checkApprovals(this.ledger, approvers, MODE, change.body, change.approvals);
       this.mode = change;
     } else {
       want(e.payload.length === (type === "noop" ? 0 : 32), `${type} with another payload`);

@@ -82,7 +82,7 @@ export function readGenesis(r: Reader) {
   const membership = readMembership(r);
   const client = (r: Reader) => ({ name: r.name(), role: r.byte(1, 2), key: r.hex(32) });
   const clients = r.list(10000, client);
-  if (version === 2) r.byte(1, 2, 3); // the rules version
+  if (version === 2) r.byte(1, 2); // of contracts
   want(membership.epoch === 0, "a genesis of a later epoch");
   want(new Set(clients.map((c) => c.name)).size === clients.length, "a client twice");
   const ids = new Set(clients.map((c) => keyID(c.key)));
@@ -145,7 +145,7 @@ export function readModeChange(r: Reader) {
   const upgrade = r.byte(1, 2) === 2;
   const [halted, nonce] = [(upgrade ? r.byte(3) : r.byte(0, 1)) === 1, r.uvarint()];
   r.text(1024); // why
-  return { halted, nonce, body: r.since(0), approvals: readApprovals(r, 100) };
+  return { upgrade, halted, nonce, body: r.since(0), approvals: readApprovals(r, 100) };
 }
 
 export type Command = ReturnType<typeof readCommand>;

@@ -10,7 +10,7 @@ e='+typeof t);if(e.destroyed)throw new Error("hash was destroyed");if(t&&e.finis
 "digest() was already called")}function Dn(e,t){he(e,void 0,"output");let n=t.outputLen;if(!(e.length>=
 n))throw new RangeError('"output" expected length >= '+n)}function ft(...e){for(let t=0;t<e.length;t++)e[t].fill(0)}function Zt(e){return new DataView(e.buffer,
 e.byteOffset,e.byteLength)}var Pn=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",ao=Array.
-from({length:256},(e,t)=>t.toString(16).padStart(2,"0"));function W(e){if(he(e),Pn)return e.toHex();
+from({length:256},(e,t)=>t.toString(16).padStart(2,"0"));function J(e){if(he(e),Pn)return e.toHex();
 let t=[],n="";for(let r of e)t.push(ao[r]),t.length===4096&&(n+=t.join(""),t.length=0);return n+t.join(
 "")}function Fn(e){return e>=48&&e<=57?e-48:e>=65&&e<=70?e-55:e>=97&&e<=102?e-87:void 0}function ge(e){
 if(typeof e!="string")throw new TypeError("hex string expected, got "+typeof e);if(Pn)try{return Uint8Array.
@@ -73,9 +73,9 @@ do u=f,f=(n*u+c/(u*u))/r;while(f<u);e[i++]=Number(u/o),e[i++]=Number(u%o)}return
 16),dt=new Uint32Array(16),po=new Int32Array(16),Qt=!1;function Xn(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
 0,i=e[3]|0,a=e[4]|0,c=e[5]|0,f=e[6]|0,u=e[7]|0,d=e[8]|0,l=e[9]|0,p=e[10]|0,b=e[11]|0,y=e[12]|0,g=e[13]|
 0,v=e[14]|0,R=e[15]|0;for(let E=0;E<80;E++){let w=E&15;if(E>=16){let x=t[w+1&15],A=n[w+1&15],k=t[w+14&
-15],N=n[w+14&15],V=x>>>1^A<<31^x>>>8^A<<24^x>>>7,Y=x<<31^A>>>1^x<<24^A>>>8^x<<25^A>>>7,X=k>>>19^N<<13^
+15],N=n[w+14&15],V=x>>>1^A<<31^x>>>8^A<<24^x>>>7,Y=x<<31^A>>>1^x<<24^A>>>8^x<<25^A>>>7,W=k>>>19^N<<13^
 k<<3^N>>>29^k>>>6,Q=k<<13^N>>>19^k>>>29^N<<3^k<<26^N>>>6,ee=n[w+9&15]+n[w]+(Y>>>0)+(Q>>>0);t[w]=t[w+
-9&15]+t[w]+V+X+(ee/2**32|0),n[w]=ee}let m=d>>>14^l<<18^d>>>18^l<<14^d<<23^l>>>9,I=d<<18^l>>>14^d<<14^
+9&15]+t[w]+V+W+(ee/2**32|0),n[w]=ee}let m=d>>>14^l<<18^d>>>18^l<<14^d<<23^l>>>9,I=d<<18^l>>>14^d<<14^
 l>>>18^d>>>9^l<<23,H=(R>>>0)+Vn[2*E+1]+n[w]+((g^l&(b^g))>>>0)+(I>>>0),M=v+Vn[2*E]+t[w]+(y^d&(p^y))+m,
 _=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,S=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,U=r&s^a&(r^s),$=o&i^c&(o^
 i);v=y,R=g,y=p,g=b,p=d,b=l;let T=(u>>>0)+H;d=f+M+(T/2**32|0)|0,l=T|0,f=a,u=c,a=s,c=i,s=r,i=o;let O=H+
@@ -97,12 +97,12 @@ this.S)}},rn=class extends nn{constructor(){super(64,Wt)}};var Wn=lo(Kt(()=>new 
 string"&&e.length%2===0&&/^[0-9a-f]*$/.test(e);return h(n&&(t??e.length/2)*2===e.length,"bad hexadec\
 imal digits"),ge(e)}var re=e=>new TextEncoder().encode(e),xo=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});
 function sn(e){try{return xo.decode(e)}catch{throw new se("a text that is not UTF-8")}}function z(e,...t){
-let n=t.map(r=>typeof r=="string"?ge(r):r);return W(Wn(L(re(e),...n)))}function ne(e,t){return ge(BigInt(
+let n=t.map(r=>typeof r=="string"?ge(r):r);return J(Wn(L(re(e),...n)))}function ne(e,t){return ge(BigInt(
 e).toString(16).padStart(2*t,"0"))}function Ue(e){let t=[],n=BigInt(e);for(;n>=128n;n>>=7n)t.push(Number(
 n&127n)|128);return Uint8Array.from([...t,Number(n)])}var lt=e=>L(Ue(e.length),e),$e=2n**64n-1n,pt=2n**
 63n-1n,de=(e,t)=>e.index===t.index&&e.hash===t.hash,Me=class{constructor(t){this.data=t}data;at=0;bytes(t){
 return h(t<=this.data.length-this.at,`${t} bytes wanted at ${this.at}, fewer are left`),this.at+=t,this.
-data.subarray(this.at-t,this.at)}hex(t){return W(this.bytes(t))}u64(t=$e){let n=BigInt("0x"+this.hex(
+data.subarray(this.at-t,this.at)}hex(t){return J(this.bytes(t))}u64(t=$e){let n=BigInt("0x"+this.hex(
 8));return h(n<=t,`${n} at ${this.at}, at most ${t}`),n}u32(){return parseInt(this.hex(4),16)}byte(...t){
 let n=this.bytes(1)[0];return h(t.includes(n),`${n} at ${this.at}, this program knows ${t}`),n}uvarint(t=$e){
 let n=0n;for(let r=0n;;r+=7n){h(r<70n,"a number that never ends");let o=this.bytes(1)[0];if(n|=BigInt(
@@ -112,7 +112,7 @@ this.sized(t))}line(){let t=this.text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(t
 ol characters"),t}name(){let t=this.line();return h(t,"an empty name"),t}position(){return{index:this.
 u64(),hash:this.hex(32)}}list(t,n){let r=[];for(let o=this.uvarint(BigInt(t));o>0n;o--)r.push(n(this));
 return r}since(t){return this.data.subarray(t,this.at)}};function C(e,t){let n=new Me(e),r=t(n);return h(
-n.at===e.length,`${e.length-n.at} bytes left over`),r}function yt(e){let t=e.map(n=>W(re(n)));return t.
+n.at===e.length,`${e.length-n.at} bytes left over`),r}function yt(e){let t=e.map(n=>J(re(n)));return t.
 every((n,r)=>r===0||t[r-1]<n)}var wo=ArrayBuffer,D=Uint8Array,mt=Uint16Array,bo=Int16Array;var gt=Int32Array,an=function(e,t,n){if(D.prototype.slice)return D.prototype.slice.call(e,t,n);(t==null||
 t<0)&&(t=0),(n==null||n>e.length)&&(n=e.length);var r=new D(n-t);return r.set(e.subarray(t,n)),r},Ve=function(e,t,n,r){
 if(D.prototype.fill)return D.prototype.fill.call(e,t,n,r);for((n==null||n<0)&&(n=0),(r==null||r>e.length)&&
@@ -166,9 +166,9 @@ subarray(o,o+=p),y.subarray(g),v)}var B=e[o++];if(B){B==255?B=(e[o++]|e[o++]<<8)
 e,o,9-(m&1)),o=r[0],w[m]=r[1]):I==3&&(t.t||j(0),w[m]=t.t[m])}var M=t.t=w,_=M[0],S=M[1],U=M[2],$=e[c-
 1];$||j(0);var T=(c<<3)-8+Oe($)-U.b,O=T>>3,x=0,A=(e[O]|e[O+1]<<8)>>(T&7)&(1<<U.b)-1;O=(T-=S.b)>>3;var k=(e[O]|
 e[O+1]<<8)>>(T&7)&(1<<S.b)-1;O=(T-=_.b)>>3;var N=(e[O]|e[O+1]<<8)>>(T&7)&(1<<_.b)-1;for(++B;--B;){var V=U.
-s[A],Y=U.n[A],X=_.s[N],Q=_.n[N],ee=S.s[k],pe=S.n[k];O=(T-=ee)>>3;var ve=1<<ee,te=ve+((e[O]|e[O+1]<<8|
-e[O+2]<<16|e[O+3]<<24)>>>(T&7)&ve-1);O=(T-=fn[X])>>3;var me=_o[X]+((e[O]|e[O+1]<<8|e[O+2]<<16)>>(T&7)&
-(1<<fn[X])-1);O=(T-=cn[V])>>3;var Be=ko[V]+((e[O]|e[O+1]<<8|e[O+2]<<16)>>(T&7)&(1<<cn[V])-1);if(O=(T-=
+s[A],Y=U.n[A],W=_.s[N],Q=_.n[N],ee=S.s[k],pe=S.n[k];O=(T-=ee)>>3;var ve=1<<ee,te=ve+((e[O]|e[O+1]<<8|
+e[O+2]<<16|e[O+3]<<24)>>>(T&7)&ve-1);O=(T-=fn[W])>>3;var me=_o[W]+((e[O]|e[O+1]<<8|e[O+2]<<16)>>(T&7)&
+(1<<fn[W])-1);O=(T-=cn[V])>>3;var Be=ko[V]+((e[O]|e[O+1]<<8|e[O+2]<<16)>>(T&7)&(1<<cn[V])-1);if(O=(T-=
 Y)>>3,A=U.t[A]+((e[O]|e[O+1]<<8)>>(T&7)&(1<<Y)-1),O=(T-=Q)>>3,N=_.t[N]+((e[O]|e[O+1]<<8)>>(T&7)&(1<<
 Q)-1),O=(T-=pe)>>3,k=S.t[k]+((e[O]|e[O+1]<<8)>>(T&7)&(1<<pe)-1),te>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=
 te-=3;else{var Ie=te-(Be!=0);Ie?(te=Ie==3?t.o[0]-1:t.o[Ie],Ie>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=
@@ -196,14 +196,14 @@ id options object":`"${t}" expected object, got type=${typeof e}`);return e}var 
 hasOwnProperty.call(e,t);function q(e,t){let n=e;if(nr(n,t))return e[t];if(t in n){for(let r=Object.
 getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(nr(r,t)){if(r===Object.prototype)return;throw new TypeError(
 `param "${String(t)}" is invalid: expected own property`)}}}function Re(e,t){if(typeof e!="function")
-throw new TypeError(`"${t}" is invalid: expected function, got ${typeof e}`);return e}var or=W,un=(...e)=>L(
+throw new TypeError(`"${t}" is invalid: expected function, got ${typeof e}`);return e}var or=J,un=(...e)=>L(
 ...e),sr=e=>ge(e),Ye=at,hn=e=>zn(e),xt=BigInt(0),rr=BigInt(1),Ho=e=>e?`"${e}" `:"";function oe(e,t=""){
 if(typeof e!="boolean")throw new TypeError(Ho(t)+"expected boolean, got type="+typeof e);return e}function $o(e){
 if(typeof e=="bigint"){if(!we(e))throw new RangeError("positive bigint expected, got "+e)}else Ce(e);
 return e}function Ge(e,t=""){if(typeof e!="number"){let n=t&&`"${t}" `;throw new TypeError(n+"expect\
 ed number, got type="+typeof e)}if(!Number.isSafeInteger(e)){let n=t&&`"${t}" `;throw new RangeError(
 n+"expected safe integer, got "+e)}}function ir(e){if(typeof e!="string")throw new TypeError("hex string expected, got "+typeof e);return e===
-""?xt:BigInt("0x"+e)}function bt(e){return ir(W(e))}function qe(e){return ir(W(be(he(e)).reverse()))}
+""?xt:BigInt("0x"+e)}function bt(e){return ir(J(e))}function qe(e){return ir(J(be(he(e)).reverse()))}
 function dn(e,t){if(ye(t),t===0)throw new Error("zero output length is invalid");e=$o(e);let n=t*2,r=e.
 toString(16);if(r.length>n)throw new RangeError("number is too large");return ge(r.padStart(n,"0"))}
 function ar(e,t){return dn(e,t).reverse()}function be(e){return Uint8Array.from(G(e))}function we(e){return typeof e=="bigint"&&xt<=e}function ln(e,t,n){return we(e)&&we(t)&&we(n)&&t<=e&&
@@ -364,8 +364,8 @@ this.T))}double(){let{X:E,Y:w,Z:m}=this,I=o.sqr(E),H=o.sqr(w),M=o.mul(o.sqr(m),A
 w),U=o.sub(o.subN(o.sqr(S),I),H),$=o.addN(_,H),T=o.subN($,M),O=o.subN(_,H),x=o.mul(U,T),A=o.mul($,O),
 k=o.mul(U,O),N=o.mul(T,$);return new g(x,A,N,k)}add(E){y(E);let{d:w}=i,{X:m,Y:I,Z:H,T:M}=this,{X:_,Y:S,
 Z:U,T:$}=E,T=o.mul(m,_),O=o.mul(I,S),x=o.mul(o.mulN(M,w),$),A=o.mul(H,U),k=o.sub(o.subN(o.mulN(o.addN(
-m,I),o.addN(_,S)),T),O),N=o.subN(A,x),V=o.addN(A,x),Y=o.sub(O,p(T)),X=o.mul(k,N),Q=o.mul(V,Y),ee=o.mul(
-k,Y),pe=o.mul(N,V);return new g(X,Q,pe,ee)}subtract(E){return y(E),this.add(E.negate())}multiply(E){
+m,I),o.addN(_,S)),T),O),N=o.subN(A,x),V=o.addN(A,x),Y=o.sub(O,p(T)),W=o.mul(k,N),Q=o.mul(V,Y),ee=o.mul(
+k,Y),pe=o.mul(N,V);return new g(W,Q,pe,ee)}subtract(E){return y(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:w,f:m}=R.
 mulSecret(this,E,a,v);return v([w,m])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return E===Rt?g.ZERO:this.is0()||E===Qe?this:R.mulUnsafe(
@@ -391,13 +391,13 @@ let{head:A,prefix:k,scalar:N}=B(x),V=i.multiply(N),Y=V.toBytes();return{head:A,p
 pointBytes:Y}}function w(x){return E(x).pointBytes}function m(x=Uint8Array.of(),...A){let k=un(...A);
 return R(r(v(k,G(x,void 0,"context"),!!s)))}function I(x,A,k={}){le(k,{},{},"options"),x=be(G(x,void 0,
 "message"));let N=q(k,"context");N!==void 0&&(N=be(G(N,void 0,"context"))),s&&(x=s(x));let{prefix:V,
-scalar:Y,pointBytes:X}=E(A),Q=m(N,V,x),ee=i.multiply(Q).toBytes(),pe=m(N,ee,X,x),ve=c.create(Q+pe*Y);
+scalar:Y,pointBytes:W}=E(A),Q=m(N,V,x),ee=i.multiply(Q).toBytes(),pe=m(N,ee,W,x),ve=c.create(Q+pe*Y);
 if(!c.isValid(ve))throw new Error("sign failed: invalid s");let te=un(ee,c.toBytes(ve));return G(te,
 S.signature,"result")}let H={zip215:q(o,"zip215")};function M(x,A,k,N=H){le(N);let V=q(N,"context"),
-Y=q(N,"zip215"),X=Y===void 0?!!H.zip215:Y,Q=S.signature;x=be(G(x,Q,"signature")),A=G(A,void 0,"messa\
-ge"),k=be(G(k,S.publicKey,"publicKey")),X!==void 0&&oe(X,"zip215"),v(Uint8Array.of(),V===void 0?Uint8Array.
+Y=q(N,"zip215"),W=Y===void 0?!!H.zip215:Y,Q=S.signature;x=be(G(x,Q,"signature")),A=G(A,void 0,"messa\
+ge"),k=be(G(k,S.publicKey,"publicKey")),W!==void 0&&oe(W,"zip215"),v(Uint8Array.of(),V===void 0?Uint8Array.
 of():G(V,void 0,"context"),!!s),s&&(A=s(A));let ee=Q/2,pe=x.subarray(0,ee),ve=qe(x.subarray(ee,Q)),te,
-me,Be;try{te=e.fromBytes(k,X),me=e.fromBytes(pe,X),Be=i.multiplyUnsafe(ve)}catch{return!1}if(!X&&te.
+me,Be;try{te=e.fromBytes(k,W),me=e.fromBytes(pe,W),Be=i.multiplyUnsafe(ve)}catch{return!1}if(!W&&te.
 isSmallOrder())return!1;let Ie=m(V,pe,k,A);return me.add(te.multiplyUnsafe(Ie)).subtract(Be).clearCofactor().
 is0()}let _=a.BYTES,S={secretKey:_,publicKey:_,signature:2*_,seed:_};function U(x){return x=x===void 0?
 d(S.seed):x,G(x,S.seed,"seed")}function $(x){return Ye(x)&&x.length===S.secretKey}function T(x,A){A!==
@@ -424,11 +424,11 @@ zip215:!0},e))}var et=hs({});var Rn=globalThis.process?.versions?.node?await imp
 let o={kty:"OKP",crv:"Ed25519",x:Buffer.from(e,"hex").toString("base64url")};try{let s=Rn.createPublicKey(
 {key:o,format:"jwk"});if(Rn.verify(null,t,s,n))return!0}catch{}}return et.verify(n,t,P(e,32),{zip215:!0})}
 function ae(e){let t=!1;try{t=!et.Point.fromHex(e,!1).isSmallOrder()}catch{}h(t,`${e} is no public k\
-ey, or a weak one`)}var J=e=>z("",e).slice(0,16),St="0".repeat(16),ce=1,kt=2,Hr=3,$r=7,Mr=9,Ur=10,Cr=11,
+ey, or a weak one`)}var X=e=>z("",e).slice(0,16),St="0".repeat(16),ce=1,kt=2,Hr=3,$r=7,Mr=9,Ur=10,Cr=11,
 _t=15;function qr(e,t,n){return L(re("juno1"),ne(e,1),P(t),n)}function fe(e,t,n,r,o,s){let i=Tt(e,qr(
-t,n,r),o);h(i,`the signature of ${s} is not one of key ${J(e)}`)}function ds(e){let t=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
-exec(e);h(t,"this is no key file");let n=P(t[2]),r=W(et.getPublicKey(n));return h(r===t[1],"the publ\
-ic key in the file is not that of the secret"),{secret:n,id:J(r)}}function jr(e,t,n,r){return et.sign(
+t,n,r),o);h(i,`the signature of ${s} is not one of key ${X(e)}`)}function ds(e){let t=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
+exec(e);h(t,"this is no key file");let n=P(t[2]),r=J(et.getPublicKey(n));return h(r===t[1],"the publ\
+ic key in the file is not that of the secret"),{secret:n,id:X(r)}}function jr(e,t,n,r){return et.sign(
 qr(t,n,r),e.secret)}var Te=["","term-start","command","batch","config","key","mode","noop"],Ee=4;function tt(e){let[t,n,
 r]=[e.u64(),e.u64(pt),e.byte(1,2,3,4,5,6,7)];return{term:t,time:n,type:r,payloadHash:e.hex(32)}}function Se(e){
 let[t,n,r]=[e.u64(),e.u64(),e.u64(pt)],[o,s]=[e.byte(1,2,3,4,5,6,7),e.sized(524288)];return h(t,"ent\
@@ -436,17 +436,17 @@ ry 0"),{index:t,term:n,time:r,type:o,payload:s,payloadHash:z("",s)}}function ue(
 8),ne(n.term,8),ne(n.time,8),ne(n.type,1));return z("juno1/entry",e,r,n.payloadHash)}function Tn(e){
 let t=e.at;e.byte(1);let n=e.u32(),r=v=>({node:v.u32(),address:v.line(),key:v.hex(32)}),[o,s]=[e.list(
 100,r),e.list(1e3,r)],i=e.list(100,v=>({name:v.name(),key:v.hex(32)})),[a,c]=[Number(e.uvarint(100n)),
-e.u32()];h(e.uvarint(),"no checkpoints");let f=[...o,...s,...i].map(v=>v.key),u=new Map(f.map(v=>[J(
+e.u32()];h(e.uvarint(),"no checkpoints");let f=[...o,...s,...i].map(v=>v.key),u=new Map(f.map(v=>[X(
 v),v])),d=new Map(o.map(v=>[v.node,v.key])),l=[...o,...s].map(v=>v.node);for(let v of[o,s]){let R=v.
 every((B,E)=>E===0||v[E-1].node<B.node);h(R,"nodes that are not in order")}h(yt(i.map(v=>v.name)),"a\
 dministrators that are not in order"),h(!l.includes(0)&&new Set(l).size===l.length,"a node twice, or\
  node 0"),h(u.size===f.length&&!u.has(St),"a key that is there twice"),h(a<=i.length,"more approvals\
  wanted than there are administrators"),h(d.has(c),"a first leader who does not vote");let p=new Map(
-i.map(v=>[J(v.key),v.key])),b=Math.floor((o.length-1)/3),y=Math.ceil((o.length+b+1)/2),g=z("juno1/co\
+i.map(v=>[X(v.key),v.key])),b=Math.floor((o.length-1)/3),y=Math.ceil((o.length+b+1)/2),g=z("juno1/co\
 nfig",e.since(t));return{epoch:n,voters:d,admins:p,keys:u,threshold:a,faulty:b,quorum:y,hash:g}}function ke(e){
 let t=e.byte(1,2);e.u64(pt),e.bytes(32);let n=e.byte(0,1)===1,r=Tn(e),o=a=>({name:a.name(),role:a.byte(
-1,2),key:a.hex(32)}),s=e.list(1e4,o);t===2&&e.byte(1,2,3),h(r.epoch===0,"a genesis of a later epoch"),
-h(new Set(s.map(a=>a.name)).size===s.length,"a client twice");let i=new Set(s.map(a=>J(a.key)));h(i.
+1,2),key:a.hex(32)}),s=e.list(1e4,o);t===2&&e.byte(1,2),h(r.epoch===0,"a genesis of a later epoch"),
+h(new Set(s.map(a=>a.name)).size===s.length,"a client twice");let i=new Set(s.map(a=>X(a.key)));h(i.
 size===s.length&&!i.has(St),"a client's key that is there twice");for(let a of[...r.keys.values(),...s.
 map(c=>c.key)])ae(a);return{ledger:z("juno1/genesis",e.data),open:n,membership:r,clients:s}}function ls(e){
 let t=e.at;e.byte(1);let[n,r,o]=[e.u64(),e.u32(),e.byte(0,1,2,3)];o&1&&e.position();let s=o&2?e.position():
@@ -458,11 +458,11 @@ headers:[]};let[s,i]=[e.hex(32),tt(e)];return{term:n,at:r,votes:o,before:s,first
 65536,tt)]}}function An(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(
 yt(n.map(r=>r.id)),"approvals that are not in order"),n}function nt(e){e.byte(1);let[t,n]=[e.hex(32),
 Tn(e)],r=e.since(0);return{previous:t,next:n,body:r,possessed:An(e),approvals:An(e)}}function Sn(e){
-let t=e.byte(1,2)===2,[n,r]=[(t?e.byte(3):e.byte(0,1))===1,e.uvarint()];return e.text(1024),{halted:n,
-nonce:r,body:e.since(0),approvals:An(e,100)}}function rt(e){e.byte(1);let[t,n,r,o]=[e.byte(0,1,2),e.
-hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],a=t===2?e.uvarint():0n,c=t===2?e.
-list(63,b=>b.hex(8)):[];h(t!==2||a||c.length,"a long form without a reason"),h(yt(c)&&!c.includes(n),
-"cosigners that are not in order"),h(r,"request 0");let f=e.since(0),u=t===1?new Uint8Array:e.bytes(
+let t=e.byte(1,2)===2,[n,r]=[(t?e.byte(3):e.byte(0,1))===1,e.uvarint()];return e.text(1024),{upgrade:t,
+halted:n,nonce:r,body:e.since(0),approvals:An(e,100)}}function rt(e){e.byte(1);let[t,n,r,o]=[e.byte(
+0,1,2),e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],a=t===2?e.uvarint():0n,
+c=t===2?e.list(63,b=>b.hex(8)):[];h(t!==2||a||c.length,"a long form without a reason"),h(yt(c)&&!c.includes(
+n),"cosigners that are not in order"),h(r,"request 0");let f=e.since(0),u=t===1?new Uint8Array:e.bytes(
 64),d=c.map(()=>e.bytes(64)),l=L(f,...d);return{kind:ce,...{form:t,key:n,request:r,expires:o,language:s,
 text:i,gas:a,cosigners:c},cosigned:f,cosignatures:d,body:l,signature:u}}function Fe(e){e.byte(1);let[
 t,n,r]=[e.hex(8),e.uvarint(),e.uvarint(4095n)];h(r&&n&&n+r<=$e,"a batch without commands or numbers");
@@ -488,7 +488,7 @@ n.term||o,"a certificate of another term than its entry"),h(Le(n.term)===t.epoch
 of epoch ${t.epoch}`);let s=[];for(let i of n.votes){let[a,c]=[`node${i.node}`,t.voters.get(i.node)],
 f=c&&!s.includes(i.node)&&i.term===n.term;h(f,`a vote of ${a} that does not count`),s.push(i.node);let u=i.
 prepared&&r[Number(i.prepared.index-n.at.index)]===i.prepared.hash;h(u,`a vote of ${a} for something\
- else`),h(i.key===J(c),`a vote under a key that is not that of ${a}`),fe(c,Hr,e,i.body,i.signature,a)}
+ else`),h(i.key===X(c),`a vote under a key that is not that of ${a}`),fe(c,Hr,e,i.body,i.signature,a)}
 return h(s.length>=t.quorum,`${s.length} votes, ${t.quorum} are a quorum`),s}function Mt(e){return{members:e.
 membership,begin:{index:0n,hash:e.ledger},time:0n}}function Ut(e,t,n){let{entry:r,before:o,certificate:s}=n,
 i=t.members,a={index:r.index,hash:ue(o,r.index,r)};h(r.type===Ee&&de(a,s.at),"an epoch that ends wit\
@@ -508,8 +508,8 @@ function qt(e,t,n){let r=Le(t),[o,s]=[e[r],e[r+1]];h(o,`epoch ${r}, whose member
 n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||n.index<s.begin.index||de(
 n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}function jt(e,t,n,r){let[o,s]=[e,0];
 for(;n>1n;t/=2n,n=(n+1n)/2n){if((t^1n)>=n)continue;let i=r[s++];h(i!==void 0,"a path that is too sho\
-rt"),o=t%2n===0n?z("",o,i):z("",i,o)}return h(s===r.length,"a path that is too long"),o}function ps(e,t){let n=/^juno carrier ([12])\n\0$/.exec(new TextDecoder().decode(e.subarray(0,16)));
-h(n,"this is no export");let r=gs(ms(e.subarray(16)),n[1]==="2",t),{ledger:o,tip:s}=r;r.settle(!0),h(
+rt"),o=t%2n===0n?z("",o,i):z("",i,o)}return h(s===r.length,"a path that is too long"),o}function ps(e,t){let n=/^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(e.subarray(0,16)));
+h(n,"this is no export");let r=gs(ms(e.subarray(16)),n[1]!=="1",t),{ledger:o,tip:s}=r;r.settle(!0),h(
 de(r.proven,s),`nothing proves the entries behind ${r.proven.index}`);let i=[`proven: entries 1 to ${s.
 index} are in ledger ${o}, and none is missing`,`proven: the chain hash of the last one is ${s.hash}`,
 `proven: clients signed ${r.signed} commands and changes of keys, each there once`,"not checked: wha\
@@ -529,7 +529,7 @@ length;)s.append(Se(f))}}function xs(e){let[t,n]=[e.hex(32),Se(e)];return{before
 e)}}var ws=2,Dr=4096n,Mn=class{ledger;epochs;tip;proven;signed=0;hashes;headers=[void 0];waiting=[];keys=new Map;requests=new Map;members;mode={
 halted:!1,nonce:0n};batch;constructor(t){this.ledger=t.ledger,this.epochs=[Mt(t)],this.tip=this.proven=
 {index:0n,hash:t.ledger},this.hashes=[t.ledger],this.members=t.membership;for(let{name:n,role:r,key:o}of t.
-clients)this.keys.set(J(o),{client:n,role:r,key:o})}end(t){let n=Number(t.certificate.term>>32n),r=this.
+clients)this.keys.set(X(o),{client:n,role:r,key:o})}end(t){let n=Number(t.certificate.term>>32n),r=this.
 epochs[n+1];if(!r){this.epochs.push(Ut(this.ledger,this.epochs.at(-1),t));return}let{index:o}=t.entry,
 s={index:o,hash:ue(t.before,o,t.entry)};h(de(r.begin,s),`epoch ${n} with two ends`)}record(t,n){let[
 r,o]=[t.bytes(1)[0],t.u64()],s=t.bytes(t.data.length-t.at);if(h(!n||o<=this.tip.index,"a record befo\
@@ -551,11 +551,12 @@ t);if(h(!this.batch,"a batch that is not complete"),n==="batch"){let r=C(t.paylo
 halted,"a batch while the ledger is halted"),this.check(this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n===
 "key")this.changeKey(t);else if(n==="config"){let r=C(t.payload,nt);_n(this.ledger,this.members,r),this.
 members=r.next}else if(n==="mode"){let r=C(t.payload,Sn);h(r.nonce>this.mode.nonce,"a halt or resume\
- that was there before"),In(this.ledger,this.members,Cr,r.body,r.approvals),this.mode=r}else h(t.payload.
-length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=C(t.payload,rt);h(!this.mode.
-halted,"a command while the ledger is halted");let r=this.signer(n.key,t);if(h(!n.expires||n.expires>=
-t.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.batch,"a c\
-ommand in no batch, or in that of others"),!this.batch)return this.check(r,n);let{head:o,leaves:s}=this.
+ that was there before");let o=this.members;if(r.upgrade&&!o.threshold){let s=new Map([...o.voters.values()].
+map(i=>[X(i),i]));o={...o,admins:s,threshold:s.size}}In(this.ledger,o,Cr,r.body,r.approvals),this.mode=
+r}else h(t.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=C(t.payload,
+rt);h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,t);if(h(!n.expires||
+n.expires>=t.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.
+batch,"a command in no batch, or in that of others"),!this.batch)return this.check(r,n);let{head:o,leaves:s}=this.
 batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a command that is not the next one \
 of its batch"),s.push(z("\0",t.payload)),!(s.length<o.count)&&(h(bs(s)===o.root,"a batch of other co\
 mmands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.get(t);return h(r&&n.index<=
@@ -567,7 +568,7 @@ n.key,t);this.check(r,n);let o=this.keys.get(n.ends),s=c=>c?.client===n.client&&
 role===ws;if(n.action===1)h(i&&![...this.keys.values()].some(s),"a client that cannot be registered");else{
 h(o&&s(o),"a key that has ended, or is of somebody else");let c=n.action===2?r===o&&r.role===n.role:
 r.client===n.client;h(c||i&&n.action===3,"a key that somebody else changed"),o.until=t.index}if(this.
-use(r.client,n.request),n.action===3)return;let a=J(n.fresh);ae(n.fresh),h(!this.keys.has(a),"a new \
+use(r.client,n.request),n.action===3)return;let a=X(n.fresh);ae(n.fresh),h(!this.keys.has(a),"a new \
 key that is not new"),fe(n.fresh,_t,this.ledger,n.unsigned,n.possessed,"a new key"),this.keys.set(a,
 {client:n.client,role:n.role,key:n.fresh})}};function bs(e){for(;e.length>1;){let t=[];for(let n=0;n<
 e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:z("",r,o))}e=t}return e[0]}var zr="##CODE",Es=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
@@ -613,16 +614,16 @@ t,n=>n.charCodeAt(0))}function Yr({checkpoint:e,path:t}){h(re(e).length<=65536,"
 no number");let[s,i]=[BigInt(r[1]),qn(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
 t be");let a=o.map(f=>{let[u,d,...l]=f.split(" ");h(u==="\u2014"&&d&&!Kr.test(d),"a signature of nob\
 ody");let p=qn(l.join(" "));return h(p.length>=5,"a signature that is none"),{name:d,data:p}});return{
-text:e.slice(0,n+1),origin:r[0],size:s,root:W(i),signatures:a,path:t}}function Gr(e){let[t,n,...r]=e.
-split("+"),o=qn(r.join("+"));h(t&&!Kr.test(t)&&o.length===33&&o[0]===4,"no key of a witness");let s=W(
+text:e.slice(0,n+1),origin:r[0],size:s,root:J(i),signatures:a,path:t}}function Gr(e){let[t,n,...r]=e.
+split("+"),o=qn(r.join("+"));h(t&&!Kr.test(t)&&o.length===33&&o[0]===4,"no key of a witness");let s=J(
 o.subarray(1));return ae(s),h(z(t+`
 `,o).slice(0,8)===n,`a part of the key of ${t} is wrong`),{name:t,id:n,key:s}}function Xr(e,t,n,r,o){
 if(e){h(e.origin==="juno/"+t,"a checkpoint of another ledger"),h(n.index<=e.size,"an entry that witn\
 esses have not seen");let a=jt(z("\0",n.hash),n.index-1n,e.size,e.path);h(a===e.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return e?["not checked: which witnesses have \
 seen it; name their keys"]:[];h(e,"a receipt that says nothing of witnesses");let s=new Map;for(let{
-name:a,data:c}of e.signatures){let f=r.find(b=>b.name===a&&b.id===W(c.subarray(0,4)));if(!f||s.has(f.
-key))continue;let u=BigInt("0x"+W(c.subarray(4,12)).padStart(1,"0")),d=re(`cosignature/v1
+name:a,data:c}of e.signatures){let f=r.find(b=>b.name===a&&b.id===J(c.subarray(0,4)));if(!f||s.has(f.
+key))continue;let u=BigInt("0x"+J(c.subarray(4,12)).padStart(1,"0")),d=re(`cosignature/v1
 time ${u}
 ${e.text}`),l=c.length===76&&u<=253402300799n;h(l&&Tt(f.key,d,c.subarray(12)),`${a} did not sign tha\
 t`);let p=new Date(Number(u)*1e3).toISOString();s.set(f.key,`${a} has seen it in the one history tha\
@@ -678,10 +679,10 @@ ledger;if(!t)return h(!n&&!e.cosigners.length&&!r,"a signer, of an entry that ha
 if(t.kind===ce&&t.form===1){h(r&&r.key===t.key,"a command of a batch, without the head of its batch");
 let f=t.request-r.first;h(f>=0n&&f<r.count,"a command that is not in its batch");let u=jt(z("\0",e.entry.
 payload),f,r.count,e.path);h(u===r.root,"a command that is not in its batch"),s=r}else h(!r,"a batch\
-, of an entry that is in none");h(n&&J(n)===s.key,"the key of somebody who did not sign"),ae(n),fe(n,
+, of an entry that is in none");h(n&&X(n)===s.key,"the key of somebody who did not sign"),ae(n),fe(n,
 s.kind,o,s.body,s.signature,"the client");let i=t.kind===ce?`request ${t.request}, ${JSON.stringify(
 t.text)}`:"it",a=[`proven: key ${s.key} signed ${i}`,eo(e,n)],c=[...e.cosigners];return t.kind===ce&&
-t.cosigners.forEach((f,u)=>{let d=c[0];if(!d||J(d)!==f){a.push(`not proven: that key ${f} signed it,\
+t.cosigners.forEach((f,u)=>{let d=c[0];if(!d||X(d)!==f){a.push(`not proven: that key ${f} signed it,\
  which it names`);return}ae(d),fe(d,ce,o,t.cosigned,t.cosignatures[u],"a cosigner"),a.push(`proven: \
 key ${f} signed it too`,eo(e,d)),c.shift()}),h(!c.length,"a key of no cosigner"),a}function Hs(e,t,n){
 let{signed:r,result:o,answers:s}=e;if(!o)return h(!s.length,"answers without a result"),r?["not clai\
@@ -689,7 +690,7 @@ med: what came of it"]:[];h(r&&r.kind!==kt,"a result of an entry that has none")
 find(l=>l.key===e.signer)?.name??s[0]?.client,a=new Set;for(let l of s){let[p,b]=[`node${l.node}`,n.
 voters.get(l.node)],y=l.client===i&&l.request===r.request&&de(l.at,t);h(y&&l.command===e.entry.payloadHash,
 "an answer about something else"),h(l.result.hash===o.hash,"an answer with another result"),h(b&&!a.
-has(l.node),`an answer of ${p}, who is no voter or answered twice`),h(l.key===J(b),`an answer under \
+has(l.node),`an answer of ${p}, who is no voter or answered twice`),h(l.key===X(b),`an answer under \
 a key that is not that of ${p}`),fe(b,$r,e.genesis.ledger,l.body,l.signature,p),a.add(l.node)}let c=a.
 size>n.faulty?"proven":"claimed only",f=o.value&&JSON.stringify(o.value),u=[o.status,o.code,f].filter(
 Boolean).join(" "),d=`${a.size}, it takes ${n.faulty+1}`;return[`${c}: its result is ${u}; voters of\

@@ -1,0 +1,85 @@
+package explorer_test
+
+import (
+	"fmt"
+	"io"
+	"regexp"
+	"strings"
+	"testing"
+
+	"juno/gateway"
+)
+
+func serveJournal(t *testing.T) *site {
+	s := serveEmpty(t, gateway.Options{})
+	var many []string
+	for i := range 60 {
+		many = append(many, fmt.Sprintf(`Post ref "n%d" debit "assets:bank" 0 USD`, i))
+	}
+	for _, text := range []string{
+		"CreateCurrency USD 2",
+		`Group { Open "assets:bank" kind asset floor none; Open "income:sales" kind income; ` +
+			`Open "tax" kind liability ceiling 500 USD tag "form" "VAT" }`,
+		"Group { " + strings.Join(many, "; ") + " }",
+		`Post ref "inv-17" date 2025-12-31 memo "<b>Repairs" tag "order" "17" ` +
+			`debit "assets:bank" 108 USD, credit "income:sales" 100 USD, credit "tax" 8 USD`,
+		`Post ref "inv-18" debit "assets:bank" 5 USD, credit "income:sales" 5 USD`,
+		`Reverse "inv-18" memo "Billed twice"`,
+		`SetAccount "tax" status frozen`,
+	} {
+		s.submit(t, "bank", text)
+	}
+	return s
+}
+
+func TestJournalPages(t *testing.T) {
+	s := serveJournal(t)
+	markup := regexp.MustCompile(`(<[^>]*>|[\s\x{2007}\x{2008}])+`)
+	for path, wants := range map[string][]string{
+		"/entries/5": {
+			"Date 2025-12-31 Reference inv-17 Memo &lt;b&gt;Repairs",
+			"assets:bank 108.00 USD income:sales 100.00 USD tax 8.00 USD",
+		},
+		"/entries/6":                {"Reversed in 7"},
+		"/entries/7":                {"Reverses 6", "income:sales 5.00 USD"},
+		"/entries/4":                {"n19 ", "All postings"},
+		"/journal":                  {"5 2025-12-31 inv-17 &lt;b&gt;Repairs", "n13 "},
+		"/journal?before=4.13":      {"n12 ", "n0 "},
+		"/journal?reference=inv-18": {"inv-18 bank 7"},
+		"/accounts":                 {"assets:bank USD 108.00 asset open", "liability frozen"},
+		"/account?name=assets:bank": {"USD 108.00 -108.00", "-5.00 108.00 USD", "Billed twice"},
+		"/account?name=tax":         {"500.00", "Kind liability"},
+		"/chart?name=assets:bank&currency=USD&from=7": {"[108,108]"},
+	} {
+		answer, err := s.Client().Get(s.URL + path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		page, err := io.ReadAll(answer.Body)
+		answer.Body.Close()
+		text := markup.ReplaceAllString(string(page), " ")
+		for _, want := range wants {
+			if err != nil || !strings.Contains(text, want) {
+				t.Errorf("%s: %v, want %q in\n%s", path, err, want, text)
+			}
+		}
+	}
+}
+
+// TestBrowserJournal takes pictures of the pages of a journal, with -shots.
+func TestBrowserJournal(t *testing.T) {
+	b, s := openBrowser(t), serveJournal(t)
+	for name, path := range map[string]string{
+		"posted": "/entries/5", "journal": "/journal", "books": "/accounts",
+		"asset": "/account?name=assets:bank",
+	} {
+		for _, width := range []int{360, 1200} {
+			b.look(look{width: int64(width), theme: "light"})
+			b.open(s.URL + path)
+			if eval[bool](b, "document.documentElement.scrollWidth > innerWidth") {
+				t.Errorf("%s is wider than %d pixels", path, width)
+			}
+			b.shoot(fmt.Sprint(name, "-", width, ".png"))
+		}
+	}
+}

@@ -1,0 +1,106 @@
+package compat
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// rules3Ledgers returns a new ledger and an upgraded one. In both alice holds money, and has
+// received a journal entry.
+func rules3Ledgers(t *testing.T) []string {
+	now := current(t)
+	fresh, upgraded := filepath.Join(t.TempDir(), "new"), release("ddd072e").unpack(t, "single")
+	now.run(t, "init", fresh, "--clients", "bank,alice")
+	now.shell(t, []string{fresh, "--as", "alice"}, "CreateAccount alice", "CreateAccount bob")
+	now.shell(t, []string{fresh, "--as", "bank"}, "CreateCurrency USD 2")
+	now.run(t, "upgrade", upgraded)
+	for _, dir := range []string{fresh, upgraded} {
+		now.shell(t, []string{dir, "--as", "bank"}, openAndPost...)
+	}
+	return []string{fresh, upgraded}
+}
+
+// runIn runs a program in the folder of a client library.
+func runIn(t *testing.T, source, library string, args ...string) string {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), args[0], args[1:]...)
+	cmd.Dir = filepath.Join(source, "clients", library)
+	cmd.Env = append(os.Environ(), "PYTHONPATH=.", "PYTHONDONTWRITEBYTECODE=1")
+	got := capture(cmd)
+	if got.err != nil {
+		t.Errorf("%s in %s: %v\n%s", args[0], cmd.Dir, got.err, got.stderr)
+	}
+	return got.stdout
+}
+
+// useGatewayJS does with the TypeScript client what testdata/use_gateway.py does.
+const useGatewayJS = `
+import { readFileSync } from "node:fs";
+import { Ledger, readKey, verify } from "./juno.js";
+const [url, file] = process.argv.slice(1);
+const ledger = await Ledger.open(url, { key: readKey(readFileSync(file, "utf8")) });
+const paid = await ledger.send("transfer(alice->bob, 1 USD)");
+console.log(paid.status, verify(await ledger.receipt(paid.index), ledger.hash)[3].split(":")[0]);
+for await (const entry of ledger.follow()) if (entry.index === paid.index) break;
+`
+
+// The Python and TypeScript clients of ddd072e pay, verify receipts and follow the log on ledgers
+// of rules version 3.
+func TestReleasedLibrariesOnNewRules(t *testing.T) {
+	source := release("ddd072e").source(t)
+	t.Parallel()
+	script, err := filepath.Abs("testdata/use_gateway.py")
+	check(t, err)
+	for _, dir := range rules3Ledgers(t) {
+		url, key := current(t).gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
+		got := runIn(t, source, "python", "python3", script, url, key)
+		if !strings.HasPrefix(got, "applied\nrefused\n") ||
+			!strings.HasSuffix(got, "proven\ntransfer(alice->bob, 1 USD)\n") {
+			t.Errorf("Python on %s:\n%s", dir, got)
+		}
+		got = runIn(t, source, "typescript", "node", "--input-type=module", "-e", useGatewayJS,
+			url, key)
+		if got != "applied proven\n" {
+			t.Errorf("TypeScript on %s:\n%s", dir, got)
+		}
+	}
+}
+
+// Today's Python and TypeScript verifiers read exports of such ledgers, and the receipt of an
+// upgrade.
+func TestVerifiersOnNewRules(t *testing.T) {
+	if !*withReleases {
+		t.Skip("needs -releases: run make compat")
+	}
+	t.Parallel()
+	now, upgrades := current(t), 0
+	proves := func(python, file string) {
+		for _, got := range []string{
+			runIn(t, moduleRoot, "python", "python3", python, "verify", file),
+			runIn(t, moduleRoot, "typescript", "node", "verify.js", file),
+		} {
+			if !strings.HasPrefix(got, "proven: entr") {
+				t.Errorf("%s: %s", file, got)
+			}
+		}
+	}
+	for _, dir := range rules3Ledgers(t) {
+		file := filepath.Join(t.TempDir(), "whole.juno")
+		now.run(t, "snapshot", "export", dir, file, "--whole")
+		proves("juno_export.py", file)
+		for line := range strings.Lines(now.run(t, "log", dir)) {
+			if strings.Contains(line, "upgrade to rules version 3") {
+				upgrades++
+				receipt := now.run(t, "receipt", dir, strings.Fields(line)[0])
+				check(t, os.WriteFile(file, []byte(receipt), 0o600))
+				proves("juno.py", file)
+			}
+		}
+	}
+	if upgrades != 1 {
+		t.Errorf("the logs show %d upgrades, want 1", upgrades)
+	}
+}
