@@ -60,7 +60,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 
 .PHONY: help build install build-engines demo test test-clients test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-postgres bench-datasets bench-engines clean picture setup setup-cc setup-clients
+	bench-postgres bench-datasets bench-import bench-engines clean picture setup setup-cc setup-clients
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -90,6 +90,7 @@ test-clients: setup-clients clients/typescript/node_modules clients/postgres/nod
 	go test -count=1 -run 'TestClients' ./gateway -clients
 	go test -count=1 -run 'TestClients' ./clients/postgres -clients $(if $(WRITE),-write)
 	go test -count=1 -run 'TestClients' ./dataset -clients
+	go test -count=1 -run 'TestRandomBooks' ./internal/exporter -clients -seeds 20
 	go test -count=1 -run 'TestDemoShell' ./cmd/juno -clients
 	go test -count=1 -timeout 0 -v -run 'TestOpinions' ./verify/forge -opinions $(RECEIPTS)
 
@@ -197,6 +198,10 @@ bench-postgres: build setup-clients ## measure Juno beside PostgreSQL, write doc
 bench-datasets: setup-clients clients/dataset/node_modules ## measure datasets of TRANSFERS transfers, write docs/BENCHMARKS.datasets.md
 	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./dataset -transfers $(TRANSFERS) \
 		-speed $(CURDIR)/docs/BENCHMARKS.datasets.md
+
+bench-import: build setup-clients ## measure juno import beside hledger, write docs/BENCHMARKS.import.md
+	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./internal/importer -juno $(CURDIR)/bin/juno \
+		-speed $(CURDIR)/docs/BENCHMARKS.import.md
 
 bench-engines: setup ## measure Juno's consensus and CometBFT in turns, write docs/BENCHMARKS.engines.md
 	go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -v -run 'TestSpeed$$' ./juno-comet \

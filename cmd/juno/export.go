@@ -16,16 +16,19 @@ import (
 	"juno/db/sql"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/exporter"
 	"juno/shell"
 )
 
 var exportVerb = cli.Verb{
 	Name:    "export",
-	Summary: "write a table to a file: csv, json, sql or parquet",
+	Summary: "write a table or the books to a file: csv, json, sql, parquet, xlsx or ledger",
 	Help: `  juno export books --format csv --table accounts accounts.csv
   juno export books --format sql --table transfers --as-of 1200 transfers.sql
   juno export books --format parquet --table accounts_history history.parquet
   juno export books --table log - | wc -l
+  juno export books --format ledger books.journal
+  juno export books --format xlsx postings.xlsx
 
 FILE must not exist yet; - is standard output, and a pipe or a device is written to. In csv, lines
 end with LF, NULL is an empty field, and an empty text is "". In json, the file is one array with an
@@ -36,6 +39,9 @@ DECIMAL(38) with the most decimal places that a currency of the ledger has, NULL
 does not fit; it is not there if no currency has fixed places. Times are TIMESTAMP there, and the
 metadata say which ledger and which entry the file is of. Names are as their owners chose them: a
 spreadsheet takes one that begins with = + - @ in a csv file for a formula.
+
+ledger writes all entries as a journal for hledger and Ledger, and takes no --table. xlsx has typed
+cells, and without --table holds the postings. docs/IMPORT.md describes both.
 `,
 	Args:  "DIR FILE",
 	Setup: setupExport,
@@ -52,7 +58,7 @@ type exportCall struct{ format, table, asOf string }
 
 func setupExport(set *flag.FlagSet) cli.Action {
 	var e exportCall
-	set.StringVar(&e.format, "format", "csv", "csv, json, sql or parquet")
+	set.StringVar(&e.format, "format", "csv", "csv, json, sql, parquet, xlsx or ledger")
 	set.StringVar(&e.table, "table", "", "the `table`, as \\d shows it")
 	set.StringVar(&e.asOf, "as-of", "", "as it was right after this `index`, at this time "+
 		"(2026-03-31 23:59:59, UTC), or at the end of this day; empty or 0 is now")
@@ -64,12 +70,14 @@ func setupExport(set *flag.FlagSet) cli.Action {
 func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) (err error) {
 	write, known := map[string]exportWriter{
 		"csv": writeCSV, "json": writeJSON, "sql": writeSQL, "parquet": nil,
+		"xlsx": exporter.WriteXLSX, "ledger": nil,
 	}[e.format]
 	if !known {
-		return cli.Usagef("--format %q: want csv, json, sql or parquet", e.format)
+		return cli.Usagef("--format %q: want csv, json, sql, parquet, xlsx or ledger", e.format)
 	}
-	if !isTable(e.table) {
-		return cli.Usagef("--table %q: want one of %s", e.table, strings.Join(tableNames(), ", "))
+	query, err := e.query()
+	if err != nil {
+		return err
 	}
 	ledger, err := openReader(c, path)
 	if err != nil {
@@ -80,7 +88,11 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	if err != nil {
 		return err
 	}
-	if write == nil {
+	if e.format == "ledger" {
+		write = func(w io.Writer, _ string, rows juno.Rows) error {
+			return exporter.WriteLedger(ctx, w, ledger, at, rows)
+		}
+	} else if write == nil {
 		scale, err := fixedScale(ctx, ledger, at)
 		if err != nil {
 			return err
@@ -89,7 +101,7 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 			return writeParquet(w, table, ledger.Directory().Genesis, scale, rows)
 		}
 	}
-	rows, err := ledger.Query(ctx, juno.Query{Text: "SELECT * FROM " + e.table, At: at})
+	rows, err := ledger.Query(ctx, juno.Query{Text: query, At: at})
 	if err != nil {
 		return err
 	}
@@ -108,6 +120,22 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 		fmt.Fprintln(out.messages, shell.LacksText(p.Lacks()))
 	}
 	return nil
+}
+
+// query returns the query whose rows are written. Without a table, the formats of books have the
+// postings.
+func (e *exportCall) query() (string, error) {
+	switch {
+	case e.table == "" && (e.format == "ledger" || e.format == "xlsx"):
+		e.table = "postings"
+		return exporter.PostingsQuery, nil
+	case e.format == "ledger":
+		return "", cli.Usagef("--format ledger writes all entries, and takes no --table")
+	case !isTable(e.table):
+		return "", cli.Usagef("--table %q: want one of %s", e.table,
+			strings.Join(tableNames(), ", "))
+	}
+	return "SELECT * FROM " + e.table, nil
 }
 
 // at returns the index that the table is read at, the newest if none is asked for.

@@ -27,10 +27,10 @@ func program() *cli.Program {
 	}
 	p.Verbs = []cli.Verb{
 		initVerb, serverVerb, shellVerb, gatewayVerb, tokenVerb, feedVerb,
-		demo.Verb(demoTools(p)), verifyVerb, witnessVerb, snapshotVerb, exportVerb, datasetVerb,
-		archiveVerb, restoreVerb, receiptVerb, logVerb, backupVerb, keyVerb, nodeVerb, freezeVerb,
-		resumeVerb, upgradeVerb, statusVerb, hopperVerb, bench.Verb(version), p.CompletionVerb(),
-		p.ManualVerb(), versionVerb,
+		demo.Verb(demoTools(p)), verifyVerb, witnessVerb, snapshotVerb, importVerb, exportVerb,
+		datasetVerb, archiveVerb, restoreVerb, receiptVerb, logVerb, backupVerb, keyVerb, nodeVerb,
+		freezeVerb, resumeVerb, upgradeVerb, statusVerb, hopperVerb, bench.Verb(version),
+		p.CompletionVerb(), p.ManualVerb(), versionVerb,
 	}
 	return p
 }

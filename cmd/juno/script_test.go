@@ -34,13 +34,15 @@ func TestScripts(t *testing.T) {
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("HOME", e.WorkDir)
 			e.Setenv("TMPDIR", e.WorkDir)
-			return nil
+			samples, err := filepath.Abs("../../internal/bookfile/testdata/samples")
+			e.Setenv("SAMPLES", samples)
+			return err
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"code": scriptCode, "flip": scriptFlip, "patch": scriptPatch, "cut": scriptCut,
 			"copy": scriptCopy, "hold": scriptHold, "json": scriptJSON, "csv": scriptCSV,
 			"ports": scriptPorts, "serve": scriptServe, "keyid": scriptKeyID, "lock": scriptLock,
-			"addresses": scriptAddresses, "await": scriptAwait,
+			"addresses": scriptAddresses, "await": scriptAwait, "monthends": scriptMonthEnds,
 		},
 	})
 }

@@ -25,7 +25,7 @@ type reading struct {
 
 // orderRows puts the oldest row first, and checks the balances that a statement gives.
 func (f *File) orderRows() error {
-	if f.Shape == Journal || len(f.order) == 0 {
+	if len(f.order) == 0 {
 		return nil
 	}
 	days := make([]Date, f.rows.count())
@@ -35,6 +35,10 @@ func (f *File) orderRows() error {
 			return err
 		}
 		days[i] = f.date(&r)
+	}
+	defer func() { f.byDate = isByDate(f.order, days) }()
+	if f.Shape == Journal {
+		return nil
 	}
 	forward, backward := f.order, slices.Clone(f.order)
 	slices.Reverse(backward)
@@ -67,6 +71,18 @@ func (f *File) orderRows() error {
 		}
 	}
 	return first
+}
+
+// isByDate reports whether no row is older than one before it. Rows without a date do not count.
+func isByDate(order []int32, days []Date) bool {
+	var last Date
+	for _, i := range order {
+		if days[i] != 0 && days[i] < last {
+			return false
+		}
+		last = max(last, days[i])
+	}
+	return true
 }
 
 // wrongBalance is the error of a reading that does not fit.

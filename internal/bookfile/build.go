@@ -22,6 +22,7 @@ type builder struct {
 
 	entry       Entry
 	id          string
+	description string // the memo without notes, which people add later
 	label       string // of a journal's entry
 	first, last int    // lines of the entry
 	sums        sums
@@ -64,28 +65,40 @@ func (b *builder) begin(r *row) error {
 	if e.Date == 0 {
 		return b.fault(r, b.at[roleDate], "the date is missing")
 	}
-	described := false
-	for _, i := range b.texts {
-		text, r := r.text(i), b.columns[i].role
-		switch {
-		case text == "" || text == e.Memo:
-		case b.Shape == Journal && (described || r == roleNote):
-		case e.Memo == "":
-			e.Memo, described = text, r == roleMemo
-		default:
-			e.Memo, described = e.Memo+" | "+text, r == roleMemo
-		}
-	}
-	if kind := r.text(b.at[roleType]); e.Memo == "" {
-		e.Memo = kind
-	} else {
-		b.tag("type", kind)
-	}
+	b.describe(r)
 	b.tag("code", r.text(b.at[roleCode]))
 	if b.Shape != Statement && b.has(roleID) {
 		b.tag("reference", r.text(b.at[roleReference]))
 	}
 	return nil
+}
+
+// describe joins the texts of a row to a memo. A journal's further texts are comments.
+func (b *builder) describe(r *row) {
+	memo, notes, described := "", "", false
+	for _, i := range b.texts {
+		switch text, of := r.text(i), b.columns[i].role; {
+		case text == "" || text == memo:
+		case b.Shape == Journal && (described || of == roleNote):
+		case of == roleNote:
+			notes = joined(notes, text)
+		default:
+			memo, described = joined(memo, text), of == roleMemo
+		}
+	}
+	if kind := r.text(b.at[roleType]); memo == "" {
+		memo = kind
+	} else {
+		b.tag("type", kind)
+	}
+	b.description, b.entry.Memo = memo, joined(memo, notes)
+}
+
+func joined(a, b string) string {
+	if a == "" || b == "" {
+		return a + b
+	}
+	return a + " | " + b
 }
 
 func (b *builder) tag(name, value string) {
@@ -283,7 +296,7 @@ func (b *builder) finishJournalEntry() error {
 			return err
 		}
 	}
-	if b.has(roleEntry) && !allDigits(b.label) {
+	if b.has(roleEntry) && !allDigits(strings.TrimSuffix(b.label, ".0")) {
 		b.tag("entry", b.label)
 	}
 	b.tag("comment", strings.Join(b.comments, "\n"))

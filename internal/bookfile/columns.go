@@ -137,7 +137,7 @@ func (f *File) assignRoles(header *row) error {
 		case c.role >= rolePayee:
 		case best != noColumn && c.rank == f.columns[best].rank &&
 			(c.given || c.role >= roleDate && c.role <= roleCredit):
-			return f.fault(header, i, "column %d is a %q column too: say with --columns which "+
+			return f.fault(header, i, "column %d has the role %s too: say with --columns which "+
 				"one counts", best+1, roleNames[c.role])
 		default:
 			c.role = roleNone

@@ -67,8 +67,8 @@ func (f *File) resolveUnit(unit string) resolved {
 	case family == nil && juno.ValidCurrency(key):
 		return resolved{code: key}
 	case family == nil:
-		return resolved{cause: fmt.Sprintf("not a currency code; a line \"symbol %s CODE\" in "+
-			"--rules gives a symbol its currency", unit)}
+		return resolved{cause: "not a currency code; a line \"symbol SYMBOL CODE\" in --rules " +
+			"gives a symbol its currency"}
 	case given != "" && slices.Contains(family, given):
 		return resolved{code: given, family: family}
 	case family[0] != "":

@@ -36,6 +36,9 @@ type Entry struct {
 	DateCell, ReferenceCell Cell
 }
 
+// IDTag names the tag that keeps an id which is not unique.
+const IDTag = "id"
+
 // Tag is a named text of an entry.
 type Tag struct{ Name, Value string }
 

@@ -46,6 +46,7 @@ type File struct {
 	kinds       []rowKind // of each row
 	order       []int32   // the rows of data, as they are posted
 	dates       dateColumn
+	byDate      bool // order is by ascending date
 	undated     bool // some rows of data have no date
 	feeIncluded bool // the amount column is net of the fee
 	uniqueIDs   bool

@@ -124,6 +124,7 @@ func TestReferencesAreStable(t *testing.T) {
 		{fares, bank},
 		{fares, bank + "; match tram -> expenses:travel; counter-account other"},
 		{"Betrag;Text;Datum\n-2,750;City  tram;14.3.26\n(2,75);City tram;14.3.26\n", bank},
+		{strings.NewReplacer("amount", "amount,note", "75", "75,checked").Replace(fares), bank},
 		{"id,date,memo,amount\n1,2026-03-14,City tram,-2.75\n2,2026-03-14,City tram,-2.75\n", bank},
 	} {
 		if got := referencesOf(t, same[0], same[1]); !slices.Equal(got, want) {

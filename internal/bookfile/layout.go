@@ -182,6 +182,12 @@ func (f *File) guessColumns(head []row) error {
 		if f.columns[i].role == roleCode {
 			f.columns[i].role = roleNone
 		}
+		// An earlier row with an amount is data whose date is wrong, not a title.
+		for at := f.first - 1; at >= 0 && f.columns[i].role == roleAmount; at-- {
+			if _, ok := lexNumber(head[at].raw(i)); ok && labelKind(head[at].cells) == dataRow {
+				f.first = at
+			}
+		}
 	}
 	f.guessed = true
 	return nil
@@ -193,13 +199,13 @@ func guessRole(rows []row, i int) role {
 	var filled, dates, numbers, whole, units, sides, texts int
 	for _, r := range rows {
 		cell := r.raw(i)
-		_, isNumber := lexNumber(cell)
+		n, isNumber := lexNumber(cell)
 		switch {
 		case isBlank(cell):
 			continue
 		case isWrittenDate(cell):
 			dates++
-		case isNumber && !strings.ContainsFunc(cell, unicode.IsLetter):
+		case isNumber && (n.unit == "" || isKnownUnit(n.unit)):
 			if numbers++; allDigits(r.text(i)) {
 				whole++
 			}

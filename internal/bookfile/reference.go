@@ -80,11 +80,11 @@ type hasher struct {
 }
 
 // content leaves out what the options choose, so that changed rules add no entry again, and what
-// changes between downloads: row numbers, statuses, comments, running balances.
+// changes between downloads: row numbers, statuses, notes, running balances.
 func (h *hasher) content(b *builder) [sha256.Size]byte {
 	e := &b.entry
 	h.data = binary.BigEndian.AppendUint32(h.data[:0], uint32(e.Date))
-	for word := range strings.FieldsSeq(e.Memo) {
+	for word := range strings.FieldsSeq(b.description) {
 		h.text(word)
 	}
 	h.text("")
@@ -127,8 +127,15 @@ func (h *hasher) text(s string) {
 func (f *File) Each(visit func(*Entry) error) error {
 	var h hasher
 	occurrences := map[uint64]uint32{}
+	var day Date
 	return f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
+		if f.byDate && e.Date != day { // no later entry can equal those seen so far
+			if day = e.Date; len(occurrences) > 1024 {
+				occurrences = map[uint64]uint32{}
+			}
+			clear(occurrences)
+		}
 		key := binary.BigEndian.Uint64(content[:])
 		n := occurrences[key] + 1
 		occurrences[key] = n
@@ -140,7 +147,7 @@ func (f *File) Each(visit func(*Entry) error) error {
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
 		default:
-			if b.tag("id", b.id); n == 1 {
+			if b.tag(IDTag, b.id); n == 1 {
 				e.Alias = b.idReference()
 			}
 		}

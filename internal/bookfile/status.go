@@ -1,5 +1,7 @@
 package bookfile
 
+import "strings"
+
 // status is what a cell of the status column says about its row.
 type status uint8
 
@@ -46,7 +48,7 @@ func (f *File) statusKind(r *row) (rowKind, error) {
 	}
 	return dataRow, f.fault(r, f.at[roleStatus], "unknown status: add a line "+
 		"\"post-status %.40s\" or \"skip-status %.40[1]s\" to --rules, or ignore the column "+
-		"with --columns %q", cell, f.columns[f.at[roleStatus]].name+"=-")
+		"with --columns %q", strings.Join(words(cell), " "), f.columns[f.at[roleStatus]].name+"=-")
 }
 
 // ambiguousStatusNames are names that other columns have too: a state can be Ohio.

@@ -79,6 +79,9 @@ var arrows = map[string]string{
 	"remote":         ". client cluster/client datadir",
 	"cluster/client": ". client cluster/rpc",
 	"cluster/raft":   ". cluster/consensus",
+	"internal/importer": ". internal/bookfile internal/iso4217 internal/journal " +
+		"internal/lookalike",
+	"internal/exporter": ".",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
@@ -115,6 +118,9 @@ var testArrows = map[string]string{
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded postgres/reference",
+	// They read and write real ledgers.
+	"internal/importer": "datadir embedded",
+	"internal/exporter": "datadir embedded internal/journal",
 	// Its pages are asked for as a browser does.
 	"gateway/explorer": "datadir embedded gateway wal",
 }
@@ -163,6 +169,7 @@ var tenancies = []tenancy{
 	{room: "internal/lookalike", module: "github.com/mtibben/confusables"},
 	{room: "internal/bookfile", module: "golang.org/x/text"},
 	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
+	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},

@@ -1,0 +1,235 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"runtime/debug"
+
+	"juno/embedded"
+	"juno/internal/bookfile"
+	"juno/internal/cli"
+	"juno/internal/importer"
+)
+
+var importVerb = cli.Verb{
+	Name:    "import",
+	Summary: "post the entries of a CSV, TSV or xlsx file",
+	Help: `  juno import books statement.csv --account assets:bank --create --dry-run
+  juno import books statement.csv --rules bank.rules
+  juno import --connect cluster journal.xlsx --create --currency USD
+
+FILE is a journal (one row per posting), a payment list (source and target), or a statement of one
+--account; - is standard input. Encoding, separator, columns and the forms of dates and numbers are
+detected. If two readings fit, the error names the flag that decides.
+
+The whole file is checked against the ledger first; if any entry fails, nothing is written. Each
+entry has a reference, so importing a file again, an overlapping download, or after a crash adds
+exactly what is missing. docs/IMPORT.md describes columns, rules files, references and limits.
+`,
+	Args:  "[DIR] FILE",
+	Setup: setupImportFile,
+}
+
+// importOptions are the flags that a rules file can hold too, with their help.
+var importOptions = [][2]string{
+	{"as", "sign as this `client`"},
+	{"account", "the `account` that a statement is of"},
+	{"counter-account", "the other `account` of a statement's rows (default suspense)"},
+	{"fee-account", "the `account` of fees (default expenses:fees)"},
+	{"conversion-account", "the `account` that balances an exchange of currencies"},
+	{"currency", "the currency's `code`, where the file has none or only a symbol"},
+	{"date-order", "the `order` in dates: dmy, mdy or ymd"},
+	{"decimal", "the decimal `mark`: . or ,"},
+	{"columns", "the `roles` of the columns: date,amount,-,-,memo or NAME=ROLE,…"},
+	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
+	{"sheet", "the `name` of the workbook's sheet"},
+}
+
+var importSwitches = [][2]string{
+	{"create", "create missing currencies and accounts"},
+	{"dry-run", "check the file, print how it is read, and write nothing"},
+	{"negate", "reverse the sign of every amount"},
+}
+
+// importCall are the flags of one call.
+type importCall struct {
+	connect, rules string
+	given          [][2]string // names and values
+}
+
+func setupImportFile(set *flag.FlagSet) cli.Action {
+	var i importCall
+	set.StringVar(&i.connect, "connect", "", "import into the cluster of this client `directory`")
+	set.StringVar(&i.rules, "rules", "", "read options and patterns from this `file`; flags win")
+	keep := func(name string) func(string) error {
+		return func(value string) error {
+			i.given = append(i.given, [2]string{name, value})
+			return new(importer.Options).Set(name, value)
+		}
+	}
+	for _, f := range importOptions {
+		set.Func(f[0], f[1], keep(f[0]))
+	}
+	for _, f := range importSwitches {
+		set.BoolFunc(f[0], f[1], keep(f[0]))
+	}
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		path, file, err := place(words, i.connect, "FILE")
+		if err != nil {
+			return err
+		}
+		return i.run(ctx, c, path, file)
+	}
+}
+
+func (i *importCall) options() (o importer.Options, err error) {
+	if i.rules != "" {
+		err = bookfile.ReadRules(i.rules, o.Set)
+	}
+	for _, f := range i.given {
+		err = errors.Join(err, o.Set(f[0], f[1]))
+	}
+	return o, err
+}
+
+func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) (err error) {
+	o, err := i.options()
+	if err != nil {
+		return err
+	}
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	limitImportHeap()
+	phase := startPhase(c, "reading "+name)
+	var file *bookfile.File
+	if name == "-" {
+		file, err = bookfile.Read(ctx, c.In, o.File)
+	} else {
+		file, err = bookfile.Open(ctx, name, o.File)
+	}
+	if phase.stop(); err != nil {
+		return fmt.Errorf("%s: %w; nothing was written", name, err)
+	}
+	defer file.Close()
+	ledger, client, closeLedger, err := i.open(ctx, c, path, &o)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, closeLedger()) }()
+	phase = startPhase(c, "checking rows")
+	plan, err := importer.Check(ctx, ledger, file, client, o.Create, phase.report)
+	if phase.stop(); o.DryRun {
+		for _, fact := range file.Interpretation() {
+			fmt.Fprintf(c.Out, "%-11s %s\n", fact[0]+":", fact[1])
+		}
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %w; nothing was written", name, err)
+	}
+	if printPlan(c.Out, file, plan, o.DryRun); o.DryRun {
+		return nil
+	}
+	phase = startPhase(c, "posting entries")
+	result, err := plan.Apply(ctx, phase.report)
+	if phase.stop(); err != nil {
+		return fmt.Errorf("%s: stopped after %d of %d entries; the same command adds the rest: %w",
+			name, result.Added+result.Replayed, plan.Entries-plan.Known, err)
+	}
+	fmt.Fprintf(c.Out, "%s: %d added, %d known, %d skipped; created %s and %s\n", name,
+		result.Added, plan.Known+result.Replayed, file.Skipped,
+		counted(len(plan.Accounts), "account", "accounts"),
+		counted(len(plan.Currencies), "currency", "currencies"))
+	return nil
+}
+
+// importHeapBytes is where an import collects garbage early. With the files that the ledger maps,
+// the process stays within 512 MB.
+const importHeapBytes = 300 << 20
+
+// limitImportHeap sets it, unless the environment says otherwise in Go's own way.
+func limitImportHeap() {
+	if os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(importHeapBytes)
+	}
+}
+
+// signedLedger is an embedded ledger with the client that writes to it.
+type signedLedger struct {
+	queried
+	*embedded.Client
+}
+
+// open returns the ledger, and the name of the client that signs.
+func (i *importCall) open(
+	ctx context.Context, c cli.Console, path string, o *importer.Options,
+) (_ importer.Ledger, client string, _ func() error, err error) {
+	if i.connect != "" {
+		k, err := connect(ctx, c, path, o.As)
+		if err != nil {
+			return nil, "", nil, err
+		}
+		if err = k.await(ctx); err == nil {
+			err = k.signs(o.As)
+		}
+		if err != nil {
+			k.Close()
+			return nil, "", nil, err
+		}
+		return k, k.name, func() error { k.Close(); return nil }, nil
+	}
+	open := openLedger
+	if o.DryRun {
+		open = openReader
+	}
+	ledger, err := open(c, path)
+	if err != nil {
+		return nil, "", nil, err
+	}
+	signed := signedLedger{queried: ledger}
+	if client, err = signer(ledger.Directory(), o.As); err == nil && !o.DryRun {
+		signed.Client, err = ledger.Client(client)
+	}
+	if err != nil {
+		return nil, "", nil, errors.Join(err, ledger.Close())
+	}
+	return signed, client, ledger.Close, nil
+}
+
+func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {
+	for _, note := range file.Notes {
+		fmt.Fprintf(w, "note: %s\n", note)
+	}
+	if plan.Changed > 0 {
+		fmt.Fprintf(w, "note: the ledger has %s with another memo, tag or other account, and "+
+			"keeps its version\n", counted(plan.Changed, "entry", "entries"))
+	}
+	if file.Transfers {
+		fmt.Fprintf(w, "note: %s\n", map[bool]string{
+			true:  "the accounts are wallets: a payment debits its source, as a transfer does",
+			false: "a payment credits its source and debits its target",
+		}[plan.Wallets])
+	}
+	if !dryRun {
+		return
+	}
+	const shownMax = 20
+	for _, commands := range [][]string{plan.Currencies, plan.Accounts, plan.First} {
+		for _, command := range commands[:min(len(commands), shownMax)] {
+			fmt.Fprintf(w, "  %s\n", command)
+		}
+	}
+	fmt.Fprintf(w, "dry run: %d to add, %d known, %d skipped; %s and %s to create; nothing was "+
+		"written\n", plan.Entries-plan.Known, plan.Known, file.Skipped,
+		counted(len(plan.Accounts), "account", "accounts"),
+		counted(len(plan.Currencies), "currency", "currencies"))
+}
+
+func counted(n int, one, many string) string {
+	if n == 1 {
+		return "1 " + one
+	}
+	return fmt.Sprintf("%d %s", n, many)
+}

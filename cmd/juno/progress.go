@@ -1,0 +1,61 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"juno/internal/cli"
+	"juno/shell"
+)
+
+// phaseLinePeriod is the time between two lines of progress in a file or a pipe.
+const phaseLinePeriod = 2 * time.Second
+
+// phase shows the progress of one part of a long task: as a bar on a terminal, otherwise as lines.
+type phase struct {
+	bar         *shell.ProgressBar
+	done, total atomic.Int64
+	quit        chan struct{}
+	printer     sync.WaitGroup
+}
+
+func startPhase(c cli.Console, label string) *phase {
+	s := &phase{bar: shell.NewProgressBar(c.Err, label), quit: make(chan struct{})}
+	if file, ok := c.Err.(*os.File); ok {
+		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
+			return s
+		}
+	}
+	s.printer.Go(func() {
+		tick := time.NewTicker(phaseLinePeriod)
+		defer tick.Stop()
+		for {
+			select {
+			case <-s.quit:
+				return
+			case <-tick.C:
+			}
+			if total := s.total.Load(); total > 0 {
+				fmt.Fprintf(c.Err, "%s: %d of %d\n", label, s.done.Load(), total)
+			} else {
+				fmt.Fprintln(c.Err, label)
+			}
+		}
+	})
+	return s
+}
+
+func (s *phase) report(done, total int) {
+	s.bar.Report(done, total)
+	s.done.Store(int64(done))
+	s.total.Store(int64(total))
+}
+
+func (s *phase) stop() {
+	s.bar.Stop()
+	close(s.quit)
+	s.printer.Wait()
+}

@@ -1,0 +1,147 @@
+// Package exporter writes a ledger's books for other programs: a journal for hledger and Ledger,
+// and xlsx workbooks. docs/IMPORT.md describes both formats.
+//
+// The books are read by SQL at one index and written as they are read. A text or an amount that a
+// format cannot hold as it is gets another spelling; it is never cut.
+package exporter
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// Ledger is what the books are read from.
+type Ledger interface {
+	// Query must allow two results to be open at once.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+}
+
+// PostingsQuery returns every posting in log order, with columns that juno import reads as a
+// journal. Its first column identifies the journal entry.
+const PostingsQuery = `SELECT log_index || '.' || entry AS entry, date, account,
+	CASE side WHEN 'D' THEN amount END AS debit, CASE side WHEN 'C' THEN amount END AS credit,
+	currency, reference, memo, log_index, actor FROM postings`
+
+// detailsQuery returns what only some entries have, in log order.
+const detailsQuery = `SELECT log_index || '.' || entry, log_index, tags, reverses_reference
+	FROM journal WHERE tags IS NOT NULL OR reverses_reference IS NOT NULL`
+
+// entry is a journal entry or a transfer.
+type entry struct {
+	key                                    string
+	index                                  int64
+	date, memo, reference, actor, reverses string
+	tags                                   map[string]string
+	postings                               []posting
+}
+
+type posting struct {
+	account, currency string
+	amount            juno.Amount // positive is a debit
+}
+
+// WriteLedger writes the books as a journal for hledger and Ledger. postings is the result of
+// [PostingsQuery] at the index.
+func WriteLedger(
+	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, postings juno.Rows,
+) error {
+	const accounts = "SELECT DISTINCT name, kind FROM accounts ORDER BY name"
+	err := each(ctx, ledger, at, accounts, func(row []juno.Value) error {
+		return writeAccount(w, row[0].Text, row[1].Text)
+	})
+	if err != nil {
+		return err
+	}
+	scales := map[string]int{}
+	err = each(ctx, ledger, at, "SELECT name, scale FROM currencies", func(row []juno.Value) error {
+		scales[row[0].Text] = int(row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	details, err := ledger.Query(ctx, juno.Query{Text: detailsQuery, At: at})
+	if err != nil {
+		return err
+	}
+	defer details.Close()
+	detail, more := details.Next()
+	err = eachEntry(postings, func(e *entry) error {
+		for more && detail[1].Integer < e.index { // of a program that moved no money
+			detail, more = details.Next()
+		}
+		for more && detail[1].Integer == e.index && place(detail[0].Text) <= place(e.key) {
+			if detail[0].Text == e.key {
+				e.reverses = detail[3].Text
+				tags := cmp.Or(detail[2].Text, "{}")
+				if err := json.Unmarshal([]byte(tags), &e.tags); err != nil {
+					return fmt.Errorf("tags of entry %d: %w", e.index, err)
+				}
+			}
+			detail, more = details.Next()
+		}
+		return writeTransaction(w, e, scales)
+	})
+	return cmp.Or(err, details.Err())
+}
+
+// place returns the place in its command of the entry that a key names.
+func place(key string) int {
+	n, _ := strconv.Atoi(key[strings.IndexByte(key, '.')+1:])
+	return n
+}
+
+// eachEntry groups the rows of PostingsQuery.
+func eachEntry(rows juno.Rows, visit func(*entry) error) error {
+	var e entry
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if row[0].Text != e.key {
+			if e.key != "" {
+				if err := visit(&e); err != nil {
+					return err
+				}
+			}
+			e = entry{
+				key: row[0].Text, date: row[1].Plain(), reference: row[6].Text, memo: row[7].Text,
+				index: row[8].Integer, actor: row[9].Text, postings: e.postings[:0],
+			}
+		}
+		text := row[3].Plain()
+		if row[3].Kind == juno.Null {
+			text = "-" + row[4].Plain()
+		}
+		amount, err := juno.ParseAmount(text)
+		if err != nil {
+			return fmt.Errorf("entry %d: %w", e.index, err)
+		}
+		e.postings = append(e.postings, posting{row[2].Text, row[5].Text, amount})
+	}
+	if err := rows.Err(); err != nil || e.key == "" {
+		return err
+	}
+	return visit(&e)
+}
+
+// each calls visit with every row of a query.
+func each(
+	ctx context.Context, ledger Ledger, at juno.Index, query string, visit func([]juno.Value) error,
+) error {
+	rows, err := ledger.Query(ctx, juno.Query{Text: query, At: at})
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if err := visit(row); err != nil {
+			return err
+		}
+	}
+	return rows.Err()
+}

@@ -1,0 +1,157 @@
+package exporter
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+	"time"
+	"unicode/utf16"
+
+	"github.com/xuri/excelize/v2"
+
+	"juno"
+)
+
+// exactDigits is how many significant digits a spreadsheet keeps of a number.
+const exactDigits = 15
+
+// The number formats of cells.
+const (
+	textFormat = "@"
+	dateFormat = "yyyy-mm-dd"
+	timeFormat = "yyyy-mm-dd hh:mm:ss.000"
+)
+
+// workbook writes rows to as many sheets as they need.
+type workbook struct {
+	file    *excelize.File
+	name    string
+	columns []juno.Column
+	rowsMax int // of a sheet, with its header
+	styles  map[string]int
+
+	sheet        *excelize.StreamWriter
+	sheets, line int
+}
+
+// WriteXLSX writes rows as a workbook. Numbers, dates and times are typed cells. Text is never a
+// formula or a number, and a number that a spreadsheet would round is text.
+func WriteXLSX(w io.Writer, name string, rows juno.Rows) error {
+	return writeXLSX(w, name, rows, excelize.TotalRows)
+}
+
+func writeXLSX(w io.Writer, name string, rows juno.Rows, rowsMax int) (err error) {
+	b := &workbook{
+		file: excelize.NewFile(), name: name, columns: rows.Columns(), rowsMax: rowsMax,
+		styles: map[string]int{},
+	}
+	defer func() { err = errors.Join(err, b.file.Close()) }()
+	if err := b.nextSheet(); err != nil {
+		return err
+	}
+	cells := make([]any, len(b.columns))
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if b.line == b.rowsMax {
+			if err := b.nextSheet(); err != nil {
+				return err
+			}
+		}
+		for i, v := range row {
+			if cells[i], err = b.cell(b.columns[i], v); err != nil {
+				return fmt.Errorf("row %d, column %s: %w", b.line+1, b.columns[i].Name, err)
+			}
+		}
+		if err := b.add(cells); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(rows.Err(), b.sheet.Flush()); err != nil {
+		return err
+	}
+	return b.file.Write(w)
+}
+
+func (b *workbook) nextSheet() (err error) {
+	name := b.name
+	if b.sheets++; b.sheets == 1 {
+		err = b.file.SetSheetName(b.file.GetSheetName(0), name)
+	} else if name = fmt.Sprintf("%s %d", name, b.sheets); b.sheet != nil {
+		_, err = b.file.NewSheet(name)
+		err = errors.Join(err, b.sheet.Flush())
+	}
+	if err != nil {
+		return err
+	}
+	if b.sheet, err = b.file.NewStreamWriter(name); err != nil {
+		return err
+	}
+	const width = 22 // a narrower column shows a time as ###
+	err = errors.Join(b.sheet.SetColWidth(1, len(b.columns), width), b.sheet.SetPanes(
+		&excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"}))
+	header := make([]any, len(b.columns))
+	for i, c := range b.columns {
+		header[i] = c.Name
+	}
+	b.line = 0
+	return errors.Join(err, b.add(header))
+}
+
+func (b *workbook) add(cells []any) error {
+	b.line++
+	return b.sheet.SetRow("A"+strconv.Itoa(b.line), cells)
+}
+
+func (b *workbook) cell(c juno.Column, v juno.Value) (any, error) {
+	text := v.Plain()
+	switch {
+	case v.Kind == juno.Null:
+		return nil, nil
+	case c.Kind == juno.Boolean:
+		return v.Integer != 0, nil
+	case v.Kind == juno.Float:
+		return v.Float, nil
+	case v.Kind == juno.Integer || v.Kind == juno.Exact:
+		digits := strings.Trim(strings.Replace(text, ".", "", 1), "-0")
+		if x, err := strconv.ParseFloat(text, 64); err == nil && len(digits) <= exactDigits {
+			format := "0"
+			if _, fraction, ok := strings.Cut(text, "."); ok {
+				format = "0." + strings.Repeat("0", min(len(fraction), 30))
+			}
+			return b.styled(x, format)
+		}
+	case c.Kind == juno.Instant:
+		if t, err := time.Parse(time.RFC3339, text); err == nil {
+			return b.styled(t, timeFormat)
+		}
+	case c.Name == "date":
+		// Spreadsheets have no earlier days, and count a 29 February 1900.
+		if t, err := time.Parse(time.DateOnly, text); err == nil && text >= "1900-03-01" {
+			return b.styled(t, dateFormat)
+		}
+	}
+	if len(text) > excelize.TotalCellChars &&
+		len(utf16.Encode([]rune(text))) > excelize.TotalCellChars {
+		return nil, fmt.Errorf("a cell holds at most %d characters: export as csv",
+			excelize.TotalCellChars)
+	}
+	return b.styled(strings.Map(controlPicture, text), textFormat)
+}
+
+// controlPicture replaces a control character, which XML cannot hold, by its picture: ESC by ␛.
+func controlPicture(r rune) rune {
+	if r < ' ' && r != '\t' && r != '\n' && r != '\r' {
+		return '␀' + r
+	}
+	return r
+}
+
+func (b *workbook) styled(value any, format string) (_ any, err error) {
+	style, ok := b.styles[format]
+	if !ok {
+		style, err = b.file.NewStyle(&excelize.Style{CustomNumFmt: &format})
+		b.styles[format] = style
+	}
+	return excelize.Cell{StyleID: style, Value: value}, err
+}

@@ -1,0 +1,133 @@
+package importer
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strconv"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// listBytesMax bounds a list of names, or a command, in a query: a request has at most 64 KiB.
+const listBytesMax = 40 << 10
+
+// anyScale is the scale of a currency that takes every amount.
+const anyScale = -1
+
+// books reads a ledger at one index, so that commands which commit meanwhile, such as those of a
+// killed import, are counted once.
+type books struct {
+	ctx    context.Context
+	ledger Ledger
+	client string
+	at     juno.Index
+
+	closed     journal.Date
+	scales     map[string]int // by currency
+	references bool           // the ledger has some
+}
+
+// each calls visit with every row of a query.
+func (b *books) each(query string, visit func([]juno.Value) error, args ...string) error {
+	values := make([]juno.Value, len(args))
+	for i, arg := range args {
+		values[i] = juno.TextValue(arg)
+	}
+	q := juno.Query{Text: query, Args: juno.Args(values...), At: b.at}
+	rows, err := b.ledger.Query(b.ctx, q)
+	if err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	defer rows.Close()
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		if err := visit(row); err != nil {
+			return err
+		}
+	}
+	if err := rows.Err(); err != nil {
+		return fmt.Errorf("read the ledger: %w", err)
+	}
+	b.at = rows.Head().Index
+	return nil
+}
+
+// inList is the condition on a column that eachIn gives its values.
+const inList = " IN (SELECT value FROM json_each(?))"
+
+// eachIn runs a query that ends in inList for all values, a part at a time.
+func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) error) error {
+	for len(values) > 0 {
+		list := []byte{'['}
+		for ; len(values) > 0 && len(list) < listBytesMax; values = values[1:] {
+			item, err := json.Marshal(values[0])
+			if err != nil {
+				return err
+			}
+			list = append(append(list, item...), ',')
+		}
+		list[len(list)-1] = ']'
+		if err := b.each(query, visit, string(list)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (b *books) load() error {
+	version := 0
+	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
+		switch value := row[1].Plain(); row[0].Text {
+		case "rules_version":
+			version, err = strconv.Atoi(value)
+		case "closed_through":
+			b.closed, _ = journal.ParseDate(value) // none if the books were never closed
+		case "halted":
+			if value == "true" {
+				err = juno.ErrHalted
+			}
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	if version < juno.RulesJournal {
+		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
+	}
+	b.scales = map[string]int{}
+	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
+		b.scales[row[0].Text] = int(row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return b.each("SELECT 1 FROM entry_references LIMIT 1", func([]juno.Value) error {
+		b.references = true
+		return nil
+	})
+}
+
+// try returns the result that a command would have. The ledger keeps nothing of it.
+func (b *books) try(command string) (code juno.Code, message string, err error) {
+	const query = "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
+		"AND what IN ('code', 'message')"
+	err = b.each(query, func(row []juno.Value) error {
+		if row[0].Text == "code" {
+			code = juno.Code(row[1].Text)
+		} else if message == "" {
+			message = row[1].Text
+		}
+		return nil
+	}, command, b.client)
+	return code, message, err
+}
+
+// amountOf reads a cell of an amount column; it is false for NULL.
+func amountOf(v juno.Value) (juno.Amount, bool) {
+	a, err := juno.ParseAmount(v.Plain())
+	return a, v.Kind != juno.Null && err == nil
+}

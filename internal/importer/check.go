@@ -1,0 +1,247 @@
+package importer
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/iso4217"
+	"juno/internal/journal"
+	"juno/internal/lookalike"
+)
+
+// chunkEntries is how many entries have their references looked up, or are submitted, together. The
+// ledger idles between two chunks, while the first batch of the next is signed and synced.
+const chunkEntries = 8192
+
+// chunkBytes bounds a chunk of large entries.
+const chunkBytes = 4 << 20
+
+// checker is the state of a check.
+type checker struct {
+	*Plan
+	books  *books
+	create bool
+
+	accounts   map[string]*account
+	names      []string // of the accounts, in the order of first use
+	flows      map[flowKey]*flow
+	flowList   []*flow
+	currencies []string // that are created
+
+	touched []*flow
+}
+
+// account is an account that a missing entry uses.
+type account struct {
+	cell    bookfile.Cell // of its first use
+	exists  bool
+	standIn juno.Amount // its balance in standInCurrency
+}
+
+// chooseDirection decides what a payment list means. An account is a wallet if the ledger owes its
+// balance to somebody, or gives it no kind, and its name is not from a chart of accounts.
+func (c *checker) chooseDirection() error {
+	if !c.file.Transfers {
+		return nil
+	}
+	names := map[string]bool{}
+	err := c.file.Each(func(e *bookfile.Entry) error {
+		for _, p := range e.Postings[:2] {
+			if !names[p.Account] {
+				names[strings.Clone(p.Account)] = true
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return eachIn(c.books, "SELECT name, kind FROM accounts WHERE name"+inList,
+		slices.Sorted(maps.Keys(names)), func(row []juno.Value) error {
+			if kind := row[1].Text; kind == "" || kind == journal.Liability.String() {
+				c.Wallets = c.Wallets || bookfile.KindOf(row[0].Text) == ""
+			}
+			return nil
+		})
+}
+
+// readEntries finds the missing entries, and checks what can be said of each alone.
+func (c *checker) readEntries(progress juno.Progress) error {
+	var chunk []bookfile.Entry
+	var st journal.Statement
+	rows, size := 0, 0
+	flush := func() error {
+		known, err := c.findKnown(chunk)
+		for i := 0; err == nil && i < len(chunk); i++ {
+			err = c.add(&chunk[i], known[i], &st)
+		}
+		chunk, size = chunk[:0], 0
+		return err
+	}
+	err := c.file.Each(func(e *bookfile.Entry) error {
+		if rows++; c.file.Shape == bookfile.Journal {
+			rows += len(e.Postings) - 1
+		}
+		progress(min(rows, c.file.Rows()), c.file.Rows())
+		if !c.books.references {
+			return c.add(e, false, &st)
+		}
+		kept := *e
+		kept.Tags, kept.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
+		chunk, size = append(chunk, kept), size+len(e.Memo)+256*len(e.Postings)
+		if len(chunk) == chunkEntries || size > chunkBytes {
+			return flush()
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return flush()
+}
+
+// add counts an entry, and checks it if it is missing.
+func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) error {
+	c.Entries++
+	if c.known = append(c.known, known); known {
+		c.Known++
+		return nil
+	}
+	if journal.Date(e.Date) <= c.books.closed {
+		return c.file.Errorf(e.DateCell, "%s", refusal(juno.CodePeriod,
+			fmt.Sprintf("the books are closed through %s", c.books.closed)))
+	}
+	c.statement(e, st)
+	for i := range e.Postings {
+		if err := c.checkPosting(&e.Postings[i]); err != nil {
+			return err
+		}
+	}
+	if len(c.First) < firstEntries {
+		c.First = append(c.First, st.String())
+	}
+	c.follow(e, st, nil)
+	if isOrdinary(&st.Entry) {
+		return nil
+	}
+	text := st.String()
+	if len(text) > juno.CommandTextBytesMax {
+		return c.file.Errorf(e.DateCell, "the entry takes %d bytes as a command, at most %d",
+			len(text), juno.CommandTextBytesMax)
+	}
+	if _, err := journal.Parse(text); err != nil {
+		return c.file.Errorf(e.DateCell, "%s", refusal(err.Code, err.Cause))
+	}
+	return nil
+}
+
+// isOrdinary reports whether an entry is far from every limit of a command, so that it need not be
+// printed and parsed to be checked. Its names, date and amounts are valid already.
+func isOrdinary(e *journal.Entry) bool {
+	plain := func(s string) bool {
+		return len(s) <= journal.TagValueBytesMax && utf8.ValidString(s) &&
+			strings.IndexByte(s, 0) < 0
+	}
+	return len(e.Postings) <= 8 && len(e.Tags) <= 4 && plain(e.Memo) &&
+		!slices.ContainsFunc(e.Tags, func(t journal.Tag) bool { return !plain(t.Value) })
+}
+
+func (c *checker) checkPosting(p *bookfile.Posting) error {
+	if c.accounts[p.Account] == nil {
+		if err := juno.CheckName(p.Account); err != nil {
+			return c.file.Errorf(p.AccountCell, "%v", err)
+		}
+		name := strings.Clone(p.Account)
+		c.accounts[name], c.names = &account{cell: p.AccountCell}, append(c.names, name)
+	}
+	scale, ok := c.books.scales[p.Currency]
+	if !ok {
+		var err error
+		if scale, err = c.planCurrency(p); err != nil {
+			return err
+		}
+	}
+	if scale != anyScale && !p.Amount.HasScale(uint8(scale)) {
+		return c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeScale,
+			fmt.Sprintf("%s has %d decimal places, %s is finer", p.Currency, scale,
+				p.Amount.Abs())))
+	}
+	return nil
+}
+
+// planCurrency plans the creation of a posting's currency, and returns its scale.
+func (c *checker) planCurrency(p *bookfile.Posting) (int, error) {
+	code := strings.Clone(p.Currency)
+	if !c.create {
+		return 0, c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
+			fmt.Sprintf("the ledger has no currency %s; --create makes it", code)))
+	}
+	scale, command := anyScale, juno.VerbCreateCurrency+" "+code+" any"
+	if places, ok := iso4217.Places(code); ok && places != iso4217.NoMinorUnit {
+		scale, command = places, fmt.Sprintf("%s %s %d", juno.VerbCreateCurrency, code, places)
+	}
+	refused, message, err := c.books.try(command)
+	if err != nil {
+		return 0, err
+	}
+	if refused != "" {
+		return 0, c.file.Errorf(p.AmountCell, "currency %s cannot be created: %s", code,
+			refusal(refused, message))
+	}
+	c.books.scales[code] = scale
+	c.currencies, c.Currencies = append(c.currencies, code), append(c.Currencies, command)
+	return scale, nil
+}
+
+// planAccounts looks the accounts up, and plans the creation of the missing ones.
+func (c *checker) planAccounts() error {
+	const query = "SELECT name, currency, balance, floor, ceiling FROM accounts WHERE name"
+	err := eachIn(c.books, query+inList, c.names, func(row []juno.Value) error {
+		a := c.accounts[row[0].Text]
+		if a == nil {
+			return fmt.Errorf("read the ledger: got the account %q without asking", row[0].Text)
+		}
+		a.exists = true
+		balance, _ := amountOf(row[2])
+		if row[1].Text == standInCurrency {
+			a.standIn = balance
+		}
+		if f := c.flows[flowKey{row[0].Text, row[1].Text}]; f != nil {
+			return c.checkBeyondLimit(f, balance, row[3], row[4])
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	skeletons := map[string]string{}
+	for _, name := range c.names {
+		a := c.accounts[name]
+		if a.exists {
+			continue
+		}
+		if !c.create {
+			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeAccount,
+				fmt.Sprintf("the ledger has no account %q; --create opens it", name)))
+		}
+		if err := juno.CheckNewName(name); err != nil {
+			return c.file.Errorf(a.cell, "%v", err)
+		}
+		// The trials see only a part of the new accounts at a time.
+		skeleton := lookalike.Skeleton(name)
+		if other, ok := skeletons[skeleton]; !ok {
+			skeletons[skeleton] = name
+		} else if !lookalike.ASCII(name) || !lookalike.ASCII(other) {
+			return c.file.Errorf(a.cell, "%s", refusal(juno.CodeName,
+				fmt.Sprintf("name %+q looks like that of the account %+q", name, other)))
+		}
+		st := c.openStatement(name)
+		c.Accounts = append(c.Accounts, st.String())
+	}
+	return nil
+}

@@ -1,0 +1,151 @@
+package importer
+
+import (
+	"encoding/hex"
+	"slices"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+)
+
+// use is a client's use of a reference.
+type use struct {
+	own    bool // by the importing client
+	index  int64
+	digest string
+}
+
+// doubt is an entry whose id the ledger has with another digest.
+type doubt struct {
+	entry    *bookfile.Entry
+	index    int64
+	date     string
+	postings []journal.Posting // in the ledger
+}
+
+// findKnown reports which entries the ledger has, and refuses an id that it has for another entry.
+func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
+	var references []string
+	for i := range chunk {
+		if references = append(references, chunk[i].Reference); chunk[i].Alias != "" {
+			references = append(references, chunk[i].Alias)
+		}
+	}
+	uses := map[string][]use{}
+	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
+	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
+		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
+		uses[row[0].Text] = append(uses[row[0].Text], u)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	known := make([]bool, len(chunk))
+	var doubts []*doubt
+	var st journal.Statement
+	for i := range chunk {
+		e := &chunk[i]
+		found, alias := uses[e.Reference], uses[e.Alias]
+		if len(found)+len(alias) == 0 {
+			continue
+		}
+		c.statement(e, &st)
+		own := slices.IndexFunc(found, isOwn)
+		switch {
+		case sameDigest(found, &st): // whichever client imported it
+			known[i] = true
+		case !e.Derived && slices.ContainsFunc(alias, isOwn):
+			known[i] = true
+		case own >= 0:
+			if known[i] = true; !e.Derived {
+				doubts = append(doubts, &doubt{entry: e, index: found[own].index})
+			}
+			c.Changed++
+		case e.Derived:
+			// The id is not unique here, so only the same content makes it the same entry.
+			st.Entry.Reference = e.Alias
+			st.Entry.Tags = slices.DeleteFunc(st.Entry.Tags, func(t journal.Tag) bool {
+				return t.Key == bookfile.IDTag
+			})
+			known[i] = sameDigest(alias, &st)
+		}
+	}
+	return known, c.settle(doubts)
+}
+
+func isOwn(u use) bool { return u.own }
+
+func sameDigest(uses []use, st *journal.Statement) bool {
+	if len(uses) == 0 {
+		return false
+	}
+	digest := st.Digest()
+	text := hex.EncodeToString(digest[:])
+	return slices.ContainsFunc(uses, func(u use) bool { return u.digest == text })
+}
+
+// settle refuses the entries whose date or amounts differ from those in the ledger. Banks revise
+// memos, and people revise rules: neither makes another entry.
+func (c *checker) settle(doubts []*doubt) error {
+	type key struct {
+		index     int64
+		reference string
+	}
+	byKey := map[key]*doubt{}
+	var indexes []int64
+	for _, d := range doubts {
+		byKey[key{d.index, d.entry.Reference}], indexes = d, append(indexes, d.index)
+	}
+	slices.Sort(indexes)
+	const query = "SELECT log_index, reference, date, account, side, amount, currency " +
+		"FROM postings WHERE log_index"
+	err := eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
+		if d := byKey[key{row[0].Integer, row[1].Text}]; d != nil {
+			amount, _ := amountOf(row[5])
+			d.date, d.postings = row[2].Plain(), append(d.postings, journal.Posting{
+				Account: row[3].Text, Debit: row[4].Text == "D", Amount: amount,
+				Currency: row[6].Text,
+			})
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	var st journal.Statement
+	for _, d := range doubts {
+		c.statement(d.entry, &st)
+		only := ""
+		if c.file.Shape == bookfile.Statement {
+			only = st.Entry.Postings[0].Account
+		}
+		if d.date != d.entry.Date.String() || !sameChanges(d.postings, st.Entry.Postings, only) {
+			return c.file.Errorf(d.entry.ReferenceCell, "%s reference %q was used by entry %d of "+
+				"the ledger for another date or other amounts", juno.CodeReference,
+				d.entry.Reference, d.index)
+		}
+	}
+	return nil
+}
+
+// sameChanges reports whether two lists of postings move every account alike, or only one.
+func sameChanges(a, b []journal.Posting, only string) bool {
+	rest := map[flowKey]juno.Amount{}
+	for i, p := range slices.Concat(a, b) {
+		if key, change := (flowKey{p.Account, p.Currency}), p.Change(); only == "" ||
+			p.Account == only {
+			if i >= len(a) {
+				change = change.Neg()
+			}
+			rest[key] = plus(rest[key], change)
+		}
+	}
+	for _, amount := range rest {
+		if amount.Sign() != 0 {
+			return false
+		}
+	}
+	return true
+}
