@@ -254,8 +254,19 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File) error 
 	if err != nil {
 		return err
 	}
-	defer rows.Close()
+	defer func() { rows.Close() }()
 	fields, schema := parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
+	if columnsOf(schema) != in.schema {
+		rows.Close()
+		old, err := released(ctx, v.Against, f)
+		if err != nil {
+			return err
+		}
+		if old != nil {
+			rows = old
+			fields, schema = parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
+		}
+	}
 	if want := columnsOf(schema); want != in.schema { // rule: compare-columns
 		return wrongf("columns %s; the ledger has %s", in.schema, want)
 	}

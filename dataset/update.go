@@ -28,7 +28,17 @@ const (
 )
 
 // Tables are those whose rows belong to entries of the log, as a dataset has them by default.
-var Tables = []string{"log", "commands", "transfers", "postings", "accounts_history", "events"}
+var Tables = []string{
+	"log", "commands", "transfers", "postings", "accounts_history", "events", journalTable,
+}
+
+const (
+	journalTable = "journal"
+	// journalColumns lack reversed_by, which a later entry changes: a full file is never written
+	// again.
+	journalColumns = "log_index, actor, reference, date, memo, tags, reverses, committed_at, " +
+		"reverses_reference, entry"
+)
 
 // stateTables are written as they are after the newest entry.
 var stateTables = []string{"accounts", "currencies"}
@@ -173,7 +183,16 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	}
 	u.manifest.Head.Index = u.manifest.From - 1
 	if u.tables = u.Tables; u.tables == nil {
-		u.tables = Tables
+		// Nodes of earlier releases have no journal.
+		has, err := hasRow(ctx, u.Ledger, juno.Query{
+			Text: "SELECT 1 FROM tables WHERE name = '" + journalTable + "'",
+		})
+		if err != nil {
+			return err
+		}
+		u.tables = slices.DeleteFunc(slices.Clone(Tables), func(table string) bool {
+			return table == journalTable && !has
+		})
 	}
 	if !slices.Contains(u.tables, "log") {
 		return fmt.Errorf("tables %s: want log among them, which proves the others' head",
@@ -200,8 +219,12 @@ func (f *File) query() juno.Query {
 	if f.From == 0 {
 		return juno.Query{Text: "SELECT * FROM " + f.Table, At: f.To - 1}
 	}
+	columns := "*"
+	if f.Table == journalTable {
+		columns = journalColumns
+	}
 	return juno.Query{
-		Text: "SELECT * FROM " + f.Table + " WHERE log_index >= ? AND log_index < ?",
+		Text: "SELECT " + columns + " FROM " + f.Table + " WHERE log_index >= ? AND log_index < ?",
 		Args: juno.Args(juno.IndexValue(f.From), juno.IndexValue(f.To)), At: f.To - 1, Whole: true,
 	}
 }

@@ -49,8 +49,16 @@
 //	a… c… e g h… j… k… m r… x…   the element, version of the entry that changed it
 //	b…               a balance: its changes 1 to 1024, and the changes 1025, 2049, 3073, …
 //	p w…             session elements, at sync points
+//	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day added
+//	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
+//	                 account 0 currency (length, bytes) and amount, for each balance
 //	B b… 0 n(4)      the other changes of a balance: number 1024n+2 to 1024n+1024; here and under
 //	                 b… several that came together are one record, a run
+//	D n(8)           for each of those entries its offset (1), its first date, and the last less
+//	                 the first (uvarints)
+//	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
+//	                 labels of transfers have the empty key
+//	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points
 //	M                version (1: 2; 1 has no runs), cluster (32), base position (40); written
 //	                 when all of it is
@@ -72,6 +80,9 @@
 // Transfers, postings, commands and the log are not stored again: their rows are made from the
 // entries. The history of an account's balances serves as the index of its transfers. A transfer
 // is identified by its entry and its place in the entry, "4711.0".
+//
+// A, D and G are written with the last entry of their block, and only if it has such entries. The
+// elements of references are the index by reference, and commit times that of all other dates.
 //
 // # Guarantees
 //

@@ -98,8 +98,24 @@ func (p *parameter) readText(text string) (v juno.Value, err error) {
 		if p.moment {
 			return p.readOther([]byte(text), pgproto3.TextFormat)
 		}
+		if p.oid == catalog.Date {
+			return readDate(text)
+		}
 	}
 	return juno.TextValue(text), nil // a time, too: the ledger reads it where it compares it
+}
+
+// readDate reads an argument of the type date. A time or a zone after the day does not count.
+func readDate(text string) (juno.Value, error) {
+	day := strings.TrimSpace(text)
+	if i := strings.IndexAny(day, " T"); i >= 0 {
+		day = day[:i]
+	}
+	t, err := time.Parse("2006-1-2", day)
+	if err != nil {
+		return juno.Value{}, fail("22007", "invalid input syntax for type date: %.60q", text)
+	}
+	return juno.TextValue(t.Format(time.DateOnly)), nil
 }
 
 func (p *parameter) malformed(text string) error {

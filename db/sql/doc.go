@@ -33,6 +33,9 @@
 // Times are text of one form, 2026-03-31T23:59:59.000Z. A value that is compared with a time is
 // converted to that form first.
 //
+// An accounting date is text too, 2026-03-31 (date.go). The reports by date are functions whose
+// column as_of follows their arguments (tables_books.go).
+//
 // # Parameters
 //
 // A statement has parameters of one style, ? or ?1 and $1 or :name, @name and $name, wherever an

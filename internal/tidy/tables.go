@@ -66,8 +66,8 @@ var arrows = map[string]string{
 	"dataset":            ". objects verify",
 	"archive":            ". objects snapshot",
 	"postgres":           ". postgres/catalog postgres/dialect",
-	"postgres/dialect":   ". postgres/system internal/syntax",
-	"postgres/catalog":   ". postgres/system internal/heap",
+	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
+	"postgres/catalog":   ". postgres/system internal/heap internal/journal",
 	"postgres/system":    "",
 	"postgres/reference": "", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +

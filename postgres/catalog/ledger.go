@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/journal"
 	"juno/postgres/system"
 )
 
@@ -80,8 +81,12 @@ func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	}
 	r.namespace = namespaces[r.schema]
 	for _, c := range t.Columns {
+		oid := TypeOf(c.Kind)
+		if journal.IsDateColumn(t.Name, c.Name) {
+			oid = Date
+		}
 		r.columns = append(r.columns, attribute{
-			name: c.Name, typ: system.TypeOf(TypeOf(c.Kind)), notNull: c.NotNull, doc: c.Doc,
+			name: c.Name, typ: system.TypeOf(oid), notNull: c.NotNull, doc: c.Doc,
 		})
 	}
 	b.relation(&r)

@@ -197,6 +197,9 @@ func (w *writer) dateCast(x *expr) {
 		return
 	}
 	day, ok := dayOf(text)
+	if !ok && len(text) == len("2026-03-31") && strings.Count(text, "-") == 2 && text[4] == '-' {
+		fail("22008", x.start, "", "date/time field value out of range: %q", text)
+	}
 	if !ok {
 		refuse(x.start, "'2026-03-31'", "date %q is not supported", cut(x.text))
 	}

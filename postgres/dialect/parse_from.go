@@ -118,9 +118,7 @@ func (p *parser) tableName(s *source) {
 			s.ordinal = true
 		}
 		s.table, s.schema = nil, ""
-		return
-	}
-	if p.isOperator(0, "*") {
+	} else if p.isOperator(0, "*") {
 		p.take()
 	}
 	if p.isWords("as", "of") || p.isWords("for", "system_time") {
@@ -157,7 +155,7 @@ func (p *parser) sourceAlias(s *source) {
 	if s.alias == nil {
 		return
 	}
-	if s.table != nil && s.asOf == nil &&
+	if (s.table != nil || s.call != nil) && s.asOf == nil &&
 		(p.isWords("as", "of") || p.isWords("for", "system_time")) {
 		s.asOf = p.asOf()
 	}

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/journal"
 	"juno/postgres/system"
 )
 
@@ -40,8 +41,12 @@ func New(schema juno.Schema) *Dialect {
 		info := &schema.Tables[i]
 		t := &item{name: info.Name[strings.IndexByte(info.Name, '.')+1:]}
 		for _, c := range info.Columns {
+			kind := kindNames[c.Kind]
+			if journal.IsDateColumn(info.Name, c.Name) {
+				kind = "date"
+			}
 			t.columns = append(t.columns,
-				column{name: c.Name, kind: kindNames[c.Kind], notNull: c.NotNull, stored: true})
+				column{name: c.Name, kind: kind, notNull: c.NotNull, stored: true})
 		}
 		d.tables[info.Name] = t
 	}

@@ -3,6 +3,8 @@ package dialect
 import (
 	"strconv"
 	"strings"
+
+	"juno/internal/journal"
 )
 
 func itoa(n int) string { return strconv.Itoa(n) }
@@ -127,6 +129,12 @@ func (r *resolver) function(s *source, t *item, sc *scope) {
 	t.name = name
 	if e.op == opCall && !r.inCatalog && name != "generate_series" {
 		if table := r.tables[name]; table != nil {
+			for i, a := range e.args {
+				if journal.IsDateArgument(name, i) {
+					r.param(a, "date")
+					r.literals("date", a)
+				}
+			}
 			t.columns = append(t.columns, table.columns...)
 			return
 		}

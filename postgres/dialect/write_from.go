@@ -32,6 +32,9 @@ func (w *writer) source(s *source) {
 		w.word(s.start, "(")
 		w.query(s.query)
 		w.raw(")")
+	case s.call != nil && s.asOf != nil && (w.catalog || s.call.op != opCall ||
+		s.call.call.name.text == "generate_series"):
+		refuse(s.start, "", "this function takes no AS OF")
 	case s.call != nil && w.catalog:
 		w.catalogFunctionSource(s)
 		return
@@ -82,6 +85,11 @@ func (w *writer) table(s *source) {
 		return
 	}
 	w.ledgerTable(s)
+	w.asOf(s)
+}
+
+// asOf writes the moment at which a table or a function is read, if it has one.
+func (w *writer) asOf(s *source) {
 	if s.asOf == nil {
 		return
 	}
@@ -124,6 +132,7 @@ func (w *writer) tableFunction(s *source) {
 		return
 	}
 	w.expr(s.call)
+	w.asOf(s)
 }
 
 // asksCatalog reports whether a query is about the catalog or the session. A query that asks the

@@ -1,0 +1,82 @@
+package dataset
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/objects"
+	"juno/vfs"
+)
+
+// cells returns some columns of all rows of a table, a text for each row.
+func cells(t *testing.T, from objects.Store, m *Manifest, table string, names ...string) []string {
+	t.Helper()
+	var all []string
+	for _, f := range m.Files {
+		if f.Table != table {
+			continue
+		}
+		text := content(t, from, f.Path)
+		in, err := openParquet(bytes.NewReader(text), int64(len(text)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for row, err := in.row(); row != nil || err != nil; row, err = in.row() {
+			if err != nil {
+				t.Fatal(err)
+			}
+			var line []string
+			for _, name := range names {
+				line = append(line, row[in.columns[name]].String())
+			}
+			all = append(all, fmt.Sprint(line))
+		}
+	}
+	return all
+}
+
+// A replay is a command and no journal entry, and a reversal changes no file that is full.
+func TestJournal(t *testing.T) {
+	b, to := openBooks(t), storeOf(t, vfs.NewMem())
+	const post = `Post ref "r" date 2024-01-31 tag "k" "v" debit "alice" 3 XXX, ` +
+		`credit "bob" 2 XXX, credit "fee" 1 XXX`
+	b.submit(`Open "fee" kind income`)
+	b.submit(post)
+	b.submit(post)
+	b.update(to)
+	b.submit(`Reverse "r" ref "undo" date 2024-02-01`)
+	m := b.update(to)
+	if got := problem(t, to, Checks{Against: b}); got != "" {
+		t.Fatal(got)
+	}
+	for _, c := range []struct {
+		table         string
+		columns, last []string
+	}{
+		{
+			"journal",
+			[]string{"reference", "date", "tags", "reverses_reference"},
+			[]string{`[r 2024-01-31 {"k":"v"} <null>]`, "[undo 2024-02-01 <null> r]"},
+		},
+		{
+			"postings",
+			[]string{"reference", "side", "amount"},
+			[]string{"[r D 3]", "[r C 2]", "[r C 1]", "[undo C 3]", "[undo D 2]", "[undo D 1]"},
+		},
+		{"commands", []string{"kind"}, []string{"[Open]", "[Post]", "[Post]", "[Reverse]"}},
+		{"accounts", []string{"name", "kind"}, []string{"[fee income]", "[sys:issuance <null>]"}},
+	} {
+		got := cells(t, to, m, c.table, c.columns...)
+		if !slices.Equal(got[max(len(got)-len(c.last), 0):], c.last) {
+			t.Errorf("%s has %q, want it to end with %q", c.table, got, c.last)
+		}
+	}
+	// Nobody can pass off journal entries in the columns of a release that had none.
+	old, err := released(t.Context(), b, &File{Table: "postings", From: 1, To: m.Head.Index + 1})
+	if old != nil || err != nil {
+		t.Errorf("rows of ddd072e under rules version %d: %v", juno.RulesJournal, err)
+	}
+}

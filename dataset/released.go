@@ -1,0 +1,97 @@
+package dataset
+
+import (
+	"context"
+	"strings"
+
+	"juno"
+)
+
+// Files of release ddd072e lack the columns of journal entries, show a contract's payment as two
+// transfers through sys:transit, and name the key of an account's creator as its owner. A dataset
+// keeps such files when it is continued. They are compared with these queries, which compute the
+// same rows from the current tables. ?1 and ?2 are the entries [From, To) of the file.
+
+// transitOperations are the operations of programs that went through sys:transit.
+const transitOperations = `WITH o AS MATERIALIZED (
+	SELECT log_index, op, kind, account, currency, amount, actor, committed_at,
+		kind IN ('debit', 'mint') AS takes
+	FROM operations WHERE log_index >= ?1 AND log_index < ?2
+		AND kind IN ('debit', 'credit', 'mint', 'burn')) `
+
+const releasedTransfers = transitOperations + `
+SELECT transfer_id, log_index, op, source, target, currency, amount, amount_minor, kind, reference,
+	memo, actor, committed_at
+FROM transfers WHERE log_index >= ?1 AND log_index < ?2
+	AND (log_index, op) NOT IN (SELECT log_index, op FROM o)
+UNION ALL
+SELECT log_index || '.' || op, log_index, op,
+	iif(takes, ifnull(account, 'sys:issuance'), 'sys:transit'),
+	iif(takes, 'sys:transit', ifnull(account, 'sys:issuance')), currency, amount,
+	amount * (SELECT CAST('1' || substr('000000000000000000', 1, scale) AS INTEGER)
+		FROM currencies WHERE name = o.currency),
+	CASE kind WHEN 'mint' THEN 'issue' WHEN 'burn' THEN 'redeem' ELSE 'transfer' END, NULL,
+	(SELECT memo FROM journal j WHERE j.log_index = o.log_index), actor, committed_at
+FROM o ORDER BY 2, 3`
+
+const releasedPostings = transitOperations + `
+SELECT log_index, op, log_index || '.' || op AS transfer_id, account, currency, side, amount,
+	balance_after, actor, committed_at
+FROM postings WHERE log_index >= ?1 AND log_index < ?2
+UNION ALL
+SELECT log_index, op, log_index || '.' || op, 'sys:transit', currency, iif(takes, 'C', 'D'), amount,
+	sum(iif(takes, amount, -amount)) OVER (PARTITION BY log_index, currency ORDER BY op),
+	actor, committed_at
+FROM o ORDER BY 1, 2, 6 DESC`
+
+// releasedAccount are the columns of an account a, with the guard that it has at the end of the
+// file. An account with a guard, or of an open ledger, shows the key of its creator at entry @at.
+const releasedAccount = `WITH k AS MATERIALIZED (SELECT * FROM keys)
+SELECT a.name, a.currency, a.balance, a.balance_minor,
+	iif(a.guard IS NULL AND a.owner_key IS NOT NULL OR a.opened_index IS NULL, a.owner_key,
+		(SELECT key_id FROM k
+		WHERE subject = (SELECT client FROM commands WHERE log_index = a.opened_index)
+			AND valid_from_index <= @at + 1 AND ifnull(valid_to_index > @at + 1, TRUE)
+		ORDER BY valid_from_index DESC, key_id DESC LIMIT 1)) AS owner_key,
+	a.floor, (SELECT guard FROM accounts WHERE name = a.name LIMIT 1) AS guard, a.status,
+	a.opened_index, a.opened_at, a.updated_index, a.updated_at, a.version`
+
+var releasedQueries = map[string]string{
+	"transfers":  releasedTransfers,
+	"postings":   releasedPostings,
+	"currencies": "SELECT name, scale, issuer, supply, created_index FROM currencies",
+	"accounts":   strings.ReplaceAll(releasedAccount, "@at", "last_index()") + " FROM accounts a",
+	// It had no row for an account that a program opened without money.
+	"accounts_history": strings.ReplaceAll(releasedAccount, "@at", "a.log_index") + `,
+	a.change, a.delta, a.log_index, a.actor, a.committed_at
+FROM accounts_history a WHERE a.log_index >= ?1 AND a.log_index < ?2 AND (a.currency IS NOT NULL OR
+	(SELECT kind FROM commands WHERE log_index = a.log_index) <> 'program')`,
+}
+
+// released returns the rows that release ddd072e wrote into a file, nil if the table has not
+// changed since, or if the entries have rules that this release could not run.
+func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
+	q := f.query()
+	if q.Text = releasedQueries[f.Table]; q.Text == "" {
+		return nil, nil
+	}
+	old, err := hasRow(ctx, ledger, juno.Query{
+		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",
+		Args: juno.Args(juno.IntegerValue(juno.RulesJournal)), At: q.At,
+	})
+	if err != nil || !old {
+		return nil, err
+	}
+	return ledger.Query(ctx, q)
+}
+
+// hasRow reports whether a query has a row.
+func hasRow(ctx context.Context, ledger Ledger, q juno.Query) (bool, error) {
+	rows, err := ledger.Query(ctx, q)
+	if err != nil {
+		return false, err
+	}
+	defer rows.Close()
+	_, found := rows.Next()
+	return found, rows.Err()
+}

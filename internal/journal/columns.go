@@ -1,0 +1,24 @@
+package journal
+
+import "strings"
+
+// The native protocol has no kind for dates: SQL shows them as text. These functions say where,
+// for front ends that have a date type.
+
+// IsDateColumn reports whether a column of a table or a table-valued function is an accounting
+// date. The tables of contracts, which have a point in their names, have none.
+func IsDateColumn(table, column string) bool {
+	return column == "date" && !strings.Contains(table, ".")
+}
+
+// IsDateArgument reports whether the n-th argument of a table-valued function, from 0, is an
+// accounting date.
+func IsDateArgument(function string, n int) bool {
+	switch function {
+	case "balances", "balance_sheet", "income_statement":
+		return true
+	case "account_statement":
+		return n > 0
+	}
+	return false
+}
