@@ -49,7 +49,7 @@
 //	a… c… e g h… j… k… m r… x…   the element, version of the entry that changed it
 //	b…               a balance: its changes 1 to 1024, and the changes 1025, 2049, 3073, …
 //	p w…             session elements, at sync points
-//	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day added
+//	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day add
 //	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
 //	                 account 0 currency (length, bytes) and amount, for each balance
 //	B b… 0 n(4)      the other changes of a balance: number 1024n+2 to 1024n+1024; here and under

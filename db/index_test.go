@@ -120,8 +120,9 @@ func (d *bookDraw) checkLookups(t *testing.T, e *sql.Engine, at juno.Index) (row
 		}
 		rows += len(got)
 	}
-	checkSame(t, e, fmt.Sprintf("SELECT log_index, entry, key, value FROM journal_tags AS OF %d", at),
-		fmt.Sprintf("SELECT log_index, entry, key, value FROM journal AS OF %d, json_each(tags)", at))
+	const tags = "SELECT log_index, entry, key, value FROM "
+	checkSame(t, e, fmt.Sprintf(tags+"journal_tags AS OF %d", at),
+		fmt.Sprintf(tags+"journal AS OF %d, json_each(tags)", at))
 	return rows
 }
 
@@ -153,7 +154,8 @@ func (d *bookDraw) checkReports(t *testing.T, e *sql.Engine, at juno.Index) {
 	checkSame(t, e, sheet+"'asset'", sheet+"'liabilities and equity'")
 	checkSame(t, e,
 		fmt.Sprintf("SELECT date, log_index, account, ifnull(debit, credit) FROM "+
-			"account_statement('assets', '%s', '%s') AS OF %d WHERE line = 'posting'", from, to, at),
+			"account_statement('assets', '%s', '%s') AS OF %d WHERE line = 'posting'",
+			from, to, at),
 		fmt.Sprintf("SELECT date, log_index, account, amount FROM postings AS OF %d WHERE date || "+
 			"'' BETWEEN '%s' AND '%s' AND account LIKE 'assets:%%' "+
 			"ORDER BY date, log_index, op, side DESC", at, from, to))
@@ -229,7 +231,10 @@ func TestIndexesAgreeWithScans(t *testing.T) {
 		checkQueries(t, e, []queryCase{
 			{"SELECT ok FROM verify_balances()", "1"},
 			{"SELECT count(*) > 500, count(reverses) > 5 FROM journal", "1|1"},
-			{"SELECT 1 FROM postings GROUP BY log_index, op, side, account HAVING count(*) > 1", ""},
+			{
+				"SELECT 1 FROM postings GROUP BY log_index, op, side, account HAVING count(*) > 1",
+				"",
+			},
 			{"SELECT count(*) > 50 FROM commands WHERE kind = '#transfer' AND result IS NULL", "1"},
 			{"SELECT 1 FROM transfers GROUP BY transfer_id HAVING count(*) > 1", ""},
 			{"SELECT 1 FROM journal GROUP BY log_index, entry HAVING count(*) > 1", ""},
@@ -238,8 +243,8 @@ func TestIndexesAgreeWithScans(t *testing.T) {
 		mustApply(t, whole, d.log.entries...)
 		got := indexRecords(t, l)
 		if rows < 1000 || len(got) < 100 || !maps.Equal(got, indexRecords(t, whole)) {
-			t.Errorf("seed %d: %d rows and %d records; want many, and the same after restarts", seed,
-				rows, len(got))
+			t.Errorf("seed %d: %d rows and %d records; want many, and the same after restarts",
+				seed, rows, len(got))
 		}
 	}
 }
@@ -247,6 +252,8 @@ func TestIndexesAgreeWithScans(t *testing.T) {
 // A store that a release without indexes wrote gets them when it is opened.
 func TestIndexesOfAnEarlierStore(t *testing.T) {
 	w := newWriter()
+	w.admin("CreateAccount A")
+	w.admin("CreateAccount B")
 	for i := range 600 {
 		w.command(juno.LanguageHoplite, labelled("A", "B", fmt.Sprint("label", i%300)))
 	}
@@ -259,7 +266,7 @@ func TestIndexesOfAnEarlierStore(t *testing.T) {
 	if err := l.store.badger.DropPrefix([]byte{spaceTag}, keyIndexed); err != nil {
 		t.Fatal(err)
 	}
-	if left := indexRecords(t, l); len(left) > 0 || len(want) != 2*timeBlock-1 {
+	if left := indexRecords(t, l); len(left) > 0 || len(want) != 2*timeBlock-3 {
 		t.Fatalf("%d records, and %d after they were dropped", len(want), len(left))
 	}
 	l = restart(t, l, false)
@@ -267,7 +274,7 @@ func TestIndexesOfAnEarlierStore(t *testing.T) {
 		t.Error("the indexes were not rebuilt")
 	}
 	checkQueries(t, mustEngine(t, l), []queryCase{
-		{"SELECT log_index FROM transfers WHERE reference = 'label250'", "251;551"},
+		{"SELECT log_index FROM transfers WHERE reference = 'label250'", "253;553"},
 	})
 }
 
