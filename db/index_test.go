@@ -340,6 +340,26 @@ func TestReportsWithoutTheWholeHistory(t *testing.T) {
 	}
 	checkQueries(t, e, []queryCase{{"SELECT min(log_index) < 100 FROM entry_references", "1"}})
 
+	// A store that outlives the beginning of its log has the sums, but not the postings.
+	l := mustOpen(t, d.options(t.TempDir()))
+	mustApply(t, l, d.log.entries...)
+	const balances = "SELECT * FROM balances('2023-11-10')"
+	want := strings.Join(query(t, mustEngine(t, l), balances), ";")
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	o := l.options
+	o.Log = d.log.suffix(40)
+	e = mustEngine(t, mustOpen(t, o))
+	checkQueries(t, e, []queryCase{{balances, want}})
+	for _, text := range []string{
+		balances + " AS OF 200", "SELECT * FROM account_statement('plain', '2023-11-01')",
+	} {
+		if got := queryError(t, e, text); !strings.Contains(got, "not held") {
+			t.Errorf("%s: error %q, want that entries are not held", text, got)
+		}
+	}
+
 	w := newWriter() // its rules have no dates
 	w.transfer("A", "B", 5)
 	w.time += 86_400_000

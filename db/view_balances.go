@@ -68,33 +68,42 @@ func (v *view) Balances(date journal.Date, prefix string, yield func(books.Balan
 	return err
 }
 
-// checkDated refuses a date whose balances depend on entries that are not held. The state says
-// nothing of the dates of the entries that led to it, unless its rules had no dates.
+// checkDated refuses a date whose balances depend on entries that are neither held nor indexed.
 func (v *view) checkDated(date journal.Date) error {
-	known := v.l.base
+	lost := v.l.base
 	if first := v.l.FirstEntry(); blockStart(blockOf(v.at+1)) < first {
-		known = min(first-1, v.at) // the log lacks entries after the last indexed block
+		lost = min(first-1, v.at) // the log lacks entries after the last indexed block
 	}
-	if known == 0 {
+	if v.l.base == 0 && lost > 0 {
+		date = 9999_12_31 // the state at every index is held, so commit days are no obstacle
+	}
+	return v.checkLost(lost, date)
+}
+
+// HoldsAfter returns an error unless every entry with a later date is held. The date 0 is before
+// all others.
+func (v *view) HoldsAfter(date journal.Date) error {
+	return v.checkLost(min(v.l.FirstEntry()-1, v.at), date)
+}
+
+// checkLost refuses a date if one of the entries up to lost may have a later one. The state says
+// nothing of the dates of the entries that led to it, unless its rules had no dates.
+func (v *view) checkLost(lost juno.Index, date journal.Date) error {
+	if lost == 0 {
 		return nil
 	}
-	rules, _, err := v.rulesAt(known)
+	rules, _, err := v.rulesAt(lost)
 	if err != nil {
 		return err
 	}
-	if rules < juno.RulesJournal {
-		if v.l.base == 0 {
-			return nil
-		}
-		if t, err := v.l.times.at(v.l.base); err != nil || t <= endOf(date) {
-			return err
-		}
+	t, err := v.l.times.at(lost)
+	if err != nil || rules < juno.RulesJournal && journal.DateOf(t) <= date {
+		return err
 	}
 	return &juno.QueryError{
-		Message: fmt.Sprintf("the balances of %s depend on the dates of entries 1 to %d, which "+
-			"are not held here", date, known),
-		Hint:   "ask a node that has the whole history; accounts has the current balances",
-		Offset: -1,
+		Message: fmt.Sprintf("the report needs entries 1 to %d, which are not held here", lost),
+		Hint:    "ask a node that has the whole history; accounts has the current balances",
+		Offset:  -1,
 	}
 }
 

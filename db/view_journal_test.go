@@ -2,7 +2,9 @@ package db
 
 import (
 	"fmt"
+	"iter"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"juno"
@@ -154,6 +156,14 @@ var journalCases = []queryCase{
 	{"SELECT log_index FROM journal WHERE date < '2023-02-10 00:01'", "4;6;14"},
 	{"SELECT log_index FROM journal WHERE date > committed_at", "6"},
 	{
+		"SELECT log_index FROM journal WHERE substr(date, 1, 7) = '2023-01' AND date LIKE '2%' " +
+			"AND strftime('%m', date) = '01' AND coalesce(date, '') <> '' " +
+			"AND replace(date, '-', '') = '20230131' AND CAST(date AS text) <> 'x' " +
+			"AND trim(date, '2') <> 'x' AND lower(date) <> 'x' AND date || 'x' <> 'x' " +
+			"AND date IN (DATE '2023-01-31', '2023-01-01') AND date <= CURRENT_DATE",
+		"4",
+	},
+	{
 		"SELECT actor, reference, log_index, reversed_by, length(digest) FROM entry_references",
 		"alice|fund|9|NULL|40;alice|inv|4|NULL|40;alice|rent|6|7|40;alice|undo|7|NULL|40",
 	},
@@ -291,4 +301,74 @@ func TestReports(t *testing.T) {
 			t.Errorf("%s takes May", text)
 		}
 	}
+}
+
+// A lookup reads the entries that it finds, and a report at most the last, incomplete block.
+func TestLookupsReadFewEntries(t *testing.T) {
+	d := randomBooks(1, 0)
+	for i := range 8 * timeBlock {
+		d.text(`Post ref "r%d" date %d-01-01 tag "n" "%[1]d" debit "plain" 1 USD, `+
+			`credit %[3]q 1 USD`, i, 1000+i/4, bookAccounts[i%4])
+	}
+	log := &readLog{memoryLog: d.log}
+	o := d.options(t.TempDir())
+	o.Log = log
+	l := mustOpen(t, o)
+	mustApply(t, l, d.log.entries...)
+	if err := l.Flush(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	engine := mustEngine(t, l)
+	for _, c := range []queryCase{
+		{"SELECT count(*) FROM journal WHERE reference = 'r700'", "1"},
+		{"SELECT count(*) FROM transfers WHERE reference = 'r700'", "1"},
+		{"SELECT count(*) FROM postings WHERE account = 'plain' AND date = '1100-01-01'", "4"},
+		{
+			"SELECT count(*) FROM postings JOIN journal_tags USING (log_index, entry) " +
+				"WHERE key = 'n' AND value = '9'", "2",
+		},
+		{"SELECT net_debit FROM balances('1099-12-31') WHERE account = 'plain'", "400"},
+	} {
+		log.read.Store(0)
+		checkQueries(t, engine, []queryCase{c})
+		if n := log.read.Load(); n > 20 {
+			t.Errorf("%s read %d entries", c.text, n)
+		}
+	}
+}
+
+// readLog counts the entries that are read.
+type readLog struct {
+	*memoryLog
+	read atomic.Int64
+}
+
+func (c *readLog) Entry(i juno.Index) (juno.Entry, error) {
+	c.read.Add(1)
+	return c.memoryLog.Entry(i)
+}
+
+func (c *readLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
+	c.read.Add(int64(to - from))
+	return c.memoryLog.Entries(from, to)
+}
+
+func TestRulesVersionAfterAnUpgrade(t *testing.T) {
+	w := newWriter()
+	w.admin("CreateAccount A")
+	w.admin("EnableContracts")
+	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: 1}
+	w.log.append(w.entry(juno.EntryMode, change.Payload()))
+	w.text(`SetAccount "A" kind asset`)
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	const rules = "SELECT value, set_index FROM settings AS OF %d WHERE name = 'rules_version'"
+	checkQueries(t, mustEngine(t, l), []queryCase{
+		{fmt.Sprintf(rules, 1), "0|NULL"},
+		{fmt.Sprintf(rules, 2), "1|2"},
+		{fmt.Sprintf(rules, 4), "3|3"},
+		{"SELECT kind FROM log WHERE log_index = 3", "mode"},
+		{"SELECT kind FROM accounts WHERE name = 'A'", "asset"},
+		{"SELECT kind FROM accounts_history WHERE name = 'A'", "NULL"},
+	})
 }

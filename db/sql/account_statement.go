@@ -44,8 +44,8 @@ func (c *datedStatement) rows() (_ []datedRow, err error) {
 	if err := c.findAccounts(); err != nil {
 		return nil, err
 	}
-	if c.run.first > 1 && c.from == 0 {
-		return nil, c.run.lacks()
+	if err := c.books.HoldsAfter(dayBefore(c.from)); err != nil {
+		return nil, err
 	}
 	sums, err := c.sums(dayBefore(c.from))
 	if err != nil {

@@ -15,6 +15,8 @@ type bookView interface {
 	// Balances yields the balances that are not zero at the end of an accounting date, in byte
 	// order of account and currency, of the accounts whose names begin with prefix.
 	Balances(date journal.Date, prefix string, yield func(books.Balance) error) error
+	// HoldsAfter returns an error unless every entry with a later date is held.
+	HoldsAfter(date journal.Date) error
 }
 
 func booksOf(v View) (bookView, error) {

@@ -46,10 +46,11 @@ type Payment struct {
 // Kind returns the number of the payment's state.OpKind: 0 for a transfer, 1 if it issues money, 2
 // if it redeems money.
 func (p *Payment) Kind() uint8 {
-	switch hopper.Issuance {
-	case p.Source:
+	switch {
+	case p.Source == p.Target: // what a program mints and burns again changes no supply
+	case p.Source == hopper.Issuance:
 		return 1
-	case p.Target:
+	case p.Target == hopper.Issuance:
 		return 2
 	}
 	return 0
