@@ -22,6 +22,9 @@ func query(t testing.TB, e *sql.Engine, text string) []string {
 	for {
 		row, ok := rows.Next()
 		if !ok {
+			if row != nil {
+				t.Fatalf("%s: a row after the last one: %v", text, row)
+			}
 			break
 		}
 		var cells []string

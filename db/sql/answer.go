@@ -107,7 +107,10 @@ func (a *answer) Next() ([]juno.Value, bool) {
 	if a.more {
 		a.guard(a.readRow)
 	}
-	return a.row, a.more
+	if !a.more {
+		return nil, false
+	}
+	return a.row, true
 }
 
 // advance moves SQLite to the next row, except before the first one, where it stands already. It
