@@ -62,7 +62,7 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 		}
 	}()
 	err = d.play(ctx, d.create, d.prototype, d.crash, d.restart, d.cutOff, d.compare, d.contract,
-		d.audit, d.verify, d.tamper)
+		d.audit, d.books, d.verify, d.tamper)
 	if err != nil {
 		return errors.Join(err, d.dead())
 	}
