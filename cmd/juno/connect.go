@@ -205,16 +205,6 @@ func (k *connection) SetRequest(first juno.RequestID) { k.request = first }
 // author implements authored.
 func (k *connection) author() (author, error) { return k.Client, k.unsigned }
 
-// Verify implements shell.Ledger.
-func (k *connection) Verify(
-	context.Context, juno.Index, juno.Index, juno.Progress,
-) ([]juno.Finding, error) {
-	return nil, errors.New(
-		"a cluster is verified by its nodes: SELECT * FROM verify_all(), or on " +
-			"a node's machine: juno verify DIR",
-	)
-}
-
 // Snapshot implements shell.Ledger.
 func (k *connection) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
 	return juno.SnapshotInfo{}, errors.New("the nodes of a cluster take their snapshots " +
