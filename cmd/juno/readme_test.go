@@ -28,6 +28,11 @@ func TestTutorialSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "TUTORIAL.md"))
 }
 
+// TestBooksSession does so with the way from a bank statement to a balance sheet.
+func TestBooksSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
+}
+
 // TestHTTPSession does so with the examples of the HTTP API.
 func TestHTTPSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "HTTP.md"))

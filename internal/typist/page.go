@@ -42,13 +42,21 @@ type Step struct {
 	Code    int
 }
 
+// hereDocument ends a command whose input follows it, up to a line END.
+const hereDocument = "<<'END'"
+
 // Steps returns the commands of a session.
 func Steps(block string) (all []Step) {
+	input := false
 	for line := range strings.Lines(block) {
 		line = strings.TrimRight(line, "\n")
 		switch {
+		case input:
+			all[len(all)-1].Command += "\n" + line
+			input = line != "END"
 		case strings.HasPrefix(line, "$ "):
 			all = append(all, Step{Command: line[2:]})
+			input = strings.HasSuffix(line, hereDocument)
 		case strings.HasPrefix(line, "? "):
 			all[len(all)-1].Code, _ = strconv.Atoi(line[2:])
 		default:
