@@ -226,6 +226,7 @@ func TestJournalTables(t *testing.T) {
 
 var reportCases = []queryCase{
 	{"SELECT * FROM balances('2023-01-30')", ""},
+	{"SELECT account FROM balances('2024-01-01') LIMIT 1", "a"},
 	{
 		"SELECT * FROM balances('2023-02-10')",
 		"assets:bank|asset|USD|66|66;expenses:rent|expense|USD|42|42;" +

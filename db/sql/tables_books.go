@@ -1,6 +1,8 @@
 package sql
 
 import (
+	"io"
+	"iter"
 	"strings"
 
 	"juno"
@@ -8,8 +10,8 @@ import (
 	"juno/internal/journal"
 )
 
-// The reports by accounting date. They are functions that take AS OF, and are computed in memory,
-// within the budget of the statement.
+// The reports by accounting date. They are functions that take AS OF. All but balances are
+// computed in memory, within the budget of the statement.
 
 // reportRowBytes is about what a row of a report takes in memory, without its texts.
 const reportRowBytes = 256
@@ -17,7 +19,7 @@ const reportRowBytes = 256
 // report is the computation of one report.
 type report struct {
 	*scan
-	view  View
+	view  *openView
 	books bookView
 	taken int64 // bytes of the budget
 }
@@ -45,19 +47,36 @@ func (r *report) balances(date journal.Date, prefix string) (all []books.Balance
 	return all, err
 }
 
-// reportRows gives the memory of a report back at the end.
+// reportRows holds the view and the memory of a report until its rows are read.
 type reportRows[R any] struct {
-	inMemory[R]
-	run   *run
-	taken int64
+	Cursor[R]
+	report *report
 }
 
 // Close implements Cursor.
-func (c *reportRows[R]) Close() { c.run.drop(c.taken) }
+func (c *reportRows[R]) Close() {
+	c.Cursor.Close()
+	c.report.close()
+}
 
-// reportTable is functionTable for a report. Its hidden column as_of follows the arguments.
+func (r *report) close() {
+	r.run.drop(r.taken)
+	r.run.release(r.view)
+}
+
+// reportTable is streamTable for a report that is computed in memory.
 func reportTable[R any](
 	t tableInfo, fields []field[R], compute func(*report) ([]R, error),
+) *tableInfo {
+	return streamTable(t, fields, func(r *report) (Cursor[R], error) {
+		rows, err := compute(r)
+		return &inMemory[R]{rows}, err
+	})
+}
+
+// streamTable is functionTable for a report. Its hidden column as_of follows the arguments.
+func streamTable[R any](
+	t tableInfo, fields []field[R], open func(*report) (Cursor[R], error),
 ) *tableInfo {
 	t.pastArgs = true
 	info := functionTable(t, fields, func(r *run, s *scan) (Cursor[R], error) {
@@ -65,17 +84,16 @@ func reportTable[R any](
 		if err != nil {
 			return nil, err
 		}
-		defer r.release(v)
-		c := &report{scan: s, view: v.View}
-		if c.books, err = booksOf(v.View); err != nil {
-			return nil, err
+		c := &report{scan: s, view: v}
+		var rows Cursor[R]
+		if c.books, err = booksOf(v.View); err == nil {
+			rows, err = open(c)
 		}
-		rows, err := compute(c)
 		if err != nil {
-			r.drop(c.taken)
+			c.close()
 			return nil, err
 		}
-		return &reportRows[R]{inMemory[R]{rows}, r, c.taken}, nil
+		return &reportRows[R]{rows, c}, nil
 	})
 	info.columns = append(info.columns, columnInfo{
 		name: asOfColumn, kind: kindIndex, hidden: true, push: pushAsOf,
@@ -83,9 +101,42 @@ func reportTable[R any](
 	return info
 }
 
+// balanceRows reads balances one by one, so that their number has no limit.
+type balanceRows struct {
+	next func() (books.Balance, bool)
+	stop func()
+	row  books.Balance
+	err  error
+}
+
+func (r *report) openBalances(date journal.Date) *balanceRows {
+	c := &balanceRows{}
+	c.next, c.stop = iter.Pull(func(yield func(books.Balance) bool) {
+		c.err = r.books.Balances(date, "", func(b books.Balance) error {
+			if !yield(b) {
+				return io.EOF // the cursor is closed
+			}
+			return nil
+		})
+	})
+	return c
+}
+
+// Next implements Cursor.
+func (c *balanceRows) Next() (*books.Balance, error) {
+	var more bool
+	if c.row, more = c.next(); !more {
+		return nil, c.err
+	}
+	return &c.row, nil
+}
+
+// Close implements Cursor.
+func (c *balanceRows) Close() { c.stop() }
+
 func balancesTable() *tableInfo {
 	type row = books.Balance
-	return reportTable(tableInfo{
+	return streamTable(tableInfo{
 		name: "balances", usage: "balances(date)", args: [2]int{1, 1}, takes: []kind{kindDate},
 		doc:   "the balances that are not zero at the end of an accounting date",
 		order: []string{"account", "currency"},
@@ -100,12 +151,12 @@ func balancesTable() *tableInfo {
 			func(o *result, r *row) { o.amount(r.Stored.Neg()) }),
 		f("book_balance", kindExact, pushNone, bookBalanceDoc,
 			func(o *result, r *row) { o.amount(r.Kind.Book(r.Stored)) }),
-	}, func(r *report) ([]row, error) {
+	}, func(r *report) (Cursor[row], error) {
 		date, err := r.dateArgument("balances", 0, false)
 		if err != nil {
 			return nil, err
 		}
-		return r.balances(date, "")
+		return r.openBalances(date), nil
 	})
 }
 
