@@ -101,8 +101,7 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	if err != nil {
 		return err
 	}
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
-	limitImportHeap()
+	defer limitImportHeap()()
 	phase := startPhase(c, "reading "+name)
 	var file *bookfile.File
 	if name == "-" {
@@ -145,14 +144,24 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	return nil
 }
 
-// importHeapBytes is where an import collects garbage early. With the files that the ledger maps,
-// the process stays within 512 MB.
-const importHeapBytes = 300 << 20
+// An import collects garbage rarely while its heap is small, and early near importHeapBytes, which
+// leaves the rest of 512 MB to the files that the ledger maps.
+const (
+	importGarbagePercent = 300
+	importHeapBytes      = 320 << 20
+)
 
-// limitImportHeap sets it, unless the environment says otherwise in Go's own way.
-func limitImportHeap() {
-	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(importHeapBytes)
+// limitImportHeap sets both until restore is called, unless the environment says otherwise in Go's
+// own way.
+func limitImportHeap() (restore func()) {
+	if os.Getenv("GOGC") != "" || os.Getenv("GOMEMLIMIT") != "" {
+		return func() {}
+	}
+	percent := debug.SetGCPercent(importGarbagePercent)
+	limit := debug.SetMemoryLimit(importHeapBytes)
+	return func() {
+		debug.SetGCPercent(percent)
+		debug.SetMemoryLimit(limit)
 	}
 }
 

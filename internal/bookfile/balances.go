@@ -51,7 +51,10 @@ func (f *File) orderRows() error {
 		return nil
 	}
 	// Some banks list the days in one order and the rows of a day in the other.
-	orders := [][]int32{forward, reverseWithinDays(forward, days), backward}
+	orders := [][]int32{forward, reverseWithinDays(forward, days)}
+	if !isByDate(forward, days) { // the balances may follow another date than the one that counts
+		orders = append(orders, backward)
+	}
 	var first error
 	for _, owed := range []bool{false, true} {
 		for _, feeIncluded := range []bool{f.feeIncluded, !f.feeIncluded} {
@@ -69,6 +72,9 @@ func (f *File) orderRows() error {
 				break
 			}
 		}
+	}
+	if fault, ok := errors.AsType[*Error](first); ok && f.Skipped > 0 {
+		fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
 	}
 	return first
 }

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
@@ -34,6 +35,21 @@ type Entry struct {
 	Postings []Posting
 
 	DateCell, ReferenceCell Cell
+}
+
+// Clone returns a copy that shares no memory with the file.
+func (e *Entry) Clone() Entry {
+	c := *e
+	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
+	c.Memo = strings.Clone(e.Memo)
+	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
+	for i := range c.Tags {
+		c.Tags[i].Value = strings.Clone(c.Tags[i].Value)
+	}
+	for i := range c.Postings {
+		c.Postings[i].Account = strings.Clone(c.Postings[i].Account)
+	}
+	return c
 }
 
 // IDTag names the tag that keeps an id which is not unique.

@@ -46,9 +46,11 @@ type File struct {
 	kinds       []rowKind // of each row
 	order       []int32   // the rows of data, as they are posted
 	dates       dateColumn
-	byDate      bool // order is by ascending date
-	undated     bool // some rows of data have no date
-	feeIncluded bool // the amount column is net of the fee
+	byDate      bool     // order is by ascending date
+	undated     bool     // some rows of data have no date
+	feeIncluded bool     // the amount column is net of the fee
+	occurrences []uint32 // of each entry's content
+	counted     bool     // occurrences is complete
 	uniqueIDs   bool
 	rowNumbers  bool
 	checked     []string

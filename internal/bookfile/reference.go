@@ -126,19 +126,13 @@ func (h *hasher) text(s string) {
 // reused, and its strings share memory with other rows: clone what is kept.
 func (f *File) Each(visit func(*Entry) error) error {
 	var h hasher
-	occurrences := map[uint64]uint32{}
-	var day Date
-	return f.build(func(b *builder) error {
+	counter := occurrenceCounter{byDate: f.byDate, seen: map[uint64]uint32{}}
+	err := f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
-		if f.byDate && e.Date != day { // no later entry can equal those seen so far
-			if day = e.Date; len(occurrences) > 1024 {
-				occurrences = map[uint64]uint32{}
-			}
-			clear(occurrences)
+		if counter.entries++; !f.counted {
+			f.occurrences = append(f.occurrences[:counter.entries-1], counter.add(e.Date, content))
 		}
-		key := binary.BigEndian.Uint64(content[:])
-		n := occurrences[key] + 1
-		occurrences[key] = n
+		n := f.occurrences[counter.entries-1]
 		text := hex.AppendEncode(append(h.data[:0], derivedPrefix...), content[:12])
 		e.Reference = string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
 		e.Derived = true
@@ -153,4 +147,24 @@ func (f *File) Each(visit func(*Entry) error) error {
 		}
 		return visit(e)
 	})
+	f.counted = f.counted || err == nil
+	return err
+}
+
+// occurrenceCounter numbers the entries of equal content. Only the first whole pass needs it: later
+// ones run beside a busy ledger, which needs the memory.
+type occurrenceCounter struct {
+	entries int
+	byDate  bool
+	day     Date
+	seen    map[uint64]uint32
+}
+
+func (c *occurrenceCounter) add(day Date, content [sha256.Size]byte) uint32 {
+	if c.byDate && day != c.day { // no later entry can equal those seen so far
+		c.day, c.seen = day, map[uint64]uint32{}
+	}
+	key := binary.BigEndian.Uint64(content[:])
+	c.seen[key]++
+	return c.seen[key]
 }

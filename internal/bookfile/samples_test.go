@@ -35,9 +35,7 @@ func entriesOf(data []byte, o Options) (all []Entry, f *File, err error) {
 	}
 	defer f.Close()
 	err = f.Each(func(e *Entry) error {
-		kept := *e
-		kept.Tags, kept.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
-		all = append(all, kept)
+		all = append(all, e.Clone())
 		return nil
 	})
 	return all, f, err

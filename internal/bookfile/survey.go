@@ -57,6 +57,11 @@ func (f *File) survey() error {
 	if last := f.rows.count() - 1; f.lastRowCut && f.kinds[last] == dataRow {
 		return f.Errorf(Cell{last, noColumn}, "the file ends in the middle of this row")
 	}
+	if len(f.order)+f.Skipped == 0 {
+		if err := f.refuseUnreadData(); err != nil {
+			return err
+		}
+	}
 	if err := f.decideShape(&keys); err != nil {
 		return err
 	}
@@ -66,6 +71,23 @@ func (f *File) survey() error {
 	}
 	if f.Shape == Journal && keys.scattered && !keys.gaps {
 		return f.gatherEntries()
+	}
+	return nil
+}
+
+// refuseUnreadData keeps a file whose columns are misplaced from passing as one without rows.
+func (f *File) refuseUnreadData() error {
+	var r row
+	for i := range f.rows.count() {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		at := slices.IndexFunc(r.cells, isWrittenDate)
+		if at >= 0 && len(r.cells) > 2 && f.kinds[i] == textRow &&
+			(i >= f.first || f.header == nil) {
+			return f.fault(&r, at, "no row has a date in column %d: correct --columns",
+				f.at[roleDate]+1)
+		}
 	}
 	return nil
 }
@@ -98,7 +120,9 @@ func (f *File) classify(r *row) (rowKind, error) {
 		if kind := labelKind(r.cells); kind != dataRow {
 			return kind, nil
 		}
-		if !money {
+		// "Printed on: 2026-03-31" can have its value in a money column.
+		if !money || len(r.cells) == 2 && date != "" &&
+			(strings.HasSuffix(date, ":") || isWrittenDate(r.cells[1])) {
 			return textRow, nil
 		}
 		if f.onlyMoney(r) && len(f.order) > 0 {

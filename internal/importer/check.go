@@ -91,9 +91,10 @@ func (c *checker) readEntries(progress juno.Progress) error {
 		if !c.books.references {
 			return c.add(e, false, &st)
 		}
-		kept := *e
-		kept.Tags, kept.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
-		chunk, size = append(chunk, kept), size+len(e.Memo)+256*len(e.Postings)
+		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
+		for _, tag := range e.Tags {
+			size += len(tag.Value)
+		}
 		if len(chunk) == chunkEntries || size > chunkBytes {
 			return flush()
 		}
