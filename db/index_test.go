@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/db/sql"
@@ -330,12 +331,34 @@ func restored(t *testing.T, w *writer, at juno.Index) *Ledger {
 func TestReportsWithoutTheWholeHistory(t *testing.T) {
 	d := randomBooks(3, 300)
 	e := mustEngine(t, restored(t, d.writer, 100))
-	for _, from := range []string{
-		"balances('2030-01-01')", "balance_sheet('2030-01-01')", "account_statement('plain')",
-		"income_statement('2030-01-01', '2030-12-31')", "account_statement('plain', '2030-01-01')",
+	whole := mustOpen(t, d.options(t.TempDir()))
+	mustApply(t, whole, d.log.entries...)
+	all := mustEngine(t, whole)
+	// Reports are right from the latest date of the missing entries on, and refused before.
+	latest := query(t, all, "SELECT max(max(date), date(max(committed_at))) FROM journal "+
+		"WHERE log_index <= 100")[0]
+	day, err := time.Parse(time.DateOnly, latest)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, report := range []struct {
+		from  string
+		first int // days after latest
+	}{
+		{"balances('%s')", 0},
+		{"balance_sheet('%s')", 0},
+		{"income_statement('%s', '2030-12-31')", 1},
+		{"account_statement('plain', '%s')", 1},
 	} {
-		if got := queryError(t, e, "SELECT * FROM "+from); !strings.Contains(got, "not held") {
-			t.Errorf("%s: error %q, want that entries are not held", from, got)
+		on := func(days int) string {
+			return "SELECT * FROM " + fmt.Sprintf(report.from,
+				day.AddDate(0, 0, report.first+days).Format(time.DateOnly))
+		}
+		if got := queryError(t, e, on(-1)); !strings.Contains(got, "not held") {
+			t.Errorf("%s: error %q, want that entries are not held", on(-1), got)
+		}
+		for _, text := range []string{on(0), on(1), on(400)} {
+			checkQueries(t, e, []queryCase{{text, strings.Join(query(t, all, text), ";")}})
 		}
 	}
 	checkQueries(t, e, []queryCase{{"SELECT min(log_index) < 100 FROM entry_references", "1"}})

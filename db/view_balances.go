@@ -75,7 +75,10 @@ func (v *view) checkDated(date journal.Date) error {
 		lost = min(first-1, v.at) // the log lacks entries after the last indexed block
 	}
 	if v.l.base == 0 && lost > 0 {
-		date = 9999_12_31 // the state at every index is held, so commit days are no obstacle
+		// The state at every index is held, so only entries that named a date are an obstacle.
+		if latest, err := v.latestDate(lost); latest == 0 {
+			return err
+		}
 	}
 	return v.checkLost(lost, date)
 }
@@ -86,25 +89,32 @@ func (v *view) HoldsAfter(date journal.Date) error {
 	return v.checkLost(min(v.l.FirstEntry()-1, v.at), date)
 }
 
-// checkLost refuses a date if one of the entries up to lost may have a later one. The state says
-// nothing of the dates of the entries that led to it, unless its rules had no dates.
+// checkLost refuses a date if one of the entries up to lost may have a later one: by its commit
+// day, or by the latest date that any of them named.
 func (v *view) checkLost(lost juno.Index, date journal.Date) error {
 	if lost == 0 {
 		return nil
 	}
-	rules, _, err := v.rulesAt(lost)
+	latest, err := v.latestDate(lost)
 	if err != nil {
 		return err
 	}
 	t, err := v.l.times.at(lost)
-	if err != nil || rules < juno.RulesJournal && journal.DateOf(t) <= date {
+	if latest = max(latest, journal.DateOf(t)); err != nil || latest <= date {
 		return err
 	}
 	return &juno.QueryError{
 		Message: fmt.Sprintf("the report needs entries 1 to %d, which are not held here", lost),
-		Hint:    "ask a node that has the whole history; accounts has the current balances",
-		Offset:  -1,
+		Hint: fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
+			"that has the whole history, or restore an export made with --whole", latest),
+		Offset: -1,
 	}
+}
+
+// latestDate returns the latest date that an entry up to an index named, 0 if none did.
+func (v *view) latestDate(at juno.Index) (journal.Date, error) {
+	latest, _, err := parsed(v.l.store, []byte(journal.LatestKey), at, journal.ParseBooks)
+	return latest, err
 }
 
 // shifts returns what must be added to the balances by commit day to get those by accounting date,

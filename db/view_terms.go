@@ -142,7 +142,7 @@ func (v *view) bookSettings() (rules, closed sql.SettingRow, err error) {
 
 // closedAt returns the last day of the closed period, "" for none, and the entry that closed it.
 func (v *view) closedAt(at juno.Index) (through string, since juno.Index, err error) {
-	value, since, err := v.l.store.element([]byte{journal.BooksKind}, at)
+	value, since, err := v.l.store.element([]byte(journal.ClosedKey), at)
 	if err != nil || value == nil {
 		return "", 0, err
 	}

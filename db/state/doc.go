@@ -27,6 +27,7 @@
 //	g                            Ledger: cluster, open or not, when made
 //	k | key id                   juno.KeyRecord
 //	l                            the day through which the books are closed
+//	l | d                        the latest date that an entry named
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	p                            Progress: index, time, trace, place in a client batch; session

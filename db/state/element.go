@@ -199,7 +199,9 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		k.Currency, ok = string(rest), juno.ValidCurrency(rest)
 	case KindKey:
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
-	case KindConfig, KindLedger, KindMode, KindProgress, kindBooks:
+	case kindBooks:
+		ok = string(key) == journal.ClosedKey || string(key) == journal.LatestKey
+	case KindConfig, KindLedger, KindMode, KindProgress:
 		ok = len(rest) == 0
 	}
 	if !ok {

@@ -140,16 +140,33 @@ func (j *journalRun) record(i int, ops []hopper.Op) error {
 	return nil
 }
 
-var keyBooks = []byte{byte(kindBooks)}
+var keyClosed, keyLatest = []byte(journal.ClosedKey), []byte(journal.LatestKey)
 
-// closedThrough returns the last day of the closed period, 0 for none, and its element.
-func (j *journalRun) closedThrough() (journal.Date, []byte, error) {
-	value, err := j.view.Get(keyBooks)
+// date returns a date of the ledger, 0 for none, and its element.
+func (j *journalRun) date(key []byte) (journal.Date, []byte, error) {
+	value, err := j.view.Get(key)
 	if err != nil {
 		return 0, nil, err
 	}
-	through, err := journal.ParseBooks(value)
-	return through, value, err
+	day, err := journal.ParseBooks(value)
+	return day, value, err
+}
+
+// admitDate refuses the date of an entry if it is in the closed period, and notes the latest one.
+func (j *journalRun) admitDate(day journal.Date) error {
+	closed, _, err := j.date(keyClosed)
+	if err != nil {
+		return err
+	}
+	if day <= closed {
+		return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed through %s",
+			day, closed)
+	}
+	latest, before, err := j.date(keyLatest)
+	if err == nil && day > latest {
+		j.m.staged.put(keyLatest, before, journal.AppendBooks(j.m.value[:0], day))
+	}
+	return err
 }
 
 func (j *journalRun) closeBooks(through journal.Date) error {
@@ -158,7 +175,7 @@ func (j *journalRun) closeBooks(through journal.Date) error {
 	} else if !ok {
 		return refuse(juno.CodeAuth, "only an operator may close the books")
 	}
-	closed, before, err := j.closedThrough()
+	closed, before, err := j.date(keyClosed)
 	switch today := journal.DateOf(j.entry.Time); {
 	case err != nil:
 		return err
@@ -168,7 +185,7 @@ func (j *journalRun) closeBooks(through journal.Date) error {
 		return refuse(juno.CodePeriod, "the books are closed through %s, and cannot be reopened",
 			closed)
 	case through > closed:
-		j.m.staged.put(keyBooks, before, journal.AppendBooks(j.m.value[:0], through))
+		j.m.staged.put(keyClosed, before, journal.AppendBooks(j.m.value[:0], through))
 	}
 	return nil
 }

@@ -14,11 +14,8 @@ func (j *journalRun) book(i int, st *journal.Applied) error {
 		return err
 	}
 	if e.Date != 0 { // the commit day is never closed
-		if closed, _, err := j.closedThrough(); err != nil {
+		if err := j.admitDate(e.Date); err != nil {
 			return err
-		} else if e.Date <= closed {
-			return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed "+
-				"through %s", e.Date, closed)
 		}
 	}
 	var ref journal.Reference

@@ -6,29 +6,38 @@ import (
 	"juno"
 )
 
-// BooksKind is the key of the element that CloseBooks writes. Before the first one there is none.
+// BooksKind is the first byte of the keys of the elements that hold a date of the whole ledger.
 const BooksKind = 'l'
+
+// The keys of these elements. Each is absent until it has a date.
+const (
+	// ClosedKey is that of the day through which the books are closed.
+	ClosedKey = string(BooksKind)
+	// LatestKey is that of the latest date that an entry named. A ledger that begins with a
+	// snapshot knows by it from which day on its reports need no earlier entry.
+	LatestKey = string(BooksKind) + "d"
+)
 
 const booksVersion = 1
 
-// AppendBooks appends the canonical bytes of the element: version (1), and the day through which
-// the books are closed (uvarint, YYYYMMDD).
-func AppendBooks(b []byte, through Date) []byte {
-	return juno.AppendUvarint(append(b, booksVersion), uint64(through))
+// AppendBooks appends the canonical bytes of such an element: version (1), and the day (uvarint,
+// YYYYMMDD).
+func AppendBooks(b []byte, day Date) []byte {
+	return juno.AppendUvarint(append(b, booksVersion), uint64(day))
 }
 
 // ParseBooks reads what AppendBooks wrote. An absent element, nil, gives 0.
-func ParseBooks(value []byte) (through Date, err error) {
+func ParseBooks(value []byte) (day Date, err error) {
 	if value == nil {
 		return 0, nil
 	}
 	d := juno.NewDecoder(value)
 	d.Version(booksVersion, "books")
-	if through = Date(d.Count(9999_12_31)); !through.Valid() {
-		d.Fail("date %d", through)
+	if day = Date(d.Count(9999_12_31)); !day.Valid() {
+		d.Fail("date %d", day)
 	}
 	if err := d.Done(); err != nil {
 		return 0, fmt.Errorf("books: %w", err)
 	}
-	return through, nil
+	return day, nil
 }
