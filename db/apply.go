@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/journal"
 )
 
 // session is a session element: its newest value lives here, and in the store only at sync points.
@@ -204,17 +205,20 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	}
 	start := len(v.scratch)
 	b, ok := v.cache.get(v.scratch, key)
+	if ok && len(b) == start {
+		return nil, nil // no element is empty
+	}
 	if ok {
 		v.scratch = b
 		return b[start:len(b):len(b)], nil
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
 	value, _, err := v.store.element(key, v.position())
-	if err != nil || value == nil {
-		return nil, err
+	// Every dated entry asks for the closed period, which many ledgers never have.
+	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind) {
+		v.cache.put(key, value, 0)
 	}
-	v.cache.put(key, value, 0)
-	return value, nil
+	return value, err
 }
 
 // position returns the newest executed entry, published or not.
