@@ -167,12 +167,12 @@ func TestOpenErrors(t *testing.T) {
 	newer := mem.Clone()
 	f, err := newer.OpenReadWrite(segmentPath(testDir, 1))
 	must(t, err)
-	_, err = f.WriteAt([]byte{2}, 7)
+	_, err = f.WriteAt([]byte{3}, 7)
 	must(t, err)
 	o.FS = newer
 	_, err = Open(o)
 	wantErr(t, err, ErrVersion)
-	if !strings.Contains(err.Error(), "format 2, this program knows 1") {
+	if !strings.Contains(err.Error(), "format 3, this program knows 2") {
 		t.Errorf("unclear: %v", err)
 	}
 	for name, bad := range map[string]Options{

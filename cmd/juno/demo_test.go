@@ -198,7 +198,7 @@ func TestDemoShell(t *testing.T) {
 	if *clientsFlag {
 		tryClients(t, strings.TrimSuffix(address, "/"), sql)
 	}
-	typed("SELECT sum(balance) + 6 * 7 AS n FROM accounts;\r")
+	typed("SELECT sum(balance) + 6 * 7 AS n FROM accounts WHERE currency = 'XXX';\r")
 	r.await("-\r\n 42")
 	r.await("agree")
 	prompt()

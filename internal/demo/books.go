@@ -25,10 +25,6 @@ func (d *clusterRun) books(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Another connection wrote them, so this one's reads need not show them yet.
-	quorum := d.ledger.Ledger.Quorum()
-	d.ledger.Ledger.SetQuorum(true)
-	defer d.ledger.Ledger.SetQuorum(quorum)
 	return d.show(ctx, d.ledger.Ledger, fmt.Sprintf("SELECT section, account, currency, total "+
 		"FROM balance_sheet('%d-12-31') WHERE currency = 'USD' AND depth <> 1", booksYear))
 }
