@@ -68,10 +68,12 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 			continue
 		}
 		l.batch.write(w, e.Index)
-		l.cache.put(w.Key, w.After, e.Index)
 		if isReference(w.Key) {
+			l.references.put(w.Key, w.After, e.Index)
 			l.filter.add(w.Key)
+			continue
 		}
+		l.cache.put(w.Key, w.After, e.Index)
 		if err := l.notice(w, e.Index); err != nil {
 			return result, err
 		}
@@ -146,6 +148,7 @@ func (l *Ledger) hand() error {
 		return err
 	}
 	l.cache.projected = l.projector.projected()
+	l.references.projected = l.cache.projected
 	return nil
 }
 
@@ -198,13 +201,15 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		}
 		return nil, nil
 	}
+	cache := v.cache
 	if isReference(key) {
 		if absent, err := v.filter.excludes(v.store, key); absent || err != nil {
 			return nil, err
 		}
+		cache = v.references
 	}
 	start := len(v.scratch)
-	b, ok := v.cache.get(v.scratch, key)
+	b, ok := cache.get(v.scratch, key)
 	if ok && len(b) == start {
 		return nil, nil // no element is empty
 	}
@@ -216,7 +221,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	value, _, err := v.store.element(key, v.position())
 	// Every dated entry asks for the closed period, which many ledgers never have.
 	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind) {
-		v.cache.put(key, value, 0)
+		cache.put(key, value, 0)
 	}
 	return value, err
 }

@@ -74,13 +74,15 @@ type Ledger struct {
 	base    juno.Index // oldest index whose state is held
 
 	// Owned by the goroutine that applies.
-	machine  *state.Machine
-	effects  state.Effects
-	cache    *cache
-	filter   *referenceFilter
-	sessions map[string]*session
-	scratch  []byte // what View.Get returned for this entry
-	batch    *batch // what was applied and not handed to the projector yet
+	machine *state.Machine
+	effects state.Effects
+	cache   *cache
+	// references has a cache of its own: most are never read again, and would evict the balances.
+	references *cache
+	filter     *referenceFilter
+	sessions   map[string]*session
+	scratch    []byte // what View.Get returned for this entry
+	batch      *batch // what was applied and not handed to the projector yet
 
 	applied   atomic.Pointer[standing]
 	projector *projector

@@ -139,11 +139,16 @@ func begin(
 	return l, nil
 }
 
+// referencesShare is how many times smaller than Options.CacheBytes the cache of references is. By
+// default it holds those of the entries that the projection may lag by.
+const referencesShare = 16
+
 func newLedger(s *store, o Options, held *identity) *Ledger {
 	l := &Ledger{
 		options: o, store: s, cluster: held.cluster, base: held.base.Index,
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
-		sessions: make(map[string]*session), batch: &batch{}, times: newTimes(s),
+		references: newCache(o.CacheBytes / referencesShare),
+		sessions:   make(map[string]*session), batch: &batch{}, times: newTimes(s),
 		stopped: make(chan struct{}),
 	}
 	l.projector = newProjector(l)
@@ -197,7 +202,7 @@ func (l *Ledger) load(point *Point) error {
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet = true
 	l.applied.Store(&standing{at, point.Time})
-	l.cache.projected, l.filter = at, newReferenceFilter(at)
+	l.cache.projected, l.references.projected, l.filter = at, at, newReferenceFilter(at)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := l.store.scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}

@@ -68,7 +68,15 @@ func (p *projector) advance(head juno.Index) {
 // fold notes the changes of a batch for the state hash. Elements that change often are hashed
 // once in a while, not once per change.
 func (p *projector) fold(b *batch) {
-	p.changes.Fold(&state.Effects{Writes: b.writes})
+	from := 0
+	for i := range b.writes {
+		if w := &b.writes[i]; w.Before == nil && isReference(w.Key) { // it will hardly change
+			p.changes.Fold(&state.Effects{Writes: b.writes[from:i]})
+			p.hash.Add(w.Key, w.After)
+			from = i + 1
+		}
+	}
+	p.changes.Fold(&state.Effects{Writes: b.writes[from:]})
 	for _, e := range b.sessions {
 		before, existed := p.sessions[string(e.Key)]
 		w := state.Write{Key: e.Key, After: e.Value}

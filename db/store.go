@@ -23,8 +23,12 @@ import (
 // Sizes of the store, chosen by measurement with a million accounts (doc.go): a smaller table in
 // memory costs more compaction, a larger one memory, of which there are three at a time.
 const (
-	memTableBytes   = 16 << 20
-	memTables       = 2
+	memTableBytes = 16 << 20
+	memTables     = 2
+	// References are spread over all keys, so each compaction rewrites a whole level. With more
+	// tables at a time and fewer levels than badger's defaults, each is rewritten less often.
+	levelZeroTables = 12
+	baseLevelTables = 8
 	blockCacheBytes = 24 << 20
 	indexCacheBytes = 16 << 20
 	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
@@ -98,6 +102,8 @@ func (s *store) options() badger.Options {
 	o = o.WithMemTableSize(s.memTable).WithNumMemtables(memTables)
 	o = o.WithBlockCacheSize(blockCacheBytes).WithIndexCacheSize(indexCacheBytes)
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
+	o = o.WithNumLevelZeroTables(levelZeroTables).WithNumLevelZeroTablesStall(3 * levelZeroTables)
+	o = o.WithBaseLevelSize(baseLevelTables * s.memTable)
 	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(2)
 }
 
