@@ -97,7 +97,7 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 }
 
 // checkMaySet refuses signers who may not change an account so. Operators may change everything.
-// The owner of an open account may close it, and change all but limits that an operator set.
+// The owner of an open account may close it, and change its tags and limits that no operator set.
 func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 	if operator, err := j.authorized(hopper.OperatorGuard()); operator || err != nil {
 		return err
@@ -116,6 +116,9 @@ func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 	case s.ChangesLimits() && a.terms.Managed:
 		return refuse(juno.CodeAuth, "an operator set the limits of account %s: only an operator "+
 			"may change them", s.Name)
+	case s.Kind != 0 && s.Kind != a.terms.Kind:
+		return refuse(juno.CodeAuth, "only an operator may change the kind of account %s: it "+
+			"changes the reports of all periods", s.Name)
 	}
 	return nil
 }

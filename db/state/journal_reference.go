@@ -65,6 +65,9 @@ func (j *journalRun) checkUnused(name string) error {
 	if first == nil || err != nil {
 		return err
 	}
+	if first.Index == j.entry.Index {
+		return refuse(juno.CodeReference, "reference %q is used twice in the group", name)
+	}
 	return refuseUsed(name, first)
 }
 
@@ -99,7 +102,11 @@ func (j *journalRun) reversed(name string) ([]journal.Posting, error) {
 	j.m.staged.put(journal.AppendReferenceKey(j.m.key[:0], name, j.client), before,
 		journal.AppendReference(j.m.value[:0], ref))
 	for i := range ref.Postings {
-		ref.Postings[i].Debit = !ref.Postings[i].Debit
+		p := &ref.Postings[i]
+		if p.Debit = !p.Debit; reserved(p.Account) {
+			return nil, refuse(juno.CodeReserved, "%q cannot be reversed: it moved money of %s, "+
+				"which only a program can move back", name, p.Account)
+		}
 	}
 	return ref.Postings, nil
 }
