@@ -90,7 +90,9 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	}
 	if e.format == "ledger" {
 		write = func(w io.Writer, _ string, rows juno.Rows) error {
-			return exporter.WriteLedger(ctx, w, ledger, at, rows)
+			return exporter.WriteLedger(ctx, w, ledger, at, rows, func(text string) {
+				fmt.Fprintf(c.Err, "warning: %s\n", text)
+			})
 		}
 	} else if write == nil {
 		scale, err := fixedScale(ctx, ledger, at)
@@ -116,7 +118,9 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	head := rows.Head()
 	fmt.Fprintf(out.messages, "%s as of entry %d (%s) in %s\n",
 		e.table, head.Index, head.Time, file)
-	if p, ok := rows.(shell.Partial); ok && p.Lacks() > 0 {
+	if p, ok := rows.(shell.Partial); ok && p.Lacks() > 0 && e.format == "ledger" {
+		fmt.Fprintf(out.messages, "note: opening balances stand for entries 1 to %d\n", p.Lacks())
+	} else if ok && p.Lacks() > 0 {
 		fmt.Fprintln(out.messages, shell.LacksText(p.Lacks()))
 	}
 	return nil
@@ -127,7 +131,9 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 func (e *exportCall) query() (string, error) {
 	switch {
 	case e.table == "" && (e.format == "ledger" || e.format == "xlsx"):
-		e.table = "postings"
+		if e.table = "postings"; e.format == "xlsx" {
+			return exporter.WorkbookQuery, nil
+		}
 		return exporter.PostingsQuery, nil
 	case e.format == "ledger":
 		return "", cli.Usagef("--format ledger writes all entries, and takes no --table")

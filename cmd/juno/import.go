@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
+	"slices"
 
 	"juno/embedded"
 	"juno/internal/bookfile"
@@ -45,6 +46,10 @@ var importOptions = [][2]string{
 	{"date-order", "the `order` in dates: dmy, mdy or ymd"},
 	{"decimal", "the decimal `mark`: . or ,"},
 	{"columns", "the `roles` of the columns: date,amount,-,-,memo or NAME=ROLE,…"},
+	{"minus", "the `meaning` of a minus in a debit or credit column: reverses, ignored or out"},
+	{"unmarked", "the `direction` of a statement's amounts without a sign or CR: in or out"},
+	{"balance-rows", "the `action` for unconfirmed rows named like a balance: post or skip"},
+	{"payments", "the `rule` of a payment list: books or wallets"},
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
 }
@@ -52,6 +57,7 @@ var importOptions = [][2]string{
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is read, and write nothing"},
+	{"post-opening", "post a statement's dated opening balance"},
 	{"negate", "reverse the sign of every amount"},
 }
 
@@ -208,7 +214,7 @@ func (i *importCall) open(
 }
 
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {
-	for _, note := range file.Notes {
+	for _, note := range slices.Concat(file.Notes, plan.Notes) {
 		fmt.Fprintf(w, "note: %s\n", note)
 	}
 	if plan.Changed > 0 {

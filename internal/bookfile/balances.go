@@ -200,6 +200,9 @@ func (f *File) checkStatedBalances(c *chain) error {
 
 // statedBalance returns the last amount of a row.
 func (f *File) statedBalance(r *row) amount {
+	if a, ok := f.stated[r.index]; ok {
+		return a
+	}
 	like := f.money[0]
 	if f.has(roleBalance) {
 		like = f.at[roleBalance]

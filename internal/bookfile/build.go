@@ -11,7 +11,7 @@ import (
 
 // The accounts that are used where no option names one.
 const (
-	defaultCounterAccount = "suspense"
+	DefaultCounterAccount = "suspense"
 	defaultFeeAccount     = "expenses:fees"
 )
 
@@ -92,6 +92,7 @@ func (b *builder) describe(r *row) {
 		b.tag("type", kind)
 	}
 	b.description, b.entry.Memo = memo, joined(memo, notes)
+	b.entry.described = len(memo)
 }
 
 func joined(a, b string) string {
@@ -178,7 +179,7 @@ func (b *builder) otherAccount(r *row) string {
 	if b.options.conversionAccount != "" && b.conversions.get(kind, isConversion) {
 		return b.options.conversionAccount
 	}
-	return cmp.Or(b.options.counterAccount, defaultCounterAccount)
+	return cmp.Or(b.options.counterAccount, DefaultCounterAccount)
 }
 
 func isConversion(kind string) bool {
@@ -248,6 +249,9 @@ func (b *builder) addPosting(r *row) error {
 	if len(b.entry.Postings) == postingsMax {
 		return b.fault(r, noColumn, "%s, which begins on line %d, has more than %d postings",
 			b.entryName(), b.first, postingsMax)
+	}
+	if b.Exported {
+		b.noteExported(r)
 	}
 	b.first, b.last = min(b.first, r.line), max(b.last, r.line)
 	for _, i := range b.texts {

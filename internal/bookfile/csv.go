@@ -23,6 +23,7 @@ func (f *File) readText(data *io.SectionReader) error {
 		return err
 	}
 	separator := f.findSeparator(string(head))
+	f.separator = separator
 	f.format = fmt.Sprintf("%s text separated by %q", text.name, separator)
 	err = f.readRecords(text, separator, false)
 	var syntax *csv.ParseError
@@ -52,7 +53,7 @@ func newCSV(r io.Reader, separator rune, lazy bool) *csv.Reader {
 func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 	source := &rowLimit{r: text.open()}
 	in := newCSV(source, separator, lazy)
-	in.ReuseRecord = true
+	in.ReuseRecord, f.widths = true, nil
 	for width, short := 0, false; ; {
 		cells, err := in.Read()
 		switch {
@@ -78,6 +79,9 @@ func (f *File) readRecords(text *textFile, separator rune, lazy bool) error {
 		}
 		if err := f.rows.add(line, cells); err != nil {
 			return err
+		}
+		if len(f.widths) < f.rows.count() {
+			f.widths = append(f.widths, uint16(min(width, columnsMax)))
 		}
 	}
 }

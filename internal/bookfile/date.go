@@ -218,6 +218,7 @@ type dateColumn struct {
 	lastCell string // most rows have the date of the row before
 	last     dateText
 	lastOK   bool
+	anyYear  bool // the file is an export of a ledger
 
 	order      int
 	fits       [orders]int  // number of cells that the order reads
@@ -231,6 +232,9 @@ type dateColumn struct {
 func (c *dateColumn) lex(cell string) (dateText, bool) {
 	if cell != c.lastCell {
 		c.last, c.lastOK = lexDate(cell)
+		if c.anyYear && (!c.lastOK || c.last.readings == [orders]Date{}) {
+			c.last, c.lastOK = lexExportedDate(cell)
+		}
 		c.lastCell = cell
 	}
 	return c.last, c.lastOK
@@ -302,6 +306,8 @@ func (f *File) decideDates() error {
 					true:  "--date-order gives",
 					false: "the column has (--date-order changes it)",
 				}[f.options.dateOrder != ""])
+		} else {
+			cause += " in the years 1900 to 2199"
 		}
 		return f.Errorf(Cell{*bad, column}, "%s", cause)
 	}

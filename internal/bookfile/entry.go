@@ -28,6 +28,9 @@ type Entry struct {
 	// Alias is the reference that the entry has in a download in which the id column is unique
 	// if here it is not, or the reverse. It is empty if the entry has no id.
 	Alias string
+	// Repeated says that an earlier entry has the same id, so that Reference ends in a number.
+	Repeated bool
+	Origin   Origin
 
 	Date     Date
 	Memo     string
@@ -35,6 +38,8 @@ type Entry struct {
 	Postings []Posting
 
 	DateCell, ReferenceCell Cell
+
+	described int // bytes of Memo before the notes
 }
 
 // Clone returns a copy that shares no memory with the file.
@@ -42,6 +47,8 @@ func (e *Entry) Clone() Entry {
 	c := *e
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
 	c.Memo = strings.Clone(e.Memo)
+	c.Origin.Entry = strings.Clone(e.Origin.Entry)
+	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
 	for i := range c.Tags {
 		c.Tags[i].Value = strings.Clone(c.Tags[i].Value)

@@ -23,6 +23,10 @@ type File struct {
 	Skipped int
 	// Notes say what the file has and the entries have not: skipped rows, an opening balance.
 	Notes []string
+	// SkippedIDs are the skipped rows with an id that no posted row has.
+	SkippedIDs []SkippedID
+	// Exported says that the file has the postings of a ledger, as juno export writes them.
+	Exported bool
 
 	options Options
 	rows    spool
@@ -32,6 +36,17 @@ type File struct {
 	since1904  bool        // the workbook counts days from 1904
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // cells of the first lines, with the empty ones at their end
+
+	separator rune
+	widths    []uint16 // fields of each row of a text file, with the empty ones at its end
+
+	labels   map[int]label  // rows of data that are named like a balance
+	stated   map[int]amount // those that are the opening balance
+	openings map[int]bool   // those that are posted as the opening balance
+
+	kindColumn   int
+	accountKinds map[string]string
+	repeatedIDs  map[string]bool
 
 	header        []string
 	first         int // row after the header
@@ -96,9 +111,12 @@ func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
 
 func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
 	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
+	f.labels, f.stated, f.openings = map[int]label{}, map[int]amount{}, map[int]bool{}
+	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
-		f.findLayout, f.survey, f.checkTotals, f.orderRows, f.surveyIDs,
+		f.findLayout, f.findExport, f.survey, f.checkSigns, f.settleLabels,
+		f.checkTotals, f.orderRows, f.surveyIDs,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
@@ -135,6 +153,9 @@ func (f *File) Close() error { return f.rows.reset() }
 
 // Rows returns the number of rows that are posted.
 func (f *File) Rows() int { return len(f.order) }
+
+// PaymentRule returns "books" or "wallets" if an option says what a payment list means.
+func (f *File) PaymentRule() string { return f.options.payments }
 
 func (f *File) note(format string, args ...any) {
 	f.Notes = append(f.Notes, fmt.Sprintf(format, args...))

@@ -105,6 +105,14 @@ func (f *File) sidedAmount(r *row) (amount, error) {
 		c := &f.columns[a.column].numbers
 		switch lowers := f.lowers(side(s)); {
 		case c.sides[s] > 0:
+		case f.options.minus == minusOut:
+		case f.options.minus != "":
+			if f.options.minus == minusIgnored {
+				a.Amount = a.Abs()
+			}
+			if lowers {
+				a.Amount = a.Neg()
+			}
 		case lowers && c.negative > c.positive && (f.Shape == Statement || c.positive == 0 &&
 			f.has(roleDebit) && f.columns[f.at[roleDebit]].numbers.negative == 0):
 		case lowers:

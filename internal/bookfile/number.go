@@ -328,6 +328,14 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	if a.Amount, ok = n.value(c.mark); !ok {
 		return a, f.fault(r, column, "the number is too large, or has too many decimal places")
 	}
+	if f.options.unmarked != "" && n.side == noSide && f.Shape == Statement &&
+		like == f.at[f.mainAmount()] && !f.has(roleDirection) {
+		if a.unit, a.present = n.unit, true; f.options.unmarked == "out" && !n.negative &&
+			!strings.Contains(cell, "+") {
+			a.Amount = a.Neg()
+		}
+		return a, nil
+	}
 	// Where a column marks one side only, the cells without a mark are of the other.
 	if debits, credits := c.sides[debitSide], c.sides[creditSide]; n.side == noSide &&
 		c.negative == 0 && (debits > 0) != (credits > 0) {

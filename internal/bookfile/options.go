@@ -19,6 +19,9 @@ import (
 type Options struct {
 	account, counterAccount, feeAccount, conversionAccount string
 
+	minus, unmarked, balanceRows, payments string
+	postOpening                            bool
+
 	currency  string
 	dateOrder string
 	decimal   string
@@ -65,6 +68,16 @@ func (o *Options) Set(name, value string) (err error) {
 		o.sheet = value
 	case "negate":
 		o.negate, err = Switch(value)
+	case "minus":
+		o.minus, err = oneOf(value, minusReverses, minusIgnored, minusOut)
+	case "unmarked":
+		o.unmarked, err = oneOf(value, "in", "out")
+	case "balance-rows":
+		o.balanceRows, err = oneOf(value, "post", "skip")
+	case "post-opening":
+		o.postOpening, err = Switch(value)
+	case "payments":
+		o.payments, err = oneOf(value, "books", "wallets")
 	case "columns":
 		o.columns, err = parseColumns(value)
 	case "symbol":
@@ -174,11 +187,30 @@ func ReadRules(path string, set func(name, value string) error) error {
 			}
 		}
 		name = strings.ToLower(strings.TrimPrefix(name, "--"))
-		if err := set(name, unquote(value)); err != nil {
+		err := refuseComment(name, value)
+		if err == nil {
+			err = set(name, unquote(value))
+		}
+		if err != nil {
 			return fmt.Errorf("%s: line %d: %.40q %.60q: %w", path, n, name, value, err)
 		}
 	}
 	return lines.Err()
+}
+
+// lateComment matches a # that begins a word outside quotation marks.
+var lateComment = regexp.MustCompile(`^(?:(?:[^"]|"[^"]*")*\s)?#`)
+
+// refuseComment keeps a comment after a value from becoming part of a name. Patterns and the names
+// of columns can have a #.
+func refuseComment(name, value string) error {
+	if name == "match" {
+		_, value, _ = strings.Cut(value, "->")
+	}
+	if name == "columns" || !lateComment.MatchString(value) {
+		return nil
+	}
+	return errors.New("a comment needs a line of its own, and a name with # needs quotation marks")
 }
 
 // unquote removes quotation marks that enclose the whole of s.

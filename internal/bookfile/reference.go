@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -17,6 +18,15 @@ const (
 	derivedPrefix     = "import:"
 	referenceBytesMax = 128
 )
+
+// OccurrenceMark stands between the reference of an id and the number of its further entries.
+const OccurrenceMark = "#"
+
+// SkippedID is a row that its status excludes, with the reference that it would have.
+type SkippedID struct {
+	Line      int
+	Reference string
+}
 
 // idColumn returns the column that may identify entries. The reference of a statement is a text
 // that payers choose, and may choose again next month.
@@ -35,13 +45,13 @@ func (f *File) surveyIDs() error {
 	type first struct{ content, line uint32 }
 	seen := map[uint64]first{}
 	var h hasher
-	unique, numbers, count, low, high := true, true, 0, 2, 0
+	unique, numbers, low, high := true, true, 2, 0
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
 			return nil
 		}
 		n, err := strconv.Atoi(strings.TrimSuffix(b.id, ".0"))
-		numbers, count, low, high = numbers && err == nil, count+1, min(low, n), max(high, n)
+		numbers, low, high = numbers && err == nil, min(low, n), max(high, n)
 		id, content := sha256.Sum256([]byte(b.idReference())), h.content(b)
 		key := binary.BigEndian.Uint64(id[:])
 		this := first{binary.BigEndian.Uint32(content[:]), uint32(b.first)}
@@ -51,12 +61,53 @@ func (f *File) surveyIDs() error {
 		} else if unique = false; earlier.content == this.content && f.has(roleID) {
 			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
 				"one, or ignore the column with --columns if both count", earlier.line)
+		} else if f.has(roleID) {
+			f.repeatedIDs[strings.Clone(b.id)] = true
 		}
 		return nil
 	})
-	f.rowNumbers = unique && numbers && low >= 0 && low <= 1 && high < low+count
-	f.uniqueIDs = unique && !f.rowNumbers
-	return err
+	identifies := unique || f.has(roleID)
+	f.rowNumbers = identifies && numbers && low >= 0 && low <= 1 && high < low+len(seen)
+	f.uniqueIDs = identifies && !f.rowNumbers
+	if err != nil || f.Skipped == 0 || !f.uniqueIDs {
+		return err
+	}
+	return f.listSkippedIDs(func(reference string) bool {
+		id := sha256.Sum256([]byte(reference))
+		_, posted := seen[binary.BigEndian.Uint64(id[:])]
+		return posted
+	})
+}
+
+func (f *File) listSkippedIDs(posted func(reference string) bool) error {
+	var r row
+	for i, kind := range f.kinds {
+		if kind != skippedRow {
+			continue
+		}
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		b := builder{File: f, id: r.text(f.idColumn())}
+		account := cmp.Or(f.options.account, accountName(r.text(f.at[roleAccount])))
+		b.entry.Postings = []Posting{{Account: account}}
+		if reference := b.idReference(); b.id != "" && !posted(reference) {
+			f.SkippedIDs = append(f.SkippedIDs, SkippedID{r.line, strings.Clone(reference)})
+		}
+	}
+	return nil
+}
+
+// IDHint says how to read a file whose id column holds something else than ids.
+func (f *File) IDHint() string {
+	if f.Exported || f.idColumn() == noColumn || f.columns[f.idColumn()].name == "" {
+		return ""
+	}
+	flag := f.columns[f.idColumn()].name + "=memo"
+	if strings.ContainsAny(flag, " #()") {
+		flag = strconv.Quote(flag)
+	}
+	return "; if the column is free text, give --columns " + flag
 }
 
 // idReference returns the reference that the entry's id gives. The ids of a statement are unique
@@ -127,6 +178,7 @@ func (h *hasher) text(s string) {
 func (f *File) Each(visit func(*Entry) error) error {
 	var h hasher
 	counter := occurrenceCounter{byDate: f.byDate, seen: map[uint64]uint32{}}
+	repeats := map[string]int{}
 	err := f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
 		if counter.entries++; !f.counted {
@@ -137,9 +189,20 @@ func (f *File) Each(visit func(*Entry) error) error {
 		e.Reference = string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
 		e.Derived = true
 		switch {
+		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
+			// An account opens once: the next statement's opening balance is not more money.
+			b.id = "opening " + e.Postings[0].Currency
+			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
+			e.ReferenceCell = e.Postings[0].AmountCell
 		case b.id == "" || f.rowNumbers:
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
+			if id := e.Reference; f.repeatedIDs[b.id] {
+				if repeats[id]++; repeats[id] > 1 {
+					b.id += OccurrenceMark + strconv.Itoa(repeats[id])
+					e.Reference, e.Repeated = b.idReference(), true
+				}
+			}
 		default:
 			if b.tag(IDTag, b.id); n == 1 {
 				e.Alias = b.idReference()

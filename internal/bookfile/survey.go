@@ -39,11 +39,14 @@ func (f *File) survey() error {
 		kind, err := f.classify(&r)
 		if f.kinds[i] = kind; err == nil && kind == dataRow {
 			f.order = append(f.order, int32(i))
-			err = f.surveyRow(&r)
+			err = f.surveyData(&r)
 			keys.add(f, &r)
 		}
 		if err != nil {
 			return err
+		}
+		if kind != dataRow && kind != skippedRow && isWrittenDate(r.raw(f.at[roleDate])) {
+			f.note("line %d is not posted: it is a balance or a count", r.line)
 		}
 		if kind == skippedRow {
 			if f.Skipped++; f.Skipped <= notesMax {
@@ -62,7 +65,7 @@ func (f *File) survey() error {
 			return err
 		}
 	}
-	if err := f.decideShape(&keys); err != nil {
+	if err := cmp.Or(f.checkWidths(), f.decideShape(&keys)); err != nil {
 		return err
 	}
 	f.findDirection()
@@ -103,12 +106,7 @@ func (f *File) classify(r *row) (rowKind, error) {
 	}) >= 0
 	account := r.raw(f.at[roleAccount])
 	switch {
-	case dated && (money && f.has(roleAccount) || money && len(f.order) == 0):
 	case dated && money:
-		if memo := r.raw(f.at[roleMemo]); len(memo) < 24 && mayBeClosing(memo) &&
-			closingWords[fold(memo)] {
-			return closingRow, nil
-		}
 	case dated:
 		if kind := labelKind(r.cells); kind != dataRow && kind != totalRow {
 			return kind, nil
@@ -130,13 +128,6 @@ func (f *File) classify(r *row) (rowKind, error) {
 		}
 	}
 	return f.statusKind(r)
-}
-
-// mayBeClosing spares most memos the cost of being folded.
-func mayBeClosing(memo string) bool {
-	memo = strings.ToLower(memo)
-	return strings.Contains(memo, "al") || strings.Contains(memo, "sold") ||
-		strings.Contains(memo, "stand") || strings.Contains(memo, "forward")
 }
 
 // onlyMoney reports whether a row has nothing but amounts, as a total without a label has.
@@ -178,6 +169,15 @@ func labelKind(cells []string) rowKind {
 		}
 	}
 	return dataRow
+}
+
+func (f *File) surveyData(r *row) error {
+	if f.options.account != "" {
+		if l, ok := f.balanceLabel(r); ok {
+			return f.surveyLabelled(r, l)
+		}
+	}
+	return f.surveyRow(r)
 }
 
 func (f *File) surveyRow(r *row) error {
@@ -235,7 +235,7 @@ func (f *File) findDirection() {
 		n := c.values.sides
 		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
 			(c.role == roleType && f.Shape == Statement ||
-				n[debitSide]+n[creditSide] == len(f.order)) {
+				n[debitSide]+n[creditSide] == len(f.order)-len(f.labels)) {
 			f.drop(c.role)
 			c.role, f.at[roleDirection] = roleDirection, i
 			return

@@ -44,6 +44,7 @@ func (f *File) checkTotals() error {
 		// A dated row named Total can as well be a purchase of fuel: its amount decides.
 		if datedTotal && i == int(f.order[len(f.order)-1]) && f.checkTotal(&r, section) == nil {
 			f.kinds[i], f.order, datedTotal = totalRow, f.order[:len(f.order)-1], false
+			f.note("line %d is not posted: it is the total of the rows", r.line)
 		}
 		switch kind := f.kinds[i]; {
 		case kind == dataRow || kind == skippedRow:

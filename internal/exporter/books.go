@@ -13,6 +13,7 @@ import (
 	"io"
 	"strconv"
 	"strings"
+	"time"
 
 	"juno"
 )
@@ -25,9 +26,15 @@ type Ledger interface {
 
 // PostingsQuery returns every posting in log order, with columns that juno import reads as a
 // journal. Its first column identifies the journal entry.
-const PostingsQuery = `SELECT log_index || '.' || entry AS entry, date, account,
+const PostingsQuery = postingsColumns + " FROM postings"
+
+// WorkbookQuery is [PostingsQuery] with the kind of each account.
+const WorkbookQuery = postingsColumns + `,
+	(SELECT kind FROM accounts WHERE name = postings.account LIMIT 1) AS account_kind FROM postings`
+
+const postingsColumns = `SELECT log_index || '.' || entry AS entry, date, account,
 	CASE side WHEN 'D' THEN amount END AS debit, CASE side WHEN 'C' THEN amount END AS credit,
-	currency, reference, memo, log_index, actor FROM postings`
+	currency, reference, memo, log_index, actor`
 
 // detailsQuery returns what only some entries have, in log order.
 const detailsQuery = `SELECT log_index || '.' || entry, log_index, tags, reverses_reference
@@ -48,9 +55,10 @@ type posting struct {
 }
 
 // WriteLedger writes the books as a journal for hledger and Ledger. postings is the result of
-// [PostingsQuery] at the index.
+// [PostingsQuery] at the index. warn is told of what one of the programs will reject.
 func WriteLedger(
 	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, postings juno.Rows,
+	warn func(string),
 ) error {
 	const accounts = "SELECT DISTINCT name, kind FROM accounts ORDER BY name"
 	err := each(ctx, ledger, at, accounts, func(row []juno.Value) error {
@@ -73,7 +81,24 @@ func WriteLedger(
 	}
 	defer details.Close()
 	detail, more := details.Next()
+	opened, warned := false, false
+	open := func() error {
+		p, ok := postings.(interface{ Lacks() juno.Index })
+		if opened || !ok || p.Lacks() == 0 {
+			return nil
+		}
+		opened = true
+		return writeOpening(ctx, w, ledger, p.Lacks(), scales)
+	}
 	err = eachEntry(postings, func(e *entry) error {
+		if err := open(); err != nil {
+			return err
+		}
+		if e.date < ledgerFirstDay && !warned {
+			warned = true
+			warn(fmt.Sprintf("entry %d is dated %s: hledger reads the file, but Ledger rejects "+
+				"dates before %s", e.index, e.date, ledgerFirstDay))
+		}
 		for more && detail[1].Integer < e.index { // of a program that moved no money
 			detail, more = details.Next()
 		}
@@ -89,7 +114,39 @@ func WriteLedger(
 		}
 		return writeTransaction(w, e, scales)
 	})
-	return cmp.Or(err, details.Err())
+	return cmp.Or(err, details.Err(), open())
+}
+
+// ledgerFirstDay is the earliest date that Ledger reads.
+const ledgerFirstDay = "1400-01-01"
+
+// writeOpening writes the balances at the snapshot that a ledger was restored from, in place of the
+// entries up to it.
+func writeOpening(
+	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, scales map[string]int,
+) error {
+	const query = "SELECT name, currency, balance FROM accounts WHERE currency IS NOT NULL " +
+		"ORDER BY name, currency"
+	rows, err := ledger.Query(ctx, juno.Query{Text: query, At: at})
+	if err != nil {
+		return fmt.Errorf("opening balances at entry %d: %w", at, err)
+	}
+	defer rows.Close()
+	e := entry{index: int64(at), memo: fmt.Sprintf("Opening balances: entries 1 to %d", at)}
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		balance, err := juno.ParseAmount(row[2].Plain())
+		if err != nil {
+			return fmt.Errorf("opening balance of %s: %w", row[0].Text, err)
+		}
+		if balance.Sign() != 0 {
+			e.postings = append(e.postings, posting{row[0].Text, row[1].Text, balance.Neg()})
+		}
+	}
+	if err := rows.Err(); err != nil || len(e.postings) == 0 {
+		return err
+	}
+	e.date = time.UnixMilli(int64(rows.Head().Time)).UTC().Format(time.DateOnly)
+	return writeTransaction(w, &e, scales)
 }
 
 // place returns the place in its command of the entry that a key names.

@@ -74,7 +74,8 @@ func (b books) export() string {
 	}
 	defer rows.Close()
 	var out bytes.Buffer
-	if err := WriteLedger(b.t.Context(), &out, b, b.Head().Index, rows); err != nil {
+	warn := func(text string) { b.t.Log(text) }
+	if err := WriteLedger(b.t.Context(), &out, b, b.Head().Index, rows, warn); err != nil {
 		b.t.Fatal(err)
 	}
 	return out.String()

@@ -1,8 +1,8 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -33,7 +33,8 @@ type checker struct {
 	flowList   []*flow
 	currencies []string // that are created
 
-	touched []*flow
+	touched   []*flow
+	opposites []opposite
 }
 
 // account is an account that a missing entry uses.
@@ -43,33 +44,6 @@ type account struct {
 	standIn juno.Amount // its balance in standInCurrency
 }
 
-// chooseDirection decides what a payment list means. An account is a wallet if the ledger owes its
-// balance to somebody, or gives it no kind, and its name is not from a chart of accounts.
-func (c *checker) chooseDirection() error {
-	if !c.file.Transfers {
-		return nil
-	}
-	names := map[string]bool{}
-	err := c.file.Each(func(e *bookfile.Entry) error {
-		for _, p := range e.Postings[:2] {
-			if !names[p.Account] {
-				names[strings.Clone(p.Account)] = true
-			}
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	return eachIn(c.books, "SELECT name, kind FROM accounts WHERE name"+inList,
-		slices.Sorted(maps.Keys(names)), func(row []juno.Value) error {
-			if kind := row[1].Text; kind == "" || kind == journal.Liability.String() {
-				c.Wallets = c.Wallets || bookfile.KindOf(row[0].Text) == ""
-			}
-			return nil
-		})
-}
-
 // readEntries finds the missing entries, and checks what can be said of each alone.
 func (c *checker) readEntries(progress juno.Progress) error {
 	var chunk []bookfile.Entry
@@ -77,6 +51,9 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	rows, size := 0, 0
 	flush := func() error {
 		known, err := c.findKnown(chunk)
+		if err == nil {
+			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known))
+		}
 		for i := 0; err == nil && i < len(chunk); i++ {
 			err = c.add(&chunk[i], known[i], &st)
 		}
@@ -88,7 +65,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 			rows += len(e.Postings) - 1
 		}
 		progress(min(rows, c.file.Rows()), c.file.Rows())
-		if !c.books.references {
+		if !c.books.references && !c.file.Exported {
 			return c.add(e, false, &st)
 		}
 		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
@@ -103,7 +80,10 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	if err != nil {
 		return err
 	}
-	return flush()
+	if err := flush(); err != nil {
+		return err
+	}
+	return cmp.Or(c.refuseOpposites(), c.noteWithdrawn())
 }
 
 // add counts an entry, and checks it if it is missing.

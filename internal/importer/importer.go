@@ -64,6 +64,8 @@ type Plan struct {
 	Currencies, Accounts []string
 	// First holds the commands of the first missing entries.
 	First []string
+	// Notes say which skipped rows the ledger holds.
+	Notes []string
 
 	ledger Ledger
 	file   *bookfile.File

@@ -93,21 +93,26 @@ func (c *checker) settle(doubts []*doubt) error {
 		index     int64
 		reference string
 	}
+	if len(doubts) == 0 {
+		return nil
+	}
+	first, err := c.books.firstHeld()
+	if err != nil {
+		return err
+	}
 	byKey := map[key]*doubt{}
 	var indexes []int64
 	for _, d := range doubts {
-		byKey[key{d.index, d.entry.Reference}], indexes = d, append(indexes, d.index)
+		if d.index >= first {
+			byKey[key{d.index, d.entry.Reference}], indexes = d, append(indexes, d.index)
+		}
 	}
 	slices.Sort(indexes)
 	const query = "SELECT log_index, reference, date, account, side, amount, currency " +
 		"FROM postings WHERE log_index"
-	err := eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
+	err = eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
 		if d := byKey[key{row[0].Integer, row[1].Text}]; d != nil {
-			amount, _ := amountOf(row[5])
-			d.date, d.postings = row[2].Plain(), append(d.postings, journal.Posting{
-				Account: row[3].Text, Debit: row[4].Text == "D", Amount: amount,
-				Currency: row[6].Text,
-			})
+			d.date, d.postings = row[2].Plain(), append(d.postings, postingOf(row[3:]))
 		}
 		return nil
 	})
@@ -121,11 +126,22 @@ func (c *checker) settle(doubts []*doubt) error {
 		if c.file.Shape == bookfile.Statement {
 			only = st.Entry.Postings[0].Account
 		}
-		if d.date != d.entry.Date.String() || !sameChanges(d.postings, st.Entry.Postings, only) {
-			return c.file.Errorf(d.entry.ReferenceCell, "%s reference %q was used by entry %d of "+
-				"the ledger for another date or other amounts", juno.CodeReference,
-				d.entry.Reference, d.index)
+		if d.date == d.entry.Date.String() && sameChanges(d.postings, st.Entry.Postings, only) {
+			continue
 		}
+		if sibling, err := c.isSibling(d.entry, &st); err != nil {
+			return err
+		} else if sibling {
+			c.Changed--
+			continue
+		}
+		cause := "for another date or other amounts"
+		if d.index < first {
+			cause = "for other content; it precedes the snapshot and cannot be compared"
+		}
+		return c.file.Errorf(d.entry.ReferenceCell, "%s reference %q was used by entry %d of "+
+			"the ledger %s%s", juno.CodeReference, d.entry.Reference, d.index, cause,
+			c.file.IDHint())
 	}
 	return nil
 }

@@ -49,7 +49,7 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 func (p *Plan) openStatement(name string) journal.Statement {
 	st := journal.Statement{Verb: journal.Open}
 	st.Account = journal.Settings{Name: name, FloorNone: true}
-	kind := bookfile.KindOf(name)
+	kind := p.file.KindOf(name)
 	if kind == "" && p.file.Transfers && !p.Wallets {
 		// With this kind the book balance of a source falls, and the next import finds the same
 		// direction.

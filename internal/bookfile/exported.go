@@ -1,0 +1,58 @@
+package bookfile
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Origin is where an entry of a file that juno export wrote stands in its ledger.
+type Origin struct {
+	Index            int64  // 0 if the file is no export
+	Entry, Reference string // as exported
+}
+
+// findExport recognizes the postings that juno export writes.
+func (f *File) findExport() error {
+	named := func(name string) int {
+		is := func(c column) bool { return c.name == name && !c.given }
+		return slices.IndexFunc(f.columns, is)
+	}
+	f.Exported = named("log_index") >= 0 && named("actor") >= 0 && f.has(roleEntry) &&
+		f.has(roleAccount)
+	f.kindColumn, f.dates.anyYear = named("account_kind"), f.Exported
+	return nil
+}
+
+// noteExported keeps what a row of an export says beyond its posting.
+func (b *builder) noteExported(r *row) {
+	index, _, _ := strings.Cut(b.label, ".")
+	n, _ := strconv.ParseInt(index, 10, 64)
+	b.entry.Origin = Origin{n, b.label, b.id}
+	name := accountName(r.text(b.at[roleAccount]))
+	if kind := r.text(b.kindColumn); kind != "" && b.accountKinds[name] == "" {
+		b.accountKinds[strings.Clone(name)] = strings.Clone(kind)
+	}
+}
+
+// KindOf returns the kind that an export gives an account, or else the one that its name implies.
+func (f *File) KindOf(account string) string {
+	if kind := f.accountKinds[account]; kind != "" {
+		return kind
+	}
+	return KindOf(account)
+}
+
+// lexExportedDate reads every date that a ledger can hold, as a text or a serial number.
+func lexExportedDate(cell string) (dateText, bool) {
+	text, typed := strings.CutPrefix(cell, typedMark)
+	t, err := time.Parse(time.DateOnly, text)
+	if n, bad := strconv.Atoi(text); typed && bad == nil && n > 60 && n <= lastSerialDay {
+		t, err = time.Date(1899, 12, 30+n, 0, 0, 0, 0, time.UTC), nil
+	}
+	return fixedDate(Date(t.Year()*10000 + int(t.Month())*100 + t.Day())), err == nil
+}
+
+// lastSerialDay is 9999-12-31.
+const lastSerialDay = 2958465

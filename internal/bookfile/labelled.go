@@ -1,0 +1,196 @@
+package bookfile
+
+import (
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// labelStarts holds the first three letters of every name of a balance. It spares most texts the
+// cost of being folded.
+var labelStarts = func() map[[3]byte]bool {
+	all := map[[3]byte]bool{}
+	for _, names := range []map[string]bool{openingWords, closingWords} {
+		for name := range names {
+			all[[3]byte{name[0], name[1], name[2]}] = true
+		}
+	}
+	return all
+}()
+
+// label is a text that names an opening or a closing balance.
+type label struct {
+	kind   rowKind
+	column int
+}
+
+// balanceLabel finds a text that is the name of a balance, with at most a date after it.
+func (f *File) balanceLabel(r *row) (label, bool) {
+	for _, of := range [...]role{roleMemo, rolePayee, roleType} {
+		s := r.raw(f.at[of])
+		if len(s) < 3 || len(s) > 80 || !labelStarts[[3]byte{s[0] | ' ', s[1] | ' ', s[2] | ' '}] {
+			continue
+		}
+		all := words(s)
+		for n := min(len(all), 3); n > 0; n-- {
+			if n < len(all) && !isDigit(all[n][0]) && !asOfWords[all[n]] && months[all[n]] == 0 {
+				continue
+			}
+			switch name := fold(strings.Join(all[:n], "")); {
+			case openingWords[name]:
+				return label{openingRow, f.at[of]}, true
+			case closingWords[name]:
+				return label{closingRow, f.at[of]}, true
+			}
+		}
+	}
+	return label{}, false
+}
+
+// surveyLabelled surveys a row that may be a balance. Its sign says nothing about the others.
+func (f *File) surveyLabelled(r *row, l label) error {
+	f.labels[r.index] = l
+	before := slices.Clone(f.columns)
+	err := f.surveyRow(r)
+	for i := range before {
+		c, old := &f.columns[i].numbers, &before[i].numbers
+		c.positive, c.negative, c.sides = old.positive, old.negative, old.sides
+		f.columns[i].values = before[i].values
+	}
+	return err
+}
+
+// running is the last balance that a file gave in a currency, and what moved since.
+type running struct {
+	base, moved    juno.Amount
+	known, started bool
+}
+
+// settleLabels decides which dated rows with an amount are balances. A name alone does not say so:
+// New Balance sells shoes.
+func (f *File) settleLabels() error {
+	if len(f.labels) == 0 || f.Shape != Statement {
+		return nil
+	}
+	var r row
+	order, days := slices.Clone(f.order), make([]Date, f.rows.count())
+	for _, i := range order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		days[i] = f.date(&r)
+	}
+	if days[order[0]] > days[order[len(order)-1]] {
+		slices.Reverse(order)
+	}
+	first, err := f.openingWithoutAmount()
+	if err != nil {
+		return err
+	}
+	balances := map[string]*running{}
+	for n, i := range order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		m, balance, err := f.movementAndBalance(&r)
+		if err != nil {
+			return err
+		}
+		if balances[m.currency] == nil {
+			balances[m.currency], first = new(first), running{}
+		}
+		b, isBalance := balances[m.currency], false
+		if l, ok := f.labels[r.index]; ok {
+			last := n == len(order)-1
+			atBreak := last || l.kind == openingRow || days[order[n+1]] != days[i] ||
+				f.labels[int(order[n+1])].kind == openingRow
+			if isBalance, err = f.settleLabel(&r, &m, balance, b, atBreak, last); err != nil {
+				return err
+			}
+		}
+		if b.started = true; !isBalance {
+			b.moved = plus(b.moved, m.net())
+			if balance.present {
+				*b = running{base: balance.Amount, known: true, started: true}
+			}
+		}
+	}
+	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
+	return nil
+}
+
+// openingWithoutAmount returns the opening balance of a title or of a row that moves no money.
+func (f *File) openingWithoutAmount() (running, error) {
+	i := slices.Index(f.kinds, openingRow)
+	if i < 0 {
+		return running{}, nil
+	}
+	var r row
+	err := f.rows.read(i, &r)
+	stated := f.statedBalance(&r)
+	return running{base: stated.Amount, known: stated.present}, err
+}
+
+func (f *File) movementAndBalance(r *row) (m movement, balance amount, err error) {
+	if _, ok := f.labels[r.index]; ok && f.has(roleDirection) && r.raw(f.at[roleDirection]) == "" {
+		if m.gross, err = f.amount(r, f.mainAmount()); err == nil {
+			m.currency, err = f.currency(r, m.gross, roleCurrency)
+		}
+	} else {
+		m, err = f.movement(r)
+	}
+	if err == nil {
+		balance, err = f.amount(r, roleBalance)
+	}
+	return m, balance, err
+}
+
+// settleLabel reports whether a labelled row is a balance, and refuses one that may be either.
+func (f *File) settleLabel(
+	r *row, m *movement, balance amount, b *running, atBreak, last bool,
+) (bool, error) {
+	l, stated, net := f.labels[r.index], m.gross, m.net()
+	want, owed := plus(b.base, b.moved), minus(b.base, b.moved)
+	if balance.present {
+		follows := b.known && plus(want, net).Equal(balance.Amount)
+		if net.Sign() != 0 && (follows || !net.Abs().Equal(balance.Abs())) {
+			return false, nil // the running balance, which is checked, moves by the amount
+		}
+		stated = balance
+	}
+	fits := stated.Equal(want)
+	if f.options.negate || KindOf(f.options.account) == "liability" {
+		fits = stated.Abs().Equal(want.Abs()) || stated.Abs().Equal(owed.Abs())
+	}
+	opens := l.kind == openingRow && !b.started && (!b.known || fits)
+	// Without an opening balance, two equal purchases would confirm the second.
+	sure := b.known || b.started && fold(r.text(l.column)) != fold("new balance")
+	switch f.kinds[r.index] = textRow; {
+	case opens && net.Sign() == 0:
+		f.kinds[r.index], f.stated[r.index] = openingRow, stated
+		f.note("line %d is not posted: it is the opening balance, and has no amount", r.line)
+	case opens && f.options.postOpening:
+		f.kinds[r.index], f.openings[r.index] = dataRow, true
+	case opens:
+		f.kinds[r.index], f.stated[r.index] = openingRow, stated
+		f.note("line %d is not posted: it is the opening balance; --post-opening posts it", r.line)
+	case fits && sure && atBreak:
+		f.note("line %d is not posted: it is a balance, and agrees with the rows", r.line)
+	case f.options.balanceRows == "post":
+		f.kinds[r.index] = dataRow
+		return false, nil
+	case f.options.balanceRows == "skip":
+		f.note("line %d is not posted: --balance-rows skips it", r.line)
+		return true, nil
+	default:
+		cause := "the row is named like a balance, but its place and the rows do not confirm one"
+		if b.known && !fits && (last || l.kind == openingRow) {
+			cause = "wrong balance: the rows give " + Money(want, m.currency)
+		}
+		return false, f.fault(r, stated.column, "%s; give --balance-rows post if it is a "+
+			"transaction, or --balance-rows skip", cause)
+	}
+	*b = running{base: stated.Amount, known: true}
+	return true, nil
+}

@@ -1,0 +1,67 @@
+package bookfile
+
+import (
+	"encoding/hex"
+	"strings"
+)
+
+// The meanings of a minus in a debit or a credit column.
+const (
+	minusReverses = "reverses" // the row is a correction
+	minusIgnored  = "ignored"  // the column alone gives the side
+	minusOut      = "out"      // both columns hold signed amounts
+)
+
+// checkSigns refuses a statement whose credits are all negative. Some banks write every credit so;
+// at others it is a credit that was taken back.
+func (f *File) checkSigns() error {
+	column := f.at[roleCredit]
+	if f.Shape != Statement || column == noColumn || f.options.minus != "" {
+		return nil
+	}
+	if c := &f.columns[column].numbers; c.negative == 0 || c.positive > 0 {
+		return nil
+	}
+	var r row
+	for _, i := range f.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		if a, err := f.amount(&r, roleCredit); err != nil {
+			return err
+		} else if a.Sign() < 0 {
+			return f.fault(&r, column, "every credit is negative: give --minus ignored if this "+
+				"money comes in, or --minus reverses if it goes out")
+		}
+	}
+	return nil
+}
+
+// SignFlags names the flags that fix the signs of a statement, if other rows decided them: another
+// download may then have read the same row with the opposite sign. Otherwise it is empty.
+func (f *File) SignFlags() string {
+	switch {
+	case f.Shape != Statement:
+	case f.has(roleDebit):
+		if f.options.minus == "" && f.columns[f.at[roleDebit]].numbers.negative > 0 {
+			return "--minus reverses, --minus ignored or --minus out"
+		}
+	case !f.has(roleDirection) && !f.has(roleCredit) && f.options.unmarked == "":
+		if c := &f.columns[f.at[f.mainAmount()]].numbers; c.negative == 0 ||
+			c.sides[creditSide] > 0 {
+			return "--unmarked out or --unmarked in"
+		}
+	}
+	return ""
+}
+
+// Opposite returns the derived reference that a statement's entry has with the opposite sign.
+func (f *File) Opposite(e *Entry) string {
+	p := e.Postings[0]
+	p.Amount = p.Amount.Neg()
+	b := builder{File: f, description: e.Memo[:e.described]}
+	b.entry = Entry{Date: e.Date, Postings: []Posting{p}}
+	content := new(hasher).content(&b)
+	occurrence := e.Reference[strings.LastIndexByte(e.Reference, '-'):]
+	return derivedPrefix + hex.EncodeToString(content[:12]) + occurrence
+}

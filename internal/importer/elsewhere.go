@@ -1,0 +1,164 @@
+package importer
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+)
+
+// siblingsMax is how many entries of one id are compared with a row that differs from its own.
+const siblingsMax = 32
+
+// held is an entry of the ledger.
+type held struct {
+	date, reference string
+	postings        []journal.Posting
+}
+
+// firstHeld returns the first index whose postings can be read. A ledger that was restored from a
+// snapshot has the references of earlier entries, but not the entries.
+func (b *books) firstHeld() (int64, error) {
+	first := int64(math.MaxInt64)
+	err := b.each("SELECT log_index FROM postings ORDER BY log_index LIMIT 1",
+		func(row []juno.Value) error {
+			first = row[0].Integer
+			return nil
+		})
+	return first, err
+}
+
+// findExported marks the entries of an export that stand in this ledger where the export says.
+func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
+	var indexes []int64
+	oldest := -1
+	for i := range chunk {
+		if n := chunk[i].Origin.Index; !known[i] && n > 0 && n <= int64(c.books.at) {
+			if indexes = append(indexes, n); oldest < 0 || n < chunk[oldest].Origin.Index {
+				oldest = i
+			}
+		}
+	}
+	slices.Sort(indexes)
+	entries := map[string]held{}
+	const query = "SELECT log_index || '.' || entry, reference, date, account, side, amount, " +
+		"currency FROM postings WHERE log_index"
+	err := eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
+		entries[row[0].Text] = held{
+			row[2].Plain(), row[1].Text, append(entries[row[0].Text].postings, postingOf(row[3:])),
+		}
+		return nil
+	})
+	if err != nil {
+		return c.file.Errorf(chunk[oldest].DateCell, "the export may be of this ledger: %v; give "+
+			"--columns log_index=- if it is of another", err)
+	}
+	var st journal.Statement
+	for i := range chunk {
+		e := &chunk[i]
+		if h, ok := entries[e.Origin.Entry]; ok && !known[i] {
+			c.statement(e, &st)
+			known[i] = h.date == e.Date.String() && h.reference == e.Origin.Reference &&
+				sameChanges(h.postings, st.Entry.Postings, "")
+		}
+	}
+	return nil
+}
+
+// postingOf reads the cells account, side, amount and currency.
+func postingOf(row []juno.Value) journal.Posting {
+	amount, _ := amountOf(row[2])
+	return journal.Posting{
+		Account: row[0].Text, Debit: row[1].Text == "D", Amount: amount, Currency: row[3].Text,
+	}
+}
+
+// findOpposites notes the missing entries that the ledger has with the opposite sign.
+func (c *checker) findOpposites(chunk []bookfile.Entry, known []bool) error {
+	if c.file.SignFlags() == "" {
+		return nil
+	}
+	var references []string
+	cells := map[string]bookfile.Cell{}
+	for i := range chunk {
+		if e := &chunk[i]; !known[i] && e.Derived && e.Postings[0].Amount.Sign() != 0 {
+			reference := c.file.Opposite(e)
+			references, cells[reference] = append(references, reference), e.Postings[0].AmountCell
+		}
+	}
+	const query = "SELECT reference, log_index FROM entry_references WHERE reference"
+	return eachIn(c.books, query+inList,
+		references, func(row []juno.Value) error {
+			c.opposites = append(c.opposites,
+				opposite{row[0].Text, row[1].Integer, cells[row[0].Text]})
+			return nil
+		})
+}
+
+// opposite is an entry of the ledger that is a row of the file but for its sign.
+type opposite struct {
+	reference string
+	index     int64
+	cell      bookfile.Cell
+}
+
+// refuseOpposites refuses such a row, unless the file has both: a purchase and its refund.
+func (c *checker) refuseOpposites() error {
+	if len(c.opposites) == 0 {
+		return nil
+	}
+	alone := map[string]bool{}
+	for _, o := range c.opposites {
+		alone[o.reference] = true
+	}
+	err := c.file.Each(func(e *bookfile.Entry) error {
+		delete(alone, e.Reference)
+		return nil
+	})
+	for _, o := range c.opposites {
+		if err == nil && alone[o.reference] {
+			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
+				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
+		}
+	}
+	return err
+}
+
+// isSibling reports whether the ledger has an entry as another occurrence of its id.
+func (c *checker) isSibling(e *bookfile.Entry, st *journal.Statement) (found bool, err error) {
+	id := e.Reference
+	if at := strings.LastIndex(id, bookfile.OccurrenceMark); e.Repeated && at >= 0 {
+		id = id[:at]
+	}
+	references := []string{id}
+	for n := 2; n <= siblingsMax; n++ {
+		references = append(references, fmt.Sprint(id, bookfile.OccurrenceMark, n))
+	}
+	err = eachIn(c.books, "SELECT reference, digest FROM entry_references WHERE reference"+inList,
+		references, func(row []juno.Value) error {
+			st.Entry.Reference = row[0].Text
+			found = found || sameDigest([]use{{digest: row[1].Text}}, st)
+			return nil
+		})
+	return found, err
+}
+
+// noteWithdrawn reports the skipped rows that an earlier import posted.
+func (c *checker) noteWithdrawn() error {
+	var references []string
+	lines := map[string]int{}
+	for _, s := range c.file.SkippedIDs {
+		references, lines[s.Reference] = append(references, s.Reference), s.Line
+	}
+	const query = "SELECT reference, log_index FROM entry_references " +
+		"WHERE reversed_by IS NULL AND reference"
+	return eachIn(c.books, query+inList, references, func(row []juno.Value) error {
+		c.Notes = append(c.Notes, fmt.Sprintf("line %d is skipped, but the ledger holds it as "+
+			"entry %d: Reverse %q takes it back", lines[row[0].Text], row[1].Integer, row[0].Text))
+		return nil
+	})
+}
