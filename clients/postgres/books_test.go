@@ -101,7 +101,7 @@ func copyBooks(
 			if schema != "public" {
 				continue
 			}
-			must(t, conn, "CREATE SCHEMA "+of)
+			must(t, conn, "CREATE SCHEMA IF NOT EXISTS "+of)
 			name = table.Name
 		}
 		must(t, conn, createTable(name, &table))
@@ -159,7 +159,11 @@ func createTable(name string, table *juno.TableInfo) string {
 		if i > 0 {
 			text.WriteString(", ")
 		}
-		fmt.Fprintf(&text, "%q %s", c.Name, types[c.Kind])
+		typ := types[c.Kind]
+		if c.Name == "date" { // the protocol of Juno's own clients has no such kind
+			typ = "date"
+		}
+		fmt.Fprintf(&text, "%q %s", c.Name, typ)
 		if c.NotNull {
 			text.WriteString(" NOT NULL")
 		}
