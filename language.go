@@ -35,6 +35,9 @@ var adminVerbs = []string{
 // ways: it knows LanguageJournal, and a CodeMark in a string or a comment of a journal command or a
 // program does not end a memo.
 func CommandLanguage(text string) Language {
+	if strings.HasPrefix(text, VerbTransfer) {
+		return LanguageHoplite // most commands
+	}
 	trimmed := strings.TrimLeft(text, Blanks)
 	marked := strings.Contains(trimmed, CodeMark)
 	switch {
