@@ -162,7 +162,6 @@ func (c *chunk) count(
 	var refused error
 	for i := range outcomes {
 		o, place := &outcomes[i], places[i]
-		journal.Resolve(o)
 		switch {
 		case o.Err != nil:
 			if unknown[place] = true; err == nil {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/replay"
 )
 
 var canonical = []string{
@@ -168,7 +169,7 @@ func FuzzElements(f *testing.F) {
 func TestResolve(t *testing.T) {
 	first := Reference{Index: 17, Time: 1_700_000_000_123, Value: "30"}
 	o := juno.Outcome{Request: 5, Index: 99, Time: 1, Result: first.Replay()}
-	Resolve(&o)
+	replay.Resolve(&o)
 	want := juno.Outcome{
 		Request: 5, Index: 17, Time: first.Time, Replayed: true,
 		Result: juno.Result{Status: juno.StatusOK, Value: "30"},

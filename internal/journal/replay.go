@@ -13,6 +13,3 @@ func (r *Reference) Replay() juno.Result { return replay.Result(r.Index, r.Time,
 
 // Replayed returns the first outcome that a result of Replay stands for.
 func Replayed(r *juno.Result) (first juno.Outcome, ok bool) { return replay.First(r) }
-
-// Resolve is replay.Resolve, for results that do not come through package embedded or client.
-func Resolve(o *juno.Outcome) { replay.Resolve(o) }
