@@ -251,9 +251,14 @@ func warnOfUsers(ctx context.Context, c cli.Console, to shell.Ledger, module str
 }
 
 // firstColumn returns the texts in the first column of an answer.
-func firstColumn(
-	ctx context.Context, l shell.Ledger, text, argument string,
-) (all []string, err error) {
+func firstColumn(ctx context.Context, l shell.Ledger, text, argument string) ([]string, error) {
+	return mapRows(ctx, l, text, argument, func(row []juno.Value) string { return row[0].Text })
+}
+
+// mapRows runs a query with one argument, and returns what read makes of each row.
+func mapRows[T any](
+	ctx context.Context, l shell.Ledger, text, argument string, read func([]juno.Value) T,
+) (all []T, err error) {
 	rows, err := l.Query(ctx, juno.Query{
 		Text: text, Args: juno.Args(juno.TextValue(argument)),
 	})
@@ -266,7 +271,7 @@ func firstColumn(
 		if !ok {
 			return all, rows.Err()
 		}
-		all = append(all, row[0].Text)
+		all = append(all, read(row))
 	}
 }
 

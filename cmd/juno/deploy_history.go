@@ -30,26 +30,13 @@ const moduleHistoryQuery = `SELECT m.version, m.deployed_index, m.hash, coalesce
 	FROM modules m WHERE m.name = ? ORDER BY m.version`
 
 // moduleHistory returns the versions of a module, oldest first.
-func moduleHistory(
-	ctx context.Context, l shell.Ledger, name string,
-) (all []moduleVersion, err error) {
-	rows, err := l.Query(ctx, juno.Query{
-		Text: moduleHistoryQuery, Args: juno.Args(juno.TextValue(name)),
-	})
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	for {
-		row, ok := rows.Next()
-		if !ok {
-			return all, rows.Err()
-		}
-		all = append(all, moduleVersion{
+func moduleHistory(ctx context.Context, l shell.Ledger, name string) ([]moduleVersion, error) {
+	return mapRows(ctx, l, moduleHistoryQuery, name, func(row []juno.Value) moduleVersion {
+		return moduleVersion{
 			number: row[0].Integer, index: juno.Index(row[1].Integer), hash: row[2].Text,
 			client: row[3].Text, operator: row[4].Integer == 1,
-		})
-	}
+		}
+	})
 }
 
 // foreignVersion describes the first version that neither the client nor an operator is known to
