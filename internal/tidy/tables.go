@@ -40,11 +40,12 @@ var arrows = map[string]string{
 	"db/internal/books":        ". internal/journal",
 	"db/sql": ". db/internal/books internal/heap " +
 		"internal/journal internal/syntax",
-	"internal/heap": "",
-	"db/audit":      ". db/state verify",
-	"verify":        ".",
-	"witness":       ". verify vfs",
-	"verify/files":  ". datadir db/audit db/state vfs snapshot verify wal",
+	"internal/heap":      "",
+	"internal/worstcase": "",
+	"db/audit":           ". db/state verify",
+	"verify":             ".",
+	"witness":            ". verify vfs",
+	"verify/files":       ". datadir db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
 		"internal/journal verify vfs",
 	"cluster/consensus":     ".",
