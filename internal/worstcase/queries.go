@@ -2,6 +2,8 @@
 // the limits on time and memory. What it returns depends on the random source alone, so a seed
 // reproduces a run. Some of the input is within the limits and some is beyond them: a node must
 // survive both.
+//
+// The package sends nothing and checks no result; the tests that use it do.
 package worstcase
 
 import (
