@@ -10,7 +10,7 @@ import (
 )
 
 // aioQueue is a syncQueue of the kernel's asynchronous I/O: see io_setup(2), io_submit(2) and
-// io_getevents(2). Its calls do not wait, so the scheduler is not told of them, but for close.
+// io_getevents(2).
 type aioQueue struct {
 	context uintptr
 	// ended is an eventfd, which becomes readable when a sync ends. It is never read: each end
@@ -97,7 +97,7 @@ func (q *aioQueue) setUp(requests uint32) (err error) {
 
 func (q *aioQueue) submit(fd int) error {
 	q.request.fd = uint32(fd)
-	_, _, errno := syscall.RawSyscall(syscall.SYS_IO_SUBMIT, q.context, 1,
+	_, _, errno := syscall.Syscall(syscall.SYS_IO_SUBMIT, q.context, 1,
 		uintptr(unsafe.Pointer(&q.requests[0])))
 	if errno != 0 {
 		return errno
@@ -121,7 +121,7 @@ func (q *aioQueue) wait() error {
 // take fetches the result. It reports false if there is none yet.
 func (q *aioQueue) take(uintptr) (done bool) {
 	for {
-		n, _, errno := syscall.RawSyscall6(syscall.SYS_IO_GETEVENTS, q.context, 0, 1,
+		n, _, errno := syscall.Syscall6(syscall.SYS_IO_GETEVENTS, q.context, 0, 1,
 			uintptr(unsafe.Pointer(&q.event)), 0, 0)
 		if errno == syscall.EINTR {
 			continue

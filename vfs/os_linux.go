@@ -2,10 +2,7 @@ package vfs
 
 import "syscall"
 
-func syncData(f osFile) error {
-	syncs.parked.Store(false)
-	return f.control("sync", syscall.Fdatasync)
-}
+func syncData(f osFile) error { return f.control("sync", syscall.Fdatasync) }
 
 // SyncParked is what the function of this name looks for.
 func (f osFile) SyncParked() error { return f.control("sync", syncs.sync) }

@@ -2,7 +2,6 @@ package vfs
 
 import (
 	"sync"
-	"sync/atomic"
 	"syscall"
 )
 
@@ -17,9 +16,6 @@ import (
 // kernel reports an error once, and a second sync would call the lost bytes durable.
 type syncer struct {
 	open func() (syncQueue, error)
-	// parked says that the last sync of the process went through the queue. Then it has little to
-	// do, and short writes are worth hiding from the scheduler, too.
-	parked atomic.Bool
 
 	mu     sync.Mutex // held for one sync by who uses what follows
 	opened bool
@@ -75,12 +71,10 @@ func (s *syncer) queued(fd int) (begun bool, err error) {
 		s.giveUp()
 		return true, err
 	}
-	s.parked.Store(true)
 	return true, nil
 }
 
 func (s *syncer) giveUp() {
-	s.parked.Store(false)
 	s.queue.close()
 	s.queue = nil
 }

@@ -11,7 +11,6 @@ import (
 	"sync/atomic"
 	"syscall"
 	"testing"
-	"time"
 )
 
 // watchedQueue is a syncQueue that wants one sync at a time, and counts.
@@ -70,7 +69,7 @@ func TestManySyncAtOnce(t *testing.T) {
 		})
 	}
 	all.Wait()
-	if queue.wrong.Load() != 0 || queue.syncs.Load() == 0 || !s.parked.Load() {
+	if queue.wrong.Load() != 0 || queue.syncs.Load() == 0 {
 		t.Errorf("got %d syncs in the queue, %d of them beside another", queue.syncs.Load(),
 			queue.wrong.Load())
 	}
@@ -133,7 +132,7 @@ func TestSyncWithoutQueue(t *testing.T) {
 				t.Errorf("%s: got %v, want that a pipe cannot be synced", c.name, err)
 			}
 		}
-		if queue.asked != c.asked || s.parked.Load() {
+		if queue.asked != c.asked {
 			t.Errorf("%s: queue asked %d times, want %d", c.name, queue.asked, c.asked)
 		}
 	}
@@ -176,51 +175,5 @@ func TestQueueLeavesNothing(t *testing.T) {
 	}
 	if got := held(); got != before {
 		t.Errorf("%d descriptors and contexts are left", got-before)
-	}
-}
-
-// TestQuickWriteErrors writes to a device that is always full, past the scheduler and not.
-func TestQuickWriteErrors(t *testing.T) {
-	if err := createOS(t, "a").SyncParked(); err != nil { // from now on writes are quick
-		t.Fatal(err)
-	}
-	device, err := os.OpenFile("/dev/full", os.O_RDWR, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	full := osFile{device}
-	for _, size := range []int{1, quickBytesMax, quickBytesMax + 1} {
-		n, err := full.WriteAt(make([]byte, size), 0)
-		var pathErr *os.PathError
-		if n != 0 || !errors.Is(err, ErrNoSpace) || !errors.As(err, &pathErr) ||
-			pathErr.Op != "write" || pathErr.Path != "/dev/full" {
-			t.Errorf("%d bytes: got %d, %v, want that there is no space", size, n, err)
-		}
-	}
-	if err := full.Close(); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := full.WriteAt([]byte("x"), 0); !errors.Is(err, os.ErrClosed) {
-		t.Errorf("got %v, want that the file is closed", err)
-	}
-}
-
-func TestSlowWriteMakesOthersOrdinary(t *testing.T) {
-	var q quickWrites
-	quick := func() (n int) {
-		for range 2 * slowWrites {
-			if q.next() {
-				n++
-			}
-		}
-		return n
-	}
-	q.took(quickTime)
-	if got, want := quick(), 2*slowWrites; got != want {
-		t.Errorf("got %d quick writes of %d", got, want)
-	}
-	q.took(quickTime + time.Nanosecond)
-	if got, want := quick(), slowWrites; got != want {
-		t.Errorf("got %d quick writes after a slow one, want %d", got, want)
 	}
 }
