@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"juno/internal/owner"
 	"juno/vfs"
 )
 
@@ -20,6 +21,9 @@ const unfinishedName = "UNFINISHED"
 
 // lockName is the file that a lock leaves in a directory, see vfs.OS.
 const lockName = "LOCK"
+
+// lostName is the directory that ext4 keeps in the root of a file system. It is not ours.
+const lostName = "lost+found"
 
 // unfinishedError says that the making of a directory was interrupted.
 type unfinishedError struct{ path string }
@@ -53,7 +57,8 @@ func makeAt(fsys vfs.FS, path string) (m *making, err error) {
 	}
 	names, err := fsys.List(path)
 	names = slices.DeleteFunc(names, func(name string) bool {
-		return name == lockName || name == unfinishedName+".tmp" // a crash before the mark
+		return name == lockName || name == lostName ||
+			name == unfinishedName+".tmp" // a crash before the mark
 	})
 	switch {
 	case err != nil:
@@ -63,6 +68,10 @@ func makeAt(fsys vfs.FS, path string) (m *making, err error) {
 		err = ErrExists
 	default:
 		err = vfs.WriteFile(fsys, m.mark(), nil)
+	}
+	if _, real := fsys.(vfs.OS); real && err == nil {
+		// Only the mark has made it a data directory.
+		err = errors.Join(owner.Inherit(filepath.Join(path, lockName)), owner.Inherit(m.mark()))
 	}
 	if err == nil {
 		err = vfs.MkdirAllSync(fsys, filepath.Join(path, keysName))
@@ -75,11 +84,11 @@ func makeAt(fsys vfs.FS, path string) (m *making, err error) {
 
 func (m *making) mark() string { return filepath.Join(m.path, unfinishedName) }
 
-// clear removes what is in the directory, but for its mark and its lock.
+// clear removes what is in the directory, but for its mark, its lock and lost+found.
 func (m *making) clear() error {
 	names, err := m.fsys.List(m.path)
 	for _, name := range names {
-		if err == nil && name != unfinishedName && name != lockName {
+		if err == nil && name != unfinishedName && name != lockName && name != lostName {
 			err = removeAll(m.fsys, filepath.Join(m.path, name))
 		}
 	}

@@ -247,3 +247,26 @@ func TestNobodyGuessesWhichNodeItIs(t *testing.T) {
 		t.Errorf("the only node there is: %s, %v", id, err)
 	}
 }
+
+// TestLostAndFoundIsLeftAlone makes a directory in the root of a new file system.
+func TestLostAndFoundIsLeftAlone(t *testing.T) {
+	mem := vfs.NewMem()
+	source := create(t, mem)
+	const found = "/disk/lost+found/#12"
+	if err := mem.MkdirAll(found); err != nil {
+		t.Fatal(err)
+	}
+	d, err := beginOn(mem, "/disk", source.Genesis)
+	if err == nil {
+		err = d.Abandon()
+	}
+	if err == nil {
+		_, _, err = backupOn(mem, source.Path, "/disk")
+	}
+	if err == nil {
+		_, err = mem.Stat(found)
+	}
+	if err != nil {
+		t.Error(err)
+	}
+}

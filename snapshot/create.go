@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/owner"
 	"juno/vfs"
 )
 
@@ -51,6 +52,9 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 	}
 	part := statePath(dir, m.Pos.Index) + partSuffix
 	n, err := fill(ctx, part, elements)
+	if err == nil {
+		err = owner.Inherit(part)
+	}
 	if err == nil {
 		m.Elements = n
 		m.FileHash, m.FileBytes, err = hashFile(ctx, part)

@@ -123,3 +123,16 @@ func (f *memFile) Close() error {
 	f.closed = true
 	return nil
 }
+
+// CheckName returns an error if the file's name no longer leads to it.
+func (f *memFile) CheckName() error {
+	f.m.mu.Lock()
+	defer f.m.mu.Unlock()
+	switch f.m.lookup(f.name) {
+	case f.node:
+		return nil
+	case nil:
+		return pathError("stat", f.name, fs.ErrNotExist)
+	}
+	return pathError("stat", f.name, errOtherFile)
+}

@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+
+	"juno/internal/owner"
 )
 
 // OS is the file system of the machine.
@@ -65,7 +67,23 @@ func (OS) Rename(oldName, newName string) error {
 func (OS) Remove(name string) error { return os.Remove(name) }
 
 // MkdirAll makes a directory and its parents.
-func (OS) MkdirAll(dir string) error { return os.MkdirAll(dir, 0o700) }
+func (o OS) MkdirAll(dir string) error {
+	dir = filepath.Clean(dir)
+	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
+		return os.MkdirAll(dir, 0o700) // says whether it is a directory
+	}
+	if parent := filepath.Dir(dir); parent != dir {
+		if err := o.MkdirAll(parent); err != nil {
+			return err
+		}
+	}
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return inherit(dir)
+}
+
+func inherit(name string) error { return Patiently(func() error { return owner.Inherit(name) }) }
 
 // List returns the sorted names in a directory.
 func (OS) List(dir string) ([]string, error) {
@@ -223,6 +241,9 @@ func openFile(name string, flag int) (*os.File, error) {
 		err = &os.PathError{Op: "open", Path: name, Err: fmt.Errorf("%w, it is %s", errNoFile,
 			kindOf(st.Mode()))}
 	}
+	if err == nil && flag&os.O_CREATE != 0 {
+		err = inherit(name)
+	}
 	if err != nil {
 		_ = f.Close() // nothing was read or written
 		return nil, err
@@ -231,8 +252,9 @@ func openFile(name string, flag int) (*os.File, error) {
 }
 
 var (
-	errNoFile = errors.New("want a regular file")
-	errLink   = errors.New("it is a link out of its directory: put the file itself there, " +
+	errOtherFile = errors.New("another file has this name now")
+	errNoFile    = errors.New("want a regular file")
+	errLink      = errors.New("it is a link out of its directory: put the file itself there, " +
 		"or link the whole directory")
 )
 
@@ -284,6 +306,19 @@ func (f osFile) Size() (int64, error) {
 		return 0, err
 	}
 	return st.Size(), nil
+}
+
+// CheckName returns an error if the file's name no longer leads to it.
+func (f osFile) CheckName() error {
+	named, err := os.Stat(f.Name())
+	if err != nil {
+		return err
+	}
+	opened, err := f.Stat()
+	if err == nil && !os.SameFile(named, opened) {
+		err = pathError("stat", f.Name(), errOtherFile)
+	}
+	return err
 }
 
 // control runs a system call on the file, again as long as a signal interrupts it.

@@ -154,6 +154,10 @@ func (l *Log) sync() error {
 	if err := sync(l.file.file); err != nil {
 		return err
 	}
+	// After the sync: what is acknowledged was in the log at some moment after it was written.
+	if err := checkPath(l.options.FS, l.file.file); err != nil {
+		return err
+	}
 	l.durableEnd = l.encoder.end
 	tip := l.encoder.tip
 	l.durable.Store(&tip)

@@ -27,6 +27,8 @@
 // batch, or not at all. A log is never truncated below the floor ([Log.SetFloor]), up to which the
 // caller knows the entries to be committed.
 //
+// A sync fails if the segment is no longer at its path, see [Log.CheckPath].
+//
 // After a failed write or sync the contents of the file are unknown. From then on every writing
 // call returns that first error, wrapped in [ErrFailed]. The process must stop; the next Open finds
 // out what the file holds. A full disk is reported as [vfs.ErrNoSpace], also wrapped in ErrFailed.

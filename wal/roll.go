@@ -60,6 +60,10 @@ func (l *Log) roll(oldest uint64) error {
 	if err := l.seal(); err != nil {
 		return err
 	}
+	// The next segment must not be begun in a directory that has replaced this one.
+	if err := checkPath(l.options.FS, l.file.file); err != nil {
+		return err
+	}
 	return l.begin(oldest)
 }
 

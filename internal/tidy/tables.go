@@ -14,7 +14,8 @@ const everything = "*"
 // package is.
 var arrows = map[string]string{
 	".":               "internal/syntax",
-	"vfs":             "",
+	"vfs":             "internal/owner",
+	"internal/owner":  "",
 	"internal/tidy":   "",
 	"internal/ports":  "",
 	"internal/mutate": "",
@@ -24,8 +25,8 @@ var arrows = map[string]string{
 	"internal/mutate/remember": "",
 	"internal/submit":          ". datadir",
 	"wal":                      ". vfs",
-	"snapshot":                 ". vfs",
-	"datadir":                  ". verify wal vfs",
+	"snapshot":                 ". internal/owner vfs",
+	"datadir":                  ". internal/owner verify wal vfs",
 	"db/hopper":                ". db/hopper/hoplite",
 	"db/hopper/hoplite":        ".",
 	"db/hopper/script":         ". db/hopper internal/iso4217",
@@ -47,7 +48,7 @@ var arrows = map[string]string{
 	"witness":            ". verify vfs",
 	"verify/files":       ". datadir db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
-		"internal/journal verify vfs",
+		"internal/journal internal/owner verify vfs",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus",
 	"cluster/wire":          ".",

@@ -1,0 +1,9 @@
+// Package owner gives what root creates in a data directory to the owner of that directory.
+//
+// A node usually runs as a service user, and an operator runs subcommands on its directory with
+// sudo. Files are private, so one that belongs to root would lock the node out. Package vfs calls
+// [Inherit] for everything that it creates, and so must whoever lets a library create files.
+//
+// Nothing changes for other users, outside a data directory, or on Windows. A new data directory
+// belongs to its creator: its keys must not go to whoever owns the directory above it.
+package owner

@@ -1,0 +1,110 @@
+//go:build unix
+
+package owner
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+)
+
+// marks are names of which a data directory has one: that of a ledger, of one that is being
+// created, and of a witness.
+var marks = []string{"genesis", "UNFINISHED", "heads"}
+
+// depthMax is how far below a data directory files are created.
+const depthMax = 4
+
+// Inherit gives a file or directory of root's the owner and group of the directory that it is in.
+func Inherit(path string) error {
+	if os.Geteuid() != 0 {
+		return nil
+	}
+	path = filepath.Clean(path)
+	return inherit(filepath.Dir(path), []string{filepath.Base(path)})
+}
+
+// InheritAll is Inherit for everything in a directory, without what is in its subdirectories.
+func InheritAll(dir string) error {
+	if os.Geteuid() != 0 {
+		return nil
+	}
+	return inherit(dir, nil)
+}
+
+// inherit changes the names in a directory, or all of them for nil.
+func inherit(dir string, names []string) error {
+	if info, err := os.Stat(dir); err != nil || stat(info).Uid == 0 || !inDataDirectory(dir) {
+		return err
+	}
+	// The owner can rename things meanwhile, so everything is relative to one open directory.
+	root, err := os.OpenRoot(dir)
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+	parent, err := root.Stat(".")
+	if err != nil {
+		return err
+	}
+	if names == nil {
+		entries, err := fs.ReadDir(root.FS(), ".")
+		if err != nil {
+			return err
+		}
+		for _, e := range entries {
+			names = append(names, e.Name())
+		}
+	}
+	for _, name := range names {
+		if err := give(root, name, stat(parent)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("give %s to the owner of %s: %w", name, dir, err)
+		}
+	}
+	return nil
+}
+
+// give never follows a link, symbolic or hard: it could lead to any file of root's.
+func give(root *os.Root, name string, to *syscall.Stat_t) error {
+	named, err := root.Lstat(name)
+	if err != nil || stat(named).Uid != 0 {
+		return err
+	}
+	if !named.IsDir() && (!named.Mode().IsRegular() || stat(named).Nlink != 1) {
+		return nil
+	}
+	f, err := root.OpenFile(name, os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if opened, err := f.Stat(); err != nil || !os.SameFile(named, opened) {
+		return err
+	}
+	err = f.Chown(int(to.Uid), int(to.Gid))
+	if errors.Is(err, syscall.EPERM) || errors.Is(err, syscall.EINVAL) {
+		return nil // root of a container, without the capability or the user: an ordinary user
+	}
+	return err
+}
+
+func inDataDirectory(dir string) bool {
+	dir, err := filepath.Abs(dir)
+	if err != nil {
+		return false
+	}
+	for range depthMax {
+		for _, mark := range marks {
+			if _, err := os.Lstat(filepath.Join(dir, mark)); err == nil {
+				return true
+			}
+		}
+		dir = filepath.Dir(dir)
+	}
+	return false
+}
+
+func stat(info fs.FileInfo) *syscall.Stat_t { return info.Sys().(*syscall.Stat_t) }
