@@ -1,6 +1,10 @@
 package vfs
 
-import "bytes"
+import (
+	"bytes"
+	"errors"
+	"io"
+)
 
 // pageBytes is the unit in which the kernel tracks what must be written to the disk.
 const pageBytes = 4096
@@ -56,4 +60,31 @@ func (op memWrite) pages() (first, end int64) {
 		return 0, 0
 	}
 	return op.offset / pageBytes, (op.offset+int64(len(op.data))-1)/pageBytes + 1
+}
+
+// ReadStoredAt is ReadAt of what is durable, and of what a sync would still write.
+func (f *memFile) ReadStoredAt(p []byte, offset int64) (int, error) {
+	f.m.mu.Lock()
+	defer f.m.mu.Unlock()
+	if err := f.check("read", false, offset); err != nil {
+		return 0, err
+	}
+	stored := bytes.Clone(f.node.durable)
+	for _, op := range f.node.pending {
+		stored = op.apply(stored)
+	}
+	if n := copy(p, stored[min(offset, int64(len(stored))):]); n < len(p) {
+		return n, io.EOF
+	}
+	return len(p), nil
+}
+
+// ReadStoredAt is that of the wrapped file.
+func (w *faultFile) ReadStoredAt(p []byte, offset int64) (int, error) {
+	if f, ok := w.File.(interface {
+		ReadStoredAt([]byte, int64) (int, error)
+	}); ok {
+		return f.ReadStoredAt(p, offset)
+	}
+	return 0, errors.ErrUnsupported
 }

@@ -1,6 +1,7 @@
 package wal
 
 import (
+	"errors"
 	"path/filepath"
 
 	"juno"
@@ -53,11 +54,32 @@ func copyOnce(
 	if err := fsys.SyncDir(to); err != nil {
 		return start, tip, err
 	}
+	if err := cutToStored(fsys, from, to, cluster); err != nil {
+		return start, tip, err
+	}
 	r, err := OpenReader(fsys, to, cluster)
 	if err != nil {
 		return start, tip, err
 	}
 	return r.Start(), r.Tip(), r.Close()
+}
+
+// cutToStored cuts off the end of a copy that a power failure would take from the original, which
+// would then go on with other entries.
+func cutToStored(fsys vfs.FS, from, to string, cluster juno.ClusterID) error {
+	c, err := load(fsys, to, cluster)
+	if err != nil {
+		return err
+	}
+	end, err := c.storedEnd(fsys, segmentPath(from, c.last().number()))
+	if err != nil || end == c.parser.end {
+		return err
+	}
+	f, err := fsys.OpenReadWrite(c.last().path)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Truncate(end), f.Sync(), f.Close())
 }
 
 // removeCopy removes a copy that was begun.

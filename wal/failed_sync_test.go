@@ -75,3 +75,40 @@ func TestRestartAfterFailedMarkerSync(t *testing.T) {
 	}
 	must(t, l.Close())
 }
+
+// TestReadersAfterFailedSync: a reader and a copy show what a power failure leaves, no more and no
+// less, whether the last batch was synced, not synced yet, or failed to be.
+func TestReadersAfterFailedSync(t *testing.T) {
+	for _, sync := range []string{"done", "pending", "failed"} {
+		mem := vfs.NewMem()
+		fault := vfs.NewFault(mem)
+		o := testOptions(fault)
+		o.SegmentBytes = 48 << 10
+		l := mustCreate(t, o)
+		must(t, l.AppendSync(&Batch{Entries: []juno.Entry{noop(1)}}))
+		must(t, l.Append(&Batch{Entries: []juno.Entry{noop(2)}}))
+		want := juno.Index(2)
+		switch sync {
+		case "done": // the power failure takes DURABLE back
+			must(t, l.Sync())
+			mem = mem.CrashClone(0)
+		case "failed":
+			failSync(fault, 1)
+			wantErr(t, l.Sync(), vfs.ErrInjected)
+			want = 1
+		}
+		o.FS = mem
+		_, tip, err := Copy(mem, o.Dir, "/copy", o.Cluster)
+		must(t, err)
+		r, err := OpenReadOnly(o)
+		must(t, err)
+		o.FS = mem.CrashClone(0)
+		after := mustOpen(t, o)
+		if tip.Index != want || r.LastIndex() != want || after.LastIndex() != want {
+			t.Errorf("sync %s: the copy ends at %d, the reader at %d, the disk at %d, want %d",
+				sync, tip.Index, r.LastIndex(), after.LastIndex(), want)
+		}
+		must(t, r.Close())
+		must(t, after.Close())
+	}
+}

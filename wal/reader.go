@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"iter"
 	"path/filepath"
-	"syscall"
 
 	"juno"
 	"juno/vfs"
@@ -13,7 +12,8 @@ import (
 
 // OpenReadOnly opens a log for reading as it is now, beside whoever has it open. It takes no lock,
 // and writes no byte, so it works on a medium that cannot be written, and for any user who may read
-// the files. Everything that it shows is durable. The errors are those of Open.
+// the files. Everything that it shows is durable; after a failed sync of the writer that takes
+// Linux and a file system with direct I/O. The errors are those of Open.
 func OpenReadOnly(o Options) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
@@ -32,7 +32,7 @@ func (l *Log) look() error {
 		return err
 	}
 	// A power failure must not take back what somebody was shown.
-	if err := syncRead(l.options.FS, c.last().path); err != nil {
+	if err := c.keepStored(l.options.FS); err != nil {
 		return err
 	}
 	l.cluster = c.parser.header.cluster
@@ -55,19 +55,6 @@ func (l *Log) Refresh(held juno.Pos) (news bool, err error) {
 	l.options.Held = held
 	err = beside(l.look)
 	return true, err
-}
-
-// syncRead makes durable what was read of a file. A file system that is only read refuses that.
-func syncRead(fsys vfs.FS, path string) error {
-	f, err := fsys.Open(path)
-	if err != nil {
-		return err
-	}
-	err = f.Sync()
-	if errors.Is(err, syscall.EINVAL) || errors.Is(err, syscall.EROFS) {
-		err = nil
-	}
-	return errors.Join(err, f.Close())
 }
 
 // looksMax bounds how often beside looks. One look takes some milliseconds, and a writer begins a
