@@ -30,13 +30,16 @@ const (
 
 // checkFiles returns an error if anything in a store's directory is no regular file. Badger would
 // wait for a pipe, and write through a link to wherever it leads, and the directory may have come
-// from a stranger.
+// from a stranger. It also refuses a store that has failed.
 func checkFiles(dir string) error {
 	names, err := os.ReadDir(dir)
 	if err != nil {
 		return err
 	}
 	for _, n := range names {
+		if n.Name() == failedName {
+			return errors.New("a write, sync or read of it has failed")
+		}
 		if !n.Type().IsRegular() {
 			return fmt.Errorf("%s: want regular files only", filepath.Join(dir, n.Name()))
 		}

@@ -57,7 +57,8 @@ const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMa
 // writes from one.
 type store struct {
 	dir      string
-	memTable int64 // bytes of a table in memory
+	opened   os.FileInfo // of dir
+	memTable int64       // bytes of a table in memory
 	badger   *badger.DB
 	log      *storeLog
 	// free returns how many bytes can still be written below a directory; nil does not ask.
@@ -71,23 +72,27 @@ func openStore(
 	dir string, memTable int64, free func(string) (int64, error),
 ) (*store, error) {
 	s := &store{dir: dir, memTable: memTable, log: &storeLog{}, free: free}
-	if err := os.MkdirAll(dir, 0o700); err != nil {
+	err := vfs.OS{}.MkdirAll(dir)
+	if err == nil {
+		s.opened, err = os.Stat(dir)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("db: make directory: %w", err)
 	}
 	if err := s.checkRoom(); err != nil {
 		return nil, err
 	}
-	err := s.prepare()
-	if err != nil {
+	if err := s.prepare(); err != nil {
 		return nil, err
 	}
+	s.log.mark = s.markFailed
 	if s.badger, err = openBadger(s.options()); err != nil {
 		if strings.Contains(err.Error(), "Another process is using") {
 			return nil, fmt.Errorf("%w: %s", ErrLocked, dir)
 		}
 		return nil, damaged(dir, err)
 	}
-	if err := s.check(); err != nil {
+	if err := errors.Join(s.check(), s.keepOwner()); err != nil {
 		_ = s.badger.Close()
 		return nil, err
 	}
@@ -123,6 +128,8 @@ func (s *store) prepare() error {
 		o := s.options()
 		if err = checkTables(&o); err != nil {
 			err = damaged(s.dir, err)
+		} else {
+			err = rewriteLogs(vfs.OS{}, s.dir)
 		}
 	}
 	return errors.Join(err, lock.Close())
@@ -142,19 +149,17 @@ func openBadger(o badger.Options) (db *badger.DB, err error) {
 // making one, or removing it, which it does by cutting it to nothing first; but it cannot open
 // them.
 func removeEmpty(dir string) error {
-	for _, suffix := range []string{memTableSuffix, valueLogSuffix} {
-		names, err := filepath.Glob(filepath.Join(dir, "*"+suffix))
-		if err != nil {
-			return fmt.Errorf("db: look for empty files: %w", err)
+	names, err := filesOf(vfs.OS{}, dir, memTableSuffix, valueLogSuffix)
+	if err != nil {
+		return fmt.Errorf("db: look for empty files: %w", err)
+	}
+	for _, name := range names {
+		info, err := os.Stat(name)
+		if err == nil && info.Size() == 0 {
+			err = os.Remove(name)
 		}
-		for _, name := range names {
-			info, err := os.Stat(name)
-			if err == nil && info.Size() == 0 {
-				err = os.Remove(name)
-			}
-			if err != nil {
-				return fmt.Errorf("db: remove an empty file: %w", err)
-			}
+		if err != nil {
+			return fmt.Errorf("db: remove an empty file: %w", err)
 		}
 	}
 	return nil
@@ -261,46 +266,14 @@ func (s *store) send(records []record) error {
 // directory.
 const lockName = "LOCK"
 
+// registryName is badger's list of encryption keys. It has none, but must be readable.
+const registryName = "KEYREGISTRY"
+
 // The ends of the names of the files behind badger's tables in memory, and of its value log.
 const (
 	memTableSuffix = ".mem"
 	valueLogSuffix = ".vlog"
 )
-
-// sync makes durable what was written. Badger's own Sync leaves out the tables in memory that
-// wait to be turned into files: after a power failure they could be missing while later ones are
-// there. So every such file is synced here; one that is gone has become a table, which badger
-// syncs before it removes the file.
-func (s *store) sync() error {
-	if err := s.badger.Sync(); err != nil {
-		return fmt.Errorf("db: sync %s: %w", s.dir, err)
-	}
-	names, err := filepath.Glob(filepath.Join(s.dir, "*"+memTableSuffix))
-	if err != nil {
-		return fmt.Errorf("db: sync %s: %w", s.dir, err)
-	}
-	for _, name := range append(names, s.dir) {
-		if err := syncFile(name); err != nil && !errors.Is(err, os.ErrNotExist) {
-			return fmt.Errorf("db: sync: %w", err)
-		}
-	}
-	return nil
-}
-
-// syncFile syncs a file or directory by its name. What was written through a mapping of another
-// descriptor is part of the file's dirty pages, so it is synced too.
-func syncFile(name string) error {
-	var f *os.File
-	err := vfs.Patiently(func() (err error) {
-		f, err = os.Open(name)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	return f.Sync()
-}
 
 // get returns the newest version of key that is not above version, and that version. It returns
 // nil if there is none. The value is the caller's.
@@ -341,6 +314,9 @@ func (s *store) check() (err error) {
 // close flushes and closes badger. Where badger cannot write it would try for ever: then it is left
 // alone, and its files are as a crash leaves them.
 func (s *store) close() error {
+	if err := s.checkPath(); err != nil {
+		return fmt.Errorf("db: close %s: %w", s.dir, err)
+	}
 	closed := make(chan error, 2) // neither sender ever waits: the first word counts
 	s.log.failed.Store(new(func(err error) {
 		select {
@@ -360,6 +336,11 @@ func (s *store) close() error {
 		if errors.Is(err, os.ErrNotExist) {
 			err = nil
 		}
+		if err != nil {
+			s.markFailed()
+		} else {
+			err = s.keepOwner()
+		}
 		select {
 		case closed <- err:
 		default:
@@ -375,6 +356,8 @@ func (s *store) close() error {
 // tables that it cannot read; both it only logs. So an error in its log is an error of the store.
 type storeLog struct {
 	first atomic.Pointer[error]
+	// mark, if set, is called at the first error. It is set before badger starts.
+	mark func()
 	// failed, if set, is called with every error, from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
@@ -382,17 +365,30 @@ type storeLog struct {
 // Errorf keeps the first error. A lack of descriptors is none: badger tries again, and it passes.
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
-	if vfs.IsShortage(err) {
-		return
+	if !vfs.IsShortage(err) {
+		l.fail(err)
 	}
-	l.first.CompareAndSwap(nil, &err)
+}
+
+func (l *storeLog) fail(err error) {
+	if l.first.CompareAndSwap(nil, &err) && l.mark != nil {
+		l.mark()
+	}
 	if failed := l.failed.Load(); failed != nil {
 		(*failed)(err)
 	}
 }
 
-// Warningf drops warnings: compactions that find nothing to do.
-func (l *storeLog) Warningf(string, ...any) {}
+// compactionFailed begins the warning that is badger's only report of a failed write or sync in a
+// compaction. The list of tables may have a hole on the disk from then on.
+const compactionFailed = "While running doCompact"
+
+// Warningf drops the other warnings: advice about caches.
+func (l *storeLog) Warningf(format string, args ...any) {
+	if strings.HasPrefix(format, compactionFailed) {
+		l.Errorf(format, args...)
+	}
+}
 
 // Infof drops progress.
 func (l *storeLog) Infof(string, ...any) {}
