@@ -143,12 +143,19 @@ func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 // caller holds the lock.
 func (d *Directory) DrawKey(name string) (key juno.PrivateKey, fresh bool, err error) {
 	key, err = d.NextKey(name)
+	if err == nil {
+		err = d.syncKeys()
+	}
 	if !errors.Is(err, ErrNoKey) {
 		return key, false, err
 	}
 	key, err = newKey(d.fsys, d.Path, name, nextSuffix+keySuffix, drawSeed)
 	return key, true, err
 }
+
+// syncKeys makes the names of the files in keys/ durable. A file can be read although its write has
+// failed, or was interrupted, at that last step.
+func (d *Directory) syncKeys() error { return d.fsys.SyncDir(filepath.Join(d.Path, keysName)) }
 
 // AdoptKey replaces the key of a client by its next key, which is in the log.
 func (d *Directory) AdoptKey(name string) error {

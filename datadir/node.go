@@ -104,8 +104,11 @@ func (d *Directory) memberWith(key juno.PublicKey) juno.NodeID {
 // became, because another change took the number. A directory that has been in use is refused.
 func (d *Directory) Renumber(id juno.NodeID) error {
 	there, err := d.NodeID()
-	if err != nil || there == id {
+	if err != nil {
 		return err
+	}
+	if there == id {
+		return d.fsys.SyncDir(d.Path) // an earlier call may have failed at this step
 	}
 	if _, err := d.fsys.Stat(d.StatePath()); !errors.Is(err, fs.ErrNotExist) {
 		return errors.Join(err, fmt.Errorf("%s has been in use as %s, want a new one for %s",
@@ -155,7 +158,9 @@ func (d *Directory) DrawNodeKey() (public juno.PublicKey, err error) {
 		return juno.PublicKey{}, err
 	}
 	key, err := d.NextNodeKey()
-	if errors.Is(err, ErrNoKey) {
+	if err == nil {
+		err = d.syncKeys()
+	} else if errors.Is(err, ErrNoKey) {
 		key, err = newKey(d.fsys, d.Path, nodeKeyName, nextSuffix+keySuffix, drawSeed)
 	}
 	if err != nil {

@@ -100,7 +100,8 @@ func (r *Reservations) Reserve(
 	}
 	f, err := r.dir.fsys.OpenReadWrite(keyPath(r.dir.Path, r.name, requestsSuffix))
 	if err == nil {
-		err = errors.Join(r.dir.rewriteRequests(ctx, r.name), f.Sync(), f.Close())
+		err = errors.Join(r.dir.rewriteRequests(ctx, r.name), f.Sync(), f.Close(),
+			r.dir.syncKeys())
 	}
 	if err != nil {
 		return 0, fmt.Errorf("reserve request numbers of %s, which takes a directory "+

@@ -58,6 +58,12 @@ func (l *clusterLog) drop() error {
 	if index = min(index, held); index <= db.LogBehind {
 		return nil
 	}
+	// The snapshot and the epochs can be read even if the sync of their names has failed.
+	for _, dir := range []string{l.dir.SnapshotsPath(), l.dir.Path} {
+		if err := l.options.FS.SyncDir(dir); err != nil {
+			return err
+		}
+	}
 	if err := l.wal().Drop(index + 1 - db.LogBehind); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"path/filepath"
 
 	"juno"
 	"juno/vfs"
@@ -29,6 +30,9 @@ func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	text, err := vfs.ReadFile(fsys, path, cursorBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
 		return &cursor{Next: max(from, 1)}, nil
+	}
+	if err == nil { // the last write may have failed, or been interrupted, at this step
+		err = fsys.SyncDir(filepath.Dir(path))
 	}
 	if err != nil {
 		return nil, err

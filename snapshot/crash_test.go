@@ -87,6 +87,8 @@ func TestOrderOfOperations(t *testing.T) {
 				name := strings.TrimPrefix(filepath.Base(s.op.Name), baseName(index))
 				if s.op.Name == dir {
 					name = "directory"
+				} else if s.op.Name == filepath.Dir(dir) {
+					name = "parent"
 				}
 				ops = append(ops, s.op.Kind.String()+" "+name)
 			}
@@ -94,6 +96,7 @@ func TestOrderOfOperations(t *testing.T) {
 		return ops
 	}
 	want := []string{
+		"syncdir parent",
 		"remove .manifest", // there is none, unless a snapshot is replaced
 		"rename .state", "syncdir directory", "remove .manifest.tmp", "create .manifest.tmp",
 		"write .manifest.tmp", "sync .manifest.tmp", "rename .manifest", "syncdir directory",
@@ -101,7 +104,7 @@ func TestOrderOfOperations(t *testing.T) {
 	if got := trace(5); !slices.Equal(got, want) {
 		t.Errorf("operations\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	again := slices.Insert(slices.Clone(want), 1, "syncdir directory")
+	again := slices.Insert(slices.Clone(want), 2, "syncdir directory")
 	if got := trace(5); !slices.Equal(got, again) {
 		t.Errorf("replacing\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(again, "\n"))
 	}
@@ -209,9 +212,12 @@ func TestKilledWhilePruning(t *testing.T) {
 	if err := remove(fault, dir, 3); err != nil {
 		t.Fatal(err)
 	}
+	if got := steps[0].op.Kind; got != vfs.OpSyncDir {
+		t.Errorf("got %v first, want that the newer snapshot is made durable", got)
+	}
 	for i, s := range append(steps, step{dir: dir}) {
 		found := good(t, s.dir)
-		if want := []juno.Index{3, 5}; i > 0 {
+		if want := []juno.Index{3, 5}; i > 1 {
 			want = want[1:]
 			if !slices.Equal(found, want) {
 				t.Errorf("killed before operation %d: snapshots %v, want %v", i, found, want)

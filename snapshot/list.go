@@ -182,6 +182,10 @@ func judge(all []Listed, log History) (abandoned, needed []bool) {
 // remove removes a snapshot. A crash after the first step leaves a state without a manifest,
 // which the next Create removes.
 func remove(fsys vfs.FS, dir string, index juno.Index) error {
+	// The snapshot that makes this one needless can be listed even if its last sync has failed.
+	if err := fsys.SyncDir(dir); err != nil {
+		return err
+	}
 	if err := fsys.Remove(manifestPath(dir, index)); err != nil {
 		return err
 	}

@@ -48,3 +48,18 @@ func TestFailedSyncDropsPages(t *testing.T) {
 	copy(want[pageBytes:2*pageBytes], data)
 	holds(restarted.CrashClone(0), want)
 }
+
+func TestMkdirAllSyncAfterFailure(t *testing.T) {
+	for n, failed := 1, true; failed; n++ {
+		mem := NewMem()
+		fault := NewFault(mem)
+		fault.FailAt(n)
+		failed = MkdirAllSync(fault, "/a/b/c") != nil
+		if err := MkdirAllSync(mem, "/a/b/c"); err != nil {
+			t.Fatal(err)
+		}
+		if _, err := mem.CrashClone(0).Stat("/a/b/c"); err != nil {
+			t.Errorf("operation %d failed: %v", n, err)
+		}
+	}
+}

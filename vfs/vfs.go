@@ -23,7 +23,11 @@
 // After a failed Sync the state of the file on disk is unknown. Linux marks the dirty pages clean:
 // they stay readable, also for the next process, and no later Sync writes them unless they are
 // written to again. Mem does the same when a Fault fails a Sync. So the process must stop, and
-// recovery must rewrite whatever it keeps and does not know to be durable.
+// recovery must rewrite whatever it keeps and does not know to be durable. [WriteFile] gives a name
+// only to synced bytes, but the name itself may not be durable after a failure or a kill: who finds
+// a file and relies on it syncs its directory first.
+//
+// What root creates in a data directory through [OS] gets the owner of that directory.
 //
 // The package does not buffer, log, or start goroutines. It repeats only what failed for want of a
 // file descriptor; see [Patiently].
@@ -133,16 +137,23 @@ func (e *LockedError) Error() string {
 // Is reports whether target is ErrLocked.
 func (e *LockedError) Is(target error) bool { return target == ErrLocked }
 
-// MkdirAllSync makes a directory and its parents and makes their names durable.
+// MkdirAllSync makes a directory and its parents and makes their names durable. That includes the
+// name of one that is there already: an earlier call may have failed, or been killed, before its
+// sync.
 func MkdirAllSync(fsys FS, dir string) error {
 	dir = filepath.Clean(dir)
+	parent := filepath.Dir(dir)
 	switch _, err := fsys.Stat(dir); {
 	case err == nil:
-		return nil
+		err := fsys.SyncDir(parent)
+		if errors.Is(err, fs.ErrPermission) || errors.Is(err, syscall.EROFS) ||
+			errors.Is(err, syscall.EINVAL) {
+			return nil // no call of ours can have made it there
+		}
+		return err
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	parent := filepath.Dir(dir)
 	if parent != dir {
 		if err := MkdirAllSync(fsys, parent); err != nil {
 			return err

@@ -111,6 +111,11 @@ func Open(fsys vfs.FS, dir string, now func() juno.Millis) (*Witness, error) {
 	if err != nil {
 		return nil, fmt.Errorf("witness in %s: %w", dir, err)
 	}
+	// The last process may have left a head whose name is not durable.
+	err = errors.Join(fsys.SyncDir(filepath.Join(dir, headsName)), fsys.SyncDir(dir))
+	if err != nil {
+		return nil, errors.Join(err, lock.Close())
+	}
 	return &Witness{
 		fsys: fsys, dir: dir, lock: lock, key: secret, name: key, now: now,
 		done: make(chan struct{}),
