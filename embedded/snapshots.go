@@ -347,6 +347,14 @@ const (
 	snapshotRest          = 9
 )
 
+// restAfter returns for how long no automatic snapshot follows one that took so long.
+func restAfter(elements uint64, took time.Duration) time.Duration {
+	if elements < snapshotLargeElements {
+		return 0
+	}
+	return snapshotRest * took
+}
+
 // snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
 // disk is slower than that, some are left out.
 const snapshotsWaiting = 4
@@ -389,9 +397,7 @@ func (s *snapshotter) due(point db.Point) {
 			return
 		}
 		info, err := s.ledger.writeSnapshot(ctx, point, nil)
-		if info.Elements >= snapshotLargeElements {
-			s.rested = time.Now().Add(snapshotRest * time.Since(begun))
-		}
+		s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
 		if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
 			s.ledger.warn(fmt.Sprintf("automatic snapshot: %v", err))
 		}
