@@ -60,7 +60,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 
 .PHONY: help build install build-engines demo test test-clients test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-postgres bench-datasets bench-import bench-engines clean picture setup setup-cc setup-clients
+	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -93,6 +93,9 @@ test-clients: setup-clients clients/typescript/node_modules clients/postgres/nod
 	go test -count=1 -run 'TestRandomBooks' ./internal/exporter -clients -seeds 20
 	go test -count=1 -run 'TestDemoShell' ./cmd/juno -clients
 	go test -count=1 -timeout 0 -v -run 'TestOpinions' ./verify/forge -opinions $(RECEIPTS)
+
+test-devices: setup ## test failed syncs and a frozen volume on loop devices; needs root
+	go test -count=1 -run 'TestDevice' ./embedded -loop
 
 clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	cd $(@D) && npm ci --no-audit --no-fund

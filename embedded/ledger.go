@@ -102,6 +102,7 @@ type Ledger struct {
 	spoil     func(*juno.Hash) // see Options
 	started   chan struct{}    // closed when the node runs
 	quitting  sync.WaitGroup   // what is written down in a quarantine
+	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
 	denials   denials
 	closeOnce sync.Once
@@ -128,6 +129,9 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 			_ = l.release()
 		}
 	}()
+	if err := l.syncNames(); err != nil {
+		return nil, err
+	}
 	if err := l.warnOfSharedKeys(); err != nil {
 		return nil, err
 	}
@@ -165,6 +169,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 		l.warn(fmt.Sprintf("note the membership: %v", err))
 	}
 	l.snapshots.start()
+	l.stopWatch = l.watchLog()
 	l.entered()
 	return l, nil
 }
@@ -195,6 +200,15 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 	}
 	l.settings, err = dir.Settings(o.Lookup)
 	return l, err
+}
+
+// syncNames makes the directory and the names in it durable. The last process may have failed, or
+// been killed, between a rename and its sync.
+func (l *Ledger) syncNames() error {
+	if err := vfs.MkdirAllSync(l.fsys, l.dir.Path); err != nil {
+		return err
+	}
+	return l.fsys.SyncDir(l.dir.Path)
 }
 
 // warnOfSharedKeys names a key that others may read. Whether that matters is the operator's to
@@ -410,6 +424,9 @@ func (l *Ledger) FirstEntry() juno.Index { return l.db().FirstEntry() }
 // Close ends the ledger: what is in the log is executed and everything is made durable.
 func (l *Ledger) Close() error {
 	l.closeOnce.Do(func() {
+		if l.stopWatch != nil {
+			l.stopWatch()
+		}
 		l.snapshots.stop()
 		var failure error
 		if l.node != nil {
@@ -427,7 +444,8 @@ func (l *Ledger) release() error {
 	if v := l.view.Load(); v != nil {
 		errs = append(errs, v.engine.Close(), v.state.Close())
 	}
-	if l.ready && l.reader == nil {
+	// A directory that has taken this one's place must not be told of entries that it lacks.
+	if l.ready && l.reader == nil && l.log.checkPath() == nil {
 		errs = append(errs, l.writeHeldPosition())
 	}
 	l.writeDenied()

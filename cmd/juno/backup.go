@@ -15,7 +15,8 @@ var backupVerb = cli.Verb{
   juno verify /mnt/backup/books-monday
 
 The copy has everything that was acknowledged before, and the keys. It is a directory like the first
-one, without what can be computed again: put it in its place to restore it.
+one, without what can be computed again: to restore it, stop every process that has the ledger
+open, and put the copy in its place.
 `,
 	Args:  "DIR COPY",
 	Setup: cli.NoFlags(backup),
