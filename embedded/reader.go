@@ -82,9 +82,9 @@ const (
 // newReader makes a scratch directory, and removes those that killed processes left.
 func newReader() (*reader, error) {
 	base := os.TempDir()
-	if left, err := filepath.Glob(filepath.Join(base, scratchPrefix+"*")); err == nil {
-		for _, dir := range left {
-			removeLeft(dir)
+	if left, err := fs.Glob(os.DirFS(base), scratchPrefix+"*"); err == nil {
+		for _, name := range left {
+			removeLeft(filepath.Join(base, name))
 		}
 	}
 	dir, err := os.MkdirTemp(base, scratchPrefix)

@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -53,13 +54,13 @@ func profileName(load string) string { return "juno/cluster-cpu-" + load }
 // class of work under each load.
 func readProfiles(dir string) (all []measure.Result, err error) {
 	for _, load := range profileLoads {
-		paths, err := filepath.Glob(filepath.Join(dir, load+"-*.prof"))
+		names, err := fs.Glob(os.DirFS(dir), load+"-*.prof")
 		if err != nil {
 			return nil, err
 		}
 		sums := make(map[string]int64)
-		for _, path := range paths {
-			if err := addProfile(sums, path); err != nil {
+		for _, name := range names {
+			if err := addProfile(sums, filepath.Join(dir, name)); err != nil {
 				return nil, err
 			}
 		}

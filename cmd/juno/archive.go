@@ -5,8 +5,8 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -197,8 +197,7 @@ func openArchive(
 
 // isArchive reports whether a directory has parts of an archive.
 func isArchive(path string) bool {
-	found, err := filepath.Glob(filepath.Join(path, strings.Repeat("[0-9a-f]", 2*juno.HashBytes),
-		"*-*.juno"))
+	found, err := fs.Glob(os.DirFS(path), strings.Repeat("[0-9a-f]", 2*juno.HashBytes)+"/*-*.juno")
 	return err == nil && len(found) > 0
 }
 

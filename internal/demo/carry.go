@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -57,19 +58,20 @@ func (s *stage) flip(ctx context.Context, path, bad string) error {
 	if err := os.CopyFS(bad, os.DirFS(path)); err != nil {
 		return fmt.Errorf("copy the ledger: %w", err)
 	}
-	segments, err := filepath.Glob(filepath.Join(bad, "log", "*.wal"))
+	segments, err := fs.Glob(os.DirFS(bad), "log/*.wal")
 	if err != nil || len(segments) == 0 {
 		return fmt.Errorf("no log in %s (%w)", bad, err)
 	}
-	info, err := os.Stat(segments[0])
+	segment := filepath.Join(bad, segments[0])
+	info, err := os.Stat(segment)
 	if err != nil {
 		return err
 	}
 	bit := info.Size() / 3 * 8
-	if err := vfs.FlipBit(vfs.OS{}, segments[0], bit); err != nil {
+	if err := vfs.FlipBit(vfs.OS{}, segment, bit); err != nil {
 		return err
 	}
-	s.printf("bit %d of %s\n", bit, filepath.Base(segments[0]))
+	s.printf("bit %d of %s\n", bit, filepath.Base(segment))
 	err = s.tools.Call(ctx, s.inner(), "verify", bad)
 	if !errors.Is(err, cli.ExitVerify) {
 		return fmt.Errorf("the verifier did not notice: %w", err)

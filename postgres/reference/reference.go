@@ -31,8 +31,8 @@ type Server struct {
 // Start starts a server, and returns nil if PostgreSQL 15 is not installed. It refuses to run as
 // root, and so runs as a user of its own.
 func Start(t testing.TB) *Server {
-	found, _ := filepath.Glob("/usr/lib/postgresql/15/bin/initdb")
-	if len(found) == 0 {
+	const initdb = "/usr/lib/postgresql/15/bin/initdb"
+	if _, err := os.Stat(initdb); err != nil {
 		return nil
 	}
 	// A directory of the test is for its own user alone.
@@ -40,7 +40,7 @@ func Start(t testing.TB) *Server {
 	if err != nil {
 		t.Fatal(err)
 	}
-	s := &Server{t: t, bin: filepath.Dir(found[0]), dir: dir}
+	s := &Server{t: t, bin: filepath.Dir(initdb), dir: dir}
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	if owner := s.owner(); owner != nil {
 		if err := os.Chown(dir, int(owner.Uid), int(owner.Gid)); err != nil {
