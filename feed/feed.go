@@ -5,10 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"time"
 
 	"juno"
+	"juno/internal/redact"
 	"juno/vfs"
 )
 
@@ -28,7 +28,8 @@ type Options struct {
 	// Warn is told what goes wrong and is tried again. It may be nil.
 	Warn func(string)
 	// PauseMin and PauseMax are how long a feed waits before it tries again, at first and at last.
-	// Jitter shortens each pause by up to half. Defaults: 100 ms and a minute.
+	// Jitter shortens each pause by up to half. Defaults: 100 ms and a minute. A server's
+	// Retry-After is honoured up to PauseMax if that is set, and otherwise up to an hour.
 	PauseMin, PauseMax time.Duration
 }
 
@@ -55,8 +56,6 @@ const (
 	// messageBytesMax is where a message ends if a single entry does not take more: NATS takes no
 	// longer ones than a MiB by itself.
 	messageBytesMax = 256 << 10
-	pauseMinDefault = 100 * time.Millisecond
-	pauseMaxDefault = time.Minute
 )
 
 // feed is one that runs.
@@ -73,12 +72,6 @@ type feed struct {
 func Run(ctx context.Context, o Options) error {
 	if o.EntriesMax <= 0 {
 		o.EntriesMax = entriesMaxDefault
-	}
-	if o.PauseMin <= 0 {
-		o.PauseMin = pauseMinDefault
-	}
-	if o.PauseMax <= 0 {
-		o.PauseMax = pauseMaxDefault
 	}
 	if o.Warn == nil {
 		o.Warn = func(string) {}
@@ -128,47 +121,6 @@ func (f *feed) step(ctx context.Context) error {
 	return f.at.write(f.fsys, f.Cursor)
 }
 
-// try does something again and again, with growing pauses, until it succeeds or cannot.
-func (f *feed) try(ctx context.Context, what string, do func() error) error {
-	pause, failed := min(f.PauseMin, f.PauseMax), 0
-	for {
-		err := do()
-		var permanent permanentError
-		switch {
-		case err == nil:
-			if failed > 0 {
-				f.Warn(fmt.Sprintf("%s from entry %d: it works again", what, f.at.Next))
-			}
-			return nil
-		case errors.Is(err, errAll), errors.As(err, &permanent), ctx.Err() != nil:
-			return err
-		}
-		if failed++; failed&(failed-1) == 0 { // the 1st, 2nd, 4th, 8th, …
-			f.Warn(fmt.Sprintf("%s from entry %d, try %d: %v", what, f.at.Next, failed, err))
-		}
-		var asked time.Duration
-		if late := (*laterError)(nil); errors.As(err, &late) {
-			asked = min(late.after, f.PauseMax)
-		}
-		pause = max(pause, asked)
-		// Jitter keeps feeds that failed together from trying again together.
-		again := time.NewTimer(max(pause-rand.N(pause/2+1), asked))
-		select {
-		case <-again.C:
-		case <-ctx.Done():
-			again.Stop()
-			return ctx.Err()
-		}
-		pause += min(pause, f.PauseMax-pause) // doubles up to the bound, without overflow
-	}
-}
-
-// laterError is the error of a receiver that says when to try again.
-type laterError struct {
-	error
-	after time.Duration
-}
-
 // again forgets the answer that was being read.
 func (f *feed) again() {
 	if f.reading != nil {
@@ -195,7 +147,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 	}
 	if f.at.Ledger != "" && f.reading.ledger != f.at.Ledger {
 		return nil, "", permanentError{fmt.Errorf("%w: %s is of ledger %s, want %s", ErrOther,
-			f.Source.URL, juno.Clean(f.reading.ledger), f.at.Ledger)}
+			redact.URL(f.Source.URL), juno.Clean(f.reading.ledger), f.at.Ledger)}
 	}
 	if f.Once && f.at.Until == 0 && f.at.Next > f.head {
 		return nil, "", errAll

@@ -277,7 +277,9 @@ func TestSignature(t *testing.T) {
 	h := http.Header{}
 	w := &Webhook{Secret: []byte("secret")}
 	m := &Message{Ledger: "ab", First: 3, Last: 9, Lines: []byte("{}\n")}
-	w.sign(h, m, time.Unix(1_700_000_000, 0))
+	if err := w.sign(h, m.ID(), m.Lines, time.Unix(1_700_000_000, 0)); err != nil {
+		t.Fatal(err)
+	}
 	if got, want := h.Get("Webhook-Id"), "ab-3-9"; got != want {
 		t.Errorf("id %s, want %s", got, want)
 	}

@@ -6,19 +6,28 @@ import (
 	"fmt"
 	"net/url"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"juno/internal/redact"
 )
 
 // natsStream sends messages to a subject that a stream of JetStream takes in. The stream drops one
 // that comes again within its window for duplicates, by its id.
 type natsStream struct {
-	conn    *nats.Conn
-	stream  jetstream.JetStream
+	server  string // may contain a password or token
+	options []nats.Option
 	subject string
-	timeout time.Duration
+	asJSON  bool
+	lost    atomic.Pointer[error] // why the library is reconnecting
+
+	mu     sync.Mutex
+	conn   *nats.Conn // nil before the first connection
+	closed bool
 }
 
 // natsReconnect is the pause between two tries to reach the server, natsTimeout what it has to
@@ -28,59 +37,104 @@ const (
 	natsTimeout   = 10 * time.Second
 )
 
-// openNATS connects to nats://HOST:PORT/SUBJECT, or tls://. The server need not be there yet.
-func openNATS(to *url.URL, credentials string, warn func(string)) (*natsStream, error) {
+// openNATS prepares for nats://HOST:PORT/SUBJECT, or tls://. The first Send connects.
+func openNATS(to *url.URL, a Access, warn func(string)) (Sink, error) {
 	subject := strings.Trim(to.Path, "/")
 	if subject == "" || strings.ContainsAny(subject, " \t\r\n*>/") {
 		return nil, fmt.Errorf("%s: want the subject behind the host, as in nats://%s/juno.entries",
-			to.Redacted(), to.Host)
+			redact.URL(to.String()), to.Host)
 	}
-	server := *to
-	server.Path = ""
-	options := []nats.Option{
-		nats.Name("juno feed"), nats.RetryOnFailedConnect(true), nats.MaxReconnects(-1),
+	server := url.URL{Scheme: to.Scheme, User: to.User, Host: to.Host}
+	s := &natsStream{subject: subject, asJSON: a.JSON}
+	// The library would read a comma in a password as the start of another server's address.
+	s.server = strings.Replace(server.String(), ",", "%2C", strings.Count(to.User.String(), ","))
+	lost := func(_ *nats.Conn, err error) {
+		if err != nil {
+			s.lost.Store(&err)
+		}
+	}
+	s.options = []nats.Option{
+		nats.Name("juno feed"), nats.MaxReconnects(-1), nats.IgnoreAuthErrorAbort(),
 		nats.ReconnectWait(natsReconnect), nats.ReconnectBufSize(-1), // nothing waits there unseen
-		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) {
-			warn("NATS: " + err.Error())
+		nats.DisconnectErrHandler(lost), nats.ReconnectErrHandler(lost),
+		nats.ErrorHandler(func(conn *nats.Conn, _ *nats.Subscription, err error) {
+			if conn.IsConnected() { // otherwise Send reports it, with backoff
+				warn("NATS: " + err.Error())
+			}
 		}),
 	}
-	if credentials != "" {
-		options = append(options, nats.UserCredentials(credentials))
+	if a.Credentials != "" {
+		credentials := nats.UserCredentials(a.Credentials)
+		if err := credentials(&nats.Options{}); err != nil { // it reads the file
+			return nil, err
+		}
+		s.options = append(s.options, credentials)
 	}
-	conn, err := nats.Connect(server.String(), options...)
+	return s, nil
+}
+
+// connect returns a live connection, or the reason why there is none. The library restores a lost
+// connection, also through other servers of the cluster; one that it has given up is replaced.
+func (s *natsStream) connect() (conn *nats.Conn, err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	switch {
+	case s.closed:
+		return nil, nats.ErrConnectionClosed
+	case s.conn == nil || s.conn.IsClosed():
+		s.conn, err = nats.Connect(s.server, s.options...)
+	case !s.conn.IsConnected():
+		err = nats.ErrConnectionReconnecting
+		if lost := s.lost.Load(); lost != nil {
+			err = *lost
+		}
+	}
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", to.Redacted(), err)
+		return nil, fmt.Errorf("connect to %s: %w", redact.URL(s.server), redact.Error(err))
 	}
-	stream, err := jetstream.New(conn)
-	if err != nil {
-		conn.Close()
-		return nil, err
-	}
-	return &natsStream{conn: conn, stream: stream, subject: subject, timeout: natsTimeout}, nil
+	return s.conn, nil
 }
 
 // Send implements Sink.
 func (s *natsStream) Send(ctx context.Context, m *Message) error {
-	ctx, cancel := context.WithTimeout(ctx, s.timeout)
+	body, mediaType, err := m.body(s.asJSON)
+	if err != nil {
+		return err
+	}
+	conn, err := s.connect()
+	if err != nil {
+		return err
+	}
+	stream, err := jetstream.New(conn)
+	if err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, natsTimeout)
 	defer cancel()
 	message := nats.NewMsg(s.subject)
-	message.Header.Set("Content-Type", "application/x-ndjson")
+	message.Header.Set("Content-Type", mediaType)
 	message.Header.Set("Juno-Ledger", m.Ledger)
-	message.Data = m.Lines
-	_, err := s.stream.PublishMsg(ctx, message, jetstream.WithMsgID(m.ID()))
+	message.Data = body
+	_, err = stream.PublishMsg(ctx, message, jetstream.WithMsgID(m.ID()))
 	switch {
 	case errors.Is(err, nats.ErrMaxPayload):
 		return permanentError{fmt.Errorf("a message of %d bytes from entry %d: %w of this server",
-			len(m.Lines), m.First, err)}
+			len(body), m.First, err)}
 	case errors.Is(err, jetstream.ErrNoStreamResponse):
 		return fmt.Errorf("no stream takes %s: nats stream add --subjects %[1]s (%w)", s.subject,
 			err)
+	case errors.Is(err, nats.ErrReconnectBufExceeded):
+		return nats.ErrConnectionReconnecting
 	}
 	return err
 }
 
 // Close implements Sink.
 func (s *natsStream) Close() error {
-	s.conn.Close()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.closed = true; s.conn != nil {
+		s.conn.Close()
+	}
 	return nil
 }

@@ -3,26 +3,33 @@ package feed
 import (
 	"fmt"
 	"net/url"
+
+	"juno/internal/redact"
 )
 
-// Access is what a receiver wants to know of who sends; all of it may be empty.
+// Access is what a receiver requires of the sender; all of it may be empty.
 type Access struct {
 	Secret      []byte // signs messages to a webhook
 	Credentials string // file for NATS
+	JSON        bool   // a message is one JSON value instead of a line per entry
 }
 
 // Open returns what an address stands for: http://, https:// for a webhook; nats://, tls:// with a
-// subject for a stream of NATS. Warn is told of what happens meanwhile.
+// subject for a stream of NATS. Warn is told of what happens meanwhile; it may be nil.
 func Open(address string, a Access, warn func(string)) (Sink, error) {
-	to, err := url.Parse(address)
-	if err != nil {
-		return nil, err
+	if warn == nil {
+		warn = func(string) {}
 	}
-	switch to.Scheme {
-	case "http", "https":
-		return &Webhook{URL: address, Secret: a.Secret}, nil
-	case "nats", "tls":
-		return openNATS(to, a.Credentials, warn)
+	if to, err := url.Parse(address); err == nil {
+		switch to.Scheme {
+		case "http", "https":
+			if _, err := standardSigner(a.Secret); err != nil {
+				warn(err.Error())
+			}
+			return &Webhook{URL: address, Secret: a.Secret, JSON: a.JSON}, nil
+		case "nats", "tls":
+			return openNATS(to, a, warn)
+		}
 	}
-	return nil, fmt.Errorf("%.40q: want https://… or nats://HOST:PORT/SUBJECT", to.Redacted())
+	return nil, fmt.Errorf("%s: want https://… or nats://HOST:PORT/SUBJECT", redact.URL(address))
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/redact"
 )
 
 // Source is a gateway that the entries are read from.
@@ -67,7 +68,7 @@ func (s *Source) open(ctx context.Context, from juno.Index) (*reading, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		r.close()
-		return nil, permanentError{err}
+		return nil, permanentError{redact.Error(err)}
 	}
 	request.Header.Set("Accept", "application/x-ndjson")
 	if s.Token != "" {
@@ -76,12 +77,12 @@ func (s *Source) open(ctx context.Context, from juno.Index) (*reading, error) {
 	answer, err := s.Client.Do(request)
 	if err != nil {
 		r.close()
-		return nil, err
+		return nil, redact.Error(err)
 	}
 	r.body, r.ledger = answer.Body, answer.Header.Get("Juno-Ledger")
 	if answer.StatusCode != http.StatusOK {
 		defer r.close()
-		err := refusal("read the log", answer)
+		err := refusal("read the log", s.URL, answer)
 		if answer.StatusCode < 500 && answer.StatusCode != http.StatusTooManyRequests {
 			err = permanentError{err}
 		}
@@ -92,7 +93,7 @@ func (s *Source) open(ctx context.Context, from juno.Index) (*reading, error) {
 	if err != nil {
 		r.close()
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
-			"INDEX/HASH", s.URL, answer.Header.Get("Juno-Head"))}
+			"INDEX/HASH", redact.URL(s.URL), answer.Header.Get("Juno-Head"))}
 	}
 	r.head = juno.Index(number)
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
@@ -150,12 +151,16 @@ func (r *reading) waiting() bool {
 	return bytes.IndexByte(bytes.TrimLeft(there, "\n"), '\n') > 0
 }
 
-// refusal describes an answer that is none.
-func refusal(what string, answer *http.Response) error {
+// refusal describes an unsuccessful response from address, whose secrets the response may quote.
+func refusal(what, address string, answer *http.Response) error {
 	text, _ := io.ReadAll(io.LimitReader(answer.Body, refusalBytesMax))
-	says := strings.TrimSpace(string(text))
-	if to := answer.Header.Get("Location"); to != "" {
-		says += " (it points to " + to + ", which is not followed)"
+	says := redact.Text(strings.TrimSpace(string(text)), address)
+	if to, err := answer.Location(); err == nil {
+		// The body of a redirect usually repeats its target.
+		says = "it points to " + redact.URL(to.String()) + ", which is not followed"
 	}
-	return fmt.Errorf("%s: %s: %.300s", what, answer.Status, juno.Clean(says))
+	return &laterError{
+		fmt.Errorf("%s: %s: %.300s", what, answer.Status, juno.Clean(says)),
+		retryAfter(answer.Header),
+	}
 }

@@ -3,22 +3,27 @@ package feed
 import (
 	"bytes"
 	"context"
-	"crypto/hmac"
-	"crypto/sha256"
-	"encoding/base64"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 	"time"
+
+	standardwebhooks "github.com/standard-webhooks/standard-webhooks/libraries/go"
+
+	"juno/internal/redact"
 )
 
-// Webhook sends messages by POST. A status of 200 to 299 confirms one.
+// Webhook sends messages by POST. A status of 200 to 299 confirms one, and 410 ends the feed.
 type Webhook struct {
 	URL string
-	// Secret, if not empty, signs messages as https://www.standardwebhooks.com has it.
+	// Secret, if not empty, signs messages as https://www.standardwebhooks.com has it. Its
+	// bytes are the key. One of the form "whsec_" and base64 gives two signatures: by the decoded
+	// key, and by the bytes, which receivers written for release ddd072e check.
 	Secret []byte
+	// JSON makes a message one JSON value instead of a line per entry.
+	JSON bool
 	// Timeout is how long the receiver has for a message. Default: 30 seconds.
 	Timeout time.Duration
 	// Client may be nil. Redirections are not followed: entries go where they were meant to.
@@ -35,26 +40,31 @@ func (w *Webhook) Send(ctx context.Context, m *Message) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	body := bytes.NewReader(m.Lines)
-	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, io.NopCloser(body))
-	if err != nil {
-		return permanentError{err}
-	}
-	r.ContentLength = int64(len(m.Lines))
-	r.Header.Set("Content-Type", "application/x-ndjson")
-	r.Header.Set("Juno-Ledger", m.Ledger)
-	w.sign(r.Header, m, time.Now())
-	answer, err := w.client().Do(r)
+	payload, mediaType, err := m.body(w.JSON)
 	if err != nil {
 		return err
 	}
+	body := bytes.NewReader(payload)
+	r, err := http.NewRequestWithContext(ctx, http.MethodPost, w.URL, io.NopCloser(body))
+	if err != nil {
+		return permanentError{redact.Error(err)}
+	}
+	r.ContentLength = int64(len(payload))
+	r.Header.Set("Content-Type", mediaType)
+	r.Header.Set("Juno-Ledger", m.Ledger)
+	if err := w.sign(r.Header, m.ID(), payload, time.Now()); err != nil {
+		return permanentError{err}
+	}
+	answer, err := w.client().Do(r)
+	if err != nil {
+		return redact.Error(err)
+	}
 	defer answer.Body.Close()
+	if answer.StatusCode == http.StatusGone {
+		return permanentError{refusal("the receiver wants no more messages", w.URL, answer)}
+	}
 	if answer.StatusCode < 200 || answer.StatusCode > 299 {
-		after, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
-		return &laterError{
-			refusal("the receiver refuses", answer),
-			min(time.Duration(after), time.Hour/time.Second) * time.Second,
-		}
+		return refusal("the receiver refuses", w.URL, answer)
 	}
 	if body.Len() > 0 {
 		return errors.New("the receiver has confirmed what it had not read")
@@ -65,16 +75,38 @@ func (w *Webhook) Send(ctx context.Context, m *Message) error {
 }
 
 // sign sets the headers that name a message, and prove who sent it.
-func (w *Webhook) sign(h http.Header, m *Message, now time.Time) {
-	id, at := m.ID(), strconv.FormatInt(now.Unix(), 10)
-	h.Set("Webhook-Id", id)
-	h.Set("Webhook-Timestamp", at)
+func (w *Webhook) sign(h http.Header, id string, payload []byte, now time.Time) error {
+	h.Set(standardwebhooks.HeaderWebhookID, id)
+	h.Set(standardwebhooks.HeaderWebhookTimestamp, strconv.FormatInt(now.Unix(), 10))
 	if len(w.Secret) == 0 {
-		return
+		return nil
 	}
-	mac := hmac.New(sha256.New, w.Secret)
-	fmt.Fprintf(mac, "%s.%s.%s", id, at, m.Lines)
-	h.Set("Webhook-Signature", "v1,"+base64.StdEncoding.EncodeToString(mac.Sum(nil)))
+	raw, err := standardwebhooks.NewWebhookRaw(w.Secret)
+	if err != nil {
+		return err
+	}
+	signatures, err := raw.Sign(id, now, payload)
+	if decoded, _ := standardSigner(w.Secret); decoded != nil && err == nil { // Open has warned
+		var signature string
+		signature, err = decoded.Sign(id, now, payload)
+		signatures += " " + signature
+	}
+	h.Set(standardwebhooks.HeaderWebhookSignature, signatures)
+	return err
+}
+
+// standardSigner returns the signer for a secret that begins with "whsec_", and nil for others.
+func standardSigner(secret []byte) (*standardwebhooks.Webhook, error) {
+	key, ok := strings.CutPrefix(strings.TrimSpace(string(secret)), "whsec_")
+	if !ok {
+		return nil, nil
+	}
+	signer, err := standardwebhooks.NewWebhook(key + strings.Repeat("=", -len(key)&3))
+	if err != nil {
+		return nil, errors.New("the secret begins with whsec_ but the rest is not base64: its " +
+			"text is used as the key, which Standard Webhooks libraries will reject")
+	}
+	return signer, nil
 }
 
 func (w *Webhook) client() *http.Client {

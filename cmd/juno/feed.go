@@ -29,7 +29,9 @@ message has one or more of them, each a line of JSON as /v1/entries has it. The 
 that remembers where to go on; a message that is sent again has the same id and bytes as before.
 
 A webhook confirms a message with a status of 200 to 299. In NATS a stream has to take the subject.
-What fails is tried again, with pauses of up to a minute, until SIGINT or SIGTERM.
+What fails is tried again, with pauses of up to a minute or as Retry-After says, until SIGINT or
+SIGTERM. Status 410 ends the feed. For a receiver that uses a Standard Webhooks library, pass its
+whsec_ secret in the --secret file, and --format json.
 `,
 	Args:  "[URL]",
 	Setup: setupFeed,
@@ -42,6 +44,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	far := set.String("connect", "", "read from the cluster of this client `directory`")
 	token := set.String("token", "", "`file` with the token for the gateway")
 	secret := set.String("secret", "", "`file` with the secret that signs messages to a webhook")
+	format := set.String("format", "ndjson", "`format` of a message: ndjson or json")
 	from := set.Uint64("from", 1, "`index` to begin with, if there is no cursor yet")
 	set.StringVar(&access.Credentials, "creds", "", "`file` with the credentials for NATS")
 	set.StringVar(&o.Cursor, "cursor", "", "`file` that remembers where to go on")
@@ -50,6 +53,9 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || o.Cursor == "" || (len(words) == 1) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")
+		}
+		if access.JSON = *format == "json"; !access.JSON && *format != "ndjson" {
+			return cli.Usagef("--format %.40q: want ndjson or json", *format)
 		}
 		o.Warn = func(text string) { fmt.Fprintf(c.Err, "warning: %s\n", juno.Clean(text)) }
 		o.From = juno.Index(*from)
@@ -60,7 +66,9 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		access.Secret = []byte(text)
+		if access.Secret = []byte(text); *secret != "" && text == "" {
+			o.Warn(*secret + " is empty: messages are not signed")
+		}
 		if o.To, err = feed.Open(*to, access, o.Warn); err != nil {
 			return err
 		}
@@ -69,6 +77,9 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 			return feedCluster(ctx, c, *far, o)
 		}
 		if !strings.Contains(words[0], "://") {
+			if strings.ContainsAny(words[0], "@?") { // it may contain a secret
+				return cli.Usagef("the gateway's URL must begin with http:// or https://")
+			}
 			return cli.Usagef("%.80q is no URL: juno gateway %[1]s serves a directory at one",
 				words[0])
 		}
