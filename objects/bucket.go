@@ -1,37 +1,39 @@
 package objects
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
 	"net/http"
-	"net/url"
 	"os"
 	"path"
 	"slices"
 	"strings"
+	"sync/atomic"
+	"time"
 
 	"github.com/minio/minio-go/v7"
 	"github.com/minio/minio-go/v7/pkg/credentials"
 	"golang.org/x/time/rate"
 )
 
-const (
-	// partBytes is how much of a file is sent in one request, and held in memory for it. Ten
-	// thousand parts make a file, so this allows 160 GB.
-	partBytes = 16 << 20
-	// endpointDefault is where buckets are, unless AWS_ENDPOINT_URL says otherwise.
-	endpointDefault = "https://s3.amazonaws.com"
-)
+// partBytes is how much of a file is sent in one request, and held in memory for it. Ten thousand
+// parts make a file, so this allows 160 GB.
+const partBytes = 16 << 20
 
 // bucket is a store behind the protocol of S3.
 type bucket struct {
 	client       *minio.Client
 	name, prefix string
 	pace         *rate.Limiter // of what is sent
+	credentials  *awsCredentials
+	watch        *watched
+	hasPath      bool          // the endpoint has one
+	pause        time.Duration // the first between two attempts
+	// unconditional is set once the server has said that it does not implement If-None-Match.
+	unconditional atomic.Bool
 }
 
 // openBucket reads "BUCKET/PREFIX". Endpoint, region and credentials come from the environment and
@@ -41,30 +43,36 @@ func openBucket(address string) (*bucket, error) {
 	if prefix = strings.Trim(prefix, "/"); name == "" || prefix != "" && !fs.ValidPath(prefix) {
 		return nil, fmt.Errorf("address %.80q: want s3://BUCKET/PREFIX", bucketScheme+address)
 	}
-	endpoint := cmp.Or(os.Getenv("AWS_ENDPOINT_URL_S3"), os.Getenv("AWS_ENDPOINT_URL"),
-		endpointDefault)
-	at, err := url.Parse(endpoint)
-	if err != nil || at.Host == "" || at.Scheme != "http" && at.Scheme != "https" {
-		return nil, fmt.Errorf("AWS_ENDPOINT_URL %.80q: want https://HOST", endpoint)
+	s, err := loadSettings(context.Background())
+	if err != nil {
+		return nil, fmt.Errorf("AWS settings: %w", err)
 	}
-	secure := at.Scheme == "https"
-	transport, err := minio.DefaultTransport(secure)
+	secure := s.endpoint.Scheme == "https"
+	base, err := minio.DefaultTransport(secure)
 	if err != nil {
 		return nil, err
 	}
-	pace := rate.NewLimiter(rate.Inf, paceBytes)
-	client, err := minio.New(at.Host, &minio.Options{
-		Secure: secure, Transport: &paced{transport, pace},
-		Region: cmp.Or(os.Getenv("AWS_REGION"), os.Getenv("AWS_DEFAULT_REGION")),
-		Creds: credentials.NewChainCredentials([]credentials.Provider{
-			&credentials.EnvAWS{}, &credentials.FileAWSCredentials{},
-			&credentials.IAM{Client: &http.Client{Transport: http.DefaultTransport}},
-		}),
+	if roots := s.roots(); secure && roots != nil {
+		base.TLSClientConfig.RootCAs = roots
+	}
+	b := &bucket{
+		name: name, prefix: prefix, pace: rate.NewLimiter(rate.Inf, paceBytes), pause: pauseMin,
+		credentials: &awsCredentials{source: s.Credentials}, watch: &watched{base, idleMax},
+	}
+	var transport http.RoundTripper = &paced{b.watch, b.pace}
+	// Some providers show their endpoint with the bucket appended; it is not named twice.
+	if at := strings.Trim(s.endpoint.Path, "/"); at != "" && at != name {
+		transport = &prefixed{transport, s.endpoint, b.credentials}
+		b.hasPath = true
+	}
+	b.client, err = minio.New(s.endpoint.Host, &minio.Options{
+		Secure: secure, Transport: transport, Region: s.region,
+		Creds: credentials.New(b.credentials),
 	})
 	if err != nil {
 		return nil, err
 	}
-	return &bucket{client: client, name: name, prefix: prefix, pace: pace}, nil
+	return b, nil
 }
 
 // String implements Store.
@@ -80,6 +88,10 @@ func (b *bucket) explain(name string, err error) error {
 		err = fs.ErrNotExist
 	} else if r.StatusCode == http.StatusPreconditionFailed {
 		err = fs.ErrExist
+	} else if why := b.credentials.whyAnonymous(); why != nil &&
+		(r.StatusCode == http.StatusForbidden || r.StatusCode == http.StatusUnauthorized) {
+		err = fmt.Errorf("%w (the request was anonymous: no AWS credentials are configured, and "+
+			"the machine has no role: %v)", err, why)
 	}
 	return fmt.Errorf("%s/%s: %w", b, name, err)
 }
@@ -103,6 +115,9 @@ func (b *bucket) put(
 	ctx context.Context, name string, from io.Reader, size int64, o minio.PutObjectOptions,
 ) error {
 	o.ContentType = "application/octet-stream"
+	o.SendContentMd5 = true // buckets with Object Lock require a checksum
+	// Signatures of chunks would depend on the request's signature, which prefixed replaces.
+	o.DisableContentSha256 = b.hasPath
 	_, err := b.client.PutObject(ctx, b.name, path.Join(b.prefix, name), from, size, o)
 	return b.explain(name, err)
 }
@@ -117,12 +132,8 @@ func (b *bucket) CreateNew(ctx context.Context, name string) (Writer, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &newObject{File: f, put: func(size int64) error {
-		// Buckets with object lock want a checksum.
-		o := minio.PutObjectOptions{DisableMultipart: true, SendContentMd5: true}
-		o.SetMatchETagExcept("*")
-		return b.put(ctx, name, f, size, o)
-	}}, nil
+	put := func(size int64) error { return b.putNew(ctx, name, f, size) }
+	return &newObject{File: f, put: put}, nil
 }
 
 // newObject keeps the bytes of an object until Commit.
@@ -135,9 +146,6 @@ type newObject struct {
 // Commit implements Writer.
 func (w *newObject) Commit() error {
 	size, err := w.Seek(0, io.SeekCurrent)
-	if err == nil {
-		_, err = w.Seek(0, io.SeekStart)
-	}
 	if err == nil {
 		err = w.put(size)
 	}
@@ -176,19 +184,13 @@ func (b *bucket) Open(ctx context.Context, name string, bytesMax int64) (Reader,
 	if err := checkName(name); err != nil {
 		return nil, err
 	}
-	object, err := b.client.GetObject(ctx, b.name, path.Join(b.prefix, name),
-		minio.GetObjectOptions{})
-	if err != nil {
-		return nil, b.explain(name, err)
-	}
-	defer object.Close()
 	copied, err := newCopy()
 	if err != nil {
 		return nil, err
 	}
 	r := &objectReader{copied}
-	size, err := io.Copy(copied, io.LimitReader(object, bytesMax+1))
-	if err = b.explain(name, err); err == nil {
+	size, err := b.download(ctx, name, copied, bytesMax)
+	if err == nil {
 		err = checkSize(name, size, bytesMax)
 	}
 	if err != nil {

@@ -8,14 +8,10 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
-	"net/http/httptest"
 	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
-
-	"github.com/johannesboyne/gofakes3"
-	"github.com/johannesboyne/gofakes3/backend/s3mem"
 
 	"juno/vfs"
 )
@@ -23,20 +19,7 @@ import (
 // stores returns a directory and a bucket.
 func stores(t *testing.T) map[string]Store {
 	t.Helper()
-	backend := s3mem.New()
-	for _, name := range []string{"books", "more"} {
-		if err := backend.CreateBucket(name); err != nil {
-			t.Fatal(err)
-		}
-	}
-	server := httptest.NewServer(gofakes3.New(backend).Server())
-	t.Cleanup(server.Close)
-	for name, value := range map[string]string{
-		"AWS_ENDPOINT_URL": server.URL, "AWS_ENDPOINT_URL_S3": "", "AWS_REGION": "us-east-1",
-		"AWS_ACCESS_KEY_ID": "reader", "AWS_SECRET_ACCESS_KEY": "secret",
-	} {
-		t.Setenv(name, value)
-	}
+	useServer(t, "books", "more")
 	all := map[string]Store{}
 	for _, address := range []string{"books", "s3://books", "s3://more/2026/q1/"} {
 		s, err := Open(address, vfs.NewMem())
@@ -197,14 +180,7 @@ func (s *trouble) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 
 // What fails for a moment is tried again, and what arrives is what was sent.
 func TestTrouble(t *testing.T) {
-	stores(t)
-	backend := s3mem.New()
-	if err := backend.CreateBucket("books"); err != nil {
-		t.Fatal(err)
-	}
-	server := httptest.NewServer(&trouble{behind: gofakes3.New(backend).Server()})
-	defer server.Close()
-	t.Setenv("AWS_ENDPOINT_URL", server.URL)
+	t.Setenv("AWS_ENDPOINT_URL", serve(t, &trouble{behind: useServer(t, "books")}))
 	s, err := Open("s3://books", vfs.NewMem())
 	if err != nil {
 		t.Fatal(err)

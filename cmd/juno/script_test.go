@@ -17,13 +17,16 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno/embedded"
+	"juno/internal/awstest"
 )
 
 // TestMain makes the test binary be juno, too: scripts and tests start it as a process.
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){
-		"juno": main, "juno-payer": payer, "juno-crash": crash,
-	})
+	programs := map[string]func(){"juno": main, "juno-payer": payer, "juno-crash": crash}
+	if programs[filepath.Base(os.Args[0])] == nil { // the programs inherit the test's environment
+		awstest.Isolate()
+	}
+	testscript.Main(m, programs)
 }
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
@@ -32,6 +35,7 @@ func TestScripts(t *testing.T) {
 		Dir:                 filepath.Join("testdata", "script"),
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {
+			e.Vars = append(e.Vars, awstest.Environment()...)
 			e.Setenv("HOME", e.WorkDir)
 			e.Setenv("TMPDIR", e.WorkDir)
 			samples, err := filepath.Abs("../../internal/bookfile/testdata/samples")

@@ -1,0 +1,168 @@
+package objects
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net/url"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	awshttp "github.com/aws/aws-sdk-go-v2/aws/transport/http"
+	"github.com/aws/aws-sdk-go-v2/config"
+	"github.com/aws/aws-sdk-go-v2/credentials/ec2rolecreds"
+	"github.com/aws/smithy-go/logging"
+	"github.com/minio/minio-go/v7/pkg/credentials"
+
+	"juno/internal/redact"
+)
+
+const (
+	// endpointDefault is where buckets are, unless the settings name an endpoint. The client
+	// replaces it with the host of the bucket's region.
+	endpointDefault = "https://s3.amazonaws.com"
+	// regionDefault is where a role is assumed if the settings name no region.
+	regionDefault = "us-east-1"
+	// credentialsTimeout bounds one attempt to obtain credentials.
+	credentialsTimeout = time.Minute
+	// anonymousFor is how long requests stay unsigned before the machine's role is looked up again.
+	anonymousFor = time.Minute
+)
+
+// settings is what AWS's environment variables and shared files say about S3.
+type settings struct {
+	aws.Config
+	endpoint *url.URL
+	region   string // empty: the server is asked for the bucket's region
+}
+
+// loadSettings reads the settings with AWS's own loader. It sends no request.
+func loadSettings(ctx context.Context) (s settings, err error) {
+	env, err := config.NewEnvConfig()
+	if err != nil {
+		return s, err
+	}
+	quiet := config.WithLogger(logging.Nop{})
+	if s.Config, err = config.LoadDefaultConfig(ctx, quiet); err != nil {
+		return s, err
+	}
+	if s.region = s.Region; s.region == "" {
+		s.Config, err = config.LoadDefaultConfig(ctx, quiet, config.WithRegion(regionDefault))
+		if err != nil {
+			return s, err
+		}
+	}
+	endpoint, fromEnv := configuredEndpoint(ctx, &s.Config, env)
+	// A profile's region need not be this bucket's. Amazon names the right one within its main
+	// partition, and a server that the environment describes fully has no relation to the profile.
+	if env.Region == "" && (endpoint == "" && inMainPartition(s.region) ||
+		fromEnv && env.Credentials.HasKeys()) {
+		s.region = ""
+	}
+	s.endpoint, err = url.Parse(cmp.Or(endpoint, endpointDefault))
+	if err != nil || s.endpoint.Host == "" ||
+		s.endpoint.Scheme != "http" && s.endpoint.Scheme != "https" {
+		return s, fmt.Errorf("AWS_ENDPOINT_URL or endpoint_url is %s: want https://HOST[/PATH]",
+			redact.URL(endpoint))
+	}
+	return s, nil
+}
+
+// configuredEndpoint applies AWS's order of precedence: the environment before the profile, and in
+// each the endpoint of S3 before that of all services.
+func configuredEndpoint(
+	ctx context.Context, c *aws.Config, env config.EnvConfig,
+) (endpoint string, fromEnv bool) {
+	if ignore, _, _ := config.GetIgnoreConfiguredEndpoints(ctx, c.ConfigSources); ignore {
+		return "", false
+	}
+	endpoint, _, _ = env.GetServiceBaseEndpoint(ctx, "S3") // these getters never fail
+	if endpoint = cmp.Or(endpoint, env.BaseEndpoint); endpoint != "" {
+		return endpoint, true
+	}
+	for _, source := range c.ConfigSources {
+		if profile, ok := source.(config.SharedConfig); ok {
+			endpoint, _, _ = profile.GetServiceBaseEndpoint(ctx, "S3")
+		}
+	}
+	return cmp.Or(endpoint, aws.ToString(c.BaseEndpoint)), false
+}
+
+// inMainPartition reports whether endpointDefault knows the buckets of a region.
+func inMainPartition(region string) bool {
+	return !strings.HasPrefix(region, "cn-") && !strings.HasPrefix(region, "eusc-") &&
+		!strings.Contains(region, "-gov-") && !strings.Contains(region, "-iso")
+}
+
+// roots returns the certificates of AWS_CA_BUNDLE or ca_bundle, or nil.
+func (s *settings) roots() *x509.CertPool {
+	if c, ok := s.HTTPClient.(*awshttp.BuildableClient); ok {
+		return c.GetTransport().TLSClientConfig.RootCAs
+	}
+	return nil
+}
+
+// awsCredentials gives the credentials of AWS's loader to the S3 client. A configured source that
+// fails is an error. Requests are anonymous only if no source is configured and the loader's last
+// resort, the machine's role, has never given any.
+type awsCredentials struct {
+	source aws.CredentialsProvider // caches and renews them
+
+	mu      sync.Mutex
+	signed  bool      // source has given credentials before
+	missing error     // why requests are anonymous
+	until   time.Time // when to look again
+}
+
+// RetrieveWithCredContext implements credentials.Provider.
+func (c *awsCredentials) RetrieveWithCredContext(
+	call *credentials.CredContext,
+) (credentials.Value, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	anonymous := credentials.Value{SignerType: credentials.SignatureAnonymous}
+	if time.Now().Before(c.until) {
+		return anonymous, nil
+	}
+	ctx := context.Background()
+	if call != nil && call.Context != nil {
+		ctx = call.Context
+	}
+	ctx, cancel := context.WithTimeout(ctx, credentialsTimeout)
+	defer cancel()
+	got, err := c.source.Retrieve(ctx)
+	switch {
+	case err == nil:
+		c.signed, c.missing = true, nil
+		return credentials.Value{
+			AccessKeyID: got.AccessKeyID, SecretAccessKey: got.SecretAccessKey,
+			SessionToken: got.SessionToken, SignerType: credentials.SignatureV4,
+		}, nil
+	case !c.signed && ctx.Err() == nil &&
+		aws.IsCredentialsProvider(c.source, (*ec2rolecreds.Provider)(nil)):
+		c.missing, c.until = err, time.Now().Add(anonymousFor)
+		return anonymous, nil
+	case strings.Contains(err.Error(), "parse failed of process output"): // it quotes the secrets
+		err = errors.New("the output of credential_process is not valid JSON")
+	}
+	return credentials.Value{}, fmt.Errorf("AWS credentials: %w", redact.Error(err))
+}
+
+// Retrieve implements credentials.Provider.
+func (c *awsCredentials) Retrieve() (credentials.Value, error) {
+	return c.RetrieveWithCredContext(nil)
+}
+
+// IsExpired implements credentials.Provider. The source decides when to renew.
+func (*awsCredentials) IsExpired() bool { return true }
+
+// whyAnonymous returns why requests are unsigned, or nil if they are signed.
+func (c *awsCredentials) whyAnonymous() error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.missing
+}

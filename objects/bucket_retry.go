@@ -1,0 +1,135 @@
+package objects
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"net/http"
+	"os"
+	"path"
+	"time"
+
+	"github.com/cenkalti/backoff/v5"
+	"github.com/minio/minio-go/v7"
+)
+
+// The client retries a request that gets no response or a transient error. This file handles what
+// it does not: a response that breaks off, and the outcomes of conditional writes.
+
+const (
+	// triesMax is how many attempts in a row may fail without progress, as in the client.
+	triesMax = 10
+	// pauseMin is the first pause between two attempts; pauses grow to ten times as much.
+	pauseMin = 100 * time.Millisecond
+)
+
+// retry repeats do while it says so, with exponential backoff.
+func (b *bucket) retry(ctx context.Context, do func() (again bool, err error)) error {
+	schedule := backoff.NewExponentialBackOff()
+	schedule.InitialInterval, schedule.MaxInterval = b.pause, 10*b.pause
+	_, err := backoff.Retry(ctx, func() (none struct{}, err error) {
+		again, err := do()
+		if !again {
+			err = backoff.Permanent(err)
+		}
+		return none, err
+	}, backoff.WithBackOff(schedule), backoff.WithMaxElapsedTime(0))
+	return err
+}
+
+// putNew uploads an object unless the name is taken. If the server does not implement
+// If-None-Match, it looks first and then writes, which leaves a window for another writer.
+func (b *bucket) putNew(ctx context.Context, name string, from io.ReaderAt, size int64) error {
+	tries := 0
+	return b.retry(ctx, func() (bool, error) {
+		o := minio.PutObjectOptions{DisableMultipart: true}
+		conditional := !b.unconditional.Load()
+		if conditional {
+			o.SetMatchETagExcept("*")
+		} else if err := b.absent(ctx, name); err != nil {
+			return false, err
+		}
+		err := b.put(ctx, name, io.NewSectionReader(from, 0, size), size, o)
+		var r minio.ErrorResponse
+		errors.As(err, &r)
+		unknown := r.StatusCode == http.StatusNotImplemented || r.Code == "NotImplemented"
+		if conditional && unknown {
+			b.unconditional.Store(true)
+			return true, err
+		}
+		tries++
+		return r.StatusCode == http.StatusConflict && tries < triesMax, err
+	})
+}
+
+// absent returns nil only if the server says that it has no such object.
+func (b *bucket) absent(ctx context.Context, name string) error {
+	_, err := b.client.StatObject(ctx, b.name, path.Join(b.prefix, name), minio.StatObjectOptions{})
+	if err == nil {
+		return b.explain(name, fs.ErrExist)
+	}
+	if err = b.explain(name, err); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}
+
+// download is the state of one object's transfer to a file.
+type download struct {
+	to       *os.File
+	bytesMax int64
+	size     int64  // bytes in the file
+	etag     string // of the version that they belong to
+}
+
+// download copies an object, or bytesMax+1 bytes of it, to a file and returns their number.
+func (b *bucket) download(
+	ctx context.Context, name string, to *os.File, bytesMax int64,
+) (int64, error) {
+	d := download{to: to, bytesMax: bytesMax}
+	tries, furthest := 0, int64(0)
+	err := b.retry(ctx, func() (bool, error) {
+		again, err := d.resume(ctx, b, name)
+		if tries++; d.size > furthest {
+			tries, furthest = 0, d.size
+		}
+		return again && tries < triesMax, err
+	})
+	return d.size, b.explain(name, err)
+}
+
+// resume requests the rest of the object. Bytes of two versions are never joined: it starts over if
+// the object was replaced, or if the server ignores the range.
+func (d *download) resume(ctx context.Context, b *bucket, name string) (again bool, err error) {
+	var o minio.GetObjectOptions
+	resuming := d.size > 0 && d.etag != ""
+	if resuming {
+		if err := errors.Join(o.SetRange(d.size, 0), o.SetMatchETag(d.etag)); err != nil {
+			return false, err
+		}
+	}
+	from, info, header, err := minio.Core{Client: b.client}.GetObject(ctx, b.name,
+		path.Join(b.prefix, name), o)
+	if err == nil {
+		defer from.Close()
+	} else if status := minio.ToErrorResponse(err).StatusCode; !resuming ||
+		status != http.StatusPreconditionFailed &&
+			status != http.StatusRequestedRangeNotSatisfiable {
+		return false, err
+	}
+	start := int64(0)
+	_, _ = fmt.Sscanf(header.Get("Content-Range"), "bytes %d-", &start) // none: the whole object
+	if err != nil || start != 0 && (start != d.size || info.ETag != d.etag) {
+		d.etag = ""
+		return true, errors.New("the object changed while it was read")
+	}
+	d.size, d.etag = start, info.ETag
+	if err := d.to.Truncate(start); err != nil {
+		return false, err
+	}
+	n, err := io.Copy(io.NewOffsetWriter(d.to, start), io.LimitReader(from, d.bytesMax-start+1))
+	d.size += n
+	return err != nil && !errors.As(err, new(*fs.PathError)), err // a full disk is final
+}

@@ -1,0 +1,110 @@
+package objects
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/url"
+	"strings"
+	"time"
+
+	"github.com/minio/minio-go/v7/pkg/signer"
+)
+
+const (
+	// idleMax is how long a request may go without a byte sent or received.
+	idleMax = time.Minute
+	// pageBytesMax is far above a page of a listing: 1,000 escaped names of 1,024 bytes.
+	pageBytesMax = 16 << 20
+)
+
+var errStalled = errors.New("the connection has stalled")
+
+// watched ends requests that make no progress.
+type watched struct {
+	http.RoundTripper
+	idle time.Duration
+}
+
+// RoundTrip implements http.RoundTripper.
+func (w *watched) RoundTrip(r *http.Request) (*http.Response, error) {
+	ctx, cancel := context.WithCancelCause(r.Context())
+	timer := time.AfterFunc(w.idle, func() { cancel(fmt.Errorf("%w for %s", errStalled, w.idle)) })
+	end := func() { timer.Stop(); cancel(nil) }
+	cause := func(err error) error {
+		if err != nil && err != io.EOF && errors.Is(context.Cause(ctx), errStalled) {
+			return context.Cause(ctx) // HTTP/2 only says that it was cancelled
+		}
+		return err
+	}
+	if r = r.Clone(ctx); r.Body != nil && r.Body != http.NoBody {
+		sent := r.Body
+		r.Body = body{close: sent.Close, read: func(to []byte) (int, error) {
+			timer.Stop() // waiting for the rate limit is no stall
+			defer timer.Reset(w.idle)
+			return sent.Read(to)
+		}}
+	}
+	answer, err := w.RoundTripper.RoundTrip(r)
+	if err != nil {
+		defer end()
+		return nil, cause(err)
+	}
+	received := answer.Body
+	answer.Body = body{
+		close: func() error { defer end(); return received.Close() },
+		read: func(to []byte) (int, error) {
+			timer.Reset(w.idle)
+			defer timer.Stop()
+			n, err := received.Read(to)
+			return n, cause(err)
+		},
+	}
+	if r.URL.Query().Has("list-type") {
+		// The client retries a request that fails here, but not one whose body fails later.
+		defer answer.Body.Close()
+		page, err := io.ReadAll(http.MaxBytesReader(nil, answer.Body, pageBytesMax))
+		if err != nil {
+			return nil, err
+		}
+		answer.Body = io.NopCloser(bytes.NewReader(page))
+	}
+	return answer, nil
+}
+
+// body is an io.ReadCloser made of two functions.
+type body struct {
+	read  func([]byte) (int, error)
+	close func() error
+}
+
+func (b body) Read(to []byte) (int, error) { return b.read(to) }
+func (b body) Close() error                { return b.close() }
+
+// prefixed puts the path of an endpoint, which the client does not support, before that of every
+// request. The signature covers the path, so it signs again.
+type prefixed struct {
+	http.RoundTripper
+	endpoint    *url.URL
+	credentials *awsCredentials
+}
+
+// RoundTrip implements http.RoundTripper.
+func (p *prefixed) RoundTrip(r *http.Request) (*http.Response, error) {
+	r = r.Clone(r.Context())
+	r.URL.RawPath = strings.TrimRight(p.endpoint.EscapedPath(), "/") + r.URL.EscapedPath()
+	r.URL.Path = strings.TrimRight(p.endpoint.Path, "/") + r.URL.Path
+	// … Credential=KEY/DATE/REGION/s3/aws4_request, …
+	if scope, _, signed := strings.Cut(r.Header.Get("Authorization"), "/s3/aws4_request"); signed {
+		c, err := p.credentials.Retrieve()
+		if err != nil {
+			return nil, err
+		}
+		region := scope[strings.LastIndexByte(scope, '/')+1:]
+		r = signer.SignV4(*r, c.AccessKeyID, c.SecretAccessKey, c.SessionToken, region)
+	}
+	return p.RoundTripper.RoundTrip(r)
+}

@@ -1,0 +1,117 @@
+package objects
+
+import (
+	"flag"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"os"
+	"os/exec"
+	"testing"
+	"time"
+
+	"github.com/johannesboyne/gofakes3"
+	"github.com/johannesboyne/gofakes3/backend/s3mem"
+	"github.com/minio/minio-go/v7"
+
+	"juno/internal/awstest"
+)
+
+var services = flag.Bool("services", false, "use the MinIO server in PATH (make test-services)")
+
+// realServer is the address of MinIO, with -services.
+var realServer *url.URL
+
+func TestMain(m *testing.M) {
+	flag.Parse()
+	awstest.Isolate()
+	if *services {
+		stop, err := startMinIO()
+		if err != nil {
+			fmt.Fprintln(os.Stderr, "MinIO (see .ci/setup services):", err)
+			os.Exit(1)
+		}
+		defer stop()
+	}
+	m.Run()
+}
+
+// startMinIO runs a server on loopback that contacts no other host.
+func startMinIO() (stop func(), err error) {
+	free, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		return nil, err
+	}
+	realServer = &url.URL{Scheme: "http", Host: free.Addr().String()}
+	_ = free.Close()
+	dir, err := os.MkdirTemp("", "juno-minio-*")
+	if err != nil {
+		return nil, err
+	}
+	server := exec.Command("minio", "server", "--quiet", "--address", realServer.Host, dir+"/data")
+	server.Stderr = os.Stderr
+	server.Env = append(awstest.Environment(), "HOME="+dir, "PATH="+os.Getenv("PATH"),
+		"MINIO_ROOT_USER="+awstest.AccessKey, "MINIO_ROOT_PASSWORD="+awstest.SecretKey,
+		"MINIO_UPDATE=off", "MINIO_BROWSER=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_CI_CD=on")
+	if err := server.Start(); err != nil {
+		_ = os.Remove(dir)
+		return nil, err
+	}
+	stop = func() { _, _, _ = server.Process.Kill(), server.Wait(), os.RemoveAll(dir) }
+	poll := time.Tick(20 * time.Millisecond)
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); <-poll {
+		if answer, err := http.Get(realServer.String() + "/minio/health/cluster"); err == nil {
+			if answer.Body.Close(); answer.StatusCode == http.StatusOK {
+				return stop, nil
+			}
+		}
+	}
+	stop()
+	return nil, fmt.Errorf("%s does not become ready", realServer)
+}
+
+// serve runs a handler on loopback until the test ends, and returns its URL.
+func serve(t *testing.T, h http.Handler) string {
+	s := httptest.NewServer(h)
+	t.Cleanup(s.Close)
+	return s.URL
+}
+
+// useServer points the environment at a server with these empty buckets: MinIO with -services,
+// otherwise one in memory. It returns a handler that passes requests to that server.
+func useServer(t *testing.T, buckets ...string) http.Handler {
+	t.Helper()
+	var h http.Handler
+	if *services {
+		h = httputil.NewSingleHostReverseProxy(realServer)
+		t.Setenv("AWS_ENDPOINT_URL", realServer.String())
+	} else {
+		h = gofakes3.New(s3mem.New()).Server()
+		t.Setenv("AWS_ENDPOINT_URL", serve(t, h))
+	}
+	for _, name := range buckets {
+		client := mustOpen(t, name).client
+		if *services { // that of the test before
+			_ = client.RemoveBucketWithOptions(t.Context(), name,
+				minio.RemoveBucketOptions{ForceDelete: true})
+		}
+		if err := client.MakeBucket(t.Context(), name, minio.MakeBucketOptions{}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return h
+}
+
+// mustOpen opens a bucket that pauses only briefly between attempts.
+func mustOpen(t *testing.T, address string) *bucket {
+	t.Helper()
+	b, err := openBucket(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.pause = time.Microsecond
+	return b
+}
