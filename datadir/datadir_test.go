@@ -317,11 +317,15 @@ func TestSettings(t *testing.T) {
 		t.Errorf("addresses are %v", s.Addresses)
 	}
 	const key = "w.example+a6e0d5b3+BAzXb5Tx"
-	for _, bad := range []string{key, key + " http://w.example", "x y z", "x http://w.example"} {
+	for _, bad := range []string{
+		key, key + " http://w.example", "x y z", "x http://SECRET@w.example",
+		"http://w.example/SECRET x",
+	} {
 		_, err := d.Settings(func(name string) (string, bool) {
 			return bad, name == "JUNO_WITNESSES"
 		})
-		if err == nil || !strings.Contains(err.Error(), "JUNO_WITNESSES") {
+		if err == nil || !strings.Contains(err.Error(), "JUNO_WITNESSES") ||
+			strings.Contains(err.Error(), "SECRET") {
 			t.Errorf("witnesses %q: %v", bad, err)
 		}
 	}

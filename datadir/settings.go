@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/redact"
 	"juno/verify"
 	"juno/vfs"
 )
@@ -197,7 +198,9 @@ func (s *Settings) set(name, value string) (err error) {
 			err = errors.New("want a name, as juno")
 		}
 	case "witnesses":
-		s.Witnesses, err = parseWitnesses(value)
+		if s.Witnesses, err = parseWitnesses(value); err != nil {
+			return fmt.Errorf("%s: %w", name, err) // its URLs may contain secrets
+		}
 	default:
 		return fmt.Errorf("no setting %.80q; there are: %s", name, strings.Join(settingNames, ", "))
 	}
@@ -244,11 +247,11 @@ func parseWitnesses(text string) ([]Witness, error) {
 		if len(words) == 0 {
 			continue
 		}
-		if len(words) != 2 {
+		if len(words) != 2 || strings.Contains(words[0], "://") && !isNoteKey(words[0]) {
 			return nil, errors.New("want KEY URL, KEY URL, …; a witness's operator says both")
 		}
 		key, err := verify.ParseNoteKey(words[0])
-		if err == nil && key.Kind() != verify.NoteByWitness {
+		if err == nil && key.Kind() == verify.NoteByLog {
 			err = fmt.Errorf("%s is the key of a log, want that of a witness", key.Name())
 		}
 		if err != nil {
@@ -256,7 +259,8 @@ func parseWitnesses(text string) ([]Witness, error) {
 		}
 		at, err := url.Parse(words[1])
 		if err != nil || at.Scheme != "http" && at.Scheme != "https" || at.Host == "" {
-			return nil, fmt.Errorf("%s: want http://HOST:PORT or https://HOST", words[1])
+			return nil, fmt.Errorf("%s: want http://HOST:PORT or https://HOST",
+				redact.URL(words[1]))
 		}
 		all = append(all, Witness{key, words[1]})
 	}
@@ -268,6 +272,11 @@ func parseWitnesses(text string) ([]Witness, error) {
 		return nil, nil
 	}
 	return all, w.Check()
+}
+
+func isNoteKey(text string) bool {
+	_, err := verify.ParseNoteKey(text)
+	return err == nil
 }
 
 // parseAddresses reads a list such as "node1=10.0.0.1:7101, node2=10.0.0.2:7101".

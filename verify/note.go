@@ -27,6 +27,8 @@ const (
 	NoteByLog NoteKind = 1
 	// NoteByWitness is a cosignature: Ed25519 over a time and the text.
 	NoteByWitness NoteKind = 4
+	// NoteByWitnessMLDSA is a cosignature with ML-DSA-44, over a time and the head of the tree.
+	NoteByWitnessMLDSA NoteKind = 6
 )
 
 // NoteKey is a public key that signs notes under a name. Its text has three parts: the name, a hash
@@ -34,7 +36,7 @@ const (
 type NoteKey struct {
 	name   string
 	kind   NoteKind
-	public juno.PublicKey
+	public string // its bytes
 }
 
 var _ note.Verifier = (*NoteKey)(nil)
@@ -42,21 +44,28 @@ var _ note.Verifier = (*NoteKey)(nil)
 // noteNameBytesMax bounds names of keys and of logs.
 const noteNameBytesMax = 255
 
-// NewNoteKey returns a key of a name. The name has no space and no plus sign.
+// NewNoteKey returns an Ed25519 key of a name. The name has no space and no plus sign.
 func NewNoteKey(name string, kind NoteKind, public juno.PublicKey) (*NoteKey, error) {
-	switch {
-	case name == "" || len(name) > noteNameBytesMax || !utf8.ValidString(name) ||
-		strings.Contains(name, "+") || strings.ContainsFunc(name, isHidden):
-		return nil, fmt.Errorf("%.80q: want the name of a key, such as notary.example/juno: at "+
-			"most %d bytes, no space and no plus sign", name, noteNameBytesMax)
-	case kind != NoteByLog && kind != NoteByWitness:
+	if err := checkNoteName(name); err != nil {
+		return nil, err
+	}
+	if kind != NoteByLog && kind != NoteByWitness {
 		return nil, fmt.Errorf("key of %s: signatures of type %d; this program knows those of "+
 			"Ed25519, 1 for logs and 4 for witnesses", name, kind)
 	}
 	if err := public.Check(); err != nil {
 		return nil, fmt.Errorf("key of %s: %w", name, err)
 	}
-	return &NoteKey{name: name, kind: kind, public: public}, nil
+	return &NoteKey{name: name, kind: kind, public: string(public[:])}, nil
+}
+
+func checkNoteName(name string) error {
+	if name == "" || len(name) > noteNameBytesMax || !utf8.ValidString(name) ||
+		strings.Contains(name, "+") || strings.ContainsFunc(name, isHidden) {
+		return fmt.Errorf("%.80q: want the name of a key, such as notary.example/juno: at "+
+			"most %d bytes, no space and no plus sign", name, noteNameBytesMax)
+	}
+	return nil
 }
 
 // isHidden reports whether a character of a name would not be seen, or end the name.
@@ -70,11 +79,16 @@ func ParseNoteKey(text string) (*NoteKey, error) {
 	if !found || err != nil || len(b) == 0 {
 		return nil, fmt.Errorf("%.80q: want a key such as notary.example+5ad3c7f2+BO…", text)
 	}
-	if len(b) != 1+juno.PublicKeyBytes {
-		return nil, fmt.Errorf("key of %.80q: type %d with %d bytes; this program knows keys of "+
-			"Ed25519, types 1 and 4", name, b[0], len(b)-1)
+	var k *NoteKey
+	switch kind := NoteKind(b[0]); {
+	case kind == NoteByWitnessMLDSA:
+		k, err = NewMLDSANoteKey(name, b[1:])
+	case len(b) == 1+juno.PublicKeyBytes:
+		k, err = NewNoteKey(name, kind, juno.PublicKey(b[1:]))
+	default:
+		err = fmt.Errorf("key of %.80q: type %d with %d bytes; this program knows keys of "+
+			"Ed25519, types 1 and 4, and of ML-DSA-44, type 6", name, b[0], len(b)-1)
 	}
-	k, err := NewNoteKey(name, NoteKind(b[0]), juno.PublicKey(b[1:]))
 	if err == nil && k.String() != text {
 		err = fmt.Errorf("key of %s: its hash is %08x, not %.80q: a part of the key is missing or "+
 			"changed", name, k.KeyHash(), hash)
@@ -91,7 +105,7 @@ func (k *NoteKey) String() string {
 		base64.StdEncoding.EncodeToString(k.bytes()))
 }
 
-func (k *NoteKey) bytes() []byte { return append([]byte{byte(k.kind)}, k.public[:]...) }
+func (k *NoteKey) bytes() []byte { return append([]byte{byte(k.kind)}, k.public...) }
 
 // Name implements note.Verifier.
 func (k *NoteKey) Name() string { return k.name }
@@ -107,15 +121,21 @@ func (k *NoteKey) KeyHash() uint32 {
 
 // Verify implements note.Verifier.
 func (k *NoteKey) Verify(text, signature []byte) bool {
-	if k.kind == NoteByWitness {
+	if k.kind != NoteByLog {
 		at, rest, ok := cosignedAt(signature)
-		if !ok {
+		message, err := k.Cosigned(string(text), at)
+		if !ok || err != nil {
 			return false
 		}
-		text, signature = CosignedBytes(string(text), at), rest
+		text, signature = message, rest
 	}
+	if k.kind == NoteByWitnessMLDSA {
+		return k.verifyMLDSA(text, signature)
+	}
+	var public juno.PublicKey
+	copy(public[:], k.public)
 	return len(signature) == juno.SignatureBytes &&
-		juno.VerifySignature(k.public, text, juno.Signature(signature))
+		juno.VerifySignature(public, text, juno.Signature(signature))
 }
 
 // cosignedAtMax is the last second of the year 9999: no later one can be written down.
@@ -123,7 +143,7 @@ const cosignedAtMax = 253402300799
 
 // cosignedAt takes the time off a cosignature, in seconds since 1970.
 func cosignedAt(signature []byte) (at uint64, rest []byte, ok bool) {
-	if len(signature) != 8+juno.SignatureBytes {
+	if len(signature) < 8 {
 		return 0, nil, false
 	}
 	at = binary.BigEndian.Uint64(signature)
@@ -261,7 +281,7 @@ func checkSignatureLines(signed string) error {
 
 func (c *Checkpoint) add(k *NoteKey, signature string) {
 	at := uint64(0)
-	if b, err := base64.StdEncoding.DecodeString(signature); err == nil && k.kind == NoteByWitness {
+	if b, err := base64.StdEncoding.DecodeString(signature); err == nil && k.kind != NoteByLog {
 		at = binary.BigEndian.Uint64(b[4:])
 	}
 	c.By, c.Times = append(c.By, k), append(c.Times, at)

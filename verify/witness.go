@@ -26,7 +26,7 @@ func (w *Witnesses) Check() error {
 			len(w.Keys))
 	}
 	for i, k := range w.Keys {
-		if k.kind != NoteByWitness {
+		if k.kind != NoteByWitness && k.kind != NoteByWitnessMLDSA {
 			return fmt.Errorf("%s is the key of a log, want that of a witness", k.name)
 		}
 		for _, other := range w.Keys[:i] {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/redact"
 	"juno/verify"
 	"juno/vfs"
 )
@@ -110,10 +111,16 @@ func (l *Ledger) Ask(
 	group.Wait()
 	next := kept{signed: q.signed, size: size, by: make(map[string]bool)}
 	for i, line := range lines {
-		if line != "" {
-			next.signed += line
-			next.by[places[i].Key.Name()] = true
+		if line == "" {
+			continue
 		}
+		// A checkpoint that is too long could not be read again.
+		if _, err := verify.OpenCheckpoint([]byte(next.signed + line)); err != nil {
+			answers[i].Size, answers[i].Err = 0, fmt.Errorf("too many witnesses: %w", err)
+			continue
+		}
+		next.signed += line
+		next.by[places[i].Key.Name()] = true
 	}
 	if len(next.by) > 0 {
 		err = l.keep(next)
@@ -189,12 +196,12 @@ func (q *question) post(ctx context.Context, p Place, old juno.Index) (line stri
 	post, err := http.NewRequestWithContext(ctx, http.MethodPost, address,
 		strings.NewReader(r.String()))
 	if err != nil {
-		return "", err
+		return "", redact.Error(err)
 	}
 	post.Header.Set("Content-Type", "text/plain; charset=utf-8")
 	answer, err := client.Do(post)
 	if err != nil {
-		return "", err
+		return "", redact.Error(err)
 	}
 	defer answer.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(answer.Body, answerBytesMax+1))
@@ -203,6 +210,9 @@ func (q *question) post(ctx context.Context, p Place, old juno.Index) (line stri
 	}
 	if len(body) > answerBytesMax {
 		return "", fmt.Errorf("an answer of more than %d bytes", answerBytesMax)
+	}
+	if answer.StatusCode != http.StatusOK && answer.StatusCode != http.StatusConflict {
+		body = []byte(redact.Text(string(body), p.URL)) // it may quote the request
 	}
 	return q.read(p.Key, answer.StatusCode, string(body))
 }

@@ -17,8 +17,8 @@
 // # Formats
 //
 // Protocol and formats are those of transparency logs, so that witnesses and tools of others can be
-// used: signed-note, tlog-checkpoint, tlog-cosignature with Ed25519, and tlog-witness, all of
-// c2sp.org. The origin of a ledger is "juno/" and its hash.
+// used: signed-note, tlog-checkpoint, tlog-cosignature with Ed25519 or ML-DSA-44, and
+// tlog-witness, all of c2sp.org. The origin of a ledger is "juno/" and its hash.
 //
 // # Guarantees
 //

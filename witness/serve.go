@@ -1,11 +1,13 @@
 package witness
 
 import (
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
 	"log/slog"
 	"net/http"
+	"regexp"
 	"strings"
 
 	"juno"
@@ -18,9 +20,9 @@ const sizeType = "text/x.tlog.size"
 // requestBytesMax bounds a request: a proof and a checkpoint with its signatures.
 const requestBytesMax = 128 << 10
 
-// Handler serves a witness over HTTP, as c2sp.org/tlog-witness has it. Besides there are its key at
-// /, and at /checkpoint/ORIGIN the head of a log that was cosigned last, for whoever wants to
-// compare. What it cosigns and refuses is written to log.
+// Handler serves a witness over HTTP, as c2sp.org/tlog-witness has it: /add-checkpoint for logs,
+// and /ORIGINHASH/checkpoint for monitors. The latter is also at /checkpoint/ORIGIN, and the
+// witness's key is at /. What it cosigns and refuses is written to log.
 func (w *Witness) Handler(log *slog.Logger) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("POST /add-checkpoint", func(out http.ResponseWriter, r *http.Request) {
@@ -41,19 +43,33 @@ func (w *Witness) Handler(log *slog.Logger) http.Handler {
 		fmt.Fprintln(out, w.name)
 	})
 	mux.HandleFunc("GET /checkpoint/{origin...}", func(out http.ResponseWriter, r *http.Request) {
-		signed, err := w.Head(r.PathValue("origin"))
-		if err == nil && signed == "" {
-			http.Error(out, "nothing was cosigned of that log", http.StatusNotFound)
+		w.serveHead(out, log, originHash(r.PathValue("origin")))
+	})
+	// ServeMux refuses this route as a pattern: it would overlap with the one above.
+	return http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
+		match := monitorRoute.FindStringSubmatch(r.URL.Path)
+		if match == nil || r.Method != http.MethodGet && r.Method != http.MethodHead {
+			mux.ServeHTTP(out, r)
 			return
 		}
-		if err != nil {
-			refuse(out, log, err)
-			return
-		}
+		hash, _ := hex.DecodeString(match[1]) // the pattern admits nothing else
+		w.serveHead(out, log, juno.Hash(hash))
+	})
+}
+
+var monitorRoute = regexp.MustCompile(`^/([0-9a-f]{64})/checkpoint$`)
+
+// serveHead answers with the checkpoint of a log that was cosigned last.
+func (w *Witness) serveHead(out http.ResponseWriter, log *slog.Logger, origin juno.Hash) {
+	switch signed, err := w.signedHead(origin); {
+	case err != nil:
+		refuse(out, log, err)
+	case signed == "":
+		http.Error(out, "nothing was cosigned of that log", http.StatusNotFound)
+	default:
 		out.Header().Set("Content-Type", "text/plain; charset=utf-8")
 		_, _ = io.WriteString(out, signed)
-	})
-	return mux
+	}
 }
 
 // about adds to a log what a checkpoint says; it may be nil. A text with the signature of a log is
@@ -70,10 +86,7 @@ func about(log *slog.Logger, c *verify.Checkpoint) *slog.Logger {
 func refuse(out http.ResponseWriter, log *slog.Logger, err error) {
 	text := juno.Clean(err.Error())
 	var conflict *ConflictError
-	if errors.As(err, &conflict) {
-		if conflict.Err != nil {
-			log.Error(text, "event", "two_histories")
-		}
+	if errors.As(err, &conflict) && conflict.Err == nil {
 		out.Header().Set("Content-Type", sizeType)
 		out.WriteHeader(http.StatusConflict)
 		fmt.Fprintf(out, "%d\n", conflict.Size)
@@ -88,6 +101,7 @@ func refuse(out http.ResponseWriter, log *slog.Logger, err error) {
 		{ErrRequest, http.StatusBadRequest, "refused"},
 		{ErrLog, http.StatusNotFound, "refused"},
 		{ErrSigner, http.StatusForbidden, "refused"},
+		{ErrTwoHistories, http.StatusUnprocessableEntity, "two_histories"},
 		{ErrProof, http.StatusUnprocessableEntity, "not_continued"},
 	} {
 		if errors.Is(err, s.err) {

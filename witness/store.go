@@ -1,6 +1,7 @@
 package witness
 
 import (
+	"crypto/sha256"
 	"encoding/base64"
 	"encoding/hex"
 	"errors"
@@ -36,7 +37,7 @@ type Witness struct {
 	fsys vfs.FS
 	dir  string
 	lock io.Closer
-	key  juno.PrivateKey
+	sign signFunc
 	name *verify.NoteKey
 	now  func() juno.Millis
 
@@ -45,10 +46,16 @@ type Witness struct {
 	done   chan struct{}
 }
 
-// Create makes the directory of a witness with a key of its own, and returns that.
+// Create makes the directory of a witness with an Ed25519 key of its own, and returns that.
 func Create(fsys vfs.FS, dir, name string, seed [juno.SeedBytes]byte) (*verify.NoteKey, error) {
-	secret := juno.NewPrivateKey(seed)
-	key, err := verify.NewNoteKey(name, verify.NoteByWitness, secret.Public())
+	return CreateOfKind(fsys, dir, name, verify.NoteByWitness, seed)
+}
+
+// CreateOfKind is Create for a key of the kind verify.NoteByWitness or verify.NoteByWitnessMLDSA.
+func CreateOfKind(
+	fsys vfs.FS, dir, name string, kind verify.NoteKind, seed [juno.SeedBytes]byte,
+) (*verify.NoteKey, error) {
+	_, key, err := newSigner(name, kind, seed)
 	if err != nil {
 		return nil, err
 	}
@@ -60,7 +67,7 @@ func Create(fsys vfs.FS, dir, name string, seed [juno.SeedBytes]byte) (*verify.N
 		return nil, err
 	}
 	text := fmt.Sprintf("%s%s+%08x+%s\n", keyPrefix, name, key.KeyHash(),
-		base64.StdEncoding.EncodeToString(append([]byte{byte(verify.NoteByWitness)}, seed[:]...)))
+		base64.StdEncoding.EncodeToString(append([]byte{byte(kind)}, seed[:]...)))
 	return key, vfs.WriteFile(fsys, file, []byte(text))
 }
 
@@ -77,33 +84,32 @@ func ReadKey(fsys vfs.FS, dir string) (*verify.NoteKey, error) {
 }
 
 // readKey never puts what it read into an error: it is a secret.
-func readKey(fsys vfs.FS, dir string) (juno.PrivateKey, *verify.NoteKey, error) {
+func readKey(fsys vfs.FS, dir string) (signFunc, *verify.NoteKey, error) {
 	file := filepath.Join(dir, keyName)
 	b, err := vfs.ReadFile(fsys, file, fileMax)
 	if err != nil {
-		return juno.PrivateKey{}, nil, fmt.Errorf("key of a witness: %w", err)
+		return nil, nil, fmt.Errorf("key of a witness: %w", err)
 	}
 	damaged := fmt.Errorf("%s: this is not the key of a witness", file)
 	text, ok := strings.CutPrefix(strings.TrimSuffix(string(b), "\n"), keyPrefix)
 	parts := strings.SplitN(text, "+", 3)
 	if !ok || len(parts) != 3 {
-		return juno.PrivateKey{}, nil, damaged
+		return nil, nil, damaged
 	}
 	seed, err := base64.StdEncoding.Strict().DecodeString(parts[2])
-	if err != nil || len(seed) != 1+juno.SeedBytes || seed[0] != byte(verify.NoteByWitness) {
-		return juno.PrivateKey{}, nil, damaged
+	if err != nil || len(seed) != 1+juno.SeedBytes {
+		return nil, nil, damaged
 	}
-	secret := juno.NewPrivateKey([juno.SeedBytes]byte(seed[1:]))
-	key, err := verify.NewNoteKey(parts[0], verify.NoteByWitness, secret.Public())
+	sign, key, err := newSigner(parts[0], verify.NoteKind(seed[0]), [juno.SeedBytes]byte(seed[1:]))
 	if err != nil || fmt.Sprintf("%08x", key.KeyHash()) != parts[1] {
-		return juno.PrivateKey{}, nil, damaged
+		return nil, nil, damaged
 	}
-	return secret, key, nil
+	return sign, key, nil
 }
 
 // Open opens a witness, which nobody else may have open: two would cosign two histories.
 func Open(fsys vfs.FS, dir string, now func() juno.Millis) (*Witness, error) {
-	secret, key, err := readKey(fsys, dir)
+	sign, key, err := readKey(fsys, dir)
 	if err != nil {
 		return nil, err
 	}
@@ -117,7 +123,7 @@ func Open(fsys vfs.FS, dir string, now func() juno.Millis) (*Witness, error) {
 		return nil, errors.Join(err, lock.Close())
 	}
 	return &Witness{
-		fsys: fsys, dir: dir, lock: lock, key: secret, name: key, now: now,
+		fsys: fsys, dir: dir, lock: lock, sign: sign, name: key, now: now,
 		done: make(chan struct{}),
 	}, nil
 }
@@ -191,33 +197,37 @@ func (w *Witness) keysOf(origin string) ([]*verify.NoteKey, error) {
 	return readLogs(w.fsys, w.dir, origin+"+")
 }
 
-func (w *Witness) headPath(origin string) string {
-	sum := juno.CommandID([]byte(origin))
-	return filepath.Join(w.dir, headsName, hex.EncodeToString(sum[:]))
+// originHash names a log in the monitors' route and in the directory heads.
+func originHash(origin string) juno.Hash { return sha256.Sum256([]byte(origin)) }
+
+func (w *Witness) headPath(log juno.Hash) string {
+	return filepath.Join(w.dir, headsName, hex.EncodeToString(log[:]))
 }
 
 // Head returns the checkpoint of a log that was cosigned last, with the signatures; "" if none was.
 // A damaged one is an error for ever: to begin anew would be to forget.
-func (w *Witness) Head(origin string) (string, error) {
+func (w *Witness) Head(origin string) (string, error) { return w.signedHead(originHash(origin)) }
+
+func (w *Witness) signedHead(log juno.Hash) (string, error) {
 	w.mu.Lock() // what is shown is on the disk
 	defer w.mu.Unlock()
-	signed, _, err := w.head(origin)
+	signed, _, err := w.head(log)
 	return signed, err
 }
 
-func (w *Witness) head(origin string) (signed string, head verify.TreeHead, err error) {
-	file := w.headPath(origin)
+func (w *Witness) head(log juno.Hash) (signed string, head verify.TreeHead, err error) {
+	file := w.headPath(log)
 	b, err := vfs.ReadFile(w.fsys, file, fileMax)
 	if errors.Is(err, fs.ErrNotExist) {
-		return "", verify.TreeHead{Origin: origin, Root: juno.MerkleRoot(nil)}, nil
+		return "", verify.TreeHead{Root: sha256.Sum256(nil)}, nil // the empty tree of RFC 6962
 	}
 	if err != nil {
 		return "", head, err
 	}
 	c, err := verify.OpenCheckpoint(b, w.name)
-	if err != nil || c.Origin != origin || len(c.By) != 1 { // rule: witness-head
-		return "", head, fmt.Errorf("%s: want a checkpoint of %s with this witness's own "+
-			"signature; put it back from a copy that is not older: %w", file, juno.Clean(origin),
+	if err != nil || originHash(c.Origin) != log || len(c.By) != 1 { // rule: witness-head
+		return "", head, fmt.Errorf("%s: want a checkpoint of this log with this witness's own "+
+			"signature; put it back from a copy that is not older: %w", file,
 			errors.Join(ErrHead, err))
 	}
 	return string(b), c.TreeHead, nil

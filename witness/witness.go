@@ -106,13 +106,16 @@ func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error
 	if err := w.continues(&r, c); err != nil {
 		return "", c, err
 	}
-	line = w.cosign(c.Text)
+	if line, err = w.cosign(c.Text); err != nil {
+		return "", c, err
+	}
 	signed := c.Text + "\n" + strings.Join(c.Lines, "") + line
 	// With one more signature it may be too long to be read again, and then it would be for ever.
 	if _, err := verify.OpenCheckpoint([]byte(signed), w.name); err != nil { // rule: witness-long
 		return "", c, fmt.Errorf("%w: with this witness's signature: %w", ErrRequest, err)
 	}
-	if err := vfs.WriteFile(w.fsys, w.headPath(c.Origin), []byte(signed)); err != nil {
+	err = vfs.WriteFile(w.fsys, w.headPath(originHash(c.Origin)), []byte(signed))
+	if err != nil {
 		w.failed = fmt.Errorf("the witness cannot keep what it cosigns, and stops: %w", err)
 		close(w.done)
 		return "", c, w.failed
@@ -122,7 +125,7 @@ func (w *Witness) Add(body string) (line string, c *verify.Checkpoint, err error
 
 // continues wants a checkpoint to continue the one that was cosigned last.
 func (w *Witness) continues(r *request, c *verify.Checkpoint) error {
-	_, last, err := w.head(c.Origin)
+	_, last, err := w.head(originHash(c.Origin))
 	if err != nil {
 		return err
 	}
@@ -173,8 +176,12 @@ func (w *Witness) open(signed string) (*verify.Checkpoint, error) {
 }
 
 // cosign returns the line with the witness's signature over a checkpoint.
-func (w *Witness) cosign(text string) string {
+func (w *Witness) cosign(text string) (string, error) {
 	at := uint64(w.now()) / 1000
-	s := w.key.Sign(verify.CosignedBytes(text, at))
-	return w.name.SignatureLine(append(binary.BigEndian.AppendUint64(nil, at), s[:]...))
+	message, err := w.name.Cosigned(text, at)
+	if err != nil {
+		return "", err
+	}
+	signature, err := w.sign(message)
+	return w.name.SignatureLine(append(binary.BigEndian.AppendUint64(nil, at), signature...)), err
 }

@@ -255,7 +255,7 @@ func TestWitnessKeepsBeforeItAnswers(t *testing.T) {
 			if errOpen != nil {
 				t.Fatal(errOpen)
 			}
-			_, head, errHead := after.head(verify.OriginOf(w.id))
+			_, head, errHead := after.head(originHash(verify.OriginOf(w.id)))
 			if errHead != nil || head.Size != 7 && (line != "" || head.Size != 4) {
 				t.Fatalf("operation %d, seed %d: %d entries, %v; it answered %q", n, seed,
 					head.Size, errHead, line)
@@ -316,7 +316,7 @@ func TestHandler(t *testing.T) {
 		{"wrong signature", strings.Replace((&request{old: 8, proof: proof, signed: good}).String(),
 			"\n12\n", "\n13\n", 1), 403, ""},
 		{"another old size", (&request{old: 7, signed: good}).String(), 409, "8\n"},
-		{"two heads", (&request{old: 8, signed: w.sign("node", other)}).String(), 409, "8\n"},
+		{"two heads", (&request{old: 8, signed: w.sign("node", other)}).String(), 422, ""},
 		{"no proof", (&request{old: 8, signed: good}).String(), 422, ""},
 		{"good", (&request{old: 8, proof: proof, signed: good}).String(), 200, "— w1.example "},
 		{"the same again", (&request{old: 12, signed: good}).String(), 200, "— w1.example "},
@@ -345,7 +345,7 @@ func TestDamagedHead(t *testing.T) {
 	w, c := newTown(t, 1), chainOf("", 20, 0)
 	l := w.ledger(c)
 	w.ask(l, 8)
-	head := w.opened[0].headPath(verify.OriginOf(w.id))
+	head := w.opened[0].headPath(originHash(verify.OriginOf(w.id)))
 	if err := vfs.FlipBit(w.disks[0], head, 8*90); err != nil {
 		t.Fatal(err)
 	}

@@ -67,15 +67,22 @@ juno gateway and juno server do so by themselves.
 
 func setupWitnessInit(set *flag.FlagSet) cli.Action {
 	name := set.String("name", "", "what it signs as: a `name` such as notary.example/juno")
+	algorithm := set.String("algorithm", "ed25519", "signature `algorithm`: ed25519 or ml-dsa-44")
 	return func(_ context.Context, c cli.Console, words []string) error {
 		if *name == "" {
 			return cli.Usagef("want --name: what the witness signs as")
+		}
+		kind, known := map[string]verify.NoteKind{
+			"ed25519": verify.NoteByWitness, "ml-dsa-44": verify.NoteByWitnessMLDSA,
+		}[*algorithm]
+		if !known {
+			return cli.Usagef("--algorithm %.40q: want ed25519 or ml-dsa-44", *algorithm)
 		}
 		var seed [juno.SeedBytes]byte
 		if _, err := rand.Read(seed[:]); err != nil {
 			return err
 		}
-		key, err := witness.Create(vfs.OS{}, words[0], *name, seed)
+		key, err := witness.CreateOfKind(vfs.OS{}, words[0], *name, kind, seed)
 		if err != nil {
 			return err
 		}
