@@ -41,6 +41,13 @@
 // The keys that encrypt are drawn for each connection and forgotten with it, so whoever steals a
 // node's key later cannot read what was recorded.
 //
+// # Difference from RFC 26
+//
+// The cookie is 96 random bytes, which the client must return, instead of the server's sealed
+// transient key. A client cannot tell the two apart. Sealing lets a server forget a handshake until
+// the client answers; this one has a TCP connection for it anyway, and would hold the cookie's key
+// in the same memory. Package wire bounds how many handshakes are open, and for how long.
+//
 // # Non-goals
 //
 // There are no other mechanisms than CURVE, no other sockets, and no messages of several parts.

@@ -121,18 +121,6 @@ const (
 // refusedReason is the status of the authentication (ZeroMQ RFC 27) for a key that is not admitted.
 const refusedReason = "400"
 
-// metadata returns what each end says of its socket. Nobody looks at it but libzmq.
-func metadata(socketType string) []byte {
-	var b []byte
-	for _, property := range [][2]string{{"Socket-Type", socketType}, {"Identity", ""}} {
-		b = append(b, byte(len(property[0])))
-		b = append(b, property[0]...)
-		b = binary.BigEndian.AppendUint32(b, uint32(len(property[1])))
-		b = append(b, property[1]...)
-	}
-	return b
-}
-
 // nonce is a prefix of 16 bytes with a number, or of 8 bytes with a random part.
 type nonce = [24]byte
 
@@ -142,6 +130,8 @@ func numbered(prefix string, n []byte) (all nonce) {
 }
 
 func number(n uint64) []byte { return binary.BigEndian.AppendUint64(nil, n) }
+
+func allZero(b []byte) bool { return bytes.Count(b, []byte{0}) == len(b) }
 
 // random returns n random bytes.
 func random(n int) []byte {
@@ -223,10 +213,14 @@ func (h *handshaker) Accept(
 	if err != nil {
 		return nil, curveKey{}, err
 	}
-	_, _, ok := openNumbered(hello[2+paddingBytes+keyBytes:], "CurveZMQHELLO---", &shared)
+	plain, first, ok := openNumbered(hello[2+paddingBytes+keyBytes:], "CurveZMQHELLO---", &shared)
 	if !ok || hello[0] != 1 || hello[1] != 0 {
 		return nil, curveKey{}, errBox
 	}
+	if !allZero(hello[2:][:paddingBytes]) || !allZero(plain) {
+		return nil, curveKey{}, &stream.FrameError{Problem: "a HELLO that is not filled with zeros"}
+	}
+	c.received = first
 	ours, err := newPair()
 	if err != nil {
 		return nil, curveKey{}, err
@@ -245,7 +239,7 @@ func (h *handshaker) Accept(
 		reason := append([]byte{byte(len(refusedReason))}, refusedReason...)
 		return nil, curveKey{}, errors.Join(err, c.writeCommand(commandError, reason))
 	}
-	ready := c.sealNext(nil, metadata("ROUTER"), "CurveZMQREADY---", &c.shared)
+	ready := c.sealNext(nil, metadata(router), "CurveZMQREADY---", &c.shared)
 	return c, proof, c.writeCommand(commandReady, ready)
 }
 
@@ -275,8 +269,11 @@ func (c *channel) readInitiate(
 	if !ok || !bytes.Equal(inner, append(theirs[:len(theirs):len(theirs)], h.public[:]...)) {
 		return curveKey{}, errBox
 	}
+	if n <= c.received {
+		return curveKey{}, &stream.FrameError{Problem: "an INITIATE whose nonce does not rise"}
+	}
 	c.received = n
-	return proof, nil
+	return proof, checkMetadata(plain[keyBytes+vouchBytes:], router)
 }
 
 // Connect implements stream.Handshaker.
@@ -324,8 +321,11 @@ func (h *handshaker) Connect(
 	if err != nil {
 		return nil, err
 	}
-	if _, c.received, ok = openNumbered(ready, "CurveZMQREADY---", &c.shared); !ok {
+	if plain, c.received, ok = openNumbered(ready, "CurveZMQREADY---", &c.shared); !ok {
 		return nil, wrongKey(errBox)
+	}
+	if err := checkMetadata(plain, dealer); err != nil {
+		return nil, err
 	}
 	return c, nil
 }
@@ -341,7 +341,7 @@ func (h *handshaker) initiate(
 	n := random(longNonce)
 	plain := append(h.public[:len(h.public):len(h.public)], n...)
 	plain = seal(plain, append(ours.public[:], server[:]...), numbered("VOUCH---", n), &shared)
-	plain = append(plain, metadata("DEALER")...)
+	plain = append(plain, metadata(dealer)...)
 	return c.sealNext(cookie, plain, "CurveZMQINITIATE", &c.shared), nil
 }
 

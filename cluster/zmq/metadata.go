@@ -1,0 +1,57 @@
+package zmq
+
+import (
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno/cluster/stream"
+)
+
+// The socket types of the two ends, and those that each may talk to (ZeroMQ RFC 37).
+const (
+	dealer = "DEALER"
+	router = "ROUTER"
+)
+
+var peerTypes = map[string][]string{
+	dealer: {"REP", dealer, router},
+	router: {"REQ", dealer, router},
+}
+
+// metadata returns what an end says of its socket.
+func metadata(socketType string) []byte {
+	var b []byte
+	for _, property := range [][2]string{{"Socket-Type", socketType}, {"Identity", ""}} {
+		b = append(b, byte(len(property[0])))
+		b = append(b, property[0]...)
+		b = binary.BigEndian.AppendUint32(b, uint32(len(property[1])))
+		b = append(b, property[1]...)
+	}
+	return b
+}
+
+// checkMetadata parses the peer's properties. Its Socket-Type is optional, but must suit ours.
+func checkMetadata(b []byte, ours string) error {
+	malformed := &stream.FrameError{Problem: "malformed metadata in the handshake"}
+	for len(b) > 0 {
+		nameEnd := 1 + int(b[0])
+		if b[0] == 0 || len(b) < nameEnd+4 {
+			return malformed
+		}
+		name, rest := string(b[1:nameEnd]), b[nameEnd+4:]
+		size := binary.BigEndian.Uint32(b[nameEnd:])
+		if uint64(size) > uint64(len(rest)) {
+			return malformed
+		}
+		value := string(rest[:size])
+		if strings.EqualFold(name, "Socket-Type") && !slices.Contains(peerTypes[ours], value) {
+			return &stream.FrameError{
+				Problem: fmt.Sprintf("a %.20q socket, which cannot talk to a %s", value, ours),
+			}
+		}
+		b = rest[size:]
+	}
+	return nil
+}
