@@ -58,7 +58,7 @@ RECEIPTS ?= 2000
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
-.PHONY: help build install build-engines demo test test-clients test-engines compat check fmt fmt-check vet lint race \
+.PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients
 
@@ -101,6 +101,14 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	cd $(@D) && npm ci --no-audit --no-fund
 	@touch $@
 
+# Where .ci/setup installs the programs that Debian does not have.
+test-services: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
+test-services: ## test against MinIO and NATS on loopback, and render the Helm chart
+	@.ci/setup services
+	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 ./objects -services
+	go test -count=1 -run 'TestNATS' ./feed
+	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 -run 'TestHelm' ./cmd/juno -helm
+
 # With -mod=mod a module that Juno gets new need not be written down there, too.
 test-engines: setup ## test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults
 	go -C engines/cometbft vet -mod=mod ./...
@@ -112,7 +120,7 @@ compat: setup-cc ## test against the releases: data, Go API, and their programs 
 	@.ci/setup python
 	go test -count=1 ./internal/compat -releases
 
-check: fmt-check vet lint test test-clients test-engines compat packages race fuzz peers ## everything CI runs, about ten minutes on two cores
+check: fmt-check vet lint test test-clients test-services test-engines compat packages race fuzz peers ## everything CI runs, about ten minutes on two cores
 
 picture: setup-clients ## make the README's picture of the pages anew
 	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png

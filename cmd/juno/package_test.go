@@ -75,7 +75,7 @@ func TestPackage(t *testing.T) {
 		return
 	}
 	units := filepath.Join(root, "usr/lib/systemd/system")
-	for _, unit := range []string{"juno@", "juno-gateway@", "juno-witness@"} {
+	for _, unit := range []string{"juno@", "juno-gateway@", "juno-witness@", "juno-archive@"} {
 		text, err := os.ReadFile(filepath.Join(units, unit+".service"))
 		if err != nil {
 			t.Fatal(err)

@@ -18,6 +18,8 @@ securityContext:
   runAsNonRoot: true
   runAsUser: 7180
   fsGroup: 7180
+  # Otherwise every mount makes the key files readable by the group.
+  fsGroupChangePolicy: OnRootMismatch
   seccompProfile: { type: RuntimeDefault }
 automountServiceAccountToken: false
 terminationGracePeriodSeconds: 90

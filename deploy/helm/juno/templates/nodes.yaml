@@ -25,6 +25,8 @@ metadata:
 spec:
   serviceName: {{ $name }}
   replicas: 1
+  # A disruption budget does not limit rolling updates: all nodes would restart together.
+  updateStrategy: { type: OnDelete }
   selector: { matchLabels: { juno/node: {{ $name }} } }
   template:
     metadata:

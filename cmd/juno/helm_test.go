@@ -1,0 +1,46 @@
+package main
+
+import (
+	"flag"
+	"os/exec"
+	"strings"
+	"testing"
+)
+
+var withHelm = flag.Bool("helm", false, "render the chart with helm (make test-services)")
+
+// TestHelm: an upgrade restarts no node by itself, and a restart leaves key files private. Helm
+// only renders the chart; it contacts no cluster.
+func TestHelm(t *testing.T) {
+	if !*withHelm {
+		t.Skip("make test-services runs it")
+	}
+	helm := func(args ...string) string {
+		command := exec.Command("helm", append(args, "../../deploy/helm/juno", "--set=nodes=7")...)
+		command.Env = []string{"HOME=" + t.TempDir()}
+		out, err := command.CombinedOutput()
+		if err != nil {
+			t.Fatalf("helm %s: %v\n%s", args[0], err, out)
+		}
+		return string(out)
+	}
+	helm("lint", "--strict")
+	nodes := 0
+	for object := range strings.SplitSeq(helm("template", "--is-upgrade", "town"), "\n---\n") {
+		if !strings.Contains(object, "\nkind: StatefulSet\n") {
+			continue
+		}
+		nodes++
+		for _, want := range []string{
+			"\n  updateStrategy: { type: OnDelete }\n",
+			"\n        fsGroupChangePolicy: OnRootMismatch\n",
+		} {
+			if !strings.Contains(object, want) {
+				t.Errorf("no %q in\n%s", want, object)
+			}
+		}
+	}
+	if nodes != 7 {
+		t.Errorf("%d StatefulSets, want 7", nodes)
+	}
+}
