@@ -39,9 +39,9 @@ type ImportOptions struct {
 	// Known is an entry that the export must hold, or begin after; zero for none. See
 	// files.Options.
 	Known juno.Pos
-	// Keys, if not empty, is a ledger's directory whose keys come along. With the node's key among
-	// them the new ledger goes on where the export ends: then the old one must never be written to
-	// again, or the two histories part. Without it the new ledger is for reading.
+	// Keys, if not empty, is a ledger's directory whose keys and settings come along. With the
+	// node's key the new ledger goes on where the export ends: then the old one must never be
+	// written to again, or the two histories part. Without it the new ledger is for reading.
 	Keys string
 	// StateBytesMax bounds the state in the export, as files.Options.StateBytesMax does.
 	StateBytesMax int64
@@ -299,7 +299,7 @@ func (i *importer) finish() error {
 	return nil
 }
 
-// takeKeys copies the keys of another directory of the same ledger.
+// takeKeys copies the keys and settings of another directory of the same ledger.
 func (i *importer) takeKeys() error {
 	if i.keys == "" {
 		return nil
@@ -311,6 +311,9 @@ func (i *importer) takeKeys() error {
 	if from.Genesis.ID() != i.info.Cluster {
 		return fmt.Errorf("%s holds ledger %s, the carrier %s", i.keys, from.Genesis.ID().Short(),
 			i.info.Cluster.Short())
+	}
+	if err := i.dir.CopySettings(from); err != nil {
+		return err
 	}
 	i.info.CanWrite, err = i.dir.CopyKeys(from)
 	return err

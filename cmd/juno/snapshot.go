@@ -118,7 +118,8 @@ func importFlags(
 	ledger := set.String("ledger", "", "the `hash` of the ledger that it must be of")
 	known := set.String("known", "", knownUsage)
 	memory := memoryFlag(set)
-	keys := set.String("keys", "", "take the keys of this `directory`, to go on writing")
+	keys := set.String("keys", "",
+		"take keys and settings from this `directory`, to go on writing")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		pinned, err := parsePin(*ledger)
 		if err != nil {
