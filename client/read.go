@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"time"
+	"unicode/utf8"
 
 	"juno"
 	"juno/cluster/rpc"
@@ -148,7 +149,11 @@ func (r *Rows) Close() error {
 // entry q.At yet is waited for.
 func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
 	if len(q.Text) > rpc.QueryBytesMax {
-		return nil, fmt.Errorf("a query of %d bytes, at most %d", len(q.Text), rpc.QueryBytesMax)
+		text := fmt.Sprintf("a query of %d bytes, at most %d", len(q.Text), rpc.QueryBytesMax)
+		return nil, &juno.QueryError{Message: text, Offset: -1}
+	}
+	if !utf8.ValidString(q.Text) {
+		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
 	if err := juno.CheckArgs(q.Args); err != nil {
 		return nil, err
