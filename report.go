@@ -60,6 +60,23 @@ type NodeReport struct {
 	// Programs that know only versions up to 2 report neither.
 	Rules, RulesMax int
 
+	// Stalled says why writes do not complete at this node; empty: they do, or the program is of a
+	// release that does not report it. A halt is no stall.
+	Stalled string
+	// Voter says that the node's membership lists it as a voter. Voters and Quorum are the sizes of
+	// that membership and of its quorum; 0: not reported.
+	Voter          bool
+	Voters, Quorum int
+
+	// Witnesses is how many the settings name, and WitnessProblem why some did not cosign when they
+	// were last asked.
+	Witnesses      int
+	WitnessProblem string
+	// Cosigned and Archived are the newest entries that a witness has cosigned and that juno
+	// archive has stored. The ages are those of the last success; -1: there was none.
+	Cosigned, Archived                   Index
+	CosignedAgeMillis, ArchivedAgeMillis int64
+
 	Peers  []PeerReport  // at most reportPeersMax
 	Alarms []AlarmReport // oldest first
 }
@@ -190,6 +207,16 @@ func (r *NodeReport) fields() []reportField {
 		{"signatures checked", &r.Work.Verified},
 		{"rules version", &r.Rules},
 		{"rules version max", &r.RulesMax},
+		{"stalled", &r.Stalled},
+		{"voter", &r.Voter},
+		{"voters", &r.Voters},
+		{"quorum", &r.Quorum},
+		{"witnesses", &r.Witnesses},
+		{"witness problem", &r.WitnessProblem},
+		{"cosigned index", &r.Cosigned},
+		{"cosigned age ms", &r.CosignedAgeMillis},
+		{"archived index", &r.Archived},
+		{"archived age ms", &r.ArchivedAgeMillis},
 	}
 }
 
@@ -307,7 +334,7 @@ func (r *NodeReport) Facts() []Fact {
 // ReadNodeReport reads what Facts returned, on another machine and perhaps in another version.
 // Texts are made safe to show (Clean).
 func ReadNodeReport(facts []Fact) *NodeReport {
-	r := &NodeReport{DiskFreeBytes: -1}
+	r := &NodeReport{DiskFreeBytes: -1, CosignedAgeMillis: -1, ArchivedAgeMillis: -1}
 	own := byName(r.fields())
 	var element map[string]reportField // the newest one of a list
 	var newest string

@@ -92,6 +92,9 @@ func round(t *testing.T, seed uint64, p plan, b binaries, sum tally) {
 	w, err := found(filepath.Join(home, "books"), p, b)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err == nil {
+		err = w.addGateways()
+	}
+	if err == nil {
 		err = w.start()
 	}
 	if err != nil {
@@ -108,6 +111,9 @@ func round(t *testing.T, seed uint64, p plan, b binaries, sum tally) {
 	storm(ctx, t, x, l, seed, p)
 	if t.Failed() {
 		return
+	}
+	if err := x.checkMonitoring(ctx, seed); err != nil {
+		t.Errorf("monitoring: %v", err)
 	}
 	judge(ctx, t, x, l, seed, p)
 }

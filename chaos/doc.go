@@ -23,6 +23,9 @@
 // that explains what clients were told; honest nodes have one state; their directories verify; and
 // there is evidence against the liar. A node that goes on from a copy of its directory is noticed.
 //
+// Every round ends with an outage that no write survives. juno status, /readyz and the metric
+// juno_writable must report it, and must report health before it and after it.
+//
 // # What it does not do
 //
 // A seed draws the faults, not the scheduling of processes: a failure may not come again with its

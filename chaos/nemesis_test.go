@@ -161,6 +161,12 @@ func (x *nemesis) each(do func(a, b juno.NodeID, l *line)) {
 }
 
 func (x *nemesis) cut(ctx context.Context, long time.Duration, which func(a, b juno.NodeID) bool) {
+	defer x.hold(which)()
+	pause(ctx, long)
+}
+
+// hold cuts lines until the returned function is called.
+func (x *nemesis) hold(which func(a, b juno.NodeID) bool) (mend func()) {
 	var held []*line
 	x.each(func(a, b juno.NodeID, l *line) {
 		if which(a, b) {
@@ -168,9 +174,10 @@ func (x *nemesis) cut(ctx context.Context, long time.Duration, which func(a, b j
 			held = append(held, l)
 		}
 	})
-	pause(ctx, long)
-	for _, l := range held {
-		l.mend()
+	return func() {
+		for _, l := range held {
+			l.mend()
+		}
 	}
 }
 

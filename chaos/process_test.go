@@ -26,6 +26,7 @@ type node struct {
 	listen  string // behind the proxy
 	journal string // file that the processes' standard error goes to
 	binary  string
+	gateway string   // address of its HTTP port; empty: it has none
 	flags   []string // of the binary, before the directory
 	// descriptors is how many files and connections its processes may have open; 0: as many as the
 	// test.
@@ -49,6 +50,9 @@ func (n *node) start() error {
 	}
 	cmd := exec.Command(n.binary,
 		slices.Concat([]string{"server", "--listen", n.listen}, n.flags, []string{n.path})...)
+	if n.gateway != "" {
+		cmd.Args = append(cmd.Args, "--gateway", n.gateway)
+	}
 	if n.descriptors > 0 {
 		limited := fmt.Sprintf(`ulimit -n %d && exec "$0" "$@"`, n.descriptors)
 		cmd = exec.Command("sh", append([]string{"-c", limited}, cmd.Args...)...)

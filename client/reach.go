@@ -219,7 +219,9 @@ func (c *Client) askStatus(ctx context.Context, s *NodeStatus) error {
 	report, err := c.reportOf(ctx, l)
 	if err == nil {
 		s.Report, s.ClockError = *report, time.Since(asked)/2
-		s.ClockAhead = report.Clock.Time().Sub(asked.Add(s.ClockError))
+		if report.Clock != 0 { // release 5d3b088 reports no clock
+			s.ClockAhead = report.Clock.Time().Sub(asked.Add(s.ClockError))
+		}
 		return nil
 	}
 	c.mu.Lock()

@@ -149,7 +149,7 @@ func (n *Node) settled() bool {
 	}
 	final := n.pool.idle() && s.Committed.Index == s.Last.Index
 	if others {
-		nobody := !n.peers.reachable(n.cfg.ID, n.config, n.ticks)
+		nobody := !n.peers.reachable(&Status{Status: s}, n.ticks)
 		final = n.pool.idle() && (s.Role != consensus.Leader || nobody)
 	}
 	return final || n.ticks-n.stopping > stopTicksMax

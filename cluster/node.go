@@ -78,8 +78,8 @@ type Config struct {
 	// given, because it was drawn while the node ran. The loop waits for it.
 	FindKey func(juno.PublicKey) (juno.PrivateKey, bool)
 	// Denied, if not nil, is called with a client's command that was refused before it reached the
-	// log, because of its signature or its key. client is whose key it names, empty where nobody
-	// has it. It must return at once.
+	// log, because of its signature, its key or its request number. client is whose key it names,
+	// empty where nobody has it. It must return at once.
 	Denied func(client string, command []byte, reason error)
 	// Entered, if not nil, is called when another membership comes into force. It must return at
 	// once.
@@ -178,6 +178,7 @@ type loopState struct {
 	resigned bool
 
 	alarms     alarms
+	progress   progress
 	certified  juno.Index
 	quarantine string
 	transfer   transfer
@@ -382,6 +383,7 @@ func (n *Node) Submit(p *Proposal) (*Ticket, error) {
 	p.ticket.finished = func() {
 		n.commands.Add(-count)
 		n.bytes.Add(-size)
+		n.noteRefusedNumber(p)
 	}
 	n.submitting.RLock()
 	defer n.submitting.RUnlock()

@@ -43,6 +43,11 @@ type Status struct {
 	Work juno.WorkReport
 	// QueuedWrites and QueuedJobs count what waits for the disk and for execution.
 	QueuedWrites, QueuedJobs int
+	// Stalled says why writes do not complete at this node, whatever the cause; empty if they do.
+	// A halt is no stall.
+	Stalled string
+
+	progress progress
 }
 
 // PeerStatus is the state of another member, as known here.
@@ -99,6 +104,7 @@ type peer struct {
 	heard     uint64 // tick of the last vote
 	ever      bool
 	vote      juno.Vote
+	standing  standing
 	state     juno.Checkpoint
 	refusals  uint64
 	refusal   string
@@ -118,6 +124,7 @@ func (p *peers) get(id juno.NodeID) *peer {
 func (p *peers) voted(v *consensus.Vote, tick uint64) {
 	q := p.get(v.Node)
 	q.heard, q.ever, q.vote = tick, true, v.Vote
+	q.standing.note(&v.Vote, tick)
 }
 
 // signed notes the state that a member has signed.
@@ -166,16 +173,20 @@ func (p *peers) list(id juno.NodeID, config *juno.EpochConfig, now uint64) []Pee
 	return all
 }
 
-// reachable reports whether a quorum of voters, including this node, was heard lately.
-func (p *peers) reachable(id juno.NodeID, config *juno.EpochConfig, now uint64) bool {
+// reachable reports whether a quorum of voters was heard lately. The node counts only if it votes.
+func (p *peers) reachable(s *Status, now uint64) bool {
+	return p.quorum(s, s.votes(), func(q *peer) bool { return q.ever && now-q.heard <= reachTicks })
+}
+
+// quorum reports whether a quorum of voters counts; self says whether this node does.
+func (p *peers) quorum(s *Status, self bool, counts func(*peer) bool) bool {
 	n := 0
-	for _, m := range config.Voters {
-		q := p.all[m.ID]
-		if m.ID == id || q != nil && q.ever && now-q.heard <= reachTicks {
+	for _, m := range s.Config.Voters {
+		if q := p.all[m.ID]; m.ID == s.ID && self || m.ID != s.ID && q != nil && counts(q) {
 			n++
 		}
 	}
-	return n >= config.Quorum()
+	return n >= s.Config.Quorum()
 }
 
 // publish publishes the state of the core and the validator to other goroutines.
@@ -187,7 +198,8 @@ func (n *Node) publish() {
 	}
 	s.Observing = n.observing || s.Forgotten
 	old := n.status.Load()
-	s.Reachable = n.peers.reachable(n.cfg.ID, n.config, n.ticks)
+	s.Reachable = n.peers.reachable(&s, n.ticks)
+	n.observeProgress(&s)
 	if old != nil && n.transport != nil && n.ticks < n.listNext && old.Config == s.Config {
 		s.Peers = old.Peers // a list that is a little old will do
 	} else {
@@ -208,6 +220,7 @@ func (n *Node) Status() Status {
 	if since := n.writer.since.Load(); since != 0 {
 		s.DiskWait = time.Since(time.UnixMilli(since))
 	}
+	s.Stalled = s.progress.stall(time.Now(), s.DiskWait)
 	s.Fetched, s.Work = n.arrived.Load(), n.work.report()
 	s.QueuedWrites, s.QueuedJobs = n.writes.len(), n.jobs.len()
 	return s

@@ -9,6 +9,32 @@ groups:
         labels: { severity: page }
         annotations:
           summary: No node of {{ $labels.job }} hears from a quorum; nothing is committed.
+      # Whatever the cause: no scraped node completes writes, or more voters fail to than the
+      # cluster tolerates, or nothing answers. A halt is JunoHalted.
+      - alert: JunoNotWritable
+        expr: |
+          (
+            max by (job) (juno_writable) == 0
+            or count by (job) (juno_is_voter == 1 and (juno_writable == 0 or juno_voting == 0))
+              > max by (job) (juno_failures_tolerated)
+            or max by (job) (up{job=~"juno.*"}) == 0
+          ) unless max by (job) (juno_halted) == 1
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: No write to {{ $labels.job }} can commit; juno status says why.
+      - alert: JunoNotVoting
+        expr: juno_voting == 0 and juno_is_voter == 1
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} is a voter and does not vote."
+      - alert: JunoNodeStalled
+        expr: juno_writable == 0 and on (job) max by (job) (juno_writable) == 1
+        for: 10m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} does not complete writes; its /readyz says why."
       - alert: JunoNodeDown
         expr: up{job=~"juno.*"} == 0
         for: 5m
@@ -48,3 +74,25 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} waits {{ $value }} s for its disk."
+      - alert: JunoWitnessFailing
+        expr: juno_witness_failing == 1
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A witness refuses {{ $labels.instance }} or does not answer."
+      # An idle ledger needs no new cosignature.
+      - alert: JunoCosignatureOld
+        expr: |
+          (juno_cosignature_age_seconds > 3600 or juno_cosignature_age_seconds < 0)
+          and juno_cosigned_index < juno_applied_index
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "No witness has cosigned the newest entries of {{ $labels.instance }}."
+      # Raise the threshold if juno archive runs less often than hourly.
+      - alert: JunoArchiveOld
+        expr: juno_archive_age_seconds > 3600
+        for: 15m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} has not been archived for over an hour."

@@ -45,3 +45,71 @@ tests:
           - exp_labels: { severity: ticket, job: juno, instance: n2 }
             exp_annotations:
               summary: n2 is 899900 entries behind and does not catch up.
+  # One voter stalls, then a second. The others have no work, and notice nothing.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_writable{job="juno",instance="n1"}', values: '1x30' }
+      - { series: 'juno_is_voter{job="juno",instance="n1"}', values: '1x30' }
+      - { series: 'juno_writable{job="juno",instance="n2"}', values: '1x14 0x15' }
+      - { series: 'juno_is_voter{job="juno",instance="n2"}', values: '1x30' }
+      - { series: 'juno_writable{job="juno",instance="n3"}', values: '0x30' }
+      - { series: 'juno_is_voter{job="juno",instance="n3"}', values: '1x30' }
+      - { series: 'juno_failures_tolerated{job="juno",instance="n1"}', values: '1x30' }
+    alert_rule_test:
+      - { eval_time: 12m, alertname: JunoNotWritable, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: JunoNodeStalled
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n3 }
+            exp_annotations:
+              summary: n3 does not complete writes; its /readyz says why.
+      - eval_time: 18m
+        alertname: JunoNotWritable
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno }
+            exp_annotations:
+              summary: No write to juno can commit; juno status says why.
+  # An embedded ledger has stopped, and its process with it.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="juno",instance="n1"}', values: '1x3 0x7' }
+    alert_rule_test:
+      - { eval_time: 3m, alertname: JunoNotWritable, exp_alerts: [] }
+      - eval_time: 7m
+        alertname: JunoNotWritable
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno }
+            exp_annotations:
+              summary: No write to juno can commit; juno status says why.
+  # n1 is idle and cosigned. The witness refuses n2, whose archiver has stopped too.
+  - interval: 1m
+    input_series:
+      - { series: 'juno_cosignature_age_seconds{job="juno",instance="n1"}', values: '9000+60x20' }
+      - { series: 'juno_cosigned_index{job="juno",instance="n1"}', values: '9x20' }
+      - { series: 'juno_applied_index{job="juno",instance="n1"}', values: '9x20' }
+      - { series: 'juno_witness_failing{job="juno",instance="n1"}', values: '0x20' }
+      - { series: 'juno_archive_age_seconds{job="juno",instance="n1"}', values: '30x20' }
+      - { series: 'juno_cosignature_age_seconds{job="juno",instance="n2"}', values: '9000+60x20' }
+      - { series: 'juno_cosigned_index{job="juno",instance="n2"}', values: '5x20' }
+      - { series: 'juno_applied_index{job="juno",instance="n2"}', values: '9x20' }
+      - { series: 'juno_witness_failing{job="juno",instance="n2"}', values: '1x20' }
+      - { series: 'juno_archive_age_seconds{job="juno",instance="n2"}', values: '3700+60x20' }
+    alert_rule_test:
+      - eval_time: 18m
+        alertname: JunoWitnessFailing
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n2 }
+            exp_annotations:
+              summary: A witness refuses n2 or does not answer.
+      - eval_time: 18m
+        alertname: JunoCosignatureOld
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n2 }
+            exp_annotations:
+              summary: No witness has cosigned the newest entries of n2.
+      - eval_time: 18m
+        alertname: JunoArchiveOld
+        exp_alerts:
+          - exp_labels: { severity: ticket, job: juno, instance: n2 }
+            exp_annotations:
+              summary: n2 has not been archived for over an hour.

@@ -17,10 +17,11 @@ import (
 )
 
 // The file "denied" remembers the newest commands that this node refused before they reached the
-// log: what was signed with a key that is not valid, or by nobody. Its bytes are version (1), then
-// for each, oldest first, time (8), client (text), reason (text), SHA-256 of the command (32). It
-// proves nothing, and whoever sends garbage can push older rows out of it; it is bounded, and
-// written at most once in deniedPause, so that nobody can fill or wear out a disk with it.
+// log: what was signed with a key that is not valid, or by nobody, or has a request number that
+// cannot be used. Its bytes are version (1), then for each, oldest first, time (8), client (text),
+// reason (text), SHA-256 of the command (32). It proves nothing, and whoever sends garbage can push
+// older rows out of it; it is bounded, and written at most once in deniedPause, so that nobody can
+// fill or wear out a disk with it.
 const deniedName = "denied"
 
 const (

@@ -71,3 +71,29 @@ func TestDeniedIsRemembered(t *testing.T) {
 		t.Error("a damaged file is read")
 	}
 }
+
+// TestReusedNumberIsDenied: the next process lists a request number that came with another text.
+// A retry with the same text is no refusal.
+func TestReusedNumberIsDenied(t *testing.T) {
+	path := newLedger(t, false, "bank")
+	l := open(t, path)
+	bank, err := l.Client("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, text := range []string{"CreateAccount a", "CreateAccount a", "CreateAccount b"} {
+		got, err := bank.SubmitAt(t.Context(), 7, []string{text}, juno.Single, nil)
+		if err != nil || errors.Is(got[0].Err, juno.ErrReused) != (i == 2) {
+			t.Fatalf("%s: %+v, %v", text, got, err)
+		}
+	}
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	l = open(t, path)
+	defer l.Close()
+	got := query(t, l, "SELECT client, reason LIKE '%used for another command%' FROM denied")
+	if want := "bank 1\n"; got != want {
+		t.Errorf("denied are %q, want %q", got, want)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/health"
 )
 
 // Report returns what an operator wants to know of this ledger and its node. What concerns the
@@ -36,7 +37,13 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		LogBytes: log, StateBytes: state, SnapshotBytes: snapshots,
 		DiskFreeBytes: l.DiskFreeBytes(), Work: status.Work,
 		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
+		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
 	}
+	_, r.Voter = status.Config.Voter(status.ID)
+	if err := l.Err(); err != nil {
+		r.Stalled = "the node has stopped: " + err.Error()
+	}
+	l.reportRounds(r)
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{
 			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,
@@ -47,4 +54,21 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: a.Time, Text: a.Text})
 	}
 	return r, nil
+}
+
+// reportRounds adds the newest rounds of the witnesses and of the archiver.
+func (l *Ledger) reportRounds(r *juno.NodeReport) {
+	age := func(round health.Round) int64 {
+		if round.Time == 0 {
+			return -1
+		}
+		return max(0, int64(r.Clock-round.Time))
+	}
+	var cosigned health.Round
+	if r.Witnesses = len(l.settings.Witnesses); r.Witnesses > 0 {
+		cosigned = health.Witness.Last(l.fsys, l.dir.Path)
+	}
+	archived := health.Archive.Last(l.fsys, l.dir.Path)
+	r.Cosigned, r.Archived, r.WitnessProblem = cosigned.Index, archived.Index, cosigned.Problem
+	r.CosignedAgeMillis, r.ArchivedAgeMillis = age(cosigned), age(archived)
 }

@@ -5,9 +5,11 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"strings"
 	"time"
 
 	"juno"
+	"juno/internal/health"
 	"juno/witness"
 )
 
@@ -53,7 +55,30 @@ func (l *Ledger) AskWitnesses(ctx context.Context) ([]witness.Answer, error) {
 	for i, w := range l.settings.Witnesses {
 		places[i] = witness.Place{Key: w.Key, URL: w.URL}
 	}
-	return l.witnessed.Ask(ctx, places, key, l.Head().Index)
+	size := l.Head().Index
+	answers, err := l.witnessed.Ask(ctx, places, key, size)
+	if len(answers) > 0 && ctx.Err() == nil {
+		l.recordWitnessRound(answers, size)
+	}
+	return answers, err
+}
+
+// recordWitnessRound keeps the outcome of a request to cosign size entries, for Report.
+func (l *Ledger) recordWitnessRound(answers []witness.Answer, size juno.Index) {
+	round := health.Witness.Last(l.fsys, l.dir.Path)
+	var problems []string
+	for _, a := range answers {
+		// In a cluster, a witness that is ahead has cosigned these entries for another node.
+		if a.Err == nil || errors.Is(a.Err, witness.ErrAhead) && !l.alone() {
+			round.Time, round.Index = juno.Millis(time.Now().UnixMilli()), size
+		} else {
+			problems = append(problems, a.String())
+		}
+	}
+	round.Problem = strings.Join(problems, "; ")
+	if err := health.Witness.Record(l.fsys, l.dir.Path, round); err != nil {
+		l.warn(fmt.Sprintf("record the answers of the witnesses: %v", err))
+	}
 }
 
 const (

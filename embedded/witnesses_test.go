@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"testing"
@@ -136,4 +137,37 @@ func TestAskWitnessesOfNobody(t *testing.T) {
 		t.Errorf("without a witness in the settings: %v", err)
 	}
 	l.KeepWitnessed(t.Context(), nil) // returns
+}
+
+// TestWitnessRoundIsReported: a witness that does not know the node's key, as after a rotation, is
+// a problem in the report, and the last cosignature stays.
+func TestWitnessRoundIsReported(t *testing.T) {
+	path := newLedger(t, false, "bank")
+	key, setting := notary(t, path)
+	refusing := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		w.WriteHeader(http.StatusForbidden)
+	}))
+	defer refusing.Close()
+	var cosigned juno.Index
+	for i, setting := range []string{setting, key.String() + " " + refusing.URL} {
+		l, err := Open(path, Options{Lookup: func(name string) (string, bool) {
+			return setting, name == "JUNO_WITNESSES"
+		}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if i == 0 {
+			cosigned = l.Head().Index
+		}
+		_, asked := l.AskWitnesses(t.Context())
+		r, err := l.Report(t.Context())
+		if err := errors.Join(asked, err, l.Close()); err != nil {
+			t.Fatal(err)
+		}
+		if r.Witnesses != 1 || r.Cosigned != cosigned || r.CosignedAgeMillis < 0 ||
+			strings.Contains(r.WitnessProblem, "status 403") != (i == 1) {
+			t.Errorf("round %d: entry %d, %d ms ago, %q", i, r.Cosigned, r.CosignedAgeMillis,
+				r.WitnessProblem)
+		}
+	}
 }

@@ -57,6 +57,7 @@ type Gateway struct {
 
 	queries   chan struct{} // one for each statement that may run
 	followers chan struct{}
+	reports   chan struct{}
 	tail      *tail // of the log, for followers
 	repeats   repeats
 }
@@ -75,7 +76,7 @@ func New(ledger Ledger, o Options) *Gateway {
 	g := &Gateway{
 		ledger: ledger, options: o, id: ledger.Genesis().ID().String(),
 		queries: make(chan struct{}, o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
-		tail: newTail(ledger, tailBytesMax),
+		tail: newTail(ledger, tailBytesMax), reports: make(chan struct{}, reportsMax),
 	}
 	g.metrics = newMetrics(g)
 	mux := http.NewServeMux()

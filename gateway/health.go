@@ -1,11 +1,15 @@
 package gateway
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"net/http"
 	"strconv"
+	"time"
 
 	"juno"
+	"juno/internal/health"
 )
 
 // live is GET /livez: the process answers. Whoever restarts it for more than that stops a node that
@@ -19,7 +23,7 @@ func (g *Gateway) live(w http.ResponseWriter, _ *http.Request) error {
 // lagDefault is how many committed entries a node that is ready may have to execute still.
 const lagDefault = 10_000
 
-// ready is GET /readyz[?lag=N]: this node can take commands and answer queries with what is new.
+// ready is GET /readyz[?lag=N]: writes complete here, and queries see what is new.
 func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 	lag := uint64(lagDefault)
 	if text := r.URL.Query().Get("lag"); text != "" {
@@ -28,27 +32,14 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 			return bad("lag: want a number of entries", "")
 		}
 	}
-	report, err := g.ledger.Report(r.Context())
-	if err != nil {
-		return err
-	}
-	reasons := []string{}
-	for _, check := range []struct {
-		holds bool
-		text  string
-	}{
-		{report.Reachable, "no quorum of voters is reachable"},
-		{!report.Halted, "administrators have halted the ledger"},
-		{report.Quarantine == "", "the node is quarantined: " + report.Quarantine},
-		{
-			report.Fetching == 0,
-			fmt.Sprintf("the state of entry %d is being fetched", report.Fetching),
-		},
-		{behind(report) <= lag, fmt.Sprintf("%d committed entries are to be executed, more than %d",
-			behind(report), lag)},
-	} {
-		if !check.holds {
-			reasons = append(reasons, check.text)
+	var reasons []string
+	if report, err := g.report(r.Context()); err != nil {
+		reasons = []string{"the node cannot report its state: " + err.Error()}
+	} else {
+		reasons = health.Obstacles(report)
+		if behind := health.Lag(report); behind > lag {
+			reasons = append(reasons, fmt.Sprintf(
+				"%d committed entries are to be executed, more than %d", behind, lag))
 		}
 	}
 	status := http.StatusOK
@@ -61,11 +52,38 @@ func (g *Gateway) ready(w http.ResponseWriter, r *http.Request) error {
 	}{len(reasons) == 0, reasons})
 }
 
-// behind returns how many entries are committed, as far as the node knows, and not executed.
-func behind(r *juno.NodeReport) uint64 {
-	committed := r.Committed
-	for i := range r.Peers {
-		committed = max(committed, r.Peers[i].Committed)
+const (
+	// reportWithin bounds how long a probe or a scrape waits for the node.
+	reportWithin = 5 * time.Second
+	// reportsMax bounds the reports under way: each may hold a thread while a disk hangs.
+	reportsMax = 16
+)
+
+var errNoReport = errors.New("no answer within " + reportWithin.String())
+
+// report returns the node's report in time, also if that blocks in a call that cannot be cancelled.
+func (g *Gateway) report(ctx context.Context) (*juno.NodeReport, error) {
+	ctx, cancel := context.WithTimeoutCause(ctx, reportWithin, errNoReport)
+	defer cancel()
+	select {
+	case g.reports <- struct{}{}:
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
 	}
-	return uint64(committed - min(committed, r.Executed))
+	var (
+		report *juno.NodeReport
+		err    error
+	)
+	done := make(chan struct{})
+	go func() {
+		report, err = g.ledger.Report(ctx)
+		<-g.reports
+		close(done)
+	}()
+	select {
+	case <-done:
+		return report, err
+	case <-ctx.Done():
+		return nil, context.Cause(ctx)
+	}
 }

@@ -27,9 +27,6 @@ type metrics struct {
 	commands *prometheus.CounterVec
 }
 
-// reportWithin bounds how long a reading waits for the node.
-const reportWithin = 5 * time.Second
-
 func newMetrics(g *Gateway) *metrics {
 	m := &metrics{
 		gateway: g, registry: prometheus.NewRegistry(),
@@ -92,6 +89,7 @@ func yes(b bool) float64 {
 
 // gauges are the figures without labels.
 var gauges = []gauge{
+	writable,
 	{
 		"juno_head_index", "Newest entry of the log.",
 		func(r *juno.NodeReport) float64 { return float64(r.Last) }, false,
@@ -214,7 +212,7 @@ var (
 
 // Describe implements prometheus.Collector.
 func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
-	for _, g := range slices.Concat(gauges, nodeGauges) {
+	for _, g := range slices.Concat(gauges, nodeGauges, voterGauges, witnessGauges, archiveGauges) {
 		to <- prometheus.NewDesc(g.name, g.help, nil, nil)
 	}
 	for _, d := range []*prometheus.Desc{buildInfo, peerConnected, peerLag, peerHeard} {
@@ -224,19 +222,25 @@ func (c *nodeCollector) Describe(to chan<- *prometheus.Desc) {
 
 // Collect implements prometheus.Collector.
 func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
-	ctx, cancel := context.WithTimeout(context.Background(), reportWithin)
-	defer cancel()
-	r, err := c.gateway.ledger.Report(ctx)
-	if err != nil {
-		to <- prometheus.NewInvalidMetric(buildInfo, err)
-		return
-	}
 	one := func(d *prometheus.Desc, kind prometheus.ValueType, value float64, labels ...string) {
 		to <- prometheus.MustNewConstMetric(d, kind, value, labels...)
 	}
-	figures := gauges
+	version := strings.ToValidUTF8(c.gateway.options.Version, "?")
+	one(buildInfo, prometheus.GaugeValue, 1, version, runtime.Version())
+	r, err := c.gateway.report(context.Background())
+	if err != nil {
+		one(prometheus.NewDesc(writable.name, writable.help, nil, nil), prometheus.GaugeValue, 0)
+		return
+	}
+	figures := slices.Clone(gauges)
 	if r.Node != 0 {
-		figures = slices.Concat(gauges, nodeGauges)
+		figures = slices.Concat(figures, nodeGauges, voterGauges)
+	}
+	if r.Witnesses > 0 {
+		figures = append(figures, witnessGauges...)
+	}
+	if r.Archived > 0 {
+		figures = append(figures, archiveGauges...)
 	}
 	for _, g := range figures {
 		kind := prometheus.GaugeValue
@@ -245,17 +249,12 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 		}
 		one(prometheus.NewDesc(g.name, g.help, nil, nil), kind, g.value(r))
 	}
-	version := strings.ToValidUTF8(c.gateway.options.Version, "?")
-	one(buildInfo, prometheus.GaugeValue, 1, version, runtime.Version())
 	for i := range r.Peers {
 		p := &r.Peers[i]
-		node, heard := p.Node.String(), float64(-1)
-		if p.HeardMillis >= 0 {
-			heard = float64(p.HeardMillis) / 1000
-		}
+		node := p.Node.String()
 		one(peerConnected, prometheus.GaugeValue, yes(p.Connected), node)
 		one(peerLag, prometheus.GaugeValue,
 			float64(r.Committed-min(r.Committed, p.Committed)), node)
-		one(peerHeard, prometheus.GaugeValue, heard, node)
+		one(peerHeard, prometheus.GaugeValue, seconds(p.HeardMillis), node)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/submit"
 )
 
 // sign signs a text with the key that the gateway keeps. Whoever sends a text again names the
@@ -20,6 +21,9 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 			Status: http.StatusForbidden, Title: "This gateway signs nothing",
 			Hint: "Send a signed command, or start it with --sign-as CLIENT.",
 		}
+	}
+	if err := checkText(s); err != nil {
+		return err
 	}
 	number := s.Request
 	if key := r.Header.Get("Idempotency-Key"); key != "" {
@@ -42,6 +46,26 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 		return unanswered(err, signer.Name(), o.Request)
 	}
 	return g.answerOutcome(w, signer.Name(), &o)
+}
+
+// checkText refuses what a signer would refuse before it signs, with the status of a caller's
+// mistake.
+func checkText(s *submission) error {
+	if len(s.Text) > juno.CommandTextBytesMax {
+		return &problem{
+			Status: http.StatusRequestEntityTooLarge,
+			Title: fmt.Sprintf("The command has %d bytes, at most %d are allowed", len(s.Text),
+				juno.CommandTextBytesMax),
+		}
+	}
+	_, err := submit.Commands([]string{s.Text})
+	if err == nil && s.Request != 0 {
+		err = submit.CheckNumber(s.Request)
+	}
+	if err != nil {
+		return bad(err.Error(), "")
+	}
+	return nil
 }
 
 // submitText submits one text, under the next number if that is 0.

@@ -2,6 +2,7 @@ package server
 
 import (
 	"context"
+	"fmt"
 
 	"juno"
 	"juno/cluster/wire"
@@ -36,5 +37,26 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 			p.Problem = link.Problem.Error()
 		}
 	}
+	if r.Stalled == "" && r.Reachable && s.ownEngine {
+		r.Stalled = unheard(r, s.Ledger.Membership(), links)
+	}
 	return r, nil
+}
+
+// unheard returns why a node's messages reach no quorum, or "". Votes show only that a node hears
+// the others: behind a one-way partition an idle node has no other sign that they do not hear it.
+func unheard(
+	r *juno.NodeReport, config *juno.EpochConfig, links map[juno.NodeID]wire.PeerStatus,
+) string {
+	reached := 0
+	for _, m := range config.Voters {
+		if m.ID == r.Node || links[m.ID].Connected {
+			reached++
+		}
+	}
+	if reached >= r.Quorum {
+		return ""
+	}
+	return fmt.Sprintf("the node reaches %d of %d voters, %d are needed", reached, r.Voters,
+		r.Quorum)
 }

@@ -64,6 +64,8 @@ type Server struct {
 	journal
 	watching sync.WaitGroup
 	endWatch context.CancelFunc
+	// ownEngine says that the nodes use net to reach each other.
+	ownEngine bool
 
 	mu  sync.RWMutex
 	rpc *rpc.Server // nil until the ledger is open
@@ -72,7 +74,7 @@ type Server struct {
 // Open opens the directory of a node and runs it. The node takes part in the cluster, and answers
 // clients, until Close.
 func Open(path string, o Options) (*Server, error) {
-	s := &Server{journal: journal{o.Log}}
+	s := &Server{journal: journal{o.Log}, ownEngine: o.Engine.Start == nil}
 	s.info(EventStart, o.Software+" starts", "version", o.Software, "directory", path, "process",
 		os.Getpid())
 	warn := func(text string) {

@@ -47,6 +47,10 @@ func TestAlerts(t *testing.T) {
 	down := func(node string) string {
 		return `alertname="JunoNodeDown", instance="` + node + `", severity="ticket"`
 	}
+	const (
+		noQuorum    = `alertname="JunoNoQuorum", severity="page"`
+		notWritable = `alertname="JunoNotWritable", severity="page"`
+	)
 	w.all(`"ready":true`)
 	w.scrape("all is well")
 	w.close(3)
@@ -65,7 +69,26 @@ func TestAlerts(t *testing.T) {
 	w.close(1)
 	w.all("no quorum")
 	w.scrape("two nodes are down", down("node1"), down("node2"),
-		`alertname="JunoNoQuorum", severity="page"`)
+		noQuorum, notWritable)
+	w.start(0)
+	w.start(1)
+	w.open(0)
+	w.open(1)
+	w.all(`"ready":true`)
+	w.scrape("both are back")
+	release := w.blockDisks(2, 3)
+	w.all(`"ready":false`)
+	w.scrape("two disks are blocked", noQuorum, notWritable) // their nodes cannot report
+	release()
+	w.all(`"ready":true`)
+	w.scrape("the disks answer again")
+	w.restoreOld(2, 3)
+	w.all("no quorum of voters")
+	notVoting := func(node string) string {
+		return `alertname="JunoNotVoting", instance="` + node + `", severity="ticket"`
+	}
+	w.scrape("two voters run from old backups", noQuorum, notWritable, notVoting("node3"),
+		notVoting("node4"))
 
 	rules, err := filepath.Abs(filepath.Join("..", "..", "deploy", "alerts.yml"))
 	if err != nil {

@@ -30,10 +30,11 @@ var archiveVerb = cli.Verb{
   juno verify s3://bucket/ledgers
   juno restore s3://bucket/ledgers again --keys saved
 
-Run it beside the ledger or a node: it only reads. It writes what is new since the last time, up
-to the newest entry that a certificate proves, and nothing twice; with --follow it goes on until
-SIGINT or SIGTERM. Files are never changed or removed, so the bucket may forbid both. It holds no
-keys: keep those elsewhere. Buckets are found as juno help dataset says.
+Run it beside the ledger or a node: it reads the log, and notes the time of each round in DIR, if
+it may, for juno status and the metrics. It writes what is new since the last time, up to the
+newest entry that a certificate proves, and nothing twice; with --follow it goes on until SIGINT or
+SIGTERM. Files are never changed or removed, so the bucket may forbid both. It holds no keys: keep
+those elsewhere. Buckets are found as juno help dataset says.
 
 Where juno.conf says log_kept = archived, it also reads back what it has written, and notes in DIR
 how many entries the node may drop.
@@ -69,12 +70,13 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		shown := juno.Index(0)
+		shown, record := juno.Index(0), archiveRounds(c, dir.Path)
 		return repeat(ctx, c, *follow, *every, ledger.Refresh, func() error {
 			bar := shell.NewProgressBar(c.Err, "archiving")
 			o.Progress = bar.Report
 			last, err := archive.Update(ctx, &o)
 			bar.Stop()
+			record(last, err)
 			if err == nil && last != shown {
 				shown = last
 				fmt.Fprintf(c.Out, "%s has ledger %s up to entry %d\n", o.To, o.ID, last)

@@ -296,9 +296,9 @@ func (l *farLedger) Report(context.Context) (*juno.NodeReport, error) {
 		Version: version, Role: "gateway", Leader: l.client.Leader(), Epoch: config.Epoch,
 		Last: head.Index, Committed: head.Index, Executed: head.Index, ExecutedTime: head.Time,
 		Clock: juno.Millis(time.Now().UnixMilli()), Evidence: len(l.client.Evidence()),
-		DiskFreeBytes: -1,
+		DiskFreeBytes: -1, CosignedAgeMillis: -1, ArchivedAgeMillis: -1,
+		Voters: len(config.Voters), Quorum: config.Quorum(),
 	}
-	voters, halted := 0, 0
 	for i := range nodes {
 		n := &nodes[i]
 		p := juno.PeerReport{
@@ -307,16 +307,11 @@ func (l *farLedger) Report(context.Context) (*juno.NodeReport, error) {
 		}
 		if n.Err != nil {
 			p.Problem = n.Err.Error()
-		} else if n.Voter {
-			voters++
-			if n.Report.Halted {
-				halted++
-			}
 		}
 		r.Peers = append(r.Peers, p)
 	}
-	r.Reachable = voters >= config.Quorum()
-	r.Halted = halted > config.Faulty() // one of them is correct
+	state := clusterHealth(config, nodes)
+	r.Reachable, r.Halted, r.Stalled = state.Quorum, state.Halted, state.Stalled
 	return r, nil
 }
 

@@ -21,6 +21,7 @@ import (
 	"juno/internal/cli"
 	"juno/internal/ports"
 	"juno/server"
+	"juno/vfs"
 )
 
 // village is a cluster in this process.
@@ -29,6 +30,8 @@ type village struct {
 	paths   []string
 	servers []*server.Server
 	url     string // of what is asked
+	// disks are the file systems of nodes that are started from now on; default: the real one.
+	disks map[int]vfs.FS
 }
 
 func newVillage(t *testing.T, nodes int) *village {
@@ -64,7 +67,7 @@ func newVillage(t *testing.T, nodes int) *village {
 
 func (v *village) start(i int) {
 	v.t.Helper()
-	s, err := server.Open(v.paths[i], server.Options{})
+	s, err := server.Open(v.paths[i], server.Options{FS: v.disks[i]})
 	if err != nil {
 		v.t.Fatal(err)
 	}

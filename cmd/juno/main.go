@@ -32,6 +32,7 @@ func program() *cli.Program {
 		freezeVerb, resumeVerb, upgradeVerb, statusVerb, hopperVerb, bench.Verb(version),
 		p.CompletionVerb(), p.ManualVerb(), versionVerb,
 	}
+	p.Verbs = withCommonSetup(p.Name, p.Verbs)
 	return p
 }
 

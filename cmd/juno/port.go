@@ -58,7 +58,7 @@ func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 }
 
 // Status implements shell.Ledger.
-func (p *port) Status(context.Context) ([]juno.Fact, error) {
+func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
 	s, head := p.Ledger.Status(), p.Ledger.Head()
 	text, number := juno.TextFact, juno.IntegerFact
 	g := p.Ledger.Directory().Genesis
@@ -76,7 +76,7 @@ func (p *port) Status(context.Context) ([]juno.Fact, error) {
 	facts := []juno.Fact{
 		text("ledger", g.ID().String()), text("created", g.Created.String()), text("rules", rules),
 	}
-	return append(append(facts, node...),
+	facts = append(append(facts, node...),
 		number("first entry held", int64(p.Ledger.FirstEntry())),
 		number("last index", int64(s.Last.Index)),
 		number("commit index", int64(s.Committed.Index)),
@@ -84,5 +84,19 @@ func (p *port) Status(context.Context) ([]juno.Fact, error) {
 		text("head hash", head.Hash.String()),
 		number("commands waiting", s.Waiting),
 		number("voters", int64(len(s.Config.Voters))),
-	), nil
+	)
+	r, err := p.Ledger.Report(ctx)
+	if err != nil {
+		return append(facts, text("problem", err.Error())), nil
+	}
+	if r.Stalled != "" {
+		facts = append(facts, text("stalled", r.Stalled))
+	}
+	if r.Halted {
+		facts = append(facts, text("halted", "yes"))
+	}
+	if r.WitnessProblem != "" {
+		facts = append(facts, text("witness problem", r.WitnessProblem))
+	}
+	return append(facts, roundFacts(r)...), nil
 }

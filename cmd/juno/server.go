@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"log/slog"
 	"os/signal"
 	"syscall"
 
@@ -36,19 +35,9 @@ func setupServer(set *flag.FlagSet) cli.Action {
 		"serve HTTP as well, at this `host:port`; see juno help gateway")
 	var f gatewayFlags
 	f.add(set)
-	format := set.String("log-format", "text", "how events are written: `text` or json")
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		var events slog.Handler
-		switch *format {
-		case "text":
-			events = slog.NewTextHandler(c.Err, nil)
-		case "json":
-			events = slog.NewJSONHandler(c.Err, nil)
-		default:
-			return cli.Usagef("--log-format %.40q: want text or json", *format)
-		}
 		return serve(ctx, c, words[0], server.Options{
-			Listen: *listen, Software: "juno " + version, Log: slog.New(events),
+			Listen: *listen, Software: "juno " + version, Log: eventLog(c),
 		}, *http, &f)
 	}
 }

@@ -10,13 +10,14 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
+	"juno/internal/health"
 )
 
 // The exit codes of juno status for a cluster, worst first. Where several apply, the process ends
 // with the lowest. They are a contract with scripts; docs/REFERENCE.md has the same list.
 const (
 	exitContradiction cli.ExitCode = 10 // states differ, or a node is quarantined
-	exitNoQuorum      cli.ExitCode = 11
+	exitNoQuorum      cli.ExitCode = 11 // no write can commit
 	exitHalted        cli.ExitCode = 12
 	exitNodeDown      cli.ExitCode = 13
 	exitBehind        cli.ExitCode = 14
@@ -60,6 +61,10 @@ type clusterState struct {
 	config   *juno.EpochConfig
 	nodes    []nodeState
 	problems []problem
+	// notes are shown, and do not affect the exit code.
+	notes []problem
+	// alarmAge is the age up to which an alarm is a problem; older ones of the last hour are notes.
+	alarmAge time.Duration
 }
 
 // statusOfCluster prints how all nodes are, and ends with the code of the worst problem. For a time
@@ -78,14 +83,22 @@ func statusOfCluster(
 	defer k.Close()
 	// Who does not answer is said below, of each node by itself.
 	_ = k.awaitWithin(ctx, statusWithin)
-	s := newClusterState(k.Cluster(), k.Members(), k.nodes(ctx))
+	began := time.Now()
+	look := func() *clusterState {
+		nodes, alarmAge := k.nodes(ctx), alarmAgeMax
+		if wait > 0 { // the caller asks whether the cluster has recovered, not what happened before
+			alarmAge = min(alarmAge, time.Since(began))
+		}
+		return newClusterState(k.Cluster(), k.Members(), nodes, alarmAge)
+	}
+	s := look()
 	waiting, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	for final := s.final(); s.passing(final) && waiting.Err() == nil; {
 		select {
 		case <-waiting.Done():
 		case <-time.After(askAgain):
-			s = newClusterState(k.Cluster(), k.Members(), k.nodes(ctx))
+			s = look()
 		}
 	}
 	if err := show(c, s); err != nil {
@@ -96,18 +109,36 @@ func statusOfCluster(
 
 func newClusterState(
 	ledger juno.ClusterID, config *juno.EpochConfig, all []client.NodeStatus,
+	alarmAge time.Duration,
 ) *clusterState {
-	s := &clusterState{ledger: ledger, config: config, nodes: make([]nodeState, len(all))}
+	s := &clusterState{
+		ledger: ledger, config: config, nodes: make([]nodeState, len(all)), alarmAge: alarmAge,
+	}
 	for i := range all {
 		s.nodes[i].NodeStatus = &all[i]
 	}
 	s.compare()
-	s.judgeCluster()
+	s.judgeCluster(clusterHealth(config, all))
 	for i := range s.nodes {
 		s.judge(&s.nodes[i])
 	}
+	for _, n := range s.answering() {
+		s.judgeAlarms(n)
+		s.judgeRounds(n)
+	}
 	slices.SortStableFunc(s.problems, func(a, b problem) int { return cmp.Compare(a.Code, b.Code) })
 	return s
+}
+
+// clusterHealth judges whether a cluster can commit writes.
+func clusterHealth(config *juno.EpochConfig, all []client.NodeStatus) health.Cluster {
+	var voters []*juno.NodeReport
+	for i := range all {
+		if all[i].Err == nil && all[i].Voter {
+			voters = append(voters, &all[i].Report)
+		}
+	}
+	return health.OfCluster(config, voters)
 }
 
 // final returns the newest entry that any node calls final.
@@ -163,19 +194,25 @@ func (s *clusterState) compare() {
 	var clocks []time.Duration
 	for _, n := range s.answering() {
 		newest = max(newest, n.Report.ExecutedTime)
-		clocks = append(clocks, n.ClockAhead)
+		if n.Report.Clock != 0 { // release 5d3b088 reports no times
+			clocks = append(clocks, n.ClockAhead)
+		}
 	}
 	slices.Sort(clocks)
 	for _, n := range s.answering() {
 		r := &n.Report
 		if r.Executed < committed {
 			n.behind = committed - r.Executed
-			n.behindSeconds = newest.Time().Sub(r.ExecutedTime.Time()).Seconds()
+			if r.ExecutedTime != 0 {
+				n.behindSeconds = newest.Time().Sub(r.ExecutedTime.Time()).Seconds()
+			}
 			if r.Last > 0 {
 				n.behindBytes = int64(float64(r.LogBytes) / float64(r.Last) * float64(n.behind))
 			}
 		}
-		n.clockOff = n.ClockAhead - clocks[len(clocks)/2]
+		if r.Clock != 0 {
+			n.clockOff = n.ClockAhead - clocks[len(clocks)/2]
+		}
 		for _, p := range r.Peers {
 			if p.Connected {
 				continue
@@ -191,13 +228,10 @@ func (s *clusterState) compare() {
 }
 
 // judgeCluster looks for what is wrong with all of them together.
-func (s *clusterState) judgeCluster() {
-	voters, halted := 0, 0
+func (s *clusterState) judgeCluster(state health.Cluster) {
+	halted := 0
 	states := make(map[juno.Index]*nodeState)
 	for _, n := range s.answering() {
-		if n.Voter {
-			voters++
-		}
 		if n.Report.Halted {
 			halted++
 		}
@@ -209,9 +243,8 @@ func (s *clusterState) judgeCluster() {
 				"and copy their directories", other.Node.ID, n.Node.ID, at)
 		}
 	}
-	if voters < s.config.Quorum() {
-		s.add(exitNoQuorum, nil, "no quorum: %d of %d voters answer, %d are needed", voters,
-			len(s.config.Voters), s.config.Quorum())
+	if state.Stalled != "" {
+		s.add(exitNoQuorum, nil, "no quorum: %s", state.Stalled)
 	}
 	if halted > 0 {
 		s.add(exitHalted, nil, "halted by administrators, as %d nodes say; juno resume ends that",
@@ -237,6 +270,9 @@ func (s *clusterState) judge(n *nodeState) {
 	}
 	if n.behind > client.LagMax || n.behindSeconds > behindMax.Seconds() {
 		s.add(exitBehind, n, "behind by %d entries, %.0f seconds", n.behind, n.behindSeconds)
+	}
+	if r.Stalled != "" {
+		s.add(exitBehind, n, "does not complete writes: %s", r.Stalled)
 	}
 	if r.Recalling {
 		s.add(exitBehind, n, "has just started, and asks the others what it has signed")
@@ -266,11 +302,32 @@ func (s *clusterState) judge(n *nodeState) {
 			s.add(exitWarning, n, "does not reach %s: %s", p.Node, p.Problem)
 		}
 	}
-	for _, a := range r.Alarms {
-		if r.Clock.Time().Sub(a.Time.Time()) < alarmAgeMax {
+}
+
+// judgeAlarms shows a node's recent alarms.
+func (s *clusterState) judgeAlarms(n *nodeState) {
+	for _, a := range n.Report.Alarms {
+		switch age := n.Report.Clock.Time().Sub(a.Time.Time()); {
+		case age < s.alarmAge:
 			s.add(exitWarning, n, "%s: %s", a.Time, a.Text)
+		case age < alarmAgeMax:
+			s.note(n, "earlier alarm: %s: %s", a.Time, a.Text)
 		}
 	}
+}
+
+// judgeRounds shows how a node's witnesses and its archiver keep up.
+func (s *clusterState) judgeRounds(n *nodeState) {
+	if problem := n.Report.WitnessProblem; problem != "" {
+		s.add(exitWarning, n, "witness %s", problem)
+	}
+	for _, f := range roundFacts(&n.Report) {
+		s.note(n, "%s: %s", f.Name, f.Value.Text)
+	}
+}
+
+func (s *clusterState) note(n *nodeState, format string, args ...any) {
+	s.notes = append(s.notes, problem{Node: n.Node.ID.String(), Text: fmt.Sprintf(format, args...)})
 }
 
 func (s *clusterState) answers(id juno.NodeID) bool {

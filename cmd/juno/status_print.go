@@ -4,7 +4,9 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"text/tabwriter"
+	"time"
 
 	"juno"
 	"juno/internal/cli"
@@ -37,7 +39,9 @@ func (n *nodeState) cells() []string {
 		free = bytesText(r.DiskFreeBytes)
 	}
 	clock := "ok"
-	if n.clockOff.Abs() > clockOffMax+n.ClockError {
+	if r.Clock == 0 {
+		clock = "-"
+	} else if n.clockOff.Abs() > clockOffMax+n.ClockError {
 		clock = fmt.Sprintf("%+.1fs", n.clockOff.Seconds())
 	}
 	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.behind),
@@ -63,7 +67,7 @@ func printStatusTable(c cli.Console, s *clusterState) error {
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	for _, p := range s.problems {
+	for _, p := range slices.Concat(s.problems, s.notes) {
 		if p.Node != "" {
 			fmt.Fprintf(c.Out, "%s: ", p.Node)
 		}
@@ -90,6 +94,7 @@ type statusJSON struct {
 	Code     int        `json:"code"`
 	Problems []problem  `json:"problems"`
 	Nodes    []nodeJSON `json:"nodes"`
+	Notes    []problem  `json:"notes"`
 }
 
 type nodeJSON struct {
@@ -111,7 +116,7 @@ func printStatusJSON(c cli.Console, s *clusterState) error {
 	all := statusJSON{
 		Ledger: s.ledger.String(), Epoch: s.config.Epoch, Voters: len(s.config.Voters),
 		Quorum: s.config.Quorum(), Code: int(s.code()),
-		Problems: append([]problem{}, s.problems...),
+		Problems: append([]problem{}, s.problems...), Notes: append([]problem{}, s.notes...),
 	}
 	for i := range s.nodes {
 		n := &s.nodes[i]
@@ -131,6 +136,25 @@ func printStatusJSON(c cli.Console, s *clusterState) error {
 	w := json.NewEncoder(c.Out)
 	w.SetIndent("", "  ")
 	return w.Encode(all)
+}
+
+// roundFacts describes the last cosignature and archive round, for a node that has any.
+func roundFacts(r *juno.NodeReport) (all []juno.Fact) {
+	text := func(index juno.Index, ageMillis int64) string {
+		if ageMillis < 0 {
+			return "none"
+		}
+		age := time.Duration(ageMillis) * time.Millisecond
+		return fmt.Sprintf("%s ago, up to entry %d", age.Round(time.Second), index)
+	}
+	if r.Witnesses > 0 {
+		all = append(all, juno.TextFact("last cosignature", text(r.Cosigned, r.CosignedAgeMillis)))
+	}
+	if r.Archived > 0 {
+		all = append(all,
+			juno.TextFact("last archive round", text(r.Archived, r.ArchivedAgeMillis)))
+	}
+	return all
 }
 
 func nodeNames(ids []juno.NodeID) []string {

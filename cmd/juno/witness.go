@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"log/slog"
 	"net"
 	"net/http"
 	"time"
@@ -151,7 +150,7 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 		}
 		bounded := newCallers(listener, filesMax())
 		server := &http.Server{
-			Handler:           w.Handler(slog.New(slog.NewTextHandler(c.Err, nil))),
+			Handler:           w.Handler(eventLog(c)),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.note,
 		}

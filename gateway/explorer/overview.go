@@ -112,6 +112,8 @@ func warnings(r *juno.NodeReport) []string {
 	}
 	if !r.Reachable {
 		all = append(all, "No quorum of voters is reachable: commands wait.")
+	} else if r.Stalled != "" {
+		all = append(all, "Writes do not complete: "+juno.Clean(r.Stalled)+".")
 	}
 	if r.Quarantine != "" {
 		all = append(all, "This node has stopped voting: "+juno.Clean(r.Quarantine))

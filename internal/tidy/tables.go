@@ -23,6 +23,8 @@ var arrows = map[string]string{
 	// Only source that internal/mutate has edited imports them, and a test.
 	"internal/mutate/rules":    "",
 	"internal/mutate/remember": "",
+	"internal/health":          ". vfs",
+	"internal/logqueue":        "",
 	"internal/submit":          ". datadir",
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
@@ -63,7 +65,7 @@ var arrows = map[string]string{
 		"internal/replay verify",
 	"cluster/sim":        ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell":              ". internal/syntax",
-	"gateway":            ". internal/replay gateway/explorer",
+	"gateway":            ". internal/health internal/replay internal/submit gateway/explorer",
 	"gateway/explorer":   ".",
 	"feed":               ". internal/redact vfs",
 	"objects":            "internal/redact vfs",
@@ -75,7 +77,8 @@ var arrows = map[string]string{
 	"postgres/system":    "",
 	"postgres/reference": "", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
-		"snapshot verify verify/files wal witness internal/replay internal/submit vfs",
+		"snapshot verify verify/files wal witness internal/health internal/replay " +
+		"internal/submit vfs",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217",
@@ -118,7 +121,7 @@ var testArrows = map[string]string{
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",
-	"gateway":     "datadir db/sql embedded",
+	"gateway":     "db/sql embedded",
 	"postgres":    "datadir db/sql embedded",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
@@ -145,6 +148,8 @@ var quorums = map[string]string{
 	"verify":            "the rules of evidence",
 	"cluster":           "says whether it hears from enough voters, which proves nothing",
 	"cluster/wire":      "counts the voters that refuse a key, to look for a newer membership",
+	"embedded":          "reports how many voters are needed",
+	"internal/health":   "counts the voters that report progress, which proves nothing",
 	"cmd/juno":          "prints how many voters are needed",
 	"db":                "shows how many voters are needed, as a setting",
 	"gateway/explorer":  "shows how many voters decide",

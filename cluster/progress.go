@@ -1,0 +1,123 @@
+package cluster
+
+import (
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/cluster/consensus"
+)
+
+const (
+	// stallAfter is how long a node may lack evidence that writes complete before it reports a
+	// stall. It is longer than an election, and than a commit on disks that sync in a second.
+	stallAfter = 5 * time.Second
+	// overdueTicks is the age from which a proposal counts as unfinished work. Proposals that are
+	// refused without an entry end sooner.
+	overdueTicks = 100
+)
+
+// progress holds the newest evidence that writes complete. It knows no causes: whatever stops
+// writes also stops the evidence. The loop renews it, and readers compare it with their own clock,
+// so a loop that hangs shows as a stall too.
+type progress struct {
+	// committing is when a command last committed, or when nothing was left to commit and a quorum
+	// voted for the end of the log in the present term. Zero: not since the start.
+	committing time.Time
+	// executing is when execution last advanced, or had nothing left to do.
+	executing time.Time
+
+	committed, applied juno.Index
+}
+
+// observation is what the loop knows at one moment.
+type observation struct {
+	core    *consensus.Status
+	applied juno.Index
+	overdue bool // a proposal has waited for overdueTicks
+	quorum  bool // see peers.current
+}
+
+func (p *progress) observe(now time.Time, o observation) {
+	s := o.core
+	// Every election commits the first entry of its term, also if the term commits nothing else.
+	advanced := s.Committed.Index > p.committed
+	election := s.Committed.Index == p.committed+1 && s.Committed.Index == s.Base.Index+1
+	unfinished := o.overdue || s.Accepted != nil && s.Accepted.Index > s.Committed.Index
+	if advanced && !election || !unfinished && o.quorum {
+		p.committing = now
+	}
+	if o.applied != p.applied || o.applied >= s.Committed.Index {
+		p.executing = now
+	}
+	p.committed, p.applied = s.Committed.Index, o.applied
+}
+
+// stall returns why writes do not complete, or "" if they do.
+func (p *progress) stall(now time.Time, diskWait time.Duration) string {
+	seconds := func(d time.Duration) int { return int(d.Seconds()) }
+	switch {
+	case diskWait > stallAfter:
+		return fmt.Sprintf("a write to the log has been pending for %d s", seconds(diskWait))
+	case p.committing.IsZero():
+		return "no quorum has voted since the node started"
+	case now.Sub(p.committing) > stallAfter:
+		return fmt.Sprintf("no quorum has committed or confirmed the end of the log for %d s",
+			seconds(now.Sub(p.committing)))
+	case now.Sub(p.executing) > stallAfter:
+		return fmt.Sprintf("no committed entry has been executed for %d s",
+			seconds(now.Sub(p.executing)))
+	}
+	return ""
+}
+
+// observeProgress renews the evidence from a status that is about to be published.
+func (n *Node) observeProgress(s *Status) {
+	now, applied := time.Now(), n.applied.Load().Index
+	if n.progress.executing.IsZero() { // the first status: what the log holds is no evidence
+		n.progress = progress{executing: now, committed: s.Committed.Index, applied: applied}
+		if len(n.config.Voters) == 1 && s.votes() {
+			n.progress.committing = now
+		}
+	}
+	age, waits := n.pool.OldestTicks()
+	n.progress.observe(now, observation{
+		core: &s.Status, applied: applied, overdue: waits && age >= overdueTicks,
+		quorum: n.peers.current(s, n.ticks),
+	})
+	s.progress = n.progress
+}
+
+// votes reports whether the node signs votes.
+func (s *Status) votes() bool {
+	return s.Role != consensus.Observer && s.Role != consensus.Quarantined && !s.Recalling
+}
+
+// standing is the furthest vote of a peer that accepts a leader's chain. Older votes, which anyone
+// can send again, do not change it.
+type standing struct {
+	term  juno.Term
+	index juno.Index
+	tick  uint64 // when it last arrived
+	known bool
+}
+
+func (s *standing) note(v *juno.Vote, tick uint64) {
+	if v.Accepted == nil {
+		return
+	}
+	index := max(v.Accepted.Index, v.Committed.Index)
+	if v.Term > s.term || v.Term == s.term && index >= s.index {
+		*s = standing{v.Term, index, tick, true}
+	}
+}
+
+// current reports whether a quorum has lately voted in this node's term for all that is committed.
+// A vote leaves a node only through its log writer, so such a quorum can commit the next entry.
+func (p *peers) current(s *Status, now uint64) bool {
+	return p.quorum(s, s.votes() && s.Accepted != nil, func(q *peer) bool {
+		at := &q.standing
+		return at.known && at.term == s.Term && at.index >= s.Committed.Index &&
+			now-at.tick <= reachTicks
+	})
+}

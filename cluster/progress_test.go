@@ -1,0 +1,109 @@
+package cluster
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"juno"
+	"juno/cluster/consensus"
+)
+
+// TestStall shows a node one observation a second, after a healthy start at entry 10.
+func TestStall(t *testing.T) {
+	at := func(accepted, committed, base, applied juno.Index) observation {
+		return observation{core: &consensus.Status{
+			Accepted: &juno.Pos{Index: accepted}, Committed: juno.Pos{Index: committed},
+			Base: juno.Pos{Index: base},
+		}, applied: applied, quorum: true}
+	}
+	for _, c := range []struct {
+		name string
+		step func(i juno.Index) observation // nil: the loop hangs
+		want string
+	}{
+		{"idle", func(juno.Index) observation { return at(10, 10, 0, 10) }, ""},
+		{"overloaded", func(i juno.Index) observation {
+			o := at(900+i, 100+i, 0, 10+i)
+			o.overdue, o.quorum = true, false
+			return o
+		}, ""},
+		{"idle without a quorum", func(juno.Index) observation {
+			o := at(10, 10, 0, 10)
+			o.quorum = false
+			return o
+		}, "no quorum has committed"},
+		{"an entry does not commit", func(juno.Index) observation {
+			return at(11, 10, 0, 10)
+		}, "no quorum has committed"},
+		{"elections commit only their own entries", func(i juno.Index) observation {
+			o := at(10+i, 10+i, 9+i, 10+i)
+			o.overdue = true
+			return o
+		}, "no quorum has committed"},
+		{"the applier hangs", func(i juno.Index) observation {
+			return at(20+i, 20+i, 0, 10)
+		}, "has been executed"},
+		{"the loop hangs", nil, "no quorum has committed"},
+	} {
+		start := time.Unix(1, 0)
+		var p progress
+		p.observe(start, at(10, 10, 0, 10))
+		for i := range juno.Index(stallAfter / time.Second) {
+			if c.step != nil {
+				p.observe(start.Add(time.Duration(i+1)*time.Second), c.step(i+1))
+			}
+		}
+		if got := p.stall(start.Add(stallAfter), stallAfter); got != "" {
+			t.Errorf("%s: at the limit: %s", c.name, got)
+		}
+		late := start.Add(stallAfter + 1)
+		got := p.stall(late, 0)
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+		if got := p.stall(late, stallAfter+1); !strings.Contains(got, "write to the log") {
+			t.Errorf("%s, with a blocked disk: got %q", c.name, got)
+		}
+	}
+}
+
+// TestWhoCountsForTheQuorum: node 1 of 4 hears node 2, and node 3 as each case has it.
+func TestWhoCountsForTheQuorum(t *testing.T) {
+	config := &juno.EpochConfig{Voters: []juno.Member{{ID: 1}, {ID: 2}, {ID: 3}, {ID: 4}}}
+	end := &juno.Pos{Index: 10}
+	good := juno.Vote{Term: 5, Accepted: end}
+	behind := juno.Vote{Term: 5, Accepted: &juno.Pos{Index: 9}}
+	for _, c := range []struct {
+		name               string
+		role               consensus.Role
+		votes              []juno.Vote
+		age                uint64
+		reachable, current bool
+	}{
+		{"all vote", consensus.Follower, []juno.Vote{good}, reachTicks, true, true},
+		{"silence", consensus.Follower, []juno.Vote{good}, reachTicks + 1, false, false},
+		{"the node does not vote", consensus.Observer, []juno.Vote{good}, 0, false, false},
+		{"an election", consensus.Follower, []juno.Vote{{Term: 5}}, 0, true, false},
+		{"another term", consensus.Follower, []juno.Vote{{Term: 4, Accepted: end}}, 0, true, false},
+		{"a short log", consensus.Follower, []juno.Vote{behind}, 0, true, false},
+		{"a replayed vote", consensus.Follower, []juno.Vote{good, behind}, 0, true, true},
+	} {
+		var p peers
+		hear := func(id juno.NodeID, v juno.Vote) {
+			v.Node = id
+			p.voted(&consensus.Vote{SignedVote: juno.SignedVote{Vote: v}}, 0)
+		}
+		hear(2, good)
+		for _, v := range c.votes {
+			hear(3, v)
+		}
+		s := &Status{Status: consensus.Status{
+			ID: 1, Role: c.role, Term: 5, Accepted: end, Committed: *end, Config: config,
+		}}
+		reachable, current := p.reachable(s, c.age), p.current(s, c.age)
+		if reachable != c.reachable || current != c.current {
+			t.Errorf("%s: reachable %t, current %t", c.name, reachable, current)
+		}
+	}
+}

@@ -1,0 +1,217 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/cluster"
+	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/cli"
+	"juno/vfs"
+)
+
+// write commits a command, and waits until every running node has executed it.
+func (w *watched) write(ctx context.Context) error {
+	c, err := w.servers[0].Ledger.Client("bank")
+	if err != nil {
+		return err
+	}
+	outcomes, err := c.Submit(ctx, []string{"CreateAccount a"}, juno.Single, nil)
+	if err != nil {
+		return err
+	}
+	err = outcomes[0].Err
+	for _, s := range w.servers {
+		if s != nil && err == nil {
+			err = s.Ledger.AwaitExecuted(ctx, outcomes[0].Index)
+		}
+	}
+	return err
+}
+
+// restoreOld starts nodes from backups that lack their newest votes.
+func (w *watched) restoreOld(nodes ...int) {
+	w.t.Helper()
+	must := func(err error) {
+		w.t.Helper()
+		if err != nil {
+			w.t.Fatal(err)
+		}
+	}
+	ctx, cancel := context.WithTimeout(w.t.Context(), awaitMost)
+	defer cancel()
+	backup := w.t.TempDir()
+	for _, i := range nodes {
+		w.close(i)
+		must(os.CopyFS(backup+w.paths[i], os.DirFS(w.paths[i])))
+		w.start(i)
+		w.open(i)
+	}
+	// With the second node down, every commit has the votes of the others.
+	w.close(1)
+	must(w.write(ctx))
+	must(w.write(ctx))
+	for _, i := range nodes {
+		w.close(i)
+		w.paths[i] = backup + w.paths[i]
+	}
+	for _, i := range nodes { // one by one: together with the second they would be a quorum
+		w.start(i)
+		w.open(i)
+		must(w.servers[i].Ledger.Watch(ctx, func(s *cluster.Status) bool { return s.Forgotten }))
+	}
+	w.start(1)
+	w.open(1)
+}
+
+// blockDisks makes the syncs of nodes hang, and sends a write. The result releases them.
+func (w *watched) blockDisks(nodes ...int) (release func()) {
+	var blocked atomic.Bool
+	released := make(chan struct{})
+	w.disks = make(map[int]vfs.FS)
+	for _, i := range nodes {
+		disk := vfs.NewFault(vfs.OS{})
+		disk.Before(func(op vfs.Op) error {
+			if op.Kind == vfs.OpSync && blocked.Load() {
+				<-released
+			}
+			return nil
+		})
+		w.disks[i] = disk
+		w.close(i)
+		w.start(i)
+		w.open(i)
+	}
+	w.all(`"ready":true`)
+	blocked.Store(true)
+	var writer sync.WaitGroup
+	writer.Go(func() {
+		if err := w.write(w.t.Context()); err != nil {
+			w.t.Errorf("the write that waited for the disks: %v", err)
+		}
+	})
+	return func() {
+		close(released)
+		writer.Wait()
+	}
+}
+
+// TestRestoredVotersAreAnOutage starts two of four voters from older backups.
+func TestRestoredVotersAreAnOutage(t *testing.T) {
+	t.Parallel()
+	w := &watched{village: newVillage(t, 4)}
+	for i := range w.gateways {
+		w.open(i)
+	}
+	w.all(`"ready":true`)
+	w.restoreOld(2, 3)
+	w.all("no quorum of voters")
+	for _, metric := range []string{"writable 0", "has_quorum 0", "voting 0", "is_voter 1"} {
+		w.want(http.StatusOK, "\njuno_"+metric+"\n", "/metrics", "")
+	}
+	var out bytes.Buffer
+	code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out},
+		[]string{"status", "--connect", w.paths[0], "--as", "bank"})
+	if code != exitNoQuorum || !strings.Contains(out.String(), "voters vote, 3 are needed") {
+		t.Errorf("status ends with %d:\n%s", code, &out)
+	}
+	w.serve("--sign-as", "bank")
+	w.until("voters vote, 3 are needed", "/readyz")
+}
+
+// TestStoppedLogIsAnOutage fails a sync of an embedded ledger whose process goes on.
+func TestStoppedLogIsAnOutage(t *testing.T) {
+	path := t.TempDir()
+	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"bank"}}); err != nil {
+		t.Fatal(err)
+	}
+	var broken atomic.Bool
+	disk := vfs.NewFault(vfs.OS{})
+	disk.Before(func(op vfs.Op) error {
+		if op.Kind == vfs.OpSync && broken.Load() {
+			return errors.New("the disk has failed")
+		}
+		return nil
+	})
+	ledger, err := embedded.Open(path, embedded.Options{FS: disk})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer ledger.Close()
+	g, err := (&gatewayFlags{sign: "bank"}).open("127.0.0.1:0", ledger, ledger.Report)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = g.close() }()
+	v := &village{t: t, url: g.url()}
+	v.want(http.StatusOK, "applied", "/v1/commands", `{"text":"CreateAccount a"}`)
+	v.want(http.StatusOK, "\njuno_writable 1\n", "/metrics", "")
+	broken.Store(true)
+	v.ask("/v1/commands", `{"text":"CreateAccount b"}`)
+	v.want(http.StatusServiceUnavailable, "the disk has failed", "/readyz", "")
+	v.want(http.StatusOK, "\njuno_writable 0\n", "/metrics", "")
+}
+
+// TestStatusOfReports changes the reports of a healthy cluster.
+func TestStatusOfReports(t *testing.T) {
+	const now = juno.Millis(1_800_000_000_000)
+	alarm := func(all []client.NodeStatus) {
+		all[0].Report.Alarms = []juno.AlarmReport{{Time: now - 60_000, Text: "H3"}}
+	}
+	for _, c := range []struct {
+		name     string
+		change   func(all []client.NodeStatus)
+		alarmAge time.Duration
+		code     cli.ExitCode
+		says     string
+	}{
+		{"nodes of release 5d3b088", func(all []client.NodeStatus) {
+			for i := range all[:2] {
+				r := &all[i].Report
+				r.Clock, r.ExecutedTime, r.Executed = 0, 0, 8
+				all[i].ClockAhead = -499490 * time.Hour
+			}
+		}, alarmAgeMax, cli.ExitOK, ""},
+		{"an alarm", alarm, alarmAgeMax, exitWarning, "H3"},
+		{"an alarm before the wait", alarm, time.Second, cli.ExitOK, "node1: earlier alarm"},
+		{"an alarm during the wait", alarm, 2 * time.Minute, exitWarning, "H3"},
+		{"one node stalls", func(all []client.NodeStatus) {
+			all[1].Report.Stalled = "disk"
+		}, alarmAgeMax, exitBehind, "node2: does not complete writes: disk"},
+		{"two nodes stall", func(all []client.NodeStatus) {
+			all[1].Report.Stalled, all[2].Report.Stalled = "disk", "disk"
+		}, alarmAgeMax, exitNoQuorum, "2 of 4 voters complete writes"},
+		{"a witness refuses", func(all []client.NodeStatus) {
+			r := &all[0].Report
+			r.Witnesses, r.WitnessProblem, r.Cosigned, r.CosignedAgeMillis = 1, "w: 403", 5, 90_000
+		}, alarmAgeMax, exitWarning, "witness w: 403\nnode1: last cosignature: 1m30s ago"},
+	} {
+		config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
+		all := make([]client.NodeStatus, 4)
+		for i := range all {
+			all[i].Node.ID, all[i].Voter = juno.NodeID(i+1), true
+			all[i].Report = juno.NodeReport{
+				Role: "follower", Reachable: true, Clock: now, ExecutedTime: now, Committed: 9,
+				Executed: 9, DiskFreeBytes: -1,
+			}
+		}
+		c.change(all)
+		s := newClusterState(juno.ClusterID{}, config, all, c.alarmAge)
+		var out bytes.Buffer
+		err := printStatusTable(cli.Console{Out: &out}, s)
+		if err != nil || s.code() != c.code || !strings.Contains(out.String(), c.says) {
+			t.Errorf("%s: code %d, want %d; %v\n%s", c.name, s.code(), c.code, err, &out)
+		}
+	}
+}

@@ -1,0 +1,68 @@
+package gateway
+
+import (
+	"context"
+	"errors"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"juno"
+)
+
+// TestFailedNodeIsNotWritable: a node reports a stall, or cannot report at all.
+func TestFailedNodeIsNotWritable(t *testing.T) {
+	s := newSite(t, Options{})
+	for _, r := range []reporter{
+		func() (*juno.NodeReport, error) { return nil, errors.New("disk failed") },
+		func() (*juno.NodeReport, error) {
+			return &juno.NodeReport{Node: 1, Reachable: true, Stalled: "disk failed"}, nil
+		},
+	} {
+		s.Gateway = New(reporting{s.ledger, r}, Options{})
+		w := s.ask("GET", "/readyz", "")
+		if w.Code != http.StatusServiceUnavailable || !strings.Contains(w.Body.String(), "failed") {
+			t.Errorf("/readyz: %d %s", w.Code, w.Body)
+		}
+		if w = s.ask("GET", "/metrics", ""); !strings.Contains(w.Body.String(), "juno_writable 0") {
+			t.Errorf("/metrics: %d %s", w.Code, w.Body)
+		}
+	}
+}
+
+// TestHangingReport: probes are answered, and only so many calls pile up.
+func TestHangingReport(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		calls, release := make(chan struct{}, reportsMax+1), make(chan struct{})
+		defer close(release)
+		g := &Gateway{reports: make(chan struct{}, reportsMax), ledger: reporting{
+			report: func() (*juno.NodeReport, error) {
+				calls <- struct{}{}
+				<-release
+				return nil, nil
+			},
+		}}
+		for range reportsMax + 1 {
+			w := httptest.NewRecorder()
+			err := g.ready(w, httptest.NewRequest("GET", "/readyz", nil))
+			if err != nil || w.Code != http.StatusServiceUnavailable {
+				t.Fatalf("%d %s, %v", w.Code, w.Body, err)
+			}
+		}
+		if len(calls) != reportsMax {
+			t.Errorf("%d calls, want %d", len(calls), reportsMax)
+		}
+	})
+}
+
+type reporter func() (*juno.NodeReport, error)
+
+// reporting is a ledger with another report.
+type reporting struct {
+	Ledger
+	report reporter
+}
+
+func (r reporting) Report(context.Context) (*juno.NodeReport, error) { return r.report() }

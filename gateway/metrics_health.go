@@ -1,0 +1,64 @@
+package gateway
+
+import (
+	"juno"
+	"juno/internal/health"
+)
+
+// writable is also reported, as 0, for a node that gives no report.
+var writable = gauge{
+	"juno_writable", "1 if a write that is sent here can commit and be executed.",
+	func(r *juno.NodeReport) float64 { return yes(len(health.Obstacles(r)) == 0) }, false,
+}
+
+// voterGauges describe a node's part in the quorum.
+var voterGauges = []gauge{
+	{
+		"juno_is_voter", "1 if the membership lists this node as a voter.",
+		func(r *juno.NodeReport) float64 { return yes(r.Voter) }, false,
+	},
+	{
+		"juno_voting", "1 if this node is a voter and signs votes.",
+		func(r *juno.NodeReport) float64 { return yes(r.Voter && health.Votes(r)) }, false,
+	},
+	{
+		"juno_failures_tolerated", "How many voters the membership has beyond a quorum.",
+		func(r *juno.NodeReport) float64 { return float64(r.Voters - r.Quorum) }, false,
+	},
+}
+
+// witnessGauges exist for a node that has witnesses.
+var witnessGauges = []gauge{
+	{
+		"juno_cosignature_age_seconds", "Age of the newest cosignature of a witness; -1: none.",
+		func(r *juno.NodeReport) float64 { return seconds(r.CosignedAgeMillis) }, false,
+	},
+	{
+		"juno_cosigned_index", "Newest entry that a witness has cosigned.",
+		func(r *juno.NodeReport) float64 { return float64(r.Cosigned) }, false,
+	},
+	{
+		"juno_witness_failing", "1 if a witness refused or did not answer the newest request.",
+		func(r *juno.NodeReport) float64 { return yes(r.WitnessProblem != "") }, false,
+	},
+}
+
+// archiveGauges exist for a node whose directory has been archived.
+var archiveGauges = []gauge{
+	{
+		"juno_archive_age_seconds", "Age of the newest successful round of juno archive.",
+		func(r *juno.NodeReport) float64 { return seconds(r.ArchivedAgeMillis) }, false,
+	},
+	{
+		"juno_archived_index", "Newest entry that this round found in the archive.",
+		func(r *juno.NodeReport) float64 { return float64(r.Archived) }, false,
+	},
+}
+
+// seconds converts an age in milliseconds; -1 stands for none in both units.
+func seconds(millis int64) float64 {
+	if millis < 0 {
+		return -1
+	}
+	return float64(millis) / 1000
+}

@@ -1,0 +1,114 @@
+// Package health decides from the reports of nodes whether writes can commit. juno status, /readyz
+// and the metrics all ask it, so they cannot disagree.
+//
+// A node supplies the evidence (juno.NodeReport.Stalled, see cluster/progress.go). Nodes of earlier
+// releases do not, and are judged by the fields that they report.
+//
+// Reports are unverified claims. Up to f nodes cannot make a working cluster look unhealthy.
+//
+// The package also keeps the records of the newest archive and witness rounds.
+package health
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// Votes reports whether a node that the membership lists as a voter signs votes.
+func Votes(r *juno.NodeReport) bool {
+	// Release 5d3b088 says so in the role only.
+	byRole := r.Role == "observer" || strings.Contains(r.Role, "does not vote")
+	return !byRole && !r.Observing && !r.Forgotten && !r.Recalling && r.Quarantine == ""
+}
+
+// Obstacles returns why a write that is sent to this node cannot complete; none if it can.
+func Obstacles(r *juno.NodeReport) []string {
+	all := faults(r)
+	if r.Halted {
+		all = append(all, "administrators have halted the ledger")
+	}
+	return all
+}
+
+// faults returns the obstacles other than a halt, which is deliberate.
+func faults(r *juno.NodeReport) []string {
+	all := []string{}
+	if !r.Reachable {
+		all = append(all, "no quorum of voters is reachable")
+	}
+	if r.Stalled != "" {
+		all = append(all, r.Stalled)
+	}
+	if r.Quarantine != "" {
+		all = append(all, "the node is quarantined: "+r.Quarantine)
+	}
+	if r.Fetching != 0 {
+		all = append(all, fmt.Sprintf("the state of entry %d is being fetched", r.Fetching))
+	}
+	return all
+}
+
+// Cluster is the state of all voters together.
+type Cluster struct {
+	// Quorum reports whether enough voters answer and vote.
+	Quorum bool
+	// Halted reports whether so many voters obey a halt that no command commits.
+	Halted bool
+	// Stalled says why no write can commit, apart from a halt; empty if writes can.
+	Stalled string
+}
+
+// OfCluster judges a cluster by the reports of the voters that answer.
+func OfCluster(config *juno.EpochConfig, voters []*juno.NodeReport) Cluster {
+	voting, working, accepting, halted := 0, 0, 0, 0
+	example := ""
+	for _, r := range voters {
+		if r.Halted {
+			halted++
+		}
+		if !Votes(r) {
+			continue
+		}
+		voting++
+		if all := faults(r); len(all) == 0 {
+			working++
+			if !r.Halted {
+				accepting++
+			}
+		} else if example == "" {
+			example = fmt.Sprintf("%s: %s", r.Node, all[0])
+		}
+	}
+	all, needed := len(config.Voters), config.Quorum()
+	c := Cluster{Quorum: voting >= needed, Halted: halted > all-needed}
+	switch {
+	case len(voters) < needed:
+		c.Stalled = fmt.Sprintf("%d of %d voters answer, %d are needed", len(voters), all, needed)
+	case voting < needed:
+		c.Stalled = fmt.Sprintf("%d of %d voters vote, %d are needed", voting, all, needed)
+	case working < needed:
+		c.Stalled = fmt.Sprintf("%d of %d voters complete writes, %d are needed (%s)", working, all,
+			needed, example)
+	case accepting < needed:
+		c.Halted = true
+	}
+	return c
+}
+
+// Lag returns how many entries are committed and not executed by a node. Of the commit indexes that
+// its peers claim, as many of the highest are ignored as voters may be faulty.
+func Lag(r *juno.NodeReport) uint64 {
+	claims := make([]juno.Index, len(r.Peers))
+	for i := range r.Peers {
+		claims[i] = r.Peers[i].Committed
+	}
+	slices.Sort(claims)
+	committed := r.Committed
+	if at := len(claims) - 1 - max(0, r.Voters-r.Quorum); at >= 0 {
+		committed = max(committed, claims[at])
+	}
+	return uint64(committed - min(committed, r.Executed))
+}
