@@ -35,10 +35,14 @@ func newScreen(out, errs io.Writer, getenv func(string) string) *screen {
 	return s
 }
 
-// terminal reports whether a reader or writer is a terminal.
+// terminal reports whether a reader or writer is a terminal. A wrapper of a file names it with the
+// method File.
 func terminal(v any) (*os.File, bool) {
-	f, ok := v.(*os.File)
-	return f, ok && term.IsTerminal(int(f.Fd()))
+	f, _ := v.(*os.File)
+	if wrapper, ok := v.(interface{ File() *os.File }); ok {
+		f = wrapper.File()
+	}
+	return f, f != nil && term.IsTerminal(int(f.Fd()))
 }
 
 // columns asks the terminal for its width.

@@ -54,8 +54,8 @@ func isThere(c cli.Console, name string) bool {
 
 // isStream reports whether a stream of the process is that file.
 func isStream(stream io.Writer, file os.FileInfo) bool {
-	f, ok := stream.(*os.File)
-	if !ok {
+	f := cli.File(stream)
+	if f == nil {
 		return false
 	}
 	info, err := f.Stat()

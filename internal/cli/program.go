@@ -17,13 +17,17 @@ type Program struct {
 	Unknown []error
 }
 
-// Run runs the verb that the arguments name, prints its error, and returns the exit code.
+// Run runs the verb that the arguments name, prints its error, and returns the exit code. A verb
+// whose standard output could not be written has failed.
 func (p *Program) Run(ctx context.Context, c Console, args []string) ExitCode {
 	if len(args) == 0 {
 		p.list(c.Err)
 		return ExitUsage
 	}
+	out := &checkedOutput{to: c.Out}
+	c.Out = out
 	path, err := p.call(ctx, c, args)
+	err = out.verdict(err, path, c.Err)
 	switch {
 	case err == nil, errors.As(err, new(ExitCode)):
 	case isUsage(err):

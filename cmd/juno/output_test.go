@@ -1,0 +1,48 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"juno/internal/cli"
+)
+
+// TestFullOutput: a subcommand whose standard output cannot be written says so, and fails.
+func TestFullOutput(t *testing.T) {
+	full, err := os.OpenFile("/dev/full", os.O_WRONLY, 0)
+	if err != nil {
+		t.Skip(err)
+	}
+	defer full.Close()
+	t.Chdir(t.TempDir())
+	calls := [][]string{{"init", "books"}, {"shell", "books", "-c", "CreateAccount a"}}
+	for line := range strings.Lines(`status books
+		verify books
+		verify books --format json
+		log books
+		receipt books 2
+		export books --table accounts -
+		export books --table accounts accounts.csv
+		snapshot export books books.juno --whole
+		verify books.juno
+		key show books
+		backup books copy
+		completion bash
+		version
+		help`) {
+		calls = append(calls, strings.Fields(line))
+	}
+	for _, v := range program().Verbs {
+		calls = append(calls, []string{v.Name, "--help"})
+	}
+	for _, args := range calls {
+		var says strings.Builder
+		c := cli.Console{In: strings.NewReader(""), Out: full, Err: &says}
+		code := program().Run(t.Context(), c, args)
+		said := strings.Contains(says.String(), "cannot write standard output")
+		if code != cli.ExitFailed || !said {
+			t.Errorf("juno %q: exit code %d, want 1 and a message:\n%s", args, code, &says)
+		}
+	}
+}
