@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/spreadsheet"
 )
 
 // The forms of an answer.
@@ -254,12 +255,20 @@ type csvSink struct {
 	lines   *csv.Writer
 	columns []juno.Column
 	cells   []string
+	escaper *spreadsheet.Escaper // nil in the API, which is exact
+}
+
+func (s *csvSink) text(text string) string {
+	if s.escaper == nil {
+		return text
+	}
+	return s.escaper.Text(text)
 }
 
 func (s *csvSink) begin(columns []juno.Column, _ juno.Head) error {
 	s.columns = columns
 	for _, c := range columns {
-		s.cells = append(s.cells, c.Name)
+		s.cells = append(s.cells, s.text(c.Name))
 	}
 	return s.lines.Write(s.cells)
 }
@@ -267,6 +276,9 @@ func (s *csvSink) begin(columns []juno.Column, _ juno.Head) error {
 func (s *csvSink) row(values []juno.Value) error {
 	for i := range values {
 		s.cells[i] = cellText(ofColumn(&s.columns[i], &values[i]))
+		if kind := values[i].Kind; kind == juno.Text || kind == juno.Blob { // base64 has a +
+			s.cells[i] = s.text(s.cells[i])
+		}
 	}
 	return s.lines.Write(s.cells)
 }

@@ -40,6 +40,7 @@ func (g *Gateway) pages() []route {
 	}
 	all := []route{
 		{"POST " + tokenPath, RoleNone, g.keepToken, refusePage, false},
+		{"GET /sql.csv", RoleRead, g.download, refusePage, false},
 		{"/", RoleNone, nothing, refusePage, true},
 	}
 	for _, path := range explorer.Patterns() {

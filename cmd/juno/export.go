@@ -17,6 +17,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/exporter"
+	"juno/internal/spreadsheet"
 	"juno/shell"
 )
 
@@ -34,11 +35,14 @@ FILE must not exist yet; - is standard output, and a pipe or a device is written
 end with LF, NULL is an empty field, and an empty text is "". In json, the file is one array with an
 object for each row.
 
+In csv, text that a spreadsheet would evaluate (it begins with = + - @, a tab or a line break) is
+written after an apostrophe, and a note says how many cells that changed. Numbers and amounts are
+never changed. --raw writes all text exactly, for programs.
+
 Amounts are exact: text in every format. In parquet a column NAME_decimal stands beside each, a
 DECIMAL(38) with the most decimal places that a currency of the ledger has, NULL where an amount
 does not fit; it is not there if no currency has fixed places. Times are TIMESTAMP there, and the
-metadata say which ledger and which entry the file is of. Names are as their owners chose them: a
-spreadsheet takes one that begins with = + - @ in a csv file for a formula.
+metadata say which ledger and which entry the file is of.
 
 ledger writes all entries as a journal for hledger and Ledger, and takes no --table. xlsx has typed
 cells, and without --table holds the postings. docs/IMPORT.md describes both.
@@ -54,7 +58,11 @@ type exportWriter func(w io.Writer, table string, rows juno.Rows) error
 const sqlBatchRows = 200
 
 // exportCall are the flags of one call.
-type exportCall struct{ format, table, asOf string }
+type exportCall struct {
+	format, table, asOf string
+	raw                 bool
+	escaper             spreadsheet.Escaper
+}
 
 func setupExport(set *flag.FlagSet) cli.Action {
 	var e exportCall
@@ -62,6 +70,7 @@ func setupExport(set *flag.FlagSet) cli.Action {
 	set.StringVar(&e.table, "table", "", "the `table`, as \\d shows it")
 	set.StringVar(&e.asOf, "as-of", "", "as it was right after this `index`, at this time "+
 		"(2026-03-31 23:59:59, UTC), or at the end of this day; empty or 0 is now")
+	set.BoolVar(&e.raw, "raw", false, "in csv, write exact text, even if it looks like a formula")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		return e.run(ctx, c, words[0], words[1])
 	}
@@ -69,11 +78,14 @@ func setupExport(set *flag.FlagSet) cli.Action {
 
 func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) (err error) {
 	write, known := map[string]exportWriter{
-		"csv": writeCSV, "json": writeJSON, "sql": writeSQL, "parquet": nil,
+		"csv": e.writeCSV, "json": writeJSON, "sql": writeSQL, "parquet": nil,
 		"xlsx": exporter.WriteXLSX, "ledger": nil,
 	}[e.format]
 	if !known {
 		return cli.Usagef("--format %q: want csv, json, sql, parquet, xlsx or ledger", e.format)
+	}
+	if e.raw && e.format != "csv" {
+		return cli.Usagef("--raw applies to csv only, not to --format %s", e.format)
 	}
 	query, err := e.query()
 	if err != nil {
@@ -115,15 +127,27 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 	if err := out.end(write(out, e.table, rows)); err != nil {
 		return err
 	}
-	head := rows.Head()
-	fmt.Fprintf(out.messages, "%s as of entry %d (%s) in %s\n",
-		e.table, head.Index, head.Time, file)
-	if p, ok := rows.(shell.Partial); ok && p.Lacks() > 0 && e.format == "ledger" {
-		fmt.Fprintf(out.messages, "note: opening balances stand for entries 1 to %d\n", p.Lacks())
-	} else if ok && p.Lacks() > 0 {
-		fmt.Fprintln(out.messages, shell.LacksText(p.Lacks()))
-	}
+	e.report(out.messages, file, rows)
 	return nil
+}
+
+// report says what was written.
+func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
+	head := rows.Head()
+	fmt.Fprintf(w, "%s as of entry %d (%s) in %s\n", e.table, head.Index, head.Time, file)
+	if p, ok := rows.(shell.Partial); ok && p.Lacks() > 0 && e.format == "ledger" {
+		fmt.Fprintf(w, "note: opening balances stand for entries 1 to %d\n", p.Lacks())
+	} else if ok && p.Lacks() > 0 {
+		fmt.Fprintln(w, shell.LacksText(p.Lacks()))
+	}
+	if n := e.escaper.Count; n > 0 {
+		cells := "cells"
+		if n == 1 {
+			cells = "cell"
+		}
+		fmt.Fprintf(w, "note: %d text %s that a spreadsheet would evaluate got a leading "+
+			"apostrophe; --raw writes the exact text\n", n, cells)
+	}
 }
 
 // query returns the query whose rows are written. Without a table, the formats of books have the
@@ -214,12 +238,27 @@ func tableNames() []string {
 	return names
 }
 
-// writeCSV writes a table by the shell's rules of CSV.
-func writeCSV(w io.Writer, _ string, rows juno.Rows) error {
-	_, err := w.Write(shell.AppendCSVHeader(nil, rows.Columns()))
+// writeCSV writes a table by the shell's rules of CSV, and escapes its text unless --raw is given.
+func (e *exportCall) writeCSV(w io.Writer, _ string, rows juno.Rows) error {
+	escape := e.escaper.Text
+	if e.raw {
+		escape = func(text string) string { return text }
+	}
+	columns := slices.Clone(rows.Columns())
+	for i := range columns {
+		columns[i].Name = escape(columns[i].Name)
+	}
+	_, err := w.Write(shell.AppendCSVHeader(nil, columns))
 	var line []byte
+	var cells []juno.Value
 	for row, ok := rows.Next(); ok && err == nil; row, ok = rows.Next() {
-		line = shell.AppendCSV(line[:0], row)
+		cells = append(cells[:0], row...)
+		for i := range cells {
+			if cells[i].Kind == juno.Text {
+				cells[i].Text = escape(cells[i].Text)
+			}
+		}
+		line = shell.AppendCSV(line[:0], cells)
 		_, err = w.Write(line)
 	}
 	return errors.Join(rows.Err(), err)

@@ -68,7 +68,7 @@ func TestExportsReadBack(t *testing.T) {
 		write exportWriter
 		read  func(*testing.T, []byte) [][]string
 	}{
-		{"csv", writeCSV, readCSV},
+		{"csv", (&exportCall{raw: true}).writeCSV, readCSV},
 		{"json", writeJSON, readJSON},
 		{"sql", writeSQL, readSQL},
 	} {

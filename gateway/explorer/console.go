@@ -18,6 +18,7 @@ type console struct {
 	Error    *sqlError
 	JSON     string // where a program gets the answer
 	CSV      string
+	Download string // the CSV file for spreadsheets, which package gateway serves
 	Examples []example
 	Schema   []schemaTable
 }
@@ -71,6 +72,7 @@ func buildConsole(v *visit) (any, error) {
 	if v.Past {
 		values.Set(paramAt, indexText(v.At))
 	}
+	c.Download = v.Link("/sql.csv", "sql", c.SQL)
 	c.JSON = "/v1/query?" + values.Encode()
 	values.Set("format", "csv")
 	c.CSV = "/v1/query?" + values.Encode()

@@ -39,6 +39,7 @@ var arrows = map[string]string{
 	"internal/syntax":          "",
 	"internal/redact":          "",
 	"internal/awstest":         "",
+	"internal/spreadsheet":     "",
 	"internal/replay":          ".",
 	"internal/journal":         ". db/hopper internal/replay internal/syntax",
 	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
@@ -63,9 +64,10 @@ var arrows = map[string]string{
 	"cluster/rpc":           ".",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/replay verify",
-	"cluster/sim":        ". cluster/consensus contracts db/hopper db/state wal vfs",
-	"shell":              ". internal/syntax",
-	"gateway":            ". internal/health internal/replay internal/submit gateway/explorer",
+	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
+	"shell":       ". internal/syntax",
+	"gateway": ". internal/health internal/replay internal/spreadsheet " +
+		"internal/submit gateway/explorer",
 	"gateway/explorer":   ".",
 	"feed":               ". internal/redact vfs",
 	"objects":            "internal/redact vfs",
@@ -137,7 +139,7 @@ var testArrows = map[string]string{
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/replay internal/syntax`)
+	internal/replay internal/spreadsheet internal/syntax`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

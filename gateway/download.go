@@ -1,0 +1,48 @@
+package gateway
+
+import (
+	"encoding/csv"
+	"fmt"
+	"io"
+	"net/http"
+	"strconv"
+
+	"juno"
+	"juno/internal/spreadsheet"
+)
+
+// download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
+// that would be evaluated. A browser shows nothing of a download but its name, so the name says how
+// many cells were changed, and the query runs twice at the same entry: to count, and to write.
+func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
+	q := juno.Query{Text: r.URL.Query().Get("sql")}
+	var err error
+	if q.At, err = indexOf(r.URL.Query().Get("at"), 0); err != nil {
+		return err
+	}
+	out := newPatient(w, g.options.StuckAfter)
+	write := func(to io.Writer) (escaped int, err error) {
+		rows, err := g.query(r.Context(), g.read(r), q)
+		if err != nil {
+			return 0, err
+		}
+		defer rows.Close()
+		q.At = rows.Head().Index
+		sink := &csvSink{out: out, lines: csv.NewWriter(to), escaper: &spreadsheet.Escaper{}}
+		err = copyRows(sink, rows)
+		return sink.escaper.Count, err
+	}
+	escaped, err := write(io.Discard)
+	if err != nil {
+		return err
+	}
+	name := "answer.csv"
+	if escaped > 0 {
+		name = fmt.Sprintf("answer-%d-escaped.csv", escaped)
+	}
+	w.Header().Set("Content-Type", typeCSV)
+	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
+	w.Header().Set("Juno-Escaped-Cells", strconv.Itoa(escaped))
+	_, err = write(out)
+	return err
+}
