@@ -7,14 +7,14 @@ import (
 	"fmt"
 )
 
-// The first thing in a receipt is its format, whose number is the version. One that says what
+// A receipt names its format, whose number is the version. One that says what
 // witnesses have seen has version 2, which adds the last field, and all others have version 1.
 const (
 	receiptFormat          = "juno receipt 1"
 	receiptFormatWitnessed = "juno receipt 2"
 )
 
-// The text of a receipt is one JSON object with the fields below, in this order. What is proven
+// The text of a receipt is one JSON object with the fields below, in any order. What is proven
 // stands in the fields named bytes, head, path, links, previous_hash, genesis, signer: canonical
 // bytes in lower-case hexadecimal. The others say the same in words, for people; they are written
 // from the bytes and compared with them when a receipt is read, so they cannot lie.
@@ -212,18 +212,20 @@ func describeCertificate(c *QuorumCertificate) receiptCertificate {
 	return d
 }
 
-// ParseReceipt reads what FormatReceipt wrote: the same fields in the same order with the same
-// spelling, each once, and nothing else. Only the space between them is free, so that a receipt
-// survives tools that indent. It checks the form; package verify checks what it says.
+// ParseReceipt reads what FormatReceipt wrote, also after another program has written it again with
+// the same values: key order, white space, escapes and the spelling of numbers are free. It refuses
+// a field that is missing, unknown or there twice. It checks the form; package verify checks what
+// the receipt says.
 func ParseReceipt(text []byte) (*Receipt, error) {
 	if len(text) > ReceiptBytesMax {
 		return nil, receiptError("%d bytes, at most %d", len(text), ReceiptBytesMax)
 	}
-	if n := countFields(text); n > receiptFieldsMax {
-		return nil, receiptError("%w: %d fields, at most %d", ErrMalformed, n, receiptFieldsMax)
-	}
 	var w receiptJSON
-	if err := json.Unmarshal(text, &w); err != nil {
+	got, err := receiptValues(text)
+	if err == nil {
+		err = w.set(got)
+	}
+	if err != nil {
 		return nil, receiptError("%w: %w", ErrMalformed, err)
 	}
 	if w.Format != receiptFormat && w.Format != receiptFormatWitnessed {
@@ -238,47 +240,28 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 	if err != nil {
 		return nil, err
 	}
-	got, want := compactJSON(text), compactJSON(canonical)
-	if !bytes.Equal(got, want) {
-		return nil, receiptError("%w: it differs from what was written at %s", ErrMalformed,
-			firstDifference(got, want))
+	if bytes.Equal(text, canonical) {
+		return r, nil
+	}
+	want, err := receiptValues(canonical)
+	if err != nil {
+		return nil, receiptError("%w: %w", ErrMalformed, err)
+	}
+	if at := valueDifference("", got, want); at != "" {
+		return nil, receiptError("%w: it differs from what was written at %s", ErrMalformed, at)
 	}
 	return r, nil
 }
 
-// countFields returns how many fields and elements of lists a JSON text has, by its commas outside
-// of strings.
-func countFields(text []byte) int {
-	n, inside := 1, false
-	for i := 0; i < len(text); i++ {
-		switch c := text[i]; {
-		case c == '"':
-			inside = !inside
-		case c == '\\' && inside:
-			i++
-		case c == ',' && !inside:
-			n++
-		}
+// set fills the fields from a result of receiptValues.
+func (w *receiptJSON) set(values any) error {
+	var text bytes.Buffer
+	encoder := json.NewEncoder(&text)
+	encoder.SetEscapeHTML(false) // it would make a text of < six times as long
+	if err := encoder.Encode(values); err != nil {
+		return err
 	}
-	return n
-}
-
-func compactJSON(text []byte) []byte {
-	var b bytes.Buffer
-	if err := json.Compact(&b, text); err != nil {
-		panic(fmt.Sprintf("receipt: JSON that was read before: %v", err))
-	}
-	return b.Bytes()
-}
-
-// firstDifference returns some text around the first byte in which a and b differ.
-func firstDifference(a, b []byte) string {
-	i := 0
-	for i < len(a) && i < len(b) && a[i] == b[i] {
-		i++
-	}
-	from, to := max(0, i-30), min(len(a), i+30)
-	return fmt.Sprintf("%.80q", a[from:to])
+	return json.Unmarshal(text.Bytes(), w)
 }
 
 // read makes the receipt from the fields that hold bytes.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"juno"
@@ -12,46 +11,58 @@ import (
 	"juno/verify"
 )
 
+// A voter that lags has no receipt of a new entry yet. While a result lacks signatures, nodes that
+// answered with an error are asked again, after a pause that doubles.
+const (
+	receiptRetries    = 4
+	receiptRetryPause = 50 * time.Millisecond
+)
+
 // Receipt returns the proof of an entry as JSON, checked: it is of this ledger, and of this index.
-// For a command it holds the signed answers of f+1 voters, if so many give theirs, so that the
-// result is proven as well.
+// For a command it holds the result with the signed answers of f+1 voters. If fewer give theirs, it
+// holds no result, so that everything in it is proven.
 func (c *Client) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	err := fmt.Errorf("%w: no node at all", ErrNoQuorum)
-	var whole *juno.Receipt
-	answered := false
-	for _, l := range c.byLastHeard() {
-		if answered && !c.connected(l) {
+	all := receipts{ledger: c.cfg.Cluster}
+	again, err := c.collectReceipts(ctx, &all, c.byLastHeard(), index)
+	for n := 0; n < receiptRetries && len(again) > 0 && all.lackAnswers(); n++ {
+		select {
+		case <-time.After(receiptRetryPause << n):
+			again, _ = c.collectReceipts(ctx, &all, again, index) // the entry is proven already
+		case <-ctx.Done():
+			again = nil
+		}
+	}
+	if len(all.received) == 0 {
+		return nil, err
+	}
+	return juno.FormatReceipt(all.best())
+}
+
+// collectReceipts asks nodes until a receipt is complete. It returns those that answered with an
+// error, and the last error.
+func (c *Client) collectReceipts(
+	ctx context.Context, all *receipts, links []*link, index juno.Index,
+) (again []*link, err error) {
+	err = fmt.Errorf("%w: no node at all", ErrNoQuorum)
+	for _, l := range links {
+		if len(all.received)+len(again) > 0 && !c.connected(l) {
 			continue // one that is down would be waited for in vain
 		}
 		text, failed := c.receiptOf(ctx, l, index)
-		var answer *rpc.Error
-		answered = answered || failed == nil || errors.As(failed, &answer)
 		var r *juno.Receipt
 		if failed == nil {
 			r, failed = juno.ParseReceipt(text)
 		}
-		switch {
-		case failed != nil:
-			err = failed
-		case whole == nil, whole.Result == nil && r.Result != nil:
-			if whole != nil && r.Witnessed == nil {
-				r.Witnessed = whole.Witnessed
-			}
-			whole = r // a node may hold the entry, and not the state that it led to
-		default:
-			if whole.Witnessed == nil {
-				whole.Witnessed = r.Witnessed
-			}
-			c.mergeAnswers(whole, r)
+		if failed == nil {
+			all.add(r)
+		} else if err = failed; errors.As(failed, new(*rpc.Error)) {
+			again = append(again, l)
 		}
-		if ctx.Err() != nil || whole != nil && c.proven(whole) {
+		if ctx.Err() != nil || all.complete != nil {
 			break
 		}
 	}
-	if whole == nil {
-		return nil, err
-	}
-	return juno.FormatReceipt(whole)
+	return again, err
 }
 
 // connected reports whether there is a connection to a node, as far as is known.
@@ -59,23 +70,6 @@ func (c *Client) connected(l *link) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return l.problem == nil
-}
-
-// proven reports whether a receipt needs no more answers.
-func (c *Client) proven(r *juno.Receipt) bool {
-	report, err := verify.Receipt(r, c.cfg.Cluster)
-	return err == nil && (r.Entry.Type != juno.EntryCommand || report.ResultProven())
-}
-
-// mergeAnswers adds the answers of another receipt that belong into this one.
-func (c *Client) mergeAnswers(to, from *juno.Receipt) {
-	for _, a := range from.Answers {
-		more := *to
-		more.Answers = append(slices.Clone(to.Answers), a)
-		if _, err := verify.Receipt(&more, c.cfg.Cluster); err == nil {
-			to.Answers = more.Answers
-		}
-	}
 }
 
 func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]byte, error) {

@@ -15,10 +15,11 @@ import (
 var ErrNotFinal = errors.New("it is not final yet, or its certificate is not written yet")
 
 // Receipt returns the self-contained proof of an entry: anyone can check it offline, see
-// verify.Receipt. For a command it holds the result, if the history of the state is held so far
-// back, with this node's signed word on it if it votes today: then the receipt goes on to today's
-// membership, whose voters' answers count, however old the entry is. What witnesses have seen of
-// the entry is in it if AskWitnesses has asked them since.
+// verify.Receipt. For a command it holds the result and this node's signature of it, if the node
+// votes today and retains the state so far back: then the receipt goes on to today's membership,
+// whose voters' answers count, however old the entry is. With four or more voters one signature
+// does not prove a result; package client collects enough. What witnesses have seen of the entry is
+// in it if AskWitnesses has asked them since.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
 	e, err := l.log.wal().Entry(index)
 	if err != nil {
@@ -120,7 +121,6 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 	if err != nil {
 		return err
 	}
-	r.Result = &result
 	key, votes := l.secret()
 	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
 		return nil // the last epoch that the receipt proves knows no key of this node
@@ -134,7 +134,7 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 		Command: juno.CommandID(r.Entry.Payload), Pos: pos, Result: result,
 	}
 	answer.Sign(key, l.cluster)
-	r.Answers = []juno.Answer{answer}
+	r.Result, r.Answers = &result, []juno.Answer{answer}
 	return nil
 }
 

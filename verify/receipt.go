@@ -3,12 +3,13 @@ package verify
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 )
 
-// Report is what a receipt proves, no more. Everything in it was checked, except what its comment
-// calls claimed.
+// Report is what a receipt proves, no more. Verified says whether that is all that the receipt
+// states.
 type Report struct {
 	Cluster juno.ClusterID
 	// Pinned says that the ledger is the one that the caller expected. If not, the receipt is about
@@ -37,9 +38,11 @@ type Report struct {
 	Request juno.RequestID
 	Command *juno.Command // for commands
 	Batched int           // how many commands were signed together; 0 for a single one
-	// Result is what came of it; claimed unless ResultProven. Its message is always only claimed.
+	// Result is the proven result; nil if the receipt has none, or too few voters signed it. Its
+	// Message is empty, because no node signs that.
 	Result   *juno.Result
-	Answered []juno.NodeID // voters of AnswerEpoch who signed that result
+	claimed  *juno.Result  // the result that the receipt states, if it is not proven
+	Answered []juno.NodeID // voters of AnswerEpoch who signed the receipt's result
 	// AnswerEpoch is the epoch whose voters answer: that of the certificate, or a later one.
 	AnswerEpoch uint32
 	// AnswerFaulty of its voters can lie, so that among one more equal answers is that of a correct
@@ -67,11 +70,27 @@ func (r *Report) ResultProven() bool {
 	return r.Result != nil && len(r.Answered) > r.AnswerFaulty
 }
 
+// Verified reports whether everything that the receipt states is proven. If not, the entry is still
+// proven, but the result in the receipt may be forged.
+func (r *Report) Verified() bool { return r.claimed == nil }
+
+// Problem says in one line why the receipt is not verified; empty if it is.
+func (r *Report) Problem() string {
+	if r.Verified() {
+		return ""
+	}
+	return fmt.Sprintf("the result is not proven: it has %d of the %d voter signatures that it "+
+		"needs; the entry itself is proven", len(r.Answered), r.AnswerFaulty+1)
+}
+
 // ErrReceipt is what every error about a receipt begins with.
 var ErrReceipt = errors.New("receipt")
 
 // Receipt checks everything in a receipt, offline, and reports what it proves. pinned is the ledger
 // that the caller expects; zero if he knows none, and then the report says so.
+//
+// A nil error means that the report is true, not that all of r is: r.Result may lack signatures,
+// and then Report.Result is nil and Report.Verified is false. Read the result from the report.
 //
 // What is proven rests on one assumption: in every epoch, at most f of its voters are Byzantine.
 func Receipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
@@ -110,7 +129,7 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	}
 	v := receiptVerifier{receipt: r, report: report, members: m}
 	for _, step := range []func() error{
-		v.chain, v.signer, v.cosigners, v.result, v.answers, v.witnessed,
+		v.chain, v.signer, v.cosigners, v.result, v.message, v.answers, v.witnessed,
 	} {
 		if err := step(); err != nil {
 			return nil, err
@@ -297,7 +316,6 @@ func (v *receiptVerifier) signedBatch(c *juno.Command) (*juno.Envelope, error) {
 // result wants every answer to say the same of the same entry as the claimed result.
 func (v *receiptVerifier) result() error {
 	r, report := v.receipt, v.report
-	report.Result = r.Result
 	if r.Result == nil {
 		if len(r.Answers) > 0 { // rule: receipt-result
 			return fmt.Errorf("%d answers, but no result is claimed", len(r.Answers))
@@ -329,6 +347,26 @@ func (v *receiptVerifier) result() error {
 	return nil
 }
 
+// message requires the message of the result to be that of one of the answers. Nodes do not sign
+// it, so this detects an edit of the text and proves nothing: the report leaves the message out.
+func (v *receiptVerifier) message() error {
+	r := v.receipt
+	same := func(a juno.Answer) bool { return a.Result.Message == r.Result.Message }
+	if r.Result != nil && len(r.Answers) > 0 && !slices.ContainsFunc(r.Answers, same) {
+		return errors.New("the message of the result is not that of any answer")
+	}
+	return nil
+}
+
+// signedPart returns what the signature of an answer covers of a result.
+func signedPart(r *juno.Result) *juno.Result {
+	signed := &juno.Result{Status: r.Status, Code: r.Code, Value: r.Value}
+	if r.Gas != 0 {
+		signed.Gas, signed.At, signed.Effects = r.Gas, r.At, r.Effects
+	}
+	return signed
+}
+
 // answers checks the signatures of the answers: distinct voters of one epoch, each with its own
 // key. It is the newest epoch that the receipt proves: what an old entry gave, the voters of today
 // can still say, who have executed it too.
@@ -356,6 +394,13 @@ func (v *receiptVerifier) answers() error {
 			return fmt.Errorf("answer of %s: %w", r.Answers[i].Node, err)
 		}
 		v.report.Answered = append(v.report.Answered, r.Answers[i].Node)
+	}
+	switch {
+	case r.Result == nil:
+	case len(r.Answers) > v.report.AnswerFaulty:
+		v.report.Result = signedPart(r.Result)
+	default:
+		v.report.claimed = signedPart(r.Result)
 	}
 	return nil
 }

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -11,6 +12,9 @@ import (
 func (r *Report) String() string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
+	if !r.Verified() {
+		line("NOT verified: %s", r.Problem())
+	}
 	line("proven: entry %d (%s) of %s is committed in cluster %s", r.Pos.Index, r.Type, r.Time,
 		r.Cluster)
 	line("proven: its chain hash is %s, and with it everything before it", r.Pos.Hash)
@@ -67,18 +71,20 @@ func describeClient(line func(string, ...any), client string) {
 }
 
 func (r *Report) describeResult(line func(string, ...any)) {
-	if r.Result == nil {
+	result := cmp.Or(r.Result, r.claimed)
+	if result == nil {
 		if r.Command != nil {
-			line("not claimed: what came of it; the receipt holds no result")
+			line("not claimed: what came of it; the receipt holds no result, and the command may " +
+				"have been refused")
 		}
 		return
 	}
-	said := r.Result.Status.String()
-	if r.Result.Code != "" {
-		said += " " + string(r.Result.Code)
+	said := result.Status.String()
+	if result.Code != "" {
+		said += " " + string(result.Code)
 	}
-	if r.Result.Value != "" {
-		said += fmt.Sprintf(" %q", r.Result.Value)
+	if result.Value != "" {
+		said += fmt.Sprintf(" %q", result.Value)
 	}
 	voters := "voters"
 	if r.AnswerEpoch != r.Epoch {
@@ -136,6 +142,7 @@ type ReportRecord struct {
 	Answered     []string     `json:"answered"`
 	Witnesses    []SeenRecord `json:"witnesses,omitempty"`
 	Assumed      string       `json:"assumed"`
+	Problem      string       `json:"problem,omitempty"` // why it is not verified
 }
 
 // SeenRecord is a witness in the JSON form of a report.
@@ -163,7 +170,8 @@ func seenRecords(all []Seen) (records []SeenRecord) {
 // Record returns the JSON form.
 func (r *Report) Record() ReportRecord {
 	out := ReportRecord{
-		Verified: true, Ledger: r.Cluster.String(), Pinned: r.Pinned, Entry: posRecord(r.Pos),
+		Verified: r.Verified(), Problem: r.Problem(),
+		Ledger: r.Cluster.String(), Pinned: r.Pinned, Entry: posRecord(r.Pos),
 		Type: r.Type.String(), Time: r.Time.String(), Epoch: r.Epoch,
 		Certified: posRecord(r.Certified), Attested: names(r.Attested),
 		Client: juno.Clean(r.Client), ResultProven: r.ResultProven(), Answered: names(r.Answered),

@@ -39,6 +39,15 @@ class Refused(Exception):
     """The evidence is not what it should be: nothing is proven."""
 
 
+class UnprovenResult(Refused):
+    """The receipt proves its entry, but too few voters signed its result. proven has the sentences
+    about the entry."""
+
+    def __init__(self, problem: str, proven: list[str]) -> None:
+        super().__init__(problem)
+        self.proven = proven
+
+
 def want(condition, otherwise):
     if not condition:
         raise Refused(otherwise)
@@ -419,7 +428,7 @@ def read_result(r):
         want(r.uvarint(), "a program that cost nothing")
         r.text(128), r.fixed(32)  # the place of a refusal, and the hash of the effects
     x.hash = sha256(b"juno1/result", r.since(start))
-    r.text(64 << 10)  # the message
+    x.message = r.text(64 << 10)
     code = {1: "", 2: "E(-[A-Z0-9]+)+"}.get(status)
     want(code is not None and re.fullmatch(code, x.code), f"status {status} with code {x.code!r}")
     return x
@@ -565,14 +574,39 @@ def term_text(term):
     return f"{epoch_of(term)}.{term % 2**32}"
 
 
-def compact(text):
-    """Removes the space between the tokens of a JSON text."""
-    return re.sub(r'("(?:[^"\\]|\\.)*")|[ \t\r\n]+', lambda m: m[1] or "", text)
+def exact_integer(token: str) -> int:
+    """Returns the value of a JSON number in any spelling: 50, 50.0, 5e1 or 500E-1."""
+    want(len(token) <= 100, "a number of more than 100 characters")
+    mantissa, _, exponent = token.lower().partition("e")
+    before, _, fraction = mantissa.partition(".")
+    digits = (before + fraction).rstrip("0")
+    if digits in ("", "-"):
+        return 0
+    zeros = int(exponent or 0) + len(before) - len(digits)
+    value = int(digits) * 10**zeros if 0 <= zeros < 20 else -1
+    want(0 <= value <= U64, f"{token} is not an integer from 0 to 2^64-1")
+    return value
 
 
-def to_json(value):
-    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-    return text.replace("\u2028", "\\u2028").replace("\u2029", "\\u2029")
+def unique_keys(pairs: list[tuple[str, object]]) -> dict[str, object]:
+    fields: dict[str, object] = {}
+    for key, value in pairs:
+        want(key not in fields, f"duplicate key {key[:40]!r}")
+        fields[key] = value
+    return fields
+
+
+def parse_json(data: bytes | str) -> object:
+    """Parses a receipt, in UTF-8 or in the UTF-16 that a byte order mark announces."""
+    data = data.encode() if isinstance(data, str) else data
+    text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
+    numbers = {"parse_int": exact_integer, "parse_float": exact_integer}
+    return json.loads(text, object_pairs_hook=unique_keys, **numbers)
+
+
+def canonical(value: object) -> str:
+    """Writes equal values as equal text. Python's == would take true for 1."""
+    return json.dumps(value, sort_keys=True)
 
 
 def present(**fields):
@@ -642,8 +676,7 @@ def read_receipt(text):
     """Reads the text of a receipt. What it says in words has to be what its bytes say."""
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
-        text = text.decode()
-        w = json.loads(text)
+        w = parse_json(text)
         entry, batch, result = w["entry"], w.get("batch"), w.get("result")
         r = Thing(genesis=whole(unhex(w["genesis"]), read_genesis))
         r.before = unhex(entry["previous_hash"], 32)
@@ -666,7 +699,7 @@ def read_receipt(text):
         if "witnessed" in w:
             r.seen = read_checkpoint(w["witnessed"]["checkpoint"])
             r.way = [unhex(hash, 32) for hash in w["witnessed"]["path"]]
-        want(compact(text) == to_json(in_words(r, w)), "words that are not those of its bytes")
+        want(canonical(w) == canonical(in_words(r, w)), "words that are not those of its bytes")
     except (KeyError, TypeError, ValueError, AttributeError, RecursionError) as err:
         raise Refused(f"this is no receipt: {type(err).__name__} {err}") from err
     want(len(r.links) <= 65536 and len(r.epochs) <= 4096, "too many links or epochs")
@@ -685,7 +718,7 @@ def in_words(r, w):
         entry["command"] = words | present(gas=s.gas, cosigners=[key.hex() for key in s.cosigners])
     entry |= {"previous_hash": w["entry"]["previous_hash"], "bytes": w["entry"]["bytes"]}
     batch = h and {"place": s.request - h.first, "count": h.count}
-    batch = h and batch | {"head": w["batch"]["head"], "path": w["batch"]["path"]}
+    batch = h and batch | {"head": w["batch"]["head"], "path": list(w["batch"]["path"])}
     nodes = [f"node{v.node}" for v in c.votes]
     proof = {"index": c.at[0], "term": term_text(c.term), "nodes": nodes}
     answers, epochs = [], []
@@ -694,15 +727,15 @@ def in_words(r, w):
     for (_, last, _), of in zip(r.epochs, w["epochs"]):
         hexadecimal = {name: of[name] for name in ("previous_hash", "entry", "certificate")}
         epochs.append({"index": last.index} | hexadecimal)
-    seen = r.seen and {name: w["witnessed"][name] for name in ("checkpoint", "path")}
+    seen = r.seen and {"checkpoint": w["witnessed"]["checkpoint"], "path": [h.hex() for h in r.way]}
     return {
         "format": "juno receipt 2" if seen else "juno receipt 1",
         "cluster": r.genesis.ledger.hex(),
         "entry": entry,
-        **present(signer=r.signer and w["signer"], cosigners=w.get("cosigners")),
+        **present(signer=r.signer and w["signer"], cosigners=[key.hex() for key in r.cosigners]),
         **present(batch=batch, result=r.result and r.result.words),
         "answers": answers,
-        "links": w["links"],
+        "links": list(w["links"]),
         "certificate": proof | {"bytes": w["certificate"]["bytes"]},
         "epochs": epochs,
         "genesis": w["genesis"],
@@ -727,7 +760,8 @@ WITNESS_ASSUMPTION = (
 def verify(text, pinned=None, witnesses=(), least=None):
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many of
-    them, or all, must have seen the entry."""
+    them, or all, must have seen the entry. A result that too few voters signed raises
+    UnprovenResult."""
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
     want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
@@ -758,12 +792,16 @@ def verify(text, pinned=None, witnesses=(), least=None):
         f"because {len(voted)} of the {len(m.voters)} voters of epoch {m.epoch} signed that entry "
         f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}",
     ]
-    said += check_signer(r) + check_result(r, here, epochs[-1].members)
+    said += check_signer(r)
+    result, problem = check_result(r, here, epochs[-1].members)
+    said += result
     said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    if problem:
+        raise UnprovenResult(problem, said)
     return said
 
 
@@ -810,11 +848,13 @@ def check_signer(r):
 
 
 def check_result(r, at, members):
-    """Checks the answers of nodes. One more than can lie have to say the same."""
+    """Checks the answers of nodes. One more than can lie have to say the same. Returns the
+    sentences about the result, and why it is not proven, if the receipt has one that is not."""
     s, result, answers = r.signed, r.result, r.answers
     if result is None:
         want(not answers, "answers without a result")
-        return ["not claimed: what came of it"] if s else []
+        more = "; the receipt holds no result, and the command may have been refused"
+        return ["not claimed: what came of it" + more * (s.kind == COMMAND)] if s else [], None
     want(hasattr(s, "request"), "a result of an entry that has none")
     client = next((name for name, _, key in r.genesis.clients if key == r.signer), None)
     answered = set()
@@ -828,13 +868,20 @@ def check_result(r, at, members):
         want(a.key == key_id(key), f"an answer under a key that is not that of node{a.node}")
         check_signature(key, RESULT, r.genesis.ledger, a.body, a.signature, f"node{a.node}")
         answered.add(a.node)
-    how = "proven" if len(answered) > members.faulty else "claimed only"
+    if answers:  # no node signs the message: this detects an edit, and proves nothing
+        same = any(a.result.message == result.message for a in answers)
+        want(same, "a message that is not that of any answer")
+    if len(answered) <= members.faulty:
+        return [], (
+            f"the result is not proven: it has {len(answered)} of the {members.faulty + 1} voter "
+            "signatures that it needs; the entry itself is proven"
+        )
     words = " ".join(filter(None, (r.result.words["status"], result.code)))
     words += f" {result.value!r}" if result.value else ""
     return [
-        f"{how}: its result is {words}; voters of epoch {members.epoch} who signed that: "
+        f"proven: its result is {words}; voters of epoch {members.epoch} who signed that: "
         f"{len(answered)}, it takes {members.faulty + 1}"
-    ]
+    ], None
 
 
 def check_seen(r, at, witnesses, least):
@@ -846,6 +893,7 @@ def check_seen(r, at, witnesses, least):
         root = merkle_root(sha256(b"\0", at[1]), at[0] - 1, c.size, r.way)
         want(root == c.root, "an entry that is not the one that witnesses have seen")
     if not witnesses:
+        want(not least, f"{least} of 0 witnesses: name their keys")
         return ["not checked: which witnesses have seen it; name their keys"] if c else []
     want(c, "a receipt that says nothing of witnesses")
     for name, data in c.signatures:
@@ -1052,7 +1100,9 @@ def main(check=verify_file):
     try:
         print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n")
     except Refused as err:
-        print(f"NOT PROVEN: {err}", file=sys.stderr)
+        print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
+        if isinstance(err, UnprovenResult):
+            print(*err.proven, sep="\n")
         return 3
     return 0
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { formats, Refused, verify, verifyExport, whole } from "./juno.js";
+import { formats, Refused, UnprovenResult, verify, verifyExport, whole } from "./juno.js";
 
 const receipt = readFileSync(new URL("receipt.json", import.meta.url), "utf8");
 const { cluster } = JSON.parse(receipt);
@@ -11,6 +11,22 @@ test("a receipt proves what it says", () => {
   assert.match(said[0], /^proven: entry 3 \(command\) of .* is in ledger /);
   assert.ok(said.some((line) => line.startsWith("proven: its result is ok")));
   assert.ok(verify(receipt).at(-1).startsWith("not proven: that this is the ledger"));
+});
+
+test("a receipt verifies with its keys in another order, and not with one of them twice", () => {
+  const reversed = Object.fromEntries(Object.entries(JSON.parse(receipt)).reverse());
+  assert.deepEqual(verify(JSON.stringify(reversed)), verify(receipt));
+  const twice = receipt.replace('"status"', '"status": "ok", "status"');
+  assert.throws(() => verify(twice), /duplicate key "status"/);
+});
+
+test("a result without signatures is not verified", () => {
+  const unsigned = JSON.stringify({ ...JSON.parse(receipt), answers: [] });
+  assert.throws(() => verify(unsigned), UnprovenResult);
+});
+
+test("a number of witnesses without their keys is refused", () => {
+  assert.throws(() => verify(receipt, cluster, [], 1), Refused);
 });
 
 test("a receipt of another ledger is refused", () => {

@@ -16,7 +16,7 @@ func (s *Server) ServeLegacy(client juno.PublicKey, frame []byte, reply func([]b
 
 // legacyReceipt returns as much of a receipt as a client of release 5d3b088 can verify. That
 // release wants the certificate and the answers to be of the last epoch in the receipt, and knows
-// neither programs nor witnesses. The entry stays proven; its result may be only claimed.
+// neither programs nor witnesses. The entry stays proven; a result that cannot be is left out.
 func legacyReceipt(text []byte) ([]byte, error) {
 	r, err := juno.ParseReceipt(text)
 	if err != nil {
@@ -31,7 +31,7 @@ func legacyReceipt(text []byte) ([]byte, error) {
 	}
 	r.Witnessed = nil
 	if epoch := int(r.Certificate.Term.Epoch()); epoch < len(r.Epochs) {
-		r.Epochs, r.Answers = r.Epochs[:epoch], nil
+		r.Epochs, r.Result, r.Answers = r.Epochs[:epoch], nil, nil
 	}
 	if r.Result != nil && r.Result.Gas != 0 {
 		r.Result, r.Answers = nil, nil

@@ -112,7 +112,7 @@ func TestLegacyReceipt(t *testing.T) {
 	}{
 		"of the present epoch": {func(*juno.Receipt) {}, 1, 1, true},
 		"of an earlier epoch": {
-			func(r *juno.Receipt) { r.Epochs = append(r.Epochs, r.Epochs[0]) }, 1, 0, true,
+			func(r *juno.Receipt) { r.Epochs = append(r.Epochs, r.Epochs[0]) }, 1, 0, false,
 		},
 		"witnessed": {
 			func(r *juno.Receipt) { r.Witnessed = &juno.WitnessProof{Checkpoint: "x"} }, 1, 1, true,

@@ -118,7 +118,12 @@ func (f *gatewayFlags) open(
 	listen string, ledger *embedded.Ledger,
 	report func(context.Context) (*juno.NodeReport, error),
 ) (*openGateway, error) {
-	return f.openOver(listen, &served{ledger, report}, signerOf(ledger))
+	node := &nodeGateway{served: &served{ledger, report}}
+	g, err := f.openOver(listen, node, signerOf(ledger))
+	if err == nil {
+		g.server.RegisterOnShutdown(node.disconnect)
+	}
+	return g, err
 }
 
 // signerOf returns what finds the clients whose keys are in the directory of a ledger.
@@ -264,11 +269,8 @@ func (s *served) Submit(ctx context.Context, payload []byte) (juno.Outcome, erro
 
 // Receipt implements gateway.Ledger.
 func (s *served) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	r, err := s.Ledger.Receipt(ctx, index)
-	if err != nil {
-		return nil, err
-	}
-	return juno.FormatReceipt(r)
+	text, _, err := localReceipt(ctx, s.Ledger, index)
+	return text, err
 }
 
 // Report implements gateway.Ledger.

@@ -78,6 +78,7 @@ func wantOld(t *testing.T, code cli.ExitCode, text string, args ...string) {
 // TestOldVerify verifies what 5d3b088 has made.
 func TestOldVerify(t *testing.T) {
 	const verified, proven = ": verified, ledger ", "proven: entry "
+	const unsigned = "signatures that it needs; the entry itself is proven\nproven: entry "
 	tests := []struct {
 		archive, path string
 		want          string // in what is printed
@@ -125,17 +126,17 @@ func TestOldVerify(t *testing.T) {
 		{archive: "cluster", path: "last-refused.json", want: "its result is refused E-AUTH"},
 		{archive: "cluster", path: "last-key.json", want: proven + "298 (key)"},
 		// Entries are proven; no voter, or one, has signed the results.
-		{archive: "cluster", path: "old-single.json", want: "claimed only: its result is ok"},
-		{archive: "cluster", path: "old-batched.json", want: "claimed only: its result is ok"},
-		{archive: "cluster", path: "dir-first-single.json", want: "claimed only: its result is ok"},
-		{archive: "cluster", path: "dir-last-single.json", want: "claimed only: its result is ok"},
+		{archive: "cluster", path: "old-single.json", claimed: unsigned},
+		{archive: "cluster", path: "old-batched.json", claimed: unsigned},
+		{archive: "cluster", path: "dir-first-single.json", claimed: unsigned},
+		{archive: "cluster", path: "dir-last-single.json", claimed: unsigned},
 
 		{archive: "certified", path: "node3", want: verified, more: true},
 		{archive: "certified", path: "part.juno", claimed: "node1's word only"},
 		{archive: "certified", path: "newest.json", want: proven + "1387 (command)"},
-		{archive: "certified", path: "dir-newest.json", want: proven + "1387 (command)"},
-		{archive: "certified", path: "held.json", want: proven + "1200 (command)"},
-		{archive: "certified", path: "dir-held.json", want: proven + "1200 (command)"},
+		{archive: "certified", path: "dir-newest.json", claimed: unsigned + "1387 (command)"},
+		{archive: "certified", path: "held.json", claimed: unsigned + "1200 (command)"},
+		{archive: "certified", path: "dir-held.json", claimed: unsigned + "1200 (command)"},
 	}
 	unpacked := make(map[string]string)
 	for _, name := range []string{"alone", "cluster", "certified"} {

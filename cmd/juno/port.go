@@ -50,11 +50,8 @@ func (p *port) Submit(
 
 // Receipt implements shell.Ledger.
 func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	r, err := p.Ledger.Receipt(ctx, index)
-	if err != nil {
-		return nil, err
-	}
-	return juno.FormatReceipt(r)
+	text, _, err := localReceipt(ctx, p.Ledger, index)
+	return text, err
 }
 
 // Status implements shell.Ledger.

@@ -18,6 +18,9 @@ var receiptVerb = cli.Verb{
 	Help: `  juno receipt books 812 > receipt.json
   juno receipt --connect books 812      of a cluster, with signed answers of its nodes
   juno verify receipt.json
+
+The receipt of a command holds its result only if that can be proven. With four or more voters that
+takes the signatures of several nodes, and so --connect.
 `,
 	Args:  "[DIR] INDEX",
 	Setup: setupReceipt,
@@ -42,6 +45,10 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		text, err := take(ctx, c, path, juno.Index(index))
 		if err != nil {
 			return err
+		}
+		if r, err := juno.ParseReceipt(text); err == nil && lacksResult(r) {
+			fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
+				"too few voters signed; --connect asks all nodes of a cluster that are up")
 		}
 		if *file != "" && *file != "-" {
 			return os.WriteFile(*file, text, 0o644)

@@ -254,7 +254,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) {
 		return 0, fmt.Errorf("%s: %w", path, err)
 	}
-	if bytes.HasPrefix(bytes.TrimLeft(head[:n], " \t\r\n"), []byte("{")) {
+	if isReceipt(io.MultiReader(bytes.NewReader(head[:n]), f)) {
 		return kindReceipt, nil
 	}
 	return kindCarrier, nil

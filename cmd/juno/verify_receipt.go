@@ -1,9 +1,11 @@
 package main
 
 import (
+	"bufio"
 	"fmt"
 	"io"
 	"os"
+	"strings"
 
 	"juno"
 	"juno/internal/cli"
@@ -34,8 +36,29 @@ func verifyReceipt(
 		return refuse(c, path, err, format)
 	}
 	if format == "json" {
-		return printJSON(c.Out, proven.Record())
+		err = printJSON(c.Out, proven.Record())
+	} else {
+		_, err = fmt.Fprintln(c.Out, proven)
 	}
-	fmt.Fprintln(c.Out, proven)
-	return nil
+	if err != nil || proven.Verified() {
+		return err
+	}
+	fmt.Fprintln(c.Err, unprovenResultAdvice)
+	return cli.ExitVerify
+}
+
+const unprovenResultAdvice = `To prove the result, get a new receipt from the ledger (of a ` +
+	`cluster: juno receipt --connect).
+To verify the entry alone, remove the result: jq 'del(.result) | .answers = []'`
+
+// isReceipt reports whether a file begins like a JSON object, in any encoding that
+// juno.ParseReceipt reads.
+func isReceipt(file io.Reader) bool {
+	const skipped = " \t\r\n\x00\xef\xbb\xbf\xfe\xff" // white space and byte order marks
+	r := bufio.NewReader(io.LimitReader(file, juno.ReceiptBytesMax))
+	for {
+		if c, err := r.ReadByte(); err != nil || strings.IndexByte(skipped, c) < 0 {
+			return err == nil && c == '{'
+		}
+	}
 }

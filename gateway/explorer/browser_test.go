@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -262,6 +263,17 @@ func TestBrowserVerify(t *testing.T) {
 	} {
 		eval[any](b, fmt.Sprintf(drop, c.from, c.to))
 		b.await(fmt.Sprintf(`document.querySelector("#verdict").innerText.includes(%q)`, c.want))
+	}
+	edit := strings.Replace(drop, "receipt.replaceAll(%q, %q)",
+		"JSON.stringify({...JSON.parse(receipt), %s})", 1)
+	for _, c := range []struct{ fields, badge, want string }{
+		{"answers: []", "bad", "Not proven the result is not proven"},
+		{"answers: [], result: undefined", "plain", "Entry proven, result unknown"},
+		{"", "good", "proven: its result is ok"},
+	} {
+		eval[any](b, fmt.Sprintf(edit, c.fields))
+		b.await(fmt.Sprintf(`document.querySelector("#verdict").innerText.includes(%q) &&
+			!!document.querySelector("#verdict .badge.%s")`, c.want, c.badge))
 	}
 }
 

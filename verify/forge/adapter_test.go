@@ -27,6 +27,7 @@ type outcome struct {
 	held     juno.Pos
 	base     *verify.ProvenState
 	report   *verify.Report
+	stated   bool   // the receipt states a result
 	text     string // all that people are shown
 }
 
@@ -145,7 +146,8 @@ func judgeText(text []byte, o files.Options) *outcome {
 	return judgeReceipt(r, o)
 }
 
-// judgeReceipt does what juno verify does with a receipt.
+// judgeReceipt does what juno verify does with a receipt. The outcome is verified if the entry is
+// proven, so that the oracle checks the report; the report says whether the result is.
 func judgeReceipt(proof *juno.Receipt, o files.Options) *outcome {
 	r, err := verify.Receipt(proof, o.Pinned)
 	if err == nil && o.Witnesses != nil {
@@ -156,7 +158,8 @@ func judgeReceipt(proof *juno.Receipt, o files.Options) *outcome {
 	}
 	return &outcome{
 		ledger: r.Cluster, pinned: r.Pinned, verified: true, head: r.Pos, report: r,
-		text: r.String() + fmt.Sprintf("%+v", r.Record()),
+		stated: proof.Result != nil,
+		text:   r.String() + fmt.Sprintf("%+v", r.Record()),
 	}
 }
 

@@ -113,7 +113,8 @@ func (o opinions) on(t *testing.T, what string, data []byte, witnesses ...string
 
 // difference returns how two verifiers judge a receipt differently, or "".
 func difference(out *outcome, said spoken) string {
-	if out.crash != nil || out.verified != (said.Refused == "") {
+	if out.crash != nil || (out.verified && out.report.Verified()) != (said.Refused == "") ||
+		out.verified != (len(said.Proven) > 0) {
 		return fmt.Sprintf("Go: %s; %s: %q, %q", out, said.Language, said.Refused, said.Proven)
 	}
 	if !out.verified {
@@ -125,7 +126,8 @@ func difference(out *outcome, said spoken) string {
 			r.Cluster): true,
 		"proven: its chain hash is " + r.Pos.Hash.String(): true,
 		"proven: its result is ":                           r.ResultProven(),
-		"claimed only: its result is ":                     r.Result != nil && !r.ResultProven(),
+		"claimed only":                                     false,
+		"not claimed: what came of it; ":                   r.Command != nil && !out.stated,
 		"not proven: that this is the ledger":              !r.Pinned,
 		"assumed: " + verify.Assumption:                    len(r.Witnesses) == 0,
 		"not checked: which witnesses":                     r.Unchecked(),
@@ -160,8 +162,8 @@ func asked(f *forger) []string {
 	return all
 }
 
-// respellings are other ways to write a receipt down. Most are refused, because a receipt has one
-// text but for the space in it; what matters is that all verifiers say the same.
+// respellings are other ways to write a receipt down. Some keep its values and most do not;
+// what matters is that all verifiers say the same.
 var respellings = []struct{ from, to string }{
 	{`\n *`, ``},
 	{`: `, " :\r\n\t"},

@@ -301,11 +301,17 @@ func (f *forger) signerFalsehood(out *outcome) string {
 	return ""
 }
 
-// resultFalsehood wants a result that is called proven to be the true one.
+// resultFalsehood wants the result of a receipt that is called verified to be the true one.
 func (f *forger) resultFalsehood(out *outcome) string {
 	r, w := out.report, f.w
-	if !r.ResultProven() {
+	if r.Record().Verified != (r.ResultProven() || !out.stated) {
+		return "the verdict does not say whether the result is proven"
+	}
+	if r.Result == nil {
 		return ""
+	}
+	if r.Result.Message != "" || !r.ResultProven() {
+		return "the report has a result or a message that is not proven"
 	}
 	if int(r.AnswerEpoch) >= len(w.epochs) {
 		return fmt.Sprintf("there is no epoch %d to answer", r.AnswerEpoch)

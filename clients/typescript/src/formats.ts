@@ -208,9 +208,9 @@ export function readResult(r: Reader) {
     r.bytes(32); // the hash of the effects
   }
   const signed = hash("juno1/result", r.since(start));
-  r.text(64 << 10); // the message
+  const message = r.text(64 << 10);
   want((status === 1 ? /^$/ : /^E(-[A-Z0-9]+)+$/).test(code), `status ${status}, code ${code}`);
-  return { code, value, hash: signed };
+  return { code, value, message, hash: signed };
 }
 
 /** What a node says that a command gave, signed. */

@@ -2,7 +2,7 @@
 //
 // This program follows docs/RECEIPTS.md and shares no code with Juno, so that two programs have to
 // be wrong in the same way before you believe something false. Read bytes.ts, signatures.ts,
-// formats.ts, proofs.ts and receipt.ts in this order: each uses only those before it.
+// formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
 export { Refused, whole, type Hex } from "./bytes.ts";
 export { verifyExport } from "./export.ts";
@@ -10,5 +10,5 @@ export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
 export { Ledger, Problem, Unavailable, Unknown } from "./ledger.ts";
 export type { Entry, JournalEntry, Options, Outcome } from "./ledger.ts";
-export { verify } from "./receipt.ts";
+export { UnprovenResult, verify } from "./receipt.ts";
 export { goodSignature, readKey, type Key } from "./signatures.ts";

@@ -1,10 +1,11 @@
 // The text of a receipt, and what is proven by it (docs/RECEIPTS.md, "The text" and "What is
 // checked").
 
-import { fixed, fromUTF8, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
+import { fixed, Refused, same, sized, U64, unhex, utf8, uvarint } from "./bytes.ts";
 import { hash, join, want, whole, type Hex, type Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
+import { canonical, parseJSON, type Fields } from "./json.ts";
 import { ASSUMPTION, checkFinal, checkOrder, firstEpoch, inForce } from "./proofs.ts";
 import { merkleRoot, nextEpoch, type End } from "./proofs.ts";
 import { checkSeen, readSeen, readWitness, WITNESS_ASSUMPTION } from "./witnesses.ts";
@@ -21,35 +22,22 @@ export function timeText(millis: bigint): string {
 
 const termText = (term: bigint) => `${term >> 32n}.${term & 0xffffffffn}`;
 
-type Value = string | number | bigint | Value[] | Words;
-type Words = { [name: string]: Value | undefined };
+/** The receipt proves its entry, but too few voters signed its result. */
+export class UnprovenResult extends Refused {
+  /** The sentences about the entry. */
+  readonly proven: string[];
 
-/** Writes JSON as a receipt does, without space. Fields that are undefined are left out. */
-function toJSON(value: Value): string {
-  if (typeof value === "string") {
-    return JSON.stringify(value).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
+  constructor(problem: string, proven: string[]) {
+    super(problem);
+    this.proven = proven;
   }
-  if (typeof value !== "object") return String(value);
-  if (Array.isArray(value)) return `[${value.map(toJSON)}]`;
-  const fields = Object.entries(value).filter(([, of]) => of !== undefined);
-  return `{${fields.map(([name, of]) => `${toJSON(name)}:${toJSON(of!)}`)}}`;
-}
-
-const TOKENS = /("[^"\\]*(?:\\.[^"\\]*)*")|[ \t\r\n]+|-?\d[\d.eE+-]*/g;
-
-/** Returns a JSON text without the space between its tokens, and the value. In that, numbers are
- * texts: those of JavaScript end at 2^53. */
-function parseJSON(text: string): [string, any] {
-  const compact = text.replace(TOKENS, (token) => (/^[ \t\r\n]/.test(token) ? "" : token));
-  const value = JSON.parse(text.replace(TOKENS, (t) => (/^["\s]/.test(t) ? t : `"${t}"`)));
-  return [compact, value];
 }
 
 /** Reads the result that a receipt claims: the only part that stands there in words alone. */
 function readClaimed(w: any) {
   const { status, code, value, message } = w;
   let data = join(fixed(["ok", "refused"].indexOf(status) + 1, 1), text(code), text(value));
-  let words: Words = { status, code, value, message };
+  let words: Fields = { status, code, value, message };
   const gas = BigInt(w.gas ?? 0);
   if (gas) {
     want(gas > 0n && gas <= U64, "gas that is no number");
@@ -60,7 +48,10 @@ function readClaimed(w: any) {
   return { ...whole(data, formats.readResult), status, words };
 }
 
-const text = (value: string) => sized(utf8(value));
+function text(value: unknown): Uint8Array {
+  want(typeof value === "string", "a field of the result that is not a string");
+  return sized(utf8(value));
+}
 
 /** Reads what a client signed, in an entry of a type that has that. */
 function readSigned(type: number, payload: Uint8Array) {
@@ -115,9 +106,9 @@ function hex32(digits: any): Hex {
 const unlessEmpty = <T extends unknown[]>(list: T) => (list.length ? list : undefined);
 
 /** Returns what the text of a receipt has to be. Only hexadecimal digits are taken from w. */
-function inWords(r: Receipt, w: any): Words {
+function inWords(r: Receipt, w: any): Fields {
   const { entry: e, certificate: c, signed: s, head } = r;
-  let command: Words | undefined;
+  let command: Fields | undefined;
   if (s?.kind === COMMAND) {
     const { key, request, expires, language, text } = s;
     command = { key, request, expires, language, text };
@@ -159,9 +150,9 @@ function inWords(r: Receipt, w: any): Words {
 function readReceipt(data: Uint8Array): Receipt {
   want(data.length <= 32 << 20, "a receipt of more than 32 MiB");
   try {
-    const [compact, w] = parseJSON(fromUTF8(data));
+    const w = parseJSON(data);
     const receipt = readParts(w);
-    want(compact === toJSON(inWords(receipt, w)), "words that are not those of its bytes");
+    want(canonical(w) === canonical(inWords(receipt, w)), "words that are not those of its bytes");
     return receipt;
   } catch (err) {
     if (err instanceof Refused) throw err;
@@ -171,7 +162,8 @@ function readReceipt(data: Uint8Array): Receipt {
 
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
- * of them, or all, must have seen the entry. */
+ * of them, or all, must have seen the entry. A result that too few voters signed throws
+ * UnprovenResult. */
 export function verify(
   receipt: Uint8Array | string,
   ledger?: Hex,
@@ -206,18 +198,21 @@ export function verify(
   }
 
   const what = `entry ${e.index} (${TYPES[e.type]}) of ${timeText(e.time)}`;
+  const signer = checkSigner(r);
+  const { result, problem } = checkResult(r, here, epochs.at(-1)!.members);
   const said = [
     `proven: ${what} is in ledger ${its}`,
     `proven: its chain hash is ${here.hash}, and with it everything before it`,
     `because ${voted.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that ` +
       `entry ${c.at.index} is final: ${voted.map((node) => `node${node}`).join(", ")}`,
-    ...checkSigner(r),
-    ...checkResult(r, here, epochs.at(-1)!.members),
+    ...signer,
+    ...result,
     ...checkSeen(r.seen, its, here, witnesses.map(readWitness), least),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     witnesses.length ? WITNESS_ASSUMPTION : ASSUMPTION,
   ];
   if (!ledger) said.push("not proven: that this is the ledger you mean; compare its hash");
+  if (problem) throw new UnprovenResult(problem, said);
   return said;
 }
 
@@ -270,12 +265,18 @@ function checkSigner(r: Receipt): string[] {
   return said;
 }
 
-/** Checks the answers of nodes. One more than can lie have to say the same. */
-function checkResult(r: Receipt, at: Position, members: Membership): string[] {
+/** Checks the answers of nodes. One more than can lie have to say the same. Returns the
+ * sentences about the result, and why it is not proven, if the receipt has one that is not. */
+function checkResult(
+  r: Receipt,
+  at: Position,
+  members: Membership,
+): { result: string[]; problem?: string } {
   const { signed: s, result, answers } = r;
   if (!result) {
     want(!answers.length, "answers without a result");
-    return s ? ["not claimed: what came of it"] : [];
+    const more = "; the receipt holds no result, and the command may have been refused";
+    return { result: s ? ["not claimed: what came of it" + (s.kind === COMMAND ? more : "")] : [] };
   }
   want(s && s.kind !== BATCH, "a result of an entry that has none");
   const client = r.genesis.clients.find((c) => c.key === r.signer)?.name ?? answers[0]?.client;
@@ -290,11 +291,16 @@ function checkResult(r: Receipt, at: Position, members: Membership): string[] {
     checkSignature(key, RESULT, r.genesis.ledger, a.body, a.signature, whose);
     answered.add(a.node);
   }
-  const how = answered.size > members.faulty ? "proven" : "claimed only";
+  // No node signs the message: this detects an edit, and proves nothing.
+  const told = answers.some((a) => a.result.message === result.message);
+  want(told || !answers.length, "a message that is not that of any answer");
+  if (answered.size <= members.faulty) {
+    const has = `it has ${answered.size} of the ${members.faulty + 1} voter signatures that it needs`;
+    return { result: [], problem: `the result is not proven: ${has}; the entry itself is proven` };
+  }
   const value = result.value && JSON.stringify(result.value);
   const words = [result.status, result.code, value].filter(Boolean).join(" ");
   const counted = `${answered.size}, it takes ${members.faulty + 1}`;
-  return [
-    `${how}: its result is ${words}; voters of epoch ${members.epoch} who signed that: ${counted}`,
-  ];
+  const voters = `voters of epoch ${members.epoch} who signed that`;
+  return { result: [`proven: its result is ${words}; ${voters}: ${counted}`] };
 }

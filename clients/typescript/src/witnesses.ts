@@ -77,6 +77,7 @@ export function checkSeen(
     want(root === seen.root, "an entry that is not the one that witnesses have seen");
   }
   if (!witnesses.length) {
+    want(!least, `${least} of 0 witnesses: name their keys`);
     return seen ? ["not checked: which witnesses have seen it; name their keys"] : [];
   }
   want(seen, "a receipt that says nothing of witnesses");

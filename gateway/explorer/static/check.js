@@ -2,30 +2,39 @@
 // goes on. Both are in this file; juno.js is clients/typescript.
 import {Refused, verify, verifyExport} from "./juno.js";
 
-// check returns what a file proves, or why it proves nothing.
+// check returns what a file proves, and why it is refused if it is.
 async function check({file, ledger}) {
-	const bytes = new Uint8Array(await file.arrayBuffer());
-	const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
 	try {
+		const bytes = new Uint8Array(await file.arrayBuffer());
+		const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
 		return {proven: (whole ? verifyExport : verify)(bytes, ledger)};
 	} catch (err) {
-		if (err instanceof Refused) return {refused: err.message};
-		throw err;
+		if (err instanceof Refused) return {refused: err.message, proven: err.proven};
+		return {refused: `The check failed: ${err}`};
 	}
+}
+
+// headline returns the class and the text of the badge. A command without its result is not green:
+// it may be a payment that was refused.
+function headline(proven, refused) {
+	if (refused !== undefined) return ["bad", "Not proven"];
+	const open = line => line.startsWith("not claimed: what came of it; ");
+	return proven.some(open) ? ["plain", "Entry proven, result unknown"] : ["good", "Proven"];
 }
 
 // show writes a verdict into the page, as text alone.
 function show(place, {proven = [], refused}) {
 	const title = document.createElement("p");
 	const badge = document.createElement("span");
-	badge.className = refused ? "badge bad" : "badge good";
-	badge.textContent = refused ? "Not proven" : "Proven";
+	const [kind, text] = headline(proven, refused);
+	badge.className = `badge ${kind}`;
+	badge.textContent = text;
 	title.append(badge, refused ? ` ${refused}` : "");
 	const lines = document.createElement("ul");
 	for (const line of proven) {
 		lines.appendChild(document.createElement("li")).textContent = line;
 	}
-	place.replaceChildren(title, ...(refused ? [] : [lines]));
+	place.replaceChildren(title, ...(proven.length ? [lines] : []));
 }
 
 if (globalThis.document) {

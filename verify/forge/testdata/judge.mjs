@@ -22,7 +22,7 @@ function judge(what, data, least, witnesses) {
     juno.whole(data, juno.formats["read" + read]);
     return { proven: [] };
   } catch (err) {
-    if (err instanceof juno.Refused) return { refused: err.message };
+    if (err instanceof juno.Refused) return { refused: err.message, proven: err.proven };
     throw err;
   }
 }

@@ -32,5 +32,5 @@ for line in sys.stdin:
             wanted = (witnesses[1:], int(witnesses[0])) if witnesses else ()
             said = {"proven": VERIFIERS[kind](data, bytes.fromhex(ledger) or None, *wanted)}
     except juno.Refused as err:
-        said = {"refused": str(err)}
+        said = {"refused": str(err), "proven": getattr(err, "proven", [])}
     print(json.dumps(said), flush=True)

@@ -1,0 +1,62 @@
+package client
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/verify"
+)
+
+// receipts are the verified receipts that nodes gave of one entry, each with its node's answer.
+// None is preferred: the first may state a false result, or lack the newest membership.
+type receipts struct {
+	ledger   juno.ClusterID
+	received []*juno.Receipt
+	complete *juno.Receipt // the first that needs no more answers; nil if there is none yet
+}
+
+// add exchanges the answers of a receipt with those that were received before.
+func (all *receipts) add(r *juno.Receipt) {
+	for _, earlier := range all.received {
+		all.merge(earlier, r)
+		all.merge(r, earlier)
+	}
+	all.received = append(all.received, r)
+	for _, r := range all.received {
+		report, err := verify.Receipt(r, all.ledger)
+		if err == nil && (r.Entry.Type != juno.EntryCommand || report.ResultProven()) {
+			all.complete = r
+			return
+		}
+	}
+}
+
+// merge adds the answers of another receipt that belong into this one.
+func (all *receipts) merge(to, from *juno.Receipt) {
+	for _, a := range from.Answers {
+		if slices.ContainsFunc(to.Answers, func(b juno.Answer) bool { return b.Node == a.Node }) {
+			continue
+		}
+		more := *to
+		more.Answers = append(slices.Clone(to.Answers), a)
+		if _, err := verify.Receipt(&more, all.ledger); err == nil {
+			to.Answers = more.Answers
+		}
+	}
+}
+
+// lackAnswers reports whether the entry is proven, and its result is not.
+func (all *receipts) lackAnswers() bool { return len(all.received) > 0 && all.complete == nil }
+
+// best returns the complete receipt, or else one of the entry alone. At least one was received.
+func (all *receipts) best() *juno.Receipt {
+	best := *cmp.Or(all.complete, all.received[0])
+	if report, err := verify.Receipt(&best, all.ledger); err != nil || !report.Verified() {
+		best.Result, best.Answers = nil, nil
+	}
+	for _, r := range all.received {
+		best.Witnessed = cmp.Or(best.Witnessed, r.Witnessed)
+	}
+	return &best
+}

@@ -1,0 +1,57 @@
+package main
+
+import (
+	"net/http"
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"juno"
+	"juno/internal/cli"
+)
+
+// TestReceiptsOfCluster: every receipt that a cluster of four issues verifies, with its result
+// wherever other nodes can be asked.
+func TestReceiptsOfCluster(t *testing.T) {
+	const refused, none = "proven: its result is refused E-NOACCT", "the receipt holds no result"
+	v := newVillage(t, 4)
+	k, err := connect(t.Context(), cli.Console{Err: t.Output()}, v.paths[0], "alice")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer k.Close()
+	outcomes, err := k.Submit(t.Context(), []string{"transfer(a->b, 1%1)"}, juno.Single, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	index := strconv.FormatUint(uint64(outcomes[0].Index), 10)
+	file := filepath.Join(t.TempDir(), "receipt.json")
+	wantOld(t, cli.ExitOK, "", "receipt", "--connect", v.paths[0], index, "-o", file)
+	wantOld(t, cli.ExitOK, refused, "verify", file)
+
+	// Only the first node has keys of clients.
+	for node, want := range []string{refused, none} {
+		s := v.servers[node]
+		if err := s.Ledger.AwaitExecuted(t.Context(), outcomes[0].Index); err != nil {
+			t.Fatal(err)
+		}
+		g, err := new(gatewayFlags).open("127.0.0.1:0", s.Ledger, s.Report)
+		if err != nil {
+			t.Fatal(err)
+		}
+		v.url = g.url()
+		status, text, _ := v.ask("/v1/entries/"+index+"/receipt", "")
+		if err := g.close(); err != nil || status != http.StatusOK {
+			t.Fatalf("status %d, %v: %s", status, err, text)
+		}
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		wantOld(t, cli.ExitOK, want, "verify", file)
+	}
+
+	v.kill(1)
+	wantOld(t, cli.ExitOK, "--connect", "receipt", v.paths[1], index, "-o", file)
+	wantOld(t, cli.ExitOK, none, "verify", file)
+}
