@@ -64,7 +64,7 @@ func readProfiles(dir string) (all []measure.Result, err error) {
 				return nil, err
 			}
 		}
-		all = append(all, shares(load, len(paths), sums)...)
+		all = append(all, shares(load, len(names), sums)...)
 	}
 	return all, nil
 }
