@@ -20,7 +20,7 @@ func TestOpenMakesHeadsDurable(t *testing.T) {
 		}
 		return nil
 	})
-	head := (&Witness{dir: "/w"}).headPath("log")
+	head := (&Witness{dir: "/w"}).headPath(originHash("log"))
 	if err := vfs.WriteFile(fault, head, []byte("head")); err == nil {
 		t.Fatal("the sync has not failed")
 	}
