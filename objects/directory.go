@@ -19,7 +19,9 @@ import (
 const (
 	// writeBytes is how much is written to a file at a time.
 	writeBytes = 1 << 20
-	// partSuffix ends the name of a file that is being written.
+	// A file that is being written has the name .NAME.part. Programs that read a whole directory
+	// skip names that begin with a dot.
+	partPrefix = "."
 	partSuffix = ".part"
 )
 
@@ -78,7 +80,7 @@ func (d *directory) CreateNew(_ context.Context, name string) (Writer, error) {
 	return d.create(name, true)
 }
 
-// create begins a file. The bytes are in NAME.part until they are all there.
+// create begins a file. The bytes are in .NAME.part until they are all there.
 func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
 	path, err := d.file(name)
 	if err != nil {
@@ -95,9 +97,12 @@ func (d *directory) create(name string, fresh bool) (_ Writer, err error) {
 	if err := vfs.MkdirAllSync(d.fsys, filepath.Dir(path)); err != nil {
 		return nil, err
 	}
-	part := path + partSuffix
-	if err := d.fsys.Remove(part); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err // a process that was stopped has left it
+	part := filepath.Join(filepath.Dir(path), partPrefix+filepath.Base(path)+partSuffix)
+	// A stopped process may have left it; earlier releases did so without the dot.
+	for _, left := range []string{part, path + partSuffix} {
+		if err := d.fsys.Remove(left); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return nil, err
+		}
 	}
 	f, err := d.fsys.Create(part)
 	if err != nil {
@@ -140,7 +145,18 @@ func (d *directory) Remove(_ context.Context, name string) error {
 }
 
 // List implements Store.
-func (d *directory) List(ctx context.Context) (all []string, err error) {
+func (d *directory) List(ctx context.Context) ([]string, error) { return d.list(ctx, "", "") }
+
+// ListAfter returns the sorted names of the files below a folder that sort after a name. It is not
+// part of Store: callers test for it.
+func (d *directory) ListAfter(ctx context.Context, folder, after string) ([]string, error) {
+	if err := checkName(folder); err != nil {
+		return nil, err
+	}
+	return d.list(ctx, folder, after)
+}
+
+func (d *directory) list(ctx context.Context, folder, after string) (all []string, err error) {
 	var walk func(dir string) error
 	walk = func(dir string) error {
 		names, err := d.fsys.List(filepath.Join(d.path, filepath.FromSlash(dir)))
@@ -148,11 +164,14 @@ func (d *directory) List(ctx context.Context) (all []string, err error) {
 			return err
 		}
 		for _, name := range names {
-			name = path.Join(dir, name)
+			temporary := strings.HasPrefix(name, partPrefix) && strings.HasSuffix(name, partSuffix)
+			if name = path.Join(dir, name); name < after && !strings.HasPrefix(after, name) {
+				continue // everything below it sorts before after, too
+			}
 			info, err := d.fsys.Stat(filepath.Join(d.path, filepath.FromSlash(name)))
 			if err == nil && info.IsDir {
 				err = walk(name)
-			} else if err == nil && !strings.HasSuffix(name, partSuffix) {
+			} else if err == nil && !temporary && name > after {
 				all = append(all, name)
 			}
 			if err = errors.Join(err, ctx.Err()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -161,7 +180,7 @@ func (d *directory) List(ctx context.Context) (all []string, err error) {
 		}
 		return nil
 	}
-	if err := walk(""); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := walk(folder); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
 	slices.Sort(all)

@@ -108,10 +108,16 @@ func Open(address string, fsys vfs.FS) (Store, error) {
 
 func checkSize(name string, size, bytesMax int64) error {
 	if size > bytesMax {
-		return fmt.Errorf("%s has %d bytes: want at most %d", name, size, bytesMax)
+		return sizeError{fmt.Errorf("%s has %d bytes: want at most %d", name, size, bytesMax)}
 	}
 	return nil
 }
+
+// sizeError is a file that is longer than its reader allows.
+type sizeError struct{ error }
+
+// TooLong lets a verifier tell a wrong file from one that could not be read.
+func (sizeError) TooLong() {}
 
 // checkName refuses names that would lead out of a store.
 func checkName(name string) error {
