@@ -3,6 +3,7 @@ package archive
 import (
 	"context"
 	"errors"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -139,11 +140,9 @@ func balances(t *testing.T, ledger *embedded.Ledger) (text string) {
 	return text
 }
 
-// A ledger that no longer holds its first entries begins with a state.
-func TestArchiveOfAState(t *testing.T) {
-	b, old := openBooks(t), storeOf(t, vfs.NewMem())
-	b.update(old)
-	b.pay(5)
+// withoutHistory returns a ledger that begins with the current state.
+func (b *books) withoutHistory() *books {
+	t := b.t
 	file := filepath.Join(t.TempDir(), "books.juno")
 	if _, err := b.Export(t.Context(), file, false); err != nil {
 		t.Fatal(err)
@@ -159,10 +158,33 @@ func TestArchiveOfAState(t *testing.T) {
 	if later.Ledger, err = embedded.Open(path, embedded.Options{}); err != nil {
 		t.Fatal(err)
 	}
-	defer later.Close()
+	t.Cleanup(func() { _ = later.Close() })
 	if later.bank, err = later.Client("bank"); err != nil {
 		t.Fatal(err)
 	}
+	return later
+}
+
+// keyless closes the ledger, and opens it for reading without its node key.
+func (b *books) keyless() *books {
+	dir := b.Directory()
+	if err := errors.Join(b.Close(), os.Remove(dir.NodeKeyPath())); err != nil {
+		b.t.Fatal(err)
+	}
+	ledger, err := embedded.OpenReader(dir.Path, embedded.Options{})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	b.t.Cleanup(func() { _ = ledger.Close() })
+	return &books{Ledger: ledger, t: b.t, id: b.id}
+}
+
+// A ledger that no longer holds its first entries begins with a state.
+func TestArchiveOfAState(t *testing.T) {
+	b, old := openBooks(t), storeOf(t, vfs.NewMem())
+	b.update(old)
+	b.pay(5)
+	later := b.withoutHistory()
 	to := storeOf(t, vfs.NewMem())
 	for range 2 {
 		later.pay(4)

@@ -22,7 +22,7 @@
 // [Update] archives entries up to the newest that a certificate proves. It can be stopped at any
 // point, and several may run at once: what they write twice is the same. [Read] shows a receiver
 // one carrier that is made of all parts. What that proves, the receiver finds out: neither the
-// place nor the names are believed.
+// place nor the names are believed. Parts after missing entries are [ErrGap].
 //
 // # What it does not do
 //

@@ -25,7 +25,7 @@ func Held(ctx context.Context, o *Options) (after juno.Index, to juno.Pos, err e
 		o.held = map[string]time.Time{}
 	}
 	after = o.Ledger.Dropped()
-	parts, err := h.reader.sound(true, h.check)
+	parts, _, err := h.reader.sound(true, h.check)
 	if err != nil || len(parts) == 0 {
 		return after, to, err
 	}

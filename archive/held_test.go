@@ -157,7 +157,7 @@ func TestHeldIsRead(t *testing.T) {
 				t.Fatalf("%v are damaged, all is held, and not restored: %v", damaged, err)
 			}
 		}
-		for err != nil && !errors.Is(err, ErrNone) {
+		for err != nil && !errors.Is(err, ErrNone) && !errors.Is(err, ErrGap) {
 			name, _, _ := strings.Cut(err.Error(), ": ")
 			if !damaged[name] {
 				t.Fatalf("%v are damaged: %v", damaged, err)
@@ -179,7 +179,7 @@ func TestHeldIsRead(t *testing.T) {
 // restorable returns the last entry that an archive gives back and proves.
 func (b *books) restorable(from objects.Store) (juno.Index, error) {
 	a := files.NewExportAudit(files.Options{Pinned: b.id})
-	if err := Read(b.t.Context(), from, b.id, a, nil); err != nil {
+	if err := ReadPartial(b.t.Context(), from, b.id, a, nil); err != nil {
 		return 0, err
 	}
 	v, err := a.Verdict(nil)

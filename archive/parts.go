@@ -64,21 +64,6 @@ func Ledgers(ctx context.Context, at objects.Store) ([]juno.ClusterID, error) {
 // ErrNone is an archive without a first part.
 var ErrNone = errors.New("no archive of that ledger here")
 
-// partsOf returns all parts that a place has of a ledger, by their names.
-func partsOf(ctx context.Context, at objects.Store, ledger juno.ClusterID) ([]Part, error) {
-	names, err := at.List(ctx)
-	if err != nil {
-		return nil, err
-	}
-	var all []Part
-	for _, name := range names {
-		if l, p, ok := parsePart(name); ok && l == ledger {
-			all = append(all, p)
-		}
-	}
-	return all, nil
-}
-
 // way is a part that others may continue, up to an end.
 type way struct {
 	part Part

@@ -13,18 +13,31 @@ import (
 	"juno/snapshot"
 )
 
-// partBytesMax is the longest part that is read: what one request can bring to a bucket.
-const partBytesMax = 5 << 30
+// ErrGap is an archive that has parts after missing entries. Errors that wrap it also wrap
+// snapshot.ErrCorrupt.
+var ErrGap = errors.New("the archive has a gap")
 
 // Read shows a receiver everything that an archive has of a ledger, as if it were one carrier. A
-// part that is damaged is left out if others have its entries. Progress may be nil; it is told how
-// many elements and entries came.
+// part that is damaged is left out if others have its entries. With ErrGap the receiver was shown
+// nothing. Progress may be nil; it is told how many elements and entries came.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
 ) error {
-	r := &reader{ctx: ctx, from: from, ledger: ledger, read: map[string]juno.Pos{}}
-	parts, err := r.sound(false, func(all []Part, i int, alone bool) error {
+	return newReader(ctx, from, ledger).show(to, false, progress)
+}
+
+// ReadPartial is Read of the entries before the first gap.
+func ReadPartial(
+	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
+	progress func(n uint64),
+) error {
+	return newReader(ctx, from, ledger).show(to, true, progress)
+}
+
+func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64)) error {
+	ledger := r.ledger
+	parts, all, err := r.sound(false, func(all []Part, i int, alone bool) error {
 		if alone {
 			return nil // if it is damaged, nothing can be done about it: the receiver gets to know
 		}
@@ -33,8 +46,13 @@ func Read(
 	if err != nil {
 		return err
 	}
+	if !partial || len(parts) == 0 {
+		if err := r.gap(parts, all); err != nil { // rule: archive-gap
+			return err
+		}
+	}
 	if len(parts) == 0 {
-		return fmt.Errorf("%s: ledger %s: %w", from, ledger, ErrNone)
+		return fmt.Errorf("%s: ledger %s: %w", r.from, ledger, ErrNone)
 	}
 	// The newest part knows the ends of all epochs, which come first.
 	err = r.part(&parts[len(parts)-1], &prologue{Receiver: to, ledger: ledger}, nil)
@@ -57,6 +75,38 @@ func Read(
 	return to.End()
 }
 
+// gap returns ErrGap if some part has entries after the end of a chain. all is sorted by name.
+func (r *reader) gap(chain, all []Part) error {
+	end := juno.Index(1)
+	if len(chain) > 0 {
+		end = chain[len(chain)-1].To
+	}
+	for i := range all {
+		p := &all[i]
+		if p.To <= end {
+			continue
+		}
+		if p.From > end {
+			return gapError{fmt.Errorf("%w: entries %d to %d are missing before %s", ErrGap, end,
+				p.From-1, p.Name)}
+		}
+		// It overlaps the chain, or has a state in place of the chain's history.
+		if err := r.check(p); err == nil {
+			return gapError{fmt.Errorf("%w: no part begins with entry %d, and %s has entries up "+
+				"to %d", ErrGap, end, p.Name, p.To-1)}
+		} else if !errors.Is(err, snapshot.ErrCorrupt) {
+			return err
+		}
+	}
+	return nil
+}
+
+// gapError makes a gap count as damage, without the words of snapshot.ErrCorrupt in its message.
+type gapError struct{ error }
+
+// Unwrap serves errors.Is.
+func (e gapError) Unwrap() []error { return []error{e.error, snapshot.ErrCorrupt} }
+
 // reader reads the parts of one ledger.
 type reader struct {
 	ctx    context.Context
@@ -64,23 +114,30 @@ type reader struct {
 	ledger juno.ClusterID
 	// read has the parts that were read to their ends, with the entry that a certificate in each
 	// proves last.
-	read map[string]juno.Pos
+	read    map[string]juno.Pos
+	listing *listing
+}
+
+func newReader(ctx context.Context, from objects.Store, ledger juno.ClusterID) *reader {
+	return &reader{
+		ctx: ctx, from: from, ledger: ledger, read: map[string]juno.Pos{}, listing: &listing{},
+	}
 }
 
 // sound returns the parts that lead furthest and that check finds nothing wrong with. A file that
 // somebody has put there, and that is no part, must not hide the others. Where a part is damaged
 // and alone, because none can be read instead, an archive that may be short ends; otherwise that is
-// an error.
+// an error. all has every part that was not found damaged.
 func (r *reader) sound(
 	short bool, check func(all []Part, i int, alone bool) error,
-) ([]Part, error) {
-	all, err := partsOf(r.ctx, r.from, r.ledger)
-	if err != nil {
-		return nil, err
+) (parts, all []Part, err error) {
+	if all, err = r.listing.parts(r.ctx, r.from, r.ledger); err != nil {
+		return nil, nil, err
 	}
+	r.listing.from = 0 // after an error everything is listed again
 next:
 	for {
-		parts := chain(all)
+		parts = chain(all)
 		spare := spareOf(all, parts)
 		for i := range parts {
 			p, alone := &parts[i], !spare[i]
@@ -90,10 +147,11 @@ next:
 				continue next
 			}
 			if err != nil {
-				return nil, err
+				return nil, nil, err
 			}
 		}
-		return parts, nil
+		r.listing.follow(parts)
+		return parts, all, nil
 	}
 }
 
@@ -112,6 +170,9 @@ func (r *reader) check(p *Part) error {
 
 func (r *reader) part(p *Part, to snapshot.Receiver, progress func(uint64)) error {
 	file, err := r.from.Open(r.ctx, p.Name, partBytesMax)
+	if errors.As(err, new(interface{ TooLong() })) {
+		return fmt.Errorf("%w: %w", snapshot.ErrCorrupt, err)
+	}
 	if err != nil {
 		return err
 	}

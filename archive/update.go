@@ -5,12 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"time"
 
 	"juno"
 	"juno/objects"
-	"juno/snapshot"
 )
 
 // PartEntriesDefault is how many entries a part has at most: some tens of megabytes.
@@ -44,6 +42,12 @@ type Options struct {
 	// read is that of the reader. Parts never change, so the next call need not read them again.
 	read map[string]juno.Pos
 	held map[string]time.Time // when parts were found to have the entries of the ledger
+
+	listing listing
+	// fitting is how many entries a part of this round has, once a longer one had too many bytes.
+	fitting juno.Index
+	// Tests lower partBytesCut and partBytesMax.
+	bytesCut, bytesMax int64
 }
 
 // ErrAhead is an archive that has more than the ledger: another node archives there, too, or the
@@ -56,6 +60,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 	if o.PartEntries == 0 {
 		o.PartEntries = PartEntriesDefault
 	}
+	o.fitting = 0
 	at, err := o.archived(ctx)
 	if err != nil {
 		return 0, err
@@ -69,15 +74,7 @@ func Update(ctx context.Context, o *Options) (last juno.Index, err error) {
 		return last, err
 	}
 	for begun := last; last < certified; {
-		to, err := o.end(ctx, last, certified)
-		if err != nil {
-			return last, err
-		}
-		err = o.write(ctx, last, to)
-		if errors.Is(err, snapshot.ErrCorrupt) && to < certified { // a longer one has another name
-			to = certified
-			err = o.write(ctx, last, to)
-		}
+		to, err := o.writeNext(ctx, last, certified)
 		if err != nil {
 			return last, err
 		}
@@ -92,14 +89,14 @@ func (o *Options) reader(ctx context.Context) *reader {
 	if o.read == nil {
 		o.read = map[string]juno.Pos{}
 	}
-	return &reader{ctx: ctx, from: o.To, ledger: o.ID, read: o.read}
+	return &reader{ctx: ctx, from: o.To, ledger: o.ID, read: o.read, listing: &o.listing}
 }
 
 // archived returns the last entry of the archive, as its newest part names it; zero if there is
 // none. Damaged parts at the end are left out, and their entries archived again.
 func (o *Options) archived(ctx context.Context) (juno.Pos, error) {
 	r := o.reader(ctx)
-	parts, err := r.sound(true, func(all []Part, i int, _ bool) error {
+	parts, _, err := r.sound(true, func(all []Part, i int, _ bool) error {
 		if i < len(all)-1 {
 			return nil // taken at its word
 		}
@@ -133,41 +130,6 @@ func (o *Options) continues(at juno.Pos, certified juno.Index) error {
 		return fmt.Errorf("archive %s has another history: entry %d is %s there, and %s here. Was "+
 			"the ledger restored from an older copy? Archive to another place", o.To, at.Index,
 			at.Hash, here.Hash)
-	}
-	return nil
-}
-
-// end returns the last entry of the part after an entry. A certificate proves it, so that an
-// archive is whole after every part.
-func (o *Options) end(ctx context.Context, after, certified juno.Index) (juno.Index, error) {
-	if certified-after <= o.PartEntries || after < o.Ledger.Dropped() {
-		return certified, nil // a part may begin with a state, wherever that is
-	}
-	c, err := o.Ledger.Proof(ctx, after+o.PartEntries)
-	if err != nil || c == nil {
-		return certified, err
-	}
-	return min(c.Pos.Index, certified), nil
-}
-
-// write writes one part. One that is there already is another process's, with the same entries,
-// unless it is damaged.
-func (o *Options) write(ctx context.Context, after, to juno.Index) error {
-	p := newPart(o.ID, after+1, to+1, after < o.Ledger.Dropped())
-	w, err := o.To.CreateNew(ctx, p.Name)
-	if err != nil {
-		return err
-	}
-	defer w.Abort()
-	if err := o.Ledger.ExportPart(ctx, w, after, to); err != nil {
-		return err
-	}
-	err = w.Commit()
-	if !errors.Is(err, fs.ErrExist) {
-		return err
-	}
-	if err := o.reader(ctx).check(&p); err != nil {
-		return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)
 	}
 	return nil
 }

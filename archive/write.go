@@ -1,0 +1,188 @@
+package archive
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+
+	"juno"
+	"juno/snapshot"
+)
+
+const (
+	// partBytesCut is the size above which a part is cut in two. It is well below the 5 GiB that
+	// one S3 PUT holds.
+	partBytesCut = 1 << 30
+	// partBytesMax is the longest part that is written or read. Only a part that cannot be cut,
+	// such as a state alone, exceeds partBytesCut; a multipart upload carries it.
+	partBytesMax = 128 << 30
+)
+
+// errLong is a part with more bytes than it may have.
+var errLong = errors.New("the part is too long")
+
+// writeNext writes the part after an entry, and returns its last entry. A certificate proves that
+// entry, so the archive is complete after every part.
+func (o *Options) writeNext(ctx context.Context, after, certified juno.Index) (juno.Index, error) {
+	begin, least := after, juno.Index(1) // entries come after begin, at least so many
+	if after < o.Ledger.Dropped() {
+		var err error
+		if begin, err = o.stateIndex(ctx, certified); err != nil {
+			return 0, err
+		}
+		least = 0
+	}
+	shortest, err := o.end(ctx, begin, least, certified)
+	if err != nil {
+		return 0, err
+	}
+	for entries := min(cmp.Or(o.fitting, o.PartEntries), certified-begin); ; {
+		to, err := o.end(ctx, begin, max(entries, least), certified)
+		if err != nil {
+			return 0, err
+		}
+		err = o.write(ctx, after, to, false)
+		if errors.Is(err, errLong) && to > shortest {
+			if entries /= 2; least > 0 {
+				o.fitting = max(entries, 1)
+			}
+			continue
+		}
+		return o.settle(ctx, after, to, certified, err)
+	}
+}
+
+// settle handles the error of writing a part that cannot be made shorter.
+func (o *Options) settle(
+	ctx context.Context, after, to, certified juno.Index, err error,
+) (juno.Index, error) {
+	for {
+		if errors.Is(err, errLong) {
+			err = o.write(ctx, after, to, true)
+		}
+		if !errors.Is(err, snapshot.ErrCorrupt) || to == certified {
+			return to, err
+		}
+		// A damaged file has the name. A longer part has another one.
+		if to, err = o.end(ctx, to, 1, certified); err != nil {
+			return 0, err
+		}
+		err = o.write(ctx, after, to, false)
+	}
+}
+
+// end returns the first entry with a certificate that is at least so many entries after begin.
+func (o *Options) end(
+	ctx context.Context, begin, entries, certified juno.Index,
+) (juno.Index, error) {
+	if certified-begin <= entries {
+		return certified, nil
+	}
+	c, err := o.Ledger.Proof(ctx, begin+entries)
+	if err != nil || c == nil {
+		return certified, err
+	}
+	return min(c.Pos.Index, certified), nil
+}
+
+// stateIndex returns the index of the state that a first part begins with. Only the beginning of
+// the part is produced.
+func (o *Options) stateIndex(ctx context.Context, certified juno.Index) (juno.Index, error) {
+	found := &stateFinder{}
+	first := &joined{to: found, ledger: o.ID, part: &Part{From: 1, State: true}}
+	errExport, errRead := o.export(ctx, io.Discard, 0, certified, first)
+	if errors.Is(errRead, errPrologue) {
+		return min(found.index, certified), nil
+	}
+	return 0, cmp.Or(errExport, errRead, errors.New("the first part has no state"))
+}
+
+// stateFinder stops the reading of a part at its state.
+type stateFinder struct {
+	nobody
+	index juno.Index
+}
+
+// Manifest implements snapshot.Receiver.
+func (f *stateFinder) Manifest(m *snapshot.Manifest) error {
+	f.index = m.Pos.Index
+	return errPrologue
+}
+
+// export writes a part to w, and decodes the same bytes into a receiver.
+func (o *Options) export(
+	ctx context.Context, w io.Writer, after, to juno.Index, receiver snapshot.Receiver,
+) (errExport, errRead error) {
+	out, in := io.Pipe()
+	read := make(chan error, 1)
+	go func() {
+		err := snapshot.Continue(ctx, out, after, receiver, nil)
+		_ = out.Close() // it never fails; the export stops at its next write
+		read <- err
+	}()
+	errExport = o.Ledger.ExportPart(ctx, io.MultiWriter(w, in), after, to)
+	_ = in.Close()
+	if errRead = <-read; errRead != nil && errors.Is(errExport, io.ErrClosedPipe) {
+		errExport = nil
+	}
+	return errExport, errRead
+}
+
+// write writes one part, which is committed only if it decodes. One that exists already is another
+// process's, with the same entries, unless it is damaged.
+func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) error {
+	p := newPart(o.ID, after+1, to+1, after < o.Ledger.Dropped())
+	create, most := o.To.CreateNew, cmp.Or(o.bytesCut, partBytesCut)
+	if long {
+		create, most = o.To.Create, cmp.Or(o.bytesMax, partBytesMax)
+		// Create replaces a file, which must not happen to a part.
+		if err := o.existing(ctx, &p); !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	w, err := create(ctx, p.Name)
+	if err != nil {
+		return err
+	}
+	defer w.Abort()
+	out := &boundedWriter{w: w, left: most}
+	err, errRead := o.export(ctx, out, after, to, &joined{to: &nobody{}, ledger: o.ID, part: &p})
+	switch {
+	case out.left < 0: // rule: archive-bytes
+		return fmt.Errorf("%s: %w: it has more than %d bytes", p.Name, errLong, most)
+	case err != nil || ctx.Err() != nil:
+		return cmp.Or(err, ctx.Err())
+	case errRead != nil: // rule: archive-readable
+		return fmt.Errorf("%s was not written, because it cannot be read back: %s", p.Name,
+			errRead.Error())
+	}
+	if err := w.Commit(); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return o.existing(ctx, &p)
+}
+
+// existing checks a part that another process may have written.
+func (o *Options) existing(ctx context.Context, p *Part) error {
+	if err := o.reader(ctx).check(p); err != nil {
+		return fmt.Errorf("%w; remove that file, or wait until the ledger has more entries", err)
+	}
+	return nil
+}
+
+// boundedWriter fails once it is given more bytes than are left.
+type boundedWriter struct {
+	w    io.Writer
+	left int64
+}
+
+// Write implements io.Writer.
+func (b *boundedWriter) Write(p []byte) (int, error) {
+	if b.left -= int64(len(p)); b.left < 0 {
+		return 0, errLong
+	}
+	return b.w.Write(p)
+}
