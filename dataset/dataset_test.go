@@ -440,7 +440,7 @@ func readsBack(t *testing.T, m *Manifest) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := parseManifest(text)
+	again, err := parseManifest(bytes.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,6 +29,7 @@
 //
 // The files in log/ are the links of the hash chain. [Verify] follows it to the entry that the
 // receipt proves, so nobody can have changed a link. What commands did is computed; for it the
-// manifest has the word of whoever signed it. [Checks.Against] compares every row with a ledger
-// that was verified by itself, and then nobody's word is left.
+// manifest is the claim of its signer, who must be a node or a client in the genesis.
+// [Checks.Against] compares every row with a ledger that the caller has verified; then a complete
+// dataset needs no signature.
 package dataset

@@ -166,6 +166,7 @@ func refusedLog[Row any](t *testing.T, to objects.Store, m *Manifest, rows []Row
 		t.Fatal(err)
 	}
 	w.Close()
+	f.Rows = int64(len(rows))
 	f.Bytes, f.SHA256 = int64(out.Len()), sha256.Sum256(out.Bytes())
 	replace(t, to, f.Path, out.Bytes())
 	refused(t, to, m, Checks{}, want)

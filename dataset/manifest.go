@@ -1,13 +1,17 @@
 package dataset
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
+	"maps"
+	"slices"
 
 	"juno"
 	"juno/objects"
@@ -134,59 +138,35 @@ func (m *Manifest) format() ([]byte, error) {
 // ErrManifest is what every error about a text begins with that is no manifest.
 var ErrManifest = errors.New(ManifestName)
 
-func parseManifest(text []byte) (*Manifest, error) {
-	var j manifestJSON
-	d := json.NewDecoder(bytes.NewReader(text))
-	d.DisallowUnknownFields()
-	if err := d.Decode(&j); err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrManifest, err)
-	}
-	if d.More() || j.Format != manifestFormat {
-		return nil, fmt.Errorf("%w: format %.40q: want %q", ErrManifest, j.Format, manifestFormat)
-	}
-	m := &Manifest{
-		Software: j.Software, From: j.From, Head: juno.Pos{Index: j.Head},
-		EntriesPerFile: j.EntriesPerFile, Decimals: j.Decimals, Receipt: j.Receipt,
-		Files: make([]File, len(j.Files)),
-	}
-	var errs [4]error
-	m.Ledger, errs[0] = juno.ParseHash(j.Ledger)
-	m.Head.Hash, errs[1] = juno.ParseHash(j.HeadHash)
-	if j.Key != "" {
-		m.Key, errs[2] = juno.ParsePublicKey(j.Key)
-		if n, err := hex.Decode(m.Signature[:], []byte(j.Signature[:min(len(j.Signature),
-			2*juno.SignatureBytes)])); err != nil || 2*n != len(j.Signature) ||
-			n != juno.SignatureBytes {
-			errs[3] = fmt.Errorf("signature %.40q: want %d hexadecimal digits", j.Signature,
-				2*juno.SignatureBytes)
-		}
-	}
-	for i, f := range j.Files {
-		hash, err := juno.ParseHash(f.SHA256)
-		if err != nil {
-			return nil, fmt.Errorf("%w: file %d: %w", ErrManifest, i, err)
-		}
-		m.Files[i] = File{f.Path, f.Table, f.From, f.To, f.Rows, f.Bytes, hash}
-	}
-	err := errors.Join(errs[:]...)
-	if err == nil && (m.From == 0 || m.Head.Index < m.From || m.EntriesPerFile == 0 ||
-		m.Decimals < 0 || m.Decimals > decimalDigitsMax) {
-		err = fmt.Errorf("entries %d to %d, %d a file, %d decimals: out of range", m.From,
-			m.Head.Index, m.EntriesPerFile, m.Decimals)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrManifest, err)
-	}
-	return m, nil
-}
-
 // Read returns the manifest of a dataset; fs.ErrNotExist: there is none.
 func Read(ctx context.Context, from objects.Store) (*Manifest, error) {
-	text, err := objects.ReadFile(ctx, from, ManifestName, manifestBytesMax)
+	r, err := from.Open(ctx, ManifestName, manifestBytesMax)
+	if tooLong(err) {
+		return nil, fmt.Errorf("%w: %w", ErrManifest, err)
+	}
 	if err != nil {
 		return nil, err
 	}
-	return parseManifest(text)
+	defer r.Close()
+	size, err := r.Size()
+	if err != nil {
+		return nil, err
+	}
+	return parseManifest(bufio.NewReader(io.NewSectionReader(r, 0, size)))
+}
+
+// tooLong reports whether a store has refused to open a file for its length.
+func tooLong(err error) bool { return errors.As(err, new(interface{ TooLong() })) }
+
+// tables returns the sorted names of the tables whose rows belong to entries.
+func (m *Manifest) tables() []string {
+	has := map[string]bool{}
+	for i := range m.Files {
+		if m.Files[i].From > 0 {
+			has[m.Files[i].Table] = true
+		}
+	}
+	return slices.Sorted(maps.Keys(has))
 }
 
 // known returns the manifest of a dataset, nil if there is none yet.

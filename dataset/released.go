@@ -75,14 +75,19 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	if q.Text = releasedQueries[f.Table]; q.Text == "" {
 		return nil, nil
 	}
-	old, err := hasRow(ctx, ledger, juno.Query{
-		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",
-		Args: juno.Args(juno.IntegerValue(juno.RulesJournal)), At: q.At,
-	})
+	old, err := beforeJournal(ctx, ledger, q.At)
 	if err != nil || !old {
 		return nil, err
 	}
 	return ledger.Query(ctx, q)
+}
+
+// beforeJournal reports whether a ledger had the rules of a release without journal entries.
+func beforeJournal(ctx context.Context, ledger Ledger, at juno.Index) (bool, error) {
+	return hasRow(ctx, ledger, juno.Query{
+		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",
+		Args: juno.Args(juno.IntegerValue(juno.RulesJournal)), At: at,
+	})
 }
 
 // hasRow reports whether a query has a row.

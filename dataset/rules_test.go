@@ -9,4 +9,8 @@ import (
 )
 
 // TestRules removes each rule in turn, and wants another test to fail.
-func TestRules(t *testing.T) { rules.Needed(t) }
+func TestRules(t *testing.T) {
+	rules.Needed(t, "TestColumns", "TestChangedColumns", "TestLargePages", "TestFork",
+		"TestMoments", "TestManifestIsReadOnce", "TestJournal", "TestParquetOfManyRows",
+		"TestRecorder")
+}

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash"
 	"io"
-	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -88,6 +87,11 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 		return nil, err
 	}
 	first := u.manifest.Head.Index + 1
+	if first <= certified || len(u.moments()) > 0 {
+		if err := u.adopt(ctx); err != nil {
+			return nil, err
+		}
+	}
 	for next := first; next <= certified; next = u.manifest.Head.Index + 1 {
 		begin := u.manifest.fileOf(next)
 		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
@@ -122,13 +126,7 @@ func (u *updater) begin(ctx context.Context, certified juno.Index) error {
 		return u.create(ctx, certified)
 	}
 	u.manifest = m
-	has := map[string]bool{}
-	for i := range m.Files {
-		if m.Files[i].From > 0 {
-			has[m.Files[i].Table] = true
-		}
-	}
-	u.tables = slices.Sorted(maps.Keys(has))
+	u.tables = m.tables()
 	wanted := slices.Sorted(slices.Values(u.Tables))
 	switch {
 	case m.Ledger != u.ID:
@@ -174,6 +172,9 @@ func (u *updater) continues(ctx context.Context) error {
 func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	if certified == 0 {
 		return errors.New("no entry is proven yet: there is nothing to write")
+	}
+	if u.Decimals < 0 || u.Decimals > decimalDigitsMax {
+		return fmt.Errorf("%d decimals: want 1 to %d", u.Decimals, decimalDigitsMax)
 	}
 	u.manifest = &Manifest{
 		Ledger: u.ID, From: max(u.From, 1), EntriesPerFile: u.EntriesPerFile, Decimals: u.Decimals,
@@ -306,6 +307,9 @@ func (u *updater) write(ctx context.Context, all []File) error {
 			next.Files = append(next.Files, *f)
 		}
 		next.Head.Index = max(next.Head.Index, f.To-1)
+	}
+	if err := checkFileCount(len(next.Files)); err != nil {
+		return err
 	}
 	if err := u.prove(ctx, &next); err != nil {
 		return err

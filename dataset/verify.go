@@ -20,7 +20,7 @@ type Checks struct {
 	// Pinned is the ledger that it must be of; zero: any.
 	Pinned juno.ClusterID
 	// Against is a ledger that every row is compared with; nil: what is not in the chain is the
-	// word of whoever signed the manifest.
+	// claim of whoever signed the manifest. The caller has verified that ledger, with its state.
 	Against Ledger
 	// Manifest is what Read has just returned; nil: it is read.
 	Manifest *Manifest
@@ -34,7 +34,7 @@ type Report struct {
 	// Receipt is what the receipt of the head proves; nil if it proves nothing.
 	Receipt *verify.Report
 	// Signer is whose key has signed the manifest, if the ledger's voters have committed that it is
-	// his; empty: somebody with that key, or nobody.
+	// his. If it is empty, only a complete dataset verifies, and only with Checks.Against.
 	Signer string
 	// Compared says that every row was compared with a ledger.
 	Compared bool
@@ -58,16 +58,11 @@ func (r *Report) Summary() string {
 	}
 	s := fmt.Sprintf("ledger %s%s, entries %d to %d/%s, proven by %d of %d voters", m.Ledger,
 		pinned, m.From, m.Head.Index, m.Head.Hash, len(r.Receipt.Attested), r.Receipt.Voters)
-	switch {
-	case r.Compared:
+	if r.Compared {
 		return s + "; every row is what the other ledger has"
-	case r.Signer != "":
-		return s + "; what is not in the chain is the word of " + r.Signer
-	case m.Key != (juno.PublicKey{}):
-		return s + "; what is not in the chain is the word of whoever has key " +
-			m.Key.ID().String()
 	}
-	return s + "; what is not in the chain is nobody's word"
+	return s + "; not checked without --against: the values outside the hash chain, signed by " +
+		r.Signer
 }
 
 // Record is the JSON form of a Report. Every text in it is juno.Clean.
@@ -126,6 +121,7 @@ type verifier struct {
 	report *Report
 	proof  *juno.Receipt // of the head
 	chain  juno.Pos      // the last link that was followed
+	byNode bool          // a node has signed the manifest
 }
 
 func (v *verifier) run(ctx context.Context) error {
@@ -138,16 +134,25 @@ func (v *verifier) run(ctx context.Context) error {
 	}
 	v.report = &Report{Manifest: m}
 	v.check("head", m.Head.Index, 1, v.head())
-	v.check("signature", m.Head.Index, 1, v.signature())
-	v.check("files", m.Head.Index, uint64(len(m.Files)), v.coverage(ctx))
+	signatures := uint64(1)
+	if m.Key == (juno.PublicKey{}) {
+		signatures = 0
+	}
+	signed := v.check("signature", m.Head.Index, signatures, v.signature())
+	names, err := v.from.List(ctx)
+	if err != nil {
+		return err
+	}
+	files := v.check("files", m.Head.Index, uint64(len(m.Files)), v.coverage(names))
 	if !v.report.Verified() {
 		return nil // what the manifest says is no measure for the files
 	}
+	v.report.Findings[files].Detail = "tables " + strings.Join(m.tables(), ", ")
 	var rows juno.Finding
 	for i := range m.Files {
 		f := &m.Files[i]
 		if err := v.file(ctx, f); err != nil {
-			if errors.Is(err, errWrong) || errors.Is(err, fs.ErrNotExist) {
+			if errors.Is(err, errWrong) || errors.Is(err, fs.ErrNotExist) || tooLong(err) {
 				v.check("rows", max(f.From, 1), 1, fmt.Errorf("%s: %w", f.Path, err))
 				return nil
 			}
@@ -164,17 +169,25 @@ func (v *verifier) run(ctx context.Context) error {
 		err = fmt.Errorf("the files in log/ end at %d/%s", v.chain.Index, v.chain.Hash)
 	}
 	v.check("chain", m.Head.Index, uint64(m.Head.Index-m.From+1), err)
-	return nil
+	if err != nil {
+		return nil
+	}
+	wrong, err := v.vouched(ctx)
+	if wrong != nil { // rule: dataset-signer
+		v.report.Findings[signed].Fail(m.Head.Index, "", "", wrong.Error())
+	}
+	return err
 }
 
-// check notes what came of one check.
-func (v *verifier) check(name string, at juno.Index, items uint64, err error) {
+// check notes what came of one check, and returns the number of its finding.
+func (v *verifier) check(name string, at juno.Index, items uint64, err error) int {
 	m := v.report.Manifest
 	f := juno.Finding{Check: name, From: m.From, To: m.Head.Index + 1, Items: items, OK: true}
 	if err != nil {
 		f.Fail(at, "", "", err.Error())
 	}
 	v.report.Findings = append(v.report.Findings, f)
+	return len(v.report.Findings) - 1
 }
 
 // errWrong is a file that is not what the manifest, the chain or the ledger says.
@@ -243,22 +256,16 @@ func (v *verifier) owner() string {
 	if err != nil {
 		return ""
 	}
+	v.byNode = true
 	return signed.Signer().Subject
 }
 
 // coverage wants the files of each table to have every entry once, and no file that a reader of all
 // files would take for one of the dataset.
-func (v *verifier) coverage(ctx context.Context) error {
+func (v *verifier) coverage(names []string) error {
 	m := v.report.Manifest
-	names, err := v.from.List(ctx)
-	if err != nil {
+	if err := v.unlisted(names); err != nil {
 		return err
-	}
-	for _, name := range names {
-		if strings.HasSuffix(name, suffix) && m.find(name) < 0 { // rule: dataset-stranger
-			return fmt.Errorf("%s is not in the manifest, and programs that read all files read "+
-				"it", name)
-		}
 	}
 	next := map[string]juno.Index{"log": m.From}
 	for i := range m.Files {
@@ -293,6 +300,35 @@ func (v *verifier) coverage(ctx context.Context) error {
 				m.Head.Index)
 		}
 	}
+	for _, table := range stateTables {
+		if m.find(table+suffix) < 0 { // rule: dataset-state
+			return fmt.Errorf("the manifest lacks %s", table+suffix)
+		}
+	}
+	return nil
+}
+
+// unlisted refuses files that a reader could take for rows: Parquet files anywhere, and in a
+// table's directory every file that is not hidden by a leading dot, whatever its suffix.
+func (v *verifier) unlisted(names []string) error {
+	listed, folders := map[string]bool{}, map[string]bool{"accounts_as_of": true}
+	for _, table := range Tables {
+		folders[table] = true
+	}
+	for _, f := range v.report.Manifest.Files {
+		folder, _, _ := strings.Cut(f.Path, "/")
+		listed[f.Path], folders[folder] = true, true
+	}
+	for _, name := range names {
+		folder, _, _ := strings.Cut(name, "/")
+		// Some tools mark a folder in a bucket with an object whose name ends in a slash.
+		visible := !strings.Contains(name, "/.") && !strings.HasSuffix(name, "/")
+		read := strings.HasSuffix(name, suffix) || folders[folder] && visible
+		if read && !listed[name] { // rule: dataset-stranger
+			return fmt.Errorf("%s is not in the manifest, and programs that read all files read "+
+				"it", name)
+		}
+	}
 	return nil
 }
 
@@ -318,6 +354,13 @@ func (v *verifier) file(ctx context.Context, f *File) error {
 	in, err := v.open(r, f)
 	if err != nil {
 		return err
+	}
+	rows := int64(0)
+	for i := range in.groups {
+		rows += in.groups[i].NumRows
+	}
+	if rows != f.Rows { // rule: dataset-count
+		return wrongf("%d rows, the manifest says %d", rows, f.Rows)
 	}
 	if f.Table == "log" && f.From > 0 {
 		if err := v.follow(in, f); err != nil || v.Against == nil {

@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"strings"
 )
 
 // removedName is the environment variable that names the rule which a test binary runs without.
@@ -30,18 +31,18 @@ func Marked(pattern string) (map[string]bool, error) {
 }
 
 // Needed is what TestRules of a room calls: for each rule of the room it runs the other tests
-// without that rule, and wants one to fail.
+// without that rule, and wants one to fail. The slow tests run only if no other one fails.
 func Needed(t interface {
 	Errorf(format string, args ...any)
-},
+}, slow ...string,
 ) {
-	if names, err := unnoticed(); err != nil || len(names) > 0 {
+	if names, err := unnoticed(slow); err != nil || len(names) > 0 {
 		t.Errorf("nothing fails without %q, %v", names, err)
 	}
 }
 
 // unnoticed returns the rules whose loss fails no test.
-func unnoticed() (names []string, err error) {
+func unnoticed(slow []string) (names []string, err error) {
 	all, err := Marked("*.go")
 	if err != nil {
 		return nil, err
@@ -53,7 +54,10 @@ func unnoticed() (names []string, err error) {
 		return nil, fmt.Errorf("with all rules: %w\n%s", err, output)
 	}
 	for name := range all {
-		_, err := without(name)
+		_, err := without(name, slow...)
+		if err == nil && len(slow) > 0 {
+			_, err = without(name)
+		}
 		if failed := (*exec.ExitError)(nil); err != nil && !errors.As(err, &failed) {
 			return nil, err
 		}
@@ -64,9 +68,10 @@ func unnoticed() (names []string, err error) {
 	return names, nil
 }
 
-// without runs the tests without a rule.
-func without(name string) (output []byte, err error) {
-	test := exec.Command(os.Args[0], "-test.short", "-test.skip=^TestRules$", "-test.failfast",
+// without runs the tests without a rule, except some.
+func without(name string, skipped ...string) (output []byte, err error) {
+	skip := "^(" + strings.Join(append([]string{"TestRules"}, skipped...), "|") + ")$"
+	test := exec.Command(os.Args[0], "-test.short", "-test.skip="+skip, "-test.failfast",
 		"-test.timeout=1m")
 	test.Env = append(os.Environ(), removedName+"="+name)
 	return test.CombinedOutput()

@@ -1,0 +1,72 @@
+package dataset
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// vouched wants someone to be accountable for what the chain does not cover. Anybody can remove a
+// signature or sign with a new key, so a manifest without a known signer counts only if every row
+// was compared with a ledger and nothing is left out. The first error is a finding.
+func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
+	m := v.report.Manifest
+	if v.report.Signer != "" {
+		return nil, nil
+	}
+	problem := "the manifest is not signed"
+	if m.Key != (juno.PublicKey{}) {
+		problem = fmt.Sprintf("the manifest is signed by key %s, which is neither a node's nor in "+
+			"the genesis", m.Key.ID())
+	}
+	if v.Against == nil {
+		return fmt.Errorf("%s, so anybody may have changed the rows: compare them with the ledger "+
+			"(--against)", problem), nil
+	}
+	if m.From != 1 { // rule: dataset-first
+		return fmt.Errorf("%s, and lacks the entries before %d", problem, m.From), nil
+	}
+	old, err := beforeJournal(ctx, v.Against, m.Head.Index)
+	if err != nil {
+		return nil, err
+	}
+	has := m.tables()
+	for _, table := range Tables {
+		needed := table != journalTable || !old
+		if needed && !slices.Contains(has, table) { // rule: dataset-dropped
+			return fmt.Errorf("%s, and lacks the table %s", problem, table), nil
+		}
+	}
+	return nil, nil
+}
+
+// adopt checks a manifest before this process signs its successor, which lists the same files.
+// Unless this key or a node has signed it, every row is compared with the ledger first.
+func (u *updater) adopt(ctx context.Context) error {
+	m := u.manifest
+	if u.Key == nil || len(m.Files) == 0 {
+		return nil
+	}
+	v := &verifier{report: &Report{Manifest: m}}
+	if m.Key == u.Key.Public() && v.signature() == nil ||
+		v.head() == nil && v.signature() == nil && v.byNode {
+		return nil
+	}
+	r, err := Verify(ctx, u.To, Checks{Pinned: u.ID, Against: u.Ledger, Manifest: m})
+	if err != nil {
+		return err
+	}
+	if r.Manifest != m {
+		return errors.New("another process is writing the dataset")
+	}
+	for _, f := range r.Findings {
+		if !f.OK { // rule: dataset-adopt
+			return fmt.Errorf("dataset %s is not signed by this key or a node, and does not "+
+				"verify: %s; write a new one", u.To, f.Detail)
+		}
+	}
+	return nil
+}
