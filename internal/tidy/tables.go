@@ -51,7 +51,7 @@ var arrows = map[string]string{
 	"db/audit":           ". db/state verify",
 	"verify":             ".",
 	"witness":            ". internal/redact verify vfs",
-	"verify/files":       ". datadir db/audit db/state vfs snapshot verify wal",
+	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
 		"internal/journal internal/owner verify vfs",
 	"cluster/consensus":     ".",

@@ -77,7 +77,7 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	r.verdict = &verify.Verdict{Ledger: m.Cluster(), Pinned: m.Pinned(), Skipped: o.skipped()}
 	if _, err := os.Stat(d.StatePath()); err == nil {
 		// Whoever gives a ledger away may have written there what he likes.
-		r.verdict.Skipped = append(r.verdict.Skipped, "state/, the tables computed from the log")
+		r.verdict.Skipped = append(r.verdict.Skipped, skippedTables)
 	}
 	defer func() { err = errors.Join(err, r.close()) }()
 	err = r.begin()
@@ -101,6 +101,12 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 	}
 	judgeTail(r.verdict)
 	o.judgeKnown(r.verdict, r.known, r.knows)
+	if err := r.tables(); err != nil {
+		return nil, err
+	}
+	if errors.Is(r.verdict.Missing, errMoved) {
+		return nil, errMoved
+	}
 	r.witnessed.judge(r.verdict)
 	return r.verdict, nil
 }

@@ -11,11 +11,12 @@
 //
 // # Guarantees
 //
-// Nothing is written and no lock is taken: a ledger may be open elsewhere, and then what was
+// Nothing is written or locked there: a ledger may be open elsewhere, and then what was
 // written last is left out. Memory is bounded by the state of the ledger.
 //
 // # What it does not do
 //
-// It does not repair anything, and it cannot tell whether something newer exists elsewhere. It does
-// not read the tables in state/, from which a ledger that is opened answers: verdicts say so.
+// It does not repair anything, and it cannot tell whether something newer exists elsewhere. It
+// reads state/, from which an open ledger answers, only with [Options.CompareState]; otherwise
+// verdicts say that it was not checked.
 package files

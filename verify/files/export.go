@@ -119,13 +119,17 @@ func (x *ExportAudit) Epoch(e *juno.EpochChange) error {
 	if x.noEpochs {
 		return nil
 	}
+	before := x.members.Newest()
 	if err := x.members.ExtendAll([]juno.EpochChange{*e}); err != nil {
 		x.noEpochs = true
 		x.found = append(x.found, bad(checkEpochs, x.members.Newest().Begin().Index+1,
 			"the proven end of an epoch", "one that is not", err))
 		return nil
 	}
-	x.epochs = append(x.epochs, *e)
+	// The end of a known epoch is accepted again, and a small file can repeat one without limit.
+	if x.members.Newest().Begin() != before.Begin() {
+		x.epochs = append(x.epochs, *e)
+	}
 	return nil
 }
 

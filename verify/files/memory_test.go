@@ -10,10 +10,13 @@ import (
 	"testing"
 
 	"juno"
+	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
 	"juno/snapshot"
 	"juno/verify/files"
+	"juno/vfs"
+	"juno/wal"
 )
 
 // bomb returns a small export whose state takes as many MiB as it has elements.
@@ -123,5 +126,36 @@ func TestDirectoryMemory(t *testing.T) {
 		if v, err := files.Directory(t.Context(), path, o); err != nil || !v.Verified() {
 			t.Errorf("%s, where nothing is executed: %+v, %v", archive, v, err)
 		}
+	}
+}
+
+// A small export can repeat the end of an epoch any number of times. It is kept once.
+func TestRepeatedEpochs(t *testing.T) {
+	dir, err := datadir.Open(filepath.Join(unpack(t, "5d3b088/cluster"), "node2"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	log, err := wal.OpenReader(vfs.OS{}, dir.LogPath(), dir.Genesis.ID())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer log.Close()
+	a, ends := files.NewExportAudit(files.Options{}), 0
+	if err := a.Genesis(dir.Genesis); err != nil {
+		t.Fatal(err)
+	}
+	for record, err := range log.Records(juno.RecordEpoch, 0, 0) {
+		e, errParse := juno.ParseEpochRecord(record.Bytes)
+		if err != nil || errParse != nil {
+			t.Fatal(err, errParse)
+		}
+		change := e.Change()
+		if err := errors.Join(a.Epoch(&change), a.Epoch(&change)); err != nil {
+			t.Fatal(err)
+		}
+		ends++
+	}
+	if got := len(a.Epochs()); ends == 0 || got != ends {
+		t.Errorf("%d ends of epochs are kept, of %d", got, ends)
 	}
 }

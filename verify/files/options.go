@@ -38,6 +38,10 @@ type Options struct {
 	// StateKept says that the caller keeps the state of an export, so that StateBytesMax bounds it
 	// even if nothing is executed.
 	StateKept bool
+	// CompareState has Directory compare state/, from which queries are answered, with a replay in
+	// the directory for temporary files. Without it the verdict says that state/ was not checked.
+	// HashOnly excludes it.
+	CompareState bool
 	// Progress is told how many bytes were read, of how many; 0 where that is not known. May be
 	// nil.
 	Progress func(done, total int64)

@@ -67,6 +67,7 @@ func (s *States) Prove(of *snapshot.Manifest) (*verify.ProvenState, error) {
 
 // contents is a snapshot that was read: its elements give the state hash that its manifest names.
 type contents struct {
+	listed   snapshot.Listed
 	manifest *snapshot.Manifest
 	state    *verify.ProvenState // nil if it is only claimed
 	claim    error               // why it is
@@ -79,7 +80,7 @@ type contents struct {
 func (s *States) readSnapshot(
 	ctx context.Context, l snapshot.Listed, memory *audit.Memory,
 ) (*contents, error) {
-	c := &contents{}
+	c := &contents{listed: l}
 	if l.Err == nil {
 		l.Err = s.checkSigner(l.Manifest)
 	}

@@ -1,0 +1,205 @@
+package db
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"math"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/state"
+)
+
+// changes iterates over all changes in a store, by key and then newest first. It unpacks runs as
+// readers do, so the result does not depend on how the entries were batched.
+type changes struct {
+	s   *store
+	txn *badger.Txn
+	it  *badger.Iterator
+
+	key []byte // nil before the first change and after the last
+	change
+	err error
+
+	rest  []change   // of the current record, ascending
+	newer juno.Index // version of the record before, which hides the later changes of this one
+}
+
+func (s *store) newChanges(prefix []byte) *changes {
+	c := &changes{s: s, txn: s.badger.NewTransactionAt(math.MaxUint64, false)}
+	c.it = c.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
+	c.it.Rewind()
+	return c
+}
+
+func (c *changes) close() {
+	c.it.Close()
+	c.txn.Discard()
+}
+
+// next goes to the next change, and reports whether there is one.
+func (c *changes) next() bool {
+	for len(c.rest) == 0 {
+		if c.err != nil || !c.it.Valid() {
+			c.key = nil
+			return false
+		}
+		c.err = c.load(c.it.Item())
+		c.it.Next()
+	}
+	c.change, c.rest = c.rest[len(c.rest)-1], c.rest[:len(c.rest)-1]
+	return true
+}
+
+func (c *changes) load(item *badger.Item) error {
+	value, err := item.ValueCopy([]byte{})
+	if err != nil || item.Version() == 0 || item.IsDeletedOrExpired() || item.ExpiresAt() != 0 ||
+		item.DiscardEarlierVersions() {
+		return damaged(c.s.dir, fmt.Errorf("record %.80q is unreadable, deleted or expires",
+			item.Key()))
+	}
+	if !bytes.Equal(item.Key(), c.key) {
+		c.key, c.newer = item.KeyCopy(nil), math.MaxUint64
+		// A point read goes through the tables' filters and indexes, which an iterator does not.
+		if _, at, err := c.s.get(c.key, item.Version()); err != nil || at != item.Version() {
+			return cmp.Or(err, damaged(c.s.dir, fmt.Errorf("record %.80q is hidden", c.key)))
+		}
+	}
+	record := change{indexOf(item.Version()), value}
+	if c.rest, err = c.s.changesIn(c.key, record); err != nil {
+		return err
+	}
+	for len(c.rest) > 0 && c.rest[len(c.rest)-1].index >= c.newer {
+		c.rest = c.rest[:len(c.rest)-1]
+	}
+	c.newer = record.index
+	return nil
+}
+
+// followsLog reports whether the records of a key are a function of the log. Open checks the
+// identity and the reach, and completes the indexes; comparison.points checks the sync points.
+func followsLog(key []byte) bool {
+	if bytes.IndexByte(pointSpaces, key[0]) >= 0 {
+		return false
+	}
+	return len(key) > 1 || key[0] != spaceIdentity && key[0] != spaceReach && key[0] != spaceIndexed
+}
+
+// records compares all changes of a stored ledger with those of the replay. If the two begin with
+// different states, it compares the elements at the later one, and the changes after it.
+func (c *comparison) records(l *Ledger) error {
+	cut, apart := max(l.base, c.replay.base), l.base != c.replay.base
+	if apart {
+		c.from = max(c.from, min(blockStart(blockOf(cut)+1), c.to+1))
+		if err := c.elements(l.store, cut); err != nil {
+			return err
+		}
+	} else if err := c.identity(l.store); err != nil {
+		return err
+	}
+	next := func(all *changes) {
+		for all.next() && (!followsLog(all.key) || apart && c.precedes(all, cut)) {
+			continue
+		}
+	}
+	want, got := c.replay.store.newChanges(nil), l.store.newChanges(nil)
+	defer want.close()
+	defer got.close()
+	for ; ; c.items++ {
+		next(want)
+		next(got)
+		if err := cmp.Or(want.err, got.err); err != nil || want.key == nil && got.key == nil {
+			return err
+		}
+		if c.items%entriesPerLook == 0 && c.ctx.Err() != nil {
+			return c.ctx.Err()
+		}
+		order := cmp.Or(bytes.Compare(want.key, got.key), cmp.Compare(got.index, want.index))
+		switch {
+		case got.key == nil || want.key != nil && order < 0:
+			return differs(want.key, want.index, want.value, nil)
+		case want.key == nil || order > 0:
+			return differs(got.key, got.index, nil, got.value)
+		case !bytes.Equal(want.value, got.value):
+			return differs(want.key, want.index, want.value, got.value)
+		}
+	}
+}
+
+// sessions compares the session elements of a stored ledger, which are in memory.
+func (c *comparison) sessions(l *Ledger) error {
+	for key, s := range c.replay.sessions {
+		if got, _ := l.State().Get([]byte(key)); !bytes.Equal(got, s.value) {
+			return differs([]byte(key), c.to, s.value, got)
+		}
+	}
+	return nil
+}
+
+// identity compares the position that a store begins with, at the same index as the replay.
+func (c *comparison) identity(s *store) error {
+	want, errWant := c.replay.store.identity()
+	got, err := s.identity()
+	if err = cmp.Or(errWant, err); err != nil || got.base == want.base {
+		return err
+	}
+	return differs(keyIdentity, 0, appendIdentity(nil, want), appendIdentity(nil, got))
+}
+
+// precedes reports whether a change belongs to the history up to the entry cut, or to the times or
+// indexes of that entry's block. The key decides too: an old version under the key of a later
+// entry would be read for that entry.
+func (c *comparison) precedes(all *changes, cut juno.Index) bool {
+	key := all.key
+	number := func(at int) uint64 {
+		if at < 1 || at+8 > len(key) {
+			return math.MaxUint64
+		}
+		return binary.BigEndian.Uint64(key[at:])
+	}
+	switch key[0] {
+	case spaceTime, spaceDate, spaceShift:
+		return number(1) <= blockOf(cut)
+	case spaceTag:
+		return number(len(key)-8) <= blockOf(cut)
+	case spaceResult:
+		return number(1) <= uint64(cut)
+	case spaceBucket:
+		if all.index > cut || len(key) <= bucketKeyBytes {
+			return false
+		}
+		balance, _, err := c.replay.store.element(key[1:len(key)-bucketKeyBytes+1], cut)
+		return err == nil && balance != nil &&
+			uint64(binary.BigEndian.Uint32(key[len(key)-4:])) <= bucketOf(changesOf(balance))
+	}
+	return all.index <= cut
+}
+
+// elements compares the elements right after an entry, except the session elements.
+func (c *comparison) elements(s *store, at juno.Index) error {
+	for _, pair := range [][2]*store{{c.replay.store, s}, {s, c.replay.store}} {
+		for _, kind := range state.AllKinds() {
+			if kind.Session() {
+				continue
+			}
+			var wrong error
+			err := pair[0].scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
+				other, _, err := pair[1].element(key, at)
+				if wrong = cmp.Or(err, c.ctx.Err()); wrong == nil && !bytes.Equal(value, other) {
+					if pair[0] == s {
+						value, other = other, value
+					}
+					wrong = differs(key, at, value, other)
+				}
+				return wrong == nil
+			})
+			if err = cmp.Or(err, wrong); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,154 @@
+package db
+
+import (
+	"math/rand"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/db/state"
+)
+
+// comparedLog returns a log with busy balances, refusals and every index, applied in batches.
+func comparedLog(t *testing.T) (*writer, Options, *Ledger) {
+	w, rng := newWriter(), rand.New(rand.NewSource(18))
+	w.someEntries(100, rng.Intn)
+	w.admin("CreateAccount payer")
+	w.admin("CreateAccount payee")
+	w.admin("AdjustAccount payer 100000%%1")
+	for range bucketChanges + 300 {
+		w.transfer("payer", "payee", 1)
+	}
+	o := w.options(t.TempDir())
+	o.PointEvery, o.memTableBytes = 400, 1<<20
+	l := mustOpen(t, o)
+	for rest := w.log.entries; len(rest) > 0; {
+		n := min(len(rest), 1+rng.Intn(300))
+		mustApply(t, l, rest[:n]...)
+		if err := l.Flush(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		rest = rest[n:]
+	}
+	return w, o, l
+}
+
+func compared(t *testing.T, o Options) juno.Finding {
+	t.Helper()
+	f, err := CompareWithReplay(t.Context(), o.Dir, t.TempDir(), o.Log.LastIndex(),
+		func() (Options, error) { return o, nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f
+}
+
+// forgedCopy returns the options of a copy of a closed store, with one more record.
+func forgedCopy(t *testing.T, o Options, r record) (Options, *store) {
+	t.Helper()
+	to := filepath.Join(t.TempDir(), "state")
+	if err := CopyTables(o.Dir, to); err != nil {
+		t.Fatal(err)
+	}
+	s, err := openStore(to, o.memTableBytes, nil)
+	if err == nil {
+		err = s.write([]record{r})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.Dir = to
+	return o, s
+}
+
+// Whatever queries read, a changed or added record of it is found.
+func TestCompareWithReplay(t *testing.T) {
+	w, o, l := comparedLog(t)
+	last := w.log.LastIndex()
+	if f := compared(t, o); !f.OK || f.From != 1 || f.To != last+1 || f.Items < 2*bucketChanges {
+		t.Fatalf("an open store: %+v", f)
+	}
+	forgeries := map[string]record{
+		"an added tag":   {juno.AppendU64(appendTagValuePrefix(nil, "k", "v"), 0), []byte{7}, 256},
+		"an added date":  {juno.AppendU64([]byte{spaceDate}, 0), []byte{7, 1, 0}, 256},
+		"a refusal":      {appendResultKey(nil, last), []byte{1}, version(last)},
+		"a later record": {appendResultKey(nil, last+1), []byte{1}, version(last + 1)},
+	}
+	all := l.store.newChanges(nil)
+	for all.next() { // the oldest change of each space remains
+		if space := all.key[0]; !slices.Contains([]byte{spaceIndexed, spaceReach}, space) {
+			value := slices.Clone(all.value)
+			value[len(value)-1] ^= 1
+			forgeries["space "+string(space)] = record{all.key, value, version(all.index)}
+		}
+	}
+	all.close()
+	if err := l.Close(); err != nil || all.err != nil || len(forgeries) < 15 {
+		t.Fatal(err, all.err, len(forgeries))
+	}
+	if f := compared(t, o); !f.OK {
+		t.Fatalf("a closed store: %+v", f)
+	}
+	for name, r := range forgeries {
+		forged, s := forgedCopy(t, o, r)
+		if name == "space b" && compared(t, forged).OK {
+			t.Errorf("%s, in a memtable file: not found", name)
+		}
+		if err := s.close(); err != nil {
+			t.Fatal(err)
+		}
+		if compared(t, forged).OK {
+			t.Errorf("%s: not found", name)
+		}
+		if err := os.RemoveAll(forged.Dir); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// A store has more history than a log whose beginning was dropped.
+func TestCompareAfterDroppedEntries(t *testing.T) {
+	w, o, l := comparedLog(t)
+	point, err := l.Checkpoint(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	var elements []state.Element
+	for e, err := range l.Elements(point.Pos.Index) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		elements = append(elements, state.Element{
+			Key: slices.Clone(e.Key), Value: slices.Clone(e.Value),
+		})
+	}
+	for range 2 * timeBlock {
+		mustApply(t, l, w.transfer("payer", "payee", 2))
+	}
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	cut := point.Pos.Index
+	o.Log = w.log.suffix(cut - 10)
+	o.Base = func() (*Base, error) {
+		return &Base{point.Pos, point.StateHash, func(yield func(state.Element, error) bool) {
+			for i := 0; i < len(elements) && yield(elements[i], nil); i++ {
+				continue
+			}
+		}}, nil
+	}
+	if f := compared(t, o); !f.OK || f.From != blockStart(blockOf(cut)+1) {
+		t.Fatalf("%+v; the snapshot is of entry %d", f, cut)
+	}
+	for name, r := range map[string]record{
+		"an element of the snapshot": {elements[0].Key, []byte{1}, version(cut)},
+		"an old version of a result": {appendResultKey(nil, cut+5), []byte{1}, version(3)},
+	} {
+		forged, s := forgedCopy(t, o, r)
+		if err := s.close(); err != nil || compared(t, forged).OK {
+			t.Errorf("%s: not found, %v", name, err)
+		}
+	}
+}

@@ -1,0 +1,124 @@
+package files
+
+import (
+	"errors"
+	"fmt"
+	"iter"
+	"os"
+	"slices"
+
+	"juno"
+	"juno/db"
+	"juno/db/state"
+	"juno/snapshot"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// skippedTables is what a verdict says where state/ was not compared with the replay.
+const skippedTables = "state/, the tables computed from the log"
+
+// ErrNotCompared is the Missing of a verdict where Options.CompareState could not be carried out.
+var ErrNotCompared = errors.New("state/ could not be compared with the replay")
+
+// scratchPrefix is also that of embedded's readers, which remove unlocked directories that killed
+// processes have left.
+const scratchPrefix = "juno-read-"
+
+// tables compares state/ with a replay of the log, which has been verified.
+func (d *directory) tables() error {
+	v := d.verdict
+	at := slices.Index(v.Skipped, skippedTables)
+	wrong := slices.ContainsFunc(v.Findings, func(f juno.Finding) bool { return !f.OK })
+	noBase := v.Start.Index > 0 && d.base == nil
+	if at < 0 || !d.options.CompareState || d.options.HashOnly || wrong || noBase {
+		return nil
+	}
+	if names, err := os.ReadDir(d.dir.StatePath()); err == nil && len(names) == 0 {
+		v.Skipped = slices.Delete(v.Skipped, at, at+1)
+		return nil
+	}
+	f, err := d.compare()
+	switch {
+	case d.ctx.Err() != nil:
+		return d.ctx.Err()
+	case errors.Is(err, db.ErrBehind):
+		v.Skipped[at] = "state/, which is older than the log and is rebuilt when it is opened"
+	case err != nil:
+		v.Missing = fmt.Errorf("%w: %w", ErrNotCompared, err)
+	case f.OK && f.From > 1:
+		v.Skipped[at] = fmt.Sprintf("the history in state/ before entry %d", f.From)
+		v.Findings = append(v.Findings, f)
+	default:
+		f.From = max(f.From, v.Start.Index+1)
+		v.Skipped, v.Findings = slices.Delete(v.Skipped, at, at+1), append(v.Findings, f)
+	}
+	return nil
+}
+
+func (d *directory) compare() (_ juno.Finding, err error) {
+	scratch, err := os.MkdirTemp("", scratchPrefix)
+	if err != nil {
+		return juno.Finding{}, fmt.Errorf("make a directory in TMPDIR: %w", err)
+	}
+	var ends []func() error
+	defer func() {
+		for _, end := range ends {
+			err = errors.Join(err, end())
+		}
+		err = errors.Join(err, os.RemoveAll(scratch))
+	}()
+	lock, err := vfs.OS{}.Lock(scratch)
+	if err != nil {
+		return juno.Finding{}, err
+	}
+	ends = append(ends, lock.Close)
+	head := d.verdict.Head()
+	open := func() (db.Options, error) {
+		log, err := wal.OpenReadOnly(wal.Options{
+			FS: vfs.OS{}, Dir: d.dir.LogPath(), Cluster: d.members.Cluster(), Held: head,
+		})
+		if err != nil {
+			return db.Options{}, err
+		}
+		ends = append(ends, log.Close)
+		if log.Start() != d.verdict.Start {
+			return db.Options{}, errMoved
+		}
+		return db.Options{
+			Genesis: d.dir.Genesis, Log: entryLog{log}, Base: d.replayBase,
+			FreeBytes: vfs.OS{}.FreeBytes,
+		}, nil
+	}
+	return db.CompareWithReplay(d.ctx, d.dir.StatePath(), scratch, head.Index, open)
+}
+
+// replayBase returns the snapshot that the execution began with.
+func (d *directory) replayBase() (*db.Base, error) {
+	m := d.base.manifest
+	elements := func(yield func(state.Element, error) bool) {
+		s, err := snapshot.Open(d.ctx, d.base.listed, nil)
+		if err != nil {
+			yield(state.Element{}, err)
+			return
+		}
+		defer s.Close()
+		for e, err := range s.Elements() {
+			if !yield(state.Element{Key: e.Key, Value: e.Value}, err) {
+				return
+			}
+		}
+	}
+	return &db.Base{Pos: m.Pos, StateHash: m.StateHash, Elements: elements}, nil
+}
+
+// entryLog is the log of a replay, which stores nothing about certificates or the ends of epochs.
+type entryLog struct{ *wal.Log }
+
+// Epochs implements db.Log.
+func (entryLog) Epochs() ([]juno.EpochChange, error) { return nil, nil }
+
+// Certificates implements db.Log.
+func (entryLog) Certificates(_, _ juno.Index) iter.Seq2[*juno.QuorumCertificate, error] {
+	return func(func(*juno.QuorumCertificate, error) bool) {}
+}
