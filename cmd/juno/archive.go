@@ -33,8 +33,8 @@ var archiveVerb = cli.Verb{
 Run it beside the ledger or a node: it reads the log, and notes the time of each round in DIR, if
 it may, for juno status and the metrics. It writes what is new since the last time, up to the
 newest entry that a certificate proves, and nothing twice; with --follow it goes on until SIGINT or
-SIGTERM. Files are never changed or removed, so the bucket may forbid both. It holds no keys: keep
-those elsewhere. Buckets are found as juno help dataset says.
+SIGTERM, and then does a final round. Files are never changed or removed, so the bucket may forbid
+both. It holds no keys: keep those elsewhere. Buckets are found as juno help dataset says.
 
 Where juno.conf says log_kept = archived, it also reads back what it has written, and notes in DIR
 how many entries the node may drop.
@@ -51,6 +51,12 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || *every <= 0 {
 			return cli.Usagef("want --to, and --every more than 0")
+		}
+		if err := checkFollow(set, *follow); err != nil {
+			return err
+		}
+		if *limit < 0 || *limit > 0 && !strings.Contains(*to, "://") {
+			return cli.Usagef("--limit applies to a bucket only, and cannot be negative")
 		}
 		o := archive.Options{}
 		if o.To, err = objects.Open(*to, vfs.OS{}); err != nil {
@@ -71,7 +77,8 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			return err
 		}
 		shown, record := juno.Index(0), archiveRounds(c, dir.Path)
-		return repeat(ctx, c, *follow, *every, ledger.Refresh, func() error {
+		refresh := func() error { return refreshReader(c, ledger) }
+		return repeat(ctx, c, *follow, *every, refresh, func(ctx context.Context) error {
 			bar := shell.NewProgressBar(c.Err, "archiving")
 			o.Progress = bar.Report
 			last, err := archive.Update(ctx, &o)
@@ -118,43 +125,21 @@ func noteArchived(
 		"%[1]s says more", o.To, last, dir.Path)
 }
 
-// repeat calls do once, or, to follow a ledger, again and again until the context ends. Then an
-// error is a warning: the place may be away for a while.
-func repeat(
-	ctx context.Context, c cli.Console, follow bool, every time.Duration, refresh, do func() error,
-) error {
-	for {
-		err := do()
-		if !follow {
-			return err
-		}
-		if err != nil && ctx.Err() == nil {
-			fmt.Fprintf(c.Err, "warning: %s; it is tried again\n", juno.Clean(err.Error()))
-		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(every):
-		}
-		if err := refresh(); err != nil {
-			return err
-		}
-	}
-}
-
 var restoreVerb = cli.Verb{
 	Name:    "restore",
 	Summary: "make a ledger's directory from an archive",
 	Help: `  juno restore s3://bucket/ledgers elsewhere                for reading, verifying
   juno restore s3://bucket/ledgers elsewhere --keys saved   for writing, too
 
-Everything is verified on the way, as juno snapshot import does.
+Everything is verified on the way, as juno snapshot import does. An archive with a gap is refused
+with exit code 3; --partial restores the entries before the gap.
 `,
 	Args:  "PLACE DIR",
 	Setup: setupRestore,
 }
 
 func setupRestore(set *flag.FlagSet) cli.Action {
+	partial := set.Bool("partial", false, "if the archive has a gap, restore the entries before it")
 	return importFlags(set, func(
 		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
 	) error {
@@ -166,7 +151,15 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 			embedded.ImportInfo, error,
 		) {
 			return embedded.ImportFrom(ctx, words[1], o, func(to snapshot.Receiver) error {
-				return archive.Read(ctx, from, ledger, to, o.Progress)
+				err := archive.Read(ctx, from, ledger, to, o.Progress)
+				if !errors.Is(err, archive.ErrGap) {
+					return err
+				}
+				if !*partial {
+					return fmt.Errorf("%w; --partial restores the entries before the gap", err)
+				}
+				fmt.Fprintf(c.Err, "warning: %v; only the entries before it are restored\n", err)
+				return archive.ReadPartial(ctx, from, ledger, to, o.Progress)
 			})
 		})
 	})

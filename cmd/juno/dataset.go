@@ -11,9 +11,11 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/dataset"
+	"juno/embedded"
 	"juno/internal/cli"
 	"juno/objects"
 	"juno/shell"
+	"juno/verify/files"
 	"juno/vfs"
 )
 
@@ -70,6 +72,9 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if d.to == "" || d.every <= 0 {
 			return cli.Usagef("want --to, and --every more than 0")
+		}
+		if err := checkFollow(set, d.follow); err != nil {
+			return err
 		}
 		path, _, err := place(words, d.connect, "")
 		if err != nil {
@@ -157,7 +162,11 @@ func (d *datasetCall) run(
 		o.AsOf = append(o.AsOf, at)
 	}
 	shown := juno.Index(0)
-	return repeat(ctx, c, d.follow, d.every, from.Refresh, func() error {
+	refresh := from.Refresh
+	if local, ok := from.(*port); ok {
+		refresh = func() error { return refreshReader(c, local.Ledger) }
+	}
+	return repeat(ctx, c, d.follow, d.every, refresh, func(ctx context.Context) error {
 		bar := shell.NewProgressBar(c.Err, "writing")
 		o.Progress = bar.Report
 		m, err := dataset.Update(ctx, o)
@@ -179,11 +188,24 @@ func (v *verifyCall) verifyDataset(
 	if err != nil {
 		return err
 	}
+	if v.against != "" {
+		// Its rows come from its state/, so that is verified too.
+		verdict, err := v.verdict(ctx, c, kindDirectory, v.against, files.Options{
+			Pinned: pinned, StateBytesMax: v.memory(), CompareState: true,
+		})
+		if err != nil {
+			return err
+		}
+		if !verdict.Verified() {
+			return refuse(c, v.against, fmt.Errorf("the ledger to compare with is not verified: %s",
+				verdict.Problem()), v.format)
+		}
+	}
 	bar := shell.NewProgressBar(c.Err, "verifying")
 	checks := dataset.Checks{Pinned: pinned, Manifest: v.manifest, Progress: bar.Report}
 	if v.against != "" {
-		ledger, err := openReader(c, v.against)
-		if err != nil {
+		var ledger *embedded.Ledger
+		if ledger, err = openReader(c, v.against); err != nil {
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()

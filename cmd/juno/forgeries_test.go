@@ -23,9 +23,11 @@ func TestForgeries(t *testing.T) {
 	for line := range strings.Lines(string(ledgers)) {
 		name, ledger, _ := strings.Cut(strings.TrimSpace(line), " ")
 		path := filepath.Join(top, filepath.FromSlash(name))
-		for _, flag := range []string{
-			"--hash-only=false", "--hash-only", "--signatures=false", "--replay=false",
-		} {
+		flags := []string{"--format=text", "--hash-only", "--signatures=false", "--replay=false"}
+		if strings.HasSuffix(name, ".json") || strings.HasSuffix(name, ".manifest") {
+			flags = flags[:1] // nothing of a receipt or a snapshot can be skipped
+		}
+		for _, flag := range flags {
 			if flag == "--hash-only" && unchecked[name] {
 				wantOld(t, cli.ExitOK, "not checked: ", "verify", path, "--ledger", ledger, flag)
 				continue

@@ -4,11 +4,15 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"slices"
 
 	"juno"
 	"juno/datadir"
+	"juno/db"
 	"juno/embedded"
 	"juno/shell"
+	"juno/verify"
+	"juno/verify/files"
 )
 
 // port is a ledger in this process as the shell sees it.
@@ -52,6 +56,32 @@ func (p *port) Submit(
 func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	text, _, err := localReceipt(ctx, p.Ledger, index)
 	return text, err
+}
+
+// Verify implements shell.Ledger. Of the whole history it also compares state/ with the replay.
+func (p *port) Verify(
+	ctx context.Context, from, to juno.Index, progress juno.Progress,
+) ([]juno.Finding, error) {
+	all, err := p.Ledger.Verify(ctx, from, to, progress)
+	failed := slices.ContainsFunc(all, func(f juno.Finding) bool { return !f.OK })
+	if err != nil || failed || len(all) == 0 || from > p.Ledger.Dropped()+1 || to != 0 {
+		return all, err
+	}
+	v, err := files.Directory(ctx, p.Ledger.Directory().Path, files.Options{
+		SkipSignatures: true, SkipReplay: true, CompareState: true,
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range v.Findings {
+		if f.Check == db.CheckTables || !f.OK {
+			all = append(all, f)
+		}
+	}
+	if errors.As(v.Missing, new(*verify.ClaimError)) {
+		return all, nil // the operator has imported that state on trust
+	}
+	return all, v.Missing
 }
 
 // Status implements shell.Ledger.

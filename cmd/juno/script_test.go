@@ -46,6 +46,7 @@ func TestScripts(t *testing.T) {
 			"code": scriptCode, "flip": scriptFlip, "patch": scriptPatch, "cut": scriptCut,
 			"copy": scriptCopy, "hold": scriptHold, "json": scriptJSON, "csv": scriptCSV,
 			"ports": scriptPorts, "serve": scriptServe, "keyid": scriptKeyID, "lock": scriptLock,
+			"unlink": scriptUnlink, "forgestate": scriptForgeState,
 			"addresses": scriptAddresses, "await": scriptAwait, "monthends": scriptMonthEnds,
 		},
 	})

@@ -8,6 +8,7 @@ import (
 	"io"
 
 	"juno"
+	"juno/archive"
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/embedded"
@@ -121,6 +122,9 @@ func importFlags(
 	keys := set.String("keys", "",
 		"take keys and settings from this `directory`, to go on writing")
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		if err := refuseEmpty(set, "ledger", "known", "keys"); err != nil {
+			return err
+		}
 		pinned, err := parsePin(*ledger)
 		if err != nil {
 			return err
@@ -234,7 +238,8 @@ func takeIn(
 	o.Progress = func(n uint64) { bar.Report(int(n), 0) }
 	info, err := read(o)
 	bar.Stop()
-	if errors.Is(err, embedded.ErrNotProven) || errors.Is(err, verify.ErrPin) {
+	if errors.Is(err, embedded.ErrNotProven) || errors.Is(err, verify.ErrPin) ||
+		errors.Is(err, archive.ErrGap) {
 		return refuse(c, from, err, "text")
 	}
 	if errors.Is(err, audit.ErrMemory) {

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/dataset"
 	"juno/db/audit"
 	"juno/internal/cli"
@@ -38,7 +39,7 @@ var verifyVerb = cli.Verb{
   juno verify receipt.json --ledger 3fa0…   the ledger that it must be of
   juno verify books --known 812/77c1…       the head that an earlier verdict named
   juno verify s3://bucket/ledgers           what juno archive has written
-  juno verify data --against books          a dataset, row by row; books was verified before
+  juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
 
 Keep the head of a verdict, and give it to the next one. A ledger proves itself with the keys of its
@@ -49,14 +50,16 @@ Exit code 0: verified, up to the head that is named; what is held behind it is c
 was not checked is named. 3: something is wrong, or is no more than somebody's word; the first bad
 entry is named, with what was expected and found, or who claims what. 1: it could not be read.
 
-Delete state/ in a directory that came from somebody else, before you open it: those tables answer
-queries, and are computed again from what was verified.
+Queries are answered from state/, so it is compared with a replay in TMPDIR, which needs up to three
+times its size; --state=false skips that. A flag that does not apply to PATH is an error.
 `,
 	Setup: setupVerify,
 }
 
 // verifyCall are the flags of one call.
 type verifyCall struct {
+	set                          *flag.FlagSet
+	state                        bool
 	from, to                     uint64
 	memory                       func() int64
 	hashOnly, signatures, replay bool
@@ -75,7 +78,7 @@ func memoryFlag(set *flag.FlagSet) func() int64 {
 }
 
 func setupVerify(set *flag.FlagSet) cli.Action {
-	var v verifyCall
+	v := verifyCall{set: set}
 	set.Uint64Var(&v.from, "from", 0, "first index to report on; 0 is the first that is held")
 	set.Uint64Var(&v.to, "to", 0, "index after the last; 0 is the end")
 	v.memory = memoryFlag(set)
@@ -84,10 +87,11 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	set.BoolVar(&v.signatures, "signatures", true, "check every client signature")
 	set.BoolVar(&v.replay, "replay", true,
 		"execute the log again and compare the state hashes")
+	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
 	set.StringVar(&v.ledger, "ledger", "", "the `hash` of the ledger that it must be of")
 	set.StringVar(&v.known, "known", "", knownUsage)
 	set.StringVar(&v.against, "against", "",
-		"compare every row of a dataset with the ledger in this `directory`")
+		"verify the ledger in this `directory`, and compare every row of a dataset with it")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")
 	v.witnesses.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
@@ -115,48 +119,50 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 	if err != nil {
 		return err
 	}
+	if err := v.checkFlags(kind, path); err != nil {
+		return err
+	}
 	if kind == kindDataset {
-		if v.known != "" {
-			return cli.Usagef("--known: a dataset proves where it ends, not what it began with")
-		}
 		return v.verifyDataset(ctx, c, path, pinned)
 	}
-	if v.against != "" {
-		return cli.Usagef("--against: %s is no dataset", path)
-	}
 	if kind == kindReceipt {
-		if v.known != "" || v.witnesses.checkpoint != "" {
-			return cli.Usagef("--known, --checkpoint: a receipt proves one entry, not the " +
-				"history to it")
-		}
 		return verifyReceipt(c, path, pinned, witnesses, v.format)
 	}
 	o := files.Options{
 		Pinned: pinned, Known: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,
 		SkipReplay: !v.replay, From: juno.Index(v.from), To: juno.Index(v.to),
-		StateBytesMax: v.memory(), Witnesses: witnesses,
+		StateBytesMax: v.memory(), Witnesses: witnesses, CompareState: v.comparesState(),
 	}
 	if err := v.witnesses.checkpoints(kind, path, &o); err != nil {
 		return err
 	}
-	bar := shell.NewProgressBar(c.Err, "verifying")
 	started := time.Now()
+	verdict, err := v.verdict(ctx, c, kind, path, o)
+	if err != nil {
+		return err
+	}
+	return report(c, path, kind, verdict, v.format, time.Since(started))
+}
+
+// verdict verifies a path that has a log or a state. If there is no verdict, the error says why, or
+// is the exit code of a refusal that was printed.
+func (v *verifyCall) verdict(
+	ctx context.Context, c cli.Console, kind pathKind, path string, o files.Options,
+) (*verify.Verdict, error) {
+	bar := shell.NewProgressBar(c.Err, "verifying")
 	o.Progress = func(done, total int64) { bar.Report(int(done>>10), int(total>>10)) }
 	verdict, err := verifyPath(ctx, kind, path, o)
 	bar.Stop()
 	if errors.Is(err, snapshot.ErrCorrupt) || errors.Is(err, juno.ErrMalformed) ||
 		errors.Is(err, wal.ErrCluster) || errors.Is(err, verify.ErrPin) ||
 		errors.Is(err, verify.ErrEvidence) {
-		return refuse(c, path, err, v.format)
+		return nil, refuse(c, path, err, v.format)
 	}
 	if errors.Is(err, audit.ErrMemory) {
-		return fmt.Errorf("%w; --memory raises that, and with --replay=false --signatures=false "+
-			"it takes none", err)
+		return nil, fmt.Errorf("%w; --memory raises that, and with --replay=false "+
+			"--signatures=false it takes none", err)
 	}
-	if err != nil {
-		return err
-	}
-	return report(c, path, kind, verdict, v.format, time.Since(started))
+	return verdict, err
 }
 
 // parsePin reads the hash of the ledger that somebody expects; empty stands for any.
@@ -229,6 +235,9 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		return 0, err
 	}
 	if info.IsDir() {
+		if hasLog(path) { // whatever else was put there
+			return kindDirectory, nil
+		}
 		if _, err := os.Stat(filepath.Join(path, dataset.ManifestName)); err == nil {
 			return kindDataset, nil
 		}
@@ -258,6 +267,15 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		return kindReceipt, nil
 	}
 	return kindCarrier, nil
+}
+
+// hasLog reports whether a directory has a ledger's genesis and log.
+func hasLog(path string) bool {
+	dir, err := datadir.Open(path)
+	if err == nil {
+		_, err = os.Stat(dir.LogPath())
+	}
+	return err == nil
 }
 
 // kindOfPlace tells a dataset in a bucket from an archive.
@@ -305,7 +323,10 @@ func report(
 		}
 	default:
 		wrong := printFindings(c.Out, v.Findings)
-		if v.Missing != nil {
+		if errors.Is(v.Missing, files.ErrNotCompared) {
+			fmt.Fprintf(c.Out, "BAD unchecked  %s; --state=false skips this check\n",
+				juno.Clean(v.Missing.Error()))
+		} else if v.Missing != nil {
 			fmt.Fprintf(c.Out, "BAD claimed    %s\n", juno.Clean(v.Missing.Error()))
 		}
 		took = took.Round(time.Millisecond)

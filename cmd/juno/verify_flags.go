@@ -1,0 +1,86 @@
+package main
+
+import (
+	"flag"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno/internal/cli"
+)
+
+// String names the kind in messages.
+func (k pathKind) String() string {
+	return [...]string{
+		kindDirectory: "a ledger's directory", kindCarrier: "an export", kindSnapshot: "a snapshot",
+		kindReceipt: "a receipt", kindDataset: "a dataset", kindArchive: "an archive",
+	}[k]
+}
+
+// verifyFlagKinds says which kinds of path each flag of juno verify applies to. With any other kind
+// the flag is an error: ignoring it would let exit code 0 stand for a check that never ran.
+var verifyFlagKinds = map[string][]pathKind{
+	"format":     {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset},
+	"ledger":     {kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset},
+	"known":      {kindDirectory, kindCarrier, kindArchive, kindSnapshot},
+	"witness":    {kindDirectory, kindCarrier, kindArchive, kindReceipt},
+	"least":      {kindDirectory, kindCarrier, kindArchive, kindReceipt},
+	"checkpoint": {kindDirectory, kindCarrier, kindArchive},
+	"from":       {kindDirectory, kindCarrier, kindArchive},
+	"to":         {kindDirectory, kindCarrier, kindArchive},
+	"hash-only":  {kindDirectory, kindCarrier, kindArchive},
+	"signatures": {kindDirectory, kindCarrier, kindArchive},
+	"replay":     {kindDirectory, kindCarrier, kindArchive},
+	"memory":     {kindDirectory, kindCarrier, kindArchive, kindDataset},
+	"state":      {kindDirectory},
+	"against":    {kindDataset},
+}
+
+// checkFlags refuses flags that do not apply to a kind of path, or that contradict each other.
+func (v *verifyCall) checkFlags(kind pathKind, path string) error {
+	given := givenFlags(v.set)
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		if kinds := verifyFlagKinds[name]; !slices.Contains(kinds, kind) {
+			names := make([]string, len(kinds))
+			for i, k := range kinds {
+				names[i] = k.String()
+			}
+			return cli.Usagef("--%s does not apply to %s, which is %s; it applies to %s", name,
+				path, kind, strings.Join(names, ", "))
+		}
+	}
+	switch {
+	case v.hashOnly && (given["signatures"] && v.signatures || given["replay"] && v.replay):
+		return cli.Usagef("--hash-only leaves out what --signatures and --replay ask for")
+	case given["state"] && v.state && !v.comparesState():
+		return cli.Usagef("--state needs the whole replay: not with --hash-only, --replay=false, " +
+			"--from or --to")
+	case kind == kindDataset && given["memory"] && v.against == "":
+		return cli.Usagef("--memory applies to a dataset only with --against")
+	}
+	return refuseEmpty(v.set, "ledger", "known", "against", "checkpoint")
+}
+
+// comparesState reports whether state/ is compared with the replay.
+func (v *verifyCall) comparesState() bool {
+	return v.state && v.replay && !v.hashOnly && v.from <= 1 && v.to == 0
+}
+
+// givenFlags returns the names of the flags on the command line.
+func givenFlags(set *flag.FlagSet) map[string]bool {
+	given := map[string]bool{}
+	set.Visit(func(f *flag.Flag) { given[f.Name] = true })
+	return given
+}
+
+// refuseEmpty refuses flags with an empty value, as an unset shell variable gives: the check that
+// they ask for would not run.
+func refuseEmpty(set *flag.FlagSet, names ...string) error {
+	given := givenFlags(set)
+	for _, name := range names {
+		if given[name] && set.Lookup(name).Value.String() == "" {
+			return cli.Usagef("--%s is empty: give a value, or leave the flag out", name)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,39 @@
+package main
+
+import (
+	"flag"
+	"strings"
+	"testing"
+)
+
+// Every flag of juno verify with every kind of path.
+func TestVerifyFlagsByKind(t *testing.T) {
+	kinds := []pathKind{
+		kindDirectory, kindCarrier, kindArchive, kindSnapshot, kindReceipt, kindDataset,
+	}
+	applies := map[string]string{
+		"format": "xxxxxx", "ledger": "xxxxxx", "known": "xxxx--", "witness": "xxx-x-",
+		"least": "xxx-x-", "checkpoint": "xxx---", "from": "xxx---", "to": "xxx---",
+		"hash-only": "xxx---", "signatures": "xxx---", "replay": "xxx---", "memory": "xxx--x",
+		"state": "x-----", "against": "-----x",
+	}
+	all := flag.NewFlagSet("verify", flag.ContinueOnError)
+	setupVerify(all)
+	all.VisitAll(func(f *flag.Flag) {
+		if len(applies[f.Name]) != len(kinds) {
+			t.Fatalf("--%s: add it to verifyFlagKinds and to this test", f.Name)
+		}
+		for i, kind := range kinds {
+			v := verifyCall{set: flag.NewFlagSet("verify", flag.ContinueOnError), against: "books"}
+			v.set.String(f.Name, "", "")
+			if err := v.set.Set(f.Name, "1"); err != nil {
+				t.Fatal(err)
+			}
+			err := v.checkFlags(kind, "PATH")
+			if (err == nil) != (applies[f.Name][i] == 'x') ||
+				err != nil && !strings.Contains(err.Error(), "--"+f.Name+" does not apply") {
+				t.Errorf("--%s with %s: %v", f.Name, kind, err)
+			}
+		}
+	})
+}
