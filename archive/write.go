@@ -151,7 +151,7 @@ func (o *Options) write(ctx context.Context, after, to juno.Index, long bool) er
 	out := &boundedWriter{w: w, left: most}
 	err, errRead := o.export(ctx, out, after, to, &joined{to: &nobody{}, ledger: o.ID, part: &p})
 	switch {
-	case out.left < 0: // rule: archive-bytes
+	case out.left < 0:
 		return fmt.Errorf("%s: %w: it has more than %d bytes", p.Name, errLong, most)
 	case err != nil || ctx.Err() != nil:
 		return cmp.Or(err, ctx.Err())

@@ -31,8 +31,9 @@ const compareCacheBytes = 32 << 20
 // Genesis, Log, Base and FreeBytes. The replay goes to the entry head, or as far as the store does.
 //
 // The finding begins after entry 1 if the store has versions that the log cannot reproduce, because
-// it no longer has their entries. The error says that the comparison could not be carried out;
-// with ErrBehind no query would read the store, because opening the ledger rebuilds it.
+// it no longer has their entries. The Detail of one that is OK names what else could not be
+// confirmed. The error says that the comparison could not be carried out; with ErrBehind no query
+// would read the store, because opening the ledger rebuilds it.
 func CompareWithReplay(
 	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
 ) (f juno.Finding, err error) {
@@ -50,6 +51,10 @@ func CompareWithReplay(
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o, copies, filepath.Join(scratch, "replay"))
 	f.From, f.To, f.Items = c.from, c.to+1, c.items
+	if c.reworded > 0 {
+		f.Detail = fmt.Sprintf("the messages of %d refusals in state/, which this release words "+
+			"differently", c.reworded)
+	}
 	if d := (*difference)(nil); errors.As(err, &d) && ctx.Err() == nil {
 		f.Fail(d.index, d.want, d.got, d.what+"; queries would answer from it: stop the node "+
 			"and delete "+dir+", which is rebuilt from the log")
@@ -156,6 +161,7 @@ type comparison struct {
 	stored   []*Ledger
 	from, to juno.Index // first and last entry that are compared in full
 	items    uint64
+	reworded int // refusals whose messages differ
 }
 
 func (c *comparison) run(o Options, copies []string, scratch string) (err error) {
@@ -188,7 +194,7 @@ func (c *comparison) run(o Options, copies []string, scratch string) (err error)
 		if err := c.advance(l, c.to); err != nil {
 			return unusable(err)
 		}
-		c.items = 0
+		c.items, c.reworded = 0, 0
 		if err := cmp.Or(c.records(l), c.sessions(l)); err != nil {
 			return unusable(err)
 		}

@@ -123,10 +123,22 @@ func (c *comparison) records(l *Ledger) error {
 			return differs(want.key, want.index, want.value, nil)
 		case want.key == nil || order > 0:
 			return differs(got.key, got.index, nil, got.value)
-		case !bytes.Equal(want.value, got.value):
+		case bytes.Equal(want.value, got.value):
+		case want.key[0] == spaceResult && reworded(want.value, got.value):
+			c.reworded++
+		default:
 			return differs(want.key, want.index, want.value, got.value)
 		}
 	}
+}
+
+// reworded reports whether two stored results are the same refusal, except for its message. No hash
+// covers that, and releases word it differently.
+func reworded(want, got []byte) bool {
+	a, b := juno.NewDecoder(want), juno.NewDecoder(got)
+	replayed, stored := readResult(a), readResult(b)
+	stored.Message = replayed.Message
+	return b.Done() == nil && replayed.Status != juno.StatusOK && stored == replayed
 }
 
 // sessions compares the session elements of a stored ledger, which are in memory.

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -76,11 +77,19 @@ func TestCompareWithReplay(t *testing.T) {
 		"a refusal":      {appendResultKey(nil, last), []byte{1}, version(last)},
 		"a later record": {appendResultKey(nil, last+1), []byte{1}, version(last + 1)},
 	}
+	var message record
 	all := l.store.newChanges(nil)
 	for all.next() { // the oldest change of each space remains
 		if space := all.key[0]; !slices.Contains([]byte{spaceIndexed, spaceReach}, space) {
 			value := slices.Clone(all.value)
 			value[len(value)-1] ^= 1
+			if space == spaceResult {
+				value = appendResult(nil, &juno.Result{Status: juno.StatusOK, Value: "forged"})
+				if r := readResult(juno.NewDecoder(all.value)); r.Status != juno.StatusOK {
+					r.Message = "as an earlier release said"
+					message = record{all.key, appendResult(nil, &r), version(all.index)}
+				}
+			}
 			forgeries["space "+string(space)] = record{all.key, value, version(all.index)}
 		}
 	}
@@ -90,6 +99,13 @@ func TestCompareWithReplay(t *testing.T) {
 	}
 	if f := compared(t, o); !f.OK {
 		t.Fatalf("a closed store: %+v", f)
+	}
+	older, s := forgedCopy(t, o, message)
+	if err := s.close(); err != nil {
+		t.Fatal(err)
+	}
+	if f := compared(t, older); !f.OK || !strings.Contains(f.Detail, "messages of 1 refusals") {
+		t.Errorf("a refusal in other words: %+v", f)
 	}
 	for name, r := range forgeries {
 		forged, s := forgedCopy(t, o, r)

@@ -190,6 +190,8 @@ func (s surface) addOutput(t *testing.T, p program, dir string) {
 	s.addJSON(t, "receipt", p.run(t, "receipt", dir, "17"))
 	if s["flag verify --format"] {
 		s.addJSON(t, "verify", p.run(t, "verify", dir, "--format", "json"))
+		// Only a run that skips a check has items in not_checked.
+		s.addJSON(t, "verify", p.run(t, "verify", dir, "--format", "json", "--replay=false"))
 	}
 	for name, text := range map[string]string{
 		"applied":   "transfer(alice->bob, 1 USD)",

@@ -53,6 +53,10 @@ func (d *directory) tables() error {
 		f.From = max(f.From, v.Start.Index+1)
 		v.Skipped, v.Findings = slices.Delete(v.Skipped, at, at+1), append(v.Findings, f)
 	}
+	if err == nil && f.OK && f.Detail != "" {
+		v.Skipped = append(v.Skipped, f.Detail)
+		v.Findings[len(v.Findings)-1].Detail = "except " + f.Detail
+	}
 	return nil
 }
 
