@@ -28,13 +28,16 @@ type progress struct {
 	executing time.Time
 
 	committed, applied juno.Index
+	// overdue is the result of the newest search of the pool, and searchNext the tick of the next.
+	overdue    bool
+	searchNext uint64
 }
 
 // observation is what the loop knows at one moment.
 type observation struct {
 	core    *consensus.Status
 	applied juno.Index
-	overdue bool // a proposal has waited for overdueTicks
+	overdue bool // see pool.overdue
 	quorum  bool // see peers.current
 }
 
@@ -80,12 +83,28 @@ func (n *Node) observeProgress(s *Status) {
 			n.progress.committing = now
 		}
 	}
-	age, waits := n.pool.OldestTicks()
+	if p := &n.progress; n.ticks >= p.searchNext {
+		p.overdue, p.searchNext = n.pool.overdue(), n.ticks+overdueTicks/2
+	}
 	n.progress.observe(now, observation{
-		core: &s.Status, applied: applied, overdue: waits && age >= overdueTicks,
+		core: &s.Status, applied: applied, overdue: n.progress.overdue,
 		quorum: n.peers.current(s, n.ticks),
 	})
 	s.progress = n.progress
+}
+
+// overdue reports whether a client's proposal has waited for overdueTicks. Those of administrators
+// do not count: sweep does not end them, so one that no leader accepts stays with a follower.
+func (p *pool) overdue() bool {
+	if age, waits := p.OldestTicks(); !waits || age < overdueTicks {
+		return false
+	}
+	for _, q := range p.known {
+		if !q.byAdmins() && p.now()-q.admitted >= overdueTicks {
+			return true
+		}
+	}
+	return false
 }
 
 // votes reports whether the node signs votes.

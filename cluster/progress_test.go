@@ -107,3 +107,20 @@ func TestWhoCountsForTheQuorum(t *testing.T) {
 		}
 	}
 }
+
+// TestOverdue: a change of administrators that no leader accepts is no sign of a stall.
+func TestOverdue(t *testing.T) {
+	tick := uint64(0)
+	p := newPool(func() uint64 { return tick })
+	stale := testProposal(1)
+	stale.mode = &juno.ModeChange{}
+	p.add(stale)
+	tick = 10 * overdueTicks
+	p.add(testProposal(2))
+	if tick += overdueTicks - 1; p.overdue() {
+		t.Error("overdue before a client has waited long enough")
+	}
+	if tick++; !p.overdue() {
+		t.Error("a client's proposal is not overdue")
+	}
+}
