@@ -270,7 +270,11 @@ func (s *spanScan) close() {
 // for each of its statements.
 func (v *view) entryAt(index juno.Index) (*decoded, error) {
 	if v.last == nil || v.last.Index != index {
-		all, err := v.l.newDecoder(depthOps).stretch(v.ctx, index, index+1)
+		d := v.l.newDecoder(depthOps)
+		all, err := d.stretch(v.ctx, index, index+1)
+		if err == nil {
+			err = hold(&v.lastHeld, d.bytes)
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -92,8 +92,8 @@ type Ledger struct {
 	annotated atomic.Uint64 // no later entry has anything for the indexes
 
 	readings readings
-	modules  atomic.Pointer[moduleTables] // of contracts, as a statement last saw them
-	pins     [pinsKept]atomic.Uint64      // indexes that Head returned lately
+	modules  moduleTables
+	pins     [pinsKept]atomic.Uint64 // indexes that Head returned lately
 	pinned   atomic.Uint64
 
 	failure   atomic.Pointer[error]

@@ -21,6 +21,9 @@ func (p *projector) project(batches []*batch) error {
 	for _, b := range batches {
 		for i := range b.writes {
 			w := &b.writes[i]
+			if w.Key[0] == byte(state.KindModule) {
+				p.l.modules.changed.Store(uint64(b.indexes[i]))
+			}
 			if isBalance(w.Key) {
 				p.records = p.runs.add(p.records, w.Key, w.After, b.indexes[i])
 			} else {

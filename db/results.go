@@ -41,6 +41,13 @@ func (s *store) result(index juno.Index) (juno.Result, error) {
 
 // results returns the stored results of [from, to): those that are more than OK.
 func (s *store) results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
+	return s.countedResults(from, to, func(int) error { return nil })
+}
+
+// countedResults is results that tells count the length of each, and ends with its error.
+func (s *store) countedResults(
+	from, to juno.Index, count func(bytes int) error,
+) (map[juno.Index]juno.Result, error) {
 	if from >= to {
 		return nil, nil
 	}
@@ -49,7 +56,7 @@ func (s *store) results(from, to juno.Index) (map[juno.Index]juno.Result, error)
 		if err != nil || r == accepted {
 			return nil, err
 		}
-		return map[juno.Index]juno.Result{from: r}, nil
+		return map[juno.Index]juno.Result{from: r}, count(resultBytes(&r))
 	}
 	// Not at the version of to-1: the results that follow would be skipped there, one by one to the
 	// end of the log, instead of ending the loop.
@@ -64,6 +71,9 @@ func (s *store) results(from, to juno.Index) (map[juno.Index]juno.Result, error)
 		index := juno.Index(k.U64())
 		if index >= to {
 			break
+		}
+		if err := count(int(item.ValueSize())); err != nil {
+			return nil, err
 		}
 		err := item.Value(func(value []byte) error {
 			v := juno.NewDecoder(value)

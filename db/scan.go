@@ -2,12 +2,14 @@ package db
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/budget"
 	"juno/internal/journal"
 )
 
@@ -56,6 +58,9 @@ type decoder struct {
 	depth   depth
 	command journal.Command
 	moves   journal.Movements
+	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
+	// fails with errStretchTooLong.
+	bytes, bytesMax int64
 }
 
 func (l *Ledger) newDecoder(d depth) *decoder {
@@ -64,6 +69,7 @@ func (l *Ledger) newDecoder(d depth) *decoder {
 
 // stretch reads and decodes the entries [from, to).
 func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, error) {
+	d.bytes = 0
 	all, err := d.read(ctx, from, to)
 	if err != nil {
 		return nil, err
@@ -81,6 +87,9 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 		if err := d.book(&all[i]); err != nil {
 			return nil, damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", all[i].Index, err))
 		}
+		if err := d.countDecoded(&all[i]); err != nil {
+			return nil, err
+		}
 	}
 	return all, nil
 }
@@ -96,12 +105,15 @@ func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, err
 		if err != nil {
 			return nil, fmt.Errorf("db: read the log: %w", err)
 		}
-		return []decoded{{Chained: juno.Chained{Entry: e}}}, nil
+		return []decoded{{Chained: juno.Chained{Entry: e}}}, d.count(entryBytes + len(e.Payload))
 	}
 	all := make([]decoded, 0, to-from)
 	for e, err := range log.Entries(from, to) {
 		if err != nil {
 			return nil, fmt.Errorf("db: read the log: %w", err)
+		}
+		if err := d.count(entryBytes + len(e.Payload)); err != nil {
+			return nil, err
 		}
 		all = append(all, decoded{Chained: juno.Chained{Entry: e}})
 		if e.Index%entriesPerLook == 0 && ctx.Err() != nil {
@@ -121,6 +133,9 @@ func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded
 	for e, err := range d.l.options.Log.Chain(from, to) {
 		if err != nil {
 			return nil, fmt.Errorf("db: read the log: %w", err)
+		}
+		if err := d.count(entryBytes + len(e.Payload)); err != nil {
+			return nil, err
 		}
 		all = append(all, decoded{Chained: e, prev: prev})
 		prev = e.Hash
@@ -228,7 +243,7 @@ func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, erro
 	if d.depth < depthCommand {
 		return nil, nil
 	}
-	return d.l.store.results(from, to)
+	return d.l.store.countedResults(from, to, d.countResult)
 }
 
 // entryScan yields decoded entries one by one. The result is the scan's until the next call.
@@ -248,8 +263,12 @@ const (
 func (v *view) newEntryScan(r sql.Range, d depth) entryScan {
 	r.From = v.firstEntry(r.From)
 	s := &rangeScan{ctx: v.ctx, decoder: v.l.newDecoder(d), Range: r, size: stretchEntries}
+	s.held = v.buffer()
 	if r.RowsHint > 0 && r.RowsHint < stretchEntries {
 		s.size = max(r.RowsHint, stretchEntriesMin)
+		return s
+	}
+	if !v.memory.Spare() {
 		return s
 	}
 	return s.ahead()
@@ -267,23 +286,45 @@ type rangeScan struct {
 	decoder *decoder
 	size    int
 	all     []decoded
+	held    budget.Buffer // the stretch that was loaded last
 }
 
 // load reads the next stretch in the direction of the scan; it is empty at the end.
 func (s *rangeScan) load() ([]decoded, error) {
-	if s.From >= s.To {
-		return nil, nil
+	s.held.Release()
+	bytesMax := int64(stretchBytesScarce)
+	if s.held.Account.Spare() {
+		bytesMax = stretchBytesMax
 	}
-	n := min(juno.Index(s.size), s.To-s.From)
-	s.size = min(2*s.size, stretchEntries)
-	if !s.Descending {
-		s.From += n
-		return s.decoder.stretch(s.ctx, s.From-n, s.From)
+	for s.From < s.To {
+		n := min(juno.Index(s.size), s.To-s.From)
+		from := s.From
+		if s.Descending {
+			from = s.To - n
+		}
+		if s.decoder.bytesMax = bytesMax; n == 1 {
+			s.decoder.bytesMax = 0
+		}
+		all, err := s.decoder.stretch(s.ctx, from, from+n)
+		if errors.Is(err, errStretchTooLong) {
+			s.size = max(1, int(n)/4)
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if s.decoder.bytes < bytesMax/2 {
+			s.size = min(2*s.size, stretchEntries)
+		}
+		if s.Descending {
+			s.To -= n
+			slices.Reverse(all)
+		} else {
+			s.From += n
+		}
+		return all, s.held.Resize(s.decoder.bytes)
 	}
-	s.To -= n
-	all, err := s.decoder.stretch(s.ctx, s.To, s.To+n)
-	slices.Reverse(all)
-	return all, err
+	return nil, nil
 }
 
 func (s *rangeScan) next() (*decoded, error) {
@@ -298,7 +339,7 @@ func (s *rangeScan) next() (*decoded, error) {
 	return e, nil
 }
 
-func (s *rangeScan) close() {}
+func (s *rangeScan) close() { s.held.Release() }
 
 // aheadScan reads a range in a goroutine of its own, so that reading and the statement that
 // consumes it have a core each.
@@ -307,11 +348,13 @@ type aheadScan struct {
 	stretches chan stretchRead
 	cancel    context.CancelFunc
 	all       []decoded
+	held      budget.Buffer
 }
 
 type stretchRead struct {
-	all []decoded
-	err error
+	all  []decoded
+	held budget.Buffer
+	err  error
 }
 
 // ahead starts the goroutine.
@@ -325,9 +368,12 @@ func (s *rangeScan) ahead() *aheadScan {
 			if len(all) == 0 && err == nil {
 				return
 			}
+			read := stretchRead{all, s.held, err}
+			s.held = budget.Buffer{Account: s.held.Account}
 			select {
-			case a.stretches <- stretchRead{all, err}:
+			case a.stretches <- read:
 			case <-s.ctx.Done():
+				read.held.Release()
 				return
 			}
 			if err != nil {
@@ -340,6 +386,7 @@ func (s *rangeScan) ahead() *aheadScan {
 
 func (a *aheadScan) next() (*decoded, error) {
 	if len(a.all) == 0 {
+		a.held.Release()
 		read, ok := <-a.stretches
 		if !ok {
 			return nil, a.ctx.Err()
@@ -347,7 +394,7 @@ func (a *aheadScan) next() (*decoded, error) {
 		if read.err != nil {
 			return nil, read.err
 		}
-		a.all = read.all
+		a.all, a.held = read.all, read.held
 	}
 	e := &a.all[0]
 	a.all = a.all[1:]
@@ -357,8 +404,9 @@ func (a *aheadScan) next() (*decoded, error) {
 // close ends the goroutine and waits for it: it must not read a store that is closed meanwhile.
 func (a *aheadScan) close() {
 	a.cancel()
-	for range a.stretches {
-		continue
+	a.held.Release()
+	for read := range a.stretches {
+		read.held.Release()
 	}
 }
 
@@ -367,6 +415,7 @@ type pointScan struct {
 	ctx     context.Context
 	decoder *decoder
 	index   func() (index juno.Index, ok bool, err error)
+	held    budget.Buffer
 }
 
 func (s *pointScan) next() (*decoded, error) {
@@ -378,7 +427,7 @@ func (s *pointScan) next() (*decoded, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &all[0], nil
+	return &all[0], hold(&s.held, s.decoder.bytes)
 }
 
-func (s *pointScan) close() {}
+func (s *pointScan) close() { s.held.Release() }

@@ -3,10 +3,12 @@ package db
 import (
 	"context"
 	"fmt"
+	"unsafe"
 
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/budget"
 )
 
 var _ sql.Source = (*Ledger)(nil)
@@ -87,16 +89,23 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err
 	}
-	return &view{l: l, ctx: ctx, at: at}, nil
+	v := &view{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
+	v.keysHeld, v.lastHeld, v.programsHeld = v.buffer(), v.buffer(), v.buffer()
+	return v, nil
 }
 
-// view is the ledger at one index. What it reads never changes, so there is nothing to release.
+// view is the ledger at one index. What it reads never changes.
 type view struct {
 	l   *Ledger
 	ctx context.Context
 	at  juno.Index
 
+	memory *budget.Account // of the statement; may be nil
+	// What keys, last and machine take of it.
+	keysHeld, lastHeld, programsHeld budget.Buffer
+
 	machine *state.Machine // of trials and calls
+	loaded  map[string]int // the modules that it has read, and their lengths
 	scales  map[string]int8
 	keys    map[string][]juno.KeyRecord // of clients, by name
 	// attested is the stretch that the last certificate read covers.
@@ -113,8 +122,12 @@ type view struct {
 // Index returns the index that the view shows.
 func (v *view) Index() juno.Index { return v.at }
 
-// Close does nothing.
-func (v *view) Close() {}
+// Close gives back the memory of what the view has kept.
+func (v *view) Close() {
+	v.keysHeld.Release()
+	v.lastHeld.Release()
+	v.programsHeld.Release()
+}
 
 // scale returns the decimal places of a currency.
 func (v *view) scale(currency string) (int8, error) {
@@ -151,6 +164,9 @@ func (v *view) owner(client string, at juno.Index) (id juno.KeyID, err error) {
 func (v *view) keyOf(client string, at juno.Index) (newest *juno.KeyRecord, err error) {
 	if v.keys == nil {
 		records, err := v.l.store.keyRecords(v.at)
+		if err == nil {
+			err = hold(&v.keysHeld, int64(len(records))*2*int64(unsafe.Sizeof(records[0])))
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -215,11 +231,24 @@ func (c *cursor[Row]) Close() {
 
 // rowsOf returns a cursor over rows that are in memory.
 func rowsOf[Row any](v *view, rows []Row, err error) (sql.Cursor[Row], error) {
+	return rowsWithTexts(v, rows, 0, err)
+}
+
+// rowsWithTexts is rowsOf for rows with long texts, of that many bytes together.
+func rowsWithTexts[Row any](v *view, rows []Row, bytes int, err error) (sql.Cursor[Row], error) {
 	if err != nil {
 		return nil, err
 	}
+	var end func()
+	if bytes += 2 * len(rows) * int(unsafe.Sizeof(rows[0])); bytes >= uncountedBytes {
+		held := v.buffer()
+		if err := held.Resize(int64(bytes)); err != nil {
+			return nil, err
+		}
+		end = held.Release
+	}
 	i := 0
-	return &cursor[Row]{ctx: v.ctx, next: func() (*Row, error) {
+	return &cursor[Row]{ctx: v.ctx, end: end, next: func() (*Row, error) {
 		if i == len(rows) {
 			return nil, nil
 		}

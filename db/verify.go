@@ -3,7 +3,6 @@ package db
 import (
 	"context"
 	"fmt"
-	"runtime"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -232,6 +231,11 @@ func (l *Ledger) recorded(ctx context.Context, to juno.Index) ([]audit.RecordedS
 func (l *Ledger) audit(
 	ctx context.Context, o *audit.Options, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
+	release, err := limitAudit(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
 	a, err := audit.New(*o)
 	if err != nil {
 		return nil, err
@@ -250,7 +254,10 @@ func (l *Ledger) feed(
 	log := l.options.Log
 	for from := o.Start.Index + 1; from < o.To; {
 		to := min(from+verifyStretch, o.To)
-		stretch := make([]juno.Chained, 0, to-from)
+		if o.Results != nil {
+			to = l.store.resultsEnd(from, to, stretchBytesMax)
+		}
+		stretch, bytes := make([]juno.Chained, 0, to-from), 0
 		for e, err := range log.Chain(from, to) {
 			if err != nil {
 				a.Entries(stretch)
@@ -258,6 +265,10 @@ func (l *Ledger) feed(
 				return nil
 			}
 			stretch = append(stretch, e)
+			if bytes += len(e.Payload); bytes > stretchBytesMax {
+				to = e.Index + 1
+				break
+			}
 		}
 		a.Entries(stretch)
 		if o.Proofs {
@@ -312,13 +323,18 @@ func (l *Ledger) auditChain(
 				return
 			}
 			hi := min(lo+chainStretch, to)
-			stretch := make([]juno.Chained, 0, hi-lo)
+			stretch, bytes := make([]juno.Chained, 0, hi-lo), 0
+			first := lo // of stretch
 			for e, err := range log.Chain(lo, hi) {
 				if err != nil {
-					chain.Damage(lo+juno.Index(len(stretch)), err)
+					chain.Damage(first+juno.Index(len(stretch)), err)
 					break
 				}
 				stretch = append(stretch, e)
+				if bytes += len(e.Payload); bytes > stretchBytesMax {
+					chain.Stretch(stretch)
+					stretch, bytes, first = nil, 0, e.Index+1
+				}
 			}
 			chain.Stretch(stretch)
 			mu.Lock()
@@ -327,7 +343,7 @@ func (l *Ledger) auditChain(
 			mu.Unlock()
 		}
 	}
-	for range runtime.GOMAXPROCS(0) {
+	for range auditWorkers(ctx) {
 		group.Add(1)
 		go work()
 	}

@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/state"
+	"juno/internal/budget"
 	"juno/internal/journal"
 )
 
@@ -26,7 +27,9 @@ func (v *view) Balances(date journal.Date, prefix string, yield func(books.Balan
 	if err != nil {
 		return err
 	}
-	shifts, err := v.shifts(date, prefix)
+	held := v.buffer()
+	defer held.Release()
+	shifts, err := v.shifts(date, prefix, &held)
 	if err != nil {
 		return err
 	}
@@ -119,9 +122,13 @@ func (v *view) latestDate(at juno.Index) (journal.Date, error) {
 
 // shifts returns what must be added to the balances by commit day to get those by accounting date,
 // by account, 0 and currency.
-func (v *view) shifts(date journal.Date, prefix string) (map[string]*juno.Amount, error) {
+func (v *view) shifts(
+	date journal.Date, prefix string, held *budget.Buffer,
+) (map[string]*juno.Amount, error) {
+	const shiftBytes = 128
+	size := int64(0)
 	sums, start := make(map[string]*juno.Amount), []byte(prefix)
-	var tooLarge error
+	var tooLarge, refused error
 	err := v.scanIndex([]byte{spaceShift}, func(_, value []byte) error {
 		d := juno.NewDecoder(value)
 		for d.Rest() > 0 && d.Err() == nil {
@@ -140,6 +147,7 @@ func (v *view) shifts(date journal.Date, prefix string) (map[string]*juno.Amount
 				}
 				if sum := sums[string(key)]; sum == nil {
 					sums[string(key)] = new(amount)
+					size += shiftBytes + int64(len(key))
 				} else if tooLarge == nil {
 					*sum, tooLarge = sum.Add(amount)
 				}
@@ -148,9 +156,10 @@ func (v *view) shifts(date journal.Date, prefix string) (map[string]*juno.Amount
 				return err
 			}
 		}
-		return d.Done()
+		refused = hold(held, size)
+		return cmp.Or(refused, d.Done())
 	})
-	return sums, cmp.Or(err, tooLarge)
+	return sums, cmp.Or(refused, err, tooLarge)
 }
 
 // kindReader reads the kinds of accounts that come in order.

@@ -1,11 +1,13 @@
 package db
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 
 	"juno"
 	"juno/db/hopper"
@@ -13,39 +15,58 @@ import (
 	"juno/db/state"
 )
 
-// moduleTables are the tables of contracts, as the modules were that they are of.
+// moduleTables are the tables of contracts as a statement last saw them.
 type moduleTables struct {
-	versions string // name and last change of each module
-	tables   *sql.Contracts
+	// changed is the last entry that changed a module. The projector sets it before that entry
+	// can be read.
+	changed atomic.Uint64
+
+	mu       sync.Mutex
+	at       juno.Index // that they were read at
+	all      *sql.Contracts
+	byModule map[string]moduleVersion
 }
 
-// Contracts implements sql.Source. Modules are read again only after one has changed.
+// moduleVersion is what one version of a module declares.
+type moduleVersion struct {
+	deployed juno.Index
+	sql.Contracts
+}
+
+// Contracts implements sql.Source. Modules are read again only after one has changed, and only
+// that one is checked again.
 func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	at := l.Applied()
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err
 	}
-	var versions strings.Builder
-	prefix := []byte{byte(state.KindModule)}
-	err := l.store.scan(prefix, at, func(key, _ []byte, changed juno.Index) bool {
-		fmt.Fprintf(&versions, "%s %d\n", key[len(prefix):], changed)
-		return true
-	})
-	if err != nil {
-		return nil, err
+	m := &l.modules
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if m.all != nil && (at <= m.at || juno.Index(m.changed.Load()) <= m.at) {
+		return m.all, nil
 	}
-	if known := l.modules.Load(); known != nil && known.versions == versions.String() {
-		return known.tables, nil
+	if m.byModule == nil {
+		m.byModule = map[string]moduleVersion{}
 	}
 	all := &sql.Contracts{}
-	err = l.store.scan(prefix, at, func(key, value []byte, _ juno.Index) bool {
-		addTables(all, string(key[len(prefix):]), value)
-		return true
+	prefix := []byte{byte(state.KindModule)}
+	err := l.store.scan(prefix, at, func(key, value []byte, deployed juno.Index) bool {
+		name := string(key[len(prefix):])
+		version, known := m.byModule[name]
+		if !known || version.deployed != deployed {
+			version = moduleVersion{deployed: deployed}
+			addTables(&version.Contracts, name, value)
+			m.byModule[name] = version
+		}
+		all.Tables = append(all.Tables, version.Tables...)
+		all.Failed = append(all.Failed, version.Failed...)
+		return ctx.Err() == nil
 	})
-	if err != nil {
+	if err = cmp.Or(err, ctx.Err()); err != nil {
 		return nil, err
 	}
-	l.modules.Store(&moduleTables{versions.String(), all})
+	m.at, m.all = at, all
 	return all, nil
 }
 
@@ -72,33 +93,65 @@ func contractTable(module string, t hopper.Table) sql.ContractTable {
 	return of
 }
 
-// Modules returns every version of every module.
-func (v *view) Modules() (sql.Cursor[sql.ModuleRow], error) {
-	var keys [][]byte
-	prefix := []byte{byte(state.KindModule)}
-	err := v.l.store.scan(prefix, v.at, func(key, _ []byte, _ juno.Index) bool {
-		keys = append(keys, slices.Clone(key))
-		return true
-	})
-	if err != nil {
-		return nil, err
-	}
-	var rows []sql.ModuleRow
-	for _, key := range keys {
-		versions, err := v.l.store.versions(nil, key, 0, v.at+1, nil)
-		if err != nil {
-			return nil, err
-		}
-		for i, c := range slices.Backward(versions) {
-			row, err := v.moduleRow(key, c)
-			if err != nil {
+// elementRows returns first, and then the rows that expand makes of each element of a kind. It
+// holds one element at a time: clients decide how many there are.
+func elementRows[Row any](
+	v *view, kind state.Kind, first []Row, expand func(*walk) ([]Row, error),
+) sql.Cursor[Row] {
+	w, held, rows := v.l.store.newWalk([]byte{byte(kind)}, v.at), v.buffer(), first
+	next := func() (*Row, error) {
+		for len(rows) == 0 {
+			ok, err := w.next()
+			if err != nil || !ok {
 				return nil, err
 			}
-			row.Current = i == 0
-			rows = append(rows, row)
+			if err := cmp.Or(v.ctx.Err(), hold(&held, 4*int64(len(w.value)))); err != nil {
+				return nil, err
+			}
+			if rows, err = expand(w); err != nil {
+				return nil, err
+			}
 		}
+		row := &rows[0]
+		rows = rows[1:]
+		return row, nil
 	}
-	return rowsOf(v, rows, nil)
+	return &cursor[Row]{ctx: v.ctx, next: next, end: func() { w.close(); held.Release() }}
+}
+
+// Modules returns every version of every module.
+func (v *view) Modules() (sql.Cursor[sql.ModuleRow], error) {
+	type deployment struct {
+		key     []byte
+		index   juno.Index
+		current bool
+	}
+	all := elementRows(v, state.KindModule, nil, func(w *walk) (found []deployment, err error) {
+		key := slices.Clone(w.key)
+		_, err = v.l.store.versions(nil, key, 0, v.at+1, func(c change) bool {
+			found = append(found, deployment{key, c.index, found == nil})
+			return false // the sources are read one by one
+		})
+		slices.Reverse(found)
+		return found, err
+	})
+	var row sql.ModuleRow
+	held := v.buffer()
+	next := func() (*sql.ModuleRow, error) {
+		d, err := all.Next()
+		if d == nil || err != nil {
+			return nil, err
+		}
+		value, _, err := v.l.store.element(d.key, d.index)
+		if err = cmp.Or(err, hold(&held, 2*int64(len(value)))); err != nil {
+			return nil, err
+		}
+		row, err = v.moduleRow(d.key, change{d.index, value})
+		row.Current = d.current
+		return &row, err
+	}
+	end := func() { all.Close(); held.Release() }
+	return &cursor[sql.ModuleRow]{ctx: v.ctx, next: next, end: end}, nil
 }
 
 func (v *view) moduleRow(key []byte, c change) (row sql.ModuleRow, err error) {
@@ -131,50 +184,38 @@ func (v *view) Functions() (sql.Cursor[sql.FunctionRow], error) {
 	for _, f := range hopper.Functions() {
 		rows = append(rows, sql.FunctionRow{Name: f.Name, Signature: f.Signature, Doc: f.Doc})
 	}
-	var failed error
-	prefix := []byte{byte(state.KindModule)}
-	err := v.l.store.scan(prefix, v.at, func(key, value []byte, _ juno.Index) bool {
-		m, err := hopper.ParseModule(value)
+	return elementRows(v, state.KindModule, rows, func(w *walk) ([]sql.FunctionRow, error) {
+		m, err := hopper.ParseModule(w.value)
 		if err != nil {
-			failed = damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", key, err))
-			return false
+			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
 		}
+		var rows []sql.FunctionRow
 		for _, f := range m.Functions() {
 			rows = append(rows, sql.FunctionRow{
 				Name: f.Name, Module: m.Name, Signature: f.Signature, Doc: f.Doc,
 			})
 		}
-		return true
-	})
-	return rowsOf(v, rows, errors.Join(err, failed))
+		return rows, nil
+	}), nil
 }
 
 // Guards returns the guards that have a name.
 func (v *view) Guards() (sql.Cursor[sql.GuardRow], error) {
-	var rows []sql.GuardRow
-	var failed error
-	prefix := []byte{byte(state.KindGuard)}
-	err := v.l.store.scan(prefix, v.at, func(key, value []byte, changed juno.Index) bool {
-		g, err := state.ParseGuard(value)
+	return elementRows(v, state.KindGuard, nil, func(w *walk) ([]sql.GuardRow, error) {
+		g, err := state.ParseGuard(w.value)
 		if err != nil {
-			failed = damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", key, err))
-			return false
+			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
 		}
-		name := string(key[len(prefix):])
-		rows = append(rows, sql.GuardRow{Name: name, Guard: g.String(), SetIndex: changed})
-		return true
-	})
-	if err == nil {
-		err = failed
-	}
-	return rowsOf(v, rows, err)
+		row := sql.GuardRow{Name: string(w.key[1:]), Guard: g.String(), SetIndex: w.changed}
+		return []sql.GuardRow{row}, nil
+	}), nil
 }
 
 // Records returns the rows of a contract's table.
 func (v *view) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 	prefix := state.AppendRowPrefix(nil, scan.Module, scan.Table)
 	w := v.l.store.newWalk(append(slices.Clone(prefix), scan.Key...), v.at)
-	row := sql.RecordRow{}
+	row, held := sql.RecordRow{}, v.buffer()
 	next := func() (*sql.RecordRow, error) {
 		for {
 			ok, err := w.next()
@@ -184,6 +225,10 @@ func (v *view) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 			row = sql.RecordRow{Key: string(w.key[len(prefix):]), SetIndex: w.changed}
 			if scan.Key != "" && row.Key != scan.Key {
 				return nil, nil // a longer key; the one that is asked for comes first
+			}
+			err = hold(&held, decodedFactor*int64(len(w.value)))
+			if err = cmp.Or(err, v.ctx.Err()); err != nil {
+				return nil, err
 			}
 			record, err := state.ParseRecord(w.value)
 			if err != nil {
@@ -198,5 +243,6 @@ func (v *view) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 			return &row, nil
 		}
 	}
-	return &cursor[sql.RecordRow]{ctx: v.ctx, next: next, end: w.close}, nil
+	end := func() { w.close(); held.Release() }
+	return &cursor[sql.RecordRow]{ctx: v.ctx, next: next, end: end}, nil
 }

@@ -168,7 +168,7 @@ func (v *view) opScan(r sql.Range, id string, q *lookup, accounts ...string) (en
 const pointCost = 8
 
 func (v *view) entriesAt(d depth, index func() (juno.Index, bool, error)) entryScan {
-	return &pointScan{ctx: v.ctx, decoder: v.l.newDecoder(d), index: index}
+	return &pointScan{ctx: v.ctx, decoder: v.l.newDecoder(d), index: index, held: v.buffer()}
 }
 
 func noIndex() (juno.Index, bool, error) { return 0, false, nil }

@@ -19,7 +19,7 @@ func (v *view) AccountChanges(
 	if scan.Name == "" {
 		entries := v.newEntryScan(scan.Range, depthOps)
 		c := &changeRows{v: v, carried: newCarried(v, !scan.Descending)}
-		return rowsOfEntries(v, entries, scan.Descending, c.ofEntry), nil
+		return rowsOfEntries(v, c.carried.along(entries), scan.Descending, c.ofEntry), nil
 	}
 	m, err := v.balanceChanges(scan.Name, scan.Currency, scan.Range)
 	if err != nil {

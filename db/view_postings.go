@@ -19,7 +19,7 @@ func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	}
 	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()
 	p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, ordered)}
-	return rowsOfEntries(v, entries, scan.Descending, p.ofEntry), nil
+	return rowsOfEntries(v, p.carried.along(entries), scan.Descending, p.ofEntry), nil
 }
 
 // postings computes the balance after each posting.

@@ -33,11 +33,19 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 	c := juno.Command{
 		Key: records[0].ID, Language: juno.CommandLanguage(command), Text: command,
 	}
-	t, err := v.apply().Try(pointView{v.l.store, v.at}, next, records, &c)
+	var t *state.Trial
+	err = v.execute(func(m *state.Machine, s state.View) (err error) {
+		t, err = m.Try(s, next, records, &c)
+		return err
+	})
 	if err != nil {
 		return nil, fmt.Errorf("db: try a command: %w", err)
 	}
-	return rowsOf(v, trialRows(t), nil)
+	rows, bytes := trialRows(t), 0
+	for i := range rows {
+		bytes += len(rows[i].Item) + len(rows[i].Before) + len(rows[i].After)
+	}
+	return rowsWithTexts(v, rows, bytes, nil)
 }
 
 func trialRows(t *state.Trial) []sql.TrialRow {
@@ -74,11 +82,56 @@ func (v *view) nextEntry() (*juno.Entry, error) {
 	return &juno.Entry{Index: v.at + 1, Time: t, Type: juno.EntryCommand}, err
 }
 
+const (
+	// programBytes is what a program may use while it runs.
+	programBytes = 16 << 20
+	// typedFactor is about how many times its source a module takes once it is checked, and
+	// typedBytesMax how much of that a view keeps for the next call.
+	typedFactor   = 32
+	typedBytesMax = 8 << 20
+)
+
 func (v *view) apply() *state.Machine {
 	if v.machine == nil {
-		v.machine = state.NewMachine()
+		v.machine, v.loaded = state.NewMachine(), map[string]int{}
 	}
 	return v.machine
+}
+
+// execute runs a trial or a call within the budget of the statement.
+func (v *view) execute(run func(*state.Machine, state.View) error) error {
+	if err := v.memory.Take(programBytes); err != nil {
+		return err
+	}
+	err := run(v.apply(), trialView{pointView{v.l.store, v.at}, v})
+	v.memory.Drop(programBytes)
+	kept := int64(0)
+	for _, n := range v.loaded { // order: a sum
+		kept += typedFactor * int64(n)
+	}
+	if kept > typedBytesMax || v.programsHeld.Resize(kept) != nil {
+		v.machine, v.loaded = nil, nil
+		v.programsHeld.Release()
+	}
+	return err
+}
+
+// trialView is the state as a program of a statement reads it, until the statement is cancelled.
+type trialView struct {
+	pointView
+	v *view
+}
+
+// Get returns the value of an element.
+func (t trialView) Get(key []byte) ([]byte, error) {
+	if err := t.v.ctx.Err(); err != nil {
+		return nil, err
+	}
+	value, err := t.pointView.Get(key)
+	if value != nil && key[0] == byte(state.KindModule) {
+		t.v.loaded[string(key)] = len(value)
+	}
+	return value, err
 }
 
 // Call returns what a contract's function gives.
@@ -87,7 +140,11 @@ func (v *view) Call(function string, args []juno.Value) (juno.Value, error) {
 	if err != nil {
 		return juno.Value{}, err
 	}
-	value, err := v.apply().Call(pointView{v.l.store, v.at}, next, function, args)
+	var value juno.Value
+	err = v.execute(func(m *state.Machine, s state.View) (err error) {
+		value, err = m.Call(s, next, function, args)
+		return err
+	})
 	if refusal := (*state.Refusal)(nil); errors.As(err, &refusal) {
 		message := string(refusal.Code) + ": " + refusal.Message
 		return value, &juno.QueryError{Message: message, Offset: -1}

@@ -5,8 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 
 	"juno"
+	"juno/internal/budget"
 )
 
 // requestHandler answers one request.
@@ -142,6 +144,10 @@ func (h *requestHandler) await() error {
 	}
 }
 
+// While a result is sent, a row is in memory for its hash, in its frame and in that frame's
+// encoding, and a short cell takes several times its length.
+const rowCopies, cellFactor = 3, 8
+
 func (h *requestHandler) query(q *Query) error {
 	rows, err := h.server.cfg.Ledger.Query(
 		h.ctx,
@@ -152,6 +158,9 @@ func (h *requestHandler) query(q *Query) error {
 		return err
 	}
 	defer rows.Close()
+	copies := budget.Buffer{Account: &budget.Account{}}
+	copies.Account.Begin(budget.ClientOf(h.ctx), math.MaxInt32, nil) // rowBytes bounds it
+	defer copies.Account.End()
 	columns := q.columns(rows.Columns())
 	frame := &Rows{Columns: columns, Width: len(columns)}
 	sum, size, frames := NewRowsHash(columns), 0, 0
@@ -168,11 +177,15 @@ func (h *requestHandler) query(q *Query) error {
 		return nil
 	}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		sum.Add(row)
 		n, err := rowBytes(row)
 		if err != nil {
 			return err
 		}
+		held := rowCopies*n + cellFactor*min(size, StreamFrameBytes)
+		if err := copies.Grow(int64(held)); err != nil {
+			return err
+		}
+		sum.Add(row)
 		if size > 0 && (size+n > StreamFrameBytes || frame.Count() == rowsMax) {
 			if err := flush(); err != nil {
 				return err

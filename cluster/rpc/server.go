@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/budget"
 )
 
 // requestTimeout is how long a request may take that brings no timeout of its own.
@@ -215,6 +216,7 @@ func (s *Server) start(c *session, h Header, r Request) {
 	s.wait.Go(func() {
 		defer slots.give(c.name.client)
 		defer end()
+		ctx := budget.WithClient(ctx, slots.share(c.name.client))
 		j := &requestHandler{server: s, session: c, number: h.Number, ctx: ctx, under: under}
 		if err := j.answer(r); err != nil {
 			c.send(h.Number, ErrorOf(err))

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/budget"
 )
 
 // slots counts requests that are being answered, in all and for each key.
@@ -12,30 +13,49 @@ type slots struct {
 
 	mu    sync.Mutex
 	used  int
-	byKey map[juno.PublicKey]int
+	byKey map[juno.PublicKey]*keySlots
+}
+
+// keySlots is what the requests of one key have together.
+type keySlots struct {
+	used  int
+	share *budget.Client // of the memory and the cores that statements use
 }
 
 func newSlots(all, ofKey int) *slots {
-	return &slots{all: all, ofKey: ofKey, byKey: make(map[juno.PublicKey]int)}
+	return &slots{all: all, ofKey: ofKey, byKey: make(map[juno.PublicKey]*keySlots)}
 }
 
 // take takes a slot for a key, or reports that there is none.
 func (s *slots) take(key juno.PublicKey) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.used >= s.all || s.byKey[key] >= s.ofKey {
+	k := s.byKey[key]
+	if s.used >= s.all || k != nil && k.used >= s.ofKey {
 		return false
 	}
+	if k == nil {
+		k = &keySlots{share: budget.NewClient()}
+		s.byKey[key] = k
+	}
 	s.used++
-	s.byKey[key]++
+	k.used++
 	return true
+}
+
+// share returns the budget of a key that has a slot.
+func (s *slots) share(key juno.PublicKey) *budget.Client {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.byKey[key].share
 }
 
 func (s *slots) give(key juno.PublicKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.used--
-	if s.byKey[key]--; s.byKey[key] == 0 {
+	k := s.byKey[key]
+	if k.used--; k.used == 0 {
 		delete(s.byKey, key)
 	}
 }

@@ -44,6 +44,8 @@ type Options struct {
 	Workers  int             // goroutines that verify signatures; 0: one per core
 	// StateBytesMax is how much memory the states may take that a Replay makes; 0 stands for any.
 	StateBytesMax int64
+	// Reserve, unless nil, is asked before the states grow by some bytes. Its error ends the audit.
+	Reserve func(bytes int64) error
 }
 
 // RecordedState is a state hash that somebody recorded: in a snapshot, at a checkpoint.
@@ -129,7 +131,7 @@ func (o *Options) view() (state.View, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := NewMemory(o.StateBytesMax)
+	m := o.newMemory(o.StateBytesMax)
 	for _, e := range elements {
 		if err := m.Put(e.Key, e.Value); err != nil {
 			return nil, err

@@ -30,7 +30,7 @@ func newBooks(below state.View, o *Options) *books {
 	return &books{
 		finding: juno.Finding{Check: CheckBalances, From: o.StateAt.Index + 1, OK: true},
 		below:   below,
-		posted:  NewMemory(0),
+		posted:  o.newMemory(0),
 	}
 }
 

@@ -27,6 +27,7 @@ type Memory struct {
 	fresh  []uint64 // references of the newest elements
 	// used is how much memory it takes, and bytesMax how much it may take; 0 stands for any.
 	used, bytesMax int64
+	reserve        func(bytes int64) error // see Options.Reserve
 }
 
 // ErrMemory is returned where a state would take more memory than it may.
@@ -57,6 +58,13 @@ func NewMemory(bytesMax int64) *Memory {
 	}
 }
 
+// newMemory returns an empty state of an audit.
+func (o *Options) newMemory(bytesMax int64) *Memory {
+	m := NewMemory(bytesMax)
+	m.reserve = o.Reserve
+	return m
+}
+
 // Bytes returns how much memory the state takes, and what is made from it.
 func (m *Memory) Bytes() int64 { return m.used }
 
@@ -64,6 +72,11 @@ func (m *Memory) Bytes() int64 { return m.used }
 func (m *Memory) take(bytes int) error {
 	if m.bytesMax > 0 && m.used+int64(bytes) > m.bytesMax {
 		return fmt.Errorf("%w: %d MiB, with %d elements", ErrMemory, m.bytesMax>>20, m.count)
+	}
+	if m.reserve != nil {
+		if err := m.reserve(int64(bytes)); err != nil {
+			return err
+		}
 	}
 	m.used += int64(bytes)
 	return nil

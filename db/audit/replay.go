@@ -65,7 +65,7 @@ func newReplay(view state.View, o *Options) (*replay, error) {
 
 // begin prepares the execution.
 func (r *replay) begin(view state.View, o *Options) error {
-	r.state, r.machine = NewMemory(o.StateBytesMax), state.NewMachine()
+	r.state, r.machine = o.newMemory(o.StateBytesMax), state.NewMachine()
 	r.state.below, r.recorded = view, slices.Clone(o.Recorded)
 	slices.SortFunc(r.recorded, func(a, b RecordedState) int {
 		return cmp.Compare(a.Index, b.Index)

@@ -8,7 +8,7 @@ import "juno"
 type accountReads struct {
 	reads int
 	rows  map[accountRead][]AccountRow
-	total int // rows remembered
+	bytes int64 // taken for them
 }
 
 // accountRead is one lookup.
@@ -21,12 +21,13 @@ type accountRead struct {
 const (
 	// readsBefore is how many lookups a statement makes before any is remembered.
 	readsBefore = 16
-	// readsMax bounds the rows remembered, at some 300 bytes each.
-	readsMax = 1 << 15
+	// readBytesMax bounds the rows remembered, of which each takes about accountRowBytes.
+	readBytesMax    = 12 << 20
+	accountRowBytes = 384
 )
 
 // read returns the accounts of one name, and of one currency if the scan has it.
-func (c *accountReads) read(v View, s AccountScan) (Cursor[AccountRow], error) {
+func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], error) {
 	if c.reads++; c.reads <= readsBefore {
 		return v.Accounts(s)
 	}
@@ -50,10 +51,17 @@ func (c *accountReads) read(v View, s AccountScan) (Cursor[AccountRow], error) {
 		}
 		rows = append(rows, *row)
 	}
-	if c.rows == nil || c.total > readsMax {
-		c.rows, c.total = map[accountRead][]AccountRow{}, 0
+	if c.rows == nil || c.bytes > readBytesMax {
+		r.drop(c.bytes)
+		c.rows, c.bytes = map[accountRead][]AccountRow{}, 0
 	}
-	c.rows[key] = rows
-	c.total += len(rows) + 1
+	n := int64((len(rows)+1)*accountRowBytes + len(s.Name) + len(s.Currency))
+	for i := range rows {
+		n += int64(len(rows[i].Tags))
+	}
+	if r.memory.Spare() && r.take(n) == nil {
+		c.rows[key] = rows
+		c.bytes += n
+	}
 	return &inMemory[AccountRow]{rows}, nil
 }

@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/internal/budget"
 
 	lite "modernc.org/sqlite/lib"
 )
@@ -15,18 +16,20 @@ import (
 // answer is a statement being read; it implements juno.Rows.
 type answer struct {
 	engine  *Engine
-	slot    chan struct{} // of the engine, where each row after the first takes a place
+	lane    lane // where each row after the first is computed
 	conn    *conn
 	plan    *plan
 	run     *run
 	stmt    *prepared
 	columns []juno.Column
 	row     []juno.Value
-	texts   []byte // of the row: its cells share one string
-	ends    []int  // of the text of each cell, in texts
-	shared  []byte // where the texts of rows stay
+	texts   []byte        // of the row: its cells share one string
+	ends    []int         // of the text of each cell, in texts
+	shared  []byte        // where the texts of rows stay
+	buffer  budget.Buffer // the longest row so far
 	rowsMax int
 	count   int
+	bytes   int  // of the cells of the row so far
 	more    bool // SQLite stands on a row that has not been returned
 	broken  bool // the engine panicked: its memory cannot be trusted any more
 	closed  bool
@@ -70,7 +73,11 @@ func (a *answer) guard(f func() error) {
 
 // start compiles the statement, binds its arguments and runs it to its first row.
 func (a *answer) start(args []juno.Arg) {
+	a.buffer.Account = a.run.memory
 	a.guard(func() error {
+		if err := a.run.take(int64(a.plan.bytes())); err != nil {
+			return err
+		}
 		p, offset, err := a.conn.prepare(a.plan.text)
 		if err != nil {
 			return a.refused(err, offset)
@@ -120,16 +127,10 @@ func (a *answer) advance() (err error) {
 	if a.count == 0 {
 		return nil
 	}
-	select {
-	case a.slot <- struct{}{}: // which is faster than to listen to two channels
-	default:
-		select {
-		case a.slot <- struct{}{}:
-		case <-a.run.ctx.Done():
-			return context.Cause(a.run.ctx)
-		}
+	if err := a.lane.enter(a.run.ctx); err != nil {
+		return err
 	}
-	defer func() { <-a.slot }()
+	defer a.lane.leave()
 	a.more, err = a.conn.step(a.stmt)
 	return err
 }
@@ -143,6 +144,9 @@ func (a *answer) readRow() error {
 	a.texts = a.texts[:0]
 	if a.plan.direct != nil {
 		a.readDirect()
+		if err := a.reserve(len(a.texts)); err != nil {
+			return err
+		}
 	} else if err := a.readCells(); err != nil {
 		return err
 	}
@@ -176,7 +180,11 @@ func (a *answer) shareTexts() string {
 	return unsafe.String(&a.shared[start], n) // nobody writes there again
 }
 
+// reserve counts a row of n bytes: it is in texts, and once more in shared.
+func (a *answer) reserve(n int) error { return a.buffer.Grow(2 * int64(n)) }
+
 func (a *answer) readCells() error {
+	a.bytes = 0
 	for i := range a.row {
 		if err := a.value(i, &a.row[i]); err != nil {
 			return err
@@ -204,18 +212,34 @@ func (a *answer) value(i int, v *juno.Value) error {
 		}
 		*v = juno.Value{Kind: juno.Float, Float: lite.Xsqlite3_column_double(tls, handle, n)}
 	case lite.SQLITE_BLOB:
-		p := lite.Xsqlite3_column_blob(tls, handle, n)
-		b := view(p, lite.Xsqlite3_column_bytes(tls, handle, n))
+		b, err := a.cell(lite.Xsqlite3_column_blob(tls, handle, n), n)
+		if err != nil {
+			return err
+		}
 		*v = juno.Value{Kind: juno.Blob, Blob: []byte(b)}
 	default:
-		p := lite.Xsqlite3_column_text(tls, handle, n)
-		a.texts = append(a.texts, view(p, lite.Xsqlite3_column_bytes(tls, handle, n))...)
+		text, err := a.cell(lite.Xsqlite3_column_text(tls, handle, n), n)
+		if err != nil {
+			return err
+		}
+		a.texts = append(a.texts, text...)
 		*v = juno.Value{Kind: juno.Text} // readRow fills in the text
 		if kind.class == classExact {
 			v.Kind = juno.Exact
 		}
 	}
 	return nil
+}
+
+// cell returns the bytes of a column, which are at p, once there is memory to copy them.
+func (a *answer) cell(p uintptr, column int32) (string, error) {
+	// SQLite may need memory to show a value, and shows nothing without.
+	if p == 0 && lite.Xsqlite3_errcode(a.conn.tls, a.conn.db) == lite.SQLITE_NOMEM {
+		return "", &liteError{code: lite.SQLITE_NOMEM}
+	}
+	b := view(p, lite.Xsqlite3_column_bytes(a.conn.tls, a.stmt.handle, column))
+	a.bytes += len(b)
+	return b, a.reserve(a.bytes)
 }
 
 // Close implements juno.Rows.
@@ -230,7 +254,8 @@ func (a *answer) Close() error {
 		a.err = err
 	}
 	a.run.close()
-	a.conn.run, a.conn.account.Stopped = nil, nil
+	a.conn.run = nil
+	a.conn.account.End()
 	a.done()
 	a.engine.give(a)
 	return nil
@@ -259,10 +284,11 @@ func (a *answer) translate(err error) error {
 	switch {
 	case a.run.err != nil:
 		err = a.run.err
-		if isContextError(err) && a.run.ctx.Err() != nil {
+		if a.run.stopped() || isContextError(err) && a.run.ctx.Err() != nil {
 			return context.Cause(a.run.ctx) // the statement's limit, if it was that
 		}
-		if errors.As(err, &q) || isContextError(err) || errors.Is(err, ErrClosed) {
+		if errors.As(err, &q) || isContextError(err) || errors.Is(err, ErrClosed) ||
+			errors.Is(err, juno.ErrBusy) {
 			return err
 		}
 		return fmt.Errorf("sql: %w", err)
@@ -273,7 +299,7 @@ func (a *answer) translate(err error) error {
 	}
 	switch l.code & 0xff {
 	case lite.SQLITE_NOMEM, lite.SQLITE_IOERR, lite.SQLITE_FULL: // files say what they lack
-		return refuseMemory(&a.conn.account)
+		return a.conn.account.Refusal()
 	case lite.SQLITE_TOOBIG:
 		return refuse("", "a value is longer than %d MiB", valueBytesMax>>20)
 	case lite.SQLITE_AUTH:

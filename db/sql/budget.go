@@ -4,17 +4,18 @@ import (
 	"context"
 	"sync/atomic"
 
-	"juno/internal/heap"
+	"juno/internal/budget"
 )
 
-// budget is what one statement may use of time and memory. Whatever works for a statement draws on
-// it: the virtual machine (progress), scans, SQLite's memory (package heap), and every function and
-// aggregate in Go. Those tick before each call; one whose work grows faster than its arguments
+// allowance is what one statement may use of time and memory. Whatever works for a statement draws
+// on it: the virtual machine (progress), scans, SQLite's memory (package heap), and every function
+// and aggregate in Go. Those tick before each call; one whose work grows faster than its arguments
 // counts its steps, and one that keeps values takes their bytes.
-type budget struct {
-	stop   atomic.Bool // the time is over, or the caller gave up
-	steps  int
-	memory *heap.Account // shared with SQLite
+type allowance struct {
+	stop     atomic.Bool // the time is over, or the caller gave up
+	steps    int
+	memory   *budget.Account // shared with SQLite
+	borrowed int64           // by the function that is being called
 	fileUse
 }
 
@@ -53,20 +54,35 @@ func (r *run) take(n int64) error {
 	if err := r.tick(); err != nil {
 		return err
 	}
-	if !r.memory.Grant(n) {
-		return refuseMemory(r.memory)
-	}
-	return nil
+	return r.memory.Take(n)
 }
 
 func (r *run) drop(n int64) {
 	if r != nil {
-		r.memory.Release(n)
+		r.memory.Drop(n)
 	}
 }
 
-// refuseMemory is the error of a statement that wanted more than its account has.
-func refuseMemory(a *heap.Account) error {
-	return refuse("fewer rows to sort or group need less",
-		"the statement needs more memory than the %d MiB that one may take", a.BytesMax>>20)
+// resize makes a buffer of the statement count as n bytes.
+func (r *run) resize(b *budget.Buffer, n int) error {
+	if r == nil {
+		return nil
+	}
+	b.Account = r.memory
+	return b.Resize(int64(n))
 }
+
+// borrow takes n bytes until the function that is being called returns. Little is not counted.
+func (r *run) borrow(n int) error {
+	if r == nil || n < smallBytes {
+		return nil
+	}
+	err := r.take(int64(n))
+	if err == nil {
+		r.borrowed += int64(n)
+	}
+	return err
+}
+
+// smallBytes is the memory that a step may use for a moment without counting it.
+const smallBytes = 64 << 10

@@ -5,14 +5,18 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // contractSet are the tables of contracts as statements see them, from one change of a module to
-// the next. A connection that has learned one set never learns another.
+// the next. A connection that has learned one set never learns another. A statement pays only for
+// the tables that it names.
 type contractSet struct {
 	contracts *Contracts
-	tables    map[string]*tableInfo // by name in lower case
-	failed    map[string]error      // why a module has none, by its name as SQL writes it
+	tables    map[string]*ContractTable // by name in lower case
+	failed    map[string]error          // why a module has none, by its name as SQL writes it
+	sorting   sync.Once
+	sorted    []string // the names of tables
 }
 
 // find returns a table, nil if there is none of that name, or no set.
@@ -20,7 +24,11 @@ func (s *contractSet) find(name string) *tableInfo {
 	if s == nil {
 		return nil
 	}
-	return s.tables[strings.ToLower(name)]
+	name = strings.ToLower(name)
+	if t := s.tables[name]; t != nil {
+		return contractTable(t, name)
+	}
+	return nil
 }
 
 // failure returns why the module of a table has none, nil if it can be read.
@@ -36,7 +44,8 @@ func (s *contractSet) names() []string {
 	if s == nil {
 		return nil
 	}
-	return slices.Sorted(maps.Keys(s.tables))
+	s.sorting.Do(func() { s.sorted = slices.Sorted(maps.Keys(s.tables)) })
+	return s.sorted
 }
 
 // contracts returns the tables of contracts as they are now.
@@ -49,13 +58,14 @@ func (e *Engine) contracts(ctx context.Context) (*contractSet, error) {
 	defer e.mu.Unlock()
 	if e.known == nil || e.known.contracts != now {
 		e.known = newContractSet(now)
+		e.plans = newLRU[planKey, *plan](plansMax) // old ones would keep their sets in memory
 	}
 	return e.known, nil
 }
 
 func newContractSet(of *Contracts) *contractSet {
 	s := &contractSet{
-		contracts: of, tables: make(map[string]*tableInfo), failed: make(map[string]error),
+		contracts: of, tables: make(map[string]*ContractTable), failed: make(map[string]error),
 	}
 	taken := make(map[string]map[string]bool) // by module
 	for i := range of.Tables {
@@ -64,7 +74,7 @@ func newContractSet(of *Contracts) *contractSet {
 			taken[t.Module] = make(map[string]bool)
 		}
 		name := moduleName(t.Module) + "." + freeName(t.Table, taken[t.Module])
-		s.tables[name] = contractTable(t, name)
+		s.tables[name] = t
 	}
 	for _, f := range of.Failed {
 		s.failed[moduleName(f.Module)] = f.Err
@@ -96,16 +106,22 @@ func moduleName(module string) string {
 	return b.String()
 }
 
-// learn makes the tables of contracts known to SQLite; nil: none are asked for.
-func (c *conn) learn(s *contractSet) error {
-	if s == nil || c.contracts == s {
+// learn makes the contract tables of a plan known to SQLite.
+func (c *conn) learn(p *plan) error {
+	if p.contracts == nil {
 		return nil
 	}
-	c.contracts = s
-	for _, t := range s.tables { // order: each by itself
+	if c.contracts == nil {
+		c.contracts, c.learned = p.contracts, map[string]bool{}
+	}
+	for name, t := range p.tables { // order: each by itself
+		if c.learned[name] {
+			continue
+		}
 		if err := c.registerTable(t); err != nil {
 			return err
 		}
+		c.learned[name] = true
 	}
 	return nil
 }

@@ -13,6 +13,15 @@ import (
 // noContracts is what a ledger without contracts finds.
 func noContracts() *contractSet { return nil }
 
+func parseStatement(text string) (s *statement, err error) {
+	defer catch(&err)
+	return newParser(&lexer{text: text}).statement(), nil
+}
+
+func makePlan(text string, shape []argShape, contracts func() *contractSet) (*plan, error) {
+	return makePlanWithin(context.Background(), text, shape, contracts)
+}
+
 // contractRows are what contracts left in a ledger of the tests.
 type contractRows struct {
 	tables     *Contracts

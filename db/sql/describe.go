@@ -34,15 +34,14 @@ func (e *Engine) Describe(
 func Describe(
 	text string, given []juno.ValueKind, contracts []juno.TableInfo,
 ) (args []juno.ValueKind, columns []juno.Column, err error) {
-	set := &contractSet{tables: make(map[string]*tableInfo)}
+	set := &contractSet{tables: make(map[string]*ContractTable)}
 	for _, t := range contracts {
 		if len(t.Columns) > 0 { // the first one is the key
-			name := strings.ToLower(t.Name)
-			set.tables[name] = contractTable(&ContractTable{Columns: t.Columns[1:]}, name)
+			set.tables[strings.ToLower(t.Name)] = &ContractTable{Columns: t.Columns[1:]}
 		}
 	}
 	return describeWith(text, given, func(shape []argShape) (*plan, error) {
-		return makePlan(text, shape, func() *contractSet { return set })
+		return makePlanWithin(context.Background(), text, shape, func() *contractSet { return set })
 	})
 }
 

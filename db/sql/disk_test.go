@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/budget"
 	"juno/internal/heap"
 
 	"modernc.org/libc"
@@ -294,13 +295,16 @@ func TestTemporaryFile(t *testing.T) {
 	disk := newTestDisk(t)
 	tls := libc.NewTLS()
 	defer tls.Close()
-	account := &heap.Account{BytesMax: 64 << 20}
+	account := &budget.Account{}
+	options := &Options{MemoryBytesMax: 128 << 20}
+	account.Begin(nil, options.statementBytes(), nil)
 	heap.Open(tls, account)
 	defer heap.Close(tls)
 	rng := rand.New(rand.NewPCG(11, 12))
 	use := &diskUse{Disk: disk, bytesMax: 1 << 40, inMemoryMax: 2 << 20}
 	for range 10 {
-		r := &run{budget: budget{memory: account, fileUse: fileUse{disk: use}}}
+		r := &run{options: options}
+		r.memory, r.disk = account, use
 		f := &temporaryFile{tls: tls, run: r}
 		var want []byte
 		for range 60 {
@@ -341,7 +345,7 @@ func TestTemporaryFile(t *testing.T) {
 		if err := f.close(); err != nil {
 			t.Fatal(err)
 		}
-		left := []int64{r.inMemory, r.onDisk, use.inMemory.Load(), use.bytes, account.Bytes}
+		left := []int64{r.inMemory, r.onDisk, use.inMemory.Load(), use.bytes, account.Bytes()}
 		if slices.Max(left) != 0 || slices.Min(left) != 0 {
 			t.Fatalf("left of memory and disk: %d", left)
 		}

@@ -102,6 +102,10 @@
 //
 // # Memory and disk
 //
+// What a statement keeps, in SQLite and in Go, counts against its own limit, its client's and that
+// of the process (package budget): while it is planned (meter.go) and while it runs (budget.go).
+// The statements of one client take turns on that client's share of the cores (lane.go).
+//
 // What a statement sorts, groups or keeps beyond some MB is in temporary files (temporary.go).
 // Those are in memory until they fill a quarter of what the statement may have, and then on the
 // [Disk] of the engine, within quotas. SQLite opens no other file (lite_files.go). Without a Disk,

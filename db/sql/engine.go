@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/budget"
 	"juno/internal/heap"
 )
 
@@ -25,8 +26,8 @@ type Options struct {
 	RowsMax int
 	// Timeout ends a statement that runs longer. Default: 60 seconds.
 	Timeout time.Duration
-	// MemoryBytesMax caps what SQLite allocates, over all statements and engines of the process;
-	// the first engine decides. Default: 256 MiB.
+	// MemoryBytesMax caps the memory of all statements and engines of the process, in SQLite and in
+	// Go; the first engine decides. Default: 256 MiB.
 	MemoryBytesMax int64
 	// Disk is where the temporary files of statements go that sort or group more than fits into a
 	// part of their memory. Default: everything stays in memory, and what needs more is refused.
@@ -45,11 +46,11 @@ const (
 	openMaxDefault        = 1024
 	rowsMaxDefault        = 10_000_000
 	timeoutDefault        = time.Minute
-	memoryBytesMaxDefault = 256 << 20
+	memoryBytesMaxDefault = budget.TotalBytesDefault
 	// plansMax is how many rewritten statements an engine keeps for repetition, and planBytesMax
-	// how long one that is kept may be.
+	// how much memory one that is kept may take.
 	plansMax     = 512
-	planBytesMax = 4 << 10
+	planBytesMax = 32 << 10
 	// statementShare is the part of the memory that one statement may take, so that it leaves some
 	// to others.
 	statementShare = 2
@@ -82,6 +83,9 @@ func (o Options) withDefaults() Options {
 	}
 	return o
 }
+
+// statementBytes is the memory that one statement may have.
+func (o *Options) statementBytes() int64 { return o.MemoryBytesMax / statementShare }
 
 // ErrClosed is returned for a statement on a closed engine.
 var ErrClosed = errors.New("sql: the engine is closed")
@@ -155,28 +159,25 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 		return nil, err
 	}
 	q.Text = explainCall(q.Text)
+	running, quick := e.lanes(budget.ClientOf(ctx))
+	if running.tryEnter() {
+		return e.start(ctx, &q, running)
+	}
+	return e.startLater(ctx, &q, running, quick)
+}
+
+// start plans a statement and runs it to its first row, in a lane that the caller has entered.
+func (e *Engine) start(ctx context.Context, q *juno.Query, in lane) (partialRows, error) {
+	defer in.leave()
 	p, err := e.plan(ctx, q.Text, shapeOf(q.Args))
 	if err != nil {
 		return nil, err
 	}
-	select {
-	case e.slots <- struct{}{}:
-		return e.start(ctx, p, &q, e.slots)
-	default:
-	}
-	return e.startLater(ctx, p, &q)
-}
-
-// start runs a statement to its first row, in a slot that the caller has taken.
-func (e *Engine) start(
-	ctx context.Context, p *plan, q *juno.Query, slot chan struct{},
-) (partialRows, error) {
-	defer func() { <-slot }()
 	a, err := e.begin(ctx, p, q)
 	if err != nil {
 		return nil, err
 	}
-	a.slot = slot
+	a.lane = in
 	if a.start(q.Args); a.err != nil {
 		err := a.err
 		a.Close()
@@ -216,7 +217,9 @@ func (e *Engine) plan(
 	}()
 	var contracts *contractSet
 	var failed error
-	p, err = makePlan(text, shape, func() *contractSet {
+	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
+	defer cancel()
+	p, err = makePlanWithin(timed, text, shape, func() *contractSet {
 		if contracts == nil && failed == nil {
 			contracts, failed = e.contracts(ctx)
 		}
@@ -229,9 +232,9 @@ func (e *Engine) plan(
 		return nil, err
 	}
 	p.contracts = contracts
-	if len(text)+len(key.shape) <= planBytesMax {
+	if p.bytes()+len(key.shape) <= planBytesMax {
 		e.mu.Lock()
-		if old, ok := e.plans.get(key); !ok || old.contracts != contracts {
+		if contracts == nil || contracts == e.known {
 			e.plans.put(key, p)
 		}
 		e.mu.Unlock()
@@ -264,7 +267,7 @@ func (e *Engine) begin(ctx context.Context, p *plan, q *juno.Query) (*answer, er
 	if err := r.settleAll(ctx, p.moments(q.Args)); err != nil {
 		return nil, err
 	}
-	c, err := e.take(p.contracts)
+	c, err := e.take(p)
 	if err != nil {
 		return nil, err
 	}
@@ -273,11 +276,12 @@ func (e *Engine) begin(ctx context.Context, p *plan, q *juno.Query) (*answer, er
 		rowsMax = e.options.RowsMax
 	}
 	a := &answer{engine: e, conn: c, plan: p, run: r, rowsMax: rowsMax}
+	ctx = budget.WithAccount(ctx, &c.account)
 	timed, cancelTimer := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	r.ctx, a.cancel = context.WithCancelCause(timed)
 	stop := context.AfterFunc(r.ctx, func() { r.stop.Store(true) })
 	a.done = func() { stop(); a.cancel(nil); cancelTimer() }
-	c.account.Stopped, c.account.BytesMax = &r.stop, e.options.MemoryBytesMax/statementShare
+	c.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), &r.stop)
 	c.run, r.memory, r.disk = r, &c.account, e.disk
 	e.mu.Lock()
 	e.running[a] = struct{}{}
@@ -299,9 +303,9 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	return e.source.HeadAt(q.At)
 }
 
-// take returns a connection that knows the tables of contracts, if some are given: an idle one or
-// a new one.
-func (e *Engine) take(contracts *contractSet) (*conn, error) {
+// take returns a connection that knows the tables of a plan: an idle one or a new one.
+func (e *Engine) take(p *plan) (*conn, error) {
+	contracts := p.contracts
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if e.closed {
@@ -322,7 +326,7 @@ func (e *Engine) take(contracts *contractSet) (*conn, error) {
 		c = e.idle[at]
 		e.idle = slices.Delete(e.idle, at, at+1)
 		if contracts == nil || c.contracts == nil || c.contracts == contracts {
-			return c, c.learn(contracts)
+			return c, c.learn(p)
 		}
 		c.close() // it knows tables that have changed
 	}
@@ -330,7 +334,7 @@ func (e *Engine) take(contracts *contractSet) (*conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	return c, c.learn(contracts)
+	return c, c.learn(p)
 }
 
 // give takes a connection back after its statement.
@@ -340,7 +344,8 @@ func (e *Engine) give(a *answer) {
 	switch {
 	case a.broken:
 		a.conn.abandon()
-	case e.closed, len(e.idle) >= cap(e.slots)+cap(e.quick): // no more can work at once
+	case e.closed, !a.conn.reusable(),
+		len(e.idle) >= cap(e.slots)+cap(e.quick): // no more can work at once
 		a.conn.close()
 	default:
 		e.idle = append(e.idle, a.conn)

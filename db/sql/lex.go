@@ -39,6 +39,7 @@ type lexer struct {
 	// calls lets words go on as the names of contracts' functions do: open-fund!, payable?
 	calls bool
 	call  syntax.Call
+	meter *meter // of the parser that reads the tokens; may be nil
 }
 
 func isSpace(c byte) bool {

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"unsafe"
 
+	"juno/internal/budget"
 	"juno/internal/heap"
 
 	"modernc.org/libc"
@@ -69,10 +70,11 @@ type conn struct {
 	prepared   *lru[string, *prepared]
 	out        result
 	arguments  arguments
-	patterns   patterns     // the last ones
-	account    heap.Account // of long blocks of memory
-	run        *run         // the statement in progress
-	contracts  *contractSet // whose tables it knows
+	patterns   patterns // the last ones
+	account    budget.Account
+	run        *run            // the statement in progress
+	contracts  *contractSet    // whose tables it knows
+	learned    map[string]bool // those of them that were named
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
@@ -80,6 +82,7 @@ func openConn() (*conn, error) {
 	c := &conn{tls: libc.NewTLS(), prepared: newLRU[string, *prepared](preparedMax)}
 	c.pins.Pin(c)
 	c.out.tls, c.arguments.tls, c.arguments.conn = c.tls, c.tls, c
+	c.out.account = &c.account
 	heap.Open(c.tls, &c.account)
 	connections.Store(c.tls, c)
 	c.out.grow(resultBytes)
@@ -261,12 +264,27 @@ func (c *conn) abandon() {
 	c.run = nil
 }
 
+// idleBytesMax is the memory that a connection may keep between statements, mostly in prepared
+// ones, and learnedMax the tables of contracts.
+const (
+	idleBytesMax = 2 << 20
+	learnedMax   = 64
+)
+
+// reusable forgets what belonged to the last statement, and reports whether the rest is small
+// enough to keep.
+func (c *conn) reusable() bool {
+	c.patterns = patterns{}
+	return c.account.Bytes() <= idleBytesMax && len(c.learned) <= learnedMax
+}
+
 // preparedMax is how many prepared statements a connection keeps for repetition.
 const preparedMax = 32
 
 // prepared is a statement that SQLite has compiled.
 type prepared struct {
 	handle  uintptr
+	bytes   int64 // of its text, which the cache keeps
 	columns int
 	names   []string
 }
@@ -290,6 +308,8 @@ func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
 		return nil, offset, &liteError{rc, c.message()}
 	}
 	p = &prepared{handle: *at[uintptr](handle)}
+	p.bytes = int64(len(text))
+	c.account.Add(p.bytes)
 	p.columns = int(lite.Xsqlite3_column_count(c.tls, p.handle))
 	for i := range p.columns {
 		p.names = append(p.names, libc.GoString(
@@ -297,6 +317,7 @@ func (c *conn) prepare(text string) (p *prepared, offset int, err error) {
 	}
 	if old, evicted := c.prepared.put(text, p); evicted {
 		lite.Xsqlite3_finalize(c.tls, old.handle)
+		c.account.Add(-old.bytes)
 	}
 	return p, 0, nil
 }

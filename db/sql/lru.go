@@ -29,6 +29,9 @@ func (l *lru[K, V]) get(key K) (v V, ok bool) {
 
 // put adds a value and returns the one that had to make room.
 func (l *lru[K, V]) put(key K, v V) (old V, evicted bool) {
+	if e, ok := l.byKey[key]; ok {
+		l.order.Remove(e)
+	}
 	l.byKey[key] = l.order.PushFront(&lruEntry[K, V]{key, v})
 	if l.order.Len() <= l.max {
 		return old, false

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"juno/internal/budget"
 )
 
 // LIKE, ILIKE, GLOB and REGEXP. The time of each grows with the pattern times the text, so each
@@ -21,6 +23,8 @@ type patterns struct {
 	// instructions is what a rune of a text costs at most.
 	instructions int
 	wildcards    *wildcards
+	// What the two take of the statement's memory.
+	expressionBytes, wildcardBytes budget.Buffer
 }
 
 // instructionsMax bounds a compiled regular expression, to some hundred kilobytes. Go bounds
@@ -36,6 +40,9 @@ func regexpFunc(c *conn, a *arguments, o *result) error {
 	}
 	p := &c.patterns
 	if pattern := a.text(0); p.expression == nil || p.expression.String() != pattern {
+		if err := c.run.resize(&p.expressionBytes, expressionBytes(pattern)); err != nil {
+			return err
+		}
 		if err := p.compile(strings.Clone(pattern)); err != nil {
 			return err
 		}
@@ -53,7 +60,29 @@ func regexpFunc(c *conn, a *arguments, o *result) error {
 	return r.err
 }
 
+// expressionBytes returns the most that parsing a regular expression takes: a node for each byte,
+// and a table for each Unicode class.
+func expressionBytes(pattern string) int {
+	const nodeBytes, classBytes = 256, 32 << 10
+	classes := strings.Count(pattern, `\p`) + strings.Count(pattern, `\P`)
+	return len(pattern)*nodeBytes + classes*classBytes
+}
+
+// foldedRangesMax bounds the ranges that end beyond ASCII in an expression that ignores case. Go
+// folds each rune of a range, which takes milliseconds and cannot be interrupted.
+const foldedRangesMax = 100
+
+var (
+	ignoresCase = regexp.MustCompile(`\(\?[msU]*i`)
+	wideRange   = regexp.MustCompile(`-(?:[^\x00-\x7f]|\\x\{)`)
+)
+
 func (p *patterns) compile(pattern string) error {
+	if ignoresCase.MatchString(pattern) &&
+		len(wideRange.FindAllStringIndex(pattern, foldedRangesMax+1)) > foldedRangesMax {
+		return fmt.Errorf("the pattern ignores case in more than %d ranges of non-ASCII characters",
+			foldedRangesMax)
+	}
 	parsed, err := syntax.Parse(pattern, syntax.Perl)
 	if err != nil {
 		return err
@@ -193,6 +222,14 @@ func globFunc(c *conn, a *arguments, o *result) error {
 func (c *conn) match(o *result, pattern, text string, escape rune, f folding) error {
 	w := c.patterns.wildcards
 	if w == nil || w.pattern != pattern || w.escape != escape || w.folding != f {
+		const elementBytes, rangeBytes = 64, 16
+		n := min(len(pattern), wildcardsMax)*elementBytes + len(pattern)
+		if f == foldNone {
+			n += len(pattern) * rangeBytes
+		}
+		if err := c.run.resize(&c.patterns.wildcardBytes, n); err != nil {
+			return err
+		}
 		w = &wildcards{pattern: strings.Clone(pattern), escape: escape, folding: f}
 		if err := w.compile(c.run); err != nil {
 			return err
@@ -272,7 +309,7 @@ func (w *wildcards) match(r *run, text string) (bool, error) {
 	i, at := 0, 0        // next element, next byte of the text
 	retry, from := -1, 0 // the element after the last many, and where its text began
 	for steps := 1; ; steps++ {
-		if steps == stepsPerLook {
+		if steps >= stepsPerLook {
 			if err := r.tick(); err != nil {
 				return false, err
 			}
@@ -287,9 +324,11 @@ func (w *wildcards) match(r *run, text string) (bool, error) {
 			return i == len(w.elements), nil
 		}
 		c, size := utf8.DecodeRuneInString(text[at:])
-		if i < len(w.elements) && w.elements[i].matches(w.folding.fold(c)) {
-			i, at = i+1, at+size
-			continue
+		if i < len(w.elements) {
+			if steps += len(w.elements[i].set); w.elements[i].matches(w.folding.fold(c)) {
+				i, at = i+1, at+size
+				continue
+			}
 		}
 		if retry < 0 {
 			return false, nil

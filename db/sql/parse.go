@@ -27,8 +27,8 @@ type parser struct {
 	params []*expr
 }
 
-// parseError carries a QueryError out of the recursion.
-type parseError struct{ err *juno.QueryError }
+// parseError carries an error out of the recursion.
+type parseError struct{ err error }
 
 func fail(offset int, hint, format string, args ...any) {
 	panic(parseError{&juno.QueryError{
@@ -47,12 +47,6 @@ func catch(err *error) {
 	}
 }
 
-// parseStatement parses a whole text.
-func parseStatement(text string) (s *statement, err error) {
-	defer catch(&err)
-	return newParser(&lexer{text: text}).statement(), nil
-}
-
 // newParser cuts the text of a lexer into tokens.
 func newParser(l *lexer) *parser {
 	text := l.text
@@ -68,6 +62,7 @@ func newParser(l *lexer) *parser {
 		if t.kind == tokenBad {
 			p.failBad(t)
 		}
+		l.meter.spend(tokenBytes)
 		p.toks = append(p.toks, t)
 		if t.kind == tokenEnd {
 			break

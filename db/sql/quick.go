@@ -35,32 +35,40 @@ type partialRows interface {
 }
 
 // startLater starts a statement for which there is no slot.
-func (e *Engine) startLater(ctx context.Context, p *plan, q *juno.Query) (juno.Rows, error) {
+func (e *Engine) startLater(
+	ctx context.Context, q *juno.Query, running, quick lane,
+) (juno.Rows, error) {
+	var err error
 	select {
-	case e.slots <- struct{}{}:
-		return e.start(ctx, p, q, e.slots)
-	case e.quick <- struct{}{}:
+	case running.first() <- struct{}{}:
+		if running.tryRest() {
+			return e.start(ctx, q, running)
+		}
+		err = quick.enter(ctx)
+	case quick.first() <- struct{}{}:
+		err = quick.enterRest(ctx)
 	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+		err = context.Cause(ctx)
 	}
-	rows, err := e.try(ctx, p, q)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := e.try(ctx, q, quick)
 	if !errors.Is(err, errNotQuick) {
 		return rows, err
 	}
-	select {
-	case e.slots <- struct{}{}:
-		return e.start(ctx, p, q, e.slots)
-	case <-ctx.Done():
-		return nil, context.Cause(ctx)
+	if err := running.enter(ctx); err != nil {
+		return nil, err
 	}
+	return e.start(ctx, q, running)
 }
 
 // try runs a statement to its end, which gives the quick slot back. It returns errNotQuick if that
 // takes too long, or the answer is too long.
-func (e *Engine) try(ctx context.Context, p *plan, q *juno.Query) (juno.Rows, error) {
+func (e *Engine) try(ctx context.Context, q *juno.Query, quick lane) (juno.Rows, error) {
 	short, cancel := context.WithTimeoutCause(ctx, quickTime, errNotQuick)
 	defer cancel()
-	rows, err := e.start(short, p, q, e.quick)
+	rows, err := e.start(short, q, quick)
 	if err != nil {
 		if context.Cause(short) == errNotQuick {
 			err = errNotQuick // whatever it was in the middle of

@@ -128,6 +128,10 @@ func callScalar(tls *libc.TLS, context uintptr, count int32, words uintptr) {
 	err := c.run.tick()
 	if err == nil {
 		err = f.call(c, &c.arguments, &c.out)
+		if r := c.run; r != nil {
+			r.drop(r.borrowed)
+			r.borrowed = 0
+		}
 	}
 	if err != nil {
 		c.functionFailed(f.name, err)

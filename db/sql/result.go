@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/budget"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
@@ -17,8 +18,9 @@ import (
 type result struct {
 	tls     *libc.TLS
 	context uintptr
-	word    uintptr // of buf
-	buf     []byte  // C memory: SQLite's code must not calculate with addresses of Go's
+	word    uintptr         // of buf
+	buf     []byte          // C memory: SQLite's code must not calculate with addresses of Go's
+	account *budget.Account // that buf counts for
 	clock   clockText
 	// into gets the value instead of SQLite, and texts its text; nil: SQLite gets it.
 	into  *juno.Value
@@ -28,11 +30,12 @@ type result struct {
 // resultBytes is the size of the buffer that values are written to; longer ones make it grow.
 const resultBytes = 4 << 10
 
-// grow makes room for n bytes.
+// grow makes room for n bytes. If they are beyond a limit, SQLite gets no memory to copy them.
 func (o *result) grow(n int) {
 	if n <= len(o.buf) {
 		return
 	}
+	o.account.Add(int64(n - len(o.buf)))
 	libc.Xfree(o.tls, o.word)
 	o.word = libc.Xmalloc(o.tls, libc.Tsize_t(n))
 	if o.word == 0 {

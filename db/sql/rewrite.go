@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"context"
 	"strings"
 
 	"juno"
@@ -23,6 +24,7 @@ type rewriter struct {
 	converts map[*expr]conversion // of parameters
 	// contracts returns the tables of contracts; nil: none can be had.
 	contracts func() *contractSet
+	tables    map[string]*tableInfo // those of them that the statement names
 	rewriteBudget
 }
 
@@ -40,6 +42,8 @@ type plan struct {
 	takes    []juno.ValueKind // what each argument is wanted as, where that was asked
 	// contracts are those whose tables it reads; nil: none.
 	contracts *contractSet
+	tables    map[string]*tableInfo // by name
+	edits     int                   // how many the text has got
 }
 
 // planColumn is one column of the answer.
@@ -48,21 +52,30 @@ type planColumn struct {
 	kind kind
 }
 
-// makePlan parses and rewrites a statement whose arguments will have that shape. It asks for the
-// tables of contracts only where the statement names one.
-func makePlan(
-	text string, shape []argShape, contracts func() *contractSet,
-) (p *plan, err error) {
-	s, err := parseStatement(text)
-	if err != nil {
-		return nil, err
+// bytes returns about how much memory a plan takes.
+func (p *plan) bytes() int {
+	const itemBytes, contractColumnBytes = 64, 256
+	n := len(p.original) + len(p.text) + itemBytes*(p.edits+len(p.columns)+len(p.slots))
+	for _, t := range p.tables { // order: a sum
+		n += contractColumnBytes * len(t.columns)
 	}
+	return n
+}
+
+// makePlanWithin parses and rewrites a statement whose arguments will have that shape, unless ctx
+// ends first. It asks for the tables of contracts only where the statement names one.
+func makePlanWithin(
+	ctx context.Context, text string, shape []argShape, contracts func() *contractSet,
+) (p *plan, err error) {
+	m := newMeter(ctx)
+	defer m.close()
 	defer catch(&err)
+	s := newParser(&lexer{text: text, meter: m}).statement()
 	resolve(s.params, shape)
 	w := &rewriter{
 		text: text, emit: true, shape: shape, taken: openArgs(shape),
 		converts:  map[*expr]conversion{},
-		contracts: contracts,
+		contracts: contracts, rewriteBudget: rewriteBudget{meter: m},
 	}
 	columns := w.selectStmt(s.sel, nil, nil)
 	p = &plan{original: text, explain: s.explain.end > 0, slots: w.slots(s.params)}
@@ -74,6 +87,7 @@ func makePlan(
 		w.replace(s.sel.cores[0].shownStart, s.sel.cores[0].shownEnd, "1")
 	}
 	p.moment, p.local, p.takes = w.moment, w.local, w.taken
+	p.tables, p.edits = w.tables, w.edited
 	p.text, p.back = w.edits.apply(text)
 	for _, c := range columns {
 		p.columns = append(p.columns, planColumn{c.name, c.kind})

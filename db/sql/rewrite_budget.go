@@ -2,9 +2,9 @@ package sql
 
 // A short statement can stand for a huge one: a star repeats every column of its tables, a common
 // table expression is copied for every reference, and nested WITH clauses are walked several times
-// each. The rewriter runs before the statement has a time limit or a memory account, so it pays for
-// each piece of work before doing it, and refuses a statement that exceeds its budget. The budget
-// depends on the statement alone: all nodes refuse the same ones.
+// each. So the rewriter pays for each piece of work before doing it, and refuses a statement that
+// exceeds its budget. That budget depends on the statement alone: all nodes refuse the same ones.
+// Besides, the work counts against the memory of all statements and can be cancelled (meter.go).
 
 const (
 	// partsMax bounds the parts (expressions, tables and their columns) that the rewriter visits,
@@ -26,6 +26,8 @@ type rewriteBudget struct {
 	expanded int // parts that SQLite will compile
 	reads    int
 	added    int // bytes of all edits
+	edited   int // their number
+	meter    *meter
 }
 
 const simplerHint = "name the columns instead of *, or split the statement"
@@ -37,6 +39,7 @@ func (b *rewriteBudget) step(offset int) { b.visit(offset, 1) }
 func (b *rewriteBudget) visit(offset, n int) {
 	b.visited += n
 	b.expand(offset, n)
+	b.meter.spend(n * partBytes)
 }
 
 // expand pays for n parts that SQLite copies.
@@ -51,6 +54,7 @@ func (b *rewriteBudget) read(offset, n int) {
 		fail(offset, simplerHint, "statement too complex: more than %d steps to resolve its names",
 			resolveStepsMax)
 	}
+	b.meter.work(n)
 }
 
 // search pays for comparing a name with n others.
@@ -67,6 +71,8 @@ func (b *rewriteBudget) lengthen(offset, n int) {
 		fail(offset, "shorter aliases help", "statement too complex: more than %d bytes once "+
 			"it is rewritten", rewrittenBytesMax)
 	}
+	b.edited++
+	b.meter.spend(partBytes + 2*n)
 }
 
 // checkWidth refuses a result of n columns if they are too many.

@@ -74,7 +74,7 @@ func (w *rewriter) table(item *joinItem, sc *scope) {
 	t, names := findTable(name), tableNames
 	if t == nil && isContractTable(name) {
 		contracts := w.contracts()
-		if t, names = contracts.find(name), contracts.names; t != nil {
+		if t, names = w.findContractTable(contracts, name), contracts.names; t != nil {
 			alias = w.contractTable(t, item)
 		} else if err := contracts.failure(name); err != nil {
 			fail(item.table.start, "the tables of all other modules can be read",
@@ -105,6 +105,23 @@ func (w *rewriter) table(item *joinItem, sc *scope) {
 		name: alias, columns: columns, unique: t.unique,
 		money: findTable(name) == t && t.column("currency") >= 0,
 	})
+}
+
+// findContractTable returns a table of a contract, nil if there is none, and notes that the
+// statement reads it.
+func (w *rewriter) findContractTable(contracts *contractSet, name string) *tableInfo {
+	name = strings.ToLower(name)
+	t := w.tables[name]
+	if t == nil {
+		if t = contracts.find(name); t == nil {
+			return nil
+		}
+		if w.tables == nil {
+			w.tables = map[string]*tableInfo{}
+		}
+		w.tables[name] = t
+	}
+	return t
 }
 
 // contractTable writes the name of a contract's table as SQLite knows it, and returns the alias by

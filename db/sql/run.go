@@ -27,7 +27,7 @@ type run struct {
 	whole   bool        // an answer must not lack entries
 	lacking bool        // the answer lacks those before first
 	views   []*openView
-	budget
+	allowance
 	err    error
 	scales map[string]int8 // of the currencies, once they were asked for
 	// contracts returns the tables of contracts.

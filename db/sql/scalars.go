@@ -25,6 +25,9 @@ var errFloat = errors.New("a floating-point number where an exact one is wanted"
 // named puts the function's name in front of an error.
 func named(name string, err error) error {
 	var q *juno.QueryError
+	if errors.Is(err, juno.ErrBusy) {
+		return err
+	}
 	if errors.As(err, &q) || isContextError(err) || errors.Is(err, juno.ErrMissing) {
 		return err // whoever asked can do something about a missing entry
 	}

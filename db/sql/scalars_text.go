@@ -82,27 +82,35 @@ func splitPartFunc(c *conn, a *arguments, o *result) error {
 	if err := c.run.work(len(text)); err != nil {
 		return err
 	}
-	parts := []string{text}
+	parts := int64(1)
 	if separator != "" {
-		parts = strings.Split(text, separator)
+		parts += int64(strings.Count(text, separator))
 	}
 	if n < 0 {
-		n += int64(len(parts)) + 1
+		n += parts + 1
 	}
-	if n < 1 || n > int64(len(parts)) {
-		o.string("")
-		return nil
+	if n < 1 || n > parts {
+		text = ""
+	} else if separator != "" {
+		for range n - 1 {
+			_, text, _ = strings.Cut(text, separator)
+		}
+		text, _, _ = strings.Cut(text, separator)
 	}
-	o.string(parts[n-1])
+	o.string(text)
 	return nil
 }
 
 // caseFunc is lower(x) and upper(x), for the letters of all languages.
 func caseFunc(change func(string) string) scalarFunc {
-	return func(_ *conn, a *arguments, o *result) error {
+	return func(c *conn, a *arguments, o *result) error {
 		if a.isNull(0) {
 			o.null()
 			return nil
+		}
+		// A byte that is no UTF-8 becomes three.
+		if err := c.run.borrow(3 * len(a.text(0))); err != nil {
+			return err
 		}
 		o.string(change(a.text(0)))
 		return nil
@@ -146,7 +154,7 @@ func (r *run) balance(o *result, name, currency string, moment juno.Index) error
 		return err
 	}
 	defer r.release(v)
-	cursor, err := r.accounts.read(v.View, AccountScan{Name: name, Currency: currency})
+	cursor, err := r.accounts.read(r, v.View, AccountScan{Name: name, Currency: currency})
 	if err != nil {
 		return err
 	}
@@ -252,7 +260,7 @@ func instrFunc(_ *conn, a *arguments, o *result) error {
 	return nil
 }
 
-func replaceFunc(_ *conn, a *arguments, o *result) error {
+func replaceFunc(c *conn, a *arguments, o *result) error {
 	if a.isNull(0) || a.isNull(1) || a.isNull(2) {
 		o.null()
 		return nil
@@ -262,9 +270,14 @@ func replaceFunc(_ *conn, a *arguments, o *result) error {
 		o.string(text)
 		return nil
 	}
-	if grow := len(fresh) - len(old); grow > 0 &&
-		len(text)+grow*strings.Count(text, old) > valueBytesMax {
-		return errTooBig
+	size := len(text)
+	if grow := len(fresh) - len(old); grow > 0 {
+		if size += grow * strings.Count(text, old); size > valueBytesMax {
+			return errTooBig
+		}
+	}
+	if err := c.run.borrow(size); err != nil {
+		return err
 	}
 	o.string(strings.ReplaceAll(text, old, fresh))
 	return nil

@@ -71,7 +71,7 @@ func accountsTable() *tableInfo {
 				NoDetails: s.bare,
 			}
 			if s.name != "" {
-				return s.run.accounts.read(v, scan)
+				return s.run.accounts.read(s.run, v, scan)
 			}
 			return v.Accounts(scan)
 		})

@@ -179,8 +179,7 @@ func tablesTable() *tableInfo {
 			f("doc", kindText, pushNone, "what it holds",
 				func(o *result, r *row) { o.string(r.Doc) }),
 		}, func(r *run, _ *scan) (Cursor[row], error) {
-			all, err := r.tables()
-			return &inMemory[row]{all}, err
+			return r.tables()
 		})
 }
 
@@ -203,28 +202,65 @@ func columnsTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.column.Doc) }),
 	}, func(r *run, _ *scan) (Cursor[row], error) {
 		tables, err := r.tables()
-		var all []row
-		for _, t := range tables {
-			for _, c := range t.Columns {
-				all = append(all, row{t.Name, c})
-			}
-		}
-		return &inMemory[row]{all}, err
+		return &columnRows{tables: tables}, err
 	})
 }
 
 // tables returns all tables, those of contracts last.
-func (r *run) tables() ([]juno.TableInfo, error) {
+func (r *run) tables() (*tableRows, error) {
 	contracts, err := r.contracts(r.ctx)
 	if err != nil {
 		return nil, err
 	}
-	all := Tables()
-	for _, name := range contracts.names() {
-		all = append(all, contracts.tables[name].info())
-	}
-	return all, nil
+	return &tableRows{own: catalog(), contracts: contracts, names: contracts.names()}, nil
 }
+
+// tableRows describes tables one by one: clients decide how many there are.
+type tableRows struct {
+	own       []*tableInfo
+	contracts *contractSet
+	names     []string
+}
+
+// Next implements Cursor.
+func (c *tableRows) Next() (*juno.TableInfo, error) {
+	var t juno.TableInfo
+	switch {
+	case len(c.own) > 0:
+		t, c.own = c.own[0].info(), c.own[1:]
+	case len(c.names) > 0:
+		t, c.names = c.contracts.find(c.names[0]).info(), c.names[1:]
+	default:
+		return nil, nil
+	}
+	return &t, nil
+}
+
+// Close implements Cursor.
+func (c *tableRows) Close() {}
+
+// columnRows returns the columns of tables.
+type columnRows struct {
+	tables *tableRows
+	left   []juno.ColumnInfo // of the table of row
+	row    columnRow
+}
+
+// Next implements Cursor.
+func (c *columnRows) Next() (*columnRow, error) {
+	for len(c.left) == 0 {
+		t, err := c.tables.Next()
+		if t == nil {
+			return nil, err
+		}
+		c.row.table, c.left = t.Name, t.Columns
+	}
+	c.row.column, c.left = c.left[0], c.left[1:]
+	return &c.row, nil
+}
+
+// Close implements Cursor.
+func (c *columnRows) Close() {}
 
 // jsonTables are SQLite's own; only their columns are written down here.
 func jsonTables() []*tableInfo {

@@ -116,12 +116,12 @@ func (f *temporaryFile) place(block int) error {
 	r := f.run
 	if r.disk.Disk == nil {
 		if !f.allocate(block) {
-			return refuseMemory(r.memory)
+			return r.memory.Refusal()
 		}
 		return nil
 	}
-	if r.inMemory < r.memory.BytesMax/fileShare && r.disk.inMemory.Load() < r.disk.inMemoryMax &&
-		f.allocate(block) {
+	if r.inMemory < r.options.statementBytes()/fileShare &&
+		r.disk.inMemory.Load() < r.disk.inMemoryMax && f.allocate(block) {
 		return nil
 	}
 	err := f.takeDisk()

@@ -90,6 +90,9 @@ func hopperFunc(c *conn, a *arguments, o *result) error {
 		case a.storage(i) == lite.SQLITE_INTEGER:
 			args = append(args, juno.IntegerValue(a.integer(i)))
 		default:
+			if err := c.run.borrow(len(a.text(i))); err != nil {
+				return err
+			}
 			args = append(args, juno.TextValue(strings.Clone(a.text(i))))
 		}
 	}

@@ -40,6 +40,9 @@ type cursor struct {
 	scan   scan
 }
 
+// cursorBytes is about what an open scan takes in Go, apart from what its source counts.
+const cursorBytes = 16 << 10
+
 // module returns the callbacks of our tables; SQLite keeps the address, so it is never freed.
 func (c *conn) module() uintptr {
 	p := libc.Xcalloc(c.tls, 1, libc.Tsize_t(unsafe.Sizeof(lite.Sqlite3_module{})))
@@ -145,7 +148,12 @@ func openCursor(tls *libc.TLS, table, out uintptr) int32 {
 		cur = &cursor{}
 		c.pins.Pin(cur)
 	}
-	p := allocate[liteCursor](tls)
+	p := uintptr(0)
+	if c.account.Grant(cursorBytes) {
+		if p = allocate[liteCursor](tls); p == 0 {
+			c.account.Add(-cursorBytes)
+		}
+	}
 	if p == 0 {
 		c.cursors = append(c.cursors, cur)
 		return lite.SQLITE_NOMEM
@@ -162,6 +170,7 @@ func closeCursor(tls *libc.TLS, p uintptr) int32 {
 	cur.closeReader()
 	c := cur.table.conn
 	cur.table = nil
+	c.account.Add(-cursorBytes)
 	c.cursors = append(c.cursors, cur)
 	lite.Xsqlite3_free(tls, p)
 	return lite.SQLITE_OK

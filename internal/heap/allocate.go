@@ -1,48 +1,109 @@
 package heap
 
 import (
+	"math/bits"
 	"sync"
 	"sync/atomic"
 	"unsafe"
+
+	"juno/internal/budget"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
 )
 
 const (
-	// longBlockBytes is from where on a block counts. Rows that are sorted or grouped lie in blocks
-	// of at least this length.
+	// longBlockBytes is from where on a block counts for a connection without an account.
 	longBlockBytes = 32 << 10
-	// blockHeadBytes hold the length before each block.
-	blockHeadBytes = 8
-	// othersBytesMax is what all connections without an Account may have together.
+	// othersBytesMax is what all such connections may have together.
 	othersBytesMax = 64 << 20
+	blockHeadBytes = 8
 )
 
-// Account is what one connection has of long blocks, and what it may have. One goroutine uses it at
-// a time.
-type Account struct {
-	Bytes, BytesMax int64
-	Stopped         *atomic.Bool // of the statement in progress; nil: none
+// blockHead precedes each block. It names the owner because SQLite's page cache lets one connection
+// free the block of another.
+type blockHead struct {
+	bytes int32
+	owner int32 // the ID of a thread with an account, or 0
 }
 
-// accounts leads from the thread of a connection, *libc.TLS, to its *Account.
-var accounts sync.Map
+// accounts leads from the ID of a connection's thread to its account.
+var accounts = struct {
+	sync.RWMutex
+	byID map[int32]*budget.Account
+}{byID: map[int32]*budget.Account{}}
 
 // others is what connections without an account have of long blocks.
 var others atomic.Int64
 
 // Open makes an account count for the connection of a thread, until Close.
-func Open(tls *libc.TLS, a *Account) { accounts.Store(tls, a) }
+func Open(tls *libc.TLS, a *budget.Account) {
+	accounts.Lock()
+	defer accounts.Unlock()
+	accounts.byID[tls.ID] = a
+}
 
-// Close forgets the account of a thread.
-func Close(tls *libc.TLS) { accounts.Delete(tls) }
-
-func accountOf(tls *libc.TLS) *Account {
-	if a, ok := accounts.Load(tls); ok {
-		return a.(*Account)
+// Close ends and empties the account of a thread, and forgets it.
+func Close(tls *libc.TLS) {
+	accounts.Lock()
+	defer accounts.Unlock()
+	if a := accounts.byID[tls.ID]; a != nil {
+		a.End()
+		a.Add(-a.Bytes())
 	}
-	return nil
+	delete(accounts.byID, tls.ID)
+}
+
+// cost returns what a block takes: libc rounds a short one up to a power of two.
+func cost(n int32) int64 {
+	if n += blockHeadBytes; n < longBlockBytes {
+		return 1 << bits.Len32(uint32(n-1))
+	}
+	return int64(n)
+}
+
+// charge counts a block for the connection of a thread, in place of one that it had, and returns
+// its head.
+func charge(tls *libc.TLS, n int32, old blockHead) (head blockHead, ok bool) {
+	accounts.RLock()
+	a := accounts.byID[tls.ID]
+	accounts.RUnlock()
+	if a != nil {
+		head = blockHead{n, tls.ID}
+		if old.owner == tls.ID {
+			grown := cost(n) - cost(old.bytes)
+			if grown > 0 {
+				return head, a.Grant(grown)
+			}
+			a.Add(grown)
+			return head, true
+		}
+		if ok = a.Grant(cost(n)); ok {
+			refund(old)
+		}
+		return head, ok
+	}
+	if n >= longBlockBytes && others.Add(int64(n))-int64(old.bytes) > othersBytesMax {
+		others.Add(-int64(n))
+		return head, false
+	}
+	refund(old)
+	return blockHead{bytes: n}, true
+}
+
+// refund stops counting a block.
+func refund(head blockHead) {
+	if head.owner == 0 {
+		if head.bytes >= longBlockBytes {
+			others.Add(-int64(head.bytes))
+		}
+		return
+	}
+	accounts.RLock()
+	defer accounts.RUnlock()
+	if a := accounts.byID[head.owner]; a != nil {
+		a.Add(-cost(head.bytes))
+	}
 }
 
 // configureBlocks makes SQLite ask the functions below, before it starts.
@@ -63,85 +124,51 @@ func configureBlocks(tls *libc.TLS) int32 {
 	return lite.Xsqlite3_config(tls, lite.SQLITE_CONFIG_MALLOC, args)
 }
 
-// Grant reports whether a connection may have n bytes more, and gives them to it.
-func (a *Account) Grant(n int64) bool {
-	if a == nil {
-		if others.Add(n) > othersBytesMax {
-			others.Add(-n)
-			return false
-		}
-		return true
-	}
-	if a.Stopped != nil && (a.Stopped.Load() || a.Bytes+n > a.BytesMax) {
-		return false
-	}
-	a.Bytes += n
-	return true
-}
-
-// Release takes n bytes back.
-func (a *Account) Release(n int64) {
-	if a == nil {
-		others.Add(-n)
-		return
-	}
-	a.Bytes -= n
-}
-
 func allocateBlock(tls *libc.TLS, n int32) uintptr {
-	if n >= longBlockBytes && !accountOf(tls).Grant(int64(n)) {
+	head, ok := charge(tls, n, blockHead{})
+	if !ok {
 		return 0
 	}
 	p := libc.Xmalloc(tls, libc.Tsize_t(n)+blockHeadBytes)
 	if p == 0 {
+		refund(head)
 		return 0
 	}
-	*at[int64](p) = int64(n)
+	*at[blockHead](p) = head
 	return p + blockHeadBytes
 }
 
 func freeBlock(tls *libc.TLS, p uintptr) {
-	if p == 0 {
-		return
+	if p != 0 {
+		refund(*at[blockHead](p - blockHeadBytes))
+		libc.Xfree(tls, p-blockHeadBytes)
 	}
-	if n := *at[int64](p - blockHeadBytes); n >= longBlockBytes {
-		accountOf(tls).Release(n)
-	}
-	libc.Xfree(tls, p-blockHeadBytes)
 }
 
 func resizeBlock(tls *libc.TLS, p uintptr, n int32) uintptr {
-	before := *at[int64](p - blockHeadBytes)
-	if before < longBlockBytes {
-		before = 0
-	}
-	after := int64(n)
-	if after < longBlockBytes {
-		after = 0
-	}
-	a, grown := accountOf(tls), after-before
-	if grown > 0 && !a.Grant(grown) {
+	old := at[blockHead](p - blockHeadBytes)
+	head, ok := charge(tls, n, *old)
+	if !ok {
 		return 0
 	}
 	q := libc.Xrealloc(tls, p-blockHeadBytes, libc.Tsize_t(n)+blockHeadBytes)
-	switch {
-	case q == 0 && grown > 0:
-		a.Release(grown)
-	case q != 0 && grown < 0:
-		a.Release(-grown)
-	}
-	if q == 0 {
+	if q == 0 { // the old block stays, and SQLite frees it soon
+		refund(head)
+		old.owner = noOwner
 		return 0
 	}
-	*at[int64](q) = int64(n)
+	*at[blockHead](q) = head
 	return q + blockHeadBytes
 }
+
+// noOwner marks a block that counts for nobody.
+const noOwner = -1
 
 func blockBytes(_ *libc.TLS, p uintptr) int32 {
 	if p == 0 {
 		return 0
 	}
-	return int32(*at[int64](p - blockHeadBytes))
+	return at[blockHead](p - blockHeadBytes).bytes
 }
 
 func roundBlock(_ *libc.TLS, n int32) int32 { return (n + 7) &^ 7 }

@@ -1,17 +1,18 @@
-// Package heap gives SQLite its memory, so that the long blocks, which is nearly all that a
-// statement can be made to use, count for the statement. A block that is over its budget of bytes,
-// or wanted after its time, is refused: SQLite then ends the statement, wherever it is, also inside
-// of a function that works on a long text and looks at no clock.
+// Package heap gives SQLite its memory, so that every block counts for the statement that wants it
+// (see package budget). A block that is over a limit, or wanted after the statement was cancelled,
+// is refused. SQLite then ends the statement wherever it is, also where it looks at no clock: while
+// it expands or flattens a query, or inside of a function that works on a long text.
 //
 // SQLite takes such settings before its first connection alone. So every package that opens one
-// calls [Start] first. A connection with an [Account] has a budget of its own; all others share
-// one.
+// calls [Start] first. Connections without an account share one limit on their long blocks.
 package heap
 
 import (
 	"fmt"
 	"sync"
 	"unsafe"
+
+	"juno/internal/budget"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
@@ -36,6 +37,7 @@ func Start(bytesMax int64) error {
 	defer process.mu.Unlock()
 	if bytesMax > 0 && process.cap == 0 {
 		process.cap = bytesMax
+		budget.SetTotal(bytesMax)
 		tls := libc.NewTLS()
 		defer tls.Close()
 		lite.Xsqlite3_hard_heap_limit64(tls, bytesMax)

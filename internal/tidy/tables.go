@@ -44,16 +44,17 @@ var arrows = map[string]string{
 	"internal/journal":         ". db/hopper internal/replay internal/syntax",
 	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
 	"db/internal/books":        ". internal/journal",
-	"db/sql": ". db/internal/books internal/heap " +
+	"db/sql": ". db/internal/books internal/budget internal/heap " +
 		"internal/journal internal/syntax",
-	"internal/heap":      "",
+	"internal/budget":    ".",
+	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
 	"db/audit":           ". db/state verify",
 	"verify":             ".",
 	"witness":            ". internal/redact verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
-		"internal/journal internal/owner verify vfs",
+		"internal/budget internal/journal internal/owner verify vfs",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus",
 	"cluster/wire":          ".",
@@ -61,7 +62,7 @@ var arrows = map[string]string{
 	"cluster/stream":        ". cluster/wire",
 	"cluster/zmq":           ". cluster/stream cluster/wire",
 	"cluster/tls":           ". cluster/stream cluster/wire",
-	"cluster/rpc":           ".",
+	"cluster/rpc":           ". internal/budget",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
@@ -75,7 +76,7 @@ var arrows = map[string]string{
 	"archive":            ". objects snapshot",
 	"postgres":           ". postgres/catalog postgres/dialect",
 	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
-	"postgres/catalog":   ". postgres/system internal/heap internal/journal",
+	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
 	"postgres/system":    "",
 	"postgres/reference": "", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
@@ -119,6 +120,7 @@ var testArrows = map[string]string{
 	"cluster/zmq": "cluster/wire/wiretest",
 	"contracts":   "db/hopper db/hopper/script internal/rules2",
 	"db/state":    "contracts",
+	"db/sql":      "internal/worstcase",
 	"dataset":     "datadir embedded internal/mutate/rules",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
 	"witness":     "internal/mutate/rules",
@@ -127,7 +129,7 @@ var testArrows = map[string]string{
 	"postgres":    "datadir db/sql embedded",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
-	"postgres/dialect": "datadir db/sql embedded postgres/reference",
+	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
 	// They read and write real ledgers.
 	"internal/importer": "datadir embedded",
 	"internal/exporter": "datadir embedded internal/journal",

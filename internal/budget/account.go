@@ -1,0 +1,223 @@
+package budget
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+)
+
+// TotalBytesDefault is the memory of all statements together, unless SetTotal says otherwise.
+const TotalBytesDefault = 256 << 20
+
+// pool is the memory of all statements. Its mutex guards all accounts and clients too: SQLite
+// allocates under one mutex anyway.
+var pool = struct {
+	sync.Mutex
+	bytes, bytesMax int64
+}{bytesMax: TotalBytesDefault}
+
+// SetTotal sets the memory of all statements together.
+func SetTotal(bytesMax int64) {
+	pool.Lock()
+	defer pool.Unlock()
+	pool.bytesMax = bytesMax
+}
+
+// Used returns the memory that all accounts have.
+func Used() int64 {
+	pool.Lock()
+	defer pool.Unlock()
+	return pool.bytes
+}
+
+// clientBytesMax is the memory of one client's statements: enough for the largest statement, which
+// has half of the total, and small ones beside it.
+func clientBytesMax() int64 { return pool.bytesMax / 8 * 5 }
+
+// Account counts the memory of one SQLite connection and of the statement that runs on it. It
+// refuses nothing outside of Begin and End. It is safe for concurrent use.
+type Account struct {
+	bytes    int64 // all of them
+	taken    int64 // those that End gives back
+	bytesMax int64 // 0: no statement is running
+	client   *Client
+	stopped  *atomic.Bool
+	shared   int64 // the shared limit that refused last; 0: none, or the statement's own
+}
+
+// Begin starts a statement of a client, which may have bytesMax. Once stopped, which may be nil, is
+// set, it gets no more memory.
+func (a *Account) Begin(client *Client, bytesMax int64, stopped *atomic.Bool) {
+	pool.Lock()
+	defer pool.Unlock()
+	a.client, a.bytesMax, a.stopped, a.shared = client, bytesMax, stopped, 0
+	if client != nil {
+		client.bytes += a.bytes
+	}
+}
+
+// End ends the statement, and gives back what it has taken and not dropped.
+func (a *Account) End() {
+	pool.Lock()
+	defer pool.Unlock()
+	a.add(-a.taken)
+	if a.client != nil {
+		a.client.bytes -= a.bytes
+	}
+	a.taken, a.client, a.bytesMax, a.stopped = 0, nil, 0, nil
+}
+
+func (a *Account) add(n int64) {
+	a.bytes += n
+	pool.bytes += n
+	if a.client != nil {
+		a.client.bytes += n
+	}
+}
+
+func (a *Account) grant(n int64) bool {
+	switch {
+	case a.bytesMax == 0:
+	case a.bytes+n > a.bytesMax, a.stopped != nil && a.stopped.Load():
+		a.shared = 0
+		return false
+	case a.client != nil && a.client.bytes+n > clientBytesMax():
+		a.shared = clientBytesMax()
+		return false
+	case pool.bytes+n > pool.bytesMax:
+		a.shared = pool.bytesMax
+		return false
+	}
+	a.add(n)
+	return true
+}
+
+// Grant adds n bytes that may outlive the statement, or reports that a limit refuses them.
+func (a *Account) Grant(n int64) bool {
+	pool.Lock()
+	defer pool.Unlock()
+	return a.grant(n)
+}
+
+// Add adds n bytes that may outlive the statement, whatever the limits. A negative n gives bytes
+// back.
+func (a *Account) Add(n int64) {
+	pool.Lock()
+	defer pool.Unlock()
+	a.add(n)
+}
+
+// Take takes n bytes until Drop or End, or returns the Refusal.
+func (a *Account) Take(n int64) error {
+	if a == nil {
+		return nil
+	}
+	pool.Lock()
+	defer pool.Unlock()
+	if a.bytesMax == 0 {
+		return nil
+	}
+	if !a.grant(n) {
+		return a.refusal()
+	}
+	a.taken += n
+	return nil
+}
+
+// Drop gives back n bytes of Take.
+func (a *Account) Drop(n int64) {
+	if a == nil || n == 0 {
+		return
+	}
+	pool.Lock()
+	defer pool.Unlock()
+	n = min(n, a.taken) // End may have come first
+	a.taken -= n
+	a.add(-n)
+}
+
+// Bytes returns what the account has.
+func (a *Account) Bytes() int64 {
+	pool.Lock()
+	defer pool.Unlock()
+	return a.bytes
+}
+
+// Spare reports whether memory is plentiful: less than a quarter of each limit is in use. What only
+// makes a statement faster, such as a cache, is kept only then.
+func (a *Account) Spare() bool {
+	if a == nil {
+		return true
+	}
+	pool.Lock()
+	defer pool.Unlock()
+	return a.bytes < a.bytesMax/4 && pool.bytes < pool.bytesMax/4 &&
+		(a.client == nil || a.client.bytes < clientBytesMax()/4)
+}
+
+// Refusal returns why memory was refused last: a *juno.QueryError if the statement needs too much,
+// juno.ErrBusy if others have it.
+func (a *Account) Refusal() error {
+	pool.Lock()
+	defer pool.Unlock()
+	return a.refusal()
+}
+
+func (a *Account) refusal() error {
+	if a.shared != 0 {
+		return fmt.Errorf("%w: concurrent queries have used up their %d MiB of memory",
+			juno.ErrBusy, a.shared>>20)
+	}
+	return &juno.QueryError{
+		Offset: -1, Hint: "fewer rows to sort or group need less",
+		Message: fmt.Sprintf("the statement needs more memory than the %d MiB that one may take",
+			a.bytesMax>>20),
+	}
+}
+
+// Buffer is memory of an account whose size changes, such as that of the current row.
+type Buffer struct {
+	Account *Account
+	bytes   int64
+}
+
+// Resize makes the buffer count as n bytes; 0 gives it back and never fails.
+func (b *Buffer) Resize(n int64) error {
+	if n <= b.bytes {
+		b.Account.Drop(b.bytes - n)
+	} else if err := b.Account.Take(n - b.bytes); err != nil {
+		return err
+	}
+	b.bytes = n
+	return nil
+}
+
+// Grow is Resize for a buffer that never shrinks.
+func (b *Buffer) Grow(n int64) error {
+	if n <= b.bytes {
+		return nil
+	}
+	return b.Resize(n)
+}
+
+// Release gives the buffer back.
+func (b *Buffer) Release() {
+	b.Account.Drop(b.bytes)
+	b.bytes = 0
+}
+
+type accountKey struct{}
+
+// WithAccount returns a context whose work counts against an account.
+func WithAccount(ctx context.Context, a *Account) context.Context {
+	return context.WithValue(ctx, accountKey{}, a)
+}
+
+// AccountOf returns the account of a context, nil if it has none.
+func AccountOf(ctx context.Context) *Account {
+	a, _ := ctx.Value(accountKey{}).(*Account)
+	return a
+}
