@@ -2,18 +2,23 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"net"
 	"reflect"
 	"sync"
 
 	"juno"
 	"juno/postgres/catalog"
+	"juno/postgres/dialect"
 )
 
 // catalogs keeps the catalog of the newest schema, for all sessions.
 type catalogs struct {
 	mu     sync.Mutex
 	newest *openCatalog
+	// A schema that is too large for a catalog is not tried again.
+	refused juno.Schema
+	refusal error
 }
 
 // openCatalog is a catalog that is closed when a newer one has come and nobody asks it any more.
@@ -28,13 +33,22 @@ func (c *catalogs) take(schema juno.Schema, version string) (*openCatalog, error
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.newest == nil || !reflect.DeepEqual(c.newest.schema, schema) {
+		if c.refusal != nil && reflect.DeepEqual(c.refused, schema) {
+			return nil, c.refusal
+		}
 		made, err := catalog.New(schema, version)
+		if tooLarge := (*juno.QueryError)(nil); errors.As(err, &tooLarge) {
+			c.refused, c.refusal = schema, fail("54000", "the catalog of %d tables is too large",
+				len(schema.Tables)).advise("SELECT * FROM columns lists all tables.")
+			err = c.refusal
+		}
 		if err != nil {
 			return nil, err
 		}
 		c.leave(c.newest)
 		c.newest = &openCatalog{made, schema, 1}
 	}
+	c.newest.schema = schema // the next comparison is then one of two pointers
 	c.newest.users++
 	return c.newest, nil
 }
@@ -62,21 +76,37 @@ func (c *catalogs) close() {
 	c.newest = nil
 }
 
-// askCatalog calls f with the catalog and what it has to know of the session.
-func (s *session) askCatalog(
-	ctx context.Context, f func(*openCatalog, *catalog.Session) error,
-) error {
+// catalogFor returns the catalog that answers a statement, and who releases it: if possible the one
+// without the tables of contracts, whose cost no client can raise.
+func (s *session) catalogFor(
+	ctx context.Context, of *dialect.Statement,
+) (*openCatalog, *catalogs, error) {
+	version := "PostgreSQL " + s.settings.get("server_version")
+	if own := s.server.texts.ownSchema(); of.Public && own.Tables != nil {
+		c, err := s.server.publicCatalogs.take(own, version)
+		if err != nil || c.Has(of.Objects) {
+			return c, &s.server.publicCatalogs, err
+		}
+		s.server.publicCatalogs.release(c)
+	}
 	schema, err := s.ledger().Schema(ctx)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
 	s.server.texts.know(schema)
-	version := "PostgreSQL " + s.settings.get("server_version")
 	c, err := s.server.catalogs.take(schema, version)
+	return c, &s.server.catalogs, err
+}
+
+// askCatalog calls f with the catalog of a statement and what it has to know of the session.
+func (s *session) askCatalog(
+	ctx context.Context, of *dialect.Statement, f func(*openCatalog, *catalog.Session) error,
+) error {
+	c, owner, err := s.catalogFor(ctx, of)
 	if err != nil {
 		return err
 	}
-	defer s.server.catalogs.release(c)
+	defer owner.release(c)
 	client := ""
 	if address, isTCP := s.raw.RemoteAddr().(*net.TCPAddr); isTCP {
 		client = address.IP.String()
@@ -94,7 +124,8 @@ func (s *session) askCatalog(
 // queryCatalog asks the catalog the question of a portal.
 func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) (rows, error) {
 	var answer catalog.Rows
-	err := s.askCatalog(ctx, func(c *openCatalog, who *catalog.Session) (err error) {
+	of := p.of.statement
+	err := s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) (err error) {
 		answer, err = c.Query(ctx, who, q)
 		return err
 	})
@@ -114,7 +145,7 @@ func (s *session) describeCatalog(p *prepared) error {
 		p.parameters[i].take(juno.Text)
 	}
 	ctx := context.Background()
-	return s.askCatalog(ctx, func(c *openCatalog, who *catalog.Session) error {
+	return s.askCatalog(ctx, p.statement, func(c *openCatalog, who *catalog.Session) error {
 		columns, err := c.Describe(ctx, who, catalog.Query{
 			Text: p.statement.Text, Types: p.statement.Types,
 			Args: make([]juno.Value, len(p.parameters)),

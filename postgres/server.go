@@ -17,13 +17,14 @@ import (
 
 // Server serves one ledger to any number of connections.
 type Server struct {
-	ledger   Ledger
-	options  Options
-	wait     sync.WaitGroup // for the connections
-	texts    texts
-	catalogs catalogs
-	binding  scram.ChannelBinding
-	decoy    [sha256.Size]byte // makes salts for users that there are none of
+	ledger         Ledger
+	options        Options
+	wait           sync.WaitGroup // for the connections
+	texts          texts
+	catalogs       catalogs
+	publicCatalogs catalogs // without the tables of contracts
+	binding        scram.ChannelBinding
+	decoy          [sha256.Size]byte // makes salts for users that there are none of
 
 	mu        sync.Mutex
 	listeners map[net.Listener]struct{}
@@ -134,6 +135,7 @@ func (s *Server) Close() error {
 	defer late.Stop()
 	s.wait.Wait()
 	s.catalogs.close()
+	s.publicCatalogs.close()
 	return err
 }
 

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"reflect"
+	"strings"
 	"sync"
 
 	"juno"
@@ -14,20 +15,21 @@ type texts struct {
 	// dialect knows the tables of schema, so that types and orders are PostgreSQL's.
 	dialect *dialect.Dialect
 	schema  juno.Schema
+	own     juno.Schema // the same without the tables of contracts
 	newer   map[string]*dialect.Statement
 	older   map[string]*dialect.Statement // until newer is full
-	kept    int                           // bytes of the texts in newer
+	kept    int                           // bytes of the statements in newer
 	long    sync.Mutex                    // held while a long text is read
 }
 
 const (
-	// textBytesMax is how long a text may be that is kept.
-	textBytesMax = 4 << 10
+	// keptBytesMax is how large a statement may be that is kept, with its translation.
+	keptBytesMax = 32 << 10
 	// textsBytesMax bounds half of them together.
-	textsBytesMax = 512 << 10
+	textsBytesMax = 4 << 20
 	// longBytes is how long a text is that takes much memory while it is read: some hundred times
 	// its length. Such texts are read one after the other.
-	longBytes = 256 << 10
+	longBytes = 16 << 10
 )
 
 // know takes the tables that there are now. Where they have changed, texts are read again.
@@ -35,10 +37,24 @@ func (t *texts) know(schema juno.Schema) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.dialect != nil && reflect.DeepEqual(t.schema, schema) {
+		t.schema = schema // the next comparison is then one of two pointers
 		return
+	}
+	t.own = juno.Schema{Functions: schema.Functions}
+	for _, table := range schema.Tables {
+		if !strings.Contains(table.Name, ".") {
+			t.own.Tables = append(t.own.Tables, table)
+		}
 	}
 	t.dialect, t.schema = dialect.New(schema), schema
 	t.newer, t.older, t.kept = nil, nil, 0
+}
+
+// ownSchema returns the ledger's own tables; none before the first call of know.
+func (t *texts) ownSchema() juno.Schema {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.own
 }
 
 // read returns a statement, which is not to be changed.
@@ -62,7 +78,7 @@ func (t *texts) read(text string) (*dialect.Statement, error) {
 			defer t.long.Unlock()
 		}
 		var err error
-		if s, err = reader.Read(text); err != nil || len(text) > textBytesMax {
+		if s, err = reader.Read(text); err != nil || len(text)+s.Size() > keptBytesMax {
 			return s, err
 		}
 	}
@@ -71,8 +87,8 @@ func (t *texts) read(text string) (*dialect.Statement, error) {
 	if t.dialect != reader { // the tables have changed meanwhile
 		return s, nil
 	}
-	if t.kept += len(text); t.newer == nil || t.kept > textsBytesMax {
-		t.older, t.newer, t.kept = t.newer, make(map[string]*dialect.Statement), len(text)
+	if t.kept += len(text) + s.Size(); t.newer == nil || t.kept > textsBytesMax {
+		t.older, t.newer, t.kept = t.newer, make(map[string]*dialect.Statement), 0
 	}
 	t.newer[text] = s
 	return s, nil

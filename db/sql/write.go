@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno"
 )
@@ -27,6 +28,7 @@ func ParseWrite(text string, args []juno.Arg) (w *juno.Write, err error) {
 		resolve(nil, shapeOf(args))
 		return &juno.Write{Texts: []string{command}}, nil
 	}
+	defer parseAlone(text)()
 	p := newWriteParser(text)
 	call := p.statement()
 	resolve(p.params, shapeOf(args))
@@ -47,10 +49,26 @@ func DescribeWrite(text string) (w *juno.Write, err error) {
 	if _, ok := calledCommand(text); ok {
 		return &juno.Write{}, nil
 	}
+	defer parseAlone(text)()
 	p := newWriteParser(text)
 	p.statement()
 	p.describe()
 	return p.write, nil
+}
+
+// longWriteBytes is from where on statements that write are parsed one at a time. Parsing takes
+// about a hundred times the length of the text, and no engine is there to count it.
+const longWriteBytes = 16 << 10
+
+var longWrite sync.Mutex
+
+// parseAlone waits until a text may be parsed, and returns what to call afterwards.
+func parseAlone(text string) (done func()) {
+	if len(text) <= longWriteBytes {
+		return func() {}
+	}
+	longWrite.Lock()
+	return longWrite.Unlock
 }
 
 // writeParser reads a statement that writes.

@@ -87,22 +87,22 @@ func (b *builder) insert(table string, values row) {
 		return
 	}
 	r := b.relations[table]
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		if !slices.ContainsFunc(r.Columns, func(c system.Column) bool { return c.Name == name }) {
-			b.err = fmt.Errorf("%s has no column %s", table, name)
-			return
-		}
-	}
-	args := make([]any, len(r.Columns))
+	args, used := make([]any, len(r.Columns)), 0
 	for i, c := range r.Columns {
 		value, given := values[c.Name]
-		if !given && c.NotNull {
+		if given {
+			used++
+		} else if c.NotNull {
 			value = any("")
 			if affinity(c.Type) != "TEXT" {
 				value = 0
 			}
 		}
 		args[i] = value
+	}
+	if used != len(values) {
+		b.err = fmt.Errorf("%s lacks a column of %s", table, slices.Sorted(maps.Keys(values)))
+		return
 	}
 	b.prepared(table, len(args), args)
 }

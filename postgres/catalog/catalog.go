@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"modernc.org/sqlite"
@@ -33,9 +34,11 @@ const (
 // Catalog is the catalog of one schema. Many goroutines may use it at once.
 type Catalog struct {
 	db      *sql.DB
-	image   []byte // the tables, as SQLite writes them to a file
+	image   []byte          // the tables, as SQLite writes them to a file
+	oids    map[uint32]bool // of the objects that the schema has added
 	free    chan *connection
 	slow    chan struct{} // one for each query that takes its time, see quick.go
+	closed  atomic.Bool
 	version string
 	started time.Time
 	// queryTime is how long a query may run.
@@ -44,9 +47,9 @@ type Catalog struct {
 
 // connection is a connection with what its tables say of the session.
 type connection struct {
-	*sql.Conn
-	session Session
-	shown   map[string]string // what pg_settings says
+	*counted // nil until it is needed
+	session  Session
+	shown    map[string]string // what pg_settings says
 }
 
 // Query is a query in the SQL of the catalog, as package juno/postgres/dialect translates it.
@@ -79,19 +82,38 @@ func New(schema juno.Schema, version string) (*Catalog, error) {
 }
 
 // Close releases everything. Queries that run may fail.
-func (c *Catalog) Close() error { return c.db.Close() }
+func (c *Catalog) Close() error {
+	c.closed.Store(true)
+	for range len(c.free) {
+		select {
+		case conn := <-c.free:
+			c.give(conn, true)
+		default:
+		}
+	}
+	return c.db.Close()
+}
+
+// Has reports whether each number is an oid that is built in, or one of this catalog.
+func (c *Catalog) Has(oids []uint32) bool {
+	return !slices.ContainsFunc(oids, func(n uint32) bool { return n >= firstOID && !c.oids[n] })
+}
 
 // build makes the tables in a connection and keeps their image.
 func (c *Catalog) build(schema juno.Schema) error {
-	conn, err := c.db.Conn(context.Background())
+	conn, err := c.open(context.Background())
 	if err != nil {
 		return err
 	}
-	defer conn.Close()
-	b := &builder{conn: conn}
-	if b.tables(schema); b.err != nil {
-		return b.err
+	defer conn.discard()
+	end := conn.limit(context.Background(), buildBytesMax)
+	b := &builder{conn: conn.Conn}
+	b.tables(schema)
+	err = conn.memoryError(b.err)
+	if end(); err != nil {
+		return err
 	}
+	c.oids = b.oids
 	return conn.Raw(func(raw any) (err error) {
 		c.image, err = raw.(interface{ Serialize() ([]byte, error) }).Serialize()
 		return err
@@ -136,9 +158,8 @@ func (c *Catalog) take(ctx context.Context, s *Session) (*connection, error) {
 
 // give takes a connection back. One that is broken is closed, and opened anew when it is needed.
 func (c *Catalog) give(conn *connection, broken bool) {
-	if broken && conn.Conn != nil {
-		conn.Raw(func(any) error { return driver.ErrBadConn }) // closes it
-		conn.Close()
+	if conn.counted != nil && (broken || len(c.image) > keptBytesMax || c.closed.Load()) {
+		conn.discard()
 		conn = &connection{}
 	}
 	c.free <- conn
@@ -146,16 +167,18 @@ func (c *Catalog) give(conn *connection, broken bool) {
 
 // prepare opens the connection if it is not, and writes the session into its tables.
 func (conn *connection) prepare(ctx context.Context, c *Catalog, s *Session) error {
-	if conn.Conn == nil {
-		opened, err := c.db.Conn(ctx)
+	if conn.counted == nil {
+		opened, err := c.open(ctx)
 		if err != nil {
 			return err
 		}
-		conn.Conn, conn.shown = opened, map[string]string{}
+		conn.counted, conn.shown = opened, map[string]string{}
 		for _, s := range settings {
 			conn.shown[s.name] = s.value
 		}
-		if err := conn.load(c.image); err != nil {
+		end := conn.limit(ctx, int64(len(c.image))+queryBytesMax)
+		err = conn.load(c.image)
+		if end(); err != nil {
 			return err
 		}
 	}
@@ -278,9 +301,8 @@ func refusal(ctx context.Context, err error) error {
 	if errors.As(err, &query) {
 		return query
 	}
-	var failed *sqlite.Error
-	if errors.As(err, &failed) && failed.Code()&0xff == lite.SQLITE_NOMEM {
-		return &juno.QueryError{Offset: -1, Message: "the query needs more memory than it may take"}
+	if errors.Is(err, juno.ErrBusy) {
+		return err
 	}
 	message := err.Error()
 	if said := complaint.FindStringSubmatch(message); said != nil {

@@ -91,5 +91,4 @@ func (b *builder) index(r, index *relation, places []string, kind string) {
 		"indislive": true, "indkey": strings.Join(places, " "), "indoption": zeros,
 		"indcollation": strings.Join(collations, " "), "indclass": zeros,
 	})
-	b.exec("UPDATE pg_class SET relhasindex = 1 WHERE oid = ?", r.oid)
 }

@@ -15,6 +15,7 @@ type relation struct {
 	schema, name string
 	namespace    uint32
 	kind         string // relkind
+	indexed      bool
 	doc          string
 	columns      []attribute
 }
@@ -49,13 +50,21 @@ func (b *builder) tables(schema juno.Schema) {
 		b.relation(&r)
 	}
 	namespaces := map[string]uint32{"public": publicOID}
+	var ofContracts []*juno.TableInfo
 	for i := range schema.Tables {
-		// trial answers EXPLAIN CALL alone, and tools read all tables that there are.
-		if !schema.Tables[i].Function && schema.Tables[i].Name != "trial" {
-			b.ledgerTable(&schema.Tables[i], namespaces)
+		t := &schema.Tables[i]
+		switch module, _, found := strings.Cut(t.Name, "."); {
+		case t.Function, t.Name == "trial": // it answers EXPLAIN CALL alone; tools read all tables
+		case !found:
+			b.ledgerTable(t, namespaces)
+		case !system.IsReservedSchema(module): // its tables would pass for the ledger's own
+			ofContracts = append(ofContracts, t)
 		}
 	}
 	b.functions(schema)
+	for _, t := range ofContracts { // last, so that no other oid depends on them
+		b.ledgerTable(t, namespaces)
+	}
 	b.exec("COMMIT")
 }
 
@@ -71,6 +80,7 @@ func typeNamed(name string) *system.Type {
 func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	r := relation{
 		oid: b.oid("table " + t.Name), schema: "public", name: t.Name, kind: "r", doc: t.Doc,
+		indexed: t.Key != nil || t.Unique != nil,
 	}
 	if module, name, found := strings.Cut(t.Name, "."); found {
 		r.schema, r.name = module, name
@@ -92,7 +102,7 @@ func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	b.relation(&r)
 	b.insert("pg_tables", row{
 		"schemaname": r.schema, "tablename": r.name, "tableowner": "",
-		"hasindexes": t.Key != nil || t.Unique != nil, "hasrules": false, "hastriggers": false,
+		"hasindexes": r.indexed, "hasrules": false, "hastriggers": false,
 		"rowsecurity": false,
 	})
 	for _, statistics := range []string{
@@ -116,6 +126,7 @@ func (b *builder) relation(r *relation) {
 		"oid": r.oid, "relname": r.name, "relnamespace": r.namespace, "reltype": rowType,
 		"relowner": ownerOID, "relfilenode": r.oid, "reltuples": -1, "relnatts": len(r.columns),
 		"relpersistence": "p", "relkind": r.kind, "relispopulated": true, "relreplident": "d",
+		"relhasindex": r.indexed,
 	}
 	if r.kind == "r" {
 		class["relam"] = 2

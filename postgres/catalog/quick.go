@@ -47,7 +47,10 @@ func (c *Catalog) run(
 	}
 	within, cancel := context.WithTimeoutCause(ctx, most, errNotQuick)
 	defer cancel()
+	end := conn.limit(within, int64(len(c.image))+queryBytesMax)
 	a, err := conn.read(within, q)
+	err = conn.memoryError(err)
+	end()
 	c.give(conn, err != nil)
 	if err != nil && ctx.Err() == nil && errors.Is(context.Cause(within), errNotQuick) {
 		return nil, errNotQuick

@@ -159,6 +159,7 @@ type resolver struct {
 	*Dialect
 	inCatalog bool
 	params    map[int]string // types of parameters that something tells
+	resolveBudget
 }
 
 // query resolves a query and returns its columns, nil if they are not known.
@@ -224,13 +225,16 @@ func (r *resolver) parts(b *body, outer *scope, with *names, known func([]column
 		if first == nil {
 			return nil, nil
 		}
+		r.copyColumns(b.start, len(first))
 		columns := make([]column, len(first))
 		for i, c := range first {
 			columns[i] = column{name: c.name, kind: c.kind}
 			if i < len(second) {
 				columns[i].kind = common(c.kind, second[i].kind)
 				columns[i].notNull = c.notNull && second[i].notNull
-				r.literals(columns[i].kind, b.shown(i)...)
+				shown := b.shown(i)
+				r.search(b.start, len(shown)+b.selects()*max(len(first), len(second)))
+				r.literals(columns[i].kind, shown...)
 			}
 		}
 		return columns, nil
@@ -301,6 +305,8 @@ func (r *resolver) core(c *core, outer *scope, with *names) ([]column, *scope) {
 		}
 		if result.expr.op == opStar {
 			all, known := sc.star(result.expr)
+			r.search(result.expr.start, len(sc.items))
+			r.copyColumns(result.expr.start, len(all))
 			open = open || !known
 			for _, c := range all {
 				columns = append(columns, column{name: c.name, kind: c.kind, notNull: c.notNull})

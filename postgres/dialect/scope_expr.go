@@ -27,6 +27,7 @@ func (r *resolver) kind(e *expr, sc *scope) string {
 	case opParam:
 		return r.params[e.number]
 	case opName:
+		r.search(e.start, sc.width())
 		return r.name(e, sc)
 	case opWord:
 		return wordKinds[e.text]

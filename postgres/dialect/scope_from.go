@@ -25,6 +25,11 @@ func (r *resolver) source(s *source, sc *scope) {
 		r.source(s.left, sc)
 		middle := len(sc.items)
 		r.source(s.right, sc)
+		left, right := itemsWidth(sc.items[before:middle]), itemsWidth(sc.items[middle:])
+		if r.search(s.start, 8*(left+right)); strings.HasPrefix(s.join, "NATURAL") {
+			r.search(s.start, left*(left+right))
+		}
+		r.search(s.start, len(s.using)*(left+right))
 		r.using(s, sc.items[before:middle], sc.items[middle:])
 		r.nullable(s.join, sc.items[before:middle], sc.items[middle:])
 		if s.on != nil {
@@ -46,6 +51,7 @@ func (r *resolver) source(s *source, sc *scope) {
 	case s.call != nil:
 		r.function(s, t, sc)
 	default:
+		r.search(s.start, sc.with.count())
 		found := r.table(s, sc)
 		t.name, t.open, t.oid = s.table.text, found.open, found.oid
 		t.columns = append(t.columns, found.columns...)
@@ -56,6 +62,7 @@ func (r *resolver) source(s *source, sc *scope) {
 	if s.alias != nil {
 		t.name = s.alias.text
 	}
+	r.copyColumns(s.start, len(t.columns))
 	s.item = t
 	for i := range t.columns {
 		t.columns[i].of = t.name

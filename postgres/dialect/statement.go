@@ -72,6 +72,11 @@ type Statement struct {
 	// ascending order. Spread gives them their values.
 	Arrays []int
 
+	// Public says that the result of a query of the catalog does not depend on the tables of
+	// contracts, unless one of the numbers in Objects is the oid of something of theirs.
+	Public  bool
+	Objects []uint32
+
 	places   []place
 	spots    []spot
 	verbatim bool // Text is a piece of the client's text
@@ -96,7 +101,7 @@ type place struct{ out, in int }
 // Size returns how many bytes a statement takes in memory, about.
 func (s *Statement) Size() int {
 	const placeBytes = 16
-	return len(s.Text) + placeBytes*(len(s.places)+len(s.spots))
+	return len(s.Text) + placeBytes*(len(s.places)+len(s.spots)+len(s.Objects))
 }
 
 // Offset returns where in the client's text a place of Text comes from, in bytes. A place without

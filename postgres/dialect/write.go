@@ -46,6 +46,9 @@ func (p *parser) translate(q *query, s *Statement) {
 	}
 	w.query(q)
 	w.finish(s)
+	if w.catalog {
+		s.Objects, s.Public = publicObjects(q)
+	}
 }
 
 func (w *writer) finish(s *Statement) {

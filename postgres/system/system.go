@@ -133,3 +133,9 @@ func number(s string) uint32 {
 	}
 	return uint32(n)
 }
+
+// IsReservedSchema reports whether a schema exists in every database, so that no module of
+// contracts can have it.
+func IsReservedSchema(name string) bool {
+	return name == "public" || name == "pg_catalog" || name == "information_schema"
+}
