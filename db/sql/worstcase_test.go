@@ -253,3 +253,16 @@ func TestRewriteBoundaries(t *testing.T) {
 		}
 	}
 }
+
+// TestDiskBoundaries fills the default quotas of temporary files to their last byte.
+func TestDiskBoundaries(t *testing.T) {
+	d := &diskUse{Disk: newTestDisk(t), bytesMax: Options{}.withDefaults().DiskBytesMax}
+	for range 2 {
+		if beyond, at := d.take(8<<30+1, 0), d.take(8<<30, 0); at != nil || beyond == nil {
+			t.Errorf("8 GiB for one statement: %v; one byte more: %v", at, beyond)
+		}
+	}
+	if err := d.take(1, 0); err == nil {
+		t.Error("one byte more than 16 GiB is granted")
+	}
+}
