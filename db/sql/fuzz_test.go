@@ -142,7 +142,7 @@ func FuzzRewrite(f *testing.F) {
 				t.Fatalf("%q: offset %d of %q leads to %d", text, i, p.text, at)
 			}
 		}
-		c, err := e.take(nil)
+		c, err := e.take(&plan{})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -457,7 +457,7 @@ func TestAuthorizer(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})
-	c, err := e.take(nil)
+	c, err := e.take(&plan{})
 	if err != nil {
 		t.Fatal(err)
 	}
