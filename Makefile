@@ -187,7 +187,7 @@ chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS
 
 packages: build ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	deploy/package "$(VERSION)" packages
-	go test -count=1 -v -run 'Test(Package|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
+	go test -count=1 -v -run 'Test(Package.*|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
 
 static: setup ## make programs for Linux, macOS and Windows in dist/
 	deploy/package "$(VERSION)" static

@@ -8,9 +8,9 @@ section: database
 priority: optional
 maintainer: Juno maintainers <maintainers@juno.invalid>
 description: |
-  Ledger database with proofs
-  Signed commands in, SQL over every moment out. One directory on one machine, or a cluster
-  that tolerates nodes that lie.
+  Verifiable ledger database
+  Signed commands in a hash-chained log, and SQL queries at any point in time. Runs as one
+  server or as a Byzantine fault tolerant cluster.
 license: Apache-2.0
 contents:
   - { src: bin/juno, dst: /usr/bin/juno }
@@ -23,6 +23,7 @@ contents:
   - { src: dist/share/juno.bash, dst: /usr/share/bash-completion/completions/juno }
   - { src: dist/share/_juno, dst: /usr/share/zsh/vendor-completions/_juno }
   - { src: dist/share/juno.fish, dst: /usr/share/fish/vendor_completions.d/juno.fish }
+  - { src: dist/share/manual, dst: /usr/share/doc/juno, type: tree }
   - { src: deploy/alerts.yml, dst: /usr/share/doc/juno/alerts.yml }
   - { src: deploy/grafana.json, dst: /usr/share/doc/juno/grafana.json }
   - { src: LICENSE, dst: /usr/share/doc/juno/copyright }

@@ -2,7 +2,9 @@ package main
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -22,10 +24,74 @@ func checkout(t *testing.T) string {
 	return root
 }
 
-// TestInstall runs make install, and then the README's example with the installed binary.
+// useInstalled runs init, import, a query and verify in a directory outside the checkout.
+func useInstalled(t *testing.T, juno string) {
+	t.Helper()
+	dir := t.TempDir()
+	books := filepath.Join(dir, "books")
+	files := map[string]string{
+		"bank.csv":   "Date,Description,Amount\n2026-01-13,Capital,5000.00\n2026-01-15,Rent,-900.25\n",
+		"bank.rules": "account assets:bank\ncurrency EUR\nmatch rent -> expenses:rent\n",
+	}
+	for name, text := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, step := range []struct {
+		args []string
+		want string
+	}{
+		{[]string{"init", books, "--clients", "shop"}, "ledger "},
+		{[]string{"import", books, "bank.csv", "--rules", "bank.rules", "--create"}, "2 added"},
+		{[]string{
+			"shell", books, "-c", "SELECT book_balance FROM accounts WHERE name = 'assets:bank'",
+		}, "4099.75"},
+		{[]string{"verify", books}, "ok"},
+	} {
+		c := exec.CommandContext(t.Context(), juno, step.args...)
+		c.Dir = dir
+		out, err := c.CombinedOutput()
+		if err != nil || !strings.Contains(string(out), step.want) {
+			t.Fatalf("juno %v: %v, want %q in:\n%s", step.args, err, step.want, out)
+		}
+	}
+}
+
+// checkManual checks that a prefix has every page that the man page cites, and every page that
+// the manual's index links to. The man page holds the help of all subcommands.
+func checkManual(t *testing.T, prefix string) {
+	t.Helper()
+	docs := filepath.Join(prefix, "share", "doc", "juno", "docs")
+	index, err := os.ReadFile(filepath.Join(docs, "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	man := run(t, nil, filepath.Join(prefix, "bin", "juno"), "manual")
+	for pattern, text := range map[string]string{
+		`docs/([\w.]+\.md)`: man, `\]\(([\w./]+\.md)`: string(index),
+	} {
+		cited := regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1)
+		if len(cited) == 0 {
+			t.Errorf("nothing matches %s", pattern)
+		}
+		for _, page := range cited {
+			if st, err := os.Stat(filepath.Join(docs, page[1])); err != nil || st.Size() == 0 {
+				t.Errorf("%s is cited, but missing or empty: %v", page[1], err)
+			}
+		}
+	}
+}
+
+// TestInstall clones the last commit from a git URL, runs make install there, deletes the clone,
+// and uses the installed binary and manual.
 func TestInstall(t *testing.T) {
-	root, stage := checkout(t), t.TempDir()
-	run(t, nil, "make", "-C", root, "install", "DESTDIR="+stage, "PREFIX=/opt/my ledger")
+	clone, stage := filepath.Join(t.TempDir(), "juno"), t.TempDir()
+	run(t, nil, "git", "clone", "--quiet", "--depth", "1", "file://"+checkout(t), clone)
+	run(t, nil, "make", "-C", clone, "install", "DESTDIR="+stage, "PREFIX=/opt/my ledger")
+	if err := os.RemoveAll(clone); err != nil {
+		t.Fatal(err)
+	}
 	prefix := filepath.Join(stage, "opt", "my ledger")
 	for _, name := range []string{
 		"bin/juno", "share/man/man1/juno.1", "share/bash-completion/completions/juno",
@@ -36,6 +102,8 @@ func TestInstall(t *testing.T) {
 			t.Fatalf("%s is missing or empty: %v", name, err)
 		}
 	}
+	checkManual(t, prefix)
+	useInstalled(t, filepath.Join(prefix, "bin", "juno"))
 	typist.Session(t, readme, filepath.Join(prefix, "bin"))
 }
 

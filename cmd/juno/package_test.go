@@ -50,7 +50,7 @@ func run(t *testing.T, env []string, name string, words ...string) string {
 	return string(out)
 }
 
-// TestPackage unpacks the deb: the program runs, and systemd takes the units.
+// TestPackage unpacks the deb: it has the manual, the program runs, and systemd takes the units.
 func TestPackage(t *testing.T) {
 	deb, root := built(t, "*.deb"), t.TempDir()
 	run(t, nil, "dpkg-deb", "--extract", deb, root)
@@ -63,9 +63,8 @@ func TestPackage(t *testing.T) {
 		}
 	}
 	juno := filepath.Join(root, "usr/bin/juno")
-	ledger := filepath.Join(root, "var/lib/juno/books")
-	run(t, nil, juno, "init", ledger)
-	run(t, nil, juno, "verify", ledger)
+	checkManual(t, filepath.Join(root, "usr"))
+	useInstalled(t, juno)
 	needs := strings.TrimSpace(run(t, nil, "dpkg-deb", "--field", deb, "Depends"))
 	if needs != "" {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)
@@ -88,6 +87,27 @@ func TestPackage(t *testing.T) {
 		}
 		if says := run(t, nil, "systemd-analyze", "verify", "--man=no", instance); says != "" {
 			t.Errorf("%s: %s", unit, says)
+		}
+	}
+}
+
+// TestPackageRPM checks that the rpm lists every page of the manual. Its header is not compressed.
+func TestPackageRPM(t *testing.T) {
+	rpm, err := os.ReadFile(built(t, "*.rpm"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages, err := filepath.Glob(filepath.Join(checkout(t), "docs", "*.md"))
+	if err != nil || len(pages) == 0 {
+		t.Fatalf("no pages in docs: %v", err)
+	}
+	names := []string{"/usr/share/doc/juno/docs/"}
+	for _, page := range pages {
+		names = append(names, filepath.Base(page))
+	}
+	for _, want := range names {
+		if !strings.Contains(string(rpm), "\x00"+want+"\x00") {
+			t.Errorf("the rpm does not list %s", want)
 		}
 	}
 }
