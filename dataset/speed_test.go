@@ -22,11 +22,11 @@ var (
 	transfers = flag.Int("transfers", 10_000_000, "how many the ledger has that is measured")
 )
 
-const speedHead = `# Benchmarks of datasets
+const speedHead = `# Dataset benchmarks
 
-Written by "make bench-datasets"; do not edit. A ledger of one node with %d transfers between a
-thousand accounts, on one machine with everything else. %d cores, %s/%s, %s, %s. Load of the machine
-before: %s.
+Written by "make bench-datasets"; do not edit. A single-node ledger with %d transfers between a
+thousand accounts, on the same machine as the readers. %d cores, %s/%s, %s,
+	%s. Load average at the start: %s.
 
 | what | result |
 |---|---:|
@@ -65,7 +65,7 @@ func TestSpeed(t *testing.T) {
 	o := b.options(to)
 	o.EntriesPerFile = 0
 	took := timed(t, func() error { _, err := Update(t.Context(), o); return err })
-	fmt.Fprintf(&page, "| juno dataset | %s, %.0f transfers a second |\n", round(took),
+	fmt.Fprintf(&page, "| juno dataset | %s, %.0f transfers/s |\n", round(took),
 		float64(*transfers)/took.Seconds())
 	sizes := map[string]int64{}
 	m, err := Read(t.Context(), to)
@@ -77,7 +77,7 @@ func TestSpeed(t *testing.T) {
 		sizes[""] += f.Bytes
 	}
 	for _, table := range []string{"", "transfers", "log"} {
-		fmt.Fprintf(&page, "| size of %s | %d MB, %.1f bytes a transfer |\n",
+		fmt.Fprintf(&page, "| size of %s | %d MB, %.1f bytes per transfer |\n",
 			map[string]string{"": "all tables"}[table]+strings.TrimSpace(" "+table),
 			sizes[table]>>20, float64(sizes[table])/float64(*transfers))
 	}
@@ -89,7 +89,7 @@ func TestSpeed(t *testing.T) {
 		return err
 	})
 	fmt.Fprintf(&page, "| juno verify | %s |\n", round(took))
-	page.WriteString("\n| question | DuckDB, files | Juno, SQL |\n|---|---:|---:|\n")
+	page.WriteString("\n| query | DuckDB, files | Juno, SQL |\n|---|---:|---:|\n")
 	for _, q := range speedQuestions {
 		there := fmt.Sprintf(q.text, "amount_decimal", "'data/transfers/*.parquet'")
 		here := fmt.Sprintf(q.text, "amount", "transfers")

@@ -11,14 +11,14 @@ import (
 )
 
 const ledgersHead = `
-## Verbs and programs in a ledger
+## Built-in commands and programs in a ledger
 
-One node, from the client's signature to the disk: the same transfers as verbs, "transfer(…)", and
-as programs, "(transfer! …)", in turn. Many are signed each by itself, a batch together. Where one
-signature serves thousands of commands, execution decides, and a program has more of it: it is read
-and typed, and what it did is recorded for the tables operations, events and diffs.
+One node, from the client's signature to the disk. The same transfers run alternately as built-in
+commands, "transfer(…)", and as programs, "(transfer! …)". "many" signs each command, and "batch"
+signs thousands at once. In a batch, execution time dominates, and a program needs more: it is
+parsed and type-checked, and its effects are recorded for the tables operations, events and diffs.
 
-| | verbs | programs | share | goal |
+| | built-in | programs | share | goal |
 |---|---|---|---|---|
 `
 

@@ -54,7 +54,7 @@ func contestants(ctx context.Context) (all []contestant, end func() error, err e
 			text(h.run, fmt.Sprintf(`(transfer! "alice" "bob" "USD" %d)`, amount)), h.balance,
 		},
 		{
-			"Hopper, a call of a contract that gets money",
+			"Hopper, a call of a contract with an asset",
 			text(h.run, fmt.Sprintf(`(desk.receive! "bob" (withdraw! "alice" "USD" %d))`, amount)),
 			h.balance,
 		},
@@ -84,11 +84,11 @@ func main() {
 	}
 }
 
-const languagesHead = `## Beside other languages
+const languagesHead = `## Comparison with other languages
 
-The same transfer, from what a client would send to the new balances in memory. Medians of nine
-runs that took turns, and their spread. Hopper also types the command, checks who may debit, and
-counts what it costs.
+The same transfer, from the client's input to the new balances in memory. Medians of nine
+interleaved runs, and their range. Hopper also type-checks the command, authorizes the debit and
+meters gas.
 
 | | time | spread |
 |---|---|---|

@@ -7,27 +7,28 @@ import (
 
 // clusterChapters are in the order of the page.
 var clusterChapters = []chapter{
-	{"cluster-many", "Commands one by one", "Every command signed by its client, every signature " +
-		"checked by every node, every command on the disks of a quorum before f+1 nodes have " +
-		"acknowledged it. Clients are commands in flight: each sends its next one when its last " +
-		"one is acknowledged, and p50 and p99 are of one command. Only Juno's 8000 are bursts, " +
-		"the prototype's `many test:8000`, one after the other."},
+	{"cluster-many", "Individually signed commands", "Each command is signed by its client, " +
+		"verified by every node, and synced to disk by a quorum before f+1 nodes acknowledge " +
+		"it. Clients is the number of commands in flight: each client sends its next command " +
+		"when the last is acknowledged. p50 and p99 are per command. Juno's rows with 8000 are " +
+		"consecutive bursts, as in `many test:8000`."},
 	{"cluster-batch", "Commands in batches", "Juno: `batch test:8000`, one signature over many " +
 		"commands. " +
-		"etcd: many puts in one transaction. CometBFT's kvstore has no such thing."},
-	{"cluster-idle", "One command alone", "One client, which sends its next command when the " +
+		"etcd: many puts in one transaction. CometBFT's kvstore has no batches."},
+	{"cluster-idle", "Single-command latency", "One client, which sends its next command when " +
+		"the " +
 		"last one is acknowledged."},
-	{"alone-tls", "One command alone, over TLS", "The same, with nodes and client that talk over " +
+	{"alone-tls", "Single-command latency, over TLS", "The same, with nodes and client " +
+		"connected over " +
 		"TLS instead of ZeroMQ."},
-	{"rest", "Nothing to do", "Processor time that the nodes of a cluster take while nobody asks " +
-		"them for anything."},
-	{"cluster-failover", "Leader killed", "From SIGKILL to the first new commit; every run is a " +
-		"kill. The load goes on meanwhile."},
+	{"rest", "Idle cluster", "CPU time of all nodes of a cluster without client requests."},
+	{"cluster-failover", "Leader failover", "From SIGKILL to the first new commit; each run is " +
+		"one kill. The load continues throughout."},
 	{"cluster-memory", "Memory", "Resident memory of the largest node after the runs."},
-	{"cluster-soak", "Memory under load for long", "Resident memory of the largest node; every " +
-		"run is the most in a tenth of the time, in order in BENCHMARKS.cluster.json."},
+	{"cluster-soak", "Memory under sustained load", "Resident memory of the largest node; each " +
+		"run is the peak in one tenth of the time, listed in order in BENCHMARKS.cluster.json."},
 	{"cluster-crypto", "Signing once and verifying at every node", "No network, no disk: the " +
-		"ceiling over commands that are signed one by one, on the cores that all nodes share."},
+		"upper bound for individually signed commands, on the cores that all nodes share."},
 }
 
 // fairness says what is compared and what is not.
@@ -37,34 +38,34 @@ All clusters run on loopback on one machine, so all nodes and all clients share 
 disk, and there is no network latency. Every system syncs its log to the same disk as it does by
 default.
 
-- Juno and CometBFT go on when one of four nodes lies; etcd goes on when one of three is silent,
-  and believes what it is told. etcd needs no signatures for that.
-- Commands of Juno are signed by clients, and every node checks every signature. Transactions of
+- Juno and CometBFT tolerate one Byzantine node of four. etcd tolerates one crashed node of three,
+  and trusts its peers, so it needs no signatures.
+- Juno's commands are signed by clients, and every node checks every signature. Transactions of
   CometBFT's kvstore and of etcd are not signed. CometBFT signs votes and proposals.
-- Juno executes a transfer: two balances, the books, a record, a signed answer. The others store
+- Juno executes a transfer: two balances, the totals, a record, a signed result. The others store
   the record of a transfer and read no balance.
 - Juno's clients are in one process and use juno's Go package client over ZeroMQ, encrypted. They
-  believe an answer when f+1 nodes have signed the same.
-- Juno's nodes are processes of their own. The peers' nodes are in one process with their clients,
-  which saves them switches between processes, and CometBFT is called without RPC.
-- Juno's nodes get a share of the processors each, at least one (GOMAXPROCS), as an operator would
+  accept a result when f+1 nodes have signed it.
+- Juno's nodes are separate processes. The peers' nodes are in one process with their clients,
+  which saves them context switches, and CometBFT is called without RPC.
+- Juno's nodes get a share of the cores each, at least one (GOMAXPROCS), as an operator would
   set it where nodes share a machine.
-- Clusters of 8 and more nodes of Juno get many and batch only, twice each and without a warm-up, so
+- Juno clusters of 8 or more nodes run many and batch only, twice each and without a warm-up, so
   that the whole run takes less than twenty minutes on two cores.
 - The prototype's table is what its authors published, on their machine: 4 cores, nothing on disk,
-  and a majority of the nodes as quorum. It is no measurement of this run.
+  and a majority of the nodes as quorum. It was not measured in this run.
 
 `
 
 // ClusterMarkdown renders the page about clusters; plot is the name of its picture.
 func (p Page) ClusterMarkdown(plot string) string {
 	var b strings.Builder
-	b.WriteString("# Benchmarks of a cluster\n\nWritten by `make bench-cluster`; do not edit. " +
-		"One node alone: BENCHMARKS.md.\n\n## Machine and commands\n\n")
+	b.WriteString("# Cluster benchmarks\n\nWritten by `make bench-cluster`; do not edit. " +
+		"Single node: BENCHMARKS.md.\n\n## Machine and commands\n\n")
 	p.provenance(&b)
-	fmt.Fprintf(&b, "\nA number is the median of its runs (%d unless a row says otherwise); the "+
-		"spread is the distance between the best and the worst run as a share of the median. "+
-		"In brackets are the slowest and the fastest run. p50 and p99 are latencies of one "+
+	fmt.Fprintf(&b, "\nEach figure is the median of its runs (%d unless a row says otherwise); "+
+		"the spread is the range of the runs divided by the median. "+
+		"Parentheses give the slowest and the fastest run. p50 and p99 are latencies of one "+
 		"acknowledged operation.\n\n", p.Samples)
 	p.failures(&b)
 	b.WriteString(fairness)

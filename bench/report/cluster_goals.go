@@ -31,11 +31,11 @@ var clusterGoals = []goal{
 		why: worstSize("juno/cluster-batch"),
 	},
 	{
-		text: "one command alone, 4 nodes, p50", value: p50("juno/cluster-idle", 1),
+		text: "single-command latency, 4 nodes, p50", value: p50("juno/cluster-idle", 1),
 		limit: 5000, most: true, unit: "µs", why: idleSteps,
 	},
 	{
-		text: "one command alone, 4 nodes, p99", value: p99("juno/cluster-idle"),
+		text: "single-command latency, 4 nodes, p99", value: p99("juno/cluster-idle"),
 		limit: 12_000, most: true, unit: "µs", why: idleSteps,
 	},
 	{
@@ -47,7 +47,7 @@ var clusterGoals = []goal{
 		limit: 10_000, most: true, unit: "µs", why: idleSteps,
 	},
 	{
-		text: "20 nodes with nothing to do", value: median("juno/rest"),
+		text: "20 idle nodes", value: median("juno/rest"),
 		limit: 0.25, most: true, unit: "cores",
 		why: always("heartbeats of all connections, and the timers of 20 processes"),
 	},
@@ -67,8 +67,8 @@ var clusterGoals = []goal{
 		limit: 300_000_000, most: true, unit: "bytes", why: always("after all loads of this page"),
 	},
 	{
-		text: "memory of a node under load for long, 4 nodes: the most in the second half, as a " +
-			"multiple of the most in the first", value: growth("juno/cluster-soak"),
+		text: "memory of a node under sustained load, 4 nodes: peak of the second half, as a " +
+			"multiple of the peak of the first", value: growth("juno/cluster-soak"),
 		limit: 1.05, most: true, unit: "×", why: tenths("juno/cluster-soak"),
 	},
 }
@@ -143,14 +143,14 @@ func signatureShare(load string) func(results) string {
 		if !ok {
 			return ""
 		}
-		return fmt.Sprintf("signatures are %.0f %% of the processor time of the nodes", 100*value)
+		return fmt.Sprintf("signatures are %.0f %% of the nodes' CPU time", 100*value)
 	}
 }
 
 // idleSteps says what a command alone waits for.
 func idleSteps(all results) string {
-	return "a message to the leader, a sync there and at a quorum, two rounds of votes, an " +
-		"answer of f+1; all nodes share the cores and one disk"
+	return "a message to the leader, a sync there and at a quorum, two rounds of votes, results " +
+		"from f+1 nodes; all nodes share the cores and one disk"
 }
 
 // worstSize names the cluster size at which the prototype comes closest.

@@ -23,18 +23,18 @@ type goal struct {
 
 var goals = []goal{
 	{
-		text:  "many, each signed by itself, as a share of signing and verifying alone",
+		text:  "many, individually signed, as a share of signing and verifying alone",
 		value: ratio(best("juno/many"), best("juno/crypto")),
 		limit: 0.5, unit: "share",
 	},
-	{text: "many, each signed by itself", value: best("juno/many"), limit: 48_000, unit: "/s"},
+	{text: "many, individually signed", value: best("juno/many"), limit: 48_000, unit: "/s"},
 	{text: "transfers in signed batches", value: best("juno/batch"), limit: 250_000, unit: "/s"},
 	{
-		text: "one client alone, p50", value: p50("juno/transfer", 1),
+		text: "single client, p50", value: p50("juno/transfer", 1),
 		limit: 300, most: true, unit: "µs",
 	},
 	{
-		text:  "one client alone, p50 in fsyncs",
+		text:  "single client, p50 in fsyncs",
 		value: ratio(p50("juno/transfer", 1), p50("disk/fsync", 1)),
 		limit: 3, most: true, unit: "×",
 	},

@@ -31,45 +31,44 @@ type chapter struct{ measure, title, text string }
 
 // chapters are in the order of the page; measures without a chapter come last.
 var chapters = []chapter{
-	{"transfer", "Durable transfers, one command each", "Each transfer is a transaction of its " +
-		"own, on disk before it is acknowledged. Juno's are signed by the client as well."},
+	{"transfer", "Durable transfers: throughput, p50 and p99 latency", "Each transfer is a " +
+		"separate " +
+		"transaction, on disk before it is acknowledged. Juno's are signed by the client as well."},
 	{
 		"many",
-		"Durable transfers, given at once, one signature each",
+		"Durable transfers, pipelined, one signature each",
 		"As the shell's `many` does: " +
 			"one client signs and submits thousands without waiting for each, and waits for all.",
 	},
 	{"batch", "Durable transfers in batches", "Many transfers in one transaction, or under one " +
-		"signature. Each of Juno's is still an entry of its own, with a proof of its own."},
-	{"batch-large", "Durable transfers in the largest batches", "As many as one signature can be " +
-		"about."},
+		"signature. Each of Juno's is still a separate entry, with its own proof."},
+	{"batch-large", "Durable transfers in the largest batches", "The most commands that one " +
+		"signature can cover."},
 	{"many" + oneCore, "One signature each, on one core", "The client is on the same core."},
 	{"batch" + oneCore, "Batches, on one core", "The same."},
 	{"bytes", "Bytes on disk", "Growth of the directory for each transfer, after closing: " +
 		"blocks that the file system has allocated."},
-	{"fsync", "The disk alone", "Append 8 KiB to a file and make it durable: the floor under " +
-		"every latency above."},
-	{"crypto", "Signing and verifying alone", "No disk: the ceiling over individually signed " +
+	{"fsync", "Disk sync latency", "Append 8 KiB to a file and make it durable: the lower bound " +
+		"for every write latency above."},
+	{"crypto", "Signing and verifying alone", "No disk: the upper bound for individually signed " +
 		"commands."},
-	{"crypto-verify", "Batch verification alone", "No disk: the ceiling over verify with " +
+	{"crypto-verify", "Batch verification alone", "No disk: the upper bound for verify with " +
 		"signatures."},
-	{"asof", "A balance in the past, from the store", "A random account at a random earlier " +
-		"moment."},
-	{"asof-sql", "A balance in the past, through SQL", "The same with AS OF."},
+	{"asof", "Historical balance, from the store", "A random account at a random point in time."},
+	{"asof-sql", "Historical balance, through SQL", "The same with AS OF."},
 	{"log-tail-sql", "The last ten rows of the log, through SQL", "On a ledger of 1M entries."},
 	{"scan-sql", "Scan through SQL", "Over 1M transfers."},
 	{"group-sql", "GROUP BY through SQL", "Over 1M transfers."},
 	{"verify-hash", "Verify, hashes only", "The chain is recomputed from the first entry."},
-	{"verify-signatures", "Verify with signatures", "And every signature checked, on all cores."},
+	{"verify-signatures", "Verify with signatures", "Also checks every signature, on all cores."},
 	{
 		"verify-all",
 		"Verify everything",
-		"And all commands executed again, and states and balances " +
-			"compared.",
+		"Also replays all commands, and compares states and balances.",
 	},
-	{"restart", "Restart", "From opening the directory to the first answer."},
-	{"restart-killed", "Restart after a kill", "The whole log is verified, and what was executed " +
-		"after the last sync point is executed again."},
+	{"restart", "Restart", "From opening the directory to the first query result."},
+	{"restart-killed", "Restart after a kill", "The whole log is verified, and the entries " +
+		"after the last sync point are replayed."},
 	{"memory", "Memory", "Resident memory of the process."},
 }
 
@@ -92,8 +91,8 @@ func (p Page) Markdown() string {
 		"over HTTP: BENCHMARKS.gateway.md.\n\n" +
 		"## Machine and commands\n\n")
 	p.provenance(&b)
-	fmt.Fprintf(&b, "\nA number is the median of its runs (peers: %d); the spread is the distance "+
-		"between the best and the worst run as a share of the median. p50 and p99 are latencies "+
+	fmt.Fprintf(&b, "\nEach figure is the median of its runs (peers: %d); the spread is the "+
+		"range of the runs divided by the median. p50 and p99 are latencies "+
 		"of one acknowledged operation, over all runs.\n", p.Samples)
 	if p.Juno != "" {
 		b.WriteString("\n## Goals\n\n| what | goal | measured | reached |\n|---|---|---|---|\n")

@@ -39,7 +39,7 @@ var profileClasses = []profileClass{
 	}},
 	{"execution and its projection, without Badger", []string{"juno/db."}},
 	{"consensus, and the checks of entries", []string{"juno/cluster/consensus."}},
-	{"answers to clients", []string{"juno/cluster/rpc."}},
+	{"responses to clients", []string{"juno/cluster/rpc."}},
 	{"the log", []string{"juno/wal."}},
 	{"Go's scheduler", []string{"runtime.schedule", "runtime.mcall", "runtime.mstart"}},
 }
@@ -151,7 +151,7 @@ func largestClasses(load string, n int) func(results) string {
 		for _, r := range found[:min(n, len(found))] {
 			texts = append(texts, fmt.Sprintf("%s %.0f %%", r.Note, 100*r.Median()))
 		}
-		return "processor time of the nodes: " + strings.Join(texts, ", ")
+		return "CPU time of the nodes: " + strings.Join(texts, ", ")
 	}
 }
 
@@ -160,10 +160,10 @@ func (p Page) profileChapter(b *strings.Builder) {
 	if _, ok := share(profileLoads[0], classRest)(p.Results); !ok {
 		return
 	}
-	b.WriteString("\n## Where the processor time of the nodes goes\n\nCPU profiles of all 4 " +
-		"nodes, summed, each from its start to its clean end. A sample counts for the first row " +
-		"that any function of its stack belongs to. Processor time that the clients use is not " +
-		"in it.\n\n| work | under `many` | under `batch` |\n|---|---:|---:|\n")
+	b.WriteString("\n## CPU profile of the nodes\n\nCPU profiles of all 4 " +
+		"nodes, summed, each from start to clean shutdown. A sample counts for the first row " +
+		"that matches a function in its stack. The clients' CPU time is excluded.\n\n| work " +
+		"| under `many` | under `batch` |\n|---|---:|---:|\n")
 	for _, c := range append(slices.Clone(profileClasses), profileClass{name: classRest}) {
 		fmt.Fprintf(b, "| %s |", c.name)
 		for _, load := range profileLoads {

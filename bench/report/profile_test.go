@@ -64,7 +64,7 @@ func TestReadProfiles(t *testing.T) {
 	if got, ok := share("batch", classRest)(all); ok {
 		t.Errorf("got %v of a load without profiles", got)
 	}
-	want := "processor time of the nodes: signatures 50 %, other system calls 20 %"
+	want := "CPU time of the nodes: signatures 50 %, other system calls 20 %"
 	if got := largestClasses("many", 2)(all); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -20,8 +20,8 @@ func (p Page) usesChapter(b *strings.Builder) {
 		return
 	}
 	columns := slices.Sorted(maps.Keys(names))
-	b.WriteString("\n## What one command takes of the nodes\n\nOf all nodes together; processor " +
-		"time (cpu) in µs. Switches are those of threads that wait. System calls are counted " +
+	b.WriteString("\n## Resource usage per command\n\nSummed over all nodes; CPU time (cpu) is " +
+		"in µs. Switches are voluntary context switches. System calls are counted " +
 		"where the kernel allows it.\n\n| measure | nodes | clients | " +
 		strings.Join(columns, " | ") +
 		" |\n|---|---:|---:|" + strings.Repeat("---:|", len(columns)) + "\n")

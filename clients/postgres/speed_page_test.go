@@ -14,18 +14,18 @@ import (
 	"time"
 )
 
-const speedHead = `# Benchmarks beside PostgreSQL
+const speedHead = `# Benchmarks against PostgreSQL
 
-Written by "make bench-postgres"; do not edit. One node of Juno, one server of PostgreSQL, on one
-machine and in turns, with the same tables and %d transfers, and the client beside them.
+Written by "make bench-postgres"; do not edit. One Juno node and one PostgreSQL server run
+alternately on one machine, with the same tables and %d transfers. The client runs there too.
 
-%s, %d cores, %s/%s, %s, %s, %s. Load of the machine before: %s.
+%s, %d cores, %s/%s, %s, %s, %s. Load average at the start: %s.
 
-A number is the median of %d runs; the spread is the distance between the best and the worst run as
-a share of the median. Time is that of the processors, which the server took for one query or row,
-in µs: it says more than the clock where a machine has other work.
+Each figure is the median of %d runs; the spread is the range of the runs divided by the median.
+CPU is the server's CPU time per query or row, in µs, which other load on the machine affects less
+than elapsed time.
 
-| what | unit | PostgreSQL | spread | time | Juno | spread | time | ratio | goal | reached |
+| what | unit | PostgreSQL | spread | CPU | Juno | spread | CPU | ratio | goal | reached |
 |---|---|---:|---:|---:|---:|---:|---:|---:|---|---|
 `
 

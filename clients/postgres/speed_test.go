@@ -68,7 +68,7 @@ var measures = []measure{
 		run: func(s *speedServer) (float64, int, error) { return s.point(s.table) },
 	},
 	{
-		name: "the same AS OF an old entry, beside the present in PostgreSQL, p50", unit: "µs",
+		name: "the same AS OF an old entry, against a current read in PostgreSQL, p50", unit: "µs",
 		most: 2,
 		run:  func(s *speedServer) (float64, int, error) { return s.point(s.past) },
 	},

@@ -169,8 +169,10 @@ func (b *bench) clusterOf(nodes int) error {
 func (b *bench) burst(c *processes, name string, mode juno.Mode) *gauge {
 	r := result{
 		Name: "juno/" + name, Unit: "commands/s", Clients: clusterBurst, Nodes: c.size,
-		Note: fmt.Sprintf("bursts of %d, given at once by one client, as the shell's many and "+
-			"batch test:%d; p50 and p99 are from the burst's begin to the acknowledgement of a "+
+		Note: fmt.Sprintf("bursts of %d, submitted at once by one client, as by the shell's "+
+			"many and "+
+			"batch test:%d; p50 and p99 are from the start of the burst to the acknowledgement "+
+			"of a "+
 			"command", clusterBurst, clusterBurst),
 	}
 	texts := slices.Repeat([]string{clusterTransfer}, clusterBurst)
@@ -223,7 +225,7 @@ func (b *bench) inFlight(c *processes, name string, clients int) *gauge {
 	r := result{
 		Name: "juno/" + name, Unit: "commands/s", Clients: clients, Nodes: c.size,
 		Note: fmt.Sprintf("closed loops: each sends its next command when its last one is "+
-			"acknowledged by f+1 nodes; keys of clients, each with its own connections: %d",
+			"acknowledged by f+1 nodes; client keys, each with its own connections: %d",
 			min(clients, len(c.clients))),
 	}
 	g := b.elsewhere(r, clients, b.oneByOne(c))

@@ -37,8 +37,8 @@ func (b *bench) followers() error {
 	feed := func(count int) *gauge {
 		g := &gauge{noCPU: true, result: result{
 			Name: "juno/feed", Unit: "commands/s", Clients: count,
-			Note: "bursts of 8000 in batches on one node; clients are followers of its log over " +
-				"HTTP, and the last burst is over when all have it",
+			Note: "bursts of 8000 in batches on one node; clients are change feed consumers " +
+				"over HTTP, and the last burst ends when all have received it",
 		}}
 		g.sample = func(g *gauge) (float64, error) {
 			f, err := d.follow(count)

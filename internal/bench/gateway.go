@@ -133,7 +133,7 @@ func (b *bench) callers(path string) error {
 	}
 	idle := &gauge{noCPU: true, result: result{
 		Name: "juno/gateway-idle", Unit: "cores",
-		Note: "processor time of a gateway that nobody asks",
+		Note: "CPU time of an idle gateway",
 	}}
 	idle.sample = func(*gauge) (float64, error) { return b.idleCores(d.process.Process.Pid) }
 	err = b.rounds(
@@ -152,7 +152,7 @@ func (b *bench) streamed(d *door) error {
 	const text = "SELECT log_index, source, target, amount, currency FROM transfers"
 	grown := &gauge{noCPU: true, result: result{
 		Name: "juno/http-rows-memory", Unit: "bytes", Clients: 1,
-		Note: "growth of the gateway's resident memory during such an answer",
+		Note: "growth of the gateway's resident memory during that response",
 	}}
 	r := result{Name: "juno/http-rows", Unit: "rows/s", Clients: 1, Note: text + ", as NDJSON"}
 	pid := strconv.Itoa(d.process.Process.Pid)

@@ -42,9 +42,9 @@ func (b *bench) failover() error {
 	if len(took) > 0 {
 		r := result{
 			Name: "juno/cluster-failover", Unit: "s", Clients: 1 + killLoad, Nodes: c.size,
-			Note: fmt.Sprintf("SIGKILL to the acknowledgement of a command that was given right "+
-				"after it, with %d closed loops going on; each sample is a kill, and the killed "+
-				"node has caught up before the next; the books hold all of the %d payments that "+
+			Note: fmt.Sprintf("SIGKILL to the acknowledgement of a command submitted right "+
+				"after it, with %d closed loops running; each sample is a kill, and the killed "+
+				"node has caught up before the next; the ledger has all %d payments that "+
 				"were acknowledged, once each", killLoad, k.acknowledged.Load()),
 		}
 		if err != nil {

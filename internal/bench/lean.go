@@ -64,7 +64,7 @@ const settleTime = 3 * time.Second
 func (b *bench) rest() error {
 	return b.lean("rest", clusterNodesMax, func(c *processes) *gauge {
 		g := &gauge{noCPU: true, cluster: c, result: result{
-			Name: "juno/rest", Unit: "cores", Nodes: c.size, Note: "uses are those of a second",
+			Name: "juno/rest", Unit: "cores", Nodes: c.size, Note: "resource usage is per second",
 		}}
 		g.sample = func(g *gauge) (float64, error) {
 			if err := b.pause(settleTime); err != nil {

@@ -163,6 +163,6 @@ func (b *bench) largeLedger() (string, error) {
 		return "", err
 	}
 	b.say("ledger of %d entries made in %s", b.plan.entries, time.Since(begun).Round(time.Second))
-	b.sized("juno/bytes", after-before, transfers, "each signed by itself, with snapshots")
+	b.sized("juno/bytes", after-before, transfers, "individually signed, with snapshots")
 	return b.large, nil
 }

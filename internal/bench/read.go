@@ -134,7 +134,7 @@ func (b *bench) verify() error {
 			files.Options{HashOnly: true}),
 		verify("juno/verify-signatures", "chain, proofs and every signature, all individual: "+
 			"juno verify --replay=false", files.Options{SkipReplay: true}),
-		verify("juno/verify-all", "the same, and everything executed again: juno verify",
+		verify("juno/verify-all", "the same, with a full replay: juno verify",
 			files.Options{}),
 	)
 }

@@ -28,10 +28,10 @@ func (b *bench) many() error {
 		gauges := []*gauge{disk.gauge, b.signing()}
 		for _, clients := range []int{1, 16, 64} {
 			gauges = append(gauges, b.writes(l, "transfer", clients, 1, juno.Single,
-				"signed by its client, one sync for all that wait"))
+				"signed by its client, with group commit"))
 		}
 		gauges = append(gauges, b.writes(l, "many", 1, manyTransfers, juno.Single,
-			fmt.Sprintf("each signed by itself, %d given at once", manyTransfers)))
+			fmt.Sprintf("individually signed, %d submitted at once", manyTransfers)))
 		return b.rounds(gauges...)
 	})
 }

@@ -6,29 +6,29 @@ import (
 )
 
 // pricesPage is the head of the page that TestPrices writes.
-const pricesPage = `# What contracts cost
+const pricesPage = `# Contract benchmarks
 
-Written by "make prices"; do not edit. Time is that of the processors, the collector's included.
+Written by "make prices"; do not edit. Times are CPU time, including garbage collection.
 
-%s %s/%s, %s. Load of the machine meanwhile: %s.
+%s %s/%s, %s. Load average during the run: %s.
 
 ## Commands
 
-From the text to its outcome: read, typed and run, against a state in memory; without signatures,
-log and store. Medians of nine runs, and their spread. The prototype takes 120 µs for a transfer of
-its own; the goal is a fifth of that.
+Time to parse, type-check and execute a command against an in-memory state, without signatures, log
+or store. Medians of nine runs, and their range. The prototype takes 120 µs for a Hoplite transfer;
+the goal is a fifth of that.
 
 | command | time | spread | goal |
 |---|---|---|---|
 %s
 ## Gas
 
-How long a unit of gas takes, for each thing that a program can do, when a command does it again and
-again. The best of three runs. It is an error if one takes more than ten times the median.
+CPU time per unit of gas for each operation, repeated within one command; the best of three runs.
+The test fails if an operation takes more than ten times the median.
 
-%d things: median %.0f ns for each gas; the worst takes %.1f times as long.
+%d operations: median %.0f ns per unit of gas; the slowest takes %.1f times as long.
 
-| ns for each gas | | size |
+| ns per gas | operation | size |
 |---|---|---|
 `
 

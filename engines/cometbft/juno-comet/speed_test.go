@@ -112,23 +112,24 @@ func compareSpeed(ctx context.Context, t *testing.T, n int) string {
 	return rows.String()
 }
 
-const speedText = `# Both engines
+const speedText = `# Consensus engine benchmarks
 
 Written by ` + "`make bench-engines`" + ` on %s; do not edit. See [ENGINES](ENGINES.md).
 
-One machine (%s/%s, %d processors, load average %s before it began) runs all voters, each a
-process with its own log and syncs on the same disk, and the clients. State machine, signatures, log
-and the way from client to node are the same; only the engine differs. Whatever else the machine did
-is in the numbers: compare those of one run. A client sends a payment, signed by itself, waits until
-f+1 voters have signed its result, and sends the next. The engines take turns, %d times, or twice
-with %d voters and more, %s for each number of clients. A number is the median, with the lowest and
-the highest; – stands where no payment came through, or the %s for all runs were over.
+One machine (%s/%s, %d cores, load average %s at the start) runs the clients and all voters.
+Each voter is a process with its own log, on the same disk. The state machine, signatures, log and
+client protocol are the same; only the engine differs. Other load on the machine affects the
+figures, so compare only those of one run. Each client sends an individually signed payment, waits
+until f+1 voters have signed its result, and sends the next. The engines alternate, %d times,
+	or twice
+with %d voters and more, %s for each number of clients. Each figure is the median, with the minimum
+and maximum; – means that no payment committed, or that the %s allowed for all runs had elapsed.
 
-| voters | clients | engine | payments/s | half within ms | 99 of 100 within ms |
+| voters | clients | engine | payments/s | p50 ms | p99 ms |
 |---|---|---|---|---|---|
 %s
-The voters share the processors here, so more of them are slower on either engine. Voters on
-machines of their own, with a network between them, were not measured.
+The voters share the cores, so larger clusters are slower on both engines. Voters on separate
+machines, with a network between them, were not measured.
 `
 
 // spread prints the median with the lowest and the highest.
