@@ -30,7 +30,7 @@ func useInstalled(t *testing.T, juno string) {
 	dir := t.TempDir()
 	books := filepath.Join(dir, "books")
 	files := map[string]string{
-		"bank.csv":   "Date,Memo,Amount\n2026-01-13,Sale,5000.00\n2026-01-15,Rent,-900.25\n",
+		"bank.csv":   "Date,Description,Amount\n2026-01-13,Sale,5000.00\n2026-01-15,Rent,-900.25\n",
 		"bank.rules": "account assets:bank\ncurrency EUR\nmatch rent -> expenses:rent\n",
 	}
 	for name, text := range files {
