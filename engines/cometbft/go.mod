@@ -8,7 +8,10 @@ require (
 	juno v0.0.0
 )
 
-require github.com/mtibben/confusables v0.0.0-20210201002637-9d1b0723b659 // indirect
+require (
+	filippo.io/mldsa v1.0.0 // indirect
+	github.com/mtibben/confusables v0.0.0-20210201002637-9d1b0723b659 // indirect
+)
 
 require (
 	github.com/DataDog/zstd v1.5.7 // indirect
