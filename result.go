@@ -96,6 +96,8 @@ const (
 	CodeCeiling   Code = "E-CEILING"   // the balance would rise above its ceiling
 	CodeName      Code = "E-NAME"      // a new name has invisible characters, or looks like another
 	CodeConflict  Code = "E-CONFLICT"  // a precondition of a group does not hold
+	CodeBatch     Code = "E-BATCH"     // earlier commands of the batch have used its budget
+	CodeQuota     Code = "E-QUOTA"     // the sender's storage quota would be exceeded
 )
 
 const (

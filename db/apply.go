@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 
 	"juno"
@@ -29,17 +30,32 @@ type session struct {
 //
 // One goroutine at a time may call Apply. It keeps no payload.
 func (l *Ledger) Apply(entries []juno.Entry) ([]juno.Result, error) {
+	return l.applyWithin(entries, math.MaxInt)
+}
+
+// resultsBytesMax is where ApplySome stops.
+const resultsBytesMax = 16 << 20
+
+// ApplySome is Apply in bounded memory: it stops after the entry with which the results reach
+// 16 MiB, and returns one result for each entry that it executed. A short command can have a result
+// of almost 1 MiB.
+func (l *Ledger) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
+	return l.applyWithin(entries, resultsBytesMax)
+}
+
+func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result, error) {
 	if err := l.Err(); err != nil {
 		return nil, err
 	}
-	results := make([]juno.Result, len(entries))
-	for i := range entries {
+	results := make([]juno.Result, 0, len(entries))
+	for i := 0; i < len(entries) && bytesMax > 0; i++ {
 		r, err := l.apply(&entries[i])
 		if err != nil {
 			return nil, l.fail(err)
 		}
-		results[i] = r
-		if l.batch.entries() >= batchEntriesMin && l.batch.quiet {
+		results = append(results, r)
+		bytesMax -= len(r.Value) + len(r.Message) + len(r.Program)
+		if l.batch.entries() >= batchEntriesMin && l.batch.quiet || l.batch.bytes >= batchBytesMax {
 			if err := l.hand(); err != nil {
 				return nil, err
 			}
@@ -128,6 +144,8 @@ func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 		}
 		all := append(slices.Clip(*l.epochs.Load()), epoch{index + 1, c})
 		l.epochs.Store(&all)
+	case journal.BooksKind:
+		return l.noticeQuota(w.Key, w.After)
 	}
 	return nil
 }
@@ -162,24 +180,28 @@ func (l *Ledger) Replay(
 		return fmt.Errorf("%w: replay to %d, applied is %d and the log ends at %d", ErrRange, to,
 			from, l.options.Log.LastIndex())
 	}
-	chunk := make([]juno.Entry, 0, replayEntries)
+	chunk, size := make([]juno.Entry, 0, replayEntries), 0
 	for e, err := range l.options.Log.Chain(from+1, to+1) {
 		if err != nil {
 			return fmt.Errorf("db: replay: %w", err)
 		}
-		if chunk = append(chunk, e.Entry); len(chunk) < replayEntries && e.Index < to {
+		chunk, size = append(chunk, e.Entry), size+len(e.Payload)
+		if len(chunk) < replayEntries && size < replayBytes && e.Index < to {
 			continue
 		}
-		if _, err := l.Apply(chunk); err != nil {
-			return err
+		for rest := chunk; len(rest) > 0; {
+			results, err := l.ApplySome(rest)
+			if err != nil {
+				return err
+			}
+			if rest = rest[len(results):]; progress != nil {
+				progress(l.Applied()-from, to-from)
+			}
+			if err := ctx.Err(); err != nil {
+				return err
+			}
 		}
-		chunk = chunk[:0]
-		if progress != nil {
-			progress(e.Index-from, to-from)
-		}
-		if err := ctx.Err(); err != nil {
-			return err
-		}
+		chunk, size = chunk[:0], 0
 	}
 	if l.Applied() != to {
 		return fmt.Errorf("db: replay to %d: the log gave entries up to %d", to, l.Applied())
@@ -187,8 +209,8 @@ func (l *Ledger) Replay(
 	return nil
 }
 
-// replayEntries is how many entries Replay applies at a time.
-const replayEntries = 1024
+// replayEntries and replayBytes bound what Replay reads ahead.
+const replayEntries, replayBytes = 1024, 4 << 20
 
 // liveView is the state right after the newest executed entry, as the machine reads it.
 type liveView Ledger

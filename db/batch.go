@@ -9,6 +9,8 @@ const (
 	// batchEntriesMin is from how many entries on a batch is handed to the projector while more
 	// are being applied: enough that the store's price per batch disappears.
 	batchEntriesMin = 2048
+	// batchBytesMax is from how many bytes on it is handed over even inside a client's batch.
+	batchBytesMax = 2 << 20
 	// batchArenaMin and batchArenaMax bound the memory that a batch takes at once: what one entry
 	// needs, and what a transfer for each of that many does.
 	batchArenaMin = 1 << 10
@@ -20,6 +22,8 @@ type batch struct {
 	first, last juno.Index
 	time        juno.Millis // of the last entry
 	quiet       bool        // the last entry is not inside a client's batch
+	bytes       int         // of the writes and results
+	gas         uint64      // of the results
 
 	writes  []state.Write // of elements that are no session elements, in order
 	indexes []juno.Index  // of the entry of each write
@@ -58,6 +62,7 @@ func (b *batch) keep(p []byte) []byte {
 			max(batchArenaMin, min(2*cap(b.arena), batchArenaMax), len(p)))
 	}
 	start := len(b.arena)
+	b.bytes += len(p)
 	b.arena = append(b.arena, p...)
 	return b.arena[start:len(b.arena):len(b.arena)]
 }
@@ -83,8 +88,9 @@ func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	b.last, b.time = e.Index, e.Time
 	b.times = append(b.times, e.Time)
 	if *r != accepted {
-		key := appendResultKey(nil, e.Index)
-		b.others = append(b.others, record{key, appendResult(nil, r), version(e.Index)})
+		key, value := appendResultKey(nil, e.Index), appendResult(nil, r)
+		b.others = append(b.others, record{key, value, version(e.Index)})
+		b.bytes, b.gas = b.bytes+len(value), b.gas+r.Gas
 	}
 }
 

@@ -45,6 +45,8 @@ const (
 	// asideMax is how many elements lie aside before those that badger has are dropped: elements
 	// that are too long, and those that found no room among others not projected yet.
 	asideMax = 4096
+	// asideBytesMax is the same in bytes.
+	asideBytesMax = 16 << 20
 )
 
 // cache holds the newest values of elements: those that badger does not have yet, which it never
@@ -64,6 +66,7 @@ type cache struct {
 
 	aside      map[string]asideValue
 	asideLimit int
+	asideAdded int // bytes that were put aside since the last shrink
 	// projected is the index up to which badger has everything.
 	projected juno.Index
 }
@@ -203,7 +206,7 @@ func (c *cache) insert(key, value []byte, index juno.Index) {
 		}
 		// The space stays a dead record.
 	}
-	if len(c.aside) >= c.asideLimit {
+	if c.asideAdded += len(value); len(c.aside) >= c.asideLimit || c.asideAdded > asideBytesMax {
 		c.shrink()
 	}
 	c.aside[string(key)] = asideValue{bytes.Clone(value), index}
@@ -329,5 +332,5 @@ func (c *cache) shrink() {
 			delete(c.aside, key)
 		}
 	}
-	c.asideLimit = max(asideMax, 2*len(c.aside))
+	c.asideLimit, c.asideAdded = max(asideMax, 2*len(c.aside)), 0
 }

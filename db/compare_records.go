@@ -24,18 +24,21 @@ type changes struct {
 	change
 	err error
 
+	later spills     // those after the current record, which come before its own
 	rest  []change   // of the current record, ascending
 	newer juno.Index // version of the record before, which hides the later changes of this one
 }
 
 func (s *store) newChanges(prefix []byte) *changes {
 	c := &changes{s: s, txn: s.badger.NewTransactionAt(math.MaxUint64, false)}
+	c.later.s = s
 	c.it = c.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
 	c.it.Rewind()
 	return c
 }
 
 func (c *changes) close() {
+	c.later.close()
 	c.it.Close()
 	c.txn.Discard()
 }
@@ -47,9 +50,18 @@ func (c *changes) next() bool {
 			c.key = nil
 			return false
 		}
+		if c.it.Item().Key()[0] == spaceSpill { // read through the records that tag them
+			c.it.Seek([]byte{spaceSpill + 1})
+			continue
+		}
 		c.err = c.load(c.it.Item())
 		c.it.Next()
 	}
+	spilled, err := c.later.next()
+	if c.change, c.err = spilled, cmp.Or(c.err, err); spilled.value != nil {
+		return true
+	}
+	c.later.close()
 	c.change, c.rest = c.rest[len(c.rest)-1], c.rest[:len(c.rest)-1]
 	return true
 }
@@ -74,6 +86,9 @@ func (c *changes) load(item *badger.Item) error {
 	}
 	for len(c.rest) > 0 && c.rest[len(c.rest)-1].index >= c.newer {
 		c.rest = c.rest[:len(c.rest)-1]
+	}
+	if tagsSpill(c.key, value) {
+		c.later.seek(c.key, record.index, c.newer-1)
 	}
 	c.newer = record.index
 	return nil

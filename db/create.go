@@ -20,10 +20,12 @@ type Base struct {
 }
 
 // Versions of a store. The first one has no runs: this program reads it, makes it one of the newest
-// when it opens it, and older programs refuse it from then on.
+// when it opens it, and older programs refuse it from then on. It becomes
+// identityVersionSpilled with its first spilled change (spill.go).
 const (
-	identityVersionPlain = 1
-	identityVersion      = 2
+	identityVersionPlain   = 1
+	identityVersion        = 2
+	identityVersionSpilled = 3
 )
 
 // identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -45,9 +47,9 @@ func (s *store) identity() (*identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &identity{version: d.U8()}
-	if id.version > identityVersion {
+	if id.version > identityVersionSpilled {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.version, identityVersionPlain, identityVersion)
+			s.dir, id.version, identityVersionPlain, identityVersionSpilled)
 	}
 	id.cluster, id.base = d.Hash(), d.Pos()
 	if id.version < identityVersionPlain {
@@ -59,15 +61,15 @@ func (s *store) identity() (*identity, error) {
 	return id, nil
 }
 
-// upgrade makes a store of an older version one of the newest. It is durable before anything is
+// upgrade makes a store of an older version one of a newer. It is durable before anything is
 // written in the newer form. A crash before leaves the older version, which is as good. Badger may
 // show the older record again, after it has merged tables: then this is done again, and only an
 // older program would be misled that is used on the store after that.
-func (s *store) upgrade(held *identity) error {
-	if held.version == identityVersion {
+func (s *store) upgrade(held *identity, to byte) error {
+	if held.version >= to {
 		return nil
 	}
-	held.version = identityVersion
+	held.version = to
 	if err := s.write([]record{{keyIdentity, appendIdentity(nil, held), 1}}); err != nil {
 		return err
 	}
@@ -89,6 +91,7 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 	var progress *state.Progress
 	var records []record
 	var before []byte
+	size := 0
 	for e, err := range base.Elements {
 		if err != nil {
 			return nil, Point{}, fmt.Errorf("%w: %w", ErrBase, err)
@@ -102,11 +105,12 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
 		records = append(records, record{slices.Clone(e.Key), slices.Clone(e.Value), at})
-		if len(records) == createRecords {
+		if size += len(e.Value); len(records) == createRecords || size >= gatherBytes {
 			if err := s.write(records); err != nil {
 				return nil, Point{}, err
 			}
-			records = records[:0]
+			clear(records)
+			records, size = records[:0], 0
 		}
 	}
 	if err := checkBase(base, progress, hash); err != nil {

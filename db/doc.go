@@ -16,8 +16,9 @@
 //
 // Applying and projecting are separate. [Ledger.Apply] executes entries in memory and returns their
 // results. One goroutine, the projector, writes the changes to the store afterwards, in order. If
-// it is lagEntriesMax entries behind, Apply waits for it. A reader of an index waits until that
-// index is projected. The cache holds what was executed and is not yet projected, and also what was
+// it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. A reader of an index
+// waits until that index is projected.
+// The cache holds what was executed and is not yet projected, and also what was
 // read or written recently.
 //
 // A sync point ([Point]) is an index whose whole state is on the disk. The session elements and the
@@ -58,10 +59,11 @@
 //	                 the first (uvarints)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
 //	                 labels of transfers have the empty key
+//	H key index      a change of an element that is overwritten often (spill.go)
 //	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points
-//	M                version (1: 2; 1 has no runs), cluster (32), base position (40); written
-//	                 when all of it is
+//	M                version (1: 2; 1 has no runs, 3 has H), cluster (32), base position
+//	                 (40); written when all of it is
 //	N                position up to which a batch is about to be written
 //	Q client 0 n(8)  index (uvarint) of the first request with an id from 256n on; not there where
 //	                 a client left out all 256

@@ -52,10 +52,11 @@ const manyVersions = 24
 // It asks badger for all versions and steps over the older ones itself: otherwise badger would,
 // one by one, even where a balance has a thousand of them.
 type walk struct {
-	s   *store
-	at  juno.Index
-	txn *badger.Txn
-	it  *badger.Iterator
+	s     *store
+	at    juno.Index
+	txn   *badger.Txn
+	it    *badger.Iterator
+	later spills
 
 	key     []byte
 	value   []byte
@@ -66,6 +67,7 @@ type walk struct {
 // newWalk returns a walk over the keys that begin with prefix. It must be closed.
 func (s *store) newWalk(prefix []byte, at juno.Index) *walk {
 	w := &walk{s: s, at: at, txn: s.badger.NewTransactionAt(version(at), false)}
+	w.later.s = s
 	o := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
 	w.it = w.txn.NewIterator(o)
 	return w
@@ -73,6 +75,7 @@ func (s *store) newWalk(prefix []byte, at juno.Index) *walk {
 
 // close releases the walk.
 func (w *walk) close() {
+	w.later.close()
 	w.it.Close()
 	w.txn.Discard()
 }
@@ -112,7 +115,7 @@ func (w *walk) take() (bool, error) {
 	if w.value, err = item.ValueCopy(w.value[:0]); err != nil {
 		return false, fmt.Errorf("db: read %.40q of %s: %w", w.key, w.s.dir, err)
 	}
-	c, err := w.s.latestOf(w.key, change{indexOf(item.Version()), w.value}, w.at)
+	c, err := w.s.latestOf(w.key, change{indexOf(item.Version()), w.value}, w.at, &w.later)
 	if err != nil {
 		return false, err
 	}

@@ -140,6 +140,11 @@ func (s *store) versions(
 			return nil, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
 		}
 		record := change{indexOf(item.Version()), value}
+		if tagsSpill(key, value) {
+			if all, err = s.appendSpilled(all, key, max(record.index+1, from), to); err != nil {
+				return nil, err
+			}
+		}
 		held, err := s.changesIn(key, record)
 		if err != nil {
 			return nil, err

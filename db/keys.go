@@ -13,6 +13,7 @@ const (
 	spaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
 	spaceDate     = 'D' // D | block (8): the dates of those entries
 	spaceTag      = 'G' // G | key | 0 | hash of the value (8) | block (8): entries with a tag
+	spaceSpill    = 'H' // H | key | inverted index (8): a change of an element that changes often
 	spaceIndexed  = 'I' // I: A, D and G are complete, at sync points
 	spaceBucket   = 'B' // B | balance key | 0 | bucket (4): later changes of a busy balance
 	spaceLanes    = 'L' // L: the set hash, at sync points

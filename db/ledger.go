@@ -89,6 +89,7 @@ type Ledger struct {
 	times     *times
 	signers   atomic.Pointer[map[juno.KeyID]string] // key to client
 	epochs    atomic.Pointer[[]epoch]
+	overQuota sync.Map      // its keys are the clients whose quota is exhausted
 	annotated atomic.Uint64 // no later entry has anything for the indexes
 
 	readings readings

@@ -127,7 +127,7 @@ func begin(
 		return nil, err
 	}
 	l.projector.runs.plain = plain
-	if err := s.upgrade(held); err != nil {
+	if err := s.upgrade(held, identityVersion); err != nil {
 		return nil, err
 	}
 	if err := l.loadIndexes(point.Pos.Index); err != nil {
@@ -222,6 +222,9 @@ func (l *Ledger) load(point *Point) error {
 		return damaged(l.store.dir, fmt.Errorf("sync point %s: %w", point.Pos, err))
 	}
 	if err := l.loadSigners(at); err != nil {
+		return err
+	}
+	if err := l.loadQuotas(at); err != nil {
 		return err
 	}
 	if err := l.loadEpochs(at); err != nil {

@@ -64,7 +64,7 @@ func (p *projector) makePoint() error {
 	clear(records)
 	p.records = records
 	clear(p.unsynced)
-	p.point = point
+	p.point, p.gas = point, 0
 	return nil
 }
 

@@ -2,11 +2,13 @@ package db
 
 import (
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/worstcase"
 )
 
 // TestLargeEffects: what a command does is kept, so a command that does too much is refused. It
@@ -43,4 +45,42 @@ func TestLargeEffects(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Error(err)
 	}
+}
+
+// TestLargeWritesTakeBoundedMemory replays a short log, without a batch budget, whose commands
+// write 200 MB.
+func TestLargeWritesTakeBoundedMemory(t *testing.T) {
+	w := newWriter()
+	o := w.options(t.TempDir())
+	o.memTableBytes, o.CacheBytes = 7<<20, 1<<20
+	l := mustOpen(t, o)
+	w.admin("EnableContracts")
+	texts := []string{worstcase.Setup()[0]}
+	for i := range 300 {
+		texts = append(texts, fmt.Sprintf(`(z.big! "k%[1]d-" "%[1]d")`, i))
+	}
+	for _, text := range texts {
+		w.hopper(text)
+	}
+	live := func() int64 {
+		var m runtime.MemStats
+		runtime.GC()
+		runtime.ReadMemStats(&m)
+		return int64(m.HeapAlloc)
+	}
+	before, most, calls := live(), int64(0), 0
+	err := l.Replay(t.Context(), w.log.LastIndex(), func(_, _ juno.Index) {
+		most, calls = max(most, live()-before), calls+1
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := l.Result(l.Applied()); err != nil || len(r.Program) < 300<<10 {
+		t.Fatalf("the last command: %s %s, %d bytes, %v", r.Code, r.Message, len(r.Program), err)
+	}
+	// Up to 250 MiB of this are badger's, for the tables that it builds.
+	if most > 330<<20 || calls < 6 {
+		t.Errorf("%d MiB more are in use, in %d steps; want at most 330", most>>20, calls)
+	}
+	t.Log(most>>20, "MiB")
 }

@@ -18,6 +18,7 @@ func (p *projector) project(batches []*batch) error {
 	first := record{keyReach, juno.AppendPos(nil, reach), version(last.last)}
 	p.records = append(p.records[:0], first)
 	p.runs.reset()
+	clear(p.spiller.tagged)
 	for _, b := range batches {
 		for i := range b.writes {
 			w := &b.writes[i]
@@ -26,9 +27,13 @@ func (p *projector) project(batches []*batch) error {
 			}
 			if isBalance(w.Key) {
 				p.records = p.runs.add(p.records, w.Key, w.After, b.indexes[i])
-			} else {
-				p.records = append(p.records, elementRecord(w.Key, w.After, b.indexes[i]))
+				continue
 			}
+			r, err := p.spiller.record(p.l.store, w, b.indexes[i], p.runs.plain)
+			if err != nil {
+				return err
+			}
+			p.records = append(p.records, r)
 		}
 		p.records = append(p.records, b.others...)
 		p.records = append(p.records, p.l.times.add(b.first, b.times)...)
@@ -37,6 +42,7 @@ func (p *projector) project(batches []*batch) error {
 	// cache. How far the store reaches stays first, for what a crash leaves of the rest.
 	slices.SortFunc(p.records[1:], func(a, b record) int { return bytes.Compare(a.key, b.key) })
 	// The state hash has its own core while badger writes; readers do not wait for it.
+	p.l.store.awaitCompaction(p.l.stopped)
 	written := make(chan error, 1)
 	go func() {
 		err := p.l.store.write(p.records)
@@ -90,9 +96,16 @@ func (p *projector) fold(b *batch) {
 		p.sessions[string(e.Key)] = append(before[:0], e.Value...)
 		p.unsynced[string(e.Key)] = true
 	}
-	if p.changes.Len() >= changedElementsMax {
-		p.changes.Flush(&p.hash)
+	p.changed, p.gas = p.changed+b.bytes, p.gas+b.gas
+	if p.changes.Len() >= changedElementsMax || p.changed >= changedBytesMax {
+		p.flush()
 	}
+}
+
+// flush brings the state hash up to date.
+func (p *projector) flush() {
+	p.changes.Flush(&p.hash)
+	p.changed = 0
 }
 
 // recycle takes batches back.
@@ -100,11 +113,12 @@ func (p *projector) recycle(batches []*batch) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, b := range batches {
-		if len(p.spare) < spareBatches {
+		if p.lag -= b.bytes; len(p.spare) < spareBatches && b.bytes < batchBytesMax {
 			b.reset()
 			p.spare = append(p.spare, b)
 		}
 	}
+	p.cond.Broadcast()
 }
 
 // spareBatches bounds the empty batches that are kept.

@@ -13,6 +13,8 @@ import (
 const (
 	// lagEntriesMax is how far the projection may be behind before Apply waits for it.
 	lagEntriesMax = 64 << 10
+	// lagBytesMax is the same in bytes of writes and results; gatherBytes, of gatherEntries.
+	lagBytesMax, gatherBytes = 16 << 20, 4 << 20
 	// queueBatches bounds the batches between the two; a batch can be of one entry.
 	queueBatches = 1024
 	// gatherEntries is from how many entries on waiting for more makes nothing cheaper.
@@ -23,6 +25,11 @@ const (
 	gatherTime = 20 * time.Millisecond
 	// changedElementsMax bounds the elements whose hashing is put off, to some 20 MiB.
 	changedElementsMax = 64 << 10
+	// changedBytesMax is the same for large elements.
+	changedBytesMax = 32 << 20
+	// pointGas brings a sync point forward, so that a restart executes a few seconds of programs
+	// again at most.
+	pointGas = 50_000_000
 )
 
 // request is what somebody wants from the projector once it has come to upto: where it stands then,
@@ -56,6 +63,7 @@ type projector struct {
 	cond    *sync.Cond // of head and failure
 	head    juno.Index // newest projected entry
 	handed  juno.Index // newest entry in the queue
+	lag     int        // bytes of the batches that are handed over and not recycled
 	waiters []waiter
 	spare   []*batch
 	ended   error // why the goroutine ended
@@ -63,6 +71,8 @@ type projector struct {
 	// Owned by the goroutine.
 	hash     state.SetHash
 	changes  state.Changes     // not in hash yet
+	changed  int               // bytes that were folded into changes
+	gas      uint64            // used since the newest sync point
 	sessions map[string][]byte // session elements as they are in hash and changes
 	unsynced map[string]bool   // those that changed since the newest sync point
 	point    Point             // newest sync point
@@ -70,6 +80,7 @@ type projector struct {
 	headTime juno.Millis
 	records  []record
 	runs     runs
+	spiller  spiller
 	waiting  []request
 	// unindexed are the blocks whose indexes are still to be written, ascending.
 	unindexed []uint64
@@ -100,10 +111,10 @@ func (p *projector) free() *batch {
 // hand queues a batch. It waits while the projection is too far behind.
 func (p *projector) hand(b *batch) error {
 	p.mu.Lock()
-	for p.handed-p.head >= lagEntriesMax && p.l.failure.Load() == nil {
+	for (p.handed-p.head >= lagEntriesMax || p.lag >= lagBytesMax) && p.l.failure.Load() == nil {
 		p.cond.Wait()
 	}
-	p.handed = b.last
+	p.handed, p.lag = b.last, p.lag+b.bytes
 	p.mu.Unlock()
 	select {
 	case p.queue <- b:
@@ -259,14 +270,17 @@ func (p *projector) gather(b *batch) []*batch {
 	}
 	timer := time.NewTimer(patience)
 	defer timer.Stop()
-	for n := b.entries(); n < gatherEntries; {
+	for n, size := b.entries(), b.bytes; n < gatherEntries && size < gatherBytes; {
+		if all[len(all)-1].quiet && p.pointDue() {
+			break // the next batch may end inside a client's
+		}
 		select {
 		case next, ok := <-p.queue:
 			if !ok {
 				return all
 			}
 			all = append(all, next)
-			n += next.entries()
+			n, size = n+next.entries(), size+next.bytes
 		case <-p.nudge:
 			return all
 		case <-timer.C:
@@ -276,13 +290,16 @@ func (p *projector) gather(b *batch) []*batch {
 	return all
 }
 
+func (p *projector) pointDue() bool {
+	return p.head-p.point.Pos.Index >= juno.Index(p.l.options.PointEvery) || p.gas >= pointGas
+}
+
 // serve answers the requests that can be answered, and makes the sync point that is due.
 func (p *projector) serve() error {
-	due := p.head-p.point.Pos.Index >= juno.Index(p.l.options.PointEvery)
 	asked := slices.ContainsFunc(p.waiting, func(r request) bool {
 		return r.point && r.upto <= p.head
 	})
-	if p.quiet && (due || asked && p.head != p.point.Pos.Index) {
+	if p.quiet && (p.pointDue() || asked && p.head != p.point.Pos.Index) {
 		if err := p.makePoint(); err != nil {
 			return err
 		}
@@ -311,6 +328,6 @@ func (p *projector) standing() (Point, error) {
 	if err != nil {
 		return Point{}, err
 	}
-	p.changes.Flush(&p.hash)
+	p.flush()
 	return Point{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
 }

@@ -109,11 +109,17 @@ func (s *store) latest(key []byte, at juno.Index) (change, error) {
 	if err != nil || value == nil {
 		return change{}, err
 	}
-	return s.latestOf(key, change{indexOf(found), value}, at)
+	later := spills{s: s}
+	defer later.close()
+	return s.latestOf(key, change{indexOf(found), value}, at, &later)
 }
 
-// latestOf returns the newest change up to the entry at index of what a record holds.
-func (s *store) latestOf(key []byte, record change, at juno.Index) (change, error) {
+// latestOf returns the newest change up to the entry at index of what a record holds, or of
+// what is spilled after it.
+func (s *store) latestOf(key []byte, record change, at juno.Index, later *spills) (change, error) {
+	if tagsSpill(key, record.value) {
+		return later.latest(key, record, at)
+	}
 	if !holdsRun(key, record.value) {
 		return record, nil
 	}
@@ -123,6 +129,9 @@ func (s *store) latestOf(key []byte, record change, at juno.Index) (change, erro
 
 // changesIn returns all changes that a record holds, ascending.
 func (s *store) changesIn(key []byte, record change) ([]change, error) {
+	if tagsSpill(key, record.value) {
+		record.value = record.value[1:]
+	}
 	if !holdsRun(key, record.value) {
 		return []change{record}, nil
 	}

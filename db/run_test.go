@@ -132,7 +132,7 @@ func checkLatestInRun(t *rapid.T, s *store, rec record, all []change) {
 		for next+1 < len(all) && all[next+1].index <= at {
 			next++
 		}
-		got, err := s.latestOf(rec.key, change{first, rec.value}, at)
+		got, err := s.latestOf(rec.key, change{first, rec.value}, at, nil)
 		if err != nil || got.index != all[next].index ||
 			string(got.value) != string(all[next].value) {
 			t.Fatalf("at %d: got the change at %d, %v, want that at %d", at, got.index, err,

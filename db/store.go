@@ -65,6 +65,8 @@ type store struct {
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
 	plenty time.Time
+	// compacted is when the levels were last found in order.
+	compacted time.Time
 }
 
 // openStore opens or creates the store in dir.
@@ -102,7 +104,9 @@ func openStore(
 func (s *store) options() badger.Options {
 	o := badger.DefaultOptions(s.dir).WithLogger(s.log)
 	o = o.WithNumVersionsToKeep(math.MaxInt).WithDetectConflicts(false).WithSyncWrites(false)
-	o = o.WithMetricsEnabled(false).WithCompression(options.Snappy)
+	// Badger ends a table by its compressed size and builds it in memory uncompressed, so
+	// repetitive values would make a compaction take twenty times the memory.
+	o = o.WithMetricsEnabled(false).WithCompression(options.None)
 	o = o.WithChecksumVerificationMode(options.OnBlockRead)
 	o = o.WithMemTableSize(s.memTable).WithNumMemtables(memTables)
 	o = o.WithBlockCacheSize(blockCacheBytes).WithIndexCacheSize(indexCacheBytes)

@@ -127,7 +127,8 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	e := epochs[len(epochs)-1]
 	c, since := e.config, e.from-1
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
-	return rowsOf(v, []sql.SettingRow{
+	rows, err := v.quotaSettings()
+	rows = append(rows, []sql.SettingRow{
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},
 		{Name: "checkpoint_every", Value: number(c.CheckpointEvery), SetIndex: since},
 		closed,
@@ -140,7 +141,9 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 		{Name: "quorum", Value: strconv.Itoa(c.Quorum()), SetIndex: since},
 		rules,
 		{Name: "voters", Value: strconv.Itoa(len(c.Voters)), SetIndex: since},
-	}, nil)
+	}...)
+	slices.SortFunc(rows, func(a, b sql.SettingRow) int { return cmp.Compare(a.Name, b.Name) })
+	return rowsOf(v, rows, err)
 }
 
 // Snapshots returns the snapshots of states up to the view.

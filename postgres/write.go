@@ -23,7 +23,8 @@ var refusedStates = map[juno.Code]string{
 	juno.CodeSyntax: "42601", juno.CodeLanguage: "0A000", juno.CodeSize: "54000",
 	juno.CodeBalance: "23514", juno.CodeCeiling: "23514", juno.CodePeriod: "23514",
 	juno.CodeReference: "23505", juno.CodeReversed: "23505", juno.CodeStatus: "55000",
-	juno.CodeName: "42602", juno.CodeConflict: "40001",
+	juno.CodeName: "42602", juno.CodeConflict: "40001", juno.CodeQuota: "53100",
+	juno.CodeBatch: "53400",
 }
 
 // mayWrite refuses to write for who only reads.

@@ -1032,7 +1032,9 @@ ADMIN_VERB = re.compile(
     r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
     r"|EnableContracts)([ \t\r\n]|\Z)"
 )
-JOURNAL_VERB = re.compile(r'(Open|Post|Reverse|SetAccount|CloseBooks|Group)([ \t\r\n"{]|\Z)')
+JOURNAL_VERB = re.compile(
+    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|\Z)'
+)
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 

@@ -50,10 +50,15 @@ func (x *Interpreter) ExecHoplite(
 
 // Satisfied reports whether the signers of a command let through what a guard guards.
 func (x *Interpreter) Satisfied(state State, env *Env, g *Guard) (bool, error) {
-	out, err := x.exec(state, env, "", func(m *machine, _ string) Value {
+	out, err := x.TestGuard(state, env, g)
+	return err == nil && out.Value == Bool(true), err
+}
+
+// TestGuard is Satisfied with the gas that the test used, and the error that ended it, if any.
+func (x *Interpreter) TestGuard(state State, env *Env, g *Guard) (*Outcome, error) {
+	return x.exec(state, env, "", func(m *machine, _ string) Value {
 		return Bool(m.satisfied(start, g, context{}, 0))
 	})
-	return err == nil && out.Value == Bool(true), err
 }
 
 func (x *Interpreter) exec(

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/journal"
 )
 
 // closed returns a ledger that is not open, with accounts, money and currencies:
@@ -153,7 +154,8 @@ func (l *ledger) unchanged(what string, before memory) {
 		l.t.Errorf("%.80s: %d movements", what, len(l.fx.Ops))
 	}
 	for _, key := range slices.Sorted(maps.Keys(l.view)) {
-		if string(before[key]) != string(l.view[key]) && !KindOf([]byte(key)).Session() {
+		if string(before[key]) != string(l.view[key]) && !KindOf([]byte(key)).Session() &&
+			!strings.HasPrefix(key, journal.QuotaPrefix) {
 			l.t.Errorf("%.80s: changed element %q", what, key)
 		}
 	}

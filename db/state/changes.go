@@ -15,6 +15,9 @@ type change struct {
 	before, after []byte
 }
 
+// changeKeptBytesMax bounds the memory of a change that is used again.
+const changeKeptBytesMax = 512
+
 // Fold adds the effects of the next entry.
 func (c *Changes) Fold(fx *Effects) {
 	if c.byKey == nil {
@@ -55,7 +58,9 @@ func (c *Changes) Flush(h *SetHash) {
 			}
 			h.Add([]byte(key), known.after)
 		}
-		c.free = append(c.free, known)
+		if cap(known.before)+cap(known.after) <= changeKeptBytesMax {
+			c.free = append(c.free, known)
+		}
 	}
 	clear(c.byKey)
 }

@@ -28,6 +28,7 @@
 //	k | key id                   juno.KeyRecord
 //	l                            the day through which the books are closed
 //	l | d                        the latest date that an entry named
+//	l | q | client               a storage quota: limit, bytes used
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	p                            Progress: index, time, trace, place in a client batch; session
@@ -59,7 +60,7 @@
 // # What holds after every entry
 //
 //   - All balances of a currency, including that of IssuanceAccount, add up to zero.
-//   - A refused command changed nothing but its client's window and the progress.
+//   - A refused command changed nothing but the progress, and its client's window and quota.
 //   - Only accounts that exist have balances, in currencies that exist, in their scale.
 //   - Two ledgers that ever differed in a result or a write have different values of
 //     Progress.Trace.

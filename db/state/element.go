@@ -200,7 +200,9 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	case KindKey:
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
 	case kindBooks:
-		ok = string(key) == journal.ClosedKey || string(key) == journal.LatestKey
+		client, isQuota := bytes.CutPrefix(key, []byte(journal.QuotaPrefix))
+		ok = isQuota && validName(client) || string(key) == journal.ClosedKey ||
+			string(key) == journal.LatestKey
 	case KindConfig, KindLedger, KindMode, KindProgress:
 		ok = len(rest) == 0
 	}

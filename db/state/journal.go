@@ -83,6 +83,8 @@ func (j *journalRun) step(i int, st *journal.Applied) error {
 		return j.setAccount(&st.Account)
 	case journal.CloseBooks:
 		return j.closeBooks(st.Through)
+	case journal.SetQuota:
+		return j.setQuota(st.Client, st.Limit)
 	}
 	return j.book(i, st)
 }

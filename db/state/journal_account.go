@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/cost"
 	"juno/internal/journal"
 )
 
@@ -60,17 +61,19 @@ func (j *journalRun) checkClient(name string) error {
 			return err
 		}
 	}
-	found, failed := false, error(nil)
+	found, failed, keys := false, error(nil), 0
 	err := j.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
 		var k juno.KeyRecord
 		if k, failed = ParseKeyRecord(value); failed == nil {
 			j.m.clients[k.Subject], found = k.ID, found || k.Subject == name
 		}
+		keys++
 		return failed == nil
 	})
 	if err = cmp.Or(err, failed); err != nil || found {
 		return err
 	}
+	j.cost += int64(cost.Scan + scannedCost*keys) // only this scan is never saved
 	return refuse(juno.CodeKey, "no client %q; an operator registers it with juno key new", name)
 }
 
@@ -125,6 +128,7 @@ func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 
 // checkEmpty refuses to close an account that has a balance.
 func (j *journalRun) checkEmpty(name string) error {
+	j.cost += cost.Scan
 	prefix := AppendBalancePrefix(nil, name)
 	var failed error
 	err := j.view.Scan(prefix, nil, func(key, value []byte) bool {

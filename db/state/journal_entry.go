@@ -63,6 +63,7 @@ func (j *journalRun) reverse(i int, st *journal.Applied) (err error) {
 	if st.Entry.Postings, err = j.reversed(st.Entry.Reverses); err != nil {
 		return err
 	}
+	j.chargeReversal(st.Entry.Postings)
 	if err := j.record(i, st.Operations()); err != nil {
 		return err
 	}

@@ -70,19 +70,6 @@ func (r *run) issues(s *journal.Signer, currency string) (bool, error) {
 	return r.passes(c.Guard, []hopper.Signer{signer})
 }
 
-// guardGasMax bounds one test of a guard outside of a program. A journal command may need
-// thousands of them.
-const guardGasMax = 4_000
-
-// passes reports whether signers satisfy a guard.
-func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
-	env := hopper.Env{
-		Signers: signers, Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
-		Gas: guardGasMax,
-	}
-	return r.m.programs().Satisfied(&programView{run: r}, &env, g)
-}
-
 // authorized reports whether the signers of the command satisfy a guard.
 func (r *run) authorized(g *hopper.Guard) (bool, error) {
 	env, err := r.env()

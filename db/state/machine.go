@@ -83,6 +83,9 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 		return juno.Result{}, fmt.Errorf("apply entry %d: %w", e.Index, err)
 	}
 	r.progress.Index, r.progress.Time = e.Index, e.Time
+	if r.progress.BatchLeft == 0 {
+		r.progress.spent = 0
+	}
 	r.progress.Trace = m.trace(&r.progress, &result, fx)
 	if r.client != "" {
 		fx.write(AppendWindowKey(m.key[:0], r.client), r.windowBefore,
@@ -106,6 +109,10 @@ type run struct {
 	signer   *juno.KeyRecord
 	// cosigners signed the command, too; their signatures were checked.
 	cosigners []*juno.KeyRecord
+
+	cost      int64 // of the command, as far as its result and its writes do not show it
+	guardGas  int64 // left for the guards that the command tests outside of programs
+	setsQuota bool  // an operator's SetQuota was executed
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte
@@ -212,11 +219,10 @@ func (r *run) command() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
-	result, err := r.statement(&c)
-	if r.progress.Journal() && len(r.fx.Writes) > 0 {
-		r.progress.quiet = r.entry.Index + 1
+	if r.progress.Journal() {
+		return r.budgeted(&c)
 	}
-	return result, err
+	return r.statement(&c)
 }
 
 // statement does what the text of a command says.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/cost"
 )
 
 // Limits of what an observing command answers; it is kept with the command for ever. Everything
@@ -28,6 +29,7 @@ func (r *run) observe(name string) (string, error) {
 	if value == nil {
 		return "", refuse(juno.CodeAccount, "no account %s", name)
 	}
+	r.cost += cost.Scan
 	lines := answer{}
 	if err := lines.balances(r.view, AppendBalancePrefix(nil, name)); err != nil {
 		return "", err
@@ -45,6 +47,7 @@ func (r *run) observeAll() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	r.cost += 2*cost.Scan + int64(scannedCost*len(names))
 	lines := answer{waiting: names}
 	if err := lines.balances(r.view, []byte{byte(KindBalance)}); err != nil {
 		return "", err

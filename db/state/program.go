@@ -175,6 +175,9 @@ func (r *run) cosigned(c *juno.Command) (*Refusal, error) {
 
 // satisfied reports whether the signers may do what a guard guards.
 func (r *run) satisfied(g *hopper.Guard) (bool, error) {
+	if r.progress.Journal() {
+		return r.authorized(g)
+	}
 	env, err := r.env()
 	if err != nil {
 		return false, err

@@ -22,7 +22,11 @@ func (m *Machine) Try(
 		return nil, err
 	}
 	r.signer, r.cosigners, r.client = signers[0], signers[1:], signers[0].Subject
-	result, err := r.statement(c)
+	execute := r.statement
+	if r.progress.Journal() {
+		execute = r.budgeted
+	}
+	result, err := execute(c)
 	if err != nil {
 		return nil, err
 	}
@@ -64,10 +68,10 @@ func (m *Machine) Try(
 // trial returns a run of which nothing remains. The view need not have the session elements, so
 // "expect unchanged" holds in it.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
-	r := &run{m: m, view: view, entry: e, fx: &Effects{}}
+	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {
-		r.progress.quiet = 1
+		r.progress.quiet, r.progress.quotas = 1, true
 	}
 	return r, err
 }

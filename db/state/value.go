@@ -252,6 +252,10 @@ type Progress struct {
 	// quiet is 1 more than the index of the newest command that changed an element, or of the entry
 	// that brought juno.RulesJournal. It is 0 under earlier rules.
 	quiet juno.Index
+	// spent is what the commands of the open batch have cost; 0 between batches.
+	spent uint64
+	// quotas is whether SetQuota may have written an element; if not, no command looks for one.
+	quotas bool
 }
 
 // progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
@@ -263,10 +267,12 @@ func (p *Progress) Journal() bool { return p.quiet != 0 }
 
 // AppendProgress appends the canonical bytes of p: version (1), index (uvarint), time (uvarint),
 // trace (32), batch head (uvarint), batch left (uvarint). Version 2 has, after the version, the
-// index since which no command changed an element (uvarint).
+// index since which no command changed an element (uvarint), the cost of the open batch (uvarint),
+// and whether there are quotas (1).
 func AppendProgress(b []byte, p *Progress) []byte {
 	if p.Journal() {
 		b = juno.AppendUvarint(append(b, progressJournalVersion), uint64(p.quiet))
+		b = juno.AppendBool(juno.AppendUvarint(b, p.spent), p.quotas)
 	} else {
 		b = append(b, valueVersion)
 	}
@@ -283,6 +289,7 @@ func ParseProgress(value []byte) (p Progress, err error) {
 		if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
 			d.Fail("progress of version 2 without an index")
 		}
+		p.spent, p.quotas = d.Uvarint(), d.Bool()
 	} else {
 		d.Version(valueVersion, "progress")
 	}

@@ -16,6 +16,7 @@ const OpStatement hopper.OpKind = "statement"
 const (
 	opSetAccount hopper.OpKind = "set"
 	opCloseBooks hopper.OpKind = "close"
+	opSetQuota   hopper.OpKind = "quota"
 )
 
 // Applied is a statement that the ledger executed. If it is a Post or a Reverse, its Entry has the
@@ -93,6 +94,8 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opSetAccount, Account: a.Account.Name}}
 	case a.Verb == CloseBooks:
 		return []hopper.Op{{Kind: opCloseBooks, Name: a.Through.String()}}
+	case a.Verb == SetQuota:
+		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
 	case a.Entry.Program != "":
 		return a.Ops
 	}

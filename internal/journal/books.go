@@ -6,7 +6,8 @@ import (
 	"juno"
 )
 
-// BooksKind is the first byte of the keys of the elements that hold a date of the whole ledger.
+// BooksKind is the first byte of the keys of the elements that hold a date of the whole ledger,
+// or a quota.
 const BooksKind = 'l'
 
 // The keys of these elements. Each is absent until it has a date.

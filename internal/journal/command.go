@@ -38,6 +38,8 @@ type Statement struct {
 	Entry   Entry    // Post, Reverse
 	Account Settings // Open, SetAccount
 	Through Date     // CloseBooks
+	Client  string   // SetQuota
+	Limit   uint64   // SetQuota, in bytes
 }
 
 // Verb says what a statement does.
@@ -50,9 +52,10 @@ const (
 	Reverse
 	SetAccount
 	CloseBooks
+	SetQuota
 )
 
-var verbNames = []string{"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks"}
+var verbNames = []string{"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota"}
 
 const groupWord = "Group"
 

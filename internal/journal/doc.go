@@ -13,6 +13,7 @@
 //	           | "Post" { header } ( posting { "," posting } | "run" PROGRAM )
 //	           | "Reverse" TEXT { header }
 //	           | "CloseBooks" DATE
+//	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
 //	           | "tag" TEXT TEXT
 //	header     = "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT | "nonce" TEXT

@@ -51,6 +51,8 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		return st.Account.appendText(b)
 	case CloseBooks:
 		return st.Through.appendText(append(b, ' '))
+	case SetQuota:
+		return append(append(appendClause(b, " ", st.Client), ' '), FormatLimit(st.Limit)...)
 	}
 	e := &st.Entry
 	b = appendClause(appendClause(b, " ", e.Reverses), " ref ", e.Reference)

@@ -83,7 +83,7 @@ func (s *scanner) expectation() (e Expectation) {
 }
 
 func (s *scanner) statement(st *Statement) {
-	st.Verb = Verb(s.oneOf(verbNames, "Open, Post, Reverse, SetAccount or CloseBooks"))
+	st.Verb = Verb(s.oneOf(verbNames, "Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"))
 	switch st.Verb {
 	case Open, SetAccount:
 		s.settings(st.Verb, &st.Account)
@@ -97,6 +97,8 @@ func (s *scanner) statement(st *Statement) {
 		}
 	case CloseBooks:
 		st.Through = s.date()
+	case SetQuota:
+		st.Client, st.Limit = s.name("a client"), s.size()
 	}
 }
 

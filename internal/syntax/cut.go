@@ -7,7 +7,7 @@ import (
 
 const blanks = " \t\r\n"
 
-var verbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "Group"}
+var verbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Group"}
 
 // Verb returns the first word of a text if it is that of a journal command, and otherwise "".
 func Verb(text string) string {

@@ -572,7 +572,7 @@ use(r.client,n.request),n.action===3)return;let a=G(n.fresh);ce(n.fresh),h(!this
 key that is not new"),fe(n.fresh,It,this.ledger,n.unsigned,n.possessed,"a new key"),this.keys.set(a,
 {client:n.client,role:n.role,key:n.fresh})}};function vs(e){for(;e.length>1;){let t=[];for(let n=0;n<
 e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:z("",r,o))}e=t}return e[0]}var Zr="##CODE",Os=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-Bs=/^(Open|Post|Reverse|SetAccount|CloseBooks|Group)([ \t\r\n"{]|$)/,Rs=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
+Bs=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|$)/,Rs=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 function Cn(e){let t=e.replace(/^[ \t\r\n]+/,""),n=t.includes(Zr);if(Bs.test(t)&&(!n||zr(t,!1)))return 3;
 if(n&&/^[(;]/.test(t)&&zr(t,!0))return 2;if(Os.test(t))return 0;let r=[...t.matchAll(Rs)].some(o=>o[1]);
 return t.startsWith("transfer(")||n||r?1:2}function zr(e,t){let[n,r,o]=[0,!1,!1];for(let s=0;s<e.length;s++){

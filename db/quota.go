@@ -1,0 +1,65 @@
+package db
+
+import (
+	"bytes"
+	"cmp"
+	"strconv"
+
+	"juno"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// OverQuota reports whether a client had exhausted its storage quota at the newest executed entry.
+// Any goroutine may call it.
+func (l *Ledger) OverQuota(client string) bool {
+	_, over := l.overQuota.Load(client)
+	return over
+}
+
+// noticeQuota keeps OverQuota up to date with an element, if that is a quota.
+func (l *Ledger) noticeQuota(key, value []byte) error {
+	client, ok := bytes.CutPrefix(key, []byte(journal.QuotaPrefix))
+	if !ok {
+		return nil
+	}
+	q, err := journal.ParseQuota(value)
+	if q.Exhausted() {
+		l.overQuota.Store(string(client), nil)
+	} else {
+		l.overQuota.Delete(string(client))
+	}
+	return err
+}
+
+func (l *Ledger) loadQuotas(at juno.Index) error {
+	var failed error
+	prefix := []byte(journal.QuotaPrefix)
+	err := l.store.scan(prefix, at, func(key, value []byte, _ juno.Index) bool {
+		failed = l.noticeQuota(key, value)
+		return failed == nil
+	})
+	if failed != nil {
+		return damaged(l.store.dir, failed)
+	}
+	return err
+}
+
+// quotaSettings returns two rows of the table settings for each client that has had a quota.
+func (v *view) quotaSettings() (rows []sql.SettingRow, err error) {
+	var failed error
+	prefix := []byte(journal.QuotaPrefix)
+	err = v.l.store.scan(prefix, v.at, func(key, value []byte, _ juno.Index) bool {
+		var q journal.Quota
+		if q, failed = journal.ParseQuota(value); failed != nil {
+			failed = damaged(v.l.store.dir, failed)
+			return false
+		}
+		client, used := string(key[len(prefix):]), strconv.FormatUint(q.Used, 10)
+		rows = append(rows,
+			sql.SettingRow{Name: "quota_bytes/" + client, Value: journal.FormatLimit(q.Limit)},
+			sql.SettingRow{Name: "quota_used_bytes/" + client, Value: used})
+		return true
+	})
+	return rows, cmp.Or(err, failed)
+}

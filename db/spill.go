@@ -1,0 +1,183 @@
+package db
+
+import (
+	"bytes"
+	"fmt"
+	"hash/maphash"
+	"math"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// Badger keeps all versions of a key in one table, and builds a table in memory. So the changes of
+// an element that is overwritten often are spilled: each gets a key of its own,
+//
+//	H | length of the element's key (uvarint) | that key | index, inverted (8)
+//
+// and under the element's key lies one record, of spillTag and the value, which says that changes
+// after it, up to the next record there, may be spilled. Balances have buckets instead.
+//
+// Which changes are spilled is no function of the log. That is safe after a crash: every record of
+// either kind is a true change, and one that the crash left under the element's key is written
+// again with the same tag, so it does not matter which of the two badger shows.
+const (
+	// spillTag begins the value of no element that can be spilled.
+	spillTag = 0xff
+	// spillBytes is how much of an element's history a process writes under the element's key.
+	spillBytes = 32 << 10
+	// spillUnitBytes is the unit in which that is counted, and about what a version takes besides
+	// its value.
+	spillUnitBytes = 32
+	// spillCounters is how many counters all elements share; a collision spills early.
+	spillCounters = 1 << 20
+)
+
+// spillable reports whether a key is of an element that commands can overwrite without end.
+func spillable(key []byte) bool {
+	switch state.KindOf(key) {
+	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind:
+		return true
+	}
+	return false
+}
+
+// tagsSpill reports whether changes after a record may be spilled.
+func tagsSpill(key, value []byte) bool {
+	return len(value) > 0 && value[0] == spillTag && spillable(key)
+}
+
+func appendSpillPrefix(b, key []byte) []byte { return juno.AppendBytes(append(b, spaceSpill), key) }
+
+func appendSpillKey(b, key []byte, index juno.Index) []byte {
+	return juno.AppendU64(appendSpillPrefix(b, key), ^uint64(index))
+}
+
+// spiller decides where the changes of elements other than balances are written.
+type spiller struct {
+	seed    maphash.Seed
+	written []uint16        // by the hash of a key, in units; nil before the first overwrite
+	tagged  map[string]bool // of the newest record of each key that this stretch overwrites
+}
+
+// record returns the record of a change. plain is that of runs.
+func (p *spiller) record(s *store, w *state.Write, index, plain juno.Index) (record, error) {
+	r := record{w.Key, w.After, version(index)}
+	if w.Before == nil || !spillable(w.Key) {
+		return r, nil
+	}
+	tag := p.count(w)
+	tagged, known := p.tagged[string(w.Key)]
+	if index <= plain || tag && !known {
+		value, at, err := s.get(w.Key, r.version)
+		if err != nil {
+			return r, err
+		}
+		if at == r.version { // left by a crash
+			tag, tagged = tagsSpill(w.Key, value), false
+		} else if !known {
+			tagged = tagsSpill(w.Key, value)
+		}
+	}
+	switch p.tagged[string(w.Key)] = tag; {
+	case tag && tagged:
+		r.key = appendSpillKey(nil, w.Key, index)
+	case tag:
+		r.value = append([]byte{spillTag}, w.After...)
+		return r, s.allowSpills()
+	}
+	return r, nil
+}
+
+// count adds an overwrite, and reports whether the element has reached spillBytes. It stays there.
+func (p *spiller) count(w *state.Write) bool {
+	if p.written == nil {
+		p.seed, p.written = maphash.MakeSeed(), make([]uint16, spillCounters)
+		p.tagged = make(map[string]bool)
+	}
+	n := &p.written[maphash.Bytes(p.seed, w.Key)%spillCounters]
+	*n = uint16(min(int(*n)+1+len(w.After)/spillUnitBytes, math.MaxUint16))
+	return *n >= spillBytes/spillUnitBytes
+}
+
+// allowSpills makes the store one that programs refuse which do not know spilled changes.
+func (s *store) allowSpills() error {
+	held, err := s.identity()
+	if err != nil {
+		return err
+	}
+	return s.upgrade(held, identityVersionSpilled)
+}
+
+// spills reads spilled changes, newest first. It must be closed.
+type spills struct {
+	s      *store
+	txn    *badger.Txn
+	it     *badger.Iterator
+	prefix []byte
+	after  juno.Index
+}
+
+// seek begins with the changes of an element in (after, upto].
+func (p *spills) seek(key []byte, after, upto juno.Index) {
+	if p.it == nil {
+		p.txn = p.s.badger.NewTransactionAt(math.MaxUint64, false)
+		p.it = p.txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceSpill}})
+	}
+	p.prefix, p.after = appendSpillPrefix(p.prefix[:0], key), after
+	p.it.Seek(appendSpillKey(nil, key, upto))
+}
+
+// next returns the next change; its value is nil at the end.
+func (p *spills) next() (c change, err error) {
+	if p.it == nil || !p.it.ValidForPrefix(p.prefix) {
+		return c, nil
+	}
+	item := p.it.Item()
+	if c.index = indexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],
+		juno.AppendU64(nil, ^uint64(c.index))) || item.ValueSize() == 0 {
+		return change{}, damaged(p.s.dir, fmt.Errorf("spilled change %.80q", item.Key()))
+	}
+	if c.index <= p.after {
+		return change{}, nil
+	}
+	if c.value, err = item.ValueCopy(nil); err != nil {
+		return change{}, fmt.Errorf("db: read %.40q of %s: %w", item.Key(), p.s.dir, err)
+	}
+	p.it.Next()
+	return c, nil
+}
+
+// latest returns the newest change up to the entry at, given the newest record, which is tagged.
+func (p *spills) latest(key []byte, record change, at juno.Index) (change, error) {
+	p.seek(key, record.index, at)
+	c, err := p.next()
+	if c.value == nil {
+		c = change{record.index, record.value[1:]}
+	}
+	return c, err
+}
+
+func (p *spills) close() {
+	if p.it != nil {
+		p.it.Close()
+		p.txn.Discard()
+		p.it = nil
+	}
+}
+
+// appendSpilled appends the spilled changes of an element in [from, to), newest first.
+func (s *store) appendSpilled(all []change, key []byte, from, to juno.Index) ([]change, error) {
+	later := spills{s: s}
+	defer later.close()
+	for later.seek(key, from-1, to-1); ; {
+		c, err := later.next()
+		if c.value == nil {
+			return all, err
+		}
+		all = append(all, c)
+	}
+}

@@ -1,0 +1,130 @@
+package db
+
+import (
+	"bytes"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/state"
+)
+
+func (w *writer) hopper(text string) {
+	w.request++
+	c := juno.Command{
+		Key: w.client.Public().ID(), Request: w.request, Language: juno.LanguageHopper, Text: text,
+	}
+	w.log.append(w.entry(juno.EntryCommand, c.Payload()))
+}
+
+// storedBytes returns the bytes of all versions under one key.
+func storedBytes(s *store, key []byte) (n int64) {
+	txn := s.badger.NewTransactionAt(math.MaxUint64, false)
+	defer txn.Discard()
+	it := txn.NewKeyIterator(key, badger.IteratorOptions{})
+	defer it.Close()
+	for it.Seek(key); it.Valid(); it.Next() {
+		n += it.Item().ValueSize()
+	}
+	return n
+}
+
+// TestOverwrittenRowsAreSpilled overwrites rows across crashes, and reads every version back.
+func TestOverwrittenRowsAreSpilled(t *testing.T) {
+	w, dice := newWriter(), rand.New(rand.NewPCG(1, 2))
+	o := w.options(t.TempDir())
+	l := mustOpen(t, o)
+	w.admin("EnableContracts")
+	w.hopper(`(module m always (defrecord R (v Text)) (deftable t R)
+		(defpub set! ((k Text) (v Text)) Unit (put! t k (new R (v v)))))`)
+	const rounds = 4
+	for round := range rounds {
+		for i := range 150 {
+			w.hopper(fmt.Sprintf(`(m.set! "%c" "%d-%d%s")`, 'a'+dice.IntN(2), round, i,
+				strings.Repeat("x", dice.IntN(8000))))
+		}
+		if err := l.Replay(t.Context(), w.log.LastIndex(), nil); err != nil {
+			t.Fatal(err)
+		}
+		if round == 0 {
+			if _, err := l.Checkpoint(t.Context()); err != nil {
+				t.Fatal(err)
+			}
+		}
+		if err := l.Flush(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if round == 1 {
+			crash(t, t, l, &o)
+			l = mustOpen(t, o)
+		}
+	}
+	m := newModel(t, w.genesis, false)
+	prefix := state.AppendRowPrefix(nil, "m", "t")
+	key := append(slices.Clone(prefix), 'a')
+	var want []change
+	for _, e := range w.log.entries {
+		before := m.elements[string(key)]
+		m.apply(t, e)
+		if now := m.elements[string(key)]; !bytes.Equal(now, before) {
+			want = slices.Insert(want, 0, change{e.Index, now})
+		}
+		got, changed, err := l.store.element(key, e.Index)
+		if len(want) > 0 && (!bytes.Equal(got, want[0].value) || changed != want[0].index) {
+			t.Fatalf("at %d: %.20q of entry %d, %v; want %.20q", e.Index, got, changed, err,
+				want[0].value)
+		}
+		err = l.store.scan(prefix, e.Index, func(key, value []byte, _ juno.Index) bool {
+			if !bytes.Equal(value, m.elements[string(key)]) {
+				t.Fatalf("scan at %d: %q is %.20q", e.Index, key, value)
+			}
+			return true
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, part := range [][]change{want, want[7 : len(want)/2], want[:1]} {
+		got, err := l.store.versions(nil, key, part[len(part)-1].index, part[0].index+1, nil)
+		if err != nil || !slices.EqualFunc(got, part, func(a, b change) bool {
+			return a.index == b.index && bytes.Equal(a.value, b.value)
+		}) {
+			t.Errorf("%d versions, %v; want %d", len(got), err, len(part))
+		}
+	}
+	if got := storedBytes(l.store, key); got > 3*spillBytes {
+		t.Errorf("%d bytes of history lie under the row's own key", got)
+	}
+	if id, err := l.store.identity(); err != nil || id.version != identityVersionSpilled {
+		t.Errorf("identity %+v, %v: earlier programs would misread the store", id, err)
+	}
+	// The replay spills other changes than this store, which has crashed.
+	compare := func() juno.Finding {
+		f, err := CompareWithReplay(t.Context(), o.Dir, t.TempDir(), w.log.LastIndex(),
+			func() (Options, error) { return o, nil })
+		if err != nil {
+			t.Fatal(err)
+		}
+		return f
+	}
+	if _, err := l.Checkpoint(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if f := compare(); !f.OK {
+		t.Errorf("the store differs from the replay: %+v", f)
+	}
+	at := want[1].index
+	forged := record{appendSpillKey(nil, key, at), want[0].value, version(at)}
+	if err := l.store.write([]record{forged}); err != nil {
+		t.Fatal(err)
+	}
+	if f := compare(); f.OK {
+		t.Error("a forged spilled change passes the comparison")
+	}
+}

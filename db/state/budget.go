@@ -1,0 +1,85 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/cost"
+	"juno/internal/journal"
+)
+
+// What a command costs besides its gas and one unit for each byte of its text and its value. All
+// of it is part of juno.RulesJournal, and none of it may depend on what a machine has cached.
+const (
+	writtenBytesPerUnit = 4   // of the keys and values that it writes
+	createdCost         = 60  // of each element that it creates
+	scannedCost         = 25  // of each element that it scans outside of programs
+	postingCost         = 100 // of each posting that Reverse reads; its guards may use as much
+)
+
+// Package cost may not import the language.
+const _ = uint(cost.Program-hopper.GasDefault) + uint(hopper.GasDefault-cost.Program) +
+	uint(cost.ProgramMax-hopper.GasMax) + uint(hopper.GasMax-cost.ProgramMax)
+
+var refuseBatch = refuse(juno.CodeBatch, "not executed: earlier commands of the batch have used "+
+	"its budget of %d gas; send this one again, in a smaller batch", cost.Budget)
+
+// budgeted is statement under juno.RulesJournal: within the budget of the batch and the storage
+// quota of the sender.
+func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
+	r.guardGas = int64(cost.GuardsFirst + cost.GuardsPerByte*len(c.Text))
+	if c.Batched && r.progress.spent >= cost.Budget {
+		result = refuseBatch.Result()
+	} else if result, err = r.statement(c); err != nil {
+		return result, err
+	}
+	if c.Batched {
+		bytes, created := r.written()
+		r.progress.spent += uint64(r.cost) + result.Gas +
+			uint64(len(c.Text)+len(result.Value)+bytes/writtenBytesPerUnit+created*createdCost)
+	}
+	changed := len(r.fx.Writes) > 0
+	if r.progress.quotas {
+		err = r.chargeStorage(&result)
+	}
+	if changed && result.Status == juno.StatusOK {
+		r.progress.quiet = r.entry.Index + 1
+	}
+	return result, err
+}
+
+// written returns the bytes of the elements that the command has written so far, and how many of
+// them are new.
+func (r *run) written() (bytes, created int) {
+	for i := range r.fx.Writes {
+		w := &r.fx.Writes[i]
+		if bytes += len(w.Key) + len(w.After); w.Before == nil {
+			created++
+		}
+	}
+	return bytes, created
+}
+
+// passes reports whether signers satisfy a guard. All such tests of a command share its allowance.
+func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
+	env := hopper.Env{
+		Signers: signers, Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
+		Gas: max(r.guardGas, 1), // 0 would be the default
+	}
+	out, err := r.m.programs().TestGuard(&programView{run: r}, &env, g)
+	if err != nil {
+		return false, err
+	}
+	r.guardGas, r.cost = r.guardGas-out.Gas, r.cost+out.Gas
+	if out.Err != nil && out.Err.Code == hopper.CodeGas {
+		return false, refuse(hopper.CodeGas, "the guards of the command need more gas than %d "+
+			"and %d for each byte of its text; a program can have more", cost.GuardsFirst,
+			cost.GuardsPerByte)
+	}
+	return out.Value == hopper.Bool(true), nil
+}
+
+// chargeReversal accounts for postings that come from the state and not from the text.
+func (r *run) chargeReversal(postings []journal.Posting) {
+	n := int64(postingCost * len(postings))
+	r.guardGas, r.cost = r.guardGas+n, r.cost+n
+}

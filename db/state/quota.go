@@ -1,0 +1,71 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+	"juno/internal/replay"
+)
+
+func appendQuotaKey(b []byte, client string) []byte {
+	return append(append(b, journal.QuotaPrefix...), client...)
+}
+
+// setQuota executes SetQuota. What the client has used so far stays counted.
+func (j *journalRun) setQuota(client string, limit uint64) error {
+	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
+		return err
+	} else if !ok {
+		return refuse(juno.CodeAuth, "only an operator may set a quota")
+	}
+	if err := j.checkClient(client); err != nil {
+		return err
+	}
+	q, before, err := j.quota(client)
+	if err != nil {
+		return err
+	}
+	q.Limit = limit
+	j.m.staged.put(appendQuotaKey(j.m.key[:0], client), before,
+		journal.AppendQuota(j.m.value[:0], q))
+	j.progress.quotas, j.setsQuota = true, true
+	return nil
+}
+
+// quota returns the quota of a client and its element, which is nil if none was ever set.
+func (r *run) quota(client string) (q journal.Quota, value []byte, err error) {
+	if value, err = r.view.Get(appendQuotaKey(r.m.key[:0], client)); value != nil && err == nil {
+		q, err = journal.ParseQuota(value)
+	}
+	return q, value, err
+}
+
+// chargeStorage adds what a command leaves on disk to its sender's quota, and refuses the command
+// if that exceeds the limit. A refused command is in the log too, so its bytes count. The
+// repetition of a reference keeps its result: the sender must learn that it was applied. So does
+// SetQuota, or operators could lock themselves out.
+func (r *run) chargeStorage(result *juno.Result) error {
+	q, before, err := r.quota(r.client)
+	if before == nil || err != nil {
+		return err
+	}
+	logged := uint64(len(r.entry.Payload))
+	written, _ := r.written()
+	need := logged + uint64(written+len(result.Value)+len(result.Program))
+	_, repeated := replay.First(result)
+	if exempt := repeated || r.setsQuota; !exempt && q.Used+need > q.Limit {
+		r.fx.Reset()
+		*result = refuse(juno.CodeQuota, "%s has used %d bytes of a storage quota of %d, and "+
+			"the command needs %d; an operator raises it with SetQuota", r.client, q.Used, q.Limit,
+			need).Result()
+		if q, before, err = r.quota(r.client); err != nil { // without what was discarded
+			return err
+		}
+		need = logged
+	}
+	q.Used += need + uint64(len(result.Message))
+	r.stage()
+	r.m.staged.put(appendQuotaKey(r.m.key[:0], r.client), before,
+		journal.AppendQuota(r.m.value[:0], q))
+	return nil
+}
