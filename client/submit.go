@@ -69,12 +69,20 @@ func (c *Client) submit(
 	}
 	ctx, progress, cancel := c.patiently(ctx, progress)
 	defer cancel()
-	w := newWaiting(len(texts), progress)
-	at, err := submit.Each(ctx,
-		&submit.Submission{
-			Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
-			BatchMax: batchCommands,
-		},
+	return submit.Paced(&submit.Submission{
+		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
+		BatchMax: batchCommands,
+	}, progress, func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
+		return c.submitAll(ctx, s, progress)
+	}), nil
+}
+
+// submitAll sends all commands of a submission, and waits for their outcomes.
+func (c *Client) submitAll(
+	ctx context.Context, s *submit.Submission, progress juno.Progress,
+) []juno.Outcome {
+	w := newWaiting(len(s.Commands), progress)
+	at, err := submit.Each(ctx, s,
 		func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
 			first, err := c.room(ctx, first, n)
 			return first, c.cfg.Key, err
@@ -86,7 +94,7 @@ func (c *Client) submit(
 		c.notSent(w, at, err)
 	}
 	c.finish(ctx, w)
-	return w.outcomes, nil
+	return w.outcomes
 }
 
 // SubmitSigned submits what its caller has signed: the payload of a command (juno.Command), which

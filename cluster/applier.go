@@ -96,19 +96,23 @@ func (a *applier) do(j job) error {
 	for len(entries) > 0 && entries[0].Index <= a.index {
 		entries = entries[1:]
 	}
-	results, err := a.execute(entries)
-	if err != nil {
-		err = fmt.Errorf("execute entries up to %s: %w", j.committed.Pos, err)
-		giveUp(j, err)
-		return err
-	}
-	a.index = max(a.index, j.committed.Pos.Index)
-	for _, p := range j.proposals {
-		a.complete(p, entries, results)
-	}
-	a.applied(j.committed.Pos)
-	if a.answer != nil {
-		a.answer(j.committed.Pos, entries, results)
+	for done := false; !done; done = len(entries) == 0 {
+		results, upto, err := a.execute(entries, j.committed.Pos)
+		if err != nil {
+			err = fmt.Errorf("execute entries up to %s: %w", j.committed.Pos, err)
+			giveUp(j, err)
+			return err
+		}
+		executed := entries[:len(results)]
+		entries, a.index = entries[len(results):], max(a.index, upto.Index)
+		for len(j.proposals) > 0 && j.proposals[0].last() <= a.index {
+			a.complete(j.proposals[0], executed, results)
+			j.proposals = j.proposals[1:]
+		}
+		a.applied(upto)
+		if a.answer != nil {
+			a.answer(upto, executed, results)
+		}
 	}
 	waiting := a.later
 	a.later = nil
@@ -118,26 +122,24 @@ func (a *applier) do(j job) error {
 	return nil
 }
 
-// execute applies entries, pausing at every checkpoint among them.
-func (a *applier) execute(entries []juno.Entry) ([]juno.Result, error) {
-	var results []juno.Result
-	for len(entries) > 0 {
-		n := a.untilCheckpoint(entries)
-		part, err := a.machine.Apply(entries[:n])
-		if err != nil {
-			return nil, err
-		}
-		if results == nil {
-			results = part
-		} else {
-			results = append(results, part...)
-		}
-		if err := a.checkpoint(entries[:n]); err != nil {
-			return nil, err
-		}
-		entries = entries[n:]
+// execute applies the first of the entries up to end: until a checkpoint, or as many as the machine
+// takes at a time. It returns their results and the position of the last one.
+func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, juno.Pos, error) {
+	if len(entries) == 0 {
+		return nil, end, nil
 	}
-	return results, nil
+	results, err := applySome(a.machine, entries[:a.untilCheckpoint(entries)])
+	if err != nil {
+		return nil, end, err
+	}
+	if len(results) < len(entries) {
+		var held bool
+		end.Index = entries[len(results)-1].Index
+		if end.Hash, held = a.log.HashAt(end.Index); !held {
+			return nil, end, fmt.Errorf("the log does not hold entry %d", end.Index)
+		}
+	}
+	return results, end, a.checkpoint(entries[:len(results)], end)
 }
 
 // untilCheckpoint returns how many entries can be executed together: up to a checkpoint, or to a
@@ -165,7 +167,7 @@ func (a *applier) untilCheckpoint(entries []juno.Entry) int {
 
 // checkpoint handles a change of the membership or a checkpoint at the last executed entry. The
 // entries before it in run can only have made a checkpoint due.
-func (a *applier) checkpoint(run []juno.Entry) error {
+func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	e := &run[len(run)-1]
 	a.due = a.due || uint64(e.Index)/a.config.CheckpointEvery >
 		uint64(run[0].Index-1)/a.config.CheckpointEvery
@@ -179,11 +181,7 @@ func (a *applier) checkpoint(run []juno.Entry) error {
 	if a.states == nil || !a.due {
 		return nil
 	}
-	hash, ok := a.log.HashAt(e.Index)
-	if !ok {
-		return fmt.Errorf("checkpoint at %d: the log does not hold it", e.Index)
-	}
-	root, ok, err := a.states.Checkpoint(juno.Pos{Index: e.Index, Hash: hash})
+	root, ok, err := a.states.Checkpoint(at)
 	if err != nil || !ok {
 		return err // inside a batch: it is still due
 	}
@@ -198,10 +196,11 @@ func (a *applier) complete(p *Proposal, entries []juno.Entry, results []juno.Res
 	n := len(p.commands())
 	first := p.first + juno.Index(len(p.entries)-n)
 	outcomes := make([]juno.Outcome, n)
+	effects := 0
 	for i := range outcomes {
 		index := first + juno.Index(i)
 		if len(entries) == 0 || index < entries[0].Index {
-			outcome, err := a.outcome(index)
+			outcome, err := a.outcome(index, &effects)
 			if err != nil {
 				p.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err))
 				return
@@ -215,12 +214,20 @@ func (a *applier) complete(p *Proposal, entries []juno.Entry, results []juno.Res
 	p.ticket.finish(outcomes, nil)
 }
 
-func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
+// effectsBytesMax bounds Result.Program in the outcomes that are read back for one proposal; later
+// ones go without it. Only a ledger whose rules have no batch budget can reach it.
+const effectsBytesMax = 16 << 20
+
+// outcome reads an outcome back. effects counts towards effectsBytesMax.
+func (a *applier) outcome(index juno.Index, effects *int) (juno.Outcome, error) {
 	e, err := a.log.Entry(index)
 	if err != nil {
 		return juno.Outcome{}, err
 	}
 	r, err := a.machine.Result(index)
+	if *effects += len(r.Program); *effects > effectsBytesMax {
+		r.Program = ""
+	}
 	return juno.Outcome{Index: index, Time: e.Time, Result: r}, err
 }
 
@@ -228,7 +235,7 @@ func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
 func (a *applier) replay(j job) {
 	commands := j.replay.commands()
 	outcomes := make([]juno.Outcome, len(commands))
-	missing := -1
+	missing, effects := -1, 0
 	for i := range commands {
 		if j.at[i] == notInLog {
 			missing = i
@@ -247,7 +254,7 @@ func (a *applier) replay(j job) {
 			j.replay.ticket.finish(nil, err)
 			return
 		}
-		if outcomes[i], err = a.outcome(index); err != nil {
+		if outcomes[i], err = a.outcome(index, &effects); err != nil {
 			j.replay.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err))
 			return
 		}

@@ -18,6 +18,8 @@ const (
 	forwardRoundBytes = 8 << 20
 	// forwardedMax bounds the waiting commands of one peer, so that no peer can fill the pool.
 	forwardedMax = 1 << 16
+	// forwardedUnitBytes of payload count as one more command, which makes that 32 MiB.
+	forwardedUnitBytes = 512
 )
 
 // Receive takes a frame from another member. The transport calls it, from any goroutine.
@@ -42,6 +44,13 @@ func (n *Node) forwardNew() {
 	if len(n.unforwarded) > 0 {
 		n.forward(leader, n.unforwarded)
 		n.unforwarded = nil
+	}
+}
+
+// forwardSoon has forwardNew forward a proposal of this node's clients, unless this node leads.
+func (n *Node) forwardSoon(p *Proposal, now *consensus.Status) {
+	if p.from == 0 && now.Role != consensus.Leader {
+		n.unforwarded = append(n.unforwarded, p)
 	}
 }
 
@@ -83,7 +92,7 @@ func (n *Node) takeForwarded(from juno.NodeID, all []*Proposal) {
 		return
 	}
 	for _, p := range all {
-		count := len(p.commands())
+		count := len(p.commands()) + p.bytes()/forwardedUnitBytes
 		if !n.forwarded.take(from, count) {
 			return
 		}
@@ -126,10 +135,10 @@ func (q *quotas) give(from juno.NodeID, n int) {
 // dropForwarded drops forwarded proposals because this node does not lead any more: the other nodes
 // forward them again, to the new leader.
 func (p *pool) dropForwarded() {
-	for _, s := range p.waiting {
-		if s.in(stageWaiting) && s.proposal.from != 0 {
-			p.drop(s.proposal)
-			s.proposal.ticket.finish(nil, ErrNotLeader)
+	for _, q := range p.known {
+		if (q.stage == stageHeld || q.stage == stageWaiting) && q.from != 0 {
+			p.drop(q)
+			q.ticket.finish(nil, ErrNotLeader)
 		}
 	}
 }

@@ -28,6 +28,9 @@ func (n *Node) loop() {
 			n.stepAll(in)
 		case <-n.written.wake:
 			n.persisted()
+		case <-n.executedMore:
+			n.releaseAll()
+			n.core.Propose(n.cfg.Clock())
 		case <-ticker.C:
 			news = n.tickSome()
 		case run := <-n.requests:
@@ -51,7 +54,7 @@ func (n *Node) loop() {
 // pace makes a node at rest take its ticks restTicks at a time: such a node does little more than
 // wake up.
 func (n *Node) pace(ticker *time.Ticker) {
-	resting := n.idle && n.pool.idle() && n.status.Load().TermKnown
+	resting := n.idle && n.pool.idle() && len(n.pool.blocked) == 0 && n.status.Load().TermKnown
 	if resting == n.resting {
 		return
 	}
@@ -162,7 +165,7 @@ func (n *Node) abandon() {
 	for _, p := range n.pool.all() {
 		switch {
 		case p.stage == stageNone: // final
-		case p.stage == stageWaiting && p.sent == 0:
+		case p.stage == stageHeld, p.stage == stageWaiting && p.sent == 0:
 			p.ticket.finish(nil, n.stopReason())
 		default: // in the log, or with the leader
 			p.ticket.finish(nil, n.unknown())
@@ -191,6 +194,7 @@ func (n *Node) unknown() error {
 func (n *Node) tick() {
 	n.ticks++
 	n.core.Pause(n.delivered > n.applied.Load().Index+unexecutedMax)
+	n.releaseAll()
 	n.core.Tick(n.cfg.Clock())
 	if !n.idle && n.ticks-n.lastWork > idleTicks {
 		n.idle = true
@@ -198,6 +202,7 @@ func (n *Node) tick() {
 	}
 	if n.transport != nil && n.ticks%n.cfg.Limits.ForwardTicks == 0 {
 		n.sweep()
+		n.excuseOverQuota()
 	}
 }
 
@@ -223,11 +228,15 @@ func (n *Node) enqueue(all []*Proposal) {
 			p.ticket.finish(nil, p.halted())
 			continue
 		}
-		n.pool.add(p)
-		if p.from == 0 && !leads {
-			n.unforwarded = append(n.unforwarded, p)
+		if p.byAdmins() {
+			n.pool.add(p)
+			n.forwardSoon(p, &now)
+			continue
 		}
+		signer, _ := ring.Lookup(p.key)
+		n.pool.hold(p, &signer)
 	}
+	n.releaseAll()
 }
 
 // notInLogYet reports whether the log does not hold a client's proposal. If it does, the proposal
@@ -423,6 +432,7 @@ func (n *Node) become(r *consensus.RoleChange) {
 
 // commit hands final entries to the applier, with the proposals that they complete.
 func (n *Node) commit(c *consensus.Committed) {
+	n.excuseServed(c.Entries)
 	done := n.pool.committed(c.Pos.Index)
 	for _, p := range done {
 		n.pool.forget(p)

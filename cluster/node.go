@@ -14,11 +14,6 @@ import (
 const (
 	// tickEvery is the length of a tick of the core; all its timers count in it.
 	tickEvery = 10 * time.Millisecond
-	// waitingCommandsMax bounds the commands that wait for an answer, and so the memory of a node
-	// under overload.
-	waitingCommandsMax = 1 << 18
-	// waitingBytesMax bounds the same by payload.
-	waitingBytesMax = 256 << 20
 	// admissionQueue bounds the proposals that wait for their signature check.
 	admissionQueue = 8192
 	// admittedMax bounds the batches of checked proposals that wait for the loop. Meanwhile
@@ -107,8 +102,8 @@ type Node struct {
 	lifecycle
 	loopState
 
-	commands atomic.Int64 // commands without an answer
-	bytes    atomic.Int64 // their payload
+	waiting  backlog
+	holding  atomic.Bool // the loop wants to know when more is executed
 	status   atomic.Pointer[Status]
 	applied  atomic.Pointer[juno.Pos]
 	watchers watchers
@@ -122,17 +117,19 @@ type queues struct {
 	admitted chan []*Proposal // admission to loop
 	incoming chan incoming    // checkers to loop
 	requests chan func()      // functions that the loop runs
-	written  *queue[persisted]
-	writes   *queue[writeJob]
-	jobs     *queue[job]                 // loop to applier
-	pieces   atomic.Pointer[chan *piece] // of the fetch under way, or nil
+	// executedMore has a token when held proposals may fit into their lanes.
+	executedMore chan struct{}
+	written      *queue[persisted]
+	writes       *queue[writeJob]
+	jobs         *queue[job]                 // loop to applier
+	pieces       atomic.Pointer[chan *piece] // of the fetch under way, or nil
 }
 
 func newQueues() queues {
 	return queues{
 		admitted: make(chan []*Proposal, admittedMax), incoming: make(chan incoming, stepsAhead),
 		requests: make(chan func(), requestsMax), written: newQueue[persisted](),
-		writes: newQueue[writeJob](), jobs: newQueue[job](),
+		writes: newQueue[writeJob](), jobs: newQueue[job](), executedMore: make(chan struct{}, 1),
 	}
 }
 
@@ -353,10 +350,11 @@ func (n *Node) catchUp() error {
 		if len(entries) == 0 {
 			return fmt.Errorf("execute entry %d again: the log does not hold it", at+1)
 		}
-		if _, err := n.cfg.Machine.Apply(entries); err != nil {
+		results, err := applySome(n.cfg.Machine, entries)
+		if err != nil {
 			return fmt.Errorf("execute entry %d again: %w", at+1, err)
 		}
-		at += juno.Index(len(entries))
+		at += juno.Index(len(results))
 		if n.cfg.Progress != nil {
 			n.cfg.Progress(at-first, final-first)
 		}
@@ -374,15 +372,12 @@ func (n *Node) catchUp() error {
 // After ErrBusy and ErrStopped nothing was taken. A proposal is submitted once; a retry is a new
 // proposal with the same payload.
 func (n *Node) Submit(p *Proposal) (*Ticket, error) {
-	count, size := int64(len(p.commands())), int64(p.bytes())
-	if n.commands.Add(count) > waitingCommandsMax || n.bytes.Add(size) > waitingBytesMax {
-		n.commands.Add(-count)
-		n.bytes.Add(-size)
+	size := load{len(p.commands()), p.bytes()}
+	if !n.waiting.take(p.key, size) {
 		return nil, juno.ErrBusy
 	}
 	p.ticket.finished = func() {
-		n.commands.Add(-count)
-		n.bytes.Add(-size)
+		n.waiting.give(p.key, size)
 		n.noteRefusedNumber(p)
 	}
 	n.submitting.RLock()

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -219,6 +220,7 @@ type house struct {
 	alice   juno.PrivateKey
 	log     *memLog
 	machine *memMachine
+	bounded Machine // takes the place of machine, if set
 	n       *Node
 }
 
@@ -256,8 +258,9 @@ func (h *house) start() {
 	h.n, err = Start(Config{
 		ID: 1, Key: h.node, Cluster: h.genesis.ID(),
 		Limits: consensus.DefaultLimits(), Stored: h.log.stored(), Log: h.log,
-		Machine: h.machine, Validator: v, Executed: juno.Index(len(h.machine.results)),
-		Clock: func() juno.Millis { return clock }, Rand: rand.New(rand.NewPCG(1, 2)),
+		Machine: cmp.Or[Machine](h.bounded, h.machine), Validator: v,
+		Executed: juno.Index(len(h.machine.results)),
+		Clock:    func() juno.Millis { return clock }, Rand: rand.New(rand.NewPCG(1, 2)),
 	})
 	if err != nil {
 		h.t.Fatal(err)

@@ -20,6 +20,7 @@ type stage uint8
 
 const (
 	stageNone    stage = iota
+	stageHeld          // until earlier proposals of its client are executed; see lane
 	stageWaiting       // for a place in the log
 	stageTaken         // by the core, which leads
 	stagePlaced        // in the log, not final
@@ -48,6 +49,7 @@ type pool struct {
 	moves    uint64
 	admitted []age
 	refused  func(p *Proposal, reason error)
+	lanes
 }
 
 // age holds when a proposal was admitted, for OldestTicks.
@@ -67,6 +69,11 @@ func newPool(now func() uint64) *pool {
 // add adds a proposal. None of its requests may be known.
 func (p *pool) add(proposal *Proposal) {
 	p.enter(proposal)
+	p.admit(proposal)
+}
+
+// admit lets a known proposal wait for its place in the log.
+func (p *pool) admit(proposal *Proposal) {
 	p.admitted = append(p.admitted, age{proposal, p.now()})
 	proposal.admitted = p.now()
 	p.waiting = append(p.waiting, p.move(proposal, stageWaiting))
@@ -165,14 +172,25 @@ func (p *pool) Reject(entries []juno.Entry, reason error) {
 func (p *pool) drop(q *Proposal) {
 	p.move(q, stageNone)
 	p.forget(q)
+	p.refund(q, 0)
 }
 
 // OldestTicks implements consensus.Pool.
 func (p *pool) OldestTicks() (uint64, bool) {
-	if len(p.admitted) == 0 {
-		return 0, false
+	oldest := p.now()
+	for _, a := range p.admitted {
+		if a.tick >= oldest {
+			break
+		}
+		switch l := a.proposal.lane; {
+		case !p.knows(a.proposal):
+		case l == nil:
+			oldest = a.tick
+		default:
+			oldest = min(oldest, max(a.tick, l.excused))
+		}
 	}
-	return p.now() - p.admitted[0].tick, true
+	return p.now() - oldest, len(p.admitted) > 0
 }
 
 // forget removes a proposal, and the ages that are not needed any more: otherwise, if OldestTicks
@@ -281,10 +299,11 @@ func (p *pool) committed(index juno.Index) []*Proposal {
 		if !s.in(stagePlaced) {
 			continue
 		}
-		if s.proposal.first+juno.Index(len(s.proposal.entries)) > index+1 {
+		if s.proposal.last() > index {
 			break
 		}
 		p.move(s.proposal, stageNone)
+		p.refund(s.proposal, s.proposal.last())
 		done = append(done, s.proposal)
 	}
 	clear(p.placed[:n])

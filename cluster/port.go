@@ -53,6 +53,23 @@ type Machine interface {
 	Find(client string, request juno.RequestID) (juno.Index, bool, error)
 }
 
+// boundedMachine is a Machine that helps to bound what one client can use.
+type boundedMachine interface {
+	// ApplySome is Apply, but may stop early, after one entry at least, to bound the memory of the
+	// results.
+	ApplySome(entries []juno.Entry) ([]juno.Result, error)
+	// OverQuota reports whether a client's storage quota is exhausted. Any goroutine may call it.
+	OverQuota(client string) bool
+}
+
+// applySome executes the first of some entries, and returns one result for each of those.
+func applySome(m Machine, entries []juno.Entry) ([]juno.Result, error) {
+	if b, ok := m.(boundedMachine); ok {
+		return b.ApplySome(entries)
+	}
+	return m.Apply(entries)
+}
+
 // Validator decides whether an entry may follow the log before it, and knows which requests are in
 // the log. The node calls it from the core's goroutine only.
 type Validator interface {

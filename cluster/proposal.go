@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/cost"
 )
 
 // ErrStopped: the node is shutting down and accepted nothing.
@@ -22,6 +23,7 @@ type Proposal struct {
 	entries []juno.Entry
 	first   juno.Index // of entries[0] in the log, once it is there
 	ticket  *Ticket
+	cost    int64 // the most that its execution can take; see package cost
 
 	// The change that administrators have signed; both nil for clients' proposals.
 	membership *juno.ConfigChange
@@ -30,6 +32,8 @@ type Proposal struct {
 	// from is the node that forwarded it; 0 if its client is connected to this node.
 	from juno.NodeID
 	// The rest belongs to the loop.
+	lane     *lane // of its client; nil for administrators
+	charged  bool  // its cost counts in the lane
 	stage    stage
 	move     uint64   // see spot
 	admitted uint64   // tick
@@ -100,12 +104,14 @@ func NewProposal(kind juno.EntryType, payload []byte) (*Proposal, error) {
 			return nil, fmt.Errorf("command %d of %s: without its batch", c.Request, c.Key)
 		}
 		p.key, p.request, p.envelope = c.Key, c.Request, c.Envelope()
+		p.cost = estimate(p.entries)
 	case juno.EntryKeyOp:
 		o, err := juno.ParseKeyOp(payload)
 		if err != nil {
 			return nil, err
 		}
 		p.key, p.request, p.envelope = o.Key, o.Request, o.Envelope()
+		p.cost = cost.Program // the keyring is copied
 	case juno.EntryConfig:
 		c, err := juno.ParseConfigChange(payload)
 		if err != nil {
@@ -149,6 +155,7 @@ func NewBatchProposal(head []byte, commands [][]byte) (*Proposal, error) {
 	for _, c := range commands {
 		p.entries = append(p.entries, juno.Entry{Type: juno.EntryCommand, Payload: c})
 	}
+	p.cost = estimate(p.commands())
 	return p, nil
 }
 
@@ -161,6 +168,9 @@ func (p *Proposal) commands() []juno.Entry {
 	}
 	return p.entries
 }
+
+// last returns the index of its last entry, once it is in the log.
+func (p *Proposal) last() juno.Index { return p.first + juno.Index(len(p.entries)) - 1 }
 
 // bytes returns the length of all payloads.
 func (p *Proposal) bytes() int {

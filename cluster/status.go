@@ -215,7 +215,7 @@ func (n *Node) publish() {
 func (n *Node) Status() Status {
 	s := *n.status.Load()
 	s.Applied = *n.applied.Load()
-	s.Waiting = n.commands.Load()
+	s.Waiting = int64(n.waiting.commands())
 	s.Dropped = n.inbox.dropped()
 	if since := n.writer.since.Load(); since != 0 {
 		s.DiskWait = time.Since(time.UnixMilli(since))
@@ -228,6 +228,7 @@ func (n *Node) Status() Status {
 
 func (n *Node) setApplied(p juno.Pos) {
 	n.applied.Store(&p)
+	n.wakeLanes()
 	n.watchers.wake()
 }
 

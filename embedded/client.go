@@ -169,25 +169,35 @@ func (c *Client) submit(
 	if progress == nil {
 		progress = func(int, int) {}
 	}
-	s := &submission{
-		client: c, outcomes: make([]juno.Outcome, len(texts)), progress: progress,
-	}
-	at, err := submit.Each(ctx, &submit.Submission{
+	return submit.Paced(&submit.Submission{
 		Cluster: c.ledger.cluster, Commands: commands, Mode: mode, First: first,
 		BatchMax: juno.BatchCommandsMax,
-	}, func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
+	}, progress, func(all *submit.Submission, progress juno.Progress) []juno.Outcome {
+		return c.submitAll(ctx, all, progress)
+	}), nil
+}
+
+// submitAll sends all commands of a submission, and waits for their outcomes.
+func (c *Client) submitAll(
+	ctx context.Context, all *submit.Submission, progress juno.Progress,
+) []juno.Outcome {
+	s := &submission{
+		client: c, outcomes: make([]juno.Outcome, len(all.Commands)), progress: progress,
+	}
+	numbers := func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
 		return c.numbers(ctx, first, n)
-	}, newSigned, func(at int, units []signed) {
+	}
+	at, err := submit.Each(ctx, all, numbers, newSigned, func(at int, units []signed) {
 		for i := range units {
 			s.send(ctx, &units[i], at)
 			at += units[i].count
 		}
 	})
 	if err != nil {
-		s.fail(at, len(texts)-at, fmt.Errorf("not sent: %w", err))
+		s.fail(at, len(s.outcomes)-at, fmt.Errorf("not sent: %w", err))
 	}
 	s.wait(ctx, 0)
-	return s.outcomes, nil
+	return s.outcomes
 }
 
 // signed is what one signature covers, as a proposal.

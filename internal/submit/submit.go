@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/cost"
 )
 
 const (
@@ -16,10 +17,6 @@ const (
 	// signedAhead is how many single commands are signed before they are handed on: enough to keep
 	// all cores signing, few enough that a cancelled call leaves little behind.
 	signedAhead = 256
-	// batchBytesTarget keeps a batch within one message to a follower (docs/SPECIFICATION.md, N1).
-	batchBytesTarget = 900 << 10
-	// commandBytes is about what a command takes in a message besides its text.
-	commandBytes = 32
 	// commandsPerWorker is how many signatures are worth a goroutine.
 	commandsPerWorker = 16
 )
@@ -143,13 +140,16 @@ func (s *Submission) cut(at int) []juno.Command {
 	if s.Mode == juno.Single {
 		return rest[:min(len(rest), signedAhead)]
 	}
-	n, size := 0, 0
+	n, likely := 0, 0
 	for n < len(rest) && n < s.BatchMax {
-		size += len(rest[n].Text) + commandBytes
-		if n > 0 && size > batchBytesTarget {
+		// This also keeps a batch within one message to a follower (docs/SPECIFICATION.md, N1).
+		if likely += cost.Likely(&rest[n]); n > 0 && likely > cost.Budget {
 			break
 		}
 		n++
+	}
+	if s.First != 0 {
+		n = within(rest[:n], variableFirst) // see Paced
 	}
 	return rest[:n]
 }

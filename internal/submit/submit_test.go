@@ -30,7 +30,7 @@ func TestEach(t *testing.T) {
 		{
 			"batches of long texts",
 			slices.Repeat([]string{long}, 20), juno.Batch, 40,
-			[]int{14, 6},
+			[]int{4, 4, 4, 4, 4},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

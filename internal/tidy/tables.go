@@ -25,7 +25,7 @@ var arrows = map[string]string{
 	"internal/mutate/remember": "",
 	"internal/health":          ". vfs",
 	"internal/logqueue":        "",
-	"internal/submit":          ". datadir",
+	"internal/submit":          ". datadir internal/cost",
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
 	"datadir":                  ". internal/owner internal/redact verify wal vfs",
@@ -36,14 +36,16 @@ var arrows = map[string]string{
 	"internal/rules2":          "",
 	"internal/iso4217":         "",
 	"internal/lookalike":       "",
+	"internal/cost":            ".",
 	"internal/syntax":          "",
 	"internal/redact":          "",
 	"internal/awstest":         "",
 	"internal/spreadsheet":     "",
 	"internal/replay":          ".",
 	"internal/journal":         ". db/hopper internal/replay internal/syntax",
-	"db/state":                 ". db/hopper internal/iso4217 internal/journal internal/lookalike",
-	"db/internal/books":        ". internal/journal",
+	"db/state": ". db/hopper internal/cost internal/iso4217 internal/journal " +
+		"internal/lookalike internal/replay",
+	"db/internal/books": ". internal/journal",
 	"db/sql": ". db/internal/books internal/budget internal/heap " +
 		"internal/journal internal/syntax",
 	"internal/budget":    ".",
@@ -56,7 +58,7 @@ var arrows = map[string]string{
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
 		"internal/budget internal/journal internal/owner verify vfs",
 	"cluster/consensus":     ".",
-	"cluster":               ". cluster/consensus",
+	"cluster":               ". cluster/consensus internal/cost",
 	"cluster/wire":          ".",
 	"cluster/wire/wiretest": ". cluster/wire",
 	"cluster/stream":        ". cluster/wire",
@@ -119,7 +121,9 @@ var testArrows = map[string]string{
 	"cluster/tls": "cluster/wire/wiretest",
 	"cluster/zmq": "cluster/wire/wiretest",
 	"contracts":   "db/hopper db/hopper/script internal/rules2",
-	"db/state":    "contracts",
+	"db/state":    "contracts internal/worstcase",
+	"db":          "internal/worstcase",
+	"embedded":    "internal/worstcase",
 	"db/sql":      "internal/worstcase",
 	"dataset":     "datadir embedded internal/mutate/rules",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
@@ -141,7 +145,7 @@ var testArrows = map[string]string{
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/replay internal/spreadsheet internal/syntax`)
+	internal/cost internal/replay internal/spreadsheet internal/syntax`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.
@@ -185,6 +189,7 @@ var tenancies = []tenancy{
 	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
+	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},
 	{room: "dataset", module: "github.com/klauspost/compress", file: "dataset/columns.go"},
