@@ -29,6 +29,8 @@ AWAY ?= 25s
 FROM ?= HEAD~1
 # How the nodes of `make chaos` reach each other: zmq or tls; empty: as by default.
 TRANSPORT ?=
+# How long `make worst-case` lasts.
+LASTS ?= 10m
 # How many rounds `make chaos` runs.
 ROUNDS ?= 20
 
@@ -59,7 +61,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 	./witness ./archive ./dataset
 
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
-	fuzz peers sim rules prices forge chaos heal upgrade packages static bench bench-cluster bench-gateway \
+	fuzz peers sim rules prices forge chaos worst-case heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients
 
 help: ## list the targets
@@ -181,6 +183,9 @@ upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FRO
 
 heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
 	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./chaos -how kill -away $(AWAY)
+
+worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
+	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./chaos -worst $(LASTS)
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"

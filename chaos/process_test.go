@@ -31,6 +31,8 @@ type node struct {
 	// descriptors is how many files and connections its processes may have open; 0: as many as the
 	// test.
 	descriptors int
+	// memoryKiB is how much memory its processes may allocate; 0: as much as the test.
+	memoryKiB int
 
 	// turn is held by the fault that has the node; the nemesis asks with TryLock.
 	turn sync.Mutex
@@ -55,6 +57,10 @@ func (n *node) start() error {
 	}
 	if n.descriptors > 0 {
 		limited := fmt.Sprintf(`ulimit -n %d && exec "$0" "$@"`, n.descriptors)
+		cmd = exec.Command("sh", append([]string{"-c", limited}, cmd.Args...)...)
+	}
+	if n.memoryKiB > 0 {
+		limited := fmt.Sprintf(`ulimit -d %d && exec "$0" "$@"`, n.memoryKiB)
 		cmd = exec.Command("sh", append([]string{"-c", limited}, cmd.Args...)...)
 	}
 	cmd.Stderr = struct{ io.Writer }{log} // through a pipe, which limitFiles does not concern

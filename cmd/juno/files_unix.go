@@ -15,3 +15,12 @@ func filesMax() uint64 {
 	}
 	return uint64(limit.Cur)
 }
+
+// dataBytesMax returns how much memory this process may allocate.
+func dataBytesMax() uint64 {
+	var limit syscall.Rlimit
+	if err := syscall.Getrlimit(syscall.RLIMIT_DATA, &limit); err != nil {
+		return math.MaxUint64
+	}
+	return uint64(limit.Cur)
+}

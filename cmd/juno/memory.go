@@ -1,0 +1,31 @@
+package main
+
+import (
+	"os"
+	"runtime/debug"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
+)
+
+// garbagePercent is how much garbage may lie beside what is in use before it is collected. Most
+// of what a ledger uses is caches, in which there is nothing to look for: collecting twice as
+// often as Go does by itself costs less than 1 % of the time, and saves a quarter of the memory.
+const garbagePercent = 50
+
+// outsideHeapBytes is the memory that a node needs besides Go's heap, mostly for SQLite.
+const outsideHeapBytes = 448 << 20
+
+// limitGarbage sets it, and a soft limit of the heap below the memory limit of the process or its
+// cgroup, unless the environment sets them in Go's own way.
+func limitGarbage() {
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(garbagePercent)
+	}
+	limit := dataBytesMax()
+	if group, err := memlimit.FromCgroup(); err == nil {
+		limit = min(limit, group)
+	}
+	if limit < 1<<60 && os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(max(int64(limit)-outsideHeapBytes, int64(limit)/2))
+	}
+}
