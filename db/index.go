@@ -7,8 +7,11 @@ import (
 	"crypto/sha256"
 	"maps"
 	"slices"
+	"strings"
 
 	"juno"
+	"juno/db/sql"
+	"juno/internal/budget"
 	"juno/internal/journal"
 )
 
@@ -76,16 +79,31 @@ func (l *Ledger) indexBlock(ctx context.Context, block uint64, to juno.Index) ([
 	if to = min(to, blockStart(block+1)); from >= to {
 		return nil, nil
 	}
-	entries, err := l.newDecoder(depthBook).stretch(ctx, from, to)
-	if err != nil {
-		return nil, err
+	held := budget.Buffer{Account: budget.AccountOf(ctx)}
+	entries := &rangeScan{
+		Range: sql.Range{From: from, To: to}, ctx: ctx, decoder: l.newDecoder(depthBook),
+		size: timeBlock, held: held,
 	}
+	defer entries.close()
+	defer held.Release()
 	x := blockIndex{newest: make(map[shiftKey]int), tags: make(map[string][]byte)}
-	for i := range entries {
-		x.add(&entries[i])
+	for {
+		e, err := entries.next()
+		if err != nil {
+			return nil, err
+		}
+		if e == nil {
+			return x.records(block), nil
+		}
+		x.add(e)
+		if err := hold(&held, indexItemBytes*int64(len(x.shifts)+len(x.tags))); err != nil {
+			return nil, err
+		}
 	}
-	return x.records(block), nil
 }
+
+// indexItemBytes is about what a shift or a tag takes while a block is indexed.
+const indexItemBytes = 320
 
 func (x *blockIndex) add(e *decoded) {
 	offset := byte(e.Index % timeBlock)
@@ -140,6 +158,8 @@ func (x *blockIndex) shift(days shiftDays, p *journal.Posting) {
 			return
 		}
 	}
+	// Copies, which keep no entry in memory.
+	key.balanceOf = balanceOf{strings.Clone(p.Account), strings.Clone(p.Currency)}
 	x.newest[key] = len(x.shifts)
 	x.shifts = append(x.shifts, shift{days, key.balanceOf, p.Change()})
 }

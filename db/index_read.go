@@ -210,6 +210,13 @@ func (v *view) scanIndex(prefix []byte, each func(key, value []byte) error) erro
 		if v.tail, err = v.l.indexBlock(v.ctx, block, v.at+1); err != nil {
 			return err
 		}
+		bytes := 0
+		for _, r := range v.tail {
+			bytes += 2 * (len(r.key) + len(r.value))
+		}
+		if err := hold(&v.tailHeld, int64(bytes)); err != nil {
+			return err
+		}
 	}
 	v.hasTail = true
 	i, _ := slices.BinarySearchFunc(v.tail, prefix, func(r record, key []byte) int {

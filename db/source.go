@@ -91,6 +91,7 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	}
 	v := &view{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.lastHeld, v.programsHeld = v.buffer(), v.buffer(), v.buffer()
+	v.tailHeld = v.buffer()
 	return v, nil
 }
 
@@ -101,8 +102,8 @@ type view struct {
 	at  juno.Index
 
 	memory *budget.Account // of the statement; may be nil
-	// What keys, last and machine take of it.
-	keysHeld, lastHeld, programsHeld budget.Buffer
+	// What keys, last, machine and tail take of it.
+	keysHeld, lastHeld, programsHeld, tailHeld budget.Buffer
 
 	machine *state.Machine // of trials and calls
 	loaded  map[string]int // the modules that it has read, and their lengths
@@ -126,6 +127,7 @@ func (v *view) Index() juno.Index { return v.at }
 func (v *view) Close() {
 	v.keysHeld.Release()
 	v.lastHeld.Release()
+	v.tailHeld.Release()
 	v.programsHeld.Release()
 }
 

@@ -90,6 +90,21 @@ func TestScansOfLargeResults(t *testing.T) {
 	}
 }
 
+// TestIndexOfLargeResults: the entries of a block are indexed a few at a time, within the budget of
+// the statement that needs them.
+func TestIndexOfLargeResults(t *testing.T) {
+	l, _ := largeResults(t, 4)
+	for bytes, fits := range map[int64]bool{8 << 20: false, 16 << 20: true} {
+		var a budget.Account
+		a.Begin(nil, bytes, nil)
+		_, err := l.indexBlock(budget.WithAccount(t.Context(), &a), 0, l.Applied()+1)
+		if fits != (err == nil) || a.Bytes() != 0 {
+			t.Errorf("within %d MiB: %v, and %d bytes stay counted", bytes>>20, err, a.Bytes())
+		}
+		a.End()
+	}
+}
+
 // TestAuditIsCounted: an audit for a client of a node is part of that client's budget.
 func TestAuditIsCounted(t *testing.T) {
 	l, _ := largeResults(t, 4)
