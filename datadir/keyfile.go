@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/textfile"
 	"juno/vfs"
 )
 
@@ -93,6 +94,10 @@ func readKey(fsys vfs.FS, path, name, suffix string) (juno.PrivateKey, error) {
 
 // parseKey never puts what it read into an error: it may be a secret.
 func parseKey(text string) (juno.PrivateKey, error) {
+	text, err := textfile.Compact([]byte(text))
+	if err != nil {
+		return juno.PrivateKey{}, fmt.Errorf("%w: %w", ErrDamagedKey, err)
+	}
 	rest, ok := strings.CutPrefix(text, keyFileHeader)
 	if !ok {
 		return juno.PrivateKey{}, fmt.Errorf("%w: want %q on the first line", ErrDamagedKey,

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/textfile"
 	"juno/vfs"
 )
 
@@ -41,10 +42,11 @@ func (d *Directory) NodeID() (juno.NodeID, error) {
 		return 0, fmt.Errorf("read node id: %w", err)
 	}
 	var id juno.NodeID
-	if rest, ok := strings.CutPrefix(string(b), nodeFileHeader); ok {
+	text, err := textfile.Compact(b)
+	if rest, ok := strings.CutPrefix(text, nodeFileHeader); ok {
 		_, err = fmt.Sscanf(rest, "id %d\n", &id)
 	}
-	if err != nil || fmt.Sprintf("%sid %d\n", nodeFileHeader, id) != string(b) || id == 0 {
+	if err != nil || fmt.Sprintf("%sid %d\n", nodeFileHeader, id) != text || id == 0 {
 		return 0, fmt.Errorf("%s: not a node file: want %q and a line %q", file,
 			strings.TrimSpace(nodeFileHeader), "id N")
 	}

@@ -13,6 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/redact"
+	"juno/internal/textfile"
 	"juno/verify"
 	"juno/vfs"
 )
@@ -130,11 +131,12 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return s, fmt.Errorf("read settings: %w", err)
 	}
-	text := strings.TrimPrefix(string(b), "\ufeff")
-	if strings.IndexByte(text, 0) >= 0 {
-		return s, fmt.Errorf("%s has zero bytes, as UTF-16 has: save it as UTF-8", file)
+	lines, err := textfile.Lines(b)
+	if err != nil {
+		return s, fmt.Errorf("%s: %w", file, err)
 	}
-	for i, line := range strings.Split(lineEnds.Replace(text), "\n") {
+	given := make(map[string]string)
+	for i, line := range lines {
 		line = strings.TrimSpace(line)
 		if line == "" || line[0] == '#' {
 			continue
@@ -143,7 +145,13 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 		if !ok {
 			return s, fmt.Errorf("%s:%d: want name = value, got %.80q", file, i+1, line)
 		}
-		if err := s.set(strings.TrimSpace(name), strings.TrimSpace(value)); err != nil {
+		name, value = strings.TrimSpace(name), strings.TrimSpace(value)
+		if before, twice := given[name]; twice && before != value {
+			return s, fmt.Errorf("%s:%d: %s has another value on an earlier line: keep one line",
+				file, i+1, name)
+		}
+		given[name] = value
+		if err := s.set(name, value); err != nil {
 			return s, fmt.Errorf("%s:%d: %w", file, i+1, err)
 		}
 	}
@@ -156,8 +164,6 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 	}
 	return s, nil
 }
-
-var lineEnds = strings.NewReplacer("\r\n", "\n", "\r", "\n")
 
 var settingNames = []string{
 	"snapshots_kept",
@@ -223,19 +229,26 @@ func (d *Directory) put(name, value string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		b, err = []byte(settingsText), nil
 	}
+	var lines []string
+	if err == nil {
+		lines, err = textfile.Lines(b)
+	}
 	if err != nil {
 		return fmt.Errorf("set the %s: %w", name, err)
 	}
-	lines, line := strings.Split(strings.TrimRight(string(b), "\n"), "\n"), name+" = "+value
-	at := slices.IndexFunc(lines, func(s string) bool {
-		before, _, found := strings.Cut(strings.TrimLeft(s, "# "), "=")
+	sets := func(line string) bool {
+		before, _, found := strings.Cut(line, "=")
 		return found && strings.TrimSpace(before) == name
-	})
-	if at < 0 {
-		lines = append(lines, line)
-	} else {
-		lines[at] = line
 	}
+	at := slices.IndexFunc(lines, sets)
+	if at < 0 { // replace the commented default
+		at = slices.IndexFunc(lines, func(s string) bool { return sets(strings.TrimLeft(s, "# ")) })
+	}
+	if at < 0 {
+		at, lines = len(lines), append(lines, "")
+	}
+	lines[at] = name + " = " + value
+	lines = append(lines[:at+1], slices.DeleteFunc(lines[at+1:], sets)...)
 	return vfs.WriteFile(d.fsys, file, []byte(strings.Join(lines, "\n")+"\n"))
 }
 

@@ -28,3 +28,47 @@ func TestSettingsAreReadOrRefused(t *testing.T) {
 		t.Errorf("UTF-16: %v", err)
 	}
 }
+
+func TestEditedFiles(t *testing.T) {
+	d, err := Create(t.TempDir(), Options{Clients: []string{"alice"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	write := func(name, text string) {
+		if err := os.WriteFile(filepath.Join(d.Path, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	wide := func(text string) string {
+		return "\xff\xfe" + strings.Join(strings.Split(text, ""), "\x00") + "\x00"
+	}
+	none := func(string) (string, bool) { return "", false }
+	const settings = "# engine = juno\rsnapshots_kept = 7\rengine = juno\rengine = juno"
+	for _, text := range []string{settings, wide(settings), "# Gr\xf6\xdfe\r\n" + settings} {
+		write(settingsName, text)
+		if err := d.SetEngine("other"); err != nil {
+			t.Fatal(err)
+		}
+		if s, err := d.Settings(none); err != nil || s.SnapshotsKept != 7 || s.Engine != "other" {
+			t.Errorf("%q: %+v, %v", text, s, err)
+		}
+	}
+	write(settingsName, "log_kept = all\nlog_kept = certified\n")
+	if _, err := d.Settings(none); err == nil || !strings.Contains(err.Error(), ":2: log_kept") {
+		t.Errorf("a setting with two values: %v", err)
+	}
+	key, err := os.ReadFile(keyPath(d.Path, "alice", keySuffix))
+	if err != nil {
+		t.Fatal(err)
+	}
+	crlf := strings.ReplaceAll(string(key), "\n", "\r\n")
+	for i, text := range []string{crlf, wide(crlf), "\ufeff" + strings.TrimSpace(string(key))} {
+		if k, err := parseKey(text); err != nil || !strings.Contains(crlf, k.Public().String()) {
+			t.Errorf("key in form %d: %v", i, err)
+		}
+	}
+	write(nodeFileName, "\ufeffjuno node 1\r\nid 1")
+	if id, err := d.NodeID(); id != 1 || err != nil {
+		t.Errorf("node %d, %v", id, err)
+	}
+}

@@ -1,16 +1,18 @@
 package gateway
 
 import (
-	"bufio"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"slices"
 	"strings"
+
+	"juno/internal/textfile"
 )
 
 // Role is what a token allows. Each role includes those before it.
@@ -40,9 +42,17 @@ type token struct {
 // they check the token against. Empty lines and those that begin with # are left out.
 func ReadTokens(r io.Reader) (*Tokens, error) {
 	t := &Tokens{}
-	lines := bufio.NewScanner(r)
-	for n := 1; lines.Scan(); n++ {
-		fields := strings.Fields(lines.Text())
+	lines := textfile.NewScanner(r, tokenLineBytesMax)
+	roles := make(map[[sha256.Size]byte]Role)
+	for n := 1; ; n++ {
+		line, err := lines.Next()
+		if errors.Is(err, io.EOF) {
+			return t, nil
+		}
+		if err != nil {
+			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
+		}
+		fields := strings.Fields(strings.TrimPrefix(line, "\ufeff"))
 		if len(fields) == 0 || strings.HasPrefix(fields[0], "#") {
 			continue
 		}
@@ -59,10 +69,16 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 		if len(fields) == 4 {
 			one.verifier = fields[3]
 		}
+		if before, twice := roles[one.hash]; twice && before != one.role {
+			return nil, fmt.Errorf("tokens, line %d: the token has another role on an earlier "+
+				"line: keep one line", n)
+		}
+		roles[one.hash] = one.role
 		t.all = append(t.all, one)
 	}
-	return t, lines.Err()
 }
+
+const tokenLineBytesMax = 64 << 10
 
 // Login is a token as somebody who has a name.
 type Login struct {

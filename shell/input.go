@@ -1,14 +1,10 @@
 package shell
 
 import (
-	"bufio"
-	"errors"
 	"fmt"
-	"io"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"juno"
 	"juno/internal/syntax"
@@ -51,22 +47,25 @@ type assembler struct {
 	begins  int    // line where pending begins
 	program bool   // pending is a ledger command
 	journal bool   // and that is a journal command
+
+	lineEnd string     // before the line that is added next; empty means LF
+	quotes  quoteState // of pending
 }
 
 // open says whether more lines are needed.
 func (a *assembler) open() bool { return a.pending != "" }
 
 // clear forgets what is not complete.
-func (a *assembler) clear() { a.pending, a.program, a.journal = "", false, false }
+func (a *assembler) clear() {
+	a.pending, a.program, a.journal, a.quotes = "", false, false, quoteState{}
+}
 
 // add takes one line, without its end, and returns what is complete now.
 func (a *assembler) add(line string) ([]unit, error) {
 	a.line++
 	line = strings.TrimSuffix(line, "\r")
-	if a.line == 1 {
-		line = strings.TrimPrefix(line, "\ufeff") // some editors put a byte order mark first
-	}
 	if a.pending == "" {
+		line = strings.TrimPrefix(line, "\ufeff") // joined files have several byte order marks
 		a.begins = a.line
 		return a.take(line, true)
 	}
@@ -81,7 +80,7 @@ func (a *assembler) add(line string) ([]unit, error) {
 		return nil, fmt.Errorf("statement from line %d is longer than %d bytes",
 			a.begins, statementBytesMax)
 	}
-	text := a.pending + "\n" + line
+	text := a.pending + a.joint() + line
 	// Without one of these nothing can have become complete, and to look at a text of n lines
 	// after each of them would take n² steps.
 	if !strings.Contains(line, ";") && !strings.Contains(line, "*/") {
@@ -218,7 +217,7 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 
 // goOn adds a line to the program in a.pending, all of whose lines left a bracket open.
 func (a *assembler) goOn(line string) ([]unit, error) {
-	text := a.pending + "\n" + line
+	text := a.pending + a.joint() + line
 	if len(text) > juno.CommandTextBytesMax {
 		a.clear()
 		return nil, fmt.Errorf("program from line %d is longer than %d bytes",
@@ -321,72 +320,4 @@ func parseBulk(line string) (bulk, error) {
 		b.text = bulkText
 	}
 	return b, nil
-}
-
-// lines reads lines of a file or a pipe.
-type lines struct {
-	r     *bufio.Reader
-	begun bool
-	// returns is set if the first line ends with a lone CR. Then every CR ends a line, and queued
-	// are the lines that were read with the last one.
-	returns bool
-	queued  []string
-}
-
-func newLines(r io.Reader) *lines { return &lines{r: bufio.NewReaderSize(r, 64<<10)} }
-
-// next returns the next line without its end, or io.EOF. A line that is too long or no UTF-8 is
-// an error: whatever it is, it is no text for a ledger.
-func (l *lines) next() (string, error) {
-	if len(l.queued) == 0 {
-		line, err := l.toLineFeed()
-		if !l.begun {
-			l.begun, l.returns = true, endsWithReturn(line)
-		}
-		if err != nil || !l.returns {
-			return line, err
-		}
-		l.queued = strings.Split(strings.TrimSuffix(line, "\r"), "\r")
-	}
-	line := l.queued[0]
-	l.queued = l.queued[1:]
-	return line, nil
-}
-
-// endsWithReturn reports whether a lone CR ends the first line of a text: one in quotes is data.
-func endsWithReturn(text string) bool {
-	line, _, found := strings.Cut(strings.TrimSuffix(text, "\r"), "\r")
-	var quote rune
-	for i, c := range line {
-		switch {
-		case quote == 0 && (c == ';' || strings.HasPrefix(line[i:], "--")):
-			return found // what follows may be a comment, with any quotes
-		case quote == 0 && (c == '\'' || c == '"'):
-			quote = c
-		case c == quote:
-			quote = 0
-		}
-	}
-	return found && quote == 0
-}
-
-func (l *lines) toLineFeed() (string, error) {
-	var long []byte
-	for {
-		part, err := l.r.ReadSlice('\n')
-		long = append(long, part...)
-		switch {
-		case len(long) > statementBytesMax:
-			return "", fmt.Errorf("a line is longer than %d bytes", statementBytesMax)
-		case errors.Is(err, bufio.ErrBufferFull):
-			continue
-		case err != nil && (len(long) == 0 || !errors.Is(err, io.EOF)):
-			return "", err
-		case slices.Contains(long, 0):
-			return "", errors.New("the text has zero bytes, as UTF-16 has: save it as UTF-8")
-		case !utf8.Valid(long):
-			return "", fmt.Errorf("the text is not UTF-8: %.40q", long)
-		}
-		return strings.TrimSuffix(string(long), "\n"), nil
-	}
 }

@@ -107,9 +107,11 @@ func TestLines(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
 		{"last line without an end", "a\nb", "a|b|EOF"},
 		{"empty lines", "\n\na\n", "||a|EOF"},
-		{"no UTF-8", "a\n\xff\n", "a|the text is not UTF-8: \"\\xff\\n\""},
+		{"no UTF-8", "a\n\xff\n", "a|the text is not UTF-8: \"\\xff\""},
 		{"CR", "-- it's\ra\r\rb\r\nc", "-- it's|a||b|c|EOF"},
-		{"CR in a string", "SELECT 'a\rb'\nc\rd", "SELECT 'a\rb'|c\rd|EOF"},
+		{"mixed ends", "a\n-- b\rc\n", "a|-- b|c|EOF"},
+		{"UTF-16 with a mark", "\xff\xfea\x00\r\x00\n\x00b\x00", "a|b|EOF"},
+		{"longest", long[1:], long[1:] + "|EOF"},
 		{"UTF-16", ";\x00\n\x00", "the text has zero bytes, as UTF-16 has: save it as UTF-8"},
 		{"too long", long, "a line is longer than 1048576 bytes"},
 	} {

@@ -126,6 +126,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 		var refused error
 		switch {
 		case err == nil:
+			a.lineEnd = in.Before()
 			units, refused = a.add(line)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()

@@ -64,7 +64,7 @@ func (c *Conversation) read(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if !c.Answer(strings.TrimSuffix(line, "\r")) {
+		if !c.Answer(line) {
 			return nil
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/textfile"
 	"juno/verify"
 	"juno/vfs"
 )
@@ -91,7 +92,11 @@ func readKey(fsys vfs.FS, dir string) (signFunc, *verify.NoteKey, error) {
 		return nil, nil, fmt.Errorf("key of a witness: %w", err)
 	}
 	damaged := fmt.Errorf("%s: this is not the key of a witness", file)
-	text, ok := strings.CutPrefix(strings.TrimSuffix(string(b), "\n"), keyPrefix)
+	text, err := textfile.Compact(b)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%w: %w", damaged, err)
+	}
+	text, ok := strings.CutPrefix(strings.TrimSuffix(text, "\n"), keyPrefix)
 	parts := strings.SplitN(text, "+", 3)
 	if !ok || len(parts) != 3 {
 		return nil, nil, damaged
@@ -152,9 +157,13 @@ func readLogs(fsys vfs.FS, dir, prefix string) ([]*verify.NoteKey, error) {
 	if err != nil {
 		return nil, err
 	}
+	lines, err := textfile.Lines(b)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
 	var all []*verify.NoteKey
-	for n, line := range strings.Split(strings.TrimSuffix(string(b), "\n"), "\n") {
-		if !strings.HasPrefix(line, prefix) {
+	for n, line := range lines {
+		if line = strings.TrimSpace(line); line == "" || !strings.HasPrefix(line, prefix) {
 			continue
 		}
 		k, err := verify.ParseNoteKey(line)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -104,8 +103,7 @@ func contractText(name string) (string, error) {
 		text, err := contracts.Text(name)
 		return text, unknownContract(err)
 	}
-	text, err := os.ReadFile(name)
-	return string(text), err
+	return readHopperFile(name)
 }
 
 // unknownContract says what else a contract may be called, if that is what is wrong.

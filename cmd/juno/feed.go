@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -16,6 +15,7 @@ import (
 	"juno/feed"
 	"juno/gateway"
 	"juno/internal/cli"
+	"juno/internal/textfile"
 )
 
 var feedVerb = cli.Verb{
@@ -59,8 +59,11 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		}
 		o.Warn = func(text string) { fmt.Fprintf(c.Err, "warning: %s\n", juno.Clean(text)) }
 		o.From = juno.Index(*from)
-		if o.Source.Token, err = readSecret(*token); err != nil {
+		if o.Source.Token, err = readToken(*token); err != nil {
 			return err
+		}
+		if *token != "" && o.Source.Token == "" {
+			o.Warn(*token + " is empty: no token is sent")
 		}
 		text, err := readSecret(*secret)
 		if err != nil {
@@ -68,6 +71,8 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		}
 		if access.Secret = []byte(text); *secret != "" && text == "" {
 			o.Warn(*secret + " is empty: messages are not signed")
+		} else if strings.Trim(text, " \t\r\n") != text {
+			o.Warn(*secret + " begins or ends with white space, which is part of the secret")
 		}
 		if o.To, err = feed.Open(*to, access, o.Warn); err != nil {
 			return err
@@ -93,8 +98,24 @@ func readSecret(path string) (string, error) {
 	if path == "" {
 		return "", nil
 	}
-	text, err := os.ReadFile(path)
-	return string(bytes.TrimRight(text, "\r\n")), err
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	text, err := textfile.Secret(data)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", path, err)
+	}
+	return text, nil
+}
+
+// readToken returns the token in a file; "" for no file.
+func readToken(path string) (string, error) {
+	text, err := readSecret(path)
+	if text = strings.TrimSpace(text); err == nil && strings.ContainsAny(text, "\r\n\x00") {
+		return "", fmt.Errorf("%s: want one line with the token alone", path)
+	}
+	return text, err
 }
 
 // feedCluster carries the entries of a cluster. The gateway that they are read from is in this

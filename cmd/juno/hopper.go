@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -79,11 +78,11 @@ func setupHopperTest(set *flag.FlagSet) cli.Action {
 	return func(_ context.Context, c cli.Console, files []string) error {
 		r := script.Runner{Prelude: script.Prelude, Ran: func(ran *script.Command) { warn(c, ran) }}
 		if *prelude != "" {
-			text, err := os.ReadFile(*prelude)
+			text, err := readHopperFile(*prelude)
 			if err != nil {
 				return err
 			}
-			r.Prelude = string(text)
+			r.Prelude = text
 		}
 		failed := 0
 		for _, file := range files {
@@ -152,12 +151,12 @@ func readScript(r *script.Runner, file string) (string, error) {
 	r.Load = func(name string) (string, error) {
 		return loadContract(filepath.Dir(file), name)
 	}
-	text, err := os.ReadFile(file)
+	text, err := readHopperFile(file)
 	name := strings.TrimSuffix(file, ".hop")
 	if errors.Is(err, fs.ErrNotExist) && slices.Contains(contracts.Names(), name) {
 		err = fmt.Errorf("%w; juno hopper copy %s writes the one that comes with juno", err, name)
 	}
-	return string(text), err
+	return text, err
 }
 
 // hopperCheck deploys the modules of files to a ledger that is thrown away.
@@ -192,15 +191,15 @@ func setupHopperLayout(set *flag.FlagSet) cli.Action {
 	diff := set.Bool("diff", false, "name the files that would change, and change none")
 	return func(_ context.Context, c cli.Console, files []string) error {
 		for _, file := range files {
-			text, err := os.ReadFile(file)
+			text, err := readHopperFile(file)
 			if err != nil {
 				return err
 			}
-			after, err := hopper.Layout(file, string(text))
+			after, err := hopper.Layout(file, text)
 			if err != nil {
 				return explained(err)
 			}
-			if bytes.Equal(text, []byte(after)) {
+			if text == after {
 				continue
 			}
 			fmt.Fprintln(c.Out, file)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -140,8 +139,7 @@ func loadContract(folder, name string) (string, error) {
 	if !filepath.IsAbs(name) {
 		name = filepath.Join(folder, name)
 	}
-	text, err := os.ReadFile(name)
-	return string(text), err
+	return readHopperFile(name)
 }
 
 // signer returns the newest valid key of a client of the ledger.

@@ -2,9 +2,12 @@ package main
 
 import (
 	"flag"
+	"fmt"
+	"strings"
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/textfile"
 	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
@@ -55,8 +58,15 @@ func (f *witnessFlags) checkpoints(kind pathKind, path string, o *files.Options)
 		return nil
 	case f.checkpoint != "":
 		b, err := vfs.ReadFile(vfs.OS{}, f.checkpoint, checkpointBytesMax)
-		o.Checkpoints = []string{string(b)}
-		return err
+		if err != nil {
+			return err
+		}
+		lines, err := textfile.Lines(b) // the signatures cover the text with LF
+		if err != nil {
+			return fmt.Errorf("%s: %w", f.checkpoint, err)
+		}
+		o.Checkpoints = []string{strings.Join(lines, "\n") + "\n"}
+		return nil
 	case kind == kindDirectory:
 		dir, err := datadir.Open(path)
 		if err != nil {

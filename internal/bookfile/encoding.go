@@ -14,6 +14,8 @@ import (
 	"golang.org/x/text/encoding/ianaindex"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/encoding/unicode/utf32"
+
+	"juno/internal/textfile"
 )
 
 // textFile is a file whose encoding is known.
@@ -23,15 +25,19 @@ type textFile struct {
 	encoding encoding.Encoding // nil for UTF-8
 }
 
-var byteOrderMarks = []struct {
-	mark, name string
-	encoding   encoding.Encoding
-}{
-	{"\xff\xfe\x00\x00", "UTF-32", utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)},
-	{"\x00\x00\xfe\xff", "UTF-32", utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)},
-	{"\xff\xfe", "UTF-16", unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)},
-	{"\xfe\xff", "UTF-16", unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)},
-	{"\xef\xbb\xbf", "UTF-8", nil},
+// decoderOf returns the decoder of a Unicode encoding form, nil for UTF-8.
+func decoderOf(e textfile.Encoding) encoding.Encoding {
+	switch {
+	case e.UnitBytes == 2 && e.BigEndian:
+		return unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
+	case e.UnitBytes == 2:
+		return unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
+	case e.UnitBytes == 4 && e.BigEndian:
+		return utf32.UTF32(utf32.BigEndian, utf32.IgnoreBOM)
+	case e.UnitBytes == 4:
+		return utf32.UTF32(utf32.LittleEndian, utf32.IgnoreBOM)
+	}
+	return nil
 }
 
 func namedEncoding(name string) (encoding.Encoding, error) {
@@ -53,13 +59,11 @@ func detectText(data *io.SectionReader, option string) (*textFile, error) {
 	}
 	head = head[:n]
 	t := &textFile{data: data}
-	for _, b := range byteOrderMarks {
-		if skip := int64(len(b.mark)); bytes.HasPrefix(head, []byte(b.mark)) {
-			t.data = io.NewSectionReader(data, skip, data.Size()-skip)
-			if t.name, t.encoding = b.name, b.encoding; t.encoding != nil {
-				return t, nil
-			}
-			break
+	if e, found := textfile.Marked(head); found {
+		skip := int64(len(e.Mark))
+		t.data = io.NewSectionReader(data, skip, data.Size()-skip)
+		if t.name, t.encoding = e.Name, decoderOf(e); t.encoding != nil {
+			return t, nil
 		}
 	}
 	if option != "" {
@@ -67,21 +71,11 @@ func detectText(data *io.SectionReader, option string) (*textFile, error) {
 		t.encoding, err = namedEncoding(option)
 		return t, err
 	}
-	var zeros [2]int
-	for i, c := range head {
-		if c == 0 {
-			zeros[i%2]++
-		}
+	if e, found := textfile.UnmarkedUTF16(head); found {
+		t.name, t.encoding = e.Name, decoderOf(e)
+		return t, nil
 	}
-	switch {
-	case zeros[1] > n/4 && zeros[0] < n/16:
-		t.name, t.encoding = "UTF-16", unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case zeros[0] > n/4 && zeros[1] < n/16:
-		t.name, t.encoding = "UTF-16", unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	default:
-		return t, t.chooseByBytes()
-	}
-	return t, nil
+	return t, t.chooseByBytes()
 }
 
 // chooseByBytes decides between UTF-8 and Windows-1252, and refuses text that is neither.

@@ -1,0 +1,61 @@
+package main
+
+import (
+	"fmt"
+	"os"
+	"strings"
+
+	"juno/internal/textfile"
+)
+
+// readHopperFile returns the source text in a file. LF, CRLF and the contents of strings stay as
+// they are, because the text is what gets deployed.
+func readHopperFile(path string) (string, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	text, err := textfile.Decode(data)
+	if err == nil {
+		text, err = withLineFeeds(text)
+	}
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", path, err)
+	}
+	return text, nil
+}
+
+// withLineFeeds converts a source whose first line ends with CR: in Hopper only LF ends a comment.
+// In any other source, it refuses a CR that hides code in a comment.
+func withLineFeeds(text string) (string, error) {
+	out := []byte(text)
+	var quoted, comment, decided, convert bool
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case quoted && c == '\\':
+			i++
+		case c == '"' && !comment:
+			quoted = !quoted
+		case quoted:
+		case c == ';':
+			comment = true
+		case c == '\n':
+			comment, decided = false, true
+		case c == '\r':
+			rest := strings.TrimLeft(text[i:], "\r")
+			end := len(text) - len(rest)
+			switch {
+			case strings.HasPrefix(rest, "\n"):
+			case convert || !decided:
+				copy(out[i:], strings.Repeat("\n", end-i))
+				comment, decided, convert = false, true, true
+			case comment && strings.TrimSpace(rest) != "":
+				return "", fmt.Errorf("line %d: a carriage return hides the rest of the line in "+
+					"a comment: save the file with one kind of line end",
+					strings.Count(text[:i], "\n")+1)
+			}
+			i = end - 1
+		}
+	}
+	return string(out), nil
+}

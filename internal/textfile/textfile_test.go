@@ -1,0 +1,99 @@
+package textfile
+
+import (
+	"encoding/binary"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+	"testing/iotest"
+	"unicode/utf16"
+)
+
+func inUTF16(order binary.AppendByteOrder, text string) (data []byte) {
+	for _, unit := range utf16.Encode([]rune(text)) {
+		data = order.AppendUint16(data, unit)
+	}
+	return data
+}
+
+func inUTF32(order binary.AppendByteOrder, text string) (data []byte) {
+	for _, r := range text {
+		data = order.AppendUint32(data, uint32(r))
+	}
+	return data
+}
+
+func TestEverySavedFormHasTheSameLines(t *testing.T) {
+	want := []string{"# Größe", "", "a = 😀\ufffd"}
+	for _, end := range []string{"\n", "\r\n", "\r"} {
+		for _, last := range []string{"", end, end + " " + end} {
+			text := strings.Join(want, end) + last
+			marked := "\ufeff" + text
+			for _, data := range [][]byte{
+				[]byte(text), []byte(marked),
+				inUTF16(binary.LittleEndian, marked), inUTF16(binary.BigEndian, marked),
+				inUTF32(binary.LittleEndian, marked), inUTF32(binary.BigEndian, marked),
+			} {
+				if got, err := Lines(data); err != nil || !slices.Equal(got, want) {
+					t.Errorf("Lines(%q) = %q, %v", data, got, err)
+				}
+				if got, err := Decode(data); err != nil || got != text {
+					t.Errorf("Decode(%q) = %q, %v", data, got, err)
+				}
+			}
+		}
+	}
+	for data, want := range map[string]string{"": "", "\xff\xfe": "", "\xef\xbb": "\xef\xbb"} {
+		if got, err := Decode([]byte(data)); err != nil || got != want {
+			t.Errorf("Decode(%q) = %q, %v", data, got, err)
+		}
+	}
+}
+
+func TestUnreadableTextIsRefused(t *testing.T) {
+	for data, want := range map[string]string{
+		"#\x00\n\x00":                      "zero bytes",
+		"a\n\xff\xfeb\x00":                 "line 2: the text has zero bytes",
+		"\xff\xfea\x00b":                   "not valid UTF-16",
+		"\xff\xfe\x00\xd8a\x00":            "not valid UTF-16",
+		"\xff\xfe\x01\xd8":                 "not valid UTF-16",
+		"\xfe\xff\xdc\x00\xdc\x00":         "not valid UTF-16",
+		"\x00\x00\xfe\xff\x00\x11\x00\x00": "not valid UTF-32",
+	} {
+		if _, err := Lines([]byte(data)); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", data, err, want)
+		}
+	}
+}
+
+func TestScannerDoesNotReadAhead(t *testing.T) {
+	blocked := errors.New("would block")
+	for _, text := range []string{"a\n", "a\r", "\xff\xfea\x00\n\x00"} {
+		s := NewScanner(io.MultiReader(strings.NewReader(text), iotest.ErrReader(blocked)), 1)
+		if line, err := s.Next(); line != "a" || err != nil {
+			t.Errorf("%q: %q, %v", text, line, err)
+		}
+		if _, err := s.Next(); !errors.Is(err, blocked) {
+			t.Errorf("%q: then %v", text, err)
+		}
+	}
+	if _, err := NewScanner(strings.NewReader("ab\n"), 1).Next(); err == nil {
+		t.Error("a line above the limit was accepted")
+	}
+}
+
+func TestSecret(t *testing.T) {
+	const secret, random = "whsec_0123456789abcdef", "\xff\xfe\x93\x41\x00\x17"
+	for data, want := range map[string]string{
+		secret + "\r\n": secret, "\ufeff" + secret: secret, "\ufeffé\n": "é", " a b \n": " a b ",
+		string(inUTF16(binary.LittleEndian, "\ufeff"+secret+"\r\n")): secret,
+		string(inUTF16(binary.LittleEndian, secret)):                 "",
+		random: random,
+	} {
+		if got, err := Secret([]byte(data)); got != want || (err != nil) != (want == "") {
+			t.Errorf("%q: got %q, %v", data, got, err)
+		}
+	}
+}
