@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"juno/internal/syntax"
 )
 
 // Write is a statement of SQL that changes the ledger: an INSERT, or a CALL of a contract. Each of
@@ -302,6 +304,12 @@ func (v *Value) amount() (Amount, error) {
 	case Integer:
 		return NewAmount(v.Integer), nil
 	case Text, Exact:
+		switch plain, err := syntax.PlainNumber(v.Text); {
+		case err == nil:
+			return ParseAmount(plain)
+		case errors.Is(err, syntax.ErrExponent):
+			return Amount{}, fmt.Errorf("amount %.40q: %w", v.Text, err)
+		}
 		return ParseAmount(v.Text)
 	case Null:
 		return Amount{}, errors.New("NULL where a value is wanted")

@@ -3,6 +3,7 @@ package postgres
 import (
 	"encoding/binary"
 	"encoding/hex"
+	"errors"
 	"math"
 	"math/big"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 	"github.com/jackc/pgx/v5/pgtype"
 
 	"juno"
+	"juno/internal/syntax"
 	"juno/postgres/catalog"
 )
 
@@ -77,11 +79,7 @@ func (p *parameter) readText(text string) (v juno.Value, err error) {
 		}
 		return juno.IntegerValue(n), nil
 	case juno.Exact:
-		a, err := juno.ParseAmount(strings.TrimSpace(text))
-		if err != nil {
-			return v, p.malformed(text)
-		}
-		return juno.AmountValue(a), nil
+		return p.readExact(text)
 	case juno.Float:
 		x, err := strconv.ParseFloat(strings.TrimSpace(text), 64)
 		if err != nil {
@@ -103,6 +101,25 @@ func (p *parameter) readText(text string) (v juno.Value, err error) {
 		}
 	}
 	return juno.TextValue(text), nil // a time, too: the ledger reads it where it compares it
+}
+
+// readExact reads a number in the forms of PostgreSQL's numeric, or a ratio such as 1%3.
+func (p *parameter) readExact(text string) (juno.Value, error) {
+	plain, err := syntax.PlainNumber(text)
+	if errors.Is(err, syntax.ErrNumber) {
+		plain, err = strings.TrimSpace(text), nil
+	}
+	var a juno.Amount
+	if err == nil {
+		a, err = juno.ParseAmount(plain)
+	}
+	switch {
+	case errors.Is(err, syntax.ErrExponent), errors.Is(err, juno.ErrAmountRange):
+		return juno.Value{}, fail("22003", "%.60q is out of range for an amount", text)
+	case err != nil:
+		return juno.Value{}, p.malformed(text)
+	}
+	return juno.AmountValue(a), nil
 }
 
 // readDate reads an argument of the type date. A time or a zone after the day does not count.

@@ -47,7 +47,13 @@ func (p *parameter) readArray(data []byte, format int16) ([]juno.Value, error) {
 		return nil, fail("54000", "array of %d bytes, at most %d", len(data), arrayBytesMax).
 			advise("Several statements take several parts of it.")
 	}
-	value, err := decode(p.oid, data, format)
+	oid := p.oid
+	numbers := format == pgtype.TextFormatCode && elements[oid] != 0 &&
+		(p.kind == juno.Exact || p.kind == juno.Integer)
+	if numbers { // the elements have the same forms as a single argument
+		oid = catalog.TextArray
+	}
+	value, err := decode(oid, data, format)
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +64,12 @@ func (p *parameter) readArray(data []byte, format int16) ([]juno.Value, error) {
 	values := make([]juno.Value, len(list))
 	element := parameter{oid: elements[p.oid], kind: p.kind}
 	for i := range list {
-		if values[i], err = element.valueOf(list[i]); err != nil {
+		if text, isText := list[i].(string); numbers && isText {
+			values[i], err = element.readText(text)
+		} else {
+			values[i], err = element.valueOf(list[i])
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -21,12 +21,22 @@ func (s *session) copyOut(p *portal) error {
 	if o.From {
 		return s.copyIn(p)
 	}
+	encoding, err := encodingOf(o)
+	if err != nil {
+		return err
+	}
 	if err := s.open(p); err != nil {
 		p.close()
 		return p.of.place(err)
 	}
 	head := &pgproto3.CopyOutResponse{ColumnFormatCodes: make([]uint16, len(p.columns))}
 	format := newCopyFormat(o)
+	format.encoding = encoding
+	header, err := format.begin(p.columns)
+	if err != nil {
+		p.close()
+		return err
+	}
 	write := format.appendLine
 	if o.Format == "binary" {
 		head.OverallFormat = pgproto3.BinaryFormat
@@ -40,14 +50,7 @@ func (s *session) copyOut(p *portal) error {
 	if o.Format == "binary" {
 		s.out.send(&pgproto3.CopyData{Data: []byte(copySignature)})
 	}
-	if o.Header {
-		names := make([]juno.Value, len(p.columns))
-		for i := range names {
-			names[i] = juno.TextValue(p.columns[i].name)
-		}
-		s.out.out, _ = format.appendLine(s.out.out, make([]column, len(names)), names)
-	}
-	format.force(p.columns)
+	s.out.out = append(s.out.out, header...)
 	count, _, err := s.stream(p, 0, write)
 	p.close()
 	if err != nil {
@@ -83,7 +86,8 @@ func appendTuple(out []byte, columns []column, row []juno.Value) ([]byte, error)
 // copyFormat writes lines of text or CSV.
 type copyFormat struct {
 	*dialect.CopyOptions
-	quoted []bool // columns that always have quotes
+	encoding copyEncoding
+	quoted   []bool // columns that always have quotes
 	// escapes has the letters that stand for characters which would end a line or a column.
 	escapes [256]byte
 }
@@ -98,13 +102,34 @@ func newCopyFormat(o *dialect.CopyOptions) *copyFormat {
 	return f
 }
 
-// force finds the columns that always have quotes.
-func (f *copyFormat) force(columns []column) {
-	f.quoted = make([]bool, len(columns))
+// begin returns the message with the header line, if one is wanted, and finds the columns that
+// always have quotes.
+func (f *copyFormat) begin(columns []column) (header []byte, err error) {
+	names, values := make([]string, len(columns)), make([]juno.Value, len(columns))
 	for i := range columns {
-		f.quoted[i] = slices.Contains(f.ForceQuote, "*") ||
-			slices.Contains(f.ForceQuote, columns[i].name)
+		names[i], values[i] = columns[i].name, juno.TextValue(columns[i].name)
 	}
+	if f.Header {
+		if header, err = f.appendLine(nil, make([]column, len(names)), values); err != nil {
+			return nil, err
+		}
+	}
+	f.quoted, err = selected("FORCE_QUOTE", f.ForceQuote, names)
+	return header, err
+}
+
+// selected returns, for each column, whether an option names it.
+func selected(option string, names, columns []string) ([]bool, error) {
+	for _, name := range names {
+		if name != "*" && !slices.Contains(columns, name) {
+			return nil, fail("42703", "%s column %.60q is not referenced by COPY", option, name)
+		}
+	}
+	chosen := make([]bool, len(columns))
+	for i, column := range columns {
+		chosen[i] = slices.Contains(names, "*") || slices.Contains(names, column)
+	}
+	return chosen, nil
 }
 
 // appendLine appends a row.
@@ -134,7 +159,10 @@ func (f *copyFormat) appendLine(
 			out = f.escape(out, at)
 		}
 	}
-	out = append(out, '\n')
+	out, err := f.encoding.convertTail(append(out, '\n'), start+headerBytes)
+	if err != nil {
+		return out[:start], err
+	}
 	endData(out, start)
 	return out, nil
 }

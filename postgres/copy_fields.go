@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -21,32 +20,42 @@ func rowsOf(o *dialect.CopyOptions, data []byte) copyFields {
 	if o.Format == "binary" {
 		return &copyTuples{rest: data}
 	}
-	l := &copyLines{CopyOptions: o, rest: bytes.TrimPrefix(data, []byte("\ufeff"))}
-	if bytes.IndexByte(data, 0) >= 0 {
-		l.err = errors.New("the data has zero bytes, as UTF-16 has: save it as UTF-8")
-	} else if o.Header {
-		if _, err := l.next(); err != nil {
-			l.err = fmt.Errorf("the header before it: %w", err)
-		}
-	}
+	l := &copyLines{CopyOptions: o, rest: data}
+	l.null, _ = selected("", o.ForceNull, o.Columns) // checkCopyFrom has seen the names
+	l.notNull, _ = selected("", o.ForceNotNull, o.Columns)
 	return l
 }
 
 // copyLines are rows as lines of text or CSV.
 type copyLines struct {
 	*dialect.CopyOptions
-	rest []byte
-	err  error // of the data as a whole
-	// feeds is set once a line has ended with LF or CRLF. From then on a lone CR is data.
-	feeds bool
+	rest          []byte
+	null, notNull []bool // by column: FORCE_NULL and FORCE_NOT_NULL
+	column        int    // of the value being read
+	// feeds is set once a line has ended with LF or CRLF, and returns once one has ended with CR.
+	feeds, returns bool
+}
+
+// header reads and checks the header line, if the options announce one.
+func (l *copyLines) header() error {
+	if !l.Header {
+		return nil
+	}
+	names, err := l.next()
+	if err != nil {
+		return err
+	}
+	if !l.Match && !l.feeds && !l.returns && len(names) == 1 && len(l.Columns) > 1 {
+		// psql sends only the first character of a UTF-16 file without a byte order mark.
+		return errors.New("the data ends in its first field; if the file is UTF-16, save it " +
+			"as UTF-8")
+	}
+	return checkHeader(l.CopyOptions, names)
 }
 
 func (l *copyLines) next() (row [][]byte, err error) {
-	if l.err != nil {
-		return nil, l.err
-	}
-	if len(l.rest) == 0 || bytes.Equal(bytes.TrimRight(l.rest, "\r\n"), []byte(`\.`)) {
-		return nil, nil
+	if over, err := l.over(); over {
+		return nil, err
 	}
 	read := l.text
 	if l.Format == "csv" {
@@ -54,12 +63,33 @@ func (l *copyLines) next() (row [][]byte, err error) {
 	}
 	for more := true; more; {
 		var field []byte
+		l.column = len(row)
 		if field, more, err = read(); err != nil {
 			return nil, err
 		}
 		row = append(row, field)
 	}
+	if l.feeds && l.returns {
+		return nil, errors.New("unquoted carriage return or newline: the data mixes CR with " +
+			"other line ends")
+	}
 	return row, nil
+}
+
+// over reports whether no row follows. Empty lines at the end are rows only of a single column.
+func (l *copyLines) over() (bool, error) {
+	rest, marked := bytes.CutPrefix(l.rest, []byte(`\.`))
+	after := bytes.TrimLeft(rest[:min(len(rest), 1)], "\r\n")
+	if len(after) > 0 || !marked && len(l.Columns) < 2 {
+		return len(l.rest) == 0, nil
+	}
+	if len(bytes.TrimLeft(rest, "\r\n")) == 0 {
+		return true, nil
+	}
+	if marked {
+		return true, errors.New(`more data follows the end-of-data marker \.`)
+	}
+	return true, errors.New("the line is empty")
 }
 
 // end takes the end of a value, if that comes next, and reports whether the row goes on.
@@ -76,11 +106,19 @@ func (l *copyLines) end() (found, more bool) {
 	case bytes.HasPrefix(l.rest, []byte("\r\n")):
 		l.rest, l.feeds = l.rest[2:], true
 		return true, false
-	case l.rest[0] == '\r' && !l.feeds:
-		l.rest = l.rest[1:]
+	case l.rest[0] == '\r':
+		l.rest, l.returns = l.rest[1:], true
 		return true, false
 	}
 	return false, false
+}
+
+// nullable reports whether the null string means NULL in the current column of CSV.
+func (l *copyLines) nullable(quoted bool) bool {
+	if l.column >= len(l.Columns) {
+		return !quoted
+	}
+	return quoted && l.null[l.column] || !quoted && !l.notNull[l.column]
 }
 
 // text reads a value in which a backslash stands before what is not itself.
@@ -139,7 +177,7 @@ func (l *copyLines) csv() (field []byte, more bool, err error) {
 	field, quoted := []byte{}, false
 	for {
 		if found, more := l.end(); found {
-			if !quoted && string(field) == l.Null {
+			if string(field) == l.Null && l.nullable(quoted) {
 				return nil, more, nil
 			}
 			return field, more, nil
@@ -192,6 +230,9 @@ func (t *copyTuples) next() (row [][]byte, err error) {
 			copySignature[:copyNameBytes] {
 			return nil, errTuple
 		}
+		if flags := binary.BigEndian.Uint32(t.rest[copyNameBytes:]); flags>>16 != 0 {
+			return nil, errors.New("unrecognized critical flags in the header")
+		}
 		extension := binary.BigEndian.Uint32(t.rest[copyNameBytes+4:])
 		if t.rest = t.rest[copyHeadBytes:]; uint64(extension) > uint64(len(t.rest)) {
 			return nil, errTuple
@@ -206,6 +247,9 @@ func (t *copyTuples) next() (row [][]byte, err error) {
 	}
 	count := int16(binary.BigEndian.Uint16(t.rest))
 	if t.rest = t.rest[2:]; count == -1 {
+		if len(t.rest) > 0 {
+			return nil, errors.New("more data follows the end-of-data marker")
+		}
 		return nil, nil
 	}
 	for range count {

@@ -19,6 +19,8 @@ import (
 // that goes before has written nothing.
 const copyBytesMax = 32 << 20
 
+const nothingWritten = "Nothing was written."
+
 // copyIn is COPY table (columns) FROM STDIN: an INSERT whose rows come by themselves.
 func (s *session) copyIn(p *portal) error {
 	c := p.of.statement
@@ -26,6 +28,12 @@ func (s *session) copyIn(p *portal) error {
 		return err
 	}
 	w, err := s.copied(c)
+	if err != nil {
+		return err
+	}
+	o := c.Copy
+	o.Columns = w.Columns
+	encoding, err := checkCopyFrom(&o)
 	if err != nil {
 		return err
 	}
@@ -45,19 +53,17 @@ func (s *session) copyIn(p *portal) error {
 	if err != nil {
 		return err
 	}
-	fields := rowsOf(&c.Copy, data)
-	for line := 1; ; line++ {
-		row, err := fields.next()
-		if err == nil && row == nil {
-			break
+	if o.Format != "binary" {
+		if data, err = encoding.decode(data); err != nil {
+			return err
 		}
-		if err == nil {
-			err = addCopied(w, row, format)
-		}
-		if err != nil {
-			return fail("22P04", "COPY %s, row %d: %v", c.Name, line, err).
-				advise("Nothing was written.")
-		}
+	}
+	if o.Header && len(data) == 0 {
+		s.notice("WARNING", "01000", "COPY received no data, not even a header",
+			"psql sends nothing of some UTF-16 files: save the file as UTF-8.")
+	}
+	if err := addAllCopied(w, rowsOf(&o, data), format); err != nil {
+		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	defer cancel(nil)
@@ -74,6 +80,17 @@ func (s *session) copyIn(p *portal) error {
 	}
 	s.complete("COPY", int64(applied))
 	return nil
+}
+
+// checkCopyFrom validates the options before the client sends its data.
+func checkCopyFrom(o *dialect.CopyOptions) (copyEncoding, error) {
+	if _, err := selected("FORCE_NULL", o.ForceNull, o.Columns); err != nil {
+		return copyEncoding{}, err
+	}
+	if _, err := selected("FORCE_NOT_NULL", o.ForceNotNull, o.Columns); err != nil {
+		return copyEncoding{}, err
+	}
+	return encodingOf(o)
 }
 
 // copied returns the INSERT of one row that each row of a COPY is.
@@ -117,6 +134,27 @@ func (s *session) copyData() ([]byte, error) {
 		case 'H', 'S': // drivers send them with the statement
 		default:
 			return nil, fail("08P01", "unexpected message type %q during COPY", kind)
+		}
+	}
+}
+
+// addAllCopied makes a command of every row.
+func addAllCopied(w *juno.Write, fields copyFields, format int16) error {
+	if lines, isText := fields.(*copyLines); isText {
+		if err := lines.header(); err != nil {
+			return fmt.Errorf("header: %w", err)
+		}
+	}
+	for line := 1; ; line++ {
+		row, err := fields.next()
+		if err == nil && row == nil {
+			return nil
+		}
+		if err == nil {
+			err = addCopied(w, row, format)
+		}
+		if err != nil {
+			return fmt.Errorf("row %d: %w", line, err)
 		}
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode"
 
 	"juno"
 )
@@ -153,19 +152,12 @@ func (s settings) timer(cancel context.CancelCauseFunc) (stop func()) {
 	return func() { t.Stop() }
 }
 
-// readEncoding compares letters and digits alone, as PostgreSQL does: 'utf-8' is UTF8.
 func readEncoding(value string) (string, error) {
-	name := strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
-			return unicode.ToUpper(r)
-		}
-		return -1
-	}, value)
-	switch name {
-	case "UTF8", "UNICODE", "SQLASCII":
+	if e, found := encodingNamed(value); found && e.table == nil {
 		return "UTF8", nil
 	}
-	return "", fail("22023", "client_encoding %.40q: texts are UTF-8", value)
+	return "", fail("22023", "client_encoding %.40q: texts are UTF-8", value).advise(
+		"Set PGCLIENTENCODING=UTF8. COPY converts a file with its option ENCODING.")
 }
 
 func readExact(value string) (string, error) {

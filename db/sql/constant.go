@@ -25,11 +25,17 @@ func constant(e *expr, args []juno.Arg) (v juno.Value, ok bool) {
 		return juno.BytesValue(b), err == nil
 	case opCast:
 		return castConstant(e, args)
-	case opInteger, opDecimal:
+	case opDecimal:
+		a, err := decimalLiteral(e.text)
+		return juno.AmountValue(a), err == nil
+	case opInteger:
 		a, err := parseExact(e.text)
 		return juno.AmountValue(a), err == nil
 	case opUnary:
 		v, ok := constant(e.args[0], args)
+		if e.text == "+" && v.Kind == juno.Exact {
+			return v, ok
+		}
 		if e.text != "-" || !ok || v.Kind != juno.Exact {
 			return v, false
 		}

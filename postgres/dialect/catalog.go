@@ -2,6 +2,7 @@ package dialect
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -117,8 +118,8 @@ func truth(s string) (value, ok bool) {
 }
 
 func integerText(s string) bool {
-	s = strings.TrimPrefix(s, "-")
-	return s != "" && len(s) < 19 && strings.Trim(s, "0123456789") == ""
+	_, err := strconv.ParseInt(s, 10, 64)
+	return err == nil
 }
 
 func (w *writer) catalogBinary(e *expr) bool {

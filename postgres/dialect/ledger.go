@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"juno/internal/syntax"
 )
 
 // This file writes values and functions in the SQL of the ledger.
@@ -171,6 +173,13 @@ const secondFraction = "rtrim(rtrim(substr(strftime('%f', $1), 3), '0'), '.')"
 func (w *writer) numericCast(x *expr, t *typeName) {
 	if x.kind == "bool" {
 		refuse(x.start, "", "a boolean is no number")
+	}
+	if x.op == opString {
+		if plain, err := syntax.PlainNumber(x.text); err == nil {
+			number := *x
+			number.text = plain
+			x = &number
+		}
 	}
 	if len(t.mods) == 0 {
 		w.function("exact", x)

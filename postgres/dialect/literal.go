@@ -3,6 +3,8 @@ package dialect
 import (
 	"strings"
 	"time"
+
+	"juno/internal/syntax"
 )
 
 // PostgreSQL gives a text in quotes the type of what stands beside it: in length(x) IN ('3', '4')
@@ -34,12 +36,12 @@ func typed(e *expr, kind string) {
 		if !integerText(text) {
 			badLiteral(e, kind)
 		}
-		e.op, e.text = opInteger, text
+		e.op, e.text = opInteger, strings.TrimPrefix(text, "+")
 	case "numeric":
-		if !decimalText(text) {
+		if _, err := syntax.PlainNumber(text); err != nil {
 			return // the ledger writes 1%3 for a third
 		}
-		e.op, e.text = opDecimal, text
+		e.op, e.text = opDecimal, strings.TrimPrefix(text, "+")
 	case "date", "time", "float4", "float8", "bytea":
 		value := *e
 		e.op, e.args, e.typ = opCast, []*expr{&value}, &typeName{name: kind}
@@ -59,13 +61,6 @@ func badLiteral(e *expr, kind string) {
 // typeTitles are the names that PostgreSQL's messages have for types.
 var typeTitles = map[string]string{
 	"bool": "boolean", "int2": "smallint", "int4": "integer", "int8": "bigint",
-}
-
-// decimalText reports whether a text is a number with digits before its point.
-func decimalText(s string) bool {
-	whole, fraction, found := strings.Cut(strings.TrimPrefix(s, "-"), ".")
-	return whole != "" && strings.Trim(whole+fraction, "0123456789") == "" &&
-		(!found || fraction != "")
 }
 
 // dayOf returns a day as 2026-03-31. A time behind it does not count.

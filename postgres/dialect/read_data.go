@@ -84,7 +84,9 @@ func (p *parser) copy(s *Statement) {
 	start := p.take().start
 	s.Verb, s.Tag = Copy, "COPY"
 	s.Copy = CopyOptions{Format: "text"}
-	binary := p.word("binary")
+	if p.word("binary") {
+		s.Copy.Format = "binary"
+	}
 	if p.symbol("(") {
 		if !p.startsQuery() {
 			p.failHere("SELECT")
@@ -104,15 +106,6 @@ func (p *parser) copy(s *Statement) {
 		}
 	}
 	p.copyOptions(&s.Copy)
-	if binary {
-		s.Copy.Format = "binary"
-	}
-	if s.Copy.Delimiter == 0 {
-		s.Copy.Delimiter = '\t'
-		if s.Copy.Format == "csv" {
-			s.Copy.Delimiter = ','
-		}
-	}
 }
 
 // copyTable reads the table that COPY names: TO shows all its rows, FROM adds some.
@@ -141,116 +134,4 @@ func (p *parser) copyFrom() {
 	if !p.word("stdin") {
 		refuse(p.peek().start, "COPY … FROM STDIN, or \\copy in psql", "the server reads no files")
 	}
-}
-
-// copyOptions reads [WITH] ( name value, … ), and the older form without brackets.
-func (p *parser) copyOptions(c *CopyOptions) {
-	null := false
-	defer func() {
-		if !null && c.Format != "csv" {
-			c.Null = `\N`
-		}
-		if c.Format == "csv" && c.Quote == 0 {
-			c.Quote = '"'
-		}
-		if c.Format == "csv" && c.Escape == 0 {
-			c.Escape = c.Quote
-		}
-	}()
-	p.word("with")
-	brackets := p.symbol("(")
-	for p.peek().kind == tokenWord || p.peek().kind == tokenQuoted {
-		t := p.take()
-		name := t.text
-		if name == "force" {
-			name += "_" + p.take().text
-		}
-		p.word("as")
-		switch name {
-		case "format":
-			c.Format = lower(p.take().text)
-			if c.Format != "text" && c.Format != "csv" && c.Format != "binary" {
-				p.pos--
-				p.failHere("text, csv or binary")
-			}
-		case "csv", "binary":
-			c.Format = name
-		case "delimiter", "delimiters":
-			c.Delimiter = p.optionByte()
-		case "quote":
-			c.Quote = p.optionByte()
-		case "escape":
-			c.Escape = p.optionByte()
-		case "null":
-			c.Null, null = p.optionText(), true
-		case "header":
-			c.Header = p.optionBool()
-		case "encoding":
-			if e := strings.ReplaceAll(lower(p.optionText()), "-", ""); e != "utf8" {
-				p.pos--
-				refuse(p.peek().start, "", "encoding %.40q is not supported, UTF8 is", e)
-			}
-		case "force_quote":
-			c.ForceQuote = p.forceQuote()
-		case "freeze":
-			p.optionBool()
-		default:
-			refuse(t.start, "", "option %.40q of COPY is not supported", name)
-		}
-		if brackets && !p.symbol(",") {
-			break
-		}
-	}
-	if brackets {
-		p.wantSymbol(")")
-	}
-}
-
-func (p *parser) optionText() string {
-	t := p.take()
-	if t.kind != tokenString && t.kind != tokenWord && t.kind != tokenQuoted {
-		p.pos--
-		p.failHere("a text")
-	}
-	return t.text
-}
-
-func (p *parser) optionByte() byte {
-	s := p.optionText()
-	if len(s) != 1 {
-		p.pos--
-		p.failHere("a text of one byte")
-	}
-	return s[0]
-}
-
-// optionBool reads true, false, on, off, 1 or 0; nothing is true.
-func (p *parser) optionBool() bool {
-	switch t := p.peek(); t.text {
-	case "true", "on", "1":
-		p.take()
-	case "false", "off", "0":
-		p.take()
-		return false
-	}
-	return true
-}
-
-func (p *parser) forceQuote() []string {
-	if p.isOperator(0, "*") {
-		p.take()
-		return []string{"*"}
-	}
-	brackets := p.symbol("(")
-	var columns []string
-	for {
-		columns = append(columns, p.wantName("a column").text)
-		if !p.symbol(",") {
-			break
-		}
-	}
-	if brackets {
-		p.wantSymbol(")")
-	}
-	return columns
 }

@@ -93,6 +93,11 @@ type CopyOptions struct {
 	Escape     byte     // before a quote in a value in CSV
 	ForceQuote []string // columns that always have quotes in CSV, or "*"
 	Columns    []string // FROM STDIN: the columns that the client sends, all if empty
+	Match      bool     // HEADER MATCH: the header must have exactly the names of Columns
+	Encoding   string   // as the client named it; empty for UTF-8
+	// ForceNull are the columns in which Null is NULL even in quotes, or "*". In those of
+	// ForceNotNull it is a text even without quotes.
+	ForceNull, ForceNotNull []string
 }
 
 // place says that text from byte out of Statement.Text on comes from byte in of the client's text.

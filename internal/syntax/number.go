@@ -1,0 +1,53 @@
+package syntax
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// ExponentMax bounds the exponent of a number. No amount has that many digits.
+const ExponentMax = 200
+
+// Errors of PlainNumber.
+var (
+	ErrNumber   = errors.New("not a decimal number")
+	ErrExponent = fmt.Errorf("the exponent is outside -%d to %[1]d", ExponentMax)
+)
+
+// PlainNumber rewrites a number in any finite form of PostgreSQL's numeric input, such as " +.50 "
+// or "1.5E+3", exactly and with the fewest digits: "0.5", "1500".
+func PlainNumber(text string) (string, error) {
+	text = strings.TrimSpace(text)
+	sign, exponent := "", 0
+	if text != "" && (text[0] == '-' || text[0] == '+') {
+		sign, text = strings.TrimPrefix(text[:1], "+"), text[1:]
+	}
+	var err error
+	if i := strings.IndexAny(text, "eE"); i >= 0 {
+		exponent, err = strconv.Atoi(text[i+1:])
+		text = text[:i]
+	}
+	whole, fraction, _ := strings.Cut(text, ".")
+	digits := whole + fraction
+	if digits == "" || strings.Trim(digits, "0123456789") != "" ||
+		errors.Is(err, strconv.ErrSyntax) {
+		return "", ErrNumber
+	}
+	if exponent > ExponentMax || exponent < -ExponentMax {
+		return "", ErrExponent
+	}
+	point := len(whole) + exponent
+	digits = strings.Repeat("0", max(-point, 0)) + digits +
+		strings.Repeat("0", max(point-len(digits), 0))
+	point = max(point, 0)
+	whole, fraction = strings.TrimLeft(digits[:point], "0"), strings.TrimRight(digits[point:], "0")
+	if whole == "" {
+		whole = "0"
+	}
+	if fraction == "" {
+		return sign + whole, nil
+	}
+	return sign + whole + "." + fraction, nil
+}

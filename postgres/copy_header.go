@@ -1,0 +1,53 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno/internal/syntax"
+	"juno/postgres/dialect"
+)
+
+// checkHeader compares the header line with the column list. Without MATCH, PostgreSQL skips any
+// first line. A payment cannot be rolled back, so a line that contradicts the list is refused here.
+func checkHeader(o *dialect.CopyOptions, header [][]byte) error {
+	if o.Match {
+		return matchHeader(o.Columns, header)
+	}
+	names := make([]string, len(header))
+	for i, field := range header {
+		names[i] = strings.ToLower(strings.TrimSpace(string(field)))
+	}
+	for i, column := range o.Columns {
+		if at := slices.Index(names, column); at >= 0 && (i >= len(names) || names[i] != column) {
+			return fmt.Errorf("%q is field %d of the header, but column %d of the column list: "+
+				"list the columns in the file's order", column, at+1, i+1)
+		}
+	}
+	text := func(name string) bool {
+		_, err := syntax.PlainNumber(name)
+		return err != nil
+	}
+	// Some programs number their columns, so a line of numbers alone is a header.
+	if at := slices.Index(o.Columns, "amount"); at >= 0 && len(names) == len(o.Columns) &&
+		!text(names[at]) && slices.ContainsFunc(names, text) {
+		return errors.New("the first line has an amount, and HEADER would skip that payment")
+	}
+	return nil
+}
+
+func matchHeader(columns []string, header [][]byte) error {
+	if len(header) != len(columns) {
+		return fmt.Errorf("wrong number of fields in header line: got %d, expected %d",
+			len(header), len(columns))
+	}
+	for i, column := range columns {
+		if string(header[i]) != column {
+			return fmt.Errorf("column name mismatch in header line field %d: got %.60q, "+
+				"expected %q", i+1, header[i], column)
+		}
+	}
+	return nil
+}
