@@ -10,13 +10,15 @@ import (
 func TestHopperFilesAsSaved(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "m.hop")
 	const crlf = "(module m ; \"\r\n (defun f () \"a\r\nb\"))"
-	for saved, want := range map[string]string{
-		"\ufeff; m\r\n" + crlf: crlf,
-		"\xff\xfe" + strings.Join(strings.Split(crlf, ""), "\x00") + "\x00": crlf,
-		"; \"\r(module m\r (defun f () \"a\\\"\rb\"))\r":                    "(module m\n (defun f () \"a\\\"\rb\"))",
-		"(module m)\n; n\r(module n)\n":                                     "line 2: a carriage return hides",
-		";\x00\n\x00":                                                       "zero bytes",
+	wide := "\xff\xfe" + strings.Join(strings.Split(crlf, ""), "\x00") + "\x00"
+	for _, c := range [][2]string{
+		{"\ufeff; m\r\n" + crlf, crlf},
+		{wide, crlf},
+		{"; \"\r(module m\r (f \"a\\\"\rb\"))\r", "(module m\n (f \"a\\\"\rb\"))"},
+		{"(module m)\n; n\r(module n)\n", "line 2: a carriage return hides"},
+		{";\x00\n\x00", "zero bytes"},
 	} {
+		saved, want := c[0], c[1]
 		if err := os.WriteFile(path, []byte(saved), 0o600); err != nil {
 			t.Fatal(err)
 		}
