@@ -73,11 +73,13 @@ func init() {
 func inspections() []*backslashCommand {
 	return []*backslashCommand{
 		{
-			name: "d", usage: "[name]", help: "tables, or one table or function", most: 1,
+			name: "d", usage: "[name]", help: "list tables, or describe a table or function",
+			most:     1,
 			argument: argumentTable, run: (*session).describe,
 		},
 		{
-			name: "df", usage: "[word]", help: "functions of SQL, or those about a word", most: 1,
+			name: "df", usage: "[word]", help: "list SQL functions, or those that match a " +
+				"word", most: 1,
 			run: (*session).describeFunctions,
 		},
 		{
@@ -85,25 +87,25 @@ func inspections() []*backslashCommand {
 			argument: argumentAccount, run: (*session).accounts,
 		},
 		{
-			name: "log", usage: "[n]", help: "the last n entries, 10 if not said", most: 1,
+			name: "log", usage: "[n]", help: "show the last n entries (default 10)", most: 1,
 			run: (*session).log,
 		},
 		{
-			name: "tx", usage: "N", help: "everything about entry N", least: 1, most: 1,
+			name: "tx", usage: "N", help: "show the details of entry N", least: 1, most: 1,
 			run: (*session).tx,
 		},
 		{
-			name: "receipt", usage: "N", help: "a proof of entry N that anyone can check, JSON",
+			name: "receipt", usage: "N", help: "print the receipt of entry N, as JSON",
 			least: 1, most: 1, run: (*session).receipt,
 		},
 		{
 			name: "verify", usage: "[from to]", most: 2, run: (*session).verify, where: here,
-			help: "check everything, or the entries from <= N < to",
+			help: "verify the ledger, or the entries from <= N < to",
 		},
-		{name: "nodes", help: "the nodes, and how far each is", run: (*session).nodes},
-		{name: "status", help: "what an operator wants to know first", run: (*session).status},
+		{name: "nodes", help: "list the nodes and their progress", run: (*session).nodes},
+		{name: "status", help: "show the ledger's status", run: (*session).status},
 		{
-			name: "snapshot", usage: "[list]", help: "write a snapshot now, or list what there is",
+			name: "snapshot", usage: "[list]", help: "create a snapshot, or list the snapshots",
 			most: 1, argument: argumentWord, words: []string{"list"}, run: (*session).snapshot,
 			where: here,
 		},
@@ -119,34 +121,34 @@ func settings() []*backslashCommand {
 	}
 	return []*backslashCommand{
 		{
-			name: "timing", usage: "[on|off]", help: "show how long things take", most: 1,
+			name: "timing", usage: "[on|off]", help: "show elapsed times", most: 1,
 			argument: argumentWord, words: onOff, run: (*session).setTiming,
 		},
 		{
 			name: "quorum", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
-			help: "believe what enough nodes agree on, or one node", run: (*session).setQuorum,
+			help: "use quorum reads, or local reads from one node", run: (*session).setQuorum,
 			where: far,
 		},
 		{
 			name: "format", usage: "[" + strings.Join(formats, "|") + "]", most: 1,
-			help: "how answers are printed", argument: argumentWord, words: formats,
+			help: "set the output format", argument: argumentWord, words: formats,
 			run: (*session).setFormat,
 		},
 		{
 			name: "request", usage: "[N]", most: 1, run: (*session).setRequest,
-			help: "number the next commands from N on, to repeat them",
+			help: "set the next request number, for idempotent retry",
 		},
 		{
 			name: "places", usage: "[on|off]", most: 1, argument: argumentWord, words: onOff,
-			help: "amounts with all places of their currency", run: (*session).setPlaces,
+			help: "pad amounts to their currency's decimal places", run: (*session).setPlaces,
 		},
 		{
-			name: "pager", usage: "[on|off]", help: "show answers in $PAGER", most: 1,
+			name: "pager", usage: "[on|off]", help: "show results in $PAGER", most: 1,
 			argument: argumentWord, words: onOff, run: (*session).setPager,
 		},
 		{
 			name: "watch", usage: "[seconds]", most: 1, run: (*session).watch,
-			help: "run the last SQL again and again, until Ctrl-C",
+			help: "repeat the last query until Ctrl-C",
 		},
 		{
 			name: "i", usage: "file", help: "run a file", least: 1, most: 1,
@@ -154,18 +156,18 @@ func settings() []*backslashCommand {
 		},
 		{
 			name: "o", usage: "[file]", most: 1, argument: argumentFile, run: (*session).setOutput,
-			help: "answers go to a file, or to the screen again",
+			help: "send results to a file, or back to the terminal",
 		},
 		{
 			name: "bind", usage: "[name=]value …", raw: true, run: (*session).bind,
-			help: "values for ?, ?1 or :name in SQL; texts, or n:int=1",
+			help: "bind ?, ?1 or :name in SQL; text, or n:int=1",
 		},
-		{name: "e", help: "change the last SQL in $EDITOR", run: (*session).editLast},
+		{name: "e", help: "edit the last query in $EDITOR", run: (*session).editLast},
 		{
-			name: "history", usage: "[n]", help: "what was entered", most: 1,
+			name: "history", usage: "[n]", help: "show the input history", most: 1,
 			run: (*session).showHistory,
 		},
-		{name: "q", help: "leave (Ctrl-D does too)", run: (*session).quit},
+		{name: "q", help: "quit (or Ctrl-D)", run: (*session).quit},
 	}
 }
 
@@ -254,7 +256,7 @@ func (s *session) help(context.Context, []string) error {
 		fmt.Fprintf(out, "  %-*s  %s\n", helpColumns+4, v.example, v.help)
 	}
 	fmt.Fprintln(out)
-	fmt.Fprintf(out, "%s\n%s\n", st.bold("SQL, over as many lines as it takes, to a semicolon"),
+	fmt.Fprintf(out, "%s\n%s\n", st.bold("SQL, on one or more lines, ending with a semicolon"),
 		helpSQL)
 	fmt.Fprintf(out, "%s\n", st.bold("Shell"))
 	for _, b := range backslashes {

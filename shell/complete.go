@@ -98,9 +98,9 @@ type verb struct{ begins, example, help string }
 
 // verbs are what \? shows, Tab completes, and a text is compared with that is no command.
 var verbs = []verb{
-	{"CreateAccount ", "CreateAccount alice", "a new account; its owner is who signs"},
-	{"CreateCurrency ", "CreateCurrency USD 2", "a new currency, with 2 decimal places"},
-	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD takes it back"},
+	{"CreateAccount ", "CreateAccount alice", "create an account, owned by the signer"},
+	{"CreateCurrency ", "CreateCurrency USD 2", "create a currency with 2 decimal places"},
+	{"AdjustAccount ", "AdjustAccount alice 100 USD", "issue money; -100 USD redeems it"},
 	{"transfer(", "transfer(alice->bob, 12.50 USD)", "move money; a->b->c is a route"},
 	{"Open ", `Open "bank" kind asset`, "also owner, floor, ceiling, tag"},
 	{"Post ", `Post debit "a" 5 USD, credit …`, "a journal entry; before it ref, date, memo, tag"},
@@ -108,12 +108,12 @@ var verbs = []verb{
 	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, floor, ceiling, tag"},
 	{"CloseBooks ", "CloseBooks 2026-01-31", "refuse entries dated on or before that day"},
 	{"SetQuota ", `SetQuota "eve" 500 MiB`, "limit the storage that a client uses"},
-	{"Group ", `Group { Open "a"; Post … }`, "several of these six, all or none"},
-	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a program, on as many lines as it takes"},
-	{"ObserveAccount ", "ObserveAccount alice", "its balances, as an entry of the log"},
-	{"ObserveAccounts", "ObserveAccounts", "likewise of all accounts"},
+	{"Group ", `Group { Open "a"; Post … }`, "several journal commands, atomically"},
+	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
+	{"ObserveAccount ", "ObserveAccount alice", "read its balances, and log the read"},
+	{"ObserveAccounts", "ObserveAccounts", "the same for all accounts"},
 	{"batch test:", "batch test:8000 COMMAND", "send a command 8000 times, signed in batches"},
-	{"many test:", "many test:8000 COMMAND", "the same, each signed by itself"},
+	{"many test:", "many test:8000 COMMAND", "the same, each signed individually"},
 }
 
 // keywords begin SQL or stand in it.

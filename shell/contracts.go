@@ -14,20 +14,20 @@ import (
 func contracts() []*backslashCommand {
 	return []*backslashCommand{
 		{
-			name: "source", usage: "module[@version]", help: "the text of a module of contracts",
+			name: "source", usage: "module[@version]", help: "show the source of a contract module",
 			least: 1, most: 1, argument: argumentModule, run: (*session).moduleSource,
 		},
 		{
-			name: "diff", usage: "N", help: "what entry N changed, before and after", least: 1,
+			name: "diff", usage: "N", help: "show the changes that entry N made", least: 1,
 			most: 1, run: (*session).diff,
 		},
 		{
 			name: "gas", usage: "command", raw: true, run: (*session).gas,
-			help: "what a command would do and cost now; it is not sent",
+			help: "dry run: show a command's effects and gas",
 		},
 		{
 			name: "why", usage: "[N]", most: 1, run: (*session).why,
-			help: "why entry N was refused, or your last command that was",
+			help: "explain entry N's refusal, or your last one",
 		},
 	}
 }

@@ -25,19 +25,19 @@ import (
 
 var archiveVerb = cli.Verb{
 	Name:    "archive",
-	Summary: "keep the history at another place, such as a bucket, as it grows",
+	Summary: "archive the log incrementally to a directory or S3",
 	Help: `  juno archive books --to s3://bucket/ledgers --follow
   juno verify s3://bucket/ledgers
   juno restore s3://bucket/ledgers again --keys saved
 
-Run it beside the ledger or a node: it reads the log, and notes the time of each round in DIR, if
-it may, for juno status and the metrics. It writes what is new since the last time, up to the
-newest entry that a certificate proves, and nothing twice; with --follow it goes on until SIGINT or
-SIGTERM, and then does a final round. Files are never changed or removed, so the bucket may forbid
-both. It holds no keys: keep those elsewhere. Buckets are found as juno help dataset says.
+Run it on the machine of the ledger or of a node. It appends the new entries to the archive, up to
+the newest certified one. If DIR is writable, it records the time of each round there, for juno
+status and the metrics. --follow repeats until SIGINT or SIGTERM, and then runs a final round. Files
+are never modified or deleted, so the bucket may forbid both. The archive contains no keys: back
+those up separately. For S3 settings, see juno help dataset.
 
-Where juno.conf says log_kept = archived, it also reads back what it has written, and notes in DIR
-how many entries the node may drop.
+With log_kept = archived in juno.conf, it also reads back what it wrote, and records in DIR how many
+entries the node may drop.
 `,
 	Args:  "DIR",
 	Setup: setupArchive,
@@ -45,9 +45,9 @@ how many entries the node may drop.
 
 func setupArchive(set *flag.FlagSet) cli.Action {
 	to := set.String("to", "", "`directory` or s3://BUCKET/PREFIX")
-	follow := set.Bool("follow", false, "go on as the ledger grows")
-	every := set.Duration("every", time.Minute, "with --follow, how often to look")
-	limit := set.Int("limit", 0, "most `bytes` a second that are sent to a bucket; 0: no limit")
+	follow := set.Bool("follow", false, "keep running as the ledger grows")
+	every := set.Duration("every", time.Minute, "polling interval with --follow")
+	limit := set.Int("limit", 0, "upload rate limit in `bytes` per second; 0 is unlimited")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || *every <= 0 {
 			return cli.Usagef("want --to, and --every more than 0")
@@ -127,12 +127,12 @@ func noteArchived(
 
 var restoreVerb = cli.Verb{
 	Name:    "restore",
-	Summary: "make a ledger's directory from an archive",
-	Help: `  juno restore s3://bucket/ledgers elsewhere                for reading, verifying
-  juno restore s3://bucket/ledgers elsewhere --keys saved   for writing, too
+	Summary: "create a ledger directory from an archive",
+	Help: `  juno restore s3://bucket/ledgers elsewhere                read-only
+  juno restore s3://bucket/ledgers elsewhere --keys saved   writable
 
-Everything is verified on the way, as juno snapshot import does. An archive with a gap is refused
-with exit code 3; --partial restores the entries before the gap.
+The archive is verified as it is restored, as in juno snapshot import. An archive with a gap is
+refused with exit code 3; --partial restores the entries before the gap.
 `,
 	Args:  "PLACE DIR",
 	Setup: setupRestore,

@@ -10,13 +10,13 @@ import (
 
 var backupVerb = cli.Verb{
 	Name:    "backup",
-	Summary: "copy a ledger's directory, also while it is in use",
+	Summary: "copy a ledger directory with its keys, even while it is in use",
 	Help: `  juno backup books /mnt/backup/books-monday
   juno verify /mnt/backup/books-monday
 
-The copy has everything that was acknowledged before, and the keys. It is a directory like the first
-one, without what can be computed again: to restore it, stop every process that has the ledger
-open, and put the copy in its place.
+The copy contains the keys and every command acknowledged before the backup began. It omits what can
+be rebuilt by replay. To restore it, stop every process that has the ledger open, and replace the
+directory with the copy.
 `,
 	Args:  "DIR COPY",
 	Setup: cli.NoFlags(backup),

@@ -30,10 +30,10 @@ type terms struct {
 
 func (t *terms) flags(set *flag.FlagSet) {
 	set.StringVar(&t.cosign, "cosign", "",
-		"these clients sign the commands, too: `a,b`, names or key ids")
-	set.Uint64Var(&t.gas, "gas", 0, "what a program may cost at most; 0: the ledger's limit")
+		"cosign the commands as these clients, `a,b` (names or key ids)")
+	set.Uint64Var(&t.gas, "gas", 0, "gas limit of a program; 0 is the ledger's default")
 	set.StringVar(&t.signOnly, "sign-only", "",
-		"write the signed command to this `file` for the others, and submit nothing")
+		"write the signed command to this `file` for the cosigners, without submitting it")
 	set.StringVar(&t.with, "with", "",
 		"sign the command in this `file`, or submit it if it is yours and complete")
 }

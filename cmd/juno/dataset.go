@@ -27,14 +27,13 @@ var datasetVerb = cli.Verb{
   juno dataset --connect books --to data --as-of 2026-03-31 --as-of 4711
   juno verify data --against books
 
-A dataset has a directory for each table, and in it a file for every so many entries. Call it
-again, and it goes on where it ended; with --follow it does so by itself, until SIGINT or SIGTERM.
-It goes up to the newest entry that a certificate proves. Buckets are found and opened with
-AWS_ENDPOINT_URL, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or with the files of
-AWS's own tools.
+A dataset has one directory per table, with one file per range of entries. Each run resumes where
+the last one ended, up to the newest certified entry. --follow repeats that until SIGINT or SIGTERM.
+S3 is configured by AWS_ENDPOINT_URL, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or by
+the standard AWS configuration files.
 
-Exact amounts are text; beside each stands NAME_decimal, a DECIMAL(38), NULL where the amount does
-not fit. Tables and size of files are decided when a dataset is begun.
+Exact amounts are text. Each also has a column NAME_decimal, a DECIMAL(38), which is NULL where the
+amount does not fit. The tables and the entries per file are fixed when a dataset is created.
 `,
 	Args:  "[DIR]",
 	Setup: setupDataset,
@@ -53,22 +52,22 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	var o dataset.Options
 	set.StringVar(&d.to, "to", "", "`directory` or s3://BUCKET/PREFIX")
 	set.StringVar(&d.connect, "connect", "", "read from the cluster of this client `directory`")
-	set.BoolVar(&d.follow, "follow", false, "go on as the ledger grows")
-	set.DurationVar(&d.every, "every", 10*time.Second, "with --follow, how often to look")
-	set.Func("as-of", "write the balances of this `moment` as well: an index, a time, or a day, "+
-		"of which it is the end", func(text string) error {
+	set.BoolVar(&d.follow, "follow", false, "keep running as the ledger grows")
+	set.DurationVar(&d.every, "every", 10*time.Second, "polling interval with --follow")
+	set.Func("as-of", "also write the balances at this `point` in time: an index, a time, or "+
+		"the end of a day", func(text string) error {
 		d.moments = append(d.moments, text)
 		return nil
 	})
-	set.Func("tables", "`names` with commas; all are "+strings.Join(dataset.Tables, ","),
+	set.Func("tables", "table `names` (default "+strings.Join(dataset.Tables, ",")+")",
 		func(text string) error {
 			o.Tables = strings.Split(text, ",")
 			return nil
 		})
 	set.Uint64Var(&o.EntriesPerFile, "entries", 0,
-		fmt.Sprintf("`entries` of a file (%d)", dataset.EntriesPerFileDefault))
+		fmt.Sprintf("`entries` per file (%d)", dataset.EntriesPerFileDefault))
 	set.IntVar(&o.Decimals, "decimals", 0,
-		"decimal `places` of amounts (9, or what a currency has)")
+		"decimal `places` of amounts (9, or a currency's own scale)")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if d.to == "" || d.every <= 0 {
 			return cli.Usagef("want --to, and --every more than 0")

@@ -19,13 +19,12 @@ import (
 
 var hopperDeployVerb = cli.Verb{
 	Name: "deploy", Args: "[DIR] CONTRACT...",
-	Summary: "put contracts into a ledger, or newer versions of them",
+	Summary: "deploy or upgrade contracts",
 	Help: `  juno hopper deploy books hold escrow --as alice
   juno hopper deploy books my.hop --as alice
   juno hopper deploy --connect town hold --as alice      a cluster
 
-A contract is a file that ends in .hop, of which the modules are deployed, or one of these, which
-come with juno:
+CONTRACT is a .hop file, whose modules are deployed, or one of the bundled contracts:
   ` + strings.Join(contracts.Names(), ", ") + `
 
 Deploying a module that exists upgrades it, and keeps its rows and vaults. If a client other than
@@ -35,7 +34,7 @@ you or an operator deployed any of its versions, that needs --adopt.
 }
 
 func setupHopperDeploy(set *flag.FlagSet) cli.Action {
-	name := set.String("as", "", "act as the client of that `name`")
+	name := set.String("as", "", "sign as the client with this `name`")
 	far := set.String("connect", "", "deploy to the cluster of this client `directory`")
 	adopt := set.Bool("adopt", false,
 		"upgrade a module that another client has deployed, with its rows and vaults")

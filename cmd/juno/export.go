@@ -23,7 +23,7 @@ import (
 
 var exportVerb = cli.Verb{
 	Name:    "export",
-	Summary: "write a table or the books to a file: csv, json, sql, parquet, xlsx or ledger",
+	Summary: "export a table or the books as csv, json, sql, parquet, xlsx or ledger",
 	Help: `  juno export books --format csv --table accounts accounts.csv
   juno export books --format sql --table transfers --as-of 1200 transfers.sql
   juno export books --format parquet --table accounts_history history.parquet
@@ -39,10 +39,10 @@ In csv, text that a spreadsheet would evaluate (it begins with = + - @, a tab or
 written after an apostrophe, and a note says how many cells that changed. Numbers and amounts are
 never changed. --raw writes all text exactly, for programs.
 
-Amounts are exact: text in every format. In parquet a column NAME_decimal stands beside each, a
-DECIMAL(38) with the most decimal places that a currency of the ledger has, NULL where an amount
-does not fit; it is not there if no currency has fixed places. Times are TIMESTAMP there, and the
-metadata say which ledger and which entry the file is of.
+Amounts are exact, and written as text in every format. In parquet, each also has a column
+NAME_decimal: a DECIMAL(38) with the largest scale of the ledger's currencies, NULL where an amount
+does not fit, and omitted if no currency has a fixed scale. Times are TIMESTAMP, and the metadata
+identifies the ledger and the entry.
 
 ledger writes all entries as a journal for hledger and Ledger, and takes no --table. xlsx has typed
 cells, and without --table holds the postings. docs/IMPORT.md describes both.
@@ -68,8 +68,8 @@ func setupExport(set *flag.FlagSet) cli.Action {
 	var e exportCall
 	set.StringVar(&e.format, "format", "csv", "csv, json, sql, parquet, xlsx or ledger")
 	set.StringVar(&e.table, "table", "", "the `table`, as \\d shows it")
-	set.StringVar(&e.asOf, "as-of", "", "as it was right after this `index`, at this time "+
-		"(2026-03-31 23:59:59, UTC), or at the end of this day; empty or 0 is now")
+	set.StringVar(&e.asOf, "as-of", "", "export the state after this `index`, at this time "+
+		"(2026-03-31 23:59:59, UTC), or at the end of this day (default: the current state)")
 	set.BoolVar(&e.raw, "raw", false, "in csv, write exact text, even if it looks like a formula")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		return e.run(ctx, c, words[0], words[1])

@@ -20,18 +20,18 @@ import (
 
 var feedVerb = cli.Verb{
 	Name:    "feed",
-	Summary: "carry every entry to a webhook or to NATS",
+	Summary: "deliver the change feed to a webhook or NATS",
 	Help: `  juno feed http://127.0.0.1:7180 --to https://shop.example/juno --cursor shop.cursor
   juno feed --connect town --to nats://127.0.0.1:4222/juno.entries --cursor nats.cursor
 
-Entries are read from a gateway, or from a cluster itself, and come at least once and in order. A
-message has one or more of them, each a line of JSON as /v1/entries has it. The cursor is the file
-that remembers where to go on; a message that is sent again has the same id and bytes as before.
+Entries are read from a gateway or directly from a cluster, and delivered in order, at least once. A
+message holds one or more entries, each a line of JSON as in /v1/entries. The cursor file records
+the position to resume from. A redelivered message has the same id and bytes.
 
-A webhook confirms a message with a status of 200 to 299. In NATS a stream has to take the subject.
-What fails is tried again, with pauses of up to a minute or as Retry-After says, until SIGINT or
-SIGTERM. Status 410 ends the feed. For a receiver that uses a Standard Webhooks library, pass its
-whsec_ secret in the --secret file, and --format json.
+A webhook acknowledges a message with a 2xx status. In NATS, a stream must capture the subject.
+Failed deliveries are retried until SIGINT or SIGTERM, with a backoff of up to a minute or as
+Retry-After specifies. Status 410 ends the feed. For a receiver that uses a Standard Webhooks
+library, pass its whsec_ secret in the --secret file, and --format json.
 `,
 	Args:  "[URL]",
 	Setup: setupFeed,
@@ -45,11 +45,11 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	token := set.String("token", "", "`file` with the token for the gateway")
 	secret := set.String("secret", "", "`file` with the secret that signs messages to a webhook")
 	format := set.String("format", "ndjson", "`format` of a message: ndjson or json")
-	from := set.Uint64("from", 1, "`index` to begin with, if there is no cursor yet")
-	set.StringVar(&access.Credentials, "creds", "", "`file` with the credentials for NATS")
-	set.StringVar(&o.Cursor, "cursor", "", "`file` that remembers where to go on")
-	set.IntVar(&o.EntriesMax, "batch", 0, "most `entries` of a message (100)")
-	set.BoolVar(&o.Once, "once", false, "end when everything is delivered that is there now")
+	from := set.Uint64("from", 1, "`index` to start from, if there is no cursor yet")
+	set.StringVar(&access.Credentials, "creds", "", "NATS credentials `file`")
+	set.StringVar(&o.Cursor, "cursor", "", "`file` that records the position to resume from")
+	set.IntVar(&o.EntriesMax, "batch", 0, "maximum `entries` per message (100)")
+	set.BoolVar(&o.Once, "once", false, "exit after delivering the existing entries")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || o.Cursor == "" || (len(words) == 1) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")

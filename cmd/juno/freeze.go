@@ -13,12 +13,12 @@ import (
 
 var freezeVerb = cli.Verb{
 	Name:    "freeze",
-	Summary: "halt a cluster at once; it can still be read",
+	Summary: "halt writes to a cluster; reads continue",
 	Help: `  juno freeze books --reason 'key of alice stolen'
   juno freeze books --sign-only halt --by ann        and on another machine:
   juno freeze books --with halt --by ben
 
-A node that receives the signed order obeys it, without a vote. juno resume ends the freeze.
+Each node halts as soon as it receives the signed order, without consensus. juno resume undoes it.
 `,
 	Args:  "DIR",
 	Setup: setupMode(true),
@@ -26,7 +26,7 @@ A node that receives the signed order obeys it, without a vote. juno resume ends
 
 var resumeVerb = cli.Verb{
 	Name:    "resume",
-	Summary: "end a freeze",
+	Summary: "resume writes after a freeze",
 	Help:    "  juno resume books\n",
 	Args:    "DIR",
 	Setup:   setupMode(false),
@@ -35,9 +35,9 @@ var resumeVerb = cli.Verb{
 // setupMode returns the setup of the verb that halts the ledger, or ends that.
 func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
-		reason := set.String("reason", "", "`text` for the log")
-		number := set.Uint64("number", 0, "`number` of the change, higher than those before; "+
-			"0: milliseconds since 1970")
+		reason := set.String("reason", "", "`text` to record in the log as the reason")
+		number := set.Uint64("number", 0, "sequence `number` of the change, above all earlier "+
+			"ones (default: Unix time in ms)")
 		s := signingFlags(set)
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			change := &juno.ModeChange{Halted: halted, Nonce: *number, Reason: *reason}

@@ -23,18 +23,16 @@ import (
 
 var gatewayVerb = cli.Verb{
 	Name:    "gateway",
-	Summary: "serve a ledger over HTTP",
+	Summary: "serve HTTP, the web UI and the PostgreSQL protocol",
 	Help: `  juno gateway books --sign-as alice
   curl localhost:7180/v1/accounts
-  juno gateway --connect town            a cluster, of which it believes no single node
+  juno gateway --connect town            a cluster; no single node is trusted
 
-The same address shows the ledger to people with a browser.
+The same address serves the web UI. The gateway holds a local ledger's lock while it runs, so other
+programs must go through it. A cluster node can serve its own copy with juno server --gateway.
 
-A ledger in a directory is open meanwhile: other programs ask the gateway. A node of a cluster
-serves what it has itself with juno server --gateway.
-
-On a loopback address every program of this machine may read, and hand on signed commands. Elsewhere
-callers need a token. juno token makes one, and the line for the file of --tokens.
+On a loopback address, any local process may read and submit signed commands. On other addresses,
+callers must authenticate with a token. juno token creates one, and its line for the --tokens file.
 `,
 	Args:  "[DIR]",
 	Setup: setupGateway,
@@ -49,13 +47,14 @@ type gatewayFlags struct {
 
 func (f *gatewayFlags) add(set *flag.FlagSet) {
 	set.StringVar(&f.postgres, "pg", "",
-		"serve the protocol of PostgreSQL as well, at this `host:port`")
-	set.StringVar(&f.tokens, "tokens", "", "`file` of tokens and what they allow")
-	set.StringVar(&f.cert, "tls-cert", "", "`file` with the certificate for HTTPS")
-	set.StringVar(&f.key, "tls-key", "", "`file` with the key of that certificate")
-	set.StringVar(&f.hosts, "host", "", "`names` that the gateway goes by, a.example,b.example")
+		"also serve the PostgreSQL protocol at this `host:port`")
+	set.StringVar(&f.tokens, "tokens", "", "`file` of authentication tokens and their permissions")
+	set.StringVar(&f.cert, "tls-cert", "", "TLS certificate `file`")
+	set.StringVar(&f.key, "tls-key", "", "TLS private key `file`")
+	set.StringVar(&f.hosts, "host", "", "host `names` that the gateway accepts, such as "+
+		"a.example,b.example")
 	set.StringVar(&f.sign, "sign-as", "",
-		"`client` whose key signs commands that callers send as text; they all speak for it")
+		"sign unsigned commands as this `client`; any caller with write access can spend its funds")
 }
 
 // gatewayAddress is where a gateway listens if nobody says otherwise.

@@ -19,7 +19,7 @@ import (
 
 var hopperVerb = cli.Verb{
 	Name:    "hopper",
-	Summary: "deploy contracts; test, check and format them without a ledger",
+	Summary: "develop, test and deploy contracts",
 	Help: `  juno hopper deploy books hold
   juno hopper repl
   juno hopper test hold.hop
@@ -32,41 +32,41 @@ var hopperVerb = cli.Verb{
 		hopperCopyVerb,
 		{
 			Name: "test", Args: "FILE...",
-			Summary: "run contracts and what their files expect of them",
+			Summary: "run contract tests",
 			Help: `  juno hopper test escrow.hop hold.hop
-  juno hopper test limits      of a contract that comes with juno
+  juno hopper test limits      the tests of a bundled contract
 
-Each file runs on a ledger of its own, with the accounts alice, bob and carol, and money in USD and
-EUR, or with what --prelude makes. Exit code 1 if an expectation is not met. A command that passes
-here and that a new ledger refuses gets a warning.
+Each file runs on a fresh ledger, with the accounts alice, bob and carol and money in USD and EUR,
+or with the state that --prelude creates. The exit code is 1 if an expectation fails. A command that
+passes here but that a new ledger would refuse gets a warning.
 `,
 			Setup: setupHopperTest,
 		},
 		{
 			Name: "check", Args: "FILE...",
-			Summary: "find errors without running anything but modules",
+			Summary: "check contracts for errors, without running tests",
 			Help: `  juno hopper check escrow.hop
 
-It warns of modules that are right and may not be meant: one that takes money and has no way to
-give it back, or only for keys that may be gone by then; one that nobody can upgrade, or that
-whoever comes first can. Warnings do not change the exit code.
+It also warns of modules that are valid but probably mistaken: one that accepts money and cannot
+return it, or only to keys that may be lost by then; one that no one can upgrade, or that the first
+client to try can. Warnings do not change the exit code.
 `,
 			Setup: cli.NoFlags(hopperCheck),
 		},
 		hopperReplVerb,
 		hopperCostVerb,
 		{
-			Name: "fmt", Args: "FILE...", Summary: "rewrite files in the one layout",
+			Name: "fmt", Args: "FILE...", Summary: "format files in the canonical style",
 			Help: `  juno hopper fmt escrow.hop
-  juno hopper fmt --diff escrow.hop      only names those that would change
+  juno hopper fmt --diff escrow.hop      list the files that would change
 `,
 			Setup: setupHopperLayout,
 		},
 		{
 			Name: "doc", Args: "[NAME]",
-			Summary: "describe functions of the language, or of a contract",
+			Summary: "describe built-in functions, or those of a contract",
 			Help: `  juno hopper doc transfer!
-  juno hopper doc hold           a contract that comes with juno; my.hop: a file
+  juno hopper doc hold           a bundled contract; my.hop: a file
 `,
 			Setup: cli.NoFlags(hopperDoc),
 		},
@@ -188,7 +188,7 @@ func hopperCheck(_ context.Context, c cli.Console, files []string) error {
 }
 
 func setupHopperLayout(set *flag.FlagSet) cli.Action {
-	diff := set.Bool("diff", false, "name the files that would change, and change none")
+	diff := set.Bool("diff", false, "list the files that would change, without changing them")
 	return func(_ context.Context, c cli.Console, files []string) error {
 		for _, file := range files {
 			text, err := readHopperFile(file)

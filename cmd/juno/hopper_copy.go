@@ -12,10 +12,10 @@ import (
 
 var hopperCopyVerb = cli.Verb{
 	Name: "copy", Args: "CONTRACT...",
-	Summary: "write contracts that come with juno to files, to read or to change",
+	Summary: "copy bundled contracts to files",
 	Help: `  juno hopper copy hold      writes hold.hop, and its tests to hold_test.hop
 
-Files that are there already stay as they are.
+Existing files are not overwritten.
 `,
 	Setup: cli.NoFlags(hopperCopy),
 }

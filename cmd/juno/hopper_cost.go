@@ -14,13 +14,13 @@ import (
 
 var hopperCostVerb = cli.Verb{
 	Name: "cost", Args: "FILE|FORM...",
-	Summary: "say how much gas commands need",
+	Summary: "report the gas that commands use",
 	Help: `  juno hopper cost '(transfer! "alice" "bob" "USD" 1)'
-  juno hopper cost hold_test.hop      what the commands in it needed, by function
-  juno hopper cost hold               the same of a contract that comes with juno
+  juno hopper cost hold_test.hop      the gas of its commands, by function
+  juno hopper cost hold               the same for a bundled contract
 
-A form runs on a ledger with the accounts alice, bob and carol, all of whom sign it. A command may
-need 100,000 gas, or up to 5,000,000 if it says so.
+A form runs on a ledger with the accounts alice, bob and carol, all of whom sign it. A command's gas
+limit is 100,000 by default, and at most 5,000,000.
 `,
 	Setup: cli.NoFlags(hopperCost),
 }

@@ -21,27 +21,27 @@ import (
 
 var hopperReplVerb = cli.Verb{
 	Name: "repl", Args: "[DIR]",
-	Summary: "try commands in Hopper; nothing is written unless you ask for it",
-	Help: `  juno hopper repl            on an empty ledger: alice, bob and carol have some money
-  juno hopper repl books      on the ledger in a directory, as it is now
+	Summary: "evaluate Hopper interactively; writes only on :send",
+	Help: `  juno hopper repl            on a test ledger, with funds for alice, bob and carol
+  juno hopper repl books      on the current state of a ledger
 
-It shows what a command gives and what it would change. A form may go over several lines. :help says
-what else there is; :save FILE writes what you tried to a file, and :send sends it to the ledger in
-the directory. If the input is no terminal, the exit code is 1 where something was refused.
+The REPL shows each command's result and effects. A form may span several lines. :help lists the
+REPL's commands; :save FILE saves the session, and :send submits it to the ledger. If the input is
+not a terminal, the exit code is 1 when any command was refused.
 `,
 	Setup: cli.NoFlags(hopperRepl),
 }
 
-const replHelp = `Type a form, over several lines if you like: (transfer! "alice" "bob" "USD" 5)
+const replHelp = `Type a form, on one or more lines: (transfer! "alice" "bob" "USD" 5)
 
   (as $bob)          bob signs from here on; (as $alice $bob): both
-  (at @2026-02-01)   what time it is
-  (load "hold")      a contract that comes with juno; (load "my.hop"): a file
-  :help NAME         a function of the language, such as transfer!
-  :source MODULE     the text of a contract
-  :reset             forget what was tried
-  :save FILE         write what was tried to a new file, for juno hopper test
-  :send              send it to the ledger in the directory, which does not have it before
+  (at @2026-02-01)   set the time
+  (load "hold")      a bundled contract; (load "my.hop"): a file
+  :help NAME         describe a function, such as transfer!
+  :source MODULE     show a contract's source
+  :reset             discard the session's commands
+  :save FILE         save the session to a new file, for juno hopper test
+  :send              submit the session's commands to the ledger; nothing is written until then
   :quit
 
 docs/HOPPER.md teaches the language.

@@ -25,7 +25,7 @@ var importVerb = cli.Verb{
 
 FILE is a journal (one row per posting), a payment list (source and target), or a statement of one
 --account; - is standard input. Encoding, separator, columns and the forms of dates and numbers are
-detected. If two readings fit, the error names the flag that decides.
+detected. If the file is ambiguous, the error names the flag to set.
 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. Each
 entry has a reference, so importing a file again, an overlapping download, or after a crash adds
@@ -38,7 +38,7 @@ exactly what is missing. docs/IMPORT.md describes columns, rules files, referenc
 // importOptions are the flags that a rules file can hold too, with their help.
 var importOptions = [][2]string{
 	{"as", "sign as this `client`"},
-	{"account", "the `account` that a statement is of"},
+	{"account", "the `account` that a bank statement belongs to"},
 	{"counter-account", "the other `account` of a statement's rows (default suspense)"},
 	{"fee-account", "the `account` of fees (default expenses:fees)"},
 	{"conversion-account", "the `account` that balances an exchange of currencies"},
@@ -56,7 +56,7 @@ var importOptions = [][2]string{
 
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
-	{"dry-run", "check the file, print how it is read, and write nothing"},
+	{"dry-run", "check the file, print how it is parsed, and write nothing"},
 	{"post-opening", "post a statement's dated opening balance"},
 	{"negate", "reverse the sign of every amount"},
 }
@@ -70,7 +70,8 @@ type importCall struct {
 func setupImportFile(set *flag.FlagSet) cli.Action {
 	var i importCall
 	set.StringVar(&i.connect, "connect", "", "import into the cluster of this client `directory`")
-	set.StringVar(&i.rules, "rules", "", "read options and patterns from this `file`; flags win")
+	set.StringVar(&i.rules, "rules", "", "read options and patterns from this `file`; flags "+
+		"take precedence")
 	keep := func(name string) func(string) error {
 		return func(value string) error {
 			i.given = append(i.given, [2]string{name, value})

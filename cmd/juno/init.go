@@ -17,7 +17,7 @@ import (
 
 var initVerb = cli.Verb{
 	Name:    "init",
-	Summary: "make a ledger in a directory",
+	Summary: "create a ledger or a cluster",
 	Args:    "DIR",
 	Help: `  juno init books --clients alice,bob
   juno shell books
@@ -25,16 +25,15 @@ var initVerb = cli.Verb{
   juno init books --clients alice,bob --with hold,escrow
 
   juno init books --nodes 4
-  juno server books/node1        # and node2, node3, node4: here, or moved to their machines
+  juno server books/node1        # likewise node2 to node4, here or on their own machines
   juno shell --connect books
 
-The first client is an operator: it may issue money and define currencies. --open makes a ledger
-as permissive as the 2016 prototype: a payment makes the account that it goes to, and anyone may
-debit any account.
+The first client is an operator: it may issue money and create currencies. --open disables
+authorization checks: any client may debit any account, and a transfer creates missing accounts.
 
-With --nodes, books holds the genesis, the keys of clients and administrators, and one directory for
-each node, which is complete in itself. Administrators change the membership and halt the ledger.
---transport is written into juno.conf of each of them: all of a cluster must have the same.
+With --nodes, books holds the genesis, the client and administrator keys, and one self-contained
+directory per node. Administrators change the membership and halt the ledger. --transport is written
+to each juno.conf, and must be the same throughout a cluster.
 `,
 	Setup: setupInit,
 }
@@ -43,19 +42,19 @@ each node, which is complete in itself. Administrators change the membership and
 const nodesMax = 31
 
 func setupInit(set *flag.FlagSet) cli.Action {
-	clients := set.String("clients", "operator", "make a key for each of these clients, `a,b`")
+	clients := set.String("clients", "operator", "create a key for each of these clients, `a,b`")
 	open := set.Bool("open", false,
-		"the prototype's rules: accounts have no owners and no overdraft limit")
+		"disable account ownership and overdraft checks, for experiments")
 	every := set.Uint64("checkpoint-every", datadir.DefaultCheckpointEvery,
-		"entries between two automatic snapshots")
-	nodes := set.Int("nodes", 0, "make a cluster of `n` nodes; 0: a ledger in this directory alone")
+		"number of entries between automatic snapshots")
+	nodes := set.Int("nodes", 0, "create a cluster of `n` nodes; 0 creates an embedded ledger")
 	listen := set.String("listen", "127.0.0.1:7101",
 		"`address` of the first node, each other node one port higher; or one for each, `a,b`")
-	admins := set.String("admins", "admin", "names of the administrators of a cluster, `a,b`")
+	admins := set.String("admins", "admin", "names of the cluster's administrators, `a,b`")
 	threshold := set.Int("threshold", 0,
-		"how many administrators must sign a change; 0: more than half of them")
+		"number of administrators who must sign a change (default: a majority)")
 	transport := set.String("transport", string(juno.TransportZeroMQ),
-		"how nodes and clients reach each other: `zmq` or tls")
+		"transport between nodes and clients: `zmq` or tls")
 	with := set.String("with", "",
 		"deploy these contracts, signed by the first client: `a,b`; see juno help hopper deploy")
 	return func(ctx context.Context, c cli.Console, words []string) error {

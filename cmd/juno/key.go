@@ -13,15 +13,15 @@ import (
 
 var keyVerb = cli.Verb{
 	Name:    "key",
-	Summary: "show, add, rotate and revoke the keys of clients",
+	Summary: "list, add, rotate and revoke client keys",
 	Help: `  juno key show books
-  juno key new books carol --as alice        alice, an operator, introduces carol
-  juno key rotate books --as carol           carol's key introduces the next one and ends
-  juno key revoke books 5f0c1d2e3a4b5c6d     that key is not valid from now on
+  juno key new books carol --as alice        alice, an operator, adds carol
+  juno key rotate books --as carol           carol's old key authorizes its replacement
+  juno key revoke books 5f0c1d2e3a4b5c6d     the key is invalid from now on
   juno key rotate --connect books --as carol   in a cluster; books is the clients' directory
 
-A new key is written to the disk before it is submitted. If the outcome is unknown (exit code 4),
-both keys are kept; give the same command again to find out and to finish the change.
+A new key is saved to disk before it is submitted. If the outcome is unknown (exit code 4), both
+keys are kept; repeat the command to resolve and complete the change.
 `,
 	Verbs: []cli.Verb{
 		{
@@ -29,21 +29,21 @@ both keys are kept; give the same command again to find out and to finish the ch
 			Help: "  juno key show books\n", Setup: setupKey("show", ""),
 		},
 		{
-			Name: "new", Args: "[DIR] NAME", Summary: "introduce a client",
+			Name: "new", Args: "[DIR] NAME", Summary: "add a client with a new key",
 			Help: `  juno key new books carol --as alice
   juno key new --connect books carol --as alice
 `,
 			Setup: setupKey("new", "NAME"),
 		},
 		{
-			Name: "rotate", Args: "[DIR]", Summary: "replace a client's key by a new one",
+			Name: "rotate", Args: "[DIR]", Summary: "replace a client's key",
 			Help: `  juno key rotate books --as carol
   juno key rotate --connect books --as carol
 `,
 			Setup: setupKey("rotate", ""),
 		},
 		{
-			Name: "revoke", Args: "[DIR] KEYID", Summary: "end a key",
+			Name: "revoke", Args: "[DIR] KEYID", Summary: "revoke a client's key",
 			Help:  "  juno key revoke books 5f0c1d2e3a4b5c6d --as alice\n",
 			Setup: setupKey("revoke", "KEYID"),
 		},
@@ -54,12 +54,13 @@ both keys are kept; give the same command again to find out and to finish the ch
 // empty.
 func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 	return func(set *flag.FlagSet) cli.Action {
-		name := set.String("as", "", "act as the client of that `name`")
+		name := set.String("as", "", "sign as the client with this `name`")
 		far := set.String("connect", "",
 			"change the keys of the cluster of this client `directory`")
 		operator := new(bool)
 		if action == "new" {
-			operator = set.Bool("operator", false, "the client may issue money")
+			operator = set.Bool("operator", false, "make the client an operator, who may issue "+
+				"money")
 		}
 		return func(ctx context.Context, c cli.Console, words []string) error {
 			path, word, err := place(words, *far, word)

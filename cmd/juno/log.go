@@ -25,7 +25,7 @@ var logVerb = cli.Verb{
 	Help: `  juno log books --from 10 --to 20
   juno log books --json
 
-Entries [from, to) are read from the files as they are; the ledger may be open elsewhere.
+Entries [from, to) are read directly from the log files; the ledger may be in use.
 `,
 	Args:  "DIR",
 	Setup: setupLog,
@@ -46,9 +46,9 @@ type logRow struct {
 }
 
 func setupLog(set *flag.FlagSet) cli.Action {
-	from := set.Uint64("from", 0, "first index; 0 is the first that is held")
-	to := set.Uint64("to", 0, "index after the last; 0 is the end")
-	asJSON := set.Bool("json", false, "one JSON object a line")
+	from := set.Uint64("from", 0, "first index; 0 is the first retained entry")
+	to := set.Uint64("to", 0, "end index, exclusive; 0 is the end of the log")
+	asJSON := set.Bool("json", false, "print one JSON object per line")
 	return func(_ context.Context, c cli.Console, words []string) error {
 		if *to != 0 && *to <= max(*from, 1) {
 			return cli.Usagef("--from %d --to %d: no entry is in between; --to is the index after "+

@@ -6,6 +6,7 @@ import (
 	"context"
 	"os"
 	"os/signal"
+	"slices"
 	"syscall"
 
 	"juno"
@@ -17,20 +18,32 @@ import (
 // version is set by the linker, see the Makefile.
 var version = "unknown"
 
+// manualNotes end the man page.
+const manualNotes = `.PP
+juno status \-\-connect also exits with 10 to 15; docs/REFERENCE.md lists these codes.
+.SH SEE ALSO
+The manual begins at docs/README.md. Paths that begin with docs/ are relative to
+.IR /usr/share/doc/juno ,
+or to share/doc/juno under the prefix of make install.
+`
+
 // program returns the command line.
 func program() *cli.Program {
 	p := &cli.Program{
 		Name:    "juno",
-		About:   "Juno is a ledger database: signed commands in, SQL over every moment out.",
+		About:   "Juno is a verifiable ledger database with point-in-time SQL queries.",
+		Notes:   manualNotes,
 		Unknown: []error{juno.ErrUnknown},
 	}
-	p.Verbs = []cli.Verb{
-		initVerb, serverVerb, shellVerb, gatewayVerb, tokenVerb, feedVerb,
-		demo.Verb(demoTools(p)), verifyVerb, witnessVerb, snapshotVerb, importVerb, exportVerb,
-		datasetVerb, archiveVerb, restoreVerb, receiptVerb, logVerb, backupVerb, keyVerb, nodeVerb,
-		freezeVerb, resumeVerb, upgradeVerb, statusVerb, hopperVerb, bench.Verb(version),
-		p.CompletionVerb(), p.ManualVerb(), versionVerb,
-	}
+	p.Verbs = slices.Concat(
+		cli.Group("Create and use", initVerb, shellVerb, hopperVerb, demo.Verb(demoTools(p))),
+		cli.Group("Serve", serverVerb, gatewayVerb, tokenVerb, feedVerb),
+		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, freezeVerb, resumeVerb, upgradeVerb),
+		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, restoreVerb),
+		cli.Group("Import and export", importVerb, exportVerb, datasetVerb, logVerb),
+		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
+		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(), versionVerb),
+	)
 	p.Verbs = withCommonSetup(p.Name, p.Verbs)
 	return p
 }

@@ -16,32 +16,32 @@ import (
 
 var nodeVerb = cli.Verb{
 	Name:    "node",
-	Summary: "add, promote, move, remove and recover the nodes of a cluster, and rotate their keys",
-	Help: `  juno node add books books/node5 --address 10.0.0.5:7101   a member that follows
-  juno node promote books 5                                 it votes from now on
-  juno node move books 5 --address 10.0.0.9:7101            another address, the same disk and key
+	Summary: "change a cluster's membership and node keys",
+	Help: `  juno node add books books/node5 --address 10.0.0.5:7101   add an observer
+  juno node promote books 5                                 make it a voter
+  juno node move books 5 --address 10.0.0.9:7101            new address, same disk and key
   juno node recover books books/node2b 2                    a new disk and key for node2
-  juno node remove books 5                                  it is no member any more
-  juno node rotate books/node2 --connect books              another key, while it runs
+  juno node remove books 5                                  remove it
+  juno node rotate books/node2 --connect books              new key, without a restart
   juno node promote books 5 --sign-only change --by ann     sign here, and write it to a file
   juno node promote books 5 --with change --by ben          add a signature, and submit it
 
-books is the clients' directory. Every change is signed by as many administrators as the ledger
-demands, with their keys in that directory. If the keys are on different machines, the first
-administrator begins with --sign-only, the others add --with, and the last signature submits the
-change. --sign-only needs no network: only the genesis, a key, and the file epochs if the membership
-has changed since the genesis. If another change comes first, nothing of this one is in force: look
-at juno status, and give the command again. After add and recover, start the new node with --listen:
-its genesis does not name its address. rotate takes the node's own directory, on its machine.
+books is the client directory. Every change must be signed by the ledger's threshold of
+administrators, with keys from that directory. If the keys are on different machines, the first
+administrator uses --sign-only and the others --with; the last signature submits the change.
+--sign-only works offline: it needs only the genesis, a key, and the file epochs if the membership
+has changed since the genesis. If another change commits first, this one has no effect: check juno
+status, and repeat the command. After add and recover, start the new node with --listen, because its
+genesis lacks its address. Run rotate on the node's machine, with the node's own directory.
 `,
 	Verbs: []cli.Verb{
 		{
-			Name: "add", Args: "DIR NODEDIR", Summary: "make a node a member that follows",
+			Name: "add", Args: "DIR NODEDIR", Summary: "add a node as an observer",
 			Help:  "  juno node add books books/node5 --address 10.0.0.5:7101\n",
 			Setup: setupNode("add"),
 		},
 		{
-			Name: "promote", Args: "DIR NODE", Summary: "let a member vote",
+			Name: "promote", Args: "DIR NODE", Summary: "promote an observer to voter",
 			Help: "  juno node promote books 5\n", Setup: setupNode("promote"),
 		},
 		{
@@ -50,16 +50,16 @@ its genesis does not name its address. rotate takes the node's own directory, on
 			Setup: setupNode("move"),
 		},
 		{
-			Name: "remove", Args: "DIR NODE", Summary: "end a node's membership",
+			Name: "remove", Args: "DIR NODE", Summary: "remove a member",
 			Help: "  juno node remove books 5\n", Setup: setupNode("remove"),
 		},
 		{
 			Name: "recover", Args: "DIR NODEDIR NODE",
-			Summary: "give a member a new directory and a new key",
+			Summary: "replace a member's lost directory and key",
 			Help:    "  juno node recover books books/node2b 2\n", Setup: setupNode("recover"),
 		},
 		{
-			Name: "rotate", Args: "NODEDIR", Summary: "give a member a new key, while it runs",
+			Name: "rotate", Args: "NODEDIR", Summary: "rotate the key of a running member",
 			Help: "  juno node rotate books/node2 --connect books\n", Setup: setupNode("rotate"),
 		},
 	},
@@ -71,12 +71,12 @@ func setupNode(action string) func(*flag.FlagSet) cli.Action {
 		address, clients, force := new(string), new(string), new(bool)
 		switch action {
 		case "add", "recover", "move":
-			address = set.String("address", "", "`host:port` where the others reach it")
+			address = set.String("address", "", "`host:port` at which other nodes reach it")
 		case "rotate":
 			clients = set.String("connect", "", "the clients' `directory` of the cluster")
 		case "promote":
 			force = set.Bool("force", false,
-				"promote the node even if it does not answer, or is behind")
+				"promote the node even if it is unreachable or lagging")
 		}
 		signing := signingFlags(set)
 		return func(ctx context.Context, c cli.Console, words []string) error {

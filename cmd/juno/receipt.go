@@ -16,11 +16,11 @@ var receiptVerb = cli.Verb{
 	Name:    "receipt",
 	Summary: "print a self-contained proof of one entry, as JSON",
 	Help: `  juno receipt books 812 > receipt.json
-  juno receipt --connect books 812      of a cluster, with signed answers of its nodes
+  juno receipt --connect books 812      from a cluster, with results signed by its nodes
   juno verify receipt.json
 
-The receipt of a command holds its result only if that can be proven. With four or more voters that
-takes the signatures of several nodes, and so --connect.
+A receipt includes the command's result only if that can be proven. With four or more voters, this
+requires signatures from several nodes, and therefore --connect.
 `,
 	Args:  "[DIR] INDEX",
 	Setup: setupReceipt,

@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/cli"
 )
 
-// TestReferenceSubcommands checks that docs/REFERENCE.md has one row for each subcommand.
+// TestReferenceSubcommands checks that docs/REFERENCE.md lists the subcommands under the same
+// headings, and in the same order, as juno help.
 func TestReferenceSubcommands(t *testing.T) {
 	page, err := os.ReadFile(filepath.Join("..", "..", "docs", "REFERENCE.md"))
 	if err != nil {
@@ -17,15 +20,21 @@ func TestReferenceSubcommands(t *testing.T) {
 	}
 	_, table, _ := strings.Cut(string(page), "\n## Subcommands\n")
 	table, _, _ = strings.Cut(table, "\n## ")
-	var got, want []string
-	for _, row := range regexp.MustCompile("(?m)^\\| `([a-z-]+)").FindAllStringSubmatch(table, -1) {
-		got = append(got, row[1])
+	var help strings.Builder
+	if err := program().Call(t.Context(), cli.Console{Out: &help}, "help"); err != nil {
+		t.Fatal(err)
 	}
-	for _, verb := range program().Verbs {
-		want = append(want, verb.Name)
+	list := func(pattern, text string) (all []string) {
+		for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+			all = append(all, m[1]+m[2])
+		}
+		return all
 	}
-	slices.Sort(got)
-	slices.Sort(want)
+	got := list("(?m)^\\| (?:`([a-z-]+)|\\*\\*(.+)\\*\\*)", table)
+	want := list(`(?m)^(?:  juno (\S+)|(.+):$)`, help.String())
+	if len(want) <= len(program().Verbs) {
+		t.Errorf("juno help lacks headings or subcommands:\n%s", help.String())
+	}
 	if !slices.Equal(got, want) {
 		t.Errorf("docs/REFERENCE.md lists the subcommands\n%v, want\n%v", got, want)
 	}

@@ -19,10 +19,10 @@ var serverVerb = cli.Verb{
   juno server books/node1
   juno server books/node1 --log-format json 2>> /var/log/juno.log
 
-The node runs until SIGINT or SIGTERM, which ends it cleanly; SIGHUP does nothing. Events are
-written to standard error, one line each with time, level and the field event, whose values
-docs/OPERATIONS.md lists. Under systemd with Type=notify the node says when it is ready, and keeps
-the watchdog quiet.
+The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP is ignored. It logs to
+standard error, one line per event with the time, the level and the field event, whose values
+docs/OPERATIONS.md lists. Under systemd with Type=notify, it reports readiness and pings the
+watchdog.
 `,
 	Args:  "DIR",
 	Setup: setupServer,
@@ -30,9 +30,9 @@ the watchdog quiet.
 
 func setupServer(set *flag.FlagSet) cli.Action {
 	listen := set.String("listen", "",
-		"`host:port` to listen on, if not the address that the membership names")
+		"`host:port` to listen on (default: the node's address in the membership)")
 	http := set.String("gateway", "",
-		"serve HTTP as well, at this `host:port`; see juno help gateway")
+		"also serve HTTP at this `host:port`; see juno help gateway")
 	var f gatewayFlags
 	f.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {

@@ -47,7 +47,7 @@ func withCommonSetup(path string, verbs []cli.Verb) []cli.Verb {
 // asService adds --log-format to an action, and runs it so that no state of standard error can
 // block or end it.
 func asService(path string, set *flag.FlagSet, action cli.Action) cli.Action {
-	format := set.String("log-format", "text", "how events are written: `text` or json")
+	format := set.String("log-format", "text", "log format: `text` or json")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		if *format != "text" && *format != "json" {
 			return cli.Usagef("--log-format %.40q: want text or json", *format)

@@ -15,7 +15,7 @@ import (
 
 var shellVerb = cli.Verb{
 	Name:    "shell",
-	Summary: "commands, SQL and \\-commands on a ledger",
+	Summary: "run commands, SQL and \\ commands",
 	Help: `  juno shell books
   juno shell books -c 'transfer(a->b, 1%1)' -c 'SELECT * FROM accounts'
   juno shell books --format json -f report.sql
@@ -24,17 +24,15 @@ var shellVerb = cli.Verb{
       -c 'SELECT balance FROM accounts AS OF :at WHERE name = :who'
   juno shell books --request 1001 -c 'transfer(a->b, 1%1)'
 
-With --arg a statement of SQL gets the value of a parameter: NAME=VALUE for :name, 1=VALUE for the
-first ? or ?1. A value is text, whatever it looks like; NAME:KIND=VALUE says another kind: int,
-amount, bool, index, time, bytes, real or null.
+--arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
+unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
 
-With --cosign bob a command is signed by bob, too, for what several have to allow. If his key is not
-here, --sign-only FILE writes the command to a file; he signs it with --with FILE and the same text
-after -c; whoever began submits it with --with FILE.
+--cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
+the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
+-c, and the original sender submits it with --with FILE.
 
-With --request the commands are numbered from that number on. A command that was already executed
-under its number returns its first result and runs no second time, so a script that does not know
-the outcome can repeat it.
+--request numbers the commands from the given number, which makes retries idempotent. A command that
+already executed under its number returns its first result and does not execute again.
 `,
 	Args:  "[DIR]",
 	Setup: setupShell,
@@ -63,16 +61,18 @@ type shellCall struct {
 
 func setupShell(set *flag.FlagSet) cli.Action {
 	var s shellCall
-	set.Var(&s.texts, "c", "run this `text` and exit; may be given more than once")
-	set.Var(&s.args, "arg", "`name=value` of a parameter of SQL; may be given more than once")
+	set.Var(&s.texts, "c", "run this `text` and exit; may be repeated")
+	set.Var(&s.args, "arg", "bind a SQL parameter, `name=value`; may be repeated")
 	set.StringVar(&s.options.File, "f", "",
-		"run the texts in this `file` and exit; - is standard input")
-	set.StringVar(&s.options.Format, "format", "", "table, csv, json, markdown or vertical")
-	set.StringVar(&s.name, "as", "", "act as the client of that `name`")
+		"run the commands and queries in this `file` and exit; - is standard input")
+	set.StringVar(&s.options.Format, "format", "", "output format: table, csv, json, markdown "+
+		"or vertical")
+	set.StringVar(&s.name, "as", "", "sign as the client with this `name`")
 	set.Uint64Var(&s.request, "request", 0,
-		"`number` of the first command; 0: the next unused one")
+		"request `number` of the first command (default: the next unused)")
 	set.StringVar(&s.read, "read", "quorum",
-		"with --connect: quorum (f+1 nodes say the same), ordered (through the log) or local")
+		"read consistency with --connect: quorum (f+1 nodes agree), ordered (linearizable) or "+
+			"local (one node)")
 	s.terms.flags(set)
 	far := set.String("connect", "", "connect to the cluster of this client `directory`")
 	return func(ctx context.Context, c cli.Console, words []string) error {

@@ -24,7 +24,7 @@ func signingFlags(set *flag.FlagSet) *signing {
 	return &signing{
 		by: set.String("by", "", "sign as these administrators, `a,b`"),
 		signOnly: set.String("sign-only", "",
-			"write the signed change to this `file`, and submit nothing: no network is needed"),
+			"write the signed change to this `file`, without submitting it; works offline"),
 		with: set.String("with", "",
 			"sign the change in this `file`, and submit it if it is complete"),
 	}

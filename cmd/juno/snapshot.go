@@ -35,7 +35,7 @@ var snapshotVerb = cli.Verb{
 		},
 		listVerb("list"), listVerb("show"),
 		{
-			Name: "verify", Args: "FILE", Summary: "check a snapshot offline, as juno verify does",
+			Name: "verify", Args: "FILE", Summary: "verify a snapshot offline, like juno verify",
 			Help:  "  juno snapshot verify books/snapshots/00000000000000001000.manifest\n",
 			Setup: setupVerify,
 		},
@@ -46,16 +46,17 @@ var snapshotVerb = cli.Verb{
 		},
 		{
 			Name: "export", Args: "DIR FILE",
-			Summary: "write a ledger to one file: a snapshot and what follows it",
+			Summary: "write a ledger to one file: a snapshot and the entries after it",
 			Help: `  juno snapshot export books books.juno
   juno snapshot export books books.juno --whole      all history
 `,
 			Setup: setupExportLedger,
 		},
 		{
-			Name: "import", Args: "FILE DIR", Summary: "make a ledger's directory from an export",
-			Help: `  juno snapshot import books.juno elsewhere                for reading, verifying
-  juno snapshot import books.juno elsewhere --keys books   for writing, too
+			Name: "import", Args: "FILE DIR", Summary: "create a ledger directory from an " +
+				"export file",
+			Help: `  juno snapshot import books.juno elsewhere                read-only
+  juno snapshot import books.juno elsewhere --keys books   writable
 `,
 			Setup: setupImport,
 		},
@@ -74,14 +75,14 @@ func listVerb(name string) cli.Verb {
 }
 
 func setupPrune(set *flag.FlagSet) cli.Action {
-	keep := set.Int("keep", 1, "how many of the newest stay")
+	keep := set.Int("keep", 1, "number of newest snapshots to retain")
 	return func(_ context.Context, c cli.Console, words []string) error {
 		return pruneSnapshots(c, words[0], *keep)
 	}
 }
 
 func setupExportLedger(set *flag.FlagSet) cli.Action {
-	whole := set.Bool("whole", false, "all history, from the first entry")
+	whole := set.Bool("whole", false, "export the whole history, from the first entry")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		return exportLedger(ctx, c, words[0], words[1], *whole)
 	}
@@ -116,11 +117,11 @@ func importFlags(
 	set *flag.FlagSet,
 	run func(context.Context, cli.Console, []string, embedded.ImportOptions) error,
 ) cli.Action {
-	ledger := set.String("ledger", "", "the `hash` of the ledger that it must be of")
+	ledger := set.String("ledger", "", "require the ledger with this `hash`")
 	known := set.String("known", "", knownUsage)
 	memory := memoryFlag(set)
 	keys := set.String("keys", "",
-		"take keys and settings from this `directory`, to go on writing")
+		"copy keys and settings from this `directory`, to resume writing")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		if err := refuseEmpty(set, "ledger", "known", "keys"); err != nil {
 			return err

@@ -11,7 +11,7 @@ import (
 
 var statusVerb = cli.Verb{
 	Name:    "status",
-	Summary: "print what a ledger holds, and the state of its nodes",
+	Summary: "show the status of a ledger or of a cluster's nodes",
 	Help: "  juno status books\n  juno status --connect books\n" +
 		"  juno status --connect books --wait 1m      before the next node is restarted\n",
 	Args:  "[DIR]",
@@ -19,11 +19,11 @@ var statusVerb = cli.Verb{
 }
 
 func setupStatus(set *flag.FlagSet) cli.Action {
-	format := set.String("format", "", "table, csv, json, markdown or vertical")
-	far := set.String("connect", "", "all nodes of the cluster of this client `directory`")
-	wait := set.Duration("wait", 0, "how long to wait for a cluster until all nodes answer, none "+
-		"is behind, and commands are taken, such as 1m")
-	name := set.String("as", "", "ask as the client of that `name`")
+	format := set.String("format", "", "output format: table, csv, json, markdown or vertical")
+	far := set.String("connect", "", "query all nodes of the cluster of this client `directory`")
+	wait := set.Duration("wait", 0, "wait this long, such as 1m, for all nodes to respond, "+
+		"catch up and accept commands")
+	name := set.String("as", "", "authenticate as the client with this `name`")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		path, _, err := place(words, *far, "")
 		if err != nil {

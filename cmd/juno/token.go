@@ -13,13 +13,13 @@ import (
 
 var tokenVerb = cli.Verb{
 	Name:    "token",
-	Summary: "make a token for a gateway",
+	Summary: "create an authentication token for a gateway",
 	Help: `  juno token alice read >> tokens
   juno gateway books --listen 0.0.0.0:7180 --tokens tokens
 
-The token is printed once, on standard error. Standard output gets the line for the file, which has
-nothing in it that would let somebody in. Over HTTP a caller sends the token with each request; to
-the port of --pg, alice is the user, and the token the password.
+The token is printed once, on standard error. Standard output gets the line for the tokens file,
+which contains no secret. HTTP callers send the token with each request. On the --pg port, alice is
+the user name and the token is the password.
 `,
 	Args:  "NAME read|submit",
 	Setup: cli.NoFlags(makeToken),

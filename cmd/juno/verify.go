@@ -32,23 +32,24 @@ import (
 var verifyVerb = cli.Verb{
 	Name:    "verify",
 	Args:    "PATH",
-	Summary: "check a ledger, an export, a snapshot, a receipt or a dataset, offline",
-	Help: `  juno verify books                 the directory of a ledger, open or not
+	Summary: "verify a ledger, export, snapshot, receipt, archive or dataset offline",
+	Help: `  juno verify books                 a ledger directory, even in use
   juno verify books.juno            an export
   juno verify books/snapshots/00000000000000001000.manifest
-  juno verify receipt.json --ledger 3fa0…   the ledger that it must be of
-  juno verify books --known 812/77c1…       the head that an earlier verdict named
-  juno verify s3://bucket/ledgers           what juno archive has written
+  juno verify receipt.json --ledger 3fa0…   require this ledger
+  juno verify books --known 812/77c1…       require the head from an earlier run
+  juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
   juno verify receipt.json --witness KEY --witness KEY --least 1     see juno help witness
 
-Keep the head of a verdict, and give it to the next one. A ledger proves itself with the keys of its
-nodes: whoever has got hold of enough old ones can write another history, but none that goes through
-an entry that you know. It also shows that nothing was cut off before that entry.
+Record the head that each run reports, and pass it to the next with --known. Anyone who obtains
+enough old node keys can sign another history, but not one that contains a known entry. --known also
+detects truncation before that entry.
 
-Exit code 0: verified, up to the head that is named; what is held behind it is counted, and what
-was not checked is named. 3: something is wrong, or is no more than somebody's word; the first bad
-entry is named, with what was expected and found, or who claims what. 1: it could not be read.
+Exit code 0: verified, up to the head that is reported; later entries are counted, and skipped
+checks are listed. 3: verification failed, or the input is an unverified claim; the report names the
+first bad entry with the expected and actual values, or the claim and its author. 1: the input could
+not be read.
 
 Queries are answered from state/, so it is compared with a replay in TMPDIR, which needs up to three
 times its size; --state=false skips that. A flag that does not apply to PATH is an error.
@@ -73,22 +74,22 @@ type verifyCall struct {
 // gives its value in bytes.
 func memoryFlag(set *flag.FlagSet) func() int64 {
 	memory := set.Uint64("memory", files.StateBytesDefault>>30,
-		"`GiB` of memory that the state may take")
+		"memory limit for the replayed state, in `GiB`")
 	return func() int64 { return int64(min(*memory, 1<<20) << 30) }
 }
 
 func setupVerify(set *flag.FlagSet) cli.Action {
 	v := verifyCall{set: set}
-	set.Uint64Var(&v.from, "from", 0, "first index to report on; 0 is the first that is held")
-	set.Uint64Var(&v.to, "to", 0, "index after the last; 0 is the end")
+	set.Uint64Var(&v.from, "from", 0, "first index to report on; 0 is the first retained entry")
+	set.Uint64Var(&v.to, "to", 0, "end index, exclusive; 0 is the end of the log")
 	v.memory = memoryFlag(set)
 	set.BoolVar(&v.hashOnly, "hash-only", false,
-		"only the hash chain, the members and the newest certificate: fast")
+		"check only the hash chain, the membership and the newest certificate")
 	set.BoolVar(&v.signatures, "signatures", true, "check every client signature")
 	set.BoolVar(&v.replay, "replay", true,
-		"execute the log again and compare the state hashes")
+		"replay the log and compare the state hashes")
 	set.BoolVar(&v.state, "state", true, "compare state/ of a directory with the replay")
-	set.StringVar(&v.ledger, "ledger", "", "the `hash` of the ledger that it must be of")
+	set.StringVar(&v.ledger, "ledger", "", "require the ledger with this `hash`")
 	set.StringVar(&v.known, "known", "", knownUsage)
 	set.StringVar(&v.against, "against", "",
 		"verify the ledger in this `directory`, and compare every row of a dataset with it")
@@ -177,7 +178,7 @@ func parsePin(text string) (pinned juno.ClusterID, err error) {
 	return pinned, nil
 }
 
-const knownUsage = "an entry that you know to be in it, `INDEX/HASH`, as verify shows its head"
+const knownUsage = "require this entry, `INDEX/HASH`, such as the head from an earlier run"
 
 // parseKnown reads the position of an entry that somebody knows; empty stands for none.
 func parseKnown(text string) (at juno.Pos, err error) {

@@ -22,15 +22,15 @@ type witnessFlags struct {
 }
 
 func (f *witnessFlags) add(set *flag.FlagSet) {
-	set.Func("witness", "want the cosignature of the witness with this `key`; may be repeated",
+	set.Func("witness", "require a cosignature by the witness with this `key`; may be repeated",
 		func(text string) error {
 			key, err := verify.ParseNoteKey(text)
 			f.keys = append(f.keys, key)
 			return err
 		})
-	set.IntVar(&f.least, "least", 0, "so many of the witnesses are enough; 0 is all of them")
+	set.IntVar(&f.least, "least", 0, "minimum number of witness signatures (default: all)")
 	set.StringVar(&f.checkpoint, "checkpoint", "",
-		"`file` with what witnesses have cosigned, if not what the directory has")
+		"`file` with a cosigned checkpoint (default: the directory's own)")
 }
 
 // wanted returns nil if no witness was named.

@@ -21,30 +21,30 @@ import (
 
 var witnessVerb = cli.Verb{
 	Name:    "witness",
-	Summary: "let others watch that a ledger has one history",
+	Summary: "run or consult a witness, which detects forks",
 	Help: `  juno witness init notary --name notary.example    a witness, at another organisation
   juno witness add notary "$(juno witness key books)"
   juno witness serve notary --listen 127.0.0.1:7190
-  juno witness ask books                            has it cosign what books holds
+  juno witness ask books                            request a cosignature of the current head
   juno verify receipt.json --witness KEY
 
-A witness cosigns the head of a ledger only if that continues the one that it cosigned before.
-Whoever wants its signature is shown the same history as everybody else, also by a thief who has the
-keys of all nodes. docs/WITNESSES.md says the rest.
+A witness cosigns a ledger's head only if it extends the last head that it cosigned. All verifiers
+that require its signature therefore see the same history, even if every node key is stolen. See
+docs/WITNESSES.md.
 `,
 	Verbs: []cli.Verb{
 		{
-			Name: "init", Args: "DIR", Summary: "make a witness, and print its key",
+			Name: "init", Args: "DIR", Summary: "create a witness and print its public key",
 			Help:  "  juno witness init notary --name notary.example\n",
 			Setup: setupWitnessInit,
 		},
 		{
-			Name: "key", Args: "DIR", Summary: "print the key of a witness, or of a ledger for one",
+			Name: "key", Args: "DIR", Summary: "print the public key of a witness or of a ledger",
 			Help:  "  juno witness key books\n",
 			Setup: cli.NoFlags(printWitnessKey),
 		},
 		{
-			Name: "add", Args: "DIR KEY", Summary: "let a witness know a ledger",
+			Name: "add", Args: "DIR KEY", Summary: "register a ledger with a witness",
 			Help:  "  juno witness add notary \"$(juno witness key books)\"\n",
 			Setup: cli.NoFlags(addWitnessed),
 		},
@@ -54,10 +54,10 @@ keys of all nodes. docs/WITNESSES.md says the rest.
 			Setup: setupWitnessServe,
 		},
 		{
-			Name: "ask", Args: "DIR", Summary: "have the witnesses of a ledger cosign it now",
+			Name: "ask", Args: "DIR", Summary: "request cosignatures from a ledger's witnesses now",
 			Help: `  juno witness ask books
 
-juno gateway and juno server do so by themselves.
+juno gateway and juno server request cosignatures automatically.
 `,
 			Setup: cli.NoFlags(askWitnesses),
 		},
@@ -65,7 +65,8 @@ juno gateway and juno server do so by themselves.
 }
 
 func setupWitnessInit(set *flag.FlagSet) cli.Action {
-	name := set.String("name", "", "what it signs as: a `name` such as notary.example/juno")
+	name := set.String("name", "", "the witness's `name` in signatures, such as "+
+		"notary.example/juno")
 	algorithm := set.String("algorithm", "ed25519", "signature `algorithm`: ed25519 or ml-dsa-44")
 	return func(_ context.Context, c cli.Console, words []string) error {
 		if *name == "" {
@@ -132,8 +133,8 @@ func addWitnessed(_ context.Context, c cli.Console, words []string) error {
 
 func setupWitnessServe(set *flag.FlagSet) cli.Action {
 	listen := set.String("listen", "127.0.0.1:7190", "`host:port` to listen on")
-	cert := set.String("tls-cert", "", "`file` with the certificate for HTTPS")
-	key := set.String("tls-key", "", "`file` with the key of that certificate")
+	cert := set.String("tls-cert", "", "TLS certificate `file`")
+	key := set.String("tls-key", "", "TLS private key `file`")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if (*cert == "") != (*key == "") {
 			return cli.Usagef("--tls-cert and --tls-key belong together")

@@ -77,21 +77,21 @@ var others = []part{
 func Verb(version string) cli.Verb {
 	return cli.Verb{
 		Name:    "bench",
-		Summary: "measure speed and size on this machine",
+		Summary: "run benchmarks on this machine",
 		Args:    "MEASURE",
-		Help: `  juno bench many              durable commands, each signed by itself
+		Help: `  juno bench many              durable, individually signed commands
   juno bench all --json        everything, as one JSON array
-  juno bench verify --ledger DIR   on a ledger that an earlier run has left there
+  juno bench verify --ledger DIR   on a ledger kept by an earlier run
   juno bench cluster --nodes 4 --kills 5   clusters of juno server processes
-  juno bench many --with ./juno-before     in turn with another program, and the ratios
+  juno bench many --with ./juno-before     alternate with another build, and print the ratios
 
 Measures: many, batch, query, verify, restart, size, memory, crypto, all (of these); programs, which
 compares contracts with built-in commands; journal, which compares Post with transfer; gateway, on
 the large ledger; cluster; alone, which is one command at a time in a cluster of 4; and rest, an
-idle cluster of 20. Clusters also report what their nodes use for each command, or second. System
-calls are counted on Linux, for root.
-Ledgers are made where temporary files are (TMPDIR), on the real disk and with real syncs, and
-removed. With JUNO_CPUPROFILE in its environment any verb writes its CPU profile to that file.
+idle cluster of 20. Clusters also report resource usage per command or per second. System calls
+are counted on Linux, when run as root.
+Ledgers are created in TMPDIR, with real disk syncs, and removed afterwards. If JUNO_CPUPROFILE is
+set, any subcommand writes its CPU profile to that file.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, version) },
 	}
@@ -100,28 +100,30 @@ removed. With JUNO_CPUPROFILE in its environment any verb writes its CPU profile
 func setup(set *flag.FlagSet, version string) cli.Action {
 	b := &bench{version: version}
 	asJSON := set.Bool("json", false, "print one JSON array")
-	profile := set.String("cpuprofile", "", "write a CPU profile of all of it to this `file`")
+	profile := set.String("cpuprofile", "", "write a CPU profile of the whole run to this `file`")
 	set.StringVar(&b.large, "ledger", "", "keep the large ledger in this `directory`")
-	set.IntVar(&b.plan.samples, "samples", 5, "runs of every measure")
-	set.DurationVar(&b.plan.length, "length", 2*time.Second, "length of a run")
-	set.DurationVar(&b.plan.warmup, "warmup", 500*time.Millisecond, "before a run, not counted")
-	set.IntVar(&b.plan.entries, "entries", 1_000_000, "entries of the large ledger")
-	set.IntVar(&b.plan.accounts, "accounts", 1_000_000, "accounts when memory is measured")
+	set.IntVar(&b.plan.samples, "samples", 5, "runs of each benchmark")
+	set.DurationVar(&b.plan.length, "length", 2*time.Second, "duration of each run")
+	set.DurationVar(&b.plan.warmup, "warmup", 500*time.Millisecond, "warm-up before each run, "+
+		"not measured")
+	set.IntVar(&b.plan.entries, "entries", 1_000_000, "number of entries in the large ledger")
+	set.IntVar(&b.plan.accounts, "accounts", 1_000_000, "number of accounts in the memory "+
+		"benchmark")
 	set.IntVar(&b.plan.references, "references", 5_000_000,
 		"references in the ledger before journal measures a second time")
 	set.StringVar(&b.plan.over, "transport", "",
-		"measure clusters over each of these, `zmq,tls`; empty: over what juno init selects")
+		"measure clusters over each of these, `zmq,tls` (default: that of juno init)")
 	set.StringVar(&b.plan.nodes, "nodes", "1,4,8,12,16,20",
-		"sizes of the clusters; empty: none, for --soak alone")
-	set.IntVar(&b.plan.kills, "kills", 20, "leaders of a cluster that are killed")
+		"cluster sizes; empty to run only --soak")
+	set.IntVar(&b.plan.kills, "kills", 20, "number of leader kills in the failover benchmark")
 	set.DurationVar(&b.plan.soak, "soak", 0,
-		"keep a cluster under load for so long, and measure its memory")
+		"keep a cluster under load for this long, and measure its memory")
 	set.StringVar(&b.plan.profiles, "profiles", "",
 		"write CPU profiles of a cluster's nodes to this `directory`")
 	set.DurationVar(&b.plan.within, "within", 10*time.Minute,
-		"clusters that are not measured by then are reported as failed")
-	with := set.String("with", "", "take turns with this `program`, another build of juno")
-	pairs := set.Int("pairs", 7, "runs of each program, where there are two")
+		"time limit; clusters not measured by then are reported as failed")
+	with := set.String("with", "", "alternate with this `program`, another build of juno")
+	pairs := set.Int("pairs", 7, "runs of each build, with --with")
 	return func(ctx context.Context, c cli.Console, words []string) error {
 		b.Console, b.ctx = c, ctx
 		if *with != "" {

@@ -99,7 +99,7 @@ compdef _NAME NAME
 func (p *Program) CompletionVerb() Verb {
 	return Verb{
 		Name:    "completion",
-		Summary: "print a script that makes bash, zsh or fish complete this command",
+		Summary: "print a completion script for bash, zsh or fish",
 		Help: fmt.Sprintf(`  %[1]s completion bash >~/.local/share/bash-completion/completions/%[1]s
   source <(%[1]s completion zsh)
   %[1]s completion fish >~/.config/fish/completions/%[1]s.fish

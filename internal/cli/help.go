@@ -45,17 +45,23 @@ func (v *Verb) calls(path string, set *flag.FlagSet) []string {
 	return []string{strings.Join(words, " ")}
 }
 
+// describe returns the name of a flag's value, and its description with the default.
+func describe(f *flag.Flag) (kind, usage string) {
+	kind, usage = flag.UnquoteUsage(f)
+	if f.DefValue != "" && f.DefValue != "0" && f.DefValue != "false" && f.DefValue != "0s" {
+		usage += fmt.Sprintf(" (default %s)", f.DefValue)
+	}
+	return kind, usage
+}
+
 // printFlags prints the flags of a verb, with what they are if they are not given.
 func printFlags(w io.Writer, set *flag.FlagSet) {
 	head := "\nFlags:\n"
 	set.VisitAll(func(f *flag.Flag) {
-		kind, usage := flag.UnquoteUsage(f)
+		kind, usage := describe(f)
 		line := "  --" + f.Name
 		if kind != "" {
 			line += " " + kind
-		}
-		if f.DefValue != "" && f.DefValue != "0" && f.DefValue != "false" && f.DefValue != "0s" {
-			usage += fmt.Sprintf(" (default %s)", f.DefValue)
 		}
 		fmt.Fprintf(w, "%s%s\n        %s\n", head, line, usage)
 		head = ""

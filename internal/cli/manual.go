@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -12,7 +13,7 @@ import (
 func (p *Program) ManualVerb() Verb {
 	return Verb{
 		Name:    "manual",
-		Summary: "print the manual page",
+		Summary: "print the man page",
 		Help: fmt.Sprintf(`  %[1]s manual | man -l -
   %[1]s manual >/usr/local/share/man/man1/%[1]s.1
 `, p.Name),
@@ -32,9 +33,13 @@ func (p *Program) manual(w io.Writer) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, ".TH %s 1\n.SH NAME\n%s \\- %s\n", strings.ToUpper(p.Name), p.Name,
 		roffText(p.About))
-	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n.I verb\n.RI [ flags ]\n.RI [ words ]\n.SH VERBS\n",
+	fmt.Fprintf(&b, ".SH SYNOPSIS\n.B %s\n.I subcommand\n.RI [ flags ]\n.RI [ arguments ]\n",
 		p.Name)
 	for i := range p.Verbs {
+		if p.beginsGroup(i) {
+			heading := strings.ToUpper(cmp.Or(p.Verbs[i].group, "Subcommands"))
+			fmt.Fprintf(&b, ".SH %s\n", roffText(heading))
+		}
 		p.Verbs[i].manual(&b, p.Name+" "+p.Verbs[i].Name)
 	}
 	b.WriteString(".SH EXIT STATUS\n")
@@ -42,34 +47,38 @@ func (p *Program) manual(w io.Writer) error {
 		code ExitCode
 		text string
 	}{
-		{ExitOK, "fine"},
-		{ExitFailed, "refused or failed"},
-		{ExitUsage, "the call makes no sense"},
-		{ExitVerify, "something is not what was written and signed"},
-		{ExitUnknown, "nobody can say yet what became of a command"},
-		{ExitInterrupted, "interrupted"},
+		{ExitOK, "Success."},
+		{ExitFailed, "Failure, or a refused command."},
+		{ExitUsage, "Usage error."},
+		{ExitVerify, "Verification failed."},
+		{ExitUnknown, "The outcome of a command is unknown; retry with the same request number."},
+		{ExitInterrupted, "Interrupted."},
 	} {
 		fmt.Fprintf(&b, ".TP\n.B %d\n%s\n", code.code, code.text)
 	}
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, b.String()+p.Notes)
 	return err
 }
 
 // manual writes the section of a verb and of those below it.
 func (v *Verb) manual(b *strings.Builder, path string) {
 	set, _ := v.flags()
+	title := path + " ACTION"
+	if len(v.Verbs) == 0 {
+		title = v.calls(path, set)[0]
+	}
+	fmt.Fprintf(b, ".SS \"%s\"\n%s.\n", roffText(title), roffText(v.Summary))
+	if v.Help != "" {
+		fmt.Fprintf(b, ".PP\n.nf\n%s.fi\n", roffText(v.Help))
+	}
 	if len(v.Verbs) > 0 {
 		for i := range v.Verbs {
 			v.Verbs[i].manual(b, path+" "+v.Verbs[i].Name)
 		}
 		return
 	}
-	fmt.Fprintf(b, ".SS \"%s\"\n%s.\n", roffText(v.calls(path, set)[0]), roffText(v.Summary))
-	if v.Help != "" {
-		fmt.Fprintf(b, ".PP\n.nf\n%s.fi\n", roffText(v.Help))
-	}
 	set.VisitAll(func(f *flag.Flag) {
-		kind, usage := flag.UnquoteUsage(f)
+		kind, usage := describe(f)
 		fmt.Fprintf(b, ".TP\n.BR \\-\\-%s \" %s\"\n%s\n", roffText(f.Name), roffText(kind),
 			roffText(usage))
 	})

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -13,6 +14,8 @@ type Program struct {
 	Name  string
 	About string // one sentence
 	Verbs []Verb
+	// Notes end the man page, after the common exit codes. They are written in troff's man macros.
+	Notes string
 	// Unknown are the errors that say that the outcome of a command is not known: ExitUnknown.
 	Unknown []error
 }
@@ -55,7 +58,7 @@ func (p *Program) call(ctx context.Context, c Console, args []string) (path stri
 	path = p.Name
 	v := find(p.Verbs, args[0])
 	if v == nil {
-		return path, Usagef("no verb %.40q", args[0])
+		return path, Usagef("no subcommand %.40q", args[0])
 	}
 	path += " " + v.Name
 	for args = args[1:]; len(v.Verbs) > 0; {
@@ -96,7 +99,7 @@ func (p *Program) help(w io.Writer, words []string) error {
 	for _, word := range words {
 		v := find(at.Verbs, word)
 		if v == nil {
-			return Usagef("no verb %.40q after %s", word, path)
+			return Usagef("no subcommand %.40q after %s", word, path)
 		}
 		at = *v
 		path += " " + word
@@ -107,9 +110,17 @@ func (p *Program) help(w io.Writer, words []string) error {
 
 // list prints the verbs with their summaries.
 func (p *Program) list(w io.Writer) {
-	fmt.Fprintf(w, "%s\n\n", p.About)
-	for _, v := range p.Verbs {
+	fmt.Fprintf(w, "%s\n", p.About)
+	for i, v := range p.Verbs {
+		if p.beginsGroup(i) {
+			fmt.Fprintf(w, "\n%s:\n", cmp.Or(v.group, "Subcommands"))
+		}
 		fmt.Fprintf(w, "  %s %-10s %s\n", p.Name, v.Name, v.Summary)
 	}
-	fmt.Fprintf(w, "\n%s help VERB shows an example and the flags of a verb.\n", p.Name)
+	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows its examples and flags.\n", p.Name)
+}
+
+// beginsGroup reports whether verb i is the first under its heading.
+func (p *Program) beginsGroup(i int) bool {
+	return i == 0 || p.Verbs[i].group != p.Verbs[i-1].group
 }

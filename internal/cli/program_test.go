@@ -84,7 +84,7 @@ func TestRun(t *testing.T) {
 			"many c", ExitUsage, "",
 			"prog many: no action \"c\"; there are a, b\nsee: prog help many\n",
 		},
-		{"nothing", ExitUsage, "", "prog: no verb \"nothing\"\nsee: prog help\n"},
+		{"nothing", ExitUsage, "", "prog: no subcommand \"nothing\"\nsee: prog help\n"},
 		{
 			"one d --m", ExitUsage, "",
 			"prog one: flag provided but not defined: -m\nsee: prog help one\n",
@@ -95,7 +95,7 @@ func TestRun(t *testing.T) {
 		},
 		{
 			"help one more", ExitUsage, "",
-			"prog: no verb \"more\" after prog one\nsee: prog help\n",
+			"prog: no subcommand \"more\" after prog one\nsee: prog help\n",
 		},
 		{"fail", ExitFailed, "", "prog fail: write: disk is full\n"},
 		{"wrong", ExitUsage, "", "prog wrong: --n 3: want more\nsee: prog help wrong\n"},

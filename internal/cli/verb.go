@@ -25,6 +25,7 @@ type Action func(ctx context.Context, c Console, words []string) error
 type Verb struct {
 	Name    string
 	Summary string // one line
+	group   string // the heading under which the help lists it; see Group
 	// Args names the words that follow: "DIR [INDEX]". Those in brackets may be left out; they
 	// stand at the end, or the verb tells them apart itself. Three dots after the last one mean
 	// that there may be more.
@@ -36,6 +37,15 @@ type Verb struct {
 	Setup func(set *flag.FlagSet) Action
 	// Verbs, where there are any, take the place of Args and Setup.
 	Verbs []Verb
+}
+
+// Group returns the verbs, to be listed together under a heading in the help and the man page.
+func Group(heading string, verbs ...Verb) []Verb {
+	verbs = slices.Clone(verbs)
+	for i := range verbs {
+		verbs[i].group = heading
+	}
+	return verbs
 }
 
 // NoFlags is the Setup of a verb that has none.

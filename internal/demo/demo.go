@@ -61,25 +61,25 @@ type NodeStatus struct {
 func Verb(tools Tools) cli.Verb {
 	return cli.Verb{
 		Name:    "demo",
-		Summary: "a cluster of four in half a minute: load, kill, restart, compare, audit, verify",
+		Summary: "run a four-node cluster through load, a crash and verification",
 		Help: `  juno demo
   juno demo --dir /tmp/demo --batch
   juno demo --alone
 
-Four processes of juno server and one client, all on this machine. With --alone it is a ledger in
-one directory, without a server. Without a terminal, or with --batch, it ends with an exit code;
-otherwise it ends in the shell. Nothing is left running.
+Runs four juno server processes and one client on this machine, for about half a minute. --alone
+uses an embedded ledger instead. The demo ends in the shell, or exits if there is no terminal or
+with --batch. It leaves no process running.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, tools) },
 	}
 }
 
 func setup(set *flag.FlagSet, tools Tools) cli.Action {
-	dir := set.String("dir", "", "make the ledger in this `directory`, and keep it")
-	batch := set.Bool("batch", false, "end with an exit code, also on a terminal")
-	alone := set.Bool("alone", false, "a ledger in one directory, without a server")
+	dir := set.String("dir", "", "create the ledger in this `directory`, and keep it")
+	batch := set.Bool("batch", false, "exit at the end instead of opening the shell")
+	alone := set.Bool("alone", false, "use an embedded ledger, without a server")
 	writer := set.String("writer", "",
-		"used by the demo itself: pay in this `directory` until killed")
+		"internal: send payments in this `directory` until killed")
 	return func(ctx context.Context, c cli.Console, _ []string) error {
 		if *writer != "" {
 			return writeUntilKilled(ctx, c, *writer)

@@ -1,6 +1,8 @@
 package tidy
 
 import (
+	"go/ast"
+	"go/token"
 	"path"
 	"regexp"
 	"strings"
@@ -71,6 +73,59 @@ func checkJargon(t *testing.T, where, text string) {
 			t.Errorf("%s: %q; fix: use the standard term: %s", where, found, standard)
 		}
 	}
+}
+
+// TestJargonInHelp reads the summaries, help texts and flag descriptions of the command line and of
+// the shell from their source.
+func TestJargonInHelp(t *testing.T) {
+	texts := 0
+	for _, s := range readHouse(t).sources {
+		if s.Test || s.Room != "shell" && !strings.Contains(s.Text, `"juno/internal/cli"`) {
+			continue
+		}
+		ast.Inspect(s.AST, func(n ast.Node) bool {
+			if !isHelp(n) {
+				return true
+			}
+			texts++
+			checkJargon(t, s.Fset.Position(n.Pos()).String(), literals(n))
+			return false
+		})
+	}
+	if texts < 200 {
+		t.Errorf("found %d help texts, want 200 or more", texts)
+	}
+}
+
+var helpName = regexp.MustCompile(`^(About|Summary|\w*[Hh]elp\w*)$`)
+
+// isHelp reports whether a node is a field or constant with help, or the definition of a flag.
+func isHelp(n ast.Node) bool {
+	switch n := n.(type) {
+	case *ast.KeyValueExpr:
+		key, ok := n.Key.(*ast.Ident)
+		return ok && helpName.MatchString(key.Name)
+	case *ast.ValueSpec:
+		return helpName.MatchString(n.Names[0].Name)
+	case *ast.CallExpr:
+		if method, ok := n.Fun.(*ast.SelectorExpr); ok {
+			receiver, ok := method.X.(*ast.Ident)
+			return ok && receiver.Name == "set" && len(n.Args) >= 3
+		}
+	}
+	return false
+}
+
+// literals joins the string literals in a node.
+func literals(n ast.Node) string {
+	var b strings.Builder
+	ast.Inspect(n, func(n ast.Node) bool {
+		if lit, ok := n.(*ast.BasicLit); ok && lit.Kind == token.STRING {
+			b.WriteString(lit.Value[1:len(lit.Value)-1] + " ")
+		}
+		return true
+	})
+	return b.String()
 }
 
 // TestJargonInPages skips code and link targets, which quote messages and names of files.

@@ -18,15 +18,14 @@ import (
 
 var initVerb = cli.Verb{
 	Name:    "init",
-	Summary: "let the nodes of a new ledger agree by CometBFT",
+	Summary: "configure the nodes of a new ledger for CometBFT",
 	Help: `  juno init books --nodes 4
   juno-comet init books
-  juno-comet start books/node1   # and node2, node3, node4: here, or moved to their machines
+  juno-comet start books/node1   # likewise node2 to node4, here or on their own machines
   juno shell --connect books
 
-The nodes listen for each other on a port above the one for clients, which the membership names.
-comet/config/config.toml in the directory of a node has that address, those of the others, and all
-other settings of CometBFT.
+Validators listen on a port above the client port in the membership. Each node's
+comet/config/config.toml has that address, those of its peers, and all other CometBFT settings.
 `,
 	Args:  "DIR",
 	Setup: setupInit,
@@ -41,7 +40,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 
 func apartFlag(set *flag.FlagSet) *int {
 	return set.Int("apart", 100,
-		"`number` that is added to the port for clients to get the one for validators")
+		"validator port offset: the `number` added to the client port")
 }
 
 func initNodes(c cli.Console, path string, apart int) error {

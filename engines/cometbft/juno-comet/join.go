@@ -13,14 +13,14 @@ import (
 
 var joinVerb = cli.Verb{
 	Name:    "join",
-	Summary: "prepare a node that a ledger gets later",
+	Summary: "configure a node that joins an existing ledger",
 	Help: `  juno node add books books/node5 --address 10.0.0.5:7105
   juno-comet join books/node5 --from books/node1 --listen 10.0.0.5:7205
   juno-comet start books/node5 --listen 10.0.0.5:7105
   juno node promote books 5
 
-The same goes for a node that juno node recover has given a new directory and key. --from is the
-directory of another node, or a copy of its comet/config: it says where the validators are.
+Also run it after juno node recover. --from is another node's directory, or a copy of its
+comet/config, and supplies the validators' addresses.
 `,
 	Args:  "DIR",
 	Setup: setupJoin,

@@ -19,7 +19,7 @@ var version = "unknown"
 func program() *cli.Program {
 	return &cli.Program{
 		Name:    "juno-comet",
-		About:   "Juno ledgers whose nodes agree by CometBFT. For all else there is juno.",
+		About:   "Runs Juno nodes on the CometBFT consensus engine. Use juno for everything else.",
 		Unknown: []error{juno.ErrUnknown},
 		Verbs:   []cli.Verb{initVerb, moveVerb, startVerb, joinVerb, resetVerb},
 	}

@@ -18,20 +18,20 @@ import (
 
 var moveVerb = cli.Verb{
 	Name:    "move",
-	Summary: "let the nodes of a ledger that has entries go on by CometBFT",
+	Summary: "migrate the nodes of an existing ledger to CometBFT",
 	Help: `  juno freeze books --reason 'it moves to CometBFT'
   juno status --connect books                # all nodes are at the same entry: stop them,
-                                             # and the one that leads last
+                                             # the leader last
   juno-comet move books/node1 books/node2 books/node3 books/node4
   juno-comet start books/node1               # and the others
   juno resume books
 
-The nodes keep their keys, the whole log and all that was computed from it, so old receipts stay
-true and AS OF goes on. Each directory is verified first, and nothing is changed unless all of them
-end with the same entry. From then on juno server refuses them: there is no way back.
+The nodes keep their keys, log and state, so old receipts stay valid and AS OF covers the whole
+history. Each directory is verified first, and nothing changes unless all end at the same entry. The
+migration is irreversible: juno server refuses the directories afterwards.
 
-Where the nodes are on different machines, call it on each, for the directory there. Then put what
-it prints for the others into persistent_peers of comet/config/config.toml.
+If the nodes are on different machines, run it on each. Then add the peers that it prints to
+persistent_peers in the other nodes' comet/config/config.toml.
 `,
 	Args:  "DIR...",
 	Setup: setupMove,

@@ -18,21 +18,20 @@ import (
 
 var resetVerb = cli.Verb{
 	Name:    "reset",
-	Summary: "let a node get everything from the others again",
+	Summary: "rebuild a damaged node from its peers",
 	Help: `  juno-comet reset books/node3
   juno-comet start books/node3
 
-For a node whose files are damaged. Its log, state, snapshots and blocks are removed, and it
-executes all blocks again, from the first on. It keeps its keys and settings, and what it has voted
-for, so that it contradicts no vote of its own. The only voter of a ledger is not reset: nobody else
-has to have all of it.
+Removes the node's log, state, snapshots and blocks, so that it replays all blocks from the first.
+It keeps its keys, settings and voting record, so it never contradicts its own votes. A ledger's
+only voter cannot be reset, because no other node need have all the data.
 
-With --state it takes over the newest state instead. That is faster, and the node gives up the
-history before. It is the only way for a ledger that had entries before it moved to CometBFT, and
-where no other node has the first blocks.
+--state fetches the newest state instead. That is faster, but the node loses the earlier history. It
+is required if the ledger had entries before it moved to CometBFT, or if no peer has the first
+blocks.
 
-With --from it follows the same beginning as another node. One needs that whose juno-comet move
-ended at another entry than that of the others.
+--from adopts another node's migration point. Use it if juno-comet move ended at a different entry
+on this node than on the others.
 `,
 	Args:  "DIR",
 	Setup: setupReset,
@@ -43,8 +42,8 @@ var errHistory = errors.New("the ledger had entries before it moved to CometBFT,
 	"begins with entry 1, or keep a copy of this one")
 
 func setupReset(set *flag.FlagSet) cli.Action {
-	byState := set.Bool("state", false, "take over the newest state, without the history before")
-	from := set.String("from", "", "`directory` of a node whose beginning it is to follow")
+	byState := set.Bool("state", false, "fetch the newest state, without the earlier history")
+	from := set.String("from", "", "`directory` of a node whose migration point to adopt")
 	return func(_ context.Context, c cli.Console, words []string) error {
 		if err := othersHoldIt(words[0]); err != nil {
 			return err

@@ -22,8 +22,8 @@ var startVerb = cli.Verb{
 	Help: `  juno-comet start books/node1
   juno-comet start books/node1 --log-level debug
 
-The node runs until SIGINT or SIGTERM, which ends it cleanly. Events are written to standard error,
-those of CometBFT among them; debug shows every block.
+The node runs until SIGINT or SIGTERM, and then shuts down cleanly. It logs its own and CometBFT's
+events to standard error; debug logs every block.
 `,
 	Args:  "DIR",
 	Setup: setupStart,
@@ -31,7 +31,7 @@ those of CometBFT among them; debug shows every block.
 
 func setupStart(set *flag.FlagSet) cli.Action {
 	listen := set.String("listen", "",
-		"`host:port` to listen on for clients, if not the address that the membership names")
+		"`host:port` to listen on for clients (default: the node's address in the membership)")
 	level := slog.LevelInfo
 	set.TextVar(&level, "log-level", slog.LevelInfo, "write events from this `level` on")
 	return func(ctx context.Context, c cli.Console, words []string) error {
