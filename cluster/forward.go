@@ -164,7 +164,13 @@ func (n *Node) sweep() {
 			return
 		}
 		p := s.proposal
-		if p == nil || !s.in(stageWaiting) || p.byAdmins() {
+		if p == nil || !s.in(stageWaiting) {
+			continue
+		}
+		if p.byAdmins() { // another change may have made it stale
+			if n.ticks-p.admitted >= n.cfg.Limits.ForwardTicks {
+				n.noteMisfit(p, &now, n.validateNext(p, tip))
+			}
 			continue
 		}
 		commands += len(p.entries)

@@ -161,8 +161,8 @@ func (n *Node) overQuota(client string) bool {
 	return ok && m.OverQuota(client)
 }
 
-// overdue reports whether a request has waited so long that its age may come to matter.
-func (n *Node) overdue() bool {
+// aging reports whether a request has waited so long that its age may come to matter.
+func (n *Node) aging() bool {
 	return len(n.pool.admitted) > 0 &&
 		n.ticks-n.pool.admitted[0].tick >= n.cfg.Limits.ForwardTicks
 }
@@ -171,7 +171,7 @@ func (n *Node) overdue() bool {
 // been committed. The leader may have them in another order than this node, and then holds the
 // oldest one here back for a good reason.
 func (n *Node) excuseServed(committed []juno.Entry) {
-	if !n.overdue() {
+	if !n.aging() {
 		return
 	}
 	ring := n.validator.Keyring()
@@ -190,7 +190,7 @@ func (n *Node) excuseServed(committed []juno.Entry) {
 
 // excuseOverQuota restarts the age of the requests that a leader holds back for a quota.
 func (n *Node) excuseOverQuota() {
-	if !n.overdue() {
+	if !n.aging() {
 		return
 	}
 	for _, l := range n.pool.byClient {

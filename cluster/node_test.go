@@ -175,6 +175,9 @@ type memValidator struct {
 }
 
 func (v *memValidator) Append(e *juno.Entry) error {
+	if e.Type == juno.EntryMode {
+		return errors.New("the order is stale")
+	}
 	k, ok := requestKey{}, false
 	if e.Type == juno.EntryCommand {
 		c, err := juno.ParseCommand(e.Payload)

@@ -93,18 +93,10 @@ func (n *Node) observeProgress(s *Status) {
 	s.progress = n.progress
 }
 
-// overdue reports whether a client's proposal has waited for overdueTicks. Those of administrators
-// do not count: sweep does not end them, so one that no leader accepts stays with a follower.
+// overdue reports whether a proposal has waited for overdueTicks.
 func (p *pool) overdue() bool {
-	if age, waits := p.OldestTicks(); !waits || age < overdueTicks {
-		return false
-	}
-	for _, q := range p.known {
-		if !q.byAdmins() && p.now()-q.admitted >= overdueTicks {
-			return true
-		}
-	}
-	return false
+	age, waits := p.OldestTicks()
+	return waits && age >= overdueTicks
 }
 
 // votes reports whether the node signs votes.

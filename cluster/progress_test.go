@@ -112,9 +112,6 @@ func TestWhoCountsForTheQuorum(t *testing.T) {
 func TestOverdue(t *testing.T) {
 	tick := uint64(0)
 	p := newPool(func() uint64 { return tick })
-	stale := testProposal(1)
-	stale.mode = &juno.ModeChange{}
-	p.add(stale)
 	tick = 10 * overdueTicks
 	p.add(testProposal(2))
 	if tick += overdueTicks - 1; p.overdue() {

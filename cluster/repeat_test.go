@@ -271,3 +271,26 @@ func deleteProposal(all []*Proposal, gone *Proposal) (left []*Proposal) {
 	}
 	return left
 }
+
+// TestSweepEndsAStaleOrder: a follower that kept it would complain about every leader.
+func TestSweepEndsAStaleOrder(t *testing.T) {
+	h := newHouse(t)
+	h.must(h.command(1, "first"))
+	stale := &Proposal{
+		request: 1, ticket: newTicket(), mode: &juno.ModeChange{},
+		entries: []juno.Entry{{Type: juno.EntryMode, Payload: []byte("resume")}},
+	}
+	left := make(chan int)
+	h.n.requests <- func() {
+		h.n.pool.add(stale)
+		h.n.ticks += h.n.cfg.Limits.ForwardTicks
+		h.n.sweep()
+		left <- h.n.pool.Len()
+	}
+	if n := <-left; n != 0 {
+		t.Fatalf("%d entries still wait", n)
+	}
+	if _, err := wait(stale); !errors.Is(err, juno.ErrRefused) {
+		t.Errorf("got %v, want %v", err, juno.ErrRefused)
+	}
+}
