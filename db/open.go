@@ -65,7 +65,7 @@ func withDefaults(o Options) Options {
 		o.PointEvery = DefaultPointEvery
 	}
 	if o.memTableBytes == 0 {
-		o.memTableBytes = memTableBytes
+		o.memTableBytes = memTableFor(o.Dir)
 	}
 	return o
 }

@@ -52,7 +52,7 @@ func TestLargeEffects(t *testing.T) {
 func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	w := newWriter()
 	o := w.options(t.TempDir())
-	o.memTableBytes, o.CacheBytes = 7<<20, 1<<20
+	o.memTableBytes, o.CacheBytes = smallMemTableBytes, 1<<20
 	l := mustOpen(t, o)
 	w.admin("EnableContracts")
 	texts := []string{worstcase.Setup()[0]}

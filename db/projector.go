@@ -29,7 +29,7 @@ const (
 	changedBytesMax = 32 << 20
 	// pointGas brings a sync point forward, so that a restart executes a few seconds of programs
 	// again at most.
-	pointGas = 50_000_000
+	pointGas = 20_000_000
 )
 
 // request is what somebody wants from the projector once it has come to upto: where it stands then,

@@ -48,8 +48,6 @@ const (
 	roomMoment = 100 * time.Millisecond
 )
 
-const _ = uint(memTableBytes*15/100 - valueBytesMax) // badger wants a value to fit a transaction
-
 // A result has what a program did, and three texts.
 const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMax - 1024)
 
