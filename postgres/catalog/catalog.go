@@ -134,7 +134,8 @@ var functionsDriver = sync.OnceValue(func() *sqlite.Driver {
 
 // Connect implements driver.Connector.
 func (connector) Connect(context.Context) (driver.Conn, error) {
-	return functionsDriver().Open(":memory:?_defensive=1&_dqs=0")
+	// Temporary tables and sorts stay in memory, which is counted; files would have no limit.
+	return functionsDriver().Open(":memory:?_defensive=1&_dqs=0&_pragma=temp_store(memory)")
 }
 
 // Driver implements driver.Connector.
