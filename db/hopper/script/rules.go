@@ -107,6 +107,14 @@ func (s *session) exec(text string) (*hopper.Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
+	// The interpreter accepts a longer module than a command can carry.
+	if out.Err == nil && len(text) > juno.CommandTextBytesMax {
+		return &hopper.Outcome{Gas: out.Gas, Err: &hopper.Error{
+			Code: juno.CodeSize, Pos: hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1},
+			Message: fmt.Sprintf("a command of %d bytes, at most %d", len(text),
+				juno.CommandTextBytesMax),
+		}}, nil
+	}
 	terms, ok := ledger.(accountTerms)
 	for i := range out.Diff {
 		if c := &out.Diff[i]; ok && c.Item.Kind == hopper.ItemBalance {
