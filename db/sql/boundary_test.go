@@ -1,0 +1,118 @@
+package sql
+
+import (
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"modernc.org/libc"
+
+	"juno"
+	"juno/internal/budget"
+	"juno/internal/heap"
+)
+
+func TestExponentBoundary(t *testing.T) {
+	e := newLedger().engine(t, Options{})
+	for number, ok := range map[string]bool{
+		"0.1e155": true, "0.01e156": false, "10e-155": true, "100e-156": false,
+	} {
+		if err := discard(t.Context(), e, "SELECT "+number); (err == nil) != ok {
+			t.Errorf("%s: %v", number, err)
+		}
+	}
+}
+
+func TestRowsBoundary(t *testing.T) {
+	e := newLedger().engine(t, Options{RowsMax: 100})
+	at := discard(t.Context(), e, "SELECT * FROM generate_series(1, 100)")
+	above := discard(t.Context(), e, "SELECT * FROM generate_series(1, 101)")
+	if at != nil || above == nil || !strings.Contains(above.Error(), "more than 100 rows") {
+		t.Errorf("100 rows: %v; 101: %v", at, above)
+	}
+}
+
+func TestSpillBoundary(t *testing.T) {
+	e := newLedger().engine(t, Options{Disk: newTestDisk(t)})
+	tls := libc.NewTLS()
+	defer tls.Close()
+	r := &run{options: &e.options}
+	r.memory, r.disk = &budget.Account{}, e.disk
+	r.memory.Begin(nil, e.options.statementBytes(), nil)
+	defer r.memory.End()
+	heap.Open(tls, r.memory)
+	defer heap.Close(tls)
+	f := &temporaryFile{tls: tls, run: r}
+	if err := f.write(make([]byte, 32<<20), 0); err != nil || r.onDisk != 0 {
+		t.Errorf("32 MiB: %d bytes on disk, %v", r.onDisk, err)
+	}
+	if err := f.write([]byte{1}, 32<<20); err != nil || r.onDisk == 0 {
+		t.Errorf("one byte more: %d bytes on disk, %v", r.onDisk, err)
+	}
+	if err := f.close(); err != nil {
+		t.Error(err)
+	}
+}
+
+// A statement writes only what the disk has said that it can take.
+func TestFreeSpaceBoundary(t *testing.T) {
+	for free, ok := range map[int64]bool{diskLookBytes: true, diskLookBytes - 1: false} {
+		d := &diskUse{Disk: diskWithFree{free: free}, bytesMax: diskBytesMaxDefault}
+		if err := d.take(blockBytes, 0); (err == nil) != ok {
+			t.Errorf("%d bytes free: %v", free, err)
+		}
+	}
+}
+
+type diskWithFree struct {
+	Disk
+	free int64
+}
+
+func (d diskWithFree) FreeBytes() (int64, error) { return d.free, nil }
+
+// The time of a statement runs while its caller pauses between rows.
+func TestStatementTimeBoundary(t *testing.T) {
+	const limit = 5 * time.Minute
+	for pause, ok := range map[time.Duration]bool{limit - 1: true, limit + 1: false} {
+		synctest.Test(t, func(t *testing.T) {
+			e := newLedger().engine(t, Options{Timeout: limit})
+			rows, err := e.Query(t.Context(),
+				juno.Query{Text: "SELECT * FROM generate_series(1, 100000)"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer rows.Close()
+			<-time.After(pause)
+			synctest.Wait()
+			for _, more := rows.Next(); more; _, more = rows.Next() {
+			}
+			if err := rows.Err(); (err == nil) != ok {
+				t.Errorf("after %s: %v", pause, err)
+			}
+		})
+	}
+}
+
+// TestDocumentedLimits pins the values that TestLimitBoundaries and TestRewriteBoundaries try.
+func TestDocumentedLimits(t *testing.T) {
+	for i, c := range [][2]int{
+		{statementBytesMax, 1 << 20},
+		{rewrittenBytesMax, 4 << 20},
+		{valueBytesMax, 8 << 20},
+		{columnsMax, 500},
+		{exprDepthMax, 200},
+		{compoundMax, 50},
+		{withTermsMax, 100},
+		{partsMax, 1_048_576},
+		{resolveStepsMax, 67_108_864},
+		{wildcardsMax, 50_000},
+		{instructionsMax, 10_000},
+		{foldedRangesMax, 100},
+	} {
+		if c[0] != c[1] {
+			t.Errorf("limit %d is %d, documented as %d", i+1, c[0], c[1])
+		}
+	}
+}

@@ -1,0 +1,94 @@
+package postgres
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgproto3"
+)
+
+// copying sends the data of a COPY in messages of the given lengths.
+func copying(lengths ...int) error {
+	var sent []byte
+	for _, n := range lengths {
+		sent = binary.BigEndian.AppendUint32(append(sent, 'd'), uint32(n+4))
+		sent = append(sent, make([]byte, n)...)
+	}
+	o := Options{}.withDefaults()
+	s := &session{in: newReader(&scripted{in: bytes.NewReader(append(sent, 'c', 0, 0, 0, 4))}, &o)}
+	_, err := s.copyData()
+	return err
+}
+
+func TestMessageBoundaries(t *testing.T) {
+	const m = 4 << 20
+	if at, above := copying(m), copying(m+1); at != nil || above == nil {
+		t.Errorf("a message of 4 MiB: %v; one byte more: %v", at, above)
+	}
+	at, above := copying(m, m, m, m, m, m, m, m), copying(m, m, m, m, m, m, m, m, 1)
+	if at != nil || above == nil {
+		t.Errorf("a COPY of 32 MiB: %v; one byte more: %v", at, above)
+	}
+}
+
+func TestSessionBoundaries(t *testing.T) {
+	url := listen(t, paper{}, Options{})
+	for _, c := range []struct {
+		name  string
+		limit int
+		add   func(name string) pgproto3.FrontendMessage
+	}{
+		{"prepared statements", 10_000, func(name string) pgproto3.FrontendMessage {
+			return &pgproto3.Parse{Name: name, Query: "BEGIN"}
+		}},
+		{"portals", 1000, func(name string) pgproto3.FrontendMessage {
+			return &pgproto3.Bind{DestinationPortal: name, PreparedStatement: "s"}
+		}},
+		{"savepoints", 1000, func(name string) pgproto3.FrontendMessage {
+			return &pgproto3.Query{String: "SAVEPOINT " + name}
+		}},
+	} {
+		r := newRaw(t, url)
+		r.ask('Z', &pgproto3.Query{String: "BEGIN"})
+		if c.name == "portals" {
+			r.ask('Z', &pgproto3.Parse{Name: "s", Query: "SELECT 1"}, &pgproto3.Sync{})
+		}
+		for i := 1; i <= c.limit+1; i++ {
+			messages := []pgproto3.FrontendMessage{c.add(fmt.Sprint("n", i))}
+			if _, simple := messages[0].(*pgproto3.Query); !simple {
+				messages = append(messages, &pgproto3.Sync{})
+			}
+			if got := r.ask('Z', messages...); strings.Contains(got, "E") != (i > c.limit) {
+				t.Fatalf("%d %s: messages %q", i, c.name, got)
+			}
+		}
+	}
+}
+
+func TestStalledClientBoundary(t *testing.T) {
+	const limit = 30 * time.Second
+	sent, _ := (&pgproto3.Query{String: "SELECT 1"}).Encode(nil)
+	synctest.Test(t, func(t *testing.T) {
+		client, done := piped()
+		defer client.Close()
+		front := pgproto3.NewFrontend(client, client)
+		_, err := client.Write(startup("user", "u"))
+		for ready := false; err == nil && !ready; {
+			var m pgproto3.BackendMessage
+			m, err = front.Receive()
+			_, ready = m.(*pgproto3.ReadyForQuery)
+		}
+		if err == nil {
+			_, err = client.Write(sent)
+		}
+		began := time.Now()
+		if <-done; err != nil || time.Since(began) != limit {
+			t.Errorf("closed after %s, want %s: %v", time.Since(began), limit, err)
+		}
+	})
+}
