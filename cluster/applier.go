@@ -62,6 +62,7 @@ func (a *applier) run() {
 				a.failed = true
 				a.fail(err)
 			}
+			jobs[i] = job{} // its outcomes may be large
 		}
 	}
 }
@@ -107,7 +108,7 @@ func (a *applier) do(j job) error {
 		entries, a.index = entries[len(results):], max(a.index, upto.Index)
 		for len(j.proposals) > 0 && j.proposals[0].last() <= a.index {
 			a.complete(j.proposals[0], executed, results)
-			j.proposals = j.proposals[1:]
+			j.proposals[0], j.proposals = nil, j.proposals[1:]
 		}
 		a.applied(upto)
 		if a.answer != nil {

@@ -159,6 +159,7 @@ func (n *Node) sweep() {
 	now := n.core.Status()
 	tip := now.Last.Index
 	commands := 0
+	n.pool.dropAges()
 	for i, s := range n.pool.waiting {
 		if i == sweepMax || commands > sweepCommandsMax {
 			return

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
+	"slices"
 
 	"juno"
 )
@@ -203,6 +204,11 @@ func (p *pool) forget(proposal *Proposal) {
 		p.admitted[0] = age{}
 		p.admitted = p.admitted[1:]
 	}
+}
+
+// dropAges is what forget leaves undone behind a proposal that waits for long.
+func (p *pool) dropAges() {
+	p.admitted = slices.DeleteFunc(p.admitted, func(a age) bool { return !p.knows(a.proposal) })
 }
 
 func (p *pool) knows(proposal *Proposal) bool {

@@ -34,10 +34,10 @@ func (l *Ledger) Apply(entries []juno.Entry) ([]juno.Result, error) {
 }
 
 // resultsBytesMax is where ApplySome stops.
-const resultsBytesMax = 16 << 20
+const resultsBytesMax = 4 << 20
 
 // ApplySome is Apply in bounded memory: it stops after the entry with which the results reach
-// 16 MiB, and returns one result for each entry that it executed. A short command can have a result
+// 4 MiB, and returns one result for each entry that it executed. A short command can have a result
 // of almost 1 MiB.
 func (l *Ledger) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 	return l.applyWithin(entries, resultsBytesMax)

@@ -46,7 +46,7 @@ const (
 	// that are too long, and those that found no room among others not projected yet.
 	asideMax = 4096
 	// asideBytesMax is the same in bytes.
-	asideBytesMax = 16 << 20
+	asideBytesMax = 8 << 20
 )
 
 // cache holds the newest values of elements: those that badger does not have yet, which it never

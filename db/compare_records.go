@@ -50,8 +50,8 @@ func (c *changes) next() bool {
 			c.key = nil
 			return false
 		}
-		if c.it.Item().Key()[0] == spaceSpill { // read through the records that tag them
-			c.it.Seek([]byte{spaceSpill + 1})
+		if space := c.it.Item().Key()[0]; space == spaceSpill || space == spaceChunk {
+			c.it.Seek([]byte{space + 1}) // they are read through the records that point to them
 			continue
 		}
 		c.err = c.load(c.it.Item())
@@ -67,7 +67,7 @@ func (c *changes) next() bool {
 }
 
 func (c *changes) load(item *badger.Item) error {
-	value, err := item.ValueCopy([]byte{})
+	value, err := c.s.value(item, []byte{})
 	if err != nil || item.Version() == 0 || item.IsDeletedOrExpired() || item.ExpiresAt() != 0 ||
 		item.DiscardEarlierVersions() {
 		return damaged(c.s.dir, fmt.Errorf("record %.80q is unreadable, deleted or expires",

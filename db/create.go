@@ -21,11 +21,11 @@ type Base struct {
 
 // Versions of a store. The first one has no runs: this program reads it, makes it one of the newest
 // when it opens it, and older programs refuse it from then on. It becomes
-// identityVersionSpilled with its first spilled change (spill.go).
+// identityVersionIndirect with its first spilled change (spill.go) or chunk (chunk.go).
 const (
-	identityVersionPlain   = 1
-	identityVersion        = 2
-	identityVersionSpilled = 3
+	identityVersionPlain    = 1
+	identityVersion         = 2
+	identityVersionIndirect = 3
 )
 
 // identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -47,9 +47,9 @@ func (s *store) identity() (*identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &identity{version: d.U8()}
-	if id.version > identityVersionSpilled {
+	if id.version > identityVersionIndirect {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.version, identityVersionPlain, identityVersionSpilled)
+			s.dir, id.version, identityVersionPlain, identityVersionIndirect)
 	}
 	id.cluster, id.base = d.Hash(), d.Pos()
 	if id.version < identityVersionPlain {
@@ -74,6 +74,20 @@ func (s *store) upgrade(held *identity, to byte) error {
 		return err
 	}
 	return s.sync()
+}
+
+// allowIndirect makes the store one that programs refuse which know neither spilled changes nor
+// chunks. A store that is being created has no identity yet, and gets such a one.
+func (s *store) allowIndirect() error {
+	if s.indirect {
+		return nil
+	}
+	s.indirect = true
+	held, err := s.identity()
+	if err != nil || held == nil {
+		return err
+	}
+	return s.upgrade(held, identityVersionIndirect)
 }
 
 // createRecords is how many elements are written at a time.
@@ -121,6 +135,9 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 		return nil, Point{}, err
 	}
 	id := &identity{identityVersion, cluster, base.Pos}
+	if s.indirect {
+		id.version = identityVersionIndirect
+	}
 	return s.settle(id, Point{base.Pos, progress.Time, hash.Hash()})
 }
 

@@ -62,7 +62,7 @@
 //	H key index      a change of an element that is overwritten often (spill.go)
 //	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points
-//	M                version (1: 2; 1 has no runs, 3 has H), cluster (32), base position
+//	M                version (1: 2; 1 has no runs, 3 H and V), cluster (32), base position
 //	                 (40); written when all of it is
 //	N                position up to which a batch is about to be written
 //	Q client 0 n(8)  index (uvarint) of the first request with an id from 256n on; not there where
@@ -72,6 +72,7 @@
 //	S                version (1), position (40), time (8), state hash (32) of a sync point
 //	T n(8)           times of the entries 256n to 256n+255: the first (uvarint), and of each other
 //	                 one the milliseconds since the one before (uvarint)
+//	V version key n  a part of a long value (chunk.go)
 //
 // A balance that changes often has buckets, because badger keeps all versions of a key in one
 // table and rewrites that table whenever it compacts it. The change counter in the value under the

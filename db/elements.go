@@ -112,7 +112,7 @@ func (w *walk) take() (bool, error) {
 	item := w.it.Item()
 	w.key = append(w.key[:0], item.Key()...)
 	var err error
-	if w.value, err = item.ValueCopy(w.value[:0]); err != nil {
+	if w.value, err = w.s.value(item, w.value[:0]); err != nil {
 		return false, fmt.Errorf("db: read %.40q of %s: %w", w.key, w.s.dir, err)
 	}
 	c, err := w.s.latestOf(w.key, change{indexOf(item.Version()), w.value}, w.at, &w.later)

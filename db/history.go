@@ -135,7 +135,7 @@ func (s *store) versions(
 	met := false
 	for it.Seek(key); it.Valid(); it.Next() {
 		item := it.Item()
-		value, err := item.ValueCopy(nil)
+		value, err := s.value(item, nil)
 		if err != nil {
 			return nil, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
 		}

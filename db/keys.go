@@ -23,6 +23,7 @@ const (
 	spaceResult   = 'R' // R | index (8): a result that is more than OK
 	spacePoint    = 'S' // S: the newest sync point that is on the disk
 	spaceTime     = 'T' // T | index / timeBlock (8): times of entries
+	spaceChunk    = 'V' // V | version (8) | key | number (4): a part of a long value
 
 	spaceElements    = 'a' // first byte of the first element
 	spaceElementsEnd = 'z' // after the first byte of the last one

@@ -3,23 +3,20 @@ package db
 import (
 	"os"
 	"path/filepath"
-	"runtime/debug"
+
+	"juno/internal/budget"
 )
 
-const (
-	// smallMemTableBytes is the size of badger's tables in memory in a process whose heap is limited
-	// to less than smallHeapBytes. Badger keeps up to eight buffers for building tables, each of
-	// about four times that size.
-	smallMemTableBytes = 7 << 20
-	smallHeapBytes     = 1 << 30
-)
+// smallMemTableBytes is the size of badger's tables in memory where that is scarce. Badger keeps up
+// to eight buffers for building tables, each several times that size.
+const smallMemTableBytes = 7 << 20
 
 // Badger wants a value to fit a transaction.
 const _ = uint(smallMemTableBytes*15/100 - valueBytesMax)
 
 // memTableFor returns the size of the tables in memory for the store in a directory.
 func memTableFor(dir string) int64 {
-	if debug.SetMemoryLimit(-1) >= smallHeapBytes {
+	if !budget.Scarce() {
 		return memTableBytes
 	}
 	// Badger ends the process if the file of a table that a crash has left does not fit. It creates

@@ -8,6 +8,7 @@ import (
 )
 
 func TestMemTableSize(t *testing.T) {
+	const smallHeapBytes = 1 << 30
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
 	for _, c := range []struct{ limit, left, want int64 }{
 		{smallHeapBytes, 0, memTableBytes},

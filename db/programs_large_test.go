@@ -3,6 +3,7 @@ package db
 import (
 	"fmt"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,7 +49,7 @@ func TestLargeEffects(t *testing.T) {
 }
 
 // TestLargeWritesTakeBoundedMemory replays a short log, without a batch budget, whose commands
-// write 200 MB.
+// write 100 MB.
 func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	w := newWriter()
 	o := w.options(t.TempDir())
@@ -56,21 +57,15 @@ func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	l := mustOpen(t, o)
 	w.admin("EnableContracts")
 	texts := []string{worstcase.Setup()[0]}
-	for i := range 300 {
+	for i := range 150 {
 		texts = append(texts, fmt.Sprintf(`(z.big! "k%[1]d-" "%[1]d")`, i))
 	}
 	for _, text := range texts {
 		w.hopper(text)
 	}
-	live := func() int64 {
-		var m runtime.MemStats
-		runtime.GC()
-		runtime.ReadMemStats(&m)
-		return int64(m.HeapAlloc)
-	}
-	before, most, calls := live(), int64(0), 0
+	before, most, calls := ownHeapBytes(), int64(0), 0
 	err := l.Replay(t.Context(), w.log.LastIndex(), func(_, _ juno.Index) {
-		most, calls = max(most, live()-before), calls+1
+		most, calls = max(most, ownHeapBytes()-before), calls+1
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -78,9 +73,25 @@ func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	if r, err := l.Result(l.Applied()); err != nil || len(r.Program) < 300<<10 {
 		t.Fatalf("the last command: %s %s, %d bytes, %v", r.Code, r.Message, len(r.Program), err)
 	}
-	// Up to 250 MiB of this are badger's, for the tables that it builds.
-	if most > 330<<20 || calls < 6 {
-		t.Errorf("%d MiB more are in use, in %d steps; want at most 330", most>>20, calls)
+	if most > 64<<20 || calls < 6 {
+		t.Errorf("%d MiB more are in use, in %d steps; want at most 64", most>>20, calls)
 	}
-	t.Log(most>>20, "MiB")
+}
+
+// ownHeapBytes estimates the live heap without badger's, whose buffers depend on the scheduling of
+// its compactions.
+func ownHeapBytes() (total int64) {
+	runtime.GC()
+	n, _ := runtime.MemProfile(nil, false)
+	records := make([]runtime.MemProfileRecord, n+100)
+	n, _ = runtime.MemProfile(records, false)
+	for _, r := range records[:n] {
+		badgers := slices.ContainsFunc(r.Stack(), func(pc uintptr) bool {
+			return strings.Contains(runtime.FuncForPC(pc).Name(), "dgraph-io")
+		})
+		if !badgers && r.InUseObjects() > 0 { // each sample stands for MemProfileRate at least
+			total += max(r.InUseBytes(), r.InUseObjects()*int64(runtime.MemProfileRate))
+		}
+	}
+	return total
 }

@@ -96,16 +96,9 @@ func (p *projector) fold(b *batch) {
 		p.sessions[string(e.Key)] = append(before[:0], e.Value...)
 		p.unsynced[string(e.Key)] = true
 	}
-	p.changed, p.gas = p.changed+b.bytes, p.gas+b.gas
-	if p.changes.Len() >= changedElementsMax || p.changed >= changedBytesMax {
-		p.flush()
+	if p.gas += b.gas; p.changes.Full() {
+		p.changes.Flush(&p.hash)
 	}
-}
-
-// flush brings the state hash up to date.
-func (p *projector) flush() {
-	p.changes.Flush(&p.hash)
-	p.changed = 0
 }
 
 // recycle takes batches back.

@@ -14,7 +14,7 @@ const (
 	// lagEntriesMax is how far the projection may be behind before Apply waits for it.
 	lagEntriesMax = 64 << 10
 	// lagBytesMax is the same in bytes of writes and results; gatherBytes, of gatherEntries.
-	lagBytesMax, gatherBytes = 16 << 20, 4 << 20
+	lagBytesMax, gatherBytes = 12 << 20, 3 << 20
 	// queueBatches bounds the batches between the two; a batch can be of one entry.
 	queueBatches = 1024
 	// gatherEntries is from how many entries on waiting for more makes nothing cheaper.
@@ -23,10 +23,6 @@ const (
 	// has: single commands in a row are then written together, and what changes a balance again
 	// costs next to nothing.
 	gatherTime = 20 * time.Millisecond
-	// changedElementsMax bounds the elements whose hashing is put off, to some 20 MiB.
-	changedElementsMax = 64 << 10
-	// changedBytesMax is the same for large elements.
-	changedBytesMax = 32 << 20
 	// pointGas brings a sync point forward, so that a restart executes a few seconds of programs
 	// again at most.
 	pointGas = 20_000_000
@@ -71,7 +67,6 @@ type projector struct {
 	// Owned by the goroutine.
 	hash     state.SetHash
 	changes  state.Changes     // not in hash yet
-	changed  int               // bytes that were folded into changes
 	gas      uint64            // used since the newest sync point
 	sessions map[string][]byte // session elements as they are in hash and changes
 	unsynced map[string]bool   // those that changed since the newest sync point
@@ -328,6 +323,6 @@ func (p *projector) standing() (Point, error) {
 	if err != nil {
 		return Point{}, err
 	}
-	p.flush()
+	p.changes.Flush(&p.hash)
 	return Point{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
 }

@@ -64,6 +64,7 @@ func (s *store) countedResults(
 	defer txn.Discard()
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	defer it.Close()
+	var value []byte
 	all := make(map[juno.Index]juno.Result)
 	for it.Seek(appendResultKey(nil, from)); it.Valid(); it.Next() {
 		item := it.Item()
@@ -72,14 +73,15 @@ func (s *store) countedResults(
 		if index >= to {
 			break
 		}
-		if err := count(int(item.ValueSize())); err != nil {
+		if err := count(int(valueBytes(item))); err != nil {
 			return nil, err
 		}
-		err := item.Value(func(value []byte) error {
+		var err error
+		if value, err = s.value(item, value); err == nil {
 			v := juno.NewDecoder(value)
 			all[index] = readResult(v)
-			return v.Done()
-		})
+			err = v.Done()
+		}
 		if err != nil {
 			return nil, damaged(s.dir, fmt.Errorf("result of %d: %w", index, err))
 		}

@@ -87,7 +87,7 @@ func (p *spiller) record(s *store, w *state.Write, index, plain juno.Index) (rec
 		r.key = appendSpillKey(nil, w.Key, index)
 	case tag:
 		r.value = append([]byte{spillTag}, w.After...)
-		return r, s.allowSpills()
+		return r, s.allowIndirect()
 	}
 	return r, nil
 }
@@ -101,15 +101,6 @@ func (p *spiller) count(w *state.Write) bool {
 	n := &p.written[maphash.Bytes(p.seed, w.Key)%spillCounters]
 	*n = uint16(min(int(*n)+1+len(w.After)/spillUnitBytes, math.MaxUint16))
 	return *n >= spillBytes/spillUnitBytes
-}
-
-// allowSpills makes the store one that programs refuse which do not know spilled changes.
-func (s *store) allowSpills() error {
-	held, err := s.identity()
-	if err != nil {
-		return err
-	}
-	return s.upgrade(held, identityVersionSpilled)
 }
 
 // spills reads spilled changes, newest first. It must be closed.
@@ -144,7 +135,7 @@ func (p *spills) next() (c change, err error) {
 	if c.index <= p.after {
 		return change{}, nil
 	}
-	if c.value, err = item.ValueCopy(nil); err != nil {
+	if c.value, err = p.s.value(item, nil); err != nil {
 		return change{}, fmt.Errorf("db: read %.40q of %s: %w", item.Key(), p.s.dir, err)
 	}
 	p.it.Next()

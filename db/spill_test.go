@@ -101,7 +101,7 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 	if got := storedBytes(l.store, key); got > 3*spillBytes {
 		t.Errorf("%d bytes of history lie under the row's own key", got)
 	}
-	if id, err := l.store.identity(); err != nil || id.version != identityVersionSpilled {
+	if id, err := l.store.identity(); err != nil || id.version != identityVersionIndirect {
 		t.Errorf("identity %+v, %v: earlier programs would misread the store", id, err)
 	}
 	// The replay spills other changes than this store, which has crashed.

@@ -63,6 +63,8 @@ type store struct {
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
 	plenty time.Time
+	// indirect is whether the store has spilled changes or chunks; see allowIndirect.
+	indirect bool
 	// compacted is when the levels were last found in order.
 	compacted time.Time
 }
@@ -229,7 +231,11 @@ func (s *store) write(records []record) error {
 	if err := s.awaitDescriptor(); err != nil {
 		return err
 	}
-	if err := s.send(records); err != nil {
+	records, marks, err := s.writeChunks(records)
+	if err == nil {
+		err = s.send(records, marks)
+	}
+	if err != nil {
 		return fmt.Errorf("db: write %d records to %s: %w", len(records), s.dir, err)
 	}
 	if err := s.log.err(); err != nil {
@@ -239,14 +245,19 @@ func (s *store) write(records []record) error {
 }
 
 // send hands records over. Of a batch that fits one of badger's transactions the order inside is
-// badger's own: callers whose order matters call write twice.
-func (s *store) send(records []record) error {
+// badger's own: callers whose order matters call write twice. marks, if not nil, has the user
+// meta of each.
+func (s *store) send(records []record, marks []byte) error {
 	if len(records) < loaderWrites {
 		batch := s.badger.NewManagedWriteBatch()
 		defer batch.Cancel()
 		for i := range records {
 			r := &records[i]
-			if err := batch.SetEntryAt(badger.NewEntry(r.key, r.value), r.version); err != nil {
+			e := badger.NewEntry(r.key, r.value)
+			if marks != nil {
+				e.UserMeta = marks[i]
+			}
+			if err := batch.SetEntryAt(e, r.version); err != nil {
 				return err
 			}
 		}
@@ -257,6 +268,9 @@ func (s *store) send(records []record) error {
 	for i := range records {
 		r := &records[i]
 		kv.Key, kv.Value, kv.Version = r.key, r.value, r.version
+		if marks != nil {
+			kv.UserMeta = marks[i : i+1]
+		}
 		if err := loader.Set(kv); err != nil {
 			return errors.Join(err, loader.Finish())
 		}
@@ -287,7 +301,7 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 		return nil, 0, nil
 	}
 	if err == nil {
-		value, err = item.ValueCopy(nil)
+		value, err = s.value(item, nil)
 	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)

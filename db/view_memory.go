@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math"
 	"runtime"
+	"runtime/debug"
 	"sync/atomic"
 
 	badger "github.com/dgraph-io/badger/v4"
@@ -81,11 +82,25 @@ func auditWorkers(ctx context.Context) int {
 	return runtime.GOMAXPROCS(0)
 }
 
-// limitAudit makes an audit for a client of a node count against the budget of its statement, until
-// release. Whoever opens a directory audits with all that the machine has.
+// auditing has an element while an audit for a client runs outside the budget of its statement.
+var auditing = make(chan struct{}, 1)
+
+// limitAudit bounds an audit for a client of a node, until release. It holds the whole state, which
+// may be larger than any statement: so audits run one at a time, in a quarter of the heap's limit.
+// Where memory is scarce it counts against the budget of its statement instead.
+// Whoever opens a directory audits with all that the machine has.
 func limitAudit(ctx context.Context, o *audit.Options) (release func(), err error) {
 	if budget.ClientOf(ctx) == nil {
 		return func() {}, nil
+	}
+	if !budget.Scarce() {
+		o.Workers, o.StateBytesMax = auditWorkers(ctx), debug.SetMemoryLimit(-1)/4
+		select {
+		case auditing <- struct{}{}:
+			return func() { <-auditing }, nil
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
 	}
 	account := budget.AccountOf(ctx)
 	var taken atomic.Int64
@@ -108,7 +123,7 @@ func (s *store) resultsEnd(from, to juno.Index, bytes int64) juno.Index {
 	defer it.Close()
 	for it.Seek(appendResultKey(nil, from)); it.Valid(); it.Next() {
 		index := juno.Index(juno.NewDecoder(it.Item().Key()[1:]).U64())
-		if bytes -= it.Item().ValueSize(); index >= to || bytes < 0 {
+		if bytes -= valueBytes(it.Item()); index >= to || bytes < 0 {
 			return min(index+1, to)
 		}
 	}

@@ -3,6 +3,7 @@ package db
 import (
 	"fmt"
 	"runtime"
+	"runtime/debug"
 	"strings"
 	"testing"
 
@@ -109,7 +110,13 @@ func TestIndexOfLargeResults(t *testing.T) {
 func TestAuditIsCounted(t *testing.T) {
 	l, _ := largeResults(t, 4)
 	client := budget.NewClient()
-	for bytes, fits := range map[int64]bool{24 << 20: false, 32 << 20: true} {
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	for _, c := range []struct {
+		heap, bytes int64
+		fits        bool
+	}{{1<<30 - 1, 24 << 20, false}, {1<<30 - 1, 32 << 20, true}, {1 << 30, 24 << 20, true}} {
+		debug.SetMemoryLimit(c.heap)
+		bytes, fits := c.bytes, c.fits
 		var a budget.Account
 		a.Begin(client, bytes, nil)
 		ctx := budget.WithAccount(budget.WithClient(t.Context(), client), &a)

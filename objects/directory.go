@@ -218,7 +218,11 @@ func (w *fileWriter) Commit() error {
 	if err != nil {
 		return errors.Join(err, w.fsys.Remove(w.file.Name()))
 	}
-	return w.fsys.SyncDir(filepath.Dir(w.path))
+	err = w.fsys.SyncDir(filepath.Dir(w.path))
+	if err != nil && w.fresh { // or the next round would find it, and take it for durable
+		err = errors.Join(err, w.fsys.Remove(w.path))
+	}
+	return err
 }
 
 // Abort implements Writer. What cannot be removed is when the name is written again.

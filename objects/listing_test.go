@@ -2,7 +2,9 @@ package objects
 
 import (
 	"context"
+	"errors"
 	"slices"
+	"syscall"
 	"testing"
 
 	"juno/vfs"
@@ -48,5 +50,27 @@ func TestTemporaryNamesAreHidden(t *testing.T) {
 	}
 	if names, err := s.List(t.Context()); err != nil || len(names) > 0 {
 		t.Errorf("the store lists %q, %v", names, err)
+	}
+}
+
+// TestAFileWhoseNameIsNotDurableIsNotListed: an archiver would take it for archived.
+func TestAFileWhoseNameIsNotDurableIsNotListed(t *testing.T) {
+	fsys, renamed := vfs.NewFault(vfs.NewMem()), false
+	fsys.Before(func(op vfs.Op) error {
+		if renamed = renamed || op.Kind == vfs.OpRename; renamed && op.Kind == vfs.OpSyncDir {
+			return syscall.EIO
+		}
+		return nil
+	})
+	d := &directory{fsys: fsys, path: "/archive", lock: &dirLock{}}
+	w, err := d.CreateNew(t.Context(), "part")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := w.Commit(); !errors.Is(err, syscall.EIO) {
+		t.Fatalf("commit: %v", err)
+	}
+	if names, err := d.List(t.Context()); err != nil || len(names) > 0 {
+		t.Errorf("listed %q, %v", names, err)
 	}
 }

@@ -15,6 +15,8 @@ const (
 	// answersWaitingMax bounds the entries whose answers are not signed yet. Beyond it they are
 	// dropped, and the client asks again: nodes do not wait for clients.
 	answersWaitingMax = 1 << 18
+	// answerUnitBytes of a result count as one more entry, which makes that 32 MiB.
+	answerUnitBytes = 128
 )
 
 // resultSender signs and sends the answers to commands, in one goroutine: what was executed while
@@ -65,7 +67,10 @@ func (s *Server) Executed(
 	a.mu.Lock()
 	a.term, a.upto = term, upto
 	if len(entries) > 0 && a.waiting < answersWaitingMax {
-		a.waiting += len(entries)
+		for i := range results {
+			r := &results[i]
+			a.waiting += 1 + (len(r.Value)+len(r.Message)+len(r.Program))/answerUnitBytes
+		}
 		a.steps = append(a.steps, step{entries, results})
 	}
 	a.mu.Unlock()

@@ -12,17 +12,19 @@ import (
 // often as Go does by itself costs less than 1 % of the time, and saves a quarter of the memory.
 const garbagePercent = 50
 
-// outsideHeapBytes is the memory that a node needs besides Go's heap, mostly for SQLite.
-const outsideHeapBytes = 448 << 20
+// outsideHeapBytes is the memory that a node needs besides Go's heap, for SQLite and for
+// the gaps in the heap.
+const outsideHeapBytes = 512 << 20
 
-// limitGarbage sets it, and a soft limit of the heap below the memory limit of the process or its
-// cgroup, unless the environment sets them in Go's own way.
+// limitGarbage sets it, and a soft limit of the heap below the memory limit of the process, its
+// cgroup or the machine, unless the environment sets them in Go's own way.
 func limitGarbage() {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(garbagePercent)
 	}
 	limit := dataBytesMax()
-	if group, err := memlimit.FromCgroup(); err == nil {
+	available := memlimit.ApplyFallback(memlimit.FromCgroup, memlimit.FromSystem)
+	if group, err := available(); err == nil {
 		limit = min(limit, group)
 	}
 	if limit < 1<<60 && os.Getenv("GOMEMLIMIT") == "" {

@@ -28,6 +28,7 @@ type Memory struct {
 	// used is how much memory it takes, and bytesMax how much it may take; 0 stands for any.
 	used, bytesMax int64
 	reserve        func(bytes int64) error // see Options.Reserve
+	overflow       overflow                // its bytes count as memory too
 }
 
 // ErrMemory is returned where a state would take more memory than it may.
@@ -110,13 +111,23 @@ func (m *Memory) slot(key []byte) uint64 {
 }
 
 // Put notes the value of an element. It copies both. Bytes that Get returned for the key may
-// change. It panics for a key of more than 65,535 bytes: no element has one. The only error is
-// ErrMemory.
+// change. It panics for a key of more than 65,535 bytes: no element has one. The error is
+// ErrMemory, or one of the temporary file that long values go to.
 func (m *Memory) Put(key, value []byte) error {
 	if len(key) > memoryKeyMax {
 		panic(fmt.Sprintf("element with a key of %d bytes, at most %d", len(key), memoryKeyMax))
 	}
 	i := m.slot(key)
+	if m.overflow.wants(value, m.used) {
+		var stored []byte
+		if ref := m.table[i]; ref != 0 {
+			stored = valueOf(m.record(ref))
+		}
+		var err error
+		if value, err = m.overflow.put(value, stored, m.take); err != nil {
+			return err
+		}
+	}
 	if ref := m.table[i]; ref != 0 {
 		r := m.record(ref)
 		if len(value) <= int(binary.LittleEndian.Uint32(r[6:])) {
@@ -209,7 +220,7 @@ func (m *Memory) grow() {
 // Get returns the value of an element, nil if there is none. It may change with the next Put.
 func (m *Memory) Get(key []byte) ([]byte, error) {
 	if ref := m.table[m.slot(key)]; ref != 0 {
-		return valueOf(m.record(ref)), nil
+		return m.overflow.get(valueOf(m.record(ref)))
 	}
 	if m.below == nil {
 		return nil, nil
@@ -250,7 +261,14 @@ func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) e
 	m.sort()
 	at, _ := m.search(slices.MaxFunc([][]byte{prefix, from}, bytes.Compare))
 	own := m.order[at:]
-	stopped := false
+	stopped, failed := false, error(nil)
+	// giveOwn yields the first of our elements.
+	giveOwn := func() {
+		var value []byte
+		r := m.record(own[0])
+		value, failed = m.overflow.get(valueOf(r))
+		stopped, own = failed != nil || !yield(keyOf(r), value), own[1:]
+	}
 	// give yields our elements below a key, or all that are left, and reports whether to go on.
 	give := func(below []byte) bool {
 		for len(own) > 0 && !stopped {
@@ -258,8 +276,7 @@ func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) e
 			if !bytes.HasPrefix(key, prefix) || below != nil && bytes.Compare(key, below) >= 0 {
 				break
 			}
-			stopped = !yield(key, valueOf(m.record(own[0])))
-			own = own[1:]
+			giveOwn()
 		}
 		return !stopped
 	}
@@ -269,9 +286,10 @@ func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) e
 				return false
 			}
 			if len(own) > 0 && bytes.Equal(keyOf(m.record(own[0])), key) {
-				value, own = valueOf(m.record(own[0])), own[1:]
+				giveOwn()
+			} else {
+				stopped = !yield(key, value)
 			}
-			stopped = !yield(key, value)
 			return !stopped
 		})
 		if err != nil {
@@ -279,5 +297,5 @@ func (m *Memory) Scan(prefix, from []byte, yield func(key, value []byte) bool) e
 		}
 	}
 	give(nil)
-	return nil
+	return failed
 }

@@ -15,8 +15,6 @@ const CheckState = "state"
 const (
 	// chunksAhead bounds the entries that wait for the replay.
 	chunksAhead = 4
-	// changedElementsMax bounds the elements whose hashing is put off.
-	changedElementsMax = 64 << 10
 )
 
 // replay executes the entries once more and keeps the books, in a goroutine of its own. If results
@@ -150,7 +148,7 @@ func (r *replay) entry(e *juno.Entry) {
 			return
 		}
 	}
-	if r.changes.Len() >= changedElementsMax {
+	if r.changes.Full() {
 		r.changes.Flush(&r.hash)
 	}
 	if r.books != nil {

@@ -92,7 +92,7 @@ const smallBudget = 8 << 20
 
 func smallOptions(t *testing.T, d Disk) Options {
 	// The first engine of a process decides what all have together.
-	if err := heap.Start(memoryBytesMaxDefault); err != nil {
+	if err := heap.Start(budget.DefaultTotal()); err != nil {
 		t.Fatal(err)
 	}
 	return Options{MemoryBytesMax: statementShare * smallBudget, Disk: d}

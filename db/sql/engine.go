@@ -43,10 +43,9 @@ type Options struct {
 }
 
 const (
-	openMaxDefault        = 1024
-	rowsMaxDefault        = 10_000_000
-	timeoutDefault        = time.Minute
-	memoryBytesMaxDefault = budget.TotalBytesDefault
+	openMaxDefault = 1024
+	rowsMaxDefault = 10_000_000
+	timeoutDefault = time.Minute
 	// plansMax is how many rewritten statements an engine keeps for repetition, and planBytesMax
 	// how much memory one that is kept may take.
 	plansMax     = 512
@@ -70,7 +69,7 @@ func (o Options) withDefaults() Options {
 		o.Timeout = timeoutDefault
 	}
 	if o.MemoryBytesMax <= 0 {
-		o.MemoryBytesMax = memoryBytesMaxDefault
+		o.MemoryBytesMax = budget.DefaultTotal()
 	}
 	if o.DiskBytesMax <= 0 {
 		o.DiskBytesMax = diskBytesMaxDefault

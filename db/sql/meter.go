@@ -24,7 +24,7 @@ type meter struct {
 
 func newMeter(ctx context.Context) *meter {
 	m := &meter{ctx: ctx}
-	m.account.Begin(budget.ClientOf(ctx), memoryBytesMaxDefault/statementShare, nil)
+	m.account.Begin(budget.ClientOf(ctx), budget.DefaultTotal()/statementShare, nil)
 	return m
 }
 

@@ -7,6 +7,7 @@ import "bytes"
 // its value after the run comes in. The zero Changes is empty and ready.
 type Changes struct {
 	byKey map[string]*change
+	bytes int       // of the values that were folded in
 	free  []*change // used again, so that a steady stream of batches allocates little
 }
 
@@ -16,7 +17,7 @@ type change struct {
 }
 
 // changeKeptBytesMax bounds the memory of a change that is used again.
-const changeKeptBytesMax = 512
+const changeKeptBytesMax = 128
 
 // Fold adds the effects of the next entry.
 func (c *Changes) Fold(fx *Effects) {
@@ -32,6 +33,7 @@ func (c *Changes) Fold(fx *Effects) {
 			known.before = append(known.before[:0], w.Before...)
 			c.byKey[string(w.Key)] = known
 		}
+		c.bytes += len(w.Before) + len(w.After)
 		known.after = append(known.after[:0], w.After...)
 	}
 }
@@ -48,6 +50,9 @@ func (c *Changes) unused() *change {
 // Len returns how many elements changed.
 func (c *Changes) Len() int { return len(c.byKey) }
 
+// Full reports whether the changes should be flushed, which keeps them to some 20 MiB.
+func (c *Changes) Full() bool { return len(c.byKey) >= 64<<10 || c.bytes >= 8<<20 }
+
 // Flush brings h up to date and empties the changes. It costs about two microseconds per element
 // that changed.
 func (c *Changes) Flush(h *SetHash) {
@@ -63,4 +68,5 @@ func (c *Changes) Flush(h *SetHash) {
 		}
 	}
 	clear(c.byKey)
+	c.bytes = 0
 }

@@ -3,6 +3,7 @@ package budget
 import (
 	"context"
 	"fmt"
+	"runtime/debug"
 	"sync"
 	"sync/atomic"
 
@@ -11,6 +12,18 @@ import (
 
 // TotalBytesDefault is the memory of all statements together, unless SetTotal says otherwise.
 const TotalBytesDefault = 256 << 20
+
+// Scarce reports whether the heap of the process is limited to less than 1 GiB. Then statements get
+// less, and the store trades speed for memory.
+func Scarce() bool { return debug.SetMemoryLimit(-1) < 1<<30 }
+
+// DefaultTotal returns TotalBytesDefault, or half of it where memory is Scarce.
+func DefaultTotal() int64 {
+	if Scarce() {
+		return TotalBytesDefault / 2
+	}
+	return TotalBytesDefault
+}
 
 // pool is the memory of all statements. Its mutex guards all accounts and clients too: SQLite
 // allocates under one mutex anyway.

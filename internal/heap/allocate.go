@@ -54,12 +54,14 @@ func Close(tls *libc.TLS) {
 	delete(accounts.byID, tls.ID)
 }
 
-// cost returns what a block takes: libc rounds a short one up to a power of two.
+// cost returns what a block takes: libc rounds a short one up to a power of two, and maps whole
+// pages of 64 KiB for any other.
 func cost(n int32) int64 {
-	if n += blockHeadBytes; n < longBlockBytes {
+	const page = 64 << 10
+	if n += blockHeadBytes; n <= page/4 {
 		return 1 << bits.Len32(uint32(n-1))
 	}
-	return int64(n)
+	return (int64(n) + page - 1) / page * page
 }
 
 // charge counts a block for the connection of a thread, in place of one that it had, and returns

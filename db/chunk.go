@@ -1,0 +1,106 @@
+package db
+
+import (
+	"encoding/binary"
+	"fmt"
+	"slices"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+)
+
+// Badger builds a table from values that do not fit one of its blocks in three times their memory,
+// and builds up to 26 tables at a time. A store with small memtables therefore cuts long values
+// into chunks,
+//
+//	V | version (8) | length of the value's key (uvarint) | that key | number of the chunk (4)
+//
+// at the value's own version. Under its key lies its length (uvarint), marked with chunkedMeta.
+// Every store reads both forms.
+const (
+	chunkBytes  = 1000
+	chunkedMeta = 1
+)
+
+// chunkable reports whether a record is long, and has the same bytes whenever it is written, so
+// that chunks which a crash left fit it. Runs of balances do not.
+func chunkable(r *record) bool {
+	return len(r.value) > chunkBytes && !isBalance(r.key) && r.key[0] != spaceBucket &&
+		r.key[0] != spaceLanes // every store has these, and earlier releases are to open most
+}
+
+func appendChunkPrefix(b, key []byte, version uint64) []byte {
+	return juno.AppendBytes(juno.AppendU64(append(b, spaceChunk), version), key)
+}
+
+// writeChunks writes the chunks of those records that this store cuts, and returns all records as
+// they are to be written, with their marks; nil if none is marked.
+func (s *store) writeChunks(records []record) ([]record, []byte, error) {
+	if s.memTable > smallMemTableBytes {
+		return records, nil, nil
+	}
+	var chunks []record
+	var marks []byte
+	for i := range records {
+		r := records[i]
+		if !chunkable(&r) {
+			continue
+		}
+		if marks == nil {
+			records, marks = slices.Clone(records), make([]byte, len(records))
+		}
+		prefix := slices.Clip(appendChunkPrefix(nil, r.key, r.version))
+		for n := 0; n*chunkBytes < len(r.value); n++ {
+			part := r.value[n*chunkBytes : min((n+1)*chunkBytes, len(r.value))]
+			chunks = append(chunks, record{juno.AppendU32(prefix, uint32(n)), part, r.version})
+		}
+		records[i].value, marks[i] = juno.AppendUvarint(nil, uint64(len(r.value))), chunkedMeta
+	}
+	if marks == nil {
+		return records, nil, nil
+	}
+	if err := s.allowIndirect(); err != nil {
+		return nil, nil, err
+	}
+	return records, marks, s.send(chunks, nil)
+}
+
+// valueBytes returns the length of an item's value.
+func valueBytes(item *badger.Item) int64 {
+	n := uint64(item.ValueSize())
+	if item.UserMeta() == chunkedMeta {
+		_ = item.Value(func(length []byte) error { // store.value reports an error
+			n, _ = binary.Uvarint(length)
+			return nil
+		})
+	}
+	return int64(min(n, valueBytesMax))
+}
+
+// value returns a copy of an item's value, in the memory of b if that is enough.
+func (s *store) value(item *badger.Item, b []byte) ([]byte, error) {
+	if item.UserMeta() != chunkedMeta {
+		return item.ValueCopy(b)
+	}
+	want := int(valueBytes(item))
+	txn := s.badger.NewTransactionAt(item.Version(), false)
+	defer txn.Discard()
+	prefix := appendChunkPrefix(nil, item.Key(), item.Version())
+	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
+	defer it.Close()
+	b = slices.Grow(b[:0], want)
+	for it.Rewind(); it.Valid() && len(b) < want; it.Next() {
+		err := it.Item().Value(func(chunk []byte) error {
+			b = append(b, chunk...)
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(b) != want || want == 0 {
+		return nil, damaged(s.dir, fmt.Errorf("chunks of %d bytes, want %d", len(b), want))
+	}
+	return b, nil
+}
