@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"time"
 
 	"juno"
 	"juno/internal/budget"
@@ -96,13 +97,18 @@ func (h *requestHandler) info(hello *Hello) (*Info, error) {
 // foundTogether is how many requests that were found are answered under one signature.
 const foundTogether = 256
 
+// foundDelayMax is how long a slow lookup holds back what it has found. A client that hears nothing
+// for 400 ms asks again, and the lookup would begin anew.
+const foundDelayMax = 100 * time.Millisecond
+
 func (h *requestHandler) find(r *Ask) error {
 	upto := h.server.cfg.Ledger.State().Head.Index
 	var asks []juno.Ask
 	var outcomes []juno.Outcome
+	flushed := time.Now()
 	flush := func() {
 		h.server.resultSender.replay(h.session, h.number, asks, outcomes)
-		asks, outcomes = nil, nil
+		asks, outcomes, flushed = nil, nil, time.Now()
 	}
 	defer flush()
 	for _, request := range r.Requests {
@@ -127,7 +133,7 @@ func (h *requestHandler) find(r *Ask) error {
 		outcomes = append(outcomes, juno.Outcome{
 			Index: e.Index, Time: e.Time, Result: result, Replayed: true,
 		})
-		if len(asks) == foundTogether {
+		if len(asks) == foundTogether || time.Since(flushed) >= foundDelayMax {
 			flush()
 		}
 	}
