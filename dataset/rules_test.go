@@ -9,8 +9,4 @@ import (
 )
 
 // TestRules removes each rule in turn, and wants another test to fail.
-func TestRules(t *testing.T) {
-	rules.Needed(t, "TestColumns", "TestChangedColumns", "TestLargePages", "TestFork",
-		"TestMoments", "TestManifestIsReadOnce", "TestJournal", "TestParquetOfManyRows",
-		"TestRecorder")
-}
+func TestRules(t *testing.T) { rules.Needed(t) }

@@ -7,11 +7,20 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 // removedName is the environment variable that names the rule which a test binary runs without.
 const removedName = "JUNO_RULE_REMOVED"
+
+// With the environment variable traceName, Broken prints each broken rule after tracePrefix.
+const (
+	traceName   = "JUNO_RULE_TRACE"
+	tracePrefix = "broken rule: "
+)
+
+var tracing = os.Getenv(traceName) != ""
 
 func init() { Remove(os.Getenv(removedName)) }
 
@@ -31,18 +40,18 @@ func Marked(pattern string) (map[string]bool, error) {
 }
 
 // Needed is what TestRules of a room calls: for each rule of the room it runs the other tests
-// without that rule, and wants one to fail. The slow tests run only if no other one fails.
+// without that rule, and wants one to fail.
 func Needed(t interface {
 	Errorf(format string, args ...any)
-}, slow ...string,
+},
 ) {
-	if names, err := unnoticed(slow); err != nil || len(names) > 0 {
+	if names, err := unnoticed(); err != nil || len(names) > 0 {
 		t.Errorf("nothing fails without %q, %v", names, err)
 	}
 }
 
 // unnoticed returns the rules whose loss fails no test.
-func unnoticed(slow []string) (names []string, err error) {
+func unnoticed() (names []string, err error) {
 	all, err := Marked("*.go")
 	if err != nil {
 		return nil, err
@@ -50,13 +59,17 @@ func unnoticed(slow []string) (names []string, err error) {
 	if len(all) == 0 {
 		return nil, errors.New("no condition is marked as a rule")
 	}
-	if output, err := without(""); err != nil {
+	output, err := runTests(traceName+"=1", "-test.v", "-test.timeout=10m")
+	if err != nil {
 		return nil, fmt.Errorf("with all rules: %w\n%s", err, output)
 	}
+	breakers := breakersOf(string(output))
 	for name := range all {
-		_, err := without(name, slow...)
-		if err == nil && len(slow) > 0 {
-			_, err = without(name)
+		// Only a test that breaks a rule can miss it, so those run first.
+		without, limit := removedName+"="+name, "-test.timeout=1m"
+		_, err := runTests(without, limit, "-test.run=^("+strings.Join(breakers[name], "|")+")$")
+		if err == nil {
+			_, err = runTests(without, limit)
 		}
 		if failed := (*exec.ExitError)(nil); err != nil && !errors.As(err, &failed) {
 			return nil, err
@@ -68,11 +81,25 @@ func unnoticed(slow []string) (names []string, err error) {
 	return names, nil
 }
 
-// without runs the tests without a rule, except some.
-func without(name string, skipped ...string) (output []byte, err error) {
-	skip := "^(" + strings.Join(append([]string{"TestRules"}, skipped...), "|") + ")$"
-	test := exec.Command(os.Args[0], "-test.short", "-test.skip="+skip, "-test.failfast",
-		"-test.timeout=1m")
-	test.Env = append(os.Environ(), removedName+"="+name)
+// breakersOf returns, for each rule, the tests that broke it in a traced run with -test.v.
+func breakersOf(output string) map[string][]string {
+	breakers, test := make(map[string][]string), ""
+	for line := range strings.SplitSeq(output, "\n") {
+		if name, ok := strings.CutPrefix(line, "=== RUN   "); ok {
+			test, _, _ = strings.Cut(name, "/")
+		}
+		rule, ok := strings.CutPrefix(line, tracePrefix)
+		if ok && !slices.Contains(breakers[rule], test) {
+			breakers[rule] = append(breakers[rule], test)
+		}
+	}
+	return breakers
+}
+
+// runTests runs the other tests with one more environment variable, until one fails.
+func runTests(variable string, flags ...string) (output []byte, err error) {
+	test := exec.Command(os.Args[0],
+		append(flags, "-test.short", "-test.skip=^TestRules$", "-test.failfast")...)
+	test.Env = append(os.Environ(), variable)
 	return test.CombinedOutput()
 }

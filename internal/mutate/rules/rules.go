@@ -8,6 +8,7 @@
 package rules
 
 import (
+	"fmt"
 	"sync"
 	"sync/atomic"
 )
@@ -24,6 +25,9 @@ var (
 func Broken(rule string, condition bool) bool {
 	if !condition {
 		return false
+	}
+	if tracing {
+		fmt.Println(tracePrefix + rule)
 	}
 	if noting.Load() {
 		mu.Lock()
