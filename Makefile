@@ -1,18 +1,24 @@
-# Juno. `make` alone lists what can be made. Every target does its own set-up: on a fresh Debian
-# machine with Go and nothing else, `make demo` and `make test` work. System packages are
-# installed only when they are missing, and nothing touches the network when nothing is missing.
+# Juno. `make` alone lists the targets. `make build`, `make demo` and `make test` need only Go and
+# make. The other targets install the system packages that they need and that are missing, and do
+# not touch the network when nothing is missing.
 
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-.NOTPARALLEL:
+# Tests that run make must not inherit the job server of `make check`.
+unexport MAKEFLAGS
 
 # Go is often unpacked in /usr/local and forgotten in PATH.
 export PATH := $(PATH):/usr/local/go/bin
 # The version comes from VERSION below; stamping by the go command fails in a borrowed checkout.
 # The timeout is there to end tests that hang: on a busy machine a package may take ten minutes.
-export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false)
+# Tests are built as the released program is, with -trimpath and without cgo, so that one
+# compilation serves all targets.
+export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false -trimpath)
+export CGO_ENABLED := 0
+# A test fails if a program that it needs is missing (go doc juno/internal/testenv).
+export TEST_MODE := strict
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
@@ -40,9 +46,13 @@ VOTERS ?= 4,8,16,20,32
 FAULTS ?= 4
 
 # The rooms with goroutines in them; the pure rooms may have none (internal/tidy), and the
-# simulator is one goroutine by design.
-RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/zmq cluster/rpc client internal/submit \
+# simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
+RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/rpc client internal/submit \
 	server wal db db/sql snapshot shell gateway feed postgres)
+# Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
+# sees nothing, and field arithmetic on local variables.
+UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
+RACEFLAGS = -race $(foreach package,$(UNRACED),-gcflags=$(package)=-race=false)
 
 # How many forgeries `make forge` shows to the verifier.
 FORGERIES ?= 1000000
@@ -62,28 +72,39 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos worst-case heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients
+	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
+	test-long test-mutants test-libzmq lint-scripts setup-check check-rest
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 build: setup ## build bin/juno
 	@mkdir -p bin
-	CGO_ENABLED=0 go build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/juno ./cmd/juno
+	go build -ldflags "-X main.version=$(VERSION)" -o bin/juno ./cmd/juno
 
 install: build ## install juno, its man page, completions and manual (make install PREFIX=$HOME/.local)
 	deploy/install "$(DESTDIR)$(PREFIX)"
 
 build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by CometBFT
-	go -C engines/cometbft build -mod=mod -trimpath -ldflags "-X main.version=$(VERSION)" \
+	go -C engines/cometbft build -mod=mod -ldflags "-X main.version=$(VERSION)" \
 		-o ../../bin/juno-comet ./juno-comet
 
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-test: setup-cc ## run every test
-	go test ./...
+# Many tests wait for timers, so twice as many packages run at once as there are cores.
+test: setup ## run the quick tests of every package; needs only Go and make
+	TEST_MODE=quick go test -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
+
+test-long: setup-clients ## run the tests that make test skips or shortens: processes, mounts, PostgreSQL, campaigns
+	.ci/long
+
+test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
 	go run ./internal/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
+
+test-libzmq: setup-cc ## test the ZeroMQ transport against libzmq, under the race detector
+	CGO_ENABLED=1 go vet -tags libzmq ./cluster/zmq
+	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) ./cluster/zmq
 
 test-clients: setup-clients clients/typescript/node_modules clients/postgres/node_modules clients/dataset/node_modules ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
 	npm --prefix clients/typescript test
@@ -96,8 +117,8 @@ test-clients: setup-clients clients/typescript/node_modules clients/postgres/nod
 	go test -count=1 -run 'TestDemoShell' ./cmd/juno -clients
 	go test -count=1 -timeout 0 -v -run 'TestOpinions' ./verify/forge -opinions $(RECEIPTS)
 
-test-devices: setup ## test failed syncs and a frozen volume on loop devices; needs root
-	go test -count=1 -run 'TestDevice' ./embedded -loop
+test-devices: setup-clients ## test failed syncs and a frozen volume on loop devices; skipped without root
+	go test -count=1 -v -run 'TestDevice' ./embedded -loop
 
 clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	cd $(@D) && npm ci --no-audit --no-fund
@@ -105,10 +126,9 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 
 # Where .ci/setup installs the programs that Debian does not have.
 test-services: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
-test-services: ## test against MinIO and NATS on loopback, and render the Helm chart
+test-services: ## test against MinIO on loopback, and render the Helm chart
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 ./objects -services
-	go test -count=1 -run 'TestNATS' ./feed
 	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 -run 'TestHelm' ./cmd/juno -helm
 
 # With -mod=mod a module that Juno gets new need not be written down there, too.
@@ -120,9 +140,20 @@ test-engines: setup ## test ledgers on CometBFT: the same states, crashes, and v
 # Builds the releases from the Git history; 5d3b088 links libzmq.
 compat: setup-cc ## test against the releases: data, Go API, and their programs with today's
 	@.ci/setup python
-	go test -count=1 ./internal/compat -releases
+	CGO_ENABLED=1 go test -count=1 ./internal/compat -releases
 
-check: fmt-check vet lint test test-clients test-services test-engines compat packages race fuzz peers ## everything CI runs, about ten minutes on two cores
+# Everything is installed first, and the targets that write into the tree run alone. The others run
+# two at a time, so that one computes while another waits.
+check: setup-check ## everything CI runs, about 20 minutes on two cores
+	$(MAKE) --no-print-directory fmt-check test packages
+	$(MAKE) --no-print-directory --jobs=2 --output-sync=target check-rest
+
+check-rest: test-long vet lint lint-scripts test-mutants race test-clients compat test-engines \
+	test-libzmq test-services test-devices peers fuzz
+
+setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
+	clients/dataset/node_modules
+	@.ci/setup services
 
 picture: setup-clients ## make the README's picture of the pages anew
 	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png
@@ -136,19 +167,23 @@ fmt-check: setup
 		printf 'not formatted, run "make fmt":\n%s\n' "$$unformatted"; exit 1; \
 	fi
 
-vet: setup-cc
+vet: setup
 	go vet ./...
 	go run ./internal/mutate vet $(MUTATED)
 
 lint: setup-cc
 	go tool staticcheck ./...
 	go tool staticcheck -tags mutant $(MUTATED)
+	CGO_ENABLED=1 go tool staticcheck -tags libzmq ./cluster/zmq
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
-race: setup-cc ## run the tests of the concurrent rooms under the race detector
-	$(if $(RACE),go test -race $(addprefix ./,$(RACE)))
+lint-scripts: setup-clients clients/typescript/node_modules
+	.ci/lint-scripts
 
-fuzz: setup-cc ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
+race: setup-cc ## run the tests of the concurrent rooms under the race detector
+	CGO_ENABLED=1 go test $(RACEFLAGS) $(addprefix ./,$(RACE))
+
+fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 	.ci/fuzz $(FUZZTIME)
 
 peers: setup
@@ -178,7 +213,7 @@ forge: setup ## show FORGERIES forged ledgers and receipts to the verifier (make
 upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FROM (make upgrade FROM=HEAD~5)
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
 	git archive $(FROM) | tar -x -C "$$old"; \
-	go -C "$$old" build -o before ./cmd/juno; \
+	CGO_ENABLED=1 go -C "$$old" build -o before ./cmd/juno; \
 	go test -count=1 -v -run 'TestRollingUpgrade$$' ./chaos -before "$$old/before"
 
 heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
@@ -190,7 +225,7 @@ worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
 
-packages: build ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
+packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	deploy/package "$(VERSION)" packages
 	go test -count=1 -v -run 'Test(Package.*|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
 

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"juno/client"
+	"juno/internal/testenv"
 )
 
 var (
@@ -25,11 +26,23 @@ var (
 	lasts  = flag.Duration("lasts", 0, "how long a round breaks things; 0: as many rounds allow")
 )
 
-// build makes the program as everybody has it, and the one that lies.
+// programs is the directory of the programs that build makes for all tests.
+var programs string
+
+func TestMain(m *testing.M) {
+	var err error
+	if programs, err = os.MkdirTemp("", "juno-chaos-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(programs)
+	m.Run()
+}
+
+// build makes the program as everybody has it, and the one that lies. The go command does not link
+// them again if they are there.
 func build(t *testing.T) binaries {
 	t.Helper()
-	dir := t.TempDir()
-	b := binaries{honest: filepath.Join(dir, "juno"), liar: filepath.Join(dir, "liar")}
+	b := binaries{honest: filepath.Join(programs, "juno"), liar: filepath.Join(programs, "liar")}
 	compile(t, b.honest, "juno/cmd/juno", "chaos")
 	compile(t, b.liar, "juno/chaos/liar", "")
 	return b
@@ -48,9 +61,7 @@ func compile(t *testing.T, path, program, version string) {
 // TestChaos runs rounds, see the package comment. One short round with four nodes, one of them a
 // liar, is what it does without flags.
 func TestChaos(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes for half a minute")
-	}
+	testenv.Long(t)
 	b, sum := build(t), make(tally)
 	for i := range *rounds {
 		s := *seed + uint64(i)

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 const fullDisk = 400 << 20 // bytes of the disk that fills up
@@ -19,14 +21,10 @@ const fullDisk = 400 << 20 // bytes of the disk that fills up
 // and to say why, to refuse to start while there is no room, and to go on when there is. The others
 // serve clients meanwhile.
 func TestFullDisk(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes")
-	}
+	testenv.Long(t)
 	disk := t.TempDir()
 	size := fmt.Sprintf("size=%d", fullDisk)
-	if err := syscall.Mount("tmpfs", disk, "tmpfs", 0, size); err != nil {
-		t.Skipf("a small disk takes root, and a machine that lets it mount one: %v", err)
-	}
+	testenv.Privileged(t, "mount a tmpfs", syscall.Mount("tmpfs", disk, "tmpfs", 0, size))
 	t.Cleanup(func() { // after the node has ended
 		if err := syscall.Unmount(disk, 0); err != nil {
 			t.Error(err)

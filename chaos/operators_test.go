@@ -10,6 +10,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"juno/internal/testenv"
 )
 
 const operatorPatience = 20 * time.Second // until an operator gives a command up
@@ -98,9 +100,7 @@ func (x *nemesis) halt(ctx context.Context, n *node, long time.Duration, seed ui
 // TestHaltUnderFlood has administrators halt the ledger and resume it during a flood. Unlike
 // in a round, nothing else is broken: it has to succeed at once.
 func TestHaltUnderFlood(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes")
-	}
+	testenv.Long(t)
 	besieged(t, build(t), 0, func(ctx context.Context, w *town, l *load) {
 		x := &nemesis{town: w, ask: l.handles[0], count: make(tally)}
 		x.halt(ctx, w.nodes[0], time.Second, 1)

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 var before = flag.String("before", "", "TestRollingUpgrade: program that nodes run at first, as "+
@@ -21,9 +22,7 @@ var before = flag.String("before", "", "TestRollingUpgrade: program that nodes r
 // TestRollingUpgrade restarts one node after the other with another program, while clients pay.
 // They notice nothing: no command fails, and none has to be asked for again.
 func TestRollingUpgrade(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes")
-	}
+	testenv.Long(t)
 	b := build(t)
 	old := binaries{honest: *before}
 	if old.honest == "" {

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"juno/internal/testenv"
 )
 
 // siegePatience is how long an outcome may take in a cluster of which no node is broken: on a
@@ -93,9 +95,7 @@ func (l *load) count() int {
 // TestIdleStrangers opens more connections to each node than the node may have files, and says
 // nothing on them.
 func TestIdleStrangers(t *testing.T) {
-	if testing.Short() {
-		t.Skip("starts processes")
-	}
+	testenv.Long(t)
 	const descriptors, each = 1024, 1200
 	besieged(t, build(t), descriptors, func(ctx context.Context, w *town, _ *load) {
 		var all []net.Conn

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 func adds(n int) []string {
@@ -175,6 +176,7 @@ func TestRefusalsOfTheFewAreNotFinal(t *testing.T) {
 
 // TestSubmitFaults runs thousands of pipelined commands while something is wrong with one node.
 func TestSubmitFaults(t *testing.T) {
+	testenv.Long(t)
 	never := func(*world) {}
 	for _, f := range []struct {
 		name   string
@@ -242,6 +244,7 @@ func TestSubmitFaults(t *testing.T) {
 // TestQueue fills the queue of a leader that is busy and correct. Nobody else is asked: every copy
 // would make the cluster busier.
 func TestQueue(t *testing.T) {
+	testenv.Long(t)
 	if raceEnabled {
 		t.Skip("other tests go the same ways with fewer commands")
 	}
@@ -305,6 +308,7 @@ func TestDrip(t *testing.T) {
 
 // TestLeaderOutOfReach has a leader that this client cannot reach, and others can.
 func TestLeaderOutOfReach(t *testing.T) {
+	testenv.Long(t)
 	if raceEnabled {
 		t.Skip("other tests go the same ways with fewer commands")
 	}

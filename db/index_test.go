@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/internal/journal"
+	"juno/internal/testenv"
 )
 
 var bookAccounts = []string{"assets:a", "assets:a:b", "assets-x", "income", "expense", "plain"}
@@ -204,6 +205,7 @@ func restart(t *testing.T, l *Ledger, killed bool) *Ledger {
 }
 
 func TestIndexesAgreeWithScans(t *testing.T) {
+	testenv.Long(t)
 	for seed := range int64(2) {
 		d := randomBooks(seed, 1100)
 		o := d.options(t.TempDir())

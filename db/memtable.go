@@ -7,8 +7,8 @@ import (
 	"juno/internal/budget"
 )
 
-// smallMemTableBytes is the size of badger's tables in memory where that is scarce. Badger keeps up
-// to eight buffers for building tables, each several times that size.
+// smallMemTableBytes is the size of badger's tables in memory where that is scarce. Badger keeps
+// up to eight buffers for building tables, each several times that size.
 const smallMemTableBytes = 7 << 20
 
 // Badger wants a value to fit a transaction.

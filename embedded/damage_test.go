@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/verify/files"
 )
 
@@ -42,10 +43,7 @@ var damageQueries = []string{
 // state, snapshots, keys, settings, everything. The ledger then refuses to open or to answer and
 // says why, or it answers what it did before. It never panics, and never shows another balance.
 func TestDamage(t *testing.T) {
-	count := *damageCount
-	if testing.Short() {
-		count = min(count, 20)
-	}
+	count := testenv.Size(t, 20, *damageCount)
 	closed, killed := damageScene(t)
 	random := rand.New(rand.NewPCG(*damageSeed, 200))
 	tally := map[string]int{}

@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/testenv"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -34,8 +35,10 @@ func newVolume(t *testing.T) *volume {
 		t.Skip("needs -loop: see make test-devices")
 	}
 	v := &volume{t: t, pool: t.TempDir(), dir: t.TempDir()}
-	v.run("mount", "-t", "tmpfs", "-o", "size=64m", "tmpfs", v.pool)
+	testenv.Privileged(t, "mount a tmpfs", syscall.Mount("tmpfs", v.pool, "tmpfs", 0, "size=64m"))
 	t.Cleanup(func() { v.run("umount", "--lazy", v.pool) })
+	testenv.Need(t, "mount", "losetup", "mkfs.ext4", "fsfreeze")
+	testenv.Privileged(t, "use a loop device", exec.Command("losetup", "--find").Run())
 	v.run("truncate", "-s", "512m", v.image())
 	v.run("mkfs.ext4", "-q", "-b", "4096", "-N", "512", "-J", "size=4",
 		"-E", "packed_meta_blocks=1", v.image())

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/testenv"
 	"juno/verify/files"
 	"juno/vfs"
 )
@@ -120,10 +121,7 @@ func (roomy) FreeBytes(string) (int64, error) { return 1 << 40, nil }
 
 // A write, a sync or another operation of the log fails once, and is not tried again.
 func TestTheLogMeetsAFailingDisk(t *testing.T) {
-	rounds := 12
-	if testing.Short() {
-		rounds = 3
-	}
+	rounds := testenv.Size(t, 3, 12)
 	path := newLedger(t, true)
 	l := open(t, path)
 	must(t, l, "operator", "CreateAccount a", "CreateAccount b", "AdjustAccount a 100000%1")

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/verify/files"
 )
 
@@ -47,6 +48,7 @@ func acknowledge(t *testing.T, l *Ledger, o juno.Outcome) {
 // first moments of a start included. Whatever was acknowledged is there afterwards, unchanged, and
 // the verifier finds nothing.
 func TestKillNine(t *testing.T) {
+	testenv.Long(t)
 	const rounds = 50
 	path := newLedger(t, true)
 	l := open(t, path)

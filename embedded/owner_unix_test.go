@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"juno/datadir"
+	"juno/internal/testenv"
 )
 
 const serviceUser, serviceGroup = 4711, 4712
@@ -38,11 +39,11 @@ func wantOwner(t *testing.T, dir string, user, group uint32) {
 
 // TestRootKeepsTheOwner has root write every kind of file into the directory of a service user.
 func TestRootKeepsTheOwner(t *testing.T) {
+	testenv.Long(t)
 	path, home := t.TempDir(), t.TempDir()
 	for _, dir := range []string{path, home} {
-		if err := os.Chown(dir, serviceUser, serviceGroup); err != nil {
-			t.Skip("only root can give files away:", err)
-		}
+		testenv.Privileged(t, "change the owner of a file",
+			os.Chown(dir, serviceUser, serviceGroup))
 	}
 	if _, err := datadir.Create(path, datadir.Options{Open: true}); err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 // moments are answers to one question about many moments. Whoever asks again must hear the same.
@@ -31,6 +32,7 @@ func (m *moments) note(at juno.Millis, answer string) {
 // TestMomentsStay asks for the state at the present time again and again while others write, and
 // all of it once more at the end: no answer may have changed.
 func TestMomentsStay(t *testing.T) {
+	testenv.Long(t)
 	const askers, questionsEach, writers = 20, 500, 4
 	l := open(t, newLedger(t, true))
 	defer l.Close()

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden texts anew")
@@ -433,10 +434,7 @@ func TestReceiptEveryByte(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	step := 1
-	if testing.Short() {
-		step = 17
-	}
+	step := testenv.Size(t, 17, 1)
 	for i := 0; i < len(text); i += step {
 		changed := bytes.Clone(text)
 		if changed[i] ^= 1; changed[i] < ' ' {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/vfs"
 )
 
@@ -45,6 +46,7 @@ func smallLog(t fataler) (*vfs.Mem, *Log, *model) {
 // in which a process can end. Each flip must be detected, with file and offset, or harmless: the
 // log holds everything that was promised.
 func TestEveryBitFlipped(t *testing.T) {
+	testenv.Long(t)
 	skipUnderRace(t)
 	mem, l, m := smallLog(t)
 	killed := synced(mem.Clone())

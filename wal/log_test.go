@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/vfs"
 )
 
@@ -539,9 +540,7 @@ func TestModel(t *testing.T) {
 // TestLargeBatch writes more in one batch than the 64 MiB that were once the limit: a node that
 // takes over a long chain in the place of its own tail has to do so in one step.
 func TestLargeBatch(t *testing.T) {
-	if testing.Short() {
-		t.Skip("writes 80 MiB")
-	}
+	testenv.Long(t)
 	o := testOptions(vfs.NewMem())
 	l := mustCreate(t, o)
 	entries := make([]juno.Entry, 80<<20/juno.EntryPayloadBytesMax)

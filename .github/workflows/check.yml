@@ -11,7 +11,7 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     # The machine that README names: Debian with Go, git and make.
     container: docker.io/library/golang:1.26-bookworm
     steps:

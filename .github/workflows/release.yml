@@ -11,7 +11,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
     # The machine of check.yml.
     container: docker.io/library/golang:1.26-bookworm
     steps:

@@ -15,6 +15,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"juno/internal/testenv"
 )
 
 var clientsFlag = flag.Bool("clients", false, "run real clients, beside a PostgreSQL server")
@@ -84,8 +86,8 @@ func (c *client) answers(t *testing.T, s *server, database, login string, names 
 	var stderr strings.Builder
 	run.Stderr = &stderr
 	out, err := run.Output()
-	if absent(err, stderr.String()) && os.Getenv("CI") == "" {
-		t.Skipf("%s is not installed: make test-clients does that", c.name)
+	if absent(err, stderr.String()) {
+		testenv.Missing(t, c.name)
 	}
 	answers := make(map[string]string)
 	for line := range strings.Lines(string(out)) {
@@ -117,8 +119,8 @@ func (c *client) compile(t *testing.T) {
 	dir, name := t.TempDir(), c.program[0]
 	out, err := exec.CommandContext(t.Context(), "javac", "-cp", jdbc, "-d", dir,
 		name+".java").CombinedOutput()
-	if absent(err, "") && os.Getenv("CI") == "" {
-		t.Skip("there is no Java: make test-clients installs it")
+	if absent(err, "") {
+		testenv.Missing(t, "javac")
 	}
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)

@@ -20,6 +20,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno/internal/ports"
+	"juno/internal/testenv"
 )
 
 // server is what clients connect to.
@@ -59,10 +60,7 @@ func postgresProgram(t *testing.T, name string) string {
 	}
 	path, err := exec.LookPath(name)
 	if err != nil {
-		if os.Getenv("CI") != "" {
-			t.Fatal(err)
-		}
-		t.Skipf("%v: make test-clients installs it", err)
+		testenv.Missing(t, name)
 	}
 	return path
 }

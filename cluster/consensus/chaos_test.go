@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 var (
@@ -19,7 +20,8 @@ var (
 // crash and lose what was not synced. Nothing may fork, and after everything heals all must go
 // on. The simulator of cluster/sim does much more; this is what finds a mistake within seconds.
 func TestChaos(t *testing.T) {
-	for seed := *chaosFrom; seed < *chaosFrom+*chaosSeeds; seed++ {
+	seeds := testenv.Size(t, 15, *chaosSeeds)
+	for seed := *chaosFrom; seed < *chaosFrom+seeds; seed++ {
 		c := newChaos(uint64(seed), noMutant)
 		c.play()
 		if len(c.w.faults) > 0 {

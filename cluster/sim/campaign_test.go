@@ -11,10 +11,12 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"juno/internal/testenv"
 )
 
 var (
-	seedsFlag   = flag.Int("seeds", 0, "run so many seeds; 0 is what make test can bear")
+	seedsFlag   = flag.Int("seeds", 0, "run so many seeds; 0 is the default slice")
 	fromFlag    = flag.Uint64("from", 1, "first seed")
 	workersFlag = flag.Int("workers", runtime.GOMAXPROCS(0), "seeds to run side by side")
 	twiceFlag   = flag.Int("twice", 1, "run every n-th seed twice, both the same; 0 for none")
@@ -22,8 +24,10 @@ var (
 )
 
 const (
-	// sliceSeeds is what make test runs: half a minute on two cores.
+	// sliceSeeds is what make test-long runs: half a minute on two cores.
 	sliceSeeds = 400
+	// quickSeeds is what make test runs: too few to meet every kind of event.
+	quickSeeds = 30
 	// failuresMax is how many failures a campaign shows before it gives up.
 	failuresMax = 10
 	// traceTail is how many lines of the trace of a failure are printed.
@@ -36,7 +40,7 @@ const (
 func TestCampaign(t *testing.T) {
 	n := *seedsFlag
 	if n == 0 {
-		n = sliceSeeds
+		n = testenv.Size(t, quickSeeds, sliceSeeds)
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400)) // a world is small and makes much garbage
 	c := newCampaign(t, n)
@@ -48,7 +52,7 @@ func TestCampaign(t *testing.T) {
 		}
 	}
 	t.Logf("\n%s", c.summary())
-	if *seedsFlag == 0 {
+	if *seedsFlag == 0 && n == sliceSeeds {
 		c.checkCounts()
 	}
 }

@@ -1,7 +1,8 @@
+//go:build libzmq
+
 package zmq
 
 import (
-	"encoding/binary"
 	"errors"
 	"runtime"
 	"strings"
@@ -26,12 +27,6 @@ var suite = wiretest.Transport{
 func TestConformance(t *testing.T) { wiretest.Run(t, suite) }
 
 func BenchmarkTransport(b *testing.B) { wiretest.Bench(b, suite) }
-
-func testKey(n int) juno.PrivateKey {
-	var seed [juno.SeedBytes]byte
-	binary.BigEndian.PutUint64(seed[:], uint64(n))
-	return juno.NewPrivateKey(seed)
-}
 
 // raw is a socket that may break every rule of the protocol.
 type raw struct {
@@ -61,8 +56,9 @@ func newRaw(t testing.TB, kind zmq4.Type, key juno.PrivateKey, server *juno.Publ
 		t.Fatal(err)
 	}
 	const patience = time.Minute
-	err = errors.Join(s.SetLinger(0), s.SetRcvtimeo(patience), s.SetSndtimeo(patience),
-		s.SetReconnectIvl(-1),
+	err = errors.Join(s.SetLinger(0), s.SetRcvtimeo(patience), s.SetReconnectIvl(-1),
+		// The queue has no limit, so a send could only wait for a connection that has ended.
+		s.SetSndhwm(0), s.SetSndtimeo(0),
 		s.SetCurvePublickey(z85(public)), s.SetCurveSecretkey(z85(curveSecret(key))))
 	if server == nil {
 		err = errors.Join(err, s.SetCurveServer(1))

@@ -2,6 +2,7 @@ package zmq
 
 import (
 	"crypto/ecdh"
+	"encoding/binary"
 	"encoding/hex"
 	"testing"
 
@@ -64,4 +65,10 @@ func TestBadKeysHaveNoCurveKey(t *testing.T) {
 			t.Errorf("%s: got curve key %x, want an error", name, k)
 		}
 	}
+}
+
+func testKey(n int) juno.PrivateKey {
+	var seed [juno.SeedBytes]byte
+	binary.BigEndian.PutUint64(seed[:], uint64(n))
+	return juno.NewPrivateKey(seed)
 }

@@ -12,7 +12,7 @@ import (
 )
 
 var clientsFlag = flag.Bool("clients", false,
-	"have TestDemoShell run the programs of docs/CLIENTS.md that are not in Go")
+	"run TestDemoShell, with the programs of docs/CLIENTS.md that are not in Go")
 
 // clients run the programs of docs/CLIENTS.md: in which language, where, with what.
 var clients = []struct {

@@ -17,6 +17,7 @@ import (
 	"github.com/creack/pty"
 
 	"juno/internal/cli"
+	"juno/internal/testenv"
 )
 
 // demoNodes is how many nodes the demo has.
@@ -39,9 +40,6 @@ type running struct {
 // startDemo starts a demo in a group of its own. How says what its output is.
 func startDemo(t *testing.T, how func(*exec.Cmd) (io.Reader, error)) *running {
 	t.Helper()
-	if testing.Short() {
-		t.Skip("runs a cluster")
-	}
 	r := &running{t: t, dir: filepath.Join(t.TempDir(), "demo")}
 	r.cmd = exec.Command("juno", "demo", "--dir", r.dir)
 	r.cmd.Env = append(os.Environ(), "HOME="+t.TempDir(), "TERM=xterm", "NO_COLOR=1", "LESS=")
@@ -127,6 +125,7 @@ func (r *running) leftover() (all []string) {
 
 // TestDemoInterrupted ends the demo in the middle, in several ways. Its nodes end with it.
 func TestDemoInterrupted(t *testing.T) {
+	testenv.Long(t)
 	if runtime.GOOS != "linux" {
 		t.Skip("processes are looked for in /proc")
 	}
@@ -161,6 +160,9 @@ func TestDemoInterrupted(t *testing.T) {
 
 // TestDemoShell runs the demo on a terminal to its end, and types in its shell.
 func TestDemoShell(t *testing.T) {
+	if !*clientsFlag {
+		t.Skip("only with -clients: make test-clients")
+	}
 	var terminal *os.File
 	r := startDemo(t, func(cmd *exec.Cmd) (_ io.Reader, err error) {
 		cmd.SysProcAttr = nil // it gets a session of its own
@@ -195,9 +197,7 @@ func TestDemoShell(t *testing.T) {
 		r.await("> ")
 	}
 	prompt()
-	if *clientsFlag {
-		tryClients(t, strings.TrimSuffix(address, "/"), sql)
-	}
+	tryClients(t, strings.TrimSuffix(address, "/"), sql)
 	typed("SELECT sum(balance) + 6 * 7 AS n FROM accounts WHERE currency = 'XXX';\r")
 	r.await("-\r\n 42")
 	r.await("agree")

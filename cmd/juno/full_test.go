@@ -5,6 +5,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // fullScript runs in a mount namespace of its own, on a disk of 131 MiB. The computed state wants
@@ -27,6 +29,8 @@ juno verify books >out.txt
 echo "verify: exit code $?"
 juno shell books -c 'SELECT 1' >out.txt 2>err.txt
 echo "reading: exit code $?"
+# Closing the store frees a varying amount, which may leave just enough space to start again.
+mount -o remount,size=127m "$1"
 juno shell books -c 'transfer(a->b, 1%1)' >out.txt 2>err.txt
 echo "writing: exit code $?"
 grep -o 'make room and start again' err.txt
@@ -52,9 +56,8 @@ with room: exit code 0
 // TestFullDisk fills a disk. What was acknowledged stays, the process ends by itself and says why,
 // and with room made it goes on. Exit code 4 says that the outcome of the last call is not known.
 func TestFullDisk(t *testing.T) {
-	if testing.Short() {
-		t.Skip("writes 131 MiB")
-	}
+	testenv.Long(t)
+	testenv.Need(t, "unshare", "mount")
 	dir := filepath.Join(t.TempDir(), "disk")
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		t.Fatal(err)
@@ -68,7 +71,7 @@ func TestFullDisk(t *testing.T) {
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if len(out) == 0 {
-		t.Skipf("no small disk can be mounted here: %v", err)
+		testenv.Privileged(t, "mount a tmpfs", err)
 	}
 	if got := string(out); got != fullWant {
 		t.Errorf("got:\n%s\nwant:\n%s", got, fullWant)

@@ -20,6 +20,7 @@ import (
 	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/ports"
+	"juno/internal/testenv"
 	"juno/server"
 	"juno/vfs"
 )
@@ -181,6 +182,7 @@ func (v *village) signed(name string, request juno.RequestID, text string) strin
 // TestGatewayOfCluster: the same requests as over a directory, while nodes die, the ledger is
 // halted, and at last no quorum is left.
 func TestGatewayOfCluster(t *testing.T) {
+	testenv.Long(t)
 	v := newVillage(t, 4)
 	v.serve("--sign-as", "bank")
 	v.want(200, `"status":"applied"`, "/v1/commands", v.signed("alice", 1, "CreateAccount alice"))

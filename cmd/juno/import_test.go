@@ -20,6 +20,7 @@ import (
 	"juno/internal/bookfile"
 	"juno/internal/cli"
 	"juno/internal/importer"
+	"juno/internal/testenv"
 )
 
 // scriptMonthEnds compares balances(date) with a file of month ends: monthends DIR FILE.
@@ -116,6 +117,7 @@ func logHolds(dir, text string) bool {
 }
 
 func TestImportOutlivesTheLeader(t *testing.T) {
+	testenv.Long(t)
 	const rows = 9000 // two chunks
 	v, fares := newVillage(t, 4), equalFares(t, rows)
 	k, err := connect(t.Context(), cli.Console{Err: io.Discard}, v.paths[0], "bank")

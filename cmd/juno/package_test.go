@@ -14,6 +14,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/ports"
+	"juno/internal/testenv"
 )
 
 var packageFlag = flag.String("package", "", "`directory` with what deploy/package has made")
@@ -69,10 +70,7 @@ func TestPackage(t *testing.T) {
 	if needs != "" {
 		t.Errorf("the package depends on %s, and the program needs no library", needs)
 	}
-	if _, err := exec.LookPath("systemd-analyze"); err != nil {
-		t.Log("there is no systemd-analyze: the units are not looked at")
-		return
-	}
+	testenv.Need(t, "systemd-analyze")
 	units := filepath.Join(root, "usr/lib/systemd/system")
 	for _, unit := range []string{"juno@", "juno-gateway@", "juno-witness@", "juno-archive@"} {
 		text, err := os.ReadFile(filepath.Join(units, unit+".service"))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/internal/testenv"
 	"juno/internal/typist"
 )
 
@@ -25,6 +26,8 @@ func TestReadmeSession(t *testing.T) {
 
 // TestTutorialSession does so with the tutorial.
 func TestTutorialSession(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "curl")
 	typeSession(t, filepath.Join("..", "..", "docs", "TUTORIAL.md"))
 }
 
@@ -35,11 +38,14 @@ func TestBooksSession(t *testing.T) {
 
 // TestHTTPSession does so with the examples of the HTTP API.
 func TestHTTPSession(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "curl")
 	typeSession(t, filepath.Join("..", "..", "docs", "HTTP.md"))
 }
 
 // TestRecoverySession does so with backup, restore and the recovery of a voter.
 func TestRecoverySession(t *testing.T) {
+	testenv.Long(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "RECOVERY.md"))
 }
 
@@ -50,6 +56,7 @@ func TestContractsSession(t *testing.T) {
 
 // TestOperationsSession does so with what operators are told to do.
 func TestOperationsSession(t *testing.T) {
+	testenv.Long(t)
 	typeSession(t, filepath.Join("..", "..", "docs", "OPERATIONS.md"))
 }
 
@@ -66,6 +73,8 @@ func TestDatasetsSession(t *testing.T) {
 // TestWitnessesSession does so with the page on witnesses: a thief of all keys of a ledger shows a
 // second history, and nobody who asks a witness believes it.
 func TestWitnessesSession(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "curl")
 	typeSession(t, filepath.Join("..", "..", "docs", "WITNESSES.md"))
 }
 
@@ -82,6 +91,7 @@ func typeSession(t *testing.T, page string) {
 // TestClientsProgram runs the Go program of docs/CLIENTS.md and compares its output with its
 // comment.
 func TestClientsProgram(t *testing.T) {
+	testenv.Long(t)
 	for _, program := range typist.Blocks(t, clientsPage, "go") {
 		built := filepath.Join(t.TempDir(), "program")
 		buildHere(t, program, built)

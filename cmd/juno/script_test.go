@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -18,6 +19,7 @@ import (
 
 	"juno/embedded"
 	"juno/internal/awstest"
+	"juno/internal/testenv"
 )
 
 // TestMain makes the test binary be juno, too: scripts and tests start it as a process.
@@ -29,10 +31,29 @@ func TestMain(m *testing.M) {
 	testscript.Main(m, programs)
 }
 
+// longScripts run for long, most of them with a cluster of processes.
+var longScripts = strings.Fields(`bench_cluster changes contracts_cluster demo demo_cluster
+	import_samples keys_cluster missed node recover tls`)
+
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, false) }
+
+// TestScriptsLong runs the longScripts.
+func TestScriptsLong(t *testing.T) {
+	testenv.Long(t)
+	runScripts(t, true)
+}
+
+func runScripts(t *testing.T, long bool) {
+	files, err := filepath.Glob(filepath.Join("testdata", "script", "*.txtar"))
+	if err != nil {
+		t.Fatal(err)
+	}
 	testscript.Run(t, testscript.Params{
-		Dir:                 filepath.Join("testdata", "script"),
+		Files: slices.DeleteFunc(files, func(file string) bool {
+			name := strings.TrimSuffix(filepath.Base(file), ".txtar")
+			return slices.Contains(longScripts, name) != long
+		}),
 		RequireExplicitExec: true,
 		Setup: func(e *testscript.Env) error {
 			e.Vars = append(e.Vars, awstest.Environment()...)

@@ -18,6 +18,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/testenv"
 	"juno/vfs"
 )
 
@@ -109,6 +110,7 @@ func (w *watched) blockDisks(nodes ...int) (release func()) {
 
 // TestRestoredVotersAreAnOutage starts two of four voters from older backups.
 func TestRestoredVotersAreAnOutage(t *testing.T) {
+	testenv.Long(t)
 	t.Parallel()
 	w := &watched{village: newVillage(t, 4)}
 	for i := range w.gateways {

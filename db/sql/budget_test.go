@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/testenv"
 )
 
 // processorTime is what this process has used. Other processes on the machine do not change it.
@@ -61,6 +62,7 @@ var hostileArguments = []string{
 // TestEveryFunctionEnds calls every function and aggregate with arguments at the limit, again and
 // again in one row and over rows without end.
 func TestEveryFunctionEnds(t *testing.T) {
+	testenv.Long(t)
 	l := randomLedger(30, 5, true)
 	e := l.engine(t, Options{Timeout: 20 * time.Millisecond})
 	rng := rand.New(rand.NewPCG(7, 8))

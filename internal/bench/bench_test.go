@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno/internal/cli"
+	"juno/internal/testenv"
 )
 
 // runVerb runs a command line that has the one verb bench.
@@ -42,9 +43,7 @@ func runBenchIn(t *testing.T, args ...string) (out string) {
 }
 
 func TestBenchMeasuresEverything(t *testing.T) {
-	if testing.Short() {
-		t.Skip("writes and reads a few ledgers")
-	}
+	testenv.Long(t)
 	decoder := json.NewDecoder(strings.NewReader(runBenchIn(t, "all", "--json")))
 	decoder.DisallowUnknownFields()
 	var results []result
@@ -88,6 +87,7 @@ func TestBenchForPeople(t *testing.T) {
 }
 
 func TestBenchPrograms(t *testing.T) {
+	testenv.Long(t)
 	out := runBenchIn(t, "programs")
 	for _, want := range []string{"many-programs", "batch-programs"} {
 		if !strings.Contains(out, want) {

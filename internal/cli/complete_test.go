@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // TestComplete: after every beginning of a call come exactly the words that may stand there.
@@ -38,14 +40,19 @@ func TestComplete(t *testing.T) {
 	}
 }
 
-// TestManual: the page is one that troff's macros can read, where there is a program to ask.
-func TestManual(t *testing.T) {
+func manualPage(t *testing.T) *bytes.Buffer {
+	t.Helper()
 	var page bytes.Buffer
 	p := testProgram()
 	p.Verbs = append(p.Verbs, p.ManualVerb())
 	if code := p.Run(context.Background(), Console{Out: &page}, []string{"manual"}); code != 0 {
 		t.Fatalf("exit code %d", code)
 	}
+	return &page
+}
+
+func TestManual(t *testing.T) {
+	page := manualPage(t)
 	for _, want := range []string{
 		".SS \"prog one [flags] DIR [FILE]\"", ".BR \\-\\-n \" number\"\n", ".SH EXIT STATUS",
 	} {
@@ -53,12 +60,14 @@ func TestManual(t *testing.T) {
 			t.Errorf("the page lacks %q:\n%s", want, page.String())
 		}
 	}
-	groff, err := exec.LookPath("groff")
-	if err != nil {
-		return // the lines above are what can be checked here
-	}
-	cmd := exec.Command(groff, "-man", "-ww", "-z")
-	cmd.Stdin = &page
+}
+
+// TestManualWithGroff has groff read the page, without a warning.
+func TestManualWithGroff(t *testing.T) {
+	testenv.Long(t)
+	testenv.Need(t, "groff")
+	cmd := exec.Command("groff", "-man", "-ww", "-z")
+	cmd.Stdin = manualPage(t)
 	if out, err := cmd.CombinedOutput(); err != nil || len(out) > 0 {
 		t.Errorf("groff: %v\n%s", err, out)
 	}

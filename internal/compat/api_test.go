@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"golang.org/x/exp/apidiff"
+
+	"juno/internal/testenv"
 )
 
 // movingConstants may have another value than in a release, for the given reason.
@@ -25,6 +27,7 @@ var movingConstants = map[string]string{
 // TestAPI compares the Go API with every release's. The incompatible names must be exactly those
 // in the release's section of docs/UPGRADING.md; a release without a section may have none.
 func TestAPI(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		breaks := incompatibilities(loadAPI(t, r.source(t)), loadAPI(t, moduleRoot))
 		for _, pattern := range documentedBreaks(t, r) {

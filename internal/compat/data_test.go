@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // verifies requires that path verifies as the given ledger and, if given, replays to the state.
@@ -133,6 +135,7 @@ func importUnproven(t *testing.T, export, dir string) {
 }
 
 func TestCluster(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		c, want := r.cluster(t), r.facts(t).Cluster
 		verifies(t, c.node(1), want.Ledger, want.State)

@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // openAccounts gives alice 100 USD, and bob an empty account.
@@ -64,6 +66,7 @@ func checkReceipt(t *testing.T, client program, c *cluster, index string, verifi
 // The nodes of a release are upgraded one by one. The released and the current client work at
 // every stage: with released nodes only, with each mixture, and with current nodes only.
 func TestNodeByNode(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old)
@@ -90,6 +93,7 @@ func TestNodeByNode(t *testing.T) {
 // A released client follows the membership changes of its fixture, which current nodes serve, and
 // gets a receipt from an earlier epoch.
 func TestReleasedClientAcrossEpochs(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		old, c := r.program(t), r.cluster(t)
 		if r == "5d3b088" {
@@ -104,6 +108,7 @@ func TestReleasedClientAcrossEpochs(t *testing.T) {
 // A released client gets its results without accusing a current node, before and after a change of
 // the membership, and a receipt from before the change.
 func TestReleasedClientAfterRotation(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old)
@@ -128,6 +133,7 @@ func TestReleasedClientAfterRotation(t *testing.T) {
 
 // The Python client of a release works with the current gateway, and the reverse.
 func TestPythonClient(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		released := filepath.Join(r.source(t), "clients", "python")
 		if _, err := os.Stat(released); err != nil {

@@ -6,11 +6,14 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // The Go programs that were written for a release compile unchanged, and print what they printed
 // with it. With -releases they are also built with the release, which checks the expected output.
 func TestGoPrograms(t *testing.T) {
+	testenv.Long(t)
 	listTree(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		fixtures, err := filepath.Abs(r.file("."))

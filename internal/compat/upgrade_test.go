@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 var openAndPost = []string{
@@ -124,6 +126,7 @@ func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
 // A cluster under load is upgraded node by node, then by juno upgrade. No payment of the released
 // client is lost or repeated, and that client goes on working.
 func TestUpgradeCluster(t *testing.T) {
+	testenv.Long(t)
 	eachRelease(t, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old, "--clients", "bank,alice,bob,load", "--admins", "ann,ben",

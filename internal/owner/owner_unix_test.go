@@ -7,13 +7,14 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 func TestLinkedFilesKeepTheirOwner(t *testing.T) {
+	testenv.Long(t)
 	dir, other := t.TempDir(), t.TempDir()
-	if err := os.Chown(dir, 4711, 4711); err != nil {
-		t.Skip("only root can give files away:", err)
-	}
+	testenv.Privileged(t, "change the owner of a file", os.Chown(dir, 4711, 4711))
 	own, soft, hard := filepath.Join(dir, "genesis"), filepath.Join(other, "a"),
 		filepath.Join(other, "b")
 	err := errors.Join(os.WriteFile(own, nil, 0o600), os.WriteFile(soft, nil, 0o600),

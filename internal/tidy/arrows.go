@@ -53,7 +53,7 @@ func mayImport(s *Source, room string) bool {
 		return false
 	}
 	return room == s.Room || room == "vfs" || room == "internal/ports" ||
-		below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
+		room == "internal/testenv" || below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
 }
 
 // hasArrow says whether a table has an arrow.

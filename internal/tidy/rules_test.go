@@ -4,7 +4,9 @@ import (
 	"fmt"
 	"go/importer"
 	"go/token"
+	"io"
 	"maps"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -180,11 +182,21 @@ func TestStaleTenanciesRule(t *testing.T) {
 	}
 }
 
+// openExport opens a compiled package. importer.Default cannot find one in a test binary that was
+// built with -trimpath.
+func openExport(path string) (io.ReadCloser, error) {
+	exports, err := exportData(".", []string{path})
+	if err != nil {
+		return nil, err
+	}
+	return os.Open(exports[path])
+}
+
 func purity(t *testing.T, name, text string) []Fault {
 	t.Helper()
 	s := parse(t, name, text)
 	room := Checked{Room: s.Room, Sources: []*Source{s}}
-	info, err := checkRoom(room, s.Fset, importer.Default())
+	info, err := checkRoom(room, s.Fset, importer.ForCompiler(s.Fset, "gc", openExport))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -13,13 +13,14 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
 // package is.
 var arrows = map[string]string{
-	".":               "internal/syntax",
-	"vfs":             "internal/owner",
-	"internal/owner":  "",
-	"internal/tidy":   "",
-	"internal/ports":  "",
-	"internal/mutate": "",
-	"internal/typist": "internal/ports",
+	".":                "internal/syntax",
+	"vfs":              "internal/owner",
+	"internal/owner":   "",
+	"internal/tidy":    "",
+	"internal/ports":   "",
+	"internal/mutate":  "",
+	"internal/testenv": "",
+	"internal/typist":  "internal/ports",
 	// Only source that internal/mutate has edited imports them, and a test.
 	"internal/mutate/rules":    "",
 	"internal/mutate/remember": "",
@@ -82,7 +83,7 @@ var arrows = map[string]string{
 	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
 	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
 	"postgres/system":    "",
-	"postgres/reference": "", // for tests
+	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/health internal/replay " +
 		"internal/submit vfs",
@@ -116,7 +117,7 @@ var arrows = map[string]string{
 }
 
 // testArrows says what the tests of a package import besides what the package reaches through
-// arrows, itself, vfs and internal/ports.
+// arrows, itself, vfs, internal/ports and internal/testenv.
 var testArrows = map[string]string{
 	"client": "cluster server",
 	// Every transport runs the same tests.

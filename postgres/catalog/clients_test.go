@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/postgres/dialect"
 	"juno/postgres/reference"
 )
@@ -78,25 +79,31 @@ func definition(schema juno.Schema) string {
 }
 
 // TestClients asks what clients ask, and compares names, types and rows with those of a PostgreSQL
-// that has the same tables, keys and comments. Its answers are in testdata/clients. Where
-// PostgreSQL 15 is installed they are asked for again, and -rewrite writes them down: the answers
-// of "query" are always PostgreSQL's, those of "juno" are ours, with the reason for the difference
-// before it.
+// that has the same tables, keys and comments. Its answers are in testdata/clients. The
+// answers of "query" are always PostgreSQL's, those of "juno" are ours, with the reason for the
+// difference before it.
 //
 // accounts, transfers and holds with a $ before them are the oids of these tables. Rows are sorted,
 // and oids of what users make are shown as "oid".
-func TestClients(t *testing.T) {
+func TestClients(t *testing.T) { compareClients(t, nil) }
+
+// TestClientsWithPostgreSQL compares with the answers of a real server; -rewrite records them.
+func TestClientsWithPostgreSQL(t *testing.T) {
+	testenv.Long(t)
+	real := reference.Start(t)
+	if _, err := real.Query(definition(testSchema)); err != nil {
+		t.Fatal(err)
+	}
+	compareClients(t, real)
+}
+
+// compareClients compares the catalog's answers with a server's, or with the recorded ones if nil.
+func compareClients(t *testing.T, real *reference.Server) {
 	c, err := New(testSchema, "PostgreSQL 15.0 (Juno)")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	real := reference.Start(t)
-	if real != nil {
-		if _, err := real.Query(definition(testSchema)); err != nil {
-			t.Fatal(err)
-		}
-	}
 	d, oids := dialect.New(testSchema), map[string]string{}
 	datadriven.Walk(t, "testdata/clients", func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, test *datadriven.TestData) string {

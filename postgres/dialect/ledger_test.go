@@ -16,6 +16,7 @@ import (
 	"juno/datadir"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/testenv"
 	"juno/postgres/reference"
 	"juno/postgres/system"
 )
@@ -30,9 +31,6 @@ type pair struct {
 // newPair returns a ledger with some payments, and copies its tables.
 func newPair(t testing.TB) *pair {
 	real := reference.Start(t)
-	if real == nil {
-		t.Skip("PostgreSQL 15 is not installed")
-	}
 	path := t.TempDir()
 	if _, err := datadir.Create(path, datadir.Options{Clients: []string{"ann"}}); err != nil {
 		t.Fatal(err)
@@ -136,6 +134,7 @@ func (p *pair) ask(t tester, query string) (names []string, rows [][]juno.Value,
 // TestSame asks both the same: the names of the columns, their types and all values must be equal.
 // A statement that the dialect refuses stands in testdata/read.
 func TestSame(t *testing.T) {
+	testenv.Long(t)
 	p := newPair(t)
 	t.Run("written", p.written)
 	t.Run("random", p.atRandom)

@@ -1,9 +1,8 @@
 // Package reference starts a real PostgreSQL server for tests, which hold Juno's answers against
 // those of the original. It is for tests alone.
 //
-// The server is the one of this machine, if PostgreSQL 15 is installed; where it is not, tests
-// compare with answers that were written down, or are skipped. It listens on a port of the loopback
-// of its own, and is gone with the test.
+// The server is this machine's PostgreSQL 15. It listens on its own loopback port, and is gone with
+// the test.
 package reference
 
 import (
@@ -18,6 +17,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // Server is a PostgreSQL server with a database juno, and psql to ask it.
@@ -28,13 +29,11 @@ type Server struct {
 	port string
 }
 
-// Start starts a server, and returns nil if PostgreSQL 15 is not installed. It refuses to run as
-// root, and so runs as a user of its own.
+// Start starts a server, or ends the test as testenv.Need does. PostgreSQL refuses to run as root,
+// and so runs as a user of its own.
 func Start(t testing.TB) *Server {
 	const initdb = "/usr/lib/postgresql/15/bin/initdb"
-	if _, err := os.Stat(initdb); err != nil {
-		return nil
-	}
+	testenv.Need(t, initdb)
 	// A directory of the test is for its own user alone.
 	dir, err := os.MkdirTemp("", "juno-postgres")
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/db/state"
+	"juno/internal/testenv"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/vfs"
@@ -78,6 +79,7 @@ func hashOf(elements iter.Seq2[snapshot.Element, error]) juno.Hash {
 
 // TestBomb shows that a small file cannot make a verifier take more memory than it may.
 func TestBomb(t *testing.T) {
+	testenv.Long(t)
 	const elements, most = 200, 16 << 20
 	b := bomb(t, elements)
 	if len(b) > 64<<10 {

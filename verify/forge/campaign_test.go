@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"sync"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 var (
@@ -87,12 +89,13 @@ func TestForger(t *testing.T) {
 		c.try(t, *seedFlag, scratch)
 		return
 	}
+	mutations := testenv.Size(t, 1500, *mutationsFlag)
 	workers := uint64(runtime.GOMAXPROCS(0))
 	var group sync.WaitGroup
 	for n := range workers {
 		own := filepath.Join(scratch, strconv.Itoa(int(n)))
 		group.Go(func() {
-			for i := n; i < *mutationsFlag && c.goesOn(); i += workers {
+			for i := n; i < mutations && c.goesOn(); i += workers {
 				c.try(t, *fromFlag+i, own)
 			}
 		})
@@ -100,7 +103,7 @@ func TestForger(t *testing.T) {
 	group.Wait()
 	t.Logf("%d forgeries, %d of them verified because nothing in them is false, %d impossible",
 		c.forged, c.verified, c.impossible)
-	if *mutationsFlag > 1000 && (c.verified == 0 || c.forged < int(*mutationsFlag)*9/10) {
+	if mutations > 1000 && (c.verified == 0 || c.forged < int(mutations)*9/10) {
 		t.Errorf("the forger makes too little that can be judged")
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
+	"juno/internal/testenv"
 )
 
 // running are the codes that a program ends with while it runs, limits aside. What the checker
@@ -69,6 +70,7 @@ func contradiction(
 
 // TestScriptsNaively compares the interpreters on every command of all contracts there are.
 func TestScriptsNaively(t *testing.T) {
+	testenv.Long(t)
 	root := filepath.Join("..", "..", "..")
 	files, err := filepath.Glob(filepath.Join(root, "db/hopper/script/testdata/*.hop"))
 	if err != nil || len(files) == 0 {

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"juno/db/hopper"
+	"juno/internal/testenv"
 )
 
 // tokens returns the pieces of a program: parentheses, texts, names and what is between them.
@@ -78,7 +79,7 @@ func mutate(r *rand.Rand, text string) string {
 
 // TestMutatedPrograms: what is nearly a program is refused, or does no harm.
 func TestMutatedPrograms(t *testing.T) {
-	n, b := programs(t, 20_000), newBank(t)
+	n, b := programs(t, testenv.Size(t, 2000, 20_000)), newBank(t)
 	g := &generator{Rand: rand.New(rand.NewPCG(11, 11))}
 	text, functions := g.moduleText("m", "")
 	b.must(text)

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
+	"juno/internal/testenv"
 )
 
 // bank is a ledger on which random programs run.
@@ -189,7 +190,7 @@ func programs(t testing.TB, most int) int {
 // TestRandomPrograms: whatever the checker lets through neither makes nor loses money, does not
 // crash, and does the same everywhere.
 func TestRandomPrograms(t *testing.T) {
-	n, b := programs(t, 20_000), newBank(t)
+	n, b := programs(t, testenv.Size(t, 2000, 20_000)), newBank(t)
 	var g *generator
 	var functions [2][]callable
 	first := uint64(1)
