@@ -12,8 +12,8 @@ const (
 	// overflowAfterBytes is the size from which a Memory keeps long values in a temporary file, and
 	// overflowValueBytes the length from which a value is long.
 	overflowAfterBytes, overflowValueBytes = 64 << 20, 256
-	// overflowMark begins the pointer that stands for such a value: mark (1), offset (8), length (4),
-	// room (4). A value that begins with it is taken for long.
+	// overflowMark begins the pointer that stands for such a value: mark (1), offset (8),
+	// length (4), room (4). A value that begins with it is taken for long.
 	overflowMark, overflowPointerBytes = 0xff, 17
 )
 
@@ -31,8 +31,8 @@ func (o *overflow) wants(value []byte, used int64) bool {
 
 func isPointer(stored []byte) bool { return len(stored) > 0 && stored[0] == overflowMark }
 
-// put writes a value and returns its pointer. It uses the place of what is stored of the element now,
-// if that is a pointer with enough room, and otherwise tells take of the new bytes.
+// put writes a value and returns its pointer. It uses the place of what is stored of the element
+// now, if that is a pointer with enough room, and otherwise tells take of the new bytes.
 func (o *overflow) put(value, stored []byte, take func(int) error) ([]byte, error) {
 	at, room := o.end, len(value)+memoryRoomBytes
 	if isPointer(stored) && int(binary.LittleEndian.Uint32(stored[13:])) >= len(value) {
