@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -120,7 +121,7 @@ func (s *Server) session(name sessionName, f *frameIn) (*session, *Error) {
 	if c == nil {
 		key, admin := name.client.ID(), s.cfg.Admin != nil && s.cfg.Admin(name.client)
 		full := len(s.sessions) >= sessionsMax && !admin
-		if full || len(s.byKey[key]) >= clientSessionsMax {
+		if full || len(s.byKey[key]) >= clientSessionsMax && !s.evict(key) {
 			return nil, &Error{Code: CodeBusy, Text: "busy: too many sessions", Offset: -1}
 		}
 		c = &session{
@@ -167,7 +168,7 @@ func (s *Server) expired(now time.Time) []*session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var gone []*session
-	for name, c := range s.sessions {
+	for _, c := range s.sessions {
 		c.mu.Lock()
 		silent := now.Sub(c.heard)
 		c.mu.Unlock()
@@ -175,19 +176,38 @@ func (s *Server) expired(now time.Time) []*session {
 			continue
 		}
 		gone = append(gone, c)
-		delete(s.sessions, name)
-		// A new slice: listeners has handed out the old one.
-		var left []*session
-		for _, other := range s.byKey[c.key] {
-			if other != c {
-				left = append(left, other)
-			}
-		}
-		if s.byKey[c.key] = left; len(left) == 0 {
-			delete(s.byKey, c.key)
-		}
+		s.remove(c)
 	}
 	return gone
+}
+
+// evict removes the idle session of a key that was heard of least recently, if there is one. A
+// program that has ended leaves its session for a whole lease, and one that still runs opens its
+// session again with its next frame. The caller holds mu.
+func (s *Server) evict(key juno.KeyID) bool {
+	var oldest *session
+	var heard time.Time
+	for _, c := range s.byKey[key] {
+		c.mu.Lock()
+		if len(c.requests) == 0 && c.commands == 0 && (oldest == nil || c.heard.Before(heard)) {
+			oldest, heard = c, c.heard
+		}
+		c.mu.Unlock()
+	}
+	if oldest != nil {
+		s.remove(oldest)
+	}
+	return oldest != nil
+}
+
+// remove takes a session out. The caller holds mu.
+func (s *Server) remove(c *session) {
+	delete(s.sessions, c.name)
+	// A new slice: listeners has handed out the old one.
+	left := slices.DeleteFunc(slices.Clone(s.byKey[c.key]), func(o *session) bool { return o == c })
+	if s.byKey[c.key] = left; len(left) == 0 {
+		delete(s.byKey, c.key)
+	}
 }
 
 // start answers a request in a goroutine of its own.

@@ -97,3 +97,23 @@ func TestLargeFramesWaitElsewhere(t *testing.T) {
 		}
 	})
 }
+
+// TestEndedProgramsMakeRoom: a script that starts many shells must not wait for their leases. A
+// session with a request under way stays.
+func TestEndedProgramsMakeRoom(t *testing.T) {
+	serve(t, func(t *testing.T, s *Server, _ *ledger) {
+		newTalk(t, s, 1, 1000).send(&Complete{}, TimeoutMax)
+		for id := range uint64(2 * clientSessionsMax) {
+			k := newTalk(t, s, 1, id)
+			k.send(&Hello{}, time.Second)
+			if e, refused := k.take()[0].(*Error); refused {
+				t.Fatalf("program %d: %v", id, e)
+			}
+		}
+		key := testKey(1).Public()
+		if n := len(s.listeners(key.ID())); n != clientSessionsMax ||
+			s.sessions[sessionName{key, 1000}] == nil {
+			t.Errorf("%d sessions, want %d with the busy one", n, clientSessionsMax)
+		}
+	})
+}
