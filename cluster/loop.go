@@ -200,6 +200,9 @@ func (n *Node) tick() {
 		n.idle = true
 		n.writes.put(writeJob{flushed: make(chan struct{})}) // the writer writes deferred records
 	}
+	if !n.idle && n.ticks%proofTicks == 0 {
+		n.writes.put(writeJob{look: true})
+	}
 	if n.transport != nil && n.ticks%n.cfg.Limits.ForwardTicks == 0 {
 		n.sweep()
 		n.excuseOverQuota()

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -473,7 +475,25 @@ func TestStopFinishesWhatIsInTheLog(t *testing.T) {
 	}
 }
 
-func TestEveryProofCovers(t *testing.T) {
+// TestATrickleOfWritesIsCertified: such a node is never idle, and far from proofEvery entries.
+func TestATrickleOfWritesIsCertified(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h := newHouse(t)
+		first := h.must(h.command(1, "x"))[0].Index
+		for r := range juno.RequestID(5) {
+			<-time.After(2*proofTicks*tickEvery/5 + tickEvery)
+			h.must(h.command(2+r, "x"))
+		}
+		if _, ok := h.log.Certificate(first); !ok {
+			t.Errorf("no certificate covers entry %d", first)
+		}
+	})
+}
+
+// TestEveryProofCovers runs on a clock that stands still while the node works.
+func TestEveryProofCovers(t *testing.T) { synctest.Test(t, testEveryProofCovers) }
+
+func testEveryProofCovers(t *testing.T) {
 	h := newHouse(t)
 	for r := juno.RequestID(1); r <= 200; r++ {
 		h.must(h.command(r, "x"))

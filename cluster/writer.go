@@ -14,6 +14,10 @@ import (
 // would otherwise be 200 bytes of proof for each command.
 const proofEvery = 64
 
+// proofTicks is the interval at which a busy node writes a certificate that was already deferred at
+// the look before, so that readers of its log lag by twice that at most.
+const proofTicks = 25
+
 // writer makes Readies durable, outside the loop: it writes all that are waiting, then syncs once.
 // It is the group commit.
 type writer struct {
@@ -29,6 +33,7 @@ type writer struct {
 
 	proof      *juno.Record // the newest one, not written yet
 	proofIndex juno.Index   // of the newest one that was written
+	proofStale bool         // a certificate has been deferred since the last look
 }
 
 // writeJob is a Ready to be made durable; or, with flushed set, a request to write everything that
@@ -37,6 +42,7 @@ type writeJob struct {
 	ready      *consensus.Ready
 	coreNumber int // see Node.restartCore
 	flushed    chan struct{}
+	look       bool // see proofTicks
 	// certified, if not 0, is a checkpoint that a quorum has signed.
 	certified juno.Index
 	// reset, if not nil, is closed when the log was restarted.
@@ -79,6 +85,12 @@ func (w *writer) write(all []writeJob) (synced bool, err error) {
 				return false, err
 			}
 			close(all[i].flushed)
+			continue
+		}
+		if all[i].look {
+			if err := w.look(); err != nil {
+				return false, err
+			}
 			continue
 		}
 		if at := all[i].certified; at > 0 {
@@ -140,19 +152,33 @@ func (w *writer) deferProofs(records []juno.Record) []juno.Record {
 
 func (w *writer) takeProof() juno.Record {
 	r := *w.proof
-	w.proof, w.proofIndex = nil, r.Index
+	w.proof, w.proofIndex, w.proofStale = nil, r.Index, false
 	return r
 }
 
 // finish writes deferred certificates, after a pause and at a clean end.
 func (w *writer) finish() error {
-	if w.proof != nil {
-		if err := w.log.Write(Group{Records: []juno.Record{w.takeProof()}}); err != nil {
-			return err
-		}
-		if err := w.sync(); err != nil {
-			return err
-		}
+	if err := w.writeProof(); err != nil {
+		return err
 	}
 	return w.log.Idle()
+}
+
+// look writes a certificate that has been deferred for too long.
+func (w *writer) look() error {
+	if w.proofStale {
+		return w.writeProof()
+	}
+	w.proofStale = w.proof != nil
+	return nil
+}
+
+func (w *writer) writeProof() error {
+	if w.proof == nil {
+		return nil
+	}
+	if err := w.log.Write(Group{Records: []juno.Record{w.takeProof()}}); err != nil {
+		return err
+	}
+	return w.sync()
 }

@@ -172,8 +172,34 @@ func (l *Ledger) final() juno.Index {
 	return l.proven()
 }
 
+// proofWithin is how long after an entry a running node has written its certificate, with a margin.
+const proofWithin = 1500 * time.Millisecond
+
+// awaitProof waits for the certificate of the newest entry, if a node may be about to write it:
+// without one, an acknowledged command is in no archive, export or dataset.
+func (l *Ledger) awaitProof() error {
+	log := l.log.wal()
+	last := log.LastIndex()
+	if l.reader == nil || l.settings.Engine != datadir.OwnEngine || l.proven() >= last {
+		return nil
+	}
+	e, err := log.Entry(last)
+	if err != nil {
+		return err
+	}
+	deadline := time.UnixMilli(min(int64(e.Time), time.Now().UnixMilli())).Add(proofWithin)
+	for err == nil && l.proven() < last && time.Now().Before(deadline) {
+		<-time.After(proofWithin / 30)
+		_, err = log.Refresh(l.Head().Pos)
+	}
+	return err
+}
+
 // readFinal executes what the log shows to be final, for a ledger without a node.
 func (l *Ledger) readFinal(progress juno.Progress) error {
+	if err := l.awaitProof(); err != nil {
+		return err
+	}
 	if to := l.final(); to > l.db().Applied() {
 		err := l.db().Replay(context.Background(), to, func(done, total juno.Index) {
 			if progress != nil {

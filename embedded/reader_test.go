@@ -246,3 +246,22 @@ func TestAVoterHasOneRemedy(t *testing.T) {
 		}
 	}
 }
+
+// TestReaderHasTheCertificateOfAnAcknowledgedCommand reads while the node defers it.
+func TestReaderHasTheCertificateOfAnAcknowledgedCommand(t *testing.T) {
+	path := newLedger(t, true, "bank")
+	l := open(t, path)
+	acknowledged := must(t, l, "bank", "transfer(a->b, 1%1)")[0].Index
+	r, err := OpenReader(path, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Close()
+	for r.proven() < acknowledged {
+		// A slow machine may miss proofWithin; but not because the node waits for a pause.
+		last := must(t, l, "bank", "transfer(a->b, 1%1)")[0].Index
+		if err := r.Refresh(); err != nil || last > acknowledged+5 {
+			t.Fatalf("entry %d is proven, %d was acknowledged: %v", r.proven(), acknowledged, err)
+		}
+	}
+}
