@@ -317,8 +317,8 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 // it leaves out, and only logs that it did.
 func (s *store) check() (err error) {
 	defer func() {
-		if r := recover(); r != nil {
-			err = damaged(s.dir, fmt.Errorf("panic while verifying: %v", r))
+		if recover() != nil {
+			err = damaged(s.dir, errors.New("a block of a table cannot be read"))
 		}
 	}()
 	if err := s.badger.VerifyChecksum(); err != nil {

@@ -22,6 +22,7 @@ import datetime
 import hashlib
 import http.client
 import json
+import os
 import re
 import struct
 import sys
@@ -1100,7 +1101,10 @@ def main(check=verify_file):
     asked = vars(parser.parse_args())
     del asked["verb"]
     try:
-        print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n")
+        print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n", flush=True)
+    except OSError as err:
+        print(f"error: {err}", file=sys.stderr, flush=True)
+        os._exit(1)  # sys.exit would flush the failed output again
     except Refused as err:
         print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
         if isinstance(err, UnprovenResult):

@@ -10,11 +10,17 @@ if (!path || more.length) {
 }
 // console.log would ignore a failed write, and exit with 0.
 const print = (lines) => process.stdout.write(lines.join("\n") + "\n");
+function failed(err) {
+  console.error(`error: ${err.message}`);
+  process.exit(1);
+}
+process.stdout.on("error", failed);
 try {
   const file = readFileSync(path);
   const check = file.subarray(0, 5).toString() === "juno " ? verifyExport : verify;
   print(check(file, ledger));
 } catch (err) {
+  if (err.syscall) failed(err);
   if (!(err instanceof Refused)) throw err;
   console.error(`NOT PROVEN: ${err.message}`);
   if (err instanceof UnprovenResult) print(err.proven);
