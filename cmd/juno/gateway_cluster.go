@@ -68,14 +68,26 @@ func (l *farLedger) close() {
 	l.client.Close()
 }
 
+// meetMax is how long a starting gateway waits for the end of the log. Voters that answer but
+// cannot commit, such as those restored from old backups, may never agree on it.
+const meetMax = 10 * time.Second
+
+// errNoHead says that the voters did not agree on the end of the log within meetMax.
+var errNoHead = errors.New("the voters do not agree on the end of the log; see juno status")
+
 // meet waits until a quorum answers, and for the end of the log: one that is not reached yet is not
 // to be taken for an empty one.
 func (l *farLedger) meet(ctx context.Context, k *connection) error {
 	if err := k.await(ctx); err != nil {
 		return err
 	}
-	head, err := l.client.Newest(ctx)
+	within, cancel := context.WithTimeoutCause(ctx, meetMax, errNoHead)
+	defer cancel()
+	head, err := l.client.Newest(within)
 	l.note(head)
+	if err != nil && errors.Is(context.Cause(within), errNoHead) {
+		return errNoHead
+	}
 	return err
 }
 
@@ -370,7 +382,8 @@ func (f *gatewayFlags) serveCluster(
 	// Without a quorum it serves all the same, and says so. A key that is refused stays refused.
 	var reach *client.ReachError
 	err = ledger.meet(ctx, k)
-	if err != nil && (!errors.As(err, &reach) || reach.KeyRefused || reach.MembersChanged) {
+	if err != nil && !errors.Is(err, errNoHead) &&
+		(!errors.As(err, &reach) || reach.KeyRefused || reach.MembersChanged) {
 		return err
 	}
 	if err != nil {
