@@ -17,9 +17,11 @@ import (
 
 // scriptUnlink removes a part from an archive of one ledger: unlink ARCHIVE NAME.
 func scriptUnlink(ts *testscript.TestScript, _ bool, args []string) {
-	ledgers, err := os.ReadDir(ts.MkAbs(args[0]))
-	ts.Check(err)
-	ts.Check(os.Remove(filepath.Join(ts.MkAbs(args[0]), ledgers[0].Name(), args[1])))
+	found, err := filepath.Glob(filepath.Join(ts.MkAbs(args[0]), "*", args[1]))
+	if err != nil || len(found) != 1 {
+		ts.Fatalf("%s is in the archive %d times, want once: %v", args[1], len(found), err)
+	}
+	ts.Check(os.Remove(found[0]))
 }
 
 // scriptForgeState writes a consistent state/ that has executed another text than the log has, into
