@@ -6,8 +6,6 @@ SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
 .DELETE_ON_ERROR:
-# Tests that run make must not inherit the job server of `make check`.
-unexport MAKEFLAGS
 
 # Go is often unpacked in /usr/local and forgotten in PATH.
 export PATH := $(PATH):/usr/local/go/bin
