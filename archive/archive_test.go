@@ -201,7 +201,10 @@ func TestArchiveOfAState(t *testing.T) {
 	state, whole := chain(all)[0], storeOf(t, vfs.NewMem())
 	b.update(whole)
 	copyFile(t, to, state.Name, whole, newPart(b.id, 1, state.To, false).Name)
-	if v, err := judge(t, whole, b.id); err != nil || !v.Verified() || v.Start.Index != 0 {
+	b.wantRefusal(whole, "damaged files")
+	a := files.NewExportAudit(files.Options{})
+	v, err := a.Verdict(ReadPartial(t.Context(), whole, b.id, a, nil))
+	if err != nil || !v.Verified() || v.Start.Index != 0 {
 		t.Errorf("a state that is called a history hides the history: %+v, %v", v, err)
 	}
 	_, err = Update(t.Context(), later.options(old))
@@ -365,7 +368,7 @@ func TestFork(t *testing.T) {
 }
 
 // Files that are called like parts, and are none, do not keep an archive from growing, or from
-// being read.
+// being read with ReadPartial.
 func TestPoison(t *testing.T) {
 	b, to := openBooks(t), storeOf(t, vfs.NewMem())
 	b.pay(5)
@@ -387,8 +390,9 @@ func TestPoison(t *testing.T) {
 	}
 	b.pay(5)
 	last = b.update(to)
-	if v, err := judge(t, to, b.id); err != nil || !v.Verified() || v.Head().Index != last {
-		t.Errorf("%+v, %v; want entries up to %d", v, err, last)
+	b.wantRefusal(to, "damaged files", "000000999999.state")
+	if end, err := b.restorable(to); err != nil || end != last {
+		t.Errorf("%d, %v; want entries up to %d", end, err, last)
 	}
 }
 

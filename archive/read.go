@@ -17,9 +17,9 @@ import (
 // snapshot.ErrCorrupt.
 var ErrGap = errors.New("the archive has a gap")
 
-// Read shows a receiver everything that an archive has of a ledger, as if it were one carrier. A
-// part that is damaged is left out if others have its entries. With ErrGap the receiver was shown
-// nothing. Progress may be nil; it is told how many elements and entries came.
+// Read shows a receiver everything that an archive has of a ledger, as if it were one carrier.
+// Parts that overlap must be intact and agree. With ErrGap, ErrDamaged and ErrConflict the receiver
+// was shown nothing. Progress may be nil; it is told how many elements and entries came.
 func Read(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -27,7 +27,8 @@ func Read(
 	return newReader(ctx, from, ledger).show(to, false, progress)
 }
 
-// ReadPartial is Read of the entries before the first gap.
+// ReadPartial is Read of the entries before the first gap. A damaged part is left out if others
+// have its entries.
 func ReadPartial(
 	ctx context.Context, from objects.Store, ledger juno.ClusterID, to snapshot.Receiver,
 	progress func(n uint64),
@@ -46,8 +47,12 @@ func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64
 	if err != nil {
 		return err
 	}
+	damaged, err := r.overlaps(parts, all)
+	if err != nil {
+		return err
+	}
 	if !partial || len(parts) == 0 {
-		if err := r.gap(parts, all); err != nil { // rule: archive-gap
+		if err := r.complete(parts, all, damaged); err != nil {
 			return err
 		}
 	}
@@ -75,6 +80,21 @@ func (r *reader) show(to snapshot.Receiver, partial bool, progress func(n uint64
 	return to.End()
 }
 
+// complete returns ErrGap, ErrDamaged or both, if a chain is not all that the archive has.
+func (r *reader) complete(chain, all []Part, damaged []string) error {
+	var junk error
+	if len(damaged) > 0 { // rule: archive-damaged
+		junk = corruptError{fmt.Errorf("%w: %s", ErrDamaged, listNames(damaged))}
+	}
+	if err := r.gap(chain, all); err != nil { // rule: archive-gap
+		if junk != nil && errors.Is(err, ErrGap) {
+			return fmt.Errorf("%w; %w", err, junk)
+		}
+		return err
+	}
+	return junk
+}
+
 // gap returns ErrGap if some part has entries after the end of a chain. all is sorted by name.
 func (r *reader) gap(chain, all []Part) error {
 	end := juno.Index(1)
@@ -87,13 +107,13 @@ func (r *reader) gap(chain, all []Part) error {
 			continue
 		}
 		if p.From > end {
-			return gapError{fmt.Errorf("%w: entries %d to %d are missing before %s", ErrGap, end,
-				p.From-1, p.Name)}
+			return corruptError{fmt.Errorf("%w: entries %d to %d are missing before %s", ErrGap,
+				end, p.From-1, p.Name)}
 		}
 		// It overlaps the chain, or has a state in place of the chain's history.
 		if err := r.check(p); err == nil {
-			return gapError{fmt.Errorf("%w: no part begins with entry %d, and %s has entries up "+
-				"to %d", ErrGap, end, p.Name, p.To-1)}
+			return corruptError{fmt.Errorf("%w: no part begins with entry %d, and %s has "+
+				"entries up to %d", ErrGap, end, p.Name, p.To-1)}
 		} else if !errors.Is(err, snapshot.ErrCorrupt) {
 			return err
 		}
@@ -101,11 +121,11 @@ func (r *reader) gap(chain, all []Part) error {
 	return nil
 }
 
-// gapError makes a gap count as damage, without the words of snapshot.ErrCorrupt in its message.
-type gapError struct{ error }
+// corruptError wraps snapshot.ErrCorrupt without having its words in the message.
+type corruptError struct{ error }
 
 // Unwrap serves errors.Is.
-func (e gapError) Unwrap() []error { return []error{e.error, snapshot.ErrCorrupt} }
+func (e corruptError) Unwrap() []error { return []error{e.error, snapshot.ErrCorrupt} }
 
 // reader reads the parts of one ledger.
 type reader struct {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -131,15 +132,17 @@ var restoreVerb = cli.Verb{
 	Help: `  juno restore s3://bucket/ledgers elsewhere                read-only
   juno restore s3://bucket/ledgers elsewhere --keys saved   writable
 
-The archive is verified as it is restored, as in juno snapshot import. An archive with a gap is
-refused with exit code 3; --partial restores the entries before the gap.
+The archive is verified as it is restored, as in juno snapshot import. An archive with a gap, a
+damaged file or conflicting histories is refused with exit code 3. --partial restores the entries
+before a gap, and skips damaged files whose entries other files have.
 `,
 	Args:  "PLACE DIR",
 	Setup: setupRestore,
 }
 
 func setupRestore(set *flag.FlagSet) cli.Action {
-	partial := set.Bool("partial", false, "if the archive has a gap, restore the entries before it")
+	partial := set.Bool("partial", false,
+		"restore the entries before a gap, and skip damaged files that are not needed")
 	return importFlags(set, func(
 		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
 	) error {
@@ -147,21 +150,29 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		return takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
+		err = takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
 			embedded.ImportInfo, error,
 		) {
 			return embedded.ImportFrom(ctx, words[1], o, func(to snapshot.Receiver) error {
 				err := archive.Read(ctx, from, ledger, to, o.Progress)
-				if !errors.Is(err, archive.ErrGap) {
+				offer, done := "restores from the other files", "restoring from the other files"
+				if errors.Is(err, archive.ErrGap) {
+					offer = "restores the entries before the gap"
+					done = "only the entries before it are restored"
+				} else if !errors.Is(err, archive.ErrDamaged) {
 					return err
 				}
 				if !*partial {
-					return fmt.Errorf("%w; --partial restores the entries before the gap", err)
+					return fmt.Errorf("%w; --partial %s", err, offer)
 				}
-				fmt.Fprintf(c.Err, "warning: %v; only the entries before it are restored\n", err)
+				fmt.Fprintf(c.Err, "warning: %v; %s\n", err, done)
 				return archive.ReadPartial(ctx, from, ledger, to, o.Progress)
 			})
 		})
+		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
+			return refuse(c, words[0], err, "text")
+		}
+		return err
 	})
 }
 
@@ -170,13 +181,19 @@ func openArchive(
 	ctx context.Context, path string, pinned juno.ClusterID,
 ) (objects.Store, juno.ClusterID, error) {
 	at, err := objects.Open(path, vfs.OS{})
-	if err != nil || pinned != (juno.ClusterID{}) {
+	parent, named, isFolder := splitLedgerFolder(path)
+	if err != nil || pinned != (juno.ClusterID{}) && !isFolder {
 		return at, pinned, err
 	}
 	all, err := archive.Ledgers(ctx, at)
 	switch {
 	case err != nil:
 		return nil, pinned, err
+	case len(all) == 0 && isFolder:
+		return nil, pinned, fmt.Errorf("%s names one ledger of an archive: name the archive, %s, "+
+			"with --ledger %s", path, parent, named)
+	case pinned != (juno.ClusterID{}):
+		return at, pinned, nil
 	case len(all) == 0:
 		return nil, pinned, fmt.Errorf("%s: %w", path, archive.ErrNone)
 	case len(all) > 1:
@@ -188,6 +205,16 @@ func openArchive(
 			strings.Join(names, ", "))
 	}
 	return at, all[0], nil
+}
+
+// splitLedgerFolder splits a place that ends in the hash of a ledger, as an archive's folders do.
+func splitLedgerFolder(path string) (parent string, ledger juno.ClusterID, ok bool) {
+	if abs, err := filepath.Abs(path); err == nil && !strings.Contains(path, "://") {
+		path = abs
+	}
+	parent, name := filepath.Split(strings.TrimRight(path, "/"))
+	ledger, err := juno.ParseHash(name)
+	return parent, ledger, err == nil
 }
 
 // isArchive reports whether a directory has parts of an archive.

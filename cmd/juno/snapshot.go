@@ -8,7 +8,6 @@ import (
 	"io"
 
 	"juno"
-	"juno/archive"
 	"juno/datadir"
 	"juno/db/audit"
 	"juno/embedded"
@@ -239,8 +238,7 @@ func takeIn(
 	o.Progress = func(n uint64) { bar.Report(int(n), 0) }
 	info, err := read(o)
 	bar.Stop()
-	if errors.Is(err, embedded.ErrNotProven) || errors.Is(err, verify.ErrPin) ||
-		errors.Is(err, archive.ErrGap) {
+	if errors.Is(err, embedded.ErrNotProven) || errors.Is(err, verify.ErrPin) {
 		return refuse(c, from, err, "text")
 	}
 	if errors.Is(err, audit.ErrMemory) {

@@ -242,7 +242,7 @@ func (v *verifyCall) kindOf(ctx context.Context, path string) (pathKind, error) 
 		if _, err := os.Stat(filepath.Join(path, dataset.ManifestName)); err == nil {
 			return kindDataset, nil
 		}
-		if isArchive(path) {
+		if isArchive(path) || hasParts(path) {
 			return kindArchive, nil
 		}
 		return kindDirectory, nil
@@ -308,6 +308,9 @@ func verifyPath(
 		return verifyArchive(ctx, path, o)
 	case kindSnapshot:
 		return files.Snapshot(ctx, path, o)
+	}
+	if err := refuseLaterPart(ctx, path); err != nil {
+		return nil, err
 	}
 	return files.Export(ctx, path, o)
 }

@@ -66,16 +66,16 @@ func (o *Options) roomFor(beside *audit.Memory) int64 {
 	return max(room, 1)
 }
 
-// ErrRange: none of the entries that a report was asked for are held.
+// ErrRange: none of the entries that a report was asked for are held, or the last ones are not.
 var ErrRange = errors.New("no such entries")
 
-// checkRange wants some of the entries [From, To) to be held.
+// checkRange wants some of the entries [From, To) to be held, and To not to lie beyond the log.
 func (o *Options) checkRange(start, held juno.Index) error {
 	from, to := max(o.From, start+1), o.To
 	if to == 0 {
 		to = held + 1
 	}
-	if o.From == 0 && o.To == 0 || from < to && from <= held {
+	if o.From == 0 && o.To == 0 || from < to && to <= held+1 {
 		return nil
 	}
 	return fmt.Errorf("%w: asked for [%d,%d), held are [%d,%d)", ErrRange, from, to, start+1,

@@ -1,0 +1,155 @@
+package archive
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/snapshot"
+)
+
+var (
+	// ErrDamaged is an archive with files that are named like parts and cannot be read as such,
+	// beside the parts that make up its history. Errors that wrap it also wrap snapshot.ErrCorrupt.
+	ErrDamaged = errors.New("the archive has damaged files")
+	// ErrConflict is an archive whose parts disagree about an entry. Errors that wrap it also wrap
+	// snapshot.ErrCorrupt.
+	ErrConflict = errors.New("the archive has conflicting histories")
+)
+
+// namesShown is how many files a message names.
+const namesShown = 20
+
+func listNames(names []string) string {
+	if more := len(names) - namesShown; more > 0 {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:namesShown], ", "), more)
+	}
+	return strings.Join(names, ", ")
+}
+
+// overlaps reads every listed part that begins within a chain and is not in it. It returns the
+// names of the damaged ones, and ErrConflict if an intact one has another history than the chain.
+// sound has the parts that were not found damaged before.
+func (r *reader) overlaps(chain, sound []Part) (damaged []string, err error) {
+	end, used, intact := juno.Index(0), map[string]bool{}, map[string]bool{}
+	for _, p := range chain {
+		end, used[p.Name] = p.To-1, true
+	}
+	for _, p := range sound {
+		intact[p.Name] = true
+	}
+	var others []Part
+	for _, p := range r.listing.all {
+		if !intact[p.Name] {
+			damaged = append(damaged, p.Name)
+		} else if !used[p.Name] && p.From <= end {
+			others = append(others, p)
+		}
+	}
+	hashes, err := r.hashesAround(chain, others)
+	if err != nil {
+		return nil, err
+	}
+	var conflicting []Part
+	for _, p := range others {
+		switch same, err := r.agrees(&p, min(p.To-1, end), hashes); {
+		case errors.Is(err, snapshot.ErrCorrupt):
+			damaged = append(damaged, p.Name)
+		case err != nil:
+			return nil, err
+		case !same:
+			conflicting = append(conflicting, p)
+		}
+	}
+	if len(conflicting) > 0 { // rule: archive-conflict
+		return nil, conflict(chain, conflicting)
+	}
+	return damaged, nil
+}
+
+// conflict names the conflicting parts, and those of the chain that have the same indexes.
+func conflict(chain, conflicting []Part) error {
+	var ours, theirs []string
+	for _, p := range conflicting {
+		theirs = append(theirs, p.Name)
+	}
+	for _, p := range chain {
+		overlaps := func(q Part) bool { return q.From < p.To && p.From < q.To }
+		if slices.ContainsFunc(conflicting, overlaps) {
+			ours = append(ours, p.Name)
+		}
+	}
+	return corruptError{fmt.Errorf("%w: one in %s, another in %s; copy the files of one history "+
+		"to another place, and verify them there with --known", ErrConflict, listNames(ours),
+		listNames(theirs))}
+}
+
+// hashesAround returns the hashes that a chain has where other parts begin and end. Entries before
+// the chain's state have none.
+func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, error) {
+	t := &tracer{wanted: map[juno.Index]bool{}, hashes: map[juno.Index]juno.Hash{}}
+	for _, p := range others {
+		last := min(p.To, chain[len(chain)-1].To) - 1
+		t.wanted[p.From-1], t.wanted[last], t.last = true, true, max(t.last, last)
+	}
+	if len(chain) > 0 && !chain[0].State {
+		t.pass(juno.Pos{Hash: r.ledger})
+	}
+	for i := 0; i < len(chain) && chain[i].From <= t.last; i++ {
+		p := &chain[i]
+		if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
+			return nil, err
+		}
+	}
+	return t.hashes, nil
+}
+
+// agrees reads a part, and reports whether its history up to an entry is the one with these hashes.
+func (r *reader) agrees(p *Part, last juno.Index, hashes map[juno.Index]juno.Hash) (bool, error) {
+	t := &tracer{wanted: map[juno.Index]bool{last: true}, hashes: map[juno.Index]juno.Hash{}}
+	before, anchored := hashes[p.From-1]
+	t.at = juno.Pos{Index: p.From - 1, Hash: before}
+	if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {
+		return false, err
+	}
+	want, known := hashes[last]
+	if !known {
+		return true, nil // it ends before the chain's state
+	}
+	if t.proven.Index == last && t.proven.Hash != want {
+		return false, nil
+	}
+	got, computed := t.hashes[last]
+	return !computed || !anchored && !p.State || got == want, nil
+}
+
+// tracer computes the hash chain over what it receives, and keeps the hashes of wanted entries.
+type tracer struct {
+	nobody
+	at     juno.Pos
+	last   juno.Index // highest wanted entry
+	wanted map[juno.Index]bool
+	hashes map[juno.Index]juno.Hash
+}
+
+func (t *tracer) pass(at juno.Pos) {
+	if t.at = at; t.wanted[at.Index] {
+		t.hashes[at.Index] = at.Hash
+	}
+}
+
+// Manifest implements snapshot.Receiver.
+func (t *tracer) Manifest(m *snapshot.Manifest) error {
+	t.pass(m.Pos)
+	return nil
+}
+
+// Entries implements snapshot.Receiver.
+func (t *tracer) Entries(all []juno.Entry) error {
+	for i := range all {
+		t.pass(juno.Pos{Index: all[i].Index, Hash: all[i].ChainHash(t.at.Hash)})
+	}
+	return nil
+}
