@@ -289,6 +289,12 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File) error 
 			return err
 		}
 		for i := range record {
+			if record[i].IsNull() != got[i].IsNull() &&
+				v.report.Manifest.beforeSnapshot(f, schema.Fields()[i].Name()) {
+				return fmt.Errorf("row %d, column %s cannot be compared: the ledger, or the one "+
+					"that the dataset was written from, begins with a later snapshot", n,
+					schema.Fields()[i].Name())
+			}
 			if !parquet.Equal(record[i], got[i]) { // rule: compare-value
 				return wrongf("row %d, column %s: %.80q; the ledger has %.80q", n,
 					schema.Fields()[i].Name(), got[i].String(), record[i].String())

@@ -97,6 +97,9 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
 		to = min(to, certified+1)
 		if err := u.write(ctx, u.entries(from, to)); err != nil {
+			if lacks := lacksHistory(ctx, o.Ledger, from); lacks != nil && ctx.Err() == nil {
+				err = fmt.Errorf("%w; write the dataset from %s", lacks, fullLedger)
+			}
 			return nil, err
 		}
 		if o.Progress != nil {

@@ -148,6 +148,11 @@ func (v *verifier) run(ctx context.Context) error {
 		return nil // what the manifest says is no measure for the files
 	}
 	v.report.Findings[files].Detail = "tables " + strings.Join(m.tables(), ", ")
+	if v.Against != nil {
+		if err := lacksHistory(ctx, v.Against, m.From); err != nil {
+			return fmt.Errorf("no row was compared: %w; compare with %s", err, fullLedger)
+		}
+	}
 	var rows juno.Finding
 	for i := range m.Files {
 		f := &m.Files[i]
