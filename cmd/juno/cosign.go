@@ -11,6 +11,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/cost"
 	"juno/shell"
 )
 
@@ -226,6 +227,10 @@ func keyOf(ctx context.Context, l shell.Ledger, name string) (id juno.KeyID, err
 // begin finds out who signs, where that matters, and goes on with the command in a file, if there
 // is one. It returns true if nothing is left to do.
 func (t *terms) begin(c cli.Console, path, name string, texts *texts) (done bool, err error) {
+	if t.gas > cost.ProgramMax { // no error: released versions accept it
+		fmt.Fprintf(c.Err, "warning: --gas %d is above the maximum; the limit is %d\n", t.gas,
+			cost.ProgramMax)
+	}
 	if !t.some() && t.signOnly == "" && t.with == "" {
 		return false, nil
 	}

@@ -67,7 +67,7 @@ func runScripts(t *testing.T, long bool) {
 			"code": scriptCode, "flip": scriptFlip, "patch": scriptPatch, "cut": scriptCut,
 			"copy": scriptCopy, "hold": scriptHold, "json": scriptJSON, "csv": scriptCSV,
 			"ports": scriptPorts, "serve": scriptServe, "keyid": scriptKeyID, "lock": scriptLock,
-			"unlink": scriptUnlink, "forgestate": scriptForgeState,
+			"unlink": scriptUnlink, "forgestate": scriptForgeState, "folder": scriptFolder,
 			"addresses": scriptAddresses, "await": scriptAwait, "monthends": scriptMonthEnds,
 		},
 	})
@@ -196,4 +196,13 @@ func scriptCSV(ts *testscript.TestScript, _ bool, args []string) {
 	if want := args[1]; strconv.Itoa(len(rows)) != want {
 		ts.Fatalf("%d rows, want %s", len(rows), want)
 	}
+}
+
+// scriptFolder sets $FOLDER to the folder of the only ledger in an archive: folder ARCHIVE.
+func scriptFolder(ts *testscript.TestScript, _ bool, args []string) {
+	found, err := filepath.Glob(filepath.Join(ts.MkAbs(args[0]), "*", "*.juno"))
+	if err != nil || len(found) == 0 {
+		ts.Fatalf("%s has no archive files: %v", args[0], err)
+	}
+	ts.Setenv("FOLDER", filepath.Dir(found[0]))
 }

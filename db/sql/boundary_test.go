@@ -17,6 +17,7 @@ func TestExponentBoundary(t *testing.T) {
 	e := newLedger().engine(t, Options{})
 	for number, ok := range map[string]bool{
 		"0.1e155": true, "0.01e156": false, "10e-155": true, "100e-156": false,
+		"1e154": true, "1e155": false, "1e-154": true, "1e-155": false,
 	} {
 		if err := discard(t.Context(), e, "SELECT "+number); (err == nil) != ok {
 			t.Errorf("%s: %v", number, err)
