@@ -9,7 +9,7 @@ import (
 	"juno/vfs"
 )
 
-// fromSnapshot returns a ledger that begins with the current state, and has one more payment.
+// fromSnapshot returns a ledger that begins with the current state, and has one more account.
 func (b *books) fromSnapshot() *books {
 	t := b.t
 	file, path := filepath.Join(t.TempDir(), "books.juno"), filepath.Join(t.TempDir(), "later")
@@ -28,7 +28,7 @@ func (b *books) fromSnapshot() *books {
 	if later.bank, err = later.Client("bank"); err != nil {
 		t.Fatal(err)
 	}
-	later.pay(1)
+	later.submit("CreateAccount carol")
 	return later
 }
 
@@ -43,7 +43,8 @@ func TestAgainstSnapshot(t *testing.T) {
 		t.Errorf("a dataset from entry 1: %v", err)
 	}
 
-	b.pay(2)
+	b.submit("CreateAccount carol")
+	b.submit("CreateAccount dave") // so that it has as many entries
 	o := later.options(tail)
 	o.From = later.Dropped() + 1
 	if _, err := Update(t.Context(), o); err != nil {
@@ -54,6 +55,6 @@ func TestAgainstSnapshot(t *testing.T) {
 	}
 	_, err = Verify(t.Context(), tail, Checks{Against: b})
 	if err == nil || !strings.Contains(err.Error(), "cannot be compared") {
-		t.Errorf("against a ledger that knows when accounts were opened: %v", err)
+		t.Errorf("against a ledger that knows when alice last changed: %v", err)
 	}
 }
