@@ -3,7 +3,6 @@ package db
 import (
 	"bytes"
 	"fmt"
-	"os"
 	"syscall"
 	"testing"
 	"time"
@@ -25,14 +24,7 @@ func TestStoreWaitsForDescriptors(t *testing.T) {
 	// short runs f while nothing can be opened for the first moment.
 	short := func(f func() error) {
 		t.Helper()
-		lowest, err := os.Open(dir)
-		if err != nil {
-			t.Fatal(err)
-		}
-		none := syscall.Rlimit{Cur: uint64(lowest.Fd()), Max: before.Max}
-		if err := lowest.Close(); err != nil {
-			t.Fatal(err)
-		}
+		none := syscall.Rlimit{Cur: 0, Max: before.Max} // also if badger closes a file meanwhile
 		if err := syscall.Setrlimit(syscall.RLIMIT_NOFILE, &none); err != nil {
 			t.Fatal(err)
 		}
