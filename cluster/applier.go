@@ -3,6 +3,8 @@ package cluster
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"sync"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -27,6 +29,10 @@ type applier struct {
 	failed   bool              // the machine failed; nothing is executed any more
 	batchEnd juno.Index        // last entry of the newest client batch
 	due      bool              // a checkpoint is due, and waits for the end of a batch
+
+	// replays, if not nil, are answered by a goroutine of their own, which holds reading meanwhile.
+	replays *queue[job]
+	reading sync.Mutex
 }
 
 var errMachineStopped = errors.New("the state machine has stopped")
@@ -49,6 +55,13 @@ type job struct {
 
 // run works until the queue is closed and empty, or the machine fails.
 func (a *applier) run() {
+	if _, concurrent := a.machine.(boundedMachine); concurrent {
+		a.replays = newQueue[job]()
+		var reader sync.WaitGroup
+		reader.Go(a.answerReplays)
+		defer reader.Wait()
+		defer a.replays.close()
+	}
 	for {
 		jobs, ok := a.in.take()
 		if !ok {
@@ -106,10 +119,7 @@ func (a *applier) do(j job) error {
 		}
 		executed := entries[:len(results)]
 		entries, a.index = entries[len(results):], max(a.index, upto.Index)
-		for len(j.proposals) > 0 && j.proposals[0].last() <= a.index {
-			a.complete(j.proposals[0], executed, results)
-			j.proposals[0], j.proposals = nil, j.proposals[1:]
-		}
+		j.proposals = a.complete(j.proposals, executed, results)
 		a.applied(upto)
 		if a.answer != nil {
 			a.answer(upto, executed, results)
@@ -191,123 +201,39 @@ func (a *applier) checkpoint(run []juno.Entry, at juno.Pos) error {
 	return nil
 }
 
-// complete ends a proposal whose entries are all in the executed stretch, or began in an earlier
-// one: then the first results are read again.
-func (a *applier) complete(p *Proposal, entries []juno.Entry, results []juno.Result) {
+// complete ends the proposals whose entries are all executed now, and returns the others.
+func (a *applier) complete(
+	all []*Proposal, entries []juno.Entry, results []juno.Result,
+) []*Proposal {
+	for ; len(all) > 0; all[0], all = nil, all[1:] {
+		p := all[0]
+		if err := a.collect(p, entries, results); err != nil {
+			p.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err))
+			continue
+		}
+		if p.last() > a.index {
+			break
+		}
+		p.ticket.finish(p.outcomes, nil)
+	}
+	return all
+}
+
+// collect adds to a proposal the outcomes of those of its commands that are among the executed
+// entries.
+func (a *applier) collect(p *Proposal, entries []juno.Entry, results []juno.Result) (err error) {
 	n := len(p.commands())
-	first := p.first + juno.Index(len(p.entries)-n)
-	outcomes := make([]juno.Outcome, n)
-	effects := 0
-	for i := range outcomes {
-		index := first + juno.Index(i)
-		if len(entries) == 0 || index < entries[0].Index {
-			outcome, err := a.outcome(index, &effects)
-			if err != nil {
-				p.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err))
-				return
-			}
-			outcomes[i] = outcome
-			continue
+	p.outcomes = slices.Grow(p.outcomes, n-len(p.outcomes))
+	next := p.last() + 1 - juno.Index(n-len(p.outcomes))
+	for index := next; index <= min(p.last(), a.index); index++ {
+		var o juno.Outcome
+		if len(entries) > 0 && index >= entries[0].Index {
+			k := index - entries[0].Index
+			o = juno.Outcome{Index: index, Time: entries[k].Time, Result: results[k]}
+		} else if o, err = a.outcome(index); err != nil { // it was executed in an earlier job
+			return err
 		}
-		k := index - entries[0].Index
-		outcomes[i] = juno.Outcome{Index: index, Time: entries[k].Time, Result: results[k]}
+		p.outcomes = append(p.outcomes, boundEffects(o, &p.effects))
 	}
-	p.ticket.finish(outcomes, nil)
-}
-
-// effectsBytesMax bounds Result.Program in the outcomes that are read back for one proposal; later
-// ones go without it. Only a ledger whose rules have no batch budget can reach it.
-const effectsBytesMax = 16 << 20
-
-// outcome reads an outcome back. effects counts towards effectsBytesMax.
-func (a *applier) outcome(index juno.Index, effects *int) (juno.Outcome, error) {
-	e, err := a.log.Entry(index)
-	if err != nil {
-		return juno.Outcome{}, err
-	}
-	r, err := a.machine.Result(index)
-	if *effects += len(r.Program); *effects > effectsBytesMax {
-		r.Program = ""
-	}
-	return juno.Outcome{Index: index, Time: e.Time, Result: r}, err
-}
-
-// replay answers a request that is in the log with its first result, once it is executed.
-func (a *applier) replay(j job) {
-	commands := j.replay.commands()
-	outcomes := make([]juno.Outcome, len(commands))
-	missing, effects := -1, 0
-	for i := range commands {
-		if j.at[i] == notInLog {
-			missing = i
-			continue
-		}
-		index, err := a.locate(j, i)
-		if err != nil {
-			j.replay.ticket.finish(nil, err)
-			return
-		}
-		if index > a.index {
-			a.later = append(a.later, j)
-			return
-		}
-		if err := a.sameCommand(j, i, index, &commands[i]); err != nil {
-			j.replay.ticket.finish(nil, err)
-			return
-		}
-		if outcomes[i], err = a.outcome(index, &effects); err != nil {
-			j.replay.ticket.finish(nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err))
-			return
-		}
-		outcomes[i].Replayed = true
-	}
-	if missing >= 0 {
-		j.replay.ticket.finish(nil, fmt.Errorf("%w, by itself: a part of the batch is in the log "+
-			"without request %d, so the batch is not taken", juno.ErrUnknown,
-			j.replay.request+juno.RequestID(missing)))
-		return
-	}
-	j.replay.ticket.finish(outcomes, nil)
-}
-
-func (a *applier) locate(j job, i int) (juno.Index, error) {
-	if j.at[i] != 0 {
-		return j.at[i], nil
-	}
-	request := j.replay.request + juno.RequestID(i)
-	index, ok, err := a.machine.Find(j.client, request)
-	if err != nil {
-		return 0, fmt.Errorf("%w: %w", juno.ErrUnknown, err)
-	}
-	if !ok && a.log.First() > 1 {
-		return 0, fmt.Errorf("request %d of %s: %w, or another node: this one does not hold the "+
-			"history of that time", request, j.client, juno.ErrUnknown)
-	}
-	if !ok {
-		return 0, fmt.Errorf("request %d of %s: %w", request, j.client, juno.ErrTooOld)
-	}
-	return index, nil
-}
-
-// sameCommand returns an error unless the entry at index, which has the request's number, holds the
-// same command.
-func (a *applier) sameCommand(
-	j job, i int, index juno.Index, again *juno.Entry,
-) error {
-	first, err := a.log.Entry(index)
-	if err != nil {
-		return fmt.Errorf("%w: %w", juno.ErrUnknown, err)
-	}
-	if juno.SameRequest(&first, again) {
-		return nil
-	}
-	request := j.replay.request + juno.RequestID(i)
-	if ask, ok := juno.AskOf(&first); ok && ask.Key == j.replay.key && ask.Request == request {
-		return fmt.Errorf("%w: it is the one at index %d", juno.ErrReused, index)
-	}
-	if found, ok, err := a.machine.Find(j.client, request); err != nil || !ok || found != index {
-		// The entry of another leader took this place in the meantime.
-		return fmt.Errorf("%w: it lost its place at index %d", juno.ErrUnknown, index)
-	}
-	return fmt.Errorf("%w: it is the one at index %d", juno.ErrReused, index)
+	return nil
 }

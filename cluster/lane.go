@@ -20,6 +20,9 @@ const (
 	// rotationKeysPerTick spaces the key changes of a client that is no operator. Each copies the
 	// keyring and makes it longer, so the pause after one is a tick for so many keys.
 	rotationKeysPerTick = 64
+	// lagBytesMin is from how many unstored bytes on the cost of programs stays in their lane until
+	// their writes are stored. Otherwise a slow disk would hold up the execution of all clients.
+	lagBytesMin = 1 << 20
 )
 
 // lane is one client's share of the execution.
@@ -43,6 +46,7 @@ type lanes struct {
 	byClient  map[string]*lane
 	blocked   []*lane  // those with held proposals
 	executing []refund // by index
+	storing   []refund // by index: of programs that are executed
 }
 
 // refund is a cost that leaves its lane when an entry is executed.
@@ -50,17 +54,17 @@ type refund struct {
 	lane  *lane
 	cost  int64
 	index juno.Index
+	large bool // its writes may be
 }
 
 // estimate returns the most that commands under one signature can cost.
-func estimate(commands []juno.Entry) int64 {
-	var e cost.Estimate
+func estimate(commands []juno.Entry) (e cost.Estimate) {
 	for i := range commands {
 		if c, err := juno.ParseCommand(commands[i].Payload); err == nil {
 			e.Add(&c)
 		}
 	}
-	return e.Total()
+	return e
 }
 
 // hold adds a proposal to the lane of its client. None of its requests may be known.
@@ -88,7 +92,7 @@ func (p *pool) refund(q *Proposal, at juno.Index) {
 	case at == 0:
 		q.lane.cost -= q.cost
 	default:
-		p.executing = append(p.executing, refund{q.lane, q.cost, at})
+		p.executing = append(p.executing, refund{q.lane, q.cost, at, q.variable})
 	}
 	q.charged = false
 }
@@ -110,11 +114,7 @@ func (n *Node) releaseAll() {
 		return
 	}
 	n.holding.Store(true) // before applied is read, or an execution could go unnoticed
-	applied := n.applied.Load().Index
-	for len(p.executing) > 0 && p.executing[0].index <= applied {
-		p.executing[0].lane.cost -= p.executing[0].cost
-		p.executing = p.executing[1:]
-	}
+	n.settleRefunds()
 	now := n.core.Status()
 	p.blocked = slices.DeleteFunc(p.blocked, func(l *lane) bool {
 		for len(l.held) > 0 && (!l.held[0].in(stageHeld) || n.release(l.held[0].proposal, &now)) {
@@ -125,6 +125,26 @@ func (n *Node) releaseAll() {
 		return !l.blocked
 	})
 	n.holding.Store(len(p.blocked) > 0)
+}
+
+// settleRefunds takes what is done out of the lanes.
+func (n *Node) settleRefunds() {
+	p, done := n.pool, n.applied.Load().Index
+	for ; len(p.executing) > 0 && p.executing[0].index <= done; p.executing = p.executing[1:] {
+		if r := p.executing[0]; r.large {
+			p.storing = append(p.storing, r)
+		} else {
+			r.lane.cost -= r.cost
+		}
+	}
+	if m, ok := n.cfg.Machine.(boundedMachine); ok && len(p.storing) > 0 {
+		if stored, bytes := m.Lag(); bytes >= lagBytesMin {
+			done = stored
+		}
+	}
+	for ; len(p.storing) > 0 && p.storing[0].index <= done; p.storing = p.storing[1:] {
+		p.storing[0].lane.cost -= p.storing[0].cost
+	}
 }
 
 // release moves the first proposal of a lane on, and reports whether it could.
@@ -182,7 +202,7 @@ func (n *Node) excuseServed(committed []juno.Entry) {
 		if !ok || l == nil {
 			continue
 		}
-		if l.served += estimate(committed[i : i+1]); l.served >= cost.Budget/2 {
+		if l.served += estimate(committed[i : i+1]).Total(); l.served >= cost.Budget/2 {
 			l.excused, l.served = n.ticks, 0
 		}
 	}

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"errors"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -17,6 +18,7 @@ type gatedMachine struct {
 	*memMachine
 	tokens chan struct{}
 	over   atomic.Bool
+	lag    atomic.Int64 // bytes, with nothing stored
 }
 
 func (m *gatedMachine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
@@ -27,6 +29,8 @@ func (m *gatedMachine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 }
 
 func (m *gatedMachine) OverQuota(client string) bool { return client == "alice" && m.over.Load() }
+
+func (m *gatedMachine) Lag() (juno.Index, int) { return 0, int(m.lag.Load()) }
 
 // gatedHouse is a house with the clients alice and bob, whose machine waits for tokens.
 func gatedHouse(t *testing.T) (*house, *gatedMachine) {
@@ -104,6 +108,67 @@ func TestAPaymentWaitsForOneBudgetOfAnotherClient(t *testing.T) {
 		}
 		if before != window {
 			t.Errorf("%d programs were executed before the payment, want %d", before, window)
+		}
+	})
+}
+
+func TestProgramsWaitUntilTheirWritesAreStored(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, m := gatedHouse(t)
+		m.lag.Store(lagBytesMin)
+		var last *Proposal
+		for i := range 30 {
+			m.tokens <- struct{}{}
+			last = h.send(h.alice, i+1, "(write)")
+		}
+		m.tokens <- struct{}{}
+		if _, err := wait(h.send(bob, 1000, "transfer(a->b, 1 USD)")); err != nil {
+			t.Fatal(err)
+		}
+		if got, want := h.logged(), int(cost.Budget/last.cost)+1; got != want {
+			t.Errorf("%d commands are in the log, want %d", got, want)
+		}
+		m.lag.Store(lagBytesMin - 1)
+		if got := h.logged(); got != 31 {
+			t.Errorf("%d commands are in the log after the lag has passed, want 31", got)
+		}
+	})
+}
+
+// slowResults is a gatedMachine whose results cannot be read back until it is released.
+type slowResults struct {
+	*gatedMachine
+	release chan struct{}
+}
+
+func (m slowResults) Result(i juno.Index) (juno.Result, error) {
+	<-m.release
+	return m.gatedMachine.Result(i)
+}
+
+// TestExecutionNeverWaitsForTheStore: neither a batch that is executed in parts, nor its retry.
+func TestExecutionNeverWaitsForTheStore(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		h, m := gatedHouse(t)
+		_ = h.n.Stop()
+		slow := slowResults{m, make(chan struct{})}
+		h.bounded = slow
+		h.start()
+		for range 11 {
+			m.tokens <- struct{}{}
+		}
+		first := h.must(h.batch(1, 10))
+		retry := h.batch(1, 10)
+		if _, err := h.n.Submit(retry); err != nil {
+			t.Fatal(err)
+		}
+		synctest.Wait()
+		if _, err := wait(h.send(bob, 1000, "transfer(a->b, 1 USD)")); err != nil {
+			t.Fatal(err)
+		}
+		close(slow.release)
+		if again, err := wait(retry); err != nil || !slices.Equal(again, replayed(first)) {
+			t.Errorf("the retry: %+v, %v; want %+v", again, err, first)
 		}
 	})
 }

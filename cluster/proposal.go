@@ -20,10 +20,11 @@ type Proposal struct {
 	request  juno.RequestID // the first one
 	envelope juno.Envelope
 	// entries have their type and payload; the leader fills in index, term and time.
-	entries []juno.Entry
-	first   juno.Index // of entries[0] in the log, once it is there
-	ticket  *Ticket
-	cost    int64 // the most that its execution can take; see package cost
+	entries  []juno.Entry
+	first    juno.Index // of entries[0] in the log, once it is there
+	ticket   *Ticket
+	cost     int64 // the most that its execution can take; see package cost
+	variable bool  // that depends on the state
 
 	// The change that administrators have signed; both nil for clients' proposals.
 	membership *juno.ConfigChange
@@ -31,6 +32,9 @@ type Proposal struct {
 
 	// from is the node that forwarded it; 0 if its client is connected to this node.
 	from juno.NodeID
+	// What the applier has collected, and the bytes of its effects.
+	outcomes []juno.Outcome
+	effects  int
 	// The rest belongs to the loop.
 	lane     *lane // of its client; nil for administrators
 	charged  bool  // its cost counts in the lane
@@ -104,7 +108,7 @@ func NewProposal(kind juno.EntryType, payload []byte) (*Proposal, error) {
 			return nil, fmt.Errorf("command %d of %s: without its batch", c.Request, c.Key)
 		}
 		p.key, p.request, p.envelope = c.Key, c.Request, c.Envelope()
-		p.cost = estimate(p.entries)
+		p.estimate()
 	case juno.EntryKeyOp:
 		o, err := juno.ParseKeyOp(payload)
 		if err != nil {
@@ -155,7 +159,7 @@ func NewBatchProposal(head []byte, commands [][]byte) (*Proposal, error) {
 	for _, c := range commands {
 		p.entries = append(p.entries, juno.Entry{Type: juno.EntryCommand, Payload: c})
 	}
-	p.cost = estimate(p.commands())
+	p.estimate()
 	return p, nil
 }
 
@@ -167,6 +171,11 @@ func (p *Proposal) commands() []juno.Entry {
 		return p.entries[1:]
 	}
 	return p.entries
+}
+
+func (p *Proposal) estimate() {
+	e := estimate(p.commands())
+	p.cost, p.variable = e.Total(), e.Variable()
 }
 
 // last returns the index of its last entry, once it is in the log.

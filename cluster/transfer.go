@@ -312,7 +312,10 @@ func (a *applier) install(i *installation) error {
 	case <-a.stopped:
 		return errMachineStopped
 	}
-	if err := a.states.Install(i.at); err != nil {
+	a.reading.Lock()
+	err := a.states.Install(i.at)
+	a.reading.Unlock()
+	if err != nil {
 		return fmt.Errorf("install the state at %s: %w", i.at, err)
 	}
 	a.index, a.config, a.batchEnd, a.due = i.at.Index, i.config, 0, false

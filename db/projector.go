@@ -14,7 +14,8 @@ const (
 	// lagEntriesMax is how far the projection may be behind before Apply waits for it.
 	lagEntriesMax = 64 << 10
 	// lagBytesMax is the same in bytes of writes and results; gatherBytes, of gatherEntries.
-	lagBytesMax, gatherBytes = 12 << 20, 3 << 20
+	// It holds what one client's budget can write, so that Apply need not wait for that.
+	lagBytesMax, gatherBytes = 24 << 20, 3 << 20
 	// queueBatches bounds the batches between the two; a batch can be of one entry.
 	queueBatches = 1024
 	// gatherEntries is from how many entries on waiting for more makes nothing cheaper.
@@ -123,6 +124,15 @@ func (p *projector) projected() juno.Index {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.head
+}
+
+// Lag returns the newest projected entry, and the bytes of what is executed beyond it. Any goroutine
+// may call it.
+func (l *Ledger) Lag() (projected juno.Index, bytes int) {
+	p := l.projector
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.head, p.lag
 }
 
 // await waits until the entry at index is projected.

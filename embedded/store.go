@@ -106,12 +106,14 @@ var _ cluster.Machine = machine{}
 // Apply implements cluster.Machine.
 func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) { return m.db().Apply(entries) }
 
-// ApplySome and OverQuota let the node bound what one client can use.
+// ApplySome, OverQuota and Lag let the node bound what one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 	return m.db().ApplySome(entries)
 }
 
 func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client) }
+
+func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 
 // Result implements cluster.Machine.
 func (m machine) Result(index juno.Index) (juno.Result, error) { return m.db().Result(index) }

@@ -108,7 +108,10 @@ func (e *Estimate) Add(c *juno.Command) {
 	}
 }
 
+// Variable reports whether one of the commands is.
+func (e Estimate) Variable() bool { return e.variable > 0 }
+
 // Total returns the estimate, at most Budget: whatever costs that much is scheduled alone.
-func (e *Estimate) Total() int64 {
+func (e Estimate) Total() int64 {
 	return min(e.variable+e.text+min(e.guards, Budget)/guardSpeed, Budget)
 }

@@ -1,0 +1,129 @@
+package cluster
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// effectsBytesMax bounds Result.Program in the outcomes of one proposal; later ones go without it.
+// Only a ledger whose rules have no batch budget can reach it.
+const effectsBytesMax = 16 << 20
+
+// boundEffects returns an outcome, having counted it towards effectsBytesMax.
+func boundEffects(o juno.Outcome, effects *int) juno.Outcome {
+	if *effects += len(o.Result.Program); *effects > effectsBytesMax {
+		o.Result.Program = ""
+	}
+	return o
+}
+
+// outcome reads an outcome back.
+func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
+	e, err := a.log.Entry(index)
+	if err != nil {
+		return juno.Outcome{}, err
+	}
+	r, err := a.machine.Result(index)
+	return juno.Outcome{Index: index, Time: e.Time, Result: r}, err
+}
+
+// replay answers a request that is in the log with its first result, once it is executed. Reading
+// results back takes time and waits for the store, so it is done beside the execution if possible.
+func (a *applier) replay(j job) {
+	switch {
+	case slices.ContainsFunc(j.at, func(i juno.Index) bool { return i != notInLog && i > a.index }):
+		a.later = append(a.later, j)
+	case a.replays != nil:
+		a.replays.put(j)
+	default:
+		j.replay.ticket.finish(a.firstOutcomes(j))
+	}
+}
+
+// answerReplays works until the queue is closed and empty.
+func (a *applier) answerReplays() {
+	for jobs, ok := a.replays.take(); ok; jobs, ok = a.replays.take() {
+		for i := range jobs {
+			a.reading.Lock()
+			jobs[i].replay.ticket.finish(a.firstOutcomes(jobs[i]))
+			a.reading.Unlock()
+			jobs[i] = job{}
+		}
+	}
+}
+
+// firstOutcomes reads the outcomes of a replay whose entries are executed.
+func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
+	commands := j.replay.commands()
+	outcomes := make([]juno.Outcome, len(commands))
+	missing, effects := -1, 0
+	for i := range commands {
+		if j.at[i] == notInLog {
+			missing = i
+			continue
+		}
+		index, err := a.locate(j, i)
+		if err != nil {
+			return nil, err
+		}
+		if err := a.sameCommand(j, i, index, &commands[i]); err != nil {
+			return nil, err
+		}
+		o, err := a.outcome(index)
+		if err != nil {
+			return nil, fmt.Errorf("%w: %w", juno.ErrUnknown, err)
+		}
+		o.Replayed = true
+		outcomes[i] = boundEffects(o, &effects)
+	}
+	if missing >= 0 {
+		return nil, fmt.Errorf("%w, by itself: a part of the batch is in the log without request "+
+			"%d, so the batch is not taken", juno.ErrUnknown,
+			j.replay.request+juno.RequestID(missing))
+	}
+	return outcomes, nil
+}
+
+func (a *applier) locate(j job, i int) (juno.Index, error) {
+	if j.at[i] != 0 {
+		return j.at[i], nil
+	}
+	request := j.replay.request + juno.RequestID(i)
+	index, ok, err := a.machine.Find(j.client, request)
+	if err != nil {
+		return 0, fmt.Errorf("%w: %w", juno.ErrUnknown, err)
+	}
+	if !ok && a.log.First() > 1 {
+		return 0, fmt.Errorf("request %d of %s: %w, or another node: this one does not hold the "+
+			"history of that time", request, j.client, juno.ErrUnknown)
+	}
+	if !ok {
+		return 0, fmt.Errorf("request %d of %s: %w", request, j.client, juno.ErrTooOld)
+	}
+	return index, nil
+}
+
+// sameCommand returns an error unless the entry at index, which has the request's number, holds the
+// same command.
+func (a *applier) sameCommand(
+	j job, i int, index juno.Index, again *juno.Entry,
+) error {
+	first, err := a.log.Entry(index)
+	if err != nil {
+		return fmt.Errorf("%w: %w", juno.ErrUnknown, err)
+	}
+	if juno.SameRequest(&first, again) {
+		return nil
+	}
+	request := j.replay.request + juno.RequestID(i)
+	if ask, ok := juno.AskOf(&first); ok && ask.Key == j.replay.key && ask.Request == request {
+		return fmt.Errorf("%w: it is the one at index %d", juno.ErrReused, index)
+	}
+	if found, ok, err := a.machine.Find(j.client, request); err != nil || !ok || found != index {
+		// The entry of another leader took this place in the meantime.
+		return fmt.Errorf("%w: it lost its place at index %d", juno.ErrUnknown, index)
+	}
+	return fmt.Errorf("%w: it is the one at index %d", juno.ErrReused, index)
+}
