@@ -63,7 +63,7 @@ func TestQuotaSurvivesARestartAndShowsInSQL(t *testing.T) {
 		t.Error("after a restart the ledger does not know who is over a quota")
 	}
 	got := query(t, l, "SELECT name FROM settings WHERE name LIKE 'quota%' AND "+
-		"CAST(value AS INTEGER) BETWEEN 1024 AND 1400")
+		"CAST(value AS INTEGER) BETWEEN 1024 AND 2000")
 	if want := "quota_bytes/eve\nquota_used_bytes/eve\n"; got != want {
 		t.Errorf("settings: %q, want %q", got, want)
 	}

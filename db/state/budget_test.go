@@ -134,4 +134,10 @@ func TestQuotaIsExact(t *testing.T) {
 	if r, used := run(fmt.Sprint(need - 1)); r.Code != juno.CodeQuota || used == 0 {
 		t.Errorf("with %d bytes: %+v, %d used", need-1, r, used)
 	}
+	short, used := run("0")
+	long, usedToo := run("10")
+	if len(short.Message) == len(long.Message) || used != usedToo {
+		t.Errorf("%d and %d bytes used for %q and %q: the wording must not count", used, usedToo,
+			short.Message, long.Message)
+	}
 }

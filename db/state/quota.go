@@ -7,6 +7,9 @@ import (
 	"juno/internal/replay"
 )
 
+// refusalBytes stands for the message of a refusal, on whose wording no state may depend.
+const refusalBytes = 512
+
 func appendQuotaKey(b []byte, client string) []byte {
 	return append(append(b, journal.QuotaPrefix...), client...)
 }
@@ -63,7 +66,9 @@ func (r *run) chargeStorage(result *juno.Result) error {
 		}
 		need = logged
 	}
-	q.Used += need + uint64(len(result.Message))
+	if q.Used += need; result.Status != juno.StatusOK {
+		q.Used += refusalBytes
+	}
 	r.stage()
 	r.m.staged.put(appendQuotaKey(r.m.key[:0], r.client), before,
 		journal.AppendQuota(r.m.value[:0], q))
