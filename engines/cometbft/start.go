@@ -143,15 +143,22 @@ const (
 // execute executes entries that were not, or whose effects were lost, before the end of the last
 // run. All of the log is final.
 func execute(o *embedded.EngineOptions) error {
+	apply := o.Machine.Apply
+	if bounded, ok := o.Machine.(interface {
+		ApplySome([]juno.Entry) ([]juno.Result, error)
+	}); ok {
+		apply = bounded.ApplySome // which stops before the results take much memory
+	}
 	for at, last := o.Executed, o.Prefix.Last(); at < last; {
 		entries := o.Log.Entries(at+1, min(at+1+executeEntries, last+1), executeBytes)
 		if len(entries) == 0 {
 			return fmt.Errorf("execute entry %d again: the log does not hold it", at+1)
 		}
-		if _, err := o.Machine.Apply(entries); err != nil {
+		results, err := apply(entries)
+		if err != nil {
 			return fmt.Errorf("execute entry %d again: %w", at+1, err)
 		}
-		at += juno.Index(len(entries))
+		at += juno.Index(len(results))
 		if o.Progress != nil {
 			o.Progress(at-o.Executed, last-o.Executed)
 		}
