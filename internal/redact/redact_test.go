@@ -39,6 +39,7 @@ func TestError(t *testing.T) {
 	if want := "send: Post http://host/…: EOF"; err.Error() != want || !errors.Is(err, io.EOF) {
 		t.Errorf("got %q, want %q and its cause", err, want)
 	}
+	//lint:ignore SA1007 the error is what is tested
 	_, err = url.Parse("http://a:SECRET/x@host")
 	if got, want := Error(err).Error(), "parse "+invalid; got != want {
 		t.Errorf("got %q, want %q", got, want)
