@@ -126,8 +126,8 @@ func (p *projector) projected() juno.Index {
 	return p.head
 }
 
-// Lag returns the newest projected entry, and the bytes of what is executed beyond it. Any goroutine
-// may call it.
+// Lag returns the newest projected entry, and the bytes of what is executed beyond it. Any
+// goroutine may call it.
 func (l *Ledger) Lag() (projected juno.Index, bytes int) {
 	p := l.projector
 	p.mu.Lock()

@@ -87,7 +87,7 @@ func (l *copyLines) over() (bool, error) {
 		return true, nil
 	}
 	if marked {
-		return true, errors.New(`the end-of-data marker \. is followed by more data`)
+		return true, errors.New(`more data follows the end-of-data marker (\.)`)
 	}
 	return true, errors.New("the line is empty")
 }
