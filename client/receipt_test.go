@@ -66,7 +66,9 @@ func TestReceiptsOfOldEntries(t *testing.T) {
 		t.Error("a receipt of entry 1, which all nodes have dropped")
 	}
 	types := make(map[juno.EntryType]int)
-	for at := first; at <= last; at += 37 {
+	// How much is retained depends on when the nodes drop entries; the size of the sample must not.
+	step := juno.Index(min(37, max(1, (int64(last)-int64(first))/20)))
+	for at := first; at <= last; at += step {
 		text, err := c.Receipt(ctx, at)
 		if err != nil {
 			t.Fatalf("entry %d: %v", at, err)
