@@ -11,10 +11,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/db/state"
+	"juno/vfs"
 )
 
 // CheckTables is the name of the finding of CompareWithReplay.
@@ -72,7 +72,7 @@ func copyViews(dir, scratch string) ([]string, error) {
 		return nil, err
 	}
 	for range copiesMax {
-		if names, err := memTableNames(dir); err != nil || len(names) == 0 {
+		if paths, err := filesOf(vfs.OS{}, dir, memTableSuffix); err != nil || len(paths) == 0 {
 			return []string{tables}, err
 		}
 		if done, err := copyWithMemTables(dir, all); err != nil || done {
@@ -91,9 +91,9 @@ func copyWithMemTables(from, to string) (bool, error) {
 	if err := CopyTables(from, to); err != nil {
 		return false, err
 	}
-	names, err := memTableNames(from)
-	for i := 0; err == nil && i < len(names); i++ {
-		err = copyFile(filepath.Join(from, names[i]), filepath.Join(to, names[i]))
+	paths, err := filesOf(vfs.OS{}, from, memTableSuffix)
+	for i := 0; err == nil && i < len(paths); i++ {
+		err = copyFile(paths[i], filepath.Join(to, filepath.Base(paths[i])))
 	}
 	if errors.Is(err, os.ErrNotExist) {
 		return false, nil
@@ -106,16 +106,6 @@ func copyWithMemTables(from, to string) (bool, error) {
 		return false, err
 	}
 	return sameList(from, list)
-}
-
-func memTableNames(dir string) (names []string, err error) {
-	all, err := os.ReadDir(dir)
-	for _, n := range all {
-		if strings.HasSuffix(n.Name(), memTableSuffix) {
-			names = append(names, n.Name())
-		}
-	}
-	return names, err
 }
 
 // difference is where a store is not what the replay gives.

@@ -2,9 +2,9 @@ package db
 
 import (
 	"os"
-	"path/filepath"
 
 	"juno/internal/budget"
+	"juno/vfs"
 )
 
 // smallMemTableBytes is the size of badger's tables in memory where that is scarce. Badger keeps
@@ -21,9 +21,9 @@ func memTableFor(dir string) int64 {
 	}
 	// Badger ends the process if the file of a table that a crash has left does not fit. It creates
 	// such a file with twice the size of the table.
-	names, _ := memTableNames(dir) // opening the store reports an error
-	for _, name := range names {
-		info, err := os.Stat(filepath.Join(dir, name))
+	paths, _ := filesOf(vfs.OS{}, dir, memTableSuffix) // opening the store reports an error
+	for _, path := range paths {
+		info, err := os.Stat(path)
 		if err == nil && info.Size() != 2*smallMemTableBytes {
 			return memTableBytes
 		}
