@@ -142,7 +142,7 @@ compat: setup-cc ## test against the releases: data, Go API, and their programs 
 
 # Everything is installed first, and the targets that write into the tree run alone. The others run
 # two at a time, so that one computes while another waits.
-check: setup-check ## everything CI runs, about half an hour on two cores
+check: setup-check ## everything CI runs, about 20 minutes on two cores
 	$(MAKE) --no-print-directory fmt-check test packages
 	$(MAKE) --no-print-directory --jobs=2 --output-sync=target check-rest
 
