@@ -45,6 +45,7 @@ var arrows = map[string]string{
 	"internal/awstest":     "",
 	"internal/spreadsheet": "",
 	"internal/replay":      ".",
+	"internal/pending":     ".",
 	"internal/journal":     ". db/hopper internal/replay internal/syntax",
 	"db/state": ". db/hopper internal/cost internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
