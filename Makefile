@@ -212,16 +212,16 @@ upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FRO
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
 	git archive $(FROM) | tar -x -C "$$old"; \
 	CGO_ENABLED=1 go -C "$$old" build -o before ./cmd/juno; \
-	go test -count=1 -v -run 'TestRollingUpgrade$$' ./chaos -before "$$old/before"
+	go test -count=1 -v -run 'TestRollingUpgrade$$' ./internal/chaos -before "$$old/before"
 
 heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
-	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./chaos -how kill -away $(AWAY)
+	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/chaos -how kill -away $(AWAY)
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
-	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./chaos -worst $(LASTS)
+	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/chaos -worst $(LASTS)
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
-	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	deploy/package "$(VERSION)" packages

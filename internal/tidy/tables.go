@@ -104,9 +104,9 @@ var arrows = map[string]string{
 		"internal/ports vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
 		"internal/ports verify/files",
-	"cmd/juno":   everything,
-	"chaos":      everything,
-	"chaos/liar": ". cluster cluster/consensus server vfs",
+	"cmd/juno":            everything,
+	"internal/chaos":      everything,
+	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// Tests only: compatibility with releases.
 	"internal/compat": everything,
 	// Tests only: the clients of others.

@@ -44,7 +44,7 @@ func build(t *testing.T) binaries {
 	t.Helper()
 	b := binaries{honest: filepath.Join(programs, "juno"), liar: filepath.Join(programs, "liar")}
 	compile(t, b.honest, "juno/cmd/juno", "chaos")
-	compile(t, b.liar, "juno/chaos/liar", "")
+	compile(t, b.liar, "juno/internal/chaos/liar", "")
 	return b
 }
 
