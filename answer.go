@@ -1,5 +1,11 @@
 package juno
 
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+)
+
 // Answer is a node's signed word on a command (CMDR): what it gave and where it stands in the
 // log. A client believes f+1 equal answers of different nodes.
 //
@@ -66,4 +72,344 @@ func (d *Decoder) Answer() (a Answer) {
 	copy(a.Key[:], d.Fixed(KeyIDBytes))
 	copy(a.Signature[:], d.Fixed(SignatureBytes))
 	return a
+}
+
+// KindAnswers is the kind of a node's signature over the answers of one apply step.
+const KindAnswers Kind = 17
+
+// Ask is what a client asked for, without the signature: two entries of one client with the same
+// number ask for the same thing exactly if their hashes are equal, see SameRequest.
+type Ask struct {
+	Key     KeyID // that signed it
+	Request RequestID
+	Hash    Hash // of type, language and text; of the whole payload if the entry is no command
+}
+
+const askTag = "juno1/ask"
+
+// askBytes is how long a text can be and still be hashed without an allocation.
+const askBytes = 512
+
+// AskOf returns what an entry asks for; false if no client asked for it, or if it is the head of a
+// batch, whose commands follow. Only Type and Payload are looked at.
+func AskOf(e *Entry) (Ask, bool) {
+	switch e.Type {
+	case EntryCommand:
+		c, text, err := parseCommand(e.Payload)
+		if err != nil {
+			return Ask{}, false
+		}
+		return Ask{c.Key, c.Request, askHash(e.Type, c.Language, text)}, true
+	case EntryKeyOp:
+		o, err := ParseKeyOp(e.Payload)
+		if err != nil {
+			return Ask{}, false
+		}
+		return Ask{o.Key, o.Request, askHash(e.Type, 0, e.Payload)}, true
+	}
+	return Ask{}, false
+}
+
+func askHash(t EntryType, l Language, text []byte) Hash {
+	var short [len(askTag) + 2 + askBytes]byte // on the stack: this runs once per command
+	b := short[:0]
+	if len(text) > askBytes {
+		b = make([]byte, 0, len(askTag)+2+len(text))
+	}
+	b = append(append(b, askTag...), byte(t), byte(l))
+	return sha256.Sum256(append(b, text...))
+}
+
+// AnswerItem is what became of one command, as a node says.
+type AnswerItem struct {
+	Request RequestID
+	Asked   Hash // Ask.Hash
+	Index   Index
+	Time    Millis // of the entry
+	Result  Result
+}
+
+// Agrees reports whether two nodes say the same of a command. Words do not count.
+func (a *AnswerItem) Agrees(b *AnswerItem) bool {
+	return a.Request == b.Request && a.Asked == b.Asked && a.Index == b.Index &&
+		a.Time == b.Time && a.Result.Agrees(&b.Result)
+}
+
+// Limits of an AnswerSheet.
+const (
+	// AnswersMax bounds the answers of one sheet: a client has no more requests under way than its
+	// window holds.
+	AnswersMax = 4096
+	// AnswerSheetsMax bounds the sheets under one signature.
+	AnswerSheetsMax = 1 << 20
+	answerPathMax   = 20 // log2(AnswerSheetsMax)
+)
+
+// AnswerSheet is a node's word on many commands of one client. One signature covers all sheets of
+// an apply step, whoever they are for: a node that executes thousands of commands at once signs
+// once, and a client checks one signature for all of its own. A client believes an item that f+1
+// nodes have; sheets of different nodes need not be cut alike.
+//
+// Body: version (1), node (4), term (8), client's key id (8), position (40), number of items, then
+// the items in runs, as long as they can be: what follows each other in request id and index, of
+// one time and with one result. Of each run its first request id, first index, time, length
+// (uvarint each), the result (see AppendResult), and asked of each of its items (32). Signed bytes,
+// of kind KindAnswers: version (1), node (4), number of sheets (uvarint), Merkle root over the
+// bodies (32, RFC 6962 §2.1). Canonical bytes: body, place among the sheets (uvarint), number of
+// sheets (uvarint), path (count, then 32 each), key id (8), signature (64).
+//
+// The version is 3. Version 2 has only status (1), code, value and message (text each) of a result.
+type AnswerSheet struct {
+	Node   NodeID
+	Term   Term  // the node is in; with it, whom it takes for the leader
+	Client KeyID // the key whose commands these are
+	Upto   Pos   // the newest entry that the node has executed
+	Items  []AnswerItem
+	// Legacy selects version 2, of release 5d3b088. It omits a program's gas, place and effects.
+	Legacy bool
+
+	place, sheets int
+	path          []Hash
+	leaf          Hash // of the body, as it was signed or read
+	Key           KeyID
+	Signature     Signature
+}
+
+const (
+	answerSheetVersion = 3
+	legacySheetVersion = 2
+)
+
+func (s *AnswerSheet) version() byte {
+	if s.Legacy {
+		return legacySheetVersion
+	}
+	return answerSheetVersion
+}
+
+// legacyItems returns items with only those parts of their results that version 2 has.
+func legacyItems(items []AnswerItem) []AnswerItem {
+	items = slices.Clone(items)
+	for i := range items {
+		r := &items[i].Result
+		*r = Result{Status: r.Status, Code: r.Code, Value: r.Value, Message: r.Message}
+	}
+	return items
+}
+
+// follows reports whether an item belongs to the same run as the one before it.
+func (a *AnswerItem) follows(before *AnswerItem) bool {
+	return a.Request == before.Request+1 && a.Index == before.Index+1 && a.Time == before.Time &&
+		a.Result.Agrees(&before.Result) && a.Result.Message == before.Result.Message
+}
+
+func (s *AnswerSheet) appendBody(b []byte) []byte {
+	b = AppendU32(append(b, s.version()), uint32(s.Node))
+	b = append(AppendU64(b, uint64(s.Term)), s.Client[:]...)
+	b = AppendUvarint(AppendPos(b, s.Upto), uint64(len(s.Items)))
+	b = slices.Grow(b, len(s.Items)*HashBytes)
+	rest := s.Items
+	if s.Legacy {
+		rest = legacyItems(rest)
+	}
+	for len(rest) > 0 {
+		n := 1
+		for n < len(rest) && rest[n].follows(&rest[n-1]) {
+			n++
+		}
+		a := &rest[0]
+		b = AppendUvarint(AppendUvarint(b, uint64(a.Request)), uint64(a.Index))
+		b = AppendUvarint(AppendUvarint(b, uint64(a.Time)), uint64(n))
+		at := len(b)
+		if b = AppendResult(b, &a.Result); s.Legacy {
+			b = slices.Delete(b, at, at+1) // there a result has no version of its own
+		}
+		for i := range rest[:n] {
+			b = append(b, rest[i].Asked[:]...)
+		}
+		rest = rest[n:]
+	}
+	return b
+}
+
+// SignAnswers signs all sheets of one node with one signature. It panics if there are more than
+// AnswerSheetsMax, or if only some are Legacy. A sheet that is changed afterwards has to be signed
+// again.
+func SignAnswers(key PrivateKey, cluster ClusterID, sheets []*AnswerSheet) {
+	if len(sheets) == 0 || len(sheets) > AnswerSheetsMax {
+		panic(fmt.Sprintf("sign %d sheets of answers, want 1 to %d", len(sheets), AnswerSheetsMax))
+	}
+	leaves := make([]Hash, len(sheets))
+	var body []byte
+	for i, s := range sheets {
+		if s.Legacy != sheets[0].Legacy {
+			panic("sign sheets of answers of two versions together")
+		}
+		body = s.appendBody(body[:0])
+		leaves[i] = MerkleLeaf(body)
+		s.leaf, s.place, s.sheets = leaves[i], i, len(sheets)
+	}
+	root := merklePaths(leaves, func(i int, path []Hash) { sheets[i].path = path })
+	e := Seal(key, cluster, KindAnswers, sheets[0].signedBody(root))
+	for _, s := range sheets {
+		s.Key, s.Signature = e.Key, e.Signature
+	}
+}
+
+func (s *AnswerSheet) signedBody(root Hash) []byte {
+	b := AppendU32([]byte{s.version()}, uint32(s.Node))
+	return append(AppendUvarint(b, uint64(s.sheets)), root[:]...)
+}
+
+// Envelope returns the sheet as a statement to be opened by a Keyring. Its signer must be Node.
+func (s *AnswerSheet) Envelope() Envelope {
+	root, ok := climb(s.leaf, s.place, s.sheets, s.path)
+	if !ok {
+		root = Hash{} // a path of the wrong length leads nowhere, and nobody has signed that
+	}
+	return Envelope{
+		Kind: KindAnswers, Key: s.Key, Body: s.signedBody(root),
+		Signature: s.Signature,
+	}
+}
+
+// AppendAnswerSheet appends the canonical bytes of s, which was signed.
+func AppendAnswerSheet(b []byte, s *AnswerSheet) []byte {
+	b = s.appendBody(b)
+	b = AppendUvarint(AppendUvarint(b, uint64(s.place)), uint64(s.sheets))
+	b = AppendUvarint(b, uint64(len(s.path)))
+	for i := range s.path {
+		b = append(b, s.path[i][:]...)
+	}
+	b = append(b, s.Key[:]...)
+	return append(b, s.Signature[:]...)
+}
+
+// AnswerSheet reads what AppendAnswerSheet wrote.
+func (d *Decoder) AnswerSheet() *AnswerSheet {
+	from := d.off
+	s := d.answerSheetBody()
+	if d.err != nil {
+		return s
+	}
+	s.leaf = MerkleLeaf(d.b[from:d.off])
+	s.place, s.sheets = d.Count(AnswerSheetsMax), d.Count(AnswerSheetsMax)
+	if d.err == nil && s.place >= s.sheets {
+		d.fail("sheet %d of %d", s.place, s.sheets)
+	}
+	for range d.Count(answerPathMax) {
+		s.path = append(s.path, d.Hash())
+	}
+	copy(s.Key[:], d.Fixed(KeyIDBytes))
+	copy(s.Signature[:], d.Fixed(SignatureBytes))
+	return s
+}
+
+func (d *Decoder) answerSheetBody() *AnswerSheet {
+	s := &AnswerSheet{Legacy: d.Rest() > 0 && d.b[d.off] == legacySheetVersion}
+	d.Version(s.version(), "answers")
+	s.Node, s.Term = NodeID(d.U32()), Term(d.U64())
+	copy(s.Client[:], d.Fixed(KeyIDBytes))
+	s.Upto = d.Pos()
+	count := d.Count(AnswersMax)
+	if d.err == nil && (s.Node == 0 || count == 0) {
+		d.fail("%d answers of %s", count, s.Node)
+	}
+	// What is left bounds what is allocated, whatever the count says.
+	s.Items = make([]AnswerItem, 0, min(count, d.Rest()/HashBytes))
+	for len(s.Items) < count && d.err == nil {
+		s.Items = d.answerRun(s.Items, count, s.Legacy)
+	}
+	return s
+}
+
+// answerRun appends the items of a run to those before it, of count in all.
+func (d *Decoder) answerRun(items []AnswerItem, count int, legacy bool) []AnswerItem {
+	var a AnswerItem
+	a.Request, a.Index = RequestID(d.Uvarint()), Index(d.Uvarint())
+	a.Time = Millis(d.Uvarint())
+	n := d.Count(count - len(items))
+	if legacy {
+		a.Result = d.resultOf(resultVersion)
+	} else {
+		a.Result = d.Result()
+	}
+	last := RequestID(n) - 1
+	if d.err == nil && (n == 0 || a.Request == 0 || a.Index == 0 || a.Time < 0 ||
+		a.Request+last < a.Request || a.Index+Index(last) < a.Index) {
+		d.fail("answers to %d requests from %d at %d", n, a.Request, a.Index)
+	}
+	if len(items) > 0 && a.follows(&items[len(items)-1]) {
+		d.fail("the answer to request %d continues the run before it", a.Request)
+	}
+	for range n {
+		a.Asked = d.Hash()
+		if d.err != nil {
+			break
+		}
+		items = append(items, a)
+		a.Request++
+		a.Index++
+	}
+	return items
+}
+
+// KindReading is the kind of a node's signature over the answer to a read.
+const KindReading Kind = 18
+
+// Reading is a node's signed word on what it answered to a read: to which question, at which
+// position of the log, and the hash of the answer. Two readings of one question at one position
+// with different hashes show that one of the two nodes is wrong.
+//
+// Signed bytes: version (1), node (4), term (8), asked (32), position (40), answer (32). Canonical
+// bytes: the same, key id (8), signature (64).
+type Reading struct {
+	Node      NodeID
+	Term      Term // the node is in
+	Asked     Hash // of the question, with whatever makes it fresh
+	At        Pos
+	Answer    Hash
+	Key       KeyID
+	Signature Signature
+}
+
+const readingVersion = 1
+
+func (r *Reading) appendBody(b []byte) []byte {
+	b = AppendU32(append(b, readingVersion), uint32(r.Node))
+	b = append(AppendU64(b, uint64(r.Term)), r.Asked[:]...)
+	return append(AppendPos(b, r.At), r.Answer[:]...)
+}
+
+// Sign signs the reading with the node's key and fills in Key and Signature.
+func (r *Reading) Sign(key PrivateKey, cluster ClusterID) {
+	e := Seal(key, cluster, KindReading, r.appendBody(nil))
+	r.Key, r.Signature = e.Key, e.Signature
+}
+
+// Envelope returns the reading as a statement to be opened by a Keyring. Its signer must be Node.
+func (r *Reading) Envelope() Envelope {
+	return Envelope{
+		Kind: KindReading, Key: r.Key, Body: r.appendBody(nil), Signature: r.Signature,
+	}
+}
+
+// AppendReading appends the canonical bytes of r.
+func AppendReading(b []byte, r *Reading) []byte {
+	b = r.appendBody(b)
+	b = append(b, r.Key[:]...)
+	return append(b, r.Signature[:]...)
+}
+
+// Reading reads what AppendReading wrote.
+func (d *Decoder) Reading() (r Reading) {
+	d.Version(readingVersion, "reading")
+	r.Node, r.Term, r.Asked = NodeID(d.U32()), Term(d.U64()), d.Hash()
+	r.At, r.Answer = d.Pos(), d.Hash()
+	if d.err == nil && r.Node == 0 {
+		d.fail("reading of no node")
+	}
+	copy(r.Key[:], d.Fixed(KeyIDBytes))
+	copy(r.Signature[:], d.Fixed(SignatureBytes))
+	return r
 }

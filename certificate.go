@@ -300,3 +300,247 @@ func (d *Decoder) Certificate() *QuorumCertificate {
 	}
 	return c
 }
+
+// Vote is what a node says of its log in one term, for everybody to hear (AER). Votes are
+// cumulative: whoever accepted a position accepted everything before it.
+//
+// Canonical bytes: version (1), term (8), node (4), flags (1: bit 0 Accepted is there, bit 1
+// Prepared is there), Accepted (40, if there), Prepared (40, if there), Committed (40).
+type Vote struct {
+	Term Term
+	Node NodeID
+	// Accepted is the end of the chain that the node took from the leader of Term and has on
+	// disk; nil if it has taken none in that term.
+	Accepted *Pos
+	// Prepared is a position of Term that the node knows a quorum has accepted, the certificate
+	// being on its disk; nil if there is none.
+	Prepared *Pos
+	// Committed is the newest position that the node knows to be final.
+	Committed Pos
+}
+
+const (
+	voteVersion  = 1
+	voteAccepted = 1
+	votePrepared = 2
+)
+
+// Body returns the canonical bytes, which are what the node signs.
+func (c *Vote) Body() []byte {
+	flags := byte(0)
+	if c.Accepted != nil {
+		flags |= voteAccepted
+	}
+	if c.Prepared != nil {
+		flags |= votePrepared
+	}
+	b := append(make([]byte, 0, 144), voteVersion)
+	b = AppendU32(AppendU64(b, uint64(c.Term)), uint32(c.Node))
+	b = append(b, flags)
+	if c.Accepted != nil {
+		b = AppendPos(b, *c.Accepted)
+	}
+	if c.Prepared != nil {
+		b = AppendPos(b, *c.Prepared)
+	}
+	return AppendPos(b, c.Committed)
+}
+
+// Vote reads what Vote.Body wrote.
+func (d *Decoder) Vote() (c Vote) {
+	d.Version(voteVersion, "vote")
+	c.Term, c.Node = Term(d.U64()), NodeID(d.U32())
+	flags := d.U8()
+	if flags > voteAccepted|votePrepared || (d.err == nil && c.Node == 0) {
+		d.fail("vote of %s with flags %d", c.Node, flags)
+	}
+	if flags&voteAccepted != 0 {
+		p := d.Pos()
+		c.Accepted = &p
+	}
+	if flags&votePrepared != 0 {
+		p := d.Pos()
+		c.Prepared = &p
+	}
+	c.Committed = d.Pos()
+	return c
+}
+
+// SignedVote is a vote with its node's signature, not checked yet.
+type SignedVote struct {
+	Vote
+	Key       KeyID
+	Signature Signature
+}
+
+// SignVote signs a vote with the node's key.
+func SignVote(key PrivateKey, cluster ClusterID, c Vote) SignedVote {
+	e := Seal(key, cluster, KindVote, c.Body())
+	return SignedVote{Vote: c, Key: e.Key, Signature: e.Signature}
+}
+
+// Envelope returns the vote as a statement to be opened by a Keyring.
+func (c *SignedVote) Envelope() Envelope {
+	return Envelope{Kind: KindVote, Key: c.Key, Body: c.Body(), Signature: c.Signature}
+}
+
+// AppendSignedVote appends the canonical bytes: the vote, the key id (8), the signature (64).
+func AppendSignedVote(b []byte, c *SignedVote) []byte {
+	b = append(b, c.Body()...)
+	b = append(b, c.Key[:]...)
+	return append(b, c.Signature[:]...)
+}
+
+// SignedVote reads what AppendSignedVote wrote.
+func (d *Decoder) SignedVote() SignedVote {
+	c := SignedVote{Vote: d.Vote()}
+	copy(c.Key[:], d.Fixed(KeyIDBytes))
+	copy(c.Signature[:], d.Fixed(SignatureBytes))
+	return c
+}
+
+// Checkpoint is what a voter signs after it executed an entry that all nodes take a snapshot at
+// (a checkpoint message of PBFT §4.3).
+//
+// Signed bytes: version (1), epoch (4), index (8), chain hash (32), state root (32), node (4).
+type Checkpoint struct {
+	Epoch     uint32 // of the entry's term
+	Index     Index
+	Hash      Hash // chain hash at Index
+	StateRoot Hash // of everything that execution up to Index gave
+	Node      NodeID
+}
+
+const checkpointVersion = 1
+
+// Body returns the canonical bytes, which are what the node signs.
+func (p *Checkpoint) Body() []byte {
+	b := AppendU32(append(make([]byte, 0, 96), checkpointVersion), p.Epoch)
+	b = append(AppendU64(b, uint64(p.Index)), p.Hash[:]...)
+	return AppendU32(append(b, p.StateRoot[:]...), uint32(p.Node))
+}
+
+// Envelope returns the checkpoint as a statement to be opened by a Keyring.
+func (p *Checkpoint) Envelope(key KeyID, signature Signature) Envelope {
+	return Envelope{Kind: KindSnapshot, Key: key, Body: p.Body(), Signature: signature}
+}
+
+// Checkpoint reads what Checkpoint.Body wrote.
+func (d *Decoder) Checkpoint() Checkpoint {
+	d.Version(checkpointVersion, "checkpoint")
+	p := Checkpoint{Epoch: d.U32(), Index: Index(d.U64()), Hash: d.Hash()}
+	p.StateRoot, p.Node = d.Hash(), NodeID(d.U32())
+	if d.Err() == nil && (p.Node == 0 || p.Index == 0) {
+		d.Fail("checkpoint of %s at %d", p.Node, p.Index)
+	}
+	return p
+}
+
+// CheckpointCertificate proves a state: a quorum of an epoch computed the same one. It is the
+// signature under the cluster's snapshot at its index.
+//
+// Canonical bytes: version (1), epoch (4), index (8), chain hash (32), state root (32), votes
+// (count, then node (4), key id (8), signature (64) each, ascending by node).
+type CheckpointCertificate struct {
+	Epoch     uint32
+	Index     Index
+	Hash      Hash
+	StateRoot Hash
+	Votes     []CheckpointVote
+}
+
+// CheckpointVote is one node's signature under a checkpoint.
+type CheckpointVote struct {
+	Node      NodeID
+	Key       KeyID
+	Signature Signature
+}
+
+// Pos returns the position that the state is of.
+func (k *CheckpointCertificate) Pos() Pos { return Pos{Index: k.Index, Hash: k.Hash} }
+
+// Checkpoint returns what the node of a vote has signed.
+func (k *CheckpointCertificate) Checkpoint(v *CheckpointVote) Checkpoint {
+	return Checkpoint{
+		Epoch: k.Epoch, Index: k.Index, Hash: k.Hash, StateRoot: k.StateRoot, Node: v.Node,
+	}
+}
+
+// Check verifies everything but the signatures: a quorum of distinct voters of cfg.
+func (k *CheckpointCertificate) Check(cfg *EpochConfig) error {
+	if k.Epoch != cfg.Epoch {
+		return fmt.Errorf("checkpoint at %s of epoch %d: want epoch %d", k.Pos(), k.Epoch,
+			cfg.Epoch)
+	}
+	for i, v := range k.Votes {
+		if _, ok := cfg.Voter(v.Node); !ok || (i > 0 && k.Votes[i-1].Node >= v.Node) {
+			return fmt.Errorf("checkpoint at %s: the vote of %s does not count", k.Pos(), v.Node)
+		}
+	}
+	if len(k.Votes) < cfg.Quorum() {
+		return fmt.Errorf("checkpoint at %s: %d votes, want %d", k.Pos(), len(k.Votes),
+			cfg.Quorum())
+	}
+	return nil
+}
+
+// Verify is Check, and the signatures under the keys of the epoch.
+func (k *CheckpointCertificate) Verify(cfg *EpochConfig, ring *Keyring) error {
+	if err := k.Check(cfg); err != nil {
+		return err
+	}
+	envelopes := make([]Envelope, len(k.Votes))
+	for i := range k.Votes {
+		v := &k.Votes[i]
+		p := k.Checkpoint(v)
+		envelopes[i] = p.Envelope(v.Key, v.Signature)
+	}
+	for i, o := range ring.OpenAll(envelopes, 0) {
+		if err := o.By(k.Votes[i].Node); err != nil {
+			return fmt.Errorf("checkpoint at %s: vote of %s: %w", k.Pos(), k.Votes[i].Node, err)
+		}
+	}
+	return nil
+}
+
+// AppendCheckpointCertificate appends the canonical bytes of k.
+func AppendCheckpointCertificate(b []byte, k *CheckpointCertificate) []byte {
+	b = AppendU32(append(b, checkpointVersion), k.Epoch)
+	b = append(AppendU64(b, uint64(k.Index)), k.Hash[:]...)
+	b = AppendUvarint(append(b, k.StateRoot[:]...), uint64(len(k.Votes)))
+	for i := range k.Votes {
+		v := &k.Votes[i]
+		b = append(AppendU32(b, uint32(v.Node)), v.Key[:]...)
+		b = append(b, v.Signature[:]...)
+	}
+	return b
+}
+
+// CheckpointCertificate reads what AppendCheckpointCertificate wrote. It checks the form only.
+func (d *Decoder) CheckpointCertificate() *CheckpointCertificate {
+	d.Version(checkpointVersion, "checkpoint certificate")
+	k := &CheckpointCertificate{Epoch: d.U32(), Index: Index(d.U64()), Hash: d.Hash()}
+	k.StateRoot = d.Hash()
+	for range d.Count(VotersMax) {
+		if d.Err() != nil {
+			return k
+		}
+		v := CheckpointVote{Node: NodeID(d.U32())}
+		copy(v.Key[:], d.Fixed(KeyIDBytes))
+		copy(v.Signature[:], d.Fixed(SignatureBytes))
+		k.Votes = append(k.Votes, v)
+	}
+	return k
+}
+
+// Record returns what a log keeps of it.
+func (k *CheckpointCertificate) Record() Record {
+	return Record{
+		Kind: RecordCheckpoint, Index: k.Index, Bytes: AppendCheckpointCertificate(nil, k),
+	}
+}
+
+// ParseCheckpointCertificate reads the bytes of a RecordCheckpoint.
+func ParseCheckpointCertificate(b []byte) (*CheckpointCertificate, error) {
+	return parseWhole(b, "checkpoint certificate", (*Decoder).CheckpointCertificate)
+}

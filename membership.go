@@ -1,8 +1,11 @@
 package juno
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // Limits of a membership.
@@ -249,4 +252,225 @@ func (d *Decoder) members(most int) []Member {
 		all = append(all, m)
 	}
 	return all
+}
+
+// ConfigEdit makes one change to the membership that is to come next.
+type ConfigEdit func(next *EpochConfig) error
+
+// Draft returns a change from this membership to the next, which must be sound, with new addresses
+// that can be used (CheckAddress). It takes effect
+// when enough administrators have approved it (ConfigChange.Approve), the holder of each new key
+// has shown that it has the secret (Possess), and the change is in the log.
+//
+// A new voter should be an observer first, until it has caught up; the cluster waits for nobody.
+func (c *EpochConfig) Draft(edit ConfigEdit) (*ConfigChange, error) {
+	next := *c
+	next.Epoch++
+	next.Voters, next.Observers = slices.Clone(c.Voters), slices.Clone(c.Observers)
+	next.Admins = slices.Clone(c.Admins)
+	if err := edit(&next); err != nil {
+		return nil, err
+	}
+	if err := next.Check(); err != nil {
+		return nil, err
+	}
+	if err := next.checkAddresses(c); err != nil {
+		return nil, err
+	}
+	return &ConfigChange{Previous: c.Hash(), Next: next}, nil
+}
+
+// AddObserver is an edit: a new member follows the log and does not vote.
+func AddObserver(m Member) ConfigEdit {
+	return func(next *EpochConfig) error {
+		if _, _, ok := next.Member(m.ID); ok {
+			return fmt.Errorf("add %s: it is a member already", m.ID)
+		}
+		next.Observers = insertMember(next.Observers, m)
+		return nil
+	}
+}
+
+// Promote is an edit: an observer becomes a voter.
+func Promote(id NodeID) ConfigEdit {
+	return func(next *EpochConfig) error {
+		m, voting, ok := next.Member(id)
+		if !ok || voting {
+			return fmt.Errorf("promote %s: it is no observer", id)
+		}
+		next.Observers = withoutMember(next.Observers, id)
+		next.Voters = insertMember(next.Voters, m)
+		return nil
+	}
+}
+
+// Demote is an edit: a voter becomes an observer.
+func Demote(id NodeID) ConfigEdit {
+	return func(next *EpochConfig) error {
+		m, voting, ok := next.Member(id)
+		if !ok || !voting {
+			return fmt.Errorf("demote %s: it is no voter", id)
+		}
+		next.Voters = withoutMember(next.Voters, id)
+		next.Observers = insertMember(next.Observers, m)
+		return moveLead(next, id)
+	}
+}
+
+// RemoveMember is an edit: a member leaves.
+func RemoveMember(id NodeID) ConfigEdit {
+	return func(next *EpochConfig) error {
+		if _, _, ok := next.Member(id); !ok {
+			return fmt.Errorf("remove %s: it is no member", id)
+		}
+		next.Voters = withoutMember(next.Voters, id)
+		next.Observers = withoutMember(next.Observers, id)
+		return moveLead(next, id)
+	}
+}
+
+// ReplaceMember is an edit: a member gets another key, another address, or both.
+func ReplaceMember(m Member) ConfigEdit {
+	return func(next *EpochConfig) error {
+		for _, all := range [][]Member{next.Voters, next.Observers} {
+			for i := range all {
+				if all[i].ID == m.ID {
+					all[i] = m
+					return nil
+				}
+			}
+		}
+		return fmt.Errorf("replace %s: it is no member", m.ID)
+	}
+}
+
+// MoveMember is an edit: a member is reached at another address from now on. It keeps its key, and
+// so its disk.
+func MoveMember(id NodeID, address string) ConfigEdit {
+	return func(next *EpochConfig) error {
+		m, _, ok := next.Member(id)
+		switch {
+		case !ok:
+			return fmt.Errorf("move %s: it is no member", id)
+		case m.Address == address:
+			return fmt.Errorf("move %s: it is at %s already", id, address)
+		}
+		if err := CheckAddress(address); err != nil {
+			return fmt.Errorf("move %s: %w", id, err)
+		}
+		m.Address = address
+		return ReplaceMember(m)(next)
+	}
+}
+
+// moveLead names another first leader where the one named does not vote any more.
+func moveLead(next *EpochConfig, gone NodeID) error {
+	if len(next.Voters) == 0 {
+		return errors.New("a cluster needs a voter")
+	}
+	if next.FirstLeader == gone {
+		next.FirstLeader = next.Voters[0].ID
+	}
+	return nil
+}
+
+func insertMember(all []Member, m Member) []Member {
+	at, _ := slices.BinarySearchFunc(all, m.ID, func(o Member, id NodeID) int {
+		return cmp.Compare(o.ID, id)
+	})
+	return slices.Insert(all, at, m)
+}
+
+func withoutMember(all []Member, id NodeID) []Member {
+	return slices.DeleteFunc(all, func(m Member) bool { return m.ID == id })
+}
+
+// Differences says for people what another membership changes, as in "node5 joins as an observer at
+// 10.0.0.5:7101, node2 gets another key"; empty if it changes nothing.
+func (c *EpochConfig) Differences(next *EpochConfig) string {
+	var all []string
+	add := func(format string, args ...any) { all = append(all, fmt.Sprintf(format, args...)) }
+	for _, m := range slices.Concat(next.Voters, next.Observers) {
+		_, votes := next.Voter(m.ID)
+		old, voted, was := c.Member(m.ID)
+		switch {
+		case !was && votes:
+			add("%s joins as a voter at %s", m.ID, m.Address)
+			continue
+		case !was:
+			add("%s joins as an observer at %s", m.ID, m.Address)
+			continue
+		case votes && !voted:
+			add("%s votes", m.ID)
+		case voted && !votes:
+			add("%s does not vote any more", m.ID)
+		}
+		if m.Public != old.Public {
+			add("%s gets another key", m.ID)
+		}
+		if m.Address != old.Address {
+			add("%s moves to %s", m.ID, m.Address)
+		}
+	}
+	for _, m := range slices.Concat(c.Voters, c.Observers) {
+		if _, _, stays := next.Member(m.ID); !stays {
+			add("%s leaves", m.ID)
+		}
+	}
+	if !slices.Equal(c.Admins, next.Admins) || c.AdminThreshold != next.AdminThreshold {
+		add("%d of %d administrators becomes %d of %d", c.AdminThreshold, len(c.Admins),
+			next.AdminThreshold, len(next.Admins))
+	}
+	if c.CheckpointEvery != next.CheckpointEvery {
+		add("snapshots are taken every %d entries", next.CheckpointEvery)
+	}
+	return strings.Join(all, ", ")
+}
+
+// AppendEpochChange appends the canonical bytes of e: the chain hash before its entry (32), the
+// entry (AppendEntry), the certificate (AppendCertificate).
+func AppendEpochChange(b []byte, e *EpochChange) []byte {
+	b = AppendEntry(append(b, e.Prev[:]...), &e.Entry)
+	return AppendCertificate(b, e.Certificate)
+}
+
+// EpochChange reads what AppendEpochChange wrote. It checks the form only: Next checks the proof.
+func (d *Decoder) EpochChange() (e EpochChange) {
+	e.Prev, e.Entry = d.Hash(), d.Entry()
+	e.Certificate = d.Certificate()
+	return e
+}
+
+const (
+	epochChangesVersion = 1
+	epochChangesMax     = 1 << 16
+)
+
+// AppendEpochChanges appends the canonical bytes of a list of ends of epochs: version (1), count
+// (uvarint), then each change (AppendEpochChange).
+func AppendEpochChanges(b []byte, all []EpochChange) []byte {
+	b = AppendUvarint(append(b, epochChangesVersion), uint64(len(all)))
+	for i := range all {
+		b = AppendEpochChange(b, &all[i])
+	}
+	return b
+}
+
+// ParseEpochChanges reads what AppendEpochChanges wrote. It checks the form only: package verify
+// checks what the changes prove.
+func ParseEpochChanges(b []byte) ([]EpochChange, error) {
+	d := NewDecoder(b)
+	d.Version(epochChangesVersion, "ends of epochs")
+	var all []EpochChange
+	for range d.Count(epochChangesMax) {
+		e := d.EpochChange()
+		if d.Err() != nil {
+			break
+		}
+		all = append(all, e)
+	}
+	if err := d.Done(); err != nil {
+		return nil, fmt.Errorf("ends of epochs: %w", err)
+	}
+	return all, nil
 }

@@ -1,8 +1,19 @@
 package juno
 
 import (
+	"bytes"
+	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf16"
+	"unicode/utf8"
 )
 
 // Limits of a receipt: what a stranger's file can make a reader do.
@@ -143,4 +154,231 @@ func (h *BatchHead) Place(c *Command) (int, bool) {
 type WitnessProof struct {
 	Checkpoint string // a signed note, see c2sp.org/tlog-checkpoint
 	Path       []Hash // from the leaf of the entry's chain hash to the root, RFC 6962 §2.1.1
+}
+
+// Applications store receipts in databases and pass them through JSON libraries, so a receipt is
+// compared by its values, not by its spelling. This file reads those values, and refuses what two
+// JSON parsers could read differently: duplicate keys, invalid Unicode and inexact numbers.
+
+const (
+	// receiptDepthMax bounds the nesting of objects and arrays: entry.command.cosigners has 4.
+	receiptDepthMax = 4
+	// receiptNumberBytesMax bounds the spelling of a number, whose value has at most 20 digits.
+	receiptNumberBytesMax = 100
+)
+
+// receiptValues parses a JSON text into map[string]any, []any, string and uint64.
+func receiptValues(text []byte) (any, error) {
+	text, err := toUTF8(text)
+	if err != nil {
+		return nil, err
+	}
+	if n := countFields(text); n > receiptFieldsMax {
+		return nil, fmt.Errorf("%d fields, at most %d", n, receiptFieldsMax)
+	}
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.UseNumber()
+	value, err := nextValue(d, 0)
+	if errors.Is(err, io.EOF) {
+		return nil, errors.New("unexpected end of JSON input")
+	}
+	if err != nil {
+		return nil, err
+	}
+	if _, err := d.Token(); !errors.Is(err, io.EOF) {
+		return nil, errors.New("text after the end of the JSON value")
+	}
+	return value, checkSurrogates(text)
+}
+
+// toUTF8 removes a byte order mark, and converts the UTF-16 that one announces: Windows PowerShell
+// writes redirected output that way.
+func toUTF8(text []byte) ([]byte, error) {
+	var order binary.ByteOrder
+	switch {
+	case bytes.HasPrefix(text, []byte{0xff, 0xfe}):
+		order = binary.LittleEndian
+	case bytes.HasPrefix(text, []byte{0xfe, 0xff}):
+		order = binary.BigEndian
+	case utf8.Valid(text):
+		return bytes.TrimPrefix(text, []byte("\ufeff")), nil
+	default:
+		return nil, errors.New("invalid UTF-8")
+	}
+	units := make([]uint16, len(text)/2-1)
+	for i := range units {
+		units[i] = order.Uint16(text[2+2*i:])
+	}
+	runes := utf16.Decode(units)
+	if len(text)%2 != 0 || !slices.Equal(utf16.Encode(runes), units) {
+		return nil, errors.New("invalid UTF-16")
+	}
+	return []byte(string(runes)), nil
+}
+
+// countFields returns how many fields and elements of lists a JSON text has, by its commas outside
+// of strings.
+func countFields(text []byte) int {
+	n, inside := 1, false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '"':
+			inside = !inside
+		case c == '\\' && inside:
+			i++
+		case c == ',' && !inside:
+			n++
+		}
+	}
+	return n
+}
+
+// checkSurrogates refuses, in valid JSON, the escape of half a surrogate pair. encoding/json reads
+// it as U+FFFD, and other parsers do not.
+func checkSurrogates(text []byte) error {
+	const escapeBytes = len(`\ud800`)
+	unit := func(at int) rune {
+		if !bytes.HasPrefix(text[at:], []byte(`\u`)) {
+			return 0
+		}
+		n, _ := strconv.ParseUint(string(text[at+2:at+escapeBytes]), 16, 16) // the JSON is valid
+		return rune(n)
+	}
+	for i := 0; i < len(text); i++ {
+		if text[i] != '\\' {
+			continue
+		}
+		switch first := unit(i); {
+		case !utf16.IsSurrogate(first):
+			i++
+		case utf16.DecodeRune(first, unit(i+escapeBytes)) == unicode.ReplacementChar:
+			return fmt.Errorf("unpaired surrogate %s", text[i:i+escapeBytes])
+		default:
+			i += 2*escapeBytes - 1
+		}
+	}
+	return nil
+}
+
+// nextValue reads one value that stands inside depth objects and arrays.
+func nextValue(d *json.Decoder, depth int) (any, error) {
+	token, err := d.Token()
+	if err != nil {
+		return nil, err
+	}
+	switch token := token.(type) {
+	case string:
+		return token, nil
+	case json.Number:
+		return exactInteger(token.String())
+	case json.Delim:
+		if depth == receiptDepthMax {
+			return nil, fmt.Errorf("nested more than %d levels deep", receiptDepthMax)
+		}
+		if token == '{' {
+			return nextObject(d, depth+1)
+		}
+		return nextArray(d, depth+1)
+	}
+	return nil, fmt.Errorf("true, false or null before byte %d: a receipt has none",
+		d.InputOffset())
+}
+
+func nextObject(d *json.Decoder, depth int) (any, error) {
+	object := map[string]any{}
+	for d.More() {
+		token, err := d.Token()
+		if err != nil {
+			return nil, err
+		}
+		key, _ := token.(string) // the decoder accepts nothing else here
+		if _, twice := object[key]; twice {
+			return nil, fmt.Errorf("duplicate key %.40q", key)
+		}
+		if object[key], err = nextValue(d, depth); err != nil {
+			return nil, err
+		}
+	}
+	_, err := d.Token()
+	return object, err
+}
+
+func nextArray(d *json.Decoder, depth int) (any, error) {
+	array := []any{}
+	for d.More() {
+		value, err := nextValue(d, depth)
+		if err != nil {
+			return nil, err
+		}
+		array = append(array, value)
+	}
+	_, err := d.Token()
+	return array, err
+}
+
+// exactInteger returns the value of a JSON number in any spelling: 50, 50.0, 5e1 or 500E-1.
+func exactInteger(number string) (uint64, error) {
+	if len(number) > receiptNumberBytesMax {
+		return 0, fmt.Errorf("a number of %d characters, at most %d", len(number),
+			receiptNumberBytesMax)
+	}
+	mantissa, exponent, found := strings.Cut(strings.ToLower(number), "e")
+	if !found {
+		exponent = "0"
+	}
+	whole, fraction, _ := strings.Cut(mantissa, ".")
+	digits := strings.TrimRight(whole+fraction, "0")
+	if digits == "" || digits == "-" {
+		return 0, nil
+	}
+	power, err := strconv.ParseInt(exponent, 10, 16)
+	if zeros := int(power) + len(whole) - len(digits); err == nil && zeros >= 0 {
+		if n, err := strconv.ParseUint(digits+strings.Repeat("0", zeros), 10, 64); err == nil {
+			return n, nil
+		}
+	}
+	return 0, fmt.Errorf("%s is not an integer from 0 to 2^64-1", number)
+}
+
+// valueDifference names the first place at which two results of receiptValues differ; "" if they
+// are equal. path names the values themselves, as jq does.
+func valueDifference(path string, got, want any) string {
+	switch want := want.(type) {
+	case map[string]any:
+		if got, ok := got.(map[string]any); ok {
+			return objectDifference(path, got, want)
+		}
+	case []any:
+		if got, ok := got.([]any); ok && len(got) == len(want) {
+			for i := range want {
+				at := valueDifference(fmt.Sprintf("%s[%d]", path, i), got[i], want[i])
+				if at != "" {
+					return at
+				}
+			}
+			return ""
+		}
+	default:
+		if got == want {
+			return ""
+		}
+	}
+	return path
+}
+
+func objectDifference(path string, got, want map[string]any) string {
+	for _, key := range slices.Sorted(maps.Keys(got)) {
+		if want[key] == nil {
+			return fmt.Sprintf("%s.%.40q, which is not expected", path, key)
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(want)) {
+		if got[key] == nil {
+			return path + "." + key + ", which is missing"
+		}
+		if at := valueDifference(path+"."+key, got[key], want[key]); at != "" {
+			return at
+		}
+	}
+	return ""
 }

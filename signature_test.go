@@ -3,6 +3,7 @@ package juno
 import (
 	"bytes"
 	"crypto/ed25519"
+	"crypto/sha256"
 	"crypto/sha512"
 	"encoding/binary"
 	"encoding/hex"
@@ -499,5 +500,230 @@ func TestPublicKeyCheck(t *testing.T) {
 		if err := testKey(i).Public().Check(); err != nil {
 			t.Error(err)
 		}
+	}
+}
+
+// slowRoot is RFC 6962 §2.1, word by word.
+func slowRoot(d [][]byte) Hash {
+	if len(d) == 0 {
+		return sha256.Sum256(nil)
+	}
+	if len(d) == 1 {
+		return sha256.Sum256(append([]byte{0}, d[0]...))
+	}
+	k := 1
+	for k*2 < len(d) {
+		k *= 2
+	}
+	left, right := slowRoot(d[:k]), slowRoot(d[k:])
+	return sha256.Sum256(slices.Concat([]byte{1}, left[:], right[:]))
+}
+
+// slowPath is RFC 6962 §2.1.1, word by word.
+func slowPath(m int, d [][]byte) []Hash {
+	if len(d) == 1 {
+		return nil
+	}
+	k := 1
+	for k*2 < len(d) {
+		k *= 2
+	}
+	if m < k {
+		return append(slowPath(m, d[:k]), slowRoot(d[k:]))
+	}
+	return append(slowPath(m-k, d[k:]), slowRoot(d[:k]))
+}
+
+func merkleSample(n int) (data [][]byte, leaves []Hash) {
+	for i := range n {
+		data = append(data, []byte(fmt.Sprintf("leaf %d", i)))
+		leaves = append(leaves, MerkleLeaf(data[i]))
+	}
+	return data, leaves
+}
+
+func TestMerkle(t *testing.T) {
+	for n := range 71 {
+		data, leaves := merkleSample(n)
+		root := MerkleRoot(slices.Clone(leaves))
+		if want := slowRoot(data); root != want {
+			t.Fatalf("root of %d leaves %s, want %s", n, root, want)
+		}
+		for i := range n {
+			path := MerklePath(slices.Clone(leaves), i)
+			if want := slowPath(i, data); !slices.Equal(path, want) {
+				t.Fatalf("path of leaf %d of %d: %d hashes, want %d", i, n, len(path), len(want))
+			}
+			if !CheckMerklePath(leaves[i], i, n, path, root) {
+				t.Fatalf("path of leaf %d of %d is refused", i, n)
+			}
+			corruptPaths(t, leaves[i], i, n, path, root)
+		}
+	}
+}
+
+// corruptPaths wants every other path, place, leaf and root to be refused. Not every other
+// number of leaves: trees of two sizes can agree on a path, which is why a BatchHead signs the
+// number beside the root.
+func corruptPaths(t *testing.T, leaf Hash, i, n int, path []Hash, root Hash) {
+	t.Helper()
+	refused := func(what string, leaf Hash, i, n int, path []Hash, root Hash) {
+		t.Helper()
+		if CheckMerklePath(leaf, i, n, path, root) {
+			t.Fatalf("leaf %d of %d: %s is accepted", i, n, what)
+		}
+	}
+	refused("another leaf", Hash{1}, i, n, path, root)
+	refused("another root", leaf, i, n, path, Hash{1})
+	refused("a longer path", leaf, i, n, append(slices.Clone(path), Hash{}), root)
+	refused("index -1", leaf, -1, n, path, root)
+	refused("index n", leaf, n, n, path, root)
+	if other := i ^ 1; other < n {
+		refused("the sibling's index", leaf, other, n, path, root)
+	}
+	for j := range path {
+		bad := slices.Clone(path)
+		bad[j][31] ^= 1
+		refused("a changed path", leaf, i, n, bad, root)
+		refused("a shorter path", leaf, i, n, path[:j], root)
+	}
+}
+
+func TestMerkleLeafOfAnyLength(t *testing.T) {
+	const short = merkleLeafBytes
+	for _, n := range []int{0, 1, 254, short - 1, short, short + 1, 9999} {
+		data := make([]byte, n)
+		if got, want := MerkleLeaf(data), Hash(sha256.Sum256(make([]byte, n+1))); got != want {
+			t.Errorf("leaf of %d bytes: %s, want %s", n, got, want)
+		}
+	}
+	allocated := testing.AllocsPerRun(10, func() { MerkleLeaf(make([]byte, 100)) })
+	if allocated > 0 {
+		t.Errorf("a short leaf costs %.0f allocations", allocated)
+	}
+}
+
+// signedMessage is one signature with all that is needed to check it.
+type signedMessage struct {
+	public    PublicKey
+	message   []byte
+	signature Signature
+}
+
+func testKey(n int) PrivateKey {
+	return NewPrivateKey(sha256.Sum256(binary.BigEndian.AppendUint64([]byte("key"), uint64(n))))
+}
+
+// signedMessages returns n valid signatures of that many signers, taking turns.
+func signedMessages(n, signers int) []signedMessage {
+	keys := make([]PrivateKey, signers)
+	for i := range keys {
+		keys[i] = testKey(i)
+	}
+	all := make([]signedMessage, n)
+	for i := range all {
+		m := binary.BigEndian.AppendUint64(make([]byte, 112), uint64(i))
+		k := keys[i%signers]
+		all[i] = signedMessage{k.Public(), m, k.Sign(m)}
+	}
+	return all
+}
+
+func BenchmarkSign(b *testing.B) {
+	k, m := testKey(0), make([]byte, 120)
+	b.ReportAllocs()
+	for b.Loop() {
+		k.Sign(m)
+	}
+}
+
+func BenchmarkVerifySignature(b *testing.B) {
+	all := signedMessages(64, 8)
+	b.ReportAllocs()
+	for i := 0; b.Loop(); i++ {
+		m := &all[i%len(all)]
+		if !VerifySignature(m.public, m.message, m.signature) {
+			b.Fatal("a valid signature was refused")
+		}
+	}
+}
+
+// BenchmarkBatchVerifier reports µs per signature.
+func BenchmarkBatchVerifier(b *testing.B) {
+	for _, n := range []int{4, 16, 64, 256, 512, 1024, 4096} {
+		for _, signers := range []int{1, 8, 64} {
+			if signers > n {
+				continue
+			}
+			b.Run(fmt.Sprintf("signatures=%d/signers=%d", n, signers), func(b *testing.B) {
+				all := signedMessages(n, signers)
+				v := NewBatchVerifier(n)
+				b.ReportAllocs()
+				for b.Loop() {
+					for i := range all {
+						v.Add(all[i].public, all[i].message, all[i].signature)
+					}
+					for i, ok := range v.Verify() {
+						if !ok {
+							b.Fatalf("valid signature %d was refused", i)
+						}
+					}
+				}
+				b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*n), "µs/signature")
+			})
+		}
+	}
+}
+
+// BenchmarkLibraryBatch is the library's own batch, one term per signature for its key, with keys
+// that were expanded before: what BatchVerifier is measured against.
+func BenchmarkLibraryBatch(b *testing.B) {
+	for _, n := range []int{64, 512, 1024, 4096} {
+		for _, signers := range []int{1, 8, 64} {
+			b.Run(fmt.Sprintf("signatures=%d/signers=%d", n, signers), func(b *testing.B) {
+				all := signedMessages(n, signers)
+				keys := make(map[PublicKey]*voi.ExpandedPublicKey)
+				for _, m := range all[:signers] {
+					k, err := voi.NewExpandedPublicKey(m.public[:])
+					if err != nil {
+						b.Fatal(err)
+					}
+					keys[m.public] = k
+				}
+				v := voi.NewBatchVerifierWithCapacity(n)
+				for b.Loop() {
+					for i := range all {
+						m := &all[i]
+						v.AddExpandedWithOptions(keys[m.public], m.message, m.signature[:], zip215)
+					}
+					if ok, _ := v.Verify(nil); !ok {
+						b.Fatal("a valid signature was refused")
+					}
+					v.Reset()
+				}
+				b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*n), "µs/signature")
+			})
+		}
+	}
+}
+
+// BenchmarkBatchVerifierBad measures what wrong signatures cost: one of the batch, and all.
+func BenchmarkBatchVerifierBad(b *testing.B) {
+	const n = 1024
+	for _, bad := range []int{0, 1, 4, 32, n} {
+		b.Run(fmt.Sprintf("bad=%d", bad), func(b *testing.B) {
+			all := signedMessages(n, 8)
+			for i := range bad {
+				all[i*n/bad].message = []byte("another message")
+			}
+			v := NewBatchVerifier(n)
+			for b.Loop() {
+				for i := range all {
+					v.Add(all[i].public, all[i].message, all[i].signature)
+				}
+				v.Verify()
+			}
+			b.ReportMetric(float64(b.Elapsed().Microseconds())/float64(b.N*n), "µs/signature")
+		})
 	}
 }
