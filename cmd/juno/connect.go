@@ -13,6 +13,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 	"juno/shell"
 )
 
@@ -32,7 +33,7 @@ type connection struct {
 	name    string // of the client whose key is used
 	how     client.Consistency
 	request juno.RequestID // of the next command, if not 0
-	terms   *terms         // of commands; nil: none
+	terms   *cosign.Sender // of commands; nil: none
 	// unsigned, if not nil, is why no command is signed: the key serves to be admitted only.
 	unsigned error
 }
@@ -191,8 +192,8 @@ func (k *connection) Submit(
 		k.request += juno.RequestID(len(texts))
 	}
 	switch {
-	case k.terms.some():
-		return k.terms.submit(ctx, k, first, texts)
+	case k.terms.Needed():
+		return k.terms.Submit(ctx, k, first, texts)
 	case first == 0:
 		return k.Client.Submit(ctx, texts, mode, progress)
 	}
@@ -202,8 +203,8 @@ func (k *connection) Submit(
 // SetRequest implements shell.Numbered.
 func (k *connection) SetRequest(first juno.RequestID) { k.request = first }
 
-// author implements authored.
-func (k *connection) author() (author, error) { return k.Client, k.unsigned }
+// Author implements cosign.Ledger.
+func (k *connection) Author() (cosign.Author, error) { return k.Client, k.unsigned }
 
 // Snapshot implements shell.Ledger.
 func (k *connection) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {

@@ -9,6 +9,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 	"juno/shell"
 )
 
@@ -22,7 +23,7 @@ type directory struct {
 	name     string // of the client to act as; empty: nobody, and unsigned says why
 	unsigned error
 	request  juno.RequestID
-	terms    *terms // of commands; nil: none
+	terms    *cosign.Sender // of commands; nil: none
 	identity shell.Identity
 	open     *port // nil until it is needed
 	writing  bool
@@ -132,12 +133,12 @@ func (d *directory) Query(ctx context.Context, q juno.Query) (juno.Rows, error) 
 func (d *directory) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	if d.terms.some() {
+	if d.terms.Needed() {
 		first := d.request
 		if first != 0 {
 			d.request += juno.RequestID(len(texts))
 		}
-		return d.terms.submit(ctx, d, first, texts)
+		return d.terms.Submit(ctx, d, first, texts)
 	}
 	if d.name == "" {
 		return nil, d.unsigned
@@ -156,8 +157,8 @@ func (d *directory) SetRequest(first juno.RequestID) {
 	}
 }
 
-// author implements authored.
-func (d *directory) author() (author, error) {
+// Author implements cosign.Ledger.
+func (d *directory) Author() (cosign.Author, error) {
 	if d.name == "" {
 		return nil, d.unsigned
 	}

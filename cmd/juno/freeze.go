@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 )
 
 var freezeVerb = cli.Verb{
@@ -60,11 +61,11 @@ func changeMode(
 	if err != nil {
 		return err
 	}
-	members, err := membersOnDisk(path)
+	members, err := cosign.Members(path)
 	if err != nil {
 		return err
 	}
-	keys, err := s.keys(path, members)
+	keys, err := cosign.AdminKeys(path, words(*s.by), members)
 	if err != nil {
 		return err
 	}

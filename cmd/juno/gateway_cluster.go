@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/gateway"
 	"juno/internal/cli"
+	"juno/internal/diagnosis"
 	"juno/postgres"
 )
 
@@ -322,7 +323,7 @@ func (l *farLedger) Report(context.Context) (*juno.NodeReport, error) {
 		}
 		r.Peers = append(r.Peers, p)
 	}
-	state := clusterHealth(config, nodes)
+	state := diagnosis.Health(config, nodes)
 	r.Reachable, r.Halted, r.Stalled = state.Quorum, state.Halted, state.Stalled
 	return r, nil
 }

@@ -120,8 +120,9 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 		others = append(others, s.Client)
 	}
 	text := texts{c.Text}
-	d.terms = &terms{cosign: strings.Join(others, ",")}
-	if _, err := d.terms.begin(r.console, r.path, d.name, &text); err != nil {
+	t := &terms{others: strings.Join(others, ",")}
+	d.terms = &t.Sender
+	if _, err := t.begin(r.console, r.path, d.name, &text); err != nil {
 		return err
 	}
 	outcomes, err := d.Submit(ctx, text, juno.Single, nil)

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 )
 
 var nodeVerb = cli.Verb{
@@ -94,7 +95,7 @@ func setupNode(action string) func(*flag.FlagSet) cli.Action {
 
 // signOnly signs the change and writes it to a file. It speaks to nobody.
 func (n *nodeCall) signOnly(c cli.Console, s *signing) error {
-	present, err := membersOnDisk(n.path)
+	present, err := cosign.Members(n.path)
 	if err != nil {
 		return err
 	}
@@ -107,11 +108,11 @@ func (n *nodeCall) signOnly(c cli.Console, s *signing) error {
 
 // run signs the change and hands it in, and waits until it is in force.
 func (n *nodeCall) run(ctx context.Context, c cli.Console, s *signing, force bool) error {
-	known, err := membersOnDisk(n.path)
+	known, err := cosign.Members(n.path)
 	if err != nil {
 		return err
 	}
-	keys, err := s.keys(n.path, known)
+	keys, err := cosign.AdminKeys(n.path, words(*s.by), known)
 	if err != nil {
 		return err
 	}

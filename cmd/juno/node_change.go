@@ -8,6 +8,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 )
 
 // nodeCall is one call of the verb node.
@@ -55,7 +56,7 @@ func (n *nodeCall) sign(c cli.Console, s *signing, present *juno.EpochConfig) (
 	if err != nil {
 		return nil, err
 	}
-	keys, err := s.keys(n.path, present)
+	keys, err := cosign.AdminKeys(n.path, words(*s.by), present)
 	if err != nil {
 		return nil, err
 	}

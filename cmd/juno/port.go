@@ -10,6 +10,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/embedded"
+	"juno/internal/health"
 	"juno/shell"
 	"juno/verify"
 	"juno/verify/files"
@@ -125,5 +126,5 @@ func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
 	if r.WitnessProblem != "" {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}
-	return append(facts, roundFacts(r)...), nil
+	return append(facts, health.RoundFacts(r)...), nil
 }

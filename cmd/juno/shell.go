@@ -109,7 +109,7 @@ func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	d.terms = &s.terms
+	d.terms = &s.terms.Sender
 	if len(s.texts) == 0 && s.options.File == "" {
 		if _, err := d.reading(); err != nil { // before there is a prompt
 			return err
@@ -138,7 +138,7 @@ func (s *shellCall) runConnected(ctx context.Context, c cli.Console, path string
 	if err := await(ctx); err != nil {
 		return err
 	}
-	k.how, k.request, k.terms = how, juno.RequestID(s.request), &s.terms
+	k.how, k.request, k.terms = how, juno.RequestID(s.request), &s.terms.Sender
 	if k.unsigned = k.signs(s.name); k.unsigned != nil && s.name != "" {
 		return k.unsigned
 	}

@@ -4,11 +4,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"slices"
 	"strings"
 
-	"juno"
-	"juno/datadir"
 	"juno/internal/cli"
 	"juno/vfs"
 )
@@ -28,55 +25,6 @@ func signingFlags(set *flag.FlagSet) *signing {
 		with: set.String("with", "",
 			"sign the change in this `file`, and submit it if it is complete"),
 	}
-}
-
-// membersOnDisk returns the newest membership that a directory proves.
-func membersOnDisk(path string) (*juno.EpochConfig, error) {
-	dir, err := datadir.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	all, err := dir.Memberships(juno.ClusterID{})
-	if err != nil {
-		return nil, err
-	}
-	return all.Newest().Config(), nil
-}
-
-// keys returns the keys that sign: those that were named, or as many administrators' of a
-// membership as it demands.
-func (s *signing) keys(path string, members *juno.EpochConfig) (keys []juno.PrivateKey, err error) {
-	dir, err := datadir.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	names := words(*s.by)
-	named := len(names) > 0
-	if !named {
-		if names, err = dir.AdminNames(); err != nil {
-			return nil, err
-		}
-	}
-	for _, name := range names {
-		key, err := dir.AdminKey(name)
-		if err != nil {
-			return nil, err
-		}
-		administrates := slices.ContainsFunc(members.Admins, func(a juno.Admin) bool {
-			return a.Public == key.Public()
-		})
-		switch {
-		case administrates && (named || len(keys) < members.AdminThreshold):
-			keys = append(keys, key)
-		case named && !administrates:
-			return nil, fmt.Errorf("the key of %s is no administrator's in epoch %d, the newest "+
-				"that is known here", name, members.Epoch)
-		}
-	}
-	if len(keys) == 0 {
-		return nil, fmt.Errorf("no administrator's key in %s", path)
-	}
-	return keys, nil
 }
 
 // write writes a signed change to the file that was asked for.

@@ -6,14 +6,14 @@ import (
 	"fmt"
 	"slices"
 	"text/tabwriter"
-	"time"
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/diagnosis"
 )
 
 // statusFormats print how a cluster is.
-var statusFormats = map[string]func(cli.Console, *clusterState) error{
+var statusFormats = map[string]func(cli.Console, *diagnosis.Cluster) error{
 	"": printStatusTable, "table": printStatusTable, "csv": printStatusCSV, "json": printStatusJSON,
 }
 
@@ -23,8 +23,8 @@ var statusColumns = []string{
 	"version",
 }
 
-// cells returns the row of a node. One that does not answer has all columns, too.
-func (n *nodeState) cells() []string {
+// statusRow returns the row of a node. One that does not answer has all columns, too.
+func statusRow(n *diagnosis.Node) []string {
 	row := []string{n.Node.ID.String(), juno.Clean(n.Node.Address)}
 	if n.Err != nil {
 		row = append(row, "no answer")
@@ -36,20 +36,20 @@ func (n *nodeState) cells() []string {
 	r := &n.Report
 	free := "-"
 	if r.DiskFreeBytes >= 0 {
-		free = bytesText(r.DiskFreeBytes)
+		free = diagnosis.BytesText(r.DiskFreeBytes)
 	}
 	clock := "ok"
 	if r.Clock == 0 {
 		clock = "-"
-	} else if n.clockOff.Abs() > clockOffMax+n.ClockError {
-		clock = fmt.Sprintf("%+.1fs", n.clockOff.Seconds())
+	} else if n.ClockWrong() {
+		clock = fmt.Sprintf("%+.1fs", n.ClockOff.Seconds())
 	}
-	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.behind),
-		fmt.Sprintf("%.1f", n.behindSeconds), fmt.Sprintf("%.8s@%d", r.State, r.StateAt), clock,
+	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.Behind),
+		fmt.Sprintf("%.1f", n.BehindSeconds), fmt.Sprintf("%.8s@%d", r.State, r.StateAt), clock,
 		free, r.Version)
 }
 
-func printStatusTable(c cli.Console, s *clusterState) error {
+func printStatusTable(c cli.Console, s *diagnosis.Cluster) error {
 	w := tabwriter.NewWriter(c.Out, 0, 0, 2, ' ', 0)
 	print := func(row []string) {
 		for i, cell := range row {
@@ -61,13 +61,13 @@ func printStatusTable(c cli.Console, s *clusterState) error {
 		fmt.Fprintln(w)
 	}
 	print(statusColumns)
-	for i := range s.nodes {
-		print(s.nodes[i].cells())
+	for i := range s.Nodes {
+		print(statusRow(&s.Nodes[i]))
 	}
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	for _, p := range slices.Concat(s.problems, s.notes) {
+	for _, p := range slices.Concat(s.Problems, s.Notes) {
 		if p.Node != "" {
 			fmt.Fprintf(c.Out, "%s: ", p.Node)
 		}
@@ -76,10 +76,10 @@ func printStatusTable(c cli.Console, s *clusterState) error {
 	return nil
 }
 
-func printStatusCSV(c cli.Console, s *clusterState) error {
+func printStatusCSV(c cli.Console, s *diagnosis.Cluster) error {
 	rows := [][]string{statusColumns}
-	for i := range s.nodes {
-		rows = append(rows, s.nodes[i].cells())
+	for i := range s.Nodes {
+		rows = append(rows, statusRow(&s.Nodes[i]))
 	}
 	return csv.NewWriter(c.Out).WriteAll(rows)
 }
@@ -87,14 +87,14 @@ func printStatusCSV(c cli.Console, s *clusterState) error {
 // statusJSON is the output of juno status --format json. docs/OPERATIONS.md explains the names,
 // which do not change.
 type statusJSON struct {
-	Ledger   string     `json:"ledger"`
-	Epoch    uint32     `json:"epoch"`
-	Voters   int        `json:"voters"`
-	Quorum   int        `json:"quorum"`
-	Code     int        `json:"code"`
-	Problems []problem  `json:"problems"`
-	Nodes    []nodeJSON `json:"nodes"`
-	Notes    []problem  `json:"notes"`
+	Ledger   string              `json:"ledger"`
+	Epoch    uint32              `json:"epoch"`
+	Voters   int                 `json:"voters"`
+	Quorum   int                 `json:"quorum"`
+	Code     int                 `json:"code"`
+	Problems []diagnosis.Problem `json:"problems"`
+	Nodes    []nodeJSON          `json:"nodes"`
+	Notes    []diagnosis.Problem `json:"notes"`
 }
 
 type nodeJSON struct {
@@ -112,19 +112,19 @@ type nodeJSON struct {
 	Report         *juno.NodeReport `json:"report"` // null without an answer
 }
 
-func printStatusJSON(c cli.Console, s *clusterState) error {
+func printStatusJSON(c cli.Console, s *diagnosis.Cluster) error {
 	all := statusJSON{
-		Ledger: s.ledger.String(), Epoch: s.config.Epoch, Voters: len(s.config.Voters),
-		Quorum: s.config.Quorum(), Code: int(s.code()),
-		Problems: append([]problem{}, s.problems...), Notes: append([]problem{}, s.notes...),
+		Ledger: s.Ledger.String(), Epoch: s.Config.Epoch, Voters: len(s.Config.Voters),
+		Quorum: s.Config.Quorum(), Code: int(s.Code()),
+		Problems: append([]diagnosis.Problem{}, s.Problems...), Notes: append([]diagnosis.Problem{}, s.Notes...),
 	}
-	for i := range s.nodes {
-		n := &s.nodes[i]
+	for i := range s.Nodes {
+		n := &s.Nodes[i]
 		j := nodeJSON{
 			Node: n.Node.ID.String(), Address: n.Node.Address, Voter: n.Voter,
-			Answers: n.Err == nil, BehindEntries: uint64(n.behind), BehindSeconds: n.behindSeconds,
-			BehindBytes: n.behindBytes, ClockOffMillis: n.clockOff.Milliseconds(),
-			CannotReach: nodeNames(n.cannotReach), UnreachedBy: nodeNames(n.unreachedBy),
+			Answers: n.Err == nil, BehindEntries: uint64(n.Behind), BehindSeconds: n.BehindSeconds,
+			BehindBytes: n.BehindBytes, ClockOffMillis: n.ClockOff.Milliseconds(),
+			CannotReach: nodeNames(n.CannotReach), UnreachedBy: nodeNames(n.UnreachedBy),
 		}
 		if n.Err != nil {
 			j.Problem = n.Err.Error()
@@ -138,42 +138,10 @@ func printStatusJSON(c cli.Console, s *clusterState) error {
 	return w.Encode(all)
 }
 
-// roundFacts describes the last cosignature and archive round, for a node that has any.
-func roundFacts(r *juno.NodeReport) (all []juno.Fact) {
-	text := func(index juno.Index, ageMillis int64) string {
-		if ageMillis < 0 {
-			return "none"
-		}
-		age := time.Duration(ageMillis) * time.Millisecond
-		return fmt.Sprintf("%s ago, up to entry %d", age.Round(time.Second), index)
-	}
-	if r.Witnesses > 0 {
-		all = append(all, juno.TextFact("last cosignature", text(r.Cosigned, r.CosignedAgeMillis)))
-	}
-	if r.Archived > 0 {
-		all = append(all,
-			juno.TextFact("last archive round", text(r.Archived, r.ArchivedAgeMillis)))
-	}
-	return all
-}
-
 func nodeNames(ids []juno.NodeID) []string {
 	names := make([]string, len(ids))
 	for i, id := range ids {
 		names[i] = id.String()
 	}
 	return names
-}
-
-// bytesText returns a size for people: "3.2 GiB".
-func bytesText(n int64) string {
-	units := []string{"bytes", "KiB", "MiB", "GiB", "TiB"}
-	size, unit := float64(n), 0
-	for size >= 1024 && unit < len(units)-1 {
-		size, unit = size/1024, unit+1
-	}
-	if unit == 0 {
-		return fmt.Sprintf("%d %s", n, units[0])
-	}
-	return fmt.Sprintf("%.1f %s", size, units[unit])
 }

@@ -18,6 +18,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/diagnosis"
 	"juno/internal/testenv"
 	"juno/vfs"
 )
@@ -125,7 +126,7 @@ func TestRestoredVotersAreAnOutage(t *testing.T) {
 	var out bytes.Buffer
 	code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out},
 		[]string{"status", "--connect", w.paths[0], "--as", "bank"})
-	if code != exitNoQuorum || !strings.Contains(out.String(), "voters vote, 3 are needed") {
+	if code != diagnosis.ExitNoQuorum || !strings.Contains(out.String(), "voters vote, 3 are needed") {
 		t.Errorf("status ends with %d:\n%s", code, &out)
 	}
 	w.serve("--sign-as", "bank")
@@ -184,20 +185,20 @@ func TestStatusOfReports(t *testing.T) {
 				r.Clock, r.ExecutedTime, r.Executed = 0, 0, 8
 				all[i].ClockAhead = -499490 * time.Hour
 			}
-		}, alarmAgeMax, cli.ExitOK, ""},
-		{"an alarm", alarm, alarmAgeMax, exitWarning, "H3"},
+		}, diagnosis.AlarmAgeMax, cli.ExitOK, ""},
+		{"an alarm", alarm, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, "H3"},
 		{"an alarm before the wait", alarm, time.Second, cli.ExitOK, "node1: earlier alarm"},
-		{"an alarm during the wait", alarm, 2 * time.Minute, exitWarning, "H3"},
+		{"an alarm during the wait", alarm, 2 * time.Minute, diagnosis.ExitWarning, "H3"},
 		{"one node stalls", func(all []client.NodeStatus) {
 			all[1].Report.Stalled = "disk"
-		}, alarmAgeMax, exitBehind, "node2: does not complete writes: disk"},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitBehind, "node2: does not complete writes: disk"},
 		{"two nodes stall", func(all []client.NodeStatus) {
 			all[1].Report.Stalled, all[2].Report.Stalled = "disk", "disk"
-		}, alarmAgeMax, exitNoQuorum, "2 of 4 voters complete writes"},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitNoQuorum, "2 of 4 voters complete writes"},
 		{"a witness refuses", func(all []client.NodeStatus) {
 			r := &all[0].Report
 			r.Witnesses, r.WitnessProblem, r.Cosigned, r.CosignedAgeMillis = 1, "w: 403", 5, 90_000
-		}, alarmAgeMax, exitWarning, "witness w: 403\nnode1: last cosignature: 1m30s ago"},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, "witness w: 403\nnode1: last cosignature: 1m30s ago"},
 	} {
 		config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
 		all := make([]client.NodeStatus, 4)
@@ -209,11 +210,11 @@ func TestStatusOfReports(t *testing.T) {
 			}
 		}
 		c.change(all)
-		s := newClusterState(juno.ClusterID{}, config, all, c.alarmAge)
+		s := diagnosis.New(juno.ClusterID{}, config, all, c.alarmAge)
 		var out bytes.Buffer
 		err := printStatusTable(cli.Console{Out: &out}, s)
-		if err != nil || s.code() != c.code || !strings.Contains(out.String(), c.says) {
-			t.Errorf("%s: code %d, want %d; %v\n%s", c.name, s.code(), c.code, err, &out)
+		if err != nil || s.Code() != c.code || !strings.Contains(out.String(), c.says) {
+			t.Errorf("%s: code %d, want %d; %v\n%s", c.name, s.Code(), c.code, err, &out)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 )
 
 var upgradeVerb = cli.Verb{
@@ -39,7 +40,7 @@ func setupUpgrade(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		members, err := membersOnDisk(path)
+		members, err := cosign.Members(path)
 		if err != nil {
 			return err
 		}

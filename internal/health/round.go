@@ -2,7 +2,9 @@ package health
 
 import (
 	"encoding/json"
+	"fmt"
 	"path/filepath"
+	"time"
 
 	"juno"
 	"juno/vfs"
@@ -53,4 +55,23 @@ func (j Job) Record(fsys vfs.FS, dir string, r Round) error {
 		return err
 	}
 	return vfs.WriteFile(fsys, filepath.Join(dir, string(j)), append(b, '\n'))
+}
+
+// RoundFacts describes the last cosignature and archive round, for a node that has any.
+func RoundFacts(r *juno.NodeReport) (all []juno.Fact) {
+	text := func(index juno.Index, ageMillis int64) string {
+		if ageMillis < 0 {
+			return "none"
+		}
+		age := time.Duration(ageMillis) * time.Millisecond
+		return fmt.Sprintf("%s ago, up to entry %d", age.Round(time.Second), index)
+	}
+	if r.Witnesses > 0 {
+		all = append(all, juno.TextFact("last cosignature", text(r.Cosigned, r.CosignedAgeMillis)))
+	}
+	if r.Archived > 0 {
+		all = append(all,
+			juno.TextFact("last archive round", text(r.Archived, r.ArchivedAgeMillis)))
+	}
+	return all
 }

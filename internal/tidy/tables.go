@@ -25,6 +25,8 @@ var arrows = map[string]string{
 	"internal/mutate/rules":    "",
 	"internal/mutate/remember": "",
 	"internal/health":          ". vfs",
+	"internal/diagnosis":       ". client internal/cli internal/health",
+	"internal/cosign":          ". datadir",
 	"internal/logqueue":        "",
 	"internal/submit":          ". datadir internal/cost",
 	"wal":                      ". vfs",

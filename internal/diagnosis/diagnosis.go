@@ -1,0 +1,312 @@
+// Package diagnosis compares the status reports of a cluster's nodes and lists what is wrong, with
+// the exit codes of juno status. Whether writes can commit is decided by package health.
+//
+// Reports are unverified claims, so a diagnosis proves nothing.
+package diagnosis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/internal/cli"
+	"juno/internal/health"
+)
+
+// The exit codes of juno status for a cluster, worst first. Where several apply, the process ends
+// with the lowest. They are a contract with scripts; docs/REFERENCE.md has the same list.
+const (
+	ExitContradiction cli.ExitCode = 10 // states differ, or a node is quarantined
+	ExitNoQuorum      cli.ExitCode = 11 // no write can commit
+	ExitHalted        cli.ExitCode = 12
+	ExitNodeDown      cli.ExitCode = 13
+	ExitBehind        cli.ExitCode = 14
+	ExitWarning       cli.ExitCode = 15
+)
+
+// What is worth a line of its own.
+const (
+	// behindMax is how old the newest executed entry of a node may be, compared with the others.
+	behindMax = 10 * time.Second
+	// clockOffMax is how far a clock may be from the median of the nodes' clocks.
+	clockOffMax = time.Second
+	// AlarmAgeMax is how long an alarm counts: it stays in the report until the node is restarted.
+	AlarmAgeMax = time.Hour
+)
+
+// Problem is one thing that is not as it should be.
+type Problem struct {
+	Code cli.ExitCode `json:"code"`
+	Node string       `json:"node,omitempty"` // empty: the cluster
+	Text string       `json:"text"`
+}
+
+// Node is a node as it answered, compared with the others.
+type Node struct {
+	*client.NodeStatus
+	Behind        juno.Index // entries
+	BehindSeconds float64
+	BehindBytes   int64         // estimated, from what an entry takes in its log on average
+	ClockOff      time.Duration // from the median of all clocks
+	CannotReach   []juno.NodeID
+	UnreachedBy   []juno.NodeID
+}
+
+// ClockWrong reports whether the node's clock differs from the others' by more than is tolerated.
+func (n *Node) ClockWrong() bool { return n.ClockOff.Abs() > clockOffMax+n.ClockError }
+
+// Cluster is what juno status shows of a cluster.
+type Cluster struct {
+	Ledger   juno.ClusterID
+	Config   *juno.EpochConfig
+	Nodes    []Node
+	Problems []Problem
+	// Notes are shown, and do not affect the exit code.
+	Notes []Problem
+	// alarmAge is the age up to which an alarm is a problem; older ones of the last hour are notes.
+	alarmAge time.Duration
+}
+
+// New diagnoses a cluster from the answers of its nodes. Alarms up to alarmAge are problems.
+func New(
+	ledger juno.ClusterID, config *juno.EpochConfig, all []client.NodeStatus,
+	alarmAge time.Duration,
+) *Cluster {
+	s := &Cluster{
+		Ledger: ledger, Config: config, Nodes: make([]Node, len(all)), alarmAge: alarmAge,
+	}
+	for i := range all {
+		s.Nodes[i].NodeStatus = &all[i]
+	}
+	s.compare()
+	s.judgeCluster(Health(config, all))
+	for i := range s.Nodes {
+		s.judge(&s.Nodes[i])
+	}
+	for _, n := range s.answering() {
+		s.judgeAlarms(n)
+		s.judgeRounds(n)
+	}
+	slices.SortStableFunc(s.Problems, func(a, b Problem) int { return cmp.Compare(a.Code, b.Code) })
+	return s
+}
+
+// Health judges whether a cluster can commit writes.
+func Health(config *juno.EpochConfig, all []client.NodeStatus) health.Cluster {
+	var voters []*juno.NodeReport
+	for i := range all {
+		if all[i].Err == nil && all[i].Voter {
+			voters = append(voters, &all[i].Report)
+		}
+	}
+	return health.OfCluster(config, voters)
+}
+
+// Committed returns the newest entry that any node calls final.
+func (s *Cluster) Committed() (newest juno.Index) {
+	for _, n := range s.answering() {
+		newest = max(newest, n.Report.Committed)
+	}
+	return newest
+}
+
+// Transient reports whether something may get better by itself soon, as a node that does not have yet
+// what was final when the waiting began.
+func (s *Cluster) Transient(final juno.Index) bool {
+	for _, n := range s.answering() {
+		if n.Report.Executed < final || slices.ContainsFunc(n.CannotReach, s.answers) {
+			return true
+		}
+	}
+	return s.Code() != cli.ExitOK && s.Code() != ExitWarning
+}
+
+// Code is the exit code of the worst problem.
+func (s *Cluster) Code() cli.ExitCode {
+	if len(s.Problems) == 0 {
+		return cli.ExitOK
+	}
+	return s.Problems[0].Code
+}
+
+func (s *Cluster) add(code cli.ExitCode, n *Node, format string, args ...any) {
+	p := Problem{Code: code, Text: fmt.Sprintf(format, args...)}
+	if n != nil {
+		p.Node = n.Node.ID.String()
+	}
+	s.Problems = append(s.Problems, p)
+}
+
+// answering returns the nodes that answer.
+func (s *Cluster) answering() (all []*Node) {
+	for i := range s.Nodes {
+		if s.Nodes[i].Err == nil {
+			all = append(all, &s.Nodes[i])
+		}
+	}
+	return all
+}
+
+// compare finds out how far each node is behind the others, in entries and in time, and who reaches
+// whom.
+func (s *Cluster) compare() {
+	committed := s.Committed()
+	var newest juno.Millis
+	var clocks []time.Duration
+	for _, n := range s.answering() {
+		newest = max(newest, n.Report.ExecutedTime)
+		if n.Report.Clock != 0 { // release 5d3b088 reports no times
+			clocks = append(clocks, n.ClockAhead)
+		}
+	}
+	slices.Sort(clocks)
+	for _, n := range s.answering() {
+		r := &n.Report
+		if r.Executed < committed {
+			n.Behind = committed - r.Executed
+			if r.ExecutedTime != 0 {
+				n.BehindSeconds = newest.Time().Sub(r.ExecutedTime.Time()).Seconds()
+			}
+			if r.Last > 0 {
+				n.BehindBytes = int64(float64(r.LogBytes) / float64(r.Last) * float64(n.Behind))
+			}
+		}
+		if r.Clock != 0 {
+			n.ClockOff = n.ClockAhead - clocks[len(clocks)/2]
+		}
+		for _, p := range r.Peers {
+			if p.Connected {
+				continue
+			}
+			n.CannotReach = append(n.CannotReach, p.Node)
+			for i := range s.Nodes {
+				if s.Nodes[i].Node.ID == p.Node {
+					s.Nodes[i].UnreachedBy = append(s.Nodes[i].UnreachedBy, n.Node.ID)
+				}
+			}
+		}
+	}
+}
+
+// judgeCluster looks for what is wrong with all of them together.
+func (s *Cluster) judgeCluster(state health.Cluster) {
+	halted := 0
+	states := make(map[juno.Index]*Node)
+	for _, n := range s.answering() {
+		if n.Report.Halted {
+			halted++
+		}
+		at := n.Report.StateAt
+		if other := states[at]; other == nil {
+			states[at] = n
+		} else if other.Report.State != n.Report.State {
+			s.add(ExitContradiction, nil, "STATES DIFFER: %s and %s at entry %d: stop all nodes, "+
+				"and copy their directories", other.Node.ID, n.Node.ID, at)
+		}
+	}
+	if state.Stalled != "" {
+		s.add(ExitNoQuorum, nil, "no quorum: %s", state.Stalled)
+	}
+	if halted > 0 {
+		s.add(ExitHalted, nil, "halted by administrators, as %d nodes say; juno resume ends that",
+			halted)
+	}
+}
+
+// judge looks for what is wrong with one node.
+func (s *Cluster) judge(n *Node) {
+	r := &n.Report
+	if n.Err != nil {
+		text := n.Err.Error()
+		if others := len(s.answering()); others > len(n.UnreachedBy) {
+			text += fmt.Sprintf("; %d of the %d nodes that answer reach it", others-
+				len(n.UnreachedBy), others)
+		}
+		s.add(ExitNodeDown, n, "no answer: %s", text)
+		return
+	}
+	if r.Quarantine != "" {
+		s.add(ExitContradiction, n, "quarantined: %s; its evidence is in the folder quarantine of "+
+			"its directory: compare it with the other nodes, see docs/RECOVERY.md", r.Quarantine)
+	}
+	if n.Behind > client.LagMax || n.BehindSeconds > behindMax.Seconds() {
+		s.add(ExitBehind, n, "behind by %d entries, %.0f seconds", n.Behind, n.BehindSeconds)
+	}
+	if r.Stalled != "" {
+		s.add(ExitBehind, n, "does not complete writes: %s", r.Stalled)
+	}
+	if r.Recalling {
+		s.add(ExitBehind, n, "has just started, and asks the others what it has signed")
+	}
+	if r.Fetching > 0 {
+		s.add(ExitBehind, n, "fetches the state at entry %d from the others", r.Fetching)
+	}
+	switch {
+	case r.Forgotten:
+		s.add(ExitWarning, n, "does not vote: its key has signed what its log does not know, as "+
+			"in a copy or a backup: juno node recover gives it a new one")
+	case r.Observing:
+		s.add(ExitWarning, n, "does not vote: the membership names another key for it")
+	}
+	if n.ClockWrong() {
+		s.add(ExitWarning, n, "its clock is %s off the others'", n.ClockOff.Round(time.Millisecond))
+	}
+	if r.DiskFreeBytes >= 0 && r.DiskFreeBytes < juno.DiskLowBytes {
+		s.add(ExitWarning, n, "its disk is nearly full: %s free", BytesText(r.DiskFreeBytes))
+	}
+	if r.Evidence > 0 {
+		s.add(ExitWarning, n, "has %d proofs that others contradict themselves: SELECT * FROM "+
+			"evidence", r.Evidence)
+	}
+	for _, p := range r.Peers {
+		if !p.Connected && s.answers(p.Node) {
+			s.add(ExitWarning, n, "does not reach %s: %s", p.Node, p.Problem)
+		}
+	}
+}
+
+// judgeAlarms shows a node's recent alarms.
+func (s *Cluster) judgeAlarms(n *Node) {
+	for _, a := range n.Report.Alarms {
+		switch age := n.Report.Clock.Time().Sub(a.Time.Time()); {
+		case age < s.alarmAge:
+			s.add(ExitWarning, n, "%s: %s", a.Time, a.Text)
+		case age < AlarmAgeMax:
+			s.note(n, "earlier alarm: %s: %s", a.Time, a.Text)
+		}
+	}
+}
+
+// judgeRounds shows how a node's witnesses and its archiver keep up.
+func (s *Cluster) judgeRounds(n *Node) {
+	if problem := n.Report.WitnessProblem; problem != "" {
+		s.add(ExitWarning, n, "witness %s", problem)
+	}
+	for _, f := range health.RoundFacts(&n.Report) {
+		s.note(n, "%s: %s", f.Name, f.Value.Text)
+	}
+}
+
+func (s *Cluster) note(n *Node, format string, args ...any) {
+	s.Notes = append(s.Notes, Problem{Node: n.Node.ID.String(), Text: fmt.Sprintf(format, args...)})
+}
+
+func (s *Cluster) answers(id juno.NodeID) bool {
+	return slices.ContainsFunc(s.answering(), func(n *Node) bool { return n.Node.ID == id })
+}
+
+// BytesText returns a size for people: "3.2 GiB".
+func BytesText(n int64) string {
+	units := []string{"bytes", "KiB", "MiB", "GiB", "TiB"}
+	size, unit := float64(n), 0
+	for size >= 1024 && unit < len(units)-1 {
+		size, unit = size/1024, unit+1
+	}
+	if unit == 0 {
+		return fmt.Sprintf("%d %s", n, units[0])
+	}
+	return fmt.Sprintf("%.1f %s", size, units[unit])
+}
