@@ -116,7 +116,8 @@ func printStatusJSON(c cli.Console, s *diagnosis.Cluster) error {
 	all := statusJSON{
 		Ledger: s.Ledger.String(), Epoch: s.Config.Epoch, Voters: len(s.Config.Voters),
 		Quorum: s.Config.Quorum(), Code: int(s.Code()),
-		Problems: append([]diagnosis.Problem{}, s.Problems...), Notes: append([]diagnosis.Problem{}, s.Notes...),
+		Problems: append([]diagnosis.Problem{}, s.Problems...),
+		Notes:    append([]diagnosis.Problem{}, s.Notes...),
 	}
 	for i := range s.Nodes {
 		n := &s.Nodes[i]

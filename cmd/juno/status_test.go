@@ -126,7 +126,8 @@ func TestRestoredVotersAreAnOutage(t *testing.T) {
 	var out bytes.Buffer
 	code := program().Run(t.Context(), cli.Console{Out: &out, Err: &out},
 		[]string{"status", "--connect", w.paths[0], "--as", "bank"})
-	if code != diagnosis.ExitNoQuorum || !strings.Contains(out.String(), "voters vote, 3 are needed") {
+	if code != diagnosis.ExitNoQuorum ||
+		!strings.Contains(out.String(), "voters vote, 3 are needed") {
 		t.Errorf("status ends with %d:\n%s", code, &out)
 	}
 	w.serve("--sign-as", "bank")
@@ -198,7 +199,8 @@ func TestStatusOfReports(t *testing.T) {
 		{"a witness refuses", func(all []client.NodeStatus) {
 			r := &all[0].Report
 			r.Witnesses, r.WitnessProblem, r.Cosigned, r.CosignedAgeMillis = 1, "w: 403", 5, 90_000
-		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, "witness w: 403\nnode1: last cosignature: 1m30s ago"},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning,
+			"witness w: 403\nnode1: last cosignature: 1m30s ago"},
 	} {
 		config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
 		all := make([]client.NodeStatus, 4)

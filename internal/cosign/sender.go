@@ -27,14 +27,18 @@ func (s *Sender) Needed() bool {
 
 // Author numbers and submits the sender's commands: an embedded or a network client.
 type Author interface {
+	// Reserve takes request numbers that nobody else gets, and returns the first.
 	Reserve(ctx context.Context, count int) (juno.RequestID, error)
+	// SubmitSigned sends a signed payload and waits for its outcome.
 	SubmitSigned(ctx context.Context, kind juno.EntryType, payload []byte) (juno.Outcome, error)
 }
 
 // Ledger is where keys are looked up and commands are sent. Neither method is called unless it is
 // needed, so that a command can be signed offline.
 type Ledger interface {
+	// Query starts one SQL statement.
 	Query(ctx context.Context, query juno.Query) (juno.Rows, error)
+	// Author returns the sender's client.
 	Author() (Author, error)
 }
 

@@ -1,7 +1,8 @@
 // Package diagnosis compares the status reports of a cluster's nodes and lists what is wrong, with
 // the exit codes of juno status. Whether writes can commit is decided by package health.
 //
-// Reports are unverified claims, so a diagnosis proves nothing.
+// Reports are unverified claims, so a diagnosis proves nothing. The package asks no node itself and
+// prints nothing.
 package diagnosis
 
 import (
@@ -113,8 +114,8 @@ func (s *Cluster) Committed() (newest juno.Index) {
 	return newest
 }
 
-// Transient reports whether something may get better by itself soon, as a node that does not have yet
-// what was final when the waiting began.
+// Transient reports whether a problem may resolve itself soon, such as a node that has not executed
+// what was committed when the wait began.
 func (s *Cluster) Transient(final juno.Index) bool {
 	for _, n := range s.answering() {
 		if n.Report.Executed < final || slices.ContainsFunc(n.CannotReach, s.answers) {
