@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/hopper"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
@@ -186,16 +187,21 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	if c.Language == juno.LanguageJournal {
 		return
 	}
+	e.decodeVerb(d.depth, m)
+}
+
+// decodeVerb decodes a command that is no journal command.
+func (e *decoded) decodeVerb(d depth, m *memory) {
 	if e.result.Gas != 0 {
 		e.verb = "program"
 		return
 	}
-	st, refusal := state.ParseInto(c.Language, c.Text, m.route())
+	st, refusal := state.ParseInto(e.command.Language, e.command.Text, m.route())
 	if refusal != nil {
 		return
 	}
 	e.verb = st.Verb.String()
-	if d.depth < depthBook || e.result.Status != juno.StatusOK {
+	if d < depthBook || e.result.Status != juno.StatusOK {
 		return
 	}
 	start := len(m.ops)
@@ -212,11 +218,11 @@ func (d *decoder) book(e *decoded) (err error) {
 	}
 	if d.depth == depthCommand {
 		if isJournal && d.command.Parse(e.command.Text) == nil {
-			e.verb = d.command.Verb()
+			d.describe(e)
 		}
 		return nil
 	}
-	if e.statements, err = journal.Statements(&e.command, &e.result); err != nil {
+	if e.statements, err = journal.AppliedBy(&e.command, &e.result, verbOf); err != nil {
 		return err
 	}
 	if d.depth == depthOps && len(e.statements) > 0 {
@@ -226,6 +232,29 @@ func (d *decoder) book(e *decoded) (err error) {
 		}
 	}
 	return nil
+}
+
+// describe sets the verb of the journal command in d.command. A group that only adds an idempotency
+// key to a command is shown as that command, as its caller sent it. A later use of the key executed
+// nothing, and stays a Group so that nobody counts it as a second payment.
+func (d *decoder) describe(e *decoded) {
+	st := d.command.Sole()
+	_, replayed := journal.Replayed(&e.result)
+	switch {
+	case d.command.Key == "" || st == nil || replayed || e.result.Code == journal.CodeKeyReused:
+		e.verb = d.command.Verb()
+	case st.Verb == journal.Do:
+		e.command.Language, e.command.Text = juno.CommandLanguage(st.Text), st.Text
+		e.decodeVerb(depthCommand, &memory{})
+	default:
+		e.verb, e.command.Text = st.Verb.String(), st.String()
+	}
+}
+
+// verbOf is a journal.VerbReader.
+func verbOf(text string) (memo string, ops []hopper.Op) {
+	st, _ := state.Parse(juno.CommandLanguage(text), text) // it was applied, so it parses
+	return st.Memo, st.Did()
 }
 
 // keyOp shows a change of keys as the request that it is.

@@ -124,6 +124,13 @@ func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 	case juno.VerbContracts:
 		items = append(items, hopper.Item{Kind: hopper.ItemParam, Name: state.ParamContracts})
 	}
+	for i := range e.statements {
+		for _, o := range e.statements[i].Ops {
+			if o.Kind == hopper.OpCurrency {
+				items = append(items, hopper.Item{Kind: hopper.ItemCurrency, Name: o.Currency})
+			}
+		}
+	}
 	for _, name := range e.opened() {
 		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: name})
 	}

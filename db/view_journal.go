@@ -58,7 +58,7 @@ func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 	for i := range e.statements {
 		st := &e.statements[i]
 		entry := &st.Entry
-		if st.Verb != journal.Post && st.Verb != journal.Reverse ||
+		if !st.IsEntry() ||
 			q.Entry != 0 && q.Entry != i+1 || q.Reference != "" && q.Reference != entry.Reference {
 			continue
 		}
@@ -93,7 +93,7 @@ func (v *view) reference(name, client string) (journal.Reference, error) {
 }
 
 // References returns the references in byte order of reference and client: all, or those with one
-// name.
+// name. Idempotency keys are left out.
 func (v *view) References(name string) (sql.Cursor[books.Reference], error) {
 	prefix := []byte{journal.ReferenceKind}
 	if name != "" {
@@ -107,6 +107,11 @@ func (v *view) References(name string) (sql.Cursor[books.Reference], error) {
 			return nil, nil
 		}
 		more, err := w.next()
+		for more && err == nil && bytes.HasPrefix(w.key[1:], []byte(journal.KeyPrefix)) {
+			if err = v.ctx.Err(); err == nil {
+				more, err = w.next()
+			}
+		}
 		if over = !more; over || err != nil {
 			return nil, err
 		}

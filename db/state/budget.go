@@ -32,12 +32,13 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 	} else if result, err = r.statement(c); err != nil {
 		return result, err
 	}
+	changed := len(r.fx.Writes) > 0
+	r.recordKey(&result)
 	if c.Batched {
 		bytes, created := r.written()
 		r.progress.spent += uint64(r.cost) + result.Gas +
 			uint64(len(c.Text)+len(result.Value)+bytes/writtenBytesPerUnit+created*createdCost)
 	}
-	changed := len(r.fx.Writes) > 0
 	if r.progress.quotas {
 		err = r.chargeStorage(&result)
 	}

@@ -192,6 +192,7 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	case kindReference:
 		reference, client, found := bytes.Cut(rest, []byte{separator})
 		k.Name, k.Row = string(client), string(reference)
+		reference = bytes.TrimPrefix(reference, []byte(journal.KeyPrefix))
 		ok = found && validName(reference) && validName(client)
 	case kindClaim:
 		ok = len(rest) > 0

@@ -2,7 +2,6 @@ package state
 
 import (
 	"errors"
-	"fmt"
 
 	"juno"
 	"juno/db/hopper"
@@ -17,9 +16,11 @@ const journalOpsMax = 10_000
 type journalRun struct {
 	*run
 	parsed *journal.Command
+	lead   string          // the command's first reference, which decides whether it is a repetition
 	group  *journal.Digest // of the command, if it is a group
 	gas    int64           // for all its programs together
 	did    hopper.Outcome  // of its programs and reversals
+	value  []byte          // of the result
 }
 
 // errProgram ends a command whose program failed; journalRun.did says why.
@@ -38,21 +39,61 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 		j.gas = int64(min(c.Gas, hopper.GasMax))
 	}
 	r.stage()
-	first, err := j.repeats()
+	first, err := j.repeatsKey()
+	if first == nil && err == nil {
+		first, err = j.repeats()
+	}
 	if first != nil {
 		return first.Replay(), nil
 	}
 	if err == nil {
 		err = j.statements()
 	}
+	return j.result(err)
+}
+
+// result returns the result of the command after its statements ended with err.
+func (j *journalRun) result(err error) (result juno.Result, _ error) {
+	// If there was an error, it is that of the last statement that began.
+	i, located := len(j.fx.statements)-1, err != nil && len(j.parsed.Statements) > 1
 	if err != nil && err != errProgram {
-		return r.refused(err)
+		j.cost += j.did.Gas // the result has none, but the batch has spent it
+		if result, err = j.refused(err); err != nil {
+			return result, err
+		}
+	} else {
+		j.fx.Ops = appendJournalOps(j.fx.Ops, &j.fx.movements, j.fx.statements)
+		if result = accepted; err != nil || len(j.did.Ops) > 0 {
+			result = j.outcome(&j.did)
+		}
 	}
-	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, r.fx.statements)
-	if err == nil && len(j.did.Ops) == 0 {
-		return accepted, nil
+	if result.Status == juno.StatusOK {
+		result.Value = string(j.value)
+	} else if located && i >= 0 {
+		result.Message = refuse(result.Code, "%s", journal.Locate(i, result.Message)).Message
 	}
-	return r.outcome(&j.did, journal.ValueBytesMax), nil
+	return result, nil
+}
+
+// valueBytesMax returns how long the value of the command may be: a reference has to repeat it.
+func (j *journalRun) valueBytesMax() int {
+	if j.lead == "" {
+		return juno.ResultTextBytesMax
+	}
+	return journal.ValueBytesMax
+}
+
+// answer adds the value of the i-th statement to that of the command.
+func (j *journalRun) answer(i int, value string) error {
+	if len(j.parsed.Statements) == 1 {
+		j.value = []byte(value)
+	} else {
+		j.value = journal.AppendValue(j.value, i, value)
+	}
+	if len(j.value) > j.valueBytesMax() {
+		return refuse(juno.CodeSize, valueTooLong)
+	}
+	return nil
 }
 
 func (j *journalRun) statements() error {
@@ -69,14 +110,16 @@ func (j *journalRun) statements() error {
 		st := journal.Applied{Statement: j.parsed.Statements[i]}
 		j.fx.statements = append(j.fx.statements, st)
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
-			return j.located(i, err)
+			return err
 		}
 	}
-	return nil
+	return j.keepValue()
 }
 
 func (j *journalRun) step(i int, st *journal.Applied) error {
 	switch st.Verb {
+	case journal.Do:
+		return j.do(i, st)
 	case journal.Open:
 		return j.openAccount(&st.Account)
 	case journal.SetAccount:
@@ -87,21 +130,6 @@ func (j *journalRun) step(i int, st *journal.Applied) error {
 		return j.setQuota(st.Client, st.Limit)
 	}
 	return j.book(i, st)
-}
-
-// located says in a refusal which statement of a group it is about.
-func (j *journalRun) located(i int, err error) error {
-	if !j.parsed.Group {
-		return err
-	}
-	place := fmt.Sprintf("statement %d of the group: ", i+1)
-	if refusal, ok := errors.AsType[*Refusal](err); ok {
-		return refuse(refusal.Code, "%s%s", place, refusal.Message)
-	}
-	if err == errProgram {
-		j.did.Err.Message = place + j.did.Err.Message
-	}
-	return err
 }
 
 func (j *journalRun) checkExpectations() error {

@@ -18,11 +18,10 @@ func (j *journalRun) book(i int, st *journal.Applied) error {
 			return err
 		}
 	}
-	var ref journal.Reference
 	var err error
 	switch {
 	case e.Program != "":
-		ref.Value, err = j.runProgram(i, st)
+		err = j.runProgram(i, st, juno.LanguageHopper, e.Program)
 	case e.Reverses != "":
 		err = j.reverse(i, st)
 	default:
@@ -31,32 +30,38 @@ func (j *journalRun) book(i int, st *journal.Applied) error {
 	if err != nil || e.Reference == "" {
 		return err
 	}
-	ref.Statement, ref.Postings = i, e.Postings
+	ref := journal.Reference{Statement: i, Postings: e.Postings}
 	ref.Content = j.digest(j.parsed.Statements[i].AppendContent)
 	return j.putReference(e.Reference, &ref)
 }
 
-// runProgram executes "Post … run", and returns the value that the result will have.
-func (j *journalRun) runProgram(i int, st *journal.Applied) (value string, err error) {
+// runProgram executes the program of the i-th statement, a "Post … run" or a Do.
+func (j *journalRun) runProgram(
+	i int, st *journal.Applied, language juno.Language, text string,
+) error {
 	// A limit of 0 would be the default; no program is as cheap as 1.
-	out, err := j.interpret(juno.LanguageHopper, st.Entry.Memo, st.Entry.Program,
-		max(j.gas-j.did.Gas, 1))
+	out, err := j.interpret(language, st.Entry.Memo, text, max(j.gas-j.did.Gas, 1))
 	if err != nil {
-		return "", err
+		return err
+	}
+	value, fits := "", true
+	if out.Err == nil && out.Value != (hopper.Unit{}) {
+		if value, fits = hopper.FormatWithin(out.Value, j.valueBytesMax()); !fits {
+			out.Err = atStart(juno.CodeSize, valueTooLong)
+		}
 	}
 	if j.did.Gas += out.Gas; out.Err != nil {
 		j.did.Err = out.Err
-		return "", errProgram
+		return errProgram
 	}
 	st.Ops, j.did.Diff = out.Ops, append(j.did.Diff, out.Diff...)
-	for n := range out.Ops {
+	for n := 0; n < len(out.Ops) && st.Verb == journal.Post; n++ {
 		st.Entry.Postings = journal.AppendPostings(st.Entry.Postings, &out.Ops[n])
 	}
-	if !j.parsed.Group && out.Value != (hopper.Unit{}) {
-		j.did.Value = out.Value
-		value, _ = hopper.FormatWithin(out.Value, journal.ValueBytesMax) // outcome refuses more
+	if err := j.answer(i, value); err != nil {
+		return err
 	}
-	return value, j.record(i, out.Ops)
+	return j.record(i, out.Ops)
 }
 
 func (j *journalRun) reverse(i int, st *journal.Applied) (err error) {

@@ -28,7 +28,7 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 	for i := range c.Statements {
 		name = cmp.Or(name, c.Statements[i].Entry.Reference)
 	}
-	if name == "" {
+	if j.lead = name; name == "" {
 		return nil, nil
 	}
 	if c.Group {
@@ -39,7 +39,7 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 	case first == nil || err != nil:
 		return nil, err
 	case c.Group && first.Group != nil && *first.Group == *j.group,
-		!c.Group && first.Content == j.digest(c.Statements[0].AppendContent):
+		c.Sole() != nil && first.Content == j.digest(c.Sole().AppendContent):
 		return first, nil
 	}
 	return nil, refuseUsed(name, first)
@@ -74,6 +74,24 @@ func (j *journalRun) checkUnused(name string) error {
 // putReference records the first use of a reference.
 func (j *journalRun) putReference(name string, ref *journal.Reference) error {
 	ref.Index, ref.Time, ref.Group = j.entry.Index, j.entry.Time, j.group
+	return j.writeReference(name, ref)
+}
+
+// keepValue stores the value of the command under its first reference, for a replay.
+func (j *journalRun) keepValue() error {
+	if j.lead == "" || len(j.value) == 0 {
+		return nil
+	}
+	ref, _, err := j.reference(j.lead)
+	if err != nil {
+		return err
+	}
+	ref.Value = string(j.value)
+	return j.writeReference(j.lead, ref)
+}
+
+// writeReference writes a reference that this command is the first to use.
+func (j *journalRun) writeReference(name string, ref *journal.Reference) error {
 	value := journal.AppendReference(j.m.value[:0], ref)
 	if len(value) > referenceBytesMax {
 		return refuse(juno.CodeSize, "the postings of an entry with a reference take %d bytes, "+

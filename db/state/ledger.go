@@ -24,10 +24,10 @@ type slot struct {
 	balance Balance
 }
 
-// execute carries a statement out, or refuses it and changes nothing.
-func (r *run) execute(st *Statement) (juno.Result, error) {
+// perform carries a statement out and returns its value. After an error the caller discards the
+// effects.
+func (r *run) perform(st *Statement) (value string, err error) {
 	r.m.slots = r.m.slots[:0]
-	result, err := accepted, error(nil)
 	switch st.Verb {
 	case VerbTransfer, VerbPrimitive:
 		err = r.transfer(st)
@@ -38,9 +38,9 @@ func (r *run) execute(st *Statement) (juno.Result, error) {
 	case VerbCreateCurrency:
 		err = r.createCurrency(st)
 	case VerbObserve:
-		result.Value, err = r.observe(st.Accounts[0])
+		value, err = r.observe(st.Accounts[0])
 	case VerbObserveAll:
-		result.Value, err = r.observeAll()
+		value, err = r.observeAll()
 	case VerbContracts:
 		err = r.enableContracts()
 	}
@@ -48,10 +48,9 @@ func (r *run) execute(st *Statement) (juno.Result, error) {
 		err = r.checkSlots(st.Currency)
 	}
 	if err != nil {
-		return r.refused(err)
+		return "", err
 	}
-	r.writeSlots(st.Currency)
-	return result, nil
+	return value, r.writeSlots(st.Currency)
 }
 
 // refused discards what the command did, and returns a *Refusal as its result. Any other error is
@@ -66,7 +65,7 @@ func (r *run) refused(err error) (juno.Result, error) {
 }
 
 // writeSlots turns what the command did to accounts into writes.
-func (r *run) writeSlots(currency string) {
+func (r *run) writeSlots(currency string) error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
 		if s.created {
@@ -77,10 +76,15 @@ func (r *run) writeSlots(currency string) {
 			r.fx.write(AppendAccountKey(r.m.key[:0], s.name), nil,
 				AppendAccount(r.m.value[:0], &account))
 		}
-		s.balance.Changes++
-		r.fx.write(AppendBalanceKey(r.m.key[:0], s.name, currency), s.before,
-			AppendBalance(r.m.value[:0], s.balance))
+		key := AppendBalanceKey(r.m.key[:0], s.name, currency)
+		if !r.isStaged() {
+			s.balance.Changes++
+			r.fx.write(key, s.before, AppendBalance(r.m.value[:0], s.balance))
+		} else if err := r.putBalance(key, s.before, s.balance.Amount); err != nil {
+			return err
+		}
 	}
+	return nil
 }
 
 // reserved reports whether an account name belongs to the system: its own accounts, the vaults of

@@ -113,6 +113,7 @@ type run struct {
 	cost      int64 // of the command, as far as its result and its writes do not show it
 	guardGas  int64 // left for the guards that the command tests outside of programs
 	setsQuota bool  // an operator's SetQuota was executed
+	key       newKey
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte
@@ -230,16 +231,33 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 	if c.Language == juno.LanguageJournal && r.progress.Journal() {
 		return r.journal(c)
 	}
+	st, isProgram, err := r.read(c)
+	if isProgram {
+		return r.program(c)
+	}
+	result := accepted
+	if err == nil {
+		result.Value, err = r.perform(&st)
+	}
+	if err != nil {
+		return r.refused(err)
+	}
+	return result, nil
+}
+
+// read returns the statement of a command that is no journal command, or reports that it is a
+// program, or refuses it.
+func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 	st, refusal := ParseInto(c.Language, c.Text, r.m.route)
 	switch {
 	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust: // the same under all rules
 	case r.progress.Journal():
 		if language := juno.CommandLanguage(c.Text); language != c.Language {
 			if strings.Trim(c.Text, juno.Blanks) != "" {
-				return refuseLanguage(language, c.Language).Result(), nil
+				return st, false, refuseLanguage(language, c.Language)
 			}
 		} else if language == juno.LanguageHopper && isProgram(c.Text) {
-			return r.program(c)
+			return st, true, nil
 		}
 	case c.Language == juno.LanguageHoplite && adjustsWithMemo(c.Text):
 		refusal = needsUpgrade
@@ -248,23 +266,25 @@ func (r *run) statement(c *juno.Command) (juno.Result, error) {
 		refusal = needsUpgrade
 	}
 	if refusal != nil {
-		return r.other(c, refusal)
+		err = r.other(c, refusal)
+		return st, err == nil, err
 	}
 	r.m.route = st.Accounts
-	return r.execute(&st)
+	return st, false, nil
 }
 
-// other runs what parse has no verb for, or refuses it where the ledger runs no programs.
-func (r *run) other(c *juno.Command, refusal *Refusal) (juno.Result, error) {
+// other refuses what Parse has no verb for, unless it is a program and the ledger runs programs.
+func (r *run) other(c *juno.Command, refusal *Refusal) error {
 	if refusal.Code != juno.CodeLanguage || c.Language == juno.LanguageAdmin ||
 		juno.DetectLanguage(c.Text) != c.Language ||
 		c.Language == juno.LanguageHopper && !isProgram(c.Text) { // a word that is no verb
-		return refusal.Result(), nil
+		return refusal
 	}
-	if version, err := r.contracts(); err != nil || version == 0 {
-		return refusal.Result(), err
+	version, err := r.contracts()
+	if err == nil && version == 0 {
+		return refusal
 	}
-	return r.program(c)
+	return err
 }
 
 // isProgram reports whether a text begins as a program does.

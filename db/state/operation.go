@@ -2,8 +2,10 @@ package state
 
 import (
 	"cmp"
+	"slices"
 
 	"juno"
+	"juno/db/hopper"
 	"juno/internal/journal"
 )
 
@@ -51,7 +53,7 @@ func Operations(c *juno.Command, r *juno.Result) []Op {
 		return nil
 	}
 	if c.Language == juno.LanguageJournal || r.Gas != 0 {
-		statements, err := journal.Statements(c, r)
+		statements, err := journal.AppliedBy(c, r, verbOf)
 		if err != nil {
 			return nil
 		}
@@ -110,6 +112,9 @@ func (fx *Effects) Annotated(t juno.Millis) bool {
 		if len(e.Tags) > 0 || e.Date != 0 && e.Date != journal.DateOf(t) {
 			return true
 		}
+		if slices.ContainsFunc(fx.statements[i].Ops, labelled) {
+			return true
+		}
 	}
 	for i := 0; i < len(fx.Ops) && len(fx.statements) == 0; i++ {
 		if fx.Ops[i].Label != "" {
@@ -118,3 +123,5 @@ func (fx *Effects) Annotated(t juno.Millis) bool {
 	}
 	return false
 }
+
+func labelled(o hopper.Op) bool { return o.MovesMoney() && o.Name != "" }

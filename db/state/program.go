@@ -71,20 +71,25 @@ func contractsValue(version uint8) []byte {
 
 // program runs what no verb is: a command in Hopper, or a program of the prototype.
 func (r *run) program(c *juno.Command) (juno.Result, error) {
-	language, memo, text := c.Language, "", c.Text
-	if data, program, found := strings.Cut(text, juno.CodeMark); found &&
-		language == juno.LanguageHoplite {
-		memo, text = data, program
-		if r.progress.Journal() && juno.CommandLanguage(text) == juno.LanguageHopper {
-			language = juno.LanguageHopper
-		}
-	}
+	language, memo, text := r.source(c)
 	out, err := r.interpret(language, memo, text, int64(min(c.Gas, hopper.GasMax)))
 	if err != nil {
 		return juno.Result{}, err
 	}
 	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, journal.OfProgram(out.Ops, memo))
-	return r.outcome(out, juno.ResultTextBytesMax), nil
+	return r.outcome(out), nil
+}
+
+// source separates a program from its memo.
+func (r *run) source(c *juno.Command) (language juno.Language, memo, text string) {
+	memo, text, found := strings.Cut(c.Text, juno.CodeMark)
+	switch {
+	case !found || c.Language != juno.LanguageHoplite:
+		return c.Language, "", c.Text
+	case r.progress.Journal() && juno.CommandLanguage(text) == juno.LanguageHopper:
+		return juno.LanguageHopper, memo, text
+	}
+	return c.Language, memo, text
 }
 
 // interpret runs a program and, unless it fails, stages what it changed.
@@ -194,16 +199,16 @@ func (m *Machine) programs() *hopper.Interpreter {
 }
 
 // outcome turns what a program did into a result. If that is a refusal, it discards the effects.
-func (r *run) outcome(out *hopper.Outcome, valueBytesMax int) juno.Result {
+func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
 	effects := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}
 	if out.Err == nil {
 		short := true
 		if out.Value != (hopper.Unit{}) {
-			result.Value, short = hopper.FormatWithin(out.Value, valueBytesMax)
+			result.Value, short = hopper.FormatWithin(out.Value, juno.ResultTextBytesMax)
 		}
 		if !short {
-			out.Err = atStart(juno.CodeSize, "the value is too long for an answer")
+			out.Err = atStart(juno.CodeSize, valueTooLong)
 		}
 	}
 	r.m.hashed = hopper.AppendEffects(append(r.m.hashed[:0], effectsTag...), effects)
@@ -231,6 +236,8 @@ func atStart(code juno.Code, message string) *hopper.Error {
 	at := hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1}
 	return &hopper.Error{Code: code, Pos: at, Message: message}
 }
+
+const valueTooLong = "the value is too long for an answer"
 
 const effectsTag = "juno1/effects"
 

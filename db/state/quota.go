@@ -64,7 +64,9 @@ func (r *run) chargeStorage(result *juno.Result) error {
 		if q, before, err = r.quota(r.client); err != nil { // without what was discarded
 			return err
 		}
-		need = logged
+		r.recordKey(result)
+		written, _ = r.written()
+		need = logged + uint64(written)
 	}
 	if q.Used += need; result.Status != juno.StatusOK {
 		q.Used += refusalBytes

@@ -21,11 +21,13 @@ const stagedFew = 8
 
 // stage makes the run read its own writes.
 func (r *run) stage() {
-	if s := &r.m.staged; r.view != View(s) {
+	if s := &r.m.staged; !r.isStaged() {
 		*s = staged{base: r.view, fx: r.fx, indexed: stagedFew}
 		r.view = s
 	}
 }
+
+func (r *run) isStaged() bool { return r.view == View(&r.m.staged) }
 
 // find returns the write of a key, or nil.
 func (s *staged) find(key []byte) *Write {

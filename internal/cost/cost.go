@@ -65,7 +65,7 @@ func isPrimitive(text string) bool {
 // variableWords begin the parts of journal commands that run a program or scan the state.
 var variableWords = []string{"(", "Reverse", "SetQuota", "owner", "closed"}
 
-// variableJournal looks for one of them outside of strings.
+// variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
 	begins := func(word string) bool { return strings.HasPrefix(text, word) }
 	for quoted := false; text != ""; text = text[1:] {
@@ -75,6 +75,10 @@ func variableJournal(text string) bool {
 		case c == '"':
 			quoted = !quoted
 		case quoted:
+		case c == 'D' && begins("Do"):
+			if variableDo(text[len("Do"):]) {
+				return true
+			}
 		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c':
 			if slices.ContainsFunc(variableWords, begins) {
 				return true
@@ -82,6 +86,30 @@ func variableJournal(text string) bool {
 		}
 	}
 	return false
+}
+
+// unquoter undoes the escapes that a canonical text has for printable characters and line ends.
+var unquoter = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\n`, "\n", `\r`, "\r", `\t`, "\t",
+	`\u{23}`, "#")
+
+// variableDo is Variable for the quoted command that a text begins with. It is false if no quote
+// comes next: then "Do" was part of another word, or the command does not parse.
+func variableDo(text string) bool {
+	text, quoted := strings.CutPrefix(strings.TrimLeft(text, juno.Blanks), `"`)
+	if !quoted {
+		return false
+	}
+	end := 0
+	for ; end < len(text) && text[end] != '"'; end++ {
+		if text[end] == '\\' {
+			end++
+		}
+	}
+	if text = text[:min(end, len(text))]; strings.Contains(text, `\`) {
+		text = unquoter.Replace(text)
+	}
+	c := juno.Command{Language: juno.CommandLanguage(text), Text: text}
+	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
 }
 
 // Likely returns what a command that is not Variable costs at most, unless it tests large guards

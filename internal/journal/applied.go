@@ -2,13 +2,14 @@ package journal
 
 import (
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/db/hopper"
 )
 
-// OpStatement precedes the operations of a Reverse or a "Post … run" in the effects of a result.
-// Its Version is the place of the statement in the command. The postings of other statements follow
+// OpStatement precedes the operations of a Reverse or a program in the effects of a result. Its
+// Version is the place of the statement in the command. The postings of other statements follow
 // from the text, and a command that has only such statements has no effects.
 const OpStatement hopper.OpKind = "statement"
 
@@ -21,14 +22,25 @@ const (
 
 // Applied is a statement that the ledger executed. If it is a Post or a Reverse, its Entry has the
 // postings, whichever way the text gave them. The date is as written: 0 stands for the commit day.
+// The Entry of a Do has only its memo.
 type Applied struct {
 	Statement
-	Ops []hopper.Op // of Entry.Program
+	Ops []hopper.Op // of Entry.Program, or of a Do
 }
+
+// IsEntry reports whether the statement is a journal entry. A Do is one if it moved money.
+func (a *Applied) IsEntry() bool {
+	return a.Verb == Post || a.Verb == Reverse ||
+		slices.ContainsFunc(a.Ops, func(o hopper.Op) bool { return o.MovesMoney() })
+}
+
+// VerbReader returns the memo and the operations of a command that was applied and is neither a
+// journal command nor a program. Package db/state knows those languages.
+type VerbReader func(text string) (memo string, ops []hopper.Op)
 
 // Executed returns what a command of juno.LanguageJournal did, given its result as it is stored,
 // with its effects: nothing if it was refused or replayed.
-func Executed(text string, r *juno.Result) ([]Applied, error) {
+func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
 	if _, replayed := Replayed(r); replayed || r.Status != juno.StatusOK {
 		return nil, nil
 	}
@@ -40,20 +52,38 @@ func Executed(text string, r *juno.Result) ([]Applied, error) {
 	for i := range all {
 		all[i].Statement = c.Statements[i]
 	}
-	if r.Gas == 0 {
-		return all, nil
+	if r.Gas != 0 {
+		if err := distribute(all, r.Program); err != nil {
+			return nil, err
+		}
 	}
-	did, err := hopper.ParseEffects([]byte(r.Program))
+	for i := range all {
+		if a := &all[i]; a.Verb == Do && a.Ops == nil {
+			a.Entry.Memo, a.Ops = read(a.Text)
+		}
+	}
+	return all, nil
+}
+
+// distribute gives the operations in the effects of a result to their statements. The Ops of a Do
+// that is a program are not nil afterwards.
+func distribute(all []Applied, effects string) error {
+	did, err := hopper.ParseEffects([]byte(effects))
 	if err != nil {
-		return nil, err
+		return err
 	}
 	var current *Applied
 	for _, o := range did.Ops {
 		switch {
 		case o.Kind == OpStatement && o.Version < len(all):
-			current = &all[o.Version]
+			if current = &all[o.Version]; current.Verb == Do {
+				current.Ops = []hopper.Op{}
+				current.Entry.Memo = memoOf(juno.CommandLanguage(current.Text), current.Text)
+			}
 		case o.Kind == OpStatement || current == nil:
-			return nil, fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
+			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
+		case current.Verb == Do:
+			current.Ops = append(current.Ops, o)
 		default:
 			if current.Entry.Program != "" {
 				current.Ops = append(current.Ops, o)
@@ -61,7 +91,7 @@ func Executed(text string, r *juno.Result) ([]Applied, error) {
 			current.Entry.Postings = AppendPostings(current.Entry.Postings, &o)
 		}
 	}
-	return all, nil
+	return nil
 }
 
 // AppendPostings appends the postings of one operation of a program. Those of all its operations
@@ -72,14 +102,14 @@ func AppendPostings(all []Posting, o *hopper.Op) []Posting {
 	}
 	p := Posting{Account: o.Account, Currency: o.Currency}
 	p.Amount, _ = o.Amount.Amount() // it moved, so a balance could hold it
-	switch o.Kind {
-	case hopper.OpTransfer:
+	switch {
+	case o.Target != "":
 		debit := p
 		debit.Debit, p.Account = true, o.Target
 		all = append(all, debit)
-	case hopper.OpDebit:
+	case o.Kind == hopper.OpDebit:
 		p.Debit = true
-	case hopper.OpMint, hopper.OpBurn:
+	case o.Kind == hopper.OpMint || o.Kind == hopper.OpBurn:
 		p.Account, p.Debit = hopper.Issuance, o.Kind == hopper.OpMint
 	}
 	return append(all, p)
@@ -96,7 +126,7 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opCloseBooks, Name: a.Through.String()}}
 	case a.Verb == SetQuota:
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
-	case a.Entry.Program != "":
+	case a.Verb == Do || a.Entry.Program != "":
 		return a.Ops
 	}
 	ops := make([]hopper.Op, len(a.Entry.Postings))

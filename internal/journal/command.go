@@ -20,7 +20,10 @@ type Command struct {
 	Group      bool
 	Reference  string // of a group; optional
 	Nonce      string // of a group; see Entry.Nonce
-	Expect     []Expectation
+	// Key is the idempotency key of a group; optional. It differs from a reference in that no table
+	// shows it, and that a refusal uses it too.
+	Key    string
+	Expect []Expectation
 }
 
 // Expectation is a precondition of a group. With an Account, its balance in Currency has changed
@@ -40,6 +43,7 @@ type Statement struct {
 	Through Date     // CloseBooks
 	Client  string   // SetQuota
 	Limit   uint64   // SetQuota, in bytes
+	Text    string   // Do: a command that is no journal command
 }
 
 // Verb says what a statement does.
@@ -53,9 +57,12 @@ const (
 	SetAccount
 	CloseBooks
 	SetQuota
+	Do // only in a group
 )
 
-var verbNames = []string{"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota"}
+var verbNames = []string{
+	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Do",
+}
 
 const groupWord = "Group"
 

@@ -5,8 +5,9 @@
 // # Syntax
 //
 //	command    = statement | group
-//	group      = "Group" { "ref" TEXT | "nonce" TEXT | expect }
-//	             "{" statement { ";" statement } "}"
+//	group      = "Group" { "ref" TEXT | "key" TEXT | "nonce" TEXT | expect }
+//	             "{" member { ";" member } "}"
+//	member     = statement | "Do" TEXT
 //	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N )
 //	statement  = "Open" TEXT { setting | "owner" TEXT }
 //	           | "SetAccount" TEXT { setting | "status" ( "open" | "frozen" | "closed" ) }
@@ -22,7 +23,8 @@
 //
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
 // is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A
-// command may end with a semicolon.
+// command may end with a semicolon. The TEXT of Do is a command of another language, and the only
+// one that may have a zero byte.
 //
 // What the parser accepts, and the code with which it refuses, is part of rules version 3.
 package journal

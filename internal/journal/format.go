@@ -11,10 +11,11 @@ import (
 // syntax; currencies and programs are written as they are. Parse reports values that are invalid.
 func (c *Command) String() string { return string(c.appendText(nil, true)) }
 
-// String returns the canonical text of the statement, which is a command.
+// String returns the canonical text of the statement, which is a command unless it is a Do.
 func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 
-// AppendContent appends what a reference of the group stands for: its text without nonces.
+// AppendContent appends what a reference of the group stands for: its text without key and
+// nonces.
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
 // AppendContent appends what a reference of the entry stands for: its text without the nonce.
@@ -26,7 +27,7 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 	}
 	b = appendClause(append(b, groupWord...), " ref ", c.Reference)
 	if nonces {
-		b = appendClause(b, " nonce ", c.Nonce)
+		b = appendClause(appendClause(b, " key ", c.Key), " nonce ", c.Nonce)
 	}
 	for _, e := range c.Expect {
 		if e.Account == "" {
@@ -49,6 +50,8 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	switch st.Verb {
 	case Open, SetAccount:
 		return st.Account.appendText(b)
+	case Do:
+		return syntax.AppendQuoted(append(b, ' '), st.Text)
 	case CloseBooks:
 		return st.Through.appendText(append(b, ' '))
 	case SetQuota:

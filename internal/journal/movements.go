@@ -56,20 +56,24 @@ func (p *Payment) Kind() uint8 {
 	return 0
 }
 
-// Statements is Executed for a journal command or a program, which has gas in its result.
-func Statements(c *juno.Command, r *juno.Result) ([]Applied, error) {
+// AppliedBy is Executed for a journal command or a program, which has gas in its result.
+func AppliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, error) {
 	if c.Language == juno.LanguageJournal || r.Status != juno.StatusOK {
-		return Executed(c.Text, r)
+		return Executed(c.Text, r, read)
 	}
 	did, err := hopper.ParseEffects([]byte(r.Program))
 	if err != nil {
 		return nil, err
 	}
-	memo, _, found := strings.Cut(c.Text, juno.CodeMark)
-	if c.Language != juno.LanguageHoplite || !found {
-		memo = ""
+	return OfProgram(did.Ops, memoOf(c.Language, c.Text)), nil
+}
+
+// memoOf returns the memo of a program.
+func memoOf(language juno.Language, text string) string {
+	if memo, _, found := strings.Cut(text, juno.CodeMark); found && language == juno.LanguageHoplite {
+		return memo
 	}
-	return OfProgram(did.Ops, memo), nil
+	return ""
 }
 
 // OfProgram returns a program that is no journal command as the one statement of its command.
@@ -83,7 +87,7 @@ func (m *Movements) Set(statements []Applied) {
 	op := 0
 	for i := range statements {
 		switch a := &statements[i]; {
-		case a.Verb != Post && a.Verb != Reverse:
+		case a.Verb != Post && a.Verb != Reverse && a.Verb != Do:
 			op++
 		case a.Ops != nil:
 			m.addProgram(i, op, a.Ops)
@@ -131,7 +135,7 @@ func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
 		}
 		p := postings[0]
 		at := m.add(p, statement, first+i)
-		if o.Kind == hopper.OpTransfer {
+		if o.Target != "" {
 			m.add(postings[1], statement, first+i)
 			m.Lines[at].Payment, m.Lines[at+1].Payment = first+i, first+i
 			m.made[at] = Payment{

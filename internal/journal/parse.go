@@ -29,7 +29,7 @@ func (c *Command) Parse(text string) *Error {
 		s.group(c)
 	} else {
 		c.Statements = append(c.Statements, Statement{Entry: Entry{Postings: postings}})
-		s.statement(&c.Statements[0])
+		s.statement(&c.Statements[0], false)
 	}
 	s.take(';')
 	if s.peek(); s.at < len(text) {
@@ -44,6 +44,9 @@ func (s *scanner) group(c *Command) {
 		case "ref":
 			s.once(word, c.Reference != "")
 			c.Reference = s.name("a reference")
+		case "key":
+			s.once(word, c.Key != "")
+			c.Key = s.name("an idempotency key")
 		case "nonce":
 			s.once(word, c.Nonce != "")
 			c.Nonce = s.name("a nonce")
@@ -55,7 +58,7 @@ func (s *scanner) group(c *Command) {
 	}
 	for s.err == nil {
 		c.Statements = append(c.Statements, Statement{})
-		s.statement(&c.Statements[len(c.Statements)-1])
+		s.statement(&c.Statements[len(c.Statements)-1], true)
 		more := s.take(';')
 		if s.take('}') {
 			return
@@ -82,9 +85,16 @@ func (s *scanner) expectation() (e Expectation) {
 	return e
 }
 
-func (s *scanner) statement(st *Statement) {
-	st.Verb = Verb(s.oneOf(verbNames, "Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"))
-	switch st.Verb {
+func (s *scanner) statement(st *Statement, inGroup bool) {
+	verbs, what := verbNames[:Do], "Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"
+	if inGroup {
+		verbs, what = verbNames, "Do, Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"
+	}
+	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
+	case Do:
+		s.anyByte = true
+		st.Text = s.quoted("a command")
+		s.anyByte = false
 	case Open, SetAccount:
 		s.settings(st.Verb, &st.Account)
 	case Post:

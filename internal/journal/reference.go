@@ -31,6 +31,7 @@ type Reference struct {
 	Group    *Digest
 	Value    string    // of the command's result
 	Postings []Posting // for Reverse
+	Code     juno.Code // of a refusal, which only an idempotency key records
 }
 
 // ReferenceKind is the first byte of the key of a Reference in the state.
@@ -44,9 +45,13 @@ func AppendReferenceKey(b []byte, reference, client string) []byte {
 
 const referenceVersion = 1
 
+// codeBytesMax bounds the code of a refusal.
+const codeBytesMax = 32
+
 // AppendReference appends the canonical bytes of r: version (1), index, time, statement, reversed
 // by (uvarint each), content (20), in a group (1; if set, its digest (20)), value (text), postings
-// (count, then account (text), debit (1), amount, currency (text)).
+// (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
+// (text).
 func AppendReference(b []byte, r *Reference) []byte {
 	b = juno.AppendUvarint(append(b, referenceVersion), uint64(r.Index))
 	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(r.Time)), uint64(r.Statement))
@@ -59,6 +64,9 @@ func AppendReference(b []byte, r *Reference) []byte {
 		p := &r.Postings[i]
 		b = juno.AppendAmount(juno.AppendBool(juno.AppendText(b, p.Account), p.Debit), p.Amount)
 		b = juno.AppendText(b, p.Currency)
+	}
+	if r.Code != "" {
+		b = juno.AppendText(b, string(r.Code))
 	}
 	return b
 }
@@ -78,6 +86,11 @@ func ParseReference(value []byte) (r Reference, err error) {
 		r.Postings = append(r.Postings, Posting{
 			Account: d.Name(), Debit: d.Bool(), Amount: d.Amount(), Currency: currency(d),
 		})
+	}
+	if d.Err() == nil && d.Rest() > 0 {
+		if r.Code = juno.Code(d.Text(codeBytesMax)); r.Code == "" {
+			d.Fail("empty code")
+		}
 	}
 	if err := d.Done(); err != nil {
 		return r, fmt.Errorf("reference: %w", err)

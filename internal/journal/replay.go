@@ -9,7 +9,12 @@ import (
 const ValueBytesMax = juno.ResultTextBytesMax - 128
 
 // Replay returns the result of a command that repeats the one that used the reference.
-func (r *Reference) Replay() juno.Result { return replay.Result(r.Index, r.Time, r.Value) }
+func (r *Reference) Replay() juno.Result {
+	if r.Code != "" {
+		return replay.Refusal(r.Index, r.Time, r.Code)
+	}
+	return replay.Result(r.Index, r.Time, r.Value)
+}
 
 // Replayed returns the first outcome that a result of Replay stands for.
 func Replayed(r *juno.Result) (first juno.Outcome, ok bool) { return replay.First(r) }

@@ -30,6 +30,8 @@ type scanner struct {
 	at    int
 	token int // where the token that was read last begins
 	err   *Error
+	// anyByte allows the escape of a zero byte.
+	anyByte bool
 }
 
 // fail records a failure at the last token, unless there was one before.
@@ -138,7 +140,7 @@ func (s *scanner) escape() rune {
 	if body, ok := strings.CutPrefix(rest, "u{"); ok {
 		digits, _, closed := strings.Cut(body, "}")
 		n, err := strconv.ParseUint(digits, 16, 21)
-		if closed && err == nil && n != 0 && utf8.ValidRune(rune(n)) {
+		if closed && err == nil && (n != 0 || s.anyByte) && utf8.ValidRune(rune(n)) {
 			s.at += len(`\u{}`) + len(digits)
 			return rune(n)
 		}

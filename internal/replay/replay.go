@@ -23,8 +23,15 @@ func Result(index juno.Index, at juno.Millis, firstValue string) juno.Result {
 	return juno.Result{Status: juno.StatusOK, Value: value}
 }
 
-// First returns the first outcome that a result of Result stands for. No other result reads as
-// one: the value of a program comes with gas, and each line of an observation has tabs.
+// Refusal returns the result of a command that repeats the entry at index, which was refused. Its
+// value and its message are both "replay of entry 17 at TIME".
+func Refusal(index juno.Index, at juno.Millis, code juno.Code) juno.Result {
+	text := Result(index, at, "").Value
+	return juno.Result{Status: juno.StatusRefused, Code: code, Value: text, Message: text}
+}
+
+// First returns the first outcome that a result of Result or Refusal stands for. No other result
+// reads as one: the value of a program comes with gas, and each line of an observation has tabs.
 func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	rest, ok := strings.CutPrefix(r.Value, prefix)
 	if !ok || r.Gas != 0 {
@@ -34,10 +41,17 @@ func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	number, instant, _ := strings.Cut(line, atTime)
 	index, err1 := strconv.ParseUint(number, 10, 64)
 	t, err2 := time.Parse(time.RFC3339, instant)
-	return juno.Outcome{
+	first = juno.Outcome{
 		Index: juno.Index(index), Time: juno.Millis(t.UnixMilli()), Replayed: true,
 		Result: juno.Result{Status: juno.StatusOK, Value: value},
-	}, err1 == nil && err2 == nil
+	}
+	if r.Code != "" {
+		first.Result = juno.Result{
+			Status: juno.StatusRefused, Code: r.Code,
+			Message: "entry " + number + " was refused; the table commands has its message",
+		}
+	}
+	return first, err1 == nil && err2 == nil
 }
 
 // Resolve replaces the outcome of a command that repeated a reference with the first outcome,

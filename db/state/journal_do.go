@@ -1,0 +1,49 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// do executes a Do, the i-th statement of a group, as statement executes its text alone.
+func (j *journalRun) do(i int, st *journal.Applied) error {
+	c := juno.Command{Language: juno.CommandLanguage(st.Text), Text: st.Text}
+	if c.Language == juno.LanguageJournal {
+		if _, err := journal.Parse(c.Text); err != nil {
+			return refuse(err.Code, "%v", err)
+		}
+		return refuse(juno.CodeSyntax, "Do takes no journal command: write it as a statement of "+
+			"the group; groups do not nest")
+	}
+	verb, isProgram, err := j.read(&c)
+	if err != nil {
+		return err
+	}
+	if isProgram {
+		language, memo, text := j.source(&c)
+		st.Entry.Memo = memo
+		return j.runProgram(i, st, language, text)
+	}
+	before := j.cost
+	value, err := j.perform(&verb)
+	if j.fx.Ops = j.fx.Ops[:0]; err != nil { // journal computes those of the whole group
+		return err
+	}
+	st.Entry.Memo, st.Ops = verb.Memo, verb.Did()
+	if value == "" {
+		return nil
+	}
+	// A short text can observe many accounts, so several observations share the gas.
+	if j.gas -= j.cost - before; j.gas < j.did.Gas && len(j.parsed.Statements) > 1 {
+		return refuse(hopper.CodeGas, "the observations and programs of the group need more gas "+
+			"than the command has; use SQL to read")
+	}
+	return j.answer(i, value)
+}
+
+// verbOf returns the memo and the operations of a Do that is no program.
+func verbOf(text string) (memo string, ops []hopper.Op) {
+	st, _ := Parse(juno.CommandLanguage(text), text) // it was applied, so it parses
+	return st.Memo, st.Did()
+}

@@ -1,0 +1,66 @@
+package journal
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// Statements returns the statements that stand for a command in a group: a journal statement as it
+// is, those of a group, or a Do for any other text. A journal command that does not parse is an
+// *Error. A group with a reference, a key or a condition is an error, because its statements would
+// not mean the same without them.
+func Statements(text string) ([]Statement, error) {
+	if juno.CommandLanguage(text) != juno.LanguageJournal {
+		return []Statement{{Verb: Do, Text: text}}, nil
+	}
+	c, failed := Parse(text)
+	if failed != nil {
+		return nil, failed
+	}
+	if c.Reference != "" || c.Key != "" || len(c.Expect) > 0 {
+		return nil, errors.New("a Group with ref, key or expect cannot be part of another group")
+	}
+	return c.Statements, nil
+}
+
+// Sole returns the statement that the command stands for: its only one, unless it is a group
+// without a key, or with a reference or a condition. Otherwise it returns nil.
+func (c *Command) Sole() *Statement {
+	if c.Group && (c.Key == "" || c.Reference != "" || len(c.Statements) > 1 || len(c.Expect) > 0) {
+		return nil
+	}
+	return &c.Statements[0]
+}
+
+const locatedFormat = "statement %d of the group: "
+
+// Locate returns the message of a group of several statements of which the i-th, from 0, was
+// refused with a message.
+func Locate(i int, message string) string { return fmt.Sprintf(locatedFormat, i+1) + message }
+
+// Refused returns which statement of a refused group was refused, from 0, and its own message. ok
+// is false if the group as a whole was refused, or has only one statement.
+func Refused(message string) (i int, own string, ok bool) {
+	before, after, _ := strings.Cut(locatedFormat, "%d")
+	rest, located := strings.CutPrefix(message, before)
+	number, own, found := strings.Cut(rest, after)
+	n, err := strconv.ParseUint(number, 10, 31)
+	if !located || !found || err != nil || n == 0 {
+		return 0, message, false
+	}
+	return int(n) - 1, own, true
+}
+
+// AppendValue appends the value of the i-th statement, from 0, to that of a group of several: each
+// of its lines after the statement's number and a tab.
+func AppendValue(b []byte, i int, value string) []byte {
+	for line := range strings.Lines(value) {
+		b = append(strconv.AppendInt(b, int64(i+1), 10), '\t')
+		b = append(append(b, strings.TrimSuffix(line, "\n")...), '\n')
+	}
+	return b
+}
