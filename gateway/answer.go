@@ -1,9 +1,10 @@
 package gateway
 
 import (
-	"encoding/csv"
+	"bufio"
 	"encoding/json"
 	"fmt"
+	"io"
 	"mime"
 	"net/http"
 	"strconv"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/csvrow"
 	"juno/internal/spreadsheet"
 )
 
@@ -94,13 +96,55 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 	case typeLines:
 		to = &lineSink{out: p}
 	case typeCSV:
-		to = &csvSink{out: p, lines: csv.NewWriter(p)}
+		return answerFile(p, rows, func(out io.Writer) error {
+			return copyRows(&csvSink{out: out}, rows)
+		})
 	case typeParquet:
-		return g.options.Parquet(r.Context(), p, rows)
+		return answerFile(p, rows, func(out io.Writer) error {
+			return g.options.Parquet(r.Context(), out, rows)
+		})
 	default:
 		to = &documentSink{out: p}
 	}
 	return copyRows(to, rows)
+}
+
+// answerFile sends rows in a format that has no place to say which entries they lack. The trailer
+// Juno-Lacks says it. Few clients show trailers, so it is a header too if it is known in time.
+func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
+	tell := func(name string) {
+		if lacks := lacksOf(rows); lacks > 0 {
+			p.w.Header().Set(name, strconv.FormatUint(uint64(lacks), 10))
+		}
+	}
+	begun := false
+	out := bufio.NewWriterSize(writerFunc(func(b []byte) (int, error) {
+		if !begun {
+			begun = true
+			tell("Juno-Lacks")
+			tell(http.TrailerPrefix + "Juno-Lacks") // keeps a short response chunked
+		}
+		return p.Write(b)
+	}), flushBytes)
+	if err := write(out); err != nil {
+		return err
+	}
+	err := out.Flush()
+	tell(http.TrailerPrefix + "Juno-Lacks")
+	return err
+}
+
+type writerFunc func([]byte) (int, error)
+
+// Write implements io.Writer.
+func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
+
+// lacksOf returns the last entry whose rows an answer is known to lack; 0: none.
+func lacksOf(rows juno.Rows) juno.Index {
+	if p, ok := rows.(Partial); ok {
+		return p.Lacks()
+	}
+	return 0
 }
 
 func copyRows(to sink, rows juno.Rows) error {
@@ -121,11 +165,7 @@ func copyRows(to sink, rows juno.Rows) error {
 	if err := rows.Err(); err != nil {
 		return err
 	}
-	lacks := juno.Index(0)
-	if p, ok := rows.(Partial); ok {
-		lacks = p.Lacks()
-	}
-	return to.end(count, lacks)
+	return to.end(count, lacksOf(rows))
 }
 
 // appendEnd appends what ends an answer in JSON.
@@ -249,12 +289,12 @@ func (s *lineSink) flush(from int) error {
 	return err
 }
 
-// csvSink writes CSV, RFC 4180, with a head line.
+// csvSink writes CSV. Truth values and bytes are spelled as in JSON.
 type csvSink struct {
-	out     *patient
-	lines   *csv.Writer
+	out     io.Writer
+	b       []byte
 	columns []juno.Column
-	cells   []string
+	cells   []juno.Value
 	escaper *spreadsheet.Escaper // nil in the API, which is exact
 }
 
@@ -266,27 +306,29 @@ func (s *csvSink) text(text string) string {
 }
 
 func (s *csvSink) begin(columns []juno.Column, _ juno.Head) error {
-	s.columns = columns
-	for _, c := range columns {
-		s.cells = append(s.cells, s.text(c.Name))
+	s.columns, s.cells = columns, make([]juno.Value, len(columns))
+	names := make([]juno.Column, len(columns))
+	for i, c := range columns {
+		names[i].Name = s.text(c.Name)
 	}
-	return s.lines.Write(s.cells)
+	_, err := s.out.Write(csvrow.AppendHeader(nil, names))
+	return err
 }
 
 func (s *csvSink) row(values []juno.Value) error {
 	for i := range values {
-		s.cells[i] = cellText(ofColumn(&s.columns[i], &values[i]))
-		if kind := values[i].Kind; kind == juno.Text || kind == juno.Blob { // base64 has a +
-			s.cells[i] = s.text(s.cells[i])
+		switch text := cellText(ofColumn(&s.columns[i], &values[i])); values[i].Kind {
+		case juno.Null:
+			s.cells[i] = juno.Value{}
+		case juno.Text, juno.Blob: // base64 has a +
+			s.cells[i] = juno.TextValue(s.text(text))
+		default:
+			s.cells[i] = juno.Value{Kind: juno.Exact, Text: text}
 		}
 	}
-	return s.lines.Write(s.cells)
+	s.b = csvrow.Append(s.b[:0], s.cells)
+	_, err := s.out.Write(s.b)
+	return err
 }
 
-func (s *csvSink) end(_ int, lacks juno.Index) error {
-	if lacks > 0 { // CSV has no place for it
-		s.out.w.Header().Set(http.TrailerPrefix+"Juno-Lacks", strconv.FormatUint(uint64(lacks), 10))
-	}
-	s.lines.Flush()
-	return s.lines.Error()
-}
+func (*csvSink) end(int, juno.Index) error { return nil }

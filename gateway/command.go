@@ -19,7 +19,7 @@ type submission struct {
 	Command string `json:"command"`
 	// Text is a command that the gateway is to sign.
 	Text string `json:"text"`
-	// SQL is an INSERT of one row or a CALL, which stands for such a text. Args are its arguments.
+	// SQL is an INSERT or a CALL, which stands for such a text. Args are its arguments.
 	SQL  string          `json:"sql"`
 	Args json.RawMessage `json:"args"`
 	// Request is the number under which that text is signed; 0: the next one.
@@ -64,7 +64,7 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 	case s.SQL == "" && s.Args != nil:
 		return bad("Want args only with sql", "")
 	case s.SQL != "":
-		if err := g.translate(&s); err != nil {
+		if err := g.translate(r.Context(), &s); err != nil {
 			return err
 		}
 		return g.sign(w, r, &s)
@@ -107,27 +107,6 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 	return g.answerOutcome(w, client, &o)
 }
 
-// translate makes a text of the SQL in a submission. An argument is never more than a value in it.
-func (g *Gateway) translate(s *submission) error {
-	args, err := readArgs(s.Args)
-	if err != nil {
-		return err
-	}
-	if g.options.ParseWrite == nil {
-		return bad("This gateway reads no INSERT", "")
-	}
-	write, err := g.options.ParseWrite(s.SQL, args)
-	if err != nil {
-		return err
-	}
-	if len(write.Texts) != 1 {
-		return bad("Want an INSERT of one row, whose values are literals and parameters",
-			"Each command has an outcome of its own.")
-	}
-	s.Text = write.Texts[0]
-	return nil
-}
-
 func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Outcome) error {
 	a := outcome{
 		Status: statusApplied, Index: o.Index, Time: o.Time.String(), Client: client,
@@ -152,13 +131,20 @@ func (g *Gateway) request(w http.ResponseWriter, r *http.Request) error {
 	if err != nil || number == 0 {
 		return bad("want the number of a request, from 1", "")
 	}
-	row, found, err := g.row(r, "SELECT log_index, committed_at, status, error_code, result, cost "+
+	row, lacks, err := g.row(r, "SELECT log_index, committed_at, status, error_code, result, cost "+
 		"FROM commands WHERE client = ? AND request_id = ?",
 		juno.TextValue(client), juno.IntegerValue(int64(number)))
 	if err != nil {
 		return err
 	}
-	if !found {
+	if row == nil && lacks > 0 {
+		return &problem{
+			Status: http.StatusNotFound, Title: fmt.Sprintf("Entries 1 to %d are not held here, "+
+				"and no later one is request %d of %s", lacks, number, clip(client)),
+			Hint: "It may have been executed. Ask a ledger that holds the whole log.",
+		}
+	}
+	if row == nil {
 		return &problem{
 			Status: http.StatusNotFound, Title: fmt.Sprintf("The log holds no request %d of %s",
 				number, clip(client)),
@@ -180,17 +166,20 @@ func (g *Gateway) request(w http.ResponseWriter, r *http.Request) error {
 	return answerJSON(w, http.StatusOK, &a)
 }
 
-// row returns the first row of an answer.
+// row returns the first row of an answer. If there is none, it returns the last entry that could
+// not be searched, or 0.
 func (g *Gateway) row(
 	r *http.Request, text string, args ...juno.Value,
-) (row []juno.Value, found bool, err error) {
+) (row []juno.Value, lacks juno.Index, err error) {
 	rows, err := g.read(r).Query(r.Context(), juno.Query{Text: text, Args: juno.Args(args...)})
 	if err != nil {
-		return nil, false, err
+		return nil, 0, err
 	}
 	defer rows.Close()
-	row, found = rows.Next()
-	return row, found, rows.Err()
+	if row, found := rows.Next(); found {
+		return row, 0, nil
+	}
+	return nil, lacksOf(rows), rows.Err()
 }
 
 // timeOf returns the text of a time, which an answer may have in either form.

@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"encoding/csv"
 	"fmt"
 	"io"
 	"net/http"
@@ -13,7 +12,8 @@ import (
 
 // download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
 // that would be evaluated. A browser shows nothing of a download but its name, so the name says how
-// many cells were changed, and the query runs twice at the same entry: to count, and to write.
+// many cells were changed and whether entries are missing, and the query runs twice at the same
+// entry: to count, and to write.
 func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	q := juno.Query{Text: r.URL.Query().Get("sql")}
 	var err error
@@ -21,6 +21,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	out := newPatient(w, g.options.StuckAfter)
+	var lacks juno.Index
 	write := func(to io.Writer) (escaped int, err error) {
 		rows, err := g.query(r.Context(), g.read(r), q)
 		if err != nil {
@@ -28,20 +29,25 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 		}
 		defer rows.Close()
 		q.At = rows.Head().Index
-		sink := &csvSink{out: out, lines: csv.NewWriter(to), escaper: &spreadsheet.Escaper{}}
+		sink := &csvSink{out: to, escaper: &spreadsheet.Escaper{}}
 		err = copyRows(sink, rows)
+		lacks = lacksOf(rows)
 		return sink.escaper.Count, err
 	}
 	escaped, err := write(io.Discard)
 	if err != nil {
 		return err
 	}
-	name := "answer.csv"
+	name := "answer"
 	if escaped > 0 {
-		name = fmt.Sprintf("answer-%d-escaped.csv", escaped)
+		name += fmt.Sprintf("-%d-escaped", escaped)
+	}
+	if lacks > 0 {
+		name += fmt.Sprintf("-without-entries-1-to-%d", lacks)
+		w.Header().Set("Juno-Lacks", fmt.Sprint(lacks))
 	}
 	w.Header().Set("Content-Type", typeCSV)
-	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
+	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`.csv"`)
 	w.Header().Set("Juno-Escaped-Cells", strconv.Itoa(escaped))
 	_, err = write(out)
 	return err

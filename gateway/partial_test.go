@@ -57,6 +57,14 @@ func TestPartialHistory(t *testing.T) {
 			t.Errorf("%s says that entries are missing: %s, %q", form, text, trailer)
 		}
 	}
+	for path, want := range map[string]string{
+		"/v1/requests/alice/1":                        "It may have been executed",
+		"/sql.csv?sql=SELECT+count(*)+FROM+transfers": "answer-without-entries-1-to-",
+	} {
+		if text, _ := ask(path, "*/*"); !strings.Contains(text, want) {
+			t.Errorf("%s does not say that entries are missing: %s", path, text)
+		}
+	}
 	page, _ := ask("/sql?sql=SELECT+count(*)+FROM+transfers", "text/html")
 	if !strings.Contains(page, "are not held here; this is without them") {
 		t.Errorf("the page does not say that entries are missing: %s", page)

@@ -62,12 +62,7 @@ func (r *placedRows) Vouchers() string {
 }
 
 // Lacks implements Partial.
-func (r *placedRows) Lacks() juno.Index {
-	if p, partial := r.Rows.(Partial); partial {
-		return p.Lacks()
-	}
-	return 0
-}
+func (r *placedRows) Lacks() juno.Index { return lacksOf(r.Rows) }
 
 // queryJSON is POST /v1/query.
 func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {

@@ -141,8 +141,9 @@ func TestSQLIsSigned(t *testing.T) {
 		{400, `{` + insert + `}`, "parameter :to has no value"},
 		{400, `{"text":"transfer(alice->bob, 1 USD)","args":[1]}`, "args only with sql"},
 		{400, `{"text":"transfer(alice->bob, 1 USD)",` + insert + `}`, "Want one of"},
-		{400, `{"sql":"INSERT INTO accounts (name) VALUES ('x'), ('y')"}`, "one row"},
-		{400, `{"sql":"INSERT INTO accounts (name) SELECT 'x'"}`, "one row"},
+		{422, `{"sql":"INSERT INTO accounts (name) SELECT 'x' WHERE 0"}`, "no rows"},
+		{413, `{"sql":"INSERT INTO accounts (name) WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL ` +
+			`SELECT i + 1 FROM n) SELECT 'a' || i FROM n"}`, "rows exceed"},
 		{400, `{"sql":"DELETE FROM accounts"}`, "DELETE"},
 		{200, `{"sql":"CALL transfer!(?, ?, ?, ?)","args":["alice","bob","USD",0.5]}`, "applied"},
 	} {

@@ -1,0 +1,46 @@
+// Package csvrow writes query results as CSV for the shell, exports and the HTTP API. It is pure.
+//
+// The format is RFC 4180 with a header, and with LF at the end of every record. As in PostgreSQL,
+// NULL is an empty field without quotes, and an empty text is "". Values are not changed: a text
+// that a spreadsheet would evaluate is only quoted (see package spreadsheet).
+package csvrow
+
+import (
+	"strings"
+
+	"juno"
+)
+
+// AppendHeader appends the record of the columns' names to b.
+func AppendHeader(b []byte, columns []juno.Column) []byte {
+	for i, c := range columns {
+		b = appendField(b, i, c.Name, c.Name == "")
+	}
+	return append(b, '\n')
+}
+
+// Append appends the record of a row to b.
+func Append(b []byte, values []juno.Value) []byte {
+	for i, v := range values {
+		text := v.Plain()
+		empty := text == "" && v.Kind != juno.Null
+		formula := v.Kind == juno.Text && text != "" && strings.IndexByte("=+-@", text[0]) >= 0
+		b = appendField(b, i, text, empty || formula || text == endOfCopy)
+	}
+	return append(b, '\n')
+}
+
+// endOfCopy ends the data of PostgreSQL's COPY if it is alone on a line without quotes.
+const endOfCopy = `\.`
+
+func appendField(b []byte, i int, text string, quote bool) []byte {
+	if i > 0 {
+		b = append(b, ',')
+	}
+	if !quote && !strings.ContainsAny(text, "\",\r\n\t") && text == strings.TrimSpace(text) {
+		return append(b, text...)
+	}
+	b = append(b, '"')
+	b = append(b, strings.ReplaceAll(text, `"`, `""`)...)
+	return append(b, '"')
+}
