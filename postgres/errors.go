@@ -75,6 +75,7 @@ var queryStates = []struct {
 	message *regexp.Regexp
 	state   string
 }{
+	{notHeld, stateNotHeld},
 	{regexp.MustCompile(`^no such table`), "42P01"},
 	{regexp.MustCompile(`^no such column`), "42703"},
 	{regexp.MustCompile(`^relation .* does not exist$`), "42P01"},
@@ -101,6 +102,9 @@ var queryStates = []struct {
 	{regexp.MustCompile(`^the SQL engine failed`), "XX000"},
 }
 
+// commandTooLong matches the error of a signer for a text beyond juno.CommandTextBytesMax.
+var commandTooLong = regexp.MustCompile(`text of \d+ bytes, at most`)
+
 func stateOfQuery(q *juno.QueryError) string {
 	for _, s := range queryStates {
 		if s.message.MatchString(q.Message) {
@@ -122,6 +126,9 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
 	case errors.As(err, &q):
 		r.Code, r.Message, r.Hint = stateOfQuery(q), q.Message, q.Hint
+		if r.Code == stateNotHeld {
+			r.Hint += partialHint
+		}
 		if errors.As(err, &d) {
 			r.Code = d.State
 		}
@@ -129,7 +136,9 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 			r.Position = positionOf(m.text, m.offset(q.Offset))
 		}
 	default:
-		r.Message = err.Error()
+		if r.Message = err.Error(); commandTooLong.MatchString(r.Message) {
+			r.Code = refusedStates[juno.CodeSize]
+		}
 		for _, s := range states {
 			if errors.Is(err, s.err) {
 				r.Code, r.Hint = s.state, s.hint

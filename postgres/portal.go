@@ -201,6 +201,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		return func(ctx context.Context) (rows, error) { return s.queryCatalog(ctx, p, q) }
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.at()}
+	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
 	return func(ctx context.Context) (rows, error) {
 		rows, err := ledger.Query(ctx, q)
@@ -217,7 +218,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			return nil, fail("0A000", "cached plan must not change result type").
 				advise("Prepare the statement again: a table of a contract has changed.")
 		}
-		return rows, nil
+		return s.warnIfPartial(rows, q.Whole), nil
 	}
 }
 

@@ -51,6 +51,7 @@ var known = map[string]setting{
 	"juno.as_of":                          {},
 	"juno.exact":                          {value: exactNumeric, read: readExact},
 	"juno.head":                           {fixed: true},
+	settingPartial:                        {value: "off", read: readSwitch},
 	settingRequest:                        {read: readRequest},
 	settingRows:                           {value: "1", read: readRows},
 	settingRead:                           {value: string(ReadQuorum), read: readReading},
@@ -59,6 +60,7 @@ var known = map[string]setting{
 // The settings that are more than a value to be shown.
 const (
 	settingReadOnly = "default_transaction_read_only"
+	settingPartial  = "juno.partial"
 	settingRequest  = "juno.request"
 	settingRows     = "juno.rows"
 	settingRead     = "juno.read"

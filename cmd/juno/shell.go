@@ -6,6 +6,7 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"juno"
 	"juno/client"
@@ -80,6 +81,9 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		if !slices.Contains([]string{"quorum", "ordered", "local"}, s.read) {
+			return cli.Usagef("--read %q: want quorum, ordered or local", s.read)
+		}
 		if done, err := s.terms.begin(c, path, s.name, &s.texts); done || err != nil {
 			return err
 		}
@@ -120,12 +124,9 @@ func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (er
 
 // runConnected runs the shell on a cluster.
 func (s *shellCall) runConnected(ctx context.Context, c cli.Console, path string) error {
-	how, known := map[string]client.Consistency{
+	how := map[string]client.Consistency{
 		"quorum": client.Quorum, "ordered": client.Ordered, "local": client.Local,
 	}[s.read]
-	if !known {
-		return cli.Usagef("--read %q: want quorum, ordered or local", s.read)
-	}
 	k, err := connect(ctx, c, path, s.name)
 	if err != nil {
 		return err

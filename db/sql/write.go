@@ -239,7 +239,8 @@ func (p *writeParser) rows(args []juno.Arg) {
 	if cells == nil {
 		// The blanks keep the places that errors name.
 		p.write.Rows = &juno.Query{
-			Text: strings.Repeat(" ", p.sel.start) + p.text[p.sel.start:p.sel.end], Args: args,
+			Whole: true, // no payment is computed from a part of the history
+			Text:  strings.Repeat(" ", p.sel.start) + p.text[p.sel.start:p.sel.end], Args: args,
 		}
 		return
 	}
