@@ -46,6 +46,7 @@ var arrows = map[string]string{
 	"internal/redact":      "",
 	"internal/awstest":     "",
 	"internal/spreadsheet": "",
+	"internal/csvrow":      ".",
 	"internal/replay":      ".",
 	"internal/pending":     ".",
 	"internal/journal":     ". db/hopper internal/replay internal/syntax",
@@ -74,9 +75,9 @@ var arrows = map[string]string{
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
-	"shell":       ". internal/syntax internal/textfile",
-	"gateway": ". internal/health internal/replay internal/spreadsheet " +
-		"internal/submit internal/textfile gateway/explorer",
+	"shell":       ". internal/csvrow internal/syntax internal/textfile",
+	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
+		"internal/journal internal/submit internal/textfile gateway/explorer",
 	"gateway/explorer":   ".",
 	"feed":               ". internal/redact vfs",
 	"objects":            "internal/redact vfs",
@@ -111,6 +112,8 @@ var arrows = map[string]string{
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// Tests only: compatibility with releases.
 	"internal/compat": everything,
+	// Tests only: one table of cases for all front ends.
+	"internal/conformance": everything,
 	// Tests only: the clients of others.
 	"clients/postgres": everything,
 	// Tests only: the attacker of verify.
@@ -151,7 +154,7 @@ var testArrows = map[string]string{
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/cost internal/replay internal/spreadsheet internal/syntax`)
+	internal/cost internal/csvrow internal/replay internal/spreadsheet internal/syntax`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

@@ -1,0 +1,171 @@
+package conformance
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"time"
+
+	"juno/internal/ports"
+)
+
+// program is the path of the juno program.
+var program string
+
+func TestMain(m *testing.M) { os.Exit(buildAndRun(m)) }
+
+func buildAndRun(m *testing.M) int {
+	dir, err := os.MkdirTemp("", "conformance")
+	if err != nil {
+		fmt.Println(err)
+		return 1
+	}
+	defer os.RemoveAll(dir)
+	program = filepath.Join(dir, "juno")
+	out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", program,
+		"juno/cmd/juno").CombinedOutput()
+	if err != nil {
+		fmt.Printf("build: %v\n%s", err, out)
+		return 1
+	}
+	return m.Run()
+}
+
+// signer is the client of all front ends, an operator.
+const signer = "alice"
+
+// seed is what every ledger begins with.
+var seed = []string{"-c", "CreateCurrency USD 2", "-c", `Open "bank" kind asset floor none`}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// run runs a subcommand that must succeed.
+func run(t *testing.T, args ...string) {
+	t.Helper()
+	if out, err := exec.CommandContext(t.Context(), program, args...).CombinedOutput(); err != nil {
+		t.Fatalf("juno %q: %v\n%s", args, err, out)
+	}
+}
+
+// start runs a subcommand until the test ends, and waits until it listens on some addresses.
+func start(t *testing.T, addresses []string, args ...string) {
+	t.Helper()
+	var out bytes.Buffer
+	cmd := exec.CommandContext(t.Context(), program, args...)
+	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &out, &out, patience
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	check(t, cmd.Start())
+	running, ended := context.WithTimeout(context.Background(), patience)
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		defer ended()
+		_ = cmd.Wait() // it reports the cancellation
+	}()
+	t.Cleanup(func() {
+		if <-done; !cmd.ProcessState.Success() {
+			t.Errorf("juno %q: %v\n%s", args, cmd.ProcessState, &out)
+		}
+	})
+	poll := time.NewTicker(10 * time.Millisecond)
+	defer poll.Stop()
+	for len(addresses) > 0 {
+		select {
+		case <-running.Done():
+			t.Fatalf("juno %q does not listen on %s", args, addresses[0])
+		case <-poll.C:
+		}
+		if conn, err := net.Dial("tcp", addresses[0]); err == nil {
+			check(t, conn.Close())
+			addresses = addresses[1:]
+		}
+	}
+}
+
+func freeAddress(t *testing.T, n int) string {
+	t.Helper()
+	address, err := ports.Free(n)
+	check(t, err)
+	return address
+}
+
+// newLedger returns the directory of an embedded ledger.
+func newLedger(t *testing.T) string {
+	dir := filepath.Join(t.TempDir(), "books")
+	run(t, "init", dir, "--clients", signer)
+	run(t, append([]string{"shell", dir}, seed...)...)
+	return dir
+}
+
+// The payments before and after the snapshot that a partial ledger begins with.
+var (
+	before = []string{
+		"-c", `Open "a"`, "-c", `Post ref "old" debit "bank" 100 USD, credit "a" 100 USD`,
+	}
+	after = []string{"-c", `Post ref "new" debit "bank" 5 USD, credit "a" 5 USD`}
+)
+
+// newPartialLedger returns the directory of an embedded ledger that begins with a snapshot.
+func newPartialLedger(t *testing.T) string {
+	whole, dir := newLedger(t), filepath.Join(t.TempDir(), "part")
+	run(t, append([]string{"shell", whole}, before...)...)
+	run(t, "snapshot", "export", whole, dir+".juno")
+	run(t, "snapshot", "import", dir+".juno", dir, "--keys", whole)
+	run(t, append([]string{"shell", dir}, after...)...)
+	return dir
+}
+
+// newCluster starts four nodes, and returns the directory of their clients.
+func newCluster(t *testing.T) string {
+	dir := filepath.Join(t.TempDir(), "town")
+	run(t, "init", dir, "--nodes", "4", "--clients", signer, "--listen", freeAddress(t, 4))
+	for i := range 4 {
+		start(t, nil, "server", filepath.Join(dir, fmt.Sprint("node", i+1)))
+	}
+	run(t, append([]string{"shell", "--connect", dir}, seed...)...)
+	return dir
+}
+
+// embeddedFronts returns the front ends of embedded ledgers. One process at a time may write to a
+// directory, so each has a copy.
+func embeddedFronts(t *testing.T, create func(*testing.T) string) map[string]front {
+	original := create(t)
+	fronts := gatewayFronts(t, copyOf(t, original))
+	fronts["go"] = newEmbeddedFront(t, copyOf(t, original))
+	fronts["shell"] = shellFront{original}
+	return fronts
+}
+
+func copyOf(t *testing.T, dir string) string {
+	to := filepath.Join(t.TempDir(), "copy")
+	if out, err := exec.Command("cp", "-Rp", dir, to).CombinedOutput(); err != nil {
+		t.Fatalf("cp: %v\n%s", err, out)
+	}
+	return to
+}
+
+func clusterFronts(t *testing.T, dir string) map[string]front {
+	fronts := gatewayFronts(t, "--connect", dir)
+	fronts["go"] = newClusterFront(t, dir)
+	fronts["shell"] = shellFront{"--connect", dir}
+	return fronts
+}
+
+// gatewayFronts starts a gateway, and returns its two front ends.
+func gatewayFronts(t *testing.T, ledger ...string) map[string]front {
+	web, pg := freeAddress(t, 1), freeAddress(t, 1)
+	start(t, []string{web, pg},
+		append([]string{"gateway", "--listen", web, "--pg", pg, "--sign-as", signer}, ledger...)...)
+	return map[string]front{"http": httpFront("http://" + web), "postgres": postgresFront(pg)}
+}

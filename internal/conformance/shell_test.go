@@ -1,0 +1,122 @@
+package conformance
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"strings"
+
+	"juno"
+)
+
+// shellFront is the arguments of juno shell that name the ledger. Each request is a process.
+type shellFront []string
+
+var lacksNote = regexp.MustCompile(`note: entries 1 to (\d+) are not held here`)
+
+func (f shellFront) do(ctx context.Context, r request) answer {
+	if r.rowsMax > 0 {
+		return answer{text: unsupported}
+	}
+	args := append([]string{"shell", "--format", "json"}, f...)
+	if r.csv {
+		args[2] = "csv"
+	}
+	if r.number != 0 {
+		args = append(args, "--request", fmt.Sprint(r.number))
+	}
+	if r.level != "" {
+		args = append(args, "--read", r.level)
+	}
+	var out, errs bytes.Buffer
+	cmd := exec.CommandContext(ctx, program, append(args, "-c", r.command+r.insert+r.query)...)
+	cmd.Stdout, cmd.Stderr = &out, &errs
+	err := cmd.Run()
+	if r.query == "" {
+		return shellOutcome(out.Bytes(), errs.String(), err == nil)
+	}
+	if err != nil {
+		return shellError(errs.String())
+	}
+	lacks := ""
+	if m := lacksNote.FindStringSubmatch(errs.String()); m != nil {
+		lacks = m[1]
+	}
+	if r.csv {
+		return answer{text: out.String() + lacksText(lacks)}
+	}
+	rows, err := objectRows(&out)
+	if err != nil {
+		return failed("", err.Error())
+	}
+	return rowsAnswer(rows, lacks)
+}
+
+// shellOutcome reads the outcomes of a write. The first refusal stands for all.
+func shellOutcome(out []byte, errs string, succeeded bool) answer {
+	var outcomes []struct {
+		Index    juno.Index `json:"log_index"`
+		Code     string     `json:"error_code"`
+		Replayed int
+	}
+	if json.Unmarshal(out, &outcomes) != nil || len(outcomes) == 0 {
+		return shellError(errs)
+	}
+	o := outcomes[0]
+	for _, next := range outcomes {
+		if o.Code == "" && next.Code != "" {
+			o = next
+		}
+	}
+	switch {
+	case succeeded != (o.Index != 0 && o.Code == ""):
+		return failed("", fmt.Sprintf("the exit code contradicts %s %s", out, errs))
+	case o.Index != 0:
+		return written(o.Index, o.Code, o.Replayed != 0)
+	case o.Code == string(juno.CodeSyntax):
+		return answer{text: invalid}
+	case o.Code == string(juno.CodeSize):
+		return answer{text: tooLarge}
+	}
+	return shellError(errs)
+}
+
+func shellError(message string) answer {
+	class := ""
+	switch {
+	case strings.Contains(message, juno.ErrReused.Error()):
+		class = reused
+	case strings.Contains(message, fmt.Sprint(juno.CommandTextBytesMax)):
+		class = tooLarge
+	case strings.HasSuffix(message, "^\n"), strings.Contains(message, "--read"):
+		class = invalid
+	}
+	return failed(class, message)
+}
+
+// objectRows reads a JSON array of flat objects, keeping the order of their values.
+func objectRows(out *bytes.Buffer) (rows [][]any, err error) {
+	var objects []json.RawMessage
+	if err := json.Unmarshal(out.Bytes(), &objects); err != nil {
+		return nil, fmt.Errorf("%w in %s", err, out)
+	}
+	for _, object := range objects {
+		d := json.NewDecoder(bytes.NewReader(object))
+		d.UseNumber()
+		var row []any
+		for i := 0; i == 0 || d.More(); i++ { // a brace, then keys and values
+			token, err := d.Token()
+			if err != nil {
+				return nil, err
+			}
+			if i > 0 && i%2 == 0 {
+				row = append(row, token)
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}

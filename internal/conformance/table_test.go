@@ -1,0 +1,191 @@
+package conformance
+
+import (
+	"fmt"
+	"strings"
+
+	"juno"
+)
+
+func command(text, want string, except ...exception) step {
+	return step{request{command: text}, want, except}
+}
+
+func insert(text, want string, except ...exception) step {
+	return step{request{insert: text}, want, append(except, noSQLWrites)}
+}
+
+func query(text, want string, except ...exception) step {
+	return step{request{query: text}, want, except}
+}
+
+// funded opens the accounts @a, with 100 USD, and @b.
+var funded = command(
+	`Group { Open "@a"; Open "@b"; Post debit "bank" 100 USD, credit "@a" 100 USD }`, "applied")
+
+// pay is a payment from @a to @b, after the clauses in header.
+func pay(header string, amount int) string {
+	return fmt.Sprintf(`Post %s debit "@a" %d USD, credit "@b" %[2]d USD`, header, amount)
+}
+
+const received = "SELECT coalesce(sum(balance), 0) FROM accounts WHERE name = '@b'"
+
+// paid checks what @b has received. Go sends no INSERT, so after one it is in an exception.
+func paid(want string, except ...exception) step { return query(received, want, except...) }
+
+const intoTransfers = "INSERT INTO transfers (source, target, amount, currency) "
+
+// padded is a payment of 1 USD whose text has a given length.
+func padded(bytes int) string {
+	text := `Post debit "bank" 1 USD, credit "bank" 1 USD`
+	return strings.Replace(text, " ", strings.Repeat(" ", bytes-len(text)+1), 1)
+}
+
+var (
+	noSQLWrites = exception{"go", unsupported, "Go has methods for writes, and no INSERT"}
+	noInsert    = exception{"go", "0", "Go has sent no INSERT"}
+	silentCall  = exception{"postgres", "applied", "CALL returns no row, unlike INSERT"}
+	oneNode     = exception{
+		"embedded/http", invalid, "without --connect, a gateway serves only local reads",
+	}
+	noCSV = exception{"go", unsupported, "Go returns values"}
+)
+
+var cases = []testCase{
+	{name: "outcomes", steps: []step{
+		funded,
+		command(pay("", 1000), "refused E-FUNDS"),
+		command(pay("", 30), "applied"),
+		paid("30"),
+	}},
+	{name: "refusals", long: true, steps: []step{
+		funded,
+		command(`Post debit "@a" 1 USD, credit "@nobody" 1 USD`, "refused E-NOACCT"),
+		command(`Post debit "@a" 0.001 USD, credit "@b" 0.001 USD`, "refused E-SCALE"),
+		command(`Open "@a"`, "refused E-ACCT-EXISTS"),
+		insert(intoTransfers+"VALUES ('@a', '@b', 1000, 'USD')", "refused E-FUNDS"),
+		paid("0"),
+	}},
+	{name: "syntax errors", steps: []step{
+		command(`Post debit "@a"`, invalid, exception{
+			"http go", "refused E-SYNTAX", "a program's text is signed and logged as it is",
+		}),
+		query("SELECT FROM WHERE", invalid),
+		insert(intoTransfers+"VALUES (", invalid),
+	}},
+	{name: "retry by request number", steps: []step{
+		funded,
+		command(pay("", 10), "applied"),
+		{request{command: pay("", 10), again: true}, "replayed", []exception{silentCall}},
+		{request: request{command: pay("", 11), again: true}, want: reused},
+		paid("10"),
+	}},
+	{name: "retry by reference", steps: []step{
+		funded,
+		command(pay(`ref "@r"`, 10), "applied"),
+		command(pay(`ref "@r"`, 10), "replayed", silentCall),
+		command(pay(`ref "@r"`, 11), "refused E-REFERENCE"),
+		paid("10"),
+	}},
+	{name: "equal commands are two payments", long: true, steps: []step{
+		funded,
+		command(pay("", 10), "applied"),
+		command(pay("", 10), "applied"),
+		paid("20"),
+	}},
+	{name: "retry of an INSERT", long: true, steps: []step{
+		funded,
+		insert("INSERT INTO transfers (source, target, amount, currency, reference) "+
+			"VALUES ('@a', '@b', 10, 'USD', '@r')", "applied"),
+		insert("INSERT INTO transfers (source, target, amount, currency, reference) "+
+			"VALUES ('@a', '@b', 10, 'USD', '@r')", "replayed"),
+		paid("10", noInsert),
+	}},
+	{name: "NULL and empty text", steps: []step{
+		query("SELECT NULL AS a, '' AS b, 1 AS c", "NULL|''|1"),
+		{
+			request{query: `SELECT NULL AS a, '' AS b, 1 AS c, 'x,"y' AS d`, csv: true},
+			"a,b,c,d\n" + `,"",1,"x,""y"` + "\n",
+			[]exception{noCSV},
+		},
+	}},
+	{name: "read consistency", steps: []step{
+		funded,
+		command(pay("", 7), "applied"),
+		{request{query: received, level: "quorum"}, "7", []exception{oneNode}},
+		{request{query: received, level: "ordered"}, "7", []exception{oneNode}},
+		// A local read may be stale, so it asks for what every node has always had.
+		{request: request{query: "SELECT min(log_index) FROM log", level: "local"}, want: "1"},
+		{
+			request{query: received, level: "eventual"},
+			invalid,
+			[]exception{{"go", unsupported, "the levels are constants"}},
+		},
+	}},
+	{name: "read your writes", long: true, steps: []step{
+		funded,
+		command(pay("", 1), "applied"), paid("1"),
+		command(pay("", 1), "applied"), paid("2"),
+		command(pay("", 1), "applied"), paid("3"),
+		query("SELECT count(*) FROM transfers WHERE target = '@b'", "3"),
+	}},
+	{name: "command size", steps: []step{
+		command(padded(juno.CommandTextBytesMax), "applied"),
+		command(padded(juno.CommandTextBytesMax+1), tooLarge),
+	}},
+	{name: "row limit", steps: []step{
+		{request{query: twoRows, rowsMax: 2}, "1; 2", []exception{noRowLimit}},
+		{request{query: twoRows, rowsMax: 1}, tooManyRows, []exception{noRowLimit}},
+	}},
+	{name: "INSERT SELECT", steps: []step{
+		funded,
+		insert(intoTransfers+"SELECT name, '@b', balance - 90, currency FROM accounts "+
+			"WHERE name = '@a'", "applied"),
+		insert(intoTransfers+"SELECT '@a', '@b', n, 'USD' "+
+			"FROM (SELECT 1 AS n UNION ALL SELECT 2) t", "applied"),
+		paid("13", noInsert),
+	}},
+}
+
+const twoRows = "SELECT 1 UNION ALL SELECT 2"
+
+var noRowLimit = exception{
+	"shell postgres", unsupported, "only the setting query_rows_max limits their results",
+}
+
+const total = "SELECT sum(amount) FROM transfers"
+
+// partialCases run on a ledger that lacks a payment of 100 USD, and holds one of 5 USD.
+var partialCases = []testCase{
+	{name: "a total", steps: []step{
+		query(total, "5 (lacks #)", exception{
+			"postgres", notHeld, "drivers hide warnings, and a result has no other place for one",
+		}),
+		{request: request{query: total, partial: true}, want: "5 (lacks #)"},
+		{
+			request{query: "SELECT sum(amount) AS s FROM transfers", csv: true, partial: true},
+			"s\n5\n (lacks #)",
+			[]exception{noCSV},
+		},
+	}},
+	{name: "complete answers", steps: []step{
+		query("SELECT balance FROM accounts WHERE name = 'a'", "105"),
+		query("SELECT amount FROM transfers ORDER BY log_index DESC LIMIT 1", "5"),
+	}},
+	{name: "entries that are not held", steps: []step{
+		{request: request{query: total + " WHERE log_index < 3", partial: true}, want: notHeld},
+	}},
+	{name: "a reference before the snapshot", steps: []step{
+		command(`Post ref "old" debit "bank" 1 USD, credit "a" 1 USD`, "refused E-REFERENCE"),
+	}},
+	{name: "no payment is computed from it", steps: []step{
+		{
+			request{
+				insert:  intoTransfers + "SELECT 'a', 'bank', sum(amount), 'USD' FROM transfers",
+				partial: true,
+			},
+			notHeld,
+			[]exception{noSQLWrites},
+		},
+	}},
+}
