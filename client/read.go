@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/pending"
 )
 
 // Consistency says how much an answer to a query is worth (docs/SPECIFICATION.md §3.9).
@@ -155,7 +156,7 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 	if !utf8.ValidString(q.Text) {
 		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
-	if err := juno.CheckArgs(q.Args); err != nil {
+	if err := pending.CheckArgs(q.Args); err != nil {
 		return nil, err
 	}
 	question := rpc.Query{Text: q.Text, Args: q.Args, RowsMax: q.RowsMax}
@@ -187,6 +188,9 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 		return rows, err
 	}
 	// The nodes are older than this form of the question. They know the one without arguments.
+	if _, writes, _ := pending.Detach(q); writes != nil {
+		return nil, fmt.Errorf("the nodes cannot read inside a transaction yet: %w", err)
+	}
 	if len(q.Args) > 0 {
 		return nil, fmt.Errorf("the nodes take no arguments yet: %w", err)
 	}

@@ -26,6 +26,9 @@
 // record says so. Between sync points nothing is synced. Open begins at the newest sync point, and
 // [Ledger.Replay] applies the log from there, through the same Apply.
 //
+// An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
+// a SQL transaction read through one (pending.go); nothing of it is written or cached.
+//
 // # What a crash leaves
 //
 // A killed process leaves everything that was written. A power failure leaves what was synced, and

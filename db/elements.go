@@ -15,6 +15,9 @@ import (
 // entry that gave it that value; nil if it did not exist. It costs one read of the store, two for
 // a balance that has changed more than bucketChanges times.
 func (s *store) element(key []byte, at juno.Index) (value []byte, changed juno.Index, err error) {
+	if s.overlay != nil {
+		return s.overlay.element(key, at)
+	}
 	c, err := s.latest(key, at)
 	if err != nil || c.value == nil || !isBalance(key) {
 		return c.value, c.index, err
@@ -57,6 +60,7 @@ type walk struct {
 	txn   *badger.Txn
 	it    *badger.Iterator
 	later spills
+	merge *mergeWalk // in the place of the fields above, where the store has an overlay
 
 	key     []byte
 	value   []byte
@@ -66,6 +70,9 @@ type walk struct {
 
 // newWalk returns a walk over the keys that begin with prefix. It must be closed.
 func (s *store) newWalk(prefix []byte, at juno.Index) *walk {
+	if s.overlay != nil {
+		return s.overlay.newWalk(prefix, at)
+	}
 	w := &walk{s: s, at: at, txn: s.badger.NewTransactionAt(version(at), false)}
 	w.later.s = s
 	o := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
@@ -75,6 +82,9 @@ func (s *store) newWalk(prefix []byte, at juno.Index) *walk {
 
 // close releases the walk.
 func (w *walk) close() {
+	if w.merge != nil {
+		w = w.merge.under
+	}
 	w.later.close()
 	w.it.Close()
 	w.txn.Discard()
@@ -82,12 +92,18 @@ func (w *walk) close() {
 
 // seek goes to the first key at or after key, and reports whether there is one.
 func (w *walk) seek(key []byte) (bool, error) {
+	if w.merge != nil {
+		return w.merge.seek(w, key)
+	}
 	w.it.Seek(key)
 	return w.take()
 }
 
 // next goes to the next key, and reports whether there is one. It begins at the first.
 func (w *walk) next() (bool, error) {
+	if w.merge != nil {
+		return w.merge.next(w)
+	}
 	if w.key == nil {
 		w.it.Rewind()
 		return w.take()

@@ -128,6 +128,9 @@ func (s *store) versions(
 	if from >= to {
 		return all, nil
 	}
+	if s.overlay != nil {
+		return s.overlay.versions(all, key, from, to, wanted)
+	}
 	txn := s.badger.NewTransactionAt(version(to-1), false)
 	defer txn.Discard()
 	it := txn.NewKeyIterator(key, badger.IteratorOptions{})

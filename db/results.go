@@ -51,6 +51,9 @@ func (s *store) countedResults(
 	if from >= to {
 		return nil, nil
 	}
+	if s.overlay != nil {
+		return s.overlay.countedResults(from, to, count)
+	}
 	if to-from == 1 {
 		r, err := s.result(from)
 		if err != nil || r == accepted {

@@ -89,10 +89,14 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err
 	}
+	return l.newView(ctx, at), nil
+}
+
+func (l *Ledger) newView(ctx context.Context, at juno.Index) *view {
 	v := &view{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.lastHeld, v.programsHeld = v.buffer(), v.buffer(), v.buffer()
 	v.tailHeld = v.buffer()
-	return v, nil
+	return v
 }
 
 // view is the ledger at one index. What it reads never changes.

@@ -67,6 +67,8 @@ type store struct {
 	indirect bool
 	// compacted is when the levels were last found in order.
 	compacted time.Time
+	// overlay, if set, answers the reads of views in the place of badger, which is nil.
+	overlay *overlay
 }
 
 // openStore opens or creates the store in dir.

@@ -12,6 +12,30 @@ import (
 
 // Try returns what a command would do right after the view, line by line.
 func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], error) {
+	records, err := v.signersOf(signers)
+	if err != nil {
+		return nil, err
+	}
+	next, err := v.nextEntry()
+	if err != nil {
+		return nil, err
+	}
+	c := juno.Command{
+		Key: records[0].ID, Language: juno.CommandLanguage(command), Text: command,
+	}
+	t, err := v.try(next, records, &c)
+	if err != nil {
+		return nil, err
+	}
+	rows, bytes := trialRows(t), 0
+	for i := range rows {
+		bytes += len(rows[i].Item) + len(rows[i].Before) + len(rows[i].After)
+	}
+	return rowsWithTexts(v, rows, bytes, nil)
+}
+
+// signersOf returns the keys with which clients would sign the entry after the view.
+func (v *view) signersOf(signers []string) ([]*juno.KeyRecord, error) {
 	var records []*juno.KeyRecord
 	for _, name := range signers {
 		record, err := v.keyOf(name, v.at)
@@ -26,26 +50,21 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 		}
 		records = append(records, record)
 	}
-	next, err := v.nextEntry()
-	if err != nil {
-		return nil, err
-	}
-	c := juno.Command{
-		Key: records[0].ID, Language: juno.CommandLanguage(command), Text: command,
-	}
-	var t *state.Trial
+	return records, nil
+}
+
+// try executes a command as the entry after the view. Nothing remains of it.
+func (v *view) try(
+	next *juno.Entry, signers []*juno.KeyRecord, c *juno.Command,
+) (t *state.Trial, err error) {
 	err = v.execute(func(m *state.Machine, s state.View) (err error) {
-		t, err = m.Try(s, next, records, &c)
+		t, err = m.Try(s, next, signers, c)
 		return err
 	})
 	if err != nil {
 		return nil, fmt.Errorf("db: try a command: %w", err)
 	}
-	rows, bytes := trialRows(t), 0
-	for i := range rows {
-		bytes += len(rows[i].Item) + len(rows[i].Before) + len(rows[i].After)
-	}
-	return rowsWithTexts(v, rows, bytes, nil)
+	return t, nil
 }
 
 func trialRows(t *state.Trial) []sql.TrialRow {

@@ -4,13 +4,14 @@ import (
 	"math"
 
 	"juno"
+	"juno/internal/pending"
 )
 
 // appendArgs appends the arguments of a query: their number (uvarint), then of each the name (text,
 // empty for one by position), the kind (1) and the value: nothing for NULL, eight bytes for an
 // integer, an index, a time (milliseconds since 1970) or the bits of a real, one byte for a
-// boolean, a text for a text or an amount, bytes for bytes. Only what juno.CheckArgs accepts is
-// read again.
+// boolean, a text for a text or an amount, bytes for bytes. Only what pending.CheckArgs accepts
+// is read again: the last one may hold the writes of a transaction, beyond the limits of the rest.
 func appendArgs(b []byte, args []juno.Arg) []byte {
 	b = juno.AppendUvarint(b, uint64(len(args)))
 	for i := range args {
@@ -31,7 +32,7 @@ func appendArgs(b []byte, args []juno.Arg) []byte {
 const argBytesMin = 2
 
 func decodeArgs(d *juno.Decoder) []juno.Arg {
-	n := d.Count(juno.ArgsMax)
+	n := d.Count(juno.ArgsMax + 1)
 	if n*argBytesMin > d.Rest() {
 		d.Fail("%d arguments in %d bytes", n, d.Rest())
 	}
@@ -42,13 +43,15 @@ func decodeArgs(d *juno.Decoder) []juno.Arg {
 	left := juno.ArgsBytesMax // for names, texts and bytes; CheckArgs counts all
 	for i := 0; i < n && d.Err() == nil; i++ {
 		a := &args[i]
-		a.Name = d.Text(min(left, juno.ArgNameBytesMax))
-		left -= len(a.Name)
+		a.Name = d.Text(juno.ArgNameBytesMax)
+		if left = max(0, left-len(a.Name)); i == n-1 && a.Name == pending.ArgName {
+			left = pending.BytesMax
+		}
 		a.Value = decodeArg(d, left)
 		left -= len(a.Value.Text) + len(a.Value.Blob)
 	}
 	if d.Err() == nil {
-		if err := juno.CheckArgs(args); err != nil {
+		if err := pending.CheckArgs(args); err != nil {
 			d.Fail("%v", err)
 		}
 	}

@@ -19,7 +19,7 @@ func TestArgs(t *testing.T) {
 	}{
 		{"all kinds", testArgs(), ""},
 		{"as many as may be", make([]juno.Arg, juno.ArgsMax), ""},
-		{"too many", make([]juno.Arg, juno.ArgsMax+1), "count 1001, at most 1000"},
+		{"too many", make([]juno.Arg, juno.ArgsMax+1), "1001 arguments, at most 1000"},
 		{"long", juno.Args(text(juno.ArgsBytesMax)), ""},
 		{"too long", juno.Args(text(juno.ArgsBytesMax + 1)), "count 65537, at most 65536"},
 		{"too long together", juno.Args(text(juno.ArgsBytesMax-1), text(2)), "count 2, at most 1"},

@@ -78,6 +78,9 @@ func (a *answer) start(args []juno.Arg) {
 		if err := a.run.take(int64(a.plan.bytes())); err != nil {
 			return err
 		}
+		if err := a.run.holdPending(); err != nil {
+			return err
+		}
 		p, offset, err := a.conn.prepare(a.plan.text)
 		if err != nil {
 			return a.refused(err, offset)

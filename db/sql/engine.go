@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/internal/budget"
 	"juno/internal/heap"
+	"juno/internal/pending"
 )
 
 // Options are the limits of an engine. Zero fields take the default.
@@ -154,25 +155,36 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+	q, writes, err := pending.Detach(q)
+	if err != nil {
+		return nil, err
+	}
 	if err := juno.CheckArgs(q.Args); err != nil {
 		return nil, err
 	}
 	q.Text = explainCall(q.Text)
+	r := request{q, writes}
 	running, quick := e.lanes(budget.ClientOf(ctx))
 	if running.tryEnter() {
-		return e.start(ctx, &q, running)
+		return e.start(ctx, &r, running)
 	}
-	return e.startLater(ctx, &q, running, quick)
+	return e.startLater(ctx, &r, running, quick)
 }
 
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
-func (e *Engine) start(ctx context.Context, q *juno.Query, in lane) (partialRows, error) {
+func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows, err error) {
 	defer in.leave()
-	p, err := e.plan(ctx, q.Text, shapeOf(q.Args))
+	b := basis{source: e.source, contracts: e.contracts}
+	if q.writes != nil {
+		if b, err = e.pendingBasis(ctx, q); err != nil {
+			return nil, err
+		}
+	}
+	p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b.contracts)
 	if err != nil {
 		return nil, err
 	}
-	a, err := e.begin(ctx, p, q)
+	a, err := e.begin(ctx, p, &q.Query, b)
 	if err != nil {
 		return nil, err
 	}
@@ -192,15 +204,21 @@ func (e *Engine) start(ctx context.Context, q *juno.Query, in lane) (partialRows
 type planKey struct{ text, shape string }
 
 // plan returns the rewritten statement.
-func (e *Engine) plan(
+func (e *Engine) plan(ctx context.Context, text string, shape []argShape) (*plan, error) {
+	return e.planWith(ctx, text, shape, e.contracts)
+}
+
+// planWith is plan for some tables of contracts.
+func (e *Engine) planWith(
 	ctx context.Context, text string, shape []argShape,
+	tables func(context.Context) (*contractSet, error),
 ) (p *plan, err error) {
 	key := planKey{text, shapeKey(shape)}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
 	if ok && p.contracts != nil {
-		now, err := e.contracts(ctx)
+		now, err := tables(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -220,7 +238,7 @@ func (e *Engine) plan(
 	defer cancel()
 	p, err = makePlanWithin(timed, text, shape, func() *contractSet {
 		if contracts == nil && failed == nil {
-			contracts, failed = e.contracts(ctx)
+			contracts, failed = tables(ctx)
 		}
 		return contracts
 	})
@@ -250,17 +268,20 @@ func failure(panicked any) error {
 }
 
 // begin takes a connection and pins the statement to a moment.
-func (e *Engine) begin(ctx context.Context, p *plan, q *juno.Query) (*answer, error) {
+func (e *Engine) begin(
+	ctx context.Context, p *plan, q *juno.Query, b basis,
+) (_ *answer, err error) {
 	if q.Shared && p.local {
 		return nil, juno.ErrLocal
 	}
-	head, err := e.headOf(q)
-	if err != nil {
-		return nil, err
+	if !b.pending {
+		if b.head, err = e.headOf(q); err != nil {
+			return nil, err
+		}
 	}
 	r := &run{
-		source: e.source, options: &e.options, head: head, pinned: q.At != 0, whole: q.Whole,
-		first: e.source.FirstEntry(), contracts: e.contracts,
+		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
+		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.moments(q.Args)); err != nil {

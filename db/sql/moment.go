@@ -41,7 +41,7 @@ func (r *run) settleAll(ctx context.Context, t juno.Millis) error {
 	if t == 0 || t < r.head.Time {
 		return nil
 	}
-	if err := r.settle(t); err != nil {
+	if err := r.settle(t); err != nil || r.pending { // whose writes follow this head
 		return err
 	}
 	if !r.pinned {
@@ -104,13 +104,20 @@ func (r *run) begins() juno.Millis {
 
 // late is the error of a moment that the statement computed, and that got entries meanwhile.
 func (r *run) late(t juno.Millis) error {
+	if r.pending {
+		return refuse("ask for an earlier time, or after the transaction",
+			"time %s includes entries after the transaction's snapshot, entry %d", t, r.head.Index)
+	}
 	return refuse("the index of an entry does instead of a time, too",
 		"entries of %s came while the statement ran: ask again", t)
 }
 
-// entryAt returns the last entry up to the head with a time at or before t, for conditions on
+// entryAt returns the last entry up to the present with a time at or before t, for conditions on
 // times.
 func (r *run) entryAt(t juno.Millis) (juno.Index, error) {
+	if now := r.present(); t >= now.Time {
+		return now.Index, nil
+	}
 	if t >= r.head.Time {
 		return r.head.Index, nil
 	}

@@ -36,7 +36,7 @@ type partialRows interface {
 
 // startLater starts a statement for which there is no slot.
 func (e *Engine) startLater(
-	ctx context.Context, q *juno.Query, running, quick lane,
+	ctx context.Context, q *request, running, quick lane,
 ) (juno.Rows, error) {
 	var err error
 	select {
@@ -65,7 +65,7 @@ func (e *Engine) startLater(
 
 // try runs a statement to its end, which gives the quick slot back. It returns errNotQuick if that
 // takes too long, or the answer is too long.
-func (e *Engine) try(ctx context.Context, q *juno.Query, quick lane) (juno.Rows, error) {
+func (e *Engine) try(ctx context.Context, q *request, quick lane) (juno.Rows, error) {
 	short, cancel := context.WithTimeoutCause(ctx, quickTime, errNotQuick)
 	defer cancel()
 	rows, err := e.start(short, q, quick)

@@ -18,7 +18,8 @@ type run struct {
 	ctx     context.Context
 	source  Source
 	options *Options
-	head    juno.Head
+	head    juno.Head   // the last committed entry that the statement sees
+	pending bool        // an uncommitted one follows it, see pending.go
 	settled juno.Millis // no entry of this time or before can come any more
 	pinned  bool        // the caller chose the head
 	clock   juno.Millis // what now() says; 0 until it is asked
@@ -80,6 +81,9 @@ func (r *run) lack() error {
 // heldIndex checks a log index that a user wrote.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
 	switch {
+	case r.isPending(n):
+		return 0, refuse("without AS OF a statement sees the writes of its transaction",
+			"index %d is not committed yet: %s", n, r.held())
 	case n > int64(r.head.Index):
 		return 0, refuse("", "index %d does not exist yet: %s", n, r.held())
 	case n < int64(r.low):

@@ -57,7 +57,7 @@ func (r *run) scaleOf(currency string) (int8, error) {
 }
 
 func (r *run) readScales() error {
-	view, err := r.view(r.head.Index)
+	view, err := r.view(r.present().Index)
 	if err != nil {
 		return err
 	}

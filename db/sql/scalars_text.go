@@ -130,16 +130,18 @@ func balanceFunc(c *conn, a *arguments, o *result) error {
 			return nil
 		}
 	}
-	name, currency, moment := strings.Clone(a.text(0)), "", c.run.head.Index
+	name, currency, moment := strings.Clone(a.text(0)), "", c.run.present().Index
 	if a.count > 1 {
 		if a.storage(1) != lite.SQLITE_INTEGER {
 			return fmt.Errorf("%.40q is not a log index", a.text(1))
 		}
-		at, err := c.run.heldIndex(a.integer(1))
-		if err != nil {
-			return err
+		if n := a.integer(1); !c.run.isPending(n) { // which may come from a row's log_index
+			at, err := c.run.heldIndex(n)
+			if err != nil {
+				return err
+			}
+			moment = at
 		}
-		moment = at
 	}
 	if a.count > 2 {
 		currency = strings.Clone(a.text(2))

@@ -62,7 +62,7 @@ func nowFunc(c *conn, _ *arguments, o *result) error {
 // answer and must say the same: there it is the time of that entry.
 func (r *run) now() juno.Millis {
 	if r.clock == 0 {
-		r.clock = r.head.Time
+		r.clock = r.present().Time
 		if !r.pinned {
 			r.clock = max(r.clock, r.options.Now())
 		}

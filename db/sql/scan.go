@@ -295,8 +295,8 @@ func (p *planner) finish(tls *libc.TLS) int32 {
 }
 
 // fill makes a scan of the conditions' values.
-func (plan *scanPlan) fill(r *run, s *scan, args *arguments, ofLog bool) error {
-	*s = scan{run: r, at: r.head.Index, ofLog: ofLog}
+func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo) error {
+	*s = scan{run: r, at: r.presentOf(t), ofLog: t.ofLog()}
 	for i, c := range plan.conditions {
 		if c.push == pushAsOf {
 			if err := s.setMoment(r, args, i); err != nil {

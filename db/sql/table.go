@@ -34,6 +34,7 @@ type tableInfo struct {
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
+	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
 	open                func(r *run, s *scan) (reader, error)
 }
 

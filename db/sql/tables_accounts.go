@@ -249,6 +249,7 @@ func commandsTable() *tableInfo {
 		name: "commands", doc: "every command of every client, and what became of it",
 		key: "log_index, as_of", order: []string{"log_index"}, backward: true,
 		unique: [][]string{{"log_index"}, {"client", "request_id"}}, perEntry: 1, few: 1000,
+		evidence: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "entry that holds the command",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

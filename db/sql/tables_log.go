@@ -9,7 +9,7 @@ func logTable() *tableInfo {
 	return table(tableInfo{
 		name: "log", doc: "the hash-chained log, one row per entry", key: "log_index, as_of",
 		order: []string{"log_index"}, backward: true, unique: [][]string{{"log_index"}},
-		perEntry: 1,
+		perEntry: 1, evidence: true,
 	}, []field[row]{
 		f("log_index", kindIndex, pushIndex, "place in the log, from 1",
 			func(o *result, r *row) { o.index(r.LogIndex) }),

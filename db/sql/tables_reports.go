@@ -322,7 +322,8 @@ func (c *accountStatement) Close() {
 // stretch returns the entries [from, to) that two arguments name, by index or by time: all that
 // are held where they say nothing.
 func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
-	first, end = r.first, r.head.Index+1
+	limit := r.present().Index + 1
+	first, end = r.first, limit
 	if from.given {
 		if first, err = r.boundary(from); err != nil {
 			return 0, 0, err
@@ -336,7 +337,7 @@ func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
 	switch {
 	case first < r.first:
 		return 0, 0, r.lacks()
-	case end > r.head.Index+1 || first > r.head.Index+1:
+	case end > limit || first > limit:
 		return 0, 0, refuse("the end is the index after the last entry",
 			"index %d does not exist yet: %s", max(first, end)-1, r.held())
 	case first > end:
@@ -354,6 +355,9 @@ func (r *run) boundary(a argument) (juno.Index, error) {
 		return juno.Index(a.value), nil
 	}
 	before := juno.Millis(a.value) - 1
+	if now := r.present(); r.pending && before >= now.Time {
+		return now.Index + 1, nil
+	}
 	if err := r.settle(before); err != nil {
 		return 0, err
 	}

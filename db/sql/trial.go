@@ -100,7 +100,7 @@ func hopperFunc(c *conn, a *arguments, o *result) error {
 		o.null()
 		return nil
 	}
-	v, err := c.run.view(c.run.head.Index)
+	v, err := c.run.view(c.run.present().Index)
 	if err != nil {
 		return err
 	}

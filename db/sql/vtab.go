@@ -199,7 +199,7 @@ func filterCursor(tls *libc.TLS, p uintptr, plan int32, _ uintptr, count int32,
 }
 
 func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
-	if err := plan.fill(r, &cur.scan, args, cur.table.ofLog()); err != nil {
+	if err := plan.fill(r, &cur.scan, args, cur.table.tableInfo); err != nil {
 		return err
 	}
 	if cur.end = cur.scan.none; cur.end {

@@ -9,6 +9,8 @@ import (
 type Trial struct {
 	Result juno.Result
 	hopper.Effects
+	// Writes are the elements that it would change if it is not refused, without session elements.
+	Writes []Write
 }
 
 // Try runs a command right after a state, as if it were in entry e and these clients had signed
@@ -34,6 +36,7 @@ func (m *Machine) Try(
 	if result.Status != juno.StatusOK {
 		return t, nil
 	}
+	t.Writes = r.fx.Writes
 	if result.Gas != 0 && c.Language != juno.LanguageJournal {
 		did, err := hopper.ParseEffects([]byte(result.Program))
 		if err == nil {

@@ -54,7 +54,7 @@ var arrows = map[string]string{
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
 	"db/sql": ". db/internal/books internal/budget internal/heap " +
-		"internal/journal internal/syntax",
+		"internal/journal internal/pending internal/syntax",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
@@ -63,7 +63,7 @@ var arrows = map[string]string{
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
-		"internal/budget internal/journal internal/owner verify vfs",
+		"internal/budget internal/journal internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus internal/cost",
 	"cluster/wire":          ".",
@@ -71,9 +71,9 @@ var arrows = map[string]string{
 	"cluster/stream":        ". cluster/wire",
 	"cluster/zmq":           ". cluster/stream cluster/wire",
 	"cluster/tls":           ". cluster/stream cluster/wire",
-	"cluster/rpc":           ". internal/budget",
+	"cluster/rpc":           ". internal/budget internal/pending",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/replay verify",
+		"internal/pending internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell":       ". internal/csvrow internal/syntax internal/textfile",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +

@@ -1,0 +1,58 @@
+package client_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/client"
+	"juno/cluster/rpc"
+	"juno/internal/pending"
+)
+
+// TestQuorumReadsPendingWrites: voters agree on rows that include uncommitted writes, also where
+// the statement, its arguments and the command are each as long as they may be.
+func TestQuorumReadsPendingWrites(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	w := newTown(t, 4)
+	bank := w.client(ctx, "bank")
+	w.pay(ctx, bank, 1, juno.Single)
+	pad := func(s string, n int) string { return s + strings.Repeat(" ", n-len(s)) }
+	q := juno.Query{
+		Text: pad("SELECT balance, updated_index, updated_at, length(?) FROM accounts "+
+			"WHERE name = '001'", rpc.QueryBytesMax),
+		Args: juno.Args(juno.TextValue(pad("", juno.ArgsBytesMax))),
+	}
+	read := func(q juno.Query) ([]juno.Value, *client.Rows) {
+		t.Helper()
+		rows, err := bank.Query(ctx, q, client.Quorum)
+		if err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { rows.Close() })
+		row, ok := rows.Next()
+		if !ok {
+			t.Fatalf("no row: %v", rows.Err())
+		}
+		return row, rows
+	}
+	_, plain := read(q)
+	q.At = plain.Head().Index
+	w.pay(ctx, bank, 3, juno.Single) // after the snapshot
+	const group = `Group { Post debit "000" 5 XXX, credit "001" 5 XXX }`
+	row, rows := read(pending.Attach(q, "bank", pad(group, juno.CommandTextBytesMax)))
+	if row[0].Text != "6" || row[1].Integer != int64(q.At)+1 || rows.Head() != plain.Head() ||
+		len(rows.Proof().Nodes) < 2 {
+		t.Errorf("%v at %v, signed by %v", row, rows.Head(), rows.Proof().Nodes)
+	}
+	if got := w.balance(ctx, bank, "001"); got != "4" {
+		t.Errorf("outside the transaction the balance is %s", got)
+	}
+	_, err := bank.Query(ctx, pending.Attach(q, "bank", strings.ReplaceAll(group, "000", "nobody")),
+		client.Quorum)
+	if code, _, _ := pending.Refused(err); code != juno.CodeAccount {
+		t.Errorf("refused writes: %v", err)
+	}
+}

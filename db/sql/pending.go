@@ -1,0 +1,118 @@
+package sql
+
+import (
+	"context"
+
+	"juno"
+	"juno/internal/budget"
+	"juno/internal/pending"
+)
+
+// A query may carry the uncommitted writes of a transaction (package pending). They are read as the
+// entry after the head: that entry is the statement's present, while the head, which AS OF and all
+// evidence go by, stays the last committed one.
+
+// pendingView is a View that can execute uncommitted writes.
+type pendingView interface {
+	// WithPending returns a source whose head is an entry of the writes, right after the view.
+	WithPending(w *pending.Writes) (Source, error)
+}
+
+// request is a query, and apart from it the writes that were attached.
+type request struct {
+	juno.Query
+	writes *pending.Writes // nil: none
+}
+
+// basis is what a statement reads.
+type basis struct {
+	source    Source
+	head      juno.Head // the last committed entry
+	pending   bool      // source ends with an uncommitted entry after head
+	contracts func(context.Context) (*contractSet, error)
+}
+
+// pendingBasis executes the writes of a request, within the time and memory of one statement.
+func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
+	b.pending = true
+	if b.head, err = e.headOf(&q.Query); err != nil {
+		return b, err
+	}
+	var account budget.Account
+	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
+	defer account.End()
+	ctx, cancel := context.WithTimeoutCause(budget.WithAccount(ctx, &account), e.options.Timeout,
+		e.late)
+	defer cancel()
+	defer func() {
+		if r := recover(); r != nil {
+			err = failure(r)
+		} else if ctx.Err() != nil {
+			err = context.Cause(ctx)
+		}
+	}()
+	v, err := e.source.View(ctx, b.head.Index)
+	if err != nil {
+		return b, err
+	}
+	defer v.Close()
+	able, ok := v.(pendingView)
+	if !ok {
+		return b, refuse("", "this source cannot read the writes of a transaction")
+	}
+	source, err := able.WithPending(q.writes)
+	if err != nil {
+		return b, err
+	}
+	var known *contractSet
+	b.source, b.contracts = source, func(ctx context.Context) (_ *contractSet, err error) {
+		if known == nil {
+			known, err = e.pendingContracts(ctx, source)
+		}
+		return known, err
+	}
+	return b, nil
+}
+
+// pendingContracts returns the tables of contracts after uncommitted writes. If those deploy a
+// module, it is a set that no other statement gets.
+func (e *Engine) pendingContracts(ctx context.Context, source Source) (*contractSet, error) {
+	shared, err := e.contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	own, err := source.Contracts(ctx)
+	if err != nil || own == shared.contracts {
+		return shared, err
+	}
+	return newContractSet(own), nil
+}
+
+// present returns the entry after which a statement reads unless it names a moment.
+func (r *run) present() juno.Head {
+	if r.pending {
+		return r.source.Head()
+	}
+	return r.head
+}
+
+// presentOf returns the index that a table is read at without AS OF. Evidence and what a node has
+// of its own never show uncommitted writes.
+func (r *run) presentOf(t *tableInfo) juno.Index {
+	if t.evidence || t.local {
+		return r.head.Index
+	}
+	return r.present().Index
+}
+
+// isPending reports whether an index that a user wrote is that of the uncommitted entry.
+func (r *run) isPending(n int64) bool { return r.pending && n == int64(r.head.Index)+1 }
+
+// holdPending keeps the view of the uncommitted entry open, and so its memory counted once.
+func (r *run) holdPending() error {
+	if !r.pending {
+		return nil
+	}
+	_, err := r.view(r.present().Index)
+	return err
+}
