@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"fmt"
 	"io"
 	"testing"
 	"testing/synctest"
@@ -29,21 +28,5 @@ func TestFinalRoundBoundary(t *testing.T) {
 				t.Errorf("a final round of %s: %v", takes, err)
 			}
 		})
-	}
-}
-
-func TestCallerBoundaries(t *testing.T) {
-	for addresses, limit := range map[int]int{1: 192, 2: 256} {
-		l := newCallers(nil, 1024)
-		for n := range limit + 1 {
-			if l.admit(&caller{address: fmt.Sprint(n % addresses)}) != (n < limit) {
-				t.Fatalf("%d addresses: connection %d of %d", addresses, n+1, limit)
-			}
-		}
-	}
-	for files, want := range map[uint64]int{4*8192 - 1: 8191, 4 * 8192: 8192, 4 * 8193: 8192} {
-		if got := newCallers(nil, files).max; got != want {
-			t.Errorf("%d open files: %d connections, want %d", files, got, want)
-		}
 	}
 }

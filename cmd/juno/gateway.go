@@ -18,6 +18,7 @@ import (
 	"juno/embedded"
 	"juno/gateway"
 	"juno/internal/cli"
+	"juno/internal/serve"
 	"juno/postgres"
 )
 
@@ -166,13 +167,13 @@ func (f *gatewayFlags) openOver(
 			"machines, and every node shows the whole ledger: say with --tokens who may read it",
 			address))
 	}
-	bounded := newCallers(listener, filesMax())
+	bounded := serve.Limit(listener)
 	g := &openGateway{
 		listener: bounded, secure: f.cert != "", failed: make(chan error, 1),
 		server: &http.Server{
 			Handler:           gateway.New(ledger, o),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
-			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: bounded.note,
+			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: bounded.Note,
 		},
 	}
 	go func() {

@@ -12,6 +12,7 @@ import (
 	"juno/db/sql"
 	"juno/gateway"
 	"juno/internal/cli"
+	"juno/internal/serve"
 	"juno/postgres"
 )
 
@@ -83,8 +84,8 @@ func (f *gatewayFlags) listenPostgres(
 			"machines, and every node shows the whole ledger: say with --tokens who may read it",
 			address))
 	}
-	bounded := newCallers(listener, filesMax())
-	o.Idle = bounded.noteIdle
+	bounded := serve.Limit(listener)
+	o.Idle = bounded.NoteIdle
 	o.Warn = func(text string) { fmt.Fprintf(c.Err, "warning: %s\n", text) }
 	p := &openPostgres{
 		server: postgres.New(ledger, o), address: listener.Addr(), failed: make(chan error, 1),

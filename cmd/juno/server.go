@@ -36,14 +36,14 @@ func setupServer(set *flag.FlagSet) cli.Action {
 	var f gatewayFlags
 	f.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
-		return serve(ctx, c, words[0], server.Options{
+		return runServer(ctx, c, words[0], server.Options{
 			Listen: *listen, Software: "juno " + version, Log: eventLog(c),
 		}, *http, &f)
 	}
 }
 
-// serve runs a node until ctx ends or it fails.
-func serve(
+// runServer runs a node until ctx ends or it fails.
+func runServer(
 	ctx context.Context, c cli.Console, path string, o server.Options, http string,
 	f *gatewayFlags,
 ) (err error) {

@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/serve"
 	"juno/verify"
 	"juno/vfs"
 	"juno/witness"
@@ -149,11 +150,11 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		bounded := newCallers(listener, filesMax())
+		bounded := serve.Limit(listener)
 		server := &http.Server{
 			Handler:           w.Handler(eventLog(c)),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
-			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.note,
+			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.Note,
 		}
 		fmt.Fprintf(c.Out, "witness %s listens on %s\n", juno.Clean(w.Key().Name()),
 			listener.Addr())

@@ -102,7 +102,8 @@ var arrows = map[string]string{
 		"internal/lookalike",
 	"internal/exporter": ".",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
-	"internal/cli": "",
+	"internal/cli":   "",
+	"internal/serve": "",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/ports vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +

@@ -1,4 +1,4 @@
-package main
+package serve
 
 import (
 	"crypto/tls"
@@ -11,11 +11,11 @@ import (
 // callersMax bounds the connections of a gateway where the process may have very many files.
 const callersMax = 8192
 
-// callers is the listener of a gateway. Every connection takes one of the files that the process
+// Callers is the listener of a gateway. Every connection takes one of the files that the process
 // may have open, and without one the ledger cannot begin the next segment of its log. So there is a
 // bound for all callers, and a lower one for each address. Where it is reached, a new connection
 // takes the place of the one that has been idle for longest; if none is, the new one is closed.
-type callers struct {
+type Callers struct {
 	net.Listener
 	max, eachMax int
 
@@ -23,10 +23,13 @@ type callers struct {
 	open map[*caller]struct{}
 }
 
+// Limit returns a listener with the limits that suit this process.
+func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
+
 // newCallers returns the listener of a process that may have so many files open.
-func newCallers(l net.Listener, filesMax uint64) *callers {
+func newCallers(l net.Listener, filesMax uint64) *Callers {
 	most := int(min(filesMax/4, callersMax))
-	return &callers{
+	return &Callers{
 		Listener: l, max: max(most, 2), eachMax: max(most*3/4, 1), open: map[*caller]struct{}{},
 	}
 }
@@ -34,13 +37,13 @@ func newCallers(l net.Listener, filesMax uint64) *callers {
 // caller is one connection.
 type caller struct {
 	net.Conn
-	of      *callers
+	of      *Callers
 	address string
 	idle    time.Time // since when; zero while it is asking
 }
 
 // Accept implements net.Listener.
-func (l *callers) Accept() (net.Conn, error) {
+func (l *Callers) Accept() (net.Conn, error) {
 	for {
 		conn, err := l.Listener.Accept()
 		if err != nil {
@@ -59,7 +62,7 @@ func (l *callers) Accept() (net.Conn, error) {
 }
 
 // admit makes room for a connection, and reports whether there is any.
-func (l *callers) admit(c *caller) bool {
+func (l *Callers) admit(c *caller) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	same := 0
@@ -101,13 +104,13 @@ func (c *caller) Close() error {
 	return c.Conn.Close()
 }
 
-// note is told by a server of HTTP what its connections do.
-func (l *callers) note(conn net.Conn, state http.ConnState) {
-	l.noteIdle(conn, state == http.StateIdle)
+// Note is told by a server of HTTP what its connections do.
+func (l *Callers) Note(conn net.Conn, state http.ConnState) {
+	l.NoteIdle(conn, state == http.StateIdle)
 }
 
-// noteIdle is told by a server when a connection begins to be idle, and when it no longer is.
-func (l *callers) noteIdle(conn net.Conn, idle bool) {
+// NoteIdle is told by a server when a connection begins to be idle, and when it no longer is.
+func (l *Callers) NoteIdle(conn net.Conn, idle bool) {
 	if secure, ok := conn.(*tls.Conn); ok {
 		conn = secure.NetConn()
 	}

@@ -1,4 +1,4 @@
-package main
+package serve
 
 import (
 	"bufio"
@@ -19,7 +19,7 @@ func TestCallersAreBounded(t *testing.T) {
 	busy, done, idle := make(chan bool), make(chan bool), make(chan bool, 100)
 	server := &http.Server{
 		ConnState: func(conn net.Conn, state http.ConnState) {
-			if l.note(conn, state); state == http.StateIdle {
+			if l.Note(conn, state); state == http.StateIdle {
 				idle <- true
 			}
 		},
@@ -91,5 +91,21 @@ func TestCallersAreBounded(t *testing.T) {
 	}
 	if n := open(); n != 8 {
 		t.Errorf("%d connections, want 8", n)
+	}
+}
+
+func TestCallerBoundaries(t *testing.T) {
+	for addresses, limit := range map[int]int{1: 192, 2: 256} {
+		l := newCallers(nil, 1024)
+		for n := range limit + 1 {
+			if l.admit(&caller{address: fmt.Sprint(n % addresses)}) != (n < limit) {
+				t.Fatalf("%d addresses: connection %d of %d", addresses, n+1, limit)
+			}
+		}
+	}
+	for files, want := range map[uint64]int{4*8192 - 1: 8191, 4 * 8192: 8192, 4 * 8193: 8192} {
+		if got := newCallers(nil, files).max; got != want {
+			t.Errorf("%d open files: %d connections, want %d", files, got, want)
+		}
 	}
 }
