@@ -12,48 +12,47 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/cli"
 	"juno/internal/cosign"
 	"juno/shell"
 )
 
 const (
-	// connectWithin is how long a verb looks for a quorum before it says that there is none: a few
+	// ConnectWithin is how long a verb looks for a quorum before it says that there is none: a few
 	// handshakes with nodes that are busy.
-	connectWithin = 20 * time.Second
-	// statusWithin is how long nodes have to say how they are.
-	statusWithin = 3 * time.Second
+	ConnectWithin = 20 * time.Second
+	// StatusWithin is how long nodes have to say how they are.
+	StatusWithin = 3 * time.Second
 )
 
-// connection is a cluster as the shell and the verbs see it.
-type connection struct {
-	languages
+// Connection is a cluster as the shell and the verbs see it.
+type Connection struct {
+	Languages
 	*client.Client
-	path    string
-	name    string // of the client whose key is used
-	how     client.Consistency
+	Path    string
+	As      string // of the client whose key is used
+	How     client.Consistency
 	request juno.RequestID // of the next command, if not 0
-	terms   *cosign.Sender // of commands; nil: none
-	// unsigned, if not nil, is why no command is signed: the key serves to be admitted only.
-	unsigned error
+	Cosign  *cosign.Sender // of commands; nil: none
+	// Unsigned, if not nil, is why no command is signed: the key serves to be admitted only.
+	Unsigned error
 }
 
 var (
-	_ shell.Cluster  = (*connection)(nil)
-	_ shell.Numbered = (*connection)(nil)
+	_ shell.Cluster  = (*Connection)(nil)
+	_ shell.Numbered = (*Connection)(nil)
 )
 
-// clientOptions are how this program connects as the client of that name.
-func clientOptions(c cli.Console, name string) client.Options {
+// ClientOptions are how this program connects as the client of that name.
+func ClientOptions(o Options, name string) client.Options {
 	return client.Options{
-		Name: name, Software: "juno " + version,
-		OnEvidence: func(e client.Evidence) { fmt.Fprintf(c.Err, "warning: %s\n", e) },
+		Name: name, Software: "juno " + o.Version,
+		OnEvidence: func(e client.Evidence) { fmt.Fprintf(o.Err, "warning: %s\n", e) },
 	}
 }
 
-// connect speaks to the cluster whose client directory that is, for the client of that name; empty:
+// Connect speaks to the cluster whose client directory that is, for the client of that name; empty:
 // the first one of the genesis whose key is there.
-func connect(ctx context.Context, c cli.Console, path, name string) (*connection, error) {
+func Connect(ctx context.Context, o Options, path, name string) (*Connection, error) {
 	if name == "" {
 		dir, err := datadir.Open(path)
 		if err != nil {
@@ -63,47 +62,47 @@ func connect(ctx context.Context, c cli.Console, path, name string) (*connection
 			return nil, err
 		}
 	}
-	k, err := client.Connect(ctx, path, clientOptions(c, name))
+	k, err := client.Connect(ctx, path, ClientOptions(o, name))
 	if err != nil {
 		return nil, err
 	}
-	return &connection{Client: k, path: path, name: name}, nil
+	return &Connection{Client: k, Path: path, As: name}, nil
 }
 
-// connectAdmin speaks to the cluster with the key of an administrator who signs here: clients
+// ConnectAdmin speaks to the cluster with the key of an administrator who signs here: clients
 // cannot use up what administrators have of a node.
-func connectAdmin(
-	ctx context.Context, c cli.Console, path string, key juno.PrivateKey,
-) (*connection, error) {
-	o := clientOptions(c, "")
-	o.Key = &key
-	k, err := client.Connect(ctx, path, o)
+func ConnectAdmin(
+	ctx context.Context, o Options, path string, key juno.PrivateKey,
+) (*Connection, error) {
+	admin := ClientOptions(o, "")
+	admin.Key = &key
+	k, err := client.Connect(ctx, path, admin)
 	if err != nil {
 		return nil, err
 	}
-	return &connection{Client: k, path: path}, nil
+	return &Connection{Client: k, Path: path}, nil
 }
 
-// await waits until a quorum answers; the error says what is wrong with each of the others.
-func (k *connection) await(ctx context.Context) error {
-	return k.awaitWithin(ctx, connectWithin)
+// AwaitQuorum waits until a quorum answers; the error says what is wrong with each of the others.
+func (k *Connection) AwaitQuorum(ctx context.Context) error {
+	return k.AwaitWithin(ctx, ConnectWithin)
 }
 
-// awaitOne waits until one node answers.
-func (k *connection) awaitOne(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, connectWithin)
+// AwaitAny waits until one node answers.
+func (k *Connection) AwaitAny(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, ConnectWithin)
 	defer cancel()
-	return explainReach(k.Client.AwaitOne(ctx), k.path, k.name)
+	return ExplainReach(k.Client.AwaitOne(ctx), k.Path, k.As)
 }
 
-func (k *connection) awaitWithin(ctx context.Context, within time.Duration) error {
+func (k *Connection) AwaitWithin(ctx context.Context, within time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	return explainReach(k.Client.Await(ctx), k.path, k.name)
+	return ExplainReach(k.Client.Await(ctx), k.Path, k.As)
 }
 
-// explainReach adds to why too few nodes answer what to do in the client's directory.
-func explainReach(err error, path, name string) error {
+// ExplainReach adds to why too few nodes answer what to do in the client's directory.
+func ExplainReach(err error, path, name string) error {
 	var e *client.ReachError
 	if !errors.As(err, &e) {
 		return err
@@ -115,14 +114,14 @@ func explainReach(err error, path, name string) error {
 	return fmt.Errorf("%s: %w", path, err)
 }
 
-// signs reports why commands are not signed, if they are not: name is the client that a person
+// Signs reports why commands are not signed, if they are not: name is the client that a person
 // named, if any, and the nodes know whose the key is.
-func (k *connection) signs(name string) error {
-	dir, err := datadir.Open(k.path)
+func (k *Connection) Signs(name string) error {
+	dir, err := datadir.Open(k.Path)
 	if err != nil {
 		return err
 	}
-	if name, err = signer(dir, name); err != nil {
+	if name, err = SignerName(dir, name); err != nil {
 		return err
 	}
 	if owner := k.Name(); owner != "" {
@@ -132,17 +131,17 @@ func (k *connection) signs(name string) error {
 }
 
 // Identity implements shell.Ledger.
-func (k *connection) Identity() shell.Identity {
-	id := shell.Identity{Ledger: filepath.Base(k.path), Remote: true}
-	if k.unsigned == nil {
+func (k *Connection) Identity() shell.Identity {
+	id := shell.Identity{Ledger: filepath.Base(k.Path), Remote: true}
+	if k.Unsigned == nil {
 		id.Client, id.Key = k.Name(), k.KeyID()
 	}
 	return id
 }
 
 // Query implements shell.Ledger.
-func (k *connection) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	rows, err := k.Client.Query(ctx, q, k.how)
+func (k *Connection) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	rows, err := k.Client.Query(ctx, q, k.How)
 	if err != nil {
 		return nil, err
 	}
@@ -150,12 +149,12 @@ func (k *connection) Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 }
 
 // Quorum implements shell.Cluster.
-func (k *connection) Quorum() bool { return k.how != client.Local }
+func (k *Connection) Quorum() bool { return k.How != client.Local }
 
 // SetQuorum implements shell.Cluster.
-func (k *connection) SetQuorum(on bool) {
-	if k.how = client.Local; on {
-		k.how = client.Quorum
+func (k *Connection) SetQuorum(on bool) {
+	if k.How = client.Local; on {
+		k.How = client.Quorum
 	}
 }
 
@@ -181,19 +180,19 @@ func (r vouchedRows) Vouchers() string {
 }
 
 // Submit implements shell.Ledger.
-func (k *connection) Submit(
+func (k *Connection) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	if k.unsigned != nil {
-		return nil, k.unsigned
+	if k.Unsigned != nil {
+		return nil, k.Unsigned
 	}
 	first := k.request
 	if first != 0 {
 		k.request += juno.RequestID(len(texts))
 	}
 	switch {
-	case k.terms.Needed():
-		return k.terms.Submit(ctx, k, first, texts)
+	case k.Cosign.Needed():
+		return k.Cosign.Submit(ctx, k, first, texts)
 	case first == 0:
 		return k.Client.Submit(ctx, texts, mode, progress)
 	}
@@ -201,29 +200,29 @@ func (k *connection) Submit(
 }
 
 // SetRequest implements shell.Numbered.
-func (k *connection) SetRequest(first juno.RequestID) { k.request = first }
+func (k *Connection) SetRequest(first juno.RequestID) { k.request = first }
 
 // Author implements cosign.Ledger.
-func (k *connection) Author() (cosign.Author, error) { return k.Client, k.unsigned }
+func (k *Connection) Author() (cosign.Author, error) { return k.Client, k.Unsigned }
 
 // Snapshot implements shell.Ledger.
-func (k *connection) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
+func (k *Connection) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
 	return juno.SnapshotInfo{}, errors.New("the nodes of a cluster take their snapshots " +
 		"together, by themselves; see the column snapshot of \\status")
 }
 
 // Status implements shell.Ledger: one line for each node.
-func (k *connection) Status(ctx context.Context) ([]juno.Fact, error) {
+func (k *Connection) Status(ctx context.Context) ([]juno.Fact, error) {
 	var facts []juno.Fact
-	all := k.nodes(ctx)
+	all := k.Nodes(ctx)
 	for i := range all {
-		facts = append(facts, juno.TextFact(all[i].Node.ID.String(), nodeLine(&all[i])))
+		facts = append(facts, juno.TextFact(all[i].Node.ID.String(), NodeLine(&all[i])))
 	}
 	return facts, nil
 }
 
-// nodeLine is what one node says of itself, in one line.
-func nodeLine(n *client.NodeStatus) string {
+// NodeLine is what one node says of itself, in one line.
+func NodeLine(n *client.NodeStatus) string {
 	if n.Err != nil {
 		return "no answer: " + n.Err.Error()
 	}
@@ -236,16 +235,16 @@ func nodeLine(n *client.NodeStatus) string {
 	return text
 }
 
-// nodes asks all members how they are.
-func (k *connection) nodes(ctx context.Context) []client.NodeStatus {
-	ctx, cancel := context.WithTimeout(ctx, statusWithin)
+// Nodes asks all members how they are.
+func (k *Connection) Nodes(ctx context.Context) []client.NodeStatus {
+	ctx, cancel := context.WithTimeout(ctx, StatusWithin)
 	defer cancel()
 	return k.Client.Status(ctx)
 }
 
-// isClientDirectory reports whether a path is the clients' directory of a cluster: it has keys, and
+// IsClientDirectory reports whether a path is the clients' directory of a cluster: it has keys, and
 // neither a node nor entries. What was imported from a node has entries, and is read where it is.
-func isClientDirectory(path string) bool {
+func IsClientDirectory(path string) bool {
 	dir, err := datadir.Open(path)
 	if err != nil || len(dir.Genesis.Config.Voters) < 2 {
 		return false
@@ -257,11 +256,20 @@ func isClientDirectory(path string) bool {
 	return errors.Is(err, datadir.ErrNoKey)
 }
 
-// wantEntries refuses the clients' directory of a cluster for a verb that reads a ledger's files.
-func wantEntries(path string) error {
-	if !isClientDirectory(path) {
+// WantEntries refuses the clients' directory of a cluster for a verb that reads a ledger's files.
+func WantEntries(path string) error {
+	if !IsClientDirectory(path) {
 		return nil
 	}
 	return fmt.Errorf("%s has the keys of a cluster's clients, and no entries: name the directory "+
 		"of a node, such as %s, or what was imported from one", path, filepath.Join(path, "node1"))
 }
+
+// Certified implements dataset.Ledger.
+func (k *Connection) Certified(ctx context.Context) (juno.Index, error) {
+	head, err := k.Newest(ctx)
+	return head.Index, err
+}
+
+// Refresh implements source: a cluster answers with what is newest.
+func (*Connection) Refresh() error { return nil }

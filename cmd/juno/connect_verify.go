@@ -10,7 +10,7 @@ import (
 
 // Verify implements shell.Ledger. One node checks its own copy, so each finding names it: an
 // auditor who trusts no node runs juno verify on an export.
-func (k *connection) Verify(
+func (k *Connection) Verify(
 	ctx context.Context, from, to juno.Index, _ juno.Progress,
 ) (all []juno.Finding, err error) {
 	text := "SELECT * FROM verify_all()"

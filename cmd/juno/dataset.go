@@ -127,7 +127,7 @@ func openSource(
 			return nil, nil, err
 		}
 		closing := func() error { k.Close(); return nil }
-		if err := k.await(ctx); err != nil {
+		if err := k.AwaitQuorum(ctx); err != nil {
 			return nil, nil, errors.Join(err, closing())
 		}
 		k.SetQuorum(true)
@@ -137,17 +137,8 @@ func openSource(
 	if err != nil {
 		return nil, nil, err
 	}
-	return &port{Ledger: ledger}, ledger.Close, nil
+	return &Port{Ledger: ledger}, ledger.Close, nil
 }
-
-// Certified implements dataset.Ledger.
-func (k *connection) Certified(ctx context.Context) (juno.Index, error) {
-	head, err := k.Newest(ctx)
-	return head.Index, err
-}
-
-// Refresh implements source: a cluster answers with what is newest.
-func (*connection) Refresh() error { return nil }
 
 func (d *datasetCall) run(
 	ctx context.Context, c cli.Console, from source, o dataset.Options,
@@ -162,7 +153,7 @@ func (d *datasetCall) run(
 	}
 	shown := juno.Index(0)
 	refresh := from.Refresh
-	if local, ok := from.(*port); ok {
+	if local, ok := from.(*Port); ok {
 		refresh = func() error { return refreshReader(c, local.Ledger) }
 	}
 	return repeat(ctx, c, d.follow, d.every, refresh, func(ctx context.Context) error {
@@ -208,7 +199,7 @@ func (v *verifyCall) verifyDataset(
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
-		checks.Against = &port{Ledger: ledger}
+		checks.Against = &Port{Ledger: ledger}
 	}
 	r, err := dataset.Verify(ctx, from, checks)
 	bar.Stop()

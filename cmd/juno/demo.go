@@ -19,7 +19,7 @@ func demoTools(p *cli.Program) demo.Tools {
 		Call: p.Call,
 		Open: openLedger,
 		Ledger: func(ledger *embedded.Ledger, client *embedded.Client) shell.Ledger {
-			return &port{Ledger: ledger, client: client}
+			return NewPort(ledger, client)
 		},
 		Connect: func(
 			ctx context.Context, c cli.Console, path, name string,
@@ -29,7 +29,8 @@ func demoTools(p *cli.Program) demo.Tools {
 				return nil, err
 			}
 			return &demo.Cluster{
-				Client: k.Client, Ledger: k, Await: k.await, Nodes: k.demoNodes,
+				Client: k.Client, Ledger: k, Await: k.AwaitQuorum,
+				Nodes: func(ctx context.Context) []demo.NodeStatus { return nodesForDemo(ctx, k) },
 			}, nil
 		},
 		Serve:       serveDemo,
@@ -45,8 +46,8 @@ func serveDemo(
 	var asked postgres.Ledger
 	done := func() {}
 	if ledger != nil {
-		here := &served{ledger, ledger.Report}
-		shown, asked = here, newPostgresLedger(here)
+		here := NewServed(ledger, ledger.Report)
+		shown, asked = here, NewPostgresLedger(here)
 	} else {
 		k, err := connect(ctx, c, path, "")
 		if err != nil {
@@ -57,8 +58,8 @@ func serveDemo(
 			k.Close()
 			return nil, err
 		}
-		cluster := newDistant(k.Client, dir.Genesis)
-		shown, asked, done = cluster, newPostgresCluster(cluster), cluster.close
+		cluster := NewDistant(k.Client, dir.Genesis, version)
+		shown, asked, done = cluster, NewPostgresCluster(cluster), cluster.Close
 	}
 	const free = "127.0.0.1:0"
 	f := &gatewayFlags{postgres: postgresAddress}
@@ -86,12 +87,12 @@ func serveDemo(
 	}}, nil
 }
 
-// demoNodes asks all members how they are.
-func (k *connection) demoNodes(ctx context.Context) []demo.NodeStatus {
-	nodes := k.nodes(ctx)
+// nodesForDemo asks all members how they are.
+func nodesForDemo(ctx context.Context, k *Connection) []demo.NodeStatus {
+	nodes := k.Nodes(ctx)
 	all := make([]demo.NodeStatus, len(nodes))
 	for i := range nodes {
-		all[i] = demo.NodeStatus{NodeStatus: nodes[i], Line: nodeLine(&nodes[i])}
+		all[i] = demo.NodeStatus{NodeStatus: nodes[i], Line: NodeLine(&nodes[i])}
 	}
 	return all
 }

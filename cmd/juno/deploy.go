@@ -53,7 +53,7 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 		for i := range modules {
 			modules[i].adopt = *adopt
 		}
-		if *far != "" || isClientDirectory(path) {
+		if *far != "" || IsClientDirectory(path) {
 			return deployToCluster(ctx, c, path, *name, modules)
 		}
 		return deployHere(ctx, c, path, *name, modules)
@@ -117,7 +117,7 @@ func unknownContract(err error) error {
 func deployHere(
 	ctx context.Context, c cli.Console, path, name string, modules []moduleText,
 ) (err error) {
-	d, err := newDirectory(c, path, name, 0)
+	d, err := NewDirectory(backendOptions(c), path, name, 0)
 	if err != nil {
 		return err
 	}
@@ -133,10 +133,10 @@ func deployToCluster(
 		return err
 	}
 	defer k.Close()
-	if err := k.await(ctx); err != nil {
+	if err := k.AwaitQuorum(ctx); err != nil {
 		return err
 	}
-	if err := k.signs(name); err != nil {
+	if err := k.Signs(name); err != nil {
 		return err
 	}
 	return deploy(ctx, c, k, modules)

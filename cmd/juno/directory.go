@@ -8,39 +8,38 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/cli"
 	"juno/internal/cosign"
 	"juno/shell"
 )
 
-// directory is a ledger's directory as the shell sees it. It is only read until the first command,
+// Directory is a ledger's directory as the shell sees it. It is only read until the first command,
 // so that questions add nothing to the ledger, hold up nobody, and need no more than to read the
 // files. The first command starts the node, which has the directory for itself until the end.
-type directory struct {
-	languages
-	console  cli.Console
+type Directory struct {
+	Languages
+	options  Options
 	path     string
 	name     string // of the client to act as; empty: nobody, and unsigned says why
 	unsigned error
 	request  juno.RequestID
-	terms    *cosign.Sender // of commands; nil: none
+	Cosign   *cosign.Sender // of commands; nil: none
 	identity shell.Identity
-	open     *port // nil until it is needed
+	open     *Port // nil until it is needed
 	writing  bool
 }
 
-var _ shell.Numbered = (*directory)(nil)
+var _ shell.Numbered = (*Directory)(nil)
 
-// newDirectory finds out who speaks. An empty name stands for the only client whose key is there,
+// NewDirectory finds out who speaks. An empty name stands for the only client whose key is there,
 // and may be nobody: reading needs no key.
-func newDirectory(c cli.Console, path, name string, first juno.RequestID) (*directory, error) {
+func NewDirectory(o Options, path, name string, first juno.RequestID) (*Directory, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return nil, err
 	}
-	d := &directory{console: c, path: path, name: name, request: first}
+	d := &Directory{options: o, path: path, name: name, request: first}
 	d.identity.Ledger = filepath.Base(path)
-	if d.name, err = signer(dir, name); err != nil {
+	if d.name, err = SignerName(dir, name); err != nil {
 		d.unsigned = err
 		return d, nil
 	}
@@ -62,29 +61,29 @@ func newDirectory(c cli.Console, path, name string, first juno.RequestID) (*dire
 	return d, nil
 }
 
-// reading returns the ledger with everything that was written up to now.
-func (d *directory) reading() (*port, error) {
+// Reading returns the ledger with everything that was written up to now.
+func (d *Directory) Reading() (*Port, error) {
 	if d.open != nil {
 		return d.open, d.open.Refresh()
 	}
-	ledger, err := openReader(d.console, d.path)
+	ledger, err := OpenReader(d.options, d.path)
 	if err != nil {
 		return nil, err
 	}
-	d.open = &port{Ledger: ledger}
+	d.open = &Port{Ledger: ledger}
 	return d.open, nil
 }
 
 // started returns the ledger with its node running.
-func (d *directory) started() (*port, error) {
+func (d *Directory) started() (*Port, error) {
 	if d.writing {
 		return d.open, nil
 	}
-	ledger, err := openLedger(d.console, d.path)
+	ledger, err := OpenLedger(d.options, d.path)
 	if err != nil {
 		return nil, err
 	}
-	next := &port{Ledger: ledger, unsigned: d.unsigned, request: d.request}
+	next := &Port{Ledger: ledger, unsigned: d.unsigned, request: d.request}
 	if d.name != "" {
 		next.client, err = ledger.Client(d.name)
 	}
@@ -102,7 +101,7 @@ func (d *directory) started() (*port, error) {
 }
 
 // Close ends what is open.
-func (d *directory) Close() error {
+func (d *Directory) Close() error {
 	if d.open == nil {
 		return nil
 	}
@@ -110,10 +109,10 @@ func (d *directory) Close() error {
 }
 
 // Identity implements shell.Ledger.
-func (d *directory) Identity() shell.Identity { return d.identity }
+func (d *Directory) Identity() shell.Identity { return d.identity }
 
 // Head implements shell.Ledger.
-func (d *directory) Head() juno.Head {
+func (d *Directory) Head() juno.Head {
 	if d.open == nil {
 		return juno.Head{}
 	}
@@ -121,8 +120,8 @@ func (d *directory) Head() juno.Head {
 }
 
 // Query implements shell.Ledger.
-func (d *directory) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	p, err := d.reading()
+func (d *Directory) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	p, err := d.Reading()
 	if err != nil {
 		return nil, err
 	}
@@ -130,15 +129,15 @@ func (d *directory) Query(ctx context.Context, q juno.Query) (juno.Rows, error) 
 }
 
 // Submit implements shell.Ledger.
-func (d *directory) Submit(
+func (d *Directory) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
-	if d.terms.Needed() {
+	if d.Cosign.Needed() {
 		first := d.request
 		if first != 0 {
 			d.request += juno.RequestID(len(texts))
 		}
-		return d.terms.Submit(ctx, d, first, texts)
+		return d.Cosign.Submit(ctx, d, first, texts)
 	}
 	if d.name == "" {
 		return nil, d.unsigned
@@ -151,14 +150,14 @@ func (d *directory) Submit(
 }
 
 // SetRequest implements shell.Numbered.
-func (d *directory) SetRequest(first juno.RequestID) {
+func (d *Directory) SetRequest(first juno.RequestID) {
 	if d.request = first; d.open != nil {
 		d.open.request = first
 	}
 }
 
 // Author implements cosign.Ledger.
-func (d *directory) Author() (cosign.Author, error) {
+func (d *Directory) Author() (cosign.Author, error) {
 	if d.name == "" {
 		return nil, d.unsigned
 	}
@@ -173,8 +172,8 @@ func (d *directory) Author() (cosign.Author, error) {
 }
 
 // Accounts implements shell.Ledger.
-func (d *directory) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
-	p, err := d.reading()
+func (d *Directory) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	p, err := d.Reading()
 	if err != nil {
 		return nil, err
 	}
@@ -183,8 +182,8 @@ func (d *directory) Accounts(ctx context.Context, prefix string, limit int) ([]s
 
 // Receipt implements shell.Ledger. The certificate of an entry is written when the ledger is idle
 // or closed: after a crash the node has to start, so that it is.
-func (d *directory) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	p, err := d.reading()
+func (d *Directory) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	p, err := d.Reading()
 	if err != nil {
 		return nil, err
 	}
@@ -199,10 +198,10 @@ func (d *directory) Receipt(ctx context.Context, index juno.Index) ([]byte, erro
 }
 
 // Verify implements shell.Ledger.
-func (d *directory) Verify(
+func (d *Directory) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {
-	p, err := d.reading()
+	p, err := d.Reading()
 	if err != nil {
 		return nil, err
 	}
@@ -210,7 +209,7 @@ func (d *directory) Verify(
 }
 
 // Snapshot implements shell.Ledger.
-func (d *directory) Snapshot(
+func (d *Directory) Snapshot(
 	ctx context.Context, progress juno.Progress,
 ) (juno.SnapshotInfo, error) {
 	p, err := d.started()
@@ -221,8 +220,8 @@ func (d *directory) Snapshot(
 }
 
 // Status implements shell.Ledger.
-func (d *directory) Status(ctx context.Context) ([]juno.Fact, error) {
-	p, err := d.reading()
+func (d *Directory) Status(ctx context.Context) ([]juno.Fact, error) {
+	p, err := d.Reading()
 	if err != nil {
 		return nil, err
 	}

@@ -129,9 +129,9 @@ func feedCluster(ctx context.Context, c cli.Console, path string, o feed.Options
 	if err != nil {
 		return err
 	}
-	ledger := newDistant(k.Client, dir.Genesis)
-	defer ledger.close()
-	if err := ledger.meet(ctx, k); err != nil {
+	ledger := NewDistant(k.Client, dir.Genesis, version)
+	defer ledger.Close()
+	if err := ledger.Meet(ctx, k); err != nil {
 		return err
 	}
 	listener := &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}

@@ -51,7 +51,7 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 // it in once it is approved. It speaks to nobody with --sign-only.
 func changeMode(
 	ctx context.Context, c cli.Console, path string, s *signing, change *juno.ModeChange,
-	submit func(context.Context, cli.Console, *connection, *juno.ModeChange) error,
+	submit func(context.Context, cli.Console, *Connection, *juno.ModeChange) error,
 ) error {
 	change, err := s.modeChange(change)
 	if err != nil {
@@ -75,12 +75,12 @@ func changeMode(
 	if *s.signOnly != "" {
 		return s.write(c, change.Payload())
 	}
-	k, err := connectAdmin(ctx, c, path, keys[0])
+	k, err := ConnectAdmin(ctx, backendOptions(c), path, keys[0])
 	if err != nil {
 		return err
 	}
 	defer k.Close()
-	if err := k.awaitOne(ctx); err != nil {
+	if err := k.AwaitAny(ctx); err != nil {
 		return err
 	}
 	if missing := k.Members().AdminThreshold - len(change.Approvals); missing > 0 {
@@ -90,18 +90,18 @@ func changeMode(
 }
 
 // submitMode hands in an approved change, and returns how many voters confirm it.
-func submitMode(ctx context.Context, k *connection, change *juno.ModeChange) (int, error) {
+func submitMode(ctx context.Context, k *Connection, change *juno.ModeChange) (int, error) {
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
 	said, err := k.ChangeMode(within, change)
 	if err != nil {
-		return 0, fmt.Errorf("%w; see juno status --connect %s", err, k.path)
+		return 0, fmt.Errorf("%w; see juno status --connect %s", err, k.Path)
 	}
 	return said, nil
 }
 
 func haltOrResume(
-	ctx context.Context, c cli.Console, k *connection, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, k *Connection, change *juno.ModeChange,
 ) error {
 	said, err := submitMode(ctx, k, change)
 	if err != nil {

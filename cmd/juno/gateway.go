@@ -14,6 +14,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/datadir"
 	"juno/db/sql"
 	"juno/embedded"
 	"juno/gateway"
@@ -71,7 +72,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if *far != "" || isClientDirectory(path) {
+		if *far != "" || IsClientDirectory(path) {
 			return f.serveCluster(ctx, c, path, *listen)
 		}
 		ledger, err := embedded.Open(path, embedded.Options{
@@ -88,7 +89,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		}
 		fmt.Fprintf(c.Out, "ledger %s is served at %s\n", ledger.Directory().Genesis.ID().Short(),
 			g.url())
-		p, err := f.openPostgres(c, newPostgresLedger(&served{ledger, ledger.Report}),
+		p, err := f.openPostgres(c, NewPostgresLedger(NewServed(ledger, ledger.Report)),
 			signerOf(ledger))
 		if err != nil {
 			return errors.Join(err, g.close())
@@ -118,10 +119,10 @@ func (f *gatewayFlags) open(
 	listen string, ledger *embedded.Ledger,
 	report func(context.Context) (*juno.NodeReport, error),
 ) (*openGateway, error) {
-	node := &nodeGateway{served: &served{ledger, report}}
+	node := &NodeGateway{Served: NewServed(ledger, report), Version: version}
 	g, err := f.openOver(listen, node, signerOf(ledger))
 	if err == nil {
-		g.server.RegisterOnShutdown(node.disconnect)
+		g.server.RegisterOnShutdown(node.Disconnect)
 	}
 	return g, err
 }
@@ -239,39 +240,46 @@ func (g *openGateway) close() error {
 	return nil
 }
 
-// served is a ledger in this process as a gateway sees it.
-type served struct {
-	*embedded.Ledger
-	report func(context.Context) (*juno.NodeReport, error)
+// serveCluster serves the cluster of a client's directory until ctx ends.
+func (f *gatewayFlags) serveCluster(
+	ctx context.Context, c cli.Console, path, listen string,
+) (err error) {
+	k, err := connect(ctx, c, path, f.sign)
+	if err != nil {
+		return err
+	}
+	dir, err := datadir.Open(path)
+	if err != nil {
+		k.Close()
+		return err
+	}
+	ledger := NewDistant(k.Client, dir.Genesis, version)
+	defer ledger.Close()
+	// Without a quorum it serves all the same, and says so. A key that is refused stays refused.
+	var reach *client.ReachError
+	err = ledger.Meet(ctx, k)
+	if err != nil && !errors.Is(err, ErrNoHead) &&
+		(!errors.As(err, &reach) || reach.KeyRefused || reach.MembersChanged) {
+		return err
+	}
+	if err != nil {
+		fmt.Fprintf(c.Err, "warning: %v\n", err)
+	}
+	sign := ledger.Signer
+	g, err := f.openOver(listen, ledger, sign)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Out, "ledger %s is served at %s\n", k.Cluster().Short(), g.url())
+	p, err := f.openPostgres(c, NewPostgresCluster(ledger), sign)
+	if err != nil {
+		return errors.Join(err, g.close())
+	}
+	newSupervisor().tell("READY=1")
+	select {
+	case <-ctx.Done():
+	case err = <-g.failed:
+	case err = <-p.failed:
+	}
+	return errors.Join(err, p.close(), g.close())
 }
-
-var _ gateway.Ledger = (*served)(nil)
-
-// Genesis implements gateway.Ledger.
-func (s *served) Genesis() *juno.Genesis { return s.Directory().Genesis }
-
-// ClientOf implements gateway.Ledger.
-func (s *served) ClientOf(_ context.Context, key juno.KeyID) (string, error) {
-	name, _ := s.Ledger.ClientOf(key)
-	return name, nil
-}
-
-// NextRequest implements gateway.Ledger.
-func (s *served) NextRequest(_ context.Context, key juno.KeyID) (juno.RequestID, error) {
-	_, next := s.Ledger.ClientOf(key)
-	return next, nil
-}
-
-// Submit implements gateway.Ledger.
-func (s *served) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
-	return s.SubmitSigned(ctx, juno.EntryCommand, payload)
-}
-
-// Receipt implements gateway.Ledger.
-func (s *served) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	text, _, err := localReceipt(ctx, s.Ledger, index)
-	return text, err
-}
-
-// Report implements gateway.Ledger.
-func (s *served) Report(ctx context.Context) (*juno.NodeReport, error) { return s.report(ctx) }

@@ -9,9 +9,7 @@ import (
 
 	"juno"
 	"juno/client"
-	"juno/datadir"
 	"juno/gateway"
-	"juno/internal/cli"
 	"juno/internal/diagnosis"
 	"juno/postgres"
 )
@@ -41,6 +39,7 @@ var _ gateway.Cluster = distant{}
 type farLedger struct {
 	client  *client.Client
 	genesis *juno.Genesis
+	version string
 	wait    sync.WaitGroup
 	stop    context.CancelFunc
 
@@ -51,11 +50,11 @@ type farLedger struct {
 	owners  map[juno.KeyID]string // a key never changes hands
 }
 
-// newDistant returns the cluster that a client speaks to. The client is closed with it.
-func newDistant(c *client.Client, genesis *juno.Genesis) distant {
+// NewDistant returns the cluster that a client speaks to. The client is closed with it.
+func NewDistant(c *client.Client, genesis *juno.Genesis, version string) distant {
 	ctx, stop := context.WithCancel(context.Background())
 	l := &farLedger{
-		client: c, genesis: genesis, stop: stop, changed: make(chan struct{}),
+		client: c, genesis: genesis, version: version, stop: stop, changed: make(chan struct{}),
 		owners: make(map[juno.KeyID]string),
 	}
 	l.wait.Go(func() { l.look(ctx) })
@@ -63,7 +62,7 @@ func newDistant(c *client.Client, genesis *juno.Genesis) distant {
 	return distant{l, client.Quorum}
 }
 
-func (l *farLedger) close() {
+func (l *farLedger) Close() {
 	l.stop()
 	l.wait.Wait()
 	l.client.Close()
@@ -73,21 +72,21 @@ func (l *farLedger) close() {
 // cannot commit, such as those restored from old backups, may never agree on it.
 const meetMax = 10 * time.Second
 
-// errNoHead says that the voters did not agree on the end of the log within meetMax.
-var errNoHead = errors.New("the voters do not agree on the end of the log; see juno status")
+// ErrNoHead says that the voters did not agree on the end of the log within meetMax.
+var ErrNoHead = errors.New("the voters do not agree on the end of the log; see juno status")
 
-// meet waits until a quorum answers, and for the end of the log: one that is not reached yet is not
+// Meet waits until a quorum answers, and for the end of the log: one that is not reached yet is not
 // to be taken for an empty one.
-func (l *farLedger) meet(ctx context.Context, k *connection) error {
-	if err := k.await(ctx); err != nil {
+func (l *farLedger) Meet(ctx context.Context, k *Connection) error {
+	if err := k.AwaitQuorum(ctx); err != nil {
 		return err
 	}
-	within, cancel := context.WithTimeoutCause(ctx, meetMax, errNoHead)
+	within, cancel := context.WithTimeoutCause(ctx, meetMax, ErrNoHead)
 	defer cancel()
 	head, err := l.client.Newest(within)
 	l.note(head)
-	if err != nil && errors.Is(context.Cause(within), errNoHead) {
-		return errNoHead
+	if err != nil && errors.Is(context.Cause(within), ErrNoHead) {
+		return ErrNoHead
 	}
 	return err
 }
@@ -306,7 +305,7 @@ func (l *farLedger) Report(context.Context) (*juno.NodeReport, error) {
 	l.mu.Unlock()
 	config := l.client.Members()
 	r := &juno.NodeReport{
-		Version: version, Role: "gateway", Leader: l.client.Leader(), Epoch: config.Epoch,
+		Version: l.version, Role: "gateway", Leader: l.client.Leader(), Epoch: config.Epoch,
 		Last: head.Index, Committed: head.Index, Executed: head.Index, ExecutedTime: head.Time,
 		Clock: juno.Millis(time.Now().UnixMilli()), Evidence: len(l.client.Evidence()),
 		DiskFreeBytes: -1, CosignedAgeMillis: -1, ArchivedAgeMillis: -1,
@@ -328,17 +327,17 @@ func (l *farLedger) Report(context.Context) (*juno.NodeReport, error) {
 	return r, nil
 }
 
-// farSigner signs for the client whose key the gateway keeps.
-type farSigner struct {
+// FarSigner signs for the client whose key the gateway keeps.
+type FarSigner struct {
 	distant
 	name string
 }
 
 // Name implements gateway.Signer.
-func (s farSigner) Name() string { return s.name }
+func (s FarSigner) Name() string { return s.name }
 
 // Submit implements gateway.Signer.
-func (s farSigner) Submit(
+func (s FarSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	outcomes, err := s.client.Submit(ctx, texts, mode, progress)
@@ -346,7 +345,7 @@ func (s farSigner) Submit(
 }
 
 // SubmitAt implements gateway.Signer.
-func (s farSigner) SubmitAt(
+func (s FarSigner) SubmitAt(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
@@ -355,56 +354,15 @@ func (s farSigner) SubmitAt(
 }
 
 // Reserve implements postgres.Signer.
-func (s farSigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
+func (s FarSigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
 	return s.client.Reserve(ctx, count)
 }
 
 // await returns outcomes once reads see them, or will soon.
-func (s farSigner) await(ctx context.Context, outcomes []juno.Outcome) []juno.Outcome {
+func (s FarSigner) await(ctx context.Context, outcomes []juno.Outcome) []juno.Outcome {
 	s.seen(ctx, outcomes...)
 	return outcomes
 }
 
-// serveCluster serves the cluster of a client's directory until ctx ends.
-func (f *gatewayFlags) serveCluster(
-	ctx context.Context, c cli.Console, path, listen string,
-) (err error) {
-	k, err := connect(ctx, c, path, f.sign)
-	if err != nil {
-		return err
-	}
-	dir, err := datadir.Open(path)
-	if err != nil {
-		k.Close()
-		return err
-	}
-	ledger := newDistant(k.Client, dir.Genesis)
-	defer ledger.close()
-	// Without a quorum it serves all the same, and says so. A key that is refused stays refused.
-	var reach *client.ReachError
-	err = ledger.meet(ctx, k)
-	if err != nil && !errors.Is(err, errNoHead) &&
-		(!errors.As(err, &reach) || reach.KeyRefused || reach.MembersChanged) {
-		return err
-	}
-	if err != nil {
-		fmt.Fprintf(c.Err, "warning: %v\n", err)
-	}
-	sign := func(name string) (postgres.Signer, error) { return farSigner{ledger, name}, nil }
-	g, err := f.openOver(listen, ledger, sign)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintf(c.Out, "ledger %s is served at %s\n", k.Cluster().Short(), g.url())
-	p, err := f.openPostgres(c, newPostgresCluster(ledger), sign)
-	if err != nil {
-		return errors.Join(err, g.close())
-	}
-	newSupervisor().tell("READY=1")
-	select {
-	case <-ctx.Done():
-	case err = <-g.failed:
-	case err = <-p.failed:
-	}
-	return errors.Join(err, p.close(), g.close())
-}
+// Signer returns the signer for the client whose key the gateway keeps.
+func (d distant) Signer(name string) (postgres.Signer, error) { return FarSigner{d, name}, nil }

@@ -110,7 +110,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	if len(c.Signers) == 0 {
 		return errors.New("nobody signed it: say (as $NAME) first")
 	}
-	d, err := newDirectory(r.console, r.path, c.Signers[0].Client, 0)
+	d, err := NewDirectory(backendOptions(r.console), r.path, c.Signers[0].Client, 0)
 	if err != nil {
 		return err
 	}
@@ -121,10 +121,10 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	}
 	text := texts{c.Text}
 	t := &terms{others: strings.Join(others, ",")}
-	d.terms = &t.Sender
-	if _, err := t.begin(r.console, r.path, d.name, &text); err != nil {
+	if _, err := t.begin(r.console, r.path, d.Identity().Client, &text); err != nil {
 		return err
 	}
+	d.Cosign = &t.Sender
 	outcomes, err := d.Submit(ctx, text, juno.Single, nil)
 	if err == nil {
 		err = ended(&outcomes[0])

@@ -187,14 +187,14 @@ func (i *importCall) open(
 		if err != nil {
 			return nil, "", nil, err
 		}
-		if err = k.await(ctx); err == nil {
-			err = k.signs(o.As)
+		if err = k.AwaitQuorum(ctx); err == nil {
+			err = k.Signs(o.As)
 		}
 		if err != nil {
 			k.Close()
 			return nil, "", nil, err
 		}
-		return k, k.name, func() error { k.Close(); return nil }, nil
+		return k, k.As, func() error { k.Close(); return nil }, nil
 	}
 	open := openLedger
 	if o.DryRun {
@@ -205,7 +205,7 @@ func (i *importCall) open(
 		return nil, "", nil, err
 	}
 	signed := signedLedger{queried: ledger}
-	if client, err = signer(ledger.Directory(), o.As); err == nil && !o.DryRun {
+	if client, err = SignerName(ledger.Directory(), o.As); err == nil && !o.DryRun {
 		signed.Client, err = ledger.Client(client)
 	}
 	if err != nil {

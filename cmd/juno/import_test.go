@@ -126,7 +126,7 @@ func TestImportOutlivesTheLeader(t *testing.T) {
 	}
 	defer k.Close()
 	var o bookfile.Options
-	if err := errors.Join(k.await(t.Context()), o.Set("account", "a")); err != nil {
+	if err := errors.Join(k.AwaitQuorum(t.Context()), o.Set("account", "a")); err != nil {
 		t.Fatal(err)
 	}
 	file, err := bookfile.Open(t.Context(), fares, o)

@@ -73,7 +73,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 				return err
 			case action == "show":
 				return showKeys(c, path)
-			case *far != "" || isClientDirectory(path):
+			case *far != "" || IsClientDirectory(path):
 				return changeKeyOfCluster(ctx, c, path, *name, action, word, role)
 			}
 			return changeKey(ctx, c, path, *name, action, word, role)

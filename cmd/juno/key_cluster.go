@@ -22,21 +22,21 @@ func changeKeyOfCluster(
 	if err != nil {
 		return err
 	}
-	if name, err = signer(dir, name); err != nil {
+	if name, err = SignerName(dir, name); err != nil {
 		return err
 	}
-	keys, err := client.OpenKeys(path, clientOptions(c, name))
+	keys, err := client.OpenKeys(path, ClientOptions(backendOptions(c), name))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, keys.Close()) }()
-	keys.OnStep, keys.Within = keyStep, connectWithin
+	keys.OnStep, keys.Within = keyStep, ConnectWithin
 	o, err := changeKeyWith(ctx, keys, action, word, role)
 	switch {
 	case errors.Is(err, juno.ErrUnknown):
 		return fmt.Errorf("%w: give the same command again", err)
 	case err != nil:
-		return explainReach(err, path, keys.Name())
+		return ExplainReach(err, path, keys.Name())
 	}
 	return sayKeyChange(c, o.Index, &o.Result)
 }

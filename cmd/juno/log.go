@@ -80,7 +80,7 @@ func (r logRange) check(start, tip juno.Index) error {
 }
 
 func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
-	if err := wantEntries(path); err != nil {
+	if err := WantEntries(path); err != nil {
 		return err
 	}
 	dir, err := datadir.Open(path)

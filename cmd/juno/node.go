@@ -116,16 +116,16 @@ func (n *nodeCall) run(ctx context.Context, c cli.Console, s *signing, force boo
 	if err != nil {
 		return err
 	}
-	k, err := connectAdmin(ctx, c, n.path, keys[0])
+	k, err := ConnectAdmin(ctx, backendOptions(c), n.path, keys[0])
 	if err != nil {
 		return err
 	}
 	defer k.Close()
-	if err := k.await(ctx); err != nil {
+	if err := k.AwaitQuorum(ctx); err != nil {
 		return err
 	}
 	if n.action == "promote" && !force {
-		if err := k.caughtUp(ctx, n.rest[0]); err != nil {
+		if err := caughtUp(ctx, k, n.rest[0]); err != nil {
 			return err
 		}
 	}
@@ -174,10 +174,10 @@ func (n *nodeCall) say(c cli.Console, m *juno.EpochConfig) error {
 }
 
 // promoteWithin is how long a node that is to vote has to answer: it may just have been started.
-const promoteWithin = 2 * statusWithin
+const promoteWithin = 2 * StatusWithin
 
 // caughtUp wants a node to follow closely that is to vote.
-func (k *connection) caughtUp(ctx context.Context, node string) error {
+func caughtUp(ctx context.Context, k *Connection, node string) error {
 	id, err := parseNode(node)
 	if err != nil {
 		return err

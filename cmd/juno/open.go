@@ -1,58 +1,34 @@
 package main
 
 import (
-	"errors"
-	"fmt"
+	"context"
 	"strings"
 
-	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
-	"juno/shell"
 )
 
-// openLedger opens a directory for a verb: warnings and the progress of a long start go to err.
+// backendOptions are how this program opens ledgers.
+func backendOptions(c cli.Console) Options { return Options{Version: version, Err: c.Err} }
+
+// openLedger opens a directory, and starts its node.
 func openLedger(c cli.Console, path string) (*embedded.Ledger, error) {
-	return openWith(c, path, embedded.Open)
+	return OpenLedger(backendOptions(c), path)
 }
 
-// openReader is openLedger for verbs that only read: it needs nothing but to read the files, and
-// leaves them as they are.
+// openReader opens a directory without writing to it.
 func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
-	return openWith(c, path, embedded.OpenReader)
+	return OpenReader(backendOptions(c), path)
 }
 
-func openWith(
-	c cli.Console, path string, open func(string, embedded.Options) (*embedded.Ledger, error),
-) (*embedded.Ledger, error) {
-	if err := wantEntries(path); err != nil {
-		return nil, err
-	}
-	bar := shell.NewProgressBar(c.Err, "replaying the log")
-	ledger, err := open(path, embedded.Options{
-		Warn:     func(text string) { fmt.Fprintf(c.Err, "warning: %s\n", text) },
-		Progress: bar.Report,
-	})
-	bar.Stop()
-	return ledger, err
-}
-
-// signer returns the client that a verb signs for: the named one, or the only one whose key is in
-// the directory.
-func signer(dir *datadir.Directory, name string) (string, error) {
-	if name != "" {
-		return name, nil
-	}
-	name, err := dir.Signer()
-	if errors.Is(err, datadir.ErrManyClientKeys) {
-		err = fmt.Errorf("%w: --as NAME", err)
-	}
-	return name, err
+// connect connects to the cluster of a client directory.
+func connect(ctx context.Context, c cli.Console, path, name string) (*Connection, error) {
+	return Connect(ctx, backendOptions(c), path, name)
 }
 
 // actAs returns the client that a verb acts for, see signer.
 func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
-	name, err := signer(ledger.Directory(), name)
+	name, err := SignerName(ledger.Directory(), name)
 	if err != nil {
 		return nil, err
 	}

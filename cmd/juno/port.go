@@ -16,9 +16,9 @@ import (
 	"juno/verify/files"
 )
 
-// port is a ledger in this process as the shell sees it.
-type port struct {
-	languages
+// Port is a ledger in this process as the shell sees it.
+type Port struct {
+	Languages
 	*embedded.Ledger
 	client *embedded.Client // nil: reading only
 	// unsigned says why there is no client.
@@ -27,10 +27,10 @@ type port struct {
 	request juno.RequestID
 }
 
-var _ shell.Ledger = (*port)(nil)
+var _ shell.Ledger = (*Port)(nil)
 
 // Identity implements shell.Ledger.
-func (p *port) Identity() shell.Identity {
+func (p *Port) Identity() shell.Identity {
 	id := shell.Identity{Ledger: filepath.Base(p.Ledger.Directory().Path)}
 	if p.client != nil {
 		id.Client, id.Key = p.client.Name(), p.client.KeyID()
@@ -39,7 +39,7 @@ func (p *port) Identity() shell.Identity {
 }
 
 // Submit implements shell.Ledger.
-func (p *port) Submit(
+func (p *Port) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	if p.client == nil {
@@ -54,13 +54,13 @@ func (p *port) Submit(
 }
 
 // Receipt implements shell.Ledger.
-func (p *port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+func (p *Port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	text, _, err := localReceipt(ctx, p.Ledger, index)
 	return text, err
 }
 
 // Verify implements shell.Ledger. Of the whole history it also compares state/ with the replay.
-func (p *port) Verify(
+func (p *Port) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {
 	all, err := p.Ledger.Verify(ctx, from, to, progress)
@@ -86,7 +86,7 @@ func (p *port) Verify(
 }
 
 // Status implements shell.Ledger.
-func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
+func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
 	s, head := p.Ledger.Status(), p.Ledger.Head()
 	text, number := juno.TextFact, juno.IntegerFact
 	g := p.Ledger.Directory().Genesis
@@ -127,4 +127,9 @@ func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}
 	return append(facts, health.RoundFacts(r)...), nil
+}
+
+// NewPort returns a ledger whose commands a client signs.
+func NewPort(ledger *embedded.Ledger, client *embedded.Client) *Port {
+	return &Port{Ledger: ledger, client: client}
 }

@@ -1,15 +1,11 @@
 package main
 
 import (
-	"context"
 	"crypto/tls"
 	"errors"
 	"fmt"
 	"net"
 
-	"juno"
-	"juno/client"
-	"juno/db/sql"
 	"juno/gateway"
 	"juno/internal/cli"
 	"juno/internal/serve"
@@ -128,74 +124,4 @@ func (p *openPostgres) close() error {
 		return nil
 	}
 	return p.server.Close()
-}
-
-// postgresLedger is a ledger in this process as clients of PostgreSQL see it.
-type postgresLedger struct {
-	*served
-	writes
-	*schemas
-}
-
-var _ postgres.Ledger = postgresLedger{}
-
-// Schema implements postgres.Ledger.
-func (l postgresLedger) Schema(ctx context.Context) (juno.Schema, error) {
-	return l.schemas.get(ctx, l.Query)
-}
-
-// Describe implements postgres.Ledger.
-func (l postgresLedger) Describe(ctx context.Context, text string, given []juno.ValueKind) (
-	[]juno.ValueKind, []juno.Column, error,
-) {
-	return l.Engine().Describe(ctx, text, given)
-}
-
-// writes reads statements that change a ledger.
-type writes struct{}
-
-// ParseWrite implements postgres.Ledger.
-func (writes) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
-	return sql.ParseWrite(text, args)
-}
-
-// DescribeWrite implements postgres.Ledger.
-func (writes) DescribeWrite(text string) (*juno.Write, error) { return sql.DescribeWrite(text) }
-
-// postgresCluster is a cluster as clients of PostgreSQL see it.
-type postgresCluster struct {
-	distant
-	writes
-	*schemas
-}
-
-var _ postgres.Cluster = postgresCluster{}
-
-// Reading implements postgres.Cluster.
-func (c postgresCluster) Reading(how postgres.Reading) postgres.Ledger {
-	c.distant = c.readAs(gateway.Reading(how)) // both doors have the same words for it
-	return c
-}
-
-// Schema implements postgres.Ledger.
-func (c postgresCluster) Schema(ctx context.Context) (juno.Schema, error) {
-	if c.how == client.Ordered { // which would add an entry to the log
-		c.how = client.Quorum
-	}
-	return c.schemas.get(ctx, c.Query)
-}
-
-// Describe implements postgres.Ledger.
-func (c postgresCluster) Describe(ctx context.Context, text string, given []juno.ValueKind) (
-	[]juno.ValueKind, []juno.Column, error,
-) {
-	args, columns, err := sql.Describe(text, given, nil)
-	if err == nil {
-		return args, columns, nil
-	}
-	schema, unknown := c.Schema(ctx)
-	if unknown != nil {
-		return nil, nil, err
-	}
-	return sql.Describe(text, given, schema.Tables)
 }

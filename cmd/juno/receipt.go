@@ -46,7 +46,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if r, err := juno.ParseReceipt(text); err == nil && lacksResult(r) {
+		if r, err := juno.ParseReceipt(text); err == nil && LacksResult(r) {
 			fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
 				"too few voters signed; --connect asks all nodes of a cluster that are up")
 		}
@@ -62,7 +62,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 func receiptHere(
 	ctx context.Context, c cli.Console, path string, index juno.Index,
 ) (text []byte, err error) {
-	d, err := newDirectory(c, path, "", 0)
+	d, err := NewDirectory(backendOptions(c), path, "", 0)
 	if err != nil {
 		return nil, err
 	}
@@ -79,7 +79,7 @@ func receiptOfCluster(
 		return nil, err
 	}
 	defer k.Close()
-	if err := k.await(ctx); err != nil {
+	if err := k.AwaitQuorum(ctx); err != nil {
 		return nil, err
 	}
 	return k.Receipt(ctx, index)

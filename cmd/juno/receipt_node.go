@@ -29,20 +29,21 @@ func localReceipt(
 		r.Result, r.Answers = nil, nil
 	}
 	text, err = juno.FormatReceipt(r)
-	return text, lacksResult(r), err
+	return text, LacksResult(r), err
 }
 
-func lacksResult(r *juno.Receipt) bool {
+func LacksResult(r *juno.Receipt) bool {
 	return r.Entry.Type == juno.EntryCommand && r.Result == nil
 }
 
 // peerReceiptWithin is how long the gateway of a node waits for the other nodes' signatures.
 const peerReceiptWithin = 5 * time.Second
 
-// nodeGateway is a served ledger that asks the other nodes to sign the result in a receipt. Nodes
+// NodeGateway is a served ledger that asks the other nodes to sign the result in a receipt. Nodes
 // answer only clients, so that needs a client's key in the directory; no command is signed with it.
-type nodeGateway struct {
-	*served
+type NodeGateway struct {
+	*Served
+	Version string
 
 	mu     sync.Mutex
 	peers  *client.Client // nil until it is needed
@@ -50,7 +51,7 @@ type nodeGateway struct {
 }
 
 // Receipt implements gateway.Ledger.
-func (n *nodeGateway) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+func (n *NodeGateway) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
 	text, partial, err := localReceipt(ctx, n.Ledger, index)
 	if err != nil || !partial || len(n.Membership().Voters) == 1 {
 		return text, err
@@ -66,17 +67,17 @@ func (n *nodeGateway) Receipt(ctx context.Context, index juno.Index) ([]byte, er
 }
 
 // connect returns the client of the cluster; nil if there is no key for one.
-func (n *nodeGateway) connect(ctx context.Context) *client.Client {
+func (n *NodeGateway) connect(ctx context.Context) *client.Client {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.peers == nil && !n.closed {
 		n.peers, _ = client.Connect(ctx, n.Directory().Path,
-			client.Options{Software: "juno " + version})
+			client.Options{Software: "juno " + n.Version})
 	}
 	return n.peers
 }
 
-func (n *nodeGateway) disconnect() {
+func (n *NodeGateway) Disconnect() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	if n.closed = true; n.peers != nil {

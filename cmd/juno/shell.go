@@ -89,7 +89,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		}
 		s.options.Commands, s.options.Args = s.texts, s.args
 		s.options.HistoryFile = historyFile()
-		if *far != "" || isClientDirectory(path) {
+		if *far != "" || IsClientDirectory(path) {
 			return s.runConnected(ctx, c, path)
 		}
 		return s.runHere(ctx, c, path)
@@ -108,14 +108,14 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, ledger authored) err
 
 // runHere runs the shell on a ledger in this process.
 func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (err error) {
-	d, err := newDirectory(c, path, s.name, juno.RequestID(s.request))
+	d, err := NewDirectory(backendOptions(c), path, s.name, juno.RequestID(s.request))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	d.terms = &s.terms.Sender
+	d.Cosign = &s.terms.Sender
 	if len(s.texts) == 0 && s.options.File == "" {
-		if _, err := d.reading(); err != nil { // before there is a prompt
+		if _, err := d.Reading(); err != nil { // before there is a prompt
 			return err
 		}
 	}
@@ -132,16 +132,17 @@ func (s *shellCall) runConnected(ctx context.Context, c cli.Console, path string
 		return err
 	}
 	defer k.Close()
-	await := k.await
+	await := k.AwaitQuorum
 	if how == client.Local { // one node is enough to read
-		await = k.awaitOne
+		await = k.AwaitAny
 	}
 	if err := await(ctx); err != nil {
 		return err
 	}
-	k.how, k.request, k.terms = how, juno.RequestID(s.request), &s.terms.Sender
-	if k.unsigned = k.signs(s.name); k.unsigned != nil && s.name != "" {
-		return k.unsigned
+	k.How, k.Cosign = how, &s.terms.Sender
+	k.SetRequest(juno.RequestID(s.request))
+	if k.Unsigned = k.Signs(s.name); k.Unsigned != nil && s.name != "" {
+		return k.Unsigned
 	}
 	return s.run(ctx, c, k)
 }

@@ -29,7 +29,7 @@ func setupStatus(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if *far != "" || isClientDirectory(path) {
+		if *far != "" || IsClientDirectory(path) {
 			return statusOfCluster(ctx, c, path, *name, *format, *wait)
 		}
 		if *wait != 0 {
@@ -47,7 +47,7 @@ func statusHere(ctx context.Context, c cli.Console, path, format string) (err er
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	return cli.Exit(shell.Run(ctx, shell.Options{
-		Ledger: &port{Ledger: ledger}, Commands: []string{`\status`},
+		Ledger: &Port{Ledger: ledger}, Commands: []string{`\status`},
 		Format: format, Stdin: c.In, Stdout: c.Out, Stderr: c.Err,
 	}))
 }

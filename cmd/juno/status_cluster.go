@@ -26,10 +26,10 @@ func statusOfCluster(
 	}
 	defer k.Close()
 	// Who does not answer is said below, of each node by itself.
-	_ = k.awaitWithin(ctx, statusWithin)
+	_ = k.AwaitWithin(ctx, StatusWithin)
 	began := time.Now()
 	look := func() *diagnosis.Cluster {
-		nodes, alarmAge := k.nodes(ctx), diagnosis.AlarmAgeMax
+		nodes, alarmAge := k.Nodes(ctx), diagnosis.AlarmAgeMax
 		if wait > 0 { // the caller asks whether the cluster has recovered, not what happened before
 			alarmAge = min(alarmAge, time.Since(began))
 		}

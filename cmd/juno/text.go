@@ -12,8 +12,8 @@ import (
 	"juno/shell"
 )
 
-// languages implements shell.Text over the readers that the ledger has.
-type languages struct{}
+// Languages implements shell.Text over the readers that the ledger has.
+type Languages struct{}
 
 // sqlWords begin SQL statements, those that are refused too: the engine says why better than a
 // ledger that takes them for a program.
@@ -26,7 +26,7 @@ var sqlWords = map[string]bool{
 }
 
 // Detect implements shell.Text.
-func (languages) Detect(text string) shell.Detection {
+func (Languages) Detect(text string) shell.Detection {
 	word := text
 	if i := strings.IndexFunc(text, notLetter); i >= 0 {
 		word = text[:i]
@@ -115,7 +115,7 @@ func openBrackets(language juno.Language, text string) int {
 
 // Misread implements shell.Text. The reader is the ledger's own. What another version may
 // understand is the ledger's to refuse.
-func (languages) Misread(text string) *juno.Result {
+func (Languages) Misread(text string) *juno.Result {
 	language := juno.CommandLanguage(text)
 	if language == juno.LanguageJournal {
 		if _, err := journal.Parse(text); err != nil {
@@ -146,10 +146,10 @@ func (languages) Misread(text string) *juno.Result {
 }
 
 // Split implements shell.Text.
-func (languages) Split(text string) []juno.Statement { return sql.Split(text) }
+func (Languages) Split(text string) []juno.Statement { return sql.Split(text) }
 
 // ParseWrite implements shell.Text.
-func (languages) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
+func (Languages) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 	if !sql.Writes(text) {
 		return nil, nil
 	}
@@ -157,7 +157,7 @@ func (languages) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
 }
 
 // Parameters implements shell.Text.
-func (languages) Parameters(text string) (names []string, positions int) {
+func (Languages) Parameters(text string) (names []string, positions int) {
 	names, positions, err := sql.Parameters(text)
 	if err != nil {
 		return nil, 0 // the engine says what is wrong
@@ -166,6 +166,6 @@ func (languages) Parameters(text string) (names []string, positions int) {
 }
 
 // Schema implements shell.Text.
-func (languages) Schema() juno.Schema {
+func (Languages) Schema() juno.Schema {
 	return juno.Schema{Tables: sql.Tables(), Functions: sql.FunctionUsages()}
 }

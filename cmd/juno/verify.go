@@ -300,7 +300,7 @@ func verifyPath(
 ) (*verify.Verdict, error) {
 	switch kind {
 	case kindDirectory:
-		if err := wantEntries(path); err != nil {
+		if err := WantEntries(path); err != nil {
 			return nil, err
 		}
 		return files.Directory(ctx, path, o)

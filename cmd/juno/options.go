@@ -1,0 +1,58 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"juno/datadir"
+	"juno/embedded"
+	"juno/shell"
+)
+
+// Options are what a backend needs of the program that uses it.
+type Options struct {
+	// Version is that of the program.
+	Version string
+	// Err takes warnings, and the progress of a long start.
+	Err io.Writer
+}
+
+// OpenLedger opens a directory for a verb: warnings and the progress of a long start go to err.
+func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
+	return openWith(o, path, embedded.Open)
+}
+
+// OpenReader is OpenLedger for verbs that only read: it needs nothing but to read the files, and
+// leaves them as they are.
+func OpenReader(o Options, path string) (*embedded.Ledger, error) {
+	return openWith(o, path, embedded.OpenReader)
+}
+
+func openWith(
+	o Options, path string, open func(string, embedded.Options) (*embedded.Ledger, error),
+) (*embedded.Ledger, error) {
+	if err := WantEntries(path); err != nil {
+		return nil, err
+	}
+	bar := shell.NewProgressBar(o.Err, "replaying the log")
+	ledger, err := open(path, embedded.Options{
+		Warn:     func(text string) { fmt.Fprintf(o.Err, "warning: %s\n", text) },
+		Progress: bar.Report,
+	})
+	bar.Stop()
+	return ledger, err
+}
+
+// SignerName returns the client that a verb signs for: the named one, or the only one whose key is in
+// the directory.
+func SignerName(dir *datadir.Directory, name string) (string, error) {
+	if name != "" {
+		return name, nil
+	}
+	name, err := dir.Signer()
+	if errors.Is(err, datadir.ErrManyClientKeys) {
+		err = fmt.Errorf("%w: --as NAME", err)
+	}
+	return name, err
+}
