@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
 	"juno/internal/cost"
@@ -47,7 +48,7 @@ func (t *terms) write(
 		return cli.Usagef("--sign-only: %d commands, want one, with -c", len(texts))
 	}
 	text := texts[0]
-	w, err := Languages{}.ParseWrite(text, nil)
+	w, err := backend.Languages{}.ParseWrite(text, nil)
 	switch {
 	case err != nil:
 		return err
@@ -92,7 +93,7 @@ func (t *terms) begin(c cli.Console, path, name string, texts *texts) (done bool
 		return false, nil
 	}
 	if t.Dir, err = datadir.Open(path); err == nil {
-		t.Name, err = SignerName(t.Dir, name)
+		t.Name, err = backend.SignerName(t.Dir, name)
 	}
 	if err != nil || t.with == "" {
 		return false, err

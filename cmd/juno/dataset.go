@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/dataset"
 	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/objects"
 	"juno/shell"
@@ -137,7 +138,7 @@ func openSource(
 	if err != nil {
 		return nil, nil, err
 	}
-	return &Port{Ledger: ledger}, ledger.Close, nil
+	return &backend.Port{Ledger: ledger}, ledger.Close, nil
 }
 
 func (d *datasetCall) run(
@@ -153,7 +154,7 @@ func (d *datasetCall) run(
 	}
 	shown := juno.Index(0)
 	refresh := from.Refresh
-	if local, ok := from.(*Port); ok {
+	if local, ok := from.(*backend.Port); ok {
 		refresh = func() error { return refreshReader(c, local.Ledger) }
 	}
 	return repeat(ctx, c, d.follow, d.every, refresh, func(ctx context.Context) error {
@@ -199,7 +200,7 @@ func (v *verifyCall) verifyDataset(
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
-		checks.Against = &Port{Ledger: ledger}
+		checks.Against = &backend.Port{Ledger: ledger}
 	}
 	r, err := dataset.Verify(ctx, from, checks)
 	bar.Stop()

@@ -7,6 +7,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/gateway"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/demo"
 	"juno/postgres"
@@ -19,7 +20,7 @@ func demoTools(p *cli.Program) demo.Tools {
 		Call: p.Call,
 		Open: openLedger,
 		Ledger: func(ledger *embedded.Ledger, client *embedded.Client) shell.Ledger {
-			return NewPort(ledger, client)
+			return backend.NewPort(ledger, client)
 		},
 		Connect: func(
 			ctx context.Context, c cli.Console, path, name string,
@@ -46,8 +47,8 @@ func serveDemo(
 	var asked postgres.Ledger
 	done := func() {}
 	if ledger != nil {
-		here := NewServed(ledger, ledger.Report)
-		shown, asked = here, NewPostgresLedger(here)
+		here := backend.NewServed(ledger, ledger.Report)
+		shown, asked = here, backend.NewPostgresLedger(here)
 	} else {
 		k, err := connect(ctx, c, path, "")
 		if err != nil {
@@ -58,8 +59,8 @@ func serveDemo(
 			k.Close()
 			return nil, err
 		}
-		cluster := NewDistant(k.Client, dir.Genesis, version)
-		shown, asked, done = cluster, NewPostgresCluster(cluster), cluster.Close
+		cluster := backend.NewDistant(k.Client, dir.Genesis, version)
+		shown, asked, done = cluster, backend.NewPostgresCluster(cluster), cluster.Close
 	}
 	const free = "127.0.0.1:0"
 	f := &gatewayFlags{postgres: postgresAddress}
@@ -88,11 +89,11 @@ func serveDemo(
 }
 
 // nodesForDemo asks all members how they are.
-func nodesForDemo(ctx context.Context, k *Connection) []demo.NodeStatus {
+func nodesForDemo(ctx context.Context, k *backend.Connection) []demo.NodeStatus {
 	nodes := k.Nodes(ctx)
 	all := make([]demo.NodeStatus, len(nodes))
 	for i := range nodes {
-		all[i] = demo.NodeStatus{NodeStatus: nodes[i], Line: NodeLine(&nodes[i])}
+		all[i] = demo.NodeStatus{NodeStatus: nodes[i], Line: backend.NodeLine(&nodes[i])}
 	}
 	return all
 }

@@ -12,6 +12,7 @@ import (
 	"juno"
 	"juno/contracts"
 	"juno/db/hopper"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/rules2"
 	"juno/shell"
@@ -53,7 +54,7 @@ func setupHopperDeploy(set *flag.FlagSet) cli.Action {
 		for i := range modules {
 			modules[i].adopt = *adopt
 		}
-		if *far != "" || IsClientDirectory(path) {
+		if *far != "" || backend.IsClientDirectory(path) {
 			return deployToCluster(ctx, c, path, *name, modules)
 		}
 		return deployHere(ctx, c, path, *name, modules)
@@ -117,7 +118,7 @@ func unknownContract(err error) error {
 func deployHere(
 	ctx context.Context, c cli.Console, path, name string, modules []moduleText,
 ) (err error) {
-	d, err := NewDirectory(backendOptions(c), path, name, 0)
+	d, err := backend.NewDirectory(backendOptions(c), path, name, 0)
 	if err != nil {
 		return err
 	}

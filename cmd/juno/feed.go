@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/feed"
 	"juno/gateway"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/textfile"
 )
@@ -129,7 +130,7 @@ func feedCluster(ctx context.Context, c cli.Console, path string, o feed.Options
 	if err != nil {
 		return err
 	}
-	ledger := NewDistant(k.Client, dir.Genesis, version)
+	ledger := backend.NewDistant(k.Client, dir.Genesis, version)
 	defer ledger.Close()
 	if err := ledger.Meet(ctx, k); err != nil {
 		return err

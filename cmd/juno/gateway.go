@@ -18,6 +18,7 @@ import (
 	"juno/db/sql"
 	"juno/embedded"
 	"juno/gateway"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/serve"
 	"juno/postgres"
@@ -72,7 +73,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if *far != "" || IsClientDirectory(path) {
+		if *far != "" || backend.IsClientDirectory(path) {
 			return f.serveCluster(ctx, c, path, *listen)
 		}
 		ledger, err := embedded.Open(path, embedded.Options{
@@ -89,7 +90,7 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		}
 		fmt.Fprintf(c.Out, "ledger %s is served at %s\n", ledger.Directory().Genesis.ID().Short(),
 			g.url())
-		p, err := f.openPostgres(c, NewPostgresLedger(NewServed(ledger, ledger.Report)),
+		p, err := f.openPostgres(c, backend.NewPostgresLedger(backend.NewServed(ledger, ledger.Report)),
 			signerOf(ledger))
 		if err != nil {
 			return errors.Join(err, g.close())
@@ -119,7 +120,7 @@ func (f *gatewayFlags) open(
 	listen string, ledger *embedded.Ledger,
 	report func(context.Context) (*juno.NodeReport, error),
 ) (*openGateway, error) {
-	node := &NodeGateway{Served: NewServed(ledger, report), Version: version}
+	node := &backend.NodeGateway{Served: backend.NewServed(ledger, report), Version: version}
 	g, err := f.openOver(listen, node, signerOf(ledger))
 	if err == nil {
 		g.server.RegisterOnShutdown(node.Disconnect)
@@ -253,12 +254,12 @@ func (f *gatewayFlags) serveCluster(
 		k.Close()
 		return err
 	}
-	ledger := NewDistant(k.Client, dir.Genesis, version)
+	ledger := backend.NewDistant(k.Client, dir.Genesis, version)
 	defer ledger.Close()
 	// Without a quorum it serves all the same, and says so. A key that is refused stays refused.
 	var reach *client.ReachError
 	err = ledger.Meet(ctx, k)
-	if err != nil && !errors.Is(err, ErrNoHead) &&
+	if err != nil && !errors.Is(err, backend.ErrNoHead) &&
 		(!errors.As(err, &reach) || reach.KeyRefused || reach.MembersChanged) {
 		return err
 	}
@@ -271,7 +272,7 @@ func (f *gatewayFlags) serveCluster(
 		return err
 	}
 	fmt.Fprintf(c.Out, "ledger %s is served at %s\n", k.Cluster().Short(), g.url())
-	p, err := f.openPostgres(c, NewPostgresCluster(ledger), sign)
+	p, err := f.openPostgres(c, backend.NewPostgresCluster(ledger), sign)
 	if err != nil {
 		return errors.Join(err, g.close())
 	}

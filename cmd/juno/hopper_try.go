@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/hopper/script"
+	"juno/internal/backend"
 )
 
 // try runs what was typed.
@@ -110,7 +111,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	if len(c.Signers) == 0 {
 		return errors.New("nobody signed it: say (as $NAME) first")
 	}
-	d, err := NewDirectory(backendOptions(r.console), r.path, c.Signers[0].Client, 0)
+	d, err := backend.NewDirectory(backendOptions(r.console), r.path, c.Signers[0].Client, 0)
 	if err != nil {
 		return err
 	}

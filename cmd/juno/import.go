@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/bookfile"
 	"juno/internal/cli"
 	"juno/internal/importer"
@@ -205,7 +206,7 @@ func (i *importCall) open(
 		return nil, "", nil, err
 	}
 	signed := signedLedger{queried: ledger}
-	if client, err = SignerName(ledger.Directory(), o.As); err == nil && !o.DryRun {
+	if client, err = backend.SignerName(ledger.Directory(), o.As); err == nil && !o.DryRun {
 		signed.Client, err = ledger.Client(client)
 	}
 	if err != nil {

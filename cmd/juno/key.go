@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/backend"
 	"juno/internal/cli"
 )
 
@@ -73,7 +74,7 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 				return err
 			case action == "show":
 				return showKeys(c, path)
-			case *far != "" || IsClientDirectory(path):
+			case *far != "" || backend.IsClientDirectory(path):
 				return changeKeyOfCluster(ctx, c, path, *name, action, word, role)
 			}
 			return changeKey(ctx, c, path, *name, action, word, role)

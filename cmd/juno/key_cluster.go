@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
+	"juno/internal/backend"
 	"juno/internal/cli"
 )
 
@@ -22,21 +23,21 @@ func changeKeyOfCluster(
 	if err != nil {
 		return err
 	}
-	if name, err = SignerName(dir, name); err != nil {
+	if name, err = backend.SignerName(dir, name); err != nil {
 		return err
 	}
-	keys, err := client.OpenKeys(path, ClientOptions(backendOptions(c), name))
+	keys, err := client.OpenKeys(path, backend.ClientOptions(backendOptions(c), name))
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, keys.Close()) }()
-	keys.OnStep, keys.Within = keyStep, ConnectWithin
+	keys.OnStep, keys.Within = keyStep, backend.ConnectWithin
 	o, err := changeKeyWith(ctx, keys, action, word, role)
 	switch {
 	case errors.Is(err, juno.ErrUnknown):
 		return fmt.Errorf("%w: give the same command again", err)
 	case err != nil:
-		return ExplainReach(err, path, keys.Name())
+		return backend.ExplainReach(err, path, keys.Name())
 	}
 	return sayKeyChange(c, o.Index, &o.Result)
 }

@@ -14,6 +14,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/vfs"
 	"juno/wal"
@@ -80,7 +81,7 @@ func (r logRange) check(start, tip juno.Index) error {
 }
 
 func printLog(c cli.Console, path string, r logRange, asJSON bool) error {
-	if err := WantEntries(path); err != nil {
+	if err := backend.WantEntries(path); err != nil {
 		return err
 	}
 	dir, err := datadir.Open(path)

@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
 )
@@ -116,7 +117,7 @@ func (n *nodeCall) run(ctx context.Context, c cli.Console, s *signing, force boo
 	if err != nil {
 		return err
 	}
-	k, err := ConnectAdmin(ctx, backendOptions(c), n.path, keys[0])
+	k, err := backend.ConnectAdmin(ctx, backendOptions(c), n.path, keys[0])
 	if err != nil {
 		return err
 	}
@@ -174,10 +175,10 @@ func (n *nodeCall) say(c cli.Console, m *juno.EpochConfig) error {
 }
 
 // promoteWithin is how long a node that is to vote has to answer: it may just have been started.
-const promoteWithin = 2 * StatusWithin
+const promoteWithin = 2 * backend.StatusWithin
 
 // caughtUp wants a node to follow closely that is to vote.
-func caughtUp(ctx context.Context, k *Connection, node string) error {
+func caughtUp(ctx context.Context, k *backend.Connection, node string) error {
 	id, err := parseNode(node)
 	if err != nil {
 		return err

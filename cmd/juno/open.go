@@ -5,30 +5,33 @@ import (
 	"strings"
 
 	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/cli"
 )
 
 // backendOptions are how this program opens ledgers.
-func backendOptions(c cli.Console) Options { return Options{Version: version, Err: c.Err} }
+func backendOptions(c cli.Console) backend.Options {
+	return backend.Options{Version: version, Err: c.Err}
+}
 
 // openLedger opens a directory, and starts its node.
 func openLedger(c cli.Console, path string) (*embedded.Ledger, error) {
-	return OpenLedger(backendOptions(c), path)
+	return backend.OpenLedger(backendOptions(c), path)
 }
 
 // openReader opens a directory without writing to it.
 func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
-	return OpenReader(backendOptions(c), path)
+	return backend.OpenReader(backendOptions(c), path)
 }
 
 // connect connects to the cluster of a client directory.
-func connect(ctx context.Context, c cli.Console, path, name string) (*Connection, error) {
-	return Connect(ctx, backendOptions(c), path, name)
+func connect(ctx context.Context, c cli.Console, path, name string) (*backend.Connection, error) {
+	return backend.Connect(ctx, backendOptions(c), path, name)
 }
 
 // actAs returns the client that a verb acts for, see signer.
 func actAs(ledger *embedded.Ledger, name string) (*embedded.Client, error) {
-	name, err := SignerName(ledger.Directory(), name)
+	name, err := backend.SignerName(ledger.Directory(), name)
 	if err != nil {
 		return nil, err
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/backend"
 	"juno/internal/cli"
 )
 
@@ -46,7 +47,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if r, err := juno.ParseReceipt(text); err == nil && LacksResult(r) {
+		if r, err := juno.ParseReceipt(text); err == nil && backend.LacksResult(r) {
 			fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
 				"too few voters signed; --connect asks all nodes of a cluster that are up")
 		}
@@ -62,7 +63,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 func receiptHere(
 	ctx context.Context, c cli.Console, path string, index juno.Index,
 ) (text []byte, err error) {
-	d, err := NewDirectory(backendOptions(c), path, "", 0)
+	d, err := backend.NewDirectory(backendOptions(c), path, "", 0)
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"os/signal"
 	"syscall"
 
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/server"
 )
@@ -63,7 +64,7 @@ func runServer(
 		defer func() { _ = g.close() }() // what was asked is answered, or asked again elsewhere
 		fmt.Fprintf(c.Out, "%s is served at %s\n", s.Ledger.NodeID(), g.url())
 	}
-	p, err := f.openPostgres(c, NewPostgresLedger(NewServed(s.Ledger, s.Report)),
+	p, err := f.openPostgres(c, backend.NewPostgresLedger(backend.NewServed(s.Ledger, s.Report)),
 		signerOf(s.Ledger))
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/shell"
 )
@@ -89,7 +90,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		}
 		s.options.Commands, s.options.Args = s.texts, s.args
 		s.options.HistoryFile = historyFile()
-		if *far != "" || IsClientDirectory(path) {
+		if *far != "" || backend.IsClientDirectory(path) {
 			return s.runConnected(ctx, c, path)
 		}
 		return s.runHere(ctx, c, path)
@@ -108,7 +109,7 @@ func (s *shellCall) run(ctx context.Context, c cli.Console, ledger authored) err
 
 // runHere runs the shell on a ledger in this process.
 func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (err error) {
-	d, err := NewDirectory(backendOptions(c), path, s.name, juno.RequestID(s.request))
+	d, err := backend.NewDirectory(backendOptions(c), path, s.name, juno.RequestID(s.request))
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"flag"
 
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/shell"
 )
@@ -29,7 +30,7 @@ func setupStatus(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if *far != "" || IsClientDirectory(path) {
+		if *far != "" || backend.IsClientDirectory(path) {
 			return statusOfCluster(ctx, c, path, *name, *format, *wait)
 		}
 		if *wait != 0 {
@@ -47,7 +48,7 @@ func statusHere(ctx context.Context, c cli.Console, path, format string) (err er
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
 	return cli.Exit(shell.Run(ctx, shell.Options{
-		Ledger: &Port{Ledger: ledger}, Commands: []string{`\status`},
+		Ledger: &backend.Port{Ledger: ledger}, Commands: []string{`\status`},
 		Format: format, Stdin: c.In, Stdout: c.Out, Stderr: c.Err,
 	}))
 }

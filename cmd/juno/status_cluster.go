@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/diagnosis"
 )
@@ -26,7 +27,7 @@ func statusOfCluster(
 	}
 	defer k.Close()
 	// Who does not answer is said below, of each node by itself.
-	_ = k.AwaitWithin(ctx, StatusWithin)
+	_ = k.AwaitWithin(ctx, backend.StatusWithin)
 	began := time.Now()
 	look := func() *diagnosis.Cluster {
 		nodes, alarmAge := k.Nodes(ctx), diagnosis.AlarmAgeMax

@@ -19,6 +19,7 @@ import (
 	"juno/datadir"
 	"juno/dataset"
 	"juno/db/audit"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/objects"
 	"juno/shell"
@@ -300,7 +301,7 @@ func verifyPath(
 ) (*verify.Verdict, error) {
 	switch kind {
 	case kindDirectory:
-		if err := WantEntries(path); err != nil {
+		if err := backend.WantEntries(path); err != nil {
 			return nil, err
 		}
 		return files.Directory(ctx, path, o)

@@ -102,7 +102,10 @@ var arrows = map[string]string{
 		"internal/lookalike",
 	"internal/exporter": ".",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
-	"internal/cli":   "",
+	"internal/cli": "",
+	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded gateway " +
+		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
+		"postgres shell verify verify/files",
 	"internal/serve": "",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/ports vfs shell",
@@ -168,6 +171,7 @@ var quorums = map[string]string{
 	"cluster/wire":      "counts the voters that refuse a key, to look for a newer membership",
 	"embedded":          "reports how many voters are needed",
 	"internal/health":   "counts the voters that report progress, which proves nothing",
+	"internal/backend":  "reports how many voters are needed",
 	"cmd/juno":          "prints how many voters are needed",
 	"db":                "shows how many voters are needed, as a setting",
 	"gateway/explorer":  "shows how many voters decide",
