@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"juno/internal/serve"
 )
 
 var promtoolFlag = flag.Bool("promtool", false, "hold the alerts in deploy against a cluster")
@@ -23,7 +25,7 @@ const stageMinutes = 15
 // watched is a cluster whose nodes are scraped as Prometheus would.
 type watched struct {
 	*village
-	gateways [4]*openGateway
+	gateways [4]*serve.Server
 	series   map[string][]string // by name and labels, the value in each stage; "" where missing
 	stages   []stage
 }
@@ -143,18 +145,18 @@ func TestDashboard(t *testing.T) {
 func (w *watched) open(i int) {
 	w.t.Helper()
 	s := w.servers[i]
-	g, err := (&gatewayFlags{}).open("127.0.0.1:0", s.Ledger, s.Report)
+	g, err := serveNode(w.t, s.Ledger, s.Report, "")
 	if err != nil {
 		w.t.Fatal(err)
 	}
 	w.gateways[i] = g
-	w.t.Cleanup(func() { _ = g.close() })
+	w.t.Cleanup(func() { _ = g.Close() })
 }
 
 // close kills a node.
 func (w *watched) close(i int) {
 	w.t.Helper()
-	_ = w.gateways[i].close()
+	_ = w.gateways[i].Close()
 	w.gateways[i] = nil
 	w.kill(i)
 }
@@ -164,7 +166,7 @@ func (w *watched) all(says string) {
 	w.t.Helper()
 	for _, g := range w.gateways {
 		if g != nil {
-			w.url = g.url()
+			w.url = g.URL()
 			w.until(says, "/readyz")
 		}
 	}
@@ -191,7 +193,7 @@ func (w *watched) scrape(name string, firing ...string) {
 			continue
 		}
 		note("up", target, "1")
-		w.url = g.url()
+		w.url = g.URL()
 		_, text, _ := w.ask("/metrics", "")
 		for _, m := range sample.FindAllStringSubmatch(text, -1) {
 			if known := machine[m[1]]; known != "" {

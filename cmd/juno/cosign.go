@@ -13,7 +13,6 @@ import (
 	"juno/internal/cli"
 	"juno/internal/cosign"
 	"juno/internal/cost"
-	"juno/shell"
 )
 
 // terms are the flags that give a command cosigners or a gas limit.
@@ -22,12 +21,6 @@ type terms struct {
 	others   string // names or key ids of the cosigners
 	signOnly string // write the command to this file
 	with     string // go on with the command in this file
-}
-
-// authored is a ledger with the client that sends its commands.
-type authored interface {
-	shell.Ledger
-	cosign.Ledger
 }
 
 func (t *terms) flags(set *flag.FlagSet) {
@@ -42,7 +35,7 @@ func (t *terms) flags(set *flag.FlagSet) {
 
 // write signs one command, and writes it to a file for the others.
 func (t *terms) write(
-	ctx context.Context, c cli.Console, l authored, request juno.RequestID, texts []string,
+	ctx context.Context, c cli.Console, l cosign.Ledger, request juno.RequestID, texts []string,
 ) error {
 	if len(texts) != 1 {
 		return cli.Usagef("--sign-only: %d commands, want one, with -c", len(texts))

@@ -92,18 +92,11 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// source is a ledger that datasets are written from.
-type source interface {
-	dataset.Ledger
-	// Refresh takes in what was written since the last call.
-	Refresh() error
-}
-
 // openSource opens the ledger in a directory, or that of the cluster whose client has it, and says
 // in o which ledger it is, and who signs.
 func openSource(
 	ctx context.Context, c cli.Console, path string, far bool, o *dataset.Options,
-) (source, func() error, error) {
+) (backend.Backend, func() error, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
 		return nil, nil, err
@@ -131,18 +124,17 @@ func openSource(
 		if err := k.AwaitQuorum(ctx); err != nil {
 			return nil, nil, errors.Join(err, closing())
 		}
-		k.SetQuorum(true)
 		return k, closing, nil
 	}
 	ledger, err := openReader(c, path)
 	if err != nil {
 		return nil, nil, err
 	}
-	return &backend.Port{Ledger: ledger}, ledger.Close, nil
+	return backend.NewLocal(ledger), ledger.Close, nil
 }
 
 func (d *datasetCall) run(
-	ctx context.Context, c cli.Console, from source, o dataset.Options,
+	ctx context.Context, c cli.Console, from backend.Backend, o dataset.Options,
 ) error {
 	o.Ledger = from
 	for _, text := range d.moments {
@@ -153,8 +145,8 @@ func (d *datasetCall) run(
 		o.AsOf = append(o.AsOf, at)
 	}
 	shown := juno.Index(0)
-	refresh := from.Refresh
-	if local, ok := from.(*backend.Port); ok {
+	refresh := func() error { return nil } // a cluster answers with what is newest
+	if local, ok := from.(*backend.Local); ok {
 		refresh = func() error { return refreshReader(c, local.Ledger) }
 	}
 	return repeat(ctx, c, d.follow, d.every, refresh, func(ctx context.Context) error {
@@ -200,7 +192,7 @@ func (v *verifyCall) verifyDataset(
 			return err
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
-		checks.Against = &backend.Port{Ledger: ledger}
+		checks.Against = backend.NewLocal(ledger)
 	}
 	r, err := dataset.Verify(ctx, from, checks)
 	bar.Stop()

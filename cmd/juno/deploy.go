@@ -118,7 +118,7 @@ func unknownContract(err error) error {
 func deployHere(
 	ctx context.Context, c cli.Console, path, name string, modules []moduleText,
 ) (err error) {
-	d, err := backend.NewDirectory(backendOptions(c), path, name, 0)
+	d, err := backend.OpenSession(backendOptions(c), path, name)
 	if err != nil {
 		return err
 	}
@@ -140,7 +140,11 @@ func deployToCluster(
 	if err := k.Signs(name); err != nil {
 		return err
 	}
-	return deploy(ctx, c, k, modules)
+	session, err := k.Session(name)
+	if err != nil {
+		return err
+	}
+	return deploy(ctx, c, session, modules)
 }
 
 // deploy submits modules one after the other: later ones may use those before them.

@@ -38,8 +38,8 @@ func newReleasedBooks(t *testing.T) releasedBooks {
 	return releasedBooks{t, filepath.Join(dir, "single")}
 }
 
-func (b releasedBooks) open(client string) *backend.Directory {
-	d, err := backend.NewDirectory(backendOptions(cli.Console{Out: io.Discard, Err: io.Discard}), b.path, client, 0)
+func (b releasedBooks) open(client string) *backend.Session {
+	d, err := backend.OpenSession(backend.Options{Err: io.Discard}, b.path, client)
 	if err != nil {
 		b.Fatal(err)
 	}
@@ -88,7 +88,7 @@ func (r *racing) Submit(
 ) ([]juno.Outcome, error) {
 	if r.text != "" {
 		client := r.Identity().Client
-		if err := r.Ledger.(*backend.Directory).Close(); err != nil {
+		if err := r.Ledger.(*backend.Session).Close(); err != nil {
 			return nil, err
 		}
 		r.books.submit("carol", r.text)
@@ -109,7 +109,7 @@ func (b releasedBooks) deploy(m moduleText, race string, fails bool, want string
 	if (err != nil) != fails || !strings.Contains(out.String(), want) {
 		b.Errorf("deploy %s: %q, want %q and failure %v", m.name, &out, want, fails)
 	}
-	if err := l.Ledger.(*backend.Directory).Close(); err != nil {
+	if err := l.Ledger.(*backend.Session).Close(); err != nil {
 		b.Fatal(err)
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"juno/dataset"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/exporter"
 	"juno/internal/spreadsheet"
@@ -107,7 +108,7 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 			})
 		}
 	} else if write == nil {
-		scale, err := fixedScale(ctx, ledger, at)
+		scale, err := backend.FixedScale(ctx, ledger, at)
 		if err != nil {
 			return err
 		}
@@ -177,7 +178,7 @@ func (e *exportCall) at(ctx context.Context, ledger *embedded.Ledger) (juno.Inde
 }
 
 // momentOf reads an index, a time or a day, which stands for its end.
-func momentOf(ctx context.Context, ledger queried, text string) (juno.Index, error) {
+func momentOf(ctx context.Context, ledger backend.Queried, text string) (juno.Index, error) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	if err == nil && index > 0 {
 		return juno.Index(index), nil
@@ -186,7 +187,7 @@ func momentOf(ctx context.Context, ledger queried, text string) (juno.Index, err
 	if _, err := time.Parse(time.DateOnly, text); err == nil {
 		query = "SELECT index_at(end_of_day(?))"
 	}
-	at, err := oneInteger(ctx, ledger,
+	at, err := backend.OneInteger(ctx, ledger,
 		juno.Query{Text: query, Args: juno.Args(juno.TextValue(text))})
 	return juno.Index(at), err
 }
@@ -198,32 +199,6 @@ func writeParquet(
 		Name: table, Ledger: genesis.ID(), Decimals: scale, Software: version,
 	}, rows)
 	return err
-}
-
-// fixedScale returns the most decimal places that a currency has, -1 if none has fixed ones.
-func fixedScale(ctx context.Context, ledger queried, at juno.Index) (int, error) {
-	scale, err := oneInteger(ctx, ledger,
-		juno.Query{Text: "SELECT ifnull(max(scale), -1) FROM currencies", At: at})
-	return int(scale), err
-}
-
-// queried is what statements are asked of.
-type queried interface {
-	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
-}
-
-// oneInteger returns the one cell of an answer.
-func oneInteger(ctx context.Context, ledger queried, q juno.Query) (int64, error) {
-	rows, err := ledger.Query(ctx, q)
-	if err != nil {
-		return 0, err
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if !ok {
-		return 0, rows.Err()
-	}
-	return row[0].Integer, rows.Err()
 }
 
 func isTable(name string) bool { return slices.Contains(tableNames(), name) }

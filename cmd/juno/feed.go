@@ -5,15 +5,12 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"net"
 	"net/http"
 	"os"
 	"strings"
 
 	"juno"
-	"juno/datadir"
 	"juno/feed"
-	"juno/gateway"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/textfile"
@@ -119,64 +116,17 @@ func readToken(path string) (string, error) {
 	return text, err
 }
 
-// feedCluster carries the entries of a cluster. The gateway that they are read from is in this
-// process, and nobody else can speak to it.
+// feedCluster delivers the entries of a cluster.
 func feedCluster(ctx context.Context, c cli.Console, path string, o feed.Options) error {
-	dir, err := datadir.Open(path)
-	if err != nil {
-		return err
-	}
 	k, err := connect(ctx, c, path, "")
 	if err != nil {
 		return err
 	}
-	ledger := backend.NewDistant(k.Client, dir.Genesis, version)
-	defer ledger.Close()
-	if err := ledger.Meet(ctx, k); err != nil {
+	defer k.Close()
+	k.Track()
+	if err := k.Meet(ctx); err != nil {
 		return err
 	}
-	listener := &pipeListener{conns: make(chan net.Conn), closed: make(chan struct{})}
-	server := &http.Server{Handler: gateway.New(ledger, gateway.Options{Version: version})}
-	go func() { _ = server.Serve(listener) }()
-	defer server.Close()
-	o.Source.URL = "http://localhost"
-	o.Source.Client = &http.Client{Transport: &http.Transport{DialContext: listener.dial}}
+	o.Source = backend.Feed(k)
 	return feed.Run(ctx, o)
 }
-
-// pipeListener accepts connections from this process alone.
-type pipeListener struct {
-	conns  chan net.Conn
-	closed chan struct{}
-}
-
-func (l *pipeListener) dial(ctx context.Context, _, _ string) (net.Conn, error) {
-	here, there := net.Pipe()
-	select {
-	case l.conns <- there:
-		return here, nil
-	case <-l.closed:
-		return nil, net.ErrClosed
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-}
-
-// Accept implements net.Listener.
-func (l *pipeListener) Accept() (net.Conn, error) {
-	select {
-	case c := <-l.conns:
-		return c, nil
-	case <-l.closed:
-		return nil, net.ErrClosed
-	}
-}
-
-// Close implements net.Listener. http.Server calls it once.
-func (l *pipeListener) Close() error {
-	close(l.closed)
-	return nil
-}
-
-// Addr implements net.Listener.
-func (*pipeListener) Addr() net.Addr { return &net.UnixAddr{Name: "juno feed", Net: "pipe"} }

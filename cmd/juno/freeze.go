@@ -52,7 +52,7 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 // it in once it is approved. It speaks to nobody with --sign-only.
 func changeMode(
 	ctx context.Context, c cli.Console, path string, s *signing, change *juno.ModeChange,
-	submit func(context.Context, cli.Console, *backend.Connection, *juno.ModeChange) error,
+	submit func(context.Context, cli.Console, *backend.Remote, *juno.ModeChange) error,
 ) error {
 	change, err := s.modeChange(change)
 	if err != nil {
@@ -91,7 +91,7 @@ func changeMode(
 }
 
 // submitMode hands in an approved change, and returns how many voters confirm it.
-func submitMode(ctx context.Context, k *backend.Connection, change *juno.ModeChange) (int, error) {
+func submitMode(ctx context.Context, k *backend.Remote, change *juno.ModeChange) (int, error) {
 	within, cancel := context.WithTimeout(ctx, changeWithin)
 	defer cancel()
 	said, err := k.ChangeMode(within, change)
@@ -102,7 +102,7 @@ func submitMode(ctx context.Context, k *backend.Connection, change *juno.ModeCha
 }
 
 func haltOrResume(
-	ctx context.Context, c cli.Console, k *backend.Connection, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
 ) error {
 	said, err := submitMode(ctx, k, change)
 	if err != nil {

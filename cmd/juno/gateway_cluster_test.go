@@ -18,8 +18,11 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
+	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/ports"
+	"juno/internal/serve"
 	"juno/internal/testenv"
 	"juno/server"
 	"juno/vfs"
@@ -111,6 +114,16 @@ func (v *village) serve(flags ...string) {
 	}
 	v.url = strings.TrimSpace(line[strings.Index(line, "http://"):])
 	go func() { _, _ = io.Copy(io.Discard, reading) }()
+}
+
+// serveNode serves a ledger in this process over HTTP, on a free port.
+func serveNode(
+	t *testing.T, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
+	signAs string,
+) (*serve.Server, error) {
+	node := backend.NewNode(backend.Options{}, ledger, report)
+	t.Cleanup(node.Disconnect)
+	return serve.Start(node, serve.Options{HTTP: "127.0.0.1:0", Flags: serve.Flags{SignAs: signAs}})
 }
 
 // ask sends a request; a body makes it a POST.

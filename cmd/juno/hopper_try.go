@@ -111,7 +111,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	if len(c.Signers) == 0 {
 		return errors.New("nobody signed it: say (as $NAME) first")
 	}
-	d, err := backend.NewDirectory(backendOptions(r.console), r.path, c.Signers[0].Client, 0)
+	d, err := backend.OpenSession(backendOptions(r.console), r.path, c.Signers[0].Client)
 	if err != nil {
 		return err
 	}

@@ -175,7 +175,7 @@ func limitImportHeap() (restore func()) {
 
 // signedLedger is an embedded ledger with the client that writes to it.
 type signedLedger struct {
-	queried
+	backend.Queried
 	*embedded.Client
 }
 
@@ -205,7 +205,7 @@ func (i *importCall) open(
 	if err != nil {
 		return nil, "", nil, err
 	}
-	signed := signedLedger{queried: ledger}
+	signed := signedLedger{Queried: ledger}
 	if client, err = backend.SignerName(ledger.Directory(), o.As); err == nil && !o.DryRun {
 		signed.Client, err = ledger.Client(client)
 	}

@@ -35,8 +35,9 @@ func program() *cli.Program {
 		Notes:   manualNotes,
 		Unknown: []error{juno.ErrUnknown},
 	}
+	tools := demo.Tools{Call: p.Call, Version: version, HistoryFile: historyFile()}
 	p.Verbs = slices.Concat(
-		cli.Group("Create and use", initVerb, shellVerb, hopperVerb, demo.Verb(demoTools(p))),
+		cli.Group("Create and use", initVerb, shellVerb, hopperVerb, demo.Verb(tools)),
 		cli.Group("Serve", serverVerb, gatewayVerb, tokenVerb, feedVerb),
 		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, freezeVerb, resumeVerb, upgradeVerb),
 		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, restoreVerb),

@@ -178,7 +178,7 @@ func (n *nodeCall) say(c cli.Console, m *juno.EpochConfig) error {
 const promoteWithin = 2 * backend.StatusWithin
 
 // caughtUp wants a node to follow closely that is to vote.
-func caughtUp(ctx context.Context, k *backend.Connection, node string) error {
+func caughtUp(ctx context.Context, k *backend.Remote, node string) error {
 	id, err := parseNode(node)
 	if err != nil {
 		return err

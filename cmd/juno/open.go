@@ -25,7 +25,7 @@ func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
 }
 
 // connect connects to the cluster of a client directory.
-func connect(ctx context.Context, c cli.Console, path, name string) (*backend.Connection, error) {
+func connect(ctx context.Context, c cli.Console, path, name string) (*backend.Remote, error) {
 	return backend.Connect(ctx, backendOptions(c), path, name)
 }
 

@@ -63,7 +63,7 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 func receiptHere(
 	ctx context.Context, c cli.Console, path string, index juno.Index,
 ) (text []byte, err error) {
-	d, err := backend.NewDirectory(backendOptions(c), path, "", 0)
+	d, err := backend.OpenSession(backendOptions(c), path, "")
 	if err != nil {
 		return nil, err
 	}

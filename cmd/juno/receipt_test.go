@@ -36,13 +36,13 @@ func TestReceiptsOfCluster(t *testing.T) {
 		if err := s.Ledger.AwaitExecuted(t.Context(), outcomes[0].Index); err != nil {
 			t.Fatal(err)
 		}
-		g, err := new(gatewayFlags).open("127.0.0.1:0", s.Ledger, s.Report)
+		g, err := serveNode(t, s.Ledger, s.Report, "")
 		if err != nil {
 			t.Fatal(err)
 		}
-		v.url = g.url()
+		v.url = g.URL()
 		status, text, _ := v.ask("/v1/entries/"+index+"/receipt", "")
-		if err := g.close(); err != nil || status != http.StatusOK {
+		if err := g.Close(); err != nil || status != http.StatusOK {
 			t.Fatalf("status %d, %v: %s", status, err, text)
 		}
 		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {

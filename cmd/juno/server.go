@@ -4,12 +4,11 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"fmt"
 	"os/signal"
 	"syscall"
 
-	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve"
 	"juno/server"
 )
 
@@ -32,53 +31,26 @@ watchdog.
 func setupServer(set *flag.FlagSet) cli.Action {
 	listen := set.String("listen", "",
 		"`host:port` to listen on (default: the node's address in the membership)")
-	http := set.String("gateway", "",
-		"also serve HTTP at this `host:port`; see juno help gateway")
-	var f gatewayFlags
-	f.add(set)
-	return func(ctx context.Context, c cli.Console, words []string) error {
-		return runServer(ctx, c, words[0], server.Options{
+	o := serve.Options{Version: version}
+	o.AddToNode(set)
+	return func(ctx context.Context, c cli.Console, words []string) (err error) {
+		signal.Ignore(syscall.SIGHUP) // a terminal that is closed, or a habit of other servers
+		o.Err = c.Err
+		s, err := server.Open(words[0], server.Options{
 			Listen: *listen, Software: "juno " + version, Log: eventLog(c),
-		}, *http, &f)
-	}
-}
-
-// runServer runs a node until ctx ends or it fails.
-func runServer(
-	ctx context.Context, c cli.Console, path string, o server.Options, http string,
-	f *gatewayFlags,
-) (err error) {
-	signal.Ignore(syscall.SIGHUP) // a terminal that is closed, or a habit of other servers
-	s, err := server.Open(path, o)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, s.Close()) }()
-	fmt.Fprintf(c.Out, "%s of ledger %s listens on %s\n", s.Ledger.NodeID(),
-		s.Ledger.Directory().Genesis.ID().Short(), s.Address())
-	if http != "" {
-		g, err := f.open(http, s.Ledger, s.Report)
+		})
 		if err != nil {
 			return err
 		}
-		defer func() { _ = g.close() }() // what was asked is answered, or asked again elsewhere
-		fmt.Fprintf(c.Out, "%s is served at %s\n", s.Ledger.NodeID(), g.url())
+		defer func() { err = errors.Join(err, s.Close()) }()
+		supervisor := newSupervisor()
+		defer supervisor.tell("STOPPING=1")
+		watched, done := context.WithCancel(ctx)
+		defer done()
+		return serve.Node(ctx, s, o, c.Out, func() error {
+			supervisor.tell("READY=1")
+			go supervisor.keepAlive(watched, s.Alive)
+			return cli.RestartProfile()
+		})
 	}
-	p, err := f.openPostgres(c, backend.NewPostgresLedger(backend.NewServed(s.Ledger, s.Report)),
-		signerOf(s.Ledger))
-	if err != nil {
-		return err
-	}
-	defer func() { _ = p.close() }()
-	supervisor := newSupervisor()
-	supervisor.tell("READY=1")
-	if err := cli.RestartProfile(); err != nil {
-		return err
-	}
-	watched, done := context.WithCancel(ctx)
-	defer done()
-	go supervisor.keepAlive(watched, s.Alive)
-	err = s.Wait(ctx)
-	supervisor.tell("STOPPING=1")
-	return err
 }

@@ -6,7 +6,6 @@ import (
 	"flag"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"juno"
 	"juno/client"
@@ -82,7 +81,8 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		if !slices.Contains([]string{"quorum", "ordered", "local"}, s.read) {
+		how, known := backend.ParseConsistency(s.read)
+		if !known {
 			return cli.Usagef("--read %q: want quorum, ordered or local", s.read)
 		}
 		if done, err := s.terms.begin(c, path, s.name, &s.texts); done || err != nil {
@@ -91,32 +91,33 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		s.options.Commands, s.options.Args = s.texts, s.args
 		s.options.HistoryFile = historyFile()
 		if *far != "" || backend.IsClientDirectory(path) {
-			return s.runConnected(ctx, c, path)
+			return s.runConnected(ctx, c, path, how)
 		}
 		return s.runHere(ctx, c, path)
 	}
 }
 
-// run runs the shell on a ledger.
-func (s *shellCall) run(ctx context.Context, c cli.Console, ledger authored) error {
+// run runs the shell in a session.
+func (s *shellCall) run(ctx context.Context, c cli.Console, session *backend.Session) error {
 	if s.terms.signOnly != "" {
-		return s.terms.write(ctx, c, ledger, juno.RequestID(s.request), s.texts)
+		return s.terms.write(ctx, c, session, juno.RequestID(s.request), s.texts)
 	}
-	s.options.Ledger = ledger
+	session.Cosign = &s.terms.Sender
+	session.SetRequest(juno.RequestID(s.request))
+	s.options.Ledger = session.Shell()
 	s.options.Stdin, s.options.Stdout, s.options.Stderr = c.In, c.Out, c.Err
 	return cli.Exit(shell.Run(ctx, s.options))
 }
 
 // runHere runs the shell on a ledger in this process.
 func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (err error) {
-	d, err := backend.NewDirectory(backendOptions(c), path, s.name, juno.RequestID(s.request))
+	d, err := backend.OpenSession(backendOptions(c), path, s.name)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	d.Cosign = &s.terms.Sender
 	if len(s.texts) == 0 && s.options.File == "" {
-		if _, err := d.Reading(); err != nil { // before there is a prompt
+		if err := d.Open(); err != nil { // before there is a prompt
 			return err
 		}
 	}
@@ -124,10 +125,9 @@ func (s *shellCall) runHere(ctx context.Context, c cli.Console, path string) (er
 }
 
 // runConnected runs the shell on a cluster.
-func (s *shellCall) runConnected(ctx context.Context, c cli.Console, path string) error {
-	how := map[string]client.Consistency{
-		"quorum": client.Quorum, "ordered": client.Ordered, "local": client.Local,
-	}[s.read]
+func (s *shellCall) runConnected(
+	ctx context.Context, c cli.Console, path string, how client.Consistency,
+) error {
 	k, err := connect(ctx, c, path, s.name)
 	if err != nil {
 		return err
@@ -140,12 +140,11 @@ func (s *shellCall) runConnected(ctx context.Context, c cli.Console, path string
 	if err := await(ctx); err != nil {
 		return err
 	}
-	k.How, k.Cosign = how, &s.terms.Sender
-	k.SetRequest(juno.RequestID(s.request))
-	if k.Unsigned = k.Signs(s.name); k.Unsigned != nil && s.name != "" {
-		return k.Unsigned
+	session, err := k.Reading(how).Session(s.name)
+	if err != nil {
+		return err
 	}
-	return s.run(ctx, c, k)
+	return s.run(ctx, c, session)
 }
 
 // historyFile is where the shell remembers what was typed, over all ledgers.

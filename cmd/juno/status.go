@@ -47,8 +47,12 @@ func statusHere(ctx context.Context, c cli.Console, path, format string) (err er
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
+	session, err := backend.NewLocal(ledger).Session("")
+	if err != nil {
+		return err
+	}
 	return cli.Exit(shell.Run(ctx, shell.Options{
-		Ledger: &backend.Port{Ledger: ledger}, Commands: []string{`\status`},
+		Ledger: session, Commands: []string{`\status`},
 		Format: format, Stdin: c.In, Stdout: c.Out, Stderr: c.Err,
 	}))
 }

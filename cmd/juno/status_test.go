@@ -153,12 +153,12 @@ func TestStoppedLogIsAnOutage(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer ledger.Close()
-	g, err := (&gatewayFlags{sign: "bank"}).open("127.0.0.1:0", ledger, ledger.Report)
+	g, err := serveNode(t, ledger, ledger.Report, "bank")
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer func() { _ = g.close() }()
-	v := &village{t: t, url: g.url()}
+	defer func() { _ = g.Close() }()
+	v := &village{t: t, url: g.URL()}
 	v.want(http.StatusOK, "applied", "/v1/commands", `{"text":"CreateAccount a"}`)
 	v.want(http.StatusOK, "\njuno_writable 1\n", "/metrics", "")
 	broken.Store(true)

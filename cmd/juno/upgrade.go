@@ -95,7 +95,7 @@ const upgradeStatusWithin = 10 * time.Second
 
 // upgradeCluster submits an approved upgrade, if every voter can run the rules.
 func upgradeCluster(
-	ctx context.Context, c cli.Console, k *backend.Connection, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, k *backend.Remote, change *juno.ModeChange,
 ) error {
 	within, cancel := context.WithTimeout(ctx, upgradeStatusWithin)
 	nodes := k.Client.Status(within)

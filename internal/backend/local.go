@@ -3,7 +3,6 @@ package backend
 import (
 	"context"
 	"errors"
-	"path/filepath"
 	"slices"
 
 	"juno"
@@ -11,64 +10,90 @@ import (
 	"juno/db"
 	"juno/embedded"
 	"juno/internal/health"
-	"juno/shell"
 	"juno/verify"
 	"juno/verify/files"
 )
 
-// Port is a ledger in this process as the shell sees it.
-type Port struct {
-	Languages
+// Local is a ledger in this process.
+type Local struct {
 	*embedded.Ledger
-	client *embedded.Client // nil: reading only
-	// unsigned says why there is no client.
-	unsigned error
-	// request, if not 0, is the number of the next command; otherwise the client counts.
-	request juno.RequestID
+	report  func(context.Context) (*juno.NodeReport, error)
+	peers   *peers // nil: receipts are made without other nodes
+	schemas schemas
 }
 
-var _ shell.Ledger = (*Port)(nil)
+var _ Backend = (*Local)(nil)
 
-// Identity implements shell.Ledger.
-func (p *Port) Identity() shell.Identity {
-	id := shell.Identity{Ledger: filepath.Base(p.Ledger.Directory().Path)}
-	if p.client != nil {
-		id.Client, id.Key = p.client.Name(), p.client.KeyID()
+// NewLocal returns the backend of an open ledger.
+func NewLocal(ledger *embedded.Ledger) *Local {
+	return &Local{Ledger: ledger, report: ledger.Report}
+}
+
+// NewNode returns the backend of a running node, which describes itself with report and asks the
+// other nodes to sign the results in its receipts. The caller calls Disconnect when it is done.
+func NewNode(
+	o Options, ledger *embedded.Ledger, report func(context.Context) (*juno.NodeReport, error),
+) *Local {
+	return &Local{
+		Ledger: ledger, report: report,
+		peers: &peers{path: ledger.Directory().Path, software: o.software()},
 	}
-	return id
 }
 
-// Submit implements shell.Ledger.
-func (p *Port) Submit(
-	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
-) ([]juno.Outcome, error) {
-	if p.client == nil {
-		return nil, p.unsigned
+// Signer implements Backend.
+func (l *Local) Signer(name string) (Signer, error) {
+	c, err := l.Client(name)
+	if err != nil {
+		return nil, err
 	}
-	if p.request == 0 {
-		return p.client.Submit(ctx, texts, mode, progress)
-	}
-	first := p.request
-	p.request += juno.RequestID(len(texts))
-	return p.client.SubmitAt(ctx, first, texts, mode, progress)
+	return c, nil
 }
 
-// Receipt implements shell.Ledger.
-func (p *Port) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	text, _, err := localReceipt(ctx, p.Ledger, index)
-	return text, err
+// Schema implements Backend.
+func (l *Local) Schema(ctx context.Context) (juno.Schema, error) {
+	return l.schemas.get(ctx, l.Query)
 }
 
-// Verify implements shell.Ledger. Of the whole history it also compares state/ with the replay.
-func (p *Port) Verify(
+// Describe implements Backend.
+func (l *Local) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	return l.Engine().Describe(ctx, text, given)
+}
+
+// Genesis implements Backend.
+func (l *Local) Genesis() *juno.Genesis { return l.Directory().Genesis }
+
+// ClientOf implements Backend.
+func (l *Local) ClientOf(_ context.Context, key juno.KeyID) (string, error) {
+	name, _ := l.Ledger.ClientOf(key)
+	return name, nil
+}
+
+// NextRequest implements Backend.
+func (l *Local) NextRequest(_ context.Context, key juno.KeyID) (juno.RequestID, error) {
+	_, next := l.Ledger.ClientOf(key)
+	return next, nil
+}
+
+// Carry implements Backend.
+func (l *Local) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	return l.SubmitSigned(ctx, juno.EntryCommand, payload)
+}
+
+// Report implements Backend.
+func (l *Local) Report(ctx context.Context) (*juno.NodeReport, error) { return l.report(ctx) }
+
+// Verify implements Backend. Of the whole history it also compares state/ with the replay.
+func (l *Local) Verify(
 	ctx context.Context, from, to juno.Index, progress juno.Progress,
 ) ([]juno.Finding, error) {
-	all, err := p.Ledger.Verify(ctx, from, to, progress)
+	all, err := l.Ledger.Verify(ctx, from, to, progress)
 	failed := slices.ContainsFunc(all, func(f juno.Finding) bool { return !f.OK })
-	if err != nil || failed || len(all) == 0 || from > p.Ledger.Dropped()+1 || to != 0 {
+	if err != nil || failed || len(all) == 0 || from > l.Ledger.Dropped()+1 || to != 0 {
 		return all, err
 	}
-	v, err := files.Directory(ctx, p.Ledger.Directory().Path, files.Options{
+	v, err := files.Directory(ctx, l.Ledger.Directory().Path, files.Options{
 		SkipSignatures: true, SkipReplay: true, CompareState: true,
 	})
 	if err != nil {
@@ -85,19 +110,19 @@ func (p *Port) Verify(
 	return all, v.Missing
 }
 
-// Status implements shell.Ledger.
-func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
-	s, head := p.Ledger.Status(), p.Ledger.Head()
+// Status implements Backend.
+func (l *Local) Status(ctx context.Context) ([]juno.Fact, error) {
+	s, head := l.Ledger.Status(), l.Ledger.Head()
 	text, number := juno.TextFact, juno.IntegerFact
-	g := p.Ledger.Directory().Genesis
+	g := l.Ledger.Directory().Genesis
 	rules := "owned accounts, no overdraft"
 	if g.Open {
 		rules = "open: anyone may debit any account"
 	}
 	node := []juno.Fact{text("node", "none: no node key here, for reading only")}
-	if _, err := p.Ledger.Directory().NodePublic(); !errors.Is(err, datadir.ErrNoKey) {
+	if _, err := l.Ledger.Directory().NodePublic(); !errors.Is(err, datadir.ErrNoKey) {
 		node = []juno.Fact{
-			text("node", s.ID.String()), text("role", p.Ledger.Role()),
+			text("node", s.ID.String()), text("role", l.Ledger.Role()),
 			text("term", s.Term.String()),
 		}
 	}
@@ -105,7 +130,7 @@ func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
 		text("ledger", g.ID().String()), text("created", g.Created.String()), text("rules", rules),
 	}
 	facts = append(append(facts, node...),
-		number("first entry held", int64(p.Ledger.FirstEntry())),
+		number("first entry held", int64(l.Ledger.FirstEntry())),
 		number("last index", int64(s.Last.Index)),
 		number("commit index", int64(s.Committed.Index)),
 		number("executed index", int64(s.Applied.Index)),
@@ -113,7 +138,7 @@ func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
 		number("commands waiting", s.Waiting),
 		number("voters", int64(len(s.Config.Voters))),
 	)
-	r, err := p.Ledger.Report(ctx)
+	r, err := l.Ledger.Report(ctx)
 	if err != nil {
 		return append(facts, text("problem", err.Error())), nil
 	}
@@ -127,9 +152,4 @@ func (p *Port) Status(ctx context.Context) ([]juno.Fact, error) {
 		facts = append(facts, text("witness problem", r.WitnessProblem))
 	}
 	return append(facts, health.RoundFacts(r)...), nil
-}
-
-// NewPort returns a ledger whose commands a client signs.
-func NewPort(ledger *embedded.Ledger, client *embedded.Client) *Port {
-	return &Port{Ledger: ledger, client: client}
 }

@@ -32,6 +32,7 @@ func localReceipt(
 	return text, LacksResult(r), err
 }
 
+// LacksResult reports whether a receipt proves a command without its result.
 func LacksResult(r *juno.Receipt) bool {
 	return r.Entry.Type == juno.EntryCommand && r.Result == nil
 }
@@ -39,26 +40,25 @@ func LacksResult(r *juno.Receipt) bool {
 // peerReceiptWithin is how long the gateway of a node waits for the other nodes' signatures.
 const peerReceiptWithin = 5 * time.Second
 
-// NodeGateway is a served ledger that asks the other nodes to sign the result in a receipt. Nodes
-// answer only clients, so that needs a client's key in the directory; no command is signed with it.
-type NodeGateway struct {
-	*Served
-	Version string
+// peers is a node's connection to the other nodes. Nodes answer only clients, so it needs a
+// client's key in the directory; no command is signed with it.
+type peers struct {
+	path, software string
 
 	mu     sync.Mutex
-	peers  *client.Client // nil until it is needed
+	client *client.Client // nil until it is needed
 	closed bool
 }
 
-// Receipt implements gateway.Ledger.
-func (n *NodeGateway) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
-	text, partial, err := localReceipt(ctx, n.Ledger, index)
-	if err != nil || !partial || len(n.Membership().Voters) == 1 {
+// Receipt implements Backend.
+func (l *Local) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	text, partial, err := localReceipt(ctx, l.Ledger, index)
+	if err != nil || !partial || l.peers == nil || len(l.Membership().Voters) == 1 {
 		return text, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, peerReceiptWithin)
 	defer cancel()
-	if peers := n.connect(ctx); peers != nil && peers.Await(ctx) == nil {
+	if peers := l.peers.connect(ctx); peers != nil && peers.Await(ctx) == nil {
 		if whole, err := peers.Receipt(ctx, index); err == nil {
 			return whole, nil
 		}
@@ -67,20 +67,24 @@ func (n *NodeGateway) Receipt(ctx context.Context, index juno.Index) ([]byte, er
 }
 
 // connect returns the client of the cluster; nil if there is no key for one.
-func (n *NodeGateway) connect(ctx context.Context) *client.Client {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.peers == nil && !n.closed {
-		n.peers, _ = client.Connect(ctx, n.Directory().Path,
-			client.Options{Software: "juno " + n.Version})
+func (p *peers) connect(ctx context.Context) *client.Client {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.client == nil && !p.closed {
+		p.client, _ = client.Connect(ctx, p.path, client.Options{Software: p.software})
 	}
-	return n.peers
+	return p.client
 }
 
-func (n *NodeGateway) Disconnect() {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	if n.closed = true; n.peers != nil {
-		n.peers.Close()
+// Disconnect closes the connections to other nodes. The ledger stays open.
+func (l *Local) Disconnect() {
+	p := l.peers
+	if p == nil {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.closed = true; p.client != nil {
+		p.client.Close()
 	}
 }

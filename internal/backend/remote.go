@@ -4,16 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
+	"sync"
 	"time"
 
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/cosign"
-	"juno/shell"
 )
 
 const (
@@ -24,78 +20,101 @@ const (
 	StatusWithin = 3 * time.Second
 )
 
-// Connection is a cluster as the shell and the verbs see it.
-type Connection struct {
-	Languages
+// Remote is a cluster, reached with the key of one client or administrator.
+type Remote struct {
 	*client.Client
-	Path    string
-	As      string // of the client whose key is used
-	How     client.Consistency
-	request juno.RequestID // of the next command, if not 0
-	Cosign  *cosign.Sender // of commands; nil: none
-	// Unsigned, if not nil, is why no command is signed: the key serves to be admitted only.
-	Unsigned error
+	Path string // of the client directory
+	As   string // the client whose key is used
+
+	version string
+	genesis *juno.Genesis
+	how     client.Consistency
+	tracker *tracker // nil unless Track was called
+	schemas *schemas
+	owners  *sync.Map // juno.KeyID to client name: a key never changes hands
 }
 
-var (
-	_ shell.Cluster  = (*Connection)(nil)
-	_ shell.Numbered = (*Connection)(nil)
-)
+var _ Backend = (*Remote)(nil)
 
 // ClientOptions are how this program connects as the client of that name.
 func ClientOptions(o Options, name string) client.Options {
 	return client.Options{
-		Name: name, Software: "juno " + o.Version,
+		Name: name, Software: o.software(),
 		OnEvidence: func(e client.Evidence) { fmt.Fprintf(o.Err, "warning: %s\n", e) },
 	}
 }
 
-// Connect speaks to the cluster whose client directory that is, for the client of that name; empty:
-// the first one of the genesis whose key is there.
-func Connect(ctx context.Context, o Options, path, name string) (*Connection, error) {
-	if name == "" {
-		dir, err := datadir.Open(path)
-		if err != nil {
-			return nil, err
-		}
-		if name, err = dir.DefaultClient(); err != nil {
-			return nil, err
-		}
-	}
-	k, err := client.Connect(ctx, path, ClientOptions(o, name))
-	if err != nil {
-		return nil, err
-	}
-	return &Connection{Client: k, Path: path, As: name}, nil
+// Connect connects to the cluster of a client directory as the client of that name; empty: the
+// first one of the genesis whose key is there. It does not wait for the nodes.
+func Connect(ctx context.Context, o Options, path, name string) (*Remote, error) {
+	return dial(ctx, o, path, ClientOptions(o, name))
 }
 
-// ConnectAdmin speaks to the cluster with the key of an administrator who signs here: clients
-// cannot use up what administrators have of a node.
+// ConnectAdmin connects with the key of an administrator who signs here: clients cannot use up what
+// administrators have of a node.
 func ConnectAdmin(
 	ctx context.Context, o Options, path string, key juno.PrivateKey,
-) (*Connection, error) {
+) (*Remote, error) {
 	admin := ClientOptions(o, "")
 	admin.Key = &key
-	k, err := client.Connect(ctx, path, admin)
+	return dial(ctx, o, path, admin)
+}
+
+func dial(ctx context.Context, o Options, path string, as client.Options) (*Remote, error) {
+	dir, err := datadir.Open(path)
+	if err == nil && as.Name == "" && as.Key == nil {
+		as.Name, err = dir.DefaultClient()
+	}
 	if err != nil {
 		return nil, err
 	}
-	return &Connection{Client: k, Path: path}, nil
+	c, err := client.Connect(ctx, path, as)
+	if err != nil {
+		return nil, err
+	}
+	return &Remote{
+		Client: c, Path: path, As: as.Name, version: o.Version, genesis: dir.Genesis,
+		schemas: &schemas{}, owners: &sync.Map{},
+	}, nil
 }
 
+// Close disconnects, also the copies that Reading has returned.
+func (k *Remote) Close() {
+	if k.tracker != nil {
+		k.tracker.stop()
+		k.tracker.wait.Wait()
+	}
+	k.Client.Close()
+}
+
+// Genesis implements Backend.
+func (k *Remote) Genesis() *juno.Genesis { return k.genesis }
+
+// Epochs implements Backend.
+func (k *Remote) Epochs(from uint32) ([]juno.EpochChange, error) {
+	return k.Client.Epochs(from), nil
+}
+
+// Failed implements Backend: a connection does not fail for good.
+func (*Remote) Failed() <-chan struct{} { return nil }
+
+// Err implements Backend.
+func (*Remote) Err() error { return nil }
+
 // AwaitQuorum waits until a quorum answers; the error says what is wrong with each of the others.
-func (k *Connection) AwaitQuorum(ctx context.Context) error {
+func (k *Remote) AwaitQuorum(ctx context.Context) error {
 	return k.AwaitWithin(ctx, ConnectWithin)
 }
 
 // AwaitAny waits until one node answers.
-func (k *Connection) AwaitAny(ctx context.Context) error {
+func (k *Remote) AwaitAny(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, ConnectWithin)
 	defer cancel()
 	return ExplainReach(k.Client.AwaitOne(ctx), k.Path, k.As)
 }
 
-func (k *Connection) AwaitWithin(ctx context.Context, within time.Duration) error {
+// AwaitWithin is AwaitQuorum with another time limit.
+func (k *Remote) AwaitWithin(ctx context.Context, within time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	return ExplainReach(k.Client.Await(ctx), k.Path, k.As)
@@ -116,7 +135,7 @@ func ExplainReach(err error, path, name string) error {
 
 // Signs reports why commands are not signed, if they are not: name is the client that a person
 // named, if any, and the nodes know whose the key is.
-func (k *Connection) Signs(name string) error {
+func (k *Remote) Signs(name string) error {
 	dir, err := datadir.Open(k.Path)
 	if err != nil {
 		return err
@@ -130,146 +149,14 @@ func (k *Connection) Signs(name string) error {
 	return nil // the key is too new for the nodes that answered
 }
 
-// Identity implements shell.Ledger.
-func (k *Connection) Identity() shell.Identity {
-	id := shell.Identity{Ledger: filepath.Base(k.Path), Remote: true}
-	if k.Unsigned == nil {
-		id.Client, id.Key = k.Name(), k.KeyID()
-	}
-	return id
-}
-
-// Query implements shell.Ledger.
-func (k *Connection) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	rows, err := k.Client.Query(ctx, q, k.How)
-	if err != nil {
-		return nil, err
-	}
-	return vouchedRows{rows}, nil
-}
-
-// Quorum implements shell.Cluster.
-func (k *Connection) Quorum() bool { return k.How != client.Local }
-
-// SetQuorum implements shell.Cluster.
-func (k *Connection) SetQuorum(on bool) {
-	if k.How = client.Local; on {
-		k.How = client.Quorum
-	}
-}
-
-// vouchedRows are rows that say who stands behind them.
-type vouchedRows struct{ *client.Rows }
-
-// Vouchers implements shell.Vouched.
-func (r vouchedRows) Vouchers() string {
-	p := r.Proof()
-	text := juno.NodeNames(p.Nodes)
-	switch {
-	case len(p.Nodes) > 1:
-		text += " agree"
-	case p.Own:
-		text += " says so of itself"
-	case len(p.Nodes) == 1:
-		text += " says so"
-	}
-	if len(p.Disagree) > 0 {
-		text += "; DISAGREEING: " + juno.NodeNames(p.Disagree)
-	}
-	return text
-}
-
-// Submit implements shell.Ledger.
-func (k *Connection) Submit(
-	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
-) ([]juno.Outcome, error) {
-	if k.Unsigned != nil {
-		return nil, k.Unsigned
-	}
-	first := k.request
-	if first != 0 {
-		k.request += juno.RequestID(len(texts))
-	}
-	switch {
-	case k.Cosign.Needed():
-		return k.Cosign.Submit(ctx, k, first, texts)
-	case first == 0:
-		return k.Client.Submit(ctx, texts, mode, progress)
-	}
-	return k.SubmitAt(ctx, first, texts, mode, progress)
-}
-
-// SetRequest implements shell.Numbered.
-func (k *Connection) SetRequest(first juno.RequestID) { k.request = first }
-
-// Author implements cosign.Ledger.
-func (k *Connection) Author() (cosign.Author, error) { return k.Client, k.Unsigned }
-
-// Snapshot implements shell.Ledger.
-func (k *Connection) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
+// Snapshot implements Backend.
+func (k *Remote) Snapshot(context.Context, juno.Progress) (juno.SnapshotInfo, error) {
 	return juno.SnapshotInfo{}, errors.New("the nodes of a cluster take their snapshots " +
 		"together, by themselves; see the column snapshot of \\status")
 }
 
-// Status implements shell.Ledger: one line for each node.
-func (k *Connection) Status(ctx context.Context) ([]juno.Fact, error) {
-	var facts []juno.Fact
-	all := k.Nodes(ctx)
-	for i := range all {
-		facts = append(facts, juno.TextFact(all[i].Node.ID.String(), NodeLine(&all[i])))
-	}
-	return facts, nil
-}
-
-// NodeLine is what one node says of itself, in one line.
-func NodeLine(n *client.NodeStatus) string {
-	if n.Err != nil {
-		return "no answer: " + n.Err.Error()
-	}
-	r := &n.Report
-	text := fmt.Sprintf("%s of %s, committed %d, executed %d, state %.8s at %d",
-		r.Role, r.Term, r.Committed, r.Executed, r.State, r.StateAt)
-	if r.Quarantine != "" {
-		text += "; QUARANTINED: " + r.Quarantine
-	}
-	return text
-}
-
-// Nodes asks all members how they are.
-func (k *Connection) Nodes(ctx context.Context) []client.NodeStatus {
-	ctx, cancel := context.WithTimeout(ctx, StatusWithin)
-	defer cancel()
-	return k.Client.Status(ctx)
-}
-
-// IsClientDirectory reports whether a path is the clients' directory of a cluster: it has keys, and
-// neither a node nor entries. What was imported from a node has entries, and is read where it is.
-func IsClientDirectory(path string) bool {
-	dir, err := datadir.Open(path)
-	if err != nil || len(dir.Genesis.Config.Voters) < 2 {
-		return false
-	}
-	if _, err := os.Stat(dir.LogPath()); !errors.Is(err, fs.ErrNotExist) {
-		return false
-	}
-	_, err = dir.NodePublic()
-	return errors.Is(err, datadir.ErrNoKey)
-}
-
-// WantEntries refuses the clients' directory of a cluster for a verb that reads a ledger's files.
-func WantEntries(path string) error {
-	if !IsClientDirectory(path) {
-		return nil
-	}
-	return fmt.Errorf("%s has the keys of a cluster's clients, and no entries: name the directory "+
-		"of a node, such as %s, or what was imported from one", path, filepath.Join(path, "node1"))
-}
-
-// Certified implements dataset.Ledger.
-func (k *Connection) Certified(ctx context.Context) (juno.Index, error) {
+// Certified implements Backend.
+func (k *Remote) Certified(ctx context.Context) (juno.Index, error) {
 	head, err := k.Newest(ctx)
 	return head.Index, err
 }
-
-// Refresh implements source: a cluster answers with what is newest.
-func (*Connection) Refresh() error { return nil }

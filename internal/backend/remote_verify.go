@@ -8,9 +8,9 @@ import (
 	"juno/client"
 )
 
-// Verify implements shell.Ledger. One node checks its own copy, so each finding names it: an
+// Verify implements Backend. One node checks its own copy, so each finding names it: an
 // auditor who trusts no node runs juno verify on an export.
-func (k *Connection) Verify(
+func (k *Remote) Verify(
 	ctx context.Context, from, to juno.Index, _ juno.Progress,
 ) (all []juno.Finding, err error) {
 	text := "SELECT * FROM verify_all()"

@@ -7,19 +7,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/client"
-	"juno/db/sql"
-	"juno/gateway"
-	"juno/postgres"
 )
-
-func NewPostgresLedger(of *Served) postgres.Ledger {
-	return postgresLedger{Served: of, schemas: &schemas{}}
-}
-
-func NewPostgresCluster(of distant) postgres.Ledger {
-	return postgresCluster{distant: of, schemas: &schemas{}}
-}
 
 // schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
 // it many times.
@@ -68,74 +56,4 @@ func (s *schemas) get(
 	schema.Tables = tables
 	s.known, s.asked = schema, time.Now()
 	return schema, rows.Err()
-}
-
-// postgresLedger is a ledger in this process as clients of PostgreSQL see it.
-type postgresLedger struct {
-	*Served
-	writes
-	*schemas
-}
-
-var _ postgres.Ledger = postgresLedger{}
-
-// Schema implements postgres.Ledger.
-func (l postgresLedger) Schema(ctx context.Context) (juno.Schema, error) {
-	return l.schemas.get(ctx, l.Query)
-}
-
-// Describe implements postgres.Ledger.
-func (l postgresLedger) Describe(ctx context.Context, text string, given []juno.ValueKind) (
-	[]juno.ValueKind, []juno.Column, error,
-) {
-	return l.Engine().Describe(ctx, text, given)
-}
-
-// writes reads statements that change a ledger.
-type writes struct{}
-
-// ParseWrite implements postgres.Ledger.
-func (writes) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
-	return sql.ParseWrite(text, args)
-}
-
-// DescribeWrite implements postgres.Ledger.
-func (writes) DescribeWrite(text string) (*juno.Write, error) { return sql.DescribeWrite(text) }
-
-// postgresCluster is a cluster as clients of PostgreSQL see it.
-type postgresCluster struct {
-	distant
-	writes
-	*schemas
-}
-
-var _ postgres.Cluster = postgresCluster{}
-
-// Reading implements postgres.Cluster.
-func (c postgresCluster) Reading(how postgres.Reading) postgres.Ledger {
-	c.distant = c.readAs(gateway.Reading(how)) // both doors have the same words for it
-	return c
-}
-
-// Schema implements postgres.Ledger.
-func (c postgresCluster) Schema(ctx context.Context) (juno.Schema, error) {
-	if c.how == client.Ordered { // which would add an entry to the log
-		c.how = client.Quorum
-	}
-	return c.schemas.get(ctx, c.Query)
-}
-
-// Describe implements postgres.Ledger.
-func (c postgresCluster) Describe(ctx context.Context, text string, given []juno.ValueKind) (
-	[]juno.ValueKind, []juno.Column, error,
-) {
-	args, columns, err := sql.Describe(text, given, nil)
-	if err == nil {
-		return args, columns, nil
-	}
-	schema, unknown := c.Schema(ctx)
-	if unknown != nil {
-		return nil, nil, err
-	}
-	return sql.Describe(text, given, schema.Tables)
 }

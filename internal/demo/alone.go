@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/embedded"
+	"juno/internal/backend"
 )
 
 const (
@@ -21,11 +22,12 @@ const (
 // aloneRun is one run on a single node.
 type aloneRun struct {
 	stage
-	path   string
-	ledger *embedded.Ledger
-	client *embedded.Client
-	early  juno.Index // three moments for the audit
-	middle juno.Index
+	path    string
+	ledger  *embedded.Ledger
+	client  *embedded.Client
+	session *backend.Session
+	early   juno.Index // three moments for the audit
+	middle  juno.Index
 }
 
 // runAlone is the demo without a cluster: one directory, no server.
@@ -47,16 +49,12 @@ func runAlone(ctx context.Context, s stage, dir string, ends bool) (err error) {
 	if err != nil || ends {
 		return err
 	}
-	site, err := d.tools.Serve(ctx, d.Console, d.ledger, "")
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.open(ctx, d.tools.Ledger(d.ledger, d.client), site), site.Close())
+	return d.open(ctx, d.session, backend.NewLocal(d.ledger))
 }
 
 // run shows texts as somebody would type them, and what the shell answers.
 func (d *aloneRun) run(ctx context.Context, lines ...string) error {
-	return d.show(ctx, d.tools.Ledger(d.ledger, d.client), lines...)
+	return d.show(ctx, d.session, lines...)
 }
 
 func (d *aloneRun) create(ctx context.Context) error {
@@ -72,10 +70,13 @@ func (d *aloneRun) create(ctx context.Context) error {
 }
 
 func (d *aloneRun) start() (err error) {
-	if d.ledger, err = d.tools.Open(d.Console, d.path); err != nil {
+	if d.ledger, err = backend.OpenLedger(d.backendOptions(), d.path); err != nil {
 		return err
 	}
-	d.client, err = d.ledger.Client(clientName)
+	if d.client, err = d.ledger.Client(clientName); err != nil {
+		return err
+	}
+	d.session, err = backend.NewLocal(d.ledger).Session(clientName)
 	return err
 }
 

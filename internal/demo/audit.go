@@ -7,12 +7,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"juno/internal/backend"
 )
 
 // audit asks about the past, and proves an entry to somebody who has nothing but the ledger's id.
 func (d *clusterRun) audit(ctx context.Context) error {
 	d.say("Audit: any moment of the past, in rows that f+1 nodes have signed")
-	err := d.show(ctx, d.ledger.Ledger,
+	err := d.show(ctx, d.shell,
 		fmt.Sprintf("SELECT %d AS at, name, balance FROM accounts AS OF %d WHERE name = '001' "+
 			"UNION ALL SELECT %d, name, balance FROM accounts AS OF %d WHERE name = '001' "+
 			"UNION ALL SELECT last_index(), name, balance FROM accounts WHERE name = '001'",
@@ -104,9 +106,12 @@ func (d *clusterRun) reopen(ctx context.Context) error {
 	fmt.Fprintf(d.Out, "\nThe %d nodes run again, until you leave. Another terminal can join:\n",
 		len(d.nodes))
 	fmt.Fprintf(d.Out, "juno shell --connect %s; juno status --connect %s\n", d.path, d.path)
-	site, err := d.tools.Serve(ctx, d.Console, nil, d.path)
+	// The servers have a connection of their own: the shell does not track the head.
+	served, err := backend.Connect(ctx, d.backendOptions(), d.path, "")
 	if err == nil {
-		err = errors.Join(d.open(ctx, d.ledger.Ledger, site), site.Close())
+		served.Track()
+		err = d.open(ctx, d.shell, served)
+		served.Close()
 	}
 	d.disconnect()
 	return errors.Join(err, d.stopAll(context.WithoutCancel(ctx)))

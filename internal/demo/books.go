@@ -25,7 +25,7 @@ func (d *clusterRun) books(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return d.show(ctx, d.ledger.Ledger, fmt.Sprintf("SELECT section, account, currency, total "+
+	return d.show(ctx, d.shell, fmt.Sprintf("SELECT section, account, currency, total "+
 		"FROM balance_sheet('%d-12-31') WHERE currency = 'USD' AND depth <> 1", booksYear))
 }
 

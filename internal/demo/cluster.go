@@ -13,8 +13,11 @@ import (
 	"time"
 
 	"juno"
+	"juno/client"
 	"juno/cluster/consensus"
+	"juno/internal/backend"
 	"juno/internal/ports"
+	"juno/shell"
 )
 
 const (
@@ -33,7 +36,8 @@ type clusterRun struct {
 	path    string // the client's directory, with those of the nodes in it
 	starter *starter
 	nodes   []*node
-	ledger  *Cluster
+	ledger  *backend.Remote
+	shell   shell.Ledger // a session on it
 	load    *load
 
 	setup  int        // payments before the load
@@ -125,10 +129,18 @@ func (d *clusterRun) startAll(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	if d.ledger, err = d.tools.Connect(ctx, d.Console, d.path, clientName); err != nil {
+	d.ledger, err = backend.Connect(ctx, d.backendOptions(), d.path, clientName)
+	if err != nil {
 		return err
 	}
-	return d.ledger.Await(ctx)
+	if err := d.ledger.AwaitQuorum(ctx); err != nil {
+		return err
+	}
+	session, err := d.ledger.Session(clientName)
+	if err == nil {
+		d.shell = session.Shell()
+	}
+	return err
 }
 
 func (d *clusterRun) disconnect() {
@@ -139,7 +151,7 @@ func (d *clusterRun) disconnect() {
 }
 
 // look asks all nodes how they are, which have so long to answer.
-func (d *clusterRun) look(ctx context.Context, within time.Duration) []NodeStatus {
+func (d *clusterRun) look(ctx context.Context, within time.Duration) []client.NodeStatus {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
 	return d.ledger.Nodes(ctx)
@@ -147,7 +159,7 @@ func (d *clusterRun) look(ctx context.Context, within time.Duration) []NodeStatu
 
 // await asks all nodes how they are until that is what somebody waits for.
 func (d *clusterRun) await(
-	ctx context.Context, what string, until func(all []NodeStatus) bool,
+	ctx context.Context, what string, until func(all []client.NodeStatus) bool,
 ) error {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -163,7 +175,7 @@ func (d *clusterRun) await(
 		case <-ctx.Done():
 			var said bytes.Buffer
 			for i := range all {
-				fmt.Fprintf(&said, "\n%s: %s", all[i].Node.ID, all[i].Line)
+				fmt.Fprintf(&said, "\n%s: %s", all[i].Node.ID, backend.NodeLine(&all[i]))
 			}
 			return fmt.Errorf("wait until %s: %w; the nodes say:%s", what, ctx.Err(), &said)
 		}
@@ -171,9 +183,9 @@ func (d *clusterRun) await(
 }
 
 // leader returns the node that says it leads, in the highest term that any leads.
-func (d *clusterRun) leader(ctx context.Context) (leader NodeStatus, err error) {
+func (d *clusterRun) leader(ctx context.Context) (leader client.NodeStatus, err error) {
 	var highest juno.Term
-	err = d.await(ctx, "a node leads", func(all []NodeStatus) bool {
+	err = d.await(ctx, "a node leads", func(all []client.NodeStatus) bool {
 		for _, n := range all {
 			r := &n.Report
 			if n.Err == nil && r.Role == consensus.Leader.String() && r.Term >= highest {
@@ -194,18 +206,18 @@ func (d *clusterRun) prototype(ctx context.Context) error {
 		commands,
 	)
 	d.printf("What is answered is on the disks of a quorum; every node checks every signature.")
-	err := d.show(ctx, d.ledger.Ledger, "CreateAccount 000", "CreateAccount 001",
+	err := d.show(ctx, d.shell, "CreateAccount 000", "CreateAccount 001",
 		"AdjustAccount 000 100000%1", payment)
 	if err != nil {
 		return err
 	}
 	d.early = d.ledger.Head().Index
-	if err = d.show(ctx, d.ledger.Ledger, manyOf("batch")); err != nil {
+	if err = d.show(ctx, d.shell, manyOf("batch")); err != nil {
 		return err
 	}
 	d.middle = d.ledger.Head().Index
 	d.setup = 1 + 2*commands
-	return d.show(ctx, d.ledger.Ledger, manyOf("many"))
+	return d.show(ctx, d.shell, manyOf("many"))
 }
 
 // manyOf is the prototype's order for many payments.
@@ -216,16 +228,17 @@ func manyOf(word string) string {
 // compare shows that all nodes have the same state.
 func (d *clusterRun) compare(ctx context.Context) error {
 	d.say("The state of all nodes at the same entry")
-	var all []NodeStatus
-	err := d.await(ctx, "all nodes have executed the same entries", func(now []NodeStatus) bool {
-		all = now
-		for _, n := range now {
-			if n.Err != nil || n.Report.StateAt != now[0].Report.StateAt {
-				return false
+	var all []client.NodeStatus
+	err := d.await(ctx, "all nodes have executed the same entries",
+		func(now []client.NodeStatus) bool {
+			all = now
+			for _, n := range now {
+				if n.Err != nil || n.Report.StateAt != now[0].Report.StateAt {
+					return false
+				}
 			}
-		}
-		return true
-	})
+			return true
+		})
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func (d *clusterRun) contract(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	outcomes, err := d.ledger.Ledger.Submit(ctx, []string{text}, juno.Single, nil)
+	outcomes, err := d.shell.Submit(ctx, []string{text}, juno.Single, nil)
 	if err == nil {
 		err = outcomes[0].Err
 	}
@@ -27,17 +27,17 @@ func (d *clusterRun) contract(ctx context.Context) error {
 		return fmt.Errorf("deploy the contract hold: %w", err)
 	}
 	d.printf("contracts/hold.hop is deployed, entry %d", outcomes[0].Index)
-	err = d.show(ctx, d.ledger.Ledger,
+	err = d.show(ctx, d.shell,
 		`(hold.place! "deposit" "000" "001" @2099-01-01 (withdraw! "000" "XXX" 100))`)
 	if err != nil {
 		return err
 	}
 	placed := d.ledger.Head().Index
-	err = d.show(ctx, d.ledger.Ledger, `(hold.capture! "deposit" 30 (as-owner "001"))`)
+	err = d.show(ctx, d.shell, `(hold.capture! "deposit" 30 (as-owner "001"))`)
 	if err != nil {
 		return err
 	}
-	return d.show(ctx, d.ledger.Ledger, fmt.Sprintf("SELECT log_index, name, delta, balance "+
+	return d.show(ctx, d.shell, fmt.Sprintf("SELECT log_index, name, delta, balance "+
 		"FROM accounts_history WHERE log_index BETWEEN %d AND %d ORDER BY 1, 2", placed,
 		d.ledger.Head().Index))
 }

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -11,9 +12,9 @@ import (
 	"syscall"
 	"time"
 
-	"juno/client"
-	"juno/embedded"
+	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/serve"
 	"juno/shell"
 )
 
@@ -21,40 +22,10 @@ import (
 type Tools struct {
 	// Call runs a verb, as juno with these words would.
 	Call func(ctx context.Context, c cli.Console, words ...string) error
-	// Open opens a ledger in a directory, with its warnings on the console.
-	Open func(c cli.Console, path string) (*embedded.Ledger, error)
-	// Ledger is an open ledger as the shell sees it.
-	Ledger func(ledger *embedded.Ledger, client *embedded.Client) shell.Ledger
-	// Connect connects a client of that name to the cluster of a client's directory.
-	Connect func(ctx context.Context, c cli.Console, path, name string) (*Cluster, error)
-	// Serve shows a ledger to browsers until the site is closed: the one that is open here, or, if
-	// that is nil, the cluster of a client's directory.
-	Serve func(
-		ctx context.Context, c cli.Console, ledger *embedded.Ledger, path string,
-	) (*Site, error)
+	// Version is that of the program.
+	Version string
 	// HistoryFile is where the shell keeps what was typed.
 	HistoryFile string
-}
-
-// Cluster is a connection to the demo's cluster.
-type Cluster struct {
-	*client.Client
-	Ledger shell.Cluster                          // the same for the shell
-	Await  func(ctx context.Context) error        // waits until a quorum answers
-	Nodes  func(ctx context.Context) []NodeStatus // asks all members
-}
-
-// Site is a gateway with its pages.
-type Site struct {
-	URL   string
-	SQL   string // the same for clients of PostgreSQL
-	Close func() error
-}
-
-// NodeStatus is how a node is.
-type NodeStatus struct {
-	client.NodeStatus
-	Line string // the same in one line
 }
 
 // Verb returns juno demo.
@@ -169,13 +140,25 @@ func (s *stage) show(ctx context.Context, ledger shell.Ledger, lines ...string) 
 	return nil
 }
 
-// open hands the shell to the person at the terminal, and shows the ledger to his browser.
-func (s *stage) open(ctx context.Context, ledger shell.Ledger, site *Site) error {
-	fmt.Fprintf(s.Out, "\nThe ledger in your browser: %s\n", site.URL)
-	fmt.Fprintf(s.Out, "The same for SQL clients:   psql %s\n", site.SQL)
+// backendOptions are how the demo opens its ledger.
+func (s *stage) backendOptions() backend.Options {
+	return backend.Options{Version: s.tools.Version, Err: s.Err}
+}
+
+// open hands the shell to the person at the terminal, and serves the ledger meanwhile.
+func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Backend) error {
+	ports, err := serve.Start(served, serve.Options{
+		Flags: serve.Flags{Postgres: serve.PostgresAddress}, HTTP: serve.HTTPAddress, AnyPort: true,
+		Version: s.tools.Version, Err: s.Err,
+	})
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(s.Out, "\nThe ledger in your browser: %s\n", ports.URL())
+	fmt.Fprintf(s.Out, "The same for SQL clients:   psql %s\n", ports.PostgresURL())
 	fmt.Fprintf(s.Out, "The shell is yours; \\? helps, \\q ends.\n")
 	code := shell.Run(ctx, shell.Options{
 		Ledger: ledger, HistoryFile: s.tools.HistoryFile, Stdin: s.In, Stdout: s.Out, Stderr: s.Err,
 	})
-	return cli.Exit(code)
+	return errors.Join(cli.Exit(code), ports.Close())
 }

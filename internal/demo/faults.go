@@ -196,7 +196,7 @@ func (d *clusterRun) caughtUp(ctx context.Context, id juno.NodeID, since time.Ti
 	for has < target {
 		before := has
 		what := fmt.Sprintf("%s, which has executed entry %d, gets on to %d", id, has, target)
-		err := d.await(ctx, what, func(all []NodeStatus) bool {
+		err := d.await(ctx, what, func(all []client.NodeStatus) bool {
 			for _, n := range all {
 				if n.Node.ID == id {
 					has = max(has, n.Report.Executed)

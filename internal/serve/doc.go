@@ -1,3 +1,6 @@
 // Package serve runs the HTTP and PostgreSQL ports of a ledger: listeners, connection limits, TLS
-// and tokens. Every program that serves a ledger starts them here.
+// and tokens. Every program that serves a ledger starts them here, with [Start] or [Node].
+//
+// A port that fails ends [Server.Wait], and so the program. The package does not open the ledger,
+// and leaves it open.
 package serve

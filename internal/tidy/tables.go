@@ -103,12 +103,13 @@ var arrows = map[string]string{
 	"internal/exporter": ".",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
-	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded gateway " +
+	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"postgres shell verify verify/files",
-	"internal/serve": "",
+	"internal/serve": ". client dataset db/sql gateway internal/backend internal/cli postgres " +
+		"server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
-		"internal/ports vfs shell",
+		"internal/backend internal/ports internal/serve vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
 		"internal/ports verify/files",
 	"cmd/juno":            everything,

@@ -4,6 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
 
 	"juno/datadir"
 	"juno/embedded"
@@ -17,6 +20,8 @@ type Options struct {
 	// Err takes warnings, and the progress of a long start.
 	Err io.Writer
 }
+
+func (o Options) software() string { return "juno " + o.Version }
 
 // OpenLedger opens a directory for a verb: warnings and the progress of a long start go to err.
 func OpenLedger(o Options, path string) (*embedded.Ledger, error) {
@@ -44,8 +49,8 @@ func openWith(
 	return ledger, err
 }
 
-// SignerName returns the client that a verb signs for: the named one, or the only one whose key is in
-// the directory.
+// SignerName returns the client that a verb signs for: the named one, or the only one whose key is
+// in the directory.
 func SignerName(dir *datadir.Directory, name string) (string, error) {
 	if name != "" {
 		return name, nil
@@ -55,4 +60,27 @@ func SignerName(dir *datadir.Directory, name string) (string, error) {
 		err = fmt.Errorf("%w: --as NAME", err)
 	}
 	return name, err
+}
+
+// IsClientDirectory reports whether a path is the clients' directory of a cluster: it has keys, and
+// neither a node nor entries. What was imported from a node has entries, and is read where it is.
+func IsClientDirectory(path string) bool {
+	dir, err := datadir.Open(path)
+	if err != nil || len(dir.Genesis.Config.Voters) < 2 {
+		return false
+	}
+	if _, err := os.Stat(dir.LogPath()); !errors.Is(err, fs.ErrNotExist) {
+		return false
+	}
+	_, err = dir.NodePublic()
+	return errors.Is(err, datadir.ErrNoKey)
+}
+
+// WantEntries refuses the clients' directory of a cluster for a verb that reads a ledger's files.
+func WantEntries(path string) error {
+	if !IsClientDirectory(path) {
+		return nil
+	}
+	return fmt.Errorf("%s has the keys of a cluster's clients, and no entries: name the directory "+
+		"of a node, such as %s, or what was imported from one", path, filepath.Join(path, "node1"))
 }

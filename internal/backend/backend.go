@@ -1,0 +1,77 @@
+package backend
+
+import (
+	"context"
+
+	"juno"
+	"juno/client"
+	"juno/postgres"
+)
+
+// Backend is a ledger, in this process or on a cluster. Its methods may be called from many
+// goroutines at once.
+type Backend interface {
+	// Genesis names the ledger. It never changes.
+	Genesis() *juno.Genesis
+	// Head returns the newest entry that is known here. It does not wait.
+	Head() juno.Head
+	// AwaitExecuted waits until queries see an entry.
+	AwaitExecuted(ctx context.Context, index juno.Index) error
+
+	// Query starts one SQL statement. It sees every write that a Signer has acknowledged.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+	// Schema returns the tables and functions, those of contracts among them.
+	Schema(ctx context.Context) (juno.Schema, error)
+	// Describe returns the types of a statement's parameters and columns, without running it.
+	Describe(ctx context.Context, text string, given []juno.ValueKind) (
+		args []juno.ValueKind, columns []juno.Column, err error)
+	// Accounts returns at most limit account names that begin with prefix.
+	Accounts(ctx context.Context, prefix string, limit int) ([]string, error)
+
+	// Signer returns what signs and submits commands as a client whose key is here.
+	Signer(name string) (Signer, error)
+	// Carry submits a command that its client has signed elsewhere, and waits for the outcome.
+	Carry(ctx context.Context, payload []byte) (juno.Outcome, error)
+	// ClientOf returns the client that has a key; "" for an unknown key.
+	ClientOf(ctx context.Context, key juno.KeyID) (string, error)
+	// NextRequest returns a request number that the key's client has not used.
+	NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error)
+
+	// Certified returns the newest entry that Receipt can prove.
+	Certified(ctx context.Context) (juno.Index, error)
+	// Receipt returns the proof of an entry as one JSON document.
+	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
+	// Epochs returns what ended each epoch, from one on.
+	Epochs(from uint32) ([]juno.EpochChange, error)
+	// Verify checks the entries [from, to); 0, 0 stands for all that are held.
+	Verify(ctx context.Context, from, to juno.Index, progress juno.Progress) ([]juno.Finding, error)
+	// Snapshot writes a snapshot of the current state.
+	Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error)
+
+	// Report returns the state of the node, or of the cluster as a whole.
+	Report(ctx context.Context) (*juno.NodeReport, error)
+	// Status returns the lines of the shell's \status.
+	Status(ctx context.Context) ([]juno.Fact, error)
+	// Failed is closed when the ledger has stopped by itself.
+	Failed() <-chan struct{}
+	// Err returns why the ledger has stopped, or nil.
+	Err() error
+}
+
+// Signer signs and submits the commands of one client.
+type Signer interface {
+	postgres.Signer
+	// SubmitSigned submits a payload that has all its signatures.
+	SubmitSigned(ctx context.Context, kind juno.EntryType, payload []byte) (juno.Outcome, error)
+}
+
+// ParseConsistency returns the read consistency that --read, ?read= and juno.read name. For an
+// unknown name it returns the default, quorum, and false.
+func ParseConsistency(name string) (_ client.Consistency, known bool) {
+	for _, how := range []client.Consistency{client.Quorum, client.Ordered, client.Local} {
+		if how.String() == name {
+			return how, true
+		}
+	}
+	return client.Quorum, false
+}

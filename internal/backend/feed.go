@@ -1,0 +1,87 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	"juno/feed"
+	"juno/gateway"
+)
+
+// Feed returns the view for package feed. A Remote must Track. The released type feed.Source takes
+// an HTTP client, so this one calls the gateway's handler as a function: there is no server and no
+// connection.
+func Feed(b Backend) feed.Source {
+	transport := handlerTransport{gateway.New(Gateway(b), gateway.Options{})}
+	return feed.Source{URL: "http://localhost", Client: &http.Client{Transport: transport}}
+}
+
+type handlerTransport struct{ handler http.Handler }
+
+// RoundTrip implements http.RoundTripper.
+func (t handlerTransport) RoundTrip(r *http.Request) (*http.Response, error) {
+	body, pipe := io.Pipe()
+	w := &streamedResponse{pipe: pipe, header: http.Header{}, begun: make(chan struct{})}
+	w.response.Body = body
+	stop := context.AfterFunc(r.Context(), func() { pipe.CloseWithError(r.Context().Err()) })
+	go func() {
+		defer stop()
+		defer w.end()
+		t.handler.ServeHTTP(w, r.WithContext(r.Context())) // a copy: handlers replace its body
+	}()
+	select {
+	case <-w.begun:
+		return &w.response, nil
+	case <-r.Context().Done():
+		return nil, r.Context().Err()
+	}
+}
+
+// streamedResponse hands what a handler writes to the reader of its response.
+type streamedResponse struct {
+	pipe     *io.PipeWriter
+	header   http.Header
+	response http.Response
+	begun    chan struct{} // closed when response is complete, but for its body
+	once     sync.Once
+}
+
+// Header implements http.ResponseWriter.
+func (w *streamedResponse) Header() http.Header { return w.header }
+
+// WriteHeader implements http.ResponseWriter.
+func (w *streamedResponse) WriteHeader(status int) {
+	w.once.Do(func() {
+		w.response.StatusCode, w.response.Header = status, w.header.Clone()
+		w.response.Status = fmt.Sprintf("%d %s", status, http.StatusText(status))
+		close(w.begun)
+	})
+}
+
+// Write implements http.ResponseWriter.
+func (w *streamedResponse) Write(b []byte) (int, error) {
+	w.WriteHeader(http.StatusOK)
+	return w.pipe.Write(b)
+}
+
+// Flush implements http.Flusher.
+func (w *streamedResponse) Flush() { w.WriteHeader(http.StatusOK) }
+
+// SetWriteDeadline is for http.ResponseController. The reader is in this process, and may be slow.
+func (*streamedResponse) SetWriteDeadline(time.Time) error { return nil }
+
+// end is deferred: a handler that fails after it has begun to write panics, to abort the response.
+func (w *streamedResponse) end() {
+	var err error
+	if p := recover(); p == http.ErrAbortHandler {
+		err = io.ErrUnexpectedEOF
+	} else if p != nil {
+		panic(p)
+	}
+	w.WriteHeader(http.StatusOK)
+	w.pipe.CloseWithError(err)
+}

@@ -1,0 +1,135 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/client"
+	"juno/db/sql"
+	"juno/db/state"
+)
+
+// Reading returns the same connection with another read consistency. The default is quorum.
+func (k *Remote) Reading(how client.Consistency) *Remote {
+	view := *k
+	view.how = how
+	return &view
+}
+
+// Query implements Backend.
+func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	head, tracked := k.Head(), k.tracker != nil
+	if tracked && q.At > head.Index {
+		return nil, &juno.QueryError{
+			Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", q.At, head.Index),
+			Offset:  -1,
+		}
+	}
+	pinned := tracked && k.how == client.Local
+	if pinned && q.At == 0 {
+		q.At = head.Index // one node supplies the rows, but it does not choose the index
+	}
+	rows, err := k.Client.Query(ctx, q, k.how)
+	if err != nil {
+		return nil, err
+	}
+	if pinned {
+		return pinnedRows{vouchedRows{rows}, head}, nil
+	}
+	return vouchedRows{rows}, nil
+}
+
+// vouchedRows are rows that say who stands behind them.
+type vouchedRows struct{ *client.Rows }
+
+// Vouchers implements shell.Vouched.
+func (r vouchedRows) Vouchers() string {
+	p := r.Proof()
+	text := juno.NodeNames(p.Nodes)
+	switch {
+	case len(p.Nodes) > 1:
+		text += " agree"
+	case p.Own:
+		text += " says so of itself"
+	case len(p.Nodes) == 1:
+		text += " says so"
+	}
+	if len(p.Disagree) > 0 {
+		text += "; DISAGREEING: " + juno.NodeNames(p.Disagree)
+	}
+	return text
+}
+
+// pinnedRows are rows that are still coming in: only their end names the head.
+type pinnedRows struct {
+	vouchedRows
+	head juno.Head
+}
+
+// Head implements juno.Rows.
+func (r pinnedRows) Head() juno.Head { return r.head }
+
+// Schema implements Backend.
+func (k *Remote) Schema(ctx context.Context) (juno.Schema, error) {
+	if k.how == client.Ordered { // which would add an entry to the log
+		k = k.Reading(client.Quorum)
+	}
+	return k.schemas.get(ctx, k.Query)
+}
+
+// Describe implements Backend.
+func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKind) (
+	[]juno.ValueKind, []juno.Column, error,
+) {
+	args, columns, err := sql.Describe(text, given, nil)
+	if err == nil {
+		return args, columns, nil
+	}
+	schema, unknown := k.Schema(ctx)
+	if unknown != nil {
+		return nil, nil, err
+	}
+	return sql.Describe(text, given, schema.Tables)
+}
+
+// ClientOf implements Backend.
+func (k *Remote) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
+	if name, known := k.owners.Load(key); known {
+		return name.(string), nil
+	}
+	v, err := k.value(ctx, "SELECT subject FROM keys WHERE key_id = ? "+
+		"AND role IN ('client', 'operator')", juno.TextValue(key.String()))
+	if err != nil || v.Text == "" {
+		return "", err
+	}
+	k.owners.Store(key, v.Text)
+	return v.Text, nil
+}
+
+// NextRequest implements Backend. Numbers in use are never further apart than the window of
+// a client, so the highest one is among its newest commands.
+func (k *Remote) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error) {
+	name, err := k.ClientOf(ctx, key)
+	if err != nil {
+		return 0, err
+	}
+	v, err := k.value(ctx, "SELECT max(request_id) FROM (SELECT request_id FROM commands "+
+		"WHERE client = ? ORDER BY log_index DESC LIMIT ?)",
+		juno.TextValue(name), juno.IntegerValue(state.WindowRequests))
+	return juno.RequestID(v.Integer) + 1, err
+}
+
+// value returns the first cell of an answer of a quorum; NULL if there is none.
+func (k *Remote) value(ctx context.Context, text string, args ...juno.Value) (juno.Value, error) {
+	q := juno.Query{Text: text, Args: juno.Args(args...)}
+	rows, err := k.Client.Query(ctx, q, client.Quorum)
+	if err != nil {
+		return juno.Value{}, err
+	}
+	defer rows.Close()
+	if row, ok := rows.Next(); ok {
+		return row[0], nil
+	}
+	return juno.Value{}, rows.Err()
+}

@@ -1,0 +1,73 @@
+package backend
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+)
+
+// Carry implements Backend.
+func (k *Remote) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	known := k.Head().Index
+	o, err := k.Client.Carry(ctx, payload)
+	if err == nil {
+		o.Replayed = o.Replayed || o.Index <= known
+		k.seen(ctx, o)
+	}
+	return o, err
+}
+
+// seen returns once reads see the outcomes, or will soon. Without a tracker they do at once.
+func (k *Remote) seen(ctx context.Context, outcomes ...juno.Outcome) {
+	if k.tracker != nil {
+		k.tracker.seen(ctx, outcomes...)
+	}
+}
+
+// Signer implements Backend. A connection has the key of one client only.
+func (k *Remote) Signer(name string) (Signer, error) {
+	if name != k.As {
+		return nil, fmt.Errorf("cannot sign as %s: the connection has the key of %s", name, k.As)
+	}
+	return remoteSigner{k}, nil
+}
+
+// remoteSigner signs with the key of a connection.
+type remoteSigner struct{ remote *Remote }
+
+// Name implements Signer.
+func (s remoteSigner) Name() string { return s.remote.As }
+
+// Submit implements Signer.
+func (s remoteSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	outcomes, err := s.remote.Client.Submit(ctx, texts, mode, progress)
+	s.remote.seen(ctx, outcomes...)
+	return outcomes, err
+}
+
+// SubmitAt implements Signer.
+func (s remoteSigner) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	outcomes, err := s.remote.Client.SubmitAt(ctx, first, texts, mode, progress)
+	s.remote.seen(ctx, outcomes...)
+	return outcomes, err
+}
+
+// SubmitSigned implements Signer.
+func (s remoteSigner) SubmitSigned(
+	ctx context.Context, kind juno.EntryType, payload []byte,
+) (juno.Outcome, error) {
+	o, err := s.remote.Client.SubmitSigned(ctx, kind, payload)
+	s.remote.seen(ctx, o)
+	return o, err
+}
+
+// Reserve implements Signer.
+func (s remoteSigner) Reserve(ctx context.Context, count int) (juno.RequestID, error) {
+	return s.remote.Client.Reserve(ctx, count)
+}

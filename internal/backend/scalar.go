@@ -1,0 +1,34 @@
+package backend
+
+import (
+	"context"
+
+	"juno"
+)
+
+// Queried is what statements are asked of.
+type Queried interface {
+	// Query starts one SQL statement.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+}
+
+// OneInteger returns the one cell of an answer.
+func OneInteger(ctx context.Context, ledger Queried, q juno.Query) (int64, error) {
+	rows, err := ledger.Query(ctx, q)
+	if err != nil {
+		return 0, err
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	if !ok {
+		return 0, rows.Err()
+	}
+	return row[0].Integer, rows.Err()
+}
+
+// FixedScale returns the most decimal places that a currency has, -1 if none has fixed ones.
+func FixedScale(ctx context.Context, ledger Queried, at juno.Index) (int, error) {
+	scale, err := OneInteger(ctx, ledger,
+		juno.Query{Text: "SELECT ifnull(max(scale), -1) FROM currencies", At: at})
+	return int(scale), err
+}

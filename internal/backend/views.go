@@ -1,0 +1,97 @@
+package backend
+
+import (
+	"context"
+
+	"juno"
+	"juno/client"
+	"juno/db/sql"
+	"juno/gateway"
+	"juno/postgres"
+	"juno/shell"
+)
+
+// Gateway returns the view for the HTTP gateway. A Remote must Track.
+func Gateway(b Backend) gateway.Ledger {
+	if k, remote := b.(*Remote); remote {
+		return gatewayCluster{gatewayView{k}, k}
+	}
+	return gatewayView{b}
+}
+
+type gatewayView struct{ Backend }
+
+// Submit implements gateway.Ledger.
+func (v gatewayView) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	return v.Carry(ctx, payload)
+}
+
+type gatewayCluster struct {
+	gatewayView
+	remote *Remote
+}
+
+var _ gateway.Cluster = gatewayCluster{}
+
+// Reading implements gateway.Cluster.
+func (v gatewayCluster) Reading(name gateway.Reading) gateway.Ledger {
+	how, _ := ParseConsistency(string(name))
+	return Gateway(v.remote.Reading(how))
+}
+
+// Postgres returns the view for the PostgreSQL port. A Remote must Track.
+func Postgres(b Backend) postgres.Ledger {
+	if k, remote := b.(*Remote); remote {
+		return postgresCluster{postgresView{k}, k}
+	}
+	return postgresView{b}
+}
+
+type postgresView struct{ Backend }
+
+// ParseWrite implements postgres.Ledger.
+func (postgresView) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
+	return sql.ParseWrite(text, args)
+}
+
+// DescribeWrite implements postgres.Ledger.
+func (postgresView) DescribeWrite(text string) (*juno.Write, error) {
+	return sql.DescribeWrite(text)
+}
+
+type postgresCluster struct {
+	postgresView
+	remote *Remote
+}
+
+var _ postgres.Cluster = postgresCluster{}
+
+// Reading implements postgres.Cluster.
+func (v postgresCluster) Reading(name postgres.Reading) postgres.Ledger {
+	how, _ := ParseConsistency(string(name))
+	return Postgres(v.remote.Reading(how))
+}
+
+// Shell returns the view for the shell.
+func (s *Session) Shell() shell.Ledger {
+	if s.identity.Remote {
+		return shellCluster{s}
+	}
+	return s
+}
+
+type shellCluster struct{ *Session }
+
+var _ shell.Cluster = shellCluster{}
+
+// Quorum implements shell.Cluster.
+func (v shellCluster) Quorum() bool { return v.backend.(*Remote).how != client.Local }
+
+// SetQuorum implements shell.Cluster.
+func (v shellCluster) SetQuorum(on bool) {
+	how := client.Local
+	if on {
+		how = client.Quorum
+	}
+	v.backend = v.backend.(*Remote).Reading(how)
+}

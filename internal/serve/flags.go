@@ -1,0 +1,32 @@
+package serve
+
+import "flag"
+
+// Flags are the settings that every program that serves a ledger takes.
+type Flags struct {
+	Postgres  string // address of the PostgreSQL port; empty: none
+	Tokens    string // file; empty: no authentication, on loopback addresses only
+	Cert, Key string // files; empty: no TLS
+	Hosts     string // separated by commas
+	SignAs    string // client
+}
+
+// Add defines the flags.
+func (f *Flags) Add(set *flag.FlagSet) {
+	set.StringVar(&f.Postgres, "pg", "",
+		"also serve the PostgreSQL protocol at this `host:port`")
+	set.StringVar(&f.Tokens, "tokens", "", "`file` of authentication tokens and their permissions")
+	set.StringVar(&f.Cert, "tls-cert", "", "TLS certificate `file`")
+	set.StringVar(&f.Key, "tls-key", "", "TLS private key `file`")
+	set.StringVar(&f.Hosts, "host", "", "host `names` that the gateway accepts, such as "+
+		"a.example,b.example")
+	set.StringVar(&f.SignAs, "sign-as", "",
+		"sign unsigned commands as this `client`; any caller with write access can spend its funds")
+}
+
+// AddToNode defines the flags of a node, which serves HTTP only where --gateway says.
+func (o *Options) AddToNode(set *flag.FlagSet) {
+	set.StringVar(&o.HTTP, "gateway", "",
+		"also serve HTTP at this `host:port`; see juno help gateway")
+	o.Add(set)
+}

@@ -1,0 +1,81 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/dataset"
+	"juno/db/sql"
+	"juno/gateway"
+	"juno/internal/backend"
+)
+
+// httpClosesWithin is how long running requests have to end. Feed streams are cut off, and their
+// readers resume where they were.
+const httpClosesWithin = 2 * time.Second
+
+func (s *Server) startHTTP() (*port, error) {
+	listener, err := s.listen("", s.options.HTTP)
+	if err != nil {
+		return nil, err
+	}
+	server := &http.Server{
+		Handler:           gateway.New(backend.Gateway(s.backend), s.gatewayOptions()),
+		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
+		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: listener.Note,
+		TLSConfig: s.access.tlsConfig(),
+	}
+	scheme, run := "http", server.Serve
+	if server.TLSConfig != nil {
+		scheme, run = "https", func(l net.Listener) error { return server.ServeTLS(l, "", "") }
+	}
+	go func() {
+		if err := run(listener); !errors.Is(err, http.ErrServerClosed) {
+			s.failed <- fmt.Errorf("gateway: %w", err)
+		}
+	}()
+	return &port{listener, scheme + "://" + listener.Addr().String(), func() error {
+		defer listener.Close() // the server may not have begun to accept
+		ctx, cancel := context.WithTimeout(context.Background(), httpClosesWithin)
+		defer cancel()
+		if err := server.Shutdown(ctx); err != nil {
+			return server.Close()
+		}
+		return nil
+	}}, nil
+}
+
+func (s *Server) gatewayOptions() gateway.Options {
+	o := gateway.Options{
+		Version: s.options.Version, Tokens: s.access.tokens, Sign: s.signer, Parquet: s.parquet,
+		ParseWrite: sql.ParseWrite, NumbersSpread: client.NumbersSpread,
+	}
+	if s.options.Hosts != "" {
+		o.Hosts = strings.Split(s.options.Hosts, ",")
+	}
+	if s.options.Postgres != "" {
+		o.Postgres = s.traffic.Report
+	}
+	return o
+}
+
+// parquet writes an answer as juno export writes tables.
+func (s *Server) parquet(ctx context.Context, w io.Writer, rows juno.Rows) error {
+	scale, err := backend.FixedScale(ctx, s.backend, rows.Head().Index)
+	if err != nil {
+		return err
+	}
+	_, err = dataset.WriteParquet(w, dataset.Table{
+		Name: "query", Ledger: s.backend.Genesis().ID(), Decimals: scale,
+		Software: s.options.Version,
+	}, rows)
+	return err
+}

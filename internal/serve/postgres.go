@@ -1,0 +1,34 @@
+package serve
+
+import (
+	"fmt"
+
+	"juno/internal/backend"
+	"juno/postgres"
+)
+
+func (s *Server) startPostgres() (*port, error) {
+	listener, err := s.listen("--pg ", s.options.Postgres)
+	if err != nil {
+		return nil, err
+	}
+	server := postgres.New(backend.Postgres(s.backend), postgres.Options{
+		Version: s.options.Version,
+		Logins:  s.access.logins,
+		Sign:    s.signer,
+		TLS:     s.access.tlsConfig(),
+		Idle:    listener.NoteIdle,
+		Traffic: &s.traffic,
+		Warn:    s.warn,
+	})
+	go func() {
+		err := server.Serve(listener)
+		if !s.closing.Load() {
+			s.failed <- fmt.Errorf("PostgreSQL: %w", err)
+		}
+	}()
+	return &port{listener, "postgresql://" + listener.Addr().String() + "/juno", func() error {
+		defer listener.Close() // the server may not have begun to accept
+		return server.Close()
+	}}, nil
+}

@@ -1,0 +1,141 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"sync/atomic"
+
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/postgres"
+)
+
+// The default addresses. PostgreSQL's own port is 5432.
+const (
+	HTTPAddress     = "127.0.0.1:7180"
+	PostgresAddress = "127.0.0.1:7132"
+)
+
+// Options say what is served, and where.
+type Options struct {
+	Flags
+	// HTTP is the address of the HTTP port; empty: none.
+	HTTP string
+	// AnyPort takes a free port of the loopback address for an address that is in use.
+	AnyPort bool
+	// Version is that of the program.
+	Version string
+	// Err takes warnings; nil: they are dropped.
+	Err io.Writer
+}
+
+// Server is the ports of a ledger.
+type Server struct {
+	backend backend.Backend
+	options Options
+	access  *access
+	signer  backend.Signer // nil: nothing is signed here
+	traffic postgres.Traffic
+	failed  chan error // has room for an error of each port
+	closing atomic.Bool
+
+	http, postgres *port // nil: not served
+}
+
+// port is a listener, and the server that accepts from it.
+type port struct {
+	listener *Callers
+	url      string
+	close    func() error
+}
+
+// Start opens the ports that o names, which may be none. If it fails, none stays open.
+func Start(b backend.Backend, o Options) (_ *Server, err error) {
+	if o.Err == nil {
+		o.Err = io.Discard
+	}
+	s := &Server{backend: b, options: o, failed: make(chan error, 2)}
+	if o.HTTP == "" && o.Postgres == "" {
+		return s, nil
+	}
+	if s.access, err = newAccess(o); err != nil {
+		return nil, err
+	}
+	if o.SignAs != "" {
+		s.signer, err = b.Signer(o.SignAs)
+	}
+	if err == nil && o.HTTP != "" {
+		s.http, err = s.startHTTP()
+	}
+	if err == nil && o.Postgres != "" {
+		s.postgres, err = s.startPostgres()
+	}
+	if err != nil {
+		return nil, errors.Join(err, s.Close())
+	}
+	return s, nil
+}
+
+// listen opens a port; flag is how an error names it.
+func (s *Server) listen(flag, address string) (*Callers, error) {
+	listener, err := net.Listen("tcp", address)
+	if err != nil && s.options.AnyPort {
+		listener, err = net.Listen("tcp", "127.0.0.1:0")
+	}
+	if err != nil {
+		return nil, err
+	}
+	if at := listener.Addr().(*net.TCPAddr); !at.IP.IsLoopback() && s.options.Tokens == "" {
+		return nil, errors.Join(listener.Close(), cli.Usagef("%s%s can be reached from other "+
+			"machines, and every node shows the whole ledger: say with --tokens who may read it",
+			flag, at))
+	}
+	return Limit(listener), nil
+}
+
+// URL returns the address of the HTTP port, which must be served.
+func (s *Server) URL() string { return s.http.url }
+
+// PostgresURL returns the connection string of the PostgreSQL port, which must be served.
+func (s *Server) PostgresURL() string { return s.postgres.url }
+
+// Announce prints where the ports are; subject is the ledger or the node.
+func (s *Server) Announce(out io.Writer, subject string) {
+	if s.http != nil {
+		fmt.Fprintf(out, "%s is served at %s\n", subject, s.URL())
+	}
+	if s.postgres != nil {
+		fmt.Fprintf(out, "psql %s\n", s.PostgresURL())
+	}
+	if s.postgres != nil && s.signer != nil {
+		s.warn("whoever may write there speaks for " + s.options.SignAs)
+	}
+}
+
+func (s *Server) warn(text string) { fmt.Fprintf(s.options.Err, "warning: %s\n", text) }
+
+// Wait returns nil when ctx ends, or the error with which a port or the ledger has failed.
+func (s *Server) Wait(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	case <-s.backend.Failed():
+		return s.backend.Err()
+	case err := <-s.failed:
+		return err
+	}
+}
+
+// Close closes the ports. The backend stays open.
+func (s *Server) Close() (err error) {
+	s.closing.Store(true)
+	for _, p := range []*port{s.postgres, s.http} {
+		if p != nil {
+			err = errors.Join(err, p.close())
+		}
+	}
+	return err
+}
