@@ -39,6 +39,8 @@ type outcome struct {
 	Gas     uint64     `json:"gas,omitempty"`
 	// Replayed says that the command, or its reference, was in the log already: nothing ran now.
 	Replayed bool `json:"replayed,omitempty"`
+	// Warning names a guarantee that this ledger cannot give.
+	Warning string `json:"warning,omitempty"`
 }
 
 // The words of SQL's table commands.
@@ -108,6 +110,15 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 }
 
 func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Outcome) error {
+	return g.answerCommand(w, outcomeOf(client, o))
+}
+
+func (g *Gateway) answerCommand(w http.ResponseWriter, a *outcome) error {
+	g.metrics.command(a.Status, string(a.Code))
+	return answerJSON(w, http.StatusOK, a)
+}
+
+func outcomeOf(client string, o *juno.Outcome) *outcome {
 	a := outcome{
 		Status: statusApplied, Index: o.Index, Time: o.Time.String(), Client: client,
 		Request: requestPath(client, o.Request), Code: o.Result.Code, Message: o.Result.Message,
@@ -116,8 +127,7 @@ func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Ou
 	if o.Result.Status != juno.StatusOK {
 		a.Status = statusRefused
 	}
-	g.metrics.command(a.Status, string(a.Code))
-	return answerJSON(w, http.StatusOK, &a)
+	return &a
 }
 
 func requestPath(client string, number juno.RequestID) string {
@@ -156,12 +166,14 @@ func (g *Gateway) request(w http.ResponseWriter, r *http.Request) error {
 		Client: client, Request: requestPath(client, juno.RequestID(number)),
 		Code: juno.Code(row[3].Text), Value: row[4].Text, Gas: uint64(row[5].Integer),
 	}
-	if a.Status == statusRefused {
+	if first, ok := replay.First(&juno.Result{Code: a.Code, Value: a.Value, Gas: a.Gas}); ok {
+		if a.Status == statusRefused {
+			g.completeReplay(r, &first)
+		}
+		first.Request = juno.RequestID(number)
+		a = *outcomeOf(client, &first)
+	} else if a.Status == statusRefused {
 		a.Message, a.Value = a.Value, ""
-	}
-	if first, ok := replay.First(&juno.Result{Value: a.Value, Gas: a.Gas}); ok {
-		a.Status, a.Index, a.Time = statusApplied, first.Index, first.Time.String()
-		a.Value, a.Replayed = first.Result.Value, true
 	}
 	return answerJSON(w, http.StatusOK, &a)
 }

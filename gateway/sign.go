@@ -2,13 +2,12 @@ package gateway
 
 import (
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"net/http"
-	"sync"
 
 	"juno"
+	"juno/internal/journal"
 	"juno/internal/submit"
 )
 
@@ -25,25 +24,15 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
-	number := s.Request
 	if key := r.Header.Get("Idempotency-Key"); key != "" {
-		if number != 0 {
+		if s.Request != 0 {
 			return bad("Want either Idempotency-Key or request, not both", "")
 		}
-		same, err := g.repeats.take(r.Context(), key, s.Text)
-		if err != nil {
-			return err
-		}
-		defer same.release()
-		number = same.number
-		defer func() { same.number = number }()
+		return g.signOnce(w, r, key, s.Text)
 	}
-	o, err := submitText(r.Context(), signer, number, s.Text)
-	if (err == nil || errors.Is(err, juno.ErrUnknown)) && o.Request != 0 {
-		number = o.Request // it is in the log, or may be
-	}
+	o, err := submitText(r.Context(), signer, s.Request, s.Text)
 	if err != nil {
-		return unanswered(err, signer.Name(), o.Request)
+		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
 	return g.answerOutcome(w, signer.Name(), &o)
 }
@@ -59,6 +48,9 @@ func checkText(s *submission) error {
 		}
 	}
 	_, err := submit.Commands([]string{s.Text})
+	if err == nil && journal.HasKey(s.Text) {
+		err = journal.ErrKeyed
+	}
 	if err == nil && s.Request != 0 {
 		err = submit.CheckNumber(s.Request)
 	}
@@ -85,82 +77,16 @@ func submitText(ctx context.Context, signer Signer, number juno.RequestID, text 
 }
 
 // unanswered says how to ask again for a text whose outcome is unknown.
-func unanswered(err error, client string, number juno.RequestID) error {
+func unanswered(err error, client string, number juno.RequestID, again string) error {
 	if !errors.Is(err, juno.ErrUnknown) || number == 0 {
 		return err
 	}
 	p := *problemOf(err)
 	p.Request = requestPath(client, number)
-	p.Hint = fmt.Sprintf("GET %s says what became of it. To send the text again, add "+
-		`"request":%d: then it is executed once.`, p.Request, number)
+	p.Hint = fmt.Sprintf("GET %s says what became of it. %s", p.Request, again)
 	return &p
 }
 
-const (
-	// repeatsMax is how many keys of callers are remembered, the newest ones: some 10 MB.
-	repeatsMax = 1 << 16
-	// idempotencyKeyBytesMax is more than any kind of random identifier has.
-	idempotencyKeyBytesMax = 255
-)
-
-// repeats remembers which requests callers have named with Idempotency-Key. It forgets them when
-// the gateway ends; the numbers of requests are in the log.
-type repeats struct {
-	mu     sync.Mutex
-	byKey  map[[sha256.Size]byte]*repeat
-	oldest [][sha256.Size]byte // the keys, in the order in which they came
-}
-
-// repeat is one request that may come several times.
-type repeat struct {
-	text [sha256.Size]byte
-	turn chan struct{} // has room for the one that may use number
-	// number is 0 as long as the text is not in the log, and cannot get there.
-	number juno.RequestID
-}
-
-func (r *repeat) release() { <-r.turn }
-
-// take returns what is known of a key, once nobody else uses it.
-func (r *repeats) take(ctx context.Context, key, text string) (*repeat, error) {
-	if len(key) > idempotencyKeyBytesMax {
-		return nil, bad(fmt.Sprintf("Idempotency-Key has %d bytes, want at most %d", len(key),
-			idempotencyKeyBytesMax), "")
-	}
-	same := r.find(sha256.Sum256([]byte(key)), sha256.Sum256([]byte(text)))
-	if same == nil {
-		return nil, &problem{
-			Status: http.StatusUnprocessableEntity,
-			Title:  "Idempotency-Key " + clip(key) + " came with another text before",
-			Hint:   "Each command has a key of its own.",
-		}
-	}
-	select {
-	case same.turn <- struct{}{}:
-		return same, nil
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-}
-
-// find returns the entry of a key, a new one if need be; nil if it is that of another text.
-func (r *repeats) find(key, text [sha256.Size]byte) *repeat {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if same := r.byKey[key]; same != nil {
-		if same.text != text {
-			return nil
-		}
-		return same
-	}
-	if r.byKey == nil {
-		r.byKey = make(map[[sha256.Size]byte]*repeat)
-	}
-	if len(r.oldest) == repeatsMax {
-		delete(r.byKey, r.oldest[0])
-		r.oldest = r.oldest[1:]
-	}
-	same := &repeat{text: text, turn: make(chan struct{}, 1)}
-	r.byKey[key], r.oldest = same, append(r.oldest, key)
-	return same
+func againByNumber(number juno.RequestID) string {
+	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed once.`, number)
 }

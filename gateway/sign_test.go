@@ -74,6 +74,7 @@ func TestTextAgain(t *testing.T) {
 	// By a key of the caller's own.
 	const key = "Idempotency-Key: order 17"
 	send(504, "alice/7", `{"text":"transfer(alice->bob, 2 USD)"}`, key)
+	s.Gateway = New(s.ledger, Options{Sign: s.alice})
 	send(200, `"replayed":true`, `{"text":"transfer(alice->bob, 2 USD)"}`, key)
 	send(422, "another text", `{"text":"transfer(alice->bob, 3 USD)"}`, key)
 	send(400, "not both", `{"text":"transfer(alice->bob, 2 USD)","request":7}`, key)
@@ -97,7 +98,7 @@ func TestTextAgain(t *testing.T) {
 func TestRepeatsAreBounded(t *testing.T) {
 	var r repeats
 	for i := range repeatsMax + 10 {
-		same, err := r.take(t.Context(), fmt.Sprint(i), "text")
+		same, err := r.take(t.Context(), anonymous(t, fmt.Sprint(i)), "text")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,7 +112,7 @@ func TestRepeatsAreBounded(t *testing.T) {
 		key  string
 		want juno.RequestID
 	}{{"10", 11}, {"9", 0}} { // in this order: a new key drops the oldest
-		same, err := r.take(t.Context(), c.key, "text")
+		same, err := r.take(t.Context(), anonymous(t, c.key), "text")
 		if err != nil || same.number != c.want {
 			t.Errorf("key %s: %+v, %v, want number %d", c.key, same, err, c.want)
 		}

@@ -18,7 +18,9 @@ var journalClauses = map[string][]string{
 	"Group":      {"ref", "expect", "{"},
 }
 
-var journalStatements = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota"}
+var journalStatements = []string{
+	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Do",
+}
 
 // journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
 var journalValues = map[string][]string{
@@ -27,7 +29,7 @@ var journalValues = map[string][]string{
 	"floor":  {"none"}, "ceiling": {"none"}, "expect": {"unchanged"}, "unchanged": {"since"},
 	",": {"debit", "credit"}, "{": journalStatements, ";": journalStatements,
 	"ref": nil, "date": nil, "memo": nil, "tag": nil, "owner": nil, "since": nil,
-	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "}": nil,
+	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "Do": nil, "}": nil,
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.

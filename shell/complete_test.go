@@ -47,6 +47,7 @@ func TestComplete(t *testing.T) {
 		{"", `Open "a" kind as`, "asset "},
 		{"", `SetAccount "bob" status f`, "frozen "},
 		{"Group {", `Open "a"; Rev`, "Reverse "},
+		{"Group {", `Do "(f \"{;\")"; D`, "Do "},
 		{"", "(ho", "hold.place! "},
 		{"(when true", "  (tr", "transfer! "},
 		{"", "(transfer! \"b", "bob\""},

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/journal"
 )
 
 // Writes reports whether a statement is one for ParseWrite: an INSERT or a CALL.
@@ -25,6 +26,9 @@ func Writes(text string) bool {
 func ParseWrite(text string, args []juno.Arg) (w *juno.Write, err error) {
 	defer catch(&err)
 	if command, ok := calledCommand(text); ok {
+		if journal.HasKey(command) {
+			fail(0, "", "%v", journal.ErrKeyed)
+		}
 		resolve(nil, shapeOf(args))
 		return &juno.Write{Texts: []string{command}}, nil
 	}

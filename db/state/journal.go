@@ -75,9 +75,10 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 	return result, nil
 }
 
-// valueBytesMax returns how long the value of the command may be: a reference has to repeat it.
+// valueBytesMax returns how long the value of the command may be, so that a reference can repeat
+// it. A Do alone has the limit of its command.
 func (j *journalRun) valueBytesMax() int {
-	if j.lead == "" {
+	if all := j.parsed.Statements; j.lead == "" && len(all) == 1 && all[0].Verb == journal.Do {
 		return juno.ResultTextBytesMax
 	}
 	return journal.ValueBytesMax

@@ -24,6 +24,8 @@ var canonical = []string{
 	`CloseBooks 2024-02-29`,
 	`Group ref "g" nonce "n" expect "a" USD version 0 expect unchanged since 7 ` +
 		`{ Open "a"; Post run (f "}"); Reverse "r" }`,
+	`Group ref "g" key "k" nonce "n" { Do "rent\u{23}#CODEtransfer(a->\"b; }\", 1 USD)"; Do "" }`,
+	`Group { Do "(f \"\\\"\u{0}\")\n; c"; Open "a" }`,
 }
 
 func TestCanonicalTexts(t *testing.T) {
@@ -43,31 +45,35 @@ func TestCanonicalTexts(t *testing.T) {
 
 func TestErrors(t *testing.T) {
 	for text, want := range map[string]string{
-		`Open a`:                           "E-SYNTAX line 1, column 6: want an account in",
-		`Open "é" kind cash`:               "E-SYNTAX line 1, column 15: want asset,",
-		`Open "a" status frozen`:           "E-SYNTAX line 1, column 10: want kind, owner,",
-		`Open "a" floor -5`:                "E-SYNTAX line 1, column 18: want a currency code",
-		`Open "a" floor 1 USD floor 2 USD`: "the floor in USD is given twice",
-		`Open ""`:                          "E-SYNTAX",
-		`Open "a\q"`:                       "column 8: want one of the escapes",
-		`Open "a\u{0}"`:                    "want one of the escapes",
-		`Open "a`:                          "no closing quote",
+		`Open a`:                                  "E-SYNTAX line 1, column 6: want an account in",
+		`Open "é" kind cash`:                      "E-SYNTAX line 1, column 15: want asset,",
+		`Open "a" status frozen`:                  "E-SYNTAX line 1, column 10: want kind, owner,",
+		`Open "a" floor -5`:                       "E-SYNTAX line 1, column 18: want a currency code",
+		`Open "a" floor 1 USD floor 2 USD`:        "the floor in USD is given twice",
+		`Do "ObserveAccounts"`:                    "column 1: want Open,",
+		`Group { Do ObserveAccounts }`:            "want a command in double quotes",
+		`Group key "a" key "b" {`:                 "key is given twice",
+		`Group { Do "x"; Open "\u{0}" }`:          "want one of the escapes",
+		`Open ""`:                                 "E-SYNTAX",
+		`Open "a\q"`:                              "column 8: want one of the escapes",
+		`Open "a\u{0}"`:                           "want one of the escapes",
+		`Open "a`:                                 "no closing quote",
 		`Open "` + strings.Repeat("x", 257) + `"`: "E-SIZE",
-		`SetAccount "a"`:                "want status,",
-		"Post\n  date 2026-02-30":       "E-SYNTAX line 2, column 8: \"2026-02-30\" is not a date",
-		`Post memo "x"`:                 "found the end of the command",
-		`Post ref "a" ref "b"`:          "ref is given twice",
-		`Post tag "a" "1" tag "a" "2"`:  `tag "a" is given twice`,
-		`Post debit "a" 1 USD memo "x"`: "precede the postings",
-		`Post debit "a" 1 USD,`:         "want debit or credit",
-		`Post debit "a" 1e3 USD`:        "want an amount",
-		`Post debit "a" 1%0 USD`:        "E-LITERAL",
-		`Post debit "a" 1 usd`:          "want a currency code",
-		`Post run (f`:                   "not closed",
-		`Post run (f) ; x`:              "want the end of the command",
-		`Reverse "a" debit "b" 1 USD`:   "want ref, date, memo or tag",
-		`Group { Open "a" `:             "want ; or }",
-		"Open \"a\"\x00":                "E-SYNTAX",
+		`SetAccount "a"`:                          "want status,",
+		"Post\n  date 2026-02-30":                 "E-SYNTAX line 2, column 8: \"2026-02-30\" is not a date",
+		`Post memo "x"`:                           "found the end of the command",
+		`Post ref "a" ref "b"`:                    "ref is given twice",
+		`Post tag "a" "1" tag "a" "2"`:            `tag "a" is given twice`,
+		`Post debit "a" 1 USD memo "x"`:           "precede the postings",
+		`Post debit "a" 1 USD,`:                   "want debit or credit",
+		`Post debit "a" 1e3 USD`:                  "want an amount",
+		`Post debit "a" 1%0 USD`:                  "E-LITERAL",
+		`Post debit "a" 1 usd`:                    "want a currency code",
+		`Post run (f`:                             "not closed",
+		`Post run (f) ; x`:                        "want the end of the command",
+		`Reverse "a" debit "b" 1 USD`:             "want ref, date, memo or tag",
+		`Group { Open "a" `:                       "want ; or }",
+		"Open \"a\"\x00":                          "E-SYNTAX",
 	} {
 		_, err := Parse(text)
 		if err == nil || !strings.Contains(string(err.Code)+" "+err.Error(), want) {
@@ -152,6 +158,7 @@ func FuzzElements(f *testing.F) {
 	terms, reference := goldenElements()
 	f.Add(terms)
 	f.Add(reference)
+	f.Add(AppendReference(nil, &Reference{Index: 3, Code: juno.CodeFunds}))
 	f.Add(AppendBooks(nil, 2026_01_31))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if v, err := ParseTerms(b); err == nil && !bytes.Equal(AppendTerms(nil, v), b) {

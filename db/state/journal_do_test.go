@@ -1,0 +1,89 @@
+package state
+
+import (
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/cost"
+	"juno/internal/journal"
+)
+
+func groupOf(texts ...string) string {
+	c := journal.Command{Group: true}
+	for _, text := range texts {
+		c.Statements = append(c.Statements, journal.Statement{Verb: journal.Do, Text: text})
+	}
+	return c.String()
+}
+
+func repeated(n int, text string) []string {
+	return strings.Split(strings.Repeat("\x00"+text, n)[1:], "\x00")
+}
+
+func TestObservationsOfAGroupShareItsGas(t *testing.T) {
+	l := books(t, juno.RulesJournal)
+	l.send("ops", `Open "a"`)
+	most := hopper.GasDefault / cost.Scan
+	if r := l.send("ops", groupOf(repeated(most, "ObserveAccount a")...)); r.Code != "" {
+		t.Errorf("%d observations: %+v", most, r)
+	}
+	r := l.send("ops", groupOf(repeated(most+1, "ObserveAccount a")...))
+	if i, _, _ := journal.Refused(r.Message); r.Code != hopper.CodeGas || i != most {
+		t.Errorf("%d observations: %+v", most+1, r)
+	}
+}
+
+func TestProgramsOfAGroupShareItsGas(t *testing.T) {
+	l := books(t, juno.RulesJournal)
+	const program = "(fold + 0 (range 0 2000))"
+	one := l.send("ops", program)
+	if one.Status != juno.StatusOK {
+		t.Fatal(one)
+	}
+	most := hopper.GasDefault / int(one.Gas)
+	if r := l.send("ops", groupOf(repeated(most, program)...)); r.Gas != one.Gas*uint64(most) {
+		t.Errorf("%d programs of %d gas: %+v", most, one.Gas, r)
+	}
+	if r := l.send("ops", groupOf(repeated(most+1, program)...)); r.Code != hopper.CodeGas {
+		t.Errorf("%d programs: %+v", most+1, r)
+	}
+	// A refusal without gas in its result does not make the programs before it free.
+	l.send("ops", groupOf(program, "transfer(x->y, 1 USD)"))
+	if got := l.machine.run.cost; got < int64(one.Gas) {
+		t.Errorf("the refused group cost %d, its program %d", got, one.Gas)
+	}
+}
+
+func TestDoIsAsVariableAsItsCommand(t *testing.T) {
+	for _, text := range []string{
+		"transfer(a->b, 1 USD)", `"(rent)"##CODEtransfer(a->"b", 1 USD)`, "CreateAccount Do",
+		"ObserveAccounts", "\n\tObserveAccount a", "(f)", "m##CODE(f)", "m##CODEAdjustAccount a 1%1",
+		`(f "\\##CODEtransfer(")`, `(#transfer "a" "b" (% 1 1) "")`,
+	} {
+		want := cost.Variable(&juno.Command{Language: juno.CommandLanguage(text), Text: text})
+		group := groupOf("CreateAccount x", text)
+		got := cost.Variable(&juno.Command{Language: juno.LanguageJournal, Text: group})
+		if got != want {
+			t.Errorf("%s: variable is %v, want %v", group, got, want)
+		}
+	}
+	hidden := juno.Command{Language: juno.LanguageJournal, Text: `Group{Do"\u{4f}bserveAccounts"}`}
+	if !cost.Variable(&hidden) {
+		t.Errorf("%s is not variable", hidden.Text)
+	}
+}
+
+// Snapshots and restores accept only elements that parse.
+func TestKeyIsAnElement(t *testing.T) {
+	l := books(t, juno.RulesJournal)
+	l.send("ops", journal.WithKey("transfer(a->b, 1 USD)", "k"))
+	key := journal.AppendReferenceKey(nil, journal.KeyPrefix+"k", l.machine.run.client)
+	if _, err := ParseKey(key); err != nil {
+		t.Error(err)
+	}
+	if ref, err := journal.ParseReference(l.view[string(key)]); ref.Code != juno.CodeAccount {
+		t.Errorf("%+v, %v", ref, err)
+	}
+}

@@ -1,0 +1,185 @@
+package gateway
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// idempotencyKeyBytesMax is more than any kind of random identifier has.
+const idempotencyKeyBytesMax = 255
+
+// scopedKey is an Idempotency-Key together with the name of its caller's token.
+type scopedKey struct {
+	given  string
+	digest [16]byte
+}
+
+// String returns the key as the ledger has it. It must never change: ledgers keep it for ever.
+func (k scopedKey) String() string { return base64.RawURLEncoding.EncodeToString(k.digest[:]) }
+
+// scope returns the key of a header within the scope of a token's name, which is empty without
+// tokens.
+func scope(token, header string) (scopedKey, error) {
+	k := scopedKey{given: unquoteKey(header)}
+	if len(k.given) > idempotencyKeyBytesMax {
+		return k, bad(fmt.Sprintf("Idempotency-Key has %d bytes, want at most %d", len(k.given),
+			idempotencyKeyBytesMax), "")
+	}
+	sum := sha256.Sum256(append(juno.AppendText([]byte("juno1/idempotency"), token), k.given...))
+	copy(k.digest[:], sum[:])
+	return k, nil
+}
+
+// unquoteKey returns the content of a header that is a string of RFC 8941, the form of the IETF
+// draft. Any other header is the key as it stands.
+func unquoteKey(header string) string {
+	if len(header) <= len(`""`) || header[0] != '"' {
+		return header
+	}
+	var key []byte
+	for i := 1; i < len(header); i++ {
+		c := header[i]
+		switch last := i == len(header)-1; {
+		case c == '"' && last:
+			return string(key)
+		case c == '\\' && !last && (header[i+1] == '"' || header[i+1] == '\\'):
+			i++
+		case c == '"' || c == '\\':
+			return header
+		}
+		key = append(key, header[i])
+	}
+	return header
+}
+
+// tokenName returns the name of the token of a request that may submit, "" if there are no tokens.
+func (g *Gateway) tokenName(r *http.Request) (string, error) {
+	if g.options.Tokens == nil {
+		return "", nil
+	}
+	hash := sha256.Sum256([]byte(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")))
+	for _, login := range g.options.Tokens.Logins() {
+		if login.Hash == hash {
+			return login.Name, nil
+		}
+	}
+	return "", &problem{Status: http.StatusUnauthorized, Title: "The token was revoked"}
+}
+
+// signOnce executes a text at most once for an Idempotency-Key.
+func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, header, text string) error {
+	token, err := g.tokenName(r)
+	if err != nil {
+		return err
+	}
+	key, err := scope(token, header)
+	if err == nil {
+		err = g.noticeUpgrade(r)
+	}
+	if err != nil {
+		return err
+	}
+	same, err := g.repeats.take(r.Context(), key, text)
+	if err != nil {
+		return err
+	}
+	if same != nil {
+		defer same.release()
+		if same.number != 0 || !g.repeats.closed.Load() {
+			return g.signRemembered(w, r, same, text)
+		}
+	}
+	return g.signKeyed(w, r, key, text)
+}
+
+// noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
+func (g *Gateway) noticeUpgrade(r *http.Request) error {
+	if g.repeats.closed.Load() {
+		return nil
+	}
+	rules := int(g.ledger.Genesis().Contracts)
+	if rules < juno.RulesJournal {
+		row, _, err := g.row(r, "SELECT value FROM settings WHERE name = 'rules_version'")
+		if err != nil || row == nil { // nodes of earlier releases have no such row
+			return err
+		}
+		rules, _ = strconv.Atoi(cellText(&row[0]))
+	}
+	if rules >= juno.RulesJournal {
+		g.repeats.closed.Store(true)
+	}
+	return nil
+}
+
+// signKeyed submits a text as a group with the key, so that the ledger decides which attempt is the
+// first.
+func (g *Gateway) signKeyed(
+	w http.ResponseWriter, r *http.Request, key scopedKey, text string,
+) error {
+	signer := g.options.Sign
+	text = journal.WithKey(text, key.String())
+	if len(text) > juno.CommandTextBytesMax {
+		return &problem{
+			Status: http.StatusRequestEntityTooLarge,
+			Title: fmt.Sprintf("Quoted and with its Idempotency-Key the command has %d bytes, at "+
+				"most %d are allowed", len(text), juno.CommandTextBytesMax),
+			Hint: `Retry it by a number in "request" instead.`,
+		}
+	}
+	const again = "Send it again with the same Idempotency-Key: it is executed once."
+	o, err := submitText(r.Context(), signer, 0, text)
+	if err != nil {
+		return unanswered(err, signer.Name(), o.Request, again)
+	}
+	switch o.Result.Code {
+	case journal.CodeKeyReused:
+		return keyReused(key)
+	case juno.CodeBatch, juno.CodeExpired, codeUsed:
+		// The ledger did not read the key, under which another attempt may have paid.
+		return &problem{
+			Status: http.StatusServiceUnavailable, Title: o.Result.Message,
+			Code: string(o.Result.Code), Hint: again, after: time.Second,
+		}
+	}
+	g.completeReplay(r, &o)
+	return g.answerOutcome(w, signer.Name(), &o)
+}
+
+// codeUsed refuses a request number that was used before.
+const codeUsed juno.Code = "E-USED"
+
+func keyReused(key scopedKey) error {
+	return &problem{
+		Status: http.StatusUnprocessableEntity,
+		Title:  "Idempotency-Key " + clip(key.given) + " came with another text before",
+		Hint:   "Each command has a key of its own.",
+	}
+}
+
+// completeReplay adds to a replayed outcome what only the first entry has: its request number, its
+// gas and the message of a refusal. The outcome is true without them, so it stays as it is if that
+// entry cannot be read, as on a node that began from a later snapshot.
+func (g *Gateway) completeReplay(r *http.Request, o *juno.Outcome) {
+	if !o.Replayed || g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
+		return
+	}
+	row, _, err := g.row(r, "SELECT request_id, cost, result FROM commands WHERE log_index = ?",
+		juno.IndexValue(o.Index))
+	if err != nil || row == nil {
+		return
+	}
+	o.Request, o.Result.Gas = juno.RequestID(row[0].Integer), uint64(row[1].Integer)
+	if o.Result.Status == juno.StatusOK {
+		o.Result.Value = row[2].Text
+	} else {
+		o.Result.Message = row[2].Text
+	}
+}

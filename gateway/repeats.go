@@ -1,0 +1,102 @@
+package gateway
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"net/http"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+)
+
+// repeatsMax is how many keys of callers are remembered, the newest ones: some 10 MB.
+const repeatsMax = 1 << 16
+
+// warningKeyInMemory accompanies an outcome whose key is not in the ledger.
+const warningKeyInMemory = "This Idempotency-Key is kept in the memory of one gateway: after a " +
+	"restart, or at another gateway, the command is executed again. After juno upgrade the " +
+	"ledger keeps new keys permanently."
+
+// repeats remembers the request numbers of Idempotency-Keys while the ledger is below
+// juno.RulesJournal, and so cannot keep keys. It forgets them when the gateway ends.
+type repeats struct {
+	// closed says that the ledger keeps keys. Those that are here by then stay, since the ledger
+	// does not know them.
+	closed atomic.Bool
+
+	mu     sync.Mutex
+	byKey  map[[16]byte]*repeat
+	oldest [][16]byte // the keys, in the order in which they came
+}
+
+// repeat is one request that may come several times.
+type repeat struct {
+	text [sha256.Size]byte
+	turn chan struct{} // has room for the one that may use number
+	// number is 0 as long as the text is not in the log, and cannot get there.
+	number juno.RequestID
+}
+
+func (r *repeat) release() { <-r.turn }
+
+// signRemembered submits a text under the request number that its key has, or gets now.
+func (g *Gateway) signRemembered(
+	w http.ResponseWriter, r *http.Request, same *repeat, text string,
+) error {
+	signer := g.options.Sign
+	o, err := submitText(r.Context(), signer, same.number, text)
+	if (err == nil || errors.Is(err, juno.ErrUnknown)) && o.Request != 0 {
+		same.number = o.Request // it is in the log, or may be
+	}
+	if err != nil {
+		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
+	}
+	a := outcomeOf(signer.Name(), &o)
+	a.Warning = warningKeyInMemory
+	return g.answerCommand(w, a)
+}
+
+// take returns what is known of a key, once nobody else uses it; nil if the key is the ledger's to
+// keep.
+func (r *repeats) take(ctx context.Context, key scopedKey, text string) (*repeat, error) {
+	same, err := r.find(key, text)
+	if same == nil {
+		return nil, err
+	}
+	select {
+	case same.turn <- struct{}{}:
+		return same, nil
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
+
+// find returns the entry of a key, a new one unless r is closed. It reads closed under the lock, so
+// no key is added here once an attempt with it has gone to the ledger.
+func (r *repeats) find(key scopedKey, text string) (*repeat, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	same := r.byKey[key.digest]
+	if same == nil && r.closed.Load() {
+		return nil, nil
+	}
+	sum := sha256.Sum256([]byte(text))
+	if same != nil {
+		if same.text != sum {
+			return nil, keyReused(key)
+		}
+		return same, nil
+	}
+	if r.byKey == nil {
+		r.byKey = make(map[[16]byte]*repeat)
+	}
+	if len(r.oldest) == repeatsMax {
+		delete(r.byKey, r.oldest[0])
+		r.oldest = r.oldest[1:]
+	}
+	same = &repeat{text: sum, turn: make(chan struct{}, 1)}
+	r.byKey[key.digest], r.oldest = same, append(r.oldest, key.digest)
+	return same, nil
+}
