@@ -120,7 +120,7 @@ func TestDoIsThePlainCommand(t *testing.T) {
 		want, plain := runWrapped(t, open, texts, plainText)
 		for name, wrap := range map[string]func(int, string) string{
 			"group": func(_ int, text string) string { return inGroup(text) },
-			"key":   func(i int, text string) string { return journal.WithKey(text, fmt.Sprint(i)) },
+			"key":   func(i int, s string) string { return journal.WithKey(s, fmt.Sprint(i)) },
 		} {
 			t.Run(fmt.Sprintf("%s, open %v", name, open), func(t *testing.T) {
 				got, wrapped := runWrapped(t, open, texts, wrap)

@@ -96,7 +96,8 @@ func TestKeySurvivesRestart(t *testing.T) {
 	var first []outcome
 	for i, text := range texts {
 		first = append(first, s.keyed(fmt.Sprint(i), text))
-		if a := first[i]; a.Replayed || a.Warning != "" || (a.Status == statusApplied) == (i/4 == 1) {
+		a, refused := first[i], 4 <= i && i < 8
+		if a.Replayed || a.Warning != "" || (a.Code != "") != refused || a.Index == 0 {
 			t.Errorf("%s: %+v", text, a)
 		}
 	}
@@ -173,7 +174,8 @@ func TestRefusedKeyNeverPays(t *testing.T) {
 	var got outcome
 	path := requestPath("alice", late[0].Request)
 	refused.Request, refused.Replayed = path, true
-	if err := json.Unmarshal(s.ask("GET", path, "").Body.Bytes(), &got); err != nil || got != refused {
+	err = json.Unmarshal(s.ask("GET", path, "").Body.Bytes(), &got)
+	if err != nil || got != refused {
 		t.Errorf("%s: %+v, %v, want %+v", path, got, err, refused)
 	}
 

@@ -88,5 +88,6 @@ func unanswered(err error, client string, number juno.RequestID, again string) e
 }
 
 func againByNumber(number juno.RequestID) string {
-	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed once.`, number)
+	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed once.`,
+		number)
 }

@@ -156,7 +156,7 @@ func (l *ledger) unchanged(what string, before memory) {
 	for _, key := range slices.Sorted(maps.Keys(l.view)) {
 		if string(before[key]) != string(l.view[key]) && !KindOf([]byte(key)).Session() &&
 			!strings.HasPrefix(key, journal.QuotaPrefix) &&
-			!(before[key] == nil && strings.HasPrefix(key, string(kindReference)+journal.KeyPrefix)) {
+			(before[key] != nil || !strings.HasPrefix(key, "n"+journal.KeyPrefix)) {
 			l.t.Errorf("%.80s: changed element %q", what, key)
 		}
 	}

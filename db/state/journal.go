@@ -16,7 +16,7 @@ const journalOpsMax = 10_000
 type journalRun struct {
 	*run
 	parsed *journal.Command
-	lead   string          // the command's first reference, which decides whether it is a repetition
+	lead   string          // its first reference, which decides whether it is a replay
 	group  *journal.Digest // of the command, if it is a group
 	gas    int64           // for all its programs together
 	did    hopper.Outcome  // of its programs and reversals

@@ -59,8 +59,9 @@ func TestProgramsOfAGroupShareItsGas(t *testing.T) {
 func TestDoIsAsVariableAsItsCommand(t *testing.T) {
 	for _, text := range []string{
 		"transfer(a->b, 1 USD)", `"(rent)"##CODEtransfer(a->"b", 1 USD)`, "CreateAccount Do",
-		"ObserveAccounts", "\n\tObserveAccount a", "(f)", "m##CODE(f)", "m##CODEAdjustAccount a 1%1",
+		"ObserveAccounts", "\n\tObserveAccount a", "(f)", "m##CODE(f)",
 		`(f "\\##CODEtransfer(")`, `(#transfer "a" "b" (% 1 1) "")`,
+		"m##CODEAdjustAccount a 1%1",
 	} {
 		want := cost.Variable(&juno.Command{Language: juno.CommandLanguage(text), Text: text})
 		group := groupOf("CreateAccount x", text)

@@ -44,7 +44,7 @@ func (r *run) recordKey(result *juno.Result) {
 	ref := journal.Reference{
 		Index: first.Index, Time: first.Time, Content: r.key.content, Code: result.Code,
 	}
-	if len(first.Result.Value) <= journal.ValueBytesMax { // a longer one is only in the first result
+	if len(first.Result.Value) <= journal.ValueBytesMax { // else only its entry has it
 		ref.Value = first.Result.Value
 	}
 	r.fx.write(journal.AppendReferenceKey(r.m.key[:0], r.key.name, r.client), nil,

@@ -70,7 +70,8 @@ func AppliedBy(c *juno.Command, r *juno.Result, read VerbReader) ([]Applied, err
 
 // memoOf returns the memo of a program.
 func memoOf(language juno.Language, text string) string {
-	if memo, _, found := strings.Cut(text, juno.CodeMark); found && language == juno.LanguageHoplite {
+	memo, _, found := strings.Cut(text, juno.CodeMark)
+	if found && language == juno.LanguageHoplite {
 		return memo
 	}
 	return ""
