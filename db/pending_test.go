@@ -270,6 +270,13 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 			t.Errorf("%s inside a run\n got %s\nwant %s", text, got, want)
 		}
 	}
+	for _, text := range queries[1:] { // the real entry 501 must not show through other writes
+		q := juno.Query{Text: text, At: 500}
+		want, _ := answerOf(t, r.engine, q)
+		if got, _ := answerOf(t, r.engine, pending.Attach(q, "alice", `Open "x"`)); got != want {
+			t.Errorf("%s beside other writes\n got %s\nwant %s", text, got, want)
+		}
+	}
 }
 
 // TestPendingDefinitions: currencies, modules and their tables exist for the transaction alone.
