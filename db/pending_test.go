@@ -279,6 +279,23 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	}
 }
 
+// TestPendingWritesOnARestoredLedger begins at the oldest state that is held.
+func TestPendingWritesOnARestoredLedger(t *testing.T) {
+	d := randomBooks(2, 20)
+	at := d.log.LastIndex()
+	const pay = `Post ref "p" date 2100-01-01 debit "plain" 1 USD, credit "income" 1 USD`
+	w := pending.Writes{Client: "alice", Command: pay, Time: d.text(pay).Time}
+	e := mustEngine(t, restored(t, d.writer, at))
+	for _, from := range []string{"accounts", "postings", "journal", "balances('2100-01-01')"} {
+		q := juno.Query{Text: "SELECT * FROM " + from}
+		want, _ := answerOf(t, e, q)
+		q.At = at
+		if got, head := answerOf(t, e, w.Attach(q)); got != want || head != at || got == "" {
+			t.Errorf("%s\n got %s\nwant %s", from, got, want)
+		}
+	}
+}
+
 // TestPendingDefinitions: currencies, modules and their tables exist for the transaction alone.
 func TestPendingDefinitions(t *testing.T) {
 	r := newRehearsal(t, &bookDraw{writer: newBookWriter(), Rand: randomBooks(1, 0).Rand})
@@ -338,7 +355,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 		}
 	}
 	checkQueries(t, e, []queryCase{{"SELECT balance('tax')", "12"}})
-	later := juno.Query{Text: "SELECT * FROM journal AS OF TIMESTAMP '" + last.String() + "'", At: 7}
+	later := juno.Query{Text: same[5], At: 7} // the time of the last entry
 	if got, _ := answerOf(t, e, pending.Attach(later, "alice", pay)); !strings.Contains(got,
 		"after the transaction's snapshot, entry 7") {
 		t.Errorf("a time after the snapshot: %s", got)
