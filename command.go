@@ -9,6 +9,8 @@ import (
 	"math"
 	"slices"
 	"unicode/utf8"
+
+	"juno/internal/calltag"
 )
 
 // Language says how the text of a command is read. It is chosen where the command is made and is
@@ -144,7 +146,9 @@ func (c *Command) Envelope() Envelope {
 // ask for the same thing: then the later one is a replay, and the first result is its answer.
 // Otherwise the client has used the number for two things, which is an error. How a command is
 // signed does not matter, nor until when it was to be committed: a client may send a command of a
-// batch again by itself, or under its next key.
+// batch again by itself, or under its next key. The exception is a later command whose Expires is
+// from 2^52 to 2^53-1: that marks one call of a program, and repeats only the same value
+// (docs/COMMANDS.md, "Request numbers").
 func SameRequest(first, again *Entry) bool {
 	if first.Type != again.Type {
 		return false
@@ -154,7 +158,7 @@ func SameRequest(first, again *Entry) bool {
 	}
 	a, err1 := ParseCommand(first.Payload)
 	b, err2 := ParseCommand(again.Payload)
-	return err1 == nil && err2 == nil &&
+	return err1 == nil && err2 == nil && calltag.Repeats(uint64(a.Expires), uint64(b.Expires)) &&
 		a.Request == b.Request && a.Language == b.Language && a.Text == b.Text && a.Gas == b.Gas &&
 		slices.EqualFunc(a.Cosigners, b.Cosigners, func(x,
 			y Cosignature,

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"juno"
@@ -29,8 +28,8 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	k := &carried{
 		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
 	}
-	for few := true; ; few = false {
-		if done, err := k.round(ctx, few); done {
+	for {
+		if done, err := k.round(ctx); done {
 			return k.outcome, err
 		}
 		if ctx.Err() != nil || c.stop.Err() != nil {
@@ -48,27 +47,14 @@ type carried struct {
 	outcome juno.Outcome
 }
 
-// round hands the command in once, and reports whether it is clear what becomes of it. A few voters
-// are enough to know, as long as all of them are well.
-func (k *carried) round(ctx context.Context, few bool) (done bool, err error) {
+// round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
+// clear what becomes of it.
+func (k *carried) round(ctx context.Context) (done bool, err error) {
 	c := k.client
 	c.mu.Lock()
-	m, to, leader, wait := c.members, c.voters(), c.leader(), hedgeMax
-	sortLinks(to)
-	slices.SortStableFunc(to, func(a, b *link) int {
-		switch leader {
-		case a.node.ID:
-			return -1
-		case b.node.ID:
-			return 1
-		}
-		return 0
-	})
-	if few {
-		to, wait = to[:min(len(to), m.CorrectMin())], c.hedge()
-	}
+	m, to := c.members, c.voters()
 	c.mu.Unlock()
-	within, cancel := context.WithTimeout(ctx, wait)
+	within, cancel := context.WithTimeout(ctx, hedgeMax)
 	defer cancel()
 	var said []juno.AnswerItem
 	refusals := make(map[rpc.Code]int)
@@ -91,14 +77,15 @@ func (k *carried) round(ctx context.Context, few bool) (done bool, err error) {
 				return false
 			}
 			x := &r.Items[0]
-			refusals[x.Code]++
-			if done = m.final(x.Code, refusals[x.Code]); done {
+			code := codeOf(x)
+			refusals[code]++
+			if done = m.final(code, refusals[code]); done {
 				err = refusal(x)
 			}
 		}
 		return done
 	})
-	if !done && !few { // they may have answered at once: busy, or in an election
+	if !done { // they may have answered at once: busy, or in an election
 		select {
 		case <-time.After(noLeaderPause):
 		case <-within.Done():

@@ -21,12 +21,14 @@ type Client struct {
 	cfg     Config
 	key     juno.KeyID
 	session uint64
-	number  atomic.Uint64 // of requests
+	number  atomic.Uint64 // of requests: see frameNumber
 	wait    sync.WaitGroup
 	stop    context.Context
 	halt    context.CancelFunc
 	wake    chan struct{} // the retrying goroutine has something to do
 	queued  chan struct{} // the sending goroutine has; capacity 1
+
+	probing chan struct{} // one element for each read that probes
 
 	numbers *datadir.Reservations
 
@@ -42,6 +44,8 @@ type Client struct {
 	changed chan struct{} // closed, and made anew, when anything below or above has changed
 
 	next juno.RequestID // no number from it on was used here or is in the log; 0: not known yet
+	// skipped is what next was after the last collision with another program.
+	skipped juno.RequestID
 	// numbered is when numbers were taken last, or asked for.
 	numbered time.Time
 	// callerCounts says that SetNext was called: nothing but this client's requests moves next.
@@ -68,7 +72,7 @@ func Open(ctx context.Context, cfg Config) (*Client, error) {
 	c := &Client{
 		cfg: cfg, key: cfg.Key.Public().ID(), session: cfg.Session,
 		wake: make(chan struct{}, 1), queued: make(chan struct{}, 1),
-		links: make(map[juno.NodeID]*link),
+		links: make(map[juno.NodeID]*link), probing: make(chan struct{}, probingMax),
 		calls: make(map[uint64]*call), changed: make(chan struct{}),
 		commands: make(map[juno.RequestID]*command), latency: latencyFirst,
 	}

@@ -22,7 +22,8 @@
 // The result of a command: what f+1 voters of the present epoch have signed in equal words, of
 // whom at least one is correct. Whatever else a node signs is kept as Evidence.
 //
-// The rows of a query: see Consistency.
+// The rows of a query: see Consistency. A node that lags is replaced by a faster one, and later
+// queries ask it last.
 //
 // # Commands
 //
@@ -49,13 +50,11 @@
 // that was acknowledged to a client before is in the log of a correct one of them. A program that
 // must not lose count when it crashes notes its numbers, from Reserve, and uses them with SubmitAt.
 //
-// If two programs used one number for equal payments, only the first would be made. Programs that
-// use one directory can act for one client at a time: they take their numbers from a file in it,
-// keys/NAME.requests, and none gets what another one got. Where programs have directories of their
-// own, or one that they cannot write, or keys from elsewhere, they only begin at random distances
-// from the used numbers, which makes that unlikely, not impossible: let each sign as a client of
-// its own. Programs that send thousands of commands at a time should do so, too: what is late by
-// more than 4096 numbers, the other program's among them, is refused.
+// Any number of programs can act for one client. Those of one directory take their numbers from a
+// file in it, keys/NAME.requests, and none gets what another one got. Others may pick the same
+// number. Each command of Submit carries a tag of its Client, so the ledger tells it from the other
+// program's; once f+1 voters say that the number is taken or too old, it is signed again under a
+// new one. SubmitAt names a command by its number and text alone, whoever sent it first.
 //
 // # What it does not do
 //

@@ -28,6 +28,7 @@ type link struct {
 	informed time.Time // when that came
 	heard    time.Time // when its newest frame came
 	asked    time.Time // when it was last asked for a newer membership
+	lagged   time.Time // when a read last replaced it by a faster node
 	gone     bool
 	// problem is why there is no connection; nil while it is up, and before a first try has ended.
 	problem error
@@ -88,9 +89,16 @@ func (c *Client) hello(l *link) {
 	l.conn.Send(c.frame(h, 0))
 }
 
+// callBit is set in the numbers of calls, and clear in those of other requests. A late answer to
+// Carry is about a command of somebody else, who may have this client's key, number and text.
+const callBit = 1
+
+// frameNumber returns a new number for a request that is no call.
+func (c *Client) frameNumber() uint64 { return c.number.Add(2) }
+
 // frame makes a frame of a request that awaits no answer of its own.
 func (c *Client) frame(r rpc.Request, timeout time.Duration) []byte {
-	h := rpc.Header{Session: c.session, Number: c.number.Add(1), Timeout: timeout}
+	h := rpc.Header{Session: c.session, Number: c.frameNumber(), Timeout: timeout}
 	return rpc.AppendRequest(nil, h, r)
 }
 
@@ -112,7 +120,8 @@ func (l *link) receive(frame []byte) {
 	if gone {
 		return
 	}
-	if h.Number != 0 && c.deliver(l, h.Number, r) {
+	if h.Number&callBit != 0 {
+		c.deliver(l, h.Number, r)
 		return
 	}
 	switch r := r.(type) {
@@ -120,6 +129,9 @@ func (l *link) receive(frame []byte) {
 		c.onInfo(l, r, frame)
 	case *rpc.Answers:
 		c.onAnswers(l, r.Sheet, frame)
+		if h.Number != 0 {
+			c.onReplay(r.Sheet)
+		}
 	case *rpc.Verdicts:
 		c.onVerdicts(l, r)
 	}
@@ -175,7 +187,7 @@ type call struct {
 func (c *Client) begin(l *link, r rpc.Request, timeout time.Duration) (*call, uint64, bool) {
 	// As many frames as may come before we take one: the credit, and the end.
 	k := &call{link: l, in: make(chan rpc.Response, rpc.CreditFirst+2)}
-	h := rpc.Header{Session: c.session, Number: c.number.Add(1), Timeout: timeout}
+	h := rpc.Header{Session: c.session, Number: c.frameNumber() | callBit, Timeout: timeout}
 	c.mu.Lock()
 	c.calls[h.Number] = k
 	c.mu.Unlock()
@@ -192,18 +204,16 @@ func (c *Client) end(number uint64) {
 	delete(c.calls, number)
 }
 
-// deliver gives an answer to whoever waits for it, and reports whether anybody does. What does not
-// fit was not granted.
-func (c *Client) deliver(l *link, number uint64, r rpc.Response) bool {
+// deliver gives an answer to whoever still waits for it. What does not fit was not granted.
+func (c *Client) deliver(l *link, number uint64, r rpc.Response) {
 	c.mu.Lock()
 	k := c.calls[number]
 	c.mu.Unlock()
 	if k == nil || k.link != l {
-		return false
+		return
 	}
 	select {
 	case k.in <- r:
 	default:
 	}
-	return true
 }

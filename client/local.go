@@ -18,10 +18,14 @@ const (
 	silentAfter = 3 * helloEvery
 )
 
-// queryLocal takes the answer of one node. Another one is asked, too, where that is silent, ends
-// with an error of its own or takes very long; the first answer counts.
+// queryLocal takes the answer of one node. Another one is asked, too, where that lags, is
+// silent, ends with an error of its own or takes very long; the first answer counts.
 func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
-	nodes := c.byLastHeard()
+	nodes := c.all()
+	c.sortForReads(nodes)
+	if q.At == 0 {
+		c.upToDateFirst(nodes)
+	}
 	type answer struct {
 		rows *Rows
 		err  error
@@ -32,6 +36,7 @@ func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 	look := time.NewTicker(helloEvery)
 	defer look.Stop()
 	asked, ended, since := 0, 0, time.Now()
+	spares, spare := c.spares(beginning, nodes, 1, &q), false
 	last := fmt.Errorf("%w: no node at all", ErrNoQuorum)
 	for ended < len(nodes) {
 		switch {
@@ -39,13 +44,14 @@ func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 			if time.Since(since) >= firstAnswerMax && !slices.ContainsFunc(nodes, c.hears) {
 				return nil, last
 			}
-		case asked == ended || c.takesLong(nodes[asked-1], since):
+		case spare || q.Text == probeText || asked == ended || c.takesLong(nodes[asked-1], since):
 			l := nodes[asked]
 			c.spawn(func() {
 				rows, err := c.firstRows(ctx, beginning, l, q)
 				answers <- answer{rows, err}
 			})
-			asked, since = asked+1, time.Now()
+			asked, since, spare = asked+1, time.Now(), false
+			continue
 		}
 		select {
 		case a := <-answers:
@@ -64,6 +70,8 @@ func (c *Client) queryLocal(ctx context.Context, q rpc.Query) (*Rows, error) {
 			if last = a.err; ctx.Err() != nil || isQueryError(last) {
 				return nil, last
 			}
+		case l := <-spares:
+			spare = promote(nodes, asked, l)
 		case <-look.C:
 		}
 	}

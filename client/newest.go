@@ -14,7 +14,7 @@ func (c *Client) Newest(ctx context.Context) (juno.Head, error) {
 	if err != nil || at == 0 {
 		return juno.Head{}, err
 	}
-	rows, err := c.queryAgreed(ctx, rpc.Query{Text: "SELECT 1", At: at})
+	rows, err := c.queryAgreed(ctx, rpc.Query{Text: probeText, At: at})
 	if err != nil {
 		return juno.Head{}, err
 	}
@@ -23,7 +23,7 @@ func (c *Client) Newest(ctx context.Context) (juno.Head, error) {
 
 // AwaitExecuted waits until one node says that it has executed an entry.
 func (c *Client) AwaitExecuted(ctx context.Context, index juno.Index) error {
-	rows, err := c.queryLocal(ctx, rpc.Query{Text: "SELECT 1", At: index})
+	rows, err := c.queryLocal(ctx, rpc.Query{Text: probeText, At: index})
 	if err != nil {
 		return err
 	}

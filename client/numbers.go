@@ -11,12 +11,11 @@ import (
 	"juno/internal/submit"
 )
 
-// A number stands for one command of a client. A program that sends the same text under the same
-// number as another program of that client is taken for one that asks again: both get the result of
-// one command, and the other one is never executed. Programs of one directory take their numbers
-// from one file there (datadir.Reservations). Those that know nothing of each other can only make
-// it unlikely: numbers are drawn apart from those that others may be about to use, and asked for
-// anew where others may have used them meanwhile.
+// A number stands for one command of a client. Programs of one directory take their numbers from
+// one file there (datadir.Reservations). Those that know nothing of each other may pick the same
+// one: the commands differ in their tags (package calltag), so the ledger refuses the later one,
+// which gets a new number. To make that rare, numbers are drawn apart from those that others may be
+// about to use, and asked for anew where others may have used them meanwhile.
 
 const (
 	// NumbersSpread is how far beyond the used numbers a program begins, at most, at random.
@@ -52,6 +51,18 @@ func (c *Client) askNumbers(ctx context.Context) {
 	within, cancel := context.WithTimeout(ctx, numbersWithin)
 	defer cancel()
 	_ = c.await(within, func() bool { return c.findNext(asked) })
+}
+
+// skip leaves the numbers of another program, which has used the one that failed or made it too
+// old. Calls that failed together skip once.
+func (c *Client) skip(ctx context.Context, failed juno.RequestID) {
+	c.askNumbers(ctx)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if failed >= c.skipped {
+		c.next += rand.N(submit.RenumberSpread)
+		c.skipped = c.next
+	}
 }
 
 // take takes n numbers, which no other program of the directory gets.

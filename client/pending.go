@@ -191,12 +191,22 @@ func (c *Client) hear(m *members, k *command, voter int, a *juno.AnswerItem, s *
 			faults = append(faults, contradictions(m, k, i, k.groups[i].nodes)...)
 		}
 		c.believe(k, s)
-	case !k.settled && a.Index <= k.floor && k.unit != nil && k.unit.attempts == 0:
-		// It was in the log before: only who was asked answers, and one alone is not believed.
-		k.unit.attempts, k.unit.next = 1, time.Now()
-		c.wakeRetry()
 	}
 	return faults
+}
+
+// onReplay sends commands to all voters at once that one of them had before: only a node that is
+// asked answers a replay, and one answer is not enough.
+func (c *Client) onReplay(s *juno.AnswerSheet) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for i := range s.Items {
+		k := c.commands[s.Items[i].Request]
+		if k != nil && !k.settled && k.unit != nil && k.unit.attempts == 0 {
+			k.unit.attempts, k.unit.next = 1, time.Now()
+			c.wakeRetry()
+		}
+	}
 }
 
 // contradictions is the evidence against nodes of group i, which say something else than what is
@@ -366,7 +376,7 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 	if u == nil {
 		return
 	}
-	switch x.Code {
+	switch codeOf(x) {
 	case rpc.CodeBusy:
 		u.busy = min(u.busy+1, busyShiftMax)
 		u.next = now.Add(busyPause << u.busy)
@@ -388,6 +398,16 @@ func (c *Client) judge(k *command, voter int, x *rpc.Verdict, upto juno.Index) {
 			u.attempts, u.next = 1, now
 		}
 	}
+}
+
+// codeOf returns what a verdict means for the command. A node also reports a number as reused while
+// the other command is only in its queue. The leader may still commit ours, so that decides
+// nothing. Released nodes mark the case only by these words.
+func codeOf(x *rpc.Verdict) rpc.Code {
+	if x.Code == rpc.CodeReused && strings.HasSuffix(x.Text, "it is on its way") {
+		return rpc.CodeBusy
+	}
+	return x.Code
 }
 
 // refusal is the error that enough equal verdicts make.

@@ -1,7 +1,6 @@
 package client
 
 import (
-	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -12,16 +11,6 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 )
-
-// sortLinks puts the nodes first that were heard of last, then by their number. The caller holds
-// the client's mu.
-func sortLinks(all []*link) {
-	slices.SortFunc(all, func(a, b *link) int {
-		// In steps, so that of nodes that all answer it is always the same one.
-		at := b.heard.Truncate(helloEvery).Compare(a.heard.Truncate(helloEvery))
-		return cmp.Or(at, cmp.Compare(a.node.ID, b.node.ID))
-	})
-}
 
 // barrier submits the command that an ordered read is named by in the log, and returns its index.
 // The ledger has no verb for a query; to observe an account that cannot be there is refused, on
@@ -173,14 +162,14 @@ type said struct {
 }
 
 // queryAgreed asks as many voters as it takes for f+1 of them to sign the same rows at the same
-// index: the first one for the rows, the others for their hash.
+// index: the first one for the rows, the others for their hash. A probe goes to all at once.
 func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	c.mu.Lock()
 	m, voters := c.members, c.voters()
-	sortLinks(voters)
 	c.mu.Unlock()
+	c.sortForReads(voters)
 	answers := make(chan said, len(voters))
 	ask := func(l *link, endOnly bool) {
 		question := q
@@ -188,9 +177,14 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 		c.spawn(func() { answers <- c.gather(ctx, l, question) })
 	}
 	asked := min(m.CorrectMin(), len(voters))
-	for i, l := range voters[:asked] {
-		ask(l, i > 0)
+	probe := q.Text == probeText
+	if probe {
+		asked = len(voters)
 	}
+	for i, l := range voters[:asked] {
+		ask(l, i > 0 && !probe)
+	}
+	spares := c.spares(ctx, voters, asked, &q)
 	var all []said
 	more := time.NewTicker(firstAnswerMax)
 	defer more.Stop()
@@ -199,12 +193,22 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 		case a := <-answers:
 			all = append(all, a)
 			if best := c.agreed(m, all); best != nil {
+				for _, l := range voters[:asked] {
+					answered := slices.ContainsFunc(all, func(a said) bool { return a.link == l })
+					if !answered && !probe && l != voters[asked-1] {
+						c.demote(l) // one that was asked later has overtaken it
+					}
+				}
 				return c.fetchAgreed(ctx, q, best, all)
 			}
 			if err := refusedBy(m, all); err != nil {
 				return nil, err
 			}
 			if len(all) < asked || asked == len(voters) {
+				continue
+			}
+		case l := <-spares:
+			if !promote(voters, asked, l) {
 				continue
 			}
 		case <-more.C:

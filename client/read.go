@@ -386,12 +386,3 @@ func isQueryError(err error) bool {
 	var q *juno.QueryError
 	return errors.As(err, &q)
 }
-
-// byLastHeard returns all nodes, those first that were heard of last.
-func (c *Client) byLastHeard() []*link {
-	all := c.all()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	sortLinks(all)
-	return all
-}

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/calltag"
 	"juno/internal/submit"
 )
 
@@ -69,12 +70,21 @@ func (c *Client) submit(
 	}
 	ctx, progress, cancel := c.patiently(ctx, progress)
 	defer cancel()
+	run := func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
+		return c.submitAll(ctx, s, progress)
+	}
+	c.mu.Lock()
+	chosen := first != 0 || c.callerCounts
+	c.mu.Unlock()
+	tag := calltag.Chosen(c.session)
+	if !chosen {
+		tag = calltag.Automatic(c.session)
+		run = submit.Renumbering(run, func(failed juno.RequestID) { c.skip(ctx, failed) })
+	}
 	return submit.Paced(&submit.Submission{
 		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
-		BatchMax: batchCommands,
-	}, progress, func(s *submit.Submission, progress juno.Progress) []juno.Outcome {
-		return c.submitAll(ctx, s, progress)
-	}), nil
+		BatchMax: batchCommands, Tag: juno.Index(tag),
+	}, progress, run), nil
 }
 
 // submitAll sends all commands of a submission, and waits for their outcomes.
@@ -357,7 +367,7 @@ func (c *Client) askVoters(ctx context.Context, w *waiting, requests []juno.Requ
 			voters = nil
 		}
 		if voters == nil {
-			voters, number = now, c.number.Add(1)
+			voters, number = now, c.frameNumber()
 			h := rpc.Header{Session: c.session, Number: number}
 			frame := rpc.AppendRequest(nil, h, &rpc.Ask{Requests: open})
 			for _, l := range voters {

@@ -60,6 +60,9 @@ type fakeNode struct {
 	results []juno.Result
 	hold    []func() // what waits for a later index
 	dead    bool
+	stuck   bool          // it answers requests, and executes nothing
+	queued  bool          // it has another command in its queue for every number
+	ran     int           // statements other than probes
 	delay   time.Duration // of its network
 	busy    int           // submissions to be turned away
 	asked   int           // submissions that came
@@ -175,7 +178,7 @@ func (w *world) elect(id juno.NodeID) {
 func (w *world) open(opts ...func(*Config)) *Client {
 	w.t.Helper()
 	cfg := Config{
-		Cluster: w.cluster, Key: clientKey, Dial: w.dial, Session: 1,
+		Cluster: w.cluster, Key: clientKey, Dial: w.dial,
 	}
 	for _, m := range w.config.Voters {
 		cfg.Nodes = append(cfg.Nodes, Node{ID: m.ID, Address: m.Address, Key: m.Public})
@@ -388,7 +391,7 @@ func (w *world) append(t juno.EntryType, payload []byte) juno.Index {
 func (w *world) spread() {
 	for _, n := range w.nodes {
 		w.mu.Lock()
-		if n.dead {
+		if n.dead || n.stuck {
 			w.mu.Unlock()
 			continue
 		}
@@ -485,6 +488,10 @@ func (n *fakeNode) Submit(s rpc.Submission, done func([]juno.Outcome, error)) {
 	if n.busy > 0 {
 		n.busy--
 		turnAway(juno.ErrBusy)
+		return
+	}
+	if n.queued {
+		turnAway(fmt.Errorf("%w: it is on its way", juno.ErrReused))
 		return
 	}
 	if n.behind {
@@ -689,6 +696,9 @@ var errTable = &juno.QueryError{Message: "no such table: nothing", Offset: 14}
 // does "SELECT ?" with n as its argument.
 func (n *fakeNode) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Rows, error) {
 	count, err := strconv.Atoi(strings.TrimPrefix(q.Text, "SELECT "))
+	if q.Text == probeText {
+		count, err = 1, nil
+	}
 	if q.Text == "SELECT ?" && len(q.Args) == 1 {
 		count, err = int(q.Args[0].Value.Integer), nil
 	}
@@ -705,8 +715,11 @@ func (n *fakeNode) Query(ctx context.Context, q juno.Query, at juno.Index) (juno
 	}
 	n.w.mu.Lock()
 	slow := n.slowSQL
+	if q.Text != probeText {
+		n.ran++
+	}
 	n.w.mu.Unlock()
-	if slow > 0 {
+	if slow > 0 && q.Text != probeText {
 		n.w.statements.Add(1)
 		select {
 		case <-time.After(slow):

@@ -97,6 +97,7 @@ func (n *Node) follow(p, same *Proposal) {
 			continue
 		}
 		if !repeats(&q.commands()[request-q.request], &commands[i]) {
+			// Clients tell this from a number in the log by the last words.
 			p.ticket.finish(nil, fmt.Errorf("%w: it is on its way", juno.ErrReused))
 			return
 		}

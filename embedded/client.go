@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/datadir"
+	"juno/internal/calltag"
 	"juno/internal/replay"
 	"juno/internal/submit"
 )
@@ -23,10 +24,13 @@ type Client struct {
 	ledger   *Ledger
 	name     string
 	reserved *datadir.Reservations
+	session  uint64 // see package calltag
 
 	mu   sync.Mutex
 	key  juno.PrivateKey
 	next juno.RequestID // no number from it on was used here
+	// skipped is what next was after the last collision with another program.
+	skipped juno.RequestID
 }
 
 // Name returns the name of the client.
@@ -74,8 +78,8 @@ func (c *Client) take(
 }
 
 // beyond returns a number above those in the log, which go up to highest, and above those that were
-// used here. Programs that do not know of this directory may sign for the client as well: a command
-// under a number of theirs would be taken for theirs, sent again. The caller holds mu.
+// used here. Programs that do not know of this directory may sign for the client as well, and
+// keeping away from their numbers saves renumbering. The caller holds mu.
 func (c *Client) beyond(highest juno.RequestID) juno.RequestID {
 	if highest >= c.next {
 		if c.next = highest + 1; !c.ledger.alone() {
@@ -83,6 +87,29 @@ func (c *Client) beyond(highest juno.RequestID) juno.RequestID {
 		}
 	}
 	return c.next
+}
+
+// skip leaves the numbers of another program, which has used the one that failed. Calls that
+// failed together skip once.
+func (c *Client) skip(failed juno.RequestID) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if failed >= c.skipped {
+		c.next += rand.N(submit.RenumberSpread)
+		c.skipped = c.next
+	}
+}
+
+// tag returns the tag of commands that are numbered from first on. A ledger without a network needs
+// none: every answer is this node's own, and says whether it is a replay.
+func (c *Client) tag(first juno.RequestID) juno.Index {
+	switch {
+	case !c.ledger.networked:
+		return 0
+	case first != 0:
+		return juno.Index(calltag.Chosen(c.session))
+	}
+	return juno.Index(calltag.Automatic(c.session))
 }
 
 // pass sees to it that numbers before end, which somebody chose, are not taken any more.
@@ -169,12 +196,13 @@ func (c *Client) submit(
 	if progress == nil {
 		progress = func(int, int) {}
 	}
+	run := func(all *submit.Submission, progress juno.Progress) []juno.Outcome {
+		return c.submitAll(ctx, all, progress)
+	}
 	return submit.Paced(&submit.Submission{
 		Cluster: c.ledger.cluster, Commands: commands, Mode: mode, First: first,
-		BatchMax: juno.BatchCommandsMax,
-	}, progress, func(all *submit.Submission, progress juno.Progress) []juno.Outcome {
-		return c.submitAll(ctx, all, progress)
-	}), nil
+		BatchMax: juno.BatchCommandsMax, Tag: c.tag(first),
+	}, progress, submit.Renumbering(run, c.skip)), nil
 }
 
 // submitAll sends all commands of a submission, and waits for their outcomes.
@@ -183,6 +211,7 @@ func (c *Client) submitAll(
 ) []juno.Outcome {
 	s := &submission{
 		client: c, outcomes: make([]juno.Outcome, len(all.Commands)), progress: progress,
+		untagged: all.First == 0 && all.Tag == 0,
 	}
 	numbers := func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
 		return c.numbers(ctx, first, n)
@@ -226,6 +255,9 @@ type submission struct {
 	waiting  []sent // oldest first
 	underWay int    // commands in waiting
 	done     int
+	// untagged says that the numbers are automatic and the commands have no tag. Each is sent once,
+	// so a replay under its number is the outcome of another call.
+	untagged bool
 }
 
 // sent is a proposal under way, for the outcomes [from, from+count).
@@ -281,6 +313,9 @@ func (s *submission) wait(ctx context.Context, most int) {
 		s.waiting = s.waiting[1:]
 		s.underWay -= w.count
 		outcomes, err := w.ticket.Wait(ctx)
+		if err == nil && s.untagged && outcomes[0].Replayed {
+			err = juno.ErrReused
+		}
 		if err != nil {
 			s.fail(w.from, w.count, err)
 			continue

@@ -80,6 +80,7 @@ type Ledger struct {
 	key  juno.PrivateKey
 	// spareKeys were drawn for the node, and may be in force, or never.
 	spareKeys []juno.PrivateKey
+	networked bool // other nodes, or clients over the network, can submit commands
 	readOnly  bool // nothing can be added, and node is nil
 	// damagedKey says which of the node's key files holds no key; nil if none does.
 	damagedKey error
@@ -121,6 +122,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if err := l.checkEngine(&o.Engine); err != nil {
 		return nil, err
 	}
+	l.networked = o.Transport != nil || o.Answer != nil || !l.alone()
 	if l.lock, err = l.dir.Lock(); err != nil {
 		return nil, err
 	}
@@ -395,7 +397,9 @@ func (l *Ledger) Client(name string) (*Client, error) {
 			return nil, err
 		}
 	}
-	c := &Client{ledger: l, name: name, key: key, reserved: l.dir.Reservations(name)}
+	c := &Client{
+		ledger: l, name: name, key: key, reserved: l.dir.Reservations(name), session: rand.Uint64(),
+	}
 	l.clients[name] = c
 	return c, nil
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/calltag"
 )
 
 const (
@@ -169,11 +170,12 @@ type sheetBatch struct {
 	spare  []juno.AnswerItem // empty, for the first sheet
 }
 
-// openSheet is whose answers are put together: of a key for all its sessions, or of one request.
+// openSheet is whose answers are put together: of a key for its sessions, or of one request.
 type openSheet struct {
-	key    juno.KeyID
-	to     *session
-	number uint64
+	key      juno.KeyID
+	audience calltag.Audience
+	to       *session
+	number   uint64
 }
 
 type sheetTarget struct {
@@ -192,8 +194,18 @@ func (b *sheetBatch) addStep(s *step) {
 			Request: ask.Request, Asked: ask.Hash, Index: e.Index, Time: e.Time,
 			Result: s.results[i],
 		}
-		b.add(openSheet{key: ask.Key}, item)
+		b.add(openSheet{key: ask.Key, audience: audienceOf(e)}, item)
 	}
+}
+
+// audienceOf returns which sessions of its key are sent the result of an entry. Another session
+// that waits under the same number and text would take the result for its own.
+func audienceOf(e *juno.Entry) calltag.Audience {
+	if e.Type != juno.EntryCommand {
+		return 0
+	}
+	c, _ := juno.ParseCommandHead(e.Payload) // AskOf has read it
+	return calltag.AudienceOf(uint64(c.Expires))
 }
 
 func (b *sheetBatch) addReplay(r *replay) {
@@ -221,7 +233,8 @@ func (b *sheetBatch) add(o openSheet, item juno.AnswerItem) {
 	}
 	t := sheetTarget{sessions: []*session{o.to}, number: o.number}
 	if o.to == nil {
-		t.sessions = b.server.listeners(o.key)
+		t.sessions = slices.DeleteFunc(slices.Clone(b.server.listeners(o.key)),
+			func(s *session) bool { return !o.audience.Includes(s.name.id) })
 	}
 	if len(t.sessions) == 0 || len(b.sheets) == juno.AnswerSheetsMax {
 		b.open[o] = -1

@@ -11,5 +11,5 @@
 //
 // # What it does not do
 //
-// It knows neither nodes nor networks, and repeats nothing.
+// It knows neither nodes nor networks, and repeats no command whose outcome is unknown.
 package submit

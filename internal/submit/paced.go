@@ -18,9 +18,7 @@ const variableFirst = cost.Budget / 2 / cost.Program
 // and each is sized by what the one before cost. If the ledger still refuses the end of one, that
 // begins the next, so the order is kept. Chosen request numbers cannot be used twice: for them Each
 // cuts small batches.
-func Paced(
-	s *Submission, progress juno.Progress, run func(*Submission, juno.Progress) []juno.Outcome,
-) []juno.Outcome {
+func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
 	if s.Mode != juno.Batch || s.First != 0 ||
 		within(s.Commands, variableFirst) == len(s.Commands) {
 		return run(s, progress)

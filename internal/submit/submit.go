@@ -85,6 +85,7 @@ type Submission struct {
 	Mode     juno.Mode
 	First    juno.RequestID // number of the first command; 0: numbers that were never used
 	BatchMax int            // most commands of a batch
+	Tag      juno.Index     // Expires of every command: see package calltag
 }
 
 // Unit is what one signature covers: one command, or the head of a batch with its commands.
@@ -118,6 +119,9 @@ func Each[U any](
 		first, key, err := numbers(first, len(part))
 		if err != nil {
 			return at, err
+		}
+		for i := range part {
+			part[i].Expires = s.Tag
 		}
 		var units []U
 		if s.Mode == juno.Batch {

@@ -13,7 +13,7 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
 // package is.
 var arrows = map[string]string{
-	".":                "internal/syntax",
+	".":                "internal/calltag internal/syntax",
 	"vfs":              "internal/owner",
 	"internal/owner":   "",
 	"internal/tidy":    "",
@@ -42,6 +42,7 @@ var arrows = map[string]string{
 	"internal/lookalike":   "",
 	"internal/cost":        ".",
 	"internal/syntax":      "",
+	"internal/calltag":     "",
 	"internal/textfile":    "",
 	"internal/redact":      "",
 	"internal/awstest":     "",
@@ -71,9 +72,9 @@ var arrows = map[string]string{
 	"cluster/stream":        ". cluster/wire",
 	"cluster/zmq":           ". cluster/stream cluster/wire",
 	"cluster/tls":           ". cluster/stream cluster/wire",
-	"cluster/rpc":           ". internal/budget internal/pending",
+	"cluster/rpc":           ". internal/budget internal/calltag internal/pending",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/pending internal/replay verify",
+		"internal/calltag internal/pending internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell":       ". internal/csvrow internal/syntax internal/textfile",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
@@ -90,7 +91,7 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/health internal/replay " +
-		"internal/submit vfs",
+		"internal/calltag internal/submit vfs",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
@@ -159,7 +160,8 @@ var testArrows = map[string]string{
 // on every node, in every run, on every machine.
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/cost internal/csvrow internal/replay internal/spreadsheet internal/syntax`)
+	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
+	internal/syntax`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

@@ -1,0 +1,159 @@
+package client
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+)
+
+// A statement may be expensive, so only as many nodes run it as are needed. If their answer is
+// late, a probe that costs nothing tells a long statement from a node that lags or is down. Such a
+// node is replaced, and later reads ask it last.
+
+const (
+	// probeText is answered as soon as a node has executed the entry that it is read at. It is
+	// always sent to all nodes at once.
+	probeText = "SELECT 1 AS probe"
+	// probeAfter is how long a read waits before it probes, and the least time by which a node
+	// must be slower than another to be replaced.
+	probeAfter = 10 * time.Millisecond
+	// probingMax bounds the reads that probe at a time: a node serves few requests of one session.
+	probingMax = 4
+)
+
+// sortLinks puts the nodes first that were heard of last, then by their number. The caller holds
+// the client's mu.
+func sortLinks(all []*link) {
+	slices.SortFunc(all, func(a, b *link) int {
+		// In steps, so that of nodes that all answer it is always the same one.
+		at := b.heard.Truncate(helloEvery).Compare(a.heard.Truncate(helloEvery))
+		return cmp.Or(at, cmp.Compare(a.node.ID, b.node.ID))
+	})
+}
+
+// byLastHeard returns all nodes in the order of sortLinks.
+func (c *Client) byLastHeard() []*link {
+	all := c.all()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	sortLinks(all)
+	return all
+}
+
+// sortForReads is sortLinks, but puts nodes last that have lagged, the latest at the end.
+func (c *Client) sortForReads(all []*link) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	sortLinks(all)
+	slices.SortStableFunc(all, func(a, b *link) int { return a.lagged.Compare(b.lagged) })
+}
+
+// upToDateFirst moves nodes to the back that last reported fewer executed entries than f+1 others
+// did. No single node can attract reads by claiming more.
+func (c *Client) upToDateFirst(all []*link) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	executed := func(l *link) juno.Index {
+		if l.info == nil {
+			return 0
+		}
+		return l.info.Head.Index
+	}
+	var heads []juno.Index
+	for _, l := range all {
+		heads = append(heads, executed(l))
+	}
+	if len(heads) < c.members.CorrectMin() {
+		return
+	}
+	slices.Sort(heads)
+	reached := heads[len(heads)-c.members.CorrectMin()]
+	slices.SortStableFunc(all, func(a, b *link) int {
+		return cmp.Compare(min(executed(b), reached), min(executed(a), reached))
+	})
+}
+
+// spares returns nodes to ask in place of those of the first n that turn out to lag, while ctx
+// lasts.
+func (c *Client) spares(ctx context.Context, nodes []*link, n int, q *rpc.Query) <-chan *link {
+	if n >= len(nodes) || q.Text == probeText {
+		return nil
+	}
+	found, nodes := make(chan *link, n), slices.Clone(nodes)
+	probe := rpc.Query{Text: probeText, At: q.At, Plain: q.Plain, EndOnly: true}
+	timer := time.AfterFunc(probeAfter, func() {
+		c.spawn(func() {
+			select {
+			case c.probing <- struct{}{}:
+				c.replaceLagging(ctx, nodes, n, probe, found)
+				<-c.probing
+			case <-ctx.Done():
+			case <-c.stop.Done():
+			}
+		})
+	})
+	context.AfterFunc(ctx, func() { timer.Stop() })
+	return found
+}
+
+// replaceLagging probes all nodes. For each of the first n that takes twice as long as one of the
+// others, it sends that other one to found.
+func (c *Client) replaceLagging(
+	ctx context.Context, nodes []*link, n int, probe rpc.Query, found chan<- *link,
+) {
+	ctx, cancel := context.WithTimeout(ctx, firstAnswerMax)
+	defer cancel()
+	began, answered := time.Now(), make(chan *link, len(nodes))
+	for _, l := range nodes {
+		c.spawn(func() {
+			if c.gather(ctx, l, probe).err == nil {
+				answered <- l
+			}
+		})
+	}
+	late := slices.Clone(nodes[:n])
+	var ready []*link
+	var overdue <-chan time.Time
+	for len(late) > 0 {
+		select {
+		case l := <-answered:
+			if i := slices.Index(late, l); i >= 0 {
+				late = slices.Delete(late, i, i+1)
+			} else if slices.Contains(nodes[n:], l) {
+				if ready = append(ready, l); overdue == nil {
+					overdue = time.After(max(probeAfter, time.Since(began)))
+				}
+			}
+		case <-overdue:
+			for overdue = nil; len(late) > 0 && len(ready) > 0; late, ready = late[1:], ready[1:] {
+				c.demote(late[0])
+				found <- ready[0]
+			}
+		case <-ctx.Done():
+			return
+		case <-c.stop.Done():
+			return
+		}
+	}
+}
+
+// demote makes reads ask a node last.
+func (c *Client) demote(l *link) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	l.lagged = time.Now()
+}
+
+// promote moves a node to nodes[asked], the next to be asked. It reports false if it is among
+// those before.
+func promote(nodes []*link, asked int, l *link) bool {
+	i := slices.Index(nodes[asked:], l)
+	if i >= 0 {
+		nodes[asked], nodes[asked+i] = l, nodes[asked]
+	}
+	return i >= 0
+}

@@ -1,0 +1,53 @@
+// Package calltag tells a retry from another call that has the same request number and text.
+//
+// Programs that share a key and no directory can pick the same request number. Each of them
+// therefore has a random session id, and signs it into the Expires field of its commands as an
+// index that no log reaches. All tags are below 2^53, so JSON readers keep them exact.
+//
+//	Expires              meaning
+//	2^52 + session       the program picked the number: only this very tag repeats the command
+//	2^51 + session       the caller chose the number: it repeats any command with that text
+//	any other value      no tag; compared as a chosen number is
+//
+// The session is the low 51 bits of the id. Nodes send the result of a tagged command only to that
+// session, because a result names the number and the text but not the tag. Everyone else learns it
+// by sending the command again.
+//
+// Tags affect only how nodes answer. The state machine sees an expiry that never comes, so they
+// work under every rules version. The package is pure.
+package calltag
+
+const (
+	chosen      = 1 << 51
+	automatic   = 1 << 52
+	end         = 1 << 53
+	sessionMask = chosen - 1
+)
+
+// Automatic returns the tag of commands whose numbers a session picks itself, each number once.
+func Automatic(session uint64) uint64 { return automatic | session&sessionMask }
+
+// Chosen returns the tag of commands that a session sends under its caller's numbers.
+func Chosen(session uint64) uint64 { return chosen | session&sessionMask }
+
+// Repeats reports whether a command that expires at again can repeat one that expires at first.
+func Repeats(first, again uint64) bool {
+	return again < automatic || again >= end || again == first
+}
+
+// Audience names the sessions that are sent the result of a command. The zero value is all
+// sessions of its key.
+type Audience uint64
+
+// AudienceOf returns the audience of a command that expires at that index.
+func AudienceOf(expires uint64) Audience {
+	if expires < chosen || expires >= end {
+		return 0
+	}
+	return Audience(Chosen(expires))
+}
+
+// Includes reports whether a session belongs to the audience.
+func (a Audience) Includes(session uint64) bool {
+	return a == 0 || a == Audience(Chosen(session))
+}

@@ -1,0 +1,62 @@
+package submit
+
+import (
+	"errors"
+
+	"juno"
+)
+
+const (
+	// renumberMax bounds how often one call takes new numbers. After that its commands end with
+	// the ledger's error, which says that they are not in the log.
+	renumberMax = 64
+	// RenumberSpread is how many numbers a program skips, at most, at random, after a collision:
+	// programs that collided would otherwise all continue with the same one.
+	RenumberSpread juno.RequestID = 256
+)
+
+// Run sends the commands of a submission, and returns one outcome for each.
+type Run = func(*Submission, juno.Progress) []juno.Outcome
+
+// Renumbering returns run, extended to send commands again under new numbers if their numbers were
+// automatic and turn out to be used by another command, or too old. A command with an unknown
+// outcome is never renumbered. Before each further attempt, skip is given the highest number that
+// failed, and moves the client's next number past those that others use.
+func Renumbering(run Run, skip func(failed juno.RequestID)) Run {
+	return func(s *Submission, progress juno.Progress) []juno.Outcome {
+		outcomes := run(s, progress)
+		if s.First != 0 {
+			return outcomes
+		}
+		for range renumberMax {
+			var places []int
+			again, failed := *s, juno.RequestID(0)
+			again.Commands = nil
+			for i := range outcomes {
+				if numberUnusable(outcomes[i].Err) {
+					places, failed = append(places, i), max(failed, outcomes[i].Request)
+					again.Commands = append(again.Commands, s.Commands[i])
+				}
+			}
+			if len(places) == 0 {
+				break
+			}
+			skip(failed)
+			got := run(&again, func(int, int) { // progress never goes back
+				if progress != nil {
+					progress(len(outcomes), len(outcomes))
+				}
+			})
+			for i, at := range places {
+				outcomes[at] = got[i]
+			}
+		}
+		return outcomes
+	}
+}
+
+// numberUnusable reports whether a command is certain never to be in the log under its number.
+func numberUnusable(err error) bool {
+	return err != nil && !errors.Is(err, juno.ErrUnknown) &&
+		(errors.Is(err, juno.ErrReused) || errors.Is(err, juno.ErrTooOld))
+}
