@@ -17,9 +17,10 @@ import (
 // be refused, and the others stand.
 //
 // Whoever runs a Write reads the rows of Rows, if there is such a query, and hands each to Add;
-// submits Texts, several as a Batch; and answers with Row for each outcome, or with Tag.
+// submits Texts, several as a Batch; and answers with Row for each outcome, or with Tag. The text of
+// a row of postings is a Post of that one posting: those of one entry have to be joined.
 type Write struct {
-	// Into is the table of an INSERT, "transfers" or "accounts"; it is empty for a CALL.
+	// Into is the table of an INSERT, one of WrittenTables; it is empty for a CALL.
 	Into string
 	// Columns are the columns of that table that the cells of a row go into.
 	Columns []string
@@ -33,6 +34,8 @@ type Write struct {
 	Parameters []ValueKind
 	// Returning are the columns of the answer. Without any the answer is a tag.
 	Returning []Returned
+	// SkipConflicts is ON CONFLICT DO NOTHING: a row whose reference or name is taken is left out.
+	SkipConflicts bool
 
 	given [][]Value // the rows, if the answer shows something of them
 }
@@ -59,6 +62,15 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "floor", Kind: Exact, Optional: true},
 		{Name: "ceiling", Kind: Exact, Optional: true},
 		{Name: "currency", Kind: Text, Optional: true},
+	},
+	"postings": {
+		{Name: "account", Kind: Text},
+		{Name: "side", Kind: Text},
+		{Name: "amount", Kind: Exact},
+		{Name: "currency", Kind: Text},
+		{Name: "memo", Kind: Text, Optional: true},
+		{Name: "reference", Kind: Text, Optional: true},
+		{Name: "date", Kind: Text, Optional: true},
 	},
 	"transfers": {
 		{Name: "source", Kind: Text},
@@ -90,6 +102,11 @@ func (w *Write) Add(row []Value) error {
 		return fmt.Errorf("row of %d values for %d columns", len(row), len(w.Columns))
 	}
 	r := writtenRow{into: w.Into}
+	if slices.ContainsFunc(w.Returning, func(c Returned) bool {
+		return c.Of == "reference" || c.Of == "date"
+	}) {
+		r.clauses = make(map[string]string) // only a Post can be given them later
+	}
 	for i, column := range w.Columns {
 		if err := r.set(column, &row[i]); err != nil {
 			return err
@@ -224,9 +241,9 @@ func (e *CellError) Unwrap() error { return e.Err }
 
 // writtenRow is one row of an INSERT.
 type writtenRow struct {
-	into                                 string
-	source, target, currency, memo, name string
-	amount                               Amount
+	into                                       string
+	source, target, currency, memo, name, side string
+	amount                                     Amount
 	// clauses are by column, and not nil if the row has one of journalColumns.
 	clauses map[string]string
 }
@@ -251,6 +268,12 @@ func (r *writtenRow) returned(column string, given Value) Value {
 func (r *writtenRow) set(column string, v *Value) (err error) {
 	text := r.text(column)
 	switch {
+	case !slices.ContainsFunc(WrittenTables[r.into], func(c WrittenColumn) bool {
+		return c.Name == column
+	}):
+		if v.Kind != Null {
+			err = errors.New("the ledger fills this column")
+		}
 	case column == "amount":
 		r.amount, err = v.amount()
 	case slices.Contains(journalColumns, column):
@@ -276,6 +299,8 @@ func (r *writtenRow) command() (string, error) {
 		return r.open()
 	case r.into == "accounts":
 		return AccountText(r.name)
+	case r.into == "postings":
+		return r.posting()
 	case r.clauses != nil:
 		return r.post()
 	}
@@ -293,8 +318,10 @@ func (r *writtenRow) text(column string) *string {
 		return &r.currency
 	case "memo":
 		return &r.memo
-	case "name":
+	case "name", "account":
 		return &r.name
+	case "side":
+		return &r.side
 	}
 	return nil
 }
@@ -393,14 +420,37 @@ func (r *writtenRow) post() (string, error) {
 	if err := checkTransfer(r.source, r.target, r.amount, r.currency); err != nil {
 		return "", err
 	}
+	amount := " " + r.amount.String() + " " + r.currency
+	return r.entry(" debit " + syntax.Quote(r.source) + amount + ", credit " +
+		syntax.Quote(r.target) + amount)
+}
+
+// posting returns the Post of a row of postings.
+func (r *writtenRow) posting() (string, error) {
+	side := map[string]string{"D": " debit ", "C": " credit "}[r.side]
+	if err := checkAccount(r.name); err != nil {
+		return "", &CellError{"account", err}
+	}
+	switch {
+	case side == "":
+		return "", &CellError{"side", fmt.Errorf("%.40q: want D for debit or C for credit", r.side)}
+	case r.amount.Sign() < 0:
+		return "", &CellError{"amount", fmt.Errorf("amount %s is negative: use the other side",
+			r.amount)}
+	}
+	if err := checkCurrency(r.currency); err != nil {
+		return "", err
+	}
+	return r.entry(side + syntax.Quote(r.name) + " " + r.amount.String() + " " + r.currency)
+}
+
+// entry returns the Post with the header of the row and these postings.
+func (r *writtenRow) entry(postings string) (string, error) {
 	text := "Post" + r.optional("ref", "reference") + r.optional("date", "date")
 	if r.memo != "" {
 		text += " memo " + syntax.Quote(r.memo)
 	}
-	amount := " " + r.amount.String() + " " + r.currency
-	text += " debit " + syntax.Quote(r.source) + amount + ", credit " + syntax.Quote(r.target) +
-		amount
-	switch {
+	switch text += postings; {
 	case !utf8.ValidString(r.memo) || strings.IndexByte(r.memo, 0) >= 0:
 		return "", &CellError{"memo", errMemoBytes(r.memo)}
 	case len(text) > CommandTextBytesMax:

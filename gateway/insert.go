@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/transaction"
 )
 
 // translate makes one command of the SQL in a submission: a group, if it has several rows. An
@@ -28,18 +29,25 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 			return err
 		}
 	}
-	switch len(write.Texts) {
+	texts, err := transaction.Commands(write)
+	if err != nil {
+		return bad(err.Error(), "Nothing was written.")
+	}
+	if write.SkipConflicts && len(texts) > 1 {
+		return bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
+	}
+	switch len(texts) {
 	case 0:
 		return &problem{
 			Status: http.StatusUnprocessableEntity, Title: "The INSERT selects no rows",
 			Hint: "Nothing was written.",
 		}
 	case 1:
-		s.Text = write.Texts[0]
+		s.Text = texts[0]
 		return nil
 	}
 	group := journal.Command{Group: true}
-	for i, text := range write.Texts {
+	for i, text := range texts {
 		statements, err := journal.Statements(text)
 		if err != nil {
 			return badRow(i, err)

@@ -116,7 +116,7 @@ func (s *session) askCatalog(
 		Process: int32(s.process), Client: client,
 		Setting: func(name string) (string, bool) {
 			_, found := known[name]
-			return s.settings.get(name), found
+			return s.setting(name), found
 		},
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 
@@ -58,7 +59,9 @@ func (s *session) control(p *portal) error {
 		return s.declare(p)
 	case dialect.Close:
 		return s.closeCursor(c)
-	case dialect.Listen, dialect.Lock: // nobody notifies, and nobody writes beneath a reader
+	case dialect.Lock:
+		return s.cancelable(s.tx.Lock)
+	case dialect.Listen: // nobody notifies
 		return nil
 	}
 	return fail("0A000", "%s is not supported here", c.Tag)
@@ -75,7 +78,7 @@ func (s *session) discard(c *dialect.Statement) error {
 		return nil
 	case c.Verb == dialect.Discard && c.Name != "all":
 		return nil
-	case c.Verb == dialect.Discard && s.tx.state != txNone:
+	case c.Verb == dialect.Discard && s.inBlock():
 		return fail("25001", "DISCARD ALL cannot run inside a transaction block")
 	case c.Verb == dialect.Discard:
 		s.putBack(s.initial)
@@ -83,76 +86,6 @@ func (s *session) discard(c *dialect.Statement) error {
 	}
 	clear(s.statements)
 	s.bytes = 0
-	return nil
-}
-
-// startTransaction is BEGIN, and SET TRANSACTION.
-func (s *session) startTransaction(c *dialect.Statement) error {
-	if c.ReadWrite && !s.writes {
-		return errReadOnly
-	}
-	switch {
-	case s.tx.state == txNone && c.Name == "":
-		s.tx = transaction{state: txOpen, before: s.settings, readOnly: s.settings.readOnly()}
-	case s.tx.state == txNone:
-		s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks", "")
-	case c.Name == "":
-		s.notice("WARNING", "25001", "there is already a transaction in progress", "")
-	}
-	s.tx.readOnly = c.ReadOnly || s.tx.readOnly && !c.ReadWrite
-	return nil
-}
-
-// finish ends a transaction.
-func (s *session) finish(c *dialect.Statement) error {
-	tag := c.Tag
-	if s.tx.wrote && (s.tx.state == txFailed || c.Verb == dialect.Rollback) {
-		s.notice("WARNING", "25000", "what the transaction wrote stays in the ledger",
-			"Nothing is undone there; a transfer back corrects a wrong one.")
-	}
-	switch {
-	case s.tx.state == txNone:
-		s.notice("WARNING", "25P01", "there is no transaction in progress", "")
-	case s.tx.state == txFailed || c.Verb == dialect.Rollback:
-		s.putBack(s.tx.before)
-		tag = "ROLLBACK"
-	default:
-		after := s.settings
-		for name := range s.tx.local { // order: each by itself
-			after = after.with(name, s.tx.before.get(name))
-		}
-		s.putBack(after)
-	}
-	s.closePortals(false)
-	s.tx = transaction{}
-	s.complete(tag, 0)
-	return nil
-}
-
-// savepointsMax is more than any program nests.
-const savepointsMax = 1000
-
-func (s *session) savepoint(c *dialect.Statement) error {
-	if s.tx.state == txNone {
-		return fail("25P01", "%s can only be used in transaction blocks", c.Tag)
-	}
-	if c.Verb == dialect.Savepoint {
-		if len(s.tx.savepoints) == savepointsMax {
-			return fail("54000", "more than %d savepoints", savepointsMax)
-		}
-		s.tx.savepoints = append(s.tx.savepoints, savepoint{c.Name, s.settings})
-		return nil
-	}
-	i, err := s.tx.find(c.Name)
-	if err != nil {
-		return err
-	}
-	if c.Verb == dialect.Release {
-		s.tx.savepoints = s.tx.savepoints[:i]
-		return nil
-	}
-	s.putBack(s.tx.savepoints[i].before)
-	s.tx.savepoints, s.tx.state = s.tx.savepoints[:i+1], txOpen
 	return nil
 }
 
@@ -185,6 +118,9 @@ func (s *session) set(c *dialect.Statement) error {
 	}
 	value := c.Value
 	if name == "session characteristics" {
+		if c.Isolation != "" {
+			s.restore(s.settings.with(settingDefaultIsolation, c.Isolation))
+		}
 		if !c.ReadOnly && !c.ReadWrite {
 			return nil
 		}
@@ -197,11 +133,14 @@ func (s *session) set(c *dialect.Statement) error {
 	if err != nil {
 		return err
 	}
-	if c.Local && s.tx.state == txOpen {
-		if s.tx.local == nil {
-			s.tx.local = make(map[string]bool)
+	if name == settingIsolation {
+		return s.startTransaction(&dialect.Statement{Name: name, Isolation: to.get(name)})
+	}
+	if c.Local && s.inBlock() {
+		if s.block.local == nil {
+			s.block.local = make(map[string]bool)
 		}
-		s.tx.local[name] = true
+		s.block.local[name] = true
 	}
 	s.restore(to)
 	return nil
@@ -304,20 +243,28 @@ func (s *session) show(p *portal) error {
 	name := strings.ToLower(p.of.statement.Name)
 	if name == "all" {
 		for _, name := range slices.Sorted(maps.Keys(known)) {
-			if err := s.showRow(p, name, s.settings.get(name), ""); err != nil {
+			if err := s.showRow(p, name, s.setting(name), ""); err != nil {
 				return err
 			}
 		}
 		s.complete("SHOW", 0)
 		return nil
 	}
-	value := s.settings.get(name)
+	value := s.setting(name)
 	_, found := known[name]
 	switch {
 	case name == "juno.head":
 		value = strconv.FormatUint(uint64(s.head()), 10)
-	case name == "transaction_read_only" && !s.tx.readOnly && !s.settings.readOnly():
+	case name == "transaction_read_only" && !s.block.readOnly && !s.settings.readOnly():
 		value = "off"
+	case name == transaction.ModeSetting && s.writes:
+		if err := s.cancelable(func(ctx context.Context) error {
+			mode, err := s.tx.Mode(ctx, transaction.Mode(value))
+			value = string(mode)
+			return err
+		}); err != nil {
+			return err
+		}
 	case name == settingRequest && s.writes && value == "":
 		var err error
 		if value, err = s.reserve(); err != nil {
@@ -329,6 +276,14 @@ func (s *session) show(p *portal) error {
 	err := s.showRow(p, value)
 	s.complete("SHOW", 0)
 	return err
+}
+
+// setting returns the value of a setting in this session.
+func (s *session) setting(name string) string {
+	if name == settingIsolation {
+		return string(s.isolation())
+	}
+	return s.settings.get(name)
 }
 
 func (s *session) showRow(p *portal, cells ...string) (err error) {
@@ -350,7 +305,11 @@ func (s *session) head() juno.Index {
 
 // start puts the settings into force that the client began with.
 func (s *session) start() error {
-	to := s.settings
+	mode, err := transaction.ParseMode(s.server.options.Transactions)
+	if err != nil {
+		return err
+	}
+	to := s.settings.with(transaction.ModeSetting, string(mode))
 	if s.writes {
 		to = to.with(settingReadOnly, "off")
 	}

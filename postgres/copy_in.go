@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"bytes"
-	"context"
 	"errors"
 	"fmt"
 	"strconv"
@@ -65,20 +64,16 @@ func (s *session) copyIn(p *portal) error {
 	if err := addAllCopied(w, rowsOf(&o, data), format); err != nil {
 		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
 	}
-	ctx, cancel := context.WithCancelCause(context.Background())
-	defer cancel(nil)
-	var outcomes []juno.Outcome
-	if err = s.execute(cancel, func() error {
-		outcomes, err = s.submit(ctx, w.Texts)
-		return err
-	}); err != nil {
-		return err
-	}
-	applied, err := s.tally(w, outcomes)
+	r, err := s.submit(w, false)
 	if err != nil {
 		return err
 	}
-	s.complete("COPY", int64(applied))
+	if applied := r.Applied(); applied < len(r.Rows) {
+		s.notice("WARNING", "23000", fmt.Sprintf("COPY is incomplete: %d of %d rows were refused",
+			len(r.Rows)-applied, len(r.Rows)), "The other rows stay in the ledger. After BEGIN, "+
+			"or with juno.transactions = strict, COPY applies all rows or none.")
+	}
+	s.complete("COPY", int64(r.Applied()))
 	return nil
 }
 

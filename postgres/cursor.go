@@ -14,7 +14,7 @@ const fetchedBackMax = 10_000
 // declare opens a cursor. It is a portal with a name, as PostgreSQL has it.
 func (s *session) declare(p *portal) error {
 	c := p.of.statement
-	if s.tx.state == txNone && !c.Hold {
+	if !s.inBlock() && !c.Hold {
 		return fail("25P01", "DECLARE CURSOR can only be used in transaction blocks").
 			advise("BEGIN starts one; a cursor WITH HOLD needs none.")
 	}

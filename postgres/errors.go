@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
 
@@ -121,7 +122,14 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 	var d *dialect.Error
 	var q *juno.QueryError
 	var m *misplaced
+	var t *transaction.Error
+	note := ""
+	for c := new(transaction.CommittedError); errors.As(err, &c); err = c.Err {
+		note = c.Note() + note
+	}
 	switch {
+	case errors.As(transaction.Explain(err), &t):
+		r.Code, r.Message, r.Detail, r.Hint = t.State, t.Message, t.Detail, t.Hint
 	case errors.As(err, &f):
 		r.Code, r.Message, r.Detail, r.Hint = f.state, f.message, f.detail, f.hint
 	case errors.As(err, &q):
@@ -137,7 +145,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 		}
 	default:
 		if r.Message = err.Error(); commandTooLong.MatchString(r.Message) {
-			r.Code = refusedStates[juno.CodeSize]
+			r.Code = "54000"
 		}
 		for _, s := range states {
 			if errors.Is(err, s.err) {
@@ -146,6 +154,7 @@ func responseTo(err error) *pgproto3.ErrorResponse {
 			}
 		}
 	}
+	r.Message += note
 	for _, s := range []*string{&r.Message, &r.Detail, &r.Hint} {
 		*s = strings.ReplaceAll(*s, "\x00", "") // it ends a field
 	}

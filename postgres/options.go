@@ -15,6 +15,9 @@ type Options struct {
 	Logins map[string]Login
 	// Sign, if not nil, signs what those write who may: they all speak for this client.
 	Sign Signer
+	// Transactions is the setting juno.transactions that sessions begin with: "atomic" (default),
+	// "strict" or "immediate". With any other value every connection is refused.
+	Transactions string
 	// TLS, if not nil, encrypts the connections of those who ask for it.
 	TLS *tls.Config
 	// Idle, if not nil, is told when a connection waits for its client, and when it no longer does.

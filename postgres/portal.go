@@ -200,10 +200,17 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
 		return func(ctx context.Context) (rows, error) { return s.queryCatalog(ctx, p, q) }
 	}
-	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.at()}
+	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
 	return func(ctx context.Context) (rows, error) {
+		if q.At == 0 { // the first time, and not in the past
+			read, err := s.tx.Read(ctx, q, p.of.statement.Locking)
+			if err != nil {
+				return nil, err
+			}
+			q = read
+		}
 		rows, err := ledger.Query(ctx, q)
 		if err != nil {
 			return nil, err

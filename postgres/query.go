@@ -25,6 +25,7 @@ func (s *session) query(body []byte) {
 	if len(all) == 0 {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
+	s.implicit.several = len(all) > 1
 	for _, one := range all {
 		if err := s.once(one); err != nil {
 			s.fail(within(err, string(text), one.Offset))

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/xdg-go/scram"
+
+	"juno/internal/transaction"
 )
 
 // Server serves one ledger to any number of connections.
@@ -21,6 +23,7 @@ type Server struct {
 	options        Options
 	wait           sync.WaitGroup // for the connections
 	texts          texts
+	coordinator    transaction.Coordinator
 	catalogs       catalogs
 	publicCatalogs catalogs // without the tables of contracts
 	binding        scram.ChannelBinding

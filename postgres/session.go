@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // secretBytes is how long the secret is that a client cancels its statements with.
@@ -29,7 +30,9 @@ type session struct {
 	initial    settings // as the client began, for RESET
 	submits    bool     // the client may add entries to the log
 	writes     bool     // and somebody signs them
-	tx         transaction
+	tx         *transaction.Session
+	block      block
+	implicit   implicit
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
 	bytes      int  // of the texts in statements
@@ -47,6 +50,7 @@ func newSession(
 		out: &writer{
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
+		tx:         transaction.New(signing{s}, &s.coordinator),
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
@@ -98,7 +102,8 @@ func (s *session) end() {
 
 // ready says that the next statement can come.
 func (s *session) ready() {
-	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.tx.status()})
+	s.endImplicit()
+	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 
 // serve answers messages until the client goes.
@@ -148,7 +153,7 @@ func (s *session) answer(kind byte, body []byte) error {
 		return errTerminate
 	case 'S': // Sync
 		s.skip = false
-		if s.tx.state == txNone {
+		if !s.inBlock() {
 			s.closePortals(false)
 		}
 		s.ready()
@@ -168,6 +173,7 @@ func (s *session) answer(kind byte, body []byte) error {
 		if s.skip {
 			return nil
 		}
+		s.implicit.several = true
 		if err := s.extended(kind, body); err != nil {
 			s.fail(err)
 			s.skip = true
@@ -191,8 +197,7 @@ func (s *session) flush() error {
 // fail tells the client what went wrong, which ends its transaction.
 func (s *session) fail(err error) {
 	s.server.options.Traffic.errors.Add(1)
-	s.out.send(responseTo(err))
-	s.tx.fail()
+	s.out.send(responseTo(s.abort(err)))
 }
 
 // notice tells the client something beside the answer.
@@ -229,6 +234,13 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 	return err
 }
 
+// cancelable calls f as a statement that the client or a timeout can cancel.
+func (s *session) cancelable(f func(context.Context) error) error {
+	ctx, cancel := context.WithCancelCause(context.Background())
+	defer cancel(nil)
+	return s.execute(cancel, func() error { return f(ctx) })
+}
+
 // ledger returns the ledger as the session reads it.
 func (s *session) ledger() Ledger {
 	if cluster, several := s.server.ledger.(Cluster); several {
@@ -239,13 +251,9 @@ func (s *session) ledger() Ledger {
 
 // at returns the entry that statements take for the newest; 0: it is the newest.
 func (s *session) at() juno.Index {
-	switch {
-	case s.settings.asOf != 0:
+	if s.settings.asOf != 0 {
 		return s.settings.asOf
-	case s.tx.state == txNone:
-		return 0
-	case s.tx.head == 0:
-		s.tx.head = s.server.ledger.Head().Index
 	}
-	return s.tx.head
+	at, _ := s.tx.Snapshot(context.Background()) // signing.Head never fails
+	return at
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // setting is one that clients can see, and perhaps change.
@@ -26,7 +27,7 @@ var known = map[string]setting{
 	"client_encoding":                     {value: "UTF8", read: readEncoding},
 	"client_min_messages":                 {value: "notice"},
 	"datestyle":                           {value: "ISO, MDY", fixed: true},
-	"default_transaction_isolation":       {value: "repeatable read"},
+	settingDefaultIsolation:               {value: "read committed", read: readIsolation},
 	settingReadOnly:                       {value: "on", read: readSwitch},
 	"extra_float_digits":                  {value: "1"},
 	"idle_in_transaction_session_timeout": {value: "0"},
@@ -46,12 +47,13 @@ var known = map[string]setting{
 	"standard_conforming_strings":         {value: "on", fixed: true},
 	"statement_timeout":                   {value: "0", read: readTimeout},
 	"timezone":                            {value: "UTC", fixed: true},
-	"transaction_isolation":               {value: "repeatable read"},
+	settingIsolation:                      {value: "read committed", read: readIsolation},
 	"transaction_read_only":               {value: "on", fixed: true},
 	"juno.as_of":                          {},
 	"juno.exact":                          {value: exactNumeric, read: readExact},
 	"juno.head":                           {fixed: true},
 	settingPartial:                        {value: "off", read: readSwitch},
+	transaction.ModeSetting:               {value: string(transaction.Atomic), read: readMode},
 	settingRequest:                        {read: readRequest},
 	settingRows:                           {value: "1", read: readRows},
 	settingRead:                           {value: string(ReadQuorum), read: readReading},
@@ -64,6 +66,9 @@ const (
 	settingRequest  = "juno.request"
 	settingRows     = "juno.rows"
 	settingRead     = "juno.read"
+
+	settingIsolation        = "transaction_isolation"
+	settingDefaultIsolation = "default_transaction_isolation"
 )
 
 // readOnly reports whether a transaction that says nothing of itself only reads.
@@ -176,6 +181,16 @@ func readReading(value string) (string, error) {
 		return string(r), nil
 	}
 	return "", fail("22023", "juno.read %.40q: want local, quorum or ordered", value)
+}
+
+func readMode(value string) (string, error) {
+	mode, err := transaction.ParseMode(value)
+	return string(mode), err
+}
+
+func readIsolation(value string) (string, error) {
+	level, err := transaction.ParseIsolation(value)
+	return string(level), err
 }
 
 // errReadOnly answers whoever asks to write.

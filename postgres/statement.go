@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -77,15 +78,14 @@ func same(offset int) int { return offset }
 
 // allowed refuses what a failed transaction no longer executes.
 func (s *session) allowed(statement *dialect.Statement) error {
-	if s.tx.state != txFailed {
+	if s.tx.State() != transaction.Failed {
 		return nil
 	}
 	switch statement.Verb {
 	case dialect.Commit, dialect.Rollback, dialect.RollbackTo, dialect.Empty:
 		return nil
 	}
-	return fail("25P02",
-		"current transaction is aborted, commands ignored until end of transaction block")
+	return transaction.ErrAborted
 }
 
 // describe finds out what a statement takes and returns.

@@ -1,52 +1,190 @@
 package postgres
 
 import (
-	"slices"
+	"cmp"
+	"context"
+	"strings"
 
 	"juno"
+	"juno/internal/transaction"
+	"juno/postgres/dialect"
 )
 
-type txState uint8
+// Package transaction has the rules of transactions. This file adds what belongs to the protocol:
+// settings that end with a block, portals, and implicit transactions.
 
-const (
-	txNone   txState = iota
-	txOpen           // after BEGIN
-	txFailed         // after an error; statements are refused until ROLLBACK
-)
-
-// transaction is what the statements between BEGIN and COMMIT have in common: they read the ledger
-// at one entry. There is nothing to roll back but settings.
-type transaction struct {
-	state      txState
-	head       juno.Index // that all statements see; 0: none has asked yet
+// block is the part of a transaction block that concerns the connection.
+type block struct {
 	readOnly   bool
-	wrote      bool // something, which stays whatever becomes of the transaction
-	savepoints []savepoint
 	before     settings        // as they were at BEGIN
+	savepoints []settings      // as they were at each savepoint
 	local      map[string]bool // settings that end with the transaction
 }
 
-type savepoint struct {
-	name   string
-	before settings
+// implicit is the statements of one simple query, or those before one Sync, outside a block.
+// PostgreSQL makes a transaction of them, and so does the mode strict. In the other modes each
+// write commits by itself, and a later error names those that did.
+type implicit struct {
+	several   bool // more than one statement may come
+	open      bool // s.tx is a block that the client has not begun
+	committed []string
 }
 
-// status returns how ReadyForQuery calls the state.
-func (t *transaction) status() byte { return "ITE"[t.state] }
+// committedShown is how many statements such an error names.
+const committedShown = 10
 
-// fail notes that a statement went wrong.
-func (t *transaction) fail() {
-	if t.state == txOpen {
-		t.state = txFailed
+// inBlock reports whether the client has begun a transaction block.
+func (s *session) inBlock() bool { return s.tx.State() != transaction.Idle && !s.implicit.open }
+
+// status returns the state as ReadyForQuery has it.
+func (s *session) status() byte { return "ITE"[s.tx.State()] }
+
+// isolation returns the level of the block, or that of the next one.
+func (s *session) isolation() transaction.Isolation {
+	if s.tx.State() != transaction.Idle {
+		return s.tx.Isolation()
 	}
+	return transaction.Isolation(s.settings.get(settingDefaultIsolation))
 }
 
-// find returns the place of a savepoint, the newest one of that name.
-func (t *transaction) find(name string) (int, error) {
-	for i, s := range slices.Backward(t.savepoints) {
-		if s.name == name {
-			return i, nil
+// startTransaction is BEGIN, and SET TRANSACTION.
+func (s *session) startTransaction(c *dialect.Statement) error {
+	if c.ReadWrite && !s.writes {
+		return errReadOnly
+	}
+	switch {
+	case !s.inBlock() && c.Name == "":
+		if !s.implicit.open { // otherwise the block takes over its writes
+			s.tx.Begin(s.isolation())
+		}
+		s.implicit.open = false
+		s.block = block{before: s.settings, readOnly: s.settings.readOnly()}
+	case !s.inBlock():
+		s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks", "")
+		return nil
+	case c.Name == "":
+		s.notice("WARNING", "25001", "there is already a transaction in progress", "")
+	}
+	s.block.readOnly = c.ReadOnly || s.block.readOnly && !c.ReadWrite
+	return s.tx.SetIsolation(cmp.Or(transaction.Isolation(c.Isolation), s.isolation()))
+}
+
+// finish ends a transaction, even if it returns an error.
+func (s *session) finish(c *dialect.Statement) (err error) {
+	tag, explicit := c.Tag, s.inBlock()
+	if !explicit {
+		s.notice("WARNING", "25P01", "there is no transaction in progress", "")
+	}
+	s.closePortals(false)
+	if s.tx.State() == transaction.Failed || c.Verb == dialect.Rollback {
+		tag, err = "ROLLBACK", s.tx.Rollback()
+		if !explicit && len(s.implicit.committed) > 0 {
+			err = fail("25000", "cannot roll back outside a transaction block").
+				advise("Send BEGIN first, or SET juno.transactions = strict.")
+		}
+	} else {
+		err = s.commit()
+		s.implicit.committed = nil // the client expects them to stay
+	}
+	if after := s.block.before; explicit {
+		if tag != "ROLLBACK" && err == nil {
+			after = s.settings
+			for name := range s.block.local { // order: each by itself
+				after = after.with(name, s.block.before.get(name))
+			}
+		}
+		s.putBack(after)
+	}
+	s.block, s.implicit.open = block{}, false
+	if err == nil {
+		s.complete(tag, 0)
+	}
+	return err
+}
+
+func (s *session) commit() error {
+	return s.cancelable(func(ctx context.Context) error {
+		_, err := s.tx.Commit(ctx)
+		return unknownOutcome(err, "transaction")
+	})
+}
+
+// endImplicit ends an implicit transaction.
+func (s *session) endImplicit() {
+	if s.implicit.open {
+		s.implicit.open = false
+		if err := s.commit(); err != nil {
+			s.fail(err)
 		}
 	}
-	return 0, fail("3B001", "savepoint %q does not exist", name)
+	s.implicit = implicit{}
+}
+
+// noteCommitted remembers the entries of a statement outside a block.
+func (i *implicit) noteCommitted(entries string) {
+	switch n := len(i.committed); {
+	case entries == "" || n > committedShown:
+	case n == committedShown:
+		i.committed = append(i.committed, "and more")
+	default:
+		i.committed = append(i.committed, entries)
+	}
+}
+
+// abort fails the transaction that a statement is in, and returns its error as the client gets it.
+func (s *session) abort(err error) error {
+	if s.tx.Fail(); s.implicit.open {
+		_ = s.tx.Rollback() // committed has what it cannot undo
+		s.implicit.open = false
+	}
+	return transaction.WithCommitted(err, strings.Join(s.implicit.committed, ", "))
+}
+
+// savepoint is SAVEPOINT, RELEASE and ROLLBACK TO.
+func (s *session) savepoint(c *dialect.Statement) (err error) {
+	if !s.inBlock() {
+		return fail("25P01", "%s can only be used in transaction blocks", c.Tag)
+	}
+	switch c.Verb {
+	case dialect.Savepoint:
+		s.block.savepoints = append(s.block.savepoints, s.settings)
+		err = s.tx.Savepoint(c.Name)
+	case dialect.Release:
+		err = s.tx.Release(c.Name)
+	default:
+		if err = s.tx.RollbackTo(c.Name); err == nil {
+			s.putBack(s.block.savepoints[s.tx.Savepoints()-1])
+		}
+	}
+	s.block.savepoints = s.block.savepoints[:s.tx.Savepoints()]
+	return err
+}
+
+// signing is the ledger as package transaction uses it.
+type signing struct{ server *Server }
+
+// Client implements transaction.Ledger.
+func (l signing) Client() string { return l.server.options.Sign.Name() }
+
+// Head implements transaction.Ledger.
+func (l signing) Head(context.Context) (juno.Index, error) {
+	return l.server.ledger.Head().Index, nil
+}
+
+// Query implements transaction.Ledger.
+func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if cluster, several := l.server.ledger.(Cluster); several {
+		return cluster.Reading(ReadQuorum).Query(ctx, q)
+	}
+	return l.server.ledger.Query(ctx, q)
+}
+
+// Submit implements transaction.Ledger.
+func (l signing) Submit(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+) ([]juno.Outcome, error) {
+	if first == 0 {
+		return l.server.options.Sign.Submit(ctx, texts, mode, nil)
+	}
+	return l.server.options.Sign.SubmitAt(ctx, first, texts, mode, nil)
 }

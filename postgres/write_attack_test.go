@@ -272,8 +272,8 @@ func TestNumberAfterRollback(t *testing.T) {
 		simple(t, conn, text)
 	}
 	got := simple(t, conn, "SELECT count(*) FROM transfers WHERE memo = 'again'")
-	if want := "15\nSELECT 1\n"; got != want {
-		t.Errorf("15 payments: got %q", got)
+	if want := "12\nSELECT 1\n"; got != want {
+		t.Errorf("15 payments less 3 rolled back: got %q", got)
 	}
 }
 

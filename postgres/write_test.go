@@ -15,7 +15,7 @@ import (
 	"juno"
 )
 
-// TestWrite: what is written stands, what is refused is told, and nothing is undone.
+// TestWrite: what is committed stands, and what is refused is told.
 func TestWrite(t *testing.T) {
 	ledger := open(t)
 	alice, err := ledger.Client("alice")
@@ -42,7 +42,7 @@ func TestWrite(t *testing.T) {
 				"SELECT count(*) FROM accounts WHERE name = 'carol'; ROLLBACK",
 			"BEGIN\n6\nSELECT 1\nINSERT 0 1\n1\nSELECT 1\nROLLBACK\n",
 		},
-		{"SELECT name FROM accounts WHERE name = 'carol'", "carol\nSELECT 1\n"},
+		{"SELECT name FROM accounts WHERE name = 'carol'", "SELECT 0\n"},
 		{
 			"BEGIN READ ONLY; INSERT INTO accounts (name) VALUES ('dave')",
 			"BEGIN\n25006 cannot execute INSERT in a read-only transaction\n",
@@ -163,36 +163,5 @@ func TestReaders(t *testing.T) {
 		if got := simple(t, conn, text); !slices.Contains(strings.Fields(got), "25006") {
 			t.Errorf("%s: got %q", text, got)
 		}
-	}
-}
-
-// TestRollbackWarns: a client that takes back what is in the ledger hears that it stays there.
-func TestRollbackWarns(t *testing.T) {
-	ledger := open(t)
-	alice, err := ledger.Client("alice")
-	if err != nil {
-		t.Fatal(err)
-	}
-	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice}))
-	if err != nil {
-		t.Fatal(err)
-	}
-	var heard []string
-	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) {
-		heard = append(heard, n.Severity+" "+n.Message)
-	}
-	conn, err := pgx.ConnectConfig(t.Context(), config)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close(t.Context())
-	simple(t, conn, "BEGIN; INSERT INTO accounts (name) VALUES ('bob')")
-	simple(t, conn, "ROLLBACK")
-	if len(heard) > 0 {
-		t.Errorf("nothing was written: %q", heard)
-	}
-	simple(t, conn, "BEGIN; INSERT INTO accounts (name) VALUES ('carol'); ROLLBACK")
-	if len(heard) != 1 || heard[0] != "WARNING what the transaction wrote stays in the ledger" {
-		t.Errorf("something was written: %q", heard)
 	}
 }

@@ -25,6 +25,8 @@ type parser struct {
 	pos    int
 	depth  int
 	params []*expr
+	// defaultsAt is the place of the VALUES of an INSERT, whose rows may say DEFAULT; 0: none.
+	defaultsAt int
 }
 
 // parseError carries an error out of the recursion.

@@ -86,7 +86,7 @@ func (p *parser) core(compound string) *core {
 	if p.word("VALUES") {
 		for {
 			p.wantSymbol("(")
-			c.values = append(c.values, p.exprList())
+			c.values = append(c.values, p.valuesRow(c.start))
 			p.wantSymbol(")")
 			if !p.symbol(",") {
 				break

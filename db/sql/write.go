@@ -79,9 +79,9 @@ func parseAlone(text string) (done func()) {
 type writeParser struct {
 	*parser
 	write   *juno.Write
-	columns []name // of an INSERT
-	kinds   []juno.ValueKind
-	sel     *selectStmt // its VALUES or SELECT
+	columns []name           // of an INSERT
+	kinds   []juno.ValueKind // of the columns; Null for those that the ledger generates
+	sel     *selectStmt      // its VALUES or SELECT
 }
 
 func newWriteParser(text string) *writeParser {
@@ -115,10 +115,11 @@ func (p *writeParser) insert() {
 	if !p.isWord(0, "VALUES") && !p.isWord(0, "SELECT") && !p.isWord(0, "WITH") {
 		p.failHere("VALUES or SELECT")
 	}
+	p.defaultsAt = p.peek().start
 	p.sel = p.selectStmt()
-	if p.isWord(0, "ON") {
-		fail(p.peek().start, "a row that cannot be is refused, and the others stand",
-			"ON CONFLICT is not known here")
+	p.checkGenerated()
+	if p.word("ON") {
+		p.onConflict()
 	}
 	if p.word("RETURNING") {
 		p.returning()
@@ -160,15 +161,18 @@ func (p *writeParser) columnList() {
 		i := slices.IndexFunc(table, func(w juno.WrittenColumn) bool {
 			return strings.EqualFold(w.Name, c.text)
 		})
-		if i < 0 {
-			fail(c.start, "it takes "+p.writtenColumns(), "%s of %s cannot be written", c.text,
-				p.write.Into)
+		column := juno.WrittenColumn{Name: strings.ToLower(c.text)}
+		switch {
+		case i >= 0:
+			column = table[i]
+		case findTable(p.write.Into).column(column.Name) < 0:
+			p.failUnwritten(c)
 		}
-		if slices.Contains(p.write.Columns, table[i].Name) {
+		if slices.Contains(p.write.Columns, column.Name) {
 			fail(c.start, "", "%s is there twice", c.text)
 		}
-		p.write.Columns = append(p.write.Columns, table[i].Name)
-		p.kinds = append(p.kinds, table[i].Kind)
+		p.write.Columns = append(p.write.Columns, column.Name)
+		p.kinds = append(p.kinds, column.Kind)
 	}
 	for _, c := range table {
 		if !c.Optional && !slices.Contains(p.write.Columns, c.Name) {
@@ -210,7 +214,7 @@ func (p *writeParser) returnedColumn() {
 	if alias := p.optionalAlias(); alias != nil {
 		shown = *alias
 	}
-	all := p.returned()
+	all := append(p.returned(), p.returnedByName()...)
 	i := slices.IndexFunc(all, func(c juno.ColumnInfo) bool {
 		return strings.EqualFold(c.Name, column.text)
 	})
@@ -231,7 +235,9 @@ func (p *writeParser) returnedColumn() {
 func (p *writeParser) returned() []juno.ColumnInfo {
 	all := slices.Clone(juno.ReturnedColumns)
 	for i, column := range p.write.Columns {
-		all = append(all, juno.ColumnInfo{Name: column, Kind: p.kinds[i]})
+		if p.kinds[i] != juno.Null {
+			all = append(all, juno.ColumnInfo{Name: column, Kind: p.kinds[i]})
+		}
 	}
 	return all
 }
@@ -242,10 +248,16 @@ func (p *writeParser) rows(args []juno.Arg) {
 	cells := constants(values, args)
 	if cells == nil {
 		// The blanks keep the places that errors name.
-		p.write.Rows = &juno.Query{
-			Whole: true, // no payment is computed from a part of the history
-			Text:  strings.Repeat(" ", p.sel.start) + p.text[p.sel.start:p.sel.end], Args: args,
+		text := []byte(strings.Repeat(" ", p.sel.start) + p.text[p.sel.start:p.sel.end])
+		for _, row := range p.sel.cores[0].values {
+			for _, e := range row {
+				if e.op == opNull && e.text == wordDefault {
+					copy(text[e.start:], "NULL   ")
+				}
+			}
 		}
+		// Whole: no payment is computed from a part of the history.
+		p.write.Rows = &juno.Query{Text: string(text), Args: args, Whole: true}
 		return
 	}
 	for i, row := range values {

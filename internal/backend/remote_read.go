@@ -20,6 +20,12 @@ func (k *Remote) Reading(how client.Consistency) *Remote {
 // Query implements Backend.
 func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	head, tracked := k.Head(), k.tracker != nil
+	if tracked && q.At > head.Index { // a quorum may have answered at an entry that is newer
+		if newest, err := k.Newest(ctx); err == nil {
+			k.tracker.note(newest)
+		}
+		head = k.Head()
+	}
 	if tracked && q.At > head.Index {
 		return nil, &juno.QueryError{
 			Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", q.At, head.Index),

@@ -1,6 +1,10 @@
 package serve
 
-import "flag"
+import (
+	"flag"
+
+	"juno/internal/transaction"
+)
 
 // Flags are the settings that every program that serves a ledger takes.
 type Flags struct {
@@ -9,6 +13,8 @@ type Flags struct {
 	Cert, Key string // files; empty: no TLS
 	Hosts     string // separated by commas
 	SignAs    string // client
+	// Transactions is the setting juno.transactions of new PostgreSQL sessions.
+	Transactions transaction.Mode
 }
 
 // Add defines the flags.
@@ -22,6 +28,7 @@ func (f *Flags) Add(set *flag.FlagSet) {
 		"a.example,b.example")
 	set.StringVar(&f.SignAs, "sign-as", "",
 		"sign unsigned commands as this `client`; any caller with write access can spend its funds")
+	set.Var(&f.Transactions, "transactions", transaction.ModeUsage)
 }
 
 // AddToNode defines the flags of a node, which serves HTTP only where --gateway says.

@@ -20,6 +20,8 @@ func (s *Server) startPostgres() (*port, error) {
 		Idle:    listener.NoteIdle,
 		Traffic: &s.traffic,
 		Warn:    s.warn,
+
+		Transactions: string(s.options.Transactions),
 	})
 	go func() {
 		err := server.Serve(listener)

@@ -51,6 +51,7 @@ var arrows = map[string]string{
 	"internal/replay":      ".",
 	"internal/pending":     ".",
 	"internal/journal":     ". db/hopper internal/replay internal/syntax",
+	"internal/transaction": ". internal/journal internal/pending",
 	"db/state": ". db/hopper internal/cost internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
@@ -76,15 +77,17 @@ var arrows = map[string]string{
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/calltag internal/pending internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
-	"shell":       ". internal/csvrow internal/syntax internal/textfile",
+	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
+		"postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
-		"internal/journal internal/submit internal/textfile gateway/explorer",
-	"gateway/explorer":   ".",
-	"feed":               ". internal/redact vfs",
-	"objects":            "internal/redact vfs",
-	"dataset":            ". objects verify",
-	"archive":            ". objects snapshot",
-	"postgres":           ". postgres/catalog postgres/dialect internal/syntax internal/textfile",
+		"internal/journal internal/submit internal/textfile internal/transaction gateway/explorer",
+	"gateway/explorer": ".",
+	"feed":             ". internal/redact vfs",
+	"objects":          "internal/redact vfs",
+	"dataset":          ". objects verify",
+	"archive":          ". objects snapshot",
+	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
+		"internal/transaction",
 	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
 	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
 	"postgres/system":    "",
@@ -107,7 +110,8 @@ var arrows = map[string]string{
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"postgres shell verify verify/files",
-	"internal/serve": ". client dataset db/sql gateway internal/backend internal/cli postgres " +
+	"internal/serve": ". internal/transaction " +
+		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/backend internal/ports internal/serve vfs shell",

@@ -33,6 +33,9 @@ type parser struct {
 	parts   int
 	params  int
 	types   []uint32 // of parameters that are cast
+	// defaultsAt is the place of the VALUES of an INSERT, whose rows may say DEFAULT; 0: none.
+	defaultsAt int
+	locking    bool // a query has FOR UPDATE or FOR SHARE
 }
 
 // fail ends the parse, or the translation, with an Error.

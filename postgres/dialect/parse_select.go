@@ -126,12 +126,42 @@ func (p *parser) limit(q *query) bool {
 			q.ties = true
 		}
 	case p.isWord(0, "for") && !p.isWord(1, "system_time"):
-		refuse(p.peek().start, "leave it out: what was read never changes",
-			"FOR %s is not supported", strings.ToUpper(p.peekAt(1).text))
+		p.lockingClause()
 	default:
 		return false
 	}
 	return true
+}
+
+// lockingClause reads FOR UPDATE and its variants. Nothing waits for a lock, so NOWAIT holds.
+func (p *parser) lockingClause() {
+	p.take()
+	if !p.word("update") && !p.word("no", "key", "update") && !p.word("share") &&
+		!p.word("key", "share") && !p.word("read", "only") {
+		p.failHere("UPDATE or SHARE")
+	}
+	p.locking = p.locking || p.tokens[p.pos-1].text != "only"
+	for more := p.word("of"); more; more = p.symbol(",") {
+		p.wantName("a table")
+	}
+	if p.isWords("skip", "locked") {
+		refuse(p.peek().start, "leave it out, and repeat a transaction that fails with 40001",
+			"SKIP LOCKED is not supported")
+	}
+	p.word("nowait")
+}
+
+// valuesRow reads a row of the VALUES that begins at an offset. DEFAULT is read as NULL, which is
+// how a row leaves a column to the ledger.
+func (p *parser) valuesRow(values int) (row []*expr) {
+	for more := true; more; more = p.symbol(",") {
+		if at := p.peek().start; values != 0 && values == p.defaultsAt && p.word("default") {
+			row = append(row, p.node(&expr{op: opNull, text: "null"}, at))
+		} else {
+			row = append(row, p.expr())
+		}
+	}
+	return row
 }
 
 // union reads bodies joined by UNION and EXCEPT, from left to right.
@@ -181,7 +211,7 @@ func (p *parser) operand() *body {
 		b.core = &core{}
 		for {
 			p.wantSymbol("(")
-			b.core.values = append(b.core.values, p.exprList())
+			b.core.values = append(b.core.values, p.valuesRow(b.start))
 			p.wantSymbol(")")
 			if !p.symbol(",") {
 				break

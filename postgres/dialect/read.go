@@ -38,6 +38,7 @@ func (d *Dialect) Read(text string) (s *Statement, err error) {
 	p.end()
 	s.Params = p.params
 	s.ParamTypes = p.types
+	s.Locking = p.locking
 	return s, nil
 }
 
@@ -132,10 +133,7 @@ func (p *parser) transactionModes(s *Statement) {
 	for {
 		switch {
 		case p.word("isolation", "level"):
-			if !p.word("serializable") && !p.word("repeatable", "read") &&
-				!p.word("read", "committed") && !p.word("read", "uncommitted") {
-				p.failHere("an isolation level")
-			}
+			s.Isolation = p.isolationLevel()
 		case p.word("read", "only"):
 			s.ReadOnly, s.ReadWrite = true, false
 		case p.word("read", "write"):
@@ -145,6 +143,18 @@ func (p *parser) transactionModes(s *Statement) {
 			return
 		}
 	}
+}
+
+func (p *parser) isolationLevel() string {
+	for _, level := range []string{
+		"serializable", "repeatable read", "read committed", "read uncommitted",
+	} {
+		if p.word(strings.Fields(level)...) {
+			return level
+		}
+	}
+	p.failHere("an isolation level")
+	return ""
 }
 
 func (p *parser) rollback(s *Statement) {
@@ -285,7 +295,7 @@ func (p *parser) listen(s *Statement) {
 	}
 }
 
-// lock accepts LOCK TABLE: what is read does not change.
+// lock reads LOCK TABLE. Its tables and its mode make no difference.
 func (p *parser) lock(s *Statement) {
 	p.take()
 	s.Verb, s.Tag = Lock, "LOCK TABLE"

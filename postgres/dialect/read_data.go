@@ -2,7 +2,7 @@ package dialect
 
 import "strings"
 
-// insert reads INSERT INTO table (columns) query [RETURNING columns].
+// insert reads INSERT INTO table (columns) query [ON CONFLICT …] [RETURNING columns].
 func (p *parser) insert(s *Statement) {
 	s.Verb, s.Tag = Insert, "INSERT"
 	start := p.take().start
@@ -23,6 +23,7 @@ func (p *parser) insert(s *Statement) {
 		refuse(p.peek().start, "give every row its values", "%s is not supported",
 			strings.ToUpper(p.peek().text))
 	}
+	p.defaultsAt = p.peek().start
 	q := p.query()
 	if q.body.core == nil || q.body.core.values == nil {
 		r := resolver{Dialect: p.dialect, params: map[int]string{}}
@@ -30,8 +31,7 @@ func (p *parser) insert(s *Statement) {
 	}
 	w.query(q)
 	if p.isWord(0, "on") {
-		refuse(p.peek().start, "a row that cannot be is refused, and the others stand",
-			"ON CONFLICT is not supported")
+		p.onConflict(w)
 	}
 	if at := p.peek().start; p.word("returning") {
 		w.word(at, "RETURNING")
@@ -44,6 +44,21 @@ func (p *parser) insert(s *Statement) {
 		}
 	}
 	w.finish(s)
+}
+
+// onConflict reads ON CONFLICT [(columns)] DO NOTHING.
+func (p *parser) onConflict(w *writer) {
+	w.word(p.take().start, "ON CONFLICT")
+	p.wantWord("conflict")
+	if p.symbol("(") {
+		w.names(p.nameList())
+	}
+	at := p.peek().start
+	if !p.word("do", "nothing") {
+		refuse(at, "ON CONFLICT (reference) DO NOTHING",
+			"ON CONFLICT can only DO NOTHING: rows are never updated")
+	}
+	w.word(at, "DO NOTHING")
 }
 
 // callCommand reads CALL module.function!(…), whose arguments are written as the ledger has them.

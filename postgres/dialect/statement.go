@@ -29,7 +29,7 @@ const (
 	Insert                 // Text is the statement, with parameters ?1, ?2 …
 	Call                   // Text is the statement, as Insert
 	Listen                 // also UNLISTEN and NOTIFY; Name is the channel
-	Lock                   // LOCK TABLE: there is nothing to lock
+	Lock                   // LOCK TABLE
 )
 
 // Statement is one statement as the server needs it.
@@ -67,6 +67,11 @@ type Statement struct {
 	Relative  bool      // Fetch: one row, that many behind the present one
 	Args      []*string // Execute: the texts of the values, nil for NULL
 	Copy      CopyOptions
+
+	// Isolation is the level that Begin or SET SESSION CHARACTERISTICS names, in lower case.
+	Isolation string
+	// Locking says that a query in the statement has FOR UPDATE or FOR SHARE.
+	Locking bool
 
 	// Arrays are the parameters that stand for all elements of an array, as in x = ANY($1), in
 	// ascending order. Spread gives them their values.

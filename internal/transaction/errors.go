@@ -1,0 +1,103 @@
+package transaction
+
+import (
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/internal/journal"
+	"juno/internal/pending"
+)
+
+// Error is a failed statement, with the fields of a PostgreSQL error.
+type Error struct {
+	State   string // SQLSTATE
+	Message string
+	Detail  string
+	Hint    string
+	// Refusal is the ledger's refusal, if that is the cause. Its Index is 0 if it is not logged.
+	Refusal *juno.Outcome
+}
+
+// Error implements error.
+func (e *Error) Error() string { return e.Message }
+
+func fail(state, format string, args ...any) *Error {
+	return &Error{State: state, Message: fmt.Sprintf(format, args...)}
+}
+
+func (e *Error) advise(hint string) *Error {
+	e.Hint = hint
+	return e
+}
+
+// ErrAborted refuses a statement in a block that has failed.
+var ErrAborted = fail("25P02",
+	"current transaction is aborted, commands ignored until end of transaction block")
+
+// UnknownError is a submission that may or may not be in the log. It is a juno.ErrUnknown.
+type UnknownError struct {
+	Err error
+	// First is the first of Count request numbers. Sent again under them, it is executed once.
+	First juno.RequestID
+	Count int
+}
+
+// Error implements error.
+func (e *UnknownError) Error() string { return e.Err.Error() }
+
+// Unwrap returns Err.
+func (e *UnknownError) Unwrap() error { return e.Err }
+
+// refusedStates are the SQLSTATEs of refusals; all others are 23000.
+var refusedStates = map[juno.Code]string{
+	juno.CodeFunds: "23514", juno.CodeAmount: "23514", juno.CodeScale: "22003",
+	juno.CodeRange: "22003", juno.CodeNumSize: "22003", juno.CodeLiteral: "22P02",
+	juno.CodeAccount: "23503", juno.CodeCurrency: "23503", juno.CodeExists: "23505",
+	juno.CodeReserved: "42939", juno.CodeAuth: "42501", juno.CodeKey: "28000",
+	juno.CodeSyntax: "42601", juno.CodeLanguage: "0A000", juno.CodeSize: "54000",
+	juno.CodeBalance: "23514", juno.CodeCeiling: "23514", juno.CodePeriod: "23514",
+	juno.CodeReference: "23505", juno.CodeReversed: "23505", juno.CodeStatus: "55000",
+	juno.CodeName: "42602", juno.CodeConflict: "40001", juno.CodeQuota: "53100",
+	juno.CodeBatch: "53400",
+}
+
+// Refused returns the refusal of a command as an error.
+func Refused(o juno.Outcome) *Error {
+	e := fail(cmp.Or(refusedStates[o.Result.Code], "23000"), "%s", o.Result.Message)
+	e.Detail, e.Refusal = string(o.Result.Code)+".", &o
+	if o.Index != 0 {
+		e.Detail = fmt.Sprintf("%s, entry %d.", o.Result.Code, o.Index)
+	}
+	return e
+}
+
+// Explain returns the refusal behind the error of a query whose buffered writes no longer apply,
+// and any other error as it is.
+func Explain(err error) error {
+	code, message, ok := pending.Refused(err)
+	if !ok {
+		return err
+	}
+	_, message, _ = journal.Refused(message)
+	return rowError(nil, &refusedItem{outcome: refusal(code, "%s", message), earlier: true})
+}
+
+// refusal returns the outcome of a command that is refused without being sent.
+func refusal(code juno.Code, format string, args ...any) juno.Outcome {
+	return juno.Outcome{Result: juno.Result{
+		Status: juno.StatusRefused, Code: code, Message: fmt.Sprintf(format, args...),
+	}}
+}
+
+func isRefused(o juno.Outcome) bool { return o.Err == nil && o.Result.Status != juno.StatusOK }
+
+// isDuplicate reports whether a command was refused because its reference or name is taken.
+func isDuplicate(o juno.Outcome) bool {
+	return o.Result.Code == juno.CodeReference || o.Result.Code == juno.CodeExists
+}
+
+func serializationFailure(cause string) *Error {
+	return fail("40001", "could not serialize access: %s", cause).
+		advise("The transaction might succeed if retried.")
+}

@@ -1,0 +1,209 @@
+package transaction
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// Ledger is a ledger as one client reads and writes it. One goroutine calls it at a time.
+type Ledger interface {
+	// Client returns who signs the commands.
+	Client() string
+	// Head returns the entry that a snapshot taken now is at.
+	Head(ctx context.Context) (juno.Index, error)
+	// Query answers at quorum: what it says decides what is signed.
+	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
+	// Submit signs commands under the numbers from first on, or under new ones if first is 0, and
+	// returns an outcome for each. An error means that nothing was sent.
+	Submit(ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode) (
+		[]juno.Outcome, error)
+}
+
+// State says whether a session is in a block.
+type State uint8
+
+// The states.
+const (
+	Idle   State = iota
+	Open         // after BEGIN
+	Failed       // after an error: statements are refused until ROLLBACK
+)
+
+// savepointsMax is more than any program nests.
+const savepointsMax = 1000
+
+// Session is the transaction state of one connection or shell. It is not safe for concurrent use.
+// Dropping it discards what is buffered.
+type Session struct {
+	ledger      Ledger
+	coordinator *Coordinator
+	block
+}
+
+// block is what begins and ends with a transaction block.
+type block struct {
+	state      State
+	level      Isolation
+	snapshot   juno.Index // 0: not taken yet
+	buffer     buffer
+	time       juno.Millis // of the newest write: the commit time that trials and reads assume
+	savepoints []savepoint
+	locked     bool // by LOCK TABLE
+	reads      readSet
+	applied    []span // writes that were sent at once
+}
+
+type savepoint struct {
+	name    string
+	buffer  buffer
+	applied int
+}
+
+// New returns a session. All sessions of a server share one coordinator.
+func New(ledger Ledger, c *Coordinator) *Session { return &Session{ledger: ledger, coordinator: c} }
+
+// State returns whether a block is open.
+func (s *Session) State() State { return s.state }
+
+// Isolation returns the level of the open block.
+func (s *Session) Isolation() Isolation { return s.level }
+
+// Buffered returns how many commands wait for COMMIT.
+func (s *Session) Buffered() int { return len(s.buffer.items) }
+
+// Begin opens a block. The session must be Idle.
+func (s *Session) Begin(level Isolation) { s.block = block{state: Open, level: level} }
+
+// SetIsolation changes the level of a block that has neither read nor written.
+func (s *Session) SetIsolation(level Isolation) error {
+	if level != s.level && (s.snapshot != 0 || len(s.applied) > 0) {
+		return fail("25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query")
+	}
+	s.level = level
+	return nil
+}
+
+// Fail notes that a statement has failed, and with it the block, if there is one.
+func (s *Session) Fail() {
+	if s.state == Open {
+		s.state = Failed
+	}
+}
+
+// Rollback ends the block and discards its buffered writes. The error names the writes that it
+// cannot undo; the block has ended then, too.
+func (s *Session) Rollback() error {
+	applied := s.applied
+	s.block = block{}
+	return notUndone(applied)
+}
+
+// Savepoint marks the present state of the block.
+func (s *Session) Savepoint(name string) error {
+	switch {
+	case s.state == Idle:
+		return outsideBlock("SAVEPOINT")
+	case len(s.savepoints) == savepointsMax:
+		return fail("54000", "more than %d savepoints", savepointsMax)
+	}
+	s.savepoints = append(s.savepoints, savepoint{name, s.buffer, len(s.applied)})
+	return nil
+}
+
+// Savepoints returns how many savepoints there are.
+func (s *Session) Savepoints() int { return len(s.savepoints) }
+
+// Release forgets the newest savepoint of a name, and those after it.
+func (s *Session) Release(name string) error {
+	i, err := s.find("RELEASE SAVEPOINT", name)
+	if err == nil {
+		s.savepoints = s.savepoints[:i]
+	}
+	return err
+}
+
+// RollbackTo discards the writes after a savepoint, which is the newest one afterwards. Recorded
+// reads stay: the application has seen their results.
+func (s *Session) RollbackTo(name string) error {
+	i, err := s.find("ROLLBACK TO SAVEPOINT", name)
+	if err != nil {
+		return err
+	}
+	to := s.savepoints[i]
+	if err := notUndone(s.applied[to.applied:]); err != nil {
+		return err
+	}
+	s.savepoints, s.buffer, s.state = s.savepoints[:i+1], to.buffer, Open
+	return nil
+}
+
+func (s *Session) find(statement, name string) (int, error) {
+	if s.state == Idle {
+		return 0, outsideBlock(statement)
+	}
+	for i, p := range slices.Backward(s.savepoints) {
+		if p.name == name {
+			return i, nil
+		}
+	}
+	return 0, fail("3B001", "savepoint %q does not exist", name)
+}
+
+func outsideBlock(statement string) error {
+	return fail("25P01", "%s can only be used in transaction blocks", statement)
+}
+
+// span is the entries of one statement that was sent at once. If unknown is set, they may exist.
+type span struct {
+	first, last juno.Index
+	unknown     juno.RequestID
+}
+
+// spanOf returns the entries that applied commands now, and false if there can be none.
+func spanOf(outcomes []juno.Outcome) (p span, ok bool) {
+	if u, unknown := unanswered(outcomes).(*UnknownError); unknown {
+		return span{unknown: u.First}, true
+	}
+	for _, o := range outcomes {
+		if o.Err == nil && !isRefused(o) && !o.Replayed {
+			if p.last = max(p.last, o.Index); p.first == 0 || o.Index < p.first {
+				p.first = o.Index
+			}
+		}
+	}
+	return p, p.first != 0
+}
+
+// spansShown is how many statements an error names.
+const spansShown = 10
+
+func describe(spans []span) string {
+	var names []string
+	for _, p := range spans[:min(len(spans), spansShown)] {
+		switch {
+		case p.first == 0:
+			names = append(names, fmt.Sprintf("possibly request %d", p.unknown))
+		case p.first == p.last:
+			names = append(names, fmt.Sprintf("entry %d", p.first))
+		default:
+			names = append(names, fmt.Sprintf("entries %d to %d", p.first, p.last))
+		}
+	}
+	if more := len(spans) - spansShown; more > 0 {
+		names = append(names, fmt.Sprintf("and those of %d more statements", more))
+	}
+	return strings.Join(names, ", ")
+}
+
+func notUndone(applied []span) error {
+	if len(applied) == 0 {
+		return nil
+	}
+	return fail("25000", "cannot roll back what is already committed: %s", describe(applied)).
+		advise("A write commits at once if it returns log_index or status, if " + ModeSetting +
+			" is immediate, or before juno upgrade. A transfer back corrects a wrong one.")
+}

@@ -1,0 +1,63 @@
+package transaction
+
+import "strings"
+
+// ModeSetting is the name of the setting whose value is a Mode.
+const ModeSetting = "juno.transactions"
+
+// Mode says when writes are sent to the ledger.
+type Mode string
+
+const (
+	// Atomic buffers the writes of a block. A write that returns what only a commit knows is sent
+	// at once if nothing is buffered. Outside a block each row is a command of its own.
+	Atomic Mode = "atomic"
+	// Strict buffers every write of a block, and applies a statement whole or not at all.
+	Strict Mode = "strict"
+	// Immediate sends every write at once, row by row. It is the mode of ledgers without groups.
+	Immediate Mode = "immediate"
+)
+
+// ParseMode reads the name of a mode. The empty text is Atomic.
+func ParseMode(text string) (Mode, error) {
+	switch m := Mode(strings.ToLower(text)); m {
+	case "":
+		return Atomic, nil
+	case Atomic, Strict, Immediate:
+		return m, nil
+	}
+	return "", fail("22023", "%s %.40q: want atomic, strict or immediate", ModeSetting, text)
+}
+
+// ModeUsage is the help of the flag --transactions.
+const ModeUsage = "`mode` of SQL transactions: atomic (default), strict or immediate"
+
+// String implements flag.Value.
+func (m *Mode) String() string { return string(*m) }
+
+// Set implements flag.Value.
+func (m *Mode) Set(text string) (err error) {
+	*m, err = ParseMode(text)
+	return err
+}
+
+// Isolation is an isolation level, as SHOW prints it.
+type Isolation string
+
+// The levels. As in PostgreSQL, ReadUncommitted behaves as ReadCommitted.
+const (
+	ReadUncommitted Isolation = "read uncommitted"
+	ReadCommitted   Isolation = "read committed"
+	RepeatableRead  Isolation = "repeatable read"
+	Serializable    Isolation = "serializable"
+)
+
+// ParseIsolation reads the name of a level.
+func ParseIsolation(text string) (Isolation, error) {
+	switch level := Isolation(strings.ToLower(text)); level {
+	case ReadUncommitted, ReadCommitted, RepeatableRead, Serializable:
+		return level, nil
+	}
+	return "", fail("22023", "isolation level %.40q: want read committed, repeatable read or "+
+		"serializable", text)
+}
