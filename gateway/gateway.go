@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/caller"
 )
 
 // Options are how a gateway serves. The zero value serves programs on this machine, without tokens.
@@ -139,6 +140,10 @@ func (g *Gateway) route(r route) http.Handler {
 			err = g.admit(request, r.role)
 		}
 		if err == nil {
+			var done func()
+			request, done = g.identify(request, r.role)
+			defer done()
+			out.request = request.Context()
 			out.Header().Set("Juno-Ledger", g.id)
 			out.Header().Set("Juno-Head", g.ledger.Head().Pos.String())
 			request, err = g.choose(request)
@@ -151,6 +156,9 @@ func (g *Gateway) route(r route) http.Handler {
 		}
 		if out.written { // the caller must not take what it has for the whole
 			panic(http.ErrAbortHandler)
+		}
+		if revoked(out.request) {
+			err, out.request = caller.ErrRevoked, nil
 		}
 		if r.refuse != nil {
 			r.refuse(out, request, problemOf(err))
@@ -204,6 +212,7 @@ type response struct {
 	http.ResponseWriter
 	status  int
 	written bool
+	request context.Context // nil until the request is admitted
 }
 
 // WriteHeader implements http.ResponseWriter.
@@ -214,6 +223,9 @@ func (r *response) WriteHeader(status int) {
 
 // Write implements http.ResponseWriter.
 func (r *response) Write(b []byte) (int, error) {
+	if r.written && revoked(r.request) { // a stream that has a backlog never waits
+		panic(http.ErrAbortHandler)
+	}
 	r.written = true
 	return r.ResponseWriter.Write(b)
 }

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
-	"strings"
 	"time"
 
 	"juno"
+	"juno/internal/caller"
 	"juno/internal/journal"
 )
 
@@ -60,27 +60,9 @@ func unquoteKey(header string) string {
 	return header
 }
 
-// tokenName returns the name of the token of a request that may submit, "" if there are no tokens.
-func (g *Gateway) tokenName(r *http.Request) (string, error) {
-	if g.options.Tokens == nil {
-		return "", nil
-	}
-	hash := sha256.Sum256([]byte(strings.TrimPrefix(r.Header.Get("Authorization"), "Bearer ")))
-	for _, login := range g.options.Tokens.Logins() {
-		if login.Hash == hash {
-			return login.Name, nil
-		}
-	}
-	return "", &problem{Status: http.StatusUnauthorized, Title: "The token was revoked"}
-}
-
 // signOnce executes a text at most once for an Idempotency-Key.
 func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, header, text string) error {
-	token, err := g.tokenName(r)
-	if err != nil {
-		return err
-	}
-	key, err := scope(token, header)
+	key, err := scope(caller.From(r.Context()).Token, header)
 	if err == nil {
 		err = g.noticeUpgrade(r)
 	}

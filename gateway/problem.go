@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/caller"
 )
 
 // problem is what went wrong, as RFC 9457 has it. It is an error, too.
@@ -54,6 +55,7 @@ var problems = []struct {
 	hint   string
 	after  time.Duration
 }{
+	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{
 		juno.ErrUnknown, http.StatusGatewayTimeout,

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync"
 
 	"juno/internal/textfile"
 )
@@ -27,8 +28,12 @@ const (
 
 var roleNames = []string{"none", "read", "submit"}
 
-// Tokens say who may do what.
-type Tokens struct{ all []token }
+// Tokens say who may do what. They are safe for concurrent use.
+type Tokens struct {
+	mu      sync.Mutex
+	all     []token // never changed in place
+	running map[*running]struct{}
+}
 
 type token struct {
 	name     string
@@ -90,23 +95,46 @@ type Login struct {
 
 // Logins returns all tokens.
 func (t *Tokens) Logins() []Login {
-	all := make([]Login, len(t.all))
-	for i, one := range t.all {
+	tokens := t.current()
+	all := make([]Login, len(tokens))
+	for i, one := range tokens {
 		all[i] = Login{one.name, one.hash, one.verifier, one.role}
 	}
 	return all
 }
 
-// role returns what a token allows. It takes as long for one that is nearly right.
+func (t *Tokens) current() []token {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.all
+}
+
+// role returns what a token allows.
 func (t *Tokens) role(given string) Role {
-	hash := sha256.Sum256([]byte(given))
-	role := RoleNone
-	for i := range t.all {
-		if subtle.ConstantTimeCompare(hash[:], t.all[i].hash[:]) == 1 {
-			role = t.all[i].role
+	return find(t.current(), sha256.Sum256([]byte(given))).role
+}
+
+// find returns the first token with a hash, or one that allows nothing. It takes as long for a hash
+// that is nearly right.
+func find(all []token, hash [sha256.Size]byte) (found token) {
+	for i := len(all) - 1; i >= 0; i-- {
+		if subtle.ConstantTimeCompare(hash[:], all[i].hash[:]) == 1 {
+			found = all[i]
 		}
 	}
-	return role
+	return found
+}
+
+// presented returns the token of a request, and the most that it can allow in that place.
+func (g *Gateway) presented(r *http.Request) (given string, most Role) {
+	if given, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
+		return given, RoleSubmit
+	}
+	if cookie, err := r.Cookie(g.cookieName()); err == nil {
+		// A browser sends it with whatever a page makes it ask for: enough to read, not to submit.
+		return cookie.Value, RoleRead
+	}
+	return "", RoleNone
 }
 
 // admit reports whether a request may do what needs a role.
@@ -117,13 +145,8 @@ func (g *Gateway) admit(r *http.Request, needs Role) error {
 	if g.options.Tokens == nil {
 		return g.checkHost(r)
 	}
-	role := RoleNone
-	if given, found := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer "); found {
-		role = g.options.Tokens.role(given)
-	} else if cookie, err := r.Cookie(g.cookieName()); err == nil {
-		// A browser sends it with whatever a page makes it ask for: enough to read, not to submit.
-		role = min(g.options.Tokens.role(cookie.Value), RoleRead)
-	}
+	given, most := g.presented(r)
+	role := min(g.options.Tokens.role(given), most)
 	switch {
 	case role >= needs:
 		return nil

@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/caller"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -59,6 +60,7 @@ var states = []struct {
 	state string
 	hint  string
 }{
+	{caller.ErrRevoked, "28000", ""},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrUnknown, "08007", "Send it again under the same request number: it is executed once."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},

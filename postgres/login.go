@@ -91,13 +91,15 @@ func readVerifier(text string) (c scram.StoredCredentials, err error) {
 
 // authenticate has the client show that it is who it says.
 func (s *session) authenticate() error {
-	logins, user := s.server.options.Logins, s.parameters["user"]
+	logins, user := *s.server.logins.Load(), s.parameters["user"]
 	login, known := logins[user]
+	s.login = login
 	s.submits = logins == nil || login.Writes
 	s.writes = s.submits && s.server.options.Sign != nil
 	if logins == nil {
 		return nil
 	}
+	s.caller.Token = user
 	if known && login.Verifier == "" {
 		return s.askPassword(user, &login)
 	}
@@ -156,8 +158,8 @@ func (s *session) askProof(user string, login *Login) error {
 		return err
 	}
 	talk, offered := server.NewConversation(), []string{mechanism}
-	if binding := s.server.binding; binding.IsSupported() && s.secure() {
-		talk = server.NewConversationWithChannelBinding(binding)
+	if conn, secure := s.in.conn.(*encrypted); secure && conn.binding.IsSupported() {
+		talk = server.NewConversationWithChannelBinding(conn.binding)
 		offered = []string{mechanismBound, mechanism}
 	}
 	body, err := s.answerTo(&pgproto3.AuthenticationSASL{AuthMechanisms: offered})
@@ -186,7 +188,7 @@ func (s *session) askProof(user string, login *Login) error {
 
 // secure reports whether nobody but the client reads what is said.
 func (s *session) secure() bool {
-	_, secure := s.in.conn.(*tls.Conn)
+	_, secure := s.in.conn.(*encrypted)
 	return secure
 }
 

@@ -10,9 +10,8 @@ import (
 	"net"
 	"runtime/debug"
 	"sync"
+	"sync/atomic"
 	"time"
-
-	"github.com/xdg-go/scram"
 
 	"juno/internal/transaction"
 )
@@ -26,7 +25,8 @@ type Server struct {
 	coordinator    transaction.Coordinator
 	catalogs       catalogs
 	publicCatalogs catalogs // without the tables of contracts
-	binding        scram.ChannelBinding
+	logins         atomic.Pointer[map[string]Login]
+	identity       atomic.Pointer[identity]
 	decoy          [sha256.Size]byte // makes salts for users that there are none of
 
 	mu        sync.Mutex
@@ -40,10 +40,12 @@ type Server struct {
 // New returns a server of a ledger.
 func New(ledger Ledger, o Options) *Server {
 	s := &Server{
-		ledger: ledger, options: o.withDefaults(), binding: bindingOf(o.TLS),
+		ledger: ledger, options: o.withDefaults(),
 		listeners: make(map[net.Listener]struct{}), conns: make(map[net.Conn]struct{}),
 		sessions: make(map[uint32]*session),
 	}
+	s.logins.Store(&o.Logins)
+	s.identity.Store(&identity{o.TLS, bindingOf(o.TLS)})
 	_, _ = rand.Read(s.decoy[:]) // it never fails
 	return s
 }
@@ -151,6 +153,9 @@ func (s *Server) enter(of *session) error {
 	defer s.mu.Unlock()
 	if s.closing {
 		return errClosing
+	}
+	if !of.stillAdmitted() { // the logins were replaced during authentication
+		return errRevoked
 	}
 	_, _ = rand.Read(of.secret[:]) // it never fails
 	for s.last++; s.last == 0 || s.sessions[s.last] != nil; {

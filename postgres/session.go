@@ -9,6 +9,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/caller"
 	"juno/internal/transaction"
 )
 
@@ -28,8 +29,10 @@ type session struct {
 	parameters map[string]string // that the client began with
 	settings   settings
 	initial    settings // as the client began, for RESET
-	submits    bool     // the client may add entries to the log
-	writes     bool     // and somebody signs them
+	login      Login    // as it was at authentication
+	caller     *caller.Caller
+	submits    bool // the client may add entries to the log
+	writes     bool // and somebody signs them
 	tx         *transaction.Session
 	block      block
 	implicit   implicit
@@ -51,6 +54,7 @@ func newSession(
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
 		tx:         transaction.New(signing{s}, &s.coordinator),
+		caller:     &caller.Caller{Port: "postgres", Address: raw.RemoteAddr().String()},
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
@@ -117,6 +121,9 @@ func (s *session) serve() {
 		kind, body, err := s.in.next()
 		if waits && idle != nil {
 			idle(s.raw, false)
+		}
+		if s.caller.BeginRequest() != nil {
+			err = errRevoked
 		}
 		if err == nil {
 			err = s.answer(kind, body)
@@ -236,7 +243,7 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 
 // cancelable calls f as a statement that the client or a timeout can cancel.
 func (s *session) cancelable(f func(context.Context) error) error {
-	ctx, cancel := context.WithCancelCause(context.Background())
+	ctx, cancel := context.WithCancelCause(s.context())
 	defer cancel(nil)
 	return s.execute(cancel, func() error { return f(ctx) })
 }

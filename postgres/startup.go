@@ -124,7 +124,8 @@ func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]strin
 // encrypt begins TLS. A client that does so without asking names the protocol, so that no
 // server of another one can be made to answer.
 func (s *Server) encrypt(raw net.Conn, direct bool) (net.Conn, error) {
-	config := s.options.TLS.Clone()
+	id := s.identity.Load()
+	config := id.config.Clone()
 	config.NextProtos = []string{protocolALPN}
 	conn := tls.Server(raw, config)
 	ctx, cancel := context.WithTimeout(context.Background(), s.options.StartWithin)
@@ -135,7 +136,7 @@ func (s *Server) encrypt(raw net.Conn, direct bool) (net.Conn, error) {
 	if direct && conn.ConnectionState().NegotiatedProtocol != protocolALPN {
 		return nil, fail("08P01", "the client does not name the protocol")
 	}
-	return conn, nil
+	return &encrypted{conn, id.binding}, nil
 }
 
 // begun is a connection of which some bytes have been read already.

@@ -24,6 +24,9 @@ programs must go through it. A cluster node can serve its own copy with juno ser
 
 On a loopback address, any local process may read and submit signed commands. On other addresses,
 callers must authenticate with a token. juno token creates one, and its line for the --tokens file.
+
+Tokens and certificates are reloaded when their files change, and on SIGHUP. Every write is logged
+to standard error with the name of its token.
 `,
 	Args:  "[DIR]",
 	Setup: setupGateway,
@@ -39,7 +42,8 @@ func setupGateway(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		o.HTTP, o.Err = cmp.Or(o.HTTP, ":0"), c.Err
+		o.HTTP = cmp.Or(o.HTTP, ":0") // as net.Listen reads an empty address
+		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
 		if *far != "" || backend.IsClientDirectory(path) {
 			return gatewayToCluster(ctx, c, path, o)
 		}

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"flag"
-	"os/signal"
-	"syscall"
 
 	"juno/internal/cli"
 	"juno/internal/serve"
@@ -19,10 +17,10 @@ var serverVerb = cli.Verb{
   juno server books/node1
   juno server books/node1 --log-format json 2>> /var/log/juno.log
 
-The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP is ignored. It logs to
-standard error, one line per event with the time, the level and the field event, whose values
-docs/OPERATIONS.md lists. Under systemd with Type=notify, it reports readiness and pings the
-watchdog.
+The node runs until SIGINT or SIGTERM, and then shuts down cleanly. SIGHUP reloads tokens and
+certificates. It logs to standard error, one line per event with the time, the level and the field
+event, whose values docs/OPERATIONS.md lists. Under systemd with Type=notify, it reports readiness
+and pings the watchdog.
 `,
 	Args:  "DIR",
 	Setup: setupServer,
@@ -34,10 +32,9 @@ func setupServer(set *flag.FlagSet) cli.Action {
 	o := serve.Options{Version: version}
 	o.AddToNode(set)
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
-		signal.Ignore(syscall.SIGHUP) // a terminal that is closed, or a habit of other servers
-		o.Err = c.Err
+		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
 		s, err := server.Open(words[0], server.Options{
-			Listen: *listen, Software: "juno " + version, Log: eventLog(c),
+			Listen: *listen, Software: "juno " + version, Log: o.Log,
 		})
 		if err != nil {
 			return err

@@ -137,9 +137,13 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 	cert := set.String("tls-cert", "", "TLS certificate `file`")
 	key := set.String("tls-key", "", "TLS private key `file`")
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
-		if (*cert == "") != (*key == "") {
-			return cli.Usagef("--tls-cert and --tls-key belong together")
+		config, unwatch, err := serve.WatchCertificate(serve.Options{
+			Flags: serve.Flags{Cert: *cert, Key: *key}, Log: eventLog(c), Reload: serve.Hangups(),
+		})
+		if err != nil {
+			return err
 		}
+		defer unwatch()
 		now := func() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 		w, err := witness.Open(vfs.OS{}, words[0], now)
 		if err != nil {
@@ -155,13 +159,14 @@ func setupWitnessServe(set *flag.FlagSet) cli.Action {
 			Handler:           w.Handler(eventLog(c)),
 			ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 			IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10, ConnState: bounded.Note,
+			TLSConfig: config,
 		}
 		fmt.Fprintf(c.Out, "witness %s listens on %s\n", juno.Clean(w.Key().Name()),
 			listener.Addr())
 		failed := make(chan error, 1)
 		go func() {
 			if *cert != "" {
-				failed <- server.ServeTLS(bounded, *cert, *key)
+				failed <- server.ServeTLS(bounded, "", "")
 			} else {
 				failed <- server.Serve(bounded)
 			}

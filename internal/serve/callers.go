@@ -20,7 +20,7 @@ type Callers struct {
 	max, eachMax int
 
 	mu   sync.Mutex
-	open map[*caller]struct{}
+	open map[*connection]struct{}
 }
 
 // Limit returns a listener with the limits that suit this process.
@@ -30,12 +30,12 @@ func Limit(l net.Listener) *Callers { return newCallers(l, filesMax()) }
 func newCallers(l net.Listener, filesMax uint64) *Callers {
 	most := int(min(filesMax/4, callersMax))
 	return &Callers{
-		Listener: l, max: max(most, 2), eachMax: max(most*3/4, 1), open: map[*caller]struct{}{},
+		Listener: l, max: max(most, 2), eachMax: max(most*3/4, 1), open: map[*connection]struct{}{},
 	}
 }
 
-// caller is one connection.
-type caller struct {
+// connection is one that was admitted.
+type connection struct {
 	net.Conn
 	of      *Callers
 	address string
@@ -53,7 +53,7 @@ func (l *Callers) Accept() (net.Conn, error) {
 		if err != nil {
 			address = conn.RemoteAddr().String()
 		}
-		c := &caller{Conn: conn, of: l, address: address}
+		c := &connection{Conn: conn, of: l, address: address}
 		if l.admit(c) {
 			return c, nil
 		}
@@ -62,11 +62,11 @@ func (l *Callers) Accept() (net.Conn, error) {
 }
 
 // admit makes room for a connection, and reports whether there is any.
-func (l *Callers) admit(c *caller) bool {
+func (l *Callers) admit(c *connection) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	same := 0
-	var idle, idleSame *caller // for longest
+	var idle, idleSame *connection // for longest
 	for o := range l.open {
 		if o.address == c.address {
 			same++
@@ -89,7 +89,7 @@ func (l *Callers) admit(c *caller) bool {
 }
 
 // longerIdle returns the one of two connections that has been idle for longer; nil if none is.
-func longerIdle(a, b *caller) *caller {
+func longerIdle(a, b *connection) *connection {
 	if b.idle.IsZero() || a != nil && a.idle.Before(b.idle) {
 		return a
 	}
@@ -97,7 +97,7 @@ func longerIdle(a, b *caller) *caller {
 }
 
 // Close implements net.Conn.
-func (c *caller) Close() error {
+func (c *connection) Close() error {
 	c.of.mu.Lock()
 	delete(c.of.open, c)
 	c.of.mu.Unlock()
@@ -114,7 +114,7 @@ func (l *Callers) NoteIdle(conn net.Conn, idle bool) {
 	if secure, ok := conn.(*tls.Conn); ok {
 		conn = secure.NetConn()
 	}
-	c, ok := conn.(*caller)
+	c, ok := conn.(*connection)
 	if !ok {
 		return
 	}

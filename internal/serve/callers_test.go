@@ -98,7 +98,7 @@ func TestCallerBoundaries(t *testing.T) {
 	for addresses, limit := range map[int]int{1: 192, 2: 256} {
 		l := newCallers(nil, 1024)
 		for n := range limit + 1 {
-			if l.admit(&caller{address: fmt.Sprint(n % addresses)}) != (n < limit) {
+			if l.admit(&connection{address: fmt.Sprint(n % addresses)}) != (n < limit) {
 				t.Fatalf("%d addresses: connection %d of %d", addresses, n+1, limit)
 			}
 		}

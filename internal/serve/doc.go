@@ -1,6 +1,9 @@
 // Package serve runs the HTTP and PostgreSQL ports of a ledger: listeners, connection limits, TLS
 // and tokens. Every program that serves a ledger starts them here, with [Start] or [Node].
 //
+// Tokens and certificates are reloaded when their files change, and every write is logged with the
+// name of its token.
+//
 // A port that fails ends [Server.Wait], and so the program. The package does not open the ledger,
 // and leaves it open.
 package serve

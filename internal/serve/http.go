@@ -28,7 +28,7 @@ func (s *Server) startHTTP() (*port, error) {
 		return nil, err
 	}
 	server := &http.Server{
-		Handler:           gateway.New(backend.Gateway(s.backend), s.gatewayOptions()),
+		Handler:           gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions()),
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,
 		IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 64 << 10, ConnState: listener.Note,
 		TLSConfig: s.access.tlsConfig(),

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"crypto/tls"
 	"fmt"
 
 	"juno/internal/backend"
@@ -12,17 +13,22 @@ func (s *Server) startPostgres() (*port, error) {
 	if err != nil {
 		return nil, err
 	}
+	var config *tls.Config
+	if pair := s.access.pair.Load(); pair != nil { // SCRAM binds to it, so it is given by value
+		config = &tls.Config{Certificates: []tls.Certificate{*pair}}
+	}
 	server := postgres.New(backend.Postgres(s.backend), postgres.Options{
 		Version: s.options.Version,
 		Logins:  s.access.logins,
 		Sign:    s.signer,
-		TLS:     s.access.tlsConfig(),
+		TLS:     config,
 		Idle:    listener.NoteIdle,
 		Traffic: &s.traffic,
 		Warn:    s.warn,
 
 		Transactions: string(s.options.Transactions),
 	})
+	s.access.postgres = server
 	go func() {
 		err := server.Serve(listener)
 		if !s.closing.Load() {

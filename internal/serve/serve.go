@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"net"
+	"os"
 	"sync/atomic"
 
 	"juno/internal/backend"
@@ -30,6 +32,10 @@ type Options struct {
 	Version string
 	// Err takes warnings; nil: they are dropped.
 	Err io.Writer
+	// Log takes the events of writes and reloads; nil: they are dropped. It must not block.
+	Log *slog.Logger
+	// Reload makes the server read its tokens and certificate at once; see Hangups. It may be nil.
+	Reload <-chan os.Signal
 }
 
 // Server is the ports of a ledger.
@@ -37,10 +43,11 @@ type Server struct {
 	backend backend.Backend
 	options Options
 	access  *access
-	signer  backend.Signer // nil: nothing is signed here
+	signer  postgres.Signer // nil: nothing is signed here
 	traffic postgres.Traffic
 	failed  chan error // has room for an error of each port
 	closing atomic.Bool
+	unwatch func()
 
 	http, postgres *port // nil: not served
 }
@@ -57,7 +64,10 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if o.Err == nil {
 		o.Err = io.Discard
 	}
-	s := &Server{backend: b, options: o, failed: make(chan error, 2)}
+	if o.Log == nil {
+		o.Log = slog.New(slog.DiscardHandler)
+	}
+	s := &Server{backend: b, options: o, unwatch: func() {}, failed: make(chan error, 2)}
 	if o.HTTP == "" && o.Postgres == "" {
 		return s, nil
 	}
@@ -65,7 +75,9 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 		return nil, err
 	}
 	if o.SignAs != "" {
-		s.signer, err = b.Signer(o.SignAs)
+		var signer backend.Signer
+		signer, err = b.Signer(o.SignAs)
+		s.signer = loggedSigner{signer, o.Log}
 	}
 	if err == nil && o.HTTP != "" {
 		s.http, err = s.startHTTP()
@@ -76,6 +88,7 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+	s.unwatch = watch(s.access.files, o.Reload, o.Log)
 	return s, nil
 }
 
@@ -132,6 +145,7 @@ func (s *Server) Wait(ctx context.Context) error {
 // Close closes the ports. The backend stays open.
 func (s *Server) Close() (err error) {
 	s.closing.Store(true)
+	s.unwatch()
 	for _, p := range []*port{s.postgres, s.http} {
 		if p != nil {
 			err = errors.Join(err, p.close())

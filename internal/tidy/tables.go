@@ -27,6 +27,7 @@ var arrows = map[string]string{
 	"internal/health":          ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign":          ". datadir",
+	"internal/caller":          "",
 	"internal/logqueue":        "",
 	"internal/submit":          ". datadir internal/cost",
 	"wal":                      ". vfs",
@@ -80,14 +81,15 @@ var arrows = map[string]string{
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
-		"internal/journal internal/submit internal/textfile internal/transaction gateway/explorer",
+		"internal/journal internal/submit internal/textfile internal/transaction " +
+		"internal/caller gateway/explorer",
 	"gateway/explorer": ".",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
 	"dataset":          ". objects verify",
 	"archive":          ". objects snapshot",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
-		"internal/transaction",
+		"internal/caller internal/transaction",
 	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
 	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
 	"postgres/system":    "",
@@ -110,7 +112,7 @@ var arrows = map[string]string{
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"postgres shell verify verify/files",
-	"internal/serve": ". internal/transaction " +
+	"internal/serve": ". internal/caller internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +

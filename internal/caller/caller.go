@@ -1,0 +1,67 @@
+// Package caller carries, in a context, who has sent a request to the HTTP or PostgreSQL port.
+//
+// A port creates a [Caller] after authentication, and revokes it when its token loses a permission.
+// Whatever submits commands calls [Caller.BeginWrite] first, so a request that was admitted before
+// the revocation cannot write after it. A write that has begun is left to finish: the client is
+// then told its outcome.
+package caller
+
+import (
+	"context"
+	"errors"
+	"sync"
+)
+
+// ErrRevoked refuses a caller whose token was removed or has lost a permission.
+var ErrRevoked = errors.New("the token was revoked, or its permissions were reduced")
+
+// Caller is one HTTP request or one PostgreSQL session. It is safe for concurrent use.
+type Caller struct {
+	Token   string // the token's name, never its secret; empty without authentication
+	Port    string // "http" or "postgres"
+	Address string // of the other end of the connection
+
+	mu      sync.Mutex
+	revoked bool
+	writing bool // the current request has begun a write
+}
+
+type key struct{}
+
+// With returns a context that carries c.
+func With(ctx context.Context, c *Caller) context.Context {
+	return context.WithValue(ctx, key{}, c)
+}
+
+// From returns the caller of a context, or an anonymous one if it has none.
+func From(ctx context.Context) *Caller {
+	if c, ok := ctx.Value(key{}).(*Caller); ok {
+		return c
+	}
+	return &Caller{}
+}
+
+// Revoke refuses all further requests and writes. It reports whether the current request has begun
+// a write, and so must not be canceled.
+func (c *Caller) Revoke() (writing bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.revoked = true
+	return c.writing
+}
+
+// BeginRequest is called before each request of a session. The error is ErrRevoked.
+func (c *Caller) BeginRequest() error { return c.begin(false) }
+
+// BeginWrite is called before commands are submitted. The error is ErrRevoked.
+func (c *Caller) BeginWrite() error { return c.begin(true) }
+
+func (c *Caller) begin(write bool) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.revoked {
+		return ErrRevoked
+	}
+	c.writing = write
+	return nil
+}

@@ -1,0 +1,193 @@
+package serve
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
+	"juno/internal/backend"
+)
+
+const createA = "INSERT INTO accounts (name) VALUES ('a')"
+
+func TestRevokedTokenStopsAtOnce(t *testing.T) {
+	w := newWorld(t, false, "gone submit", "less submit", "same submit")
+	before := w.ledger.Head().Index
+	gone, less, same := w.session("gone"), w.session("less"), w.session("same")
+	feedGone := w.request("gone", "/v1/entries?follow=1", nil)
+	feedLess := w.request("less", "/v1/entries?follow=1", nil)
+	w.wantSQL(gone, "BEGIN; "+createA, "")
+	w.wantSQL(less, "BEGIN; "+createA, "")
+
+	w.reload("tokens", tokenLines(t, "less read", "same submit", "new submit"), "reloaded")
+	w.wantHTTP("gone", "", http.StatusUnauthorized)
+	w.wantHTTP("less", "", http.StatusOK)
+	w.wantHTTP("less", "CreateAccount a", http.StatusForbidden)
+	w.wantSQL(gone, "COMMIT", "57P01")
+	w.wantSQL(less, "COMMIT", "57P01")
+	w.wantSQL(w.session("less"), createA, "25006")
+	if _, err := w.login("gone", ""); stateOf(err) != "28P01" {
+		t.Errorf("a revoked token logs in: %v", err)
+	}
+	if _, err := io.ReadAll(feedGone.Body); !errors.Is(err, io.ErrUnexpectedEOF) {
+		t.Errorf("the feed of a revoked token ends with %v", err)
+	}
+	if got := w.ledger.Head().Index; got != before {
+		t.Fatalf("the log grew from %d to %d", before, got)
+	}
+
+	w.wantSQL(same, createA, "")
+	w.wantHTTP("new", "CreateAccount last", http.StatusOK)
+	for lines := bufio.NewScanner(feedLess.Body); !strings.Contains(lines.Text(), "last"); {
+		if !lines.Scan() {
+			t.Fatalf("the feed of a token that may still read has ended: %v", lines.Err())
+		}
+	}
+}
+
+// TestRevocationRefusesAdmittedWrites: the requests begin before the revocation, and end after it.
+func TestRevocationRefusesAdmittedWrites(t *testing.T) {
+	w := newWorld(t, false, "shop submit")
+	before := w.ledger.Head().Index
+	conn, err := net.Dial("tcp", w.http.listener.Addr().String())
+	w.must(err)
+	defer conn.Close()
+	const body = `{"text":"CreateAccount a"}`
+	fmt.Fprintf(conn, "POST /v1/commands HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"+
+		"Authorization: Bearer %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n",
+		secret("shop"), len(body))
+	answers := bufio.NewReader(conn)
+	wantStatus := func(want int) {
+		answer, err := http.ReadResponse(answers, nil)
+		if w.must(err); answer.StatusCode != want {
+			t.Fatalf("status %d, want %d", answer.StatusCode, want)
+		}
+	}
+	wantStatus(http.StatusContinue)
+
+	rows, feed := io.Pipe()
+	copied := make(chan error)
+	session := w.session("shop")
+	go func() {
+		_, err := session.CopyFrom(t.Context(), rows, "COPY accounts (name) FROM STDIN")
+		copied <- err
+	}()
+	fmt.Fprintln(feed, "b")
+
+	w.reload("tokens", tokenLines(t, "shop read"), "reloaded")
+	fmt.Fprint(conn, body)
+	wantStatus(http.StatusUnauthorized)
+	if w.must(feed.Close()); <-copied == nil {
+		t.Error("COPY succeeded")
+	}
+	if got := w.ledger.Head().Index; got != before {
+		t.Errorf("the log grew from %d to %d", before, got)
+	}
+}
+
+// TestRevocationAnswersSubmittedWrites: a payment that is under way gets its outcome.
+func TestRevocationAnswersSubmittedWrites(t *testing.T) {
+	for _, port := range []string{"http", "postgres"} {
+		w := newWorld(t, false, "shop submit")
+		o, empty := w.options, [][]byte{nil}
+		w.must(w.Close())
+		var err error
+		w.Server, err = Start(interrupted{backend.NewLocal(w.ledger), func() {
+			if err := w.access.setTokens(empty); err != nil {
+				t.Error(err)
+			}
+		}}, o)
+		w.must(err)
+		if port == "http" {
+			w.wantHTTP("shop", "CreateAccount a", http.StatusOK)
+		} else {
+			results, _ := w.session("shop").Exec(t.Context(), createA).ReadAll()
+			if len(results) != 1 || results[0].CommandTag != pgconn.NewCommandTag("INSERT 0 1") {
+				t.Errorf("the write is answered with %v", results)
+			}
+		}
+		w.wantHTTP("shop", "", http.StatusUnauthorized)
+	}
+}
+
+// interrupted is a backend that calls a function when a command is submitted.
+type interrupted struct {
+	backend.Backend
+	call func()
+}
+
+func (b interrupted) Signer(name string) (backend.Signer, error) {
+	signer, err := b.Backend.Signer(name)
+	return interruptedSigner{signer, b.call}, err
+}
+
+type interruptedSigner struct {
+	backend.Signer
+	call func()
+}
+
+func (s interruptedSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	s.call()
+	return s.Signer.Submit(ctx, texts, mode, progress)
+}
+
+func TestBadTokensKeepThePrevious(t *testing.T) {
+	w := newWorld(t, false, "shop submit")
+	open := w.session("shop")
+	other := tokenLines(t, "other submit")
+	for _, text := range []string{
+		other + "shop 12", other[:len(other)-20], other + other, secret("pasted") + "\n",
+	} {
+		w.reload("tokens", text, "reload_failed")
+		w.wantHTTP("shop", "", http.StatusOK)
+		w.wantHTTP("other", "", http.StatusUnauthorized)
+		w.wantSQL(open, "SELECT 1", "")
+	}
+	w.reload("tokens", "", "reloaded")
+	w.wantHTTP("shop", "", http.StatusUnauthorized)
+	w.wantSQL(open, "SELECT 1", "57P01")
+	if _, err := w.login("shop", ""); stateOf(err) != "28P01" {
+		t.Errorf("an empty file admits a login: %v", err)
+	}
+}
+
+func TestCertificateIsReloaded(t *testing.T) {
+	w := newWorld(t, true, "shop submit")
+	want := func(serial int64) *pgconn.PgConn {
+		t.Helper()
+		conn, err := w.login("shop", "sslmode=require&channel_binding=require")
+		w.must(err)
+		for port, state := range map[string]tls.ConnectionState{
+			"http":     *w.request("shop", "/v1/head", nil).TLS,
+			"postgres": conn.Conn().(*tls.Conn).ConnectionState(),
+		} {
+			if got := state.PeerCertificates[0].SerialNumber.Int64(); got != serial {
+				t.Errorf("%s presents certificate %d, want %d", port, got, serial)
+			}
+		}
+		return conn
+	}
+	open := want(1)
+	cert, key := certificate(t, 2)
+	w.reload("cert", cert, "reload_failed") // with the old key
+	want(1)
+	w.write("cert", cert+cert[:100])
+	w.write("key", key)
+	w.reload("cert", cert+cert[:100], "reload_failed")
+	want(1)
+	w.reload("cert", cert, "reloaded")
+	want(2)
+	w.wantSQL(open, "SELECT 1", "")
+}

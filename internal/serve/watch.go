@@ -1,0 +1,142 @@
+package serve
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"log/slog"
+	"os"
+	"os/signal"
+	"slices"
+	"sync"
+	"syscall"
+	"time"
+)
+
+// pollEvery is how often watched files are read. A change takes effect when two reads in a row
+// agree, so that a file which is being rewritten in place is not taken for a short one.
+const pollEvery = 500 * time.Millisecond
+
+// watched is the files of one setting. They are compared by content, and opened by name each time,
+// so it does not matter whether they are rewritten, renamed or behind a symbolic link that changes.
+type watched struct {
+	what  string // for the log
+	paths []string
+	// apply parses the contents, and puts them into effect only if they are valid.
+	apply func(contents [][]byte) error
+
+	piped    map[string][]byte // what can be read only once, as in --tokens <(…)
+	handled  reading           // applied, or reported as invalid
+	previous reading
+}
+
+// reading is the contents of files at one time, or why they could not be read.
+type reading struct {
+	contents [][]byte
+	err      error
+}
+
+func (r reading) equal(other reading) bool {
+	return fmt.Sprint(r.err) == fmt.Sprint(other.err) &&
+		slices.EqualFunc(r.contents, other.contents, bytes.Equal)
+}
+
+// load reads and applies the files at startup.
+func (w *watched) load() (err error) {
+	w.piped = make(map[string][]byte)
+	for _, path := range w.paths {
+		if _, read := w.piped[path]; !read && special(path) {
+			if w.piped[path], err = os.ReadFile(path); err != nil {
+				return err
+			}
+		}
+	}
+	if w.handled = w.read(); w.handled.err != nil {
+		return w.handled.err
+	}
+	return w.apply(w.handled.contents)
+}
+
+func (w *watched) read() (r reading) {
+	for _, path := range w.paths {
+		data, err := w.readFile(path)
+		if err != nil {
+			return reading{err: err}
+		}
+		r.contents = append(r.contents, data)
+	}
+	return r
+}
+
+func (w *watched) readFile(path string) ([]byte, error) {
+	if data, ok := w.piped[path]; ok {
+		return data, nil
+	}
+	if special(path) { // opening a pipe could block for ever
+		return nil, fmt.Errorf("%s is not a regular file", path)
+	}
+	return os.ReadFile(path)
+}
+
+func special(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.Mode().IsRegular()
+}
+
+// check applies the files if they have changed and settled, or in any case if forced.
+func (w *watched) check(log *slog.Logger, forced bool) {
+	now := w.read()
+	settled := now.equal(w.previous)
+	if w.previous = now; !forced && (!settled || now.equal(w.handled)) {
+		return
+	}
+	w.handled = now
+	err := now.err
+	if err == nil {
+		err = w.apply(now.contents)
+	}
+	if err != nil {
+		log.Error("cannot reload the "+w.what+"; the previous settings stay in effect",
+			"event", "reload_failed", "file", w.paths[0], "why", err.Error())
+		return
+	}
+	log.Info("reloaded the "+w.what, "event", "reloaded", "file", w.paths[0])
+}
+
+// watch checks files regularly and at each signal, until stop is called.
+func watch(all []*watched, signals <-chan os.Signal, log *slog.Logger) (stop func()) {
+	if len(all) == 0 {
+		return func() {}
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	var running sync.WaitGroup
+	running.Go(func() {
+		tick := time.NewTicker(pollEvery)
+		defer tick.Stop()
+		for {
+			forced := false
+			select {
+			case <-tick.C:
+			case <-signals:
+				forced = true
+			case <-ctx.Done():
+				return
+			}
+			for _, w := range all {
+				w.check(log, forced)
+			}
+		}
+	})
+	return func() {
+		cancel()
+		running.Wait()
+	}
+}
+
+// Hangups returns the SIGHUPs of the process, for Options.Reload. From now on none ends the
+// process, not even during startup or shutdown.
+func Hangups() <-chan os.Signal {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, syscall.SIGHUP)
+	return signals
+}

@@ -1,0 +1,163 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+
+	"juno"
+	"juno/gateway"
+	"juno/internal/caller"
+	"juno/postgres"
+)
+
+// loggedSigner is what both ports sign with. It refuses revoked callers, and logs every write.
+type loggedSigner struct {
+	postgres.Signer
+	log *slog.Logger
+}
+
+// Submit implements postgres.Signer.
+func (s loggedSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	return write(ctx, s.log, s.Name(), func() ([]juno.Outcome, error) {
+		return s.Signer.Submit(ctx, texts, mode, progress)
+	})
+}
+
+// SubmitAt implements postgres.Signer.
+func (s loggedSigner) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	return write(ctx, s.log, s.Name(), func() ([]juno.Outcome, error) {
+		return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
+	})
+}
+
+// logged returns a ledger that does the same for commands that their clients have signed.
+func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
+	l := loggedLedger{ledger, s.options.Log}
+	if cluster, ok := ledger.(gateway.Cluster); ok {
+		return loggedCluster{l, cluster}
+	}
+	return l
+}
+
+type loggedLedger struct {
+	gateway.Ledger
+	log *slog.Logger
+}
+
+// Submit implements gateway.Ledger.
+func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcome, err error) {
+	c, err := juno.ParseCommand(payload)
+	if err != nil {
+		return o, err
+	}
+	client, err := l.ClientOf(ctx, c.Key)
+	if err != nil {
+		return o, err
+	}
+	_, err = write(ctx, l.log, client, func() (_ []juno.Outcome, err error) {
+		o, err = l.Ledger.Submit(ctx, payload)
+		o.Request = c.Request
+		return []juno.Outcome{o}, err
+	})
+	return o, err
+}
+
+type loggedCluster struct {
+	loggedLedger
+	cluster gateway.Cluster
+}
+
+// Reading implements gateway.Cluster.
+func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
+	return loggedLedger{l.cluster.Reading(how), l.log}
+}
+
+// write calls submit unless the caller has been revoked, and logs one line for the call. The line
+// has no command text and no message of a refusal: the ledger has those, under the index.
+func write(
+	ctx context.Context, log *slog.Logger, client string, submit func() ([]juno.Outcome, error),
+) (outcomes []juno.Outcome, err error) {
+	who := caller.From(ctx)
+	if err = who.BeginWrite(); err == nil {
+		outcomes, err = submit()
+	}
+	fields := append(make([]slog.Attr, 0, 16),
+		slog.String("event", "write"), slog.String("token", who.Token),
+		slog.String("port", who.Port), slog.String("address", who.Address),
+		slog.String("client", client))
+	switch {
+	case len(outcomes) == 1:
+		o := outcomes[0]
+		o.Err = cmp.Or(err, o.Err)
+		fields = appendOutcome(fields, &o)
+	case err != nil || len(outcomes) == 0:
+		fields = appendOutcome(fields, &juno.Outcome{Err: err})
+	default:
+		fields = appendBatch(fields, outcomes)
+	}
+	log.LogAttrs(ctx, slog.LevelInfo, "write", fields...)
+	return outcomes, err
+}
+
+// outcomeNames are the values of the field outcome, in the order of a batch's counts.
+var outcomeNames = []string{"applied", "replayed", "refused", "unknown", "failed"}
+
+func outcomeName(o *juno.Outcome) string {
+	switch {
+	case errors.Is(o.Err, juno.ErrUnknown):
+		return "unknown"
+	case o.Err != nil:
+		return "failed"
+	case o.Replayed:
+		return "replayed"
+	case o.Result.Status != juno.StatusOK:
+		return "refused"
+	}
+	return "applied"
+}
+
+func appendOutcome(fields []slog.Attr, o *juno.Outcome) []slog.Attr {
+	fields = append(fields, slog.Uint64("request", uint64(o.Request)),
+		slog.Uint64("index", uint64(o.Index)), slog.String("outcome", outcomeName(o)))
+	switch {
+	case o.Err != nil:
+		return append(fields, slog.String("why", fmt.Sprintf("%.200s", o.Err)))
+	case o.Result.Code != "":
+		return append(fields, slog.String("code", string(o.Result.Code)))
+	}
+	return fields
+}
+
+// appendBatch describes several commands in one line, so that a bulk load cannot fill the queue.
+func appendBatch(fields []slog.Attr, outcomes []juno.Outcome) []slog.Attr {
+	var first, last juno.Index
+	counts := make(map[string]int)
+	for i := range outcomes {
+		o := &outcomes[i]
+		counts[outcomeName(o)]++
+		if o.Index != 0 {
+			first, last = min(cmp.Or(first, o.Index), o.Index), max(last, o.Index)
+		}
+	}
+	name := "mixed"
+	if len(counts) == 1 {
+		name = outcomeName(&outcomes[0])
+	}
+	fields = append(fields, slog.Uint64("request", uint64(outcomes[0].Request)),
+		slog.Uint64("index", uint64(first)), slog.String("outcome", name),
+		slog.Uint64("last_index", uint64(last)))
+	for _, name := range outcomeNames {
+		if counts[name] > 0 {
+			fields = append(fields, slog.Int(name, counts[name]))
+		}
+	}
+	return fields
+}

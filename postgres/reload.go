@@ -1,0 +1,65 @@
+package postgres
+
+import (
+	"context"
+	"crypto/tls"
+	"time"
+
+	"github.com/xdg-go/scram"
+
+	"juno/internal/caller"
+)
+
+// errRevoked ends a session whose login has changed. Pools reconnect after this SQLSTATE.
+var errRevoked = fail("57P01", "terminating connection: %v", caller.ErrRevoked).
+	advise("An open transaction is rolled back.")
+
+// SetLogins replaces Options.Logins. It ends the sessions of users who are gone, have another
+// password or may no longer write; a write that has been submitted is answered first.
+func (s *Server) SetLogins(logins map[string]Login) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.logins.Store(&logins)
+	for _, of := range s.sessions { // order: each by itself
+		if of.stillAdmitted() {
+			continue
+		}
+		if writing := of.caller.Revoke(); !writing {
+			of.cancel(errRevoked)
+		}
+		_ = of.raw.SetReadDeadline(time.Unix(1, 0)) // wakes it if it is idle
+	}
+}
+
+// stillAdmitted reports whether the current logins allow all that the session was given.
+func (s *session) stillAdmitted() bool {
+	logins := *s.server.logins.Load()
+	now, known := logins[s.parameters["user"]]
+	return logins == nil || known && now.Password == s.login.Password &&
+		now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
+}
+
+// context returns the context in which the session's statements run.
+func (s *session) context() context.Context { return caller.With(context.Background(), s.caller) }
+
+// identity is how the server presents itself in TLS.
+type identity struct {
+	config  *tls.Config
+	binding scram.ChannelBinding
+}
+
+// encrypted is a TLS connection, with the channel binding of the certificate that it was shown.
+type encrypted struct {
+	*tls.Conn
+	binding scram.ChannelBinding
+}
+
+// SetCertificate replaces the certificates of Options.TLS, which must not be nil, for new
+// connections.
+func (s *Server) SetCertificate(c tls.Certificate) {
+	config := s.options.TLS.Clone()
+	config.Certificates = []tls.Certificate{c}
+	// A resumed session would bind SCRAM to the previous certificate.
+	config.SessionTicketsDisabled = true
+	s.identity.Store(&identity{config, bindingOf(config)})
+}
