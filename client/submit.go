@@ -10,13 +10,14 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/calltag"
+	"juno/internal/cost"
 	"juno/internal/submit"
 )
 
 const (
 	// windowRequests is how far apart the numbers of commands under way may be: a node refuses a
-	// number that is 4096 below the highest one.
-	windowRequests = 4096
+	// number that is so far below the highest one.
+	windowRequests = cost.WindowRequests
 	// batchCommands is how many commands are signed together: a quarter of the window, so that
 	// batches follow each other without a pause.
 	batchCommands = windowRequests / 4

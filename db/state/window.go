@@ -5,12 +5,13 @@ import (
 	"math/bits"
 
 	"juno"
+	"juno/internal/cost"
 )
 
 // WindowRequests is how far back a client's request ids are remembered one by one: ids at or below
 // the highest one minus this are too old to be used, whether they were or not
 // (docs/SPECIFICATION.md, C1).
-const WindowRequests = 4096
+const WindowRequests = cost.WindowRequests
 
 const windowBytesMax = WindowRequests / 8
 

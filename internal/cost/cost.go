@@ -143,3 +143,7 @@ func (e Estimate) Variable() bool { return e.variable > 0 }
 func (e Estimate) Total() int64 {
 	return min(e.variable+e.text+min(e.guards, Budget)/guardSpeed, Budget)
 }
+
+// WindowRequests is how many of a client's newest request numbers a ledger remembers one by one.
+// It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
+const WindowRequests = 4096

@@ -36,7 +36,7 @@ const (
 	// NumbersSpread is how far beyond the used numbers a program begins, at most, at random, where
 	// others may act for the same client: a quarter of the numbers that nodes remember one by one,
 	// so that those who began lower can go on.
-	NumbersSpread juno.RequestID = 4096 / 4
+	NumbersSpread juno.RequestID = cost.WindowRequests / 4
 )
 
 // Commands reads texts as commands. It refuses what no node could read, and new accounts with names

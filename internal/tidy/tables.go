@@ -76,7 +76,7 @@ var arrows = map[string]string{
 	"cluster/tls":           ". cluster/stream cluster/wire",
 	"cluster/rpc":           ". internal/budget internal/calltag internal/pending",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/calltag internal/pending internal/replay verify",
+		"internal/cost internal/calltag internal/pending internal/replay verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"postgres/dialect",
