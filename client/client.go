@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno/datadir"
+	"juno/internal/typed"
 	"juno/verify"
 
 	"juno"
@@ -31,6 +32,7 @@ type Client struct {
 	probing chan struct{} // one element for each read that probes
 
 	numbers *datadir.Reservations
+	rules   typed.Rules
 
 	evidenceMu sync.Mutex
 	evidence   []Evidence

@@ -13,6 +13,7 @@ import (
 	"juno/internal/calltag"
 	"juno/internal/replay"
 	"juno/internal/submit"
+	"juno/internal/typed"
 )
 
 // underWayMax is how many commands one call keeps in flight.
@@ -24,6 +25,7 @@ type Client struct {
 	ledger   *Ledger
 	name     string
 	reserved *datadir.Reservations
+	rules    typed.Rules
 	session  uint64 // see package calltag
 
 	mu   sync.Mutex

@@ -86,10 +86,7 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 		return err
 	}
 	defer rows.Close()
-	w.Header().Set("Juno-Head", rows.Head().Pos.String())
-	if v, ok := rows.(Vouched); ok && v.Vouchers() != "" {
-		w.Header().Set("Juno-Read", v.Vouchers())
-	}
+	describeRead(w, rows)
 	w.Header().Set("Content-Type", form)
 	var to sink
 	switch p := newPatient(w, g.options.StuckAfter); form {
@@ -107,6 +104,14 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 		to = &documentSink{out: p}
 	}
 	return copyRows(to, rows)
+}
+
+// describeRead says in headers at which entry rows were read, and from which nodes.
+func describeRead(w http.ResponseWriter, rows juno.Rows) {
+	w.Header().Set("Juno-Head", rows.Head().Pos.String())
+	if v, ok := rows.(Vouched); ok && v.Vouchers() != "" {
+		w.Header().Set("Juno-Read", v.Vouchers())
+	}
 }
 
 // answerFile sends rows in a format that has no place to say which entries they lack. The trailer

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/typed"
 )
 
 // Options are how a gateway serves. The zero value serves programs on this machine, without tokens.
@@ -61,6 +62,7 @@ type Gateway struct {
 	reports   chan struct{}
 	tail      *tail // of the log, for followers
 	repeats   repeats
+	rules     typed.Rules
 }
 
 // New returns a gateway over a ledger.
@@ -113,6 +115,12 @@ func (g *Gateway) routes() []route {
 		{"GET /v1/accounts", RoleRead, g.accounts, nil, false},
 		{"GET /v1/accounts/{name}", RoleRead, g.account, nil, false},
 		{"GET /v1/accounts/{name}/history", RoleRead, g.accountHistory, nil, false},
+		{"POST /v1/accounts", RoleSubmit, g.openAccount, nil, false},
+		{"PATCH /v1/accounts/{name}", RoleSubmit, g.setAccount, nil, false},
+		{"GET /v1/balances", RoleRead, g.balances, nil, false},
+		{"GET /v1/journal", RoleRead, g.lookup, nil, false},
+		{"POST /v1/journal", RoleSubmit, g.post, nil, false},
+		{"POST /v1/journal/reversals", RoleSubmit, g.reverse, nil, false},
 		{"GET /v1/entries", RoleRead, g.entries, nil, false},
 		{"GET /v1/entries/{index}", RoleRead, g.entry, nil, false},
 		{"GET /v1/entries/{index}/receipt", RoleRead, g.receipt, nil, false},

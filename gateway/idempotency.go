@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/http"
-	"strconv"
 	"time"
 
 	"juno"
@@ -84,21 +83,11 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, header, text 
 
 // noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
 func (g *Gateway) noticeUpgrade(r *http.Request) error {
-	if g.repeats.closed.Load() {
-		return nil
-	}
-	rules := int(g.ledger.Genesis().Contracts)
-	if rules < juno.RulesJournal {
-		row, _, err := g.row(r, "SELECT value FROM settings WHERE name = 'rules_version'")
-		if err != nil || row == nil { // nodes of earlier releases have no such row
-			return err
-		}
-		rules, _ = strconv.Atoi(cellText(&row[0]))
-	}
-	if rules >= juno.RulesJournal {
+	has, err := g.rules.Journal(r.Context(), g.ledger.Query)
+	if has {
 		g.repeats.closed.Store(true)
 	}
-	return nil
+	return err
 }
 
 // signKeyed submits a text as a group with the key, so that the ledger decides which attempt is the

@@ -106,7 +106,8 @@ func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error)
 const accountColumns = "SELECT name, currency, balance, guard, floor, status, updated_index, " +
 	"updated_at FROM accounts "
 
-// accountsMax is how many accounts one answer has; after names where the next one begins.
+// accountsMax is how many rows one answer has, apart from further currencies of its last account:
+// after names where the next one begins.
 const accountsMax = 1000
 
 // accounts is GET /v1/accounts[?after=NAME][&at=INDEX].
@@ -116,7 +117,8 @@ func (g *Gateway) accounts(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	return g.answerRows(w, r, juno.Query{
-		Text: accountColumns + "WHERE name > ? ORDER BY name, currency LIMIT ?", At: at,
+		Text: accountColumns + "WHERE name > ?1 AND name <= (SELECT max(name) FROM (SELECT name " +
+			"FROM accounts WHERE name > ?1 ORDER BY name LIMIT ?2)) ORDER BY name, currency", At: at,
 		Args: juno.Args(juno.TextValue(r.URL.Query().Get("after")),
 			juno.IntegerValue(accountsMax)),
 	})

@@ -83,6 +83,7 @@ var problems = []struct {
 func problemOf(err error) *problem {
 	var p *problem
 	var q *juno.QueryError
+	var invalid *juno.RefusalError
 	var long *http.MaxBytesError
 	switch {
 	case errors.As(err, &p):
@@ -91,6 +92,12 @@ func problemOf(err error) *problem {
 		p = bad(q.Message, q.Hint)
 		if q.Offset >= 0 {
 			p.Offset = &q.Offset
+		}
+		return p
+	case errors.As(err, &invalid):
+		p = &problem{Status: http.StatusBadRequest, Title: invalid.Message, Code: string(invalid.Code)}
+		if invalid.Code == juno.CodeBalance || invalid.Code == juno.CodeLanguage { // well-formed
+			p.Status = http.StatusUnprocessableEntity
 		}
 		return p
 	case errors.As(err, &long):

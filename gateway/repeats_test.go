@@ -44,6 +44,20 @@ func newSiteBeforeJournal(t *testing.T) *site {
 	return s
 }
 
+// upgrade raises the rules of the ledger to version 3.
+func (s *site) upgrade() {
+	t := s.t
+	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: 1}
+	key, err := s.ledger.Directory().NodeKey()
+	if err != nil {
+		t.Fatal(err)
+	}
+	change.Approve(key, s.ledger.Genesis().ID())
+	if _, err := s.ledger.Propose(t.Context(), juno.EntryMode, change.Payload()); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestKeysAcrossUpgrade(t *testing.T) {
 	s := newSiteBeforeJournal(t)
 	s.withTokens()
@@ -55,15 +69,7 @@ func TestKeysAcrossUpgrade(t *testing.T) {
 	s.keyed("old", payOne, bearer+"3")
 	s.wantCell("2", bobBalance)
 
-	change := juno.ModeChange{Rules: juno.RulesJournal, Nonce: 1}
-	key, err := s.ledger.Directory().NodeKey()
-	if err != nil {
-		t.Fatal(err)
-	}
-	change.Approve(key, s.ledger.Genesis().ID())
-	if _, err := s.ledger.Propose(t.Context(), juno.EntryMode, change.Payload()); err != nil {
-		t.Fatal(err)
-	}
+	s.upgrade()
 
 	after := s.keyed("new", payOne, bearer+"1")
 	if after.Status != statusApplied || after.Warning != "" {

@@ -128,7 +128,8 @@ func TestGoModule(t *testing.T) {
 		"CGO_ENABLED=0",
 	}
 	run(t, env, "bash", "-ec", "go mod init shop\n"+recipe+"go build -o shop .")
-	if got, want := run(t, nil, "./shop"), "refused\nok\nok\n"; got != want {
+	const want = "replayed: true\ncash 12.5 USD\nsales 12.5 USD\n"
+	if got := run(t, nil, "./shop"); got != want {
 		t.Errorf("the program prints %q, want %q", got, want)
 	}
 }

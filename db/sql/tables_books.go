@@ -112,7 +112,11 @@ type balanceRows struct {
 func (r *report) openBalances(date journal.Date) *balanceRows {
 	c := &balanceRows{}
 	c.next, c.stop = iter.Pull(func(yield func(books.Balance) bool) {
-		c.err = r.books.Balances(date, "", func(b books.Balance) error {
+		prefix := ""
+		if r.account != "" {
+			prefix = r.account + "\x00" // the name ends there in the key of a balance
+		}
+		c.err = r.books.Balances(date, prefix, func(b books.Balance) error {
 			if !yield(b) {
 				return io.EOF // the cursor is closed
 			}
@@ -141,7 +145,7 @@ func balancesTable() *tableInfo {
 		doc:   "the balances that are not zero at the end of an accounting date",
 		order: []string{"account", "currency"},
 	}, []field[row]{
-		f("account", kindText, pushNone, "name of the account",
+		f("account", kindText, pushAccount, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),
 		f("kind", kindText, pushNone, kindDoc,
 			func(o *result, r *row) { o.text(r.Kind.String()) }),

@@ -14,6 +14,7 @@ import (
 
 // goClient is what embedded.Client and client.Client have in common.
 type goClient interface {
+	typedClient
 	Submit(context.Context, []string, juno.Mode, juno.Progress) ([]juno.Outcome, error)
 	SubmitAt(context.Context, juno.RequestID, []string, juno.Mode, juno.Progress) (
 		[]juno.Outcome, error)
@@ -59,6 +60,8 @@ func (f goFront) do(ctx context.Context, r request) answer {
 	switch {
 	case r.insert != "" || r.csv || !known:
 		return answer{text: unsupported}
+	case r.call != nil:
+		return r.call.inGo(ctx, f.client)
 	case r.query != "":
 		return f.read(ctx, juno.Query{Text: r.query, RowsMax: r.rowsMax}, how)
 	}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"io"
 	"net/http"
+	"strings"
 
 	"juno"
 )
@@ -31,8 +32,11 @@ type httpReply struct {
 }
 
 func (f httpFront) do(ctx context.Context, r request) answer {
+	if r.call != nil {
+		return r.call.overHTTP(ctx, f, r.key)
+	}
 	path, body := "/v1/commands", object{"text": r.command, "sql": r.insert, "request": r.number}
-	header := http.Header{}
+	header := http.Header{"Idempotency-Key": {r.key}}
 	if r.query != "" {
 		path, body = "/v1/query", object{"sql": r.query, "rows_max": r.rowsMax}
 	}
@@ -59,6 +63,10 @@ func httpAnswer(status int, text []byte, rows bool) answer {
 	switch err := d.Decode(&reply); {
 	case err != nil:
 		return failed("", err.Error()+" in "+string(text))
+	case status == http.StatusUnprocessableEntity && strings.Contains(reply.Title, "Idempotency-Key"):
+		return answer{text: reused}
+	case status != http.StatusOK && reply.Code != "":
+		return answer{text: invalid + " " + reply.Code}
 	case status != http.StatusOK:
 		return failed(httpClasses[status], reply.Title)
 	case rows:

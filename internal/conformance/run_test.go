@@ -1,6 +1,7 @@
 package conformance
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"regexp"
@@ -22,8 +23,10 @@ type request struct {
 	command string // the text of a command
 	insert  string // an INSERT
 	query   string // a SELECT
+	call    *call  // a typed method or route
 
 	again   bool   // send under the request number of the last command that was applied
+	key     string // an Idempotency-Key
 	level   string // read consistency; empty: the default
 	csv     bool   // the answer is the CSV text
 	partial bool   // the user accepts an answer that lacks entries
@@ -71,8 +74,12 @@ type exception struct{ subjects, want, reason string }
 type testCase struct {
 	name  string
 	long  bool // left to make test-long
+	only  limitation
 	steps []step
 }
+
+// limitation names the front ends that have what a case needs. The zero value is all of them.
+type limitation struct{ fronts, reason string }
 
 // TestFrontEnds runs the cases on ledgers that hold their whole history.
 func TestFrontEnds(t *testing.T) {
@@ -104,7 +111,8 @@ func runCases(
 			}
 			subjects := []string{name, deployment, deployment + "/" + name}
 			for i, c := range cases {
-				if all || !c.long {
+				has := c.only.reason == "" || slices.Contains(strings.Fields(c.only.fronts), name)
+				if has && (all || !c.long) {
 					t.Run(c.name, func(t *testing.T) {
 						runSteps(t, f, subjects, fmt.Sprintf("%s%d-", name, i), c.steps)
 					})
@@ -121,8 +129,11 @@ func runSteps(t *testing.T, f front, subjects []string, prefix string, steps []s
 	var applied string  // its text
 	for i, s := range steps {
 		r := s.request
-		for _, text := range []*string{&r.command, &r.insert, &r.query} {
+		for _, text := range []*string{&r.command, &r.insert, &r.query, &r.key} {
 			*text = strings.ReplaceAll(*text, "@", prefix)
+		}
+		if r.call != nil {
+			r.call = r.call.withPrefix(prefix)
 		}
 		if r.again {
 			r.number = numberOf(ctx, t, f, applied)
@@ -190,13 +201,8 @@ func rowsAnswer(rows [][]any, lacks any) answer {
 	for i, row := range rows {
 		cells := make([]string, len(row))
 		for j, cell := range row {
-			switch cell {
-			case nil:
+			if cells[j] = cmp.Or(fmt.Sprint(cell), "''"); cell == nil {
 				cells[j] = "NULL"
-			case "":
-				cells[j] = "''"
-			default:
-				cells[j] = fmt.Sprint(cell)
 			}
 		}
 		lines[i] = strings.Join(cells, "|")

@@ -19,6 +19,15 @@ func query(text, want string, except ...exception) step {
 	return step{request{query: text}, want, except}
 }
 
+func typed(c *call, want string) step { return step{request: request{call: c}, want: want} }
+
+// post is a typed payment from @a to @b.
+func post(reference string, debit, credit int64) *call {
+	return &call{Method: "Post", Reference: reference, Debit: debit, Credit: credit}
+}
+
+var typedFronts = limitation{"http go", "the shell and the PostgreSQL port take SQL instead"}
+
 // funded opens the accounts @a, with 100 USD, and @b.
 var funded = command(
 	`Group { Open "@a"; Open "@b"; Post debit "bank" 100 USD, credit "@a" 100 USD }`, "applied")
@@ -34,6 +43,9 @@ const received = "SELECT coalesce(sum(balance), 0) FROM accounts WHERE name = '@
 func paid(want string, except ...exception) step { return query(received, want, except...) }
 
 const intoTransfers = "INSERT INTO transfers (source, target, amount, currency) "
+
+const twoPayments = intoTransfers +
+	"SELECT '@a', '@b', n, 'USD' FROM (SELECT 1 AS n UNION ALL SELECT 2) t"
 
 // padded is a payment of 1 USD whose text has a given length.
 func padded(bytes int) string {
@@ -101,6 +113,49 @@ var cases = []testCase{
 			"VALUES ('@a', '@b', 10, 'USD', '@r')", "replayed"),
 		paid("10", noInsert),
 	}},
+	{name: "retry by Idempotency-Key", only: limitation{"http", "it is a header"}, steps: []step{
+		funded,
+		{request: request{command: pay("", 10), key: "@k"}, want: "applied"},
+		{request: request{command: pay("", 10), key: "@k"}, want: "replayed"},
+		{request: request{command: pay("", 11), key: "@k"}, want: reused},
+		{request: request{call: post("", 5, 5), key: "@l"}, want: "applied"},
+		{request: request{call: post("", 5, 5), key: "@l"}, want: "replayed"},
+		{request: request{insert: twoPayments, key: "@m"}, want: "applied"},
+		{request: request{insert: twoPayments, key: "@m"}, want: "replayed"},
+		paid("18"),
+	}},
+	{name: "typed entries", only: typedFronts, steps: []step{
+		funded,
+		typed(post("@r", 10, 10), "applied"),
+		typed(post("@r", 10, 10), "replayed"),
+		typed(post("@r", 11, 11), "refused E-REFERENCE"),
+		typed(post("", 1000, 1000), "refused E-FUNDS"),
+		typed(post("", 2, 1), "invalid E-BALANCE"),
+		typed(post("", -1, -1), "invalid E-AMOUNT"),
+		typed(post("", 1, 1), "applied"),
+		typed(post("", 1, 1), "applied"),
+		typed(&call{Method: "Balances", Name: "@b"}, "@b|''|USD|12|12"),
+		typed(&call{Method: "Lookup", Name: "@r"}, "alice|@r|2024-01-31|''|false|debit @a 10 USD, "+
+			"credit @b 10 USD"),
+		typed(&call{Method: "Reverse", Name: "@r", Reference: "@s"}, "applied"),
+		typed(&call{Method: "Reverse", Name: "@r"}, "refused E-REVERSED"),
+		typed(&call{Method: "Lookup", Name: "@r"}, "alice|@r|2024-01-31|''|true|debit @a 10 USD, "+
+			"credit @b 10 USD"),
+		typed(&call{Method: "Lookup", Name: "@s"}, "alice|@s|2024-02-01|@r|false|credit @a 10 USD, "+
+			"debit @b 10 USD"),
+		typed(&call{Method: "Lookup", Name: "@t"}, ""),
+		paid("2"),
+	}},
+	{name: "typed accounts", only: typedFronts, steps: []step{
+		typed(&call{Method: "OpenAccount", Name: "@a", Kind: "asset", NoFloor: true}, "applied"),
+		typed(&call{Method: "OpenAccount", Name: "@b"}, "applied"),
+		typed(&call{Method: "OpenAccount", Name: "@b"}, "refused E-ACCT-EXISTS"),
+		typed(&call{Method: "OpenAccount", Name: "@\n"}, "invalid E-SYNTAX"),
+		typed(post("", 3, 3), "applied"),
+		typed(&call{Method: "Balances", Name: "@a"}, "@a|asset|USD|-3|3"),
+		typed(&call{Method: "SetAccount", Name: "@b", Status: "frozen"}, "applied"),
+		typed(post("", 3, 3), "refused E-STATUS"),
+	}},
 	{name: "NULL and empty text", steps: []step{
 		query("SELECT NULL AS a, '' AS b, 1 AS c", "NULL|''|1"),
 		{
@@ -141,8 +196,7 @@ var cases = []testCase{
 		funded,
 		insert(intoTransfers+"SELECT name, '@b', balance - 90, currency FROM accounts "+
 			"WHERE name = '@a'", "applied"),
-		insert(intoTransfers+"SELECT '@a', '@b', n, 'USD' "+
-			"FROM (SELECT 1 AS n UNION ALL SELECT 2) t", "applied"),
+		insert(twoPayments, "applied"),
 		paid("13", noInsert),
 	}},
 }
@@ -177,6 +231,11 @@ var partialCases = []testCase{
 	}},
 	{name: "a reference before the snapshot", steps: []step{
 		command(`Post ref "old" debit "bank" 1 USD, credit "a" 1 USD`, "refused E-REFERENCE"),
+	}},
+	{name: "a lookup before the snapshot", only: typedFronts, steps: []step{
+		typed(&call{Method: "Lookup", Name: "old"}, notHeld),
+		typed(&call{Method: "Lookup", Name: "unused"}, ""),
+		typed(&call{Method: "Balances", Name: "a"}, "a|''|USD|105|105"),
 	}},
 	{name: "no payment is computed from it", steps: []step{
 		{

@@ -30,6 +30,7 @@ var arrows = map[string]string{
 	"internal/caller":          "",
 	"internal/logqueue":        "",
 	"internal/submit":          ". datadir internal/cost",
+	"internal/typed":           ". internal/journal",
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
 	"datadir": ". internal/owner internal/redact internal/textfile " +
@@ -76,13 +77,13 @@ var arrows = map[string]string{
 	"cluster/tls":           ". cluster/stream cluster/wire",
 	"cluster/rpc":           ". internal/budget internal/calltag internal/pending",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/cost internal/calltag internal/pending internal/replay verify",
+		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
-		"internal/caller gateway/explorer",
+		"internal/caller internal/typed gateway/explorer",
 	"gateway/explorer": ".",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
@@ -96,7 +97,7 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/health internal/replay " +
-		"internal/calltag internal/submit vfs",
+		"internal/calltag internal/submit vfs internal/typed",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",

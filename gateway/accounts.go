@@ -1,0 +1,119 @@
+package gateway
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+
+	"juno"
+	"juno/internal/typed"
+)
+
+// settingsJSON is what opening an account and changing one have in common.
+type settingsJSON struct {
+	Kind    optional          `json:"kind"`
+	Floor   json.RawMessage   `json:"floor"`
+	Ceiling json.RawMessage   `json:"ceiling"`
+	Tags    map[string]string `json:"tags"`
+}
+
+func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings, err error) {
+	s = juno.AccountSettings{Kind: j.Kind.text, Owner: owner.text, Status: status.text, Tags: j.Tags}
+	if s.Floor, err = readLimit("floor", j.Floor); err != nil {
+		return s, err
+	}
+	if s.Ceiling, err = readLimit("ceiling", j.Ceiling); err != nil {
+		return s, err
+	}
+	return s, notEmpty(map[string]optional{"kind": j.Kind, "owner": owner, "status": status})
+}
+
+// readLimit reads "none", "0" or amounts by currency.
+func readLimit(field string, text json.RawMessage) (l juno.AccountLimit, err error) {
+	var word string
+	var amounts map[string]string
+	switch {
+	case text == nil || string(text) == "null":
+		return l, nil
+	case json.Unmarshal(text, &word) == nil && (word == "none" || word == "0"):
+		return juno.AccountLimit{None: word == "none", Zero: word == "0"}, nil
+	case json.Unmarshal(text, &amounts) != nil || len(amounts) == 0:
+		return l, bad(field+`: want "none", or amounts by currency as in {"USD":"-50"}`,
+			`A floor may also be "0". Amounts are strings.`)
+	}
+	l.Amounts = make(map[string]juno.Amount)
+	for _, currency := range slices.Sorted(maps.Keys(amounts)) {
+		if l.Amounts[currency], err = juno.ParseAmount(amounts[currency]); err != nil {
+			return l, bad(fmt.Sprintf("%s: %v", field, err), "")
+		}
+	}
+	return l, nil
+}
+
+// openAccount is POST /v1/accounts.
+func (g *Gateway) openAccount(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		settingsJSON
+		Name  string   `json:"name"`
+		Owner optional `json:"owner"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	settings, err := body.settings(body.Owner, optional{})
+	if err != nil {
+		return err
+	}
+	return g.signTyped(w, r, typed.OpenAccount(body.Name, settings))
+}
+
+// setAccount is PATCH /v1/accounts/{name}.
+func (g *Gateway) setAccount(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		settingsJSON
+		Status optional `json:"status"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	settings, err := body.settings(optional{}, body.Status)
+	if err != nil {
+		return err
+	}
+	return g.signTyped(w, r, typed.SetAccount(r.PathValue("name"), settings))
+}
+
+type balanceJSON struct {
+	Account     string  `json:"account"`
+	Kind        *string `json:"kind"`
+	Currency    string  `json:"currency"`
+	Balance     string  `json:"balance"`
+	BookBalance string  `json:"book_balance"`
+}
+
+// balances is GET /v1/balances[?account=NAME][&date=DATE][&after=NAME].
+func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
+	given, at, err := readParameters(r, "account", "date", "after")
+	if err != nil {
+		return err
+	}
+	page, err := typed.Balances(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
+		Account: given.Get("account"), Date: given.Get("date"), After: given.Get("after"), At: at,
+	})
+	if err != nil {
+		return err
+	}
+	all := make([]balanceJSON, len(page.Balances))
+	for i, b := range page.Balances {
+		all[i] = balanceJSON{
+			b.Account, orNull(b.Kind), b.Currency, b.Balance.String(), b.BookBalance.String(),
+		}
+	}
+	return answerJSON(w, http.StatusOK, struct {
+		Index    juno.Index    `json:"index"`
+		Balances []balanceJSON `json:"balances"`
+		Next     *string       `json:"next"`
+	}{page.Index, all, orNull(page.Next)})
+}

@@ -1,0 +1,172 @@
+package gateway
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"juno"
+	"juno/internal/typed"
+)
+
+// headerJSON is what entries and reversals have in common.
+type headerJSON struct {
+	Reference optional          `json:"reference"`
+	Date      optional          `json:"date"`
+	Memo      optional          `json:"memo"`
+	Tags      map[string]string `json:"tags"`
+}
+
+// postingJSON has either a debit or a credit.
+type postingJSON struct {
+	Account  string  `json:"account"`
+	Debit    *string `json:"debit,omitempty"`
+	Credit   *string `json:"credit,omitempty"`
+	Currency string  `json:"currency"`
+}
+
+func (h *headerJSON) entry() (juno.JournalEntry, error) {
+	return juno.JournalEntry{
+		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
+	}, notEmpty(map[string]optional{"reference": h.Reference, "date": h.Date})
+}
+
+func (p *postingJSON) posting() (juno.Posting, error) {
+	side, text := juno.Debit, p.Debit
+	if text == nil {
+		side, text = juno.Credit, p.Credit
+	}
+	if text == nil || p.Debit != nil && p.Credit != nil {
+		return juno.Posting{}, errors.New("want either debit or credit")
+	}
+	amount, err := juno.ParseAmount(*text)
+	return juno.Posting{Account: p.Account, Side: side, Amount: amount, Currency: p.Currency}, err
+}
+
+// post is POST /v1/journal.
+func (g *Gateway) post(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		headerJSON
+		Postings []postingJSON `json:"postings"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	entry, err := body.entry()
+	if err != nil {
+		return err
+	}
+	for i := range body.Postings {
+		p, err := body.Postings[i].posting()
+		if err != nil {
+			return bad(fmt.Sprintf("postings[%d]: %v", i, err), "")
+		}
+		entry.Postings = append(entry.Postings, p)
+	}
+	return g.signTyped(w, r, typed.Post(entry))
+}
+
+// reverse is POST /v1/journal/reversals.
+func (g *Gateway) reverse(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		headerJSON
+		Reverses string `json:"reverses"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	entry, err := body.entry()
+	if err != nil {
+		return err
+	}
+	return g.signTyped(w, r, typed.Reverse(body.Reverses, entry))
+}
+
+// signTyped submits a command as POST /v1/commands submits a text.
+func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, write typed.Write) error {
+	if err := write.Err(); err != nil {
+		return err
+	}
+	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {
+		return err
+	}
+	if r.Header.Get("Idempotency-Key") != "" { // a retry must have the same text
+		return g.sign(w, r, &submission{Text: write.Text()})
+	}
+	err := g.sign(w, r, &submission{Text: write.UniqueText()})
+	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
+		p.Hint = "GET " + p.Request + " says what became of it. Only a request with a reference " +
+			"or an Idempotency-Key is safe to send again."
+	}
+	return err
+}
+
+// queryOf returns how the typed reads of a request query the ledger.
+func (g *Gateway) queryOf(w http.ResponseWriter, r *http.Request) typed.Query {
+	return func(ctx context.Context, q juno.Query) (juno.Rows, error) {
+		rows, err := g.query(ctx, g.read(r), q)
+		if err == nil {
+			describeRead(w, rows)
+		}
+		return rows, err
+	}
+}
+
+// postedJSON is an entry in the answer of GET /v1/journal.
+type postedJSON struct {
+	Index       juno.Index        `json:"index"`
+	Client      string            `json:"client"`
+	Reference   *string           `json:"reference"`
+	Date        string            `json:"date"`
+	Memo        *string           `json:"memo"`
+	Tags        map[string]string `json:"tags"`
+	Reverses    *string           `json:"reverses"`
+	ReversedBy  *juno.Index       `json:"reversed_by"`
+	CommittedAt string            `json:"committed_at"`
+	Postings    []postingJSON     `json:"postings"`
+}
+
+// lookup is GET /v1/journal?reference=R[&client=C].
+func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
+	given, at, err := readParameters(r, "reference", "client")
+	if err != nil {
+		return err
+	}
+	if !given.Has("reference") {
+		return bad("Want the parameter reference", "POST /v1/query reads the table journal.")
+	}
+	found, index, err := typed.Lookup(r.Context(), g.queryOf(w, r), given.Get("reference"),
+		given.Get("client"), at)
+	if err != nil {
+		return err
+	}
+	entries := make([]postedJSON, len(found))
+	for i, e := range found {
+		postings := make([]postingJSON, len(e.Postings))
+		for j, p := range e.Postings {
+			postings[j] = postingJSON{Account: p.Account, Currency: p.Currency}
+			if amount := p.Amount.String(); p.Side == juno.Debit {
+				postings[j].Debit = &amount
+			} else {
+				postings[j].Credit = &amount
+			}
+		}
+		entries[i] = postedJSON{
+			e.Index, e.Client, orNull(e.Reference), e.Date, orNull(e.Memo), e.Tags,
+			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(), postings,
+		}
+	}
+	return answerJSON(w, http.StatusOK, struct {
+		Index   juno.Index   `json:"index"`
+		Entries []postedJSON `json:"entries"`
+	}{index, entries})
+}
+
+// orNull returns nil for a zero value.
+func orNull[T comparable](v T) *T {
+	if v == *new(T) {
+		return nil
+	}
+	return &v
+}

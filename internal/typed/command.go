@@ -1,0 +1,218 @@
+package typed
+
+import (
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// Write is a command that was checked, or the reason why there is none.
+type Write struct {
+	statement journal.Statement
+	err       error
+}
+
+// Post returns the command that posts an entry.
+func Post(e juno.JournalEntry) Write {
+	var b builder
+	st := journal.Statement{Verb: journal.Post, Entry: b.header(&e)}
+	if len(e.Postings) == 0 {
+		b.fail(juno.CodeSyntax, "postings", "an entry has at least one")
+	}
+	for i, p := range e.Postings {
+		st.Entry.Postings = append(st.Entry.Postings, b.posting(fmt.Sprintf("postings[%d]", i), p))
+	}
+	switch currency, excess, err := journal.Imbalance(st.Entry.Postings); {
+	case err != nil:
+		b.fail(juno.CodeNumSize, "postings", "the sum in %s: %v", currency, err)
+	case excess.Sign() > 0:
+		b.fail(juno.CodeBalance, "postings", "debits exceed credits by %s %s", excess, currency)
+	case excess.Sign() < 0:
+		b.fail(juno.CodeBalance, "postings", "credits exceed debits by %s %s", excess.Neg(),
+			currency)
+	}
+	return b.write(st)
+}
+
+// Reverse returns the command that reverses the entry with a reference. e describes the reversal.
+func Reverse(reference string, e juno.JournalEntry) Write {
+	var b builder
+	st := journal.Statement{Verb: journal.Reverse, Entry: b.header(&e)}
+	st.Entry.Reverses = b.name("reverses", reference)
+	if len(e.Postings) > 0 {
+		b.fail(juno.CodeSyntax, "postings", "a reversal takes those of the entry that it reverses")
+	}
+	return b.write(st)
+}
+
+// OpenAccount returns the command that opens an account.
+func OpenAccount(name string, s juno.AccountSettings) Write {
+	var b builder
+	if s.Status != "" {
+		b.fail(juno.CodeSyntax, "status", "a new account is open")
+	}
+	return b.write(journal.Statement{Verb: journal.Open, Account: b.settings(name, &s)})
+}
+
+// SetAccount returns the command that changes an account.
+func SetAccount(name string, s juno.AccountSettings) Write {
+	var b builder
+	if s.Owner != "" {
+		b.fail(juno.CodeSyntax, "owner", "it is set when an account is opened")
+	}
+	a := b.settings(name, &s)
+	if a.Status == 0 && a.Kind == 0 && !a.ChangesLimits() && len(a.Tags) == 0 {
+		b.fail(juno.CodeSyntax, "settings", "want a status, a kind, a floor, a ceiling or tags")
+	}
+	return b.write(journal.Statement{Verb: journal.SetAccount, Account: a})
+}
+
+// Err returns why there is no command, or nil.
+func (w Write) Err() error { return w.err }
+
+// Text returns the text of a valid command. Equal writes have equal texts.
+func (w Write) Text() string { return w.statement.String() }
+
+// UniqueText is Text with a random nonce, unless the command has a reference. Two programs that
+// share a key may choose the same request number, and equal texts would then count as one.
+func (w Write) UniqueText() string {
+	st := w.statement
+	switch {
+	case st.Verb == journal.Open || st.Verb == journal.SetAccount: // only a group has a nonce
+		c := journal.Command{Group: true, Nonce: rand.Text(), Statements: []journal.Statement{st}}
+		return c.String()
+	case st.Entry.Reference == "":
+		st.Entry.Nonce = rand.Text()
+	}
+	return st.String()
+}
+
+// builder converts values, and keeps the first error.
+type builder struct{ err error }
+
+func (b *builder) fail(code juno.Code, field, format string, args ...any) {
+	if b.err == nil {
+		b.err = &juno.RefusalError{Code: code, Message: field + ": " + fmt.Sprintf(format, args...)}
+	}
+}
+
+// write leaves the remaining rules, such as the number of tags, to the parser of the ledger.
+func (b *builder) write(st journal.Statement) Write {
+	if b.err == nil {
+		if _, err := journal.Parse(st.String()); err != nil {
+			b.err = &juno.RefusalError{Code: err.Code, Message: err.Cause}
+		}
+	}
+	return Write{st, b.err}
+}
+
+func (b *builder) header(e *juno.JournalEntry) journal.Entry {
+	header := journal.Entry{Memo: b.text("memo", e.Memo), Tags: b.tags(e.Tags)}
+	if e.Reference != "" {
+		header.Reference = b.name("reference", e.Reference)
+	}
+	if e.Date != "" {
+		var err error
+		header.Date, err = journal.ParseDate(e.Date)
+		b.check("date", err)
+	}
+	return header
+}
+
+func (b *builder) posting(field string, p juno.Posting) journal.Posting {
+	if p.Side != juno.Debit && p.Side != juno.Credit {
+		b.fail(juno.CodeSyntax, field, "side %.40q: want debit or credit", p.Side)
+	}
+	if p.Amount.Sign() < 0 {
+		b.fail(juno.CodeAmount, field, "a posting has no sign: swap debit and credit instead")
+	}
+	return journal.Posting{
+		Account: b.name(field+".account", p.Account), Debit: p.Side == juno.Debit,
+		Amount: p.Amount, Currency: b.currency(field+".currency", p.Currency),
+	}
+}
+
+func (b *builder) settings(name string, s *juno.AccountSettings) journal.Settings {
+	a := journal.Settings{
+		Name:      b.name("name", name),
+		Kind:      oneOf(b, "kind", s.Kind, journal.Expense),
+		Status:    oneOf(b, "status", s.Status, journal.StatusClosed),
+		FloorNone: s.Floor.None, FloorZero: s.Floor.Zero, CeilingNone: s.Ceiling.None,
+		Floors: b.limits("floor", s.Floor), Ceilings: b.limits("ceiling", s.Ceiling),
+		Tags: b.tags(s.Tags),
+	}
+	if s.Owner != "" {
+		a.Owner = b.name("owner", s.Owner)
+	}
+	if s.Floor.None && s.Floor.Zero {
+		b.fail(juno.CodeSyntax, "floor", "want none or zero, not both")
+	}
+	if s.Ceiling.Zero {
+		b.fail(juno.CodeSyntax, "ceiling", "want none, or amounts by currency")
+	}
+	return a
+}
+
+// oneOf returns the constant from 1 to last that has a name, and 0 for the empty name.
+func oneOf[T interface {
+	~uint8
+	String() string
+}](b *builder, field, name string, last T) T {
+	var names []string
+	for c := range last + 1 {
+		if names = append(names, c.String()); c.String() == name {
+			return c
+		}
+	}
+	b.fail(juno.CodeSyntax, field, "%.40q: want one of %s", name, strings.Join(names[1:], ", "))
+	return 0
+}
+
+func (b *builder) limits(field string, l juno.AccountLimit) (all []journal.Limit) {
+	for _, code := range slices.Sorted(maps.Keys(l.Amounts)) {
+		all = append(all, journal.Limit{Currency: b.currency(field, code), Amount: l.Amounts[code]})
+	}
+	return all
+}
+
+func (b *builder) tags(tags map[string]string) (all []journal.Tag) {
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		all = append(all, journal.Tag{Key: b.name("tags", key), Value: b.text("tags", tags[key])})
+	}
+	return all
+}
+
+// currency checks the one kind of text that a command holds without quotes.
+func (b *builder) currency(field, code string) string {
+	if !juno.ValidCurrency(code) {
+		b.fail(juno.CodeSyntax, field, "%.40q: want a currency code such as USD", code)
+	}
+	return code
+}
+
+func (b *builder) name(field, name string) string {
+	b.check(field, juno.CheckName(name))
+	return name
+}
+
+var errText = errors.New("want UTF-8 without zero bytes")
+
+func (b *builder) text(field, text string) string {
+	if !utf8.ValidString(text) || strings.IndexByte(text, 0) >= 0 {
+		b.check(field, errText)
+	}
+	return text
+}
+
+func (b *builder) check(field string, err error) {
+	if err != nil {
+		b.fail(juno.CodeSyntax, field, "%v", err)
+	}
+}

@@ -1,0 +1,168 @@
+package typed
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// Query starts a SQL statement on a ledger.
+type Query func(ctx context.Context, q juno.Query) (juno.Rows, error)
+
+// all returns the rows of a statement, and the index at which they were read.
+func (query Query) all(ctx context.Context, at juno.Index, text string, args ...juno.Value) (
+	all [][]juno.Value, read juno.Index, err error,
+) {
+	rows, err := query(ctx, juno.Query{Text: text, Args: juno.Args(args...), At: at, Whole: true})
+	if err != nil {
+		return nil, 0, err
+	}
+	defer rows.Close()
+	for row, more := rows.Next(); more; row, more = rows.Next() {
+		all = append(all, slices.Clone(row))
+	}
+	return all, rows.Head().Index, rows.Err()
+}
+
+func invalid(field string, err error) error {
+	return &juno.QueryError{Message: field + ": " + err.Error(), Offset: -1}
+}
+
+// PageBalances is the number of balances in a page, apart from the rest of its last account.
+const PageBalances = 1000
+
+// Balances returns a page of balances.
+func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.BalancePage, error) {
+	text := "SELECT name AS account, kind, currency, balance, book_balance FROM accounts " +
+		"WHERE currency IS NOT NULL AND name > ?"
+	if q.Date != "" {
+		date, err := journal.ParseDate(q.Date)
+		if err != nil {
+			return juno.BalancePage{}, invalid("date", err)
+		}
+		text = "SELECT account, kind, currency, -net_debit, book_balance FROM balances('" +
+			date.String() + "') WHERE account > ?"
+	}
+	const order = " ORDER BY account, currency"
+	after := juno.TextValue(q.After)
+	one := func(at juno.Index, account string) ([][]juno.Value, juno.Index, error) {
+		return query.all(ctx, at, text+" AND account = ?"+order, after, juno.TextValue(account))
+	}
+	var page juno.BalancePage
+	var rows [][]juno.Value
+	var err error
+	if q.Account != "" {
+		rows, page.Index, err = one(q.At, q.Account)
+	} else {
+		rows, page.Index, err = query.all(ctx, q.At,
+			fmt.Sprint(text, order, " LIMIT ", PageBalances+1), after)
+	}
+	if err == nil && q.Account == "" && len(rows) > PageBalances {
+		page.Next = rows[PageBalances-1][0].Text
+		split := rows[PageBalances][0].Text == page.Next
+		if rows = rows[:PageBalances]; split {
+			var last [][]juno.Value
+			last, _, err = one(page.Index, page.Next)
+			first := slices.IndexFunc(rows, func(r []juno.Value) bool { return r[0].Text == page.Next })
+			rows = append(rows[:first], last...)
+		}
+	}
+	for _, row := range rows {
+		page.Balances = append(page.Balances, juno.Balance{
+			Account: row[0].Text, Kind: row[1].Text, Currency: row[2].Text,
+			Balance: amountOf(row[3], &err), BookBalance: amountOf(row[4], &err),
+		})
+	}
+	if err != nil {
+		return juno.BalancePage{}, err
+	}
+	return page, nil
+}
+
+// amountOf reads a cell, and adds a failure to err.
+func amountOf(v juno.Value, err *error) juno.Amount {
+	a, failed := juno.ParseAmount(v.Plain())
+	if failed != nil {
+		*err = errors.Join(*err, failed)
+	}
+	return a
+}
+
+// Lookup returns the entries with a reference in the order of the log, and the index at which they
+// were read. Without a client it returns those of all clients. The reference of a group stands for
+// all its entries.
+func Lookup(ctx context.Context, query Query, reference, client string, at juno.Index) (
+	found []juno.PostedEntry, read juno.Index, err error,
+) {
+	if err := juno.CheckName(reference); err != nil {
+		return nil, 0, invalid("reference", err)
+	}
+	// This table is complete even where the log is not, so a used reference is never missed.
+	uses, read, err := query.all(ctx, at, "SELECT log_index FROM entry_references "+
+		"WHERE reference = ?1 AND ?2 IN ('', actor) ORDER BY log_index",
+		juno.TextValue(reference), juno.TextValue(client))
+	if err != nil {
+		return nil, 0, err
+	}
+	for _, use := range uses {
+		entries, err := entriesAt(ctx, query, juno.Index(use[0].Integer), read)
+		if refused := (*juno.QueryError)(nil); errors.As(err, &refused) {
+			err = invalid(fmt.Sprintf("entry %d has the reference", use[0].Integer),
+				errors.New(refused.Message))
+		}
+		if err != nil {
+			return nil, 0, err
+		}
+		named := func(e juno.PostedEntry) bool { return e.Reference == reference }
+		if i := slices.IndexFunc(entries, named); i >= 0 {
+			entries = entries[i : i+1]
+		}
+		found = append(found, entries...)
+	}
+	return found, read, nil
+}
+
+// entriesAt returns the journal entries of one command.
+func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.PostedEntry, error) {
+	heads, _, err := query.all(ctx, at, "SELECT entry, actor, reference, date, memo, tags, "+
+		"reverses_reference, reversed_by, committed_at FROM journal WHERE log_index = ? "+
+		"ORDER BY entry", juno.IndexValue(index))
+	if err != nil {
+		return nil, err
+	}
+	lines, _, err := query.all(ctx, at, "SELECT entry, account, side, amount, currency "+
+		"FROM postings WHERE log_index = ? ORDER BY op", juno.IndexValue(index))
+	postings := make(map[int64][]juno.Posting)
+	for _, row := range lines {
+		p := juno.Posting{
+			Account: row[1].Text, Side: juno.Credit, Amount: amountOf(row[3], &err),
+			Currency: row[4].Text,
+		}
+		if row[2].Text == "D" {
+			p.Side = juno.Debit
+		}
+		postings[row[0].Integer] = append(postings[row[0].Integer], p)
+	}
+	entries := make([]juno.PostedEntry, len(heads))
+	for i, row := range heads {
+		committed, failed := time.Parse(time.RFC3339, row[8].Text)
+		entries[i] = juno.PostedEntry{
+			JournalEntry: juno.JournalEntry{
+				Reference: row[2].Text, Date: row[3].Text, Memo: row[4].Text,
+				Postings: postings[row[0].Integer],
+			},
+			Index: index, Client: row[1].Text, Reverses: row[6].Text,
+			ReversedBy: juno.Index(row[7].Integer), CommittedAt: juno.Millis(committed.UnixMilli()),
+		}
+		if err = errors.Join(err, failed); row[5].Kind != juno.Null {
+			err = errors.Join(err, json.Unmarshal([]byte(row[5].Text), &entries[i].Tags))
+		}
+	}
+	return entries, err
+}
