@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
@@ -31,6 +32,8 @@ func TestPorts(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	key := filepath.Join("keys", "bank.key")
+	must(os.Rename(filepath.Join(w.dir, key), filepath.Join(w.path(0), key)))
 	ctx, cancel := context.WithTimeout(t.Context(), within)
 	defer cancel()
 	var log bytes.Buffer
