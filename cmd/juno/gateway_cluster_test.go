@@ -271,6 +271,7 @@ func TestGatewayOfOneNode(t *testing.T) {
 	v.want(200, `"text":"CreateAccount alice"`, "/v1/entries", "")
 	v.want(200, `["alice"`, "/v1/accounts", "")
 	v.want(200, `[[1]]`, "/v1/query?sql=SELECT+1&at=2", "")
+	v.feed("--connect", v.paths[0])
 }
 
 // pages wants what people see of a cluster: what f+1 nodes say, and what each has of its own.
