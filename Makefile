@@ -70,7 +70,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos worst-case heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-postgres bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
+	bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check check-rest
 
 help: ## list the targets
@@ -243,6 +243,14 @@ bench-gateway: build ## measure callers over HTTP, write docs/BENCHMARKS.gateway
 bench-postgres: build setup-clients ## measure Juno beside PostgreSQL, write docs/BENCHMARKS.postgres.md
 	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./clients/postgres \
 		-speed $(CURDIR)/docs/BENCHMARKS.postgres.md
+	$(BENCH_PAYMENTS)
+
+BENCH_PAYMENTS = go test -count=1 -timeout 0 -v -run 'TestSpeedPayments$$' ./clients/postgres \
+	-speed $(CURDIR)/docs/BENCHMARKS.postgres.md
+
+bench-writes: build setup-clients ## measure only the writes of bench-gateway and bench-postgres
+	go -C bench run ./report -gateway -writes -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md
+	$(BENCH_PAYMENTS)
 
 bench-datasets: setup-clients clients/dataset/node_modules ## measure datasets of TRANSFERS transfers, write docs/BENCHMARKS.datasets.md
 	go test -count=1 -timeout 0 -v -run 'TestSpeed$$' ./dataset -transfers $(TRANSFERS) \

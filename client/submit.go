@@ -80,7 +80,7 @@ func (c *Client) submit(
 	tag := calltag.Chosen(c.session)
 	if !chosen {
 		tag = calltag.Automatic(c.session)
-		run = submit.Renumbering(run, func(failed juno.RequestID) { c.skip(ctx, failed) })
+		run = submit.Renumbering(ctx, run, func(failed juno.RequestID) { c.skip(ctx, failed) })
 	}
 	return submit.Paced(&submit.Submission{
 		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,

@@ -204,7 +204,7 @@ func (c *Client) submit(
 	return submit.Paced(&submit.Submission{
 		Cluster: c.ledger.cluster, Commands: commands, Mode: mode, First: first,
 		BatchMax: juno.BatchCommandsMax, Tag: c.tag(first),
-	}, progress, submit.Renumbering(run, c.skip)), nil
+	}, progress, submit.Renumbering(ctx, run, c.skip)), nil
 }
 
 // submitAll sends all commands of a submission, and waits for their outcomes.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"juno"
@@ -153,7 +154,7 @@ func (g *Gateway) route(r route) http.Handler {
 			defer done()
 			out.request = request.Context()
 			out.Header().Set("Juno-Ledger", g.id)
-			out.Header().Set("Juno-Head", g.ledger.Head().Pos.String())
+			out.Header().Set("Juno-Head", g.headFor(&r).Pos.String())
 			request, err = g.choose(request)
 		}
 		if err == nil {
@@ -174,6 +175,17 @@ func (g *Gateway) route(r route) http.Handler {
 		}
 		refuse(out, problemOf(err))
 	})
+}
+
+// headFor returns the head for the header of a route's answer. Right after a write, a cluster has
+// to be asked for it. Writes and probes do not wait for that, nor do queries, whose rows name
+// their own head.
+func (g *Gateway) headFor(r *route) juno.Head {
+	cluster, ok := g.ledger.(interface{ KnownHead() juno.Head })
+	if ok && (r.role != RoleRead || strings.HasSuffix(r.pattern, " /v1/query")) {
+		return cluster.KnownHead()
+	}
+	return g.ledger.Head()
 }
 
 // readingKey finds in a context the ledger as a request wants it read.

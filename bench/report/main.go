@@ -3,6 +3,7 @@
 //	make bench            one node, and embedded stores
 //	make bench-cluster    clusters, with -cluster: docs/BENCHMARKS.cluster.md and a plot
 //	make bench-gateway    callers over HTTP, with -gateway: docs/BENCHMARKS.gateway.md
+//	make bench-writes     only its section on writes to a cluster, with -gateway -writes
 //
 // It runs `juno bench all --json` and the peers one after the other on an otherwise idle
 // machine, with their ledgers on the same file system, and renders what both print. The raw
@@ -34,6 +35,7 @@ type settings struct {
 	length  time.Duration
 	cluster bool
 	gateway bool
+	writes  bool
 	nodes   string
 	kills   int
 	soak    time.Duration
@@ -49,6 +51,7 @@ func main() {
 		"length of one run of a peer, or of a cluster; 0: 2s, or with -cluster 3s")
 	flag.BoolVar(&s.cluster, "cluster", false, "measure clusters instead of one node")
 	flag.BoolVar(&s.gateway, "gateway", false, "measure callers over HTTP instead")
+	flag.BoolVar(&s.writes, "writes", false, "replace only the section on writes of that page")
 	flag.StringVar(&s.nodes, "nodes", "1,4,8,12,16,20", "sizes of Juno's clusters")
 	flag.IntVar(&s.kills, "kills", 20, "leaders of Juno's cluster that are killed")
 	flag.DurationVar(&s.soak, "soak", 10*time.Minute,
@@ -75,6 +78,9 @@ func (s settings) run() error {
 		return err
 	}
 	defer os.RemoveAll(dir)
+	if s.writes {
+		return s.measureWrites(dir)
+	}
 	page := Page{Machine: thisMachine(dir), Samples: s.samples}
 	switch {
 	case s.cluster:
@@ -105,7 +111,10 @@ func (s settings) run() error {
 	if err := os.WriteFile(base+".json", raw.Bytes(), 0o644); err != nil {
 		return err
 	}
-	return os.WriteFile(s.page, []byte(text()), 0o644)
+	if err := os.WriteFile(s.page, []byte(text()), 0o644); err != nil || !s.gateway {
+		return err
+	}
+	return s.measureWrites(dir)
 }
 
 // measureAll runs Juno, then the peers.

@@ -19,23 +19,36 @@ const speedHead = `# Benchmarks against PostgreSQL
 Written by "make bench-postgres"; do not edit. One Juno node and one PostgreSQL server run
 alternately on one machine, with the same tables and %d transfers. The client runs there too.
 
-%s, %d cores, %s/%s, %s, %s, %s. Load average at the start: %s.
+%s
 
 Each figure is the median of %d runs; the spread is the range of the runs divided by the median.
 CPU is the server's CPU time per query or row, in µs, which other load on the machine affects less
 than elapsed time.
 
+`
+
+const speedColumns = `
 | what | unit | PostgreSQL | spread | CPU | Juno | spread | CPU | ratio | goal | reached |
 |---|---|---:|---:|---:|---:|---:|---:|---:|---|---|
 `
 
 // speedPage returns the page for what was measured: PostgreSQL's numbers, then Juno's.
 func speedPage(all [][2][]sample, rows int) string {
-	var text strings.Builder
+	return fmt.Sprintf(speedHead, rows, machine(), *runsFlag) + speedTable(measures, all)
+}
+
+// machine says where and when it was measured.
+func machine() string {
 	version, _ := exec.Command("psql", "--version").Output()
-	fmt.Fprintf(&text, speedHead, rows, textOf("/proc/cpuinfo", "model name"), runtime.NumCPU(),
-		runtime.GOOS, runtime.GOARCH, runtime.Version(), strings.TrimSpace(string(version)),
-		time.Now().UTC().Format("2006-01-02"), strings.TrimSpace(load), *runsFlag)
+	return fmt.Sprintf("%s, %d cores, %s/%s, %s, %s, %s. Load average at the start: %s.",
+		textOf("/proc/cpuinfo", "model name"), runtime.NumCPU(), runtime.GOOS, runtime.GOARCH,
+		runtime.Version(), strings.TrimSpace(string(version)),
+		time.Now().UTC().Format("2006-01-02"), strings.TrimSpace(load))
+}
+
+func speedTable(measures []measure, all [][2][]sample) string {
+	var text strings.Builder
+	text.WriteString(speedColumns[1:])
 	for i, m := range measures {
 		there, used := columnsOf(all[i][0])
 		here, uses := columnsOf(all[i][1])

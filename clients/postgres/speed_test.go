@@ -95,7 +95,7 @@ func TestSpeed(t *testing.T) {
 		t.Skip("only with -speed: make bench-postgres")
 	}
 	program, dir := buildJuno(t), filepath.Join(t.TempDir(), "books")
-	half := fillSpeed(t, dir)
+	half := fillSpeed(t, dir, speedAccounts, *rowsFlag)
 	postgres := startPostgres(t, "fsync=on", "max_connections=300")
 	conn := postgres.connect(t, "books")
 	must(t, conn, "CREATE ROLE auditor LOGIN; CREATE ROLE alice LOGIN")
@@ -143,7 +143,7 @@ func TestSpeed(t *testing.T) {
 }
 
 // fillSpeed makes a ledger with many transfers, and returns an entry in the middle of them.
-func fillSpeed(t *testing.T, dir string) juno.Index {
+func fillSpeed(t *testing.T, dir string, accounts, rows int) juno.Index {
 	t.Helper()
 	if _, err := datadir.Create(dir, datadir.Options{Open: true}); err != nil {
 		t.Fatal(err)
@@ -158,7 +158,7 @@ func fillSpeed(t *testing.T, dir string) juno.Index {
 		t.Fatal(err)
 	}
 	var texts []string
-	for i := range speedAccounts {
+	for i := range accounts {
 		texts = append(texts, fmt.Sprintf("CreateAccount a%d", i),
 			fmt.Sprintf("AdjustAccount a%d 1000000%%1", i))
 	}
@@ -173,16 +173,16 @@ func fillSpeed(t *testing.T, dir string) juno.Index {
 				t.Fatalf("%+v", o.Result)
 			}
 		}
-		if half == 0 && done >= *rowsFlag/2 {
+		if half == 0 && done >= rows/2 {
 			half = outcomes[0].Index
 		}
-		if done >= *rowsFlag {
+		if done >= rows {
 			return half
 		}
 		texts = texts[:0]
-		for range min(8000, *rowsFlag-done) {
-			texts = append(texts, fmt.Sprintf("transfer(a%d->a%d, %d.25 XXX)", done%speedAccounts,
-				(done*7+1)%speedAccounts, done%50))
+		for range min(8000, rows-done) {
+			texts = append(texts, fmt.Sprintf("transfer(a%d->a%d, %d.25 XXX)", done%accounts,
+				(done*7+1)%accounts, done%50))
 			done++
 		}
 	}

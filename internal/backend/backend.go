@@ -13,7 +13,8 @@ import (
 type Backend interface {
 	// Genesis names the ledger. It never changes.
 	Genesis() *juno.Genesis
-	// Head returns the newest entry that is known here. It does not wait.
+	// Head returns the newest entry that is known here, at or after every acknowledged write.
+	// Right after a write to a cluster, that takes one round of requests.
 	Head() juno.Head
 	// AwaitExecuted waits until queries see an entry.
 	AwaitExecuted(ctx context.Context, index juno.Index) error

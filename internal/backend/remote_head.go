@@ -14,43 +14,76 @@ const (
 	// lookPause is the least time between two looks at how far the log of a cluster is, and so
 	// about how late a follower hears of an entry.
 	lookPause = 10 * time.Millisecond
+	// lookPauseUnwatched replaces lookPause when nobody has asked for the head for watchedFor: a
+	// look costs the nodes more than a write does.
+	lookPauseUnwatched = 100 * time.Millisecond
+	watchedFor         = time.Second
 	// lookEvery is how often that is looked at though no node has told of a new entry.
-	lookEvery = time.Second
+	lookEvery = 2 * time.Second
 	// askEvery is how often the nodes are asked how they are.
 	askEvery = 2 * time.Second
-	// seenWithin bounds how long an answer to a command waits for reads to see it: nodes that are
-	// busy take a while to say how far they are.
+	// seenWithin bounds how long after a write readers wait for the head to include it: nodes that
+	// are busy take a while to say how far they are.
 	seenWithin = 5 * time.Second
 )
 
-// tracker follows the head of a cluster's log and the state of its nodes.
+// tracked is what a tracker needs of a client.Client.
+type tracked interface {
+	Newest(ctx context.Context) (juno.Head, error)
+	AwaitExecuted(ctx context.Context, index juno.Index) error
+	Status(ctx context.Context) []client.NodeStatus
+}
+
+// tracker follows the head of a cluster's log and the state of its nodes. A write only leaves a
+// note here. Whoever needs the head afterwards waits until it includes the write.
 type tracker struct {
-	client *client.Client
+	client tracked
 	wait   sync.WaitGroup
 	stop   context.CancelFunc
+	wanted chan struct{} // a reader waits for a look; capacity 1
 
 	mu      sync.Mutex
 	head    juno.Head     // newest entry that f+1 voters have executed
-	changed chan struct{} // closed, and made anew, when head has
+	changed chan struct{} // closed, and made anew, after each look
 	nodes   []client.NodeStatus
+	watched time.Time  // when the head was last asked for
+	written juno.Index // the newest entry that a write was acknowledged with
+	wroteAt time.Time
+	// A repeated reference has an entry of its own, which its outcome does not name. replays counts
+	// such outcomes, and covered is its value when the last successful look began.
+	replays, covered uint64
+}
+
+func newTracker(c tracked) *tracker {
+	ctx, stop := context.WithCancel(context.Background())
+	t := &tracker{
+		client: c, stop: stop, wanted: make(chan struct{}, 1), changed: make(chan struct{}),
+	}
+	t.wait.Go(func() { t.follow(ctx) })
+	t.wait.Go(func() { t.ask(ctx) })
+	return t
 }
 
 // Track follows the head of the log in the background until Close, which the views for servers
 // need: their callers ask for the head, and wait for entries. Call it once, before k is shared.
-func (k *Remote) Track() {
-	ctx, stop := context.WithCancel(context.Background())
-	t := &tracker{client: k.Client, stop: stop, changed: make(chan struct{})}
-	t.wait.Go(func() { t.look(ctx) })
-	t.wait.Go(func() { t.ask(ctx) })
-	k.tracker = t
-}
+func (k *Remote) Track() { k.tracker = newTracker(k.Client) }
 
 // Head implements Backend. Without Track it is the head of the last answer.
 func (k *Remote) Head() juno.Head {
 	if k.tracker == nil {
 		return k.Client.Head()
 	}
-	return k.tracker.newest()
+	return k.tracker.current(context.Background())
+}
+
+// KnownHead returns the newest entry that is known without waiting. It may be before a write that
+// was just acknowledged.
+func (k *Remote) KnownHead() juno.Head {
+	if k.tracker == nil {
+		return k.Client.Head()
+	}
+	head, _ := k.tracker.known()
+	return head
 }
 
 // AwaitExecuted implements Backend.
@@ -76,8 +109,7 @@ func (k *Remote) Meet(ctx context.Context) error {
 	}
 	within, cancel := context.WithTimeoutCause(ctx, meetMax, errNoHead)
 	defer cancel()
-	head, err := k.Newest(within)
-	k.tracker.note(head)
+	err := k.tracker.look(within)
 	if err != nil && errors.Is(context.Cause(within), errNoHead) {
 		return errNoHead
 	}
@@ -92,36 +124,61 @@ func Transient(err error) bool {
 		errors.As(err, &reach) && !reach.KeyRefused && !reach.MembersChanged
 }
 
-// look follows the end of the log.
-func (t *tracker) look(ctx context.Context) {
-	pause := time.NewTicker(lookPause)
-	defer pause.Stop()
-	for {
-		if head, err := t.client.Newest(ctx); err == nil {
-			t.note(head)
-		}
+// follow looks at the end of the log whenever it has moved.
+func (t *tracker) follow(ctx context.Context) {
+	for ctx.Err() == nil {
+		began := time.Now()
+		_ = t.look(ctx) // the next look tries again
 		within, cancel := context.WithTimeout(ctx, lookEvery)
-		err := t.client.AwaitExecuted(within, t.newest().Index+1)
-		if err != nil {
-			<-within.Done()
+		moved := make(chan struct{})
+		go func() {
+			defer close(moved)
+			head, _ := t.known()
+			if t.client.AwaitExecuted(within, head.Index+1) != nil {
+				<-within.Done()
+			}
+		}()
+		select {
+		case <-moved:
+			select {
+			case <-time.After(t.pause() - time.Since(began)):
+			case <-t.wanted:
+			case <-ctx.Done():
+			}
+		case <-t.wanted:
 		}
 		cancel()
-		select {
-		case <-pause.C:
-		case <-ctx.Done():
-			return
-		}
+		<-moved
 	}
 }
 
-func (t *tracker) note(head juno.Head) {
+func (t *tracker) pause() time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if time.Since(t.watched) > watchedFor {
+		return lookPauseUnwatched
+	}
+	return lookPause
+}
+
+// look asks the voters for the end of the log.
+func (t *tracker) look(ctx context.Context) error {
+	t.mu.Lock()
+	replays := t.replays
+	t.mu.Unlock()
+	head, err := t.client.Newest(ctx)
+	if err != nil {
+		return err
+	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if head.Index > t.head.Index {
 		t.head = head
-		close(t.changed)
-		t.changed = make(chan struct{})
 	}
+	t.covered = max(t.covered, replays)
+	close(t.changed)
+	t.changed = make(chan struct{})
+	return nil
 }
 
 // ask keeps the reports of the nodes, so that a probe need not wait for one that is down.
@@ -143,16 +200,70 @@ func (t *tracker) ask(ctx context.Context) {
 	}
 }
 
-func (t *tracker) newest() juno.Head {
+// known returns the head, and the newest entry that is known to exist, without waiting.
+func (t *tracker) known() (juno.Head, juno.Index) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	return t.head
+	return t.head, max(t.head.Index, t.written)
 }
 
+// acknowledged notes outcomes before their caller gets them.
+func (t *tracker) acknowledged(outcomes ...juno.Outcome) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for i := range outcomes {
+		o := &outcomes[i]
+		if o.Index != 0 {
+			t.written, t.wroteAt = max(t.written, o.Index), time.Now()
+		}
+		if o.Replayed {
+			t.replays++
+		}
+	}
+}
+
+// current returns a head that includes every write acknowledged so far, unless the voters confirm
+// none within seenWithin of the last write, or ctx ends.
+func (t *tracker) current(ctx context.Context) juno.Head {
+	t.mu.Lock()
+	head, written, replays, until := t.head, t.written, t.replays, t.wroteAt.Add(seenWithin)
+	includes := func() bool { return t.head.Index >= written && t.covered >= replays }
+	there := includes()
+	t.watched = time.Now()
+	t.mu.Unlock()
+	if there {
+		return head
+	}
+	ctx, cancel := context.WithDeadline(ctx, until)
+	defer cancel()
+	t.hurry()
+	_ = t.awaitLooks(ctx, includes)
+	head, _ = t.known()
+	return head
+}
+
+// hurry makes the next look begin without a pause.
+func (t *tracker) hurry() {
+	select {
+	case t.wanted <- struct{}{}:
+	default:
+	}
+}
+
+// await waits until the head has reached an entry.
 func (t *tracker) await(ctx context.Context, index juno.Index) error {
+	if head, exists := t.known(); head.Index < index && index <= exists {
+		t.hurry()
+	}
+	return t.awaitLooks(ctx, func() bool { return t.head.Index >= index })
+}
+
+// awaitLooks waits until ready is true, which is called with mu held.
+func (t *tracker) awaitLooks(ctx context.Context, ready func() bool) error {
 	for {
 		t.mu.Lock()
-		there, changed := t.head.Index >= index, t.changed
+		there, changed := ready(), t.changed
+		t.watched = time.Now()
 		t.mu.Unlock()
 		if there {
 			return nil
@@ -165,18 +276,15 @@ func (t *tracker) await(ctx context.Context, index juno.Index) error {
 	}
 }
 
-// seen returns once reads see the outcomes, or will soon.
-func (t *tracker) seen(ctx context.Context, outcomes ...juno.Outcome) {
-	ctx, cancel := context.WithTimeout(ctx, seenWithin)
-	defer cancel()
-	newest, replayed := juno.Index(0), false
-	for i := range outcomes {
-		newest, replayed = max(newest, outcomes[i].Index), replayed || outcomes[i].Replayed
+// reach returns the head, at or after an entry if the log has that: it may have been written
+// through another gateway a moment ago.
+func (t *tracker) reach(ctx context.Context, index juno.Index) juno.Head {
+	head, _ := t.known()
+	if head.Index < index {
+		ctx, cancel := context.WithTimeout(ctx, seenWithin)
+		defer cancel()
+		_ = t.look(ctx) // without a quorum the known head is the answer
+		head, _ = t.known()
 	}
-	if replayed { // a repeated reference has an entry of its own, which its outcome does not name
-		if head, err := t.client.Newest(ctx); err == nil {
-			t.note(head)
-		}
-	}
-	_ = t.await(ctx, newest)
+	return head
 }

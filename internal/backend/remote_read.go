@@ -19,23 +19,24 @@ func (k *Remote) Reading(how client.Consistency) *Remote {
 
 // Query implements Backend.
 func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	head, tracked := k.Head(), k.tracker != nil
-	if tracked && q.At > head.Index { // a quorum may have answered at an entry that is newer
-		if newest, err := k.Newest(ctx); err == nil {
-			k.tracker.note(newest)
+	t := k.tracker
+	pinned := t != nil && k.how == client.Local
+	var head juno.Head
+	switch {
+	case t != nil && q.At != 0:
+		head = t.reach(ctx, q.At)
+		if _, exists := t.known(); q.At > exists {
+			return nil, &juno.QueryError{
+				Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", q.At, exists),
+				Offset:  -1,
+			}
 		}
-		head = k.Head()
+	case pinned: // one node supplies the rows, but it does not choose the index
+		_, exists := t.known()
+		head = t.current(ctx)
+		q.At = max(head.Index, exists)
 	}
-	if tracked && q.At > head.Index {
-		return nil, &juno.QueryError{
-			Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", q.At, head.Index),
-			Offset:  -1,
-		}
-	}
-	pinned := tracked && k.how == client.Local
-	if pinned && q.At == 0 {
-		q.At = head.Index // one node supplies the rows, but it does not choose the index
-	}
+	pinned = pinned && q.At <= head.Index // else the quorum was lost right after a write
 	rows, err := k.Client.Query(ctx, q, k.how)
 	if err != nil {
 		return nil, err

@@ -9,19 +9,22 @@ import (
 
 // Carry implements Backend.
 func (k *Remote) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
-	known := k.Head().Index
+	known := k.Client.Head().Index
+	if k.tracker != nil {
+		_, known = k.tracker.known()
+	}
 	o, err := k.Client.Carry(ctx, payload)
 	if err == nil {
 		o.Replayed = o.Replayed || o.Index <= known
-		k.seen(ctx, o)
+		k.acknowledged(o)
 	}
 	return o, err
 }
 
-// seen returns once reads see the outcomes, or will soon. Without a tracker they do at once.
-func (k *Remote) seen(ctx context.Context, outcomes ...juno.Outcome) {
+// acknowledged makes later reads see the outcomes. Without a tracker they do anyway.
+func (k *Remote) acknowledged(outcomes ...juno.Outcome) {
 	if k.tracker != nil {
-		k.tracker.seen(ctx, outcomes...)
+		k.tracker.acknowledged(outcomes...)
 	}
 }
 
@@ -44,7 +47,7 @@ func (s remoteSigner) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	outcomes, err := s.remote.Client.Submit(ctx, texts, mode, progress)
-	s.remote.seen(ctx, outcomes...)
+	s.remote.acknowledged(outcomes...)
 	return outcomes, err
 }
 
@@ -54,7 +57,7 @@ func (s remoteSigner) SubmitAt(
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
 	outcomes, err := s.remote.Client.SubmitAt(ctx, first, texts, mode, progress)
-	s.remote.seen(ctx, outcomes...)
+	s.remote.acknowledged(outcomes...)
 	return outcomes, err
 }
 
@@ -63,7 +66,7 @@ func (s remoteSigner) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
 	o, err := s.remote.Client.SubmitSigned(ctx, kind, payload)
-	s.remote.seen(ctx, o)
+	s.remote.acknowledged(o)
 	return o, err
 }
 

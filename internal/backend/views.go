@@ -33,6 +33,9 @@ type gatewayCluster struct {
 
 var _ gateway.Cluster = gatewayCluster{}
 
+// KnownHead gives the gateway a head for answers that need not wait for one.
+func (v gatewayCluster) KnownHead() juno.Head { return v.remote.KnownHead() }
+
 // Reading implements gateway.Cluster.
 func (v gatewayCluster) Reading(name gateway.Reading) gateway.Ledger {
 	how, _ := ParseConsistency(string(name))

@@ -68,6 +68,7 @@ var others = []part{
 	{"programs", (*bench).programs},
 	{"journal", (*bench).journal},
 	{"gateway", (*bench).gateway},
+	{"writes", (*bench).gatewayWrites},
 	{"cluster", (*bench).cluster},
 	{"alone", (*bench).alone},
 	{"rest", (*bench).rest},
@@ -87,9 +88,9 @@ func Verb(version string) cli.Verb {
 
 Measures: many, batch, query, verify, restart, size, memory, crypto, all (of these); programs, which
 compares contracts with built-in commands; journal, which compares Post with transfer; gateway, on
-the large ledger; cluster; alone, which is one command at a time in a cluster of 4; and rest, an
-idle cluster of 20. Clusters also report resource usage per command or per second. System calls
-are counted on Linux, when run as root.
+the large ledger; writes, which compares gateway --connect with the Go client; cluster; alone, which
+is one command at a time in a cluster of 4; and rest, an idle cluster of 20. Clusters also report
+resource usage per command or per second. System calls are counted on Linux, when run as root.
 Ledgers are created in TMPDIR, with real disk syncs, and removed afterwards. If JUNO_CPUPROFILE is
 set, any subcommand writes its CPU profile to that file.
 `,

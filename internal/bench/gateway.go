@@ -42,8 +42,8 @@ type door struct {
 	errors  bytes.Buffer // to be read when it has ended
 }
 
-// openDoor starts juno gateway on a ledger.
-func (b *bench) openDoor(path string) (*door, error) {
+// openDoor starts juno gateway with these arguments.
+func (b *bench) openDoor(args ...string) (*door, error) {
 	program, err := os.Executable()
 	if err != nil {
 		return nil, err
@@ -53,7 +53,8 @@ func (b *bench) openDoor(path string) (*door, error) {
 		return nil, err
 	}
 	d := &door{ctx: b.ctx, url: "http://" + address}
-	d.process = exec.CommandContext(b.ctx, program, "gateway", path, "--listen", address)
+	d.process = exec.CommandContext(b.ctx, program,
+		append([]string{"gateway", "--listen", address}, args...)...)
 	d.process.Stderr = &d.errors
 	if err := d.process.Start(); err != nil {
 		return nil, err

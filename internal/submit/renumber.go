@@ -1,6 +1,7 @@
 package submit
 
 import (
+	"context"
 	"errors"
 
 	"juno"
@@ -22,7 +23,8 @@ type Run = func(*Submission, juno.Progress) []juno.Outcome
 // automatic and turn out to be used by another command, or too old. A command with an unknown
 // outcome is never renumbered. Before each further attempt, skip is given the highest number that
 // failed, and moves the client's next number past those that others use.
-func Renumbering(run Run, skip func(failed juno.RequestID)) Run {
+// Under WithNumbered, skip is called and nothing is sent again.
+func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID)) Run {
 	return func(s *Submission, progress juno.Progress) []juno.Outcome {
 		outcomes := run(s, progress)
 		if s.First != 0 {
@@ -33,7 +35,7 @@ func Renumbering(run Run, skip func(failed juno.RequestID)) Run {
 			again, failed := *s, juno.RequestID(0)
 			again.Commands = nil
 			for i := range outcomes {
-				if numberUnusable(outcomes[i].Err) {
+				if NumberUnusable(outcomes[i].Err) {
 					places, failed = append(places, i), max(failed, outcomes[i].Request)
 					again.Commands = append(again.Commands, s.Commands[i])
 				}
@@ -42,6 +44,9 @@ func Renumbering(run Run, skip func(failed juno.RequestID)) Run {
 				break
 			}
 			skip(failed)
+			if numberedOf(ctx) != nil {
+				break
+			}
 			got := run(&again, func(int, int) { // progress never goes back
 				if progress != nil {
 					progress(len(outcomes), len(outcomes))
@@ -55,8 +60,8 @@ func Renumbering(run Run, skip func(failed juno.RequestID)) Run {
 	}
 }
 
-// numberUnusable reports whether a command is certain never to be in the log under its number.
-func numberUnusable(err error) bool {
+// NumberUnusable reports whether a command is certain never to be in the log under its number.
+func NumberUnusable(err error) bool {
 	return err != nil && !errors.Is(err, juno.ErrUnknown) &&
 		(errors.Is(err, juno.ErrReused) || errors.Is(err, juno.ErrTooOld))
 }

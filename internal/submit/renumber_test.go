@@ -28,7 +28,7 @@ func TestRenumbering(t *testing.T) {
 		{"chosen", 5, juno.ErrReused, 1, 1, juno.ErrReused},
 	} {
 		sent, skips := map[string]int{}, 0
-		run := Renumbering(func(s *Submission, _ juno.Progress) (all []juno.Outcome) {
+		run := Renumbering(t.Context(), func(s *Submission, _ juno.Progress) (all []juno.Outcome) {
 			for _, k := range s.Commands {
 				o := juno.Outcome{Result: juno.Result{Value: k.Text}}
 				if sent[k.Text]++; k.Text == "b" && sent[k.Text] <= c.failures {

@@ -117,6 +117,9 @@ func Each[U any](
 			first += juno.RequestID(at)
 		}
 		first, key, err := numbers(first, len(part))
+		if tell := numberedOf(ctx); err == nil && tell != nil {
+			err = tell(at, first, len(part))
+		}
 		if err != nil {
 			return at, err
 		}

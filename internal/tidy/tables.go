@@ -112,14 +112,14 @@ var arrows = map[string]string{
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
-		"postgres shell verify verify/files",
+		"internal/cost internal/submit postgres shell verify verify/files",
 	"internal/serve": ". internal/caller internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/backend internal/ports internal/serve vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
-		"internal/ports verify/files",
+		"internal/ports server verify/files vfs",
 	"cmd/juno":            everything,
 	"internal/chaos":      everything,
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
