@@ -100,6 +100,7 @@ func (s *session) refuse(err error) {
 func (s *session) end() {
 	s.closePortals(true)
 	if s.process != 0 {
+		_ = s.rollback("connection ended in a transaction") // nobody is left to tell
 		s.server.leave(s)
 	}
 }

@@ -3,6 +3,8 @@ package postgres
 import (
 	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"strings"
 
 	"juno"
@@ -77,7 +79,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	}
 	s.closePortals(false)
 	if s.tx.State() == transaction.Failed || c.Verb == dialect.Rollback {
-		tag, err = "ROLLBACK", s.tx.Rollback()
+		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
 		if !explicit && len(s.implicit.committed) > 0 {
 			err = fail("25000", "cannot roll back outside a transaction block").
 				advise("Send BEGIN first, or SET juno.transactions = strict.")
@@ -98,6 +100,16 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	s.block, s.implicit.open = block{}, false
 	if err == nil {
 		s.complete(tag, 0)
+	}
+	return err
+}
+
+// rollback discards a transaction. The operator is warned of writes that stay, because the client
+// may have gone, or may discard the error, as Django does.
+func (s *session) rollback(cause string) error {
+	err := s.tx.Rollback()
+	if err != nil {
+		s.server.options.Warn(fmt.Sprintf("%s: %v", cause, err))
 	}
 	return err
 }
@@ -136,6 +148,9 @@ func (s *session) abort(err error) error {
 	if s.tx.Fail(); s.implicit.open {
 		_ = s.tx.Rollback() // committed has what it cannot undo
 		s.implicit.open = false
+	}
+	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" { // it names them
+		err = transaction.WithCommitted(err, s.tx.Committed())
 	}
 	return transaction.WithCommitted(err, strings.Join(s.implicit.committed, ", "))
 }

@@ -87,6 +87,9 @@ func (s *Session) SetIsolation(level Isolation) error {
 	return nil
 }
 
+// Committed names the entries of the block that were written at once, "" if there are none.
+func (s *Session) Committed() string { return describe(s.applied) }
+
 // Fail notes that a statement has failed, and with it the block, if there is one.
 func (s *Session) Fail() {
 	if s.state == Open {
