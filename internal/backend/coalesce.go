@@ -15,7 +15,8 @@ import (
 
 const (
 	// flightsMax is how many signatures are under way before further writes wait for a batch.
-	flightsMax = 2
+	// One gives the largest batches, and the fewest syncs.
+	flightsMax = 1
 	// coalesceWait bounds that wait, which matters where a commit takes long.
 	coalesceWait = 2 * time.Millisecond
 	// coalesceCostMax bounds the worst-case cost of a batch, well below what the ledger refuses.

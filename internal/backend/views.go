@@ -31,9 +31,16 @@ type gatewayCluster struct {
 	remote *Remote
 }
 
-var _ gateway.Cluster = gatewayCluster{}
+// GatewayCluster is what Gateway returns for a Remote. A wrapper must keep all of its methods:
+// without KnownHead, each write would wait for the head after the one before it.
+type GatewayCluster interface {
+	gateway.Cluster
+	KnownHead() juno.Head
+}
 
-// KnownHead gives the gateway a head for answers that need not wait for one.
+var _ GatewayCluster = gatewayCluster{}
+
+// KnownHead implements GatewayCluster.
 func (v gatewayCluster) KnownHead() juno.Head { return v.remote.KnownHead() }
 
 // Reading implements gateway.Cluster.

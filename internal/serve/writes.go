@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/gateway"
+	"juno/internal/backend"
 	"juno/internal/caller"
 	"juno/postgres"
 )
@@ -41,7 +42,7 @@ func (s loggedSigner) SubmitAt(
 // logged returns a ledger that does the same for commands that their clients have signed.
 func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
 	l := loggedLedger{ledger, s.options.Log}
-	if cluster, ok := ledger.(gateway.Cluster); ok {
+	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
 	return l
@@ -72,8 +73,13 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 
 type loggedCluster struct {
 	loggedLedger
-	cluster gateway.Cluster
+	cluster backend.GatewayCluster
 }
+
+var _ backend.GatewayCluster = loggedCluster{}
+
+// KnownHead implements backend.GatewayCluster.
+func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.
 func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
