@@ -17,8 +17,8 @@ import (
 // be refused, and the others stand.
 //
 // Whoever runs a Write reads the rows of Rows, if there is such a query, and hands each to Add;
-// submits Texts, several as a Batch; and answers with Row for each outcome, or with Tag. The text of
-// a row of postings is a Post of that one posting: those of one entry have to be joined.
+// submits Texts, several as a Batch; and answers with Row for each outcome, or with Tag. The text
+// of a row of postings is a Post of that one posting: those of one entry have to be joined.
 type Write struct {
 	// Into is the table of an INSERT, one of WrittenTables; it is empty for a CALL.
 	Into string

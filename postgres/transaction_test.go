@@ -7,10 +7,12 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -38,9 +40,9 @@ var shorthands = strings.NewReplacer(
 	"<", "('alice', 'bob', ", ">", ", 'USD')", "|", ", 'USD', ",
 )
 
-// TestTransactionScripts runs testdata/transactions. A line is "SESSION: STATEMENTS => ANSWER", with
-// shorthands. The lines of the answer are joined by " / ", and … stands for any text. Sessions are
-// on different servers.
+// TestTransactionScripts runs testdata/transactions. A line is "SESSION: STATEMENTS => ANSWER",
+// with shorthands. The lines of the answer are joined by " / ", and … stands for any text. Sessions
+// are on different servers.
 func TestTransactionScripts(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
 	if len(paths) == 0 {
@@ -127,8 +129,9 @@ func TestTransactionSize(t *testing.T) {
 		bytes int
 		want  string
 	}{{limit + 1, "…CALL\n54000 …"}, {limit, "…CALL\nCALL\nCOMMIT\n"}} {
-		wantAnswer(t, conn, `ROLLBACK; BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; CALL Open "x"; `+
-			`CALL Post memo "`+strings.Repeat("m", c.bytes-frame)+`"`+onePayment+"; COMMIT", c.want)
+		wantAnswer(t, conn, `ROLLBACK; BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; `+
+			`CALL Open "x"; CALL Post memo "`+strings.Repeat("m", c.bytes-frame)+`"`+onePayment+
+			"; COMMIT", c.want)
 	}
 }
 
@@ -153,14 +156,16 @@ func TestCopyInTransaction(t *testing.T) {
 		return tag.String() + stateOf(err)
 	}
 	const transfers, good = "transfers (source, target, amount, currency)", "alice,bob,1,USD\n"
+	const bad = "alice,bob,99,USD\n"
 	for _, c := range []struct{ before, table, lines, want, after, balance string }{
 		{"BEGIN", transfers, good + good, "COPY 2", "ROLLBACK", "87.5"},
-		{"BEGIN", transfers, good + "alice,bob,99,USD\n", "23514", "COMMIT", "87.5"},
+		{"BEGIN", transfers, good + bad, "23514", "COMMIT", "87.5"},
 		{"BEGIN", transfers, good + good, "COPY 2", "COMMIT", "85.5"},
-		{"SET juno.transactions = strict", transfers, good + "alice,bob,99,USD\n", "23514", "", "85.5"},
+		{"SET juno.transactions = strict", transfers, good + bad, "23514", "", "85.5"},
 		{
 			"RESET juno.transactions", "postings (reference, account, side, amount, currency)",
-			"a,alice,D,1,USD\nb,alice,D,2,USD\na,bob,C,1,USD\nb,bob,C,2,USD\n", "COPY 4", "", "82.5",
+			"a,alice,D,1,USD\nb,alice,D,2,USD\na,bob,C,1,USD\nb,bob,C,2,USD\n",
+			"COPY 4", "", "82.5",
 		},
 	} {
 		simple(t, conn, c.before)
@@ -182,7 +187,8 @@ func TestPipeline(t *testing.T) {
 		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: c.mode}))
 		var batch pgconn.Batch
 		for _, amount := range []string{"1", c.second} {
-			batch.ExecParams(shorthands.Replace("PAY <$1>"), [][]byte{[]byte(amount)}, nil, nil, nil)
+			batch.ExecParams(shorthands.Replace("PAY <$1>"), [][]byte{[]byte(amount)},
+				nil, nil, nil)
 		}
 		_, err := conn.PgConn().ExecBatch(t.Context(), &batch).ReadAll()
 		if (err == nil) != (c.message == "") ||
@@ -191,6 +197,41 @@ func TestPipeline(t *testing.T) {
 		}
 		wantAnswer(t, conn, "BALANCE", c.balance+"\nSELECT 1\n")
 	}
+}
+
+// On an idle ledger, a program is tried at the present time and not at that of the newest entry.
+func TestTrialTime(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	newest := ledger.Head().Time
+	for time.Now().UnixMilli() <= int64(newest) {
+		runtime.Gosched()
+	}
+	got := simple(t, conn, `BEGIN; CALL Post run (do (require (> (now) @`+newest.String()+
+		`) "too early") (transfer! "alice" "bob" "USD" 1))`)
+	if got != "BEGIN\nCALL\n" {
+		t.Errorf("got %q", got)
+	}
+	wantAnswer(t, conn, "BALANCE; COMMIT", "86.5\nSELECT 1\nCOMMIT\n")
+}
+
+// A ledger without groups writes at once, and refuses what it cannot make serializable.
+func TestBeforeUpgrade(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, rules2{ledger}, Options{Sign: alice, Transactions: "strict"}))
+	wantAnswer(t, conn, "SHOW juno.transactions; PAY <1>, <99>", "immediate\nSHOW\nINSERT 0 1\n")
+	wantAnswer(t, conn, "BEGIN; PAY <1>; ROLLBACK", "BEGIN\nINSERT 0 1\n25000 … entry 13\n")
+	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>", "…85.5…0A000 …")
+}
+
+// rules2 is a ledger that reports rules version 2.
+type rules2 struct{ books }
+
+func (l rules2) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if strings.Contains(q.Text, "rules_version") {
+		q.Text = "SELECT '2'"
+	}
+	return l.books.Query(ctx, q)
 }
 
 // deaf is a signer that hears no outcome, also of a resend.
@@ -252,7 +293,8 @@ func TestSerializableAttempts(t *testing.T) {
 // Workers on two servers race to pay each invoice, among unrelated writes.
 func TestInvoicesArePaidOnce(t *testing.T) {
 	ledger, alice := shop(t)
-	urls := []string{listen(t, ledger, Options{Sign: alice}), listen(t, ledger, Options{Sign: alice})}
+	options := Options{Sign: alice}
+	urls := []string{listen(t, ledger, options), listen(t, ledger, options)}
 	const invoices = 8
 	var workers sync.WaitGroup
 	for w, begin := range []string{
@@ -265,7 +307,7 @@ func TestInvoicesArePaidOnce(t *testing.T) {
 				got := simple(t, conn, fmt.Sprintf("%s; SELECT count(*) FROM transfers WHERE "+
 					"memo = 'invoice %d'", begin, n))
 				if strings.HasSuffix(got, "\n0\nSELECT 1\n") {
-					simple(t, conn, fmt.Sprintf("%s('alice', 'bob', 1, 'USD', 'invoice %d')", pay, n))
+					simple(t, conn, fmt.Sprintf(pay+"('alice', 'bob', 1, 'USD', 'invoice %d')", n))
 				}
 				switch got := simple(t, conn, "COMMIT"); {
 				case got == "COMMIT\n":

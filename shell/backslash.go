@@ -278,6 +278,7 @@ const helpColumns = 28
 
 const helpSQL = `  SELECT name, balance FROM accounts;
   INSERT INTO transfers (source, target, amount, currency) VALUES ('A', 'B', 12.50, 'USD');
+  BEGIN;   then commands and SQL, which apply together at COMMIT; or not at all after ROLLBACK;
   SELECT balance FROM accounts AS OF 1200 WHERE name = 'A';
   SELECT * FROM accounts AS OF TIMESTAMP '2026-03-31 23:59:59';
   SELECT * FROM accounts_history WHERE name = 'A' ORDER BY log_index;

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // bulkAtOnce is how many commands are handed over at once, so that ten million outcomes are never
@@ -66,6 +67,9 @@ func (s *session) bulk(ctx context.Context, u unit) error {
 	b := u.bulk
 	if err := s.misread(b.text, u.line); err != nil {
 		return err
+	}
+	if s.txn.State() != transaction.Idle {
+		return errors.New("batch test and many test cannot run inside a transaction block")
 	}
 	how, label, mode := "individually", "many", juno.Single
 	if b.batch {

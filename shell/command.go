@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // command sends one ledger command and prints what became of it.
@@ -17,27 +18,38 @@ func (s *session) command(ctx context.Context, u unit) error {
 	if err := s.misread(u.text, u.line); err != nil {
 		return err
 	}
-	if s.ledger.Identity().Client == "" && reads(u.text) {
+	if (s.ledger.Identity().Client == "" || s.txn.State() != transaction.Idle) && reads(u.text) {
 		return s.evaluate(ctx, u.text)
 	}
 	started := s.now()
-	bar := s.bar("waiting for the ledger")
-	outcomes, err := s.ledger.Submit(ctx, []string{u.text}, juno.Single, nil)
-	bar.Stop()
+	r, err := s.submit(ctx, &juno.Write{Texts: []string{u.text}})
 	if err != nil {
 		return err
 	}
-	if len(outcomes) != 1 {
-		panic(fmt.Sprintf("shell: 1 command, %d outcomes", len(outcomes)))
-	}
-	o := outcomes[0]
+	o := r.Rows[0].Outcome
 	if hasPrefixFold(u.text, "CreateCurrency") {
 		s.places.missing = true
 	}
 	if o.Result.Value != "" {
 		s.readPlaces(ctx, s.format)
 	}
-	if err := s.tell(&o, s.now().Sub(started)); err != nil {
+	if r.Buffered {
+		return s.buffered(&o)
+	}
+	return s.committed(ctx, &o, s.now().Sub(started))
+}
+
+// buffered tells people of a command that waits for COMMIT. Programs get only the outcome of that.
+func (s *session) buffered(o *juno.Outcome) error {
+	if !s.format.forPeople() {
+		return nil
+	}
+	return s.tellValue("pending until COMMIT", o.Result.Value)
+}
+
+// committed prints the outcome of a command that was sent, and returns why it was not applied.
+func (s *session) committed(ctx context.Context, o *juno.Outcome, elapsed time.Duration) error {
+	if err := s.tell(o, elapsed); err != nil {
 		return err
 	}
 	switch {
@@ -78,14 +90,22 @@ func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
 	if o.Err != nil {
 		return nil // do prints it
 	}
+	st := s.screen.outStyle
+	if s.file != nil {
+		st = style{}
+	}
+	return s.tellValue(s.sentence(o, st, elapsed), o.Result.Value)
+}
+
+// tellValue prints a line, and the value of a command below it.
+func (s *session) tellValue(line, value string) error {
 	out, err := s.output()
 	if err != nil {
 		return err
 	}
-	st := out.look.style
-	fmt.Fprintf(out, "%s\n", s.sentence(o, st, elapsed))
-	observed := observation(o.Result.Value)
-	if v := strings.TrimRight(o.Result.Value, "\n"); v != "" && observed == nil {
+	fmt.Fprintln(out, line)
+	observed := observation(value)
+	if v := strings.TrimRight(value, "\n"); v != "" && observed == nil {
 		fmt.Fprintf(out, "%s\n", cleanLines(v))
 	}
 	if err := errors.Join(out.Flush(), out.close()); err != nil || observed == nil {

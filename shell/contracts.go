@@ -60,7 +60,7 @@ func (s *session) moduleSource(ctx context.Context, args []string) error {
 
 // cell returns the first cell of an answer.
 func (s *session) cell(ctx context.Context, q juno.Query) (text string, found bool, err error) {
-	rows, err := s.ledger.Query(ctx, q)
+	rows, err := s.read(ctx, q)
 	if err != nil {
 		return "", false, &failedStatement{q.Text, err}
 	}

@@ -245,22 +245,28 @@ func withoutHabit(text string) string {
 // beginnings are the words that a statement of SQL can begin with, those too that the ledger
 // refuses, so that such a statement is refused as a whole.
 var beginnings = strings.Fields(`
-	ALTER ANALYZE ATTACH BEGIN CALL COMMIT CREATE DELETE DETACH DROP END EXPLAIN INSERT MERGE PRAGMA
-	REINDEX RELEASE REPLACE ROLLBACK SAVEPOINT SELECT SET TRUNCATE UPDATE VACUUM VALUES WITH`)
+	ABORT ALTER ANALYZE ATTACH BEGIN CALL COMMIT CREATE DELETE DETACH DROP END EXPLAIN INSERT LOCK
+	MERGE PRAGMA REINDEX RELEASE REPLACE RESET ROLLBACK SAVEPOINT SELECT SET START TRUNCATE UPDATE
+	VACUUM VALUES WITH`)
 
 // beginsSQL says whether a text is the beginning of SQL. One that is not ends with its line:
 // whoever mistyped a verb must not have to find out about semicolons first.
 func beginsSQL(text string) bool {
-	if strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") {
+	if strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") ||
+		hasPrefixFold(text, "SHOW juno.") {
 		return true
 	}
+	word := firstWord(text)
+	is := func(beginning string) bool { return strings.EqualFold(beginning, word) }
+	return slices.ContainsFunc(beginnings, is)
+}
+
+func firstWord(text string) string {
 	end := 0
 	for end < len(text) && isNameByte(text[end]) {
 		end++
 	}
-	word := text[:end]
-	is := func(beginning string) bool { return strings.EqualFold(beginning, word) }
-	return slices.ContainsFunc(beginnings, is)
+	return text[:end]
 }
 
 // neither refuses a line that is no language at all.

@@ -1,11 +1,14 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
 	"time"
+
+	"juno/internal/transaction"
 )
 
 // Options say what a shell works on and what it is to do.
@@ -20,6 +23,8 @@ type Options struct {
 	Args []string
 	// Format is how answers are printed; empty stands for FormatTable.
 	Format string
+	// Transactions is the setting juno.transactions: "atomic" (default), "strict" or "immediate".
+	Transactions string
 	// HistoryFile keeps what was entered for the next session; empty: nothing is kept.
 	HistoryFile string
 
@@ -53,15 +58,16 @@ func (o *Options) fill() {
 
 // Run is the shell. It returns when the texts, the file or the input are done, at \q, at the first
 // statement of a script that fails, and soon after ctx is done. The result is the exit code of the
-// process.
+// process. A transaction that is still open is rolled back, which fails if it has written.
 //
 // Run takes the signals of the process for itself while it runs. On a terminal Ctrl-C (SIGINT)
 // cancels what runs and not the shell, also where ctx is one of signal.NotifyContext that ends at
 // it. SIGTERM and SIGHUP end the shell and give the terminal back.
-func Run(ctx context.Context, o Options) int {
+func Run(ctx context.Context, o Options) (code int) {
 	o.fill()
 	format, err := ParseFormat(o.Format)
-	if err != nil {
+	mode, errMode := transaction.ParseMode(o.Transactions)
+	if err := cmp.Or(err, errMode); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)
 		return ExitUsage
 	}
@@ -69,6 +75,8 @@ func Run(ctx context.Context, o Options) int {
 	defer stop()
 	s := newSession(o, format)
 	defer s.close()
+	s.mode, s.initialMode = mode, mode
+	defer func() { code = s.abandon(code) }()
 	if err := s.bindings.parseArgs(o.Args); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)
 		return ExitUsage

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // The exit codes of Run. They are the contract of the command line; 2, wrong usage, is for an
@@ -91,6 +92,10 @@ func (s *session) problem(u unit, err error) {
 	}
 	style := s.screen.errStyle
 	where := s.where(u)
+	if e, ok := errors.AsType[*transaction.Error](transaction.Explain(err)); ok {
+		s.transactionProblem(where, e, err)
+		return
+	}
 	var refused *juno.QueryError
 	if !errors.As(err, &refused) {
 		s.say(style.bad("error:"), where+err.Error())
@@ -113,6 +118,24 @@ func (s *session) problem(u unit, err error) {
 	}
 	if refused.Hint != "" {
 		s.say(style.hint("hint:"), refused.Hint)
+	}
+}
+
+// transactionProblem prints the error e of package transaction, which err is or wraps.
+func (s *session) transactionProblem(where string, e *transaction.Error, err error) {
+	style := s.screen.errStyle
+	label, text := "error:", e.Message
+	if o := e.Refusal; o != nil {
+		label, text = "refused:", refusal(&juno.Result{Code: o.Result.Code, Message: text})
+		if o.Index != 0 {
+			text = fmt.Sprintf("entry %d: %s", o.Index, text)
+		}
+	}
+	if c, ok := errors.AsType[*transaction.CommittedError](err); ok {
+		text += c.Note()
+	}
+	if s.say(style.bad(label), where+text); e.Hint != "" {
+		s.say(style.hint("hint:"), e.Hint)
 	}
 }
 

@@ -18,6 +18,12 @@ const flushPeriod = 100 * time.Millisecond
 // query runs one SQL statement and prints its answer. What a command would do is asked for whoever
 // sits here, unless the statement names somebody.
 func (s *session) query(ctx context.Context, u unit) error {
+	switch c, err := readControl(u.text); {
+	case err != nil:
+		return err
+	case c != nil:
+		return s.control(ctx, c)
+	}
 	args := s.arguments(u.text)
 	switch w, err := s.ledger.ParseWrite(u.text, args); {
 	case err != nil:
@@ -47,7 +53,7 @@ func (s *session) ask(ctx context.Context, text string, f Format, args ...juno.A
 	defer bar.Stop()
 	s.readPlaces(ctx, f)
 	started := s.now()
-	rows, err := s.ledger.Query(ctx, juno.Query{Text: text, Args: args})
+	rows, err := s.read(ctx, juno.Query{Text: text, Args: args})
 	if err == nil {
 		defer rows.Close()
 		err = s.show(rows, f, bar, started)

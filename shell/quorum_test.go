@@ -12,13 +12,17 @@ import (
 // fakeCluster is a ledger that several nodes keep.
 type fakeCluster struct {
 	*fakeLedger
-	quorum bool
+	quorum     bool
+	localReads int
 }
 
 func (f *fakeCluster) Quorum() bool      { return f.quorum }
 func (f *fakeCluster) SetQuorum(on bool) { f.quorum = on }
 
 func (f *fakeCluster) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if !f.quorum && strings.Contains(q.Text, "'x'") {
+		f.localReads++
+	}
 	rows, err := f.fakeLedger.Query(ctx, q)
 	return vouched{rows}, err
 }
@@ -50,9 +54,9 @@ func TestQuorum(t *testing.T) {
 	if code := run(cluster, insert); code != 0 {
 		t.Errorf("%s: exit code %d: %s", insert, code, &out)
 	}
-	cluster.quorum = false // one node could have anything signed
-	if code := run(cluster, insert); code == 0 || !strings.Contains(out.String(), "may lie") ||
-		len(cluster.sent) != 1 {
+	cluster.quorum, cluster.localReads = false, 0 // one node could have anything signed
+	if code := run(cluster, insert+" AS y"); code != 0 || len(cluster.sent) != 2 ||
+		cluster.quorum || cluster.localReads != 0 {
 		t.Errorf("%s of one node: exit code %d: %s", insert, code, &out)
 	}
 	code := run(newFakeLedger(), `\quorum on`)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
@@ -41,6 +42,10 @@ type session struct {
 	bindings   *bindings // of --arg and \bind
 	places     places
 	preset     string // what the next prompt begins with, after \e
+
+	txn               *transaction.Session
+	block             block
+	mode, initialMode transaction.Mode // juno.transactions
 }
 
 // errQuit ends the shell; errFailed ends a script, after the reason was printed; errFault too,
@@ -57,6 +62,7 @@ func newSession(o Options, format Format) *session {
 		getenv: o.Getenv, now: o.Now, interrupts: newInterrupts(),
 		history: &history{}, bindings: newBindings(),
 	}
+	s.txn = transaction.New(signing{s}, new(transaction.Coordinator))
 	s.assembler = assembler{reader: o.Ledger, escapes: true}
 	return s
 }
@@ -107,6 +113,7 @@ func (s *session) include(ctx context.Context, name string) error {
 	}
 	f, err := os.Open(name)
 	if err != nil {
+		s.txn.Fail()
 		s.problem(unit{}, err)
 		return errFailed
 	}
@@ -131,6 +138,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()
 		default:
+			s.txn.Fail()
 			s.problem(unit{line: a.line + 1}, err)
 			return errFailed
 		}
@@ -140,6 +148,7 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 			}
 		}
 		if refused != nil {
+			s.txn.Fail()
 			s.problem(unit{line: a.line}, refused)
 			return errFailed
 		}
@@ -164,6 +173,9 @@ func (s *session) do(ctx context.Context, u unit) error {
 		err = s.bulk(ctx, u)
 	case unitBackslash:
 		err = s.backslash(ctx, u)
+	}
+	if err != nil && u.kind != unitBackslash {
+		s.txn.Fail()
 	}
 	switch {
 	case err == nil, errors.Is(err, errQuit), errors.Is(err, errFailed), errors.Is(err, errFault):
@@ -273,6 +285,7 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 			}
 		}
 		if refused != nil {
+			s.txn.Fail() // a mistyped write must not be left out of a commit
 			s.problem(unit{}, refused)
 			s.assembler.clear()
 			return false
@@ -323,7 +336,8 @@ func (s *session) greet() {
 
 // prompt shows the last entry of the ledger; a statement that goes on gets dots in its place.
 func (s *session) prompt() string {
-	p := fmt.Sprintf("juno@%d> ", s.ledger.Head().Index)
+	marks := [...]string{transaction.Open: "*", transaction.Failed: "!"}
+	p := fmt.Sprintf("juno@%d%s> ", s.ledger.Head().Index, marks[s.txn.State()])
 	if s.assembler.open() {
 		return strings.Repeat(" ", max(0, len(p)-5)) + "...> "
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/transaction"
 )
 
 // refusalsShown is how many refused rows of one statement are explained.
@@ -18,86 +19,51 @@ func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 		u.text = w.Texts[0]
 		return s.command(ctx, u)
 	}
-	if w.Rows != nil {
-		if err := s.addRows(ctx, w); err != nil {
-			return &failedStatement{u.text, err}
-		}
-	}
-	bar := s.bar("waiting for the ledger")
-	mode := juno.Batch
-	if len(w.Texts) == 1 {
-		mode = juno.Single // whose number can be asked for by itself
-	}
-	var outcomes []juno.Outcome
-	var err error
-	if len(w.Texts) > 0 {
-		outcomes, err = s.ledger.Submit(ctx, w.Texts, mode, bar.Report)
-	}
-	bar.Stop()
+	r, err := s.submit(ctx, w)
 	if err != nil {
-		return err
+		return &failedStatement{u.text, err}
 	}
-	return s.inserted(w, outcomes)
+	return s.inserted(w, r)
 }
 
-// addRows makes commands of the rows that the statement reads. One node alone could have anything
-// signed that it answers.
-func (s *session) addRows(ctx context.Context, w *juno.Write) error {
-	if cluster, ok := s.ledger.(Cluster); ok && !cluster.Quorum() {
-		return &juno.QueryError{
-			Message: "the rows come from one node, which may lie, and would be signed", Offset: -1,
-			Hint: `\quorum on`,
-		}
-	}
-	rows, err := s.ledger.Query(ctx, *w.Rows)
-	if err != nil {
-		return err
-	}
-	defer rows.Close()
-	for row, more := rows.Next(); more; row, more = rows.Next() {
-		if err := w.Add(row); err != nil {
-			return fmt.Errorf("row %d: %w", len(w.Texts)+1, err)
-		}
-	}
-	return rows.Err()
-}
-
-// inserted prints what became of the rows, and returns why not all of them are in the ledger.
-func (s *session) inserted(w *juno.Write, outcomes []juno.Outcome) error {
-	applied, refused := 0, 0
+// inserted prints what became of the rows, and returns why not all of them are in the ledger. A
+// script ends at any refused row.
+func (s *session) inserted(w *juno.Write, r *transaction.Result) error {
+	refused := 0
 	t := &juno.FixedRows{}
 	for _, c := range w.Returning {
 		t.Shape = append(t.Shape, c.Column)
 	}
-	for i := range outcomes {
-		o := &outcomes[i]
-		t.Add(w.Row(i, o)...)
-		switch {
-		case o.Err != nil:
-		case o.Result.Status == juno.StatusOK:
-			applied++
-		default:
-			if refused++; refused <= refusalsShown {
-				s.say(s.screen.errStyle.bad("refused:"), fmt.Sprintf("row %d, entry %d: %s", i+1,
-					o.Index, refusal(&o.Result)))
-			}
+	var outcomes []juno.Outcome
+	for i := range r.Rows {
+		row := &r.Rows[i]
+		if t.Add(row.Values...); !r.Buffered {
+			outcomes = append(outcomes, row.Outcome)
+		}
+		if !row.Refused() {
+			continue
+		}
+		place := fmt.Sprint("row ", row.Number)
+		if row.Index != 0 {
+			place += fmt.Sprint(", entry ", row.Index)
+		}
+		if refused++; refused <= refusalsShown {
+			s.say(s.screen.errStyle.bad("refused:"), place+": "+refusal(&row.Result))
 		}
 	}
 	if more := refused - refusalsShown; more > 0 {
 		s.say(s.screen.errStyle.bad("refused:"), count(int64(more), "more row", "more rows"))
 	}
-	if err := s.tellInserted(w, t, outcomes, applied); err != nil {
+	if r.Buffered && len(w.Returning) == 0 {
+		return s.tag(w.Tag(r.Applied()))
+	}
+	if err := s.tellInserted(w, t, outcomes, r.Applied()); err != nil {
 		return err
 	}
-	err := juno.Unanswered(outcomes)
-	switch {
-	case errors.Is(err, juno.ErrUnknown):
-		return fmt.Errorf("%w: \\request %d, or --request %d, and the same statement", err,
-			outcomes[0].Request, outcomes[0].Request)
-	case err == nil && refused > 0:
-		return errFailed
+	if err := r.Unanswered(); err != nil || refused == 0 {
+		return resendHint(err, "statement")
 	}
-	return err
+	return errFailed
 }
 
 // tellInserted prints the rows of RETURNING, or the tag; programs get a row for every command.

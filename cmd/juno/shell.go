@@ -11,6 +11,7 @@ import (
 	"juno/client"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/transaction"
 	"juno/shell"
 )
 
@@ -27,6 +28,9 @@ var shellVerb = cli.Verb{
 
 --arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
 unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
+
+Commands and SQL writes between BEGIN; and COMMIT; apply together or not at all. If the input ends
+before COMMIT, they are discarded and the exit code is 1.
 
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after
@@ -74,6 +78,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 	set.StringVar(&s.read, "read", "quorum",
 		"read consistency with --connect: quorum (f+1 nodes agree), ordered (linearizable) or "+
 			"local (one node)")
+	set.StringVar(&s.options.Transactions, "transactions", "", transaction.ModeUsage)
 	s.terms.flags(set)
 	far := set.String("connect", "", "connect to the cluster of this client `directory`")
 	return func(ctx context.Context, c cli.Console, words []string) error {

@@ -88,6 +88,12 @@ func (s *Session) signer() (Signer, error) {
 // SetRequest implements shell.Numbered.
 func (s *Session) SetRequest(first juno.RequestID) { s.request = first }
 
+// NextRequest returns the number of the next command, 0 if the signer counts.
+func (s *Session) NextRequest() juno.RequestID { return s.request }
+
+// Cosigned reports whether commands have cosigners or a gas limit.
+func (s *Session) Cosigned() bool { return s.Cosign.Needed() }
+
 // Submit implements shell.Ledger.
 func (s *Session) Submit(
 	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,

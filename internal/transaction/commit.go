@@ -96,8 +96,9 @@ func (s *Session) commit(ctx context.Context, b buffer) (o juno.Outcome, culprit
 		o.Replayed && !isRefused(o) && b.request == 0 {
 		o, culprit = duplicate(b.items[i], o), b.items[i]
 	}
-	if isDuplicate(o) && (culprit != nil && culprit.optional ||
-		culprit == nil && slices.ContainsFunc(b.items, func(it *item) bool { return it.optional })) {
+	if isDuplicate(o) && slices.ContainsFunc(b.items, func(it *item) bool {
+		return it.optional && (culprit == nil || culprit == it)
+	}) {
 		// The application was told that the row is new, and may have acted on that.
 		return o, nil, serializationFailure("a concurrent write conflicts with an inserted row")
 	}

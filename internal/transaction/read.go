@@ -182,14 +182,16 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 		}
 		err = rows.Err()
 	}
-	if _, refused := errors.AsType[*juno.QueryError](err); refused || errors.Is(err, juno.ErrLocal) {
+	_, refused := errors.AsType[*juno.QueryError](err)
+	if refused || errors.Is(err, juno.ErrLocal) {
 		return nil, nil
 	}
 	return (*[sha256.Size]byte)(h.Sum(nil)), err
 }
 
 // appendRow encodes a row for a digest. A row that the buffered writes made or changed shows the
-// entry after the snapshot. That index, its time and its transfer ids are provisional, and left out.
+// entry after the snapshot. That index, its time and its transfer ids are provisional, and left
+// out.
 func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
 	isProvisional := func(i int) bool {
 		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)

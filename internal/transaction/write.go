@@ -22,11 +22,16 @@ type Statement struct {
 	Isolation Isolation
 	// Locking says that the query of the rows has FOR UPDATE.
 	Locking bool
+	// Untried says that the commands have cosigners or a gas limit. A trial knows neither, so only
+	// the commit judges them.
+	Untried bool
 	// Implicit says that the application has not opened the block that the statement is in.
 	Implicit bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
 }
+
+const returnReference = "Return reference, which is generated if the row has none."
 
 // Write executes or buffers a statement. With an error, none of its rows is in the ledger or in the
 // buffer. Otherwise Result.Err says whether it succeeded.
@@ -45,12 +50,13 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	case s.state == Idle:
 	case column != "" && mode == Strict && !st.Implicit:
 		return nil, fail("0A000", "RETURNING %s is not known before COMMIT", column).
-			advise("Return reference, which is generated if the row has none.")
+			advise(returnReference)
 	case column != "" && s.Buffered() > 0:
 		return nil, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier writes "+
-			"wait for it", column).advise("Return reference, which is generated if the row has none.")
+			"wait for it", column).advise(returnReference)
 	case mode == Immediate && s.Buffered() > 0:
-		return nil, fail("25001", "%s is immediate, and earlier writes wait for COMMIT", ModeSetting)
+		return nil, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
+			ModeSetting)
 	}
 	buffered := s.state == Open && mode != Immediate && column == ""
 	if s.state == Idle && st.Rows != nil && (st.Locking || st.Isolation == Serializable) {
@@ -177,7 +183,12 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (*Result, er
 		return nil, err
 	}
 	r := &Result{write: st.Write, Buffered: true}
-	b, last, err := s.admit(ctx, b)
+	var last juno.Outcome
+	if st.Untried {
+		err = checkSize(b.items)
+	} else {
+		b, last, err = s.admit(ctx, b)
+	}
 	if err != nil {
 		return nil, rowError(st, err)
 	}

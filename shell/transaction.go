@@ -1,0 +1,279 @@
+package shell
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/transaction"
+	"juno/postgres/dialect"
+)
+
+// Package transaction has the rules of transactions, and the statements that control them have
+// PostgreSQL's syntax. This file connects the two to the shell.
+
+// signingLedger is a Ledger that can say how it will sign its next command.
+type signingLedger interface {
+	Numbered
+	// NextRequest returns the number that SetRequest has chosen for it, 0 if none.
+	NextRequest() juno.RequestID
+	// Cosigned reports whether it has cosigners or a gas limit, which a trial does not know.
+	Cosigned() bool
+}
+
+// signing is the ledger as package transaction uses it.
+type signing struct{ s *session }
+
+// Client implements transaction.Ledger.
+func (l signing) Client() string { return l.s.ledger.Identity().Client }
+
+// Head implements transaction.Ledger. Ledger.Head may be as old as the last answer.
+func (l signing) Head(ctx context.Context) (juno.Index, error) {
+	rows, err := l.s.ledger.Query(ctx, juno.Query{Text: "SELECT 1"})
+	if err != nil {
+		return 0, err
+	}
+	defer rows.Close()
+	for more := true; more; {
+		_, more = rows.Next()
+	}
+	return rows.Head().Index, rows.Err()
+}
+
+// Query implements transaction.Ledger.
+func (l signing) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if cluster, ok := l.s.ledger.(Cluster); ok && !cluster.Quorum() {
+		cluster.SetQuorum(true)
+		defer cluster.SetQuorum(false)
+	}
+	return l.s.ledger.Query(ctx, q)
+}
+
+// Submit implements transaction.Ledger.
+func (l signing) Submit(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+) ([]juno.Outcome, error) {
+	if next := l.s.nextRequest(); first != 0 && first != next {
+		numbered, ok := l.s.ledger.(signingLedger)
+		if !ok {
+			return nil, errors.New("this ledger numbers commands by itself")
+		}
+		numbered.SetRequest(first)
+		defer numbered.SetRequest(next)
+	}
+	bar := l.s.bar("waiting for the ledger")
+	defer bar.Stop()
+	var progress juno.Progress
+	if len(texts) > 1 {
+		progress = bar.Report
+	}
+	return l.s.ledger.Submit(ctx, texts, mode, progress)
+}
+
+func (s *session) nextRequest() juno.RequestID {
+	if numbered, ok := s.ledger.(signingLedger); ok {
+		return numbered.NextRequest()
+	}
+	return 0
+}
+
+// submit executes or buffers a statement that writes.
+func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
+	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
+	if s.block.readOnly {
+		return nil, errors.New("cannot write in a read-only transaction")
+	}
+	if ledger, ok := s.ledger.(signingLedger); ok {
+		st.Untried = ledger.Cosigned()
+	}
+	if s.ledger.Identity().Client == "" {
+		st.Mode = transaction.Immediate // Submit says why nobody signs
+	}
+	return s.txn.Write(ctx, st)
+}
+
+// read starts a query, which in a transaction sees its snapshot and its writes.
+func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	q, err := s.txn.Read(ctx, q, false)
+	if err != nil {
+		return nil, err
+	}
+	return s.ledger.Query(ctx, q)
+}
+
+// controlWords begin the statements that control a transaction or its settings.
+var controlWords = strings.Fields(
+	"ABORT BEGIN COMMIT END LOCK RELEASE RESET ROLLBACK SAVEPOINT SET SHOW START")
+
+// readControl parses such a statement. It returns nil for any other.
+func readControl(text string) (*dialect.Statement, error) {
+	word := firstWord(text) // empty if a comment comes first
+	if word != "" && !slices.Contains(controlWords, strings.ToUpper(word)) {
+		return nil, nil
+	}
+	c, err := dialect.Read(text)
+	if err != nil {
+		if word == "" {
+			return nil, nil
+		}
+		return nil, &failedStatement{text, err}
+	}
+	switch c.Verb {
+	case dialect.Begin, dialect.Commit, dialect.Rollback, dialect.Savepoint, dialect.Release,
+		dialect.RollbackTo, dialect.Lock:
+		return c, nil
+	case dialect.Set, dialect.Reset, dialect.Show:
+		if c.Name == transaction.ModeSetting {
+			return c, nil
+		}
+	}
+	return nil, nil
+}
+
+// control runs a statement of readControl.
+func (s *session) control(ctx context.Context, c *dialect.Statement) (err error) {
+	switch {
+	case c.Verb == dialect.Commit || c.Verb == dialect.Rollback:
+		return s.finish(ctx, c)
+	case c.Verb == dialect.RollbackTo:
+		err = s.txn.RollbackTo(c.Name)
+	case s.txn.State() == transaction.Failed:
+		err = transaction.ErrAborted
+	case c.Verb == dialect.Begin:
+		err = s.begin(c)
+	case c.Verb == dialect.Savepoint:
+		err = s.txn.Savepoint(c.Name)
+	case c.Verb == dialect.Release:
+		err = s.txn.Release(c.Name)
+	case c.Verb == dialect.Lock:
+		err = s.txn.Lock(ctx)
+	case c.Verb == dialect.Show:
+		return s.showMode(ctx)
+	default:
+		err = s.setMode(c)
+	}
+	if err != nil {
+		return err
+	}
+	return s.tag(c.Tag)
+}
+
+// begin is BEGIN and SET TRANSACTION.
+func (s *session) begin(c *dialect.Statement) error {
+	switch idle := s.txn.State() == transaction.Idle; {
+	case idle && c.Name == "":
+		s.txn.Begin(transaction.ReadCommitted)
+		s.block = block{modeBefore: s.mode}
+	case idle:
+		return errors.New("SET TRANSACTION can only be used in transaction blocks")
+	case c.Name == "":
+		s.note("warning: there is already a transaction in progress")
+	}
+	s.block.readOnly = c.ReadOnly || s.block.readOnly && !c.ReadWrite
+	return s.txn.SetIsolation(cmp.Or(transaction.Isolation(c.Isolation), s.txn.Isolation()))
+}
+
+// block is the part of a transaction block that concerns the shell.
+type block struct {
+	readOnly   bool
+	modeBefore transaction.Mode
+	keepMode   bool // it was set without LOCAL
+}
+
+// finish is COMMIT and ROLLBACK.
+func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
+	state, ended := s.txn.State(), s.block
+	if state == transaction.Idle {
+		s.note("warning: there is no transaction in progress")
+		return s.tag(c.Tag)
+	}
+	mode := s.mode
+	s.mode, s.block = ended.modeBefore, block{}
+	if c.Verb == dialect.Rollback || state == transaction.Failed {
+		if err := s.txn.Rollback(); err != nil {
+			return err
+		}
+		return s.tag("ROLLBACK")
+	}
+	started := s.now()
+	o, err := s.txn.Commit(ctx)
+	if err == nil && ended.keepMode {
+		s.mode = mode
+	}
+	switch {
+	case err != nil:
+		return resendHint(err, "transaction")
+	case o.Index == 0:
+		return s.tag("COMMIT")
+	}
+	o.Result.Value = "" // each statement has shown its own
+	return s.committed(ctx, &o, s.now().Sub(started))
+}
+
+func (s *session) setMode(c *dialect.Statement) error {
+	mode, err := s.initialMode, error(nil)
+	if c.Verb == dialect.Set && !c.Default {
+		mode, err = transaction.ParseMode(c.Value)
+	}
+	switch {
+	case err != nil:
+		return err
+	case c.Local && s.txn.State() == transaction.Idle:
+		return errors.New("SET LOCAL can only be used in transaction blocks")
+	}
+	s.mode, s.block.keepMode = mode, !c.Local
+	return nil
+}
+
+func (s *session) showMode(ctx context.Context) error {
+	mode, err := s.txn.Mode(ctx, s.mode)
+	if err != nil {
+		return err
+	}
+	t := table(transaction.ModeSetting)
+	t.Add(textValue(string(mode)))
+	return s.answer(t)
+}
+
+// tag tells people that a statement has succeeded.
+func (s *session) tag(text string) error {
+	if !s.format.forPeople() {
+		return nil
+	}
+	out, err := s.output()
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(out, text)
+	return errors.Join(out.Flush(), out.close())
+}
+
+// abandon rolls back a block that is open when the shell ends, and returns the exit code.
+func (s *session) abandon(code int) int {
+	buffered := s.txn.Buffered()
+	err := s.txn.Rollback()
+	if buffered > 0 {
+		s.say(s.screen.errStyle.bad("error:"), "the transaction was not committed: "+
+			count(int64(buffered), "write is", "writes are")+" discarded")
+	}
+	if err != nil {
+		s.problem(unit{}, err)
+	}
+	if buffered > 0 || err != nil {
+		return cmp.Or(code, ExitFailed)
+	}
+	return code
+}
+
+// resendHint adds to an unknown outcome how to find it out.
+func resendHint(err error, what string) error {
+	if u, unknown := errors.AsType[*transaction.UnknownError](err); unknown {
+		return fmt.Errorf("%w: \\request %d, or --request %d, and the same %s", err, u.First,
+			u.First, what)
+	}
+	return err
+}
