@@ -48,16 +48,17 @@ type session struct {
 func newSession(
 	s *Server, raw, conn net.Conn, parameters map[string]string,
 ) *session {
-	return &session{
+	made := &session{
 		server: s, raw: raw, in: newReader(conn, &s.options),
 		out: &writer{
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
-		tx:         transaction.New(signing{s}, &s.coordinator),
 		caller:     &caller.Caller{Port: "postgres", Address: raw.RemoteAddr().String()},
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
+	made.tx = transaction.New(signing{made}, &s.coordinator)
+	return made
 }
 
 // begin tells the client who serves it, and reports whether it may stay.

@@ -176,14 +176,27 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 }
 
 // signing is the ledger as package transaction uses it.
-type signing struct{ server *Server }
+type signing struct{ *session }
 
 // Client implements transaction.Ledger.
 func (l signing) Client() string { return l.server.options.Sign.Name() }
 
-// Head implements transaction.Ledger.
-func (l signing) Head(context.Context) (juno.Index, error) {
-	return l.server.ledger.Head().Index, nil
+// Head implements transaction.Ledger. The head that a server of a cluster knows may lack writes
+// that other servers have acknowledged, so a snapshot asks a quorum, unless reads may be stale.
+func (l signing) Head(ctx context.Context) (juno.Index, error) {
+	_, several := l.server.ledger.(Cluster)
+	if !several || Reading(l.settings.get(settingRead)) == ReadLocal {
+		return l.server.ledger.Head().Index, nil
+	}
+	rows, err := l.Query(ctx, juno.Query{Text: "SELECT 1"})
+	if err != nil {
+		return 0, err
+	}
+	defer rows.Close()
+	for more := true; more; {
+		_, more = rows.Next()
+	}
+	return rows.Head().Index, rows.Err()
 }
 
 // Query implements transaction.Ledger.

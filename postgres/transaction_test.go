@@ -323,3 +323,20 @@ func TestInvoicesArePaidOnce(t *testing.T) {
 	wantAnswer(t, connect(t, urls[0]), "SELECT count(*), count(DISTINCT memo) FROM transfers "+
 		"WHERE memo LIKE 'invoice%'", "8|8\n…")
 }
+
+// behind is a cluster whose server has not heard of the newest entries.
+type behind struct {
+	Ledger
+	known juno.Head
+}
+
+func (b behind) Head() juno.Head        { return b.known }
+func (b behind) Reading(Reading) Ledger { return b }
+
+func TestSnapshotHasWritesOfOtherServers(t *testing.T) {
+	ledger, _ := shop(t)
+	conn := connect(t, listen(t, behind{ledger, ledger.Head()}, Options{}))
+	ledger.send(t, "transfer(alice->bob, 1 USD)")
+	wantAnswer(t, conn, "BEGIN; BALANCE; COMMIT", "BEGIN\n86.5\n…")
+	wantAnswer(t, conn, "SET juno.read = 'local'; BEGIN; BALANCE; COMMIT", "SET\nBEGIN\n87.5\n…")
+}
