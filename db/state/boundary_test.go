@@ -81,6 +81,9 @@ var commandBoundaries = []struct {
 	{"result of Post run", 64<<10 - 128, juno.CodeSize, func(n int) string {
 		return "Post run " + longValue(n)
 	}},
+	{"value of a group", 65_408, juno.CodeSize, func(n int) string {
+		return groupOf("(+ 1 2)", longValue(n-len("1\t3\n2\t\n")))
+	}},
 }
 
 func TestCommandBoundaries(t *testing.T) {
