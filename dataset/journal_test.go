@@ -80,3 +80,40 @@ func TestJournal(t *testing.T) {
 		t.Errorf("rows of ddd072e under rules version %d: %v", juno.RulesJournal, err)
 	}
 }
+
+// A payment by Do has the rows of the plain one, and the retry of a key adds none.
+func TestDo(t *testing.T) {
+	const (
+		pay   = "rent##CODEtransfer(alice->bob, 3 XXX)"
+		keyed = `Group key "k" { Do "` + pay + `" }`
+	)
+	rows := func(texts ...string) (payments, commands []string) {
+		b, to := openBooks(t), storeOf(t, vfs.NewMem())
+		for _, text := range texts {
+			b.submit(text)
+		}
+		m := b.update(to)
+		if got := problem(t, to, Checks{Against: b}); got != "" {
+			t.Fatal(got)
+		}
+		return slices.Concat(
+			cells(t, to, m, "transfers", "log_index", "source", "target", "amount", "kind", "memo"),
+			cells(t, to, m, "postings", "log_index", "account", "side", "amount", "memo"),
+			cells(t, to, m, "journal", "log_index", "actor", "reference", "memo"),
+		), cells(t, to, m, "commands", "kind", "body")[3:]
+	}
+	want, plain := rows(pay)
+	if !slices.Contains(want, "[5 alice bob 3 transfer rent]") {
+		t.Fatalf("the plain payment has %q", want)
+	}
+	if got, _ := rows(`Group { Do "` + pay + `" }`); !slices.Equal(got, want) {
+		t.Errorf("a group:\n got %q\nwant %q", got, want)
+	}
+	got, commands := rows(keyed, keyed)
+	if !slices.Equal(got, want) {
+		t.Errorf("a key:\n got %q\nwant %q", got, want)
+	}
+	if want := append(plain, "[Group "+keyed+"]"); !slices.Equal(commands, want) {
+		t.Errorf("commands:\n got %q\nwant %q", commands, want)
+	}
+}

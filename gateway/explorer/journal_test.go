@@ -66,6 +66,52 @@ func TestJournalPages(t *testing.T) {
 	}
 }
 
+// TestPagesOfDo compares the pages of two ledgers with the same payment: plain, and made by Do.
+func TestPagesOfDo(t *testing.T) {
+	const pay = "rent##CODEtransfer(ann->bob, 12.50 USD)"
+	markup := regexp.MustCompile(`(<[^>]*>|[\s\x{2007}\x{2008}])+`)
+	own := regexp.MustCompile(`[0-9a-f]{16,}|Bytes \d+`) // keys, hashes and sizes differ
+	pages := func(text string) map[string]string {
+		s, all := serveEmpty(t, gateway.Options{}), make(map[string]string)
+		for _, text := range []string{
+			"CreateCurrency USD 2", `Group { Open "ann" floor none; Open "bob" }`, text,
+		} {
+			s.submit(t, "bank", text)
+		}
+		for _, path := range []string{
+			"/entries/4", "/journal", "/accounts", "/account?name=ann", "/account?name=bob",
+		} {
+			answer, err := s.Client().Get(s.URL + path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			page, err := io.ReadAll(answer.Body)
+			if answer.Body.Close(); err != nil {
+				t.Fatal(err)
+			}
+			_, content, _ := strings.Cut(string(page), "<main")
+			content, _, _ = strings.Cut(content, "</main>")
+			all[path] = own.ReplaceAllString(markup.ReplaceAllString(content, " "), "")
+		}
+		return all
+	}
+	keyed, group := pages(`Group key "k" { Do "`+pay+`" }`), pages(`Group { Do "`+pay+`" }`)
+	for path, want := range pages(pay) {
+		if !strings.Contains(want, "12.50") && !strings.Contains(want, "rent") {
+			t.Errorf("%s does not show the plain payment: %s", path, want)
+		}
+		if keyed[path] != want {
+			t.Errorf("%s with a key:\n got %s\nwant %s", path, keyed[path], want)
+		}
+		if path == "/entries/4" { // shows a group without a key as it was sent, with its postings
+			want = "Memo rent Postings Account Debit Credit Currency ann 12.50 USD bob 12.50 USD"
+		}
+		if !strings.Contains(group[path], want) {
+			t.Errorf("%s in a group:\n got %s\nwant %s", path, group[path], want)
+		}
+	}
+}
+
 // TestBrowserJournal takes pictures of the pages of a journal, with -shots.
 func TestBrowserJournal(t *testing.T) {
 	b, s := openBrowser(t), serveJournal(t)
