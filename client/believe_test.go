@@ -187,3 +187,22 @@ func TestReading(t *testing.T) {
 		wantEvidence(t, c, 3, BadSignature)
 	})
 }
+
+// Answers to a Carry that has returned are about somebody else's command, even if this client waits
+// under the same number and text.
+func TestLateAnswersToCarry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		c, asked := w.open(), juno.Hash{1}
+		wait := expect(c, asked)
+		for _, l := range c.all() {
+			_, number, _ := c.begin(l, &rpc.Status{}, 0)
+			c.end(number)
+			l.receive(rpc.AppendResponse(nil, rpc.Header{Session: c.session, Number: number},
+				&rpc.Answers{Sheet: w.sheet(l.node.ID, 0, asked)}))
+		}
+		if settled(wait) {
+			t.Errorf("taken for this client's outcome: %+v", wait.outcomes)
+		}
+	})
+}
