@@ -35,6 +35,7 @@ type gatewayCluster struct {
 // without KnownHead, each write would wait for the head after the one before it.
 type GatewayCluster interface {
 	gateway.Cluster
+	// KnownHead returns the newest entry that is known without waiting.
 	KnownHead() juno.Head
 }
 
