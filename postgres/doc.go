@@ -12,9 +12,9 @@
 //
 // # What a statement sees
 //
-// A statement sees the newest entry of the log. Those of one transaction all see the same one, and
-// what the session has written itself. SET juno.as_of makes an earlier entry or time the newest one
-// for all that follows, also as an option of the connection.
+// A statement sees the newest entry of the log. Those of a transaction see its snapshot and its own
+// writes. SET juno.as_of makes an earlier entry or time the newest one for all that follows, also
+// as an option of the connection.
 //
 // An answer that is read in parts goes on where it was, however long the client takes: the rows are
 // given back meanwhile, and asked for again at the same entry (answer.go).
@@ -22,7 +22,7 @@
 // # What is written
 //
 // INSERT and CALL become commands that the server signs, if it has a key and the user may submit.
-// They are in the log at once; ROLLBACK undoes none of them, and says so (write.go).
+// Those of a transaction are buffered, and sent as one command at COMMIT (transaction.go).
 //
 // # What is exact
 //

@@ -22,7 +22,7 @@ type Server struct {
 	options        Options
 	wait           sync.WaitGroup // for the connections
 	texts          texts
-	coordinator    transaction.Coordinator
+	coordinator    *transaction.Coordinator
 	catalogs       catalogs
 	publicCatalogs catalogs // without the tables of contracts
 	logins         atomic.Pointer[map[string]Login]
@@ -46,6 +46,10 @@ func New(ledger Ledger, o Options) *Server {
 	}
 	s.logins.Store(&o.Logins)
 	s.identity.Store(&identity{o.TLS, bindingOf(o.TLS)})
+	s.coordinator = new(transaction.Coordinator)
+	if signer, ok := o.Sign.(transaction.Coordinated); ok {
+		s.coordinator = signer.Coordinator()
+	}
 	_, _ = rand.Read(s.decoy[:]) // it never fails
 	return s
 }

@@ -57,7 +57,7 @@ func newSession(
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
-	made.tx = transaction.New(signing{made}, &s.coordinator)
+	made.tx = transaction.New(signing{made}, s.coordinator)
 	return made
 }
 
@@ -263,6 +263,6 @@ func (s *session) at() juno.Index {
 	if s.settings.asOf != 0 {
 		return s.settings.asOf
 	}
-	at, _ := s.tx.Snapshot(context.Background()) // signing.Head never fails
+	at, _ := s.tx.Snapshot(context.Background()) // without a quorum, 0 means what this server knows
 	return at
 }

@@ -16,12 +16,8 @@ type difference struct {
 	replace []string
 }
 
-var differences = []difference{{
-	clients: []string{"SQLAlchemy", "JDBC"}, check: "connect",
-	reason: "a transaction reads one moment of the ledger, which PostgreSQL calls " +
-		"REPEATABLE READ, and not READ COMMITTED",
-	replace: []string{`"READ COMMITTED"`, `"REPEATABLE READ"`, `true, 2, `, `true, 4, `},
-}}
+// differences has one element for each such answer. At present there is none.
+var differences []difference
 
 // expect returns what Juno has to answer where PostgreSQL answers so, and marks for the reasons of
 // differences, which are footnotes of the page.

@@ -113,5 +113,6 @@
 //
 // # What it does not do
 //
-// There are no transactions, no views defined by users, and no way to change a row.
+// There are no views defined by users, and no way to change a row. Transactions are kept by the
+// shell and the PostgreSQL server.
 package sql

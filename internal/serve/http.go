@@ -55,8 +55,8 @@ func (s *Server) startHTTP() (*port, error) {
 
 func (s *Server) gatewayOptions() gateway.Options {
 	o := gateway.Options{
-		Version: s.options.Version, Tokens: s.access.tokens, Sign: s.signer, Parquet: s.parquet,
-		ParseWrite: sql.ParseWrite, NumbersSpread: client.NumbersSpread,
+		Version: s.options.Version, Tokens: s.access.tokens, Sign: s.httpSigner(),
+		Parquet: s.parquet, ParseWrite: sql.ParseWrite, NumbersSpread: client.NumbersSpread,
 	}
 	if s.options.Hosts != "" {
 		o.Hosts = strings.Split(s.options.Hosts, ",")

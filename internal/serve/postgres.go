@@ -20,7 +20,7 @@ func (s *Server) startPostgres() (*port, error) {
 	server := postgres.New(backend.Postgres(s.backend), postgres.Options{
 		Version: s.options.Version,
 		Logins:  s.access.logins,
-		Sign:    s.signer,
+		Sign:    s.postgresSigner(),
 		TLS:     config,
 		Idle:    listener.NoteIdle,
 		Traffic: &s.traffic,

@@ -12,6 +12,7 @@ import (
 
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/transaction"
 	"juno/postgres"
 )
 
@@ -48,6 +49,8 @@ type Server struct {
 	failed  chan error // has room for an error of each port
 	closing atomic.Bool
 	unwatch func()
+
+	coordinator transaction.Coordinator // of the writes of both ports
 
 	http, postgres *port // nil: not served
 }

@@ -11,6 +11,7 @@ import (
 	"juno/gateway"
 	"juno/internal/backend"
 	"juno/internal/caller"
+	"juno/internal/transaction"
 	"juno/postgres"
 )
 
@@ -41,7 +42,7 @@ func (s loggedSigner) SubmitAt(
 
 // logged returns a ledger that does the same for commands that their clients have signed.
 func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
-	l := loggedLedger{ledger, s.options.Log}
+	l := loggedLedger{ledger, s.options.Log, &s.coordinator}
 	if cluster, ok := ledger.(backend.GatewayCluster); ok {
 		return loggedCluster{l, cluster}
 	}
@@ -50,7 +51,8 @@ func (s *Server) logged(ledger gateway.Ledger) gateway.Ledger {
 
 type loggedLedger struct {
 	gateway.Ledger
-	log *slog.Logger
+	log         *slog.Logger
+	coordinator *transaction.Coordinator
 }
 
 // Submit implements gateway.Ledger.
@@ -63,6 +65,11 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	if err != nil {
 		return o, err
 	}
+	release, err := l.coordinator.Admit(ctx)
+	if err != nil {
+		return o, err
+	}
+	defer release()
 	_, err = write(ctx, l.log, client, func() (_ []juno.Outcome, err error) {
 		o, err = l.Ledger.Submit(ctx, payload)
 		o.Request = c.Request
@@ -83,7 +90,7 @@ func (l loggedCluster) KnownHead() juno.Head { return l.cluster.KnownHead() }
 
 // Reading implements gateway.Cluster.
 func (l loggedCluster) Reading(how gateway.Reading) gateway.Ledger {
-	return loggedLedger{l.cluster.Reading(how), l.log}
+	return loggedLedger{l.cluster.Reading(how), l.log, l.coordinator}
 }
 
 // write calls submit unless the caller has been revoked, and logs one line for the call. The line

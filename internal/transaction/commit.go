@@ -140,7 +140,7 @@ func (s *Session) sendValidated(
 func (s *Session) sendShared(
 	ctx context.Context, request juno.RequestID, text string, resend bool,
 ) (juno.Outcome, error) {
-	release, err := s.coordinator.shared(ctx)
+	release, err := s.coordinator.Admit(ctx)
 	if err != nil {
 		return juno.Outcome{}, err
 	}
@@ -185,7 +185,7 @@ func (s *Session) isRequest(ctx context.Context, o juno.Outcome) bool {
 func (s *Session) submit(
 	ctx context.Context, first juno.RequestID, texts []string,
 ) ([]juno.Outcome, error) {
-	release, err := s.coordinator.shared(ctx)
+	release, err := s.coordinator.Admit(ctx)
 	if err != nil {
 		return nil, err
 	}

@@ -20,14 +20,18 @@ type Coordinator struct {
 	turn    chan struct{} // closed when the newest exclusive commit is over; nil: there was none
 }
 
+// Coordinated is a signer whose server writes in other ways too, under this Coordinator.
+type Coordinated interface{ Coordinator() *Coordinator }
+
 // writers are ordinary writes in flight.
 type writers struct {
 	count int
 	done  chan struct{} // not nil if a commit waits for them
 }
 
-// shared waits for the exclusive commits that came earlier.
-func (c *Coordinator) shared(ctx context.Context) (release func(), err error) {
+// Admit precedes an ordinary write: it waits for the exclusive commits that came earlier. Sessions
+// call it themselves; so should whatever else writes through the same server.
+func (c *Coordinator) Admit(ctx context.Context) (release func(), err error) {
 	c.mu.Lock()
 	if c.writing == nil {
 		c.writing = &writers{}

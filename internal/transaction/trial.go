@@ -75,7 +75,12 @@ func (s *Session) tryFirst(ctx context.Context, b buffer) (t trial, err error) {
 		}
 	}
 	items := b.complete()
-	for len(items) > 1 && checkSize(items) != nil && items[len(items)-1].optional {
+	for i, size := 0, 0; i < len(items); i++ { // an estimate, which is cheaper than checkSize
+		if size += len(items[i].text); size > bytesMax && i > 0 && items[i].optional {
+			items = items[:i]
+		}
+	}
+	for len(items) > 1 && items[len(items)-1].optional && checkSize(items) != nil {
 		items = items[:len(items)*3/4]
 	}
 	if err := checkSize(items); err != nil {

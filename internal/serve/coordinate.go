@@ -1,0 +1,68 @@
+package serve
+
+import (
+	"context"
+
+	"juno"
+	"juno/internal/transaction"
+	"juno/postgres"
+)
+
+// A serializable commit on the PostgreSQL port succeeds only if no other write comes between its
+// check and its entry. So the writes of the HTTP port wait for it, too.
+
+// coordinatedSigner gives the PostgreSQL port the coordinator of the server.
+type coordinatedSigner struct {
+	postgres.Signer
+	coordinator *transaction.Coordinator
+}
+
+// Coordinator implements transaction.Coordinated.
+func (s coordinatedSigner) Coordinator() *transaction.Coordinator { return s.coordinator }
+
+// postgresSigner returns the signer of the PostgreSQL port, nil if there is none.
+func (s *Server) postgresSigner() postgres.Signer {
+	if s.signer == nil {
+		return nil
+	}
+	return coordinatedSigner{s.signer, &s.coordinator}
+}
+
+// httpSigner returns the signer of the HTTP port, nil if there is none.
+func (s *Server) httpSigner() postgres.Signer {
+	if s.signer == nil {
+		return nil
+	}
+	return admittedSigner{s.signer, &s.coordinator}
+}
+
+// admittedSigner waits for serializable commits before it writes.
+type admittedSigner struct {
+	postgres.Signer
+	coordinator *transaction.Coordinator
+}
+
+// Submit implements postgres.Signer.
+func (s admittedSigner) Submit(
+	ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress,
+) ([]juno.Outcome, error) {
+	release, err := s.coordinator.Admit(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	return s.Signer.Submit(ctx, texts, mode, progress)
+}
+
+// SubmitAt implements postgres.Signer.
+func (s admittedSigner) SubmitAt(
+	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
+	progress juno.Progress,
+) ([]juno.Outcome, error) {
+	release, err := s.coordinator.Admit(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer release()
+	return s.Signer.SubmitAt(ctx, first, texts, mode, progress)
+}
