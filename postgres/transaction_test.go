@@ -18,12 +18,15 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"juno"
+	"juno/datadir"
+	"juno/vfs"
+	"juno/wal"
 )
 
 // shop returns a ledger in which alice has 87.50 USD, and her signer.
-func shop(t *testing.T) (books, Signer) {
+func shop(t *testing.T, prepare ...func(*datadir.Directory) error) (books, Signer) {
 	t.Helper()
-	ledger := open(t)
+	ledger := open(t, prepare...)
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)
@@ -217,21 +220,27 @@ func TestTrialTime(t *testing.T) {
 
 // A ledger without groups writes at once, and refuses what it cannot make serializable.
 func TestBeforeUpgrade(t *testing.T) {
-	ledger, alice := shop(t)
-	conn := connect(t, listen(t, rules2{ledger}, Options{Sign: alice, Transactions: "strict"}))
+	ledger, alice := shop(t, setRules2)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
 	wantAnswer(t, conn, "SHOW juno.transactions; PAY <1>, <99>", "immediate\nSHOW\nINSERT 0 1\n")
 	wantAnswer(t, conn, "BEGIN; PAY <1>; ROLLBACK", "BEGIN\nINSERT 0 1\n25000 … entry 13\n")
 	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>", "…85.5…0A000 …")
 }
 
-// rules2 is a ledger that reports rules version 2.
-type rules2 struct{ books }
-
-func (l rules2) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	if strings.Contains(q.Text, "rules_version") {
-		q.Text = "SELECT '2'"
+// setRules2 gives a ledger without entries rules version 2, and with it another genesis.
+func setRules2(d *datadir.Directory) error {
+	d.Genesis.Contracts, d.Genesis.Nonce = juno.RulesJournal-1, juno.Hash{1}
+	id := d.Genesis.ID()
+	if err := os.RemoveAll(d.LogPath()); err != nil {
+		return err
 	}
-	return l.books.Query(ctx, q)
+	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
+		juno.Pos{Hash: id})
+	if err != nil {
+		return err
+	}
+	return errors.Join(log.Close(),
+		os.WriteFile(filepath.Join(d.Path, "genesis"), juno.AppendGenesis(nil, d.Genesis), 0o600))
 }
 
 // deaf is a signer that hears no outcome, also of a resend.

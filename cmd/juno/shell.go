@@ -29,8 +29,8 @@ var shellVerb = cli.Verb{
 --arg binds a SQL parameter: NAME=VALUE for :name, 1=VALUE for the first ? or ?1. Values are text,
 unless NAME:KIND=VALUE gives another type: int, amount, bool, index, time, bytes, real or null.
 
-Commands and SQL writes between BEGIN; and COMMIT; apply together or not at all. If the input ends
-before COMMIT, they are discarded and the exit code is 1.
+Commands and SQL writes between BEGIN; and COMMIT; apply atomically. If the input ends before
+COMMIT, they are discarded and the exit code is 1.
 
 --cosign bob adds bob's signature, for commands that need several. If his key is elsewhere, write
 the command to a file with --sign-only FILE. He signs it with --with FILE and the same text after

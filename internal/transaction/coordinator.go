@@ -21,7 +21,10 @@ type Coordinator struct {
 }
 
 // Coordinated is a signer whose server writes in other ways too, under this Coordinator.
-type Coordinated interface{ Coordinator() *Coordinator }
+type Coordinated interface {
+	// Coordinator returns the one that all those writes share.
+	Coordinator() *Coordinator
+}
 
 // writers are ordinary writes in flight.
 type writers struct {
