@@ -20,7 +20,9 @@ type settingsJSON struct {
 }
 
 func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings, err error) {
-	s = juno.AccountSettings{Kind: j.Kind.text, Owner: owner.text, Status: status.text, Tags: j.Tags}
+	s = juno.AccountSettings{
+		Kind: j.Kind.text, Owner: owner.text, Status: status.text, Tags: j.Tags,
+	}
 	if s.Floor, err = readLimit("floor", j.Floor); err != nil {
 		return s, err
 	}

@@ -118,8 +118,8 @@ func (g *Gateway) accounts(w http.ResponseWriter, r *http.Request) error {
 	}
 	return g.answerRows(w, r, juno.Query{
 		Text: accountColumns + "WHERE name > ?1 AND name <= (SELECT max(name) FROM (SELECT name " +
-			"FROM accounts WHERE name > ?1 ORDER BY name LIMIT ?2)) ORDER BY name, currency", At: at,
-		Args: juno.Args(juno.TextValue(r.URL.Query().Get("after")),
+			"FROM accounts WHERE name > ?1 ORDER BY name LIMIT ?2)) ORDER BY name, currency",
+		At: at, Args: juno.Args(juno.TextValue(r.URL.Query().Get("after")),
 			juno.IntegerValue(accountsMax)),
 	})
 }

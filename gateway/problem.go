@@ -95,7 +95,8 @@ func problemOf(err error) *problem {
 		}
 		return p
 	case errors.As(err, &invalid):
-		p = &problem{Status: http.StatusBadRequest, Title: invalid.Message, Code: string(invalid.Code)}
+		p = bad(invalid.Message, "")
+		p.Code = string(invalid.Code)
 		if invalid.Code == juno.CodeBalance || invalid.Code == juno.CodeLanguage { // well-formed
 			p.Status = http.StatusUnprocessableEntity
 		}

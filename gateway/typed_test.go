@@ -45,7 +45,8 @@ func TestTypedRoutes(t *testing.T) {
 	s.expect("POST /v1/accounts", `{"name":"cash"}`, 200, `"code":"E-ACCT-EXISTS"`)
 	const postings = `"postings":[{"account":"cash","debit":"12.5","currency":"USD"},` +
 		`{"account":"sales","credit":"12.5","currency":"USD"}]`
-	const sale = `{"reference":"r","date":"2024-01-31","memo":"m","tags":{"k":"v"},` + postings + `}`
+	const sale = `{"reference":"r","date":"2024-01-31","memo":"m","tags":{"k":"v"},` +
+		postings + `}`
 	s.expect("POST /v1/journal", sale, 200, isApplied+`,"index":10`)
 	s.expect("POST /v1/journal", sale, 200, `"replayed":true`)
 	s.expect("POST /v1/journal", `{"reference":"r",`+oneDollar+`}`, 200, `"code":"E-REFERENCE"`)
@@ -126,8 +127,8 @@ func (silentSigner) Submit(context.Context, []string, juno.Mode, juno.Progress) 
 func TestLookupOfGroups(t *testing.T) {
 	s := signingSite(t)
 	s.expect("POST /v1/commands", `{"text":`+jsonText(`Group ref "g" { Open "c"; `+
-		`Post ref "one" debit "alice" 1 USD, credit "c" 1 USD; Do "transfer(alice->c, 2 USD)" }`)+`}`,
-		200, isApplied)
+		`Post ref "one" debit "alice" 1 USD, credit "c" 1 USD; `+
+		`Do "transfer(alice->c, 2 USD)" }`)+`}`, 200, isApplied)
 	for reference, want := range map[string]string{"g": "one:1 :2 ", "one": "one:1 "} {
 		var answer struct{ Entries []postedJSON }
 		w := s.ask("GET", "/v1/journal?reference="+reference, "")
@@ -156,8 +157,8 @@ func jsonText(text string) string {
 func TestTypedTextStaysText(t *testing.T) {
 	s := signingSite(t)
 	for _, name := range []string{
-		`a" floor none tag "x`, `a/b`, `a/history`, `back\`, `x"; Open "y" }`, `O'Neil; --`, "a?b#c%2F",
-		"Müller & Söhne", "..", "<\ufffd>",
+		`a" floor none tag "x`, `a/b`, `a/history`, `back\`, `x"; Open "y" }`, `O'Neil; --`,
+		"a?b#c%2F", "Müller & Söhne", "..", "<\ufffd>",
 	} {
 		text, memo := jsonText(name), jsonText(name+"\n\t\" debit \"bob\" 5 USD")
 		s.expect("POST /v1/accounts", `{"name":`+text+`}`, 200, isApplied)

@@ -71,7 +71,8 @@ func TestInvalidValues(t *testing.T) {
 	} {
 		var refusal *juno.RefusalError
 		o, err := w.Send(t.Context(), nil, nil, nil) // it must not get to the ledger
-		if !errors.As(err, &refusal) || !strings.HasPrefix(refusal.Message, field+": ") || o.Err == nil {
+		if !errors.As(err, &refusal) || !strings.HasPrefix(refusal.Message, field+": ") ||
+			o.Err == nil {
 			t.Errorf("%s: %v", field, err)
 		}
 	}

@@ -69,7 +69,9 @@ func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.Balan
 		if rows = rows[:PageBalances]; split {
 			var last [][]juno.Value
 			last, _, err = one(page.Index, page.Next)
-			first := slices.IndexFunc(rows, func(r []juno.Value) bool { return r[0].Text == page.Next })
+			first := slices.IndexFunc(rows, func(r []juno.Value) bool {
+				return r[0].Text == page.Next
+			})
 			rows = append(rows[:first], last...)
 		}
 	}

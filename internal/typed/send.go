@@ -44,6 +44,7 @@ func (r *Rules) Require(ctx context.Context, query Query) error {
 
 // Submitter signs and submits commands.
 type Submitter interface {
+	// Submit returns an outcome for each text. An error means that nothing was sent.
 	Submit(ctx context.Context, texts []string, mode juno.Mode, progress juno.Progress) (
 		[]juno.Outcome, error)
 }
