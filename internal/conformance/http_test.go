@@ -63,7 +63,8 @@ func httpAnswer(status int, text []byte, rows bool) answer {
 	switch err := d.Decode(&reply); {
 	case err != nil:
 		return failed("", err.Error()+" in "+string(text))
-	case status == http.StatusUnprocessableEntity && strings.Contains(reply.Title, "Idempotency-Key"):
+	case status == http.StatusUnprocessableEntity &&
+		strings.Contains(reply.Title, "Idempotency-Key"):
 		return answer{text: reused}
 	case status != http.StatusOK && reply.Code != "":
 		return answer{text: invalid + " " + reply.Code}

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -58,11 +59,13 @@ func run(t *testing.T, args ...string) {
 	}
 }
 
-// start runs a subcommand until the test ends, and waits until it listens on some addresses.
-func start(t *testing.T, addresses []string, args ...string) {
+// start runs a subcommand until the test ends or stop is called, and waits until it listens on some
+// addresses.
+func start(t *testing.T, addresses []string, args ...string) (stop func()) {
 	t.Helper()
 	var out bytes.Buffer
-	cmd := exec.CommandContext(t.Context(), program, args...)
+	ctx, cancel := context.WithCancel(t.Context())
+	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &out, &out, patience
 	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	check(t, cmd.Start())
@@ -73,11 +76,13 @@ func start(t *testing.T, addresses []string, args ...string) {
 		defer ended()
 		_ = cmd.Wait() // it reports the cancellation
 	}()
-	t.Cleanup(func() {
+	stop = sync.OnceFunc(func() {
+		cancel()
 		if <-done; !cmd.ProcessState.Success() {
 			t.Errorf("juno %q: %v\n%s", args, cmd.ProcessState, &out)
 		}
 	})
+	t.Cleanup(stop)
 	poll := time.NewTicker(10 * time.Millisecond)
 	defer poll.Stop()
 	for len(addresses) > 0 {
@@ -91,6 +96,7 @@ func start(t *testing.T, addresses []string, args ...string) {
 			addresses = addresses[1:]
 		}
 	}
+	return stop
 }
 
 func freeAddress(t *testing.T, n int) string {
@@ -127,13 +133,52 @@ func newPartialLedger(t *testing.T) string {
 }
 
 // newCluster starts four nodes, and returns the directory of their clients.
-func newCluster(t *testing.T) string {
-	dir := filepath.Join(t.TempDir(), "town")
-	run(t, "init", dir, "--nodes", "4", "--clients", signer, "--listen", freeAddress(t, 4))
-	for i := range 4 {
-		start(t, nil, "server", filepath.Join(dir, fmt.Sprint("node", i+1)))
+func newCluster(t *testing.T, flags ...string) (dir string, stops []func()) {
+	dir = filepath.Join(t.TempDir(), "town")
+	run(t, append([]string{
+		"init", dir, "--nodes", "4", "--clients", signer, "--listen", freeAddress(t, 4),
+	}, flags...)...)
+	for _, node := range nodesOf(dir) {
+		stops = append(stops, start(t, nil, "server", node))
 	}
 	run(t, append([]string{"shell", "--connect", dir}, seed...)...)
+	return dir, stops
+}
+
+func nodesOf(dir string) (all []string) {
+	for i := range 4 {
+		all = append(all, filepath.Join(dir, fmt.Sprint("node", i+1)))
+	}
+	return all
+}
+
+// newPartialCluster is newCluster with nodes that all begin with a snapshot.
+func newPartialCluster(t *testing.T) string {
+	const every = 32
+	dir, stops := newCluster(t, "--checkpoint-every", fmt.Sprint(every))
+	args := append([]string{"shell", "--connect", dir}, before...)
+	for i := range every {
+		args = append(args, "-c", fmt.Sprintf(`Open "filler%d"`, i))
+	}
+	run(t, args...)
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	for _, node := range nodesOf(dir) { // an export has the whole log until a quorum signs a state
+		for out := []byte{}; !bytes.Contains(out, []byte("holds the state at")); {
+			check(t, ctx.Err())
+			out, _ = exec.CommandContext(ctx, program, "snapshot", "export", node,
+				filepath.Join(t.TempDir(), "trial.juno")).Output()
+		}
+	}
+	for _, stop := range stops {
+		stop()
+	}
+	for _, node := range nodesOf(dir) {
+		run(t, "snapshot", "export", node, node+".juno")
+		run(t, "snapshot", "import", node+".juno", node+"-part", "--keys", node)
+		start(t, nil, "server", node+"-part")
+	}
+	run(t, append([]string{"shell", "--connect", dir}, after...)...)
 	return dir
 }
 

@@ -22,7 +22,7 @@ var (
 	postgresClasses = map[string]string{
 		"42601": invalid, "22023": invalid, "23505": reused, "54000": tooLarge,
 	}
-	refusalDetail = regexp.MustCompile(`^(E-[A-Z-]+), entry (\d+)\.`)
+	refusalDetail = regexp.MustCompile(`^(E-[A-Z-]+)(?:, entry (\d+))?`)
 	lacksWarning  = regexp.MustCompile(`^entries 1 to (\d+) are not held here`)
 )
 
@@ -59,6 +59,9 @@ func (f postgresFront) do(ctx context.Context, r request) answer {
 		}
 		return answer{text: out.String() + lacksText(lacks)}
 	}
+	if r.block != "" {
+		return postgresBlock(ctx, conn, r.block)
+	}
 	if r.query == "" {
 		return postgresWrite(ctx, conn, r)
 	}
@@ -82,8 +85,23 @@ func postgresSettings(r request) (all []string) {
 	return all
 }
 
+func postgresBlock(ctx context.Context, conn *pgx.Conn, block string) answer {
+	var all []string
+	for statement := range strings.Lines(block) {
+		rows, err := postgresRows(ctx, conn, strings.TrimSpace(statement))
+		if err != nil {
+			all = append(all, postgresError(err).text)
+			break
+		}
+		if len(rows) > 0 {
+			all = append(all, rowsAnswer(rows, 0).text)
+		}
+	}
+	return answer{text: strings.Join(all, "; ")}
+}
+
 func postgresWrite(ctx context.Context, conn *pgx.Conn, r request) answer {
-	statement := r.insert + " RETURNING log_index, replayed"
+	statement := strings.TrimSuffix(r.insert, returning) + returning
 	if r.command != "" {
 		statement = "CALL " + r.command
 	}

@@ -24,6 +24,9 @@ type request struct {
 	insert  string // an INSERT
 	query   string // a SELECT
 	call    *call  // a typed method or route
+	// block is statements of one session, one per line. It ends at the first error. The answer is
+	// the values of its queries, whose column is named seen, and then that error.
+	block string
 
 	again   bool   // send under the request number of the last command that was applied
 	key     string // an Idempotency-Key
@@ -51,6 +54,7 @@ const (
 	reused      = "reused"    // the request number belongs to another command
 	notHeld     = "not held"  // refused, because the ledger lacks entries that it needs
 	tooManyRows = "too many rows"
+	uncommitted = "not committed"
 	unsupported = "unsupported" // the front end has no way to ask this
 )
 
@@ -73,7 +77,7 @@ type exception struct{ subjects, want, reason string }
 
 type testCase struct {
 	name  string
-	long  bool // left to make test-long
+	long  bool // make test skips it for the shell, which starts a process for each step
 	only  limitation
 	steps []step
 }
@@ -91,7 +95,8 @@ func TestFrontEnds(t *testing.T) {
 	})
 	t.Run("cluster", func(t *testing.T) {
 		t.Parallel()
-		runCases(t, "cluster", clusterFronts(t, newCluster(t)), cases, all)
+		dir, _ := newCluster(t)
+		runCases(t, "cluster", clusterFronts(t, dir), cases, all)
 	})
 }
 
@@ -101,18 +106,25 @@ func TestPartialHistory(t *testing.T) {
 	runCases(t, "embedded", embeddedFronts(t, newPartialLedger), partialCases, true)
 }
 
+// TestPartialHistoryOfCluster runs them on a cluster in which no node has the first entries.
+func TestPartialHistoryOfCluster(t *testing.T) {
+	testenv.Long(t)
+	t.Parallel()
+	runCases(t, "cluster", clusterFronts(t, newPartialCluster(t)), partialCases, true)
+}
+
 func runCases(
 	t *testing.T, deployment string, fronts map[string]front, cases []testCase, all bool,
 ) {
 	for name, f := range fronts {
 		t.Run(name, func(t *testing.T) {
-			if name == "shell" { // it starts a process for each step; the others share one
+			if name == "shell" { // the slowest
 				t.Parallel()
 			}
 			subjects := []string{name, deployment, deployment + "/" + name}
 			for i, c := range cases {
 				has := c.only.reason == "" || slices.Contains(strings.Fields(c.only.fronts), name)
-				if has && (all || !c.long) {
+				if has && (all || !c.long || name != "shell") {
 					t.Run(c.name, func(t *testing.T) {
 						runSteps(t, f, subjects, fmt.Sprintf("%s%d-", name, i), c.steps)
 					})
@@ -129,7 +141,7 @@ func runSteps(t *testing.T, f front, subjects []string, prefix string, steps []s
 	var applied string  // its text
 	for i, s := range steps {
 		r := s.request
-		for _, text := range []*string{&r.command, &r.insert, &r.query, &r.key} {
+		for _, text := range []*string{&r.command, &r.insert, &r.query, &r.block, &r.key} {
 			*text = strings.ReplaceAll(*text, "@", prefix)
 		}
 		if r.call != nil {
@@ -140,8 +152,8 @@ func runSteps(t *testing.T, f front, subjects []string, prefix string, steps []s
 		}
 		got, want := f.do(ctx, r), strings.ReplaceAll(s.wanted(t, subjects), "@", prefix)
 		if !matches(got.text, want) {
-			t.Fatalf("step %d: %.300s\n got %.300q\nwant %q", i+1, r.command+r.insert+r.query,
-				got.text, want)
+			t.Fatalf("step %d: %.300s\n got %.300q\nwant %q", i+1,
+				r.command+r.insert+r.query+r.block, got.text, want)
 		}
 		if got.text == "replayed" && got.index != last {
 			t.Fatalf("step %d: replay of entry %d, want %d", i+1, got.index, last)

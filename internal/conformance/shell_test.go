@@ -31,10 +31,19 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 	if r.level != "" {
 		args = append(args, "--read", r.level)
 	}
+	if r.block == "" {
+		args = append(args, "-c", r.command+r.insert+r.query)
+	}
+	for statement := range strings.Lines(r.block) {
+		args = append(args, "-c", strings.TrimSpace(statement))
+	}
 	var out, errs bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, append(args, "-c", r.command+r.insert+r.query)...)
+	cmd := exec.CommandContext(ctx, program, args...)
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	err := cmd.Run()
+	if r.block != "" {
+		return shellBlock(out.String(), errs.String(), err == nil)
+	}
 	if r.query == "" {
 		return shellOutcome(out.Bytes(), errs.String(), err == nil)
 	}
@@ -53,6 +62,24 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 		return failed("", err.Error())
 	}
 	return rowsAnswer(rows, lacks)
+}
+
+var (
+	seenValue   = regexp.MustCompile(`"seen":"?([^"}]*)`)
+	refusalCode = regexp.MustCompile(`\bE-[A-Z-]+`)
+)
+
+func shellBlock(out, errs string, succeeded bool) answer {
+	var all []string
+	for _, m := range seenValue.FindAllStringSubmatch(out, -1) {
+		all = append(all, m[1])
+	}
+	if code := refusalCode.FindString(errs + out); !succeeded && code != "" {
+		all = append(all, "refused "+code)
+	} else if !succeeded {
+		all = append(all, shellError(errs).text)
+	}
+	return answer{text: strings.Join(all, "; ")}
 }
 
 // shellOutcome reads the outcomes of a write. The first refusal stands for all.
@@ -89,6 +116,8 @@ func shellError(message string) answer {
 	switch {
 	case strings.Contains(message, juno.ErrReused.Error()):
 		class = reused
+	case strings.Contains(message, "the transaction was not committed"):
+		class = uncommitted
 	case strings.Contains(message, fmt.Sprint(juno.CommandTextBytesMax)):
 		class = tooLarge
 	case strings.HasSuffix(message, "^\n"), strings.Contains(message, "--read"):

@@ -21,6 +21,18 @@ func query(text, want string, except ...exception) step {
 
 func typed(c *call, want string) step { return step{request: request{call: c}, want: want} }
 
+// block runs statements in one session.
+func block(want string, statements ...string) step {
+	return step{request: request{block: strings.Join(statements, "\n")}, want: want}
+}
+
+// row is an INSERT of a payment from @a to @b.
+func row(amount int) string {
+	return fmt.Sprintf("%sVALUES ('@a', '@b', %d, 'USD')", intoTransfers, amount)
+}
+
+var sessionFronts = limitation{"shell postgres", "HTTP and Go have no sessions; they send a Group"}
+
 // post is a typed payment from @a to @b.
 func post(reference string, debit, credit int64) *call {
 	return &call{Method: "Post", Reference: reference, Debit: debit, Credit: credit}
@@ -37,7 +49,7 @@ func pay(header string, amount int) string {
 	return fmt.Sprintf(`Post %s debit "@a" %d USD, credit "@b" %[2]d USD`, header, amount)
 }
 
-const received = "SELECT coalesce(sum(balance), 0) FROM accounts WHERE name = '@b'"
+const received = "SELECT coalesce(sum(balance), 0) AS seen FROM accounts WHERE name = '@b'"
 
 // paid checks what @b has received. Go sends no INSERT, so after one it is in an exception.
 func paid(want string, except ...exception) step { return query(received, want, except...) }
@@ -46,6 +58,12 @@ const intoTransfers = "INSERT INTO transfers (source, target, amount, currency) 
 
 const twoPayments = intoTransfers +
 	"SELECT '@a', '@b', n, 'USD' FROM (SELECT 1 AS n UNION ALL SELECT 2) t"
+
+const (
+	referenced = "INSERT INTO transfers (source, target, amount, currency, reference) " +
+		"VALUES ('@a', '@b', 10, 'USD', '@r')"
+	returning = " RETURNING log_index, replayed"
+)
 
 // padded is a payment of 1 USD whose text has a given length.
 func padded(bytes int) string {
@@ -78,14 +96,14 @@ var cases = []testCase{
 		insert(intoTransfers+"VALUES ('@a', '@b', 1000, 'USD')", "refused E-FUNDS"),
 		paid("0"),
 	}},
-	{name: "syntax errors", steps: []step{
+	{name: "syntax errors", long: true, steps: []step{
 		command(`Post debit "@a"`, invalid, exception{
 			"http go", "refused E-SYNTAX", "a program's text is signed and logged as it is",
 		}),
 		query("SELECT FROM WHERE", invalid),
 		insert(intoTransfers+"VALUES (", invalid),
 	}},
-	{name: "retry by request number", steps: []step{
+	{name: "retry by request number", long: true, steps: []step{
 		funded,
 		command(pay("", 10), "applied"),
 		{request{command: pay("", 10), again: true}, "replayed", []exception{silentCall}},
@@ -107,11 +125,14 @@ var cases = []testCase{
 	}},
 	{name: "retry of an INSERT", long: true, steps: []step{
 		funded,
-		insert("INSERT INTO transfers (source, target, amount, currency, reference) "+
-			"VALUES ('@a', '@b', 10, 'USD', '@r')", "applied"),
-		insert("INSERT INTO transfers (source, target, amount, currency, reference) "+
-			"VALUES ('@a', '@b', 10, 'USD', '@r')", "replayed"),
+		insert(referenced+returning, "applied"),
+		insert(referenced+returning, "replayed"),
 		paid("10", noInsert),
+	}},
+	{name: "a used reference is a unique violation", long: true, only: sessionFronts, steps: []step{
+		funded,
+		block("10; refused E-REFERENCE", referenced, received, referenced),
+		block("10", referenced+" ON CONFLICT DO NOTHING", received),
 	}},
 	{name: "retry by Idempotency-Key", only: limitation{"http", "it is a header"}, steps: []step{
 		funded,
@@ -141,8 +162,8 @@ var cases = []testCase{
 		typed(&call{Method: "Reverse", Name: "@r"}, "refused E-REVERSED"),
 		typed(&call{Method: "Lookup", Name: "@r"}, "alice|@r|2024-01-31|''|true|debit @a 10 USD, "+
 			"credit @b 10 USD"),
-		typed(&call{Method: "Lookup", Name: "@s"}, "alice|@s|2024-02-01|@r|false|credit @a 10 USD, "+
-			"debit @b 10 USD"),
+		typed(&call{Method: "Lookup", Name: "@s"}, "alice|@s|2024-02-01|@r|false|"+
+			"credit @a 10 USD, debit @b 10 USD"),
 		typed(&call{Method: "Lookup", Name: "@t"}, ""),
 		paid("2"),
 	}},
@@ -156,6 +177,42 @@ var cases = []testCase{
 		typed(&call{Method: "SetAccount", Name: "@b", Status: "frozen"}, "applied"),
 		typed(post("", 3, 3), "refused E-STATUS"),
 	}},
+	{name: "commit and rollback", only: sessionFronts, steps: []step{
+		funded,
+		block("1; 0", "BEGIN", row(1), received, "ROLLBACK", received),
+		block("2; 6", "BEGIN", row(2), received, row(4), "COMMIT", received),
+		query("SELECT count(*), count(DISTINCT log_index) FROM transfers WHERE target = '@b'",
+			"2|1"),
+	}},
+	{name: "failed transactions", long: true, only: sessionFronts, steps: []step{
+		funded,
+		block("80; refused E-FUNDS", "BEGIN", row(80), received, row(80), "COMMIT"),
+		block("refused E-BALANCE", "BEGIN",
+			"INSERT INTO postings (account, side, amount, currency) VALUES ('@b', 'C', 1, 'USD')",
+			"COMMIT"),
+		{
+			request{block: "BEGIN\n" + row(1) + "\n" + received}, "1", // and the session ends
+			[]exception{{"shell", "1; " + uncommitted, "it has an exit code to say so"}},
+		},
+		paid("0"),
+	}},
+	{name: "savepoints and calls", long: true, only: sessionFronts, steps: []step{
+		funded,
+		block("3; 1; 5", "BEGIN ISOLATION LEVEL SERIALIZABLE", row(1), "SAVEPOINT s", row(2),
+			received, "ROLLBACK TO s", received, "CALL "+pay("", 4), "COMMIT", received),
+	}},
+	{name: "a group is atomic", long: true, steps: []step{
+		funded,
+		command("Group { "+pay("", 80)+"; "+pay("", 80)+" }", "refused E-FUNDS"),
+		paid("0"),
+	}},
+	{name: "several rows, one refused", long: true, steps: []step{
+		funded,
+		insert(row(80)+", ('@a', '@b', 80, 'USD')", "refused E-FUNDS"),
+		paid("80", noInsert, exception{
+			"http", "0", "a request has one outcome; the others apply row by row by default",
+		}),
+	}},
 	{name: "NULL and empty text", steps: []step{
 		query("SELECT NULL AS a, '' AS b, 1 AS c", "NULL|''|1"),
 		{
@@ -164,7 +221,7 @@ var cases = []testCase{
 			[]exception{noCSV},
 		},
 	}},
-	{name: "read consistency", steps: []step{
+	{name: "read consistency", long: true, steps: []step{
 		funded,
 		command(pay("", 7), "applied"),
 		{request{query: received, level: "quorum"}, "7", []exception{oneNode}},
@@ -192,12 +249,17 @@ var cases = []testCase{
 		{request{query: twoRows, rowsMax: 2}, "1; 2", []exception{noRowLimit}},
 		{request{query: twoRows, rowsMax: 1}, tooManyRows, []exception{noRowLimit}},
 	}},
-	{name: "INSERT SELECT", steps: []step{
+	{name: "INSERT SELECT", long: true, steps: []step{
 		funded,
-		insert(intoTransfers+"SELECT name, '@b', balance - 90, currency FROM accounts "+
+		{
+			request{insert: intoTransfers + "SELECT '@a', '@b', 100 / 10, 'USD'", level: "local"},
+			"applied",
+			[]exception{noSQLWrites},
+		},
+		insert(intoTransfers+"SELECT name, '@b', balance - 80, currency FROM accounts "+
 			"WHERE name = '@a'", "applied"),
 		insert(twoPayments, "applied"),
-		paid("13", noInsert),
+		paid("23", noInsert),
 	}},
 }
 
@@ -207,19 +269,21 @@ var noRowLimit = exception{
 	"shell postgres", unsupported, "only the setting query_rows_max limits their results",
 }
 
+var onlyWhole = exception{"cluster", notHeld, "nodes sign rows, and could lack different entries"}
+
 const total = "SELECT sum(amount) FROM transfers"
 
 // partialCases run on a ledger that lacks a payment of 100 USD, and holds one of 5 USD.
 var partialCases = []testCase{
 	{name: "a total", steps: []step{
-		query(total, "5 (lacks #)", exception{
+		query(total, "5 (lacks #)", onlyWhole, exception{
 			"postgres", notHeld, "drivers hide warnings, and a result has no other place for one",
 		}),
-		{request: request{query: total, partial: true}, want: "5 (lacks #)"},
+		{request{query: total, partial: true}, "5 (lacks #)", []exception{onlyWhole}},
 		{
 			request{query: "SELECT sum(amount) AS s FROM transfers", csv: true, partial: true},
 			"s\n5\n (lacks #)",
-			[]exception{noCSV},
+			[]exception{noCSV, onlyWhole},
 		},
 	}},
 	{name: "complete answers", steps: []step{

@@ -51,7 +51,8 @@ func (c *call) inGo(ctx context.Context, client typedClient) answer {
 	}
 	line := func(account string, side juno.Side, amount int64) juno.Posting {
 		return juno.Posting{
-			Account: c.prefix + account, Side: side, Amount: juno.NewAmount(amount), Currency: "USD",
+			Account: c.prefix + account, Side: side, Amount: juno.NewAmount(amount),
+			Currency: "USD",
 		}
 	}
 	switch c.Method {
