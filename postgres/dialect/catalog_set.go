@@ -38,6 +38,21 @@ func (c *core) sets() []*expr {
 	return sets
 }
 
+// unnested returns a call of unnest for each array of unnest(a, b, …), which in FROM has a column
+// for each. It returns any other call alone.
+func unnested(e *expr) []*expr {
+	if e.op != opCall || e.call.name.text != "unnest" || len(e.args) < 2 {
+		return []*expr{e}
+	}
+	calls := make([]*expr, len(e.args))
+	for i, array := range e.args {
+		call := *e
+		call.args, call.kind = e.args[i:i+1], elementKind(array.kind)
+		calls[i] = &call
+	}
+	return calls
+}
+
 // stepsOf writes a table with the numbers from 1 to the most rows that one of the functions has.
 func (w *writer) stepsOf(sets []*expr) {
 	w.raw("json_each(pg_steps(")
@@ -65,6 +80,9 @@ func (w *writer) setFunction(e *expr) {
 	}
 	switch e.call.name.text {
 	case "unnest":
+		if len(e.args) > 1 {
+			fail(StateNoFunction, e.start, "", "unnest takes several arrays only in FROM")
+		}
 		w.element(e.kind, func() { w.atStep(e.args[0]) })
 	case "generate_subscripts":
 		w.raw("iif(" + w.steps + ".value <= ")
@@ -93,7 +111,7 @@ func (w *writer) setFunction(e *expr) {
 func computed(s *source) {
 	name, _ := implied(s.call)
 	alias := quoteName(s.item.name)
-	columns := s.item.columns
+	columns, calls := s.item.columns, unnested(s.call)
 	at := func(value func(w *writer)) func(w *writer) {
 		return func(w *writer) {
 			before := w.steps
@@ -111,12 +129,14 @@ func computed(s *source) {
 			w.element(elementKind(array.kind), func() { w.atStep(array) })
 		})
 	case setFunctions[name]:
-		columns[0].make = at(func(w *writer) { w.setFunction(s.call) })
+		for i, call := range calls {
+			columns[i].make = at(func(w *writer) { w.setFunction(call) })
+		}
 	default:
 		columns[0].make = func(w *writer) { w.operand(s.call) }
 	}
-	for i := range columns[1:] {
-		columns[i+1].make = func(w *writer) { w.raw(alias + ".value") }
+	for i := len(calls); i < len(columns); i++ {
+		columns[i].make = func(w *writer) { w.raw(alias + ".value") }
 	}
 }
 
@@ -127,7 +147,7 @@ func (w *writer) catalogFunctionSource(s *source) {
 	case name == "pg_get_keywords":
 		w.raw("juno_keywords")
 	case setFunctions[name]:
-		w.stepsOf([]*expr{s.call})
+		w.stepsOf(unnested(s.call))
 	default:
 		w.raw("(SELECT 1)")
 	}

@@ -159,6 +159,12 @@ func (r *resolver) function(s *source, t *item, sc *scope) {
 		name = s.alias.text
 	}
 	t.columns = []column{{name: name, kind: kind}}
+	if calls := unnested(e); len(calls) > 1 {
+		t.columns = nil
+		for _, call := range calls {
+			t.columns = append(t.columns, column{name: "unnest", kind: call.kind})
+		}
+	}
 	if s.ordinal {
 		t.columns = append(t.columns, column{name: "ordinality", kind: "int8"})
 	}
