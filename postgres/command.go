@@ -136,13 +136,7 @@ func (s *session) set(c *dialect.Statement) error {
 	if name == settingIsolation {
 		return s.startTransaction(&dialect.Statement{Name: name, Isolation: to.get(name)})
 	}
-	if c.Local && s.inBlock() {
-		if s.block.local == nil {
-			s.block.local = make(map[string]bool)
-		}
-		s.block.local[name] = true
-	}
-	s.restore(to)
+	s.restore(to.scoped(name, c.Local && s.inBlock(), s.settings))
 	return nil
 }
 

@@ -96,6 +96,13 @@ type settings struct {
 	rows    int               // juno.rows: how many commands juno.request is for
 	exact   string            // juno.exact
 	loud    int               // client_min_messages, a place in severities
+	hidden  map[string]hidden // by SET LOCAL; never written to
+}
+
+// hidden is the value that a setting returns to at COMMIT.
+type hidden struct {
+	value string
+	asOf  juno.Index // if the setting is juno.as_of
 }
 
 func newSettings(version string) settings {
@@ -138,6 +145,31 @@ func (s settings) with(name, value string) settings {
 			s.loud = i
 		}
 	}
+	return s
+}
+
+// scoped returns the settings with a note of how long the new value of one lasts: for the
+// transaction if local is set, or else for the session. before has its previous value.
+func (s settings) scoped(name string, local bool, before settings) settings {
+	if _, isLocal := s.hidden[name]; isLocal == local {
+		return s
+	}
+	all := map[string]hidden{name: {before.get(name), before.asOf}}
+	if maps.Copy(all, s.hidden); !local {
+		delete(all, name)
+	}
+	s.hidden = all
+	return s
+}
+
+// committed returns the settings without the effects of SET LOCAL.
+func (s settings) committed() settings {
+	for name, h := range s.hidden { // order: each by itself
+		if s = s.with(name, h.value); name == "juno.as_of" {
+			s.asOf = h.asOf
+		}
+	}
+	s.hidden = nil
 	return s
 }
 

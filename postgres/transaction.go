@@ -18,9 +18,8 @@ import (
 // block is the part of a transaction block that concerns the connection.
 type block struct {
 	readOnly   bool
-	before     settings        // as they were at BEGIN
-	savepoints []settings      // as they were at each savepoint
-	local      map[string]bool // settings that end with the transaction
+	before     settings   // as they were at BEGIN
+	savepoints []settings // as they were at each savepoint
 }
 
 // implicit is the statements of one simple query, or those before one Sync, outside a block.
@@ -90,10 +89,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	}
 	if after := s.block.before; explicit {
 		if tag != "ROLLBACK" && err == nil {
-			after = s.settings
-			for name := range s.block.local { // order: each by itself
-				after = after.with(name, s.block.before.get(name))
-			}
+			after = s.settings.committed()
 		}
 		s.putBack(after)
 	}
