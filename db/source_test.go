@@ -398,7 +398,7 @@ func (o *oracle) compareLog(t *testing.T, v sql.View, r sql.Range) {
 		want := sql.LogRow{
 			LogIndex: index, Term: e.Term, Leader: 1, Kind: e.Type.String(),
 			PayloadHash: e.Header().PayloadHash, Hash: o.w.log.hashes[index-1], PrevHash: prev.Hash,
-			Bytes: len(e.Payload), CommittedAt: e.Time,
+			Bytes: len(e.Payload), CommittedAt: e.Time, Payload: string(e.Payload),
 		}
 		if row != want {
 			t.Fatalf("log row %+v, want %+v", row, want)

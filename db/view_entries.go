@@ -195,7 +195,7 @@ func (v *view) logRows(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
 	return append(rows, sql.LogRow{
 		LogIndex: e.Index, Term: e.Term, Leader: v.l.leader(e.Term), Kind: e.Type.String(),
 		PayloadHash: link.PayloadHash, Hash: e.Hash, PrevHash: e.prev, Bytes: len(e.Payload),
-		CommittedAt: e.Time,
+		CommittedAt: e.Time, Payload: string(e.Payload),
 	}), nil
 }
 

@@ -20,9 +20,9 @@ const (
 // between do not take the connection for dead.
 const keepAliveEvery = 15 * time.Second
 
-// entries is GET /v1/entries?from=N[&limit=N][&follow=1]: a cursor over the log. The number of the
-// last entry that a caller has is all that it needs to go on, here or at any other node. The
-// entries are those that are committed and executed.
+// entries is GET /v1/entries?from=N[&limit=N][&follow=1][&payload=1]: a cursor over the log. The
+// number of the last entry that a caller has is all that it needs to go on, here or at any other
+// node. The entries are those that are committed and executed.
 func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	form, err := accepted(r, typeLines, typeSSE)
 	if err != nil {
@@ -41,7 +41,7 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 		defer done()
-		if _, chosen := r.Context().Value(readingKey{}).(Ledger); !chosen {
+		if _, chosen := r.Context().Value(readingKey{}).(Ledger); !chosen && !f.payloads {
 			f.tail = g.tail
 		}
 	}
@@ -89,6 +89,8 @@ type feed struct {
 	next   juno.Index
 	end    juno.Index // 0: none
 	b      []byte
+
+	payloads bool // each line has the bytes of its entry, which the shared lines do not
 }
 
 func (g *Gateway) newFeed(w http.ResponseWriter, r *http.Request) *feed {
@@ -109,6 +111,11 @@ func (f *feed) read(r *http.Request) error {
 	if values.Get("follow") != "" {
 		if f.follow, err = strconv.ParseBool(values.Get("follow")); err != nil {
 			return bad("follow: want 1 or 0", "")
+		}
+	}
+	if values.Get("payload") != "" {
+		if f.payloads, err = strconv.ParseBool(values.Get("payload")); err != nil {
+			return bad("payload: want 1 or 0", "")
 		}
 	}
 	limit, err := indexOf(values.Get("limit"), 0)
@@ -167,8 +174,8 @@ func (f *feed) await() error {
 
 // The columns that an entry is made of. Both tables are read side by side, in order of the index.
 const (
-	feedLog = "SELECT log_index, committed_at, term, kind, hash, prev_hash, payload_hash " +
-		"FROM log WHERE log_index >= ? AND log_index < ? ORDER BY log_index"
+	feedLog      = "SELECT log_index, committed_at, term, kind, hash, prev_hash, payload_hash"
+	feedLogRange = " FROM log WHERE log_index >= ? AND log_index < ? ORDER BY log_index"
 	feedCommands = "SELECT log_index, client, key_id, request_id, kind, body, status, " +
 		"error_code, result, cost FROM commands WHERE log_index >= ? AND log_index < ? " +
 		"ORDER BY log_index"
@@ -188,7 +195,7 @@ func (f *feed) stretch(to juno.Index) error {
 }
 
 func (f *feed) piece(to juno.Index) error {
-	if err := readEntries(f.ctx, f.ledger, f.next, to, f.add); err != nil {
+	if err := readEntries(f.ctx, f.ledger, f.next, to, f.payloads, f.add); err != nil {
 		return err
 	}
 	return f.flush()
@@ -216,11 +223,17 @@ func (f *feed) advance(to juno.Index) error {
 
 // readEntries reads entries [from, to), each as a line of JSON, which is use's until it returns.
 func readEntries(
-	ctx context.Context, l Ledger, from, to juno.Index, use func(line []byte) error,
+	ctx context.Context, l Ledger, from, to juno.Index, payloads bool,
+	use func(line []byte) error,
 ) error {
 	args := juno.Args(juno.IndexValue(from), juno.IndexValue(to))
+	text := feedLog + feedLogRange
+	names := []string{"index", "time", "term", "type", "hash", "prev_hash", "payload_hash"}
+	if payloads {
+		text, names = feedLog+", payload"+feedLogRange, append(names, "payload")
+	}
 	// The index is given, so that a cluster need not be asked how far its log is agreed on.
-	entries, err := l.Query(ctx, juno.Query{Text: feedLog, Args: args, At: to - 1, Whole: true})
+	entries, err := l.Query(ctx, juno.Query{Text: text, Args: args, At: to - 1, Whole: true})
 	if err != nil {
 		return err
 	}
@@ -235,8 +248,7 @@ func readEntries(
 	defer journal.close()
 	var line []byte
 	for e, more := entries.Next(); more; e, more = entries.Next() {
-		line = appendFields(append(line[:0], '{'), e, "index", "time", "term", "type", "hash",
-			"prev_hash", "payload_hash")
+		line = appendFields(append(line[:0], '{'), e, names...)
 		if command != nil && command[0].Integer == e[0].Integer {
 			line = appendFields(append(line, `,"command":{`...), command[1:], "client", "key",
 				"request", "kind", "text", "status", "code", "result", "gas")

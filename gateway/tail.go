@@ -68,7 +68,7 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	to := min(t.ledger.Head().Index+1, next+stretchEntries)
 	var lines [][]byte
 	size := 0
-	err := readEntries(ctx, t.ledger, next, to, func(line []byte) error {
+	err := readEntries(ctx, t.ledger, next, to, false, func(line []byte) error {
 		lines = append(lines, append([]byte(nil), line...))
 		size += len(line)
 		return nil

@@ -131,6 +131,7 @@ type LogRow struct {
 	PrevHash    juno.Hash
 	Bytes       int // of the payload
 	CommittedAt juno.Millis
+	Payload     string // the bytes that PayloadHash is the hash of
 }
 
 // ProofRow is one node's signature over a position of the chain.

@@ -29,6 +29,8 @@ func logTable() *tableInfo {
 			func(o *result, r *row) { o.integer(int64(r.Bytes)) }),
 		f("committed_at", kindInstant, pushTime, "commit time",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
+		hidden(f("payload", kindText, pushNone, "the payload, hexadecimal",
+			func(o *result, r *row) { o.hex([]byte(r.Payload)) })),
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Log(s.Range) })
 }
 
