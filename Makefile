@@ -123,7 +123,7 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	@touch $@
 
 # Where .ci/setup installs the programs that Debian does not have.
-test-services: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
+test-services lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
 test-services: ## test against MinIO on loopback, and render the Helm chart
 	@.ci/setup services
 	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 ./objects -services
@@ -152,6 +152,7 @@ check-rest: test-long vet lint lint-scripts test-mutants race test-clients compa
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
 	clients/dataset/node_modules
 	@.ci/setup services
+	@.ci/setup ruff
 
 picture: setup-clients ## make the README's picture of the pages anew
 	go test -count=1 -run 'TestBrowserPicture' ./gateway/explorer -browser -picture $(CURDIR)/docs/explorer.png
@@ -176,7 +177,8 @@ lint: setup-cc
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
 lint-scripts: setup-clients clients/typescript/node_modules
-	.ci/lint-scripts
+	@.ci/setup ruff
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/lint-scripts
 
 race: setup-cc ## run the tests of the concurrent rooms under the race detector
 	CGO_ENABLED=1 go test $(RACEFLAGS) $(addprefix ./,$(RACE))

@@ -8,7 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -100,34 +99,6 @@ func serveBooks(s *site, h http.Handler) *strings.Replacer {
 	s.t.Cleanup(server.Close)
 	return strings.NewReplacer("http://127.0.0.1:7180", server.URL, "books/keys",
 		filepath.Join(s.ledger.Directory().Path, "keys"))
-}
-
-// TestClientsReadme runs the programs in the clients' READMEs, whose comments say what they print.
-func TestClientsReadme(t *testing.T) {
-	if !*clientsFlag {
-		t.Skip("only with -clients: make test-clients")
-	}
-	for _, c := range clients {
-		text, err := os.ReadFile(filepath.Join("..", "clients", c.name, "README.md"))
-		if err != nil {
-			t.Fatal(err)
-		}
-		program := regexp.MustCompile(c.inREADME).FindSubmatch(text)
-		if program == nil {
-			t.Fatalf("%s: the README has no program", c.name)
-		}
-		s := newSite(t, Options{})
-		want := ""
-		for _, m := range regexp.MustCompile(c.prints).FindAllSubmatch(program[1], -1) {
-			want += string(m[1]) + "\n"
-		}
-		key := s.ledger.Directory().Genesis.Clients[0].Public.ID()
-		want = strings.ReplaceAll(want, "KEY", key.String())
-		got := runClient(t, c.name, c.run, serveBooks(s, s).Replace(string(program[1])))
-		if got != want || want == "" {
-			t.Errorf("%s: it prints\n%s\nwant\n%s", c.name, got, want)
-		}
-	}
 }
 
 // lostAnswers are what a proxy, which forwards every command, says in place of the first answers of

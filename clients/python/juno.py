@@ -1,39 +1,57 @@
-"""Checks receipts of a Juno ledger, and talks to a ledger over HTTP.
+# Generated from src/juno by: python3 bundle.py > juno.py. Do not edit.
+"""A client of a Juno ledger and a verifier of its receipts, in one file.
 
     python3 juno.py verify receipt.json --ledger HASH
 
-A receipt is a file that proves, without any server, that an entry is in a ledger. This program
-follows docs/RECEIPTS.md and shares no code with Juno, so that two programs have to be wrong in the
-same way before you believe something false. Read it from top to bottom: each part uses only those
-before it.
-
-    1. signatures       Ed25519 by the rules of ZIP-215
-    2. bytes            a strict reader, and a few writers
-    3. formats          what the bytes of each thing are
-    4. proofs           who may vote, and what their votes prove
-    5. receipts         the text of a receipt, and what is proven by it
-    6. a ledger         commands, queries and the feed of a gateway
-    7. the command line
+The verifier comes first, and each part uses only those before it.
 """
 
 import argparse
 import base64
+import collections
+import contextlib
 import datetime
+import functools
 import hashlib
 import http.client
+import itertools
 import json
 import os
 import re
+import secrets
 import struct
 import sys
+import threading
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
-from types import SimpleNamespace as Thing
-
+from collections.abc import Callable
+from collections.abc import Iterable
+from collections.abc import Iterator
+from collections.abc import Mapping
+from collections.abc import Sequence
 from cryptography.exceptions import InvalidSignature
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
-from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
+from cryptography.hazmat.primitives.serialization import Encoding
+from cryptography.hazmat.primitives.serialization import PublicFormat
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+from types import SimpleNamespace as Thing
+from typing import Any
+from typing import BinaryIO
+from typing import Literal
+from typing import NotRequired
+from typing import TypeVar
+from typing import TypedDict
+from typing import cast
+from typing import get_args
+
+
+# --- errors ---------------------------------------------------------------------------------------
+# The exceptions of the verifiers and of the client.
 
 
 class Refused(Exception):
@@ -49,16 +67,146 @@ class UnprovenResult(Refused):
         self.proven = proven
 
 
-def want(condition, otherwise):
+def want(condition: object, otherwise: str) -> None:
     if not condition:
         raise Refused(otherwise)
 
 
-def sha256(*parts):
+class Problem(Exception):
+    """What a gateway says instead of an answer."""
+
+    status = 0  # of HTTP; 0 if there is none
+    details: Mapping[str, Any] = {}  # the problem's JSON: title, hint, code
+
+
+class Unavailable(Problem):
+    """There is no answer now. What was asked for may have happened: a proxy says this, too."""
+
+
+class NumberUsed(Problem):
+    """The command is not in the log and never will be: its request number is another command's,
+    or too old. It is safe to sign it again."""
+
+    status = 409
+
+
+class Unknown(Exception):
+    """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
+    other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+    gateway signs, there is no payload: repeat the call with idempotency_key=err.idempotency_key."""
+
+    def __init__(self, payload: bytes, idempotency_key: str | None = None) -> None:
+        again = "submit the same payload again"
+        if idempotency_key:
+            again = f"repeat the call with the idempotency key {idempotency_key!r}"
+        super().__init__(f"the command may be in the ledger: {again}")
+        self.payload, self.idempotency_key = payload, idempotency_key
+
+
+# --- encoding -------------------------------------------------------------------------------------
+# A strict reader of bytes, and a few writers.
+
+
+def sha256(*parts: bytes) -> bytes:
     return hashlib.sha256(b"".join(parts)).digest()
 
 
-# --- 1. signatures --------------------------------------------------------------------------------
+U64 = 2**64 - 1
+Position = tuple[int, bytes]  # an index, and the chain hash at it
+_T = TypeVar("_T")
+
+
+class Reader:
+    """Reads bytes that have exactly one form, and refuses every other."""
+
+    def __init__(self, data: bytes) -> None:
+        self.data, self.at = data, 0
+
+    def fixed(self, size: int) -> bytes:
+        want(size <= len(self.data) - self.at, f"{size} bytes wanted at {self.at}, fewer are left")
+        self.at += size
+        return self.data[self.at - size : self.at]
+
+    def number(self, size: int, most: int = U64) -> int:
+        value = int.from_bytes(self.fixed(size), "big")
+        want(value <= most, f"{value} at {self.at}, at most {most}")
+        return value
+
+    def version(self, *known: int) -> int:
+        version = self.number(1)
+        want(version in known, f"version {version} at {self.at}, this program knows {known}")
+        return version
+
+    def uvarint(self, most: int = U64) -> int:
+        value, shift, byte = 0, 0, 128
+        while byte >= 128:
+            byte = self.number(1)
+            value |= (byte & 127) << shift
+            shift += 7
+            want(shift <= 70, "a number that never ends")
+        want(value <= most, f"{value} at {self.at}, at most {most}")
+        want(byte > 0 or shift == 7, "a number that is longer than it has to be")
+        return value
+
+    def sized(self, most: int) -> bytes:
+        return self.fixed(self.uvarint(most))
+
+    def text(self, most: int) -> str:
+        try:
+            return self.sized(most).decode()
+        except UnicodeDecodeError:
+            raise Refused(f"the text before byte {self.at} is not UTF-8") from None
+
+    def line(self) -> str:
+        """Reads a text without control characters."""
+        text = self.text(256)
+        want(not re.search("[\0-\x1f\x7f-\x9f]", text), "a name with control characters")
+        return text
+
+    def name(self) -> str:
+        name = self.line()
+        want(name, "an empty name")
+        return name
+
+    def position(self) -> Position:
+        return (self.number(8), self.fixed(32))
+
+    def list(self, most: int, read: Callable[["Reader"], _T]) -> list[_T]:
+        return [read(self) for _ in range(self.uvarint(most))]
+
+    def since(self, start: int) -> bytes:
+        return self.data[start : self.at]
+
+
+def whole(data: bytes, read: Callable[[Reader], _T]) -> _T:
+    """Reads one thing, and wants nothing after it."""
+    reader = Reader(data)
+    value = read(reader)
+    want(reader.at == len(data), f"{len(data) - reader.at} bytes left over")
+    return value
+
+
+def unhex(text: str, size: int | None = None) -> bytes:
+    """Reads lower-case hexadecimal digits, of so many bytes."""
+    data = bytes.fromhex(text)
+    want(data.hex() == text and size in (None, len(data)), f"bad hexadecimal digits: {text[:80]!r}")
+    return data
+
+
+def uvarint(value: int) -> bytes:
+    out = b""
+    while value >= 128:
+        out += bytes([value & 127 | 128])
+        value >>= 7
+    return out + bytes([value])
+
+
+def sized(data: bytes) -> bytes:
+    return uvarint(len(data)) + data
+
+
+# --- signatures -----------------------------------------------------------------------------------
+# Ed25519 by the rules of ZIP-215, and key files.
 #
 # All nodes of a ledger have to agree on which signatures are good, and RFC 8032 leaves room there.
 # ZIP-215 leaves none. A signature (R, S) of a key A is good if S < L, if R and A are encodings of
@@ -66,14 +214,16 @@ def sha256(*parts):
 # checks S*B = R + k*A, without the 8, and wants R in its shortest encoding. So what the library
 # accepts is good, and what it refuses is checked again here, in plain Python.
 
+
 P = 2**255 - 19  # the field
 L = 2**252 + 27742317777372353535851937790883648493  # the order of the base point
 D = -121665 * pow(121666, -1, P) % P
 ROOT = pow(2, (P - 1) // 4, P)  # a square root of -1
-ZERO = (0, 1, 1, 0)  # points are (X, Y, Z, T) with x = X/Z, y = Y/Z and x*y = T/Z
+Point = tuple[int, int, int, int]  # (X, Y, Z, T) with x = X/Z, y = Y/Z and x*y = T/Z
+ZERO = (0, 1, 1, 0)
 
 
-def decode_point(data):
+def decode_point(data: bytes) -> Point | None:
     """Returns a point, or None. ZIP-215 lets y be P or more, and x be a negative 0."""
     number = int.from_bytes(data, "little")
     sign, y = number >> 255, number % 2**255 % P
@@ -88,21 +238,21 @@ def decode_point(data):
     return (x, y, 1, x * y % P)
 
 
-def add(p, q):
+def add(p: Point, q: Point) -> Point:
     a, b = (p[1] - p[0]) * (q[1] - q[0]), (p[1] + p[0]) * (q[1] + q[0])
     c, d = 2 * D * p[3] * q[3], 2 * p[2] * q[2]
     e, f, g, h = b - a, d - c, d + c, b + a
     return (e * f % P, g * h % P, f * g % P, e * h % P)
 
 
-def negative(p):
+def negative(p: Point) -> Point:
     return (-p[0] % P, p[1], p[2], -p[3] % P)
 
 
-BASE = decode_point((4 * pow(5, -1, P) % P).to_bytes(32, "little"))
+BASE = cast(Point, decode_point((4 * pow(5, -1, P) % P).to_bytes(32, "little")))
 
 
-def sum_of(s, p, k, q):
+def sum_of(s: int, p: Point, k: int, q: Point) -> Point:
     """Returns s*p + k*q."""
     total, both = ZERO, add(p, q)
     for bit in reversed(range(max(s.bit_length(), k.bit_length()))):
@@ -113,14 +263,14 @@ def sum_of(s, p, k, q):
     return total
 
 
-def small_order(p):
+def small_order(p: Point) -> bool:
     """Reports whether 8*p is zero."""
     for _ in range(3):
         p = add(p, p)
     return p[0] == 0 and p[1] == p[2]
 
 
-def good_signature(key, message, signature):
+def good_signature(key: bytes, message: bytes, signature: bytes) -> bool:
     try:
         Ed25519PublicKey.from_public_bytes(key).verify(signature, message)
         return True
@@ -134,14 +284,14 @@ def good_signature(key, message, signature):
     return small_order(add(sum_of(s, BASE, k, negative(a)), negative(r)))
 
 
-def check_key(key):
+def check_key(key: bytes) -> None:
     """Wants a key that somebody made honestly. For one of small order anybody can sign."""
     point = decode_point(key)
     want(point and not small_order(point), f"{key.hex()} is no public key, or a weak one")
     want(int.from_bytes(key, "little") % 2**255 < P, f"public key {key.hex()} in other bytes")
 
 
-def key_id(key):
+def key_id(key: bytes) -> bytes:
     return sha256(key)[:8]
 
 
@@ -149,119 +299,41 @@ def key_id(key):
 COMMAND, BATCH, VOTE, RESULT, MEMBERSHIP, KEY_CHANGE, POSSESSION = 1, 2, 3, 7, 9, 10, 15
 
 
-def to_be_signed(kind, ledger, body):
+def to_be_signed(kind: int, ledger: bytes, body: bytes) -> bytes:
     return b"juno1" + bytes([kind]) + ledger + body
 
 
-def check_signature(key, kind, ledger, body, signature, whose):
+def check_signature(
+    key: bytes, kind: int, ledger: bytes, body: bytes, signature: bytes, whose: str
+) -> None:
     good = good_signature(key, to_be_signed(kind, ledger, body), signature)
     want(good, f"the signature of {whose} is not one of key {key_id(key).hex()}")
 
 
-# --- 2. bytes -------------------------------------------------------------------------------------
-
-U64 = 2**64 - 1
-
-
-class Reader:
-    """Reads bytes that have exactly one form, and refuses every other."""
-
-    def __init__(self, data):
-        self.data, self.at = data, 0
-
-    def fixed(self, size):
-        want(size <= len(self.data) - self.at, f"{size} bytes wanted at {self.at}, fewer are left")
-        self.at += size
-        return self.data[self.at - size : self.at]
-
-    def number(self, size, most=U64):
-        value = int.from_bytes(self.fixed(size), "big")
-        want(value <= most, f"{value} at {self.at}, at most {most}")
-        return value
-
-    def version(self, *known):
-        version = self.number(1)
-        want(version in known, f"version {version} at {self.at}, this program knows {known}")
-        return version
-
-    def uvarint(self, most=U64):
-        value, shift, byte = 0, 0, 128
-        while byte >= 128:
-            byte = self.number(1)
-            value |= (byte & 127) << shift
-            shift += 7
-            want(shift <= 70, "a number that never ends")
-        want(value <= most, f"{value} at {self.at}, at most {most}")
-        want(byte > 0 or shift == 7, "a number that is longer than it has to be")
-        return value
-
-    def sized(self, most):
-        return self.fixed(self.uvarint(most))
-
-    def text(self, most):
-        try:
-            return self.sized(most).decode()
-        except UnicodeDecodeError:
-            raise Refused(f"the text before byte {self.at} is not UTF-8") from None
-
-    def line(self):
-        """Reads a text without control characters."""
-        text = self.text(256)
-        want(not re.search("[\0-\x1f\x7f-\x9f]", text), "a name with control characters")
-        return text
-
-    def name(self):
-        name = self.line()
-        want(name, "an empty name")
-        return name
-
-    def position(self):
-        return (self.number(8), self.fixed(32))
-
-    def list(self, most, read):
-        return [read(self) for _ in range(self.uvarint(most))]
-
-    def since(self, start):
-        return self.data[start : self.at]
+def read_key(path: str | os.PathLike[str]) -> tuple[Ed25519PrivateKey, bytes]:
+    """Reads a file with a client's key. Returns the secret key and the id of the public one."""
+    with open(path) as file:
+        found = re.fullmatch(r"juno key 1\npublic (\w{64})\nsecret (\w{64})\n", file.read())
+    if not found:
+        raise Refused(f"{path} is no key file")
+    secret = Ed25519PrivateKey.from_private_bytes(unhex(found[2]))
+    public = secret.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
+    want(public == unhex(found[1]), f"{path}: the public key is not that of the secret")
+    return secret, key_id(public)
 
 
-def whole(data, read):
-    """Reads one thing, and wants nothing after it."""
-    reader = Reader(data)
-    value = read(reader)
-    want(reader.at == len(data), f"{len(data) - reader.at} bytes left over")
-    return value
-
-
-def unhex(text, size=None):
-    """Reads lower-case hexadecimal digits, of so many bytes."""
-    data = bytes.fromhex(text)
-    want(data.hex() == text and size in (None, len(data)), f"bad hexadecimal digits: {text[:80]!r}")
-    return data
-
-
-def uvarint(value):
-    out = b""
-    while value >= 128:
-        out += bytes([value & 127 | 128])
-        value >>= 7
-    return out + bytes([value])
-
-
-def sized(data):
-    return uvarint(len(data)) + data
-
-
-# --- 3. formats -----------------------------------------------------------------------------------
+# --- formats --------------------------------------------------------------------------------------
+# The binary formats of a ledger.
 #
 # Each function reads one thing that docs/RECEIPTS.md describes. What is signed or hashed is kept as
 # the bytes that were read: there is only one way to write a thing, so nothing is written again.
+
 
 TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
 TIME_MAX = 2**63 - 1
 
 
-def read_header(r):
+def read_header(r: Reader) -> Thing:
     """What the chain needs of an entry."""
     h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
     want(h.type, "an entry of type 0")
@@ -269,7 +341,7 @@ def read_header(r):
     return h
 
 
-def read_entry(r):
+def read_entry(r: Reader) -> Thing:
     e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
     want(e.index and e.type, "entry 0, or one of type 0")
     e.payload = r.sized(512 << 10)
@@ -277,13 +349,13 @@ def read_entry(r):
     return e
 
 
-def chain_hash(before, index, e):
+def chain_hash(before: bytes, index: int, e: Thing) -> bytes:
     """Returns the hash after entry index, from the one before it and the entry or its header."""
     numbers = struct.pack(">QQQB", index & U64, e.term, e.time, e.type)
     return sha256(b"juno1/entry", before, numbers, e.payload_hash)
 
 
-def read_membership(r):
+def read_membership(r: Reader) -> Thing:
     """Who votes in an epoch, and who may change that."""
     start = r.at
     r.version(1)
@@ -298,7 +370,8 @@ def read_membership(r):
     m.admins = {key_id(key): key for _, key in admins}
     everybody = [each[-1] for each in voters + observers + admins]
     m.keys = {key_id(key): key for key in everybody}
-    for names in ([v[0] for v in voters], [o[0] for o in observers], [a[0] for a in admins]):
+    groups: list[list[Any]] = [voters, observers, admins]
+    for names in ([each[0] for each in group] for group in groups):
         want(all(a < b for a, b in zip(names, names[1:])), "members that are not in order")
     nodes = [node for node, _, _ in voters + observers]
     want(0 not in nodes and len(set(nodes)) == len(nodes), "a node that is there twice, or node 0")
@@ -310,7 +383,7 @@ def read_membership(r):
     return m
 
 
-def read_genesis(r):
+def read_genesis(r: Reader) -> Thing:
     """What a ledger begins with. Its hash is the name of the ledger."""
     g = Thing(version=r.version(1, 2))
     r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
@@ -329,7 +402,7 @@ def read_genesis(r):
     return g
 
 
-def read_vote(r):
+def read_vote(r: Reader) -> Thing:
     """What a node says of its log, signed. Only what it has prepared matters here."""
     start = r.at
     r.version(1)
@@ -345,14 +418,14 @@ def read_vote(r):
     return v
 
 
-def read_certificate(r):
+def read_certificate(r: Reader) -> Thing:
     """Votes that make an entry final, and the headers of the entries that they speak of."""
     c = read_proof(r)
     want(c.headers, "a certificate that cannot be checked alone")
     return c
 
 
-def read_proof(r):
+def read_proof(r: Reader) -> Thing:
     """A certificate as a log has them, which may leave the headers to the log."""
     r.version(1)
     want(r.number(1) == 2, "no commit certificate")
@@ -364,13 +437,13 @@ def read_proof(r):
     return c
 
 
-def read_approvals(r, most=1200):
+def read_approvals(r: Reader, most: int = 1200) -> list[tuple[bytes, bytes]]:
     approvals = r.list(most, lambda r: (r.fixed(8), r.fixed(64)))
     want(approvals == sorted(dict(approvals).items()), "approvals that are not in order")
     return approvals
 
 
-def read_change(r):
+def read_change(r: Reader) -> Thing:
     """The payload of the entry that ends an epoch: the next membership, and who agrees."""
     r.version(1)
     change = Thing(previous=r.fixed(32), next=read_membership(r))
@@ -379,7 +452,7 @@ def read_change(r):
     return change
 
 
-def read_command(r):
+def read_command(r: Reader) -> Thing:
     r.version(1)
     c = Thing(kind=COMMAND, form=r.number(1, 2), key=r.fixed(8), request=r.uvarint())
     c.expires, c.language, c.text = r.uvarint(), r.number(1), r.text(64 << 10)
@@ -396,7 +469,7 @@ def read_command(r):
     return c
 
 
-def read_batch_head(r):
+def read_batch_head(r: Reader) -> Thing:
     """One signature over many commands, by the root of a Merkle tree."""
     r.version(1)
     h = Thing(kind=BATCH, key=r.fixed(8), first=r.uvarint(), count=r.uvarint(4095))
@@ -406,7 +479,7 @@ def read_batch_head(r):
     return h
 
 
-def read_key_change(r):
+def read_key_change(r: Reader) -> Thing:
     """A client's key is registered (1), rotated (2) or revoked (3)."""
     r.version(1)
     o = Thing(kind=KEY_CHANGE, action=r.number(1), key=r.fixed(8), request=r.uvarint())
@@ -420,7 +493,7 @@ def read_key_change(r):
     return o
 
 
-def read_result(r):
+def read_result(r: Reader) -> Thing:
     """What a command gave. The message is for people, and nodes need not agree on it."""
     start = r.at
     version, status = r.version(1, 2), r.number(1)
@@ -435,7 +508,7 @@ def read_result(r):
     return x
 
 
-def read_answer(r):
+def read_answer(r: Reader) -> Thing:
     """What a node says that a command gave, signed."""
     r.version(1)
     a = Thing(node=r.number(4), client=r.name(), request=r.number(8), command=r.fixed(32))
@@ -448,16 +521,29 @@ def read_answer(r):
     return a
 
 
-# --- 4. proofs ------------------------------------------------------------------------------------
+def time_text(millis: int) -> str:
+    """Returns a time as the ledger writes it, also after the year 9999."""
+    cycles, rest = divmod(millis, 146097 * 86400000)  # 400 years
+    t = datetime.datetime(1970, 1, 1) + datetime.timedelta(milliseconds=rest)
+    return f"{t.year + 400 * cycles:04}-{t:%m-%dT%H:%M:%S}.{rest % 1000:03}Z"
+
+
+def epoch_of(term: int) -> int:
+    return term >> 32
+
+
+def term_text(term: int) -> str:
+    return f"{epoch_of(term)}.{term % 2**32}"
+
+
+# --- proofs ---------------------------------------------------------------------------------------
+# Who may vote, and what their votes prove.
+
 
 CONFIG = 4  # the type of the entry that ends an epoch
 
 
-def epoch_of(term):
-    return term >> 32
-
-
-def check_order(headers):
+def check_order(headers: Sequence[Thing]) -> None:
     """Wants neither terms nor times to go back, and an epoch to end at its last entry only."""
     for e, after in zip(headers, headers[1:]):
         epoch = epoch_of(e.term) + (e.type == CONFIG)
@@ -465,7 +551,7 @@ def check_order(headers):
         want(after.term >= e.term and after.time >= e.time, "a term or a time that goes back")
 
 
-def check_certificate(ledger, members, c):
+def check_certificate(ledger: bytes, members: Thing, c: Thing) -> list[int]:
     """Wants a quorum of the members to have prepared the certificate's entry: then it is final."""
     index, hash = c.at
     first, hashes = c.headers[0], {}
@@ -492,7 +578,9 @@ def check_certificate(ledger, members, c):
     return voted
 
 
-def next_epoch(ledger, epoch, before, entry, certificate):
+def next_epoch(
+    ledger: bytes, epoch: Thing, before: bytes, entry: Thing, certificate: Thing
+) -> Thing:
     """Proves who votes after an epoch, from its last entry: a quorum of the epoch committed it, its
     administrators approved it, and whoever is new has shown to have his secret key."""
     members, at = epoch.members, (entry.index, chain_hash(before, entry.index, entry))
@@ -506,7 +594,7 @@ def next_epoch(ledger, epoch, before, entry, certificate):
     return Thing(members=change.next, begin=at, time=entry.time)
 
 
-def check_change(ledger, members, change):
+def check_change(ledger: bytes, members: Thing, change: Thing) -> None:
     """Wants a change to follow the present membership, and everybody to agree who has to."""
     want(change.previous == sha256(b"juno1/config", members.bytes), "a change of other members")
     want(change.next.epoch == members.epoch + 1, "an epoch that is not the next one")
@@ -519,7 +607,7 @@ def check_change(ledger, members, change):
         check_signature(key, POSSESSION, ledger, change.body, signature, "possession")
 
 
-def check_approvals(ledger, members, kind, change):
+def check_approvals(ledger: bytes, members: Thing, kind: int, change: Thing) -> None:
     """Wants as many administrators to have signed a change as the membership says."""
     want(len(change.approvals) >= members.threshold > 0, "a change that too few approved")
     for id, signature in change.approvals:
@@ -527,7 +615,7 @@ def check_approvals(ledger, members, kind, change):
         check_signature(members.admins[id], kind, ledger, change.body, signature, "approval")
 
 
-def in_force(epochs, term, at):
+def in_force(epochs: Sequence[Thing], term: int, at: Position) -> Thing:
     """Returns the epoch of a term, and wants a position to lie in it."""
     number = epoch_of(term)
     want(number < len(epochs), f"epoch {number}, whose members are not proven")
@@ -538,7 +626,7 @@ def in_force(epochs, term, at):
     return epochs[number]
 
 
-def check_final(ledger, epochs, c):
+def check_final(ledger: bytes, epochs: Sequence[Thing], c: Thing) -> tuple[Thing, list[int]]:
     """Wants a certificate to be one of the epochs that are proven. Returns that, and who voted."""
     epoch = in_force(epochs, c.term, c.at)
     voted = check_certificate(ledger, epoch.members, c)
@@ -548,7 +636,7 @@ def check_final(ledger, epochs, c):
     return epoch, voted
 
 
-def merkle_root(leaf, place, count, path):
+def merkle_root(leaf: bytes, place: int, count: int, path: Iterable[bytes]) -> bytes:
     """Returns the root that a path leads to, from leaf number place of count (RFC 6962)."""
     path = list(path)
     while count > 1:
@@ -561,87 +649,23 @@ def merkle_root(leaf, place, count, path):
     return leaf
 
 
-# --- 5. receipts ----------------------------------------------------------------------------------
-
-
-def time_text(millis):
-    """Returns a time as the ledger writes it, also after the year 9999."""
-    cycles, rest = divmod(millis, 146097 * 86400000)  # 400 years
-    t = datetime.datetime(1970, 1, 1) + datetime.timedelta(milliseconds=rest)
-    return f"{t.year + 400 * cycles:04}-{t:%m-%dT%H:%M:%S}.{rest % 1000:03}Z"
-
-
-def term_text(term):
-    return f"{epoch_of(term)}.{term % 2**32}"
-
-
-def exact_integer(token: str) -> int:
-    """Returns the value of a JSON number in any spelling: 50, 50.0, 5e1 or 500E-1."""
-    want(len(token) <= 100, "a number of more than 100 characters")
-    mantissa, _, exponent = token.lower().partition("e")
-    before, _, fraction = mantissa.partition(".")
-    digits = (before + fraction).rstrip("0")
-    if digits in ("", "-"):
-        return 0
-    zeros = int(exponent or 0) + len(before) - len(digits)
-    value = int(digits) * 10**zeros if 0 <= zeros < 20 else -1
-    want(0 <= value <= U64, f"{token} is not an integer from 0 to 2^64-1")
-    return value
-
-
-def unique_keys(pairs: list[tuple[str, object]]) -> dict[str, object]:
-    fields: dict[str, object] = {}
-    for key, value in pairs:
-        want(key not in fields, f"duplicate key {key[:40]!r}")
-        fields[key] = value
-    return fields
-
-
-def parse_json(data: bytes | str) -> object:
-    """Parses a receipt, in UTF-8 or in the UTF-16 that a byte order mark announces."""
-    data = data.encode() if isinstance(data, str) else data
-    text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
-    numbers = {"parse_int": exact_integer, "parse_float": exact_integer}
-    return json.loads(text, object_pairs_hook=unique_keys, **numbers)
-
-
-def canonical(value: object) -> str:
-    """Writes equal values as equal text. Python's == would take true for 1."""
-    return json.dumps(value, sort_keys=True)
-
-
-def present(**fields):
-    return {name: value for name, value in fields.items() if value not in (None, "", 0, [])}
-
-
-def read_claimed(w):
-    """Reads the result that a receipt claims: the only part that stands there in words alone."""
-    status, code, value, message = (w[name] for name in ("status", "code", "value", "message"))
-    words = {"status": status, "code": code, "value": value, "message": message}
-    data, gas = bytes([("ok", "refused").index(status) + 1]), w.get("gas", 0)
-    data += sized(code.encode()) + sized(value.encode())
-    if gas:
-        want(type(gas) is int and 0 < gas <= U64, "gas that is no number")
-        words |= present(gas=gas, at=w.get("at"), effects=w["effects"])
-        data += uvarint(gas) + sized(w.get("at", "").encode()) + unhex(w["effects"], 32)
-    data = bytes([2 if gas else 1]) + data + sized(message.encode())
-    result = whole(data, read_result)
-    result.words = words
-    return result
-
-
+# --- witnesses ------------------------------------------------------------------------------------
+# Checkpoints that witnesses have cosigned.
+#
 # Names have none of these, nor a line feed.
+
+
 SPACES = re.compile("[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]")
 
 
-def unbase64(text):
+def unbase64(text: str) -> bytes:
     data = base64.b64decode(text.encode("ascii"), validate=True)
     want(base64.b64encode(data).decode() == text, f"bad base64: {text[:80]!r}")
     return data
 
 
-def read_checkpoint(signed):
-    """Reads what witnesses cosign: how many entries there are, and the root of the tree over them."""
+def read_checkpoint(signed: str) -> Thing:
+    """Reads what witnesses cosign: the number of entries, and the root of the tree over them."""
     want(len(signed.encode()) <= 64 << 10, "a checkpoint of more than 64 KiB")
     want(not re.search("[\0-\x09\x0b-\x1f]", signed), "a checkpoint with control characters")
     text, blank, signatures = signed.rpartition("\n\n")
@@ -660,11 +684,11 @@ def read_checkpoint(signed):
     return c
 
 
-def read_witness(text):
+def read_witness(text: str) -> Thing:
     """Reads the public key of a witness, NAME+HASH+KEY."""
     try:
-        name, id, key = text.split("+", 2)
-        key = unbase64(key)
+        name, id, encoded = text.split("+", 2)
+        key = unbase64(encoded)
     except ValueError:
         raise Refused(f"{text[:80]!r} is not the key of a witness") from None
     want(name and not SPACES.search(name) and len(key) == 33 and key[0] == 4, "no witness's key")
@@ -673,7 +697,95 @@ def read_witness(text):
     return Thing(name=name, id=unhex(id), key=key[1:])
 
 
-def read_receipt(text):
+def check_seen(r: Thing, at: Position, witnesses: Sequence[Thing], least: int | None) -> list[str]:
+    """Checks what witnesses have seen: the entry, in the one history that they show to all."""
+    c, seen = r.seen, {}
+    if c:
+        want(c.origin == "juno/" + r.genesis.ledger.hex(), "a checkpoint of another ledger")
+        want(at[0] <= c.size, "an entry that witnesses have not seen")
+        root = merkle_root(sha256(b"\0", at[1]), at[0] - 1, c.size, r.way)
+        want(root == c.root, "an entry that is not the one that witnesses have seen")
+    if not witnesses:
+        want(not least, f"{least} of 0 witnesses: name their keys")
+        return ["not checked: which witnesses have seen it; name their keys"] if c else []
+    want(c, "a receipt that says nothing of witnesses")
+    for name, data in c.signatures:
+        for w in witnesses:
+            if (name, data[:4]) != (w.name, w.id) or w.key in seen:
+                continue
+            seconds, signature = int.from_bytes(data[4:12], "big"), data[12:]
+            good = len(signature) == 64 and seconds <= 253402300799
+            message = f"cosignature/v1\ntime {seconds}\n{c.text}".encode()
+            want(good and good_signature(w.key, message, signature), f"{name} did not sign that")
+            seen[w.key] = f"{name} has seen it in the one history that it knows"
+            seen[w.key] += f", at {time_text(seconds * 1000)} or before"
+    least = len(witnesses) if least is None else least
+    want(len({w.key for w in witnesses}) == len(witnesses), "two witnesses with the same key")
+    want(1 <= least <= len(witnesses), f"{least} of {len(witnesses)} witnesses")
+    want(len(seen) >= least, f"{len(seen)} witnesses have cosigned, want {least}")
+    return [f"proven: {line}" for line in seen.values()]
+
+
+# --- receipt_json ---------------------------------------------------------------------------------
+# The JSON text of a receipt, which has to agree with the bytes in it.
+
+
+def exact_integer(token: str) -> int:
+    """Returns the value of a JSON number in any spelling: 50, 50.0, 5e1 or 500E-1."""
+    want(len(token) <= 100, "a number of more than 100 characters")
+    mantissa, _, exponent = token.lower().partition("e")
+    before, _, fraction = mantissa.partition(".")
+    digits = (before + fraction).rstrip("0")
+    if digits in ("", "-"):
+        return 0
+    zeros = int(exponent or 0) + len(before) - len(digits)
+    value: int = int(digits) * 10**zeros if 0 <= zeros < 20 else -1
+    want(0 <= value <= U64, f"{token} is not an integer from 0 to 2^64-1")
+    return value
+
+
+def unique_keys(pairs: list[tuple[str, object]]) -> dict[str, object]:
+    fields: dict[str, object] = {}
+    for key, value in pairs:
+        want(key not in fields, f"duplicate key {key[:40]!r}")
+        fields[key] = value
+    return fields
+
+
+def parse_json(data: bytes | str) -> Any:
+    """Parses a receipt, in UTF-8 or in the UTF-16 that a byte order mark announces."""
+    data = data.encode() if isinstance(data, str) else data
+    text = data.decode("utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig")
+    numbers: dict[str, Any] = {"parse_int": exact_integer, "parse_float": exact_integer}
+    return json.loads(text, object_pairs_hook=unique_keys, **numbers)
+
+
+def canonical(value: object) -> str:
+    """Writes equal values as equal text. Python's == would take true for 1."""
+    return json.dumps(value, sort_keys=True)
+
+
+def present(**fields: object) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if value not in (None, "", 0, [])}
+
+
+def read_claimed(w: Any) -> Thing:
+    """Reads the result that a receipt claims: the only part that stands there in words alone."""
+    status, code, value, message = (w[name] for name in ("status", "code", "value", "message"))
+    words = {"status": status, "code": code, "value": value, "message": message}
+    data, gas = bytes([("ok", "refused").index(status) + 1]), w.get("gas", 0)
+    data += sized(code.encode()) + sized(value.encode())
+    if gas:
+        want(type(gas) is int and 0 < gas <= U64, "gas that is no number")
+        words |= present(gas=gas, at=w.get("at"), effects=w["effects"])
+        data += uvarint(gas) + sized(w.get("at", "").encode()) + unhex(w["effects"], 32)
+    data = bytes([2 if gas else 1]) + data + sized(message.encode())
+    result = whole(data, read_result)
+    result.words = words
+    return result
+
+
+def read_receipt(text: bytes | str) -> Thing:
     """Reads the text of a receipt. What it says in words has to be what its bytes say."""
     want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
     try:
@@ -708,7 +820,7 @@ def read_receipt(text):
     return r
 
 
-def in_words(r, w):
+def in_words(r: Thing, w: Any) -> dict[str, Any]:
     """Returns what the text of a receipt has to be. Only hexadecimal digits are taken from w."""
     e, c, s, h = r.entry, r.certificate, r.signed, r.head
     entry = {"index": e.index, "hash": chain_hash(r.before, e.index, e).hex()}
@@ -744,7 +856,12 @@ def in_words(r, w):
     }
 
 
+# --- receipts -------------------------------------------------------------------------------------
+# What a receipt proves.
+#
 # What every proof rests upon, in the words of juno verify.
+
+
 ASSUMPTION = (
     "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: "
     "whoever has can write another history from there on, and only an entry that you know shows it"
@@ -758,10 +875,15 @@ WITNESS_ASSUMPTION = (
 )
 
 
-def verify(text, pinned=None, witnesses=(), least=None):
+def verify(
+    text: bytes | str,
+    pinned: bytes | None = None,
+    witnesses: Sequence[str] = (),
+    least: int | None = None,
+) -> list[str]:
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
-    must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many of
-    them, or all, must have seen the entry. A result that too few voters signed raises
+    must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
+    of them, or all, must have seen the entry. A result that too few voters signed raises
     UnprovenResult."""
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
@@ -806,14 +928,14 @@ def verify(text, pinned=None, witnesses=(), least=None):
     return said
 
 
-def owner(r, key):
+def owner(r: Thing, key: bytes) -> str:
     for name, _, known in r.genesis.clients:
         if known == key:
             return f"proven: the genesis says that this is a key of {name!r}"
     return "attested only: whose key that is; the genesis does not know it, the voters accepted it"
 
 
-def check_signer(r):
+def check_signer(r: Thing) -> list[str]:
     """Checks what clients signed: a command, its batch, or a change of a key."""
     s, ledger = r.signed, r.genesis.ledger
     if s is None:
@@ -848,7 +970,7 @@ def check_signer(r):
     return lines
 
 
-def check_result(r, at, members):
+def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str | None]:
     """Checks the answers of nodes. One more than can lie have to say the same. Returns the
     sentences about the result, and why it is not proven, if the receipt has one that is not."""
     s, result, answers = r.signed, r.result, r.answers
@@ -885,147 +1007,540 @@ def check_result(r, at, members):
     ], None
 
 
-def check_seen(r, at, witnesses, least):
-    """Checks what witnesses have seen: the entry, in the one history that they show to everybody."""
-    c, seen = r.seen, {}
-    if c:
-        want(c.origin == "juno/" + r.genesis.ledger.hex(), "a checkpoint of another ledger")
-        want(at[0] <= c.size, "an entry that witnesses have not seen")
-        root = merkle_root(sha256(b"\0", at[1]), at[0] - 1, c.size, r.way)
-        want(root == c.root, "an entry that is not the one that witnesses have seen")
-    if not witnesses:
-        want(not least, f"{least} of 0 witnesses: name their keys")
-        return ["not checked: which witnesses have seen it; name their keys"] if c else []
-    want(c, "a receipt that says nothing of witnesses")
-    for name, data in c.signatures:
-        for w in witnesses:
-            if (name, data[:4]) != (w.name, w.id) or w.key in seen:
-                continue
-            seconds, signature = int.from_bytes(data[4:12], "big"), data[12:]
-            good = len(signature) == 64 and seconds <= 253402300799
-            message = f"cosignature/v1\ntime {seconds}\n{c.text}".encode()
-            want(good and good_signature(w.key, message, signature), f"{name} did not sign that")
-            seen[w.key] = f"{name} has seen it in the one history that it knows"
-            seen[w.key] += f", at {time_text(seconds * 1000)} or before"
-    least = len(witnesses) if least is None else least
-    want(len({w.key for w in witnesses}) == len(witnesses), "two witnesses with the same key")
-    want(1 <= least <= len(witnesses), f"{least} of {len(witnesses)} witnesses")
-    want(len(seen) >= least, f"{len(seen)} witnesses have cosigned, want {least}")
-    return [f"proven: {line}" for line in seen.values()]
+# --- cli ------------------------------------------------------------------------------------------
+# The command line: verify FILE.
 
 
-# --- 6. a ledger ----------------------------------------------------------------------------------
+def verify_file(path: str, pinned: bytes | None, **witnesses: Any) -> list[str]:
+    with open(path, "rb") as file:
+        return verify(file.read(), pinned, **witnesses)
 
 
-class Problem(Exception):
-    """What a gateway says instead of an answer."""
+def main(check: Callable[..., list[str]] = verify_file) -> int:
+    parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
+    parser.add_argument("verb", choices=["verify"])
+    parser.add_argument("file", help="what juno receipt or juno snapshot export wrote")
+    parser.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    if check is verify_file:
+        parser.add_argument(
+            "--witness",
+            action="append",
+            default=[],
+            dest="witnesses",
+            help="key of a witness that must have seen it; may be repeated",
+        )
+        parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
+    asked = vars(parser.parse_args())
+    del asked["verb"]
+    try:
+        print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n", flush=True)
+    except OSError as err:
+        print(f"error: {err}", file=sys.stderr, flush=True)
+        os._exit(1)  # sys.exit would flush the failed output again
+    except Refused as err:
+        print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
+        if isinstance(err, UnprovenResult):
+            print(*err.proven, sep="\n")
+        return 3
+    return 0
 
 
-class Unavailable(Problem):
-    """There is no answer now. What was asked for may have happened: a proxy says this, too."""
+# --- amounts --------------------------------------------------------------------------------------
+# Exact amounts of money, and their text.
 
 
-class Unknown(Exception):
-    """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
-    other one: submit(err.payload) sends the same bytes again, which are executed once."""
+Amount = Decimal | Fraction | int | str  # never a float
 
-    def __init__(self, payload):
-        super().__init__("the command may be in the ledger: submit the same payload again")
-        self.payload = payload
+AMOUNT_PATTERN = re.compile(r"-?[0-9]+(\.[0-9]+|%0*[1-9][0-9]*)?")
+AMOUNT_DIGITS_MAX = 1000  # far beyond the ledger's 512 bits; bounds the work for 1E+999999999
+
+
+def amount_value(amount: Amount) -> Fraction:
+    if isinstance(amount, str):
+        if len(amount) > AMOUNT_DIGITS_MAX or not AMOUNT_PATTERN.fullmatch(amount):
+            raise ValueError(f"{amount[:80]!r} is not an amount such as '12.50' or '1%3'")
+        return Fraction(amount.replace("%", "/"))
+    if isinstance(amount, bool) or not isinstance(amount, Decimal | Fraction | int):
+        raise TypeError(f"an amount is a Decimal, a Fraction, an int or a str, not {amount!r}")
+    if isinstance(amount, Decimal) and not (
+        amount.is_finite() and abs(amount.adjusted()) < AMOUNT_DIGITS_MAX
+    ):
+        raise ValueError(f"{amount!r} is out of range for an amount")
+    return Fraction(amount)
+
+
+def amount_text(amount: Amount) -> str:
+    """Writes an amount as the ledger does: the shortest decimal, or else a ratio."""
+    value = amount_value(amount)
+    for places in range(value.denominator.bit_length()):
+        if 10**places % value.denominator == 0:
+            digits = str(abs(value * 10**places)).rjust(places + 1, "0")
+            return "-" * (value < 0) + (
+                f"{digits[:-places]}.{digits[-places:]}" if places else digits
+            )
+    return f"{value.numerator}%{value.denominator}"
+
+
+def parse_amount(text: str) -> Decimal | Fraction:
+    """Reads an amount that the ledger wrote. Only one without a decimal form is a Fraction."""
+    value = amount_value(text)
+    return value if "%" in text else Decimal(text)
+
+
+# --- gateway --------------------------------------------------------------------------------------
+# HTTP requests to a gateway.
 
 
 # What a connection that breaks gives, or a gateway that is away.
 LOST = (OSError, http.client.HTTPException, Unavailable)
 
 
-class Ledger:
-    """A ledger behind a gateway (juno gateway DIR).
+class Gateway:
+    """A gateway's address and token."""
 
-    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
-    ledger.send("transfer(alice->bob, 10%1)")
-    ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
-    """
+    def __init__(self, url: str, token: str | None) -> None:
+        self.url, self.token = url, token
 
-    def __init__(self, url, key=None, token=None, pinned=None):
-        """key is a file with the client's key; pinned is the ledger's hash, if you know it."""
-        self.url, self.token, self.key, self.next = url, token, key and read_key(key), 0
-        genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
-        self.hash = whole(genesis, read_genesis).ledger
-        want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
-
-    def open(self, path, body=None):
+    def open(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> BinaryIO:
+        """Sends a request, a POST if it has a body. key is its Idempotency-Key."""
         headers = {"Content-Type": "application/json"}
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
+        if key:
+            headers["Idempotency-Key"] = key
         data = json.dumps(body).encode() if body else None
         try:
-            request = urllib.request.Request(self.url + path, data, headers)
-            return urllib.request.urlopen(request, timeout=60)
+            request = urllib.request.Request(self.url + path, data, headers, method=method)
+            return cast(BinaryIO, urllib.request.urlopen(request, timeout=60))
         except urllib.error.HTTPError as err:
-            kind = Unavailable if err.code in (408, 429) or err.code >= 500 else Problem
-            raise kind(f"{err.code}: {err.read(4096).decode(errors='replace')}") from None
+            raise problem_of(err.code, err.read(4096).decode(errors="replace")) from None
 
-    def ask(self, path, body=None):
-        with self.open(path, body) as answer:
+    def ask(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Sends a request as open does, and returns the JSON of the response."""
+        response = self.open(path, body, method, key) if method or key else self.open(path, body)
+        with response:
             try:
-                return json.load(answer)
+                return json.load(response)
             except ValueError:
                 raise Unavailable("an answer that was cut off") from None
 
-    def sign(self, text, language=None, expires=0):
-        """Returns the bytes of a command. They can be submitted again and again, and run once."""
-        secret, id = self.key
-        self.next = self.next or self.ask(f"/v1/keys/{id.hex()}")["next_request"]
-        language = language_of(text) if language is None else language
-        body = b"\1\0" + id + uvarint(self.next) + uvarint(expires) + bytes([language])
-        body += sized(text.encode())
-        self.next += 1
-        return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
-
-    def submit(self, payload, tries=8):
-        """Returns what became of a signed command: its status is applied or refused. Raises Problem
-        if the gateway refuses it, and Unknown if nobody answers within some seconds."""
-        lost = None
-        for n in range(tries):
-            time.sleep(2**n / 20 if lost else 0)
-            try:
-                return self.ask("/v1/commands", {"command": base64.b64encode(payload).decode()})
-            except LOST as err:
-                lost = err
-            except Problem as err:
-                if not lost:
-                    raise
-                raise Unknown(payload) from err  # it is silent about the times before
-        raise Unknown(payload) from lost
-
-    def send(self, text, tries=8):
-        """Signs a command and submits it."""
-        return self.submit(self.sign(text), tries)
-
-    def query(self, sql, *args):
+    def query(self, sql: str, *args: object) -> list[list[Any]]:
         """Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3"."""
-        return self.ask("/v1/query", {"sql": sql, "args": args})["rows"]
+        body = {"sql": sql, "args": [query_argument(arg) for arg in args]}
+        return cast(list[list[Any]], self.ask("/v1/query", body)["rows"])
 
-    def receipt(self, index):
-        """Returns the text of the receipt of an entry. verify says what it proves."""
-        with self.open(f"/v1/entries/{index}/receipt") as answer:
-            return answer.read()
 
-    def follow(self, index=1):
-        """Yields every entry from one on, for ever. The chain shows that none is left out."""
-        before = None
-        while True:
-            try:
-                with self.open(f"/v1/entries?from={index}&follow=1") as lines:
-                    # A line without an end is one that the connection broke in.
-                    whole = (line for line in lines if line.endswith(b"\n") and line.strip())
-                    for e in map(json.loads, whole):
-                        want(before in (None, e["prev_hash"]), f"entry {index} was left out")
-                        yield e
-                        before, index = e["hash"], index + 1
-            except LOST:
-                pass
-            time.sleep(1)
+def problem_of(status: int, text: str) -> Problem:
+    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
+    problem = kind(f"{status}: {text}")
+    problem.status = status
+    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
+        problem.details = dict(json.loads(text))
+    return problem
+
+
+def query_argument(value: object) -> object:
+    if isinstance(value, Decimal | Fraction):
+        return {"type": "amount", "value": amount_text(value)}
+    if isinstance(value, datetime.datetime):
+        if value.utcoffset() is None:
+            raise ValueError(f"{value} has no time zone")
+        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
+        return {"type": "time", "value": instant.replace("+00:00", "Z")}
+    return value.isoformat() if isinstance(value, datetime.date) else value
+
+
+# --- submission -----------------------------------------------------------------------------------
+# Submits a command so that it is executed once, whoever else signs with the same key.
+#
+# The ledger answers a command that has the request number and the text of an earlier one with the
+# earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
+# So an automatically numbered command is tagged: its expiry index is a random number that no log
+# reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
+# holds exactly the tagged bytes under the request number. If it holds others, these can never run.
+
+
+CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
+
+# The conflicts that are final. A command that is only "on its way" may yet lose its number.
+FINAL_CONFLICT = re.compile("at index [0-9]+|too old")
+
+
+class Outcome(TypedDict):
+    """What became of a command that is in the log."""
+
+    status: Literal["applied", "refused"]
+    index: int
+    time: str
+    client: str
+    request: str
+    code: NotRequired[str]
+    message: NotRequired[str]
+    value: NotRequired[str]
+    gas: NotRequired[int]
+    replayed: NotRequired[bool]
+    command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
+
+
+def new_call_tag() -> int:
+    return CALL_TAG_MIN + secrets.randbelow(CALL_TAG_MIN)
+
+
+def tagged_request(payload: bytes) -> int | None:
+    """Returns the request number of a tagged command."""
+    try:
+        command = whole(payload, read_command)
+    except Refused:
+        return None  # the gateway says what is wrong with it
+    return int(command.request) if CALL_TAG_MIN <= command.expires < 2 * CALL_TAG_MIN else None
+
+
+def find_request(gateway: Gateway, client: str, request: int) -> int:
+    """Returns the index of the command that has a request number."""
+    sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?"
+    for [index] in gateway.query(sql, client, request):
+        return int(index)
+    raise Unavailable(f"the gateway does not show request {request} of {client} yet")
+
+
+def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> bool:
+    """Says whether the log holds exactly these bytes under their request number."""
+
+    def is_at(index: int) -> bool:
+        return bool(gateway.ask(f"/v1/entries/{index}")["payload_hash"] == sha256(payload).hex())
+
+    # The outcome of a repeated reference has the index of the first entry, not its own.
+    if not outcome.get("replayed") and is_at(outcome["index"]):
+        return True
+    return is_at(find_request(gateway, outcome["client"], request))
+
+
+def submit_once(gateway: Gateway, payload: bytes) -> Outcome:
+    command, request = base64.b64encode(payload).decode(), tagged_request(payload)
+    try:
+        outcome: Outcome = gateway.ask("/v1/commands", {"command": command})
+    except Problem as err:
+        if request is None or err.status != 409:
+            raise
+        final = FINAL_CONFLICT.search(str(err.details.get("title")))
+        raise (NumberUsed if final else Unavailable)(str(err)) from None
+    if request is not None:
+        try:
+            own = is_own(gateway, outcome, request, payload)
+        except Problem as err:
+            raise Unavailable(f"the outcome cannot be confirmed: {err}") from err
+        if not own:
+            raise NumberUsed(f"409: request {request} is that of another call with the same text")
+    outcome["command"] = command
+    return outcome
+
+
+def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
+    """Repeats an idempotent request while its outcome is unknown."""
+    lost: Exception | None = None
+    for n in range(tries):
+        time.sleep(2**n / 20 if lost else 0)
+        try:
+            return attempt()
+        except LOST as err:
+            lost = err
+        except Problem as err:
+            if not lost or isinstance(err, NumberUsed):
+                raise
+            raise unknown from err  # it is silent about the times before
+    raise unknown from lost
+
+
+# --- binding --------------------------------------------------------------------------------------
+# Checks that a receipt is for the entry that was asked for, and for the command that was sent.
+
+
+def fetch_receipt(gateway: Gateway, ledger: bytes, index: int) -> tuple[bytes, Thing]:
+    """Returns the receipt of an entry, as text and parsed. Its signatures are not checked."""
+    with gateway.open(f"/v1/entries/{index}/receipt") as response:
+        text = response.read()
+    r = read_receipt(text)
+    want(r.genesis.ledger == ledger, f"the receipt is of ledger {r.genesis.ledger.hex()}")
+    want(r.entry.index == int(index), f"the receipt is of entry {r.entry.index}, not {index}")
+    return text, r
+
+
+def is_of_payload(r: Thing, payload: bytes) -> bool:
+    if tagged_request(payload) is not None or TYPES[r.entry.type] != "command":
+        return bool(r.entry.payload == payload)
+    # A number that the caller chose stands for its text, however that was signed the first time.
+    sent = whole(payload, read_command)
+    fields = ("key", "request", "language", "text", "gas", "cosigners")
+    return all(getattr(r.signed, field) == getattr(sent, field) for field in fields)
+
+
+def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+    payload, index = base64.b64decode(outcome["command"]), r.entry.index
+    other = f"entry {index} is not the command that was sent"
+    if not is_of_payload(r, payload):
+        # It repeated a reference: its own entry has a result that names the first one.
+        want(outcome.get("replayed"), other)
+        request = whole(payload, read_command).request
+        text, own = fetch_receipt(
+            gateway, ledger, find_request(gateway, outcome["client"], request)
+        )
+        verify(text, ledger)
+        want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
+        want(own.result.value.startswith(f"replay of entry {index} at "), other)
+    if r.result:
+        status = "applied" if r.result.status == 1 else "refused"
+        told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
+        want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+
+
+# --- deprecated -----------------------------------------------------------------------------------
+# Released functions that the package itself no longer uses.
+
+
+def compact(text: str) -> str:
+    """Removes the space between the tokens of a JSON text."""
+    return re.sub(r'("(?:[^"\\]|\\.)*")|[ \t\r\n]+', lambda m: m[1] or "", text)
+
+
+def to_json(value: object) -> str:
+    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+    return text.replace("\u2028", "\\u2028").replace("\u2029", "\\u2029")
+
+
+# --- feed_journal ---------------------------------------------------------------------------------
+# Derives what a feed line says of a journal command from the text that was signed.
+#
+# The ledger applied the text, so it is well formed. What only execution determines is not compared:
+# the postings of Reverse and of a program, and the entries after a program or a Do in a group.
+
+
+JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
+JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
+KEYED_GROUP = re.compile(
+    r'Group key "(?:[^"\\]|\\.)*" \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}', re.DOTALL
+)
+HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
+
+
+def unquote(token: str) -> str:
+    short = {"n": "\n", "r": "\r", "t": "\t"}
+    return JOURNAL_ESCAPE.sub(
+        lambda m: chr(int(m[1], 16)) if m[1] else short.get(m[2], m[2]), token[1:-1]
+    )
+
+
+def has_idempotency_key(text: str) -> bool:
+    head = list(itertools.takewhile(lambda token: token != "{", JOURNAL_TOKEN.findall(text)))
+    return head[:1] == ["Group"] and "key" in head
+
+
+def without_idempotency_key(text: str) -> str:
+    """Returns the command that a group adds a key to, which is what the feed shows of it. A group
+    that a gateway would write differently is returned as it was signed."""
+    found = KEYED_GROUP.fullmatch(text)
+    if not found:
+        return text
+    return unquote(found[1]) if found[1] else found[2]
+
+
+def journal_matches(text: str, entries: list[dict[str, Any]], day: str) -> bool:
+    """Says whether entries are what a command posts that is committed on a day."""
+    tokens, rest = iter(JOURNAL_TOKEN.findall(text)), iter(entries)
+    for verb in tokens:  # no other token equals a verb: names are quoted
+        if verb == "Do":
+            return True
+        if verb not in ("Post", "Reverse"):
+            continue
+        expected, end = expected_entry(verb, tokens, day)
+        told = dict(next(rest, {}))
+        if "postings" in expected:
+            told["postings"] = [
+                p | {"amount": amount_text(p["amount"])} for p in told.get("postings", [])
+            ]
+        else:
+            told.pop("postings", None)
+        if told != expected:
+            return False
+        if end == "run":
+            return True
+    return next(rest, None) is None
+
+
+def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
+    """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it."""
+    entry: dict[str, Any] = {"date": day}
+    if verb == "Reverse":
+        entry["reverses"] = unquote(next(tokens, ""))
+    while (word := next(tokens, ";")) not in (";", "}", "run"):
+        if word == "date":
+            entry["date"] = next(tokens, "")
+        elif word in HEADER_FIELDS:
+            if value := unquote(next(tokens, "")):
+                entry[HEADER_FIELDS[word]] = value
+        elif word == "tag":
+            key, value = map(unquote, itertools.islice(tokens, 2))
+            entry.setdefault("tags", {})[key] = value
+        elif word in ("debit", "credit"):
+            account, amount, currency = itertools.islice(tokens, 3)
+            posting = {"account": unquote(account), "side": word, "currency": currency}
+            entry.setdefault("postings", []).append(posting | {"amount": amount_text(amount)})
+    return entry, word
+
+
+# --- feed -----------------------------------------------------------------------------------------
+# Follows the log, and checks each line against the bytes that the chain covers.
+
+
+UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
+
+
+def follow_log(gateway: Gateway, ledger: bytes, index: int) -> Iterator[dict[str, Any]]:
+    before = ledger if index == 1 else None
+    while True:
+        try:
+            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1") as lines:
+                # A line without an end is one that the connection broke in.
+                for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
+                    try:
+                        entry = json.loads(line)
+                        hash = check_link(entry, index, before)
+                        check_content(gateway, ledger, entry)
+                    except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
+                        raise Refused(f"entry {index} is malformed: {err!r}") from err
+                    before, index = hash, index + 1
+                    yield entry
+        except LOST:
+            pass
+        time.sleep(1)
+
+
+def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
+    """Requires an entry to be the next of the chain, and returns its hash."""
+    want(entry["index"] == index, f"entry {index} was left out")
+    before = before or unhex(entry["prev_hash"], 32)
+    linked = entry.get("prev_hash", before.hex() if index == 1 else None) == before.hex()
+    want(linked, f"entry {index} does not follow the one before it")
+    epoch, turn = map(int, entry["term"].split("."))
+    since = datetime.datetime.fromisoformat(entry["time"]) - UNIX_EPOCH
+    h = Thing(term=epoch << 32 | turn, time=since // datetime.timedelta(milliseconds=1))
+    h.type, h.payload_hash = TYPES.index(entry["type"]), unhex(entry["payload_hash"], 32)
+    hash = chain_hash(before, index, h)
+    told = entry["term"], entry["time"], entry["hash"]
+    want(told == (term_text(h.term), time_text(h.time), hash.hex()), f"entry {index} was altered")
+    return hash
+
+
+def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
+    """Requires the decoded fields of an entry to be those of its payload."""
+    altered = f"the content of entry {entry['index']} was altered"
+    if "payload" in entry:
+        payload = unhex(entry["payload"])
+    elif entry["type"] == "command":  # an older gateway has the bytes only in receipts
+        payload = fetch_receipt(gateway, ledger, entry["index"])[1].entry.payload
+    else:
+        payload = None
+    want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
+    if payload is None or entry["type"] != "command":
+        want("command" not in entry and "journal" not in entry, altered)
+        return
+    signed, told = whole(payload, read_command), entry["command"]
+    want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
+    if told.get("text", "") != signed.text:
+        want(signed.language == 3 and has_idempotency_key(signed.text), altered)
+        told["text"] = without_idempotency_key(signed.text)
+    if "journal" in entry:
+        posted = signed.language == 3 and told["status"] == "applied"
+        want(posted and journal_matches(signed.text, entry["journal"], entry["time"][:10]), altered)
+
+
+# --- journal --------------------------------------------------------------------------------------
+# Journal entries and balances, as the typed methods take and return them.
+
+
+Kind = Literal["asset", "liability", "equity", "income", "expense"]
+Status = Literal["open", "frozen", "closed"]
+Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
+Ceiling = Literal["none"] | Mapping[str, Amount]
+
+
+@dataclass(frozen=True)
+class Posting:
+    """One line of a journal entry. debit and credit make one."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+
+
+def debit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that lowers the stored balance of an account."""
+    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
+
+
+def credit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that raises the stored balance of an account."""
+    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
+
+
+@dataclass(frozen=True)
+class JournalEntry:
+    """An entry that Ledger.lookup found."""
+
+    index: int
+    client: str
+    reference: str
+    date: datetime.date
+    memo: str | None
+    tags: dict[str, str]
+    reverses: str | None  # a reference
+    reversed_by: int | None  # a log index
+    committed_at: datetime.datetime
+    postings: list[Posting]
+
+
+@dataclass(frozen=True)
+class Balance:
+    """What an account holds in one currency. book_balance has the sign of the account's kind."""
+
+    account: str
+    kind: Kind | None
+    currency: str
+    balance: Decimal | Fraction
+    book_balance: Decimal | Fraction
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
+    postings = []
+    for p in e["postings"]:
+        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
+        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return JournalEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        date=datetime.date.fromisoformat(e["date"]),
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        reverses=e["reverses"],
+        reversed_by=e["reversed_by"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        postings=postings,
+    )
+
+
+def balance_of(b: Any) -> Balance:
+    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
+    return Balance(b["account"], b["kind"], b["currency"], *amounts)
+
+
+# --- language -------------------------------------------------------------------------------------
+# The language that a command is signed with.
 
 
 MARK = "##CODE"
@@ -1070,47 +1585,360 @@ def marks_are_text(text: str, program: bool) -> bool:
     return not quoted and depth == 0
 
 
-def read_key(path):
-    """Reads a file with a client's key. Returns the secret key and the id of the public one."""
-    with open(path) as file:
-        found = re.fullmatch(r"juno key 1\npublic (\w{64})\nsecret (\w{64})\n", file.read())
-    want(found, f"{path} is no key file")
-    secret = Ed25519PrivateKey.from_private_bytes(unhex(found[2]))
-    public = secret.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
-    want(public == unhex(found[1]), f"{path}: the public key is not that of the secret")
-    return secret, key_id(public)
+# --- writes ---------------------------------------------------------------------------------------
+# The typed writes, each as a request to a gateway and as the text of a journal command.
+#
+# Every value in a text is either quoted or checked against a pattern, so none is read as syntax.
 
 
-# --- 7. the command line --------------------------------------------------------------------------
+CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
+TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
 
 
-def verify_file(path, pinned, **witnesses):
-    with open(path, "rb") as file:
-        return verify(file.read(), pinned, **witnesses)
+@dataclass(frozen=True)
+class Write:
+    text: str  # if the client signs
+    method: str  # if the gateway signs
+    path: str
+    body: dict[str, Any]
 
 
-def main(check=verify_file):
-    parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
-    parser.add_argument("verb", choices=["verify"])
-    parser.add_argument("file", help="what juno receipt or juno snapshot export wrote")
-    parser.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
-    if check is verify_file:
-        parser.add_argument("--witness", action="append", default=[], dest="witnesses",
-                            help="key of a witness that must have seen it; may be repeated")
-        parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
-    asked = vars(parser.parse_args())
-    del asked["verb"]
-    try:
-        print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n", flush=True)
-    except OSError as err:
-        print(f"error: {err}", file=sys.stderr, flush=True)
-        os._exit(1)  # sys.exit would flush the failed output again
-    except Refused as err:
-        print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
-        if isinstance(err, UnprovenResult):
-            print(*err.proven, sep="\n")
-        return 3
-    return 0
+def quote(text: str) -> str:
+    """Returns a text as journal commands take it, byte for byte as the ledger quotes it."""
+    if not isinstance(text, str):
+        raise TypeError(f"want a str, not {text!r}")
+    text.encode()  # refuses an unpaired surrogate
+    short = {'"': '\\"', "\\": "\\\\", "\n": "\\n"}
+    return '"' + TO_ESCAPE.sub(lambda m: short.get(m[0], f"\\u{{{ord(m[0]):x}}}"), text) + '"'
+
+
+def bare_word(word: str, pattern: str, what: str) -> str:
+    if not re.fullmatch(pattern, word):
+        raise ValueError(f"{word[:80]!r} is not {what}")
+    return word
+
+
+def date_text(date: datetime.date | str) -> str:
+    if isinstance(date, datetime.datetime):
+        raise TypeError("a date has no time: pass its date() in the time zone of the books")
+    text = date.isoformat() if isinstance(date, datetime.date) else date
+    return bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
+
+
+class Clauses:
+    """Collects the clauses of a command, in the ledger's canonical order, and their JSON."""
+
+    def __init__(self, verb: str) -> None:
+        self.words = [verb]
+        self.body: dict[str, Any] = {}
+
+    def write(self, method: str, path: str) -> Write:
+        return Write(" ".join(self.words), method, path, self.body)
+
+    def name(self, keyword: str, field: str, name: str) -> None:
+        if name == "":
+            raise ValueError(f"{field} is empty")
+        self.words += [keyword, quote(name)] if keyword else [quote(name)]
+        self.body[field] = name
+
+    def choice(self, field: str, word: str | None, choices: tuple[str, ...]) -> None:
+        if word is not None:
+            self.words += [field, bare_word(word, "|".join(choices), f"one of {choices}")]
+            self.body[field] = word
+
+    def money(self, amount: Amount, currency: str) -> str:
+        text = amount_text(amount)
+        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
+        return text
+
+    def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
+        if limit is None or isinstance(limit, str):
+            return self.choice(field, limit, choices)
+        if not isinstance(limit, Mapping):
+            raise TypeError(f"{field} is one of {choices}, or amounts by currency")
+        for currency, amount in sorted(limit.items()):
+            self.words.append(field)
+            self.body.setdefault(field, {})[currency] = self.money(amount, currency)
+
+    def tags(self, tags: Mapping[str, str] | None) -> None:
+        for key, value in sorted((tags or {}).items()):
+            self.words += ["tag", quote(key), quote(value)]
+            self.body.setdefault("tags", {})[key] = value
+
+    def header(
+        self,
+        reference: str | None,
+        date: datetime.date | str | None,
+        memo: str | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        if reference is not None:
+            self.name("ref", "reference", reference)
+        if date is not None:
+            self.body["date"] = date_text(date)
+            self.words += ["date", self.body["date"]]
+        if memo not in (None, ""):
+            self.name("memo", "memo", cast(str, memo))
+        self.tags(tags)
+
+    def postings(self, postings: Iterable[Posting]) -> None:
+        lines: list[dict[str, str]] = []
+        for p in postings:
+            self.words[-1] += "," if lines else ""
+            self.words += [bare_word(p.side, "debit|credit", "debit or credit"), quote(p.account)]
+            amount = self.money(p.amount, p.currency)
+            if amount.startswith("-"):
+                raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
+            lines.append({"account": p.account, p.side: amount, "currency": p.currency})
+        if not lines:
+            raise ValueError("an entry has no postings")
+        self.body["postings"] = lines
+
+    def settings(
+        self,
+        kind: Kind | None,
+        floor: Floor | None,
+        ceiling: Ceiling | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        self.choice("kind", kind, get_args(Kind))
+        self.limit("floor", floor, ("none", "0"))
+        self.limit("ceiling", ceiling, ("none",))
+        self.tags(tags)
+
+
+# --- ledger ---------------------------------------------------------------------------------------
+# The client of a ledger behind a gateway.
+
+
+RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
+NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
+OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
+
+
+class Ledger(Gateway):
+    """A ledger behind a gateway (juno gateway DIR). Threads may share one.
+
+    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
+    ledger.post([debit("alice", 10, "USD"), credit("bob", 10, "USD")], reference="order-17")
+    ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
+    """
+
+    _numbering = (
+        threading.Lock()
+    )  # not in the instance, which stays easy to copy; never held for I/O
+
+    def __init__(
+        self,
+        url: str,
+        key: str | os.PathLike[str] | None = None,
+        token: str | None = None,
+        pinned: bytes | None = None,
+    ) -> None:
+        """key is a file with the client's key; pinned is the ledger's hash, if you know it."""
+        super().__init__(url, token)
+        self.key = read_key(key) if key else None
+        self._next, self._explicit = 0, False
+        self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
+        genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
+        self.hash: bytes = whole(genesis, read_genesis).ledger
+        want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
+
+    @property
+    def next(self) -> int:
+        """The next request number. Once it is set, numbers are the caller's: a number with the same
+        text is a retry, and with another text an error. Setting 0 makes them automatic again."""
+        return self._next
+
+    @next.setter
+    def next(self, number: int) -> None:
+        self._next, self._explicit = number, number != 0
+
+    def _skip_used_numbers(self, id: bytes, jitter: int) -> None:
+        free = int(self.ask(f"/v1/keys/{id.hex()}")["next_request"]) + jitter
+        with self._numbering:
+            self._next = max(self._next, free)
+
+    def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
+        """Returns the bytes of a command. They can be submitted again and again, and run once."""
+        if not self.key:
+            raise TypeError("a command has to be signed: open the ledger with a key")
+        secret, id = self.key
+        language = language_of(text) if language is None else language
+        rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
+        rest += bytes([language]) + sized(text.encode())
+        if not self._next:
+            self._skip_used_numbers(id, 0)
+        with self._numbering:
+            number, self._next = self._next, self._next + 1
+        body = b"\1\0" + id + uvarint(number) + rest
+        return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
+
+    def submit(self, payload: bytes, tries: int = 8) -> Outcome:
+        """Returns what became of a signed command: its status is applied or refused. Raises Problem
+        if it is not in the log, and Unknown if nobody answers within some seconds."""
+        outcome = until_known(lambda: submit_once(self, payload), tries, Unknown(payload))
+        self._outcomes.append(outcome.copy())
+        return outcome
+
+    def send(self, text: str, tries: int = 8) -> Outcome:
+        """Signs a command and submits it. If another worker took its number, it takes another."""
+        for _ in range(RENUMBERINGS_MAX - 1):
+            try:
+                return self.submit(self.sign(text), tries)
+            except NumberUsed:
+                assert self.key
+                self._skip_used_numbers(self.key[1], secrets.randbelow(NUMBERS_JITTER))
+        return self.submit(self.sign(text), tries)
+
+    def _write(self, write: Write, key: str | None) -> Outcome:
+        if key is not None:
+            bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+        if self.key and key:
+            return self.send(f"Group key {quote(key)} {{ {write.text} }}")
+        if self.key:
+            return self.send(write.text)
+        key = key or secrets.token_hex(16)
+        attempt = functools.partial(self.ask, write.path, write.body, write.method, key)
+        return until_known(attempt, 8, Unknown(b"", key))
+
+    def post(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
+        c = Clauses("Post")
+        c.header(reference, date, memo, tags)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/journal"), idempotency_key)
+
+    def reverse(
+        self,
+        reverses: str,
+        *,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts the entry whose reference is reverses, with debit and credit swapped."""
+        c = Clauses("Reverse")
+        c.name("", "reverses", reverses)
+        c.header(reference, date, memo, tags)
+        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+
+    def open_account(
+        self,
+        name: str,
+        *,
+        kind: Kind | None = None,
+        owner: str | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        c = Clauses("Open")
+        c.name("", "name", name)
+        if owner is not None:
+            c.name("owner", "owner", owner)
+        c.settings(kind, floor, ceiling, tags)
+        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
+
+    def set_account(
+        self,
+        name: str,
+        *,
+        status: Status | None = None,
+        kind: Kind | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Changes the given settings of an account. A tag with an empty value is removed."""
+        c = Clauses(f"SetAccount {quote(name)}")
+        c.choice("status", status, get_args(Status))
+        c.settings(kind, floor, ceiling, tags)
+        if not c.body:
+            raise ValueError("no setting to change")
+        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
+        return self._write(c.write("PATCH", path), idempotency_key)
+
+    def _get(self, path: str, **parameters: object) -> Any:
+        given = {name: value for name, value in parameters.items() if value is not None}
+        return self.ask(f"{path}?{urllib.parse.urlencode(given)}")
+
+    def balances(
+        self,
+        account: str | None = None,
+        *,
+        date: datetime.date | str | None = None,
+        at: int | None = None,
+    ) -> list[Balance]:
+        """Returns the balances of one account or of all, through a date and at a log index."""
+        if account == "":
+            raise ValueError("account is empty")
+        day, after, found = None if date is None else date_text(date), None, []
+        while True:
+            page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
+            found += [balance_of(b) for b in page["balances"]]
+            at, after = page["index"], page["next"]  # every page shows the same state
+            if after is None:
+                return found
+
+    def lookup(
+        self, reference: str, *, client: str | None = None, at: int | None = None
+    ) -> list[JournalEntry]:
+        """Returns the entries that have a reference: at most one for each client."""
+        found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        return [journal_entry_of(e) for e in found["entries"]]
+
+    def receipt(self, index: int) -> bytes:
+        """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused
+        if it is of another entry, or contradicts a recent outcome that has this index."""
+        text, r = fetch_receipt(self, self.hash, index)
+        for outcome in self._outcomes.copy():
+            if outcome["index"] == r.entry.index:
+                check_outcome(self, self.hash, r, outcome)
+        return text
+
+    def prove(
+        self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None
+    ) -> list[str]:
+        """Proves that the command that was sent is in the log, with the result of its outcome.
+        Returns the sentences of verify, or raises Refused."""
+        if "command" not in outcome:
+            raise ValueError("the gateway signed this command: verify its receipt instead")
+        text, r = fetch_receipt(self, self.hash, outcome["index"])
+        check_outcome(self, self.hash, r, outcome)
+        said = verify(text, self.hash, witnesses, least)
+        if not r.result:
+            raise UnprovenResult("the receipt holds no result", said)
+        return said
+
+    def follow(self, index: int = 1) -> Iterator[dict[str, Any]]:
+        """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
+        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's."""
+        return follow_log(self, self.hash, index)
+
+    def prove_entry(
+        self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
+    ) -> list[str]:
+        """Proves that an entry from follow is in the log, and with it all that were yielded before
+        it. Returns the sentences of verify, or raises Refused."""
+        text, r = fetch_receipt(self, self.hash, entry["index"])
+        same = chain_hash(r.before, r.entry.index, r.entry).hex() == entry["hash"]
+        want(same, f"entry {entry['index']} of the feed is not the ledger's")
+        return verify(text, self.hash, witnesses, least)
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -65,6 +66,37 @@ func TestReleasedLibrariesOnNewRules(t *testing.T) {
 			url, key)
 		if got != "applied proven\n" {
 			t.Errorf("TypeScript on %s:\n%s", dir, got)
+		}
+	}
+}
+
+// The Python package, its single file and the TypeScript module have every name of ddd072e.
+func TestLibrariesKeepTheirNames(t *testing.T) {
+	source := release("ddd072e").source(t)
+	t.Parallel()
+	const python = `
+import sys, types
+sys.path.insert(0, sys.argv[1])
+import juno, juno_export
+for scope in (juno, juno.Ledger, juno.Reader, juno_export):
+    for name in dir(scope):
+        value = getattr(scope, name, None)
+        imported = str(getattr(value, "__module__", "")).startswith("cryptography")
+        if name[0] != "_" and not imported and not isinstance(value, types.ModuleType):
+            print(f"{scope.__name__}.{name}")
+`
+	const js = `import * as juno from "./juno.js";
+console.log([...Object.keys(juno), ...Object.keys(juno.formats)].join("\n"));`
+	for _, args := range [][]string{
+		{"python", "python3", "-c", python, "."},
+		{"python", "python3", "-c", python, "src"},
+		{"typescript", "node", "--input-type=module", "-e", js},
+	} {
+		now := strings.Fields(runIn(t, moduleRoot, args[0], args[1:]...))
+		for _, name := range strings.Fields(runIn(t, source, args[0], args[1:]...)) {
+			if !slices.Contains(now, name) {
+				t.Errorf("%s in %.3s lacks %s", args[0], args[len(args)-1], name)
+			}
 		}
 	}
 }

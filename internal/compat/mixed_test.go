@@ -131,6 +131,34 @@ func TestReleasedClientAfterRotation(t *testing.T) {
 	})
 }
 
+// Two Python workers under one request number both pay: on the ledger of each release, through
+// today's gateway and through the release's, whose nodes do not compare the tags of calls.
+func TestPythonWorkersShareAKey(t *testing.T) {
+	testenv.Long(t)
+	const workers = `
+import copy, sys, juno
+a = juno.Ledger(sys.argv[1], key=sys.argv[2])
+a.send("AdjustAccount nobody 1%1")
+b = copy.copy(a)
+first, second = (w.send("transfer(alice->bob, 1%100)") for w in (a, b))
+print(second["index"] > first["index"], second.get("replayed"), b.prove(second)[0][:6])
+`
+	eachRelease(t, func(t *testing.T, r release) {
+		gateways := []program{current(t)}
+		if r != "5d3b088" { // which has no gateway
+			gateways = append(gateways, r.program(t))
+		}
+		for _, gateway := range gateways {
+			dir := r.unpack(t, "single")
+			got := runIn(t, moduleRoot, "python", "python3", "-c", workers, gateway.gateway(t, dir),
+				filepath.Join(dir, "keys", "alice.key"))
+			if got != "True None proven\n" {
+				t.Errorf("%s: %s", gateway, got)
+			}
+		}
+	})
+}
+
 // The Python client of a release works with the current gateway, and the reverse.
 func TestPythonClient(t *testing.T) {
 	testenv.Long(t)

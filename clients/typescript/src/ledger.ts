@@ -1,178 +1,192 @@
-// A ledger behind a gateway (juno gateway DIR): commands, queries and the feed.
+// The client of a ledger behind a gateway (juno gateway DIR).
 
+import { checkOutcome, fetchReceipt } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
-import { readGenesis } from "./formats.ts";
+import { followLog, type Entry } from "./feed.ts";
+import { chainHash, readGenesis } from "./formats.ts";
+import { fromBase64, Gateway, NumberUsed, Unknown } from "./gateway.ts";
+import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
+import type { EntryOptions, NewAccount, PostedEntry, Posting } from "./journal.ts";
 import { languageOf } from "./language.ts";
+import { UnprovenResult, verify } from "./receipt.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
-
-/** What a gateway says instead of an answer. */
-export class Problem extends Error {}
-
-/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
-export class Unavailable extends Problem {}
-
-/** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
- * other one: submit(err.payload) sends the same bytes again, which are executed once. */
-export class Unknown extends Error {
-  constructor(
-    readonly payload: Uint8Array,
-    cause: unknown,
-  ) {
-    super("the command may be in the ledger: submit the same payload again", { cause });
-  }
-}
+import { newCallTag, random64, submitOnce, untilKnown, type Outcome } from "./submission.ts";
+import * as writes from "./writes.ts";
 
 export interface Options {
-  key?: Key; // that signs commands: readKey
-  token?: string; // if the gateway wants one
-  ledger?: Hex; // the hash of the ledger, if you know it
+  /** The key that signs commands: readKey. Without one, the gateway signs the typed writes. */
+  key?: Key;
+  /** If the gateway wants one. */
+  token?: string;
+  /** The hash of the ledger, if you know it. */
+  ledger?: Hex;
 }
 
-export interface Outcome {
-  status: "applied" | "refused";
-  index: number;
-  time: string;
-  client: string;
-  request: string;
-  code?: string;
-  message?: string;
-  value?: string;
-  gas?: number;
-  replayed?: boolean;
-}
-
-export interface Entry {
-  index: number;
-  time: string;
-  term: string;
-  type: string;
-  hash: Hex;
-  prev_hash: Hex;
-  payload_hash: Hex;
-  command?: { status: string; client?: string; text?: string; code?: string; result?: string };
-  journal?: JournalEntry[]; // what a journal command posted
-}
-
-export interface JournalEntry {
-  reference?: string;
-  date: string;
-  memo?: string;
-  tags?: Record<string, string>;
-  reverses?: string;
-  postings: { account: string; side: "debit" | "credit"; amount: string; currency: string }[];
-}
-
-const pause = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
+const TRIES = 8;
+const RENUMBERINGS_MAX = 64; // how often one call is signed before it gives up
+const NUMBERS_JITTER = 256n; // workers that met under one number continue up to this far apart
+const OUTCOMES_KEPT = 1024; // receipt(index) knows the commands of so many outcomes
 
 export class Ledger {
+  private next = 1n; // number of the next request
+  private readonly outcomes: Outcome[] = [];
+
   private constructor(
     readonly url: string,
-    private readonly options: Options,
+    private readonly gateway: Gateway,
+    private readonly key: Key | undefined,
     readonly hash: Hex,
-    private next: bigint, // number of the next request
   ) {}
 
   /** Connects to a gateway, such as http://127.0.0.1:7180. */
   static async open(url: string, options: Options = {}): Promise<Ledger> {
-    const gateway = new Ledger(url, options, "", 1n);
-    const { genesis } = await gateway.ask("/v1/genesis");
-    const bytes = Uint8Array.from(atob(genesis), (c) => c.charCodeAt(0));
-    const hash = whole(bytes, readGenesis).ledger;
+    const gateway = new Gateway(url, options.token);
+    const { genesis } = await gateway.ask<{ genesis: string }>("/v1/genesis");
+    const hash = whole(fromBase64(genesis), readGenesis).ledger;
     want((options.ledger ?? hash) === hash, `${url} serves ledger ${hash}`);
-    const known = options.key && (await gateway.ask(`/v1/keys/${options.key.id}`));
-    return new Ledger(url, options, hash, BigInt(known?.next_request ?? 1));
+    const ledger = new Ledger(url, gateway, options.key, hash);
+    if (options.key) await ledger.skipUsedNumbers(0n);
+    return ledger;
   }
 
-  private async get(path: string, more: RequestInit = {}): Promise<Response> {
-    const { token } = this.options;
-    const headers = { "Content-Type": "application/json" };
-    const signed = token ? { ...headers, Authorization: `Bearer ${token}` } : headers;
-    const answer = await fetch(this.url + path, { headers: signed, ...more });
-    if (answer.ok) return answer;
-    const { status } = answer;
-    const Kind = [408, 429].includes(status) || status >= 500 ? Unavailable : Problem;
-    throw new Kind(`${status}: ${await answer.text()}`);
-  }
-
-  private async ask(path: string, body?: unknown): Promise<any> {
-    const post = body ? { method: "POST", body: JSON.stringify(body) } : {};
-    return (await this.get(path, { ...post, signal: AbortSignal.timeout(60_000) })).json();
+  private async skipUsedNumbers(jitter: bigint) {
+    const known = await this.gateway.ask<{ next_request: number }>(`/v1/keys/${this.key!.id}`);
+    const free = BigInt(known.next_request) + jitter;
+    if (free > this.next) this.next = free;
   }
 
   /** Returns the bytes of a command. They can be submitted again and again, and run once. */
   sign(text: string, language = languageOf(text), expires = 0): Uint8Array {
-    const { key } = this.options;
+    const { key } = this;
     if (!key) throw new Error("a command has to be signed: open the ledger with a key");
-    const numbers = join(uvarint(this.next++), uvarint(expires), fixed(language, 1));
+    const numbers = join(uvarint(this.next++), uvarint(expires || newCallTag()), fixed(language, 1));
     const body = join(fixed(0x0100, 2), unhex(key.id), numbers, sized(utf8(text)));
     return join(body, sign(key, COMMAND, this.hash, body));
   }
 
-  /** Returns what became of a signed command. Throws Problem if the gateway refuses it, and
-   * Unknown if nobody answers within some seconds. */
-  async submit(payload: Uint8Array, tries = 8): Promise<Outcome> {
-    const command = btoa(Array.from(payload, (byte) => String.fromCharCode(byte)).join(""));
-    let lost: unknown;
-    for (let n = 0; n < tries; n++) {
-      if (lost) await pause(50 * 2 ** n);
-      try {
-        return await this.ask("/v1/commands", { command });
-      } catch (err) {
-        const refused = err instanceof Problem && !(err instanceof Unavailable);
-        if (refused && !lost) throw err;
-        lost = err;
-        if (refused) break; // it is silent about the times before
-      }
-    }
-    throw new Unknown(payload, lost);
+  /** Returns what became of a signed command. Throws Problem if it is not in the log, and Unknown
+   * if nobody answers within some seconds. */
+  async submit(payload: Uint8Array, tries = TRIES): Promise<Outcome> {
+    const unknown = (cause: unknown) => new Unknown(payload, cause);
+    const outcome = await untilKnown(() => submitOnce(this.gateway, payload), tries, unknown);
+    if (this.outcomes.push({ ...outcome }) > OUTCOMES_KEPT) this.outcomes.shift();
+    return outcome;
   }
 
-  /** Signs a command and submits it. */
+  /** Signs a command and submits it. If another worker took its number, it takes another. */
   async send(text: string, tries?: number): Promise<Outcome> {
-    return this.submit(this.sign(text), tries);
+    for (let signed = 1; ; signed++) {
+      try {
+        return await this.submit(this.sign(text), tries);
+      } catch (err) {
+        if (!(err instanceof NumberUsed) || signed === RENUMBERINGS_MAX) throw err;
+        await this.skipUsedNumbers(random64() % NUMBERS_JITTER);
+      }
+    }
+  }
+
+  private write({ text, method, path, body }: writes.Write, given?: string): Promise<Outcome> {
+    const valid = "an idempotency key: 1 to 200 visible ASCII characters";
+    if (given !== undefined) writes.bareWord(given, "[!-~]{1,200}", valid);
+    if (this.key) return this.send(given ? `Group key ${writes.quote(given)} { ${text} }` : text);
+    const key = given ?? `${random64().toString(16)}-${random64().toString(16)}`;
+    const unknown = (cause: unknown) => new Unknown(new Uint8Array(), cause, key);
+    return untilKnown(() => this.gateway.ask<Outcome>(path, body, method, key), TRIES, unknown);
+  }
+
+  /** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
+  async post(postings: readonly Posting[], options: EntryOptions = {}): Promise<Outcome> {
+    return this.write(writes.post(postings, options), options.idempotencyKey);
+  }
+
+  /** Posts the entry whose reference is reverses, with debit and credit swapped. */
+  async reverse(reverses: string, options: EntryOptions = {}): Promise<Outcome> {
+    return this.write(writes.reverse(reverses, options), options.idempotencyKey);
+  }
+
+  /** Creates an account. */
+  async openAccount(name: string, options: NewAccount = {}): Promise<Outcome> {
+    return this.write(writes.openAccount(name, options), options.idempotencyKey);
+  }
+
+  /** Changes the given settings of an account. A tag with an empty value is removed. */
+  async setAccount(name: string, options: AccountChange): Promise<Outcome> {
+    return this.write(writes.setAccount(name, options), options.idempotencyKey);
+  }
+
+  private get<T>(path: string, parameters: Record<string, string | number | undefined>) {
+    const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
+    const query = given.map(([name, value]) => `${name}=${encodeURIComponent(value!)}`);
+    return this.gateway.ask<T>(`${path}?${query.join("&")}`);
+  }
+
+  /** Returns the balances of one account or of all, through a date and at a log index. */
+  async balances(
+    account?: string,
+    options: { date?: string; at?: number } = {},
+  ): Promise<Balance[]> {
+    if (account === "") throw new RangeError("account is empty");
+    type Page = { index: number; balances: Balance[]; next: string | null };
+    const date = options.date === undefined ? undefined : writes.dateText(options.date);
+    const found: Balance[] = [];
+    for (let at = options.at, after: string | undefined; ; ) {
+      const page: Page = await this.get<Page>("/v1/balances", { account, date, at, after });
+      found.push(...page.balances);
+      if (page.next === null) return found;
+      [at, after] = [page.index, page.next]; // every page shows the same state
+    }
+  }
+
+  /** Returns the entries that have a reference: at most one for each client. */
+  async lookup(
+    reference: string,
+    { client, at }: { client?: string; at?: number } = {},
+  ): Promise<PostedEntry[]> {
+    type Found = { entries: EntryJSON[] };
+    const { entries } = await this.get<Found>("/v1/journal", { reference, client, at });
+    return entries.map(postedEntry);
   }
 
   /** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
   async query(sql: string, ...args: unknown[]): Promise<unknown[][]> {
-    return (await this.ask("/v1/query", { sql, args })).rows;
+    return this.gateway.query(sql, args);
   }
 
-  /** Returns the text of the receipt of an entry. verify says what it proves. */
+  /** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it
+   * is of another entry, or contradicts a recent outcome that has this index. */
   async receipt(index: number): Promise<string> {
-    return (await this.get(`/v1/entries/${index}/receipt`)).text();
+    const { text, r } = await fetchReceipt(this.gateway, this.hash, index);
+    for (const outcome of this.outcomes.filter((o) => Number(o.index) === Number(index))) {
+      await checkOutcome(this.gateway, this.hash, r, outcome);
+    }
+    return text;
   }
 
-  /** Yields every entry from one on, for ever. The chain shows that none is left out. */
-  async *follow(index = 1): AsyncGenerator<Entry, never> {
-    for (let before: Hex | undefined; ; await pause(1000)) {
-      try {
-        const answer = await this.get(`/v1/entries?from=${index}&follow=1`);
-        for await (const line of lines(answer.body!)) {
-          const entry: Entry = JSON.parse(line);
-          want((before ?? entry.prev_hash) === entry.prev_hash, `entry ${index} was left out`);
-          [before, index] = [entry.hash, entry.index + 1];
-          yield entry;
-        }
-      } catch (err) {
-        // The first is what a connection that breaks gives.
-        if (!(err instanceof TypeError || err instanceof Unavailable)) throw err;
-      }
+  /** Proves that the command that was sent is in the log, with the result of its outcome. Returns
+   * the sentences of verify, or throws Refused. */
+  async prove(outcome: Outcome, witnesses: string[] = [], least?: number): Promise<string[]> {
+    if (!outcome.command) {
+      throw new RangeError("the gateway signed this command: verify its receipt instead");
     }
+    const { text, r } = await fetchReceipt(this.gateway, this.hash, outcome.index);
+    await checkOutcome(this.gateway, this.hash, r, outcome);
+    const said = verify(text, this.hash, witnesses, least);
+    if (!r.result) throw new UnprovenResult("the receipt holds no result", said);
+    return said;
   }
-}
 
-/** Yields the lines of an answer that are not empty. */
-async function* lines(body: ReadableStream<Uint8Array>): AsyncGenerator<string> {
-  const [reader, decoder] = [body.getReader(), new TextDecoder()];
-  try {
-    for (let rest = ""; ; ) {
-      const { done, value } = await reader.read();
-      if (done) return;
-      const all = (rest + decoder.decode(value, { stream: true })).split("\n");
-      rest = all.pop()!;
-      yield* all.filter(Boolean);
-    }
-  } finally {
-    await reader.cancel();
+  /** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
+   * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. */
+  follow(index = 1): AsyncGenerator<Entry, never> {
+    return followLog(this.gateway, this.hash, index);
+  }
+
+  /** Proves that an entry from follow is in the log, and with it all that were yielded before it.
+   * Returns the sentences of verify, or throws Refused. */
+  async proveEntry(entry: Entry, witnesses: string[] = [], least?: number): Promise<string[]> {
+    const { text, r } = await fetchReceipt(this.gateway, this.hash, entry.index);
+    const same = chainHash(r.before, r.entry.index, r.entry) === entry.hash;
+    want(same, `entry ${entry.index} of the feed is not the ledger's`);
+    return verify(text, this.hash, witnesses, least);
   }
 }

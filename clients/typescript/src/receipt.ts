@@ -20,7 +20,7 @@ export function timeText(millis: bigint): string {
   return year.toString().padStart(4, "0") + text.slice(4);
 }
 
-const termText = (term: bigint) => `${term >> 32n}.${term & 0xffffffffn}`;
+export const termText = (term: bigint) => `${term >> 32n}.${term & 0xffffffffn}`;
 
 /** The receipt proves its entry, but too few voters signed its result. */
 export class UnprovenResult extends Refused {
@@ -66,7 +66,7 @@ function readSigned(type: number, payload: Uint8Array) {
   return undefined;
 }
 
-type Receipt = ReturnType<typeof readParts>;
+export type Receipt = ReturnType<typeof readParts>;
 
 /** Reads all parts of a receipt that prove something. */
 function readParts(w: any) {
@@ -147,7 +147,7 @@ function inWords(r: Receipt, w: any): Fields {
 }
 
 /** Reads the text of a receipt. What it says in words has to be what its bytes say. */
-function readReceipt(data: Uint8Array): Receipt {
+export function readReceipt(data: Uint8Array): Receipt {
   want(data.length <= 32 << 20, "a receipt of more than 32 MiB");
   try {
     const w = parseJSON(data);

@@ -1,0 +1,103 @@
+"""A client of a Juno ledger, and a verifier of its receipts.
+
+A receipt is a file that proves, without any server, that an entry is in a ledger. The verifier
+follows docs/RECEIPTS.md and shares no code with Juno. Read its modules in this order: errors,
+encoding, signatures, formats, proofs, witnesses, receipt_json, receipts. The client is in ledger.
+
+The names below are the public interface; the modules are not.
+"""
+
+from types import SimpleNamespace as Thing
+
+from .amounts import Amount, parse_amount
+from .cli import main, verify_file
+from .deprecated import compact, to_json
+from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
+from .errors import NumberUsed, Problem, Refused, Unavailable, Unknown, UnprovenResult, want
+from .formats import (
+    TIME_MAX,
+    TYPES,
+    chain_hash,
+    epoch_of,
+    read_answer,
+    read_approvals,
+    read_batch_head,
+    read_certificate,
+    read_change,
+    read_command,
+    read_entry,
+    read_genesis,
+    read_header,
+    read_key_change,
+    read_membership,
+    read_proof,
+    read_result,
+    read_vote,
+    term_text,
+    time_text,
+)
+from .gateway import LOST
+from .journal import Balance, Ceiling, Floor, JournalEntry, Kind, Posting, Status, credit, debit
+from .language import language_of
+from .ledger import Ledger
+from .proofs import (
+    CONFIG,
+    check_approvals,
+    check_certificate,
+    check_change,
+    check_final,
+    check_order,
+    in_force,
+    merkle_root,
+    next_epoch,
+)
+from .receipt_json import in_words, present, read_claimed, read_receipt
+from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
+from .signatures import (
+    BASE,
+    BATCH,
+    COMMAND,
+    KEY_CHANGE,
+    MEMBERSHIP,
+    POSSESSION,
+    RESULT,
+    ROOT,
+    VOTE,
+    ZERO,
+    D,
+    L,
+    P,
+    add,
+    check_key,
+    check_signature,
+    decode_point,
+    good_signature,
+    key_id,
+    negative,
+    read_key,
+    small_order,
+    sum_of,
+    to_be_signed,
+)
+from .submission import Outcome
+from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase64
+
+# fmt: off
+__all__ = [
+    "ASSUMPTION", "Amount", "BASE", "BATCH", "Balance", "COMMAND", "CONFIG", "Ceiling", "D",
+    "Floor", "JournalEntry", "KEY_CHANGE", "Kind", "L", "LOST", "Ledger", "MEMBERSHIP",
+    "NumberUsed", "Outcome", "P", "POSSESSION", "Posting", "Problem", "RESULT", "ROOT", "Reader",
+    "Refused", "SPACES", "Status", "TIME_MAX", "TYPES", "Thing", "U64", "Unavailable", "Unknown",
+    "UnprovenResult", "VOTE", "WITNESS_ASSUMPTION", "ZERO", "add", "chain_hash", "check_approvals",
+    "check_certificate", "check_change", "check_final", "check_key", "check_order", "check_result",
+    "check_seen", "check_signature", "check_signer", "compact", "credit", "debit", "decode_point",
+    "epoch_of", "good_signature", "in_force", "in_words", "key_id", "language_of", "main",
+    "merkle_root", "negative", "next_epoch", "owner", "parse_amount", "present", "read_answer",
+    "read_approvals", "read_batch_head", "read_certificate", "read_change", "read_checkpoint",
+    "read_claimed", "read_command", "read_entry", "read_genesis", "read_header", "read_key",
+    "read_key_change", "read_membership", "read_proof", "read_receipt", "read_result", "read_vote",
+    "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
+    "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
+    "whole",
+]
+# fmt: on

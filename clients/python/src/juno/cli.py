@@ -1,0 +1,44 @@
+"""The command line: verify FILE."""
+
+import argparse
+import os
+import sys
+from collections.abc import Callable
+from typing import Any
+
+from .errors import Refused, UnprovenResult
+from .receipts import verify
+
+
+def verify_file(path: str, pinned: bytes | None, **witnesses: Any) -> list[str]:
+    with open(path, "rb") as file:
+        return verify(file.read(), pinned, **witnesses)
+
+
+def main(check: Callable[..., list[str]] = verify_file) -> int:
+    parser = argparse.ArgumentParser(description="Says what a file of a Juno ledger proves.")
+    parser.add_argument("verb", choices=["verify"])
+    parser.add_argument("file", help="what juno receipt or juno snapshot export wrote")
+    parser.add_argument("--ledger", type=bytes.fromhex, help="hash of the ledger that you mean")
+    if check is verify_file:
+        parser.add_argument(
+            "--witness",
+            action="append",
+            default=[],
+            dest="witnesses",
+            help="key of a witness that must have seen it; may be repeated",
+        )
+        parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
+    asked = vars(parser.parse_args())
+    del asked["verb"]
+    try:
+        print(*check(asked.pop("file"), asked.pop("ledger"), **asked), sep="\n", flush=True)
+    except OSError as err:
+        print(f"error: {err}", file=sys.stderr, flush=True)
+        os._exit(1)  # sys.exit would flush the failed output again
+    except Refused as err:
+        print(f"NOT PROVEN: {err}", file=sys.stderr, flush=True)
+        if isinstance(err, UnprovenResult):
+            print(*err.proven, sep="\n")
+        return 3
+    return 0

@@ -1,0 +1,53 @@
+"""The exceptions of the verifiers and of the client."""
+
+from collections.abc import Mapping
+from typing import Any
+
+
+class Refused(Exception):
+    """The evidence is not what it should be: nothing is proven."""
+
+
+class UnprovenResult(Refused):
+    """The receipt proves its entry, but too few voters signed its result. proven has the sentences
+    about the entry."""
+
+    def __init__(self, problem: str, proven: list[str]) -> None:
+        super().__init__(problem)
+        self.proven = proven
+
+
+def want(condition: object, otherwise: str) -> None:
+    if not condition:
+        raise Refused(otherwise)
+
+
+class Problem(Exception):
+    """What a gateway says instead of an answer."""
+
+    status = 0  # of HTTP; 0 if there is none
+    details: Mapping[str, Any] = {}  # the problem's JSON: title, hint, code
+
+
+class Unavailable(Problem):
+    """There is no answer now. What was asked for may have happened: a proxy says this, too."""
+
+
+class NumberUsed(Problem):
+    """The command is not in the log and never will be: its request number is another command's,
+    or too old. It is safe to sign it again."""
+
+    status = 409
+
+
+class Unknown(Exception):
+    """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
+    other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+    gateway signs, there is no payload: repeat the call with idempotency_key=err.idempotency_key."""
+
+    def __init__(self, payload: bytes, idempotency_key: str | None = None) -> None:
+        again = "submit the same payload again"
+        if idempotency_key:
+            again = f"repeat the call with the idempotency key {idempotency_key!r}"
+        super().__init__(f"the command may be in the ledger: {again}")
+        self.payload, self.idempotency_key = payload, idempotency_key

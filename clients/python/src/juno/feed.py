@@ -1,0 +1,77 @@
+"""Follows the log, and checks each line against the bytes that the chain covers."""
+
+import datetime
+import json
+import struct
+import time
+from collections.abc import Iterator
+from types import SimpleNamespace as Thing
+from typing import Any
+
+from .binding import fetch_receipt
+from .encoding import sha256, unhex, whole
+from .errors import Refused, want
+from .feed_journal import has_idempotency_key, journal_matches, without_idempotency_key
+from .formats import TYPES, chain_hash, read_command, term_text, time_text
+from .gateway import LOST, Gateway
+
+UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
+
+
+def follow_log(gateway: Gateway, ledger: bytes, index: int) -> Iterator[dict[str, Any]]:
+    before = ledger if index == 1 else None
+    while True:
+        try:
+            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1") as lines:
+                # A line without an end is one that the connection broke in.
+                for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
+                    try:
+                        entry = json.loads(line)
+                        hash = check_link(entry, index, before)
+                        check_content(gateway, ledger, entry)
+                    except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
+                        raise Refused(f"entry {index} is malformed: {err!r}") from err
+                    before, index = hash, index + 1
+                    yield entry
+        except LOST:
+            pass
+        time.sleep(1)
+
+
+def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
+    """Requires an entry to be the next of the chain, and returns its hash."""
+    want(entry["index"] == index, f"entry {index} was left out")
+    before = before or unhex(entry["prev_hash"], 32)
+    linked = entry.get("prev_hash", before.hex() if index == 1 else None) == before.hex()
+    want(linked, f"entry {index} does not follow the one before it")
+    epoch, turn = map(int, entry["term"].split("."))
+    since = datetime.datetime.fromisoformat(entry["time"]) - UNIX_EPOCH
+    h = Thing(term=epoch << 32 | turn, time=since // datetime.timedelta(milliseconds=1))
+    h.type, h.payload_hash = TYPES.index(entry["type"]), unhex(entry["payload_hash"], 32)
+    hash = chain_hash(before, index, h)
+    told = entry["term"], entry["time"], entry["hash"]
+    want(told == (term_text(h.term), time_text(h.time), hash.hex()), f"entry {index} was altered")
+    return hash
+
+
+def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
+    """Requires the decoded fields of an entry to be those of its payload."""
+    altered = f"the content of entry {entry['index']} was altered"
+    if "payload" in entry:
+        payload = unhex(entry["payload"])
+    elif entry["type"] == "command":  # an older gateway has the bytes only in receipts
+        payload = fetch_receipt(gateway, ledger, entry["index"])[1].entry.payload
+    else:
+        payload = None
+    want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
+    if payload is None or entry["type"] != "command":
+        want("command" not in entry and "journal" not in entry, altered)
+        return
+    signed, told = whole(payload, read_command), entry["command"]
+    want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
+    if told.get("text", "") != signed.text:
+        want(signed.language == 3 and has_idempotency_key(signed.text), altered)
+        told["text"] = without_idempotency_key(signed.text)
+    if "journal" in entry:
+        posted = signed.language == 3 and told["status"] == "applied"
+        want(posted and journal_matches(signed.text, entry["journal"], entry["time"][:10]), altered)

@@ -1,0 +1,221 @@
+"""The binary formats of a ledger.
+
+Each function reads one thing that docs/RECEIPTS.md describes. What is signed or hashed is kept as
+the bytes that were read: there is only one way to write a thing, so nothing is written again.
+"""
+
+import datetime
+import re
+import struct
+from types import SimpleNamespace as Thing
+from typing import Any
+
+from .encoding import U64, Reader, sha256
+from .errors import want
+from .signatures import BATCH, COMMAND, KEY_CHANGE, check_key, key_id
+
+TYPES = (None, "term-start", "command", "batch", "config", "key", "mode", "noop")
+TIME_MAX = 2**63 - 1
+
+
+def read_header(r: Reader) -> Thing:
+    """What the chain needs of an entry."""
+    h = Thing(term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    want(h.type, "an entry of type 0")
+    h.payload_hash = r.fixed(32)
+    return h
+
+
+def read_entry(r: Reader) -> Thing:
+    e = Thing(index=r.number(8), term=r.number(8), time=r.number(8, TIME_MAX), type=r.number(1, 7))
+    want(e.index and e.type, "entry 0, or one of type 0")
+    e.payload = r.sized(512 << 10)
+    e.payload_hash = sha256(e.payload)
+    return e
+
+
+def chain_hash(before: bytes, index: int, e: Thing) -> bytes:
+    """Returns the hash after entry index, from the one before it and the entry or its header."""
+    numbers = struct.pack(">QQQB", index & U64, e.term, e.time, e.type)
+    return sha256(b"juno1/entry", before, numbers, e.payload_hash)
+
+
+def read_membership(r: Reader) -> Thing:
+    """Who votes in an epoch, and who may change that."""
+    start = r.at
+    r.version(1)
+    m = Thing(epoch=r.number(4))
+    voters = r.list(100, lambda r: (r.number(4), r.line(), r.fixed(32)))
+    observers = r.list(1000, lambda r: (r.number(4), r.line(), r.fixed(32)))
+    admins = r.list(100, lambda r: (r.name(), r.fixed(32)))
+    m.threshold, first_leader, checkpoints = r.uvarint(100), r.number(4), r.uvarint()
+    m.bytes = r.since(start)
+
+    m.voters = {node: key for node, _, key in voters}
+    m.admins = {key_id(key): key for _, key in admins}
+    everybody = [each[-1] for each in voters + observers + admins]
+    m.keys = {key_id(key): key for key in everybody}
+    groups: list[list[Any]] = [voters, observers, admins]
+    for names in ([each[0] for each in group] for group in groups):
+        want(all(a < b for a, b in zip(names, names[1:])), "members that are not in order")
+    nodes = [node for node, _, _ in voters + observers]
+    want(0 not in nodes and len(set(nodes)) == len(nodes), "a node that is there twice, or node 0")
+    want(len(m.keys) == len(everybody) and bytes(8) not in m.keys, "a key that is there twice")
+    want(m.threshold <= len(admins), "more approvals wanted than there are administrators")
+    want(first_leader in m.voters and checkpoints, "no voter leads, or no checkpoints")
+    m.faulty = (len(voters) - 1) // 3  # so many voters may lie,
+    m.quorum = (len(voters) + m.faulty + 2) // 2  # so many decide
+    return m
+
+
+def read_genesis(r: Reader) -> Thing:
+    """What a ledger begins with. Its hash is the name of the ledger."""
+    g = Thing(version=r.version(1, 2))
+    r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
+    g.membership = read_membership(r)
+    g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
+    if g.version == 2:
+        want(r.number(1) in (1, 2), "contracts of a version that this program does not know")
+    g.ledger = sha256(b"juno1/genesis", r.data)
+    want(g.membership.epoch == 0, "a genesis of a later epoch")
+    want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
+    want(len({name for name, _, _ in g.clients}) == len(g.clients), "a client that is there twice")
+    ids = {key_id(key) for _, _, key in g.clients}
+    want(len(ids) == len(g.clients) and bytes(8) not in ids, "a client's key that is there twice")
+    for key in [*g.membership.keys.values(), *(key for _, _, key in g.clients)]:
+        check_key(key)
+    return g
+
+
+def read_vote(r: Reader) -> Thing:
+    """What a node says of its log, signed. Only what it has prepared matters here."""
+    start = r.at
+    r.version(1)
+    v = Thing(term=r.number(8), node=r.number(4))
+    flags = r.number(1, 3)
+    if flags & 1:
+        r.position()  # accepted
+    v.prepared = r.position() if flags & 2 else None
+    r.position()  # committed
+    v.body = r.since(start)
+    v.key, v.signature = r.fixed(8), r.fixed(64)
+    want(v.node, "a vote of node 0")
+    return v
+
+
+def read_certificate(r: Reader) -> Thing:
+    """Votes that make an entry final, and the headers of the entries that they speak of."""
+    c = read_proof(r)
+    want(c.headers, "a certificate that cannot be checked alone")
+    return c
+
+
+def read_proof(r: Reader) -> Thing:
+    """A certificate as a log has them, which may leave the headers to the log."""
+    r.version(1)
+    want(r.number(1) == 2, "no commit certificate")
+    detached = r.number(1, 1)
+    c = Thing(term=r.number(8), at=r.position(), votes=r.list(100, read_vote), headers=[])
+    if detached:
+        c.before, first = r.fixed(32), read_header(r)
+        c.headers = [first, *r.list(65536, read_header)]
+    return c
+
+
+def read_approvals(r: Reader, most: int = 1200) -> list[tuple[bytes, bytes]]:
+    approvals = r.list(most, lambda r: (r.fixed(8), r.fixed(64)))
+    want(approvals == sorted(dict(approvals).items()), "approvals that are not in order")
+    return approvals
+
+
+def read_change(r: Reader) -> Thing:
+    """The payload of the entry that ends an epoch: the next membership, and who agrees."""
+    r.version(1)
+    change = Thing(previous=r.fixed(32), next=read_membership(r))
+    change.body = r.since(0)
+    change.possessed, change.approvals = read_approvals(r), read_approvals(r)
+    return change
+
+
+def read_command(r: Reader) -> Thing:
+    r.version(1)
+    c = Thing(kind=COMMAND, form=r.number(1, 2), key=r.fixed(8), request=r.uvarint())
+    c.expires, c.language, c.text = r.uvarint(), r.number(1), r.text(64 << 10)
+    c.gas, c.cosigners = 0, []
+    if c.form == 2:
+        c.gas, c.cosigners = r.uvarint(), r.list(63, lambda r: r.fixed(8))
+        want(c.gas or c.cosigners, "a long form without a reason")
+        want(c.cosigners == sorted({*c.cosigners} - {c.key}), "cosigners that are not in order")
+    c.cosigned = r.since(0)
+    c.signature = r.fixed(64) if c.form != 1 else None
+    c.cosignatures = [r.fixed(64) for _ in c.cosigners]
+    c.body = c.cosigned + b"".join(c.cosignatures)  # the sender signs last
+    want(c.request, "request 0")
+    return c
+
+
+def read_batch_head(r: Reader) -> Thing:
+    """One signature over many commands, by the root of a Merkle tree."""
+    r.version(1)
+    h = Thing(kind=BATCH, key=r.fixed(8), first=r.uvarint(), count=r.uvarint(4095))
+    h.root, h.body = r.fixed(32), r.since(0)
+    h.signature = r.fixed(64)
+    want(h.count and h.first and h.first + h.count <= U64, "a batch without commands or numbers")
+    return h
+
+
+def read_key_change(r: Reader) -> Thing:
+    """A client's key is registered (1), rotated (2) or revoked (3)."""
+    r.version(1)
+    o = Thing(kind=KEY_CHANGE, action=r.number(1), key=r.fixed(8), request=r.uvarint())
+    o.client, o.role, o.new, o.ends = r.name(), r.number(1), r.fixed(32), r.fixed(8)
+    o.unsigned, o.possessed = r.since(0), r.fixed(64)
+    o.body = r.since(0)
+    o.signature = r.fixed(64)
+    want(o.action in (1, 2, 3) and o.role in (1, 2) and o.request, "no change of a client's key")
+    want(any(o.new) == any(o.possessed) == (o.action != 3), "with or without a new key")
+    want(any(o.ends) == (o.action != 1), "with or without a key that ends")
+    return o
+
+
+def read_result(r: Reader) -> Thing:
+    """What a command gave. The message is for people, and nodes need not agree on it."""
+    start = r.at
+    version, status = r.version(1, 2), r.number(1)
+    x = Thing(status=status, code=r.text(32), value=r.text(64 << 10))
+    if version == 2:
+        want(r.uvarint(), "a program that cost nothing")
+        r.text(128), r.fixed(32)  # the place of a refusal, and the hash of the effects
+    x.hash = sha256(b"juno1/result", r.since(start))
+    x.message = r.text(64 << 10)
+    code = {1: "", 2: "E(-[A-Z0-9]+)+"}.get(status)
+    want(code is not None and re.fullmatch(code, x.code), f"status {status} with code {x.code!r}")
+    return x
+
+
+def read_answer(r: Reader) -> Thing:
+    """What a node says that a command gave, signed."""
+    r.version(1)
+    a = Thing(node=r.number(4), client=r.name(), request=r.number(8), command=r.fixed(32))
+    a.at = r.position()
+    want(a.node and a.request and a.at[0], "an answer of nobody or to nothing")
+    head = r.since(0)
+    a.result = read_result(r)
+    a.body = head + a.result.hash
+    a.key, a.signature = r.fixed(8), r.fixed(64)
+    return a
+
+
+def time_text(millis: int) -> str:
+    """Returns a time as the ledger writes it, also after the year 9999."""
+    cycles, rest = divmod(millis, 146097 * 86400000)  # 400 years
+    t = datetime.datetime(1970, 1, 1) + datetime.timedelta(milliseconds=rest)
+    return f"{t.year + 400 * cycles:04}-{t:%m-%dT%H:%M:%S}.{rest % 1000:03}Z"
+
+
+def epoch_of(term: int) -> int:
+    return term >> 32
+
+
+def term_text(term: int) -> str:
+    return f"{epoch_of(term)}.{term % 2**32}"

@@ -1,0 +1,76 @@
+"""HTTP requests to a gateway."""
+
+import contextlib
+import datetime
+import http.client
+import json
+import urllib.error
+import urllib.request
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any, BinaryIO, cast
+
+from .amounts import amount_text
+from .errors import Problem, Unavailable
+
+# What a connection that breaks gives, or a gateway that is away.
+LOST = (OSError, http.client.HTTPException, Unavailable)
+
+
+class Gateway:
+    """A gateway's address and token."""
+
+    def __init__(self, url: str, token: str | None) -> None:
+        self.url, self.token = url, token
+
+    def open(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> BinaryIO:
+        """Sends a request, a POST if it has a body. key is its Idempotency-Key."""
+        headers = {"Content-Type": "application/json"}
+        if self.token:
+            headers["Authorization"] = f"Bearer {self.token}"
+        if key:
+            headers["Idempotency-Key"] = key
+        data = json.dumps(body).encode() if body else None
+        try:
+            request = urllib.request.Request(self.url + path, data, headers, method=method)
+            return cast(BinaryIO, urllib.request.urlopen(request, timeout=60))
+        except urllib.error.HTTPError as err:
+            raise problem_of(err.code, err.read(4096).decode(errors="replace")) from None
+
+    def ask(
+        self, path: str, body: object = None, method: str | None = None, key: str | None = None
+    ) -> Any:
+        """Sends a request as open does, and returns the JSON of the response."""
+        response = self.open(path, body, method, key) if method or key else self.open(path, body)
+        with response:
+            try:
+                return json.load(response)
+            except ValueError:
+                raise Unavailable("an answer that was cut off") from None
+
+    def query(self, sql: str, *args: object) -> list[list[Any]]:
+        """Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3"."""
+        body = {"sql": sql, "args": [query_argument(arg) for arg in args]}
+        return cast(list[list[Any]], self.ask("/v1/query", body)["rows"])
+
+
+def problem_of(status: int, text: str) -> Problem:
+    kind = Unavailable if status in (408, 429) or status >= 500 else Problem
+    problem = kind(f"{status}: {text}")
+    problem.status = status
+    with contextlib.suppress(ValueError, TypeError):  # a proxy does not answer in JSON
+        problem.details = dict(json.loads(text))
+    return problem
+
+
+def query_argument(value: object) -> object:
+    if isinstance(value, Decimal | Fraction):
+        return {"type": "amount", "value": amount_text(value)}
+    if isinstance(value, datetime.datetime):
+        if value.utcoffset() is None:
+            raise ValueError(f"{value} has no time zone")
+        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
+        return {"type": "time", "value": instant.replace("+00:00", "Z")}
+    return value.isoformat() if isinstance(value, datetime.date) else value

@@ -1,0 +1,86 @@
+"""Journal entries and balances, as the typed methods take and return them."""
+
+import datetime
+from collections.abc import Mapping
+from dataclasses import dataclass
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any, Literal
+
+from .amounts import Amount, amount_text, parse_amount
+
+Kind = Literal["asset", "liability", "equity", "income", "expense"]
+Status = Literal["open", "frozen", "closed"]
+Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
+Ceiling = Literal["none"] | Mapping[str, Amount]
+
+
+@dataclass(frozen=True)
+class Posting:
+    """One line of a journal entry. debit and credit make one."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+
+
+def debit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that lowers the stored balance of an account."""
+    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
+
+
+def credit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that raises the stored balance of an account."""
+    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
+
+
+@dataclass(frozen=True)
+class JournalEntry:
+    """An entry that Ledger.lookup found."""
+
+    index: int
+    client: str
+    reference: str
+    date: datetime.date
+    memo: str | None
+    tags: dict[str, str]
+    reverses: str | None  # a reference
+    reversed_by: int | None  # a log index
+    committed_at: datetime.datetime
+    postings: list[Posting]
+
+
+@dataclass(frozen=True)
+class Balance:
+    """What an account holds in one currency. book_balance has the sign of the account's kind."""
+
+    account: str
+    kind: Kind | None
+    currency: str
+    balance: Decimal | Fraction
+    book_balance: Decimal | Fraction
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
+    postings = []
+    for p in e["postings"]:
+        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
+        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return JournalEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        date=datetime.date.fromisoformat(e["date"]),
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        reverses=e["reverses"],
+        reversed_by=e["reversed_by"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        postings=postings,
+    )
+
+
+def balance_of(b: Any) -> Balance:
+    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
+    return Balance(b["account"], b["kind"], b["currency"], *amounts)

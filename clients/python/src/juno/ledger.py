@@ -1,0 +1,264 @@
+"""The client of a ledger behind a gateway."""
+
+import base64
+import collections
+import datetime
+import functools
+import os
+import secrets
+import threading
+import urllib.parse
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any, get_args
+
+from .binding import check_outcome, fetch_receipt
+from .encoding import sized, uvarint, whole
+from .errors import NumberUsed, Unknown, UnprovenResult, want
+from .feed import follow_log
+from .formats import chain_hash, read_genesis
+from .gateway import Gateway
+from .journal import (
+    Balance,
+    Ceiling,
+    Floor,
+    JournalEntry,
+    Kind,
+    Posting,
+    Status,
+    balance_of,
+    journal_entry_of,
+)
+from .language import language_of
+from .receipts import verify
+from .signatures import COMMAND, read_key, to_be_signed
+from .submission import Outcome, new_call_tag, submit_once, until_known
+from .writes import Clauses, Write, bare_word, date_text, quote
+
+RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
+NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
+OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
+
+
+class Ledger(Gateway):
+    """A ledger behind a gateway (juno gateway DIR). Threads may share one.
+
+    ledger = Ledger("http://127.0.0.1:7180", key="books/keys/alice.key")
+    ledger.post([debit("alice", 10, "USD"), credit("bob", 10, "USD")], reference="order-17")
+    ledger.query("SELECT name, balance FROM accounts WHERE name = ?", "bob")
+    """
+
+    _numbering = (
+        threading.Lock()
+    )  # not in the instance, which stays easy to copy; never held for I/O
+
+    def __init__(
+        self,
+        url: str,
+        key: str | os.PathLike[str] | None = None,
+        token: str | None = None,
+        pinned: bytes | None = None,
+    ) -> None:
+        """key is a file with the client's key; pinned is the ledger's hash, if you know it."""
+        super().__init__(url, token)
+        self.key = read_key(key) if key else None
+        self._next, self._explicit = 0, False
+        self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
+        genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
+        self.hash: bytes = whole(genesis, read_genesis).ledger
+        want(pinned in (None, self.hash), f"{url} serves ledger {self.hash.hex()}")
+
+    @property
+    def next(self) -> int:
+        """The next request number. Once it is set, numbers are the caller's: a number with the same
+        text is a retry, and with another text an error. Setting 0 makes them automatic again."""
+        return self._next
+
+    @next.setter
+    def next(self, number: int) -> None:
+        self._next, self._explicit = number, number != 0
+
+    def _skip_used_numbers(self, id: bytes, jitter: int) -> None:
+        free = int(self.ask(f"/v1/keys/{id.hex()}")["next_request"]) + jitter
+        with self._numbering:
+            self._next = max(self._next, free)
+
+    def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
+        """Returns the bytes of a command. They can be submitted again and again, and run once."""
+        if not self.key:
+            raise TypeError("a command has to be signed: open the ledger with a key")
+        secret, id = self.key
+        language = language_of(text) if language is None else language
+        rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
+        rest += bytes([language]) + sized(text.encode())
+        if not self._next:
+            self._skip_used_numbers(id, 0)
+        with self._numbering:
+            number, self._next = self._next, self._next + 1
+        body = b"\1\0" + id + uvarint(number) + rest
+        return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
+
+    def submit(self, payload: bytes, tries: int = 8) -> Outcome:
+        """Returns what became of a signed command: its status is applied or refused. Raises Problem
+        if it is not in the log, and Unknown if nobody answers within some seconds."""
+        outcome = until_known(lambda: submit_once(self, payload), tries, Unknown(payload))
+        self._outcomes.append(outcome.copy())
+        return outcome
+
+    def send(self, text: str, tries: int = 8) -> Outcome:
+        """Signs a command and submits it. If another worker took its number, it takes another."""
+        for _ in range(RENUMBERINGS_MAX - 1):
+            try:
+                return self.submit(self.sign(text), tries)
+            except NumberUsed:
+                assert self.key
+                self._skip_used_numbers(self.key[1], secrets.randbelow(NUMBERS_JITTER))
+        return self.submit(self.sign(text), tries)
+
+    def _write(self, write: Write, key: str | None) -> Outcome:
+        if key is not None:
+            bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+        if self.key and key:
+            return self.send(f"Group key {quote(key)} {{ {write.text} }}")
+        if self.key:
+            return self.send(write.text)
+        key = key or secrets.token_hex(16)
+        attempt = functools.partial(self.ask, write.path, write.body, write.method, key)
+        return until_known(attempt, 8, Unknown(b"", key))
+
+    def post(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
+        c = Clauses("Post")
+        c.header(reference, date, memo, tags)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/journal"), idempotency_key)
+
+    def reverse(
+        self,
+        reverses: str,
+        *,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts the entry whose reference is reverses, with debit and credit swapped."""
+        c = Clauses("Reverse")
+        c.name("", "reverses", reverses)
+        c.header(reference, date, memo, tags)
+        return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
+
+    def open_account(
+        self,
+        name: str,
+        *,
+        kind: Kind | None = None,
+        owner: str | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Creates an account. A limit is "none" or amounts by currency; a floor may also be "0"."""
+        c = Clauses("Open")
+        c.name("", "name", name)
+        if owner is not None:
+            c.name("owner", "owner", owner)
+        c.settings(kind, floor, ceiling, tags)
+        return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
+
+    def set_account(
+        self,
+        name: str,
+        *,
+        status: Status | None = None,
+        kind: Kind | None = None,
+        floor: Floor | None = None,
+        ceiling: Ceiling | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Changes the given settings of an account. A tag with an empty value is removed."""
+        c = Clauses(f"SetAccount {quote(name)}")
+        c.choice("status", status, get_args(Status))
+        c.settings(kind, floor, ceiling, tags)
+        if not c.body:
+            raise ValueError("no setting to change")
+        path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
+        return self._write(c.write("PATCH", path), idempotency_key)
+
+    def _get(self, path: str, **parameters: object) -> Any:
+        given = {name: value for name, value in parameters.items() if value is not None}
+        return self.ask(f"{path}?{urllib.parse.urlencode(given)}")
+
+    def balances(
+        self,
+        account: str | None = None,
+        *,
+        date: datetime.date | str | None = None,
+        at: int | None = None,
+    ) -> list[Balance]:
+        """Returns the balances of one account or of all, through a date and at a log index."""
+        if account == "":
+            raise ValueError("account is empty")
+        day, after, found = None if date is None else date_text(date), None, []
+        while True:
+            page = self._get("/v1/balances", account=account, date=day, at=at, after=after)
+            found += [balance_of(b) for b in page["balances"]]
+            at, after = page["index"], page["next"]  # every page shows the same state
+            if after is None:
+                return found
+
+    def lookup(
+        self, reference: str, *, client: str | None = None, at: int | None = None
+    ) -> list[JournalEntry]:
+        """Returns the entries that have a reference: at most one for each client."""
+        found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        return [journal_entry_of(e) for e in found["entries"]]
+
+    def receipt(self, index: int) -> bytes:
+        """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused
+        if it is of another entry, or contradicts a recent outcome that has this index."""
+        text, r = fetch_receipt(self, self.hash, index)
+        for outcome in self._outcomes.copy():
+            if outcome["index"] == r.entry.index:
+                check_outcome(self, self.hash, r, outcome)
+        return text
+
+    def prove(
+        self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None
+    ) -> list[str]:
+        """Proves that the command that was sent is in the log, with the result of its outcome.
+        Returns the sentences of verify, or raises Refused."""
+        if "command" not in outcome:
+            raise ValueError("the gateway signed this command: verify its receipt instead")
+        text, r = fetch_receipt(self, self.hash, outcome["index"])
+        check_outcome(self, self.hash, r, outcome)
+        said = verify(text, self.hash, witnesses, least)
+        if not r.result:
+            raise UnprovenResult("the receipt holds no result", said)
+        return said
+
+    def follow(self, index: int = 1) -> Iterator[dict[str, Any]]:
+        """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
+        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's."""
+        return follow_log(self, self.hash, index)
+
+    def prove_entry(
+        self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
+    ) -> list[str]:
+        """Proves that an entry from follow is in the log, and with it all that were yielded before
+        it. Returns the sentences of verify, or raises Refused."""
+        text, r = fetch_receipt(self, self.hash, entry["index"])
+        same = chain_hash(r.before, r.entry.index, r.entry).hex() == entry["hash"]
+        want(same, f"entry {entry['index']} of the feed is not the ledger's")
+        return verify(text, self.hash, witnesses, least)

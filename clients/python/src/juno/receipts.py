@@ -1,0 +1,159 @@
+"""What a receipt proves.
+
+What every proof rests upon, in the words of juno verify.
+"""
+
+from collections.abc import Sequence
+from types import SimpleNamespace as Thing
+
+from .encoding import Position, sha256
+from .errors import UnprovenResult, want
+from .formats import TYPES, chain_hash, time_text
+from .proofs import check_final, check_order, in_force, merkle_root, next_epoch
+from .receipt_json import read_receipt
+from .signatures import COMMAND, RESULT, check_key, check_signature, key_id
+from .witnesses import check_seen, read_witness
+
+ASSUMPTION = (
+    "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: "
+    "whoever has can write another history from there on, and only an entry that you know shows it"
+)
+
+
+# What stands in its place where witnesses have cosigned.
+WITNESS_ASSUMPTION = (
+    "assumed: one of these witnesses is honest, and has forgotten nothing: "
+    "whoever has the keys of all of them can show another history"
+)
+
+
+def verify(
+    text: bytes | str,
+    pinned: bytes | None = None,
+    witnesses: Sequence[str] = (),
+    least: int | None = None,
+) -> list[str]:
+    """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
+    must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
+    of them, or all, must have seen the entry. A result that too few voters signed raises
+    UnprovenResult."""
+    r = read_receipt(text)
+    e, c, ledger = r.entry, r.certificate, r.genesis.ledger
+    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
+    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
+    for end in r.epochs:
+        epochs.append(next_epoch(ledger, epochs[-1], *end))
+
+    epoch, voted = check_final(ledger, epochs, c)
+
+    # The chain: the receipt's entry is that of the certificate, or lies before it.
+    want(e.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    here = at = (e.index, chain_hash(r.before, e.index, e))
+    in_force(epochs, e.term, at)
+    if at != c.at:
+        for link in r.links:
+            at = (at[0] + 1, chain_hash(at[1], at[0] + 1, link))
+            in_force(epochs, link.term, at)
+        want(at == (c.at[0] - 1, c.before), "a chain that does not lead to the certificate")
+        check_order([e, *r.links, c.headers[0]])
+    else:
+        want(not r.links, "links that lead nowhere")
+
+    m = epoch.members
+    what = f"entry {e.index} ({TYPES[e.type]}) of {time_text(e.time)}"
+    said = [
+        f"proven: {what} is in ledger {ledger.hex()}",
+        f"proven: its chain hash is {here[1].hex()}, and with it everything before it",
+        f"because {len(voted)} of the {len(m.voters)} voters of epoch {m.epoch} signed that entry "
+        f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}",
+    ]
+    said += check_signer(r)
+    result, problem = check_result(r, here, epochs[-1].members)
+    said += result
+    said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
+    said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
+    said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
+    if pinned is None:
+        said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    if problem:
+        raise UnprovenResult(problem, said)
+    return said
+
+
+def owner(r: Thing, key: bytes) -> str:
+    for name, _, known in r.genesis.clients:
+        if known == key:
+            return f"proven: the genesis says that this is a key of {name!r}"
+    return "attested only: whose key that is; the genesis does not know it, the voters accepted it"
+
+
+def check_signer(r: Thing) -> list[str]:
+    """Checks what clients signed: a command, its batch, or a change of a key."""
+    s, ledger = r.signed, r.genesis.ledger
+    if s is None:
+        want(not (r.signer or r.cosigners or r.head), "a signer, of an entry that has none")
+        return []
+    said, by = "it", s
+    if s.kind == COMMAND:
+        said = f"request {s.request}, {s.text!r}"
+    if s.kind == COMMAND and s.form == 1:
+        by = r.head
+        want(by and by.key == s.key, "a command of a batch, without the head of its batch")
+        place = s.request - by.first
+        want(0 <= place < by.count, "a command that is not in its batch")
+        root = merkle_root(sha256(b"\0", r.entry.payload), place, by.count, r.path)
+        want(root == by.root, "a command that is not in its batch")
+    else:
+        want(not r.head, "a batch, of an entry that is in none")
+    want(r.signer and key_id(r.signer) == by.key, "the key of somebody who did not sign")
+    check_key(r.signer)
+    check_signature(r.signer, by.kind, ledger, by.body, by.signature, "the client")
+    lines = [f"proven: key {by.key.hex()} signed {said}", owner(r, r.signer)]
+
+    keys = list(r.cosigners)
+    for id, signature in zip(s.cosigners, s.cosignatures) if s.kind == COMMAND else ():
+        if keys and key_id(keys[0]) == id:
+            check_key(keys[0])
+            check_signature(keys[0], COMMAND, ledger, s.cosigned, signature, "a cosigner")
+            lines += [f"proven: key {id.hex()} signed it too", owner(r, keys.pop(0))]
+        else:
+            lines.append(f"not proven: that key {id.hex()} signed it, which it names")
+    want(not keys, "a key of no cosigner")
+    return lines
+
+
+def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str | None]:
+    """Checks the answers of nodes. One more than can lie have to say the same. Returns the
+    sentences about the result, and why it is not proven, if the receipt has one that is not."""
+    s, result, answers = r.signed, r.result, r.answers
+    if result is None:
+        want(not answers, "answers without a result")
+        more = "; the receipt holds no result, and the command may have been refused"
+        return ["not claimed: what came of it" + more * (s.kind == COMMAND)] if s else [], None
+    want(hasattr(s, "request"), "a result of an entry that has none")
+    client = next((name for name, _, key in r.genesis.clients if key == r.signer), None)
+    answered = set()
+    for a in answers:
+        client = client or a.client
+        want(a.client == client and a.request == s.request and a.at == at, "an answer about others")
+        want(a.command == r.entry.payload_hash, "an answer about another command")
+        want(a.result.hash == result.hash, "an answer with another result")
+        key = members.voters.get(a.node)
+        want(key and a.node not in answered, f"an answer of node{a.node}, who is no voter or twice")
+        want(a.key == key_id(key), f"an answer under a key that is not that of node{a.node}")
+        check_signature(key, RESULT, r.genesis.ledger, a.body, a.signature, f"node{a.node}")
+        answered.add(a.node)
+    if answers:  # no node signs the message: this detects an edit, and proves nothing
+        same = any(a.result.message == result.message for a in answers)
+        want(same, "a message that is not that of any answer")
+    if len(answered) <= members.faulty:
+        return [], (
+            f"the result is not proven: it has {len(answered)} of the {members.faulty + 1} voter "
+            "signatures that it needs; the entry itself is proven"
+        )
+    words = " ".join(filter(None, (r.result.words["status"], result.code)))
+    words += f" {result.value!r}" if result.value else ""
+    return [
+        f"proven: its result is {words}; voters of epoch {members.epoch} who signed that: "
+        f"{len(answered)}, it takes {members.faulty + 1}"
+    ], None

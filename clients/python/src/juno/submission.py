@@ -1,0 +1,110 @@
+"""Submits a command so that it is executed once, whoever else signs with the same key.
+
+The ledger answers a command that has the request number and the text of an earlier one with the
+earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
+So an automatically numbered command is tagged: its expiry index is a random number that no log
+reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
+holds exactly the tagged bytes under the request number. If it holds others, these can never run.
+"""
+
+import base64
+import re
+import secrets
+import time
+from collections.abc import Callable
+from typing import Literal, NotRequired, TypedDict
+
+from .encoding import sha256, whole
+from .errors import NumberUsed, Problem, Refused, Unavailable, Unknown
+from .formats import read_command
+from .gateway import LOST, Gateway
+
+CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
+
+# The conflicts that are final. A command that is only "on its way" may yet lose its number.
+FINAL_CONFLICT = re.compile("at index [0-9]+|too old")
+
+
+class Outcome(TypedDict):
+    """What became of a command that is in the log."""
+
+    status: Literal["applied", "refused"]
+    index: int
+    time: str
+    client: str
+    request: str
+    code: NotRequired[str]
+    message: NotRequired[str]
+    value: NotRequired[str]
+    gas: NotRequired[int]
+    replayed: NotRequired[bool]
+    command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
+
+
+def new_call_tag() -> int:
+    return CALL_TAG_MIN + secrets.randbelow(CALL_TAG_MIN)
+
+
+def tagged_request(payload: bytes) -> int | None:
+    """Returns the request number of a tagged command."""
+    try:
+        command = whole(payload, read_command)
+    except Refused:
+        return None  # the gateway says what is wrong with it
+    return int(command.request) if CALL_TAG_MIN <= command.expires < 2 * CALL_TAG_MIN else None
+
+
+def find_request(gateway: Gateway, client: str, request: int) -> int:
+    """Returns the index of the command that has a request number."""
+    sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?"
+    for [index] in gateway.query(sql, client, request):
+        return int(index)
+    raise Unavailable(f"the gateway does not show request {request} of {client} yet")
+
+
+def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> bool:
+    """Says whether the log holds exactly these bytes under their request number."""
+
+    def is_at(index: int) -> bool:
+        return bool(gateway.ask(f"/v1/entries/{index}")["payload_hash"] == sha256(payload).hex())
+
+    # The outcome of a repeated reference has the index of the first entry, not its own.
+    if not outcome.get("replayed") and is_at(outcome["index"]):
+        return True
+    return is_at(find_request(gateway, outcome["client"], request))
+
+
+def submit_once(gateway: Gateway, payload: bytes) -> Outcome:
+    command, request = base64.b64encode(payload).decode(), tagged_request(payload)
+    try:
+        outcome: Outcome = gateway.ask("/v1/commands", {"command": command})
+    except Problem as err:
+        if request is None or err.status != 409:
+            raise
+        final = FINAL_CONFLICT.search(str(err.details.get("title")))
+        raise (NumberUsed if final else Unavailable)(str(err)) from None
+    if request is not None:
+        try:
+            own = is_own(gateway, outcome, request, payload)
+        except Problem as err:
+            raise Unavailable(f"the outcome cannot be confirmed: {err}") from err
+        if not own:
+            raise NumberUsed(f"409: request {request} is that of another call with the same text")
+    outcome["command"] = command
+    return outcome
+
+
+def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
+    """Repeats an idempotent request while its outcome is unknown."""
+    lost: Exception | None = None
+    for n in range(tries):
+        time.sleep(2**n / 20 if lost else 0)
+        try:
+            return attempt()
+        except LOST as err:
+            lost = err
+        except Problem as err:
+            if not lost or isinstance(err, NumberUsed):
+                raise
+            raise unknown from err  # it is silent about the times before
+    raise unknown from lost

@@ -1,0 +1,128 @@
+"""The typed writes, each as a request to a gateway and as the text of a journal command.
+
+Every value in a text is either quoted or checked against a pattern, so none is read as syntax.
+"""
+
+import datetime
+import re
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Any, cast, get_args
+
+from .amounts import Amount, amount_text
+from .journal import Ceiling, Floor, Kind, Posting
+
+CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
+TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
+
+
+@dataclass(frozen=True)
+class Write:
+    text: str  # if the client signs
+    method: str  # if the gateway signs
+    path: str
+    body: dict[str, Any]
+
+
+def quote(text: str) -> str:
+    """Returns a text as journal commands take it, byte for byte as the ledger quotes it."""
+    if not isinstance(text, str):
+        raise TypeError(f"want a str, not {text!r}")
+    text.encode()  # refuses an unpaired surrogate
+    short = {'"': '\\"', "\\": "\\\\", "\n": "\\n"}
+    return '"' + TO_ESCAPE.sub(lambda m: short.get(m[0], f"\\u{{{ord(m[0]):x}}}"), text) + '"'
+
+
+def bare_word(word: str, pattern: str, what: str) -> str:
+    if not re.fullmatch(pattern, word):
+        raise ValueError(f"{word[:80]!r} is not {what}")
+    return word
+
+
+def date_text(date: datetime.date | str) -> str:
+    if isinstance(date, datetime.datetime):
+        raise TypeError("a date has no time: pass its date() in the time zone of the books")
+    text = date.isoformat() if isinstance(date, datetime.date) else date
+    return bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
+
+
+class Clauses:
+    """Collects the clauses of a command, in the ledger's canonical order, and their JSON."""
+
+    def __init__(self, verb: str) -> None:
+        self.words = [verb]
+        self.body: dict[str, Any] = {}
+
+    def write(self, method: str, path: str) -> Write:
+        return Write(" ".join(self.words), method, path, self.body)
+
+    def name(self, keyword: str, field: str, name: str) -> None:
+        if name == "":
+            raise ValueError(f"{field} is empty")
+        self.words += [keyword, quote(name)] if keyword else [quote(name)]
+        self.body[field] = name
+
+    def choice(self, field: str, word: str | None, choices: tuple[str, ...]) -> None:
+        if word is not None:
+            self.words += [field, bare_word(word, "|".join(choices), f"one of {choices}")]
+            self.body[field] = word
+
+    def money(self, amount: Amount, currency: str) -> str:
+        text = amount_text(amount)
+        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
+        return text
+
+    def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
+        if limit is None or isinstance(limit, str):
+            return self.choice(field, limit, choices)
+        if not isinstance(limit, Mapping):
+            raise TypeError(f"{field} is one of {choices}, or amounts by currency")
+        for currency, amount in sorted(limit.items()):
+            self.words.append(field)
+            self.body.setdefault(field, {})[currency] = self.money(amount, currency)
+
+    def tags(self, tags: Mapping[str, str] | None) -> None:
+        for key, value in sorted((tags or {}).items()):
+            self.words += ["tag", quote(key), quote(value)]
+            self.body.setdefault("tags", {})[key] = value
+
+    def header(
+        self,
+        reference: str | None,
+        date: datetime.date | str | None,
+        memo: str | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        if reference is not None:
+            self.name("ref", "reference", reference)
+        if date is not None:
+            self.body["date"] = date_text(date)
+            self.words += ["date", self.body["date"]]
+        if memo not in (None, ""):
+            self.name("memo", "memo", cast(str, memo))
+        self.tags(tags)
+
+    def postings(self, postings: Iterable[Posting]) -> None:
+        lines: list[dict[str, str]] = []
+        for p in postings:
+            self.words[-1] += "," if lines else ""
+            self.words += [bare_word(p.side, "debit|credit", "debit or credit"), quote(p.account)]
+            amount = self.money(p.amount, p.currency)
+            if amount.startswith("-"):
+                raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
+            lines.append({"account": p.account, p.side: amount, "currency": p.currency})
+        if not lines:
+            raise ValueError("an entry has no postings")
+        self.body["postings"] = lines
+
+    def settings(
+        self,
+        kind: Kind | None,
+        floor: Floor | None,
+        ceiling: Ceiling | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        self.choice("kind", kind, get_args(Kind))
+        self.limit("floor", floor, ("none", "0"))
+        self.limit("ceiling", ceiling, ("none",))
+        self.tags(tags)

@@ -1,0 +1,458 @@
+// Built of src by: npm run build
+
+export type Hex = string;
+/** The evidence is not what it should be: nothing is proven. */
+export declare class Refused extends Error {
+}
+interface Position {
+	index: bigint;
+	hash: Hex;
+}
+declare class Reader {
+	readonly data: Uint8Array;
+	at: number;
+	constructor(data: Uint8Array);
+	bytes(size: number): Uint8Array;
+	hex(size: number): Hex;
+	u64(most?: bigint): bigint;
+	u32(): number;
+	/** Reads a byte that is one of a few. */
+	byte(...known: number[]): number;
+	uvarint(most?: bigint): bigint;
+	sized(most: number): Uint8Array;
+	text(most: number): string;
+	/** Reads a text without control characters. */
+	line(): string;
+	name(): string;
+	position(): Position;
+	list<T>(most: number, read: (r: Reader) => T): T[];
+	since(start: number): Uint8Array;
+}
+/** Reads one thing, and wants nothing behind it. */
+export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
+/** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
+ * that it must be of. */
+export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
+declare const TYPES: string[];
+declare const CONFIG = 4;
+interface Header {
+	term: bigint;
+	time: bigint;
+	type: number;
+	payloadHash: Hex;
+}
+declare function readHeader(r: Reader): Header;
+type Entry = ReturnType<typeof readEntry>;
+declare function readEntry(r: Reader): {
+	index: bigint;
+	term: bigint;
+	time: bigint;
+	type: number;
+	payload: Uint8Array;
+	payloadHash: string;
+};
+declare function chainHash(before: Hex, index: bigint, e: Header): Hex;
+type Membership = ReturnType<typeof readMembership>;
+declare function readMembership(r: Reader): {
+	epoch: number;
+	voters: Map<number, string>;
+	admins: Map<string, string>;
+	keys: Map<string, string>;
+	threshold: number;
+	faulty: number;
+	quorum: number;
+	hash: string;
+};
+type Genesis = ReturnType<typeof readGenesis>;
+declare function readGenesis(r: Reader): {
+	ledger: string;
+	open: boolean;
+	membership: {
+		epoch: number;
+		voters: Map<number, string>;
+		admins: Map<string, string>;
+		keys: Map<string, string>;
+		threshold: number;
+		faulty: number;
+		quorum: number;
+		hash: string;
+	};
+	clients: {
+		name: string;
+		role: number;
+		key: string;
+	}[];
+};
+type Certificate = ReturnType<typeof readCertificate>;
+declare function readCertificate(r: Reader): {
+	before: string;
+	first: Header;
+	term: bigint;
+	at: Position;
+	votes: {
+		term: bigint;
+		node: number;
+		prepared: Position | undefined;
+		body: Uint8Array;
+		key: string;
+		signature: Uint8Array;
+	}[];
+	headers: Header[];
+};
+declare function readProof(r: Reader): {
+	term: bigint;
+	at: Position;
+	votes: {
+		term: bigint;
+		node: number;
+		prepared: Position | undefined;
+		body: Uint8Array;
+		key: string;
+		signature: Uint8Array;
+	}[];
+	headers: never[];
+	before?: undefined;
+	first?: undefined;
+} | {
+	term: bigint;
+	at: Position;
+	votes: {
+		term: bigint;
+		node: number;
+		prepared: Position | undefined;
+		body: Uint8Array;
+		key: string;
+		signature: Uint8Array;
+	}[];
+	before: string;
+	first: Header;
+	headers: Header[];
+};
+type Change = ReturnType<typeof readChange>;
+declare function readChange(r: Reader): {
+	previous: string;
+	next: {
+		epoch: number;
+		voters: Map<number, string>;
+		admins: Map<string, string>;
+		keys: Map<string, string>;
+		threshold: number;
+		faulty: number;
+		quorum: number;
+		hash: string;
+	};
+	body: Uint8Array;
+	possessed: {
+		id: string;
+		signature: Uint8Array;
+	}[];
+	approvals: {
+		id: string;
+		signature: Uint8Array;
+	}[];
+};
+declare function readModeChange(r: Reader): {
+	upgrade: boolean;
+	halted: boolean;
+	nonce: bigint;
+	body: Uint8Array;
+	approvals: {
+		id: string;
+		signature: Uint8Array;
+	}[];
+};
+type Command = ReturnType<typeof readCommand>;
+declare function readCommand(r: Reader): {
+	cosigned: Uint8Array;
+	cosignatures: Uint8Array[];
+	body: Uint8Array;
+	signature: Uint8Array;
+	form: number;
+	key: string;
+	request: bigint;
+	expires: bigint;
+	language: number;
+	text: string;
+	gas: bigint;
+	cosigners: string[];
+	kind: 1;
+};
+type BatchHead = ReturnType<typeof readBatchHead>;
+declare function readBatchHead(r: Reader): {
+	kind: 2;
+	key: string;
+	first: bigint;
+	count: bigint;
+	root: string;
+	body: Uint8Array;
+	signature: Uint8Array;
+};
+type KeyChange = ReturnType<typeof readKeyChange>;
+declare function readKeyChange(r: Reader): {
+	body: Uint8Array;
+	signature: Uint8Array;
+	action: number;
+	client: string;
+	role: number;
+	fresh: string;
+	ends: string;
+	unsigned: Uint8Array;
+	possessed: Uint8Array;
+	kind: 10;
+	key: string;
+	request: bigint;
+};
+type Result = ReturnType<typeof readResult>;
+declare function readResult(r: Reader): {
+	code: string;
+	value: string;
+	message: string;
+	hash: string;
+};
+declare function readAnswer(r: Reader): {
+	body: Uint8Array;
+	key: string;
+	signature: Uint8Array;
+	node: number;
+	client: string;
+	request: bigint;
+	command: string;
+	at: Position;
+	result: {
+		code: string;
+		value: string;
+		message: string;
+		hash: string;
+	};
+};
+/** Returns the number of the language to sign a command with. */
+export declare function languageOf(command: string): number;
+/** What a gateway says instead of an answer. */
+export declare class Problem extends Error {
+	/** The HTTP status; 0 if there is none. */
+	status: number;
+	/** The problem's JSON. */
+	details: {
+		title?: string;
+		hint?: string;
+		code?: string;
+	};
+}
+/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
+export declare class Unavailable extends Problem {
+}
+/** The command is not in the log and never will be: its request number is another command's, or
+ * too old. It is safe to sign it again. */
+export declare class NumberUsed extends Problem {
+	status: number;
+}
+/** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
+ * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+ * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
+export declare class Unknown extends Error {
+	readonly payload: Uint8Array;
+	readonly idempotencyKey?: string | undefined;
+	constructor(payload: Uint8Array, cause: unknown, idempotencyKey?: string | undefined);
+}
+interface Entry$1 {
+	index: number;
+	time: string;
+	term: string;
+	type: string;
+	hash: Hex;
+	prev_hash: Hex;
+	payload_hash: Hex;
+	payload?: Hex;
+	command?: {
+		status: string;
+		client?: string;
+		key?: Hex;
+		request?: number | string;
+		text?: string;
+		code?: string;
+		result?: string;
+	};
+	/** What a journal command posted. */
+	journal?: JournalEntry[];
+}
+export interface JournalEntry {
+	reference?: string;
+	date: string;
+	memo?: string;
+	tags?: Record<string, string>;
+	reverses?: string;
+	postings: {
+		account: string;
+		side: "debit" | "credit";
+		amount: string;
+		currency: string;
+	}[];
+}
+/** An exact amount: "12.50", the ratio "1%3", or 12n. Never a number, which would round. */
+export type Amount = string | bigint;
+export type Kind = "asset" | "liability" | "equity" | "income" | "expense";
+/** One line of a journal entry. debit and credit make one. */
+export interface Posting<A extends Amount = Amount> {
+	account: string;
+	side: "debit" | "credit";
+	amount: A;
+	currency: string;
+}
+/** Returns a posting that lowers the stored balance of an account. */
+export declare function debit(account: string, amount: Amount, currency: string): Posting;
+/** Returns a posting that raises the stored balance of an account. */
+export declare function credit(account: string, amount: Amount, currency: string): Posting;
+interface WriteOptions {
+	tags?: Record<string, string>;
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
+}
+export interface EntryOptions extends WriteOptions {
+	/** A call that repeats this reference returns the first outcome. */
+	reference?: string;
+	/** YYYY-MM-DD; by default the day of the commit, in UTC. */
+	date?: string;
+	memo?: string;
+}
+interface AccountSettings extends WriteOptions {
+	kind?: Kind;
+	/** The lowest balance, by currency. */
+	floor?: "none" | "0" | Record<string, Amount>;
+	/** The highest balance, by currency. */
+	ceiling?: "none" | Record<string, Amount>;
+}
+export interface NewAccount extends AccountSettings {
+	owner?: string;
+}
+export interface AccountChange extends AccountSettings {
+	status?: "open" | "frozen" | "closed";
+}
+/** An entry that Ledger.lookup found. */
+export interface PostedEntry {
+	index: number;
+	client: string;
+	reference: string;
+	date: string;
+	memo: string | null;
+	tags: Record<string, string>;
+	/** The reference of the entry that this one reverses. */
+	reverses: string | null;
+	/** The log index of the entry that reverses this one. */
+	reversed_by: number | null;
+	committed_at: string;
+	postings: Posting<string>[];
+}
+/** What an account holds in one currency. book_balance has the sign of the account's kind. */
+export interface Balance {
+	account: string;
+	kind: Kind | null;
+	currency: string;
+	balance: string;
+	book_balance: string;
+}
+export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
+/** A client's key: the secret seed, and the id of the public key. */
+export interface Key {
+	secret: Uint8Array;
+	id: Hex;
+}
+/** Reads the text of a key file. */
+export declare function readKey(text: string): Key;
+/** What became of a command that is in the log. */
+export interface Outcome {
+	status: "applied" | "refused";
+	index: number;
+	time: string;
+	client: string;
+	request: string;
+	code?: string;
+	message?: string;
+	value?: string;
+	gas?: number;
+	replayed?: boolean;
+	/** The signed bytes in base64, unless the gateway signed. */
+	command?: string;
+}
+export interface Options {
+	/** The key that signs commands: readKey. Without one, the gateway signs the typed writes. */
+	key?: Key;
+	/** If the gateway wants one. */
+	token?: string;
+	/** The hash of the ledger, if you know it. */
+	ledger?: Hex;
+}
+export declare class Ledger {
+	readonly url: string;
+	private readonly gateway;
+	private readonly key;
+	readonly hash: Hex;
+	private next;
+	private readonly outcomes;
+	private constructor();
+	/** Connects to a gateway, such as http://127.0.0.1:7180. */
+	static open(url: string, options?: Options): Promise<Ledger>;
+	private skipUsedNumbers;
+	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
+	sign(text: string, language?: number, expires?: number): Uint8Array;
+	/** Returns what became of a signed command. Throws Problem if it is not in the log, and Unknown
+	 * if nobody answers within some seconds. */
+	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
+	/** Signs a command and submits it. If another worker took its number, it takes another. */
+	send(text: string, tries?: number): Promise<Outcome>;
+	private write;
+	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
+	post(postings: readonly Posting[], options?: EntryOptions): Promise<Outcome>;
+	/** Posts the entry whose reference is reverses, with debit and credit swapped. */
+	reverse(reverses: string, options?: EntryOptions): Promise<Outcome>;
+	/** Creates an account. */
+	openAccount(name: string, options?: NewAccount): Promise<Outcome>;
+	/** Changes the given settings of an account. A tag with an empty value is removed. */
+	setAccount(name: string, options: AccountChange): Promise<Outcome>;
+	private get;
+	/** Returns the balances of one account or of all, through a date and at a log index. */
+	balances(account?: string, options?: {
+		date?: string;
+		at?: number;
+	}): Promise<Balance[]>;
+	/** Returns the entries that have a reference: at most one for each client. */
+	lookup(reference: string, { client, at }?: {
+		client?: string;
+		at?: number;
+	}): Promise<PostedEntry[]>;
+	/** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
+	query(sql: string, ...args: unknown[]): Promise<unknown[][]>;
+	/** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it
+	 * is of another entry, or contradicts a recent outcome that has this index. */
+	receipt(index: number): Promise<string>;
+	/** Proves that the command that was sent is in the log, with the result of its outcome. Returns
+	 * the sentences of verify, or throws Refused. */
+	prove(outcome: Outcome, witnesses?: string[], least?: number): Promise<string[]>;
+	/** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
+	 * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. */
+	follow(index?: number): AsyncGenerator<Entry$1, never>;
+	/** Proves that an entry from follow is in the log, and with it all that were yielded before it.
+	 * Returns the sentences of verify, or throws Refused. */
+	proveEntry(entry: Entry$1, witnesses?: string[], least?: number): Promise<string[]>;
+}
+/** The receipt proves its entry, but too few voters signed its result. */
+export declare class UnprovenResult extends Refused {
+	/** The sentences about the entry. */
+	readonly proven: string[];
+	constructor(problem: string, proven: string[]);
+}
+/** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
+ * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
+ * of them, or all, must have seen the entry. A result that too few voters signed throws
+ * UnprovenResult. */
+export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number): string[];
+
+declare namespace formats {
+	export { BatchHead, CONFIG, Certificate, Change, Command, Entry, Genesis, Header, KeyChange, Membership, Result, TYPES, chainHash, readAnswer, readBatchHead, readCertificate, readChange, readCommand, readEntry, readGenesis, readHeader, readKeyChange, readMembership, readModeChange, readProof, readResult };
+}
+
+export {
+	Entry$1 as Entry,
+	formats,
+};
+
+export {};

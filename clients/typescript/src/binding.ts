@@ -1,0 +1,47 @@
+// Checks that a receipt is for the entry that was asked for, and for the command that was sent.
+
+import { hash, utf8, want, whole, type Hex } from "./bytes.ts";
+import { readCommand, type Command } from "./formats.ts";
+import { fromBase64, type Gateway } from "./gateway.ts";
+import { readReceipt, verify, type Receipt } from "./receipt.ts";
+import { COMMAND } from "./signatures.ts";
+import { findRequest, taggedRequest, type Outcome } from "./submission.ts";
+
+/** Returns the receipt of an entry, as text and parsed. Its signatures are not checked. */
+export async function fetchReceipt(gateway: Gateway, ledger: Hex, index: number) {
+  const text = await (await gateway.open(`/v1/entries/${index}/receipt`)).text();
+  const r = readReceipt(utf8(text));
+  want(r.genesis.ledger === ledger, `the receipt is of ledger ${r.genesis.ledger}`);
+  want(r.entry.index === BigInt(index), `the receipt is of entry ${r.entry.index}, not ${index}`);
+  return { text, r };
+}
+
+function isOfPayload({ entry, signed }: Receipt, payload: Uint8Array): boolean {
+  if (taggedRequest(payload) || signed?.kind !== COMMAND) {
+    return entry.payloadHash === hash("", payload);
+  }
+  // Without a tag a number stands for its text, however that was signed the first time.
+  const fields = (c: Command) => `${c.key} ${c.request} ${c.language} ${c.gas} ${c.cosigners}`;
+  const sent = whole(payload, readCommand);
+  return fields(signed) === fields(sent) && signed.text === sent.text;
+}
+
+/** Requires a receipt to be of the command that has an outcome, and to have the same result. */
+export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, outcome: Outcome) {
+  const [payload, index] = [fromBase64(outcome.command!), r.entry.index];
+  const other = `entry ${index} is not the command that was sent`;
+  if (!isOfPayload(r, payload)) {
+    // It repeated a reference: its own entry has a result that names the first one.
+    want(outcome.replayed, other);
+    const at = await findRequest(gateway, outcome.client, whole(payload, readCommand).request);
+    const { text, r: own } = await fetchReceipt(gateway, ledger, at);
+    verify(text, ledger);
+    want(isOfPayload(own, payload) && own.result && !own.result.words.gas, other);
+    want(own.result.value.startsWith(`replay of entry ${index} at `), other);
+  }
+  if (!r.result) return;
+  const { status, code, value } = r.result;
+  const same = code === (outcome.code ?? "") && value === (outcome.value ?? "");
+  const applied = outcome.status === (status === "ok" ? "applied" : "refused");
+  want(same && applied, `entry ${index} has another result`);
+}

@@ -1,0 +1,121 @@
+// Follows the log, and checks each line against the bytes that the chain covers.
+
+import { fetchReceipt } from "./binding.ts";
+import { hash, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
+import { hasIdempotencyKey, journalMatches, withoutIdempotencyKey } from "./feed_journal.ts";
+import { chainHash, readCommand, TYPES } from "./formats.ts";
+import { pause, Unavailable, type Gateway } from "./gateway.ts";
+import { termText, timeText } from "./receipt.ts";
+
+export interface Entry {
+  index: number;
+  time: string;
+  term: string;
+  type: string;
+  hash: Hex;
+  prev_hash: Hex;
+  payload_hash: Hex;
+  payload?: Hex;
+  command?: {
+    status: string;
+    client?: string;
+    key?: Hex;
+    request?: number | string;
+    text?: string;
+    code?: string;
+    result?: string;
+  };
+  /** What a journal command posted. */
+  journal?: JournalEntry[];
+}
+
+export interface JournalEntry {
+  reference?: string;
+  date: string;
+  memo?: string;
+  tags?: Record<string, string>;
+  reverses?: string;
+  postings: { account: string; side: "debit" | "credit"; amount: string; currency: string }[];
+}
+
+export async function* followLog(
+  gateway: Gateway,
+  ledger: Hex,
+  from: number,
+): AsyncGenerator<Entry, never> {
+  let index = Number(from);
+  for (let before = index === 1 ? ledger : undefined; ; await pause(1000)) {
+    try {
+      const response = await gateway.open(`/v1/entries?from=${index}&follow=1&payload=1`);
+      for await (const line of lines(response.body!)) {
+        const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
+        // An older gateway has the bytes only in receipts.
+        const lacking = entry.payload === undefined && entry.type === "command";
+        const receipt = lacking ? (await fetchReceipt(gateway, ledger, index)).r : undefined;
+        refuseMalformed(index, () => checkContent(entry, receipt?.entry.payload));
+        [before, index] = [entry.hash, index + 1];
+        yield entry;
+      }
+    } catch (err) {
+      // The first is what a connection that breaks gives.
+      if (!(err instanceof TypeError || err instanceof Unavailable)) throw err;
+    }
+  }
+}
+
+function refuseMalformed<T>(index: number, check: () => T): T {
+  try {
+    return check();
+  } catch (err) {
+    throw err instanceof Refused ? err : new Refused(`entry ${index} is malformed: ${err}`);
+  }
+}
+
+/** Requires an entry to be the next of the chain, and returns it. */
+function checkLink(entry: Entry, index: number, before: Hex = entry.prev_hash): Entry {
+  want(entry.index === index, `entry ${index} was left out`);
+  const linked = (entry.prev_hash ?? (index === 1 && before)) === before;
+  want(linked, `entry ${index} does not follow the one before it`);
+  unhex(before, 32);
+  unhex(entry.payload_hash, 32);
+  const [epoch, round] = entry.term.split(".").map(BigInt);
+  const [term, time] = [(epoch! << 32n) | round!, BigInt(Date.parse(entry.time))];
+  const header = { term, time, type: TYPES.indexOf(entry.type), payloadHash: entry.payload_hash };
+  const written = entry.term === termText(term) && entry.time === timeText(time);
+  const hashed = entry.hash === chainHash(before, BigInt(index), header);
+  want(written && hashed, `entry ${index} was altered`);
+  return entry;
+}
+
+/** Requires the decoded fields of an entry to be those of its payload. */
+function checkContent(entry: Entry, ofReceipt?: Uint8Array): void {
+  const altered = `the content of entry ${entry.index} was altered`;
+  const payload = entry.payload === undefined ? ofReceipt : unhex(entry.payload);
+  want(!payload || hash("", payload) === entry.payload_hash, altered);
+  if (entry.type !== "command") return want(!entry.command && !entry.journal, altered);
+  const [signed, told] = [whole(payload!, readCommand), entry.command!];
+  want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
+  if ((told.text ?? "") !== signed.text) {
+    want(signed.language === 3 && hasIdempotencyKey(signed.text), altered);
+    told.text = withoutIdempotencyKey(signed.text);
+  }
+  if (!entry.journal) return;
+  const posted = signed.language === 3 && told.status === "applied";
+  want(posted && journalMatches(signed.text, entry.journal, entry.time.slice(0, 10)), altered);
+}
+
+/** Yields the lines of an answer that are not empty. */
+async function* lines(body: ReadableStream<Uint8Array>): AsyncGenerator<string> {
+  const [reader, decoder] = [body.getReader(), new TextDecoder()];
+  try {
+    for (let rest = ""; ; ) {
+      const { done, value } = await reader.read();
+      if (done) return;
+      const all = (rest + decoder.decode(value, { stream: true })).split("\n");
+      rest = all.pop()!;
+      yield* all.filter(Boolean);
+    }
+  } finally {
+    await reader.cancel();
+  }
+}

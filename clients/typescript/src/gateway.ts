@@ -1,0 +1,90 @@
+// HTTP requests to a gateway, and their errors.
+
+/** What a gateway says instead of an answer. */
+export class Problem extends Error {
+  /** The HTTP status; 0 if there is none. */
+  status = 0;
+  /** The problem's JSON. */
+  details: { title?: string; hint?: string; code?: string } = {};
+}
+
+/** There is no answer now. What was asked for may have happened: a proxy says this, too. */
+export class Unavailable extends Problem {}
+
+/** The command is not in the log and never will be: its request number is another command's, or
+ * too old. It is safe to sign it again. */
+export class NumberUsed extends Problem {
+  override status = 409;
+}
+
+/** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
+ * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
+ * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
+export class Unknown extends Error {
+  constructor(
+    readonly payload: Uint8Array,
+    cause: unknown,
+    readonly idempotencyKey?: string,
+  ) {
+    const again = idempotencyKey
+      ? `repeat the call with the idempotency key ${JSON.stringify(idempotencyKey)}`
+      : "submit the same payload again";
+    super(`the command may be in the ledger: ${again}`, { cause });
+  }
+}
+
+export const pause = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
+
+export const toBase64 = (data: Uint8Array) =>
+  btoa(Array.from(data, (byte) => String.fromCharCode(byte)).join(""));
+
+export const fromBase64 = (text: string) => Uint8Array.from(atob(text), (c) => c.charCodeAt(0));
+
+const TIMEOUT_MILLIS = 60_000;
+
+/** A gateway's address and token. */
+export class Gateway {
+  constructor(
+    readonly url: string,
+    private readonly token?: string,
+  ) {}
+
+  /** Sends a request. key is its Idempotency-Key. */
+  async open(path: string, more: RequestInit = {}, key?: string): Promise<Response> {
+    const headers: Record<string, string> = { "Content-Type": "application/json" };
+    if (this.token) headers.Authorization = `Bearer ${this.token}`;
+    if (key) headers["Idempotency-Key"] = key;
+    const response = await fetch(this.url + path, { headers, ...more });
+    if (response.ok) return response;
+    throw problemOf(response.status, await response.text());
+  }
+
+  /** Sends a request, with a method if it has a body, and returns the JSON of the response. */
+  async ask<T>(path: string, body?: unknown, method = "POST", key?: string): Promise<T> {
+    const write = body ? { method, body: JSON.stringify(body) } : {};
+    const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
+    return (await this.open(path, { ...write, signal }, key)).json();
+  }
+
+  async query(sql: string, values: unknown[]): Promise<unknown[][]> {
+    const args = values.map((v) => (typeof v === "bigint" ? bigArgument(v) : v));
+    return (await this.ask<{ rows: unknown[][] }>("/v1/query", { sql, args })).rows;
+  }
+}
+
+const bigArgument = (n: bigint) => ({
+  type: BigInt.asIntN(64, n) === n ? "integer" : "amount",
+  value: String(n),
+});
+
+function problemOf(status: number, text: string): Problem {
+  const Kind = [408, 429].includes(status) || status >= 500 ? Unavailable : Problem;
+  const problem = new Kind(`${status}: ${text}`);
+  problem.status = status;
+  try {
+    problem.details = { ...JSON.parse(text) };
+  } catch {
+    // A proxy does not answer in JSON.
+  }
+  return problem;
+}

@@ -1,0 +1,106 @@
+// Submits a command so that it is executed once, whoever else signs with the same key.
+//
+// The ledger answers a command that has the request number and the text of an earlier one with the
+// earlier outcome. That makes a retry safe, but would take the equal payments of two workers for
+// one. So a command is tagged: its expiry index is a random number that no log reaches. Not every
+// node and gateway compares the tags, so an outcome is accepted only if the log holds exactly the
+// tagged bytes under the request number. If it holds others, these can never run.
+
+import { hash, hex, Refused, whole } from "./bytes.ts";
+import { readCommand } from "./formats.ts";
+import { NumberUsed, pause, Problem, toBase64, Unavailable, type Gateway } from "./gateway.ts";
+import { randomBytes } from "./signatures.ts";
+
+/** What became of a command that is in the log. */
+export interface Outcome {
+  status: "applied" | "refused";
+  index: number;
+  time: string;
+  client: string;
+  request: string;
+  code?: string;
+  message?: string;
+  value?: string;
+  gas?: number;
+  replayed?: boolean;
+  /** The signed bytes in base64, unless the gateway signed. */
+  command?: string;
+}
+
+// Tags stay below 2^53, so that every JSON parser reads receipts exactly.
+const CALL_TAG_MIN = 2n ** 52n;
+
+// The conflicts that are final. A command that is only "on its way" may yet lose its number.
+const FINAL_CONFLICT = /at index \d+|too old/;
+
+export const random64 = () => BigInt("0x" + hex(randomBytes(8)));
+
+export const newCallTag = () => CALL_TAG_MIN + (random64() % CALL_TAG_MIN);
+
+/** Returns the request number of a tagged command. */
+export function taggedRequest(payload: Uint8Array): bigint | undefined {
+  try {
+    const { expires, request } = whole(payload, readCommand);
+    return expires / CALL_TAG_MIN === 1n ? request : undefined;
+  } catch (err) {
+    if (err instanceof Refused) return undefined; // the gateway says what is wrong with it
+    throw err;
+  }
+}
+
+/** Returns the index of the command that has a request number. */
+export async function findRequest(gateway: Gateway, client: string, request: bigint) {
+  const sql = "SELECT log_index FROM commands WHERE client = ? AND request_id = ?";
+  const [row] = await gateway.query(sql, [client, request]);
+  if (!row) throw new Unavailable(`the gateway does not show request ${request} of ${client} yet`);
+  return Number(row[0]);
+}
+
+/** Says whether the log holds exactly these bytes under their request number. */
+async function isOwn(gateway: Gateway, outcome: Outcome, request: bigint, payload: Uint8Array) {
+  async function isAt(index: number) {
+    const entry = await gateway.ask<{ payload_hash: string }>(`/v1/entries/${index}`);
+    return entry.payload_hash === hash("", payload);
+  }
+  // The outcome of a repeated reference has the index of the first entry, not its own.
+  if (!outcome.replayed && (await isAt(outcome.index))) return true;
+  return isAt(await findRequest(gateway, outcome.client, request));
+}
+
+export async function submitOnce(gateway: Gateway, payload: Uint8Array): Promise<Outcome> {
+  const [command, request] = [toBase64(payload), taggedRequest(payload)];
+  const outcome = await gateway.ask<Outcome>("/v1/commands", { command }).catch((err) => {
+    if (!request || !(err instanceof Problem) || err.status !== 409) throw err;
+    const final = FINAL_CONFLICT.test(String(err.details.title));
+    throw new (final ? NumberUsed : Unavailable)(err.message);
+  });
+  if (request) {
+    const own = await isOwn(gateway, outcome, request, payload).catch((cause) => {
+      throw new Unavailable(`the outcome cannot be confirmed: ${cause}`, { cause });
+    });
+    const used = `409: request ${request} is that of another call with the same text`;
+    if (!own) throw new NumberUsed(used);
+  }
+  return { ...outcome, command };
+}
+
+/** Repeats an idempotent request while its outcome is unknown. */
+export async function untilKnown(
+  attempt: () => Promise<Outcome>,
+  tries: number,
+  unknown: (cause: unknown) => Error,
+): Promise<Outcome> {
+  let lost: unknown;
+  for (let n = 0; n < tries; n++) {
+    if (lost) await pause(50 * 2 ** n);
+    try {
+      return await attempt();
+    } catch (err) {
+      const refused = err instanceof Problem && !(err instanceof Unavailable);
+      if (err instanceof NumberUsed || (refused && !lost)) throw err;
+      lost = err;
+      if (refused) break; // it is silent about the times before
+    }
+  }
+  throw unknown(lost);
+}

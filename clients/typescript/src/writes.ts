@@ -1,0 +1,153 @@
+// The typed writes, each as a request to a gateway and as the text of a journal command. Every
+// value in a text is either quoted or checked against a pattern, so none is read as syntax.
+
+import { amountText } from "./amounts.ts";
+import { hex, utf8 } from "./bytes.ts";
+import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
+import type { NewAccount, Posting } from "./journal.ts";
+
+export interface Write {
+  text: string; // if the client signs
+  method: string; // if the gateway signs
+  path: string;
+  body: object;
+}
+
+const SHORT_ESCAPES: Record<string, string> = { '"': '\\"', "\\": "\\\\", "\n": "\\n" };
+
+/** Returns a text as journal commands take it, byte for byte as the ledger quotes it. */
+export function quote(text: string): string {
+  if (typeof text !== "string") throw new TypeError(`want a string, not ${text}`);
+  if (/\p{Surrogate}/u.test(text)) throw new RangeError("a text has an unpaired surrogate");
+  const escape = (c: string) => SHORT_ESCAPES[c] ?? `\\u{${c.charCodeAt(0).toString(16)}}`;
+  return `"${text.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g, escape)}"`;
+}
+
+export function bareWord(word: string, pattern: string, what: string): string {
+  if (typeof word === "string" && new RegExp(`^(${pattern})$`).test(word)) return word;
+  throw new RangeError(`"${String(word).slice(0, 80)}" is not ${what}`);
+}
+
+export const dateText = (date: string) =>
+  bareWord(date, "\\d{4}-\\d\\d-\\d\\d", "a date such as 2026-01-31");
+
+/** Returns the members of a plain object in the order of their names' bytes. */
+function sorted<T>(object: Record<string, T>): [string, T][] {
+  if (Object.prototype.toString.call(object) !== "[object Object]") {
+    throw new TypeError(`want a plain object, not ${object}`);
+  }
+  return Object.entries(object).sort(([a], [b]) => (hex(utf8(a)) < hex(utf8(b)) ? -1 : 1));
+}
+
+/** Collects the clauses of a command, in the ledger's canonical order, and their JSON. */
+class Clauses {
+  private readonly words: string[];
+  readonly body: Record<string, unknown> = {};
+
+  /** Refuses unknown options: a misspelled reference would make a retry pay twice. */
+  constructor(verb: string, options: object, known: string[]) {
+    this.words = [verb];
+    for (const name of Object.keys(options)) {
+      if (![...known, "tags", "idempotencyKey"].includes(name)) {
+        throw new TypeError(`there is no option ${name}`);
+      }
+    }
+  }
+
+  write(method: string, path: string): Write {
+    return { text: this.words.join(" "), method, path, body: this.body };
+  }
+
+  name(keyword: string, field: string, name: string) {
+    if (name === "") throw new RangeError(`${field} is empty`);
+    this.words.push(`${keyword} ${quote(name)}`.trimStart());
+    this.body[field] = name;
+  }
+
+  choice(field: string, word: string | undefined, choices: string) {
+    if (word === undefined) return;
+    this.words.push(field, bareWord(word, choices, `one of ${choices}`));
+    this.body[field] = word;
+  }
+
+  money(amount: Amount, currency: string): string {
+    const text = amountText(amount);
+    this.words.push(text, bareWord(currency, "[A-Z][A-Z0-9]{0,31}", "a currency such as USD"));
+    return text;
+  }
+
+  limit(field: string, limit: AccountSettings["floor"], choices: string) {
+    if (limit === undefined || typeof limit === "string") return this.choice(field, limit, choices);
+    const amounts: Record<string, string> = {};
+    for (const [currency, amount] of sorted(limit)) {
+      this.words.push(field);
+      amounts[currency] = this.money(amount, currency);
+      this.body[field] = amounts;
+    }
+  }
+
+  tags(tags: Record<string, string> = {}) {
+    for (const [key, value] of sorted(tags)) {
+      this.words.push("tag", quote(key), quote(value));
+      this.body.tags = { ...tags };
+    }
+  }
+
+  header({ reference, date, memo, tags }: EntryOptions) {
+    if (reference !== undefined) this.name("ref", "reference", reference);
+    if (date !== undefined) this.words.push("date", (this.body.date = dateText(date)));
+    if (memo !== undefined && memo !== "") this.name("memo", "memo", memo);
+    this.tags(tags);
+  }
+
+  postings(postings: readonly Posting[]) {
+    if (!postings.length) throw new RangeError("an entry has no postings");
+    this.body.postings = postings.map(({ account, side, amount, currency }, i) => {
+      if (i) this.words.push(`${this.words.pop()},`);
+      this.words.push(bareWord(side, "debit|credit", "debit or credit"), quote(account));
+      const text = this.money(amount, currency);
+      if (text[0] !== "-") return { account, [side]: text, currency };
+      throw new RangeError(`${text}: a posting has no sign; swap debit and credit instead`);
+    });
+  }
+
+  settings({ kind, floor, ceiling, tags }: AccountSettings) {
+    this.choice("kind", kind, "asset|liability|equity|income|expense");
+    this.limit("floor", floor, "none|0");
+    this.limit("ceiling", ceiling, "none");
+    this.tags(tags);
+  }
+}
+
+const HEADER = ["reference", "date", "memo"];
+const SETTINGS = ["kind", "floor", "ceiling"];
+
+export function post(postings: readonly Posting[], options: EntryOptions): Write {
+  const c = new Clauses("Post", options, HEADER);
+  c.header(options);
+  c.postings(postings);
+  return c.write("POST", "/v1/journal");
+}
+
+export function reverse(reverses: string, options: EntryOptions): Write {
+  const c = new Clauses("Reverse", options, HEADER);
+  c.name("", "reverses", reverses);
+  c.header(options);
+  return c.write("POST", "/v1/journal/reversals");
+}
+
+export function openAccount(name: string, options: NewAccount): Write {
+  const c = new Clauses("Open", options, [...SETTINGS, "owner"]);
+  c.name("", "name", name);
+  if (options.owner !== undefined) c.name("owner", "owner", options.owner);
+  c.settings(options);
+  return c.write("POST", "/v1/accounts");
+}
+
+export function setAccount(name: string, options: AccountChange): Write {
+  const c = new Clauses(`SetAccount ${quote(name)}`, options, [...SETTINGS, "status"]);
+  c.choice("status", options.status, "open|frozen|closed");
+  c.settings(options);
+  if (!Object.keys(c.body).length) throw new RangeError("no setting to change");
+  return c.write("PATCH", `/v1/accounts/${encodeURIComponent(name)}`);
+}

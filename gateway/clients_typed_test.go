@@ -1,0 +1,129 @@
+package gateway
+
+import (
+	"encoding/json"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// hostileText returns a text of characters that mean something in a command. A name has no control
+// characters.
+func hostileText(r *rand.Rand, name bool) string {
+	parts := strings.Split(`"|\|\"|\n|\u{41}|#|##CODE|###CODE|, credit "bob" 1 USD|;|}|{|(|%|`+
+		"/|?|&|+|.|$1|é|😀|\uff5e|'| x", "|")
+	if !name {
+		parts = append(parts, "\n", "\r", "\t", "\x01", "\x1f", "\x7f", "\u2028", "\ufeff")
+	}
+	text := "x"
+	for range r.IntN(6) {
+		text += parts[r.IntN(len(parts))]
+	}
+	return text
+}
+
+// signedAs wants an outcome to be of a text that is canonical, and returns its statement.
+func signedAs(t *testing.T, o told) journal.Statement {
+	t.Helper()
+	signed, err := juno.ParseCommand(o.Command)
+	must(t, err)
+	c, problem := journal.Parse(signed.Text)
+	if problem != nil || c.String() != signed.Text || signed.Language != juno.LanguageJournal {
+		t.Fatalf("%s: %v, or not canonical", signed.Text, problem)
+	}
+	return c.Statements[0]
+}
+
+func TestClientsFormatAsGoDoes(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		l, r := d.open(s, s, true), rand.New(rand.NewPCG(2, 4))
+		amounts := strings.Fields("0 0.00 1.10 010 6%4 2%6 0.000000000000000001 1%1024")
+		for i := range 24 {
+			name, memo := hostileText(r, true), hostileText(r, false)
+			amount := amounts[i%len(amounts)]
+			tags := map[string]string{"😀": memo, "\uff5e": "", "__proto__": "1", name: memo}
+			header := named{"reference": name, "memo": memo, "tags": tags, "date": "2026-01-31"}
+			var o told
+			l.get(&o, "post", pay(name, "bob", amount), header)
+			e := signedAs(t, o).Entry
+			want, err := juno.ParseAmount(amount)
+			must(t, err)
+			if e.Reference != name || e.Memo != memo || len(e.Postings) != 2 ||
+				e.Postings[0].Account != name || e.Postings[0].Amount.String() != want.String() ||
+				!sameTags(e.Tags, tags) {
+				t.Errorf("%q, %q, %s: %+v", name, memo, amount, e)
+			}
+			if i >= 6 {
+				continue
+			}
+			if l.get(&o, "reverse", name, header); signedAs(t, o).Entry.Reverses != name {
+				t.Errorf("%q is not reversed", name)
+			}
+			limits := map[string]string{"USD": "-" + amount, "EUR": amount}
+			for method, options := range map[string]named{
+				"open_account": {"owner": name, "floor": limits, "ceiling": "none"},
+				"set_account":  {"status": "frozen", "floor": "0", "ceiling": limits, "tags": tags},
+			} {
+				l.get(&o, method, name, options)
+				a := signedAs(t, o).Account
+				if a.Name != name || len(a.Floors)+len(a.Ceilings) != 2 {
+					t.Errorf("%s %q: %+v", method, name, a)
+				}
+			}
+		}
+	})
+}
+
+func sameTags(got []journal.Tag, want map[string]string) bool {
+	for _, tag := range got {
+		if value, found := want[tag.Key]; !found || value != tag.Value {
+			return false
+		}
+	}
+	return len(got) == len(want)
+}
+
+func TestClientsRefuseBadValues(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		good, long := pay("alice", "bob", "1"), strings.Repeat
+		for _, signs := range []bool{true, false} {
+			l := d.open(s, s, signs)
+			for _, amount := range []any{
+				0.5, true, nil, "", "-1", "1e3", "1,000", "1%0", "1\n", "١", "1 USD, x",
+				long("1", 1001),
+			} {
+				l.fails("Invalid", "post", pay("alice", "bob", amount))
+			}
+			for _, options := range []named{
+				{"reference": ""},
+				{"referense": "r"},
+				{"memo": 5},
+				{"memo": json.RawMessage(`"\ud800"`)},
+				{"date": `2026-01-31 ref "x"`},
+				{"tags": map[string]int{"k": 1}},
+				{"idempotency_key": ""},
+				{"idempotency_key": long("k", 201)},
+			} {
+				l.fails("Invalid", "post", good, options)
+			}
+			l.fails("Invalid", "post", [][]any{})
+			l.fails("Invalid", "post", [][]any{{"debit", "alice", "1", `USD, credit "bob" 1 USD`}})
+			l.fails("Invalid", "open_account", "a", named{"kind": "asset floor none"})
+			l.fails("Invalid", "open_account", "a", named{"floor": -5})
+			l.fails("Invalid", "open_account", "a", named{"floor": map[string]any{"USD": 0.5}})
+			l.fails("Invalid", "open_account", "a", named{"ceiling": "0"})
+			l.fails("Invalid", "set_account", "alice")
+			l.fails("Invalid", "balances", "")
+		}
+		if entries := s.count("SELECT count(*) FROM log"); entries != 6 {
+			t.Errorf("the log has %d entries, want 6", entries)
+		}
+		d.open(s, s, true).applied("post", pay("alice", "bob", long("0", 999)+"1"),
+			named{"idempotency_key": long("k", 200)})
+	})
+}

@@ -1,0 +1,54 @@
+// Does with the TypeScript client what driver.py does.
+
+import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+import * as juno from "../../clients/typescript/juno.js";
+
+const camel = (name) => name.replace(/_(.)/g, (_, c) => c.toUpperCase());
+const ledgers = [];
+
+async function call({ ledger: n, method, args, options }) {
+  const ledger = ledgers[n];
+  const all = [];
+  switch (method) {
+    case "open": {
+      const key = options.key && juno.readKey(readFileSync(options.key, "utf8"));
+      return ledgers.push(await juno.Ledger.open(args[0], { ...options, key })) - 1;
+    }
+    case "follow":
+      for await (const entry of ledger.follow(args[0])) if (all.push(entry) === args[1]) break;
+      return all;
+    case "send_concurrently": {
+      let left = args[2];
+      const work = async () => {
+        while (left-- > 0) all.push(await ledger.send(args[0]));
+      };
+      await Promise.all(Array.from({ length: args[1] }, work));
+      return all;
+    }
+    case "sign":
+      return Buffer.from(ledger.sign(...args)).toString("hex");
+    case "submit":
+      return ledger.submit(Buffer.from(args[0], "hex"));
+    case "post":
+      args = [args[0].map(([side, ...rest]) => juno[side](...rest))];
+  }
+  const named = Object.entries(options).map(([name, value]) => [camel(name), value]);
+  if (method === "balances") args = [args[0] ?? undefined];
+  if (named.length || method === "set_account") args.push(Object.fromEntries(named));
+  return ledger[camel(method)](...args);
+}
+
+function kindOf(err) {
+  if (err instanceof TypeError || err instanceof RangeError) return "Invalid";
+  const kinds = ["UnprovenResult", "Refused", "NumberUsed", "Unavailable", "Problem", "Unknown"];
+  return kinds.find((kind) => err instanceof juno[kind]);
+}
+
+for await (const line of createInterface({ input: process.stdin })) {
+  const answer = await call(JSON.parse(line)).then(
+    (result) => ({ result }),
+    (err) => ({ error: `${kindOf(err)}: ${err.message}` }),
+  );
+  console.log(JSON.stringify(answer));
+}

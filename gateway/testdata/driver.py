@@ -1,0 +1,62 @@
+"""Calls the Python client for the tests: reads a call from each line, and prints its result."""
+
+import concurrent.futures
+import dataclasses
+import datetime
+import itertools
+import json
+import sys
+from decimal import Decimal
+from fractions import Fraction
+from typing import Any
+
+import juno
+
+
+def plain(value: Any) -> Any:
+    """Returns the JSON of a result, as the TypeScript client has it."""
+    if isinstance(value, juno.Posting | juno.JournalEntry | juno.Balance):
+        return dataclasses.asdict(value)
+    if isinstance(value, Fraction):
+        return f"{value.numerator}%{value.denominator}"
+    if isinstance(value, Decimal):
+        return f"{value:f}"
+    if isinstance(value, datetime.datetime):
+        return value.isoformat(timespec="milliseconds").replace("+00:00", "Z")
+    return value.isoformat() if isinstance(value, datetime.date) else value.decode()
+
+
+def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, Any]) -> Any:
+    if method == "follow":
+        return list(itertools.islice(ledger.follow(args[0]), args[1]))
+    if method == "send_concurrently":
+        with concurrent.futures.ThreadPoolExecutor(args[1]) as threads:
+            return list(threads.map(ledger.send, [args[0]] * args[2]))
+    if method == "sign":
+        return ledger.sign(*args).hex()
+    if method == "submit":
+        return ledger.submit(bytes.fromhex(args[0]))
+    if method == "post":
+        make = {"debit": juno.debit, "credit": juno.credit}
+        args = [[make[side](*rest) for side, *rest in args[0]]]
+    return getattr(ledger, method)(*args, **options)
+
+
+def main() -> None:
+    ledgers: list[juno.Ledger] = []
+    for line in sys.stdin.buffer:
+        c = json.loads(line)
+        try:
+            if c["method"] == "open":
+                ledgers.append(juno.Ledger(*c["args"], **c["options"]))
+                answer: dict[str, Any] = {"result": len(ledgers) - 1}
+            else:
+                answer = {"result": call(ledgers[c["ledger"]], c["method"], c["args"], c["options"])}
+        except (TypeError, ValueError) as err:
+            answer = {"error": f"Invalid: {err}"}
+        except (juno.Refused, juno.Problem, juno.Unknown) as err:
+            answer = {"error": f"{type(err).__name__}: {err}"}
+        print(json.dumps(answer, default=plain), flush=True)
+
+
+main()
