@@ -122,7 +122,7 @@ type loser struct {
 }
 
 func (l *loser) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if r.URL.Path != "/v1/commands" || len(l.statuses) == 0 {
+	if r.Method == http.MethodGet || r.URL.Path == "/v1/query" || len(l.statuses) == 0 {
 		l.site.ServeHTTP(w, r)
 		return
 	}

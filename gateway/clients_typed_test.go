@@ -2,11 +2,14 @@ package gateway
 
 import (
 	"encoding/json"
+	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"strings"
 	"testing"
 
 	"juno"
+	"juno/embedded"
 	"juno/internal/journal"
 )
 
@@ -125,5 +128,92 @@ func TestClientsRefuseBadValues(t *testing.T) {
 		}
 		d.open(s, s, true).applied("post", pay("alice", "bob", long("0", 999)+"1"),
 			named{"idempotency_key": long("k", 200)})
+	})
+}
+
+// returns wants the JSON of a result, in which * is any text.
+func (l library) returns(want, method string, args ...any) {
+	l.t.Helper()
+	var result any
+	l.get(&result, method, args...)
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(want), `\*`, ".*") + "$"
+	if got := asJSON(result); !regexp.MustCompile(pattern).MatchString(got) {
+		l.t.Errorf("%s %s:\n got %s\nwant %s", method, asJSON(args), got, want)
+	}
+}
+
+// The typed methods give the same books, whether the library signs or the gateway.
+func TestClientsTypedMethods(t *testing.T) {
+	const name, reference, memo = `a/b?c&d=%2F +"\#.é`, `r&client=bob +#"`, "\"\n##CODE}"
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		for _, signs := range []bool{true, false} {
+			s := newSite(t, Options{Sign: &embedded.Client{}})
+			l := d.open(s, s, signs)
+			l.applied("open_account", name, named{"kind": "asset", "floor": "none"})
+			header := named{
+				"reference": reference, "date": "2026-01-31", "memo": memo,
+				"tags": map[string]string{"k": "v"},
+			}
+			first := l.applied("post", pay(name, "bob", "1.50"), header)
+			if again := l.applied("post", pay(name, "bob", "1.5"), header); !again.Replayed {
+				t.Errorf("%+v, then %+v", first, again)
+			}
+			undone := l.applied("reverse", reference, named{"date": "2026-02-01"})
+			l.applied("set_account", name, named{"floor": map[string]string{"USD": "-1"}})
+			l.returns(`{*"code":"E-FUNDS",*}`, "post", pay(name, "bob", "2"))
+			l.applied("post", [][]any{{"debit", name, "0", "USD"}, {"credit", "bob", "0", "USD"}})
+
+			balance := `[{"account":` + asJSON(name) + `,"balance":"-1.5","book_balance":"1.5",` +
+				`"currency":"USD","kind":"asset"}]`
+			l.returns(balance, "balances", name, named{"date": "2026-01-31"})
+			l.returns(balance, "balances", name, named{"at": first.Index})
+			l.returns(fmt.Sprintf(`[{"client":"alice","committed_at":"*Z","date":"2026-01-31",`+
+				`"index":%d,"memo":%s,"postings":[{"account":%s,"amount":"1.5","currency":"USD",`+
+				`"side":"debit"},{*"side":"credit"}],"reference":%s,"reversed_by":%d,`+
+				`"reverses":null,"tags":{"k":"v"}}]`, first.Index, asJSON(memo), asJSON(name),
+				asJSON(reference), undone.Index), "lookup", reference)
+			l.returns("[]", "lookup", reference, named{"client": "bob"})
+			l.get(new([]any), "follow", 1, s.count("SELECT count(*) FROM log"))
+		}
+	})
+}
+
+// Without a signing key, a retry has the idempotency key of its call, and no other call has it.
+func TestClientsRetryWithoutAKey(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{Sign: &embedded.Client{}})
+		l, payment := d.open(s, &loser{s, []int{0, 504}}, false), pay("alice", "bob", "0.01")
+		first, second := l.applied("post", payment), l.applied("post", payment)
+		if !first.Replayed || second.Replayed {
+			t.Errorf("%+v, then %+v", first, second)
+		}
+		l = d.open(s, &loser{s, []int{504, 401}}, false)
+		_, exception := l.try("post", payment)
+		key := regexp.MustCompile(`^Unknown: .* key .(.*).$`).FindStringSubmatch(exception)
+		if key == nil {
+			t.Fatal(exception)
+		}
+		o := l.applied("post", payment, named{"idempotency_key": key[1]})
+		if l.fails("Invalid", "prove", o); !o.Replayed || s.count(countCents) != 3 {
+			t.Errorf("%+v, and %d payments, want 3", o, s.count(countCents))
+		}
+	})
+}
+
+func TestClientsBalancesInPages(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		l := d.open(s, s, true)
+		opens, postings := "Group {", [][]any{{"debit", "alice", "10.01", "USD"}}
+		for i := range 1001 {
+			opens += fmt.Sprintf(`Open "n%d";`, i)
+			postings = append(postings, []any{"credit", fmt.Sprint("n", i), "0.01", "USD"})
+		}
+		l.applied("send", opens+"}")
+		l.applied("post", postings)
+		var all []any
+		if l.get(&all, "balances"); len(all) != 1001+3 {
+			t.Errorf("%d balances, want 1004", len(all))
+		}
 	})
 }

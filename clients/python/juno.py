@@ -1494,7 +1494,7 @@ class JournalEntry:
 
     index: int
     client: str
-    reference: str
+    reference: str | None  # None if only its group has one
     date: datetime.date
     memo: str | None
     tags: dict[str, str]
@@ -1898,7 +1898,7 @@ class Ledger(Gateway):
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[JournalEntry]:
-        """Returns the entries that have a reference: at most one for each client."""
+        """Returns the entries that have a reference, or whose group has it."""
         found = self._get("/v1/journal", reference=reference, client=client, at=at)
         return [journal_entry_of(e) for e in found["entries"]]
 

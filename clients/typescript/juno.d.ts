@@ -331,7 +331,8 @@ export interface AccountChange extends AccountSettings {
 export interface PostedEntry {
 	index: number;
 	client: string;
-	reference: string;
+	/** null if only its group has one. */
+	reference: string | null;
 	date: string;
 	memo: string | null;
 	tags: Record<string, string>;
@@ -414,7 +415,7 @@ export declare class Ledger {
 		date?: string;
 		at?: number;
 	}): Promise<Balance[]>;
-	/** Returns the entries that have a reference: at most one for each client. */
+	/** Returns the entries that have a reference, or whose group has it. */
 	lookup(reference: string, { client, at }?: {
 		client?: string;
 		at?: number;

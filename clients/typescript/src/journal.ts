@@ -57,7 +57,8 @@ export interface AccountChange extends AccountSettings {
 export interface PostedEntry {
   index: number;
   client: string;
-  reference: string;
+  /** null if only its group has one. */
+  reference: string | null;
   date: string;
   memo: string | null;
   tags: Record<string, string>;

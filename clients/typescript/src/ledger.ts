@@ -137,7 +137,7 @@ export class Ledger {
     }
   }
 
-  /** Returns the entries that have a reference: at most one for each client. */
+  /** Returns the entries that have a reference, or whose group has it. */
   async lookup(
     reference: string,
     { client, at }: { client?: string; at?: number } = {},

@@ -41,7 +41,7 @@ class JournalEntry:
 
     index: int
     client: str
-    reference: str
+    reference: str | None  # None if only its group has one
     date: datetime.date
     memo: str | None
     tags: dict[str, str]

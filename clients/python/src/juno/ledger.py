@@ -221,7 +221,7 @@ class Ledger(Gateway):
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[JournalEntry]:
-        """Returns the entries that have a reference: at most one for each client."""
+        """Returns the entries that have a reference, or whose group has it."""
         found = self._get("/v1/journal", reference=reference, client=client, at=at)
         return [journal_entry_of(e) for e in found["entries"]]
 
