@@ -1,12 +1,16 @@
 package gateway
 
 import (
+	"context"
+	"errors"
+	"io"
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/embedded"
 )
 
@@ -27,7 +31,12 @@ func TestPartialHistory(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer part.Close()
-	server := httptest.NewServer(New(books{part}, Options{}))
+	// Like a Parquet writer, this begins its file before it has read a row.
+	file := func(_ context.Context, w io.Writer, rows juno.Rows) error {
+		_, err := w.Write(make([]byte, 2*flushBytes))
+		return errors.Join(err, copyRows(&csvSink{out: w}, rows))
+	}
+	server := httptest.NewServer(New(books{part}, Options{Parquet: file}))
 	defer server.Close()
 	ask := func(path, form string) (text, trailer string) {
 		t.Helper()
@@ -47,7 +56,7 @@ func TestPartialHistory(t *testing.T) {
 		}
 		return b.String(), a.Trailer.Get("Juno-Lacks")
 	}
-	for _, form := range []string{typeJSON, typeLines, typeCSV} {
+	for _, form := range []string{typeJSON, typeLines, typeCSV, typeParquet} {
 		text, trailer := ask("/v1/query?sql=SELECT+count(*)+FROM+transfers", form)
 		if !strings.Contains(text, `"lacks":`) && trailer == "" {
 			t.Errorf("%s does not say that entries are missing: %s", form, text)
