@@ -36,6 +36,16 @@ var story = [][2]string{
 // makeBooks makes the ledger, and returns its directory and the moment that clients travel to.
 func makeBooks(t *testing.T, program string) (dir string, past juno.Index) {
 	t.Helper()
+	dir, indexes := makeLedger(t, program, story, 7)
+	return dir, indexes[4]
+}
+
+// makeLedger makes a ledger of commands, of which one may be refused. It returns the directory and
+// the index of each command.
+func makeLedger(
+	t *testing.T, program string, commands [][2]string, refused int,
+) (dir string, indexes []juno.Index) {
+	t.Helper()
 	dir = filepath.Join(t.TempDir(), "books")
 	out, err := exec.CommandContext(t.Context(), program, "init", dir, "--clients",
 		"bank,alice,bob", "--with", "hold").CombinedOutput()
@@ -43,7 +53,7 @@ func makeBooks(t *testing.T, program string) (dir string, past juno.Index) {
 		t.Fatalf("%v\n%s", err, out)
 	}
 	ledger := openBooks(t, dir)
-	for i, s := range story {
+	for i, s := range commands {
 		client, err := ledger.Client(s[0])
 		if err != nil {
 			t.Fatal(err)
@@ -52,17 +62,15 @@ func makeBooks(t *testing.T, program string) (dir string, past juno.Index) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r := outcomes[0].Result; (r.Status == juno.StatusOK) != (i != 7) {
+		if r := outcomes[0].Result; (r.Status == juno.StatusOK) != (i != refused) {
 			t.Fatalf("%s: %+v", s[1], r)
 		}
-		if i == 4 {
-			past = outcomes[0].Index
-		}
+		indexes = append(indexes, outcomes[0].Index)
 	}
 	if err := ledger.Close(); err != nil {
 		t.Fatal(err)
 	}
-	return dir, past
+	return dir, indexes
 }
 
 func openBooks(t *testing.T, dir string) *embedded.Ledger {

@@ -36,3 +36,75 @@ func expect(client, check, answer string) (expected, marks string) {
 
 // letter is the footnote mark of a difference.
 func letter(i int) string { return string(rune('a' + i)) }
+
+// deviation is how the programs of a scenario end on Juno in one mode, and not on PostgreSQL.
+type deviation struct {
+	mode      string
+	scenarios []string
+	reason    string // for the page
+	balances  string
+	message   string            // a part of the exception's
+	printed   map[string]string // by library; the others are not affected
+}
+
+var deviations = []deviation{{
+	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "70 30 0",
+	reason: "the other rows apply, and only the row count shows the refusal",
+	printed: map[string]string{
+		"SQLAlchemy Core": "2", "pandas": "2", "pandas multi": "2", "knex": "2", "Drizzle": "2",
+	},
+}, {
+	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "70 30 0",
+	reason:  "the other rows apply, and the error says how many",
+	message: "2 of 3 rows were applied",
+	printed: map[string]string{"SQLAlchemy ORM": `"IntegrityError 23514"`},
+}, {
+	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "90 10 0",
+	reason: "the rows before the refused one apply. The error names their entries, but the " +
+		"driver's update counts mark them as failed",
+	message: "earlier statements stay committed: entry ",
+	printed: map[string]string{"JDBC": `"BatchUpdateException 23514 [-3,-3,-3]"`},
+}, {
+	mode: "atomic", scenarios: []string{"log_index second", "log_index rollback"},
+	balances: "90 10 0",
+	reason:   "the first payment stays, and the rollback raises `25000`",
+	message:  "cannot roll back what is already committed: entry ",
+	printed: map[string]string{
+		"SQLAlchemy ORM": `"InternalError 25000"`, "SQLAlchemy Core": `"InternalError 25000"`,
+		"knex": `"DatabaseError 25000"`, "Drizzle": `"DrizzleQueryError 25000"`,
+		"JDBC": `"PSQLException 25000"`,
+	},
+}, {
+	mode: "atomic", scenarios: []string{"log_index second"}, balances: "90 10 0",
+	reason:  "the first payment stays, and the error of the second names its entry",
+	message: "earlier statements stay committed: entry ",
+	printed: map[string]string{"Django": `"IntegrityError 23514"`},
+}, {
+	mode: "atomic", scenarios: []string{"log_index rollback"}, balances: "90 10 0",
+	reason: "the payment stays. Django discards the error of the rollback, so only the " +
+		"server's log shows it",
+	printed: map[string]string{"Django": `"Cancelled"`},
+}, {
+	mode: "strict", balances: "100 0 0",
+	scenarios: []string{
+		"returning all", "log_index key", "log_index refusal", "log_index second",
+		"log_index rollback",
+	},
+	reason: "the `INSERT` is refused with `0A000`", message: "is not known before COMMIT",
+	printed: map[string]string{
+		"Django": `"NotSupportedError 0A000"`, "SQLAlchemy ORM": `"NotSupportedError 0A000"`,
+		"SQLAlchemy Core": `"NotSupportedError 0A000"`, "knex": `"DatabaseError 0A000"`,
+		"Drizzle": `"DrizzleQueryError 0A000"`, "JDBC": `"PSQLException 0A000"`,
+	},
+}}
+
+// expectOutcome returns how a scenario has to end on Juno if it ends so on PostgreSQL, and the
+// footnote mark of the reason if that differs.
+func expectOutcome(library, mode, scenario string, o outcome) (outcome, string) {
+	for i, d := range deviations {
+		if d.mode == mode && slices.Contains(d.scenarios, scenario) && d.printed[library] != "" {
+			return outcome{d.printed[library], d.balances, d.message}, letter(i)
+		}
+	}
+	return outcome{printed: o.printed, balances: o.balances}, ""
+}

@@ -13,6 +13,10 @@
 // equal. What differs is listed in differences_test.go with its reason. The table in
 // docs/POSTGRES.md is made of both.
 //
+// The programs in the directory programs write, in transactions. Each runs the scenarios of
+// transactions_test.go against PostgreSQL with testdata/shop.sql, and against Juno in two modes.
+// Balances and exceptions have to be equal, except for the deviations in differences_test.go.
+//
 // # What it does not do
 //
 // It does not look at the bytes between client and server. That is for the tests of juno/postgres.

@@ -125,7 +125,7 @@ func (c *client) compile(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	c.program = []string{"java", "-cp", jdbc + ":" + dir, name}
+	c.program = []string{"java", "-cp", jdbc + ":" + dir, filepath.Base(name)}
 }
 
 // all returns the answers to all checks. An insert is for somebody who may write, and PostgreSQL
@@ -214,7 +214,7 @@ func TestClients(t *testing.T) {
 	}
 	askAsTools(t, servers)
 	if len(results) == len(clients) && !t.Failed() {
-		comparePage(t, results)
+		comparePage(t, "Clients", table(results))
 	}
 }
 

@@ -15,9 +15,9 @@ var writeFlag = flag.Bool("write", false, "write the table of docs/POSTGRES.md a
 
 var page = filepath.Join("..", "..", "docs", "POSTGRES.md")
 
-// The table of the page is between two marks.
+// A table of the page is between two marks. The first has the name of the table.
 const (
-	begin = "<!-- written by: make test-clients WRITE=1 -->\n"
+	begin = "<!-- %s, written by: make test-clients WRITE=1 -->\n"
 	end   = "<!-- end -->\n"
 )
 
@@ -51,9 +51,10 @@ func table(results map[string]map[string]string) string {
 	return text.String() + notes.String()
 }
 
-// comparePage compares the table with that of the page, or writes it.
-func comparePage(t *testing.T, results map[string]map[string]string) {
+// comparePage compares a table with that of the page, or writes it.
+func comparePage(t *testing.T, name, now string) {
 	t.Helper()
+	begin := fmt.Sprintf(begin, name)
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -63,7 +64,6 @@ func comparePage(t *testing.T, results map[string]map[string]string) {
 	if !found || !closed {
 		t.Fatalf("%s has no place for the table", page)
 	}
-	now := table(results)
 	if now == old {
 		return
 	}
@@ -72,5 +72,30 @@ func comparePage(t *testing.T, results map[string]map[string]string) {
 	}
 	if err := os.WriteFile(page, []byte(before+begin+now+end+after), 0o644); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// The models on the page are those of the tested programs.
+func TestPageModels(t *testing.T) {
+	text, err := os.ReadFile(page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, section, _ := strings.Cut(string(text), "\n## ORMs\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	pieces := strings.Split(section, "```")
+	programs := []string{"with_django.py", "with_sqlalchemy_orm.py", "with_drizzle.js"}
+	if len(pieces) != 2*len(programs)+1 {
+		t.Fatalf("%d code blocks, want %d", len(pieces)/2, len(programs))
+	}
+	for i, name := range programs {
+		source, err := os.ReadFile(filepath.Join("programs", name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, model, _ := strings.Cut(pieces[2*i+1], "\n")
+		if !strings.Contains(string(source), model) {
+			t.Errorf("%s does not have\n%s", name, model)
+		}
 	}
 }
