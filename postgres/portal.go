@@ -35,6 +35,8 @@ type portal struct {
 	bytes   int                  // of the arguments, as they came
 	hold    bool                 // a cursor that outlives its transaction
 	answer  answer
+
+	writes int // how many uncommitted writes its rows may show
 }
 
 // close releases the answer.
@@ -44,6 +46,16 @@ func (p *portal) close() { p.answer.close() }
 func (s *session) closePortals(all bool) {
 	for name, p := range s.portals { // order: each by itself
 		if all || !p.hold {
+			p.close()
+			delete(s.portals, name)
+		}
+	}
+}
+
+// closeDiscarded closes the portals that show more than so many writes of the transaction.
+func (s *session) closeDiscarded(kept int) {
+	for name, p := range s.portals { // order: each by itself
+		if p.writes > kept {
 			p.close()
 			delete(s.portals, name)
 		}
@@ -209,7 +221,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 			if err != nil {
 				return nil, err
 			}
-			q = read
+			q, p.writes = read, s.tx.Writes()
 		}
 		rows, err := ledger.Query(ctx, q)
 		if err != nil {

@@ -103,6 +103,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 // rollback discards a transaction. The operator is warned of writes that stay, because the client
 // may have gone, or may discard the error, as Django does.
 func (s *session) rollback(cause string) error {
+	s.closeDiscarded(0)
 	err := s.tx.Rollback()
 	if err != nil {
 		s.server.options.Warn(fmt.Sprintf("%s: %v", cause, err))
@@ -111,10 +112,17 @@ func (s *session) rollback(cause string) error {
 }
 
 func (s *session) commit() error {
-	return s.cancelable(func(ctx context.Context) error {
+	err := s.cancelable(func(ctx context.Context) error {
 		_, err := s.tx.Commit(ctx)
 		return unknownOutcome(err, "transaction")
 	})
+	if err != nil {
+		s.closeDiscarded(0)
+	}
+	for _, p := range s.portals { // order: each by itself
+		p.writes = 0
+	}
+	return err
 }
 
 // endImplicit ends an implicit transaction.
@@ -142,6 +150,7 @@ func (i *implicit) noteCommitted(entries string) {
 // abort fails the transaction that a statement is in, and returns its error as the client gets it.
 func (s *session) abort(err error) error {
 	if s.tx.Fail(); s.implicit.open {
+		s.closeDiscarded(0)
 		_ = s.tx.Rollback() // committed has what it cannot undo
 		s.implicit.open = false
 	}
@@ -164,6 +173,7 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 		err = s.tx.Release(c.Name)
 	default:
 		if err = s.tx.RollbackTo(c.Name); err == nil {
+			s.closeDiscarded(s.tx.Writes())
 			s.putBack(s.block.savepoints[s.tx.Savepoints()-1])
 		}
 	}

@@ -75,6 +75,9 @@ func (s *Session) Isolation() Isolation { return s.level }
 // Buffered returns how many commands wait for COMMIT.
 func (s *Session) Buffered() int { return len(s.buffer.items) }
 
+// Writes returns how many statements are buffered.
+func (s *Session) Writes() int { return s.buffer.statements }
+
 // Begin opens a block. The session must be Idle.
 func (s *Session) Begin(level Isolation) { s.block = block{state: Open, level: level} }
 
