@@ -162,9 +162,10 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 		if value, err = of.read(value); err != nil {
 			return to, err
 		}
-		if name == settingRead && value == string(ReadOrdered) && !s.submits {
-			return to, fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
-				"may only read", s.parameters["user"]).advise("For most questions quorum does.")
+		if name == settingRead {
+			if err := s.checkReading(Reading(value)); err != nil {
+				return to, err
+			}
 		}
 		if name == settingReadOnly && value == "off" && !s.writes {
 			return to, errReadOnly
@@ -303,7 +304,8 @@ func (s *session) start() error {
 	if err != nil {
 		return err
 	}
-	to := s.settings.with(transaction.ModeSetting, string(mode))
+	to := s.settings.with(transaction.ModeSetting, string(mode)).
+		with(settingRead, string(s.defaultReading()))
 	if s.writes {
 		to = to.with(settingReadOnly, "off")
 	}

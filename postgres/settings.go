@@ -56,7 +56,7 @@ var known = map[string]setting{
 	transaction.ModeSetting:               {value: string(transaction.Atomic), read: readMode},
 	settingRequest:                        {read: readRequest},
 	settingRows:                           {value: "1", read: readRows},
-	settingRead:                           {value: string(ReadQuorum), read: readReading},
+	settingRead:                           {read: readReading},
 }
 
 // The settings that are more than a value to be shown.

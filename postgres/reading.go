@@ -1,0 +1,33 @@
+package postgres
+
+import "juno"
+
+// defaultReading returns the value of juno.read in a new session.
+func (s *session) defaultReading() Reading {
+	if _, several := s.server.ledger.(Cluster); several {
+		return ReadQuorum
+	}
+	return ReadLocal
+}
+
+// checkReading refuses a read consistency that the session would not get, or may not ask for.
+func (s *session) checkReading(how Reading) error {
+	if how == ReadOrdered && !s.submits {
+		return fail("42501", "juno.read = ordered adds entries to the log, and user %q "+
+			"may only read", s.parameters["user"]).advise("For most questions quorum does.")
+	}
+	if how == ReadLocal || s.defaultReading() != ReadLocal {
+		return nil
+	}
+	// The only node of a ledger is a quorum. One node of several is not.
+	rows, err := s.server.ledger.Query(s.context(), juno.Query{Text: "SELECT count(*) FROM nodes"})
+	if err != nil {
+		return err
+	}
+	defer rows.Close()
+	if row, ok := rows.Next(); ok && row[0].Integer > 1 {
+		return fail("0A000", "juno.read = %s: this server reads only its own node", how).
+			advise("Connect to juno gateway --connect, which asks several nodes.")
+	}
+	return rows.Err()
+}
