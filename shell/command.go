@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/journal"
 	"juno/internal/transaction"
 )
 
@@ -97,17 +98,33 @@ func (s *session) tell(o *juno.Outcome, elapsed time.Duration) error {
 	return s.tellValue(s.sentence(o, st, elapsed), o.Result.Value)
 }
 
-// tellValue prints a line, and the value of a command below it.
+// tellValue prints a line, and the value of a command below it. That of a group is printed
+// statement by statement.
 func (s *session) tellValue(line, value string) error {
+	values := journal.Values(value)
+	if values == nil || observation(value) != nil { // an account's name may be a number
+		return s.printValue(line, "\n", value)
+	}
+	err := s.printValue(line, "", "")
+	for _, v := range values {
+		if err == nil {
+			err = s.printValue(fmt.Sprintf("statement %d:", v.Statement+1), " ", v.Value)
+		}
+	}
+	return err
+}
+
+// printValue prints a line, and a value after a separator, or as a table below.
+func (s *session) printValue(line, separator, value string) error {
 	out, err := s.output()
 	if err != nil {
 		return err
 	}
-	fmt.Fprintln(out, line)
 	observed := observation(value)
 	if v := strings.TrimRight(value, "\n"); v != "" && observed == nil {
-		fmt.Fprintf(out, "%s\n", cleanLines(v))
+		line += separator + cleanLines(v)
 	}
+	fmt.Fprintln(out, line)
 	if err := errors.Join(out.Flush(), out.close()); err != nil || observed == nil {
 		return err
 	}

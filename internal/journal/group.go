@@ -64,3 +64,25 @@ func AppendValue(b []byte, i int, value string) []byte {
 	}
 	return b
 }
+
+// StatementValue is the value of one statement of a group.
+type StatementValue struct {
+	Statement int // from 0
+	Value     string
+}
+
+// Values splits what AppendValue has built. It returns nil for any other text.
+func Values(group string) (all []StatementValue) {
+	for line := range strings.Lines(group) {
+		number, rest, found := strings.Cut(line, "\t")
+		n, err := strconv.ParseUint(number, 10, 31)
+		if !found || err != nil || n == 0 {
+			return nil
+		}
+		if i := int(n) - 1; len(all) == 0 || all[len(all)-1].Statement != i {
+			all = append(all, StatementValue{Statement: i})
+		}
+		all[len(all)-1].Value += rest
+	}
+	return all
+}

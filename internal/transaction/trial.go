@@ -159,13 +159,13 @@ func (s *Session) try(ctx context.Context, items []*item, at juno.Index) (t tria
 }
 
 // valueOf returns the value of the n-th statement, from 1, of the value of a group.
-func valueOf(group string, n int) (value string) {
-	for line := range strings.Lines(group) {
-		if rest, found := strings.CutPrefix(line, strconv.Itoa(n)+"\t"); found {
-			value += rest
+func valueOf(group string, n int) string {
+	for _, v := range journal.Values(group) {
+		if v.Statement == n-1 {
+			return v.Value
 		}
 	}
-	return value
+	return ""
 }
 
 // resultOf reads rows of the table trial.
