@@ -35,7 +35,7 @@ FROM ?= HEAD~1
 TRANSPORT ?=
 # How long `make worst-case` lasts.
 LASTS ?= 10m
-# How many rounds `make chaos` runs.
+# How many rounds `make chaos` and `make exactly-once` run.
 ROUNDS ?= 20
 
 # How many voters `make bench-engines` gives a ledger, one size after the other, in at most 25 minutes.
@@ -69,7 +69,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 	./witness ./archive ./dataset
 
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
-	fuzz peers sim rules prices forge chaos worst-case heal upgrade packages static bench bench-cluster bench-gateway \
+	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check check-rest
 
@@ -224,6 +224,9 @@ worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
+
+exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
+	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	deploy/package "$(VERSION)" packages

@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	rounds = flag.Int("rounds", 1, "rounds of TestChaos")
+	rounds = flag.Int("rounds", 1, "rounds of TestChaos and TestExactlyOnce")
 	seed   = flag.Uint64("seed", 1, "seed of the first round; the others follow")
 	size   = flag.Int("nodes", 0, "nodes of every cluster; 0: four and seven in turn")
 	over   = flag.String("transport", "", "how nodes and clients reach each other: zmq or tls")
@@ -88,18 +88,7 @@ const roundPatience = 6 * time.Minute
 
 // round is one cluster from its beginning to its end.
 func round(t *testing.T, seed uint64, p plan, b binaries, sum tally) {
-	home, err := os.MkdirTemp("", "juno-chaos-")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		if t.Failed() {
-			t.Errorf("seed %d with %d nodes failed; directories and journals: %s", seed, p.nodes,
-				home)
-		} else if err := os.RemoveAll(home); err != nil {
-			t.Error(err)
-		}
-	}()
+	home := roundDirectory(t, seed, p)
 	w, err := found(filepath.Join(home, "books"), p, b)
 	defer func() { err = errors.Join(err, w.close()) }()
 	if err == nil {
@@ -127,6 +116,23 @@ func round(t *testing.T, seed uint64, p plan, b binaries, sum tally) {
 		t.Errorf("monitoring: %v", err)
 	}
 	judge(ctx, t, x, l, seed, p)
+}
+
+// roundDirectory returns a new directory, which is kept if the round fails.
+func roundDirectory(t *testing.T, seed uint64, p plan) string {
+	home, err := os.MkdirTemp("", "juno-chaos-")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		if t.Failed() {
+			t.Errorf("seed %d with %d nodes failed; directories and journals: %s", seed, p.nodes,
+				home)
+		} else if err := os.RemoveAll(home); err != nil {
+			t.Error(err)
+		}
+	})
+	return home
 }
 
 // storm breaks things under load, heals them, and waits until every outcome is known.

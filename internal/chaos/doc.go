@@ -26,6 +26,13 @@
 // Every round ends with an outage that no write survives. juno status, /readyz and the metric
 // juno_writable must report it, and must report health before it and after it.
 //
+// # Exactly once
+//
+// TestExactlyOnce (make exactly-once) tests what applications are told. Sixteen workers pay with
+// one key over HTTP, the PostgreSQL protocol and the Go client, while two gateways and four nodes
+// are killed. Each payment has an amount of its own, and the answers bound how often it may be in
+// the ledger. docs/TESTING.md lists the workloads and the checks.
+//
 // # What it does not do
 //
 // A seed draws the faults, not the scheduling of processes: a failure may not come again with its

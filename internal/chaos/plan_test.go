@@ -19,6 +19,7 @@ type plan struct {
 	ill    juno.NodeID // whose clock leaps, and whose disk is slow or hangs, again and again
 	missed juno.NodeID // misses hundreds of megabytes
 	lasts  time.Duration
+	owned  bool // accounts have owners and floors, unlike after juno init --open
 }
 
 // breakage is something that makes a node faulty for good.

@@ -28,6 +28,8 @@ type node struct {
 	binary  string
 	gateway string   // address of its HTTP port; empty: it has none
 	flags   []string // of the binary, before the directory
+	// words, if not nil, are all arguments of a process that is a gateway instead of a member.
+	words []string
 	// descriptors is how many files and connections its processes may have open; 0: as many as the
 	// test.
 	descriptors int
@@ -55,6 +57,10 @@ func (n *node) start() error {
 	if n.gateway != "" {
 		cmd.Args = append(cmd.Args, "--gateway", n.gateway)
 	}
+	ready := "listens on"
+	if n.words != nil {
+		cmd, ready = exec.Command(n.binary, n.words...), "is served at"
+	}
 	if n.descriptors > 0 {
 		limited := fmt.Sprintf(`ulimit -n %d && exec "$0" "$@"`, n.descriptors)
 		cmd = exec.Command("sh", append([]string{"-c", limited}, cmd.Args...)...)
@@ -81,7 +87,7 @@ func (n *node) start() error {
 	go func() {
 		lines := bufio.NewScanner(out)
 		for first := true; lines.Scan(); first = false {
-			if first && strings.Contains(lines.Text(), "listens on") {
+			if first && strings.Contains(lines.Text(), ready) {
 				close(listens)
 			}
 		}

@@ -67,9 +67,12 @@ func found(home string, p plan, b binaries) (*town, error) {
 	names = append(names, flooder, writer)
 	// An older program makes a ledger that it knows itself.
 	words := []string{
-		"init", home, "--open", "--nodes", strconv.Itoa(n), "--admins", "admin",
+		"init", home, "--nodes", strconv.Itoa(n), "--admins", "admin",
 		"--checkpoint-every", "500", "--clients", strings.Join(names, ","), "--listen",
 		strings.Join(addresses, ","),
+	}
+	if !p.owned {
+		words = append(words, "--open")
 	}
 	if *over != "" { // which older programs do not know
 		words = append(words, "--transport", *over)
