@@ -181,6 +181,18 @@ func (t *tracker) look(ctx context.Context) error {
 	return nil
 }
 
+// confirmed notes a head that f+1 voters have signed in an answer, so that the next query can read
+// at it without another look.
+func (t *tracker) confirmed(head juno.Head) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if head.Index > t.head.Index {
+		t.head = head
+		close(t.changed)
+		t.changed = make(chan struct{})
+	}
+}
+
 // ask keeps the reports of the nodes, so that a probe need not wait for one that is down.
 func (t *tracker) ask(ctx context.Context) {
 	tick := time.NewTicker(askEvery)

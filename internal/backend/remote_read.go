@@ -41,6 +41,9 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
+	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own {
+		t.confirmed(rows.Head())
+	}
 	if pinned {
 		return pinnedRows{vouchedRows{rows}, head}, nil
 	}

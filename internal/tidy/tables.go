@@ -156,6 +156,8 @@ var testArrows = map[string]string{
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
+	// Its remote backend reads from a real node.
+	"internal/backend": "server",
 	// They read and write real ledgers.
 	"internal/importer": "datadir embedded",
 	"internal/exporter": "datadir embedded internal/journal",
