@@ -11,6 +11,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -40,12 +41,12 @@ type decoded struct {
 	currency  string     // the one that it names
 
 	// Of a journal command or a program that was applied.
-	statements []journal.Applied
-	moves      *journal.Movements
+	statements []effects.Applied
+	moves      *effects.Movements
 }
 
 // lines returns the postings of a journal command or a program.
-func (e *decoded) lines() []journal.Line {
+func (e *decoded) lines() []effects.Line {
 	if e.moves == nil {
 		return nil
 	}
@@ -58,7 +59,7 @@ type decoder struct {
 	signers map[juno.KeyID]string
 	depth   depth
 	command journal.Command
-	moves   journal.Movements
+	moves   effects.Movements
 	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
 	// fails with errStretchTooLong.
 	bytes, bytesMax int64
@@ -222,12 +223,12 @@ func (d *decoder) book(e *decoded) (err error) {
 		}
 		return nil
 	}
-	if e.statements, err = journal.AppliedBy(&e.command, &e.result, verbOf); err != nil {
+	if e.statements, err = effects.AppliedBy(&e.command, &e.result, verbOf); err != nil {
 		return err
 	}
 	if d.depth == depthOps && len(e.statements) > 0 {
 		d.moves.Set(e.statements)
-		e.moves = &journal.Movements{
+		e.moves = &effects.Movements{
 			Lines: slices.Clone(d.moves.Lines), Payments: slices.Clone(d.moves.Payments),
 		}
 	}
@@ -251,7 +252,7 @@ func (d *decoder) describe(e *decoded) {
 	}
 }
 
-// verbOf is a journal.VerbReader.
+// verbOf is a effects.VerbReader.
 func verbOf(text string) (memo string, ops []hopper.Op) {
 	st, _ := state.Parse(juno.CommandLanguage(text), text) // it was applied, so it parses
 	return st.Memo, st.Did()

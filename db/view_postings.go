@@ -4,6 +4,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/sql"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -35,7 +36,7 @@ func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRo
 	for i := range e.ops {
 		op := &e.ops[i]
 		entry := journal.Entry{Memo: op.Memo}
-		line := journal.Line{Op: op.Number, Payment: op.Number, Posting: journal.Posting{
+		line := effects.Line{Op: op.Number, Payment: op.Number, Posting: journal.Posting{
 			Account: op.Source, Debit: true, Amount: op.Amount, Currency: op.Currency,
 		}}
 		if rows, err = p.add(rows, e, &entry, &line); err != nil {
@@ -55,7 +56,7 @@ func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRo
 
 // add appends the row of a posting, if the scan asks for it.
 func (p *postings) add(
-	rows []sql.PostingRow, e *decoded, entry *journal.Entry, l *journal.Line,
+	rows []sql.PostingRow, e *decoded, entry *journal.Entry, l *effects.Line,
 ) ([]sql.PostingRow, error) {
 	if p.scan.Account != "" && l.Account != p.scan.Account {
 		return rows, nil
@@ -80,7 +81,7 @@ func (p *postings) add(
 		Amount: l.Amount, BalanceAfter: after, Actor: e.actor, CommittedAt: e.Time,
 		Date: p.v.dateOf(entry.Date, e.Time), Reference: entry.Reference, Memo: entry.Memo,
 		Entry: uint32(l.Statement), TransferShift: int32(l.Payment - l.Op),
-		NoTransfer: l.Payment == journal.NoPayment,
+		NoTransfer: l.Payment == effects.NoPayment,
 	}
 	if l.Debit {
 		row.Side = 'D'

@@ -1,6 +1,6 @@
 package state
 
-import "juno/internal/journal"
+import "juno/internal/effects"
 
 // View is the state right before an entry: the elements that all earlier entries left behind.
 type View interface {
@@ -30,8 +30,8 @@ type Effects struct {
 	// Ops holds the movements of money, in order; they are those of Operations.
 	Ops []Op
 
-	statements []journal.Applied // of a command of juno.LanguageJournal
-	movements  journal.Movements // memory for computing Ops
+	statements []effects.Applied // of a command of juno.LanguageJournal
+	movements  effects.Movements // memory for computing Ops
 	arena      []byte
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -108,7 +109,7 @@ func (j *journalRun) statements() error {
 		}
 	}
 	for i := range j.parsed.Statements {
-		st := journal.Applied{Statement: j.parsed.Statements[i]}
+		st := effects.Applied{Statement: j.parsed.Statements[i]}
 		j.fx.statements = append(j.fx.statements, st)
 		if err := j.step(i, &j.fx.statements[i]); err != nil {
 			return err
@@ -117,7 +118,7 @@ func (j *journalRun) statements() error {
 	return j.keepValue()
 }
 
-func (j *journalRun) step(i int, st *journal.Applied) error {
+func (j *journalRun) step(i int, st *effects.Applied) error {
 	switch st.Verb {
 	case journal.Do:
 		return j.do(i, st)
@@ -163,7 +164,7 @@ func (j *journalRun) checkExpectations() error {
 
 // record adds the operations of a statement to those that the result carries.
 func (j *journalRun) record(i int, ops []hopper.Op) error {
-	j.did.Ops = append(j.did.Ops, hopper.Op{Kind: journal.OpStatement, Version: i})
+	j.did.Ops = append(j.did.Ops, hopper.Op{Kind: effects.OpStatement, Version: i})
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
 			"command", journalOpsMax)

@@ -3,11 +3,12 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
 // do executes a Do, the i-th statement of a group, as statement executes its text alone.
-func (j *journalRun) do(i int, st *journal.Applied) error {
+func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: juno.CommandLanguage(st.Text), Text: st.Text}
 	if c.Language == juno.LanguageJournal {
 		if _, err := journal.Parse(c.Text); err != nil {

@@ -3,12 +3,13 @@ package state
 import (
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
 // book executes a Post or a Reverse, the i-th statement of the command, and completes its
 // postings.
-func (j *journalRun) book(i int, st *journal.Applied) error {
+func (j *journalRun) book(i int, st *effects.Applied) error {
 	e := &st.Entry
 	if err := j.checkUnused(e.Reference); err != nil {
 		return err
@@ -37,7 +38,7 @@ func (j *journalRun) book(i int, st *journal.Applied) error {
 
 // runProgram executes the program of the i-th statement, a "Post … run" or a Do.
 func (j *journalRun) runProgram(
-	i int, st *journal.Applied, language juno.Language, text string,
+	i int, st *effects.Applied, language juno.Language, text string,
 ) error {
 	// A limit of 0 would be the default; no program is as cheap as 1.
 	out, err := j.interpret(language, st.Entry.Memo, text, max(j.gas-j.did.Gas, 1))
@@ -56,7 +57,7 @@ func (j *journalRun) runProgram(
 	}
 	st.Ops, j.did.Diff = out.Ops, append(j.did.Diff, out.Diff...)
 	for n := 0; n < len(out.Ops) && st.Verb == journal.Post; n++ {
-		st.Entry.Postings = journal.AppendPostings(st.Entry.Postings, &out.Ops[n])
+		st.Entry.Postings = effects.AppendPostings(st.Entry.Postings, &out.Ops[n])
 	}
 	if err := j.answer(i, value); err != nil {
 		return err
@@ -64,7 +65,7 @@ func (j *journalRun) runProgram(
 	return j.record(i, out.Ops)
 }
 
-func (j *journalRun) reverse(i int, st *journal.Applied) (err error) {
+func (j *journalRun) reverse(i int, st *effects.Applied) (err error) {
 	if st.Entry.Postings, err = j.reversed(st.Entry.Reverses); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -53,11 +54,11 @@ func Operations(c *juno.Command, r *juno.Result) []Op {
 		return nil
 	}
 	if c.Language == juno.LanguageJournal || r.Gas != 0 {
-		statements, err := journal.AppliedBy(c, r, verbOf)
+		statements, err := effects.AppliedBy(c, r, verbOf)
 		if err != nil {
 			return nil
 		}
-		return appendJournalOps(nil, new(journal.Movements), statements)
+		return appendJournalOps(nil, new(effects.Movements), statements)
 	}
 	st, refusal := Parse(c.Language, c.Text)
 	if refusal != nil {
@@ -90,7 +91,7 @@ func (st *Statement) AppendOps(ops []Op) []Op {
 }
 
 // appendJournalOps appends the payments of the statements of a command. It overwrites m.
-func appendJournalOps(ops []Op, m *journal.Movements, statements []journal.Applied) []Op {
+func appendJournalOps(ops []Op, m *effects.Movements, statements []effects.Applied) []Op {
 	m.Set(statements)
 	for i := range m.Payments {
 		p := &m.Payments[i]

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
-	"juno/internal/journal"
+	"juno/internal/effects"
 )
 
 // ParamContracts is the parameter that says since when a ledger runs programs, and in which version
@@ -76,7 +76,7 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 	if err != nil {
 		return juno.Result{}, err
 	}
-	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, journal.OfProgram(out.Ops, memo))
+	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, effects.OfProgram(out.Ops, memo))
 	return r.outcome(out), nil
 }
 
@@ -248,5 +248,5 @@ var errAmount = errors.New("a program left a balance beyond its limit")
 // ProgramOps appends the payments among the operations of a program. TransitAccount is the
 // counterparty only where several accounts pay several others.
 func ProgramOps(ops []Op, all []hopper.Op, memo string) []Op {
-	return appendJournalOps(ops, new(journal.Movements), journal.OfProgram(all, memo))
+	return appendJournalOps(ops, new(effects.Movements), effects.OfProgram(all, memo))
 }

@@ -34,15 +34,15 @@ func TestDownloads(t *testing.T) {
 		`-5 AS n, fixed(-5, 'USD') AS amount FROM generate_series(1, 600)`))
 	for _, c := range []struct{ link, first, last, disposition string }{
 		{"CSV for spreadsheets", "'@x", "'=1+1", `attachment; filename="answer-2-escaped.csv"`},
-		{"Exact CSV", "@x", "=1+1", ""},
+		{"Exact CSV", "@x", `"=1+1"`, ""},
 	} {
 		link := regexp.MustCompile(`href="([^"]*)"[^>]*>` + c.link + `<`).FindStringSubmatch(page)
 		if link == nil {
 			t.Fatalf("the page has no link %q", c.link)
 		}
 		got, header := fetch(html.UnescapeString(link[1]))
-		want := c.first + ",n,amount\n" + strings.Repeat("a,-5,-5.00\n", 599) +
-			c.last + ",-5,-5.00\n"
+		want := c.first + ",n,amount\n" + strings.Repeat("a,-5,\"-5.00\"\n", 599) +
+			c.last + ",-5,\"-5.00\"\n"
 		if got != want || header.Get("Content-Disposition") != c.disposition {
 			t.Errorf("%s: %v\n%s", c.link, header, got)
 		}

@@ -1,6 +1,6 @@
-// Package journal defines the commands of juno.LanguageJournal: their syntax, their canonical text,
-// and the journal entries that follow from a logged command and its result. Package db/state
-// executes them. The package is pure.
+// Package journal defines the commands of juno.LanguageJournal: their syntax and their canonical
+// text. Package db/state executes them, and package effects derives what they did. The package is
+// pure.
 //
 // # Syntax
 //

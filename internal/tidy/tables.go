@@ -52,9 +52,10 @@ var arrows = map[string]string{
 	"internal/csvrow":      ".",
 	"internal/replay":      ".",
 	"internal/pending":     ".",
-	"internal/journal":     ". db/hopper internal/replay internal/syntax",
+	"internal/journal":     ". internal/replay internal/syntax",
+	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/journal internal/pending",
-	"db/state": ". db/hopper internal/cost internal/iso4217 internal/journal " +
+	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
 	"db/sql": ". db/internal/books internal/budget internal/heap " +
@@ -67,7 +68,8 @@ var arrows = map[string]string{
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
-		"internal/budget internal/journal internal/owner internal/pending verify vfs",
+		"internal/budget internal/effects internal/journal " +
+		"internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus internal/cost",
 	"cluster/wire":          ".",
@@ -170,7 +172,8 @@ var testArrows = map[string]string{
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
 	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
-	internal/syntax`)
+	internal/syntax
+	internal/effects`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.

@@ -1,4 +1,4 @@
-package journal
+package effects
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // OpStatement precedes the operations of a Reverse or a program in the effects of a result. Its
@@ -24,13 +25,13 @@ const (
 // postings, whichever way the text gave them. The date is as written: 0 stands for the commit day.
 // The Entry of a Do has only its memo.
 type Applied struct {
-	Statement
+	journal.Statement
 	Ops []hopper.Op // of Entry.Program, or of a Do
 }
 
 // IsEntry reports whether the statement is a journal entry. A Do is one if it moved money.
 func (a *Applied) IsEntry() bool {
-	return a.Verb == Post || a.Verb == Reverse ||
+	return a.Verb == journal.Post || a.Verb == journal.Reverse ||
 		slices.ContainsFunc(a.Ops, func(o hopper.Op) bool { return o.MovesMoney() })
 }
 
@@ -41,10 +42,10 @@ type VerbReader func(text string) (memo string, ops []hopper.Op)
 // Executed returns what a command of juno.LanguageJournal did, given its result as it is stored,
 // with its effects: nothing if it was refused or replayed.
 func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
-	if _, replayed := Replayed(r); replayed || r.Status != juno.StatusOK {
+	if _, replayed := journal.Replayed(r); replayed || r.Status != juno.StatusOK {
 		return nil, nil
 	}
-	c, failed := Parse(text)
+	c, failed := journal.Parse(text)
 	if failed != nil {
 		return nil, failed
 	}
@@ -58,7 +59,7 @@ func Executed(text string, r *juno.Result, read VerbReader) ([]Applied, error) {
 		}
 	}
 	for i := range all {
-		if a := &all[i]; a.Verb == Do && a.Ops == nil {
+		if a := &all[i]; a.Verb == journal.Do && a.Ops == nil {
 			a.Entry.Memo, a.Ops = read(a.Text)
 		}
 	}
@@ -76,13 +77,13 @@ func distribute(all []Applied, effects string) error {
 	for _, o := range did.Ops {
 		switch {
 		case o.Kind == OpStatement && o.Version < len(all):
-			if current = &all[o.Version]; current.Verb == Do {
+			if current = &all[o.Version]; current.Verb == journal.Do {
 				current.Ops = []hopper.Op{}
 				current.Entry.Memo = memoOf(juno.CommandLanguage(current.Text), current.Text)
 			}
 		case o.Kind == OpStatement || current == nil:
 			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
-		case current.Verb == Do:
+		case current.Verb == journal.Do:
 			current.Ops = append(current.Ops, o)
 		default:
 			if current.Entry.Program != "" {
@@ -96,11 +97,11 @@ func distribute(all []Applied, effects string) error {
 
 // AppendPostings appends the postings of one operation of a program. Those of all its operations
 // balance. Issuing debits hopper.Issuance, and redeeming credits it.
-func AppendPostings(all []Posting, o *hopper.Op) []Posting {
+func AppendPostings(all []journal.Posting, o *hopper.Op) []journal.Posting {
 	if !o.MovesMoney() {
 		return all
 	}
-	p := Posting{Account: o.Account, Currency: o.Currency}
+	p := journal.Posting{Account: o.Account, Currency: o.Currency}
 	p.Amount, _ = o.Amount.Amount() // it moved, so a balance could hold it
 	switch {
 	case o.Target != "":
@@ -118,25 +119,25 @@ func AppendPostings(all []Posting, o *hopper.Op) []Posting {
 // Operations returns what the statement did, as the operations of a program.
 func (a *Applied) Operations() []hopper.Op {
 	switch {
-	case a.Verb == Open:
+	case a.Verb == journal.Open:
 		return []hopper.Op{{Kind: hopper.OpAccount, Account: a.Account.Name}}
-	case a.Verb == SetAccount:
+	case a.Verb == journal.SetAccount:
 		return []hopper.Op{{Kind: opSetAccount, Account: a.Account.Name}}
-	case a.Verb == CloseBooks:
+	case a.Verb == journal.CloseBooks:
 		return []hopper.Op{{Kind: opCloseBooks, Name: a.Through.String()}}
-	case a.Verb == SetQuota:
+	case a.Verb == journal.SetQuota:
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
-	case a.Verb == Do || a.Entry.Program != "":
+	case a.Verb == journal.Do || a.Entry.Program != "":
 		return a.Ops
 	}
 	ops := make([]hopper.Op, len(a.Entry.Postings))
 	for i := range ops {
-		ops[i] = a.Entry.Postings[i].op()
+		ops[i] = opOf(&a.Entry.Postings[i])
 	}
 	return ops
 }
 
-func (p *Posting) op() hopper.Op {
+func opOf(p *journal.Posting) hopper.Op {
 	o := hopper.Op{
 		Kind: hopper.OpCredit, Account: p.Account, Currency: p.Currency,
 		Amount: hopper.RatOfAmount(p.Amount),

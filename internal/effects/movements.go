@@ -1,4 +1,4 @@
-package journal
+package effects
 
 import (
 	"maps"
@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/journal"
 )
 
 // Movements are the postings and the payments of one command. Both are numbered by the operations
@@ -15,15 +16,15 @@ type Movements struct {
 	Lines    []Line
 	Payments []Payment
 
-	postings  []Posting // that are being paired
-	places    []int     // of each of them in Lines
-	transfers []Transfer
+	postings  []journal.Posting // that are being paired
+	places    []int             // of each of them in Lines
+	transfers []journal.Transfer
 	made      []Payment // by place in Lines; Source is empty where a line stands for none
 }
 
 // Line is a posting with its place in the command.
 type Line struct {
-	Posting
+	journal.Posting
 	Statement int
 	Op        int
 	// Payment is the Op of the payment that the posting belongs to, or NoPayment.
@@ -79,7 +80,8 @@ func memoOf(language juno.Language, text string) string {
 
 // OfProgram returns a program that is no journal command as the one statement of its command.
 func OfProgram(ops []hopper.Op, memo string) []Applied {
-	return []Applied{{Statement: Statement{Verb: Post, Entry: Entry{Memo: memo}}, Ops: ops}}
+	post := journal.Statement{Verb: journal.Post, Entry: journal.Entry{Memo: memo}}
+	return []Applied{{Statement: post, Ops: ops}}
 }
 
 // Set computes the movements of the statements of a command, reusing the memory of m.
@@ -88,7 +90,7 @@ func (m *Movements) Set(statements []Applied) {
 	op := 0
 	for i := range statements {
 		switch a := &statements[i]; {
-		case a.Verb != Post && a.Verb != Reverse && a.Verb != Do:
+		case a.Verb != journal.Post && a.Verb != journal.Reverse && a.Verb != journal.Do:
 			op++
 		case a.Ops != nil:
 			m.addProgram(i, op, a.Ops)
@@ -110,7 +112,7 @@ func (m *Movements) Set(statements []Applied) {
 }
 
 // add appends a line and returns its place.
-func (m *Movements) add(p Posting, statement, op int) int {
+func (m *Movements) add(p journal.Posting, statement, op int) int {
 	m.Lines = append(m.Lines, Line{p, statement, op, NoPayment})
 	m.made = append(m.made, Payment{})
 	return len(m.Lines) - 1
@@ -129,7 +131,7 @@ func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
 	var open map[string]*held
 	for i := range ops {
 		o := &ops[i]
-		var two [2]Posting
+		var two [2]journal.Posting
 		postings := AppendPostings(two[:0], o)
 		if len(postings) == 0 {
 			continue
@@ -171,11 +173,11 @@ func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
 
 // balanced reports whether the lines at some places sum to zero.
 func (m *Movements) balanced(places []int) bool {
-	currency, _, err := Imbalance(m.gather(places))
+	currency, _, err := journal.Imbalance(m.gather(places))
 	return currency == "" && err == nil
 }
 
-func (m *Movements) gather(places []int) []Posting {
+func (m *Movements) gather(places []int) []journal.Posting {
 	m.postings = m.postings[:0]
 	for _, at := range places {
 		m.postings = append(m.postings, m.Lines[at].Posting)
@@ -187,7 +189,7 @@ func (m *Movements) gather(places []int) []Posting {
 // the number of its first posting, and all those postings belong to it. Any other payment has the
 // number of the posting that it stands for.
 func (m *Movements) pair(places []int) {
-	m.transfers = AppendTransfers(m.transfers[:0], m.gather(places))
+	m.transfers = journal.AppendTransfers(m.transfers[:0], m.gather(places))
 	for i, t := range m.transfers {
 		at := places[t.Posting]
 		if m.alone(i) {
