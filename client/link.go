@@ -32,6 +32,7 @@ type link struct {
 	gone     bool
 	// problem is why there is no connection; nil while it is up, and before a first try has ended.
 	problem error
+	up      bool // the transport has reported a connection, and no problem since
 }
 
 // open dials a node. The caller holds mu.
@@ -142,6 +143,7 @@ func (l *link) onChange(problem error) {
 	l.client.mu.Lock()
 	defer l.client.mu.Unlock()
 	l.problem = problem
+	l.client.breakCalls(l, problem)
 	l.client.announce()
 }
 
@@ -181,12 +183,28 @@ func (c *Client) onInfo(l *link, i *rpc.Info, frame []byte) {
 type call struct {
 	link *link
 	in   chan rpc.Response
+	lost chan struct{} // closed if the connection breaks: the node will not answer on the next one
+}
+
+// breakCalls ends the calls to a node whose connection was up and now has a problem. The caller
+// holds mu.
+func (c *Client) breakCalls(l *link, problem error) {
+	broke := l.up && problem != nil
+	if l.up = problem == nil; !broke {
+		return
+	}
+	for number, k := range c.calls {
+		if k.link == l {
+			close(k.lost)
+			delete(c.calls, number)
+		}
+	}
 }
 
 // begin sends a request to a node; its answers come by in. end must follow.
 func (c *Client) begin(l *link, r rpc.Request, timeout time.Duration) (*call, uint64, bool) {
 	// As many frames as may come before we take one: the credit, and the end.
-	k := &call{link: l, in: make(chan rpc.Response, rpc.CreditFirst+2)}
+	k := &call{link: l, in: make(chan rpc.Response, rpc.CreditFirst+2), lost: make(chan struct{})}
 	h := rpc.Header{Session: c.session, Number: c.frameNumber() | callBit, Timeout: timeout}
 	c.mu.Lock()
 	c.calls[h.Number] = k

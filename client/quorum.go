@@ -228,14 +228,17 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 
 // gather takes the whole answer of one node.
 func (c *Client) gather(ctx context.Context, l *link, q rpc.Query) said {
-	a := said{link: l}
 	s, err := c.openStream(ctx, l, q)
 	if err != nil {
-		a.err = err
-		return a
+		return said{link: l, err: err}
 	}
 	defer s.close()
-	bytes := 0
+	return s.whole()
+}
+
+// whole reads a stream to its end.
+func (s *stream) whole() said {
+	a, bytes := said{link: s.call.link}, 0
 	for {
 		f, err := s.next()
 		if err != nil || f == nil {
@@ -258,6 +261,23 @@ func (c *Client) gather(ctx context.Context, l *link, q rpc.Query) said {
 			return a
 		}
 	}
+}
+
+// gatherAgain is gather from a node that has just answered. It does not wait for one that has gone
+// down since.
+func (c *Client) gatherAgain(ctx context.Context, l *link, q rpc.Query) said {
+	s, err := c.openStream(ctx, l, q)
+	if err != nil {
+		return said{link: l, err: err}
+	}
+	defer s.close()
+	c.mu.Lock()
+	problem := l.problem // a later break ends the stream
+	c.mu.Unlock()
+	if problem != nil {
+		return said{link: l, err: problem}
+	}
+	return s.whole()
 }
 
 // agreed returns an answer that f+1 voters have signed, with all of their names, or nil.
@@ -304,7 +324,7 @@ func (c *Client) fetchAgreed(
 				continue
 			}
 			if round == 1 && a.frames == nil {
-				a = c.gather(ctx, a.link, q) // only its hash is here
+				a = c.gatherAgain(ctx, a.link, q) // only its hash is here
 			}
 			if a.err == nil && a.frames != nil && a.proof.Hash == best.Hash {
 				return &Rows{client: c, columns: a.columns, frames: a.frames, proof: *best}, nil

@@ -278,6 +278,12 @@ func (s *stream) wait() (rpc.Response, error) {
 	select {
 	case r := <-s.call.in:
 		return r, nil
+	case <-s.call.lost:
+		if len(s.call.in) > 0 {
+			return <-s.call.in, nil
+		}
+		return nil, fmt.Errorf("%s: the connection broke before the end of the answer: %w",
+			s.call.link.node.ID, ErrNoQuorum)
 	case <-s.ctx.Done():
 		return nil, s.ctx.Err()
 	case <-s.client.stop.Done():
