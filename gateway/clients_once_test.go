@@ -126,6 +126,7 @@ func (c *conflicts) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func TestClientsSignAgainOnlyAfterAFinalConflict(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
 		const signedMax = 64
+		const text = `Post ref "r" debit "alice" 1 USD, credit "bob" 1 USD`
 		for _, c := range []struct {
 			title             string
 			conflicts, signed int32
@@ -133,13 +134,13 @@ func TestClientsSignAgainOnlyAfterAFinalConflict(t *testing.T) {
 		}{
 			{juno.ErrReused.Error() + ": it is on its way", 2, 1, ""},
 			{juno.ErrTooOld.Error(), signedMax - 1, signedMax, ""},
-			{juno.ErrTooOld.Error(), signedMax, signedMax, "NumberUsed"},
+			{juno.ErrTooOld.Error(), signedMax, signedMax, "NumberTooOld"},
 		} {
 			h := &conflicts{site: newSite(t, Options{}), title: c.title, first: c.conflicts}
 			if l := d.open(h.site, h, true); c.exception == "" {
-				l.applied("send", cent)
+				l.applied("send", text)
 			} else {
-				l.fails(c.exception, "send", cent)
+				l.fails(c.exception, "send", text)
 			}
 			var signed int32
 			for range h.bodies.Range {

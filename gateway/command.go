@@ -216,6 +216,7 @@ func (g *Gateway) key(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	highest := max(next, 1) - 1
 	if spread := g.options.NumbersSpread; spread > 0 {
 		next += rand.N(spread)
 	}
@@ -223,5 +224,6 @@ func (g *Gateway) key(w http.ResponseWriter, r *http.Request) error {
 		Key         string         `json:"key"`
 		Client      string         `json:"client"`
 		NextRequest juno.RequestID `json:"next_request"`
-	}{id.String(), client, next})
+		Highest     juno.RequestID `json:"highest_request"`
+	}{id.String(), client, next, highest})
 }

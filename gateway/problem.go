@@ -18,6 +18,8 @@ type problem struct {
 	Title  string `json:"title"`
 	// Code names a refusal of the ledger, "E-FUNDS".
 	Code string `json:"code,omitempty"`
+	// Reason says why a request number cannot be used: reasonUsed or reasonTooOld.
+	Reason string `json:"reason,omitempty"`
 	// Offset is the place of a mistake in a statement, in bytes from 0.
 	Offset *int   `json:"offset,omitempty"`
 	Hint   string `json:"hint,omitempty"`
@@ -25,6 +27,22 @@ type problem struct {
 	Request string `json:"request,omitempty"`
 
 	after time.Duration // when to try again; 0: nothing is known of that
+}
+
+const (
+	reasonUsed   = "number_used"
+	reasonTooOld = "number_too_old"
+)
+
+// reasonOf returns the Reason of an error, if it has one.
+func reasonOf(err error) string {
+	switch {
+	case errors.Is(err, juno.ErrTooOld):
+		return reasonTooOld
+	case errors.Is(err, juno.ErrReused):
+		return reasonUsed
+	}
+	return ""
 }
 
 // Error implements error.
@@ -111,6 +129,7 @@ func problemOf(err error) *problem {
 		if errors.Is(err, known.err) {
 			return &problem{
 				Status: known.status, Title: err.Error(), Hint: known.hint, after: known.after,
+				Reason: reasonOf(err),
 			}
 		}
 	}

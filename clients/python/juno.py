@@ -84,8 +84,15 @@ class Unavailable(Problem):
 
 
 class NumberUsed(Problem):
-    """The command is not in the log and never will be: its request number is another command's,
-    or too old. It is safe to sign it again."""
+    """The command is not in the log and never will be: a verified receipt shows another command
+    under its request number. It is safe to sign it again."""
+
+    status = 409
+
+
+class NumberTooOld(Problem):
+    """The gateway says that the request number is too old to be used. No receipt can prove that, so
+    a dishonest gateway may have executed the command."""
 
     status = 409
 
@@ -1161,13 +1168,11 @@ def query_argument(value: object) -> object:
 # earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
 # So an automatically numbered command is tagged: its expiry index is a random number that no log
 # reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
-# holds exactly the tagged bytes under the request number. If it holds others, these can never run.
+# holds exactly the tagged bytes under the request number. If it holds others, these can never run,
+# but only a receipt establishes that: a gateway could execute a command and report a conflict.
 
 
 CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
-
-# The conflicts that are final. A command that is only "on its way" may yet lose its number.
-FINAL_CONFLICT = re.compile("at index [0-9]+|too old")
 
 
 class Outcome(TypedDict):
@@ -1219,24 +1224,36 @@ def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> 
     return is_at(find_request(gateway, outcome["client"], request))
 
 
-def submit_once(gateway: Gateway, payload: bytes) -> Outcome:
+def is_too_old(conflict: Problem) -> bool:
+    if "reason" in conflict.details:
+        return bool(conflict.details["reason"] == "number_too_old")
+    return "too old" in str(conflict.details.get("title"))  # a gateway of an earlier release
+
+
+def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None]) -> Outcome:
+    """prove_taken raises unless it can prove that another command has the request number."""
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
+    outcome: Outcome | None = None
     try:
-        outcome: Outcome = gateway.ask("/v1/commands", {"command": command})
+        outcome = gateway.ask("/v1/commands", {"command": command})
     except Problem as err:
         if request is None or err.status != 409:
             raise
-        final = FINAL_CONFLICT.search(str(err.details.get("title")))
-        raise (NumberUsed if final else Unavailable)(str(err)) from None
-    if request is not None:
-        try:
-            own = is_own(gateway, outcome, request, payload)
-        except Problem as err:
-            raise Unavailable(f"the outcome cannot be confirmed: {err}") from err
-        if not own:
-            raise NumberUsed(f"409: request {request} is that of another call with the same text")
-    outcome["command"] = command
-    return outcome
+        if is_too_old(err):
+            old = NumberTooOld(
+                f"409: the gateway says that request {request} is too old, which cannot be "
+                "verified: check that the command is not in the log before you send it again"
+            )
+            old.details = err.details
+            raise old from None
+    try:
+        if outcome and (request is None or is_own(gateway, outcome, request, payload)):
+            outcome["command"] = command
+            return outcome
+        prove_taken()
+    except (Problem, Refused) as err:
+        raise Unavailable(f"the outcome of request {request} cannot be confirmed: {err}") from err
+    raise NumberUsed(f"409: request {request} is that of another command")
 
 
 def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
@@ -1249,7 +1266,7 @@ def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) ->
         except LOST as err:
             lost = err
         except Problem as err:
-            if not lost or isinstance(err, NumberUsed):
+            if not lost or isinstance(err, NumberUsed | NumberTooOld):
                 raise
             raise unknown from err  # it is silent about the times before
     raise unknown from lost
@@ -1296,6 +1313,29 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
         want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+
+
+def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
+    """Requires a receipt of another command of the same client under the number of a tagged one.
+    Voters certify no log that has a client's number twice, so the other's result does not matter:
+    a refused command uses its number, too."""
+    sent = whole(payload, read_command)
+    client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
+    text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
+    try:
+        verify(text, ledger)
+        answers = r.answers
+    except UnprovenResult:
+        answers = []
+    about = f"entry {r.entry.index}"
+    want(TYPES[r.entry.type] == "command", f"{about} is not a command")
+    want(r.signed.request == sent.request, f"{about} has another request number")
+    # By the tag, which is signed: other bytes could be this command with another signature.
+    want(r.signed.expires != sent.expires, f"{about} is the command that was sent")
+    if r.signed.key != sent.key:
+        owners = {key_id(key): name for name, _, key in r.genesis.clients}
+        other = answers[0].client if answers else owners.get(r.signed.key)
+        want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")
 
 
 # --- deprecated -----------------------------------------------------------------------------------
@@ -1551,6 +1591,9 @@ ADMIN_VERB = re.compile(
 JOURNAL_VERB = re.compile(
     r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|\Z)'
 )
+REFERENCE_FIRST = re.compile(
+    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'
+)
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 
@@ -1566,6 +1609,12 @@ def language_of(text: str) -> int:
     if ADMIN_VERB.match(text):
         return 0
     return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def is_idempotent(text: str) -> bool:
+    """Says whether a command's first clause is a reference or an idempotency key. The ledger
+    applies such a text once, under however many request numbers it is signed."""
+    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 
 def marks_are_text(text: str, program: bool) -> bool:
@@ -1713,6 +1762,7 @@ class Clauses:
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
+NUMBERS_LAG_MAX = 2048  # how far a worker may fall behind: half of the ledger's window
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
@@ -1754,10 +1804,17 @@ class Ledger(Gateway):
     def next(self, number: int) -> None:
         self._next, self._explicit = number, number != 0
 
-    def _skip_used_numbers(self, id: bytes, jitter: int) -> None:
-        free = int(self.ask(f"/v1/keys/{id.hex()}")["next_request"]) + jitter
+    def _skip_used_numbers(self, id: bytes, lag: int = 0) -> None:
+        """Continues after the client's highest number, if that is at least lag ahead."""
+        known = self.ask(f"/v1/keys/{id.hex()}")
+        free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
         with self._numbering:
-            self._next = max(self._next, free)
+            if not self._next:
+                self._next = free
+                return
+            highest = int(known.get("highest_request", free - 1))
+            if highest - self._next >= lag:
+                self._next = highest + 1 + secrets.randbelow(NUMBERS_JITTER)
 
     def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
         """Returns the bytes of a command. They can be submitted again and again, and run once."""
@@ -1768,7 +1825,7 @@ class Ledger(Gateway):
         rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
         rest += bytes([language]) + sized(text.encode())
         if not self._next:
-            self._skip_used_numbers(id, 0)
+            self._skip_used_numbers(id, NUMBERS_LAG_MAX)
         with self._numbering:
             number, self._next = self._next, self._next + 1
         body = b"\1\0" + id + uvarint(number) + rest
@@ -1777,19 +1834,26 @@ class Ledger(Gateway):
     def submit(self, payload: bytes, tries: int = 8) -> Outcome:
         """Returns what became of a signed command: its status is applied or refused. Raises Problem
         if it is not in the log, and Unknown if nobody answers within some seconds."""
-        outcome = until_known(lambda: submit_once(self, payload), tries, Unknown(payload))
+        taken = functools.partial(prove_taken, self, self.hash, payload)
+        outcome = until_known(lambda: submit_once(self, payload, taken), tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
     def send(self, text: str, tries: int = 8) -> Outcome:
-        """Signs a command and submits it. If another worker took its number, it takes another."""
-        for _ in range(RENUMBERINGS_MAX - 1):
+        """Signs a command and submits it. It signs again only if that cannot execute the command
+        twice: another one provably has its number, or it has a reference."""
+        lag, signed = NUMBERS_LAG_MAX, 0
+        while True:
+            if self.key and self._next and not self._explicit:
+                with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
+                    self._skip_used_numbers(self.key[1], lag)
+            lag, signed = 0, signed + 1
             try:
                 return self.submit(self.sign(text), tries)
-            except NumberUsed:
-                assert self.key
-                self._skip_used_numbers(self.key[1], secrets.randbelow(NUMBERS_JITTER))
-        return self.submit(self.sign(text), tries)
+            except (NumberUsed, NumberTooOld) as err:
+                safe = isinstance(err, NumberUsed) or is_idempotent(text)
+                if not safe or signed == RENUMBERINGS_MAX:
+                    raise
 
     def _write(self, write: Write, key: str | None) -> Outcome:
         if key is not None:

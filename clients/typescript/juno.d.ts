@@ -236,14 +236,20 @@ export declare class Problem extends Error {
 		title?: string;
 		hint?: string;
 		code?: string;
+		reason?: string;
 	};
 }
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */
 export declare class Unavailable extends Problem {
 }
-/** The command is not in the log and never will be: its request number is another command's, or
- * too old. It is safe to sign it again. */
+/** The command is not in the log and never will be: a verified receipt shows another command under
+ * its request number. It is safe to sign it again. */
 export declare class NumberUsed extends Problem {
+	status: number;
+}
+/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
+ * dishonest gateway may have executed the command. */
+export declare class NumberTooOld extends Problem {
 	status: number;
 }
 /** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
@@ -392,13 +398,17 @@ export declare class Ledger {
 	private constructor();
 	/** Connects to a gateway, such as http://127.0.0.1:7180. */
 	static open(url: string, options?: Options): Promise<Ledger>;
+	/** next_request may be up to 1,024 beyond the highest, to separate new workers. */
+	private numbers;
+	/** Continues after the client's highest number, if that is at least lag ahead. */
 	private skipUsedNumbers;
 	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
 	sign(text: string, language?: number, expires?: number): Uint8Array;
 	/** Returns what became of a signed command. Throws Problem if it is not in the log, and Unknown
 	 * if nobody answers within some seconds. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
-	/** Signs a command and submits it. If another worker took its number, it takes another. */
+	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
+	 * another one provably has its number, or it has a reference. */
 	send(text: string, tries?: number): Promise<Outcome>;
 	private write;
 	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */

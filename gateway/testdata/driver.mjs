@@ -41,6 +41,7 @@ async function call({ ledger: n, method, args, options }) {
 
 function kindOf(err) {
   if (err instanceof TypeError || err instanceof RangeError) return "Invalid";
+  if (err instanceof juno.NumberTooOld) return "NumberTooOld";
   const kinds = ["UnprovenResult", "Refused", "NumberUsed", "Unavailable", "Problem", "Unknown"];
   return kinds.find((kind) => err instanceof juno[kind]);
 }

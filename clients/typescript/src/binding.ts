@@ -3,8 +3,8 @@
 import { hash, utf8, want, whole, type Hex } from "./bytes.ts";
 import { readCommand, type Command } from "./formats.ts";
 import { fromBase64, type Gateway } from "./gateway.ts";
-import { readReceipt, verify, type Receipt } from "./receipt.ts";
-import { COMMAND } from "./signatures.ts";
+import { readReceipt, UnprovenResult, verify, type Receipt } from "./receipt.ts";
+import { COMMAND, keyID } from "./signatures.ts";
 import { findRequest, taggedRequest, type Outcome } from "./submission.ts";
 
 /** Returns the receipt of an entry, as text and parsed. Its signatures are not checked. */
@@ -44,4 +44,30 @@ export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, ou
   const same = code === (outcome.code ?? "") && value === (outcome.value ?? "");
   const applied = outcome.status === (status === "ok" ? "applied" : "refused");
   want(same && applied, `entry ${index} has another result`);
+}
+
+/** Requires a receipt of another command of the same client under the number of a tagged one.
+ * Voters certify no log that has a client's number twice, so the other's result does not matter: a
+ * refused command uses its number, too. */
+export async function proveTaken(gateway: Gateway, ledger: Hex, payload: Uint8Array) {
+  const sent = whole(payload, readCommand);
+  const { client } = await gateway.ask<{ client: string }>(`/v1/keys/${sent.key}`);
+  const index = await findRequest(gateway, client, sent.request);
+  const { text, r } = await fetchReceipt(gateway, ledger, index);
+  let { answers } = r;
+  try {
+    verify(text, ledger);
+  } catch (err) {
+    if (!(err instanceof UnprovenResult)) throw err;
+    answers = [];
+  }
+  const { signed } = r;
+  want(signed?.kind === COMMAND, `entry ${index} is not a command`);
+  want(signed.request === sent.request, `entry ${index} has another request number`);
+  // By the tag, which is signed: other bytes could be this command with another signature.
+  want(signed.expires !== sent.expires, `entry ${index} is the command that was sent`);
+  if (signed.key === sent.key) return;
+  const owner = (id: Hex) => r.genesis.clients.find((c) => keyID(c.key) === id)?.name;
+  const other = answers[0]?.client ?? owner(signed.key);
+  want(other && other === owner(sent.key), `entry ${index} is not proven to be this client's`);
 }

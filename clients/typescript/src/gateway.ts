@@ -5,15 +5,21 @@ export class Problem extends Error {
   /** The HTTP status; 0 if there is none. */
   status = 0;
   /** The problem's JSON. */
-  details: { title?: string; hint?: string; code?: string } = {};
+  details: { title?: string; hint?: string; code?: string; reason?: string } = {};
 }
 
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */
 export class Unavailable extends Problem {}
 
-/** The command is not in the log and never will be: its request number is another command's, or
- * too old. It is safe to sign it again. */
+/** The command is not in the log and never will be: a verified receipt shows another command under
+ * its request number. It is safe to sign it again. */
 export class NumberUsed extends Problem {
+  override status = 409;
+}
+
+/** The gateway says that the request number is too old to be used. No receipt can prove that, so a
+ * dishonest gateway may have executed the command. */
+export class NumberTooOld extends Problem {
   override status = 409;
 }
 

@@ -9,7 +9,7 @@ export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
 export type { Entry, JournalEntry } from "./feed.ts";
-export { NumberUsed, Problem, Unavailable, Unknown } from "./gateway.ts";
+export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";
 export type { NewAccount, PostedEntry, Posting } from "./journal.ts";

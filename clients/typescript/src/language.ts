@@ -35,3 +35,9 @@ function marksAreText(text: string, program: boolean): boolean {
   }
   return !quoted && depth === 0;
 }
+
+const REFERENCE_FIRST = /^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]/;
+
+/** Says whether a command's first clause is a reference or an idempotency key. The ledger applies
+ * such a text once, under however many request numbers it is signed. */
+export const isIdempotent = (text: string) => REFERENCE_FIRST.test(text) && languageOf(text) === 3;

@@ -1,13 +1,13 @@
 // The client of a ledger behind a gateway (juno gateway DIR).
 
-import { checkOutcome, fetchReceipt } from "./binding.ts";
+import { checkOutcome, fetchReceipt, proveTaken } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
 import { followLog, type Entry } from "./feed.ts";
 import { chainHash, readGenesis } from "./formats.ts";
-import { fromBase64, Gateway, NumberUsed, Unknown } from "./gateway.ts";
+import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gateway.ts";
 import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
 import type { EntryOptions, NewAccount, PostedEntry, Posting } from "./journal.ts";
-import { languageOf } from "./language.ts";
+import { isIdempotent, languageOf } from "./language.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 import { newCallTag, random64, submitOnce, untilKnown, type Outcome } from "./submission.ts";
@@ -25,6 +25,7 @@ export interface Options {
 const TRIES = 8;
 const RENUMBERINGS_MAX = 64; // how often one call is signed before it gives up
 const NUMBERS_JITTER = 256n; // workers that met under one number continue up to this far apart
+const NUMBERS_LAG_MAX = 2048n; // how far a worker may fall behind: half of the ledger's window
 const OUTCOMES_KEPT = 1024; // receipt(index) knows the commands of so many outcomes
 
 export class Ledger {
@@ -45,14 +46,21 @@ export class Ledger {
     const hash = whole(fromBase64(genesis), readGenesis).ledger;
     want((options.ledger ?? hash) === hash, `${url} serves ledger ${hash}`);
     const ledger = new Ledger(url, gateway, options.key, hash);
-    if (options.key) await ledger.skipUsedNumbers(0n);
+    if (options.key) ledger.next = BigInt((await ledger.numbers()).next_request);
     return ledger;
   }
 
-  private async skipUsedNumbers(jitter: bigint) {
-    const known = await this.gateway.ask<{ next_request: number }>(`/v1/keys/${this.key!.id}`);
-    const free = BigInt(known.next_request) + jitter;
-    if (free > this.next) this.next = free;
+  /** next_request may be up to 1,024 beyond the highest, to separate new workers. */
+  private numbers() {
+    type Numbers = { next_request: number; highest_request?: number };
+    return this.gateway.ask<Numbers>(`/v1/keys/${this.key!.id}`);
+  }
+
+  /** Continues after the client's highest number, if that is at least lag ahead. */
+  private async skipUsedNumbers(lag: bigint) {
+    const known = await this.numbers();
+    const highest = BigInt(known.highest_request ?? known.next_request - 1);
+    if (highest - this.next >= lag) this.next = highest + 1n + (random64() % NUMBERS_JITTER);
   }
 
   /** Returns the bytes of a command. They can be submitted again and again, and run once. */
@@ -68,19 +76,23 @@ export class Ledger {
    * if nobody answers within some seconds. */
   async submit(payload: Uint8Array, tries = TRIES): Promise<Outcome> {
     const unknown = (cause: unknown) => new Unknown(payload, cause);
-    const outcome = await untilKnown(() => submitOnce(this.gateway, payload), tries, unknown);
+    const taken = () => proveTaken(this.gateway, this.hash, payload);
+    const outcome = await untilKnown(() => submitOnce(this.gateway, payload, taken), tries, unknown);
     if (this.outcomes.push({ ...outcome }) > OUTCOMES_KEPT) this.outcomes.shift();
     return outcome;
   }
 
-  /** Signs a command and submits it. If another worker took its number, it takes another. */
+  /** Signs a command and submits it. It signs again only if that cannot execute the command twice:
+   * another one provably has its number, or it has a reference. */
   async send(text: string, tries?: number): Promise<Outcome> {
     for (let signed = 1; ; signed++) {
+      const lag = signed === 1 ? NUMBERS_LAG_MAX : 0n;
+      if (this.key) await this.skipUsedNumbers(lag).catch(() => {}); // submit reports failures
       try {
         return await this.submit(this.sign(text), tries);
       } catch (err) {
-        if (!(err instanceof NumberUsed) || signed === RENUMBERINGS_MAX) throw err;
-        await this.skipUsedNumbers(random64() % NUMBERS_JITTER);
+        const safe = err instanceof NumberUsed || (err instanceof NumberTooOld && isIdempotent(text));
+        if (!safe || signed === RENUMBERINGS_MAX) throw err;
       }
     }
   }

@@ -4,11 +4,13 @@
 // earlier outcome. That makes a retry safe, but would take the equal payments of two workers for
 // one. So a command is tagged: its expiry index is a random number that no log reaches. Not every
 // node and gateway compares the tags, so an outcome is accepted only if the log holds exactly the
-// tagged bytes under the request number. If it holds others, these can never run.
+// tagged bytes under the request number. If it holds others, these can never run, but only a
+// receipt establishes that: a gateway could execute a command and report a conflict.
 
 import { hash, hex, Refused, whole } from "./bytes.ts";
 import { readCommand } from "./formats.ts";
-import { NumberUsed, pause, Problem, toBase64, Unavailable, type Gateway } from "./gateway.ts";
+import { NumberTooOld, NumberUsed, pause, Problem, toBase64, Unavailable } from "./gateway.ts";
+import type { Gateway } from "./gateway.ts";
 import { randomBytes } from "./signatures.ts";
 
 /** What became of a command that is in the log. */
@@ -29,9 +31,6 @@ export interface Outcome {
 
 // Tags stay below 2^53, so that every JSON parser reads receipts exactly.
 const CALL_TAG_MIN = 2n ** 52n;
-
-// The conflicts that are final. A command that is only "on its way" may yet lose its number.
-const FINAL_CONFLICT = /at index \d+|too old/;
 
 export const random64 = () => BigInt("0x" + hex(randomBytes(8)));
 
@@ -67,21 +66,37 @@ async function isOwn(gateway: Gateway, outcome: Outcome, request: bigint, payloa
   return isAt(await findRequest(gateway, outcome.client, request));
 }
 
-export async function submitOnce(gateway: Gateway, payload: Uint8Array): Promise<Outcome> {
+/** Gateways of earlier releases give no reason. */
+const isTooOld = ({ details: { reason, title } }: Problem) =>
+  reason ? reason === "number_too_old" : String(title).includes("too old");
+
+/** proveTaken throws unless it can prove that another command has the request number. */
+export async function submitOnce(
+  gateway: Gateway,
+  payload: Uint8Array,
+  proveTaken: () => Promise<void>,
+): Promise<Outcome> {
   const [command, request] = [toBase64(payload), taggedRequest(payload)];
   const outcome = await gateway.ask<Outcome>("/v1/commands", { command }).catch((err) => {
     if (!request || !(err instanceof Problem) || err.status !== 409) throw err;
-    const final = FINAL_CONFLICT.test(String(err.details.title));
-    throw new (final ? NumberUsed : Unavailable)(err.message);
+    if (!isTooOld(err)) return undefined;
+    const old = new NumberTooOld(
+      `409: the gateway says that request ${request} is too old, which cannot be verified: ` +
+        "check that the command is not in the log before you send it again",
+    );
+    old.details = err.details;
+    throw old;
   });
-  if (request) {
-    const own = await isOwn(gateway, outcome, request, payload).catch((cause) => {
-      throw new Unavailable(`the outcome cannot be confirmed: ${cause}`, { cause });
-    });
-    const used = `409: request ${request} is that of another call with the same text`;
-    if (!own) throw new NumberUsed(used);
+  try {
+    if (outcome && (!request || (await isOwn(gateway, outcome, request, payload)))) {
+      return { ...outcome, command };
+    }
+    await proveTaken();
+  } catch (cause) {
+    const message = `the outcome of request ${request} cannot be confirmed: ${cause}`;
+    throw new Unavailable(message, { cause });
   }
-  return { ...outcome, command };
+  throw new NumberUsed(`409: request ${request} is that of another command`);
 }
 
 /** Repeats an idempotent request while its outcome is unknown. */
@@ -97,7 +112,7 @@ export async function untilKnown(
       return await attempt();
     } catch (err) {
       const refused = err instanceof Problem && !(err instanceof Unavailable);
-      if (err instanceof NumberUsed || (refused && !lost)) throw err;
+      if (err instanceof NumberUsed || err instanceof NumberTooOld || (refused && !lost)) throw err;
       lost = err;
       if (refused) break; // it is silent about the times before
     }

@@ -13,7 +13,16 @@ from .amounts import Amount, parse_amount
 from .cli import main, verify_file
 from .deprecated import compact, to_json
 from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
-from .errors import NumberUsed, Problem, Refused, Unavailable, Unknown, UnprovenResult, want
+from .errors import (
+    NumberTooOld,
+    NumberUsed,
+    Problem,
+    Refused,
+    Unavailable,
+    Unknown,
+    UnprovenResult,
+    want,
+)
 from .formats import (
     TIME_MAX,
     TYPES,
@@ -86,6 +95,7 @@ from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase
 __all__ = [
     "ASSUMPTION", "Amount", "BASE", "BATCH", "Balance", "COMMAND", "CONFIG", "Ceiling", "D",
     "Floor", "JournalEntry", "KEY_CHANGE", "Kind", "L", "LOST", "Ledger", "MEMBERSHIP",
+    "NumberTooOld",
     "NumberUsed", "Outcome", "P", "POSSESSION", "Posting", "Problem", "RESULT", "ROOT", "Reader",
     "Refused", "SPACES", "Status", "TIME_MAX", "TYPES", "Thing", "U64", "Unavailable", "Unknown",
     "UnprovenResult", "VOTE", "WITNESS_ASSUMPTION", "ZERO", "add", "chain_hash", "check_approvals",

@@ -4,11 +4,12 @@ import base64
 from types import SimpleNamespace as Thing
 
 from .encoding import whole
-from .errors import want
+from .errors import UnprovenResult, want
 from .formats import TYPES, read_command
 from .gateway import Gateway
 from .receipt_json import read_receipt
 from .receipts import verify
+from .signatures import key_id
 from .submission import Outcome, find_request, tagged_request
 
 
@@ -49,3 +50,26 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
         want(told == (status, r.result.code, r.result.value), f"entry {index} has another result")
+
+
+def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
+    """Requires a receipt of another command of the same client under the number of a tagged one.
+    Voters certify no log that has a client's number twice, so the other's result does not matter:
+    a refused command uses its number, too."""
+    sent = whole(payload, read_command)
+    client = gateway.ask(f"/v1/keys/{sent.key.hex()}")["client"]
+    text, r = fetch_receipt(gateway, ledger, find_request(gateway, client, sent.request))
+    try:
+        verify(text, ledger)
+        answers = r.answers
+    except UnprovenResult:
+        answers = []
+    about = f"entry {r.entry.index}"
+    want(TYPES[r.entry.type] == "command", f"{about} is not a command")
+    want(r.signed.request == sent.request, f"{about} has another request number")
+    # By the tag, which is signed: other bytes could be this command with another signature.
+    want(r.signed.expires != sent.expires, f"{about} is the command that was sent")
+    if r.signed.key != sent.key:
+        owners = {key_id(key): name for name, _, key in r.genesis.clients}
+        other = answers[0].client if answers else owners.get(r.signed.key)
+        want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")

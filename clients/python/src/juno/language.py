@@ -10,6 +10,9 @@ ADMIN_VERB = re.compile(
 JOURNAL_VERB = re.compile(
     r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|\Z)'
 )
+REFERENCE_FIRST = re.compile(
+    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'
+)
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 
@@ -25,6 +28,12 @@ def language_of(text: str) -> int:
     if ADMIN_VERB.match(text):
         return 0
     return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def is_idempotent(text: str) -> bool:
+    """Says whether a command's first clause is a reference or an idempotency key. The ledger
+    applies such a text once, under however many request numbers it is signed."""
+    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 
 def marks_are_text(text: str, program: bool) -> bool:

@@ -2,6 +2,7 @@
 
 import base64
 import collections
+import contextlib
 import datetime
 import functools
 import os
@@ -11,12 +12,12 @@ import urllib.parse
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, get_args
 
-from .binding import check_outcome, fetch_receipt
+from .binding import check_outcome, fetch_receipt, prove_taken
 from .encoding import sized, uvarint, whole
-from .errors import NumberUsed, Unknown, UnprovenResult, want
+from .errors import NumberTooOld, NumberUsed, Problem, Unknown, UnprovenResult, want
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import Gateway
+from .gateway import LOST, Gateway
 from .journal import (
     Balance,
     Ceiling,
@@ -28,7 +29,7 @@ from .journal import (
     balance_of,
     journal_entry_of,
 )
-from .language import language_of
+from .language import is_idempotent, language_of
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
 from .submission import Outcome, new_call_tag, submit_once, until_known
@@ -36,6 +37,7 @@ from .writes import Clauses, Write, bare_word, date_text, quote
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
+NUMBERS_LAG_MAX = 2048  # how far a worker may fall behind: half of the ledger's window
 OUTCOMES_KEPT = 1024  # receipt(index) knows the commands of so many outcomes
 
 
@@ -77,10 +79,17 @@ class Ledger(Gateway):
     def next(self, number: int) -> None:
         self._next, self._explicit = number, number != 0
 
-    def _skip_used_numbers(self, id: bytes, jitter: int) -> None:
-        free = int(self.ask(f"/v1/keys/{id.hex()}")["next_request"]) + jitter
+    def _skip_used_numbers(self, id: bytes, lag: int = 0) -> None:
+        """Continues after the client's highest number, if that is at least lag ahead."""
+        known = self.ask(f"/v1/keys/{id.hex()}")
+        free = int(known["next_request"])  # may be up to 1,024 further, to separate new workers
         with self._numbering:
-            self._next = max(self._next, free)
+            if not self._next:
+                self._next = free
+                return
+            highest = int(known.get("highest_request", free - 1))
+            if highest - self._next >= lag:
+                self._next = highest + 1 + secrets.randbelow(NUMBERS_JITTER)
 
     def sign(self, text: str, language: int | None = None, expires: int = 0) -> bytes:
         """Returns the bytes of a command. They can be submitted again and again, and run once."""
@@ -91,7 +100,7 @@ class Ledger(Gateway):
         rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
         rest += bytes([language]) + sized(text.encode())
         if not self._next:
-            self._skip_used_numbers(id, 0)
+            self._skip_used_numbers(id, NUMBERS_LAG_MAX)
         with self._numbering:
             number, self._next = self._next, self._next + 1
         body = b"\1\0" + id + uvarint(number) + rest
@@ -100,19 +109,26 @@ class Ledger(Gateway):
     def submit(self, payload: bytes, tries: int = 8) -> Outcome:
         """Returns what became of a signed command: its status is applied or refused. Raises Problem
         if it is not in the log, and Unknown if nobody answers within some seconds."""
-        outcome = until_known(lambda: submit_once(self, payload), tries, Unknown(payload))
+        taken = functools.partial(prove_taken, self, self.hash, payload)
+        outcome = until_known(lambda: submit_once(self, payload, taken), tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
     def send(self, text: str, tries: int = 8) -> Outcome:
-        """Signs a command and submits it. If another worker took its number, it takes another."""
-        for _ in range(RENUMBERINGS_MAX - 1):
+        """Signs a command and submits it. It signs again only if that cannot execute the command
+        twice: another one provably has its number, or it has a reference."""
+        lag, signed = NUMBERS_LAG_MAX, 0
+        while True:
+            if self.key and self._next and not self._explicit:
+                with contextlib.suppress(Problem, *LOST):  # submit retries, and reports failures
+                    self._skip_used_numbers(self.key[1], lag)
+            lag, signed = 0, signed + 1
             try:
                 return self.submit(self.sign(text), tries)
-            except NumberUsed:
-                assert self.key
-                self._skip_used_numbers(self.key[1], secrets.randbelow(NUMBERS_JITTER))
-        return self.submit(self.sign(text), tries)
+            except (NumberUsed, NumberTooOld) as err:
+                safe = isinstance(err, NumberUsed) or is_idempotent(text)
+                if not safe or signed == RENUMBERINGS_MAX:
+                    raise
 
     def _write(self, write: Write, key: str | None) -> Outcome:
         if key is not None:

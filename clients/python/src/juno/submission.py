@@ -4,25 +4,22 @@ The ledger answers a command that has the request number and the text of an earl
 earlier outcome. That makes a retry safe, but would take the equal payments of two workers for one.
 So an automatically numbered command is tagged: its expiry index is a random number that no log
 reaches. Not every node and gateway compares the tags, so an outcome is accepted only if the log
-holds exactly the tagged bytes under the request number. If it holds others, these can never run.
+holds exactly the tagged bytes under the request number. If it holds others, these can never run,
+but only a receipt establishes that: a gateway could execute a command and report a conflict.
 """
 
 import base64
-import re
 import secrets
 import time
 from collections.abc import Callable
 from typing import Literal, NotRequired, TypedDict
 
 from .encoding import sha256, whole
-from .errors import NumberUsed, Problem, Refused, Unavailable, Unknown
+from .errors import NumberTooOld, NumberUsed, Problem, Refused, Unavailable, Unknown
 from .formats import read_command
 from .gateway import LOST, Gateway
 
 CALL_TAG_MIN = 2**52  # tags stay below 2^53, so that every JSON parser reads receipts exactly
-
-# The conflicts that are final. A command that is only "on its way" may yet lose its number.
-FINAL_CONFLICT = re.compile("at index [0-9]+|too old")
 
 
 class Outcome(TypedDict):
@@ -74,24 +71,36 @@ def is_own(gateway: Gateway, outcome: Outcome, request: int, payload: bytes) -> 
     return is_at(find_request(gateway, outcome["client"], request))
 
 
-def submit_once(gateway: Gateway, payload: bytes) -> Outcome:
+def is_too_old(conflict: Problem) -> bool:
+    if "reason" in conflict.details:
+        return bool(conflict.details["reason"] == "number_too_old")
+    return "too old" in str(conflict.details.get("title"))  # a gateway of an earlier release
+
+
+def submit_once(gateway: Gateway, payload: bytes, prove_taken: Callable[[], None]) -> Outcome:
+    """prove_taken raises unless it can prove that another command has the request number."""
     command, request = base64.b64encode(payload).decode(), tagged_request(payload)
+    outcome: Outcome | None = None
     try:
-        outcome: Outcome = gateway.ask("/v1/commands", {"command": command})
+        outcome = gateway.ask("/v1/commands", {"command": command})
     except Problem as err:
         if request is None or err.status != 409:
             raise
-        final = FINAL_CONFLICT.search(str(err.details.get("title")))
-        raise (NumberUsed if final else Unavailable)(str(err)) from None
-    if request is not None:
-        try:
-            own = is_own(gateway, outcome, request, payload)
-        except Problem as err:
-            raise Unavailable(f"the outcome cannot be confirmed: {err}") from err
-        if not own:
-            raise NumberUsed(f"409: request {request} is that of another call with the same text")
-    outcome["command"] = command
-    return outcome
+        if is_too_old(err):
+            old = NumberTooOld(
+                f"409: the gateway says that request {request} is too old, which cannot be "
+                "verified: check that the command is not in the log before you send it again"
+            )
+            old.details = err.details
+            raise old from None
+    try:
+        if outcome and (request is None or is_own(gateway, outcome, request, payload)):
+            outcome["command"] = command
+            return outcome
+        prove_taken()
+    except (Problem, Refused) as err:
+        raise Unavailable(f"the outcome of request {request} cannot be confirmed: {err}") from err
+    raise NumberUsed(f"409: request {request} is that of another command")
 
 
 def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) -> Outcome:
@@ -104,7 +113,7 @@ def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) ->
         except LOST as err:
             lost = err
         except Problem as err:
-            if not lost or isinstance(err, NumberUsed):
+            if not lost or isinstance(err, NumberUsed | NumberTooOld):
                 raise
             raise unknown from err  # it is silent about the times before
     raise unknown from lost
