@@ -32,6 +32,7 @@ type Remote struct {
 	tracker *tracker // nil unless Track was called
 	schemas *schemas
 	owners  *sync.Map // juno.KeyID to client name: a key never changes hands
+	numbers *usedNumbers
 }
 
 var _ Backend = (*Remote)(nil)
@@ -74,7 +75,7 @@ func dial(ctx context.Context, o Options, path string, as client.Options) (*Remo
 	}
 	return &Remote{
 		Client: c, Path: path, As: as.Name, version: o.Version, genesis: dir.Genesis,
-		schemas: &schemas{}, owners: &sync.Map{},
+		schemas: &schemas{}, owners: &sync.Map{}, numbers: &usedNumbers{},
 	}, nil
 }
 

@@ -7,7 +7,6 @@ import (
 	"juno"
 	"juno/client"
 	"juno/db/sql"
-	"juno/db/state"
 )
 
 // Reading returns the same connection with another read consistency. The default is quorum.
@@ -115,19 +114,6 @@ func (k *Remote) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
 	}
 	k.owners.Store(key, v.Text)
 	return v.Text, nil
-}
-
-// NextRequest implements Backend. Numbers in use are never further apart than the window of
-// a client, so the highest one is among its newest commands.
-func (k *Remote) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID, error) {
-	name, err := k.ClientOf(ctx, key)
-	if err != nil {
-		return 0, err
-	}
-	v, err := k.value(ctx, "SELECT max(request_id) FROM (SELECT request_id FROM commands "+
-		"WHERE client = ? ORDER BY log_index DESC LIMIT ?)",
-		juno.TextValue(name), juno.IntegerValue(state.WindowRequests))
-	return juno.RequestID(v.Integer) + 1, err
 }
 
 // value returns the first cell of an answer of a quorum; NULL if there is none.
