@@ -1,11 +1,13 @@
 package postgres
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 )
 
 // TestPage: the statements on the page for PostgreSQL's clients work, the last ones twice.
@@ -35,6 +37,12 @@ func TestPage(t *testing.T) {
 	again := string(blocks[len(blocks)-1][1])
 	if got, want := simple(t, conn, again), "SET\nt\nINSERT 0 1\n"; got != want {
 		t.Errorf("%s\ngot %q, want %q", again, got, want)
+	}
+	call := regexp.MustCompile(`"(CALL hold.*?)"`).FindSubmatch(page)
+	text := fmt.Sprintf(string(call[1]), "$1", "$2", "$3")
+	until := time.Date(2099, 1, 1, 0, 0, 0, 0, time.UTC)
+	if _, err := conn.Exec(t.Context(), text, "h1", until, 2); err != nil {
+		t.Errorf("%s: %v", text, err)
 	}
 	program := regexp.MustCompile("`(CALL \\(do .*?)`").FindSubmatch(page)
 	if got, want := simple(t, conn, string(program[1])), "CALL\n"; got != want {

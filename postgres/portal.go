@@ -210,14 +210,16 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.statement.Spread(p.args, p.arrays)
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
-		return func(ctx context.Context) (rows, error) { return s.queryCatalog(ctx, p, q) }
+		return s.locking(p, func(ctx context.Context) (rows, error) {
+			return s.queryCatalog(ctx, p, q)
+		})
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
-	return func(ctx context.Context) (rows, error) {
+	return s.locking(p, func(ctx context.Context) (rows, error) {
 		if q.At == 0 { // the first time, and not in the past
-			read, err := s.tx.Read(ctx, q, p.of.statement.Locking)
+			read, err := s.tx.Read(ctx, q)
 			if err != nil {
 				return nil, err
 			}
@@ -238,6 +240,22 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 				advise("Prepare the statement again: a table of a contract has changed.")
 		}
 		return s.warnIfPartial(rows, q.Whole), nil
+	})
+}
+
+// locking returns ask, which first takes the lock of a query with FOR UPDATE, whatever it reads.
+func (s *session) locking(
+	p *portal, ask func(context.Context) (rows, error),
+) func(context.Context) (rows, error) {
+	lock := p.of.statement.Locking
+	return func(ctx context.Context) (rows, error) {
+		if lock {
+			if err := s.tx.Lock(ctx); err != nil {
+				return nil, err
+			}
+			lock = false
+		}
+		return ask(ctx)
 	}
 }
 

@@ -14,10 +14,14 @@ import (
 // mayWrite refuses to write for who only reads.
 func (s *session) mayWrite(c *dialect.Statement) error {
 	switch {
+	case !s.submits:
+		return fail("25006", "cannot execute %s: this connection only reads", c.Tag).advise(
+			fmt.Sprintf("The token %q has the role read. Writing needs a token with the role "+
+				"submit.", s.caller.Token))
 	case !s.writes:
 		return fail("25006", "cannot execute %s: this connection only reads", c.Tag).advise(
 			"A ledger wants a signature: juno shell --as CLIENT signs, or the server does, if " +
-				"it is started with --sign-as CLIENT and the user may submit.")
+				"it is started with --sign-as CLIENT.")
 	case s.settings.asOf != 0:
 		return fail("25006", "cannot execute %s at entry %d", c.Tag, s.settings.asOf).
 			advise("RESET juno.as_of returns to the present.")
@@ -122,6 +126,10 @@ func (s *session) submit(w *juno.Write, locking bool) (r *transaction.Result, er
 	}
 	if err := r.Err(); err != nil {
 		return nil, unknownOutcome(err, "statement")
+	}
+	if w.Into == "" && len(r.Rows) == 1 && r.Rows[0].Replayed {
+		s.notice("NOTICE", "00000", fmt.Sprintf(
+			"replayed: nothing ran now, this is the result of entry %d", r.Rows[0].Index), "")
 	}
 	if !s.inBlock() {
 		s.implicit.noteCommitted(r.Committed())

@@ -98,7 +98,7 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	q, err := s.txn.Read(ctx, q, false)
+	q, err := s.txn.Read(ctx, q)
 	if err != nil {
 		return nil, err
 	}

@@ -37,6 +37,8 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		err = o.Err
 	case isRefused(o):
 		err = Refused(o)
+	case o.Replayed && s.buffer.request == 0 && s.hasSeveralWrites(s.buffer):
+		err = repeatedAmongWrites(o.Index)
 	}
 	return o, WithCommitted(err, describe(s.applied))
 }
@@ -100,7 +102,7 @@ func (s *Session) commit(ctx context.Context, b buffer) (o juno.Outcome, culprit
 		return it.optional && (culprit == nil || culprit == it)
 	}) {
 		// The application was told that the row is new, and may have acted on that.
-		return o, nil, serializationFailure("a concurrent write conflicts with an inserted row")
+		return o, nil, insertedRowConflict()
 	}
 	return o, culprit, nil
 }

@@ -62,10 +62,20 @@ var refusedStates = map[juno.Code]string{
 	juno.CodeBatch: "53400",
 }
 
+// codeGas refuses a command that runs out of gas. gasUsedUp is its message if several writes have
+// shared the gas.
+const (
+	codeGas   = juno.Code("E-GAS")
+	gasUsedUp = "the transaction's gas is used up: its writes share the gas of one command"
+)
+
 // Refused returns the refusal of a command as an error.
 func Refused(o juno.Outcome) *Error {
 	e := fail(cmp.Or(refusedStates[o.Result.Code], "23000"), "%s", o.Result.Message)
 	e.Detail, e.Refusal = string(o.Result.Code)+".", &o
+	if o.Result.Code == codeGas && o.Result.Message == gasUsedUp {
+		e.State, e.Hint = "54000", "Call fewer programs in each transaction."
+	}
 	if o.Index != 0 {
 		e.Detail = fmt.Sprintf("%s, entry %d.", o.Result.Code, o.Index)
 	}
@@ -95,6 +105,10 @@ func isRefused(o juno.Outcome) bool { return o.Err == nil && o.Result.Status != 
 // isDuplicate reports whether a command was refused because its reference or name is taken.
 func isDuplicate(o juno.Outcome) bool {
 	return o.Result.Code == juno.CodeReference || o.Result.Code == juno.CodeExists
+}
+
+func insertedRowConflict() *Error {
+	return serializationFailure("a concurrent write conflicts with an inserted row")
 }
 
 func serializationFailure(cause string) *Error {

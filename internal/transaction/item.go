@@ -36,6 +36,9 @@ func (it *item) incomplete() bool {
 	return currency != ""
 }
 
+// continued reports whether the item has postings of an earlier statement.
+func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
+
 // members returns the item as statements of a group.
 func (it *item) members() ([]journal.Statement, error) {
 	if it.entry != nil {
@@ -55,6 +58,7 @@ type buffer struct {
 	generated  int            // how many references were
 	request    juno.RequestID // that the application chose for the commit
 	logged     string         // the command that the log has under that number
+	repeated   juno.Index     // the entry that the only write of the block repeats; 0: none
 }
 
 // defaults are the values of columns that RETURNING names and a row leaves out.
@@ -205,7 +209,8 @@ func checkSize(items []*item) error {
 
 func tooLarge(size int) error {
 	return fail("54000", "the writes of the transaction take %d bytes, at most %d", size, bytesMax).
-		advise("Commit more often, or SET " + ModeSetting + " = immediate to apply row by row.")
+		advise("Commit more often. SET " + ModeSetting + " = immediate has no such limit, but " +
+			"gives up atomicity: each row commits at once, and ROLLBACK cannot undo it.")
 }
 
 // randomName returns 100 random bits as a nonce or a reference.

@@ -26,17 +26,8 @@ func (s *Session) Snapshot(ctx context.Context) (_ juno.Index, err error) {
 }
 
 // Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
-// writes. locking is FOR UPDATE.
-func (s *Session) Read(ctx context.Context, q juno.Query, locking bool) (juno.Query, error) {
-	if locking {
-		if err := s.advance(ctx); err != nil {
-			return q, err
-		}
-	}
-	return s.read(ctx, q, locking)
-}
-
-func (s *Session) read(ctx context.Context, q juno.Query, locking bool) (_ juno.Query, err error) {
+// writes.
+func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
 	switch s.state {
 	case Idle:
 		return q, nil
@@ -57,13 +48,13 @@ func (s *Session) read(ctx context.Context, q juno.Query, locking bool) (_ juno.
 		}
 		q = pending.Writes{Client: s.ledger.Client(), Command: text, Time: s.time}.Attach(q)
 	}
-	if locking || s.locked || s.level == Serializable {
+	if s.locked || s.level == Serializable {
 		s.reads.add(q)
 	}
 	return q, nil
 }
 
-// Lock is LOCK TABLE: COMMIT checks the reads that follow. Outside a block it does nothing.
+// Lock is LOCK TABLE, or a locking read: COMMIT checks the reads that follow. Outside a block it does nothing.
 func (s *Session) Lock(ctx context.Context) error {
 	if s.state == Idle {
 		return nil

@@ -52,7 +52,7 @@ type block struct {
 	buffer     buffer
 	time       juno.Millis // of the newest write: the commit time that trials and reads assume
 	savepoints []savepoint
-	locked     bool // by LOCK TABLE
+	locked     bool // by LOCK TABLE or a locking read
 	reads      readSet
 	applied    []span // writes that were sent at once
 }

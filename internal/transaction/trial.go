@@ -31,6 +31,10 @@ func (r *refusedItem) Error() string { return r.outcome.Result.Message }
 // admit tries a buffer to which a statement was added. It returns the buffer without the rows that
 // are to be skipped, and the outcome of the last trial. A refusal is a *refusedItem.
 func (s *Session) admit(ctx context.Context, b buffer) (buffer, juno.Outcome, error) {
+	b, err := s.admitIncomplete(ctx, b)
+	if err != nil {
+		return b, juno.Outcome{}, err
+	}
 	for {
 		t, err := s.tryFirst(ctx, b)
 		if err != nil {
@@ -45,19 +49,26 @@ func (s *Session) admit(ctx context.Context, b buffer) (buffer, juno.Outcome, er
 		}
 		if t.Result.Code == juno.CodeReference && it != nil && it.entry == nil {
 			alone, err := s.try(ctx, []*item{it}, t.at.Index)
-			if err != nil || alone.Replayed { // a command that is repeated is no error
-				return b.without(it), alone.Outcome, err
+			if err != nil {
+				return b, t.Outcome, err
+			}
+			if alone.Replayed { // the group's refusal would speak of other content
+				t.Outcome = alone.Outcome
 			}
 		}
-		if t.Replayed && it != nil && it.unique {
+		if t.Replayed && it != nil && (it.unique || s.hasSeveralWrites(b)) {
 			t.Outcome = duplicate(it, t.Outcome)
 		}
 		switch {
 		case t.Replayed && it != nil && it.entry == nil:
+			b.repeated = t.Index
 			return b.without(it), t.Outcome, nil
 		case !isRefused(t.Outcome):
 			return b, t.Outcome, checkSize(b.items)
 		case it != nil && it.optional && isDuplicate(t.Outcome):
+			if it.continued() {
+				return b, t.Outcome, insertedRowConflict()
+			}
 			b = b.without(it)
 		default:
 			return b, t.Outcome, s.refuse(ctx, b, &t)
@@ -68,11 +79,9 @@ func (s *Session) admit(ctx context.Context, b buffer) (buffer, juno.Outcome, er
 // tryFirst tries the complete items of a buffer. If they are too many for one command, it tries as
 // many as fit: ON CONFLICT may still drop some.
 func (s *Session) tryFirst(ctx context.Context, b buffer) (t trial, err error) {
-	at := juno.Index(0)
-	if !s.moves(b) && s.state != Idle {
-		if at, err = s.Snapshot(ctx); err != nil {
-			return t, err
-		}
+	at, err := s.trialEntry(ctx, b)
+	if err != nil {
+		return t, err
 	}
 	items := b.complete()
 	for i, size := 0, 0; i < len(items); i++ { // an estimate, which is cheaper than checkSize
@@ -87,6 +96,14 @@ func (s *Session) tryFirst(ctx context.Context, b buffer) (t trial, err error) {
 		return t, err
 	}
 	return s.try(ctx, items, at)
+}
+
+// trialEntry returns the entry after which a buffer is tried, 0 for the newest.
+func (s *Session) trialEntry(ctx context.Context, b buffer) (juno.Index, error) {
+	if s.moves(b) || s.state == Idle {
+		return 0, nil
+	}
+	return s.Snapshot(ctx)
 }
 
 // moves reports whether writes are tried at the newest entry, and move the snapshot there.
@@ -187,6 +204,9 @@ func resultOf(rows [][]juno.Value) (r juno.Result) {
 // message: the application has not written a group.
 func locate(r *juno.Result, owners []*item) *item {
 	i, own, located := journal.Refused(r.Message)
+	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
+		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
+	}
 	switch {
 	case located && i < len(owners):
 		r.Message = own

@@ -33,8 +33,8 @@ type Statement struct {
 
 const returnReference = "Return reference, which is generated if the row has none."
 
-// Write executes or buffers a statement. With an error, none of its rows is in the ledger or in the
-// buffer. Otherwise Result.Err says whether it succeeded.
+// Write executes or buffers a statement. With an error, none of its rows is in the buffer, nor in
+// the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
 func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	if s.state == Failed {
 		return nil, ErrAborted
@@ -69,6 +69,8 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
+	case s.buffer.repeated != 0:
+		return nil, repeatedAmongWrites(s.buffer.repeated)
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
@@ -79,7 +81,10 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 		r, err = s.writeRows(ctx, &st)
 	}
 	if err == nil && s.state == Open {
-		s.noteApplied(r.outcomes)
+		others := len(s.applied) > 0
+		if s.noteApplied(r.outcomes); !st.Implicit {
+			err = s.noteRepeated(ctx, &st, r, others)
+		}
 	}
 	return r, err
 }
@@ -89,10 +94,11 @@ func (s *Session) fill(ctx context.Context, st *Statement) error {
 	if st.Rows == nil {
 		return nil
 	}
+	s.locked = s.locked || st.Locking && s.state != Idle
 	if err := s.advance(ctx); err != nil {
 		return err
 	}
-	q, err := s.read(ctx, *st.Rows, st.Locking)
+	q, err := s.Read(ctx, *st.Rows)
 	if err != nil {
 		return err
 	}
@@ -168,6 +174,9 @@ func (s *Session) writeRows(ctx context.Context, st *Statement) (*Result, error)
 
 // duplicate returns the refusal of a row that repeats the entry of an earlier outcome.
 func duplicate(it *item, first juno.Outcome) juno.Outcome {
+	if it.entry == nil {
+		return repeatedCommand(first.Index)
+	}
 	return refusal(juno.CodeReference, "reference %q was used by entry %d for the same content",
 		it.entry.Reference, first.Index)
 }

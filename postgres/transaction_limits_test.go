@@ -1,0 +1,88 @@
+package postgres
+
+import (
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+func wantHint(t *testing.T, conn *pgx.Conn, text, state, hint string) {
+	t.Helper()
+	_, err := conn.PgConn().Exec(t.Context(), shorthands.Replace(text)).ReadAll()
+	e, ok := errors.AsType[*pgconn.PgError](err)
+	if !ok || e.Code != state || !strings.Contains(e.Hint, hint) {
+		t.Errorf("%.80s: got %#v, want %s and the hint %q", text, err, state, hint)
+	}
+}
+
+// Each observation takes 1,000 of the 100,000 gas.
+func TestTransactionGas(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	group := "CALL Group { " + strings.Repeat(`Do "ObserveAccount alice"; `, 98) + `Open "x" }`
+	const observe = "; CALL ObserveAccount alice"
+	wantAnswer(t, conn, "BEGIN; "+group+observe+observe+"; SAVEPOINT s", "…CALL\nSAVEPOINT\n")
+	for _, call := range []string{observe, "; CALL transfer!('alice', 'bob', 'USD', 1)"} {
+		wantAnswer(t, conn, "ROLLBACK TO s"+call, "…54000 the transaction's gas is used up…")
+	}
+}
+
+// The manual's rule: 45 bytes, the texts, and twice the amount and the currency.
+func TestTransactionBytesPerTransfer(t *testing.T) {
+	ledger, alice := shop(t)
+	source, target := strings.Repeat("s", 26), strings.Repeat("t", 26)
+	ledger.send(t, `Open "`+source+`" floor none`, `Open "`+target+`"`)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	rows := make([]string, 366)
+	for i := range rows {
+		rows[i] = fmt.Sprintf("('%s','%s',1234.56,'USD','%036d','%026d')", source, target, i, i)
+	}
+	const insert = "INSERT INTO transfers (source, target, amount, currency, reference, memo) " +
+		"VALUES "
+	wantAnswer(t, conn, "BEGIN; "+insert+strings.Join(rows[:365], ","), "BEGIN\nINSERT 0 365\n")
+	wantHint(t, conn, insert+rows[365], "54000", "gives up atomicity")
+}
+
+func TestReadTokenHint(t *testing.T) {
+	ledger, alice := shop(t)
+	logins := map[string]Login{"report": {Password: sha256.Sum256([]byte("secret"))}}
+	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice, Logins: logins}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.User, config.Password = "report", "secret"
+	conn, err := pgx.ConnectConfig(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close(t.Context())
+	wantHint(t, conn, "PAY <1>", "25006", `"report" has the role read`)
+}
+
+func TestReplayedCallNotice(t *testing.T) {
+	ledger, alice := shop(t)
+	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var notices []string
+	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) {
+		notices = append(notices, n.Message)
+	}
+	conn, err := pgx.ConnectConfig(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close(t.Context())
+	const post = `CALL Post ref "w"` + onePayment
+	wantAnswer(t, conn, post+"; "+post+"; BEGIN; "+post+"; COMMIT", "…COMMIT\n")
+	const want = "replayed: nothing ran now, this is the result of entry 10"
+	if len(notices) != 2 || notices[0] != want || notices[1] != want {
+		t.Errorf("got %q", notices)
+	}
+}
