@@ -22,6 +22,10 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // in it if AskWitnesses has asked them since.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
 	e, err := l.log.wal().Entry(index)
+	if first := l.log.wal().FirstIndex(); err != nil && 0 < index && index < first {
+		return nil, notHeld{&juno.QueryError{Offset: -1, Message: fmt.Sprintf(
+			"receipt of entry %d: entries 1 to %d are not held here", index, first-1)}}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("receipt of entry %d: %w", index, err)
 	}
@@ -167,6 +171,14 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		}
 		return r.AddBatch(head, payloads)
 	}
-	return fmt.Errorf("receipt of entry %d: the head of its batch, request %d of %s, is not held",
-		r.Entry.Index, c.Request, c.Key)
+	return notHeld{&juno.QueryError{Offset: -1, Message: fmt.Sprintf(
+		"receipt of entry %d: the head of its batch, request %d of %s, is not held",
+		r.Entry.Index, c.Request, c.Key)}}
 }
+
+// notHeld is the error for entries before the snapshot that the log begins with. As for a query
+// that needs them, it is the request that is at fault.
+type notHeld struct{ query *juno.QueryError }
+
+func (e notHeld) Error() string   { return e.query.Message }
+func (e notHeld) Unwrap() []error { return []error{e.query, wal.ErrOutOfRange} }

@@ -217,3 +217,14 @@ func TestClientsBalancesInPages(t *testing.T) {
 		}
 	})
 }
+
+func TestClientsFollowComputedRows(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		s.newGateway()
+		s.keyedSQL(200, "k", sweep, "alice")
+		s.keyedSQL(200, "k", sweep, "alice")
+		s.keyedSQL(422, "none", sweep, "alice")
+		d.open(s, s, false).get(new([]any), "follow", 1, s.count("SELECT count(*) FROM log"))
+	})
+}

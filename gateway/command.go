@@ -24,6 +24,21 @@ type submission struct {
 	Args json.RawMessage `json:"args"`
 	// Request is the number under which that text is signed; 0: the next one.
 	Request juno.RequestID `json:"request"`
+
+	key string // the Idempotency-Key header, if any
+	// digest identifies SQL and Args if there is a key and Text is computed from a query, so that
+	// a retry may have another Text.
+	digest string
+	// rowsErr says why that query gave no command. Text is then textWithoutRows.
+	rowsErr error
+}
+
+// identity returns what all attempts with one key must have in common.
+func (s *submission) identity() string {
+	if s.digest != "" {
+		return "sql " + s.digest
+	}
+	return "text " + s.Text
 }
 
 // outcome is what became of a command.
@@ -52,7 +67,11 @@ const (
 // commands is POST /v1/commands. What the ledger's rules refuse is in the log, and so an answer
 // like any other.
 func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
-	var s submission
+	key, err := keyHeader(r)
+	if err != nil {
+		return err
+	}
+	s := submission{key: key}
 	if err := readJSON(r, &s); err != nil {
 		return err
 	}

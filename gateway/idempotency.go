@@ -1,10 +1,12 @@
 package gateway
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
 	"net/http"
+	"strings"
 	"time"
 
 	"juno"
@@ -24,6 +26,21 @@ type scopedKey struct {
 // String returns the key as the ledger has it. It must never change: ledgers keep it for ever.
 func (k scopedKey) String() string { return base64.RawURLEncoding.EncodeToString(k.digest[:]) }
 
+// keyHeader returns the Idempotency-Key header of a request, "" if there is none. A header that
+// names no single key is an error: its caller counts on a retry being safe.
+func keyHeader(r *http.Request) (string, error) {
+	all := r.Header.Values("Idempotency-Key")
+	for _, header := range all {
+		switch key := unquoteKey(header); {
+		case strings.TrimSpace(key) == "":
+			return "", bad("Idempotency-Key is empty", "Send a key, or no such header.")
+		case key != unquoteKey(all[0]):
+			return "", bad("Idempotency-Key is given twice, with different values", "")
+		}
+	}
+	return r.Header.Get("Idempotency-Key"), nil
+}
+
 // scope returns the key of a header within the scope of a token's name, which is empty without
 // tokens.
 func scope(token, header string) (scopedKey, error) {
@@ -40,7 +57,7 @@ func scope(token, header string) (scopedKey, error) {
 // unquoteKey returns the content of a header that is a string of RFC 8941, the form of the IETF
 // draft. Any other header is the key as it stands.
 func unquoteKey(header string) string {
-	if len(header) <= len(`""`) || header[0] != '"' {
+	if len(header) < len(`""`) || header[0] != '"' {
 		return header
 	}
 	var key []byte
@@ -60,25 +77,25 @@ func unquoteKey(header string) string {
 }
 
 // signOnce executes a text at most once for an Idempotency-Key.
-func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, header, text string) error {
-	key, err := scope(caller.From(r.Context()).Token, header)
+func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission) error {
+	key, err := scope(caller.From(r.Context()).Token, s.key)
 	if err == nil {
 		err = g.noticeUpgrade(r)
 	}
 	if err != nil {
 		return err
 	}
-	same, err := g.repeats.take(r.Context(), key, text)
+	same, err := g.repeats.take(r.Context(), key, s.identity())
 	if err != nil {
 		return err
 	}
 	if same != nil {
 		defer same.release()
 		if same.number != 0 || !g.repeats.closed.Load() {
-			return g.signRemembered(w, r, same, text)
+			return g.signRemembered(w, r, same, s)
 		}
 	}
-	return g.signKeyed(w, r, key, text)
+	return g.signKeyed(w, r, key, s)
 }
 
 // noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
@@ -93,10 +110,10 @@ func (g *Gateway) noticeUpgrade(r *http.Request) error {
 // signKeyed submits a text as a group with the key, so that the ledger decides which attempt is the
 // first.
 func (g *Gateway) signKeyed(
-	w http.ResponseWriter, r *http.Request, key scopedKey, text string,
+	w http.ResponseWriter, r *http.Request, key scopedKey, s *submission,
 ) error {
 	signer := g.options.Sign
-	text = journal.WithKey(text, key.String())
+	text := journal.WithDigest(s.Text, key.String(), s.digest)
 	if len(text) > juno.CommandTextBytesMax {
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,
@@ -119,6 +136,10 @@ func (g *Gateway) signKeyed(
 			Status: http.StatusServiceUnavailable, Title: o.Result.Message,
 			Code: string(o.Result.Code), Hint: again, after: time.Second,
 		}
+	}
+	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
+		// The first use of the key was textWithoutRows.
+		return cmp.Or(s.rowsErr, errNoRowsBefore)
 	}
 	g.completeReplay(r, &o)
 	return g.answerOutcome(w, signer.Name(), &o)

@@ -251,7 +251,7 @@ func TestKeyWithReference(t *testing.T) {
 
 func TestKeyForms(t *testing.T) {
 	for header, want := range map[string]string{
-		`"a b"`: "a b", `"a\"\\"`: `a"\`, `a"`: `a"`, `""`: `""`, `"a`: `"a`, `"a"b"`: `"a"b"`,
+		`"a b"`: "a b", `"a\"\\"`: `a"\`, `a"`: `a"`, `""`: "", `"a`: `"a`, `"a"b"`: `"a"b"`,
 		`"a\"`: `"a\"`, `"\n"`: `"\n"`, "\xff##CODE": "\xff##CODE",
 		`"` + strings.Repeat(`\"`, 255) + `"`: strings.Repeat(`"`, 255),
 	} {

@@ -2,6 +2,8 @@ package gateway
 
 import (
 	"context"
+	"crypto/sha256"
+	"encoding/base64"
 	"fmt"
 	"net/http"
 
@@ -24,38 +26,79 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return err
 	}
+	s.Text, err = g.textOf(ctx, write)
+	if write.Rows == nil || s.key == "" {
+		return err
+	}
+	s.digest = digestOf(s.SQL, args)
+	if err != nil && causedByRows(err) { // an earlier attempt may have had other rows
+		s.Text, s.rowsErr, err = textWithoutRows, err, nil
+	}
+	return err
+}
+
+// textWithoutRows is submitted for a keyed INSERT whose query gives no command. The ledger replays
+// the first outcome if the key is used. Otherwise it refuses this text with juno.CodeSyntax, which
+// no text of rows gets, and that uses the key: an attempt that is still on its way cannot pay.
+const textWithoutRows = "transfer(the INSERT has no valid rows)"
+
+var errNoRowsBefore error = &problem{
+	Status: http.StatusUnprocessableEntity,
+	Title:  "The INSERT had no valid rows when its Idempotency-Key was first used",
+	Hint:   "Nothing was written. To try it again, use a new key.",
+}
+
+// causedByRows reports whether an error of textOf may depend on the data, as opposed to one that
+// says that the ledger could not be read.
+func causedByRows(err error) bool {
+	status := problemOf(err).Status
+	return status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge ||
+		status == http.StatusUnprocessableEntity
+}
+
+// digestOf identifies a statement with its arguments. It must never change: ledgers keep it.
+func digestOf(sql string, args []juno.Arg) string {
+	b := juno.AppendText([]byte("juno1/statement"), sql)
+	for i := range args {
+		b = juno.AppendText(juno.AppendText(b, args[i].Name), args[i].Value.Kind.String())
+		b = juno.AppendText(b, cellText(&args[i].Value))
+	}
+	sum := sha256.Sum256(b)
+	return base64.RawURLEncoding.EncodeToString(sum[:16])
+}
+
+// textOf returns the command for the rows of a write, which it computes if necessary.
+func (g *Gateway) textOf(ctx context.Context, write *juno.Write) (string, error) {
 	if write.Rows != nil {
 		if err := g.addRows(ctx, write); err != nil {
-			return err
+			return "", err
 		}
 	}
 	texts, err := transaction.Commands(write)
 	if err != nil {
-		return bad(err.Error(), "Nothing was written.")
+		return "", bad(err.Error(), "Nothing was written.")
 	}
 	if write.SkipConflicts && len(texts) > 1 {
-		return bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
+		return "", bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
 	}
 	switch len(texts) {
 	case 0:
-		return &problem{
+		return "", &problem{
 			Status: http.StatusUnprocessableEntity, Title: "The INSERT selects no rows",
 			Hint: "Nothing was written.",
 		}
 	case 1:
-		s.Text = texts[0]
-		return nil
+		return texts[0], nil
 	}
 	group := journal.Command{Group: true}
 	for i, text := range texts {
 		statements, err := journal.Statements(text)
 		if err != nil {
-			return badRow(i, err)
+			return "", badRow(i, err)
 		}
 		group.Statements = append(group.Statements, statements...)
 	}
-	s.Text = group.String()
-	return nil
+	return group.String(), nil
 }
 
 func badRow(i int, err error) error {

@@ -85,16 +85,20 @@ func (g *Gateway) reverse(w http.ResponseWriter, r *http.Request) error {
 
 // signTyped submits a command as POST /v1/commands submits a text.
 func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, write typed.Write) error {
+	key, err := keyHeader(r)
+	if err != nil {
+		return err
+	}
 	if err := write.Err(); err != nil {
 		return err
 	}
 	if err := g.rules.Require(r.Context(), g.ledger.Query); err != nil {
 		return err
 	}
-	if r.Header.Get("Idempotency-Key") != "" { // a retry must have the same text
-		return g.sign(w, r, &submission{Text: write.Text()})
+	if key != "" { // a retry must have the same text
+		return g.sign(w, r, &submission{Text: write.Text(), key: key})
 	}
-	err := g.sign(w, r, &submission{Text: write.UniqueText()})
+	err = g.sign(w, r, &submission{Text: write.UniqueText()})
 	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
 		p.Hint = "GET " + p.Request + " says what became of it. Only a request with a reference " +
 			"or an Idempotency-Key is safe to send again."

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -37,19 +38,44 @@ type repeat struct {
 	turn chan struct{} // has room for the one that may use number
 	// number is 0 as long as the text is not in the log, and cannot get there.
 	number juno.RequestID
+	// A text that is computed from a query may differ next time. So it is kept in sent while its
+	// outcome is unknown, and then the outcome in first.
+	sent  string
+	first *juno.Outcome
 }
 
 func (r *repeat) release() { <-r.turn }
 
+// submit submits the text of the first attempt that may have reached the log.
+func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno.Outcome, error) {
+	if r.first != nil {
+		return *r.first, nil
+	}
+	text := cmp.Or(r.sent, s.Text)
+	o, err := submitText(ctx, signer, r.number, text)
+	if err != nil && !errors.Is(err, juno.ErrUnknown) || o.Request == 0 {
+		return o, err
+	}
+	r.number = o.Request // it is in the log, or may be
+	if s.digest != "" && err != nil {
+		r.sent = text
+	} else if s.digest != "" {
+		first := o
+		first.Replayed = true
+		r.sent, r.first = "", &first
+	}
+	return o, err
+}
+
 // signRemembered submits a text under the request number that its key has, or gets now.
 func (g *Gateway) signRemembered(
-	w http.ResponseWriter, r *http.Request, same *repeat, text string,
+	w http.ResponseWriter, r *http.Request, same *repeat, s *submission,
 ) error {
-	signer := g.options.Sign
-	o, err := submitText(r.Context(), signer, same.number, text)
-	if (err == nil || errors.Is(err, juno.ErrUnknown)) && o.Request != 0 {
-		same.number = o.Request // it is in the log, or may be
+	if s.rowsErr != nil && same.number == 0 {
+		return s.rowsErr
 	}
+	signer := g.options.Sign
+	o, err := same.submit(r.Context(), signer, s)
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}

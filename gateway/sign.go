@@ -24,11 +24,11 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
-	if key := r.Header.Get("Idempotency-Key"); key != "" {
+	if s.key != "" {
 		if s.Request != 0 {
 			return bad("Want either Idempotency-Key or request, not both", "")
 		}
-		return g.signOnce(w, r, key, s.Text)
+		return g.signOnce(w, r, s)
 	}
 	o, err := submitText(r.Context(), signer, s.Request, s.Text)
 	if err != nil {

@@ -738,7 +738,7 @@ is client's`)}var $i=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var $o=(t,e)=>e?$o(e,
 e);if(!n)throw new RangeError(`"${e.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
 o="",s]=n,i=BigInt(r.replace("-","")+o),a=s?BigInt(s):10n**BigInt(o.length),[c,f]=[i&&e[0]==="-"?"-":
 "",$o(i,a)];[i,a]=[i/f,a/f];for(let u=0,d=1n;1n<<BigInt(u)<=a;u++,d*=10n){if(d%a)continue;let l=String(
-i*d/a).padStart(u+1,"0");return c+(u?`${l.slice(0,-u)}.${l.slice(-u)}`:l)}return`${c}${i}%${a}`}var No=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Ni=/^Group key "(?:[^"\\]|\\.)*" \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+i*d/a).padStart(u+1,"0");return c+(u?`${l.slice(0,-u)}.${l.slice(-u)}`:l)}return`${c}${i}%${a}`}var No=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Ni=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
 Hi={n:`
 `,r:"\r",t:"	"},Fe=t=>t.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(e,n,r="")=>n?String.fromCodePoint(
 parseInt(n,16)):Hi[r]??r);function Ho(t){let e=t.match(No)??[];return e[0]==="Group"&&e.slice(0,e.indexOf(

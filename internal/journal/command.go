@@ -22,7 +22,11 @@ type Command struct {
 	Nonce      string // of a group; see Entry.Nonce
 	// Key is the idempotency key of a group; optional. It differs from a reference in that no table
 	// shows it, and that a refusal uses it too.
-	Key    string
+	Key string
+	// Digest, which needs a Key, identifies the request that the statements were computed from. A
+	// later use of the key then repeats the first one if it has the same digest, whatever its
+	// statements.
+	Digest string
 	Expect []Expectation
 }
 

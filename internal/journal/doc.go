@@ -5,7 +5,7 @@
 // # Syntax
 //
 //	command    = statement | group
-//	group      = "Group" { "ref" TEXT | "key" TEXT | "nonce" TEXT | expect }
+//	group      = "Group" { "ref" TEXT | "key" TEXT | "digest" TEXT | "nonce" TEXT | expect }
 //	             "{" member { ";" member } "}"
 //	member     = statement | "Do" TEXT
 //	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N )

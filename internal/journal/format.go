@@ -27,7 +27,8 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 	}
 	b = appendClause(append(b, groupWord...), " ref ", c.Reference)
 	if nonces {
-		b = appendClause(appendClause(b, " key ", c.Key), " nonce ", c.Nonce)
+		b = appendClause(appendClause(b, " key ", c.Key), " digest ", c.Digest)
+		b = appendClause(b, " nonce ", c.Nonce)
 	}
 	for _, e := range c.Expect {
 		if e.Account == "" {

@@ -29,11 +29,23 @@ func HasKey(text string) bool {
 
 // WithKey returns a text as a group that has its meaning, and an idempotency key. A text that is no
 // valid command is refused by the ledger as it would be without the key.
-func WithKey(text, key string) string {
+func WithKey(text, key string) string { return WithDigest(text, key, "") }
+
+// WithDigest is WithKey with a Command.Digest, which may be empty.
+func WithDigest(text, key, digest string) string {
 	c := new(Command)
 	if juno.CommandLanguage(text) != juno.LanguageJournal || c.Parse(text) != nil {
 		c = &Command{Statements: []Statement{{Verb: Do, Text: text}}}
 	}
-	c.Group, c.Key = true, key
+	c.Group, c.Key, c.Digest = true, key, digest
 	return c.String()
+}
+
+// AppendKeyContent appends what the key of the group stands for: its digest if it has one, else
+// its content.
+func (c *Command) AppendKeyContent(b []byte) []byte {
+	if c.Digest != "" {
+		return appendClause(b, "digest ", c.Digest)
+	}
+	return c.AppendContent(b)
 }

@@ -47,6 +47,11 @@ func (s *scanner) group(c *Command) {
 		case "key":
 			s.once(word, c.Key != "")
 			c.Key = s.name("an idempotency key")
+		case "digest":
+			if s.once(word, c.Digest != ""); c.Key == "" {
+				s.want("key before digest")
+			}
+			c.Digest = s.name("a digest")
 		case "nonce":
 			s.once(word, c.Nonce != "")
 			c.Nonce = s.name("a nonce")

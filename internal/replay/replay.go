@@ -48,7 +48,8 @@ func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	if r.Code != "" {
 		first.Result = juno.Result{
 			Status: juno.StatusRefused, Code: r.Code,
-			Message: "entry " + number + " was refused; the table commands has its message",
+			Message: "entry " + number + " was refused; its message is in the table commands of " +
+				"a ledger that holds that entry",
 		}
 	}
 	return first, err1 == nil && err2 == nil

@@ -9,7 +9,8 @@ import type { JournalEntry } from "./feed.ts";
 import { canonical, type Fields } from "./json.ts";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs;
-const KEYED_GROUP = /^Group key "(?:[^"\\]|\\.)*" \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
+const KEYED_GROUP =
+  /^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
 const SHORT_ESCAPES: Record<string, string> = { n: "\n", r: "\r", t: "\t" };
 
 const unquote = (token: string) =>

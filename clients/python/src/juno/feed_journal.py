@@ -14,7 +14,8 @@ from .amounts import amount_text
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
 JOURNAL_ESCAPE = re.compile(r"\\u\{(\w+)\}|\\(.)")
 KEYED_GROUP = re.compile(
-    r'Group key "(?:[^"\\]|\\.)*" \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}', re.DOTALL
+    r'Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}',
+    re.DOTALL,
 )
 HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
 

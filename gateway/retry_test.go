@@ -1,0 +1,152 @@
+package gateway
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"juno/db/sql"
+	"juno/embedded"
+)
+
+func TestUnusableKeyIsRefused(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}, ParseWrite: sql.ParseWrite})
+	send := func(route, body string, keys ...string) int {
+		method, path, _ := strings.Cut(route, " ")
+		r := httptest.NewRequest(method, "http://127.0.0.1:7180"+path, strings.NewReader(body))
+		r.Header = http.Header{"Content-Type": {typeJSON}, "Idempotency-Key": keys}
+		w := httptest.NewRecorder()
+		s.ServeHTTP(w, r)
+		return w.Code
+	}
+	before := s.ledger.Head().Index
+	for _, write := range [][2]string{
+		{"POST /v1/commands", `{"text":"` + payOne + `"}`},
+		{"POST /v1/commands", `{"sql":"INSERT INTO accounts (name) VALUES ('c')"}`},
+		{"POST /v1/commands", `{"command":"AAAA"}`},
+		{"POST /v1/journal", `{` + oneDollar + `}`},
+		{"POST /v1/journal/reversals", `{"reverses":"r"}`},
+		{"POST /v1/accounts", `{"name":"d"}`},
+		{"PATCH /v1/accounts/bob", `{"kind":"asset"}`},
+	} {
+		for _, keys := range [][]string{{""}, {`""`}, {" \t"}, {`" "`}, {"a", "b"}, {"", "a"}} {
+			if got := send(write[0], write[1], keys...); got != http.StatusBadRequest {
+				t.Errorf("%s with the keys %q: status %d", write, keys, got)
+			}
+		}
+	}
+	if got := s.ledger.Head().Index; got != before {
+		t.Errorf("the log grew from %d to %d", before, got)
+	}
+	if got := send("POST /v1/accounts", `{"name":"e"}`, "a", `"a"`); got != http.StatusOK {
+		t.Errorf("one key twice: status %d", got)
+	}
+}
+
+// sweep moves all of bob's money to the account that is its argument.
+const sweep = "INSERT INTO transfers (source, target, amount, currency) " +
+	"SELECT name, ?, balance, currency FROM accounts WHERE name = 'bob' AND balance > 0"
+
+// keyedSQL posts a statement with an Idempotency-Key, and wants an HTTP status.
+func (s *site) keyedSQL(status int, key, text string, args ...any) (a outcome) {
+	s.t.Helper()
+	body, _ := json.Marshal(map[string]any{"sql": text, "args": args})
+	w := s.ask("POST", "/v1/commands", string(body), "Idempotency-Key: "+key)
+	if w.Code != status {
+		s.t.Errorf("%s %v: status %d, want %d: %s", text, args, w.Code, status, w.Body)
+	} else if status == http.StatusOK {
+		must(s.t, json.Unmarshal(w.Body.Bytes(), &a))
+	}
+	return a
+}
+
+func (s *site) newGateway() {
+	s.Gateway = New(s.ledger, Options{Sign: s.alice, ParseWrite: sql.ParseWrite})
+}
+
+func TestRetryOfInsertSelect(t *testing.T) {
+	for _, durable := range []bool{true, false} {
+		s := newSite(t, Options{})
+		if !durable {
+			s = newSiteBeforeJournal(t)
+		}
+		s.newGateway()
+		s.keyed("fund", payOne)
+		first := s.keyedSQL(200, "k", sweep, "alice")
+		if s.wantCell("0", bobBalance); first.Status != statusApplied || first.Replayed {
+			t.Fatalf("%+v", first)
+		}
+		first.Replayed = true
+		for _, rows := range []string{"no rows", "other rows"} {
+			if durable {
+				s.newGateway()
+			}
+			if got := s.keyedSQL(200, "k", sweep, "alice"); got != first {
+				t.Errorf("%s:\n got %+v\nwant %+v", rows, got, first)
+			}
+			s.keyedSQL(422, "k", sweep, "bob")
+			s.keyedSQL(422, "k", sweep+" AND true", "alice")
+			s.keyed(rows, payOne)
+		}
+		s.wantCell("2", bobBalance)
+	}
+}
+
+// An attempt that is still on its way must not pay once the caller was told "no rows".
+func TestKeyWithoutRowsNeverPays(t *testing.T) {
+	s := newSite(t, Options{})
+	s.newGateway()
+	s.keyedSQL(200, "first", sweep, "alice")
+	s.keyedSQL(422, "k", sweep, "alice")
+	s.keyedSQL(422, "k", sweep, "alice")
+	s.keyed("fund", payOne)
+	s.keyedSQL(422, "k", sweep, "alice")
+	s.wantCell("1", bobBalance)
+}
+
+func TestRetryGeneratesNothingNew(t *testing.T) {
+	s := newSite(t, Options{})
+	s.newGateway()
+	s.expect("POST /v1/journal", `{"reference":"r",`+oneDollar+`}`, 200, isApplied)
+	const transfers = `{"sql":"INSERT INTO transfers (source, target, amount, currency) VALUES `
+	for _, write := range [][2]string{
+		{"POST /v1/journal", `{"tags":{"a":"1","b":"2","c":"3"},` + oneDollar + `}`},
+		{"POST /v1/journal/reversals", `{"reverses":"r"}`},
+		{"POST /v1/accounts", `{"name":"d"}`},
+		{"PATCH /v1/accounts/bob", `{"kind":"liability"}`},
+		{"POST /v1/commands", transfers + `('alice','bob',1,'USD'), ('alice','d',1,'USD')"}`},
+		{"POST /v1/commands", `{"sql":"INSERT INTO postings (account, side, amount, currency) ` +
+			`VALUES ('alice','D',1,'USD'), ('bob','C',1,'USD') RETURNING reference"}`},
+	} {
+		key := "Idempotency-Key: " + write[1]
+		s.expect(write[0], write[1], 200, isApplied, key)
+		s.expect(write[0], write[1], 200, `"replayed":true`, key)
+	}
+}
+
+func TestEntriesBeforeTheSnapshot(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}})
+	const tooMuch = "transfer(alice->bob, 500 USD)"
+	s.keyed("k", tooMuch)
+	s.newGateway()
+	swept := s.keyedSQL(200, "sweep", sweep, "alice")
+	export, path := filepath.Join(t.TempDir(), "part.juno"), filepath.Join(t.TempDir(), "part")
+	_, err := s.ledger.Export(t.Context(), export, false)
+	must(t, err)
+	_, err = embedded.Import(t.Context(), export, path,
+		embedded.ImportOptions{Keys: s.ledger.Directory().Path})
+	must(t, err)
+	s.open(path)
+	s.newGateway()
+	s.expect("GET /v1/entries/5", "", 400, "")
+	s.expect("GET /v1/entries/5/receipt", "", 400, "entries 1 to 8 are not held here")
+	if a := s.keyed("k", tooMuch); !strings.HasSuffix(a.Message, "that holds that entry") {
+		t.Errorf("%+v", a)
+	}
+	if a := s.keyedSQL(200, "sweep", sweep, "alice"); !a.Replayed || a.Index != swept.Index {
+		t.Errorf("%+v, want a replay of %+v", a, swept)
+	}
+}
