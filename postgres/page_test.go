@@ -1,13 +1,17 @@
 package postgres
 
 import (
+	"encoding/binary"
 	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
-	"time"
+
+	"github.com/jackc/pgx/v5/pgtype"
+
+	"juno/contracts"
 )
 
 // TestPage: the statements on the page for PostgreSQL's clients work, the last ones twice.
@@ -38,10 +42,17 @@ func TestPage(t *testing.T) {
 	if got, want := simple(t, conn, again), "SET\nt\nINSERT 0 1\n"; got != want {
 		t.Errorf("%s\ngot %q, want %q", again, got, want)
 	}
+	hold, err := contracts.Text("hold")
+	if err != nil {
+		t.Fatal(err)
+	}
+	ledger.send(t, hold)
 	call := regexp.MustCompile(`"(CALL hold.*?)"`).FindSubmatch(page)
 	text := fmt.Sprintf(string(call[1]), "$1", "$2", "$3")
-	until := time.Date(2099, 1, 1, 0, 0, 0, 0, time.UTC)
-	if _, err := conn.Exec(t.Context(), text, "h1", until, 2); err != nil {
+	until := binary.BigEndian.AppendUint64(nil, 4e15) // in 2126, as psycopg sends a datetime
+	err = conn.PgConn().ExecParams(t.Context(), text, [][]byte{[]byte("h1"), until, []byte("2.50")},
+		[]uint32{0, pgtype.TimestamptzOID, pgtype.NumericOID}, []int16{0, 1, 0}, nil).Read().Err
+	if err != nil {
 		t.Errorf("%s: %v", text, err)
 	}
 	program := regexp.MustCompile("`(CALL \\(do .*?)`").FindSubmatch(page)

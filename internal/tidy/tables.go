@@ -154,7 +154,7 @@ var testArrows = map[string]string{
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",
 	"gateway":     "db/sql embedded",
-	"postgres":    "datadir db/sql embedded wal",
+	"postgres":    "contracts datadir db/sql embedded wal",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",

@@ -23,12 +23,25 @@ settings.configure(
 django.setup()
 
 
-class Transfer(models.Model):
+class NewTransfer(models.Model):
     reference = models.TextField(primary_key=True, default=uuid.uuid4)
     source = models.TextField()
     target = models.TextField()
     amount = models.DecimalField(max_digits=20, decimal_places=2)
     currency = models.TextField(default="USD")
+    memo = models.TextField(null=True)
+
+    class Meta:
+        app_label, db_table, managed = "shop", "transfers", False
+
+
+class Transfer(models.Model):
+    transfer_id = models.TextField(primary_key=True)
+    reference = models.TextField(null=True)
+    source = models.TextField()
+    target = models.TextField()
+    amount = models.DecimalField(max_digits=20, decimal_places=2)
+    currency = models.TextField()
     memo = models.TextField(null=True)
 
     class Meta:
@@ -67,11 +80,11 @@ class Posting(models.Model):
 
 
 def pay(target: str, amount: int, using: str = "default", **more: str) -> None:
-    Transfer.objects.using(using).create(source="alice", target=target, amount=amount, **more)
+    NewTransfer.objects.using(using).create(source="alice", target=target, amount=amount, **more)
 
 
-def rows(*amounts: int | Decimal) -> list[Transfer]:
-    return [Transfer(source="alice", target="bob", amount=amount) for amount in amounts]
+def rows(*amounts: int | Decimal) -> list[NewTransfer]:
+    return [NewTransfer(source="alice", target="bob", amount=amount) for amount in amounts]
 
 
 @transaction.atomic
@@ -121,12 +134,13 @@ def savepoint() -> None:
 @transaction.atomic
 def own_writes() -> object:
     pay("bob", 10, memo="own")
+    assert len(Transfer.objects.in_bulk()) == Transfer.objects.count()
     alice = Account.objects.get(name="alice", currency="USD")
     return [int(alice.balance), Transfer.objects.filter(memo="own").count()]
 
 
 def bulk() -> None:
-    Transfer.objects.bulk_create(rows(*[Decimal("0.25")] * 200))
+    NewTransfer.objects.bulk_create(rows(*[Decimal("0.25")] * 200))
 
 
 @transaction.atomic
@@ -135,7 +149,7 @@ def bulk_refusal() -> None:
 
 
 def bulk_autocommit() -> None:
-    Transfer.objects.bulk_create(rows(10, 500, 20))
+    NewTransfer.objects.bulk_create(rows(10, 500, 20))
 
 
 def duplicate() -> object:
@@ -144,23 +158,24 @@ def duplicate() -> object:
 
 def on_conflict() -> None:
     pay("bob", 10, reference="old")
-    Transfer.objects.bulk_create([
-        Transfer(reference=reference, source="alice", target="carol", amount=20)
+    NewTransfer.objects.bulk_create([
+        NewTransfer(reference=reference, source="alice", target="carol", amount=20)
         for reference in ("old", "new", "new")
     ], ignore_conflicts=True)
 
 
 def get_or_create() -> object:
     payment = {"source": "alice", "target": "bob", "amount": 10}
-    return [Transfer.objects.get_or_create(reference="once", defaults=payment)[1] for _ in (1, 2)]
+    new = NewTransfer.objects
+    return [new.get_or_create(reference="once", defaults=payment)[1] for _ in (1, 2)]
 
 
 def generated_key() -> object:
     with transaction.atomic():
-        payment = Transfer(source="alice", target="bob", amount=10)
+        payment = NewTransfer(source="alice", target="bob", amount=10)
         payment.save()
     payment.refresh_from_db()
-    return int(Transfer.objects.get(pk=payment.pk).amount)
+    return int(NewTransfer.objects.get(pk=payment.pk).amount)
 
 
 def log_index_key() -> object:

@@ -14,16 +14,28 @@ from scenarios import Cancelled, attempt, lose_connection, run
 engine = create_engine("postgresql://", future=True)
 Session = sessionmaker(engine, future=True)
 Base = declarative_base()
+ReadBase = declarative_base()
 OtherBase = declarative_base()
 
 
-class Transfer(Base):
+class NewTransfer(Base):
     __tablename__ = "transfers"
     reference = Column(Text, primary_key=True, server_default=FetchedValue())
     source = Column(Text)
     target = Column(Text)
     amount = Column(Numeric)
     currency = Column(Text, default="USD")
+    memo = Column(Text)
+
+
+class Transfer(ReadBase):
+    __tablename__ = "transfers"
+    transfer_id = Column(Text, primary_key=True)
+    reference = Column(Text)
+    source = Column(Text)
+    target = Column(Text)
+    amount = Column(Numeric)
+    currency = Column(Text)
     memo = Column(Text)
 
 
@@ -52,8 +64,8 @@ class Posting(Base):
     currency = Column(Text, default="USD")
 
 
-def payment(target: str, amount: int | Decimal, **more: str) -> Transfer:
-    return Transfer(source="alice", target=target, amount=amount, **more)
+def payment(target: str, amount: int | Decimal, **more: str) -> NewTransfer:
+    return NewTransfer(source="alice", target=target, amount=amount, **more)
 
 
 def save(*objects: object) -> None:
@@ -114,6 +126,7 @@ def savepoint() -> None:
 def own_writes() -> object:
     with Session.begin() as session:
         session.add(payment("bob", 10, memo="own"))
+        assert len(set(session.query(Transfer)) - {None}) == session.query(Transfer).count()
         count = session.query(Transfer).filter_by(memo="own").count()
         return [int(session.get(Account, ("alice", "USD")).balance), count]
 
@@ -141,7 +154,7 @@ def duplicate() -> object:
 def on_conflict() -> None:
     save(payment("bob", 10, reference="old"))
     with Session.begin() as session:
-        session.execute(insert(Transfer).on_conflict_do_nothing(index_elements=["reference"]), [
+        session.execute(insert(NewTransfer).on_conflict_do_nothing(index_elements=["reference"]), [
             {"reference": reference, "source": "alice", "target": "carol", "amount": 20}
             for reference in ("old", "new", "new")
         ])

@@ -15,7 +15,8 @@ CREATE TABLE transfers (
     amount numeric NOT NULL CHECK (amount > 0),
     currency text NOT NULL,
     memo text,
-    date date DEFAULT current_date
+    date date DEFAULT current_date,
+    transfer_id text UNIQUE DEFAULT gen_random_uuid()
 );
 
 CREATE FUNCTION pay() RETURNS trigger LANGUAGE plpgsql AS $$
