@@ -54,7 +54,8 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 	return q, nil
 }
 
-// Lock is LOCK TABLE, or a locking read: COMMIT checks the reads that follow. Outside a block it does nothing.
+// Lock is LOCK TABLE, or a locking read: COMMIT checks the reads that follow. Outside a block it
+// does nothing.
 func (s *Session) Lock(ctx context.Context) error {
 	if s.state == Idle {
 		return nil
