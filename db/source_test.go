@@ -488,6 +488,9 @@ func TestFindManyRequests(t *testing.T) {
 	o.Log = log
 	l := mustOpen(t, o)
 	mustApply(t, l, w.log.entries...)
+	if err := l.projector.await(t.Context(), n); err != nil { // it reads the log, too
+		t.Fatal(err)
+	}
 	for _, descending := range []bool{false, true} {
 		log.read = 0
 		for i := range n {

@@ -170,6 +170,7 @@ func TestStoppedLogIsAnOutage(t *testing.T) {
 // TestStatusOfReports changes the reports of a healthy cluster.
 func TestStatusOfReports(t *testing.T) {
 	const now = juno.Millis(1_800_000_000_000)
+	const refusedRound = "witness w: 403\nnode1: last cosignature: 1m30s ago"
 	alarm := func(all []client.NodeStatus) {
 		all[0].Report.Alarms = []juno.AlarmReport{{Time: now - 60_000, Text: "H3"}}
 	}
@@ -199,8 +200,7 @@ func TestStatusOfReports(t *testing.T) {
 		{"a witness refuses", func(all []client.NodeStatus) {
 			r := &all[0].Report
 			r.Witnesses, r.WitnessProblem, r.Cosigned, r.CosignedAgeMillis = 1, "w: 403", 5, 90_000
-		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning,
-			"witness w: 403\nnode1: last cosignature: 1m30s ago"},
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, refusedRound},
 	} {
 		config := &juno.EpochConfig{Voters: make([]juno.Member, 4)}
 		all := make([]client.NodeStatus, 4)
