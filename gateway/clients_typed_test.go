@@ -106,6 +106,13 @@ func TestClientsRefuseBadValues(t *testing.T) {
 				{"reference": ""},
 				{"referense": "r"},
 				{"memo": 5},
+				{"memo": "\x00"},
+				{"reference": "a\nb"},
+				{"reference": long("é", juno.NameBytesMax/2) + "x"},
+				{"date": "2026-02-30"},
+				{"date": "0000-01-01"},
+				{"tags": map[string]string{"k": "\x00"}},
+				{"tags": map[string]string{"": "v"}},
 				{"memo": json.RawMessage(`"\ud800"`)},
 				{"date": `2026-01-31 ref "x"`},
 				{"tags": map[string]int{"k": 1}},
@@ -121,13 +128,15 @@ func TestClientsRefuseBadValues(t *testing.T) {
 			l.fails("Invalid", "open_account", "a", named{"floor": map[string]any{"USD": 0.5}})
 			l.fails("Invalid", "open_account", "a", named{"ceiling": "0"})
 			l.fails("Invalid", "set_account", "alice")
+			l.fails("Invalid", "set_account", "", named{"kind": "asset"})
+			l.fails("Invalid", "post", pay("alice", "b\u0085", "1"))
 			l.fails("Invalid", "balances", "")
 		}
 		if entries := s.count("SELECT count(*) FROM log"); entries != 6 {
 			t.Errorf("the log has %d entries, want 6", entries)
 		}
 		d.open(s, s, true).applied("post", pay("alice", "bob", long("0", 999)+"1"),
-			named{"idempotency_key": long("k", 200)})
+			named{"idempotency_key": long("k", 200), "reference": long("é", juno.NameBytesMax/2)})
 	})
 }
 
@@ -226,5 +235,18 @@ func TestClientsFollowComputedRows(t *testing.T) {
 		s.keyedSQL(200, "k", sweep, "alice")
 		s.keyedSQL(422, "none", sweep, "alice")
 		d.open(s, s, false).get(new([]any), "follow", 1, s.count("SELECT count(*) FROM log"))
+	})
+}
+
+// A URL cannot have these names as a segment of its path, unless they are sent percent-encoded.
+func TestClientsSetAccountOfDots(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{Sign: &embedded.Client{}})
+		l := d.open(s, s, false)
+		for _, name := range []string{".", ".."} {
+			l.applied("open_account", name)
+			l.applied("set_account", name, named{"status": "frozen"})
+		}
+		s.wantCell("2", "SELECT count(*) FROM accounts WHERE status = 'frozen'")
 	})
 }

@@ -20,6 +20,8 @@ type Options struct {
 	Transactions string
 	// TLS, if not nil, encrypts the connections of those who ask for it.
 	TLS *tls.Config
+	// RequireTLS refuses clients that do not encrypt their connection.
+	RequireTLS bool
 	// Idle, if not nil, is told when a connection waits for its client, and when it no longer does.
 	Idle func(conn net.Conn, idle bool)
 	// Traffic, if not nil, counts what clients do.

@@ -111,6 +111,9 @@ func (s *Server) start(raw net.Conn) (conn net.Conn, parameters map[string]strin
 		case codeGSS:
 			_, err = conn.Write([]byte{'N'})
 		default:
+			if conn == raw && s.options.RequireTLS {
+				return conn, nil, fail("28000", "this server requires TLS: set sslmode=verify-full")
+			}
 			parameters, err = readParameters(conn, code, body)
 			return conn, parameters, err
 		}

@@ -1642,6 +1642,7 @@ def marks_are_text(text: str, program: bool) -> bool:
 
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
+NAME_BYTES_MAX = 256
 TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
 
 
@@ -1658,8 +1659,22 @@ def quote(text: str) -> str:
     if not isinstance(text, str):
         raise TypeError(f"want a str, not {text!r}")
     text.encode()  # refuses an unpaired surrogate
+    if "\0" in text:
+        raise ValueError(f"{text[:80]!r} contains a zero byte")
     short = {'"': '\\"', "\\": "\\\\", "\n": "\\n"}
     return '"' + TO_ESCAPE.sub(lambda m: short.get(m[0], f"\\u{{{ord(m[0]):x}}}"), text) + '"'
+
+
+def quote_name(name: str, what: str) -> str:
+    """Quotes an account, a client, a reference or the key of a tag."""
+    quoted = quote(name)
+    if not name:
+        raise ValueError(f"{what} is empty")
+    if len(name.encode()) > NAME_BYTES_MAX:
+        raise ValueError(f"{what} has more than {NAME_BYTES_MAX} bytes")
+    if re.search(r"[\0-\x1f\x7f-\x9f]", name):
+        raise ValueError(f"{what} {name[:80]!r} has a control character")
+    return quoted
 
 
 def bare_word(word: str, pattern: str, what: str) -> str:
@@ -1672,7 +1687,8 @@ def date_text(date: datetime.date | str) -> str:
     if isinstance(date, datetime.datetime):
         raise TypeError("a date has no time: pass its date() in the time zone of the books")
     text = date.isoformat() if isinstance(date, datetime.date) else date
-    return bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
+    bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
+    return datetime.date.fromisoformat(text).isoformat()  # refuses a day that does not exist
 
 
 class Clauses:
@@ -1686,9 +1702,8 @@ class Clauses:
         return Write(" ".join(self.words), method, path, self.body)
 
     def name(self, keyword: str, field: str, name: str) -> None:
-        if name == "":
-            raise ValueError(f"{field} is empty")
-        self.words += [keyword, quote(name)] if keyword else [quote(name)]
+        quoted = quote_name(name, field)
+        self.words += [keyword, quoted] if keyword else [quoted]
         self.body[field] = name
 
     def choice(self, field: str, word: str | None, choices: tuple[str, ...]) -> None:
@@ -1712,7 +1727,7 @@ class Clauses:
 
     def tags(self, tags: Mapping[str, str] | None) -> None:
         for key, value in sorted((tags or {}).items()):
-            self.words += ["tag", quote(key), quote(value)]
+            self.words += ["tag", quote_name(key, "the key of a tag"), quote(value)]
             self.body.setdefault("tags", {})[key] = value
 
     def header(
@@ -1728,14 +1743,16 @@ class Clauses:
             self.body["date"] = date_text(date)
             self.words += ["date", self.body["date"]]
         if memo not in (None, ""):
-            self.name("memo", "memo", cast(str, memo))
+            self.words += ["memo", quote(cast(str, memo))]
+            self.body["memo"] = memo
         self.tags(tags)
 
     def postings(self, postings: Iterable[Posting]) -> None:
         lines: list[dict[str, str]] = []
         for p in postings:
             self.words[-1] += "," if lines else ""
-            self.words += [bare_word(p.side, "debit|credit", "debit or credit"), quote(p.account)]
+            self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
+            self.words.append(quote_name(p.account, "account"))
             amount = self.money(p.amount, p.currency)
             if amount.startswith("-"):
                 raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
@@ -1930,7 +1947,7 @@ class Ledger(Gateway):
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Changes the given settings of an account. A tag with an empty value is removed."""
-        c = Clauses(f"SetAccount {quote(name)}")
+        c = Clauses("SetAccount " + quote_name(name, "name"))
         c.choice("status", status, get_args(Status))
         c.settings(kind, floor, ceiling, tags)
         if not c.body:

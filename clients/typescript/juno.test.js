@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { formats, Refused, UnprovenResult, verify, verifyExport, whole } from "./juno.js";
+import * as juno from "./juno.js";
 
 const receipt = readFileSync(new URL("receipt.json", import.meta.url), "utf8");
 const { cluster } = JSON.parse(receipt);
@@ -55,4 +56,10 @@ test("what is long and wrong is refused, too", () => {
     assert.throws(() => verifyExport(file), Refused);
   }
   assert.throws(() => whole(new Uint8Array(99), formats.readGenesis), Refused);
+});
+
+test("classes keep their names in the bundle", () => {
+  for (const name of ["Problem", "NumberUsed", "Unknown", "Refused", "UnprovenResult"]) {
+    assert.equal(juno[name].name, name);
+  }
 });

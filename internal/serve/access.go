@@ -28,6 +28,9 @@ func newAccess(o Options) (*access, error) {
 	if (o.Cert == "") != (o.Key == "") {
 		return nil, cli.Usagef("--tls-cert and --tls-key belong together")
 	}
+	if o.RequireTLS && o.Cert == "" {
+		return nil, cli.Usagef("--require-tls needs --tls-cert and --tls-key")
+	}
 	a := &access{options: o}
 	if o.Tokens != "" {
 		a.tokens = &gateway.Tokens{}

@@ -26,6 +26,7 @@ func (s *Server) startPostgres() (*port, error) {
 		Traffic: &s.traffic,
 		Warn:    s.warn,
 
+		RequireTLS:   s.options.RequireTLS,
 		Transactions: string(s.options.Transactions),
 	})
 	s.access.postgres = server

@@ -19,8 +19,22 @@ const SHORT_ESCAPES: Record<string, string> = { '"': '\\"', "\\": "\\\\", "\n": 
 export function quote(text: string): string {
   if (typeof text !== "string") throw new TypeError(`want a string, not ${text}`);
   if (/\p{Surrogate}/u.test(text)) throw new RangeError("a text has an unpaired surrogate");
+  if (text.includes("\0")) throw new RangeError("a text contains a zero byte");
   const escape = (c: string) => SHORT_ESCAPES[c] ?? `\\u{${c.charCodeAt(0).toString(16)}}`;
   return `"${text.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g, escape)}"`;
+}
+
+const NAME_BYTES_MAX = 256;
+
+/** Quotes an account, a client, a reference or the key of a tag. */
+function quoteName(name: string, what: string): string {
+  const quoted = quote(name);
+  if (name === "") throw new RangeError(`${what} is empty`);
+  if (utf8(name).length > NAME_BYTES_MAX) {
+    throw new RangeError(`${what} has more than ${NAME_BYTES_MAX} bytes`);
+  }
+  if (/\p{Cc}/u.test(name)) throw new RangeError(`${what} has a control character`);
+  return quoted;
 }
 
 export function bareWord(word: string, pattern: string, what: string): string {
@@ -28,8 +42,11 @@ export function bareWord(word: string, pattern: string, what: string): string {
   throw new RangeError(`"${String(word).slice(0, 80)}" is not ${what}`);
 }
 
-export const dateText = (date: string) =>
-  bareWord(date, "\\d{4}-\\d\\d-\\d\\d", "a date such as 2026-01-31");
+export function dateText(date: string): string {
+  bareWord(date, "(?!0000)\\d{4}-\\d\\d-\\d\\d", "a date such as 2026-01-31");
+  if (new Date(date).toJSON()?.startsWith(date)) return date;
+  throw new RangeError(`there is no day ${date}`);
+}
 
 /** Returns the members of a plain object in the order of their names' bytes. */
 function sorted<T>(object: Record<string, T>): [string, T][] {
@@ -59,8 +76,7 @@ class Clauses {
   }
 
   name(keyword: string, field: string, name: string) {
-    if (name === "") throw new RangeError(`${field} is empty`);
-    this.words.push(`${keyword} ${quote(name)}`.trimStart());
+    this.words.push(`${keyword} ${quoteName(name, field)}`.trimStart());
     this.body[field] = name;
   }
 
@@ -88,7 +104,7 @@ class Clauses {
 
   tags(tags: Record<string, string> = {}) {
     for (const [key, value] of sorted(tags)) {
-      this.words.push("tag", quote(key), quote(value));
+      this.words.push("tag", quoteName(key, "the key of a tag"), quote(value));
       this.body.tags = { ...tags };
     }
   }
@@ -96,7 +112,7 @@ class Clauses {
   header({ reference, date, memo, tags }: EntryOptions) {
     if (reference !== undefined) this.name("ref", "reference", reference);
     if (date !== undefined) this.words.push("date", (this.body.date = dateText(date)));
-    if (memo !== undefined && memo !== "") this.name("memo", "memo", memo);
+    if (memo !== undefined && memo !== "") this.words.push("memo", quote((this.body.memo = memo)));
     this.tags(tags);
   }
 
@@ -104,7 +120,8 @@ class Clauses {
     if (!postings.length) throw new RangeError("an entry has no postings");
     this.body.postings = postings.map(({ account, side, amount, currency }, i) => {
       if (i) this.words.push(`${this.words.pop()},`);
-      this.words.push(bareWord(side, "debit|credit", "debit or credit"), quote(account));
+      this.words.push(bareWord(side, "debit|credit", "debit or credit"));
+      this.words.push(quoteName(account, "account"));
       const text = this.money(amount, currency);
       if (text[0] !== "-") return { account, [side]: text, currency };
       throw new RangeError(`${text}: a posting has no sign; swap debit and credit instead`);
@@ -145,9 +162,13 @@ export function openAccount(name: string, options: NewAccount): Write {
 }
 
 export function setAccount(name: string, options: AccountChange): Write {
-  const c = new Clauses(`SetAccount ${quote(name)}`, options, [...SETTINGS, "status"]);
+  const verb = `SetAccount ${quoteName(name, "name")}`;
+  const c = new Clauses(verb, options, [...SETTINGS, "status"]);
   c.choice("status", options.status, "open|frozen|closed");
   c.settings(options);
   if (!Object.keys(c.body).length) throw new RangeError("no setting to change");
-  return c.write("PATCH", `/v1/accounts/${encodeURIComponent(name)}`);
+  const write = c.write("PATCH", `/v1/accounts/${encodeURIComponent(name)}`);
+  if (name !== "." && name !== "..") return write;
+  // fetch removes these segments from a path, even if they are percent-encoded.
+  return { ...write, method: "POST", path: "/v1/commands", body: { text: write.text } };
 }

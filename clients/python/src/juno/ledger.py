@@ -33,7 +33,7 @@ from .language import is_idempotent, language_of
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
 from .submission import Outcome, new_call_tag, submit_once, until_known
-from .writes import Clauses, Write, bare_word, date_text, quote
+from .writes import Clauses, Write, bare_word, date_text, quote, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
@@ -204,7 +204,7 @@ class Ledger(Gateway):
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Changes the given settings of an account. A tag with an empty value is removed."""
-        c = Clauses(f"SetAccount {quote(name)}")
+        c = Clauses("SetAccount " + quote_name(name, "name"))
         c.choice("status", status, get_args(Status))
         c.settings(kind, floor, ceiling, tags)
         if not c.body:
