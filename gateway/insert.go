@@ -79,7 +79,8 @@ func (g *Gateway) textOf(ctx context.Context, write *juno.Write) (string, error)
 		return "", bad(err.Error(), "Nothing was written.")
 	}
 	if write.SkipConflicts && len(texts) > 1 {
-		return "", bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
+		return "", bad("ON CONFLICT takes one row or entry here",
+			"Several apply whole or not at all.")
 	}
 	switch len(texts) {
 	case 0:

@@ -26,7 +26,8 @@ func (f *Flags) Add(set *flag.FlagSet) {
 	set.StringVar(&f.Tokens, "tokens", "", "`file` of authentication tokens and their permissions")
 	set.StringVar(&f.Cert, "tls-cert", "", "TLS certificate `file`")
 	set.StringVar(&f.Key, "tls-key", "", "TLS private key `file`")
-	set.BoolVar(&f.RequireTLS, "require-tls", false, "refuse PostgreSQL clients that do not use TLS")
+	set.BoolVar(&f.RequireTLS, "require-tls", false,
+		"refuse PostgreSQL clients that do not use TLS")
 	set.StringVar(&f.Hosts, "host", "", "host `names` that the gateway accepts, such as "+
 		"a.example,b.example")
 	set.StringVar(&f.SignAs, "sign-as", "",
