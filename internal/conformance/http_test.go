@@ -36,7 +36,7 @@ func (f httpFront) do(ctx context.Context, r request) answer {
 		return r.call.overHTTP(ctx, f, r.key)
 	}
 	path, body := "/v1/commands", object{"text": r.command, "sql": r.insert, "request": r.number}
-	header := http.Header{"Idempotency-Key": {r.key}}
+	header := keyHeader(r.key)
 	if r.query != "" {
 		path, body = "/v1/query", object{"sql": r.query, "rows_max": r.rowsMax}
 	}
@@ -74,6 +74,14 @@ func httpAnswer(status int, text []byte, rows bool) answer {
 		return rowsAnswer(reply.Rows, reply.Lacks)
 	}
 	return written(reply.Index, reply.Code, reply.Replayed)
+}
+
+// keyHeader returns a header with an Idempotency-Key, or with none if key is empty.
+func keyHeader(key string) http.Header {
+	if key == "" {
+		return http.Header{}
+	}
+	return http.Header{"Idempotency-Key": {key}}
 }
 
 func (f httpFront) send(ctx context.Context, method, path string, header http.Header, body any) (

@@ -143,7 +143,7 @@ func (c *call) route() (method, path string, body object) {
 
 func (c *call) overHTTP(ctx context.Context, f httpFront, key string) answer {
 	method, path, body := c.route()
-	response, text, err := f.send(ctx, method, path, http.Header{"Idempotency-Key": {key}}, body)
+	response, text, err := f.send(ctx, method, path, keyHeader(key), body)
 	if err != nil {
 		return failed("", err.Error())
 	}

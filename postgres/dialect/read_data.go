@@ -62,7 +62,7 @@ func (p *parser) onConflict(w *writer) {
 }
 
 // callCommand reads CALL module.function!(…), whose arguments are written as the ledger has them.
-// Only parameters and strings are PostgreSQL's.
+// Only parameters and strings, and casts of them, are PostgreSQL's.
 func (p *parser) callCommand(s *Statement) {
 	s.Verb, s.Tag = Call, "CALL"
 	after := p.peek().start
@@ -82,6 +82,11 @@ func (p *parser) callCommand(s *Statement) {
 		}
 		after = t.end
 		w.mark(t.start)
+		cast := (t.kind == tokenParam || t.kind == tokenString) &&
+			p.peek().kind == tokenOperator && p.peek().text == "::" && p.peekAt(1).kind == tokenWord
+		if cast {
+			w.raw("CAST(")
+		}
 		switch t.kind {
 		case tokenParam:
 			w.param(p.param(t))
@@ -89,6 +94,12 @@ func (p *parser) callCommand(s *Statement) {
 			w.string(t.text)
 		default:
 			w.raw(p.text[t.start:t.end])
+		}
+		if cast {
+			p.take()
+			to := p.take()
+			w.raw(" AS " + to.text + ")")
+			after = to.end
 		}
 	}
 	w.finish(s)
