@@ -21,7 +21,19 @@ type Query struct {
 	// Shared refuses, with ErrLocal, a statement whose answer depends on the node: others are asked
 	// the same, and the answers are compared.
 	Shared bool
+	// Dialect is DialectJuno, the default, or DialectPostgres.
+	Dialect string
+	// TimeZone is the zone of conversions between times and dates, such as "Europe/Berlin"; empty
+	// means UTC.
+	TimeZone string
 }
+
+// The dialects of SQL. They share one parser and one list of functions; docs/SQL.md has the
+// differences.
+const (
+	DialectJuno     = "juno"
+	DialectPostgres = "postgres"
+)
 
 // Column names one column of an answer. Kind is known before the first row; it is Null where the
 // cells are of different kinds, or nothing tells: JSON, or a column of nothing but NULL. A cell is
@@ -89,6 +101,7 @@ type QueryError struct {
 	Message string
 	Offset  int    // byte offset into Query.Text, -1 where there is no single place
 	Hint    string // what the user can write instead; may be empty
+	Code    string // the SQLSTATE, such as "22012"; may be empty
 }
 
 // Error returns the message, and the hint after it.

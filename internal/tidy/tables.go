@@ -125,6 +125,37 @@ var arrows = map[string]string{
 	"cmd/juno":            everything,
 	"internal/chaos":      everything,
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
+	// The SQL front end.
+	"internal/sql/settings": ".",
+
+	"internal/sql/types": ".",
+
+	"internal/sql/tree": ". internal/sql/types",
+
+	"internal/sql/numbers": "internal/sql/types",
+
+	"internal/sql/texts": "internal/sql/types",
+
+	"internal/sql/times": "internal/sql/types",
+
+	"internal/sql/jsons": "internal/sql/types",
+
+	"internal/sql/arrays": "internal/sql/types",
+
+	"internal/sql/native": "internal/sql/types",
+
+	"internal/sql/parse": "",
+
+	"internal/sql/schema": "",
+
+	"internal/sql/resolve": "",
+
+	"internal/sql/emit": "",
+
+	"internal/sql/builtin": "internal/sql/arrays internal/sql/jsons internal/sql/native " +
+		"internal/sql/numbers internal/sql/texts internal/sql/times internal/sql/types",
+	// Tests only: comparison with PostgreSQL.
+	"internal/sql/oracle": everything,
 	// Tests only: compatibility with releases.
 	"internal/compat": everything,
 	// Tests only: one table of cases for all front ends.

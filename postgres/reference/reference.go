@@ -111,3 +111,8 @@ func (s *Server) query(database, statements string) (string, error) {
 	}
 	return out.String(), nil
 }
+
+// URL returns the connection string of the database juno.
+func (s *Server) URL() string {
+	return "postgresql://juno@127.0.0.1:" + s.port + "/juno?sslmode=disable"
+}

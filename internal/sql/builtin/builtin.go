@@ -1,0 +1,96 @@
+// Package builtin is the one list of SQL types, casts and function signatures.
+//
+// It joins the families, and answers which of their entries a profile has. The resolver refuses
+// whatever is not listed here. The list is built when it is first used, and never changes
+// afterwards, so all its functions are safe for concurrent use and their results must not be
+// modified.
+package builtin
+
+import (
+	"slices"
+	"sync"
+	"time"
+
+	"juno/internal/sql/arrays"
+	"juno/internal/sql/jsons"
+	"juno/internal/sql/native"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/texts"
+	"juno/internal/sql/times"
+	"juno/internal/sql/types"
+)
+
+type castKey struct {
+	from, to types.Type
+	only     *types.Profile
+}
+
+type list struct {
+	codecs     map[types.Type]*types.Codec
+	casts      map[castKey]*types.Cast
+	signatures []*types.Signature
+	byName     map[string][]*types.Signature
+}
+
+var all = sync.OnceValue(func() *list {
+	l := &list{
+		codecs: map[types.Type]*types.Codec{}, casts: map[castKey]*types.Cast{},
+		byName: map[string][]*types.Signature{},
+	}
+	for _, f := range []types.Family{
+		native.Family(), numbers.Family(), texts.Family(), times.Family(), jsons.Family(),
+		arrays.Family(),
+	} {
+		for _, c := range f.Codecs {
+			l.codecs[c.Type] = c
+		}
+		for _, c := range f.Casts {
+			l.casts[castKey{c.From, c.To, c.Only}] = c
+		}
+		for _, s := range f.Signatures {
+			l.byName[s.Name] = append(l.byName[s.Name], s)
+		}
+		l.signatures = append(l.signatures, f.Signatures...)
+	}
+	return l
+})
+
+// Codec returns the codec of a type, or nil.
+func Codec(t types.Type) *types.Codec { return all().codecs[t] }
+
+// Cast returns the listed cast between two types, or nil.
+func Cast(p *types.Profile, from, to types.Type) *types.Cast {
+	if c := all().casts[castKey{from, to, p}]; c != nil {
+		return c
+	}
+	return all().casts[castKey{from, to, nil}]
+}
+
+// Signatures returns the whole list.
+func Signatures() []*types.Signature { return all().signatures }
+
+// Named returns the signatures of a name, in all profiles.
+func Named(name string) []*types.Signature { return all().byName[name] }
+
+// Overloads returns the signatures of a name that take so many arguments in a profile.
+func Overloads(p *types.Profile, name string, args int) []*types.Signature {
+	var own, shared []*types.Signature
+	for _, s := range Named(name) {
+		switch {
+		case len(s.Args) != args && (!s.Variadic || len(s.Args) > args):
+		case s.Only == p:
+			own = append(own, s)
+		case s.Only == nil:
+			shared = append(shared, s)
+		}
+	}
+	if own != nil {
+		return slices.Clip(own)
+	}
+	return slices.Clip(shared)
+}
+
+// NewEnv returns the environment of a statement in UTC, without a clock.
+func NewEnv(p *types.Profile) *types.Env {
+	return &types.Env{Profile: p, ExactQuotients: p.ExactNumbers, Zone: time.UTC, Codec: Codec}
+}

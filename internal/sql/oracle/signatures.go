@@ -1,0 +1,239 @@
+// Package oracle compares Juno's SQL with a real PostgreSQL server. It is for tests alone.
+//
+// Signatures checks the functions of a family one by one, without the parser or the executor. An
+// outcome is the same if both sides return the same text or the same SQLSTATE. It is refused if
+// Juno returns 0A000. Anything else is a difference, and fails the test.
+package oracle
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/types"
+	"juno/postgres/reference"
+)
+
+// Samples returns text forms for an argument of a function; name is "cast" for a cast, and "input"
+// for a codec. An invalid text tests the error of the input function.
+type Samples func(name string, position int, t types.Type) []string
+
+// Checker calls functions on both sides.
+type Checker struct {
+	t    testing.TB
+	conn *pgconn.PgConn
+	// Env is that of Juno's side. Exec changes the session of PostgreSQL's.
+	Env *types.Env
+	// Same and Refused count the outcomes so far.
+	Same, Refused int
+}
+
+// Start starts PostgreSQL for a test, which must have called testenv.Long.
+func Start(t testing.TB) *Checker {
+	conn, err := pgconn.Connect(t.Context(), reference.Start(t).URL())
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = conn.Conn().Close() })
+	c := &Checker{t: t, conn: conn, Env: builtin.NewEnv(types.Postgres)}
+	c.Env.Now = time.Now
+	return c
+}
+
+// Exec returns the rows of a statement on PostgreSQL, and fails the test on an error.
+func (c *Checker) Exec(text string) [][][]byte {
+	r := c.conn.ExecParams(c.t.Context(), text, nil, nil, nil, nil).Read()
+	if r.Err != nil {
+		c.t.Fatalf("%s: %v", text, r.Err)
+	}
+	return r.Rows
+}
+
+// Signatures checks every codec, cast and scalar or set-returning function of a family that
+// PostgreSQL has, each with at most so many seeded combinations of samples. A pseudo-type is tried
+// as int4, numeric and text. It also wants every overload that PostgreSQL has of these names.
+func (c *Checker) Signatures(f types.Family, samples Samples, combinations int) {
+	identity := func(_ *types.Call, args []types.Value) (types.Value, error) { return args[0], nil }
+	for _, codec := range f.Codecs {
+		s := &types.Signature{Name: "input", Args: []types.Type{codec.Type}, Result: codec.Type}
+		s.Scalar = identity
+		c.signature(s, samples, math.MaxInt)
+	}
+	for _, cast := range f.Casts {
+		s := &types.Signature{Name: "cast", Args: []types.Type{cast.From}, Result: cast.To}
+		if s.Scalar = cast.Convert; s.Scalar == nil {
+			s.Scalar = identity
+		}
+		if cast.Only != types.Juno && cast.Context != types.Loose {
+			c.signature(s, samples, combinations)
+		}
+	}
+	known := map[string]bool{}
+	for _, s := range f.Signatures {
+		if _, seen := known[s.Name]; !seen {
+			known[s.Name] = c.overloads(s.Name)
+		}
+		if known[s.Name] && s.Only != types.Juno && s.Flags&types.Volatile == 0 &&
+			(s.Scalar != nil || s.Rows != nil && s.Columns == nil) {
+			c.signature(s, samples, combinations)
+		}
+	}
+	c.t.Logf("%d the same, %d refused", c.Same, c.Refused)
+}
+
+// overloads reports whether PostgreSQL has a name, and fails if one of its overloads is not listed.
+func (c *Checker) overloads(name string) bool {
+	rows := c.Exec(`SELECT array_to_string(ARRAY(SELECT t.typname FROM unnest(args) WITH ORDINALITY
+		a(oid, n) JOIN pg_type t USING (oid) ORDER BY n), ' ') FROM (
+		SELECT proname, proargtypes::oid[] FROM pg_proc WHERE provariadic = 0 UNION ALL
+		SELECT proname, NULL FROM pg_proc WHERE provariadic <> 0 UNION ALL
+		SELECT oprname, ARRAY[oprleft, oprright] FROM pg_operator) f(name, args)
+		WHERE name = ` + quote(name))
+	for _, row := range rows {
+		var args []types.Type
+		for typeName := range strings.FieldsSeq(string(row[0])) {
+			args = append(args, types.Named(typeName))
+		}
+		listed := slices.ContainsFunc(builtin.Named(name), func(s *types.Signature) bool {
+			return slices.Equal(s.Args, args) && s.Only != types.Juno
+		})
+		if args != nil && !listed && !slices.Contains(args, 0) {
+			c.t.Errorf("the overload %s(%s) is not listed", name, row[0])
+		}
+	}
+	return len(rows) > 0
+}
+
+func (c *Checker) signature(s *types.Signature, samples Samples, combinations int) {
+	random := rand.New(rand.NewPCG(1, uint64(len(s.Args))))
+	var last []types.Type
+	for _, element := range []types.Type{types.Int4, types.Numeric, types.Text} {
+		var args []types.Type
+		var choices [][]string
+		total := 1
+		for i, t := range s.Args {
+			args = append(args, concrete(t, element))
+			choices = append(choices, samples(s.Name, i, args[i]))
+			total *= len(choices[i])
+		}
+		if slices.Equal(args, last) && last != nil {
+			return
+		}
+		last = args
+		for n := range min(total, combinations) {
+			if total > combinations {
+				n = random.IntN(total)
+			}
+			texts := make([]string, len(args))
+			for i, of := range choices {
+				texts[i], n = of[n%len(of)], n/len(of)
+			}
+			c.Call(s, args, concrete(s.Result, element), texts)
+		}
+	}
+}
+
+func concrete(t, element types.Type) types.Type {
+	switch t {
+	case types.Any, types.AnyElement, types.AnyNonArray, types.AnyCompatible:
+		return element
+	case types.AnyArray, types.AnyCompatibleArray:
+		return element.Array()
+	}
+	return t
+}
+
+// Call compares one call of a scalar or set-returning function.
+func (c *Checker) Call(s *types.Signature, args []types.Type, result types.Type, texts []string) {
+	text := callText(s, args, result, texts)
+	r := c.conn.ExecParams(c.t.Context(), "SELECT "+text, nil, nil, nil, nil).Read()
+	var want []string
+	for _, row := range r.Rows {
+		if row[0] == nil {
+			row[0] = []byte(null)
+		}
+		want = append(want, string(row[0]))
+	}
+	if e, ok := errors.AsType[*pgconn.PgError](r.Err); ok {
+		want = []string{"error " + e.Code}
+	} else if r.Err != nil {
+		c.t.Fatalf("%s: %v", text, r.Err)
+	} else if len(r.Rows) > 0 && types.Type(r.FieldDescriptions[0].DataTypeOID) != result {
+		c.t.Errorf("%s: the type is not %s", text, result)
+	}
+	got, err := call(s, &types.Call{Env: c.Env, Args: args, Result: result}, texts)
+	if e, ok := errors.AsType[*juno.QueryError](err); ok {
+		got = []string{"error " + e.Code}
+	}
+	switch {
+	case slices.Equal(got, want):
+		c.Same++
+	case slices.Equal(got, []string{"error " + types.FeatureNotSupported}):
+		c.Refused++
+	default:
+		c.t.Errorf("%s: got %.200q (%v), want %.200q", text, got, err, want)
+	}
+}
+
+// null stands for NULL among texts.
+const null = "<NULL>"
+
+func call(s *types.Signature, c *types.Call, texts []string) (out []string, err error) {
+	args := make([]types.Value, len(texts))
+	for i, text := range texts {
+		if args[i], err = c.Input(c.Args[i], text); err != nil {
+			return nil, err
+		}
+	}
+	add := func(v types.Value) (err error) {
+		text := null
+		if !v.IsNull() {
+			text, err = c.Output(c.Result, v)
+		}
+		out = append(out, text)
+		return err
+	}
+	if s.Scalar != nil {
+		v, err := s.Scalar(c, args)
+		if err == nil {
+			err = add(v)
+		}
+		return out, err
+	}
+	next, err := s.Rows(c, args)
+	for err == nil {
+		var row []types.Value
+		if row, err = next(); row == nil {
+			break
+		}
+		err = add(row[0])
+	}
+	return out, err
+}
+
+func callText(s *types.Signature, args []types.Type, result types.Type, texts []string) string {
+	literals := make([]string, len(args))
+	for i, t := range args {
+		literals[i] = fmt.Sprintf("(%s::%q)", quote(texts[i]), t.Name())
+	}
+	switch first := s.Name[0]; {
+	case s.Name == "input" || s.Name == "cast":
+		return fmt.Sprintf("%s::%q", literals[0], result.Name())
+	case first == '_' || 'a' <= first && first <= 'z':
+		return fmt.Sprintf("%q(%s)", s.Name, strings.Join(literals, ", "))
+	case len(args) == 1:
+		return s.Name + literals[0]
+	}
+	return strings.Join(literals, " "+s.Name+" ")
+}
+
+func quote(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }

@@ -1,0 +1,59 @@
+package settings
+
+import (
+	"strings"
+
+	"juno"
+)
+
+// reader reads the tokens of a prefix.
+type reader struct {
+	text string
+	at   int
+}
+
+func (r *reader) skip() { r.at = len(r.text) - len(strings.TrimLeft(r.text[r.at:], juno.Blanks)) }
+
+func (r *reader) symbol(c byte) bool {
+	if r.skip(); r.at == len(r.text) || r.text[r.at] != c {
+		return false
+	}
+	r.at++
+	return true
+}
+
+func (r *reader) word(want string) bool {
+	r.skip()
+	end := r.at
+	for end < len(r.text) && (r.text[end]|0x20-'a' < 26 || r.text[end] == '_') {
+		end++
+	}
+	if !strings.EqualFold(r.text[r.at:end], want) {
+		return false
+	}
+	r.at = end
+	return true
+}
+
+// setting reads name = 'value'.
+func (r *reader) setting(s *Settings) error {
+	for _, f := range s.fields() {
+		if !r.word(f.name) {
+			continue
+		}
+		if !r.symbol('=') || !r.symbol('\'') {
+			return invalid(r.at, "SET STATEMENT: want %s = 'value'", f.name)
+		}
+		for start := r.at; r.at < len(r.text); r.at++ {
+			if strings.HasPrefix(r.text[r.at:], "''") {
+				r.at++
+			} else if r.text[r.at] == '\'' {
+				*f.value = strings.ReplaceAll(r.text[start:r.at], "''", "'")
+				r.at++
+				return nil
+			}
+		}
+		return invalid(r.at, "SET STATEMENT: unterminated quoted string")
+	}
+	return invalid(r.at, "SET STATEMENT: want dialect, timezone or quotients")
+}

@@ -1,0 +1,144 @@
+// Package settings reads and writes the settings of one SQL statement.
+//
+// Settings are a prefix of the text: SET STATEMENT dialect = 'postgres', timezone = 'Asia/Tokyo'
+// FOR SELECT …. So they pass through every interface that takes a statement, and are part of the
+// question that nodes sign. A release without settings refuses the prefix as a syntax error, and
+// therefore never gives the statement another meaning.
+package settings
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"juno"
+)
+
+// Settings decide what a statement means. The zero value is the default.
+type Settings struct {
+	Dialect  string // juno.DialectJuno or juno.DialectPostgres
+	TimeZone string // as in SET TIME ZONE; empty is UTC
+	// Quotients is Exact if division never rounds, whatever the dialect does.
+	Quotients string
+	// Parameters has the type names of $1, $2 …, separated by commas. An empty name, like a missing
+	// one, leaves the type to the kind of the argument.
+	Parameters string
+	// User and Database are the values of current_user and current_database().
+	User, Database string
+}
+
+// Exact is the one value of Settings.Quotients.
+const Exact = "exact"
+
+type field struct {
+	name  string
+	value *string
+}
+
+func (s *Settings) fields() []field {
+	return []field{
+		{"dialect", &s.Dialect},
+		{"timezone", &s.TimeZone},
+		{"quotients", &s.Quotients},
+		{"parameters", &s.Parameters},
+		{"user", &s.User},
+		{"database", &s.Database},
+	}
+}
+
+// Prefix returns the canonical prefix, which is empty for the zero value.
+func (s Settings) Prefix() string {
+	var pairs []string
+	for _, f := range s.fields() {
+		if *f.value != "" {
+			pairs = append(pairs, f.name+" = '"+strings.ReplaceAll(*f.value, "'", "''")+"'")
+		}
+	}
+	if pairs == nil {
+		return ""
+	}
+	return "SET STATEMENT " + strings.Join(pairs, ", ") + " FOR "
+}
+
+// Over returns s with its empty fields taken from defaults.
+func (s Settings) Over(defaults Settings) Settings {
+	from := defaults.fields()
+	for i, f := range s.fields() {
+		if *f.value == "" {
+			*f.value = *from[i].value
+		}
+	}
+	return s
+}
+
+// Check refuses an unknown dialect or kind of quotient. The resolver checks the other fields.
+func (s Settings) Check() error {
+	switch {
+	case s.Dialect != "" && s.Dialect != juno.DialectJuno && s.Dialect != juno.DialectPostgres:
+		return invalid(-1, "unknown dialect %.40q: want %s or %s", s.Dialect, juno.DialectJuno,
+			juno.DialectPostgres)
+	case s.Quotients != "" && s.Quotients != Exact:
+		return invalid(-1, "unknown value %.40q of quotients: want %s", s.Quotients, Exact)
+	}
+	return nil
+}
+
+// Cut reads the prefix of a text, and returns the offset of the statement after it: 0 if there is
+// no prefix. The error is a *juno.QueryError.
+func Cut(text string) (s Settings, start int, err error) {
+	r := reader{text: text}
+	if !r.word("set") || !r.word("statement") {
+		return s, 0, nil
+	}
+	for more := true; more; more = r.symbol(',') {
+		if err := r.setting(&s); err != nil {
+			return s, 0, err
+		}
+	}
+	if !r.word("for") {
+		return s, 0, invalid(r.at, "SET STATEMENT: want FOR and a statement")
+	}
+	r.skip()
+	return s, r.at, s.Check()
+}
+
+// Fold moves the fields Dialect and TimeZone of a query into the prefix of its text, whose own
+// settings take precedence. shift is how many bytes the statement has moved; see Unshift.
+func Fold(q juno.Query) (_ juno.Query, shift int, err error) {
+	fields := Settings{Dialect: q.Dialect, TimeZone: q.TimeZone}
+	if fields.Dialect == juno.DialectJuno { // so that older nodes accept it
+		fields.Dialect = ""
+	}
+	q.Dialect, q.TimeZone = "", ""
+	q.Text, shift, err = fields.Apply(q.Text)
+	return q, shift, err
+}
+
+// Apply returns a text with these settings, except where it has its own.
+func (s Settings) Apply(text string) (_ string, shift int, err error) {
+	if s == (Settings{}) {
+		return text, 0, nil
+	}
+	own, start, err := Cut(text)
+	if err != nil {
+		return text, 0, err
+	}
+	s = own.Over(s)
+	prefix := s.Prefix()
+	return prefix + text[start:], len(prefix) - start, s.Check()
+}
+
+// Unshift returns an error of a folded statement with its offset in the original text.
+func Unshift(err error, shift int) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || shift == 0 || q.Offset < 0 {
+		return err
+	}
+	moved := *q
+	moved.Offset = max(q.Offset-shift, -1)
+	return &moved
+}
+
+func invalid(offset int, format string, args ...any) error {
+	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: offset, Code: "22023"}
+}

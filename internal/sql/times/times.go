@@ -1,0 +1,7 @@
+// Package times implements dates and times.
+package times
+
+import "juno/internal/sql/types"
+
+// Family returns the package's part of the list of types and functions.
+func Family() types.Family { return types.Family{} }

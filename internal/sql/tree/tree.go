@@ -1,0 +1,192 @@
+// Package tree defines a resolved query: what it means, apart from how it was written.
+//
+// Every name is bound, every expression has a type, every conversion is explicit, and every call
+// names its signature. The differences between the dialects are decided, so that a consumer needs
+// no profile. Package resolve builds the tree, and package emit writes it for the executor.
+// Expressions may be shared, and a consumer does not change them.
+package tree
+
+import (
+	"juno"
+	"juno/internal/sql/types"
+)
+
+// Statement is a resolved query.
+type Statement struct {
+	Query   *Query
+	Explain bool
+	// Params has the types of the arguments, by position.
+	Params []types.Type
+	// Env has the profile, zone and codecs; the executor adds the rest to a copy.
+	Env *types.Env
+
+	Ledger  bool // it reads the ledger
+	Catalog bool // it reads the catalog or the session
+	Local   bool // each node has its own result
+	Locking bool // it has FOR UPDATE or FOR SHARE
+	// Moments are the times after AS OF that consist of constants and parameters, which the executor
+	// waits for before it reads.
+	Moments []*Expr
+}
+
+// Query has exactly one of Select, Values and SetOp.
+type Query struct {
+	With    []*CTE
+	Select  *Select
+	Values  [][]*Expr // of the types of Columns
+	SetOp   *SetOp
+	Columns []Column
+	// Order has expressions over the sources of Select, or else OpOutput.
+	Order         []Order
+	Limit, Offset *Expr // Int8; NULL is no limit, and a negative number an error
+	WithTies      bool
+}
+
+// Column is a column of a query or source.
+type Column struct {
+	Name string
+	Type types.Type
+	// Kind is that of the column in a result, such as LogIndex for an Int8.
+	Kind juno.ValueKind
+	// Hidden columns are left out of *, and follow all others in a Query.
+	Hidden bool
+}
+
+// CTE is a common table expression. A recursive one is a UNION whose right side reads it.
+type CTE struct {
+	Query     *Query
+	Recursive bool
+}
+
+// SetOp combines two queries whose columns have the same types.
+type SetOp struct {
+	Op          string // "UNION", "INTERSECT" or "EXCEPT"
+	All         bool
+	Left, Right *Query
+}
+
+// Select is one SELECT. Its Results may contain set-returning calls.
+type Select struct {
+	From    *Source // nil: one row without columns
+	Where   *Expr
+	Results []*Expr // one for each of Query.Columns
+	// Grouped says that it has GROUP BY, HAVING or an aggregate.
+	Grouped bool
+	GroupBy []*Expr
+	// Sets are the grouping sets, as positions in GroupBy; nil without ROLLUP, CUBE or GROUPING SETS.
+	// With them, every use of a grouping expression outside an aggregate is OpGroupKey.
+	Sets       [][]int
+	Having     *Expr
+	Distinct   bool
+	DistinctOn []*Expr
+}
+
+// Source is an item of FROM. It has exactly one of Join, Table, Query, CTE and Call.
+type Source struct {
+	Alias   string   // for plans that users read; references use the pointer
+	Columns []Column // none of a Join: USING is resolved into On and expressions
+	Join    *Join
+
+	Table *Table
+	Args  []*Expr // of a table-valued function of the ledger; omitted ones are missing
+	AsOf  *Expr   // Int8; nil: the present
+
+	Query   *Query
+	Lateral bool // Query refers to sources before it in the same FROM
+	CTE     *CTE
+
+	Call       *Expr // a set-returning or scalar function, which may refer to earlier sources
+	Ordinality bool  // the last of Columns numbers its rows
+}
+
+// Table is a table of the executor. Source.Columns has the names of all its columns.
+type Table struct {
+	Name string // as the executor knows it
+	// ArgsMax is how many arguments precede AsOf in a call of a table-valued function.
+	ArgsMax int
+	Catalog bool
+}
+
+// Join joins two sources.
+type Join struct {
+	Kind        string // "INNER", "LEFT", "RIGHT", "FULL", or "CROSS", which fixes the order
+	Left, Right *Source
+	On          *Expr // may be nil
+}
+
+// Order is a term of ORDER BY.
+type Order struct {
+	Expr       *Expr
+	Descending bool
+	NullsFirst bool
+}
+
+// Op says what an expression is.
+type Op uint8
+
+// The expressions. The operands of a comparison, and the alternatives of a choice, have one type.
+const (
+	OpConst    Op = iota // Value
+	OpParam              // argument Index, from 0, converted to Type when it is bound
+	OpColumn             // column Index of Source, which may belong to an enclosing query
+	OpOutput             // column Index of the query, in Query.Order
+	OpGroupKey           // Select.GroupBy[Index], or NULL if the grouping set lacks it
+	OpGrouping           // GROUPING(Args…), which are OpGroupKey
+	OpCall               // Func(Args…); casts and operators too
+	OpRelabel            // Args[0] as Type, in the same representation
+	OpCollate            // Args[0], compared by the collation Name: "NOCASE", "RTRIM", "BINARY"
+	OpCompare            // Args[0] Name Args[1]: = <> < <= > >=, IS and IS NOT (distinctness)
+	OpAnd                // all of Args
+	OpOr                 // any of Args
+	OpNot                // NOT Args[0]
+	OpIn                 // Args[0] IN (Args[1:]…)
+	OpCase               // pairs of a condition and a result, then the ELSE
+	OpSwitch             // as OpCase, after an operand that the conditions are compared with
+	OpCoalesce           // the first of Args that is not NULL
+	OpSubquery           // the one value of Query; a second row is an error
+	OpExists             // EXISTS (Query)
+	OpAny                // (Args…) Name ANY (Query); Name is a comparison, = for several Args
+	OpAll                // Args[0] Name ALL (Query)
+)
+
+// Expr is a typed expression.
+type Expr struct {
+	Op     Op
+	Type   types.Type
+	Offset int // in the text, for errors
+	Args   []*Expr
+	Value  types.Value
+	Index  int
+	Name   string
+	Source *Source
+	Query  *Query
+	// Func is a signature of the list, or one that the resolver made for a cast.
+	Func      *types.Signature
+	Aggregate *Aggregate // of every call of an aggregate
+	Window    *Window    // of a call with OVER
+}
+
+// Aggregate is what the call of an aggregate has besides its arguments.
+type Aggregate struct {
+	Distinct bool
+	Order    []Order // also WITHIN GROUP, whose expressions are the last of Args as well
+	Filter   *Expr
+	// Currency is a text, or nil. The rows whose first argument is neither NULL nor zero must not
+	// have two different currencies; a NULL currency matches all.
+	Currency *Expr
+}
+
+// Window is a complete window definition.
+type Window struct {
+	Partition []*Expr
+	Order     []Order
+	Units     string // "ROWS", "RANGE" or "GROUPS"; empty for the default frame
+	From, To  Bound
+	Exclude   string // "", "CURRENT ROW", "GROUP" or "TIES"
+}
+
+// Bound is an end of a frame.
+type Bound struct {
+	Words  string // "UNBOUNDED PRECEDING", "CURRENT ROW" …, or after Offset "PRECEDING", "FOLLOWING"
+	Offset *Expr
+}

@@ -1,0 +1,117 @@
+package types
+
+import (
+	"cmp"
+	"strings"
+	"time"
+)
+
+// Env is what functions know of their statement.
+type Env struct {
+	Profile *Profile
+	// ExactQuotients makes a quotient without a finite decimal form a fraction, as the profile or
+	// the settings ask.
+	ExactQuotients bool
+	Zone           *time.Location
+	// Now returns the time of the statement. It is nil while literals are read for a plan, which
+	// outlives the statement: see ErrNeedsClock.
+	Now func() time.Time
+	// Codec returns the codec of a type, or nil.
+	Codec func(Type) *Codec
+	// Budget may be nil.
+	Budget Budget
+	// Session belongs to the functions that have the flag ReadsCatalog.
+	Session any
+}
+
+// ErrNeedsClock is the error of a literal such as 'today' while Env.Now is nil. The resolver then
+// leaves it to be read at run time.
+var ErrNeedsClock error = Errorf(FeatureNotSupported, "the current time is not known here")
+
+// Budget limits the time and memory of a statement.
+type Budget interface {
+	// Work counts steps of some nanoseconds each, and returns why the statement must end.
+	Work(steps int) error
+	// Borrow takes memory until the current call returns.
+	Borrow(bytes int) error
+	// Keep takes memory for the life of the current aggregate state or iterator. A negative number
+	// gives it back.
+	Keep(bytes int) error
+}
+
+// Work is Budget.Work. A function whose cost grows faster than its arguments must call it.
+func (e *Env) Work(steps int) error {
+	if e.Budget == nil {
+		return nil
+	}
+	return e.Budget.Work(steps)
+}
+
+// Borrow is Budget.Borrow.
+func (e *Env) Borrow(bytes int) error {
+	if e.Budget == nil {
+		return nil
+	}
+	return e.Budget.Borrow(bytes)
+}
+
+// Keep is Budget.Keep.
+func (e *Env) Keep(bytes int) error {
+	if e.Budget == nil {
+		return nil
+	}
+	return e.Budget.Keep(bytes)
+}
+
+// Reserve must precede the construction of a text that may be much longer than the arguments.
+func (e *Env) Reserve(bytes int) error {
+	if bytes > TextBytesMax || bytes < 0 {
+		return Errorf("54000", "a value is longer than %d MiB", TextBytesMax>>20)
+	}
+	return e.Borrow(bytes)
+}
+
+// Input reads the text form of a value.
+func (e *Env) Input(t Type, text string) (Value, error) {
+	c := e.Codec(t)
+	if c == nil || c.Input == nil {
+		return Value{}, Unsupported("input of type %s", t)
+	}
+	return c.Input(e, text, Modifier{})
+}
+
+// Output returns the text form of a value that is not NULL.
+func (e *Env) Output(t Type, v Value) (string, error) {
+	c := e.Codec(t)
+	if c == nil || c.Output == nil {
+		return "", Unsupported("output of type %s", t)
+	}
+	return c.Output(e, v)
+}
+
+// Compare orders two values of one type, with NULL last.
+func (e *Env) Compare(t Type, a, b Value) int {
+	switch {
+	case a.IsNull() != b.IsNull():
+		return cmp.Compare(b.Class, a.Class)
+	case a.Class != b.Class:
+		return cmp.Compare(a.Class, b.Class)
+	case a.Class == Integer:
+		return cmp.Compare(a.Int, b.Int)
+	case a.Class == Float:
+		return cmp.Compare(a.Float, b.Float)
+	}
+	if c := e.Codec(t); c != nil && c.Compare != nil && a.Class == String {
+		return c.Compare(e, a.Text, b.Text)
+	}
+	return strings.Compare(a.Text, b.Text)
+}
+
+// Call is one place in a statement where a function is called, during one execution.
+type Call struct {
+	*Env
+	Args   []Type // the actual types, which are no pseudo-types
+	Result Type
+	// Cache is for the function, such as its last compiled pattern. Texts in it must be copies.
+	Cache any
+}
