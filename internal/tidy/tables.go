@@ -146,9 +146,11 @@ var arrows = map[string]string{
 
 	"internal/sql/parse": "",
 
-	"internal/sql/schema": "",
+	"internal/sql/schema": ". internal/sql/types postgres/system",
 
-	"internal/sql/resolve": "",
+	"internal/sql/resolve": ". internal/sql/arrays internal/sql/builtin internal/sql/jsons " +
+		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
+		"internal/sql/tree internal/sql/types postgres/system",
 
 	"internal/sql/emit": "",
 

@@ -17,6 +17,8 @@ type Statement struct {
 	Explain bool
 	// Params has the types of the arguments, by position.
 	Params []types.Type
+	// Kinds has the kinds that correspond to Params, such as LogIndex for an Int8.
+	Kinds []juno.ValueKind
 	// Env has the profile, zone and codecs; the executor adds the rest to a copy.
 	Env *types.Env
 
@@ -50,6 +52,8 @@ type Column struct {
 	Kind juno.ValueKind
 	// Hidden columns are left out of *, and follow all others in a Query.
 	Hidden bool
+	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
+	Declared uint32
 }
 
 // CTE is a common table expression. A recursive one is a UNION whose right side reads it.
@@ -127,7 +131,7 @@ type Op uint8
 // The expressions. The operands of a comparison, and the alternatives of a choice, have one type.
 const (
 	OpConst    Op = iota // Value
-	OpParam              // argument Index, from 0, converted to Type when it is bound
+	OpParam              // argument Index, from 0, converted to Type when it is bound; Name: $1
 	OpColumn             // column Index of Source, which may belong to an enclosing query
 	OpOutput             // column Index of the query, in Query.Order
 	OpGroupKey           // Select.GroupBy[Index], or NULL if the grouping set lacks it

@@ -1,0 +1,64 @@
+package sql
+
+import (
+	"flag"
+	"os"
+	"strings"
+	"testing"
+
+	"juno/internal/sql/schema"
+	"juno/internal/sql/types"
+)
+
+var writeSchema = flag.Bool("write-schema", false, "regenerate internal/sql/schema/ledger.txt")
+
+// TestSchemaFile keeps what the resolver knows of the tables equal to their implementations.
+func TestSchemaFile(t *testing.T) {
+	const path = "../../internal/sql/schema/ledger.txt"
+	var want strings.Builder
+	for _, table := range catalog() {
+		line, err := schema.Format(describeTable(table))
+		if err != nil {
+			t.Fatal(err)
+		}
+		want.WriteString(line)
+	}
+	if *writeSchema {
+		if err := os.WriteFile(path, []byte(want.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, err := os.ReadFile(path); err != nil || string(got) != want.String() {
+		t.Fatalf("%s is outdated (%v): go test ./db/sql -run SchemaFile -write-schema", path, err)
+	}
+}
+
+func describeTable(t *tableInfo) *schema.Table {
+	d := &schema.Table{Name: t.name, Usage: t.usage, ArgsMin: t.args[0], Unique: t.unique}
+	for flag, set := range map[schema.Flags]bool{
+		schema.Past: t.timeTravel, schema.PastArgs: t.pastArgs, schema.Local: t.local,
+		schema.Foreign: t.foreign, schema.Amounts: t.column("currency") >= 0,
+	} {
+		if set {
+			d.Flags |= flag
+		}
+	}
+	for _, c := range t.columns {
+		column := schema.Column{Name: c.name, Kind: c.kind.valueKind(), Hidden: c.hidden}
+		if column.Type = schema.TypeOf(column.Kind); c.kind.date {
+			column.Type = types.Date
+		}
+		d.Columns = append(d.Columns, column)
+	}
+	for i := 0; i < t.args[1] && !t.timeTravel; i++ {
+		takes := map[kind]schema.Argument{
+			kindInteger: schema.Integer, kindText: schema.Text, kindDate: schema.Date,
+			kindMoment: schema.Moment,
+		}[t.argument(i)]
+		if t.foreign {
+			takes = schema.Value
+		}
+		d.Args = append(d.Args, takes)
+	}
+	return d
+}

@@ -1,0 +1,43 @@
+package schema
+
+import (
+	"strings"
+	"sync"
+
+	"juno/internal/sql/types"
+	"juno/postgres/system"
+)
+
+// relations has the relations of the catalog by schema.name.
+var relations = sync.OnceValue(func() map[string]*Table {
+	tables := map[string]*Table{}
+	for _, r := range system.Relations() {
+		t := &Table{Name: r.Schema + "." + r.Name, Flags: Catalog, OID: r.OID}
+		for _, c := range r.Columns {
+			column := Column{Name: c.Name}
+			column.Type, column.Declared = CatalogType(c.Type)
+			column.Kind = KindOf(column.Type)
+			t.Columns = append(t.Columns, column)
+		}
+		if t.Column("oid") == 0 && r.Kind == "r" {
+			t.Unique = [][]string{{"oid"}}
+		}
+		tables[t.Name] = t
+	}
+	return tables
+})
+
+// Relation returns a relation of pg_catalog or information_schema, or nil.
+func Relation(schema, name string) *Table { return relations()[schema+"."+name] }
+
+// CatalogType returns the type that a catalog column of a type of pg_type is read as. If Juno
+// lacks that type, it is text or an array of texts, and declared is the oid.
+func CatalogType(name string) (t types.Type, declared uint32) {
+	switch t = types.Named(name); {
+	case t != 0 && t.Category() != 'P':
+		return t, 0
+	case strings.HasPrefix(name, "_"):
+		return types.Text.Array(), system.OIDOf(name)
+	}
+	return types.Text, system.OIDOf(name)
+}
