@@ -132,7 +132,7 @@ var arrows = map[string]string{
 
 	"internal/sql/tree": ". internal/sql/types",
 
-	"internal/sql/numbers": "internal/sql/types",
+	"internal/sql/numbers": ". internal/sql/types",
 
 	"internal/sql/texts": "internal/sql/types",
 
