@@ -1,7 +1,73 @@
 // Package arrays implements arrays and records.
+//
+// Both are a types.List. An array has one dimension, and whatever would make more is refused. The
+// family has the codecs, operators and functions. Syntax such as ARRAY[…], ROW(…), subscripts and
+// ANY has no name to look up, so the resolver makes its signatures with the exported constructors.
+// Elements are read, printed and compared by the codecs of their own types.
 package arrays
 
 import "juno/internal/sql/types"
 
 // Family returns the package's part of the list of types and functions.
-func Family() types.Family { return types.Family{} }
+func Family() types.Family {
+	return types.Family{Codecs: codecs(), Signatures: append(functions(), searches()...)}
+}
+
+const oneDimension = "Arrays have one dimension. Use JSON for nested lists."
+
+// itemOverheadMax bounds what the encoding of an item adds to its name and text.
+const itemOverheadMax = 16
+
+func encodedSize(item types.Item) int {
+	return len(item.Name) + len(item.Value.Text) + itemOverheadMax
+}
+
+// encode returns an array or record. An empty one has no lower bound of its own.
+func encode(e *types.Env, lower int, items []types.Item) (types.Value, error) {
+	if len(items) == 0 {
+		lower = 1
+	}
+	size := 0
+	for _, item := range items {
+		size += encodedSize(item)
+	}
+	if err := e.Reserve(size); err != nil {
+		return types.Value{}, err
+	}
+	return types.List{Lower: lower, Items: items}.Value(), nil
+}
+
+// body is a function whose first argument is an array, which it receives decoded.
+type body func(c *types.Call, l types.List, args []types.Value) (types.Value, error)
+
+// decoded returns the function that is f, or NULL if the array is NULL.
+func decoded(f body) types.Scalar {
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		l, err := c.List(args[0])
+		if err != nil || args[0].IsNull() {
+			return types.Value{}, err
+		}
+		return f(c, l, args)
+	}
+}
+
+// mapped returns the array in which f has replaced each element that is not NULL.
+func mapped(
+	e *types.Env, l types.List, to types.Type, f func(types.Value) (types.Value, error),
+) (v types.Value, err error) {
+	size := 0
+	for i := range l.Items {
+		item := &l.Items[i]
+		if item.Type = to; !item.Value.IsNull() {
+			if item.Value, err = f(item.Value); err != nil {
+				return v, err
+			}
+		}
+		if size += encodedSize(*item); size > types.TextBytesMax {
+			return v, e.Reserve(size)
+		}
+	}
+	return encode(e, l.Lower, l.Items)
+}
+
+func of(args ...types.Type) []types.Type { return args }

@@ -99,3 +99,21 @@ func (r *listReader) text() (s string) {
 	s, r.rest = r.rest[:n], r.rest[n:]
 	return s
 }
+
+// ItemBytes is the memory of an Item.
+const ItemBytes = 64
+
+// List decodes an array or record, and counts its cost. NULL is an empty array.
+func (e *Env) List(v Value) (List, error) {
+	if v.IsNull() {
+		return List{Lower: 1}, nil
+	}
+	items := strings.Count(v.Text, ",") / 4 // at most
+	if err := e.Borrow(items * ItemBytes); err != nil {
+		return List{}, err
+	}
+	if err := e.Work(items); err != nil {
+		return List{}, err
+	}
+	return ParseList(v.Text)
+}

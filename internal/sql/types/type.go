@@ -166,3 +166,13 @@ func (t Type) Array() Type { return byOID[t].array }
 
 // Element returns the type of the elements of an array, or 0 for any other type.
 func (t Type) Element() Type { return elements[t] }
+
+// ArrayTypes returns the types that Array returns.
+func ArrayTypes() (arrays []Type) {
+	for _, i := range infos {
+		if i.array != 0 {
+			arrays = append(arrays, i.array)
+		}
+	}
+	return arrays
+}
