@@ -22,6 +22,9 @@ type submission struct {
 	// SQL is an INSERT or a CALL, which stands for such a text. Args are its arguments.
 	SQL  string          `json:"sql"`
 	Args json.RawMessage `json:"args"`
+	// Dialect and TimeZone are those of SQL.
+	Dialect  string `json:"dialect"`
+	TimeZone string `json:"timezone"`
 	// Request is the number under which that text is signed; 0: the next one.
 	Request juno.RequestID `json:"request"`
 

@@ -15,7 +15,7 @@ import (
 // many cells were changed and whether entries are missing, and the query runs twice at the same
 // entry: to count, and to write.
 func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
-	q := juno.Query{Text: r.URL.Query().Get("sql")}
+	q := queryOf(r.URL.Query())
 	var err error
 	if q.At, err = indexOf(r.URL.Query().Get("at"), 0); err != nil {
 		return err

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/sql/settings"
 	"juno/internal/transaction"
 )
 
@@ -22,15 +23,20 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if g.options.ParseWrite == nil {
 		return bad("This gateway reads no INSERT", "")
 	}
-	write, err := g.options.ParseWrite(s.SQL, args)
+	q, shift, err := settings.Fold(juno.Query{Text: s.SQL, Dialect: s.Dialect, TimeZone: s.TimeZone})
 	if err != nil {
 		return err
 	}
+	write, err := g.options.ParseWrite(q.Text, args)
+	if err != nil {
+		return settings.Unshift(err, shift)
+	}
 	s.Text, err = g.textOf(ctx, write)
+	err = settings.Unshift(err, shift)
 	if write.Rows == nil || s.key == "" {
 		return err
 	}
-	s.digest = digestOf(s.SQL, args)
+	s.digest = digestOf(q.Text, args)
 	if err != nil && causedByRows(err) { // an earlier attempt may have had other rows
 		s.Text, s.rowsErr, err = textWithoutRows, err, nil
 	}

@@ -25,6 +25,8 @@ type problem struct {
 	Hint   string `json:"hint,omitempty"`
 	// Request is where to ask what became of a command.
 	Request string `json:"request,omitempty"`
+	// SQLState is the SQLSTATE of a refused statement.
+	SQLState string `json:"sqlstate,omitempty"`
 
 	after time.Duration // when to try again; 0: nothing is known of that
 }
@@ -108,7 +110,7 @@ func problemOf(err error) *problem {
 		return p
 	case errors.As(err, &q):
 		p = bad(q.Message, q.Hint)
-		if q.Offset >= 0 {
+		if p.SQLState = q.Code; q.Offset >= 0 {
 			p.Offset = &q.Offset
 		}
 		return p

@@ -9,6 +9,7 @@ import (
 	"maps"
 	"mime"
 	"net/http"
+	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,8 +24,10 @@ type question struct {
 	// Args are a list, for ?, or an object, for :name.
 	Args json.RawMessage `json:"args"`
 	// At is the entry that the statement takes for the newest; 0: the newest.
-	At      juno.Index `json:"at"`
-	RowsMax int        `json:"rows_max"`
+	At       juno.Index `json:"at"`
+	RowsMax  int        `json:"rows_max"`
+	Dialect  string     `json:"dialect"`
+	TimeZone string     `json:"timezone"`
 }
 
 // query runs a statement in one of the places that there are for them.
@@ -77,21 +80,34 @@ func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {
 	if q.RowsMax < 0 {
 		return bad("rows_max is negative", "")
 	}
-	return g.answerRows(w, r, juno.Query{Text: q.SQL, Args: args, At: q.At, RowsMax: q.RowsMax})
+	return g.answerRows(w, r, juno.Query{
+		Text: q.SQL, Args: args, At: q.At, RowsMax: q.RowsMax,
+		Dialect: q.Dialect, TimeZone: q.TimeZone,
+	})
 }
 
 // linkForms are what a link can ask for, which cannot say what it accepts.
 var linkForms = map[string]string{"json": typeJSON, "ndjson": typeLines, "csv": typeCSV}
 
+var linkParameters = []string{"sql", "at", "format", "read", "dialect", "timezone"}
+
+// queryOf returns the statement of a link, with its settings.
+func queryOf(values url.Values) juno.Query {
+	return juno.Query{
+		Text: values.Get("sql"), Dialect: values.Get("dialect"), TimeZone: values.Get("timezone"),
+	}
+}
+
 // queryText is GET /v1/query?sql=…, for links. Arguments are texts, arg.NAME=VALUE.
 func (g *Gateway) queryText(w http.ResponseWriter, r *http.Request) error {
 	values := r.URL.Query()
-	q := juno.Query{Text: values.Get("sql")}
+	q := queryOf(values)
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if argument, found := strings.CutPrefix(name, "arg."); found {
 			q.Args = append(q.Args, juno.Named(argument, juno.TextValue(values.Get(name))))
-		} else if !slices.Contains([]string{"sql", "at", "format", "read"}, name) {
-			return bad("There is no parameter "+clip(name), "sql, at, format, read, arg.NAME")
+		} else if !slices.Contains(linkParameters, name) {
+			return bad("There is no parameter "+clip(name),
+				strings.Join(linkParameters, ", ")+", arg.NAME")
 		}
 	}
 	if format := values.Get("format"); format != "" {

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"juno"
 )
 
 // argumentKind says what completes the argument of a backslash command.
@@ -78,6 +80,10 @@ func inspections() []*backslashCommand {
 			argument: argumentTable, run: (*session).describe,
 		},
 		{
+			name: "dt", usage: "[pattern]", help: "list tables; * and ? are wildcards", most: 1,
+			argument: argumentTable, run: (*session).listTables,
+		},
+		{
 			name: "df", usage: "[word]", help: "list SQL functions, or those that match a " +
 				"word", most: 1,
 			run: (*session).describeFunctions,
@@ -133,6 +139,15 @@ func settings() []*backslashCommand {
 			name: "format", usage: "[" + strings.Join(formats, "|") + "]", most: 1,
 			help: "set the output format", argument: argumentWord, words: formats,
 			run: (*session).setFormat,
+		},
+		{
+			name: "x", usage: "[on|off|auto]", most: 1, argument: argumentWord, words: onOff,
+			help: "show each row vertically", run: (*session).setExpanded,
+		},
+		{
+			name: "dialect", usage: "[juno|postgres]", most: 1, argument: argumentWord,
+			words: []string{juno.DialectJuno, juno.DialectPostgres},
+			help:  "set the SQL dialect", run: (*session).setDialect,
 		},
 		{
 			name: "request", usage: "[N]", most: 1, run: (*session).setRequest,

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,6 +57,29 @@ func (s *session) describe(ctx context.Context, args []string) error {
 	if len(t.Cells) == 0 {
 		return fmt.Errorf(`no table or function %s; \d lists the tables, \df the functions`,
 			clip(args[0]))
+	}
+	return s.answer(t)
+}
+
+// listTables is \dt: the tables without the table-valued functions.
+func (s *session) listTables(ctx context.Context, args []string) error {
+	t := table("table", "description")
+	for _, entry := range s.ledger.Schema().Tables {
+		if !entry.Function {
+			t.Add(textValue(entry.Name), textValue(entry.Doc))
+		}
+	}
+	if err := s.collect(ctx, t, juno.Query{Text: contractTablesText}); err != nil {
+		return err
+	}
+	if len(args) > 0 {
+		t.Cells = slices.DeleteFunc(t.Cells, func(row []juno.Value) bool {
+			matches, _ := path.Match(strings.ToLower(args[0]), row[0].Text) // malformed: none
+			return !matches
+		})
+		if len(t.Cells) == 0 {
+			return fmt.Errorf("no table matches %s", clip(args[0]))
+		}
 	}
 	return s.answer(t)
 }

@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	sqlsettings "juno/internal/sql/settings"
 	"juno/internal/transaction"
 )
 
@@ -33,6 +34,9 @@ type Options struct {
 	Getenv         func(string) string
 	// Now is the clock that statements are timed with; nil stands for time.Now.
 	Now func() time.Time
+
+	// Dialect and TimeZone are those of the SQL statements, see juno.Query.
+	Dialect, TimeZone string
 }
 
 func (o *Options) fill() {
@@ -67,7 +71,8 @@ func Run(ctx context.Context, o Options) (code int) {
 	o.fill()
 	format, err := ParseFormat(o.Format)
 	mode, errMode := transaction.ParseMode(o.Transactions)
-	if err := cmp.Or(err, errMode); err != nil {
+	sql := sqlsettings.Settings{Dialect: o.Dialect, TimeZone: o.TimeZone}
+	if err := cmp.Or(err, errMode, sql.Check()); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)
 		return ExitUsage
 	}
@@ -76,6 +81,7 @@ func Run(ctx context.Context, o Options) (code int) {
 	s := newSession(o, format)
 	defer s.close()
 	s.mode, s.initialMode = mode, mode
+	s.sql, s.initialZone = sql, o.TimeZone
 	defer func() { code = s.abandon(code) }()
 	if err := s.bindings.parseArgs(o.Args); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)

@@ -25,11 +25,15 @@ func (s *session) query(ctx context.Context, u unit) error {
 		return s.control(ctx, c)
 	}
 	args := s.arguments(u.text)
-	switch w, err := s.ledger.ParseWrite(u.text, args); {
-	case err != nil:
+	folded, shift, err := s.withSettings(u.text)
+	if err != nil {
 		return &failedStatement{u.text, err}
+	}
+	switch w, err := s.ledger.ParseWrite(folded, args); {
+	case err != nil:
+		return unfolded(&failedStatement{folded, err}, u.text, shift)
 	case w != nil:
-		return s.insert(ctx, u, w)
+		return unfolded(s.insert(ctx, u, w), u.text, shift)
 	}
 	if command, clients, ok := juno.CutTrial(u.text); ok {
 		w, err := s.ledger.ParseWrite("CALL "+command, args)
@@ -44,7 +48,7 @@ func (s *session) query(ctx context.Context, u unit) error {
 		}
 	}
 	s.lastQuery = u.text
-	return s.ask(ctx, u.text, s.format, args...)
+	return s.askAsUser(ctx, u.text, args...)
 }
 
 // ask runs SQL with arguments and prints the answer in a format.

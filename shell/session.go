@@ -11,11 +11,16 @@ import (
 	"time"
 
 	"juno"
+	sqlsettings "juno/internal/sql/settings"
 	"juno/internal/transaction"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
 type session struct {
+	sql         sqlsettings.Settings // of the statements that the user writes
+	initialZone string               // that RESET returns to
+	unexpanded  Format               // that \x off returns to
+
 	ledger Ledger
 	screen *screen
 	getenv func(string) string

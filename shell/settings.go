@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -76,6 +77,25 @@ func (s *session) setFormat(_ context.Context, args []string) error {
 		s.format = f
 	}
 	s.remark("format is " + string(s.format))
+	return nil
+}
+
+// setExpanded is \x, which switches between the vertical format and the one before it.
+func (s *session) setExpanded(_ context.Context, args []string) error {
+	on := s.format == FormatVertical
+	if len(args) > 0 && args[0] == "auto" { // a table that is too wide becomes vertical by itself
+		s.format = FormatTable
+		return nil
+	}
+	if !on {
+		s.unexpanded = s.format
+	}
+	if err := s.toggle("expanded display", &on, args); err != nil {
+		return err
+	}
+	if s.format = cmp.Or(s.unexpanded, FormatTable); on {
+		s.format = FormatVertical
+	}
 	return nil
 }
 
@@ -180,7 +200,7 @@ func (s *session) watch(ctx context.Context, args []string) error {
 		if s.interactive {
 			s.write(s.screen.out, s.screen.outStyle.dim(title)+"\n")
 		}
-		if err := s.ask(ctx, s.lastQuery, s.format, s.arguments(s.lastQuery)...); err != nil {
+		if err := s.askAsUser(ctx, s.lastQuery, s.arguments(s.lastQuery)...); err != nil {
 			return s.watched(ctx, err)
 		}
 		if s.interactive {

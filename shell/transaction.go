@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	sqlsettings "juno/internal/sql/settings"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -115,6 +116,9 @@ func readControl(text string) (*dialect.Statement, error) {
 	if word != "" && !slices.Contains(controlWords, strings.ToUpper(word)) {
 		return nil, nil
 	}
+	if _, start, err := sqlsettings.Cut(text); start > 0 || err != nil {
+		return nil, nil
+	}
 	c, err := dialect.Read(text)
 	if err != nil {
 		if word == "" {
@@ -127,7 +131,7 @@ func readControl(text string) (*dialect.Statement, error) {
 		dialect.RollbackTo, dialect.Lock:
 		return c, nil
 	case dialect.Set, dialect.Reset, dialect.Show:
-		if c.Name == transaction.ModeSetting {
+		if c.Name == transaction.ModeSetting || c.Name == timeZoneSetting {
 			return c, nil
 		}
 	}
@@ -151,6 +155,8 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 		err = s.txn.Release(c.Name)
 	case c.Verb == dialect.Lock:
 		err = s.txn.Lock(ctx)
+	case c.Name == timeZoneSetting:
+		return s.timeZone(ctx, c)
 	case c.Verb == dialect.Show:
 		return s.showMode(ctx)
 	default:

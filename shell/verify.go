@@ -46,7 +46,7 @@ func (s *session) tellChecks(checks []juno.Finding) error {
 	if !s.format.forPeople() {
 		return s.answer(checkRows(checks))
 	}
-	names := []string{"check", "from", "to", "items", "ok"}
+	names := []string{"check", "from", "through", "items", "ok"}
 	fault := slices.ContainsFunc(checks, func(c juno.Finding) bool { return !c.OK })
 	if fault {
 		names = append(names, "first bad", "expected", "found")
@@ -58,7 +58,8 @@ func (s *session) tellChecks(checks []juno.Finding) error {
 			ok = textValue("NO")
 		}
 		row := []juno.Value{
-			textValue(c.Check), integerValue(c.From), integerValue(c.To), integerValue(c.Items), ok,
+			textValue(c.Check), integerValue(c.From), integerValue(max(c.To, 1) - 1),
+			integerValue(c.Items), ok,
 		}
 		switch {
 		case fault && c.OK:

@@ -4,7 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	"juno"
 )
@@ -62,7 +64,7 @@ func (c Code) String() string {
 
 // Error is a request that failed, and, as a response, the end of it.
 //
-// Body: code (1), text (text), offset + 1 (uvarint), hint (text).
+// Body: code (1), text (text), offset + 1 (uvarint), hint (text), which may end with a SQLSTATE.
 type Error struct {
 	Code   Code
 	Text   string
@@ -136,9 +138,28 @@ func (e *Error) AsQuery() error {
 	if e.Code != CodeQuery {
 		return e
 	}
+	hint, state := cutState(e.Hint)
 	return &juno.QueryError{
-		Message: juno.Clean(e.Text), Offset: e.Offset, Hint: juno.Clean(e.Hint),
+		Message: juno.Clean(e.Text), Offset: e.Offset, Hint: juno.Clean(hint), Code: state,
 	}
+}
+
+// The SQLSTATE of a statement ends its hint, where clients of earlier releases merely show it.
+var stateInHint = regexp.MustCompile(`(?:^|; )SQLSTATE ([0-9A-Z]{5})$`)
+
+func withState(hint, state string) string {
+	if state == "" {
+		return hint
+	}
+	return strings.TrimPrefix(hint+"; SQLSTATE "+state, "; ")
+}
+
+func cutState(hint string) (rest, state string) {
+	found := stateInHint.FindStringSubmatch(hint)
+	if found == nil {
+		return hint, ""
+	}
+	return strings.TrimSuffix(hint, found[0]), found[1]
 }
 
 // ErrorOf gives an error of a port its code.
@@ -151,7 +172,7 @@ func ErrorOf(err error) *Error {
 		e.Text = err.Error()
 		return &e
 	case errors.As(err, &query):
-		return &Error{CodeQuery, query.Message, query.Offset, query.Hint}
+		return &Error{CodeQuery, query.Message, query.Offset, withState(query.Hint, query.Code)}
 	}
 	code := CodeFailed
 	for _, k := range slices.Concat(vocabulary, reasons) {

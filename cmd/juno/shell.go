@@ -79,6 +79,9 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		"read consistency with --connect: quorum (f+1 nodes agree), ordered (linearizable) or "+
 			"local (one node)")
 	set.StringVar(&s.options.Transactions, "transactions", "", transaction.ModeUsage)
+	set.StringVar(&s.options.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
+	set.StringVar(&s.options.TimeZone, "timezone", "",
+		"time `zone` of SQL, such as Europe/Berlin (default: UTC)")
 	s.terms.flags(set)
 	far := set.String("connect", "", "connect to the cluster of this client `directory`")
 	return func(ctx context.Context, c cli.Console, words []string) error {

@@ -82,10 +82,10 @@ var arrows = map[string]string{
 		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
-		"internal/journal postgres/dialect",
+		"internal/journal internal/sql/settings postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
-		"internal/caller internal/typed gateway/explorer",
+		"internal/caller internal/sql/settings internal/typed gateway/explorer",
 	"gateway/explorer": ".",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
