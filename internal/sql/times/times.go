@@ -1,7 +1,129 @@
-// Package times implements dates and times.
+// Package times implements date, time, timestamp, timestamptz and interval as PostgreSQL 15 does,
+// with DateStyle ISO, MDY and IntervalStyle postgres.
+//
+// Dates lie in the years 1 to 9999; other years, and rare input forms, are refused with 0A000.
+// Time zones come from one embedded version of the IANA database, never from the system, so that
+// all nodes compute the same values.
 package times
 
-import "juno/internal/sql/types"
+import (
+	"slices"
+
+	"juno/internal/sql/types"
+)
 
 // Family returns the package's part of the list of types and functions.
-func Family() types.Family { return types.Family{} }
+func Family() types.Family {
+	return types.Family{
+		Codecs: codecs(), Casts: casts(),
+		Signatures: slices.Concat[[]*types.Signature](),
+	}
+}
+
+// kind is a SQL type with the Go type in which this package computes it.
+type kind[T any] struct {
+	t     types.Type
+	read  func(types.Value) (T, error)
+	write func(T) (types.Value, error)
+}
+
+var (
+	date        = kind[int64]{types.Date, readInstant, writeDate}
+	timestamp   = kind[int64]{types.Timestamp, readInstant, writeTimestamp}
+	timestamptz = kind[int64]{types.Timestamptz, readInstant, writeTimestamp}
+	interval    = kind[Interval]{types.Interval, IntervalOf, writeInterval}
+	clock       = kind[int64]{types.Time, readInteger, writeInteger}
+	integer     = kind[int64]{types.Int4, readInteger, writeInteger}
+	boolean     = kind[bool]{
+		t: types.Bool, write: func(b bool) (types.Value, error) { return types.Boolean(b), nil },
+	}
+	float = kind[float64]{
+		t: types.Float8, read: func(v types.Value) (float64, error) { return v.Float, nil },
+	}
+	text = kind[string]{
+		types.Text,
+		func(v types.Value) (string, error) { return v.Text, nil },
+		func(s string) (types.Value, error) { return types.Str(s), nil },
+	}
+)
+
+func readInteger(v types.Value) (int64, error)  { return v.Int, nil }
+func writeInteger(n int64) (types.Value, error) { return types.Int(n), nil }
+
+// result returns the value of a computation.
+func (k kind[T]) result(v T, err error) (types.Value, error) {
+	if err != nil {
+		return types.Value{}, err
+	}
+	return k.write(v)
+}
+
+func scalar(name string, r types.Type, f types.Scalar, args ...types.Type) *types.Signature {
+	return &types.Signature{Name: name, Args: args, Result: r, Scalar: f}
+}
+
+func unary[A, R any](
+	name string, a kind[A], r kind[R], f func(*types.Env, A) (R, error),
+) *types.Signature {
+	return scalar(name, r.t, func(c *types.Call, args []types.Value) (types.Value, error) {
+		x, err := a.read(args[0])
+		if err != nil {
+			return types.Value{}, err
+		}
+		return r.result(f(c.Env, x))
+	}, a.t)
+}
+
+func binary[A, B, R any](
+	name string, a kind[A], b kind[B], r kind[R], f func(*types.Env, A, B) (R, error),
+) *types.Signature {
+	return scalar(name, r.t, func(c *types.Call, args []types.Value) (types.Value, error) {
+		x, errX := a.read(args[0])
+		y, errY := b.read(args[1])
+		if err := first(errX, errY); err != nil {
+			return types.Value{}, err
+		}
+		return r.result(f(c.Env, x, y))
+	}, a.t, b.t)
+}
+
+func ternary[A, B, C, R any](
+	name string, a kind[A], b kind[B], c kind[C], r kind[R], f func(A, B, C) (R, error),
+) *types.Signature {
+	return scalar(name, r.t, func(_ *types.Call, args []types.Value) (types.Value, error) {
+		x, errX := a.read(args[0])
+		y, errY := b.read(args[1])
+		z, errZ := c.read(args[2])
+		if err := first(errX, errY, errZ); err != nil {
+			return types.Value{}, err
+		}
+		return r.result(f(x, y, z))
+	}, a.t, b.t, c.t)
+}
+
+// first returns the first error that is not nil.
+func first(errs ...error) error {
+	for _, err := range errs {
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func documented(s *types.Signature, usage, doc string) *types.Signature {
+	s.Usage, s.Doc = usage, doc
+	return s
+}
+
+// The SQLSTATEs of this package.
+const (
+	invalidFormat    = "22007"
+	fieldOverflow    = "22008"
+	invalidOffset    = "22009"
+	divisionByZero   = "22012"
+	intervalOverflow = "22015"
+	invalidParameter = "22023"
+)
+
+func outOfRange(what string) error { return types.Errorf(fieldOverflow, "%s out of range", what) }

@@ -1,0 +1,404 @@
+package times
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno/internal/sql/types"
+)
+
+// literal collects the fields of a date, time or timestamp.
+type literal struct {
+	env      *types.Env
+	timeOnly bool
+
+	// parts are the numbers and the month name of the date so far, in the order of the text.
+	parts            [3]string
+	count            int
+	year, month, day int
+
+	micros   int64 // since midnight
+	hasClock bool
+	meridiem string
+	weekday  bool
+
+	zone      *time.Location // of a name
+	offset    int64
+	hasOffset bool
+}
+
+var commaFraction = pattern(`(:\d\d:\d\d),(\d)`)
+
+// parseInstant reads the text form of a date, timestamp or timestamptz.
+func parseInstant(e *types.Env, t types.Type, text string) (int64, problem) {
+	if e.Profile.LooseTypes && strings.Contains(text, ",") {
+		text = commaFraction().ReplaceAllString(text, "$1.$2")
+	}
+	tokens, p := tokenize(make([]token, 0, 8), text)
+	if p != none {
+		return 0, p
+	}
+	if len(tokens) == 1 {
+		switch tokens[0].text {
+		case "infinity":
+			return infinity, none
+		case "-infinity":
+			return negativeInfinity, none
+		case "epoch":
+			return 0, none
+		case "now":
+			return parseNow(e, t)
+		}
+	}
+	l := literal{env: e}
+	if p := l.read(tokens); p != none {
+		return 0, p
+	}
+	if !l.hasDate() {
+		return 0, malformed
+	}
+	at := midnight(l.year, l.month, l.day)
+	switch {
+	case t == types.Date:
+		return at, none
+	case t == types.Timestamp:
+		return at + l.micros, none
+	case l.hasOffset:
+		return at + l.micros - l.offset, none
+	case l.zone != nil:
+		return fromLocal(l.zone, at+l.micros), none
+	}
+	return fromLocal(e.Zone, at+l.micros), none
+}
+
+func parseNow(e *types.Env, t types.Type) (int64, problem) {
+	at, err := now(e)
+	switch {
+	case err != nil:
+		return 0, needsClock
+	case t == types.Timestamptz:
+		return at, none
+	case t == types.Time:
+		return floorMod(toLocal(e.Zone, at), microsPerDay), none
+	}
+	return toLocal(e.Zone, at), none
+}
+
+// parseTime reads the text form of a time of day. It ignores a date and a zone.
+func parseTime(e *types.Env, text string) (int64, problem) {
+	tokens, p := tokenize(make([]token, 0, 8), text)
+	switch {
+	case p != none:
+		return 0, p
+	case len(tokens) == 1 && tokens[0].text == "now":
+		return parseNow(e, types.Time)
+	case len(tokens) == 1 && tokens[0].text == "allballs":
+		return 0, none
+	}
+	dated := len(tokens) > 1 && tokens[0].kind == compoundToken && tokens[1].kind == clockToken
+	l := literal{env: e, timeOnly: !dated}
+	if p := l.read(tokens); p != none {
+		return 0, p
+	}
+	if !l.hasClock || l.weekday {
+		return 0, malformed
+	}
+	if l.zone != nil && !dated { // PostgreSQL wants a date, unless the zone never changed
+		return 0, unrecognized
+	}
+	return l.micros, none
+}
+
+func (l *literal) hasDate() bool { return l.count == len(l.parts) }
+
+func (l *literal) read(tokens []token) problem {
+	for i, t := range tokens {
+		p := none
+		switch {
+		case t.text == "t":
+			if i+1 == len(tokens) || !isDigit(tokens[i+1].text[0]) || !l.hasDate() && !l.timeOnly {
+				p = unrecognized
+			}
+		case t.kind == clockToken:
+			p = l.clock(t.text)
+		case t.kind == signedToken:
+			p = l.signed(t.text)
+		case t.kind == numberToken:
+			p = l.number(t.text)
+		case t.kind == wordToken:
+			p = l.word(t.text)
+		default:
+			p = l.compound(t.text)
+		}
+		if p == unrecognized && hasGarbage(tokens) {
+			return malformed
+		} else if p != none {
+			return p
+		}
+	}
+	return l.finish()
+}
+
+// hasGarbage reports whether a word means nothing to PostgreSQL.
+func hasGarbage(tokens []token) bool {
+	for _, t := range tokens {
+		if t.kind == wordToken && !isKeyword(t.text) && !maybeAbbreviation(t.text) {
+			if _, err := zoneArgument(t.text); err != nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// finish applies AM and PM, and checks the date.
+func (l *literal) finish() problem {
+	if l.meridiem != "" {
+		if l.micros >= 13*microsPerHour {
+			return overflow
+		}
+		if l.micros %= 12 * microsPerHour; l.meridiem == "pm" {
+			l.micros += 12 * microsPerHour
+		}
+	}
+	if l.count == 0 || l.year > 0 {
+		return none
+	}
+	if !l.hasDate() {
+		return l.incomplete()
+	}
+	year, month, day := l.parts[2], l.parts[0], l.parts[1]
+	switch named := func(i int) bool { return isLetter(l.parts[i][0]) }; {
+	case named(2) || named(0) && (named(1) || len(l.parts[1]) > 2):
+		return unrecognized
+	case len(l.parts[0]) > 2 && !named(0):
+		year, month, day = l.parts[0], l.parts[1], l.parts[2]
+	case named(1):
+		month, day = day, month
+	}
+	if l.month = monthOf(month); l.month == 0 {
+		l.month = digits(month)
+	}
+	l.year, l.day = digits(year), digits(day)
+	if l.year < 0 || len(day) > 2 || isDigit(month[0]) && len(month) > 2 {
+		return unrecognized
+	}
+	if len(year) <= 2 {
+		l.year = nearYear(l.year)
+	}
+	switch {
+	case l.year == 0 && !l.env.Profile.LooseTypes, !validDay(l.year, l.month, l.day):
+		return overflow
+	case l.year > 9999:
+		return otherYear
+	}
+	return none
+}
+
+// incomplete returns the problem of a date that lacks a part.
+func (l *literal) incomplete() problem {
+	if len(l.parts[0]) == 4 && digits(l.parts[0]) > 0 && len(l.parts[1]) <= 2 {
+		if month := digits(l.parts[1]); month == 0 || month > 12 {
+			return overflow
+		}
+		return malformed
+	}
+	if l.count == 1 && isLetter(l.parts[0][0]) {
+		return malformed
+	}
+	return unrecognized
+}
+
+// nearYear returns the year of 1970 to 2069 that ends in two digits.
+func nearYear(year int) int { return 1970 + (year+30)%100 }
+
+func (l *literal) addPart(part string) problem {
+	if l.hasDate() || l.timeOnly || digits(part) < 0 && monthOf(part) == 0 {
+		return unrecognized
+	}
+	l.parts[l.count] = part
+	l.count++
+	return none
+}
+
+func (l *literal) number(s string) problem {
+	whole, fraction, hasFraction := strings.Cut(s, ".")
+	switch {
+	case (l.hasDate() || l.timeOnly) && !l.hasClock && (len(whole) == 4 || len(whole) == 6):
+		hour, minute, second := digits(whole[:2]), digits(whole[2:4]), max(digits(whole[4:]), 0)
+		if hour > 23 || minute > 59 || second > 59 {
+			return unrecognized
+		}
+		return l.setClock(hour, minute, second, fraction)
+	case hasFraction || l.timeOnly:
+		return unrecognized
+	case l.count == 0 && !l.hasClock && (len(s) == 6 || len(s) == 8):
+		year, month, day := s[:len(s)-4], s[len(s)-4:len(s)-2], s[len(s)-2:]
+		l.parts, l.count = [3]string{month, day, year}, 3
+		return none
+	case len(s) > 4:
+		return unrecognized
+	}
+	return l.addPart(s)
+}
+
+func (l *literal) compound(s string) problem {
+	if isLetter(s[0]) && (l.hasDate() || l.timeOnly) {
+		z := findZone(s)
+		if z == nil {
+			return unknownZone
+		}
+		return l.setZone(z)
+	}
+	at := strings.IndexAny(s, "-/.")
+	if isLetter(s[0]) && l.count == 0 && (at < 0 || !isKeyword(s[:at])) {
+		return malformed
+	}
+	if l.count > 0 || l.hasClock || l.weekday || l.meridiem != "" || at < 0 {
+		return unrecognized
+	}
+	for part := range strings.SplitSeq(s, s[at:at+1]) {
+		if p := l.addPart(part); p != none {
+			return p
+		}
+	}
+	if !l.hasDate() && len(l.parts[1]) == 3 { // perhaps a day of the year
+		return unrecognized
+	} else if !l.hasDate() {
+		return malformed
+	}
+	return none
+}
+
+func (l *literal) word(s string) problem {
+	switch s {
+	case "am", "pm":
+		if l.meridiem != "" || !l.hasClock {
+			return unrecognized
+		}
+		l.meridiem = s
+		return none
+	case "at", "on":
+		return none
+	case "bc":
+		return otherYear
+	case "yesterday":
+		return l.relativeDay(-1)
+	case "today":
+		return l.relativeDay(0)
+	case "tomorrow":
+		return l.relativeDay(1)
+	}
+	switch z := abbreviations()[s]; {
+	case z != nil:
+		return l.setOffset(offsetAt(z, 0))
+	case monthOf(s) > 0:
+		return l.addPart(s)
+	case isWeekday(s) && !l.weekday:
+		l.weekday = true
+		return none
+	}
+	if z := findZone(s); z != nil {
+		return l.setZone(z)
+	}
+	return unrecognized
+}
+
+func (l *literal) relativeDay(days int64) problem {
+	if l.count > 0 || l.timeOnly {
+		return malformed
+	}
+	at, err := localNow(l.env)
+	if err != nil {
+		return needsClock
+	}
+	year, month, day := civil(at + days*microsPerDay).Date()
+	l.year, l.month, l.day, l.count = year, int(month), day, len(l.parts)
+	return none
+}
+
+func (l *literal) clock(s string) problem {
+	whole, fraction, hasFraction := strings.Cut(s, ".")
+	a, rest, _ := strings.Cut(whole, ":")
+	b, c, hasSeconds := strings.Cut(rest, ":")
+	hour, minute, second := digits(a), digits(b), digits(c)
+	if !hasSeconds && hasFraction {
+		hour, minute, second = 0, hour, minute
+	} else if !hasSeconds {
+		second = 0
+	}
+	if hour|minute|second < 0 || strings.ContainsAny(fraction, ".:") {
+		return unrecognized
+	}
+	return l.setClock(hour, minute, second, fraction)
+}
+
+func (l *literal) setClock(hour, minute, second int, fraction string) problem {
+	if hour > 24 || minute > 59 || second > 60 {
+		return overflow
+	}
+	l.micros = int64((hour*60+minute)*60+second)*microsPerSecond + fractionMicros(fraction)
+	if l.micros > microsPerDay {
+		return overflow
+	}
+	if l.hasClock {
+		return malformed
+	}
+	l.hasClock = true
+	return none
+}
+
+// fractionMicros returns the microseconds of the digits after a decimal point.
+func fractionMicros(fraction string) int64 {
+	if len(fraction) <= 6 {
+		return int64(max(digits(fraction), 0)) * powerOfTen(6-len(fraction))
+	}
+	f, _ := strconv.ParseFloat("."+fraction, 64)
+	return int64(math.RoundToEven(f * microsPerSecond))
+}
+
+func powerOfTen(n int) int64 { return int64(math.Pow10(n)) }
+
+// signed reads an offset: +2, +0530, +05:30 or +00:53:28.
+func (l *literal) signed(s string) problem {
+	a, rest, hasMinutes := strings.Cut(s[1:], ":")
+	b, c, hasSeconds := strings.Cut(rest, ":")
+	hour, minute, second := digits(a), 0, 0
+	if hasMinutes {
+		minute = digits(b)
+	} else if len(a) > 2 {
+		hour, minute = hour/100, hour%100
+	}
+	if hasSeconds {
+		second = digits(c)
+	}
+	if hour|minute|second < 0 {
+		return unrecognized
+	}
+	if hour > 15 || minute > 59 || second > 59 {
+		return offsetOverflow
+	}
+	offset := int64((hour*60+minute)*60+second) * microsPerSecond
+	if s[0] == '-' {
+		offset = -offset
+	}
+	return l.setOffset(offset)
+}
+
+func (l *literal) setOffset(offset int64) problem {
+	if l.hasOffset || l.zone != nil {
+		return malformed
+	}
+	l.offset, l.hasOffset = offset, true
+	return none
+}
+
+func (l *literal) setZone(z *time.Location) problem {
+	if l.hasOffset || l.zone != nil {
+		return malformed
+	}
+	l.zone = z
+	return none
+}
