@@ -138,7 +138,7 @@ var arrows = map[string]string{
 
 	"internal/sql/times": "internal/sql/types",
 
-	"internal/sql/jsons": "internal/sql/types",
+	"internal/sql/jsons": "internal/sql/numbers internal/sql/types",
 
 	"internal/sql/arrays": "internal/sql/types",
 

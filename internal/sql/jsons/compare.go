@@ -1,0 +1,94 @@
+package jsons
+
+import (
+	"cmp"
+	"strings"
+
+	"juno/internal/sql/numbers"
+)
+
+// tokens reads the values and keys of a text in order. A comparison has no budget, so it takes time
+// and memory in proportion to the text, and builds no tree.
+type tokens struct {
+	parser
+	counts []int32 // of the items of each array and object that is still to come
+}
+
+// tokenize returns the tokens of a text, or false if it is no JSON.
+func tokenize(text string) (*tokens, bool) {
+	t := &tokens{parser: parser{text: text, mode: checkEscapes}}
+	if _, err := t.value(0); err != nil || t.at != len(text) {
+		return nil, false
+	}
+	var open []int
+	for t.at, t.mode = 0, checkSyntax; t.at < len(text); {
+		switch text[t.at] {
+		case '"':
+			_, _ = t.string()
+			continue
+		case '[', '{':
+			open, t.counts = append(open, len(t.counts)), append(t.counts, 1)
+			if next := text[t.at+1]; next == ']' || next == '}' {
+				t.counts[len(t.counts)-1] = 0
+			}
+		case ',':
+			t.counts[open[len(open)-1]]++
+		case ']', '}':
+			open = open[:len(open)-1]
+		}
+		t.at++
+	}
+	t.at = 0
+	return t, true
+}
+
+// next returns a scalar, a key, or the bracket and size of an array or object; "" at the end.
+func (t *tokens) next() (n node, size int32) {
+	for t.accept("]},:" + spaces) {
+	}
+	switch {
+	case t.accept("[{"):
+		n.raw, size, t.counts = t.text[t.at-1:t.at], t.counts[0], t.counts[1:]
+	case t.at < len(t.text):
+		n, _ = t.value(0)
+	}
+	return n, size
+}
+
+// compare orders jsonb values: by kind, then containers by their size, then item by item.
+func compare(a, b string) int {
+	if a == b {
+		return 0
+	}
+	x, validX := tokenize(a)
+	y, validY := tokenize(b)
+	switch {
+	case !validX && !validY:
+		return strings.Compare(a, b)
+	case !validX || validY && b == "[]": // PostgreSQL puts an empty array before all scalars
+		return 1
+	case !validY || a == "[]":
+		return -1
+	}
+	for {
+		p, sizeP := x.next()
+		q, sizeQ := y.next()
+		order := cmp.Or(compareScalars(p, q), cmp.Compare(sizeP, sizeQ))
+		if order != 0 || p.raw == "" || q.raw == "" {
+			return order
+		}
+	}
+}
+
+// compareScalars orders two values by kind, and scalars by value too.
+func compareScalars(a, b node) int {
+	switch k := a.kind(); {
+	case k != b.kind():
+		return cmp.Compare(k, b.kind())
+	case k >= kindArray || a.raw == b.raw:
+		return 0
+	case k == kindNumber:
+		return numbers.Compare(a.raw, b.raw)
+	}
+	return strings.Compare(a.content(), b.content())
+}

@@ -1,0 +1,181 @@
+package jsons
+
+import (
+	"cmp"
+	"slices"
+
+	"juno/internal/sql/types"
+)
+
+func edits() []*types.Signature {
+	const jsonb = types.JSONB
+	change, flagged := of(jsonb, textArray, jsonb), of(jsonb, textArray, jsonb, types.Bool)
+	return []*types.Signature{
+		scalar("||", of(jsonb, jsonb), jsonb, concatenate),
+		scalar("-", of(jsonb, types.Text), jsonb, deleteKeys),
+		scalar("-", of(jsonb, textArray), jsonb, deleteKeys),
+		scalar("-", of(jsonb, types.Int4), jsonb, deleteElement),
+		scalar("#-", of(jsonb, textArray), jsonb, editor(remove, remove, false)),
+		scalar("jsonb_set", change, jsonb, editor(replace, create, true)),
+		described(scalar("jsonb_set", flagged, jsonb, editor(replace, create, true)),
+			"x, path, value [, create_if_missing]", "x with the value at the path"),
+		scalar("jsonb_insert", change, jsonb, editor(insertBefore, insertAfter, false)),
+		described(scalar("jsonb_insert", flagged, jsonb, editor(insertBefore, insertAfter, false)),
+			"x, path, value [, insert_after]", "x with a new element or key"),
+		described(scalar("jsonb_pretty", of(jsonb), types.Text,
+			restyle(style{comma: ",", colon: ": ", indent: "    "})), "x", "x as indented text"),
+	}
+}
+
+func restyle(s style) types.Scalar {
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		return str(rewrite(c.Env, args[0].Text, checkEscapes, s))
+	}
+}
+
+// with returns an array or object with other items.
+func (n node) with(items []node) node {
+	n.raw, n.items = n.raw[:1]+n.raw[len(n.raw)-1:], items
+	return n
+}
+
+// edited returns a changed tree, which may have become too deep.
+func edited(e *types.Env, n node) (types.Value, error) {
+	text, err := format(e, n, binary)
+	if err == nil && len(text) > 2*depthMax {
+		_, err = parse(e, text, 0, checkSyntax)
+	}
+	return str(text, err)
+}
+
+func concatenate(c *types.Call, args []types.Value) (types.Value, error) {
+	a, errA := parse(c.Env, args[0].Text, 1, checkEscapes)
+	b, errB := parse(c.Env, args[1].Text, 1, checkEscapes)
+	if err := cmp.Or(errA, errB); err != nil {
+		return types.Value{}, err
+	}
+	if a.kind() != kindObject || b.kind() != kindObject {
+		a, b = asArray(a), asArray(b)
+	}
+	return edited(c.Env, a.with(append(a.items, b.items...)))
+}
+
+// target returns the array or object that is to be changed.
+func target(c *types.Call, v types.Value, levels int) (node, error) {
+	n, err := parse(c.Env, v.Text, levels, checkEscapes)
+	if err == nil && n.isScalar() {
+		err = types.Errorf(invalidParameter, "cannot change or delete a part of a scalar")
+	}
+	return n, err
+}
+
+func deleteKeys(c *types.Call, args []types.Value) (types.Value, error) {
+	n, errValue := target(c, args[0], 1)
+	keys, errKeys := keySet(c, args)
+	if err := cmp.Or(errValue, errKeys); err != nil {
+		return types.Value{}, err
+	}
+	return edited(c.Env, n.with(slices.DeleteFunc(n.items, func(item node) bool {
+		name, ok := item.nameIn(n.kind())
+		return ok && keys[name]
+	})))
+}
+
+func deleteElement(c *types.Call, args []types.Value) (types.Value, error) {
+	n, err := target(c, args[0], 1)
+	if err == nil && n.kind() == kindObject {
+		err = types.Errorf(invalidParameter, "cannot delete from object using integer index")
+	}
+	i, found := offset(n, args[1].Int)
+	if err != nil || !found {
+		return args[0], err
+	}
+	return edited(c.Env, n.with(slices.Delete(n.items, i, i+1)))
+}
+
+// action is what happens at the end of a path. Those from create on add a missing item.
+type action int
+
+const (
+	remove action = iota
+	replace
+	create
+	insertBefore
+	insertAfter
+)
+
+type edit struct {
+	action action
+	path   []types.Value
+	value  string
+}
+
+// editor returns a function of a value, a path, and optionally a new value and a flag.
+func editor(ifFalse, ifTrue action, byDefault bool) types.Scalar {
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		path, errPath := elements(c, args[1])
+		n, errValue := target(c, args[0], len(path))
+		e := edit{action: ifFalse, path: path}
+		if len(args) > 2 {
+			e.value = args[2].Text
+		}
+		if len(args) > 3 && args[3].Int != 0 || len(args) <= 3 && byDefault {
+			e.action = ifTrue
+		}
+		if err := cmp.Or(errPath, errValue); err != nil || len(n.items) == 0 && e.action < create {
+			return args[0], err
+		}
+		n, err := e.apply(n, 0)
+		if err != nil {
+			return types.Value{}, err
+		}
+		return edited(c.Env, n)
+	}
+}
+
+// locate returns where the step at a level of the path is, or belongs, in a node.
+func (e edit) locate(n node, level int) (i int, found bool, err error) {
+	switch step := e.path[level]; {
+	case step.IsNull():
+		err = types.Errorf(nullNotAllowed, "path element at position %d is null", level+1)
+	case n.kind() == kindObject:
+		i, found = slices.BinarySearchFunc(n.items, step.Text,
+			func(n node, key string) int { return compareKeys(n.key, key) })
+	case n.kind() == kindArray:
+		index, ok := parseIndex(step.Text)
+		if i, found = offset(n, index); !ok {
+			err = types.Errorf("22P02", "path element at position %d is not an integer: %.200q",
+				level+1, step.Text)
+		}
+	}
+	return i, found, err
+}
+
+func (e edit) apply(n node, level int) (node, error) {
+	if level == len(e.path) {
+		return n, nil
+	}
+	i, found, err := e.locate(n, level)
+	last := level == len(e.path)-1
+	if err != nil || n.isScalar() || !found && (!last || e.action < create) {
+		return n, err
+	}
+	items, item := n.items, node{key: e.path[level].Text, raw: e.value}
+	switch {
+	case !last:
+		items[i], err = e.apply(items[i], level+1)
+	case !found:
+		items = slices.Insert(items, i, item)
+	case e.action == remove:
+		items = slices.Delete(items, i, i+1)
+	case e.action <= create:
+		items[i] = item
+	case n.kind() == kindObject:
+		err = types.Errorf(invalidParameter, "cannot replace existing key")
+	case e.action == insertBefore:
+		items = slices.Insert(items, i, item)
+	default:
+		items = slices.Insert(items, i+1, item)
+	}
+	return n.with(items), err
+}

@@ -1,0 +1,169 @@
+package jsons
+
+import (
+	"strconv"
+	"strings"
+
+	"juno/internal/sql/types"
+)
+
+// selectors returns the operators that select a part of a value of type t.
+func selectors(t, part types.Type) []*types.Signature {
+	return []*types.Signature{
+		scalar("->", of(t, types.Text), part, field),
+		scalar("->>", of(t, types.Text), types.Text, field),
+		scalar("->", of(t, types.Int4), part, element),
+		scalar("->>", of(t, types.Int4), types.Text, element),
+		scalar("#>", of(t, textArray), part, atPath),
+		scalar("#>>", of(t, textArray), types.Text, atPath),
+	}
+}
+
+// onText returns the operators for JSON in a text, which they read as json.
+func onText() []*types.Signature { return selectors(types.Text, types.JSON) }
+
+func selections(t types.Type) []*types.Signature {
+	part := scalar(t.Name()+"_extract_path", of(t, types.Text), t, atSteps)
+	text := scalar(t.Name()+"_extract_path_text", of(t, types.Text), types.Text, atSteps)
+	part.Variadic, text.Variadic = true, true
+	return append(selectors(t, t),
+		described(part, "x, key, ...", "the value at a path, as #>"),
+		described(text, "x, key, ...", "the value at a path as text, as #>>"))
+}
+
+// Subscript returns the signature of jsonb[index], where the index is an integer or a text.
+func Subscript(index types.Type) *types.Signature {
+	return scalar("subscript", of(types.JSONB, index), types.JSONB,
+		func(c *types.Call, args []types.Value) (types.Value, error) {
+			step := args[1]
+			if step.Class == types.Integer {
+				step = types.Str(strconv.FormatInt(step.Int, 10))
+			}
+			return atSteps(c, []types.Value{args[0], step})
+		})
+}
+
+func field(c *types.Call, args []types.Value) (types.Value, error) {
+	key := args[1].Text
+	if c.Args[0] == types.Text && (key == "$" || strings.HasPrefix(key, "$.") ||
+		strings.HasPrefix(key, "$[")) {
+		err := types.Unsupported("a JSON path after -> or ->>")
+		err.Hint = "Write x #> '{a,b}' for a path, or x::json -> '$.a' for a key with that name."
+		return types.Value{}, err
+	}
+	n, err := parse(c.Env, args[0].Text, 1, checkEscapes)
+	if err != nil || n.kind() != kindObject {
+		return types.Value{}, err
+	}
+	return selected(c, n, args[1:]), nil
+}
+
+func element(c *types.Call, args []types.Value) (types.Value, error) {
+	n, err := parse(c.Env, args[0].Text, 1, checkEscapes)
+	if err != nil || n.kind() == kindObject {
+		return types.Value{}, err
+	}
+	if c.Args[0] == types.JSONB {
+		n = asArray(n)
+	}
+	if i, found := offset(n, args[1].Int); found {
+		return n.items[i].as(c.Result), nil
+	}
+	return types.Value{}, nil
+}
+
+// asArray returns an array, or an array of one other value.
+func asArray(n node) node {
+	if n.kind() == kindArray {
+		return n
+	}
+	return node{raw: "[]", items: []node{n}}
+}
+
+// offset returns the place of an index in an array, or the nearer end if it has no such element. A
+// negative index counts from the end.
+func offset(array node, index int64) (i int, found bool) {
+	size := int64(len(array.items))
+	if index < 0 {
+		index += size
+	}
+	return int(min(max(index, 0), size)), 0 <= index && index < size
+}
+
+// parseIndex reads a step of a path as the index of an array.
+func parseIndex(step string) (int64, bool) {
+	n, err := strconv.ParseInt(strings.TrimLeft(step, spaces+"\v\f"), 10, 32)
+	return n, err == nil
+}
+
+// elements returns the elements of an array of SQL.
+func elements(c *types.Call, array types.Value) ([]types.Value, error) {
+	l, err := c.List(array)
+	values := make([]types.Value, len(l.Items))
+	for i, item := range l.Items {
+		values[i] = item.Value
+	}
+	return values, err
+}
+
+func atPath(c *types.Call, args []types.Value) (types.Value, error) {
+	path, err := elements(c, args[1])
+	if err != nil {
+		return types.Value{}, err
+	}
+	return atSteps(c, append([]types.Value{args[0]}, path...))
+}
+
+func atSteps(c *types.Call, args []types.Value) (types.Value, error) {
+	for _, step := range args[1:] {
+		if step.IsNull() {
+			return types.Value{}, nil
+		}
+	}
+	n, err := parse(c.Env, args[0].Text, len(args)-1, checkEscapes)
+	if err != nil {
+		return types.Value{}, err
+	}
+	return selected(c, n, args[1:]), nil
+}
+
+func selected(c *types.Call, n node, path []types.Value) types.Value {
+	steps := make([]step, len(path))
+	for i, v := range path {
+		steps[i].key = v.Text
+		if len(path) > 1 || n.kind() == kindArray {
+			steps[i].index, steps[i].isIndex = parseIndex(v.Text)
+		}
+	}
+	if n, found := find(n, steps); found {
+		return n.as(c.Result)
+	}
+	return types.Value{}
+}
+
+type step struct {
+	key     string
+	index   int64
+	isIndex bool
+}
+
+// find returns the value at a path. Where keys repeat, the last match counts.
+func find(n node, path []step) (node, bool) {
+	if len(path) == 0 {
+		return n, true
+	}
+	if n.kind() == kindArray {
+		if i, found := offset(n, path[0].index); found && path[0].isIndex {
+			return find(n.items[i], path[1:])
+		}
+		return node{}, false
+	}
+	for i := len(n.items) - 1; i >= 0; i-- {
+		if n.items[i].key == path[0].key {
+			if match, found := find(n.items[i], path[1:]); found {
+				return match, true
+			}
+		}
+	}
+	return node{}, false
+}
