@@ -25,6 +25,8 @@ PREFIX ?= /usr/local
 
 # How long each fuzz target runs; CI has less patience than a night has.
 FUZZTIME ?= $(if $(CI),5s,10s)
+# How many statements `make sql-differential` compares.
+QUERIES ?= 200000
 # How many seeds `make sim` runs.
 SEEDS ?= 1000
 # How long a node is away in `make heal`.
@@ -71,7 +73,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
-	test-long test-mutants test-libzmq lint-scripts setup-check check-rest
+	test-long test-mutants test-libzmq lint-scripts setup-check check-rest sql-differential
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -218,6 +220,9 @@ upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FRO
 
 heal: setup ## measure what it costs clients that a node was away for AWAY (make heal AWAY=5m)
 	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/chaos -how kill -away $(AWAY)
+
+sql-differential: setup-clients ## compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000)
+	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES)
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
 	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/chaos -worst $(LASTS)

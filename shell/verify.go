@@ -46,7 +46,7 @@ func (s *session) tellChecks(checks []juno.Finding) error {
 	if !s.format.forPeople() {
 		return s.answer(checkRows(checks))
 	}
-	names := []string{"check", "from", "through", "items", "ok"}
+	names := []string{"check", "from", "last", "items", "ok"}
 	fault := slices.ContainsFunc(checks, func(c juno.Finding) bool { return !c.OK })
 	if fault {
 		names = append(names, "first bad", "expected", "found")
