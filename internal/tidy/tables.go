@@ -144,7 +144,7 @@ var arrows = map[string]string{
 
 	"internal/sql/native": "internal/sql/types",
 
-	"internal/sql/parse": "",
+	"internal/sql/parse": ". internal/sql/settings internal/sql/types internal/syntax",
 
 	"internal/sql/schema": ". internal/sql/types postgres/system",
 

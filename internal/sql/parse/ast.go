@@ -98,7 +98,7 @@ type TypeName struct {
 	// Name is that in pg_type if the words are SQL's: int4 for integer, bpchar for char, timestamptz
 	// for timestamp with time zone. Otherwise it is as written, in lower case unless it is quoted.
 	Name       string
-	Modifier   types.Modifier // char is char(1), except in a literal
+	Modifier   types.Modifier // char is char(1), except in a literal and with SQLiteTokens
 	Array      bool
 	Start, End int // the text tells REAL from FLOAT4
 }

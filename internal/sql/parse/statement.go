@@ -1,9 +1,87 @@
 package parse
 
-import "juno/internal/sql/types"
+import "strings"
 
 // Parse reads one query with its settings prefix, which chooses the profile. The meter may be nil.
 // The error is a *juno.QueryError or that of the meter.
-func Parse(text string, meter Meter) (*Statement, error) {
-	return nil, types.Unsupported("parsing")
+func Parse(text string, meter Meter) (s *Statement, err error) {
+	defer Catch(&err)
+	p := New(text, meter)
+	first := p.Peek()
+	if first.Kind == TokenEnd {
+		Fail(SyntaxError, p.Start, "", "empty statement")
+	}
+	p.refuseWrite()
+	if p.IsWord(0, "pragma") {
+		Refuse(first.Start, "SELECT * FROM columns lists every table and column",
+			"PRAGMA is refused")
+	}
+	if !p.ReadExplain() && !p.IsSymbol(0, "(") && !queryWords[first.Text] {
+		Fail(SyntaxError, first.Start, "a statement begins with SELECT, WITH, VALUES or EXPLAIN",
+			"syntax error near %.60q", p.Source(first))
+	}
+	s = p.Finish(p.ReadQuery())
+	if p.IsWord(0, "returning") {
+		Fail(SyntaxError, p.Peek().Start, writeHint, "SQL here only reads")
+	}
+	p.End()
+	return s, nil
+}
+
+// Finish returns the statement of a query that the parser has read.
+func (p *Parser) Finish(q *Query) *Statement {
+	s := p.Statement
+	s.Query = q
+	return &s
+}
+
+// ReadExplain reads EXPLAIN [QUERY PLAN] or EXPLAIN [(options)], if it is next.
+func (p *Parser) ReadExplain() bool {
+	if p.Explain = p.Word("explain"); !p.Explain {
+		return false
+	}
+	if p.Word("query") {
+		p.WantWord("plan")
+	}
+	options := p.IsSymbol(0, "(") && !p.StartsQuery() && p.Symbol("(")
+	for {
+		if t := p.Peek(); (p.Word("analyze") || p.Word("analyse")) &&
+			!p.IsWord(0, "false") && !p.IsWord(0, "off") {
+			Refuse(t.Start, "EXPLAIN alone", "EXPLAIN ANALYZE is not supported")
+		}
+		if !options || p.Symbol(")") {
+			p.Word("verbose")
+			return true
+		}
+		if p.Take().Kind == TokenEnd {
+			p.FailHere(")")
+		}
+	}
+}
+
+// writes are the first words of statements that would change something.
+var writes = wordSet(`insert update delete replace create drop alter attach detach vacuum reindex
+	analyze begin commit end rollback savepoint release truncate merge grant revoke copy load call`)
+
+const writeHint = "the ledger changes only through signed commands, such as " +
+	"CreateAccount A or transfer(A->B, 1%1)"
+
+// stays are the first words of statements that would change or remove what is there.
+var stays = wordSet("update delete replace truncate merge")
+
+// refuseWrite refuses a statement that would change something, if one is next.
+func (p *Parser) refuseWrite() {
+	t := p.Peek()
+	switch word := strings.ToUpper(t.Text); {
+	case t.Kind != TokenWord || !writes[t.Text]:
+	case stays[t.Text]:
+		Refuse(t.Start, "INSERT INTO transfers … moves money, also back",
+			"%s is refused: what a ledger holds stays in it", word)
+	case !p.sqlite && p.pos > 0:
+		Refuse(t.Start, "", "%s inside of WITH or EXPLAIN is not supported", word)
+	case word == "INSERT" || word == "CALL":
+		Refuse(t.Start, "juno shell --as NAME signs it", "SQL here only reads: %s is refused", word)
+	default:
+		Refuse(t.Start, writeHint, "SQL here only reads: %s is refused", word)
+	}
 }

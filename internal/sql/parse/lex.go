@@ -1,0 +1,399 @@
+package parse
+
+import (
+	"strconv"
+	"strings"
+
+	"juno/internal/sql/types"
+	"juno/internal/syntax"
+)
+
+// Kind says what a token is.
+type Kind uint8
+
+// The kinds of tokens.
+const (
+	TokenEnd      Kind = iota // end of the text
+	TokenWord                 // a bare word, in lower case
+	TokenQuoted               // "name"; with SQLiteTokens also [name] and `name`
+	TokenString               // 'text', E'text', $tag$text$tag$
+	TokenBytes                // X'00ff' and B'01': Text is what stands in quotes
+	TokenInteger              // 12
+	TokenDecimal              // 12.5, 1e3
+	TokenParam                // as written: $1; with SQLiteTokens also ?, ?1, :name, @name, $name
+	TokenOperator             // +, ||, ~*, ::
+	TokenSymbol               // ( ) [ ] , ; : .
+	TokenCommand              // a whole journal command after CALL, without comments
+)
+
+// Token is one word of a statement, text[Start:End].
+type Token struct {
+	Kind       Kind
+	close      int32 // of an opening parenthesis: the position of its partner among the tokens
+	Start, End int
+	Text       string // word in lower case, name or text without quotes, operator
+}
+
+// Is reports whether the token is of a kind and has a text.
+func (t Token) Is(kind Kind, text string) bool { return t.Kind == kind && t.Text == text }
+
+// Lexer cuts a text into tokens and skips white space and comments. It follows PostgreSQL or
+// SQLite, so that client and server agree where a string or a comment ends. It reads on after an
+// error.
+type Lexer struct {
+	text   string
+	pos    int
+	sqlite bool
+	last   Token
+	// openComment is where a /* … without its */ begins, plus one.
+	openComment int
+	// fault is the first error, and where.
+	fault, hint string
+	faultAt     int
+	// Up to signsEnd there are operators, and from signs on each is a + or a -. See operators.
+	signs, signsEnd int
+	brackets        int // open square brackets
+	call            syntax.Call
+	// calls lets words go on as the names of contracts' functions do: open-fund!, payable?
+	calls bool
+}
+
+// NewLexer returns a lexer for text[start:].
+func NewLexer(text string, start int, profile *types.Profile) *Lexer {
+	return &Lexer{text: text, pos: start, sqlite: profile.SQLiteTokens}
+}
+
+// IsCallByte reports whether c can be in the name of a contract's function.
+func IsCallByte(c byte) bool {
+	return isWordByte(c) || c == '-' || c == '!' || c == '?' || c == '>'
+}
+
+func isSpace(c byte) bool {
+	return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v'
+}
+
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+func isHexDigit(c byte) bool {
+	return isDigit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F')
+}
+
+func isWordStart(c byte) bool {
+	return c == '_' || c >= 0x80 || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z')
+}
+
+func isWordByte(c byte) bool { return isWordStart(c) || isDigit(c) || c == '$' }
+
+const operatorBytes = "+-*/<>=~!@#%^&|`?"
+
+func isOperatorByte(c byte) bool { return c != 0 && strings.IndexByte(operatorBytes, c) >= 0 }
+
+// at returns the byte n places ahead, 0 past the end.
+func (l *Lexer) at(n int) byte {
+	if l.pos+n < len(l.text) {
+		return l.text[l.pos+n]
+	}
+	return 0
+}
+
+func (l *Lexer) fail(at int, message string) {
+	if l.fault == "" {
+		l.fault, l.faultAt = message, at
+	}
+}
+
+func (l *Lexer) failWith(at int, hint, message string) {
+	if l.fault == "" {
+		l.hint = hint
+	}
+	l.fail(at, message)
+}
+
+// skipSpace moves past white space and comments. It reports whether a line ended.
+func (l *Lexer) skipSpace() (newline bool) {
+	for l.pos < len(l.text) {
+		switch {
+		case isSpace(l.at(0)):
+			newline = newline || l.at(0) == '\n' || l.at(0) == '\r'
+			l.pos++
+		case l.at(0) == '-' && l.at(1) == '-':
+			for l.pos < len(l.text) && l.at(0) != '\n' && (l.sqlite || l.at(0) != '\r') {
+				l.pos++
+			}
+		case l.at(0) == '/' && l.at(1) == '*':
+			l.comment()
+		default:
+			return newline
+		}
+	}
+	return newline
+}
+
+// comment moves past /* … */. PostgreSQL's comments nest, and SQLite's do not.
+func (l *Lexer) comment() {
+	start, depth := l.pos, 0
+	for l.pos < len(l.text) {
+		switch {
+		case l.at(0) == '/' && l.at(1) == '*' && (depth == 0 || !l.sqlite):
+			depth++
+			l.pos += 2
+		case l.at(0) == '*' && l.at(1) == '/':
+			depth--
+			l.pos += 2
+		default:
+			l.pos++
+		}
+		if depth == 0 {
+			return
+		}
+	}
+	if l.openComment = start + 1; l.sqlite {
+		start = len(l.text)
+	}
+	l.failWith(start, "close it with */", "comment without end")
+}
+
+// Next returns the next token.
+func (l *Lexer) Next() Token {
+	l.skipSpace()
+	t := Token{Start: l.pos}
+	switch {
+	case l.pos >= len(l.text), l.command(&t), l.sqlite && l.sqliteToken(&t):
+	default:
+		l.token(&t)
+	}
+	t.End = l.pos
+	l.call.Next(l.text[t.Start:t.End])
+	l.calls = l.calls || l.call.Expected()
+	if t.Is(TokenSymbol, ";") {
+		l.calls, l.brackets = false, 0
+	}
+	l.last = t
+	return t
+}
+
+// token reads one of PostgreSQL's tokens.
+func (l *Lexer) token(t *Token) {
+	c := l.at(0)
+	prefixed := l.at(1) == '\'' && (!l.sqlite || c|0x20 == 'e')
+	switch {
+	case c == '\'':
+		t.Kind, t.Text = TokenString, l.strings(false)
+	case c == '"':
+		if t.Kind, t.Text = TokenQuoted, l.quoted('"'); t.Text == "" && !l.sqlite && !l.calls {
+			l.fail(t.Start, "zero-length delimited identifier")
+		}
+	case prefixed && (c|0x20 == 'e' || c|0x20 == 'n'):
+		l.pos++
+		t.Kind, t.Text = TokenString, l.strings(c|0x20 == 'e')
+	case prefixed && (c|0x20 == 'x' || c|0x20 == 'b'):
+		l.pos++
+		t.Kind, t.Text = TokenBytes, l.strings(false)
+	case c|0x20 == 'u' && l.at(1) == '&' && (l.at(2) == '\'' || l.at(2) == '"') && !l.sqlite:
+		t.Kind, t.Text = l.unicode()
+	case isWordStart(c):
+		for isWordByte(l.at(0)) || l.calls && IsCallByte(l.at(0)) {
+			l.pos++
+		}
+		t.Kind, t.Text = TokenWord, Lower(l.text[t.Start:l.pos])
+	case isDigit(c) || c == '.' && isDigit(l.at(1)):
+		t.Kind, t.Text = l.number()
+	case c == '$':
+		t.Kind, t.Text = l.dollar()
+	case isOperatorByte(c) || c == ':' && (l.at(1) == ':' || l.at(1) == '='):
+		t.Kind, t.Text = TokenOperator, l.operator()
+	default:
+		l.pos++
+		t.Kind, t.Text = TokenSymbol, l.text[t.Start:l.pos]
+		if strings.IndexByte("()[],;:.", c) < 0 {
+			l.unexpected(t)
+		}
+	}
+}
+
+func (l *Lexer) unexpected(t *Token) {
+	l.fail(t.Start, "unexpected character "+strconv.Quote(l.text[t.Start:l.pos]))
+}
+
+// command reads a journal command into t, if one comes next. Its quotes are not PostgreSQL's.
+func (l *Lexer) command(t *Token) bool {
+	if !l.call.Expected() {
+		return false
+	}
+	c, ok := syntax.Cut(l.text[l.pos:])
+	if ok {
+		t.Kind, t.Text = TokenCommand, c.Text
+		l.pos += len(c.Text)
+	}
+	return ok
+}
+
+// Lower folds a word as PostgreSQL does: letters of ASCII only.
+func Lower(s string) string {
+	for i := range len(s) {
+		if s[i] >= 'A' && s[i] <= 'Z' {
+			b := []byte(s)
+			for j := i; j < len(b); j++ {
+				if b[j] >= 'A' && b[j] <= 'Z' {
+					b[j] |= 0x20
+				}
+			}
+			return string(b)
+		}
+	}
+	return s
+}
+
+// quoted moves past a quoted text and returns it; the quote doubled stands for itself.
+func (l *Lexer) quoted(quote byte) string {
+	start := l.pos
+	l.pos++
+	from, doubled := l.pos, false
+	for ; l.pos < len(l.text); l.pos++ {
+		if l.text[l.pos] != quote {
+			continue
+		}
+		if l.at(1) != quote {
+			s := l.text[from:l.pos]
+			l.pos++
+			if doubled {
+				s = strings.ReplaceAll(s, string([]byte{quote, quote}), string([]byte{quote}))
+			}
+			return s
+		}
+		doubled = true
+		l.pos++
+	}
+	l.failWith(start, "close it with the same quote", "quoted text without end")
+	return ""
+}
+
+// strings reads a string, and those that continue it on lines of their own.
+func (l *Lexer) strings(escapes bool) string {
+	read := func() string {
+		if escapes {
+			return l.escaped()
+		}
+		return l.quoted('\'')
+	}
+	parts := []string{read()}
+	for {
+		after := l.pos
+		if l.sqlite || !l.skipSpace() || l.at(0) != '\'' {
+			l.pos = after
+			return strings.Join(parts, "")
+		}
+		parts = append(parts, read())
+	}
+}
+
+// number moves past a number.
+func (l *Lexer) number() (Kind, string) {
+	start, kind := l.pos, TokenInteger
+	digits := func() {
+		for isDigit(l.at(0)) || l.at(0) == '_' && isDigit(l.at(1)) {
+			l.pos++
+		}
+	}
+	digits()
+	if l.at(0) == '.' && (l.sqlite || l.at(1) != '.') {
+		kind = TokenDecimal
+		l.pos++
+		digits()
+	}
+	if l.at(0)|0x20 == 'e' {
+		sign := 1
+		if l.at(1) == '+' || l.at(1) == '-' {
+			sign = 2
+		}
+		if isDigit(l.at(sign)) {
+			kind = TokenDecimal
+			l.pos += sign
+			digits()
+		}
+	}
+	text := strings.ReplaceAll(l.text[start:l.pos], "_", "")
+	l.numberEnd(start)
+	return kind, text
+}
+
+// numberEnd refuses a number that runs into a word, such as 12abc.
+func (l *Lexer) numberEnd(start int) {
+	end := l.pos
+	for isWordByte(l.at(0)) {
+		l.pos++
+	}
+	if l.pos > end {
+		l.fail(start, "malformed number "+strconv.Quote(cut(l.text[start:l.pos])))
+	}
+}
+
+// dollar reads $1, or a text in dollar quotes.
+func (l *Lexer) dollar() (Kind, string) {
+	start := l.pos
+	l.pos++
+	if isDigit(l.at(0)) {
+		for isDigit(l.at(0)) {
+			l.pos++
+		}
+		if isWordByte(l.at(0)) {
+			l.fail(start, "a parameter runs into a word")
+		}
+		return TokenParam, l.text[start:l.pos]
+	}
+	for isWordByte(l.at(0)) && l.at(0) != '$' {
+		l.pos++
+	}
+	if l.at(0) != '$' {
+		l.fail(start, "a parameter is $1, $2 and so on")
+		return TokenParam, l.text[start:l.pos]
+	}
+	l.pos++
+	tag := l.text[start:l.pos]
+	n := strings.Index(l.text[l.pos:], tag)
+	if n < 0 {
+		l.pos = len(l.text)
+		l.fail(start, "text in dollar quotes without end")
+		return TokenString, ""
+	}
+	text := l.text[l.pos : l.pos+n]
+	l.pos += n + len(tag)
+	return TokenString, text
+}
+
+// operator reads the longest operator, as PostgreSQL does: no comment begins in it, and + or -
+// ends it only behind a byte that no operator of SQL has.
+func (l *Lexer) operator() string {
+	if l.at(0) == ':' {
+		l.pos += 2
+		return l.text[l.pos-2 : l.pos]
+	}
+	start := l.pos
+	if start >= l.signsEnd {
+		l.operators()
+	}
+	l.pos = max(start+1, l.signs)
+	return l.text[start:l.pos]
+}
+
+// operators looks at the bytes of operators that begin here. They are one operator, or, where no
+// byte is among them that SQL has no operator with, several: one up to the last byte that is no +
+// or -, and each + or - after it. It looks once, because there may be a million of them.
+func (l *Lexer) operators() {
+	end, other := l.pos, false
+	l.signs = l.pos
+	for ; end < len(l.text) && isOperatorByte(l.text[end]); end++ {
+		rest := l.text[end:]
+		if strings.HasPrefix(rest, "--") || strings.HasPrefix(rest, "/*") {
+			break
+		}
+		other = other || strings.IndexByte("~!@#%^&|`?", l.text[end]) >= 0
+		if l.text[end] != '+' && l.text[end] != '-' {
+			l.signs = end + 1
+		}
+	}
+	l.signsEnd = end
+	if other {
+		l.signs = end
+	}
+}

@@ -1,0 +1,215 @@
+package parse
+
+import (
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/sql/settings"
+	"juno/internal/sql/types"
+)
+
+// Limits of a statement's shape. They bound the recursion of the parser and of everything that
+// walks the tree.
+const (
+	StatementBytesMax = 1 << 20
+	NestingMax        = 300 // calls of the parser inside each other; a bracket takes two
+	ExprDepthMax      = 200
+	WithTermsMax      = 100
+	ChainMax          = 500 // tables in one join, and SELECTs in one set operation
+	argsMax           = 100 // of a function of PostgreSQL
+)
+
+// tokenBytes is about what a token takes with its node of the syntax tree.
+const tokenBytes = 256
+
+// Parser reads the tokens of one statement. The statements that are no queries are read by its
+// users, with its methods. These panic on an error: see Catch.
+type Parser struct {
+	// Statement has what has been read so far, but no Query.
+	Statement
+	sqlite bool
+	tokens []Token
+	pos    int
+	depth  int
+	// defaultsAt is the place of the VALUES of an INSERT, whose rows may say DEFAULT; 0: none.
+	defaultsAt int
+}
+
+// New returns a parser for a text with its settings prefix. The meter may be nil.
+func New(text string, meter Meter) *Parser {
+	s, start, err := settings.Cut(text)
+	if err != nil {
+		Abort(err)
+	}
+	return NewWith(text, start, s, meter)
+}
+
+// NewWith returns a parser for text[start:], which has no prefix.
+func NewWith(text string, start int, s settings.Settings, meter Meter) *Parser {
+	profile := types.ProfileOf(s.Dialect)
+	if n := len(text) - start; n > StatementBytesMax || start > StatementBytesMax {
+		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start), StatementBytesMax)
+	}
+	if i := strings.IndexByte(text, 0); i >= 0 {
+		Fail(SyntaxError, i, "", "zero byte in the statement")
+	}
+	if !profile.SQLiteTokens && !utf8.ValidString(text) {
+		Fail("22021", -1, "", "the statement is not UTF-8")
+	}
+	p := &Parser{
+		Statement: Statement{Text: text, Start: start, Settings: s, Profile: profile},
+		sqlite:    profile.SQLiteTokens,
+		tokens:    make([]Token, 0, min(len(text)-start, 256)/4+1),
+	}
+	p.scan(NewLexer(text, start, profile), meter)
+	return p
+}
+
+// scan reads all tokens, and pairs the parentheses.
+func (p *Parser) scan(l *Lexer, meter Meter) {
+	var open []int
+	for {
+		t := l.Next()
+		if l.fault != "" {
+			Fail(SyntaxError, l.faultAt, l.hint, "%s", l.fault)
+		}
+		if meter != nil {
+			if err := meter.Spend(tokenBytes); err != nil {
+				Abort(err)
+			}
+		}
+		if t.Is(TokenSymbol, "(") {
+			open = append(open, len(p.tokens))
+		} else if n := len(open) - 1; n >= 0 && t.Is(TokenSymbol, ")") {
+			p.tokens[open[n]].close, open = int32(len(p.tokens)), open[:n]
+		}
+		if p.tokens = append(p.tokens, t); t.Kind == TokenEnd {
+			return
+		}
+	}
+}
+
+// Peek returns the next token.
+func (p *Parser) Peek() Token { return p.tokens[p.pos] }
+
+// PeekAt returns the token n places ahead; -1 is the last one taken.
+func (p *Parser) PeekAt(n int) Token { return p.tokens[max(min(p.pos+n, len(p.tokens)-1), 0)] }
+
+// Take returns the next token and moves past it.
+func (p *Parser) Take() Token {
+	t := p.tokens[p.pos]
+	if t.Kind != TokenEnd {
+		p.pos++
+	}
+	return t
+}
+
+// Source returns a token as it is written.
+func (p *Parser) Source(t Token) string { return p.Text[t.Start:t.End] }
+
+// PrevEnd is where the last taken token ends.
+func (p *Parser) PrevEnd() int { return p.PeekAt(-1).End }
+
+// IsWord reports whether the token n places ahead is the keyword w, given in lower case.
+func (p *Parser) IsWord(n int, w string) bool { return p.PeekAt(n).Is(TokenWord, w) }
+
+// IsWords reports whether the next tokens are these keywords.
+func (p *Parser) IsWords(words ...string) bool {
+	for n, w := range words {
+		if !p.IsWord(n, w) {
+			return false
+		}
+	}
+	return true
+}
+
+// IsSymbol reports whether the token n places ahead is a symbol.
+func (p *Parser) IsSymbol(n int, s string) bool { return p.PeekAt(n).Is(TokenSymbol, s) }
+
+// IsOperator reports whether the token n places ahead is an operator.
+func (p *Parser) IsOperator(n int, s string) bool { return p.PeekAt(n).Is(TokenOperator, s) }
+
+// Word takes these keywords if they are next.
+func (p *Parser) Word(words ...string) bool { return p.IsWords(words...) && p.skip(len(words)) }
+
+// Symbol takes a symbol if it is next.
+func (p *Parser) Symbol(s string) bool { return p.IsSymbol(0, s) && p.skip(1) }
+
+// Operator takes an operator if it is next.
+func (p *Parser) Operator(s string) bool { return p.IsOperator(0, s) && p.skip(1) }
+
+// opens takes a keyword and the parenthesis after it, if they are next.
+func (p *Parser) opens(w string) bool { return p.IsWord(0, w) && p.IsSymbol(1, "(") && p.skip(2) }
+
+func (p *Parser) skip(n int) bool {
+	p.pos += n
+	return true
+}
+
+// WantWord takes a keyword, or fails.
+func (p *Parser) WantWord(w string) {
+	if !p.Word(w) {
+		p.FailHere(strings.ToUpper(w))
+	}
+}
+
+// WantSymbol takes a symbol, or fails.
+func (p *Parser) WantSymbol(s string) {
+	if !p.Symbol(s) {
+		p.FailHere(s)
+	}
+}
+
+// Enter counts nesting; the caller defers Leave.
+func (p *Parser) Enter() {
+	if p.depth++; p.depth > NestingMax {
+		Fail(TooComplex, p.Peek().Start, "", "nested more than %d deep", NestingMax)
+	}
+}
+
+// Leave ends what Enter has begun.
+func (p *Parser) Leave() { p.depth-- }
+
+// chain bounds the n items of a join or a set operation, each of which deepens the tree.
+func (p *Parser) chain(n int, what string) {
+	if n > ChainMax {
+		Fail(TooComplex, p.Peek().Start, "", "too many %s: at most %d", what, ChainMax)
+	}
+}
+
+// Param takes a parameter.
+func (p *Parser) Param() *Expr {
+	t := p.Take()
+	e := p.node(&Expr{Op: OpParam, Text: t.Text}, t.Start)
+	if rest := t.Text[1:]; rest != "" && (t.Text[0] == '?' || t.Text[0] == '$' && isDigit(rest[0])) {
+		n, err := strconv.Atoi(rest)
+		valid := err == nil && n >= 1 && n <= juno.WriteArgsMax
+		if p.sqlite && (!valid || strconv.Itoa(n) != rest) {
+			Fail(NoParameter, t.Start, "", "parameter %.40s: want a number from 1 to %d", t.Text,
+				juno.WriteArgsMax)
+		} else if !valid {
+			Fail(NoParameter, t.Start, "", "there is no parameter %s", cut(t.Text))
+		}
+		e.Number = n
+	}
+	p.Params = append(p.Params, e)
+	return e
+}
+
+// End wants the end of the statement, after any semicolons.
+func (p *Parser) End() {
+	semicolon := p.Peek()
+	for p.Symbol(";") {
+	}
+	switch t := p.Peek(); {
+	case t.Kind == TokenEnd:
+	case !p.sqlite:
+		p.FailHere("the end of the statement")
+	case t != semicolon:
+		Fail(SyntaxError, semicolon.Start, "", "one statement at a time")
+	default:
+		Fail(SyntaxError, t.Start, "", "syntax error near %.60q", p.Source(t))
+	}
+}
