@@ -15,6 +15,7 @@ const (
 	outOfRange    = "22003"
 	invalidText   = "22P02"
 	invalidOption = "22023"
+	wrongType = "42804"
 )
 
 // fractionBytesMax is beyond the longest text of a fraction.
@@ -142,7 +143,7 @@ func Of(e *types.Env, v types.Value) (Decimal, error) {
 }
 
 func floatForExact() error {
-	err := types.Errorf("42804", "a floating-point number where an exact one is wanted")
+	err := types.Errorf(wrongType, "a floating-point number where an exact one is wanted")
 	err.Hint = "approx(x) says that floating point is meant; from JSON, exact(x -> 'key') " +
 		"reads a number as it is written"
 	return err
@@ -193,7 +194,7 @@ func (d Decimal) Value(e *types.Env) (types.Value, error) {
 		case err == nil:
 			return types.Str(a.String()), nil
 		case e.ExactQuotients:
-			return types.Value{}, types.Errorf(outOfRange, "%v", err)
+			return types.Value{}, amountOutOfRange()
 		}
 		d = d.Finite()
 	}
@@ -355,3 +356,8 @@ func (p spelling) sign() int {
 	}
 	return 1
 }
+
+// denominatorBitsMax bounds a sum of fractions, or of their squares, on the way to a result.
+const denominatorBitsMax = 2 * juno.AmountBitsMax
+
+func amountOutOfRange() error { return types.Errorf(outOfRange, "%v", juno.ErrAmountRange) }

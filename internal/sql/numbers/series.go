@@ -1,0 +1,125 @@
+package numbers
+
+import (
+	"math"
+
+	"juno/internal/sql/types"
+)
+
+func seriesFunctions() []*types.Signature {
+	list := []*types.Signature{
+		scalar("width_bucket", bucketOfNumeric, int4, numeric, numeric, numeric, int4),
+		scalar("width_bucket", bucketOfFloat, int4, float8, float8, float8, int4),
+		scalar("width_bucket", bucketInArray, int4, types.AnyCompatible, types.AnyCompatibleArray),
+	}
+	for _, t := range []types.Type{int4, int8, numeric} {
+		for _, args := range [][]types.Type{{t, t}, {t, t, t}} {
+			list = append(list,
+				&types.Signature{Name: "generate_series", Args: args, Result: t, Rows: generateSeries})
+		}
+	}
+	return list
+}
+
+// decimalsOf reads at most three arguments; a missing one is 1.
+func decimalsOf(e *types.Env, args []types.Value) (d [3]Decimal, err error) {
+	d[2].small = 1
+	for i := 0; i < len(args) && err == nil; i++ {
+		d[i], err = Of(e, args[i])
+	}
+	return d, err
+}
+
+func generateSeries(c *types.Call, args []types.Value) (types.Iterator, error) {
+	d, err := decimalsOf(c.Env, args)
+	if err != nil {
+		return nil, err
+	}
+	next, stop, step := d[0], d[1], d[2]
+	if step.Sign() == 0 {
+		return nil, types.Errorf(invalidOption, "step size cannot equal zero")
+	}
+	row, steps := make([]types.Value, 1), cost(max(stop.size(), step.size())-smallDigitsMax)+1
+	return func() (_ []types.Value, err error) {
+		if err := c.Work(max(steps, 1)); err != nil || next.Cmp(stop) == step.Sign() {
+			return nil, err
+		}
+		if row[0] = types.Int(next.small); c.Result == numeric {
+			row[0], err = next.Value(c.Env)
+		}
+		next = next.Add(step)
+		return row, err
+	}, nil
+}
+
+func invalidBucket(message string) (types.Value, error) {
+	return types.Value{}, types.Errorf("2201G", "%s", message)
+}
+
+// bucket returns the bucket of x, given how low compares with high, and x with both. inside returns
+// the number of the buckets before that of an x between the bounds.
+func bucket(c *types.Call, count int64, order, toLow, toHigh int, inside func() int64,
+) (types.Value, error) {
+	switch {
+	case count <= 0:
+		return invalidBucket("count must be greater than zero")
+	case order == 0:
+		return invalidBucket("lower bound cannot equal upper bound")
+	case toLow == order:
+		return types.Int(0), nil
+	case toHigh != order:
+		return integer(c, "width_bucket", count+1, true)
+	}
+	return integer(c, "width_bucket", inside()+1, true)
+}
+
+func bucketOfNumeric(c *types.Call, args []types.Value) (types.Value, error) {
+	d, err := decimalsOf(c.Env, args[:3])
+	if err != nil {
+		return types.Value{}, err
+	}
+	x, low, high, count := d[0], d[1], d[2], args[3].Int
+	return bucket(c, count, low.Cmp(high), x.Cmp(low), x.Cmp(high), func() int64 {
+		// PostgreSQL rounds the quotient before it drops the places.
+		part, width := x.Sub(low).Mul(Decimal{small: count}), high.Sub(low)
+		q, _ := part.Div(c.Env, width)
+		return q.Trunc(0).small
+	})
+}
+
+func bucketOfFloat(c *types.Call, args []types.Value) (types.Value, error) {
+	x, low, high, count := floatOf(args[0]), floatOf(args[1]), floatOf(args[2]), args[3].Int
+	if infinite(low) || infinite(high) {
+		return invalidBucket("lower and upper bounds must be finite")
+	}
+	order := func(a, b float64) int { return c.Compare(float8, types.Real(a), types.Real(b)) }
+	position := float64(count)*(x-low)/(high-low) + 1
+	if count > 0 && order(x, low) != order(low, high) && order(x, high) == order(low, high) &&
+		!(position <= math.MaxInt32) {
+		return types.Value{}, types.Unsupported("width_bucket with bounds so far apart")
+	}
+	return bucket(c, count, order(low, high), order(x, low), order(x, high), func() int64 {
+		return int64(position) - 1
+	})
+}
+
+func bucketInArray(c *types.Call, args []types.Value) (types.Value, error) {
+	bounds, err := types.ParseList(args[1].Text)
+	if err != nil {
+		return types.Value{}, err
+	}
+	for _, item := range bounds.Items {
+		if item.Value.IsNull() {
+			return types.Value{}, types.Errorf("22004", "thresholds array must not contain NULLs")
+		}
+	}
+	low, high := 0, len(bounds.Items)
+	for low < high {
+		if middle := (low + high) / 2; c.Compare(c.Args[0], args[0], bounds.Items[middle].Value) < 0 {
+			high = middle
+		} else {
+			low = middle + 1
+		}
+	}
+	return types.Int(int64(low)), nil
+}
