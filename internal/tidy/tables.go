@@ -152,7 +152,7 @@ var arrows = map[string]string{
 		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
 		"internal/sql/tree internal/sql/types postgres/system",
 
-	"internal/sql/emit": "",
+	"internal/sql/emit": ". internal/sql/tree internal/sql/types",
 
 	"internal/sql/builtin": "internal/sql/arrays internal/sql/jsons internal/sql/native " +
 		"internal/sql/numbers internal/sql/texts internal/sql/times internal/sql/types",

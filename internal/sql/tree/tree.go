@@ -52,6 +52,8 @@ type Column struct {
 	Kind juno.ValueKind
 	// Hidden columns are left out of *, and follow all others in a Query.
 	Hidden bool
+	// NotNull says that no row of a table has NULL here, which lets a scan provide any order of it.
+	NotNull bool
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32
 }

@@ -1,0 +1,33 @@
+package types
+
+// ShownAsStored reports whether a result shows the values of a type in their representation. That
+// of a Numeric is only rounded, where the settings allow no fraction.
+func ShownAsStored(t Type) bool {
+	switch t {
+	case Bool, Bytea, Int2, Int4, Int8, Oid, Float4, Float8, Numeric, Text, Varchar, Bpchar, Name,
+		UUID, JSON, JSONB, Date, Dynamic:
+		return true
+	}
+	return false
+}
+
+// Show returns a value as a cell of a result has it.
+func (e *Env) Show(t Type, v Value) (Value, error) {
+	switch {
+	case v.IsNull(), t != Numeric && ShownAsStored(t):
+		return v, nil
+	case t == Timestamptz:
+		return Str(RFC3339(v.Text)), nil
+	}
+	text, err := e.Output(t, v)
+	return Str(text), err
+}
+
+// RFC3339 returns the representation of a timestamp with its microseconds before the Z.
+func RFC3339(stored string) string {
+	const z = len("2026-03-31T23:59:59.123")
+	if len(stored) != z+len("Z456") || stored[z] != 'Z' {
+		return stored
+	}
+	return stored[:z] + stored[z+1:] + "Z"
+}
