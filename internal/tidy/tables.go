@@ -173,6 +173,9 @@ var arrows = map[string]string{
 // testArrows says what the tests of a package import besides what the package reaches through
 // arrows, itself, vfs, internal/ports and internal/testenv.
 var testArrows = map[string]string{
+	"internal/sql/arrays": "internal/sql/builtin internal/sql/oracle",
+	"internal/sql/jsons":  "internal/sql/arrays internal/sql/builtin internal/sql/oracle",
+
 	"client": "cluster server",
 	// Every transport runs the same tests.
 	"cluster/tls": "cluster/wire/wiretest",

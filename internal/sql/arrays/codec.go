@@ -76,7 +76,8 @@ func vectorCodec(t types.Type) *types.Codec {
 	}
 	if t == types.Oidvector {
 		c.Compare = func(e *types.Env, a, b string) int { // the shorter one is first
-			return cmp.Or(cmp.Compare(strings.Count(a, ","), strings.Count(b, ",")), compare(e, a, b))
+			lengths := cmp.Compare(strings.Count(a, ","), strings.Count(b, ","))
+			return cmp.Or(lengths, compare(e, a, b))
 		}
 	}
 	return c

@@ -49,12 +49,13 @@ func functions() []*types.Signature {
 			"array, separator [, null_text]", "the elements as one text"),
 		scalar("array_length", dimension, integer, measure(length),
 			"array, 1", "the number of elements, or NULL for an empty array"),
-		scalar("array_lower", dimension, integer, measure(func(l types.List) int { return l.Lower }),
+		scalar("array_lower", dimension, integer, measure(lower),
 			"array, 1", "the first subscript"),
 		scalar("array_upper", dimension, integer, measure(upper), "array, 1", "the last subscript"),
 		scalar("array_ndims", of(anyArray), integer, measure(func(types.List) int { return 1 }),
 			"array", "the number of dimensions: 1, or NULL for an empty array"),
-		scalar("array_dims", of(anyArray), text, decoded(bounds), "array", "the bounds, such as [1:3]"),
+		scalar("array_dims", of(anyArray), text, decoded(bounds),
+			"array", "the bounds, such as [1:3]"),
 		scalar("cardinality", of(anyArray), integer, decoded(cardinality),
 			"array", "the number of elements"),
 		scalar("trim_array", dimension, anyArray, decoded(trim),
@@ -70,13 +71,16 @@ func functions() []*types.Signature {
 			Doc: "a row for each subscript",
 		},
 		{
-			Name: "array_agg", Args: of(types.AnyNonArray), Result: anyArray, Flags: types.TakesNull,
+			Name: "array_agg", Args: of(types.AnyNonArray), Result: anyArray,
+			Flags:     types.TakesNull,
 			Aggregate: func() types.Aggregator { return &collector{} },
 			Usage:     "array_agg(x)", Doc: "all values, also NULL, as an array",
 		},
 		{Name: "array_agg", Args: of(anyArray), Result: anyArray, Refused: oneDimension},
 	})
 }
+
+func lower(l types.List) int { return l.Lower }
 
 func length(l types.List) int { return len(l.Items) }
 

@@ -37,7 +37,8 @@ func subscripts(c *types.Call, args []types.Value) (types.Iterator, error) {
 	if len(args) > 2 && args[2].Int != 0 {
 		first, step = upper(l), -1
 	}
-	return count(len(l.Items), func(i int) types.Value { return types.Int(int64(first + i*step)) }), nil
+	subscript := func(i int) types.Value { return types.Int(int64(first + i*step)) }
+	return count(len(l.Items), subscript), nil
 }
 
 // collector is the state of array_agg.

@@ -118,7 +118,8 @@ func containment(outer int, all bool) types.Scalar {
 			if sorted {
 				_, found = slices.BinarySearchFunc(has.Items, item, order)
 			} else {
-				found = slices.ContainsFunc(has.Items, func(x types.Item) bool { return order(x, item) == 0 })
+				equal := func(x types.Item) bool { return order(x, item) == 0 }
+				found = slices.ContainsFunc(has.Items, equal)
 			}
 			if (found && !item.Value.IsNull()) != all {
 				return types.Boolean(!all), err

@@ -157,7 +157,8 @@ func Comparison(operator string, t types.Type) *types.Signature {
 		Name: operator, Args: of(t, t), Result: types.Bool,
 		Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
 			order := c.Compare(t, args[0], args[1])
-			return types.Boolean(order < 0 && less || order == 0 && equal || order > 0 && greater), nil
+			holds := order < 0 && less || order == 0 && equal || order > 0 && greater
+			return types.Boolean(holds), nil
 		},
 	}
 }
@@ -189,7 +190,8 @@ func Quantified(all bool, test *types.Signature) *types.Signature {
 		for _, item := range m.list.Items {
 			var v types.Value
 			pair[1], err = item.Value, c.Work(1+len(args[0].Text)/16)
-			if err == nil && (test.Flags&types.TakesNull != 0 || !pair[0].IsNull() && !pair[1].IsNull()) {
+			known := !pair[0].IsNull() && !pair[1].IsNull()
+			if err == nil && (known || test.Flags&types.TakesNull != 0) {
 				v, err = test.Scalar(&m.inner, pair)
 			}
 			if err != nil || !v.IsNull() && (v.Int != 0) != all {

@@ -22,7 +22,7 @@ func builders(t types.Type) []*types.Signature {
 	}
 	all := slices.Concat(
 		variadic(prefix+"_build_array", buildArray, "x, ...", "an array of the arguments"),
-		variadic(prefix+"_build_object", buildObject, "key, value, ...", "an object of the arguments"),
+		variadic(prefix+"_build_object", buildObject, "key, value, ...", "an object of the pairs"),
 		[]*types.Signature{
 			described(scalar("to_"+prefix, of(types.AnyElement), t, builder(t, convert)),
 				"x", "any value as "+prefix),
@@ -38,7 +38,8 @@ func builders(t types.Type) []*types.Signature {
 	}
 	f := builder(t, convert)
 	return append(all,
-		described(scalar("row_to_json", of(types.Record), t, f), "row [, pretty]", "a row as an object"),
+		described(scalar("row_to_json", of(types.Record), t, f),
+			"row [, pretty]", "a row as an object"),
 		scalar("row_to_json", of(types.Record, types.Bool), t, f),
 		described(scalar("array_to_json", of(types.AnyArray), t, f),
 			"array [, pretty]", "an array as json"),

@@ -54,7 +54,8 @@ func (w *writer) list(t types.Type, v types.Value, separator string) {
 // key writes a value of SQL that is not NULL as the key of an object.
 func (w *writer) key(t types.Type, v types.Value) {
 	if t == types.JSON || t == types.JSONB || isList(t) {
-		w.fail(types.Errorf(invalidParameter, "key value must be scalar, not array, composite, or json"))
+		w.fail(types.Errorf(invalidParameter,
+			"key value must be scalar, not array, composite, or json"))
 		return
 	}
 	text, _ := w.scalar(t, v)

@@ -12,11 +12,11 @@ func inspections(t types.Type) []*types.Signature {
 		stripped = binary
 	}
 	stripped.noNulls = true
-	keys := set(prefix+"_object_keys", t, kindObject, checkEscapes,
-		types.Column{Name: "key", Type: types.Text})
-	keys.Columns = nil // the column is named after the function
 	key := types.Column{Name: "key", Type: types.Text}
-	value, text := types.Column{Name: "value", Type: t}, types.Column{Name: "value", Type: types.Text}
+	keys := set(prefix+"_object_keys", t, kindObject, checkEscapes, key)
+	keys.Columns = nil // the column is named after the function
+	value := types.Column{Name: "value", Type: t}
+	text := types.Column{Name: "value", Type: types.Text}
 	return []*types.Signature{
 		described(scalar(prefix+"_typeof", of(t), types.Text, typeOf),
 			"x", "object, array, string, number, boolean or null"),

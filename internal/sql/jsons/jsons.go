@@ -91,7 +91,8 @@ func toScalar(t types.Type) types.Scalar {
 	return func(c *types.Call, args []types.Value) (types.Value, error) {
 		text := args[0].Text
 		if k := kindOf(text); k != wanted {
-			return types.Value{}, types.Errorf(invalidParameter, "cannot cast jsonb %s to type %s", k, t)
+			return types.Value{}, types.Errorf(invalidParameter,
+				"cannot cast jsonb %s to type %s", k, t)
 		}
 		if t == types.Int2 || t == types.Int4 || t == types.Int8 {
 			d, err := numbers.Of(c.Env, args[0])

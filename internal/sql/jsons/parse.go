@@ -241,7 +241,8 @@ func (p *parser) number() (string, error) {
 		}
 	}
 	raw := p.text[start:p.at]
-	if p.mode < spellNumbers || !exponent && len(raw) <= plainBytesMax && !strings.HasPrefix(raw, "-0") {
+	plain := !exponent && len(raw) <= plainBytesMax && !strings.HasPrefix(raw, "-0")
+	if plain || p.mode < spellNumbers {
 		return raw, nil
 	}
 	d, err := numbers.ParseText(raw)

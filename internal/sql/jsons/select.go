@@ -124,7 +124,12 @@ func atSteps(c *types.Call, args []types.Value) (types.Value, error) {
 	if err != nil {
 		return types.Value{}, err
 	}
-	return selected(c, n, args[1:]), nil
+	v := selected(c, n, args[1:])
+	if len(args) == 1 && n.isScalar() && v.Text == n.raw {
+		// PostgreSQL keeps the white space before a scalar.
+		v.Text = strings.TrimRight(args[0].Text, spaces)
+	}
+	return v, nil
 }
 
 func selected(c *types.Call, n node, path []types.Value) types.Value {

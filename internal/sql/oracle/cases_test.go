@@ -48,7 +48,7 @@ func TestCases(t *testing.T) {
 func (c *sqlCase) sameRow(got []string, want []*string) bool {
 	return slices.EqualFunc(got, want, func(got string, want *string) bool {
 		if want == nil {
-			return got == null
+			return got == Null
 		}
 		a, isNumber := new(big.Rat).SetString(got)
 		b, wantsNumber := new(big.Rat).SetString(*want)

@@ -72,7 +72,7 @@ func ask(t *testing.T, conn *pgconn.PgConn, text string) (o outcome) {
 			row := make([]string, len(r.Values()))
 			for i, cell := range r.Values() {
 				if row[i] = string(cell); cell == nil {
-					row[i] = null
+					row[i] = Null
 				}
 			}
 			o.rows = append(o.rows, row)

@@ -24,7 +24,7 @@ import (
 )
 
 // Samples returns text forms for an argument of a function; name is "cast" for a cast, and "input"
-// for a codec. An invalid text tests the error of the input function.
+// for a codec. An invalid text tests the error of the input function, and Null is NULL.
 type Samples func(name string, position int, t types.Type) []string
 
 // Checker calls functions on both sides.
@@ -83,7 +83,7 @@ func (c *Checker) Signatures(f types.Family, samples Samples, combinations int) 
 			known[s.Name] = c.overloads(s.Name)
 		}
 		if known[s.Name] && s.Only != types.Juno && s.Flags&types.Volatile == 0 &&
-			(s.Scalar != nil || s.Rows != nil && s.Columns == nil) {
+			(s.Scalar != nil || s.Rows != nil) {
 			c.signature(s, samples, combinations)
 		}
 	}
@@ -154,12 +154,18 @@ func concrete(t, element types.Type) types.Type {
 
 // Call compares one call of a scalar or set-returning function.
 func (c *Checker) Call(s *types.Signature, args []types.Type, result types.Type, texts []string) {
-	text := callText(s, args, result, texts)
+	c.Compare(callText(s, args, result, texts), s, args, result, texts)
+}
+
+// Compare compares what follows SELECT on PostgreSQL with a call in Juno.
+func (c *Checker) Compare(
+	text string, s *types.Signature, args []types.Type, result types.Type, texts []string,
+) {
 	r := c.conn.ExecParams(c.t.Context(), "SELECT "+text, nil, nil, nil, nil).Read()
 	var want []string
 	for _, row := range r.Rows {
 		if row[0] == nil {
-			row[0] = []byte(null)
+			row[0] = []byte(Null)
 		}
 		want = append(want, string(row[0]))
 	}
@@ -170,10 +176,7 @@ func (c *Checker) Call(s *types.Signature, args []types.Type, result types.Type,
 	} else if len(r.Rows) > 0 && types.Type(r.FieldDescriptions[0].DataTypeOID) != result {
 		c.t.Errorf("%s: the type is not %s", text, result)
 	}
-	got, err := call(s, &types.Call{Env: c.Env, Args: args, Result: result}, texts)
-	if e, ok := errors.AsType[*juno.QueryError](err); ok {
-		got = []string{"error " + e.Code}
-	}
+	got, err := Evaluate(s, &types.Call{Env: c.Env, Args: args, Result: result}, texts)
 	switch {
 	case slices.Equal(got, want):
 		c.Same++
@@ -184,30 +187,92 @@ func (c *Checker) Call(s *types.Signature, args []types.Type, result types.Type,
 	}
 }
 
-// null stands for NULL among texts.
-const null = "<NULL>"
+// Null stands for NULL among texts.
+const Null = "<NULL>"
+
+// Evaluate calls a function in Juno alone, and returns a text for each row, or "error" and the
+// SQLSTATE. The texts for an aggregate are the arguments of all its rows.
+func Evaluate(s *types.Signature, c *types.Call, texts []string) ([]string, error) {
+	out, err := call(s, c, texts)
+	if e, ok := errors.AsType[*juno.QueryError](err); ok {
+		out = []string{"error " + e.Code}
+	}
+	return out, err
+}
+
+// scalar returns a function with one result as a Scalar that takes NULL.
+func scalar(s *types.Signature) types.Scalar {
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		if s.Aggregate == nil {
+			if skips(s, args) {
+				return types.Value{}, nil
+			}
+			return s.Scalar(c, args)
+		}
+		state := s.Aggregate()
+		for row := range slices.Chunk(args, len(c.Args)) {
+			if skips(s, row) {
+				continue
+			}
+			if err := state.Step(c, row); err != nil {
+				return types.Value{}, err
+			}
+		}
+		return state.Result(c)
+	}
+}
+
+func skips(s *types.Signature, args []types.Value) bool {
+	return s.Flags&types.TakesNull == 0 && slices.ContainsFunc(args, types.Value.IsNull)
+}
+
+// record returns the one value of a row, or its columns as a record.
+func record(columns []types.Column, row []types.Value) types.Value {
+	if len(row) == 1 {
+		return row[0]
+	}
+	var l types.List
+	for i, column := range columns {
+		l.Items = append(l.Items, types.Item{Type: column.Type, Value: row[i]})
+	}
+	return l.Value()
+}
+
+// Literal returns a text, or Null, as a constant of a type.
+func Literal(t types.Type, text string) string {
+	if text == Null {
+		return fmt.Sprintf("(NULL::%q)", t.Name())
+	}
+	return fmt.Sprintf("(%s::%q)", quote(text), t.Name())
+}
 
 func call(s *types.Signature, c *types.Call, texts []string) (out []string, err error) {
 	args := make([]types.Value, len(texts))
 	for i, text := range texts {
-		if args[i], err = c.Input(c.Args[i], text); err != nil {
+		if text == Null {
+			continue
+		}
+		if args[i], err = c.Input(c.Args[i%len(c.Args)], text); err != nil {
 			return nil, err
 		}
 	}
 	add := func(v types.Value) (err error) {
-		text := null
+		text := Null
 		if !v.IsNull() {
 			text, err = c.Output(c.Result, v)
 		}
 		out = append(out, text)
 		return err
 	}
-	if s.Scalar != nil {
-		v, err := s.Scalar(c, args)
+	if s.Rows == nil {
+		v, err := scalar(s)(c, args)
 		if err == nil {
 			err = add(v)
 		}
 		return out, err
+	}
+	if skips(s, args) {
+		return nil, nil
 	}
 	next, err := s.Rows(c, args)
 	for err == nil {
@@ -215,7 +280,7 @@ func call(s *types.Signature, c *types.Call, texts []string) (out []string, err 
 		if row, err = next(); row == nil {
 			break
 		}
-		err = add(row[0])
+		err = add(record(s.Columns, row))
 	}
 	return out, err
 }
@@ -223,7 +288,7 @@ func call(s *types.Signature, c *types.Call, texts []string) (out []string, err 
 func callText(s *types.Signature, args []types.Type, result types.Type, texts []string) string {
 	literals := make([]string, len(args))
 	for i, t := range args {
-		literals[i] = fmt.Sprintf("(%s::%q)", quote(texts[i]), t.Name())
+		literals[i] = Literal(t, texts[i])
 	}
 	switch first := s.Name[0]; {
 	case s.Name == "input" || s.Name == "cast":
