@@ -134,7 +134,9 @@ var arrows = map[string]string{
 
 	"internal/sql/numbers": ". internal/sql/types",
 
-	"internal/sql/texts": "internal/sql/types",
+	"internal/sql/texts": "internal/sql/regex internal/sql/types",
+
+	"internal/sql/regex": "internal/sql/types",
 
 	"internal/sql/times": "internal/sql/types",
 

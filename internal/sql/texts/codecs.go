@@ -225,7 +225,8 @@ func readUUID(text string) (types.Value, error) {
 		}
 	}
 	if groups < 8 || s != "" {
-		return types.Value{}, types.Errorf("22P02", "invalid input syntax for type uuid: %.80q", text)
+		return types.Value{}, types.Errorf("22P02", "invalid input syntax for type uuid: %.80q",
+			text)
 	}
 	return uuidOf(id), nil
 }

@@ -1,12 +1,97 @@
 // Package texts implements the string types of SQL, bytea and uuid, with their functions.
 //
 // Every result equals that of PostgreSQL 15 with the locale C.UTF-8: texts are ordered bytewise,
-// and case and character classes follow Unicode. Regular expressions are translated to those of Go,
-// which run in linear time; a pattern that could match differently there is refused. A function
-// whose time or result can outgrow its arguments charges the budget of the statement.
+// and case and character classes follow Unicode. Regular expressions come from package regex. A
+// function whose time or result can outgrow its arguments charges the budget of the statement
+// before it does the work.
 package texts
 
-import "juno/internal/sql/types"
+import (
+	"slices"
+
+	"juno/internal/sql/types"
+)
 
 // Family returns the package's part of the list of types and functions.
-func Family() types.Family { return types.Family{Codecs: codecs(), Casts: casts()} }
+func Family() types.Family {
+	return types.Family{
+		Codecs: codecs(), Casts: casts(),
+		Signatures: slices.Concat(measures(), parts(), edits(), joins(), splits(), quotes(),
+			binaries(), likes(), matches(), extractions()),
+	}
+}
+
+type (
+	value = types.Value
+	list  = []*types.Signature
+)
+
+const (
+	text    = types.Text
+	bytea   = types.Bytea
+	integer = types.Int4
+)
+
+var null value
+
+// function begins the overloads of a name. Operators have no usage.
+func function(name, usage, doc string) *overloads {
+	return &overloads{next: types.Signature{Name: name, Usage: usage, Doc: doc}}
+}
+
+type overloads struct {
+	next types.Signature
+	list list
+}
+
+// flags applies to the overloads that follow.
+func (o *overloads) flags(f types.Flags) *overloads {
+	o.next.Flags = f
+	return o
+}
+
+// add lists a signature, and those without its last optional arguments. The pseudo-type Any is
+// variadic.
+func (o *overloads) add(s types.Signature, optional int) *overloads {
+	for n := len(s.Args) - optional; n <= len(s.Args); n++ {
+		one := s
+		one.Name, one.Usage, one.Doc, one.Flags = o.next.Name, o.next.Usage, o.next.Doc,
+			o.next.Flags
+		one.Args, one.Variadic = s.Args[:n:n], n > 0 && s.Args[n-1] == types.Any
+		o.next.Usage, o.next.Doc = "", ""
+		o.list = append(o.list, &one)
+	}
+	return o
+}
+
+func (o *overloads) is(result types.Type, f types.Scalar, args ...types.Type) *overloads {
+	return o.upTo(0, result, f, args...)
+}
+
+func (o *overloads) upTo(optional int, result types.Type, f types.Scalar,
+	args ...types.Type,
+) *overloads {
+	return o.add(types.Signature{Args: args, Result: result, Scalar: f}, optional)
+}
+
+func all(functions ...*overloads) (l list) {
+	for _, f := range functions {
+		l = append(l, f.list...)
+	}
+	return l
+}
+
+// mapped adapts a function from text to text.
+func mapped(f func(string) string) types.Scalar {
+	return func(_ *types.Call, a []value) (value, error) { return types.Str(f(a[0].Text)), nil }
+}
+
+// result returns s as text or bytea, whichever the call returns.
+func result(c *types.Call, s string) (value, error) {
+	if c.Result == bytea {
+		return types.Bytes(s), nil
+	}
+	return types.Str(s), nil
+}
+
+func invalid(format string, args ...any) error { return types.Errorf("22023", format, args...) }

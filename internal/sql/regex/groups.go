@@ -1,0 +1,123 @@
+package regex
+
+// divide finds the groups of a node that matches exactly a span. Earlier parts choose their length
+// first, each by its own preference, among the lengths that let the later parts match.
+func (m *matcher) divide(n *node, s Span) {
+	if !n.captures || m.err != nil {
+		return
+	}
+	switch n.kind {
+	case group:
+		m.spans[n.number] = s
+		m.divide(n.subs[0], s)
+	case alternation:
+		for _, sub := range n.subs {
+			if m.covers(sub, s) {
+				m.divide(sub, s)
+				return
+			}
+		}
+	case sequence:
+		for ; n.captures && m.err == nil && len(n.subs) > 1; n = n.rest {
+			n.cut()
+			at := m.split(n.first, n.first.prefers, m.starts(n.rest, s), s, s.From)
+			m.divide(n.first, Span{s.From, at})
+			s.From = at
+		}
+		m.divide(n.subs[0], s)
+	case repetition:
+		m.lastRound(n, s)
+	}
+}
+
+// cut divides a sequence into first and rest. Neighbours without groups or conflicting preferences
+// choose their length together.
+func (n *node) cut() {
+	if n.rest != nil {
+		return
+	}
+	count, seen := 0, preference(0)
+	for ; count < len(n.subs)-1; count++ {
+		if seen |= n.subs[count].contains; seen == mixed || n.subs[count].captures {
+			break
+		}
+	}
+	count = max(count, 1)
+	n.first, n.rest = newNode(sequence, 0, n.subs[:count]...),
+		newNode(sequence, 0, n.subs[count:]...)
+}
+
+// fewer returns the repetition that remains after one round.
+func (n *node) fewer() *node {
+	if n.least == 0 && n.most == unbounded {
+		return n
+	}
+	if n.rest == nil {
+		n.rest = repeated(n.subs[0], max(n.least-1, 0), max(n.most-1, unbounded), n.prefers)
+	}
+	return n.rest
+}
+
+// lastRound finds the groups of a repetition, which are those of its last round. If a round is
+// required, the earlier ones choose their length together; otherwise each does in turn.
+func (m *matcher) lastRound(n *node, s Span) {
+	sub := n.subs[0]
+	switch {
+	case n.least > 0:
+		s.From = m.split(n.fewer(), n.prefers, m.starts(sub, s), s, s.From)
+	case s.From == s.To:
+		if sub.prefers == shortest || !m.covers(sub, s) {
+			return
+		}
+	default:
+		var starts []bool
+		for m.err == nil {
+			if rest := n.fewer(); starts == nil || rest != n {
+				n, starts = rest, m.starts(rest, s)
+			}
+			at := m.split(sub, sub.prefers, starts, s, s.From+1)
+			if at == s.To {
+				break
+			}
+			s.From = at
+		}
+	}
+	m.divide(sub, s)
+}
+
+func (m *matcher) covers(n *node, s Span) (found bool) {
+	m.ends(n, false, s.From, s.To, func(at int) bool {
+		found = at == s.To
+		return true
+	})
+	return found
+}
+
+// starts says from which distances to the end of a span a node matches up to that end.
+func (m *matcher) starts(n *node, s Span) []bool {
+	if m.err == nil {
+		m.err = m.env.Borrow(s.To - s.From)
+	}
+	if m.err != nil {
+		return nil
+	}
+	starts := make([]bool, s.To-s.From+1)
+	m.ends(n, true, s.To, s.From, func(at int) bool {
+		starts[s.To-max(at, s.From)] = true
+		return true
+	})
+	return starts
+}
+
+// split returns the preferred end of a node within a span: one of starts, and not before least.
+func (m *matcher) split(n *node, prefers preference, starts []bool, s Span, least int) int {
+	best := s.To
+	m.ends(n, false, s.From, s.To, func(at int) bool {
+		if at < least || at > s.To || !starts[s.To-at] {
+			return true
+		}
+		best = at
+		return prefers != shortest
+	})
+	return best
+}

@@ -1,0 +1,234 @@
+package regex
+
+import (
+	"slices"
+	"unicode/utf8"
+
+	"juno/internal/sql/types"
+)
+
+// automaton is a nondeterministic automaton for a node, with the memory to run it. State 0 accepts.
+type automaton struct {
+	states   []state
+	start    int32
+	backward bool
+
+	now, then []thread
+	stack     []int32
+	round     int // the states that have it are in now
+}
+
+// state passes a character or a constraint and goes to next. Without a node it also goes to other.
+type state struct {
+	node        *node
+	next, other int32
+	round       int
+}
+
+type thread struct {
+	state int32
+	from  int // where its match began
+}
+
+const stateBytes = 96
+
+// matcher is one use of an expression. After an error its results have no meaning.
+type matcher struct {
+	*Expression
+	env   *types.Env
+	text  string
+	spans []Span
+	steps int // not yet charged
+	err   error
+}
+
+func (m *matcher) finish() error {
+	if m.err == nil {
+		m.err = m.env.Work(m.steps)
+	}
+	m.steps = 0
+	return m.err
+}
+
+func (m *matcher) automaton(n *node, backward bool) *automaton {
+	slot := &n.automata[0]
+	if backward {
+		slot = &n.automata[1]
+	}
+	if *slot != nil {
+		return *slot
+	}
+	a := &automaton{states: make([]state, 1), backward: backward}
+	a.start = m.compile(a, n, 0)
+	if m.err == nil {
+		m.err = m.env.Borrow(len(a.states) * stateBytes)
+	}
+	if m.err == nil {
+		*slot = a
+	}
+	return a
+}
+
+// compile adds the states of a node, which lead to next, and returns the first.
+func (m *matcher) compile(a *automaton, n *node, next int32) int32 {
+	add := func(s state) int32 {
+		a.states = append(a.states, s)
+		return int32(len(a.states) - 1)
+	}
+	// Every node counts, since repetitions of an empty one take time too.
+	if m.states++; m.states > statesMax && m.err == nil {
+		m.err = tooComplex()
+	}
+	if m.steps += 8; m.err != nil {
+		return 0
+	}
+	switch n.kind {
+	case sequence, group:
+		for i := range n.subs {
+			if !a.backward {
+				i = len(n.subs) - 1 - i
+			}
+			next = m.compile(a, n.subs[i], next)
+		}
+		return next
+	case alternation:
+		first := m.compile(a, n.subs[0], next)
+		for _, sub := range n.subs[1:] {
+			first = add(state{next: first, other: m.compile(a, sub, next)})
+		}
+		return first
+	case repetition:
+		first, copies := next, n.least
+		if n.most == unbounded {
+			loop := add(state{other: next})
+			body := m.compile(a, n.subs[0], loop)
+			if a.states[loop].next, first = body, loop; copies > 0 {
+				first, copies = body, copies-1
+			}
+		}
+		for range n.most - n.least {
+			first = add(state{next: m.compile(a, n.subs[0], first), other: next})
+		}
+		for range copies {
+			first = m.compile(a, n.subs[0], first)
+		}
+		return first
+	}
+	return add(state{node: n, next: next})
+}
+
+// clear forgets the threads of the last position.
+func (a *automaton) clear() {
+	a.now, a.then = a.then[:0], a.now
+	a.round++
+}
+
+// enter adds a thread, and all that it reaches at a position without reading a character.
+func (m *matcher) enter(a *automaton, t thread, at int) {
+	for a.stack = append(a.stack[:0], t.state); len(a.stack) > 0 && m.err == nil; m.steps++ {
+		t.state, a.stack = a.stack[len(a.stack)-1], a.stack[:len(a.stack)-1]
+		s := &a.states[t.state]
+		if s.round == a.round {
+			continue
+		}
+		switch s.round = a.round; {
+		case t.state == 0 || s.node != nil && s.node.kind == character:
+			a.now = append(a.now, t)
+		case s.node == nil:
+			a.stack = append(a.stack, s.other, s.next)
+		case m.holds(s.node, at):
+			a.stack = append(a.stack, s.next)
+		}
+	}
+}
+
+// advance moves the threads over one character, and returns the new position.
+func (m *matcher) advance(a *automaton, at int) int {
+	r, size := utf8.DecodeRuneInString(m.text[at:])
+	if a.backward {
+		r, size = utf8.DecodeLastRuneInString(m.text[:at])
+		size = -size
+	}
+	a.clear()
+	for _, t := range a.then {
+		if s := a.states[t.state]; t.state != 0 {
+			if m.steps += s.node.set.size(); s.node.set.has(r) {
+				m.enter(a, thread{s.next, t.from}, at+size)
+			}
+		}
+	}
+	if m.steps++; m.steps > 4096 {
+		_ = m.finish() // the callers look at m.err
+	}
+	return at + size
+}
+
+// search keeps the threads in the order of their beginnings, so that the earliest wins a state.
+func (m *matcher) search(at int) Span {
+	a, best := m.automaton(m.root, false), None
+	for a.clear(); m.err == nil; at = m.advance(a, at) {
+		if best == None {
+			m.enter(a, thread{a.start, at}, at)
+		}
+		if a.states[0].round == a.round && m.err == nil {
+			i := slices.IndexFunc(a.now, func(t thread) bool { return t.state == 0 })
+			best = Span{a.now[i].from, at}
+			a.now = slices.DeleteFunc(a.now, func(t thread) bool {
+				return t.from > best.From || t.from == best.From && m.root.prefers == shortest
+			})
+		}
+		if at >= len(m.text) || best != None && len(a.now) == 0 {
+			break
+		}
+	}
+	return best
+}
+
+// ends runs a node from one position towards another, backward if that is asked for, and yields
+// where its matches end until yield returns false.
+func (m *matcher) ends(n *node, backward bool, at, limit int, yield func(int) bool) {
+	a := m.automaton(n, backward)
+	a.clear()
+	m.enter(a, thread{state: a.start}, at)
+	for ; m.err == nil && len(a.now) > 0; at = m.advance(a, at) {
+		if a.states[0].round == a.round && !yield(at) {
+			return
+		}
+		if backward && at <= limit || !backward && at >= limit {
+			return
+		}
+	}
+}
+
+func (m *matcher) holds(n *node, at int) bool {
+	switch n.test {
+	case 'A':
+		return at == 0
+	case 'Z':
+		return at == len(m.text)
+	case '^':
+		return at == 0 || m.text[at-1] == '\n'
+	case '$':
+		return at == len(m.text) || m.text[at] == '\n'
+	case '<', '>':
+		found, limit := false, len(m.text)
+		if n.test == '<' {
+			limit = 0
+		}
+		m.ends(n.subs[0], n.test == '<', at, limit, func(int) bool {
+			found = true
+			return false
+		})
+		return found != n.negated
+	}
+	before, _ := utf8.DecodeLastRuneInString(m.text[:at])
+	after, _ := utf8.DecodeRuneInString(m.text[at:])
+	switch was, is := isWord(before), isWord(after); n.test {
+	case 'm':
+		return !was && is
+	case 'M':
+		return was && !is
+	default:
+		return (was != is) == (n.test == 'y')
+	}
+}

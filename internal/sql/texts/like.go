@@ -1,0 +1,187 @@
+package texts
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"juno/internal/sql/types"
+)
+
+func likes() list {
+	return all(
+		predicate("~~", likeOperator(false, true)).
+			is(types.Bool, likeOperator(false, true), bytea, bytea),
+		predicate("!~~", likeOperator(false, false)).
+			is(types.Bool, likeOperator(false, false), bytea, bytea),
+		predicate("~~*", likeOperator(true, true)), predicate("!~~*", likeOperator(true, false)),
+		function("like_escape", "like_escape(pattern, escape)",
+			"a LIKE pattern with the backslash as its escape character").
+			is(text, likeEscape, text, text).is(bytea, likeEscape, bytea, bytea),
+		function("similar_to_escape", "similar_to_escape(pattern [, escape])",
+			"the regular expression of a SIMILAR TO pattern").upTo(1, text, similarTo, text, text),
+	)
+}
+
+// predicate lists an operator between a string and a pattern.
+func predicate(symbol string, f types.Scalar) *overloads {
+	return function(symbol, "", "").is(types.Bool, f, text, text).
+		is(types.Bool, f, types.Name, text).is(types.Bool, f, types.Bpchar, text)
+}
+
+func likeOperator(fold, want bool) types.Scalar {
+	return func(c *types.Call, a []value) (value, error) {
+		s, pattern := a[0].Text, a[1].Text
+		if fold && c.Args[0] == types.Name {
+			s, pattern = lowerASCII(s), lowerASCII(pattern)
+		} else if fold {
+			s, pattern = strings.ToLower(s), strings.ToLower(pattern)
+		}
+		matches, err := like(c, s, pattern)
+		return types.Boolean(matches == want), err
+	}
+}
+
+// lowerASCII is lower in the collation C, which is that of the type name.
+func lowerASCII(s string) string {
+	return strings.Map(func(r rune) rune {
+		if 'A' <= r && r <= 'Z' {
+			r += 'a' - 'A'
+		}
+		return r
+	}, s)
+}
+
+func badEscape(message string) error { return types.Errorf("22025", "%s", message) }
+
+// like goes back to the last % alone, so its time is at most the product of the lengths.
+func like(c *types.Call, s, pattern string) (bool, error) {
+	const batch = 1024
+	u := unitsOf(c)
+	var retryText, retryPattern string // after the last %
+	for steps := 1; s != ""; steps++ {
+		if steps%batch == 0 {
+			if err := c.Work(batch); err != nil {
+				return false, err
+			}
+		}
+		if strings.HasPrefix(pattern, "%") {
+			rest := strings.TrimLeft(pattern, "%_")
+			for range strings.Count(pattern[:len(pattern)-len(rest)], "_") {
+				if s == "" {
+					return false, nil
+				}
+				s = s[u.offset(s, 1):]
+			}
+			if rest == "" {
+				return true, nil
+			}
+			if pattern, retryText, retryPattern = rest, s, rest; s == "" && rest != `\` {
+				return false, nil
+			}
+		}
+		switch literal := strings.TrimPrefix(pattern, `\`); {
+		case pattern == `\`:
+			return false, badEscape("LIKE pattern must not end with escape character")
+		case pattern != "" && pattern[0] == '_':
+			s, pattern = s[u.offset(s, 1):], pattern[1:]
+		case pattern != "" && literal[0] == s[0]:
+			s, pattern = s[1:], literal[1:]
+		case retryPattern == "":
+			return false, nil
+		default:
+			retryText = retryText[u.offset(retryText, 1):]
+			s, pattern = retryText, retryPattern
+		}
+	}
+	return strings.Trim(pattern, "%") == "", nil
+}
+
+const longEscape = "invalid escape string: it must be empty or one character"
+
+func likeEscape(c *types.Call, a []value) (value, error) {
+	u, pattern, escape := unitsOf(c), a[0].Text, a[1].Text
+	if u.count(escape) > 1 {
+		return null, badEscape(longEscape)
+	}
+	b := builder{call: c}
+	for escaped := false; pattern != ""; {
+		one := pattern[:u.offset(pattern, 1)]
+		pattern = pattern[len(one):]
+		if !escaped && (one == escape || one == `\`) {
+			b.add(`\`)
+		}
+		if escaped = !escaped && one == escape; !escaped {
+			b.add(one)
+		}
+	}
+	if b.err != nil {
+		return null, b.err
+	}
+	return result(c, b.text.String())
+}
+
+// similarTo translates a pattern of SIMILAR TO. The part between two escaped quotation marks
+// becomes the only group, and what precedes it matches as little as possible.
+func similarTo(c *types.Call, a []value) (value, error) {
+	pattern, escape := a[0].Text, `\`
+	if len(a) > 1 {
+		escape = a[1].Text
+	}
+	if utf8.RuneCountInString(escape) > 1 {
+		return null, badEscape(longEscape)
+	}
+	b, marks, set := builder{call: c}, []string{"){1,1}?(", "){1,1}(?:"}, brackets{}
+	b.add("^(?:")
+	for escaped := false; pattern != ""; {
+		one := pattern[:advance(pattern, 1)]
+		pattern = pattern[len(one):]
+		switch {
+		case escaped && one == `"` && set.depth == 0:
+			if len(marks) == 0 {
+				return null, types.Errorf("2200C",
+					"a SIMILAR pattern has more than two escape-double-quote separators")
+			}
+			one, marks, escaped = marks[0], marks[1:], false
+		case escaped:
+			one, escaped, set.read = `\`+one, false, "x"
+		case one == escape:
+			one, escaped = "", true
+		case set.depth > 0 || one == "[":
+			one = set.step(one)
+		case similarWildcards[one] != "":
+			one = similarWildcards[one]
+		}
+		b.add(one)
+	}
+	b.add(")$")
+	return b.value()
+}
+
+var similarWildcards = map[string]string{
+	"%": ".*", "_": ".", "(": "(?:", `\`: `\\`, ".": `\.`, "^": `\^`, "$": `\$`,
+}
+
+// brackets follows the bracket expressions of a SIMILAR TO pattern.
+type brackets struct {
+	depth int
+	read  string // "[" or "[^" while a closing bracket would be a member
+}
+
+func (b *brackets) step(one string) string {
+	switch {
+	case b.depth == 0:
+		b.depth, b.read = 1, one
+		return one
+	case one == "^" && b.read == "[":
+		b.read = "[^"
+		return one
+	case one == "]" && b.read == "x":
+		b.depth--
+	case one == "[":
+		b.depth++
+	case one == `\`:
+		one = `\\`
+	}
+	b.read = "x"
+	return one
+}

@@ -1,0 +1,118 @@
+package texts
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/types"
+)
+
+func splits() list {
+	return all(
+		function("split_part", "split_part(text, separator, n)",
+			"the n-th field, from the end if n is negative").
+			is(text, splitPart, text, text, integer),
+		function("string_to_array", "string_to_array(text, separator [, null_text])",
+			"the fields as an array").flags(types.TakesNull).
+			upTo(1, text.Array(), collected(fields), text, text, text),
+		function("string_to_table", "string_to_table(text, separator [, null_text])",
+			"the fields as rows").flags(types.TakesNull).
+			add(rows(text, fields, text, text, text), 1),
+	)
+}
+
+// source returns the rows of one column, or nil for a NULL array. They may share the texts of args.
+type source func(c *types.Call, args []value) (types.Iterator, error)
+
+func noRows() ([]value, error) { return nil, nil }
+
+// rows makes a source a set-returning function, which outlives its arguments.
+func rows(of types.Type, f source, args ...types.Type) types.Signature {
+	start := func(c *types.Call, a []value) (types.Iterator, error) {
+		a = slices.Clone(a)
+		for i := range a {
+			if err := c.Keep(len(a[i].Text)); err != nil {
+				return nil, err
+			}
+			a[i].Text = strings.Clone(a[i].Text)
+		}
+		next, err := f(c, a)
+		if next == nil {
+			next = noRows
+		}
+		return next, err
+	}
+	return types.Signature{Args: args, Result: of, Rows: start}
+}
+
+// collected makes a source a function that returns an array of texts.
+func collected(f source) types.Scalar {
+	return func(c *types.Call, a []value) (value, error) {
+		next, err := f(c, a)
+		if next == nil || err != nil {
+			return null, err
+		}
+		const itemBytes, encodedBytes = 192, 12
+		var items []value
+		for size := 0; size <= types.TextBytesMax; {
+			row, err := next()
+			if row == nil && err == nil {
+				return types.ArrayOf(text, items...), c.Reserve(size)
+			}
+			if err == nil {
+				err = c.Borrow(itemBytes)
+			}
+			if err != nil {
+				return null, err
+			}
+			items, size = append(items, row[0]), size+encodedBytes+len(row[0].Text)
+		}
+		return null, c.Reserve(types.TextBytesMax + 1)
+	}
+}
+
+func fields(_ *types.Call, a []value) (types.Iterator, error) {
+	if a[0].IsNull() {
+		return nil, nil
+	}
+	rest, more, row := a[0].Text, a[0].Text != "", make([]value, 1)
+	return func() ([]value, error) {
+		if !more {
+			return nil, nil
+		}
+		field := rest
+		switch {
+		case a[1].IsNull():
+			field = rest[:advance(rest, 1)]
+			rest, more = rest[len(field):], len(field) < len(rest)
+		case a[1].Text == "":
+			more = false
+		default:
+			field, rest, more = strings.Cut(rest, a[1].Text)
+		}
+		if row[0] = types.Str(field); len(a) > 2 && a[2] == row[0] {
+			row[0] = null
+		}
+		return row, nil
+	}, nil
+}
+
+func splitPart(_ *types.Call, a []value) (value, error) {
+	s, separator, n := a[0].Text, a[1].Text, a[2].Int
+	switch {
+	case n == 0:
+		return null, invalid("field position must not be zero")
+	case separator == "" && (n == 1 || n == -1):
+		return types.Str(s), nil
+	case separator == "":
+		return types.Str(""), nil
+	case n < 0:
+		n += int64(strings.Count(s, separator)) + 2
+	}
+	for field := range strings.SplitSeq(s, separator) {
+		if n--; n == 0 {
+			return types.Str(field), nil
+		}
+	}
+	return types.Str(""), nil
+}
