@@ -36,7 +36,8 @@ func extractions() list {
 		function("regexp_matches", "regexp_matches(text, pattern [, flags])",
 			"a row with the groups of the first match, or (flag g) of each").
 			add(rows(text.Array(), regexpMatches, text, text, text), 1),
-		function("regexp_substr", "regexp_substr(text, pattern [, start [, n [, flags [, group]]]])",
+		function("regexp_substr",
+			"regexp_substr(text, pattern [, start [, n [, flags [, group]]]])",
 			"the n-th match").upTo(4, text, regexpSubstr, text, text, integer, integer, text,
 			integer),
 		function("regexp_split_to_array", "regexp_split_to_array(text, pattern [, flags])",
