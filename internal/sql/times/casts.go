@@ -46,3 +46,39 @@ func casts() (all []*types.Cast) {
 	add(types.Explicit, explicit)
 	return all
 }
+
+// conversionFunctions returns date(x) and the other casts in the form of a call.
+func conversionFunctions() []*types.Signature {
+	implicit, explicit := conversions()
+	precision := func(t types.Type, modify modifier) *types.Signature {
+		return scalar(t.Name(), t, func(c *types.Call, args []types.Value) (types.Value, error) {
+			if p := args[1].Int; p < 0 || p > 6 {
+				return types.Value{}, types.Unsupported("the precision %d", p)
+			}
+			return modify(c.Env, args[0], types.Modifier{Args: []int{int(args[1].Int)}})
+		}, t, types.Int4)
+	}
+	all := append(append(implicit, explicit...),
+		binary("timestamp", date, clock, timestamp, dateAt),
+		binary("timestamptz", date, clock, timestamptz,
+			func(e *types.Env, day, micros int64) (int64, error) {
+				local, err := dateAt(e, day, micros)
+				return fromLocal(e.Zone, local), err
+			}),
+		precision(types.Time, modifyTime), precision(types.Timestamp, modifyTimestamp),
+		precision(types.Timestamptz, modifyTimestamp),
+		&types.Signature{
+			Name: "interval", Args: []types.Type{types.Interval, types.Int4}, Result: types.Interval,
+			Refused: "write x::interval(3)",
+		})
+	seen := map[string]bool{}
+	for _, s := range all {
+		if !seen[s.Name] {
+			seen[s.Name] = true
+			documented(s, s.Name+"(x)", "x converted to "+s.Result.String())
+		}
+	}
+	return all
+}
+
+type modifier = func(*types.Env, types.Value, types.Modifier) (types.Value, error)

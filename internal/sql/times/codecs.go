@@ -17,9 +17,7 @@ func codecs() []*types.Codec {
 		Output: func(_ *types.Env, v types.Value) (string, error) {
 			return clockText(uint64(v.Int)), nil
 		},
-		Modify: func(_ *types.Env, v types.Value, m types.Modifier) (types.Value, error) {
-			return clock.result(roundMicros(v.Int, m))
-		},
+		Modify: modifyTime,
 	}, {
 		Type: types.Interval,
 		Input: func(_ *types.Env, text string, m types.Modifier) (types.Value, error) {
@@ -100,4 +98,8 @@ func modifyTimestamp(_ *types.Env, v types.Value, m types.Modifier) (types.Value
 	}
 	at, err = roundMicros(at-year2000, m)
 	return timestamp.result(at+year2000, err)
+}
+
+func modifyTime(_ *types.Env, v types.Value, m types.Modifier) (types.Value, error) {
+	return clock.result(roundMicros(v.Int, m))
 }

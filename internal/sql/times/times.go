@@ -16,7 +16,10 @@ import (
 func Family() types.Family {
 	return types.Family{
 		Codecs: codecs(), Casts: casts(),
-		Signatures: slices.Concat[[]*types.Signature](),
+		Signatures: slices.Concat(
+			conversionFunctions(), operators(), intervalFunctions(), calendarFunctions(),
+			clockFunctions(), constructors(), extractFunctions(), overlapFunctions(), formatFunctions(),
+		),
 	}
 }
 

@@ -1,0 +1,120 @@
+package times
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"juno/internal/sql/types"
+)
+
+// element is a pattern of a template of to_char or to_timestamp, or one character of its text.
+type element struct {
+	key      string // the pattern in upper case; empty for a character
+	text     string // as written
+	quoted   bool
+	fill     bool   // FM: no padding
+	localize bool   // TM: no padding of names
+	ordinal  string // "TH" or "th"
+}
+
+// templateBytesMax bounds a template, each byte of which takes an element.
+const templateBytesMax = 4096
+
+// patterns has each before those that are a prefix of it.
+var patterns = strings.Fields(`A.D. A.M. AD AM B.C. BC CC DAY DDD DD DY D FF1 FF2 FF3 FF4 FF5 FF6 FX
+	HH24 HH12 HH IDDD ID IW IYYY IYY IY I J MI MM MONTH MON MS OF P.M. PM Q RM SSSSS SSSS SS TZH TZM TZ
+	US WW W Y,YYY YYYY YYY YY Y`)
+
+func formatFunctions() []*types.Signature {
+	toChar := func(t types.Type) *types.Signature {
+		return scalar("to_char", types.Text, func(c *types.Call, a []types.Value) (types.Value, error) {
+			return format(c, t, a[0], a[1].Text)
+		}, t, types.Text)
+	}
+	from := func(name string, k kind[int64]) *types.Signature {
+		return scalar(name, k.t, func(c *types.Call, a []types.Value) (types.Value, error) {
+			return k.result(scan(c, k.t, a[0].Text, a[1].Text))
+		}, types.Text, types.Text)
+	}
+	return []*types.Signature{
+		documented(toChar(types.Timestamptz), "to_char(x, template)",
+			"a time, interval or number as text, by a template such as 'YYYY-MM-DD'"),
+		toChar(types.Timestamp), toChar(types.Interval),
+		documented(from("to_date", date), "to_date(text, template)",
+			"the date in a text, by a template such as 'DD.MM.YYYY'"),
+		documented(from("to_timestamp", timestamptz), "to_timestamp(seconds | text, template)",
+			"the instant so many seconds after 1970, or that in a text"),
+	}
+}
+
+type cachedTemplate struct {
+	text     string
+	elements []element
+}
+
+func template(c *types.Call, text string) ([]element, error) {
+	if len(text) > templateBytesMax {
+		return nil, types.Unsupported("a template of more than %d bytes", templateBytesMax)
+	}
+	t, _ := c.Cache.(*cachedTemplate)
+	steps := len(text)
+	if t == nil || t.text != text {
+		text = strings.Clone(text)
+		t = &cachedTemplate{text, parseTemplate(text)}
+		c.Cache, steps = t, steps*len(patterns)
+	}
+	return t.elements, c.Work(steps)
+}
+
+func parseTemplate(text string) (elements []element) {
+	cut := func(upper string) string { // in upper or lower case
+		if !strings.HasPrefix(text, upper) && !strings.HasPrefix(text, strings.ToLower(upper)) {
+			return ""
+		}
+		written := text[:len(upper)]
+		text = text[len(upper):]
+		return written
+	}
+	character := func(quoted bool) {
+		if len(text) > 1 && text[0] == '\\' && (quoted || text[1] == '"') {
+			text = text[1:]
+		}
+		_, size := utf8.DecodeRuneInString(text)
+		elements, text = append(elements, element{text: text[:size], quoted: quoted}), text[size:]
+	}
+	for text != "" {
+		e := element{fill: cut("FM") != ""}
+		e.localize = !e.fill && cut("TM") != ""
+		if e.key = patternAt(text); e.key != "" {
+			e.text, text = text[:len(e.key)], text[len(e.key):]
+			if e.ordinal = cut("TH"); e.ordinal == "" {
+				text = strings.TrimPrefix(text, "SP")
+			}
+			elements = append(elements, e)
+		} else if cut(`"`) != "" {
+			for text != "" && cut(`"`) == "" {
+				character(true)
+			}
+		} else if text != "" {
+			character(false)
+		}
+	}
+	return elements
+}
+
+// patternAt returns the pattern that a text begins with: in upper or lower case, or a name of a day
+// or month with a capital.
+func patternAt(text string) string {
+	for _, key := range patterns {
+		if len(text) < len(key) || text[0]&^0x20 != key[0] {
+			continue
+		}
+		switch written := text[:len(key)]; written {
+		case key, strings.ToLower(key):
+			return key
+		case "Day", "Dy", "Month", "Mon":
+			return strings.ToUpper(written)
+		}
+	}
+	return ""
+}
