@@ -103,7 +103,7 @@ func makeInterval(_ *types.Call, args []types.Value) (types.Value, error) {
 		} else if micros := math.RoundToEven(v.Float * microsPerSecond); math.Abs(micros) < 1<<63 {
 			sum.add(microsecondUnit, int64(micros), 0)
 		} else {
-			return types.Value{}, outOfRange("interval")
+			sum.overflowed = true
 		}
 	}
 	v, err := newInterval(sum.years*12+sum.months, sum.days, sum.micros)

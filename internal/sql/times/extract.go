@@ -38,6 +38,10 @@ func extractFunctions() (all []*types.Signature) {
 			if err != nil || q.null {
 				return types.Value{}, err
 			}
+			if t == types.Interval && unitOf(args[0].Text) == epochUnit {
+				v, err := IntervalOf(args[1])
+				return types.Real(v.approximateSeconds()), err
+			}
 			return types.Real(q.float()), nil
 		}
 		all = append(all, scalar("extract", types.Numeric, exact, types.Text, t),
@@ -153,11 +157,27 @@ func intervalField(u unit, v Interval) (quantity, bool) {
 	case yearUnit, decadeUnit, centuryUnit, millenniumUnit:
 		return quantity{whole: months / unitMonths[u]}, true
 	case epochUnit:
-		const secondsPerYear = 365.25 * 86400
-		seconds := months/12*secondsPerYear + (months%12*daysPerMonth+int64(v.Days))*86400
-		return quantity{whole: seconds, part: v.Micros, per: microsPerSecond}, true
+		s := v.calendarSeconds()
+		return quantity{whole: s[0] + s[1] + s[2], part: v.Micros, per: microsPerSecond}, true
 	}
 	return clockField(u, v.Micros)
+}
+
+// calendarSeconds returns the lengths of the years, months and days. A year has 365.25 days.
+func (v Interval) calendarSeconds() [3]int64 {
+	months := int64(v.Months)
+	return [3]int64{
+		months / 12 * (365.25 * 86400), months % 12 * daysPerMonth * 86400, int64(v.Days) * 86400,
+	}
+}
+
+// approximateSeconds rounds after each field, as PostgreSQL does.
+func (v Interval) approximateSeconds() float64 {
+	sum := float64(v.Micros) / microsPerSecond
+	for _, seconds := range v.calendarSeconds() {
+		sum += float64(seconds)
+	}
+	return sum
 }
 
 func instantField(

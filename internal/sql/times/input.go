@@ -132,6 +132,9 @@ func (l *literal) read(tokens []token) problem {
 		default:
 			p = l.compound(t.text)
 		}
+		if p == overflow && l.timeOnly && len(tokens) > 1 { // PostgreSQL checks the rest first
+			p = unrecognized
+		}
 		if p == unrecognized && hasGarbage(tokens) {
 			return malformed
 		} else if p != none {
@@ -247,7 +250,9 @@ func (l *literal) number(s string) problem {
 func (l *literal) compound(s string) problem {
 	if isLetter(s[0]) && (l.hasDate() || l.timeOnly) {
 		z := findZone(s)
-		if z == nil {
+		if z == nil && strings.ContainsAny(s, "0123456789") { // perhaps a rare POSIX form
+			return unrecognized
+		} else if z == nil {
 			return unknownZone
 		}
 		return l.setZone(z)

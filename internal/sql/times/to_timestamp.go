@@ -236,8 +236,8 @@ func (s *scanned) number(e element, greedy bool) error {
 	n, err := strconv.ParseInt(r.text[:r.at], 10, 32)
 	if err != nil {
 		return types.Errorf(fieldOverflow, "value for %q in source string is out of range", e.text)
-	} else if n < 0 {
-		return types.Unsupported("a negative value for %q", e.text)
+	} else if n < 0 || n == 0 && e.key == "ID" {
+		return types.Unsupported("the value %d for %q", n, e.text)
 	}
 	s.at += r.at
 	if err := set(e, field, int(n)); err != nil {
