@@ -17,7 +17,7 @@ import (
 // Family returns the package's part of the list of types and functions.
 func Family() types.Family {
 	signatures := slices.Concat(integerFunctions(), numericFunctions(), floatFunctions(),
-		seriesFunctions(), sums(), statistics(), orderedSets())
+		seriesFunctions(), formatFunctions(), sums(), statistics(), orderedSets())
 	describe(signatures)
 	return types.Family{Codecs: codecs(), Casts: casts(), Signatures: signatures}
 }

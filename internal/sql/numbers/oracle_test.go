@@ -56,6 +56,13 @@ func samples(name string, position int, t types.Type) []string {
 	switch {
 	case name == "input":
 		return slices.Concat(list, spellings)
+	case (name == "to_char" || name == "to_number") && position == 1:
+		return templates()
+	case name == "to_number":
+		return strings.Split("|1|12|-12|12-|+7| 42|1,234.56|12,454.8-|<485>|$1,234.5|.5|-.05|5.|1 234|"+
+			"123456789|0.001|abc|12th|  -3.14159|é12|12.5+|1.2.3|00012", "|")
+	case name == "to_char" && t == types.Numeric:
+		return strings.Fields("0 1 -1 0.5 -0.004 -0.1 12 113 22.10 -485 999.995 1234.5 -1234567.891")
 	case name == "generate_series" && t == types.Numeric:
 		return strings.Fields("0 1 -2.50 0.7 4.000")
 	case name == "generate_series":
@@ -73,7 +80,24 @@ func samples(name string, position int, t types.Type) []string {
 	return list
 }
 
-const combinations = 600
+func templates() []string {
+	r := rand.New(rand.NewPCG(4, 5))
+	list := []string{"", "x", "9.9.9", "S9S", "9PR9", "9V9", `"9\"x"9\"`, "9MIPR", "S9MI"}
+	for range combinations {
+		var b strings.Builder
+		for _, choices := range []string{
+			"|||FM|fm", `||||||S|MI|PL|SG|L|$|"a9"`, "9|0|99|990|099|9,999|9G999G990|0,000|9 999|9S9|9,|",
+			"|||.9|.99|D00|.09|.90|.9999|.9 9|.", "|||||S|MI|PR|PL|SG|th|TH|L|%| x|FM",
+		} {
+			choices := strings.Split(choices, "|")
+			b.WriteString(choices[r.IntN(len(choices))])
+		}
+		list = append(list, b.String())
+	}
+	return list
+}
+
+const combinations = 3000
 
 func TestFunctionsEqualPostgres(t *testing.T) {
 	testenv.Long(t)

@@ -63,7 +63,7 @@ func (p *percentiles) Result(c *types.Call) (types.Value, error) {
 	if c.Args[0] == float8 || p.sorted == nil {
 		return p.at(c, p.fractions)
 	}
-	list, err := types.ParseList(p.fractions.Text)
+	list, err := c.List(p.fractions)
 	if err != nil {
 		return types.Value{}, err
 	}

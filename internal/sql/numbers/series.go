@@ -104,7 +104,7 @@ func bucketOfFloat(c *types.Call, args []types.Value) (types.Value, error) {
 }
 
 func bucketInArray(c *types.Call, args []types.Value) (types.Value, error) {
-	bounds, err := types.ParseList(args[1].Text)
+	bounds, err := c.List(args[1])
 	if err != nil {
 		return types.Value{}, err
 	}

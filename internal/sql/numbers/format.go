@@ -1,0 +1,261 @@
+package numbers
+
+import (
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"juno/internal/sql/types"
+)
+
+func formatFunctions() []*types.Signature {
+	list := []*types.Signature{scalar("to_number", toNumber, numeric, types.Text, types.Text)}
+	for _, t := range []types.Type{int4, int8, numeric, types.Float4, float8} {
+		list = append(list, scalar("to_char", toChar, types.Text, t, types.Text))
+	}
+	return list
+}
+
+func toChar(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := templateOf(c, args[1].Text)
+	if err != nil {
+		return types.Value{}, err
+	}
+	if t.point && (t.places == 0 || t.whole == 0 && t.sign != "") {
+		return types.Value{}, types.Unsupported("a number template without a digit beside the point")
+	}
+	text, err := rounded(c, args[0], t.places)
+	if err != nil {
+		return types.Value{}, err
+	}
+	if text, err = t.format(text); err != nil {
+		return types.Value{}, err
+	}
+	return types.Str(text), c.Work(len(t.parts))
+}
+
+// rounded prints a number with so many places.
+func rounded(c *types.Call, v types.Value, places int) (string, error) {
+	if c.Args[0] != types.Float4 && c.Args[0] != float8 {
+		d, err := Of(c.Env, v)
+		return d.Round(places).String(), err
+	}
+	x, sure := floatOf(v), 15
+	if c.Args[0] == types.Float4 {
+		sure = 6
+	}
+	whole := strings.TrimPrefix(strconv.FormatFloat(x, 'f', 0, 64), "-")
+	if infinite(x) || places > 0 && len(whole)+places > sure {
+		err := types.Unsupported("to_char of type %s with more than %d digits", c.Args[0], sure)
+		err.Hint = "cast the value to numeric"
+		return "", err
+	}
+	return strconv.FormatFloat(x, 'f', places, 64), nil
+}
+
+// blank returns the padding of an empty position.
+func (t *template) blank() string {
+	if t.compact {
+		return ""
+	}
+	return " "
+}
+
+// cells returns what each digit and the point of the template show, and the range of those that
+// are not padding.
+func (t *template) cells(whole, places string) (cells []string, first, last int) {
+	if t.compact {
+		places = places[:max(len(strings.TrimRight(places, "0")), t.lastZero-t.whole)]
+	}
+	if whole == "0" && places != "" {
+		whole = ""
+	}
+	first = min(t.whole-len(whole), t.firstZero)
+	digits := strings.Repeat("0", t.whole-len(whole)-first) + whole
+	if t.point {
+		digits += "." + places
+	}
+	cells = make([]string, t.whole+1+t.places)
+	for i := range first {
+		cells[i] = t.blank()
+	}
+	for i := range len(digits) {
+		cells[first+i] = digits[i : i+1]
+	}
+	return cells, first, first + len(digits) - 1
+}
+
+// signs returns what is attached to the digits on both sides.
+func (t *template) signs(negative bool) (before, after string) {
+	switch sign := either(negative, "-", "+"); {
+	case t.sign == "S" && t.signFirst:
+		return sign, ""
+	case t.sign == "S":
+		return "", sign
+	case t.sign == "PR":
+		return either(negative, "<", t.blank()), either(negative, ">", t.blank())
+	case t.sign == "MI":
+		return "", ""
+	}
+	return either(negative, "-", t.blank()), ""
+}
+
+func either(condition bool, yes, no string) string {
+	if condition {
+		return yes
+	}
+	return no
+}
+
+// format lays out a number that has the places of the template.
+func (t *template) format(number string) (string, error) {
+	number, negative := strings.CutPrefix(number, "-")
+	whole, places, _ := strings.Cut(number, ".")
+	fits := len(whole) <= t.whole
+	if !fits {
+		whole, places = strings.Repeat("#", t.whole), strings.Repeat("#", t.places)
+	}
+	cells, first, last := t.cells(whole, places)
+	before, after := t.signs(negative)
+	var b strings.Builder
+	next, afterDigit := 0, false
+	for _, p := range t.parts {
+		switch p.pattern {
+		case "9", "0", ".":
+			b.WriteString(either(next == first, before, "") + cells[next])
+			b.WriteString(either(next == last, after, ""))
+			afterDigit = first <= next && next <= last && cells[next] != "."
+			next++
+		case ",":
+			if next > t.whole {
+				return "", types.Unsupported("a group separator after the decimal point")
+			}
+			b.WriteString(either(afterDigit && (whole != "0" || next < t.whole || !t.compact ||
+				!t.point || t.firstZero < t.whole), ",", t.blank()))
+		case "L":
+			b.WriteByte(' ')
+		case "MI":
+			b.WriteString(either(negative, "-", t.blank()))
+		case "PL":
+			b.WriteString(either(negative, t.blank(), "+"))
+		case "SG":
+			b.WriteString(either(negative, "-", "+"))
+		case "TH":
+			if t.whole == 0 {
+				return "", types.Unsupported("TH without a digit in a number template")
+			}
+			if suffix := ordinal(whole); fits && !negative && !t.point {
+				b.WriteString(either(p.text == "th", suffix, strings.ToUpper(suffix)))
+			}
+		case "":
+			b.WriteString(p.text)
+		}
+	}
+	return b.String(), nil
+}
+
+func ordinal(digits string) string {
+	last := len(digits) - 1
+	if i := strings.IndexByte("123", digits[last]); i >= 0 && (last == 0 || digits[last-1] != '1') {
+		return []string{"st", "nd", "rd"}[i]
+	}
+	return "th"
+}
+
+func toNumber(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := templateOf(c, args[1].Text)
+	if err != nil || t.source == "" {
+		return types.Value{}, err
+	}
+	s := scanner{template: t, rest: args[0].Text}
+	for _, p := range t.parts {
+		s.read(p.pattern)
+	}
+	d, err := ParseText(s.signRead + s.digits)
+	if err == nil && t.whole > 0 && d.Sign() != 0 && d.wholeDigits() > t.whole {
+		err = types.Errorf(outOfRange, "numeric field overflow")
+	}
+	return numericResult(c, "to_number", d, err)
+}
+
+// scanner reads a number by a template. Each part takes one character, if that suits it.
+type scanner struct {
+	*template
+	rest, signRead, digits string
+}
+
+// take consumes and returns the next character if it is one of those.
+func (s *scanner) take(those string) (taken string) {
+	if s.rest != "" && strings.IndexByte(those, s.rest[0]) >= 0 {
+		taken, s.rest = s.rest[:1], s.rest[1:]
+	}
+	return taken
+}
+
+func (s *scanner) skip() {
+	_, size := utf8.DecodeRuneInString(s.rest)
+	s.rest = s.rest[size:]
+}
+
+// skipText skips a character that cannot belong to a number.
+func (s *scanner) skipText() {
+	if s.rest != "" && !strings.ContainsAny(s.rest[:1], "0123456789.,+-") {
+		s.skip()
+	}
+}
+
+func (s *scanner) takeSign(those string) bool {
+	sign := s.take(those)
+	if sign != "" {
+		s.signRead = either(sign == "+", "+", "-")
+	}
+	return sign != ""
+}
+
+func (s *scanner) read(pattern string) {
+	switch pattern {
+	case "9", "0", ".":
+		s.readDigit(pattern)
+	case ",":
+		if !s.compact {
+			s.take(",")
+		}
+	case "MI", "PL", "SG":
+		if !s.takeSign(either(pattern == "PL", "", "-") + either(pattern == "MI", "", "+")) {
+			s.skipText()
+		}
+	case "L":
+		s.skipText()
+	case "TH":
+		if !s.point {
+			s.skipText()
+			s.skipText()
+		}
+	case "":
+		s.skip()
+	}
+}
+
+func (s *scanner) readDigit(pattern string) {
+	s.take(" ")
+	whole, places, point := strings.Cut(s.digits, ".")
+	if s.signRead == "" && whole+places == "" && pattern != "." {
+		s.takeSign(either(s.sign == "PR", "+-<", "+-"))
+	}
+	if s.rest == "" {
+		return
+	}
+	taken := s.take(either(s.point && !point, "0123456789.", "0123456789"))
+	if taken != "" && point && len(places) == s.places {
+		return
+	}
+	s.digits += taken
+	signMayFollow := s.signRead == "" && strings.Trim(s.digits, ".") != ""
+	switch {
+	case taken != "" && signMayFollow && s.sign == "S":
+		s.takeSign("+-")
+	case taken == "" && signMayFollow && (s.sign == "MI" || s.plus) && s.takeSign("+-"):
+	case taken == "":
+		s.rest = s.rest[1:]
+	}
+}
