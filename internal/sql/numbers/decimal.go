@@ -60,6 +60,22 @@ func FromRat(r *big.Rat) Decimal {
 	return d
 }
 
+// smallRatio is FromRat for a ratio in lowest terms, unless its decimal form needs a big integer.
+func smallRatio(num, den int64) (d Decimal, ok bool) {
+	twos, fives := bits.TrailingZeros64(uint64(den)), 0
+	odd := den >> twos
+	for ; odd%5 == 0; odd /= 5 {
+		fives++
+	}
+	if odd != 1 {
+		return Decimal{small: num, den: big.NewInt(den)}, true
+	}
+	if d.scale = max(twos, fives); d.scale <= smallDigitsMax {
+		d.small, ok = mul64(num, powersOfTen[d.scale]/den)
+	}
+	return d, ok
+}
+
 // tenTo returns 10^n.
 func tenTo(n int) *big.Int {
 	if n <= smallDigitsMax {

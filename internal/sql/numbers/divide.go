@@ -1,6 +1,7 @@
 package numbers
 
 import (
+	"math"
 	"math/big"
 	"math/bits"
 	"strconv"
@@ -92,11 +93,21 @@ func (d Decimal) Div(env *types.Env, e Decimal) (Decimal, error) {
 	if !env.ExactQuotients {
 		return d.quo(e, quotientScale(d.Finite(), e.Finite())), nil
 	}
-	q := FromRat(new(big.Rat).SetFrac(crossed(d, e)))
+	q := d.exactQuo(e)
 	if env.Profile.ExactNumbers || q.den != nil {
 		return q, nil
 	}
 	return q.padded(quotientScale(d.Finite(), e.Finite())), nil
+}
+
+func (d Decimal) exactQuo(e Decimal) Decimal {
+	if x, y, ok := aligned(d, e); ok && x != math.MinInt64 && y > 0 {
+		common, _ := gcd64(x, y)
+		if q, ok := smallRatio(x/common, y/common); ok {
+			return q
+		}
+	}
+	return FromRat(new(big.Rat).SetFrac(crossed(d, e)))
 }
 
 // wholeQuo returns d / e truncated to an integer. e is not zero.

@@ -61,9 +61,9 @@ func (t *template) blank() string {
 	return " "
 }
 
-// cells returns what each digit and the point of the template show, and the range of those that
-// are not padding.
-func (t *template) cells(whole, places string) (cells []string, first, last int) {
+// cells returns what each digit and the point of the template show, and the first that is not
+// padding.
+func (t *template) cells(whole, places string) (cells []string, first int) {
 	if t.compact {
 		places = places[:max(len(strings.TrimRight(places, "0")), t.lastZero-t.whole)]
 	}
@@ -75,14 +75,14 @@ func (t *template) cells(whole, places string) (cells []string, first, last int)
 	if t.point {
 		digits += "." + places
 	}
-	cells = make([]string, t.whole+1+t.places)
+	cells = make([]string, t.whole+len(either(t.point, ".", ""))+t.places)
 	for i := range first {
 		cells[i] = t.blank()
 	}
 	for i := range len(digits) {
 		cells[first+i] = digits[i : i+1]
 	}
-	return cells, first, first + len(digits) - 1
+	return cells, first
 }
 
 // signs returns what is attached to the digits on both sides.
@@ -115,7 +115,7 @@ func (t *template) format(number string) (string, error) {
 	if !fits {
 		whole, places = strings.Repeat("#", t.whole), strings.Repeat("#", t.places)
 	}
-	cells, first, last := t.cells(whole, places)
+	cells, first := t.cells(whole, places)
 	before, after := t.signs(negative)
 	var b strings.Builder
 	next, afterDigit := 0, false
@@ -123,15 +123,14 @@ func (t *template) format(number string) (string, error) {
 		switch p.pattern {
 		case "9", "0", ".":
 			b.WriteString(either(next == first, before, "") + cells[next])
-			b.WriteString(either(next == last, after, ""))
-			afterDigit = first <= next && next <= last && cells[next] != "."
+			b.WriteString(either(next == len(cells)-1, after, ""))
+			afterDigit = next >= first
 			next++
 		case ",":
-			if next > t.whole {
-				return "", types.Unsupported("a group separator after the decimal point")
+			if t.point && next >= t.whole {
+				return "", types.Unsupported("a group separator beside or after the decimal point")
 			}
-			b.WriteString(either(afterDigit && (whole != "0" || next < t.whole || !t.compact ||
-				!t.point || t.firstZero < t.whole), ",", t.blank()))
+			b.WriteString(either(afterDigit, ",", t.blank()))
 		case "L":
 			b.WriteByte(' ')
 		case "MI":
@@ -172,7 +171,7 @@ func toNumber(c *types.Call, args []types.Value) (types.Value, error) {
 		s.read(p.pattern)
 	}
 	d, err := ParseText(s.signRead + s.digits)
-	if err == nil && t.whole > 0 && d.Sign() != 0 && d.wholeDigits() > t.whole {
+	if err == nil && d.Sign() != 0 && d.wholeDigits() > t.whole {
 		err = types.Errorf(outOfRange, "numeric field overflow")
 	}
 	return numericResult(c, "to_number", d, err)

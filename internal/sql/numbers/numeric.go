@@ -2,6 +2,7 @@ package numbers
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math/big"
 	"strconv"
@@ -15,7 +16,7 @@ const (
 	outOfRange    = "22003"
 	invalidText   = "22P02"
 	invalidOption = "22023"
-	wrongType = "42804"
+	wrongType     = "42804"
 )
 
 // fractionBytesMax is beyond the longest text of a fraction.
@@ -119,6 +120,11 @@ func Parse(s string) (Decimal, error) {
 	if err != nil {
 		return Decimal{}, types.Errorf(invalidText, "%v", err)
 	}
+	if num, den, ok := a.Fraction(); ok {
+		if d, ok := smallRatio(num, den); ok {
+			return d, nil
+		}
+	}
 	return FromRat(a.Rat()), nil
 }
 
@@ -182,7 +188,7 @@ func (d Decimal) Value(e *types.Env) (types.Value, error) {
 	if e.Profile.ExactNumbers {
 		d = d.Trim()
 	}
-	if d.isSmall() && d.scale <= smallDigitsMax {
+	if d.large == nil && d.scale <= smallDigitsMax && (d.den == nil || d.den.IsInt64()) {
 		return types.Str(d.String()), nil
 	}
 	if err := e.Work(cost(d.size())); err != nil {
@@ -233,11 +239,11 @@ func ParseText(text string) (Decimal, error) {
 }
 
 func inputNumeric(e *types.Env, text string, _ types.Modifier) (types.Value, error) {
-	parse := ParseText
-	if e.ExactQuotients && strings.Contains(text, "%") {
-		parse = Parse
+	d, err := ParseText(text)
+	if q, ok := errors.AsType[*juno.QueryError](err); ok && q.Code == invalidText &&
+		(e.Profile.ExactNumbers || e.ExactQuotients && strings.Contains(text, "%")) {
+		d, err = Parse(text)
 	}
-	d, err := parse(text)
 	if err != nil {
 		return types.Value{}, err
 	}

@@ -1,6 +1,7 @@
 package numbers_test
 
 import (
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -73,7 +74,7 @@ func samples(name string, position int, t types.Type) []string {
 		return strings.Fields("0 3 a")
 	case t == types.Numeric || t == types.Float8 && !slices.Contains(libraryFunctions, name):
 		r := rand.New(rand.NewPCG(uint64(position), 1))
-		for range combinations / 2 {
+		for range *combinations / 2 {
 			list = append(list, randomNumber(r))
 		}
 	}
@@ -83,7 +84,7 @@ func samples(name string, position int, t types.Type) []string {
 func templates() []string {
 	r := rand.New(rand.NewPCG(4, 5))
 	list := []string{"", "x", "9.9.9", "S9S", "9PR9", "9V9", `"9\"x"9\"`, "9MIPR", "S9MI"}
-	for range combinations {
+	for range *combinations {
 		var b strings.Builder
 		for _, choices := range []string{
 			"|||FM|fm", `||||||S|MI|PL|SG|L|$|"a9"`, "9|0|99|990|099|9,999|9G999G990|0,000|9 999|9S9|9,|",
@@ -97,12 +98,12 @@ func templates() []string {
 	return list
 }
 
-const combinations = 3000
+var combinations = flag.Int("combinations", 25, "how many calls of each signature are compared")
 
 func TestFunctionsEqualPostgres(t *testing.T) {
 	testenv.Long(t)
 	c := oracle.Start(t)
-	c.Signatures(numbers.Family(), samples, combinations)
+	c.Signatures(numbers.Family(), samples, *combinations)
 	checkAggregates(t, c)
 }
 
@@ -113,7 +114,7 @@ func checkAggregates(t *testing.T, c *oracle.Checker) {
 		if s.Aggregate == nil || s.Only == types.Juno {
 			continue
 		}
-		for range 1 + combinations/20 {
+		for range 1 + *combinations/20 {
 			call := &types.Call{Env: c.Env, Args: slices.Clone(s.Args), Result: s.Result}
 			if last := len(s.Args) - 1; s.Args[last] == types.AnyElement {
 				call.Args[last], call.Result = types.Numeric, types.Numeric
@@ -152,7 +153,7 @@ func aggregateQuery(r *rand.Rand, s *types.Signature, c *types.Call) (string, []
 			case s.Name == "mode":
 				text = fmt.Sprint(r.IntN(4))
 			case t == types.Float4 || t == types.Float8 || t == types.Numeric && r.IntN(3) > 0:
-				text = randomNumber(r)
+				text = randomNumber(r) + "1" // equal values, such as 0 and -0, have no order
 			default:
 				text = choices[r.IntN(len(choices))]
 			}

@@ -18,6 +18,9 @@ const (
 // exponentMax bounds the argument of exp.
 const exponentMax = 6000
 
+// seriesDigitsMax bounds the time of one call. Only a base very near to 1 needs more.
+const seriesDigitsMax = 4000
+
 // log10E is the factor by which PostgreSQL estimates the digits of a power of e.
 const log10E = 0.434294481903252
 
@@ -53,6 +56,9 @@ func inexactScale(size, scale int) int {
 
 // precisionFor returns enough bits for so many digits, and counts the work of a series.
 func precisionFor(e *types.Env, digits int) (uint, error) {
+	if digits > seriesDigitsMax {
+		return 0, types.Unsupported("a logarithm of more than %d digits", seriesDigitsMax)
+	}
 	digits = max(digits, 0) + 20
 	return uint(digits * 10 / 3), e.Work(4 * digits * (1 + digits/64) * (1 + digits/512))
 }
