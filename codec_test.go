@@ -678,7 +678,7 @@ func TestBoundaries(t *testing.T) {
 	value := func(text string) error {
 		d := json.NewDecoder(strings.NewReader(text))
 		d.UseNumber()
-		_, err := nextValue(d, 0)
+		_, err := entryReceiptSyntax.nextValue(d, 0)
 		return err
 	}
 	for _, c := range []struct {

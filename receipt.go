@@ -167,18 +167,45 @@ const (
 	receiptNumberBytesMax = 100
 )
 
-// receiptValues parses a JSON text into map[string]any, []any, string and uint64.
-func receiptValues(text []byte) (any, error) {
+// receiptSyntax is the JSON that one kind of receipt may have.
+type receiptSyntax struct {
+	fieldsMax int
+	nulls     bool
+}
+
+var (
+	entryReceiptSyntax = receiptSyntax{fieldsMax: receiptFieldsMax}
+	// A cell with a type has two fields.
+	queryReceiptSyntax = receiptSyntax{receiptFieldsMax + 2*QueryReceiptCellsMax, true}
+)
+
+// same requires a text, whose values are got, to have the values of the canonical text.
+func (s receiptSyntax) same(text []byte, got any, canonical []byte) error {
+	if bytes.Equal(text, canonical) {
+		return nil
+	}
+	want, err := s.values(canonical)
+	if err != nil {
+		return receiptError("%w: %w", ErrMalformed, err)
+	}
+	if at := valueDifference("", got, want); at != "" {
+		return receiptError("%w: it differs from what was written at %s", ErrMalformed, at)
+	}
+	return nil
+}
+
+// values parses a JSON text into map[string]any, []any, string, uint64 and nil.
+func (s receiptSyntax) values(text []byte) (any, error) {
 	text, err := toUTF8(text)
 	if err != nil {
 		return nil, err
 	}
-	if n := countFields(text); n > receiptFieldsMax {
-		return nil, fmt.Errorf("%d fields, at most %d", n, receiptFieldsMax)
+	if n := countFields(text); n > s.fieldsMax {
+		return nil, fmt.Errorf("%d fields, at most %d", n, s.fieldsMax)
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.UseNumber()
-	value, err := nextValue(d, 0)
+	value, err := s.nextValue(d, 0)
 	if errors.Is(err, io.EOF) {
 		return nil, errors.New("unexpected end of JSON input")
 	}
@@ -261,7 +288,7 @@ func checkSurrogates(text []byte) error {
 }
 
 // nextValue reads one value that stands inside depth objects and arrays.
-func nextValue(d *json.Decoder, depth int) (any, error) {
+func (s receiptSyntax) nextValue(d *json.Decoder, depth int) (any, error) {
 	token, err := d.Token()
 	if err != nil {
 		return nil, err
@@ -269,6 +296,10 @@ func nextValue(d *json.Decoder, depth int) (any, error) {
 	switch token := token.(type) {
 	case string:
 		return token, nil
+	case nil:
+		if s.nulls {
+			return nil, nil
+		}
 	case json.Number:
 		return exactInteger(token.String())
 	case json.Delim:
@@ -276,15 +307,15 @@ func nextValue(d *json.Decoder, depth int) (any, error) {
 			return nil, fmt.Errorf("nested more than %d levels deep", receiptDepthMax)
 		}
 		if token == '{' {
-			return nextObject(d, depth+1)
+			return s.nextObject(d, depth+1)
 		}
-		return nextArray(d, depth+1)
+		return s.nextArray(d, depth+1)
 	}
 	return nil, fmt.Errorf("true, false or null before byte %d: a receipt has none",
 		d.InputOffset())
 }
 
-func nextObject(d *json.Decoder, depth int) (any, error) {
+func (s receiptSyntax) nextObject(d *json.Decoder, depth int) (any, error) {
 	object := map[string]any{}
 	for d.More() {
 		token, err := d.Token()
@@ -295,7 +326,7 @@ func nextObject(d *json.Decoder, depth int) (any, error) {
 		if _, twice := object[key]; twice {
 			return nil, fmt.Errorf("duplicate key %.40q", key)
 		}
-		if object[key], err = nextValue(d, depth); err != nil {
+		if object[key], err = s.nextValue(d, depth); err != nil {
 			return nil, err
 		}
 	}
@@ -303,10 +334,10 @@ func nextObject(d *json.Decoder, depth int) (any, error) {
 	return object, err
 }
 
-func nextArray(d *json.Decoder, depth int) (any, error) {
+func (s receiptSyntax) nextArray(d *json.Decoder, depth int) (any, error) {
 	array := []any{}
 	for d.More() {
-		value, err := nextValue(d, depth)
+		value, err := s.nextValue(d, depth)
 		if err != nil {
 			return nil, err
 		}
@@ -340,8 +371,8 @@ func exactInteger(number string) (uint64, error) {
 	return 0, fmt.Errorf("%s is not an integer from 0 to 2^64-1", number)
 }
 
-// valueDifference names the first place at which two results of receiptValues differ; "" if they
-// are equal. path names the values themselves, as jq does.
+// valueDifference names the first place at which two results of receiptSyntax.values differ; "" if
+// they are equal. path names the values themselves, as jq does.
 func valueDifference(path string, got, want any) string {
 	switch want := want.(type) {
 	case map[string]any:

@@ -108,7 +108,6 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 		Format: receiptFormat, Cluster: r.Genesis.ID().String(), Entry: describeEntry(r),
 		Answers: make([]receiptAnswer, len(r.Answers)), Links: make([]string, len(r.Headers)),
 		Certificate: describeCertificate(r.Certificate),
-		Epochs:      make([]receiptEpoch, len(r.Epochs)),
 		Genesis:     hex.EncodeToString(AppendGenesis(nil, r.Genesis)),
 	}
 	if p := r.Witnessed; p != nil {
@@ -140,16 +139,9 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 	for i, l := range r.Headers {
 		w.Links[i] = hex.EncodeToString(AppendEntryHeader(nil, l))
 	}
-	for i := range r.Epochs {
-		e := &r.Epochs[i]
-		if e.Certificate == nil {
-			return nil, receiptError("the certificate of epoch %d is missing", i)
-		}
-		w.Epochs[i] = receiptEpoch{
-			e.Entry.Index, e.Prev.String(),
-			hex.EncodeToString(AppendEntry(nil, &e.Entry)),
-			hex.EncodeToString(AppendCertificate(nil, e.Certificate)),
-		}
+	var err error
+	if w.Epochs, err = describeEpochs(r.Epochs); err != nil {
+		return nil, err
 	}
 	var b bytes.Buffer
 	encoder := json.NewEncoder(&b)
@@ -159,6 +151,33 @@ func FormatReceipt(r *Receipt) ([]byte, error) {
 		return nil, receiptError("%w", err)
 	}
 	return b.Bytes(), nil
+}
+
+func describeEpochs(all []EpochChange) ([]receiptEpoch, error) {
+	epochs := make([]receiptEpoch, len(all))
+	for i := range all {
+		e := &all[i]
+		if e.Certificate == nil {
+			return nil, receiptError("the certificate of epoch %d is missing", i)
+		}
+		epochs[i] = receiptEpoch{
+			e.Entry.Index, e.Prev.String(),
+			hex.EncodeToString(AppendEntry(nil, &e.Entry)),
+			hex.EncodeToString(AppendCertificate(nil, e.Certificate)),
+		}
+	}
+	return epochs, nil
+}
+
+func readEpochs(f *hexFields, all []receiptEpoch) (epochs []EpochChange) {
+	for _, e := range all {
+		epochs = append(epochs, EpochChange{
+			Prev:        field(f, "epoch", e.PreviousHash, (*Decoder).Hash),
+			Entry:       field(f, "epoch", e.Entry, (*Decoder).Entry),
+			Certificate: field(f, "epoch", e.Certificate, (*Decoder).Certificate),
+		})
+	}
+	return epochs
 }
 
 func describeEntry(r *Receipt) receiptEntry {
@@ -221,9 +240,9 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 		return nil, receiptError("%d bytes, at most %d", len(text), ReceiptBytesMax)
 	}
 	var w receiptJSON
-	got, err := receiptValues(text)
+	got, err := entryReceiptSyntax.values(text)
 	if err == nil {
-		err = w.set(got)
+		err = setFields(&w, got)
 	}
 	if err != nil {
 		return nil, receiptError("%w: %w", ErrMalformed, err)
@@ -237,24 +256,17 @@ func ParseReceipt(text []byte) (*Receipt, error) {
 		return nil, receiptError("%w", err)
 	}
 	canonical, err := FormatReceipt(r)
+	if err == nil {
+		err = entryReceiptSyntax.same(text, got, canonical)
+	}
 	if err != nil {
 		return nil, err
-	}
-	if bytes.Equal(text, canonical) {
-		return r, nil
-	}
-	want, err := receiptValues(canonical)
-	if err != nil {
-		return nil, receiptError("%w: %w", ErrMalformed, err)
-	}
-	if at := valueDifference("", got, want); at != "" {
-		return nil, receiptError("%w: it differs from what was written at %s", ErrMalformed, at)
 	}
 	return r, nil
 }
 
-// set fills the fields from a result of receiptValues.
-func (w *receiptJSON) set(values any) error {
+// setFields fills a struct from a result of receiptSyntax.values.
+func setFields(w, values any) error {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false) // it would make a text of < six times as long
@@ -292,13 +304,7 @@ func (w *receiptJSON) read() (*Receipt, error) {
 	for _, a := range w.Answers {
 		r.Answers = append(r.Answers, field(&f, "answer", a.Bytes, (*Decoder).Answer))
 	}
-	for _, e := range w.Epochs {
-		r.Epochs = append(r.Epochs, EpochChange{
-			Prev:        field(&f, "epoch", e.PreviousHash, (*Decoder).Hash),
-			Entry:       field(&f, "epoch", e.Entry, (*Decoder).Entry),
-			Certificate: field(&f, "epoch", e.Certificate, (*Decoder).Certificate),
-		})
-	}
+	r.Epochs = readEpochs(&f, w.Epochs)
 	if w.Batch != nil {
 		r.Batch = w.Batch.read(&f)
 	}

@@ -155,6 +155,7 @@ func (c *Client) highestProven(m *members, told []position) juno.Index {
 // said is what one voter answers to a query.
 type said struct {
 	proof   Proof
+	signed  juno.Reading
 	columns []juno.Column
 	frames  []*rpc.Rows // nil if only its end was asked for
 	err     error
@@ -242,7 +243,7 @@ func (s *stream) whole() said {
 	for {
 		f, err := s.next()
 		if err != nil || f == nil {
-			a.proof, a.err = s.proof, err
+			a.proof, a.signed, a.err = s.proof, s.signed, err
 			return a
 		}
 		if f.Place == 0 {
@@ -327,12 +328,24 @@ func (c *Client) fetchAgreed(
 				a = c.gatherAgain(ctx, a.link, q) // only its hash is here
 			}
 			if a.err == nil && a.frames != nil && a.proof.Hash == best.Hash {
-				return &Rows{client: c, columns: a.columns, frames: a.frames, proof: *best}, nil
+				return &Rows{
+					client: c, columns: a.columns, frames: a.frames, proof: *best,
+					readings: readingsOf(best.Nodes, all),
+				}, nil
 			}
 		}
 	}
 	return nil, fmt.Errorf("%w: no node sends the rows that %d have signed", ErrNoQuorum,
 		len(best.Nodes))
+}
+
+// readingsOf returns the signatures of some nodes, in the order of their numbers.
+func readingsOf(nodes []juno.NodeID, all []said) (readings []juno.Reading) {
+	for _, node := range slices.Sorted(slices.Values(nodes)) {
+		i := slices.IndexFunc(all, func(a said) bool { return a.link.node.ID == node })
+		readings = append(readings, all[i].signed)
+	}
+	return readings
 }
 
 // refusedBy returns what f+1 voters say instead of rows: that the statement is refused, that each

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/pending"
+	"juno/internal/sql/settings"
 )
 
 // Consistency says how much an answer to a query is worth (docs/SPECIFICATION.md §3.9).
@@ -79,6 +80,9 @@ type Rows struct {
 	err     error
 	proof   Proof
 	own     bool // see Proof.Own
+	shift   int  // see settings.Fold
+
+	readings []juno.Reading // of proof.Nodes, if the rows are agreed on
 }
 
 var _ juno.Rows = (*Rows)(nil)
@@ -124,7 +128,7 @@ func (r *Rows) end(err error) {
 }
 
 // Err implements juno.Rows.
-func (r *Rows) Err() error { return r.err }
+func (r *Rows) Err() error { return settings.Unshift(r.err, r.shift) }
 
 // Head implements juno.Rows.
 func (r *Rows) Head() juno.Head { return r.proof.Head }
@@ -149,35 +153,62 @@ func (r *Rows) Close() error {
 // What f+1 voters sign are the rows of this text with these arguments. A node that has not executed
 // entry q.At yet is waited for.
 func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
-	if len(q.Text) > rpc.QueryBytesMax {
-		text := fmt.Sprintf("a query of %d bytes, at most %d", len(q.Text), rpc.QueryBytesMax)
-		return nil, &juno.QueryError{Message: text, Offset: -1}
-	}
-	if !utf8.ValidString(q.Text) {
-		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
-	}
-	if err := pending.CheckArgs(q.Args); err != nil {
+	q, shift, err := settings.Fold(q)
+	if err != nil {
 		return nil, err
 	}
-	question := rpc.Query{Text: q.Text, Args: q.Args, RowsMax: q.RowsMax}
-	if q.At > 0 {
-		question.At = q.At
-	} else if err := c.chooseIndex(ctx, &question, how); err != nil {
+	rows, err := c.query(ctx, q, how)
+	if err != nil {
+		return nil, settings.Unshift(err, shift)
+	}
+	rows.shift = shift
+	return rows, nil
+}
+
+// question checks a query whose settings are in its text, and chooses the index to read at.
+func (c *Client) question(ctx context.Context, q juno.Query, how Consistency) (rpc.Query, error) {
+	question := rpc.Query{Text: q.Text, Args: q.Args, RowsMax: q.RowsMax, At: q.At}
+	if len(q.Text) > rpc.QueryBytesMax {
+		text := fmt.Sprintf("a query of %d bytes, at most %d", len(q.Text), rpc.QueryBytesMax)
+		return question, &juno.QueryError{Message: text, Offset: -1}
+	}
+	if !utf8.ValidString(q.Text) {
+		return question, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
+	}
+	err := pending.CheckArgs(q.Args)
+	if err == nil && q.At == 0 {
+		err = c.chooseIndex(ctx, &question, how)
+	}
+	return question, err
+}
+
+// askSettled asks a question, and moves it to a later entry if the log has not passed a time that
+// it names.
+func (c *Client) askSettled(
+	ctx context.Context, question *rpc.Query, ask func(context.Context, rpc.Query) (*Rows, error),
+) (*Rows, error) {
+	rows, err := ask(ctx, *question)
+	for range momentTries {
+		if !errors.Is(err, juno.ErrMissing) || ctx.Err() != nil {
+			break
+		}
+		if question.At, err = c.appendLaterEntry(ctx, question, err); err == nil {
+			rows, err = ask(ctx, *question)
+		}
+	}
+	return rows, err
+}
+
+func (c *Client) query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
+	question, err := c.question(ctx, q, how)
+	if err != nil {
 		return nil, err
 	}
 	ask := c.queryAgreed
 	if how == Local {
 		ask = c.queryLocal
 	}
-	rows, err := ask(ctx, question)
-	for range momentTries {
-		if !errors.Is(err, juno.ErrMissing) || ctx.Err() != nil {
-			break
-		}
-		if question.At, err = c.appendLaterEntry(ctx, &question, err); err == nil {
-			rows, err = ask(ctx, question)
-		}
-	}
+	rows, err := c.askSettled(ctx, &question, ask)
 	if errors.Is(err, juno.ErrLocal) { // f+1 voters say so
 		question.At = 0
 		if rows, err = c.queryLocal(ctx, question); err == nil {
@@ -252,6 +283,7 @@ type stream struct {
 	frames int
 	taken  bool // a frame was handed out and its credit not returned
 	proof  Proof
+	signed juno.Reading // set with proof
 }
 
 func (c *Client) openStream(ctx context.Context, l *link, q rpc.Query) (*stream, error) {
@@ -343,6 +375,7 @@ func (s *stream) finish(e *rpc.End) error {
 		s.client.accuse(node, BadRows, [][]byte{frame}, "what it signs is not what it sent")
 		return fmt.Errorf("%s: what it signs is not what it sent", node)
 	}
+	s.signed = e.Reading
 	s.proof = Proof{
 		Nodes: []juno.NodeID{node}, Head: e.Head, Hash: e.Reading.Answer,
 		Certified: s.client.VerifyHead(e.Head.Pos, e.Certificate) == nil,

@@ -26,6 +26,8 @@ type Options struct {
 	ParseWrite func(text string, args []juno.Arg) (*juno.Write, error)
 	// Parquet writes an answer as a Parquet file; nil: there are no such answers.
 	Parquet func(ctx context.Context, w io.Writer, rows juno.Rows) error
+	// QueryReceipt proves the result of a statement; nil: there are no such receipts.
+	QueryReceipt func(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
 	// Hosts are the names that this gateway goes by, besides addresses and localhost. A page that
 	// made its own name point here is refused by it.
 	Hosts []string
@@ -113,6 +115,7 @@ func (g *Gateway) routes() []route {
 		{"GET /v1/status", RoleRead, g.status, nil, false},
 		{"GET /v1/query", RoleRead, g.queryText, nil, false},
 		{"POST /v1/query", RoleRead, g.queryJSON, nil, false},
+		{"POST /v1/query/receipt", RoleRead, g.queryReceipt, nil, false},
 		{"GET /v1/accounts", RoleRead, g.accounts, nil, false},
 		{"GET /v1/accounts/{name}", RoleRead, g.account, nil, false},
 		{"GET /v1/accounts/{name}/history", RoleRead, g.accountHistory, nil, false},
@@ -182,7 +185,7 @@ func (g *Gateway) route(r route) http.Handler {
 // their own head.
 func (g *Gateway) headFor(r *route) juno.Head {
 	cluster, ok := g.ledger.(interface{ KnownHead() juno.Head })
-	if ok && (r.role != RoleRead || strings.HasSuffix(r.pattern, " /v1/query")) {
+	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
 		return cluster.KnownHead()
 	}
 	return g.ledger.Head()

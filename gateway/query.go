@@ -69,21 +69,30 @@ func (r *placedRows) Lacks() juno.Index { return lacksOf(r.Rows) }
 
 // queryJSON is POST /v1/query.
 func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {
-	var q question
-	if err := readJSON(r, &q); err != nil {
-		return err
-	}
-	args, err := readArgs(q.Args)
+	q, err := readQuestion(r)
 	if err != nil {
 		return err
 	}
-	if q.RowsMax < 0 {
-		return bad("rows_max is negative", "")
+	return g.answerRows(w, r, q)
+}
+
+// readQuestion reads the body of a request as a statement.
+func readQuestion(r *http.Request) (juno.Query, error) {
+	var q question
+	if err := readJSON(r, &q); err != nil {
+		return juno.Query{}, err
 	}
-	return g.answerRows(w, r, juno.Query{
+	args, err := readArgs(q.Args)
+	if err != nil {
+		return juno.Query{}, err
+	}
+	if q.RowsMax < 0 {
+		return juno.Query{}, bad("rows_max is negative", "")
+	}
+	return juno.Query{
 		Text: q.SQL, Args: args, At: q.At, RowsMax: q.RowsMax,
 		Dialect: q.Dialect, TimeZone: q.TimeZone,
-	})
+	}, nil
 }
 
 // linkForms are what a link can ask for, which cannot say what it accepts.

@@ -101,8 +101,8 @@ func inspections() []*backslashCommand {
 			run: (*session).tx,
 		},
 		{
-			name: "receipt", usage: "N", help: "print the receipt of entry N, as JSON",
-			least: 1, most: 1, run: (*session).receipt,
+			name: "receipt", usage: "[N | file]", most: 1, run: (*session).receipt,
+			help: "prove entry N or the last query, as JSON",
 		},
 		{
 			name: "verify", usage: "[from to]", most: 2, run: (*session).verify, where: here,

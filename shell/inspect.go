@@ -238,31 +238,6 @@ func (s *session) part(ctx context.Context, title string, q juno.Query, f Format
 	return s.plain(title, held, f)
 }
 
-// receipt is \receipt.
-func (s *session) receipt(ctx context.Context, args []string) error {
-	n, err := parseIndex(args[0])
-	if err != nil {
-		return err
-	}
-	document, err := s.ledger.Receipt(ctx, juno.Index(n))
-	if err != nil {
-		return err
-	}
-	out, err := s.output()
-	if err != nil {
-		return err
-	}
-	text := string(document)
-	if out.look.terminal {
-		text = cleanLines(text) // elsewhere the bytes stay as they are: a program checks them
-	}
-	_, _ = out.WriteString(text)
-	if len(document) > 0 && document[len(document)-1] != '\n' {
-		_ = out.WriteByte('\n')
-	}
-	return errors.Join(out.Flush(), out.close())
-}
-
 // nodes is \nodes.
 func (s *session) nodes(ctx context.Context, _ []string) error {
 	return s.ask(ctx, "SELECT node, role, voting, term, commit_index, applied_index, lag, "+

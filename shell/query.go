@@ -62,6 +62,7 @@ func (s *session) ask(ctx context.Context, text string, f Format, args ...juno.A
 		defer rows.Close()
 		err = s.show(rows, f, bar, started)
 	}
+	s.provable.keep(rows, err)
 	if err != nil {
 		return &failedStatement{text, err}
 	}

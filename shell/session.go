@@ -43,6 +43,7 @@ type session struct {
 	history    *history
 	editor     editor
 	assembler  assembler // of the prompt
+	provable   provable  // for \receipt
 	lastQuery  string    // for \watch and \e
 	bindings   *bindings // of --arg and \bind
 	places     places

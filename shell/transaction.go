@@ -103,6 +103,7 @@ func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
+	s.provable.started = q
 	return s.ledger.Query(ctx, q)
 }
 

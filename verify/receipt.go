@@ -105,17 +105,9 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	if r.Genesis == nil || r.Certificate == nil {
 		return nil, errors.New("genesis or certificate is missing")
 	}
-	if len(r.Epochs) > juno.ReceiptEpochsMax {
-		return nil, fmt.Errorf("%d epochs, at most %d", len(r.Epochs), juno.ReceiptEpochsMax)
-	}
-	m, err := FromGenesis(r.Genesis, pinned)
+	m, err := receiptMemberships(r.Genesis, r.Epochs, pinned)
 	if err != nil {
 		return nil, err
-	}
-	for i := range r.Epochs {
-		if err := m.Extend(&r.Epochs[i]); err != nil {
-			return nil, err
-		}
 	}
 	at, err := m.Position(r.Certificate, nil)
 	if err != nil {
@@ -136,6 +128,25 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 		}
 	}
 	return report, nil
+}
+
+// receiptMemberships proves the memberships that a receipt brings.
+func receiptMemberships(
+	g *juno.Genesis, epochs []juno.EpochChange, pinned juno.ClusterID,
+) (*Memberships, error) {
+	if len(epochs) > juno.ReceiptEpochsMax {
+		return nil, fmt.Errorf("%d epochs, at most %d", len(epochs), juno.ReceiptEpochsMax)
+	}
+	m, err := FromGenesis(g, pinned)
+	if err != nil {
+		return nil, err
+	}
+	for i := range epochs {
+		if err := m.Extend(&epochs[i]); err != nil {
+			return nil, err
+		}
+	}
+	return m, nil
 }
 
 // receiptVerifier fills in a report.
@@ -408,29 +419,39 @@ func (v *receiptVerifier) answers() error {
 // witnessed wants the entry to be in the tree that is said to be cosigned. Who did cosign it,
 // Witness says.
 func (v *receiptVerifier) witnessed() error {
-	p, report := v.receipt.Witnessed, v.report
+	v.report.witnessed = v.receipt.Witnessed
+	return checkWitnessed(v.receipt.Witnessed, v.report.Cluster, v.report.Pos)
+}
+
+func checkWitnessed(p *juno.WitnessProof, ledger juno.ClusterID, at juno.Pos) error {
 	if p == nil {
 		return nil
 	}
-	c, err := openCheckpointOf(report.Cluster, p.Checkpoint)
+	c, err := openCheckpointOf(ledger, p.Checkpoint)
 	if err != nil {
 		return err
 	}
-	report.witnessed = p
-	return c.inTree(report.Pos, p.Path)
+	return c.inTree(at, p.Path)
 }
 
 // Witness wants enough witnesses to have seen the entry. Then it is in the history that they show
 // to everybody, even if the keys of all voters are in the hands of a thief.
-func (r *Report) Witness(w *Witnesses) error {
-	if r.witnessed == nil { // rule: witness-none
-		return fmt.Errorf("%w: %w: the receipt says nothing of witnesses; take a new one when "+
-			"they have seen entry %d", ErrReceipt, ErrWitnesses, r.Pos.Index)
+func (r *Report) Witness(w *Witnesses) (err error) {
+	r.Witnesses, err = w.seen(r.witnessed, r.Cluster, r.Pos.Index)
+	return err
+}
+
+// seen returns the witnesses that cosigned the checkpoint of a receipt, if they are enough.
+func (w *Witnesses) seen(
+	p *juno.WitnessProof, ledger juno.ClusterID, entry juno.Index,
+) ([]Seen, error) {
+	if p == nil { // rule: witness-none
+		return nil, fmt.Errorf("%w: %w: the receipt says nothing of witnesses; take a new one "+
+			"when they have seen entry %d", ErrReceipt, ErrWitnesses, entry)
 	}
-	t, err := w.Tree(r.witnessed.Checkpoint, r.Cluster)
+	t, err := w.Tree(p.Checkpoint, ledger)
 	if err != nil {
-		return fmt.Errorf("%w: %w", ErrReceipt, err)
+		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
 	}
-	r.Witnesses = t.By()
-	return nil
+	return t.By(), nil
 }

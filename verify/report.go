@@ -23,17 +23,23 @@ func (r *Report) String() string {
 	r.describeSigner(line)
 	r.describeResult(line)
 	r.describeWitnesses(line)
-	if r.Faulty == 0 {
-		line("assumed: no voter is Byzantine; fewer than 4 voters survive none, and here are %d",
-			r.Voters)
-	} else {
-		line("assumed: of the %d voters at most %d are Byzantine", r.Voters, r.Faulty)
-	}
+	describeFaulty(line, r.Voters, r.Faulty)
 	line("assumed: %s", r.assumed())
 	if !r.Pinned {
-		line("not proven: that this is the cluster you mean; compare its id with one you trust")
+		line(notPinned)
 	}
 	return b.String()
+}
+
+const notPinned = "not proven: that this is the cluster you mean; compare its id with one you trust"
+
+func describeFaulty(line func(string, ...any), voters, faulty int) {
+	if faulty == 0 {
+		line("assumed: no voter is Byzantine; fewer than 4 voters survive none, and here are %d",
+			voters)
+	} else {
+		line("assumed: of the %d voters at most %d are Byzantine", voters, faulty)
+	}
 }
 
 func (r *Report) describeSigner(line func(string, ...any)) {

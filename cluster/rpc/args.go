@@ -7,30 +7,11 @@ import (
 	"juno/internal/pending"
 )
 
-// appendArgs appends the arguments of a query: their number (uvarint), then of each the name (text,
-// empty for one by position), the kind (1) and the value: nothing for NULL, eight bytes for an
-// integer, an index, a time (milliseconds since 1970) or the bits of a real, one byte for a
-// boolean, a text for a text or an amount, bytes for bytes. Only what pending.CheckArgs accepts
-// is read again: the last one may hold the writes of a transaction, beyond the limits of the rest.
-func appendArgs(b []byte, args []juno.Arg) []byte {
-	b = juno.AppendUvarint(b, uint64(len(args)))
-	for i := range args {
-		b = juno.AppendText(b, args[i].Name)
-		switch v := &args[i].Value; v.Kind {
-		case juno.Boolean:
-			b = append(b, byte(v.Kind), byte(v.Integer))
-		case juno.LogIndex, juno.Instant:
-			b = juno.AppendU64(append(b, byte(v.Kind)), uint64(v.Integer))
-		default:
-			b = appendValue(b, v)
-		}
-	}
-	return b
-}
-
 // argBytesMin is how long an argument is at least: no name, and the kind of NULL.
 const argBytesMin = 2
 
+// decodeArgs reads what reading.AppendArgs wrote, if pending.CheckArgs accepts it: the last
+// argument may hold the writes of a transaction, beyond the limits of the rest.
 func decodeArgs(d *juno.Decoder) []juno.Arg {
 	n := d.Count(juno.ArgsMax + 1)
 	if n*argBytesMin > d.Rest() {

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"juno"
+	"juno/internal/reading"
 )
 
 // Position asks how far the node's log is known to be agreed on, for a read that misses nothing
@@ -139,7 +140,7 @@ func (*Facts) responseKind() ResponseKind { return KindFacts }
 func (f *Facts) appendTo(b []byte) []byte {
 	b = juno.AppendUvarint(b, uint64(len(f.Facts)))
 	for i := range f.Facts {
-		b = appendValue(juno.AppendText(b, clip(f.Facts[i].Name)), &f.Facts[i].Value)
+		b = reading.AppendCell(juno.AppendText(b, clip(f.Facts[i].Name)), &f.Facts[i].Value)
 	}
 	return b
 }

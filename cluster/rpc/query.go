@@ -2,20 +2,20 @@ package rpc
 
 import (
 	"crypto/sha256"
-	"encoding/binary"
-	"hash"
 	"math"
 	"slices"
 
 	"juno"
+	"juno/internal/reading"
 )
 
 // Query asks for the rows of one SQL statement. They come as a stream of Rows with an End.
 //
-// Body: text (text), most rows (uvarint), index (8), only the end (1), arguments (see appendArgs).
-// A plain one, which has a kind of request of its own, has no arguments: it is how programs ask
-// that are older than arguments and the kinds of columns after juno.Blob, and it is answered with
-// juno.ValueKind.Cells in their place, so that all nodes sign the same, whatever their version.
+// Body: text (text), most rows (uvarint), index (8), only the end (1), arguments
+// (reading.AppendArgs). A plain one, which has a kind of request of its own, has no arguments: it
+// is how programs ask that are older than arguments and the kinds of columns after juno.Blob, and
+// it is answered with juno.ValueKind.Cells in their place, so that all nodes sign the same,
+// whatever their version.
 type Query struct {
 	Text    string     // `AS OF` is part of it
 	Args    []juno.Arg // none if Plain
@@ -40,19 +40,15 @@ func (q *Query) appendTo(b []byte) []byte {
 	if q.Plain {
 		return b
 	}
-	return appendArgs(b, q.Args)
+	return reading.AppendArgs(b, q.Args)
 }
 
 func (q *Query) appendQuestion(b []byte) []byte {
-	b = juno.AppendUvarint(juno.AppendText(b, q.Text), uint64(q.RowsMax))
-	return juno.AppendU64(b, uint64(q.At))
+	return reading.AppendQuestion(b, q.Text, q.RowsMax, q.At)
 }
 
-// The tags of the two hashes; none begins the other.
-const (
-	plainQueryTag = "juno1/query"
-	queryTag      = "juno1/typed-query"
-)
+// plainQueryTag neither begins nor continues the tag of reading.Asked.
+const plainQueryTag = "juno1/query"
 
 // Hash names the question in a juno.Reading: its text, its limit, its index and its arguments. An
 // answer to the same text with other arguments is an answer to another question.
@@ -60,7 +56,7 @@ func (q *Query) Hash() juno.Hash {
 	if q.Plain {
 		return sha256.Sum256(q.appendQuestion([]byte(plainQueryTag)))
 	}
-	return sha256.Sum256(appendArgs(q.appendQuestion([]byte(queryTag)), q.Args))
+	return reading.Asked(q.Text, q.RowsMax, q.At, q.Args)
 }
 
 func decodeQuery(d *juno.Decoder, plain bool) *Query {
@@ -130,11 +126,11 @@ type Rows struct {
 func (*Rows) responseKind() ResponseKind { return KindRows }
 
 func (r *Rows) appendTo(b []byte) []byte {
-	b = appendColumns(juno.AppendUvarint(b, uint64(r.Place)), r.Columns)
+	b = reading.AppendColumns(juno.AppendUvarint(b, uint64(r.Place)), clipNames(r.Columns))
 	b = juno.AppendUvarint(b, uint64(r.Width))
 	b = juno.AppendUvarint(b, uint64(r.Count()))
 	for i := range r.Cells {
-		b = appendValue(b, &r.Cells[i])
+		b = reading.AppendCell(b, &r.Cells[i])
 	}
 	return b
 }
@@ -150,12 +146,13 @@ func (r *Rows) Count() int {
 // Row returns row i, which aliases Cells.
 func (r *Rows) Row(i int) []juno.Value { return r.Cells[i*r.Width : (i+1)*r.Width : (i+1)*r.Width] }
 
-func appendColumns(b []byte, all []juno.Column) []byte {
-	b = juno.AppendUvarint(b, uint64(len(all)))
-	for _, c := range all {
-		b = append(juno.AppendText(b, clip(c.Name)), byte(c.Kind))
+// clipNames returns columns with names that a frame can hold.
+func clipNames(all []juno.Column) []juno.Column {
+	all = slices.Clone(all)
+	for i := range all {
+		all[i].Name = clip(all[i].Name)
 	}
-	return b
+	return all
 }
 
 func decodeRows(d *juno.Decoder) *Rows {
@@ -196,21 +193,6 @@ func decodeKind(d *juno.Decoder, last juno.ValueKind) juno.ValueKind {
 	return k
 }
 
-func appendValue(b []byte, v *juno.Value) []byte {
-	b = append(b, byte(v.Kind))
-	switch v.Kind {
-	case juno.Integer:
-		return juno.AppendU64(b, uint64(v.Integer))
-	case juno.Float:
-		return juno.AppendU64(b, math.Float64bits(v.Float))
-	case juno.Text, juno.Exact:
-		return juno.AppendText(b, v.Text)
-	case juno.Blob:
-		return juno.AppendBytes(b, v.Blob)
-	}
-	return b
-}
-
 func decodeValue(d *juno.Decoder) (v juno.Value) {
 	switch v.Kind = decodeKind(d, juno.Blob); v.Kind {
 	case juno.Integer:
@@ -226,42 +208,23 @@ func decodeValue(d *juno.Decoder) (v juno.Value) {
 	return v
 }
 
-const rowsTag = "juno1/rows"
-
 // RowsHash is the hash of an answer as it comes, whatever its frames: "juno1/rows", the columns,
 // then of each row a 1 and the cells, and the number of rows (8) with a 0 before it.
-type RowsHash struct {
-	sum   hash.Hash
-	count uint64
-	b     []byte
-}
+type RowsHash struct{ hash reading.RowsHash }
 
 // NewRowsHash returns the hash of an answer of these columns without rows.
 func NewRowsHash(columns []juno.Column) *RowsHash {
-	h := &RowsHash{sum: sha256.New()}
-	_, _ = h.sum.Write(appendColumns([]byte(rowsTag), columns)) // a hash never fails to write
-	return h
+	return &RowsHash{reading.NewRowsHash(clipNames(columns))}
 }
 
 // Add adds a row.
-func (h *RowsHash) Add(row []juno.Value) {
-	h.b = append(h.b[:0], 1)
-	for i := range row {
-		h.b = appendValue(h.b, &row[i])
-	}
-	_, _ = h.sum.Write(h.b)
-	h.count++
-}
+func (h *RowsHash) Add(row []juno.Value) { h.hash.Add(row) }
 
 // Count returns the number of rows.
-func (h *RowsHash) Count() uint64 { return h.count }
+func (h *RowsHash) Count() uint64 { return h.hash.Count() }
 
 // Sum returns the hash. Nothing may be added afterwards.
-func (h *RowsHash) Sum() (s juno.Hash) {
-	_, _ = h.sum.Write(binary.BigEndian.AppendUint64([]byte{0}, h.count))
-	h.sum.Sum(s[:0])
-	return s
-}
+func (h *RowsHash) Sum() juno.Hash { return h.hash.Sum() }
 
 // End is the end of a stream that came to it. Reading is signed over the question, the head and
 // RowsHash.

@@ -15,22 +15,40 @@ import (
 
 var receiptVerb = cli.Verb{
 	Name:    "receipt",
-	Summary: "print a self-contained proof of one entry, as JSON",
+	Summary: "print a self-contained proof of an entry or a query, as JSON",
 	Help: `  juno receipt books 812 > receipt.json
   juno receipt --connect books 812      from a cluster, with results signed by its nodes
+  juno receipt books -o march.json --at 812 --arg who=alice \
+      --query 'SELECT currency, balance FROM accounts WHERE name = :who'
   juno verify receipt.json
 
 A receipt includes the command's result only if that can be proven. With four or more voters, this
 requires signatures from several nodes, and therefore --connect.
+
+With --query, the receipt has the statement, its arguments and settings, all rows, and the position
+at which they were read. It has no other rows or entries. With four or more voters it requires
+--connect. A result that differs from node to node, or needs history that is not held, is an error.
 `,
-	Args:  "[DIR] INDEX",
+	Args:  "[DIR] [INDEX]",
 	Setup: setupReceipt,
 }
 
 func setupReceipt(set *flag.FlagSet) cli.Action {
 	file := set.String("o", "", "write to this `file`; - is standard output")
 	far := set.String("connect", "", "ask the cluster of this client `directory`")
+	var query queryFlags
+	query.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		switch wanted, err := query.wanted(set); {
+		case err != nil:
+			return err
+		case wanted:
+			text, err := query.receipt(ctx, c, words, *far)
+			if err != nil {
+				return err
+			}
+			return writeReceipt(c, *file, text)
+		}
 		path, word, err := place(words, *far, "INDEX")
 		if err != nil {
 			return err
@@ -51,12 +69,16 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 			fmt.Fprintln(c.Err, "note: the receipt proves the entry, but not its result, which "+
 				"too few voters signed; --connect asks all nodes of a cluster that are up")
 		}
-		if *file != "" && *file != "-" {
-			return os.WriteFile(*file, text, 0o644)
-		}
-		_, err = fmt.Fprintf(c.Out, "%s\n", text)
-		return err
+		return writeReceipt(c, *file, text)
 	}
+}
+
+func writeReceipt(c cli.Console, file string, text []byte) error {
+	if file != "" && file != "-" {
+		return os.WriteFile(file, text, 0o644)
+	}
+	_, err := fmt.Fprintf(c.Out, "%s\n", text)
+	return err
 }
 
 // receiptHere makes the receipt from the ledger in a directory.

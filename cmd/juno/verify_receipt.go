@@ -24,6 +24,9 @@ func verifyReceipt(
 	if err != nil {
 		return err
 	}
+	if juno.IsQueryReceipt(text) {
+		return verifyQueryReceipt(c, path, text, pinned, witnesses, format)
+	}
 	r, err := juno.ParseReceipt(text)
 	if err != nil {
 		return refuse(c, path, err, format)
@@ -45,6 +48,28 @@ func verifyReceipt(
 	}
 	fmt.Fprintln(c.Err, unprovenResultAdvice)
 	return cli.ExitVerify
+}
+
+func verifyQueryReceipt(
+	c cli.Console, path string, text []byte, pinned juno.ClusterID, witnesses *verify.Witnesses,
+	format string,
+) error {
+	r, err := juno.ParseQueryReceipt(text)
+	if err != nil {
+		return refuse(c, path, err, format)
+	}
+	proven, err := verify.QueryReceipt(r, pinned)
+	if err == nil && witnesses != nil {
+		err = proven.Witness(witnesses)
+	}
+	if err != nil {
+		return refuse(c, path, err, format)
+	}
+	if format == "json" {
+		return printJSON(c.Out, proven)
+	}
+	_, err = fmt.Fprint(c.Out, proven)
+	return err
 }
 
 const unprovenResultAdvice = `To prove the result, get a new receipt from the ledger (of a ` +

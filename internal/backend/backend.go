@@ -42,6 +42,8 @@ type Backend interface {
 	Certified(ctx context.Context) (juno.Index, error)
 	// Receipt returns the proof of an entry as one JSON document.
 	Receipt(ctx context.Context, index juno.Index) ([]byte, error)
+	// QueryReceipt runs a statement and returns the proof of its result.
+	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
 	// Epochs returns what ended each epoch, from one on.
 	Epochs(from uint32) ([]juno.EpochChange, error)
 	// Verify checks the entries [from, to); 0, 0 stands for all that are held.

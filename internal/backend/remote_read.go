@@ -2,7 +2,6 @@ package backend
 
 import (
 	"context"
-	"fmt"
 
 	"juno"
 	"juno/client"
@@ -25,10 +24,7 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	case t != nil && q.At != 0:
 		head = t.reach(ctx, q.At)
 		if _, exists := t.known(); q.At > exists {
-			return nil, &juno.QueryError{
-				Message: fmt.Sprintf("entry %d is not there yet; the newest is %d", q.At, exists),
-				Offset:  -1,
-			}
+			return nil, notThereYet(q.At, exists)
 		}
 	case pinned: // one node supplies the rows, but it does not choose the index
 		_, exists := t.known()

@@ -52,6 +52,7 @@ var arrows = map[string]string{
 	"internal/csvrow":      ".",
 	"internal/replay":      ".",
 	"internal/pending":     ".",
+	"internal/reading":     ". internal/pending internal/sql/settings",
 	"internal/journal":     ". internal/replay internal/syntax",
 	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/journal internal/pending",
@@ -64,7 +65,7 @@ var arrows = map[string]string{
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
 	"db/audit":           ". db/state verify",
-	"verify":             ".",
+	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
@@ -77,9 +78,11 @@ var arrows = map[string]string{
 	"cluster/stream":        ". cluster/wire",
 	"cluster/zmq":           ". cluster/stream cluster/wire",
 	"cluster/tls":           ". cluster/stream cluster/wire",
-	"cluster/rpc":           ". internal/budget internal/calltag internal/pending",
+	"cluster/rpc": ". internal/budget internal/calltag internal/pending " +
+		"internal/reading",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify",
+		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
+		"internal/reading internal/sql/settings",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/sql/settings postgres/dialect",
@@ -99,7 +102,7 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/health internal/replay " +
-		"internal/calltag internal/submit vfs internal/typed",
+		"internal/calltag internal/submit vfs internal/typed internal/reading",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
@@ -114,7 +117,7 @@ var arrows = map[string]string{
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
-		"internal/cost internal/submit postgres shell verify verify/files",
+		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
 	"internal/serve": ". internal/caller internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"server",
@@ -338,7 +341,8 @@ var clockFuncs = strings.Fields(
 
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
-	"value.go": "a cell of an answer may come from a SQL function that is inexact by name",
+	"query_receipt_value.go": "the cells of a receipt, with which nothing is computed",
+	"value.go":               "a cell of an answer may come from a SQL function that is inexact by name",
 }
 
 // Limits of shape.

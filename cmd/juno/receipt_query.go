@@ -1,0 +1,89 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+
+	"juno"
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/shell"
+)
+
+// queryFlags are the flags of juno receipt that describe a statement.
+type queryFlags struct {
+	query juno.Query
+	args  texts
+}
+
+func (f *queryFlags) add(set *flag.FlagSet) {
+	set.StringVar(&f.query.Text, "query", "", "prove the result of this `SQL` statement")
+	set.Var(&f.args, "arg", "bind a SQL parameter, `name=value`, as in juno shell; may be repeated")
+	set.Uint64Var((*uint64)(&f.query.At), "at", 0,
+		"run the statement at the entry with this `index` (default: the newest)")
+	set.StringVar(&f.query.Dialect, "dialect", "", "SQL dialect: juno (default) or postgres")
+	set.StringVar(&f.query.TimeZone, "timezone", "", "time `zone` of the statement (default: UTC)")
+}
+
+// wanted reports whether the call is for a query receipt.
+func (f *queryFlags) wanted(set *flag.FlagSet) (bool, error) {
+	given := givenFlags(set)
+	for _, name := range []string{"arg", "at", "dialect", "timezone"} {
+		if given[name] && !given["query"] {
+			return false, cli.Usagef("--%s needs --query", name)
+		}
+	}
+	if given["at"] && f.query.At == 0 {
+		return false, cli.Usagef("--at 0: want the index of an entry, from 1")
+	}
+	return given["query"], refuseEmpty(set, "query", "dialect", "timezone")
+}
+
+// receipt returns the text of the query's receipt, from a directory or from its cluster.
+func (f *queryFlags) receipt(
+	ctx context.Context, c cli.Console, words []string, far string,
+) ([]byte, error) {
+	path, _, err := place(words, far, "")
+	if err != nil {
+		return nil, err
+	}
+	q := f.query
+	if q.Args, err = shell.ParseArgs(f.args); err != nil {
+		return nil, cli.Usagef("%v", err)
+	}
+	take := queryReceiptHere
+	if far != "" || backend.IsClientDirectory(path) {
+		take = queryReceiptOfCluster
+	}
+	r, err := take(ctx, c, path, q)
+	if err != nil {
+		return nil, err
+	}
+	return juno.FormatQueryReceipt(r)
+}
+
+func queryReceiptHere(
+	ctx context.Context, c cli.Console, path string, q juno.Query,
+) (_ *juno.QueryReceipt, err error) {
+	d, err := backend.OpenSession(backendOptions(c), path, "")
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	return d.QueryReceipt(ctx, q)
+}
+
+func queryReceiptOfCluster(
+	ctx context.Context, c cli.Console, path string, q juno.Query,
+) (*juno.QueryReceipt, error) {
+	k, err := connect(ctx, c, path, "")
+	if err != nil {
+		return nil, err
+	}
+	defer k.Close()
+	if err := k.AwaitQuorum(ctx); err != nil {
+		return nil, err
+	}
+	return k.QueryReceipt(ctx, q)
+}

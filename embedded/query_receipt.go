@@ -1,0 +1,103 @@
+package embedded
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/internal/reading"
+	"juno/verify"
+)
+
+// QueryReceipt runs a statement at entry q.At, or at the newest, and returns its whole result
+// signed with this node's key. Anyone can check it offline, see verify.QueryReceipt.
+//
+// A result that cannot be proven is a *juno.QueryError: one that differs from node to node, needs
+// entries that are not held, or exceeds q.RowsMax or the limits of a receipt. So is every query of
+// a directory without a voter's key, and of a cluster with four or more voters, where package
+// client collects the signatures.
+func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	d, err := reading.NewDraft(q)
+	if err != nil {
+		return nil, err
+	}
+	if _, _, err := l.soleSigner(); err != nil {
+		return nil, err
+	}
+	if d.Query.At == 0 {
+		if d.Query.At = l.Head().Index; d.Query.At == 0 {
+			return nil, reading.ErrEmpty
+		}
+	}
+	rows, err := l.Query(ctx, d.Query)
+	if err != nil {
+		return nil, d.Explain(err)
+	}
+	if err := d.Collect(rows); err != nil {
+		return nil, err
+	}
+	if err := l.addPosition(d.Receipt); err != nil {
+		return nil, err
+	}
+	if err := l.signQuery(ctx, d.Receipt); err != nil {
+		return nil, err
+	}
+	return d.Receipt, nil
+}
+
+// soleSigner returns this node's key and epoch, if its signature alone proves a result.
+func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
+	config := l.Membership()
+	key, votes := l.secret()
+	switch {
+	case config.Faulty() > 0:
+		err = reading.ErrOneNode
+	case !votes:
+		err = reading.ErrNoKey
+	}
+	return key, config.Epoch, err
+}
+
+// addPosition adds the header that proves the time and the epoch of the receipt's entry.
+func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
+	var hasPrev, held bool
+	r.Prev, hasPrev = l.log.HashAt(r.Index - 1)
+	if r.Header, held = l.log.HeaderAt(r.Index); !held || !hasPrev {
+		return notHeld{&juno.QueryError{
+			Message: fmt.Sprintf("a receipt needs entry %d, which is not held here", r.Index),
+			Hint:    fmt.Sprintf("ask at an entry after %d", l.Dropped()), Offset: -1,
+		}}
+	}
+	var err error
+	if r.Witnessed, err = l.witnessed.Proof(r.Index); err != nil {
+		l.warn(fmt.Sprintf("query receipt at entry %d, without witnesses: %v", r.Index, err))
+	}
+	return nil
+}
+
+// signQuery adds the membership and this node's signature.
+func (l *Ledger) signQuery(ctx context.Context, r *juno.QueryReceipt) error {
+	key, epoch, err := l.soleSigner() // the membership may have changed during the query
+	if err != nil {
+		return err
+	}
+	if l.node != nil && epoch > 0 { // the end of the last epoch may not be written yet
+		if err := l.node.Flush(ctx); err != nil {
+			return err
+		}
+	}
+	epochs, err := l.Epochs(0)
+	if err != nil {
+		return err
+	}
+	r.Genesis, r.Epochs = l.dir.Genesis, epochs[:min(len(epochs), int(epoch))]
+	by, err := reading.Of(r)
+	if err != nil {
+		return err
+	}
+	by.Node, by.Term = l.id, max(r.Header.Term, juno.TermOf(epoch, 0))
+	by.Sign(key, l.cluster)
+	r.Readings = []juno.Reading{by}
+	_, err = verify.QueryReceipt(r, l.cluster)
+	return err
+}

@@ -1,0 +1,132 @@
+package reading
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/pending"
+	"juno/internal/sql/settings"
+)
+
+// The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.
+var (
+	// ErrOneNode means that the signature of this node is not enough.
+	ErrOneNode = unprovable("one node of a cluster cannot prove a query",
+		"ask the cluster: use --connect with a client directory")
+	// ErrNoKey means that a directory lacks the key of a voter.
+	ErrNoKey = unprovable("the directory has no key of a voter to sign the result with",
+		"use the directory of the ledger's node, or --connect for a cluster")
+	// ErrEmpty means that there is no position to read at.
+	ErrEmpty = unprovable("the ledger has no entries yet, so there is nothing to prove", "")
+	// ErrPending means that a result depends on writes that are not committed.
+	ErrPending = unprovable("a result that includes uncommitted writes cannot be proven",
+		"commit the transaction, and run the query again")
+
+	errLocal = unprovable("a result that differs from node to node cannot be proven",
+		"leave out random() and the tables and functions that describe one node, such as nodes")
+)
+
+func unprovable(message, hint string) error {
+	return &juno.QueryError{Message: message, Hint: hint, Offset: -1, Code: "0A000"}
+}
+
+// Draft is a query receipt that is being made.
+type Draft struct {
+	Receipt *juno.QueryReceipt
+	// Query is what to run: its text has the canonical prefix, which verifiers rebuild.
+	Query   juno.Query
+	shift   int
+	rowsMax int
+}
+
+// NewDraft begins the receipt of a query.
+func NewDraft(q juno.Query) (*Draft, error) {
+	if _, writes, err := pending.Detach(q); err != nil || writes != nil {
+		return nil, ErrPending
+	}
+	if err := juno.CheckArgs(q.Args); err != nil {
+		return nil, err
+	}
+	folded, shift, err := settings.Fold(q)
+	if err != nil {
+		return nil, err
+	}
+	s, start, err := settings.Cut(folded.Text)
+	if err != nil {
+		return nil, settings.Unshift(err, shift)
+	}
+	if !utf8.ValidString(folded.Text) {
+		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
+	}
+	prefix, sql := s.Prefix(), folded.Text[start:]
+	return &Draft{
+		Receipt: &juno.QueryReceipt{SQL: sql, Settings: s.Map(), Args: slices.Clone(q.Args)},
+		Query: juno.Query{
+			Text: prefix + sql, Args: q.Args, At: q.At, Whole: true, Shared: true,
+		},
+		shift: shift + len(prefix) - start, rowsMax: q.RowsMax,
+	}, nil
+}
+
+// Explain returns an error of running d.Query as one of the caller's query.
+func (d *Draft) Explain(err error) error {
+	if errors.Is(err, juno.ErrLocal) {
+		return errLocal
+	}
+	return settings.Unshift(err, d.shift)
+}
+
+// Collect reads the answer to d.Query into the receipt, and closes it. A part of an answer is an
+// error.
+func (d *Draft) Collect(rows juno.Rows) error {
+	defer rows.Close()
+	r := d.Receipt
+	if r.Columns = slices.Clone(rows.Columns()); len(r.Columns) == 0 {
+		return unprovable("a result without columns cannot be proven", "")
+	}
+	rowsMax, size := juno.QueryReceiptCellsMax/len(r.Columns), 0
+	if d.rowsMax > 0 {
+		rowsMax = min(rowsMax, d.rowsMax)
+	}
+	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
+		kept := make([]juno.Value, len(row))
+		for i := range row {
+			kept[i] = Signed(row[i])
+			size += len(row[i].Text) + 2*len(row[i].Blob)
+		}
+		switch r.Rows = append(r.Rows, kept); {
+		case len(r.Rows) > rowsMax:
+			return tooLarge(fmt.Sprintf("%d rows", rowsMax))
+		case size > juno.ReceiptBytesMax:
+			return tooLarge(fmt.Sprintf("%d MiB", juno.ReceiptBytesMax>>20))
+		}
+	}
+	r.At, r.Index = d.Query.At, rows.Head().Index
+	return d.Explain(rows.Err())
+}
+
+func tooLarge(limit string) error {
+	return &juno.QueryError{
+		Message: "the result has more than " + limit + ", and a receipt proves only a whole result",
+		Hint:    "narrow the query with WHERE or LIMIT", Offset: -1, Code: "54000",
+	}
+}
+
+// Of returns the reading that a node signs for a receipt, without the node, its term and its
+// signature.
+func Of(r *juno.QueryReceipt) (juno.Reading, error) {
+	s, err := settings.FromMap(r.Settings)
+	if err != nil {
+		return juno.Reading{}, err
+	}
+	sum := NewRowsHash(r.Columns)
+	for _, row := range r.Rows {
+		sum.Add(row)
+	}
+	return juno.Reading{
+		Asked: Asked(s.Prefix()+r.SQL, 0, r.At, r.Args), At: r.Head().Pos, Answer: sum.Sum(),
+	}, nil
+}

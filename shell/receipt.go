@@ -1,0 +1,97 @@
+package shell
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+
+	"juno"
+)
+
+// queryProver is a Ledger that makes query receipts.
+type queryProver interface {
+	QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error)
+}
+
+// provable is what \receipt knows of the queries so far.
+type provable struct {
+	started juno.Query  // the last one, as the ledger got it
+	shown   *juno.Query // the last one that was printed, at its entry; nil if it failed
+}
+
+// keep notes the rows of the query that was started last.
+func (p *provable) keep(rows juno.Rows, err error) {
+	if p.shown = nil; err == nil {
+		q := p.started
+		q.At = rows.Head().Index
+		p.shown = &q
+	}
+}
+
+// receipt is \receipt: of entry N, or of the last query.
+func (s *session) receipt(ctx context.Context, args []string) error {
+	if len(args) > 0 && args[0] != "" && '0' <= args[0][0] && args[0][0] <= '9' {
+		n, err := parseIndex(args[0])
+		if err != nil {
+			return err
+		}
+		document, err := s.ledger.Receipt(ctx, juno.Index(n))
+		if err != nil {
+			return err
+		}
+		return s.printReceipt(document)
+	}
+	if s.provable.shown == nil {
+		return errors.New(`there is no result to prove: run a query first, or use \receipt N`)
+	}
+	prover, ok := s.ledger.(queryProver)
+	if !ok {
+		return errors.New("this ledger proves no queries")
+	}
+	r, err := prover.QueryReceipt(ctx, *s.provable.shown)
+	if err != nil {
+		return err
+	}
+	document, err := juno.FormatQueryReceipt(r)
+	if err != nil {
+		return err
+	}
+	if len(args) == 0 {
+		return s.printReceipt(document)
+	}
+	if err := os.WriteFile(args[0], document, 0o644); err != nil {
+		return err
+	}
+	s.remark(fmt.Sprintf("%s proves %s at entry %d", clean(args[0]),
+		count(int64(len(r.Rows)), "row", "rows"), r.Index))
+	return nil
+}
+
+func (s *session) printReceipt(document []byte) error {
+	out, err := s.output()
+	if err != nil {
+		return err
+	}
+	text := string(document)
+	if out.look.terminal {
+		text = cleanLines(text) // elsewhere the bytes stay as they are: a program checks them
+	}
+	_, _ = out.WriteString(text)
+	if len(document) > 0 && document[len(document)-1] != '\n' {
+		_ = out.WriteByte('\n')
+	}
+	return errors.Join(out.Flush(), out.close())
+}
+
+// ParseArgs reads the values of --arg flags, as Options.Args has them, into the arguments of one
+// statement.
+func ParseArgs(texts []string) ([]juno.Arg, error) {
+	b := newBindings()
+	if err := b.parseArgs(texts); err != nil {
+		return nil, err
+	}
+	return b.forParameters(slices.Sorted(maps.Keys(b.named)), len(b.positions)), nil
+}
