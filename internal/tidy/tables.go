@@ -181,6 +181,8 @@ var testArrows = map[string]string{
 	"internal/sql/arrays": "internal/sql/builtin internal/sql/oracle",
 	"internal/sql/jsons":  "internal/sql/arrays internal/sql/builtin internal/sql/oracle",
 
+	"internal/sql/numbers": "internal/sql/builtin internal/sql/oracle",
+
 	"client": "cluster server",
 	// Every transport runs the same tests.
 	"cluster/tls": "cluster/wire/wiretest",

@@ -46,7 +46,8 @@ func casts() (list []*types.Cast) {
 	return append(list,
 		&types.Cast{From: types.Bool, To: int8, Context: types.Loose, Only: types.Juno},
 		&types.Cast{
-			From: int8, To: types.Bool, Context: types.Loose, Only: types.Juno, Convert: integerToBool,
+			From: int8, To: types.Bool, Context: types.Loose, Only: types.Juno,
+			Convert: integerToBool,
 		})
 }
 

@@ -143,7 +143,8 @@ func inputFloat(t types.Type) inputFunc {
 		case errors.Is(err, strconv.ErrSyntax) || strings.Contains(s, "_"):
 			return types.Value{}, invalidInput(t, text)
 		case err != nil || x == 0 && strings.ContainsAny(mantissa, "123456789"):
-			return types.Value{}, types.Errorf(outOfRange, "%.200q is out of range for type %s", text, t)
+			return types.Value{}, types.Errorf(outOfRange,
+				"%.200q is out of range for type %s", text, t)
 		}
 		return types.Real(x), nil
 	}

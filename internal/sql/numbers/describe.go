@@ -11,7 +11,7 @@ var descriptions = map[string]struct {
 	"-":         {flags: types.KeepsCurrency},
 	"@":         {flags: types.KeepsCurrency},
 	"abs":       {"(x)", "absolute value", types.KeepsCurrency},
-	"round":     {"(x [, places])", "x rounded, a numeric half away from zero", types.KeepsCurrency},
+	"round":     {"(x [, places])", "x rounded to the nearest value", types.KeepsCurrency},
 	"trunc":     {"(x [, places])", "x rounded towards zero", types.KeepsCurrency},
 	"ceil":      {"(x)", "smallest integer that is not less than x", types.KeepsCurrency},
 	"ceiling":   {"(x)", "the same as ceil", types.KeepsCurrency},

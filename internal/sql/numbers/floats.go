@@ -86,11 +86,14 @@ func floatFunctions() (list []*types.Signature) {
 		for j, u := range floatTypes {
 			wider := floatTypes[max(i, j)]
 			list = append(list,
-				scalar("+", ofFloats(addFloats), wider, t, u), scalar("-", ofFloats(subFloats), wider, t, u),
-				scalar("*", ofFloats(mulFloats), wider, t, u), scalar("/", ofFloats(divFloats), wider, t, u))
+				scalar("+", ofFloats(addFloats), wider, t, u),
+				scalar("-", ofFloats(subFloats), wider, t, u),
+				scalar("*", ofFloats(mulFloats), wider, t, u),
+				scalar("/", ofFloats(divFloats), wider, t, u))
 		}
 		list = append(list,
-			scalar("+", identity, t, t), scalar("-", plain(func(x float64) float64 { return -x }), t, t),
+			scalar("+", identity, t, t),
+			scalar("-", plain(func(x float64) float64 { return -x }), t, t),
 			scalar("@", plain(math.Abs), t, t), scalar("abs", plain(math.Abs), t, t))
 	}
 	add := func(f types.Scalar, names ...string) {
@@ -206,7 +209,8 @@ func cbrtFloat(c *types.Call, x float64) (types.Value, error) {
 		return types.Value{}, err
 	}
 	l := bigLn(widened(math.Abs(x)))
-	return types.Real(math.Copysign(expNearest(l.Quo(l, big.NewFloat(3))), x)), c.Work(elementarySteps)
+	root := expNearest(l.Quo(l, big.NewFloat(3)))
+	return types.Real(math.Copysign(root, x)), c.Work(elementarySteps)
 }
 
 func powerFloat(c *types.Call, x, y float64) (types.Value, error) {

@@ -22,7 +22,7 @@ func toChar(c *types.Call, args []types.Value) (types.Value, error) {
 		return types.Value{}, err
 	}
 	if t.point && (t.places == 0 || t.whole == 0 && t.sign != "") {
-		return types.Value{}, types.Unsupported("a number template without a digit beside the point")
+		return types.Value{}, types.Unsupported("a number template with a bare point")
 	}
 	text, err := rounded(c, args[0], t.places)
 	if err != nil {

@@ -65,13 +65,19 @@ func TestCalls(t *testing.T) {
 		{"+ numeric numeric", "1.50 2.5", "4.00", "4"},
 		{"+ numeric numeric", "1%3 1%6", "0.5", "0.5"},
 		{"* numeric numeric", "1%3 2", "0.66666666666666666667", "2%3"},
-		{"* numeric numeric", "9223372036854775807 0.10", "922337203685477580.70", "922337203685477580.7"},
+		{
+			"* numeric numeric", "9223372036854775807 0.10", "922337203685477580.70",
+			"922337203685477580.7",
+		},
 		{"/ numeric numeric", "1 3", "0.33333333333333333333", "1%3"},
 		{"/ numeric numeric", "10 -4", "-2.5000000000000000", "-2.5"},
 		{"/ numeric numeric", "1 0", "22012 division by zero", ""},
 		{"% numeric numeric", "7%3 0.5", "0.33333333333333333333", "1%3"},
 		{"gcd numeric numeric", "1%3 0.5", "0.16666666666666666667", "1%6"},
-		{"+ int8 int8", "9223372036854775807 1", "22003 bigint out of range", "22003 add: integer overflow"},
+		{
+			"+ int8 int8", "9223372036854775807 1", "22003 bigint out of range",
+			"22003 add: integer overflow",
+		},
 		{"<< int8 int4", "1 64", "1", "0"},
 		{"round numeric int4", "12.5 2", "12.50", "12.5"},
 		{"round numeric int4", "-2%3 2", "-0.67", ""},
@@ -88,10 +94,16 @@ func TestCalls(t *testing.T) {
 		{"ln numeric", "2", "0.6931471805599453", ""},
 		{"log numeric", "1000", "3.0000000000000000", "3"},
 		{"/ float8 float8", "1 0", "22012 division by zero", "NULL"},
-		{"- float8 float8", "inf inf", "0A000 the floating-point value NaN is not supported", "NULL"},
+		{
+			"- float8 float8", "inf inf", "0A000 the floating-point value NaN is not supported",
+			"NULL",
+		},
 		{"+ float8", "1e23", "9.999999999999999e+22", ""},
 		{"sin float8", "1e22", "-0.8522008497671888", ""},
-		{"cbrt float8", "-27", "0A000 the cube root of a floating-point number is not supported", "-3"},
+		{
+			"cbrt float8", "-27",
+			"0A000 the cube root of a floating-point number is not supported", "-3",
+		},
 		{"to_char numeric text", "-1234.5 FM9G999D00PR", "<1,234.50>", ""},
 		{"to_char int4 text", "7 0000", " 0007", ""},
 		{"to_number text text", "12,454.8- 99G999D9S", "-12454.8", ""},
@@ -109,7 +121,8 @@ func TestCalls(t *testing.T) {
 			want := cmp.Or([]string{test.postgres, test.juno}[i], test.postgres)
 			s, c := find(t, builtin.NewEnv(profile), test.signature)
 			if got := evaluate(t, s, c, strings.Fields(test.args)); got != want {
-				t.Errorf("%s: %s of %s is %q, want %q", profile.Name, test.signature, test.args, got, want)
+				t.Errorf("%s: %s of %s is %q, want %q", profile.Name, test.signature,
+					test.args, got, want)
 			}
 		}
 	}
@@ -207,6 +220,28 @@ func TestEveryFunctionIsDescribed(t *testing.T) {
 		if isFunction := s.Name[0] >= 'a' && s.Name[0] <= 'z'; isFunction && s.Refused == "" &&
 			!described[s.Name] {
 			t.Errorf("%s has no description", s.Name)
+		}
+	}
+}
+
+func TestExactNumbersEqualAmounts(t *testing.T) {
+	texts := strings.Fields("0 1 -3 12.5 0.001 1%3 -22%7 1%1099511627776 9223372036854775807 " +
+		"-9223372036854775808 0.000000000000000001 1%9223372036854775807 1" +
+		strings.Repeat("0", 99))
+	for symbol, f := range map[string]func(x, y juno.Amount) (juno.Amount, error){
+		"+": juno.Amount.Add, "-": juno.Amount.Sub, "*": juno.Amount.Mul, "/": juno.Amount.Quo,
+	} {
+		s, c := find(t, builtin.NewEnv(types.Juno), symbol+" numeric numeric")
+		for _, a := range texts {
+			for _, b := range texts {
+				x, _ := juno.ParseAmount(a)
+				y, _ := juno.ParseAmount(b)
+				want, wantErr := f(x, y)
+				got, err := s.Scalar(c, []types.Value{types.Str(a), types.Str(b)})
+				if (err != nil) != (wantErr != nil) || err == nil && got.Text != want.String() {
+					t.Errorf("%s %s %s is %s (%v), want %s", a, symbol, b, got.Text, err, want)
+				}
+			}
 		}
 	}
 }

@@ -30,7 +30,8 @@ var edges = map[types.Type]string{
 }
 
 var spellings = []string{
-	"", " ", " 12 ", "+5", "- 5", "--1", "1.", ".5", ".", "1e", "1e3", "1E+2", "1.50e-1", "1e 2", "1_0",
+	"", " ", " 12 ", "+5", "- 5", "--1", "1.", ".5", ".", "1e", "1e3", "1E+2", "1.50e-1",
+	"1e 2", "1_0",
 	"0x10", "1%3", "99999999999x", "32768", "-2147483649", "4294967296", "1e400", "1e-400", "1e39",
 	"1e131071", "1e131072", "1e-16383", "1e-16384", "0e99999", "1e9999999999", "NaN", "Infinity",
 	"+inf", "infinit", "TRUE", " ye", "o", "of", "on", "tx", "-0.0", "007", "1 2", "1.2.3",
@@ -60,9 +61,11 @@ func samples(name string, position int, t types.Type) []string {
 	case (name == "to_char" || name == "to_number") && position == 1:
 		return templates()
 	case name == "to_number":
+
 		return strings.Split("|1|12|-12|12-|+7| 42|1,234.56|12,454.8-|<485>|$1,234.5|.5|-.05|5.|1 234|"+
 			"123456789|0.001|abc|12th|  -3.14159|é12|12.5+|1.2.3|00012", "|")
 	case name == "to_char" && t == types.Numeric:
+
 		return strings.Fields("0 1 -1 0.5 -0.004 -0.1 12 113 22.10 -485 999.995 1234.5 -1234567.891")
 	case name == "generate_series" && t == types.Numeric:
 		return strings.Fields("0 1 -2.50 0.7 4.000")
@@ -87,7 +90,8 @@ func templates() []string {
 	for range *combinations {
 		var b strings.Builder
 		for _, choices := range []string{
-			"|||FM|fm", `||||||S|MI|PL|SG|L|$|"a9"`, "9|0|99|990|099|9,999|9G999G990|0,000|9 999|9S9|9,|",
+			"|||FM|fm", `||||||S|MI|PL|SG|L|$|"a9"`,
+			"9|0|99|990|099|9,999|9G999G990|0,000|9 999|9S9|9,|",
 			"|||.9|.99|D00|.09|.90|.9999|.9 9|.", "|||||S|MI|PR|PL|SG|th|TH|L|%| x|FM",
 		} {
 			choices := strings.Split(choices, "|")
@@ -153,7 +157,7 @@ func aggregateQuery(r *rand.Rand, s *types.Signature, c *types.Call) (string, []
 			case s.Name == "mode":
 				text = fmt.Sprint(r.IntN(4))
 			case t == types.Float4 || t == types.Float8 || t == types.Numeric && r.IntN(3) > 0:
-				text = randomNumber(r) + "1" // equal values, such as 0 and -0, have no order
+				text = randomNumber(r) + "1" // 0 and -0 have no order
 			default:
 				text = choices[r.IntN(len(choices))]
 			}

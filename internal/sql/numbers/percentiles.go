@@ -21,6 +21,15 @@ func orderedSets() []*types.Signature {
 	}
 	add("percentile_disc", discrete, types.AnyElement, types.AnyArray)
 	add("percentile_cont", continuous, float8, float8.Array())
+	for _, t := range [][2]types.Type{
+		{float8, types.Interval}, {float8.Array(), types.Interval.Array()},
+	} {
+		list = append(list, &types.Signature{
+			Name: "percentile_cont", Args: []types.Type{t[0], types.Interval}, Result: t[1],
+			Direct: 1, Role: types.AggregateRole,
+			Refused: "use percentile_disc, or order by extract(epoch FROM x)",
+		})
+	}
 	return list
 }
 
@@ -88,7 +97,8 @@ func (p *percentiles) at(c *types.Call, fraction types.Value) (types.Value, erro
 	}
 	x := floatOf(fraction)
 	if x < 0 || x > 1 {
-		return types.Value{}, types.Errorf(outOfRange, "percentile value %g is not between 0 and 1", x)
+		return types.Value{}, types.Errorf(outOfRange,
+			"percentile value %g is not between 0 and 1", x)
 	}
 	return p.pick(c, p.sorted, x)
 }

@@ -14,8 +14,9 @@ func seriesFunctions() []*types.Signature {
 	}
 	for _, t := range []types.Type{int4, int8, numeric} {
 		for _, args := range [][]types.Type{{t, t}, {t, t, t}} {
-			list = append(list,
-				&types.Signature{Name: "generate_series", Args: args, Result: t, Rows: generateSeries})
+			list = append(list, &types.Signature{
+				Name: "generate_series", Args: args, Result: t, Rows: generateSeries,
+			})
 		}
 	}
 	return list
@@ -115,7 +116,8 @@ func bucketInArray(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 	low, high := 0, len(bounds.Items)
 	for low < high {
-		if middle := (low + high) / 2; c.Compare(c.Args[0], args[0], bounds.Items[middle].Value) < 0 {
+		middle := (low + high) / 2
+		if c.Compare(c.Args[0], args[0], bounds.Items[middle].Value) < 0 {
 			high = middle
 		} else {
 			low = middle + 1

@@ -35,8 +35,8 @@ func statistics() (list []*types.Signature) {
 		state := func() types.Aggregator { return &regression{result: r.result} }
 		list = append(list, aggregate(r.name, state, float8, float8, float8))
 	}
-	return append(list,
-		aggregate("regr_count", func() types.Aggregator { return new(pairs) }, int8, float8, float8))
+	count := func() types.Aggregator { return new(pairs) }
+	return append(list, aggregate("regr_count", count, int8, float8, float8))
 }
 
 // exactSpread is the variance or standard deviation of integers or numerics.
@@ -150,7 +150,9 @@ var regressions = []struct {
 	result func(r *regression) (value float64, defined bool)
 }{
 	{"covar_pop", func(r *regression) (float64, bool) { return r.products / r.x.n, true }},
-	{"covar_samp", func(r *regression) (float64, bool) { return r.products / (r.x.n - 1), r.x.n > 1 }},
+	{"covar_samp", func(r *regression) (float64, bool) {
+		return r.products / (r.x.n - 1), r.x.n > 1
+	}},
 	{"regr_avgx", func(r *regression) (float64, bool) { return r.x.sum / r.x.n, true }},
 	{"regr_avgy", func(r *regression) (float64, bool) { return r.y.sum / r.y.n, true }},
 	{"regr_sxx", func(r *regression) (float64, bool) { return r.x.squares, true }},

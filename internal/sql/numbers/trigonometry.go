@@ -33,7 +33,9 @@ func trigonometry() []*types.Signature {
 	// PostgreSQL's results of these depend on its C library too often.
 	refuse := func(names, hint string, args ...types.Type) {
 		for name := range strings.FieldsSeq(names) {
-			list = append(list, &types.Signature{Name: name, Args: args, Result: float8, Refused: hint})
+			list = append(list, &types.Signature{
+				Name: name, Args: args, Result: float8, Refused: hint,
+			})
 		}
 	}
 	const inRadians = "use the function in radians, with radians(x) or degrees(x)"
