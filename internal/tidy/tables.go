@@ -139,6 +139,9 @@ var arrows = map[string]string{
 
 	"internal/sql/texts": "internal/sql/regex internal/sql/types",
 
+	"internal/sql/pgcatalog": "internal/sql/texts internal/sql/times internal/sql/types " +
+		"postgres/system",
+
 	"internal/sql/regex": "internal/sql/types",
 
 	"internal/sql/times": "internal/sql/types",
@@ -159,7 +162,8 @@ var arrows = map[string]string{
 
 	"internal/sql/emit": ". internal/sql/tree internal/sql/types",
 
-	"internal/sql/builtin": "internal/sql/arrays internal/sql/jsons internal/sql/native " +
+	"internal/sql/builtin": "internal/sql/pgcatalog " +
+		"internal/sql/arrays internal/sql/jsons internal/sql/native " +
 		"internal/sql/numbers internal/sql/texts internal/sql/times internal/sql/types",
 	// Tests only: comparison with PostgreSQL.
 	"internal/sql/oracle": everything,
@@ -178,8 +182,10 @@ var arrows = map[string]string{
 // testArrows says what the tests of a package import besides what the package reaches through
 // arrows, itself, vfs, internal/ports and internal/testenv.
 var testArrows = map[string]string{
-	"internal/sql/arrays": "internal/sql/builtin internal/sql/oracle",
-	"internal/sql/jsons":  "internal/sql/arrays internal/sql/builtin internal/sql/oracle",
+	"internal/sql/texts":     "internal/sql/builtin internal/sql/oracle",
+	"internal/sql/pgcatalog": "internal/sql/oracle",
+	"internal/sql/arrays":    "internal/sql/builtin internal/sql/oracle",
+	"internal/sql/jsons":     "internal/sql/arrays internal/sql/builtin internal/sql/oracle",
 
 	"internal/sql/numbers": "internal/sql/builtin internal/sql/oracle",
 

@@ -15,6 +15,7 @@ import (
 	"juno/internal/sql/jsons"
 	"juno/internal/sql/native"
 	"juno/internal/sql/numbers"
+	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/texts"
 	"juno/internal/sql/times"
 	"juno/internal/sql/types"
@@ -39,7 +40,7 @@ var all = sync.OnceValue(func() *list {
 	}
 	for _, f := range []types.Family{
 		native.Family(), numbers.Family(), texts.Family(), times.Family(), jsons.Family(),
-		arrays.Family(),
+		arrays.Family(), pgcatalog.Family(),
 	} {
 		for _, c := range f.Codecs {
 			l.codecs[c.Type] = c

@@ -22,6 +22,7 @@ const (
 	Int4  Type = 23  // Integer
 	Text  Type = 25  // String, ordered bytewise
 	Oid   Type = 26  // Integer
+	Xid   Type = 28  // Integer
 	JSON  Type = 114 // String, as written
 
 	Float4  Type = 700  // Float, never NaN
@@ -91,6 +92,7 @@ var infos = []info{
 	{Int4, "int4", "integer", 'N', false, 1007},
 	{Text, "text", "", 'S', true, 1009},
 	{Oid, "oid", "", 'N', true, 1028},
+	{Xid, "xid", "", 'U', false, 1011},
 	{JSON, "json", "", 'U', false, 199},
 	{Float4, "float4", "real", 'N', false, 1021},
 	{Float8, "float8", "double precision", 'N', true, 1022},

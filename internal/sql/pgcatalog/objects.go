@@ -1,0 +1,184 @@
+package pgcatalog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+
+	"juno/internal/sql/types"
+)
+
+// LooksUp reports whether a function reads the catalog about the object in its first argument.
+func LooksUp(name string) bool { return lookups()[name] }
+
+var lookups = sync.OnceValue(func() map[string]bool {
+	names := map[string]bool{}
+	for _, s := range objectFunctions() {
+		names[s.Name] = true
+	}
+	return names
+})
+
+func objectFunctions() (l list) {
+	l.reads("format_type(oid int4) text", "the SQL name of a type", types.TakesNull, formatType)
+	l.reads("pg_get_constraintdef(oid bool?) text", "the definition of a constraint", 0,
+		definition("constraint"))
+	l.reads("pg_get_indexdef(oid) text", "", 0, definition("index"))
+	l.reads("pg_get_indexdef(oid int4 bool) text", "the definition of an index, or of its column",
+		0,
+		indexDefinition)
+	l.reads("pg_get_function_result(oid) text", "the result of a function", 0, definition("result"))
+	for _, name := range []string{"arguments", "identity_arguments"} {
+		l.reads("pg_get_function_"+name+"(oid) text", "the arguments of a function", 0,
+			definition("arguments"))
+	}
+	l.reads("obj_description(oid name?) text", "the comment on an object", 0,
+		func(s *Session, _ *types.Call, a []value) (value, error) {
+			class := null
+			if len(a) > 1 {
+				r := s.named(kinds[types.Regclass], []string{catalog}, a[1].Text)
+				class = types.Int(r.get("oid").Int)
+			}
+			return s.description(a[0], class, 0), nil
+		})
+	l.reads("col_description(oid int4) text", "the comment on a column", 0,
+		func(s *Session, _ *types.Call, a []value) (value, error) {
+			const classOID = 1259 // of pg_class
+			return s.description(a[0], types.Int(classOID), a[1].Int), nil
+		})
+	l.reads("pg_table_is_visible(oid) bool", "whether a table needs no schema in its name", 0,
+		visibility(kinds[types.Regclass]))
+	l.reads("pg_type_is_visible(oid) bool", "whether a type needs no schema in its name", 0,
+		visibility(kinds[types.Regtype]))
+	for _, t := range []types.Type{
+		types.Regclass, types.Regtype, types.Regnamespace,
+		types.Regrole,
+	} {
+		l.reads("to_"+t.Name()+"(text) "+t.Name(), "the "+kinds[t].noun+" of a name, or NULL", 0,
+			func(_ *Session, c *types.Call, a []value) (value, error) {
+				return findObject(c.Env, t, a[0].Text)
+			})
+	}
+	return l
+}
+
+func (s *Session) definition(oid value, kind string, place int64) value {
+	for r := range s.where(Definitions, "object", oid) {
+		if r.get("kind").Text == kind && r.get("place").Int == place {
+			return r.get("definition")
+		}
+	}
+	return null
+}
+
+func definition(kind string) reader {
+	return func(s *Session, _ *types.Call, a []value) (value, error) {
+		return s.definition(a[0], kind, 0), nil
+	}
+}
+
+func indexDefinition(s *Session, _ *types.Call, a []value) (value, error) {
+	kind := "index"
+	if a[1].Int != 0 {
+		kind = "column"
+	} else if a[2].Int != 0 {
+		kind = "pretty"
+	}
+	return s.definition(a[0], kind, a[1].Int), nil
+}
+
+// description returns the comment on a part of an object; a NULL class matches all.
+func (s *Session) description(oid, class value, part int64) value {
+	for r := range s.where("pg_description", "objoid", oid) {
+		if r.get("objsubid").Int == part && (class.IsNull() || r.get("classoid") == class) {
+			return r.get("description")
+		}
+	}
+	return null
+}
+
+func visibility(k kind) reader {
+	return func(s *Session, _ *types.Call, a []value) (value, error) {
+		if r := s.first(k.table, "oid", a[0]); r.found() {
+			return types.Boolean(s.visible(k, r)), nil
+		}
+		return null, nil
+	}
+}
+
+func privilegeFunctions() (l list) {
+	objects := strings.Fields(`table any_column column schema database function sequence tablespace
+		type foreign_data_wrapper server language`)
+	for _, object := range objects {
+		doc, parts := "true for the privileges to read, which every user has", []string{""}
+		if object == "column" {
+			parts = []string{"text", "int2"}
+		}
+		for _, user := range []string{"", "name", "oid"} {
+			for _, by := range []string{"text", "oid"} {
+				for _, part := range parts {
+					l.reads(fmt.Sprintf("has_%s_privilege(%s %s %s text) bool", object, user, by,
+						part),
+						doc, 0, privilege)
+					doc = ""
+				}
+			}
+		}
+	}
+	doc := "true: all users have the same role"
+	for _, user := range []string{"", "name", "oid"} {
+		for _, role := range []string{"name", "oid"} {
+			l.reads("pg_has_role("+user+" "+role+" text) bool", doc, 0,
+				constant(types.Boolean(true)))
+			doc = ""
+		}
+	}
+	l.reads("pg_get_userbyid(oid) name", "the name of a role", 0,
+		func(s *Session, _ *types.Call, a []value) (value, error) {
+			if r := s.first("pg_roles", "oid", a[0]); r.found() {
+				return r.get("rolname"), nil
+			}
+			return types.Str(fmt.Sprintf("unknown (OID=%d)", a[0].Int)), nil
+		})
+	l.reads("acldefault(char oid) _text", "the privileges that a new object has", 0, defaultACL)
+	return l
+}
+
+// privilege says that every user may read everything, and change nothing in the catalog.
+func privilege(_ *Session, _ *types.Call, a []value) (value, error) {
+	reading := []string{"SELECT", "USAGE", "CONNECT", "EXECUTE"}
+	for one := range strings.SplitSeq(a[len(a)-1].Text, ",") {
+		if slices.Contains(reading, strings.ToUpper(strings.TrimSpace(one))) {
+			return types.Boolean(true), nil
+		}
+	}
+	return types.Boolean(false), nil
+}
+
+// defaultPrivileges are those of the public and of the owner, by the kind of object.
+var defaultPrivileges = map[string][2]string{
+	"c": {}, "r": {"", "arwdDxt"}, "s": {"", "rwU"}, "d": {"Tc", "CTc"}, "f": {"X", "X"},
+	"l": {"U", "U"}, "L": {"", "rw"}, "n": {"", "UC"}, "p": {"", "sA"}, "t": {"", "C"},
+	"F": {"", "U"}, "S": {"", "U"}, "T": {"U", "U"},
+}
+
+func defaultACL(s *Session, _ *types.Call, a []value) (value, error) {
+	privileges, known := defaultPrivileges[a[0].Text]
+	if !known {
+		return null, types.Errorf("XX000", "unrecognized object type abbreviation: %q", a[0].Text)
+	}
+	owner := s.first("pg_roles", "oid", a[1]).get("rolname").Text
+	if owner == "" {
+		owner = fmt.Sprint(a[1].Int)
+	} else if strings.Trim(strings.ToLower(owner), "abcdefghijklmnopqrstuvwxyz0123456789_") != "" {
+		owner = `"` + strings.ReplaceAll(owner, `"`, `""`) + `"`
+	}
+	var items []value
+	for i, grantee := range []string{"", owner} {
+		if privileges[i] != "" {
+			items = append(items, types.Str(grantee+"="+privileges[i]+"/"+owner))
+		}
+	}
+	return types.ArrayOf(types.Text, items...), nil
+}

@@ -1,0 +1,155 @@
+// Package pgcatalog implements the functions and types of SQL that read PostgreSQL's catalog.
+//
+// They find the relations and the facts of the connection in a Session, which only a statement of
+// package postgres/catalog has; their signatures have the flag ReadsCatalog. The relations are in
+// memory, and the executor scans the same ones as virtual tables. The names of PostgreSQL's own
+// types and procedures need no session.
+package pgcatalog
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"juno/internal/sql/types"
+)
+
+// Family returns the package's part of the list of types and functions.
+func Family() types.Family {
+	return types.Family{
+		Codecs: codecs(), Casts: casts(),
+		Signatures: slices.Concat(sessionFunctions(), objectFunctions(), privilegeFunctions(),
+			constantFunctions(), helperFunctions()),
+	}
+}
+
+// Session is what one statement knows of the catalog and of its connection.
+type Session struct {
+	// Relations are shared by all statements, and Own has those that differ between them.
+	Relations *Relations
+	Own       func(name string) *Table
+
+	Version, Database, User, Schema, Client string
+	Process, Transaction                    int64
+	Started                                 time.Time
+
+	Setting func(name string) (value string, known bool)
+	// SetSetting returns the new value. A nil value resets the setting.
+	SetSetting func(name string, value *string, local bool) (string, error)
+
+	ctx context.Context
+}
+
+type sessionKey struct{}
+
+// With returns the context of a statement that reads s.
+func With(ctx context.Context, s *Session) context.Context {
+	return context.WithValue(ctx, sessionKey{}, s)
+}
+
+// From returns the session of a statement, which sleeps no longer than ctx lasts; or nil.
+func From(ctx context.Context) *Session {
+	s, _ := ctx.Value(sessionKey{}).(*Session)
+	if s == nil {
+		return nil
+	}
+	bound := *s
+	bound.ctx = ctx
+	return &bound
+}
+
+// Table returns a relation by its qualified name, or nil if it has no rows.
+func (s *Session) Table(name string) *Table {
+	if t := s.Relations.tables[name]; t != nil || s.Own == nil {
+		return t
+	}
+	return s.Own(name)
+}
+
+func sessionOf(e *types.Env) (*Session, error) {
+	if s, _ := e.Session.(*Session); s != nil {
+		return s, nil
+	}
+	if e.Now == nil { // a literal, which is then read when the statement runs
+		return nil, types.ErrNeedsClock
+	}
+	return nil, types.Unsupported("reading the catalog beside the ledger")
+}
+
+type (
+	value = types.Value
+	list  []*types.Signature
+	// reader is a function that reads the session.
+	reader func(s *Session, c *types.Call, args []value) (value, error)
+)
+
+var null value
+
+// parse reads overloads of the form "name(type type) result". A type that ends with ? is optional.
+func parse(declaration string) (overloads list) {
+	name, rest, _ := strings.Cut(declaration, "(")
+	args, result, _ := strings.Cut(rest, ") ")
+	s := types.Signature{Name: name, Result: types.Named(result)}
+	for arg := range strings.FieldsSeq(args) {
+		arg, optional := strings.CutSuffix(arg, "?")
+		if shorter := s; optional {
+			overloads = append(overloads, &shorter)
+		}
+		s.Args = append(slices.Clip(s.Args), types.Named(arg))
+	}
+	return append(overloads, &s)
+}
+
+// add lists a function that needs no session.
+func (l *list) add(declaration, doc string, flags types.Flags, f types.Scalar) {
+	overloads := parse(declaration)
+	for _, s := range overloads {
+		s.Flags, s.Scalar = flags, f
+	}
+	if last := overloads[len(overloads)-1]; doc != "" {
+		var args []string
+		for _, t := range last.Args {
+			args = append(args, t.String())
+		}
+		last.Usage, last.Doc = last.Name+"("+strings.Join(args, ", ")+")", doc
+	}
+	*l = append(*l, overloads...)
+}
+
+// reads lists a function that needs the session.
+func (l *list) reads(declaration, doc string, flags types.Flags, f reader) {
+	l.add(declaration, doc, flags|types.ReadsCatalog,
+		func(c *types.Call, a []value) (value, error) {
+			s, err := sessionOf(c.Env)
+			if err != nil {
+				return null, err
+			}
+			return f(s, c, a)
+		})
+}
+
+// rows lists a set-returning function whose rows are all computed at once.
+func (l *list) rows(declaration, doc string, columns []types.Column,
+	f func(c *types.Call, args []value) ([][]value, error),
+) {
+	l.add(declaration, doc, 0, nil)
+	s := (*l)[len(*l)-1]
+	s.Columns, s.Rows = columns, func(c *types.Call, a []value) (types.Iterator, error) {
+		const bytesPerByte = 32 // of an array that becomes rows
+		a = slices.Clone(a)
+		for i := range a {
+			if err := c.Keep(bytesPerByte * len(a[i].Text)); err != nil {
+				return nil, err
+			}
+			a[i].Text = strings.Clone(a[i].Text)
+		}
+		rows, err := f(c, a)
+		return func() (row []value, _ error) {
+			if len(rows) > 0 {
+				row, rows = rows[0], rows[1:]
+			}
+			return row, nil
+		}, err
+	}
+}
