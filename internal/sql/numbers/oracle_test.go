@@ -62,11 +62,13 @@ func samples(name string, position int, t types.Type) []string {
 		return templates()
 	case name == "to_number":
 
-		return strings.Split("|1|12|-12|12-|+7| 42|1,234.56|12,454.8-|<485>|$1,234.5|.5|-.05|5.|1 234|"+
+		return strings.Split("|1|12|-12|12-|+7| 42|1,234.56|12,454.8-|<485>|$1,234.5|"+
+			".5|-.05|5.|1 234|"+
 			"123456789|0.001|abc|12th|  -3.14159|é12|12.5+|1.2.3|00012", "|")
 	case name == "to_char" && t == types.Numeric:
 
-		return strings.Fields("0 1 -1 0.5 -0.004 -0.1 12 113 22.10 -485 999.995 1234.5 -1234567.891")
+		return strings.Fields("0 1 -1 0.5 -0.004 -0.1 12 113 22.10 -485 " +
+			"999.995 1234.5 -1234567.891")
 	case name == "generate_series" && t == types.Numeric:
 		return strings.Fields("0 1 -2.50 0.7 4.000")
 	case name == "generate_series":
