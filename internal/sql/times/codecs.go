@@ -56,15 +56,18 @@ func zoneOf(e *types.Env, t types.Type) *time.Location {
 
 func output(e *types.Env, t types.Type, v types.Value) (string, error) {
 	at, err := readInstant(v)
-	if err != nil || t == types.Date || !finite(at) {
+	if err != nil || !finite(at) || t == types.Date && at >= year1 {
 		return v.Text, err
 	}
 	offset := offsetAt(zoneOf(e, t), at)
 	local := civil(at + offset)
 	s := local.Format("2006-01-02 15:04:05.999999")
-	if t == types.Timestamptz && offset == 0 {
+	switch {
+	case t == types.Date:
+		s = v.Text
+	case t == types.Timestamptz && offset == 0:
 		s += "+00"
-	} else if t == types.Timestamptz {
+	case t == types.Timestamptz:
 		s += offsetText(int(offset / microsPerSecond))
 	}
 	if local.Year() < 0 {

@@ -119,13 +119,17 @@ func put(b []byte, n int) {
 	}
 }
 
-// encode returns the representation of a timestamp of the years 0 to 9999, or of its date.
-func encode(at int64, dateOnly bool) types.Value {
+// encode returns the representation of a timestamp, or of its date. It also accepts the year before
+// 1, in which the first day begins east of Greenwich: drivers send that day as their least time.
+func encode(at int64, dateOnly bool) (types.Value, error) {
 	switch at {
 	case infinity:
-		return types.Str("infinity")
+		return types.Str("infinity"), nil
 	case negativeInfinity:
-		return types.Str("-infinity")
+		return types.Str("-infinity"), nil
+	}
+	if at < year0 || at >= year10000 {
+		return types.Value{}, errYear()
 	}
 	b := []byte(timestampLayout + "000")
 	year, month, day := civil(at).Date()
@@ -133,7 +137,7 @@ func encode(at int64, dateOnly bool) types.Value {
 	put(b[5:7], int(month))
 	put(b[8:10], day)
 	if dateOnly {
-		return types.Str(string(b[:len(dateLayout)]))
+		return types.Str(string(b[:len(dateLayout)])), nil
 	}
 	of := floorMod(at, microsPerDay)
 	put(b[11:13], int(of/microsPerHour))
@@ -141,27 +145,14 @@ func encode(at int64, dateOnly bool) types.Value {
 	put(b[17:19], int(of/microsPerSecond%60))
 	put(b[20:23], int(of/microsPerMilli%1000))
 	if of%microsPerMilli == 0 {
-		return types.Str(string(b[:len(timestampLayout)]))
+		return types.Str(string(b[:len(timestampLayout)])), nil
 	}
 	put(b[24:], int(of%microsPerMilli))
-	return types.Str(string(b))
+	return types.Str(string(b)), nil
 }
 
-func writeDate(at int64) (types.Value, error) {
-	if finite(at) && (at < year1 || at >= year10000) {
-		return types.Value{}, errYear()
-	}
-	return encode(at, true), nil
-}
-
-// writeTimestamp also accepts the year before 1, in which the first day begins east of Greenwich:
-// drivers send that day as their least time.
-func writeTimestamp(at int64) (types.Value, error) {
-	if finite(at) && (at < year0 || at >= year10000) {
-		return types.Value{}, errYear()
-	}
-	return encode(at, false), nil
-}
+func writeDate(at int64) (types.Value, error)      { return encode(at, true) }
+func writeTimestamp(at int64) (types.Value, error) { return encode(at, false) }
 
 // FromTime returns the timestamptz of an instant, rounded down to microseconds. For a timestamp,
 // pass its fields in UTC.
@@ -175,7 +166,7 @@ func FromTime(t time.Time) (types.Value, error) {
 // DateFromTime returns the date of t in its own location.
 func DateFromTime(t time.Time) (types.Value, error) {
 	year, month, day := t.Date()
-	if year < 1 || year > 9999 {
+	if year < 0 || year > 9999 {
 		return types.Value{}, errYear()
 	}
 	return writeDate(midnight(year, int(month), day))

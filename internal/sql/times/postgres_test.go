@@ -2,6 +2,7 @@ package times_test
 
 import (
 	"flag"
+	"fmt"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -186,9 +187,57 @@ CET-1CEST,M3.5.0,M10.5.0/3`) {
 	for pair := range slices.Chunk(readings, 2) {
 		check(signature("to_timestamp", types.Text, types.Text), pair...)
 	}
+	modifiers(c)
+	aggregates(c)
+	nullPeriods(c)
 	mutations(c)
 	if c.Refused > c.Same/5 {
 		t.Errorf("%d calls are refused, and only %d the same", c.Refused, c.Same)
+	}
+}
+
+func modifiers(c *oracle.Checker) {
+	check := func(t types.Type, literal, text string, m types.Modifier) {
+		codec := builtin.Codec(t)
+		s := &types.Signature{Scalar: func(c *types.Call, _ []types.Value) (types.Value, error) {
+			v, err := codec.Input(c.Env, text, m)
+			if err != nil {
+				return v, err
+			}
+			return codec.Modify(c.Env, v, m)
+		}}
+		c.Compare(fmt.Sprintf(literal, text), s, nil, t, nil)
+	}
+	for _, fields := range split(`year|month|day|hour|minute|second|year to month|day to hour
+day to minute|day to second|hour to minute|hour to second|minute to second`) {
+		for _, text := range split("1|-1.75|1:30|1 2|1 2:03|1-2|-1 year -2 mons 3 days -4:05:06.789") {
+			check(types.Interval, "interval '%s' "+fields, text, types.Modifier{Fields: fields})
+		}
+	}
+	for _, t := range []types.Type{types.Interval, types.Time, types.Timestamp} {
+		for _, text := range samples("cast", 0, t) {
+			check(t, t.Name()+"(0) '%s'", text, types.Modifier{Args: []int{0}})
+			check(t, t.Name()+"(2) '%s'", text, types.Modifier{Args: []int{2}})
+		}
+	}
+}
+
+func aggregates(c *oracle.Checker) {
+	for _, name := range []string{"sum", "avg"} {
+		s := signature(name, types.Interval)
+		for n := range intervals {
+			text := fmt.Sprintf("%s(x) FROM unnest(string_to_array('%s', '|')::interval[]) x",
+				name, strings.Join(intervals[:n], "|"))
+			c.Compare(text, s, s.Args, s.Result, intervals[:n])
+		}
+	}
+}
+
+func nullPeriods(c *oracle.Checker) {
+	s := signature("overlaps", types.Time, types.Time, types.Time, types.Time)
+	ends := []string{oracle.Null, "01:00", "02:00", "03:00"}
+	for n := range 4 * 4 * 4 * 4 {
+		c.Call(s, s.Args, s.Result, []string{ends[n%4], ends[n/4%4], ends[n/16%4], ends[n/64]})
 	}
 }
 
