@@ -27,12 +27,13 @@ func calendarFunctions() []*types.Signature {
 		if k.t == types.Timestamp {
 			documented(between, "age([later,] earlier)",
 				"the years, months, days and time between two timestamps, or until today")
-			documented(bin, "date_bin(stride, x, origin)", "the start of the period that contains x")
+			documented(bin, "date_bin(stride, x, origin)", "the start of the period with x")
+		}
+		trunc := func(e *types.Env, name string, at int64) (int64, error) {
+			return truncate(zoneOf(e, k.t), k.t, name, at)
 		}
 		all = append(all, between, bin, series(k), unary("isfinite", k, boolean, isFinite),
-			binary("date_trunc", text, k, k, func(e *types.Env, name string, at int64) (int64, error) {
-				return truncate(zoneOf(e, k.t), k.t, name, at)
-			}),
+			binary("date_trunc", text, k, k, trunc),
 			unary("age", k, interval, func(e *types.Env, at int64) (Interval, error) {
 				local, err := localNow(e)
 				if err != nil {
@@ -219,6 +220,7 @@ func series(k kind[int64]) *types.Signature {
 		}, nil
 	}
 	return &types.Signature{
-		Name: "generate_series", Args: []types.Type{k.t, k.t, types.Interval}, Result: k.t, Rows: rows,
+		Name: "generate_series", Args: []types.Type{k.t, k.t, types.Interval}, Result: k.t,
+		Rows: rows,
 	}
 }

@@ -68,8 +68,8 @@ func conversionFunctions() []*types.Signature {
 		precision(types.Time, modifyTime), precision(types.Timestamp, modifyTimestamp),
 		precision(types.Timestamptz, modifyTimestamp),
 		&types.Signature{
-			Name: "interval", Args: []types.Type{types.Interval, types.Int4}, Result: types.Interval,
-			Refused: "write x::interval(3)",
+			Name: "interval", Args: []types.Type{types.Interval, types.Int4},
+			Result: types.Interval, Refused: "write x::interval(3)",
 		})
 	seen := map[string]bool{}
 	for _, s := range all {

@@ -84,7 +84,7 @@ func roundMicros(micros int64, m types.Modifier) (int64, error) {
 		return micros, nil
 	}
 	if len(m.Args) > 1 || m.Args[0] < 0 {
-		return 0, types.Errorf(invalidParameter, "invalid type modifier: want a precision of 0 to 6")
+		return 0, types.Errorf(invalidParameter, "the precision must be between 0 and 6")
 	}
 	step := powerOfTen(6 - min(m.Args[0], 6))
 	if micros < 0 {

@@ -12,7 +12,8 @@ func constructors() []*types.Signature {
 	const i = types.Int4
 	fields := []types.Type{i, i, i, i, i, types.Float8}
 	build := func(
-		name string, k kind[int64], f func(*types.Env, []types.Value) (int64, error), args ...types.Type,
+		name string, k kind[int64], f func(*types.Env, []types.Value) (int64, error),
+		args ...types.Type,
 	) *types.Signature {
 		return scalar(name, k.t, func(c *types.Call, args []types.Value) (types.Value, error) {
 			return k.result(f(c.Env, args))

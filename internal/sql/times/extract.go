@@ -47,7 +47,7 @@ func extractFunctions() (all []*types.Signature) {
 		all = append(all, scalar("extract", types.Numeric, exact, types.Text, t),
 			scalar("date_part", types.Float8, approximate, types.Text, t))
 	}
-	documented(all[0], "extract(field FROM x)", "the year, month, dow, epoch … of a time or interval")
+	documented(all[0], "extract(field FROM x)", "the year, dow, epoch … of a time or interval")
 	documented(all[1], "date_part(field, x)", "a field of a time or interval, as a float")
 	return all
 }

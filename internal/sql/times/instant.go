@@ -100,7 +100,8 @@ func readInstant(v types.Value) (int64, error) {
 		year, month, day := digits(s[:4]), digits(s[5:7]), digits(s[8:10])
 		if year|month|day|hour|minute|second|milli|micro >= 0 {
 			seconds := int64((hour*60+minute)*60 + second)
-			return midnight(year, month, day) + seconds*microsPerSecond + int64(milli*1000+micro), nil
+			micros := seconds*microsPerSecond + int64(milli*1000+micro)
+			return midnight(year, month, day) + micros, nil
 		}
 	}
 	switch s {

@@ -30,8 +30,8 @@ func operators() []*types.Signature {
 
 		binary("+", clock, interval, clock, addToClock),
 		binary("+", interval, clock, clock, swapped(addToClock)),
-		binary("-", clock, interval, clock, func(e *types.Env, at int64, v Interval) (int64, error) {
-			return addToClock(e, at, Interval{Micros: -(v.Micros % microsPerDay)})
+		binary("-", clock, interval, clock, func(e *types.Env, t int64, v Interval) (int64, error) {
+			return addToClock(e, t, Interval{Micros: -(v.Micros % microsPerDay)})
 		}),
 		binary("-", clock, clock, interval, func(_ *types.Env, a, b int64) (Interval, error) {
 			return Interval{Micros: a - b}, nil
@@ -54,7 +54,7 @@ func operators() []*types.Signature {
 			return shift(zoneOf(e, to.t), at, v)
 		}
 		minus := func(e *types.Env, at int64, v Interval) (int64, error) {
-			return plus(e, at, Interval{-v.Months, -v.Days, -v.Micros}) // shift refuses the extremes
+			return plus(e, at, Interval{-v.Months, -v.Days, -v.Micros}) // shift refuses extremes
 		}
 		all = append(all, binary("+", from, interval, to, plus),
 			binary("+", interval, from, to, swapped(plus)), binary("-", from, interval, to, minus))

@@ -22,14 +22,15 @@ const templateBytesMax = 4096
 
 // patterns has each before those that are a prefix of it.
 var patterns = strings.Fields(`A.D. A.M. AD AM B.C. BC CC DAY DDD DD DY D FF1 FF2 FF3 FF4 FF5 FF6 FX
-	HH24 HH12 HH IDDD ID IW IYYY IYY IY I J MI MM MONTH MON MS OF P.M. PM Q RM SSSSS SSSS SS TZH TZM TZ
-	US WW W Y,YYY YYYY YYY YY Y`)
+	HH24 HH12 HH IDDD ID IW IYYY IYY IY I J MI MM MONTH MON MS OF P.M. PM Q RM SSSSS SSSS SS
+	TZH TZM TZ US WW W Y,YYY YYYY YYY YY Y`)
 
 func formatFunctions() []*types.Signature {
 	toChar := func(t types.Type) *types.Signature {
-		return scalar("to_char", types.Text, func(c *types.Call, a []types.Value) (types.Value, error) {
-			return format(c, t, a[0], a[1].Text)
-		}, t, types.Text)
+		f := func(c *types.Call, args []types.Value) (types.Value, error) {
+			return format(c, t, args[0], args[1].Text)
+		}
+		return scalar("to_char", types.Text, f, t, types.Text)
 	}
 	from := func(name string, k kind[int64]) *types.Signature {
 		return scalar(name, k.t, func(c *types.Call, a []types.Value) (types.Value, error) {

@@ -18,7 +18,8 @@ func Family() types.Family {
 		Codecs: codecs(), Casts: casts(),
 		Signatures: slices.Concat(
 			conversionFunctions(), operators(), intervalFunctions(), calendarFunctions(),
-			clockFunctions(), constructors(), extractFunctions(), overlapFunctions(), formatFunctions(),
+			clockFunctions(), constructors(), extractFunctions(), overlapFunctions(),
+			formatFunctions(),
 		),
 	}
 }

@@ -36,7 +36,7 @@ func format(c *types.Call, t types.Type, v types.Value, text string) (types.Valu
 			return types.Value{}, err
 		}
 		if t == types.Timestamptz {
-			f.zone, f.offset = civil(at).In(zoneOf(c.Env, t)).Zone()
+			f.zone, f.offset = zoneAt(zoneOf(c.Env, t), at)
 		}
 		local := at + int64(f.offset)*microsPerSecond
 		if local < year1 {
@@ -80,8 +80,9 @@ func (f *formatted) append(b []byte, e element) ([]byte, error) {
 		return append(b, f.word(e)...), nil
 	}
 	switch e.key {
-	case "DAY", "DY", "D", "ID", "MONTH", "MON", "TZ", "TZH", "TZM", "OF", "AD", "BC", "A.D.", "B.C.":
-		return nil, types.Errorf(invalidFormat, "invalid format specification for an interval value")
+	case "DAY", "DY", "D", "ID", "MONTH", "MON", "TZ", "TZH", "TZM", "OF",
+		"AD", "BC", "A.D.", "B.C.":
+		return nil, types.Errorf(invalidFormat, "invalid pattern %s for an interval", e.text)
 	}
 	return nil, types.Unsupported("the pattern %s for an interval", e.text)
 }

@@ -150,7 +150,8 @@ func (s *scanned) name(e element, field *int, names []string, base int) error {
 		if e.key == "MON" || e.key == "DY" {
 			name = name[:3]
 		}
-		if end := s.at + len(name); end <= len(s.text) && strings.EqualFold(s.text[s.at:end], name) {
+		end := s.at + len(name)
+		if end <= len(s.text) && strings.EqualFold(s.text[s.at:end], name) {
 			s.at = end
 			return set(e, field, base+i)
 		}

@@ -51,7 +51,7 @@ func (s *scanner) peek() byte {
 // skip passes the bytes of a class and some others, and returns them.
 func (s *scanner) skip(class func(byte) bool, others string) string {
 	start := s.at
-	for s.at < len(s.text) && (class(s.text[s.at]) || strings.IndexByte(others, s.text[s.at]) >= 0) {
+	for s.at < len(s.text) && (class(s.peek()) || strings.IndexByte(others, s.peek()) >= 0) {
 		s.at++
 	}
 	return s.text[start:s.at]

@@ -213,8 +213,17 @@ func offsetAt(z *time.Location, at int64) int64 {
 	if z == time.UTC || z == nil {
 		return 0
 	}
-	_, seconds := time.UnixMicro(at).In(z).Zone()
+	_, seconds := zoneAt(z, at)
 	return int64(seconds) * microsPerSecond
+}
+
+// zoneAt returns the abbreviation and the offset in seconds of a zone at an instant.
+func zoneAt(z *time.Location, at int64) (string, int) {
+	// Package time applies a POSIX rule wrongly before 1970. The calendar repeats in 400 years.
+	if at < 0 && database().files[strings.ToLower(z.String())].data == nil {
+		at = floorMod(at, 146097*microsPerDay)
+	}
+	return time.UnixMicro(at).In(z).Zone()
 }
 
 func toLocal(z *time.Location, at int64) int64 {
