@@ -188,6 +188,7 @@ var testArrows = map[string]string{
 	"internal/sql/jsons":     "internal/sql/arrays internal/sql/builtin internal/sql/oracle",
 
 	"internal/sql/numbers": "internal/sql/builtin internal/sql/oracle",
+	"internal/sql/times":   "internal/sql/builtin internal/sql/oracle",
 
 	"client": "cluster server",
 	// Every transport runs the same tests.

@@ -188,7 +188,8 @@ func FuzzRepresentation(f *testing.F) {
 			return
 		}
 		back, _, err := ToTime(v)
-		if err != nil || back.UnixMicro() != a || strings.Compare(v.Text, w.Text) != cmp.Compare(a, b) {
+		if err != nil || back.UnixMicro() != a ||
+			strings.Compare(v.Text, w.Text) != cmp.Compare(a, b) {
 			t.Fatalf("%d is %s and then %v (%v); %d is %s", a, v.Text, back, err, b, w.Text)
 		}
 	})
