@@ -230,8 +230,8 @@ func (p *parser) optionalAlias() *name {
 	return nil
 }
 
-// writes are the first words of statements that would change something.
-var writes = wordSet(`INSERT UPDATE DELETE REPLACE CREATE DROP ALTER ATTACH DETACH VACUUM REINDEX
+// writeWords are the first words of statements that would change something.
+var writeWords = wordSet(`INSERT UPDATE DELETE REPLACE CREATE DROP ALTER ATTACH DETACH VACUUM REINDEX
 	ANALYZE BEGIN COMMIT END ROLLBACK SAVEPOINT RELEASE TRUNCATE MERGE GRANT REVOKE COPY LOAD CALL`)
 
 const writeHint = "the ledger changes only through signed commands, such as " +
@@ -244,7 +244,7 @@ var stays = wordSet("UPDATE DELETE REPLACE TRUNCATE MERGE")
 func (p *parser) refuseWrite() {
 	t := p.peek()
 	switch word := strings.ToUpper(p.str(t)); {
-	case t.kind != tokenWord || !writes[word]:
+	case t.kind != tokenWord || !writeWords[word]:
 	case stays[word]:
 		fail(t.start, "INSERT INTO transfers … moves money, also back",
 			"%s is refused: what a ledger holds stays in it", word)

@@ -318,3 +318,18 @@ func (p *parser) optionalOrder() []*orderTerm {
 		}
 	}
 }
+
+const wordDefault = "DEFAULT"
+
+// valuesRow reads a row of the VALUES that begins at an offset. DEFAULT is read as NULL, which is
+// how a row leaves a column to the ledger.
+func (p *parser) valuesRow(values int) (row []*expr) {
+	for more := true; more; more = p.symbol(",") {
+		if at := p.peek().start; values != 0 && values == p.defaultsAt && p.word(wordDefault) {
+			row = append(row, p.node(&expr{op: opNull, text: wordDefault}, at))
+		} else {
+			row = append(row, p.expr())
+		}
+	}
+	return row
+}

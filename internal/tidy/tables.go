@@ -59,7 +59,8 @@ var arrows = map[string]string{
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
-	"db/sql": ". db/internal/books internal/budget internal/heap " +
+	"db/sql": "internal/sql/parse internal/sql/types internal/sql/writes " +
+		". db/internal/books internal/budget internal/heap " +
 		"internal/journal internal/pending internal/syntax",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
@@ -151,6 +152,10 @@ var arrows = map[string]string{
 	"internal/sql/arrays": "internal/sql/types",
 
 	"internal/sql/native": "internal/sql/types",
+
+	"internal/sql/writes": ". internal/journal internal/sql/builtin internal/sql/numbers " +
+		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
+		"internal/sql/types",
 
 	"internal/sql/parse": ". internal/sql/settings internal/sql/types internal/syntax",
 

@@ -1,4 +1,4 @@
-package sql
+package writes
 
 import (
 	"encoding/hex"
@@ -8,7 +8,8 @@ import (
 
 	"juno"
 	"juno/internal/journal"
-	"juno/internal/syntax"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/settings"
 )
 
 // A CALL is written in one of two ways:
@@ -24,29 +25,47 @@ type callNode struct {
 	name string
 	args []*callNode
 	call bool
-	expr *expr // of a value; nil for the others
+	expr *parse.Expr // of a value; nil for the others
 }
 
-// calledCommand returns the command after CALL, if it is written as the ledger reads it.
-func calledCommand(text string) (command string, ok bool) {
-	l := lexer{text: text}
-	if t := l.next(); !strings.EqualFold(text[t.start:t.end], "CALL") {
+// Command returns the command after CALL, if it is written as the ledger reads it. SQL has no say
+// in its quotes and comments. Like the parser, it panics on an error.
+func Command(text string) (command string, ok bool) {
+	l := parse.Tokens(text)
+	call := l.Next()
+	if !call.Is(parse.TokenWord, "call") {
 		return "", false
 	}
-	command = strings.Trim(text[l.pos:], ";"+juno.Blanks)
-	if t := l.next(); t.kind == tokenCommand {
-		c, _ := syntax.Cut(text[t.start:])
-		checkJournal(c.Text, t.start)
-		for t = l.next(); t.kind != tokenEnd; t = l.next() {
-			if text[t.start:t.end] != ";" {
-				fail(t.start, "Group { …; … } makes one command of several",
-					"syntax error near %.60q", text[t.start:t.end])
+	t := l.Next()
+	if t.Kind == parse.TokenCommand {
+		checkJournal(t.Text, t.Start)
+		for rest := l.Next(); rest.Kind != parse.TokenEnd; rest = l.Next() {
+			if !rest.Is(parse.TokenSymbol, ";") {
+				fail(rest.Start, "Group { …; … } makes one command of several",
+					"syntax error near %.60q", text[rest.Start:rest.End])
 			}
 		}
-		return c.Text, true
+		return t.Text, true
+	}
+	start := call.End
+	if s, _, _ := settings.Cut(text); s.Dialect == juno.DialectPostgres {
+		start = t.Start // drivers add comments
+	}
+	command = strings.Trim(text[start:], ";"+juno.Blanks)
+	if strings.Contains(command, juno.CodeMark) && checkCall(text) == nil {
+		return "", false // the mark is in a text or a comment of SQL, and ends no memo
 	}
 	return command, strings.HasPrefix(command, "(") ||
 		command != "" && juno.CommandLanguage(command) != juno.LanguageHopper
+}
+
+// checkCall returns why a text is not CALL name(arguments).
+func checkCall(text string) (err error) {
+	defer parse.Catch(&err)
+	p := &parser{Parser: parse.New(text, nil)}
+	p.calls()
+	p.End()
+	return nil
 }
 
 // checkJournal refuses a journal command that does not parse. It begins at offset start.
@@ -63,74 +82,78 @@ func checkJournal(command string, start int) {
 }
 
 // calls reads CALL name(arguments).
-func (p *writeParser) calls() *callNode {
-	p.wantWord("CALL")
+func (p *parser) calls() *callNode {
+	p.WantWord("call")
 	top := p.callArgument()
 	if !top.call {
-		fail(p.prevEnd(), "CALL module.function!('text', 12.50)",
+		fail(p.PrevEnd(), "CALL module.function!('text', 12.50)",
 			"a bracket with arguments is missing")
 	}
 	return top
 }
 
 // callArgument reads a value, a word, or a call within a call.
-func (p *writeParser) callArgument() *callNode {
-	p.enter()
-	defer p.leave()
-	t := p.peek()
-	if t.kind != tokenWord && t.kind != tokenQuoted || p.peekAt(1).kind == tokenString ||
-		p.isWord(0, "CAST") || p.isWord(0, "TRUE") || p.isWord(0, "FALSE") || p.isWord(0, "NULL") {
-		return &callNode{expr: p.binary(bindConcat)}
+func (p *parser) callArgument() *callNode {
+	p.Enter()
+	defer p.Leave()
+	t := p.Peek()
+	if t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted || p.PeekAt(1).Kind == parse.TokenString ||
+		p.IsWord(0, "cast") || p.IsWord(0, "true") || p.IsWord(0, "false") || p.IsWord(0, "null") ||
+		p.IsWord(1, "with") || p.IsWord(1, "without") {
+		return &callNode{expr: p.ReadOperand()}
 	}
-	if t.kind == tokenQuoted && !p.isSymbol(1, "(") && !p.isSymbol(1, ".") {
-		p.take() // there are no columns here, and in a program this is a text
-		return &callNode{expr: p.node(&expr{op: opString, text: unquote(p.str(t))}, t.start)}
+	if t.Kind == parse.TokenQuoted && !p.IsSymbol(1, "(") && !p.IsSymbol(1, ".") {
+		p.Take() // there are no columns here, and in a program this is a text
+		return &callNode{expr: &parse.Expr{Op: parse.OpString, Text: t.Text, Start: t.Start}}
 	}
 	n := &callNode{name: p.callName()}
-	for p.symbol(".") {
+	for p.Symbol(".") {
 		n.name += "." + p.callName()
 	}
-	if !p.symbol("(") {
+	if !p.Symbol("(") {
 		return n
 	}
 	n.call = true
-	for !p.isSymbol(0, ")") {
+	for !p.IsSymbol(0, ")") {
 		if len(n.args) > 0 {
-			p.wantSymbol(",")
+			p.WantSymbol(",")
 		}
 		n.args = append(n.args, p.callArgument())
 	}
-	p.wantSymbol(")")
+	p.WantSymbol(")")
 	return n
 }
 
 // callName reads a part of the name of a function. Nothing in it can end the name.
-func (p *writeParser) callName() string {
-	t := p.take()
-	name := unquote(p.str(t))
+func (p *parser) callName() string {
+	t := p.Take()
+	name := t.Text
+	if t.Kind != parse.TokenQuoted {
+		name = p.Source(t)
+	}
 	for i := range len(name) {
-		if !isWordByte(name[i]) && !isCallByte(name[i]) || name[i] >= 0x80 {
-			fail(t.start, "", "%.60q is no name of a function", name)
+		if !parse.IsCallByte(name[i]) || name[i] >= 0x80 {
+			fail(t.Start, "", "%.60q is no name of a function", name)
 		}
 	}
-	if name == "" || t.kind != tokenWord && t.kind != tokenQuoted {
-		fail(t.start, "", "a name of a function is missing")
+	if name == "" || t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted {
+		fail(t.Start, "", "a name of a function is missing")
 	}
 	return name
 }
 
 // write writes the call as a program.
-func (n *callNode) write(b *strings.Builder, args []juno.Arg) {
+func (n *callNode) write(b *strings.Builder, c *constants) {
 	switch {
 	case n.expr != nil:
-		v, ok := constant(n.expr, args)
+		v, ok := c.value(n.expr)
 		if !ok {
-			fail(n.expr.start, "SELECT it first, and hand it over as a parameter",
+			fail(n.expr.Start, "SELECT it first, and hand it over as a parameter",
 				"an argument of CALL is a text, a number, a time, a parameter or another call")
 		}
 		text, err := programText(&v)
 		if err != nil {
-			fail(n.expr.start, "", "%v", err)
+			fail(n.expr.Start, "", "%v", err)
 		}
 		b.WriteString(text)
 	case !n.call:
@@ -139,7 +162,7 @@ func (n *callNode) write(b *strings.Builder, args []juno.Arg) {
 		b.WriteString("(" + n.name)
 		for _, a := range n.args {
 			b.WriteByte(' ')
-			a.write(b, args)
+			a.write(b, c)
 		}
 		b.WriteByte(')')
 	}

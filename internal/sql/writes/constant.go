@@ -1,0 +1,192 @@
+package writes
+
+import (
+	"encoding/hex"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/times"
+	"juno/internal/sql/types"
+)
+
+// constants evaluates literals, parameters and simple casts of them, so that most writes need no
+// query.
+type constants struct {
+	*statement
+	args  []juno.Arg
+	argOf map[*parse.Expr]int
+}
+
+func newConstants(s *statement, args []juno.Arg) *constants {
+	names := make([]string, len(args))
+	for i := range args {
+		names[i] = args[i].Name
+	}
+	c := &constants{statement: s, args: args, argOf: make(map[*parse.Expr]int, len(s.Params))}
+	for i, arg := range parse.Bind(s.Params, names) {
+		c.argOf[s.Params[i]] = arg
+	}
+	return c
+}
+
+// rows returns the values of all rows, nil if one of them has to be computed.
+func (c *constants) rows(rows [][]*parse.Expr) (all [][]juno.Value) {
+	for _, row := range rows {
+		cells := make([]juno.Value, len(row))
+		for i, e := range row {
+			v, ok := c.value(e)
+			if !ok {
+				return nil
+			}
+			cells[i] = v
+		}
+		all = append(all, cells)
+	}
+	return all
+}
+
+// value returns the value of an expression, if it is a constant.
+func (c *constants) value(e *parse.Expr) (v juno.Value, ok bool) {
+	switch e.Op {
+	case parse.OpNull:
+		return v, true
+	case parse.OpBool:
+		return juno.BooleanValue(e.Text == "true"), true
+	case parse.OpString:
+		return juno.TextValue(e.Text), true
+	case parse.OpParam:
+		return c.param(e)
+	case parse.OpBytes:
+		b, err := hex.DecodeString(e.Text)
+		return juno.BytesValue(b), err == nil
+	case parse.OpCast:
+		if v, ok = c.value(e.Args[0]); !ok || v.Kind == juno.Null || e.Type.Array {
+			return v, ok && !e.Type.Array
+		}
+		return c.cast(v, types.Named(e.Type.Name), e.Type.Modifier, e.Start)
+	case parse.OpInteger, parse.OpDecimal:
+		return amount(e.Text)
+	case parse.OpUnary:
+		v, ok := c.value(e.Args[0])
+		if !ok || v.Kind != juno.Exact || e.Text != "-" {
+			return v, ok && v.Kind == juno.Exact && e.Text == "+"
+		}
+		a, err := juno.ParseAmount(v.Text)
+		return juno.AmountValue(a.Neg()), err == nil
+	}
+	return v, false
+}
+
+// param returns an argument. In a CALL no column says that a text is a time, but its declared type
+// may.
+func (c *constants) param(e *parse.Expr) (juno.Value, bool) {
+	i := c.argOf[e]
+	v := c.args[i].Value
+	if c.call != nil && v.Kind == juno.Text {
+		if declared := strings.Split(c.Settings.Parameters, ","); i < len(declared) {
+			if t := types.Named(declared[i]); t == types.Timestamptz || t == types.Timestamp {
+				return c.instant(v.Text, t, types.Modifier{}, e.Start)
+			}
+		}
+	}
+	return v, true
+}
+
+// amount reads a number, which may have an exponent.
+func amount(text string) (juno.Value, bool) {
+	a, err := juno.ParseAmount(text)
+	if err == nil {
+		return juno.AmountValue(a), true
+	}
+	d, err := numbers.ParseText(text)
+	if err == nil {
+		a, err = juno.AmountFromRat(d.Rat())
+	}
+	return juno.AmountValue(a), err == nil
+}
+
+// castKinds are the kinds of the types that a constant can be cast to.
+var castKinds = map[types.Type]juno.ValueKind{
+	types.Text: juno.Text, types.Varchar: juno.Text, types.Bpchar: juno.Text,
+	types.Numeric: juno.Exact, types.Bool: juno.Boolean, types.Bytea: juno.Blob,
+	types.Int2: juno.Integer, types.Int4: juno.Integer, types.Int8: juno.Integer,
+	types.Timestamptz: juno.Instant, types.Timestamp: juno.Instant, types.Date: juno.Instant,
+}
+
+// cast reads a text or a number as a value of a type. It leaves everything else, and the errors, to
+// the query.
+func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) (juno.Value, bool) {
+	kind, loose := castKinds[to], c.Profile.LooseTypes
+	switch {
+	case kind == juno.Null:
+		return v, false
+	case v.Kind == kind && (loose || m.Args == nil && to != types.Date && to != types.Int2 &&
+		to != types.Int4 && to != types.Bpchar):
+		return v, true
+	case v.Kind == juno.Integer:
+		v.Text = strconv.FormatInt(v.Integer, 10)
+	case v.Kind == juno.Exact && (loose || kind != juno.Text || c.call != nil): // its scale is lost
+	case v.Kind != juno.Text:
+		return v, false
+	}
+	switch {
+	case kind == juno.Instant:
+		return c.instant(v.Text, to, m, at)
+	case loose || kind == juno.Exact && m.Args == nil && strings.Contains(v.Text, "%"):
+		v, err := juno.ParseValue(kind, v.Text)
+		return v, err == nil && kind != juno.Blob
+	}
+	value, err := input(builtin.NewEnv(c.Profile), v.Text, to, m)
+	switch {
+	case err != nil:
+		return v, false
+	case kind == juno.Exact:
+		return amount(value.Text)
+	case kind == juno.Blob:
+		return juno.BytesValue([]byte(value.Text)), true
+	case to == types.Bpchar:
+		value.Text = strings.TrimRight(value.Text, " ")
+	}
+	return juno.Value{Kind: kind, Integer: value.Int, Text: value.Text}, true
+}
+
+func input(env *types.Env, text string, t types.Type, m types.Modifier) (types.Value, error) {
+	v, err := env.Input(t, text)
+	if modify := env.Codec(t).Modify; err == nil && m.Args != nil && modify != nil {
+		return modify(env, v, m)
+	}
+	return v, err
+}
+
+// instant reads a time. One without a zone is in that of the statement, except in an INSERT, where
+// it can only be a date, which is midnight in UTC.
+func (c *constants) instant(text string, t types.Type, m types.Modifier, at int) (juno.Value, bool) {
+	env := builtin.NewEnv(c.Profile)
+	zone, err := times.LoadZone(c.Settings.TimeZone)
+	if err != nil {
+		parse.Abort(err)
+	}
+	if env.Zone = zone; c.Profile.LooseTypes && (c.call != nil || zone == time.UTC) {
+		t = types.Timestamptz
+	}
+	v, err := input(env, text, t, m)
+	if t != types.Timestamptz && c.call != nil && err == nil {
+		if text, err = env.Output(t, v); err == nil {
+			v, err = env.Input(types.Timestamptz, text)
+		}
+	}
+	if err == types.ErrNeedsClock {
+		return juno.Value{}, false
+	}
+	when, infinite, invalid := times.ToTime(v)
+	if err != nil || invalid != nil || infinite != 0 {
+		parse.Fail("22007", at, "write '2026-03-31' or '2026-03-31 23:59:59'",
+			"'%.40s' is not a time", text)
+	}
+	return juno.TimeValue(juno.Millis(when.UnixMilli())), true
+}

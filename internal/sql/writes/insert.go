@@ -1,0 +1,245 @@
+package writes
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/settings"
+)
+
+// returnedMax bounds the columns of RETURNING, as those of a query are bounded.
+const returnedMax = 500
+
+// insert reads INSERT INTO table (columns) VALUES … or SELECT …, and RETURNING.
+func (p *parser) insert() {
+	p.WantWord("insert")
+	p.WantWord("into")
+	p.into()
+	p.WantSymbol("(")
+	p.columnList()
+	if t := p.Peek(); p.IsWord(0, "overriding") || p.IsWord(0, "default") {
+		parse.Refuse(t.Start, "give every row its values", "%s is not supported",
+			strings.ToUpper(t.Text))
+	}
+	if !p.IsSymbol(0, "(") && !p.StartsQuery() {
+		p.FailHere("VALUES or SELECT")
+	}
+	p.query = p.ReadInserted()
+	p.checkGenerated()
+	if p.Word("on") {
+		p.onConflict()
+	}
+	if p.Word("returning") {
+		p.returning()
+	}
+}
+
+// into reads the name of the table.
+func (p *parser) into() {
+	module, table := p.TableName()
+	if module != nil && !strings.EqualFold(module.Text, "public") &&
+		!strings.EqualFold(module.Text, "main") {
+		table = &parse.Ident{Text: module.Text + "." + table.Text, Start: module.Start}
+	}
+	p.write.Into = strings.ToLower(table.Text)
+	if juno.WrittenTables[p.write.Into] == nil {
+		fail(table.Start, "INSERT INTO transfers moves money, INSERT INTO accounts makes accounts",
+			"%s cannot be written: it follows from the log", table.Text)
+	}
+	if p.Word("as") {
+		parse.Refuse(p.Peek().Start, "", "an alias for the table of an INSERT is not supported")
+	}
+	if !p.IsSymbol(0, "(") {
+		fail(p.Peek().Start, "INSERT INTO "+p.write.Into+" ("+
+			p.writtenColumns()+") VALUES …",
+			"the columns have to be named")
+	}
+}
+
+// writtenColumns lists the columns of the table that an INSERT can give.
+func (p *parser) writtenColumns() string {
+	var names []string
+	for _, c := range juno.WrittenTables[p.write.Into] {
+		names = append(names, c.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// columnList reads the names of the columns, after their bracket.
+func (p *parser) columnList() {
+	table := juno.WrittenTables[p.write.Into]
+	p.columns = p.NameList()
+	for _, c := range p.columns {
+		i := slices.IndexFunc(table, func(w juno.WrittenColumn) bool {
+			return strings.EqualFold(w.Name, c.Text)
+		})
+		column := juno.WrittenColumn{Name: strings.ToLower(c.Text)}
+		switch {
+		case i >= 0:
+			column = table[i]
+		case schema.Ledger(p.write.Into).Column(column.Name) < 0:
+			p.failUnwritten(c)
+		}
+		if slices.Contains(p.write.Columns, column.Name) {
+			fail(c.Start, "", "%s is there twice", c.Text)
+		}
+		p.write.Columns = append(p.write.Columns, column.Name)
+		p.kinds = append(p.kinds, column.Kind)
+	}
+	for _, c := range table {
+		if !c.Optional && !slices.Contains(p.write.Columns, c.Name) {
+			fail(p.columns[0].Start, "", "%s is missing among the columns", c.Name)
+		}
+	}
+	named := p.write.Columns
+	if i := slices.Index(named, "currency"); i >= 0 && p.write.Into == "accounts" &&
+		!slices.Contains(named, "floor") && !slices.Contains(named, "ceiling") {
+		fail(p.columns[i].Start, "an account can hold every currency",
+			"currency of accounts cannot be written without floor or ceiling")
+	}
+}
+
+// returning reads the columns of the answer, after RETURNING.
+func (p *parser) returning() {
+	for {
+		if p.Operator("*") {
+			for _, c := range p.returned() {
+				p.write.Returning = append(p.write.Returning,
+					juno.Returned{Column: juno.Column{Name: c.Name, Kind: c.Kind}, Of: c.Name})
+			}
+		} else {
+			p.returnedColumn()
+		}
+		if len(p.write.Returning) > returnedMax {
+			parse.Fail("54011", p.Peek().Start, "", "too many columns in a result: more than %d",
+				returnedMax)
+		}
+		if !p.Symbol(",") {
+			return
+		}
+	}
+}
+
+func (p *parser) returnedColumn() {
+	column := p.WantName("a column")
+	for p.Symbol(".") {
+		column = p.WantName("a column")
+	}
+	shown := column
+	if alias := p.ColumnAlias(); alias != nil {
+		shown = *alias
+	}
+	all := append(p.returned(), p.returnedByName()...)
+	i := slices.IndexFunc(all, func(c juno.ColumnInfo) bool {
+		return strings.EqualFold(c.Name, column.Text)
+	})
+	if i < 0 {
+		names := make([]string, len(all))
+		for i := range all {
+			names[i] = all[i].Name
+		}
+		parse.Fail("42703", column.Start, "there are "+strings.Join(names, ", "),
+			"RETURNING has no column %s", column.Text)
+	}
+	p.write.Returning = append(p.write.Returning, juno.Returned{
+		Column: juno.Column{Name: shown.Text, Kind: all[i].Kind}, Of: all[i].Name,
+	})
+}
+
+// returned lists what RETURNING can show: the columns that are written, and what became of the row.
+func (p *parser) returned() []juno.ColumnInfo {
+	all := slices.Clone(juno.ReturnedColumns)
+	for i, column := range p.write.Columns {
+		if p.kinds[i] != juno.Null {
+			all = append(all, juno.ColumnInfo{Name: column, Kind: p.kinds[i]})
+		}
+	}
+	return all
+}
+
+// rows makes the commands, or says what query the rows come from.
+func (s *statement) rows(w *juno.Write, c *constants) {
+	values := s.values()
+	cells := c.rows(values)
+	if cells == nil {
+		// Whole: no payment is computed from a part of the history.
+		w.Rows = &juno.Query{Text: s.queryText(), Args: c.args, Whole: true}
+		return
+	}
+	for i, row := range values {
+		add(w, row, cells[i])
+	}
+}
+
+// queryText returns the query of the INSERT with its settings, and with quotients that are never
+// rounded. Blanks keep the places that errors name.
+func (s *statement) queryText() string {
+	with := s.Settings
+	if !s.Profile.ExactNumbers {
+		with.Quotients = settings.Exact
+	}
+	prefix := with.Prefix()
+	prefix += strings.Repeat(" ", max(s.query.Start-len(prefix), 0))
+	text := []byte(s.Text[s.query.Start:s.query.End])
+	(&parse.Walker{Expr: func(e *parse.Expr) bool {
+		if e.Op == parse.OpNull && e.Text == "default" {
+			copy(text[e.Start-s.query.Start:], "NULL   ")
+		}
+		return false
+	}}).WalkQuery(s.query)
+	return prefix + string(text)
+}
+
+// add makes a command of a row, and shows where the value stands that cannot be.
+func add(w *juno.Write, row []*parse.Expr, cells []juno.Value) {
+	err := w.Add(cells)
+	if err == nil {
+		return
+	}
+	at, cell := row[0].Start, (*juno.CellError)(nil)
+	if errors.As(err, &cell) {
+		at = row[slices.Index(w.Columns, cell.Column)].Start
+	}
+	fail(at, "", "%v", err)
+}
+
+// values returns the rows of a VALUES that has nothing but rows, and nil for all other queries.
+func (s *statement) values() [][]*parse.Expr {
+	q := s.query
+	if len(q.With)+len(q.Order) > 0 || q.Limit != nil || q.Offset != nil {
+		return nil
+	}
+	for _, row := range q.Body.Values {
+		if len(row) != len(s.kinds) {
+			fail(row[0].Start, "", "row of %s for %s", parse.Plural(len(row), "value"),
+				parse.Plural(len(s.kinds), "column"))
+		}
+	}
+	return q.Body.Values
+}
+
+// parameters says what the parameters are used as.
+func (s *statement) parameters() (all []juno.ValueKind) {
+	kinds := map[*parse.Expr]juno.ValueKind{}
+	if s.query != nil {
+		for _, row := range s.values() {
+			for i, e := range row {
+				kinds[e] = s.kinds[i]
+			}
+		}
+	}
+	for i, e := range s.Params {
+		if e.Number > 0 {
+			i = e.Number - 1
+		}
+		for len(all) <= i {
+			all = append(all, juno.Null)
+		}
+		all[i] = kinds[e]
+	}
+	return all
+}

@@ -1,0 +1,149 @@
+// Package writes turns INSERT and CALL into commands.
+//
+// It knows only the text and its arguments. Constant rows become commands at once; for all others
+// it returns the query that computes them, in the dialect and time zone of the statement. Which
+// accounts exist, and who may do what, the ledger decides when it gets the commands. Errors are
+// *juno.QueryError.
+package writes
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"juno"
+	"juno/internal/journal"
+	"juno/internal/sql/parse"
+)
+
+// Is reports whether a statement is an INSERT or a CALL.
+func Is(text string) bool {
+	t := parse.Tokens(text).Next()
+	return t.Is(parse.TokenWord, "insert") || t.Is(parse.TokenWord, "call")
+}
+
+// Parse makes commands of the rows of a statement.
+func Parse(text string, args []juno.Arg) (w *juno.Write, err error) {
+	defer parse.Catch(&err)
+	defer parseAlone(text)()
+	s := read(text)
+	c := newConstants(s, args)
+	w = s.newWrite()
+	switch {
+	case s.query != nil:
+		s.rows(w, c)
+	case s.call != nil:
+		var b strings.Builder
+		s.call.write(&b, c)
+		w.Texts = []string{b.String()}
+	case journal.HasKey(s.command):
+		fail(0, "", "%v", journal.ErrKeyed)
+	default:
+		w.Texts = []string{s.command}
+	}
+	return w, nil
+}
+
+// Describe returns what is known of a statement before its parameters have values.
+func Describe(text string) (w *juno.Write, err error) {
+	defer parse.Catch(&err)
+	defer parseAlone(text)()
+	s := read(text)
+	w = s.newWrite()
+	w.Parameters = s.parameters()
+	return w, nil
+}
+
+func fail(offset int, hint, format string, args ...any) {
+	parse.Fail(parse.SyntaxError, offset, hint, format, args...)
+}
+
+// statement is a parsed write. It has one of query, call and command, and does not change.
+type statement struct {
+	parse.Statement
+	write   juno.Write       // without rows
+	kinds   []juno.ValueKind // of the columns; Null for those that the ledger generates
+	query   *parse.Query     // the VALUES or SELECT of an INSERT
+	call    *callNode
+	command string
+}
+
+func (s *statement) newWrite() *juno.Write {
+	w := s.write
+	w.Columns, w.Returning = slices.Clone(w.Columns), slices.Clone(w.Returning)
+	return &w
+}
+
+// parser reads a statement that writes.
+type parser struct {
+	*parse.Parser
+	*statement
+	columns []parse.Ident // of an INSERT
+}
+
+// read parses a statement, unless it has been parsed recently.
+func read(text string) *statement {
+	if s := recent.get(text); s != nil {
+		return s
+	}
+	if command, ok := Command(text); ok {
+		return &statement{command: command}
+	}
+	p := &parser{Parser: parse.New(text, nil), statement: &statement{}}
+	if p.IsWord(0, "call") {
+		p.call = p.calls()
+	} else {
+		p.insert()
+	}
+	p.End()
+	if p.statement.Statement = p.Parser.Statement; len(p.statement.Params) > 0 {
+		recent.put(text, p.statement)
+	}
+	return p.statement
+}
+
+const (
+	// longBytes is from where on statements are parsed one at a time, and not kept. Parsing takes
+	// about a hundred times the length of the text, and no engine is there to count it.
+	longBytes = 16 << 10
+	// keptBytesMax bounds the texts of the statements that are kept.
+	keptBytesMax = 64 << 10
+)
+
+var longWrite sync.Mutex
+
+// parseAlone waits until a text may be parsed, and returns what to call afterwards.
+func parseAlone(text string) (done func()) {
+	if len(text) <= longBytes {
+		return func() {}
+	}
+	longWrite.Lock()
+	return longWrite.Unlock
+}
+
+// cache keeps statements with parameters, which programs send again. It is emptied when it is full.
+type cache struct {
+	mu     sync.Mutex
+	byText map[string]*statement
+	bytes  int
+}
+
+var recent cache
+
+func (c *cache) get(text string) *statement {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.byText[text]
+}
+
+func (c *cache) put(text string, s *statement) {
+	if len(text) > longBytes {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.bytes += len(text); c.byText == nil || c.bytes > keptBytesMax {
+		c.byText, c.bytes = map[string]*statement{}, len(text)
+	}
+	c.byText[text] = s
+}
