@@ -85,7 +85,7 @@ func (c *datedStatement) check(sums, closing map[string]*juno.Amount) error {
 		zero := new(juno.Amount)
 		got, want := cmp.Or(sums[currency], zero), cmp.Or(closing[currency], zero)
 		if !got.Equal(*want) {
-			return refuse("juno verify finds the first entry that is wrong",
+			return refuseAs(stateCorrupt, "juno verify finds the first entry that is wrong",
 				"the postings of %.80q in %s add up to %s, and its balance is %s", c.root,
 				currency, got, want)
 		}

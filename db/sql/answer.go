@@ -81,6 +81,9 @@ func (a *answer) start(args []juno.Arg) {
 		if err := a.run.holdPending(); err != nil {
 			return err
 		}
+		if a.plan.program != nil {
+			return a.startProgram(args)
+		}
 		p, offset, err := a.conn.prepare(a.plan.text)
 		if err != nil {
 			return a.refused(err, offset)
@@ -141,12 +144,14 @@ func (a *answer) advance() (err error) {
 // readRow reads the row SQLite stands on.
 func (a *answer) readRow() error {
 	if a.count++; a.count > a.rowsMax {
-		return refuse("LIMIT, or a condition, makes it shorter",
+		return refuseAs(stateLimit, "LIMIT, or a condition, makes it shorter",
 			"the answer has more than %d rows", a.rowsMax)
 	}
 	a.texts = a.texts[:0]
 	if a.plan.direct != nil {
-		a.readDirect()
+		if err := a.readDirect(); err != nil {
+			return err
+		}
 		if err := a.reserve(len(a.texts)); err != nil {
 			return err
 		}
@@ -201,6 +206,9 @@ func (a *answer) readCells() error {
 // none can be is refused: it would be money that lost its exactness on a way that nobody thought
 // of.
 func (a *answer) value(i int, v *juno.Value) error {
+	if a.plan.program != nil {
+		return a.readTyped(i, v)
+	}
 	tls, handle, n := a.conn.tls, a.stmt.handle, int32(i)
 	kind := a.plan.columns[i].kind
 	switch lite.Xsqlite3_column_type(tls, handle, n) {
@@ -250,7 +258,7 @@ func (a *answer) Close() error {
 	if a.closed {
 		return nil
 	}
-	a.closed, a.more = true, false
+	a.closed, a.more, a.run.closing = true, false, true
 	if a.stmt != nil && !a.broken {
 		err := a.err
 		a.guard(func() error { a.conn.reset(a.stmt); return nil })
@@ -304,11 +312,11 @@ func (a *answer) translate(err error) error {
 	case lite.SQLITE_NOMEM, lite.SQLITE_IOERR, lite.SQLITE_FULL: // files say what they lack
 		return a.conn.account.Refusal()
 	case lite.SQLITE_TOOBIG:
-		return refuse("", "a value is longer than %d MiB", valueBytesMax>>20)
+		return errValueTooLong
 	case lite.SQLITE_AUTH:
-		return refuse(writeHint, "%s", l.message)
+		return refuseAs("25006", writeHint, "%s", l.message)
 	}
-	return refuse("", "%s", l.message)
+	return fromLite(l, stateArgument)
 }
 
 func isContextError(err error) bool {

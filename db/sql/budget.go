@@ -16,6 +16,9 @@ type allowance struct {
 	steps    int
 	memory   *budget.Account // shared with SQLite
 	borrowed int64           // by the function that is being called
+	lent     int             // what it has borrowed without counting
+	keeper   *holding        // of the aggregate or iterator that is being called
+	cached   holding         // by scalar functions, until the statement ends
 	fileUse
 }
 
@@ -74,9 +77,13 @@ func (r *run) resize(b *budget.Buffer, n int) error {
 
 // borrow takes n bytes until the function that is being called returns. Little is not counted.
 func (r *run) borrow(n int) error {
-	if r == nil || n < smallBytes {
+	if r == nil {
 		return nil
 	}
+	if r.lent += n; r.lent < smallBytes {
+		return nil
+	}
+	n, r.lent = r.lent, 0
 	err := r.take(int64(n))
 	if err == nil {
 		r.borrowed += int64(n)
@@ -84,5 +91,55 @@ func (r *run) borrow(n int) error {
 	return err
 }
 
+// giveBack returns what was borrowed.
+func (r *run) giveBack() {
+	if r.lent = 0; r.borrowed != 0 {
+		r.drop(r.borrowed)
+		r.borrowed = 0
+	}
+}
+
 // smallBytes is the memory that a step may use for a moment without counting it.
 const smallBytes = 64 << 10
+
+// holding is the memory of an aggregate or iterator. It is taken from the account in steps, because
+// that needs a lock.
+type holding struct{ used, taken int }
+
+const holdingStepBytes = 1 << 10
+
+// hold changes what a holding uses.
+func (r *run) hold(h *holding, n int) error {
+	h.used += n
+	switch excess := h.used - h.taken; {
+	case excess >= holdingStepBytes:
+		if err := r.take(int64(excess)); err != nil {
+			return err
+		}
+	case excess <= -holdingStepBytes && h.used >= 0:
+		r.drop(int64(-excess))
+	default:
+		return nil
+	}
+	h.taken = h.used
+	return nil
+}
+
+func (r *run) letGo(h *holding) {
+	r.drop(int64(h.taken))
+	*h = holding{}
+}
+
+// Work implements types.Budget.
+func (r *run) Work(steps int) error { return r.work(steps) }
+
+// Borrow implements types.Budget.
+func (r *run) Borrow(bytes int) error { return r.borrow(bytes) }
+
+// Keep implements types.Budget.
+func (r *run) Keep(bytes int) error {
+	if r.keeper == nil {
+		return r.hold(&r.cached, bytes)
+	}
+	return r.hold(r.keeper, bytes)
+}

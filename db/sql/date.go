@@ -112,7 +112,7 @@ func (s *scan) dateArgument(function string, n int, optional bool) (journal.Date
 	}
 	day, ok := parseDate(a.text)
 	if !ok {
-		return 0, refuse(dateHint, "%s: '%.40s' is not a date", function, a.text)
+		return 0, refuseAs("22007", dateHint, "%s: '%.40s' is not a date", function, a.text)
 	}
 	return day, nil
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sql/types"
 )
 
 // Where a statement shows columns of one table as they are, SQLite only finds the rows. Their cells
@@ -56,16 +57,26 @@ func (w *rewriter) direct(s *selectStmt) []int {
 }
 
 // readDirect reads the row that SQLite's only cursor stands on.
-func (a *answer) readDirect() {
+func (a *answer) readDirect() error {
 	out := &a.conn.out
-	out.texts = &a.texts
+	out.texts, a.bytes = &a.texts, 0
+	defer func() { out.into, out.texts = nil, nil }()
 	for i, column := range a.plan.direct {
-		out.into = &a.row[i]
+		cell, start := &a.row[i], len(a.texts)
+		out.into = cell
 		a.conn.scanning.reader.column(column, out)
-		if a.row[i].Kind == juno.Text && a.plan.columns[i].kind.class == classExact {
-			a.row[i].Kind = juno.Exact
+		if cell.Kind == juno.Text && a.columns[i].Kind == juno.Exact {
+			cell.Kind = juno.Exact
+			if a.plan.program != nil && !a.run.env.ExactQuotients &&
+				slices.Contains(a.texts[start:], '%') {
+				fraction := types.Str(string(a.texts[start:]))
+				a.texts = a.texts[:start]
+				if err := a.setCell(i, fraction, cell); err != nil {
+					return err
+				}
+			}
 		}
 		a.ends[i] = len(a.texts)
 	}
-	out.into, out.texts = nil, nil
+	return nil
 }

@@ -54,14 +54,16 @@ type diskUse struct {
 // take takes n bytes for a statement that has had bytes so far.
 func (d *diskUse) take(n, had int64) error {
 	if most := d.bytesMax / diskShare; had+n > most {
-		return refuse("narrow it with a condition on log_index, or sort and group fewer columns",
+		return refuseAs(stateResources,
+			"narrow it with a condition on log_index, or sort and group fewer columns",
 			"the statement needs more than the %d MiB of temporary files that one may take",
 			most>>20)
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.bytes+n > d.bytesMax {
-		return refuse("try it again when others have ended",
+		return refuseAs(stateResources,
+			"try it again when others have ended",
 			"all statements together need more than the %d MiB of temporary files they may take",
 			d.bytesMax>>20)
 	}
@@ -71,7 +73,8 @@ func (d *diskUse) take(n, had int64) error {
 			return refuseDisk(err)
 		}
 		if free < diskLookBytes {
-			return refuse("free some space there, or narrow it with a condition on log_index",
+			return refuseAs(stateResources,
+				"free some space there, or narrow it with a condition on log_index",
 				"the statement needs temporary files, and the disk has no room for them")
 		}
 		d.room = diskLookBytes
@@ -95,6 +98,7 @@ func refuseDisk(err error) error {
 	if errors.As(err, &path) {
 		err = path.Err
 	}
-	return refuse("look at the disk of the node, or narrow it with a condition on log_index",
+	return refuseAs(stateResources,
+		"look at the disk of the node, or narrow it with a condition on log_index",
 		"a temporary file of the statement failed: %v", err)
 }

@@ -123,7 +123,7 @@ func New(source Source, options Options) (*Engine, error) {
 			Disk: o.Disk, bytesMax: o.DiskBytesMax, inMemoryMax: o.MemoryBytesMax / fileShare,
 		},
 		late: &juno.QueryError{
-			Offset:  -1,
+			Offset: -1, Code: stateTimeout,
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
 			Hint:    "narrow it with a condition on log_index, or with LIMIT",
 		},
@@ -263,7 +263,7 @@ func (e *Engine) planWith(
 func failure(panicked any) error {
 	return &juno.QueryError{
 		Message: fmt.Sprintf("the SQL engine failed on this statement: %v", panicked),
-		Offset:  -1, Hint: "this is a bug: please report the statement",
+		Offset:  -1, Code: stateInternal, Hint: "this is a bug: please report the statement",
 	}
 }
 

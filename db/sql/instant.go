@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sql/types"
 )
 
 // Times are shown as juno.Millis prints them, 2026-03-31T23:59:59.000Z: of equal length, so that
@@ -49,6 +50,14 @@ func (t instant) bound() string {
 	return t.at.String()
 }
 
+// millisBytes is the length of a time without microseconds.
+const millisBytes = len("2026-03-31T23:59:59.000Z")
+
+// isStored reports whether a text is the time as a value of type timestamptz.
+func (t instant) isStored(text string) bool {
+	return text[:min(len(text), millisBytes)] == t.at.String() && t.finer == (len(text) > millisBytes)
+}
+
 // upward returns the first millisecond that is not before the time.
 func (t instant) upward() juno.Millis {
 	if t.finer {
@@ -59,7 +68,7 @@ func (t instant) upward() juno.Millis {
 
 // parseInstant reads a time as people, SQLite's date functions and other databases write it.
 func parseInstant(s string) (instant, bool) {
-	s = strings.ToUpper(strings.TrimSpace(s))
+	s = strings.ToUpper(strings.TrimSpace(types.RFC3339(s)))
 	s, marked := strings.CutSuffix(s, "Z"+finerMark)
 	if marked {
 		s += "Z"

@@ -3,10 +3,13 @@ package sql
 import (
 	"fmt"
 	"runtime"
+	"sync"
 	"unsafe"
 
 	"juno/internal/budget"
 	"juno/internal/heap"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/emit"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
@@ -75,6 +78,7 @@ type conn struct {
 	run        *run            // the statement in progress
 	contracts  *contractSet    // whose tables it knows
 	learned    map[string]bool // those of them that were named
+	provided   map[string]bool // the names of sites and collations that it has
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
@@ -178,7 +182,7 @@ func (c *conn) harden() error {
 		{lite.SQLITE_LIMIT_EXPR_DEPTH, liteDepthMax},
 		{lite.SQLITE_LIMIT_COMPOUND_SELECT, compoundMax},
 		{lite.SQLITE_LIMIT_VDBE_OP, programStepsMax},
-		{lite.SQLITE_LIMIT_FUNCTION_ARG, argsMax},
+		{lite.SQLITE_LIMIT_FUNCTION_ARG, emit.ArgsMax},
 		{lite.SQLITE_LIMIT_ATTACHED, 0},
 		{lite.SQLITE_LIMIT_VARIABLE_NUMBER, int32(slotsMax)},
 		{lite.SQLITE_LIMIT_TRIGGER_DEPTH, 1},
@@ -217,16 +221,28 @@ func authorize(_ *libc.TLS, _ uintptr, action int32, first, second, _, _ uintptr
 		// An empty column stands for a table of which no column is read, such as count(*).
 		name := libc.GoString(first)
 		if name == declaredName || findTable(name) != nil || isContractTable(name) ||
-			libc.GoString(second) == "" {
+			emit.IsSite(name) || libc.GoString(second) == "" {
 			return lite.SQLITE_OK
 		}
 	case lite.SQLITE_FUNCTION:
-		if allowedFunction(libc.GoString(second)) {
+		if name := libc.GoString(second); emit.IsSite(name) || isNative(name) ||
+			allowedFunction(name) {
 			return lite.SQLITE_OK
 		}
 	}
 	return lite.SQLITE_DENY
 }
+
+// isNative reports whether a signature is implemented by the function of that name.
+func isNative(name string) bool { return natives()[name] }
+
+var natives = sync.OnceValue(func() map[string]bool {
+	names := map[string]bool{"coalesce": true}
+	for _, s := range builtin.Signatures() {
+		names[s.Native] = s.Native != ""
+	}
+	return names
+})
 
 // error describes a failed call.
 func (c *conn) error(operation string, rc int32) error {
@@ -275,7 +291,8 @@ const (
 // enough to keep.
 func (c *conn) reusable() bool {
 	c.patterns = patterns{}
-	return c.account.Bytes() <= idleBytesMax && len(c.learned) <= learnedMax
+	return c.account.Bytes() <= idleBytesMax && len(c.learned) <= learnedMax &&
+		len(c.provided) <= siteNamesMax
 }
 
 // preparedMax is how many prepared statements a connection keeps for repetition.

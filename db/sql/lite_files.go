@@ -28,8 +28,8 @@ var connections sync.Map
 // fileMethods are the functions of an open file.
 var fileMethods uintptr
 
-// startFiles makes the VFS known to SQLite. It is that of files in memory, which knows the clock
-// and the rest, with our own files.
+// startFiles makes the VFS known to SQLite. It is that of files in memory, with our own files
+// and clock.
 var startFiles = sync.OnceValue(func() error {
 	tls := libc.NewTLS()
 	defer tls.Close()
@@ -60,6 +60,7 @@ var startFiles = sync.OnceValue(func() error {
 	vfs := at[lite.Tsqlite3_vfs](files)
 	*vfs = *at[lite.Tsqlite3_vfs](found)
 	vfs.FzName, vfs.FxOpen = name, funcWord(openFile)
+	vfs.FxCurrentTimeInt64 = funcWord(currentTime)
 	vfs.FszOsFile = int32(unsafe.Sizeof(liteFile{}))
 	if rc := lite.Xsqlite3_vfs_register(tls, files, 0); rc != lite.SQLITE_OK {
 		return errors.New("sql: SQLite does not take temporary files from here")

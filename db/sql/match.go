@@ -185,9 +185,9 @@ func (e *wildcard) matches(r rune) bool {
 	return in != e.invert
 }
 
-// likeFunc is like(pattern, text [, escape]): % is any text, _ any character. like_case, and what
-// the rewriter makes of ILIKE, have the text first.
-func likeFunc(f folding) scalarFunc {
+// likeFunc is LIKE, or without want NOT LIKE: % is any text, _ any character. Of the first two
+// arguments, that at patternAt is the pattern; a third is the escape character.
+func likeFunc(f folding, patternAt int, want bool) scalarFunc {
 	return func(c *conn, a *arguments, o *result) error {
 		escape := rune(0)
 		for i := range a.count {
@@ -203,10 +203,9 @@ func likeFunc(f folding) scalarFunc {
 				return errors.New("ESCAPE wants a single character")
 			}
 		}
-		if f != foldASCII {
-			return c.match(o, a.text(1), a.text(0), escape, f)
-		}
-		return c.match(o, a.text(0), a.text(1), escape, f)
+		matches, err := c.match(a.text(patternAt), a.text(1-patternAt), escape, f)
+		o.bool(matches == want)
+		return err
 	}
 }
 
@@ -216,10 +215,12 @@ func globFunc(c *conn, a *arguments, o *result) error {
 		o.null()
 		return nil
 	}
-	return c.match(o, a.text(0), a.text(1), 0, foldNone)
+	matches, err := c.match(a.text(0), a.text(1), 0, foldNone)
+	o.bool(matches)
+	return err
 }
 
-func (c *conn) match(o *result, pattern, text string, escape rune, f folding) error {
+func (c *conn) match(pattern, text string, escape rune, f folding) (bool, error) {
 	w := c.patterns.wildcards
 	if w == nil || w.pattern != pattern || w.escape != escape || w.folding != f {
 		const elementBytes, rangeBytes = 64, 16
@@ -228,17 +229,15 @@ func (c *conn) match(o *result, pattern, text string, escape rune, f folding) er
 			n += len(pattern) * rangeBytes
 		}
 		if err := c.run.resize(&c.patterns.wildcardBytes, n); err != nil {
-			return err
+			return false, err
 		}
 		w = &wildcards{pattern: strings.Clone(pattern), escape: escape, folding: f}
 		if err := w.compile(c.run); err != nil {
-			return err
+			return false, err
 		}
 		c.patterns.wildcards = w
 	}
-	matches, err := w.match(c.run, text)
-	o.bool(matches)
-	return err
+	return w.match(c.run, text)
 }
 
 // wildcardsMax bounds the elements of a pattern, and so what a connection keeps of one.

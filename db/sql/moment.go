@@ -17,7 +17,7 @@ const aheadMax juno.Millis = 1000
 
 // moments returns the latest time that AS OF names in the text or by an argument, 0 if none does.
 func (p *plan) moments(args []juno.Arg) juno.Millis {
-	latest := p.moment
+	latest := max(p.moment, p.latestMoment(args))
 	for i := range p.slots {
 		of := p.slots[i].moment
 		if of == nil {

@@ -129,8 +129,7 @@ func callScalar(tls *libc.TLS, context uintptr, count int32, words uintptr) {
 	if err == nil {
 		err = f.call(c, &c.arguments, &c.out)
 		if r := c.run; r != nil {
-			r.drop(r.borrowed)
-			r.borrowed = 0
+			r.giveBack()
 		}
 	}
 	if err != nil {

@@ -30,6 +30,7 @@ type rewriter struct {
 
 // plan is a statement that may run: what SQLite gets, and what its answer looks like.
 type plan struct {
+	executable
 	original string
 	text     string
 	back     offsetMap
@@ -56,6 +57,9 @@ type planColumn struct {
 func (p *plan) bytes() int {
 	const itemBytes, contractColumnBytes = 64, 256
 	n := len(p.original) + len(p.text) + itemBytes*(p.edits+len(p.columns)+len(p.slots))
+	if p.program != nil {
+		n += p.size()
+	}
 	for _, t := range p.tables { // order: a sum
 		n += contractColumnBytes * len(t.columns)
 	}

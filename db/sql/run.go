@@ -5,11 +5,12 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/sql/types"
 )
 
-// refuse returns an error without a place in the text.
+// refuse returns the error of an invalid argument, without a place in the text.
 func refuse(hint, format string, args ...any) error {
-	return &juno.QueryError{Message: fmt.Sprintf(format, args...), Offset: -1, Hint: hint}
+	return refuseAs(stateArgument, hint, format, args...)
 }
 
 // run is one statement being executed: the moment it is pinned to, the views it has open, and the
@@ -35,6 +36,12 @@ type run struct {
 	contracts func(context.Context) (*contractSet, error)
 	// accounts remembers what a join looks up again and again.
 	accounts accountReads
+
+	env        types.Env
+	sites      []site
+	groups     []*group // of aggregates
+	freeGroups []int64
+	closing    bool // nobody looks at the values of aggregates any more
 }
 
 // openView is a view and how many cursors are on it.
@@ -66,7 +73,8 @@ func (r *run) held() string {
 
 // lacks is the error of a statement that needs entries that are not held.
 func (r *run) lacks() error {
-	return refuse(fmt.Sprintf("log_index >= %d asks for those that are held", r.first),
+	return refuseAs(stateNotHeld,
+		fmt.Sprintf("log_index >= %d asks for those that are held", r.first),
 		"entries 1 to %d are not held here", r.first-1)
 }
 

@@ -44,7 +44,7 @@ func named(name string, err error) error {
 	if written := operatorOf[name]; written != "" {
 		name = written
 	}
-	return &juno.QueryError{Message: fmt.Sprintf("%s: %v", name, err), Offset: -1, Hint: hint}
+	return refuseAs(stateArgument, hint, "%s: %v", name, err)
 }
 
 // operatorOf names what a user wrote where the rewriter put a function that is not for users.

@@ -411,7 +411,8 @@ func (s *scan) setArgument(c condition, args *arguments, i int) error {
 	case storage == lite.SQLITE_INTEGER && c.takes != classText:
 		*a = argument{value: args.integer(i), given: true}
 		return nil
-	case storage == lite.SQLITE_TEXT && c.takes == classText:
+	case storage == lite.SQLITE_TEXT && c.takes == classText,
+		storage == lite.SQLITE_BLOB && c.takes == classBlob:
 		*a = argument{text: strings.Clone(args.text(i)), given: true}
 		return nil
 	case storage == lite.SQLITE_TEXT && c.takes == classAny:
@@ -419,8 +420,8 @@ func (s *scan) setArgument(c condition, args *arguments, i int) error {
 			*a = argument{value: int64(t.upward()), time: true, given: true}
 			return nil
 		}
-		return refuse(instantHint, "argument %d: %.40q is neither an index nor a time", c.number+1,
-			args.text(i))
+		return refuseAs("22007", instantHint, "argument %d: %.40q is neither an index nor a time",
+			c.number+1, args.text(i))
 	}
 	return refuse("", "argument %d: %.40q is not %s", c.number+1, args.text(i), article(c.takes))
 }
@@ -476,7 +477,7 @@ func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
 		return nil
 	}
 	t, ok := parseInstant(args.text(i))
-	if !ok || t.bound() != args.text(i) {
+	if text := args.text(i); !ok || t.bound() != text && !t.isStored(text) {
 		return nil // byte order is time order for canonical times only
 	}
 	through, err := r.entryAt(t.at)

@@ -23,7 +23,7 @@ func booksOf(v View) (bookView, error) {
 	if b, ok := v.(bookView); ok {
 		return b, nil
 	}
-	return nil, refuse("", "this source has no journal")
+	return nil, refuseAs(stateNotHeld, "", "this source has no journal")
 }
 
 func openJournal(v View, s *scan) (Cursor[books.Entry], error) {

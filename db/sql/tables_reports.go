@@ -278,7 +278,7 @@ func (c *accountStatement) Next() (*statementRow, error) {
 	}
 	c.row, c.closing = c.closing[0], c.closing[1:]
 	if sum := c.balances[c.row.currency]; !sum.Equal(c.row.balance) {
-		return nil, refuse("juno verify finds the first entry that is wrong",
+		return nil, refuseAs(stateCorrupt, "juno verify finds the first entry that is wrong",
 			"the movements of %.80q in %s up to entry %d add up to %s, and its balance is %s",
 			c.account, c.row.currency, c.row.index, sum, c.row.balance)
 	}

@@ -185,6 +185,7 @@ func (a *Account) refusal() error {
 			juno.ErrBusy, a.shared>>20)
 	}
 	return &juno.QueryError{
+		Code:   "53200",
 		Offset: -1, Hint: "fewer rows to sort or group need less",
 		Message: fmt.Sprintf("the statement needs more memory than the %d MiB that one may take",
 			a.bytesMax>>20),

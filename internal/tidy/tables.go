@@ -59,9 +59,10 @@ var arrows = map[string]string{
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
-	"db/sql": "internal/sql/parse internal/sql/types internal/sql/writes " +
-		". db/internal/books internal/budget internal/heap " +
-		"internal/journal internal/pending internal/syntax",
+	"db/sql": ". db/internal/books internal/budget internal/heap " +
+		"internal/journal internal/pending internal/syntax internal/sql/builtin internal/sql/emit " +
+		"internal/sql/numbers internal/sql/schema internal/sql/times internal/sql/tree " +
+		"internal/sql/parse internal/sql/types internal/sql/writes",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
@@ -151,7 +152,7 @@ var arrows = map[string]string{
 
 	"internal/sql/arrays": "internal/sql/types",
 
-	"internal/sql/native": "internal/sql/types",
+	"internal/sql/native": ". internal/sql/numbers internal/sql/times internal/sql/types",
 
 	"internal/sql/writes": ". internal/journal internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +

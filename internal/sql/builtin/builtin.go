@@ -38,10 +38,7 @@ var all = sync.OnceValue(func() *list {
 		codecs: map[types.Type]*types.Codec{}, casts: map[castKey]*types.Cast{},
 		byName: map[string][]*types.Signature{},
 	}
-	for _, f := range []types.Family{
-		native.Family(), numbers.Family(), texts.Family(), times.Family(), jsons.Family(),
-		arrays.Family(), pgcatalog.Family(),
-	} {
+	add := func(f types.Family) {
 		for _, c := range f.Codecs {
 			l.codecs[c.Type] = c
 		}
@@ -53,6 +50,13 @@ var all = sync.OnceValue(func() *list {
 		}
 		l.signatures = append(l.signatures, f.Signatures...)
 	}
+	for _, f := range []types.Family{
+		numbers.Family(), texts.Family(), times.Family(), jsons.Family(), arrays.Family(),
+		pgcatalog.Family(),
+	} {
+		add(f)
+	}
+	add(native.Family(l.signatures))
 	return l
 })
 

@@ -35,6 +35,16 @@ type Program struct {
 	Sites []Site
 	// Collations are the types whose Collation the text names.
 	Collations []types.Type
+	// Params has the first use of each parameter, up to the last one that the text has.
+	Params []Param
+	// DataBytes is the size of the constants that the sites hold.
+	DataBytes int
+}
+
+// Param is a parameter as it was written.
+type Param struct {
+	Name   string
+	Offset int
 }
 
 // Site is a function that Program.Text calls and the executor provides.

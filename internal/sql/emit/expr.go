@@ -26,7 +26,7 @@ func (w *writer) operation(e *tree.Expr) string {
 	case tree.OpConst:
 		return w.constant(e.Value)
 	case tree.OpParam:
-		return "?" + itoa(e.Index+1)
+		return w.param(e)
 	case tree.OpColumn:
 		return w.column(e)
 	case tree.OpGroupKey:
@@ -67,6 +67,16 @@ func (w *writer) operation(e *tree.Expr) string {
 	}
 	fail(e.Offset, types.Unsupported("this expression in this place"))
 	return ""
+}
+
+func (w *writer) param(e *tree.Expr) string {
+	for len(w.program.Params) <= e.Index {
+		w.program.Params = append(w.program.Params, Param{})
+	}
+	if p := &w.program.Params[e.Index]; p.Name == "" || e.Offset < p.Offset {
+		*p = Param{e.Name, e.Offset}
+	}
+	return "?" + itoa(e.Index+1)
 }
 
 func (w *writer) constant(v types.Value) string {

@@ -74,6 +74,7 @@ func (w *writer) constantRows(rows [][]*tree.Expr) string {
 		}
 	}
 	text, open := w.spend(string(packed)), unpackRows(len(rows[0]))
+	w.program.DataBytes += len(text)
 	return w.rows("VALUES", len(rows[0]), "x''",
 		func(c *types.Call, _ string) (types.Iterator, error) { return open(c, text) })
 }

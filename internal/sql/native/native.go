@@ -1,7 +1,150 @@
-// Package native implements the executor's own functions.
+// Package native lists the functions of the Juno dialect, and those that the executor implements.
+//
+// A function that PostgreSQL lacks, such as balance or strftime, is in both profiles. Where the two
+// disagree, the meaning that Juno has from SQLite is marked Only for types.Juno, as are the casts
+// of loose typing. The package also has the type Dynamic, count, min and max, and the window
+// functions. A Native name is one of SQLite's functions or operators, or one that db/sql adds.
 package native
 
-import "juno/internal/sql/types"
+import (
+	"slices"
+	"strings"
 
-// Family returns the package's part of the list of types and functions.
-func Family() types.Family { return types.Family{} }
+	"juno/internal/sql/types"
+)
+
+// Short names for the tables of signatures.
+const (
+	anything = types.Any
+	boolean  = types.Bool
+	bytea    = types.Bytea
+	dynamic  = types.Dynamic
+	element  = types.AnyElement
+	float    = types.Float8
+	instant  = types.Timestamptz
+	integer  = types.Int8
+	numeric  = types.Numeric
+	text     = types.Text
+)
+
+// Family returns the package's part of the list of types and functions. It builds on the signatures
+// of the other families.
+func Family(shared []*types.Signature) types.Family {
+	l := &list{shared: shared}
+	l.numbers()
+	l.floats()
+	l.sums()
+	l.extremes()
+	l.windows()
+	l.texts()
+	l.json()
+	l.times()
+	l.ledger()
+	describe(l.all)
+	return types.Family{Codecs: []*types.Codec{dynamicCodec}, Casts: casts(), Signatures: l.all}
+}
+
+// list collects signatures.
+type list struct{ shared, all []*types.Signature }
+
+// overloads are signatures that have just been listed.
+type overloads []*types.Signature
+
+func (l *list) add(s types.Signature) overloads {
+	l.all = append(l.all, &s)
+	return overloads{&s}
+}
+
+// native lists functions of the executor with the same arguments. The names are separated by
+// blanks; name=other is called other there.
+func (l *list) native(names string, result types.Type, args ...types.Type) (o overloads) {
+	for name := range strings.FieldsSeq(names) {
+		name, called, renamed := strings.Cut(name, "=")
+		if !renamed {
+			called = name
+		}
+		o = append(o, l.add(types.Signature{Name: name, Native: called, Result: result, Args: args})...)
+	}
+	return o
+}
+
+// untyped lists functions of the executor that take from fewest to most values of any type. If most
+// is many, there is no limit.
+func (l *list) untyped(names string, result types.Type, fewest, most int) (o overloads) {
+	if most != many {
+		for n := fewest; n <= most; n++ {
+			o = append(o, l.native(names, result, slices.Repeat([]types.Type{anything}, n)...)...)
+		}
+		return o.flags(types.TakesNull)
+	}
+	if fewest == 0 {
+		o = l.native(names, result)
+	}
+	return append(o, l.untyped(names, result, max(fewest, 1), max(fewest, 1)).variadic()...)
+}
+
+const many = -1
+
+func (l *list) scalar(name string, f types.Scalar, result types.Type, args ...types.Type) overloads {
+	return l.add(types.Signature{Name: name, Scalar: f, Result: result, Args: args})
+}
+
+// find returns a copy of a signature of another family.
+func (l *list) find(name string, args ...types.Type) types.Signature {
+	for _, s := range l.shared {
+		if s.Name == name && slices.Equal(s.Args, args) {
+			found := *s
+			found.Usage, found.Doc = "", ""
+			return found
+		}
+	}
+	panic("native: the other families lack a signature of " + name)
+}
+
+// keep lists the signatures of the other families again that those of the Juno profile would hide,
+// except for the ones that these replace.
+func (l *list) keep(names string) {
+	for name := range strings.FieldsSeq(names) {
+		var own overloads
+		for _, s := range l.all {
+			if s.Name == name && s.Only != nil {
+				own = append(own, s)
+			}
+		}
+		for _, s := range l.shared {
+			hides := func(o *types.Signature) bool {
+				return len(o.Args) == len(s.Args) || o.Variadic && len(o.Args) < len(s.Args)
+			}
+			replaces := func(o *types.Signature) bool { return slices.Equal(o.Args, s.Args) }
+			if s.Name == name && slices.ContainsFunc(own, hides) && !slices.ContainsFunc(own, replaces) {
+				kept := l.add(*s).juno()
+				kept[0].Usage, kept[0].Doc = "", ""
+			}
+		}
+	}
+}
+
+func (o overloads) each(change func(*types.Signature)) overloads {
+	for _, s := range o {
+		change(s)
+	}
+	return o
+}
+
+func (o overloads) juno() overloads { return o.each(func(s *types.Signature) { s.Only = types.Juno }) }
+
+func (o overloads) variadic() overloads {
+	return o.each(func(s *types.Signature) { s.Variadic = true })
+}
+
+func (o overloads) flags(f types.Flags) overloads {
+	return o.each(func(s *types.Signature) { s.Flags |= f })
+}
+
+func (o overloads) role(r types.Role) overloads {
+	return o.each(func(s *types.Signature) { s.Role = r })
+}
+
+func (o overloads) named(name string) overloads {
+	return o.each(func(s *types.Signature) { s.Name = name })
+}

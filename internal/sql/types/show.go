@@ -4,7 +4,7 @@ package types
 // of a Numeric is only rounded, where the settings allow no fraction.
 func ShownAsStored(t Type) bool {
 	switch t {
-	case Bool, Bytea, Int2, Int4, Int8, Oid, Float4, Float8, Numeric, Text, Varchar, Bpchar, Name,
+	case Bool, Bytea, Int2, Int4, Int8, Float4, Float8, Numeric, Text, Varchar, Bpchar, Name,
 		UUID, JSON, JSONB, Date, Dynamic:
 		return true
 	}

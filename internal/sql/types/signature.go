@@ -129,7 +129,8 @@ type Column struct {
 // Iterator returns the next row, which is valid until the next call, or nil at the end.
 type Iterator func() ([]Value, error)
 
-// Aggregator is the state of an aggregate. It may keep its arguments, if it tells Call.Keep.
+// Aggregator is the state of an aggregate. It may keep the values of its arguments, though not the
+// slice of them, if it tells Call.Keep.
 type Aggregator interface {
 	// Step adds a row.
 	Step(c *Call, args []Value) error

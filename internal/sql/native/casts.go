@@ -1,0 +1,250 @@
+package native
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/times"
+	"juno/internal/sql/types"
+)
+
+// A value of type Dynamic is what a result shows: an amount or a time in it is a text.
+var dynamicCodec = &types.Codec{
+	Type: dynamic,
+	Input: func(_ *types.Env, s string, _ types.Modifier) (types.Value, error) {
+		return types.Str(s), nil
+	},
+	Output: func(e *types.Env, v types.Value) (string, error) {
+		switch v.Class {
+		case types.Integer:
+			return e.Output(integer, v)
+		case types.Float:
+			return e.Output(float, v)
+		case types.Blob:
+			return e.Output(bytea, v)
+		}
+		return v.Text, nil
+	},
+}
+
+// looseTypes are the types that loose typing converts between. Those that came with PostgreSQL's
+// syntax, such as arrays and intervals, follow its rules.
+var looseTypes = []types.Type{
+	boolean, types.Int2, types.Int4, integer, numeric, types.Float4, float, text, types.Date,
+	instant, bytea,
+}
+
+func casts() (list []*types.Cast) {
+	add := func(only *types.Profile, c types.Context, to types.Type, f types.Scalar, from ...types.Type) {
+		for _, t := range from {
+			list = append(list, &types.Cast{From: t, To: to, Context: c, Only: only, Convert: f})
+		}
+	}
+	loose := func(to types.Type, f types.Scalar, from ...types.Type) {
+		add(types.Juno, types.Loose, to, f, from...)
+	}
+	for _, t := range looseTypes {
+		if t == instant {
+			add(nil, types.Loose, dynamic, toText, t)
+		} else {
+			add(nil, types.Loose, dynamic, nil, t)
+		}
+		add(nil, types.Loose, t, throughText, dynamic)
+	}
+	loose(text, nil, numeric, types.Date)
+	loose(text, toText, boolean, types.Int2, types.Int4, integer, float, instant, bytea, dynamic)
+	loose(numeric, toNumeric, boolean, text, dynamic)
+	loose(float, toFloat, boolean, text, dynamic)
+	loose(boolean, toBoolean, types.Int4, float, text, dynamic)
+	loose(instant, toInstant, integer, text, dynamic)
+	loose(types.Date, throughText, text)
+	loose(types.Int4, narrow, integer)
+	loose(integer, leadingInteger, dynamic)
+	add(types.Juno, types.Explicit, integer, leadingInteger, text, bytea)
+	add(types.Juno, types.Explicit, float, toFloat, bytea)
+	add(types.Juno, types.Explicit, bytea, toBytes, boolean, integer, numeric, float, text, types.Date,
+		instant, dynamic)
+	return list
+}
+
+func throughText(c *types.Call, args []types.Value) (types.Value, error) {
+	s, err := c.Output(c.Args[0], args[0])
+	if err != nil {
+		return types.Value{}, err
+	}
+	return c.Input(c.Result, s)
+}
+
+// toText returns the text that SQLite makes of a value.
+func toText(c *types.Call, args []types.Value) (types.Value, error) {
+	switch v := args[0]; {
+	case v.Class == types.Integer:
+		return types.Str(strconv.FormatInt(v.Int, 10)), nil
+	case v.Class == types.Float:
+		return types.Str(floatText(v.Float)), nil
+	case c.Args[0] == instant:
+		return types.Str(types.RFC3339(v.Text)), nil
+	default:
+		return types.Str(v.Text), nil
+	}
+}
+
+// floatText returns the fewest digits that identify a float, always with a decimal point.
+func floatText(x float64) string {
+	if math.IsInf(x, 0) {
+		return strings.TrimPrefix(strconv.FormatFloat(x, 'f', 0, 64), "+")
+	}
+	format := byte('f')
+	if size := math.Abs(x); size >= 1e17 || size < 1e-4 && size != 0 {
+		format = 'e'
+	}
+	digits, exponent, found := strings.Cut(strconv.FormatFloat(x, format, -1, 64), "e")
+	if !strings.Contains(digits, ".") {
+		digits += ".0"
+	}
+	if found {
+		return digits + "e" + exponent
+	}
+	return digits
+}
+
+func toBytes(c *types.Call, args []types.Value) (types.Value, error) {
+	v, err := toText(c, args)
+	return types.Bytes(v.Text), err
+}
+
+func toNumeric(c *types.Call, args []types.Value) (types.Value, error) {
+	if v := args[0]; v.Class == types.String {
+		if d, err := numbers.ParseText(v.Text); err == nil {
+			return d.Value(c.Env)
+		}
+	}
+	return exact(c, args)
+}
+
+// leading returns the number that a text begins with, which is all that SQLite reads of it.
+func leading(s string, fraction bool) string {
+	s = strings.TrimLeft(s, " \t\n\v\f\r")
+	skip := func(at int, set string, most int) int {
+		for ; at < len(s) && most != 0 && strings.IndexByte(set, s[at]) >= 0; most-- {
+			at++
+		}
+		return at
+	}
+	const digits = "0123456789"
+	end := skip(skip(0, "+-", 1), digits, many)
+	if fraction {
+		end = skip(skip(end, ".", 1), digits, many)
+		if e := skip(end, "eE", 1); e > end {
+			if sign := skip(e, "+-", 1); skip(sign, digits, 1) > sign {
+				end = skip(sign, digits, many)
+			}
+		}
+	}
+	return s[:end]
+}
+
+// leadingInteger is SQLite's cast: it truncates, saturates, and reads what is no number as zero.
+func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
+	switch v := args[0]; {
+	case v.Class == types.Integer:
+		return v, nil
+	case v.Class != types.Float:
+		if strings.Contains(v.Text, "%") { // a fraction
+			if d, err := numbers.Parse(v.Text); err == nil {
+				return whole("to_integer", d.Trunc(0))
+			}
+		}
+		n, _ := strconv.ParseInt(leading(v.Text, false), 10, 64) // zero or saturated with an error
+		return types.Int(n), nil
+	case v.Float >= math.MaxInt64:
+		return types.Int(math.MaxInt64), nil
+	default:
+		return types.Int(int64(max(v.Float, math.MinInt64))), nil
+	}
+}
+
+func toFloat(_ *types.Call, args []types.Value) (types.Value, error) {
+	switch v := args[0]; v.Class {
+	case types.Float:
+		return v, nil
+	case types.Integer:
+		return types.Real(float64(v.Int)), nil
+	default:
+		if strings.Contains(v.Text, "%") {
+			if d, err := numbers.Parse(v.Text); err == nil {
+				return types.Real(d.Float64()), nil
+			}
+		}
+		x, _ := strconv.ParseFloat(leading(v.Text, true), 64) // zero or infinite with an error
+		return types.Real(x), nil
+	}
+}
+
+func toBoolean(c *types.Call, args []types.Value) (types.Value, error) {
+	x, err := toFloat(c, args)
+	return types.Boolean(x.Float != 0), err
+}
+
+func narrow(_ *types.Call, args []types.Value) (types.Value, error) {
+	if n := args[0].Int; n != int64(int32(n)) {
+		return types.Value{}, types.Errorf("22003", "integer out of range")
+	}
+	return args[0], nil
+}
+
+// toInstant reads a text as a time, and an integer as milliseconds since 1970.
+func toInstant(c *types.Call, args []types.Value) (v types.Value, err error) {
+	const millisMax = 253402300799999 // the end of the year 9999
+	switch t, from := args[0], c.Args[0]; {
+	case from == instant:
+		return t, nil
+	case t.Class == types.Integer && from != types.Time && t.Int >= 0 && t.Int <= millisMax:
+		return times.FromTime(time.UnixMilli(t.Int))
+	}
+	s, err := c.Output(c.Args[0], args[0])
+	if err != nil {
+		return v, err
+	}
+	if args[0].Class == types.String && c.Args[0] != numeric {
+		if v, err = c.Input(instant, s); err == nil || err == types.ErrNeedsClock {
+			return v, err
+		}
+	}
+	refusal := types.Errorf("22007", "%.40q is not a time", s)
+	refusal.Hint = "write '2026-03-31' or '2026-03-31 23:59:59'"
+	return v, refusal
+}
+
+// finiteTime reads the argument of a function as a time.
+func finiteTime(c *types.Call, name string, args []types.Value) (time.Time, error) {
+	v, err := toInstant(c, args)
+	if err != nil {
+		return time.Time{}, inFunction(name, err)
+	}
+	t, infinite, err := times.ToTime(v)
+	if err == nil && infinite != 0 {
+		err = types.Errorf("22008", "%s: the time is infinite", name)
+	}
+	return t, err
+}
+
+func instantOf(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := finiteTime(c, "instant", args)
+	if err != nil {
+		return types.Value{}, err
+	}
+	return times.FromTime(t.Truncate(time.Millisecond))
+}
+
+func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := finiteTime(c, "end_of_day", args)
+	if err != nil {
+		return types.Value{}, err
+	}
+	year, month, day := t.In(c.Zone).Date()
+	return times.FromTime(time.Date(year, month, day+1, 0, 0, 0, 0, c.Zone).Add(-time.Millisecond))
+}

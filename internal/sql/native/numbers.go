@@ -1,0 +1,140 @@
+package native
+
+import (
+	"errors"
+	"math"
+	"strconv"
+
+	"juno"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/types"
+)
+
+// placesMax bounds the places of round in the Juno profile.
+const placesMax = 100
+
+func (l *list) numbers() {
+	l.scalar("exact", exact, numeric, anything).flags(types.KeepsCurrency)
+	l.scalar("approx", approx, float, anything)
+	l.scalar("to_integer", toInteger, integer, anything)
+	for _, t := range []types.Type{integer, numeric} {
+		l.add(l.find("+", t, t)).named("add")
+		l.add(l.find("-", t, t)).named("sub")
+		l.add(l.find("*", t, t)).named("mul")
+		l.add(l.find("-", t)).named("neg")
+	}
+	l.add(l.find("/", numeric, numeric)).named("div").juno()
+
+	same := func(_ *types.Call, args []types.Value) (types.Value, error) { return args[0], nil }
+	for _, name := range []string{"ceil", "ceiling", "floor", "trunc", "round"} {
+		l.scalar(name, same, integer, integer).flags(types.KeepsCurrency).juno()
+	}
+	l.scalar("round", round, float, float).juno()
+	for _, t := range []types.Type{integer, numeric, float} {
+		l.scalar("round", round, t, t, integer).flags(types.KeepsCurrency).juno()
+		l.scalar("sign", sign, integer, t).juno()
+	}
+	l.keep("ceil ceiling floor trunc round")
+}
+
+// inFunction puts the name of a function before the message of an error about its argument.
+func inFunction(name string, err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || q.Code < "22" || q.Code >= "43" {
+		return err
+	}
+	longer := *q
+	longer.Message = name + ": " + q.Message
+	return &longer
+}
+
+// number reads a value of any type as an exact number. A float is one only if its type says so.
+func number(c *types.Call, t types.Type, v types.Value) (numbers.Decimal, error) {
+	switch {
+	case t == float || t == types.Float4:
+		bits := map[types.Type]int{float: 64, types.Float4: 32}[t]
+		return numbers.ParseText(strconv.FormatFloat(v.Float, 'e', -1, bits))
+	case t.Category() == 'N', t.Category() == 'S', t == boolean, t == dynamic, t == bytea,
+		t == types.JSON, t == types.JSONB:
+		return numbers.Of(c.Env, v)
+	}
+	return numbers.Decimal{}, types.Errorf("42804", "a value of type %s is not an amount", t)
+}
+
+func exact(c *types.Call, args []types.Value) (v types.Value, _ error) {
+	d, err := number(c, c.Args[0], args[0])
+	if args[0].Class == types.Float {
+		d = d.Trim()
+	}
+	if err == nil {
+		v, err = d.Value(c.Env)
+	}
+	return v, inFunction("exact", err)
+}
+
+func approx(c *types.Call, args []types.Value) (types.Value, error) {
+	if args[0].Class == types.Float {
+		return args[0], nil
+	}
+	d, err := number(c, c.Args[0], args[0])
+	return types.Real(d.Float64()), inFunction("approx", err)
+}
+
+func toInteger(c *types.Call, args []types.Value) (types.Value, error) {
+	d, err := number(c, c.Args[0], args[0])
+	if err != nil {
+		return types.Value{}, inFunction("to_integer", err)
+	}
+	return whole("to_integer", d.Trunc(0))
+}
+
+func whole(name string, d numbers.Decimal) (types.Value, error) {
+	n, ok := d.Int64()
+	if !ok {
+		err := types.Errorf("22003", "%s: integer overflow", name)
+		err.Hint = "exact(x) has no such bound"
+		return types.Value{}, err
+	}
+	return types.Int(n), nil
+}
+
+// round rounds half away from zero, and keeps the type.
+func round(c *types.Call, args []types.Value) (types.Value, error) {
+	var places int64
+	if len(args) > 1 {
+		places = args[1].Int
+	}
+	bounded := max(-placesMax, min(places, placesMax))
+	switch x := args[0]; {
+	case x.Class == types.Float:
+		unit := math.Pow10(int(bounded))
+		if scaled := x.Float * unit; !math.IsInf(scaled, 0) {
+			return types.Real(math.Round(scaled) / unit), nil
+		}
+		return x, nil
+	case x.Class == types.Integer && places >= 0:
+		return x, nil
+	case bounded != places:
+		return x, types.Errorf("22023", "round: %d places, at most %d", places, placesMax)
+	}
+	d, err := numbers.Of(c.Env, args[0])
+	if err != nil {
+		return types.Value{}, inFunction("round", err)
+	}
+	if d = d.Round(int(places)); c.Result == integer {
+		return whole("round", d)
+	}
+	return d.Value(c.Env)
+}
+
+func sign(c *types.Call, args []types.Value) (types.Value, error) {
+	switch x := args[0]; {
+	case x.Class != types.Float:
+		d, err := numbers.Of(c.Env, x)
+		return types.Int(int64(d.Sign())), inFunction("sign", err)
+	case x.Float < 0:
+		return types.Int(-1), nil
+	default:
+		return types.Boolean(x.Float > 0), nil
+	}
+}
