@@ -11,41 +11,41 @@ import (
 	"juno"
 )
 
-// tree is a random expression: how it is written, and what it is.
-type tree struct {
+// formula is a random expression: how it is written, and what it is.
+type formula struct {
 	text  string
 	value juno.Amount
 	err   error
 }
 
 // drawTree draws an expression over two columns whose values are given.
-func drawTree(t *rapid.T, depth int, columns map[string]juno.Amount) tree {
+func drawTree(t *rapid.T, depth int, columns map[string]juno.Amount) formula {
 	leaf := depth == 0 || rapid.IntRange(0, 3).Draw(t, "leaf") == 0
 	if leaf {
 		switch rapid.IntRange(0, 2).Draw(t, "kind of leaf") {
 		case 0:
 			name := rapid.SampledFrom([]string{"a.balance", "b.balance"}).Draw(t, "column")
-			return tree{name, columns[name], nil}
+			return formula{name, columns[name], nil}
 		case 1:
 			n := rapid.IntRange(0, 20).Draw(t, "integer")
 			a := juno.NewAmount(int64(n))
-			return tree{fmt.Sprintf("exact(%d)", n), a, nil}
+			return formula{fmt.Sprintf("exact(%d)", n), a, nil}
 		}
 		text := fmt.Sprintf("%d.%02d", rapid.IntRange(0, 99).Draw(t, "whole"),
 			rapid.IntRange(0, 99).Draw(t, "places"))
 		a, err := juno.ParseAmount(text)
-		return tree{text, a, err}
+		return formula{text, a, err}
 	}
 	x := drawTree(t, depth-1, columns)
 	if rapid.IntRange(0, 4).Draw(t, "negate") == 0 {
-		return tree{"- (" + x.text + ")", x.value.Neg(), x.err}
+		return formula{"- (" + x.text + ")", x.value.Neg(), x.err}
 	}
 	y := drawTree(t, depth-1, columns)
 	op := rapid.SampledFrom([]string{"+", "-", "*", "/"}).Draw(t, "operator")
 	do := map[string]func(juno.Amount, juno.Amount) (juno.Amount, error){
 		"+": juno.Amount.Add, "-": juno.Amount.Sub, "*": juno.Amount.Mul, "/": juno.Amount.Quo,
 	}
-	z := tree{text: "(" + x.text + ")" + op + " /* " + op + " */ (" + y.text + ")"}
+	z := formula{text: "(" + x.text + ")" + op + " /* " + op + " */ (" + y.text + ")"}
 	z.value, z.err = do[op](x.value, y.value)
 	for _, err := range []error{x.err, y.err} {
 		if err != nil {
