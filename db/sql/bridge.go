@@ -90,7 +90,8 @@ func (c *conn) registerSite(s *emit.Site, position int) error {
 	var rc int32
 	if s.Func.Aggregate != nil {
 		rc = lite.Xsqlite3_create_window_function(c.tls, c.db, name, -1, flags, word,
-			funcWord(stepGroup), funcWord(finishGroup), funcWord(showGroup), funcWord(shrinkGroup), 0)
+			funcWord(stepGroup), funcWord(finishGroup), funcWord(showGroup),
+			funcWord(shrinkGroup), 0)
 	} else {
 		rc = lite.Xsqlite3_create_function_v2(c.tls, c.db, name, -1, flags, word,
 			funcWord(callSite), 0, 0, 0)

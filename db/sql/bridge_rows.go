@@ -38,7 +38,8 @@ func openRows(r *run, s *scan) (reader, error) {
 	err := r.hold(&rows.kept, len(packed))
 	if err == nil {
 		r.keeper = &rows.kept
-		rows.iterator, err = rows.site.Func.Rows(&rows.site.call, []types.Value{types.Bytes(packed)})
+		args := []types.Value{types.Bytes(packed)}
+		rows.iterator, err = rows.site.Func.Rows(&rows.site.call, args)
 		r.keeper = nil
 		r.giveBack()
 	}

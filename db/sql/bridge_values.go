@@ -50,8 +50,8 @@ func compile(s *tree.Statement) (executable, error) {
 // size returns about how much memory a compiled statement takes.
 func (x *executable) size() int {
 	const siteBytes, itemBytes = 256, 64
-	return len(x.program.Text) + x.program.DataBytes + siteBytes*(len(x.program.Sites)+len(x.times)) +
-		itemBytes*(len(x.results)+len(x.params))
+	return len(x.program.Text) + x.program.DataBytes +
+		siteBytes*(len(x.program.Sites)+len(x.times)) + itemBytes*(len(x.results)+len(x.params))
 }
 
 // arguments converts the arguments of a statement to the types of its parameters.
@@ -115,7 +115,8 @@ func convertArgument(env *types.Env, arg *juno.Value, to types.Type) (v types.Va
 	if cast.Convert == nil {
 		return v, nil
 	}
-	return cast.Convert(&types.Call{Env: env, Args: []types.Type{from}, Result: to}, []types.Value{v})
+	call := &types.Call{Env: env, Args: []types.Type{from}, Result: to}
+	return cast.Convert(call, []types.Value{v})
 }
 
 // latestMoment returns the latest time that AS OF names by constants and arguments, or 0. A time
@@ -249,7 +250,8 @@ func (a *answer) setCell(i int, v types.Value, cell *juno.Value) (err error) {
 func (a *answer) isShown(t types.Type, v *types.Value) bool {
 	switch t {
 	case types.Numeric:
-		return v.Class == types.String && (a.run.env.ExactQuotients || !strings.Contains(v.Text, "%"))
+		return v.Class == types.String &&
+			(a.run.env.ExactQuotients || !strings.Contains(v.Text, "%"))
 	case types.Timestamptz:
 		return len(v.Text) <= millisBytes
 	}

@@ -26,7 +26,8 @@ const (
 
 var (
 	errNaN          error = types.Unsupported("the floating-point value NaN")
-	errValueTooLong       = refuseAs(stateLimit, "", "a value is longer than %d MiB", valueBytesMax>>20)
+	errValueTooLong       = refuseAs(stateLimit, "", "a value is longer than %d MiB",
+		valueBytesMax>>20)
 )
 
 // refuseAs returns an error with a SQLSTATE, and without a place in the text.

@@ -55,7 +55,8 @@ const millisBytes = len("2026-03-31T23:59:59.000Z")
 
 // isStored reports whether a text is the time as a value of type timestamptz.
 func (t instant) isStored(text string) bool {
-	return text[:min(len(text), millisBytes)] == t.at.String() && t.finer == (len(text) > millisBytes)
+	return text[:min(len(text), millisBytes)] == t.at.String() &&
+		t.finer == (len(text) > millisBytes)
 }
 
 // upward returns the first millisecond that is not before the time.

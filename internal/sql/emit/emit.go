@@ -17,12 +17,12 @@ import (
 )
 
 const (
-	// TextBytesMax bounds Program.Text. Shared expressions are written once for each use, so a small
-	// tree can stand for a huge text.
+	// TextBytesMax bounds Program.Text. Shared expressions are written once for each use, so a
+	// small tree can stand for a huge text.
 	TextBytesMax = 4 << 20
 	// ArgsMax bounds the arguments of one call.
 	ArgsMax = 1000
-	// workBytesMax bounds the bytes of all parts of the text, each of which is copied into the next.
+	// workBytesMax bounds all parts of the text together, each of which is copied into the next.
 	workBytesMax = 64 << 20
 	// nodeBytes is what a visit of a node counts as.
 	nodeBytes = 16
@@ -140,8 +140,8 @@ func fail(offset int, err *juno.QueryError) {
 // spend counts a part of the text, and returns it.
 func (w *writer) spend(text string) string {
 	if w.work += nodeBytes + len(text); w.work > workBytesMax || len(text) > TextBytesMax {
-		err := types.Errorf("54001", "statement too complex: more than %d bytes once it is rewritten",
-			TextBytesMax)
+		err := types.Errorf("54001",
+			"statement too complex: more than %d bytes once it is rewritten", TextBytesMax)
 		err.Hint = "split the statement, or name repeated expressions in a subquery"
 		fail(-1, err)
 	}

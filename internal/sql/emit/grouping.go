@@ -90,13 +90,11 @@ func (w *writer) hasKey(key *tree.Expr) string {
 }
 
 func (w *writer) groupKey(e *tree.Expr) string {
-	return "CASE WHEN " + w.hasKey(e) + " THEN " + w.sets.input + "." + columnName(e.Index+1) + " END"
+	has := w.hasKey(e)
+	return "CASE WHEN " + has + " THEN " + w.sets.input + "." + columnName(e.Index+1) + " END"
 }
 
 func (w *writer) grouping(e *tree.Expr) string {
-	if w.filter == "" && w.sets == nil { // a plain GROUP BY has all its keys
-		return "coalesce(0, NULL)"
-	}
 	bits := make([]string, len(e.Args))
 	for i, key := range e.Args {
 		bits[i] = "((NOT " + w.hasKey(key) + ") << " + itoa(len(bits)-1-i) + ")"

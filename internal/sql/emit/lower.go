@@ -46,7 +46,9 @@ func integer(n int64) *tree.Expr {
 }
 
 func comparison(a *tree.Expr, operator string, b *tree.Expr) *tree.Expr {
-	return &tree.Expr{Op: tree.OpCompare, Type: types.Bool, Name: operator, Args: []*tree.Expr{a, b}}
+	e := logic(tree.OpCompare, a, b)
+	e.Name = operator
+	return e
 }
 
 func logic(op tree.Op, args ...*tree.Expr) *tree.Expr {

@@ -52,7 +52,8 @@ func (w *writer) projectSets(q *tree.Query) *tree.Query {
 	s := *q.Select
 	s.Results, s.Distinct = nil, false
 	p := projection{
-		w: w, input: &tree.Source{Query: &tree.Query{Select: &s}}, moved: map[*tree.Expr]*tree.Expr{},
+		w: w, input: &tree.Source{Query: &tree.Query{Select: &s}},
+		moved: map[*tree.Expr]*tree.Expr{},
 	}
 	outer := &tree.Query{
 		Select: &tree.Select{From: p.input, Distinct: q.Select.Distinct},
@@ -90,7 +91,7 @@ func (p *projection) moveOnce(e *tree.Expr) *tree.Expr {
 		return columnOf(p.input, at)
 	}
 	if e.Aggregate != nil || e.Window != nil {
-		fail(e.Offset, types.Unsupported("a set-returning function in an aggregate or window function"))
+		fail(e.Offset, types.Unsupported("a set-returning function as this argument"))
 	}
 	moved := *e
 	moved.Args = make([]*tree.Expr, len(e.Args))

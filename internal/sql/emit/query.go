@@ -11,8 +11,8 @@ import (
 const (
 	// compoundMax is how many SELECTs one compound has; longer ones are nested.
 	compoundMax = 40
-	// inlineRowsMax is how many rows of constants VALUES has in the text. SQLite compiles each value
-	// to an instruction, and their number is limited.
+	// inlineRowsMax is how many rows of constants VALUES has in the text. SQLite compiles each
+	// value to an instruction, and their number is limited.
 	inlineRowsMax = 200
 	// barrier keeps SQLite from merging a subquery into its parent, which repeats its expressions.
 	barrier = " LIMIT -1 OFFSET 0"

@@ -39,7 +39,8 @@ type firstRow struct {
 // Step implements types.Aggregator.
 func (r *firstRow) Step(c *types.Call, args []types.Value) error {
 	if r.seen {
-		err := types.Errorf("21000", "more than one row returned by a subquery used as an expression")
+		err := types.Errorf("21000",
+			"more than one row returned by a subquery used as an expression")
 		err.Hint = "a condition, or min(x), leaves one"
 		return err
 	}
@@ -105,7 +106,8 @@ func (x *extremes) Step(c *types.Call, args []types.Value) error {
 
 // Result implements types.Aggregator.
 func (x *extremes) Result(*types.Call) (types.Value, error) {
-	return types.Bytes(string(pack(pack(pack(nil, x.least), x.greatest), types.Boolean(x.null)))), nil
+	packed := pack(pack(pack(nil, x.least), x.greatest), types.Boolean(x.null))
+	return types.Bytes(string(packed)), nil
 }
 
 // quantifier returns the function that compares a value with packed extremes.

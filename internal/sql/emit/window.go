@@ -93,7 +93,7 @@ func (w *writer) offset(e *tree.Expr, which string) types.Value {
 	case err != nil && !clock:
 		panic(refusal{err})
 	case !known || clock:
-		fail(e.Offset, types.Unsupported("a frame offset that is neither a constant nor a parameter"))
+		fail(e.Offset, types.Unsupported("a frame offset that is no constant or parameter"))
 	case v.IsNull():
 		fail(e.Offset, types.Errorf("22004", "frame %s offset must not be null", which))
 	}
@@ -115,9 +115,7 @@ func (w *writer) rangeInIntegers(d *tree.Window, offset int) {
 		wholeDays := t != types.Timestamptz || w.env.Zone == time.UTC
 		d.From.Offset = w.microseconds(d.From.Offset, wholeDays, "starting")
 		d.To.Offset = w.microseconds(d.To.Offset, wholeDays, "ending")
-		key.Expr = &tree.Expr{
-			Op: tree.OpCall, Type: types.Int8, Func: epochMicroseconds, Args: []*tree.Expr{key.Expr},
-		}
+		key.Expr = callOf(epochMicroseconds, key.Expr)
 		d.Order = []tree.Order{key}
 	default:
 		err := types.Unsupported("RANGE with an offset over type %s", t)

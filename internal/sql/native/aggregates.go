@@ -35,7 +35,8 @@ func (l *list) sums() {
 			Name: "median", Args: []types.Type{t}, Result: total.Result, Aggregate: ranks,
 		}).flags(types.KeepsCurrency)
 		l.add(types.Signature{
-			Name: "percentile", Args: []types.Type{t, numeric}, Result: total.Result, Aggregate: ranks,
+			Name: "percentile", Args: []types.Type{t, numeric}, Result: total.Result,
+			Aggregate: ranks,
 		}).flags(types.KeepsCurrency)
 	}
 }
@@ -148,7 +149,7 @@ func (l *list) extremes() {
 	} {
 		l.native("min max", t, t).role(types.AggregateRole)
 	}
-	// Equal values of these types can look different. PostgreSQL returns the last, SQLite the first.
+	// Equal values of these can look different. PostgreSQL returns the last, SQLite the first.
 	for _, t := range []types.Type{types.Float4, float, numeric, types.Interval, types.AnyArray} {
 		for i, name := range []string{"min", "max"} {
 			l.add(types.Signature{

@@ -38,7 +38,9 @@ var looseTypes = []types.Type{
 }
 
 func casts() (list []*types.Cast) {
-	add := func(only *types.Profile, c types.Context, to types.Type, f types.Scalar, from ...types.Type) {
+	add := func(
+		only *types.Profile, c types.Context, to types.Type, f types.Scalar, from ...types.Type,
+	) {
 		for _, t := range from {
 			list = append(list, &types.Cast{From: t, To: to, Context: c, Only: only, Convert: f})
 		}
@@ -65,8 +67,8 @@ func casts() (list []*types.Cast) {
 	loose(integer, leadingInteger, dynamic)
 	add(types.Juno, types.Explicit, integer, leadingInteger, text, bytea)
 	add(types.Juno, types.Explicit, float, toFloat, bytea)
-	add(types.Juno, types.Explicit, bytea, toBytes, boolean, integer, numeric, float, text, types.Date,
-		instant, dynamic)
+	add(types.Juno, types.Explicit, bytea, toBytes, boolean, integer, numeric, float, text,
+		types.Date, instant, dynamic)
 	return list
 }
 

@@ -63,7 +63,8 @@ func (l *list) native(names string, result types.Type, args ...types.Type) (o ov
 		if !renamed {
 			called = name
 		}
-		o = append(o, l.add(types.Signature{Name: name, Native: called, Result: result, Args: args})...)
+		s := types.Signature{Name: name, Native: called, Result: result, Args: args}
+		o = append(o, l.add(s)...)
 	}
 	return o
 }
@@ -85,7 +86,9 @@ func (l *list) untyped(names string, result types.Type, fewest, most int) (o ove
 
 const many = -1
 
-func (l *list) scalar(name string, f types.Scalar, result types.Type, args ...types.Type) overloads {
+func (l *list) scalar(
+	name string, f types.Scalar, result types.Type, args ...types.Type,
+) overloads {
 	return l.add(types.Signature{Name: name, Scalar: f, Result: result, Args: args})
 }
 
@@ -116,7 +119,8 @@ func (l *list) keep(names string) {
 				return len(o.Args) == len(s.Args) || o.Variadic && len(o.Args) < len(s.Args)
 			}
 			replaces := func(o *types.Signature) bool { return slices.Equal(o.Args, s.Args) }
-			if s.Name == name && slices.ContainsFunc(own, hides) && !slices.ContainsFunc(own, replaces) {
+			if s.Name == name && slices.ContainsFunc(own, hides) &&
+				!slices.ContainsFunc(own, replaces) {
 				kept := l.add(*s).juno()
 				kept[0].Usage, kept[0].Doc = "", ""
 			}
@@ -131,7 +135,9 @@ func (o overloads) each(change func(*types.Signature)) overloads {
 	return o
 }
 
-func (o overloads) juno() overloads { return o.each(func(s *types.Signature) { s.Only = types.Juno }) }
+func (o overloads) juno() overloads {
+	return o.each(func(s *types.Signature) { s.Only = types.Juno })
+}
 
 func (o overloads) variadic() overloads {
 	return o.each(func(s *types.Signature) { s.Variadic = true })

@@ -58,6 +58,17 @@ func (c *Checker) Exec(text string) [][][]byte {
 	return r.Rows
 }
 
+// Answer returns the rows of a statement on PostgreSQL, or the SQLSTATE of its error.
+func (c *Checker) Answer(text string) (rows [][][]byte, code string) {
+	r := c.conn.ExecParams(c.t.Context(), text, nil, nil, nil, nil).Read()
+	if failure, ok := errors.AsType[*pgconn.PgError](r.Err); ok {
+		return nil, failure.Code
+	} else if r.Err != nil {
+		c.t.Fatalf("%s: %v", text, r.Err)
+	}
+	return r.Rows, ""
+}
+
 // Signatures checks every codec, cast and scalar or set-returning function of a family that
 // PostgreSQL has, each with at most so many seeded combinations of samples. A pseudo-type is tried
 // as int4, numeric and text. It also wants every overload that PostgreSQL has of these names.
