@@ -3,9 +3,11 @@ package sql
 import (
 	"flag"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"juno"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
 )
@@ -48,6 +50,9 @@ func describeTable(t *tableInfo) *schema.Table {
 		if column.Type = schema.TypeOf(column.Kind); c.kind.date {
 			column.Type = types.Date
 		}
+		column.NotNull = slices.ContainsFunc(t.info().Columns, func(i juno.ColumnInfo) bool {
+			return i.Name == c.name && i.NotNull
+		})
 		d.Columns = append(d.Columns, column)
 	}
 	for i := 0; i < t.args[1] && !t.timeTravel; i++ {

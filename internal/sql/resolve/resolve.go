@@ -7,8 +7,15 @@
 package resolve
 
 import (
+	"fmt"
+	"strings"
+
 	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
+	"juno/internal/sql/settings"
+	"juno/internal/sql/times"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -43,5 +50,128 @@ type Options struct {
 // Text parses and resolves a query, which may begin with the prefix of package settings. The error
 // is a *juno.QueryError with an offset in text, or that of the meter.
 func Text(text string, o Options) (*tree.Statement, error) {
-	return nil, types.Unsupported("resolving %d arguments of %.20q", len(o.Args), text)
+	s, err := parse.Parse(text, o.Meter)
+	if err != nil {
+		return nil, err
+	}
+	return Statement(s, o)
+}
+
+// Statement resolves a parsed query, which it does not change.
+func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
+	defer func() {
+		switch p := recover().(type) {
+		case nil:
+		case failure:
+			err = p.err
+		default:
+			panic(p)
+		}
+	}()
+	env := builtin.NewEnv(s.Profile)
+	env.ExactQuotients = env.ExactQuotients || s.Settings.Quotients == settings.Exact
+	if s.Settings.TimeZone != "" {
+		if env.Zone, err = times.LoadZone(s.Settings.TimeZone); err != nil {
+			return nil, err
+		}
+	}
+	r := &resolver{
+		Profile: s.Profile, in: s, options: o, env: *env, budget: budget{meter: o.Meter},
+		out:    &tree.Statement{Explain: s.Explain, Locking: s.Locking, Env: env},
+		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
+		arrayCasts: map[*types.Signature]bool{},
+		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
+	}
+	r.env.Budget = &r.budget
+	r.bindParameters()
+	result := r.settled(r.query(s.Query, nil, nil, nil))
+	r.finishParameters()
+	if r.out.Catalog && r.out.Ledger {
+		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
+			"one query cannot read both the catalog and the ledger")
+	}
+	r.out.Query = result.query
+	return r.out, nil
+}
+
+// resolver resolves one statement. An error ends it with a panic of type failure.
+type resolver struct {
+	*types.Profile
+	budget
+	in      *parse.Statement
+	out     *tree.Statement
+	options Options
+	env     types.Env // for literals and constants: it has a budget and no clock
+
+	arguments map[*parse.Expr]int // of the parameters
+	declared  []types.Type        // of the arguments; 0 if the settings have none
+	owners    map[*tree.Source]*scope
+	// outerAggregates has the aggregates that belong to a query around the one they are written in.
+	outerAggregates map[*tree.Expr]*scope
+	// made has the signatures that are not on the list, so that equal calls have the same one.
+	made       map[string]*types.Signature
+	subqueries map[*tree.Query]string    // the texts of those in expressions
+	arrayCasts map[*types.Signature]bool // those of made that convert arrays
+	asOfUses   int                       // references to a hidden column as_of
+}
+
+type failure struct{ err error }
+
+// The SQLSTATEs of the resolver.
+const (
+	stateSyntax          = "42601"
+	stateNoColumn        = "42703"
+	stateNoTable         = "42P01"
+	stateNoFunction      = "42883"
+	stateNoObject        = "42704"
+	stateNoParameter     = "42P02"
+	stateAmbiguousColumn = "42702"
+	stateAmbiguousCall   = "42725"
+	stateDuplicateAlias  = "42712"
+	stateDuplicateColumn = "42701"
+	stateMismatch        = "42804"
+	stateNoCast          = "42846"
+	stateGrouping        = "42803"
+	stateWindow          = "42P20"
+	stateRecursion       = "42P19"
+	stateReference       = "42P10"
+	stateWrongObject     = "42809"
+	stateIndeterminate   = "42P18"
+	stateInvalidValue    = "22023"
+	stateTooComplex      = "54001"
+	stateTooManyColumns  = "54011"
+)
+
+func (*budget) fail(code string, at int, hint, format string, args ...any) {
+	message := fmt.Sprintf(format, args...)
+	panic(failure{&juno.QueryError{Message: message, Offset: at, Hint: hint, Code: code}})
+}
+
+// unsupported refuses what PostgreSQL answers.
+func (r *resolver) unsupported(at int, hint, format string, args ...any) {
+	r.fail(types.FeatureNotSupported, at, hint, format+" is not supported", args...)
+}
+
+// wording chooses between the messages that users of Juno's dialect and of PostgreSQL's know.
+func (r *resolver) wording(own, postgres string) string {
+	if r.LooseNames {
+		return own
+	}
+	return postgres
+}
+
+// written returns the text of an expression, shortened for a message.
+func (r *resolver) written(e *parse.Expr) string {
+	if e == nil {
+		return "x"
+	}
+	return clip(r.in.Text[e.Start:e.End])
+}
+
+func clip(s string) string {
+	const most = 40
+	if len(s) <= most {
+		return s
+	}
+	return strings.ToValidUTF8(s[:most], "") + "…"
 }

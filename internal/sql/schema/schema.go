@@ -59,10 +59,11 @@ const (
 
 // Column describes a column.
 type Column struct {
-	Name   string
-	Type   types.Type
-	Kind   juno.ValueKind
-	Hidden bool `json:",omitzero"`
+	Name    string
+	Type    types.Type
+	Kind    juno.ValueKind
+	Hidden  bool `json:",omitzero"`
+	NotNull bool `json:",omitzero"`
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32 `json:",omitzero"`
 }
@@ -152,7 +153,8 @@ func Contract(info *juno.TableInfo) *Table {
 	t := &Table{Name: strings.ToLower(info.Name), Flags: Past}
 	t.Usage = t.Name + " AS OF index"
 	for _, c := range info.Columns {
-		t.Columns = append(t.Columns, Column{Name: c.Name, Type: TypeOf(c.Kind), Kind: c.Kind})
+		t.Columns = append(t.Columns,
+			Column{Name: c.Name, Type: TypeOf(c.Kind), Kind: c.Kind, NotNull: c.NotNull})
 	}
 	for _, name := range []string{AsOfColumn, "set_index"} {
 		t.Columns = append(t.Columns,

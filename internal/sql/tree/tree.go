@@ -56,6 +56,8 @@ type Column struct {
 	NotNull bool
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32
+	// Money says that a Dynamic column may hold amounts, so that a float in it is an error.
+	Money bool
 }
 
 // CTE is a common table expression. A recursive one is a UNION whose right side reads it.

@@ -12,6 +12,9 @@ type Profile struct {
 	// LooseTypes: where PostgreSQL finds no operator, function or common type, booleans are integers,
 	// every value has a text, and a text is read as the number or time that it meets.
 	LooseTypes bool
+	// LooseNames: every clause sees the aliases of results, a WITH query sees all others, tables may
+	// share an alias, and a column beside min or max is that of their row.
+	LooseNames bool
 	// WideIntegers: every integer is a bigint, also a sum, and a cast to one truncates.
 	WideIntegers bool
 	// ExactNumbers: a quotient is a fraction, and a number has no trailing zeros.
@@ -26,7 +29,7 @@ type Profile struct {
 var (
 	Juno = &Profile{
 		Name: juno.DialectJuno, SQLiteTokens: true, LooseTypes: true, WideIntegers: true,
-		ExactNumbers: true, NullsFirst: true, SourceNames: true,
+		ExactNumbers: true, NullsFirst: true, SourceNames: true, LooseNames: true,
 	}
 	Postgres = &Profile{Name: juno.DialectPostgres}
 )

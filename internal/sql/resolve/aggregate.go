@@ -1,0 +1,129 @@
+package resolve
+
+import (
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// aggregate completes the call of an aggregate or window function. before are the calls of the
+// scope before its arguments were resolved.
+func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, before calls) value {
+	c, s := e.Call, v.Func
+	at := c.Name.Start
+	if s.Role == types.WindowRole {
+		if c.Over == nil {
+			r.fail(stateWrongObject, at, s.Name+"(…) OVER (ORDER BY …)", "%s is a window function", s.Name)
+		}
+		if c.Distinct || c.Filter != nil || c.Order != nil {
+			r.unsupported(at, "", "DISTINCT, FILTER or ORDER BY in %s", s.Name)
+		}
+	} else {
+		v.Aggregate = r.aggregateClauses(e, v, sc)
+	}
+	switch inner := sc.calls.since(before); {
+	case inner.sets > 0:
+		r.fail(types.FeatureNotSupported, at, "move the call into FROM",
+			"aggregate and window function calls cannot contain set-returning function calls")
+	case inner.windows > 0 && c.Over != nil:
+		r.fail(stateWindow, at, "", "window function calls cannot be nested")
+	case inner.windows > 0:
+		r.fail(stateGrouping, at, "", "aggregate function calls cannot contain window function calls")
+	case inner.aggregates > 0 && c.Over == nil:
+		r.fail(stateGrouping, at, "", "aggregate function calls cannot be nested")
+	}
+	owner := sc
+	if c.Over != nil {
+		r.admit(sc, calls{windows: 1}, at, s.Name)
+		v.Window = r.window(c.Over, sc)
+	} else {
+		if owner = r.level(v.Expr, sc); owner != sc {
+			r.outerAggregates[v.Expr] = owner
+		}
+		r.admit(owner, calls{aggregates: 1}, at, s.Name)
+		owner.extremum = owner.extremum || s.Name == "min" || s.Name == "max"
+	}
+	if len(args) == 0 || args[0].currency == nil {
+		v.currency = nil
+		return v
+	}
+	if s.Flags&types.OneCurrency != 0 {
+		sc.sums = append(sc.sums, sum{v.Expr, args[0].currency})
+	}
+	if v.currency != nil {
+		v.currency = r.aggregateCurrency(v.Expr, args[0], owner)
+	}
+	return v
+}
+
+// aggregateClauses resolves DISTINCT, ORDER BY, WITHIN GROUP and FILTER.
+func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Aggregate {
+	c, s := e.Call, v.Func
+	at := c.Name.Start
+	a := &tree.Aggregate{Distinct: c.Distinct}
+	switch ordered := s.Direct > 0 || s.Name == "mode"; {
+	case ordered && !c.Within:
+		r.fail(stateWrongObject, at, "", "WITHIN GROUP is required for ordered-set aggregate %s", s.Name)
+	case c.Within && !ordered:
+		r.fail(stateWrongObject, at, "",
+			"%s is not an ordered-set aggregate, so it cannot have WITHIN GROUP", s.Name)
+	case c.Within && len(e.Args) != s.Direct:
+		r.fail(stateNoFunction, at, "", "%s takes %s before WITHIN GROUP", s.Name,
+			plural(s.Direct, "argument"))
+	case c.Within && c.Over != nil:
+		r.unsupported(at, "", "OVER for the ordered-set aggregate %s", s.Name)
+	}
+	for i, t := range c.Order {
+		var key value
+		if c.Within {
+			key = plain(r.repeat(v.Args[s.Direct+i]))
+		} else {
+			key = r.typed(r.expr(t.Expr, sc))
+		}
+		if c.Distinct && !r.LooseNames && !r.isArgument(v, key) {
+			r.fail(stateReference, t.Expr.Start, "",
+				"in an aggregate with DISTINCT, ORDER BY expressions must appear in argument list")
+		}
+		a.Order = append(a.Order, r.direction(t, key))
+	}
+	for _, arg := range v.Args {
+		if c.Distinct {
+			r.needOrder(plain(arg), "an equality")
+		}
+	}
+	if c.Filter != nil {
+		defer sc.enter(clause{name: "FILTER"})()
+		a.Filter = r.condition(r.expr(c.Filter, sc), "FILTER").Expr
+	}
+	return a
+}
+
+// isArgument reports whether a value is an argument of a call, before or after its conversion.
+func (r *resolver) isArgument(call, v value) bool {
+	for _, a := range call.Args {
+		if r.equal(a, v.Expr) || a.Op == tree.OpRelabel && r.equal(a.Args[0], v.Expr) {
+			return true
+		}
+	}
+	return false
+}
+
+// level returns the query that an aggregate belongs to: the innermost one whose columns it reads.
+func (r *resolver) level(call *tree.Expr, sc *scope) *scope {
+	if sc.outer == nil {
+		return sc
+	}
+	read := map[*scope]bool{}
+	r.walk(call, func(e *tree.Expr) bool {
+		if e.Op == tree.OpColumn {
+			read[r.owners[e.Source]] = true
+		}
+		return true
+	})
+	for s := sc; s != nil; s = s.outer {
+		if read[s] {
+			return s
+		}
+	}
+	return sc
+}

@@ -1,0 +1,238 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// invoke resolves a call of an operator or function by its name.
+func (r *resolver) invoke(name string, at int, args ...value) value {
+	s := r.choose(name, at, args)
+	if s == nil {
+		r.failCall(name, at, args)
+	}
+	return r.applySignature(s, at, args)
+}
+
+// choose returns the overload that fits some arguments best, or nil.
+func (r *resolver) choose(name string, at int, args []value) *types.Signature {
+	if r.LooseTypes {
+		return r.chooseLoosely(name, at, args)
+	}
+	return r.bestMatch(name, at, r.overloads(name, len(args)), args)
+}
+
+// applySignature converts the arguments of a call, and returns it.
+func (r *resolver) applySignature(s *types.Signature, at int, args []value) value {
+	r.checkRefused(s, at)
+	if s.Flags&types.ReadsCatalog != 0 {
+		r.needCatalog(at, s.Name)
+	}
+	r.out.Ledger = r.out.Ledger || s.Flags&types.ReadsLedger != 0
+	r.out.Local = r.out.Local || s.Flags&types.Volatile != 0
+	if r.LooseTypes {
+		r.prepareArguments(s, at, args)
+	}
+	b, _ := r.bind(s, args)
+	converted := make([]value, len(args))
+	var known facts
+	known.index = isPolymorphic(s.Result)
+	for i, a := range args {
+		declared := parameterType(s, i)
+		converted[i] = r.argument(a, declared, b)
+		known.money = known.money || a.money
+		if isPolymorphic(declared) && !a.isNull() {
+			known.index = known.index && a.index
+			if i == 0 && isPolymorphic(s.Result) {
+				known.fields, known.declared = a.fields, a.declared
+			}
+		}
+	}
+	t := b.of(s.Result)
+	switch {
+	case isPolymorphic(s.Result) && b.element == 0 && b.compatible == 0:
+		t = converted[0].Type
+	case t == 0:
+		r.unsupported(at, "", "an array of %s", args[0].Type)
+	case r.WideIntegers && s.Name == "sum" && s.Args[0] == types.Int8:
+		t = types.Int8
+	}
+	if s.Name == "index_at" {
+		r.awaited(converted[0])
+	}
+	v := value{facts: known}.with(apply(s, t, at, converted...).Expr)
+	v.index = v.index || s.Name == "index_at" || s.Name == "last_index"
+	if s.Name == "min" || s.Name == "max" {
+		r.needSortable(value{Expr: v.Expr, facts: v.facts, src: args[0].src})
+	}
+	if s.Flags&types.KeepsCurrency != 0 {
+		v.currency = r.anyCurrency(converted)
+	}
+	if len(s.Columns) > 0 && t == types.Record {
+		v.fields = r.resultColumns(v)
+	}
+	if s.Aggregate != nil || s.Rows != nil || s.Role != types.ScalarRole {
+		return v
+	}
+	return r.finishCall(v, args)
+}
+
+// argument converts an argument to its declared type.
+func (r *resolver) argument(a value, declared types.Type, b binding) value {
+	t := b.of(declared)
+	switch {
+	case declared == types.Any, declared == types.AnyArray && !a.unknown():
+		return r.typed(a)
+	case t != 0:
+		return r.force(a, t)
+	case !a.unknown():
+		r.unsupported(a.start(), "", "an array of %s", a.Type)
+	case !r.LooseTypes || declared == types.AnyArray:
+		r.fail(stateMismatch, a.start(), "add an explicit type cast",
+			"could not determine polymorphic type because input has type unknown")
+	}
+	return r.typed(a)
+}
+
+// resultColumns returns the columns of a call that returns records.
+func (r *resolver) resultColumns(call value) []types.Column {
+	args := make([]value, len(call.Args))
+	for i, a := range call.Args {
+		args[i] = plain(a)
+	}
+	b, _ := r.bind(call.Func, args)
+	columns := slices.Clone(call.Func.Columns)
+	for i := range columns {
+		columns[i].Type = b.of(columns[i].Type)
+	}
+	return columns
+}
+
+// call resolves a function call.
+func (r *resolver) call(e *parse.Expr, sc *scope) value {
+	c := e.Call
+	name, at := r.folded(c.Name.Text), c.Name.Start
+	r.scan(at, name)
+	if s := c.Schema; s != "" && s != "pg_catalog" && s != "information_schema" &&
+		!r.isDefaultSchema(s) {
+		r.fail(stateNoFunction, e.Start, "", "function %.80s.%.80s does not exist", s, name)
+	}
+	if v, ok := r.specialCall(e, name, sc); ok {
+		return v
+	}
+	before := sc.calls
+	args := r.callArguments(e, name, sc)
+	if c.Within {
+		for _, t := range c.Order {
+			args = append(args, r.expr(t.Expr, sc))
+		}
+	}
+	var s *types.Signature
+	switch {
+	case name == "pg_typeof" && len(args) == 1 && args[0].unknown() && args[0].Op == tree.OpConst:
+		return constant(types.Regtype, types.Int(int64(types.Unknown)), at)
+	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
+	case c.Keywords && r.LooseTypes && len(sharedOverloads(name, len(args))) > 0:
+		s = r.cheapest(sharedOverloads(name, len(args)), args)
+	default:
+		s = r.choose(name, at, args)
+	}
+	if s == nil && r.isFunctionalCast(name, args) {
+		r.checkScalar(e, name)
+		return r.force(args[0], r.widened(types.Named(name)))
+	} else if s == nil {
+		r.failCall(name, at, args)
+	}
+	v := r.applySignature(s, at, args)
+	if s.Aggregate != nil || s.Role != types.ScalarRole {
+		return r.finishCall(r.aggregate(e, v, args, sc, before), args)
+	}
+	if r.checkScalar(e, name); s.Rows != nil && e != sc.topCall {
+		r.admit(sc, calls{sets: 1}, at, name)
+	}
+	return v
+}
+
+// specialCall resolves the calls that have no signature, and reports whether it is one.
+func (r *resolver) specialCall(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
+	if v, ok := r.setting(name, e.Start); ok && len(e.Args) == 0 {
+		return v, true
+	}
+	switch {
+	case e.Call.Star && name != "count" && (r.LooseNames || len(r.overloads(name, 0)) > 0) &&
+		e.Call.Over == nil:
+		r.fail(stateWrongObject, e.Call.Name.End, "", "only count takes *")
+	case name == "count" && len(e.Args) == 0 && !e.Call.Star && !r.LooseNames:
+		r.fail(stateWrongObject, e.Start, "",
+			"count(*) must be used to call a parameterless aggregate function")
+	case name == "grouping" && len(e.Args) > 0:
+		return r.groupingCall(e, sc), true
+	}
+	return r.conditional(e, name, sc)
+}
+
+// isFunctionalCast reports whether a call such as text(x) can be a cast.
+func (r *resolver) isFunctionalCast(name string, args []value) bool {
+	t := types.Named(name)
+	if len(args) != 1 || builtin.Codec(t) == nil || t == types.Dynamic || t.Category() == 'P' {
+		return false
+	}
+	_, context := r.conversion(args[0].Type, t)
+	return context != 0 || args[0].unknown()
+}
+
+// intervalArguments are the names of the arguments of make_interval.
+var intervalArguments = []string{"years", "months", "weeks", "days", "hours", "mins", "secs"}
+
+// callArguments resolves the arguments of a call, by position.
+func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value {
+	c, list := e.Call, e.Args
+	if last := len(list) - 1; c.Variadic {
+		if list[last].Op != parse.OpArray || list[last].Query != nil {
+			r.unsupported(list[last].Start, "", "VARIADIC without ARRAY[…]")
+		}
+		args := r.list(list[:last], sc)
+		for _, item := range r.expr(list[last], sc).Args {
+			args = append(args, plain(item))
+		}
+		return args
+	}
+	args := r.list(list, sc)
+	if len(c.ArgNames) == 0 {
+		return args
+	}
+	positional := len(args) - len(c.ArgNames)
+	if name != "make_interval" || positional > len(intervalArguments) {
+		r.unsupported(c.ArgNames[0].Start, "", "calling %.80s with named arguments", name)
+	}
+	all := make([]value, len(intervalArguments))
+	copy(all, args[:positional])
+	for i, n := range c.ArgNames {
+		place := slices.Index(intervalArguments, r.folded(n.Text))
+		if place < 0 || all[place].Expr != nil {
+			r.fail(stateNoFunction, n.Start, Nearest(n.Text, intervalArguments),
+				"make_interval has no further argument %.80q", n.Text)
+		}
+		all[place] = args[positional+i]
+	}
+	for i, a := range all {
+		if a.Expr == nil {
+			all[i] = constant(types.Int4, types.Int(0), e.Start)
+		}
+	}
+	return all
+}
+
+// checkScalar refuses the syntax of aggregates and windows on another function.
+func (r *resolver) checkScalar(e *parse.Expr, name string) {
+	switch c := e.Call; {
+	case c.Over != nil:
+		r.fail(stateWrongObject, c.Name.Start, "", "%s is not a window function", name)
+	case c.Distinct, c.Filter != nil, c.Order != nil:
+		r.fail(stateWrongObject, c.Name.Start, "", "%s is not an aggregate", name)
+	}
+}

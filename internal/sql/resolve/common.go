@@ -1,0 +1,218 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// commonType finds the type of alternatives by PostgreSQL's rule. bad is the first one that does
+// not fit, or -1.
+func (r *resolver) commonType(values []value) (t types.Type, bad int) {
+	t = types.Unknown
+	for i, v := range values {
+		switch {
+		case v.unknown(), v.Type == t:
+		case t == types.Unknown:
+			t = v.Type
+		case v.Type.Category() != t.Category():
+			return t, i
+		case !t.Preferred() && r.isImplicit(t, v.Type) && !r.isImplicit(v.Type, t):
+			t = v.Type
+		}
+	}
+	if t == types.Unknown {
+		t = types.Text
+	}
+	return t, slices.IndexFunc(values, func(v value) bool { return !r.isImplicit(v.Type, t) })
+}
+
+// common returns an expression of the type and with the facts that alternatives have together.
+func (r *resolver) common(values []value, construct string) value {
+	r.inferIndexes(values...)
+	t, bad := r.commonType(values)
+	switch {
+	case r.LooseTypes && (bad >= 0 ||
+		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) })):
+		t = r.looseCommonType(values)
+	case bad >= 0 && values[bad].Type.Category() == t.Category():
+		r.fail(stateNoCast, values[bad].start(), "", "%s could not convert type %s to %s", construct,
+			values[bad].Type, t)
+	case bad >= 0:
+		r.fail(stateMismatch, values[bad].start(), "", "%s types %s and %s cannot be matched",
+			construct, t, values[bad].Type)
+	}
+	result := node(tree.OpConst, t, values[0].Offset)
+	result.index, result.null = t == types.Int8, r.LooseTypes
+	first := true
+	for _, v := range values {
+		if v.isNull() {
+			continue
+		}
+		if first {
+			result.declared, result.fields, first = v.declared, v.fields, false
+		}
+		if v.declared != result.declared {
+			result.declared = 0
+		}
+		if !slices.Equal(v.fields, result.fields) {
+			result.fields = nil
+		}
+		result.null = false
+		result.index = result.index && (v.index || r.isOpen(v))
+		result.money = result.money || v.money && holdsText(t)
+	}
+	return result
+}
+
+// merge is common, and converts the alternatives.
+func (r *resolver) merge(values []value, construct string) value {
+	result := r.common(values, construct)
+	for i, v := range values {
+		values[i] = r.force(v, result.Type)
+	}
+	return result
+}
+
+func (r *resolver) caseExpr(e *parse.Expr, sc *scope) value {
+	before := sc.calls
+	var conditions []value
+	if e.Base != nil {
+		conditions = append([]value{r.expr(e.Base, sc)}, r.list(e.Whens, sc)...)
+		if !r.LooseTypes {
+			conditions[0] = r.typed(conditions[0])
+		}
+		r.unifyCompared("=", e.At, conditions)
+	} else {
+		for _, when := range e.Whens {
+			conditions = append(conditions, r.condition(r.expr(when, sc), "CASE/WHEN"))
+		}
+	}
+	branches := append(r.list(e.Thens, sc), null(types.Unknown, e.Start))
+	if e.Else != nil {
+		branches[len(e.Thens)] = r.expr(e.Else, sc)
+	}
+	r.refuseSets(sc, before, e.Start, "CASE")
+	return r.choice(conditions, branches)
+}
+
+// refuseSets refuses set-returning calls in a construct that may skip them.
+func (r *resolver) refuseSets(sc *scope, before calls, at int, construct string) {
+	if sc.calls.sets > before.sets {
+		r.fail(types.FeatureNotSupported, at, "move the call into FROM",
+			"set-returning functions are not allowed in %s", construct)
+	}
+}
+
+// choice returns a CASE. The last branch is the ELSE. If there are as many conditions, the first is
+// the operand.
+func (r *resolver) choice(conditions, branches []value) value {
+	last := len(branches) - 1
+	ordered := append([]value{branches[last]}, branches[:last]...) // PostgreSQL begins with the ELSE
+	if r.LooseTypes {
+		ordered = branches
+	}
+	v := r.common(ordered, "CASE")
+	if v.Op = tree.OpCase; len(conditions) > last {
+		v.Op, v.Args, conditions = tree.OpSwitch, exprs(conditions[:1]), conditions[1:]
+	}
+	for i := range branches {
+		if branches[i] = r.force(branches[i], v.Type); i < last {
+			v.Args = append(v.Args, conditions[i].Expr)
+		}
+		v.Args = append(v.Args, branches[i].Expr)
+	}
+	v.currency = r.caseCurrency(v.Expr, branches)
+	return v
+}
+
+// conditional resolves a call of a function that returns one of its arguments, and reports whether
+// it is one. These work on every type, and so have no signatures.
+func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, ok bool) {
+	n, before := len(e.Args), sc.calls
+	least, most := 1, n
+	switch {
+	case name == "coalesce", name == "greatest", name == "least":
+	case name == "nullif", name == "ifnull" && r.LooseTypes:
+		least, most = 2, 2
+	case r.LooseTypes && (name == "iif" || name == "if"):
+		least = 2
+	default:
+		return value{}, false
+	}
+	if n < least || n > most {
+		r.fail(stateSyntax, e.Call.Name.End, "", "wrong number of arguments for %s: %d", name, n)
+	}
+	r.checkScalar(e, name)
+	args := r.list(e.Args, sc)
+	switch name {
+	case "nullif":
+		return r.nullIf(e.Start, args[0], args[1]), true
+	case "iif", "if":
+		var conditions, branches []value
+		for ; len(args) > 1; args = args[2:] {
+			conditions, branches = append(conditions, r.condition(args[0], name)), append(branches, args[1])
+		}
+		args = append(args, null(types.Unknown, e.Start))
+		return r.choice(conditions, append(branches, args[0])), true
+	case "coalesce", "ifnull":
+		r.refuseSets(sc, before, e.Start, "COALESCE")
+		v := r.merge(args, "COALESCE")
+		if v.Op, v.Args, v.currency = tree.OpCoalesce, exprs(args), r.anyCurrency(args); n == 1 {
+			return args[0], true
+		}
+		return v, true
+	}
+	v := r.merge(args, strings.ToUpper(name))
+	v.src, v.currency = e.Args[0], r.anyCurrency(args)
+	r.needSortable(v)
+	f := extremum(1)
+	if name == "least" {
+		f = extremum(-1)
+	}
+	return v.with(r.scalar(name, f, types.TakesNull, v.Type, e.Start, args...).Expr), true
+}
+
+// extremum returns GREATEST for a positive sign, and LEAST for a negative one.
+func extremum(sign int) types.Scalar {
+	return func(c *types.Call, args []types.Value) (best types.Value, _ error) {
+		for _, v := range args {
+			if !v.IsNull() && (best.IsNull() || sign*c.Compare(c.Result, v, best) > 0) {
+				best = v
+			}
+		}
+		return best, nil
+	}
+}
+
+// nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
+func (r *resolver) nullIf(at int, a, b value) value {
+	pair := []value{a, b}
+	r.unifyCompared("=", at, pair)
+	t := pair[0].Type
+	switch {
+	case r.LooseTypes && t != types.Numeric, isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
+		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
+		a = r.typed(a)
+	case t == types.Dynamic: // see boundIndexes
+		a = r.force(a, comparedType(a.Type, b.Type))
+	default:
+		a = pair[0]
+	}
+	if a.Expr == pair[0].Expr && t != types.Dynamic && a.Op != tree.OpCollate &&
+		b.Op != tree.OpCollate {
+		return a.with(r.scalar("nullif", nullIfEqual, types.TakesNull, t, at, pair...).Expr)
+	}
+	return a.with(node(tree.OpCase, a.Type, at, comparison("=", at, pair[0], pair[1]),
+		null(a.Type, at), r.again(a)).Expr)
+}
+
+func nullIfEqual(c *types.Call, args []types.Value) (types.Value, error) {
+	if c.Compare(c.Result, args[0], args[1]) == 0 {
+		return types.Value{}, nil
+	}
+	return args[0], nil
+}

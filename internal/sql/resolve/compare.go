@@ -1,0 +1,268 @@
+package resolve
+
+import (
+	"cmp"
+	"math"
+	"math/big"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// operand is a side of a comparison: one value, or those of a row constructor.
+type operand struct {
+	values []value
+	row    bool
+}
+
+func (r *resolver) operand(e *parse.Expr, sc *scope) operand {
+	if e.Op != parse.OpRow {
+		return operand{values: []value{r.expr(e, sc)}}
+	}
+	o := operand{row: true}
+	for _, f := range r.rowFields(e, sc) {
+		o.values = append(o.values, f.value)
+	}
+	return o
+}
+
+// reuse pays for another use of an operand.
+func (r *resolver) reuse(o operand) operand {
+	for _, v := range o.values {
+		r.repeat(v.Expr)
+	}
+	return o
+}
+
+// compareWritten resolves a comparison of two expressions, which may be rows.
+func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc *scope) value {
+	left := r.operand(a, sc)
+	if left.row && b.Op == parse.OpQuery {
+		right := operand{values: r.columnsOf(r.subquery(b.Query, sc), b.Start), row: true}
+		return r.compareOperands(operator, at, left, right)
+	}
+	return r.compareOperands(operator, at, left, r.operand(b, sc))
+}
+
+// compareOperands compares two values, or two rows field by field.
+func (r *resolver) compareOperands(operator string, at int, a, b operand) value {
+	if !a.row || !b.row {
+		return r.compare(operator, at, r.single(a, at), r.single(b, at))
+	}
+	n := len(a.values)
+	if n != len(b.values) {
+		r.fail(stateSyntax, at, "", "a row of values can only be compared with another of the same length")
+	}
+	r.visit(at, 2*n)
+	switch operator {
+	case "=", "IS", "<>", "IS NOT":
+		op, parts := tree.OpAnd, make([]value, n)
+		if operator == "<>" || operator == "IS NOT" {
+			op = tree.OpOr
+		}
+		for i := range n {
+			parts[i] = r.compare(operator, at, a.values[i], b.values[i])
+		}
+		if n > 0 || operator[0] == 'I' {
+			return junction(op, at, parts...)
+		}
+	}
+	if n == 0 {
+		r.unsupported(at, "", "a comparison of rows of zero length")
+	}
+	// The first pair that is not equal decides, also if it has a NULL.
+	var branches []value
+	for i := range n - 1 {
+		x, y := r.again(a.values[i]), r.again(b.values[i])
+		branches = append(branches,
+			comparison("IS NOT", at, r.compare("=", at, x, y), boolean(true, at)),
+			r.compare(operator, at, x, y))
+	}
+	v := r.compare(operator, at, a.values[n-1], b.values[n-1])
+	if n == 1 {
+		return v
+	}
+	v = node(tree.OpCase, types.Bool, at, append(branches, v)...)
+	if a.values[0].Op != tree.OpColumn {
+		return v
+	}
+	// This follows from the comparison, and a scan can use it.
+	return junction(tree.OpAnd, at,
+		r.compare(operator[:1]+"=", at, a.values[0], r.again(b.values[0])), v)
+}
+
+// single returns an operand as one value.
+func (r *resolver) single(o operand, at int) value {
+	if !o.row {
+		return o.values[0]
+	}
+	fields := make([]output, len(o.values))
+	for i, v := range o.values {
+		fields[i].value = v
+	}
+	return r.record(fields, at)
+}
+
+// compare compares two values.
+func (r *resolver) compare(operator string, at int, a, b value) value {
+	if operator[0] == 'I' && (a.isNull() || b.isNull()) { // this needs no equality
+		if a.isNull() {
+			a = b
+		}
+		a = r.typed(a)
+		return comparison(operator, at, a, null(a.Type, at))
+	}
+	pair := []value{a, b}
+	r.unifyCompared(operator, at, pair)
+	return comparison(operator, at, pair[0], pair[1])
+}
+
+// unifyCompared converts values that are compared with each other to one type. It converts
+// constants and parameters rather than columns, so that scans can use the comparison.
+func (r *resolver) unifyCompared(operator string, at int, values []value) {
+	r.inferIndexes(values...)
+	if r.LooseTypes && !slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
+		r.unifyLoosely(values)
+		return
+	}
+	t := types.Unknown
+	for _, v := range values {
+		next := comparedType(t, v.Type)
+		if next == 0 && r.LooseTypes && (t.Category() == 'S' || t == types.Dynamic) {
+			next = v.Type // a text is read as what it meets
+		} else if next == 0 && r.LooseTypes && (v.Type.Category() == 'S' || v.Type == types.Dynamic) {
+			next = t
+		}
+		if next == 0 || isUnordered(next) {
+			r.failCall(operator, at, []value{placeholder(v, values[0].Type, at), v})
+		}
+		t = next
+	}
+	switch {
+	case t == types.Unknown, t == types.Varchar:
+		t = types.Text
+	case isAlias(t) && t.Element() == 0:
+		t = types.Oid
+	case t == types.Record:
+		r.checkRecords(values, at)
+	}
+	if r.boundDates(values, t) || r.boundIndexes(values, t) {
+		return
+	}
+	for i, v := range values {
+		values[i] = r.force(v, t)
+	}
+}
+
+// comparedType returns the type in which PostgreSQL compares two types, or 0.
+func comparedType(a, b types.Type) types.Type {
+	either := func(t types.Type) bool { return a == t || b == t }
+	both := func(f func(types.Type) bool) bool { return f(a) && f(b) }
+	switch {
+	case a == b, b == types.Unknown:
+		return a
+	case a == types.Unknown:
+		return b
+	case both(func(t types.Type) bool { return isInteger(t) || isFloat(t) || t == types.Numeric }):
+		for _, t := range []types.Type{types.Float4, types.Float8, types.Numeric, types.Int8} {
+			if either(t) && isFloat(t) {
+				return types.Float8
+			} else if either(t) {
+				return t
+			}
+		}
+		return types.Int4
+	case both(func(t types.Type) bool {
+		return isInteger(t) || t == types.Oid || isAlias(t) && t.Element() == 0
+	}):
+		return types.Oid
+	case either(types.Xid) && (isInteger(a) || isInteger(b)):
+		return types.Xid
+	case either(types.Bpchar) && either(types.Varchar):
+		return types.Bpchar
+	case both(func(t types.Type) bool { return t.Category() == 'S' || t == types.Char }):
+		return types.Text
+	case either(types.Time) && either(types.Interval):
+		return types.Interval
+	case either(types.Time), a.Category() != 'D', b.Category() != 'D':
+		return 0
+	case either(types.Timestamptz):
+		return types.Timestamptz
+	}
+	return types.Timestamp
+}
+
+// checkRecords refuses a comparison of records whose fields are known to differ.
+func (r *resolver) checkRecords(values []value, at int) {
+	for _, v := range values {
+		r.needOrder(v, "an equality")
+		if v.fields != nil && values[0].fields != nil && !slices.EqualFunc(v.fields, values[0].fields,
+			func(a, b types.Column) bool { return a.Type == b.Type }) {
+			r.fail(stateMismatch, at, "", "cannot compare records of different column types")
+		}
+	}
+}
+
+// boundDates prepares a comparison of a date with fixed times, and reports whether it is one. Each
+// time becomes a text that is ordered among dates as the time is among their midnights.
+func (r *resolver) boundDates(values []value, t types.Type) bool {
+	if t != types.Timestamp && (t != types.Timestamptz || r.env.Zone != time.UTC && !r.LooseTypes) ||
+		!slices.ContainsFunc(values, func(v value) bool { return v.Type == types.Date }) ||
+		slices.ContainsFunc(values, func(v value) bool {
+			return v.Type != types.Date && !r.isFixed(v.Expr)
+		}) {
+		return false
+	}
+	for i, v := range values {
+		if v.Type != types.Date {
+			v = r.force(r.force(v, t), types.Timestamp)
+			values[i] = r.fold(r.scalar("date bound", dateBound, 0, types.Date, v.Offset, v))
+		}
+	}
+	return true
+}
+
+func dateBound(_ *types.Call, args []types.Value) (types.Value, error) {
+	return types.Str(strings.TrimSuffix(args[0].Text, "T00:00:00.000Z")), nil
+}
+
+// boundIndexes prepares a comparison of a log index with fixed numbers, and reports whether it is
+// one. Each number becomes an integer, or a float between the same two indexes.
+func (r *resolver) boundIndexes(values []value, t types.Type) bool {
+	column := slices.IndexFunc(values, func(v value) bool { return v.index && v.Op == tree.OpColumn })
+	if t != types.Numeric && t != types.Float8 || column < 0 {
+		return false
+	}
+	for i, v := range values {
+		if i != column && !r.isFixed(v.Expr) {
+			return false
+		}
+	}
+	for i, v := range values {
+		if i != column {
+			v = r.force(v, t)
+		}
+		if v.Type == types.Numeric {
+			v = r.fold(r.scalar("index bound", indexBound, 0, types.Dynamic, v.Offset, v))
+		}
+		values[i] = relabel(v, types.Dynamic)
+	}
+	return true
+}
+
+func indexBound(c *types.Call, args []types.Value) (types.Value, error) {
+	n, ok := new(big.Rat).SetString(strings.Replace(args[0].Text, "%", "/", 1))
+	if err := c.Work(len(args[0].Text)); err != nil || !ok {
+		return types.Value{}, cmp.Or(err, juno.ErrAmountRange)
+	}
+	if n.IsInt() && n.Num().IsInt64() {
+		return types.Int(n.Num().Int64()), nil
+	}
+	floor, _ := new(big.Float).SetInt(new(big.Int).Div(n.Num(), n.Denom())).Float64()
+	return types.Real(max(-math.MaxFloat64, min(floor+0.5, math.MaxFloat64))), nil
+}

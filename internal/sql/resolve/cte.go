@@ -1,0 +1,169 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+)
+
+// cteScope is a WITH clause.
+type cteScope struct {
+	outer     *cteScope
+	scope     *scope // around its query
+	recursive bool
+	entries   []*cte
+	resolved  []*tree.CTE // each after those that it reads
+}
+
+// cte is one WITH query, which is resolved when it is first needed.
+type cte struct {
+	def      *parse.CTE
+	in       *cteScope
+	tree     *tree.CTE
+	relation *relation
+	busy     bool
+	// assumed has the columns that the recursive term reads.
+	assumed *relation
+	reads   int // by the recursive term
+	parts   int // of its query, with the WITH queries that it reads
+}
+
+func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope {
+	w := &cteScope{outer: ctes, scope: outer, recursive: q.Recursive}
+	for _, def := range q.With {
+		r.search(def.Name.Start, def.Name.Text, len(w.entries))
+		for _, e := range w.entries {
+			if r.sameName(e.def.Name.Text, def.Name.Text) {
+				r.fail(stateDuplicateAlias, def.Name.Start, "",
+					"WITH query name %.80q specified more than once", def.Name.Text)
+			}
+		}
+		w.entries = append(w.entries, &cte{def: def, in: w, tree: &tree.CTE{}})
+	}
+	for _, e := range w.entries {
+		r.define(e)
+	}
+	return w
+}
+
+// findCTE returns the WITH query of a name, or nil. Without RECURSIVE, one that is not resolved yet
+// is hidden in PostgreSQL; in Juno's dialect only if the ledger has a table of that name.
+func (r *resolver) findCTE(w *cteScope, name parse.Ident) *cte {
+	for ; w != nil; w = w.outer {
+		r.search(name.Start, name.Text, len(w.entries))
+		for _, e := range w.entries {
+			if r.sameName(e.def.Name.Text, name.Text) && (e.relation != nil || w.recursive ||
+				r.LooseNames && schema.Ledger(strings.ToLower(name.Text)) == nil) {
+				return e
+			}
+		}
+	}
+	return nil
+}
+
+// define resolves a WITH query. With Profile.LooseTypes the recursive term may widen the types of
+// the columns, and is resolved again until they stay.
+func (r *resolver) define(e *cte) {
+	if e.relation != nil {
+		return
+	}
+	e.busy = true
+	outside := r.expanded // the executor compiles it where it is read
+	for e.relation == nil {
+		r.expanded, e.reads = 0, 0
+		rel := r.settled(r.query(e.def.Query, e.in.scope, e.in, e))
+		if !e.tree.Recursive {
+			e.relation = rel
+			break
+		}
+		changed := slices.IndexFunc(rel.outputs, func(o output) bool {
+			a := e.assumed.outputs[o.Index]
+			return a.Type != o.Type || a.null != o.null ||
+				r.LooseTypes && (a.money != o.money || a.index != o.index)
+		})
+		switch {
+		case changed < 0:
+			e.relation = rel
+		case !r.LooseTypes:
+			r.fail(stateMismatch, e.def.Name.Start, "cast the output of the non-recursive term",
+				"recursive query %.80q column %d has type %s in non-recursive term but type %s overall",
+				e.def.Name.Text, changed+1, e.assumed.outputs[changed].Type, rel.outputs[changed].Type)
+		default:
+			e.assume(r, rel)
+		}
+	}
+	r.expanded, e.parts = outside, r.expanded
+	e.busy, e.tree.Query = false, e.relation.query
+	r.checkNames(len(e.relation.outputs), e.def.Columns, e.def.Name)
+	e.in.resolved = append(e.in.resolved, e.tree)
+	r.checkRecursion(e)
+}
+
+// assume sets the columns that the recursive term reads to those of a relation.
+func (e *cte) assume(r *resolver, rel *relation) {
+	if rel.pending() {
+		r.unifyAll(rel)
+	}
+	e.assumed = &relation{query: &tree.Query{}, recursive: true}
+	for _, o := range rel.outputs {
+		o.value = r.typed(o.value)
+		o.currency = nil
+		e.assumed.outputs = append(e.assumed.outputs, o)
+	}
+	r.settled(e.assumed)
+}
+
+// checkRecursion refuses the forms of recursion that PostgreSQL does.
+func (r *resolver) checkRecursion(e *cte) {
+	if !e.tree.Recursive || r.LooseNames {
+		return
+	}
+	q, name := e.tree.Query, e.def.Name
+	if q.Order != nil || q.Limit != nil || q.Offset != nil {
+		r.unsupported(name.Start, "", "ORDER BY, LIMIT or OFFSET in a recursive query")
+	}
+	if e.reads > 1 {
+		r.fail(stateRecursion, name.Start, "",
+			"recursive reference to query %.80q must not appear more than once", name.Text)
+	}
+	if sc := e.relation.right.scope; sc != nil && sc.calls.aggregates > 0 {
+		r.fail(stateRecursion, name.Start, "",
+			"aggregate functions are not allowed in a recursive query's recursive term")
+	}
+}
+
+// readCTE resolves a reference to a WITH query.
+func (r *resolver) readCTE(e *cte, s *parse.Source, name parse.Ident, sc *scope) (*tree.Source, *item) {
+	if s.Call != nil || s.AsOf != nil {
+		r.fail(stateWrongObject, name.Start, "write AS OF where WITH "+name.Text+" reads a table",
+			"%s is no table of the ledger", name.Text)
+	}
+	rel := e.assumed
+	switch {
+	case !e.busy:
+		r.define(e)
+		rel = e.relation
+		r.expand(name.Start, e.parts)
+	case rel == nil:
+		r.fail(stateRecursion, name.Start, "", r.wording("circular reference: %.80s",
+			"recursive reference to query %.80q must appear in the recursive term of a UNION"),
+			name.Text)
+	case sc.outer != e.in.scope && !r.LooseNames:
+		r.fail(stateRecursion, name.Start, "",
+			"recursive reference to query %.80q must not appear within a subquery", name.Text)
+	default:
+		e.tree.Recursive = true
+		e.reads++
+	}
+	for s := e.in.scope; s != nil; s = s.outer {
+		s.references++ // it may refer to them
+	}
+	source := &tree.Source{CTE: e.tree}
+	it := r.derive(rel, source, sc, name.Start)
+	it.name = name.Text
+	r.rename(it, e.def.Columns, e.def.Name)
+	return source, it
+}

@@ -1,0 +1,233 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// An amount of a table is in the currency of its row, and sums refuse to add different currencies.
+// So each value knows how to compute its currency. Only a sum asks, and only then does a subquery
+// get a hidden column for it. Whoever multiplies or divides may be exchanging money, so a product
+// has no currency.
+
+// currency returns an expression for the currency of a value, or nil if none is known. The function
+// itself is nil if that is certain.
+type currency func() *tree.Expr
+
+func (c currency) get() *tree.Expr {
+	if c == nil {
+		return nil
+	}
+	return c()
+}
+
+// once returns a currency that is computed only once.
+func once(f currency) currency {
+	var e *tree.Expr
+	return func() *tree.Expr {
+		if f != nil {
+			e, f = f(), nil
+		}
+		return e
+	}
+}
+
+func hasCurrency(v value) bool { return v.currency != nil }
+
+// anyCurrency returns the currency of the first of some values that has one.
+func (r *resolver) anyCurrency(values []value) currency {
+	if !slices.ContainsFunc(values, hasCurrency) {
+		return nil
+	}
+	return once(func() *tree.Expr {
+		var list []*tree.Expr
+		for _, v := range values {
+			if e := v.currency.get(); e != nil && r.position(list, e) < 0 {
+				list = append(list, r.repeat(e))
+			}
+		}
+		switch len(list) {
+		case 0:
+			return nil
+		case 1:
+			return list[0]
+		}
+		return &tree.Expr{Op: tree.OpCoalesce, Type: types.Text, Args: list, Offset: -1}
+	})
+}
+
+// caseCurrency returns the currency of a CASE, whose results are the branches.
+func (r *resolver) caseCurrency(choice *tree.Expr, branches []value) currency {
+	if !slices.ContainsFunc(branches, hasCurrency) {
+		return nil
+	}
+	return once(func() *tree.Expr {
+		e := clone(choice)
+		e.Type = types.Text
+		var only *tree.Expr
+		same := true
+		for i, b := range branches {
+			c := b.currency.get()
+			if c != nil && only == nil {
+				only = c
+			}
+			if c == nil {
+				same = same && b.Op == tree.OpConst // such as ELSE 0
+				c = null(types.Text, -1).Expr
+			} else {
+				same = same && r.equal(c, only)
+			}
+			last := len(e.Args) - 1
+			e.Args[min(last, last+1-2*(len(branches)-1-i))] = c
+		}
+		if same || only == nil {
+			return only
+		}
+		return r.repeat(e)
+	})
+}
+
+// sum is a call of an aggregate that takes one currency.
+type sum struct {
+	call *tree.Expr
+	of   currency
+}
+
+// addCurrencies gives the sums of a SELECT their currencies, once its groups are known.
+func (r *resolver) addCurrencies(sc *scope) {
+	for _, s := range sc.sums {
+		if e := s.of(); e != nil && (s.call.Window == nil || r.isGrouped(sc, e)) {
+			s.call.Aggregate.Currency = r.repeat(e)
+		}
+	}
+}
+
+// isGrouped reports whether an expression has one value in each row of the result.
+func (r *resolver) isGrouped(sc *scope, e *tree.Expr) bool {
+	return !sc.grouped || r.ungrouped(sc, e) == nil
+}
+
+// aggregateCurrency returns the currency of the result of an aggregate or window function that
+// keeps the currency of its argument.
+func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) currency {
+	return once(func() *tree.Expr {
+		of := arg.currency()
+		switch {
+		case of == nil:
+			return nil
+		case call.Window == nil && r.isGrouped(sc, of), call.Window != nil &&
+			r.position(call.Window.Partition, of) >= 0:
+			return of
+		case call.Aggregate == nil: // lag, first_value and the like
+			e := clone(call)
+			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
+			return r.repeat(e)
+		case call.Window == nil && sc.bare: // another min or max would change the row of the columns
+			return nil
+		}
+		extremum := func(name string) value {
+			v := r.invoke(name, -1, plain(of))
+			v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
+			return r.again(v)
+		}
+		return node(tree.OpCase, types.Text, -1, comparison("=", -1, extremum("min"), extremum("max")),
+			extremum("min"), null(types.Text, -1)).Expr
+	})
+}
+
+// resultCurrency returns the currency of a result of a SELECT as another result, or nil.
+func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
+	e := rel.outputs[i].currency.get()
+	if e == nil || !r.isGrouped(rel.scope, e) {
+		return nil
+	}
+	return r.keyed(rel.scope, r.repeat(e))
+}
+
+// subqueryCurrency returns the currency of a scalar subquery: the same query with another result.
+func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
+	s := rel.query.Select
+	if s == nil || s.Distinct || s.Grouped && s.GroupBy == nil || rel.outputs[0].currency == nil {
+		return nil
+	}
+	return once(func() *tree.Expr {
+		e := r.resultCurrency(rel, 0)
+		if e == nil {
+			return nil
+		}
+		q, selection := *rel.query, *s
+		selection.Results = []*tree.Expr{e}
+		q.Select, q.Columns = &selection, []tree.Column{plain(e).column("currency")}
+		return r.repeat(&tree.Expr{Op: tree.OpSubquery, Type: types.Text, Query: &q, Offset: at})
+	})
+}
+
+// carry returns the column of a relation that has the currency of column i, or -1. It adds a hidden
+// one if that leaves the rows the same.
+func (r *resolver) carry(rel *relation, i int) int {
+	n, known := rel.carried[i]
+	if known {
+		return n
+	}
+	if n = r.shownCurrency(rel, i); n < 0 && isExtensible(rel) && len(rel.query.Columns) < ColumnsMax {
+		n = len(rel.query.Columns)
+		r.extend(rel, i)
+	}
+	if rel.carried == nil {
+		rel.carried = map[int]int{}
+	}
+	rel.carried[i] = n
+	return n
+}
+
+// shownCurrency returns the result of a relation that is the currency of result i, or -1.
+func (r *resolver) shownCurrency(rel *relation, i int) int {
+	switch r.step(-1, 1); {
+	case rel.query.Select != nil:
+		if e := r.resultCurrency(rel, i); e != nil {
+			return r.position(rel.query.Select.Results[:len(rel.outputs)], e)
+		}
+	case rel.left != nil:
+		left := r.shownCurrency(rel.left, i)
+		if rel.query.SetOp.Op != "UNION" || left == r.shownCurrency(rel.right, i) {
+			return left
+		}
+	}
+	return -1
+}
+
+func isExtensible(rel *relation) bool {
+	if op := rel.query.SetOp; op != nil {
+		return op.Op == "UNION" && op.All && !rel.recursive
+	}
+	return rel.query.Select != nil && !rel.query.Select.Distinct
+}
+
+// extend adds a hidden column with the currency of column i, which is NULL where none is known.
+func (r *resolver) extend(rel *relation, i int) {
+	r.visit(-1, 1+len(rel.readers))
+	q := rel.query
+	if q.Select != nil {
+		e := r.resultCurrency(rel, i)
+		if e == nil {
+			e = null(types.Text, -1).Expr
+		}
+		q.Select.Results = append(q.Select.Results, e)
+	} else {
+		for _, side := range []**relation{&rel.left, &rel.right} {
+			if !isExtensible(*side) {
+				*side = r.settled(r.wrap(*side, -1))
+			}
+			r.extend(*side, i)
+		}
+		q.SetOp.Left, q.SetOp.Right = rel.left.query, rel.right.query
+	}
+	hidden := null(types.Text, -1).column("currency")
+	hidden.Hidden = true
+	q.Columns = append(q.Columns, hidden)
+	for _, s := range rel.readers {
+		s.Columns = append(s.Columns, hidden)
+	}
+}

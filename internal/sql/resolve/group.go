@@ -1,0 +1,284 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// grouping is what a scope knows of its groups.
+type grouping struct {
+	grouped bool
+	keys    []*tree.Expr
+	hasSets bool
+	// merged are the pairs of columns that USING makes one.
+	merged [][2]*tree.Expr
+	// extremum says that it has the aggregate min or max, and bare that results may be ungrouped.
+	extremum, bare bool
+	groupings      []*tree.Expr // the calls of GROUPING
+	sums           []sum
+}
+
+// The limits of PostgreSQL.
+const (
+	groupingSetsMax = 4096
+	cubeItemsMax    = 12
+	groupingArgsMax = 31
+)
+
+// groupBy resolves GROUP BY.
+func (r *resolver) groupBy(s *parse.Select, rel *relation) {
+	sc := rel.scope
+	sc.clause = clause{name: "GROUP BY"}
+	sets := [][]int{nil}
+	for _, e := range s.GroupBy {
+		own := r.groupingSets(e, rel)
+		r.checkSets(e, len(sets)*len(own))
+		var product [][]int
+		for _, a := range sets {
+			for _, b := range own {
+				product = append(product, r.union(a, b))
+			}
+		}
+		sets = product
+	}
+	if s.GroupDistinct {
+		var distinct [][]int
+		for _, set := range sets {
+			r.step(-1, len(distinct)*(1+len(set)))
+			if !slices.ContainsFunc(distinct, func(d []int) bool { return slices.Equal(d, set) }) {
+				distinct = append(distinct, set)
+			}
+		}
+		sets = distinct
+	}
+	rel.query.Select.GroupBy = sc.keys
+	if sc.hasSets = len(sets) > 1; sc.hasSets {
+		rel.query.Select.Sets = sets
+	}
+}
+
+func (r *resolver) checkSets(e *parse.Expr, n int) {
+	if n > groupingSetsMax {
+		r.fail(stateTooComplex, e.Start, "", "too many grouping sets present (maximum %d)",
+			groupingSetsMax)
+	}
+}
+
+// union returns the sorted union of two sets.
+func (r *resolver) union(a, b []int) []int {
+	r.visit(-1, 1+(len(a)+len(b))/shortNameBytes)
+	both := slices.Concat(a, b)
+	slices.Sort(both)
+	return slices.Compact(both)
+}
+
+// groupingSets returns the sets that an item of GROUP BY stands for.
+func (r *resolver) groupingSets(e *parse.Expr, rel *relation) (sets [][]int) {
+	if e.Op != parse.OpGroups {
+		return [][]int{r.groupKeys(e, rel)}
+	}
+	if e.Text == "sets" {
+		for _, a := range e.Args {
+			sets = append(sets, r.groupingSets(a, rel)...)
+			r.checkSets(e, len(sets))
+		}
+		return sets
+	}
+	if e.Text == "cube" && len(e.Args) > cubeItemsMax {
+		r.fail(stateTooManyColumns, e.Start, "", "CUBE is limited to %d elements", cubeItemsMax)
+	}
+	sets = [][]int{nil}
+	for _, a := range e.Args {
+		keys, smaller := r.groupKeys(a, rel), sets
+		if e.Text == "rollup" {
+			smaller = sets[:1]
+		}
+		var larger [][]int
+		for _, set := range smaller {
+			larger = append(larger, r.union(set, keys))
+		}
+		sets = append(larger, sets...)
+		r.checkSets(e, len(sets))
+	}
+	return sets
+}
+
+// groupKeys returns the positions among the keys of an expression, or of a list of them.
+func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
+	if e.Op == parse.OpRow && e.Text == "" {
+		for _, a := range e.Args {
+			keys = r.union(keys, r.groupKeys(a, rel))
+		}
+		return keys
+	}
+	sc := rel.scope
+	r.refuseParameter(e, "GROUP BY")
+	i := -1
+	if e.Op != parse.OpName || len(e.Names) == 1 && r.lookup(e, sc) == nil {
+		i = r.findOutput(e, rel, "GROUP BY")
+	}
+	var v value
+	if i >= 0 {
+		r.admit(sc, rel.outputs[i].calls, e.Start, rel.outputs[i].name)
+		v = r.again(r.sortable(rel, i, "an equality"))
+	} else {
+		v = r.typed(r.expr(e, sc))
+		r.needOrder(v, "an equality")
+	}
+	if i = r.position(sc.keys, v.Expr); i < 0 {
+		i, sc.keys = len(sc.keys), append(sc.keys, v.Expr)
+	}
+	return []int{i}
+}
+
+// groupingCall resolves GROUPING(…), whose arguments checkGroups looks up.
+func (r *resolver) groupingCall(e *parse.Expr, sc *scope) value {
+	if len(e.Args) > groupingArgsMax {
+		r.fail("54023", e.Start, "", "GROUPING must have fewer than %d arguments", groupingArgsMax+1)
+	}
+	r.admit(sc, calls{aggregates: 1}, e.Start, "grouping")
+	v := node(tree.OpGrouping, r.widened(types.Int4), e.Start, r.typedList(e.Args, sc)...)
+	sc.groupings = append(sc.groupings, v.Expr)
+	return v
+}
+
+// checkGroups refuses what differs within a group, and refers to the keys of grouping sets.
+func (r *resolver) checkGroups(rel *relation) {
+	sc, q := rel.scope, rel.query
+	if !sc.grouped {
+		return
+	}
+	for _, call := range sc.groupings {
+		for i, a := range call.Args {
+			key := r.position(sc.keys, a)
+			if key < 0 {
+				r.fail(stateGrouping, a.Offset, "",
+					"arguments to GROUPING must be grouping expressions of the associated query level")
+			}
+			call.Args[i] = &tree.Expr{Op: tree.OpGroupKey, Type: a.Type, Index: key, Offset: a.Offset}
+		}
+		if !sc.hasSets {
+			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
+		}
+	}
+	// Juno's dialect has always allowed any column in HAVING and ORDER BY.
+	strict := !r.LooseNames || sc.hasSets
+	for i := range rel.outputs {
+		r.checkGrouped(sc, &rel.outputs[i].Expr, strict || !sc.bare)
+	}
+	r.checkGrouped(sc, &q.Select.Having, strict)
+	for i := range q.Order {
+		r.checkGrouped(sc, &q.Order[i].Expr, strict)
+	}
+	for i := range q.Select.DistinctOn {
+		r.checkGrouped(sc, &q.Select.DistinctOn[i], true)
+	}
+}
+
+func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
+	if *e == nil || !strict {
+		return
+	}
+	if c := r.ungrouped(sc, *e); c != nil {
+		name := c.Source.Columns[c.Index].Name
+		if !r.LooseNames {
+			r.fail(stateGrouping, c.Offset, "", "column %.160q must appear in the GROUP BY clause or be "+
+				"used in an aggregate function", c.Source.Alias+"."+name)
+		}
+		if len(sc.items) > 1 && c.Source.Alias != "" {
+			name = c.Source.Alias + "." + name
+		}
+		r.fail(stateGrouping, c.Offset, "GROUP BY "+clip(name)+", or min("+clip(name)+")",
+			"%s is not the same in all rows of a group", clip(name))
+	}
+	*e = r.keyed(sc, *e)
+}
+
+// isAggregateOf reports whether an expression is an aggregate over the rows of a scope. nested says
+// that it is written in a subquery.
+func (r *resolver) isAggregateOf(sc *scope, e *tree.Expr, nested bool) bool {
+	if e.Aggregate == nil || e.Window != nil {
+		return false
+	}
+	owner := r.outerAggregates[e]
+	return owner == sc || owner == nil && !nested
+}
+
+// ungrouped returns a column in e that differs within a group, or nil.
+func (r *resolver) ungrouped(sc *scope, e *tree.Expr) (found *tree.Expr) {
+	var visit func(nested bool) func(*tree.Expr) bool
+	visit = func(nested bool) func(*tree.Expr) bool {
+		return func(part *tree.Expr) bool {
+			switch {
+			case found != nil, r.position(sc.keys, part) >= 0:
+			case part.Op == tree.OpColumn:
+				if r.owners[part.Source] == sc && !r.isDetermined(sc, part) {
+					found = part
+				}
+			case r.isAggregateOf(sc, part, nested):
+				r.walkList(visit(nested), part.Args[:part.Func.Direct]...)
+			case part.Query != nil && !nested:
+				r.walkList(visit(false), part.Args...)
+				if !r.LooseNames || sc.hasSets {
+					r.walkQuery(part.Query, visit(true))
+				}
+			case part.Window != nil && r.LooseNames && !sc.hasSets:
+			default:
+				return true
+			}
+			return false
+		}
+	}
+	r.walk(e, visit(false))
+	return found
+}
+
+// isDetermined reports whether the keys determine a column that is none of them.
+func (r *resolver) isDetermined(sc *scope, c *tree.Expr) bool {
+	if sc.hasSets {
+		return false
+	}
+	for _, pair := range sc.merged {
+		if i := r.position(pair[:], c); r.LooseNames && i >= 0 && r.position(sc.keys, pair[1-i]) >= 0 {
+			return true
+		}
+	}
+	r.step(c.Offset, len(sc.items))
+	for _, it := range sc.items {
+		if it.table == nil || it.columns[0].source != c.Source {
+			continue
+		}
+		for _, key := range it.table.Unique {
+			if !slices.ContainsFunc(key, func(name string) bool {
+				return r.position(sc.keys, columnOf(c.Source, it.table.Column(name), -1)) < 0
+			}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// keyed returns e with OpGroupKey for its grouping expressions, if the scope has grouping sets.
+func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
+	if !sc.hasSets || e.Op == tree.OpGrouping || r.isAggregateOf(sc, e, false) {
+		return e
+	}
+	if i := r.position(sc.keys, e); i >= 0 && (e.Op != tree.OpConst || sc.keys[i] == e) {
+		return &tree.Expr{Op: tree.OpGroupKey, Type: e.Type, Index: i, Offset: e.Offset}
+	}
+	r.walkQuery(e.Query, func(part *tree.Expr) bool {
+		if part.Op == tree.OpColumn && r.owners[part.Source] == sc {
+			r.unsupported(part.Offset, "group in a subquery of FROM",
+				"a subquery that refers to a column of grouping sets")
+		}
+		return true
+	})
+	r.visit(e.Offset, 1)
+	e = clone(e)
+	operands(e, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
+	return e
+}

@@ -1,0 +1,152 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+)
+
+func (r *resolver) join(s *parse.Source, sc *scope) *tree.Source {
+	j := &tree.Join{Kind: s.Join}
+	if j.Kind == "CROSS" && !r.SQLiteTokens {
+		j.Kind = "INNER" // only in SQLite does it fix the order
+	}
+	firstItem, first := len(sc.items), len(sc.columns)
+	j.Left = r.source(s.Left, sc)
+	middleItem, middle := len(sc.items), len(sc.columns)
+	j.Right = r.source(s.Right, sc)
+	if j.Kind == "RIGHT" || j.Kind == "FULL" {
+		r.refuseLateral(j.Right, sc.items[firstItem:middleItem])
+		r.extendWithNulls(sc.items[firstItem:middleItem])
+	}
+	if j.Kind == "LEFT" || j.Kind == "FULL" {
+		r.extendWithNulls(sc.items[middleItem:])
+	}
+	sc.clause = clause{name: "JOIN conditions"}
+	if s.Natural || s.Using != nil {
+		columns := r.using(s, j, sc, sc.columns[first:middle], sc.columns[middle:])
+		sc.columns = append(sc.columns[:first], columns...)
+	}
+	if s.On != nil {
+		if !r.LooseNames {
+			sc.firstItem, sc.firstColumn = firstItem, first
+		}
+		j.On = r.filter(s.On, sc).Expr
+		sc.firstItem, sc.firstColumn = 0, 0
+	}
+	if s.Alias != nil {
+		it := &item{}
+		r.visit(s.Start, len(sc.columns)-first)
+		for _, c := range sc.columns[first:] {
+			it.columns = append(it.columns, new(*c))
+		}
+		sc.items, sc.columns = sc.items[:firstItem], sc.columns[:first]
+		r.addItem(it, s, sc)
+	}
+	return &tree.Source{Join: j}
+}
+
+func (r *resolver) extendWithNulls(items []*item) {
+	r.step(-1, len(items))
+	for _, it := range items {
+		it.nullable = true
+	}
+}
+
+// refuseLateral refuses a reference to the left side of a RIGHT or FULL JOIN.
+func (r *resolver) refuseLateral(right *tree.Source, left []*item) {
+	r.walkSource(right, func(e *tree.Expr) bool {
+		r.step(e.Offset, len(left))
+		if e.Op == tree.OpColumn && slices.ContainsFunc(left, func(it *item) bool {
+			return len(it.columns) > 0 && it.columns[0].source == e.Source
+		}) {
+			r.fail(stateReference, e.Offset, "the join must be INNER or LEFT for a LATERAL reference",
+				"invalid reference to FROM-clause entry for table %.80q", e.Source.Alias)
+		}
+		return true
+	})
+}
+
+// using resolves USING or NATURAL, and returns the columns of the join. PostgreSQL puts the merged
+// columns first; SQLite leaves them in their places on the left.
+func (r *resolver) using(s *parse.Source, j *tree.Join, sc *scope, left, right []*column) []*column {
+	names := s.Using
+	r.step(s.Start, len(left)+len(right))
+	for _, c := range left {
+		if !s.Natural || c.hidden {
+			continue
+		}
+		if other := r.findColumn(right, c.name, s.Start); other != nil && !other.hidden {
+			names = append(names, parse.Ident{Text: c.name, Start: s.Right.Start})
+		}
+	}
+	var merged []*column
+	var conditions []value
+	replaced := map[*column]*column{}
+	for _, name := range names {
+		a, b := r.joinColumn(left, name), r.joinColumn(right, name)
+		if _, twice := replaced[b]; twice && r.LooseNames {
+			continue
+		} else if twice {
+			r.fail(stateDuplicateColumn, name.Start, "",
+				"column name %.80q appears more than once in USING clause", name.Text)
+		}
+		x, y := r.use(a, name.Start), r.use(b, name.Start)
+		conditions = append(conditions, r.compare("=", name.Start, x, y))
+		sc.merged = append(sc.merged, [2]*tree.Expr{x.Expr, y.Expr})
+		c := r.mergeColumns(j.Kind, a, x, y)
+		if replaced[a], replaced[b] = nil, nil; r.LooseNames {
+			replaced[a] = c
+		} else {
+			merged = append(merged, c)
+		}
+	}
+	if conditions != nil {
+		j.On = junction(tree.OpAnd, s.Start, conditions...).Expr
+	}
+	for _, c := range slices.Concat(left, right) {
+		if other, found := replaced[c]; found {
+			c = other
+		}
+		if c != nil {
+			merged = append(merged, c)
+		}
+	}
+	return merged
+}
+
+func (r *resolver) joinColumn(columns []*column, name parse.Ident) (c *column) {
+	if r.LooseNames { // the first one counts
+		r.search(name.Start, name.Text, len(columns))
+		i := slices.IndexFunc(columns, func(c *column) bool { return r.sameName(c.name, name.Text) })
+		if i >= 0 {
+			return columns[i]
+		}
+	} else if c = r.findColumn(columns, name.Text, name.Start); c != nil {
+		return c
+	}
+	r.fail(stateNoColumn, name.Start, "", "USING (%.60s): both sides need a column of that name",
+		name.Text)
+	return nil
+}
+
+// mergeColumns returns the one column that USING makes of two values; left is that of x.
+func (r *resolver) mergeColumns(kind string, left *column, x, y value) *column {
+	v, pair := x, []value{x, y}
+	if kind == "RIGHT" {
+		v = y
+	}
+	switch {
+	case kind == "FULL":
+		v = r.merge(pair, "JOIN/USING")
+		v.Op, v.Args, v.currency = tree.OpCoalesce, exprs(pair), r.anyCurrency(pair)
+	case !r.LooseTypes:
+		v = r.force(v, r.common(pair, "JOIN/USING").Type)
+	}
+	if v.Expr == x.Expr {
+		return left
+	}
+	v = r.typed(v)
+	return &column{name: left.name, hidden: left.hidden, facts: v.facts, expr: v.Expr}
+}

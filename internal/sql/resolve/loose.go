@@ -1,0 +1,281 @@
+package resolve
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// This file has the rules of Profile.LooseTypes for comparisons, alternatives and casts. They apply
+// to the types that Juno's dialect has always had; other types follow PostgreSQL's rules first.
+
+const (
+	dateHint = "write '2026-01-31'"
+	timeHint = "write '2026-03-31' or '2026-03-31 23:59:59'"
+	// millisMax is the last millisecond of the year 9999.
+	millisMax = 253402300799999
+)
+
+// isClassic reports whether the loose rules apply to a type.
+func isClassic(t types.Type) bool {
+	switch t {
+	case types.Unknown, types.Bool, types.Int8, types.Float8, types.Numeric, types.Text, types.Bytea,
+		types.Date, types.Timestamptz, types.Dynamic:
+		return true
+	}
+	return false
+}
+
+func hasType(values []value, list ...types.Type) bool {
+	return slices.ContainsFunc(values, func(v value) bool { return slices.Contains(list, v.Type) })
+}
+
+// looseLiteralError returns the error of a text that is no amount, time or date.
+func looseLiteralError(text string, t types.Type, err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || q.Code == types.FeatureNotSupported && t != types.Numeric {
+		return err
+	}
+	what, hint := "an amount", ""
+	switch t {
+	case types.Numeric:
+	case types.Timestamptz:
+		what, hint = "a time", timeHint
+	case types.Date:
+		what, hint = "a date", dateHint
+	default:
+		return err
+	}
+	q = types.Errorf(q.Code, "'%s' is not %s", clip(text), what)
+	q.Hint = hint
+	return q
+}
+
+// unifyLoosely is unifyCompared: where one value is an amount all become amounts, and where one is
+// a time all become times. Other values of different types are compared as SQLite does.
+func (r *resolver) unifyLoosely(values []value) {
+	t := types.Dynamic
+	switch {
+	case hasType(values, types.Numeric):
+		t = r.comparedAmounts(values)
+	case hasType(values, types.Int8, types.Bool, types.Float8) && slices.ContainsFunc(values,
+		func(v value) bool { return v.money }):
+		v := values[slices.IndexFunc(values, func(v value) bool { return v.money })]
+		r.fail(stateMismatch, v.start(), "exact("+r.written(v.src)+")",
+			"cannot compare a number with text that may hold an amount")
+	case hasType(values, types.Date, types.Timestamptz):
+		t = r.comparedTimes(values)
+	default:
+		t = r.comparedOthers(values)
+	}
+	if r.boundDates(values, t) || r.boundIndexes(values, t) {
+		return
+	}
+	for i, v := range values {
+		if t == types.Timestamptz {
+			v = r.instant(v)
+		}
+		values[i] = r.force(v, t)
+	}
+}
+
+func (r *resolver) comparedAmounts(values []value) types.Type {
+	if hasType(values, types.Timestamptz) {
+		r.fail(stateMismatch, values[1].start(), "", "cannot compare an amount with a time")
+	}
+	for _, v := range values {
+		switch {
+		case v.Type == types.Bytea, v.Type == types.Date:
+			r.fail(stateMismatch, v.start(), "", "an amount meets %s", noun(v.Type))
+		case v.Type != types.Float8:
+		case hasAmount(values):
+			r.fail(stateMismatch, v.start(), "exact("+r.written(v.src)+") makes an amount of it",
+				"an amount meets a floating-point number")
+		default:
+			return types.Float8
+		}
+	}
+	return types.Numeric
+}
+
+// hasAmount reports whether a value may be an amount, and is not merely written with decimals.
+func hasAmount(values []value) bool {
+	return slices.ContainsFunc(values, func(v value) bool { return v.money && !v.isNumber() })
+}
+
+func (r *resolver) comparedTimes(values []value) types.Type {
+	if !hasType(values, types.Date) || slices.ContainsFunc(values, func(v value) bool {
+		return v.Type == types.Timestamptz && !r.isFixed(v.Expr)
+	}) {
+		return types.Timestamptz
+	}
+	t := types.Date
+	for i, v := range values {
+		switch {
+		case v.Type == types.Int8, v.Type == types.Bool, v.Type == types.Float8, v.Type == types.Bytea:
+			r.fail(stateMismatch, v.start(), dateHint, "a date meets %s", noun(v.Type))
+		case v.unknown() && !v.isNull() && !r.isOpen(v):
+			values[i] = r.readDate(v)
+			t = types.Timestamptz
+		case v.Type == types.Timestamptz:
+			t = v.Type
+		}
+	}
+	if t == types.Date && hasType(values, types.Text, types.Dynamic) {
+		return types.Dynamic
+	}
+	return t
+}
+
+// readDate reads a literal or parameter that meets a date. It may have a time of day.
+func (r *resolver) readDate(v value) value {
+	if v.isLiteral() && !r.canRead(v, types.Timestamptz) {
+		return r.read(v, types.Date)
+	}
+	return r.read(v, types.Timestamptz)
+}
+
+func (r *resolver) comparedOthers(values []value) types.Type {
+	t := types.Unknown
+	for _, v := range values {
+		switch {
+		case v.unknown(), v.Type == t:
+		case t == types.Unknown:
+			t = v.Type
+		case (t == types.Int8 || t == types.Bool) && (v.Type == types.Int8 || v.Type == types.Bool):
+			t = types.Int8
+		default:
+			return types.Dynamic
+		}
+	}
+	if t == types.Unknown || t == types.Text {
+		return types.Text
+	}
+	for _, v := range values {
+		if v.unknown() && !v.isNull() && !r.isOpen(v) &&
+			(t == types.Bytea || t == types.Dynamic || !r.canRead(v, t)) {
+			return types.Dynamic
+		}
+	}
+	return t
+}
+
+// instant converts a value to a time. In Juno's dialect an integer counts milliseconds since 1970.
+func (r *resolver) instant(v value) value {
+	switch {
+	case v.Op == tree.OpParam && (v.index || v.Type == types.Bool):
+		r.fail(stateMismatch, v.start(), "", "parameter %s: an argument of kind %s is not a time", v.Name,
+			r.kindOf(v.Index))
+	case isInteger(v.Type), v.Type == types.Bool:
+		label := ""
+		if v.Op == tree.OpParam {
+			label = "parameter " + v.Name + ": "
+		}
+		return r.fold(r.scalar(label+"instant", fromMillis(label), 0, types.Timestamptz, v.Offset, v))
+	case isFloat(v.Type), v.Type == types.Bytea:
+		r.fail(stateMismatch, v.start(), "", "a time meets %s", noun(v.Type))
+	}
+	return r.force(v, types.Timestamptz)
+}
+
+func fromMillis(label string) types.Scalar {
+	return func(_ *types.Call, args []types.Value) (types.Value, error) {
+		n := args[0].Int
+		if n < 0 || n > millisMax {
+			return types.Value{}, types.Errorf("22008", "%s%d is not a time", label, n)
+		}
+		return types.Str(juno.Millis(n).String()), nil
+	}
+}
+
+// looseCommonType returns the type of alternatives: Numeric for amounts among integers, and Dynamic
+// for a mixture.
+func (r *resolver) looseCommonType(values []value) types.Type {
+	amounts := hasType(values, types.Numeric)
+	t := types.Unknown
+	for _, v := range values {
+		own := v.Type
+		switch {
+		case v.isNull(), r.isOpen(v):
+			continue
+		case amounts && (own == types.Int8 || own == types.Bool || r.canRead(v, types.Numeric)):
+			own = types.Numeric
+		case amounts && own == types.Float8 && hasAmount(values):
+			r.fail(stateMismatch, v.start(), "approx(x) makes floating point of an amount",
+				"amounts and floating-point numbers in one column")
+		case v.unknown(), own.Category() == 'S':
+			own = types.Text
+		}
+		t = loosePair(t, own)
+	}
+	if t == types.Unknown && slices.ContainsFunc(values, r.isOpen) {
+		return types.Text
+	} else if t == types.Unknown {
+		return types.Dynamic
+	}
+	return t
+}
+
+func loosePair(a, b types.Type) types.Type {
+	ladder := []types.Type{types.Bool, types.Int8, types.Numeric, types.Float8}
+	i, j := slices.Index(ladder, a), slices.Index(ladder, b)
+	switch {
+	case a == types.Unknown, a == b:
+		return b
+	case i >= 0 && j >= 0:
+		return ladder[max(i, j)]
+	case a == types.Text && b == types.Date, a == types.Date && b == types.Text:
+		return types.Text
+	}
+	return types.Dynamic
+}
+
+// looseType returns the type of a cast if Juno's dialect reads its name as SQLite does, or else 0.
+func (r *resolver) looseType(e *parse.Expr) types.Type {
+	name := e.Type.Name
+	has := func(parts ...string) bool {
+		return slices.ContainsFunc(parts, func(s string) bool { return strings.Contains(name, s) })
+	}
+	switch t := types.Named(name); {
+	case e.Text == "literal" && (t == types.Date || t == types.Timestamp):
+		return types.Timestamptz
+	case t == types.Varchar, t == types.Bpchar:
+		return types.Text
+	case isInteger(t), isFloat(t):
+		return r.widened(t)
+	case t != 0, has("point"):
+		return 0
+	case has("int"):
+		return types.Int8
+	case has("char", "clob", "text"):
+		return types.Text
+	case has("blob"):
+		return types.Bytea
+	case has("real", "floa", "doub"):
+		return types.Float8
+	}
+	return 0
+}
+
+// prepareCast returns the operand of a cast, and refuses to make a float of an amount.
+func (r *resolver) prepareCast(e *parse.Expr, v value, to types.Type) value {
+	switch {
+	case to == types.Float8 && v.money && !v.isNumber():
+		r.fail(stateMismatch, e.Start, "approx("+r.written(e.Args[0])+")",
+			"CAST AS %s would make floating point of an amount",
+			strings.ToUpper(r.in.Text[e.Type.Start:e.Type.End]))
+	case to == types.Int8 && v.money:
+		return r.force(v, types.Numeric)
+	case v.unknown() && !v.isNull() && !r.isOpen(v) &&
+		(to == types.Int8 || to == types.Float8 || to == types.Bytea):
+		return r.typed(v)
+	case e.Text == "literal" && v.isLiteral():
+		v.src = e // an error is about the whole literal
+	}
+	return v
+}

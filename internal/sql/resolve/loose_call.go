@@ -1,0 +1,231 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
+)
+
+// This file has the rules of Profile.LooseTypes for calls. The overload wins whose conversions cost
+// least. The costs prefer exact numbers to floats, and numbers to texts.
+
+// impossible is the cost of a conversion that does not exist.
+const impossible = 1 << 20
+
+type typePair struct{ from, to types.Type }
+
+// costs are those of the conversions that need more than the general rules of cost.
+var costs = map[typePair]int{
+	{types.Int8, types.Numeric}: 1, {types.Int8, types.Int4}: 1, {types.Int8, types.Float8}: 2,
+	{types.Int8, types.Dynamic}: 4, {types.Int8, types.Bool}: 6, {types.Int8, types.Timestamptz}: 35,
+
+	{types.Bool, types.Int8}: 2, {types.Bool, types.Int4}: 3, {types.Bool, types.Numeric}: 4,
+	{types.Bool, types.Dynamic}: 4, {types.Bool, types.Float8}: 5,
+
+	{types.Numeric, types.Float8}: 25, {types.Numeric, types.Int8}: 40,
+	{types.Numeric, types.Int4}: 41, {types.Float8, types.Int8}: 40, {types.Float8, types.Int4}: 41,
+
+	{types.Text, types.Numeric}: 5, {types.Text, types.Bytea}: 15, {types.Text, types.Float8}: 20,
+	{types.Text, types.Timestamptz}: 32, {types.Text, types.Date}: 33, {types.Text, types.JSON}: 34,
+	{types.Text, types.JSONB}: 35, {types.Text, types.Int8}: 30, {types.Text, types.Int4}: 31,
+
+	{types.Dynamic, types.Numeric}: 6, {types.Dynamic, types.Float8}: 7,
+	{types.Dynamic, types.Int8}: 9, {types.Dynamic, types.Int4}: 9,
+	{types.Dynamic, types.Timestamptz}: 32, {types.Dynamic, types.JSON}: 34,
+	{types.Dynamic, types.JSONB}: 35, {types.Dynamic, types.Bytea}: 36,
+
+	{types.Timestamptz, types.Dynamic}: 50, {types.Date, types.Dynamic}: 50,
+}
+
+// cost returns what it costs to pass a value as a declared type.
+func (r *resolver) cost(v value, to types.Type) int {
+	from := v.Type
+	if v.unknown() {
+		from = types.Text
+	}
+	listed, found := costs[typePair{from, to}]
+	switch cast := builtin.Cast(r.Profile, from, to); {
+	case v.isNull():
+		return 1 + slices.Index([]types.Type{types.Int8, types.Text}, to)&3
+	case r.isOpen(v):
+		return 1 + slices.Index([]types.Type{types.Numeric, types.Int8, types.Text}, to)&3
+	case from == to:
+		return 0
+	case found:
+		return listed
+	case to == types.Any, isPolymorphic(to):
+		return 11
+	case to == types.Dynamic:
+		return 12
+	case r.isImplicit(from, to) && to.Preferred():
+		return 2
+	case r.isImplicit(from, to) && (from != types.Numeric || !isFloat(to)):
+		return 3
+	case to == types.Text && types.ShownAsStored(from), to == types.Text && from == types.Timestamptz:
+		return 10
+	case v.unknown():
+		return 45
+	case cast != nil && cast.Context == types.Loose:
+		return 38
+	}
+	return impossible
+}
+
+// chooseLoosely returns the overload of a call, or nil.
+func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signature {
+	shared := sharedOverloads(name, len(args))
+	if slices.ContainsFunc(args, func(v value) bool { return !isClassic(v.Type) }) {
+		if s := r.bestMatch(name, at, shared, args); s != nil {
+			return s
+		}
+	}
+	own := r.overloads(name, len(args))
+	s := r.cheapest(own, args)
+	if s != nil && r.calculation(own, s, args) < 0 {
+		return s
+	}
+	if other := r.cheapest(shared, args); other != nil {
+		return other
+	}
+	if i := r.calculation(own, s, args); i >= 0 && args[i].Type == types.Bytea {
+		r.fail(stateNoFunction, args[i].start(), "", "cannot calculate with a blob")
+	} else if i >= 0 {
+		r.fail(stateNoFunction, args[i].start(), "unixepoch(x) and julianday(x) make numbers of times",
+			"cannot calculate with a time")
+	}
+	return nil
+}
+
+// calculation returns which argument is a time or a blob where a number is wanted, or -1.
+func (r *resolver) calculation(all []*types.Signature, chosen *types.Signature, args []value) int {
+	for i, a := range args {
+		if (a.Type == types.Bytea || a.Type.Category() == 'D') && takes(all, i, types.Numeric) &&
+			(chosen == nil || parameterType(chosen, i) == types.Dynamic) {
+			return i
+		}
+	}
+	return -1
+}
+
+// takes reports whether an overload takes a type as argument i.
+func takes(overloads []*types.Signature, i int, t types.Type) bool {
+	return slices.ContainsFunc(overloads, func(s *types.Signature) bool {
+		return parameterType(s, i) == t
+	})
+}
+
+func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found *types.Signature) {
+	r.step(-1, len(candidates)*(1+len(args)))
+	least := impossible
+	for _, s := range candidates {
+		total := 0
+		for i, a := range args {
+			total += r.cost(a, parameterType(s, i))
+		}
+		if total >= least {
+			continue
+		}
+		if _, ok := r.bind(s, args); ok {
+			found, least = s, total
+		}
+	}
+	return found
+}
+
+// prepareOperands prepares the operands of a binary operator.
+func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
+	if slices.Contains([]string{"&", "|", "<<", ">>"}, e.Text) && (args[0].money || args[1].money) {
+		r.fail(stateNoFunction, e.At, "", "%s works on the bits of integers, not on amounts", e.Text)
+	}
+	if !strings.Contains("+-*/%", e.Text) {
+		return
+	}
+	r.inferIndexes(args...)
+	for i, a := range args {
+		switch other := args[1-i]; {
+		case a.src.Op == parse.OpCast && a.src.Text == "literal" && a.src.Type.Name == "date":
+			args[i] = r.force(a, types.Date) // DATE '…' is a time only where it always was one
+		case r.isOpen(a) && (other.Type == types.Int8 || other.Type == types.Float8):
+			args[i] = r.read(a, other.Type)
+		}
+	}
+}
+
+// clockFunctions are those of SQLite that read a number as a time.
+var clockFunctions = []string{
+	"date", "time", "datetime", "strftime", "timediff", "julianday", "unixepoch",
+}
+
+// prepareArguments refuses a call that would read an amount as a float.
+func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
+	for i, a := range args {
+		t := parameterType(s, i)
+		switch {
+		case t == types.Timestamptz && isClassic(a.Type):
+			if a.money || a.Type == types.Float8 || a.Type == types.Bytea {
+				r.fail(stateMismatch, a.start(), "", "%s wants a time, not %s", s.Name, noun(a.Type))
+			}
+			args[i] = r.instant(a)
+		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
+			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
+				"%s would read an amount as a floating-point number", s.Name)
+		case !isFloat(t) || !a.money || a.isNumber():
+		case isOperator(s.Name):
+			r.fail(stateMismatch, at, "exact(x) makes an amount of a floating-point number, "+
+				"approx(x) goes the other way", "%s of an amount and a floating-point number", s.Name)
+		default:
+			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
+				"%s would read an amount as a floating-point number", s.Name)
+		}
+	}
+	if (s.Name == "printf" || s.Name == "format") && s.Native != "" &&
+		slices.ContainsFunc(args[1:], func(v value) bool { return v.money }) {
+		if !args[0].isLiteral() || strings.ContainsAny(verbs(args[0].Value.Text), "dixXofFeEgGu*") {
+			r.fail(stateMismatch, at, s.Name+"('%s', round(x, 2))",
+				"%s prints amounts only with %%s in a literal format", s.Name)
+		}
+	}
+}
+
+// verbs returns the letters that end the directives of a format, and any star in them.
+func verbs(format string) string {
+	var out []byte
+	for i := 0; i < len(format); i++ {
+		if format[i] != '%' {
+			continue
+		}
+		for i++; i < len(format); i++ {
+			c := format[i]
+			if c == '*' {
+				out = append(out, c)
+			}
+			if c == '%' || c|0x20-'a' < 26 && c != 'l' {
+				out = append(out, c)
+				break
+			}
+		}
+	}
+	return string(out)
+}
+
+// finishCall gives the result of a call the type that the profile has for it.
+func (r *resolver) finishCall(v value, args []value) value {
+	if !r.LooseTypes {
+		return v
+	}
+	s := v.Func
+	if len(args) == 0 || !takes(r.overloads(s.Name, len(args)), 0, types.Numeric) {
+		return r.force(v, r.widened(v.Type))
+	}
+	if v.Type == types.Dynamic && s.Args[0] == types.Dynamic {
+		v.money = true // the result of a calculation may be an amount
+	}
+	if v.Type == types.Int8 && s.Args[0] == types.Int8 && s.Name != "sign" &&
+		!slices.ContainsFunc(args, func(a value) bool { return !a.isNull() }) {
+		return relabel(v, types.Dynamic)
+	}
+	return r.force(v, r.widened(v.Type))
+}

@@ -1,0 +1,273 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/types"
+	"juno/postgres/system"
+)
+
+func (r *resolver) overloads(name string, args int) []*types.Signature {
+	return builtin.Overloads(r.Profile, name, args)
+}
+
+// sharedOverloads returns the overloads that have PostgreSQL's meaning.
+func sharedOverloads(name string, args int) []*types.Signature {
+	return builtin.Overloads(types.Postgres, name, args)
+}
+
+// parameterType returns the declared type of argument i.
+func parameterType(s *types.Signature, i int) types.Type { return s.Args[min(i, len(s.Args)-1)] }
+
+func isPolymorphic(t types.Type) bool {
+	return t == types.AnyArray || t == types.AnyElement || t == types.AnyNonArray ||
+		t == types.AnyCompatible || t == types.AnyCompatibleArray
+}
+
+// binding has the types that the polymorphic types of a call stand for; 0 if they are unknown.
+type binding struct{ element, compatible types.Type }
+
+// of returns the actual type of a declared one.
+func (b binding) of(t types.Type) types.Type {
+	switch t {
+	case types.AnyElement, types.AnyNonArray:
+		return b.element
+	case types.AnyArray:
+		return b.element.Array()
+	case types.AnyCompatible:
+		return b.compatible
+	case types.AnyCompatibleArray:
+		return b.compatible.Array()
+	}
+	return t
+}
+
+// bind finds the polymorphic types of a call, and reports whether the arguments agree on them.
+func (r *resolver) bind(s *types.Signature, args []value) (b binding, ok bool) {
+	var compatible []value
+	for i, a := range args {
+		declared, t := parameterType(s, i), a.Type
+		switch {
+		case !isPolymorphic(declared):
+			continue
+		case a.unknown() && declared == types.AnyCompatibleArray:
+			a = null(types.Unknown, a.Offset)
+		case a.unknown():
+		case declared == types.AnyArray, declared == types.AnyCompatibleArray:
+			t = t.Element()
+			a = placeholder(a, t, a.Offset)
+		case declared == types.AnyNonArray && t.Element() != 0:
+			return b, false
+		}
+		switch {
+		case t == 0:
+			return b, false
+		case declared == types.AnyCompatible, declared == types.AnyCompatibleArray:
+			compatible = append(compatible, a)
+		case t == types.Unknown:
+		case b.element != 0 && b.element != t:
+			return b, false
+		default:
+			b.element = t
+		}
+	}
+	if compatible == nil {
+		return b, true
+	}
+	usesArray := slices.Contains(s.Args, types.AnyCompatibleArray)
+	if r.LooseTypes && !usesArray {
+		b.compatible = r.common(compatible, s.Name).Type
+		return b, true
+	}
+	t, bad := r.commonType(compatible)
+	b.compatible = t
+	return b, bad < 0 && (!usesArray || t.Element() == 0)
+}
+
+// accepts reports whether arguments convert implicitly to those of a signature.
+func (r *resolver) accepts(s *types.Signature, args []value) bool {
+	for i, a := range args {
+		if t := parameterType(s, i); t != types.Any && !isPolymorphic(t) && !r.isImplicit(a.Type, t) {
+			return false
+		}
+	}
+	_, ok := r.bind(s, args)
+	return ok
+}
+
+// bestMatch chooses an overload by the rules of PostgreSQL's manual, or returns nil if none fits.
+func (r *resolver) bestMatch(
+	name string, at int, candidates []*types.Signature, args []value,
+) *types.Signature {
+	r.step(at, len(candidates)*(1+len(args)))
+	actual := func(i int) types.Type { // an operator's literal is first taken for its other operand
+		if args[i].unknown() && len(args) == 2 && isOperator(name) {
+			return args[1-i].Type
+		}
+		return args[i].Type
+	}
+	exact := best(candidates, args, func(i int, t types.Type) bool { return t == actual(i) })
+	if len(exact) > 0 && matches(exact[0], args, func(i int, t types.Type) bool {
+		return t == actual(i)
+	}) == len(args) {
+		return exact[0]
+	}
+	left := slices.DeleteFunc(slices.Clone(candidates), func(s *types.Signature) bool {
+		return !r.accepts(s, args)
+	})
+	left = best(left, args, func(i int, t types.Type) bool { return t == args[i].Type })
+	left = best(left, args, func(i int, t types.Type) bool {
+		return t == args[i].Type || t.Preferred() && t.Category() == args[i].Type.Category()
+	})
+	if len(left) > 1 {
+		left = r.byKnownType(byCategory(left, args), args)
+	}
+	switch {
+	case len(left) == 0:
+		return nil
+	case len(left) > 1 && !r.LooseTypes:
+		r.fail(stateAmbiguousCall, at, "add explicit type casts", "%s is not unique", shown(name, args))
+	}
+	return left[0]
+}
+
+// matches counts the arguments for whose declared type f holds.
+func matches(s *types.Signature, args []value, f func(i int, t types.Type) bool) (n int) {
+	for i := range args {
+		if f(i, parameterType(s, i)) {
+			n++
+		}
+	}
+	return n
+}
+
+// best returns the candidates with the most matches.
+func best(
+	candidates []*types.Signature, args []value, f func(i int, t types.Type) bool,
+) (kept []*types.Signature) {
+	most := 0
+	for _, s := range candidates {
+		n := matches(s, args, f)
+		if n > most {
+			most, kept = n, kept[:0]
+		}
+		if n == most {
+			kept = append(kept, s)
+		}
+	}
+	return kept
+}
+
+// byCategory keeps the candidates that take a string, or else the only possible category, for each
+// literal; and of those the ones that take its preferred type.
+func byCategory(candidates []*types.Signature, args []value) []*types.Signature {
+	kept := slices.Clone(candidates)
+	for i, a := range args {
+		if !a.unknown() {
+			continue
+		}
+		has := func(f func(types.Type) bool) bool {
+			return slices.ContainsFunc(candidates, func(s *types.Signature) bool {
+				return f(parameterType(s, i))
+			})
+		}
+		category := parameterType(candidates[0], i).Category()
+		if has(func(t types.Type) bool { return t.Category() == 'S' }) {
+			category = 'S'
+		} else if has(func(t types.Type) bool { return t.Category() != category }) {
+			return candidates
+		}
+		preferred := has(func(t types.Type) bool { return t.Category() == category && t.Preferred() })
+		kept = slices.DeleteFunc(kept, func(s *types.Signature) bool {
+			t := parameterType(s, i)
+			return t.Category() != category || preferred && !t.Preferred()
+		})
+	}
+	if len(kept) == 0 {
+		return candidates
+	}
+	return kept
+}
+
+// byKnownType returns the one candidate that fits if the literals have the type of all other
+// arguments, or else all candidates.
+func (r *resolver) byKnownType(candidates []*types.Signature, args []value) []*types.Signature {
+	known := slices.IndexFunc(args, func(a value) bool { return !a.unknown() })
+	if known < 0 {
+		return candidates
+	}
+	assumed := make([]value, len(args))
+	for i, a := range args {
+		if assumed[i] = args[known]; !a.unknown() && a.Type != args[known].Type {
+			return candidates
+		}
+	}
+	kept := slices.DeleteFunc(slices.Clone(candidates), func(s *types.Signature) bool {
+		return !r.accepts(s, assumed)
+	})
+	if len(kept) == 1 {
+		return kept
+	}
+	return candidates
+}
+
+func isOperator(name string) bool {
+	return name != "" && strings.IndexByte("+-*/<>=~!@#%^&|`?", name[0]) >= 0 || name == "IS" ||
+		name == "IS NOT"
+}
+
+// shown describes a call in a message.
+func shown(name string, args []value) string {
+	var names []string
+	for _, a := range args[:min(len(args), 20)] {
+		names = append(names, a.Type.String())
+	}
+	if !isOperator(name) {
+		return "function " + clip(name) + "(" + strings.Join(names, ", ") + ")"
+	}
+	if name[0] == 'I' {
+		name = "="
+	}
+	return "operator " + strings.Join(slices.Insert(names, len(names)-1, clip(name)), " ")
+}
+
+func isPostgresFunction(name string, args int) bool { return system.HasFunction(name, args) }
+
+// failCall reports a call that no overload fits.
+func (r *resolver) failCall(name string, at int, args []value) {
+	const castHint = "add explicit type casts"
+	named, n := builtin.Named(name), len(args)
+	hasName := slices.ContainsFunc(named, func(s *types.Signature) bool {
+		return s.Only == nil || s.Only == r.Profile
+	})
+	switch {
+	case isOperator(name) && (hasName || isComparison(name) || !isPostgresFunction(name, n)):
+		r.fail(stateNoFunction, at, castHint, "operator does not exist: %s",
+			strings.TrimPrefix(shown(name, args), "operator "))
+	case len(r.overloads(name, n)) > 0:
+		r.fail(stateNoFunction, at, castHint, "%s does not exist", shown(name, args))
+	case isPostgresFunction(name, n):
+		r.unsupported(at, "", "%s", shown(name, args))
+	case hasName && r.LooseNames:
+		r.fail(stateNoFunction, at+len(name), "", "wrong number of arguments for %s: %d", name, n)
+	case hasName:
+		r.fail(stateNoFunction, at, "", "%s does not exist", shown(name, args))
+	case r.LooseNames:
+		r.fail(stateNoFunction, at, r.nearestFunction(name), "no such function: %.80s", name)
+	}
+	r.fail(stateNoFunction, at, r.nearestFunction(name), "%s does not exist", shown(name, args))
+}
+
+// checkRefused refuses an overload that PostgreSQL has and Juno does not.
+func (r *resolver) checkRefused(s *types.Signature, at int) {
+	if s.Refused == "" {
+		return
+	}
+	args := make([]value, len(s.Args))
+	for i, t := range s.Args {
+		args[i] = null(t, at)
+	}
+	r.unsupported(at, s.Refused, "%s", shown(s.Name, args))
+}

@@ -1,0 +1,273 @@
+package resolve
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// paramStyle is how a parameter finds its argument.
+type paramStyle uint8
+
+const (
+	styleNext   paramStyle = iota // ?
+	styleNumber                   // ?1 and $1
+	styleName                     // :name, @name and $name
+)
+
+func styleOf(e *parse.Expr) paramStyle {
+	switch {
+	case e.Number > 0:
+		return styleNumber
+	case e.Text == "?":
+		return styleNext
+	}
+	return styleName
+}
+
+// bindParameters finds the argument of every parameter. Each parameter must have one, and each
+// argument must be used.
+func (r *resolver) bindParameters() {
+	r.declareParameters()
+	params, args := r.in.Params, r.options.Args
+	count := len(args)
+	byName := make(map[string]int, count)
+	for i, a := range args {
+		byName[a.Name] = i
+	}
+	r.arguments = make(map[*parse.Expr]int, len(params))
+	for i, e := range params {
+		if i == 0 {
+			r.checkStyle(e)
+		}
+		style, n := styleOf(e), e.Number-1
+		if style != styleOf(params[0]) {
+			r.fail(stateSyntax, e.Start, "all of them ?, or all ?1, or all :name",
+				"parameters of two styles: %s and %s", params[0].Text, e.Text)
+		}
+		found := true
+		switch style {
+		case styleNext:
+			n = i
+		case styleName:
+			n, found = byName[e.Text[1:]]
+		}
+		if r.arguments[e] = n; !found || n >= len(args) && !r.options.Describe {
+			r.failMissing(e)
+		}
+		count = max(count, n+1)
+	}
+	if r.options.Describe {
+		count = max(count, len(r.declared))
+	} else {
+		r.checkUsed()
+	}
+	r.visit(-1, count)
+	r.out.Params, r.out.Kinds = make([]types.Type, count), make([]juno.ValueKind, count)
+	for i := range count {
+		if t := r.givenType(i); t != types.Unknown {
+			r.inferred(i, t, r.kindOf(i) == juno.LogIndex)
+		}
+	}
+}
+
+// declareParameters reads the types that the settings declare.
+func (r *resolver) declareParameters() {
+	if r.in.Settings.Parameters == "" {
+		return
+	}
+	for name := range strings.SplitSeq(r.in.Settings.Parameters, ",") {
+		r.visit(-1, 1)
+		var t types.Type
+		if name = strings.TrimSpace(name); name != "" && name != "unknown" {
+			t = r.namedType(name, -1)
+		}
+		r.declared = append(r.declared, t)
+	}
+}
+
+func (r *resolver) checkStyle(first *parse.Expr) {
+	if len(r.options.Args) == 0 {
+		return
+	}
+	switch named := r.options.Args[0].Name != ""; {
+	case named && styleOf(first) != styleName:
+		r.fail(stateNoParameter, first.Start, "",
+			"parameter %s goes by position, and the arguments have names", first.Text)
+	case !named && styleOf(first) == styleName:
+		r.fail(stateNoParameter, first.Start, "",
+			"parameter %s goes by name, and the arguments have none", first.Text)
+	}
+}
+
+func (r *resolver) failMissing(e *parse.Expr) {
+	hint := `values go beside the text: Query.Args, \bind in the shell, --arg`
+	if len(r.options.Args) > 0 {
+		var names []string
+		for _, a := range r.options.Args {
+			names = append(names, a.Name)
+		}
+		if hint = ""; styleOf(e) == styleName {
+			hint = Nearest(e.Text[1:], names)
+		}
+	}
+	r.fail(stateNoParameter, e.Start, hint, "parameter %s has no value (%s given)", r.label(e),
+		plural(len(r.options.Args), "argument"))
+}
+
+// checkUsed refuses an argument without a parameter, unless the settings declare it.
+func (r *resolver) checkUsed() {
+	used := make([]bool, len(r.options.Args))
+	for _, e := range r.in.Params {
+		used[r.arguments[e]] = true
+	}
+	for i, a := range r.options.Args {
+		if used[i] || i < len(r.declared) {
+			continue
+		}
+		label, lack := a.Name, "no parameters"
+		if label == "" {
+			label = strconv.Itoa(i + 1)
+		}
+		if len(r.in.Params) > 0 {
+			lack = [...]string{
+				styleNext: plural(len(r.in.Params), "parameter"), styleNumber: "no ?" + label,
+				styleName: "no :" + label,
+			}[styleOf(r.in.Params[0])]
+		}
+		r.fail(stateNoParameter, -1, "", "argument %s is not used: the statement has %s", label, lack)
+	}
+}
+
+// plural returns "no arguments", "1 argument" or "2 arguments".
+func plural(n int, noun string) string {
+	switch n {
+	case 0:
+		return "no " + noun + "s"
+	case 1:
+		return "1 " + noun
+	}
+	return strconv.Itoa(n) + " " + noun + "s"
+}
+
+// label names a parameter in messages.
+func (r *resolver) label(e *parse.Expr) string {
+	if styleOf(e) == styleNext {
+		return "?" + strconv.Itoa(r.arguments[e]+1)
+	}
+	return e.Text
+}
+
+func (r *resolver) kindOf(argument int) juno.ValueKind {
+	if argument < len(r.options.Args) {
+		return r.options.Args[argument].Kind
+	}
+	return juno.Null
+}
+
+// givenType returns the type that the settings or the kind give to an argument, or Unknown.
+func (r *resolver) givenType(argument int) types.Type {
+	switch k := r.kindOf(argument); {
+	case argument < len(r.declared) && r.declared[argument] != 0:
+		return r.widened(r.declared[argument])
+	case k == juno.Null, k == juno.Text:
+		return types.Unknown
+	default:
+		return schema.TypeOf(k)
+	}
+}
+
+// parameter resolves a parameter. A NULL argument is a constant, because a plan is made for the
+// kinds of its arguments.
+func (r *resolver) parameter(e *parse.Expr) value {
+	n := r.arguments[e]
+	t := r.givenType(n)
+	if t == types.Unknown && !r.LooseTypes && r.out.Params[n] != 0 {
+		t = r.out.Params[n] // in PostgreSQL the first use decides
+	}
+	if r.kindOf(n) == juno.Null && !r.options.Describe {
+		return null(t, e.Start)
+	}
+	v := plain(&tree.Expr{Op: tree.OpParam, Type: t, Index: n, Name: r.label(e), Offset: e.Start})
+	v.index = t == types.Int8 && r.kindOf(n) == juno.LogIndex
+	return v
+}
+
+// readParameter gives a parameter a type. Its argument is bound once, as the type of its first use.
+// In Juno's dialect a text stays a text, and each use reads it as a literal would be read.
+func (r *resolver) readParameter(v value, to types.Type) value {
+	bound := to
+	if r.LooseTypes && !r.isOpen(v) {
+		bound = types.Text
+	}
+	r.inferred(v.Index, bound, false)
+	e := clone(v.Expr)
+	if e.Type = r.out.Params[v.Index]; r.options.Describe && r.LooseTypes {
+		e.Type = bound
+	}
+	if v = v.with(e); e.Type == to || e.Type != types.Text || !r.LooseTypes {
+		return r.force(v, to)
+	}
+	label, at := v.Name, v.Offset
+	read := func(c *types.Call, args []types.Value) (types.Value, error) {
+		result, err := c.Input(to, args[0].Text)
+		if q, ok := errors.AsType[*juno.QueryError](looseLiteralError(args[0].Text, to, err)); ok {
+			placed := *q
+			placed.Message, placed.Offset = "parameter "+label+": "+q.Message, at
+			err = &placed
+		}
+		return result, err
+	}
+	call := r.scalar("parameter "+label, read, 0, to, at, v)
+	r.arrayCasts[call.Func] = to.Element() != 0
+	return v.with(call.Expr)
+}
+
+// isOpen reports whether a value is a parameter of which not even the kind is known.
+func (r *resolver) isOpen(v value) bool {
+	return v.Op == tree.OpParam && v.unknown() && r.kindOf(v.Index) == juno.Null
+}
+
+// inferred records the type of an argument. The first use decides.
+func (r *resolver) inferred(argument int, t types.Type, index bool) {
+	if r.out.Params[argument] != 0 || t == types.Dynamic {
+		return
+	}
+	r.out.Params[argument], r.out.Kinds[argument] = t, schema.KindOf(t)
+	if index && t == types.Int8 {
+		r.out.Kinds[argument] = juno.LogIndex
+	}
+}
+
+// inferIndexes records that open parameters are log indexes if another of the values is one.
+func (r *resolver) inferIndexes(values ...value) {
+	index := false
+	for _, v := range values {
+		index = index || v.index
+	}
+	for _, v := range values {
+		if index && r.isOpen(v) {
+			r.inferred(v.Index, types.Int8, true)
+		}
+	}
+}
+
+// finishParameters makes texts of the arguments that nothing has given a type.
+func (r *resolver) finishParameters() {
+	used := make([]bool, len(r.out.Params))
+	for _, e := range r.in.Params {
+		used[r.arguments[e]] = true
+	}
+	for i, t := range r.out.Params {
+		if t == 0 && !used[i] && r.options.Describe && !r.LooseTypes {
+			r.fail(stateIndeterminate, -1, "", "could not determine data type of parameter $%d", i+1)
+		}
+		r.inferred(i, types.Text, false)
+	}
+}

@@ -1,0 +1,276 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/arrays"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// predicate resolves the conditions that have a syntax of their own.
+func (r *resolver) predicate(e *parse.Expr, sc *scope) value {
+	switch e.Op {
+	case parse.OpIs:
+		return r.is(e, sc)
+	case parse.OpDistinct:
+		operator := "IS NOT"
+		if e.Not {
+			operator = "IS"
+		}
+		return r.compareWritten(operator, e.At, e.Args[0], e.Args[1], sc)
+	case parse.OpLike:
+		return notIf(e.Not, r.like(e, r.list(e.Args, sc)))
+	case parse.OpBetween:
+		return notIf(e.Not, r.between(e, sc))
+	case parse.OpIn:
+		if e.Query != nil {
+			return notIf(e.Not, r.quantifiedQuery(e, "=", false, sc))
+		}
+		return notIf(e.Not, r.inList(e, sc))
+	case parse.OpAny, parse.OpAll:
+		if e.Query != nil {
+			return r.quantifiedQuery(e, e.Text, e.Op == parse.OpAll, sc)
+		}
+		return r.quantified(e, r.expr(e.Args[0], sc), r.expr(e.Args[1], sc))
+	}
+	r.fail(stateSyntax, e.Start, "", "syntax error near %q", r.written(e))
+	return value{}
+}
+
+func (r *resolver) is(e *parse.Expr, sc *scope) value {
+	v := r.expr(e.Args[0], sc)
+	if e.Text == "null" {
+		return r.nullTest(v, e.Not)
+	}
+	truth, operator := null(types.Bool, e.At), "IS"
+	if e.Text != "unknown" {
+		truth = boolean(e.Text == "true", e.At)
+	}
+	if e.Not {
+		operator = "IS NOT"
+	}
+	return comparison(operator, e.At, r.condition(v, "IS"), truth)
+}
+
+// nullTest returns IS NULL or IS NOT NULL, which for a record ask about all of its fields.
+func (r *resolver) nullTest(v value, negated bool) value {
+	if v.Op == tree.OpParam && v.unknown() { // the test says nothing about its type
+		v.Expr = clone(v.Expr)
+		v.Type = types.Text
+	}
+	if v = r.typed(v); v.Type == types.Record {
+		return r.scalar("is null", allFields, types.TakesNull, types.Bool, v.Offset, v,
+			boolean(!negated, v.Offset))
+	}
+	test := isNull(v)
+	if negated {
+		test.Name = "IS NOT"
+	}
+	return test
+}
+
+// allFields reports whether all fields of a record are NULL, or whether none is.
+func allFields(c *types.Call, args []types.Value) (types.Value, error) {
+	want := args[1].Int != 0
+	if args[0].IsNull() {
+		return args[1], nil
+	}
+	l, err := c.List(args[0])
+	return types.Boolean(!slices.ContainsFunc(l.Items, func(item types.Item) bool {
+		return item.Value.IsNull() != want
+	})), err
+}
+
+// like resolves LIKE and its relatives, without NOT.
+func (r *resolver) like(e *parse.Expr, args []value) value {
+	operator := "~~"
+	switch e.Text {
+	case "match":
+		r.unsupported(e.Start, "LIKE, GLOB or REGEXP", "MATCH")
+	case "glob", "regexp":
+		args[0], args[1] = args[1], args[0]
+		return r.invoke(e.Text, e.At, args...)
+	case "similar":
+		return r.invoke("~", e.At, args[0], r.invoke("similar_to_escape", e.At, args[1:]...))
+	case "ilike":
+		operator = "~~*"
+	}
+	if len(args) == 3 && len(r.overloads(operator, 3)) == 0 {
+		args = []value{args[0], r.invoke("like_escape", e.At, args[1:]...)}
+	}
+	return r.invoke(operator, e.At, args...)
+}
+
+func (r *resolver) between(e *parse.Expr, sc *scope) value {
+	x, low, high := r.operand(e.Args[0], sc), r.operand(e.Args[1], sc), r.operand(e.Args[2], sc)
+	within := func(low, high operand) value {
+		return junction(tree.OpAnd, e.At, r.compareOperands(">=", e.At, r.reuse(x), low),
+			r.compareOperands("<=", e.At, x, high))
+	}
+	if e.Text == "symmetric" {
+		return junction(tree.OpOr, e.At, within(low, high), within(r.reuse(high), r.reuse(low)))
+	}
+	return within(low, high)
+}
+
+// inList resolves IN with a list.
+func (r *resolver) inList(e *parse.Expr, sc *scope) value {
+	if e.Args[0].Op == parse.OpRow {
+		var equations []value
+		row := r.operand(e.Args[0], sc)
+		for _, a := range e.Args[1:] {
+			equations = append(equations, r.compareOperands("=", e.At, r.reuse(row), r.operand(a, sc)))
+		}
+		return junction(tree.OpOr, e.At, equations...)
+	}
+	values := r.list(e.Args, sc)
+	if len(values) > 2 && !r.LooseTypes {
+		// PostgreSQL gives the items one type if they have one, and otherwise compares one by one.
+		t, bad := r.commonType(values)
+		if bad >= 0 {
+			equations := make([]value, len(values)-1)
+			for i, v := range values[1:] {
+				equations[i] = r.compare("=", e.At, r.again(values[0]), v)
+			}
+			return junction(tree.OpOr, e.At, equations...)
+		}
+		for i := 1; i < len(values); i++ {
+			values[i] = r.force(values[i], t)
+		}
+	}
+	return r.among(e.At, values)
+}
+
+// among returns whether the first of some values is one of the others.
+func (r *resolver) among(at int, values []value) value {
+	if len(values) == 1 {
+		return boolean(false, at)
+	}
+	r.unifyCompared("=", at, values)
+	return node(tree.OpIn, types.Bool, at, values...)
+}
+
+func isComparison(operator string) bool {
+	return slices.Contains([]string{"=", "<>", "<", "<=", ">", ">="}, operator)
+}
+
+// placeholder stands for the values of a column or an array while types are found.
+func placeholder(of value, t types.Type, at int) value {
+	of.Expr = &tree.Expr{Op: tree.OpOutput, Type: t, Offset: at}
+	of.money = of.money && holdsText(t) || t == types.Numeric
+	return of
+}
+
+// quantifiedQuery resolves IN, ANY and ALL with a subquery.
+func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc *scope) value {
+	left := r.operand(e.Args[0], sc)
+	rel := r.subquery(e.Query, sc)
+	values := left.values
+	switch {
+	case len(values) != len(rel.outputs) && !left.row:
+		r.fail(stateSyntax, e.Start, "", "IN wants a SELECT of one column, not %d", len(rel.outputs))
+	case len(values) != len(rel.outputs):
+		r.fail(stateSyntax, e.Start, "", "%d values meet %d columns", len(values), len(rel.outputs))
+	case !isComparison(operator) && !left.row:
+		return r.quantified(e, values[0], r.arrayOfQuery(e, rel))
+	}
+	negated := all && operator == "<>"
+	if negated {
+		operator, all = "=", false
+	}
+	if len(values) > 1 && (all || operator != "=") {
+		r.unsupported(e.At, "use EXISTS", "%s ANY or ALL with a row", operator)
+	}
+	want := make([]value, len(values))
+	for i, o := range rel.outputs {
+		pair := []value{values[i], placeholder(o.value, o.Type, e.At)}
+		if o.null {
+			pair[1] = null(types.Unknown, e.At)
+		}
+		r.unifyCompared(operator, e.At, pair)
+		values[i], want[i] = pair[0], pair[1]
+	}
+	op := tree.OpAny
+	if all {
+		op = tree.OpAll
+	}
+	v := r.queryNode(op, types.Bool, e, r.retype(rel, want), values...)
+	v.Name = operator
+	return notIf(negated, v)
+}
+
+// quantified resolves ANY and ALL with an array.
+func (r *resolver) quantified(e *parse.Expr, x, array value) value {
+	all := e.Op == parse.OpAll
+	element := placeholder(array, array.Type.Element(), e.At)
+	if array.unknown() {
+		element = null(types.Unknown, e.At)
+	} else if element.Type == 0 {
+		r.fail(stateWrongObject, e.At, "", "op ANY/ALL (array) requires array on right side")
+	}
+	var test *types.Signature
+	if pair := []value{x, element}; isComparison(e.Text) {
+		r.unifyCompared(e.Text, e.At, pair)
+		x, element = pair[0], pair[1]
+		test = r.signature(e.Text+x.Type.Name(), func() *types.Signature {
+			return arrays.Comparison(e.Text, x.Type)
+		})
+	} else {
+		test = r.bestMatch(e.Text, e.At, sharedOverloads(e.Text, 2), pair)
+		if test == nil || test.Result != types.Bool {
+			r.failCall(e.Text, e.At, pair)
+		}
+		call := r.applySignature(test, e.At, pair)
+		x, element = plain(call.Args[0]), plain(call.Args[1])
+	}
+	if array.Type.Element() != element.Type {
+		array = r.force(array, r.arrayType(element.Type, e.At))
+	}
+	if e.Text == "=" && !all || e.Text == "<>" && all {
+		if v, ok := r.membership(x, array, e.At); ok {
+			return notIf(all, v)
+		}
+	}
+	key := "any " + test.Name + x.Type.Name() + array.Type.Name()
+	if all {
+		key = "all " + key
+	}
+	s := r.signature(key, func() *types.Signature { return arrays.Quantified(all, test) })
+	r.checkRefused(s, e.At)
+	return apply(s, types.Bool, e.At, x, array)
+}
+
+// membership returns x = ANY (array) in a form that a scan can use, if there is one.
+func (r *resolver) membership(x, array value, at int) (_ value, ok bool) {
+	values := []value{x}
+	switch {
+	case array.Op == tree.OpConst && array.Value.IsNull():
+		return null(types.Bool, at), true
+	case array.Op == tree.OpConst:
+		l, err := r.env.List(array.Value)
+		r.failAt(err, at)
+		r.visit(at, len(l.Items))
+		for _, item := range l.Items {
+			values = append(values, constant(x.Type, item.Value, at))
+		}
+	case array.Op == tree.OpCall && array.Func.Name == "array":
+		for _, a := range array.Args {
+			values = append(values, plain(a))
+		}
+	case !r.contains(array.Expr, func(e *tree.Expr) bool { // a parameter, which is never NULL
+		return e.Op != tree.OpParam && (e.Op != tree.OpCall || !r.arrayCasts[e.Func])
+	}):
+		column := []tree.Column{x.column("unnest")}
+		source := &tree.Source{Call: r.invoke("unnest", at, array).Expr, Columns: column}
+		v := node(tree.OpAny, types.Bool, at, x)
+		v.Name, v.Query = "=", &tree.Query{Columns: column, Select: &tree.Select{
+			From: source, Results: []*tree.Expr{columnOf(source, 0, at)},
+		}}
+		return v, true
+	default:
+		return x, false
+	}
+	return r.among(at, values), true
+}

@@ -1,0 +1,248 @@
+package resolve
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// relation is a resolved query. Its literals have no type until it is settled.
+type relation struct {
+	query *tree.Query
+	// outputs are the results of a SELECT; those of other queries are OpOutput.
+	outputs     []output
+	scope       *scope    // of a SELECT
+	left, right *relation // of a set operation
+	recursive   bool
+	readers     []*tree.Source
+	carried     map[int]int // see carry
+}
+
+// output is a column of a relation.
+type output struct {
+	name string
+	value
+	calls calls // in its expression
+}
+
+// query resolves a query. defining is the WITH query that it is, if that may refer to itself.
+func (r *resolver) query(q *parse.Query, outer *scope, ctes *cteScope, defining *cte) *relation {
+	r.visit(q.Start, 1)
+	q = r.flatten(q)
+	var with []*tree.CTE
+	if len(q.With) > 0 {
+		ctes = r.with(q, outer, ctes)
+		with = ctes.resolved
+	}
+	var rel *relation
+	if q.Body.Select != nil {
+		rel = r.selection(q.Body, q.Order, outer, ctes)
+	} else {
+		if rel = r.body(q.Body, outer, ctes, defining); rel.left != nil && r.LooseTypes {
+			r.unifyAll(rel)
+		}
+		if rel.left == nil && len(q.Order) > 0 {
+			rel = r.wrap(rel, q.Start)
+			rel.scope.outer, rel.scope.ctes = outer, ctes
+			rel.query.Order = r.order(q.Order, rel)
+		} else {
+			rel.query.Order = r.outputOrder(q.Order, rel)
+		}
+	}
+	rel.query.With, rel.query.WithTies = with, q.Ties
+	rel.query.Limit = r.rowCount(q.Limit, "LIMIT", outer, ctes)
+	rel.query.Offset = r.rowCount(q.Offset, "OFFSET", outer, ctes)
+	if q.Ties && len(q.Order) == 0 {
+		r.fail(stateSyntax, q.Start, "", "WITH TIES cannot be specified without ORDER BY clause")
+	}
+	return rel
+}
+
+// flatten moves the clauses around a query in parentheses into it.
+func (r *resolver) flatten(q *parse.Query) *parse.Query {
+	for q.Body.Query != nil {
+		inner := *q.Body.Query
+		if q.With != nil && inner.With != nil || q.Order != nil && inner.Order != nil ||
+			q.Limit != nil && inner.Limit != nil || q.Offset != nil && inner.Offset != nil {
+			r.fail(stateSyntax, q.Start, "",
+				"multiple WITH, ORDER BY, LIMIT or OFFSET clauses are not allowed")
+		}
+		if q.With != nil {
+			inner.With, inner.Recursive = q.With, q.Recursive
+		}
+		if q.Order != nil {
+			inner.Order = q.Order
+		}
+		inner.Limit, inner.Offset = cmp.Or(q.Limit, inner.Limit), cmp.Or(q.Offset, inner.Offset)
+		inner.Ties = inner.Ties || q.Ties
+		q = &inner
+	}
+	return q
+}
+
+func (r *resolver) body(b *parse.Body, outer *scope, ctes *cteScope, defining *cte) *relation {
+	r.visit(b.Start, 1)
+	switch {
+	case b.Select != nil:
+		return r.selection(b, nil, outer, ctes)
+	case b.Query != nil:
+		return r.query(b.Query, outer, ctes, nil)
+	case b.SetOp != "":
+		return r.setOperation(b, outer, ctes, defining)
+	}
+	return r.values(b, &scope{outer: outer, ctes: ctes, clause: clause{name: "VALUES"}})
+}
+
+func (r *resolver) values(b *parse.Body, sc *scope) *relation {
+	width := len(b.Values[0])
+	r.checkWidth(b.Start, width)
+	columns := make([][]value, width)
+	rel := &relation{query: &tree.Query{Values: make([][]*tree.Expr, len(b.Values))}}
+	for n, row := range b.Values {
+		if len(row) != width {
+			r.fail(stateSyntax, row[0].Start, "", "rows of VALUES have %d and %d columns", width,
+				len(row))
+		}
+		for i, e := range row {
+			columns[i] = append(columns[i], r.expr(e, sc))
+		}
+		rel.query.Values[n] = make([]*tree.Expr, width)
+	}
+	for i, column := range columns {
+		common := r.merge(column, "VALUES")
+		for n, v := range column {
+			rel.query.Values[n][i] = v.Expr
+		}
+		common.Op, common.Index = tree.OpOutput, i
+		rel.outputs = append(rel.outputs, output{name: "column" + strconv.Itoa(i+1), value: common})
+	}
+	return rel
+}
+
+// settled gives the remaining literals of a relation their default type, and completes its query.
+func (r *resolver) settled(rel *relation) *relation {
+	q := rel.query
+	q.Columns = make([]tree.Column, len(rel.outputs))
+	if q.Select != nil {
+		q.Select.Results = make([]*tree.Expr, len(rel.outputs))
+	}
+	for i := range rel.outputs {
+		o := &rel.outputs[i]
+		o.value = r.typed(o.value)
+		if q.Columns[i] = o.column(o.name); q.Select != nil {
+			q.Select.Results[i] = o.Expr
+		}
+	}
+	return rel
+}
+
+// wrap returns SELECT * FROM (rel).
+func (r *resolver) wrap(rel *relation, at int) *relation {
+	sc := &scope{}
+	source := &tree.Source{Query: r.settled(rel).query}
+	it := r.derive(rel, source, sc, at)
+	sc.items, sc.columns = []*item{it}, it.columns
+	wrapper := &relation{query: &tree.Query{Select: &tree.Select{From: source}}, scope: sc}
+	wrapper.outputs = r.visible(it.columns, at)
+	for i, o := range rel.outputs {
+		wrapper.outputs[i].name = o.name
+	}
+	return wrapper
+}
+
+// retype converts the columns of a relation to the types of want, and settles it.
+func (r *resolver) retype(rel *relation, want []value) *relation {
+	if slices.EqualFunc(rel.outputs, want, func(o output, v value) bool { return o.Type == v.Type }) {
+		return r.settled(rel)
+	}
+	if s := rel.query.Select; s == nil || s.Distinct || rel.query.Order != nil {
+		for i := range rel.outputs {
+			if o := &rel.outputs[i]; o.unknown() {
+				o.value = r.force(o.value, want[i].Type)
+			}
+		}
+		rel = r.wrap(rel, -1)
+	}
+	for i := range rel.outputs {
+		rel.outputs[i].value = r.force(rel.outputs[i].value, want[i].Type)
+	}
+	return r.settled(rel)
+}
+
+// rowCount resolves LIMIT or OFFSET.
+func (r *resolver) rowCount(e *parse.Expr, name string, outer *scope, ctes *cteScope) *tree.Expr {
+	if e == nil {
+		return nil
+	}
+	v := r.expr(e, &scope{outer: outer, ctes: ctes, clause: clause{name: name}})
+	if r.ExactNumbers && v.money {
+		r.fail(stateMismatch, e.Start, "to_integer(x) makes one of it", "LIMIT wants an integer")
+	}
+	return r.count(v, "LIMIT").Expr
+}
+
+// count converts a number of rows to Int8.
+func (r *resolver) count(v value, what string) value {
+	switch {
+	case v.isNull(), r.isOpen(v), isInteger(v.Type):
+	case !r.LooseTypes:
+		if !v.unknown() && v.Type.Category() != 'N' {
+			r.fail(stateMismatch, v.start(), "", "argument of %s must be type bigint, not type %s",
+				what, v.Type)
+		}
+	case v.Type == types.Bool, v.Type == types.Dynamic:
+		return relabel(v, types.Int8)
+	case v.Op == tree.OpParam:
+		r.fail(stateMismatch, v.start(), "", "parameter %s: %s wants an integer, not %s", v.Name, what,
+			noun(v.Type))
+	default:
+		r.fail(stateMismatch, v.start(), "", "%s wants an integer, not %s", what, noun(v.Type))
+	}
+	return r.force(v, types.Int8)
+}
+
+// subquery resolves a query in an expression.
+func (r *resolver) subquery(q *parse.Query, sc *scope) *relation {
+	return r.settled(r.query(q, sc, sc.ctes, nil))
+}
+
+// queryNode returns an expression that has a subquery.
+func (r *resolver) queryNode(
+	op tree.Op, t types.Type, e *parse.Expr, rel *relation, args ...value,
+) value {
+	v := node(op, t, e.At, args...)
+	v.Query = rel.query
+	r.subqueries[v.Query] = r.in.Text[e.Start:e.End]
+	return v
+}
+
+// scalarQuery resolves a subquery that stands for one value.
+func (r *resolver) scalarQuery(e *parse.Expr, sc *scope) (value, string) {
+	rel := r.subquery(e.Query, sc)
+	if len(rel.outputs) != 1 {
+		r.fail(stateSyntax, e.Start, "", "a SELECT used as a value has one column, not %d",
+			len(rel.outputs))
+	}
+	o := rel.outputs[0]
+	v := r.queryNode(tree.OpSubquery, o.Type, e, rel)
+	v.facts = o.facts
+	v.null, v.currency = false, r.subqueryCurrency(rel, v.Offset)
+	return v, o.name
+}
+
+// columnsOf returns a scalar subquery for each column of a relation.
+func (r *resolver) columnsOf(rel *relation, at int) []value {
+	values := make([]value, len(rel.outputs))
+	for i, o := range rel.outputs {
+		one := r.wrap(rel, at)
+		one.outputs = one.outputs[i : i+1]
+		values[i] = node(tree.OpSubquery, o.Type, at)
+		values[i].Query, values[i].money = r.settled(one).query, o.money
+		r.repeat(values[i].Expr)
+	}
+	return values
+}

@@ -1,0 +1,288 @@
+package resolve
+
+import (
+	"strings"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// scope is what names mean in one SELECT, and what is collected while it is resolved.
+type scope struct {
+	outer *scope
+	ctes  *cteScope
+	items []*item // the tables by name
+	// columns are those that need no table name, in the order of *.
+	columns []*column
+	// firstItem and firstColumn hide what precedes a join from its condition.
+	firstItem, firstColumn int
+	references             int      // how often its columns were named
+	aliases                []output // the results, once they can be named
+
+	clause  clause
+	topCall *parse.Expr // the function in FROM, which may return a set
+	windows []*namedWindow
+	calls   calls
+	grouping
+}
+
+// clause is the place of an expression, and which calls it may contain.
+type clause struct {
+	name                      string
+	aggregates, windows, sets bool
+}
+
+// calls counts the special calls of a SELECT.
+type calls struct{ aggregates, windows, sets int }
+
+func (c calls) since(before calls) calls {
+	return calls{c.aggregates - before.aggregates, c.windows - before.windows, c.sets - before.sets}
+}
+
+// enter sets the clause, and returns the function that restores the previous one.
+func (sc *scope) enter(c clause) func() {
+	previous := sc.clause
+	sc.clause = c
+	return func() { sc.clause = previous }
+}
+
+// item is a table of a FROM clause.
+type item struct {
+	name     string
+	columns  []*column
+	table    *schema.Table // may be nil
+	nullable bool          // an outer join extends it with NULLs
+	scalar   bool          // a function with one column, which its name stands for
+}
+
+// column is a column that an expression can name.
+type column struct {
+	name   string
+	hidden bool
+	facts
+	source   *tree.Source
+	position int
+	expr     *tree.Expr // instead of source and position
+}
+
+func (r *resolver) sameName(a, b string) bool {
+	return a == b || r.SQLiteTokens && strings.EqualFold(a, b)
+}
+
+// use returns the value of a column.
+func (r *resolver) use(c *column, at int) value {
+	switch {
+	case c.null:
+		return null(types.Unknown, at)
+	case c.expr != nil:
+		return value{Expr: r.repeat(c.expr), facts: c.facts}
+	case c.hidden && c.name == schema.AsOfColumn:
+		r.asOfUses++
+	}
+	return value{Expr: columnOf(c.source, c.position, at), facts: c.facts}
+}
+
+func columnOf(s *tree.Source, i, at int) *tree.Expr {
+	return &tree.Expr{Op: tree.OpColumn, Type: s.Columns[i].Type, Source: s, Index: i, Offset: at}
+}
+
+// name resolves a column, and returns how it is spelled where it is defined.
+func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
+	last := e.Names[len(e.Names)-1].Text
+	for s := sc; s != nil; s = s.outer {
+		if c := r.lookup(e, s); c != nil {
+			s.references++
+			return r.use(c, e.Start), c.name
+		}
+		if len(e.Names) > 1 || !r.LooseNames {
+			continue
+		}
+		r.search(e.Start, last, len(s.aliases))
+		for _, a := range s.aliases {
+			if r.sameName(a.name, last) {
+				s.references++
+				r.admit(s, a.calls, e.Start, last)
+				return r.again(a.value), a.name
+			}
+		}
+	}
+	if len(e.Names) == 1 {
+		if it, s := r.findItem(e.Names, sc); it != nil {
+			s.references++
+			return r.wholeRow(it, e.Start), last
+		}
+	}
+	r.failName(e, sc)
+	return value{}, ""
+}
+
+// lookup finds a column in one scope.
+func (r *resolver) lookup(e *parse.Expr, s *scope) *column {
+	n := len(e.Names)
+	if n == 1 {
+		return r.findColumn(s.columns[s.firstColumn:], e.Names[0].Text, e.Start)
+	}
+	var found *column
+	r.search(e.Start, e.Names[n-2].Text, len(s.items))
+	for _, it := range s.items[s.firstItem:] {
+		if !r.isNamed(it, e.Names[:n-1]) {
+			continue
+		}
+		c := r.findColumn(it.columns, e.Names[n-1].Text, e.Start)
+		switch {
+		case c == nil && !r.LooseNames:
+			r.failName(e, s)
+		case c != nil && found != nil:
+			r.failAmbiguous(r.written(e), e.Start)
+		case c != nil:
+			found = c
+		}
+	}
+	return found
+}
+
+// findColumn returns the column of a name, or nil. A hidden column yields to a visible one.
+func (r *resolver) findColumn(columns []*column, name string, at int) (found *column) {
+	r.search(at, name, len(columns))
+	ambiguous := false
+	for _, c := range columns {
+		switch {
+		case !r.sameName(c.name, name):
+		case found == nil, found.hidden && !c.hidden:
+			found, ambiguous = c, false
+		case found.hidden == c.hidden:
+			ambiguous = true
+		}
+	}
+	if ambiguous {
+		r.failAmbiguous(name, at)
+	}
+	return found
+}
+
+func (r *resolver) failAmbiguous(name string, at int) {
+	r.fail(stateAmbiguousColumn, at, "",
+		r.wording("ambiguous column name: %.80s", "column reference %.80q is ambiguous"), name)
+}
+
+// isNamed reports whether [schema.]table names an item.
+func (r *resolver) isNamed(it *item, names []parse.Ident) bool {
+	n := len(names)
+	if !r.sameName(it.name, names[n-1].Text) {
+		return false
+	}
+	if n == 1 {
+		return true
+	}
+	if it.table == nil {
+		return false
+	}
+	own, _, qualified := strings.Cut(it.table.Name, ".")
+	return qualified && r.sameName(own, names[n-2].Text) || r.isDefaultSchema(names[n-2].Text)
+}
+
+func (r *resolver) isDefaultSchema(name string) bool {
+	return name == "public" || r.SQLiteTokens && strings.EqualFold(name, "main")
+}
+
+// findItem returns the innermost table of a name, or nil.
+func (r *resolver) findItem(names []parse.Ident, sc *scope) (*item, *scope) {
+	for s := sc; s != nil; s = s.outer {
+		r.search(names[0].Start, names[len(names)-1].Text, len(s.items))
+		for _, it := range s.items[s.firstItem:] {
+			if r.isNamed(it, names) {
+				return it, s
+			}
+		}
+	}
+	return nil, nil
+}
+
+// wholeRow returns the row of a table as a record.
+func (r *resolver) wholeRow(it *item, at int) value {
+	if it.scalar {
+		return r.use(it.columns[0], at)
+	}
+	row := r.record(r.visible(it.columns, at), at)
+	if !it.nullable {
+		return row
+	}
+	// The row that an outer join adds is NULL, and no record of NULLs. A real row of a table never
+	// has only NULLs; that of a subquery may.
+	if it.table == nil {
+		r.unsupported(at, "name its columns", "the whole row of a subquery in an outer join")
+	}
+	return row.with(node(tree.OpCase, types.Record, at,
+		r.nullTest(r.again(row), false), null(types.Record, at), row).Expr)
+}
+
+// visible returns the columns that * shows.
+func (r *resolver) visible(columns []*column, at int) (shown []output) {
+	r.visit(at, len(columns))
+	for _, c := range columns {
+		if !c.hidden {
+			shown = append(shown, output{name: c.name, value: r.use(c, at)})
+		}
+	}
+	return shown
+}
+
+// star returns the columns of * or table.*.
+func (r *resolver) star(e *parse.Expr, sc *scope) []output {
+	if len(e.Names) == 0 {
+		if len(sc.items) == 0 {
+			r.fail(stateSyntax, e.Start, "",
+				"%s", r.wording("* without a FROM", "SELECT * with no tables specified is not valid"))
+		}
+		return r.visible(sc.columns, e.Start)
+	}
+	it, s := r.findItem(e.Names, sc)
+	if it == nil {
+		r.fail(stateNoTable, e.Start, "", r.wording("no such table: %.80s", missingTable),
+			e.Names[len(e.Names)-1].Text)
+	}
+	s.references++
+	return r.visible(it.columns, e.Start)
+}
+
+const missingTable = "missing FROM-clause entry for table %.80q"
+
+// failName reports a column that is nowhere, with the nearest one that is.
+func (r *resolver) failName(e *parse.Expr, sc *scope) {
+	n := len(e.Names)
+	last := e.Names[n-1]
+	var tables, names []string
+	known := n == 1
+	for s := sc; s != nil; s = s.outer {
+		for _, it := range s.items[s.firstItem:] {
+			if tables = append(tables, it.name); n > 1 && !r.isNamed(it, e.Names[:n-1]) {
+				continue
+			}
+			known = true
+			for _, c := range it.columns {
+				names = append(names, c.name)
+			}
+		}
+		for _, a := range s.aliases {
+			if n == 1 && r.LooseNames {
+				names = append(names, a.name)
+			}
+		}
+	}
+	shown, format := last.Text, "column %.80q does not exist"
+	if n > 1 {
+		table := e.Names[n-2]
+		if !known {
+			r.fail(stateNoTable, table.Start, Nearest(table.Text, tables),
+				r.wording("no such table here: %.80s", missingTable), table.Text)
+		}
+		shown, format = table.Text+"."+last.Text, "column %.80s does not exist"
+	}
+	hint := Nearest(last.Text, names)
+	if last.Quoted && hint == "" {
+		hint = "text stands in 'single quotes'"
+	}
+	r.fail(stateNoColumn, e.Start, hint, r.wording("no such column: %.80s", format), shown)
+}

@@ -1,0 +1,181 @@
+package resolve
+
+import (
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// selection resolves one SELECT with its ORDER BY.
+func (r *resolver) selection(
+	b *parse.Body, order []parse.OrderTerm, outer *scope, ctes *cteScope,
+) *relation {
+	s, out := b.Select, &tree.Select{Distinct: b.Select.Distinct}
+	sc := &scope{outer: outer, ctes: ctes}
+	rel := &relation{query: &tree.Query{Select: out}, scope: sc}
+	out.From = r.from(s.From, sc)
+	r.declareWindows(s.Windows, sc)
+	sc.clause = clause{name: "SELECT", aggregates: true, windows: true, sets: true}
+	for _, result := range s.Results {
+		rel.outputs = append(rel.outputs, r.result(result, sc)...)
+		r.checkWidth(b.Start, len(rel.outputs))
+		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
+	}
+	sc.bare = sc.bare || r.LooseNames && sc.extremum
+	sc.aliases = rel.outputs
+	if s.Where != nil {
+		sc.clause = clause{name: "WHERE"}
+		out.Where = r.filter(s.Where, sc).Expr
+	}
+	if s.Having != nil {
+		sc.clause = clause{name: "HAVING", aggregates: true}
+		out.Having = r.condition(r.expr(s.Having, sc), "HAVING").Expr
+	}
+	rel.query.Order = r.order(order, rel)
+	r.groupBy(s, rel)
+	r.distinct(s, order, rel)
+	for _, w := range sc.windows {
+		r.namedWindow(w, sc)
+	}
+	out.Grouped = len(s.GroupBy) > 0 || s.Having != nil || sc.calls.aggregates > 0
+	sc.grouped = out.Grouped
+	r.addCurrencies(sc)
+	r.checkGroups(rel)
+	return rel
+}
+
+// result resolves one item of a select list.
+func (r *resolver) result(result parse.Result, sc *scope) []output {
+	e, before := result.Expr, sc.calls
+	if isStar(e) {
+		return r.starColumns(e, sc)
+	}
+	var o output
+	switch e.Op {
+	case parse.OpName:
+		r.visit(e.Start, 1)
+		o.value, o.name = r.name(e, sc)
+		o.src = e
+	case parse.OpQuery:
+		o.value, o.name = r.scalarQuery(e, sc)
+		o.src = e
+	default:
+		o.value, o.name = r.expr(e, sc), impliedName(e)
+	}
+	switch {
+	case result.Alias != nil:
+		o.name = result.Alias.Text
+	case r.SourceNames && (e.Op != parse.OpName || e.Parens):
+		o.name = r.in.Text[e.Start:e.End]
+	}
+	o.calls = sc.calls.since(before)
+	return []output{o}
+}
+
+// isStar reports whether an expression is *, table.* or (record).*.
+func isStar(e *parse.Expr) bool {
+	return e.Op == parse.OpStar || e.Op == parse.OpField && len(e.Names) == 0
+}
+
+// starColumns returns the columns of an expression for which isStar holds.
+func (r *resolver) starColumns(e *parse.Expr, sc *scope) []output {
+	if e.Op == parse.OpStar {
+		return r.star(e, sc)
+	}
+	record := r.expr(e.Args[0], sc)
+	var outputs []output
+	for i, f := range r.fieldsOf(record) {
+		outputs = append(outputs, output{name: f.Name, value: r.fieldAt(r.again(record), i)})
+	}
+	return outputs
+}
+
+// filter resolves WHERE or ON. A condition on the hidden column as_of chooses the index that a
+// table is read at only as an equation of its own. Anywhere else it would find nothing.
+func (r *resolver) filter(e *parse.Expr, sc *scope) value {
+	if e.Op == parse.OpBinary && e.Text == "AND" {
+		r.visit(e.Start, 1)
+		return joined(tree.OpAnd, e.At, r.filter(e.Args[0], sc), r.filter(e.Args[1], sc))
+	}
+	before := r.asOfUses
+	v := r.condition(r.expr(e, sc), sc.clause.name)
+	if r.asOfUses == before || v.Op == tree.OpIn && isAsOf(v.Args[0]) ||
+		v.Op == tree.OpCompare && v.Name == "=" && (isAsOf(v.Args[0]) || isAsOf(v.Args[1])) {
+		return v
+	}
+	r.fail(stateReference, e.Start, "FROM accounts AS OF 1200",
+		"a condition on as_of must be as_of = index")
+	return v
+}
+
+func isAsOf(e *tree.Expr) bool {
+	for e.Op == tree.OpRelabel {
+		e = e.Args[0]
+	}
+	return e.Op == tree.OpColumn && e.Source.Columns[e.Index].Name == schema.AsOfColumn
+}
+
+// joined returns a AND b, or a OR b, as one list if a is such a list.
+func joined(op tree.Op, at int, a, b value) value {
+	v := junction(op, at, a, b)
+	if a.Op == op && len(a.Args) < junctionMax {
+		v.Args = append(append([]*tree.Expr(nil), a.Args...), b.Expr)
+	}
+	return v
+}
+
+// junctionMax bounds what joined copies.
+const junctionMax = 16
+
+// admit counts calls in a scope, and refuses those that its clause does not allow.
+func (r *resolver) admit(sc *scope, c calls, at int, name string) {
+	switch in := sc.clause; {
+	case c.aggregates > 0 && !in.aggregates && r.LooseNames:
+		r.fail(stateGrouping, at, "", "misuse of aggregate: %.80s()", name)
+	case c.aggregates > 0 && !in.aggregates:
+		r.fail(stateGrouping, at, "", "aggregate functions are not allowed in %s", in.name)
+	case c.windows > 0 && !in.windows:
+		r.fail(stateWindow, at, "", "window functions are not allowed in %s", in.name)
+	case c.sets > 0 && !in.sets:
+		r.fail(types.FeatureNotSupported, at, "move the call into FROM",
+			"set-returning functions are not allowed in %s", in.name)
+	}
+	sc.calls.aggregates += c.aggregates
+	sc.calls.windows += c.windows
+	sc.calls.sets += c.sets
+}
+
+// distinct resolves DISTINCT and DISTINCT ON.
+func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relation) {
+	q := rel.query
+	if s.Distinct {
+		var results []*tree.Expr
+		for i := range rel.outputs {
+			results = append(results, r.sortable(rel, i, "an equality").Expr)
+		}
+		for i, o := range q.Order {
+			if !r.LooseNames && r.position(results, o.Expr) < 0 {
+				r.fail(stateReference, order[i].Expr.Start, "",
+					"for SELECT DISTINCT, ORDER BY expressions must appear in select list")
+			}
+		}
+	}
+	rel.scope.clause = clause{name: "DISTINCT ON", aggregates: true, windows: true, sets: true}
+	for _, e := range s.DistinctOn {
+		q.Select.DistinctOn = append(q.Select.DistinctOn, r.sortTerm(e, rel).Expr)
+	}
+	var leading []*tree.Expr
+	for _, o := range q.Order {
+		if r.position(q.Select.DistinctOn, o.Expr) < 0 {
+			break
+		}
+		leading = append(leading, o.Expr)
+	}
+	for i, e := range q.Select.DistinctOn {
+		if len(leading) < len(q.Order) && r.position(leading, e) < 0 {
+			r.fail(stateReference, s.DistinctOn[i].Start, "",
+				"SELECT DISTINCT ON expressions must match initial ORDER BY expressions")
+		}
+	}
+}

@@ -1,0 +1,87 @@
+package resolve
+
+import (
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// setOperation resolves UNION, INTERSECT or EXCEPT. PostgreSQL finds the types of each pair. With
+// Profile.LooseTypes the caller finds those of all operands at once.
+func (r *resolver) setOperation(
+	b *parse.Body, outer *scope, ctes *cteScope, defining *cte,
+) *relation {
+	if b.SetOp != "UNION" {
+		defining = nil
+	}
+	var first *cte // SQLite allows several recursive terms
+	if r.LooseNames {
+		first = defining
+	}
+	rel := &relation{left: r.body(b.Left, outer, ctes, first)}
+	if defining != nil && defining.assumed == nil {
+		defining.assume(r, rel.left)
+	}
+	rel.right = r.body(b.Right, outer, ctes, nil)
+	rel.recursive = defining != nil && defining.tree.Recursive
+	rel.query = &tree.Query{SetOp: &tree.SetOp{Op: b.SetOp, All: b.All}}
+	if left, right := len(rel.left.outputs), len(rel.right.outputs); left != right {
+		r.fail(stateSyntax, b.Right.Start, "",
+			"SELECTs to the left and right of %s have %d and %d columns", b.SetOp, left, right)
+	}
+	if rel.outputs = rel.left.outputs; !r.LooseTypes {
+		r.unifyAll(rel)
+	}
+	return rel
+}
+
+// pending reports whether a relation is a set operation whose types have not been found yet.
+func (rel *relation) pending() bool { return rel.left != nil && rel.query.Columns == nil }
+
+// unifyAll gives each column of a set operation one type in all of its operands.
+func (r *resolver) unifyAll(rel *relation) {
+	columns := make([][]value, len(rel.outputs))
+	var collect func(*relation)
+	collect = func(operand *relation) {
+		if operand.pending() {
+			collect(operand.left)
+			collect(operand.right)
+			return
+		}
+		r.visit(-1, len(columns))
+		for i, o := range operand.outputs {
+			if o.null {
+				o.value = null(types.Unknown, o.Offset)
+			}
+			columns[i] = append(columns[i], o.value)
+		}
+	}
+	collect(rel)
+	want := make([]value, len(columns))
+	for i, column := range columns {
+		want[i] = r.common(column, rel.query.SetOp.Op)
+		want[i].Op, want[i].Index = tree.OpOutput, i
+	}
+	r.unify(rel, want)
+}
+
+func (r *resolver) unify(rel *relation, want []value) *relation {
+	if !rel.pending() {
+		return r.retype(rel, want)
+	}
+	op := rel.query.SetOp
+	rel.left, rel.right = r.unify(rel.left, want), r.unify(rel.right, want)
+	op.Left, op.Right = rel.left.query, rel.right.query
+	rel.outputs = make([]output, len(want))
+	for i, v := range want {
+		if !op.All || op.Op != "UNION" {
+			r.needOrder(v, "an equality")
+		}
+		left, right := rel.left.outputs[i], rel.right.outputs[i]
+		if v.currency = left.currency; v.currency == nil {
+			v.currency = right.currency // only says that there is one: see carry
+		}
+		rel.outputs[i] = output{name: left.name, value: v}
+	}
+	return r.settled(rel)
+}

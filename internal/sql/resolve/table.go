@@ -1,0 +1,295 @@
+package resolve
+
+import (
+	"strings"
+	"time"
+
+	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// folded returns a name as the schema and the list of functions spell it.
+func (r *resolver) folded(name string) string {
+	if r.SQLiteTokens {
+		return strings.ToLower(name)
+	}
+	return name
+}
+
+// table resolves a table by its name.
+func (r *resolver) table(s *parse.Source, sc *scope) (*tree.Source, *item) {
+	qualifier, at := "", s.Table.Start
+	if s.Schema != nil {
+		qualifier, at = s.Schema.Text, s.Schema.Start
+	} else if e := r.findCTE(sc.ctes, *s.Table); e != nil {
+		return r.readCTE(e, s, *s.Table, sc)
+	}
+	t := r.findTable(qualifier, s.Table.Text, at)
+	if t == nil {
+		r.failTable(qualifier, s.Table.Text, at)
+	}
+	if t.ArgsMin > 0 {
+		r.fail(stateWrongObject, at, "", "%s needs arguments: %s", t.Name, t.Usage)
+	}
+	return r.readTable(t, s, nil, sc)
+}
+
+// findTable returns a relation of the catalog, of the ledger or of a contract, or nil.
+func (r *resolver) findTable(qualifier, name string, at int) *schema.Table {
+	r.scan(at, name)
+	qualifier, name = r.folded(qualifier), r.folded(name)
+	if !r.SQLiteTokens {
+		if qualifier == "" && strings.HasPrefix(name, "pg_") {
+			qualifier = "pg_catalog"
+		}
+		if qualifier == "pg_catalog" || qualifier == "information_schema" {
+			return schema.Relation(qualifier, name)
+		}
+	}
+	if qualifier != "" && !r.isDefaultSchema(qualifier) {
+		name = qualifier + "." + name
+	}
+	if !strings.Contains(name, ".") || r.options.Contracts == nil {
+		return schema.Ledger(name)
+	}
+	t, err := r.options.Contracts.Table(name)
+	if err != nil {
+		r.fail(stateNoTable, at, "the tables of all other modules can be read",
+			"the module of %.80s cannot be read: %v", name, err)
+	}
+	return t
+}
+
+func (r *resolver) failTable(qualifier, table string, at int) {
+	name, known := table, schema.LedgerNames()
+	if qualifier != "" && !r.isDefaultSchema(qualifier) {
+		if name, known = qualifier+"."+table, nil; r.options.Contracts != nil {
+			known = r.options.Contracts.Names()
+		}
+	}
+	hint := Nearest(name, known)
+	switch {
+	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
+		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"
+	case qualifier != "" && schema.Ledger(r.folded(table)) != nil:
+		hint = "write " + table + ": the ledger's own tables have no schema"
+	}
+	r.fail(stateNoTable, at, hint, r.wording("no such table: %.80s", "relation %.80q does not exist"),
+		name)
+}
+
+// tableFunction resolves a call in FROM if it names a table of the ledger, or else returns nil.
+// Where PostgreSQL has a function of the same name, only Juno's dialect has the table.
+func (r *resolver) tableFunction(s *parse.Source, sc *scope) (*tree.Source, *item) {
+	call := s.Call.Call
+	name := r.folded(call.Name.Text)
+	listed := len(builtin.Named(name)) > 0
+	if e := r.findCTE(sc.ctes, call.Name); e != nil && !listed && r.LooseNames {
+		return r.readCTE(e, s, call.Name, sc)
+	}
+	t := r.findTable(call.Schema, name, s.Call.Start)
+	switch {
+	case t == nil && !listed && r.LooseNames && !isPostgresFunction(name, len(s.Call.Args)):
+		r.failTable(call.Schema, call.Name.Text, s.Call.Start)
+	case t == nil, t.Flags&schema.Catalog != 0, s.Ordinality && listed,
+		listed && !r.LooseNames && len(t.Args) > 0 && !hasScalar(name):
+		return nil, nil
+	case s.Ordinality:
+		r.unsupported(s.Start, "use row_number() OVER ()", "%s WITH ORDINALITY", name)
+	}
+	args := r.list(s.Call.Args, sc)
+	for _, a := range args {
+		if listed && name == "generate_series" && (a.Type == types.Numeric || !isClassic(a.Type) ||
+			a.Type.Category() == 'D') || listed && (a.Type == types.JSON || a.Type == types.JSONB) {
+			return nil, nil
+		}
+	}
+	most := len(t.Args)
+	if t.Flags&schema.Past != 0 {
+		most = 1
+	}
+	if len(args) < t.ArgsMin || len(args) > most {
+		r.fail(stateNoFunction, call.Name.End, "", "%s takes other arguments: %s", t.Name, t.Usage)
+	}
+	if s.AsOf != nil && t.Flags&schema.PastArgs == 0 {
+		r.fail(stateWrongObject, s.AsOf.Start, "", "%s(…) takes no AS OF", t.Name)
+	}
+	return r.readTable(t, s, args, sc)
+}
+
+// hasScalar reports whether a name is that of a function that returns no set.
+func hasScalar(name string) bool {
+	for _, s := range builtin.Named(name) {
+		if s.Scalar != nil {
+			return true
+		}
+	}
+	return false
+}
+
+func (r *resolver) readTable(
+	t *schema.Table, s *parse.Source, args []value, sc *scope,
+) (*tree.Source, *item) {
+	catalog := t.Flags&schema.Catalog != 0
+	r.out.Catalog, r.out.Ledger = r.out.Catalog || catalog, r.out.Ledger || !catalog
+	r.out.Local = r.out.Local || t.Flags&schema.Local != 0
+	source := &tree.Source{Table: &tree.Table{Name: t.Name, ArgsMax: len(t.Args), Catalog: catalog}}
+	money := false
+	for i, a := range args {
+		if money = money || a.money; t.Flags&schema.Past != 0 {
+			source.AsOf = r.logIndex(a).Expr
+		} else {
+			source.Args = append(source.Args, r.tableArgument(t, t.Args[i], a).Expr)
+		}
+	}
+	if s.AsOf != nil {
+		source.AsOf = r.asOf(t, s.AsOf, sc)
+	}
+	source.Columns = make([]tree.Column, len(t.Columns))
+	for i, c := range t.Columns {
+		source.Columns[i] = tree.Column{
+			Name: c.Name, Type: c.Type, Kind: c.Kind, Hidden: c.Hidden, Declared: c.Declared,
+			NotNull: c.NotNull,
+		}
+	}
+	it := r.newItem(source, sc, s.Start)
+	it.name, it.table = t.Name[strings.IndexByte(t.Name, '.')+1:], t
+	it.scalar = t.Name == "generate_series"
+	var ofRow currency
+	if t.Flags&schema.Amounts != 0 {
+		ofRow = func() *tree.Expr { return columnOf(source, t.Column("currency"), -1) }
+	}
+	for i, c := range it.columns {
+		if c.index = t.Columns[i].Kind == juno.LogIndex; c.money {
+			c.currency = ofRow
+		}
+		c.money = c.money || money && t.Flags&schema.Foreign != 0 && holdsText(t.Columns[i].Type)
+	}
+	if catalog {
+		it.columns = append(it.columns, systemColumn("tableoid", t.OID), systemColumn("xmin", 1))
+	}
+	return source, it
+}
+
+// systemColumn returns a hidden column that every relation of the catalog has.
+func systemColumn(name string, n uint32) *column {
+	return &column{name: name, hidden: true, expr: constant(types.Oid, types.Int(int64(n)), -1).Expr}
+}
+
+// tableArgument converts an argument of a table-valued function of the ledger.
+func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value) value {
+	refuse := func(hint, want string) {
+		r.fail(stateMismatch, v.start(), hint, "%s wants %s here, not %s", t.Name, want, noun(v.Type))
+	}
+	textual := !v.money && (v.unknown() || v.Type.Category() == 'S' || v.Type == types.Dynamic)
+	switch {
+	case v.isNull(), takes == schema.Value:
+	case takes == schema.Text:
+		if !textual && v.Type != types.Date {
+			refuse(t.Usage, "a text")
+		}
+	case takes == schema.Date:
+		if v.Type.Category() == 'D' || v.unknown() {
+			return r.day(v)
+		} else if !textual {
+			refuse(dateHint, "a date")
+		}
+	case takes == schema.Moment:
+		if r.isOpen(v) || isInteger(v.Type) {
+			return r.logIndex(v)
+		} else if v.Type.Category() == 'D' || v.unknown() {
+			return r.awaited(r.force(v, types.Timestamptz))
+		} else if !textual {
+			refuse(t.Usage, "an index or a time")
+		}
+	case v.money:
+		r.fail(stateMismatch, v.start(), "", "%s takes integers", t.Name)
+	case r.isOpen(v), v.unknown() && !r.LooseTypes:
+		return r.force(v, types.Int8)
+	}
+	return r.typed(v)
+}
+
+// day converts a date or a time to a date. Juno's dialect takes the day of a time with an offset in
+// the statement's zone.
+func (r *resolver) day(v value) value {
+	if v.unknown() && r.LooseTypes && !r.isOpen(v) {
+		v = r.readDate(v)
+	}
+	return r.force(v, types.Date)
+}
+
+// asOf resolves AS OF to a log index, or to nil for the present.
+func (r *resolver) asOf(t *schema.Table, a *parse.AsOf, sc *scope) *tree.Expr {
+	if t.Flags&(schema.Past|schema.PastArgs) == 0 {
+		r.fail(stateWrongObject, a.Start, "", "%s has no past: AS OF is for tables of the ledger",
+			t.Name)
+	}
+	e := a.Moment
+	if e.Op == parse.OpWord && e.Text == "current_timestamp" ||
+		e.Op == parse.OpCall && r.folded(e.Call.Name.Text) == "now" {
+		return nil
+	}
+	defer sc.enter(clause{name: "AS OF"})()
+	v := r.expr(e, sc)
+	// A constant or a parameter that is a time needs no word that says so.
+	if !a.Time && (v.Type.Category() != 'D' || !r.isFixed(v.Expr)) {
+		return r.logIndex(v).Expr
+	}
+	if v.money || isFloat(v.Type) || v.Type == types.Bytea {
+		r.fail(stateMismatch, e.Start, "AS OF TIMESTAMP '2026-03-31 23:59:59'",
+			"AS OF TIMESTAMP wants a time")
+	}
+	if v = r.instant(v); a.Day {
+		v = r.fold(r.scalar("end_of_day", endOfDay, 0, types.Timestamptz, e.Start, v))
+	}
+	return r.invoke("index_at", e.Start, v).Expr
+}
+
+// awaited notes a time that the executor waits for, if it is known before the statement runs.
+func (r *resolver) awaited(v value) value {
+	if v.Type == types.Timestamptz && !r.contains(v.Expr, func(e *tree.Expr) bool {
+		return e.Op != tree.OpConst && e.Op != tree.OpParam && e.Op != tree.OpRelabel &&
+			(e.Op != tree.OpCall || len(e.Args) != 1 || e.Func.Scalar == nil || e.Func.Flags != 0)
+	}) {
+		r.out.Moments = append(r.out.Moments, v.Expr)
+	}
+	return v
+}
+
+// endOfDay returns the last millisecond of the day of a time, in the statement's zone.
+func endOfDay(c *types.Call, args []types.Value) (types.Value, error) {
+	t, err := time.Parse(time.RFC3339Nano, args[0].Text)
+	if err != nil {
+		return types.Value{}, types.Errorf("22008", "%s has no end of day", args[0].Text)
+	}
+	year, month, day := t.In(c.Zone).Date()
+	next := time.Date(year, month, day+1, 0, 0, 0, 0, c.Zone)
+	for next.Day() == day { // the clocks skip midnight
+		next = next.Add(time.Minute)
+	}
+	return types.Str(juno.Millis(next.UnixMilli() - 1).String()), nil
+}
+
+// logIndex refuses what cannot be a log index.
+func (r *resolver) logIndex(v value) value {
+	switch {
+	case r.isOpen(v):
+		r.inferred(v.Index, types.Int8, true)
+		return r.force(v, types.Int8)
+	case isInteger(v.Type), v.Type == types.Dynamic && !v.money:
+		return relabel(v, types.Int8)
+	case v.Op == tree.OpParam && v.unknown() && !r.LooseTypes:
+		return r.force(v, types.Int8)
+	case v.isLiteral(), v.Type.Category() == 'D':
+		r.fail(stateMismatch, v.start(), "AS OF TIMESTAMP "+r.written(v.src), "AS OF wants a log index")
+	case v.isNull():
+		r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, not NULL")
+	}
+	r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, an integer, not %s", noun(v.Type))
+	return v
+}
