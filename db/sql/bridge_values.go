@@ -148,6 +148,9 @@ func (a *answer) startProgram(args []juno.Arg) error {
 	if err := c.provide(x.program); err != nil {
 		return err
 	}
+	if err := c.openCatalog(a.run); err != nil {
+		return err
+	}
 	p, _, err := c.prepare(x.program.Text)
 	if err != nil {
 		return a.unprepared(err)

@@ -110,7 +110,11 @@ type Engine struct {
 // New returns an engine over source. It fails if SQLite cannot be started with a cap on its memory.
 func New(source Source, options Options) (*Engine, error) {
 	o := options.withDefaults()
-	if err := heap.Start(o.MemoryBytesMax); err != nil {
+	processBytes := o.MemoryBytesMax
+	if servesCatalog(source) {
+		processBytes = 0
+	}
+	if err := heap.Start(processBytes); err != nil {
 		return nil, err
 	}
 	c, err := openConn() // what is wrong shows here and not in the first statement

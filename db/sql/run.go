@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
 )
 
@@ -38,6 +39,7 @@ type run struct {
 	accounts accountReads
 
 	env        types.Env
+	session    *pgcatalog.Session // of a statement of the catalog
 	sites      []site
 	groups     []*group // of aggregates
 	freeGroups []int64

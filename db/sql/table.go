@@ -35,6 +35,7 @@ type tableInfo struct {
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
+	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
 }
 
@@ -239,7 +240,9 @@ func (t *tableInfo) declaration() string {
 		if i > 0 {
 			b.WriteString(", ")
 		}
-		b.WriteString(`"` + c.name + `" `)
+		if b.WriteString(`"` + c.name + `" `); t.untyped {
+			continue
+		}
 		switch c.kind.class {
 		case classInteger:
 			b.WriteString("INTEGER")

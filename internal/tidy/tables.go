@@ -59,7 +59,8 @@ var arrows = map[string]string{
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
-	"db/sql": ". db/internal/books internal/budget internal/heap " +
+	"db/sql": "internal/sql/pgcatalog postgres/system " +
+		". db/internal/books internal/budget internal/heap " +
 		"internal/journal internal/pending internal/syntax internal/sql/builtin internal/sql/emit " +
 		"internal/sql/numbers internal/sql/schema internal/sql/times internal/sql/tree " +
 		"internal/sql/parse internal/sql/types internal/sql/writes",
