@@ -10,6 +10,7 @@ import (
 	"juno/internal/sql/arrays"
 	"juno/internal/sql/jsons"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/texts"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -139,9 +140,9 @@ func (r *resolver) element(e *parse.Expr, sc *scope) value {
 		r.unsupported(e.At, "", "an array of more than one dimension")
 	case t == types.JSONB:
 		return r.jsonElement(v, r.typed(r.expr(e.Args[1], sc)))
-	case t == types.Name:
-		r.unsupported(e.At, "use substr", "a subscript of a name")
-	case t.Element() == 0:
+	case t == types.Name && slice:
+		r.unsupported(e.At, "use substr", "a slice of a name")
+	case t.Element() == 0 && t != types.Name:
 		r.fail(stateMismatch, e.At, "",
 			"cannot subscript type %s because it does not support subscripting", t)
 	}
@@ -160,6 +161,9 @@ func (r *resolver) element(e *parse.Expr, sc *scope) value {
 	s := r.signature(fmt.Sprint("subscript", t, slice, low, high), func() *types.Signature {
 		if slice {
 			return arrays.Slice(t, low, high)
+		}
+		if t == types.Name {
+			return texts.NameSubscript()
 		}
 		return arrays.Subscript(t)
 	})

@@ -134,6 +134,22 @@ func readName(s string) (types.Value, error) {
 	return types.Str(s), nil
 }
 
+// NameSubscript returns the signature of name[integer], which is one byte, counted from 0.
+func NameSubscript() *types.Signature {
+	return &types.Signature{
+		Name: "subscript", Args: []types.Type{types.Name, types.Int4}, Result: types.Char,
+		Scalar: func(_ *types.Call, a []types.Value) (types.Value, error) {
+			switch s, i := a[0].Text, a[1].Int; {
+			case i < 0 || i > nameBytesMax:
+				return types.Value{}, nil
+			case i < int64(len(s)):
+				return charOf(s[i])
+			}
+			return charOf(0)
+		},
+	}
+}
+
 func readChar(s string) (types.Value, error) {
 	if b, ok := octalEscape(s, '7'); ok && len(s) == 4 {
 		return charOf(b)
