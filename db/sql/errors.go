@@ -70,8 +70,14 @@ func (a *answer) unprepared(err error) error {
 		return err
 	}
 	q := fromLite(l, types.FeatureNotSupported)
-	if strings.Contains(l.message, "no query solution") {
+	switch {
+	case strings.Contains(l.message, "no query solution"):
 		q.Hint = "two tables that take their moment from each other cannot be read"
+	case strings.HasPrefix(l.message, "misuse of aggregate"):
+		q = types.Unsupported("an aggregate of an enclosing query in this place")
+		q.Hint = "compute it in a subquery of FROM"
+	case strings.HasPrefix(l.message, "no such column"):
+		q = types.Unsupported("a reference to this table from within a nested join")
 	}
 	return q
 }

@@ -107,8 +107,14 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 	switch r := j.Right; {
 	case r.Call != nil && keepsRight: // SQLite finds unmatched rows by a scan without arguments
 		right = w.declare(r, "(SELECT * FROM "+w.source(r)+barrier+")", nullable)
-	case r.Join != nil && !associates(j):
-		right = "(" + w.from(r, nullable) + ")"
+	case r.Join != nil:
+		// Within parentheses, SQLite lets nothing refer to the left side.
+		lateral := w.correlated(func() { right = w.from(r, nullable) })
+		if !associates(j) || j.On != nil && !lateral {
+			right = "(" + right + ")"
+		} else if j.On != nil {
+			right += " JOIN (SELECT 1)" // to which ON can belong
+		}
 	default:
 		right = w.from(r, nullable)
 	}
@@ -119,10 +125,9 @@ func (w *writer) join(j *tree.Join, nullable bool) string {
 	return text
 }
 
-// associates reports whether a join of a join means the same without parentheses. Within them,
-// SQLite lets nothing refer to the left side.
+// associates reports whether a join of a join means the same without parentheses.
 func associates(j *tree.Join) bool {
-	if j.On != nil || j.Kind != "INNER" && j.Kind != "CROSS" {
+	if j.Kind != "INNER" && j.Kind != "CROSS" {
 		return false
 	}
 	for r := j.Right.Join; r != nil; r = r.Left.Join {

@@ -159,7 +159,11 @@ func (w *writer) values(q *tree.Query) string {
 	if from == "" {
 		rows := make([]string, len(q.Values))
 		for i, row := range q.Values {
-			rows[i] = "(" + commas(w.exprs(row)) + ")"
+			if i == 0 { // where a column would give its own name and affinity to all rows
+				rows[i] = "(+" + strings.Join(w.exprs(row), ", +") + ")"
+			} else {
+				rows[i] = "(" + commas(w.exprs(row)) + ")"
+			}
 		}
 		from, prefix = "(VALUES "+commas(rows)+")", "column"
 	}

@@ -104,23 +104,26 @@ func (l *list) find(name string, args ...types.Type) types.Signature {
 	panic("native: the other families lack a signature of " + name)
 }
 
-// keep lists the signatures of the other families again that those of the Juno profile would hide,
+// keep lists the unmarked signatures of some names again that those of the Juno profile would hide,
 // except for the ones that these replace.
 func (l *list) keep(names string) {
 	for name := range strings.FieldsSeq(names) {
-		var own overloads
-		for _, s := range l.all {
-			if s.Name == name && s.Only != nil {
-				own = append(own, s)
+		var own, unmarked overloads
+		for _, all := range [][]*types.Signature{l.shared, l.all} {
+			for _, s := range all {
+				if s.Name == name && s.Only != nil {
+					own = append(own, s)
+				} else if s.Name == name {
+					unmarked = append(unmarked, s)
+				}
 			}
 		}
-		for _, s := range l.shared {
+		for _, s := range unmarked {
 			hides := func(o *types.Signature) bool {
 				return len(o.Args) == len(s.Args) || o.Variadic && len(o.Args) < len(s.Args)
 			}
 			replaces := func(o *types.Signature) bool { return slices.Equal(o.Args, s.Args) }
-			if s.Name == name && slices.ContainsFunc(own, hides) &&
-				!slices.ContainsFunc(own, replaces) {
+			if slices.ContainsFunc(own, hides) && !slices.ContainsFunc(own, replaces) {
 				kept := l.add(*s).juno()
 				kept[0].Usage, kept[0].Doc = "", ""
 			}

@@ -24,6 +24,7 @@ func (l *list) numbers() {
 		l.add(l.find("-", t)).named("neg")
 	}
 	l.add(l.find("/", numeric, numeric)).named("div").juno()
+	l.dynamicArithmetic()
 
 	same := func(_ *types.Call, args []types.Value) (types.Value, error) { return args[0], nil }
 	for _, name := range []string{"ceil", "ceiling", "floor", "trunc", "round"} {
@@ -35,6 +36,34 @@ func (l *list) numbers() {
 		l.scalar("sign", sign, integer, t).juno()
 	}
 	l.keep("ceil ceiling floor trunc round")
+}
+
+// dynamicArithmetic lists the operators on values of unknown class. Integers stay integers, except
+// in a quotient; a float is an error.
+func (l *list) dynamicArithmetic() {
+	for _, names := range [][]string{{"+", "add"}, {"-", "sub"}, {"*", "mul"}, {"%", "mod"}, {"/"}} {
+		integers, amounts := l.find(names[0], integer, integer), l.find(names[0], numeric, numeric)
+		if names[0] == "/" {
+			integers = amounts
+		}
+		for _, name := range names {
+			l.scalar(name, byClass(&integers, &amounts), dynamic, dynamic, dynamic).
+				flags(amounts.Flags).juno()
+		}
+	}
+	integers, amounts := l.find("-", integer), l.find("-", numeric)
+	l.scalar("-", byClass(&integers, &amounts), dynamic, dynamic).flags(amounts.Flags).juno()
+	l.keep("+ - * / add sub mul mod") // floats keeps %
+}
+
+func byClass(integers, amounts *types.Signature) types.Scalar {
+	return func(c *types.Call, args []types.Value) (types.Value, error) {
+		s := integers
+		if args[0].Class != types.Integer || args[len(args)-1].Class != types.Integer {
+			s = amounts
+		}
+		return s.Scalar(&types.Call{Env: c.Env, Args: s.Args, Result: s.Result}, args)
+	}
 }
 
 // inFunction puts the name of a function before the message of an error about its argument.
