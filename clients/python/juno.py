@@ -10,12 +10,14 @@ import argparse
 import base64
 import collections
 import contextlib
+import dataclasses
 import datetime
 import functools
 import hashlib
 import http.client
 import itertools
 import json
+import math
 import os
 import re
 import secrets
@@ -656,6 +658,91 @@ def merkle_root(leaf: bytes, place: int, count: int, path: Iterable[bytes]) -> b
     return leaf
 
 
+# --- query_values ---------------------------------------------------------------------------------
+# The values of a query receipt: from the text that people read to the bytes that nodes sign.
+#
+# Each value has exactly one text, and every other is refused.
+
+
+VALUE_TYPES = ("any", "integer", "text", "amount", "real", "bytes", "boolean", "index", "time")
+CELL_TYPES = VALUE_TYPES[1:6]
+# The type of the cells that are bare strings, where it is not that of their column.
+BARE_TYPES = {"any": "text", "index": "integer", "time": "text"}
+
+
+def real_bytes(text: str) -> bytes:
+    if text.startswith("NaN:"):
+        data = unhex(text[4:], 8)
+        want(math.isnan(struct.unpack(">d", data)[0]), "a NaN that is a number")
+        return data
+    number = float(text)
+    canonical = repr(number).replace("inf", "Infinity")
+    want(text == canonical and not math.isnan(number), f"{text[:40]!r} is not of type real")
+    return struct.pack(">d", number)
+
+
+def time_millis(text: str) -> int:
+    cycles, year = divmod(int(text[:4]), 400)  # datetime has no year 0
+    moved = datetime.datetime.fromisoformat(f"{2000 + year}{text[4:-1]}")
+    millis = (moved - datetime.datetime(1970, 1, 1)) // datetime.timedelta(milliseconds=1)
+    millis += (cycles - 5) * 146097 * 86400000
+    want(text[0] != "-" and time_text(millis) == text, f"{text[:40]!r} is not of type time")
+    return millis
+
+
+def value_bytes(kind: str, text: object) -> bytes:
+    """Returns the number of a type, and the bytes of a value of it."""
+    want(isinstance(text, str) and kind != "any", "a value that is not a string, or has no type")
+    text, tag = str(text), bytes([VALUE_TYPES.index(kind)])
+    if kind in ("text", "amount"):
+        return tag + sized(text.encode())
+    if kind == "bytes":
+        return tag + sized(unhex(text))
+    if kind == "real":
+        return tag + real_bytes(text)
+    if kind == "boolean":
+        return tag + bytes([("false", "true").index(text)])
+    if kind == "time":
+        return tag + struct.pack(">q", time_millis(text))
+    digits = re.fullmatch("0|-?[1-9][0-9]{0,18}", text)
+    want(digits and -(2**63) <= int(text) < 2**63, f"{text[:40]!r} is not of type {kind}")
+    return tag + struct.pack(">q", int(text))
+
+
+def typed_bytes(value: dict[str, Any]) -> bytes:
+    """Reads a value that names its type."""
+    if value.keys() == {"type", "value"}:
+        return value_bytes(value["type"], value["value"])
+    want(value.keys() == {"type", "hex"} and value["type"] in ("text", "amount"), "a bad value")
+    data = unhex(value["hex"])
+    want(data.decode(errors="replace").encode() != data, "UTF-8 in hexadecimal digits")
+    return bytes([VALUE_TYPES.index(value["type"])]) + sized(data)
+
+
+def argument_bytes(arg: dict[str, Any]) -> bytes:
+    # The uncommitted writes of a transaction are an argument with a reserved name.
+    named = "name" not in arg or re.fullmatch("[A-Za-z_][A-Za-z0-9_]{0,63}", arg["name"])
+    want(named, "an argument with a name that no parameter has")
+    value = {field: text for field, text in arg.items() if field != "name"}
+    data = b"\0" if value == {"type": "null"} else typed_bytes(value)
+    return sized(arg.get("name", "").encode()) + data
+
+
+def cell_bytes(column: str, cell: Any) -> bytes:
+    """Reads a cell of a column of some type."""
+    bare = BARE_TYPES.get(column, column)
+    if cell is None:
+        return b"\0"
+    if isinstance(cell, str) and bare == "boolean":
+        return value_bytes("integer", str(("false", "true").index(cell)))
+    if isinstance(cell, str):
+        return value_bytes(bare, cell)
+    truth = bare == "boolean" and cell["type"] == "integer" and cell["value"] in ("0", "1")
+    needless = truth or (cell["type"] == bare and "value" in cell)
+    want(cell["type"] in CELL_TYPES and not needless, "a cell with a type that it cannot have")
+    return typed_bytes(cell)
+
+
 # --- witnesses ------------------------------------------------------------------------------------
 # Checkpoints that witnesses have cosigned.
 #
@@ -863,6 +950,218 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
     }
 
 
+# --- query_receipts -------------------------------------------------------------------------------
+# What a query receipt proves: the rows of one SQL statement at one position of a ledger.
+
+
+QUERY_FORMAT = "juno query receipt 1"
+READING = 18  # the kind of a node's signature over a result
+CELLS_MAX = 1_000_000
+SETTINGS = ("dialect", "timezone", "quotients", "parameters", "user", "database")
+HAS_SETTINGS = re.compile("[ \t\r\n]*[Ss][Ee][Tt]")
+QUERY_ASSUMPTION = (
+    "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: "
+    "whoever has can sign any rows, at an entry of that epoch or an invented one"
+)
+MALFORMED = (KeyError, TypeError, ValueError, AttributeError, RecursionError)
+
+
+@dataclasses.dataclass(frozen=True)
+class ProvenQuery:
+    """What a query receipt proves. args, columns and rows are as in its text."""
+
+    ledger: str
+    sql: str
+    settings: dict[str, str]  # one that is absent has its default
+    args: list[dict[str, str]]
+    at: int  # the entry that the statement was asked at
+    index: int  # the newest entry that it saw, with its chain hash and time
+    hash: str
+    time: str
+    columns: list[dict[str, str]]
+    rows: list[list[str | dict[str, str] | None]]
+    proven: list[str]  # the sentences about all but the statement and its result
+
+    def sentences(self) -> list[str]:
+        """Returns all that is proven, with the statement and the rows."""
+        settings = {"dialect": "juno", "timezone": "UTC"} | self.settings
+        return [
+            f"proven: the statement {visible_json(self.sql)}",
+            f"with settings {visible_json(settings)} and arguments {visible_json(self.args)}",
+            f"has the columns {visible_json(self.columns)}",
+            f"and exactly {len(self.rows)} row{'s' * (len(self.rows) != 1)}:",
+            *(f"    {visible_json(row)}" for row in self.rows),
+            *self.proven,
+        ]
+
+
+def visible_json(value: object) -> str:
+    """Returns JSON in which control and invisible characters are escaped."""
+    hidden = (
+        "[\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb"
+        "\U000e0000-\U000e0fff]"
+    )
+    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"), sort_keys=True)
+    return re.sub(hidden, lambda found: json.dumps(found[0])[1:-1], text)
+
+
+def is_query_receipt(text: bytes | str) -> bool:
+    """Looks only at the field format."""
+    try:
+        return len(text) <= 32 << 20 and parse_json(text)["format"].startswith(QUERY_FORMAT[:-1])
+    except MALFORMED:
+        return False
+
+
+def read_reading(r: Reader) -> Thing:
+    """A node's signature over a question, a position and a result."""
+    start = r.at
+    r.version(1)
+    s = Thing(node=r.number(4), term=r.number(8), asked=r.fixed(32), at=r.position())
+    s.answer = r.fixed(32)
+    s.body, s.key, s.signature = r.since(start), r.fixed(8), r.fixed(64)
+    want(s.node, "a reading of no node")
+    return s
+
+
+def question_hash(query: Any) -> bytes:
+    settings, at = query["settings"], query["at"]
+    want(all(name in SETTINGS and value for name, value in settings.items()), "a bad setting")
+    want(not HAS_SETTINGS.match(query["sql"]), "a statement with settings in its text")
+    # Without an index, a node also answers from the tables that describe only itself.
+    want(type(at) is int and 0 < at <= U64, "a statement that was not asked at an entry")
+    quoted = {name: value.replace("'", "''") for name, value in settings.items()}
+    pairs = ", ".join(f"{name} = '{quoted[name]}'" for name in SETTINGS if name in settings)
+    text = (f"SET STATEMENT {pairs} FOR " if pairs else "") + query["sql"]
+    args = [uvarint(len(query["args"])), *map(argument_bytes, query["args"])]
+    return sha256(b"juno1/typed-query", sized(text.encode()), b"\0", at.to_bytes(8, "big"), *args)
+
+
+def rows_hash(columns: Any, rows: Any) -> bytes:
+    want(columns and len(rows) * len(columns) <= CELLS_MAX, "no columns, or too many cells")
+    digest, types = hashlib.sha256(b"juno1/rows" + uvarint(len(columns))), []
+    for column in columns:
+        types.append(column["type"])
+        digest.update(sized(column["name"].encode()) + bytes([VALUE_TYPES.index(types[-1])]))
+    for row in rows:
+        want(type(row) is list and len(row) == len(types), "a row of another width")
+        digest.update(b"\1" + b"".join(map(cell_bytes, types, row)))
+    digest.update(b"\0" + len(rows).to_bytes(8, "big"))
+    return digest.digest()
+
+
+def read_query_receipt(text: bytes | str) -> Thing:
+    """Reads the text of a query receipt, and computes what its nodes must have signed."""
+    want(len(text) <= 32 << 20, "a receipt of more than 32 MiB")
+    try:
+        w = parse_json(text)
+        want(w["format"] == QUERY_FORMAT, f"this program knows the format {QUERY_FORMAT!r}")
+        want(len(w["epochs"]) <= 4096 and len(w["readings"]) <= 100, "too many epochs or readings")
+        r = Thing(words=w, genesis=whole(unhex(w["genesis"]), read_genesis))
+        r.asked, r.answer = question_hash(w["query"]), rows_hash(w["columns"], w["rows"])
+        r.index, r.before = w["position"]["index"], unhex(w["position"]["previous_hash"], 32)
+        want(type(r.index) is int, "an index that is no number")
+        r.header = whole(unhex(w["position"]["header"]), read_header)
+        r.at = (r.index, chain_hash(r.before, r.index, r.header))
+        r.readings = [whole(unhex(s["bytes"]), read_reading) for s in w["readings"]]
+        r.epochs = []
+        for e in w["epochs"]:
+            last, proof = whole(unhex(e["entry"]), read_entry), unhex(e["certificate"])
+            r.epochs.append((unhex(e["previous_hash"], 32), last, whole(proof, read_certificate)))
+        r.seen, r.way = None, []
+        if "witnessed" in w:
+            r.seen = read_checkpoint(w["witnessed"]["checkpoint"])
+            r.way = [unhex(hash, 32) for hash in w["witnessed"]["path"]]
+        want(canonical(w) == canonical(query_words(r, w)), "words that are not those of its bytes")
+    except MALFORMED as err:
+        raise Refused(f"this is no query receipt: {type(err).__name__} {str(err)[:80]!a}") from err
+    want(len(r.way) <= 64, "a path that is too long")
+    return r
+
+
+def query_words(r: Thing, w: Any) -> dict[str, Any]:
+    """Returns what the text has to be. Only what is hashed or parsed is taken from w."""
+
+    def only(fields: Any, *names: str) -> dict[str, Any]:
+        return {name: fields[name] for name in names}
+
+    position = {"index": r.index, "hash": r.at[1].hex()}
+    position |= {"term": term_text(r.header.term), "time": time_text(r.header.time)}
+    words = only(w, "format", "genesis") | {
+        "cluster": r.genesis.ledger.hex(),
+        "query": only(w["query"], "sql", "settings", "at") | {"args": list(w["query"]["args"])},
+        "columns": [only(column, "name", "type") for column in w["columns"]],
+        "rows": list(w["rows"]),
+        "position": position | only(w["position"], "previous_hash", "header"),
+        "readings": [
+            {"node": f"node{s.node}", "bytes": of["bytes"]}
+            for s, of in zip(r.readings, w["readings"])
+        ],
+        "epochs": [
+            {"index": last.index} | only(of, "previous_hash", "entry", "certificate")
+            for (_, last, _), of in zip(r.epochs, w["epochs"])
+        ],
+    }
+    if r.seen:
+        words["witnessed"] = only(w["witnessed"], "checkpoint") | {"path": [h.hex() for h in r.way]}
+    return words
+
+
+def check_readings(r: Thing, members: Thing) -> list[int]:
+    """Returns the voters that signed the receipt, who must be more than can be Byzantine."""
+    signers: list[int] = []
+    for s in r.readings:
+        whose, key = f"node{s.node}", members.voters.get(s.node)
+        want(key and s.node not in signers, f"a signature of {whose}, who is no voter or twice")
+        want(epoch_of(s.term) == members.epoch, f"{whose} signed in another epoch")
+        want(s.key == key_id(key), f"a signature under a key that is not that of {whose}")
+        check_signature(key, READING, r.genesis.ledger, s.body, s.signature, whose)
+        want(s.asked == r.asked, f"{whose} signed another statement, setting, argument or index")
+        want(s.at == r.at, f"{whose} signed another position")
+        want(s.answer == r.answer, f"{whose} signed other rows or columns")
+        signers.append(s.node)
+    has = f"{len(signers)} of the {members.faulty + 1} voter signatures"
+    want(len(signers) > members.faulty, f"the result has {has} that it needs")
+    return signers
+
+
+def verify_query(
+    text: bytes | str,
+    pinned: bytes | None = None,
+    witnesses: Sequence[str] = (),
+    least: int | None = None,
+) -> ProvenQuery:
+    """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
+    Witnesses attest the position, and not the rows."""
+    r = read_query_receipt(text)
+    ledger, query = r.genesis.ledger, r.words["query"]
+    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
+    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
+    for end in r.epochs:
+        epochs.append(next_epoch(ledger, epochs[-1], *end))
+    want(r.index >= query["at"], "a position before the entry that was asked for")
+    want(r.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    epoch = in_force(epochs, r.header.term, r.at)
+    want(r.header.time >= epoch.time, "an entry older than its epoch")
+    m, time = epochs[-1].members, time_text(r.header.time)
+    signers = check_readings(r, m)
+    seen = check_seen(r, r.at, [read_witness(key) for key in witnesses], least)
+    said = [
+        f"proven: that is the result at entry {r.index} of {time} in ledger {ledger.hex()}",
+        f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
+        f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
+        f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
+        *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
+        f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
+        QUERY_ASSUMPTION,
+        "not proven: that later entries have not changed the result",
+    ]
+    if pinned is None:
+        said.append("not proven: that this is the ledger you mean; name it with --ledger")
+    result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
+    return ProvenQuery(ledger.hex(), index=r.index, hash=r.at[1].hex(), time=time, **query, **result)
+
+
 # --- receipts -------------------------------------------------------------------------------------
 # What a receipt proves.
 #
@@ -891,7 +1190,9 @@ def verify(
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult."""
+    UnprovenResult. Of a query receipt, the sentences include the statement and its rows."""
+    if is_query_receipt(text):
+        return verify_query(text, pinned, witnesses, least).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
     want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
@@ -1135,10 +1436,23 @@ class Gateway:
             except ValueError:
                 raise Unavailable("an answer that was cut off") from None
 
-    def query(self, sql: str, *args: object) -> list[list[Any]]:
-        """Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3"."""
-        body = {"sql": sql, "args": [query_argument(arg) for arg in args]}
+    def query(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[list[Any]]:
+        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
+        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
+        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
         return cast(list[list[Any]], self.ask("/v1/query", body)["rows"])
+
+
+def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
+    given = {name: value for name, value in options.items() if value}
+    return {"sql": sql, "args": [query_argument(arg) for arg in args], **given}
 
 
 def problem_of(status: int, text: str) -> Problem:
@@ -1635,6 +1949,49 @@ def marks_are_text(text: str, program: bool) -> bool:
     return not quoted and depth == 0
 
 
+# --- query_binding --------------------------------------------------------------------------------
+# Checks that a query receipt is for the statement that was sent.
+
+
+def argument_value(arg: Any) -> tuple[str, object]:
+    """Returns the type and value of an argument, as it is sent or as a receipt has it."""
+    if isinstance(arg, bool):
+        return "boolean", str(arg).lower()
+    if isinstance(arg, int | float):
+        integer = isinstance(arg, int) and -(2**63) <= arg < 2**63
+        return "integer" if integer else "amount", Fraction(str(arg))
+    if not isinstance(arg, dict):
+        return "null" if arg is None else "text", arg
+    kind, text = arg["type"], arg.get("value")
+    if kind in ("null", "any") or text is None:
+        return kind.replace("any", "null"), arg.get("hex")
+    if kind in ("integer", "index", "amount"):
+        return kind, Fraction(text.replace(",", "").replace("%", "/"))
+    return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
+
+
+def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
+    """Returns the verified receipt of the question in the body of a request."""
+    if HAS_SETTINGS.match(body["sql"]):
+        raise ValueError("pass settings as dialect and timezone, and not in the statement")
+    with gateway.open("/v1/query/receipt", body) as response:
+        text = response.read()
+    q = verify_query(text, ledger)
+    settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
+    if settings.get("dialect") == "juno":
+        del settings["dialect"]
+    blanks = " \t\r\n"
+    want(q.sql.lstrip(blanks) == body["sql"].lstrip(blanks), "the receipt is of another statement")
+    want(q.settings == settings, "the receipt has other settings")
+    want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
+    try:
+        same = list(map(argument_value, q.args)) == list(map(argument_value, body["args"]))
+    except (ValueError, ZeroDivisionError):
+        same = False
+    want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
+    return text
+
+
 # --- writes ---------------------------------------------------------------------------------------
 # The typed writes, each as a request to a gateway and as the text of a journal command.
 #
@@ -1992,6 +2349,19 @@ class Ledger(Gateway):
             if outcome["index"] == r.entry.index:
                 check_outcome(self, self.hash, r, outcome)
         return text
+
+    def query_receipt(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> bytes:
+        """Runs a statement as query does, and returns the text of its receipt; verify_query returns
+        the rows. Raises Refused unless it proves this statement with these arguments and settings."""
+        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
+        return fetch_query_receipt(self, self.hash, body)
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None

@@ -3,7 +3,10 @@
 export type Hex = string;
 /** The evidence is not what it should be: nothing is proven. */
 export declare class Refused extends Error {
+	constructor(message?: string, options?: ErrorOptions);
 }
+/** Writes control and invisible characters as the escapes of JSON. */
+export declare function visible(text: string): string;
 interface Position {
 	index: bigint;
 	hash: Hex;
@@ -260,6 +263,15 @@ export declare class Unknown extends Error {
 	readonly idempotencyKey?: string | undefined;
 	constructor(payload: Uint8Array, cause: unknown, idempotencyKey?: string | undefined);
 }
+/** A SQL statement with its settings. */
+export interface Question {
+	sql: string;
+	/** The log index to read at; without one, the newest. */
+	at?: number;
+	dialect?: "juno" | "postgres";
+	/** A name such as Asia/Tokyo; without one, UTC. */
+	timezone?: string;
+}
 interface Entry$1 {
 	index: number;
 	time: string;
@@ -431,7 +443,10 @@ export declare class Ledger {
 		at?: number;
 	}): Promise<PostedEntry[]>;
 	/** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
-	query(sql: string, ...args: unknown[]): Promise<unknown[][]>;
+	query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]>;
+	/** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the
+	 * rows. Throws Refused unless it proves this statement with these arguments and settings. */
+	queryReceipt(sql: string | Question, ...args: unknown[]): Promise<string>;
 	/** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it
 	 * is of another entry, or contradicts a recent outcome that has this index. */
 	receipt(index: number): Promise<string>;
@@ -445,6 +460,42 @@ export declare class Ledger {
 	 * Returns the sentences of verify, or throws Refused. */
 	proveEntry(entry: Entry$1, witnesses?: string[], least?: number): Promise<string[]>;
 }
+/** A value that names its type. hex is in the place of value for a text that is not UTF-8. */
+export interface TypedValue {
+	type: string;
+	value?: string;
+	hex?: string;
+}
+/** A cell of a query receipt. A string has the type of its column. */
+export type Cell = string | null | TypedValue;
+/** What a query receipt proves. args, columns and rows are as in its text. */
+export interface ProvenQuery {
+	ledger: Hex;
+	sql: string;
+	/** One that is absent has its default. */
+	settings: Record<string, string>;
+	args: (TypedValue & {
+		name?: string;
+	})[];
+	/** The entry that the statement was asked at. */
+	at: bigint;
+	/** The newest entry that it saw, with its chain hash and time. */
+	index: bigint;
+	hash: Hex;
+	time: string;
+	columns: {
+		name: string;
+		type: string;
+	}[];
+	rows: Cell[][];
+	/** The sentences about all but the statement and its result. */
+	proven: string[];
+}
+/** Looks only at the field format. */
+export declare function isQueryReceipt(receipt: Uint8Array | string): boolean;
+/** Returns what a query receipt proves, or throws Refused. The parameters are those of verify.
+ * Witnesses attest the position, and not the rows. */
+export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number): ProvenQuery;
 /** The receipt proves its entry, but too few voters signed its result. */
 export declare class UnprovenResult extends Refused {
 	/** The sentences about the entry. */
@@ -454,7 +505,7 @@ export declare class UnprovenResult extends Refused {
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. */
+ * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. */
 export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number): string[];
 
 declare namespace formats {

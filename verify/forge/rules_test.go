@@ -68,6 +68,18 @@ func TestRules(t *testing.T) {
 				last)
 		}
 	}
+	for _, c := range slices.Concat(editedQueries, signedQueries) {
+		if c.rule == "" {
+			continue
+		}
+		delete(missing, c.rule)
+		c.try(t, func(v *queryVector) {
+			out := without(c.rule, func() *outcome { return guarded(v.judge) })
+			if !out.verified {
+				t.Errorf("%s: removed, and its forgery is refused all the same: %s", c.rule, out)
+			}
+		})
+	}
 	for _, rule := range slices.Sorted(maps.Keys(missing)) {
 		t.Errorf("%s: a rule without the forgery that it stops", rule)
 	}

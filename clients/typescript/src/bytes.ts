@@ -9,7 +9,20 @@ export { bytesToHex as hex, concatBytes as join };
 export type Hex = string;
 
 /** The evidence is not what it should be: nothing is proven. */
-export class Refused extends Error {}
+export class Refused extends Error {
+  constructor(message?: string, options?: ErrorOptions) {
+    super(message && visible(message), options); // it may quote the evidence
+  }
+}
+
+const HIDDEN =
+  /[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
+
+/** Writes control and invisible characters as the escapes of JSON. */
+export function visible(text: string): string {
+  const escape = (unit: string) => "\\u" + unit.charCodeAt(0).toString(16).padStart(4, "0");
+  return text.replace(HIDDEN, (found) => found.split("").map(escape).join(""));
+}
 
 export function want(condition: unknown, otherwise: string): asserts condition {
   if (!condition) throw new Refused(otherwise);

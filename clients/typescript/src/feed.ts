@@ -5,7 +5,7 @@ import { hash, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
 import { hasIdempotencyKey, journalMatches, withoutIdempotencyKey } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
 import { pause, Unavailable, type Gateway } from "./gateway.ts";
-import { termText, timeText } from "./receipt.ts";
+import { termText, timeText } from "./texts.ts";
 
 export interface Entry {
   index: number;

@@ -65,17 +65,35 @@ export class Gateway {
     throw problemOf(response.status, await response.text());
   }
 
-  /** Sends a request, with a method if it has a body, and returns the JSON of the response. */
-  async ask<T>(path: string, body?: unknown, method = "POST", key?: string): Promise<T> {
+  /** Sends a request, with a method if it has a body. */
+  send(path: string, body?: unknown, method = "POST", key?: string): Promise<Response> {
     const write = body ? { method, body: JSON.stringify(body) } : {};
-    const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
-    return (await this.open(path, { ...write, signal }, key)).json();
+    return this.open(path, { ...write, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }, key);
   }
 
-  async query(sql: string, values: unknown[]): Promise<unknown[][]> {
-    const args = values.map((v) => (typeof v === "bigint" ? bigArgument(v) : v));
-    return (await this.ask<{ rows: unknown[][] }>("/v1/query", { sql, args })).rows;
+  /** Sends a request as send does, and returns the JSON of the response. */
+  async ask<T>(path: string, body?: unknown, method = "POST", key?: string): Promise<T> {
+    return (await this.send(path, body, method, key)).json();
   }
+
+  async query(sql: string | Question, values: unknown[]): Promise<unknown[][]> {
+    return (await this.ask<{ rows: unknown[][] }>("/v1/query", questionBody(sql, values))).rows;
+  }
+}
+
+/** A SQL statement with its settings. */
+export interface Question {
+  sql: string;
+  /** The log index to read at; without one, the newest. */
+  at?: number;
+  dialect?: "juno" | "postgres";
+  /** A name such as Asia/Tokyo; without one, UTC. */
+  timezone?: string;
+}
+
+export function questionBody(sql: string | Question, values: unknown[]): Question & { args: unknown[] } {
+  const args = values.map((v) => (typeof v === "bigint" ? bigArgument(v) : v));
+  return { ...(typeof sql === "string" ? { sql } : sql), args };
 }
 
 const bigArgument = (n: bigint) => ({

@@ -3,7 +3,7 @@
 
 import { fromUTF8, U64, want } from "./bytes.ts";
 
-export type Value = string | number | bigint | Value[] | Fields;
+export type Value = string | number | bigint | null | Value[] | Fields;
 export type Fields = { [name: string]: Value | undefined };
 
 const DEPTH_MAX = 4;
@@ -34,8 +34,9 @@ function exactInteger(token: string): bigint {
   return value;
 }
 
-/** Parses a receipt. Numbers are bigint, because those of JavaScript are exact only up to 2^53. */
-export function parseJSON(data: Uint8Array): Value {
+/** Parses a receipt. Numbers are bigint, because those of JavaScript are exact only up to 2^53.
+ * Only a query receipt has nulls. */
+export function parseJSON(data: Uint8Array, nulls = false): Value {
   const text = decode(data);
   JSON.parse(text); // checks the syntax, which the rest relies on
   const tokens = text.matchAll(TOKENS);
@@ -47,6 +48,7 @@ export function parseJSON(data: Uint8Array): Value {
       want(!/\p{Surrogate}/u.test(value), "an unpaired surrogate");
       return value;
     }
+    if (nulls && token === "null") return null;
     if (token !== "{" && token !== "[") return exactInteger(token);
     want(depth < DEPTH_MAX, `nested more than ${DEPTH_MAX} levels deep`);
     if (token === "[") {
@@ -68,7 +70,7 @@ export function parseJSON(data: Uint8Array): Value {
 /** Writes equal values as equal text. Fields that are undefined are left out. */
 export function canonical(value: Value): string {
   if (typeof value === "string") return JSON.stringify(value);
-  if (typeof value !== "object") return String(value);
+  if (typeof value !== "object" || value === null) return String(value);
   if (Array.isArray(value)) return `[${value.map(canonical)}]`;
   const names = Object.keys(value).filter((name) => value[name] !== undefined);
   return `{${names.sort().map((name) => `${canonical(name)}:${canonical(value[name]!)}`)}}`;

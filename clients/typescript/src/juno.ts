@@ -4,16 +4,19 @@
 // be wrong in the same way before you believe something false. Read bytes.ts, signatures.ts,
 // formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
-export { Refused, whole, type Hex } from "./bytes.ts";
+export { Refused, visible, whole, type Hex } from "./bytes.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
 export type { Entry, JournalEntry } from "./feed.ts";
 export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./gateway.ts";
+export type { Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";
 export type { NewAccount, PostedEntry, Posting } from "./journal.ts";
 export { Ledger, type Options } from "./ledger.ts";
+export { isQueryReceipt, verifyQuery, type ProvenQuery } from "./query_receipt.ts";
+export type { Cell, TypedValue } from "./query_values.ts";
 export type { Outcome } from "./submission.ts";
 export { UnprovenResult, verify } from "./receipt.ts";
 export { goodSignature, readKey, type Key } from "./signatures.ts";

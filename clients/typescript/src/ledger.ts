@@ -5,9 +5,11 @@ import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from 
 import { followLog, type Entry } from "./feed.ts";
 import { chainHash, readGenesis } from "./formats.ts";
 import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gateway.ts";
+import { questionBody, type Question } from "./gateway.ts";
 import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
 import type { EntryOptions, NewAccount, PostedEntry, Posting } from "./journal.ts";
 import { isIdempotent, languageOf } from "./language.ts";
+import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 import { newCallTag, random64, submitOnce, untilKnown, type Outcome } from "./submission.ts";
@@ -160,8 +162,14 @@ export class Ledger {
   }
 
   /** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
-  async query(sql: string, ...args: unknown[]): Promise<unknown[][]> {
+  async query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]> {
     return this.gateway.query(sql, args);
+  }
+
+  /** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the
+   * rows. Throws Refused unless it proves this statement with these arguments and settings. */
+  async queryReceipt(sql: string | Question, ...args: unknown[]): Promise<string> {
+    return fetchQueryReceipt(this.gateway, this.hash, questionBody(sql, args));
   }
 
   /** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it

@@ -11,16 +11,8 @@ import { merkleRoot, nextEpoch, type End } from "./proofs.ts";
 import { checkSeen, readSeen, readWitness, WITNESS_ASSUMPTION } from "./witnesses.ts";
 import { BATCH, checkKey, checkSignature, COMMAND, keyID } from "./signatures.ts";
 import { RESULT } from "./signatures.ts";
-
-/** Returns a time as the ledger writes it, also behind the year 9999. */
-export function timeText(millis: bigint): string {
-  const cycle = 146097n * 86400000n; // 400 years
-  const text = new Date(Number(millis % cycle)).toISOString();
-  const year = BigInt(text.slice(0, 4)) + 400n * (millis / cycle);
-  return year.toString().padStart(4, "0") + text.slice(4);
-}
-
-export const termText = (term: bigint) => `${term >> 32n}.${term & 0xffffffffn}`;
+import { isQueryReceipt, querySentences, verifyQuery } from "./query_receipt.ts";
+import { termText, timeText } from "./texts.ts";
 
 /** The receipt proves its entry, but too few voters signed its result. */
 export class UnprovenResult extends Refused {
@@ -163,13 +155,14 @@ export function readReceipt(data: Uint8Array): Receipt {
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. */
+ * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. */
 export function verify(
   receipt: Uint8Array | string,
   ledger?: Hex,
   witnesses: string[] = [],
   least = witnesses.length,
 ): string[] {
+  if (isQueryReceipt(receipt)) return querySentences(verifyQuery(receipt, ledger, witnesses, least));
   const r = readReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { entry: e, certificate: c, links } = r;
   const its = r.genesis.ledger;

@@ -1,11 +1,15 @@
 // Checks a file in the browser: nobody is asked. A thread of its own does the work, so that the page
 // goes on. Both are in this file; juno.js is clients/typescript.
-import {Refused, verify, verifyExport} from "./juno.js";
+import {isQueryReceipt, Refused, verify, verifyExport, verifyQuery, visible} from "./juno.js";
 
 // check returns what a file proves, and why it is refused if it is.
 async function check({file, ledger}) {
 	try {
 		const bytes = new Uint8Array(await file.arrayBuffer());
+		if (isQueryReceipt(bytes)) {
+			const {proven, ...query} = verifyQuery(bytes, ledger);
+			return {proven, query};
+		}
 		const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
 		return {proven: (whole ? verifyExport : verify)(bytes, ledger)};
 	} catch (err) {
@@ -22,8 +26,54 @@ function headline(proven, refused) {
 	return proven.some(open) ? ["plain", "Entry proven, result unknown"] : ["good", "Proven"];
 }
 
+const ROWS_SHOWN = 1000;
+
+// add appends an element that holds a text, with control and invisible characters escaped.
+function add(parent, tag, text = "") {
+	const element = parent.appendChild(document.createElement(tag));
+	element.textContent = text.split("\n").map(visible).join("\n");
+	return element;
+}
+
+// addValue appends a cell or an argument. NULL is in italics, which no text is.
+function addValue(parent, value) {
+	if (value === null || value.type === "null") return add(parent, "em", "NULL");
+	if (value.hex) return add(parent, "em", `not UTF-8: ${value.hex}`);
+	return add(parent, "bdi", visible(value.value ?? value));
+}
+
+// result returns the statement and the rows of a query receipt that was verified.
+function result({sql, settings, args, columns, rows}) {
+	const all = document.createElement("div");
+	const statement = add(all, "pre");
+	Object.assign(statement, {className: "command", tabIndex: 0});
+	statement.style.whiteSpace = "pre-wrap"; // no part of it may lie outside the box
+	add(statement, "code", sql);
+	const given = add(all, "ul");
+	for (const [name, value] of Object.entries({dialect: "juno", timezone: "UTC", ...settings})) {
+		addValue(add(given, "li", `${name}: `), value);
+	}
+	args.forEach((arg, i) => {
+		addValue(add(given, "li", `${arg.name ? `:${arg.name}` : `$${i + 1}`} (${arg.type}): `), arg);
+	});
+	const frame = add(all, "div");
+	frame.tabIndex = 0;
+	frame.style.overflowX = "auto";
+	const table = add(frame, "table");
+	const more = rows.length > ROWS_SHOWN ? `; the first ${ROWS_SHOWN} are shown` : "";
+	add(table, "caption", `Exactly ${rows.length} ${rows.length === 1 ? "row" : "rows"}${more}`);
+	const head = add(add(table, "thead"), "tr");
+	for (const {name, type} of columns) add(head, "th", `${visible(name)} (${type})`).scope = "col";
+	const body = add(table, "tbody");
+	for (const row of rows.slice(0, ROWS_SHOWN)) {
+		const line = add(body, "tr");
+		for (const cell of row) addValue(add(line, "td"), cell);
+	}
+	return all;
+}
+
 // show writes a verdict into the page, as text alone.
-function show(place, {proven = [], refused}) {
+function show(place, {proven = [], refused, query}) {
 	const title = document.createElement("p");
 	const badge = document.createElement("span");
 	const [kind, text] = headline(proven, refused);
@@ -34,7 +84,7 @@ function show(place, {proven = [], refused}) {
 	for (const line of proven) {
 		lines.appendChild(document.createElement("li")).textContent = line;
 	}
-	place.replaceChildren(title, ...(proven.length ? [lines] : []));
+	place.replaceChildren(title, ...(query ? [result(query)] : []), ...(proven.length ? [lines] : []));
 }
 
 if (globalThis.document) {

@@ -2,7 +2,8 @@
 
 A receipt is a file that proves, without any server, that an entry is in a ledger. The verifier
 follows docs/RECEIPTS.md and shares no code with Juno. Read its modules in this order: errors,
-encoding, signatures, formats, proofs, witnesses, receipt_json, receipts. The client is in ledger.
+encoding, signatures, formats, proofs, witnesses, receipt_json, receipts, and for query receipts
+query_values and query_receipts. The client is in ledger.
 
 The names below are the public interface; the modules are not.
 """
@@ -60,6 +61,7 @@ from .proofs import (
     merkle_root,
     next_epoch,
 )
+from .query_receipts import ProvenQuery, verify_query
 from .receipt_json import in_words, present, read_claimed, read_receipt
 from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
 from .signatures import (
@@ -108,6 +110,6 @@ __all__ = [
     "read_key_change", "read_membership", "read_proof", "read_receipt", "read_result", "read_vote",
     "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
     "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
-    "whole",
+    "whole", "ProvenQuery", "verify_query",
 ]
 # fmt: on

@@ -50,10 +50,23 @@ class Gateway:
             except ValueError:
                 raise Unavailable("an answer that was cut off") from None
 
-    def query(self, sql: str, *args: object) -> list[list[Any]]:
-        """Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3"."""
-        body = {"sql": sql, "args": [query_argument(arg) for arg in args]}
+    def query(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> list[list[Any]]:
+        """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
+        are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
+        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
         return cast(list[list[Any]], self.ask("/v1/query", body)["rows"])
+
+
+def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
+    given = {name: value for name, value in options.items() if value}
+    return {"sql": sql, "args": [query_argument(arg) for arg in args], **given}
 
 
 def problem_of(status: int, text: str) -> Problem:

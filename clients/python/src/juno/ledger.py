@@ -17,7 +17,7 @@ from .encoding import sized, uvarint, whole
 from .errors import NumberTooOld, NumberUsed, Problem, Unknown, UnprovenResult, want
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
-from .gateway import LOST, Gateway
+from .gateway import LOST, Gateway, question_body
 from .journal import (
     Balance,
     Ceiling,
@@ -30,6 +30,7 @@ from .journal import (
     journal_entry_of,
 )
 from .language import is_idempotent, language_of
+from .query_binding import fetch_query_receipt
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
 from .submission import Outcome, new_call_tag, submit_once, until_known
@@ -249,6 +250,19 @@ class Ledger(Gateway):
             if outcome["index"] == r.entry.index:
                 check_outcome(self, self.hash, r, outcome)
         return text
+
+    def query_receipt(
+        self,
+        sql: str,
+        *args: object,
+        at: int | None = None,
+        dialect: str | None = None,
+        timezone: str | None = None,
+    ) -> bytes:
+        """Runs a statement as query does, and returns the text of its receipt; verify_query returns
+        the rows. Raises Refused unless it proves this statement with these arguments and settings."""
+        body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
+        return fetch_query_receipt(self, self.hash, body)
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None

@@ -10,6 +10,7 @@ from .encoding import Position, sha256
 from .errors import UnprovenResult, want
 from .formats import TYPES, chain_hash, time_text
 from .proofs import check_final, check_order, in_force, merkle_root, next_epoch
+from .query_receipts import is_query_receipt, verify_query
 from .receipt_json import read_receipt
 from .signatures import COMMAND, RESULT, check_key, check_signature, key_id
 from .witnesses import check_seen, read_witness
@@ -36,7 +37,9 @@ def verify(
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult."""
+    UnprovenResult. Of a query receipt, the sentences include the statement and its rows."""
+    if is_query_receipt(text):
+        return verify_query(text, pinned, witnesses, least).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
     want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")

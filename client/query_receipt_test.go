@@ -1,0 +1,77 @@
+package client_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/client"
+	"juno/datadir"
+	"juno/internal/pending"
+	"juno/verify"
+)
+
+// TestQueryReceipts proves results of a cluster whose membership has changed and that has lost a
+// node.
+func TestQueryReceipts(t *testing.T) {
+	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	defer cancel()
+	w := newTown(t, 4)
+	c := w.client(ctx, "bank")
+	w.pay(ctx, c, 3, juno.Single)
+	before, err := c.Newest(ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	dir, err := datadir.Open(w.paths[2])
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.rotate(ctx, c, 2, dir)
+	w.pay(ctx, c, 2, juno.Batch)
+	w.stop(3)
+
+	const count = "SELECT count(*) FROM transfers WHERE amount > ?"
+	for at, want := range map[juno.Index]int64{0: 5, before.Index: 3} {
+		q := juno.Query{Text: count, Args: juno.Args(juno.IntegerValue(0)), At: at}
+		r, err := c.QueryReceipt(ctx, q)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text, err := juno.FormatQueryReceipt(r)
+		if err == nil {
+			r, err = juno.ParseQueryReceipt(text)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, err := verify.QueryReceipt(r, dir.Genesis.ID())
+		if err != nil || got.Rows[0][0].Integer != want || got.Epoch != 1 || len(got.Signers) < 2 ||
+			at != 0 && got.Head != before {
+			t.Errorf("at %d: %v, %v", at, got, err)
+		}
+	}
+
+	for want, q := range map[string]juno.Query{
+		"differs from node to node": {Text: "SELECT * FROM nodes"},
+		"uncommitted writes":        pending.Attach(juno.Query{Text: "SELECT 1"}, "bank", "x"),
+		"more than 4 rows":          {Text: "SELECT amount FROM transfers", RowsMax: 4},
+		"unknown dialect":           {Text: "SELECT 1", Dialect: "oracle"},
+	} {
+		_, err := c.QueryReceipt(ctx, q)
+		if !errors.As(err, new(*juno.QueryError)) || !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%s: %v, want %q", q.Text, err, want)
+		}
+	}
+	_, err = c.Query(ctx, juno.Query{Text: "SELECT 1", Dialect: "oracle"}, client.Quorum)
+	if !strings.Contains(fmt.Sprint(err), "unknown dialect") {
+		t.Errorf("Query ignores the dialect: %v", err)
+	}
+	_, err = w.servers[0].Ledger.QueryReceipt(ctx, juno.Query{Text: "SELECT 1"})
+	if !strings.Contains(fmt.Sprint(err), "one node of a cluster cannot prove") {
+		t.Errorf("one node: %v", err)
+	}
+}

@@ -1,0 +1,47 @@
+"""Checks that a query receipt is for the statement that was sent."""
+
+from fractions import Fraction
+from typing import Any
+
+from .errors import want
+from .gateway import Gateway
+from .query_receipts import HAS_SETTINGS, verify_query
+
+
+def argument_value(arg: Any) -> tuple[str, object]:
+    """Returns the type and value of an argument, as it is sent or as a receipt has it."""
+    if isinstance(arg, bool):
+        return "boolean", str(arg).lower()
+    if isinstance(arg, int | float):
+        integer = isinstance(arg, int) and -(2**63) <= arg < 2**63
+        return "integer" if integer else "amount", Fraction(str(arg))
+    if not isinstance(arg, dict):
+        return "null" if arg is None else "text", arg
+    kind, text = arg["type"], arg.get("value")
+    if kind in ("null", "any") or text is None:
+        return kind.replace("any", "null"), arg.get("hex")
+    if kind in ("integer", "index", "amount"):
+        return kind, Fraction(text.replace(",", "").replace("%", "/"))
+    return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
+
+
+def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
+    """Returns the verified receipt of the question in the body of a request."""
+    if HAS_SETTINGS.match(body["sql"]):
+        raise ValueError("pass settings as dialect and timezone, and not in the statement")
+    with gateway.open("/v1/query/receipt", body) as response:
+        text = response.read()
+    q = verify_query(text, ledger)
+    settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
+    if settings.get("dialect") == "juno":
+        del settings["dialect"]
+    blanks = " \t\r\n"
+    want(q.sql.lstrip(blanks) == body["sql"].lstrip(blanks), "the receipt is of another statement")
+    want(q.settings == settings, "the receipt has other settings")
+    want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
+    try:
+        same = list(map(argument_value, q.args)) == list(map(argument_value, body["args"]))
+    except (ValueError, ZeroDivisionError):
+        same = False
+    want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
+    return text
