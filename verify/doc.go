@@ -20,6 +20,8 @@
 //     of a quorum of the epoch in which that entry lies; where there is one voter, by its signature
 //     alone; by replay from a proven state to a proven position; or it is the genesis.
 //
+// A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
+//
 // Everything else is a [Claim]: it is carried on with the name of whoever claims it, printed so,
 // and never counted as proven. A [Verdict] says what is proven, up to which entry, what was found
 // wrong, what is only claimed, and what was not checked.

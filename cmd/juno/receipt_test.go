@@ -5,11 +5,16 @@ import (
 	"os"
 	"path/filepath"
 	"strconv"
+	"strings"
 	"testing"
 
 	"juno"
 	"juno/internal/cli"
 )
+
+func TestReceiptsPage(t *testing.T) {
+	typeHere(t, filepath.Join("..", "..", "docs", "RECEIPTS.md"))
+}
 
 // TestReceiptsOfCluster: every receipt that a cluster of four issues verifies, with its result
 // wherever other nodes can be asked.
@@ -42,6 +47,10 @@ func TestReceiptsOfCluster(t *testing.T) {
 		}
 		v.url = g.URL()
 		status, text, _ := v.ask("/v1/entries/"+index+"/receipt", "")
+		_, proof, _ := v.ask("/v1/query/receipt", `{"sql":"SELECT count(*) FROM accounts"}`)
+		if !strings.Contains(proof, []string{`"readings"`, "one node of a cluster"}[node]) {
+			t.Errorf("the query receipt of node %d: %s", node+1, proof)
+		}
 		if err := g.Close(); err != nil || status != http.StatusOK {
 			t.Fatalf("status %d, %v: %s", status, err, text)
 		}

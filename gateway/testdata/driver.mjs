@@ -30,6 +30,11 @@ async function call({ ledger: n, method, args, options }) {
       return Buffer.from(ledger.sign(...args)).toString("hex");
     case "submit":
       return ledger.submit(Buffer.from(args[0], "hex"));
+    case "query":
+    case "query_receipt": {
+      const question = Object.keys(options).length ? { sql: args[0], ...options } : args[0];
+      return ledger[camel(method)](question, ...args.slice(1));
+    }
     case "post":
       args = [args[0].map(([side, ...rest]) => juno[side](...rest))];
   }

@@ -63,7 +63,9 @@ var soundQueries = []queryCase{
 	{name: "witnessed", make: (*queryVector).showWitnesses},
 	{name: "no rows", make: resigned(func(r *juno.QueryReceipt) { r.Rows = nil })},
 	{name: "read after the index", make: resigned(func(r *juno.QueryReceipt) { r.At = 1 })},
-	{name: "defaults", make: resigned(func(r *juno.QueryReceipt) { r.Settings, r.Args = nil, nil })},
+	{name: "defaults", make: resigned(func(r *juno.QueryReceipt) {
+		r.Settings, r.Args = nil, nil
+	})},
 	{name: "today's voters sign the first entry", make: func(v *queryVector) bool {
 		v.moveTo(1)
 		return len(v.r.Epochs) > 0 && v.sign()
@@ -86,7 +88,9 @@ var soundQueries = []queryCase{
 var editedQueries = []queryCase{
 	{"other rows", "reading-rows", edited(func(r *juno.QueryReceipt) { r.Rows[0][1].Text = "99" })},
 	{"another scale", "", edited(func(r *juno.QueryReceipt) { r.Rows[0][1].Text = "12.5" })},
-	{"a text for an amount", "", edited(func(r *juno.QueryReceipt) { r.Rows[0][1].Kind = juno.Text })},
+	{"a text for an amount", "", edited(func(r *juno.QueryReceipt) {
+		r.Rows[0][1].Kind = juno.Text
+	})},
 	{"NULL for no text", "", edited(func(r *juno.QueryReceipt) { r.Rows[1][6] = juno.Value{} })},
 	{"fewer rows", "", edited(func(r *juno.QueryReceipt) { r.Rows = r.Rows[:3] })},
 	{"no rows", "", edited(func(r *juno.QueryReceipt) { r.Rows = nil })},
@@ -97,7 +101,9 @@ var editedQueries = []queryCase{
 	{"statement", "reading-question", edited(func(r *juno.QueryReceipt) { r.SQL += " " })},
 	{"argument", "", edited(func(r *juno.QueryReceipt) { r.Args[0].Value.Text = "bob" })},
 	{"argument name", "", edited(func(r *juno.QueryReceipt) { r.Args[0].Name = "whom" })},
-	{"argument kind", "", edited(func(r *juno.QueryReceipt) { r.Args[3].Value.Kind = juno.Integer })},
+	{"argument kind", "", edited(func(r *juno.QueryReceipt) {
+		r.Args[3].Value.Kind = juno.Integer
+	})},
 	{"fewer arguments", "", edited(func(r *juno.QueryReceipt) { r.Args = r.Args[:8] })},
 	{"dialect", "", edited(func(r *juno.QueryReceipt) { r.Settings["dialect"] = "juno" })},
 	{"no dialect", "", edited(func(r *juno.QueryReceipt) { delete(r.Settings, "dialect") })},

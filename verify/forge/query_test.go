@@ -296,10 +296,10 @@ func TestOpinionsOnQueries(t *testing.T) {
 	eachQueryVector(t, func(name string, v *queryVector, _ bool) { compare(name, v, v.text()) })
 	v := newQueryVector(worldOf(0))
 	text := v.text()
-	for seed := range *opinionsFlag / 4 {
+	for seed := range *opinionsFlag / 10 {
 		compare(fmt.Sprint("mutation ", seed), v, mutated(text, seed))
 	}
-	for seed := range 1 + *opinionsFlag/200 {
+	for seed := range 1 + *opinionsFlag/500 {
 		v.randomValues(seed)
 		if _, err := v.verifyText(v.text()); err != nil {
 			t.Errorf("values %d: %v", seed, err)

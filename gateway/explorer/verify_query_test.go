@@ -1,0 +1,49 @@
+package explorer_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/gateway"
+)
+
+// TestBrowserVerifiesQueries: the page shows the rows of a query receipt, as text, only if they are
+// proven.
+func TestBrowserVerifiesQueries(t *testing.T) {
+	b := openBrowser(t)
+	site := serve(t, gateway.Options{})
+	r, err := site.ledger.QueryReceipt(t.Context(), juno.Query{
+		Text: "SELECT :note AS note, NULL AS missing, 412 AS n",
+		Args: []juno.Arg{juno.Named("note", juno.TextValue("<b>x</b>\u202e"))},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	text, err := juno.FormatQueryReceipt(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.open(site.URL + "/verify")
+	drop := func(receipt string) {
+		quoted, _ := json.Marshal(receipt)
+		eval[any](b, fmt.Sprintf(`(() => {
+			const given = new DataTransfer(), input = document.querySelector("#evidence");
+			given.items.add(new File([%s], "receipt.json"));
+			input.files = given.files;
+			input.dispatchEvent(new Event("change", {bubbles: true}));
+		})()`, quoted))
+	}
+	drop(string(text))
+	b.await(`!!document.querySelector("#verdict .badge.good")`)
+	got := eval[string](b,
+		`[...document.querySelectorAll("#verdict td")].map(c => c.textContent)+""`)
+	if want := `<b>x</b>\u202e,NULL,412`; got != want {
+		t.Errorf("the cells are %q, want %q", got, want)
+	}
+	drop(strings.Replace(string(text), `"412"`, `"912"`, 1))
+	b.await(`!!document.querySelector("#verdict .badge.bad") &&
+		!document.querySelector("#verdict table")`)
+}
