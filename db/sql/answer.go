@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"unsafe"
 
 	"juno"
@@ -81,31 +80,7 @@ func (a *answer) start(args []juno.Arg) {
 		if err := a.run.holdPending(); err != nil {
 			return err
 		}
-		if a.plan.program != nil {
-			return a.startProgram(args)
-		}
-		p, offset, err := a.conn.prepare(a.plan.text)
-		if err != nil {
-			return a.refused(err, offset)
-		}
-		a.stmt = p
-		n := len(a.plan.columns)
-		if a.plan.direct == nil && p.columns != n {
-			return fmt.Errorf("sql: %d columns where the rewriter saw %d", p.columns, n)
-		}
-		a.row, a.ends = make([]juno.Value, n), make([]int, n)
-		a.columns = make([]juno.Column, n)
-		for i, c := range a.plan.columns {
-			a.columns[i] = juno.Column{Name: c.name, Kind: c.kind.valueKind()}
-			if a.plan.direct == nil {
-				a.columns[i].Name = p.names[i]
-			}
-		}
-		if err := a.bind(args); err != nil {
-			return err
-		}
-		a.more, err = a.conn.step(p)
-		return err
+		return a.startProgram(args)
 	})
 }
 
@@ -194,50 +169,10 @@ func (a *answer) reserve(n int) error { return a.buffer.Grow(2 * int64(n)) }
 func (a *answer) readCells() error {
 	a.bytes = 0
 	for i := range a.row {
-		if err := a.value(i, &a.row[i]); err != nil {
+		if err := a.readTyped(i, &a.row[i]); err != nil {
 			return err
 		}
 		a.ends[i] = len(a.texts)
-	}
-	return nil
-}
-
-// value reads one cell, but for its text, which it appends to texts. A floating-point number where
-// none can be is refused: it would be money that lost its exactness on a way that nobody thought
-// of.
-func (a *answer) value(i int, v *juno.Value) error {
-	if a.plan.program != nil {
-		return a.readTyped(i, v)
-	}
-	tls, handle, n := a.conn.tls, a.stmt.handle, int32(i)
-	kind := a.plan.columns[i].kind
-	switch lite.Xsqlite3_column_type(tls, handle, n) {
-	case lite.SQLITE_NULL:
-		*v = juno.Value{}
-	case lite.SQLITE_INTEGER:
-		*v = juno.Value{Kind: juno.Integer, Integer: lite.Xsqlite3_column_int64(tls, handle, n)}
-	case lite.SQLITE_FLOAT:
-		if kind.class != classReal && (kind.class != classAny || kind.money) {
-			return refuse("exact(x) and approx(x) say which of the two is meant",
-				"column %s came out as a floating-point number", a.columns[i].Name)
-		}
-		*v = juno.Value{Kind: juno.Float, Float: lite.Xsqlite3_column_double(tls, handle, n)}
-	case lite.SQLITE_BLOB:
-		b, err := a.cell(lite.Xsqlite3_column_blob(tls, handle, n), n)
-		if err != nil {
-			return err
-		}
-		*v = juno.Value{Kind: juno.Blob, Blob: []byte(b)}
-	default:
-		text, err := a.cell(lite.Xsqlite3_column_text(tls, handle, n), n)
-		if err != nil {
-			return err
-		}
-		a.texts = append(a.texts, text...)
-		*v = juno.Value{Kind: juno.Text} // readRow fills in the text
-		if kind.class == classExact {
-			v.Kind = juno.Exact
-		}
 	}
 	return nil
 }
@@ -272,22 +207,6 @@ func (a *answer) Close() error {
 	return nil
 }
 
-// refused is SQLite's complaint about a text.
-func (a *answer) refused(err error, offset int) error {
-	var l *liteError
-	if !errors.As(err, &l) || a.run.err != nil || l.code&0xff != lite.SQLITE_ERROR {
-		return err
-	}
-	q := &juno.QueryError{Message: l.message, Offset: a.plan.back.original(offset)}
-	if q.Offset > len(a.plan.original) {
-		q.Offset = -1
-	}
-	if strings.Contains(l.message, "no query solution") {
-		q.Hint = "two tables that take their moment from each other cannot be read"
-	}
-	return q
-}
-
 // translate makes of an error one that tells a user something.
 func (a *answer) translate(err error) error {
 	var q *juno.QueryError
@@ -314,7 +233,7 @@ func (a *answer) translate(err error) error {
 	case lite.SQLITE_TOOBIG:
 		return errValueTooLong
 	case lite.SQLITE_AUTH:
-		return refuseAs("25006", writeHint, "%s", l.message)
+		return refuseAs("25006", "", "%s", l.message)
 	}
 	return fromLite(l, stateArgument)
 }

@@ -11,12 +11,15 @@ import (
 	"juno"
 	"juno/internal/budget"
 	"juno/internal/heap"
+	"juno/internal/sql/emit"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 )
 
 func TestExponentBoundary(t *testing.T) {
 	e := newLedger().engine(t, Options{})
 	for number, ok := range map[string]bool{
-		"0.1e155": true, "0.01e156": false, "10e-155": true, "100e-156": false,
+		"0.1e155": true, "0.1e156": false, "10e-155": true, "10e-156": false,
 		"1e154": true, "1e155": false, "1e-154": true, "1e-155": false,
 	} {
 		if err := discard(t.Context(), e, "SELECT "+number); (err == nil) != ok {
@@ -96,18 +99,18 @@ func TestStatementTimeBoundary(t *testing.T) {
 	}
 }
 
-// TestDocumentedLimits pins the values that TestLimitBoundaries and TestRewriteBoundaries try.
+// TestDocumentedLimits pins the values that TestLimitBoundaries and the tests of resolve try.
 func TestDocumentedLimits(t *testing.T) {
 	for i, c := range [][2]int{
-		{statementBytesMax, 1 << 20},
-		{rewrittenBytesMax, 4 << 20},
+		{parse.StatementBytesMax, 1 << 20},
+		{emit.TextBytesMax, 4 << 20},
 		{valueBytesMax, 8 << 20},
 		{columnsMax, 500},
-		{exprDepthMax, 200},
-		{compoundMax, 50},
-		{withTermsMax, 100},
-		{partsMax, 1_048_576},
-		{resolveStepsMax, 67_108_864},
+		{parse.ExprDepthMax, 200},
+		{parse.ChainMax, 500},
+		{parse.WithTermsMax, 100},
+		{resolve.PartsMax, 1_048_576},
+		{resolve.StepsMax, 67_108_864},
 		{wildcardsMax, 50_000},
 		{instructionsMax, 10_000},
 		{foldedRangesMax, 100},

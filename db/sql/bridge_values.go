@@ -27,11 +27,16 @@ type executable struct {
 	// results and resultTypes describe the columns that SQLite returns, except for hidden ones.
 	results     []juno.Column
 	resultTypes []types.Type
+	money       []bool // see tree.Column.Money
 }
 
-// compile writes a statement for SQLite.
-func compile(s *tree.Statement) (executable, error) {
-	program, err := emit.Statement(s)
+// compile writes a statement for SQLite, which computes no results if they are read directly.
+func compile(s *tree.Statement, direct bool) (executable, error) {
+	written := s
+	if direct {
+		written = withoutResults(s)
+	}
+	program, err := emit.Statement(written)
 	x := executable{program: program, env: s.Env, params: s.Params, times: s.Moments}
 	columns := s.Query.Columns
 	if s.Explain {
@@ -41,7 +46,7 @@ func compile(s *tree.Statement) (executable, error) {
 	for _, c := range columns {
 		if !c.Hidden {
 			x.results = append(x.results, juno.Column{Name: c.Name, Kind: c.Kind})
-			x.resultTypes = append(x.resultTypes, c.Type)
+			x.resultTypes, x.money = append(x.resultTypes, c.Type), append(x.money, c.Money)
 		}
 	}
 	return x, err
@@ -50,7 +55,11 @@ func compile(s *tree.Statement) (executable, error) {
 // size returns about how much memory a compiled statement takes.
 func (x *executable) size() int {
 	const siteBytes, itemBytes = 256, 64
-	return len(x.program.Text) + x.program.DataBytes +
+	names := 0
+	for _, c := range x.results {
+		names += len(c.Name)
+	}
+	return len(x.program.Text) + x.program.DataBytes + names +
 		siteBytes*(len(x.program.Sites)+len(x.times)) + itemBytes*(len(x.results)+len(x.params))
 }
 
@@ -126,7 +135,7 @@ func (x *executable) latestMoment(args []juno.Arg) (latest juno.Millis) {
 		return 0
 	}
 	env, clock := *x.env, false
-	env.Now = func() time.Time { clock = true; return time.Time{} }
+	env.Now = func() time.Time { clock = true; return time.Unix(0, 0) }
 	values, err := x.arguments(&env, args)
 	if err != nil || clock {
 		return 0
@@ -216,7 +225,8 @@ func (a *answer) readTyped(i int, cell *juno.Value) (err error) {
 // is refused: it would be an amount that has lost its exactness.
 func (a *answer) setCell(i int, v types.Value, cell *juno.Value) (err error) {
 	t := a.plan.resultTypes[i]
-	if v.Class == types.Float && t != types.Float8 && t != types.Float4 && t != types.Dynamic {
+	if v.Class == types.Float && t != types.Float8 && t != types.Float4 &&
+		(t != types.Dynamic || a.plan.money[i]) {
 		return refuseAs(stateDatatype, "exact(x) and approx(x) say which of the two is meant",
 			"column %s came out as a floating-point number", a.columns[i].Name)
 	}

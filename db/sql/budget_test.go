@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/types"
 	"juno/internal/testenv"
 )
 
@@ -66,23 +68,30 @@ func TestEveryFunctionEnds(t *testing.T) {
 	l := randomLedger(30, 5, true)
 	e := l.engine(t, Options{Timeout: 20 * time.Millisecond})
 	rng := rand.New(rand.NewPCG(7, 8))
-	draw := func(f function) string {
-		args := make([]string, f.args[0]+rng.IntN(min(f.args[1], 6)-f.args[0]+1))
+	draw := func(s *types.Signature) string {
+		n := len(s.Args)
+		if s.Variadic {
+			n += rng.IntN(4)
+		}
+		args := make([]string, n)
 		for i := range args {
 			args[i] = hostileArguments[rng.IntN(len(hostileArguments))]
 		}
 		return strings.Join(args, ", ")
 	}
 	for _, name := range Functions() {
-		f := functions[name]
-		over := ""
-		if f.use == useWindow {
-			over = " OVER (ORDER BY value ROWS 1000 PRECEDING)"
+		overloads := builtin.Named(name)
+		if overloads == nil { // coalesce and the like
+			overloads = builtin.Named("concat_ws")
 		}
 		for range 2 {
-			call := name + "(" + draw(f) + ")" + over
+			s, over := overloads[rng.IntN(len(overloads))], ""
+			if s.Role == types.WindowRole {
+				over = " OVER (ORDER BY value ROWS 1000 PRECEDING)"
+			}
+			call := name + "(" + draw(s) + ")" + over
 			within(t, e, "SELECT "+call+" FROM generate_series(1)")
-			if f.use != useWindow {
+			if over == "" {
 				within(t, e, "SELECT count(x) FROM (SELECT "+call+" AS x FROM generate_series(1))")
 			}
 		}

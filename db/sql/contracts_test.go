@@ -8,17 +8,14 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 )
 
 // noContracts is what a ledger without contracts finds.
 func noContracts() *contractSet { return nil }
 
-func parseStatement(text string) (s *statement, err error) {
-	defer catch(&err)
-	return newParser(&lexer{text: text}).statement(), nil
-}
-
-func makePlan(text string, shape []argShape, contracts func() *contractSet) (*plan, error) {
+func makePlan(text string, shape []resolve.Argument, contracts func() *contractSet) (*plan, error) {
 	return makePlanWithin(context.Background(), text, shape, contracts)
 }
 
@@ -226,7 +223,7 @@ func TestModuleNames(t *testing.T) {
 				t.Fatalf("modules %s and %s are both %s", owner, name, inSQL)
 			}
 			owners[inSQL] = name
-			if _, err := parseStatement("SELECT 1 FROM " + inSQL + ".t"); err != nil {
+			if _, err := parse.Parse("SELECT 1 FROM "+inSQL+".t", nil); err != nil {
 				t.Fatalf("module %s: %v", name, err)
 			}
 		}

@@ -1,9 +1,6 @@
 package sql
 
 import (
-	"strings"
-
-	"juno"
 	"juno/internal/journal"
 )
 
@@ -23,67 +20,6 @@ func parseDate(s string) (journal.Date, bool) {
 	t, ok := parseInstant(s)
 	day := journal.DateOf(t.at)
 	return day, ok && day.Valid()
-}
-
-// dateBound returns the text that a date is compared with. As in PostgreSQL, a date stands for its
-// midnight: any later time of the day lies between it and the next date.
-func dateBound(s string) (string, bool) {
-	t, ok := parseInstant(s)
-	return strings.TrimSuffix(t.bound(), "T00:00:00.000Z"), ok
-}
-
-// compareDates prepares a comparison in which an expression is an accounting date. It reports false
-// if one is a time that only the run will know: then all are compared as times.
-func (w *rewriter) compareDates(all []*expr) bool {
-	for _, e := range all {
-		plain := e.unparen()
-		if e.kind.class == classInstant && plain.op != opInstant && plain.op != opParam {
-			return false
-		}
-	}
-	for _, e := range all {
-		switch plain := e.unparen(); {
-		case e.kind.class == classInteger, e.kind.class == classReal, e.kind.class == classBlob:
-			fail(e.start, dateHint, "a date meets %s", article(e.kind.class))
-		case plain.op == opParam && e.kind.class != classNull:
-			w.convert(plain, toDate)
-		case plain.op == opString, plain.op == opInstant:
-			bound, ok := dateBound(plain.text)
-			if !ok {
-				fail(plain.start, dateHint, "'%.40s' is not a date", plain.text)
-			}
-			if w.emit {
-				w.edits.replaceAgain(plain.start, plain.end, "'"+bound+"'")
-			}
-		}
-	}
-	return true
-}
-
-// wantDate refuses what cannot be the date that a table-valued function takes.
-func (w *rewriter) wantDate(t *tableInfo, a *expr, k kind) {
-	w.takes(a, juno.Text)
-	if k.money || k.class == classInteger || k.class == classReal || k.class == classBlob {
-		fail(a.start, dateHint, "%s wants a date here, not %s", t.name, article(k.class))
-	}
-	if plain := a.unparen(); plain.op == opString {
-		if _, ok := parseDate(plain.text); !ok {
-			fail(plain.start, dateHint, "'%.40s' is not a date", plain.text)
-		}
-	}
-}
-
-// date converts an argument that is compared with a date.
-func (s *slot) date(v *juno.Value) (juno.Value, error) {
-	text := v.Text
-	if v.Kind == juno.Instant {
-		text = juno.Millis(v.Integer).String()
-	}
-	bound, ok := dateBound(text)
-	if !ok {
-		return *v, s.refuse(dateHint, "'"+clip(text)+"' is not a date")
-	}
-	return juno.TextValue(bound), nil
 }
 
 // narrowDate bounds the accounting date. Both bounds are inclusive: SQLite drops what < and > leave

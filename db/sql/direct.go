@@ -2,9 +2,9 @@ package sql
 
 import (
 	"slices"
-	"strings"
 
 	"juno"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -12,48 +12,50 @@ import (
 // come straight from the table that SQLite's cursor stands on: to carry them through SQLite takes
 // as long as everything else together, and whoever copies a whole table feels that.
 
-// direct returns the places of the shown columns in their table, if a statement can be read so.
-func (w *rewriter) direct(s *selectStmt) []int {
-	c := s.cores[0]
-	if len(s.cores) > 1 || w.selects != 1 || w.ors || s.order != nil {
+// readDirectly returns the places of the result columns in their table, if a statement can be read
+// so. SQLite must have one cursor, which stands on each row when it is returned.
+func readDirectly(s *tree.Statement) []int {
+	q := s.Query
+	if s.Explain || q.Select == nil || q.With != nil || q.Order != nil {
 		return nil
 	}
-	if c.distinct || c.values != nil || c.group != nil || c.having != nil || c.windows != nil {
+	from := q.Select.From
+	if from == nil || from.Table == nil || q.Select.Distinct || q.Select.DistinctOn != nil ||
+		q.Select.Grouped || !isSimple(from.Args...) ||
+		!isSimple(q.Select.Where, from.AsOf, q.Limit, q.Offset) {
 		return nil
 	}
-	if c.from == nil || len(c.from.items) != 1 || c.from.items[0].table.text == "" {
-		return nil
-	}
-	t := findTable(c.from.items[0].table.text)
+	t := findTable(from.Table.Name)
 	if t == nil || t.foreign {
 		return nil
 	}
 	var columns []int
-	for _, r := range c.results {
-		switch {
-		case r.expr == nil:
-			for i := range t.columns {
-				if !t.columns[i].hidden {
-					columns = append(columns, i)
-				}
-			}
-			continue
-		case r.expr.op != opName, r.alias != nil && c.where != nil: // which may name the alias
+	for _, e := range q.Select.Results {
+		if e.Op != tree.OpColumn {
 			return nil
 		}
-		name := r.expr.names[len(r.expr.names)-1].text
-		if t.column(name) < 0 || strings.EqualFold(name, "check") {
+		// SQLite has to know that these are read.
+		if name := t.columns[e.Index].name; name == t.costly || slices.Contains(t.details, name) {
 			return nil
 		}
-		columns = append(columns, t.column(name))
-	}
-	for _, i := range columns {
-		// SQLite has to know that it is read.
-		if name := t.columns[i].name; name == t.costly || slices.Contains(t.details, name) {
-			return nil
-		}
+		columns = append(columns, e.Index)
 	}
 	return columns
+}
+
+// isSimple reports whether expressions have neither OR nor a subquery.
+func isSimple(list ...*tree.Expr) bool {
+	return !slices.ContainsFunc(list, func(e *tree.Expr) bool {
+		return e != nil && (e.Op == tree.OpOr || e.Query != nil || !isSimple(e.Args...))
+	})
+}
+
+// withoutResults returns a statement that finds the rows of s, and computes nothing of them.
+func withoutResults(s *tree.Statement) *tree.Statement {
+	statement, query, selection := *s, *s.Query, *s.Query.Select
+	selection.Results, query.Columns = nil, nil
+	statement.Query, query.Select = &query, &selection
+	return &statement
 }
 
 // readDirect reads the row that SQLite's only cursor stands on.
@@ -67,8 +69,7 @@ func (a *answer) readDirect() error {
 		a.conn.scanning.reader.column(column, out)
 		if cell.Kind == juno.Text && a.columns[i].Kind == juno.Exact {
 			cell.Kind = juno.Exact
-			if a.plan.program != nil && !a.run.env.ExactQuotients &&
-				slices.Contains(a.texts[start:], '%') {
+			if !a.run.env.ExactQuotients && slices.Contains(a.texts[start:], '%') {
 				fraction := types.Str(string(a.texts[start:]))
 				a.texts = a.texts[:start]
 				if err := a.setCell(i, fraction, cell); err != nil {

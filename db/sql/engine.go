@@ -13,6 +13,8 @@ import (
 	"juno/internal/budget"
 	"juno/internal/heap"
 	"juno/internal/pending"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/settings"
 )
 
 // Options are the limits of an engine. Zero fields take the default.
@@ -166,13 +168,19 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := juno.CheckArgs(q.Args); err != nil {
 		return nil, err
 	}
+	q, shift, err := settings.Fold(q)
+	if err != nil {
+		return nil, err
+	}
 	q.Text = explainCall(q.Text)
 	r := request{q, writes}
-	running, quick := e.lanes(budget.ClientOf(ctx))
-	if running.tryEnter() {
-		return e.start(ctx, &r, running)
+	var rows juno.Rows
+	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
+		rows, err = e.start(ctx, &r, running)
+	} else {
+		rows, err = e.startLater(ctx, &r, running, quick)
 	}
-	return e.startLater(ctx, &r, running, quick)
+	return rows, settings.Unshift(err, shift)
 }
 
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
@@ -208,13 +216,13 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 type planKey struct{ text, shape string }
 
 // plan returns the rewritten statement.
-func (e *Engine) plan(ctx context.Context, text string, shape []argShape) (*plan, error) {
+func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument) (*plan, error) {
 	return e.planWith(ctx, text, shape, e.contracts)
 }
 
 // planWith is plan for some tables of contracts.
 func (e *Engine) planWith(
-	ctx context.Context, text string, shape []argShape,
+	ctx context.Context, text string, shape []resolve.Argument,
 	tables func(context.Context) (*contractSet, error),
 ) (p *plan, err error) {
 	key := planKey{text, shapeKey(shape)}
@@ -288,7 +296,7 @@ func (e *Engine) begin(
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
 	}
 	r.low, _ = e.source.Held()
-	if err := r.settleAll(ctx, p.moments(q.Args)); err != nil {
+	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err
 	}
 	c, err := e.take(p)

@@ -41,7 +41,7 @@ func parseDecimal(s string) (d decimal, ok bool) {
 	for i := range len(digits) {
 		c := digits[i]
 		switch {
-		case isDigit(c):
+		case c >= '0' && c <= '9':
 			d.mantissa = 10*d.mantissa + int64(c-'0')
 		case c == '.' && point < 0 && i > 0 && i < len(digits)-1:
 			point = i
@@ -202,68 +202,4 @@ func compareInts(a, b int64) int {
 		return 1
 	}
 	return 0
-}
-
-// total adds up amounts. As long as they are decimals that fit, it stays in one int64.
-type total struct {
-	decimal
-	rest juno.Amount // what no longer fitted
-	used bool        // rest is not zero
-}
-
-// addDecimal adds a decimal.
-func (t *total) addDecimal(d decimal) error {
-	scale := max(t.scale, d.scale)
-	sum, ok := t.rescale(scale)
-	if ok {
-		var part int64
-		if part, ok = d.rescale(scale); ok {
-			sum, ok = add64(sum, part)
-		}
-	}
-	if ok {
-		t.decimal = decimal{sum, scale}
-		return nil
-	}
-	if err := t.flush(); err != nil {
-		return err
-	}
-	return t.addAmount(d.amount())
-}
-
-// addAmount adds any amount.
-func (t *total) addAmount(a juno.Amount) error {
-	sum, err := t.rest.Add(a)
-	if err != nil {
-		return err
-	}
-	t.rest, t.used = sum, true
-	return nil
-}
-
-// flush moves the decimal into the rest.
-func (t *total) flush() error {
-	if t.mantissa == 0 {
-		t.decimal = decimal{}
-		return nil
-	}
-	if t.mantissa == -1<<63 { // the one value that has no negative, which NewRatio needs
-		half := decimal{t.mantissa / 2, t.scale}.amount()
-		t.decimal = decimal{}
-		if err := t.addAmount(half); err != nil {
-			return err
-		}
-		return t.addAmount(half)
-	}
-	d := t.decimal
-	t.decimal = decimal{}
-	return t.addAmount(d.amount())
-}
-
-// amount returns the sum.
-func (t *total) amount() (juno.Amount, error) {
-	if err := t.flush(); err != nil {
-		return juno.Amount{}, err
-	}
-	return t.rest, nil
 }

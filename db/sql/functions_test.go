@@ -1,57 +1,28 @@
 package sql
 
 import (
-	"regexp"
-	"strings"
+	"slices"
 	"testing"
+
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/types"
 )
 
-// TestFunctionLines: every function that a statement may call is described, and takes as many
-// arguments as its description says.
-func TestFunctionLines(t *testing.T) {
-	described := map[string]bool{}
+// TestFunctionUsages: every function that only Juno's dialect has is listed, and says what it is.
+func TestFunctionUsages(t *testing.T) {
 	for _, f := range FunctionUsages() {
-		described[f.Name] = true
-		known, exists := functions[f.Name]
-		switch {
-		case !exists:
-			t.Errorf("%s is described and does not exist", f.Name)
-		case f.Doc == "":
-			t.Errorf("%s: nothing says what it returns", f.Usage)
-		case arity(f.Usage) != known.args:
-			t.Errorf("%s: %v arguments, it takes %v", f.Usage, arity(f.Usage), known.args)
+		if f.Usage == "" || f.Doc == "" {
+			t.Errorf("%s is described as %q: %q", f.Name, f.Usage, f.Doc)
 		}
 	}
-	for name := range functions {
-		if !described[name] {
-			t.Errorf("%s is not described", name)
+	names := Functions()
+	for _, s := range builtin.Signatures() {
+		if s.Name[0] >= 'a' && s.Name[0] <= 'z' && (s.Only == types.Juno || s.Native != "") &&
+			!slices.Contains(names, s.Name) {
+			t.Errorf("%s is not described", s.Name)
 		}
 	}
-}
-
-// word is a name, or … for any number more.
-var word = regexp.MustCompile(`[a-z_0-9]+|…|\[|\]`)
-
-// arity counts the arguments of a description: those outside of square brackets, and all.
-func arity(usage string) (args [2]int) {
-	_, list, _ := strings.Cut(usage, "(")
-	optional, more := 0, false
-	for _, w := range word.FindAllString(list, -1) {
-		switch w {
-		case "[":
-			optional++
-		case "]":
-			optional--
-		case "…":
-			more = true
-		default:
-			if args[1]++; optional == 0 {
-				args[0]++
-			}
-		}
+	if !slices.IsSorted(names) || !slices.Contains(names, "iif") {
+		t.Errorf("the functions are %v", names)
 	}
-	if more {
-		args[1] = argsMax
-	}
-	return args
 }

@@ -9,6 +9,9 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/types"
 )
 
 // seeds returns all statements of testdata/sql.
@@ -40,69 +43,24 @@ func seeds(t testing.TB) []string {
 	return all
 }
 
-// literals returns the strings, blobs and quoted names of a text, in order.
-func literals(text string) []string {
-	var all []string
-	l := lexer{text: text}
-	for {
-		t := l.next()
-		switch t.kind {
-		case tokenEnd:
-			return all
-		case tokenString, tokenBlob, tokenQuoted:
-			all = append(all, text[t.start:t.end])
-		}
-	}
-}
-
-// comments returns what stands between the tokens of a text, in order, without the space.
-func comments(text string) []string {
-	var all []string
-	l := lexer{text: text}
-	last := 0
-	for {
-		t := l.next()
-		if gap := strings.TrimSpace(text[last:t.start]); gap != "" {
-			all = append(all, strings.Join(strings.Fields(gap), " "))
-		}
-		last = t.end
-		if t.kind == tokenEnd {
-			return all
-		}
-	}
-}
-
-// contains reports whether part can be found in all in order.
-func contains(all, part []string) bool {
-	for _, p := range part {
-		i := slices.Index(all, p)
-		if i < 0 {
-			return false
-		}
-		all = all[i+1:]
-	}
-	return true
-}
-
 // anyShape returns arguments for the parameters of a text, of kinds that depend on it.
-func anyShape(text string) []argShape {
+func anyShape(text string) []resolve.Argument {
 	names, positions, err := Parameters(text)
 	if err != nil || positions > juno.ArgsMax {
 		return nil
 	}
-	shape := make([]argShape, len(names)+positions)
+	shape := make([]resolve.Argument, len(names)+positions)
 	for i := range shape {
 		if i < len(names) {
-			shape[i].name = names[i]
+			shape[i].Name = names[i]
 		}
-		shape[i].kind = juno.ValueKind((len(text) + i) % (int(juno.Instant) + 1))
+		shape[i].Kind = juno.ValueKind((len(text) + i) % (int(juno.Instant) + 1))
 	}
 	return shape
 }
 
-// FuzzRewrite: rewriting never panics, keeps every comment and every string that is no time, not
-// even the present one, and no amount, and what it makes is a statement that the parser takes
-// again. Errors lie in the text.
+// FuzzRewrite: planning never panics, its errors lie in the text, and SQLite returns the columns that
+// the plan has.
 func FuzzRewrite(f *testing.F) {
 	for _, s := range seeds(f) {
 		f.Add(s)
@@ -117,42 +75,22 @@ func FuzzRewrite(f *testing.F) {
 			t.Fatalf("offset %d of %d: %v", q.Offset, len(text), err)
 		}
 		if err != nil {
+			if q != nil && q.Code == stateInternal {
+				t.Fatalf("%q: %v", text, err)
+			}
 			return
-		}
-		if _, err := parseStatement(p.text); err != nil && len(p.text) < statementBytesMax {
-			if !strings.Contains(err.Error(), "deep") {
-				t.Fatalf("%q\nbecame %q:\n%v", text, p.text, err)
-			}
-		}
-		if !contains(comments(p.text), comments(text)) {
-			t.Fatalf("%q\nlost a comment in %q", text, p.text)
-		}
-		var kept []string
-		for _, s := range literals(text) {
-			_, time := parseInstant(unquote(s))
-			if _, err := parseExact(unquote(s)); err != nil && !time && unquote(s) != "now" {
-				kept = append(kept, s)
-			}
-		}
-		if !contains(literals(p.text), kept) {
-			t.Fatalf("%q\nlost a literal in %q", text, p.text)
-		}
-		for i := range len(p.text) + 1 {
-			if at := p.back.original(i); at < 0 || at > len(text) {
-				t.Fatalf("%q: offset %d of %q leads to %d", text, i, p.text, at)
-			}
 		}
 		c, err := e.take(&plan{})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if prepared, offset, err := c.prepare(p.text); err == nil {
-			if p.direct == nil && prepared.columns != len(p.columns) {
-				t.Fatalf("%q: %d columns, the rewriter saw %d", text, prepared.columns,
-					len(p.columns))
+		if err := c.provide(p.program); err != nil {
+			t.Fatal(err)
+		}
+		if prepared, _, err := c.prepare(p.program.Text); err == nil {
+			if p.direct == nil && prepared.columns != max(len(p.results), 1) {
+				t.Fatalf("%q: %d columns, the plan has %d", text, prepared.columns, len(p.results))
 			}
-		} else if at := p.back.original(offset); at > len(text) {
-			t.Fatalf("%q: %v at %d", text, err, at)
 		} else if strings.Contains(err.Error(), "prohibited") ||
 			strings.Contains(err.Error(), "authorized") {
 			t.Fatalf("%q got as far as the authorizer: %v", text, err)
@@ -178,9 +116,9 @@ func FuzzSplit(f *testing.F) {
 			if s.Offset < end || s.Text != text[s.Offset:s.Offset+len(s.Text)] || s.Text == "" {
 				t.Fatalf("%q: statement %d is %q at %d", text, i, s.Text, s.Offset)
 			}
-			between := lexer{text: text[end:s.Offset]}
-			for tok := between.next(); tok.kind != tokenEnd; tok = between.next() {
-				if got := between.text[tok.start:tok.end]; got != ";" {
+			between := parse.NewLexer(text[end:s.Offset], 0, types.Juno)
+			for tok := between.Next(); tok.Kind != parse.TokenEnd; tok = between.Next() {
+				if got := text[end+tok.Start : end+tok.End]; got != ";" {
 					t.Fatalf("%q: %q fell out between statements", text, got)
 				}
 			}

@@ -93,18 +93,6 @@ func parseInstant(s string) (instant, bool) {
 	return instant{}, false
 }
 
-// readInstant is parseInstant for a text in a statement.
-func readInstant(s string, offset int) instant {
-	t, ok := parseInstant(s)
-	if !ok {
-		fail(offset, instantHint, "'%.40s' is not a time", s)
-	}
-	return t
-}
-
-// endOfDay returns the last millisecond of the day of t, UTC.
-func endOfDay(t juno.Millis) juno.Millis { return t - t%millisPerDay + millisPerDay - 1 }
-
 const millisPerDay = 24 * 60 * 60 * 1000
 
 // clockText writes times; it remembers the last day, because most rows share it.
@@ -144,12 +132,3 @@ func appendPadded(b []byte, n int64, width int) []byte {
 }
 
 func itoa(n int) string { return strconv.Itoa(n) }
-
-// atoi returns -1 for what is no small number.
-func atoi(s string) int {
-	n, err := strconv.Atoi(s)
-	if err != nil {
-		return -1
-	}
-	return n
-}

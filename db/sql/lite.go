@@ -6,10 +6,13 @@ import (
 	"sync"
 	"unsafe"
 
+	"juno"
 	"juno/internal/budget"
 	"juno/internal/heap"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/emit"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
 
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
@@ -46,10 +49,10 @@ const transient = ^uintptr(0)
 // Limits that SQLite itself enforces.
 const (
 	valueBytesMax   = 8 << 20 // one text or blob
-	columnsMax      = 500
-	compoundMax     = 50
+	columnsMax      = resolve.ColumnsMax
+	compoundMax     = parse.ChainMax
 	programStepsMax = 50000 // of a prepared statement
-	liteDepthMax    = 3*exprDepthMax + 100
+	liteDepthMax    = 3*parse.ExprDepthMax + 100
 	liteParserMax   = 2500
 	lookasideBytes  = 1200
 	lookasideSlots  = 100
@@ -60,25 +63,23 @@ const (
 
 // conn is one SQLite connection. One goroutine uses it at a time.
 type conn struct {
-	tls        *libc.TLS
-	db         uintptr
-	pins       runtime.Pinner // of everything whose address SQLite knows
-	modules    uintptr        // our callbacks for virtual tables
-	tables     []*boundTable
-	cursors    []*cursor // those not in use
-	files      []*temporaryFile
-	scanning   *cursor // that was opened last
-	aggregates []aggregate
-	freeAggs   []int
-	prepared   *lru[string, *prepared]
-	out        result
-	arguments  arguments
-	patterns   patterns // the last ones
-	account    budget.Account
-	run        *run            // the statement in progress
-	contracts  *contractSet    // whose tables it knows
-	learned    map[string]bool // those of them that were named
-	provided   map[string]bool // the names of sites and collations that it has
+	tls       *libc.TLS
+	db        uintptr
+	pins      runtime.Pinner // of everything whose address SQLite knows
+	modules   uintptr        // our callbacks for virtual tables
+	tables    []*boundTable
+	cursors   []*cursor // those not in use
+	files     []*temporaryFile
+	scanning  *cursor // that was opened last
+	prepared  *lru[string, *prepared]
+	out       result
+	arguments arguments
+	patterns  patterns // the last ones
+	account   budget.Account
+	run       *run            // the statement in progress
+	contracts *contractSet    // whose tables it knows
+	learned   map[string]bool // those of them that were named
+	provided  map[string]bool // the names of sites and collations that it has
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
@@ -177,14 +178,14 @@ func (c *conn) exec(text string) error {
 func (c *conn) harden() error {
 	limits := []struct{ limit, value int32 }{
 		{lite.SQLITE_LIMIT_LENGTH, valueBytesMax},
-		{lite.SQLITE_LIMIT_SQL_LENGTH, rewrittenBytesMax},
+		{lite.SQLITE_LIMIT_SQL_LENGTH, emit.TextBytesMax},
 		{lite.SQLITE_LIMIT_COLUMN, columnsMax},
 		{lite.SQLITE_LIMIT_EXPR_DEPTH, liteDepthMax},
 		{lite.SQLITE_LIMIT_COMPOUND_SELECT, compoundMax},
 		{lite.SQLITE_LIMIT_VDBE_OP, programStepsMax},
 		{lite.SQLITE_LIMIT_FUNCTION_ARG, emit.ArgsMax},
 		{lite.SQLITE_LIMIT_ATTACHED, 0},
-		{lite.SQLITE_LIMIT_VARIABLE_NUMBER, int32(slotsMax)},
+		{lite.SQLITE_LIMIT_VARIABLE_NUMBER, juno.ArgsMax},
 		{lite.SQLITE_LIMIT_TRIGGER_DEPTH, 1},
 		{lite.SQLITE_LIMIT_WORKER_THREADS, 0},
 		{lite.SQLITE_LIMIT_PARSER_DEPTH, liteParserMax},
@@ -225,8 +226,7 @@ func authorize(_ *libc.TLS, _ uintptr, action int32, first, second, _, _ uintptr
 			return lite.SQLITE_OK
 		}
 	case lite.SQLITE_FUNCTION:
-		if name := libc.GoString(second); emit.IsSite(name) || isNative(name) ||
-			allowedFunction(name) {
+		if name := libc.GoString(second); emit.IsSite(name) || isNative(name) {
 			return lite.SQLITE_OK
 		}
 	}

@@ -6,15 +6,8 @@ import (
 	"juno/internal/budget"
 )
 
-const (
-	// tokenBytes is about what a token takes with its node of the syntax tree, and partBytes what
-	// the rewriter allocates for a part.
-	tokenBytes = 256
-	partBytes  = 64
-)
-
-// meter counts the memory of parsing and rewriting one statement, and ends both, as fail does, when
-// it is refused or the context ends. A nil meter counts nothing.
+// meter counts the memory of planning one statement, and ends that when the memory is refused or
+// the context ends. It implements resolve.Meter.
 type meter struct {
 	ctx     context.Context
 	account budget.Account
@@ -30,30 +23,23 @@ func newMeter(ctx context.Context) *meter {
 
 func (m *meter) close() { m.account.End() }
 
-// spend counts n bytes.
-func (m *meter) spend(n int) {
-	if m == nil {
-		return
-	}
+// Spend counts n bytes.
+func (m *meter) Spend(n int) error {
 	if m.unpaid += n; m.unpaid < smallBytes {
-		return
+		return nil
 	}
 	if err := m.account.Take(int64(m.unpaid)); err != nil {
-		panic(parseError{err})
+		return err
 	}
 	m.unpaid = 0
-	m.work(stepsPerLook)
+	return m.Work(stepsPerLook)
 }
 
-// work counts n steps.
-func (m *meter) work(n int) {
-	if m == nil {
-		return
-	}
+// Work counts n steps.
+func (m *meter) Work(n int) error {
 	if m.steps += n; m.steps < stepsPerLook {
-		return
+		return nil
 	}
-	if m.steps = 0; m.ctx.Err() != nil {
-		panic(parseError{context.Cause(m.ctx)})
-	}
+	m.steps = 0
+	return context.Cause(m.ctx)
 }

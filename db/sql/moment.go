@@ -15,24 +15,6 @@ import (
 // named it, to be waited for.
 const aheadMax juno.Millis = 1000
 
-// moments returns the latest time that AS OF names in the text or by an argument, 0 if none does.
-func (p *plan) moments(args []juno.Arg) juno.Millis {
-	latest := max(p.moment, p.latestMoment(args))
-	for i := range p.slots {
-		of := p.slots[i].moment
-		if of == nil {
-			continue
-		}
-		// What is no time is refused when it is bound.
-		if v, err := p.slots[i].convert(&args[p.slots[i].arg].Value); err == nil {
-			if t, ok := parseInstant(v.Text); ok {
-				latest = max(latest, of.last(t.at))
-			}
-		}
-	}
-	return latest
-}
-
 // settleAll settles the latest moment of a statement before it runs, and brings the head up to it.
 // Where the caller has pinned the head, all nodes must choose the same one: the pinned, or the last
 // entry of the moment.

@@ -214,8 +214,8 @@ func askKinds(e *Engine, text string, args ...juno.Arg) (string, []juno.ValueKin
 		return "", nil, err
 	}
 	var kinds []juno.ValueKind
-	for _, c := range p.columns {
-		kinds = append(kinds, c.kind.valueKind())
+	for _, c := range p.results {
+		kinds = append(kinds, c.Kind)
 	}
 	return got, kinds, nil
 }

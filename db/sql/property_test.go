@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/sql/types"
 )
 
 // formula is a random expression: how it is written, and what it is.
@@ -297,7 +298,7 @@ func drawChain(t *rapid.T, parts int) string {
 	}
 	operand := func() string {
 		prefix := word("prefix", "", "", "", "", "-", "+", "~", "NOT ", "- -")
-		return prefix + word("operand", "0", "1", "2", "3", "7", "NULL", "(1+2)", "abs(-2)",
+		return prefix + word("operand", "0", "1", "2", "3", "7", "NULL", "(1+2)", "min(3,2)",
 			"CASE 2 WHEN 1+1 THEN 5 ELSE 6 END", "max(1,2)", "CAST(3 AS INTEGER)", "(SELECT 2)")
 	}
 	b := operand()
@@ -348,7 +349,7 @@ func TestPrecedence(t *testing.T) {
 		compared++
 		if got := strings.TrimPrefix(got, "="); got != want {
 			p, _ := makePlan(text, nil, noContracts)
-			t.Fatalf("%s: we say %q, SQLite says %q; rewritten: %s", text, got, want, p.text)
+			t.Fatalf("%s: we say %q, SQLite says %q; rewritten: %s", text, got, want, p.program.Text)
 		}
 	})
 	if compared < 20 {
@@ -366,9 +367,10 @@ func rawValue(c *conn, text string) (string, error) {
 	if _, err := c.step(p); err != nil {
 		return "", err
 	}
-	a := &answer{conn: c, stmt: p, plan: &plan{columns: []planColumn{{kind: kindReal}}}}
+	a := &answer{conn: c, stmt: p, plan: &plan{}}
+	a.plan.resultTypes, a.plan.money = []types.Type{types.Dynamic}, []bool{false}
 	var v juno.Value
-	err = a.value(0, &v)
+	err = a.readTyped(0, &v)
 	if v.Kind == juno.Text {
 		v.Text = string(a.texts)
 	}

@@ -423,7 +423,7 @@ func (s *scan) setArgument(c condition, args *arguments, i int) error {
 		return refuseAs("22007", instantHint, "argument %d: %.40q is neither an index nor a time",
 			c.number+1, args.text(i))
 	}
-	return refuse("", "argument %d: %.40q is not %s", c.number+1, args.text(i), article(c.takes))
+	return refuse("", "argument %d: %.40q is not %s", c.number+1, args.text(i), c.takes)
 }
 
 // narrowIndex bounds the stretch of the log. Values that SQLite would convert first are left to

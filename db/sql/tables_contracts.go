@@ -2,6 +2,7 @@ package sql
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"juno"
 )
@@ -176,7 +177,7 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 func freeName(name string, taken map[string]bool) string {
 	b := []byte(strings.ToLower(name))
 	for i, c := range b {
-		if !isWordByte(c) {
+		if (c < 'a' || c > 'z') && (c < '0' || c > '9') && c != '$' && c < utf8.RuneSelf {
 			b[i] = '_'
 		}
 	}

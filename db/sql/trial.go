@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sql/settings"
 	"juno/internal/syntax"
 
 	lite "modernc.org/sqlite/lib"
@@ -68,8 +69,9 @@ func (t *trialRows) Close() { t.cursor.Close() }
 
 // explainCall turns EXPLAIN CALL command [AS client, …] into a query.
 func explainCall(text string) string {
-	command, clients, ok := juno.CutTrial(text)
-	if !ok {
+	_, start, err := settings.Cut(text)
+	command, clients, ok := juno.CutTrial(text[start:])
+	if !ok || err != nil {
 		return text
 	}
 	if c, ok := syntax.Cut(command); ok && c.End == len(command) {

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/budget"
+	"juno/internal/sql/parse"
 	"juno/internal/worstcase"
 
 	lite "modernc.org/sqlite/lib"
@@ -106,7 +107,7 @@ func TestFlatteningIsCounted(t *testing.T) {
 		c.account.Begin(nil, smallBudget, &r.stop) // without c.run: the progress handler is blind
 		lite.Xsqlite3_memory_highwater(c.tls, 1)
 		before := lite.Xsqlite3_memory_used(c.tls)
-		if _, _, err := c.prepare(p.text); err == nil {
+		if _, _, err := c.prepare(p.program.Text); err == nil {
 			t.Error("the statement was compiled")
 		}
 		got := lite.Xsqlite3_memory_highwater(c.tls, 0) - before
@@ -202,20 +203,20 @@ func TestLimitBoundaries(t *testing.T) {
 		want  string
 		text  func(n int) string
 	}{
-		{statementBytesMax, "at most", func(n int) string {
+		{parse.StatementBytesMax, "at most", func(n int) string {
 			return "SELECT 1" + strings.Repeat(" ", n-len("SELECT 1"))
 		}},
 		{valueBytesMax, "longer than", func(n int) string {
 			return "SELECT length(zeroblob(" + itoa(n) + "))"
 		}},
 		{columnsMax, "too many columns", func(n int) string { return "SELECT " + listOf("1", n) }},
-		{exprDepthMax, "deep", func(n int) string {
+		{parse.ExprDepthMax, "deep", func(n int) string {
 			return "SELECT 1" + strings.Repeat(" OR 1", n-1)
 		}},
-		{compoundMax, "too many", func(n int) string {
+		{parse.ChainMax, "too many", func(n int) string {
 			return "SELECT 1" + strings.Repeat(" UNION SELECT 1", n-1)
 		}},
-		{withTermsMax, "WITH", func(n int) string { return chainOf("x", n-1) + " SELECT 1" }},
+		{parse.WithTermsMax, "WITH", func(n int) string { return chainOf("x", n-1) + " SELECT 1" }},
 		{wildcardsMax, "pattern of more", func(n int) string {
 			return "SELECT 'a' LIKE " + text(n)
 		}},
@@ -232,24 +233,6 @@ func TestLimitBoundaries(t *testing.T) {
 		err := discard(t.Context(), e, c.text(c.limit+1))
 		if err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("at %d: got %v, want %q", c.limit+1, err, c.want)
-		}
-	}
-}
-
-// TestRewriteBoundaries spends each budget of the rewriter to its end, and one unit more.
-func TestRewriteBoundaries(t *testing.T) {
-	for limit, spend := range map[int]func(*rewriteBudget, int, int){
-		partsMax: (*rewriteBudget).visit, resolveStepsMax: (*rewriteBudget).read,
-		rewrittenBytesMax: (*rewriteBudget).lengthen,
-	} {
-		var b rewriteBudget
-		try := func(n int) (err error) {
-			defer catch(&err)
-			spend(&b, 0, n)
-			return nil
-		}
-		if at, beyond := try(limit), try(1); at != nil || beyond == nil {
-			t.Errorf("at %d: %v; beyond: %v", limit, at, beyond)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 const placesMax = 100
 
 func (l *list) numbers() {
-	l.scalar("exact", exact, numeric, anything).flags(types.KeepsCurrency)
+	l.scalar("exact", exact, numeric, anything) // it drops the currency, so that any can be added
 	l.scalar("approx", approx, float, anything)
 	l.scalar("to_integer", toInteger, integer, anything)
 	for _, t := range []types.Type{integer, numeric} {

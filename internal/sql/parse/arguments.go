@@ -3,8 +3,6 @@ package parse
 import (
 	"strconv"
 	"strings"
-
-	"juno"
 )
 
 // ParamName returns the name of a parameter such as :a, or "" if it goes by position.
@@ -59,11 +57,6 @@ func Bind(params []*Expr, names []string) []int {
 // checkStyle wants a parameter to go the way that the first one and the arguments go.
 func checkStyle(e, first *Expr, names []string) {
 	name := ParamName(e)
-	if name != "" {
-		if err := juno.CheckArgName(name); err != nil {
-			Fail(SyntaxError, e.At, "?1 and $1 go by position", "%v", err)
-		}
-	}
 	switch {
 	case paramStyle(e) != paramStyle(first):
 		Fail(SyntaxError, e.At, "all of them ?, or all ?1, or all :name",

@@ -183,19 +183,34 @@ func (p *Parser) chain(n int, what string) {
 func (p *Parser) Param() *Expr {
 	t := p.Take()
 	e := p.node(&Expr{Op: OpParam, Text: t.Text}, t.Start)
-	if rest := t.Text[1:]; rest != "" && (t.Text[0] == '?' || t.Text[0] == '$' && isDigit(rest[0])) {
-		n, err := strconv.Atoi(rest)
-		valid := err == nil && n >= 1 && n <= juno.WriteArgsMax
-		if p.sqlite && (!valid || strconv.Itoa(n) != rest) {
-			Fail(NoParameter, t.Start, "", "parameter %.40s: want a number from 1 to %d", t.Text,
-				juno.WriteArgsMax)
-		} else if !valid {
-			Fail(NoParameter, t.Start, "", "there is no parameter %s", cut(t.Text))
-		}
-		e.Number = n
-	}
+	_, e.Number = readParam(t, p.sqlite)
 	p.Params = append(p.Params, e)
 	return e
+}
+
+// Param returns the name or the number of a parameter; ? has neither. It panics on an error.
+func (l *Lexer) Param(t Token) (name string, number int) { return readParam(t, l.sqlite) }
+
+func readParam(t Token, sqlite bool) (name string, number int) {
+	rest := t.Text[1:]
+	if rest == "" {
+		return "", 0
+	}
+	if t.Text[0] != '?' && (t.Text[0] != '$' || !isDigit(rest[0])) {
+		if err := juno.CheckArgName(rest); err != nil {
+			Fail(SyntaxError, t.Start, "?1 and $1 go by position", "%v", err)
+		}
+		return rest, 0
+	}
+	n, err := strconv.Atoi(rest)
+	valid := err == nil && n >= 1 && n <= juno.WriteArgsMax
+	if sqlite && (!valid || strconv.Itoa(n) != rest) {
+		Fail(NoParameter, t.Start, "", "parameter %.40s: want a number from 1 to %d", t.Text,
+			juno.WriteArgsMax)
+	} else if !valid {
+		Fail(NoParameter, t.Start, "", "there is no parameter %s", cut(t.Text))
+	}
+	return "", n
 }
 
 // End wants the end of the statement, after any semicolons.

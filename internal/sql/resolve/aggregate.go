@@ -69,7 +69,7 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 			"%s is not an ordered-set aggregate, so it cannot have WITHIN GROUP", s.Name)
 	case c.Within && len(e.Args) != s.Direct:
 		r.fail(stateNoFunction, at, "", "%s takes %s before WITHIN GROUP", s.Name,
-			plural(s.Direct, "argument"))
+			parse.Plural(s.Direct, "argument"))
 	case c.Within && c.Over != nil:
 		r.unsupported(at, "", "OVER for the ordered-set aggregate %s", s.Name)
 	}

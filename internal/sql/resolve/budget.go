@@ -1,6 +1,9 @@
 package resolve
 
-import "juno/internal/sql/tree"
+import (
+	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
+)
 
 // A short statement can stand for a huge one: a star repeats every column of its tables, a WITH
 // query is copied for every reference, and BETWEEN repeats its operand. So the resolver pays for
@@ -8,13 +11,13 @@ import "juno/internal/sql/tree"
 // depends on the statement alone: all nodes refuse the same ones.
 
 const (
-	// partsMax bounds the parts (expressions, tables and their columns) that the resolver makes, and
+	// PartsMax bounds the parts (expressions, tables and their columns) that the resolver makes, and
 	// those that a statement has once every reference to a WITH query is replaced by the query.
-	partsMax  = 1 << 20
+	PartsMax  = 1 << 20
 	partBytes = 160
-	// stepsMax bounds the work that allocates little: one step compares a short name, visits a node,
+	// StepsMax bounds the work that allocates little: one step compares a short name, visits a node,
 	// or scans bytesPerStep bytes of text.
-	stepsMax       = 1 << 26
+	StepsMax       = 1 << 26
 	bytesPerStep   = 4
 	shortNameBytes = 16
 
@@ -41,16 +44,16 @@ func (b *budget) visit(at, n int) {
 
 // expand pays for n parts that the executor copies.
 func (b *budget) expand(at, n int) {
-	if b.expanded += n; max(b.visited, b.expanded) > partsMax {
-		b.fail(stateTooComplex, at, simplerHint, "statement too complex: more than %d parts", partsMax)
+	if b.expanded += n; max(b.visited, b.expanded) > PartsMax {
+		b.fail(stateTooComplex, at, simplerHint, "statement too complex: more than %d parts", PartsMax)
 	}
 }
 
 // step pays for n steps.
 func (b *budget) step(at, n int) {
-	if b.steps += n; b.steps > stepsMax {
+	if b.steps += n; b.steps > StepsMax {
 		b.fail(stateTooComplex, at, simplerHint,
-			"statement too complex: more than %d steps to resolve its names", stepsMax)
+			"statement too complex: more than %d steps to resolve its names", StepsMax)
 	}
 	if b.meter != nil {
 		check(b.meter.Work(n))
@@ -86,7 +89,7 @@ func (b *budget) Keep(bytes int) error {
 
 func check(err error) {
 	if err != nil {
-		panic(failure{err})
+		parse.Abort(err)
 	}
 }
 

@@ -214,7 +214,7 @@ func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value 
 	for i, n := range c.ArgNames {
 		place := slices.Index(intervalArguments, r.folded(n.Text))
 		if place < 0 || all[place].Expr != nil {
-			r.fail(stateNoFunction, n.Start, Nearest(n.Text, intervalArguments),
+			r.fail(stateNoFunction, n.Start, parse.Nearest(n.Text, intervalArguments),
 				"make_interval has no further argument %.80q", n.Text)
 		}
 		all[place] = args[positional+i]

@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"juno/internal/sql/builtin"
@@ -83,6 +84,9 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 		}
 	}
 	own := r.overloads(name, len(args))
+	if s := r.dynamicArithmetic(name, own, args); s != nil {
+		return s
+	}
 	s := r.cheapest(own, args)
 	if s != nil && r.calculation(own, s, args) < 0 {
 		return s
@@ -96,8 +100,55 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 		r.fail(stateNoFunction, args[i].start(), "unixepoch(x) and julianday(x) make numbers of times",
 			"cannot calculate with a time")
 	}
+	for i, a := range args {
+		if a.Type == types.Float8 && takes(own, i, types.Numeric) && !takes(own, i, a.Type) {
+			r.fail(stateNoFunction, a.start(), "exact(x) makes an amount of it",
+				"%s is exact and takes no floating-point number", name)
+		}
+	}
 	return nil
 }
+
+// dynamicArithmetic returns the overload of an arithmetic operation on Dynamic values and integers,
+// or nil for any other call. Its result is an integer for integers, and otherwise an amount.
+func (r *resolver) dynamicArithmetic(
+	name string, overloads []*types.Signature, args []value,
+) *types.Signature {
+	if !slices.Contains(arithmetic, name) || !hasType(args, types.Dynamic) ||
+		slices.ContainsFunc(args, func(v value) bool {
+			return !v.isNull() && v.Type != types.Dynamic && v.Type != types.Int8 && v.Type != types.Bool
+		}) {
+		return nil
+	}
+	of := func(t types.Type) *types.Signature {
+		return r.cheapest(overloads, slices.Repeat([]value{null(t, -1)}, len(args)))
+	}
+	integers, amounts := of(types.Int8), of(types.Numeric)
+	if integers == nil || amounts == nil {
+		return nil
+	}
+	exact, _ := r.conversion(types.Dynamic, types.Numeric)
+	f := func(c *types.Call, args []types.Value) (_ types.Value, err error) {
+		s := integers
+		if name == "/" || args[0].Class != types.Integer || args[len(args)-1].Class != types.Integer {
+			s, args = amounts, slices.Clone(args)
+			for i := range args {
+				if args[i], err = exact(c, args[i:i+1]); err != nil {
+					return types.Value{}, err
+				}
+			}
+		}
+		return s.Scalar(&types.Call{Env: c.Env, Args: s.Args, Result: s.Result}, args)
+	}
+	return r.signature("dynamic "+name+strconv.Itoa(len(args)), func() *types.Signature {
+		return &types.Signature{
+			Name: name, Args: slices.Repeat([]types.Type{types.Dynamic}, len(args)),
+			Result: types.Dynamic, Scalar: f,
+		}
+	})
+}
+
+var arithmetic = []string{"+", "-", "*", "/", "%", "add", "sub", "mul", "mod", "neg"}
 
 // calculation returns which argument is a time or a blob where a number is wanted, or -1.
 func (r *resolver) calculation(all []*types.Signature, chosen *types.Signature, args []value) int {
@@ -123,7 +174,11 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 	for _, s := range candidates {
 		total := 0
 		for i, a := range args {
-			total += r.cost(a, parameterType(s, i))
+			t := parameterType(s, i)
+			if total += r.cost(a, t); isInteger(t) && (a.Type == types.Numeric || isFloat(a.Type)) &&
+				takes(candidates, i, types.Numeric) {
+				total = impossible // it would lose its fraction
+			}
 		}
 		if total >= least {
 			continue
@@ -164,7 +219,8 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 	for i, a := range args {
 		t := parameterType(s, i)
 		switch {
-		case t == types.Timestamptz && isClassic(a.Type):
+		case isClassic(a.Type) &&
+			(t == types.Timestamptz || s.Name == "instant" || s.Name == "end_of_day"):
 			if a.money || a.Type == types.Float8 || a.Type == types.Bytea {
 				r.fail(stateMismatch, a.start(), "", "%s wants a time, not %s", s.Name, noun(a.Type))
 			}

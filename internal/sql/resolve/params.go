@@ -2,6 +2,7 @@ package resolve
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,61 +13,32 @@ import (
 	"juno/internal/sql/types"
 )
 
-// paramStyle is how a parameter finds its argument.
-type paramStyle uint8
-
-const (
-	styleNext   paramStyle = iota // ?
-	styleNumber                   // ?1 and $1
-	styleName                     // :name, @name and $name
-)
-
-func styleOf(e *parse.Expr) paramStyle {
-	switch {
-	case e.Number > 0:
-		return styleNumber
-	case e.Text == "?":
-		return styleNext
-	}
-	return styleName
-}
-
-// bindParameters finds the argument of every parameter. Each parameter must have one, and each
-// argument must be used.
+// bindParameters finds the argument of every parameter. Each argument must be used, unless the
+// settings declare it.
 func (r *resolver) bindParameters() {
 	r.declareParameters()
-	params, args := r.in.Params, r.options.Args
-	count := len(args)
-	byName := make(map[string]int, count)
-	for i, a := range args {
-		byName[a.Name] = i
+	params := slices.Clip(r.in.Params)
+	count, numbered := len(r.options.Args), len(params) == 0 || params[0].Number > 0
+	optional := min(len(r.declared), count)
+	if r.options.Describe {
+		for i, e := range params {
+			if count = max(count, e.Number); !numbered {
+				count = max(count, i+1)
+			}
+		}
+		count = max(count, len(r.declared))
+		optional = count
+	}
+	names := make([]string, count)
+	for i, a := range r.options.Args {
+		names[i] = a.Name
+	}
+	for i := 0; i < optional && numbered; i++ {
+		params = append(params, &parse.Expr{Number: i + 1, Text: "$" + strconv.Itoa(i+1), At: -1})
 	}
 	r.arguments = make(map[*parse.Expr]int, len(params))
-	for i, e := range params {
-		if i == 0 {
-			r.checkStyle(e)
-		}
-		style, n := styleOf(e), e.Number-1
-		if style != styleOf(params[0]) {
-			r.fail(stateSyntax, e.Start, "all of them ?, or all ?1, or all :name",
-				"parameters of two styles: %s and %s", params[0].Text, e.Text)
-		}
-		found := true
-		switch style {
-		case styleNext:
-			n = i
-		case styleName:
-			n, found = byName[e.Text[1:]]
-		}
-		if r.arguments[e] = n; !found || n >= len(args) && !r.options.Describe {
-			r.failMissing(e)
-		}
-		count = max(count, n+1)
-	}
-	if r.options.Describe {
-		count = max(count, len(r.declared))
-	} else {
-		r.checkUsed()
+	for i, n := range parse.Bind(params, names) {
+		r.arguments[params[i]] = n
 	}
 	r.visit(-1, count)
 	r.out.Params, r.out.Kinds = make([]types.Type, count), make([]juno.ValueKind, count)
@@ -92,73 +64,9 @@ func (r *resolver) declareParameters() {
 	}
 }
 
-func (r *resolver) checkStyle(first *parse.Expr) {
-	if len(r.options.Args) == 0 {
-		return
-	}
-	switch named := r.options.Args[0].Name != ""; {
-	case named && styleOf(first) != styleName:
-		r.fail(stateNoParameter, first.Start, "",
-			"parameter %s goes by position, and the arguments have names", first.Text)
-	case !named && styleOf(first) == styleName:
-		r.fail(stateNoParameter, first.Start, "",
-			"parameter %s goes by name, and the arguments have none", first.Text)
-	}
-}
-
-func (r *resolver) failMissing(e *parse.Expr) {
-	hint := `values go beside the text: Query.Args, \bind in the shell, --arg`
-	if len(r.options.Args) > 0 {
-		var names []string
-		for _, a := range r.options.Args {
-			names = append(names, a.Name)
-		}
-		if hint = ""; styleOf(e) == styleName {
-			hint = Nearest(e.Text[1:], names)
-		}
-	}
-	r.fail(stateNoParameter, e.Start, hint, "parameter %s has no value (%s given)", r.label(e),
-		plural(len(r.options.Args), "argument"))
-}
-
-// checkUsed refuses an argument without a parameter, unless the settings declare it.
-func (r *resolver) checkUsed() {
-	used := make([]bool, len(r.options.Args))
-	for _, e := range r.in.Params {
-		used[r.arguments[e]] = true
-	}
-	for i, a := range r.options.Args {
-		if used[i] || i < len(r.declared) {
-			continue
-		}
-		label, lack := a.Name, "no parameters"
-		if label == "" {
-			label = strconv.Itoa(i + 1)
-		}
-		if len(r.in.Params) > 0 {
-			lack = [...]string{
-				styleNext: plural(len(r.in.Params), "parameter"), styleNumber: "no ?" + label,
-				styleName: "no :" + label,
-			}[styleOf(r.in.Params[0])]
-		}
-		r.fail(stateNoParameter, -1, "", "argument %s is not used: the statement has %s", label, lack)
-	}
-}
-
-// plural returns "no arguments", "1 argument" or "2 arguments".
-func plural(n int, noun string) string {
-	switch n {
-	case 0:
-		return "no " + noun + "s"
-	case 1:
-		return "1 " + noun
-	}
-	return strconv.Itoa(n) + " " + noun + "s"
-}
-
 // label names a parameter in messages.
 func (r *resolver) label(e *parse.Expr) string {
-	if styleOf(e) == styleNext {
+	if e.Text == "?" {
 		return "?" + strconv.Itoa(r.arguments[e]+1)
 	}
 	return e.Text

@@ -7,7 +7,6 @@
 package resolve
 
 import (
-	"fmt"
 	"strings"
 
 	"juno"
@@ -59,15 +58,7 @@ func Text(text string, o Options) (*tree.Statement, error) {
 
 // Statement resolves a parsed query, which it does not change.
 func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
-	defer func() {
-		switch p := recover().(type) {
-		case nil:
-		case failure:
-			err = p.err
-		default:
-			panic(p)
-		}
-	}()
+	defer parse.Catch(&err)
 	env := builtin.NewEnv(s.Profile)
 	env.ExactQuotients = env.ExactQuotients || s.Settings.Quotients == settings.Exact
 	if s.Settings.TimeZone != "" {
@@ -94,7 +85,7 @@ func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
 	return r.out, nil
 }
 
-// resolver resolves one statement. An error ends it with a panic of type failure.
+// resolver resolves one statement. An error ends it as it ends the parser, by a panic.
 type resolver struct {
 	*types.Profile
 	budget
@@ -115,8 +106,6 @@ type resolver struct {
 	asOfUses   int                       // references to a hidden column as_of
 }
 
-type failure struct{ err error }
-
 // The SQLSTATEs of the resolver.
 const (
 	stateSyntax          = "42601"
@@ -124,7 +113,6 @@ const (
 	stateNoTable         = "42P01"
 	stateNoFunction      = "42883"
 	stateNoObject        = "42704"
-	stateNoParameter     = "42P02"
 	stateAmbiguousColumn = "42702"
 	stateAmbiguousCall   = "42725"
 	stateDuplicateAlias  = "42712"
@@ -137,14 +125,12 @@ const (
 	stateReference       = "42P10"
 	stateWrongObject     = "42809"
 	stateIndeterminate   = "42P18"
-	stateInvalidValue    = "22023"
 	stateTooComplex      = "54001"
 	stateTooManyColumns  = "54011"
 )
 
 func (*budget) fail(code string, at int, hint, format string, args ...any) {
-	message := fmt.Sprintf(format, args...)
-	panic(failure{&juno.QueryError{Message: message, Offset: at, Hint: hint, Code: code}})
+	parse.Fail(code, at, hint, format, args...)
 }
 
 // unsupported refuses what PostgreSQL answers.

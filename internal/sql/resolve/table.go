@@ -71,7 +71,7 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 			known = r.options.Contracts.Names()
 		}
 	}
-	hint := Nearest(name, known)
+	hint := parse.Nearest(name, known)
 	switch {
 	case r.SQLiteTokens && (strings.HasPrefix(table, "pg_") || qualifier == "information_schema"):
 		hint = "only the PostgreSQL port has the catalog: see the tables named tables and columns"

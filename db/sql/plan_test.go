@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/sql/parse"
 )
 
 // listOf repeats a part with commas between.
@@ -26,7 +27,7 @@ func chainOf(shown string, n int) string {
 }
 
 // TestExpansionIsRefused: a statement that multiplies its columns, tables, names or text is refused
-// by the rewriter, before the memory is taken.
+// by the planner, before the memory is taken.
 func TestExpansionIsRefused(t *testing.T) {
 	const columns, parts, steps = "too many columns", "1048576 parts", "steps to resolve"
 	wide := "WITH w AS (SELECT " + listOf("1 x", columnsMax-1) + ", 1 z), v AS (SELECT 1 y) "
@@ -39,27 +40,28 @@ func TestExpansionIsRefused(t *testing.T) {
 		},
 		{"one star over a join", wide + "SELECT * FROM w, w", columns},
 		{"stars of a table", "SELECT " + listOf("*", 100_000) + " FROM transfers", columns},
-		{"many wide tables", wide + "SELECT 1 FROM " + listOf("w", 100_000), parts},
-		{"many ledger tables", "SELECT 1 FROM " + listOf("transfers", 100_000), parts},
+		{"many wide tables", wide + "SELECT " + listOf("(SELECT 1 FROM "+listOf("w", 400)+")", 9), parts},
+		{"many ledger tables", "SELECT 1 FROM " + listOf("transfers", 100_000), "too many tables"},
 		{"doubled references", doublingWith(40), parts},
-		{"nested WITH", nestedWith(40), "too complex"},
+		{"nested BETWEEN", "SELECT " + strings.Repeat("(", 40) + "1" +
+			strings.Repeat(" BETWEEN 0 AND 1)", 40), parts},
 		{
-			"a long text walked often",
-			strings.Replace(nestedWith(12), "SELECT 1", "SELECT '"+long+"'", 1), steps,
+			"a long text repeated often", "SELECT " + strings.Repeat("(", 15) + "'" + long + "' = ''" +
+				strings.Repeat(" BETWEEN 0 AND 1)", 15), steps,
 		},
 		{
 			"names among many columns", wide + "SELECT 1 FROM " + listOf("w", 60) +
 				", v WHERE 1 IN (" + listOf("y", 100_000) + ")", steps,
 		},
 		{
-			"natural joins", wide + "SELECT 1 FROM " + listOf("v", 100_000) +
-				strings.Repeat(" NATURAL JOIN w", 60), steps,
+			"natural joins", wide + "SELECT 1 FROM " + listOf("w", 200) +
+				strings.Repeat(" NATURAL JOIN w", 200), steps,
 		},
 		{"ORDER BY names", wide + "SELECT * FROM w ORDER BY " + listOf("z", 200_000), steps},
 		{"GROUP BY a long result", "SELECT '" + long + "' GROUP BY " + listOf("1", 100_000), steps},
 		{
-			"a long alias in every sum", "SELECT 1 IN (" + listOf("sum(amount)", 50_000) +
-				") FROM transfers " + long, "once it is rewritten",
+			"a long alias used often", "SELECT '" + long + "' x WHERE '' IN (" + listOf("x", 50) + ")",
+			"once it is rewritten",
 		},
 	} {
 		var before, after runtime.MemStats
@@ -87,7 +89,7 @@ func TestLargeStatementsRun(t *testing.T) {
 	l.transfer("bank A 1")
 	e := l.engine(t, Options{})
 	for _, text := range []string{
-		chainOf("*", withTermsMax-1) + " SELECT x FROM a99",
+		chainOf("*", parse.WithTermsMax-1) + " SELECT x FROM a99",
 		chainOf(listOf("*", columnsMax), 1) + " SELECT count(*) FROM a1",
 		doublingWith(5),
 		"SELECT count(*) FROM transfers WHERE amount IN (" + listOf("1", 10_000) + ")",
@@ -100,7 +102,7 @@ func TestLargeStatementsRun(t *testing.T) {
 }
 
 // TestFlatteningIsBounded: SQLite substitutes the expression of a subquery for every use of its
-// column. The rewriter cannot know where it will; SQLite's memory limit ends such a statement.
+// column. The planner cannot know where it will; SQLite's memory limit ends such a statement.
 func TestFlatteningIsBounded(t *testing.T) {
 	e := newLedger().engine(t, Options{})
 	_, err := ask(e, chainOf("coalesce(x, x, x, x) x", 30)+" SELECT x FROM a30")

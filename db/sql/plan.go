@@ -1,0 +1,118 @@
+package sql
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/types"
+)
+
+// plan is a statement that is ready to run. It depends on the text and on the names and kinds of
+// the arguments, and never on their values.
+type plan struct {
+	executable
+	textBytes int // of the statement
+	explain   bool
+	direct    []int            // places of the columns in their table; nil: see direct.go
+	local     bool             // each node has a result of its own
+	takes     []juno.ValueKind // the kinds of the arguments
+	// contracts are those whose tables it reads; nil: none.
+	contracts *contractSet
+	tables    map[string]*tableInfo // those tables, by name
+}
+
+// bytes returns about how much memory a plan takes.
+func (p *plan) bytes() int {
+	const contractColumnBytes = 256
+	n := p.textBytes + p.size()
+	for _, t := range p.tables { // order: a sum
+		n += contractColumnBytes * len(t.columns)
+	}
+	return n
+}
+
+// openKind is the kind of an argument that is not known yet. Only Describe uses it.
+const openKind juno.ValueKind = 255
+
+// shapeOf returns what a plan depends on of the arguments.
+func shapeOf(args []juno.Arg) []resolve.Argument {
+	if len(args) == 0 {
+		return nil
+	}
+	shape := make([]resolve.Argument, len(args))
+	for i, a := range args {
+		shape[i] = resolve.Argument{Name: a.Name, Kind: a.Value.Kind}
+	}
+	return shape
+}
+
+// shapeKey returns a text that is different for different shapes: names have no zero byte.
+func shapeKey(shape []resolve.Argument) string {
+	var b strings.Builder
+	for _, a := range shape {
+		b.WriteByte(byte(a.Kind))
+		b.WriteString(a.Name)
+		b.WriteByte(0)
+	}
+	return b.String()
+}
+
+// makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It asks
+// for the tables of contracts only if the statement names one.
+func makePlanWithin(
+	ctx context.Context, text string, shape []resolve.Argument, contracts func() *contractSet,
+) (*plan, error) {
+	m := newMeter(ctx)
+	defer m.close()
+	named := &namedContracts{get: contracts}
+	o := resolve.Options{Contracts: named, Meter: m}
+	for _, a := range shape {
+		if a.Kind == openKind {
+			a.Kind, o.Describe = juno.Null, true
+		}
+		o.Args = append(o.Args, a)
+	}
+	s, err := resolve.Text(text, o)
+	if err != nil {
+		return nil, err
+	}
+	if s.Catalog {
+		return nil, refuseAs(types.FeatureNotSupported, "see the tables named tables and columns",
+			"only the PostgreSQL port has the catalog and a session")
+	}
+	p := &plan{
+		textBytes: len(text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,
+	}
+	p.direct = readDirectly(s)
+	if p.executable, err = compile(s, p.direct != nil); err != nil {
+		return nil, err
+	}
+	return p, m.Spend(p.size())
+}
+
+// namedContracts gives the resolver the tables of contracts, and keeps those that it asks for.
+type namedContracts struct {
+	get    func() *contractSet
+	tables map[string]*tableInfo
+}
+
+// Table implements schema.Contracts.
+func (c *namedContracts) Table(name string) (*schema.Table, error) {
+	set := c.get()
+	t := cmp.Or(c.tables[name], set.find(name))
+	if t == nil {
+		return nil, set.failure(name)
+	}
+	if c.tables == nil {
+		c.tables = map[string]*tableInfo{}
+	}
+	c.tables[name] = t
+	return schema.Contract(new(t.info())), nil
+}
+
+// Names implements schema.Contracts.
+func (c *namedContracts) Names() []string { return c.get().names() }
