@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
@@ -80,7 +81,7 @@ func makePlanWithin(
 	if err != nil {
 		return nil, err
 	}
-	if s.Catalog {
+	if s.Catalog && pgcatalog.From(ctx) == nil {
 		return nil, refuseAs(types.FeatureNotSupported, "see the tables named tables and columns",
 			"only the PostgreSQL port has the catalog and a session")
 	}
