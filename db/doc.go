@@ -19,7 +19,7 @@
 // it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. A reader of an index
 // waits until that index is projected.
 // The cache holds what was executed and is not yet projected, and also what was
-// read or written recently.
+// read or written recently. Views have a cache of their own, of balances (balance_cache.go).
 //
 // A sync point ([Point]) is an index whose whole state is on the disk. The session elements and the
 // lanes of the state hash are written at its version, every file of badger is synced, and then a

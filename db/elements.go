@@ -22,16 +22,22 @@ func (s *store) element(key []byte, at juno.Index) (value []byte, changed juno.I
 	if err != nil || c.value == nil || !isBalance(key) {
 		return c.value, c.index, err
 	}
-	if bucket := bucketOf(changesOf(c.value)); bucket > 0 {
-		later, err := s.latest(appendBucketKey(nil, key, bucket), at)
-		if err != nil {
-			return nil, 0, err
-		}
-		if later.value != nil {
-			c = later
-		}
+	c, err = s.latestInBucket(key, c, at)
+	return c.value, c.index, err
+}
+
+// latestInBucket returns the newest change of a balance up to the entry at, given the newest one
+// under its own key.
+func (s *store) latestInBucket(key []byte, own change, at juno.Index) (change, error) {
+	bucket := bucketOf(changesOf(own.value))
+	if bucket == 0 {
+		return own, nil
 	}
-	return c.value, c.index, nil
+	later, err := s.latest(appendBucketKey(nil, key, bucket), at)
+	if err != nil || later.value != nil {
+		return later, err
+	}
+	return own, nil
 }
 
 // elementRecord returns where a changed element is written.
@@ -132,19 +138,13 @@ func (w *walk) take() (bool, error) {
 		return false, fmt.Errorf("db: read %.40q of %s: %w", w.key, w.s.dir, err)
 	}
 	c, err := w.s.latestOf(w.key, change{indexOf(item.Version()), w.value}, w.at, &w.later)
+	if err == nil && isBalance(w.key) {
+		c, err = w.s.latestInBucket(w.key, c, w.at)
+	}
 	if err != nil {
 		return false, err
 	}
-	w.changed = c.index
-	if !isBalance(w.key) || bucketOf(changesOf(c.value)) == 0 {
-		w.value = append(w.value[:0], c.value...) // of a run it is a part
-		return true, nil
-	}
-	value, changed, err := w.s.element(w.key, w.at)
-	if err != nil {
-		return false, err
-	}
-	w.value, w.changed = append(w.value[:0], value...), changed
+	w.value, w.changed = append(w.value[:0], c.value...), c.index // of a run it is a part
 	return true, nil
 }
 

@@ -201,6 +201,7 @@ func (l *Ledger) load(point *Point) error {
 	}
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet = true
+	l.balances = newBalanceCache(at)
 	l.applied.Store(&standing{at, point.Time})
 	l.cache.projected, l.references.projected, l.filter = at, at, newReferenceFilter(at)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {

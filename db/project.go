@@ -26,6 +26,7 @@ func (p *projector) project(batches []*batch) error {
 				p.l.modules.changed.Store(uint64(b.indexes[i]))
 			}
 			if isBalance(w.Key) {
+				p.l.balances.noteChange(w.Key, b.indexes[i])
 				p.records = p.runs.add(p.records, w.Key, w.After, b.indexes[i])
 				continue
 			}

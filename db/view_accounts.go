@@ -35,16 +35,12 @@ func (v *view) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
 			return nil, err
 		}
 	}
-	key := state.AppendBalanceKey(nil, scan.Name, scan.Currency)
-	value, changed, err := v.l.store.element(key, v.at)
-	if err != nil {
+	c, err := v.balance(scan.Name, scan.Currency)
+	if err != nil || c.value == nil {
 		return nil, err
 	}
-	if value == nil {
-		return nil, nil
-	}
 	row := sql.AccountRow{Name: scan.Name, Currency: scan.Currency}
-	if err := v.fillFor(scan, &row, &a, value, changed); err != nil {
+	if err := v.fillFor(scan, &row, &a, c.value, c.index); err != nil {
 		return nil, err
 	}
 	return []sql.AccountRow{row}, nil
@@ -72,8 +68,7 @@ func (v *view) balancesOf(scan *sql.AccountScan) (sql.Cursor[sql.AccountRow], er
 	if err != nil || !found {
 		return rowsOf[sql.AccountRow](v, nil, err)
 	}
-	prefix := state.AppendBalancePrefix(nil, scan.Name)
-	balances := v.l.store.newWalk(prefix, v.at)
+	balances := v.walkBalances(scan.Name)
 	row, begun, over := sql.AccountRow{}, false, false
 	next := func() (*sql.AccountRow, error) {
 		if over {
@@ -86,8 +81,8 @@ func (v *view) balancesOf(scan *sql.AccountScan) (sql.Cursor[sql.AccountRow], er
 		}
 		begun, row = true, sql.AccountRow{Name: scan.Name}
 		if more {
-			row.Currency = string(balances.key[len(prefix):])
-			return &row, v.fillFor(scan, &row, &a, balances.value, balances.changed)
+			row.Currency = string(balances.currency)
+			return &row, v.fillFor(scan, &row, &a, balances.value, balances.index)
 		}
 		if scan.NoDetails {
 			if a, found, err = v.accountFor(scan); err != nil || !found {
