@@ -55,6 +55,21 @@ func TestQueryReceipts(t *testing.T) {
 		}
 	}
 
+	tokyo := juno.Query{
+		Text:    "SELECT 12.50, '2026-04-01 00:00:00.000123'::timestamptz",
+		Dialect: juno.DialectPostgres, TimeZone: "Asia/Tokyo",
+	}
+	r, err := c.QueryReceipt(ctx, tokyo)
+	if err != nil || r.Rows[0][0].Text != "12.50" ||
+		r.Rows[0][1].Text != "2026-03-31T15:00:00.000123Z" {
+		t.Errorf("with settings: %+v, %v", r, err)
+	}
+	tokyo.Text = "SELECT nme FROM accounts"
+	_, err = c.Query(ctx, tokyo, client.Quorum)
+	if q, ok := errors.AsType[*juno.QueryError](err); !ok || q.Offset != len("SELECT ") {
+		t.Errorf("an error with settings: %#v", err)
+	}
+
 	for want, q := range map[string]juno.Query{
 		"differs from node to node": {Text: "SELECT * FROM nodes"},
 		"uncommitted writes":        pending.Attach(juno.Query{Text: "SELECT 1"}, "bank", "x"),

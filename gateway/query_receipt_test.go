@@ -93,6 +93,13 @@ func TestClientsProveQueries(t *testing.T) {
 		if l.get(&rows, "query", balanceOf, "alice", 1, named{"at": 5}); rows[0][0] != "100" {
 			t.Errorf("at entry 5: %s", rows)
 		}
+		const exact = "SELECT 12.50, '2026-04-01 00:00:00.000123'::timestamptz"
+		tokyo := named{"dialect": "postgres", "timezone": "Asia/Tokyo"}
+		l.get(new(string), "query_receipt", exact, tokyo)
+		l.get(&rows, "query", exact, tokyo)
+		if got, want := asJSON(rows), `[["12.50","2026-03-31T15:00:00.000123Z"]]`; got != want {
+			t.Errorf("%s, want %s", got, want)
+		}
 		l.fails("Problem: 400", "query_receipt", "SELECT 1", named{"dialect": "oracle"})
 		l.fails("Problem: 400", "query_receipt", "SELECT * FROM nodes")
 		l.fails("Invalid", "query_receipt", "SET STATEMENT dialect = 'postgres' FOR SELECT 1")

@@ -1159,7 +1159,8 @@ def verify_query(
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
-    return ProvenQuery(ledger.hex(), index=r.index, hash=r.at[1].hex(), time=time, **query, **result)
+    position = {"index": r.index, "hash": r.at[1].hex(), "time": time}
+    return ProvenQuery(ledger.hex(), **query, **position, **result)
 
 
 # --- receipts -------------------------------------------------------------------------------------
@@ -2359,7 +2360,7 @@ class Ledger(Gateway):
         timezone: str | None = None,
     ) -> bytes:
         """Runs a statement as query does, and returns the text of its receipt; verify_query returns
-        the rows. Raises Refused unless it proves this statement with these arguments and settings."""
+        the rows. Raises Refused unless it proves this statement, arguments and settings."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
         return fetch_query_receipt(self, self.hash, body)
 

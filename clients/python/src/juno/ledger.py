@@ -260,7 +260,7 @@ class Ledger(Gateway):
         timezone: str | None = None,
     ) -> bytes:
         """Runs a statement as query does, and returns the text of its receipt; verify_query returns
-        the rows. Raises Refused unless it proves this statement with these arguments and settings."""
+        the rows. Raises Refused unless it proves this statement, arguments and settings."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
         return fetch_query_receipt(self, self.hash, body)
 

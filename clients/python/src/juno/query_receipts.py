@@ -231,4 +231,5 @@ def verify_query(
     if pinned is None:
         said.append("not proven: that this is the ledger you mean; name it with --ledger")
     result = {"columns": r.words["columns"], "rows": r.words["rows"], "proven": said}
-    return ProvenQuery(ledger.hex(), index=r.index, hash=r.at[1].hex(), time=time, **query, **result)
+    position = {"index": r.index, "hash": r.at[1].hex(), "time": time}
+    return ProvenQuery(ledger.hex(), **query, **position, **result)
