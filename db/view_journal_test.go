@@ -282,7 +282,7 @@ func TestReports(t *testing.T) {
 		{"SELECT * FROM balances('2023-01-31') AS OF 99", "does not exist yet"},
 		{"SELECT * FROM income_statement('2023-02-01', '2023-01-01')", "before the beginning"},
 		{"SELECT * FROM account_statement('asset')", "no account"},
-		{"SELECT * FROM journal WHERE date = '2023-1-31'", "is not a date"},
+		{"SELECT * FROM journal WHERE date = '2023-13-1'", "is not a date"},
 		{"SELECT * FROM postings WHERE date BETWEEN '2023-01-01' AND '2023-02-30'", "not a date"},
 		{"SELECT * FROM transfers WHERE date > 2023-01-31", "a date meets an integer"},
 	} {

@@ -59,8 +59,8 @@ func anyShape(text string) []resolve.Argument {
 	return shape
 }
 
-// FuzzRewrite: planning never panics, its errors lie in the text, and SQLite returns the columns that
-// the plan has.
+// FuzzRewrite: planning never panics, its errors lie in the text, and SQLite returns the columns
+// that the plan has.
 func FuzzRewrite(f *testing.F) {
 	for _, s := range seeds(f) {
 		f.Add(s)

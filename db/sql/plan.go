@@ -62,8 +62,8 @@ func shapeKey(shape []resolve.Argument) string {
 	return b.String()
 }
 
-// makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It asks
-// for the tables of contracts only if the statement names one.
+// makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It
+// asks for the tables of contracts only if the statement names one.
 func makePlanWithin(
 	ctx context.Context, text string, shape []resolve.Argument, contracts func() *contractSet,
 ) (*plan, error) {
@@ -86,7 +86,8 @@ func makePlanWithin(
 			"only the PostgreSQL port has the catalog and a session")
 	}
 	p := &plan{
-		textBytes: len(text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,
+		textBytes: len(
+			text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,
 	}
 	p.direct = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {

@@ -40,13 +40,18 @@ func TestExpansionIsRefused(t *testing.T) {
 		},
 		{"one star over a join", wide + "SELECT * FROM w, w", columns},
 		{"stars of a table", "SELECT " + listOf("*", 100_000) + " FROM transfers", columns},
-		{"many wide tables", wide + "SELECT " + listOf("(SELECT 1 FROM "+listOf("w", 400)+")", 9), parts},
+		{
+			"many wide tables", wide + "SELECT " + listOf("(SELECT 1 FROM "+listOf("w", 400)+")",
+				9),
+			parts,
+		},
 		{"many ledger tables", "SELECT 1 FROM " + listOf("transfers", 100_000), "too many tables"},
 		{"doubled references", doublingWith(40), parts},
 		{"nested BETWEEN", "SELECT " + strings.Repeat("(", 40) + "1" +
 			strings.Repeat(" BETWEEN 0 AND 1)", 40), parts},
 		{
-			"a long text repeated often", "SELECT " + strings.Repeat("(", 15) + "'" + long + "' = ''" +
+			"a long text repeated often", "SELECT " + strings.Repeat("(",
+				15) + "'" + long + "' = ''" +
 				strings.Repeat(" BETWEEN 0 AND 1)", 15), steps,
 		},
 		{
@@ -60,7 +65,8 @@ func TestExpansionIsRefused(t *testing.T) {
 		{"ORDER BY names", wide + "SELECT * FROM w ORDER BY " + listOf("z", 200_000), steps},
 		{"GROUP BY a long result", "SELECT '" + long + "' GROUP BY " + listOf("1", 100_000), steps},
 		{
-			"a long alias used often", "SELECT '" + long + "' x WHERE '' IN (" + listOf("x", 50) + ")",
+			"a long alias used often", "SELECT '" + long + "' x WHERE '' IN (" + listOf("x",
+				50) + ")",
 			"once it is rewritten",
 		},
 	} {

@@ -349,7 +349,8 @@ func TestPrecedence(t *testing.T) {
 		compared++
 		if got := strings.TrimPrefix(got, "="); got != want {
 			p, _ := makePlan(text, nil, noContracts)
-			t.Fatalf("%s: we say %q, SQLite says %q; rewritten: %s", text, got, want, p.program.Text)
+			t.Fatalf("%s: we say %q, SQLite says %q; rewritten: %s", text, got, want,
+				p.program.Text)
 		}
 	})
 	if compared < 20 {

@@ -59,11 +59,11 @@ var arrows = map[string]string{
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
 	"db/internal/books": ". internal/journal",
-	"db/sql": "internal/sql/pgcatalog postgres/system " +
-		". db/internal/books internal/budget internal/heap " +
-		"internal/journal internal/pending internal/syntax internal/sql/builtin internal/sql/emit " +
-		"internal/sql/numbers internal/sql/schema internal/sql/times internal/sql/tree " +
-		"internal/sql/parse internal/sql/types internal/sql/writes",
+	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
+		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
+		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
+		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
+		"internal/syntax postgres/system",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",

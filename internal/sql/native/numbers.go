@@ -41,7 +41,13 @@ func (l *list) numbers() {
 // dynamicArithmetic lists the operators on values of unknown class. Integers stay integers, except
 // in a quotient; a float is an error.
 func (l *list) dynamicArithmetic() {
-	for _, names := range [][]string{{"+", "add"}, {"-", "sub"}, {"*", "mul"}, {"%", "mod"}, {"/"}} {
+	for _, names := range [][]string{
+		{"+", "add"},
+		{"-", "sub"},
+		{"*", "mul"},
+		{"%", "mod"},
+		{"/"},
+	} {
 		integers, amounts := l.find(names[0], integer, integer), l.find(names[0], numeric, numeric)
 		if names[0] == "/" {
 			integers = amounts
@@ -52,8 +58,10 @@ func (l *list) dynamicArithmetic() {
 		}
 	}
 	integers, amounts := l.find("-", integer), l.find("-", numeric)
-	l.scalar("-", byClass(&integers, &amounts), dynamic, dynamic).flags(amounts.Flags).juno()
-	l.keep("+ - * / add sub mul mod") // floats keeps %
+	for _, name := range []string{"-", "neg"} {
+		l.scalar(name, byClass(&integers, &amounts), dynamic, dynamic).flags(amounts.Flags).juno()
+	}
+	l.keep("+ - * / add sub mul mod neg") // floats keeps %
 }
 
 func byClass(integers, amounts *types.Signature) types.Scalar {

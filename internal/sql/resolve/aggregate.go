@@ -13,7 +13,8 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 	at := c.Name.Start
 	if s.Role == types.WindowRole {
 		if c.Over == nil {
-			r.fail(stateWrongObject, at, s.Name+"(…) OVER (ORDER BY …)", "%s is a window function", s.Name)
+			r.fail(stateWrongObject, at, s.Name+"(…) OVER (ORDER BY …)", "%s is a window function",
+				s.Name)
 		}
 		if c.Distinct || c.Filter != nil || c.Order != nil {
 			r.unsupported(at, "", "DISTINCT, FILTER or ORDER BY in %s", s.Name)
@@ -28,7 +29,8 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 	case inner.windows > 0 && c.Over != nil:
 		r.fail(stateWindow, at, "", "window function calls cannot be nested")
 	case inner.windows > 0:
-		r.fail(stateGrouping, at, "", "aggregate function calls cannot contain window function calls")
+		r.fail(stateGrouping, at, "",
+			"aggregate function calls cannot contain window function calls")
 	case inner.aggregates > 0 && c.Over == nil:
 		r.fail(stateGrouping, at, "", "aggregate function calls cannot be nested")
 	}
@@ -63,7 +65,8 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 	a := &tree.Aggregate{Distinct: c.Distinct}
 	switch ordered := s.Direct > 0 || s.Name == "mode"; {
 	case ordered && !c.Within:
-		r.fail(stateWrongObject, at, "", "WITHIN GROUP is required for ordered-set aggregate %s", s.Name)
+		r.fail(stateWrongObject, at, "", "WITHIN GROUP is required for ordered-set aggregate %s",
+			s.Name)
 	case c.Within && !ordered:
 		r.fail(stateWrongObject, at, "",
 			"%s is not an ordered-set aggregate, so it cannot have WITHIN GROUP", s.Name)

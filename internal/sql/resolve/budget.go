@@ -11,12 +11,12 @@ import (
 // depends on the statement alone: all nodes refuse the same ones.
 
 const (
-	// PartsMax bounds the parts (expressions, tables and their columns) that the resolver makes, and
-	// those that a statement has once every reference to a WITH query is replaced by the query.
+	// PartsMax bounds the parts (expressions, tables and their columns) that the resolver makes,
+	// and those that a statement has once every reference to a WITH query is replaced by the query.
 	PartsMax  = 1 << 20
 	partBytes = 160
-	// StepsMax bounds the work that allocates little: one step compares a short name, visits a node,
-	// or scans bytesPerStep bytes of text.
+	// StepsMax bounds the work that allocates little: one step compares a short name, visits a
+	// node, or scans bytesPerStep bytes of text.
 	StepsMax       = 1 << 26
 	bytesPerStep   = 4
 	shortNameBytes = 16
@@ -45,7 +45,8 @@ func (b *budget) visit(at, n int) {
 // expand pays for n parts that the executor copies.
 func (b *budget) expand(at, n int) {
 	if b.expanded += n; max(b.visited, b.expanded) > PartsMax {
-		b.fail(stateTooComplex, at, simplerHint, "statement too complex: more than %d parts", PartsMax)
+		b.fail(stateTooComplex, at, simplerHint, "statement too complex: more than %d parts",
+			PartsMax)
 	}
 }
 
@@ -96,7 +97,8 @@ func check(err error) {
 // checkWidth refuses a result of n columns if they are too many.
 func (b *budget) checkWidth(at, n int) {
 	if n > ColumnsMax {
-		b.fail(stateTooManyColumns, at, "", "too many columns in a result: more than %d", ColumnsMax)
+		b.fail(stateTooManyColumns, at, "", "too many columns in a result: more than %d",
+			ColumnsMax)
 	}
 }
 

@@ -60,7 +60,8 @@ func throughText(from, to types.Type) types.Scalar {
 // isImplicit reports whether a type converts without a cast. Where all integers are bigints, one
 // also passes for an integer.
 func (r *resolver) isImplicit(from, to types.Type) bool {
-	if from == to || from == types.Unknown || r.WideIntegers && from == types.Int8 && to == types.Int4 {
+	if from == to || from == types.Unknown ||
+		r.WideIntegers && from == types.Int8 && to == types.Int4 {
 		return true
 	}
 	if from.Element() != 0 && to.Element().Array() == to {

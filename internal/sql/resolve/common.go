@@ -39,7 +39,8 @@ func (r *resolver) common(values []value, construct string) value {
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) })):
 		t = r.looseCommonType(values)
 	case bad >= 0 && values[bad].Type.Category() == t.Category():
-		r.fail(stateNoCast, values[bad].start(), "", "%s could not convert type %s to %s", construct,
+		r.fail(stateNoCast, values[bad].start(), "", "%s could not convert type %s to %s",
+			construct,
 			values[bad].Type, t)
 	case bad >= 0:
 		r.fail(stateMismatch, values[bad].start(), "", "%s types %s and %s cannot be matched",
@@ -111,7 +112,8 @@ func (r *resolver) refuseSets(sc *scope, before calls, at int, construct string)
 // the operand.
 func (r *resolver) choice(conditions, branches []value) value {
 	last := len(branches) - 1
-	ordered := append([]value{branches[last]}, branches[:last]...) // PostgreSQL begins with the ELSE
+	// PostgreSQL begins with the ELSE
+	ordered := append([]value{branches[last]}, branches[:last]...)
 	if r.LooseTypes {
 		ordered = branches
 	}
@@ -154,7 +156,8 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	case "iif", "if":
 		var conditions, branches []value
 		for ; len(args) > 1; args = args[2:] {
-			conditions, branches = append(conditions, r.condition(args[0], name)), append(branches, args[1])
+			conditions, branches = append(conditions, r.condition(args[0], name)), append(branches,
+				args[1])
 		}
 		args = append(args, null(types.Unknown, e.Start))
 		return r.choice(conditions, append(branches, args[0])), true
@@ -194,7 +197,8 @@ func (r *resolver) nullIf(at int, a, b value) value {
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {
-	case r.LooseTypes && t != types.Numeric, isInteger(a.Type) && isInteger(b.Type), isFloat(a.Type),
+	case r.LooseTypes && t != types.Numeric, isInteger(a.Type) &&
+		isInteger(b.Type), isFloat(a.Type),
 		a.Type.Category() == 'D' && b.Type != types.Interval, a.Type == types.Name:
 		a = r.typed(a)
 	case t == types.Dynamic: // see boundIndexes

@@ -56,7 +56,8 @@ func (r *resolver) compareOperands(operator string, at int, a, b operand) value 
 	}
 	n := len(a.values)
 	if n != len(b.values) {
-		r.fail(stateSyntax, at, "", "a row of values can only be compared with another of the same length")
+		r.fail(stateSyntax, at, "",
+			"a row of values can only be compared with another of the same length")
 	}
 	r.visit(at, 2*n)
 	switch operator {
@@ -126,7 +127,8 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.inferIndexes(values...)
-	if r.LooseTypes && !slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
+	if r.LooseTypes &&
+		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
 		r.unifyLoosely(values)
 		return
 	}
@@ -135,7 +137,8 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 		next := comparedType(t, v.Type)
 		if next == 0 && r.LooseTypes && (t.Category() == 'S' || t == types.Dynamic) {
 			next = v.Type // a text is read as what it meets
-		} else if next == 0 && r.LooseTypes && (v.Type.Category() == 'S' || v.Type == types.Dynamic) {
+		} else if next == 0 && r.LooseTypes &&
+			(v.Type.Category() == 'S' || v.Type == types.Dynamic) {
 			next = t
 		}
 		if next == 0 || isUnordered(next) {
@@ -201,8 +204,9 @@ func comparedType(a, b types.Type) types.Type {
 func (r *resolver) checkRecords(values []value, at int) {
 	for _, v := range values {
 		r.needOrder(v, "an equality")
-		if v.fields != nil && values[0].fields != nil && !slices.EqualFunc(v.fields, values[0].fields,
-			func(a, b types.Column) bool { return a.Type == b.Type }) {
+		if v.fields != nil && values[0].fields != nil &&
+			!slices.EqualFunc(v.fields, values[0].fields,
+				func(a, b types.Column) bool { return a.Type == b.Type }) {
 			r.fail(stateMismatch, at, "", "cannot compare records of different column types")
 		}
 	}
@@ -211,7 +215,8 @@ func (r *resolver) checkRecords(values []value, at int) {
 // boundDates prepares a comparison of a date with fixed times, and reports whether it is one. Each
 // time becomes a text that is ordered among dates as the time is among their midnights.
 func (r *resolver) boundDates(values []value, t types.Type) bool {
-	if t != types.Timestamp && (t != types.Timestamptz || r.env.Zone != time.UTC && !r.LooseTypes) ||
+	if t != types.Timestamp &&
+		(t != types.Timestamptz || r.env.Zone != time.UTC && !r.LooseTypes) ||
 		!slices.ContainsFunc(values, func(v value) bool { return v.Type == types.Date }) ||
 		slices.ContainsFunc(values, func(v value) bool {
 			return v.Type != types.Date && !r.isFixed(v.Expr)
@@ -234,7 +239,8 @@ func dateBound(_ *types.Call, args []types.Value) (types.Value, error) {
 // boundIndexes prepares a comparison of a log index with fixed numbers, and reports whether it is
 // one. Each number becomes an integer, or a float between the same two indexes.
 func (r *resolver) boundIndexes(values []value, t types.Type) bool {
-	column := slices.IndexFunc(values, func(v value) bool { return v.index && v.Op == tree.OpColumn })
+	column := slices.IndexFunc(values,
+		func(v value) bool { return v.index && v.Op == tree.OpColumn })
 	if t != types.Numeric && t != types.Float8 || column < 0 {
 		return false
 	}

@@ -65,9 +65,11 @@ func (r *resolver) field(e *parse.Expr, sc *scope) value {
 		return v
 	}
 	name := e.Names[0].Text
-	i := slices.IndexFunc(r.fieldsOf(v), func(f types.Column) bool { return r.sameName(f.Name, name) })
+	i := slices.IndexFunc(r.fieldsOf(v),
+		func(f types.Column) bool { return r.sameName(f.Name, name) })
 	if r.search(e.Start, name, len(v.fields)); i < 0 {
-		r.fail(stateNoColumn, e.Start, "", "could not identify column %.80q in record data type", name)
+		r.fail(stateNoColumn, e.Start, "", "could not identify column %.80q in record data type",
+			name)
 	}
 	return r.fieldAt(v, i)
 }
@@ -87,7 +89,8 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 	items := r.list(e.Args, sc)
 	for _, v := range items {
 		if v.Type.Element() != 0 {
-			r.unsupported(v.start(), "use JSON for nested lists", "an array of more than one dimension")
+			r.unsupported(v.start(), "use JSON for nested lists",
+				"an array of more than one dimension")
 		}
 	}
 	var common value
@@ -187,7 +190,10 @@ func (r *resolver) jsonElement(v, index value) value {
 
 // zip resolves unnest of several arrays in FROM. The shorter ones are extended with NULLs.
 func (r *resolver) zip(args []value, at int) value {
-	s := &types.Signature{Name: "unnest", Result: types.Record, Rows: zipRows, Flags: types.TakesNull}
+	s := &types.Signature{
+		Name: "unnest", Result: types.Record, Rows: zipRows,
+		Flags: types.TakesNull,
+	}
 	r.checkWidth(at, len(args))
 	for _, a := range args {
 		s.Args = append(s.Args, a.Type)

@@ -89,8 +89,10 @@ func (r *resolver) define(e *cte) {
 			e.relation = rel
 		case !r.LooseTypes:
 			r.fail(stateMismatch, e.def.Name.Start, "cast the output of the non-recursive term",
-				"recursive query %.80q column %d has type %s in non-recursive term but type %s overall",
-				e.def.Name.Text, changed+1, e.assumed.outputs[changed].Type, rel.outputs[changed].Type)
+				"recursive query %.80q column %d has type %s in non-recursive term but "+
+					"type %s overall",
+				e.def.Name.Text, changed+1, e.assumed.outputs[changed].Type,
+				rel.outputs[changed].Type)
 		default:
 			e.assume(r, rel)
 		}
@@ -136,7 +138,9 @@ func (r *resolver) checkRecursion(e *cte) {
 }
 
 // readCTE resolves a reference to a WITH query.
-func (r *resolver) readCTE(e *cte, s *parse.Source, name parse.Ident, sc *scope) (*tree.Source, *item) {
+func (r *resolver) readCTE(
+	e *cte, s *parse.Source, name parse.Ident, sc *scope,
+) (*tree.Source, *item) {
 	if s.Call != nil || s.AsOf != nil {
 		r.fail(stateWrongObject, name.Start, "write AS OF where WITH "+name.Text+" reads a table",
 			"%s is no table of the ledger", name.Text)

@@ -124,7 +124,8 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			e := clone(call)
 			e.Type, e.Args[0], e.Args = types.Text, of, e.Args[:min(len(e.Args), 2)]
 			return r.repeat(e)
-		case call.Window == nil && sc.bare: // another min or max would change the row of the columns
+		case call.Window == nil && sc.bare:
+			// another min or max would change the row of the columns
 			return nil
 		}
 		extremum := func(name string) value {
@@ -132,7 +133,8 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
 			return r.again(v)
 		}
-		return node(tree.OpCase, types.Text, -1, comparison("=", -1, extremum("min"), extremum("max")),
+		return node(tree.OpCase, types.Text, -1,
+			comparison("=", -1, extremum("min"), extremum("max")),
 			extremum("min"), null(types.Text, -1)).Expr
 	})
 }
@@ -171,7 +173,8 @@ func (r *resolver) carry(rel *relation, i int) int {
 	if known {
 		return n
 	}
-	if n = r.shownCurrency(rel, i); n < 0 && isExtensible(rel) && len(rel.query.Columns) < ColumnsMax {
+	if n = r.shownCurrency(rel, i); n < 0 && isExtensible(rel) &&
+		len(rel.query.Columns) < ColumnsMax {
 		n = len(rel.query.Columns)
 		r.extend(rel, i)
 	}

@@ -16,7 +16,8 @@ func (r *resolver) expr(e *parse.Expr, sc *scope) value {
 	r.visit(e.Start, 1)
 	r.scan(e.Start, e.Text)
 	v := r.operation(e, sc)
-	if v.src = e; v.Type == types.Regclass || v.Type == types.Regnamespace || v.Type == types.Regrole {
+	if v.src = e; v.Type == types.Regclass || v.Type == types.Regnamespace ||
+		v.Type == types.Regrole {
 		r.needCatalog(e.Start, v.Type.String())
 	}
 	return v
@@ -221,7 +222,8 @@ func (r *resolver) condition(v value, clause string) value {
 	case v.unknown() && (!r.LooseTypes || v.isNull() || r.isOpen(v) || r.canRead(v, types.Bool)):
 		return r.read(v, types.Bool)
 	case !r.LooseTypes, !isClassic(v.Type):
-		r.fail(stateMismatch, v.start(), "", "argument of %s must be type boolean, not type %s", clause,
+		r.fail(stateMismatch, v.start(), "", "argument of %s must be type boolean, not type %s",
+			clause,
 			v.Type)
 	case v.money:
 		r.fail(stateMismatch, v.start(), r.written(v.src)+" <> 0", "an amount is not a condition")
@@ -251,6 +253,7 @@ func (r *resolver) collate(e *parse.Expr, v value) value {
 		v.Name = upper
 		return v
 	}
-	r.fail(stateNoObject, e.Start, "BINARY, NOCASE, RTRIM or EXACT", "no such collation: %.40s", name)
+	r.fail(stateNoObject, e.Start, "BINARY, NOCASE, RTRIM or EXACT", "no such collation: %.40s",
+		name)
 	return v
 }

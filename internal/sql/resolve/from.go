@@ -57,7 +57,8 @@ func (r *resolver) addItem(it *item, s *parse.Source, sc *scope) {
 	if !r.LooseNames && it.name != "" {
 		r.search(s.Start, it.name, len(sc.items))
 		if slices.ContainsFunc(sc.items, func(other *item) bool { return other.name == it.name }) {
-			r.fail(stateDuplicateAlias, s.Start, "", "table name %.80q specified more than once", it.name)
+			r.fail(stateDuplicateAlias, s.Start, "", "table name %.80q specified more than once",
+				it.name)
 		}
 	}
 	sc.items, sc.columns = append(sc.items, it), append(sc.columns, it.columns...)
@@ -66,7 +67,8 @@ func (r *resolver) addItem(it *item, s *parse.Source, sc *scope) {
 // checkNames refuses more names than a table has columns.
 func (r *resolver) checkNames(columns int, names []parse.Ident, table parse.Ident) {
 	if len(names) > columns {
-		r.fail(stateReference, table.Start, "", "table %.80s has %d columns but %d names", table.Text,
+		r.fail(stateReference, table.Start, "", "table %.80s has %d columns but %d names",
+			table.Text,
 			columns, len(names))
 	}
 }
@@ -119,7 +121,8 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	return it
 }
 
-// numberDuplicates renames columns that have the name of an earlier one to name:1, name:2 and so on.
+// numberDuplicates renames columns that have the name of an earlier one to name:1, name:2 and so
+// on.
 func (r *resolver) numberDuplicates(columns []*column, at int) {
 	seen := make(map[string]int, len(columns))
 	for _, c := range columns {

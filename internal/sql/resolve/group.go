@@ -137,7 +137,8 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 // groupingCall resolves GROUPING(…), whose arguments checkGroups looks up.
 func (r *resolver) groupingCall(e *parse.Expr, sc *scope) value {
 	if len(e.Args) > groupingArgsMax {
-		r.fail("54023", e.Start, "", "GROUPING must have fewer than %d arguments", groupingArgsMax+1)
+		r.fail("54023", e.Start, "", "GROUPING must have fewer than %d arguments",
+			groupingArgsMax+1)
 	}
 	r.admit(sc, calls{aggregates: 1}, e.Start, "grouping")
 	v := node(tree.OpGrouping, r.widened(types.Int4), e.Start, r.typedList(e.Args, sc)...)
@@ -156,9 +157,12 @@ func (r *resolver) checkGroups(rel *relation) {
 			key := r.position(sc.keys, a)
 			if key < 0 {
 				r.fail(stateGrouping, a.Offset, "",
-					"arguments to GROUPING must be grouping expressions of the associated query level")
+					"arguments to GROUPING must be grouping expressions of its query")
 			}
-			call.Args[i] = &tree.Expr{Op: tree.OpGroupKey, Type: a.Type, Index: key, Offset: a.Offset}
+			call.Args[i] = &tree.Expr{
+				Op: tree.OpGroupKey, Type: a.Type, Index: key,
+				Offset: a.Offset,
+			}
 		}
 		if !sc.hasSets {
 			*call = *constant(call.Type, types.Int(0), call.Offset).Expr
@@ -185,8 +189,9 @@ func (r *resolver) checkGrouped(sc *scope, e **tree.Expr, strict bool) {
 	if c := r.ungrouped(sc, *e); c != nil {
 		name := c.Source.Columns[c.Index].Name
 		if !r.LooseNames {
-			r.fail(stateGrouping, c.Offset, "", "column %.160q must appear in the GROUP BY clause or be "+
-				"used in an aggregate function", c.Source.Alias+"."+name)
+			r.fail(stateGrouping, c.Offset, "",
+				"column %.160q must appear in the GROUP BY clause or be "+
+					"used in an aggregate function", c.Source.Alias+"."+name)
 		}
 		if len(sc.items) > 1 && c.Source.Alias != "" {
 			name = c.Source.Alias + "." + name
@@ -242,7 +247,8 @@ func (r *resolver) isDetermined(sc *scope, c *tree.Expr) bool {
 		return false
 	}
 	for _, pair := range sc.merged {
-		if i := r.position(pair[:], c); r.LooseNames && i >= 0 && r.position(sc.keys, pair[1-i]) >= 0 {
+		if i := r.position(pair[:], c); r.LooseNames && i >= 0 &&
+			r.position(sc.keys, pair[1-i]) >= 0 {
 			return true
 		}
 	}

@@ -61,7 +61,8 @@ func (r *resolver) refuseLateral(right *tree.Source, left []*item) {
 		if e.Op == tree.OpColumn && slices.ContainsFunc(left, func(it *item) bool {
 			return len(it.columns) > 0 && it.columns[0].source == e.Source
 		}) {
-			r.fail(stateReference, e.Offset, "the join must be INNER or LEFT for a LATERAL reference",
+			r.fail(stateReference, e.Offset,
+				"the join must be INNER or LEFT for a LATERAL reference",
 				"invalid reference to FROM-clause entry for table %.80q", e.Source.Alias)
 		}
 		return true
@@ -70,7 +71,9 @@ func (r *resolver) refuseLateral(right *tree.Source, left []*item) {
 
 // using resolves USING or NATURAL, and returns the columns of the join. PostgreSQL puts the merged
 // columns first; SQLite leaves them in their places on the left.
-func (r *resolver) using(s *parse.Source, j *tree.Join, sc *scope, left, right []*column) []*column {
+func (r *resolver) using(
+	s *parse.Source, j *tree.Join, sc *scope, left, right []*column,
+) []*column {
 	names := s.Using
 	r.step(s.Start, len(left)+len(right))
 	for _, c := range left {
@@ -119,7 +122,8 @@ func (r *resolver) using(s *parse.Source, j *tree.Join, sc *scope, left, right [
 func (r *resolver) joinColumn(columns []*column, name parse.Ident) (c *column) {
 	if r.LooseNames { // the first one counts
 		r.search(name.Start, name.Text, len(columns))
-		i := slices.IndexFunc(columns, func(c *column) bool { return r.sameName(c.name, name.Text) })
+		i := slices.IndexFunc(columns,
+			func(c *column) bool { return r.sameName(c.name, name.Text) })
 		if i >= 0 {
 			return columns[i]
 		}

@@ -24,8 +24,8 @@ const (
 // isClassic reports whether the loose rules apply to a type.
 func isClassic(t types.Type) bool {
 	switch t {
-	case types.Unknown, types.Bool, types.Int8, types.Float8, types.Numeric, types.Text, types.Bytea,
-		types.Date, types.Timestamptz, types.Dynamic:
+	case types.Unknown, types.Bool, types.Int8, types.Float8, types.Numeric, types.Text,
+		types.Bytea, types.Date, types.Timestamptz, types.Dynamic:
 		return true
 	}
 	return false
@@ -117,7 +117,7 @@ func (r *resolver) comparedTimes(values []value) types.Type {
 	t := types.Date
 	for i, v := range values {
 		switch {
-		case v.Type == types.Int8, v.Type == types.Bool, v.Type == types.Float8, v.Type == types.Bytea:
+		case hasType(values[i:i+1], types.Int8, types.Bool, types.Float8, types.Bytea):
 			r.fail(stateMismatch, v.start(), dateHint, "a date meets %s", noun(v.Type))
 		case v.unknown() && !v.isNull() && !r.isOpen(v):
 			values[i] = r.readDate(v)
@@ -169,14 +169,16 @@ func (r *resolver) comparedOthers(values []value) types.Type {
 func (r *resolver) instant(v value) value {
 	switch {
 	case v.Op == tree.OpParam && (v.index || v.Type == types.Bool):
-		r.fail(stateMismatch, v.start(), "", "parameter %s: an argument of kind %s is not a time", v.Name,
+		r.fail(stateMismatch, v.start(), "", "parameter %s: an argument of kind %s is not a time",
+			v.Name,
 			r.kindOf(v.Index))
 	case isInteger(v.Type), v.Type == types.Bool:
 		label := ""
 		if v.Op == tree.OpParam {
 			label = "parameter " + v.Name + ": "
 		}
-		return r.fold(r.scalar(label+"instant", fromMillis(label), 0, types.Timestamptz, v.Offset, v))
+		return r.fold(r.scalar(label+"instant", fromMillis(label), 0, types.Timestamptz, v.Offset,
+			v))
 	case isFloat(v.Type), v.Type == types.Bytea:
 		r.fail(stateMismatch, v.start(), "", "a time meets %s", noun(v.Type))
 	}

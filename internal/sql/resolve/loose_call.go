@@ -2,7 +2,6 @@ package resolve
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"juno/internal/sql/builtin"
@@ -21,7 +20,10 @@ type typePair struct{ from, to types.Type }
 // costs are those of the conversions that need more than the general rules of cost.
 var costs = map[typePair]int{
 	{types.Int8, types.Numeric}: 1, {types.Int8, types.Int4}: 1, {types.Int8, types.Float8}: 2,
-	{types.Int8, types.Dynamic}: 4, {types.Int8, types.Bool}: 6, {types.Int8, types.Timestamptz}: 35,
+	{types.Int8, types.Dynamic}: 4, {types.Int8, types.Bool}: 6, {
+		types.Int8,
+		types.Timestamptz,
+	}: 35,
 
 	{types.Bool, types.Int8}: 2, {types.Bool, types.Int4}: 3, {types.Bool, types.Numeric}: 4,
 	{types.Bool, types.Dynamic}: 4, {types.Bool, types.Float8}: 5,
@@ -65,7 +67,8 @@ func (r *resolver) cost(v value, to types.Type) int {
 		return 2
 	case r.isImplicit(from, to) && (from != types.Numeric || !isFloat(to)):
 		return 3
-	case to == types.Text && types.ShownAsStored(from), to == types.Text && from == types.Timestamptz:
+	case to == types.Text && types.ShownAsStored(from), to == types.Text &&
+		from == types.Timestamptz:
 		return 10
 	case v.unknown():
 		return 45
@@ -84,9 +87,6 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 		}
 	}
 	own := r.overloads(name, len(args))
-	if s := r.dynamicArithmetic(name, own, args); s != nil {
-		return s
-	}
 	s := r.cheapest(own, args)
 	if s != nil && r.calculation(own, s, args) < 0 {
 		return s
@@ -97,7 +97,8 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 	if i := r.calculation(own, s, args); i >= 0 && args[i].Type == types.Bytea {
 		r.fail(stateNoFunction, args[i].start(), "", "cannot calculate with a blob")
 	} else if i >= 0 {
-		r.fail(stateNoFunction, args[i].start(), "unixepoch(x) and julianday(x) make numbers of times",
+		r.fail(stateNoFunction, args[i].start(),
+			"unixepoch(x) and julianday(x) make numbers of times",
 			"cannot calculate with a time")
 	}
 	for i, a := range args {
@@ -108,47 +109,6 @@ func (r *resolver) chooseLoosely(name string, at int, args []value) *types.Signa
 	}
 	return nil
 }
-
-// dynamicArithmetic returns the overload of an arithmetic operation on Dynamic values and integers,
-// or nil for any other call. Its result is an integer for integers, and otherwise an amount.
-func (r *resolver) dynamicArithmetic(
-	name string, overloads []*types.Signature, args []value,
-) *types.Signature {
-	if !slices.Contains(arithmetic, name) || !hasType(args, types.Dynamic) ||
-		slices.ContainsFunc(args, func(v value) bool {
-			return !v.isNull() && v.Type != types.Dynamic && v.Type != types.Int8 && v.Type != types.Bool
-		}) {
-		return nil
-	}
-	of := func(t types.Type) *types.Signature {
-		return r.cheapest(overloads, slices.Repeat([]value{null(t, -1)}, len(args)))
-	}
-	integers, amounts := of(types.Int8), of(types.Numeric)
-	if integers == nil || amounts == nil {
-		return nil
-	}
-	exact, _ := r.conversion(types.Dynamic, types.Numeric)
-	f := func(c *types.Call, args []types.Value) (_ types.Value, err error) {
-		s := integers
-		if name == "/" || args[0].Class != types.Integer || args[len(args)-1].Class != types.Integer {
-			s, args = amounts, slices.Clone(args)
-			for i := range args {
-				if args[i], err = exact(c, args[i:i+1]); err != nil {
-					return types.Value{}, err
-				}
-			}
-		}
-		return s.Scalar(&types.Call{Env: c.Env, Args: s.Args, Result: s.Result}, args)
-	}
-	return r.signature("dynamic "+name+strconv.Itoa(len(args)), func() *types.Signature {
-		return &types.Signature{
-			Name: name, Args: slices.Repeat([]types.Type{types.Dynamic}, len(args)),
-			Result: types.Dynamic, Scalar: f,
-		}
-	})
-}
-
-var arithmetic = []string{"+", "-", "*", "/", "%", "add", "sub", "mul", "mod", "neg"}
 
 // calculation returns which argument is a time or a blob where a number is wanted, or -1.
 func (r *resolver) calculation(all []*types.Signature, chosen *types.Signature, args []value) int {
@@ -175,7 +135,8 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 		total := 0
 		for i, a := range args {
 			t := parameterType(s, i)
-			if total += r.cost(a, t); isInteger(t) && (a.Type == types.Numeric || isFloat(a.Type)) &&
+			if total += r.cost(a, t); isInteger(t) &&
+				(a.Type == types.Numeric || isFloat(a.Type)) &&
 				takes(candidates, i, types.Numeric) {
 				total = impossible // it would lose its fraction
 			}
@@ -193,7 +154,8 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 // prepareOperands prepares the operands of a binary operator.
 func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 	if slices.Contains([]string{"&", "|", "<<", ">>"}, e.Text) && (args[0].money || args[1].money) {
-		r.fail(stateNoFunction, e.At, "", "%s works on the bits of integers, not on amounts", e.Text)
+		r.fail(stateNoFunction, e.At, "", "%s works on the bits of integers, not on amounts",
+			e.Text)
 	}
 	if !strings.Contains("+-*/%", e.Text) {
 		return
@@ -222,7 +184,8 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 		case isClassic(a.Type) &&
 			(t == types.Timestamptz || s.Name == "instant" || s.Name == "end_of_day"):
 			if a.money || a.Type == types.Float8 || a.Type == types.Bytea {
-				r.fail(stateMismatch, a.start(), "", "%s wants a time, not %s", s.Name, noun(a.Type))
+				r.fail(stateMismatch, a.start(), "", "%s wants a time, not %s", s.Name,
+					noun(a.Type))
 			}
 			args[i] = r.instant(a)
 		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
@@ -231,7 +194,8 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 		case !isFloat(t) || !a.money || a.isNumber():
 		case isOperator(s.Name):
 			r.fail(stateMismatch, at, "exact(x) makes an amount of a floating-point number, "+
-				"approx(x) goes the other way", "%s of an amount and a floating-point number", s.Name)
+				"approx(x) goes the other way",
+				"%s of an amount and a floating-point number", s.Name)
 		default:
 			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
 				"%s would read an amount as a floating-point number", s.Name)

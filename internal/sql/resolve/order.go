@@ -66,7 +66,8 @@ func (r *resolver) sortTerm(e *parse.Expr, rel *relation) value {
 // refuseParameter refuses a parameter where a column is named. Its value would not name one.
 func (r *resolver) refuseParameter(e *parse.Expr, clause string) {
 	if e.Op == parse.OpParam && r.LooseNames {
-		r.fail(stateSyntax, e.Start, "", "%s parameter %s: a value names no column", clause, r.label(e))
+		r.fail(stateSyntax, e.Start, "", "%s parameter %s: a value names no column", clause,
+			r.label(e))
 	}
 }
 
@@ -139,7 +140,8 @@ func (r *resolver) needOrder(v value, operator string) {
 		}
 	}
 	if isUnordered(bad) {
-		r.fail(stateNoFunction, v.start(), "", "could not identify %s operator for type %s", operator,
+		r.fail(stateNoFunction, v.start(), "", "could not identify %s operator for type %s",
+			operator,
 			bad)
 	}
 }

@@ -89,7 +89,8 @@ func (r *resolver) bind(s *types.Signature, args []value) (b binding, ok bool) {
 // accepts reports whether arguments convert implicitly to those of a signature.
 func (r *resolver) accepts(s *types.Signature, args []value) bool {
 	for i, a := range args {
-		if t := parameterType(s, i); t != types.Any && !isPolymorphic(t) && !r.isImplicit(a.Type, t) {
+		if t := parameterType(s, i); t != types.Any && !isPolymorphic(t) &&
+			!r.isImplicit(a.Type, t) {
 			return false
 		}
 	}
@@ -128,7 +129,8 @@ func (r *resolver) bestMatch(
 	case len(left) == 0:
 		return nil
 	case len(left) > 1 && !r.LooseTypes:
-		r.fail(stateAmbiguousCall, at, "add explicit type casts", "%s is not unique", shown(name, args))
+		r.fail(stateAmbiguousCall, at, "add explicit type casts", "%s is not unique",
+			shown(name, args))
 	}
 	return left[0]
 }
@@ -179,7 +181,10 @@ func byCategory(candidates []*types.Signature, args []value) []*types.Signature 
 		} else if has(func(t types.Type) bool { return t.Category() != category }) {
 			return candidates
 		}
-		preferred := has(func(t types.Type) bool { return t.Category() == category && t.Preferred() })
+		preferred := has(func(t types.Type) bool {
+			return t.Category() == category &&
+				t.Preferred()
+		})
 		kept = slices.DeleteFunc(kept, func(s *types.Signature) bool {
 			t := parameterType(s, i)
 			return t.Category() != category || preferred && !t.Preferred()

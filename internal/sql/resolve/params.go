@@ -174,7 +174,8 @@ func (r *resolver) finishParameters() {
 	}
 	for i, t := range r.out.Params {
 		if t == 0 && !used[i] && r.options.Describe && !r.LooseTypes {
-			r.fail(stateIndeterminate, -1, "", "could not determine data type of parameter $%d", i+1)
+			r.fail(stateIndeterminate, -1, "", "could not determine data type of parameter $%d",
+				i+1)
 		}
 		r.inferred(i, types.Text, false)
 	}

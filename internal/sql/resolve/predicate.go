@@ -121,7 +121,8 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 		var equations []value
 		row := r.operand(e.Args[0], sc)
 		for _, a := range e.Args[1:] {
-			equations = append(equations, r.compareOperands("=", e.At, r.reuse(row), r.operand(a, sc)))
+			equations = append(equations,
+				r.compareOperands("=", e.At, r.reuse(row), r.operand(a, sc)))
 		}
 		return junction(tree.OpOr, e.At, equations...)
 	}
@@ -170,7 +171,8 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 	values := left.values
 	switch {
 	case len(values) != len(rel.outputs) && !left.row:
-		r.fail(stateSyntax, e.Start, "", "IN wants a SELECT of one column, not %d", len(rel.outputs))
+		r.fail(stateSyntax, e.Start, "", "IN wants a SELECT of one column, not %d",
+			len(rel.outputs))
 	case len(values) != len(rel.outputs):
 		r.fail(stateSyntax, e.Start, "", "%d values meet %d columns", len(values), len(rel.outputs))
 	case !isComparison(operator) && !left.row:

@@ -156,7 +156,8 @@ func (r *resolver) wrap(rel *relation, at int) *relation {
 
 // retype converts the columns of a relation to the types of want, and settles it.
 func (r *resolver) retype(rel *relation, want []value) *relation {
-	if slices.EqualFunc(rel.outputs, want, func(o output, v value) bool { return o.Type == v.Type }) {
+	if slices.EqualFunc(rel.outputs, want,
+		func(o output, v value) bool { return o.Type == v.Type }) {
 		return r.settled(rel)
 	}
 	if s := rel.query.Select; s == nil || s.Distinct || rel.query.Order != nil {
@@ -197,7 +198,8 @@ func (r *resolver) count(v value, what string) value {
 	case v.Type == types.Bool, v.Type == types.Dynamic:
 		return relabel(v, types.Int8)
 	case v.Op == tree.OpParam:
-		r.fail(stateMismatch, v.start(), "", "parameter %s: %s wants an integer, not %s", v.Name, what,
+		r.fail(stateMismatch, v.start(), "", "parameter %s: %s wants an integer, not %s", v.Name,
+			what,
 			noun(v.Type))
 	default:
 		r.fail(stateMismatch, v.start(), "", "%s wants an integer, not %s", what, noun(v.Type))

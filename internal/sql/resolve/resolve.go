@@ -37,8 +37,8 @@ type Meter interface {
 // Options are what a statement is resolved with, besides its own settings.
 type Options struct {
 	Args []Argument
-	// Describe says that there are no values yet. Args may then be fewer than the parameters, and the
-	// type of one that is missing or of kind Null is inferred: see Statement.Params.
+	// Describe says that there are no values yet. Args may then be fewer than the parameters, and
+	// the type of one that is missing or of kind Null is inferred: see Statement.Params.
 	Describe bool
 	// Contracts is asked only for names with a schema. It may be nil.
 	Contracts schema.Contracts

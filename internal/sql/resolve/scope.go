@@ -234,7 +234,8 @@ func (r *resolver) star(e *parse.Expr, sc *scope) []output {
 	if len(e.Names) == 0 {
 		if len(sc.items) == 0 {
 			r.fail(stateSyntax, e.Start, "",
-				"%s", r.wording("* without a FROM", "SELECT * with no tables specified is not valid"))
+				"%s", r.wording("* without a FROM",
+					"SELECT * with no tables specified is not valid"))
 		}
 		return r.visible(sc.columns, e.Start)
 	}

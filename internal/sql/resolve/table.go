@@ -78,7 +78,8 @@ func (r *resolver) failTable(qualifier, table string, at int) {
 	case qualifier != "" && schema.Ledger(r.folded(table)) != nil:
 		hint = "write " + table + ": the ledger's own tables have no schema"
 	}
-	r.fail(stateNoTable, at, hint, r.wording("no such table: %.80s", "relation %.80q does not exist"),
+	r.fail(stateNoTable, at, hint,
+		r.wording("no such table: %.80s", "relation %.80q does not exist"),
 		name)
 }
 
@@ -177,13 +178,17 @@ func (r *resolver) readTable(
 
 // systemColumn returns a hidden column that every relation of the catalog has.
 func systemColumn(name string, n uint32) *column {
-	return &column{name: name, hidden: true, expr: constant(types.Oid, types.Int(int64(n)), -1).Expr}
+	return &column{
+		name: name, hidden: true,
+		expr: constant(types.Oid, types.Int(int64(n)), -1).Expr,
+	}
 }
 
 // tableArgument converts an argument of a table-valued function of the ledger.
 func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value) value {
 	refuse := func(hint, want string) {
-		r.fail(stateMismatch, v.start(), hint, "%s wants %s here, not %s", t.Name, want, noun(v.Type))
+		r.fail(stateMismatch, v.start(), hint, "%s wants %s here, not %s", t.Name, want,
+			noun(v.Type))
 	}
 	textual := !v.money && (v.unknown() || v.Type.Category() == 'S' || v.Type == types.Dynamic)
 	switch {
@@ -286,10 +291,12 @@ func (r *resolver) logIndex(v value) value {
 	case v.Op == tree.OpParam && v.unknown() && !r.LooseTypes:
 		return r.force(v, types.Int8)
 	case v.isLiteral(), v.Type.Category() == 'D':
-		r.fail(stateMismatch, v.start(), "AS OF TIMESTAMP "+r.written(v.src), "AS OF wants a log index")
+		r.fail(stateMismatch, v.start(), "AS OF TIMESTAMP "+r.written(v.src),
+			"AS OF wants a log index")
 	case v.isNull():
 		r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, not NULL")
 	}
-	r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, an integer, not %s", noun(v.Type))
+	r.fail(stateMismatch, v.start(), "", "AS OF wants a log index, an integer, not %s",
+		noun(v.Type))
 	return v
 }

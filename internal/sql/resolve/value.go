@@ -76,7 +76,12 @@ func (v value) column(name string) tree.Column {
 	return c
 }
 
-func plain(e *tree.Expr) value { return value{Expr: e, facts: facts{money: e.Type == types.Numeric}} }
+func plain(e *tree.Expr) value {
+	return value{
+		Expr:  e,
+		facts: facts{money: e.Type == types.Numeric},
+	}
+}
 
 func constant(t types.Type, v types.Value, at int) value {
 	return plain(&tree.Expr{Op: tree.OpConst, Type: t, Value: v, Offset: at})

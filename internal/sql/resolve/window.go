@@ -115,11 +115,13 @@ func (r *resolver) distance(v value, w *tree.Window) value {
 	case key.Category() == 'D':
 		t = types.Interval
 	case key != types.Numeric && key != types.Interval:
-		r.unsupported(v.start(), "", "RANGE with offset PRECEDING/FOLLOWING for column type %s", key)
+		r.unsupported(v.start(), "", "RANGE with offset PRECEDING/FOLLOWING for column type %s",
+			key)
 	}
 	if !r.isImplicit(v.Type, t) || r.ExactNumbers && isFloat(t) && v.money && !v.isNumber() {
 		r.unsupported(v.start(), "",
-			"RANGE with offset PRECEDING/FOLLOWING for column type %s and offset type %s", key, v.Type)
+			"RANGE with offset PRECEDING/FOLLOWING for column type %s and offset type %s",
+			key, v.Type)
 	}
 	return r.force(v, t)
 }

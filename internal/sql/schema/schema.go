@@ -1,9 +1,9 @@
 // Package schema describes the tables that SQL statements can name.
 //
 // There are three kinds: the ledger's own tables, the tables of contracts, and the relations of
-// PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway can
-// resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of db/sql
-// generates from their implementations. Callers must not modify the descriptions.
+// PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway
+// can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
+// db/sql generates from their implementations. Callers must not modify the descriptions.
 package schema
 
 import (
