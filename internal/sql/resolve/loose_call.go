@@ -28,7 +28,7 @@ var costs = map[typePair]int{
 	{types.Bool, types.Int8}: 2, {types.Bool, types.Int4}: 3, {types.Bool, types.Numeric}: 4,
 	{types.Bool, types.Dynamic}: 4, {types.Bool, types.Float8}: 5,
 
-	{types.Numeric, types.Float8}: 25, {types.Numeric, types.Int8}: 40,
+	{types.Numeric, types.Float8}: 20, {types.Numeric, types.Int8}: 40,
 	{types.Numeric, types.Int4}: 41, {types.Float8, types.Int8}: 40, {types.Float8, types.Int4}: 41,
 
 	{types.Text, types.Numeric}: 5, {types.Text, types.Bytea}: 15, {types.Text, types.Float8}: 20,
@@ -135,10 +135,10 @@ func (r *resolver) cheapest(candidates []*types.Signature, args []value) (found 
 		total := 0
 		for i, a := range args {
 			t := parameterType(s, i)
-			if total += r.cost(a, t); isInteger(t) &&
-				(a.Type == types.Numeric || isFloat(a.Type)) &&
-				takes(candidates, i, types.Numeric) {
-				total = impossible // it would lose its fraction
+			total += r.cost(a, t)
+			if (isInteger(t) && a.Type == types.Numeric || isFloat(a.Type) && t != types.Any &&
+				!isFloat(t)) && takes(candidates, i, types.Numeric) {
+				total = impossible // it would lose its fraction, or pass for exact
 			}
 		}
 		if total >= least {

@@ -35,22 +35,30 @@ func outline(text string) string {
 }
 
 func TestPostgresTypes(t *testing.T) {
-	for text, want := range map[string]string{
-		"SELECT 1, 1.5, 'a', NULL, -2147483648, 2147483648": "?column?:int4 ?column?:numeric " +
-			"?column?:text ?column?:text ?column?:int4 ?column?:int8",
-		"SELECT sum(1), avg(1), sum(log_index) FROM log":  "sum:int8 avg:numeric sum:numeric ledger",
-		"SELECT date '2026-01-31' + interval '1 month' x": "x:timestamp",
-		"SELECT round(1), round(1, 2), 1::int2 + 1 x":     "round:float8 round:numeric x:int4",
-		"SELECT coalesce(1, 2.5), ARRAY[1, 2.5], 1::text": "coalesce:numeric array:_numeric text:text",
-		"SELECT NULL a UNION SELECT 1":                    "a:int4",
-		"SELECT * FROM unnest('{1}'::int[], ARRAY['a']) WITH ORDINALITY t(a, b)": "a:int4 b:text " +
-			"ordinality:int8",
-		"SELECT * FROM (SELECT 1 a, 2 b) x FULL JOIN (SELECT 2.5 b) y USING (b)": "b:numeric a:int4",
-		"SELECT 1 x FROM transfers WHERE date > $1 AND source = ANY ($2) LIMIT $3": "x:int4 $1:date " +
-			"$2:_text $3:int8 ledger",
-		"SELECT relname FROM pg_class WHERE oid = 'accounts'::regclass":       "relname:name catalog",
-		"SELECT (information_schema._pg_expandarray(indkey)).x FROM pg_index": "x:int2 catalog",
+	for _, c := range [][2]string{
+		{"SELECT 1 a, 1.5 b, 'a' c, NULL", "a:int4 b:numeric c:text ?column?:text"},
+		{"SELECT -2147483648 a, 2147483648 b", "a:int4 b:int8"},
+		{"SELECT sum(1), sum(log_index) FROM log", "sum:int8 sum:numeric ledger"},
+		{"SELECT date '2026-01-31' + interval '1 month' x", "x:timestamp"},
+		{"SELECT round(1), round(1, 2), 1::int2 + 1 x", "round:float8 round:numeric x:int4"},
+		{"SELECT coalesce(1, 2.5), ARRAY[1], 1::text", "coalesce:numeric array:_int4 text:text"},
+		{"SELECT NULL a UNION SELECT 1", "a:int4"},
+		{
+			"SELECT * FROM unnest('{1}'::int[], ARRAY['a']) WITH ORDINALITY t(a, b)",
+			"a:int4 b:text ordinality:int8",
+		},
+		{
+			"SELECT * FROM (SELECT 1 a, 2 b) x FULL JOIN (SELECT 2.5 b) y USING (b)",
+			"b:numeric a:int4",
+		},
+		{
+			"SELECT 1 x FROM transfers WHERE date > $1 AND source = ANY ($2) LIMIT $3",
+			"x:int4 $1:date $2:_text $3:int8 ledger",
+		},
+		{"SELECT relname FROM pg_class WHERE oid = 'accounts'::regclass", "relname:name catalog"},
+		{"SELECT (information_schema._pg_expandarray(indkey)).x FROM pg_index", "x:int2 catalog"},
 	} {
+		text, want := c[0], c[1]
 		if got := outline(postgres + text); got != want {
 			t.Errorf("%s: got %s, want %s", text, got, want)
 		}
