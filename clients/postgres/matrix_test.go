@@ -213,6 +213,8 @@ func TestClients(t *testing.T) {
 		})
 	}
 	askAsTools(t, servers)
+	t.Run("inspectdb", func(t *testing.T) { inspectWithDjango(t, servers) })
+	t.Run("pg_dump", func(t *testing.T) { dumpAndRestore(t, servers) })
 	if len(results) == len(clients) && !t.Failed() {
 		comparePage(t, "Clients", table(results))
 	}

@@ -1,12 +1,13 @@
 package catalog
 
 import (
-	"context"
-	"database/sql"
-	"fmt"
+	"encoding/hex"
 	"strconv"
+	"strings"
 
 	"juno"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
 )
 
 // answer is a whole answer. It implements Rows.
@@ -34,98 +35,45 @@ func (a *answer) Err() error { return nil }
 // Close implements Rows.
 func (a *answer) Close() error { a.rows = nil; return nil }
 
-// read runs a query and reads all its rows.
-func (conn *connection) read(ctx context.Context, q Query) (a *answer, err error) {
-	defer func() {
-		if p := recover(); p != nil { // in the engine: its connection is discarded
-			err = fmt.Errorf("the catalog failed: %v", p)
-		}
-	}()
-	args := make([]any, len(q.Args))
-	for i := range q.Args {
-		args[i] = argument(&q.Args[i])
-	}
-	rows, err := conn.QueryContext(ctx, q.Text, args...)
-	if err != nil {
-		return nil, err
-	}
-	defer rows.Close()
-	names, err := rows.Columns()
-	if err != nil {
-		return nil, err
-	}
-	a = &answer{columns: make([]Column, len(names))}
-	cells, targets := make([]any, len(names)), make([]any, len(names))
-	for i, name := range names {
-		a.columns[i] = Column{Name: name, Type: Text}
-		if i < len(q.Types) && q.Types[i] != 0 {
-			a.columns[i].Type = q.Types[i]
-		}
-		targets[i] = &cells[i]
-	}
-	return a, a.fill(rows, cells, targets)
-}
-
-func (a *answer) fill(rows *sql.Rows, cells, targets []any) error {
+// fill reads all rows of a statement.
+func (a *answer) fill(rows juno.Rows, s *tree.Statement) (err error) {
+	const cellBytes = 64
 	bytes := 0
-	for rows.Next() {
-		if err := rows.Scan(targets...); err != nil {
-			return err
-		}
-		row := make([]juno.Value, len(cells))
-		for i, cell := range cells {
-			row[i] = value(cell, a.columns[i].Type)
-			bytes += len(row[i].Text) + 64
-		}
-		a.rows = append(a.rows, row)
-		if len(a.rows) > rowsMax || bytes > answerBytesMax {
-			return &juno.QueryError{
-				Offset: -1, Hint: "a condition, or LIMIT",
-				Message: fmt.Sprintf("the answer is longer than %d rows or %d MiB",
-					rowsMax, answerBytesMax>>20),
+	for cells, more := rows.Next(); more; cells, more = rows.Next() {
+		row := make([]juno.Value, len(a.columns))
+		for i := range row {
+			if row[i], err = cell(s.Env, s.Query.Columns[i].Type, cells[i]); err != nil {
+				return err
 			}
+			bytes += len(row[i].Text) + cellBytes
+		}
+		if a.rows = append(a.rows, row); len(a.rows) > rowsMax || bytes > answerBytesMax {
+			tooLong := types.Errorf("54000", "the result is longer than %d rows or %d MiB", rowsMax,
+				answerBytesMax>>20)
+			tooLong.Hint = "add a condition, or LIMIT"
+			return tooLong
 		}
 	}
 	return rows.Err()
 }
 
-// argument returns a value as SQLite takes it.
-func argument(v *juno.Value) any {
-	switch v.Kind {
-	case juno.Null:
-		return nil
-	case juno.Integer, juno.LogIndex, juno.Boolean:
-		return v.Integer
-	case juno.Float:
-		return v.Float
-	case juno.Blob:
-		return v.Blob
-	case juno.Instant:
-		return TimestampText(juno.Millis(v.Integer))
-	}
-	return v.Text
-}
-
-// value returns a cell in the form that its type has in PostgreSQL.
-func value(cell any, oid uint32) juno.Value {
-	switch cell := cell.(type) {
-	case int64:
-		switch oid {
-		case Bool:
-			return juno.TextValue(map[bool]string{true: "t", false: "f"}[cell != 0])
-		case Int2, Int4, Int8, Oid, Float4, Float8, Numeric:
-			return juno.IntegerValue(cell)
+// cell returns a value of the engine in the form that Rows promises.
+func cell(e *types.Env, t types.Type, v juno.Value) (juno.Value, error) {
+	switch {
+	case v.Kind == juno.Null, v.Kind == juno.Float:
+		return v, nil
+	case t == types.Bool:
+		return juno.TextValue(strconv.FormatBool(v.Integer != 0)[:1]), nil
+	case v.Kind == juno.Integer, v.Kind == juno.LogIndex:
+		return juno.IntegerValue(v.Integer), nil
+	case v.Kind == juno.Blob:
+		return juno.TextValue(`\x` + hex.EncodeToString(v.Blob)), nil
+	case t == types.Timestamptz:
+		instant, err := e.Input(t, v.Text)
+		if err == nil {
+			v.Text, err = e.Output(t, instant)
 		}
-		return juno.TextValue(strconv.FormatInt(cell, 10))
-	case float64:
-		if oid == Float4 || oid == Float8 {
-			return juno.FloatValue(cell)
-		}
-		return juno.TextValue(strconv.FormatFloat(cell, 'f', -1, 64))
-	case string:
-		return juno.TextValue(cell)
-	case []byte:
-		return juno.TextValue(string(cell))
+		return juno.TextValue(v.Text), err
 	}
-	return juno.Value{}
+	return juno.TextValue(strings.Clone(v.Text)), nil
 }

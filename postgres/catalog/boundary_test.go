@@ -9,21 +9,17 @@ import (
 	"juno"
 )
 
-// TestMemoryBoundaries takes memory through the account that SQLite's allocator uses.
-func TestMemoryBoundaries(t *testing.T) {
-	c := mustNew(t, testSchema)
-	for limit, want := range map[int64]int64{buildBytesMax: 96 << 20, queryBytesMax: 64 << 20} {
-		conn, err := c.open(t.Context())
-		if err != nil {
-			t.Fatal(err)
+// A schema that is too large is refused with a QueryError, by which the port knows not to try again.
+func TestBuildBoundary(t *testing.T) {
+	whole := newBuilder(buildBytesMax)
+	whole.tables(testSchema)
+	size := whole.relations.Bytes()
+	for limit, ok := range map[int]bool{size: true, size / 2: false} {
+		b := newBuilder(limit)
+		b.tables(testSchema)
+		if _, refused := errors.AsType[*juno.QueryError](b.err); refused == ok {
+			t.Errorf("%d of %d bytes: %v", limit, size, b.err)
 		}
-		end := conn.limit(t.Context(), limit)
-		at, above := conn.account.Take(want-conn.account.Bytes()), conn.account.Take(1)
-		if at != nil || above == nil || errors.Is(above, juno.ErrBusy) {
-			t.Errorf("%d MiB: %v; one byte more: %v", want>>20, at, above)
-		}
-		end()
-		conn.discard()
 	}
 }
 
@@ -32,8 +28,7 @@ func TestTemporaryTablesAreCounted(t *testing.T) {
 	c := mustNew(t, testSchema)
 	for mib, ok := range map[int]bool{24: true, 66: false} {
 		_, err := c.Query(t.Context(), &Session{}, Query{
-			Text: counting(mib*16) +
-				", m AS MATERIALIZED (SELECT i, ?1 b FROM s) SELECT count(b) FROM m",
+			Text: counting(mib*16) + " SELECT count(DISTINCT $1::text || i) FROM s",
 			Args: []juno.Value{juno.TextValue(strings.Repeat("x", 64<<10))},
 		})
 		if (err == nil) != ok || err != nil && !strings.Contains(err.Error(), "more memory") {

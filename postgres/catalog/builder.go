@@ -1,146 +1,137 @@
 package catalog
 
 import (
-	"context"
-	"database/sql"
-	_ "embed" // for the lists
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/pgcatalog"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/types"
 	"juno/postgres/system"
 )
 
-// row is a row of a relation: values by column. A column that is missing has the zero value of its
-// type if it cannot be NULL.
+// row is a row of a relation: values by column. A text is read by the type of its column. A column
+// that is missing has the zero value of its type if it cannot be NULL.
 type row map[string]any
 
-// builder makes the tables. The first error stays, and ends everything after it.
+// builder fills the relations. The first error stays, and ends everything after it.
 type builder struct {
-	conn      *sql.Conn
-	relations map[string]*system.Relation
-	inserts   map[string]*sql.Stmt
+	relations *pgcatalog.Relations
+	bytesMax  int
+	env       *types.Env
+	filling   map[string]*table
 	oids      map[uint32]bool
 	err       error
 }
 
-func (b *builder) exec(text string, args ...any) {
-	if b.err == nil {
-		if _, err := b.conn.ExecContext(context.Background(), text, args...); err != nil {
-			b.err = fmt.Errorf("%.100s: %w", text, err)
+// table is a relation that is being filled.
+type table struct {
+	*pgcatalog.Table
+	columns  []schema.Column
+	defaults []types.Value
+}
+
+func newBuilder(bytesMax int) *builder {
+	return &builder{
+		relations: pgcatalog.NewRelations(), bytesMax: bytesMax,
+		env:     builtin.NewEnv(types.Postgres),
+		filling: map[string]*table{}, oids: map[uint32]bool{},
+	}
+}
+
+// table returns a relation by its name, in which pg_catalog may be left out.
+func (b *builder) table(name string) *table {
+	if t := b.filling[name]; t != nil {
+		return t
+	}
+	namespace, bare, qualified := strings.Cut(name, ".")
+	if !qualified {
+		namespace, bare = "pg_catalog", name
+	}
+	all, described := system.Relations(), schema.Relation(namespace, bare)
+	declared := all[slices.IndexFunc(all, func(r system.Relation) bool {
+		return r.OID == described.OID
+	})]
+	t := &table{columns: described.Columns}
+	var names []string
+	for i, c := range declared.Columns {
+		names, t.defaults = append(names, c.Name), append(t.defaults, b.zero(c, t.columns[i].Type))
+	}
+	t.Table, b.filling[name] = b.relations.Table(described.Name, names), t
+	return t
+}
+
+// zero returns the value of a column that a row does not give.
+func (b *builder) zero(c system.Column, t types.Type) types.Value {
+	switch c.Name {
+	case "catalog_name", "table_catalog", "constraint_catalog", "udt_catalog":
+		return pgcatalog.DatabaseCell
+	}
+	switch {
+	case !c.NotNull:
+		return types.Value{}
+	case t.Category() == 'S', t == types.Char, t == types.Int2vector, t == types.Oidvector:
+		return b.value(t, "")
+	case t.Element() != 0:
+		return b.value(t, "{}")
+	}
+	return b.value(t, "0")
+}
+
+func (b *builder) value(t types.Type, given any) types.Value {
+	switch given := given.(type) {
+	case nil:
+		return types.Value{}
+	case types.Value:
+		return given
+	case bool:
+		return types.Boolean(given)
+	case string:
+		if t.Category() == 'S' { // the name of a contract's table is never cut
+			return types.Str(given)
 		}
 	}
-}
-
-// tableName returns what a relation is called in SQLite.
-func tableName(r *system.Relation) string {
-	if r.Schema == "information_schema" {
-		return r.Schema + "." + r.Name
+	v, err := b.env.Input(t, fmt.Sprint(given))
+	if err != nil && b.err == nil {
+		b.err = fmt.Errorf("the %s %v: %v", t, given, err)
 	}
-	return r.Name
-}
-
-// declare makes the tables of PostgreSQL's own relations, and those that its functions read.
-func (b *builder) declare() {
-	b.relations, b.inserts = map[string]*system.Relation{}, map[string]*sql.Stmt{}
-	b.oids = map[uint32]bool{}
-	relations := system.Relations()
-	for i := range relations {
-		r := &relations[i]
-		b.relations[tableName(r)] = r
-		var columns []string
-		for _, c := range r.Columns {
-			columns = append(columns, `"`+c.Name+`" `+affinity(c.Type))
-		}
-		b.exec(`CREATE TABLE "` + tableName(r) + `" (` + strings.Join(columns, ", ") + ")")
-	}
-	for _, text := range strings.Split(`
-		CREATE TABLE juno_session (version TEXT, database TEXT, schema TEXT, user TEXT,
-			process INTEGER, client TEXT, run INTEGER, now TEXT, started TEXT,
-			transaction_id INTEGER);
-		INSERT INTO juno_session (schema) VALUES ('public');
-		CREATE TABLE juno_objects (kind TEXT, oid INTEGER, schema TEXT, name TEXT,
-			visible INTEGER, shown TEXT, PRIMARY KEY (kind, oid)) WITHOUT ROWID;
-		CREATE TABLE juno_definitions (kind TEXT, object INTEGER, place INTEGER, definition TEXT,
-			PRIMARY KEY (kind, object, place)) WITHOUT ROWID;
-		CREATE TABLE juno_keywords (word TEXT, catcode TEXT, barelabel INTEGER, catdesc TEXT,
-			baredesc TEXT)`, ";") {
-		b.exec(text)
-	}
-}
-
-// affinity returns the type that SQLite gives a column.
-func affinity(typ string) string {
-	switch typ {
-	case "bool", "int2", "int4", "int8", "oid", "xid", "cid", "regclass", "regtype":
-		return "INTEGER"
-	case "float4", "float8":
-		return "REAL"
-	}
-	return "TEXT"
+	return v
 }
 
 // insert adds a row to a relation.
-func (b *builder) insert(table string, values row) {
+func (b *builder) insert(name string, values row) {
 	if b.err != nil {
 		return
 	}
-	r := b.relations[table]
-	args, used := make([]any, len(r.Columns)), 0
-	for i, c := range r.Columns {
-		value, given := values[c.Name]
-		if given {
+	t := b.table(name)
+	cells, used := slices.Clone(t.defaults), 0
+	for i, c := range t.columns {
+		if given, found := values[c.Name]; found {
+			cells[i] = b.value(c.Type, given)
 			used++
-		} else if c.NotNull {
-			value = any("")
-			if affinity(c.Type) != "TEXT" {
-				value = 0
-			}
 		}
-		args[i] = value
 	}
-	if used != len(values) {
-		b.err = fmt.Errorf("%s lacks a column of %s", table, slices.Sorted(maps.Keys(values)))
-		return
-	}
-	b.prepared(table, len(args), args)
-}
-
-// prepared runs an INSERT that is prepared once.
-func (b *builder) prepared(table string, columns int, args []any) {
-	statement := b.inserts[table]
-	if statement == nil {
-		text := `INSERT INTO "` + table + `" VALUES (?` + strings.Repeat(", ?", columns-1) + ")"
-		if statement, b.err = b.conn.PrepareContext(context.Background(), text); b.err != nil {
-			return
-		}
-		b.inserts[table] = statement
-	}
-	if _, err := statement.Exec(args...); err != nil {
-		b.err = fmt.Errorf("insert into %s: %w", table, err)
-	}
-}
-
-// object notes the name of something that has an oid, for casts from and to regclass and its kin.
-func (b *builder) object(kind string, oid uint32, schema, name string) {
-	visible := schema == "public" || schema == "pg_catalog"
-	shown := quoteIdent(name)
-	if !visible && schema != "" {
-		shown = quoteIdent(schema) + "." + shown
-	}
-	if b.err == nil {
-		b.prepared("juno_objects", 6,
-			[]any{kind, oid, schema, name, visible || schema == "", shown})
+	switch t.Append(cells...); {
+	case used != len(values):
+		b.err = fmt.Errorf("%s lacks a column of %s", name, slices.Sorted(maps.Keys(values)))
+	case b.relations.Bytes() > b.bytesMax:
+		b.err = types.Errorf("54000", "the catalog needs more memory than %d MiB", b.bytesMax>>20)
 	}
 }
 
 // define notes what a function such as pg_get_indexdef says of an object.
 func (b *builder) define(kind string, oid uint32, place int, definition string) {
 	if b.err == nil {
-		b.prepared("juno_definitions", 4, []any{kind, oid, place, definition})
+		b.relations.Table(pgcatalog.Definitions, pgcatalog.DefinitionColumns).Append(
+			types.Int(int64(oid)), types.Str(kind), types.Int(int64(place)), types.Str(definition))
 	}
 }
+
+// typeName returns the SQL name of one of PostgreSQL's types.
+func typeName(oid uint32) string { return pgcatalog.FormatType(int64(oid), types.Value{}) }
 
 // firstOID is the first oid that PostgreSQL gives to what users make.
 const firstOID = 16384

@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"juno"
+	"juno/internal/sql/texts"
 	"juno/internal/testenv"
 	"juno/postgres/dialect"
 	"juno/postgres/reference"
@@ -57,7 +58,7 @@ func definition(schema juno.Schema) string {
 	for _, t := range schema.Tables {
 		fmt.Fprintf(&b, "CREATE TABLE %s (", t.Name)
 		for _, c := range t.Columns {
-			fmt.Fprintf(&b, "%s %s", quoteIdent(c.Name), formatType(int64(TypeOf(c.Kind)), nil))
+			fmt.Fprintf(&b, "%s %s", texts.QuoteIdent(c.Name), typeName(TypeOf(c.Kind)))
 			if c.NotNull {
 				b.WriteString(" NOT NULL")
 			}
@@ -140,7 +141,7 @@ func ask(c *Catalog, d *dialect.Dialect, text string) string {
 				return err.Error()
 			}
 			row, _ := rows.Next()
-			text = strings.ReplaceAll(text, "$"+table, row[0].Text)
+			text = strings.ReplaceAll(text, "$"+table, strconv.FormatInt(row[0].Integer, 10))
 		}
 	}
 	s, err := d.Read(text)
@@ -157,7 +158,7 @@ func ask(c *Catalog, d *dialect.Dialect, text string) string {
 	var names, types []string
 	for _, column := range rows.Columns() {
 		names = append(names, column.Name)
-		types = append(types, formatType(int64(column.Type), nil))
+		types = append(types, typeName(column.Type))
 	}
 	var all [][]string
 	for row, more := rows.Next(); more; row, more = rows.Next() {

@@ -2,9 +2,8 @@
 // information_schema, made of a [juno.Schema]. A client that lists tables, columns and keys gets
 // the rows that it would get from a PostgreSQL server with the same tables.
 //
-// The relations are tables of a SQLite connection of their own, apart from the ledger. What clients
-// call, format_type or pg_get_constraintdef, are functions of that connection.
-// Queries come in SQLite's SQL; package juno/postgres/dialect translates them.
+// The relations are kept in memory. The SQL engine that reads the ledger reads them too, as virtual
+// tables of an instance of its own, so a statement has the same meaning for both.
 //
 // A Catalog is made once for a schema and shared by all sessions. It cannot be written to. The time
 // and memory of a query, and the number of rows, are limited.

@@ -16,26 +16,24 @@ import (
 	"juno/postgres/dialect"
 )
 
-// hostile are queries that would take for ever, or all memory, in SQLite's own SQL: the catalog
-// does not count on the dialect.
+// hostile are queries that would take for ever, or all memory.
 var hostile = []string{
 	"WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t) SELECT count(*) FROM t",
 	"WITH RECURSIVE t(s) AS (SELECT repeat('x', 900000) UNION ALL SELECT s || '' FROM t) " +
-		"SELECT count(*) FROM (SELECT s FROM t ORDER BY s)",
+		"SELECT count(*) FROM (SELECT s FROM t ORDER BY s) x",
 	"WITH RECURSIVE t(s, n) AS (SELECT repeat('x', 900000), 1 " +
 		"UNION SELECT s || '', n + 1 FROM t) SELECT max(s || n) FROM t",
 	"SELECT count(*) FROM pg_attribute a, pg_attribute b, pg_attribute c, pg_attribute d",
-	"SELECT group_concat(a.attname || b.attname || c.attname) " +
+	"SELECT string_agg(a.attname || b.attname || c.attname, '') " +
 		"FROM pg_attribute a, pg_attribute b, pg_attribute c",
 	"SELECT array_agg(a.attname || b.attname) FROM pg_attribute a, pg_attribute b",
 	"SELECT a.attname FROM pg_attribute a, pg_attribute b, pg_attribute c",
-	"SELECT regexp('(a{1000}b){1000}$', repeat('a', 900000))",
-	"SELECT regexp(repeat('(a|b?)', 600) || '$', repeat('a', 900000))",
-	"SELECT pg_like(repeat('a', 900000), repeat('%a', 400000))",
+	"SELECT repeat('a', 900000) ~ '(a{200}b?){200}c'",
+	"SELECT repeat('a', 900000) ~ (repeat('(a|b?)', 600) || 'c')",
+	"SELECT repeat('a', 900000) LIKE '%' || repeat('a', 400000) || 'b'",
 	"SELECT replace(repeat('a', 900000), 'a', repeat('b', 900000))",
-	"SELECT hex(repeat('a', 1000000))",
-	"SELECT printf('%.1000000000d', 1)",
-	"SELECT zeroblob(1000000000)", "SELECT randomblob(1000000000)",
+	"SELECT format('%1000000000s', 1)",
+	"SELECT repeat('a', 900000) FROM pg_class",
 }
 
 // endsWithin tells an end from none, also on a machine that is full of other work.
@@ -53,8 +51,8 @@ func TestHostile(t *testing.T) {
 		start := time.Now()
 		_, err := c.Query(t.Context(), &Session{}, Query{Text: text})
 		var q *juno.QueryError
-		if !errors.As(err, &q) {
-			t.Errorf("%s: %v, want a QueryError", text, err)
+		if !errors.As(err, &q) || !strings.HasPrefix(q.Code, "5") {
+			t.Errorf("%s: %v, want the error of a limit", text, err)
 		}
 		if took := time.Since(start); took > endsWithin {
 			t.Errorf("%s took %s", text, took)
@@ -63,13 +61,13 @@ func TestHostile(t *testing.T) {
 		if err != nil {
 			t.Fatalf("after %s: %v", text, err)
 		}
-		if row, _ := rows.Next(); row[0].Text == "0" {
+		if row, _ := rows.Next(); row[0].Integer == 0 {
 			t.Fatalf("after %s: no tables", text)
 		}
 	}
 }
 
-// TestReadOnly: whatever reaches SQLite, it changes nothing, and opens no file.
+// TestReadOnly: whatever a statement says, it changes nothing, and opens no file.
 func TestReadOnly(t *testing.T) {
 	c, err := New(testSchema, "PostgreSQL")
 	if err != nil {
@@ -85,7 +83,7 @@ func TestReadOnly(t *testing.T) {
 		"SELECT load_extension('x')", "SELECT * FROM pragma_database_list",
 		"CREATE VIRTUAL TABLE x USING fts5(y)", "SELECT 1; DELETE FROM pg_class",
 		"SELECT writefile('/tmp/x', 'y')", "SELECT readfile('/etc/passwd')",
-		"EXPLAIN DELETE FROM pg_class", "SELECT * FROM dbstat",
+		"EXPLAIN DELETE FROM pg_class", "SELECT * FROM dbstat", "SELECT * FROM accounts",
 	} {
 		if _, err := c.Query(t.Context(), &Session{}, Query{Text: text}); err == nil {
 			t.Errorf("%s: no error", text)
@@ -96,7 +94,7 @@ func TestReadOnly(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if row, _ := rows.Next(); row[0].Text != "1" {
+	if row, _ := rows.Next(); row[0].Text != "t" {
 		t.Error("pg_class has lost its rows")
 	}
 }
@@ -146,7 +144,7 @@ func TestCatalogAtRandom(t *testing.T) {
 		if took := time.Since(start); took > endsWithin {
 			t.Fatalf("%s took %s", s.Text, took)
 		}
-		if err != nil && strings.Contains(err.Error(), "the catalog failed") {
+		if err != nil && strings.Contains(err.Error(), "engine failed") {
 			t.Fatalf("%s: %v", s.Text, err)
 		}
 	})
@@ -158,7 +156,7 @@ func TestCatalogAtRandom(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if row, _ := rows.Next(); row[0].Text != "1" {
+	if row, _ := rows.Next(); row[0].Text != "t" {
 		t.Error("pg_class has lost its rows")
 	}
 }
@@ -172,18 +170,22 @@ func TestSlowKeepNobody(t *testing.T) {
 	defer c.Close()
 	ctx, cancel := context.WithCancel(t.Context())
 	var wait sync.WaitGroup
-	for range 2 * connectionsMax {
+	const sleepers = runningMax + 1
+	var started sync.WaitGroup
+	for range sleepers {
+		started.Add(1)
+		begin := sync.OnceFunc(started.Done)
+		s := &Session{Setting: func(string) (string, bool) { begin(); return "60", true }}
 		wait.Go(func() {
-			text := "SELECT pg_sleep(60, (SELECT run FROM juno_session))"
-			if _, err := c.Query(ctx, &Session{}, Query{Text: text}); err == nil {
+			defer begin()
+			text := "SELECT pg_sleep(current_setting('seconds')::float8)"
+			if _, err := c.Query(ctx, s, Query{Text: text}); err == nil {
 				t.Error("it slept well")
 			}
 		})
 	}
-	for answered := 0; answered < 20; {
-		if len(c.slow) == slowMax {
-			answered++
-		}
+	started.Wait()
+	for range 20 {
 		within, cancel := context.WithTimeout(t.Context(), c.queryTime/2)
 		_, err := c.Query(within, &Session{}, Query{Text: "SELECT count(*) FROM pg_class"})
 		cancel()

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"juno/internal/sql/texts"
 )
 
 // key adds the constraint that some columns tell the rows of a table apart, and its index. kind is
@@ -28,8 +30,8 @@ func (b *builder) key(r *relation, key []string, kind string) {
 		a.notNull = false
 		index.columns = append(index.columns, a)
 		places = append(places, strconv.Itoa(place+1))
-		quoted = append(quoted, quoteIdent(column))
-		b.define("column", index.oid, i+1, quoteIdent(column))
+		quoted = append(quoted, texts.QuoteIdent(column))
+		b.define("column", index.oid, i+1, texts.QuoteIdent(column))
 		b.insert("information_schema.key_column_usage", row{
 			"constraint_schema": r.schema, "constraint_name": name, "table_schema": r.schema,
 			"table_name": r.name, "column_name": column, "ordinal_position": i + 1,
@@ -55,11 +57,11 @@ func (b *builder) key(r *relation, key []string, kind string) {
 	})
 	columns := strings.Join(quoted, ", ") + ")"
 	b.define("constraint", constraint, 0, definition+columns)
-	before, after := "CREATE UNIQUE INDEX "+quoteIdent(name)+" ON ", " USING btree ("+columns
+	before, after := "CREATE UNIQUE INDEX "+texts.QuoteIdent(name)+" ON ", " USING btree ("+columns
 	if kind == "u" {
 		after += " NULLS NOT DISTINCT"
 	}
-	table := quoteIdent(r.schema) + "." + quoteIdent(r.name)
+	table := texts.QuoteIdent(r.schema) + "." + texts.QuoteIdent(r.name)
 	text := before + table + after
 	b.define("index", index.oid, 0, text)
 	b.define("pretty", index.oid, 0, before+strings.TrimPrefix(table, "public.")+after)
@@ -75,7 +77,6 @@ func (b *builder) index(r, index *relation, places []string, kind string) {
 		"relam": 403, "relfilenode": index.oid, "relnatts": len(places), "relpersistence": "p",
 		"relpages": 1, "relkind": "i", "relispopulated": true, "relreplident": "n",
 	})
-	b.object("regclass", index.oid, index.schema, index.name)
 	for i, a := range index.columns {
 		b.attribute(index, i+1, a)
 	}

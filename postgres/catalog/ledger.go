@@ -30,8 +30,6 @@ type attribute struct {
 
 // tables makes the whole catalog.
 func (b *builder) tables(schema juno.Schema) {
-	b.exec("BEGIN")
-	b.declare()
 	b.system()
 	b.types()
 	relations := system.Relations()
@@ -63,9 +61,10 @@ func (b *builder) tables(schema juno.Schema) {
 	}
 	b.functions(schema)
 	for _, t := range ofContracts { // last, so that no other oid depends on them
-		b.ledgerTable(t, namespaces)
+		if b.err == nil {
+			b.ledgerTable(t, namespaces)
+		}
 	}
-	b.exec("COMMIT")
 }
 
 func typeNamed(name string) *system.Type {
@@ -101,7 +100,7 @@ func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 	}
 	b.relation(&r)
 	b.insert("pg_tables", row{
-		"schemaname": r.schema, "tablename": r.name, "tableowner": "",
+		"schemaname": r.schema, "tablename": r.name, "tableowner": user,
 		"hasindexes": r.indexed, "hasrules": false, "hastriggers": false,
 		"rowsecurity": false,
 	})
@@ -135,7 +134,6 @@ func (b *builder) relation(r *relation) {
 		class["relreplident"] = "n"
 	}
 	b.insert("pg_class", class)
-	b.object("regclass", r.oid, r.schema, r.name)
 	array := b.oid("type " + r.schema + "._" + r.name)
 	b.rowType(r, rowType, array)
 	b.describe(r.oid, 0, r.doc)
@@ -150,7 +148,7 @@ func (b *builder) relation(r *relation) {
 	for _, table := range []string{"table_privileges", "role_table_grants"} {
 		b.insert("information_schema."+table, row{
 			"table_schema": r.schema, "table_name": r.name, "privilege_type": "SELECT",
-			"is_grantable": "NO", "with_hierarchy": "YES",
+			"is_grantable": "NO", "with_hierarchy": "YES", "grantor": user, "grantee": user,
 		})
 	}
 }
@@ -164,18 +162,12 @@ func (b *builder) rowType(r *relation, oid, array uint32) {
 		"typtypmod": -1, "typmodin": "-", "typmodout": "-", "typanalyze": "-", "typsubscript": "-",
 	}
 	b.insert("pg_type", values)
-	b.object("regtype", oid, r.schema, r.name)
 	values["oid"], values["typname"], values["typarray"] = array, "_"+r.name, 0
 	values["typtype"], values["typcategory"], values["typrelid"] = "b", "A", 0
 	values["typelem"], values["typinput"], values["typoutput"] = oid, "array_in", "array_out"
 	values["typreceive"], values["typsend"] = "array_recv", "array_send"
 	values["typanalyze"], values["typsubscript"] = "array_typanalyze", "array_subscript_handler"
 	b.insert("pg_type", values)
-	if b.err == nil {
-		b.prepared("juno_objects", 6, []any{
-			"regtype", array, r.schema, "_" + r.name, true, quoteIdent(r.name) + "[]",
-		})
-	}
 }
 
 func (b *builder) describe(oid uint32, column int, doc string) {
@@ -212,7 +204,7 @@ func (b *builder) attribute(r *relation, place int, a attribute) {
 
 // informationColumn is a row of information_schema.columns.
 func informationColumn(r *relation, place int, a attribute) row {
-	typ := formatType(int64(a.typ.OID), nil)
+	typ := typeName(a.typ.OID)
 	values := row{
 		"table_schema": r.schema, "table_name": r.name, "column_name": a.name,
 		"ordinal_position": place, "is_nullable": yesNo(!a.notNull), "data_type": typ,

@@ -31,7 +31,7 @@ func (b *builder) functions(schema juno.Schema) {
 			kind = "a"
 		}
 		oid := system.OIDOf(result)
-		b.function(f.Name, f.Usage, f.Doc, formatType(int64(oid), nil),
+		b.function(f.Name, f.Usage, f.Doc, typeName(oid),
 			row{"prokind": kind, "prorettype": oid})
 	}
 	for _, t := range schema.Tables {

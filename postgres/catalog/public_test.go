@@ -95,7 +95,7 @@ func TestManyContractTables(t *testing.T) {
 	if got := ask(c, dialect.New(schema), text); !strings.Contains(got, "\n40") {
 		t.Errorf("got %s, want 40", got)
 	}
-	if kept := budget.Used() - used; kept > keptBytesMax {
+	if kept := budget.Used() - used; kept > 4<<20 {
 		t.Errorf("idle connections keep %d MiB", kept>>20)
 	}
 }

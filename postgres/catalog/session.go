@@ -1,81 +1,91 @@
 package catalog
 
 import (
-	"context"
+	"cmp"
+	"fmt"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"time"
 
 	"juno"
+	"juno/internal/sql/pgcatalog"
+	"juno/internal/sql/times"
+	"juno/internal/sql/types"
 )
 
-// runs leads from the numbers of queries to their contexts, which pg_sleep waits for.
-var (
-	runs    sync.Map
-	lastRun atomic.Int64
-)
+// statements numbers the queries, for txid_current.
+var statements atomic.Int64
 
-// know writes what is true of the session into the tables of its connection.
-func (conn *connection) know(ctx context.Context, c *Catalog, s *Session) error {
-	if s.Schema == "" {
-		s.Schema = "public"
-	}
-	run := lastRun.Add(1)
-	runs.Store(run, ctx)
-	context.AfterFunc(ctx, func() { runs.Delete(run) })
-	now := juno.Millis(time.Now().UnixMilli())
-	_, err := conn.ExecContext(ctx, `UPDATE juno_session SET version = ?, database = ?, schema = ?,
-		user = ?, process = ?, client = ?, run = ?, now = ?, started = ?, transaction_id = ?`,
-		c.version, s.Database, s.Schema, s.User, s.Process, s.Client, run,
-		TimestampText(now), TimestampText(juno.Millis(c.started.UnixMilli())), run)
-	if err != nil {
-		return err
-	}
-	if conn.session.Database != s.Database || conn.session.User != s.User {
-		for _, statement := range named {
-			if _, err := conn.ExecContext(ctx, statement, s.Database, s.User); err != nil {
-				return err
+// session returns what one statement knows of the catalog and of a session.
+func (c *Catalog) session(s *Session) *pgcatalog.Session {
+	own := map[string]*pgcatalog.Table{}
+	return &pgcatalog.Session{
+		Relations: c.relations, Version: c.version, Started: c.started,
+		Database: s.Database, User: s.User, Schema: cmp.Or(s.Schema, "public"), Client: s.Client,
+		Process: int64(s.Process), Transaction: statements.Add(1),
+		Setting: s.setting, SetSetting: s.setSetting,
+		Own: func(name string) *pgcatalog.Table {
+			if fill := changing[name]; fill != nil && own[name] == nil {
+				b := newBuilder(buildBytesMax)
+				fill(b, s)
+				own[name] = b.table(name).Table
 			}
-		}
+			return own[name]
+		},
 	}
-	conn.session = *s
-	return conn.settings(ctx, s)
 }
 
-// named puts the names of the database, ?1, and of the user, ?2, where tables show them. In
-// information_schema the dialect writes the name of the database by itself.
-var named = strings.Split(`UPDATE pg_database SET datname = ?1 WHERE ?2 = ?2;
-	UPDATE pg_roles SET rolname = ?2 WHERE oid = 10 AND ?1 = ?1;
-	UPDATE pg_authid SET rolname = ?2 WHERE oid = 10 AND ?1 = ?1;
-	UPDATE pg_user SET usename = ?2 WHERE usesysid = 10 AND ?1 = ?1;
-	UPDATE pg_tables SET tableowner = ?2 WHERE ?1 = ?1;
-	UPDATE "information_schema.schemata" SET schema_owner = ?2 WHERE ?1 = ?1;
-	UPDATE "information_schema.enabled_roles" SET role_name = ?2 WHERE ?1 = ?1;
-	UPDATE "information_schema.table_privileges" SET grantor = ?2, grantee = ?2 WHERE ?1 = ?1;
-	UPDATE "information_schema.role_table_grants" SET grantor = ?2, grantee = ?2 WHERE ?1 = ?1`,
-	";")
+// changing are the relations that are filled for each statement that reads them.
+var changing = map[string]func(*builder, *Session){
+	"pg_catalog.pg_settings":       (*builder).settings,
+	"pg_catalog.pg_timezone_names": (*builder).timeZones,
+}
 
-// settings puts the values of the session into pg_settings, in place of those of the last one.
-func (conn *connection) settings(ctx context.Context, s *Session) error {
-	for _, setting := range settings {
-		value := setting.value
-		if s.Setting != nil {
-			if own, known := s.Setting(setting.name); known {
-				value = own
-			}
+// setting returns the session's value of a setting, or else that of every server.
+func (s *Session) setting(name string) (value string, known bool) {
+	name = strings.ToLower(name)
+	if s.Setting != nil {
+		if value, known = s.Setting(name); known {
+			return value, true
 		}
-		if value == conn.shown[setting.name] {
-			continue
-		}
-		_, err := conn.ExecContext(ctx, "UPDATE pg_settings SET setting = ?1 WHERE name = ?2",
-			value, setting.name)
-		if err != nil {
-			return err
-		}
-		conn.shown[setting.name] = value
 	}
-	return nil
+	for _, d := range defaults {
+		if strings.EqualFold(d.name, name) {
+			return d.value, true
+		}
+	}
+	return "", false
+}
+
+func (s *Session) setSetting(name string, value *string, local bool) (string, error) {
+	if s.SetSetting == nil {
+		return "", types.Unsupported("set_config in this session")
+	}
+	return s.SetSetting(name, value, local)
+}
+
+func (b *builder) settings(s *Session) {
+	for _, d := range defaults {
+		value, _ := s.setting(d.name)
+		b.insert("pg_settings", row{
+			"name": d.name, "setting": value, "unit": emptyNull(d.unit), "vartype": d.kind,
+			"context": d.context, "source": "default", "boot_val": d.value, "reset_val": d.value,
+			"pending_restart": false,
+		})
+	}
+}
+
+func (b *builder) timeZones(*Session) {
+	now := time.Now()
+	for _, name := range times.ZoneNames() {
+		if zone, err := times.LoadZone(name); err == nil {
+			abbreviation, offset := now.In(zone).Zone()
+			b.insert("pg_timezone_names", row{
+				"name": name, "abbrev": abbreviation, "utc_offset": fmt.Sprint(offset, " seconds"),
+				"is_dst": now.In(zone).IsDST(),
+			})
+		}
+	}
 }
 
 // TimestampText returns a time as PostgreSQL shows a timestamptz in UTC: 2026-03-31 23:59:59.5+00.

@@ -15,7 +15,7 @@ func TestSessions(t *testing.T) {
 	}
 	defer c.Close()
 	var all sync.WaitGroup
-	for i := range 4 * connectionsMax {
+	for i := range 16 {
 		all.Go(func() {
 			s := &Session{Database: fmt.Sprint("base", i), User: fmt.Sprint("user", i)}
 			s.Process = int32(i)
@@ -27,10 +27,10 @@ func TestSessions(t *testing.T) {
 				}
 			}
 			for range 3 {
-				rows, err := c.Query(t.Context(), s, Query{Text: `SELECT s.database, s.user,
-					s.process, d.datname, r.rolname, p.setting
-					FROM juno_session s, pg_database d, pg_roles r, pg_settings p
-					WHERE r.oid = 10 AND p.name = 'application_name'`})
+				rows, err := c.Query(t.Context(), s, Query{Text: `SELECT current_database(), user,
+					pg_backend_pid()::text, d.datname, r.rolname, p.setting
+					FROM pg_database d, pg_roles r, pg_settings p
+					WHERE r.rolname = current_user AND p.name = 'application_name'`})
 				if err != nil {
 					t.Error(err)
 					return
@@ -57,11 +57,31 @@ func TestSleep(t *testing.T) {
 	defer c.Close()
 	c.queryTime = time.Second / 10
 	start := time.Now()
-	const text = "SELECT pg_sleep(300, (SELECT run FROM juno_session))"
+	const text = "SELECT pg_sleep(300)"
 	if _, err := c.Query(t.Context(), &Session{}, Query{Text: text}); err == nil {
 		t.Error("slept longer than a query may run")
 	}
 	if took := time.Since(start); took > endsWithin {
 		t.Errorf("took %s", took)
+	}
+}
+
+func TestSetConfig(t *testing.T) {
+	c := mustNew(t, testSchema)
+	var got string
+	s := &Session{SetSetting: func(name string, value *string, local bool) (string, error) {
+		got = fmt.Sprintln(name, *value, local)
+		return "new", nil
+	}}
+	q := Query{Text: "SELECT set_config('a', 'b', true)"}
+	if _, err := c.Describe(t.Context(), s, q); err != nil || got != "" {
+		t.Fatalf("Describe: %v, and it set %q", err, got)
+	}
+	rows, err := c.Query(t.Context(), s, q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if row, _ := rows.Next(); row[0].Text != "new" || got != "a b true\n" {
+		t.Errorf("it returned %q, and set %q", row[0].Text, got)
 	}
 }

@@ -2,8 +2,11 @@ package catalog
 
 import (
 	_ "embed" // for the lists
+	"maps"
+	"slices"
 	"strings"
 
+	"juno/internal/sql/pgcatalog"
 	"juno/postgres/system"
 )
 
@@ -18,18 +21,13 @@ const (
 	namespaceOID     = 2615 // pg_namespace
 )
 
-// Words of SQL: word, category, can it be a label without AS.
-//
-//go:embed keywords.txt
-var keywordsText string
-
 // Settings that clients ask for: name, value, unit, type and context, with | between them.
 //
 //go:embed settings.txt
 var settingsText string
 
-// settings are the rows of pg_settings.
-var settings = readSettings()
+// defaults are the rows of pg_settings.
+var defaults = readSettings()
 
 type setting struct{ name, value, unit, kind, context string }
 
@@ -41,6 +39,9 @@ func readSettings() []setting {
 	}
 	return all
 }
+
+// user stands for the name of whoever asks.
+var user = pgcatalog.UserCell
 
 // system fills the tables with what every PostgreSQL server has.
 func (b *builder) system() {
@@ -61,11 +62,11 @@ func (b *builder) system() {
 	b.insert("pg_database", row{
 		"oid": 5, "datdba": ownerOID, "encoding": 6, "datlocprovider": "c", "datallowconn": true,
 		"datconnlimit": -1, "dattablespace": 1663, "datcollate": "C.UTF-8", "datctype": "C.UTF-8",
+		"datname": pgcatalog.DatabaseCell,
 	})
-	b.object("regrole", ownerOID, "", "")
 	role := row{
 		"oid": ownerOID, "rolinherit": true, "rolcanlogin": true, "rolconnlimit": -1,
-		"rolname": "", "rolsuper": false, "rolcreaterole": false, "rolcreatedb": false,
+		"rolname": user, "rolsuper": false, "rolcreaterole": false, "rolcreatedb": false,
 		"rolreplication": false, "rolbypassrls": false, "rolpassword": "********",
 	}
 	b.insert("pg_authid", role)
@@ -73,10 +74,9 @@ func (b *builder) system() {
 	role["oid"], role["rolname"], role["rolcanlogin"] = databaseOwnerOID, "pg_database_owner", false
 	b.insert("pg_authid", role)
 	b.insert("pg_roles", role)
-	b.object("regrole", databaseOwnerOID, "", "pg_database_owner")
-	b.insert("pg_user", row{"usesysid": ownerOID, "usename": "", "passwd": "********"})
-	b.insert("information_schema.enabled_roles", row{"role_name": ""})
-	b.insert("information_schema.information_schema_catalog_name", row{"catalog_name": ""})
+	b.insert("pg_user", row{"usesysid": ownerOID, "usename": user, "passwd": "********"})
+	b.insert("information_schema.enabled_roles", row{"role_name": user})
+	b.insert("information_schema.information_schema_catalog_name", row{})
 	b.insert("pg_am", row{
 		"oid": 2, "amname": "heap", "amhandler": "heap_tableam_handler", "amtype": "t",
 	})
@@ -87,30 +87,13 @@ func (b *builder) system() {
 	b.insert("pg_language", row{
 		"oid": 14, "lanname": "sql", "lanowner": ownerOID, "lanpltrusted": true,
 	})
-	for oid, name := range map[int]string{100: "default", 950: "C", 951: "POSIX"} {
+	collations := map[int]string{100: "default", 950: "C", 951: "POSIX"}
+	for _, oid := range slices.Sorted(maps.Keys(collations)) {
+		name := collations[oid]
 		b.insert("pg_collation", row{
 			"oid": oid, "collname": name, "collnamespace": catalogOID, "collowner": ownerOID,
 			"collprovider": "c", "collisdeterministic": true, "collencoding": -1,
 		})
-	}
-	for _, s := range settings {
-		b.insert("pg_settings", row{
-			"name": s.name, "setting": s.value, "unit": emptyNull(s.unit), "vartype": s.kind,
-			"context": s.context, "source": "default", "boot_val": s.value, "reset_val": s.value,
-			"pending_restart": false,
-		})
-	}
-	categories := map[string]string{
-		"U": "unreserved", "R": "reserved",
-		"C": "unreserved (cannot be function or type name)",
-		"T": "reserved (can be function or type name)",
-	}
-	for line := range strings.Lines(keywordsText) {
-		f := strings.Fields(line)
-		bare := map[string]string{"t": "can be bare label", "f": "requires AS"}[f[2]]
-		if b.err == nil {
-			b.prepared("juno_keywords", 5, []any{f[0], f[1], f[2] == "t", categories[f[1]], bare})
-		}
 	}
 }
 
@@ -127,8 +110,7 @@ func (b *builder) namespace(oid uint32, name string) {
 		owner = databaseOwnerOID
 	}
 	b.insert("pg_namespace", row{"oid": oid, "nspname": name, "nspowner": owner})
-	b.insert("information_schema.schemata", row{"schema_name": name})
-	b.object("regnamespace", oid, "", name)
+	b.insert("information_schema.schemata", row{"schema_name": name, "schema_owner": user})
 }
 
 // types fills pg_type with the types of PostgreSQL.
@@ -139,13 +121,7 @@ func (b *builder) types() {
 		}
 		for i, column := range system.TypeColumns {
 			values[column] = t.Fields[i]
-			if t.Fields[i] == "t" || t.Fields[i] == "f" {
-				if column == "typbyval" || column == "typispreferred" {
-					values[column] = t.Fields[i] == "t"
-				}
-			}
 		}
 		b.insert("pg_type", values)
-		b.object("regtype", t.OID, "pg_catalog", t.Name)
 	}
 }
