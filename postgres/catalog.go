@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"reflect"
+	"strings"
 	"sync"
 
 	"juno"
@@ -116,20 +117,38 @@ func (s *session) askCatalog(
 		Process: int32(s.process), Client: client,
 		Setting: func(name string) (string, bool) {
 			_, found := known[name]
-			return s.setting(name), found
+			return s.setting(name), found || s.setting(name) != ""
 		},
+		SetSetting: s.setConfig,
 	})
+}
+
+// setConfig is set_config. A local change outside a transaction block would end with its statement,
+// so it is only checked.
+func (s *session) setConfig(name string, value *string, local bool) (string, error) {
+	name = strings.ToLower(name)
+	to := s.initial.get(name)
+	if value != nil {
+		to = *value
+	}
+	if local && !s.inBlock() {
+		changed, err := s.change(s.settings, name, to)
+		return changed.get(name), err
+	}
+	err := s.set(&dialect.Statement{Verb: dialect.Set, Name: name, Value: to, Local: local})
+	return s.setting(name), err
 }
 
 // queryCatalog asks the catalog the question of a portal.
 func (s *session) queryCatalog(ctx context.Context, p *portal, q catalog.Query) (rows, error) {
 	var answer catalog.Rows
-	of := p.of.statement
+	of, before := p.of.statement, s.settings
 	err := s.askCatalog(ctx, of, func(c *openCatalog, who *catalog.Session) (err error) {
 		answer, err = c.Query(ctx, who, q)
 		return err
 	})
 	if err != nil {
+		s.restore(before) // undoes set_config
 		return nil, err
 	}
 	if p.columns == nil {
