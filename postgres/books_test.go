@@ -86,7 +86,7 @@ func TestDateParameters(t *testing.T) {
 				t.Errorf("%s with %v: %v, %v", text, arg, got, err)
 			}
 		}
-		if _, err := conn.Exec(t.Context(), text, "2024-02-30"); stateOf(err) != "22007" {
+		if _, err := conn.Exec(t.Context(), text, "2024-02-30"); stateOf(err) != "22008" {
 			t.Errorf("%s with February 30: %v", text, err)
 		}
 	}

@@ -116,27 +116,13 @@ func (s *session) askCatalog(
 		Database: s.parameters["database"], User: s.parameters["user"],
 		Process: int32(s.process), Client: client,
 		Setting: func(name string) (string, bool) {
+			name = strings.ToLower(name)
 			_, found := known[name]
-			return s.setting(name), found || s.setting(name) != ""
+			_, changed := s.settings.changed[name]
+			return s.setting(name), found || changed
 		},
 		SetSetting: s.setConfig,
 	})
-}
-
-// setConfig is set_config. A local change outside a transaction block would end with its statement,
-// so it is only checked.
-func (s *session) setConfig(name string, value *string, local bool) (string, error) {
-	name = strings.ToLower(name)
-	to := s.initial.get(name)
-	if value != nil {
-		to = *value
-	}
-	if local && !s.inBlock() {
-		changed, err := s.change(s.settings, name, to)
-		return changed.get(name), err
-	}
-	err := s.set(&dialect.Statement{Verb: dialect.Set, Name: name, Value: to, Local: local})
-	return s.setting(name), err
 }
 
 // queryCatalog asks the catalog the question of a portal.
@@ -166,7 +152,7 @@ func (s *session) describeCatalog(p *prepared) error {
 	ctx := context.Background()
 	return s.askCatalog(ctx, p.statement, func(c *openCatalog, who *catalog.Session) error {
 		columns, err := c.Describe(ctx, who, catalog.Query{
-			Text: p.statement.Text, Types: p.statement.Types,
+			Text: p.query, Types: p.statement.Types,
 			Args: make([]juno.Value, len(p.parameters)),
 		})
 		p.columns = catalogColumns(columns)

@@ -49,7 +49,8 @@ func TestBinary(t *testing.T) {
 			return
 		}
 		n := read(t, catalog.Numeric, pgtype.BinaryFormatCode, juno.AmountValue(a)).(pgtype.Numeric)
-		if v, err := exactOf(&n); err != nil || v.Text != a.String() {
+		data, _ := types.Encode(catalog.Numeric, pgtype.BinaryFormatCode, n, nil)
+		if v, err := readNumeric(data); err != nil || v != a.String() {
 			t.Fatalf("%s: got %v, %v", a, v, err)
 		}
 	})
@@ -101,7 +102,7 @@ func TestArguments(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			p := parameter{oid: c.oid, kind: kindOf(c.oid)}
+			p := parameter{oid: c.oid, written: true}
 			got, err := p.read(data, format)
 			if err != nil || got.Kind != c.want.Kind || got.Text != c.want.Text ||
 				got.Integer != c.want.Integer || string(got.Blob) != string(c.want.Blob) {
@@ -110,7 +111,7 @@ func TestArguments(t *testing.T) {
 		}
 	}
 	for _, oid := range []uint32{catalog.Int8, catalog.Bool, catalog.Numeric, catalog.Timestamptz} {
-		p := parameter{oid: oid, kind: kindOf(oid)}
+		p := parameter{oid: oid, written: true}
 		for _, data := range []string{"", "xy", strings.Repeat("\xff", 300)} {
 			for _, format := range []int16{0, 1, 2} {
 				if v, err := p.read([]byte(data), format); err == nil && (v.Kind != juno.Text) {

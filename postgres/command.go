@@ -46,6 +46,9 @@ func (s *session) control(p *portal) error {
 	c := p.of.statement
 	switch c.Verb {
 	case dialect.Set, dialect.Reset:
+		if c.Local && !s.inBlock() && !s.implicit.script {
+			s.notice("WARNING", "25P01", "SET LOCAL can only be used in transaction blocks", "")
+		}
 		return s.set(c)
 	case dialect.Begin:
 		return s.startTransaction(c)
@@ -136,8 +139,23 @@ func (s *session) set(c *dialect.Statement) error {
 	if name == settingIsolation {
 		return s.startTransaction(&dialect.Statement{Name: name, Isolation: to.get(name)})
 	}
-	s.restore(to.scoped(name, c.Local && s.inBlock(), s.settings))
+	if !c.Local || s.inBlock() || s.implicit.several { // otherwise it would end at once
+		s.restore(to.scoped(name, c.Local, s.settings))
+	}
 	return nil
+}
+
+// setConfig is set_config. A nil value resets the setting.
+func (s *session) setConfig(name string, value *string, local bool) (string, error) {
+	c := &dialect.Statement{Verb: dialect.Set, Name: name, Local: local, Default: value == nil}
+	if value != nil {
+		c.Value = *value
+	}
+	several := s.implicit.several
+	s.implicit.several = true // the rest of the statement sees a local value
+	err := s.set(c)
+	s.implicit.several = several
+	return s.setting(strings.ToLower(name)), err
 }
 
 // change returns settings in which one has another value.
@@ -174,18 +192,10 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 	return to.with(name, value), nil
 }
 
-// means reports whether what a client wants is what a setting is: ISO is a part of "ISO, MDY", and
-// UTC has many names.
+// means reports whether what a client wants is what a setting is: ISO is a part of "ISO, MDY".
 func means(wanted, now string) bool {
-	wanted, now = strings.ToLower(strings.Trim(wanted, "' ")), strings.ToLower(now)
-	if now == "utc" {
-		switch strings.TrimPrefix(wanted, "etc/") {
-		case "gmt", "z", "zulu", "0", "+0", "+00:00":
-			return true
-		}
-		return strings.TrimPrefix(wanted, "etc/") == now
-	}
-	return wanted != "" && strings.HasPrefix(now, wanted)
+	wanted = strings.ToLower(strings.Trim(wanted, "' "))
+	return wanted != "" && strings.HasPrefix(strings.ToLower(now), wanted)
 }
 
 const (

@@ -116,8 +116,8 @@ func TestNumberForms(t *testing.T) {
 			t.Errorf("%s: %s", call, got)
 		}
 		for statement, argument := range map[string]string{
-			fmt.Sprintf(insert, "$1"): form,
-			"SELECT $1::numeric":      form,
+			fmt.Sprintf(insert, "$1"):                                   form,
+			"SELECT trim_scale($1::numeric)":                            form,
 			"SELECT " + want + " WHERE " + want + "::numeric = ANY($1)": "{" + form + "}",
 		} {
 			r := with(statement, argument)
@@ -127,8 +127,8 @@ func TestNumberForms(t *testing.T) {
 		}
 	}
 	for form, want := range map[string]string{
-		"0e200": "", "0e-200": "", "0e201": "22003", "0e-201": "22003", "1e200": "22003",
-		".": "22P02", "1e": "22P02", "+-1": "22P02", "1,5": "22P02", "NaN": "22P02",
+		"0e201": "", "0e-201": "", "1e200": "", "1e2000000000": "22003",
+		".": "22P02", "1e": "22P02", "+-1": "22P02", "1,5": "22P02", "NaN": "0A000",
 	} {
 		r := with("SELECT $1::numeric", form)
 		if (r.Err == nil) != (want == "") || r.Err != nil && stateOf(r.Err) != want {

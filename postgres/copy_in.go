@@ -101,7 +101,7 @@ func (s *session) copied(c *dialect.Statement) (*juno.Write, error) {
 	}
 	w, err := s.ledger().DescribeWrite(text)
 	if q := new(juno.QueryError); errors.As(err, &q) {
-		return nil, &juno.QueryError{Message: q.Message, Offset: -1, Hint: q.Hint}
+		return nil, &juno.QueryError{Message: q.Message, Offset: -1, Hint: q.Hint, Code: q.Code}
 	}
 	return w, err
 }
@@ -161,8 +161,7 @@ func addCopied(w *juno.Write, row [][]byte, format int16) error {
 	}
 	values := make([]juno.Value, len(row))
 	for i, field := range row {
-		kind := w.Parameters[i]
-		column := parameter{kind: kind, oid: catalog.TypeOf(kind)}
+		column := parameter{oid: catalog.TypeOf(w.Parameters[i]), written: true}
 		var err error
 		if values[i], err = column.read(field, format); err != nil {
 			return fmt.Errorf("%s: %w", w.Columns[i], err)

@@ -24,7 +24,7 @@ func (s *session) declare(p *portal) error {
 	if len(s.portals) >= portalsMax {
 		return tooManyPortals()
 	}
-	cursor := &portal{of: p.of, args: p.args, arrays: p.arrays, hold: c.Hold}
+	cursor := &portal{of: p.of, args: p.args, hold: c.Hold}
 	if err := s.open(cursor); err != nil {
 		cursor.close()
 		return p.of.place(err)

@@ -73,7 +73,7 @@ var states = []struct {
 	{context.Canceled, "57014", ""},
 }
 
-// queryStates tell the kinds of mistakes in statements apart, by what the engine says.
+// queryStates tell the kinds of errors apart that come without a code, by their messages.
 var queryStates = []struct {
 	message *regexp.Regexp
 	state   string
@@ -109,6 +109,9 @@ var queryStates = []struct {
 var commandTooLong = regexp.MustCompile(`text of \d+ bytes, at most`)
 
 func stateOfQuery(q *juno.QueryError) string {
+	if q.Code != "" {
+		return q.Code
+	}
 	for _, s := range queryStates {
 		if s.message.MatchString(q.Message) {
 			return s.state

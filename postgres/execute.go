@@ -33,9 +33,12 @@ func (s *session) keep(name, text string, oids []uint32) error {
 // executeNamed is EXECUTE.
 func (s *session) executeNamed(p *portal) error {
 	c := p.of.statement
-	of := s.statements[c.Name]
-	if of == nil || c.Name == "" {
-		return noStatement(c.Name)
+	of, err := s.current(c.Name)
+	if c.Name == "" {
+		err = noStatement(c.Name)
+	}
+	if err != nil {
+		return err
 	}
 	if of.statement.Verb == dialect.Execute {
 		return fail("0A000", "EXECUTE of EXECUTE is not supported")

@@ -1,8 +1,13 @@
 package postgres
 
 import (
+	"cmp"
 	"encoding/binary"
+	"fmt"
 	"strings"
+
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/types"
 )
 
 // PostgreSQL keeps a number as digits of ten thousand: how many there are, the power of ten
@@ -64,4 +69,56 @@ func decimal(digits string) (n uint16) {
 		n = n*10 + uint16(digits[i]-'0')
 	}
 	return n
+}
+
+// numericDigitsMax bounds the decimal digits of an argument on each side of the point, because a
+// few bytes can stand for a hundred thousand.
+const numericDigitsMax = 1000
+
+// readNumeric reads what appendNumeric writes.
+func readNumeric(data []byte) (string, error) {
+	word := func(i int) int { return int(binary.BigEndian.Uint16(data[2*i:])) }
+	if len(data) < 8 || len(data) != 8+2*word(0) {
+		return "", badBinary(types.Numeric)
+	}
+	count, weight, sign, scale := word(0), int(int16(word(1))), word(2), word(3)
+	if sign != 0 && sign != numericNegative {
+		return "", fail("0A000", "NaN and infinite values of type numeric are not supported")
+	}
+	if max(scale, weight*digitPlaces) > numericDigitsMax {
+		return "", fail("22003", "the argument has more than %d digits", numericDigitsMax)
+	}
+	var whole, places []byte
+	for power := max(weight, 0); power >= 0 || len(places) < scale; power-- {
+		digit := 0
+		if i := weight - power; i >= 0 && i < count {
+			digit = word(4 + i)
+		}
+		switch {
+		case digit > 9999:
+			return "", badBinary(types.Numeric)
+		case power >= 0:
+			whole = fmt.Appendf(whole, "%04d", digit)
+		default:
+			places = fmt.Appendf(places, "%04d", digit)
+		}
+	}
+	text := cmp.Or(strings.TrimLeft(string(whole), "0"), "0")
+	if scale > 0 {
+		text += "." + string(places[:scale])
+	}
+	if sign != 0 {
+		text = "-" + text
+	}
+	return text, nil
+}
+
+// decimalText returns a number as it is shown. A fraction, which the ledger can store, is rounded
+// as PostgreSQL rounds a quotient.
+func decimalText(text string) (string, error) {
+	if strings.IndexByte(text, '%') < 0 {
+		return text, nil
+	}
+	d, err := numbers.Parse(text)
+	return d.Finite().String(), err
 }

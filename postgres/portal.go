@@ -29,11 +29,10 @@ type rows interface {
 type portal struct {
 	of      *prepared
 	args    []juno.Value
-	arrays  map[int][]juno.Value // the elements of those that are lists, by their numbers
-	columns []column             // with the forms that the client wants
-	wrote   bool                 // an INSERT or a CALL was executed, which happens once
-	bytes   int                  // of the arguments, as they came
-	hold    bool                 // a cursor that outlives its transaction
+	columns []column // with the forms that the client wants
+	wrote   bool     // an INSERT or a CALL was executed, which happens once
+	bytes   int      // of the arguments, as they came
+	hold    bool     // a cursor that outlives its transaction
 	answer  answer
 
 	writes int // how many uncommitted writes its rows may show
@@ -64,9 +63,9 @@ func (s *session) closeDiscarded(kept int) {
 
 // bind gives a statement its arguments.
 func (s *session) bind(m *pgproto3.Bind) error {
-	of := s.statements[m.PreparedStatement]
-	if of == nil {
-		return noStatement(m.PreparedStatement)
+	of, err := s.current(m.PreparedStatement)
+	if err != nil {
+		return err
 	}
 	if err := s.allowed(of.statement); err != nil {
 		return err
@@ -133,16 +132,8 @@ func (p *portal) readArgs(m *pgproto3.Bind) error {
 	}
 	p.args = make([]juno.Value, len(parameters))
 	for i, data := range m.Parameters {
-		format := formatAt(m.ParameterFormatCodes, i)
 		var err error
-		if parameters[i].array && data != nil {
-			if p.arrays == nil {
-				p.arrays = make(map[int][]juno.Value)
-			}
-			p.arrays[i+1], err = parameters[i].readArray(data, format)
-		} else {
-			p.args[i], err = parameters[i].read(data, format)
-		}
+		p.args[i], err = parameters[i].read(data, formatAt(m.ParameterFormatCodes, i))
 		if err != nil {
 			return err
 		}
@@ -207,7 +198,7 @@ func (s *session) answering(p *portal, f func() error) error {
 
 // asking returns what asks the question of a portal, again and again the same one.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
-	text, args := p.of.statement.Spread(p.args, p.arrays)
+	text, args := p.of.query, p.args
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
 		return s.locking(p, func(ctx context.Context) (rows, error) {
@@ -269,6 +260,7 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 	count int64, more bool, err error,
 ) {
 	err = s.answering(p, func() error {
+		s.inZone(p.columns)
 		for rowsMax == 0 || count < rowsMax {
 			row, ok := p.answer.next()
 			if !ok {
@@ -287,6 +279,13 @@ func (s *session) stream(p *portal, rowsMax int64, write rowWriter) (
 		return nil
 	})
 	return count, more, err
+}
+
+// inZone makes columns show times in the zone that the session has now.
+func (s *session) inZone(columns []column) {
+	for i := range columns {
+		columns[i].zone = s.settings.zone
+	}
 }
 
 // complete says that a statement is over.

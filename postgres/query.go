@@ -25,7 +25,7 @@ func (s *session) query(body []byte) {
 	if len(all) == 0 {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
-	s.implicit.several = len(all) > 1
+	s.implicit.several, s.implicit.script = len(all) > 1, len(all) > 1
 	for _, one := range all {
 		if err := s.once(one); err != nil {
 			s.fail(within(err, string(text), one.Offset))
@@ -45,15 +45,16 @@ func within(err error, text string, offset int) error {
 
 // once executes a statement that was not prepared.
 func (s *session) once(one juno.Statement) error {
-	statement, err := s.server.texts.read(one.Text)
+	of, err := s.read(one.Text, nil)
 	if err != nil {
-		return &misplaced{err, one.Text, same}
+		return err
 	}
+	statement := of.statement
 	if statement.Verb == dialect.Empty {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 		return nil
 	}
-	p := &portal{of: &prepared{text: one.Text, statement: statement}}
+	p := &portal{of: of}
 	defer p.close()
 	if err := s.allowed(statement); err != nil {
 		return err

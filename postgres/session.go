@@ -77,10 +77,7 @@ func (s *session) begin() bool {
 		s.refuse(err)
 		return false
 	}
-	// A ledger that cannot say what tables it has says so again when it is asked something.
-	if schema, err := s.ledger().Schema(context.Background()); err == nil {
-		s.server.texts.know(schema)
-	}
+	s.learnSchema()
 	for _, name := range reported {
 		s.out.send(&pgproto3.ParameterStatus{Name: name, Value: s.settings.get(name)})
 	}

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sql/times"
+	"juno/internal/sql/types"
 	"juno/internal/transaction"
 )
 
@@ -46,7 +48,8 @@ var known = map[string]setting{
 	"session_authorization":               {fixed: true},
 	"standard_conforming_strings":         {value: "on", fixed: true},
 	"statement_timeout":                   {value: "0", read: readTimeout},
-	"timezone":                            {value: "UTC", fixed: true},
+	"synchronize_seqscans":                {value: "on"},
+	"timezone":                            {value: "UTC", read: readZone},
 	settingIsolation:                      {value: "read committed", read: readIsolation},
 	"transaction_read_only":               {value: "on", fixed: true},
 	"juno.as_of":                          {},
@@ -83,8 +86,8 @@ var reported = []string{
 
 // How amounts are shown.
 const (
-	exactNumeric = "numeric" // as numbers; what is none in decimal digits is refused
-	exactText    = "text"
+	exactNumeric = "numeric" // as numbers; quotients are rounded as in PostgreSQL
+	exactText    = "text"    // as texts; quotients are exact, such as 1%3
 )
 
 // settings are those of one session.
@@ -95,6 +98,7 @@ type settings struct {
 	request juno.RequestID    // juno.request: number of the next command; 0: the next free one
 	rows    int               // juno.rows: how many commands juno.request is for
 	exact   string            // juno.exact
+	zone    *types.Env        // timezone; nil: UTC
 	loud    int               // client_min_messages, a place in severities
 	hidden  map[string]hidden // by SET LOCAL; never written to
 }
@@ -138,6 +142,12 @@ func (s settings) with(name, value string) settings {
 		s.request = juno.RequestID(n)
 	case settingRows:
 		s.rows, _ = strconv.Atoi(value) // readRows has seen it
+	case "timezone":
+		s.zone = nil
+		if zone, err := times.LoadZone(value); err == nil && value != "UTC" { // readZone has seen it
+			s.zone = new(*utc)
+			s.zone.Zone = zone
+		}
 	case "juno.exact":
 		s.exact = value
 	case "client_min_messages":
@@ -197,6 +207,14 @@ func readEncoding(value string) (string, error) {
 	}
 	return "", fail("22023", "client_encoding %.40q: texts are UTF-8", value).advise(
 		"Set PGCLIENTENCODING=UTF8. COPY converts a file with its option ENCODING.")
+}
+
+func readZone(value string) (string, error) {
+	zone, err := times.LoadZone(value)
+	if err != nil {
+		return "", err
+	}
+	return zone.String(), nil
 }
 
 func readExact(value string) (string, error) {

@@ -1,9 +1,12 @@
 package postgres
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	"juno"
+	sqlsettings "juno/internal/sql/settings"
 	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
@@ -19,8 +22,11 @@ const (
 
 // prepared is a statement that may be executed several times.
 type prepared struct {
-	text       string // as the client wrote it
-	statement  *dialect.Statement
+	text string // as the client wrote it
+	parsed
+	with       sqlsettings.Settings // of the session, as it was read
+	query      string               // statement.Text, with the types of all parameters declared
+	declared   []uint32             // by the client
 	parameters []parameter
 	columns    []column // of its answer; nil: it has none
 }
@@ -30,51 +36,134 @@ func (p *prepared) size() int { return len(p.text) + p.statement.Size() }
 
 // place adds to an error of a statement where it is in what the client wrote.
 func (p *prepared) place(err error) error {
-	if err == nil {
-		return nil
+	if _, placed := err.(*misplaced); err == nil || placed {
+		return err
 	}
-	return &misplaced{err, p.text, p.statement.Offset}
+	return &misplaced{err, p.text, func(at int) int {
+		return p.statement.Offset(at-len(p.query)+len(p.statement.Text)) - p.shift
+	}}
+}
+
+// statementSettings returns what the meaning of a statement depends on in the session.
+func (s *session) statementSettings() sqlsettings.Settings {
+	with := sqlsettings.Settings{
+		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
+		Database: strings.ToValidUTF8(cmp.Or(s.parameters["database"], s.parameters["user"]), "?"),
+	}
+	if s.settings.zone != nil {
+		with.TimeZone = s.settings.zone.Zone.String()
+	}
+	if s.settings.exact == exactText {
+		with.Quotients = sqlsettings.Exact
+	}
+	return with
+}
+
+// read reads a statement with the settings of the session and the declared types.
+func (s *session) read(text string, oids []uint32) (*prepared, error) {
+	p := &prepared{text: text, with: s.statementSettings(), declared: oids}
+	key := textKey{p.with, text}
+	if len(oids) <= juno.ArgsMax {
+		key.with.Parameters = typeNames(oids)
+	}
+	var err error
+	p.parsed, err = s.server.texts.read(key)
+	if mayBeStale(p.statement, err) && s.learnSchema() {
+		p.parsed, err = s.server.texts.read(key)
+	}
+	if err != nil {
+		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
+			return nil, transaction.ErrAborted
+		}
+		return nil, &misplaced{err, text, func(at int) int { return at - p.shift }}
+	}
+	p.query = p.statement.Text
+	return p, nil
+}
+
+// mayBeStale reports whether a statement might be read otherwise with newer tables of contracts.
+func mayBeStale(c *dialect.Statement, err error) bool {
+	if err != nil {
+		state := dialect.State(err)
+		return state == dialect.StateNoColumn || state == dialect.StateNoFunction
+	}
+	return c.Types == nil && (c.Verb == dialect.Select || c.Verb == dialect.Declare ||
+		c.Verb == dialect.Copy && !c.Copy.From)
+}
+
+// learnSchema asks what tables there are. A ledger that cannot say so says why when it is queried.
+func (s *session) learnSchema() bool {
+	schema, err := s.ledger().Schema(context.Background())
+	if err == nil {
+		s.server.texts.know(schema)
+	}
+	return err == nil
 }
 
 // prepare reads a statement. The types of its parameters are 0 where the client leaves them open.
 func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
-	statement, err := s.server.texts.read(text)
+	p, err := s.read(text, oids)
 	if err != nil {
-		return nil, &misplaced{err, text, same}
-	}
-	p := &prepared{text: text, statement: statement}
-	if err := s.allowed(statement); err != nil {
 		return nil, err
 	}
-	count, most := max(len(oids), statement.Params), juno.ArgsMax
-	if statement.Verb == dialect.Insert || statement.Verb == dialect.Call {
+	c := p.statement
+	if err := s.allowed(c); err != nil {
+		return nil, err
+	}
+	count, most := max(len(oids), c.Params), juno.ArgsMax
+	written := c.Verb == dialect.Insert || c.Verb == dialect.Call
+	if written {
 		most = juno.WriteArgsMax
 	}
 	if count > most {
 		return nil, fail("54023", "%d parameters, at most %d", count, most)
 	}
+	all := make([]uint32, count)
+	copy(all, oids)
 	p.parameters = make([]parameter, count)
-	for i := range p.parameters {
-		a := &p.parameters[i]
-		if i < len(oids) {
-			a.oid = oids[i]
+	for i := range all {
+		if all[i] == 0 || all[i] == catalog.Unknown {
+			if all[i] = 0; i < len(c.ParamTypes) {
+				all[i] = c.ParamTypes[i]
+			}
 		}
-		if (a.oid == 0 || a.oid == catalog.Unknown) && i < len(statement.ParamTypes) {
-			a.oid = statement.ParamTypes[i]
-		}
-		a.kind = kindOf(a.oid)
+		p.parameters[i] = parameter{oid: all[i], written: written, called: c.Verb == dialect.Call}
 	}
-	for _, number := range statement.Arrays {
-		p.parameters[number-1].spread()
-	}
+	p.declare(all)
 	if err := s.describe(p); err != nil {
 		return nil, p.place(err)
 	}
 	return p, nil
 }
 
-// same is where a place is in a text that was not translated.
-func same(offset int) int { return offset }
+// declare makes the query say what types its parameters have.
+func (p *prepared) declare(oids []uint32) {
+	with, start, err := sqlsettings.Cut(p.query)
+	if err == nil && start > 0 && len(oids) > 0 && len(oids) <= juno.ArgsMax {
+		with.Parameters = typeNames(oids)
+		p.query = with.Prefix() + p.query[start:]
+	}
+}
+
+// current returns a prepared statement. It is prepared again if its meaning depends on a setting
+// that has changed since, such as the time zone.
+func (s *session) current(name string) (*prepared, error) {
+	old := s.statements[name]
+	if old == nil {
+		return nil, noStatement(name)
+	}
+	if old.statement.Text == "" || old.with == s.statementSettings() {
+		return old, nil
+	}
+	p, err := s.prepare(old.text, old.declared)
+	if err != nil {
+		return nil, err
+	}
+	p.columns = old.columns // which the client has been told
+	s.statements[name] = p
+	s.bytes += p.size() - old.size()
+	return p, nil
+}
 
 // allowed refuses what a failed transaction no longer executes.
 func (s *session) allowed(statement *dialect.Statement) error {
@@ -121,39 +210,21 @@ func (s *session) describe(p *prepared) error {
 
 func (s *session) describeQuery(p *prepared) error {
 	given := make([]juno.ValueKind, len(p.parameters))
-	times := false
 	for i := range given {
-		given[i] = p.parameters[i].kind
-		times = times || given[i] == juno.Instant
+		if p.parameters[i].oid != 0 { // as its argument will be
+			given[i] = juno.Text
+		}
 	}
-	ctx := context.Background()
-	takes, columns, err := s.ledger().Describe(ctx, p.statement.Text, given)
+	takes, columns, err := s.ledger().Describe(context.Background(), p.query, given)
 	if err != nil {
 		return err
 	}
 	p.columns = columnsOf(columns, p.statement.Types, s.settings.exact)
-	if len(takes) < len(p.parameters) {
-		return fail("42P18", "parameter $%d is not used by the statement", len(takes)+1)
-	}
 	for i, kind := range takes {
 		if i == len(p.parameters) {
 			p.parameters = append(p.parameters, parameter{})
 		}
 		p.parameters[i].take(kind)
-	}
-	if !times {
-		return nil
-	}
-	for i := range given {
-		if given[i] == juno.Instant {
-			given[i] = juno.Null
-		}
-	}
-	if takes, _, err = s.ledger().Describe(ctx, p.statement.Text, given); err != nil {
-		return nil // it is wanted as a time alone
-	}
-	for i := range given {
-		p.parameters[i].moment = p.parameters[i].kind == juno.Instant && takes[i] == juno.LogIndex
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"juno"
+	sqlsettings "juno/internal/sql/settings"
 	"juno/postgres/dialect"
 )
 
@@ -16,14 +17,26 @@ type texts struct {
 	dialect *dialect.Dialect
 	schema  juno.Schema
 	own     juno.Schema // the same without the tables of contracts
-	newer   map[string]*dialect.Statement
-	older   map[string]*dialect.Statement // until newer is full
-	kept    int                           // bytes of the statements in newer
-	long    sync.Mutex                    // held while a long text is read
+	newer   map[textKey]parsed
+	older   map[textKey]parsed // until newer is full
+	kept    int                // bytes of the statements in newer
+	long    sync.Mutex         // held while a long text is read
+}
+
+// textKey is a text and the settings that it is read with.
+type textKey struct {
+	with sqlsettings.Settings
+	text string
+}
+
+// parsed is a statement, which is not to be changed.
+type parsed struct {
+	statement *dialect.Statement
+	shift     int // how many bytes the settings have added before the client's text
 }
 
 const (
-	// keptBytesMax is how large a statement may be that is kept, with its translation.
+	// keptBytesMax is how large a statement may be that is kept.
 	keptBytesMax = 32 << 10
 	// textsBytesMax bounds half of them together.
 	textsBytesMax = 4 << 20
@@ -57,39 +70,43 @@ func (t *texts) ownSchema() juno.Schema {
 	return t.own
 }
 
-// read returns a statement, which is not to be changed.
-func (t *texts) read(text string) (*dialect.Statement, error) {
+// read returns a statement.
+func (t *texts) read(key textKey) (parsed, error) {
 	t.mu.Lock()
 	if t.dialect == nil {
 		t.dialect = dialect.New(t.schema)
 	}
 	reader := t.dialect
-	s, found := t.newer[text]
+	p, found := t.newer[key]
 	if !found {
-		s = t.older[text]
+		p = t.older[key]
 	}
 	t.mu.Unlock()
 	if found {
-		return s, nil
+		return p, nil
 	}
-	if s == nil {
-		if len(text) > longBytes {
+	if p.statement == nil {
+		if len(key.text) > longBytes {
 			t.long.Lock()
 			defer t.long.Unlock()
 		}
-		var err error
-		if s, err = reader.Read(text); err != nil || len(text)+s.Size() > keptBytesMax {
-			return s, err
+		text, shift, err := key.with.Apply(key.text)
+		if p.shift = shift; err == nil {
+			p.statement, err = reader.Read(text)
+		}
+		if err != nil {
+			return p, err
 		}
 	}
+	size := len(key.text) + max(p.shift, 0) + p.statement.Size()
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	if t.dialect != reader { // the tables have changed meanwhile
-		return s, nil
+	if t.dialect != reader || size > keptBytesMax { // the tables may have changed meanwhile
+		return p, nil
 	}
-	if t.kept += len(text) + s.Size(); t.newer == nil || t.kept > textsBytesMax {
-		t.older, t.newer, t.kept = t.newer, make(map[string]*dialect.Statement), 0
+	if t.kept += size; t.newer == nil || t.kept > textsBytesMax {
+		t.older, t.newer, t.kept = t.newer, make(map[textKey]parsed), 0
 	}
-	t.newer[text] = s
-	return s, nil
+	t.newer[key] = p
+	return p, nil
 }

@@ -27,6 +27,7 @@ type block struct {
 // write commits by itself, and a later error names those that did.
 type implicit struct {
 	several   bool // more than one statement may come
+	script    bool // they are those of one simple query
 	open      bool // s.tx is a block that the client has not begun
 	committed []string
 }
@@ -133,7 +134,9 @@ func (s *session) endImplicit() {
 			s.fail(err)
 		}
 	}
-	s.implicit = implicit{}
+	if s.implicit = (implicit{}); len(s.settings.hidden) > 0 && !s.inBlock() {
+		s.putBack(s.settings.committed()) // SET LOCAL ends here
+	}
 }
 
 // noteCommitted remembers the entries of a statement outside a block.

@@ -33,7 +33,7 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 
 // describeWrite finds out what an INSERT or a CALL takes and returns.
 func (s *session) describeWrite(p *prepared) error {
-	w, err := s.ledger().DescribeWrite(p.statement.Text)
+	w, err := s.ledger().DescribeWrite(p.query)
 	if err != nil {
 		return err
 	}
@@ -70,7 +70,7 @@ func (s *session) write(p *portal) error {
 		return fail("55000", "%s was executed already: bind it again", c.Tag)
 	}
 	p.wrote = true
-	w, err := s.ledger().ParseWrite(c.Text, juno.Args(p.args...))
+	w, err := s.ledger().ParseWrite(p.of.query, juno.Args(p.args...))
 	if err != nil {
 		return p.of.place(err)
 	}
@@ -83,6 +83,7 @@ func (s *session) write(p *portal) error {
 		return p.of.place(err)
 	}
 	if len(w.Returning) > 0 {
+		s.inZone(p.columns)
 		for i := range r.Rows {
 			if s.out.out, err = appendRow(s.out.out, p.columns, r.Rows[i].Values); err != nil {
 				return err

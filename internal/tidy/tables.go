@@ -98,8 +98,11 @@ var arrows = map[string]string{
 	"dataset":          ". objects verify",
 	"archive":          ". objects snapshot",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
-		"internal/caller internal/transaction",
-	"postgres/dialect":   ". postgres/system internal/syntax internal/journal",
+		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
+		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types",
+	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
+		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
+		"internal/sql/types internal/sql/writes",
 	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
 	"postgres/system":    "",
 	"postgres/reference": "internal/testenv", // for tests
@@ -215,7 +218,8 @@ var testArrows = map[string]string{
 	"postgres":    "contracts datadir db/sql embedded wal",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
-	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
+	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference " +
+		"internal/sql/builtin",
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.
@@ -358,8 +362,9 @@ var clockFuncs = strings.Fields(
 
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
-	"query_receipt_value.go": "the cells of a receipt, with which nothing is computed",
-	"value.go":               "a cell of an answer may come from a SQL function that is inexact by name",
+	"postgres/dialect/spread.go": "it writes the floats among the elements of an argument",
+	"query_receipt_value.go":     "the cells of a receipt, with which nothing is computed",
+	"value.go":                   "a cell of an answer may come from a SQL function that is inexact by name",
 }
 
 // Limits of shape.

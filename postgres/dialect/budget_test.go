@@ -25,13 +25,14 @@ func allocated(text string) (uint64, error) {
 func TestExpansionIsRefused(t *testing.T) {
 	stars := "WITH a0 AS (SELECT 1 x)"
 	for i := range 7 {
-		stars += fmt.Sprintf(", a%d AS (SELECT * FROM %s)", i+1, repeated(fmt.Sprint("a", i), 10))
+		stars += fmt.Sprintf(", a%d AS (SELECT %s FROM a%d)", i+1, repeated("*", 10), i)
 	}
-	wide := "WITH w AS (SELECT " + repeated("1 x", 1600) + ") "
+	wide := "WITH w AS (SELECT " + repeated("1 x", 400) + ") SELECT 1 FROM w"
+	for i := range 400 {
+		wide += fmt.Sprint(" NATURAL JOIN w w", i)
+	}
 	for text, want := range map[string]string{
-		stars + " SELECT 1": "columns in all its tables",
-		wide + "SELECT 1 IN (" + repeated("y", 2000) + ") FROM " + repeated("w", 50): "steps",
-		wide + "SELECT 1 FROM w" + strings.Repeat(" NATURAL JOIN w", 50):             "steps",
+		stars + " SELECT 1": "too many columns", wide: "too",
 	} {
 		mib, err := allocated(text)
 		if err == nil || !strings.Contains(err.Error(), want) || mib > 128 {
@@ -43,23 +44,6 @@ func TestExpansionIsRefused(t *testing.T) {
 		text := worstcase.Query(r)
 		if mib, _ := allocated(text); mib > 128 {
 			t.Errorf("%.100s: allocated %d MiB", text, mib)
-		}
-	}
-}
-
-// TestResolveBoundaries spends each budget to its end, and one unit more.
-func TestResolveBoundaries(t *testing.T) {
-	for limit, spend := range map[int]func(*resolveBudget, int, int){
-		resolvedColumnsMax: (*resolveBudget).copyColumns, resolveStepsMax: (*resolveBudget).search,
-	} {
-		var b resolveBudget
-		try := func(n int) (err error) {
-			defer catch(&err)
-			spend(&b, 0, n)
-			return nil
-		}
-		if at, beyond := try(limit), try(1); at != nil || beyond == nil {
-			t.Errorf("at %d: %v; beyond: %v", limit, at, beyond)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package dialect
 
 import (
+	"cmp"
 	"errors"
 
 	"juno"
@@ -24,6 +25,15 @@ const (
 type Error struct {
 	State string // SQLSTATE
 	Query *juno.QueryError
+}
+
+// wrap gives an error of the parser or the resolver the type that this package returns.
+func wrap(err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok {
+		q = &juno.QueryError{Message: err.Error(), Offset: -1, Code: StateInternal}
+	}
+	return &Error{cmp.Or(q.Code, StateSyntax), q}
 }
 
 // Error returns the message, and the hint after it.

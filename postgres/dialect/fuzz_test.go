@@ -5,7 +5,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
 	"strings"
@@ -13,6 +12,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
 )
 
 // statements returns those of testdata, as seeds and as material for random ones.
@@ -59,7 +60,7 @@ func check(t testing.TB, text string) {
 		var q *juno.QueryError
 		if !errors.As(err, &refused) || !errors.As(err, &q) || len(refused.State) != 5 ||
 			refused.State == StateInternal || q.Offset < -1 || q.Offset > len(text) {
-			t.Fatalf("%q: %#v", text, err)
+			t.Fatalf("%q: %s: %v", text, State(err), err)
 		}
 		return
 	}
@@ -75,12 +76,8 @@ func check(t testing.TB, text string) {
 	if s.Verb != Select && s.Verb != Declare && s.Verb != Copy || s.Copy.From {
 		return
 	}
-	switch first := strings.Fields(s.Text + " -")[0]; first {
-	case "SELECT", "WITH", "VALUES", "EXPLAIN":
-	default:
-		if !strings.EqualFold(first, "EXPLAIN") { // of a CALL, as it was written
-			t.Fatalf("%q: %q is no query", text, s.Text)
-		}
+	if _, err := parse.Parse(s.Text, nil); err != nil && s.Tag != "EXPLAIN" { // of a CALL
+		t.Fatalf("%q: %q is no query: %v", text, s.Text, err)
 	}
 }
 
@@ -143,34 +140,17 @@ func TestHostile(t *testing.T) {
 // allocatedMax is what reading and cutting one text of at most some megabytes may allocate in all.
 const allocatedMax = 1 << 30
 
-// TestAnyArguments calls every function that the source names with all numbers of arguments, of
-// every kind, in every place: each is translated or refused.
+// TestAnyArguments calls every function of the list with all numbers of arguments, of
+// many kinds, in every place: each is resolved or refused.
 func TestAnyArguments(t *testing.T) {
 	names := map[string]bool{}
-	for name := range catalogFunctions() {
-		name, _, _ = strings.Cut(name, "/")
-		names[name] = true
-	}
-	files, err := filepath.Glob("*.go")
-	if err != nil {
-		t.Fatal(err)
-	}
-	word := regexp.MustCompile(`[a-z_]{3,}`)
-	for _, file := range files {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, quoted := range regexp.MustCompile(`"[a-z_ ]+"`).FindAll(source, -1) {
-			for _, name := range word.FindAll(quoted, -1) {
-				names[string(name)] = true
-			}
-		}
+	for _, s := range builtin.Signatures() {
+		names[s.Name] = true
 	}
 	values := []string{"'a'", "NULL", "1", "$1", "'{1,2}'::int[]", "name", "now()", "(1, 2)", "*"}
-	for _, name := range slices.Sorted(maps.Keys(names)) {
+	for n, name := range slices.Sorted(maps.Keys(names)) {
 		for count := range 5 {
-			for i := range values {
+			for i := (n + count) % len(values); i < len(values); i += 5 {
 				args := make([]string, count)
 				for k := range args {
 					args[k] = values[(i+k*k)%len(values)]

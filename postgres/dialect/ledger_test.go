@@ -16,6 +16,7 @@ import (
 	"juno/datadir"
 	"juno/db/sql"
 	"juno/embedded"
+	"juno/internal/sql/parse"
 	"juno/internal/testenv"
 	"juno/postgres/reference"
 	"juno/postgres/system"
@@ -80,7 +81,7 @@ func (p *pair) copy(t testing.TB, table string) {
 	for _, row := range rows {
 		var cells []string
 		for _, v := range row {
-			cells = append(cells, quoteText(text(v)))
+			cells = append(cells, "'"+strings.ReplaceAll(text(v), "'", "''")+"'")
 			if v.Kind == juno.Null {
 				cells[len(cells)-1] = "NULL"
 			}
@@ -212,8 +213,7 @@ func (p *pair) compare(t tester, query string) {
 // sameType compares a type with its name in SQL.
 func sameType(typ, shown string) bool {
 	shown, _, _ = strings.Cut(shown, "(")
-	p := &parser{tokens: newParser(shown).tokens}
-	return p.typeName().name == typ
+	return parse.New(shown, nil).ReadType().Name == typ
 }
 
 // canonical returns a value in one form, whatever its scale and its zone.

@@ -5,6 +5,10 @@ import (
 	"strconv"
 	"strings"
 
+	"juno/internal/sql/pgcatalog"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
 	"juno/postgres/system"
 )
 
@@ -33,22 +37,18 @@ var owners = map[string]string{
 
 // confinement is the proof for one query.
 type confinement struct {
-	tableOf map[*column]*source // of the columns of the catalog's own relations
-	open    map[*source]bool    // the tables that are not known to be confined
+	open map[*tree.Source]bool // the tables that are not known to be confined
 	// follow has the tables that are confined if the key is; under nil, those that are anyway.
-	follow  map[*source][]*source
+	follow  map[*tree.Source][]*tree.Source
 	objects []uint32
 	failed  bool
 }
 
 // publicObjects reports whether a query of the catalog is public, provided that the oids that it
-// returns are. The query has been written, which makes casts and numbers of its literals.
-func publicObjects(q *query) (objects []uint32, public bool) {
-	c := &confinement{
-		tableOf: map[*column]*source{}, open: map[*source]bool{}, follow: map[*source][]*source{},
-	}
-	(&walker{source: c.table}).walkQuery(q)
-	(&walker{expr: c.lookup, query: func(q *query) { c.body(q.body) }}).walkQuery(q)
+// returns are.
+func publicObjects(q *tree.Query) (objects []uint32, public bool) {
+	c := &confinement{open: map[*tree.Source]bool{}, follow: map[*tree.Source][]*tree.Source{}}
+	(&walker{seen: map[any]bool{}, onExpr: c.lookup, onSource: c.table, onSelect: c.selected}).query(q)
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)
@@ -58,128 +58,158 @@ func publicObjects(q *query) (objects []uint32, public bool) {
 	return c.objects, !c.failed && len(c.open) == 0
 }
 
-func (c *confinement) table(s *source) {
-	c.failed = c.failed || strings.Contains(s.join, "RIGHT") || strings.Contains(s.join, "FULL")
-	if s.table == nil || s.named || s.item == nil {
-		return
+// ownersOf returns the owner columns of a source, if it is such a relation.
+func ownersOf(s *tree.Source) []string {
+	if s.Table == nil {
+		return nil
 	}
-	if owners[s.table.text] != "" {
+	return strings.Fields(owners[s.Table.Name[strings.IndexByte(s.Table.Name, '.')+1:]])
+}
+
+func (c *confinement) table(s *tree.Source) {
+	c.failed = c.failed || s.Join != nil && (s.Join.Kind == "RIGHT" || s.Join.Kind == "FULL")
+	if len(ownersOf(s)) > 0 {
 		c.open[s] = true
-	}
-	for i := 0; i < len(s.item.columns) && s.columns == nil; i++ {
-		c.tableOf[&s.item.columns[i]] = s
 	}
 }
 
-// body collects what the conditions of each SELECT imply.
-func (c *confinement) body(b *body) {
-	if b.setOp != "" {
-		c.body(b.first)
-		c.body(b.second)
-	}
-	if b.core == nil {
-		return
-	}
-	var all []*source
-	for _, s := range b.core.from {
-		all = append(all, s.tables()...)
-	}
-	required := c.condition(b.core.where, all)
-	for _, s := range b.core.from {
-		c.join(s, required)
+// selected collects what the conditions of a SELECT imply.
+func (c *confinement) selected(s *tree.Select) {
+	if s.From != nil {
+		c.join(s.From, c.condition(s.Where, tables(s.From)))
 	}
 }
 
 // join collects what the conditions of a join imply. WHERE rejects NULL for the required tables.
-func (c *confinement) join(s *source, required []*source) {
-	if s.join == "" {
+func (c *confinement) join(s *tree.Source, required []*tree.Source) {
+	j := s.Join
+	if j == nil {
 		return
 	}
-	if strings.Contains(s.join, "LEFT") && !slices.Contains(required, s.right) {
-		c.condition(s.on, s.right.tables()) // the left rows stay, whatever it says
+	if j.Kind == "LEFT" && !slices.Contains(required, j.Right) {
+		c.condition(j.On, tables(j.Right)) // the left rows stay, whatever it says
 	} else {
-		c.condition(s.on, s.tables())
+		c.condition(j.On, tables(s))
 	}
-	c.join(s.left, required)
-	c.join(s.right, nil)
+	if c.join(j.Left, required); j.Kind == "LEFT" {
+		required = nil
+	}
+	c.join(j.Right, required)
 }
 
 // tables returns the tables that a source joins.
-func (s *source) tables() []*source {
-	if s.join == "" {
-		return []*source{s}
+func tables(s *tree.Source) []*tree.Source {
+	if s.Join == nil {
+		return []*tree.Source{s}
 	}
-	return append(s.left.tables(), s.right.tables()...)
+	return append(tables(s.Join.Left), tables(s.Join.Right)...)
 }
 
 // condition collects what a condition implies for the tables whose rows it filters, and returns
 // those for which it implies something.
-func (c *confinement) condition(e *expr, filtered []*source) (tied []*source) {
-	tie := func(owner, to *expr) {
-		s := c.tableOf[owner.column]
-		if s == nil || !slices.Contains(filtered, s) ||
-			!slices.Contains(strings.Fields(owners[s.table.text]), owner.column.name) {
+func (c *confinement) condition(e *tree.Expr, filtered []*tree.Source) (tied []*tree.Source) {
+	tie := func(owner, to *tree.Expr) {
+		owner = uncast(owner)
+		if owner.Op != tree.OpColumn || owner.Source.Table == nil ||
+			!slices.Contains(filtered, owner.Source) ||
+			!slices.Contains(ownersOf(owner.Source), columnName(owner)) {
 			return
 		}
-		if by, ok := c.public(to, owner.column.kind == "oid"); ok {
-			c.follow[by], tied = append(c.follow[by], s), append(tied, s)
+		if by, ok := public(to, owner.Type == types.Oid); ok {
+			c.follow[by], tied = append(c.follow[by], owner.Source), append(tied, owner.Source)
 		}
 	}
 	switch {
 	case e == nil:
-	case e.op == opBinary && e.text == "AND":
-		return append(c.condition(e.args[0], filtered), c.condition(e.args[1], filtered)...)
-	case e.op == opBinary && e.text == "=":
-		tie(e.args[0], e.args[1])
-		tie(e.args[1], e.args[0])
-	case e.op == opCall && len(e.args) == 1 &&
-		(e.call.name.text == "pg_table_is_visible" || e.call.name.text == "pg_type_is_visible"):
-		tie(e.args[0], &expr{op: opInteger})
+	case e.Op == tree.OpAnd:
+		for _, a := range e.Args {
+			tied = append(tied, c.condition(a, filtered)...)
+		}
+	case e.Op == tree.OpCompare && e.Name == "=":
+		tie(e.Args[0], e.Args[1])
+		tie(e.Args[1], e.Args[0])
+	case e.Op == tree.OpCall && len(e.Args) == 1 &&
+		(e.Func.Name == "pg_table_is_visible" || e.Func.Name == "pg_type_is_visible"):
+		tie(e.Args[0], &tree.Expr{Op: tree.OpConst, Value: types.Int(0)})
 	}
 	return tied
 }
 
+// columnName returns the name that a column of a relation has in the catalog, whatever its alias.
+func columnName(e *tree.Expr) string {
+	space, name, _ := strings.Cut(e.Source.Table.Name, ".")
+	return schema.Relation(space, name).Columns[e.Index].Name
+}
+
+// isObject reports whether the values of a type are looked up in the catalog when they are read or
+// shown, as those of regclass are.
+func isObject(t types.Type) bool {
+	return strings.HasPrefix(strings.TrimPrefix(t.Name(), "_"), "reg")
+}
+
+// isCast reports whether an expression converts a value to an oid, or between strings.
+func isCast(e *tree.Expr) bool {
+	if e.Op != tree.OpCall || len(e.Args) != 1 {
+		return e.Op == tree.OpRelabel
+	}
+	return e.Func.Name == e.Type.Name() && (e.Type == types.Oid || isObject(e.Type) ||
+		e.Type == types.Text && e.Args[0].Type == types.Name)
+}
+
+func uncast(e *tree.Expr) *tree.Expr {
+	for isCast(e) {
+		e = e.Args[0]
+	}
+	return e
+}
+
 // public reports whether a value is a public oid, or the name of a public schema, provided that the
 // table which it returns is confined.
-func (c *confinement) public(e *expr, isOID bool) (by *source, ok bool) {
+func public(e *tree.Expr, isOID bool) (by *tree.Source, ok bool) {
+	for ; isCast(e); e = e.Args[0] {
+		if e.Type == types.Regnamespace && e.Args[0].Type.Category() == 'S' {
+			isOID = false
+		}
+	}
+	text := e.Op == tree.OpConst && e.Value.Class == types.String
 	switch {
 	case !isOID:
-		return nil, e.op == opString && system.IsReservedSchema(e.text)
-	case e.op == opInteger, e.op == opNull:
+		return nil, text && system.IsReservedSchema(e.Value.Text)
+	case text: // a number, or a name on the search path
+		name, _ := strings.CutPrefix(e.Value.Text, "pg_catalog.")
+		space := schema.Relation("pg_catalog", name) != nil || types.Named(name) != 0
+		return nil, !strings.Contains(e.Value.Text, ".") || space
+	case e.Op == tree.OpConst:
 		return nil, true // see lookup
-	case e.op == opString: // a number, or a name on the search path
-		return nil, !strings.Contains(e.text, ".")
-	case e.op == opCast && slices.Contains([]string{"oid", "regclass", "regtype"}, e.typ.name):
-		return c.public(e.args[0], true)
-	case e.op != opName || c.tableOf[e.column] == nil || e.column.kind != "oid":
+	case e.Op != tree.OpColumn || e.Source.Table == nil || e.Type != types.Oid && !isObject(e.Type):
 		return nil, false
-	case owners[c.tableOf[e.column].table.text] == "":
+	case len(ownersOf(e.Source)) == 0:
 		return nil, true
 	}
-	return c.tableOf[e.column], true
+	return e.Source, true
 }
 
 // lookup notes the numbers that may be oids, and checks what a cast or a function looks up.
-func (c *confinement) lookup(e *expr) {
-	looks, bySchema := false, false
-	switch e.op {
-	case opInteger, opString:
-		if n, err := strconv.ParseUint(strings.TrimSpace(e.text), 10, 32); err == nil {
+func (c *confinement) lookup(e *tree.Expr) {
+	switch {
+	case e.Op == tree.OpConst:
+		n, err := strconv.ParseUint(strings.TrimSpace(e.Value.Text), 10, 32)
+		if e.Value.Class == types.Integer {
+			n, err = uint64(e.Value.Int), nil
+		}
+		if err == nil {
 			c.objects = append(c.objects, uint32(n))
 		}
-	case opParam:
+		c.failed = c.failed || isObject(e.Type.Element())
+	case e.Op == tree.OpParam:
 		c.failed = true
-	case opCast:
-		looks, bySchema = strings.HasPrefix(e.typ.name, "reg"), e.typ.name == "regnamespace"
-	case opCall:
-		f, _ := catalogFunctionOf(e.call.name.text, len(e.args))
-		bySchema = strings.Contains(f.sql, "pg_namespace")
-		looks = bySchema || strings.Contains(f.sql, "juno_objects") ||
-			strings.Contains(f.sql, "juno_definitions") || strings.Contains(f.sql, "pg_description")
-	}
-	if looks && len(e.args) > 0 {
-		of := e.args[0]
-		_, ok := c.public(of, !bySchema || of.op != opString)
+	case len(e.Args) == 0 || e.Op != tree.OpCall && e.Op != tree.OpRelabel:
+	case isCast(e) && isObject(e.Type):
+		_, ok := public(e, true)
+		c.failed = c.failed || !ok
+	case isObject(e.Type) || e.Op == tree.OpCall && pgcatalog.LooksUp(e.Func.Name):
+		of := e.Args[0]
+		_, ok := public(of, e.Type != types.Regnamespace)
 		c.failed = c.failed || !ok
 	}
 }

@@ -1,45 +1,103 @@
 package dialect
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/settings"
+	"juno/internal/sql/types"
 )
 
 // writeHint says how a ledger changes.
 const writeHint = "a ledger changes by commands alone: INSERT INTO transfers … or " +
 	"CALL module.function!(…)"
 
-// Read reads one statement without knowing the tables of the ledger; see Dialect.Read.
+// Dialect reads statements that ask the tables of one schema. It may be used by many goroutines at
+// once.
+type Dialect struct{ contracts schema.Contracts }
+
+// New returns a Dialect that knows the tables of contracts in a schema, and so the types of results
+// and parameters of the queries that read them.
+func New(s juno.Schema) *Dialect { return &Dialect{schema.ContractsOf(s.Tables)} }
+
+// Split cuts a text at its semicolons. Statements that hold nothing but space and comments are left
+// out.
+func Split(text string) []juno.Statement { return parse.Split(text, types.Postgres) }
+
+// Read reads one statement without knowing the tables of contracts; see Dialect.Read.
 func Read(text string) (*Statement, error) { return New(juno.Schema{}).Read(text) }
 
-// Read reads one statement; semicolons may follow it. An error is an *Error, whose offset is a
-// place in text.
-func (d *Dialect) Read(text string) (s *Statement, err error) {
-	defer catch(&err)
-	p := newParser(text)
-	p.dialect = d
-	s = &Statement{}
-	for p.symbol(";") {
+// Read reads one statement; semicolons may follow it. It may begin with SET STATEMENT … FOR, whose
+// settings go into Statement.Text. An error is an *Error, whose offset is a place in text.
+func (d *Dialect) Read(text string) (*Statement, error) {
+	s, err := d.read(text)
+	if err != nil {
+		return nil, wrap(err)
 	}
-	t := p.peek()
-	switch {
-	case t.kind == tokenEnd:
-		return s, nil
-	case t.kind == tokenWord && commands[t.text] != nil:
-		s.Tag = strings.ToUpper(t.text)
-		commands[t.text](p, s)
-	case p.startsQuery():
-		p.readQuery(s)
-	default:
-		p.failHere("a statement")
-	}
-	p.end()
-	s.Params = p.params
-	s.ParamTypes = p.types
-	s.Locking = p.locking
 	return s, nil
+}
+
+// parser reads one statement.
+type parser struct {
+	*parse.Parser
+	contracts schema.Contracts
+}
+
+func (d *Dialect) read(text string) (s *Statement, err error) {
+	defer parse.Catch(&err)
+	with, start, err := settings.Cut(text)
+	if err != nil {
+		return nil, err
+	}
+	with.Dialect = cmp.Or(with.Dialect, juno.DialectPostgres)
+	if s := readCommand(text, start, with); s != nil {
+		return s, nil
+	}
+	p := &parser{parse.NewWith(text, start, with, nil), d.contracts}
+	s = &Statement{}
+	for p.Symbol(";") {
+	}
+	t := p.Peek()
+	switch {
+	case t.Kind == parse.TokenEnd:
+		return s, nil
+	case t.Kind == parse.TokenWord && commands[t.Text] != nil:
+		s.Tag = strings.ToUpper(t.Text)
+		commands[t.Text](p, s)
+	case p.IsSymbol(0, "(") || p.StartsQuery():
+		s.Verb, s.Tag = Select, "SELECT"
+		p.query(s)
+	default:
+		p.FailHere("a statement")
+	}
+	p.End()
+	for _, e := range p.Params {
+		s.Params = max(s.Params, e.Number)
+	}
+	return s, nil
+}
+
+// rest takes the tokens up to the end of the statement, and returns where they end.
+func (p *parser) rest() int {
+	for t := p.Peek(); t.Kind != parse.TokenEnd && !p.IsSymbol(0, ";"); t = p.Peek() {
+		if t.Kind == parse.TokenParam {
+			p.Param()
+		} else {
+			p.Take()
+		}
+	}
+	return p.PrevEnd()
+}
+
+// failTaken complains about the last token taken, where want was expected.
+func (p *parser) failTaken(want string) {
+	t := p.PeekAt(-1)
+	parse.Fail(StateSyntax, t.Start, "", "syntax error at or near %.60q: expected %s", p.Source(t),
+		want)
 }
 
 // command reads the rest of a statement from its first word on.
@@ -59,7 +117,7 @@ func init() {
 		"close": (*parser).closeCursor, "copy": (*parser).copy,
 		"prepare": (*parser).prepare, "execute": (*parser).execute,
 		"deallocate": (*parser).deallocate, "discard": (*parser).discard,
-		"explain": (*parser).explain, "insert": (*parser).insert, "call": (*parser).callCommand,
+		"explain": (*parser).explain, "insert": (*parser).insert, "call": (*parser).call,
 		"listen": (*parser).listen, "unlisten": (*parser).listen, "notify": (*parser).listen,
 		"lock": (*parser).lock,
 	}
@@ -83,19 +141,12 @@ func refuseCommand(p *parser, s *Statement) {
 	case "VACUUM", "ANALYZE", "REINDEX", "CLUSTER", "CHECKPOINT":
 		hint = "the ledger needs none"
 	}
-	refuse(p.peek().start, hint, "%s is not supported", s.Tag)
-}
-
-// readQuery reads a SELECT and translates it.
-func (p *parser) readQuery(s *Statement) {
-	s.Verb, s.Tag = Select, "SELECT"
-	q := p.query()
-	p.translate(q, s)
+	parse.Refuse(p.Peek().Start, hint, "%s is not supported", s.Tag)
 }
 
 func verbEnd(v Verb) command {
 	return func(p *parser, s *Statement) {
-		p.take()
+		p.Take()
 		s.Verb, s.Tag = v, "COMMIT"
 		p.transactionWord()
 		p.noChain()
@@ -103,26 +154,26 @@ func verbEnd(v Verb) command {
 }
 
 func (p *parser) transactionWord() {
-	if !p.word("work") {
-		p.word("transaction")
+	if !p.Word("work") {
+		p.Word("transaction")
 	}
 }
 
 func (p *parser) noChain() {
-	p.word("and", "no", "chain")
-	if p.isWords("and", "chain") {
-		refuse(p.peek().start, "", "AND CHAIN is not supported")
+	p.Word("and", "no", "chain")
+	if p.IsWords("and", "chain") {
+		parse.Refuse(p.Peek().Start, "", "AND CHAIN is not supported")
 	}
 }
 
 func (p *parser) begin(s *Statement) {
 	s.Verb = Begin
 	if s.Tag == "START" {
-		p.take()
-		p.wantWord("transaction")
+		p.Take()
+		p.WantWord("transaction")
 		s.Tag = "START TRANSACTION"
 	} else {
-		p.take()
+		p.Take()
 		p.transactionWord()
 	}
 	p.transactionModes(s)
@@ -132,13 +183,13 @@ func (p *parser) begin(s *Statement) {
 func (p *parser) transactionModes(s *Statement) {
 	for {
 		switch {
-		case p.word("isolation", "level"):
+		case p.Word("isolation", "level"):
 			s.Isolation = p.isolationLevel()
-		case p.word("read", "only"):
+		case p.Word("read", "only"):
 			s.ReadOnly, s.ReadWrite = true, false
-		case p.word("read", "write"):
+		case p.Word("read", "write"):
 			s.ReadWrite, s.ReadOnly = true, false
-		case p.word("deferrable"), p.word("not", "deferrable"), p.symbol(","):
+		case p.Word("deferrable"), p.Word("not", "deferrable"), p.Symbol(","):
 		default:
 			return
 		}
@@ -149,25 +200,24 @@ func (p *parser) isolationLevel() string {
 	for _, level := range []string{
 		"serializable", "repeatable read", "read committed", "read uncommitted",
 	} {
-		if p.word(strings.Fields(level)...) {
+		if p.Word(strings.Fields(level)...) {
 			return level
 		}
 	}
-	p.failHere("an isolation level")
+	p.FailHere("an isolation level")
 	return ""
 }
 
 func (p *parser) rollback(s *Statement) {
-	p.take()
+	p.Take()
 	s.Verb, s.Tag = Rollback, "ROLLBACK"
-	if p.word("prepared") {
-		p.pos--
-		refuse(p.peek().start, "", "two-phase commit is not supported")
+	if p.IsWord(0, "prepared") {
+		parse.Refuse(p.Peek().Start, "", "two-phase commit is not supported")
 	}
 	p.transactionWord()
-	if p.word("to") {
-		p.word("savepoint")
-		s.Verb, s.Name = RollbackTo, p.wantName("a savepoint").text
+	if p.Word("to") {
+		p.Word("savepoint")
+		s.Verb, s.Name = RollbackTo, p.WantName("a savepoint").Text
 		return
 	}
 	p.noChain()
@@ -175,131 +225,131 @@ func (p *parser) rollback(s *Statement) {
 
 func (p *parser) savepoint(s *Statement) {
 	s.Verb = Savepoint
-	if p.take().text == "release" {
+	if p.Take().Text == "release" {
 		s.Verb = Release
-		p.word("savepoint")
+		p.Word("savepoint")
 	}
-	s.Name = p.wantName("a savepoint").text
+	s.Name = p.WantName("a savepoint").Text
 }
 
 func (p *parser) declare(s *Statement) {
-	p.take()
+	p.Take()
 	s.Verb, s.Tag = Declare, "DECLARE CURSOR"
-	s.Name = p.wantName("a cursor").text
-	for !p.word("cursor") {
+	s.Name = p.WantName("a cursor").Text
+	for !p.Word("cursor") {
 		switch {
-		case p.word("binary"):
+		case p.Word("binary"):
 			s.Binary = true
-		case p.word("scroll"):
+		case p.Word("scroll"):
 			s.Scroll = true
-		case p.word("no", "scroll"), p.word("insensitive"), p.word("asensitive"):
+		case p.Word("no", "scroll"), p.Word("insensitive"), p.Word("asensitive"):
 		default:
-			p.failHere("CURSOR")
+			p.FailHere("CURSOR")
 		}
 	}
-	if p.word("with", "hold") {
+	if p.Word("with", "hold") {
 		s.Hold = true
 	} else {
-		p.word("without", "hold")
+		p.Word("without", "hold")
 	}
-	p.wantWord("for")
-	p.translate(p.query(), s)
+	p.WantWord("for")
+	if !p.IsSymbol(0, "(") && !p.StartsQuery() {
+		p.FailHere("SELECT")
+	}
+	p.query(s)
 }
 
 // fetch reads FETCH and MOVE: [direction] [FROM|IN] cursor.
 func (p *parser) fetch(s *Statement) {
 	s.Verb = Fetch
-	if p.take().text == "move" {
+	if p.Take().Text == "move" {
 		s.Verb = Move
 	}
 	s.Count = 1
 	backward := false
 	switch {
-	case p.peekAt(1).kind != tokenEnd && !p.isSymbol(1, ";"):
+	case p.PeekAt(1).Kind != parse.TokenEnd && !p.IsSymbol(1, ";"):
 		switch {
-		case p.word("next"):
-		case p.word("prior"):
+		case p.Word("next"):
+		case p.Word("prior"):
 			backward = true
-		case p.word("first"):
+		case p.Word("first"):
 			s.Absolute = true
-		case p.word("last"):
+		case p.Word("last"):
 			s.Absolute, backward = true, true
-		case p.word("absolute"), p.word("relative"):
-			s.Absolute = p.tokens[p.pos-1].text == "absolute"
+		case p.Word("absolute"), p.Word("relative"):
+			s.Absolute = p.PeekAt(-1).Text == "absolute"
 			s.Relative = !s.Absolute
 			p.count(s, &backward)
 		default:
-			if !p.word("forward") {
-				backward = p.word("backward")
+			if !p.Word("forward") {
+				backward = p.Word("backward")
 			}
-			if !p.isWord(0, "from") && !p.isWord(0, "in") {
+			if !p.IsWord(0, "from") && !p.IsWord(0, "in") {
 				p.count(s, &backward)
 			}
 		}
-		if !p.word("from") {
-			p.word("in")
+		if !p.Word("from") {
+			p.Word("in")
 		}
 	}
 	if backward {
 		s.Count = -s.Count
 	}
-	s.Name = p.wantName("a cursor").text
+	s.Name = p.WantName("a cursor").Text
 }
 
 // count reads a number of rows, or ALL.
 func (p *parser) count(s *Statement, backward *bool) {
-	if p.word("all") {
+	if p.Word("all") {
 		s.All = true
 		return
 	}
-	if p.isOperator(0, "-") {
-		p.take()
+	if p.IsOperator(0, "-") {
+		p.Take()
 		*backward = !*backward
-	} else if p.isOperator(0, "+") {
-		p.take()
+	} else if p.IsOperator(0, "+") {
+		p.Take()
 	}
-	t := p.peek()
-	if t.kind != tokenInteger {
+	t := p.Peek()
+	if t.Kind != parse.TokenInteger {
 		return // FETCH FORWARD cursor
 	}
-	n, err := strconv.ParseInt(t.text, 10, 64)
+	n, err := strconv.ParseInt(t.Text, 10, 64)
 	if err != nil {
-		p.failHere("a number of at most 64 bits")
+		p.FailHere("a number of at most 64 bits")
 	}
-	p.take()
+	p.Take()
 	s.Count = n
 }
 
 func (p *parser) closeCursor(s *Statement) {
-	p.take()
+	p.Take()
 	s.Verb, s.Tag = Close, "CLOSE CURSOR"
-	if s.All = p.word("all"); s.All {
+	if s.All = p.Word("all"); s.All {
 		s.Tag = "CLOSE CURSOR ALL"
 		return
 	}
-	s.Name = p.wantName("a cursor").text
+	s.Name = p.WantName("a cursor").Text
 }
 
 func (p *parser) listen(s *Statement) {
 	s.Verb = Listen
-	p.take()
-	if p.isOperator(0, "*") {
-		p.take()
+	p.Take()
+	if p.IsOperator(0, "*") {
+		p.Take()
 		s.Name = "*"
 		return
 	}
-	s.Name = p.wantName("a channel").text
-	if p.symbol(",") && p.take().kind != tokenString {
-		p.pos--
-		p.failHere("a text")
+	s.Name = p.WantName("a channel").Text
+	if p.Symbol(",") && p.Take().Kind != parse.TokenString {
+		p.failTaken("a text")
 	}
 }
 
 // lock reads LOCK TABLE. Its tables and its mode make no difference.
 func (p *parser) lock(s *Statement) {
-	p.take()
+	p.Take()
 	s.Verb, s.Tag = Lock, "LOCK TABLE"
-	for p.peek().kind != tokenEnd && !p.isSymbol(0, ";") {
-		p.take()
-	}
+	p.rest()
 }

@@ -3,6 +3,8 @@ package dialect
 import (
 	"slices"
 	"strings"
+
+	"juno/internal/sql/parse"
 )
 
 // copyOptions reads [WITH] ( name value, … ), and the older form without parentheses. An option
@@ -10,23 +12,23 @@ import (
 func (p *parser) copyOptions(c *CopyOptions) {
 	given := map[string]int{} // the position of each option
 	if c.Format == "binary" {
-		given["format"] = p.peek().start
+		given["format"] = p.Peek().Start
 	}
-	p.word("with")
-	brackets := p.symbol("(")
-	for p.peek().kind == tokenWord || p.peek().kind == tokenQuoted {
-		at := p.peek().start
+	p.Word("with")
+	brackets := p.Symbol("(")
+	for p.Peek().Kind == parse.TokenWord || p.Peek().Kind == parse.TokenQuoted {
+		at := p.Peek().Start
 		name := p.copyOption(c)
 		if _, twice := given[name]; twice {
-			fail(StateSyntax, at, "", "conflicting or redundant options")
+			parse.Fail(StateSyntax, at, "", "conflicting or redundant options")
 		}
 		given[name] = at
-		if brackets && !p.symbol(",") {
+		if brackets && !p.Symbol(",") {
 			break
 		}
 	}
 	if brackets {
-		p.wantSymbol(")")
+		p.WantSymbol(")")
 	}
 	c.checkApplicable(given)
 	c.setDefaults(given)
@@ -35,21 +37,20 @@ func (p *parser) copyOptions(c *CopyOptions) {
 
 // copyOption reads one option and returns its canonical name.
 func (p *parser) copyOption(c *CopyOptions) string {
-	t := p.take()
-	name := t.text
+	t := p.Take()
+	name := t.Text
 	if name == "force" {
-		if p.word("not") {
+		if p.Word("not") {
 			name += "_not"
 		}
-		name += "_" + p.take().text
+		name += "_" + p.Take().Text
 	}
-	p.word("as")
+	p.Word("as")
 	switch name {
 	case "format":
-		c.Format = lower(p.take().text)
+		c.Format = parse.Lower(p.Take().Text)
 		if c.Format != "text" && c.Format != "csv" && c.Format != "binary" {
-			p.pos--
-			p.failHere("text, csv or binary")
+			p.failTaken("text, csv or binary")
 		}
 	case "csv", "binary":
 		c.Format, name = name, "format"
@@ -62,8 +63,8 @@ func (p *parser) copyOption(c *CopyOptions) string {
 	case "null":
 		c.Null = p.optionText()
 	case "header":
-		if c.Match = lower(p.peek().text) == "match"; c.Match {
-			p.take()
+		if c.Match = parse.Lower(p.Peek().Text) == "match"; c.Match {
+			p.Take()
 		}
 		c.Header = c.Match || p.optionBool()
 	case "encoding":
@@ -76,10 +77,10 @@ func (p *parser) copyOption(c *CopyOptions) string {
 		c.ForceNotNull = p.optionColumns()
 	case "freeze":
 		if p.optionBool() {
-			refuse(t.start, "leave it out", "COPY FREEZE is not supported")
+			parse.Refuse(t.Start, "leave it out", "COPY FREEZE is not supported")
 		}
 	default:
-		refuse(t.start, "", "option %.40q of COPY is not supported", name)
+		parse.Refuse(t.Start, "", "option %.40q of COPY is not supported", name)
 	}
 	return name
 }
@@ -100,15 +101,15 @@ func (c *CopyOptions) checkApplicable(given map[string]int) {
 	} {
 		for _, name := range strings.Fields(rule.options) {
 			if at, found := given[name]; found && rule.broken {
-				refuse(at, "", "COPY option %s needs %s", strings.ToUpper(name), rule.needs)
+				parse.Refuse(at, "", "COPY option %s needs %s", strings.ToUpper(name), rule.needs)
 			}
 		}
 	}
 	if c.Match && !c.From {
-		refuse(given["header"], "", "COPY option HEADER MATCH needs COPY FROM")
+		parse.Refuse(given["header"], "", "COPY option HEADER MATCH needs COPY FROM")
 	}
 	if at, found := given["encoding"]; found && c.Encoding == "" {
-		fail(stateOption, at, "", "COPY option ENCODING needs the name of an encoding")
+		parse.Fail(stateOption, at, "", "COPY option ENCODING needs the name of an encoding")
 	}
 }
 
@@ -140,63 +141,61 @@ func (c *CopyOptions) checkCharacters() {
 	switch {
 	case slices.Contains(special, '\n') || slices.Contains(special, '\r') ||
 		strings.ContainsAny(c.Null, "\r\n"):
-		fail(stateOption, -1, "", "COPY delimiter, quote and null cannot contain a line end")
+		parse.Fail(stateOption, -1, "", "COPY delimiter, quote and null cannot contain a line end")
 	case !csv && strings.IndexByte(`\.abcdefghijklmnopqrstuvwxyz0123456789`, c.Delimiter) >= 0:
-		fail(stateOption, -1, "", "COPY delimiter cannot be %q", string(rune(c.Delimiter)))
+		parse.Fail(stateOption, -1, "", "COPY delimiter cannot be %q", string(rune(c.Delimiter)))
 	case csv && c.Delimiter == c.Quote:
-		fail(stateOption, -1, "", "COPY delimiter and quote must be different")
+		parse.Fail(stateOption, -1, "", "COPY delimiter and quote must be different")
 	case strings.IndexByte(c.Null, c.Delimiter) >= 0:
-		refuse(-1, "", "COPY delimiter must not appear in the NULL specification")
+		parse.Refuse(-1, "", "COPY delimiter must not appear in the NULL specification")
 	case csv && strings.IndexByte(c.Null, c.Quote) >= 0:
-		refuse(-1, "", "CSV quote character must not appear in the NULL specification")
+		parse.Refuse(-1, "", "CSV quote character must not appear in the NULL specification")
 	}
 }
 
 func (p *parser) optionText() string {
-	t := p.take()
-	if t.kind != tokenString && t.kind != tokenWord && t.kind != tokenQuoted {
-		p.pos--
-		p.failHere("a text")
+	t := p.Take()
+	if t.Kind != parse.TokenString && t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted {
+		p.failTaken("a text")
 	}
-	return t.text
+	return t.Text
 }
 
 func (p *parser) optionByte() byte {
 	s := p.optionText()
 	if len(s) != 1 {
-		p.pos--
-		p.failHere("a text of one byte")
+		p.failTaken("a text of one byte")
 	}
 	return s[0]
 }
 
 // optionBool reads true, false, on, off, 1 or 0; nothing is true.
 func (p *parser) optionBool() bool {
-	switch lower(p.peek().text) {
+	switch parse.Lower(p.Peek().Text) {
 	case "true", "on", "1":
-		p.take()
+		p.Take()
 	case "false", "off", "0":
-		p.take()
+		p.Take()
 		return false
 	}
 	return true
 }
 
 func (p *parser) optionColumns() []string {
-	if p.isOperator(0, "*") {
-		p.take()
+	if p.IsOperator(0, "*") {
+		p.Take()
 		return []string{"*"}
 	}
-	brackets := p.symbol("(")
+	brackets := p.Symbol("(")
 	var columns []string
 	for {
-		columns = append(columns, p.wantName("a column").text)
-		if !p.symbol(",") {
+		columns = append(columns, p.WantName("a column").Text)
+		if !p.Symbol(",") {
 			break
 		}
 	}
 	if brackets {
-		p.wantSymbol(")")
+		p.WantSymbol(")")
 	}
 	return columns
 }

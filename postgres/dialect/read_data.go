@@ -1,133 +1,133 @@
 package dialect
 
-import "strings"
+import (
+	"errors"
+	"strings"
 
-// insert reads INSERT INTO table (columns) query [ON CONFLICT …] [RETURNING columns].
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/settings"
+	"juno/internal/sql/types"
+	"juno/internal/sql/writes"
+)
+
+// insert reads as much of an INSERT as says what its parameters are. The ledger's ParseWrite reads
+// all of it.
 func (p *parser) insert(s *Statement) {
-	s.Verb, s.Tag = Insert, "INSERT"
-	start := p.take().start
-	p.wantWord("into")
-	table := &source{start: p.peek().start}
-	p.qualified(table)
-	w := &writer{}
-	w.word(start, "INSERT INTO")
-	w.ledgerTable(table)
-	s.Name = table.table.text
-	if p.word("as") {
-		refuse(p.peek().start, "", "an alias for the table of an INSERT is not supported")
+	s.Verb = Insert
+	start := p.Take().Start
+	p.WantWord("into")
+	_, table := p.TableName()
+	if s.Name = table.Text; p.Symbol("(") && !p.StartsQuery() {
+		p.NameList()
+		if p.IsSymbol(0, "(") || p.StartsQuery() {
+			p.inserted(s, p.ReadInserted())
+		}
 	}
-	if p.symbol("(") {
-		w.names(p.nameList())
+	p.write(s, start)
+}
+
+// inserted finds the types of the parameters from which the rows of an INSERT are computed. One
+// that is a value by itself has the type of its column.
+func (p *parser) inserted(s *Statement, q *parse.Query) {
+	s.Locking = p.Locking
+	var cells []*parse.Expr
+	for _, row := range q.Body.Values {
+		cells = append(cells, row...)
 	}
-	if p.isWord(0, "overriding") || p.isWord(0, "default") {
-		refuse(p.peek().start, "give every row its values", "%s is not supported",
-			strings.ToUpper(p.peek().text))
+	if q.Body.Select != nil {
+		for _, r := range q.Body.Select.Results {
+			cells = append(cells, r.Expr)
+		}
 	}
-	p.defaultsAt = p.peek().start
-	q := p.query()
-	if q.body.core == nil || q.body.core.values == nil {
-		r := resolver{Dialect: p.dialect, params: map[int]string{}}
-		r.query(q, nil, nil)
+	var plain []int
+	cast := 0
+	for _, e := range cells {
+		if e.Op == parse.OpParam {
+			plain = append(plain, e.Number)
+		} else if e.Op == parse.OpCast && e.Args[0].Op == parse.OpParam {
+			cast++
+		}
 	}
-	w.query(q)
-	if p.isWord(0, "on") {
-		p.onConflict(w)
-	}
-	if at := p.peek().start; p.word("returning") {
-		w.word(at, "RETURNING")
-		for {
-			w.result(p.result(), nil)
-			if !p.symbol(",") {
-				break
+	if len(plain)+cast < len(p.Params) {
+		s.ParamTypes = p.inferred(q)
+		for _, n := range plain {
+			if n > 0 && n <= len(s.ParamTypes) && s.ParamTypes[n-1] == uint32(types.Text) {
+				s.ParamTypes[n-1] = 0
 			}
-			w.raw(",")
 		}
 	}
-	w.finish(s)
+	(&parse.Walker{Expr: func(e *parse.Expr) bool {
+		if e.Op == parse.OpCast && e.Args[0].Op == parse.OpParam {
+			s.noteCast(e.Args[0].Number, e.Type)
+		}
+		return true
+	}}).WalkQuery(q)
 }
 
-// onConflict reads ON CONFLICT [(columns)] DO NOTHING.
-func (p *parser) onConflict(w *writer) {
-	w.word(p.take().start, "ON CONFLICT")
-	p.wantWord("conflict")
-	if p.symbol("(") {
-		w.names(p.nameList())
+// noteCast gives parameter n the type that it is cast to, unless it has one.
+func (s *Statement) noteCast(n int, t *parse.TypeName) {
+	for len(s.ParamTypes) < n {
+		s.ParamTypes = append(s.ParamTypes, 0)
 	}
-	at := p.peek().start
-	if !p.word("do", "nothing") {
-		refuse(at, "ON CONFLICT (reference) DO NOTHING",
-			"ON CONFLICT can only DO NOTHING: rows are never updated")
+	if n > 0 && s.ParamTypes[n-1] == 0 {
+		s.ParamTypes[n-1] = oidOf(t)
 	}
-	w.word(at, "DO NOTHING")
 }
 
-// callCommand reads CALL module.function!(…), whose arguments are written as the ledger has them.
-// Only parameters and strings, and casts of them, are PostgreSQL's.
-func (p *parser) callCommand(s *Statement) {
-	s.Verb, s.Tag = Call, "CALL"
-	after := p.peek().start
-	if t := p.peekAt(1); t.kind == tokenCommand { // every byte keeps its place
-		p.pos += 2
-		s.Text = "CALL" + strings.Repeat(" ", t.start-after-len("CALL")) + t.text
-		s.places, s.verbatim = []place{{0, after}}, true
-		return
+// call reads CALL module.function!(…).
+func (p *parser) call(s *Statement) {
+	s.Verb = Call
+	p.write(s, p.Take().Start)
+}
+
+// write takes the rest of an INSERT or a CALL.
+func (p *parser) write(s *Statement, start int) {
+	end := p.rest()
+	s.setText(p.prefix(start, end), p.Text, start, end)
+}
+
+// readCommand reads a CALL of a command in the ledger's own language, which has other tokens than
+// SQL. It returns nil for every other statement.
+func readCommand(text string, start int, with settings.Settings) *Statement {
+	t := parse.NewLexer(text, start, types.ProfileOf(with.Dialect)).Next()
+	if !t.Is(parse.TokenWord, "call") {
+		return nil
 	}
-	w := &writer{}
-	for p.peek().kind != tokenEnd && !p.isSymbol(0, ";") {
-		t := p.take()
-		if space := p.text[after:t.start]; strings.ContainsAny(space, "-/") {
-			w.raw(" ") // comments end elsewhere for the ledger, if one stands in another
-		} else {
-			w.raw(space)
-		}
-		after = t.end
-		w.mark(t.start)
-		cast := (t.kind == tokenParam || t.kind == tokenString) &&
-			p.peek().kind == tokenOperator && p.peek().text == "::" && p.peekAt(1).kind == tokenWord
-		if cast {
-			w.raw("CAST(")
-		}
-		switch t.kind {
-		case tokenParam:
-			w.param(p.param(t))
-		case tokenString:
-			w.string(t.text)
-		default:
-			w.raw(p.text[t.start:t.end])
-		}
-		if cast {
-			p.take()
-			to := p.take()
-			w.raw(" AS " + to.text + ")")
-			after = to.end
-		}
+	s := &Statement{Verb: Call, Tag: "CALL"}
+	all := parse.Split(text[t.Start:], types.ProfileOf(with.Dialect))
+	if len(all) > 1 {
+		return nil
 	}
-	w.finish(s)
+	s.setText(settings.Settings{Dialect: with.Dialect}.Prefix(), text, t.Start,
+		t.Start+len(all[0].Text))
+	if !writes.IsCommand(s.Text) || strings.IndexByte(text, 0) >= 0 {
+		return nil
+	}
+	return s
 }
 
 // copy reads COPY (query)|table [(columns)] TO STDOUT|FROM STDIN [options].
 func (p *parser) copy(s *Statement) {
-	start := p.take().start
+	p.Take()
 	s.Verb, s.Tag = Copy, "COPY"
 	s.Copy = CopyOptions{Format: "text"}
-	if p.word("binary") {
+	if p.Word("binary") {
 		s.Copy.Format = "binary"
 	}
-	if p.symbol("(") {
-		if !p.startsQuery() {
-			p.failHere("SELECT")
-		}
-		p.translate(p.query(), s)
-		p.wantSymbol(")")
+	if p.Symbol("(") {
+		q := p.ReadQuery()
+		p.resolve(s, q.Start, q)
+		p.WantSymbol(")")
 	} else {
-		p.copyTable(s, start)
+		p.copyTable(s)
 	}
 	if s.Copy.From {
 		p.copyFrom()
 	} else {
-		p.wantWord("to")
-		if !p.word("stdout") {
-			refuse(p.peek().start, "COPY … TO STDOUT, or \\copy in psql",
+		p.WantWord("to")
+		if !p.Word("stdout") {
+			parse.Refuse(p.Peek().Start, "COPY … TO STDOUT, or \\copy in psql",
 				"the server writes no files")
 		}
 	}
@@ -135,29 +135,33 @@ func (p *parser) copy(s *Statement) {
 }
 
 // copyTable reads the table that COPY names: TO shows all its rows, FROM adds some.
-func (p *parser) copyTable(s *Statement, start int) {
-	from := &source{start: p.peek().start}
-	p.qualified(from)
-	s.Name = from.table.text
-	c := &core{from: []*source{from}}
-	if p.symbol("(") {
-		for _, n := range p.nameList() {
-			s.Copy.Columns = append(s.Copy.Columns, n.text)
-			column := &expr{op: opName, names: []ident{n}, start: n.start, end: n.start}
-			c.results = append(c.results, result{expr: column})
+func (p *parser) copyTable(s *Statement) {
+	start := p.Peek().Start
+	_, table := p.TableName()
+	s.Name = table.Text
+	columns := "*"
+	if p.Symbol("(") {
+		names := p.NameList()
+		for _, n := range names {
+			s.Copy.Columns = append(s.Copy.Columns, n.Text)
 		}
-	} else {
-		c.results = []result{{expr: &expr{op: opStar, start: start, end: start}}}
+		columns = p.Text[names[0].Start:names[len(names)-1].End]
 	}
-	if s.Copy.From = p.isWord(0, "from"); !s.Copy.From {
-		p.translate(&query{start: start, body: &body{start: start, core: c}}, s)
-		s.Verb, s.Tag = Copy, "COPY"
+	if s.Copy.From = p.IsWord(0, "from"); !s.Copy.From {
+		s.setText(p.prefix(start, start)+"SELECT "+columns+" FROM ", p.Text, start, table.End)
+		query, err := parse.Parse(s.Text, nil)
+		if err == nil {
+			err = p.describe(s, query)
+		}
+		if q, ok := errors.AsType[*juno.QueryError](err); ok {
+			parse.Fail(q.Code, s.Offset(q.Offset), q.Hint, "%s", q.Message)
+		}
 	}
 }
 
 func (p *parser) copyFrom() {
-	p.wantWord("from")
-	if !p.word("stdin") {
-		refuse(p.peek().start, "COPY … FROM STDIN, or \\copy in psql", "the server reads no files")
+	p.WantWord("from")
+	if !p.Word("stdin") {
+		parse.Refuse(p.Peek().Start, "COPY … FROM STDIN, or \\copy in psql", "the server reads no files")
 	}
 }

@@ -1,47 +1,51 @@
 package dialect
 
-import "strings"
+import (
+	"strings"
+
+	"juno/internal/sql/parse"
+)
 
 // set reads SET [SESSION|LOCAL] name TO value, and its spellings with words of their own.
 func (p *parser) set(s *Statement) {
-	p.take()
+	p.Take()
 	s.Verb = Set
-	if p.isWord(0, "local") || p.isWord(0, "session") && !p.isWord(1, "authorization") {
-		s.Local = p.take().text == "local"
+	if p.IsWord(0, "local") || p.IsWord(0, "session") && !p.IsWord(1, "authorization") {
+		s.Local = p.Take().Text == "local"
 	}
 	switch {
-	case p.word("characteristics", "as", "transaction"):
+	case p.Word("characteristics", "as", "transaction"):
 		s.Name = "session characteristics"
 		p.transactionModes(s)
-	case p.word("transaction"):
+	case p.Word("transaction"):
 		s.Verb, s.Name = Begin, "transaction"
-		if p.isWord(0, "snapshot") {
-			refuse(p.peek().start, "SET juno.as_of = 1200",
+		if p.IsWord(0, "snapshot") {
+			parse.Refuse(p.Peek().Start, "SET juno.as_of = 1200",
 				"SET TRANSACTION SNAPSHOT is not supported")
 		}
 		p.transactionModes(s)
-	case p.word("time", "zone"):
+	case p.Word("time", "zone"):
 		s.Name = "timezone"
 		p.timeZoneValue(s)
-	case p.word("names"):
+	case p.Word("names"):
 		s.Name = "client_encoding"
 		p.settingValue(s)
-	case p.word("schema"):
+	case p.Word("schema"):
 		s.Name = "search_path"
 		p.settingValue(s)
-	case p.word("role"):
+	case p.Word("role"):
 		s.Name = "role"
 		p.settingValue(s)
-	case p.word("session", "authorization"):
+	case p.Word("session", "authorization"):
 		s.Name = "session_authorization"
 		p.settingValue(s)
 	default:
 		s.Name = p.settingName()
-		if !p.word("to") {
-			if !p.isOperator(0, "=") {
-				p.failHere("TO")
+		if !p.Word("to") {
+			if !p.IsOperator(0, "=") {
+				p.FailHere("TO")
 			}
-			p.take()
+			p.Take()
 		}
 		p.settingValue(s)
 	}
@@ -49,33 +53,32 @@ func (p *parser) set(s *Statement) {
 
 // settingName reads name or prefix.name.
 func (p *parser) settingName() string {
-	name := p.wantName("a setting").text
-	for p.symbol(".") {
-		name += "." + p.label().text
+	name := p.WantName("a setting").Text
+	for p.Symbol(".") {
+		name += "." + p.Label().Text
 	}
-	return lower(name)
+	return parse.Lower(name)
 }
 
 // settingValue reads what a setting is set to: words, numbers and texts, with commas between them.
 func (p *parser) settingValue(s *Statement) {
-	if s.Default = p.word("default"); s.Default {
+	if s.Default = p.Word("default"); s.Default {
 		return
 	}
 	var values []string
 	for {
 		sign := ""
-		if p.isOperator(0, "-") || p.isOperator(0, "+") {
-			sign = strings.TrimPrefix(p.take().text, "+")
+		if p.IsOperator(0, "-") || p.IsOperator(0, "+") {
+			sign = strings.TrimPrefix(p.Take().Text, "+")
 		}
-		t := p.take()
-		switch t.kind {
-		case tokenWord, tokenQuoted, tokenString, tokenInteger, tokenDecimal:
-			values = append(values, sign+t.text)
+		t := p.Take()
+		switch t.Kind {
+		case parse.TokenWord, parse.TokenQuoted, parse.TokenString, parse.TokenInteger, parse.TokenDecimal:
+			values = append(values, sign+t.Text)
 		default:
-			p.pos--
-			p.failHere("a value")
+			p.failTaken("a value")
 		}
-		if !p.symbol(",") {
+		if !p.Symbol(",") {
 			s.Value = strings.Join(values, ", ")
 			return
 		}
@@ -83,11 +86,19 @@ func (p *parser) settingValue(s *Statement) {
 }
 
 func (p *parser) timeZoneValue(s *Statement) {
-	if p.isWord(0, "interval") {
-		s.Value = p.interval().text
+	if p.IsWord(0, "interval") {
+		e := p.ReadOperand()
+		if e.Op != parse.OpCast || e.Args[0].Op != parse.OpString {
+			parse.Fail(StateSyntax, e.Start, "", "syntax error: expected INTERVAL '…'")
+		}
+		text := e.Args[0].Text
+		if unit := e.Type.Modifier.Fields; !strings.Contains(text, ":") && unit != "" {
+			text += " " + unit[strings.LastIndexByte(unit, ' ')+1:]
+		}
+		s.Value = "INTERVAL '" + text + "'"
 		return
 	}
-	if p.word("local") {
+	if p.Word("local") {
 		s.Default = true
 		return
 	}
@@ -105,19 +116,19 @@ var settingPhrases = []struct{ words, name string }{
 
 func (p *parser) show(s *Statement) {
 	s.Verb = Show
-	p.take()
+	p.Take()
 	s.Name = p.shownName()
 }
 
 func (p *parser) reset(s *Statement) {
 	s.Verb = Reset
-	p.take()
+	p.Take()
 	s.Name = p.shownName()
 }
 
 func (p *parser) shownName() string {
 	for _, phrase := range settingPhrases {
-		if p.word(strings.Fields(phrase.words)...) {
+		if p.Word(strings.Fields(phrase.words)...) {
 			return phrase.name
 		}
 	}
@@ -126,105 +137,97 @@ func (p *parser) shownName() string {
 
 func (p *parser) discard(s *Statement) {
 	s.Verb = Discard
-	p.take()
-	t := p.take()
-	switch t.text {
+	p.Take()
+	t := p.Take()
+	switch t.Text {
 	case "all", "plans", "sequences", "temp", "temporary":
 	default:
-		p.pos--
-		p.failHere("ALL, PLANS, SEQUENCES or TEMP")
+		p.failTaken("ALL, PLANS, SEQUENCES or TEMP")
 	}
-	s.Name = strings.TrimSuffix(t.text, "orary")
+	s.Name = strings.TrimSuffix(t.Text, "orary")
 	s.Tag = "DISCARD " + strings.ToUpper(s.Name)
 }
 
 func (p *parser) deallocate(s *Statement) {
 	s.Verb = Deallocate
-	p.take()
-	p.word("prepare")
-	if s.All = p.word("all"); s.All {
+	p.Take()
+	p.Word("prepare")
+	if s.All = p.Word("all"); s.All {
 		s.Tag = "DEALLOCATE ALL"
 		return
 	}
-	s.Name = p.wantName("a prepared statement").text
+	s.Name = p.WantName("a prepared statement").Text
 }
 
 // prepare reads PREPARE name [(types)] AS statement; Text is the statement as it was written.
 func (p *parser) prepare(s *Statement) {
 	s.Verb = Prepare
-	if p.take(); p.isWord(0, "transaction") {
-		refuse(p.peek().start, "", "two-phase commit is not supported")
+	if p.Take(); p.IsWord(0, "transaction") {
+		parse.Refuse(p.Peek().Start, "", "two-phase commit is not supported")
 	}
-	s.Name = p.wantName("a name").text
-	if p.symbol("(") {
+	s.Name = p.WantName("a name").Text
+	if p.Symbol("(") {
 		for {
-			p.types = append(p.types, p.typeName().oid())
-			if !p.symbol(",") {
+			s.ParamTypes = append(s.ParamTypes, oidOf(p.ReadType()))
+			if !p.Symbol(",") {
 				break
 			}
 		}
-		p.wantSymbol(")")
+		p.WantSymbol(")")
 	}
-	p.wantWord("as")
+	p.WantWord("as")
 	p.verbatim(s)
 }
 
 // verbatim takes the rest of the text as it is.
 func (p *parser) verbatim(s *Statement) {
-	start := p.peek().start
-	if p.peek().kind == tokenEnd {
-		p.failHere("a statement")
+	start := p.Peek().Start
+	if p.Peek().Kind == parse.TokenEnd {
+		p.FailHere("a statement")
 	}
-	for p.peek().kind != tokenEnd && !p.isSymbol(0, ";") {
-		if t := p.take(); t.kind == tokenParam {
-			p.param(t)
-		}
-	}
-	s.Text = p.text[start:p.prevEnd()]
-	s.places = []place{{0, start}}
-	s.verbatim = true
+	s.setText("", p.Text, start, p.rest())
 }
 
 // execute reads EXECUTE name [(values)]. The values are literals, as drivers write them.
 func (p *parser) execute(s *Statement) {
 	s.Verb = Execute
-	p.take()
-	s.Name = p.wantName("a prepared statement").text
-	if !p.symbol("(") {
+	p.Take()
+	s.Name = p.WantName("a prepared statement").Text
+	if !p.Symbol("(") {
 		return
 	}
 	for {
-		e := p.expr()
-		for e.op == opCast {
-			e = e.args[0]
+		e := p.ReadExpr()
+		for e.Op == parse.OpCast {
+			e = e.Args[0]
 		}
 		value, ok := literal(e)
 		if !ok {
-			refuse(e.start, "give the value itself",
+			parse.Refuse(e.Start, "give the value itself",
 				"EXECUTE with calculated values is not supported")
 		}
 		s.Args = append(s.Args, value)
-		if !p.symbol(",") {
+		if !p.Symbol(",") {
 			break
 		}
 	}
-	p.wantSymbol(")")
+	p.WantSymbol(")")
 }
 
 // literal returns the text of a literal value, nil for NULL.
-func literal(e *expr) (text *string, ok bool) {
+func literal(e *parse.Expr) (text *string, ok bool) {
 	sign := ""
-	if e.op == opUnary && (e.text == "-" || e.text == "+") {
-		sign = strings.TrimPrefix(e.text, "+")
-		if e = e.args[0]; e.op != opInteger && e.op != opDecimal {
+	if e.Op == parse.OpUnary && (e.Text == "-" || e.Text == "+") {
+		sign = strings.TrimPrefix(e.Text, "+")
+		if e = e.Args[0]; e.Op != parse.OpInteger && e.Op != parse.OpDecimal {
 			return nil, false
 		}
 	}
-	switch e.op {
-	case opNull:
+	switch e.Op {
+	case parse.OpNull:
 		return nil, true
-	case opInteger, opDecimal, opString, opBool:
-		s := sign + e.text
+	case parse.OpInteger, parse.OpDecimal, parse.OpString, parse.OpBool:
+		s := sign + e.Text
 		return &s, true
 	}
 	return nil, false
@@ -232,40 +235,14 @@ func literal(e *expr) (text *string, ok bool) {
 
 // explain reads EXPLAIN [(options)] query; what the ledger shows is its plan.
 func (p *parser) explain(s *Statement) {
-	start := p.take().start
-	if p.symbol("(") {
-		for !p.symbol(")") {
-			if t := p.take(); t.kind == tokenEnd {
-				p.failHere(")")
-			} else if t.text == "analyze" && !p.isWord(0, "false") && !p.isWord(0, "off") {
-				refuse(t.start, "EXPLAIN alone", "EXPLAIN ANALYZE is not supported")
-			}
-		}
-	}
-	if p.isWord(0, "analyze") || p.isWord(0, "analyse") {
-		refuse(p.peek().start, "EXPLAIN alone", "EXPLAIN ANALYZE is not supported")
-	}
-	p.word("verbose")
-	if p.isWord(0, "call") { // EXPLAIN CALL command AS client is a statement of the ledger
-		p.pos = 0
-		s.Verb, s.Tag = Select, "EXPLAIN"
+	s.Verb = Select
+	if p.IsWord(1, "call") { // EXPLAIN CALL command AS client is a statement of the ledger
 		p.verbatim(s)
 		return
 	}
-	if !p.startsQuery() {
-		p.failHere("SELECT")
+	start := p.Peek().Start
+	if p.query(s); s.Catalog {
+		parse.Refuse(start, "", "EXPLAIN of the catalog is not supported")
 	}
-	p.translate(p.query(), s)
-	s.Verb, s.Tag, s.Types = Select, "EXPLAIN", nil
-	if s.Catalog {
-		refuse(start, "", "EXPLAIN of the catalog is not supported")
-	}
-	const explain = "EXPLAIN "
-	s.Text = explain + s.Text
-	for i := range s.places {
-		s.places[i].out += len(explain)
-	}
-	for i := range s.spots {
-		s.spots[i].at += len(explain)
-	}
+	s.Types = nil
 }

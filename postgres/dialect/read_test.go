@@ -25,31 +25,7 @@ func TestRead(t *testing.T) {
 	})
 }
 
-// testDialect knows some tables of a ledger.
-var testDialect = New(juno.Schema{Tables: []juno.TableInfo{
-	{Name: "accounts", Columns: []juno.ColumnInfo{
-		{Name: "name", Kind: juno.Text, NotNull: true},
-		{Name: "currency", Kind: juno.Text},
-		{Name: "balance", Kind: juno.Exact, NotNull: true},
-		{Name: "floor", Kind: juno.Exact},
-		{Name: "status", Kind: juno.Text},
-		{Name: "opened_index", Kind: juno.LogIndex},
-		{Name: "opened_at", Kind: juno.Instant},
-		{Name: "version", Kind: juno.Integer},
-	}},
-	{Name: "transfers", Columns: []juno.ColumnInfo{
-		{Name: "log_index", Kind: juno.LogIndex, NotNull: true},
-		{Name: "source", Kind: juno.Text},
-		{Name: "target", Kind: juno.Text},
-		{Name: "currency", Kind: juno.Text, NotNull: true},
-		{Name: "amount", Kind: juno.Exact, NotNull: true},
-		{Name: "memo", Kind: juno.Text},
-		{Name: "committed_at", Kind: juno.Instant, NotNull: true},
-	}},
-	{Name: "modules", Columns: []juno.ColumnInfo{
-		{Name: "name", Kind: juno.Text, NotNull: true}, {Name: "current", Kind: juno.Boolean},
-	}},
-}})
+var testDialect = New(juno.Schema{})
 
 // describeError shows an error with the text that it is about.
 func describeError(client string, err error) string {
@@ -67,6 +43,8 @@ func describeError(client string, err error) string {
 	}
 	return out
 }
+
+const prefix = "SET STATEMENT dialect = 'postgres' FOR "
 
 // describe shows what differs from an empty statement.
 func describe(s *Statement) string {
@@ -113,7 +91,7 @@ func describe(s *Statement) string {
 	}
 	b.WriteString("\n")
 	if s.Text != "" {
-		b.WriteString(s.Text + "\n")
+		b.WriteString(strings.TrimPrefix(s.Text, prefix) + "\n")
 	}
 	return b.String()
 }
@@ -131,12 +109,12 @@ func typeNames(oids []uint32) string {
 }
 
 func TestOffset(t *testing.T) {
-	const client = "SELECT   nosuch::text,  E'\\n' FROM   accounts  WHERE  other  =  $1"
+	const client = " DECLARE c CURSOR FOR SELECT  balance::text FROM  accounts WHERE name = $1"
 	s, err := Read(client)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, word := range []string{"nosuch", "accounts", "other"} {
+	for _, word := range []string{"balance", "accounts", "name"} {
 		got := s.Offset(strings.Index(s.Text, word))
 		if want := strings.Index(client, word); got != want {
 			t.Errorf("%s of %q: got %d, want %d", word, s.Text, got, want)
@@ -150,17 +128,23 @@ func TestSpread(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	args := []juno.Value{juno.IntegerValue(5), juno.TextValue("{a,b}"), juno.TextValue("{}")}
-	text, values := s.Spread(args, map[int][]juno.Value{
-		2: {juno.TextValue("a"), juno.TextValue("b")}, 3: {},
+	text, values := s.Spread([]juno.Value{juno.IntegerValue(5), {}, {}}, map[int][]juno.Value{
+		2: {juno.TextValue(`a"`), {}}, 3: {},
 	})
-	const want = "SELECT 1 AS x FROM accounts WHERE (name IN (?2, ?4)) AND (balance > ?1) AND " +
-		"(name NOT IN (SELECT ?3 WHERE FALSE))"
-	if text != want {
-		t.Errorf("got  %s\nwant %s", text, want)
+	if text != s.Text || len(values) != 3 || values[1].Text != `{"a\"",NULL}` || values[2].Text != "{}" {
+		t.Errorf("%s with %v", text, values)
 	}
-	if len(values) != 4 || values[1].Text != "a" || values[3].Text != "b" ||
-		values[2].Kind != juno.Null {
-		t.Errorf("values %v", values)
+}
+
+func TestSettingsOfText(t *testing.T) {
+	const given = "SET STATEMENT timezone = 'CET', user = 'ann', database = 'books' FOR "
+	for query, want := range map[string]string{
+		"SELECT 1":            "timezone = 'CET' FOR SELECT 1",
+		"SELECT CURRENT_USER": "timezone = 'CET', user = 'ann' FOR SELECT CURRENT_USER",
+	} {
+		s, err := Read(given + query)
+		if err != nil || s.Text != "SET STATEMENT dialect = 'postgres', "+want {
+			t.Errorf("%+v, %v", s, err)
+		}
 	}
 }

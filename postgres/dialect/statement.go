@@ -26,7 +26,7 @@ const (
 	Execute                // Name; Args are the texts of the values
 	Deallocate             // Name, or All
 	Discard                // Name: "all", "plans", "sequences" or "temp"
-	Insert                 // Text is the statement, with parameters ?1, ?2 …
+	Insert                 // Text is the statement
 	Call                   // Text is the statement, as Insert
 	Listen                 // also UNLISTEN and NOTIFY; Name is the channel
 	Lock                   // LOCK TABLE
@@ -37,8 +37,8 @@ type Statement struct {
 	Verb Verb
 	// Tag is the tag of CommandComplete, without the number of rows: "SELECT", "BEGIN".
 	Tag string
-	// Text is the query in the ledger's SQL or, if Catalog is set, in that of the catalog.
-	// Parameters are ?1, ?2 and so on.
+	// Text is for the ledger or, if Catalog is set, for the catalog: the client's query or write
+	// after a prefix SET STATEMENT … FOR, which gives it PostgreSQL's meaning.
 	Text string
 	// Catalog says that the query asks the catalog or about the session, and not the ledger.
 	Catalog bool
@@ -73,8 +73,8 @@ type Statement struct {
 	// Locking says that a query in the statement has FOR UPDATE or FOR SHARE.
 	Locking bool
 
-	// Arrays are the parameters that stand for all elements of an array, as in x = ANY($1), in
-	// ascending order. Spread gives them their values.
+	// Arrays are the parameters of a query that are arrays, as in x = ANY($1), in ascending order.
+	// The argument of one is its text form, which Spread can write.
 	Arrays []int
 
 	// Public says that the result of a query of the catalog does not depend on the tables of
@@ -82,9 +82,8 @@ type Statement struct {
 	Public  bool
 	Objects []uint32
 
-	places   []place
-	spots    []spot
-	verbatim bool // Text is a piece of the client's text
+	// Text ends with the bytes from start to end of the client's text.
+	start, end int
 }
 
 // CopyOptions say how COPY writes or reads rows.
@@ -105,31 +104,18 @@ type CopyOptions struct {
 	ForceNull, ForceNotNull []string
 }
 
-// place says that text from byte out of Statement.Text on comes from byte in of the client's text.
-type place struct{ out, in int }
+// setText makes Text of a prefix and a piece of the client's text.
+func (s *Statement) setText(prefix, text string, start, end int) {
+	s.Text, s.start, s.end = prefix+text[start:end], start, end
+}
 
 // Size returns how many bytes a statement takes in memory, about.
 func (s *Statement) Size() int {
-	const placeBytes = 16
-	return len(s.Text) + placeBytes*(len(s.places)+len(s.spots)+len(s.Objects))
+	return len(s.Text) + 4*(len(s.Types)+len(s.ParamTypes)+len(s.Objects))
 }
 
-// Offset returns where in the client's text a place of Text comes from, in bytes. A place without
-// origin, such as a function that the translation put in, has that of the word before it.
+// Offset returns where in the client's text a place of Text comes from, in bytes. A place in the
+// prefix has that of the word after it.
 func (s *Statement) Offset(inText int) int {
-	if s.verbatim {
-		return s.places[0].in + max(0, min(inText, len(s.Text)))
-	}
-	low, high := 0, len(s.places)
-	for low < high {
-		if middle := (low + high) / 2; s.places[middle].out <= inText {
-			low = middle + 1
-		} else {
-			high = middle
-		}
-	}
-	if low == 0 {
-		return 0
-	}
-	return s.places[low-1].in
+	return min(max(s.end-len(s.Text)+inText, s.start), s.end)
 }

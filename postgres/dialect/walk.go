@@ -1,106 +1,83 @@
 package dialect
 
-// walker visits a query from the outside in. Each func may be nil.
+import "juno/internal/sql/tree"
+
+// walker visits each part of a resolved query once, although parts may be shared.
 type walker struct {
-	expr   func(*expr)
-	source func(*source)
-	query  func(*query)
+	seen     map[any]bool
+	onExpr   func(*tree.Expr)
+	onSource func(*tree.Source)
+	onSelect func(*tree.Select)
 }
 
-func (w *walker) walkQuery(q *query) {
-	if q == nil {
+func (w *walker) first(part any) bool {
+	seen := w.seen[part]
+	w.seen[part] = true
+	return !seen
+}
+
+func (w *walker) query(q *tree.Query) {
+	if q == nil || !w.first(q) {
 		return
 	}
-	if w.query != nil {
-		w.query(q)
+	for _, row := range q.Values {
+		w.exprs(row...)
 	}
-	for _, c := range q.with {
-		w.walkQuery(c.query)
+	if q.SetOp != nil {
+		w.query(q.SetOp.Left)
+		w.query(q.SetOp.Right)
 	}
-	w.walkBody(q.body)
-	w.walkOrder(q.order)
-	w.walkExprs(q.limit, q.offset)
+	if s := q.Select; s != nil {
+		w.onSelect(s)
+		w.source(s.From)
+		w.exprs(s.Where, s.Having)
+		w.exprs(s.Results...)
+		w.exprs(s.GroupBy...)
+		w.exprs(s.DistinctOn...)
+	}
+	w.order(q.Order)
+	w.exprs(q.Limit, q.Offset)
 }
 
-func (w *walker) walkBody(b *body) {
-	switch {
-	case b.setOp != "":
-		w.walkBody(b.first)
-		w.walkBody(b.second)
-	case b.query != nil:
-		w.walkQuery(b.query)
-	default:
-		w.walkCore(b.core)
+func (w *walker) source(s *tree.Source) {
+	if s == nil {
+		return
 	}
+	if w.onSource(s); s.Join != nil {
+		w.source(s.Join.Left)
+		w.source(s.Join.Right)
+		w.exprs(s.Join.On)
+	}
+	if s.CTE != nil {
+		w.query(s.CTE.Query)
+	}
+	w.query(s.Query)
+	w.exprs(s.Call)
+	w.exprs(s.Args...)
 }
 
-func (w *walker) walkCore(c *core) {
-	for _, row := range c.values {
-		w.walkExprs(row...)
-	}
-	for _, s := range c.from {
-		w.walkSource(s)
-	}
-	w.walkExprs(c.distinctOn...)
-	for _, r := range c.results {
-		w.walkExprs(r.expr)
-	}
-	w.walkExprs(c.where, c.having)
-	w.walkExprs(c.group...)
-	for _, named := range c.windows {
-		w.walkWindow(named.def)
-	}
-}
-
-func (w *walker) walkSource(s *source) {
-	if w.source != nil {
-		w.source(s)
-	}
-	if s.join != "" {
-		w.walkSource(s.left)
-		w.walkSource(s.right)
-	}
-	w.walkExprs(s.on, s.call)
-	w.walkQuery(s.query)
-	if s.asOf != nil {
-		w.walkExprs(s.asOf.moment)
-	}
-}
-
-func (w *walker) walkOrder(terms []orderTerm) {
+func (w *walker) order(terms []tree.Order) {
 	for _, t := range terms {
-		w.walkExprs(t.expr)
+		w.exprs(t.Expr)
 	}
 }
 
-func (w *walker) walkWindow(d *window) {
-	if d == nil {
-		return
-	}
-	w.walkExprs(d.partition...)
-	w.walkOrder(d.order)
-	for _, b := range d.bounds {
-		w.walkExprs(b.value)
-	}
-}
-
-func (w *walker) walkExprs(all ...*expr) {
+func (w *walker) exprs(all ...*tree.Expr) {
 	for _, e := range all {
-		if e == nil {
+		if e == nil || !w.first(e) {
 			continue
 		}
-		if w.expr != nil {
-			w.expr(e)
+		w.onExpr(e)
+		w.exprs(e.Args...)
+		w.query(e.Query)
+		if a := e.Aggregate; a != nil {
+			w.order(a.Order)
+			w.exprs(a.Filter)
 		}
-		w.walkExprs(e.args...)
-		w.walkExprs(e.base, e.other)
-		w.walkExprs(e.whens...)
-		w.walkExprs(e.thens...)
-		w.walkQuery(e.query)
-		if c := e.call; c != nil {
-			w.walkOrder(c.order)
-			w.walkExprs(c.filter)
-			w.walkWindow(c.over)
+		if d := e.Window; d != nil {
+			w.exprs(d.Partition...)
+			w.order(d.Order)
+			w.exprs(d.From.Offset, d.To.Offset)
 		}
 	}
 }

@@ -163,13 +163,13 @@ func (r *resolver) signature(key string, build func() *types.Signature) *types.S
 func (r *resolver) scalar(
 	name string, f types.Scalar, flags types.Flags, t types.Type, at int, args ...value,
 ) value {
-	key := name + ":" + t.Name()
+	key := []byte(name + ":" + t.Name())
 	list := make([]types.Type, len(args))
 	for i, a := range args {
 		list[i] = a.Type
-		key += "," + a.Type.Name()
+		key = append(append(key, ','), a.Type.Name()...)
 	}
-	return apply(r.signature(key, func() *types.Signature {
+	return apply(r.signature(string(key), func() *types.Signature {
 		return &types.Signature{Name: name, Args: list, Result: t, Scalar: f, Flags: flags}
 	}), t, at, args...)
 }

@@ -28,9 +28,17 @@ type callNode struct {
 	expr *parse.Expr // of a value; nil for the others
 }
 
-// Command returns the command after CALL, if it is written as the ledger reads it. SQL has no say
-// in its quotes and comments. Like the parser, it panics on an error.
-func Command(text string) (command string, ok bool) {
+// IsCommand reports whether a statement is a CALL of a command, valid or not, that is written as the
+// ledger reads it.
+func IsCommand(text string) (is bool) {
+	defer parse.Catch(new(error))
+	is = true // if it fails
+	_, is = calledCommand(text)
+	return is
+}
+
+// calledCommand returns such a command. SQL has no say in its quotes and comments.
+func calledCommand(text string) (command string, ok bool) {
 	l := parse.Tokens(text)
 	call := l.Next()
 	if !call.Is(parse.TokenWord, "call") {

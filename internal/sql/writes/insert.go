@@ -167,7 +167,7 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 	cells := c.rows(values)
 	if cells == nil {
 		// Whole: no payment is computed from a part of the history.
-		w.Rows = &juno.Query{Text: s.queryText(), Args: c.args, Whole: true}
+		w.Rows = &juno.Query{Text: queryText(&s.Statement, s.query), Args: c.args, Whole: true}
 		return
 	}
 	for i, row := range values {
@@ -175,22 +175,22 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 	}
 }
 
-// queryText returns the query of the INSERT with its settings, and with quotients that are never
+// queryText returns the query of an INSERT with its settings, and with quotients that are never
 // rounded. Blanks keep the places that errors name.
-func (s *statement) queryText() string {
+func queryText(s *parse.Statement, q *parse.Query) string {
 	with := s.Settings
 	if !s.Profile.ExactNumbers {
 		with.Quotients = settings.Exact
 	}
 	prefix := with.Prefix()
-	prefix += strings.Repeat(" ", max(s.query.Start-len(prefix), 0))
-	text := []byte(s.Text[s.query.Start:s.query.End])
+	prefix += strings.Repeat(" ", max(q.Start-len(prefix), 0))
+	text := []byte(s.Text[q.Start:q.End])
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		if e.Op == parse.OpNull && e.Text == "default" {
-			copy(text[e.Start-s.query.Start:], "NULL   ")
+			copy(text[e.Start-q.Start:], "NULL   ")
 		}
 		return false
-	}}).WalkQuery(s.query)
+	}}).WalkQuery(q)
 	return prefix + string(text)
 }
 

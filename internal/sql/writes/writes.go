@@ -86,7 +86,7 @@ func read(text string) *statement {
 	if s := recent.get(text); s != nil {
 		return s
 	}
-	if command, ok := Command(text); ok {
+	if command, ok := calledCommand(text); ok {
 		return &statement{command: command}
 	}
 	p := &parser{Parser: parse.New(text, nil), statement: &statement{}}

@@ -1,0 +1,118 @@
+package dialect
+
+import (
+	"strings"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/resolve"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/types"
+)
+
+// query reads a query that ends the statement.
+func (p *parser) query(s *Statement) {
+	start := p.Peek().Start
+	p.ReadExplain()
+	q := p.ReadQuery()
+	p.End()
+	p.resolve(s, start, q)
+}
+
+// resolve makes a query, which begins at start, that of a statement.
+func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
+	s.setText(p.prefix(start, q.End), p.Text, start, q.End)
+	if err := p.describe(s, p.Finish(q)); err != nil {
+		parse.Abort(err)
+	}
+}
+
+// prefix returns the settings of the text from start to end. The user and the database are left
+// out unless it may use them, so that all sessions share its plan and no node learns them.
+func (p *parser) prefix(start, end int) string {
+	with := p.Settings
+	text := parse.Lower(p.Text[start:end])
+	if !strings.Contains(text, "user") && !strings.Contains(text, "current_role") {
+		with.User = ""
+	}
+	if !strings.Contains(text, "current_database") && !strings.Contains(text, "current_catalog") {
+		with.Database = ""
+	}
+	return with.Prefix()
+}
+
+// watched notes whether a statement names the table of a contract that is not known.
+type watched struct {
+	schema.Contracts
+	missed bool
+}
+
+// Table implements schema.Contracts.
+func (w *watched) Table(name string) (*schema.Table, error) {
+	t, err := w.Contracts.Table(name)
+	w.missed = w.missed || t == nil && !strings.HasPrefix(name, "pg_catalog.") &&
+		!strings.HasPrefix(name, "information_schema.")
+	return t, err
+}
+
+// describe finds out what a query takes and returns. If it names an unknown table of a contract,
+// that is left to the ledger, which may have got one since.
+func (p *parser) describe(s *Statement, query *parse.Statement) error {
+	contracts := &watched{Contracts: p.contracts}
+	resolved, err := resolve.Statement(query, resolve.Options{Describe: true, Contracts: contracts})
+	if s.Locking = query.Locking; err != nil && contracts.missed {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	s.Catalog, s.Params = resolved.Catalog, len(resolved.Params)
+	s.ParamTypes, s.Types = oidsOf(resolved.Params), []uint32{}
+	for i, t := range resolved.Params {
+		if t.Element() != 0 {
+			s.Arrays = append(s.Arrays, i+1)
+		}
+	}
+	for _, c := range resolved.Query.Columns {
+		if !c.Hidden {
+			s.Types = append(s.Types, publicOID(c.Type))
+		}
+	}
+	if s.Catalog {
+		s.Objects, s.Public = publicObjects(resolved.Query)
+	}
+	return nil
+}
+
+// inferred returns the types of the parameters of an INSERT's query, or nil. Its errors are
+// reported when it runs.
+func (p *parser) inferred(q *parse.Query) []uint32 {
+	resolved, err := resolve.Statement(p.Finish(q),
+		resolve.Options{Describe: true, Contracts: p.contracts})
+	if err != nil {
+		return nil
+	}
+	return oidsOf(resolved.Params)
+}
+
+func oidsOf(all []types.Type) (oids []uint32) {
+	for _, t := range all {
+		oids = append(oids, publicOID(t))
+	}
+	return oids
+}
+
+// publicOID returns the oid of a type, or 0 if no value has it in PostgreSQL.
+func publicOID(t types.Type) uint32 {
+	if t == types.Dynamic || t == types.Unknown {
+		return 0
+	}
+	return uint32(t)
+}
+
+// oidOf returns the oid of a type, 0 if it is not supported.
+func oidOf(name *parse.TypeName) uint32 {
+	t := types.Named(name.Name)
+	if name.Array {
+		t = t.Array()
+	}
+	return publicOID(t)
+}
