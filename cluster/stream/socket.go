@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"juno/cluster/wire"
+	"juno/internal/rawconn"
 )
 
 // socket is a TCP connection. Until it is live, all has to happen within HandshakeTimeout. Then a
@@ -18,10 +19,7 @@ type socket struct {
 // newSocket returns a socket that reads and writes as cheaply as the system allows.
 func newSocket(conn net.Conn) *socket {
 	_ = conn.SetDeadline(time.Now().Add(wire.HandshakeTimeout)) // fails where reads do, too
-	if quick, err := newQuickConn(conn); err == nil {
-		conn = quick
-	}
-	return &socket{Conn: conn}
+	return &socket{Conn: rawconn.Wrap(conn)}
 }
 
 // setLive replaces the time of the handshake by that of heartbeats.

@@ -23,10 +23,11 @@ import (
 const httpClosesWithin = 2 * time.Second
 
 func (s *Server) startHTTP() (*port, error) {
-	listener, err := s.listen("", s.options.HTTP)
+	socket, err := s.listen("", s.options.HTTP)
 	if err != nil {
 		return nil, err
 	}
+	listener := Limit(socket)
 	server := &http.Server{
 		Handler:           gateway.New(s.logged(backend.Gateway(s.backend)), s.gatewayOptions()),
 		ReadHeaderTimeout: 10 * time.Second, ReadTimeout: time.Minute,

@@ -5,14 +5,16 @@ import (
 	"fmt"
 
 	"juno/internal/backend"
+	"juno/internal/rawconn"
 	"juno/postgres"
 )
 
 func (s *Server) startPostgres() (*port, error) {
-	listener, err := s.listen("--pg ", s.options.Postgres)
+	socket, err := s.listen("--pg ", s.options.Postgres)
 	if err != nil {
 		return nil, err
 	}
+	listener := Limit(rawconn.Listener(socket))
 	var config *tls.Config
 	if pair := s.access.pair.Load(); pair != nil { // SCRAM binds to it, so it is given by value
 		config = &tls.Config{Certificates: []tls.Certificate{*pair}}

@@ -96,7 +96,7 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 }
 
 // listen opens a port; flag is how an error names it.
-func (s *Server) listen(flag, address string) (*Callers, error) {
+func (s *Server) listen(flag, address string) (net.Listener, error) {
 	listener, err := net.Listen("tcp", address)
 	if err != nil && s.options.AnyPort {
 		listener, err = net.Listen("tcp", "127.0.0.1:0")
@@ -109,7 +109,7 @@ func (s *Server) listen(flag, address string) (*Callers, error) {
 			"machines, and every node shows the whole ledger: say with --tokens who may read it",
 			flag, at))
 	}
-	return Limit(listener), nil
+	return listener, nil
 }
 
 // URL returns the address of the HTTP port, which must be served.

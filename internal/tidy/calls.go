@@ -19,7 +19,7 @@ var forbiddenCalls = []forbiddenCall{
 		[]string{"internal/mutate/rules/needed.go"}, // tests give it patterns
 		"a path may contain [, * or ?: list the directory, or use fs.Glob(os.DirFS(dir), pattern)",
 	},
-	{"syscall.RawSyscall", []string{"cluster/stream/quick_linux.go"}, rawSyscallFix},
+	{"syscall.RawSyscall", []string{"internal/rawconn/conn_linux.go"}, rawSyscallFix},
 	{"unix.RawSyscall", nil, rawSyscallFix},
 }
 

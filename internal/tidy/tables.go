@@ -18,6 +18,7 @@ var arrows = map[string]string{
 	"internal/owner":   "",
 	"internal/tidy":    "",
 	"internal/ports":   "",
+	"internal/rawconn": "",
 	"internal/mutate":  "",
 	"internal/testenv": "",
 	"internal/typist":  "internal/ports",
@@ -78,7 +79,7 @@ var arrows = map[string]string{
 	"cluster":               ". cluster/consensus internal/cost",
 	"cluster/wire":          ".",
 	"cluster/wire/wiretest": ". cluster/wire",
-	"cluster/stream":        ". cluster/wire",
+	"cluster/stream":        ". cluster/wire internal/rawconn",
 	"cluster/zmq":           ". cluster/stream cluster/wire",
 	"cluster/tls":           ". cluster/stream cluster/wire",
 	"cluster/rpc": ". internal/budget internal/calltag internal/pending " +
@@ -124,7 +125,7 @@ var arrows = map[string]string{
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
-	"internal/serve": ". internal/caller internal/transaction " +
+	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +

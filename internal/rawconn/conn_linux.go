@@ -1,7 +1,6 @@
-package stream
+package rawconn
 
 import (
-	"errors"
 	"io"
 	"net"
 	"os"
@@ -28,21 +27,22 @@ type transfer struct {
 	try   func(fd uintptr) (done bool)
 }
 
-func newQuickConn(conn net.Conn) (*quickConn, error) {
+// Wrap returns a connection that makes raw calls, or conn itself if it is not a socket.
+func Wrap(conn net.Conn) net.Conn {
 	c, ok := conn.(syscall.Conn)
 	if !ok {
-		return nil, errors.ErrUnsupported
+		return conn
 	}
 	raw, err := c.SyscallConn()
 	if err != nil {
-		return nil, err
+		return conn
 	}
 	q := &quickConn{
 		Conn: conn, raw: raw,
 		read: transfer{call: syscall.SYS_READ}, write: transfer{call: syscall.SYS_WRITE},
 	}
 	q.read.try, q.write.try = q.read.once, q.write.all
-	return q, nil
+	return q
 }
 
 // once makes the call. It reports false where the socket is not ready.
