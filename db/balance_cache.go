@@ -29,8 +29,11 @@ type balanceCache struct {
 	// changed a balance of that account.
 	changed [balanceSlots]atomic.Uint64
 	// Reads of the past have their own slots, so that they do not evict the present.
-	present, past [balanceSlots]atomic.Pointer[cachedBalances]
+	present, past [balanceSlots / 2]balancePair
 }
+
+// balancePair has the two newest entries of the keys that hash to it, the newer one first.
+type balancePair [2]atomic.Pointer[cachedBalances]
 
 // cachedBalances is what the store has under a key at the indexes [from, upto]. It never changes.
 type cachedBalances struct {
@@ -38,6 +41,16 @@ type cachedBalances struct {
 	// bytes has the key (length, bytes), then for each balance the rest of its key (length, bytes),
 	// the index of its change (uvarint) and its value (length, bytes).
 	bytes []byte
+}
+
+// under returns the encoded balances if they are those of a key. The entry may be nil.
+func (e *cachedBalances) under(key []byte) (balances []byte, found bool) {
+	if e == nil {
+		return nil, false
+	}
+	d := juno.NewDecoder(e.bytes)
+	found = bytes.Equal(d.Bytes(cachedBytesMax), key)
+	return e.bytes[len(e.bytes)-d.Rest():], found
 }
 
 // newBalanceCache returns an empty cache of a store that is projected up to an index.
@@ -66,13 +79,14 @@ func (c *balanceCache) get(key []byte, at juno.Index) (balances []byte, found bo
 	if c == nil {
 		return nil, false
 	}
-	slot := c.slot(key)
-	for _, e := range [...]*cachedBalances{c.present[slot].Load(), c.past[slot].Load()} {
-		if e == nil || at < e.from || at > e.upto && c.changeOf(key).Load() > uint64(e.upto) {
-			continue
-		}
-		if d := juno.NewDecoder(e.bytes); bytes.Equal(d.Bytes(cachedBytesMax), key) {
-			return e.bytes[len(e.bytes)-d.Rest():], true
+	i := c.slot(key) / 2
+	for _, pair := range [...]*balancePair{&c.present[i], &c.past[i]} {
+		for way := range pair {
+			e := pair[way].Load()
+			balances, found = e.under(key)
+			if found && e.from <= at && (at <= e.upto || c.changeOf(key).Load() <= uint64(e.upto)) {
+				return balances, true
+			}
 		}
 	}
 	return nil, false
@@ -85,12 +99,16 @@ func (c *balanceCache) put(key, balances []byte, from, at juno.Index) {
 	if c == nil || size > cachedBytesMax {
 		return
 	}
-	slots := &c.present
+	pair := &c.present[c.slot(key)/2]
 	if c.changeOf(key).Load() > uint64(at) {
-		slots = &c.past
+		pair = &c.past[c.slot(key)/2]
+	}
+	old := pair[0].Load()
+	if _, same := old.under(key); !same {
+		pair[1].Store(old)
 	}
 	all := append(juno.AppendBytes(make([]byte, 0, size), key), balances...)
-	slots[c.slot(key)].Store(&cachedBalances{from, at, all})
+	pair[0].Store(&cachedBalances{from, at, all})
 }
 
 func appendCachedBalance(b, currency []byte, c change) []byte {
