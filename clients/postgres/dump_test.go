@@ -3,8 +3,10 @@
 package postgres
 
 import (
+	"bytes"
 	"context"
 	"os/exec"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,34 +29,45 @@ func (s *server) output(t *testing.T, login, input string, program ...string) st
 	return string(out)
 }
 
-// rowsOf returns the sorted rows of each table of a PostgreSQL database.
+// rowsOf returns the sorted rows of each table of the database books, in their text form.
 func rowsOf(t *testing.T, conn *pgx.Conn) map[string]string {
 	t.Helper()
-	found, _ := conn.Query(t.Context(), `SELECT format('%I.%I', schemaname, tablename)
-		FROM pg_tables WHERE schemaname NOT IN ('pg_catalog', 'information_schema')`)
-	names, err := pgx.CollectRows(found, pgx.RowTo[string])
-	if err != nil {
-		t.Fatal(err)
+	read := func(text string) (lines []string) {
+		result := conn.PgConn().ExecParams(t.Context(), text, nil, nil, nil, nil).Read()
+		if result.Err != nil {
+			t.Fatalf("%s: %v", text, result.Err)
+		}
+		for _, row := range result.Rows {
+			for i := range row {
+				if row[i] == nil {
+					row[i] = []byte(`\N`)
+				}
+			}
+			lines = append(lines, string(bytes.Join(row, []byte("|"))))
+		}
+		return slices.Sorted(slices.Values(lines))
 	}
 	tables := map[string]string{}
-	for _, name := range names {
-		var rows string
-		text := `SELECT coalesce(string_agg(r::text, E'\n' ORDER BY r::text), '') FROM ` + name +
-			" r"
-		if err := conn.QueryRow(t.Context(), text).Scan(&rows); err != nil {
-			t.Fatal(err)
+	for _, name := range read(`SELECT format('%I.%I', schemaname, tablename) FROM pg_tables
+		WHERE schemaname NOT IN ('pg_catalog', 'information_schema')`) {
+		columns := "*"
+		if name == "public.nodes" { // which also says when each was last seen
+			columns = "node, role"
 		}
-		tables[name] = rows
+		tables[name] = strings.Join(read("SELECT "+columns+" FROM "+name), "\n")
 	}
 	return tables
 }
 
 // dumpAndRestore empties PostgreSQL's copy of the ledger, and fills it again from a dump of Juno.
-// The last dump is whole, so that the copy ends as it began.
 func dumpAndRestore(t *testing.T, servers pair) {
-	conn := servers.postgres.connect(t, "books")
+	conn, source := servers.postgres.connect(t, "books"), servers.juno.connect(t, "books")
 	defer conn.Close(context.Background())
-	want := rowsOf(t, conn)
+	defer source.Close(context.Background())
+	want, now := rowsOf(t, conn), rowsOf(t, source)
+	for _, name := range []string{"public.log", "public.proofs"} { // each start adds an entry
+		want[name] = now[name]
+	}
 	if want["public.transfers"] == "" {
 		t.Fatal("there are no transfers to compare")
 	}

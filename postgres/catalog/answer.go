@@ -68,6 +68,9 @@ func cell(e *types.Env, t types.Type, v juno.Value) (juno.Value, error) {
 		return juno.IntegerValue(v.Integer), nil
 	case v.Kind == juno.Blob:
 		return juno.TextValue(`\x` + hex.EncodeToString(v.Blob)), nil
+	case t == types.Oid:
+		n, err := strconv.ParseInt(v.Text, 10, 64)
+		return juno.IntegerValue(n), err
 	case t == types.Timestamptz:
 		instant, err := e.Input(t, v.Text)
 		if err == nil {

@@ -148,9 +148,6 @@ func ask(c *Catalog, d *dialect.Dialect, text string) string {
 	if err != nil {
 		return err.Error() + "\n"
 	}
-	if !s.Catalog {
-		return "not about the catalog: " + s.Text + "\n"
-	}
 	rows, err := c.Query(context.Background(), session, Query{Text: s.Text, Types: s.Types})
 	if err != nil {
 		return err.Error() + "\n" + s.Text + "\n"

@@ -1,6 +1,7 @@
 package dialect
 
 import (
+	"cmp"
 	"strings"
 
 	"juno/internal/sql/parse"
@@ -73,7 +74,7 @@ func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	}
 	for _, c := range resolved.Query.Columns {
 		if !c.Hidden {
-			s.Types = append(s.Types, publicOID(c.Type))
+			s.Types = append(s.Types, cmp.Or(c.Declared, publicOID(c.Type)))
 		}
 	}
 	if s.Catalog {
