@@ -26,7 +26,7 @@ func servesCatalog(s Source) bool {
 	return serves
 }
 
-// openCatalog gives a statement of the catalog its session, and makes the relations known to SQLite.
+// openCatalog gives a statement of the catalog its session, and registers the relations.
 func (c *conn) openCatalog(r *run) error {
 	const key = "the relations of the catalog"
 	if !servesCatalog(r.source) {

@@ -104,7 +104,9 @@ var arrows = map[string]string{
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",
-	"postgres/catalog":   ". postgres/system internal/budget internal/heap internal/journal",
+	"postgres/catalog": ". db/sql postgres/system internal/journal internal/sql/builtin " +
+		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
+		"internal/sql/texts internal/sql/times internal/sql/tree internal/sql/types",
 	"postgres/system":    "",
 	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
@@ -291,7 +293,6 @@ var tenancies = []tenancy{
 	{room: "db/sql", module: "modernc.org/libc"},
 	{room: "internal/heap", module: "modernc.org/sqlite"},
 	{room: "internal/heap", module: "modernc.org/libc"},
-	{room: "postgres/catalog", module: "modernc.org/sqlite"},
 	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
 	{room: "cluster/zmq", module: "golang.org/x/crypto"},
 	{room: "dataset", module: "github.com/parquet-go/parquet-go"},

@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-// A schema that is too large is refused with a QueryError, by which the port knows not to try again.
+// A schema that is too large is refused with a QueryError, so that the port does not try again.
 func TestBuildBoundary(t *testing.T) {
 	whole := newBuilder(buildBytesMax)
 	whole.tables(testSchema)

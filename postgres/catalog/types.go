@@ -85,9 +85,9 @@ type Session struct {
 	// Setting returns the value of a setting for current_setting and pg_settings; nil: there are
 	// none but those of PostgreSQL that never change.
 	Setting func(name string) (value string, known bool)
-	// SetSetting changes a setting for set_config, and returns its new value. A nil value resets it,
-	// and with local the change ends with the transaction. One call of set_config may ask twice. If
-	// SetSetting is nil, set_config is refused.
+	// SetSetting changes a setting for set_config, and returns its new value. A nil value resets
+	// it, and with local the change ends with the transaction. One call of set_config may ask
+	// twice. If SetSetting is nil, set_config is refused.
 	SetSetting func(name string, value *string, local bool) (string, error)
 }
 

@@ -194,7 +194,7 @@ func (c *confinement) lookup(e *tree.Expr) {
 	switch {
 	case e.Op == tree.OpConst:
 		n, err := strconv.ParseUint(strings.TrimSpace(e.Value.Text), 10, 32)
-		if e.Value.Class == types.Integer {
+		if e.Value.Class == types.Integer && e.Value.Int >= 0 {
 			n, err = uint64(e.Value.Int), nil
 		}
 		if err == nil {

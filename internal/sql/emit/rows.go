@@ -154,7 +154,7 @@ func openCalls(
 				sets[i] = nil
 				continue
 			case calls[i].whole && len(calls[i].f.Columns) > 1:
-				row[i] = record(calls[i].f.Columns, values)
+				row[i] = calls[i].record(values)
 			default:
 				copy(row[i:], values)
 			}
@@ -167,9 +167,14 @@ func openCalls(
 	}, nil
 }
 
-func record(columns []types.Column, values []types.Value) types.Value {
-	l := types.List{Lower: 1, Items: make([]types.Item, len(columns))}
-	for i, c := range columns {
+// record returns a row as one value. A column of type AnyElement has that of the first argument's
+// elements.
+func (s setCall) record(values []types.Value) types.Value {
+	l := types.List{Lower: 1, Items: make([]types.Item, len(s.f.Columns))}
+	for i, c := range s.f.Columns {
+		if c.Type == types.AnyElement {
+			c.Type = s.args[0].Element()
+		}
 		l.Items[i] = types.Item{Type: c.Type, Name: c.Name, Value: values[i]}
 	}
 	return l.Value()
