@@ -50,9 +50,6 @@ func (r *run) time() time.Time { return r.now().Time() }
 
 // provide registers the functions and collations of a program that the connection lacks.
 func (c *conn) provide(p *emit.Program) error {
-	if c.provided == nil {
-		c.provided = map[string]bool{}
-	}
 	for i := range p.Sites {
 		if s := &p.Sites[i]; !c.provided[s.Name] {
 			if err := c.registerSite(s, i); err != nil {
@@ -62,7 +59,7 @@ func (c *conn) provide(p *emit.Program) error {
 		}
 	}
 	for _, t := range p.Collations {
-		if name := emit.Collation(t); t != types.Numeric && !c.provided[name] {
+		if name := emit.Collation(t); !c.provided[name] {
 			if err := c.registerCollation(t); err != nil {
 				return err
 			}
@@ -158,30 +155,29 @@ func (s *site) read(tls *libc.TLS, count int32, words uintptr) ([]types.Value, e
 		s.values = make([]types.Value, count)
 	}
 	for i := range s.values {
-		word, v := *element[uintptr](words, i), &s.values[i]
-		var start uintptr
-		switch lite.Xsqlite3_value_type(tls, word) {
-		case lite.SQLITE_NULL:
-			*v = types.Value{}
-			continue
-		case lite.SQLITE_INTEGER:
-			*v = types.Int(lite.Xsqlite3_value_int64(tls, word))
-			continue
-		case lite.SQLITE_FLOAT:
-			*v = types.Real(lite.Xsqlite3_value_double(tls, word))
-			continue
-		case lite.SQLITE_BLOB:
-			*v, start = types.Value{Class: types.Blob}, lite.Xsqlite3_value_blob(tls, word)
-		default:
-			*v, start = types.Value{Class: types.String}, lite.Xsqlite3_value_text(tls, word)
-		}
-		n := lite.Xsqlite3_value_bytes(tls, word)
-		if start == 0 && (n > 0 || v.Class == types.String) {
+		var ok bool
+		if s.values[i], ok = readValue(tls, *element[uintptr](words, i)); !ok {
 			return nil, s.call.Budget.(*run).memory.Refusal()
 		}
-		v.Text = view(start, n)
 	}
 	return s.values, nil
+}
+
+// readValue reads an argument. It fails if SQLite has no memory to show it.
+func readValue(tls *libc.TLS, word uintptr) (_ types.Value, ok bool) {
+	switch lite.Xsqlite3_value_type(tls, word) {
+	case lite.SQLITE_NULL:
+		return types.Value{}, true
+	case lite.SQLITE_INTEGER:
+		return types.Int(lite.Xsqlite3_value_int64(tls, word)), true
+	case lite.SQLITE_FLOAT:
+		return types.Real(lite.Xsqlite3_value_double(tls, word)), true
+	case lite.SQLITE_BLOB:
+		start, n := lite.Xsqlite3_value_blob(tls, word), lite.Xsqlite3_value_bytes(tls, word)
+		return types.Bytes(view(start, n)), start != 0 || n == 0
+	}
+	start := lite.Xsqlite3_value_text(tls, word)
+	return types.Str(view(start, lite.Xsqlite3_value_bytes(tls, word))), start != 0
 }
 
 // skips reports whether a NULL among the arguments makes the call unnecessary.

@@ -37,6 +37,17 @@ func refuseAs(code, hint, format string, args ...any) error {
 	return err
 }
 
+// named makes the error of a function one of the statement, with the function's name in front.
+func named(name string, err error) error {
+	if _, ok := errors.AsType[*juno.QueryError](err); ok || isContextError(err) ||
+		errors.Is(err, juno.ErrBusy) || errors.Is(err, juno.ErrMissing) {
+		return err // the caller can act on these
+	}
+	// The operators LIKE and ILIKE are the functions is_like, is_not_like and so on.
+	name = strings.TrimPrefix(strings.TrimPrefix(name, "is_"), "not_")
+	return refuse("", "%s: %v", name, err)
+}
+
 // liteStates are the SQLSTATEs of SQLite's own errors, by a part of their message.
 var liteStates = []struct{ part, code string }{
 	{"frame starting offset", "22013"},

@@ -38,18 +38,6 @@ type instant struct {
 	finer bool
 }
 
-// finerMark ends the text of a time that is compared and lies after its millisecond: it is after
-// the text of that millisecond, and before that of the next one.
-const finerMark = "+"
-
-// bound returns the text that a time of an entry is compared with.
-func (t instant) bound() string {
-	if t.finer {
-		return t.at.String() + finerMark
-	}
-	return t.at.String()
-}
-
 // millisBytes is the length of a time without microseconds.
 const millisBytes = len("2026-03-31T23:59:59.000Z")
 
@@ -70,10 +58,6 @@ func (t instant) upward() juno.Millis {
 // parseInstant reads a time as people, SQLite's date functions and other databases write it.
 func parseInstant(s string) (instant, bool) {
 	s = strings.ToUpper(strings.TrimSpace(types.RFC3339(s)))
-	s, marked := strings.CutSuffix(s, "Z"+finerMark)
-	if marked {
-		s += "Z"
-	}
 	if len(s) > len("2006-01-02") && s[len("2006-01-02")] == ' ' {
 		s = s[:len("2006-01-02")] + "T" + strings.Replace(s[len("2006-01-02 "):], " +", "+", 1)
 	}
@@ -84,9 +68,7 @@ func parseInstant(s string) (instant, bool) {
 			}
 			t, err := time.Parse(layout+zone, s)
 			if err == nil && t.UTC().Year() >= 0 && t.UTC().Year() <= yearMax {
-				return instant{
-					juno.Millis(t.UnixMilli()), marked || t.Nanosecond()%int(time.Millisecond) != 0,
-				}, true
+				return instant{juno.Millis(t.UnixMilli()), t.Nanosecond()%1e6 != 0}, true
 			}
 		}
 	}

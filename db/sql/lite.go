@@ -84,7 +84,10 @@ type conn struct {
 
 // openConn opens a hardened connection with all tables and functions on it.
 func openConn() (*conn, error) {
-	c := &conn{tls: libc.NewTLS(), prepared: newLRU[string, *prepared](preparedMax)}
+	c := &conn{
+		tls: libc.NewTLS(), prepared: newLRU[string, *prepared](preparedMax),
+		provided: map[string]bool{},
+	}
 	c.pins.Pin(c)
 	c.out.tls, c.arguments.tls, c.arguments.conn = c.tls, c.tls, c
 	c.out.account = &c.account

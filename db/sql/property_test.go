@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
 )
 
@@ -132,13 +134,13 @@ func drawFilter(t *rapid.T, depth int) filter {
 		n := int64(rapid.IntRange(-3, 45).Draw(t, "index"))
 		return filter{
 			fmt.Sprintf("log_index %s %d", op, n),
-			func(r *TransferRow) bool { return holds(compareInts(int64(r.LogIndex), n)) },
+			func(r *TransferRow) bool { return holds(cmp.Compare(int64(r.LogIndex), n)) },
 		}
 	case 1:
 		n := int64(rapid.IntRange(-6, 90).Draw(t, "half"))
 		return filter{
 			fmt.Sprintf("log_index %s approx(%d) / 2", op, n),
-			func(r *TransferRow) bool { return holds(compareInts(2*int64(r.LogIndex), n)) },
+			func(r *TransferRow) bool { return holds(cmp.Compare(2*int64(r.LogIndex), n)) },
 		}
 	case 2:
 		name := fmt.Sprintf("acc%06d", rapid.IntRange(0, 5).Draw(t, "account"))
@@ -158,7 +160,7 @@ func drawFilter(t *rapid.T, depth int) filter {
 		return filter{
 			fmt.Sprintf("committed_at %s '2026-01-01 00:00:%02d'", op, second),
 			func(r *TransferRow) bool {
-				return holds(compareInts(int64(r.CommittedAt), int64(at)))
+				return holds(cmp.Compare(int64(r.CommittedAt), int64(at)))
 			},
 		}
 	}
@@ -271,7 +273,7 @@ func TestAppendAmount(t *testing.T) {
 		if got, want := string(appendAmount(nil, a)), a.String(); got != want {
 			t.Fatalf("got %s, want %s", got, want)
 		}
-		b, err := parseExact(a.String())
+		b, err := juno.ParseAmount(a.String())
 		if err != nil || !b.Equal(a) {
 			t.Fatalf("parse %s: %s, %v", a, b, err)
 		}
@@ -279,7 +281,7 @@ func TestAppendAmount(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, want := compareExact(a.String(), c.String()), a.Cmp(c); got != want {
+		if got, want := numbers.Compare(a.String(), c.String()), a.Cmp(c); got != want {
 			t.Fatalf("compare %s and %s: %d, want %d", a, c, got, want)
 		}
 		at := juno.Millis(num & (1<<47 - 1))

@@ -3,6 +3,10 @@ package sql
 import (
 	"unsafe"
 
+	"juno/internal/sql/emit"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/types"
+
 	"modernc.org/libc"
 	lite "modernc.org/sqlite/lib"
 )
@@ -33,7 +37,7 @@ func (c *conn) register() error {
 	if err := c.registerTables(); err != nil {
 		return err
 	}
-	name, err := libc.CString("exact")
+	name, err := libc.CString(emit.Collation(types.Numeric)) // which the tables declare
 	if err != nil {
 		return err
 	}
@@ -43,6 +47,7 @@ func (c *conn) register() error {
 	if rc != lite.SQLITE_OK {
 		return c.error("create collation", rc)
 	}
+	c.provided[emit.Collation(types.Numeric)] = true
 	for _, s := range scalars() {
 		for _, n := range s.args {
 			if err := c.registerScalar(s, n); err != nil {
@@ -70,7 +75,7 @@ func (c *conn) registerScalar(s scalar, args int) error {
 }
 
 func collateExact(_ *libc.TLS, _ uintptr, n int32, a uintptr, m int32, b uintptr) int32 {
-	return int32(compareExact(view(a, n), view(b, m)))
+	return int32(numbers.Compare(view(a, n), view(b, m)))
 }
 
 func callScalar(tls *libc.TLS, context uintptr, count int32, words uintptr) {

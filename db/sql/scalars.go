@@ -1,139 +1,164 @@
 package sql
 
 import (
-	"errors"
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
-	"math"
-	"math/big"
 	"strings"
+	"unicode/utf8"
 
 	"juno"
 
 	lite "modernc.org/sqlite/lib"
 )
 
-// numeric is the value of a numeric argument: an integer, or an amount.
-type numeric struct {
-	null    bool
-	integer bool
-	n       int64
-	a       juno.Amount
+// scalars returns the native functions that SQLite lacks. Some replace its own: the time of its
+// instr, like and glob grows with the product of their arguments' lengths, and they cannot be
+// stopped.
+func scalars() []scalar {
+	return []scalar{
+		{"index_at", []int{1}, indexAtFunc},
+		{"last_index", []int{0}, lastIndexFunc},
+		{"balance", []int{1, 2, 3}, balanceFunc},
+		{"fixed", []int{2}, fixedFunc},
+		{"hopper", []int{-1}, hopperFunc},
+		{"sha256", []int{1}, sha256Func},
+		{"ed25519_verify", []int{3}, verifySignatureFunc},
+		{"regexp", []int{2}, regexpFunc},
+		{"like", []int{2, 3}, likeFunc(foldASCII, 0, true)},
+		{"like_case", []int{2, 3}, likeFunc(foldCase, 1, true)},
+		{"is_like", []int{-1}, likeFunc(foldASCII, 1, true)},
+		{"is_not_like", []int{-1}, likeFunc(foldASCII, 1, false)},
+		{"is_ilike", []int{-1}, likeFunc(foldUnicode, 1, true)},
+		{"is_not_ilike", []int{-1}, likeFunc(foldUnicode, 1, false)},
+		{"glob", []int{2}, globFunc},
+		{"instr", []int{2}, instrFunc},
+	}
 }
 
-var errFloat = errors.New("a floating-point number where an exact one is wanted")
+// balanceFunc is balance(account [, index [, currency]]); NULL where there is no such account.
+func balanceFunc(c *conn, a *arguments, o *result) error {
+	for i := range a.count {
+		if a.isNull(i) {
+			o.null()
+			return nil
+		}
+	}
+	name, currency, moment := strings.Clone(a.text(0)), "", c.run.present().Index
+	if a.count > 1 {
+		if a.storage(1) != lite.SQLITE_INTEGER {
+			return fmt.Errorf("%.40q is not a log index", a.text(1))
+		}
+		if n := a.integer(1); !c.run.isPending(n) { // which may come from a row's log_index
+			at, err := c.run.heldIndex(n)
+			if err != nil {
+				return err
+			}
+			moment = at
+		}
+	}
+	if a.count > 2 {
+		currency = strings.Clone(a.text(2))
+	}
+	return c.run.balance(o, name, currency, moment)
+}
 
-// named puts the function's name in front of an error.
-func named(name string, err error) error {
-	var q *juno.QueryError
-	if errors.Is(err, juno.ErrBusy) {
+// balance shows the one balance of an account.
+func (r *run) balance(o *result, name, currency string, moment juno.Index) error {
+	v, err := r.view(moment)
+	if err != nil {
 		return err
 	}
-	if errors.As(err, &q) || isContextError(err) || errors.Is(err, juno.ErrMissing) {
-		return err // whoever asked can do something about a missing entry
+	defer r.release(v)
+	cursor, err := r.accounts.read(r, v.View, AccountScan{Name: name, Currency: currency})
+	if err != nil {
+		return err
 	}
-	hint := ""
-	switch {
-	case errors.Is(err, juno.ErrDivideByZero):
-		return refuse("x / nullif(y, 0) is NULL there", "division by zero")
-	case errors.Is(err, errFloat):
-		hint = "approx(x) says that floating point is meant; from JSON, exact(x -> 'key') " +
-			"reads a number as it is written"
-	}
-	// The operators LIKE and ILIKE are the functions is_like, is_not_like and so on.
-	name = strings.TrimPrefix(strings.TrimPrefix(name, "is_"), "not_")
-	return refuseAs(stateArgument, hint, "%s: %v", name, err)
-}
-
-// numeric reads an argument as a number.
-func (a *arguments) numeric(i int) (numeric, error) {
-	switch a.storage(i) {
-	case lite.SQLITE_NULL:
-		return numeric{null: true}, nil
-	case lite.SQLITE_INTEGER:
-		return numeric{integer: true, n: a.integer(i)}, nil
-	case lite.SQLITE_FLOAT:
-		return numeric{}, errFloat
-	case lite.SQLITE_BLOB:
-		return numeric{}, errors.New("a blob is not an amount")
-	}
-	x, err := parseExact(a.text(i))
-	return numeric{a: x}, err
-}
-
-// amount returns the number as an amount.
-func (x numeric) amount() juno.Amount {
-	if x.integer {
-		return integerAmount(x.n)
-	}
-	return x.a
-}
-
-// integerAmount is NewAmount for all integers.
-func integerAmount(n int64) juno.Amount {
-	if n == math.MinInt64 {
-		a, err := juno.AmountFromRat(new(big.Rat).SetInt64(n))
+	defer cursor.Close()
+	var found *juno.Amount
+	first := ""
+	for {
+		row, err := cursor.Next()
 		if err != nil {
-			panic(err) // 64 bits fit an amount
+			return err
 		}
-		return a
+		if row == nil {
+			break
+		}
+		if row.Name != name || currency != "" && row.Currency != currency {
+			continue
+		}
+		if found != nil {
+			return fmt.Errorf("account %.80q holds %s, %s: name the currency as third argument",
+				name, first, row.Currency)
+		}
+		balance := row.Balance
+		found, first = &balance, row.Currency
 	}
-	return juno.NewAmount(n)
-}
-
-// number reads the number that a function is of. If that is NULL, so is the function. done says
-// that nothing is left to do.
-func (a *arguments) number(o *result) (x numeric, done bool, err error) {
-	if x, err = a.numeric(0); err == nil && x.null {
+	if found == nil {
 		o.null()
+	} else {
+		o.amount(*found)
 	}
-	return x, err != nil || x.null, err
+	return nil
 }
 
-// rounding says which way a number goes that lies between two.
-type rounding uint8
-
-const (
-	halfAway    rounding = iota // to the nearer one, half-way away from zero
-	towardsZero                 // cut off
-	downwards
-	upwards
-)
-
-// placesMax bounds round(x, n).
-const placesMax = 100
-
-// roundTo rounds to a number of decimal places, which may be negative.
-func roundTo(x juno.Amount, places int64, way rounding) (juno.Amount, error) {
-	if places < -placesMax || places > placesMax {
-		return x, fmt.Errorf("%d places, at most %d", places, placesMax)
+func sha256Func(_ *conn, a *arguments, o *result) error {
+	if a.isNull(0) {
+		o.null()
+		return nil
 	}
-	unit := new(big.Int).Exp(big.NewInt(10), big.NewInt(max(places, -places)), nil)
-	scale := new(big.Rat).SetInt(unit)
-	if places < 0 {
-		scale.Inv(scale)
-	}
-	scaled := new(big.Rat).Mul(x.Rat(), scale)
-	whole, rest := new(big.Int).QuoRem(scaled.Num(), scaled.Denom(), new(big.Int))
-	if up := roundsUp(rest, scaled.Denom(), way); up != 0 {
-		whole.Add(whole, big.NewInt(up))
-	}
-	return juno.AmountFromRat(scaled.Quo(new(big.Rat).SetInt(whole), scale))
+	o.hash(sha256.Sum256([]byte(a.text(0))))
+	return nil
 }
 
-// roundsUp returns what to add to a quotient that was cut off, given the rest.
-func roundsUp(rest, den *big.Int, way rounding) int64 {
-	sign := int64(rest.Sign())
-	switch {
-	case sign == 0 || way == towardsZero:
-		return 0
-	case way == downwards:
-		return min(sign, 0)
-	case way == upwards:
-		return max(sign, 0)
+// verifySignatureFunc is ed25519_verify(public_key, message, signature), by the rules that the
+// ledger itself goes by (ZIP-215). Key and signature are blobs or hexadecimal text.
+func verifySignatureFunc(_ *conn, a *arguments, o *result) error {
+	if a.isNull(0) || a.isNull(1) || a.isNull(2) {
+		o.null()
+		return nil
 	}
-	double := new(big.Int).Lsh(new(big.Int).Abs(rest), 1)
-	if double.Cmp(den) >= 0 {
-		return sign
+	var public juno.PublicKey
+	var signature juno.Signature
+	if err := a.octets(0, "public key", public[:]); err != nil {
+		return err
 	}
-	return 0
+	if err := a.octets(2, "signature", signature[:]); err != nil {
+		return err
+	}
+	o.bool(juno.VerifySignature(public, []byte(a.text(1)), signature))
+	return nil
+}
+
+// octets reads bytes of a fixed length.
+func (a *arguments) octets(i int, what string, into []byte) error {
+	s := a.text(i)
+	if a.storage(i) == lite.SQLITE_BLOB {
+		if len(s) != len(into) {
+			return fmt.Errorf("%s of %d bytes, want %d", what, len(s), len(into))
+		}
+		copy(into, s)
+		return nil
+	}
+	if len(s) != 2*len(into) {
+		return fmt.Errorf("%s of %d hexadecimal digits, want %d", what, len(s), 2*len(into))
+	}
+	_, err := hex.Decode(into, []byte(s))
+	return err
+}
+
+func instrFunc(_ *conn, a *arguments, o *result) error {
+	if a.isNull(0) || a.isNull(1) {
+		o.null()
+		return nil
+	}
+	blobs := a.storage(0) == lite.SQLITE_BLOB && a.storage(1) == lite.SQLITE_BLOB
+	text := a.text(0)
+	i := strings.Index(text, a.text(1))
+	if i > 0 && !blobs {
+		i = utf8.RuneCountInString(text[:i])
+	}
+	o.integer(int64(i + 1))
+	return nil
 }

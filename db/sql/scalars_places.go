@@ -1,11 +1,18 @@
 package sql
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
+	"juno"
+	"juno/internal/sql/numbers"
+
 	lite "modernc.org/sqlite/lib"
 )
+
+// placesMax bounds the places of fixed.
+const placesMax = 100
 
 // fixedFunc is fixed(x, places) and fixed(x, currency): an amount as it is printed on an invoice.
 // In a currency that fixes no places an amount stays as it is.
@@ -14,8 +21,11 @@ func fixedFunc(c *conn, a *arguments, o *result) error {
 		o.null()
 		return nil
 	}
-	x, err := a.numeric(0)
-	if err != nil {
+	v, _ := readValue(a.tls, a.word(0)) // without memory it is no amount
+	x, err := numbers.Of(&c.run.env, v)
+	if q, ok := errors.AsType[*juno.QueryError](err); ok && c.run.tick() == nil {
+		return refuseAs(q.Code, q.Hint, "fixed: %s", q.Message)
+	} else if err != nil {
 		return err
 	}
 	places := int64(ScaleNone)
@@ -30,16 +40,13 @@ func fixedFunc(c *conn, a *arguments, o *result) error {
 		}
 		places = int64(scale)
 	}
-	if places == int64(ScaleNone) {
-		o.amount(x.amount())
+	if places != int64(ScaleNone) {
+		o.string(x.Round(int(places)).String())
 		return nil
 	}
-	rounded, err := roundTo(x.amount(), places, halfAway)
-	if err != nil {
-		return err
-	}
-	o.string(rounded.Rat().FloatString(int(places)))
-	return nil
+	v, err = x.Trim().Value(&c.run.env)
+	o.string(v.Text)
+	return err
 }
 
 // scaleOf returns how many decimal places a currency fixes, ScaleNone if it fixes none.

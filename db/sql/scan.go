@@ -477,7 +477,7 @@ func (s *scan) narrowTime(r *run, op byte, args *arguments, i int) error {
 		return nil
 	}
 	t, ok := parseInstant(args.text(i))
-	if text := args.text(i); !ok || t.bound() != text && !t.isStored(text) {
+	if !ok || !t.isStored(args.text(i)) {
 		return nil // byte order is time order for canonical times only
 	}
 	through, err := r.entryAt(t.at)
