@@ -184,8 +184,8 @@ func TestSitesAreBounded(t *testing.T) {
 		{"SELECT array_agg(g)" + series, "53200"},
 		{"SELECT max(g::numeric) OVER (ROWS BETWEEN 1 PRECEDING AND 999999 FOLLOWING)" + series, "53200"},
 		{
-			"SELECT count(*) FROM generate_series(1, 200) a, LATERAL (SELECT repeat('x', 100000 + a) " +
-				"UNION ALL SELECT string_agg(repeat(hash, 2000), '') FROM log) b",
+			"SELECT count(*) FROM generate_series(1, 200) a, LATERAL (SELECT repeat('x', 20000 + a) " +
+				"UNION ALL SELECT string_agg(repeat(hash, 100), '') FROM log) b",
 			"400",
 		},
 	} {
