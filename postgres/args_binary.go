@@ -41,7 +41,8 @@ func textOfBinary(t types.Type, data []byte) (string, error) {
 	case types.Bytea:
 		return `\x` + hex.EncodeToString(data), nil
 	case types.UUID:
-		return fmt.Sprintf("%x-%x-%x-%x-%x", data[:4], data[4:6], data[6:8], data[8:10], data[10:]), nil
+		return fmt.Sprintf("%x-%x-%x-%x-%x", data[:4], data[4:6], data[6:8],
+			data[8:10], data[10:]), nil
 	case types.Date, types.Timestamp, types.Timestamptz:
 		return readTime(t, data)
 	case types.Time:

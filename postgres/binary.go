@@ -27,14 +27,25 @@ const (
 	jsonbVersion = 1
 )
 
+// The types that only columns of the catalog have.
+const (
+	xidOID      = 28
+	cidOID      = 29
+	nodeTreeOID = 194
+)
+
 // appendBinary appends a cell in binary format.
 func appendBinary(out []byte, c *column, v *juno.Value) ([]byte, error) {
 	t := types.Type(c.oid)
+	if c.oid == xidOID || c.oid == cidOID {
+		t = types.Oid
+	}
 	var value types.Value
 	switch {
-	case t.Category() == 'S' || t == types.JSON || t == types.Void:
+	case t.Category() == 'S' || t == types.JSON || t == types.Void || c.oid == nodeTreeOID:
 		return appendText(out, c, v)
-	case catalog.IsObject(c.oid) || t == types.Record || t.Element() == types.Record || t.Name() == "":
+	case catalog.IsObject(c.oid) || t == types.Record || t.Element() == types.Record ||
+		t.Name() == "":
 		return out, fail("0A000", "column %s: its type has no binary format here", c.name).
 			advise("Select " + c.name + "::text, or ask for the text format.")
 	case v.Kind == juno.Integer && t != types.Numeric && t != types.Float4 && t != types.Float8:

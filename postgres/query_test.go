@@ -123,7 +123,7 @@ func TestSimple(t *testing.T) {
 			"21000 more than one row returned by a subquery used as an expression\n",
 		},
 		{"SELECT (SELECT relname FROM pg_class WHERE oid = 'log'::regclass)", "log\nSELECT 1\n"},
-		{"SELECT 7 / 2, 7 % 2, 1 / (relnatts - relnatts) FROM pg_class", "22012 division by zero\n"},
+		{"SELECT 7 / 2, 7 % 2, 1 / (relnatts * 0) FROM pg_class", "22012 division by zero\n"},
 		{"SELECT 'nothing'::regclass", "42P01 relation \"nothing\" does not exist\n"},
 		{"SELECT mod(7, relnatts - relnatts) FROM pg_class", "22012 division by zero\n"},
 		{"SELECT 7.0 / 2, 7 / 2, 7 % 2 FROM pg_database", "3.5000000000000000|3|1\nSELECT 1\n"},

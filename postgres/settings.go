@@ -144,7 +144,7 @@ func (s settings) with(name, value string) settings {
 		s.rows, _ = strconv.Atoi(value) // readRows has seen it
 	case "timezone":
 		s.zone = nil
-		if zone, err := times.LoadZone(value); err == nil && value != "UTC" { // readZone has seen it
+		if zone, err := times.LoadZone(value); err == nil && value != "UTC" {
 			s.zone = new(*utc)
 			s.zone.Zone = zone
 		}

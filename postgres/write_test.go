@@ -165,3 +165,17 @@ func TestReaders(t *testing.T) {
 		}
 	}
 }
+
+// TestCallOfProgram: a program has tokens that SQL lacks, such as times.
+func TestCallOfProgram(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	const call = `CALL (require (> @2099-01-01T00:00:00Z (now)) "it's $1")`
+	if got := simple(t, conn, call+"; SELECT 7"); got != "CALL\n7\nSELECT 1\n" {
+		t.Errorf("got %s", got)
+	}
+	_, err := conn.PgConn().ExecParams(t.Context(), call, nil, nil, nil, nil).Close()
+	if err != nil {
+		t.Error(err)
+	}
+}

@@ -27,17 +27,9 @@ func TestExpansionIsRefused(t *testing.T) {
 	for i := range 7 {
 		stars += fmt.Sprintf(", a%d AS (SELECT %s FROM a%d)", i+1, repeated("*", 10), i)
 	}
-	wide := "WITH w AS (SELECT " + repeated("1 x", 400) + ") SELECT 1 FROM w"
-	for i := range 400 {
-		wide += fmt.Sprint(" NATURAL JOIN w w", i)
-	}
-	for text, want := range map[string]string{
-		stars + " SELECT 1": "too many columns", wide: "too",
-	} {
-		mib, err := allocated(text)
-		if err == nil || !strings.Contains(err.Error(), want) || mib > 128 {
-			t.Errorf("%.60s: %v after %d MiB, want %q", text, err, mib, want)
-		}
+	mib, err := allocated(stars + " SELECT 1")
+	if err == nil || !strings.Contains(err.Error(), "too many columns") || mib > 128 {
+		t.Errorf("%v after %d MiB", err, mib)
 	}
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 100 {

@@ -48,7 +48,8 @@ type confinement struct {
 // returns are.
 func publicObjects(q *tree.Query) (objects []uint32, public bool) {
 	c := &confinement{open: map[*tree.Source]bool{}, follow: map[*tree.Source][]*tree.Source{}}
-	(&walker{seen: map[any]bool{}, onExpr: c.lookup, onSource: c.table, onSelect: c.selected}).query(q)
+	w := walker{seen: map[any]bool{}, onExpr: c.lookup, onSource: c.table, onSelect: c.selected}
+	w.query(q)
 	for next := c.follow[nil]; len(next) > 0; next = next[1:] {
 		if s := next[0]; c.open[s] {
 			delete(c.open, s)

@@ -162,6 +162,7 @@ func (p *parser) copyTable(s *Statement) {
 func (p *parser) copyFrom() {
 	p.WantWord("from")
 	if !p.Word("stdin") {
-		parse.Refuse(p.Peek().Start, "COPY … FROM STDIN, or \\copy in psql", "the server reads no files")
+		parse.Refuse(p.Peek().Start, "COPY … FROM STDIN, or \\copy in psql",
+			"the server reads no files")
 	}
 }

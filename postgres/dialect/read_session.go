@@ -73,7 +73,8 @@ func (p *parser) settingValue(s *Statement) {
 		}
 		t := p.Take()
 		switch t.Kind {
-		case parse.TokenWord, parse.TokenQuoted, parse.TokenString, parse.TokenInteger, parse.TokenDecimal:
+		case parse.TokenWord, parse.TokenQuoted, parse.TokenString,
+			parse.TokenInteger, parse.TokenDecimal:
 			values = append(values, sign+t.Text)
 		default:
 			p.failTaken("a value")

@@ -131,7 +131,8 @@ func TestSpread(t *testing.T) {
 	text, values := s.Spread([]juno.Value{juno.IntegerValue(5), {}, {}}, map[int][]juno.Value{
 		2: {juno.TextValue(`a"`), {}}, 3: {},
 	})
-	if text != s.Text || len(values) != 3 || values[1].Text != `{"a\"",NULL}` || values[2].Text != "{}" {
+	if text != s.Text || len(values) != 3 || values[1].Text != `{"a\"",NULL}` ||
+		values[2].Text != "{}" {
 		t.Errorf("%s with %v", text, values)
 	}
 }

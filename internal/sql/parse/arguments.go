@@ -66,7 +66,8 @@ func checkStyle(e, first *Expr, names []string) {
 		Fail(NoParameter, e.At, "", "parameter %s goes by position, and the arguments have names",
 			e.Text)
 	case name != "" && names[0] == "":
-		Fail(NoParameter, e.At, "", "parameter %s goes by name, and the arguments have none", e.Text)
+		Fail(NoParameter, e.At, "", "parameter %s goes by name, and the arguments have none",
+			e.Text)
 	}
 }
 

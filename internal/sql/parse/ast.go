@@ -43,7 +43,7 @@ const (
 	OpBinary      // Args[0] Text Args[1]: "AND", "OR" or an operator; != is "<>" and == is "="
 	OpIs          // Args[0] IS [Not] Text: "null", "true", "false", "unknown"
 	OpDistinct    // Args[0] IS [Not] DISTINCT FROM Args[1]; a IS b is IS NOT DISTINCT FROM
-	OpLike        // Args[0] [Not] Text Args[1] [ESCAPE Args[2]]: like ilike similar glob regexp match
+	OpLike        // Args[0] [Not] Text Args[1] [ESCAPE Args[2]]: "like", "similar", "glob" …
 	OpBetween     // Args[0] [Not] BETWEEN Args[1] AND Args[2]; Text is "symmetric" or empty
 	OpIn          // Args[0] [Not] IN (Args[1:]), which may be empty, or IN (Query)
 	OpAny         // Args[0] Text ANY (Args[1]) or (Query); LIKE is "~~", NOT ILIKE "!~~*"
@@ -95,8 +95,8 @@ type Ident struct {
 
 // TypeName is the name of a type. INTERVAL '1' DAY is an OpCast to interval with Fields.
 type TypeName struct {
-	// Name is that in pg_type if the words are SQL's: int4 for integer, bpchar for char, timestamptz
-	// for timestamp with time zone. Otherwise it is as written, in lower case unless it is quoted.
+	// Name is that in pg_type if the words are SQL's: int4 for integer, bpchar for char.
+	// Otherwise it is as written, in lower case unless it is quoted.
 	Name       string
 	Modifier   types.Modifier // char is char(1), except in a literal and with SQLiteTokens
 	Array      bool
@@ -134,7 +134,7 @@ type Window struct {
 
 // Bound is an end of a frame.
 type Bound struct {
-	Words  string // "UNBOUNDED PRECEDING", "CURRENT ROW" …, or after Offset "PRECEDING", "FOLLOWING"
+	Words  string // "UNBOUNDED PRECEDING", "CURRENT ROW" …; after Offset "PRECEDING", "FOLLOWING"
 	Offset *Expr
 }
 
@@ -181,8 +181,8 @@ type Select struct {
 	Distinct   bool // without ON
 	DistinctOn []*Expr
 	Results    []Result // may be empty, but not with SQLiteTokens
-	// From has the items between commas. With SQLiteTokens a comma is a join like the others, so that
-	// there is at most one item.
+	// From has the items between commas. With SQLiteTokens a comma is a join like the others,
+	// so that there is at most one item.
 	From          []*Source
 	Where         *Expr
 	GroupBy       []*Expr
@@ -207,8 +207,8 @@ type Result struct {
 type Source struct {
 	Start int
 
-	// Join is "INNER", "LEFT", "RIGHT", "FULL" or "CROSS". A comma with SQLiteTokens is "INNER". Any
-	// join may lack a condition.
+	// Join is "INNER", "LEFT", "RIGHT", "FULL" or "CROSS". A comma with SQLiteTokens is "INNER".
+	// Any join may lack a condition.
 	Join        string
 	Natural     bool
 	Left, Right *Source
@@ -230,8 +230,8 @@ type Source struct {
 // AsOf is the position at which a table of the ledger is read.
 type AsOf struct {
 	Start int
-	// Time says that Moment is a time and no log index: it follows FOR SYSTEM_TIME AS OF, TIMESTAMP,
-	// DATE or END OF DAY. These words are no part of Moment.
+	// Time says that Moment is a time and no log index: it follows FOR SYSTEM_TIME AS OF,
+	// TIMESTAMP, DATE or END OF DAY. These words are no part of Moment.
 	Time   bool
 	Day    bool // the end of the day of Moment: DATE or END OF DAY
 	Moment *Expr

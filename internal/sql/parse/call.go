@@ -46,12 +46,14 @@ var unbounded = wordSet("coalesce greatest least")
 func (p *Parser) arguments(e *Expr) {
 	c := e.Call
 	for more := true; more; more = !c.Variadic && p.Symbol(",") {
-		c.Variadic = (!p.sqlite || p.IsName(1) || p.PeekAt(1).Kind == TokenParam) && p.Word("variadic")
+		c.Variadic = (!p.sqlite || p.IsName(1) || p.PeekAt(1).Kind == TokenParam) &&
+			p.Word("variadic")
 		if p.IsName(0) && (p.IsOperator(1, ":=") || p.IsOperator(1, "=>")) {
 			c.ArgNames = append(c.ArgNames, p.ident())
 			p.Take()
 		} else if c.ArgNames != nil {
-			Fail(SyntaxError, p.Peek().Start, "", "positional argument cannot follow named argument")
+			Fail(SyntaxError, p.Peek().Start, "",
+				"positional argument cannot follow named argument")
 		}
 		e.Args = append(e.Args, p.ReadExpr())
 		if len(e.Args) > argsMax && !p.sqlite && !unbounded[c.Name.Text] {

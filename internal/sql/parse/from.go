@@ -114,7 +114,8 @@ func (p *Parser) table(s *Source) {
 	if !p.sqlite || p.IsName(1) && !continues[p.PeekAt(1).Text] {
 		p.Word("only")
 	}
-	if t := p.Peek(); !p.sqlite && t.Kind == TokenWord && (sessionWords[t.Text] || t.Text == "cast") {
+	t := p.Peek()
+	if !p.sqlite && t.Kind == TokenWord && (sessionWords[t.Text] || t.Text == "cast") {
 		if s.Call = p.keyword(t); s.Call == nil || s.Call.Op != OpWord { // FROM current_schema()
 			Refuse(t.Start, "", "this expression in FROM is not supported")
 		}

@@ -36,8 +36,8 @@ func (l *Lexer) sqliteToken(t *Token) bool {
 // isSlice reports whether the colon that is next separates the bounds of a slice.
 func (l *Lexer) isSlice() bool {
 	return l.brackets > 0 && (!isWordStart(l.at(1)) || l.last.Kind != TokenOperator &&
-		!l.last.Is(TokenSymbol, "[") && !l.last.Is(TokenSymbol, ",") && !l.last.Is(TokenSymbol, "(") &&
-		!l.last.Is(TokenSymbol, ":"))
+		!l.last.Is(TokenSymbol, "[") && !l.last.Is(TokenSymbol, ",") &&
+		!l.last.Is(TokenSymbol, "(") && !l.last.Is(TokenSymbol, ":"))
 }
 
 // squareBracket reads [name]. A bracket after ARRAY or directly after a value is PostgreSQL's.

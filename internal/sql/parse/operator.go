@@ -251,7 +251,10 @@ func (p *Parser) predicate(left *Expr, bind int) *Expr {
 	case word.Text == "in":
 		p.in(e)
 	case strings.HasSuffix(word.Text, "like") && p.isQuantifier():
-		operator := strings.Repeat("!", ahead) + "~~" + strings.Repeat("*", len(word.Text)-len("like"))
+		operator := strings.Repeat("!", ahead) + "~~"
+		if word.Text == "ilike" {
+			operator += "*"
+		}
 		return p.operatorRight(left, bind, operator)
 	default:
 		if e.Text, e.Args = word.Text, append(e.Args, p.binary(bind+1)); p.Word("escape") {
@@ -320,14 +323,14 @@ func (p *Parser) postfix(e *Expr) *Expr {
 			return e
 		}
 		next := &Expr{At: p.Peek().Start, Args: []*Expr{e}}
+		closed := e.Parens || e.Op == OpParam || e.Op == OpQuery || e.Op == OpElement ||
+			e.Op == OpField
 		switch {
 		case p.Operator("::"):
 			next.Op, next.Type = OpCast, p.ReadType()
-		case (e.Parens || e.Op == OpName || e.Op == OpParam || e.Op == OpQuery || e.Op == OpElement ||
-			e.Op == OpField || p.sqlite) && p.Symbol("["):
+		case (closed || e.Op == OpName || p.sqlite) && p.Symbol("["):
 			p.element(next)
-		case (e.Parens || e.Op == OpParam || e.Op == OpQuery || e.Op == OpElement || e.Op == OpField) &&
-			p.Symbol("."):
+		case closed && p.Symbol("."):
 			if next.Op = OpField; !p.Operator("*") {
 				next.Names = []Ident{*p.Label()}
 			}

@@ -31,7 +31,8 @@ func show(e *Expr) string {
 		s += name.Text
 	}
 	if t := e.Type; t != nil {
-		s = fmt.Sprint("::", t.Name, t.Modifier.Args, t.Modifier.Fields, map[bool]string{true: "*"}[t.Array])
+		s = fmt.Sprint("::", t.Name, t.Modifier.Args, t.Modifier.Fields,
+			map[bool]string{true: "*"}[t.Array])
 	}
 	if e.Call != nil {
 		s = e.Call.Name.Text

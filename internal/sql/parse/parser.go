@@ -50,7 +50,8 @@ func New(text string, meter Meter) *Parser {
 func NewWith(text string, start int, s settings.Settings, meter Meter) *Parser {
 	profile := types.ProfileOf(s.Dialect)
 	if n := len(text) - start; n > StatementBytesMax || start > StatementBytesMax {
-		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start), StatementBytesMax)
+		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start),
+			StatementBytesMax)
 	}
 	if i := strings.IndexByte(text, 0); i >= 0 {
 		Fail(SyntaxError, i, "", "zero byte in the statement")

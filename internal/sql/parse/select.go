@@ -15,8 +15,8 @@ func (p *Parser) StartsQuery() bool {
 	for ; p.IsSymbol(n, "(") && n <= NestingMax; n++ {
 		if end := int(p.PeekAt(n).close); end > 0 {
 			after := p.tokens[end+1]
-			if after.Kind != TokenEnd && !after.Is(TokenSymbol, ")") && !after.Is(TokenSymbol, ";") &&
-				(after.Kind != TokenWord || !afterQuery[after.Text]) {
+			if after.Kind != TokenEnd && !after.Is(TokenSymbol, ")") &&
+				!after.Is(TokenSymbol, ";") && (after.Kind != TokenWord || !afterQuery[after.Text]) {
 				return false
 			}
 		}

@@ -38,7 +38,8 @@ func (p *Parser) typeName(ofLiteral bool) *TypeName {
 	p.modifiers(typ)
 	switch args := typ.Modifier.Args; {
 	case t.Kind != TokenWord:
-	case typ.Name == "bpchar" && typeAliases[t.Text] != "" && args == nil && !ofLiteral && !p.sqlite:
+	case typ.Name == "bpchar" && typeAliases[t.Text] != "" && args == nil &&
+		!ofLiteral && !p.sqlite:
 		typ.Modifier.Args = []int{1}
 	case t.Text == "float" && len(args) == 1:
 		if typ.Modifier.Args = nil; args[0] < 1 || args[0] > 53 {

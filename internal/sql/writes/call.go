@@ -28,8 +28,8 @@ type callNode struct {
 	expr *parse.Expr // of a value; nil for the others
 }
 
-// IsCommand reports whether a statement is a CALL of a command, valid or not, that is written as the
-// ledger reads it.
+// IsCommand reports whether a statement is a CALL of a command, valid or not, that is written as
+// the ledger reads it.
 func IsCommand(text string) (is bool) {
 	defer parse.Catch(new(error))
 	is = true // if it fails
@@ -105,7 +105,8 @@ func (p *parser) callArgument() *callNode {
 	p.Enter()
 	defer p.Leave()
 	t := p.Peek()
-	if t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted || p.PeekAt(1).Kind == parse.TokenString ||
+	if t.Kind != parse.TokenWord && t.Kind != parse.TokenQuoted ||
+		p.PeekAt(1).Kind == parse.TokenString ||
 		p.IsWord(0, "cast") || p.IsWord(0, "true") || p.IsWord(0, "false") || p.IsWord(0, "null") ||
 		p.IsWord(1, "with") || p.IsWord(1, "without") {
 		return &callNode{expr: p.ReadOperand()}

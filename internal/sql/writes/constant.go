@@ -165,7 +165,9 @@ func input(env *types.Env, text string, t types.Type, m types.Modifier) (types.V
 
 // instant reads a time. One without a zone is in that of the statement, except in an INSERT, where
 // it can only be a date, which is midnight in UTC.
-func (c *constants) instant(text string, t types.Type, m types.Modifier, at int) (juno.Value, bool) {
+func (c *constants) instant(
+	text string, t types.Type, m types.Modifier, at int,
+) (juno.Value, bool) {
 	env := builtin.NewEnv(c.Profile)
 	zone, err := times.LoadZone(c.Settings.TimeZone)
 	if err != nil {

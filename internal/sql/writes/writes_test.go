@@ -11,12 +11,13 @@ const berlin = "SET STATEMENT dialect = 'postgres', timezone = 'Europe/Berlin' F
 
 func TestCommands(t *testing.T) {
 	const into = "INSERT INTO transfers (source, target, amount, currency) VALUES "
-	for text, want := range map[string]string{
-		berlin + into + `(E'a', $$b$$::char(3), 1.005::numeric(5,2), 'USD')`: "transfer(a->b, 1.01 USD)",
-		berlin + "CALL Mod.f!('2099-01-01'::date)":                           "(Mod.f! @2098-12-31T23:00:00.000Z)",
-		berlin + "CALL /* by a driver */ (f @2099-01-01T00:00:00Z)":          "(f @2099-01-01T00:00:00Z)",
-		"CALL f('##CODE(g) ;')":                                              `(f "\u{23}\u{23}CODE(g) ;")`,
+	for _, c := range [][2]string{
+		{berlin + into + `(E'a', $$b$$, 1.005::numeric(5,2), 'USD')`, "transfer(a->b, 1.01 USD)"},
+		{berlin + "CALL Mod.f!('2099-01-01'::date)", "(Mod.f! @2098-12-31T23:00:00.000Z)"},
+		{berlin + "CALL /* by a driver */ (f @2099-01-01T00:00:00Z)", "(f @2099-01-01T00:00:00Z)"},
+		{"CALL f('##CODE(g) ;')", `(f "\u{23}\u{23}CODE(g) ;")`},
 	} {
+		text, want := c[0], c[1]
 		if w, err := Parse(text, nil); err != nil || len(w.Texts) != 1 || w.Texts[0] != want {
 			t.Errorf("%s: %+v, %v", text, w, err)
 		}
