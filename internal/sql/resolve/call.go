@@ -138,6 +138,9 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
 	case c.Keywords && r.LooseTypes && len(sharedOverloads(name, len(args))) > 0:
 		s = r.cheapest(sharedOverloads(name, len(args)), args)
+	case name == "substring" && r.LooseTypes && len(args) > 1 &&
+		(!args[1].isLiteral() || r.canRead(args[1], types.Int8)) && len(args) < 4:
+		s = r.choose("substr", at, args) // a text that is no literal pattern is a position
 	default:
 		s = r.choose(name, at, args)
 	}

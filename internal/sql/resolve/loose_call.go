@@ -52,9 +52,9 @@ func (r *resolver) cost(v value, to types.Type) int {
 	listed, found := costs[typePair{from, to}]
 	switch cast := builtin.Cast(r.Profile, from, to); {
 	case v.isNull():
-		return 1 + slices.Index([]types.Type{types.Int8, types.Text}, to)&3
+		return rank(to, types.Int8, types.Text)
 	case r.isOpen(v):
-		return 1 + slices.Index([]types.Type{types.Numeric, types.Int8, types.Text}, to)&3
+		return rank(to, types.Numeric, types.Int8, types.Text)
 	case from == to:
 		return 0
 	case found:
@@ -76,6 +76,17 @@ func (r *resolver) cost(v value, to types.Type) int {
 		return 38
 	}
 	return impossible
+}
+
+// rank returns the cost of a type for a value that can have any: least for the preferred ones.
+func rank(t types.Type, preferred ...types.Type) int {
+	if i := slices.Index(preferred, t); i >= 0 {
+		return 1 + i
+	}
+	if isClassic(t) || t == types.Int4 || t.Category() == 'P' {
+		return 4
+	}
+	return 20
 }
 
 // chooseLoosely returns the overload of a call, or nil.
@@ -191,6 +202,10 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
 			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
 				"%s would read an amount as a floating-point number", s.Name)
+		case s.Native != "" && s.Only != nil && s.Role == types.ScalarRole &&
+			isClassic(r.widened(t)) &&
+			(a.Type == types.Dynamic || a.Type == types.Text) && (!a.money || !isFloat(t)):
+			args[i] = relabel(a, t) // SQLite's function reads the value by its own rules
 		case !isFloat(t) || !a.money || a.isNumber():
 		case isOperator(s.Name):
 			r.fail(stateMismatch, at, "exact(x) makes an amount of a floating-point number, "+
