@@ -44,6 +44,9 @@ func compile(s *tree.Statement, direct bool) (executable, error) {
 		columns = []tree.Column{number, number, number, {Type: types.Text, Kind: juno.Text}}
 	}
 	for _, c := range columns {
+		if direct && c.Written != "" { // such results have always been named as they are written
+			c.Name = c.Written
+		}
 		if !c.Hidden {
 			x.results = append(x.results, juno.Column{Name: c.Name, Kind: c.Kind})
 			x.resultTypes, x.money = append(x.resultTypes, c.Type), append(x.money, c.Money)

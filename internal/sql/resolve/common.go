@@ -206,8 +206,8 @@ func (r *resolver) nullIf(at int, a, b value) value {
 	default:
 		a = pair[0]
 	}
-	if a.Expr == pair[0].Expr && t != types.Dynamic && a.Op != tree.OpCollate &&
-		b.Op != tree.OpCollate {
+	// SQLite must compare what may have a collation, a class of its own, or the subtype of JSON.
+	if a.Expr == pair[0].Expr && t != types.Dynamic && (t != types.Text || !r.LooseTypes) {
 		return a.with(r.scalar("nullif", nullIfEqual, types.TakesNull, t, at, pair...).Expr)
 	}
 	return a.with(node(tree.OpCase, a.Type, at, comparison("=", at, pair[0], pair[1]),

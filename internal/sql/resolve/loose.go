@@ -119,6 +119,9 @@ func (r *resolver) comparedTimes(values []value) types.Type {
 		switch {
 		case hasType(values[i:i+1], types.Int8, types.Bool, types.Float8, types.Bytea):
 			r.fail(stateMismatch, v.start(), dateHint, "a date meets %s", noun(v.Type))
+		case v.isLiteral() && !r.canRead(v, types.Timestamptz) && slices.ContainsFunc(values,
+			func(v value) bool { return v.src != nil && v.src.Op == parse.OpWord }):
+			return types.Dynamic // CURRENT_DATE is also a text, which may meet '2026-01'
 		case v.unknown() && !v.isNull() && !r.isOpen(v):
 			values[i] = r.readDate(v)
 			t = types.Timestamptz

@@ -84,6 +84,9 @@ func (r *resolver) sortable(rel *relation, i int, operator string) value {
 
 // findOutput returns the result that a term names or numbers, or -1.
 func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
+	if r.LooseNames && e.Op == parse.OpUnary && e.Text == "+" && e.Args[0].Op == parse.OpInteger {
+		e = e.Args[0]
+	}
 	found := -1
 	switch {
 	case e.Op == parse.OpInteger,

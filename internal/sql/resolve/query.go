@@ -25,6 +25,8 @@ type relation struct {
 // output is a column of a relation.
 type output struct {
 	name string
+	// defined is how the column that it names is spelled where it is defined, if it has no alias.
+	defined string
 	value
 	calls calls // in its expression
 }
@@ -149,7 +151,7 @@ func (r *resolver) wrap(rel *relation, at int) *relation {
 	wrapper := &relation{query: &tree.Query{Select: &tree.Select{From: source}}, scope: sc}
 	wrapper.outputs = r.visible(it.columns, at)
 	for i, o := range rel.outputs {
-		wrapper.outputs[i].name = o.name
+		wrapper.outputs[i].name, wrapper.outputs[i].defined = o.name, o.defined
 	}
 	return wrapper
 }

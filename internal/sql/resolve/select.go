@@ -68,6 +68,8 @@ func (r *resolver) result(result parse.Result, sc *scope) []output {
 		o.name = result.Alias.Text
 	case r.SourceNames && (e.Op != parse.OpName || e.Parens):
 		o.name = r.in.Text[e.Start:e.End]
+	case r.SourceNames:
+		o.name, o.defined = e.Names[len(e.Names)-1].Text, o.name
 	}
 	o.calls = sc.calls.since(before)
 	return []output{o}

@@ -81,7 +81,7 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		if v.currency = left.currency; v.currency == nil {
 			v.currency = right.currency // only says that there is one: see carry
 		}
-		rel.outputs[i] = output{name: left.name, value: v}
+		rel.outputs[i] = output{name: left.name, defined: left.defined, value: v}
 	}
 	return r.settled(rel)
 }

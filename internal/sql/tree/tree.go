@@ -48,6 +48,8 @@ type Query struct {
 type Column struct {
 	Name string
 	Type types.Type
+	// Written is how the statement spells Name, if names match in any case and it has no alias.
+	Written string
 	// Kind is that of the column in a result, such as LogIndex for an Int8.
 	Kind juno.ValueKind
 	// Hidden columns are left out of *, and follow all others in a Query.
