@@ -4,11 +4,15 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"regexp"
 	"strconv"
 
 	"juno"
 	"juno/internal/spreadsheet"
 )
+
+// downloadName is what the parameter name may call a download.
+var downloadName = regexp.MustCompile(`^[a-z-]{1,40}$`)
 
 // download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
 // that would be evaluated. A browser shows nothing of a download but its name, so the name says how
@@ -39,6 +43,9 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	name := "answer"
+	if asked := r.URL.Query().Get("name"); downloadName.MatchString(asked) {
+		name = asked
+	}
 	if escaped > 0 {
 		name += fmt.Sprintf("-%d-escaped", escaped)
 	}

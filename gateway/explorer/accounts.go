@@ -1,7 +1,6 @@
 package explorer
 
 import (
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"strconv"
@@ -41,7 +40,16 @@ func buildAccounts(v *visit) (any, error) {
 	if after != "" {
 		l.Newer = v.here()
 	}
-	return l, nil
+	var c conditions
+	if prefix != "" {
+		c.compare("name >=", prefix)
+		c.compare("name <", prefix+lastRune)
+	}
+	l.Export, err = v.export("accounts", juno.Query{
+		Text: "SELECT name, currency, fixed(book_balance, currency) AS balance, kind, status,\n" +
+			"  updated_index, updated_at\nFROM accounts" + c.where() + "\nORDER BY name, currency",
+	})
+	return l, err
 }
 
 // accountPage is an account with its past.
@@ -51,7 +59,7 @@ type accountPage struct {
 	Balances   Table
 	Facts      []Fact
 	History    Table
-	Statement  string // where its movements are
+	Tabs       []NavLink
 	Chart      string // where the points of the chart are
 	Currencies []NavLink
 }
@@ -68,21 +76,22 @@ const (
 	storedColumn    = "fixed(accounts.balance, currency) AS stored_balance, "
 	accountFactsSQL = "SELECT status, kind, tags, guard AS may_spend, owner_key, opened_index, " +
 		"opened_at FROM accounts WHERE name = ? LIMIT 1"
-	// historySQL names the other side of a movement and its memo, where there is one only.
-	historySQL = "SELECT h.log_index, h.committed_at, fixed(h.delta * ?4, h.currency) AS delta, " +
-		"fixed(h.balance * ?4, h.currency) AS balance, h.currency, (SELECT CASE count(*) WHEN 1 " +
-		"THEN max(iif(t.source = h.name, t.target, t.source)) END FROM transfers t " +
-		"WHERE t.log_index = h.log_index AND t.currency = h.currency " +
-		"AND (t.source = h.name OR t.target = h.name)) AS counterparty, " +
-		"(SELECT CASE count(*) WHEN 1 THEN max(j.memo) END FROM journal j " +
-		"WHERE j.log_index = h.log_index) AS memo, h.actor " +
-		"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
-		"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?3"
+	sameChange = "x.log_index = h.log_index AND x.currency = h.currency"
 	// chartSQL reads a balance at moments that are equally far from each other: the cost does not
 	// depend on how often it changed.
 	chartSQL = "SELECT l.committed_at, approx(coalesce(balance(?1, s.value, ?2), 0) * ?6) " +
 		"FROM generate_series(?3, ?4, ?5) s JOIN log l ON l.log_index = s.value"
 )
+
+// historySQL names the other side of each change, and the date and the memos of its postings.
+var historySQL = "SELECT (SELECT max(x.date) FROM postings x WHERE " + sameChange +
+	" AND x.account = h.name) AS date, h.log_index, (SELECT group_concat(DISTINCT x.memo) " +
+	"FROM postings x WHERE " + sameChange + " AND x.account = h.name) AS memo, " +
+	counterparties("json_group_array", "h.name", "h.delta < 0", sameChange) +
+	" AS counterparties, fixed(h.delta * ?4, h.currency) AS delta, " +
+	"fixed(h.balance * ?4, h.currency) AS balance, h.currency, h.committed_at, h.actor " +
+	"FROM accounts_history h WHERE h.name = ?1 AND h.log_index < ?2 " +
+	"AND h.currency IS NOT NULL ORDER BY h.log_index DESC LIMIT ?3"
 
 // chartPoints is how many points a chart has.
 const chartPoints = 160
@@ -92,16 +101,22 @@ func buildAccount(v *visit) (any, error) {
 	who := juno.TextValue(name)
 	a := &accountPage{
 		Name: juno.Clean(name), Balances: Table{Caption: "Balances"},
-		History: Table{Caption: "Changes, the newest first"},
+		History: Table{Caption: "Changes, the newest first", Stack: true},
 	}
 	var err error
 	if a.Facts, err = v.facts(accountFactsSQL, who); err != nil {
 		return nil, err
 	}
 	if a.Facts == nil {
+		if parent, err := v.isParent(name); parent || err != nil {
+			return redirection(v.Link("/statement", paramAccount, name)), err
+		}
 		return nil, missing("account " + juno.Clean(name) + " at entry " + indexText(v.At))
 	}
-	sign, err := v.bookSign(name)
+	if a.Tabs, err = v.accountTabs(name); err != nil {
+		return nil, err
+	}
+	sign, err := v.bookSign(name, false)
 	if err != nil {
 		return nil, err
 	}
@@ -126,14 +141,19 @@ func buildAccount(v *visit) (any, error) {
 		return nil, err
 	}
 	if more {
-		a.History.Older = v.here(paramBefore, strconv.FormatInt(a.History.last[0].Integer, 10))
+		a.History.Older = v.here(paramBefore, plain(&a.History.last[1]))
 	}
 	return a, a.chart(v, name)
 }
 
-// bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1.
-func (v *visit) bookSign(name string) (int64, error) {
-	row, err := v.one("SELECT kind FROM accounts WHERE name = ? LIMIT 1", juno.TextValue(name))
+// bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1. With
+// its subaccounts, the first of them that has a kind decides, as in account_statement.
+func (v *visit) bookSign(name string, subaccounts bool) (int64, error) {
+	text, args := "name = ?", []juno.Value{juno.TextValue(name)}
+	if subaccounts {
+		text, args = within("name", name)+" AND kind IS NOT NULL ORDER BY name", nil
+	}
+	row, err := v.one("SELECT kind FROM accounts WHERE "+text+" LIMIT 1", args...)
 	if row != nil && (row[0].Text == "asset" || row[0].Text == "expense") {
 		return -1, err
 	}
@@ -142,7 +162,7 @@ func (v *visit) bookSign(name string) (int64, error) {
 
 // chart chooses the currency that is asked for, or the one that changed most often.
 func (a *accountPage) chart(v *visit, name string) error {
-	row, err := v.one("SELECT currency, opened_index FROM accounts WHERE name = ? AND "+
+	row, err := v.one("SELECT currency, opened_index, kind FROM accounts WHERE name = ? AND "+
 		"currency IS NOT NULL ORDER BY currency = ? DESC, version DESC LIMIT 1",
 		juno.TextValue(name), juno.TextValue(v.values.Get("currency")))
 	if err != nil || row == nil {
@@ -151,6 +171,13 @@ func (a *accountPage) chart(v *visit, name string) error {
 	a.Currency = row[0].Text
 	a.Chart = v.Link("/chart", "name", name, "currency", a.Currency, "from",
 		strconv.FormatInt(row[1].Integer, 10))
+	parent, err := v.isParent(name)
+	if err != nil {
+		return err
+	}
+	if row[2].Kind != juno.Null && !parent { // books are often entered long after their dates
+		a.Chart = v.chartOf("statement", filter{paramAccount: name}, []string{a.Currency}).Href
+	}
 	for _, row := range a.Balances.Rows {
 		if currency := row[0].Text; currency != "" {
 			a.Currencies = append(a.Currencies,
@@ -171,7 +198,7 @@ func (v *visit) serveChart(w http.ResponseWriter) error {
 	from = min(from, to)
 	step := max((to-from)/chartPoints, 1)
 	from = to - (to-from)/step*step // so that the last point is this moment
-	sign, err := v.bookSign(v.values.Get("name"))
+	sign, err := v.bookSign(v.values.Get("name"), false)
 	if err != nil {
 		return err
 	}
@@ -191,11 +218,5 @@ func (v *visit) serveChart(w http.ResponseWriter) error {
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(points)
-	if err != nil {
-		return err
-	}
-	w.Header().Set("Content-Type", "application/json")
-	_, _ = w.Write(text) // the reader has gone if this fails
-	return nil
+	return serveJSON(w, points)
 }

@@ -88,23 +88,23 @@ func eval[T any](b *browser, expression string) T {
 
 // look is how a page is looked at.
 type look struct {
-	width int64
-	theme string
-	rules string // what axe checks; colours change with the theme, little else does
+	width, height int64
+	theme         string
+	rules         string // what axe checks; colours change with the theme, little else does
 }
 
 var looks = []look{
-	{360, "light", "{}"},
-	{360, "dark", ""},
-	{1440, "light", ""},
-	{1440, "dark", `{runOnly: ["color-contrast"]}`},
+	{360, 740, "light", "{}"},
+	{360, 740, "dark", ""},
+	{1440, 900, "light", ""},
+	{1440, 900, "dark", `{runOnly: ["color-contrast"]}`},
 }
 
 func (b *browser) look(l look) {
 	b.t.Helper()
 	_, err := chromedp.Call(b.ctx, emulation.SetDeviceMetricsOverride,
 		emulation.SetDeviceMetricsOverrideParams{
-			Width: l.width, Height: 900, DeviceScaleFactor: 1, Mobile: l.width < 500,
+			Width: l.width, Height: l.height, DeviceScaleFactor: 1, Mobile: l.width < 500,
 		})
 	if err != nil {
 		b.t.Fatal(err)
@@ -133,10 +133,6 @@ const pageWidth = `(charts => {
 // TestBrowserPages looks at every page on a telephone and on a desk, by day and by night.
 func TestBrowserPages(t *testing.T) {
 	b := openBrowser(t)
-	axe, err := os.ReadFile(filepath.Join("testdata", "axe.min.js"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	site := serve(t, gateway.Options{})
 	expected := map[string]bool{}
 	for _, s := range sights {
@@ -144,26 +140,43 @@ func TestBrowserPages(t *testing.T) {
 			continue
 		}
 		expected[site.URL+s.path] = s.status != http.StatusOK // the browser says that, too
-		b.open(site.URL + s.path)
-		eval[any](b, string(axe)+";null")
-		for _, l := range looks {
-			b.look(l)
-			if wide := eval[int](b, pageWidth); wide > int(l.width) {
-				t.Errorf("%s: %d pixels wide on a screen of %d", s.path, wide, l.width)
-			}
-			if l.rules != "" {
-				for _, v := range eval[[]string](b, fmt.Sprintf(violations, l.rules)) {
-					t.Errorf("%s, %d %s: %s", s.path, l.width, l.theme, v)
-				}
-			}
-			b.shoot(fmt.Sprintf("%s-%d-%s.png", s.name, l.width, l.theme))
-		}
+		b.inspect(s.name, site.URL+s.path)
 	}
+	b.silent(expected)
+}
+
+// inspect loads a page with its charts, and checks its width and accessibility in every look.
+func (b *browser) inspect(name, url string) {
+	b.t.Helper()
+	axe, err := os.ReadFile(filepath.Join("testdata", "axe.min.js"))
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	b.open(url)
+	b.await(`[...document.querySelectorAll("[data-chart]")].every(c => c.querySelector("canvas"))`)
+	eval[any](b, string(axe)+";null")
+	for _, l := range looks {
+		b.look(l)
+		if wide := eval[int](b, pageWidth); wide > int(l.width) {
+			b.t.Errorf("%s: %d pixels wide on a screen of %d", url, wide, l.width)
+		}
+		if l.rules != "" {
+			for _, v := range eval[[]string](b, fmt.Sprintf(violations, l.rules)) {
+				b.t.Errorf("%s, %d %s: %s", url, l.width, l.theme, v)
+			}
+		}
+		b.shoot(fmt.Sprintf("%s-%d-%s.png", name, l.width, l.theme))
+	}
+}
+
+// silent fails if the console has messages, except about the addresses that are expected.
+func (b *browser) silent(expected map[string]bool) {
+	b.t.Helper()
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for url, lines := range b.said {
 		if !expected[url] {
-			t.Errorf("the console says of %s: %s", url, lines)
+			b.t.Errorf("the console says of %s: %s", url, lines)
 		}
 	}
 }
@@ -287,4 +300,59 @@ func TestBrowserLive(t *testing.T) {
 		b.await(`document.querySelector("#live").innerText.includes("` + amount + `")`)
 		b.await(fmt.Sprintf(`document.querySelector("#when").innerText.includes("entry %d")`, 26+i))
 	}
+}
+
+// TestBrowserReports folds a tree, moves the slider under it, and saves its receipt.
+func TestBrowserReports(t *testing.T) {
+	b, site := openBrowser(t), serveBooks(t).site
+	b.inspect("trial-balance", site.URL+"/trial-balance")
+	b.inspect("income-statement", site.URL+"/income-statement")
+	b.inspect("balance-sheet", site.URL+"/balance-sheet")
+	const shown = `document.querySelector(".tree").innerText.includes("yen")`
+	b.await(shown)
+	eval[any](b, `document.querySelector('.fold[value="Assets/assets:bank"]').focus()`)
+	b.press(kb.Enter)
+	b.await("!" + shown + ` && document.querySelector(".tree").innerText.includes("bank 2")`)
+	eval[any](b, `document.querySelector("input[type=range]").focus()`)
+	b.press(kb.ArrowLeft)
+	b.await(`document.querySelector(".tree").innerText.includes("1,190.00") && !` + shown)
+	eval[any](b, `document.querySelector("[data-fold=none]").click()`)
+	b.await(shown)
+
+	saved := eval[[]string](b, `new Promise(resolve => {
+		URL.createObjectURL = blob => (window.saved = blob, "#");
+		HTMLAnchorElement.prototype.click = async function() {
+			resolve([this.download, await saved.text()]);
+		};
+		document.querySelector("[data-receipt]").click();
+	})`)
+	receipt := site.verified(t, saved[1])
+	if saved[0] != "balance-sheet-7.receipt.json" || receipt.At != 7 {
+		t.Errorf("%s is a receipt at entry %d", saved[0], receipt.At)
+	}
+	b.silent(nil)
+}
+
+// TestBrowserPhone: the header is low, the menu opens, and no list needs scrolling sideways.
+func TestBrowserPhone(t *testing.T) {
+	b, site := openBrowser(t), serve(t, gateway.Options{})
+	b.look(looks[0])
+	for _, path := range []string{
+		"/", "/transfers", "/journal", "/account?name=alice", "/statement?account=alice",
+		"/trial-balance?at=20",
+	} {
+		b.open(site.URL + path)
+		if top := eval[float64](b, `document.querySelector("main").offsetTop`); top > 100 {
+			t.Errorf("%s: the header is %v pixels high", path, top)
+		}
+		if cut := eval[[]string](b, `[...document.querySelectorAll(".scroll, td")].filter(
+			e => e.scrollWidth > e.clientWidth + 1).map(e => e.innerText)`); len(cut) > 0 {
+			t.Errorf("%s: cut off: %q", path, cut)
+		}
+	}
+	const menu = `document.querySelector("#nav a").checkVisibility()`
+	b.await("!" + menu)
+	eval[any](b, `document.querySelector(".menu").click()`)
+	b.await(menu)
+	b.shoot("menu-360-light.png")
 }

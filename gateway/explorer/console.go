@@ -1,10 +1,14 @@
 package explorer
 
 import (
+	"cmp"
 	"errors"
-	"net/url"
+	"slices"
+	"strings"
+	"time"
 
 	"juno"
+	"juno/internal/sql/times"
 )
 
 // consoleRowsMax is how many rows the console shows; a program can have all of them.
@@ -16,9 +20,10 @@ type console struct {
 	Answer   *Table
 	More     bool // there are more rows than are shown
 	Error    *sqlError
-	JSON     string // where a program gets the answer
-	CSV      string
-	Download string // the CSV file for spreadsheets, which package gateway serves
+	Export   *Export
+	Dialect  string
+	TimeZone string
+	Zones    []string
 	Examples []example
 	Schema   []schemaTable
 }
@@ -59,31 +64,92 @@ var examples = [][2]string{
 }
 
 func buildConsole(v *visit) (any, error) {
-	c := &console{SQL: v.values.Get("sql")}
-	for _, e := range examples {
-		c.Examples = append(c.Examples, example{e[0], v.Link("/sql", "sql", e[1])})
+	c := &console{
+		SQL: v.values.Get("sql"), Dialect: v.values.Get("dialect"), Zones: times.ZoneNames(),
+		TimeZone: strings.TrimSpace(v.values.Get("timezone")),
 	}
+	for _, e := range examples {
+		c.Examples = append(c.Examples, example{
+			e[0], v.Link("/sql", "sql", e[1], "dialect", c.Dialect, "timezone", c.TimeZone),
+		})
+	}
+	var err error
 	if c.SQL == "" {
-		var err error
 		c.Schema, err = v.schema()
 		return c, err
 	}
-	values := url.Values{"sql": {c.SQL}}
-	if v.Past {
-		values.Set(paramAt, indexText(v.At))
-	}
-	c.Download = v.Link("/sql.csv", "sql", c.SQL)
-	c.JSON = "/v1/query?" + values.Encode()
-	values.Set("format", "csv")
-	c.CSV = "/v1/query?" + values.Encode()
+	q := juno.Query{Text: c.SQL, Dialect: c.Dialect, TimeZone: c.TimeZone}
 	c.Answer = &Table{Caption: "Answer", Empty: "No rows."}
-	var err error
-	c.More, err = v.read(c.Answer, consoleRowsMax, asAsked, c.SQL)
+	c.More, err = v.read(c.Answer, consoleRowsMax, c.present, q)
 	var refused *juno.QueryError
 	if errors.As(err, &refused) {
-		c.Answer, c.Error, err = nil, describe(c.SQL, refused), nil
+		c.Answer, c.Error = nil, describe(c.SQL, refused)
+		return c, nil
+	}
+	if err == nil {
+		err = c.showAmounts(v)
+	}
+	if err == nil {
+		c.Export, err = v.export("answer", q)
 	}
 	return c, err
+}
+
+// classExact marks the columns that may hold amounts.
+const classExact = classNumber + " exact"
+
+// present shows a column of a statement that the reader wrote.
+func (c *console) present(column *juno.Column) presentation {
+	p := presentation{heading: cmp.Or(juno.Clean(column.Name), "?"), class: classOf(column.Kind)}
+	switch {
+	case column.Kind == juno.LogIndex:
+		p.href = toEntry
+	case column.Kind == juno.Exact:
+		p.class = classExact
+	case column.Kind == juno.Instant && c.TimeZone != "":
+		if zone, err := times.LoadZone(c.TimeZone); err == nil {
+			p.rewrite = func(_ *visit, cell *Cell, value *juno.Value) {
+				if t, err := time.Parse(time.RFC3339, value.Text); err == nil {
+					cell.Text = t.In(zone).Format(time.DateTime + " -07:00")
+				}
+			}
+		}
+	case column.Name == "source" || column.Name == "target" || column.Name == "account":
+		p.href = toAccount
+	}
+	return p
+}
+
+// showAmounts gives exact numbers thousands separators, except in a column that may hold years. If
+// the result has the column currency, they get its places as in the shell; in the PostgreSQL
+// dialect they have their own.
+func (c *console) showAmounts(v *visit) error {
+	t := c.Answer
+	currency := slices.IndexFunc(t.Columns, func(h Heading) bool { return h.Text == "currency" })
+	for i, column := range t.Columns {
+		if column.Class != classExact {
+			continue
+		}
+		pads := currency >= 0 && c.Dialect != juno.DialectPostgres &&
+			!strings.HasSuffix(column.Text, "_minor")
+		groups := pads || slices.ContainsFunc(t.Rows, func(row []Cell) bool {
+			return len(row[i].Text) > len("2026")
+		})
+		for _, row := range t.Rows {
+			if pads && row[i].Text != "" {
+				scale, err := v.scale(row[currency].Text)
+				if err != nil {
+					return err
+				}
+				row[i].Text = padded(row[i].Text, scale)
+			}
+			if groups {
+				row[i].Text = grouped(row[i].Text)
+			}
+		}
+	}
+	t.align()
+	return nil
 }
 
 // describe shows where the mistake of a statement is.

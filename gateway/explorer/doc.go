@@ -8,6 +8,13 @@
 // walks through the past of the whole site. One page is read at one entry, whatever comes
 // meanwhile.
 //
+// # Reports
+//
+// A report is one SQL statement with the filters as literals. Its downloads, its query receipt and
+// its link to the console all carry that text, pinned to the entry that the page shows. Pages show
+// a bounded part of the rows: lists have pages, and a tree sums what it leaves out in one row.
+// Amounts stay exact, except for the coordinates of charts.
+//
 // # Safety
 //
 // Names and texts come from whoever may sign. They are escaped for the place that they stand in,
@@ -15,6 +22,6 @@
 // runs no script and no style but the files of this package (Content-Security-Policy). A page only
 // reads.
 //
-// Everything but the charts, the live list and the check of a receipt in the browser works without
+// Everything but the charts, folding, the live list, and saving and checking receipts works without
 // script. The files in static that others wrote are named in docs/DEPENDENCIES.md.
 package explorer

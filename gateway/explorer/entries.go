@@ -9,25 +9,28 @@ import (
 // listRows is how many rows a list shows at once.
 const listRows = 50
 
-// The entries from the newest to the oldest, each with its command where it holds one.
+// The entries from the newest to the oldest, each with its command where it holds one, except for
+// those of one kind.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
 	"coalesce(c.body, l.kind) AS body, coalesce(c.error_code, c.status) AS status FROM log l " +
 	"LEFT JOIN commands c ON c.log_index = l.log_index " +
-	"WHERE l.log_index < ? ORDER BY l.log_index DESC LIMIT ?"
+	"WHERE l.log_index < ? AND l.kind <> ? ORDER BY l.log_index DESC LIMIT ?"
 
 // list is a page that is one table.
 type list struct {
 	Table
 	Intro  string
 	Search *search
+	Export *Export
 	Live   bool // new rows come by themselves
 }
 
 // search is a field that narrows a list.
 type search struct{ Name, Label, Value string }
 
-func (v *visit) entries(t *Table, before juno.Index, count int) error {
-	_, err := v.table(t, count, entriesSQL, juno.IndexValue(before),
+func (v *visit) entries(t *Table, before juno.Index, count int, except string) error {
+	t.Stack = true
+	_, err := v.table(t, count, entriesSQL, juno.IndexValue(before), juno.TextValue(except),
 		juno.IntegerValue(int64(count)))
 	return err
 }
@@ -42,7 +45,7 @@ func buildEntries(v *visit) (any, error) {
 		before = min(n, before)
 	}
 	l := &list{Table: Table{Caption: "Entries, the newest first"}, Live: !v.Past && before > v.At}
-	if err := v.entries(&l.Table, before, listRows); err != nil {
+	if err := v.entries(&l.Table, before, listRows, ""); err != nil {
 		return nil, err
 	}
 	if before <= v.At {
@@ -91,8 +94,8 @@ const (
 		"payload_hash FROM log WHERE log_index = ?"
 	entryCommandSQL = "SELECT status, client, key_id, request_id, kind, error_code, " +
 		"result, cost FROM commands WHERE log_index = ?"
-	entryTransfersSQL = "SELECT source, target, currency, " +
-		"fixed(amount, currency) AS amount, kind, memo FROM transfers " +
+	entryTransfersSQL = "SELECT memo, source, target, " +
+		"fixed(amount, currency) AS amount, currency, kind FROM transfers " +
 		"WHERE log_index = ? ORDER BY op LIMIT ?"
 	entryDiffsSQL  = "SELECT item, before, after FROM diffs WHERE log_index = ? LIMIT ?"
 	entryProofsSQL = "SELECT node, key_id, covers_from, log_index AS covers_to, signed_hash " +
@@ -113,7 +116,7 @@ func buildEntry(v *visit) (any, error) {
 	at, most := juno.IndexValue(index), juno.IntegerValue(partsMax)
 	e := &entryPage{
 		Index: index, Receipt: "/v1/entries/" + indexText(index) + "/receipt",
-		Transfers:  Table{Caption: "Money that moved"},
+		Transfers:  Table{Caption: "Money that moved", Stack: true},
 		Changes:    Table{Caption: "What it changed"},
 		Signatures: Table{Caption: "Signatures of nodes"},
 	}

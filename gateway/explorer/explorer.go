@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"embed"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -55,27 +57,34 @@ type page struct {
 	// template is the name of its file; its data is a frame with what build returns.
 	template string
 	build    func(v *visit) (any, error)
-	hidden   bool
+	group    string // of the navigation; empty: the page is not listed
 }
+
+const groupLedger, groupBooks, groupAudit = "Ledger", "Books", "Audit"
 
 // pages returns all pages in the order of the navigation.
 func pages() []page {
 	return []page{
-		{"/", "Overview", "overview", buildOverview, false},
-		{"/entries", "Entries", "list", buildEntries, false},
-		{"/entries/{index}", "Entry", "entry", buildEntry, true},
-		{"/journal", "Journal", "list", buildJournal, false},
-		{"/transfers", "Transfers", "list", buildTransfers, false},
-		{"/accounts", "Accounts", "list", buildAccounts, false},
-		{"/account", "Account", "account", buildAccount, true},
-		{"/currencies", "Currencies", "tables", buildCurrencies, false},
-		{"/contracts", "Contracts", "tables", buildContracts, false},
-		{"/contract", "Contract", "contract", buildContract, true},
-		{"/keys", "Clients and keys", "tables", buildKeys, false},
-		{"/nodes", "Nodes and epochs", "tables", buildNodes, false},
-		{"/evidence", "Evidence", "tables", buildEvidence, false},
-		{"/sql", "SQL", "sql", buildConsole, false},
-		{"/verify", "Verify", "verify", buildVerify, false},
+		{"/", "Overview", "overview", buildOverview, groupLedger},
+		{"/entries", "Entries", "list", buildEntries, groupLedger},
+		{"/entries/{index}", "Entry", "entry", buildEntry, ""},
+		{"/transfers", "Transfers", "transfers", buildTransfers, groupLedger},
+		{"/accounts", "Accounts", "list", buildAccounts, groupLedger},
+		{"/account", "Account", "account", buildAccount, ""},
+		{"/currencies", "Currencies", "tables", buildCurrencies, groupLedger},
+		{"/contracts", "Contracts", "tables", buildContracts, groupLedger},
+		{"/contract", "Contract", "contract", buildContract, ""},
+		{"/tree", "Account tree", "tree", accountTree.build, groupBooks},
+		{"/journal", "Journal", "journal", buildJournal, groupBooks},
+		{"/statement", "Statement", "statement", buildStatement, groupBooks},
+		{"/trial-balance", "Trial balance", "tree", trialBalance.build, groupBooks},
+		{"/balance-sheet", "Balance sheet", "tree", balanceSheet.build, groupBooks},
+		{"/income-statement", "Income statement", "tree", incomeStatement.build, groupBooks},
+		{"/sql", "SQL", "sql", buildConsole, groupAudit},
+		{"/verify", "Verify", "verify", buildVerify, groupAudit},
+		{"/keys", "Clients and keys", "tables", buildKeys, groupAudit},
+		{"/nodes", "Nodes and epochs", "tables", buildNodes, groupAudit},
+		{"/evidence", "Evidence", "tables", buildEvidence, groupAudit},
 	}
 }
 
@@ -100,8 +109,10 @@ var templates = sync.OnceValue(parseTemplates)
 
 func parseTemplates() map[string]*template.Template {
 	shared := template.Must(template.New("").Funcs(template.FuncMap{
+		// A long name of an account wraps after a separator.
+		"segments":  func(name string) []string { return strings.SplitAfter(name, separator) },
 		"shortTime": func(t juno.Millis) string { return shortTime(t.String()) },
-	}).ParseFS(files, "templates/frame.html", "templates/table.html"))
+	}).ParseFS(files, "templates/frame.html", "templates/table.html", "templates/report.html"))
 	all := map[string]*template.Template{}
 	names, err := fs.Glob(files, "templates/*.html")
 	if err != nil {
@@ -124,23 +135,30 @@ type frame struct {
 	Body  any
 }
 
-// A page may take so long to read the ledger; it takes milliseconds unless nodes are missing. What
-// a reader asks in SQL may take longer.
+// A page may take so long to read the ledger; it takes milliseconds unless nodes are missing.
+// Reports, filters and what a reader asks in SQL may take longer.
 const (
 	buildWithin  = 5 * time.Second
 	answerWithin = 30 * time.Second
 )
+
+// timeFor returns how long the page at an address may take.
+func timeFor(u *url.URL) time.Duration {
+	report := slices.ContainsFunc(pages(), func(p page) bool {
+		return p.path == u.Path && p.group == groupBooks
+	})
+	if report || u.Path == "/sql" || u.Path == "/transfers" || u.Query().Has("report") {
+		return answerWithin
+	}
+	return buildWithin
+}
 
 // Serve answers a request for one of Patterns. An error is not answered yet: see Refuse.
 func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	if file := r.PathValue("file"); file != "" {
 		return serveFile(w, r, file)
 	}
-	within := buildWithin
-	if r.URL.Path == "/sql" {
-		within = answerWithin
-	}
-	ctx, cancel := context.WithTimeout(r.Context(), within)
+	ctx, cancel := context.WithTimeout(r.Context(), timeFor(r.URL))
 	defer cancel()
 	v, err := e.visit(ctx, r)
 	if err != nil {
@@ -149,11 +167,14 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	if v.moved || r.URL.Path == "/find" {
 		return v.redirect(w, r)
 	}
+	if r.URL.Path == "/chart" && v.values.Has("report") {
+		return v.servePlot(w)
+	}
 	if r.URL.Path == "/chart" {
 		return v.serveChart(w)
 	}
 	for _, p := range pages() {
-		if p.path != r.URL.Path && (!p.hidden || !strings.HasSuffix(r.Pattern, p.path)) {
+		if p.path != r.URL.Path && (p.group != "" || !strings.HasSuffix(r.Pattern, p.path)) {
 			continue
 		}
 		v.page = p.path
@@ -161,14 +182,24 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 		if err != nil {
 			return err
 		}
-		title := p.title
+		if to, moved := body.(redirection); moved {
+			http.Redirect(w, r, string(to), http.StatusSeeOther)
+			return nil
+		}
+		title, status := p.title, http.StatusOK
+		if s, ok := body.(interface{ Status() int }); ok {
+			status = cmp.Or(s.Status(), status)
+		}
 		if t, ok := body.(interface{ Heading() string }); ok {
 			title = t.Heading()
 		}
-		return answer(w, http.StatusOK, p.template, frame{v, title, body})
+		return answer(w, status, p.template, frame{v, title, body})
 	}
 	return missing("page " + juno.Clean(r.URL.Path))
 }
+
+// redirection is what a page builds whose content is at another address.
+type redirection string
 
 // policy lets the browser load and run what this site serves, and nothing that a page contains.
 const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; " +

@@ -1,94 +1,236 @@
 package explorer
 
 import (
-	"strconv"
+	"encoding/json"
+	"fmt"
+	"slices"
 	"strings"
 
 	"juno"
 )
 
+// journalPage lists journal entries with their postings, the latest in the log first.
+type journalPage struct {
+	report
+	Entries []*journalEntry
+	Pager   Table
+}
+
+type journalEntry struct {
+	Index                        int64
+	Href                         string
+	Date, Reference, Memo, Actor string
+	Tags                         []NavLink
+	Reverses, ReversedBy         Cell
+	Postings                     []posting
+	More                         string // what is left out
+}
+
+type posting struct{ Account, Href, Debit, Credit, Currency string }
+
 const (
-	journalColumns = "SELECT log_index, date, reference, memo AS description, actor, " +
-		"reversed_by, entry AS place FROM journal WHERE log_index <= ?1 AND " +
-		"(log_index < ?1 OR entry < ?2) "
-	journalOrder = "ORDER BY log_index DESC, entry DESC LIMIT ?3"
+	// What a list shows of one journal entry. The page of its log entry has more.
+	postingsShownMax, tagsShownMax = 12, 6
+
+	// Both take the places of the entries as VALUES.
+	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
+		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
+		"j.reversed_by FROM m JOIN journal j ON j.log_index = m.log_index AND j.entry = m.entry " +
+		"ORDER BY j.log_index DESC, j.entry DESC"
+	shownPostingsSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
+		"SELECT * FROM (SELECT p.log_index, p.entry, p.account, p.side, " +
+		"fixed(p.amount, p.currency) AS amount, p.currency, " +
+		"count(*) OVER (PARTITION BY p.log_index, p.entry) AS postings, " +
+		"row_number() OVER (PARTITION BY p.log_index, p.entry ORDER BY p.op, p.side DESC) AS n " +
+		"FROM m JOIN postings p ON p.log_index = m.log_index AND p.entry = m.entry) r " +
+		"WHERE n <= ? ORDER BY n"
+	// journalSQL takes the FROM and WHERE clauses of the matching entries.
+	journalSQL = "SELECT e.log_index, e.entry, e.date, e.reference, e.memo, e.tags, l.account,\n" +
+		"  iif(l.side = 'D', fixed(l.amount, l.currency), NULL) AS debit,\n" +
+		"  iif(l.side = 'C', fixed(l.amount, l.currency), NULL) AS credit, l.currency, e.actor\n" +
+		"FROM (SELECT DISTINCT %[1]s.log_index, %[1]s.entry %[2]s) m\n" +
+		"JOIN journal e ON e.log_index = m.log_index AND e.entry = m.entry\n" +
+		"LEFT JOIN postings l ON l.log_index = m.log_index AND l.entry = m.entry\n" +
+		"ORDER BY e.log_index DESC, e.entry DESC, l.op, l.side DESC"
 )
 
-// buildJournal lists journal entries from the newest, or those with one reference.
 func buildJournal(v *visit) (any, error) {
-	last, place := juno.IndexValue(v.At+1), juno.IntegerValue(0)
-	before, reference := v.values.Get(paramBefore), v.values.Get("reference")
-	if before != "" {
-		entry, number, _ := strings.Cut(before, ".")
-		index, err := entryNumber(entry)
-		n, errPlace := strconv.ParseUint(number, 10, 31)
-		if err != nil || errPlace != nil {
-			return nil, wrong("%s is not the place of a journal entry", juno.Clean(before))
-		}
-		last, place = juno.IndexValue(index), juno.IntegerValue(int64(n))
-	}
-	l := &list{
-		Table:  Table{Caption: "Journal entries, the newest first", Empty: "There is none yet."},
-		Search: &search{"reference", "Reference", reference},
-	}
-	text, args := journalColumns, []juno.Value{last, place, juno.IntegerValue(listRows + 1)}
-	if reference != "" {
-		text, args = text+"AND reference = ?4 ", append(args, juno.TextValue(reference))
-		l.Empty = "No entry has the reference " + juno.Clean(reference) + "."
-	}
-	more, err := v.table(&l.Table, listRows, text+journalOrder, args...)
-	if more {
-		l.Older = v.here(paramBefore, plain(&l.last[0])+"."+plain(&l.last[len(l.last)-1]))
-	}
-	if before != "" {
-		l.Newer = v.here()
-	}
-	return l, err
-}
-
-// posted is one journal entry of a command.
-type posted struct {
-	Facts    []Fact
-	Postings Table
-}
-
-const (
-	// postedMax is how many journal entries of a group are shown.
-	postedMax = 20
-
-	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
-	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
-		"WHERE log_index = ? AND entry = ?"
-	postingsSQL = "SELECT account, iif(side = 'D', fixed(amount, currency), NULL) AS debit, " +
-		"iif(side = 'C', fixed(amount, currency), NULL) AS credit, currency FROM postings " +
-		"WHERE log_index = ? AND entry = ? ORDER BY op LIMIT ?"
-)
-
-// journal adds the journal entries of a journal command to its page.
-func (e *entryPage) journal(v *visit) error {
-	at := juno.IndexValue(e.Index)
-	var places []juno.Value
-	err := v.each(postedPlacesSQL, func(row []juno.Value) { places = append(places, row[0]) }, at,
-		juno.IntegerValue(postedMax+1))
+	before, err := v.before("place of a journal entry")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	cut := len(places) > postedMax
-	for _, place := range places[:min(len(places), postedMax)] {
-		p := posted{Postings: Table{Caption: "Postings", Empty: "It has no postings."}}
-		if p.Facts, err = v.facts(postedFactsSQL, at, place); err != nil {
-			return err
-		}
-		more, err := v.table(&p.Postings, partsMax, postingsSQL, at, place,
-			juno.IntegerValue(partsMax+1))
+	p := &journalPage{}
+	params := []string{
+		paramAccount, paramFrom, paramTo, paramText, paramCurrency, paramMin, paramMax,
+		paramReference, paramTag,
+	}
+	return p, p.run(v, params, func() error {
+		m, err := v.matching(p.filter)
 		if err != nil {
 			return err
 		}
-		e.Posted, cut = append(e.Posted, p), cut || more
+		p.Export, err = v.export("journal",
+			juno.Query{Text: fmt.Sprintf(journalSQL, m.alias, m.from())})
+		if err != nil {
+			return err
+		}
+		places, err := m.places(v, before, &p.Pager)
+		if err != nil || len(places) == 0 {
+			return err
+		}
+		return p.read(v, places)
+	})
+}
+
+// match selects journal entries by the rows of one table.
+type match struct {
+	table, alias string
+	conditions   conditions
+}
+
+// matching returns the entries that a filter selects. One posting must satisfy the account, the
+// amount and the currency together. The table whose index helps most is scanned, and the others are
+// looked up for each of its rows.
+func (v *visit) matching(f filter) (*match, error) {
+	postings := &match{table: "postings", alias: "p"}
+	tags := &match{table: "journal_tags", alias: "g"}
+	entries := &match{table: "journal", alias: "j"}
+	if account := f[paramAccount]; account != "" {
+		condition, err := v.posts("p.account", account)
+		if err != nil {
+			return nil, err
+		}
+		postings.conditions = append(postings.conditions, condition)
 	}
-	if cut {
-		e.AllPostings = v.Link("/sql", "sql", "SELECT * FROM postings WHERE log_index = "+
-			indexText(e.Index))
+	postings.conditions.amounts("p", f)
+	if key, value, hasValue := strings.Cut(f[paramTag], "="); f[paramTag] != "" {
+		tags.conditions = append(tags.conditions, "g.key = "+quoted(key))
+		if hasValue {
+			tags.conditions = append(tags.conditions, "g.value = "+quoted(value))
+		}
 	}
-	return nil
+	if text := f[paramText]; text != "" {
+		entries.conditions = append(entries.conditions, "("+contains("j.memo", text)+
+			" OR j.tags IS NOT NULL AND EXISTS (SELECT 1 FROM journal_tags t\n    WHERE "+
+			"t.log_index = j.log_index AND t.entry = j.entry AND "+contains("t.value", text)+"))")
+	}
+	scanned, dated := entries, entries
+	switch {
+	case f[paramReference] != "":
+	case len(tags.conditions) > 0:
+		scanned = tags
+	case len(postings.conditions) > 0:
+		scanned, dated = postings, postings
+	}
+	dated.conditions.entries(dated.alias, f)
+	for _, m := range []*match{entries, postings, tags} {
+		if m != scanned && len(m.conditions) > 0 {
+			scanned.conditions = append(scanned.conditions, "EXISTS (SELECT 1 "+m.from(fmt.Sprintf(
+				"%[1]s.log_index = %[2]s.log_index AND %[1]s.entry = %[2]s.entry", m.alias,
+				scanned.alias))+")")
+		}
+	}
+	return scanned, nil
+}
+
+// from returns the FROM and WHERE clauses, with further conditions.
+func (m *match) from(further ...string) string {
+	return "FROM " + m.table + " " + m.alias + slices.Concat(m.conditions, further).where()
+}
+
+// places returns one page of the entries before a place, and sets the links of the pager. The
+// tables are ordered by log index only, so it first finds how far back the page can reach.
+func (m *match) places(v *visit, before place, pager *Table) ([]place, error) {
+	index, entry := m.alias+".log_index", m.alias+".entry"
+	earlier := index + " <= ?1 AND (" + index + " < ?1 OR " + entry + " < ?2)"
+	args := []juno.Value{
+		juno.IndexValue(before.index), juno.IntegerValue(before.number),
+		juno.IntegerValue(listRows + 1),
+	}
+	var reach Table
+	_, err := v.table(&reach, listRows+1,
+		"SELECT DISTINCT "+index+" "+m.from(earlier)+" ORDER BY "+index+" DESC LIMIT ?3", args...)
+	if pager.Lacks = reach.Lacks; before.index <= v.At {
+		pager.Newer = v.here()
+	}
+	if err != nil || len(reach.Rows) == 0 {
+		return nil, err
+	}
+	var all []place
+	err = v.each("SELECT DISTINCT "+index+", "+entry+" "+m.from(earlier, index+" >= ?4")+
+		" ORDER BY "+index+" DESC, "+entry+" DESC LIMIT ?3", func(row []juno.Value) {
+		all = append(all, placeOf(row))
+	}, append(args, reach.last[0])...)
+	if len(all) > listRows {
+		all = all[:listRows]
+		pager.Older = v.here(paramBefore, all[listRows-1].String())
+	}
+	return all, err
+}
+
+func placeOf(row []juno.Value) place { return place{juno.Index(row[0].Integer), row[1].Integer} }
+
+// read reads the entries at some places.
+func (p *journalPage) read(v *visit, places []place) error {
+	values := make([]string, len(places))
+	for i, at := range places {
+		values[i] = fmt.Sprintf("(%d, %d)", at.index, at.number)
+	}
+	list, byPlace := strings.Join(values, ", "), map[place]*journalEntry{}
+	err := v.each(fmt.Sprintf(shownEntriesSQL, list), func(row []juno.Value) {
+		e := &journalEntry{
+			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
+			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
+			Actor: oneLine(row[5].Text), Tags: v.tags(row[6].Text),
+			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
+		}
+		byPlace[placeOf(row)], p.Entries = e, append(p.Entries, e)
+	})
+	if err != nil {
+		return err
+	}
+	return v.each(fmt.Sprintf(shownPostingsSQL, list), func(row []juno.Value) {
+		e := byPlace[placeOf(row)]
+		if e == nil {
+			return
+		}
+		line := posting{
+			Account: oneLine(row[2].Text), Href: v.dated("/statement", paramAccount, row[2].Text),
+			Credit: grouped(row[4].Text), Currency: oneLine(row[5].Text),
+		}
+		if row[3].Text == "D" {
+			line.Debit, line.Credit = line.Credit, ""
+		}
+		e.Postings = append(e.Postings, line)
+		if n := int(row[6].Integer) - postingsShownMax; n > 0 {
+			e.More = counted(n, "more posting")
+		}
+	}, juno.IntegerValue(postingsShownMax))
+}
+
+func (v *visit) entryCell(index *juno.Value) Cell {
+	if index.Kind == juno.Null {
+		return Cell{}
+	}
+	return Cell{Text: plain(index), Href: toEntry(v, plain(index))}
+}
+
+// tags returns the tags in a JSON object, each with a link to the entries that have it.
+func (v *visit) tags(object string) (all []NavLink) {
+	var tags map[string]string
+	if json.Unmarshal([]byte(object), &tags) != nil {
+		return nil // the entry has none
+	}
+	for i, key := range sortedKeys(tags) {
+		if i == tagsShownMax {
+			return append(all, NavLink{Title: counted(len(tags)-i, "more tag")})
+		}
+		tag := NavLink{Title: oneLine(key + ": " + tags[key])}
+		if filter := key + "=" + tags[key]; len(filter) <= filterBytesMax &&
+			!strings.Contains(key, "=") {
+			tag.Href = v.dated("/journal", paramTag, filter)
+		}
+		all = append(all, tag)
+	}
+	return all
 }

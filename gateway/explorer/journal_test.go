@@ -34,7 +34,6 @@ func serveJournal(t *testing.T) *site {
 
 func TestJournalPages(t *testing.T) {
 	s := serveJournal(t)
-	markup := regexp.MustCompile(`(<[^>]*>|[\s\x{2007}\x{2008}])+`)
 	for path, wants := range map[string][]string{
 		"/entries/5": {
 			"Date 2025-12-31 Reference inv-17 Memo &lt;b&gt;Repairs",
@@ -43,9 +42,9 @@ func TestJournalPages(t *testing.T) {
 		"/entries/6":                {"Reversed in 7"},
 		"/entries/7":                {"Reverses 6", "income:sales 5.00 USD"},
 		"/entries/4":                {"n19 ", "All postings"},
-		"/journal":                  {"5 2025-12-31 inv-17 &lt;b&gt;Repairs", "n13 "},
+		"/journal":                  {"2025-12-31 &lt;b&gt;Repairs order: 17 Entry 5", "n13 "},
 		"/journal?before=4.13":      {"n12 ", "n0 "},
-		"/journal?reference=inv-18": {"inv-18 bank 7"},
+		"/journal?reference=inv-18": {"reversed in 7 Entry 6 by bank , reference inv-18"},
 		"/accounts":                 {"assets:bank USD 108.00 asset open", "liability frozen"},
 		"/account?name=assets:bank": {"USD 108.00 -108.00", "-5.00 108.00 USD", "Billed twice"},
 		"/account?name=tax":         {"500.00", "Kind liability"},
@@ -57,7 +56,7 @@ func TestJournalPages(t *testing.T) {
 		}
 		page, err := io.ReadAll(answer.Body)
 		answer.Body.Close()
-		text := markup.ReplaceAllString(string(page), " ")
+		text := words(string(page))
 		for _, want := range wants {
 			if err != nil || !strings.Contains(text, want) {
 				t.Errorf("%s: %v, want %q in\n%s", path, err, want, text)
@@ -69,7 +68,6 @@ func TestJournalPages(t *testing.T) {
 // TestPagesOfDo compares the pages of two ledgers with the same payment: plain, and made by Do.
 func TestPagesOfDo(t *testing.T) {
 	const pay = "rent##CODEtransfer(ann->bob, 12.50 USD)"
-	markup := regexp.MustCompile(`(<[^>]*>|[\s\x{2007}\x{2008}])+`)
 	own := regexp.MustCompile(`[0-9a-f]{16,}|Bytes \d+`) // keys, hashes and sizes differ
 	pages := func(text string) map[string]string {
 		s, all := serveEmpty(t, gateway.Options{}), make(map[string]string)
@@ -91,7 +89,7 @@ func TestPagesOfDo(t *testing.T) {
 			}
 			_, content, _ := strings.Cut(string(page), "<main")
 			content, _, _ = strings.Cut(content, "</main>")
-			all[path] = own.ReplaceAllString(markup.ReplaceAllString(content, " "), "")
+			all[path] = own.ReplaceAllString(words(content), "")
 		}
 		return all
 	}
@@ -108,24 +106,6 @@ func TestPagesOfDo(t *testing.T) {
 		}
 		if !strings.Contains(group[path], want) {
 			t.Errorf("%s in a group:\n got %s\nwant %s", path, group[path], want)
-		}
-	}
-}
-
-// TestBrowserJournal takes pictures of the pages of a journal, with -shots.
-func TestBrowserJournal(t *testing.T) {
-	b, s := openBrowser(t), serveJournal(t)
-	for name, path := range map[string]string{
-		"posted": "/entries/5", "journal": "/journal", "books": "/accounts",
-		"asset": "/account?name=assets:bank",
-	} {
-		for _, width := range []int{360, 1200} {
-			b.look(look{width: int64(width), theme: "light"})
-			b.open(s.URL + path)
-			if eval[bool](b, "document.documentElement.scrollWidth > innerWidth") {
-				t.Errorf("%s is wider than %d pixels", path, width)
-			}
-			b.shoot(fmt.Sprint(name, "-", width, ".png"))
 		}
 	}
 }

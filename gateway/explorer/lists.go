@@ -2,7 +2,6 @@ package explorer
 
 import (
 	"strconv"
-	"strings"
 
 	"juno"
 )
@@ -14,42 +13,6 @@ type tables struct {
 	Further string // where there is more
 	// FurtherText says what that is.
 	FurtherText string
-}
-
-// transfersSQL lists transfers from the newest, and goes on after one.
-const transfersSQL = "SELECT log_index, committed_at, fixed(amount, currency) AS amount, " +
-	"currency, source, target, kind, memo, transfer_id FROM transfers " +
-	"WHERE log_index <= ?1 AND (log_index < ?1 OR op < ?2) " +
-	"ORDER BY log_index DESC, op DESC LIMIT ?3"
-
-func buildTransfers(v *visit) (any, error) {
-	// A transfer is named by its entry and its place there, "4711.0".
-	last, op := juno.IndexValue(v.At+1), juno.IntegerValue(0)
-	before := v.values.Get(paramBefore)
-	if before != "" {
-		entry, place, _ := strings.Cut(before, ".")
-		index, err := entryNumber(entry)
-		n, errOp := strconv.ParseUint(place, 10, 31)
-		if err != nil || errOp != nil {
-			return nil, wrong("%s is not the name of a transfer", juno.Clean(before))
-		}
-		last, op = juno.IndexValue(index), juno.IntegerValue(int64(n))
-	}
-	l := &list{Table: Table{
-		Caption: "Transfers, the newest first", Empty: "No money has moved yet.",
-	}}
-	more, err := v.table(&l.Table, listRows, transfersSQL, last, op,
-		juno.IntegerValue(listRows+1))
-	if err != nil {
-		return nil, err
-	}
-	if more {
-		l.Older = v.here(paramBefore, l.last[len(l.last)-1].Text)
-	}
-	if before != "" {
-		l.Newer = v.here()
-	}
-	return l, nil
 }
 
 func buildCurrencies(v *visit) (any, error) {
@@ -80,7 +43,7 @@ func buildKeys(v *visit) (any, error) {
 	}
 	commands := Table{
 		Caption: "Its commands among the last " + strconv.Itoa(clientLooksBack) + " entries",
-		Empty:   "None.",
+		Empty:   "None.", Stack: true,
 	}
 	from := v.At - min(v.At, clientLooksBack)
 	_, err = v.table(&commands, listRows, "SELECT log_index, committed_at, body, "+
@@ -93,9 +56,6 @@ func buildKeys(v *visit) (any, error) {
 			"FROM commands WHERE client = "+quoted(client)+"\nORDER BY log_index DESC LIMIT 100"),
 	}, err
 }
-
-// quoted returns a text as SQL writes it.
-func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }
 
 func buildEvidence(v *visit) (any, error) {
 	now := v.present() // what a node has seen is in no log

@@ -33,7 +33,7 @@ func buildOverview(v *visit) (any, error) {
 	o := &overview{
 		Live:    !v.Past,
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
-		Entries: Table{Caption: "Newest entries"},
+		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
 	report, err := v.site.ledger.Report(v.ctx)
 	if err != nil {
@@ -53,10 +53,10 @@ func buildOverview(v *visit) (any, error) {
 	}
 	entriesNote := "the last at " + shortTime(v.Time.String())
 	if v.Past {
-		entriesNote = "of " + indexText(v.Newest.Index)
+		entriesNote = "of " + grouped(indexText(v.Newest.Index))
 	}
 	o.Figures = []Figure{
-		{"Entries", indexText(v.At), entriesNote},
+		{"Entries", grouped(indexText(v.At)), entriesNote},
 		{"Quorum", quorum, since},
 	}
 	if report.Node != 0 { // one node answers, not a cluster
@@ -68,7 +68,8 @@ func buildOverview(v *visit) (any, error) {
 	if _, err = v.table(&o.Supply, overviewRows, supplySQL, most); err != nil {
 		return nil, err
 	}
-	return o, v.entries(&o.Entries, v.At+1, overviewRows)
+	// Every start of an embedded ledger and every election adds a term-start.
+	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
 }
 
 // nodes shows how the members are, as far as the node that answers knows.

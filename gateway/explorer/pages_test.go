@@ -32,9 +32,18 @@ var sights = []struct {
 	{"account", "/account?name=alice", 200, "-412.50"},
 	{"transfers", "/transfers", 200, "Rent for March"},
 	{"journal", "/journal", 200, "Rent for March"},
-	{"", "/journal?reference=r", 200, "No entry has the reference r."},
+	{"", "/journal?reference=r", 200, "No journal entry matches"},
 	{"", "/journal?before=x", 400, "x is not the place"},
-	{"currencies", "/currencies", 200, "1250.00"},
+	{"currencies", "/currencies", 200, "1,250.00"},
+	{"tree", "/tree", 200, "Accounts without a kind"},
+	{"statement", "/statement?account=alice", 200, "Rent for March"},
+	{"", "/statement", 200, "Enter an account"},
+	{"", "/journal?account=alice&tag=a&text=b&min=1", 200, "No journal entry matches"},
+	{"filter", "/journal?from=x", 400, "x is not a date"},
+	{"", "/trial-balance", 200, "1,250.00"},
+	{"", "/balance-sheet", 200, "Liabilities and equity"},
+	{"", "/income-statement", 200, "No account of these kinds"},
+	{"", "/chart?report=statement&account=alice&currency=USD", 200, "800.20"},
 	{"contracts", "/contracts", 200, "tip"},
 	{"contract", "/contract?name=tip", 200, `<span class="added">&#43;  (doc &#34;A fifth on top.`},
 	{"", "/contract?name=tip&version=1", 200, "A tenth on top."},
@@ -139,7 +148,8 @@ func TestLinks(t *testing.T) {
 			if status != http.StatusOK {
 				t.Errorf("%s: status %d", path, status)
 			}
-			if strings.HasPrefix(path, "/v1/") || strings.HasPrefix(path, "/static/") {
+			if strings.HasPrefix(path, "/v1/") || strings.HasPrefix(path, "/static/") ||
+				strings.HasPrefix(path, "/sql.csv") {
 				continue
 			}
 			text = regexp.MustCompile(`<a href="[^"]*">Back to now`).ReplaceAllString(text, "")
@@ -158,7 +168,9 @@ func TestLinks(t *testing.T) {
 				if start != "/" && !pinned && !strings.Contains(link, at) {
 					t.Errorf("%s: the link to %s loses the moment", path, link)
 				}
-				if !seen[link] && !strings.Contains(m[0], "action=") {
+				// The pages of one account stand for those of the others.
+				other := strings.Contains(link, "account=") && !strings.Contains(link, "account=..")
+				if !seen[link] && !other && !strings.Contains(m[0], "action=") {
 					seen[link] = true
 					waiting = append(waiting, link)
 				}

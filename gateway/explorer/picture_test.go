@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"strings"
 	"testing"
 	"time"
 
@@ -14,15 +15,20 @@ import (
 
 var pictureFlag = flag.String("picture", "", "with -browser: make the README's picture, a `file`")
 
-// year is what alice gets and pays, by the day of the month.
-var year = map[int]string{
-	1: "Salary##CODEtransfer(bank->alice, 3150 USD)", 2: "Rent##CODEtransfer(alice->bob, 1240 USD)",
-	5: "transfer(alice->market, %d.40 USD)", 9: "transfer(alice->market, %d.95 USD)",
-	14: "Dentist##CODEtransfer(alice->clinic, %d USD)", 17: "transfer(alice->market, %d.10 USD)",
-	21: "transfer(alice->trains, %d.80 USD)", 26: "transfer(alice->market, %d.25 USD)",
+// year is the entries of a workshop by the day of the month: memo, debit, credit, typical amount.
+var year = map[int]struct {
+	memo, debit, credit string
+	amount              int
+}{
+	2:  {"Rent", "expenses:workshop:rent", "assets:bank", 1240},
+	5:  {"Repairs", "assets:bank", "income:services:repairs", 3900},
+	9:  {"Spare parts", "expenses:workshop:parts", "assets:bank", 1100},
+	14: {"Bicycles sold", "assets:bank", "income:sales", 2600},
+	21: {"Bicycle hire", "assets:bank", "income:services:hire", 900},
+	26: {"Wages", "expenses:wages", "assets:bank", 3400},
 }
 
-// TestBrowserPicture makes the picture in the README: an account, as it was in summer.
+// TestBrowserPicture makes the picture in the README: an income statement, as it was in autumn.
 func TestBrowserPicture(t *testing.T) {
 	if *pictureFlag == "" {
 		t.Skip("only with -picture: make picture")
@@ -30,28 +36,29 @@ func TestBrowserPicture(t *testing.T) {
 	b := openBrowser(t)
 	s := serveEmpty(t, gateway.Options{})
 	s.submit(t, "bank", "CreateCurrency USD 2")
-	for _, name := range []string{"bank", "market", "clinic", "trains"} {
-		s.submit(t, "bank", "CreateAccount "+name)
+	for kind, names := range map[string]string{
+		"asset":   "assets:bank",
+		"income":  "income:services:repairs income:sales income:services:hire",
+		"expense": "expenses:workshop:rent expenses:workshop:parts expenses:wages",
+	} {
+		for name := range strings.FieldsSeq(names) {
+			s.submit(t, "bank", fmt.Sprintf("Open %q kind %s floor none", name, kind))
+		}
 	}
-	s.submit(t, "alice", "CreateAccount alice")
-	s.submit(t, "bob", "CreateAccount bob")
-	s.submit(t, "bank", "AdjustAccount bank 250000 USD")
-	for range 330 {
+	for range 360 {
 		day := time.UnixMilli(s.clock.Load()).UTC()
-		if text, found := year[day.Day()]; found {
-			client := "alice"
-			if day.Day() == 1 {
-				client = "bank"
+		if e, found := year[day.Day()]; found {
+			month := int(day.Month())
+			if day.Day() > 2 && day.Day() < 26 { // these follow the season
+				e.amount = e.amount * (50 + 14*min(month, 13-month) + month*day.Day()*7%25) / 100
 			}
-			if day.Day() > 2 {
-				text = fmt.Sprintf(text, 40+(int(day.Month())*day.Day()*37)%190)
-			}
-			s.submit(t, client, text)
+			s.submit(t, "bank", fmt.Sprintf("Post memo %q debit %q %d USD, credit %q %d USD",
+				e.memo, e.debit, e.amount, e.credit, e.amount))
 		}
 		s.pass(24 * time.Hour)
 	}
-	b.look(look{width: 1200, theme: "light"})
-	b.open(s.URL + "/account?name=alice&moment=2026-07-10")
+	b.look(look{width: 1200, height: 1000, theme: "light"})
+	b.open(s.URL + "/income-statement?moment=2026-10-31")
 	b.await(`document.querySelector("canvas") !== null`)
 	picture, err := chromedp.Run(b.ctx, chromedp.CaptureScreenshot())
 	if err == nil {

@@ -186,6 +186,7 @@ func serveRules(t testing.TB, o gateway.Options, rules uint8) *site {
 		}
 	})
 	s.ledger = books{Ledger: ledger}
+	o.QueryReceipt = ledger.QueryReceipt
 	s.Server = httptest.NewServer(gateway.New(s.ledger, o))
 	t.Cleanup(s.Close)
 	return s

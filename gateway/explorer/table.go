@@ -1,13 +1,13 @@
 package explorer
 
 import (
-	"cmp"
 	"encoding/hex"
 	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/journal"
 )
 
 // Table is an answer as people read it.
@@ -16,6 +16,7 @@ type Table struct {
 	Columns []Heading
 	Rows    [][]Cell
 	Empty   string // what to say where there are no rows
+	Stack   bool   // on a narrow screen, the cells of a row are below each other
 	// Newer and Older are where the list goes on; empty at its ends.
 	Newer, Older string
 	// Lacks is the last entry whose rows are missing, because the ledger does not hold it; or 0.
@@ -38,6 +39,8 @@ type Cell struct {
 	Time string
 	// Badge is the class of a state, which stands out.
 	Badge string
+	// Parts stand in the place of Text where the value is a list.
+	Parts []Cell
 }
 
 // The classes of cells, which the stylesheet knows.
@@ -46,8 +49,12 @@ const (
 	classCode   = "code"
 	classHash   = "hash"
 	classTime   = "time"
-	classWide   = "wide" // left out on a narrow screen
+	classWide   = "wide"                 // left out on a narrow screen
+	classMoney  = classNumber + " money" // has thousands separators
+	classParty  = "party"                // an account
+	classMemo   = "memo"
 
+	moneyWide  = classMoney + " " + classWide
 	numberWide = classNumber + " " + classWide
 	timeWide   = classTime + " " + classWide
 )
@@ -58,6 +65,8 @@ type presentation struct {
 	class   string
 	href    func(v *visit, text string) string
 	badge   bool
+	// rewrite, if not nil, changes a cell that is not NULL.
+	rewrite func(v *visit, c *Cell, value *juno.Value)
 }
 
 // badgeOf returns the class of a state: what is as it should be does not stand out.
@@ -77,11 +86,29 @@ func toClient(v *visit, text string) string { return v.Link("/keys", "client", t
 
 func toContract(v *visit, text string) string { return v.Link("/contract", "name", text) }
 
-func toAccount(v *visit, text string) string { return v.Link("/account", "name", text) }
+// toAccount links to an account. The transit account is none, and has no page.
+func toAccount(v *visit, text string) string {
+	if text == journal.Transit {
+		return ""
+	}
+	return v.Link("/account", "name", text)
+}
+
+// party shows a column that names an account.
+func party(heading string) presentation {
+	return presentation{
+		heading: heading, class: classParty, href: toAccount,
+		rewrite: func(_ *visit, c *Cell, value *juno.Value) {
+			if value.Text == journal.Transit {
+				c.Text = "several accounts"
+			}
+		},
+	}
+}
 
 // presentations are those of the pages' own statements, by the names of the columns.
 var presentations = map[string]presentation{
-	"log_index":        {heading: "Entry", class: classNumber, href: toEntry},
+	"log_index":        {heading: "Entry", class: classNumber + " index", href: toEntry},
 	"updated_index":    {heading: "Changed in", class: numberWide, href: toEntry},
 	"updated_at":       {heading: "Changed at (UTC)", class: timeWide},
 	"opened_index":     {heading: "Opened in", class: classNumber, href: toEntry},
@@ -101,17 +128,20 @@ var presentations = map[string]presentation{
 	"valid_to_index":   {heading: "Valid to", class: classNumber},
 	"kind":             {heading: "Kind", class: classWide},
 	"transfer_id":      {},
-	"place":            {},
-	"description":      {heading: "Memo"},
+	"opening":          {heading: "Opening balance", class: classMoney},
+	"closing":          {heading: "Closing balance", class: classMoney},
+	"debits":           {heading: "Debits", class: classMoney},
+	"credits":          {heading: "Credits", class: classMoney},
+	"currency":         {heading: "Currency", class: "unit"},
 	"date":             {heading: "Date", class: classTime},
 	"reverses":         {heading: "Reverses", class: classNumber, href: toEntry},
 	"reversed_by":      {heading: "Reversed in", class: numberWide, href: toEntry},
-	"debit":            {heading: "Debit", class: classNumber},
-	"credit":           {heading: "Credit", class: classNumber},
-	"stored_balance":   {heading: "Stored balance", class: numberWide},
-	"ceiling":          {heading: "Ceiling", class: numberWide},
+	"debit":            {heading: "Debit", class: classMoney},
+	"credit":           {heading: "Credit", class: classMoney},
+	"stored_balance":   {heading: "Stored balance", class: moneyWide},
+	"ceiling":          {heading: "Ceiling", class: moneyWide},
 	"account_status":   {heading: "Status", class: classWide, badge: true},
-	"memo":             {heading: "Memo", class: classWide},
+	"memo":             {heading: "Memo", class: classMemo},
 	"commit_index":     {heading: "Entry", class: classNumber},
 	"hash":             {heading: "Chain hash", class: classHash},
 	"prev_hash":        {heading: "Hash before it", class: classHash},
@@ -121,21 +151,24 @@ var presentations = map[string]presentation{
 	"key_id":           {heading: "Key", class: classHash},
 	"owner_key":        {heading: "Key", class: classHash},
 	"may_spend":        {heading: "Who may spend"},
-	"name":             {heading: "Account", href: toAccount},
-	"source":           {heading: "From", href: toAccount},
-	"target":           {heading: "To", href: toAccount},
-	"counterparty":     {heading: "From or to", href: toAccount},
-	"account":          {heading: "Account", href: toAccount},
-	"balance":          {heading: "Balance", class: classNumber},
-	"amount":           {heading: "Amount", class: classNumber},
-	"delta":            {heading: "Change", class: classNumber},
-	"floor":            {heading: "Floor", class: numberWide},
-	"in_circulation":   {heading: "In circulation", class: classNumber},
-	"actor":            {heading: "Signed by", class: classWide, href: toClient},
-	"body":             {heading: "Command", class: classCode},
-	"status":           {heading: "Status", badge: true},
-	"role":             {heading: "Role", badge: true},
-	"guard":            {heading: "Who may spend", class: classWide},
+	"name":             party("Account"),
+	"source":           party("From (debit)"),
+	"target":           party("To (credit)"),
+	"counterparties": {
+		heading: "Counterparty", class: classParty,
+		rewrite: func(v *visit, c *Cell, value *juno.Value) { *c = v.parties(value.Text) },
+	},
+	"account":        party("Account"),
+	"balance":        {heading: "Balance", class: classMoney},
+	"amount":         {heading: "Amount", class: classMoney},
+	"delta":          {heading: "Change", class: classMoney},
+	"floor":          {heading: "Floor", class: moneyWide},
+	"in_circulation": {heading: "In circulation", class: classMoney},
+	"actor":          {heading: "Signed by", class: classWide, href: toClient},
+	"body":           {heading: "Command", class: classCode},
+	"status":         {heading: "Status", badge: true},
+	"role":           {heading: "Role", badge: true},
+	"guard":          {heading: "Who may spend", class: classWide},
 }
 
 // asWritten shows a column of a page's own statement.
@@ -148,31 +181,20 @@ func asWritten(c *juno.Column) presentation {
 	}
 }
 
-// asAsked shows a column of a statement that the reader wrote.
-func asAsked(c *juno.Column) presentation {
-	p := presentation{heading: cmp.Or(juno.Clean(c.Name), "?"), class: classOf(c.Kind)}
-	switch {
-	case c.Kind == juno.LogIndex:
-		p.href = toEntry
-	case c.Name == "source" || c.Name == "target" || c.Name == "account":
-		p.href = toAccount
-	}
-	return p
-}
-
 // table runs a statement of a page and shows its answer, rowsMax rows of it. It reports whether
 // there are more.
 func (v *visit) table(
 	t *Table, rowsMax int, text string, args ...juno.Value,
 ) (more bool, err error) {
-	return v.read(t, rowsMax, asWritten, text, args...)
+	more, err = v.read(t, rowsMax, asWritten, juno.Query{Text: text, Args: juno.Args(args...)})
+	t.align()
+	return more, err
 }
 
 func (v *visit) read(
-	t *Table, rowsMax int, present func(c *juno.Column) presentation, text string,
-	args ...juno.Value,
+	t *Table, rowsMax int, present func(c *juno.Column) presentation, q juno.Query,
 ) (more bool, err error) {
-	rows, err := v.query(text, args...)
+	rows, err := v.start(q)
 	if err != nil {
 		return false, err
 	}
@@ -201,7 +223,6 @@ func (v *visit) read(
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
-	t.align()
 	if p, ok := rows.(interface{ Lacks() juno.Index }); ok && !more {
 		t.Lacks = p.Lacks()
 	}
@@ -211,7 +232,12 @@ func (v *visit) read(
 // cell returns a value as a column shows it.
 func (p *presentation) cell(v *visit, column *juno.Column, value *juno.Value) Cell {
 	c := cellOf(column, value)
-	c.Class = p.class
+	if p.rewrite != nil && value.Kind != juno.Null {
+		p.rewrite(v, &c, value)
+	}
+	if c.Class = p.class; strings.HasPrefix(p.class, classMoney) {
+		c.Text = grouped(c.Text)
+	}
 	if p.badge && c.Text != "" {
 		c.Badge = badgeOf(c.Text)
 	}
@@ -260,6 +286,9 @@ func clip(s string) string {
 	return s
 }
 
+// oneLine returns a text as one bounded line that is safe to show.
+func oneLine(s string) string { return juno.Clean(strings.ReplaceAll(clip(s), "\n", " ")) }
+
 // cleanLines returns a text of several lines that is safe to show.
 func cleanLines(s string) string {
 	lines := strings.Split(strings.ReplaceAll(s, "\t", "    "), "\n")
@@ -274,7 +303,7 @@ func cellOf(column *juno.Column, v *juno.Value) Cell {
 	if v.Kind == juno.Null {
 		return Cell{}
 	}
-	c := Cell{Text: juno.Clean(strings.ReplaceAll(clip(plain(v)), "\n", " "))} // it is one line
+	c := Cell{Text: oneLine(plain(v))}
 	switch column.Kind {
 	case juno.Instant:
 		c.Time, c.Text = c.Text, shortTime(c.Text)

@@ -22,7 +22,8 @@ type visit struct {
 	page   string // its pattern
 	index  string // of the entry that the path names
 	values url.Values
-	moved  bool // the moment was just chosen: the address is to name it
+	moved  bool           // the moment was just chosen: the address is to name it
+	scales map[string]int // decimal places of the currencies that were looked up
 
 	// Newest is the last entry of the ledger, At the one that the page is read at.
 	Newest juno.Head
@@ -139,6 +140,12 @@ func (v *visit) Link(path string, pairs ...string) string {
 	return v.address(path, url.Values{}, pairs)
 }
 
+// dated is Link to a report for the same accounting dates.
+func (v *visit) dated(path string, pairs ...string) string {
+	return v.Link(path, append(pairs, paramFrom, v.values.Get(paramFrom), paramTo,
+		v.values.Get(paramTo))...)
+}
+
 func (v *visit) address(path string, values url.Values, pairs []string) string {
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] != "" {
@@ -168,6 +175,9 @@ func (v *visit) Now() string { return v.present().here() }
 // Path returns the path of this page.
 func (v *visit) Path() string { return v.path }
 
+// Read returns how the reader asked the nodes to be read; empty is the default.
+func (v *visit) Read() string { return v.values.Get(paramRead) }
+
 // Ledger returns the id of the ledger.
 func (v *visit) Ledger() string { return v.site.id }
 
@@ -185,17 +195,30 @@ func (v *visit) Kept() []Param {
 	return all
 }
 
-// Links returns the navigation.
-func (v *visit) Links() []NavLink {
-	var all []NavLink
+// NavGroup is a part of the navigation.
+type NavGroup struct {
+	Title string
+	Links []NavLink
+}
+
+// Links returns the navigation. Its links to reports keep the dates that the reader chose.
+func (v *visit) Links() []NavGroup {
+	var all []NavGroup
 	for _, p := range pages() {
-		if p.hidden {
+		if p.group == "" {
 			continue
+		}
+		if len(all) == 0 || all[len(all)-1].Title != p.group {
+			all = append(all, NavGroup{Title: p.group})
 		}
 		// The page of one of them, /account or /entries/{index}, belongs to the list.
 		here := p.path == v.page || p.path == v.page+"s" ||
 			p.path != "/" && strings.HasPrefix(v.page, p.path+"/")
-		all = append(all, NavLink{p.title, v.Link(p.path), here})
+		link, group := NavLink{p.title, v.Link(p.path), here}, &all[len(all)-1]
+		if p.group == groupBooks {
+			link.Href = v.dated(p.path)
+		}
+		group.Links = append(group.Links, link)
 	}
 	return all
 }
@@ -208,7 +231,12 @@ type NavLink struct {
 
 // query starts a statement at the moment that is shown.
 func (v *visit) query(text string, args ...juno.Value) (juno.Rows, error) {
-	q := juno.Query{Text: text, Args: juno.Args(args...), At: v.At}
+	return v.start(juno.Query{Text: text, Args: juno.Args(args...)})
+}
+
+// start is query for a statement with settings.
+func (v *visit) start(q juno.Query) (juno.Rows, error) {
+	q.At = v.At
 	rows, err := v.site.ledger.Query(v.ctx, q)
 	if r, vouched := rows.(interface{ Vouchers() string }); vouched && r.Vouchers() != "" {
 		v.Vouchers = r.Vouchers()
@@ -231,6 +259,11 @@ func (v *visit) one(text string, args ...juno.Value) ([]juno.Value, error) {
 
 // each calls a function with every row of an answer.
 func (v *visit) each(text string, use func(row []juno.Value), args ...juno.Value) error {
+	return v.scan(text, func(row []juno.Value) error { use(row); return nil }, args...)
+}
+
+// scan is each for a function that can fail.
+func (v *visit) scan(text string, use func(row []juno.Value) error, args ...juno.Value) error {
 	rows, err := v.query(text, args...)
 	if err != nil {
 		return err
@@ -241,7 +274,9 @@ func (v *visit) each(text string, use func(row []juno.Value), args ...juno.Value
 		if !more {
 			return rows.Err()
 		}
-		use(row)
+		if err := use(row); err != nil {
+			return err
+		}
 	}
 }
 

@@ -93,7 +93,7 @@ var arrows = map[string]string{
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
 		"internal/caller internal/sql/settings internal/typed gateway/explorer",
-	"gateway/explorer": ".",
+	"gateway/explorer": ". internal/journal internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
 	"dataset":          ". objects verify",
@@ -229,7 +229,7 @@ var testArrows = map[string]string{
 	"internal/importer": "datadir embedded",
 	"internal/exporter": "datadir embedded internal/journal",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "datadir embedded gateway wal",
+	"gateway/explorer": "contracts datadir embedded gateway verify wal",
 }
 
 // pure lists the rooms that are functions of their inputs: the same inputs give the same bytes

@@ -1,0 +1,254 @@
+package explorer
+
+import (
+	"cmp"
+	"encoding/json"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	"juno"
+)
+
+// Chart is the place of a chart by accounting date. The page asks for its points once it is shown.
+type Chart struct {
+	Href       string
+	Currency   string
+	Currencies []NavLink
+}
+
+const (
+	// periodsMax and periodsMin bound the points of a chart. Each point reads every balance, so a
+	// chart has fewer of them where it would read more than chartBalancesMax.
+	periodsMax, periodsMin = 48, 4
+	chartBalancesMax       = 500_000
+	// datesSQL estimates the first and the last accounting date from both ends of the journal.
+	datesSQL = "SELECT min(date), max(date) FROM (" +
+		"SELECT date FROM (SELECT date FROM journal WHERE log_index > 0 " +
+		"ORDER BY log_index LIMIT 2000) a UNION ALL " +
+		"SELECT date FROM (SELECT date FROM journal WHERE log_index > 0 " +
+		"ORDER BY log_index DESC LIMIT 2000) b) d"
+
+	paramChart = "chart" // the currency of the chart
+)
+
+// chartOf returns the chart of a report, nil if it has no currency.
+func (v *visit) chartOf(report string, f filter, currencies []string) *Chart {
+	if len(currencies) == 0 {
+		return nil
+	}
+	c := &Chart{Currency: currencies[0]}
+	if chosen := v.values.Get(paramChart); slices.Contains(currencies, chosen) {
+		c.Currency = chosen
+	}
+	for _, currency := range currencies[:min(len(currencies), currenciesMax)] {
+		c.Currencies = append(c.Currencies,
+			NavLink{currency, v.here(paramChart, currency), currency == c.Currency})
+	}
+	c.Href = v.Link("/chart", "report", report, paramAccount, f[paramAccount], paramFrom,
+		f[paramFrom], paramTo, f[paramTo], paramCurrency, c.Currency)
+	return c
+}
+
+// plot is the points of a chart.
+type plot struct {
+	Labels []string `json:"labels"`
+	Series []series `json:"series"`
+}
+
+// series is one line, or one set of bars. Values are only drawn; the legend shows Texts, which are
+// exact.
+type series struct {
+	Label  string    `json:"label"`
+	Bars   bool      `json:"bars"`
+	Values []float64 `json:"values"`
+	Texts  []string  `json:"texts"`
+}
+
+// measure is what a series shows: the net debit of some kinds of accounts, or of all without any.
+type measure struct {
+	label  string
+	kinds  []string
+	credit bool // with the opposite sign
+	bars   bool
+}
+
+var measures = map[string][]measure{
+	"balance-sheet": {
+		{label: "Assets", kinds: []string{"asset"}},
+		{label: "Liabilities", kinds: []string{"liability"}, credit: true},
+		{label: "Net assets", kinds: []string{"asset", "liability"}},
+	},
+	"income-statement": {
+		{label: "Income", kinds: []string{"income"}, credit: true, bars: true},
+		{label: "Expenses", kinds: []string{"expense"}, bars: true},
+		{label: "Net income", kinds: []string{"income", "expense"}, credit: true},
+	},
+	"statement": {{label: "Balance"}},
+}
+
+// servePlot answers with the points of a report's chart.
+func (v *visit) servePlot(w http.ResponseWriter) error {
+	name := v.values.Get("report")
+	shown := slices.Clone(measures[name])
+	if shown == nil {
+		return missing("chart " + juno.Clean(name))
+	}
+	var r report
+	err := r.readForm(v, []string{paramAccount, paramFrom, paramTo, paramCurrency})
+	if err != nil {
+		return err
+	}
+	var c conditions
+	c.compare("currency =", r.filter[paramCurrency])
+	if account := r.filter[paramAccount]; account != "" {
+		condition, err := v.posts("account", account)
+		if err != nil {
+			return err
+		}
+		c = append(c, condition)
+	}
+	if name == "statement" {
+		sign, err := v.bookSign(r.filter[paramAccount], true)
+		if err != nil {
+			return err
+		}
+		shown[0].credit = sign > 0
+	}
+	periods, err := v.periods(r.filter)
+	if err != nil {
+		return err
+	}
+	p, err := v.plot(shown, periods, c, r.filter[paramCurrency])
+	if err != nil {
+		return err
+	}
+	return serveJSON(w, p)
+}
+
+// plot reads the balances at the end of each period. A chart with bars shows their changes.
+func (v *visit) plot(shown []measure, periods []period, c conditions, in string) (*plot, error) {
+	p := &plot{Labels: []string{}, Series: make([]series, len(shown))}
+	before := make([]juno.Amount, len(shown))
+	if shown[0].bars && len(periods) > 0 && periods[0].first.Year() > 1 {
+		var err error
+		if before, err = v.measure(shown, periods[0].first.AddDate(0, 0, -1), c); err != nil {
+			return nil, err
+		}
+	}
+	for _, period := range periods {
+		after, err := v.measure(shown, period.last, c)
+		if err != nil {
+			return nil, err
+		}
+		p.Labels = append(p.Labels, period.label)
+		for i, m := range shown {
+			amount, errSub := after[i].Sub(before[i])
+			text, err := v.money(amount, in)
+			if err = cmp.Or(errSub, err); err != nil {
+				return nil, err
+			}
+			value, _ := amount.Rat().Float64()
+			s := &p.Series[i]
+			*s = series{m.label, m.bars, append(s.Values, value), append(s.Texts, text)}
+		}
+		if shown[0].bars {
+			before = after
+		}
+	}
+	return p, nil
+}
+
+// measure returns the value of each series at the end of a day.
+func (v *visit) measure(shown []measure, day time.Time, c conditions) ([]juno.Amount, error) {
+	values := make([]juno.Amount, len(shown))
+	text := "SELECT kind, sum(net_debit) FROM balances(?)" + c.where() + " GROUP BY kind"
+	return values, v.scan(text, func(row []juno.Value) error {
+		debit, err := amountOf(&row[1])
+		for i := 0; i < len(shown) && err == nil; i++ {
+			switch m := &shown[i]; {
+			case m.kinds != nil && !slices.Contains(m.kinds, row[0].Text):
+			case m.credit:
+				values[i], err = values[i].Sub(debit)
+			default:
+				values[i], err = values[i].Add(debit)
+			}
+		}
+		return err
+	}, juno.TextValue(day.Format(time.DateOnly)))
+}
+
+// period is the days of one point of a chart, both included.
+type period struct {
+	label       string
+	first, last time.Time
+}
+
+// periods divides the dates of a filter. An open end is that of the journal.
+func (v *visit) periods(f filter) ([]period, error) {
+	row, err := v.one(datesSQL)
+	if err != nil || row == nil {
+		return nil, err
+	}
+	from, errFrom := time.Parse(time.DateOnly, cmp.Or(f[paramFrom], row[0].Text))
+	to, errTo := time.Parse(time.DateOnly, cmp.Or(f[paramTo], row[1].Text))
+	if errFrom != nil || errTo != nil { // the journal is empty
+		return nil, nil
+	}
+	row, err = v.one("SELECT count(*) FROM (SELECT 1 FROM accounts WHERE name > '' LIMIT ?) a",
+		juno.IntegerValue(chartBalancesMax/periodsMin))
+	if err != nil || row == nil {
+		return nil, err
+	}
+	return divide(from, to, int(min(chartBalancesMax/max(row[0].Integer, 1), periodsMax))), nil
+}
+
+// divide returns the days, months, quarters or years from one day to another: the shortest of which
+// there are at most so many, or else the last years.
+func divide(from, to time.Time, most int) []period {
+	var all []period
+	for _, months := range []int{0, 1, 3, 12} {
+		all = all[:0]
+		last := to
+		for ; !last.Before(from) && len(all) < most; last = last.AddDate(0, 0, -1) {
+			p := periodUpTo(last, months)
+			if p.first.Before(from) {
+				p.first = from
+			}
+			all, last = append(all, p), p.first
+		}
+		if last.Before(from) {
+			break
+		}
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// periodUpTo returns the calendar period of some months, or the day for 0, as far as a day.
+func periodUpTo(day time.Time, months int) period {
+	if months == 0 {
+		return period{day.Format(time.DateOnly), day, day}
+	}
+	number := (int(day.Month()) - 1) / months
+	first := time.Date(day.Year(), time.Month(number*months+1), 1, 0, 0, 0, 0, time.UTC)
+	p := period{day.Format("2006"), first, day}
+	switch months {
+	case 1:
+		p.label = day.Format("2006-01")
+	case 3:
+		p.label += " Q" + strconv.Itoa(number+1)
+	}
+	return p
+}
+
+func serveJSON(w http.ResponseWriter, value any) error {
+	text, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	_, _ = w.Write(text) // the reader has gone if this fails
+	return nil
+}

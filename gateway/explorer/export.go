@@ -1,0 +1,44 @@
+package explorer
+
+import (
+	"encoding/json"
+	"net/url"
+
+	"juno"
+)
+
+// Export is the ways to take away the result of a statement, with all its rows. The files and the
+// receipt are pinned to the entry that the page shows, so they match it whatever commits later.
+type Export struct {
+	Spreadsheet string // CSV with formulas escaped, which package gateway serves
+	CSV, JSON   string
+	Console     string // the statement in the SQL console; empty on that page
+	Receipt     string // the body of POST /v1/query/receipt
+	Name        string // of the files, without the extension
+	At          juno.Index
+}
+
+// export returns the downloads of a statement without arguments.
+func (v *visit) export(name string, q juno.Query) (*Export, error) {
+	request := map[string]any{"sql": q.Text, "at": v.At}
+	values := url.Values{"sql": {q.Text}, paramAt: {indexText(v.At)}}
+	for name, value := range map[string]string{"dialect": q.Dialect, "timezone": q.TimeZone} {
+		if value != "" {
+			request[name] = value
+			values.Set(name, value)
+		}
+	}
+	if read := v.values.Get(paramRead); read != "" {
+		values.Set(paramRead, read)
+	}
+	body, err := json.Marshal(request)
+	query := values.Encode()
+	e := &Export{
+		Spreadsheet: "/sql.csv?name=" + name + "&" + query, CSV: "/v1/query?format=csv&" + query,
+		JSON: "/v1/query?" + query, Receipt: string(body), Name: name, At: v.At,
+	}
+	if v.page != "/sql" {
+		e.Console = v.Link("/sql", "sql", q.Text)
+	}
+	return e, err
+}

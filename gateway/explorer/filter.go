@@ -1,0 +1,253 @@
+package explorer
+
+import (
+	"errors"
+	"net/http"
+	"regexp"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"juno"
+)
+
+// The parameters that narrow a report.
+const (
+	paramAccount   = "account" // with the accounts below it
+	paramFrom      = "from"    // accounting dates, both included
+	paramTo        = "to"
+	paramCurrency  = "currency"
+	paramMin       = "min"
+	paramMax       = "max"
+	paramReference = "reference"
+	paramTag       = "tag" // key, or key=value
+	paramText      = "text"
+	paramSection   = "section"
+)
+
+const (
+	// separator divides the name of an account into those of its parents.
+	separator = ":"
+	// firstDate and lastDate are the ends of a period that has none.
+	firstDate, lastDate = "0001-01-01", "9999-12-31"
+	// filterBytesMax bounds the value of a filter, which every link of its page repeats.
+	filterBytesMax = 1024
+	// suggestionsMax is how many names a field offers while the reader types.
+	suggestionsMax = 200
+)
+
+// Field is an input of a filter form.
+type Field struct {
+	Name, Label, Type, Placeholder, Value string
+}
+
+var fields = map[string]Field{
+	paramAccount:   {Label: "Account", Type: "search", Placeholder: "with its subaccounts"},
+	paramFrom:      {Label: "From", Type: "date"},
+	paramTo:        {Label: "To", Type: "date"},
+	paramCurrency:  {Label: "Currency", Type: "search"},
+	paramMin:       {Label: "Amount from", Type: "search"},
+	paramMax:       {Label: "Amount to", Type: "search"},
+	paramReference: {Label: "Reference", Type: "search"},
+	paramTag:       {Label: "Tag", Type: "search", Placeholder: "key[=value]"},
+	paramText:      {Label: "Text", Type: "search"},
+}
+
+// filter is the checked values of a form, by parameter. Statements have them as literals, so that
+// the page, its downloads, its receipt and the SQL console share one text.
+type filter map[string]string
+
+// report is what the pages with filters have in common.
+type report struct {
+	Subtitle string
+	Fields   []Field
+	Accounts []string // to suggest
+	Filtered bool
+	Error    *sqlError // why there is no result
+	Export   *Export
+
+	filter filter
+	status int
+}
+
+// Status returns the HTTP status of the page; 0 is OK.
+func (r *report) Status() int { return r.status }
+
+// run reads the form and calls build. A value or a statement that is refused is shown below the
+// form, where the reader can correct it.
+func (r *report) run(v *visit, params []string, build func() error) error {
+	err := r.readForm(v, params)
+	if err != nil {
+		r.status = http.StatusBadRequest
+	} else if err = r.suggest(v); err == nil {
+		err = build()
+	}
+	var refused *juno.QueryError
+	if errors.As(err, &refused) {
+		r.Error = &sqlError{Message: juno.Clean(refused.Message), Hint: juno.Clean(refused.Hint)}
+		r.Export, r.Subtitle, err = nil, "", nil
+	}
+	return err
+}
+
+func (r *report) readForm(v *visit, params []string) (first error) {
+	r.filter = filter{}
+	for _, name := range params {
+		field := fields[name]
+		field.Name, field.Value = name, v.values.Get(name)
+		value, err := checkFilter(&field)
+		if first == nil {
+			first = err
+		}
+		if value != "" {
+			r.filter[name] = value
+		}
+		r.Fields, r.Filtered = append(r.Fields, field), r.Filtered || field.Value != ""
+	}
+	from, to := r.filter[paramFrom], r.filter[paramTo]
+	if first == nil && to != "" && to < from {
+		return wrong("The period from %s to %s ends before it begins", from, to)
+	}
+	return first
+}
+
+// typedAmount is a decimal number, with thousands separators as pages show them or without. A
+// decimal comma, as in 12,50, is not taken for a separator.
+var typedAmount = regexp.MustCompile(`^(\d{1,38}|[1-9]\d{0,2}(,\d{3}){1,12})(\.\d{1,38})?$`)
+
+// checkFilter returns the value of a field as statements take it.
+func checkFilter(f *Field) (string, error) {
+	value := f.Value
+	switch {
+	case value == "":
+	case len(value) > filterBytesMax:
+		return "", wrong("%s: %d bytes, at most %d", f.Label, len(value), filterBytesMax)
+	case !utf8.ValidString(value) || strings.ContainsRune(value, 0):
+		return "", wrong("%s: %s is not valid text", f.Label, juno.Clean(value))
+	case f.Type == "date":
+		if _, err := time.Parse(time.DateOnly, value); err != nil || value < firstDate {
+			return "", wrong("%s: %s is not a date such as 2026-01-31", f.Label, juno.Clean(value))
+		}
+	case f.Name == paramMin || f.Name == paramMax:
+		if value = strings.TrimSpace(value); !typedAmount.MatchString(value) {
+			return "", wrong("%s: %s is not an amount such as 1250.50, without a sign", f.Label,
+				juno.Clean(value))
+		}
+		return strings.ReplaceAll(value, ",", ""), nil
+	}
+	return value, nil
+}
+
+// suggest lists the first accounts that begin as the chosen one does, and their parents.
+func (r *report) suggest(v *visit) error {
+	seen := map[string]bool{}
+	root, _, _ := strings.Cut(r.filter[paramAccount], separator)
+	const text = "SELECT name FROM accounts WHERE name >= ? AND name < ? ORDER BY name LIMIT ?"
+	return v.each(text, func(row []juno.Value) {
+		for _, name := range lineage(row[0].Text, 0) {
+			if !seen[name] && len(r.Accounts) < suggestionsMax && name == juno.Clean(name) {
+				seen[name], r.Accounts = true, append(r.Accounts, name)
+			}
+		}
+	}, juno.TextValue(root), juno.TextValue(root+lastRune), juno.IntegerValue(suggestionsMax))
+}
+
+// lineage returns the parents of an account that are longer than some bytes, and then the account.
+func lineage(name string, longerThan int) (all []string) {
+	for i := longerThan + 1; i < len(name); i++ {
+		if name[i] == separator[0] {
+			all = append(all, name[:i])
+		}
+	}
+	if len(name) > longerThan {
+		all = append(all, name)
+	}
+	return all
+}
+
+// period describes the dates of the filter.
+func (f filter) period() string {
+	switch from, to := f[paramFrom], f[paramTo]; {
+	case from != "" && to != "":
+		return from + " to " + to
+	case from != "":
+		return "From " + from
+	case to != "":
+		return "Up to " + to
+	}
+	return "All dates"
+}
+
+// conditions are the terms of a WHERE clause.
+type conditions []string
+
+// compare adds a comparison with a text, unless that is empty.
+func (c *conditions) compare(left, value string) {
+	if value != "" {
+		*c = append(*c, left+" "+quoted(value))
+	}
+}
+
+// within adds that a column names an account or one below it, unless the account is empty.
+func (c *conditions) within(column, account string) {
+	if account != "" {
+		*c = append(*c, within(column, account))
+	}
+}
+
+// amounts adds the filters on the amount and the currency of a table.
+func (c *conditions) amounts(table string, f filter) {
+	c.compare(table+".currency =", f[paramCurrency])
+	for _, bound := range [][2]string{{paramMin, ">="}, {paramMax, "<="}} {
+		if value := f[bound[0]]; value != "" {
+			*c = append(*c, table+".amount "+bound[1]+" exact("+quoted(value)+")")
+		}
+	}
+}
+
+// entries adds the filters on the date and the reference of a table.
+func (c *conditions) entries(table string, f filter) {
+	c.compare(table+".date >=", f[paramFrom])
+	c.compare(table+".date <=", f[paramTo])
+	c.compare(table+".reference =", f[paramReference])
+}
+
+func (c conditions) where() string {
+	if len(c) == 0 {
+		return ""
+	}
+	return "\nWHERE " + strings.Join(c, "\n  AND ")
+}
+
+// within returns the condition that a column names an account or one below it. The range comes
+// first, since an index can serve it; ";" follows the separator.
+func within(column, account string) string {
+	return column + " >= " + quoted(account) + " AND " + column + " < " + quoted(account+";") +
+		" AND (" + column + " = " + quoted(account) + " OR " + column + " >= " +
+		quoted(account+separator) + ")"
+}
+
+// posts returns the condition of within, or an equality if the account has no subaccounts:
+// postings and transfers are indexed by whole names only.
+func (v *visit) posts(column, account string) (string, error) {
+	parent, err := v.isParent(account)
+	if parent {
+		return within(column, account), err
+	}
+	return column + " = " + quoted(account), err
+}
+
+// isParent reports whether there are accounts below a name.
+func (v *visit) isParent(name string) (bool, error) {
+	row, err := v.one("SELECT name FROM accounts WHERE name >= ? AND name < ? LIMIT 1",
+		juno.TextValue(name+separator), juno.TextValue(name+";"))
+	return row != nil, err
+}
+
+// contains returns the condition that a column contains a text, in upper or lower case.
+func contains(column, text string) string {
+	return "regexp(" + quoted("(?i)"+regexp.QuoteMeta(text)) + ", " + column + ")"
+}
+
+// quoted returns a text as SQL writes it.
+func quoted(s string) string { return "'" + strings.ReplaceAll(s, "'", "''") + "'" }

@@ -1,0 +1,70 @@
+package explorer
+
+import (
+	"strings"
+
+	"juno"
+)
+
+// grouped returns a number with thousands separators. It works on the digits, so nothing is
+// rounded; a fraction such as 1%3 is returned as it is.
+func grouped(number string) string {
+	digits, negative := strings.CutPrefix(number, "-")
+	whole, _, _ := strings.Cut(digits, ".")
+	if strings.Trim(whole, "0123456789") != "" {
+		return number
+	}
+	var b strings.Builder
+	if negative {
+		b.WriteByte('-')
+	}
+	for i := range len(whole) {
+		if i > 0 && (len(whole)-i)%3 == 0 {
+			b.WriteByte(',')
+		}
+		b.WriteByte(whole[i])
+	}
+	return b.String() + digits[len(whole):]
+}
+
+// padded returns a decimal number with at least so many places.
+func padded(number string, scale int) string {
+	have := max(places(number)-1, 0)
+	if have >= scale || strings.Trim(number, "-.0123456789") != "" {
+		return number
+	}
+	if have == 0 {
+		number += "."
+	}
+	return number + strings.Repeat("0", scale-have)
+}
+
+// scale returns the decimal places of a currency, 0 if it fixes none.
+func (v *visit) scale(currency string) (int, error) {
+	if scale, known := v.scales[currency]; known {
+		return scale, nil
+	}
+	if v.scales == nil {
+		v.scales = map[string]int{}
+	}
+	// The table is read in order of name, so one statement serves the following currencies, too.
+	v.scales[currency] = 0
+	err := v.each("SELECT name, scale FROM currencies WHERE name >= ? ORDER BY name LIMIT ?",
+		func(row []juno.Value) { v.scales[row[0].Text] = int(row[1].Integer) },
+		juno.TextValue(currency), juno.IntegerValue(partsMax))
+	return v.scales[currency], err
+}
+
+// money returns an amount with thousands separators and the places of its currency.
+func (v *visit) money(a juno.Amount, currency string) (string, error) {
+	scale, err := v.scale(currency)
+	return grouped(padded(a.String(), scale)), err
+}
+
+// amountOf returns the amount in a cell. NULL is zero.
+func amountOf(v *juno.Value) (juno.Amount, error) {
+	if v.Kind == juno.Null {
+		return juno.Amount{}, nil
+	}
+	return juno.ParseAmount(plain(v))
+}

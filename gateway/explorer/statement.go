@@ -1,0 +1,182 @@
+package explorer
+
+import (
+	"encoding/json"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// statementPage is the postings of an account and its subaccounts in a period, by accounting date.
+type statementPage struct {
+	report
+	Account string
+	Tabs    []NavLink
+	Summary Table
+	Chart   *Chart
+	Lines   Table
+}
+
+// Heading returns the title of the page.
+func (s *statementPage) Heading() string {
+	if s.Account == "" {
+		return "Statement"
+	}
+	return s.Account
+}
+
+const (
+	// statementRows is how many lines of a statement a page shows.
+	statementRows = 100
+
+	summarySQL = "SELECT currency, " +
+		"fixed(total(iif(line = 'opening', book_balance, NULL)), currency) AS opening, " +
+		"fixed(total(debit), currency) AS debits, fixed(total(credit), currency) AS credits, " +
+		"fixed(total(iif(line = 'closing', book_balance, NULL)), currency) AS closing " +
+		"FROM %s GROUP BY currency ORDER BY currency LIMIT ?"
+	// linesSQL takes the counterparties and the source of the lines.
+	linesSQL = "SELECT s.date, s.line, s.log_index, s.reference, s.memo, s.account,\n" +
+		"  %s AS counterparties,\n" +
+		"  fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit,\n" +
+		"  fixed(s.book_balance, s.currency) AS balance, s.currency\nFROM %s"
+	// shownLinesSQL takes the same, and the column of the account if there are several.
+	shownLinesSQL = "SELECT s.date, s.log_index, s.memo, %[3]s %[1]s AS counterparties, " +
+		"fixed(s.debit, s.currency) AS debit, fixed(s.credit, s.currency) AS credit, " +
+		"fixed(s.book_balance, s.currency) AS balance, s.currency FROM %[2]s LIMIT ? OFFSET ?"
+)
+
+func buildStatement(v *visit) (any, error) {
+	s := &statementPage{}
+	params := []string{paramAccount, paramFrom, paramTo, paramCurrency}
+	return s, s.run(v, params, func() error {
+		if account := s.filter[paramAccount]; account != "" {
+			s.Account = juno.Clean(account)
+			return s.read(v, account)
+		}
+		return nil
+	})
+}
+
+func (s *statementPage) read(v *visit, account string) (err error) {
+	s.Subtitle, s.Summary.Caption = s.filter.period(), "Summary"
+	s.Summary.Empty = "Nothing is posted to it in these dates or before them."
+	s.Summary.Stack = true
+	var c conditions
+	c.compare("s.currency =", s.filter[paramCurrency])
+	source := "account_statement(" + quoted(account) + ", " + quotedOrNull(s.filter[paramFrom]) +
+		", " + quotedOrNull(s.filter[paramTo]) + ") s"
+	_, err = v.table(&s.Summary, partsMax, fmt.Sprintf(summarySQL, source+c.where()),
+		juno.IntegerValue(partsMax))
+	if err != nil {
+		return err
+	}
+	if s.Tabs, err = v.accountTabs(account); err != nil {
+		return err
+	}
+	text := fmt.Sprintf(linesSQL, lineCounterparties("group_concat"), source+c.where())
+	if s.Export, err = v.export("statement", juno.Query{Text: text}); err != nil {
+		return err
+	}
+	var currencies []string
+	for _, row := range s.Summary.Rows {
+		currencies = append(currencies, row[0].Text)
+	}
+	s.Chart = v.chartOf("statement", s.filter, currencies)
+	return s.lines(v, account, source+append(c, "s.line = 'posting'").where())
+}
+
+// lines reads one page of the postings.
+func (s *statementPage) lines(v *visit, account, source string) error {
+	skip := uint64(0)
+	if after := v.values.Get(paramAfter); after != "" {
+		var err error
+		if skip, err = strconv.ParseUint(after, 10, 31); err != nil {
+			return wrong("%s is not the number of a line", juno.Clean(after))
+		}
+		s.Lines.Newer = v.here()
+		if skip > statementRows {
+			s.Lines.Newer = v.here(paramAfter, fmt.Sprint(skip-statementRows))
+		}
+	}
+	parent, err := v.isParent(account)
+	if err != nil {
+		return err
+	}
+	own := ""
+	if parent {
+		own = "s.account, "
+	}
+	s.Lines.Caption, s.Lines.Empty, s.Lines.Stack = "Postings by date", "No postings.", true
+	more, err := v.table(&s.Lines, statementRows,
+		fmt.Sprintf(shownLinesSQL, lineCounterparties("json_group_array"), source, own),
+		juno.IntegerValue(statementRows+1), juno.IntegerValue(int64(skip)))
+	if more {
+		s.Lines.Older = v.here(paramAfter, fmt.Sprint(skip+statementRows))
+	}
+	return err
+}
+
+func quotedOrNull(s string) string {
+	if s == "" {
+		return "NULL"
+	}
+	return quoted(s)
+}
+
+func lineCounterparties(aggregate string) string {
+	return counterparties(aggregate, "s.account", "s.debit IS NOT NULL",
+		"x.log_index = s.log_index AND x.entry = s.entry AND x.currency = s.currency")
+}
+
+// counterparties returns an expression that aggregates the accounts that an account paid, if the
+// condition paid holds, or otherwise those that paid it. The condition same selects the rows x of
+// the entry. Where several accounts pay several others, transfers name only the transit account,
+// and the postings on the other side take its place.
+func counterparties(aggregate, account, paid, same string) string {
+	other := "iif(" + paid + ", x.target, x.source)"
+	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +
+		", x.source, x.target) = " + account
+	return "CASE WHEN EXISTS (SELECT 1" + transfers + " AND " + other + " = " +
+		quoted(journal.Transit) + ")\n    THEN (SELECT " + aggregate + "(DISTINCT x.account) " +
+		"FROM postings x\n      WHERE " + same + "\n      AND x.side = iif(" + paid +
+		", 'C', 'D'))\n    ELSE (SELECT " + aggregate + "(DISTINCT " + other + ")" + transfers +
+		") END"
+}
+
+// partiesMax is how many counterparties a cell names.
+const partiesMax = 3
+
+// parties returns the cell of a JSON array of accounts.
+func (v *visit) parties(array string) Cell {
+	var names []string
+	if json.Unmarshal([]byte(array), &names) != nil {
+		return Cell{}
+	}
+	var c Cell
+	for _, name := range names[:min(len(names), partiesMax)] {
+		c.Parts = append(c.Parts, Cell{Text: juno.Clean(name), Href: toAccount(v, name)})
+	}
+	if n := len(names) - partiesMax; n > 0 {
+		c.Parts = append(c.Parts, Cell{Text: "and " + counted(n, "other")})
+	}
+	return c
+}
+
+// accountTabs returns the links between the pages of an account, or of a parent of accounts.
+func (v *visit) accountTabs(name string) ([]NavLink, error) {
+	tabs := []NavLink{
+		{"Statement", v.dated("/statement", paramAccount, name), v.page == "/statement"},
+		{"Journal", v.dated("/journal", paramAccount, name), false},
+	}
+	row, err := v.one("SELECT name FROM accounts WHERE name = ? LIMIT 1", juno.TextValue(name))
+	if row != nil {
+		tabs = append(tabs, NavLink{"Account", toAccount(v, name), v.page == "/account"})
+	}
+	if i := strings.LastIndex(name, separator); i > 0 {
+		tabs = append(tabs, NavLink{"Parent", v.dated("/statement", paramAccount, name[:i]), false})
+	}
+	return tabs, err
+}

@@ -1,0 +1,103 @@
+package explorer
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// transfersPage lists payments from the newest.
+type transfersPage struct {
+	report
+	Table Table
+}
+
+const (
+	transfersSQL = "SELECT t.transfer_id, t.log_index, t.date, t.source, t.target,\n" +
+		"  fixed(t.amount, t.currency) AS amount, t.currency, t.kind, t.reference, t.memo,\n" +
+		"  t.actor, t.committed_at\nFROM transfers t"
+	shownTransfersSQL = "SELECT t.date, t.log_index, t.memo, t.source, t.target, " +
+		"fixed(t.amount, t.currency) AS amount, t.currency, t.committed_at, t.transfer_id " +
+		"FROM transfers t"
+	transfersOrder = "\nORDER BY t.log_index DESC, t.op DESC"
+)
+
+func buildTransfers(v *visit) (any, error) {
+	before, err := v.before("name of a transfer")
+	if err != nil {
+		return nil, err
+	}
+	p := &transfersPage{Table: Table{
+		Caption: "Transfers, the newest first", Empty: "No money has moved yet.", Stack: true,
+	}}
+	params := []string{
+		paramAccount, paramFrom, paramTo, paramCurrency, paramMin, paramMax, paramReference,
+		paramText,
+	}
+	return p, p.run(v, params, func() error { return p.read(v, before) })
+}
+
+func (p *transfersPage) read(v *visit, before place) (err error) {
+	var c conditions
+	if account := p.filter[paramAccount]; account != "" {
+		source, err := v.posts("t.source", account)
+		if err != nil {
+			return err
+		}
+		target, err := v.posts("t.target", account)
+		if err != nil {
+			return err
+		}
+		c = append(c, "("+source+" OR "+target+")")
+	}
+	c.entries("t", p.filter)
+	c.amounts("t", p.filter)
+	if text := p.filter[paramText]; text != "" {
+		c = append(c, contains("t.memo", text))
+	}
+	if p.Filtered {
+		p.Table.Empty = "No transfer matches the filters."
+	}
+	p.Export, err = v.export("transfers",
+		juno.Query{Text: transfersSQL + c.where() + transfersOrder})
+	if err != nil {
+		return err
+	}
+	c = append(c, "t.log_index <= ?1 AND (t.log_index < ?1 OR t.op < ?2)")
+	more, err := v.table(&p.Table, listRows, shownTransfersSQL+c.where()+transfersOrder+" LIMIT ?3",
+		juno.IndexValue(before.index), juno.IntegerValue(before.number),
+		juno.IntegerValue(listRows+1))
+	if more {
+		p.Table.Older = v.here(paramBefore, p.Table.last[len(p.Table.last)-1].Text)
+	}
+	if before.index <= v.At {
+		p.Table.Newer = v.here()
+	}
+	return err
+}
+
+// place is a transfer or a journal entry: its log entry and its number there, "4711.0".
+type place struct {
+	index  juno.Index
+	number int64
+}
+
+// String returns the place as the parameter before has it.
+func (p place) String() string { return fmt.Sprintf("%d.%d", p.index, p.number) }
+
+// before returns the place before which a list continues.
+func (v *visit) before(what string) (place, error) {
+	text := v.values.Get(paramBefore)
+	if text == "" {
+		return place{index: v.At + 1}, nil
+	}
+	entry, number, _ := strings.Cut(text, ".")
+	index, err := entryNumber(entry)
+	n, errNumber := strconv.ParseUint(number, 10, 31)
+	if err != nil || errNumber != nil {
+		return place{}, wrong("%s is not the %s", juno.Clean(text), what)
+	}
+	return place{index, int64(n)}, nil
+}

@@ -1,0 +1,206 @@
+package explorer
+
+import (
+	"strings"
+
+	"juno"
+)
+
+// The bounds of one section of a tree. What they leave out is summed in one row per parent, which
+// links to a page that continues there.
+const (
+	childrenMax   = 100 // rows directly below one row
+	levelRowsMax  = 200 // rows at one depth
+	levelsMax     = 8
+	currenciesMax = 6 // amounts in one cell
+)
+
+// sums are the amounts of a row by currency. A trial balance has two columns, other reports one.
+type sums map[string][2]juno.Amount
+
+func (s *sums) add(currency string, amounts [2]juno.Amount) (err error) {
+	if currency == "" { // the account never held anything
+		return nil
+	}
+	if *s == nil {
+		*s = sums{}
+	}
+	sum := (*s)[currency]
+	for i := 0; i < len(sum) && err == nil; i++ {
+		sum[i], err = sum[i].Add(amounts[i])
+	}
+	(*s)[currency] = sum
+	return err
+}
+
+// omitted is accounts that have no row of their own.
+type omitted struct {
+	sums  sums
+	count int
+	last  string
+}
+
+func (o *omitted) add(b *balance) error {
+	if b.account != o.last {
+		o.count, o.last = o.count+1, b.account
+	}
+	return o.sums.add(b.currency, b.amounts)
+}
+
+// node is an account, or a parent of accounts.
+type node struct {
+	name       string
+	total, own sums
+	children   []*node
+	more       omitted
+}
+
+// balance is a row of a report: an account in one currency.
+type balance struct {
+	account, currency string
+	amounts           [2]juno.Amount
+}
+
+// tree sums the balances of one section. They arrive in tree order, so its memory does not depend
+// on their number.
+type tree struct {
+	section string
+	root    node   // has the name that the report is narrowed to
+	after   string // the children of root up to this one are on earlier pages
+	earlier omitted
+	levels  [levelsMax]int // rows at each depth
+}
+
+func (t *tree) add(b *balance) error {
+	at := &t.root
+	for depth, name := range lineage(b.account, len(at.name)) {
+		if err := at.total.add(b.currency, b.amounts); err != nil {
+			return err
+		}
+		n := len(at.children)
+		switch {
+		case depth == 0 && name <= t.after:
+			return t.earlier.add(b)
+		case n > 0 && at.children[n-1].name == name:
+		case n == childrenMax || depth == levelsMax || t.levels[depth] == levelRowsMax:
+			return at.more.add(b)
+		default:
+			at.children = append(at.children, &node{name: name})
+			t.levels[depth]++
+		}
+		at = at.children[len(at.children)-1]
+	}
+	if err := at.total.add(b.currency, b.amounts); err != nil {
+		return err
+	}
+	return at.own.add(b.currency, b.amounts)
+}
+
+// treeOrder returns the ORDER BY terms that put every account right after its parent.
+func treeOrder(column string) string {
+	return "replace(" + column + ", " + quoted(separator) + ", char(1)), currency"
+}
+
+// Tree is a section of a report as people read it.
+type Tree struct {
+	Title   string
+	Columns []string // of the amounts
+	Rows    []TreeRow
+	Total   TreeRow
+}
+
+// TreeRow is an account with its subtotal, or a row that stands for several.
+type TreeRow struct {
+	Text, Href string
+	Full       string // the whole name
+	Depth      int
+	Parent     bool // the following rows of greater depth are below it
+	Note       bool // it is not an account
+	Cells      [][]Money
+}
+
+// Money is a line of a cell: an amount, or how many currencies are left out.
+type Money struct{ Amount, Currency string }
+
+// treeWriter turns a tree into rows. It keeps the first error.
+type treeWriter struct {
+	*visit
+	Tree
+	section string
+	bare    bool // the headings name the currency
+	err     error
+}
+
+func (v *visit) showTree(t *tree, title string, columns []string) (Tree, error) {
+	w := &treeWriter{visit: v, Tree: Tree{Title: title, Columns: columns}, section: t.section}
+	if w.bare = len(columns) > 1 && len(t.root.total) == 1; w.bare {
+		unit := " (" + juno.Clean(sortedKeys(t.root.total)[0]) + ")"
+		w.Columns = []string{columns[0] + unit, columns[1] + unit}
+	}
+	if t.earlier.count > 0 {
+		w.note(counted(t.earlier.count, "earlier account"), v.here(), 0, t.earlier.sums)
+	}
+	w.below(&t.root, 0)
+	w.Total = TreeRow{Text: "Total", Cells: w.cells(t.root.total)}
+	return w.Tree, w.err
+}
+
+// below adds the rows below a node.
+func (w *treeWriter) below(n *node, depth int) {
+	if n.own != nil && n.name != "" {
+		w.note(juno.Clean(n.name)+" itself", "", depth, n.own)
+	}
+	last := ""
+	for _, child := range n.children {
+		last = child.name
+		label := strings.TrimPrefix(child.name[len(n.name):], separator)
+		if label == "" || n.name == "" {
+			label = child.name
+		}
+		parent := len(child.children) > 0 || child.more.count > 0
+		w.Rows = append(w.Rows, TreeRow{
+			Text: juno.Clean(label), Full: juno.Clean(child.name), Depth: depth, Parent: parent,
+			Href: w.dated("/statement", paramAccount, child.name), Cells: w.cells(child.total),
+		})
+		if parent {
+			w.below(child, depth+1)
+		}
+	}
+	if n.more.count > 0 {
+		w.note(counted(n.more.count, "more account"),
+			w.here(paramSection, w.section, paramAccount, n.name, paramAfter, last), depth,
+			n.more.sums)
+	}
+}
+
+func (w *treeWriter) note(text, href string, depth int, s sums) {
+	w.Rows = append(w.Rows, TreeRow{
+		Text: text, Href: href, Depth: depth, Note: true, Cells: w.cells(s),
+	})
+}
+
+// cells returns the amounts of a row. Of two columns, one that is zero stays empty.
+func (w *treeWriter) cells(s sums) [][]Money {
+	cells, currencies := make([][]Money, len(w.Columns)), sortedKeys(s)
+	for i := range cells {
+		for n, currency := range currencies {
+			amount := s[currency][i]
+			if len(cells) > 1 && amount.Sign() == 0 {
+				continue
+			}
+			if len(cells[i]) == currenciesMax {
+				cells[i] = append(cells[i], Money{Amount: counted(len(currencies)-n, "other")})
+				break
+			}
+			text, err := w.money(amount, currency)
+			if w.err == nil {
+				w.err = err
+			}
+			if w.bare {
+				currency = ""
+			}
+			cells[i] = append(cells[i], Money{text, juno.Clean(currency)})
+		}
+	}
+	return cells
+}
