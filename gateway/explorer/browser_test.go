@@ -223,9 +223,10 @@ const focused = `(e => (e.name || e.innerText) + (e.matches(":focus-visible") &&
 func TestBrowserKeyboard(t *testing.T) {
 	b := openBrowser(t)
 	site := serve(t, gateway.Options{})
+	b.look(looks[2])
 	b.open(site.URL + "/accounts")
 	reached := map[string]bool{}
-	for range 60 {
+	for range 70 {
 		b.press(kb.Tab)
 		reached[eval[string](b, focused)] = true
 	}
@@ -339,7 +340,7 @@ func TestBrowserPhone(t *testing.T) {
 	b.look(looks[0])
 	for _, path := range []string{
 		"/", "/transfers", "/journal", "/account?name=alice", "/statement?account=alice",
-		"/trial-balance?at=20",
+		"/trial-balance?at=20", "/keys", "/currencies",
 	} {
 		b.open(site.URL + path)
 		if top := eval[float64](b, `document.querySelector("main").offsetTop`); top > 100 {

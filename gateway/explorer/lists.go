@@ -16,7 +16,7 @@ type tables struct {
 }
 
 func buildCurrencies(v *visit) (any, error) {
-	t := Table{Caption: "Currencies", Empty: "There is no currency yet."}
+	t := Table{Caption: "Currencies", Empty: "There is no currency yet.", Stack: true}
 	_, err := v.table(&t, listRows*4, "SELECT name AS currency, scale AS decimal_places, "+
 		"fixed(supply, name) AS in_circulation, issuer AS account, created_index "+
 		"FROM currencies ORDER BY name LIMIT ?", juno.IntegerValue(listRows*4))
@@ -29,7 +29,7 @@ const clientLooksBack = 5000
 
 func buildKeys(v *visit) (any, error) {
 	client := v.values.Get("client")
-	keys := Table{Caption: "Keys", Empty: "There is no key of that name."}
+	keys := Table{Caption: "Keys", Empty: "There is no key of that name.", Stack: true}
 	_, err := v.table(&keys, partsMax, "SELECT subject AS client, role, key_id, valid_from_index, "+
 		"valid_to_index, introduced_by, revoked_by FROM keys WHERE ?1 = '' OR subject = ?1 "+
 		"ORDER BY subject, valid_from_index LIMIT ?2", juno.TextValue(client),

@@ -98,13 +98,13 @@ async function draw(part) {
 		const ink = (name) => () => getComputedStyle(place).getPropertyValue(name);
 		const axis = {
 			font: "12px system-ui, sans-serif", stroke: ink("--dim"), grid: {stroke: ink("--line"), width: 1},
-			ticks: {show: false}, values: (_, marks) => marks.map(rough.format),
+			ticks: {show: false}, values: (_, marks) => marks.map(rough.format), size: 56,
 		};
 		const size = () => ({width: place.clientWidth, height: 220});
 		const [options, data] = (points.labels ? periodChart : balanceChart)(
 			points, place.dataset.unit, axis, ink);
 		options.axes[0].size = 28;
-		const chart = new uPlot({...size(), ...options}, data, place);
+		const chart = new uPlot({...size(), padding: [12, 36, 0, 0], ...options}, data, place);
 		charts.set(place, chart);
 		new ResizeObserver(() => chart.setSize(size())).observe(place);
 	}
