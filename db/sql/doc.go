@@ -50,18 +50,17 @@
 //
 // # Kinds
 //
-// The kind of every column is known before the first row, from the columns of the tables and from
-// what the rewriter knows of every expression. It is Null, "any", for JSON, for a mixture, and for
-// NULL by itself.
+// The kind of every column is known before the first row, from its type. It is Null, "any", for
+// a value out of JSON, for a mixture, and for NULL by itself.
 //
 // # Exactness
 //
 // An amount is canonical text ("12.5", "1%3") in a column with a collation of its own, so that
 // amounts are compared and ordered as numbers. In a calculation SQLite would read such text as a
-// binary fraction. Therefore:
+// binary fraction. Therefore, in the default dialect:
 //
-//   - + - * / and % become the exact functions add, sub, mul, div and mod, and unary minus becomes
-//     neg. Integers stay integers (7/2 is 3, as in SQL), and an overflow is an error.
+//   - + - * / and % are exact functions in Go. Integers stay integers (7/2 is 3, as in SQL), and
+//     an overflow is an error.
 //   - Decimal literals are exact: 0.1 + 0.2 is 0.3.
 //   - sum, total, avg, median and percentile are exact, as window functions too. min, max,
 //     ORDER BY, comparisons, CASE, COALESCE and UNION compare and mix amounts as amounts.
@@ -76,9 +75,9 @@
 // # Answers that are none
 //
 // SQLite shows a column beside an aggregate although it differs within the group, and adds up
-// amounts in any currencies. The rewriter refuses the first, and gives sum, total and avg the
-// currency of the amounts, so that they refuse the second (rewrite_group.go). A statement of an
-// account whose movements do not lead from its opening to its closing balance is an error, too
+// amounts in any currencies. The resolver refuses the first, and gives sum, total and avg the
+// currency of the amounts, so that they refuse the second. A statement of an account whose
+// movements do not lead from its opening to its closing balance is an error, too
 // (tables_reports.go).
 //
 // # Writing
@@ -91,7 +90,7 @@
 // # Safety
 //
 // Queries only read. The parser refuses statements other than SELECT, WITH, VALUES and EXPLAIN
-// QUERY PLAN, and the rewriter refuses unknown tables and functions. SQLite's authorizer refuses
+// QUERY PLAN, and the resolver refuses unknown tables and functions. SQLite's authorizer refuses
 // all of these again, on connections in defensive, query-only mode without extensions, attached
 // databases or temporary tables. The length of texts, the depth of expressions, rows, run time,
 // memory, disk and the number of running statements are limited (see [Options] and lite.go). A

@@ -1,6 +1,10 @@
 package resolve
 
-import "juno/internal/sql/parse"
+import (
+	"slices"
+
+	"juno/internal/sql/parse"
+)
 
 // impliedName returns the name that PostgreSQL gives to a result column without an alias.
 func impliedName(e *parse.Expr) string {
@@ -62,4 +66,19 @@ func firstName(b *parse.Body) string {
 		return b.Select.Results[0].Alias.Text
 	}
 	return impliedName(b.Select.Results[0].Expr)
+}
+
+// nameAsDefined spells the columns of a statement as they are defined, where names match in any
+// case. If none is in parentheses, it keeps how they are written as well.
+func (rel *relation) nameAsDefined() {
+	bare := !slices.ContainsFunc(rel.outputs, func(o output) bool {
+		return o.src != nil && o.src.Parens
+	})
+	for i, o := range rel.outputs {
+		if c := &rel.query.Columns[i]; o.defined != "" {
+			if c.Name = o.defined; bare {
+				c.Written = o.name
+			}
+		}
+	}
 }

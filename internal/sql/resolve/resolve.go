@@ -82,11 +82,7 @@ func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
 			"one query cannot read both the catalog and the ledger")
 	}
 	r.out.Query = result.query
-	for i, o := range result.outputs {
-		if c := &result.query.Columns[i]; o.defined != "" {
-			c.Name, c.Written = o.defined, o.name
-		}
-	}
+	result.nameAsDefined()
 	return r.out, nil
 }
 
