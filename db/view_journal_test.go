@@ -228,6 +228,14 @@ var reportCases = []queryCase{
 	{"SELECT * FROM balances('2023-01-30')", ""},
 	{"SELECT account FROM balances('2024-01-01') LIMIT 1", "a"},
 	{
+		"SELECT account FROM balances('2023-02-10') WHERE account = 'tax' OR " +
+			"(account = 'assets:bank' AND currency = 'USD') ORDER BY 1", "assets:bank;tax",
+	},
+	{
+		"SELECT count(*), count(a.account) FROM balances('2023-02-10') a " +
+			"FULL JOIN balances('2023-02-10') b USING (account, currency)", "4|4",
+	},
+	{
 		"SELECT * FROM balances('2023-02-10')",
 		"assets:bank|asset|USD|66|66;expenses:rent|expense|USD|42|42;" +
 			"income:sales|income|USD|-100|100;tax|liability|USD|-8|8",

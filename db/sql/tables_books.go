@@ -144,6 +144,8 @@ func balancesTable() *tableInfo {
 		name: "balances", usage: "balances(date)", args: [2]int{1, 1}, takes: []kind{kindDate},
 		doc:   "the balances that are not zero at the end of an accounting date",
 		order: []string{"account", "currency"},
+		// A condition on the account narrows the scan, so row numbers cannot identify the rows.
+		key: "account, currency, argument1, as_of",
 	}, []field[row]{
 		f("account", kindText, pushAccount, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),
