@@ -36,6 +36,11 @@ func TestBooksSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
 }
 
+// TestAuditSession does so with the audit recipes.
+func TestAuditSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "AUDIT.md"))
+}
+
 // TestHTTPSession does so with the examples of the HTTP API.
 func TestHTTPSession(t *testing.T) {
 	testenv.Long(t)

@@ -36,10 +36,13 @@ func Verb(tools Tools) cli.Verb {
 		Help: `  juno demo
   juno demo --dir /tmp/demo --batch
   juno demo --alone
+  juno demo --audit books
 
 Runs four juno server processes and one client on this machine, for about half a minute. --alone
 uses an embedded ledger instead. The demo ends in the shell, or exits if there is no terminal or
 with --batch. It leaves no process running.
+
+--audit only creates an embedded ledger with the invented books that docs/AUDIT.md examines.
 `,
 		Setup: func(set *flag.FlagSet) cli.Action { return setup(set, tools) },
 	}
@@ -49,11 +52,19 @@ func setup(set *flag.FlagSet, tools Tools) cli.Action {
 	dir := set.String("dir", "", "create the ledger in this `directory`, and keep it")
 	batch := set.Bool("batch", false, "exit at the end instead of opening the shell")
 	alone := set.Bool("alone", false, "use an embedded ledger, without a server")
+	audit := set.String("audit", "", "create the sample books in this `directory`")
 	writer := set.String("writer", "",
 		"internal: send payments in this `directory` until killed")
 	return func(ctx context.Context, c cli.Console, _ []string) error {
 		if *writer != "" {
 			return writeUntilKilled(ctx, c, *writer)
+		}
+		if *audit != "" {
+			if err := createSampleBooks(ctx, *audit); err != nil {
+				return err
+			}
+			fmt.Fprintf(c.Out, "sample books in %s\n", *audit)
+			return nil
 		}
 		// A terminal that is closed takes the demo with it, and everything that it has made.
 		ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)

@@ -1,0 +1,77 @@
+package demo
+
+import (
+	"context"
+	_ "embed"
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/embedded"
+	"juno/vfs"
+)
+
+//go:embed sample_books.txt
+var sampleBooks string
+
+// createSampleBooks creates the ledger of docs/AUDIT.md. Audit queries depend on commit times, so
+// the ledger runs on a clock that shows the time of each line.
+func createSampleBooks(ctx context.Context, path string) (err error) {
+	created := time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
+	_, err = embedded.Create(vfs.OS{}, path, embedded.CreateOptions{
+		Clients: []string{"cora", "ben", "sam"}, Created: juno.Millis(created),
+	})
+	if err != nil {
+		return err
+	}
+	var clock atomic.Int64
+	clock.Store(created)
+	ledger, err := embedded.Open(path, embedded.Options{
+		Clock: func() juno.Millis { return juno.Millis(clock.Load()) },
+	})
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, ledger.Close()) }()
+	for line := range strings.Lines(sampleBooks) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		stamp, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		at, err := time.Parse("2006-01-02T15:04Z07:00", stamp)
+		if err != nil {
+			return err
+		}
+		clock.Store(at.UnixMilli())
+		name, text, _ := strings.Cut(rest, " ")
+		if err := submitSample(ctx, ledger, name, text); err != nil {
+			return fmt.Errorf("sample command of %s: %w", stamp, err)
+		}
+	}
+	return nil
+}
+
+// submitSample submits the command of one line, and checks that it has the planned outcome.
+func submitSample(ctx context.Context, ledger *embedded.Ledger, name, text string) error {
+	client, err := ledger.Client(name)
+	if err != nil {
+		return err
+	}
+	if text == "rotate" {
+		outcome, err := client.Rotate(ctx)
+		return errors.Join(err, outcome.Err)
+	}
+	text, refused := strings.CutPrefix(text, "refused ")
+	outcomes, err := client.Submit(ctx, []string{text}, juno.Single, nil)
+	if err != nil {
+		return err
+	}
+	outcome := outcomes[0]
+	if outcome.Err == nil && (outcome.Result.Status == juno.StatusOK) == refused {
+		return fmt.Errorf("unexpected result %q", outcome.Result.Message)
+	}
+	return outcome.Err
+}
