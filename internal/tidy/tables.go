@@ -218,11 +218,10 @@ var testArrows = map[string]string{
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",
 	"gateway":     "db/sql embedded",
-	"postgres":    "contracts datadir db/sql embedded wal",
+	"postgres":    "contracts datadir embedded wal",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
-	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference " +
-		"internal/sql/builtin",
+	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.

@@ -16,7 +16,8 @@ func (p *Parser) StartsQuery() bool {
 		if end := int(p.PeekAt(n).close); end > 0 {
 			after := p.tokens[end+1]
 			if after.Kind != TokenEnd && !after.Is(TokenSymbol, ")") &&
-				!after.Is(TokenSymbol, ";") && (after.Kind != TokenWord || !afterQuery[after.Text]) {
+				!after.Is(TokenSymbol, ";") &&
+				(after.Kind != TokenWord || !afterQuery[after.Text]) {
 				return false
 			}
 		}
