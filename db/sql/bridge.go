@@ -155,29 +155,32 @@ func (s *site) read(tls *libc.TLS, count int32, words uintptr) ([]types.Value, e
 		s.values = make([]types.Value, count)
 	}
 	for i := range s.values {
-		var ok bool
-		if s.values[i], ok = readValue(tls, *element[uintptr](words, i)); !ok {
+		if !readValue(tls, *element[uintptr](words, i), &s.values[i]) {
 			return nil, s.call.Budget.(*run).memory.Refusal()
 		}
 	}
 	return s.values, nil
 }
 
-// readValue reads an argument. It fails if SQLite has no memory to show it.
-func readValue(tls *libc.TLS, word uintptr) (_ types.Value, ok bool) {
+// readValue reads an argument. It fails if SQLite has no memory to show it. It sets v field by
+// field, which is much faster than a copy of a value that has just been built.
+func readValue(tls *libc.TLS, word uintptr, v *types.Value) (ok bool) {
+	v.Class, v.Int, v.Float, v.Text = types.Null, 0, 0, ""
 	switch lite.Xsqlite3_value_type(tls, word) {
-	case lite.SQLITE_NULL:
-		return types.Value{}, true
 	case lite.SQLITE_INTEGER:
-		return types.Int(lite.Xsqlite3_value_int64(tls, word)), true
+		v.Class, v.Int = types.Integer, lite.Xsqlite3_value_int64(tls, word)
 	case lite.SQLITE_FLOAT:
-		return types.Real(lite.Xsqlite3_value_double(tls, word)), true
+		v.Class, v.Float = types.Float, lite.Xsqlite3_value_double(tls, word)
 	case lite.SQLITE_BLOB:
 		start, n := lite.Xsqlite3_value_blob(tls, word), lite.Xsqlite3_value_bytes(tls, word)
-		return types.Bytes(view(start, n)), start != 0 || n == 0
+		v.Class, v.Text = types.Blob, view(start, n)
+		return start != 0 || n == 0
+	case lite.SQLITE_TEXT:
+		start := lite.Xsqlite3_value_text(tls, word)
+		v.Class, v.Text = types.String, view(start, lite.Xsqlite3_value_bytes(tls, word))
+		return start != 0
 	}
-	start := lite.Xsqlite3_value_text(tls, word)
-	return types.Str(view(start, lite.Xsqlite3_value_bytes(tls, word))), start != 0
+	return true
 }
 
 // skips reports whether a NULL among the arguments makes the call unnecessary.

@@ -208,9 +208,9 @@ func (a *answer) readTyped(i int, cell *juno.Value) (err error) {
 	var v types.Value
 	switch lite.Xsqlite3_column_type(tls, handle, n) {
 	case lite.SQLITE_INTEGER:
-		v = types.Int(lite.Xsqlite3_column_int64(tls, handle, n))
+		v.Class, v.Int = types.Integer, lite.Xsqlite3_column_int64(tls, handle, n)
 	case lite.SQLITE_FLOAT:
-		v = types.Real(lite.Xsqlite3_column_double(tls, handle, n))
+		v.Class, v.Float = types.Float, lite.Xsqlite3_column_double(tls, handle, n)
 	case lite.SQLITE_BLOB:
 		v.Class = types.Blob
 		v.Text, err = a.cell(lite.Xsqlite3_column_blob(tls, handle, n), n)
@@ -221,21 +221,21 @@ func (a *answer) readTyped(i int, cell *juno.Value) (err error) {
 	if err != nil {
 		return err
 	}
-	return a.setCell(i, v, cell)
+	return a.setCell(i, &v, cell)
 }
 
 // setCell makes a cell of a value in its representation. A floating-point number where none can be
 // is refused: it would be an amount that has lost its exactness.
-func (a *answer) setCell(i int, v types.Value, cell *juno.Value) (err error) {
+func (a *answer) setCell(i int, v *types.Value, cell *juno.Value) (err error) {
 	t := a.plan.resultTypes[i]
 	if v.Class == types.Float && t != types.Float8 && t != types.Float4 &&
 		(t != types.Dynamic || a.plan.money[i]) {
 		return refuseAs(stateDatatype, "exact(x) and approx(x) say which of the two is meant",
 			"column %s came out as a floating-point number", a.columns[i].Name)
 	}
-	if !a.isShown(t, &v) {
+	if !a.isShown(t, v) {
 		stored := len(v.Text)
-		v, err = a.run.env.Show(t, v)
+		*v, err = a.run.env.Show(t, *v)
 		if a.run.giveBack(); err != nil {
 			return err
 		}

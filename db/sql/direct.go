@@ -72,7 +72,7 @@ func (a *answer) readDirect() error {
 			if !a.run.env.ExactQuotients && slices.Contains(a.texts[start:], '%') {
 				fraction := types.Str(string(a.texts[start:]))
 				a.texts = a.texts[:start]
-				if err := a.setCell(i, fraction, cell); err != nil {
+				if err := a.setCell(i, &fraction, cell); err != nil {
 					return err
 				}
 			}

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/numbers"
+	"juno/internal/sql/types"
 
 	lite "modernc.org/sqlite/lib"
 )
@@ -21,7 +22,10 @@ func fixedFunc(c *conn, a *arguments, o *result) error {
 		o.null()
 		return nil
 	}
-	v, _ := readValue(a.tls, a.word(0)) // without memory it is no amount
+	var v types.Value
+	if !readValue(a.tls, a.word(0), &v) {
+		return c.account.Refusal()
+	}
 	x, err := numbers.Of(&c.run.env, v)
 	if q, ok := errors.AsType[*juno.QueryError](err); ok && c.run.tick() == nil {
 		return refuseAs(q.Code, q.Hint, "fixed: %s", q.Message)
