@@ -128,6 +128,7 @@ type boundCollation struct {
 func collateType(_ *libc.TLS, word uintptr, n int32, a uintptr, m int32, b uintptr) int32 {
 	bound := at[boundCollation](word)
 	if r := bound.conn.run; r != nil && r.stopped() {
+		r.unordered = true
 		return 0 // a sort cannot be interrupted, but so it ends soon
 	}
 	return int32(bound.compare(collationEnv(), view(a, n), view(b, m)))

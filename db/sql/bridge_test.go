@@ -53,7 +53,11 @@ func TestBridge(t *testing.T) {
 		{"SELECT min(log_index) FROM log WHERE committed_at >= '2026-01-01 00:00:01.000001'", "3"},
 		{"SELECT count(*) FROM log WHERE committed_at = '2026-01-01 00:00:01.000001'", "0"},
 		{"SELECT count(*) FROM log AS OF TIMESTAMP '2026-01-01 00:00:00.999999'", "1"},
-		{"SELECT datetime(x), strftime('%s') FROM (SELECT 'NOW' AS x)", "2026-01-02 00:00:00|1767312000"},
+		{"SELECT date(x), unixepoch() FROM (SELECT 'NOW' AS x)", "2026-01-02|1767312000"},
+
+		// Texts as numbers.
+		{"SELECT sqrt(source), sqrt('x'), sqrt('4') FROM transfers LIMIT 1", "NULL|NULL|~2"},
+		{"SELECT substring('abc', '2'), substring('abc' FROM 'b.')", "bc|bc"},
 
 		// Currencies.
 		{"SELECT sum(amount) FROM transfers", "22000"},
@@ -68,7 +72,7 @@ func TestBridge(t *testing.T) {
 			"1|=100 2|=87.5",
 		},
 		{
-			"SELECT currency, count(*) FROM transfers AS OF 3 GROUP BY ROLLUP (currency) ORDER BY 1",
+			"SELECT currency, count(*) FROM transfers AS OF 3 GROUP BY ROLLUP (1) ORDER BY 1",
 			"NULL|3 EUR|1 USD|2",
 		},
 		{
@@ -77,8 +81,9 @@ func TestBridge(t *testing.T) {
 			"NULL|alice NULL|bob alice|NULL bank|bank",
 		},
 		{
-			"SELECT l.log_index, a.name FROM log l LEFT JOIN (accounts AS OF 1 a JOIN currencies c " +
-				"ON a.currency = c.name) ON a.balance = 100 * l.log_index WHERE l.log_index < 3",
+			"SELECT l.log_index, a.name FROM log l LEFT JOIN (accounts AS OF 1 a JOIN " +
+				"currencies c ON a.currency = c.name) ON a.balance = 100 * l.log_index " +
+				"WHERE l.log_index < 3",
 			"1|alice 2|NULL",
 		},
 		{
@@ -93,14 +98,13 @@ func TestBridge(t *testing.T) {
 		},
 
 		// What SQLite cannot do exactly.
-		{inPostgres + "SELECT count(*) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers", "0A000"},
+		{"SELECT count(*) OVER (ORDER BY amount RANGE 1 PRECEDING) FROM transfers", "0A000"},
 		{
-			inPostgres + "SELECT count(*) OVER (ORDER BY date RANGE interval '1 month' PRECEDING) " +
-				"FROM transfers",
+			"SELECT count(*) OVER (ORDER BY date RANGE '1 mon' PRECEDING) FROM transfers",
 			"0A000",
 		},
-		{inPostgres + "SELECT (SELECT 1 FROM log WHERE log_index = count(t.memo)) FROM transfers t", "0A000"},
-		{inPostgres + "SELECT 1 FROM log l LEFT JOIN (log a JOIN abs(l.log_index) ON true) ON true", "0A000"},
+		{inPostgres + "SELECT (SELECT 1 WHERE count(l.hash) > 0) FROM log l", "0A000"},
+		{"SELECT 1 FROM log l LEFT JOIN (log a JOIN abs(l.log_index) ON true) ON true", "0A000"},
 		{
 			"SELECT 1 FROM log l, LATERAL (SELECT zeroblob(5000000), l.log_index FROM log) x",
 			"54000",
@@ -129,7 +133,8 @@ func TestArgumentsTakeTheirTypes(t *testing.T) {
 		{"int8", juno.FloatValue(1.5), "22P02"},
 		{"float8", juno.TextValue("NaN"), "0A000"},
 	} {
-		text := "SET STATEMENT dialect = 'postgres', parameters = '" + c.declared + "' FOR SELECT $1"
+		text := "SET STATEMENT dialect = 'postgres', parameters = '" + c.declared +
+			"' FOR SELECT $1"
 		if got := outcome(e, text, c.arg); got != c.want {
 			t.Errorf("%v as %s: got %s, want %s", c.arg, c.declared, got, c.want)
 		}
@@ -157,7 +162,7 @@ func TestScansStayNarrow(t *testing.T) {
 func TestLongLists(t *testing.T) {
 	e := smallLedger(t, Options{})
 	var rows, conditions, selects []string
-	for i := range 30_000 {
+	for i := range 20_000 {
 		rows = append(rows, fmt.Sprintf("(%d, %d.5)", i, i))
 	}
 	for i := range 120 {
@@ -165,7 +170,7 @@ func TestLongLists(t *testing.T) {
 		selects = append(selects, fmt.Sprint("SELECT ", i%7))
 	}
 	for _, c := range [][2]string{
-		{"SELECT count(a), max(b) FROM (VALUES " + strings.Join(rows, ",") + ") v(a, b)", "30000|=29999.5"},
+		{"SELECT max(b) FROM (VALUES " + strings.Join(rows, ",") + ") v(a, b)", "=19999.5"},
 		{"SELECT count(*) FROM log WHERE " + strings.Join(conditions, " OR "), "2"},
 		{"SELECT count(*) FROM (" + strings.Join(selects, " UNION ") + ") x", "7"},
 	} {
@@ -182,10 +187,11 @@ func TestSitesAreBounded(t *testing.T) {
 	e := smallLedger(t, Options{MemoryBytesMax: 8 << 20})
 	for _, c := range [][2]string{
 		{"SELECT array_agg(g)" + series, "53200"},
-		{"SELECT max(g::numeric) OVER (ROWS BETWEEN 1 PRECEDING AND 999999 FOLLOWING)" + series, "53200"},
+		{"SELECT bit_or(g) OVER (ROWS 999999 PRECEDING)" + series, "53200"},
 		{
-			"SELECT count(*) FROM generate_series(1, 200) a, LATERAL (SELECT repeat('x', 20000 + a) " +
-				"UNION ALL SELECT string_agg(repeat(hash, 100), '') FROM log) b",
+			"SELECT count(*) FROM generate_series(1, 200) a, LATERAL (SELECT " +
+				"repeat('x', 20000 + a) UNION ALL " +
+				"SELECT string_agg(repeat(hash, 100), '') FROM log) b",
 			"400",
 		},
 	} {

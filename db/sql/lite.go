@@ -356,6 +356,9 @@ func (c *conn) step(p *prepared) (more bool, err error) {
 	case lite.SQLITE_ROW:
 		return true, nil
 	case lite.SQLITE_DONE:
+		if c.run != nil && c.run.unordered {
+			return false, c.run.tick()
+		}
 		return false, nil
 	default:
 		return false, &liteError{rc & 0xff, c.message()}

@@ -22,8 +22,9 @@ var recordPostgres = flag.Bool("record-postgres", false, "rewrite testdata/relat
 
 // relationalTables are the tables of those queries. Some numbers are equal but look different.
 const relationalTables = `WITH RECURSIVE
-	t(id, k, n, s, d) AS (VALUES (1, 1, 10.0, 'b', date '2026-01-01'), (2, 1, 9.5, 'a', '2026-01-03'),
-		(3, 2, 100, '10', '2026-01-03'), (4, 2, NULL, '9', '2026-01-10'), (5, NULL, -2, NULL, NULL),
+	t(id, k, n, s, d) AS (VALUES (1, 1, 10.0, 'b', date '2026-01-01'),
+		(2, 1, 9.5, 'a', '2026-01-03'), (3, 2, 100, '10', '2026-01-03'),
+		(4, 2, NULL, '9', '2026-01-10'), (5, NULL, -2, NULL, NULL),
 		(6, 3, 9.5, 'a', '2026-02-01')),
 	u(k, n) AS (VALUES (1, 10.00), (1, 9.50), (2, 7), (4, NULL), (NULL, 100.0)),
 	e(k, n) AS (SELECT 1, 1.0 WHERE false)`

@@ -44,6 +44,7 @@ type run struct {
 	groups     []*group // of aggregates
 	freeGroups []int64
 	closing    bool // nobody looks at the values of aggregates any more
+	unordered  bool // it was stopped, and since then a collation takes all values for equal
 }
 
 // openView is a view and how many cursors are on it.

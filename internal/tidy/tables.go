@@ -64,7 +64,7 @@ var arrows = map[string]string{
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
-		"internal/syntax postgres/system",
+		"internal/sql/numbers internal/syntax postgres/system",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
@@ -212,7 +212,7 @@ var testArrows = map[string]string{
 	"db/state":    "contracts internal/worstcase",
 	"db":          "internal/worstcase",
 	"embedded":    "internal/worstcase",
-	"db/sql":      "internal/worstcase",
+	"db/sql":      "internal/sql/oracle internal/worstcase",
 	"dataset":     "datadir embedded internal/mutate/rules",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
 	"witness":     "internal/mutate/rules",
@@ -222,6 +222,9 @@ var testArrows = map[string]string{
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",
+	// They are tested with the whole list of signatures.
+	"internal/sql/emit":   "internal/sql/builtin",
+	"internal/sql/native": "internal/sql/builtin",
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.

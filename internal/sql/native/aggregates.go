@@ -3,7 +3,6 @@ package native
 import (
 	"math/big"
 	"slices"
-	"strings"
 
 	"juno/internal/sql/numbers"
 	"juno/internal/sql/types"
@@ -174,7 +173,6 @@ func (x *extreme) Step(c *types.Call, args []types.Value) error {
 	}
 	more := len(v.Text) - len(x.value.Text)
 	x.value = v
-	x.value.Text = strings.Clone(v.Text)
 	return c.Keep(more)
 }
 

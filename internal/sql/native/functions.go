@@ -32,7 +32,7 @@ func (l *list) windows() {
 }
 
 func (l *list) texts() {
-	l.untyped("substr", text, 2, 3).juno()
+	l.untyped("substr substring", text, 2, 3).juno()
 	l.untyped("concat format", text, 1, many).juno()
 	l.untyped("concat_ws", text, 2, many).juno()
 	l.untyped("unistr sha256", text, 1, 1).juno()
@@ -56,14 +56,11 @@ func (l *list) texts() {
 	const likes = "~~=is_like !~~=is_not_like ~~*=is_ilike !~~*=is_not_ilike"
 	l.untyped(likes, boolean, 2, 3).juno()
 
-	for _, t := range []types.Type{text, bytea} {
-		l.native("substring", text, t, integer).juno()
-		l.native("substring", text, t, integer, integer).juno()
-		l.native("||", text, t, t).juno()
-	}
+	l.native("||", text, text, text).juno()
+	l.native("||", text, bytea, bytea).juno()
 	l.native("||", text, text, types.AnyNonArray).juno()
 	l.native("||", text, types.AnyNonArray, text).juno()
-	l.keep("substring ||")
+	l.keep("||")
 }
 
 func (l *list) json() {

@@ -204,8 +204,9 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 				"%s would read an amount as a floating-point number", s.Name)
 		case s.Native != "" && s.Only != nil && s.Role == types.ScalarRole &&
 			isClassic(r.widened(t)) &&
-			(a.Type == types.Dynamic || a.Type == types.Text) && (!a.money || !isFloat(t)):
-			args[i] = relabel(a, t) // SQLite's function reads the value by its own rules
+			(a.Type == types.Dynamic || a.Type == types.Text || a.isLiteral() && isFloat(t)) &&
+			(!a.money || !isFloat(t)):
+			args[i] = relabel(r.typed(a), t) // SQLite's function reads the value by its own rules
 		case !isFloat(t) || !a.money || a.isNumber():
 		case isOperator(s.Name):
 			r.fail(stateMismatch, at, "exact(x) makes an amount of a floating-point number, "+
