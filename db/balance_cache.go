@@ -159,8 +159,8 @@ type balanceWalk struct {
 }
 
 // walkBalances returns a walk over the balances of an account. It must be closed.
-func (v *view) walkBalances(account string) *balanceWalk {
-	w := &balanceWalk{v: v, prefix: state.AppendBalancePrefix(nil, account)}
+func (v *view) walkBalances(account string) balanceWalk {
+	w := balanceWalk{v: v, prefix: state.AppendBalancePrefix(nil, account)}
 	var found bool
 	if w.bytes, found = v.l.balances.get(w.prefix, v.at); !found {
 		w.stored = v.l.store.newWalk(w.prefix, v.at)

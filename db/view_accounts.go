@@ -2,6 +2,7 @@ package db
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -18,7 +19,7 @@ func (v *view) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error
 		return rowsOf(v, rows, err)
 	}
 	if scan.Name != "" && scan.NameFrom == "" && scan.NameTo == "" {
-		return v.balancesOf(&scan)
+		return v.balancesOf(scan)
 	}
 	j := v.joinAccounts(scan)
 	return &cursor[sql.AccountRow]{ctx: v.ctx, next: j.next, end: j.close}, nil
@@ -56,43 +57,56 @@ func (v *view) accountFor(scan *sql.AccountScan) (a state.Account, found bool, e
 	return a, found, err
 }
 
-// balancesOf returns the rows of one account. Its walk ends with the last balance, and does not
+// accountBalances is the rows of one account. Its walk ends with the last balance, and does not
 // look at the account after it. Where nobody wants details, the account itself is read only if it
 // has no balance.
-func (v *view) balancesOf(scan *sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
-	var a state.Account
-	found, err := true, error(nil)
+type accountBalances struct {
+	scan        sql.AccountScan
+	balances    balanceWalk
+	account     state.Account
+	row         sql.AccountRow
+	begun, over bool
+}
+
+func (v *view) balancesOf(scan sql.AccountScan) (_ sql.Cursor[sql.AccountRow], err error) {
+	c := &accountBalances{scan: scan}
 	if !scan.NoDetails {
-		a, found, err = v.accountFor(scan)
-	}
-	if err != nil || !found {
-		return rowsOf[sql.AccountRow](v, nil, err)
-	}
-	balances := v.walkBalances(scan.Name)
-	row, begun, over := sql.AccountRow{}, false, false
-	next := func() (*sql.AccountRow, error) {
-		if over {
-			return nil, nil
+		var found bool
+		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
+			return rowsOf[sql.AccountRow](v, nil, err)
 		}
-		more, err := balances.next()
-		over = !more
-		if err != nil || !more && begun {
+	}
+	c.balances = v.walkBalances(scan.Name)
+	return c, nil
+}
+
+// Next implements sql.Cursor.
+func (c *accountBalances) Next() (*sql.AccountRow, error) {
+	if c.over {
+		return nil, nil
+	}
+	v, b := c.balances.v, &c.balances
+	more, err := b.next()
+	c.over = !more
+	if err = cmp.Or(err, v.ctx.Err()); err != nil || !more && c.begun {
+		return nil, err
+	}
+	c.begun, c.row = true, sql.AccountRow{Name: c.scan.Name}
+	if more {
+		c.row.Currency = string(b.currency)
+		return &c.row, v.fillFor(&c.scan, &c.row, &c.account, b.value, b.index)
+	}
+	if c.scan.NoDetails {
+		var found bool
+		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
 			return nil, err
 		}
-		begun, row = true, sql.AccountRow{Name: scan.Name}
-		if more {
-			row.Currency = string(balances.currency)
-			return &row, v.fillFor(scan, &row, &a, balances.value, balances.index)
-		}
-		if scan.NoDetails {
-			if a, found, err = v.accountFor(scan); err != nil || !found {
-				return nil, err
-			}
-		}
-		return &row, v.fill(&row, &a, nil, 0, v.at) // it never held anything
 	}
-	return &cursor[sql.AccountRow]{ctx: v.ctx, next: next, end: balances.close}, nil
+	return &c.row, v.fill(&c.row, &c.account, nil, 0, v.at) // it never held anything
 }
+
+// Close implements sql.Cursor.
+func (c *accountBalances) Close() { c.balances.close() }
 
 // fillFor fills in what a scan wants of an account with a balance.
 func (v *view) fillFor(

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 	"unsafe"
 
 	"juno"
@@ -34,7 +35,7 @@ type answer struct {
 	closed  bool
 	err     error
 	cancel  context.CancelCauseFunc
-	done    func()
+	timer   *time.Timer // of Options.Timeout
 }
 
 // Columns implements juno.Rows.
@@ -202,7 +203,8 @@ func (a *answer) Close() error {
 	a.run.close()
 	a.conn.run = nil
 	a.conn.account.End()
-	a.done()
+	a.timer.Stop()
+	a.cancel(nil)
 	a.engine.give(a)
 	return nil
 }
@@ -214,7 +216,7 @@ func (a *answer) translate(err error) error {
 	switch {
 	case a.run.err != nil:
 		err = a.run.err
-		if a.run.stopped() || isContextError(err) && a.run.ctx.Err() != nil {
+		if a.run.stopped() {
 			return context.Cause(a.run.ctx) // the statement's limit, if it was that
 		}
 		if errors.As(err, &q) || isContextError(err) || errors.Is(err, ErrClosed) ||

@@ -2,7 +2,6 @@ package sql
 
 import (
 	"context"
-	"sync/atomic"
 
 	"juno/internal/budget"
 )
@@ -12,7 +11,6 @@ import (
 // and aggregate in Go. Those tick before each call; one whose work grows faster than its arguments
 // counts its steps, and one that keeps values takes their bytes.
 type allowance struct {
-	stop     atomic.Bool // the time is over, or the caller gave up
 	steps    int
 	memory   *budget.Account // shared with SQLite
 	borrowed int64           // by the function that is being called
@@ -26,12 +24,13 @@ type allowance struct {
 // some nanoseconds.
 const stepsPerLook = 1 << 16
 
-// stopped reports whether the statement must end.
-func (r *run) stopped() bool { return r.stop.Load() }
+// stopped reports whether the statement must end: its time is over, or the caller gave up. It costs
+// one atomic load.
+func (r *run) stopped() bool { return r.ctx != nil && r.ctx.Err() != nil }
 
 // tick returns why the statement must end, nil if it may go on. Without a statement it may.
 func (r *run) tick() error {
-	if r != nil && r.stop.Load() {
+	if r != nil && r.stopped() {
 		return context.Cause(r.ctx)
 	}
 	return nil

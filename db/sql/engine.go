@@ -172,7 +172,6 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	q.Text = explainCall(q.Text)
 	r := request{q, writes}
 	var rows juno.Rows
 	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
@@ -308,12 +307,10 @@ func (e *Engine) begin(
 		rowsMax = e.options.RowsMax
 	}
 	a := &answer{engine: e, conn: c, plan: p, run: r, rowsMax: rowsMax}
-	ctx = budget.WithAccount(ctx, &c.account)
-	timed, cancelTimer := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
-	r.ctx, a.cancel = context.WithCancelCause(timed)
-	stop := context.AfterFunc(r.ctx, func() { r.stop.Store(true) })
-	a.done = func() { stop(); a.cancel(nil); cancelTimer() }
-	c.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), &r.stop)
+	// One context and a timer: each further context would cost a channel and a map.
+	r.ctx, a.cancel = context.WithCancelCause(budget.WithAccount(ctx, &c.account))
+	a.timer = time.AfterFunc(e.options.Timeout, func() { a.cancel(e.late) })
+	c.account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), r.ctx)
 	c.run, r.memory, r.disk = r, &c.account, e.disk
 	e.mu.Lock()
 	e.running[a] = struct{}{}

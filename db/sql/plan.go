@@ -77,7 +77,7 @@ func makePlanWithin(
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolve.Text(text, o)
+	s, err := resolve.Text(explainCall(text), o)
 	if err != nil {
 		return nil, err
 	}

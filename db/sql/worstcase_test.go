@@ -102,9 +102,12 @@ func TestFlatteningIsCounted(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var r run
-		r.stop.Store(cancelled)
-		c.account.Begin(nil, smallBudget, &r.stop) // without c.run: the progress handler is blind
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		if cancelled {
+			cancel()
+		}
+		c.account.Begin(nil, smallBudget, ctx) // without c.run: the progress handler is blind
 		lite.Xsqlite3_memory_highwater(c.tls, 1)
 		before := lite.Xsqlite3_memory_used(c.tls)
 		if _, _, err := c.prepare(p.program.Text); err == nil {

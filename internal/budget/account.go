@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"runtime/debug"
 	"sync"
-	"sync/atomic"
 
 	"juno"
 )
@@ -57,16 +56,16 @@ type Account struct {
 	taken    int64 // those that End gives back
 	bytesMax int64 // 0: no statement is running
 	client   *Client
-	stopped  *atomic.Bool
+	until    context.Context
 	shared   int64 // the shared limit that refused last; 0: none, or the statement's own
 }
 
-// Begin starts a statement of a client, which may have bytesMax. Once stopped, which may be nil, is
-// set, it gets no more memory.
-func (a *Account) Begin(client *Client, bytesMax int64, stopped *atomic.Bool) {
+// Begin starts a statement of a client, which may have bytesMax. Once until, which may be nil,
+// has ended, it gets no more memory.
+func (a *Account) Begin(client *Client, bytesMax int64, until context.Context) {
 	pool.Lock()
 	defer pool.Unlock()
-	a.client, a.bytesMax, a.stopped, a.shared = client, bytesMax, stopped, 0
+	a.client, a.bytesMax, a.until, a.shared = client, bytesMax, until, 0
 	if client != nil {
 		client.bytes += a.bytes
 	}
@@ -80,7 +79,7 @@ func (a *Account) End() {
 	if a.client != nil {
 		a.client.bytes -= a.bytes
 	}
-	a.taken, a.client, a.bytesMax, a.stopped = 0, nil, 0, nil
+	a.taken, a.client, a.bytesMax, a.until = 0, nil, 0, nil
 }
 
 func (a *Account) add(n int64) {
@@ -94,7 +93,7 @@ func (a *Account) add(n int64) {
 func (a *Account) grant(n int64) bool {
 	switch {
 	case a.bytesMax == 0:
-	case a.bytes+n > a.bytesMax, a.stopped != nil && a.stopped.Load():
+	case a.bytes+n > a.bytesMax, a.until != nil && a.until.Err() != nil:
 		a.shared = 0
 		return false
 	case a.client != nil && a.client.bytes+n > clientBytesMax():
