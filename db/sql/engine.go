@@ -49,7 +49,7 @@ const (
 	openMaxDefault = 1024
 	rowsMaxDefault = 10_000_000
 	timeoutDefault = time.Minute
-	// plansMax is how many rewritten statements an engine keeps for repetition, and planBytesMax
+	// plansMax is how many plans an engine keeps for repetition, and planBytesMax
 	// how much memory one that is kept may take.
 	plansMax     = 512
 	planBytesMax = 32 << 10
@@ -214,7 +214,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 // planKey is what a plan is found again by: the values of arguments do not count.
 type planKey struct{ text, shape string }
 
-// plan returns the rewritten statement.
+// plan returns the plan of a statement.
 func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument) (*plan, error) {
 	return e.planWith(ctx, text, shape, e.contracts)
 }

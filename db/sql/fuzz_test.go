@@ -64,6 +64,7 @@ func anyShape(text string) []resolve.Argument {
 func FuzzRewrite(f *testing.F) {
 	for _, s := range seeds(f) {
 		f.Add(s)
+		f.Add("SET STATEMENT dialect = 'postgres' FOR " + s)
 	}
 	l := newLedger()
 	l.transfer("bank A 1")

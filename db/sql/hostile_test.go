@@ -221,9 +221,6 @@ func TestMutated(t *testing.T) {
 		if err != nil && strings.Contains(err.Error(), "engine failed") {
 			t.Errorf("%q: %v", b, err)
 		}
-		if err != nil && strings.Contains(err.Error(), "rewriter saw") {
-			t.Errorf("%q: %v", b, err)
-		}
 	}
 }
 
@@ -452,7 +449,7 @@ func TestClose(t *testing.T) {
 	}
 }
 
-// TestAuthorizer: what the rewriter lets through by mistake, SQLite refuses.
+// TestAuthorizer: what the resolver lets through by mistake, SQLite refuses.
 func TestAuthorizer(t *testing.T) {
 	l := newLedger()
 	l.transfer("bank A 1")

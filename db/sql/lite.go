@@ -215,7 +215,7 @@ func progress(_ *libc.TLS, word uintptr) int32 {
 	return 0
 }
 
-// authorize is the second line behind the rewriter: it allows reading our own tables and calling
+// authorize is the second line behind the resolver: it allows reading our own tables and calling
 // known functions, and nothing else.
 func authorize(_ *libc.TLS, _ uintptr, action int32, first, second, _, _ uintptr) int32 {
 	switch action {

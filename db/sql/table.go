@@ -13,7 +13,7 @@ import (
 // read; AS OF sets it.
 const asOfColumn = "as_of"
 
-// tableInfo is one table: what the rewriter knows of it, how it is declared to SQLite, and how a
+// tableInfo is one table: what the resolver knows of it, how it is declared to SQLite, and how a
 // cursor on it is opened.
 type tableInfo struct {
 	name, doc string
@@ -302,14 +302,6 @@ func catalog() []*tableInfo {
 func findTable(name string) *tableInfo {
 	catalog()
 	return known.byName[strings.ToLower(name)]
-}
-
-func tableNames() []string {
-	var names []string
-	for _, t := range catalog() {
-		names = append(names, t.name)
-	}
-	return names
 }
 
 // Tables returns the tables and table-valued functions that a statement can name.

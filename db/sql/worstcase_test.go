@@ -121,7 +121,7 @@ func TestFlatteningIsCounted(t *testing.T) {
 	}
 }
 
-// TestPlanningIsCancelled: the rewriter stops at its first look at the context.
+// TestPlanningIsCancelled: planning stops at its first look at the context.
 func TestPlanningIsCancelled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()

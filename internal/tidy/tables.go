@@ -174,7 +174,8 @@ var arrows = map[string]string{
 		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
 		"internal/sql/tree internal/sql/types postgres/system",
 
-	"internal/sql/emit": ". internal/sql/tree internal/sql/types",
+	"internal/sql/emit": "internal/sql/arrays " +
+		". internal/sql/tree internal/sql/types",
 
 	"internal/sql/builtin": "internal/sql/pgcatalog " +
 		"internal/sql/arrays internal/sql/jsons internal/sql/native " +

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"juno/internal/sql/arrays"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -182,6 +183,10 @@ func evaluate(
 		return e.Value, true, nil
 	case e.Op == tree.OpParam && e.Index < len(params):
 		return params[e.Index], true, nil
+	case e.Op == tree.OpCompare && e.Name[0] != 'I' && e.Args[0].Type.Category() == 'N':
+		test := *e
+		test.Op, test.Func = tree.OpCall, arrays.Comparison(e.Name, e.Args[0].Type)
+		return evaluate(env, &test, params)
 	case e.Op != tree.OpCall || e.Func.Scalar == nil || e.Func.Flags&types.Volatile != 0:
 		return types.Value{}, false, nil
 	}

@@ -87,7 +87,7 @@ func (w *writer) bound(b tree.Bound, units, which string) string {
 func (w *writer) offset(e *tree.Expr, which string) types.Value {
 	w.expr(e) // which bounds the work
 	env, clock := *w.env, false
-	env.Now = func() time.Time { clock = true; return time.Time{} }
+	env.Now = func() time.Time { clock = true; return time.Unix(0, 0) }
 	v, known, err := evaluate(&env, e, nil)
 	switch {
 	case err != nil && !clock:

@@ -146,7 +146,11 @@ func (r *resolver) mergeColumns(kind string, left *column, x, y value) *column {
 		v = r.merge(pair, "JOIN/USING")
 		v.Op, v.Args, v.currency = tree.OpCoalesce, exprs(pair), r.anyCurrency(pair)
 	case !r.LooseTypes:
-		v = r.force(v, r.common(pair, "JOIN/USING").Type)
+		t := r.common(pair, "JOIN/USING").Type
+		if kind == "INNER" && x.Type != t && y.Type == t { // the side that needs no conversion
+			v = y
+		}
+		v = r.force(v, t)
 	}
 	if v.Expr == x.Expr {
 		return left
