@@ -283,6 +283,8 @@ func (v *village) pages() {
 		"/evidence": "No node was caught lying", "/keys": "operator", "/contracts": "Contracts",
 		"/sql?sql=SELECT+node+FROM+nodes": "node1", "/currencies": "XXX",
 		"/chart?name=bob&currency=XXX&from=1": "12", "/verify": "juno verify",
+		"/balance-sheet": "agree on this page", "/statement?account=bob": "Closing balance",
+		"/journal?account=bob": "alice",
 	} {
 		v.want(200, text, path, "")
 	}

@@ -3,6 +3,7 @@ package explorer
 import (
 	"cmp"
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -120,6 +121,9 @@ func (c *console) present(column *juno.Column) presentation {
 	return p
 }
 
+// year matches the cells of a column that may hold years, as extract returns them.
+var year = regexp.MustCompile(`^((19|20)\d\d)?$`)
+
 // showAmounts gives exact numbers thousands separators, except in a column that may hold years. If
 // the result has the column currency, they get its places as in the shell; in the PostgreSQL
 // dialect they have their own.
@@ -127,14 +131,13 @@ func (c *console) showAmounts(v *visit) error {
 	t := c.Answer
 	currency := slices.IndexFunc(t.Columns, func(h Heading) bool { return h.Text == "currency" })
 	for i, column := range t.Columns {
-		if column.Class != classExact {
+		if column.Class != classExact || !slices.ContainsFunc(t.Rows, func(row []Cell) bool {
+			return !year.MatchString(row[i].Text)
+		}) {
 			continue
 		}
 		pads := currency >= 0 && c.Dialect != juno.DialectPostgres &&
 			!strings.HasSuffix(column.Text, "_minor")
-		groups := pads || slices.ContainsFunc(t.Rows, func(row []Cell) bool {
-			return len(row[i].Text) > len("2026")
-		})
 		for _, row := range t.Rows {
 			if pads && row[i].Text != "" {
 				scale, err := v.scale(row[currency].Text)
@@ -143,9 +146,7 @@ func (c *console) showAmounts(v *visit) error {
 				}
 				row[i].Text = padded(row[i].Text, scale)
 			}
-			if groups {
-				row[i].Text = grouped(row[i].Text)
-			}
+			row[i].Text = grouped(row[i].Text)
 		}
 	}
 	t.align()

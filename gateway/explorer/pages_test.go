@@ -256,6 +256,8 @@ func TestToken(t *testing.T) {
 			t.Errorf("with the token %s: status %d, want %d", c.token, status, c.status)
 		}
 	}
+	_, text, _ = r.get("/tree")
+	r.receipt(text) // the cookie suffices for that
 	// The browser sends it by itself, so that it must not suffice to submit.
 	answer, err := r.Post(r.site.URL+"/v1/commands", "application/json", strings.NewReader("{}"))
 	if err != nil {

@@ -120,6 +120,7 @@ func TestReports(t *testing.T) {
 		{"/statement?account=assets&to=2025-02-30", "2025-02-30 is not a date"},
 		{"/income-statement?from=2025-02-01&to=2025-01-01", "ends before it begins"},
 		{"/sql?sql=SELECT+amount,currency+FROM+transfers", "1,000.00 USD 190.00 USD 250,000 JPY"},
+		{"/sql?sql=SELECT+extract(year+FROM+date),currency+FROM+transfers", "2025 JPY"},
 		{"/sql?sql=SELECT+max(committed_at)+FROM+log&timezone=Asia/Tokyo", "01-05 18:00:00 +09:00"},
 	} {
 		if got := r.text(c.path); !strings.Contains(got, c.want) {
@@ -174,7 +175,6 @@ func TestFilters(t *testing.T) {
 // TestReportDownloads checks that files and receipts stay at the entry that the page showed.
 func TestReportDownloads(t *testing.T) {
 	r := serveBooks(t)
-	button := regexp.MustCompile(`value="([^"]*)" data-receipt`)
 	for i, c := range []struct{ path, file, want string }{
 		{"/tree?account=income&currency=JPY", "accounts", `income,income:sales,JPY,250000`},
 		{"/trial-balance?account=liabilities", "trial-balance", `liabilities:vat,USD,,190.00`},
@@ -197,16 +197,42 @@ func TestReportDownloads(t *testing.T) {
 			!strings.Contains(name, `"`+c.file+`.csv"`) {
 			t.Errorf("%s: %s has\n%s", c.path, name, file)
 		}
-		answer, err = r.Post(r.site.URL+"/v1/query/receipt", "application/json",
-			strings.NewReader(html.UnescapeString(button.FindStringSubmatch(page)[1])))
-		if err != nil {
-			t.Fatal(err)
-		}
-		receipt := r.site.verified(t, read(t, answer))
+		receipt := r.receipt(page)
 		if receipt.At != at || len(receipt.Rows) != rows {
 			t.Errorf("%s: a receipt of %d rows at %d, want %d rows at %d", c.path,
 				len(receipt.Rows), receipt.At, rows, at)
 		}
+	}
+}
+
+// receipt sends the request of a page's Receipt button, and returns the verified receipt.
+func (r *reader) receipt(page string) *juno.QueryReceipt {
+	r.t.Helper()
+	body := regexp.MustCompile(`value="([^"]*)" data-receipt`).FindStringSubmatch(page)[1]
+	answer, err := r.Post(r.site.URL+"/v1/query/receipt", "application/json",
+		strings.NewReader(html.UnescapeString(body)))
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return r.site.verified(r.t, read(r.t, answer))
+}
+
+// TestConsoleSettings: the dialect and the time zone reach the result, the files and the receipt.
+func TestConsoleSettings(t *testing.T) {
+	r := &reader{t: t, site: serveEmpty(t, gateway.Options{})}
+	path := "/sql?dialect=postgres&timezone=Pacific/Kiritimati&sql=" +
+		url.QueryEscape("SELECT '2026-02-05 12:00Z'::timestamptz::date, 10.0 / 3")
+	_, page, _ := r.get(path)
+	_, file, _ := r.get(r.link(path, "CSV for spreadsheets"))
+	for _, got := range []string{
+		words(page), file, fmt.Sprint(r.download(path)), fmt.Sprint(r.receipt(page).Rows),
+	} {
+		if !strings.Contains(got, "2026-02-06") || !strings.Contains(got, "3.3333333333333333") {
+			t.Errorf("without the settings: %s", got)
+		}
+	}
+	if got := r.text("/sql?sql=SELECT+1&timezone=Mars"); !strings.Contains(got, `"Mars"`) {
+		t.Errorf("a zone that does not exist: %s", got)
 	}
 }
 
