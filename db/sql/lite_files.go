@@ -33,6 +33,7 @@ var fileMethods uintptr
 var startFiles = sync.OnceValue(func() error {
 	tls := libc.NewTLS()
 	defer tls.Close()
+	useStatementZone(tls)
 	memory, err := libc.CString("memdb")
 	if err != nil {
 		return err
