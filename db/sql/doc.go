@@ -3,7 +3,14 @@
 //
 // The engine is SQLite as a library (modernc.org/sqlite/lib, SQLite translated to Go), with virtual
 // tables over a [Source]. Nothing is copied into SQLite, which provides the planner, joins,
-// windows, common table expressions and JSON.
+// windows and common table expressions.
+//
+// # Dialects
+//
+// A statement is in the dialect [juno.DialectJuno] and the time zone UTC, unless the fields of its
+// [juno.Query] or the prefix SET STATEMENT dialect = '…', timezone = '…' FOR choose others.
+// docs/SQL.md lists the differences. What PostgreSQL has and the engine lacks is a
+// [juno.QueryError] with the code 0A000.
 //
 // # How a statement is executed
 //
@@ -27,11 +34,9 @@
 // engine waits for them, or says that it cannot (moment.go). Every clock of a statement, now(),
 // CURRENT_DATE and the like, shows one time.
 //
-// Times are text of one form, 2026-03-31T23:59:59.000Z. A value that is compared with a time is
-// converted to that form first.
-//
-// An accounting date is text too, 2026-03-31 (date.go). The reports by date are functions whose
-// column as_of follows their arguments (tables_books.go).
+// A result has times in UTC, as 2026-03-31T23:59:59.000Z, and accounting dates as the text
+// 2026-03-31. The reports by date are functions whose column as_of follows their arguments
+// (tables_books.go).
 //
 // # Parameters
 //

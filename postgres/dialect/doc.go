@@ -2,10 +2,11 @@
 // and of a query, whether it is for the ledger (package juno/db/sql) or for juno/postgres/catalog,
 // and what types it takes and returns.
 //
-// [Split] cuts a text into statements, [Read] reads one. Both know PostgreSQL's own tokens: strings
-// with escapes, in dollar quotes and in Unicode, comments inside of comments, parameters $1, casts
-// x::type. What Juno does not support is an [Error] with a SQLSTATE, a place in the text and, where
-// there is one, another way to write it.
+// [Split] cuts a text into statements, and [Read] reads one. Queries are parsed and resolved by the
+// front end that juno/db/sql uses too; this package adds the statements of a session, such as SET,
+// COPY and DECLARE. A query is not translated: a prefix with its settings selects the dialect.
+// What Juno does not support is an [Error] with a SQLSTATE, a position in the text and, where there
+// is one, another way to write it.
 //
 // The package is pure: the same text gives the same result. It executes nothing.
 package dialect
