@@ -54,9 +54,10 @@ func appendBinary(out []byte, c *column, v *juno.Value) ([]byte, error) {
 		value = types.Real(v.Float)
 	case v.Kind == juno.Blob:
 		return append(out, v.Blob...), nil
-	case v.Kind == juno.Exact && t == types.Numeric,
-		t == types.Timestamptz && isInstant(v.Text) && len(v.Text) == instantBytes:
+	case v.Kind == juno.Exact && t == types.Numeric, v.Kind == juno.Text && t == types.Date:
 		value = types.Str(v.Text)
+	case t == types.Timestamptz && isInstant(v.Text):
+		value = instantOf(v.Text)
 	default:
 		text, err := appendText(nil, c, v)
 		if err == nil {

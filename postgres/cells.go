@@ -150,12 +150,28 @@ func appendText(out []byte, c *column, v *juno.Value) ([]byte, error) {
 		if c.oid == catalog.Timestamptz && isInstant(v.Text) {
 			return appendInstant(out, c.zone, v.Text)
 		}
+		if c.oid == catalog.Date && strings.HasPrefix(v.Text, yearZero) {
+			text, err := utc.Output(types.Date, types.Str(v.Text))
+			return append(out, text...), err
+		}
 	}
 	return append(out, v.Text...), nil
 }
 
 // instantBytes is the length of a time of the ledger in whole milliseconds.
 const instantBytes = len("2026-03-31T23:59:59.000Z")
+
+// yearZero begins a date or time of the year 1 BC.
+const yearZero = "0000-"
+
+// instantOf returns the timestamptz of a time of the ledger, which has 3 or 6 decimals.
+func instantOf(text string) types.Value {
+	const millis = instantBytes - len("Z")
+	if len(text) > instantBytes {
+		text = text[:millis] + "Z" + text[millis:len(text)-len("Z")]
+	}
+	return types.Str(text)
+}
 
 // isInstant tells a time of the ledger, 2026-03-31T23:59:59.000Z, from an infinity and from one of
 // the catalog, which is in its text form already.
@@ -166,13 +182,10 @@ func isInstant(text string) bool {
 // appendInstant writes a time of the ledger as PostgreSQL does, 2026-03-31 23:59:59+00. In UTC that
 // needs no arithmetic.
 func appendInstant(out []byte, zone *types.Env, text string) ([]byte, error) {
-	if zone == nil && len(text) == instantBytes {
+	if zone == nil && len(text) == instantBytes && !strings.HasPrefix(text, yearZero) {
 		out = append(append(append(out, text[:10]...), ' '), text[11:19]...)
 		return append(append(out, strings.TrimRight(text[19:23], ".0")...), "+00"...), nil
 	}
-	v, err := utc.Input(types.Timestamptz, text)
-	if err == nil {
-		text, err = cmp.Or(zone, utc).Output(types.Timestamptz, v)
-	}
+	text, err := cmp.Or(zone, utc).Output(types.Timestamptz, instantOf(text))
 	return append(out, text...), err
 }

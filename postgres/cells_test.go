@@ -56,6 +56,18 @@ func TestBinary(t *testing.T) {
 	})
 }
 
+// TestBinaryYearZero: the year 1 BC has a binary form, although its text is no valid input.
+func TestBinaryYearZero(t *testing.T) {
+	want := time.Date(0, 12, 31, 0, 0, 0, 0, time.UTC)
+	conn := connect(t, listen(t, open(t), Options{}))
+	var day, instant time.Time
+	err := conn.QueryRow(t.Context(), "SELECT d, d::timestamptz + interval '1 microsecond' "+
+		"FROM (SELECT date '0001-01-01' - 1) t(d)").Scan(&day, &instant)
+	if err != nil || !day.Equal(want) || !instant.Equal(want.Add(time.Microsecond)) {
+		t.Errorf("got %v, %v, %v", day, instant, err)
+	}
+}
+
 // TestVector: the columns of an index, as a driver reads them that knows binary forms alone.
 func TestVector(t *testing.T) {
 	conn := connect(t, listen(t, open(t), Options{}))

@@ -169,7 +169,7 @@ var arrows = map[string]string{
 
 	"internal/sql/schema": ". internal/sql/types postgres/system",
 
-	"internal/sql/resolve": "internal/sql/texts " +
+	"internal/sql/resolve": "internal/sql/numbers internal/sql/texts " +
 		". internal/sql/arrays internal/sql/builtin internal/sql/jsons " +
 		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
 		"internal/sql/tree internal/sql/types postgres/system",

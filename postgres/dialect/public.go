@@ -212,5 +212,10 @@ func (c *confinement) lookup(e *tree.Expr) {
 		of := e.Args[0]
 		_, ok := public(of, e.Type != types.Regnamespace)
 		c.failed = c.failed || !ok
+	case e.Op == tree.OpCall:
+		if i, isSchema := pgcatalog.SecuredObject(e.Func); i >= 0 {
+			_, ok := public(e.Args[i], !isSchema || e.Args[i].Type == types.Oid)
+			c.failed = c.failed || !ok
+		}
 	}
 }

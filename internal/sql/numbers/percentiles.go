@@ -92,15 +92,21 @@ func (p *percentiles) Result(c *types.Call) (types.Value, error) {
 }
 
 func (p *percentiles) at(c *types.Call, fraction types.Value) (types.Value, error) {
+	if err := CheckFraction(fraction); err != nil || fraction.IsNull() {
+		return types.Value{}, err
+	}
+	return p.pick(c, p.sorted, floatOf(fraction))
+}
+
+// CheckFraction refuses the fraction of a percentile unless it is NULL or between 0 and 1.
+func CheckFraction(fraction types.Value) error {
 	if fraction.IsNull() {
-		return fraction, nil
+		return nil
 	}
-	x := floatOf(fraction)
-	if x < 0 || x > 1 {
-		return types.Value{}, types.Errorf(outOfRange,
-			"percentile value %g is not between 0 and 1", x)
+	if x := floatOf(fraction); x < 0 || x > 1 {
+		return types.Errorf(outOfRange, "percentile value %g is not between 0 and 1", x)
 	}
-	return p.pick(c, p.sorted, x)
+	return nil
 }
 
 // mode finds the first of the longest runs of equal values.

@@ -102,6 +102,9 @@ func exp(e *types.Env, d Decimal) (Decimal, error) {
 // exponential returns e^x, given an estimate of x and a way to compute it.
 func exponential(e *types.Env, estimate float64, scale int, x func(precision uint) *big.Float,
 ) (Decimal, error) {
+	if math.Abs(math.Abs(estimate)-exponentMax) < 1 { // the estimate cannot tell
+		estimate, _ = x(64).Float64()
+	}
 	switch {
 	case estimate >= exponentMax:
 		return Decimal{}, numericOverflow()

@@ -70,11 +70,16 @@ var (
 		xmlparse xmlpi xmlroot xmlserialize xmltable`)
 )
 
-// special reads a call with keywords between its arguments, or returns nil.
-func (p *Parser) special(t Token) *Expr {
+// refuseSpecial refuses the next call if it has a syntax of its own that Juno lacks.
+func (p *Parser) refuseSpecial(t Token) {
 	if !p.sqlite && (unsupported[t.Text] && p.IsSymbol(1, "(") || p.IsWords("collation", "for")) {
 		Refuse(t.Start, "", "%s is not supported", strings.ToUpper(t.Text))
 	}
+}
+
+// special reads a call with keywords between its arguments, or returns nil.
+func (p *Parser) special(t Token) *Expr {
+	p.refuseSpecial(t)
 	if !specials[t.Text] || !p.IsSymbol(1, "(") {
 		return nil
 	}

@@ -50,10 +50,9 @@ func (l *Lexer) escape(b *strings.Builder) {
 		b.WriteByte('\r')
 	case 't':
 		b.WriteByte('\t')
-	case 'u':
-		l.writeRune(b, 4)
-	case 'U':
-		l.writeRune(b, 8)
+	case 'u', 'U':
+		l.pos -= 2
+		l.writeRune(b, l.prefixedCode)
 	case 'x':
 		if !isHexDigit(l.at(0)) {
 			b.WriteByte(c)
@@ -85,15 +84,36 @@ func (l *Lexer) digits(base, n int) (value int) {
 	return value
 }
 
-// writeRune reads the n digits of a character, and those of a second half of it.
-func (l *Lexer) writeRune(b *strings.Builder, n int) {
+// code reads a number of n hexadecimal digits, and returns -1 if there are fewer.
+func (l *Lexer) code(n int) rune {
 	start := l.pos
-	r := rune(l.digits(16, n))
-	if utf16.IsSurrogate(r) && l.at(0) == '\\' && l.at(1)|0x20 == 'u' {
-		l.pos += 2
-		r = utf16.DecodeRune(r, rune(l.digits(16, n)))
+	if r := rune(l.digits(16, n)); l.pos == start+n {
+		return r
 	}
-	if l.pos < start+n || !utf8.ValidRune(r) {
+	return -1
+}
+
+// prefixedCode reads \u0041 or \U00000041, and returns -1 for anything else.
+func (l *Lexer) prefixedCode() rune {
+	if l.at(0) != '\\' || l.at(1)|0x20 != 'u' {
+		return -1
+	}
+	if l.pos += 2; l.text[l.pos-1] == 'u' {
+		return l.code(4)
+	}
+	return l.code(8)
+}
+
+// writeRune reads the escape of a character, or those of its two surrogates.
+func (l *Lexer) writeRune(b *strings.Builder, code func() rune) {
+	start := l.pos
+	r := code()
+	if utf16.IsSurrogate(r) {
+		if r = utf16.DecodeRune(r, code()); r == utf8.RuneError {
+			r = -1
+		}
+	}
+	if r == 0 || !utf8.ValidRune(r) {
 		l.fail(start, "malformed Unicode escape")
 		return
 	}
@@ -104,31 +124,59 @@ func (l *Lexer) writeRune(b *strings.Builder, n int) {
 func (l *Lexer) unicode() (Kind, string) {
 	start := l.pos
 	l.pos += 2
-	kind, quote := TokenString, l.at(0)
-	if quote == '"' {
-		kind = TokenQuoted
+	kind, inner := TokenString, Lexer{}
+	if l.at(0) == '"' {
+		kind, inner.text = TokenQuoted, l.quoted('"')
+	} else {
+		inner.text = l.strings(false)
 	}
-	raw := l.quoted(quote)
+	escape := l.escapeCharacter()
+	code := func() rune {
+		if inner.at(0) != escape {
+			return -1
+		}
+		if inner.pos++; inner.at(0) != '+' {
+			return inner.code(4)
+		}
+		inner.pos++
+		return inner.code(6)
+	}
 	var b strings.Builder
-	inner := Lexer{text: raw}
-	for inner.pos < len(raw) {
-		switch {
-		case inner.at(0) != '\\':
-			b.WriteByte(raw[inner.pos])
+	for inner.pos < len(inner.text) {
+		switch c := inner.at(0); {
+		case c != escape:
+			b.WriteByte(c)
 			inner.pos++
-		case inner.at(1) == '\\':
-			b.WriteByte('\\')
+		case inner.at(1) == escape:
+			b.WriteByte(c)
 			inner.pos += 2
-		case inner.at(1) == '+':
-			inner.pos += 2
-			inner.writeRune(&b, 6)
 		default:
-			inner.pos++
-			inner.writeRune(&b, 4)
+			inner.writeRune(&b, code)
 		}
 	}
 	if inner.fault != "" {
 		l.fail(start, inner.fault)
 	}
 	return kind, b.String()
+}
+
+// escapeCharacter reads UESCAPE 'c' if it is next. The default is the backslash.
+func (l *Lexer) escapeCharacter() byte {
+	const word = "uescape"
+	start := l.pos
+	l.skipSpace()
+	if end := l.pos + len(word); end > len(l.text) || Lower(l.text[l.pos:end]) != word ||
+		isWordByte(l.at(len(word))) {
+		l.pos = start
+		return '\\'
+	}
+	l.pos += len(word)
+	if l.skipSpace(); l.at(0) == '\'' {
+		s := l.strings(false)
+		if len(s) == 1 && !isHexDigit(s[0]) && !isSpace(s[0]) && !strings.Contains("+'\"\x00", s) {
+			return s[0]
+		}
+	}
+	l.fail(start, "invalid Unicode escape character")
+	return '\\'
 }

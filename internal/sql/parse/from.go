@@ -121,6 +121,7 @@ func (p *Parser) table(s *Source) {
 		}
 		return
 	}
+	p.refuseSpecial(t)
 	start := p.Peek().Start
 	if s.Schema, s.Table = p.TableName(); p.IsSymbol(0, "(") {
 		c := &Call{Name: *s.Table}

@@ -47,6 +47,7 @@ type Lexer struct {
 	last   Token
 	// openComment is where a /* … without its */ begins, plus one.
 	openComment int
+	lastComment int // where the last /* … */ begins, plus one
 	// fault is the first error, and where.
 	fault, hint string
 	faultAt     int
@@ -132,6 +133,7 @@ func (l *Lexer) skipSpace() (newline bool) {
 // comment moves past /* … */. PostgreSQL's comments nest, and SQLite's do not.
 func (l *Lexer) comment() {
 	start, depth := l.pos, 0
+	l.lastComment = start + 1
 	for l.pos < len(l.text) {
 		switch {
 		case l.at(0) == '/' && l.at(1) == '*' && (depth == 0 || !l.sqlite):
@@ -268,7 +270,8 @@ func (l *Lexer) quoted(quote byte) string {
 	return ""
 }
 
-// strings reads a string, and those that continue it on lines of their own.
+// strings reads a string, and those that continue it on lines of their own, with no /* … */
+// before them.
 func (l *Lexer) strings(escapes bool) string {
 	read := func() string {
 		if escapes {
@@ -279,7 +282,7 @@ func (l *Lexer) strings(escapes bool) string {
 	parts := []string{read()}
 	for {
 		after := l.pos
-		if l.sqlite || !l.skipSpace() || l.at(0) != '\'' {
+		if l.sqlite || !l.skipSpace() || l.at(0) != '\'' || l.lastComment > after {
 			l.pos = after
 			return strings.Join(parts, "")
 		}
@@ -298,8 +301,9 @@ func (l *Lexer) number() (Kind, string) {
 	digits()
 	if l.at(0) == '.' && (l.sqlite || l.at(1) != '.') {
 		kind = TokenDecimal
-		l.pos++
-		digits()
+		if l.pos++; l.sqlite || l.at(0) != '_' {
+			digits()
+		}
 	}
 	if l.at(0)|0x20 == 'e' {
 		sign := 1

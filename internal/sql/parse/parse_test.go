@@ -86,6 +86,7 @@ var expressions = [][3]string{
 	{"((SELECT 1) UNION SELECT 2)", "query"},
 	{"(ROW(1)).f1", "(.f1 (row 1))"},
 	{"ARRAY[[1]]", "0A000"},
+	{"('a' /* */\n'b')", "42601"},
 	{"1 FROM a JOIN b", "1", "42601"},
 	{"1 FROM ONLY a, LATERAL f(a.x) WITH ORDINALITY AS t(x, n) FETCH FIRST ROW ONLY", "1"},
 	{"1 FROM a AS OF DATE '2026-01-01' b FOR UPDATE", "1"},

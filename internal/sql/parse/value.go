@@ -37,8 +37,6 @@ func (p *Parser) literal() *Expr {
 	case p.sqlite:
 	case t.Kind == TokenBytes:
 		Refuse(t.Start, `write a bytea as '\x00ff'::bytea`, "bit strings are not supported")
-	case t.Kind == TokenString && p.IsWord(0, "uescape"):
-		Refuse(p.Peek().Start, "", "UESCAPE is not supported")
 	case t.Kind == TokenString && p.Text[t.Start]|0x20 == 'n':
 		typ := &TypeName{Name: "bpchar", Start: t.Start, End: t.Start + 1}
 		return p.node(&Expr{Op: OpCast, Text: "literal", Type: typ, Args: []*Expr{e}}, t.Start)

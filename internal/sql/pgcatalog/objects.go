@@ -2,7 +2,6 @@ package pgcatalog
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"sync"
 
@@ -108,24 +107,7 @@ func visibility(k kind) reader {
 }
 
 func privilegeFunctions() (l list) {
-	objects := strings.Fields(`table any_column column schema database function sequence tablespace
-		type foreign_data_wrapper server language`)
-	for _, object := range objects {
-		doc, parts := "true for the privileges to read, which every user has", []string{""}
-		if object == "column" {
-			parts = []string{"text", "int2"}
-		}
-		for _, user := range []string{"", "name", "oid"} {
-			for _, by := range []string{"text", "oid"} {
-				for _, part := range parts {
-					l.reads(fmt.Sprintf("has_%s_privilege(%s %s %s text) bool", object, user, by,
-						part),
-						doc, 0, privilege)
-					doc = ""
-				}
-			}
-		}
-	}
+	l = privilegeChecks()
 	doc := "true: all users have the same role"
 	for _, user := range []string{"", "name", "oid"} {
 		for _, role := range []string{"name", "oid"} {
@@ -143,17 +125,6 @@ func privilegeFunctions() (l list) {
 		})
 	l.reads("acldefault(char oid) _text", "the privileges that a new object has", 0, defaultACL)
 	return l
-}
-
-// privilege says that every user may read everything, and change nothing in the catalog.
-func privilege(_ *Session, _ *types.Call, a []value) (value, error) {
-	reading := []string{"SELECT", "USAGE", "CONNECT", "EXECUTE"}
-	for one := range strings.SplitSeq(a[len(a)-1].Text, ",") {
-		if slices.Contains(reading, strings.ToUpper(strings.TrimSpace(one))) {
-			return types.Boolean(true), nil
-		}
-	}
-	return types.Boolean(false), nil
 }
 
 // defaultPrivileges are those of the public and of the owner, by the kind of object.

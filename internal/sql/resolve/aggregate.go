@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"juno/internal/sql/numbers"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -21,6 +22,11 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 		}
 	} else {
 		v.Aggregate = r.aggregateClauses(e, v, sc)
+		for _, arg := range args {
+			if c.Distinct {
+				r.needOrder(arg, "an equality")
+			}
+		}
 	}
 	switch inner := sc.calls.since(before); {
 	case inner.sets > 0:
@@ -39,7 +45,7 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 		r.admit(sc, calls{windows: 1}, at, s.Name)
 		v.Window = r.window(c.Over, sc)
 	} else {
-		if owner = r.level(v.Expr, sc); owner != sc {
+		if owner = r.aggregateLevel(v.Expr, sc); owner != sc {
 			r.outerAggregates[v.Expr] = owner
 		}
 		r.admit(owner, calls{aggregates: 1}, at, s.Name)
@@ -89,11 +95,6 @@ func (r *resolver) aggregateClauses(e *parse.Expr, v value, sc *scope) *tree.Agg
 		}
 		a.Order = append(a.Order, r.direction(t, key))
 	}
-	for _, arg := range v.Args {
-		if c.Distinct {
-			r.needOrder(plain(arg), "an equality")
-		}
-	}
 	if c.Filter != nil {
 		defer sc.enter(clause{name: "FILTER"})()
 		a.Filter = r.condition(r.expr(c.Filter, sc), "FILTER").Expr
@@ -111,7 +112,36 @@ func (r *resolver) isArgument(call, v value) bool {
 	return false
 }
 
-// level returns the query that an aggregate belongs to: the innermost one whose columns it reads.
+// aggregateLevel returns the query that an aggregate belongs to. Its direct arguments do not count,
+// and must not read a query inside that one.
+func (r *resolver) aggregateLevel(call *tree.Expr, sc *scope) *scope {
+	aggregated := *call
+	aggregated.Args = call.Args[call.Func.Direct:]
+	owner := r.level(&aggregated, sc)
+	if owner != sc && call.Func.Direct > 0 && r.level(call, sc) != owner {
+		r.fail(stateGrouping, call.Offset, "",
+			"outer-level aggregate cannot contain a lower-level variable in its direct arguments")
+	}
+	return owner
+}
+
+// checkFraction makes a percentile fail on a bad fraction also where it has no rows.
+func (r *resolver) checkFraction(v value) value {
+	if v.Aggregate == nil || v.Func.Direct != 1 || v.Args[0].Type != types.Float8 {
+		return v
+	}
+	fraction := v.Args[0]
+	if fraction.Op == tree.OpConst && numbers.CheckFraction(fraction.Value) == nil {
+		return v
+	}
+	check := func(_ *types.Call, args []types.Value) (types.Value, error) {
+		return args[0], numbers.CheckFraction(args[1])
+	}
+	return v.with(r.scalar("checked percentile", check, types.TakesNull, v.Type, v.Offset, v,
+		r.again(plain(fraction))).Expr)
+}
+
+// level returns the innermost query whose columns a call reads.
 func (r *resolver) level(call *tree.Expr, sc *scope) *scope {
 	if sc.outer == nil {
 		return sc

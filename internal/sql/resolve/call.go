@@ -1,10 +1,12 @@
 package resolve
 
 import (
+	"fmt"
 	"slices"
 
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/texts"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -40,17 +42,27 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	b, _ := r.bind(s, args)
 	converted := make([]value, len(args))
 	var known facts
+	var elements []value
 	known.index = isPolymorphic(s.Result)
 	for i, a := range args {
 		declared := parameterType(s, i)
 		converted[i] = r.argument(a, declared, b)
 		known.money = known.money || a.money
+		known.collation = max(known.collation, a.collation)
 		if isPolymorphic(declared) && !a.isNull() {
+			elements, known.shape = append(elements, a), known.shape.or(a.shape)
 			known.index = known.index && a.index
 			if i == 0 && isPolymorphic(s.Result) {
 				known.fields, known.declared = a.fields, a.declared
 			}
 		}
+	}
+	if known.shape.hash != 0 && comparesElements(s) {
+		r.checkRecords(elements, at)
+	}
+	s = r.collated(s, known.collation)
+	if s.Result == types.Name {
+		known.collation = max(known.collation, implicitASCII)
 	}
 	t := b.of(s.Result)
 	switch {
@@ -79,6 +91,17 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 		return v
 	}
 	return r.finishCall(v, args)
+}
+
+// collated returns the signature that does what s does under a collation.
+func (r *resolver) collated(s *types.Signature, c collation) *types.Signature {
+	ascii := c == implicitASCII || c == explicitASCII
+	if !texts.DependsOnCollation(s) || ascii == (s.Args[0] == types.Name) {
+		return s
+	}
+	return r.signature(fmt.Sprint("collated ", s.Name, s.Args), func() *types.Signature {
+		return texts.Collated(s, ascii)
+	})
 }
 
 // argument converts an argument to its declared type.
@@ -133,6 +156,8 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	}
 	var s *types.Signature
 	switch {
+	case c.Variadic:
+		s = r.variadic(name, at, args)
 	case name == "pg_typeof" && len(args) == 1 && args[0].unknown() && args[0].Op == tree.OpConst:
 		return constant(types.Regtype, types.Int(int64(types.Unknown)), at)
 	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
@@ -152,7 +177,7 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 	}
 	v := r.applySignature(s, at, args)
 	if s.Aggregate != nil || s.Role != types.ScalarRole {
-		return r.finishCall(r.aggregate(e, v, args, sc, before), args)
+		return r.checkFraction(r.finishCall(r.aggregate(e, v, args, sc, before), args))
 	}
 	if r.checkScalar(e, name); s.Rows != nil && e != sc.topCall {
 		r.admit(sc, calls{sets: 1}, at, name)
@@ -172,6 +197,8 @@ func (r *resolver) specialCall(e *parse.Expr, name string, sc *scope) (_ value, 
 	case name == "count" && len(e.Args) == 0 && !e.Call.Star && !r.LooseNames:
 		r.fail(stateWrongObject, e.Start, "",
 			"count(*) must be used to call a parameterless aggregate function")
+	case e.Call.Variadic:
+		return value{}, false
 	case name == "grouping" && len(e.Args) > 0:
 		return r.groupingCall(e, sc), true
 	}
@@ -184,6 +211,10 @@ func (r *resolver) isFunctionalCast(name string, args []value) bool {
 	if len(args) != 1 || builtin.Codec(t) == nil || t == types.Dynamic || t.Category() == 'P' {
 		return false
 	}
+	if from := args[0].Type; !r.LooseTypes &&
+		(from == types.Record || from != t && from.Element() != 0 && t.Element() != 0) {
+		return false
+	}
 	_, context := r.conversion(args[0].Type, t)
 	return context != 0 || args[0].unknown()
 }
@@ -194,16 +225,6 @@ var intervalArguments = []string{"years", "months", "weeks", "days", "hours", "m
 // callArguments resolves the arguments of a call, by position.
 func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value {
 	c, list := e.Call, e.Args
-	if last := len(list) - 1; c.Variadic {
-		if list[last].Op != parse.OpArray || list[last].Query != nil {
-			r.unsupported(list[last].Start, "", "VARIADIC without ARRAY[…]")
-		}
-		args := r.list(list[:last], sc)
-		for _, item := range r.expr(list[last], sc).Args {
-			args = append(args, plain(item))
-		}
-		return args
-	}
 	args := r.list(list, sc)
 	if len(c.ArgNames) == 0 {
 		return args

@@ -174,6 +174,9 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	if r.LooseTypes {
 		v = r.prepareCast(e, v, to)
 	}
+	if (to == types.Name || to.Element() == types.Name) && !isCollatable(v.Type) {
+		v.collation = max(v.collation, implicitASCII)
+	}
 	if v.unknown() {
 		v = r.readModified(v, to, m)
 	}
@@ -213,7 +216,7 @@ func (r *resolver) namedType(name string, at int) types.Type {
 		return t
 	case domains[name] != 0:
 		return domains[name]
-	case system.OIDOf(name) != 0, system.IsUnlistedType(name), schema.Ledger(name) != nil:
+	case system.HasType(name), schema.Ledger(name) != nil:
 		r.unsupported(at, "", "type %.60s", name)
 	}
 	r.fail(stateNoObject, at, "", "type %.60q does not exist", name)

@@ -62,7 +62,8 @@ func (r *resolver) common(values []value, construct string) value {
 		if !slices.Equal(v.fields, result.fields) {
 			result.fields = nil
 		}
-		result.null = false
+		result.null, result.shape = false, result.shape.or(v.shape)
+		result.collation = max(result.collation, v.collation)
 		result.index = result.index && (v.index || r.isOpen(v))
 		result.money = result.money || v.money && holdsText(t)
 	}

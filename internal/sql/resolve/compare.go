@@ -141,7 +141,8 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 			(v.Type.Category() == 'S' || v.Type == types.Dynamic) {
 			next = t
 		}
-		if next == 0 || isUnordered(next) {
+		if next == 0 || isUnordered(next) ||
+			next == types.Xid && operator != "<>" && (operator[0] == '<' || operator[0] == '>') {
 			r.failCall(operator, at, []value{placeholder(v, values[0].Type, at), v})
 		}
 		t = next
@@ -151,7 +152,13 @@ func (r *resolver) unifyCompared(operator string, at int, values []value) {
 		t = types.Text
 	case isAlias(t) && t.Element() == 0:
 		t = types.Oid
-	case t == types.Record:
+	case t == types.Xid:
+		for i, v := range values {
+			if isInteger(v.Type) {
+				values[i] = relabel(r.force(v, types.Oid), t)
+			}
+		}
+	case holdsRecords(t):
 		r.checkRecords(values, at)
 	}
 	if r.boundDates(values, t) || r.boundIndexes(values, t) {
@@ -198,18 +205,6 @@ func comparedType(a, b types.Type) types.Type {
 		return types.Timestamptz
 	}
 	return types.Timestamp
-}
-
-// checkRecords refuses a comparison of records whose fields are known to differ.
-func (r *resolver) checkRecords(values []value, at int) {
-	for _, v := range values {
-		r.needOrder(v, "an equality")
-		if v.fields != nil && values[0].fields != nil &&
-			!slices.EqualFunc(v.fields, values[0].fields,
-				func(a, b types.Column) bool { return a.Type == b.Type }) {
-			r.fail(stateMismatch, at, "", "cannot compare records of different column types")
-		}
-	}
 }
 
 // boundDates prepares a comparison of a date with fixed times, and reports whether it is one. Each

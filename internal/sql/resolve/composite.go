@@ -44,7 +44,7 @@ func (r *resolver) record(fields []output, at int) value {
 	v := apply(r.signature(fmt.Sprintf("row%q", names), func() *types.Signature {
 		return arrays.Row(names)
 	}), types.Record, at, args...)
-	v.fields = columns
+	v.fields, v.shape = columns, shapeOf(args)
 	return v
 }
 
@@ -103,6 +103,10 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 			common.Type = types.Text
 		}
 		element = common.Type
+	case element == types.Record:
+		for _, v := range items {
+			common.shape = common.shape.or(v.shape)
+		}
 	}
 	for i, v := range items {
 		items[i] = r.force(v, element)
@@ -113,6 +117,7 @@ func (r *resolver) array(e *parse.Expr, sc *scope, element types.Type) value {
 	r.checkRefused(s, e.Start)
 	v := apply(s, s.Result, e.Start, items...)
 	v.money, v.fields = common.money, common.fields
+	v.shape, v.collation = common.shape, common.collation
 	return v
 }
 

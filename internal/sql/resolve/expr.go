@@ -175,15 +175,29 @@ func (r *resolver) setting(name string, at int) (_ value, ok bool) {
 	case "current_database", "current_catalog":
 		text = r.in.Settings.Database
 	}
-	return constant(types.Name, types.Str(text), at), text != ""
+	v := constant(types.Name, types.Str(text), at)
+	v.collation = implicitASCII
+	return v, text != ""
+}
+
+// signedNumber returns the numeric literal that an expression is, or nil. Minus signs are part of a
+// literal; with Profile.WideIntegers only one is.
+func (r *resolver) signedNumber(e *parse.Expr) (number *parse.Expr, negated bool) {
+	for e.Op == parse.OpUnary && e.Text == "-" && (!negated || !r.WideIntegers) {
+		r.step(e.Start, 1)
+		e, negated = e.Args[0], !negated
+	}
+	if e.Op != parse.OpInteger && e.Op != parse.OpDecimal {
+		return nil, false
+	}
+	return e, negated
 }
 
 func (r *resolver) unary(e *parse.Expr, sc *scope) value {
-	a := e.Args[0]
-	if e.Text == "-" && (a.Op == parse.OpInteger || a.Op == parse.OpDecimal) {
-		return r.number(a, true)
+	if number, negated := r.signedNumber(e); number != nil {
+		return r.number(number, negated)
 	}
-	v := r.expr(a, sc)
+	v := r.expr(e.Args[0], sc)
 	switch {
 	case e.Text == "NOT":
 		return not(r.condition(v, "NOT"))
@@ -237,8 +251,11 @@ func (r *resolver) collate(e *parse.Expr, v value) value {
 	switch upper := strings.ToUpper(name); {
 	case name == "C", name == "POSIX", name == "default", name == "ucs_basic", name == "C.utf8",
 		name == "C.UTF-8":
-		if t := v.Type; !v.unknown() && t.Category() != 'S' && t.Element().Category() != 'S' {
-			r.fail(stateMismatch, e.At, "", "collations are not supported by type %s", t)
+		if !v.unknown() && !isCollatable(v.Type) {
+			r.fail(stateMismatch, e.At, "", "collations are not supported by type %s", v.Type)
+		}
+		if v.collation = explicitASCII; name == "default" || strings.HasPrefix(name, "C.") {
+			v.collation = explicitUnicode
 		}
 		return v
 	case !r.SQLiteTokens:

@@ -94,6 +94,10 @@ func (r *resolver) newItem(source *tree.Source, sc *scope, at int) *item {
 	for i, c := range source.Columns {
 		columns[i] = column{name: c.Name, hidden: c.Hidden, source: source, position: i}
 		columns[i].money, columns[i].declared = c.Type == types.Numeric, c.Declared
+		if t := source.Table; c.Type == types.Name ||
+			t != nil && t.Catalog && isCollatable(c.Type) {
+			columns[i].collation = implicitASCII
+		}
 		it.columns[i] = &columns[i]
 	}
 	return it
@@ -106,7 +110,11 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it := r.newItem(source, sc, at)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
-		if c.facts = rel.outputs[i].facts; c.currency != nil {
+		c.facts = rel.outputs[i].facts
+		if c.collation >= explicitUnicode { // that of a column is implicit
+			c.collation -= explicitUnicode
+		}
+		if c.currency != nil {
 			c.currency = once(func() *tree.Expr {
 				if n := r.carry(rel, i); n >= 0 {
 					return columnOf(source, n, -1)

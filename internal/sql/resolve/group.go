@@ -13,6 +13,8 @@ type grouping struct {
 	grouped bool
 	keys    []*tree.Expr
 	hasSets bool
+	// repeated is an item of GROUP BY that names a result equal to an earlier result, or nil.
+	repeated *parse.Expr
 	// merged are the pairs of columns that USING makes one.
 	merged [][2]*tree.Expr
 	// extremum says that it has the aggregate min or max, and bare that results may be ungrouped.
@@ -57,6 +59,10 @@ func (r *resolver) groupBy(s *parse.Select, rel *relation) {
 	rel.query.Select.GroupBy = sc.keys
 	if sc.hasSets = len(sets) > 1; sc.hasSets {
 		rel.query.Select.Sets = sets
+	}
+	if sc.hasSets && sc.repeated != nil { // PostgreSQL makes it a key of its own
+		r.unsupported(sc.repeated.Start, "repeat the column in an outer query",
+			"a repeated result column in grouping sets")
 	}
 }
 
@@ -124,6 +130,10 @@ func (r *resolver) groupKeys(e *parse.Expr, rel *relation) (keys []int) {
 	if i >= 0 {
 		r.admit(sc, rel.outputs[i].calls, e.Start, rel.outputs[i].name)
 		v = r.again(r.sortable(rel, i, "an equality"))
+		same := func(o output) bool { return r.equal(o.Expr, v.Expr) }
+		if slices.ContainsFunc(rel.outputs[:i], same) {
+			sc.repeated = e
+		}
 	} else {
 		v = r.typed(r.expr(e, sc))
 		r.needOrder(v, "an equality")
@@ -140,8 +150,11 @@ func (r *resolver) groupingCall(e *parse.Expr, sc *scope) value {
 		r.fail("54023", e.Start, "", "GROUPING must have fewer than %d arguments",
 			groupingArgsMax+1)
 	}
-	r.admit(sc, calls{aggregates: 1}, e.Start, "grouping")
 	v := node(tree.OpGrouping, r.widened(types.Int4), e.Start, r.typedList(e.Args, sc)...)
+	if r.level(v.Expr, sc) != sc {
+		r.unsupported(e.Start, "", "GROUPING of the columns of an outer query")
+	}
+	r.admit(sc, calls{aggregates: 1}, e.Start, "grouping")
 	sc.groupings = append(sc.groupings, v.Expr)
 	return v
 }

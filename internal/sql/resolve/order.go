@@ -88,11 +88,10 @@ func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 		e = e.Args[0]
 	}
 	found := -1
-	switch {
-	case e.Op == parse.OpInteger,
-		e.Op == parse.OpUnary && e.Text == "-" && e.Args[0].Op == parse.OpInteger:
-		n, err := strconv.Atoi(e.Text)
-		if err != nil || n < 1 || n > len(rel.outputs) {
+	switch number, negated := r.signedNumber(e); {
+	case number != nil && number.Op == parse.OpInteger:
+		n, err := strconv.Atoi(number.Text)
+		if err != nil || negated || n < 1 || n > len(rel.outputs) {
 			r.fail(stateReference, e.Start, "", "%s term %s: there are %d columns", clause,
 				r.written(e), len(rel.outputs))
 		}
@@ -108,7 +107,7 @@ func (r *resolver) findOutput(e *parse.Expr, rel *relation, clause string) int {
 				r.fail(stateAmbiguousColumn, e.Start, "", "%s %.80q is ambiguous", clause, o.name)
 			}
 		}
-	case !r.LooseNames && (e.Op == parse.OpString || e.Op == parse.OpDecimal ||
+	case !r.LooseNames && (e.Op == parse.OpString || number != nil ||
 		e.Op == parse.OpNull || e.Op == parse.OpBool):
 		r.fail(stateSyntax, e.Start, "", "non-integer constant in %s", clause)
 	}
@@ -128,6 +127,10 @@ func (r *resolver) direction(t parse.OrderTerm, v value) tree.Order {
 // needSortable refuses a value that has no order.
 func (r *resolver) needSortable(v value) {
 	r.needOrder(v, "an ordering")
+	if v.Type == types.Xid {
+		r.fail(stateNoFunction, v.start(), "",
+			"could not identify an ordering operator for type xid")
+	}
 	if v.Type == types.Dynamic && v.money {
 		r.fail(stateMismatch, v.start(), "exact("+r.written(v.src)+")",
 			"an order over a mixture of amounts and others")
@@ -137,10 +140,12 @@ func (r *resolver) needSortable(v value) {
 // needOrder refuses a value whose type has neither order nor equality.
 func (r *resolver) needOrder(v value, operator string) {
 	bad := v.Type
-	for _, f := range v.fields {
-		if isUnordered(f.Type) {
-			bad = f.Type
-		}
+	if v.shape.unordered != 0 {
+		bad = v.shape.unordered
+	}
+	if v.shape.mixed {
+		r.unsupported(v.start(), "cast the fields to the same types",
+			"comparing records of different column types")
 	}
 	if isUnordered(bad) {
 		r.fail(stateNoFunction, v.start(), "", "could not identify %s operator for type %s",

@@ -253,7 +253,7 @@ func (r *resolver) failCall(name string, at int, args []value) {
 			strings.TrimPrefix(shown(name, args), "operator "))
 	case len(r.overloads(name, n)) > 0:
 		r.fail(stateNoFunction, at, castHint, "%s does not exist", shown(name, args))
-	case isPostgresFunction(name, n):
+	case isPostgresFunction(name, n), n == 1 && types.Named(name) == 0 && system.HasType(name):
 		r.unsupported(at, "", "%s", shown(name, args))
 	case hasName && r.LooseNames:
 		r.fail(stateNoFunction, at+len(name), "", "wrong number of arguments for %s: %d", name, n)

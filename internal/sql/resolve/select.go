@@ -1,6 +1,8 @@
 package resolve
 
 import (
+	"slices"
+
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
@@ -167,6 +169,7 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 	for _, e := range s.DistinctOn {
 		q.Select.DistinctOn = append(q.Select.DistinctOn, r.sortTerm(e, rel).Expr)
 	}
+	r.checkDistinctSets(s, rel)
 	var leading []*tree.Expr
 	for _, o := range q.Order {
 		if r.position(q.Select.DistinctOn, o.Expr) < 0 {
@@ -179,5 +182,26 @@ func (r *resolver) distinct(s *parse.Select, order []parse.OrderTerm, rel *relat
 			r.fail(stateReference, s.DistinctOn[i].Start, "",
 				"SELECT DISTINCT ON expressions must match initial ORDER BY expressions")
 		}
+	}
+}
+
+// checkDistinctSets refuses the set-returning calls that PostgreSQL runs after DISTINCT ON: those
+// of a sorted query that has none in its keys.
+func (r *resolver) checkDistinctSets(s *parse.Select, rel *relation) {
+	q := rel.query
+	if len(s.DistinctOn) == 0 || len(q.Order) == 0 || rel.scope.calls.sets == 0 {
+		return
+	}
+	returnsSet := func(key *tree.Expr) (found bool) {
+		r.walk(key, func(e *tree.Expr) bool {
+			found = found || e.Op == tree.OpCall && e.Func.Rows != nil
+			return e.Query == nil
+		})
+		return found
+	}
+	if !slices.ContainsFunc(q.Select.DistinctOn, returnsSet) &&
+		!slices.ContainsFunc(q.Order, func(o tree.Order) bool { return returnsSet(o.Expr) }) {
+		r.unsupported(s.DistinctOn[0].Start, "move the call into FROM, or into an outer query",
+			"a set-returning function beside DISTINCT ON and ORDER BY")
 	}
 }

@@ -21,12 +21,27 @@ type facts struct {
 	index bool // it is a log index
 	// money says that it is an amount or may contain one, for example as a part of a text. With
 	// Profile.ExactNumbers nothing reads it as a float.
-	money    bool
-	null     bool           // a column that is always NULL, with Profile.LooseTypes
-	declared uint32         // see tree.Column.Declared
-	fields   []types.Column // of a record, if they are known
-	currency currency
+	money     bool
+	null      bool           // a column that is always NULL, with Profile.LooseTypes
+	declared  uint32         // see tree.Column.Declared
+	fields    []types.Column // of a record, if they are known
+	shape     shape
+	collation collation
+	currency  currency
 }
+
+// collation says which characters have cases and classes; the order is always that of the bytes. Of
+// the operands of an expression, the greatest collation counts.
+type collation uint8
+
+const (
+	implicitUnicode collation = iota
+	implicitASCII             // "C", as the type name and the columns of the catalog have it
+	explicitUnicode
+	explicitASCII
+)
+
+func isCollatable(t types.Type) bool { return t.Category() == 'S' || t.Element().Category() == 'S' }
 
 func (v value) unknown() bool { return v.Type == types.Unknown }
 
@@ -58,6 +73,12 @@ func (v value) with(e *tree.Expr) value {
 	v.Expr, v.null, v.declared = e, false, 0
 	v.index = v.index && e.Type == types.Int8
 	v.money = e.Type == types.Numeric || v.money && holdsText(e.Type)
+	if !holdsRecords(e.Type) {
+		v.shape = shape{}
+	}
+	if !isCollatable(e.Type) {
+		v.collation = implicitUnicode
+	}
 	return v
 }
 

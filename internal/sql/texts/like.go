@@ -31,7 +31,7 @@ func predicate(symbol string, f types.Scalar) *overloads {
 func likeOperator(fold, want bool) types.Scalar {
 	return func(c *types.Call, a []value) (value, error) {
 		s, pattern := a[0].Text, a[1].Text
-		if fold && c.Args[0] == types.Name {
+		if fold && isASCII(c) {
 			s, pattern = lowerASCII(s), lowerASCII(pattern)
 		} else if fold {
 			s, pattern = strings.ToLower(s), strings.ToLower(pattern)

@@ -70,6 +70,11 @@ func newScan(c *types.Call, a []value, flags string) *scan {
 			c.Cache = s.expression
 		}
 	}
+	if s.err == nil && isASCII(c) && s.expression.UsesLocale() &&
+		(strings.ContainsFunc(a[0].Text, beyondASCII) ||
+			strings.ContainsFunc(a[1].Text, beyondASCII)) {
+		s.err = types.Unsupported(`matching classes or cases outside ASCII in the collation "C"`)
+	}
 	s.forgetLarge()
 	return s
 }
@@ -192,12 +197,6 @@ func matchOperator(flags string, want bool) types.Scalar {
 			s = (&options{args: a}).scan(c, 2)
 		} else {
 			s = newScan(c, a, flags)
-		}
-		// A name has the collation C, in which only ASCII has cases and classes.
-		if c.Args[0] == types.Name && s.err == nil && s.expression.UsesLocale() &&
-			strings.ContainsFunc(a[0].Text+a[1].Text,
-				func(r rune) bool { return r >= utf8.RuneSelf }) {
-			return null, types.Unsupported("matching classes or cases in a name outside ASCII")
 		}
 		found := s.next()
 		return types.Boolean(found == want), s.err

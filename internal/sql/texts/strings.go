@@ -89,11 +89,11 @@ func parts() list {
 func edits() list {
 	return all(
 		function("lower", "lower(text)", "the text in lower case").
-			is(text, mapped(strings.ToLower), text),
+			is(text, cased(strings.ToLower), text),
 		function("upper", "upper(text)", "the text in upper case").
-			is(text, mapped(strings.ToUpper), text),
+			is(text, cased(strings.ToUpper), text),
 		function("initcap", "initcap(text)", "the text with each word capitalized").
-			is(text, mapped(initcap), text),
+			is(text, cased(initcap), text),
 		function("reverse", "reverse(text)", "the characters in reverse order").
 			is(text, mapped(reverse), text),
 		function("overlay", "overlay(text PLACING new FROM start [FOR count])",

@@ -1,6 +1,7 @@
 package times
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
@@ -305,7 +306,7 @@ func (l *literal) word(s string) problem {
 		l.weekday = true
 		return none
 	}
-	if z := findZone(s); z != nil {
+	if z := findZone(cmp.Or(abbreviatedZones[s], s)); z != nil {
 		return l.setZone(z)
 	}
 	return unrecognized

@@ -1,6 +1,7 @@
 package times
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -167,11 +168,12 @@ var abbreviations = sync.OnceValue(func() map[string]*time.Location {
 	all := map[string]*time.Location{}
 	for minutes, names := range map[int]string{ // order: each name occurs once
 		-600: "hst", -540: "akst", -480: "pst akdt", -420: "mst pdt", -360: "cst mdt",
-		-300: "est cdt cot pet", -240: "ast edt", -210: "nst", -180: "adt brt", -150: "ndt",
-		-120: "brst", 0: "utc ut uct gmt z zulu wet", 60: "cet met mez bst wat",
-		120: "cest mest mesz eet sast ist", 180: "eest eat idt", 300: "pkt", 345: "npt",
+		-300: "est cdt cot pet", -240: "ast edt bot", -210: "nst", -180: "adt brt clst uyt",
+		-150: "ndt", -120: "brst", 0: "utc ut uct gmt z zulu wet", 60: "cet met mez bst wat",
+		120: "cest mest mesz eet sast ist", 180: "eest eat idt", 240: "mut",
+		300: "pkt uzt", 345: "npt", 360: "bdt almt", 390: "mmt",
 		420: "ict", 480: "awst hkt myt pht", 540: "jst kst", 570: "acst", 600: "aest",
-		630: "acdt", 660: "aedt", 720: "nzst", 780: "nzdt",
+		630: "acdt", 660: "aedt", 720: "nzst fjt", 780: "nzdt",
 	} {
 		for name := range strings.FieldsSeq(names) {
 			all[name] = time.FixedZone(strings.ToUpper(name), minutes*60)
@@ -179,6 +181,12 @@ var abbreviations = sync.OnceValue(func() map[string]*time.Location {
 	}
 	return all
 })
+
+// abbreviatedZones are the abbreviations that stand for a zone, with all its history.
+var abbreviatedZones = map[string]string{
+	"art": "America/Argentina/Buenos_Aires", "clt": "America/Santiago", "sgt": "Asia/Singapore",
+	"vet": "America/Caracas",
+}
 
 // maybeAbbreviation reports whether a word in lower case may be one of PostgreSQL's other zone
 // abbreviations.
@@ -197,7 +205,7 @@ func zoneArgument(name string) (*time.Location, error) {
 	if z := abbreviations()[word]; z != nil {
 		return z, nil
 	}
-	if z := findZone(name); z != nil {
+	if z := findZone(cmp.Or(abbreviatedZones[word], name)); z != nil {
 		return z, nil
 	}
 	if maybeAbbreviation(word) {

@@ -1,0 +1,143 @@
+package pgcatalog
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno/internal/sql/types"
+)
+
+// securable is a class of objects that has a function has_CLASS_privilege.
+type securable struct {
+	class, privileges string
+	identifier        types.Type // that names the objects; 0: they are listed in unqualified
+	unqualified       kind
+}
+
+const columnPrivileges = "SELECT INSERT UPDATE REFERENCES"
+
+var securables = []securable{
+	{"table", columnPrivileges + " DELETE TRUNCATE TRIGGER RULE", types.Regclass, kind{}},
+	{"any_column", columnPrivileges, types.Regclass, kind{}},
+	{"column", columnPrivileges, types.Regclass, kind{}},
+	{"sequence", "USAGE SELECT UPDATE", types.Regclass, kind{}},
+	{"type", "USAGE", types.Regtype, kind{}},
+	{"function", "EXECUTE", types.Regproc, kind{}},
+	{"schema", "CREATE USAGE", 0, kinds[types.Regnamespace]},
+	{
+		"database", "CREATE CONNECT TEMPORARY TEMP", 0,
+		kind{"pg_database", "datname", "", "database", "3D000"},
+	},
+	{"tablespace", "CREATE", 0, kind{"pg_tablespace", "spcname", "", "tablespace", "42704"}},
+	{"language", "USAGE", 0, kind{"pg_language", "lanname", "", "language", "42704"}},
+	{"server", "USAGE", 0, kind{"pg_foreign_server", "srvname", "", "server", "42704"}},
+	{
+		"foreign_data_wrapper", "USAGE", 0,
+		kind{"pg_foreign_data_wrapper", "fdwname", "", "foreign-data wrapper", "42704"},
+	},
+}
+
+func (o securable) function() string { return "has_" + o.class + "_privilege" }
+
+// position returns which of so many arguments is the object.
+func (o securable) position(args int) int {
+	if o.class == "column" {
+		return args - 3
+	}
+	return args - 2
+}
+
+// SecuredObject returns which argument is the object whose privileges a function checks, or -1. A
+// text in its place may have a schema, unless it is the name of one.
+func SecuredObject(s *types.Signature) (position int, isSchema bool) {
+	for _, o := range securables {
+		if strings.HasPrefix(s.Name, "has_") && s.Name == o.function() {
+			return o.position(len(s.Args)), o.class == "schema"
+		}
+	}
+	return -1, false
+}
+
+func privilegeChecks() (l list) {
+	for _, o := range securables {
+		doc, parts := "true for the privileges to read, which every user has", []string{""}
+		if o.class == "column" {
+			parts = []string{"text", "int2"}
+		}
+		for _, user := range []string{"", "name", "oid"} {
+			for _, by := range []string{"text", "oid"} {
+				for _, part := range parts {
+					l.reads(fmt.Sprintf("%s(%s %s %s text) bool", o.function(), user, by, part),
+						doc, 0, o.check)
+					doc = ""
+				}
+			}
+		}
+	}
+	return l
+}
+
+// check says that every user may read everything, and change nothing in the catalog.
+func (o securable) check(s *Session, c *types.Call, a []value) (value, error) {
+	at := o.position(len(a))
+	oid, err := o.find(s, c, a[at])
+	if err != nil {
+		return null, err
+	}
+	granted := false
+	for one := range strings.SplitSeq(a[len(a)-1].Text, ",") {
+		one = strings.TrimSpace(one)
+		name, option := strings.CutSuffix(strings.ToUpper(one), " WITH GRANT OPTION")
+		if !slices.Contains(strings.Fields(o.privileges), name) {
+			return null, types.Errorf("22023", "unrecognized privilege type: %.80q", one)
+		}
+		granted = granted || !option &&
+			(name == "SELECT" || name == "USAGE" || name == "CONNECT" || name == "EXECUTE")
+	}
+	switch {
+	case oid.IsNull():
+		return null, nil
+	case o.class == "sequence":
+		return null, types.Errorf("42809", "%.80q is not a sequence", s.show(types.Regclass, oid))
+	case o.class == "column":
+		if found, err := s.hasColumn(oid, a[at+1]); !found {
+			return null, err
+		}
+	}
+	return types.Boolean(granted), nil
+}
+
+// find returns the oid of an object. An unknown name is an error, and an unknown oid NULL.
+func (o securable) find(s *Session, c *types.Call, object value) (value, error) {
+	k := o.unqualified
+	if o.identifier != 0 {
+		k = kinds[o.identifier]
+	}
+	switch {
+	case o.identifier == types.Regproc: // pg_proc lacks most functions, and all may be called
+		return object, nil
+	case object.Class == types.Integer:
+		return s.first(k.table, "oid", object).get("oid"), nil
+	case o.identifier != 0:
+		return readIdentifier(c.Env, o.identifier, object.Text)
+	}
+	if r := s.first(k.table, k.name, object); r.found() {
+		return r.get("oid"), nil
+	}
+	return null, types.Errorf(k.missing, "%s %.80q does not exist", k.noun, object.Text)
+}
+
+// hasColumn finds a column by its number, or by its name, which must exist.
+func (s *Session) hasColumn(table, column value) (bool, error) {
+	for r := range s.where("pg_attribute", "attrelid", table) {
+		if r.get("attname") == column || r.get("attnum") == column {
+			return true, nil
+		}
+	}
+	if column.Class == types.Integer {
+		return false, nil
+	}
+	return false, types.Errorf("42703", "column %.80q of relation %.80q does not exist",
+		column.Text, s.show(types.Regclass, table))
+}

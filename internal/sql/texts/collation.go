@@ -1,0 +1,77 @@
+package texts
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"juno/internal/sql/types"
+)
+
+// isASCII reports whether a call has the collation C, in which only ASCII has cases and classes.
+// That is the collation of the type name.
+func isASCII(c *types.Call) bool { return c.Args[0] == types.Name }
+
+// DependsOnCollation reports whether a signature asks for the case or class of characters.
+func DependsOnCollation(s *types.Signature) bool {
+	if s.Only != nil || s.Native != "" || len(s.Args) == 0 || s.Args[0].Category() != 'S' {
+		return false
+	}
+	switch s.Name {
+	case "lower", "upper", "initcap", "~", "!~", "~*", "!~*", "~~*", "!~~*":
+		return true
+	case "substring":
+		return s.Args[1] == text
+	}
+	return strings.HasPrefix(s.Name, "regexp_")
+}
+
+// Collated returns such a signature under the collation C, or else under the default one.
+func Collated(s *types.Signature, ascii bool) *types.Signature {
+	first := text
+	if ascii {
+		first = types.Name
+	}
+	collate := func(c *types.Call) *types.Call {
+		if c.Args[0] != first {
+			c.Args = slices.Concat([]types.Type{first}, c.Args[1:])
+		}
+		return c
+	}
+	collated := *s
+	if s.Rows != nil {
+		collated.Rows = func(c *types.Call, a []value) (types.Iterator, error) {
+			return s.Rows(collate(c), a)
+		}
+	} else {
+		collated.Scalar = func(c *types.Call, a []value) (value, error) {
+			return s.Scalar(collate(c), a)
+		}
+	}
+	return &collated
+}
+
+func beyondASCII(r rune) bool { return r >= utf8.RuneSelf }
+
+// cased adapts a function that changes cases. Under the collation C it sees other characters than
+// those of ASCII as spaces.
+func cased(f func(string) string) types.Scalar {
+	return func(c *types.Call, a []value) (value, error) {
+		s := a[0].Text
+		if !isASCII(c) {
+			return types.Str(f(s)), nil
+		}
+		b := []byte(s)
+		for i := range b {
+			if b[i] >= utf8.RuneSelf {
+				b[i] = ' '
+			}
+		}
+		for i, changed := range []byte(f(string(b))) {
+			if b[i] = changed; changed == ' ' {
+				b[i] = s[i]
+			}
+		}
+		return types.Str(string(b)), nil
+	}
+}
