@@ -253,7 +253,7 @@ var beginnings = strings.Fields(`
 // whoever mistyped a verb must not have to find out about semicolons first.
 func beginsSQL(text string) bool {
 	if strings.HasPrefix(text, "--") || strings.HasPrefix(text, "/*") ||
-		hasPrefixFold(text, "SHOW juno.") {
+		hasPrefixFold(text, "SHOW juno.") || hasPrefixFold(text, "SHOW time") {
 		return true
 	}
 	word := firstWord(text)
