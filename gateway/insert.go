@@ -23,7 +23,9 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if g.options.ParseWrite == nil {
 		return bad("This gateway reads no INSERT", "")
 	}
-	q, shift, err := settings.Fold(juno.Query{Text: s.SQL, Dialect: s.Dialect, TimeZone: s.TimeZone})
+	q, shift, err := settings.Fold(juno.Query{
+		Text: s.SQL, Dialect: s.Dialect, TimeZone: s.TimeZone,
+	})
 	if err != nil {
 		return err
 	}

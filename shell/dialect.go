@@ -2,10 +2,13 @@ package shell
 
 import (
 	"context"
+	"slices"
 	"strings"
+	"time"
 
 	"juno"
 	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/sql/times"
 	"juno/postgres/dialect"
 )
 
@@ -38,6 +41,40 @@ func unfolded(err error, text string, shift int) error {
 	return err
 }
 
+// displayZone returns the zone in which people are shown times, or nil for UTC.
+func (s *session) displayZone() *time.Location {
+	if s.sql.TimeZone == "" {
+		return nil
+	}
+	zone, _ := times.LoadZone(s.sql.TimeZone) // the name was checked when it was set
+	return zone
+}
+
+// inZone returns a row whose times have the offset of a zone.
+func inZone(row []juno.Value, columns []juno.Column, zone *time.Location) []juno.Value {
+	row = slices.Clone(row)
+	for i := range row {
+		t, err := time.Parse(time.RFC3339, row[i].Text)
+		if columns[i].Kind != juno.Instant || err != nil {
+			continue
+		}
+		layout := "2006-01-02T15:04:05.000Z07:00"
+		if t.Nanosecond()%int(time.Millisecond) != 0 {
+			layout = "2006-01-02T15:04:05.000000Z07:00"
+		}
+		row[i].Text = t.In(zone).Format(layout)
+	}
+	return row
+}
+
+// checkZone refuses a name that is neither empty nor that of a time zone.
+func checkZone(name string) (err error) {
+	if name != "" {
+		_, err = times.LoadZone(name)
+	}
+	return err
+}
+
 // setDialect is \dialect.
 func (s *session) setDialect(_ context.Context, args []string) error {
 	if len(args) > 0 {
@@ -54,7 +91,7 @@ func (s *session) setDialect(_ context.Context, args []string) error {
 }
 
 // timeZone is SET, RESET and SHOW of the time zone.
-func (s *session) timeZone(ctx context.Context, c *dialect.Statement) error {
+func (s *session) timeZone(c *dialect.Statement) error {
 	zone := c.Value
 	switch {
 	case c.Verb == dialect.Show:
@@ -71,12 +108,8 @@ func (s *session) timeZone(ctx context.Context, c *dialect.Statement) error {
 	case c.Verb == dialect.Reset || c.Default || strings.EqualFold(zone, "local"):
 		zone = s.initialZone
 	}
-	if zone != "" { // the ledger has the zone data
-		rows, err := s.ledger.Query(ctx, juno.Query{Text: "SELECT 1", TimeZone: zone})
-		if err != nil {
-			return err
-		}
-		_ = rows.Close() // it was accepted
+	if err := checkZone(zone); err != nil {
+		return err
 	}
 	s.sql.TimeZone = zone
 	return s.tag(c.Tag)

@@ -72,7 +72,7 @@ func Run(ctx context.Context, o Options) (code int) {
 	format, err := ParseFormat(o.Format)
 	mode, errMode := transaction.ParseMode(o.Transactions)
 	sql := sqlsettings.Settings{Dialect: o.Dialect, TimeZone: o.TimeZone}
-	if err := cmp.Or(err, errMode, sql.Check()); err != nil {
+	if err := cmp.Or(err, errMode, sql.Check(), checkZone(o.TimeZone)); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)
 		return ExitUsage
 	}

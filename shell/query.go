@@ -135,7 +135,9 @@ func (s *session) rows(rows juno.Rows, p printer, out *output, bar *ProgressBar,
 		return p.begin(rows.Columns())
 	}
 	currency := -1
+	var zone *time.Location
 	if p.forPeople() {
+		zone = s.displayZone()
 		currency = s.places.currencyColumn(rows.Columns())
 	}
 	n.flushed = s.now()
@@ -143,6 +145,9 @@ func (s *session) rows(rows juno.Rows, p printer, out *output, bar *ProgressBar,
 		values, more := rows.Next()
 		if !more {
 			break
+		}
+		if zone != nil {
+			values = inZone(values, rows.Columns(), zone)
 		}
 		if currency >= 0 {
 			values = s.places.fill(values, currency)

@@ -157,7 +157,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	case c.Verb == dialect.Lock:
 		err = s.txn.Lock(ctx)
 	case c.Name == timeZoneSetting:
-		return s.timeZone(ctx, c)
+		return s.timeZone(c)
 	case c.Verb == dialect.Show:
 		return s.showMode(ctx)
 	default:

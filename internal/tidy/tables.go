@@ -89,7 +89,7 @@ var arrows = map[string]string{
 		"internal/reading internal/sql/settings",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
-		"internal/journal internal/sql/settings postgres/dialect",
+		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
 		"internal/caller internal/sql/settings internal/typed gateway/explorer",
@@ -294,6 +294,7 @@ var tenancies = []tenancy{
 	{room: "shell", module: "golang.org/x/term"},
 	{room: "db/sql", module: "modernc.org/sqlite"},
 	{room: "db/sql", module: "modernc.org/libc"},
+	{room: "internal/sql/oracle", module: "github.com/jackc/pgx/v5"},
 	{room: "internal/heap", module: "modernc.org/sqlite"},
 	{room: "internal/heap", module: "modernc.org/libc"},
 	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
@@ -369,7 +370,7 @@ var clockFuncs = strings.Fields(
 var floatFiles = map[string]string{
 	"postgres/dialect/spread.go": "it writes the floats among the elements of an argument",
 	"query_receipt_value.go":     "the cells of a receipt, with which nothing is computed",
-	"value.go":                   "a cell of an answer may come from a SQL function that is inexact by name",
+	"value.go":                   "a cell may come from a SQL function that is inexact by name",
 }
 
 // Limits of shape.

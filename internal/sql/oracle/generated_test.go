@@ -57,7 +57,8 @@ func TestGenerated(t *testing.T) {
 			t.Errorf("seed %d: %s\n got %s\nwant %s", seed, text, got.from(want), want.from(got))
 		}
 	}
-	t.Logf("%d statements, %d valid: %d the same, %d different", *queries, valid, answered, different)
+	t.Logf("%d statements, %d valid: %d the same, %d different",
+		*queries, valid, answered, different)
 	messages := slices.SortedFunc(maps.Keys(refusals), func(a, b string) int {
 		return cmp.Compare(refusals[b], refusals[a])
 	})

@@ -31,9 +31,10 @@ func readGrammar(t *testing.T) grammar {
 		for name := range strings.SplitSeq(names, ",") {
 			for text := range strings.SplitSeq(alternatives, " ¦ ") {
 				g[name] = append(g[name], production{
-					text: strings.ReplaceAll(text, "<T>", "<"+name+">"),
-					leaf: strings.Contains(flags, "leaf") || flags == "column", column: flags == "column",
-					fails: strings.Contains(flags, "fails"), lazy: flags == "lazy",
+					text:   strings.ReplaceAll(text, "<T>", "<"+name+">"),
+					leaf:   strings.Contains(flags, "leaf") || flags == "column",
+					column: flags == "column",
+					fails:  strings.Contains(flags, "fails"), lazy: flags == "lazy",
 				})
 			}
 		}

@@ -31,6 +31,9 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 // applySignature converts the arguments of a call, and returns it.
 func (r *resolver) applySignature(s *types.Signature, at int, args []value) value {
 	r.checkRefused(s, at)
+	if local := r.inLocalTime(s, at, args); local != nil {
+		s, args = r.choose(s.Name, at, local), local
+	}
 	if s.Flags&types.ReadsCatalog != 0 {
 		r.needCatalog(at, s.Name)
 	}

@@ -3,6 +3,7 @@ package resolve
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
@@ -185,6 +186,28 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 // clockFunctions are those of SQLite that read a number as a time.
 var clockFunctions = []string{
 	"date", "time", "datetime", "strftime", "timediff", "julianday", "unixepoch",
+}
+
+// inLocalTime returns the arguments with which one of SQLite's functions prints a timestamptz in
+// local time, as casts do. It returns nil if the call chooses a zone itself or prints an instant.
+func (r *resolver) inLocalTime(s *types.Signature, at int, args []value) []value {
+	n, prints := map[string]int{"date": 0, "time": 0, "datetime": 0, "strftime": 1}[s.Native]
+	if !prints || r.out.Env.Zone == time.UTC {
+		return nil
+	}
+	if len(args) == n {
+		args = append(slices.Clip(args), r.invoke("now", at))
+	}
+	if args[n].Type != types.Timestamptz && !strings.EqualFold(args[n].Value.Text, "now") {
+		return nil
+	}
+	for _, a := range args {
+		text := strings.ToLower(a.Value.Text)
+		if text == "localtime" || text == "utc" || strings.ContainsAny(verbs(a.Value.Text), "sJ") {
+			return nil
+		}
+	}
+	return slices.Insert(slices.Clone(args), n+1, constant(types.Text, types.Str("localtime"), at))
 }
 
 // prepareArguments refuses a call that would read an amount as a float.

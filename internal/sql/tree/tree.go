@@ -26,8 +26,8 @@ type Statement struct {
 	Catalog bool // it reads the catalog or the session
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
-	// Moments are the times after AS OF that consist of constants and parameters, which the executor
-	// waits for before it reads.
+	// Moments are the times after AS OF that consist of constants and parameters, which the
+	// executor waits for before it reads.
 	Moments []*Expr
 }
 
@@ -83,7 +83,8 @@ type Select struct {
 	// Grouped says that it has GROUP BY, HAVING or an aggregate.
 	Grouped bool
 	GroupBy []*Expr
-	// Sets are the grouping sets, as positions in GroupBy; nil without ROLLUP, CUBE or GROUPING SETS.
+	// Sets are the grouping sets, as positions in GroupBy; nil without ROLLUP, CUBE or GROUPING
+	// SETS.
 	// With them, every use of a grouping expression outside an aggregate is OpGroupKey.
 	Sets       [][]int
 	Having     *Expr
@@ -197,6 +198,6 @@ type Window struct {
 
 // Bound is an end of a frame.
 type Bound struct {
-	Words  string // "UNBOUNDED PRECEDING", "CURRENT ROW" …, or after Offset "PRECEDING", "FOLLOWING"
+	Words  string // "UNBOUNDED PRECEDING", "CURRENT ROW" …, or after Offset "PRECEDING" …
 	Offset *Expr
 }

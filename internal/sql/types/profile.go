@@ -9,11 +9,11 @@ type Profile struct {
 	// SQLiteTokens: names keep their case and match in any case, [x] and `x` quote them, ? and :x
 	// are parameters, x'00' is a blob, and || binds tighter than *.
 	SQLiteTokens bool
-	// LooseTypes: where PostgreSQL finds no operator, function or common type, booleans are integers,
-	// every value has a text, and a text is read as the number or time that it meets.
+	// LooseTypes: where PostgreSQL finds no operator, function or common type, booleans are
+	// integers, every value has a text, and a text is read as the number or time that it meets.
 	LooseTypes bool
-	// LooseNames: every clause sees the aliases of results, a WITH query sees all others, tables may
-	// share an alias, and a column beside min or max is that of their row.
+	// LooseNames: every clause sees the aliases of results, a WITH query sees all others, tables
+	// may share an alias, and a column beside min or max is that of their row.
 	LooseNames bool
 	// WideIntegers: every integer is a bigint, also a sum, and a cast to one truncates.
 	WideIntegers bool

@@ -80,8 +80,8 @@ type Signature struct {
 	// Native is the name of a function that the executor has itself, and Role what kind it is.
 	Native string
 	Role   Role
-	// Refused is the hint for an overload that PostgreSQL has and Juno does not. It is listed so that
-	// a call does not resolve to another overload.
+	// Refused is the hint for an overload that PostgreSQL has and Juno does not. It is listed so
+	// that a call does not resolve to another overload.
 	Refused string
 
 	Flags Flags

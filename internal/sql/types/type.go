@@ -38,9 +38,9 @@ const (
 
 	// Date is a String, "2026-03-31", of the years 1 to 9999, or "infinity" or "-infinity".
 	Date Type = 1082
-	// Timestamp and Timestamptz are a String, "2026-03-31T23:59:59.123Z", which is followed by three
-	// more digits if the microseconds are no whole milliseconds; or an infinity, as for Date. So
-	// byte order is time order, and a commit time needs no conversion.
+	// Timestamp and Timestamptz are a String, "2026-03-31T23:59:59.123Z", which is followed by
+	// three more digits if the microseconds are no whole milliseconds; or an infinity, as for Date.
+	// So byte order is time order, and a commit time needs no conversion.
 	Timestamp   Type = 1114
 	Timestamptz Type = 1184
 	Time        Type = 1083 // Integer, microseconds since midnight
