@@ -73,6 +73,9 @@ func TestPublicQueries(t *testing.T) {
 		"SELECT 1 FROM pg_class a, pg_class b WHERE a.oid = b.oid",
 		"SELECT 1 FROM pg_class c LEFT JOIN pg_am a ON c.oid = $accounts",
 		"SELECT (SELECT 1 FROM pg_am WHERE c.oid = $accounts LIMIT 1) FROM pg_class c",
+		"SELECT has_table_privilege('hold.holds', 'SELECT')",
+		"SELECT has_column_privilege('juno', $holds, 1::int2, 'SELECT')",
+		"SELECT has_schema_privilege('hold', 'USAGE')",
 		"SELECT obj_description(n) FROM generate_series(1, 9) n",
 	} {
 		if public(text) {

@@ -81,7 +81,11 @@ func (g grammar) expand(r *rand.Rand, name string, at position) string {
 func (g grammar) query(seed uint64) string {
 	r := rand.New(rand.NewPCG(seed, 0))
 	if depth := 2 + r.IntN(3); r.IntN(3) > 0 {
-		return "SELECT " + g.expand(r, "any", position{depth: depth, mayFail: true})
+		name := "any"
+		if seed%100 == 0 {
+			name = "outermost"
+		}
+		return "SELECT " + g.expand(r, name, position{depth: depth, mayFail: true})
 	}
 	return g.expand(r, "query", position{depth: 3 + r.IntN(3), columns: true})
 }

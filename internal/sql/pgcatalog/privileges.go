@@ -115,6 +115,8 @@ func (o securable) find(s *Session, c *types.Call, object value) (value, error) 
 		k = kinds[o.identifier]
 	}
 	switch {
+	case o.identifier == types.Regproc && object.Class == types.String:
+		return null, types.Unsupported("has_function_privilege of a function's signature")
 	case o.identifier == types.Regproc: // pg_proc lacks most functions, and all may be called
 		return object, nil
 	case object.Class == types.Integer:

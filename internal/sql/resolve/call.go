@@ -98,7 +98,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 
 // collated returns the signature that does what s does under a collation.
 func (r *resolver) collated(s *types.Signature, c collation) *types.Signature {
-	ascii := c == implicitASCII || c == explicitASCII
+	ascii := c.isASCII()
 	if !texts.DependsOnCollation(s) || ascii == (s.Args[0] == types.Name) {
 		return s
 	}

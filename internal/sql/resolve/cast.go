@@ -174,7 +174,8 @@ func (r *resolver) cast(e *parse.Expr, sc *scope) value {
 	if r.LooseTypes {
 		v = r.prepareCast(e, v, to)
 	}
-	if (to == types.Name || to.Element() == types.Name) && !isCollatable(v.Type) {
+	if to == types.Name && !isCollatable(v.Type) || to.Element() == types.Name && v.unknown() ||
+		isCollatable(domains[e.Type.Name]) {
 		v.collation = max(v.collation, implicitASCII)
 	}
 	if v.unknown() {

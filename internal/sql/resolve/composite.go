@@ -76,9 +76,14 @@ func (r *resolver) field(e *parse.Expr, sc *scope) value {
 
 func (r *resolver) fieldAt(v value, i int) value {
 	t := v.fields[i].Type
-	return apply(r.signature(fmt.Sprint("field ", i, t), func() *types.Signature {
+	field := apply(r.signature(fmt.Sprint("field ", i, t), func() *types.Signature {
 		return arrays.Field(i, t)
 	}), t, v.Offset, v)
+	if parts := v.shape.parts; i < len(parts) {
+		field.shape, field.collation = parts[i].shape, parts[i].collation
+		field.shape.mixed = v.shape.mixed && holdsRecords(t)
+	}
+	return field
 }
 
 // array resolves ARRAY. element is the type that a cast around it asks for, or 0.

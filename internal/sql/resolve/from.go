@@ -111,10 +111,7 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
 		c.facts = rel.outputs[i].facts
-		if c.collation >= explicitUnicode { // that of a column is implicit
-			c.collation -= explicitUnicode
-		}
-		if c.currency != nil {
+		if c.collation = c.collation.ofColumn(); c.currency != nil {
 			c.currency = once(func() *tree.Expr {
 				if n := r.carry(rel, i); n >= 0 {
 					return columnOf(source, n, -1)
@@ -185,7 +182,7 @@ func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	it := r.newItem(source, sc, s.Start)
 	it.name, it.scalar = name, single
 	if scalar {
-		it.columns[0].money = call.money
+		it.columns[0].money, it.columns[0].collation = call.money, call.collation.ofColumn()
 	}
 	return source, it
 }

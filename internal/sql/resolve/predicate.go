@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"fmt"
 	"slices"
 
 	"juno/internal/sql/arrays"
@@ -225,7 +226,7 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 			r.failCall(e.Text, e.At, pair)
 		}
 		call := r.applySignature(test, e.At, pair)
-		x, element = plain(call.Args[0]), plain(call.Args[1])
+		x, element, test = plain(call.Args[0]), plain(call.Args[1]), call.Func
 	}
 	if array.Type.Element() != element.Type {
 		array = r.force(array, r.arrayType(element.Type, e.At))
@@ -235,7 +236,7 @@ func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 			return notIf(all, v)
 		}
 	}
-	key := "any " + test.Name + x.Type.Name() + array.Type.Name()
+	key := fmt.Sprintf("any %p %s %s", test, x.Type, array.Type)
 	if all {
 		key = "all " + key
 	}

@@ -8,6 +8,7 @@ type shape struct {
 	hash      uint64     // 0: not known
 	unordered types.Type // a field type without an order, or 0
 	mixed     bool       // the types differ from one value to the next
+	parts     []facts    // of the fields
 }
 
 func holdsRecords(t types.Type) bool { return t == types.Record || t.Element() == types.Record }
@@ -19,6 +20,7 @@ func shapeOf(fields []value) shape {
 	for _, f := range fields {
 		s.hash = ((s.hash^uint64(f.Type))*prime ^ f.shape.hash) * prime
 		s.mixed, s.unordered = s.mixed || f.shape.mixed, max(s.unordered, f.shape.unordered)
+		s.parts = append(s.parts, facts{shape: f.shape, collation: f.collation.ofColumn()})
 		if isUnordered(f.Type) {
 			s.unordered = f.Type
 		}
@@ -28,8 +30,12 @@ func shapeOf(fields []value) shape {
 
 // or returns the shape of a value that has one of two shapes.
 func (s shape) or(other shape) shape {
+	if s.parts == nil {
+		s.parts = other.parts
+	}
 	return shape{
-		hash: max(s.hash, other.hash), unordered: max(s.unordered, other.unordered),
+		parts: s.parts,
+		hash:  max(s.hash, other.hash), unordered: max(s.unordered, other.unordered),
 		mixed: s.mixed || other.mixed || s.hash != 0 && other.hash != 0 && s.hash != other.hash,
 	}
 }

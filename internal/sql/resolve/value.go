@@ -41,6 +41,16 @@ const (
 	explicitASCII
 )
 
+func (c collation) isASCII() bool { return c == implicitASCII || c == explicitASCII }
+
+// ofColumn returns the collation of a column or field that holds such a value, which is implicit.
+func (c collation) ofColumn() collation {
+	if c.isASCII() {
+		return implicitASCII
+	}
+	return implicitUnicode
+}
+
 func isCollatable(t types.Type) bool { return t.Category() == 'S' || t.Element().Category() == 'S' }
 
 func (v value) unknown() bool { return v.Type == types.Unknown }

@@ -14,10 +14,11 @@ func (r *resolver) variadic(name string, at int, args []value) *types.Signature 
 	i := slices.IndexFunc(overloads, func(s *types.Signature) bool {
 		return s.Variadic && s.Scalar != nil && len(s.Args) == len(args)
 	})
-	if i < 0 && len(overloads) > 0 {
+	switch {
+	case !slices.ContainsFunc(overloads, func(s *types.Signature) bool { return s.Variadic }):
+		return r.choose(name, at, args) // PostgreSQL then ignores the word
+	case i < 0:
 		r.fail(stateNoFunction, at, "", "%s does not exist with VARIADIC", shown(name, args))
-	} else if i < 0 {
-		r.failCall(name, at, args)
 	}
 	s, array := overloads[i], args[last].Type
 	if s.Args[last] != types.Any {
