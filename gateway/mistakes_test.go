@@ -56,7 +56,7 @@ func (s *site) mistake(method, path, body string, headers ...string) {
 
 // TestMistakesInURLsAreNoServerErrors tries every awkward value in every place of every route.
 func TestMistakesInURLsAreNoServerErrors(t *testing.T) {
-	s := newSite(t, Options{})
+	s := provingSite(t)
 	parameters := strings.Fields("after at client currency follow format from lag limit name " +
 		"prefix q read reference sql version before to on table")
 	wildcard := regexp.MustCompile(`\{[^}]*\}`)

@@ -228,7 +228,7 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 		if !slices.EqualFunc(columns, p.columns, sameColumn) {
 			_ = rows.Close()
 			return nil, fail("0A000", "cached plan must not change result type").
-				advise("Prepare the statement again: a table of a contract has changed.")
+				advise("Prepare the statement again: juno.dialect or a table has changed.")
 		}
 		return s.warnIfPartial(rows, q.Whole), nil
 	})

@@ -7,6 +7,8 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
 	"juno/postgres/dialect"
 )
 
@@ -21,7 +23,7 @@ func (s *session) query(body []byte) {
 		s.fail(fail("22021", "the text of the query is not UTF-8"))
 		return
 	}
-	all := dialect.Split(string(text))
+	all := s.split(string(text))
 	if len(all) == 0 {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
@@ -32,6 +34,11 @@ func (s *session) query(body []byte) {
 			return
 		}
 	}
+}
+
+// split cuts a text at its semicolons, by the tokens of the session's dialect.
+func (s *session) split(text string) []juno.Statement {
+	return parse.Split(text, types.ProfileOf(s.settings.dialect))
 }
 
 // within returns an error of a statement as one of the text that it stands in.
@@ -129,7 +136,7 @@ func (s *session) parse(m *pgproto3.Parse) error {
 		return fail("42P05", "prepared statement %q already exists", m.Name)
 	}
 	s.forget(m.Name)
-	if all := dialect.Split(m.Query); len(all) > 1 {
+	if all := s.split(m.Query); len(all) > 1 {
 		return fail("42601", "cannot insert multiple commands into a prepared statement")
 	}
 	if err := s.keep(m.Name, m.Query, m.ParameterOIDs); err != nil {

@@ -53,6 +53,7 @@ var known = map[string]setting{
 	settingIsolation:                      {value: "read committed", read: readIsolation},
 	"transaction_read_only":               {value: "on", fixed: true},
 	"juno.as_of":                          {},
+	settingDialect:                        {value: juno.DialectPostgres, read: readDialect},
 	"juno.exact":                          {value: exactNumeric, read: readExact},
 	"juno.head":                           {fixed: true},
 	settingPartial:                        {value: "off", read: readSwitch},
@@ -65,6 +66,7 @@ var known = map[string]setting{
 // The settings that are more than a value to be shown.
 const (
 	settingReadOnly = "default_transaction_read_only"
+	settingDialect  = "juno.dialect"
 	settingPartial  = "juno.partial"
 	settingRequest  = "juno.request"
 	settingRows     = "juno.rows"
@@ -98,6 +100,7 @@ type settings struct {
 	request juno.RequestID    // juno.request: number of the next command; 0: the next free one
 	rows    int               // juno.rows: how many commands juno.request is for
 	exact   string            // juno.exact
+	dialect string            // juno.dialect
 	zone    *types.Env        // timezone; nil: UTC
 	loud    int               // client_min_messages, a place in severities
 	hidden  map[string]hidden // by SET LOCAL; never written to
@@ -110,7 +113,10 @@ type hidden struct {
 }
 
 func newSettings(version string) settings {
-	s := settings{exact: exactNumeric, rows: 1, loud: slices.Index(severities, "NOTICE")}
+	s := settings{
+		exact: exactNumeric, dialect: juno.DialectPostgres, rows: 1,
+		loud: slices.Index(severities, "NOTICE"),
+	}
 	return s.with("server_version", serverVersion+" (Juno "+version+")")
 }
 
@@ -148,6 +154,8 @@ func (s settings) with(name, value string) settings {
 			s.zone = new(*utc)
 			s.zone.Zone = zone
 		}
+	case settingDialect:
+		s.dialect = value
 	case "juno.exact":
 		s.exact = value
 	case "client_min_messages":
@@ -221,6 +229,14 @@ func readExact(value string) (string, error) {
 	value = strings.ToLower(value)
 	if value != exactNumeric && value != exactText {
 		return "", fail("22023", "juno.exact %.40q: want numeric or text", value)
+	}
+	return value, nil
+}
+
+func readDialect(value string) (string, error) {
+	value = strings.ToLower(value)
+	if value != juno.DialectPostgres && value != juno.DialectJuno {
+		return "", fail("22023", "juno.dialect %.40q: want postgres or juno", value)
 	}
 	return value, nil
 }

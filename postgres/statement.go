@@ -50,6 +50,9 @@ func (s *session) statementSettings() sqlsettings.Settings {
 		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
 		Database: strings.ToValidUTF8(cmp.Or(s.parameters["database"], s.parameters["user"]), "?"),
 	}
+	if s.settings.dialect == juno.DialectJuno {
+		with.Dialect = juno.DialectJuno
+	}
 	if s.settings.zone != nil {
 		with.TimeZone = s.settings.zone.Zone.String()
 	}
@@ -155,7 +158,14 @@ func (s *session) current(name string) (*prepared, error) {
 	if old.statement.Text == "" || old.with == s.statementSettings() {
 		return old, nil
 	}
-	p, err := s.prepare(old.text, old.declared)
+	oids := old.declared
+	if old.with.Dialect != s.statementSettings().Dialect { // which may infer other types
+		oids = make([]uint32, len(old.parameters))
+		for i := range oids {
+			oids[i] = old.parameters[i].oid
+		}
+	}
+	p, err := s.prepare(old.text, oids)
 	if err != nil {
 		return nil, err
 	}

@@ -29,6 +29,39 @@ type textKey struct {
 	text string
 }
 
+// read reads the text. The session's dialect is that of queries and writes of the ledger. The
+// statements about the session and the queries of the catalog, which tools send, are PostgreSQL's.
+func (k textKey) read(reader *dialect.Dialect) (p parsed, err error) {
+	text, shift, err := k.with.Apply(k.text)
+	if p.shift = shift; err == nil {
+		p.statement, err = reader.Read(text)
+	}
+	if k.with.Dialect == "" || err == nil && usesLedger(p.statement) {
+		return p, err
+	}
+	k.with.Dialect = ""
+	standard, refusal := k.read(reader)
+	if refusal == nil && !usesLedger(standard.statement) ||
+		refusal != nil && err != nil && namesCatalog(k.text) {
+		return standard, refusal
+	}
+	return p, err
+}
+
+// usesLedger reports whether a statement has a query or write that the ledger reads.
+func usesLedger(c *dialect.Statement) bool {
+	switch c.Verb {
+	case dialect.Select, dialect.Declare, dialect.Insert, dialect.Call, dialect.Copy:
+		return !c.Catalog && !c.Copy.From
+	}
+	return false
+}
+
+// namesCatalog guesses whether a text that neither dialect accepts was meant for the catalog.
+func namesCatalog(text string) bool {
+	return strings.Contains(text, "pg_") || strings.Contains(text, "information_schema")
+}
+
 // parsed is a statement, which is not to be changed.
 type parsed struct {
 	statement *dialect.Statement
@@ -90,11 +123,8 @@ func (t *texts) read(key textKey) (parsed, error) {
 			t.long.Lock()
 			defer t.long.Unlock()
 		}
-		text, shift, err := key.with.Apply(key.text)
-		if p.shift = shift; err == nil {
-			p.statement, err = reader.Read(text)
-		}
-		if err != nil {
+		var err error
+		if p, err = key.read(reader); err != nil {
 			return p, err
 		}
 	}

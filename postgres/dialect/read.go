@@ -235,7 +235,10 @@ func (p *parser) savepoint(s *Statement) {
 func (p *parser) declare(s *Statement) {
 	p.Take()
 	s.Verb, s.Tag = Declare, "DECLARE CURSOR"
-	s.Name = p.WantName("a cursor").Text
+	name := p.Peek()
+	if s.Name = p.WantName("a cursor").Text; name.Kind == parse.TokenWord {
+		s.Name = parse.Lower(s.Name) // in both dialects, as FETCH reads it
+	}
 	for !p.Word("cursor") {
 		switch {
 		case p.Word("binary"):

@@ -48,7 +48,11 @@ func itemsOf(e *types.Env, text string, wanted kind, m mode) ([]node, error) {
 			return n.items, err
 		}
 	}
-	return nil, types.Errorf(invalidParameter, "expected a JSON %s, found a JSON %s", wanted, k)
+	err := types.Errorf(invalidParameter, "expected a JSON %s, found a JSON %s", wanted, k)
+	if k == kindArray {
+		err.Hint = "json_array_elements_text(x) returns the items of an array"
+	}
+	return nil, err
 }
 
 func arrayLength(c *types.Call, args []types.Value) (types.Value, error) {

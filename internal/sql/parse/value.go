@@ -35,13 +35,18 @@ func (p *Parser) literal() *Expr {
 	e := p.node(&Expr{Op: literalOps[t.Kind], Text: t.Text}, t.Start)
 	switch {
 	case p.sqlite:
-	case t.Kind == TokenBytes:
-		Refuse(t.Start, `write a bytea as '\x00ff'::bytea`, "bit strings are not supported")
+	case t.Kind == TokenBytes && (p.Text[t.Start]|0x20 != 'x' || len(t.Text)%2 != 0):
+		RefuseBits(t.Start)
 	case t.Kind == TokenString && p.Text[t.Start]|0x20 == 'n':
 		typ := &TypeName{Name: "bpchar", Start: t.Start, End: t.Start + 1}
 		return p.node(&Expr{Op: OpCast, Text: "literal", Type: typ, Args: []*Expr{e}}, t.Start)
 	}
 	return e
+}
+
+// RefuseBits refuses a literal that PostgreSQL reads as a bit string.
+func RefuseBits(at int) {
+	Refuse(at, `write a bytea as '\x00ff'::bytea`, "bit strings are not supported")
 }
 
 // bracket reads what follows an opening parenthesis: a query, a value or a row of values.

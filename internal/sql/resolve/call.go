@@ -25,7 +25,7 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 	if r.LooseTypes {
 		return r.chooseLoosely(name, at, args)
 	}
-	return r.bestMatch(name, at, r.overloads(name, len(args)), args)
+	return r.chooseStrictly(name, at, args)
 }
 
 // applySignature converts the arguments of a call, and returns it.
@@ -42,6 +42,7 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 	if r.LooseTypes {
 		r.prepareArguments(s, at, args)
 	}
+	r.markJSON(s, args)
 	b, _ := r.bind(s, args)
 	converted := make([]value, len(args))
 	var known facts
@@ -228,6 +229,10 @@ var intervalArguments = []string{"years", "months", "weeks", "days", "hours", "m
 // callArguments resolves the arguments of a call, by position.
 func (r *resolver) callArguments(e *parse.Expr, name string, sc *scope) []value {
 	c, list := e.Call, e.Args
+	if len(c.ArgNames) == 0 && !isPostgresFunction(name, len(list)) &&
+		len(r.overloads(name, len(list))) > 0 && !isPostgresFunction(name, 1) {
+		return r.blobs(list, sc)
+	}
 	args := r.list(list, sc)
 	if len(c.ArgNames) == 0 {
 		return args

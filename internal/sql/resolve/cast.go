@@ -96,6 +96,9 @@ func (r *resolver) force(v value, to types.Type) value {
 	}
 	convert, context := r.conversion(v.Type, to)
 	switch {
+	case r.LooseTypes && r.isTextParameter(v) && (to == types.Bool || to == types.Int8):
+		// SQLite's cast would read 'true', and any other word, as 0.
+		return v.with(r.scalar("read", throughText(v.Type, to), 0, to, v.Offset, v).Expr)
 	case context == 0 && r.LooseTypes && v.Type == types.Bool:
 		return r.force(relabel(v, types.Int8), to)
 	case context == 0 && r.LooseTypes && v.Type == types.Int8 && to == types.Timestamptz:
@@ -220,7 +223,8 @@ func (r *resolver) namedType(name string, at int) types.Type {
 	case system.HasType(name), schema.Ledger(name) != nil:
 		r.unsupported(at, "", "type %.60s", name)
 	}
-	r.fail(stateNoObject, at, "", "type %.60q does not exist", name)
+	hint := map[string]string{"string": "write text", "datetime": "write timestamptz"}[name]
+	r.fail(stateNoObject, at, hint, "type %.60q does not exist", name)
 	return 0
 }
 

@@ -34,6 +34,11 @@ func (r *resolver) commonType(values []value) (t types.Type, bad int) {
 func (r *resolver) common(values []value, construct string) value {
 	r.inferIndexes(values...)
 	t, bad := r.commonType(values)
+	if bad >= 0 && !r.LooseTypes {
+		if adapted := r.adaptedCommonType(values); adapted != 0 {
+			t, bad = adapted, -1
+		}
+	}
 	switch {
 	case r.LooseTypes && (bad >= 0 ||
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) })):
@@ -43,8 +48,8 @@ func (r *resolver) common(values []value, construct string) value {
 			construct,
 			values[bad].Type, t)
 	case bad >= 0:
-		r.fail(stateMismatch, values[bad].start(), "", "%s types %s and %s cannot be matched",
-			construct, t, values[bad].Type)
+		r.fail(stateMismatch, values[bad].start(), castHint+", "+dialectHint,
+			"%s types %s and %s cannot be matched", construct, t, values[bad].Type)
 	}
 	result := node(tree.OpConst, t, values[0].Offset)
 	result.index, result.null = t == types.Int8, r.LooseTypes
@@ -139,9 +144,10 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	least, most := 1, n
 	switch {
 	case name == "coalesce", name == "greatest", name == "least":
-	case name == "nullif", name == "ifnull" && r.LooseTypes:
+	case (name == "min" || name == "max") && n > 1 && !r.LooseTypes:
+	case name == "nullif", name == "ifnull":
 		least, most = 2, 2
-	case r.LooseTypes && (name == "iif" || name == "if"):
+	case name == "iif", name == "if":
 		least = 2
 	default:
 		return value{}, false
@@ -173,11 +179,14 @@ func (r *resolver) conditional(e *parse.Expr, name string, sc *scope) (_ value, 
 	v := r.merge(args, strings.ToUpper(name))
 	v.src, v.currency = e.Args[0], r.anyCurrency(args)
 	r.needSortable(v)
-	f := extremum(1)
-	if name == "least" {
+	f, flags := extremum(1), types.TakesNull
+	if name == "least" || name == "min" {
 		f = extremum(-1)
 	}
-	return v.with(r.scalar(name, f, types.TakesNull, v.Type, e.Start, args...).Expr), true
+	if name == "min" || name == "max" {
+		flags = 0
+	}
+	return v.with(r.scalar(name, f, flags, v.Type, e.Start, args...).Expr), true
 }
 
 // extremum returns GREATEST for a positive sign, and LEAST for a negative one.

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/times"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -45,6 +46,10 @@ func (r *resolver) compareWritten(operator string, at int, a, b *parse.Expr, sc 
 	if left.row && b.Op == parse.OpQuery {
 		right := operand{values: r.columnsOf(r.subquery(b.Query, sc), b.Start), row: true}
 		return r.compareOperands(operator, at, left, right)
+	}
+	if !left.row && b.Op == parse.OpBytes {
+		x := left.values[0]
+		return r.compare(operator, at, x, r.listBeside(x, []*parse.Expr{b}, sc)[0])
 	}
 	return r.compareOperands(operator, at, left, r.operand(b, sc))
 }
@@ -127,6 +132,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 // constants and parameters rather than columns, so that scans can use the comparison.
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.inferIndexes(values...)
+	r.adaptCompared(values)
 	if r.LooseTypes &&
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
 		r.unifyLoosely(values)
@@ -210,8 +216,7 @@ func comparedType(a, b types.Type) types.Type {
 // boundDates prepares a comparison of a date with fixed times, and reports whether it is one. Each
 // time becomes a text that is ordered among dates as the time is among their midnights.
 func (r *resolver) boundDates(values []value, t types.Type) bool {
-	if t != types.Timestamp &&
-		(t != types.Timestamptz || r.env.Zone != time.UTC && !r.LooseTypes) ||
+	if t != types.Timestamp && t != types.Timestamptz ||
 		!slices.ContainsFunc(values, func(v value) bool { return v.Type == types.Date }) ||
 		slices.ContainsFunc(values, func(v value) bool {
 			return v.Type != types.Date && !r.isFixed(v.Expr)
@@ -220,15 +225,18 @@ func (r *resolver) boundDates(values []value, t types.Type) bool {
 	}
 	for i, v := range values {
 		if v.Type != types.Date {
-			v = r.force(r.force(v, t), types.Timestamp)
+			v = r.force(v, t)
 			values[i] = r.fold(r.scalar("date bound", dateBound, 0, types.Date, v.Offset, v))
 		}
 	}
 	return true
 }
 
-func dateBound(_ *types.Call, args []types.Value) (types.Value, error) {
-	return types.Str(strings.TrimSuffix(args[0].Text, "T00:00:00.000Z")), nil
+func dateBound(c *types.Call, args []types.Value) (types.Value, error) {
+	if c.Args[0] == types.Timestamp {
+		return times.DateBound(time.UTC, args[0])
+	}
+	return times.DateBound(c.Zone, args[0])
 }
 
 // boundIndexes prepares a comparison of a log index with fixed numbers, and reports whether it is

@@ -50,18 +50,24 @@ func (r *resolver) with(q *parse.Query, outer *scope, ctes *cteScope) *cteScope 
 }
 
 // findCTE returns the WITH query of a name, or nil. Without RECURSIVE, one that is not resolved yet
-// is hidden in PostgreSQL; in Juno's dialect only if the ledger has a table of that name.
-func (r *resolver) findCTE(w *cteScope, name parse.Ident) *cte {
+// is hidden by a table of that name, and in PostgreSQL's dialect also by an outer WITH query.
+func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 	for ; w != nil; w = w.outer {
 		r.search(name.Start, name.Text, len(w.entries))
 		for _, e := range w.entries {
-			if r.sameName(e.def.Name.Text, name.Text) && (e.relation != nil || w.recursive ||
-				r.LooseNames && schema.Ledger(strings.ToLower(name.Text)) == nil) {
+			switch {
+			case !r.sameName(e.def.Name.Text, name.Text):
+			case e.relation != nil, w.recursive:
 				return e
+			case schema.Ledger(strings.ToLower(name.Text)) != nil:
+			case r.LooseNames:
+				return e
+			case unresolved == nil && !strings.HasPrefix(name.Text, "pg_"):
+				unresolved = e
 			}
 		}
 	}
-	return nil
+	return unresolved
 }
 
 // define resolves a WITH query. With Profile.LooseTypes the recursive term may widen the types of
@@ -125,7 +131,8 @@ func (r *resolver) checkRecursion(e *cte) {
 	}
 	q, name := e.tree.Query, e.def.Name
 	if q.Order != nil || q.Limit != nil || q.Offset != nil {
-		r.unsupported(name.Start, "", "ORDER BY, LIMIT or OFFSET in a recursive query")
+		r.unsupported(name.Start, "end the recursion with WHERE, "+dialectHint,
+			"ORDER BY, LIMIT or OFFSET in a recursive query")
 	}
 	if e.reads > 1 {
 		r.fail(stateRecursion, name.Start, "",

@@ -151,7 +151,8 @@ func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
 // subqueryCurrency returns the currency of a scalar subquery: the same query with another result.
 func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
 	s := rel.query.Select
-	if s == nil || s.Distinct || s.Grouped && s.GroupBy == nil || rel.outputs[0].currency == nil {
+	if s == nil || s.Distinct || s.Grouped && s.GroupBy == nil && rel.scope.bare ||
+		rel.outputs[0].currency == nil {
 		return nil
 	}
 	return once(func() *tree.Expr {
@@ -203,14 +204,38 @@ func (r *resolver) shownCurrency(rel *relation, i int) int {
 
 func isExtensible(rel *relation) bool {
 	if op := rel.query.SetOp; op != nil {
-		return op.Op == "UNION" && op.All && !rel.recursive
+		return op.Op == "UNION" && !rel.recursive && (op.All || rel.query.Order == nil)
 	}
-	return rel.query.Select != nil && !rel.query.Select.Distinct
+	s := rel.query.Select
+	return s != nil && (!s.Distinct || rel.scope.calls.sets == 0)
+}
+
+// distinctOnResults rewrites DISTINCT and UNION as DISTINCT ON all results, so that a further
+// column adds no rows. Equal amounts in two currencies stay one row, which has either currency.
+func (r *resolver) distinctOnResults(rel *relation) {
+	q := rel.query
+	if q.SetOp != nil && !q.SetOp.All {
+		op, all := *q.SetOp, *rel
+		op.All = true
+		all.query = &tree.Query{SetOp: &op, Columns: slices.Clone(q.Columns)}
+		all.readers, all.carried = nil, nil
+		outer := r.settled(r.wrap(&all, -1))
+		q.SetOp, q.Select = nil, outer.query.Select
+		rel.scope, rel.outputs, rel.left, rel.right = outer.scope, outer.outputs, nil, nil
+		q.Select.Distinct = true
+	}
+	if s := q.Select; s != nil && s.Distinct {
+		s.Distinct = false
+		for _, e := range s.Results {
+			s.DistinctOn = append(s.DistinctOn, r.repeat(e))
+		}
+	}
 }
 
 // extend adds a hidden column with the currency of column i, which is NULL where none is known.
 func (r *resolver) extend(rel *relation, i int) {
 	r.visit(-1, 1+len(rel.readers))
+	r.distinctOnResults(rel)
 	q := rel.query
 	if q.Select != nil {
 		e := r.resultCurrency(rel, i)

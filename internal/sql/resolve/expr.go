@@ -57,7 +57,10 @@ func (r *resolver) operation(e *parse.Expr, sc *scope) value {
 	case parse.OpString:
 		return constant(types.Unknown, types.Str(e.Text), e.Start)
 	case parse.OpBytes:
-		return r.read(constant(types.Unknown, types.Str(`\x`+e.Text), e.Start), types.Bytea)
+		if !r.SQLiteTokens {
+			parse.RefuseBits(e.Start)
+		}
+		return r.bytes(e)
 	case parse.OpParam:
 		return r.parameter(e)
 	case parse.OpName:
@@ -235,10 +238,13 @@ func (r *resolver) condition(v value, clause string) value {
 		return v
 	case v.unknown() && (!r.LooseTypes || v.isNull() || r.isOpen(v) || r.canRead(v, types.Bool)):
 		return r.read(v, types.Bool)
+	case !r.LooseTypes && isInteger(v.Type):
+		return comparison("<>", v.Offset, v, constant(v.Type, types.Int(0), v.Offset))
+	case r.adapts(v):
+		return r.force(v, types.Bool)
 	case !r.LooseTypes, !isClassic(v.Type):
-		r.fail(stateMismatch, v.start(), "", "argument of %s must be type boolean, not type %s",
-			clause,
-			v.Type)
+		r.fail(stateMismatch, v.start(), "compare it with a value",
+			"argument of %s must be type boolean, not type %s", clause, v.Type)
 	case v.money:
 		r.fail(stateMismatch, v.start(), r.written(v.src)+" <> 0", "an amount is not a condition")
 	}

@@ -17,10 +17,6 @@ var conditionals = []juno.FunctionInfo{
 	{Name: "greatest", Usage: "greatest(x, …)", Doc: "the largest argument that is not NULL"},
 	{Name: "least", Usage: "least(x, …)", Doc: "the smallest argument that is not NULL"},
 	{Name: "nullif", Usage: "nullif(x, y)", Doc: "x, or NULL if it equals y"},
-}
-
-// looseConditionals are those of Profile.LooseTypes.
-var looseConditionals = []juno.FunctionInfo{
 	{Name: "if", Usage: "if(condition, x, …)", Doc: "the same as iif"},
 	{Name: "ifnull", Usage: "ifnull(x, y)", Doc: "x, or y where x is NULL"},
 	{
@@ -48,9 +44,6 @@ func Functions(p *types.Profile) []juno.FunctionInfo {
 		}
 	}
 	all := append(slices.Collect(maps.Values(infos)), conditionals...)
-	if p.LooseTypes {
-		all = append(all, looseConditionals...)
-	}
 	slices.SortFunc(all, func(a, b juno.FunctionInfo) int { return cmp.Compare(a.Name, b.Name) })
 	return all
 }

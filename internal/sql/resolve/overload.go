@@ -129,7 +129,7 @@ func (r *resolver) bestMatch(
 	case len(left) == 0:
 		return nil
 	case len(left) > 1 && !r.LooseTypes:
-		r.fail(stateAmbiguousCall, at, "add explicit type casts", "%s is not unique",
+		r.fail(stateAmbiguousCall, at, castHint, "%s is not unique",
 			shown(name, args))
 	}
 	return left[0]
@@ -242,17 +242,17 @@ func isPostgresFunction(name string, args int) bool { return system.HasFunction(
 
 // failCall reports a call that no overload fits.
 func (r *resolver) failCall(name string, at int, args []value) {
-	const castHint = "add explicit type casts"
+	hint := r.wording(castHint, castHint+", "+dialectHint)
 	named, n := builtin.Named(name), len(args)
 	hasName := slices.ContainsFunc(named, func(s *types.Signature) bool {
 		return s.Only == nil || s.Only == r.Profile
 	})
 	switch {
 	case isOperator(name) && (hasName || isComparison(name) || !isPostgresFunction(name, n)):
-		r.fail(stateNoFunction, at, castHint, "operator does not exist: %s",
+		r.fail(stateNoFunction, at, hint, "operator does not exist: %s",
 			strings.TrimPrefix(shown(name, args), "operator "))
 	case len(r.overloads(name, n)) > 0:
-		r.fail(stateNoFunction, at, castHint, "%s does not exist", shown(name, args))
+		r.fail(stateNoFunction, at, hint, "%s does not exist", shown(name, args))
 	case isPostgresFunction(name, n), n == 1 && types.Named(name) == 0 && system.HasType(name):
 		r.unsupported(at, "", "%s", shown(name, args))
 	case hasName && r.LooseNames:

@@ -82,6 +82,8 @@ func (r *resolver) kindOf(argument int) juno.ValueKind {
 // givenType returns the type that the settings or the kind give to an argument, or Unknown.
 func (r *resolver) givenType(argument int) types.Type {
 	switch k := r.kindOf(argument); {
+	case argument < len(r.declared) && r.declared[argument] == types.Varchar && r.LooseTypes:
+		return types.Text
 	case argument < len(r.declared) && r.declared[argument] != 0:
 		return r.widened(r.declared[argument])
 	case k == juno.Null, k == juno.Text:

@@ -127,7 +127,8 @@ func (r *resolver) inList(e *parse.Expr, sc *scope) value {
 		}
 		return junction(tree.OpOr, e.At, equations...)
 	}
-	values := r.list(e.Args, sc)
+	x := r.expr(e.Args[0], sc)
+	values := append([]value{x}, r.listBeside(x, e.Args[1:], sc)...)
 	if len(values) > 2 && !r.LooseTypes {
 		// PostgreSQL gives the items one type if they have one, and otherwise compares one by one.
 		t, bad := r.commonType(values)
@@ -208,7 +209,8 @@ func (r *resolver) quantifiedQuery(e *parse.Expr, operator string, all bool, sc 
 func (r *resolver) quantified(e *parse.Expr, x, array value) value {
 	all := e.Op == parse.OpAll
 	element := placeholder(array, array.Type.Element(), e.At)
-	if array.unknown() {
+	if array.unknown() || r.isTextParameter(array) && element.Type != 0 && isComparison(e.Text) &&
+		x.Type != types.Dynamic && comparedType(x.Type, element.Type) == 0 {
 		element = null(types.Unknown, e.At)
 	} else if element.Type == 0 {
 		r.fail(stateWrongObject, e.At, "", "op ANY/ALL (array) requires array on right side")

@@ -191,7 +191,7 @@ func (r *resolver) rowCount(e *parse.Expr, name string, outer *scope, ctes *cteS
 // count converts a number of rows to Int8.
 func (r *resolver) count(v value, what string) value {
 	switch {
-	case v.isNull(), r.isOpen(v), isInteger(v.Type):
+	case v.isNull(), r.isOpen(v), isInteger(v.Type), r.adapts(v):
 	case !r.LooseTypes:
 		if !v.unknown() && v.Type.Category() != 'N' {
 			r.fail(stateMismatch, v.start(), "", "argument of %s must be type bigint, not type %s",

@@ -87,7 +87,7 @@ func TestPostgresErrors(t *testing.T) {
 		"SELECT 1 FROM accounts, pg_class":                 "0A000",
 		"WITH RECURSIVE t AS (SELECT * FROM t) SELECT 1":   "42P19",
 		"SELECT 1 FROM log l, (SELECT l.log_index) x":      "42P01",
-		"SELECT 1 x WHERE x = 1":                           "42703",
+		"SELECT 1 x WHERE y = 1":                           "42703",
 		"SELECT $2":                                        "42P18",
 	} {
 		if got := outline(postgres + text); got != want {

@@ -99,13 +99,8 @@ func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
 		if len(e.Names) > 1 || !r.LooseNames {
 			continue
 		}
-		r.search(e.Start, last, len(s.aliases))
-		for _, a := range s.aliases {
-			if r.sameName(a.name, last) {
-				s.references++
-				r.admit(s, a.calls, e.Start, last)
-				return r.again(a.value), a.name
-			}
+		if a := r.alias(e, s); a != nil {
+			return r.again(a.value), a.name
 		}
 	}
 	if len(e.Names) == 1 {
@@ -113,9 +108,26 @@ func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
 			s.references++
 			return r.wholeRow(it, e.Start), last
 		}
+		if a := r.alias(e, sc); a != nil { // PostgreSQL would fail
+			return r.again(a.value), a.name
+		}
 	}
 	r.failName(e, sc)
 	return value{}, ""
+}
+
+// alias returns the result of a scope that a name stands for, or nil.
+func (r *resolver) alias(e *parse.Expr, s *scope) *output {
+	name := e.Names[0].Text
+	r.search(e.Start, name, len(s.aliases))
+	for i, a := range s.aliases {
+		if r.sameName(a.name, name) {
+			s.references++
+			r.admit(s, a.calls, e.Start, name)
+			return &s.aliases[i]
+		}
+	}
+	return nil
 }
 
 // lookup finds a column in one scope.

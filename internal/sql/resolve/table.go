@@ -213,7 +213,7 @@ func (r *resolver) tableArgument(t *schema.Table, takes schema.Argument, v value
 		}
 	case v.money:
 		r.fail(stateMismatch, v.start(), "", "%s takes integers", t.Name)
-	case r.isOpen(v), v.unknown() && !r.LooseTypes:
+	case r.isOpen(v), v.unknown() && !r.LooseTypes, r.isTextParameter(v):
 		return r.force(v, types.Int8)
 	}
 	return r.typed(v)
@@ -288,7 +288,7 @@ func (r *resolver) logIndex(v value) value {
 		return r.force(v, types.Int8)
 	case isInteger(v.Type), v.Type == types.Dynamic && !v.money:
 		return relabel(v, types.Int8)
-	case v.Op == tree.OpParam && v.unknown() && !r.LooseTypes:
+	case v.Op == tree.OpParam && v.unknown() && !r.LooseTypes, r.isTextParameter(v):
 		return r.force(v, types.Int8)
 	case v.isLiteral(), v.Type.Category() == 'D':
 		r.fail(stateMismatch, v.start(), "AS OF TIMESTAMP "+r.written(v.src),
