@@ -11,8 +11,9 @@ import (
 	"juno"
 )
 
-// Chart is the place of a chart by accounting date. The page asks for its points once it is shown.
-type Chart struct {
+// chartPlace is the place of a chart by accounting date. The page asks for its points once it is
+// shown.
+type chartPlace struct {
 	Href       string
 	Currency   string
 	Currencies []NavLink
@@ -34,11 +35,11 @@ const (
 )
 
 // chartOf returns the chart of a report, nil if it has no currency.
-func (v *visit) chartOf(report string, f filter, currencies []string) *Chart {
+func (v *visit) chartOf(report string, f filter, currencies []string) *chartPlace {
 	if len(currencies) == 0 {
 		return nil
 	}
-	c := &Chart{Currency: currencies[0]}
+	c := &chartPlace{Currency: currencies[0]}
 	if chosen := v.values.Get(paramChart); slices.Contains(currencies, chosen) {
 		c.Currency = chosen
 	}

@@ -21,7 +21,7 @@ type console struct {
 	Answer   *Table
 	More     bool // there are more rows than are shown
 	Error    *sqlError
-	Export   *Export
+	Export   *exportLinks
 	Dialect  string
 	TimeZone string
 	Zones    []string

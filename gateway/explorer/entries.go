@@ -21,7 +21,7 @@ type list struct {
 	Table
 	Intro  string
 	Search *search
-	Export *Export
+	Export *exportLinks
 	Live   bool // new rows come by themselves
 }
 

@@ -7,9 +7,9 @@ import (
 	"juno"
 )
 
-// Export is the ways to take away the result of a statement, with all its rows. The files and the
-// receipt are pinned to the entry that the page shows, so they match it whatever commits later.
-type Export struct {
+// exportLinks is the ways to take away the result of a statement, with all its rows. The files and
+// the receipt are pinned to the entry that the page shows, so they match it whatever commits later.
+type exportLinks struct {
 	Spreadsheet string // CSV with formulas escaped, which package gateway serves
 	CSV, JSON   string
 	Console     string // the statement in the SQL console; empty on that page
@@ -19,7 +19,7 @@ type Export struct {
 }
 
 // export returns the downloads of a statement without arguments.
-func (v *visit) export(name string, q juno.Query) (*Export, error) {
+func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	request := map[string]any{"sql": q.Text, "at": v.At}
 	values := url.Values{"sql": {q.Text}, paramAt: {indexText(v.At)}}
 	for name, value := range map[string]string{"dialect": q.Dialect, "timezone": q.TimeZone} {
@@ -33,7 +33,7 @@ func (v *visit) export(name string, q juno.Query) (*Export, error) {
 	}
 	body, err := json.Marshal(request)
 	query := values.Encode()
-	e := &Export{
+	e := &exportLinks{
 		Spreadsheet: "/sql.csv?name=" + name + "&" + query, CSV: "/v1/query?format=csv&" + query,
 		JSON: "/v1/query?" + query, Receipt: string(body), Name: name, At: v.At,
 	}

@@ -36,12 +36,12 @@ const (
 	suggestionsMax = 200
 )
 
-// Field is an input of a filter form.
-type Field struct {
+// filterField is an input of a filter form.
+type filterField struct {
 	Name, Label, Type, Placeholder, Value string
 }
 
-var fields = map[string]Field{
+var fields = map[string]filterField{
 	paramAccount:   {Label: "Account", Type: "search", Placeholder: "with its subaccounts"},
 	paramFrom:      {Label: "From", Type: "date"},
 	paramTo:        {Label: "To", Type: "date"},
@@ -60,11 +60,11 @@ type filter map[string]string
 // report is what the pages with filters have in common.
 type report struct {
 	Subtitle string
-	Fields   []Field
+	Fields   []filterField
 	Accounts []string // to suggest
 	Filtered bool
 	Error    *sqlError // why there is no result
-	Export   *Export
+	Export   *exportLinks
 
 	filter filter
 	status int
@@ -116,7 +116,7 @@ func (r *report) readForm(v *visit, params []string) (first error) {
 var typedAmount = regexp.MustCompile(`^(\d{1,38}|[1-9]\d{0,2}(,\d{3}){1,12})(\.\d{1,38})?$`)
 
 // checkFilter returns the value of a field as statements take it.
-func checkFilter(f *Field) (string, error) {
+func checkFilter(f *filterField) (string, error) {
 	value := f.Value
 	switch {
 	case value == "":

@@ -24,23 +24,24 @@ type treeReport struct {
 // treePage is a treeReport as people read it.
 type treePage struct {
 	report
-	Chart    *Chart
-	Sections []Tree
-	Results  []Tree // sections without accounts, such as the net income
+	Chart    *chartPlace
+	Sections []shownTree
+	Results  []shownTree // sections without accounts, such as the net income
 	Foldable bool
 }
 
 // Totals returns the sections whose totals stand above a report that has results.
-func (p *treePage) Totals() []Tree { return slices.Concat(p.Sections, p.Results) }
+func (p *treePage) Totals() []shownTree { return slices.Concat(p.Sections, p.Results) }
 
 // Sides returns the sections in one or two columns. The second begins with the income, if that is
 // not first, and otherwise with the second section.
-func (p *treePage) Sides() [][]Tree {
+func (p *treePage) Sides() [][]shownTree {
 	if len(p.Sections) < 2 {
-		return [][]Tree{p.Sections}
+		return [][]shownTree{p.Sections}
 	}
-	left := max(slices.IndexFunc(p.Sections, func(t Tree) bool { return t.Title == "Income" }), 1)
-	return [][]Tree{p.Sections[:left], p.Sections[left:]}
+	isIncome := func(t shownTree) bool { return t.Title == "Income" }
+	left := max(slices.IndexFunc(p.Sections, isIncome), 1)
+	return [][]shownTree{p.Sections[:left], p.Sections[left:]}
 }
 
 // sections are the titles of the sections of all reports, in their order.

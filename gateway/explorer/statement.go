@@ -16,7 +16,7 @@ type statementPage struct {
 	Account string
 	Tabs    []NavLink
 	Summary Table
-	Chart   *Chart
+	Chart   *chartPlace
 	Lines   Table
 }
 
@@ -155,14 +155,17 @@ func (v *visit) parties(array string) Cell {
 	if json.Unmarshal([]byte(array), &names) != nil {
 		return Cell{}
 	}
-	var c Cell
+	var parts []Cell
 	for _, name := range names[:min(len(names), partiesMax)] {
-		c.Parts = append(c.Parts, Cell{Text: juno.Clean(name), Href: toAccount(v, name)})
+		parts = append(parts, Cell{Text: juno.Clean(name), Href: toAccount(v, name)})
 	}
 	if n := len(names) - partiesMax; n > 0 {
-		c.Parts = append(c.Parts, Cell{Text: "and " + counted(n, "other")})
+		parts = append(parts, Cell{Text: "and " + counted(n, "other")})
 	}
-	return c
+	if parts == nil {
+		return Cell{}
+	}
+	return Cell{Parts: &parts}
 }
 
 // accountTabs returns the links between the pages of an account, or of a parent of accounts.

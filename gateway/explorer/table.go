@@ -40,7 +40,7 @@ type Cell struct {
 	// Badge is the class of a state, which stands out.
 	Badge string
 	// Parts stand in the place of Text where the value is a list.
-	Parts []Cell
+	Parts *[]Cell // a pointer keeps Cell comparable
 }
 
 // The classes of cells, which the stylesheet knows.

@@ -101,38 +101,39 @@ func treeOrder(column string) string {
 	return "replace(" + column + ", " + quoted(separator) + ", char(1)), currency"
 }
 
-// Tree is a section of a report as people read it.
-type Tree struct {
+// shownTree is a section of a report as people read it.
+type shownTree struct {
 	Title   string
 	Columns []string // of the amounts
-	Rows    []TreeRow
-	Total   TreeRow
+	Rows    []shownRow
+	Total   shownRow
 }
 
-// TreeRow is an account with its subtotal, or a row that stands for several.
-type TreeRow struct {
+// shownRow is an account with its subtotal, or a row that stands for several.
+type shownRow struct {
 	Text, Href string
 	Full       string // the whole name
 	Depth      int
 	Parent     bool // the following rows of greater depth are below it
 	Note       bool // it is not an account
-	Cells      [][]Money
+	Cells      [][]moneyLine
 }
 
-// Money is a line of a cell: an amount, or how many currencies are left out.
-type Money struct{ Amount, Currency string }
+// moneyLine is a line of a cell: an amount, or how many currencies are left out.
+type moneyLine struct{ Amount, Currency string }
 
 // treeWriter turns a tree into rows. It keeps the first error.
 type treeWriter struct {
 	*visit
-	Tree
+	shownTree
 	section string
 	bare    bool // the headings name the currency
 	err     error
 }
 
-func (v *visit) showTree(t *tree, title string, columns []string) (Tree, error) {
-	w := &treeWriter{visit: v, Tree: Tree{Title: title, Columns: columns}, section: t.section}
+func (v *visit) showTree(t *tree, title string, columns []string) (shownTree, error) {
+	w := &treeWriter{visit: v, section: t.section}
+	w.Title, w.Columns = title, columns
 	if w.bare = len(columns) > 1 && len(t.root.total) == 1; w.bare {
 		unit := " (" + juno.Clean(sortedKeys(t.root.total)[0]) + ")"
 		w.Columns = []string{columns[0] + unit, columns[1] + unit}
@@ -141,8 +142,8 @@ func (v *visit) showTree(t *tree, title string, columns []string) (Tree, error) 
 		w.note(counted(t.earlier.count, "earlier account"), v.here(), 0, t.earlier.sums)
 	}
 	w.below(&t.root, 0)
-	w.Total = TreeRow{Text: "Total", Cells: w.cells(t.root.total)}
-	return w.Tree, w.err
+	w.Total = shownRow{Text: "Total", Cells: w.cells(t.root.total)}
+	return w.shownTree, w.err
 }
 
 // below adds the rows below a node.
@@ -158,7 +159,7 @@ func (w *treeWriter) below(n *node, depth int) {
 			label = child.name
 		}
 		parent := len(child.children) > 0 || child.more.count > 0
-		w.Rows = append(w.Rows, TreeRow{
+		w.Rows = append(w.Rows, shownRow{
 			Text: juno.Clean(label), Full: juno.Clean(child.name), Depth: depth, Parent: parent,
 			Href: w.dated("/statement", paramAccount, child.name), Cells: w.cells(child.total),
 		})
@@ -174,14 +175,14 @@ func (w *treeWriter) below(n *node, depth int) {
 }
 
 func (w *treeWriter) note(text, href string, depth int, s sums) {
-	w.Rows = append(w.Rows, TreeRow{
+	w.Rows = append(w.Rows, shownRow{
 		Text: text, Href: href, Depth: depth, Note: true, Cells: w.cells(s),
 	})
 }
 
 // cells returns the amounts of a row. Of two columns, one that is zero stays empty.
-func (w *treeWriter) cells(s sums) [][]Money {
-	cells, currencies := make([][]Money, len(w.Columns)), sortedKeys(s)
+func (w *treeWriter) cells(s sums) [][]moneyLine {
+	cells, currencies := make([][]moneyLine, len(w.Columns)), sortedKeys(s)
 	for i := range cells {
 		for n, currency := range currencies {
 			amount := s[currency][i]
@@ -189,7 +190,7 @@ func (w *treeWriter) cells(s sums) [][]Money {
 				continue
 			}
 			if len(cells[i]) == currenciesMax {
-				cells[i] = append(cells[i], Money{Amount: counted(len(currencies)-n, "other")})
+				cells[i] = append(cells[i], moneyLine{Amount: counted(len(currencies)-n, "other")})
 				break
 			}
 			text, err := w.money(amount, currency)
@@ -199,7 +200,7 @@ func (w *treeWriter) cells(s sums) [][]Money {
 			if w.bare {
 				currency = ""
 			}
-			cells[i] = append(cells[i], Money{text, juno.Clean(currency)})
+			cells[i] = append(cells[i], moneyLine{text, juno.Clean(currency)})
 		}
 	}
 	return cells

@@ -195,21 +195,21 @@ func (v *visit) Kept() []Param {
 	return all
 }
 
-// NavGroup is a part of the navigation.
-type NavGroup struct {
+// navGroup is a part of the navigation.
+type navGroup struct {
 	Title string
 	Links []NavLink
 }
 
 // Links returns the navigation. Its links to reports keep the dates that the reader chose.
-func (v *visit) Links() []NavGroup {
-	var all []NavGroup
+func (v *visit) Links() []navGroup {
+	var all []navGroup
 	for _, p := range pages() {
 		if p.group == "" {
 			continue
 		}
 		if len(all) == 0 || all[len(all)-1].Title != p.group {
-			all = append(all, NavGroup{Title: p.group})
+			all = append(all, navGroup{Title: p.group})
 		}
 		// The page of one of them, /account or /entries/{index}, belongs to the list.
 		here := p.path == v.page || p.path == v.page+"s" ||

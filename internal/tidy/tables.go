@@ -173,7 +173,7 @@ var arrows = map[string]string{
 	"internal/sql/resolve": "internal/sql/numbers internal/sql/texts " +
 		". internal/sql/arrays internal/sql/builtin internal/sql/jsons " +
 		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
-		"internal/sql/tree internal/sql/types postgres/system",
+		"internal/sql/tree internal/sql/types",
 
 	"internal/sql/emit": "internal/sql/arrays " +
 		". internal/sql/tree internal/sql/types",

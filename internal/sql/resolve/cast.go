@@ -12,7 +12,6 @@ import (
 	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
-	"juno/postgres/system"
 )
 
 // conversion returns how one type becomes another, and where. convert is nil if the representation
@@ -220,7 +219,7 @@ func (r *resolver) namedType(name string, at int) types.Type {
 		return t
 	case domains[name] != 0:
 		return domains[name]
-	case system.HasType(name), schema.Ledger(name) != nil:
+	case schema.PostgresHasType(name), schema.Ledger(name) != nil:
 		r.unsupported(at, "", "type %.60s", name)
 	}
 	hint := map[string]string{"string": "write text", "datetime": "write timestamptz"}[name]

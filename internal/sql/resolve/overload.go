@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"juno/internal/sql/builtin"
+	"juno/internal/sql/schema"
 	"juno/internal/sql/types"
-	"juno/postgres/system"
 )
 
 func (r *resolver) overloads(name string, args int) []*types.Signature {
@@ -238,7 +238,9 @@ func shown(name string, args []value) string {
 	return "operator " + strings.Join(slices.Insert(names, len(names)-1, clip(name)), " ")
 }
 
-func isPostgresFunction(name string, args int) bool { return system.HasFunction(name, args) }
+func isPostgresFunction(name string, args int) bool {
+	return schema.PostgresHasFunction(name, args)
+}
 
 // failCall reports a call that no overload fits.
 func (r *resolver) failCall(name string, at int, args []value) {
@@ -253,7 +255,8 @@ func (r *resolver) failCall(name string, at int, args []value) {
 			strings.TrimPrefix(shown(name, args), "operator "))
 	case len(r.overloads(name, n)) > 0:
 		r.fail(stateNoFunction, at, hint, "%s does not exist", shown(name, args))
-	case isPostgresFunction(name, n), n == 1 && types.Named(name) == 0 && system.HasType(name):
+	case isPostgresFunction(name, n),
+		n == 1 && types.Named(name) == 0 && schema.PostgresHasType(name):
 		r.unsupported(at, "", "%s", shown(name, args))
 	case hasName && r.LooseNames:
 		r.fail(stateNoFunction, at+len(name), "", "wrong number of arguments for %s: %d", name, n)

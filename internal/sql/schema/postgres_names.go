@@ -1,20 +1,22 @@
-package system
+package schema
 
 import (
 	_ "embed" // for the list
 	"slices"
 	"strconv"
 	"strings"
+
+	"juno/postgres/system"
 )
 
 // One function or operator a line: its name, and the numbers of arguments that it takes. A number
 // before + is the least.
 //
-//go:embed functions.txt
+//go:embed postgres_functions.txt
 var functionsText string
 
-// HasFunction reports whether PostgreSQL has a function or operator with so many arguments.
-func HasFunction(name string, args int) bool {
+// PostgresHasFunction reports whether PostgreSQL has a function or operator with so many arguments.
+func PostgresHasFunction(name string, args int) bool {
 	for line := range strings.Lines(functionsText) {
 		own, counts, _ := strings.Cut(line, " ")
 		if own != name {
@@ -38,11 +40,11 @@ var unlistedTypes = strings.Fields(`xid8 regcollation gtsvector txid_snapshot pg
 	language_handler fdw_handler index_am_handler table_am_handler tsm_handler
 	pg_brin_bloom_summary pg_brin_minmax_multi_summary`)
 
-// HasType reports whether PostgreSQL has a type of a name.
-func HasType(name string) bool {
+// PostgresHasType reports whether PostgreSQL has a type of a name.
+func PostgresHasType(name string) bool {
 	element := strings.TrimPrefix(name, "_")
-	return OIDOf(name) != 0 || slices.Contains(unlistedTypes, element) ||
-		slices.ContainsFunc(Relations(), func(r Relation) bool {
+	return system.OIDOf(name) != 0 || slices.Contains(unlistedTypes, element) ||
+		slices.ContainsFunc(system.Relations(), func(r system.Relation) bool {
 			return r.Schema == "pg_catalog" && r.Name == element
 		})
 }
