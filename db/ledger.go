@@ -87,7 +87,8 @@ type Ledger struct {
 	applied   atomic.Pointer[standing]
 	projector *projector
 	times     *times
-	balances  *balanceCache                         // nil in a ledger that ends with an uncommitted entry
+	// balances is nil in a ledger that ends with an uncommitted entry.
+	balances  *balanceCache
 	signers   atomic.Pointer[map[juno.KeyID]string] // key to client
 	epochs    atomic.Pointer[[]epoch]
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
