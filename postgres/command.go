@@ -129,8 +129,15 @@ func (s *session) set(c *dialect.Statement) error {
 		}
 		name, value = settingReadOnly, strconv.FormatBool(c.ReadOnly)
 	}
-	if c.Verb == dialect.Reset || c.Default {
+	reset := c.Verb == dialect.Reset || c.Default
+	if reset {
 		value = s.initial.get(name)
+	}
+	if reset && name == "juno.as_of" && !c.Local { // its time is in the session's first zone
+		to := s.settings.with(name, value)
+		to.asOf = s.initial.asOf
+		s.restore(to.scoped(name, c.Local, s.settings))
+		return nil
 	}
 	to, err := s.change(s.settings, name, value)
 	if err != nil {
@@ -213,7 +220,7 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	}
 	index, err := strconv.ParseInt(value, 10, 64)
 	if err != nil {
-		if index, err = s.indexAt(value); err != nil {
+		if index, err = s.indexAt(value, to); err != nil {
 			return to, err
 		}
 	}
@@ -226,11 +233,13 @@ func (s *session) travel(to settings, value string) (settings, error) {
 	return to, nil
 }
 
-// indexAt returns the last entry at or before a time.
-func (s *session) indexAt(value string) (int64, error) {
-	rows, err := s.ledger().Query(context.Background(), juno.Query{
-		Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value)),
-	})
+// indexAt returns the last entry at or before a time, which is in the zone of the settings.
+func (s *session) indexAt(value string, in settings) (int64, error) {
+	q := juno.Query{Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(value))}
+	if in.zone != nil {
+		q.TimeZone = in.get("timezone")
+	}
+	rows, err := s.ledger().Query(context.Background(), q)
 	if err != nil {
 		return 0, fail("22023", "juno.as_of %.60q: %v", value, err).
 			advise("It is the number of an entry, or a time such as '2026-03-31 23:59:59'.")
@@ -319,20 +328,27 @@ func (s *session) start() error {
 	if s.writes {
 		to = to.with(settingReadOnly, "off")
 	}
+	var given [][2]string
 	for name, value := range s.parameters { // order: the last word on options is below
 		name = strings.ToLower(name)
-		if name == "user" || name == "database" || name == "options" || name == "replication" {
-			continue
-		}
-		var err error
-		if to, err = s.change(to, name, value); err != nil {
-			return err
+		if name != "user" && name != "database" && name != "options" && name != "replication" {
+			given = append(given, [2]string{name, value})
 		}
 	}
 	for _, option := range readOptions(s.parameters["options"]) {
 		name, value, _ := strings.Cut(option, "=")
-		var err error
-		if to, err = s.change(to, strings.ToLower(name), value); err != nil {
+		given = append(given, [2]string{strings.ToLower(name), value})
+	}
+	asOf := ""
+	for _, g := range given {
+		if g[0] == "juno.as_of" { // it comes last, because it depends on the time zone
+			asOf = g[1]
+		} else if to, err = s.change(to, g[0], g[1]); err != nil {
+			return err
+		}
+	}
+	if asOf != "" {
+		if to, err = s.change(to, "juno.as_of", asOf); err != nil {
 			return err
 		}
 	}

@@ -121,3 +121,25 @@ func TestQuotients(t *testing.T) {
 	wantAnswer(t, conn, query, "…0.33333333333333333333…0.66666666666666666667\n…")
 	wantAnswer(t, conn, "SET juno.exact = text; "+query, "…1%3…2%3\n…")
 }
+
+func TestAsOfInTimeZone(t *testing.T) {
+	address := listen(t, open(t), Options{})
+	conn := connect(t, address)
+	wantAnswer(t, conn, "SET TIME ZONE 'Asia/Tokyo'", "SET\n")
+	var index, local string
+	err := conn.QueryRow(t.Context(), `SELECT index_at(committed_at)::text,
+		to_char(committed_at, 'YYYY-MM-DD"T"HH24:MI:SS.MS') FROM log
+		WHERE committed_at < (SELECT max(committed_at) FROM log)
+		ORDER BY log_index DESC LIMIT 1`).Scan(&index, &local)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const query = "SELECT concat('at ', last_index())"
+	wantAnswer(t, conn, "SET juno.as_of = '"+local+"'; "+query, "…at "+index+"\n…")
+	zone, asOf := "-c%20timezone%3DAsia/Tokyo%20", "-c%20juno.as_of%3D"+local+"%20"
+	for _, options := range []string{zone + asOf, asOf + zone} {
+		conn := connect(t, address+"?options="+options)
+		wantAnswer(t, conn, query, "…at "+index+"\n…")
+		wantAnswer(t, conn, "SET TIME ZONE 'UTC'; RESET juno.as_of; "+query, "…at "+index+"\n…")
+	}
+}

@@ -196,6 +196,8 @@ func TestMoment(t *testing.T) {
 		{"/entries?moment=2000-01-01", 400, "/entries?moment=2000-01-01"},
 		{"/entries?before=4&moment=2026-01-06", 200, "/entries?at=4"},
 		{"/entries?moment=2026-01-06+10:00", 200, "/entries?at=5"},
+		{"/sql?moment=2026-01-06+19:00&timezone=Japan", 200, "/sql?at=5&timezone=Japan"},
+		{"/sql?moment=2026-01-06+09:00&timezone=Japan", 200, "/sql?at=4&timezone=Japan"},
 		{"/entries?moment=99999", 200, "/entries?at=25"},
 		{"/entries?moment=soon", 400, "/entries?moment=soon"},
 		{"/find?q=7&at=9", 200, "/entries/7?at=9"},

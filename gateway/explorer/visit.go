@@ -85,7 +85,8 @@ func (e *Explorer) visit(ctx context.Context, r *http.Request) (*visit, error) {
 	return v, err
 }
 
-// choose takes what the reader entered: an entry, a time, or nothing for the present.
+// choose takes what the reader entered: an entry, a time, or nothing for the present. A time is in
+// the zone of the SQL console, on that page.
 func (v *visit) choose(moment string) error {
 	if moment == "" || moment == v.values.Get(paramNewest) {
 		return nil
@@ -94,7 +95,10 @@ func (v *visit) choose(moment string) error {
 		v.At, v.Past = min(max(juno.Index(n), 1), v.Newest.Index), true
 		return nil
 	}
-	row, err := v.one("SELECT index_at(?)", juno.TextValue(moment))
+	row, err := firstRow(v.start(juno.Query{
+		Text: "SELECT index_at(?)", Args: juno.Args(juno.TextValue(moment)),
+		TimeZone: strings.TrimSpace(v.values.Get("timezone")),
+	}))
 	var refused *juno.QueryError
 	if errors.As(err, &refused) && refused.Offset >= 0 { // it is no time at all
 		return wrong("%s is no moment: write the number of an entry, or a time such as "+
@@ -246,7 +250,10 @@ func (v *visit) start(q juno.Query) (juno.Rows, error) {
 
 // one returns the first row of an answer, nil if there is none.
 func (v *visit) one(text string, args ...juno.Value) ([]juno.Value, error) {
-	rows, err := v.query(text, args...)
+	return firstRow(v.query(text, args...))
+}
+
+func firstRow(rows juno.Rows, err error) ([]juno.Value, error) {
 	if err != nil {
 		return nil, err
 	}
