@@ -145,13 +145,17 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	case c.Verb == dialect.Commit || c.Verb == dialect.Rollback:
 		return s.finish(ctx, c)
 	case c.Verb == dialect.RollbackTo:
-		err = s.txn.RollbackTo(c.Name)
+		if err = s.txn.RollbackTo(c.Name); err == nil {
+			s.sql.TimeZone = s.block.zones[s.txn.Savepoints()]
+		}
 	case s.txn.State() == transaction.Failed:
 		err = transaction.ErrAborted
 	case c.Verb == dialect.Begin:
 		err = s.begin(c)
 	case c.Verb == dialect.Savepoint:
-		err = s.txn.Savepoint(c.Name)
+		if err = s.txn.Savepoint(c.Name); err == nil {
+			s.block.zones = append(s.block.zones[:s.txn.Savepoints()], s.sql.TimeZone)
+		}
 	case c.Verb == dialect.Release:
 		err = s.txn.Release(c.Name)
 	case c.Verb == dialect.Lock:
@@ -174,7 +178,7 @@ func (s *session) begin(c *dialect.Statement) error {
 	switch idle := s.txn.State() == transaction.Idle; {
 	case idle && c.Name == "":
 		s.txn.Begin(transaction.ReadCommitted)
-		s.block = block{modeBefore: s.mode}
+		s.block = block{modeBefore: s.mode, zones: []string{s.sql.TimeZone}}
 	case idle:
 		return errors.New("SET TRANSACTION can only be used in transaction blocks")
 	case c.Name == "":
@@ -189,6 +193,8 @@ type block struct {
 	readOnly   bool
 	modeBefore transaction.Mode
 	keepMode   bool // it was set without LOCAL
+	// zones has the time zone at BEGIN, and then that at each savepoint.
+	zones []string
 }
 
 // finish is COMMIT and ROLLBACK.
@@ -198,8 +204,8 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 		s.note("warning: there is no transaction in progress")
 		return s.tag(c.Tag)
 	}
-	mode := s.mode
-	s.mode, s.block = ended.modeBefore, block{}
+	mode, zone := s.mode, s.sql.TimeZone
+	s.mode, s.sql.TimeZone, s.block = ended.modeBefore, ended.zones[0], block{}
 	if c.Verb == dialect.Rollback || state == transaction.Failed {
 		if err := s.txn.Rollback(); err != nil {
 			return err
@@ -208,6 +214,9 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 	}
 	started := s.now()
 	o, err := s.txn.Commit(ctx)
+	if err == nil {
+		s.sql.TimeZone = zone
+	}
 	if err == nil && ended.keepMode {
 		s.mode = mode
 	}
