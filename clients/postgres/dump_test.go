@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"context"
 	"os/exec"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -93,6 +94,11 @@ func dumpAndRestore(t *testing.T, servers pair) {
 				t.Errorf("pg_dump %s, table %s\nwant %s\n got %s", c.flags, name, a, b)
 			}
 		}
+	}
+	whole := servers.juno.output(t, "auditor", "", postgresProgram(t, "pg_dump"))
+	if !strings.Contains(whole, "CREATE TABLE public.accounts") ||
+		regexp.MustCompile(`(?m)^(CREATE (FUNCTION|EXTENSION)|REVOKE)`).MatchString(whole) {
+		t.Errorf("pg_dump should write the tables and nothing else:\n%.2000s", whole)
 	}
 }
 

@@ -16,11 +16,20 @@ var ownFunctions = map[string]string{
 	"median": "*numeric", "percentile": "*numeric", "to_integer": "int8", "total": "*numeric",
 }
 
-// procedureOID is the oid of pg_proc.
-const procedureOID = 1255
+const (
+	procedureOID  = 1255 // of pg_proc
+	extensionsOID = 3079 // of pg_extension
+	// extensionOID is that of the extension that has the ledger's functions. Below 16384 it counts
+	// as built in, so pg_dump leaves out the extension and its functions.
+	extensionOID = 16000
+)
 
 // functions adds what a statement can call to pg_proc. Clients list and complete it.
 func (b *builder) functions(schema juno.Schema) {
+	b.insert("pg_extension", row{
+		"oid": extensionOID, "extname": "juno", "extowner": ownerOID, "extnamespace": publicOID,
+		"extversion": "1.0",
+	})
 	for _, f := range schema.Functions {
 		result, aggregate := strings.CutPrefix(ownFunctions[f.Name], "*")
 		if result == "" {
@@ -53,6 +62,10 @@ func (b *builder) function(name, usage, doc, result string, values row) {
 	values["proowner"], values["prolang"], values["provolatile"] = ownerOID, 12, "s"
 	values["proparallel"], values["procost"], values["prosrc"] = "s", 1, name
 	b.insert("pg_proc", values)
+	b.insert("pg_depend", row{
+		"classid": procedureOID, "objid": oid, "objsubid": 0,
+		"refclassid": extensionsOID, "refobjid": extensionOID, "refobjsubid": 0, "deptype": "e",
+	})
 	b.define("result", oid, 0, result)
 	b.define("arguments", oid, 0, arguments)
 	if doc != "" {

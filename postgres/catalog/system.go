@@ -105,11 +105,12 @@ func emptyNull(s string) any {
 }
 
 func (b *builder) namespace(oid uint32, name string) {
-	owner := ownerOID
-	if oid == publicOID {
-		owner = databaseOwnerOID
+	values := row{"oid": oid, "nspname": name, "nspowner": ownerOID}
+	if oid == publicOID { // with other privileges than PostgreSQL's default, a dump would revoke it
+		values["nspowner"] = databaseOwnerOID
+		values["nspacl"] = "{pg_database_owner=UC/pg_database_owner,=U/pg_database_owner}"
 	}
-	b.insert("pg_namespace", row{"oid": oid, "nspname": name, "nspowner": owner})
+	b.insert("pg_namespace", values)
 	b.insert("information_schema.schemata", row{"schema_name": name, "schema_owner": user})
 }
 
