@@ -87,6 +87,13 @@ func TestContractsInSQL(t *testing.T) {
 			`v:hold/h2|(module-guard "hold")`,
 		},
 		{"SELECT key, hopper('hold.due', key, '0.5'), hopper('(+ 1 2)') FROM hold.holds", "h2|1|3"},
+		{"SELECT hopper('(+ 1 2)') = 3, hopper('(+ 1 2)') > 1000", "1|0"},
+		{"SELECT hopper('(+ 1 2)') + 1 < 5", "1"},
+		{"SELECT hopper('(+ 1 2)') = '3', hopper('(+ 9 0)') < hopper('(+ 9 1)')", "1|1"},
+		{"SELECT (SELECT hopper('(+ 1 2)')) IN (3, 4), coalesce(hopper('(+ 1 2)'), 0) < 4", "1|1"},
+		{contractNumbers + "SELECT n FROM t GROUP BY n ORDER BY n", "-1;2.5;9;10"},
+		{contractNumbers + "SELECT min(n), max(n), sum(n > 5) FROM t", "-1|10|3"},
+		{contractNumbers + "SELECT DISTINCT n || '' FROM t ORDER BY 1", "-1;10;2.5;9"},
 		{
 			`EXPLAIN CALL (hold.post! "h2") AS bob`,
 			"status|applied|NULL|NULL;gas|468|NULL|NULL;" +
@@ -152,3 +159,6 @@ func TestContractsUnderPin(t *testing.T) {
 		}
 	}
 }
+
+const contractNumbers = `WITH t AS (SELECT hopper('(+ 0 ' || x || ')') AS n
+	FROM unnest(ARRAY['10', '9', '2.5', '-1', '9']) x) `

@@ -60,7 +60,7 @@ func (c *conn) provide(p *emit.Program) error {
 	}
 	for _, t := range p.Collations {
 		if name := emit.Collation(t); !c.provided[name] {
-			if err := c.registerCollation(t); err != nil {
+			if err := c.registerCollation(name, builtin.Codec(t).Compare); err != nil {
 				return err
 			}
 			c.provided[name] = true
@@ -107,14 +107,16 @@ func (c *conn) check(rc int32) error {
 // collationEnv is all that Codec.Compare may use.
 var collationEnv = sync.OnceValue(func() *types.Env { return builtin.NewEnv(types.Postgres) })
 
-// registerCollation registers the order of a type. Codecs live as long as the process.
-func (c *conn) registerCollation(t types.Type) error {
-	name, err := libc.CString(emit.Collation(t))
+// registerCollation registers an order of texts.
+func (c *conn) registerCollation(
+	called string, compare func(e *types.Env, a, b string) int,
+) error {
+	name, err := libc.CString(called)
 	if err != nil {
 		return err
 	}
 	defer libc.Xfree(c.tls, name)
-	bound := &boundCollation{c, builtin.Codec(t).Compare}
+	bound := &boundCollation{c, compare}
 	c.pins.Pin(bound)
 	return c.check(lite.Xsqlite3_create_collation_v2(c.tls, c.db, name, lite.SQLITE_UTF8,
 		uintptr(unsafe.Pointer(bound)), funcWord(collateType), 0))

@@ -178,6 +178,15 @@ func (a *answer) startProgram(args []juno.Arg) error {
 			return err
 		}
 	}
+	for _, o := range x.program.Offsets {
+		v, err := o.Value(&a.run.env, values)
+		if a.run.giveBack(); err == nil {
+			err = c.bindTyped(p, int32(o.Param), &v)
+		}
+		if err != nil {
+			return err
+		}
+	}
 	a.more, err = c.step(p)
 	return err
 }

@@ -12,8 +12,8 @@ import (
 	"juno/internal/sql/types"
 )
 
-// plan is a statement that is ready to run. It depends on the text and on the names and kinds of
-// the arguments, and never on their values.
+// plan is a statement that is ready to run. It depends on the text and on the names, kinds and
+// forms of the arguments, and not otherwise on their values.
 type plan struct {
 	executable
 	textBytes int // of the statement
@@ -46,9 +46,21 @@ func shapeOf(args []juno.Arg) []resolve.Argument {
 	}
 	shape := make([]resolve.Argument, len(args))
 	for i, a := range args {
-		shape[i] = resolve.Argument{Name: a.Name, Kind: a.Value.Kind}
+		shape[i] = resolve.Argument{Name: a.Name, Kind: a.Value.Kind, Form: formOf(&a.Value)}
 	}
 	return shape
+}
+
+// formOf returns resolve.Argument.Form.
+func formOf(v *juno.Value) types.Type {
+	const date = len("2026-01-31")
+	switch s := v.Text; {
+	case v.Kind != juno.Text || len(s) < date || s[4] != '-' || s[7] != '-':
+		return 0
+	case len(s) == date:
+		return types.Date
+	}
+	return types.Timestamptz
 }
 
 // shapeKey returns a text that is different for different shapes: names have no zero byte.
@@ -56,6 +68,7 @@ func shapeKey(shape []resolve.Argument) string {
 	var b strings.Builder
 	for _, a := range shape {
 		b.WriteByte(byte(a.Kind))
+		b.WriteByte(byte(a.Form)) // the low bytes of the two types differ
 		b.WriteString(a.Name)
 		b.WriteByte(0)
 	}

@@ -48,6 +48,9 @@ func (c *conn) register() error {
 		return c.error("create collation", rc)
 	}
 	c.provided[emit.Collation(types.Numeric)] = true
+	if err := c.registerCollation(emit.ContractCollation, compareContractValues); err != nil {
+		return err
+	}
 	for _, s := range scalars() {
 		for _, n := range s.args {
 			if err := c.registerScalar(s, n); err != nil {

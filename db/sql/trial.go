@@ -1,10 +1,14 @@
 package sql
 
 import (
+	"cmp"
+	"regexp"
 	"strings"
 
 	"juno"
+	"juno/internal/sql/numbers"
 	"juno/internal/sql/settings"
+	"juno/internal/sql/types"
 	"juno/internal/syntax"
 
 	lite "modernc.org/sqlite/lib"
@@ -112,4 +116,23 @@ func hopperFunc(c *conn, a *arguments, o *result) error {
 		o.value(&value)
 	}
 	return err
+}
+
+// contractNumber matches the text of a number that hopper() returns.
+var contractNumber = regexp.MustCompile(`^-?(0|[1-9]\d*)(\.\d*[1-9]|%[1-9]\d*)?$`)
+
+// compareContractValues is emit.ContractCollation. Only the same texts are equal.
+func compareContractValues(_ *types.Env, a, b string) int {
+	const numberBytesMax = 1024
+	x := len(a) <= numberBytesMax && contractNumber.MatchString(a)
+	y := len(b) <= numberBytesMax && contractNumber.MatchString(b)
+	switch {
+	case x && y:
+		return cmp.Or(numbers.Compare(a, b), strings.Compare(a, b))
+	case x:
+		return -1
+	case y:
+		return 1
+	}
+	return strings.Compare(a, b)
 }

@@ -58,6 +58,7 @@ func (w *writer) call(e *tree.Expr) string {
 	if f.Flags&types.Volatile != 0 {
 		w.volatiles++
 	}
+	w.collates = w.collates || f.Native == "hopper"
 	checkArgs(e.Offset, len(e.Args))
 	switch {
 	case f.Native != "" && f.Role == types.WindowRole:

@@ -16,6 +16,8 @@ import (
 const (
 	binary  = "BINARY"
 	collate = " COLLATE "
+	// ContractCollation orders the results of hopper(): numbers by value, then other texts.
+	ContractCollation = "contract"
 )
 
 // Collation returns the name of the collation that orders a type by its Codec.Compare. The columns
@@ -102,9 +104,18 @@ func (w *writer) namedCollation(e *tree.Expr) string {
 		if q != nil && q.Select != nil && e.Index < len(q.Select.Results) {
 			return w.namedCollation(q.Select.Results[e.Index])
 		}
+	case tree.OpSubquery:
+		if s := e.Query.Select; s != nil && w.namedCollation(s.Results[0]) == ContractCollation {
+			return ContractCollation
+		}
+	case tree.OpCall:
+		if e.Func.Native == "hopper" {
+			return ContractCollation
+		}
 	}
 	for _, a := range e.Args {
-		if name := w.namedCollation(a); name != "" {
+		name := w.namedCollation(a)
+		if name != "" && (name != ContractCollation || e.Type == types.Dynamic) {
 			return name
 		}
 	}

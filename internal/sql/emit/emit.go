@@ -39,6 +39,8 @@ type Program struct {
 	Params []Param
 	// DataBytes is the size of the constants that the sites hold.
 	DataBytes int
+	// Offsets are the frame offsets that are computed from arguments.
+	Offsets []Offset
 }
 
 // Param is a parameter as it was written.
@@ -97,6 +99,7 @@ func Statement(s *tree.Statement) (p *Program, err error) {
 		}
 	}()
 	w := &writer{env: s.Env, sources: map[*tree.Source]*binding{}, oldest: math.MaxInt}
+	w.params = len(s.Params)
 	w.program.Text = w.query(s.Query)
 	if s.Explain {
 		w.program.Text = "EXPLAIN QUERY PLAN " + w.program.Text
@@ -111,6 +114,7 @@ type writer struct {
 	program Program
 	sites   map[siteKey]int
 	work    int
+	params  int // of the statement
 
 	sources map[*tree.Source]*binding
 	aliases []string // of the sources in scope, in lower case

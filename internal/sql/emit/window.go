@@ -1,10 +1,13 @@
 package emit
 
 import (
+	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"juno"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -64,13 +67,15 @@ func (w *writer) bound(b tree.Bound, units, which string) string {
 	case bare(b.Offset).Op == tree.OpParam:
 		return w.expr(b.Offset) + " " + b.Words
 	}
-	v := w.offset(b.Offset, which)
-	if v.Int < 0 || v.Float < 0 {
-		if units == "RANGE" {
-			fail(b.Offset.Offset, types.Errorf("22013",
-				"invalid preceding or following size in window function"))
-		}
-		fail(b.Offset.Offset, types.Errorf("22013", "frame %s offset must not be negative", which))
+	w.expr(b.Offset) // which bounds the work
+	o := Offset{w.params + len(w.program.Offsets) + 1, b.Offset, units, which}
+	if hasParameter(b.Offset) {
+		w.program.Offsets = append(w.program.Offsets, o)
+		return "?" + itoa(o.Param) + " " + b.Words
+	}
+	v, err := o.Value(w.env, nil)
+	if err != nil {
+		panic(refusal{err})
 	}
 	if v.Class == types.Float && v.Float < 1e15 { // few digits, which SQLite reads exactly
 		if text := strconv.FormatFloat(v.Float, 'f', -1, 64); len(text) <= 15 {
@@ -83,21 +88,42 @@ func (w *writer) bound(b tree.Bound, units, which string) string {
 	return w.constant(v) + " " + b.Words
 }
 
-// offset returns the value of a constant frame offset.
-func (w *writer) offset(e *tree.Expr, which string) types.Value {
-	w.expr(e) // which bounds the work
-	env, clock := *w.env, false
+// hasParameter reports whether a parameter is among the arguments of nested calls.
+func hasParameter(e *tree.Expr) bool {
+	e = bare(e)
+	return e.Op == tree.OpParam || e.Op == tree.OpCall && slices.ContainsFunc(e.Args, hasParameter)
+}
+
+// Offset is a frame offset. The executor binds its value to the parameter with the number Param.
+type Offset struct {
+	Param        int
+	expr         *tree.Expr
+	units, which string
+}
+
+// Value computes the offset from the arguments of the statement.
+func (o Offset) Value(in *types.Env, args []types.Value) (types.Value, error) {
+	env, clock := *in, false
 	env.Now = func() time.Time { clock = true; return time.Unix(0, 0) }
-	v, known, err := evaluate(&env, e, nil)
+	v, known, err := evaluate(&env, o.expr, args)
 	switch {
 	case err != nil && !clock:
-		panic(refusal{err})
 	case !known || clock:
-		fail(e.Offset, types.Unsupported("a frame offset that is no constant or parameter"))
+		err = types.Unsupported("a frame offset that depends on more than constants and parameters")
 	case v.IsNull():
-		fail(e.Offset, types.Errorf("22004", "frame %s offset must not be null", which))
+		err = types.Errorf("22004", "frame %s offset must not be null", o.which)
+	case v.Int >= 0 && v.Float >= 0:
+	case o.units == "RANGE":
+		err = types.Errorf("22013", "invalid preceding or following size in window function")
+	default:
+		err = types.Errorf("22013", "frame %s offset must not be negative", o.which)
 	}
-	return v
+	if q, ok := errors.AsType[*juno.QueryError](err); ok {
+		placed := *q
+		placed.Offset = o.expr.Offset
+		err = &placed
+	}
+	return v, err
 }
 
 // rangeInIntegers makes a RANGE frame over times one over microseconds, and refuses a frame whose
@@ -113,8 +139,8 @@ func (w *writer) rangeInIntegers(d *tree.Window, offset int) {
 		return
 	case types.Date, types.Timestamp, types.Timestamptz:
 		wholeDays := t != types.Timestamptz || w.env.Zone == time.UTC
-		d.From.Offset = w.microseconds(d.From.Offset, wholeDays, "starting")
-		d.To.Offset = w.microseconds(d.To.Offset, wholeDays, "ending")
+		d.From.Offset = microseconds(d.From.Offset, wholeDays)
+		d.To.Offset = microseconds(d.To.Offset, wholeDays)
 		key.Expr = callOf(epochMicroseconds, key.Expr)
 		d.Order = []tree.Order{key}
 	default:
@@ -124,16 +150,25 @@ func (w *writer) rangeInIntegers(d *tree.Window, offset int) {
 	}
 }
 
-// microseconds returns the length of a constant interval. Months have none, and days only if all of
-// them have 24 hours.
-func (w *writer) microseconds(e *tree.Expr, wholeDays bool, which string) *tree.Expr {
+// microseconds returns the length of an interval, or nil for nil.
+func microseconds(e *tree.Expr, wholeDays bool) *tree.Expr {
 	if e == nil {
 		return nil
 	}
-	text := ""
-	if e.Type == types.Interval {
-		text, _ = w.env.Output(e.Type, w.offset(e, which)) // an empty text is refused below
-	}
+	length := callOf(&types.Signature{
+		Name: "RANGE", Result: types.Int8,
+		Scalar: func(c *types.Call, args []types.Value) (types.Value, error) {
+			text, _ := c.Output(c.Args[0], args[0]) // an empty text is refused
+			return intervalLength(text, wholeDays)
+		},
+	}, e)
+	length.Offset = e.Offset
+	return length
+}
+
+// intervalLength counts the microseconds in the text of an interval. Months have no length, and
+// days only if all of them have 24 hours.
+func intervalLength(text string, wholeDays bool) (types.Value, error) {
 	length, ok := time.Duration(0), text != ""
 	if fields := strings.Fields(text); len(fields) >= 2 && strings.HasPrefix(fields[1], "day") {
 		days, err := strconv.ParseInt(fields[0], 10, 17)
@@ -149,9 +184,9 @@ func (w *writer) microseconds(e *tree.Expr, wholeDays bool, which string) *tree.
 	if !ok {
 		err := types.Unsupported("a RANGE offset that is no interval of a fixed length")
 		err.Hint = "write it in hours, or in days if the time zone is UTC"
-		fail(e.Offset, err)
+		return types.Value{}, err
 	}
-	return &tree.Expr{Type: types.Int8, Offset: e.Offset, Value: types.Int(length.Microseconds())}
+	return types.Int(length.Microseconds()), nil
 }
 
 // epochMicroseconds counts the microseconds from 1970 to a date or timestamp.

@@ -169,7 +169,7 @@ func leadingInteger(c *types.Call, args []types.Value) (types.Value, error) {
 	}
 }
 
-func toFloat(_ *types.Call, args []types.Value) (types.Value, error) {
+func toFloat(c *types.Call, args []types.Value) (types.Value, error) {
 	switch v := args[0]; v.Class {
 	case types.Float:
 		return v, nil
@@ -179,6 +179,12 @@ func toFloat(_ *types.Call, args []types.Value) (types.Value, error) {
 		if strings.Contains(v.Text, "%") {
 			if d, err := numbers.Parse(v.Text); err == nil {
 				return types.Real(d.Float64()), nil
+			}
+		}
+		switch strings.ToLower(strings.TrimLeft(strings.TrimSpace(v.Text), "+-")) {
+		case "inf", "infinity", "nan":
+			if c.Result == float {
+				return c.Input(float, v.Text)
 			}
 		}
 		x, _ := strconv.ParseFloat(leading(v.Text, true), 64) // zero or infinite with an error

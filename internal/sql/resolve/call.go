@@ -43,15 +43,17 @@ func (r *resolver) applySignature(s *types.Signature, at int, args []value) valu
 		r.prepareArguments(s, at, args)
 	}
 	r.markJSON(s, args)
+	r.checkDirectives(s, args)
 	b, _ := r.bind(s, args)
 	converted := make([]value, len(args))
 	var known facts
 	var elements []value
+	known.contract = s.Native == "hopper"
 	known.index = isPolymorphic(s.Result)
 	for i, a := range args {
 		declared := parameterType(s, i)
 		converted[i] = r.argument(a, declared, b)
-		known.money = known.money || a.money
+		known.money, known.contract = known.money || a.money, known.contract || a.contract
 		known.collation = max(known.collation, a.collation)
 		if isPolymorphic(declared) && !a.isNull() {
 			elements, known.shape = append(elements, a), known.shape.or(a.shape)
@@ -166,6 +168,9 @@ func (r *resolver) call(e *parse.Expr, sc *scope) value {
 		return constant(types.Regtype, types.Int(int64(types.Unknown)), at)
 	case r.isFunctionalCast(name, args) && args[0].unknown() && !r.LooseTypes:
 	case c.Keywords && r.LooseTypes && len(sharedOverloads(name, len(args))) > 0:
+		s = r.cheapest(sharedOverloads(name, len(args)), args)
+	case name == "format" && r.LooseTypes && len(args) > 0 && args[0].isLiteral() &&
+		unknownDirective(args[0].Value.Text) != "": // such as %L
 		s = r.cheapest(sharedOverloads(name, len(args)), args)
 	case name == "substring" && r.LooseTypes && len(args) > 1 &&
 		(!args[1].isLiteral() || r.canRead(args[1], types.Int8)) && len(args) < 4:

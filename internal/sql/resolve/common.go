@@ -71,6 +71,7 @@ func (r *resolver) common(values []value, construct string) value {
 		result.collation = max(result.collation, v.collation)
 		result.index = result.index && (v.index || r.isOpen(v))
 		result.money = result.money || v.money && holdsText(t)
+		result.contract = result.contract || v.contract && t == types.Dynamic
 	}
 	return result
 }

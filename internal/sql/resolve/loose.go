@@ -59,6 +59,13 @@ func looseLiteralError(text string, t types.Type, err error) error {
 // unifyLoosely is unifyCompared: where one value is an amount all become amounts, and where one is
 // a time all become times. Other values of different types are compared as SQLite does.
 func (r *resolver) unifyLoosely(values []value) {
+	if hasType(values, types.Int8, types.Float8) {
+		for i, v := range values {
+			if v.contract {
+				values[i] = r.force(v, types.Numeric)
+			}
+		}
+	}
 	t := types.Dynamic
 	switch {
 	case hasType(values, types.Numeric):

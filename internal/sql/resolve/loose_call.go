@@ -7,6 +7,7 @@ import (
 
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -179,6 +180,14 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 			args[i] = r.force(a, types.Date) // DATE '…' is a time only where it always was one
 		case r.isOpen(a) && (other.Type == types.Int8 || other.Type == types.Float8):
 			args[i] = r.read(a, other.Type)
+		case a.Op == tree.OpParam && a.unknown() && (e.Text == "+" || e.Text == "-") &&
+			r.formOf(a.Index) != 0:
+			args[i] = r.read(a, r.formOf(a.Index))
+		}
+	}
+	for i, a := range args {
+		if e.Text == "-" && args[1-i].Type == types.Date && r.canRead(a, types.Date) {
+			args[i] = r.read(a, types.Date)
 		}
 	}
 }
@@ -222,6 +231,12 @@ func (r *resolver) prepareArguments(s *types.Signature, at int, args []value) {
 					noun(a.Type))
 			}
 			args[i] = r.instant(a)
+		case t == types.Bytea && s.Native == "" && a.Op == tree.OpCall && a.Func.Native == "sha256":
+			args[i] = r.invoke("decode", at, a, constant(types.Text, types.Str("hex"), at))
+		case t == types.Bytea && s.Name == "encode" && a.Type == types.Text:
+			r.fail(stateNoFunction, a.start(),
+				"decode(x, 'hex') reads hexadecimal digits, x::bytea takes the bytes of a text",
+				"encode wants bytes, not a text")
 		case a.money && slices.Contains(clockFunctions, s.Name) && !a.isNumber():
 			r.fail(stateMismatch, a.start(), "approx("+r.written(a.src)+")",
 				"%s would read an amount as a floating-point number", s.Name)

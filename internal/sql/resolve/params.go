@@ -79,6 +79,14 @@ func (r *resolver) kindOf(argument int) juno.ValueKind {
 	return juno.Null
 }
 
+// formOf returns Argument.Form.
+func (r *resolver) formOf(argument int) types.Type {
+	if argument < len(r.options.Args) {
+		return r.options.Args[argument].Form
+	}
+	return 0
+}
+
 // givenType returns the type that the settings or the kind give to an argument, or Unknown.
 func (r *resolver) givenType(argument int) types.Type {
 	switch k := r.kindOf(argument); {

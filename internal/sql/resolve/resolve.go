@@ -24,6 +24,9 @@ type Argument struct {
 	Name string // empty: it goes by position
 	// Kind gives the type unless the settings declare one. A Text is read as a quoted literal is.
 	Kind juno.ValueKind
+	// Form is Date or Timestamptz if a Text looks like one in ISO 8601, and otherwise 0. No kind
+	// stands for a date, so in Juno's dialect this is its type as an operand of + and -.
+	Form types.Type
 }
 
 // Meter is told the cost of resolution, and ends it with an error.

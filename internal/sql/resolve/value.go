@@ -22,6 +22,7 @@ type facts struct {
 	// money says that it is an amount or may contain one, for example as a part of a text. With
 	// Profile.ExactNumbers nothing reads it as a float.
 	money     bool
+	contract  bool           // a Dynamic from hopper(), in which a number is a text
 	null      bool           // a column that is always NULL, with Profile.LooseTypes
 	declared  uint32         // see tree.Column.Declared
 	fields    []types.Column // of a record, if they are known
@@ -82,6 +83,7 @@ func (v value) start() int {
 func (v value) with(e *tree.Expr) value {
 	v.Expr, v.null, v.declared = e, false, 0
 	v.index = v.index && e.Type == types.Int8
+	v.contract = v.contract && e.Type == types.Dynamic
 	v.money = e.Type == types.Numeric || v.money && holdsText(e.Type)
 	if !holdsRecords(e.Type) {
 		v.shape = shape{}
