@@ -13,8 +13,8 @@ import (
 // safeInteger is the largest integer that a reader with floating-point numbers does not change.
 const safeInteger = 1 << 53
 
-// appendCell appends a value as JSON: amounts, times and integers beyond 2^53 as strings, bytes as
-// base64.
+// appendCell appends a value as JSON: amounts, times, infinities and integers beyond 2^53 as
+// strings, bytes as base64.
 func appendCell(b []byte, v *juno.Value) []byte {
 	switch v.Kind {
 	case juno.Integer, juno.LogIndex:
@@ -24,11 +24,15 @@ func appendCell(b []byte, v *juno.Value) []byte {
 	case juno.Instant:
 		return appendText(b, juno.Millis(v.Integer).String())
 	case juno.Float:
-		number, err := json.Marshal(v.Float)
-		if err != nil { // infinite: JSON has no number for it
-			return append(b, "null"...)
+		switch number, err := json.Marshal(v.Float); {
+		case err == nil:
+			return append(b, number...)
+		case v.Float > 0:
+			return append(b, `"Infinity"`...)
+		case v.Float < 0:
+			return append(b, `"-Infinity"`...)
 		}
-		return append(b, number...)
+		return append(b, `"NaN"`...)
 	case juno.Text, juno.Exact:
 		return appendText(b, v.Text)
 	case juno.Blob:

@@ -175,6 +175,11 @@ print(ledger.query("SELECT count(*) FROM transfers WHERE amount = ?", Decimal("1
 print(ledger.query("SELECT count(*) FROM journal WHERE date = ?", day))
 print(ledger.query("SELECT count(*) FROM log WHERE committed_at > ?",
                    datetime.datetime(2020, 1, 1, tzinfo=datetime.UTC)))
+last = datetime.datetime.fromisoformat(ledger.query("SELECT max(committed_at) FROM log")[0][0])
+after = last + datetime.timedelta(microseconds=1)
+for prefix in ("", "SET STATEMENT dialect = 'postgres' FOR "):
+    print(ledger.query(prefix + "SELECT count(*) + $1 FROM log WHERE committed_at < $2", 0, after))
+print(ledger.query("SELECT ? + 30", day))
 print(repr(juno.debit("a", "2%6", "XXX").amount),
       juno.debit("a", Decimal("0." + "1" * 40), "X").amount)
 for amount in (0.5, True, Decimal("NaN"), Decimal("1E+999999999"), Decimal("1E+1000")):
@@ -189,7 +194,8 @@ func TestClientsPythonValues(t *testing.T) {
 	s := newSite(t, Options{})
 	got := runClient(t, "python", clients[0].run, serveBooks(s, s).Replace(pythonOnly))
 	const want = "/v1/requests/alice/1001 None True\n/v1/requests/alice/1001 True True\n409\n" +
-		"[[1]]\n[[1]]\n[[8]]\nFraction(1, 3) 0.1111111111111111111111111111111111111111\n" +
+		"[[1]]\n[[1]]\n[[8]]\n[[8]]\n[[8]]\n[['2026-03-02']]\n" +
+		"Fraction(1, 3) 0.1111111111111111111111111111111111111111\n" +
 		"TypeError\nTypeError\nValueError\nValueError\nValueError\n"
 	if got != want {
 		t.Errorf("it prints\n%s\nwant\n%s", got, want)

@@ -1453,7 +1453,24 @@ class Gateway:
 
 def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
     given = {name: value for name, value in options.items() if value}
-    return {"sql": sql, "args": [query_argument(arg) for arg in args], **given}
+    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
+
+
+def has_microseconds(value: object) -> bool:
+    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
+        return False
+    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
+
+
+def declare_times(sql: str, args: tuple[object, ...]) -> str:
+    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
+    the statement declares its type."""
+    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
+    if not any(names):
+        return sql
+    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
+    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
+    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
 
 
 def problem_of(status: int, text: str) -> Problem:
@@ -1471,6 +1488,8 @@ def query_argument(value: object) -> object:
     if isinstance(value, datetime.datetime):
         if value.utcoffset() is None:
             raise ValueError(f"{value} has no time zone")
+        if has_microseconds(value):
+            return value.astimezone(datetime.UTC).isoformat()
         instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
         return {"type": "time", "value": instant.replace("+00:00", "Z")}
     return value.isoformat() if isinstance(value, datetime.date) else value
@@ -1973,7 +1992,9 @@ def argument_value(arg: Any) -> tuple[str, object]:
 
 def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
     """Returns the verified receipt of the question in the body of a request."""
-    if HAS_SETTINGS.match(body["sql"]):
+    times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
+    sql = body["sql"][times.end() :] if times else body["sql"]
+    if HAS_SETTINGS.match(sql):
         raise ValueError("pass settings as dialect and timezone, and not in the statement")
     with gateway.open("/v1/query/receipt", body) as response:
         text = response.read()
@@ -1981,8 +2002,10 @@ def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -
     settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
     if settings.get("dialect") == "juno":
         del settings["dialect"]
+    if times:
+        settings["parameters"] = times[1]
     blanks = " \t\r\n"
-    want(q.sql.lstrip(blanks) == body["sql"].lstrip(blanks), "the receipt is of another statement")
+    want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
     want(q.settings == settings, "the receipt has other settings")
     want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
     try:

@@ -4,6 +4,7 @@ import contextlib
 import datetime
 import http.client
 import json
+import re
 import urllib.error
 import urllib.request
 from decimal import Decimal
@@ -66,7 +67,24 @@ class Gateway:
 
 def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
     given = {name: value for name, value in options.items() if value}
-    return {"sql": sql, "args": [query_argument(arg) for arg in args], **given}
+    return {"sql": declare_times(sql, args), "args": [query_argument(a) for a in args], **given}
+
+
+def has_microseconds(value: object) -> bool:
+    if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
+        return False
+    return value.astimezone(datetime.UTC).microsecond % 1000 != 0
+
+
+def declare_times(sql: str, args: tuple[object, ...]) -> str:
+    """An argument of type time has milliseconds. A finer one is sent as a text, and the prefix of
+    the statement declares its type."""
+    names = ["timestamptz" if has_microseconds(arg) else "" for arg in args]
+    if not any(names):
+        return sql
+    declared = f"SET STATEMENT parameters = '{','.join(names)}'"
+    own = re.match(r"(?is)(?:\s|--[^\n]*\n|/\*.*?\*/)*SET\s+STATEMENT\b", sql)
+    return f"{declared},{sql[own.end() :]}" if own else f"{declared} FOR {sql}"
 
 
 def problem_of(status: int, text: str) -> Problem:
@@ -84,6 +102,8 @@ def query_argument(value: object) -> object:
     if isinstance(value, datetime.datetime):
         if value.utcoffset() is None:
             raise ValueError(f"{value} has no time zone")
+        if has_microseconds(value):
+            return value.astimezone(datetime.UTC).isoformat()
         instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
         return {"type": "time", "value": instant.replace("+00:00", "Z")}
     return value.isoformat() if isinstance(value, datetime.date) else value

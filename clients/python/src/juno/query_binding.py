@@ -1,5 +1,6 @@
 """Checks that a query receipt is for the statement that was sent."""
 
+import re
 from fractions import Fraction
 from typing import Any
 
@@ -27,7 +28,9 @@ def argument_value(arg: Any) -> tuple[str, object]:
 
 def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
     """Returns the verified receipt of the question in the body of a request."""
-    if HAS_SETTINGS.match(body["sql"]):
+    times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
+    sql = body["sql"][times.end() :] if times else body["sql"]
+    if HAS_SETTINGS.match(sql):
         raise ValueError("pass settings as dialect and timezone, and not in the statement")
     with gateway.open("/v1/query/receipt", body) as response:
         text = response.read()
@@ -35,8 +38,10 @@ def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -
     settings = {name: body[name] for name in ("dialect", "timezone") if name in body}
     if settings.get("dialect") == "juno":
         del settings["dialect"]
+    if times:
+        settings["parameters"] = times[1]
     blanks = " \t\r\n"
-    want(q.sql.lstrip(blanks) == body["sql"].lstrip(blanks), "the receipt is of another statement")
+    want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
     want(q.settings == settings, "the receipt has other settings")
     want(q.at == body.get("at", q.at), f"the receipt was asked at entry {q.at}")
     try:
