@@ -16,9 +16,10 @@ type group struct {
 	state    types.Aggregator
 	kept     holding       // by state
 	previous []types.Value // for DISTINCT
-	// currency is that of the amounts, and amounts how many have it.
-	currency string
-	amounts  int
+	// currency is that of the latest amounts, and amounts how many have it. The group also has
+	// earlier amounts, of which the last is in the currency other.
+	currency, other  string
+	amounts, earlier int
 	// frame has the rows of a moving frame if state cannot remove any; stale says that state still
 	// has some that have left it.
 	frame   [][]types.Value
@@ -70,7 +71,7 @@ func changeGroup(tls *libc.TLS, context uintptr, count int32, words uintptr, row
 		err = c.run.tick()
 	}
 	if err == nil && s.Currency {
-		err = g.count(&args[0], args[count-1].Text, rows)
+		g.count(s, &args[0], args[count-1].Text, rows)
 		args = args[:count-1]
 	}
 	if err == nil && !s.skips(args) {
@@ -85,30 +86,18 @@ func changeGroup(tls *libc.TLS, context uintptr, count int32, words uintptr, row
 	c.leave(s, err)
 }
 
-// count refuses an amount in another currency than those that the group has.
-func (g *group) count(amount *types.Value, currency string, rows int) error {
+// count notes the currency of an amount that enters the group, or of the oldest, which leaves it.
+func (g *group) count(s *site, amount *types.Value, currency string, rows int) {
 	switch {
-	case currency == "" || isZero(amount):
-		return nil
-	case currency == g.currency:
-	case g.amounts == 0:
-		g.currency = strings.Clone(currency)
-	default:
-		return refuseAs(stateData, "GROUP BY currency, or WHERE currency = '"+g.currency+"'",
-			"amounts in %s and %s cannot be added up", g.currency, currency)
+	case currency == "" || types.IsZero(amount):
+	case rows < 0 && g.earlier > 0:
+		g.earlier--
+	case rows < 0, currency == g.currency:
+		g.amounts += rows
+	case g.earlier == 0 || s.Moving: // otherwise it stays mixed
+		g.other, g.earlier = g.currency, g.earlier+g.amounts
+		g.currency, g.amounts = strings.Clone(currency), 1
 	}
-	g.amounts += rows
-	return nil
-}
-
-// isZero reports whether a number is zero or NULL.
-func isZero(v *types.Value) bool {
-	for i := range len(v.Text) {
-		if c := v.Text[i]; c > '0' && c <= '9' {
-			return false
-		}
-	}
-	return v.Int == 0 && v.Float == 0
 }
 
 func (g *group) add(r *run, s *site, args []types.Value) error {
@@ -187,6 +176,9 @@ func (s *site) retain(r *run, args []types.Value) (int, error) {
 
 // result returns the value of the rows that the group has now.
 func (g *group) result(r *run, s *site) (types.Value, error) {
+	if g.earlier > 0 { // see emit.Site.Currency
+		return types.Bytes(types.MixedCurrency(g.other, g.currency)), nil
+	}
 	r.keeper = &g.kept
 	defer func() { r.keeper = nil }()
 	if g.stale {

@@ -80,7 +80,7 @@
 // # Answers that are none
 //
 // SQLite shows a column beside an aggregate although it differs within the group, and adds up
-// amounts in any currencies. The resolver refuses the first, and gives sum, total and avg the
+// amounts in any currencies. The resolver refuses the first, and gives sums and additions the
 // currency of the amounts, so that they refuse the second. A statement of an account whose
 // movements do not lead from its opening to its closing balance is an error, too
 // (tables_reports.go).

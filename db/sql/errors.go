@@ -12,7 +12,6 @@ import (
 
 // The SQLSTATEs of errors at run time.
 const (
-	stateData       = "22000"
 	stateArgument   = "22023"
 	stateDatatype   = "42804"
 	stateResources  = "53000"

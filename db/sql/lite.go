@@ -240,7 +240,7 @@ func authorize(_ *libc.TLS, _ uintptr, action int32, first, second, _, _ uintptr
 func isNative(name string) bool { return natives()[name] }
 
 var natives = sync.OnceValue(func() map[string]bool {
-	names := map[string]bool{"coalesce": true}
+	names := map[string]bool{"coalesce": true, "balance_currency": true} // which only resolve calls
 	for _, s := range builtin.Signatures() {
 		names[s.Native] = s.Native != ""
 	}

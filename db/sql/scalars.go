@@ -3,6 +3,7 @@ package sql
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"strings"
 	"unicode/utf8"
@@ -20,6 +21,7 @@ func scalars() []scalar {
 		{"index_at", []int{1}, indexAtFunc},
 		{"last_index", []int{0}, lastIndexFunc},
 		{"balance", []int{1, 2, 3}, balanceFunc},
+		{"balance_currency", []int{1, 2}, balanceCurrencyFunc},
 		{"fixed", []int{2}, fixedFunc},
 		{"hopper", []int{-1}, hopperFunc},
 		{"sha256", []int{1}, sha256Func},
@@ -38,6 +40,23 @@ func scalars() []scalar {
 
 // balanceFunc is balance(account [, index [, currency]]); NULL where there is no such account.
 func balanceFunc(c *conn, a *arguments, o *result) error {
+	return showBalance(c, a, o, func(amount juno.Amount, _ string) { o.amount(amount) })
+}
+
+// balanceCurrencyFunc is the currency of balance(account [, index]), for the resolver's checks.
+// They may ask where the statement does not, so it is NULL for an account with several currencies.
+func balanceCurrencyFunc(c *conn, a *arguments, o *result) error {
+	err := showBalance(c, a, o, func(_ juno.Amount, currency string) { o.text(currency) })
+	if errors.Is(err, errSeveralCurrencies) {
+		o.null()
+		return nil
+	}
+	return err
+}
+
+var errSeveralCurrencies = errors.New("name the currency as third argument")
+
+func showBalance(c *conn, a *arguments, o *result, show func(juno.Amount, string)) error {
 	for i := range a.count {
 		if a.isNull(i) {
 			o.null()
@@ -60,11 +79,13 @@ func balanceFunc(c *conn, a *arguments, o *result) error {
 	if a.count > 2 {
 		currency = strings.Clone(a.text(2))
 	}
-	return c.run.balance(o, name, currency, moment)
+	return c.run.balance(o, name, currency, moment, show)
 }
 
 // balance shows the one balance of an account.
-func (r *run) balance(o *result, name, currency string, moment juno.Index) error {
+func (r *run) balance(
+	o *result, name, currency string, moment juno.Index, show func(juno.Amount, string),
+) error {
 	v, err := r.view(moment)
 	if err != nil {
 		return err
@@ -89,8 +110,8 @@ func (r *run) balance(o *result, name, currency string, moment juno.Index) error
 			continue
 		}
 		if found != nil {
-			return fmt.Errorf("account %.80q holds %s, %s: name the currency as third argument",
-				name, first, row.Currency)
+			return fmt.Errorf("account %.80q holds %s, %s: %w",
+				name, first, row.Currency, errSeveralCurrencies)
 		}
 		balance := row.Balance
 		found, first = &balance, row.Currency
@@ -98,7 +119,7 @@ func (r *run) balance(o *result, name, currency string, moment juno.Index) error
 	if found == nil {
 		o.null()
 	} else {
-		o.amount(*found)
+		show(*found, first)
 	}
 	return nil
 }

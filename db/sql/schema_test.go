@@ -39,7 +39,8 @@ func describeTable(t *tableInfo) *schema.Table {
 	d := &schema.Table{Name: t.name, Usage: t.usage, ArgsMin: t.args[0], Unique: t.unique}
 	for flag, set := range map[schema.Flags]bool{
 		schema.Past: t.timeTravel, schema.PastArgs: t.pastArgs, schema.Local: t.local,
-		schema.Foreign: t.foreign, schema.Amounts: t.column("currency") >= 0,
+		schema.Foreign: t.foreign,
+		schema.Amounts: t.column("currency") >= 0 || t.name == "currencies",
 	} {
 		if set {
 			d.Flags |= flag

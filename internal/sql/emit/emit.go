@@ -64,7 +64,8 @@ type Site struct {
 
 	// Distinct says that an aggregate skips a row that equals the one before.
 	Distinct bool
-	// Currency says that tree.Aggregate.Currency follows the arguments.
+	// Currency says that tree.Aggregate.Currency follows the arguments. If there are several,
+	// the result of the aggregate is types.MixedCurrency as a blob, which fails where it is used.
 	Currency bool
 	// Moving says that rows can leave the window frame of an aggregate.
 	Moving bool

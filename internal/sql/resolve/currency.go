@@ -1,6 +1,7 @@
 package resolve
 
 import (
+	"cmp"
 	"slices"
 
 	"juno/internal/sql/tree"
@@ -8,9 +9,8 @@ import (
 )
 
 // An amount of a table is in the currency of its row, and sums refuse to add different currencies.
-// So each value knows how to compute its currency. Only a sum asks, and only then does a subquery
-// get a hidden column for it. Whoever multiplies or divides may be exchanging money, so a product
-// has no currency.
+// So each value knows how to compute its currency. Only a sum or an addition asks, and only then
+// does a subquery get a hidden column for it. currency_calls.go has the rules of operators.
 
 // currency returns an expression for the currency of a value, or nil if none is known. The function
 // itself is nil if that is certain.
@@ -36,26 +36,35 @@ func once(f currency) currency {
 
 func hasCurrency(v value) bool { return v.currency != nil }
 
-// anyCurrency returns the currency of the first of some values that has one.
+// anyCurrency returns the currency of the first of some values that has one and is not zero.
 func (r *resolver) anyCurrency(values []value) currency {
 	if !slices.ContainsFunc(values, hasCurrency) {
 		return nil
 	}
 	return once(func() *tree.Expr {
-		var list []*tree.Expr
+		if only, several := r.onlyCurrency(values); !several {
+			return only
+		}
+		e := &tree.Expr{Op: tree.OpCoalesce, Type: types.Text, Offset: -1}
 		for _, v := range values {
-			if e := v.currency.get(); e != nil && r.position(list, e) < 0 {
-				list = append(list, r.repeat(e))
+			if v.currency.get() != nil {
+				e.Args = append(e.Args, r.unlessZero(v).Expr)
 			}
 		}
-		switch len(list) {
-		case 0:
-			return nil
-		case 1:
-			return list[0]
-		}
-		return &tree.Expr{Op: tree.OpCoalesce, Type: types.Text, Args: list, Offset: -1}
+		return r.repeat(e)
 	})
+}
+
+// onlyCurrency returns the first known currency of some values, and whether another may differ.
+func (r *resolver) onlyCurrency(values []value) (only *tree.Expr, several bool) {
+	for _, v := range values {
+		if e := v.currency.get(); only == nil {
+			only = e
+		} else if e != nil && !r.equal(e, only) {
+			return only, true
+		}
+	}
+	return only, false
 }
 
 // caseCurrency returns the currency of a CASE, whose results are the branches.
@@ -133,6 +142,10 @@ func (r *resolver) aggregateCurrency(call *tree.Expr, arg value, sc *scope) curr
 			v.Aggregate, v.Window = &tree.Aggregate{Filter: call.Aggregate.Filter}, call.Window
 			return r.again(v)
 		}
+		if call.Func.Flags&types.OneCurrency != 0 { // its amounts have one, or it fails
+			of = r.unlessZero(arg).Expr
+			return extremum("min").Expr
+		}
 		return node(tree.OpCase, types.Text, -1,
 			comparison("=", -1, extremum("min"), extremum("max")),
 			extremum("min"), null(types.Text, -1)).Expr
@@ -150,12 +163,21 @@ func (r *resolver) resultCurrency(rel *relation, i int) *tree.Expr {
 
 // subqueryCurrency returns the currency of a scalar subquery: the same query with another result.
 func (r *resolver) subqueryCurrency(rel *relation, at int) currency {
-	s := rel.query.Select
-	if s == nil || s.Distinct || s.Grouped && s.GroupBy == nil && rel.scope.bare ||
-		rel.outputs[0].currency == nil {
+	if rel.outputs[0].currency == nil {
 		return nil
 	}
 	return once(func() *tree.Expr {
+		if s := rel.query.Select; s == nil || s.Distinct {
+			rel = r.settled(r.wrap(rel, at))
+		}
+		s := rel.query.Select
+		if o := rel.outputs[0]; o.Aggregate != nil && o.Window == nil && s.Having == nil &&
+			rel.query.Order == nil {
+			rel.scope.bare = false // nothing reads the row of a min or max
+		}
+		if s.Grouped && s.GroupBy == nil && rel.scope.bare {
+			return nil
+		}
 		e := r.resultCurrency(rel, 0)
 		if e == nil {
 			return nil
@@ -203,11 +225,66 @@ func (r *resolver) shownCurrency(rel *relation, i int) int {
 }
 
 func isExtensible(rel *relation) bool {
-	if op := rel.query.SetOp; op != nil {
-		return op.Op == "UNION" && !rel.recursive && (op.All || rel.query.Order == nil)
+	q := rel.query
+	switch op := q.SetOp; {
+	case op == nil:
+		return q.Select == nil && q.Values != nil ||
+			q.Select != nil && (!q.Select.Distinct || rel.scope.calls.sets == 0)
+	case rel.recursive: // a term that reads the query itself cannot move into a subquery
+		s := rel.right.query.Select
+		return op.All && s != nil && !s.Distinct && (!rel.left.recursive || isExtensible(rel.left))
+	case op.All:
+		return op.Op == "UNION"
 	}
-	s := rel.query.Select
-	return s != nil && (!s.Distinct || rel.scope.calls.sets == 0)
+	return !slices.ContainsFunc(q.Order, func(o tree.Order) bool {
+		return o.Expr.Op != tree.OpOutput
+	})
+}
+
+// groupOperands rewrites INTERSECT and EXCEPT as the groups of a UNION ALL, in which a last column
+// tells the operands apart. A row has the currency that it has in the left operand.
+func (r *resolver) groupOperands(rel *relation) {
+	q, n := rel.query, len(rel.outputs)
+	marked := func(operand *relation, side int64) *relation {
+		operand = r.wrap(operand, -1)
+		mark := output{value: constant(types.Int8, types.Int(side), -1)}
+		operand.outputs = append(operand.outputs, mark)
+		return r.settled(operand)
+	}
+	all := &relation{left: marked(rel.left, 0), right: marked(rel.right, 1)}
+	for i := range n {
+		all.right.outputs[i].currency = nil
+	}
+	all.outputs = append(slices.Clone(rel.outputs), all.left.outputs[n])
+	all.query = &tree.Query{
+		SetOp: &tree.SetOp{Op: "UNION", All: true, Left: all.left.query, Right: all.right.query},
+	}
+	outer := r.wrap(all, -1)
+	extremum := func(name string, e *tree.Expr) value {
+		v := r.invoke(name, -1, plain(e))
+		v.Aggregate = &tree.Aggregate{}
+		return v
+	}
+	side, last := outer.outputs[n].Expr, int64(0)
+	if q.SetOp.Op == "INTERSECT" {
+		last = 1
+	}
+	outer.outputs = outer.outputs[:n]
+	s := r.settled(outer).query.Select
+	s.Grouped, s.GroupBy = true, slices.Clone(s.Results)
+	s.Having = junction(tree.OpAnd, -1,
+		comparison("=", -1, extremum("min", side), constant(types.Int8, types.Int(0), -1)),
+		comparison("=", -1, extremum("max", side), constant(types.Int8, types.Int(last), -1))).Expr
+	for i, o := range outer.outputs {
+		outer.outputs[i].currency = once(func() *tree.Expr {
+			if e := o.currency.get(); e != nil {
+				return extremum("min", e).Expr
+			}
+			return nil
+		})
+	}
+	q.SetOp, q.Select = nil, s
+	rel.scope, rel.outputs, rel.left, rel.right = outer.scope, outer.outputs, nil, nil
 }
 
 // distinctOnResults rewrites DISTINCT and UNION as DISTINCT ON all results, so that a further
@@ -235,15 +312,20 @@ func (r *resolver) distinctOnResults(rel *relation) {
 // extend adds a hidden column with the currency of column i, which is NULL where none is known.
 func (r *resolver) extend(rel *relation, i int) {
 	r.visit(-1, 1+len(rel.readers))
-	r.distinctOnResults(rel)
-	q := rel.query
-	if q.Select != nil {
-		e := r.resultCurrency(rel, i)
-		if e == nil {
-			e = null(types.Text, -1).Expr
-		}
+	q, unknown := rel.query, null(types.Text, -1).Expr
+	if q.SetOp != nil && q.SetOp.Op != "UNION" {
+		r.groupOperands(rel)
+	}
+	switch r.distinctOnResults(rel); {
+	case q.Select != nil:
+		e := cmp.Or(r.resultCurrency(rel, i), unknown)
 		q.Select.Results = append(q.Select.Results, e)
-	} else {
+	case q.Values != nil:
+		for n, v := range rel.columns[i] {
+			e := r.repeat(cmp.Or(v.currency.get(), unknown))
+			q.Values[n] = append(q.Values[n], e)
+		}
+	default:
 		for _, side := range []**relation{&rel.left, &rel.right} {
 			if !isExtensible(*side) {
 				*side = r.settled(r.wrap(*side, -1))

@@ -297,7 +297,8 @@ func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
 		return true
 	})
 	r.visit(e.Offset, 1)
-	e = clone(e)
-	operands(e, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
-	return e
+	c := clone(e)
+	operands(c, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
+	r.additions.add(c, r.additions.currencies[e])
+	return c
 }

@@ -17,6 +17,7 @@ type relation struct {
 	outputs     []output
 	scope       *scope    // of a SELECT
 	left, right *relation // of a set operation
+	columns     [][]value // of VALUES
 	recursive   bool
 	readers     []*tree.Source
 	carried     map[int]int // see carry
@@ -104,6 +105,7 @@ func (r *resolver) values(b *parse.Body, sc *scope) *relation {
 	r.checkWidth(b.Start, width)
 	columns := make([][]value, width)
 	rel := &relation{query: &tree.Query{Values: make([][]*tree.Expr, len(b.Values))}}
+	rel.columns = columns
 	for n, row := range b.Values {
 		if len(row) != width {
 			r.fail(stateSyntax, row[0].Start, "", "rows of VALUES have %d and %d columns", width,
@@ -118,6 +120,9 @@ func (r *resolver) values(b *parse.Body, sc *scope) *relation {
 		common := r.merge(column, "VALUES")
 		for n, v := range column {
 			rel.query.Values[n][i] = v.Expr
+		}
+		if n := slices.IndexFunc(column, hasCurrency); n >= 0 {
+			common.currency = column[n].currency // only says that there is one: see carry
 		}
 		common.Op, common.Index = tree.OpOutput, i
 		rel.outputs = append(rel.outputs, output{name: "column" + strconv.Itoa(i+1), value: common})

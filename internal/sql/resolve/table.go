@@ -162,7 +162,7 @@ func (r *resolver) readTable(
 	it.scalar = t.Name == "generate_series"
 	var ofRow currency
 	if t.Flags&schema.Amounts != 0 {
-		ofRow = func() *tree.Expr { return columnOf(source, t.Column("currency"), -1) }
+		ofRow = func() *tree.Expr { return columnOf(source, t.CurrencyColumn(), -1) }
 	}
 	for i, c := range it.columns {
 		if c.index = t.Columns[i].Kind == juno.LogIndex; c.money {

@@ -42,7 +42,7 @@ const (
 	Local                      // each node has its own rows
 	Foreign                    // SQLite implements it
 	Catalog                    // a relation of PostgreSQL's catalog
-	Amounts                    // its numeric columns are in the currency of its column currency
+	Amounts                    // its numeric columns are in the currency of CurrencyColumn
 )
 
 // Argument says what a table-valued function takes.
@@ -71,6 +71,15 @@ type Column struct {
 // Column returns the position of a column, or -1.
 func (t *Table) Column(name string) int {
 	return slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
+}
+
+// CurrencyColumn returns the position of the column that names the currency of a row, for a table
+// with the flag Amounts.
+func (t *Table) CurrencyColumn() int {
+	if t.Name == "currencies" {
+		return t.Column("name")
+	}
+	return t.Column("currency")
 }
 
 // TypeOf returns the type of the values of a kind; Dynamic for Null.

@@ -182,8 +182,8 @@ type Aggregate struct {
 	Distinct bool
 	Order    []Order // also WITHIN GROUP, whose expressions are the last of Args as well
 	Filter   *Expr
-	// Currency is a text, or nil. The rows whose first argument is neither NULL nor zero must not
-	// have two different currencies; a NULL currency matches all.
+	// Currency is a text, or nil. Using the result is an error if the rows whose first argument is
+	// neither NULL nor zero have two different currencies; a NULL currency matches all.
 	Currency *Expr
 }
 

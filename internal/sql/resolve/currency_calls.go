@@ -1,0 +1,205 @@
+package resolve
+
+import (
+	"slices"
+	"strings"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// callCurrency returns the currency of the result of a call, and notes an addition of two amounts.
+// Whoever multiplies or divides may be exchanging money, so a product has no currency unless its
+// factor is a sign.
+func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
+	switch name := call.Func.Name; {
+	case name == "balance" && len(args) == 3:
+		return func() *tree.Expr { return args[2].Expr }
+	case name == "balance":
+		return once(func() *tree.Expr {
+			return apply(balanceCurrency, types.Text, -1, args...).Expr
+		})
+	case len(args) != 2:
+	case name == "*", name == "mul", name == "/", name == "div":
+		for i, a := range args {
+			if a.currency != nil && (i == 0 || name == "*" || name == "mul") &&
+				signOf(args[1-i].Expr) != "1" && r.isSign(args[1-i].Expr) {
+				return a.currency
+			}
+		}
+	case name == "+", name == "-", name == "add", name == "sub":
+		if args[0].currency != nil && args[1].currency != nil {
+			of := once(func() *tree.Expr { return r.additionCurrency(args) })
+			r.additions.add(call, of)
+			return of
+		}
+	}
+	if call.Func.Flags&types.KeepsCurrency != 0 {
+		return r.anyCurrency(args)
+	}
+	return nil
+}
+
+var balanceCurrency = &types.Signature{
+	Name: "balance", Native: "balance_currency", Args: []types.Type{types.Text, types.Int8},
+	Result: types.Text, Flags: types.ReadsLedger,
+}
+
+// signOf returns "1", "-1" or "0" for such a constant, and otherwise "". NULL counts as zero.
+func signOf(e *tree.Expr) string {
+	v := e.Value
+	if strings.Contains(v.Text, ".") {
+		v.Text = strings.TrimSuffix(strings.TrimRight(v.Text, "0"), ".")
+	}
+	switch {
+	case e.Op != tree.OpConst:
+	case v.Int == 1, v.Float == 1, v.Text == "1":
+		return "1"
+	case v.Int == -1, v.Float == -1, v.Text == "-1":
+		return "-1"
+	case types.IsZero(&v):
+		return "0"
+	}
+	return ""
+}
+
+// isSign reports whether an expression can only be 1, -1, 0 or NULL, and so is no exchange rate.
+func (r *resolver) isSign(e *tree.Expr) bool {
+	if r.step(e.Offset, 1); e.Type == types.Bool {
+		return true
+	}
+	switch e.Op {
+	case tree.OpConst:
+		return signOf(e) != ""
+	case tree.OpRelabel, tree.OpCoalesce:
+		return r.areSigns(e.Args)
+	case tree.OpCase, tree.OpSwitch:
+		last := len(e.Args) - 1
+		for i := last - 1; i > 0; i -= 2 {
+			if !r.isSign(e.Args[i]) {
+				return false
+			}
+		}
+		return r.isSign(e.Args[last])
+	case tree.OpCall:
+		name := e.Func.Name
+		return name == "sign" || (name == "*" || name == "mul" || len(e.Args) == 1 &&
+			(name == "-" || name == "+" || name == "neg" || name == e.Type.Name())) &&
+			r.areSigns(e.Args)
+	case tree.OpColumn:
+		if c := e.Source.CTE; c != nil {
+			return !c.Recursive && r.isSignColumn(c.Query, e.Index)
+		}
+		return r.isSignColumn(e.Source.Query, e.Index)
+	}
+	return false
+}
+
+func (r *resolver) areSigns(list []*tree.Expr) bool {
+	return !slices.ContainsFunc(list, func(e *tree.Expr) bool { return !r.isSign(e) })
+}
+
+func (r *resolver) isSignColumn(q *tree.Query, i int) bool {
+	switch {
+	case q == nil:
+		return false
+	case q.Select != nil:
+		return r.isSign(q.Select.Results[i])
+	case q.SetOp != nil:
+		return r.isSignColumn(q.SetOp.Left, i) && r.isSignColumn(q.SetOp.Right, i)
+	}
+	return !slices.ContainsFunc(q.Values, func(row []*tree.Expr) bool { return !r.isSign(row[i]) })
+}
+
+// The names of the functions that check additions.
+const (
+	unlessZeroName = "currency unless zero"
+	bothName       = "currency of both"
+)
+
+func isCallOf(e *tree.Expr, name string) bool {
+	return e != nil && e.Op == tree.OpCall && e.Func.Name == name
+}
+
+// unlessZero returns the currency of a value, which must be known, or NULL where the value is zero.
+func (r *resolver) unlessZero(v value) value {
+	of := v.currency()
+	if isCallOf(of, bothName) && r.additions.currencies[v.Expr] != nil {
+		return plain(of) // its terms have been asked
+	}
+	return r.scalar(unlessZeroName, func(_ *types.Call, args []types.Value) (types.Value, error) {
+		if types.IsZero(&args[0]) {
+			return types.Value{}, nil
+		}
+		return args[1], nil
+	}, 0, types.Text, -1, v, plain(of))
+}
+
+// additionCurrency returns the currency of a + b or a - b, which may be types.MixedCurrency.
+func (r *resolver) additionCurrency(args []value) *tree.Expr {
+	only, several := r.onlyCurrency(args)
+	if !several {
+		return only
+	}
+	both := func(_ *types.Call, args []types.Value) (types.Value, error) {
+		switch a, b := args[0].Text, args[1].Text; {
+		case b == "", a == b, types.IsMixedCurrency(a):
+			return args[0], nil
+		case a == "", types.IsMixedCurrency(b):
+			return args[1], nil
+		default:
+			return types.Str(types.MixedCurrency(a, b)), nil
+		}
+	}
+	return r.scalar(bothName, both, types.TakesNull, types.Text, -1,
+		r.unlessZero(args[0]), r.unlessZero(args[1])).Expr
+}
+
+// additions are the calls that add or subtract two amounts, each after those in its operands.
+type additions struct {
+	calls      []*tree.Expr
+	currencies map[*tree.Expr]currency
+}
+
+func (a *additions) add(call *tree.Expr, of currency) {
+	if of == nil {
+		return
+	}
+	if a.currencies == nil {
+		a.currencies = map[*tree.Expr]currency{}
+	}
+	a.calls, a.currencies[call] = append(a.calls, call), of
+}
+
+// checkAdditions makes additions fail where their operands have different currencies. It runs last:
+// currencies depend on groups, and the checks must not count as uses of ungrouped columns.
+func (r *resolver) checkAdditions() {
+	a := &r.additions
+	for i := 0; i < len(a.calls); i++ { // asking may copy further calls
+		a.currencies[a.calls[i]]()
+	}
+	unchecked := map[*tree.Expr]*tree.Expr{}
+	for _, call := range a.calls {
+		of := a.currencies[call]()
+		if !isCallOf(of, bothName) {
+			continue
+		}
+		bare := clone(call)
+		for i, operand := range bare.Args {
+			if e := unchecked[operand]; e != nil { // one check serves a + b + c
+				bare.Args[i] = e
+			}
+		}
+		unchecked[call] = bare
+		*call = *r.scalar("checked addition", refuseMixed, types.TakesNull, call.Type, call.Offset,
+			plain(bare), plain(r.repeat(of))).Expr
+	}
+}
+
+func refuseMixed(_ *types.Call, args []types.Value) (types.Value, error) {
+	if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {
+		return types.Value{}, types.MixedCurrencyError(strings.Clone(of),
+			"multiply by an exchange rate")
+	}
+	return args[0], nil
+}

@@ -1,0 +1,30 @@
+package types
+
+import "strings"
+
+const currencySeparator = " and "
+
+// MixedCurrency returns what stands for the currency of a sum of amounts in two currencies.
+func MixedCurrency(a, b string) string { return a + currencySeparator + b }
+
+// IsMixedCurrency reports whether a text is a result of MixedCurrency.
+func IsMixedCurrency(currency string) bool { return strings.Contains(currency, currencySeparator) }
+
+// MixedCurrencyError returns the error for using a sum with a result of MixedCurrency. remedy is
+// the first of the two ways out that the hint names.
+func MixedCurrencyError(mixed, remedy string) error {
+	first, _, _ := strings.Cut(mixed, currencySeparator)
+	err := Errorf("22000", "amounts in %s cannot be added up", mixed)
+	err.Hint = remedy + ", or WHERE currency = '" + first + "'"
+	return err
+}
+
+// IsZero reports whether a number is zero or NULL. Such an amount can be added to any currency.
+func IsZero(v *Value) bool {
+	for i := range len(v.Text) {
+		if c := v.Text[i]; c > '0' && c <= '9' {
+			return false
+		}
+	}
+	return v.Int == 0 && v.Float == 0
+}
