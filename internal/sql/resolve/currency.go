@@ -113,6 +113,29 @@ func (r *resolver) addCurrencies(sc *scope) {
 	}
 }
 
+// guardsFirst reorders the conditions of HAVING, so that one such as count(DISTINCT currency) = 1
+// drops a group before another uses its sum. Only comparisons that cannot fail move ahead.
+func (r *resolver) guardsFirst(having *tree.Expr) *tree.Expr {
+	isSum := func(e *tree.Expr) bool { return e.Aggregate != nil && e.Aggregate.Currency != nil }
+	if having == nil || having.Op != tree.OpAnd || !r.contains(having, isSum) {
+		return having
+	}
+	mayFail := func(e *tree.Expr) bool {
+		return isSum(e) || e.Aggregate == nil && e.Op != tree.OpConst && e.Op != tree.OpGrouping
+	}
+	var guards, others []*tree.Expr
+	for _, c := range having.Args {
+		if c.Op == tree.OpCompare && !slices.ContainsFunc(c.Args, mayFail) {
+			guards = append(guards, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	having = clone(having)
+	having.Args = append(guards, others...)
+	return having
+}
+
 // isGrouped reports whether an expression has one value in each row of the result.
 func (r *resolver) isGrouped(sc *scope, e *tree.Expr) bool {
 	return !sc.grouped || r.ungrouped(sc, e) == nil
