@@ -176,7 +176,10 @@ func (s *site) retain(r *run, args []types.Value) (int, error) {
 
 // result returns the value of the rows that the group has now.
 func (g *group) result(r *run, s *site) (types.Value, error) {
-	if g.earlier > 0 { // see emit.Site.Currency
+	switch { // see emit.Site.Currency
+	case g.amounts > 0 && types.IsMixedCurrency(g.currency): // as of a + b
+		return types.Bytes(g.currency), nil
+	case g.earlier > 0:
 		return types.Bytes(types.MixedCurrency(g.other, g.currency)), nil
 	}
 	r.keeper = &g.kept

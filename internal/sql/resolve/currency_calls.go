@@ -29,9 +29,7 @@ func (r *resolver) callCurrency(call *tree.Expr, args []value) currency {
 		}
 	case name == "+", name == "-", name == "add", name == "sub":
 		if args[0].currency != nil && args[1].currency != nil {
-			of := once(func() *tree.Expr { return r.additionCurrency(args) })
-			r.additions.add(call, of)
-			return of
+			return once(func() *tree.Expr { return r.additionCurrency(args) })
 		}
 	}
 	if call.Func.Flags&types.KeepsCurrency != 0 {
@@ -111,7 +109,7 @@ func (r *resolver) isSignColumn(q *tree.Query, i int) bool {
 	return !slices.ContainsFunc(q.Values, func(row []*tree.Expr) bool { return !r.isSign(row[i]) })
 }
 
-// The names of the functions that check additions.
+// The names of the functions that compute the currency of an addition.
 const (
 	unlessZeroName = "currency unless zero"
 	bothName       = "currency of both"
@@ -124,7 +122,7 @@ func isCallOf(e *tree.Expr, name string) bool {
 // unlessZero returns the currency of a value, which must be known, or NULL where the value is zero.
 func (r *resolver) unlessZero(v value) value {
 	of := v.currency()
-	if isCallOf(of, bothName) && r.additions.currencies[v.Expr] != nil {
+	if isCallOf(of, bothName) && isAddition(v.Expr) {
 		return plain(of) // its terms have been asked
 	}
 	return r.scalar(unlessZeroName, func(_ *types.Call, args []types.Value) (types.Value, error) {
@@ -155,46 +153,25 @@ func (r *resolver) additionCurrency(args []value) *tree.Expr {
 		r.unlessZero(args[0]), r.unlessZero(args[1])).Expr
 }
 
-// additions are the calls that add or subtract two amounts, each after those in its operands.
-type additions struct {
-	calls      []*tree.Expr
-	currencies map[*tree.Expr]currency
-}
-
-func (a *additions) add(call *tree.Expr, of currency) {
-	if of == nil {
+// checkAdditions makes the result columns of a statement fail if they add different currencies.
+// Elsewhere an addition may be computed for a row that a condition then drops.
+func (r *resolver) checkAdditions(rel *relation) {
+	s := rel.query.Select
+	if s == nil || s.Distinct {
 		return
 	}
-	if a.currencies == nil {
-		a.currencies = map[*tree.Expr]currency{}
-	}
-	a.calls, a.currencies[call] = append(a.calls, call), of
-}
-
-// checkAdditions makes additions fail where their operands have different currencies. It runs last:
-// currencies depend on groups, and the checks must not count as uses of ungrouped columns.
-func (r *resolver) checkAdditions() {
-	a := &r.additions
-	for i := 0; i < len(a.calls); i++ { // asking may copy further calls
-		a.currencies[a.calls[i]]()
-	}
-	unchecked := map[*tree.Expr]*tree.Expr{}
-	for _, call := range a.calls {
-		of := a.currencies[call]()
-		if !isCallOf(of, bothName) {
+	for i, e := range s.Results {
+		if !isAddition(e) {
 			continue
 		}
-		bare := clone(call)
-		for i, operand := range bare.Args {
-			if e := unchecked[operand]; e != nil { // one check serves a + b + c
-				bare.Args[i] = e
-			}
+		if of := r.resultCurrency(rel, i); isCallOf(of, bothName) {
+			s.Results[i] = r.scalar("checked addition", refuseMixed, types.TakesNull, e.Type,
+				e.Offset, plain(e), plain(of)).Expr
 		}
-		unchecked[call] = bare
-		*call = *r.scalar("checked addition", refuseMixed, types.TakesNull, call.Type, call.Offset,
-			plain(bare), plain(r.repeat(of))).Expr
 	}
 }
+
+func isAddition(e *tree.Expr) bool { return isCallOf(e, "+") || isCallOf(e, "-") }
 
 func refuseMixed(_ *types.Call, args []types.Value) (types.Value, error) {
 	if of := args[1].Text; !args[0].IsNull() && types.IsMixedCurrency(of) {

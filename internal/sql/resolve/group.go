@@ -299,6 +299,5 @@ func (r *resolver) keyed(sc *scope, e *tree.Expr) *tree.Expr {
 	r.visit(e.Offset, 1)
 	c := clone(e)
 	operands(c, func(p **tree.Expr) { *p = r.keyed(sc, *p) })
-	r.additions.add(c, r.additions.currencies[e])
 	return c
 }

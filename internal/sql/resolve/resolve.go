@@ -79,7 +79,7 @@ func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
 	r.env.Budget = &r.budget
 	r.bindParameters()
 	result := r.settled(r.query(s.Query, nil, nil, nil))
-	r.checkAdditions()
+	r.checkAdditions(result)
 	r.finishParameters()
 	if r.out.Catalog && r.out.Ledger {
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
@@ -109,7 +109,6 @@ type resolver struct {
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
 	asOfUses   int                       // references to a hidden column as_of
-	additions  additions
 }
 
 // The SQLSTATEs of the resolver.

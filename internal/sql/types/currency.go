@@ -5,7 +5,12 @@ import "strings"
 const currencySeparator = " and "
 
 // MixedCurrency returns what stands for the currency of a sum of amounts in two currencies.
-func MixedCurrency(a, b string) string { return a + currencySeparator + b }
+func MixedCurrency(a, b string) string {
+	if IsMixedCurrency(a) {
+		return a
+	}
+	return a + currencySeparator + b
+}
 
 // IsMixedCurrency reports whether a text is a result of MixedCurrency.
 func IsMixedCurrency(currency string) bool { return strings.Contains(currency, currencySeparator) }
