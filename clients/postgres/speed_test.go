@@ -105,7 +105,8 @@ func TestSpeed(t *testing.T) {
 		ALTER TABLE transfers ALTER transfer_id SET DEFAULT 'n' || nextval('names'),
 			ALTER log_index SET DEFAULT nextval('names'), ALTER op SET DEFAULT 0,
 			ALTER kind SET DEFAULT 'transfer', ALTER actor SET DEFAULT 'operator',
-			ALTER committed_at SET DEFAULT now();
+			ALTER committed_at SET DEFAULT now(), ALTER date SET DEFAULT current_date,
+			ALTER entry SET DEFAULT 0;
 		GRANT ALL ON ALL TABLES IN SCHEMA public TO auditor`)
 	must(t, conn, "VACUUM ANALYZE")
 	both := [2]*speedServer{
