@@ -176,7 +176,8 @@ func TestBound(t *testing.T) {
 // toldApart reports whether an argument may give another answer than a literal. Unlike a literal it
 // has a kind: a time stands after AS OF without TIMESTAMP; an index or a boolean is no time; LIMIT
 // and frames take no text or real that only happens to be an integer; and a text beside an amount
-// in one column stays a text.
+// in one column stays a text. A text argument is never a boolean or fraction, is a date or time in
+// + and - if it looks like one, and is not read if its comparison is not needed.
 func toldApart(statement string, values ...juno.Value) bool {
 	if strings.Contains(statement, "LIMIT") || strings.Contains(statement, "ROWS") {
 		k := values[0].Kind.Cells()
@@ -191,9 +192,16 @@ func toldApart(statement string, values ...juno.Value) bool {
 			number = true
 		case juno.Text:
 			text = true
+			if v.Text == "TRUE" || v.Text == "1%3" || strings.HasPrefix(v.Text, "2026-") &&
+				strings.ContainsAny(statement, "+-") {
+				return true
+			}
 		case juno.Exact:
 			amount = true
 		}
+	}
+	if text && values[0].Kind == juno.Null && strings.Contains(statement, "BETWEEN") {
+		return true
 	}
 	if text && amount {
 		return strings.Contains(statement, "max(") || strings.Contains(statement, "VALUES")

@@ -55,7 +55,11 @@ func shapeOf(args []juno.Arg) []resolve.Argument {
 func formOf(v *juno.Value) types.Type {
 	const date = len("2026-01-31")
 	switch s := v.Text; {
-	case v.Kind != juno.Text || len(s) < date || s[4] != '-' || s[7] != '-':
+	case v.Kind != juno.Text:
+		return 0
+	case isDecimal(s):
+		return types.Numeric
+	case len(s) < date || s[4] != '-' || s[7] != '-':
 		return 0
 	case len(s) == date:
 		return types.Date
@@ -63,12 +67,18 @@ func formOf(v *juno.Value) types.Type {
 	return types.Timestamptz
 }
 
+// isDecimal reports whether a text is digits with an optional sign and point.
+func isDecimal(s string) bool {
+	digits := strings.Replace(strings.TrimPrefix(s, "-"), ".", "", 1)
+	return digits != "" && strings.Trim(digits, "0123456789") == ""
+}
+
 // shapeKey returns a text that is different for different shapes: names have no zero byte.
 func shapeKey(shape []resolve.Argument) string {
 	var b strings.Builder
 	for _, a := range shape {
 		b.WriteByte(byte(a.Kind))
-		b.WriteByte(byte(a.Form)) // the low bytes of the two types differ
+		b.WriteByte(byte(a.Form)) // the low bytes of the types differ
 		b.WriteString(a.Name)
 		b.WriteByte(0)
 	}

@@ -167,12 +167,28 @@ func (r *resolver) comparedOthers(values []value) types.Type {
 		return types.Text
 	}
 	for _, v := range values {
-		if v.unknown() && !v.isNull() && !r.isOpen(v) &&
-			(t == types.Bytea || t == types.Dynamic || !r.canRead(v, t)) {
+		switch {
+		case !v.unknown() || v.isNull() || r.isOpen(v):
+		case t == types.Bytea, t == types.Dynamic:
+			return types.Dynamic
+		case r.canRead(v, t):
+		case t == types.Bool || !r.canRead(v, types.Numeric) &&
+			(v.Op != tree.OpParam || r.formOf(v.Index) != types.Numeric):
+			return types.Dynamic
+		case t == types.Int8 && !hasColumn(values):
+			t = types.Numeric
+		case t == types.Int8: // a column converts the text itself, and keeps its index
 			return types.Dynamic
 		}
 	}
 	return t
+}
+
+// hasColumn reports whether a value is a column of a table.
+func hasColumn(values []value) bool {
+	return slices.ContainsFunc(values, func(v value) bool {
+		return v.Op == tree.OpColumn && v.Source.Table != nil
+	})
 }
 
 // instant converts a value to a time. In Juno's dialect an integer counts milliseconds since 1970.

@@ -181,13 +181,19 @@ func (r *resolver) prepareOperands(e *parse.Expr, args []value) {
 		case r.isOpen(a) && (other.Type == types.Int8 || other.Type == types.Float8):
 			args[i] = r.read(a, other.Type)
 		case a.Op == tree.OpParam && a.unknown() && (e.Text == "+" || e.Text == "-") &&
-			r.formOf(a.Index) != 0:
+			r.formOf(a.Index).Category() == 'D':
 			args[i] = r.read(a, r.formOf(a.Index))
 		}
 	}
 	for i, a := range args {
 		if e.Text == "-" && args[1-i].Type == types.Date && r.canRead(a, types.Date) {
 			args[i] = r.read(a, types.Date)
+		}
+		if (e.Text == "+" || e.Text == "-") &&
+			hasType(args[i:i+1], types.Timestamptz, types.Timestamp, types.Time, types.Interval) &&
+			(args[1-i].Type.Category() == 'N' || hasType(args, types.Bool, types.Dynamic)) {
+			r.fail(stateNoFunction, a.start(), "add an interval, such as interval '1 day'",
+				"cannot calculate with a time")
 		}
 	}
 }

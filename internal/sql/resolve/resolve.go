@@ -24,8 +24,8 @@ type Argument struct {
 	Name string // empty: it goes by position
 	// Kind gives the type unless the settings declare one. A Text is read as a quoted literal is.
 	Kind juno.ValueKind
-	// Form is Date or Timestamptz if a Text looks like one in ISO 8601, and otherwise 0. No kind
-	// stands for a date, so in Juno's dialect this is its type as an operand of + and -.
+	// Form is Numeric, Date or Timestamptz if a Text looks like one, and otherwise 0. In Juno's
+	// dialect it is a number where it is compared with one, and a date or time in + and -.
 	Form types.Type
 }
 
