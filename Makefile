@@ -143,13 +143,15 @@ compat: setup-cc ## test against the releases: data, Go API, and their programs 
 	CGO_ENABLED=1 go test -count=1 ./internal/compat -releases
 
 # Everything is installed first, and the targets that write into the tree run alone. The others run
-# two at a time, so that one computes while another waits.
+# two at a time, so that one computes while another waits, and the longest first. Without
+# --assume-old, make would postpone each target whose setup it checks again, and end with one job.
 check: setup-check ## everything CI runs, about 20 minutes on two cores
 	$(MAKE) --no-print-directory fmt-check test packages
-	$(MAKE) --no-print-directory --jobs=2 --output-sync=target check-rest
+	$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
+		$(addprefix --assume-old=,setup setup-cc setup-clients) check-rest
 
-check-rest: test-long vet lint lint-scripts test-mutants race test-clients compat test-engines \
-	test-libzmq test-services test-devices peers fuzz
+check-rest: race test-clients test-long test-engines compat test-mutants fuzz vet lint lint-scripts \
+	test-libzmq test-services test-devices peers
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
 	clients/dataset/node_modules
