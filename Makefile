@@ -145,12 +145,13 @@ compat: setup-cc ## test against the releases: data, Go API, and their programs 
 # Everything is installed first, and the targets that write into the tree run alone. The others run
 # two at a time, so that one computes while another waits, and the longest first. Without
 # --assume-old, make would postpone each target whose setup it checks again, and end with one job.
+# test-long starts late enough not to compete with race, which would starve its clusters.
 check: setup-check ## everything CI runs, about 20 minutes on two cores
 	$(MAKE) --no-print-directory fmt-check test packages
 	$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
 		$(addprefix --assume-old=,setup setup-cc setup-clients) check-rest
 
-check-rest: race test-clients test-long test-engines compat test-mutants fuzz vet lint lint-scripts \
+check-rest: race test-clients test-engines test-long compat test-mutants fuzz vet lint lint-scripts \
 	test-libzmq test-services test-devices peers
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \

@@ -31,6 +31,8 @@ func TestProblemsAreToldOnce(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		// Unread bytes would make some closes a reset, which is another problem.
+		_, _ = conn.Read(make([]byte, 64<<10))
 		_ = conn.Close()
 	}
 	if len(told) > 4 { // it may have been closed, or reset
