@@ -59,7 +59,8 @@ var arrows = map[string]string{
 	"internal/transaction": ". internal/journal internal/pending",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay",
-	"db/internal/books": ". internal/journal",
+	"db/internal/books":   ". internal/journal",
+	"db/internal/columns": ".",
 	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +

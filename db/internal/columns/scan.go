@@ -1,0 +1,125 @@
+// Package columns stores the rows of transfers and postings by column, for scans.
+//
+// A block holds the rows of consecutive log entries. It is immutable and checksummed, derived from
+// the log, and rebuilt if it is lost. Package db fills blocks and implements [Source]; package
+// db/sql evaluates queries over a [Scan].
+package columns
+
+import "juno"
+
+// Table is a table that has columns.
+type Table uint8
+
+// The tables.
+const (
+	Transfers Table = iota
+	Postings
+)
+
+// Column is a column of a table. The comments say in which field of a Batch it is.
+type Column uint8
+
+// The columns. Those of one table alone say so.
+const (
+	LogIndex    Column = iota // Ints
+	Op                        // Ints
+	Entry                     // Ints: the place of the journal entry in its command, from 0
+	CommittedAt               // Ints: a juno.Millis
+	Date                      // Ints: a journal.Date, never 0
+	TransferOp                // Ints, of Postings: the Op of its transfer, or -1
+	SourceName                // Codes, of Transfers
+	TargetName                // Codes, of Transfers
+	Kind                      // Codes, of Transfers
+	Account                   // Codes, of Postings
+	Side                      // Codes, of Postings: "D" or "C"
+	Currency                  // Codes
+	Actor                     // Codes
+	Reference                 // Texts
+	Memo                      // Texts
+	Amount                    // Amounts
+	Count                     // the number of columns
+)
+
+// Set is a set of columns: bit c stands for Column c.
+type Set uint32
+
+// Has reports whether c is in the set.
+func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }
+
+// Source is what a view of the ledger implements if it can be scanned by column.
+type Source interface {
+	// Columns returns the rows of the entries [from, to) that the view shows, the uncommitted entry
+	// of a transaction included. Entries that are in no block yet are part of it. It returns nil if
+	// the caller should read rows instead.
+	Columns(table Table, from, to juno.Index) (Scan, error)
+}
+
+// Scan is a list of blocks in log order. Its methods may be called from many goroutines.
+type Scan interface {
+	// Blocks returns the number of blocks.
+	Blocks() int
+	// Summary describes a block without reading it.
+	Summary(block int) *Summary
+	// NewReader returns a reader for one goroutine.
+	NewReader() Reader
+	// Dictionary returns the texts of a column in Codes. It is the same for all blocks of the scan,
+	// and for SourceName, TargetName and Account.
+	Dictionary(c Column) Dictionary
+	// Close releases the scan, after its readers.
+	Close()
+}
+
+// Dictionary numbers distinct texts from 0, in no particular order.
+type Dictionary interface {
+	Len() int
+	Text(code uint32) string
+	Code(text string) (code uint32, ok bool)
+}
+
+// Summary describes the rows that Read returns of a block.
+type Summary struct {
+	Rows int // exact
+	// Min and Max bound each column in Ints. They need not be attained.
+	Min, Max [Count]int64
+	// AmountMin and AmountMax bound the amounts likewise.
+	AmountMin, AmountMax juno.Amount
+	// OneCurrency says that all rows have the currency with the code Currency.
+	OneCurrency bool
+	Currency    uint32
+}
+
+// Reader decodes blocks.
+type Reader interface {
+	// Read returns some columns of a block. The batch is valid until the next call, and read-only.
+	Read(block int, columns Set) (*Batch, error)
+	// Close releases the memory of the reader.
+	Close()
+}
+
+// Batch holds the rows of a block, in the order of their table.
+type Batch struct {
+	Rows    int
+	Ints    [Count][]int64
+	Codes   [Count][]uint32
+	Texts   [Count]Texts
+	Amounts Amounts
+}
+
+// Texts is a column of texts: that of row i is Bytes[Starts[i]:Ends[i]]. Rows may share a text.
+type Texts struct {
+	Bytes        []byte
+	Starts, Ends []uint32
+}
+
+// At returns the text of a row.
+func (t *Texts) At(row int) []byte { return t.Bytes[t.Starts[row]:t.Ends[row]] }
+
+// Amounts is a column of amounts: that of row i is Units[i] / 10^Scale, unless i is in ExactRows.
+type Amounts struct {
+	Scale int // 0 to 18
+	Units []int64
+	// ExactRows are the rows, ascending, whose amounts do not fit Units, which is 0 there. Exact has
+	// those amounts.
+	ExactRows []uint32
+	Exact     []juno.Amount
+}
