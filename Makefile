@@ -174,6 +174,8 @@ fmt-check: setup
 vet: setup
 	go vet ./...
 	go run ./internal/mutate vet $(MUTATED)
+	go vet -tags purego ./db/state/internal/lanes
+	go -C db/state/internal/lanes/generate run . | diff -I '^// Code generated' - db/state/internal/lanes/lanes_amd64.s
 
 lint: setup-cc
 	go tool staticcheck ./...

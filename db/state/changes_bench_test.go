@@ -2,7 +2,9 @@ package state
 
 import (
 	"bytes"
+	"encoding/binary"
 	"fmt"
+	"math/rand/v2"
 	"testing"
 
 	"juno"
@@ -36,4 +38,22 @@ func BenchmarkBatch(b *testing.B) {
 		changes.Flush(hash)
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/1000, "ns/transfer")
+}
+
+// BenchmarkChanges measures what the state hash costs for one change of a random balance.
+func BenchmarkChanges(b *testing.B) {
+	for _, accounts := range []int{1000, 100_000, 1_000_000} {
+		b.Run(fmt.Sprint(accounts), func(b *testing.B) {
+			hash, changes, rng := &SetHash{}, Changes{}, rand.New(rand.NewPCG(1, 2))
+			w := Write{AppendBalanceKey(nil, "cust0000000", "USD"), make([]byte, 9), make([]byte, 8)}
+			fx := &Effects{Writes: []Write{w}}
+			b.ReportAllocs()
+			for b.Loop() {
+				binary.BigEndian.PutUint32(w.Key[8:], uint32(rng.IntN(accounts)))
+				if changes.Fold(fx); changes.Full() {
+					changes.Flush(hash)
+				}
+			}
+		})
+	}
 }

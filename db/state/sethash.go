@@ -1,22 +1,16 @@
 package state
 
 import (
-	"crypto/aes"
-	"crypto/cipher"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 
 	"juno"
+	"juno/db/state/internal/lanes"
 )
 
 // SetHashBytes is the length of a SetHash: 1024 lanes of 16 bits.
-const SetHashBytes = 2048
-
-const (
-	setHashWords = SetHashBytes / 8
-	laneTops     = 0x8000_8000_8000_8000 // the top bit of each of the four lanes of a word
-)
+const SetHashBytes = lanes.Bytes
 
 // Tags of the hashes here.
 const (
@@ -24,11 +18,8 @@ const (
 	stateTag   = "juno1/state"
 )
 
-// counterZero is where the key stream of every element begins.
-var counterZero = make([]byte, aes.BlockSize)
-
 // SetHash is a hash of a set of elements that can be brought up to date: an element more or less
-// costs about a microsecond, whatever the size of the set. It is LtHash with 1024 lanes of 16 bits
+// costs the same, whatever the size of the set. It is LtHash with 1024 lanes of 16 bits
 // (Bellare and Micciancio 1997; Lewi et al., "Securing Update Propagation with Homomorphic
 // Hashing", IACR 2019/227): every element is stretched to 2048 bytes, and those are added up lane
 // by lane. It depends only on which elements are in the set, not on the order or the batches in
@@ -36,45 +27,35 @@ var counterZero = make([]byte, aes.BlockSize)
 //
 // Removing an element that is not in the set gives a SetHash of no set, and one that is added
 // 65,536 times leaves no trace; nothing can notice. So elements from outside have to come in order.
-type SetHash struct {
-	lanes  [setHashWords]uint64 // word i holds lanes 4i to 4i+3, the first one lowest
-	stream [SetHashBytes]byte   // the last element, stretched; here so that it is allocated once
-}
+type SetHash struct{ lanes lanes.Sum }
 
 // Add puts an element into the set.
 func (h *SetHash) Add(key, value []byte) {
-	stretch(&h.stream, key, value)
-	for i := range h.lanes {
-		a, b := h.lanes[i], binary.LittleEndian.Uint64(h.stream[8*i:])
-		// Add without a carry from lane to lane: the top bits are added apart.
-		h.lanes[i] = ((a &^ laneTops) + (b &^ laneTops)) ^ ((a ^ b) & laneTops)
-	}
+	digest := elementDigest(key, value)
+	h.lanes.Add(&digest)
 }
 
 // Remove takes an element out of the set.
 func (h *SetHash) Remove(key, value []byte) {
-	stretch(&h.stream, key, value)
-	for i := range h.lanes {
-		a, b := h.lanes[i], binary.LittleEndian.Uint64(h.stream[8*i:])
-		h.lanes[i] = ((a | laneTops) - (b &^ laneTops)) ^ ((a ^ ^b) & laneTops)
-	}
+	digest := elementDigest(key, value)
+	h.lanes.Sub(&digest)
 }
 
-// stretch fills out with what an element adds to the lanes: the key stream of AES-256 in counter
-// mode from counter 0, under the key SHA-256("juno1/element" | length of key (2) | key | value).
+// elementDigest returns SHA-256("juno1/element" | length of key (2) | key | value). What an element
+// adds to the lanes is the key stream of AES-256 under that key, in counter mode from counter 0.
 // AES is there because machines have it in hardware; all that is asked of it is to be random.
-func stretch(out *[SetHashBytes]byte, key, value []byte) {
-	var space [256]byte
-	b := append(space[:0], elementTag...)
-	b = binary.BigEndian.AppendUint16(b, uint16(len(key)))
-	b = append(append(b, key...), value...)
-	digest := sha256.Sum256(b)
-	block, err := aes.NewCipher(digest[:])
-	if err != nil {
-		panic(fmt.Sprintf("AES refuses a key of %d bytes: %v", len(digest), err))
+func elementDigest(key, value []byte) (digest lanes.Key) {
+	var space [128]byte
+	b := binary.BigEndian.AppendUint16(append(space[:0], elementTag...), uint16(len(key)))
+	if len(b)+len(key)+len(value) <= len(space) {
+		return sha256.Sum256(append(append(b, key...), value...))
 	}
-	clear(out[:])
-	cipher.NewCTR(block, counterZero).XORKeyStream(out[:], out[:])
+	long := sha256.New()
+	long.Write(b)
+	long.Write(key)
+	long.Write(value)
+	long.Sum(digest[:0])
+	return digest
 }
 
 // Hash returns the state hash: SHA-256("juno1/state" | lanes).
@@ -84,11 +65,11 @@ func (h *SetHash) Hash() juno.Hash {
 }
 
 // Equal reports whether both are of the same set.
-func (h *SetHash) Equal(o *SetHash) bool { return h.lanes == o.lanes }
+func (h *SetHash) Equal(o *SetHash) bool { return h.lanes.Words == o.lanes.Words }
 
 // AppendBytes appends the lanes, 2048 bytes, each lane little-endian.
 func (h *SetHash) AppendBytes(b []byte) []byte {
-	for _, w := range h.lanes {
+	for _, w := range &h.lanes.Words {
 		b = binary.LittleEndian.AppendUint64(b, w)
 	}
 	return b
@@ -101,8 +82,8 @@ func ParseSetHash(b []byte) (*SetHash, error) {
 			juno.ErrMalformed, len(b), SetHashBytes)
 	}
 	h := &SetHash{}
-	for i := range h.lanes {
-		h.lanes[i] = binary.LittleEndian.Uint64(b[8*i:])
+	for i := range &h.lanes.Words {
+		h.lanes.Words[i] = binary.LittleEndian.Uint64(b[8*i:])
 	}
 	return h, nil
 }

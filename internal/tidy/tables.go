@@ -58,7 +58,9 @@ var arrows = map[string]string{
 	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/journal internal/pending",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
-		"internal/lookalike internal/replay",
+		"internal/lookalike internal/replay db/state/internal/lanes",
+	"db/state/internal/lanes": "",
+
 	"db/internal/books":   ". internal/journal",
 	"db/internal/columns": ".",
 	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
@@ -243,7 +245,7 @@ var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/st
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
 	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
 	internal/syntax
-	internal/effects`)
+	internal/effects db/state/internal/lanes`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.
@@ -287,6 +289,7 @@ var tenancies = []tenancy{
 	{room: "internal/bookfile", module: "golang.org/x/text"},
 	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
+	{room: "db/state/internal/lanes", module: "golang.org/x/sys/cpu"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
 	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},

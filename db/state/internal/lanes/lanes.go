@@ -1,0 +1,76 @@
+// Package lanes is the inner loop of the state hash: it adds the key stream of AES-256 in counter
+// mode to 1024 lanes of 16 bits, or subtracts it.
+//
+// On amd64 it uses VAES with AVX2, or AES-NI, whichever the processor has, and allocates nothing.
+// Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes.
+// The module in the folder generate writes the assembly.
+package lanes
+
+import (
+	"crypto/aes"
+	"crypto/cipher"
+	"encoding/binary"
+	"fmt"
+)
+
+// Bytes is the length of the lanes, and of the key stream.
+const Bytes = 2048
+
+// tops has the top bit of each of the four lanes of a word.
+const tops = 0x8000_8000_8000_8000
+
+// Key is a key of AES-256.
+type Key = [32]byte
+
+// Sum is the lanes. The zero Sum is ready for use.
+type Sum struct {
+	Words [Bytes / 8]uint64 // word i holds lanes 4i to 4i+3, the first one lowest
+
+	stream [Bytes]byte // of the portable variant; here so that it is allocated once
+}
+
+// variant is one implementation.
+type variant int
+
+const (
+	portable variant = iota
+	aesni
+	vaes
+)
+
+// fastest is the variant in use. The processor supports those before it, too.
+var fastest = detect()
+
+// Add adds the key stream from counter 0, read as little-endian lanes, modulo 2^16.
+func (s *Sum) Add(key *Key) { s.add(fastest, key) }
+
+// Sub undoes Add.
+func (s *Sum) Sub(key *Key) { s.sub(fastest, key) }
+
+func (s *Sum) addPortable(key *Key) {
+	s.fillStream(key)
+	for i, a := range &s.Words {
+		b := binary.LittleEndian.Uint64(s.stream[8*i:])
+		// Add without a carry from lane to lane: the top bits are added apart.
+		s.Words[i] = ((a &^ tops) + (b &^ tops)) ^ ((a ^ b) & tops)
+	}
+}
+
+func (s *Sum) subPortable(key *Key) {
+	s.fillStream(key)
+	for i, a := range &s.Words {
+		b := binary.LittleEndian.Uint64(s.stream[8*i:])
+		s.Words[i] = ((a | tops) - (b &^ tops)) ^ ((a ^ ^b) & tops)
+	}
+}
+
+var counterZero = make([]byte, aes.BlockSize)
+
+func (s *Sum) fillStream(key *Key) {
+	block, err := aes.NewCipher(key[:])
+	if err != nil {
+		panic(fmt.Sprintf("AES refuses a key of %d bytes: %v", len(key), err))
+	}
+	clear(s.stream[:])
+	cipher.NewCTR(block, counterZero).XORKeyStream(s.stream[:], s.stream[:])
+}
