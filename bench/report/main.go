@@ -81,7 +81,7 @@ func (s settings) run() error {
 	if s.writes {
 		return s.measureWrites(dir)
 	}
-	page := Page{Machine: thisMachine(dir), Samples: s.samples}
+	page := Page{Machine: measure.ThisMachine(dir), Samples: s.samples}
 	switch {
 	case s.cluster:
 		err = s.measureClusters(dir, &page)

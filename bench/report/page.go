@@ -12,7 +12,7 @@ import (
 
 // Page is everything that docs/BENCHMARKS.md tells.
 type Page struct {
-	Machine Machine
+	Machine measure.Machine
 	Juno    string // what juno version prints; empty when only peers were measured
 	Samples int
 	Runs    []Run

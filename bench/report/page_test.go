@@ -1,8 +1,6 @@
 package main
 
 import (
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -65,7 +63,7 @@ func TestMarkdown(t *testing.T) {
 	immudb := sample("immudb/transfer", "transfers/s", 16, 900, 3000, 5000, 4000)
 	immudb.Note = "v1, its default options"
 	page := Page{
-		Machine: Machine{Processor: "a processor", Date: time.Unix(0, 0).UTC()},
+		Machine: measure.Machine{Processor: "a processor", Date: time.Unix(0, 0).UTC()},
 		Juno:    "juno v0.1.0", Samples: 3,
 		Runs: []Run{{Command: "juno bench all --json", Took: 61 * time.Second}},
 		Results: results{
@@ -89,21 +87,5 @@ func TestMarkdown(t *testing.T) {
 	}
 	if strings.Contains(page, "The last ten rows") {
 		t.Errorf("a chapter without results in\n%s", page)
-	}
-}
-
-func TestFileSystem(t *testing.T) {
-	mounts := filepath.Join(t.TempDir(), "mounts")
-	text := "disk / ext4 rw 0 0\nproc /proc proc rw 0 0\nmem /mnt tmpfs rw 0 0\n" +
-		"x /mnt/deep xfs rw\n"
-	if err := os.WriteFile(mounts, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	for dir, want := range map[string]string{
-		"/": "ext4", "/mnt": "tmpfs", "/mnt/a": "tmpfs", "/mnt/deep/b": "xfs", "/mntx": "ext4",
-	} {
-		if got := fileSystem(mounts, dir); got != want {
-			t.Errorf("%s: got %s, want %s", dir, got, want)
-		}
 	}
 }

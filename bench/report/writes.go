@@ -49,7 +49,7 @@ func (p Page) WritesMarkdown() string {
 
 // measureWrites replaces the section about writes in the gateway's page, and its raw results.
 func (s settings) measureWrites(dir string) error {
-	page := Page{Machine: thisMachine(dir), Samples: s.samples}
+	page := Page{Machine: measure.ThisMachine(dir), Samples: s.samples}
 	if err := s.measureJuno(dir, &page, "writes"); err != nil {
 		return err
 	}

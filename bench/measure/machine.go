@@ -1,4 +1,4 @@
-package main
+package measure
 
 import (
 	"fmt"
@@ -21,12 +21,12 @@ type Machine struct {
 	Date      time.Time
 }
 
-// thisMachine describes the machine as far as it tells; what it does not tell is "unknown".
-func thisMachine(dir string) Machine {
+// ThisMachine describes the machine as far as it tells; what it does not tell is "unknown".
+func ThisMachine(dir string) Machine {
 	return Machine{
-		Processor: field("/proc/cpuinfo", "model name"),
+		Processor: Field("/proc/cpuinfo", "model name"),
 		Cores:     runtime.NumCPU(),
-		Memory:    field("/proc/meminfo", "MemTotal"),
+		Memory:    Field("/proc/meminfo", "MemTotal"),
 		Kernel:    runtime.GOOS + " " + line("/proc/sys/kernel/osrelease") + " " + runtime.GOARCH,
 		Files:     fileSystem("/proc/mounts", dir),
 		Load:      line("/proc/loadavg"),
@@ -45,8 +45,8 @@ func line(file string) string {
 	return first
 }
 
-// field returns the value behind "name:" in a file of such lines.
-func field(file, name string) string {
+// Field returns the value behind "name:" in a file of such lines.
+func Field(file, name string) string {
 	text, err := os.ReadFile(file)
 	if err != nil {
 		return "unknown"

@@ -1,0 +1,162 @@
+// Command scale measures one node with many accounts and a long history, and writes
+// docs/BENCHMARKS.scale.md. It needs Linux.
+//
+//	make bench-scale
+//	go -C bench/scale run -mod=mod . -only writes -match '^1m$' -data /tmp/d -cpuprofile /tmp/p
+//
+// Every ledger runs in a worker, a process of its own, whose CPU time and memory are therefore
+// the ledger's and its client's alone. The raw results are kept beside the page, with the ending
+// .json; a run of some parts keeps the results of the others.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"juno/bench/measure"
+)
+
+// settings are the flags.
+type settings struct {
+	only        []string
+	match       *regexp.Regexp
+	page        string
+	data        string
+	profiles    string
+	tigerBeetle string
+	baseline    string
+	peers       []string
+	scale       int
+	rounds      int
+	quiet       time.Duration
+}
+
+// part is a set of measurements that can run alone.
+type part struct {
+	name    string
+	measure func(s *settings, r *results) error
+}
+
+var parts = []part{
+	{"writes", measureWrites},
+}
+
+func main() {
+	run := func() error { return runFlags(os.Args[1:]) }
+	if os.Getenv(workerVariable) != "" {
+		run = serve
+	}
+	if err := run(); err != nil {
+		say("%v", err)
+		os.Exit(1)
+	}
+}
+
+func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "scale: "+format+"\n", args...) }
+
+func runFlags(args []string) (err error) {
+	var s settings
+	f := flag.NewFlagSet("scale", flag.ExitOnError)
+	only := f.String("only", "writes", "the parts to measure")
+	match := f.String("match", "", "only the workloads and queries whose id matches this regexp")
+	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
+	f.StringVar(&s.page, "out", "", "the page to write; default: standard output")
+	f.StringVar(&s.data, "data", "", "keep the databases in this directory, and reuse those in it")
+	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU profiles into this directory")
+	f.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
+	f.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare with at 1,000 accounts")
+	f.IntVar(&s.scale, "scale", 1, "divide the numbers of accounts, keys and transfers by this")
+	f.IntVar(&s.rounds, "rounds", 3, "rounds of every measurement")
+	f.DurationVar(&s.quiet, "quiet", 200*time.Millisecond,
+		"how long a node must be idle for its background work to count as finished")
+	if err := f.Parse(args); err != nil {
+		return err
+	}
+	if f.NArg() > 0 || s.scale < 1 || s.rounds < 1 {
+		return errors.New("want no arguments, and a positive -scale and -rounds")
+	}
+	if s.match, err = regexp.Compile(*match); err != nil {
+		return err
+	}
+	comma := func(r rune) bool { return r == ',' }
+	s.only, s.peers = strings.FieldsFunc(*only, comma), strings.FieldsFunc(*peers, comma)
+	for _, name := range s.only {
+		if !slices.ContainsFunc(parts, func(p part) bool { return p.name == name }) {
+			return fmt.Errorf("-only: there is no part %q", name)
+		}
+	}
+	if s.data == "" {
+		if s.data, err = os.MkdirTemp("", "juno-scale"); err != nil {
+			return err
+		}
+		defer os.RemoveAll(s.data)
+		if err := os.Chmod(s.data, 0o755); err != nil { // PostgreSQL may run as another user
+			return err
+		}
+	}
+	return s.run()
+}
+
+// run measures the parts. It writes the page after each, so that a failure loses only one.
+func (s *settings) run() (err error) {
+	if s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale))); err != nil {
+		return err
+	}
+	if err := os.MkdirAll(s.data, 0o755); err != nil {
+		return err
+	}
+	all, err := readReport(s.page)
+	if err != nil {
+		return err
+	}
+	for _, p := range parts {
+		if !slices.Contains(s.only, p.name) {
+			continue
+		}
+		r := &results{
+			Commit: commit(), Machine: measure.ThisMachine(s.data), Scale: s.scale,
+			Series: map[string][]float64{}, Versions: map[string]string{},
+		}
+		if err := p.measure(s, r); err != nil {
+			return fmt.Errorf("%s: %w", p.name, err)
+		}
+		r.Seconds = time.Since(r.Machine.Date).Seconds()
+		all[p.name] = r
+		if s.page != "" {
+			if err := all.write(s.page); err != nil {
+				return err
+			}
+		}
+	}
+	if s.page == "" {
+		fmt.Print(all.markdown())
+	}
+	return nil
+}
+
+// scaled returns a count at the scale of this run. Two is the least that a transfer needs.
+func (s *settings) scaled(n int) int { return max(n/s.scale, 2) }
+
+// profile returns the file for a CPU profile, or "" if none is wanted.
+func (s *settings) profile(id string, round int) string {
+	if s.profiles == "" {
+		return ""
+	}
+	return filepath.Join(s.profiles, fmt.Sprintf("%s.%d.prof", id, round+1))
+}
+
+// inTurns returns the order of a round: every other round runs backwards.
+func inTurns[T any](items []T, round int) []T {
+	items = slices.Clone(items)
+	if round%2 == 1 {
+		slices.Reverse(items)
+	}
+	return items
+}

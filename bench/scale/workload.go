@@ -1,0 +1,109 @@
+package main
+
+import (
+	"math/rand/v2"
+	"strconv"
+)
+
+const (
+	batchSize    = 4000
+	batchClients = 2
+	// hotPercent of the transfers of a skewed workload involve account 0.
+	hotPercent = 5
+	// openingCents is what the account "bank" pays into every other.
+	openingCents = 100_000_00
+	centsMax     = 999_99
+)
+
+// workload says what a ledger holds and which commands it gets.
+type workload struct {
+	Accounts   int
+	Keys       int
+	Callers    int  // concurrent; they share the keys
+	Single     bool // one signed command at a time, instead of signed batches
+	Skewed     bool
+	References bool
+}
+
+// batches is the workload that all others vary.
+func batches(accounts int) workload {
+	return workload{Accounts: accounts, Keys: batchClients, Callers: batchClients}
+}
+
+// transfer is one payment. The source -1 is the bank, whose payments have no memo.
+type transfer struct {
+	source, target, cents, invoice int
+}
+
+func (w workload) draw(r *rand.Rand) transfer {
+	t := transfer{
+		source: r.IntN(w.Accounts), target: r.IntN(w.Accounts - 1),
+		cents: 1 + r.IntN(centsMax), invoice: r.IntN(1e9),
+	}
+	if t.target >= t.source {
+		t.target++
+	}
+	if w.Skewed && t.source != 0 && r.IntN(100) < hotPercent {
+		t.target = 0
+	}
+	return t
+}
+
+// command draws the text of a command. References are random, as UUIDs are.
+func (w workload) command(r *rand.Rand) string {
+	t := w.draw(r)
+	if !w.References {
+		return t.command()
+	}
+	b := append(make([]byte, 0, 160), `Post ref "`...)
+	b = strconv.AppendUint(b, r.Uint64()|1<<63, 16)
+	b = t.appendMemo(append(b, `" memo "`...))
+	b = appendAccount(append(b, `" debit "`...), t.source)
+	b = appendAmount(append(b, `" `...), t.cents)
+	b = appendAccount(append(b, ` USD, credit "`...), t.target)
+	b = appendAmount(append(b, `" `...), t.cents)
+	return string(append(b, " USD"...))
+}
+
+func (t transfer) command() string {
+	b := t.appendMemo(make([]byte, 0, 96))
+	if len(b) > 0 {
+		b = append(b, "##CODE"...)
+	}
+	b = appendAccount(append(b, "transfer("...), t.source)
+	b = appendAccount(append(b, "->"...), t.target)
+	b = appendAmount(append(b, ", "...), t.cents)
+	return string(append(b, " USD)"...))
+}
+
+func (t transfer) appendMemo(b []byte) []byte {
+	if t.source < 0 {
+		return b
+	}
+	return appendPadded(append(b, "invoice "...), t.invoice, 9)
+}
+
+func account(n int) string { return string(appendAccount(nil, n)) }
+
+func appendAccount(b []byte, n int) []byte {
+	if n < 0 {
+		return append(b, "bank"...)
+	}
+	return appendPadded(append(b, "cust"...), n, 7)
+}
+
+func appendAmount(b []byte, cents int) []byte {
+	if cents < 0 {
+		b, cents = append(b, '-'), -cents
+	}
+	return appendPadded(append(strconv.AppendInt(b, int64(cents/100), 10), '.'), cents%100, 2)
+}
+
+// appendPadded is several times cheaper than fmt, whose cost would count as the ledger's.
+func appendPadded(b []byte, n, width int) []byte {
+	var digits [9]byte
+	for i := width - 1; i >= 0; i-- {
+		digits[i], n = byte('0'+n%10), n/10
+	}
+	return append(b, digits[:width]...)
+}
