@@ -256,12 +256,10 @@ func (s *spanScan) next() (*decoded, error) {
 			s.rest = s.rest[1:]
 		}
 		if one.to-one.from == 1 {
-			return s.v.entryAt(one.from)
+			return s.v.entryAt(depthOps, one.from)
 		}
 		r := s.r
-		if r.From, r.To = one.from, one.to; one.to-one.from < stretchEntries && r.RowsHint == 0 {
-			r.RowsHint = int(one.to - one.from) // too short to read ahead
-		}
+		r.From, r.To = one.from, one.to
 		s.current = s.v.newEntryScan(r, depthOps)
 	}
 }
@@ -271,21 +269,4 @@ func (s *spanScan) close() {
 		s.current.close()
 		s.current = nil
 	}
-}
-
-// entryAt returns one entry with its movements. It keeps the last one: a join asks for a group once
-// for each of its statements.
-func (v *view) entryAt(index juno.Index) (*decoded, error) {
-	if v.last == nil || v.last.Index != index {
-		d := v.l.newDecoder(depthOps)
-		all, err := d.stretch(v.ctx, index, index+1)
-		if err == nil {
-			err = hold(&v.lastHeld, d.bytes)
-		}
-		if err != nil {
-			return nil, err
-		}
-		v.last = &all[0]
-	}
-	return v.last, nil
 }

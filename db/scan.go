@@ -20,8 +20,10 @@ type depth uint8
 
 const (
 	depthEntry   depth = iota // the entry and its place in the chain
-	depthActor                // the command and who signed it
-	depthCommand              // its result and what it does
+	depthActor                // the command without its text, and who signed it
+	depthResult               // its result
+	depthText                 // its text
+	depthCommand              // what it does
 	depthBook                 // its statements, or the movements of a verb
 	depthOps                  // and all movements of money
 )
@@ -60,6 +62,7 @@ type decoder struct {
 	depth   depth
 	command journal.Command
 	moves   effects.Movements
+	spare   []decoded // memory for the next stretch
 	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
 	// fails with errStretchTooLong.
 	bytes, bytesMax int64
@@ -96,6 +99,16 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 	return all, nil
 }
 
+// allocate returns an empty stretch with zeroed space for n entries.
+func (d *decoder) allocate(n juno.Index) []decoded {
+	all := d.spare
+	if d.spare = nil; cap(all) != int(n) {
+		return make([]decoded, 0, n)
+	}
+	clear(all)
+	return all[:0]
+}
+
 // read reads the entries [from, to); with their hashes only if the table shows the chain.
 func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, error) {
 	log := d.l.options.Log
@@ -107,9 +120,10 @@ func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, err
 		if err != nil {
 			return nil, fmt.Errorf("db: read the log: %w", err)
 		}
-		return []decoded{{Chained: juno.Chained{Entry: e}}}, d.count(entryBytes + len(e.Payload))
+		all := append(d.allocate(1), decoded{Chained: juno.Chained{Entry: e}})
+		return all, d.count(entryBytes + len(e.Payload))
 	}
-	all := make([]decoded, 0, to-from)
+	all := d.allocate(to - from)
 	for e, err := range log.Entries(from, to) {
 		if err != nil {
 			return nil, fmt.Errorf("db: read the log: %w", err)
@@ -117,7 +131,8 @@ func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, err
 		if err := d.count(entryBytes + len(e.Payload)); err != nil {
 			return nil, err
 		}
-		all = append(all, decoded{Chained: juno.Chained{Entry: e}})
+		all = all[:len(all)+1]
+		all[len(all)-1].Entry = e
 		if e.Index%entriesPerLook == 0 && ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
@@ -126,7 +141,7 @@ func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, err
 }
 
 func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded, error) {
-	all := make([]decoded, 0, to-from)
+	all := d.allocate(to - from)
 	before, err := d.l.options.Log.Pos(from - 1)
 	if err != nil {
 		return nil, fmt.Errorf("db: read the log: %w", err)
@@ -177,18 +192,18 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 		d.keyOp(e)
 		return
 	}
-	c, err := juno.ParseCommand(e.Payload)
+	parse := juno.ParseCommand
+	if d.depth < depthText {
+		parse = juno.ParseCommandHead
+	}
+	c, err := parse(e.Payload)
 	if err != nil {
 		return // refused; the log table shows it
 	}
 	e.isCommand, e.command, e.actor = true, c, d.signers[c.Key]
-	if d.depth == depthActor {
-		return
+	if d.depth >= depthCommand && c.Language != juno.LanguageJournal {
+		e.decodeVerb(d.depth, m)
 	}
-	if c.Language == juno.LanguageJournal {
-		return
-	}
-	e.decodeVerb(d.depth, m)
 }
 
 // decodeVerb decodes a command that is no journal command.
@@ -214,10 +229,10 @@ func (e *decoded) decodeVerb(d depth, m *memory) {
 // book decodes a journal command or a program.
 func (d *decoder) book(e *decoded) (err error) {
 	isJournal := e.command.Language == juno.LanguageJournal
-	if !e.isCommand || d.depth < depthCommand || !isJournal && e.result.Gas == 0 {
+	if !e.isCommand || d.depth < depthText || !isJournal && e.result.Gas == 0 {
 		return nil
 	}
-	if d.depth == depthCommand {
+	if d.depth <= depthCommand {
 		if isJournal && d.command.Parse(e.command.Text) == nil {
 			d.describe(e)
 		}
@@ -270,7 +285,7 @@ func (d *decoder) keyOp(e *decoded) {
 
 // results returns the stored results of [from, to) if the depth asks for them.
 func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
-	if d.depth < depthCommand {
+	if d.depth < depthResult {
 		return nil, nil
 	}
 	return d.l.store.countedResults(from, to, d.countResult)
@@ -289,16 +304,15 @@ const (
 	stretchesAhead = 2
 )
 
-// newEntryScan returns the entries of a range in its direction.
-func (v *view) newEntryScan(r sql.Range, d depth) entryScan {
-	r.From = v.firstEntry(r.From)
+// newRangeScan returns the entries of a range that is held. It reads ahead if there are many.
+func (v *view) newRangeScan(r sql.Range, d depth) entryScan {
 	s := &rangeScan{ctx: v.ctx, decoder: v.l.newDecoder(d), Range: r, size: stretchEntries}
 	s.held = v.buffer()
 	if r.RowsHint > 0 && r.RowsHint < stretchEntries {
 		s.size = max(r.RowsHint, stretchEntriesMin)
 		return s
 	}
-	if !v.memory.Spare() {
+	if r.To-r.From <= stretchEntries || !v.memory.Spare() {
 		return s
 	}
 	return s.ahead()
@@ -439,25 +453,3 @@ func (a *aheadScan) close() {
 		read.held.Release()
 	}
 }
-
-// pointScan reads the entries that a function names.
-type pointScan struct {
-	ctx     context.Context
-	decoder *decoder
-	index   func() (index juno.Index, ok bool, err error)
-	held    budget.Buffer
-}
-
-func (s *pointScan) next() (*decoded, error) {
-	index, ok, err := s.index()
-	if err != nil || !ok {
-		return nil, err
-	}
-	all, err := s.decoder.stretch(s.ctx, index, index+1)
-	if err != nil {
-		return nil, err
-	}
-	return &all[0], hold(&s.held, s.decoder.bytes)
-}
-
-func (s *pointScan) close() { s.held.Release() }

@@ -94,8 +94,7 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 
 func (l *Ledger) newView(ctx context.Context, at juno.Index) *view {
 	v := &view{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
-	v.keysHeld, v.lastHeld, v.programsHeld = v.buffer(), v.buffer(), v.buffer()
-	v.tailHeld = v.buffer()
+	v.keysHeld, v.programsHeld, v.tailHeld = v.buffer(), v.buffer(), v.buffer()
 	return v
 }
 
@@ -106,8 +105,8 @@ type view struct {
 	at  juno.Index
 
 	memory *budget.Account // of the statement; may be nil
-	// What keys, last, machine and tail take of it.
-	keysHeld, lastHeld, programsHeld, tailHeld budget.Buffer
+	// What keys, machine and tail take of it.
+	keysHeld, programsHeld, tailHeld budget.Buffer
 
 	machine *state.Machine // of trials and calls
 	loaded  map[string]int // the modules that it has read, and their lengths
@@ -117,7 +116,7 @@ type view struct {
 	attested sql.Range
 
 	day       dayText
-	last      *decoded // the entry that entryAt read last
+	windows   windows
 	tail      []record // of the indexes, for the entries after the last complete block
 	hasTail   bool
 	issuers   map[issuance]bool // right after the entry issuersAt
@@ -130,7 +129,7 @@ func (v *view) Index() juno.Index { return v.at }
 // Close gives back the memory of what the view has kept.
 func (v *view) Close() {
 	v.keysHeld.Release()
-	v.lastHeld.Release()
+	v.windows.keep(0)
 	v.tailHeld.Release()
 	v.programsHeld.Release()
 }

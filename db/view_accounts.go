@@ -112,6 +112,9 @@ func (c *accountBalances) Close() { c.balances.close() }
 func (v *view) fillFor(
 	scan *sql.AccountScan, row *sql.AccountRow, a *state.Account, value []byte, changed juno.Index,
 ) error {
+	if scan.NoUpdated {
+		changed = 0
+	}
 	if scan.NoDetails {
 		row.Status = journal.StatusOpen.String()
 		return v.fillBalance(row, value, changed)
@@ -166,7 +169,7 @@ type accountJoin struct {
 	balances *walk
 	prefix   []byte // of the name
 	to       []byte // names below; nil: all
-	noOwner  bool   // nobody reads the owners
+	scan     sql.AccountScan
 
 	begun   bool
 	account state.Account
@@ -177,7 +180,7 @@ type accountJoin struct {
 }
 
 func (v *view) joinAccounts(scan sql.AccountScan) *accountJoin {
-	j := &accountJoin{v: v, prefix: []byte(scan.NameFrom), noOwner: scan.NoOwner}
+	j := &accountJoin{v: v, prefix: []byte(scan.NameFrom), scan: scan}
 	if scan.NameTo != "" {
 		j.to = []byte(scan.NameTo)
 	}
@@ -218,10 +221,13 @@ func (j *accountJoin) take(found bool) (err error) {
 		return nil
 	}
 	j.name = j.accounts.key[1:]
+	if j.scan.NoDetails {
+		return nil
+	}
 	if j.account, err = state.ParseAccount(j.accounts.value); err != nil {
 		return damaged(j.v.l.store.dir, fmt.Errorf("account %.80q: %w", j.name, err))
 	}
-	if j.noOwner {
+	if j.scan.NoOwner {
 		j.account.Owner = ""
 	}
 	return nil
@@ -263,7 +269,7 @@ func (j *accountJoin) next() (*sql.AccountRow, error) {
 func (j *accountJoin) balance(currency string) (_ *sql.AccountRow, err error) {
 	j.row = sql.AccountRow{Name: string(j.name), Currency: currency}
 	b := j.balances
-	if err := j.v.fill(&j.row, &j.account, b.value, b.changed, j.v.at); err != nil {
+	if err := j.v.fillFor(&j.scan, &j.row, &j.account, b.value, b.changed); err != nil {
 		return nil, err
 	}
 	j.used = true
@@ -275,6 +281,9 @@ func (j *accountJoin) balance(currency string) (_ *sql.AccountRow, err error) {
 func (j *accountJoin) empty() (*sql.AccountRow, error) {
 	j.used = true
 	j.row = sql.AccountRow{Name: string(j.name)}
+	if j.scan.NoDetails {
+		return &j.row, nil
+	}
 	return &j.row, j.v.fill(&j.row, &j.account, nil, 0, j.v.at)
 }
 

@@ -23,7 +23,7 @@ func (v *view) Operations(scan sql.Range, kind string) (sql.Cursor[sql.Operation
 		}
 		return rows, nil
 	}
-	return rowsOfEntries(v, v.newEntryScan(scan, depthOps), scan.Descending, make), nil
+	return rowsOfRange(v, scan, depthOps, make), nil
 }
 
 // effects returns what a program did, nil for every other entry.
@@ -99,7 +99,7 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 		}
 		return v.appendBookDiffs(rows, e)
 	}
-	return rowsOfEntries(v, v.newEntryScan(scan, depthOps), scan.Descending, make), nil
+	return rowsOfRange(v, scan, depthOps, make), nil
 }
 
 func formatItem(v hopper.Value) string {

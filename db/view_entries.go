@@ -168,7 +168,7 @@ func (v *view) opScan(r sql.Range, id string, q *lookup, accounts ...string) (en
 const pointCost = 8
 
 func (v *view) entriesAt(d depth, index func() (juno.Index, bool, error)) entryScan {
-	return &pointScan{ctx: v.ctx, decoder: v.l.newDecoder(d), index: index, held: v.buffer()}
+	return &pointScan{v: v, depth: d, index: index, held: v.buffer()}
 }
 
 func noIndex() (juno.Index, bool, error) { return 0, false, nil }
@@ -186,8 +186,7 @@ func onceIndex(index juno.Index) func() (juno.Index, bool, error) {
 
 // Log returns the entries.
 func (v *view) Log(scan sql.Range) (sql.Cursor[sql.LogRow], error) {
-	entries := v.newEntryScan(scan, depthEntry)
-	return rowsOfEntries(v, entries, scan.Descending, v.logRows), nil
+	return rowsOfRange(v, scan, depthEntry, v.logRows), nil
 }
 
 func (v *view) logRows(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
@@ -214,15 +213,20 @@ func (l *Ledger) leader(t juno.Term) juno.NodeID {
 
 // Commands returns the commands of clients, changes of keys among them.
 func (v *view) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
+	d := depthCommand
+	if scan.NoKind {
+		if d = depthText; scan.NoBody {
+			d = depthResult
+		}
+	}
 	if scan.Client == "" || scan.Request == 0 {
-		entries := v.newEntryScan(scan.Range, depthCommand)
 		rows := func(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
 			if scan.Client != "" && e.actor != scan.Client {
 				return rows, nil
 			}
 			return commandRows(rows, e)
 		}
-		return rowsOfEntries(v, entries, scan.Descending, rows), nil
+		return rowsOfRange(v, scan.Range, d, rows), nil
 	}
 	index, err := v.l.find(v.ctx, scan.Client, scan.Request, min(scan.To, v.at+1))
 	if err != nil {
@@ -230,7 +234,7 @@ func (v *view) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error
 	}
 	entries := entryScan(&pointScan{index: noIndex})
 	if index >= scan.From && index > 0 {
-		entries = v.entriesAt(depthCommand, onceIndex(index))
+		entries = v.entriesAt(d, onceIndex(index))
 	}
 	return rowsOfEntries(v, entries, scan.Descending, commandRows), nil
 }

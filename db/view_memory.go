@@ -60,6 +60,15 @@ func (d *decoder) countDecoded(e *decoded) error {
 	return d.count(decodedFactor * len(e.Payload))
 }
 
+// rowBytes returns about what the rows of an entry take. They outlive the window that it is in.
+func (e *decoded) rowBytes(d depth) int64 {
+	n := int64(len(e.Payload) + resultBytes(&e.result))
+	if d >= depthBook {
+		n *= decodedFactor
+	}
+	return n
+}
+
 // hold makes a buffer count as n bytes, unless they are too few to matter.
 func hold(b *budget.Buffer, n int64) error {
 	if n < uncountedBytes {

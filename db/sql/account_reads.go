@@ -13,9 +13,9 @@ type accountReads struct {
 
 // accountRead is one lookup.
 type accountRead struct {
-	at             juno.Index
-	name, currency string
-	noOwner, bare  bool
+	at                            juno.Index
+	name, currency                string
+	noOwner, noDetails, noUpdated bool
 }
 
 const (
@@ -31,7 +31,7 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 	if c.reads++; c.reads <= readsBefore {
 		return v.Accounts(s)
 	}
-	key := accountRead{v.Index(), s.Name, s.Currency, s.NoOwner, s.NoDetails}
+	key := accountRead{v.Index(), s.Name, s.Currency, s.NoOwner, s.NoDetails, s.NoUpdated}
 	if rows, known := c.rows[key]; known {
 		return &inMemory[AccountRow]{rows}, nil
 	}
@@ -64,4 +64,10 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 		c.bytes += n
 	}
 	return &inMemory[AccountRow]{rows}, nil
+}
+
+// onlyBalances returns a scan whose reader wants names, currencies and balances alone.
+func onlyBalances(s AccountScan) AccountScan {
+	s.NoOwner, s.NoDetails, s.NoUpdated = true, true, true
+	return s
 }

@@ -73,7 +73,7 @@ func (a *answer) guard(f func() error) {
 
 // start compiles the statement, binds its arguments and runs it to its first row.
 func (a *answer) start(args []juno.Arg) {
-	a.buffer.Account = a.run.memory
+	a.buffer.Account, a.run.shown = a.run.memory, a.plan.needs
 	a.guard(func() error {
 		if err := a.run.take(int64(a.plan.bytes())); err != nil {
 			return err

@@ -12,35 +12,33 @@ import (
 // come straight from the table that SQLite's cursor stands on: to carry them through SQLite takes
 // as long as everything else together, and whoever copies a whole table feels that.
 
-// readDirectly returns the places of the result columns in their table, if a statement can be read
-// so. SQLite must have one cursor, which stands on each row when it is returned.
-func readDirectly(s *tree.Statement) []int {
+// readDirectly returns the places of the result columns in their table and what they need, if a
+// statement can be read so. SQLite must have one cursor, which stands on each row when it is
+// returned.
+func readDirectly(s *tree.Statement) ([]int, needs) {
 	q := s.Query
 	if s.Explain || q.Select == nil || q.With != nil || q.Order != nil {
-		return nil
+		return nil, 0
 	}
 	from := q.Select.From
 	if from == nil || from.Table == nil || q.Select.Distinct || q.Select.DistinctOn != nil ||
 		q.Select.Grouped || !isSimple(from.Args...) ||
 		!isSimple(q.Select.Where, from.AsOf, q.Limit, q.Offset) {
-		return nil
+		return nil, 0
 	}
 	t := findTable(from.Table.Name)
 	if t == nil || t.foreign {
-		return nil
+		return nil, 0
 	}
 	var columns []int
+	var used uint64
 	for _, e := range q.Select.Results {
 		if e.Op != tree.OpColumn {
-			return nil
+			return nil, 0
 		}
-		// SQLite has to know that these are read.
-		if name := t.columns[e.Index].name; name == t.costly || slices.Contains(t.details, name) {
-			return nil
-		}
-		columns = append(columns, e.Index)
+		columns, used = append(columns, e.Index), used|columnBit(e.Index)
 	}
-	return columns
+	return columns, t.needsOf(used)
 }
 
 // isSimple reports whether expressions have neither OR nor a subquery.

@@ -19,6 +19,7 @@ type plan struct {
 	textBytes int // of the statement
 	explain   bool
 	direct    []int            // places of the columns in their table; nil: see direct.go
+	needs     needs            // by those columns
 	local     bool             // each node has a result of its own
 	takes     []juno.ValueKind // the kinds of the arguments
 	// contracts are those whose tables it reads; nil: none.
@@ -112,7 +113,7 @@ func makePlanWithin(
 		textBytes: len(
 			text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,
 	}
-	p.direct = readDirectly(s)
+	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err
 	}

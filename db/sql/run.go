@@ -30,6 +30,7 @@ type run struct {
 	whole   bool        // an answer must not lack entries
 	lacking bool        // the answer lacks those before first
 	views   []*openView
+	shown   needs // by the columns that are read directly
 	allowance
 	err    error
 	scales map[string]int8 // of the currencies, once they were asked for

@@ -91,7 +91,8 @@ func (r *run) balance(
 		return err
 	}
 	defer r.release(v)
-	cursor, err := r.accounts.read(r, v.View, AccountScan{Name: name, Currency: currency})
+	scan := onlyBalances(AccountScan{Name: name, Currency: currency})
+	cursor, err := r.accounts.read(r, v.View, scan)
 	if err != nil {
 		return err
 	}

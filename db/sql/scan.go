@@ -16,8 +16,9 @@ import (
 type scanPlan struct {
 	conditions []condition
 	backward   bool
-	cheap      bool // the table's costly column is not read
-	bare       bool // nor are its details
+	needs      needs
+	// onlyRange says that two scans at one moment differ in nothing but their Range.
+	onlyRange bool
 }
 
 // condition is one condition whose right side SQLite passes to the scan.
@@ -66,23 +67,9 @@ func bestIndex(tls *libc.TLS, table, words uintptr) int32 {
 	if !all {
 		p.dropLimit()
 	}
-	if i := bound.column(bound.costly); i >= 0 && p.info.FcolUsed&(1<<i) == 0 {
-		p.plan.cheap = true
-		if p.plan.bare = bound.details != nil && !p.reads(bound.details); p.plan.bare {
-			p.text.WriteString(" with " + bound.bare + " alone")
-		} else {
-			p.text.WriteString(" without " + bound.costly)
-		}
-	}
+	p.noteNeeds()
 	p.estimate()
 	return p.finish(tls)
-}
-
-// reads reports whether the statement reads one of some columns.
-func (p *planner) reads(columns []string) bool {
-	return slices.ContainsFunc(columns, func(name string) bool {
-		return p.info.FcolUsed&(1<<p.bound.column(name)) != 0
-	})
 }
 
 // consider looks at the i-th condition. possible is false for a plan that cannot work: a table
@@ -278,12 +265,16 @@ func (p *planner) hasLookup() bool {
 // finish stores the plan under a number that comes back in the scan.
 func (p *planner) finish(tls *libc.TLS) int32 {
 	text := p.text.String()
-	number, known := p.bound.byName[text]
+	name := text + string(rune(p.plan.needs))
+	number, known := p.bound.byName[name]
 	if !known {
 		number = len(p.bound.plans)
 		plan := p.plan
+		plan.onlyRange = !slices.ContainsFunc(plan.conditions, func(c condition) bool {
+			return !slices.Contains([]push{pushNone, pushIndex, pushTime, pushAsOf}, c.push)
+		})
 		p.bound.plans = append(p.bound.plans, &plan)
-		p.bound.byName[text] = number
+		p.bound.byName[name] = number
 	}
 	p.info.FidxNum = int32(number)
 	z := cString(tls, text)
@@ -305,7 +296,7 @@ func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo) error
 		}
 	}
 	s.From, s.To, s.Descending = 1, s.at+1, plan.backward
-	s.cheap, s.bare = plan.cheap, plan.bare
+	s.needs = plan.needs | r.shown
 	for i, c := range plan.conditions {
 		if err := s.narrow(r, c, args, i); err != nil {
 			return err

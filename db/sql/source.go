@@ -132,6 +132,9 @@ type Cursor[Row any] interface {
 	Close()
 }
 
+// restartable is a Cursor of the log that can begin again with another range, as if it were new.
+type restartable interface{ Restart(Range) }
+
 // Range is a stretch of the log and the direction it is read in.
 type Range struct {
 	From, To juno.Index // [From, To), already clipped to what the view shows; From >= 1
@@ -151,6 +154,7 @@ type AccountScan struct {
 	RowsHint         int
 	NoOwner          bool // nobody reads OwnerKey
 	NoDetails        bool // nor Scale, Floor, Guard, Status, the opening, Kind, Ceiling and Tags
+	NoUpdated        bool // nobody reads UpdatedIndex and UpdatedAt
 }
 
 // AccountChangeScan narrows the history of accounts. Empty fields do not narrow.
@@ -197,6 +201,8 @@ type CommandScan struct {
 	Range
 	Client  string
 	Request juno.RequestID
+	NoKind  bool // nobody reads Kind
+	NoBody  bool // nobody reads Body
 }
 
 // VerifyKind names a check.

@@ -26,10 +26,9 @@ type tableInfo struct {
 	backward  bool       // they can come the other way round as well
 	unique    [][]string // equality on all of one of these leaves at most one row
 	costly    string     // column that a source may leave out where nobody reads it
-	details   []string   // and those that it may leave out besides; bare says what is left then
-	bare      string
-	perEntry  float64 // how many rows an entry of the log makes, for the planner
-	few       float64 // rows left by an equality on a column that has a lookup
+	bare      string     // what is left without that and needDetails, for EXPLAIN
+	perEntry  float64    // how many rows an entry of the log makes, for the planner
+	few       float64    // rows left by an equality on a column that has a lookup
 	// timeTravel says that the table has a hidden column as_of; foreign that SQLite implements it.
 	timeTravel, foreign bool
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
@@ -45,6 +44,7 @@ type columnInfo struct {
 	kind   kind
 	hidden bool
 	push   push
+	needs  needs
 	doc    string
 }
 
@@ -91,8 +91,7 @@ type scan struct {
 	low, high        bool // a condition bounds the stretch of the log from below, from above
 	ofLog            bool // the rows are of entries of the log
 	cut              bool // entries that are asked for are not held
-	cheap            bool // nobody reads the table's costly column
-	bare             bool // nor its details
+	needs            needs
 }
 
 // argument is one argument of a table-valued function.
@@ -210,6 +209,15 @@ type viewRows[R any] struct {
 	rows[R]
 	run  *run
 	view *openView
+}
+
+// restart begins again with another range, if the cursor can and the moment is the same.
+func (r *viewRows[R]) restart(s *scan) bool {
+	c, ok := r.cursor.(restartable)
+	if ok = ok && s.at == r.at; ok {
+		c.Restart(s.Range)
+	}
+	return ok
 }
 
 func (r *viewRows[R]) close() {

@@ -80,7 +80,7 @@ func journalTable() *tableInfo {
 			func(o *result, r *row) { o.text(r.ReversesReference) }),
 		entryField(func(r *row) uint32 { return r.Entry }),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		s.entries.NoReversedBy = s.cheap
+		s.entries.NoReversedBy = s.omits(needCostly)
 		return openJournal(v, s)
 	})
 }

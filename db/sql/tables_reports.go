@@ -36,10 +36,10 @@ func trialBalanceTable() *tableInfo {
 		hidden(f(accountKeyColumn, kindText, pushNone, "name and currency",
 			func(o *result, r *row) { o.string(r.Name + "/" + r.Currency) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		accounts, err := v.Accounts(AccountScan{
+		accounts, err := v.Accounts(onlyBalances(AccountScan{
 			Name: s.name, Currency: s.currency,
 			NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
-		})
+		}))
 		return &funded{accounts}, err
 	})
 }
@@ -207,7 +207,7 @@ func (c *accountStatement) balancesAt(at juno.Index) (all []held, exists bool, e
 		return nil, false, err
 	}
 	defer c.run.release(view)
-	accounts, err := view.Accounts(AccountScan{Name: c.account})
+	accounts, err := view.Accounts(onlyBalances(AccountScan{Name: c.account}))
 	if err != nil {
 		return nil, false, err
 	}

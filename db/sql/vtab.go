@@ -35,6 +35,7 @@ type liteCursor struct {
 type cursor struct {
 	table  *boundTable
 	reader reader
+	plan   *scanPlan // of reader
 	end    bool
 	row    int64 // how many rows were read
 	scan   scan
@@ -188,7 +189,6 @@ func filterCursor(tls *libc.TLS, p uintptr, plan int32, _ uintptr, count int32,
 	words uintptr,
 ) int32 {
 	cur := at[cursor](at[liteCursor](p).bound)
-	cur.closeReader()
 	r := cur.table.conn.run
 	args := arguments{tls: tls, words: words, count: int(count)}
 	if err := cur.open(r, cur.table.plans[plan], &args); err != nil {
@@ -205,12 +205,25 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	if cur.end = cur.scan.none; cur.end {
 		return nil
 	}
-	reader, err := cur.table.open(r, &cur.scan)
-	if err != nil {
-		return err
+	if !cur.restart(plan) {
+		cur.closeReader()
+		reader, err := cur.table.open(r, &cur.scan)
+		if err != nil {
+			return err
+		}
+		cur.reader, cur.plan = reader, plan
 	}
-	cur.reader, cur.row = reader, 0
+	cur.row = 0
 	return cur.advance(r)
+}
+
+// restart reuses the reader of the last scan, as the inner table of a join on log_index can.
+func (cur *cursor) restart(plan *scanPlan) bool {
+	if plan != cur.plan || !plan.onlyRange {
+		return false
+	}
+	r, ok := cur.reader.(interface{ restart(*scan) bool })
+	return ok && r.restart(&cur.scan)
 }
 
 func (cur *cursor) advance(r *run) error {
