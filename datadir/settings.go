@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/budget"
 	"juno/internal/redact"
 	"juno/internal/textfile"
 	"juno/verify"
@@ -26,7 +27,8 @@ type Settings struct {
 	QueryTime time.Duration
 	// QueryRowsMax is how many rows one SQL statement may return.
 	QueryRowsMax int
-	// CacheBytes is the memory for accounts that were read lately.
+	// CacheBytes is the memory for accounts that were read lately. Unless it is set, it is a
+	// share of MemoryBytes.
 	CacheBytes int64
 	// LogKept says which entries the node keeps. Others it cannot prove, nor show to a query.
 	LogKept LogKept
@@ -39,6 +41,8 @@ type Settings struct {
 	Engine string
 	// Witnesses are asked to cosign what the ledger holds.
 	Witnesses []Witness
+	// MemoryBytes bounds the memory of the node; 0 stands for the limit of the process.
+	MemoryBytes int64
 }
 
 // Witness is somebody who watches that the ledger has one history, and where he is asked.
@@ -68,7 +72,6 @@ const (
 	snapshotsKeptMax = 1000
 	queryTimeMax     = 24 * time.Hour
 	queryRowsMax     = 1_000_000_000
-	cacheBytesMax    = 64 << 30
 )
 
 // DefaultSettings is what a file without a line means.
@@ -77,7 +80,7 @@ func DefaultSettings() Settings {
 		SnapshotsKept: 3,
 		QueryTime:     5 * time.Minute,
 		QueryRowsMax:  50_000_000,
-		CacheBytes:    64 << 20,
+		CacheBytes:    budget.CacheBytesDefault,
 		LogKept:       KeepAll,
 		Transport:     juno.TransportZeroMQ,
 		Engine:        OwnEngine,
@@ -98,8 +101,12 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 # How many rows one SQL statement may return.
 # query_rows_max = 50000000
 
-# Memory for accounts that were read lately, in bytes.
-# cache_bytes = 67108864
+# The memory of the node in bytes, which is divided among caches, buffers and queries. 0: the limit
+# of the cgroup or the machine.
+# memory_bytes = 0
+
+# Memory for accounts that were read lately, in bytes, if it is not to follow from memory_bytes.
+# cache_bytes = 201326592
 
 # all: keep the whole log. certified: drop what lies before the last but one snapshot that a quorum
 # has signed. What is dropped cannot be audited here any more. archived: drop of that only what juno
@@ -126,6 +133,7 @@ const settingsBytesMax = 64 << 10
 // lookup reads ("JUNO_CACHE_BYTES"). A file that is absent changes nothing.
 func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, error) {
 	s := DefaultSettings()
+	s.CacheBytes = 0 // not set
 	file := filepath.Join(d.Path, settingsName)
 	b, err := vfs.ReadFile(d.fsys, file, settingsBytesMax)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -162,7 +170,9 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 			}
 		}
 	}
-	return s, nil
+	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
+	s.CacheBytes = shares.Cache
+	return s, err
 }
 
 var settingNames = []string{
@@ -175,6 +185,7 @@ var settingNames = []string{
 	"transport",
 	"engine",
 	"witnesses",
+	"memory_bytes",
 }
 
 func (s *Settings) set(name, value string) (err error) {
@@ -189,7 +200,11 @@ func (s *Settings) set(name, value string) (err error) {
 	case "query_rows_max":
 		s.QueryRowsMax, err = number(value, 1, queryRowsMax)
 	case "cache_bytes":
-		s.CacheBytes, err = number(value, 1<<20, int64(cacheBytesMax))
+		s.CacheBytes, err = number(value, budget.CacheBytesMin, int64(budget.CacheBytesMax))
+	case "memory_bytes":
+		if s.MemoryBytes = 0; value != "0" {
+			s.MemoryBytes, err = number(value, budget.MemoryBytesMin, int64(budget.MemoryBytesMax))
+		}
 	case "log_kept":
 		s.LogKept = LogKept(value)
 		if !slices.Contains([]LogKept{KeepAll, KeepUncertified, KeepUnarchived}, s.LogKept) {

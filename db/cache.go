@@ -27,6 +27,8 @@ const (
 	recordRoomBytes = 3
 	cacheRecordMax  = 1024 // longer ones lie aside
 	cacheBytesMin   = 64 << 10
+	// The ring is allocated in parts as it fills, so that an unused cache takes no memory.
+	ringPartBytes = 1 << 20
 
 	recordUsed  = 1
 	recordDirty = 2
@@ -35,7 +37,7 @@ const (
 	// and half full on average, so that few records find theirs full.
 	bucketWays    = 10
 	bucketBytes   = 64
-	ringPerBucket = bucketWays / 2 * 3 * recordUnitBytes // a record of usual length takes 3 units
+	ringPerBucket = bucketWays / 2 * 4 * recordUnitBytes // accounts take 6 units, balances 3
 	// bucketsFirst is how many buckets there are while few elements are in use: a look-up takes as
 	// long as it waits for memory, and less memory is nearer to the processor.
 	bucketsFirst = 1 << 15
@@ -53,11 +55,12 @@ const (
 // drops, and others as far as there is room. Only the applying goroutine uses it.
 type cache struct {
 	seed    maphash.Seed
-	ring    []byte
-	oldest  int // offset of the oldest record
-	next    int // offset of the next record
-	free    int // bytes from next to oldest
-	held    int // records that are not dead
+	ring    [][]byte // the parts that were reached; no record lies in two
+	size    int      // of the whole ring
+	oldest  int      // offset of the oldest record
+	next    int      // offset of the next record
+	free    int      // bytes from next to oldest
+	held    int      // records that are not dead
 	buckets []bucket
 	// bucketsMax is a multiple of the buckets that there are: see grow.
 	bucketsMax int
@@ -93,7 +96,7 @@ func newCache(size int) *cache {
 	ring := buckets * ringPerBucket
 	growth := (buckets + bucketsFirst - 1) / bucketsFirst
 	return &cache{
-		seed: maphash.MakeSeed(), ring: make([]byte, ring), free: ring,
+		seed: maphash.MakeSeed(), size: ring, free: ring,
 		buckets: make([]bucket, buckets/growth), bucketsMax: buckets / growth * growth,
 		aside: make(map[string]asideValue), asideLimit: asideMax,
 	}
@@ -109,7 +112,7 @@ func (c *cache) grow() {
 			if at == 0 {
 				continue
 			}
-			_, b := c.hash(recordKey(c.ring[int(at-1)*recordUnitBytes:]))
+			_, b := c.hash(recordKey(c.record(int(at-1) * recordUnitBytes)))
 			free := slices.Index(b.at[:], 0)
 			b.at[free], b.tags[free] = at, before[i].tags[way]
 		}
@@ -130,12 +133,17 @@ func (c *cache) find(key []byte, hash uint32, b *bucket) (offset, way int) {
 			continue
 		}
 		at := int(b.at[i]-1) * recordUnitBytes
-		r := c.ring[at:]
+		r := c.record(at)
 		if binary.LittleEndian.Uint32(r) == hash && bytes.Equal(recordKey(r), key) {
 			return at, i
 		}
 	}
 	return -1, -1
+}
+
+// record returns the ring from an offset to the end of its part.
+func (c *cache) record(at int) []byte {
+	return c.ring[uint(at)/ringPartBytes][uint(at)%ringPartBytes:]
 }
 
 func recordKey(r []byte) []byte {
@@ -153,7 +161,7 @@ func recordBytes(r []byte) int { return recordUnitBytes * int(binary.LittleEndia
 func (c *cache) get(b, key []byte) ([]byte, bool) {
 	hash, bucket := c.hash(key)
 	if at, _ := c.find(key, hash, bucket); at >= 0 {
-		r := c.ring[at:]
+		r := c.record(at)
 		r[14] |= recordUsed
 		return append(b, recordValue(r)...), true
 	}
@@ -184,7 +192,7 @@ func (c *cache) insert(key, value []byte, index juno.Index) {
 	hash, b := c.hash(key)
 	at, way := c.find(key, hash, b)
 	if at >= 0 {
-		if r := c.ring[at:]; recordHeadBytes+len(key)+len(value) <= recordBytes(r) {
+		if r := c.record(at); recordHeadBytes+len(key)+len(value) <= recordBytes(r) {
 			c.set(r, value, index)
 			return
 		}
@@ -192,7 +200,7 @@ func (c *cache) insert(key, value []byte, index juno.Index) {
 	}
 	if at = c.take(len(key) + len(value)); at >= 0 {
 		if way = c.way(b); way >= 0 {
-			r := c.ring[at:]
+			r := c.record(at)
 			binary.LittleEndian.PutUint32(r, hash)
 			binary.LittleEndian.PutUint16(r[8:], uint16(len(key)))
 			copy(r[recordHeadBytes:], key)
@@ -239,7 +247,7 @@ func (c *cache) way(b *bucket) int {
 		}
 	}
 	for i := range b.at {
-		if at := int(b.at[i]-1) * recordUnitBytes; !c.dirty(c.ring[at:]) {
+		if at := int(b.at[i]-1) * recordUnitBytes; !c.dirty(c.record(at)) {
 			c.kill(at, b, i)
 			return i
 		}
@@ -249,7 +257,7 @@ func (c *cache) way(b *bucket) int {
 
 // kill drops a record; its space comes back when it is the oldest.
 func (c *cache) kill(at int, b *bucket, way int) {
-	binary.LittleEndian.PutUint32(c.ring[at:], 0)
+	binary.LittleEndian.PutUint32(c.record(at), 0)
 	b.at[way] = 0
 	c.held--
 }
@@ -261,8 +269,10 @@ func (c *cache) take(size int) int {
 	if size > cacheRecordMax {
 		return -1
 	}
-	if end := len(c.ring) - c.next; end < size && !c.skip(end) {
-		return -1
+	for c.partLeft() < size {
+		if !c.skip(c.partLeft()) {
+			return -1
+		}
 	}
 	if !c.makeRoom(size) {
 		return -1
@@ -272,12 +282,11 @@ func (c *cache) take(size int) int {
 	return at
 }
 
-// skip makes the rest of the ring a dead record: records do not go around its end.
+// partLeft returns the bytes from next to the end of its part of the ring.
+func (c *cache) partLeft() int { return min(ringPartBytes-c.next%ringPartBytes, c.size-c.next) }
+
+// skip makes the rest of a part of the ring a dead record.
 func (c *cache) skip(end int) bool {
-	if end == 0 {
-		c.next = 0
-		return true
-	}
 	if !c.makeRoom(end) {
 		return false
 	}
@@ -287,11 +296,14 @@ func (c *cache) skip(end int) bool {
 
 // claim makes the next bytes, which are free, a dead record.
 func (c *cache) claim(size int) {
-	r := c.ring[c.next:]
+	if c.next == len(c.ring)*ringPartBytes {
+		c.ring = append(c.ring, make([]byte, c.partLeft()))
+	}
+	r := c.record(c.next)
 	clear(r[:recordHeadBytes])
 	binary.LittleEndian.PutUint16(r[12:], uint16(size/recordUnitBytes))
 	c.free -= size
-	if c.next += size; c.next == len(c.ring) {
+	if c.next += size; c.next == c.size {
 		c.next = 0
 	}
 }
@@ -301,7 +313,7 @@ func (c *cache) claim(size int) {
 // badger does not have the oldest record yet.
 func (c *cache) makeRoom(size int) bool {
 	for c.free < size {
-		r := c.ring[c.oldest:]
+		r := c.record(c.oldest)
 		length := recordBytes(r)
 		if binary.LittleEndian.Uint32(r) != 0 {
 			if c.dirty(r) {
@@ -318,7 +330,7 @@ func (c *cache) makeRoom(size int) bool {
 			c.kill(at, b, way)
 		}
 		c.free += length
-		if c.oldest += length; c.oldest == len(c.ring) {
+		if c.oldest += length; c.oldest == c.size {
 			c.oldest = 0
 		}
 	}

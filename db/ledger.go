@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/budget"
 )
 
 // Log is the committed log, as the ledger reads it. All methods may be called from many
@@ -60,7 +61,7 @@ type Options struct {
 // Defaults of Options.
 const (
 	// DefaultCacheBytes holds a million accounts in one currency: two elements each.
-	DefaultCacheBytes = 128 << 20
+	DefaultCacheBytes = budget.CacheBytesDefault
 	// DefaultPointEvery bounds what a restart applies again, to about half a second.
 	DefaultPointEvery = 32 << 10
 )

@@ -139,8 +139,14 @@ func oldSettings(s datadir.Settings) Settings {
 	}
 }
 
+// DefaultSettings returns the defaults of the first release, whose cache was smaller.
+//
 // Deprecated: use [datadir.DefaultSettings].
-func DefaultSettings() Settings { return oldSettings(datadir.DefaultSettings()) }
+func DefaultSettings() Settings {
+	s := oldSettings(datadir.DefaultSettings())
+	s.CacheBytes = 64 << 20
+	return s
+}
 
 // Deprecated: use [datadir.Directory.Settings].
 func ReadSettings(fsys vfs.FS, path string, lookup func(string) (string, bool)) (Settings, error) {

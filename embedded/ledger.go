@@ -18,6 +18,7 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/budget"
 	"juno/vfs"
 	"juno/wal"
 	"juno/witness"
@@ -67,6 +68,7 @@ type Ledger struct {
 	dir          *datadir.Directory
 	cluster      juno.ClusterID
 	settings     datadir.Settings
+	shares       budget.Shares
 	warn         func(string)
 	segmentBytes int64
 	fsys         vfs.FS
@@ -200,7 +202,13 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
-	l.settings, err = dir.Settings(o.Lookup)
+	if l.settings, err = dir.Settings(o.Lookup); err != nil {
+		return nil, err
+	}
+	if err := budget.Confine(l.settings.MemoryBytes); err != nil {
+		return nil, err
+	}
+	l.shares, err = budget.Divide(l.settings.MemoryBytes, l.settings.CacheBytes)
 	return l, err
 }
 

@@ -90,6 +90,8 @@ func (l *Ledger) show(opened *db.Ledger) error {
 		Timeout: l.settings.QueryTime,
 		Settle:  l.awaitTimePassed,
 		Disk:    l.temporary,
+
+		MemoryBytesMax: l.shares.Queries,
 	})
 	if err != nil {
 		return errors.Join(err, opened.Close())

@@ -1,20 +1,19 @@
 package main
 
 import (
+	"math"
 	"os"
 	"runtime/debug"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
+
+	"juno/internal/budget"
 )
 
 // garbagePercent is how much garbage may lie beside what is in use before it is collected. Most
 // of what a ledger uses is caches, in which there is nothing to look for: collecting twice as
 // often as Go does by itself costs less than 1 % of the time, and saves a quarter of the memory.
 const garbagePercent = 50
-
-// outsideHeapBytes is the memory that a node needs besides Go's heap, for SQLite and for
-// the gaps in the heap.
-const outsideHeapBytes = 512 << 20
 
 // limitGarbage sets it, and a soft limit of the heap below the memory limit of the process, its
 // cgroup or the machine, unless the environment sets them in Go's own way.
@@ -27,7 +26,8 @@ func limitGarbage() {
 	if group, err := available(); err == nil {
 		limit = min(limit, group)
 	}
-	if limit < 1<<60 && os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(max(int64(limit)-outsideHeapBytes, int64(limit)/2))
+	if limit >= 1<<60 {
+		limit = math.MaxInt64
 	}
+	budget.OwnProcess(int64(limit))
 }

@@ -34,7 +34,7 @@ var arrows = map[string]string{
 	"internal/typed":           ". internal/journal",
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
-	"datadir": ". internal/owner internal/redact internal/textfile " +
+	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
 		"verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite",
 	"db/hopper/hoplite":    ".",
@@ -114,7 +114,8 @@ var arrows = map[string]string{
 	"postgres/system":    "",
 	"postgres/reference": "internal/testenv", // for tests
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
-		"snapshot verify verify/files wal witness internal/health internal/replay " +
+		"snapshot verify verify/files wal witness internal/budget internal/health " +
+		"internal/replay " +
 		"internal/calltag internal/submit vfs internal/typed internal/reading",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",

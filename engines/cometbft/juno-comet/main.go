@@ -4,11 +4,13 @@ package main
 
 import (
 	"context"
+	"math"
 	"os"
 	"os/signal"
 	"syscall"
 
 	"juno"
+	"juno/internal/budget"
 	"juno/internal/cli"
 )
 
@@ -26,6 +28,7 @@ func program() *cli.Program {
 }
 
 func main() {
+	budget.OwnProcess(math.MaxInt64)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	c := cli.Console{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}
