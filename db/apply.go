@@ -49,6 +49,11 @@ func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result,
 	}
 	results := make([]juno.Result, 0, len(entries))
 	for i := 0; i < len(entries) && bytesMax > 0; i++ {
+		if i%prefetchEntries == 0 {
+			if err := l.prefetch(entries[i:min(i+prefetchEntries, len(entries))]); err != nil {
+				return nil, l.fail(err)
+			}
+		}
 		r, err := l.apply(&entries[i])
 		if err != nil {
 			return nil, l.fail(err)
@@ -241,6 +246,9 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
 	value, _, err := v.store.element(key, v.position())
+	if value != nil && cache == v.cache {
+		v.prefetcher.misses++
+	}
 	// Every dated entry asks for the closed period, which many ledgers never have.
 	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind) {
 		cache.put(key, value, 0)

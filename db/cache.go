@@ -173,6 +173,18 @@ func (c *cache) get(b, key []byte) ([]byte, bool) {
 	return b, false
 }
 
+// has reports whether the cache has an element. It changes nothing, so several goroutines may call
+// it at once while no other method runs.
+func (c *cache) has(key []byte) bool {
+	hash, bucket := c.hash(key)
+	at, _ := c.find(key, hash, bucket)
+	_, aside := c.aside[string(key)]
+	return at >= 0 || aside
+}
+
+// nearlyFull reports whether new elements will soon evict others.
+func (c *cache) nearlyFull() bool { return c.free < len(c.ring)/32 }
+
 // put notes the value that the entry at index gave to an element. It copies both. Index 0 is for
 // values that were read from the store.
 func (c *cache) put(key, value []byte, index juno.Index) {

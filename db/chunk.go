@@ -8,6 +8,7 @@ import (
 	badger "github.com/dgraph-io/badger/v4"
 
 	"juno"
+	"juno/db/internal/history"
 )
 
 // Badger builds a table from values that do not fit one of its blocks in three times their memory,
@@ -23,11 +24,10 @@ const (
 	chunkedMeta = 1
 )
 
-// chunkable reports whether a record is long, and has the same bytes whenever it is written, so
-// that chunks which a crash left fit it. Runs of balances do not.
+// chunkable reports whether a record is long. Pages of balances are made to fit a block. A record
+// has the same bytes whenever it is written, so chunks that a crash left fit it.
 func chunkable(r *record) bool {
-	return len(r.value) > chunkBytes && !isBalance(r.key) && r.key[0] != spaceBucket &&
-		r.key[0] != spaceLanes // every store has these, and earlier releases are to open most
+	return len(r.value) > chunkBytes && r.key[0] != history.SpacePages
 }
 
 func appendChunkPrefix(b, key []byte, version uint64) []byte {
@@ -59,9 +59,6 @@ func (s *store) writeChunks(records []record) ([]record, []byte, error) {
 	}
 	if marks == nil {
 		return records, nil, nil
-	}
-	if err := s.allowIndirect(); err != nil {
-		return nil, nil, err
 	}
 	return records, marks, s.send(chunks, nil)
 }

@@ -19,6 +19,8 @@ const (
 // awaitCompaction holds a write back while level 0 is nearly full and cannot be merged into the
 // level below. Badger would merge all of level 0 into one table instead, in memory.
 func (s *store) awaitCompaction(stopped <-chan struct{}) {
+	s.writing.Lock()
+	defer s.writing.Unlock()
 	for begin := time.Now(); time.Since(s.compacted) >= compactionLook; {
 		levels := s.badger.Levels()
 		tables, behind := levels[0].NumTables, slices.ContainsFunc(levels[1:], overfull)

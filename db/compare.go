@@ -120,8 +120,7 @@ func (d *difference) Error() string { return d.what }
 // differs returns the difference of a key's values at an entry; nil stands for none.
 func differs(key []byte, index juno.Index, want, got []byte) error {
 	show := func(value []byte) string {
-		if b, err := state.ParseBalance(value); err == nil &&
-			(isBalance(key) || key[0] == spaceBucket) {
+		if b, err := state.ParseBalance(value); err == nil && isBalance(key) {
 			return fmt.Sprintf("the balance %s (change %d)", b.Amount, changesOf(value))
 		}
 		if value == nil {
@@ -185,7 +184,7 @@ func (c *comparison) run(o Options, copies []string, scratch string) (err error)
 			return unusable(err)
 		}
 		c.items, c.reworded = 0, 0
-		if err := cmp.Or(c.records(l), c.sessions(l)); err != nil {
+		if err := cmp.Or(c.balances(l), c.records(l), c.sessions(l)); err != nil {
 			return unusable(err)
 		}
 	}

@@ -10,11 +10,18 @@ import (
 	badger "github.com/dgraph-io/badger/v4"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
-// changes iterates over all changes in a store, by key and then newest first. It unpacks runs as
-// readers do, so the result does not depend on how the entries were batched.
+// indirectSpaces are the first bytes of keys that are read only through other records, or through
+// the history of balances.
+var indirectSpaces = []byte{
+	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
+}
+
+// changes iterates over all changes in a store but those of balances, by key and then newest first.
+// It reads spilled changes as readers do, so the result does not depend on where they lie.
 type changes struct {
 	s   *store
 	txn *badger.Txn
@@ -24,9 +31,9 @@ type changes struct {
 	change
 	err error
 
-	later spills     // those after the current record, which come before its own
-	rest  []change   // of the current record, ascending
-	newer juno.Index // version of the record before, which hides the later changes of this one
+	later  spills     // those after the current record, which come before its own
+	record change     // the current one; its value is nil once it is returned
+	newer  juno.Index // version of the record before
 }
 
 func (s *store) newChanges(prefix []byte) *changes {
@@ -45,13 +52,13 @@ func (c *changes) close() {
 
 // next goes to the next change, and reports whether there is one.
 func (c *changes) next() bool {
-	for len(c.rest) == 0 {
+	for c.record.value == nil {
 		if c.err != nil || !c.it.Valid() {
 			c.key = nil
 			return false
 		}
-		if space := c.it.Item().Key()[0]; space == spaceSpill || space == spaceChunk {
-			c.it.Seek([]byte{space + 1}) // they are read through the records that point to them
+		if space := c.it.Item().Key()[0]; bytes.IndexByte(indirectSpaces, space) >= 0 {
+			c.it.Seek([]byte{space + 1})
 			continue
 		}
 		c.err = c.load(c.it.Item())
@@ -62,7 +69,7 @@ func (c *changes) next() bool {
 		return true
 	}
 	c.later.close()
-	c.change, c.rest = c.rest[len(c.rest)-1], c.rest[:len(c.rest)-1]
+	c.change, c.record = c.record, change{}
 	return true
 }
 
@@ -80,17 +87,16 @@ func (c *changes) load(item *badger.Item) error {
 			return cmp.Or(err, damaged(c.s.dir, fmt.Errorf("record %.80q is hidden", c.key)))
 		}
 	}
-	record := change{indexOf(item.Version()), value}
-	if c.rest, err = c.s.changesIn(c.key, record); err != nil {
-		return err
-	}
-	for len(c.rest) > 0 && c.rest[len(c.rest)-1].index >= c.newer {
-		c.rest = c.rest[:len(c.rest)-1]
+	c.record = change{indexOf(item.Version()), value}
+	if c.record.index >= c.newer { // written twice, around a crash
+		c.record.value = nil
+		return nil
 	}
 	if tagsSpill(c.key, value) {
-		c.later.seek(c.key, record.index, c.newer-1)
+		c.record.value = value[1:]
+		c.later.seek(c.key, c.record.index, c.newer-1)
 	}
-	c.newer = record.index
+	c.newer = c.record.index
 	return nil
 }
 
@@ -194,22 +200,15 @@ func (c *comparison) precedes(all *changes, cut juno.Index) bool {
 		return number(len(key)-8) <= blockOf(cut)
 	case spaceResult:
 		return number(1) <= uint64(cut)
-	case spaceBucket:
-		if all.index > cut || len(key) <= bucketKeyBytes {
-			return false
-		}
-		balance, _, err := c.replay.store.element(key[1:len(key)-bucketKeyBytes+1], cut)
-		return err == nil && balance != nil &&
-			uint64(binary.BigEndian.Uint32(key[len(key)-4:])) <= bucketOf(changesOf(balance))
 	}
 	return all.index <= cut
 }
 
-// elements compares the elements right after an entry, except the session elements.
+// elements compares the elements right after an entry, except session elements and balances.
 func (c *comparison) elements(s *store, at juno.Index) error {
 	for _, pair := range [][2]*store{{c.replay.store, s}, {s, c.replay.store}} {
 		for _, kind := range state.AllKinds() {
-			if kind.Session() {
+			if kind.Session() || kind == state.KindBalance {
 				continue
 			}
 			var wrong error

@@ -1,6 +1,7 @@
 package db
 
 import (
+	"fmt"
 	"math/rand"
 	"os"
 	"path/filepath"
@@ -9,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
@@ -19,7 +21,7 @@ func comparedLog(t *testing.T) (*writer, Options, *Ledger) {
 	w.admin("CreateAccount payer")
 	w.admin("CreateAccount payee")
 	w.admin("AdjustAccount payer 100000%%1")
-	for range bucketChanges + 300 {
+	for range 1300 {
 		w.transfer("payer", "payee", 1)
 	}
 	o := w.options(t.TempDir())
@@ -67,8 +69,14 @@ func forgedCopy(t *testing.T, o Options, r record) (Options, *store) {
 // Whatever queries read, a changed or added record of it is found.
 func TestCompareWithReplay(t *testing.T) {
 	w, o, l := comparedLog(t)
+	for range 2 { // the second one is too small to be sealed
+		mustApply(t, l, w.transfer("payer", "payee", 1))
+		if _, err := l.Checkpoint(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
 	last := w.log.LastIndex()
-	if f := compared(t, o); !f.OK || f.From != 1 || f.To != last+1 || f.Items < 2*bucketChanges {
+	if f := compared(t, o); !f.OK || f.From != 1 || f.To != last+1 || f.Items < 2000 {
 		t.Fatalf("an open store: %+v", f)
 	}
 	forgeries := map[string]record{
@@ -94,6 +102,22 @@ func TestCompareWithReplay(t *testing.T) {
 		}
 	}
 	all.close()
+	for _, space := range []byte{history.SpaceLinks, history.SpacePages, history.SpaceUnsealed} {
+		n := 0
+		err := l.store.scan([]byte{space}, last, func(key, value []byte, at juno.Index) bool {
+			value = slices.Clone(value)
+			value[len(value)-1] ^= 1
+			name := "space " + string(space)
+			if n++; space == history.SpacePages { // a root, an index block and a page
+				name += fmt.Sprint(min(key[len(key)-2], 1), min(key[len(key)-1], 1))
+			}
+			forgeries[name] = record{slices.Clone(key), value, version(at)}
+			return true
+		})
+		if err != nil || n == 0 {
+			t.Fatalf("%d records under %c, %v", n, space, err)
+		}
+	}
 	if err := l.Close(); err != nil || all.err != nil || len(forgeries) < 15 {
 		t.Fatal(err, all.err, len(forgeries))
 	}
@@ -109,7 +133,7 @@ func TestCompareWithReplay(t *testing.T) {
 	}
 	for name, r := range forgeries {
 		forged, s := forgedCopy(t, o, r)
-		if name == "space b" && compared(t, forged).OK {
+		if name == "space a" && compared(t, forged).OK {
 			t.Errorf("%s, in a memtable file: not found", name)
 		}
 		if err := s.close(); err != nil {

@@ -1,11 +1,13 @@
 package db
 
 import (
+	"errors"
 	"fmt"
 	"iter"
 	"slices"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
@@ -19,13 +21,11 @@ type Base struct {
 	Elements iter.Seq2[state.Element, error]
 }
 
-// Versions of a store. The first one has no runs: this program reads it, makes it one of the newest
-// when it opens it, and older programs refuse it from then on. It becomes
-// identityVersionIndirect with its first spilled change (spill.go) or chunk (chunk.go).
+// Versions of a store. An older one is migrated when it is opened (migrate.go), and older programs
+// refuse it from then on.
 const (
-	identityVersionPlain    = 1
-	identityVersion         = 2
-	identityVersionIndirect = 3
+	identityVersionFirst = 1
+	identityVersion      = 4
 )
 
 // identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -47,12 +47,12 @@ func (s *store) identity() (*identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &identity{version: d.U8()}
-	if id.version > identityVersionIndirect {
+	if id.version > identityVersion {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.version, identityVersionPlain, identityVersionIndirect)
+			s.dir, id.version, identityVersionFirst, identityVersion)
 	}
 	id.cluster, id.base = d.Hash(), d.Pos()
-	if id.version < identityVersionPlain {
+	if id.version < identityVersionFirst {
 		d.Fail("store of version %d", id.version)
 	}
 	if err := d.Done(); err != nil {
@@ -61,33 +61,19 @@ func (s *store) identity() (*identity, error) {
 	return id, nil
 }
 
-// upgrade makes a store of an older version one of a newer. It is durable before anything is
+// upgrade makes a store of an older version one of the newest. It is durable before anything is
 // written in the newer form. A crash before leaves the older version, which is as good. Badger may
 // show the older record again, after it has merged tables: then this is done again, and only an
 // older program would be misled that is used on the store after that.
-func (s *store) upgrade(held *identity, to byte) error {
-	if held.version >= to {
+func (s *store) upgrade(held *identity) error {
+	if held.version == identityVersion {
 		return nil
 	}
-	held.version = to
+	held.version = identityVersion
 	if err := s.write([]record{{keyIdentity, appendIdentity(nil, held), 1}}); err != nil {
 		return err
 	}
 	return s.sync()
-}
-
-// allowIndirect makes the store one that programs refuse which know neither spilled changes nor
-// chunks. A store that is being created has no identity yet, and gets such a one.
-func (s *store) allowIndirect() error {
-	if s.indirect {
-		return nil
-	}
-	s.indirect = true
-	held, err := s.identity()
-	if err != nil || held == nil {
-		return err
-	}
-	return s.upgrade(held, identityVersionIndirect)
 }
 
 // createRecords is how many elements are written at a time.
@@ -102,6 +88,7 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 	}
 	at := version(base.Pos.Index)
 	hash := &state.SetHash{}
+	balances := history.NewBuilder(&pages{s: s}, o.layout, base.Pos.Index, base.Pos.Index, 0, 0)
 	var progress *state.Progress
 	var records []record
 	var before []byte
@@ -118,6 +105,13 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
+		if isBalance(e.Key) {
+			c := history.Change{Key: e.Key, Index: base.Pos.Index, Value: e.Value}
+			if err := balances.Add(c); err != nil {
+				return nil, Point{}, err
+			}
+			continue
+		}
 		records = append(records, record{slices.Clone(e.Key), slices.Clone(e.Value), at})
 		if size += len(e.Value); len(records) == createRecords || size >= gatherBytes {
 			if err := s.write(records); err != nil {
@@ -131,13 +125,10 @@ func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, er
 		return nil, Point{}, err
 	}
 	records = append(records, record{keyLanes, hash.AppendBytes(nil), at})
-	if err := s.write(records); err != nil {
+	if err := errors.Join(s.write(records), balances.Finish()); err != nil {
 		return nil, Point{}, err
 	}
 	id := &identity{identityVersion, cluster, base.Pos}
-	if s.indirect {
-		id.version = identityVersionIndirect
-	}
 	return s.settle(id, Point{base.Pos, progress.Time, hash.Hash()})
 }
 

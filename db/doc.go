@@ -12,18 +12,20 @@
 //
 // The store is badger in managed mode. An element that entry i changed has version i+1, and no
 // version is ever removed, so the state at index i is what the store shows at version i+1. Before
-// the first entry that is version 1, because badger cannot read version 0 back.
+// the first entry that is version 1, because badger cannot read version 0 back. Balances change
+// with every transfer, and are the exception: package history packs their changes into pages.
 //
 // Applying and projecting are separate. [Ledger.Apply] executes entries in memory and returns their
 // results. One goroutine, the projector, writes the changes to the store afterwards, in order. If
 // it is lagEntriesMax entries or lagBytesMax bytes behind, Apply waits for it. A reader of an index
 // waits until that index is projected.
 // The cache holds what was executed and is not yet projected, and also what was
-// read or written recently. Views have a cache of their own, of balances (balance_cache.go).
+// read or written recently; prefetch.go fills it ahead of execution. Views have a cache of their
+// own, of balances (balance_cache.go).
 //
 // A sync point ([Point]) is an index whose whole state is on the disk. The session elements and the
-// lanes of the state hash are written at its version, every file of badger is synced, and then a
-// record says so. Between sync points nothing is synced. Open begins at the newest sync point, and
+// lanes of the state hash are written at its version, the history of balances is saved, every file
+// of badger is synced, and then a record says so. Open begins at the newest sync point, and
 // [Ledger.Replay] applies the log from there, through the same Apply.
 //
 // An overlay is one uncommitted entry in memory, on top of the state at an index. Statements inside
@@ -35,10 +37,8 @@
 // any part of the rest. In both cases everything up to the newest sync point is there. Versions
 // above it may be there or not. Those that are there were written by entries of the log that will
 // be applied again, with the same result: applying is a function of the log, so writing them again
-// changes nothing. Only the division of changes into runs may differ, so the entries that the log
-// held when the store was opened are written without runs, each change over the old one. Until
-// then nothing reads these versions, because a reader names the version that it wants, and Apply
-// reads at the version of the entry before.
+// changes nothing. Until then nothing reads these versions, because a reader names the version that
+// it wants, and Apply reads at the version of the entry before.
 //
 // This requires that the store is never ahead of the log. Callers apply only entries that are
 // durable in the log. Before each batch the position that it reaches is noted. Open compares this
@@ -51,13 +51,10 @@
 // lower-case letter:
 //
 //	a… c… e g h… j… k… m r… x…   the element, version of the entry that changed it
-//	b…               a balance: its changes 1 to 1024, and the changes 1025, 2049, 3073, …
 //	p w…             session elements, at sync points
 //	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day add
 //	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
 //	                 account 0 currency (length, bytes) and amount, for each balance
-//	B b… 0 n(4)      the other changes of a balance: number 1024n+2 to 1024n+1024; here and under
-//	                 b… several that came together are one record, a run
 //	D n(8)           for each of those entries its offset (1), its first date, and the last less
 //	                 the first (uvarints)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
@@ -65,9 +62,10 @@
 //	H key index      a change of an element that is overwritten often (spill.go)
 //	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points
-//	M                version (1: 2; 1 has no runs, 3 H and V), cluster (32), base position
+//	M                version (1: 4; migrate.go has the older ones), cluster (32), base position
 //	                 (40); written when all of it is
 //	N                position up to which a batch is about to be written
+//	O P U            balances (package history)
 //	Q client 0 n(8)  index (uvarint) of the first request with an id from 256n on; not there where
 //	                 a client left out all 256
 //	R index          a result, if it is more than OK without a value; after that of a program
@@ -76,12 +74,6 @@
 //	T n(8)           times of the entries 256n to 256n+255: the first (uvarint), and of each other
 //	                 one the milliseconds since the one before (uvarint)
 //	V version key n  a part of a long value (chunk.go)
-//
-// A balance that changes often has buckets, because badger keeps all versions of a key in one
-// table and rewrites that table whenever it compacts it. The change counter in the value under the
-// balance's own key tells which bucket to read, so a read costs one or two look-ups. Changes of one
-// balance that are projected together form a run: up to 128 changes in one record, at the version
-// of the first.
 //
 // Transfers, postings, commands and the log are not stored again: their rows are made from the
 // entries. The history of an account's balances serves as the index of its transfers. A transfer

@@ -8,48 +8,28 @@ import (
 	badger "github.com/dgraph-io/badger/v4"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
 // element returns the value of an element right after the entry at index, and the index of the
-// entry that gave it that value; nil if it did not exist. It costs one read of the store, two for
-// a balance that has changed more than bucketChanges times.
+// entry that gave it that value; nil if it did not exist. The value must not be modified.
 func (s *store) element(key []byte, at juno.Index) (value []byte, changed juno.Index, err error) {
 	if s.overlay != nil {
 		return s.overlay.element(key, at)
 	}
-	c, err := s.latest(key, at)
-	if err != nil || c.value == nil || !isBalance(key) {
-		return c.value, c.index, err
-	}
-	c, err = s.latestInBucket(key, c, at)
-	return c.value, c.index, err
-}
-
-// latestInBucket returns the newest change of a balance up to the entry at, given the newest one
-// under its own key.
-func (s *store) latestInBucket(key []byte, own change, at juno.Index) (change, error) {
-	bucket := bucketOf(changesOf(own.value))
-	if bucket == 0 {
-		return own, nil
-	}
-	later, err := s.latest(appendBucketKey(nil, key, bucket), at)
-	if err != nil || later.value != nil {
-		return later, err
-	}
-	return own, nil
-}
-
-// elementRecord returns where a changed element is written.
-func elementRecord(key, value []byte, index juno.Index) record {
-	r := record{key: key, value: value, version: version(index)}
 	if isBalance(key) {
-		if change := changesOf(value); !opensBucket(change) {
-			r.key = appendBucketKey(make([]byte, 0, len(key)+bucketKeyBytes), key,
-				bucketOf(change))
-		}
+		c, err := s.balances.Latest(key, at)
+		return c.Value, c.Index, err
 	}
-	return r
+	value, found, err := s.get(key, version(at))
+	if err != nil || value == nil {
+		return nil, 0, err
+	}
+	later := spills{s: s}
+	defer later.close()
+	c, err := later.latest(key, change{indexOf(found), value}, at)
+	return c.value, c.index, err
 }
 
 // manyVersions is from how many versions of a key on it is cheaper to seek to the next key than to
@@ -59,14 +39,16 @@ const manyVersions = 24
 // walk iterates over the newest versions of keys at an index, in byte order.
 //
 // It asks badger for all versions and steps over the older ones itself: otherwise badger would,
-// one by one, even where a balance has a thousand of them.
+// one by one, even where an element has a thousand of them.
 type walk struct {
 	s     *store
 	at    juno.Index
 	txn   *badger.Txn
 	it    *badger.Iterator
 	later spills
-	merge *mergeWalk // in the place of the fields above, where the store has an overlay
+	// At most one of these is set, in the place of txn and it.
+	merge    *mergeWalk // where the store has an overlay
+	balances *balanceCursor
 
 	key     []byte
 	value   []byte
@@ -74,11 +56,26 @@ type walk struct {
 	steps   int
 }
 
-// newWalk returns a walk over the keys that begin with prefix. It must be closed.
+// newWalk returns a walk over the keys that begin with prefix, which is not empty. It must be
+// closed.
 func (s *store) newWalk(prefix []byte, at juno.Index) *walk {
 	if s.overlay != nil {
 		return s.overlay.newWalk(prefix, at)
 	}
+	if isBalance(prefix) {
+		return &walk{s: s, at: at, balances: &balanceCursor{prefix: bytes.Clone(prefix)}}
+	}
+	return s.newRecordWalk(prefix, at)
+}
+
+// balanceCursor is a walk over the history of balances.
+type balanceCursor struct {
+	prefix []byte
+	*history.Cursor
+}
+
+// newRecordWalk returns a walk over what badger has under keys that begin with prefix.
+func (s *store) newRecordWalk(prefix []byte, at juno.Index) *walk {
 	w := &walk{s: s, at: at, txn: s.badger.NewTransactionAt(version(at), false)}
 	w.later.s = s
 	o := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
@@ -91,15 +88,21 @@ func (w *walk) close() {
 	if w.merge != nil {
 		w = w.merge.under
 	}
-	w.later.close()
-	w.it.Close()
-	w.txn.Discard()
+	if w.balances == nil {
+		w.later.close()
+		w.it.Close()
+		w.txn.Discard()
+	}
 }
 
 // seek goes to the first key at or after key, and reports whether there is one.
 func (w *walk) seek(key []byte) (bool, error) {
 	if w.merge != nil {
 		return w.merge.seek(w, key)
+	}
+	if b := w.balances; b != nil {
+		b.Cursor = w.s.balances.State(b.prefix, key, w.at)
+		return w.nextBalance()
 	}
 	w.it.Seek(key)
 	return w.take()
@@ -109,6 +112,9 @@ func (w *walk) seek(key []byte) (bool, error) {
 func (w *walk) next() (bool, error) {
 	if w.merge != nil {
 		return w.merge.next(w)
+	}
+	if w.balances != nil {
+		return w.nextBalance()
 	}
 	if w.key == nil {
 		w.it.Rewind()
@@ -126,6 +132,17 @@ func (w *walk) next() (bool, error) {
 	return w.seek(append(bytes.Clone(w.key), 0))
 }
 
+func (w *walk) nextBalance() (bool, error) {
+	if w.balances.Cursor == nil {
+		return w.seek(nil)
+	}
+	c, err := w.balances.Next()
+	if c != nil {
+		w.key, w.value, w.changed = c.Key, c.Value, c.Index
+	}
+	return c != nil, err
+}
+
 // take reads the item that the iterator stands on.
 func (w *walk) take() (bool, error) {
 	if !w.it.Valid() {
@@ -137,14 +154,11 @@ func (w *walk) take() (bool, error) {
 	if w.value, err = w.s.value(item, w.value[:0]); err != nil {
 		return false, fmt.Errorf("db: read %.40q of %s: %w", w.key, w.s.dir, err)
 	}
-	c, err := w.s.latestOf(w.key, change{indexOf(item.Version()), w.value}, w.at, &w.later)
-	if err == nil && isBalance(w.key) {
-		c, err = w.s.latestInBucket(w.key, c, w.at)
-	}
+	c, err := w.later.latest(w.key, change{indexOf(item.Version()), w.value}, w.at)
 	if err != nil {
 		return false, err
 	}
-	w.value, w.changed = append(w.value[:0], c.value...), c.index // of a run it is a part
+	w.value, w.changed = append(w.value[:0], c.value...), c.index
 	return true, nil
 }
 

@@ -52,52 +52,13 @@ func TestGoldenBytes(t *testing.T) {
 	}
 }
 
-// TestBucketsOfChanges holds which key a change of a balance lies under.
-func TestBucketsOfChanges(t *testing.T) {
-	key := state.AppendBalanceKey(nil, "A", "XXX")
-	for change, own := range map[uint64]bool{
-		1: true, 2: true, 1024: true, 1025: true, 1026: false, 2048: false, 2049: true, 2050: false,
-	} {
-		value := state.AppendBalance(nil, state.Balance{Changes: change})
-		r := elementRecord(key, value, 5)
-		if got := string(r.key) == string(key); got != own || r.version != 6 {
-			t.Errorf("change %d lies under %q at version %d", change, r.key, r.version)
-		}
-	}
-}
-
-// checkAnyRun holds that whatever parses as a run prints as the same bytes, and that both ways of
-// reading it agree.
-func checkAnyRun(t *testing.T, b []byte) {
-	const first = 7
-	all, err := parseRun(nil, b, first)
-	if err != nil {
-		if isRun(b) {
-			_, _ = latestInRun(b, first, first) // it says no, or finds something; it does not panic
-		}
-		return
-	}
-	printed, before := []byte{runTag}, juno.Index(first)
-	for _, c := range all {
-		printed = appendRunChange(printed, c.index-before, c.value)
-		before = c.index
-		latest, err := latestInRun(b, first, c.index)
-		if err != nil || latest.index != c.index || string(latest.value) != string(c.value) {
-			t.Errorf("run %x at %d: %v, %v", b, c.index, latest, err)
-		}
-	}
-	if string(printed) != string(b) {
-		t.Errorf("run %x parses and prints differently", b)
-	}
-}
-
 func FuzzStoreValues(f *testing.F) {
 	f.Add(appendPoint(nil, &Point{Time: 7}))
 	f.Add(appendTimes(nil, make([]juno.Millis, timeBlock)))
 	f.Add(state.AppendBalance(nil, state.Balance{Amount: juno.NewAmount(-5), Changes: 1 << 40}))
 	f.Add([]byte("\x80\x00\x04\x01\x00\x01\x05\x01\x04\x81\x00\x02\x06"))
 	f.Fuzz(func(t *testing.T, b []byte) {
-		checkAnyRun(t, b)
+		_, _ = parseRun(b, 7) // never panics
 		if p, err := parsePoint(b); err == nil && string(appendPoint(nil, &p)) != string(b) {
 			t.Errorf("sync point %x parses and prints differently", b)
 		}

@@ -8,14 +8,14 @@ import (
 )
 
 // The key spaces of the store, by first byte. Those of elements are the lower-case letters of
-// state.Kind, so that elements lie in the order of their own keys, all in one stretch.
+// state.Kind, so that elements lie in the order of their own keys, all in one stretch. Package
+// history has O, P and U, and older stores have B.
 const (
 	spaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
 	spaceDate     = 'D' // D | block (8): the dates of those entries
 	spaceTag      = 'G' // G | key | 0 | hash of the value (8) | block (8): entries with a tag
 	spaceSpill    = 'H' // H | key | inverted index (8): a change of an element that changes often
 	spaceIndexed  = 'I' // I: A, D and G are complete, at sync points
-	spaceBucket   = 'B' // B | balance key | 0 | bucket (4): later changes of a busy balance
 	spaceLanes    = 'L' // L: the set hash, at sync points
 	spaceIdentity = 'M' // M: what ledger this is
 	spaceReach    = 'N' // N: position up to which a batch is about to be written
@@ -60,29 +60,6 @@ func appendRequestPrefix(b []byte, client string) []byte {
 
 func appendRequestKey(b []byte, client string, anchor uint64) []byte {
 	return juno.AppendU64(appendRequestPrefix(b, client), anchor)
-}
-
-// bucketChanges is how many changes of one balance share a key. Badger keeps all versions of a
-// key in one table and writes that whole table again when it compacts it: without a bound, an
-// account that is part of every transfer would make each compaction cost its whole history.
-const bucketChanges = 1024
-
-// bucketOf returns the bucket of the change with that number, from 1.
-func bucketOf(change uint64) uint64 { return (change - 1) / bucketChanges }
-
-// opensBucket reports whether a change is stored under the balance's own key. That key has all
-// changes of bucket 0 and the first one of every other bucket, so that one read of it tells which
-// bucket to look into.
-func opensBucket(change uint64) bool {
-	return bucketOf(change) == 0 || (change-1)%bucketChanges == 0
-}
-
-// bucketKeyBytes is what a bucket's key has beside the balance's own.
-const bucketKeyBytes = 1 + 1 + 4
-
-func appendBucketKey(b, balanceKey []byte, bucket uint64) []byte {
-	b = append(append(append(b, spaceBucket), balanceKey...), 0)
-	return binary.BigEndian.AppendUint32(b, uint32(bucket))
 }
 
 // changesOf returns the change counter at the end of a balance without decoding the amount, and

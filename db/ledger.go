@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"iter"
@@ -8,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 	"juno/internal/budget"
 )
@@ -45,7 +47,8 @@ type Options struct {
 	Base func() (*Base, error)
 	// CacheBytes is the memory for accounts; 0 means DefaultCacheBytes.
 	CacheBytes int
-	// PointEvery is how many entries lie between two sync points; 0 means DefaultPointEvery.
+	// PointEvery is how many entries lie between two sync points; 0 means one for each balance,
+	// from DefaultPointEvery to eight times that.
 	PointEvery int
 	// FreeBytes returns how many bytes can still be written below a directory; nil: do not ask,
 	// and a full disk kills the process with SIGBUS.
@@ -55,7 +58,13 @@ type Options struct {
 	// Tables are those tables of SQL that other rooms know.
 	Tables Tables
 
-	memTableBytes int64 // smaller in tests, so that tables are flushed and compacted
+	// Migrating, if not nil, is called often while Open converts the balances of a store that an
+	// earlier release wrote, with how many are done.
+	Migrating juno.Progress
+
+	// Smaller in tests, so that tables are flushed and compacted, and balances sealed.
+	memTableBytes int64
+	layout        history.Layout
 }
 
 // Defaults of Options.
@@ -65,6 +74,13 @@ const (
 	// DefaultPointEvery bounds what a restart applies again, to about half a second.
 	DefaultPointEvery = 32 << 10
 )
+
+// pointEvery returns the entries between two sync points of a ledger with that many balances. The
+// changes between them become a segment, and segments that are small beside the state make reads
+// slow.
+func (o *Options) pointEvery(balances int) int {
+	return cmp.Or(o.PointEvery, min(max(balances, DefaultPointEvery), 8*DefaultPointEvery))
+}
 
 // Ledger is the state that a log leads to, with its whole history. One goroutine applies; queries
 // come from any number of others.
@@ -81,6 +97,7 @@ type Ledger struct {
 	// references has a cache of its own: most are never read again, and would evict the balances.
 	references *cache
 	filter     *referenceFilter
+	prefetcher prefetcher
 	sessions   map[string]*session
 	scratch    []byte // what View.Get returned for this entry
 	batch      *batch // what was applied and not handed to the projector yet
@@ -210,26 +227,14 @@ func (l *Ledger) Check(ctx context.Context) error {
 	if err := l.store.check(); err != nil {
 		return err
 	}
+	if err := l.store.balances.Check(ctx); err != nil {
+		return err
+	}
 	point, err := l.LastPoint()
 	if err != nil {
 		return err
 	}
-	var hash state.SetHash
-	n := 0
-	for e, err := range l.Elements(point.Pos.Index) {
-		if err != nil {
-			return err
-		}
-		if n++; n%entriesPerLook == 0 && ctx.Err() != nil {
-			return ctx.Err()
-		}
-		hash.Add(e.Key, e.Value)
-	}
-	if got := hash.Hash(); got != point.StateHash {
-		return damaged(l.store.dir, fmt.Errorf("state hash at %s is %s, its %d elements give %s",
-			point.Pos, point.StateHash, n, got))
-	}
-	return nil
+	return l.store.checkHash(ctx, &point)
 }
 
 // Close projects what was applied, makes a sync point and closes the store. No other method may

@@ -270,12 +270,12 @@ func TestResultsAreKept(t *testing.T) {
 	}
 }
 
-func TestBusyBalanceUsesBuckets(t *testing.T) {
+func TestBusyBalance(t *testing.T) {
 	w := newWriter()
 	o := w.options(t.TempDir())
 	o.CacheBytes = 1
 	l := mustOpen(t, o)
-	const n = 3*bucketChanges + 17
+	const n = 3089
 	for i := range n {
 		w.transfer("hub", fmt.Sprintf("a%d", i%3), 1)
 	}

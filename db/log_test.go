@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/history"
 )
 
 // memoryLog is a log in memory.
@@ -191,6 +192,9 @@ func (w *writer) options(dir string) Options {
 	return Options{
 		Dir: dir, Genesis: w.genesis, Log: w.log, CacheBytes: 1 << 16,
 		memTableBytes: 512 << 10,
+		layout: history.Layout{
+			PageBytes: 200, BlockPages: 3, SealChanges: 24, BufferBytes: 32 << 10,
+		},
 	}
 }
 

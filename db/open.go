@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 	"juno/vfs"
 )
@@ -61,8 +62,8 @@ func withDefaults(o Options) Options {
 	if o.CacheBytes == 0 {
 		o.CacheBytes = DefaultCacheBytes
 	}
-	if o.PointEvery == 0 {
-		o.PointEvery = DefaultPointEvery
+	if o.layout == (history.Layout{}) {
+		o.layout = history.LayoutFor(o.CacheBytes / historyShare)
 	}
 	if o.memTableBytes == 0 {
 		o.memTableBytes = memTableFor(o.Dir)
@@ -114,22 +115,22 @@ func createFrom(s *store, o Options) (*Ledger, error) {
 	return begin(s, o, held, &point, 0)
 }
 
-// begin starts a ledger at a sync point. Up to the entry plain, the store may have been written
-// before (see runs).
+// begin starts a ledger at a sync point. Up to the entry replayed, the store may have been
+// written before (see spill.go).
 func begin(
-	s *store, o Options, held *identity, point *Point, plain juno.Index,
+	s *store, o Options, held *identity, point *Point, replayed juno.Index,
 ) (*Ledger, error) {
 	if err := s.checkAgainst(o.Log, point); err != nil {
 		return nil, err
 	}
 	l := newLedger(s, o, held)
+	if err := l.openBalances(held, point); err != nil {
+		return nil, err
+	}
 	if err := l.load(point); err != nil {
 		return nil, err
 	}
-	l.projector.runs.plain = plain
-	if err := s.upgrade(held, identityVersion); err != nil {
-		return nil, err
-	}
+	l.projector.spiller.replayed = replayed
 	if err := l.loadIndexes(point.Pos.Index); err != nil {
 		return nil, err
 	}
@@ -149,7 +150,7 @@ func newLedger(s *store, o Options, held *identity) *Ledger {
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
 		references: newCache(o.CacheBytes / referencesShare),
 		sessions:   make(map[string]*session), batch: &batch{}, times: newTimes(s),
-		stopped: make(chan struct{}),
+		stopped: make(chan struct{}), prefetcher: newPrefetcher(),
 	}
 	l.projector = newProjector(l)
 	return l
@@ -200,7 +201,7 @@ func (l *Ledger) load(point *Point) error {
 		return err
 	}
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
-	p.quiet = true
+	p.quiet, p.begun = true, at
 	l.balances = newBalanceCache(at)
 	l.applied.Store(&standing{at, point.Time})
 	l.cache.projected, l.references.projected, l.filter = at, at, newReferenceFilter(at)

@@ -17,17 +17,10 @@ type overlay struct {
 	// records are the changed elements under their own keys, and records of the indexes, in order
 	// of their keys.
 	records []record
-	// balances are the changed balances, by the key that the projector would write them under.
-	balances map[string][]byte
 }
 
 // add notes records. No key may come twice.
 func (o *overlay) add(records []record) {
-	for _, r := range records {
-		if isBalance(r.key) {
-			o.balances[string(elementRecord(r.key, r.value, o.index).key)] = r.value
-		}
-	}
 	o.records = append(o.records, records...)
 	slices.SortFunc(o.records, func(a, b record) int { return bytes.Compare(a.key, b.key) })
 }
@@ -51,8 +44,8 @@ func (o *overlay) element(key []byte, at juno.Index) ([]byte, juno.Index, error)
 func (o *overlay) versions(
 	all []change, key []byte, from, to juno.Index, wanted func(change) bool,
 ) ([]change, error) {
-	c := change{o.index, o.balances[string(key)]}
-	if i, ok := o.search(key); ok && !isBalance(key) {
+	c := change{index: o.index}
+	if i, ok := o.search(key); ok {
 		c.value = o.records[i].value
 	}
 	if c.value != nil && from <= o.index && o.index < to && (wanted == nil || wanted(c)) {

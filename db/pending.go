@@ -48,9 +48,7 @@ func (v *view) WithPending(w *pending.Writes) (sql.Source, error) {
 
 // extended returns a ledger that ends with an uncommitted entry. It has only what views read.
 func (l *Ledger) extended(ctx context.Context, e *juno.Entry, t *state.Trial) (*Ledger, error) {
-	o := &overlay{
-		committed: l.store, index: e.Index, result: t.Result, balances: make(map[string][]byte),
-	}
+	o := &overlay{committed: l.store, index: e.Index, result: t.Result}
 	records := make([]record, len(t.Writes))
 	for i, w := range t.Writes {
 		records[i] = record{key: w.Key, value: w.After}

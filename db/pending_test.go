@@ -242,11 +242,11 @@ func TestPendingWritesReadAsCommitted(t *testing.T) {
 	}
 }
 
-// TestPendingWritesOfABusyAccount crosses the end of a bucket, and reads inside a run.
+// TestPendingWritesOfABusyAccount reads a long history, at its end and inside.
 func TestPendingWritesOfABusyAccount(t *testing.T) {
 	const pay = `Post debit "plain" 1 USD, credit "income" 1 USD`
 	d := randomBooks(1, 0)
-	for range bucketChanges - 2 {
+	for range 1022 {
 		d.text(pay)
 	}
 	r := newRehearsal(t, d)
@@ -267,7 +267,7 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 		want, _ := answerOf(t, r.engine, juno.Query{Text: text, At: 501})
 		w := pending.Writes{Client: "alice", Command: pay, Time: r.log.entries[500].Time}
 		if got, _ := answerOf(t, r.engine, w.Attach(juno.Query{Text: text, At: 500})); got != want {
-			t.Errorf("%s inside a run\n got %s\nwant %s", text, got, want)
+			t.Errorf("%s in the past\n got %s\nwant %s", text, got, want)
 		}
 	}
 	for _, text := range queries[1:] { // the real entry 501 must not show through other writes

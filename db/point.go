@@ -32,7 +32,14 @@ func parsePoint(b []byte) (p Point, err error) {
 	return p, d.Done()
 }
 
-// makePoint makes the projected head a sync point.
+// saved is the outcome of save: the sync point, if it made one.
+type saved struct {
+	point *Point
+	err   error
+}
+
+// save begins to make the balances up to the projected head durable, in a goroutine, after the one
+// before has ended. Unless the head is inside a client's batch, it becomes a sync point.
 //
 // First the session elements and the lanes of the state hash are written at the version of the
 // head, then everything is synced, and only then the record that names the point is written. That
@@ -40,32 +47,66 @@ func parsePoint(b []byte) (p Point, err error) {
 // is too, because that was on the disk before it was written. If it is not, the restart begins at
 // the point before. Versions above the point that the crash left behind are harmless: they are
 // what the same entries will write again, and nothing reads above what is applied.
-func (p *projector) makePoint() error {
-	point, err := p.standing()
-	if err != nil {
+func (p *projector) save() error {
+	if err := p.awaitSaved(); err != nil {
 		return err
 	}
-	at := version(point.Pos.Index)
-	records := p.records[:0]
+	var point *Point
+	var named []record
+	if p.quiet {
+		at, err := p.beginPoint()
+		if err != nil {
+			return err
+		}
+		point = &at
+		named = []record{indexedRecord(p.head), {keyPoint, appendPoint(nil, &at), version(p.head)}}
+	}
+	saveAndSync, done := p.l.store.balances.Save(p.head), make(chan saved, 1)
+	p.saving = done
+	go func() {
+		err := saveAndSync()
+		if err == nil {
+			err = p.l.store.write(named)
+		}
+		done <- saved{point, err}
+	}()
+	return nil
+}
+
+// beginPoint writes what only a sync point has.
+func (p *projector) beginPoint() (Point, error) {
+	point, err := p.standing()
+	if err != nil {
+		return point, err
+	}
+	at := version(p.head)
+	var records []record
 	for _, key := range slices.Sorted(maps.Keys(p.unsynced)) {
 		records = append(records, record{[]byte(key), p.sessions[key], at})
 	}
-	records = append(records, record{keyLanes, p.hash.AppendBytes(nil), at})
-	if err := p.l.store.write(records); err != nil {
-		return err
-	}
-	if err := p.l.store.sync(); err != nil {
-		return err
-	}
-	named := []record{indexedRecord(point.Pos.Index), {keyPoint, appendPoint(nil, &point), at}}
-	if err := p.l.store.write(named); err != nil {
-		return err
-	}
-	clear(records)
-	p.records = records
 	clear(p.unsynced)
-	p.point, p.gas = point, 0
-	return nil
+	p.begun, p.gas = p.head, 0
+	return point, p.l.store.write(append(records, record{keyLanes, p.hash.AppendBytes(nil), at}))
+}
+
+// awaitSaved waits for the goroutine of save, if there is one.
+func (p *projector) awaitSaved() error {
+	if p.saving == nil {
+		return nil
+	}
+	select {
+	case s := <-p.saving:
+		return p.noteSaved(s)
+	case <-p.l.stopped:
+		return p.l.Err() // it may be stuck in badger for ever
+	}
+}
+
+func (p *projector) noteSaved(s saved) error {
+	if p.saving = nil; s.err == nil && s.point != nil {
+		p.point = *s.point
+	}
+	return s.err
 }
 
 // pointAt returns the sync point at an index, or the newest one before it if exact is false.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
@@ -17,7 +18,7 @@ func (p *projector) project(batches []*batch) error {
 	}
 	first := record{keyReach, juno.AppendPos(nil, reach), version(last.last)}
 	p.records = append(p.records[:0], first)
-	p.runs.reset()
+	p.balances = p.balances[:0]
 	clear(p.spiller.tagged)
 	for _, b := range batches {
 		for i := range b.writes {
@@ -27,10 +28,11 @@ func (p *projector) project(batches []*batch) error {
 			}
 			if isBalance(w.Key) {
 				p.l.balances.noteChange(w.Key, b.indexes[i])
-				p.records = p.runs.add(p.records, w.Key, w.After, b.indexes[i])
+				c := history.Change{Key: w.Key, Index: b.indexes[i], Value: w.After}
+				p.balances = append(p.balances, c)
 				continue
 			}
-			r, err := p.spiller.record(p.l.store, w, b.indexes[i], p.runs.plain)
+			r, err := p.spiller.record(p.l.store, w, b.indexes[i])
 			if err != nil {
 				return err
 			}
@@ -46,6 +48,7 @@ func (p *projector) project(batches []*batch) error {
 	p.l.store.awaitCompaction(p.l.stopped)
 	written := make(chan error, 1)
 	go func() {
+		p.l.store.balances.Add(p.balances)
 		err := p.l.store.write(p.records)
 		if err == nil {
 			err = p.index(batches)
@@ -62,6 +65,7 @@ func (p *projector) project(batches []*batch) error {
 		return err
 	}
 	clear(p.records)
+	clear(p.balances)
 	p.quiet, p.headTime = last.quiet, last.time
 	p.recycle(batches)
 	return nil

@@ -1,12 +1,14 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"sync"
 	"time"
 
 	"juno"
+	"juno/db/internal/history"
 	"juno/db/state"
 )
 
@@ -72,10 +74,12 @@ type projector struct {
 	sessions map[string][]byte // session elements as they are in hash and changes
 	unsynced map[string]bool   // those that changed since the newest sync point
 	point    Point             // newest sync point
+	begun    juno.Index        // of the newest sync point that is made or being made
+	saving   chan saved        // nil unless save has a goroutine running
 	quiet    bool              // the head is not inside a client's batch
 	headTime juno.Millis
 	records  []record
-	runs     runs
+	balances []history.Change
 	spiller  spiller
 	waiting  []request
 	// unindexed are the blocks whose indexes are still to be written, ascending.
@@ -231,7 +235,7 @@ func (p *projector) stop() error {
 // run is the goroutine.
 func (p *projector) run() {
 	defer close(p.done)
-	if err := p.loop(); err != nil {
+	if err := cmp.Or(p.loop(), p.awaitSaved()); err != nil {
 		p.ended = p.l.fail(err)
 	}
 }
@@ -249,6 +253,10 @@ func (p *projector) loop() error {
 		case r := <-p.requests:
 			p.waiting = append(p.waiting, r)
 		case <-p.nudge: // of somebody whose entries are projected meanwhile
+		case s := <-p.saving:
+			if err := p.noteSaved(s); err != nil {
+				return err
+			}
 		}
 		if err := p.serve(); err != nil {
 			return err
@@ -261,10 +269,10 @@ func (p *projector) finish() error {
 	for _, r := range p.waiting {
 		r.reply <- reply{err: ErrClosed}
 	}
-	if p.head == p.point.Pos.Index || !p.quiet {
+	if p.head == p.begun || !p.quiet {
 		return nil
 	}
-	return p.makePoint()
+	return p.save()
 }
 
 // gather returns b and the batches after it, as many as make writing them together worthwhile.
@@ -296,16 +304,17 @@ func (p *projector) gather(b *batch) []*batch {
 }
 
 func (p *projector) pointDue() bool {
-	return p.head-p.point.Pos.Index >= juno.Index(p.l.options.PointEvery) || p.gas >= pointGas
+	every := p.l.options.pointEvery(p.l.store.balances.Keys())
+	return p.head-p.begun >= juno.Index(every) || p.gas >= pointGas
 }
 
 // serve answers the requests that can be answered, and makes the sync point that is due.
 func (p *projector) serve() error {
 	asked := slices.ContainsFunc(p.waiting, func(r request) bool {
-		return r.point && r.upto <= p.head
+		return r.point && p.begun < r.upto && r.upto <= p.head
 	})
-	if p.quiet && (p.pointDue() || asked && p.head != p.point.Pos.Index) {
-		if err := p.makePoint(); err != nil {
+	if p.quiet && (asked || p.pointDue()) || p.l.store.balances.Full() {
+		if err := p.save(); err != nil {
 			return err
 		}
 	}
@@ -317,7 +326,7 @@ func (p *projector) serve() error {
 		case !r.point:
 			at, err := p.standing()
 			r.reply <- reply{at, err}
-		case p.head == p.point.Pos.Index:
+		case r.upto <= p.point.Pos.Index:
 			r.reply <- reply{point: p.point}
 		default:
 			rest = append(rest, r)

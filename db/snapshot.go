@@ -1,6 +1,7 @@
 package db
 
 import (
+	"context"
 	"fmt"
 	"iter"
 
@@ -12,8 +13,12 @@ import (
 // order of their keys. Keys and values are used only until the next one. It reads beside writers,
 // and what it reads never changes. Any other index than a sync point's is ErrNoPoint.
 func (l *Ledger) Elements(at juno.Index) iter.Seq2[state.Element, error] {
+	return l.store.elements(at)
+}
+
+func (s *store) elements(at juno.Index) iter.Seq2[state.Element, error] {
 	return func(yield func(state.Element, error) bool) {
-		_, found, err := l.store.pointAt(at, true)
+		_, found, err := s.pointAt(at, true)
 		if err == nil && !found {
 			err = fmt.Errorf("%w: %d", ErrNoPoint, at)
 		}
@@ -21,21 +26,38 @@ func (l *Ledger) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 			yield(state.Element{}, err)
 			return
 		}
-		w := l.store.newWalk(nil, at)
-		defer w.close()
-		for ok, err := w.seek([]byte{spaceElements}); ; ok, err = w.next() {
+		more := true
+		for kind := byte(spaceElements); kind < spaceElementsEnd && more; kind++ {
+			err := s.scan([]byte{kind}, at, func(key, value []byte, _ juno.Index) bool {
+				more = yield(state.Element{Key: key, Value: value}, nil)
+				return more
+			})
 			if err != nil {
 				yield(state.Element{}, err)
 				return
 			}
-			if !ok || w.key[0] >= spaceElementsEnd {
-				return
-			}
-			if !yield(state.Element{Key: w.key, Value: w.value}, nil) {
-				return
-			}
 		}
 	}
+}
+
+// checkHash computes the state hash of a sync point again from its elements.
+func (s *store) checkHash(ctx context.Context, point *Point) error {
+	var hash state.SetHash
+	n := 0
+	for e, err := range s.elements(point.Pos.Index) {
+		if err != nil {
+			return err
+		}
+		if n++; n%entriesPerLook == 0 && ctx.Err() != nil {
+			return ctx.Err()
+		}
+		hash.Add(e.Key, e.Value)
+	}
+	if got := hash.Hash(); got != point.StateHash {
+		return damaged(s.dir, fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+			point.Pos, point.StateHash, n, got))
+	}
+	return nil
 }
 
 // LastPoint returns the newest sync point.

@@ -19,7 +19,7 @@ import (
 //	H | length of the element's key (uvarint) | that key | index, inverted (8)
 //
 // and under the element's key lies one record, of spillTag and the value, which says that changes
-// after it, up to the next record there, may be spilled. Balances have buckets instead.
+// after it, up to the next record there, may be spilled.
 //
 // Which changes are spilled is no function of the log. That is safe after a crash: every record of
 // either kind is a true change, and one that the crash left under the element's key is written
@@ -61,17 +61,19 @@ type spiller struct {
 	seed    maphash.Seed
 	written []uint16        // by the hash of a key, in units; nil before the first overwrite
 	tagged  map[string]bool // of the newest record of each key that this stretch overwrites
+	// replayed is the newest entry that a process before this one may have written.
+	replayed juno.Index
 }
 
-// record returns the record of a change. plain is that of runs.
-func (p *spiller) record(s *store, w *state.Write, index, plain juno.Index) (record, error) {
+// record returns the record of a change.
+func (p *spiller) record(s *store, w *state.Write, index juno.Index) (record, error) {
 	r := record{w.Key, w.After, version(index)}
 	if w.Before == nil || !spillable(w.Key) {
 		return r, nil
 	}
 	tag := p.count(w)
 	tagged, known := p.tagged[string(w.Key)]
-	if index <= plain || tag && !known {
+	if index <= p.replayed || tag && !known {
 		value, at, err := s.get(w.Key, r.version)
 		if err != nil {
 			return r, err
@@ -87,7 +89,6 @@ func (p *spiller) record(s *store, w *state.Write, index, plain juno.Index) (rec
 		r.key = appendSpillKey(nil, w.Key, index)
 	case tag:
 		r.value = append([]byte{spillTag}, w.After...)
-		return r, s.allowIndirect()
 	}
 	return r, nil
 }
@@ -142,8 +143,11 @@ func (p *spills) next() (c change, err error) {
 	return c, nil
 }
 
-// latest returns the newest change up to the entry at, given the newest record, which is tagged.
+// latest returns the newest change up to the entry at, given the newest record.
 func (p *spills) latest(key []byte, record change, at juno.Index) (change, error) {
+	if !tagsSpill(key, record.value) {
+		return record, nil
+	}
 	p.seek(key, record.index, at)
 	c, err := p.next()
 	if c.value == nil {

@@ -101,9 +101,6 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 	if got := storedBytes(l.store, key); got > 3*spillBytes {
 		t.Errorf("%d bytes of history lie under the row's own key", got)
 	}
-	if id, err := l.store.identity(); err != nil || id.version != identityVersionIndirect {
-		t.Errorf("identity %+v, %v: earlier programs would misread the store", id, err)
-	}
 	// The replay spills other changes than this store, which has crashed.
 	compare := func() juno.Finding {
 		f, err := CompareWithReplay(t.Context(), o.Dir, t.TempDir(), w.log.LastIndex(),

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -17,6 +18,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/db/internal/history"
 	"juno/vfs"
 )
 
@@ -51,8 +53,7 @@ const (
 // A result has what a program did, and three texts.
 const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMax - 1024)
 
-// store is badger with the few operations that a ledger needs. Reads may come from any goroutine,
-// writes from one.
+// store is badger with the few operations that a ledger needs. It is safe for concurrent use.
 type store struct {
 	dir      string
 	opened   os.FileInfo // of dir
@@ -63,8 +64,10 @@ type store struct {
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
 	plenty time.Time
-	// indirect is whether the store has spilled changes or chunks; see allowIndirect.
-	indirect bool
+	// balances are not among the elements that badger has under their own keys.
+	balances *history.History
+	// writing is held by write and awaitCompaction.
+	writing sync.Mutex
 	// compacted is when the levels were last found in order.
 	compacted time.Time
 	// overlay, if set, answers the reads of views in the place of badger, which is nil.
@@ -227,6 +230,8 @@ func (s *store) write(records []record) error {
 	if len(records) == 0 {
 		return nil
 	}
+	s.writing.Lock()
+	defer s.writing.Unlock()
 	if err := s.checkRoom(); err != nil {
 		return err
 	}

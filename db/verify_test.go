@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/audit"
+	"juno/db/internal/history"
 	"juno/db/sql"
 	"juno/db/state"
 )
@@ -161,10 +162,8 @@ func TestVerifyFindsFaults(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.Amount = juno.NewAmount(123456)
-	r := []record{{key, state.AppendBalance(nil, b), version(changed)}}
-	if err := l.store.write(r); err != nil {
-		t.Fatal(err)
-	}
+	forged := history.Change{Key: key, Index: changed, Value: state.AppendBalance(nil, b)}
+	l.store.balances.Add([]history.Change{forged})
 	rows := verifyRows(t, l, whole(sql.VerifyBalances))
 	if f := rows[len(rows)-1]; f.OK || f.FirstBad != changed || f.Actual != "123456" {
 		t.Errorf("balance changed in the store: %+v, want entry %d", rows, changed)

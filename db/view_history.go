@@ -85,7 +85,7 @@ type indexMerge struct {
 
 // changeSource is the history of one balance with its next change.
 type changeSource struct {
-	*history
+	*balanceHistory
 	currency string
 	last     change // the one before head in the order of reading; zero at first
 	head     change
@@ -136,7 +136,7 @@ func (v *view) balanceChanges(name, currency string, r sql.Range) (*indexMerge, 
 			return nil, err
 		}
 		m.count += h.count
-		s := &changeSource{history: h, currency: c}
+		s := &changeSource{balanceHistory: h, currency: c}
 		if err := s.advance(); err != nil {
 			return nil, err
 		}

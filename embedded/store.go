@@ -55,11 +55,28 @@ func (l *Ledger) dbOptions() db.Options {
 	return db.Options{
 		Dir: l.statePath(), Genesis: l.dir.Genesis, Log: stateLog{l.log.wal(), l.log.epochs},
 		Base: l.oldestBase, CacheBytes: int(l.settings.CacheBytes), FreeBytes: l.fsys.FreeBytes,
+		Migrating:  l.migrationProgress(),
 		Leaderless: l.settings.Engine != datadir.OwnEngine,
 		Tables: db.Tables{
 			Nodes: l.nodeRows, Snapshots: l.snapshotRows, Evidence: l.evidenceRows,
 			Denied: l.deniedRows,
 		},
+	}
+}
+
+// migrationProgress reports the beginning and the end of a migration of the state, and its progress
+// every second. A state that takes no noticeable time is migrated silently.
+func (l *Ledger) migrationProgress() juno.Progress {
+	const noticeableBalances, noticeableEntries = 10_000, 100_000
+	var shown time.Time
+	return func(done, total int) {
+		if total < noticeableBalances && l.log.wal().LastIndex() < noticeableEntries ||
+			done < total && time.Since(shown) < time.Second {
+			return
+		}
+		shown = time.Now()
+		l.warn(fmt.Sprintf("migrating %s to the format of this release: %d of %d balances",
+			l.dir.StatePath(), done, total))
 	}
 }
 

@@ -62,6 +62,7 @@ var arrows = map[string]string{
 	"db/state/internal/lanes": "",
 
 	"db/internal/books":   ". internal/journal",
+	"db/internal/history": ".",
 	"db/internal/columns": ".",
 	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
@@ -75,7 +76,8 @@ var arrows = map[string]string{
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
-	"db": ". db/audit db/hopper db/internal/books db/sql db/state " +
+	"db": ". db/audit db/hopper db/internal/history " +
+		"db/internal/books db/sql db/state " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",

@@ -1,0 +1,251 @@
+package history
+
+import (
+	"bytes"
+	"encoding/binary"
+	"hash/maphash"
+	"sort"
+	"sync"
+
+	"juno"
+)
+
+// buffer holds the changes that are in no segment yet. It has no pointers for the garbage collector
+// to follow. One goroutine adds, and any number read.
+type buffer struct {
+	first juno.Index
+	seed  maphash.Seed
+
+	mu sync.RWMutex
+	contents
+	// table finds keys: it has 32 bits of the hash, and the number of the key plus 1. Its length is
+	// a power of two.
+	table []uint64
+
+	order keyOrder
+}
+
+// contents are the slices of a buffer. All but keys are only appended to.
+type contents struct {
+	// changes has, in the order of the log, the number of the key (4), the distance from the first
+	// entry (uvarint) and the value (bytes).
+	changes []byte
+	count   int
+	names   []byte // the keys (bytes)
+	keys    []bufferKey
+	lists   []uint32 // offsets in changes
+}
+
+// bufferKey is a key and where its changes are.
+type bufferKey struct {
+	name  uint32 // offset in names
+	count uint32
+	// list is an offset in lists, with space up to the next power of two. For a single change it is
+	// the offset in changes.
+	list uint32
+}
+
+// newBuffer returns an empty buffer, with space for as much as another one holds.
+func newBuffer(first juno.Index, like *buffer) *buffer {
+	spare := func(n int) int { return n + n/8 }
+	return &buffer{
+		first: first, seed: maphash.MakeSeed(), table: make([]uint64, max(len(like.table), 16)),
+		contents: contents{
+			changes: make([]byte, 0, spare(len(like.changes))),
+			names:   make([]byte, 0, spare(len(like.names))),
+			keys:    make([]bufferKey, 0, spare(len(like.keys))),
+			lists:   make([]uint32, 0, spare(len(like.lists))),
+		},
+	}
+}
+
+func (b *buffer) begin() juno.Index { return b.first }
+
+// bytes returns about how much memory the contents take, with the table and the order.
+func (b *buffer) bytes() int {
+	const keyBytes = 12 + 16 + 4
+	return len(b.changes) + len(b.names) + keyBytes*len(b.keys) + 4*len(b.lists)
+}
+
+func (c *contents) name(key uint32) []byte {
+	name, _ := cutBytes(c.names[c.keys[key].name:])
+	return name
+}
+
+// find returns the place of a key in the table, which is empty if the buffer lacks it.
+func (b *buffer) find(key []byte) (place *uint64, hash uint64) {
+	hash = maphash.Bytes(b.seed, key) >> 32
+	for i := hash; ; i++ {
+		place = &b.table[i&uint64(len(b.table)-1)]
+		if *place == 0 || *place>>32 == hash && bytes.Equal(b.name(uint32(*place)-1), key) {
+			return place, hash
+		}
+	}
+}
+
+// add appends a change. The caller holds b.mu.
+func (b *buffer) add(c *Change) {
+	offset := uint32(len(b.changes))
+	place, hash := b.find(c.Key)
+	if *place == 0 {
+		b.keys = append(b.keys, bufferKey{uint32(len(b.names)), 1, offset})
+		b.names = juno.AppendBytes(b.names, c.Key)
+		*place = hash<<32 | uint64(len(b.keys))
+	} else {
+		b.extend(&b.keys[uint32(*place)-1], offset)
+	}
+	b.changes = binary.LittleEndian.AppendUint32(b.changes, uint32(*place)-1)
+	b.changes = binary.AppendUvarint(b.changes, uint64(c.Index-b.first))
+	b.changes = juno.AppendBytes(b.changes, c.Value)
+	if b.count++; 4*len(b.keys) > 3*len(b.table) {
+		b.grow()
+	}
+}
+
+// extend adds a change to the list of a key, and moves the list if it is full.
+func (b *buffer) extend(k *bufferKey, offset uint32) {
+	if k.count&(k.count-1) == 0 {
+		moved := uint32(len(b.lists))
+		if k.count == 1 {
+			b.lists = append(b.lists, k.list)
+		} else {
+			b.lists = append(b.lists, b.lists[k.list:k.list+k.count]...)
+		}
+		b.lists, k.list = append(b.lists, make([]uint32, k.count)...), moved
+	}
+	b.lists[k.list+k.count] = offset
+	k.count++
+}
+
+func (b *buffer) grow() {
+	old := b.table
+	b.table = make([]uint64, 2*len(old))
+	mask := uint64(len(b.table) - 1)
+	for _, e := range old {
+		if e == 0 {
+			continue
+		}
+		i := e >> 32
+		for b.table[i&mask] != 0 {
+			i++
+		}
+		b.table[i&mask] = e
+	}
+}
+
+// decode returns the change at an offset without its key, the number of that, and the next offset.
+func (b *buffer) decode(changes []byte, offset int) (c Change, key uint32, next int) {
+	distance, rest := cutUvarint(changes[offset+4:])
+	c.Index = b.first + juno.Index(distance)
+	c.Value, rest = cutBytes(rest)
+	return c, binary.LittleEndian.Uint32(changes[offset:]), len(changes) - len(rest)
+}
+
+// keyChanges are the changes that one key had when it was looked up. It needs no lock.
+type keyChanges struct {
+	b             *buffer
+	name, changes []byte
+	list          []uint32 // nil for a single change
+	bufferKey
+}
+
+// changesOf returns the changes of a key. The caller holds b.mu.
+func (b *buffer) changesOf(key uint32) keyChanges {
+	k := keyChanges{b: b, name: b.name(key), changes: b.changes, bufferKey: b.keys[key]}
+	if k.count > 1 {
+		k.list = b.lists[k.bufferKey.list:][:k.count]
+	}
+	return k
+}
+
+func (k *keyChanges) at(i int) Change {
+	offset := k.bufferKey.list
+	if k.list != nil {
+		offset = k.list[i]
+	}
+	c, _, _ := k.b.decode(k.changes, int(offset))
+	c.Key = k.name
+	return c
+}
+
+// upto returns how many of the changes are not after an entry.
+func (k *keyChanges) upto(at juno.Index) int {
+	n := int(k.count)
+	if n == 0 || at < k.b.first {
+		return 0
+	}
+	if k.at(n-1).Index <= at {
+		return n
+	}
+	return sort.Search(n-1, func(i int) bool { return k.at(i).Index > at })
+}
+
+// lookUp returns the changes of a key, none if the buffer lacks it.
+func (b *buffer) lookUp(key []byte) keyChanges {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	if place, _ := b.find(key); *place != 0 {
+		return b.changesOf(uint32(*place) - 1)
+	}
+	return keyChanges{}
+}
+
+// before implements source.
+func (b *buffer) before(key []byte, at juno.Index, all *[]Change) (Change, error) {
+	k := b.lookUp(key)
+	n := k.upto(at)
+	if n == 0 {
+		return Change{}, nil
+	}
+	for i := max(0, n-chunkChanges); all != nil && i < n; i++ {
+		*all = append(*all, k.at(i))
+	}
+	return k.at(n - 1), nil
+}
+
+// cursor implements source.
+func (b *buffer) cursor(s *scan) cursor {
+	c := &bufferCursor{b: b, scan: s}
+	if s.single {
+		c.enter(b.lookUp(s.start))
+	} else {
+		c.keys = b.sorted(s.start, s.prefix)
+	}
+	return c
+}
+
+// bufferCursor reads the changes of a buffer in order of key and index.
+type bufferCursor struct {
+	b *buffer
+	*scan
+	keys      sortedKeys
+	key       keyChanges
+	at, end   int // the changes of key that are left
+	returning Change
+}
+
+func (c *bufferCursor) enter(k keyChanges) {
+	c.key, c.at, c.end = k, 0, k.upto(c.upto)
+	if c.newest {
+		c.at = max(c.end-1, 0)
+	} else if c.from > 0 {
+		c.at = k.upto(c.from - 1)
+	}
+}
+
+func (c *bufferCursor) next() (*Change, error) {
+	for c.at >= c.end {
+		c.b.mu.RLock()
+		key, ok := c.keys.next(&c.b.contents)
+		if ok {
+			c.enter(c.b.changesOf(key))
+		}
+		c.b.mu.RUnlock()
+		if !ok {
+			return nil, nil
+		}
+	}
+	c.returning = c.key.at(c.at)
+	c.at++
+	return &c.returning, nil
+}

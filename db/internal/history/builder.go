@@ -1,0 +1,95 @@
+package history
+
+import (
+	"bytes"
+
+	"juno"
+)
+
+// builtSegmentsMax bounds the tables that a Builder has open, and so its memory.
+const builtSegmentsMax = 1024
+
+// Builder writes a whole history from changes that come in order of key and index.
+type Builder struct {
+	store    Store
+	base     juno.Index
+	length   juno.Index // of a segment, in entries
+	segments []*writer
+	images   []*writer
+	newest   Change // of the current key
+	image    int    // the first that lacks the current key
+}
+
+// NewBuilder begins a history from base up to the entry last. Its segments have about that many
+// entries, and it has about that many keys.
+func NewBuilder(s Store, layout Layout, base, last juno.Index, entries, keys int) *Builder {
+	b := &Builder{store: s, base: base}
+	b.length = max(juno.Index(entries), (last-base)/builtSegmentsMax+1)
+	sizes := layout.withDefaults()
+	table := func(first, last juno.Index) *writer {
+		return &writer{span: span{first, last}, layout: sizes, put: s.Put}
+	}
+	b.images = append(b.images, table(0, base))
+	for end := base; end < last; {
+		first := end + 1
+		end = min(end+b.length, last)
+		b.segments = append(b.segments, table(first, end))
+		const entryChanges = 2 // of a transfer
+		since := end - b.images[len(b.images)-1].last
+		if end == last || entryChanges*since >= juno.Index(imageChanges*keys) {
+			b.images = append(b.images, table(0, end))
+		}
+	}
+	return b
+}
+
+// Add appends a change, which is not after the last entry.
+func (b *Builder) Add(c Change) error {
+	if !bytes.Equal(c.Key, b.newest.Key) {
+		if err := b.fillImages(^juno.Index(0)); err != nil {
+			return err
+		}
+		b.newest, b.image = Change{Key: append(b.newest.Key[:0], c.Key...)}, 0
+	}
+	if err := b.fillImages(c.Index); err != nil {
+		return err
+	}
+	b.newest.Index, b.newest.Value = c.Index, append(b.newest.Value[:0], c.Value...)
+	if c.Index <= b.base {
+		return nil
+	}
+	return b.segments[(c.Index-b.base-1)/b.length].add(&c)
+}
+
+// fillImages adds the newest change of the current key, if any, to the images before an entry.
+func (b *Builder) fillImages(before juno.Index) error {
+	for ; b.image < len(b.images) && b.images[b.image].last < before; b.image++ {
+		if b.newest.Value == nil {
+			continue
+		}
+		if err := b.images[b.image].add(&b.newest); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Finish makes the history durable. It exists only when all of it does, and after a crash the same
+// history must be built again.
+func (b *Builder) Finish() error {
+	if err := b.fillImages(^juno.Index(0)); err != nil {
+		return err
+	}
+	all := append(b.images, b.segments...)
+	for _, w := range all {
+		if err := w.finish(); err != nil {
+			return err
+		}
+	}
+	if len(all) > 1 {
+		if err := link(b.store, all[1:]...); err != nil {
+			return err
+		}
+	}
+	return link(b.store, all[0])
+}

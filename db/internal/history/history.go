@@ -1,0 +1,206 @@
+package history
+
+import (
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"slices"
+	"sort"
+	"sync/atomic"
+
+	"juno"
+)
+
+// The first bytes of the keys that a history writes to its store.
+const (
+	SpaceLinks    = 'O'
+	SpacePages    = 'P'
+	SpaceUnsealed = 'U'
+)
+
+// Store holds records. Each has the index of an entry, and is visible from there on. Put and Sync
+// are called by one goroutine at a time, beside any number of readers.
+type Store interface {
+	// Get returns a value, which is the caller's, or nil.
+	Get(key []byte, at juno.Index) ([]byte, error)
+	// Scan yields the records from start on that have its first byte, in order of their keys.
+	Scan(start []byte, at juno.Index, yield func(key, value []byte) bool) error
+	// Put takes a record with its bytes. It need not be readable before Sync.
+	Put(key, value []byte, at juno.Index) error
+	// Sync makes all records durable.
+	Sync() error
+	// Damaged returns the error for records that are missing or malformed.
+	Damaged(error) error
+}
+
+// Layout has the sizes of a history. The zero value of a field stands for its default.
+type Layout struct {
+	// PageBytes and BlockPages are part of the format: only tests set them.
+	PageBytes, BlockPages int
+	// SealChanges is the least that Save makes a segment of, in a small ledger.
+	SealChanges int
+	// BufferBytes is the size of a full buffer. There are two while one is sealed.
+	BufferBytes int
+	// IndexBytes is the memory for cached indexes.
+	IndexBytes int
+}
+
+const (
+	pageBytes   = 1920 // two fit a block of badger's
+	blockPages  = 64
+	sealChanges = 16 << 10
+	// bufferBytesMax keeps offsets within 32 bits, and a seal short.
+	bufferBytesMin, bufferBytesMax = 2 << 20, 256 << 20
+	indexBytesMin                  = 1 << 20
+	// imageChanges is how many changes per key lie between two images. Reading a state costs up to
+	// that many times more than reading an image; images take that many times less disk than
+	// segments.
+	imageChanges = 4
+	// segmentsPerImage is about how many segments Save makes between two images at most.
+	segmentsPerImage = 64
+)
+
+// LayoutFor returns the layout that takes about that much memory.
+func LayoutFor(bytes int) Layout {
+	return Layout{
+		BufferBytes: min(max(bytes/3, bufferBytesMin), bufferBytesMax),
+		IndexBytes:  max(bytes/3, indexBytesMin),
+	}
+}
+
+func (l Layout) withDefaults() *Layout {
+	return &Layout{
+		cmp.Or(l.PageBytes, pageBytes), cmp.Or(l.BlockPages, blockPages),
+		cmp.Or(l.SealChanges, sealChanges), cmp.Or(l.BufferBytes, bufferBytesMin),
+		cmp.Or(l.IndexBytes, indexBytesMin),
+	}
+}
+
+// History is the changes from a base on. One goroutine calls Add, Full and Save; all other methods
+// are safe for concurrent use, and show what was added before they were called.
+type History struct {
+	store   Store
+	layout  *Layout
+	layers  atomic.Pointer[layers]
+	indexes indexCache
+
+	live  *buffer
+	saved int // bytes of the changes of live that are in the store
+}
+
+// layers is the parts of a history at one time. It never changes, except for its last buffer.
+type layers struct {
+	images  []*table // ascending; the first is the base
+	sources []source // from the entry after the base: segments, then one or two buffers
+}
+
+// imagesUpto returns how many images are not after an entry.
+func (l *layers) imagesUpto(at juno.Index) int {
+	return sort.Search(len(l.images), func(i int) bool { return l.images[i].last > at })
+}
+
+// imageAt returns the newest image up to an entry, nil before the base.
+func (l *layers) imageAt(at juno.Index) *table {
+	if n := l.imagesUpto(at); n > 0 {
+		return l.images[n-1]
+	}
+	return nil
+}
+
+// sourceAt returns the place of the source with an entry, -1 up to the base.
+func (l *layers) sourceAt(at juno.Index) int {
+	return sort.Search(len(l.sources), func(i int) bool { return l.sources[i].begin() > at }) - 1
+}
+
+// between returns the sources with the entries from to upto.
+func (l *layers) between(from, upto juno.Index) []source {
+	if from > upto {
+		return nil
+	}
+	return l.sources[max(l.sourceAt(from), 0) : l.sourceAt(upto)+1]
+}
+
+// Exists reports whether a Builder has finished a history that begins at base.
+func Exists(s Store, base juno.Index) (bool, error) {
+	link, err := s.Get(span{0, base}.appendKey(nil, SpaceLinks), base)
+	return link != nil, err
+}
+
+// Open returns the history from base up to an entry at which it was saved or built.
+func Open(s Store, layout Layout, base, at juno.Index) (*History, error) {
+	h := &History{store: s, layout: layout.withDefaults()}
+	h.indexes.bytesMax = h.layout.IndexBytes
+	tables, err := h.readLinks(at)
+	if err != nil {
+		return nil, err
+	}
+	l, end := &layers{}, base
+	for _, t := range tables {
+		if !t.isImage() {
+			end = max(end, t.last)
+		}
+	}
+	h.live = newBuffer(end+1, &buffer{})
+	l.sources = []source{h.live}
+	for _, t := range slices.Backward(tables) {
+		// Of the tables that end at one entry the image comes last here.
+		switch {
+		case t.isImage() && (t.last == end || endsAt(l.sources, t.last)):
+			l.images = append(l.images, t)
+		case !t.isImage() && t.last == end && t.first > base && t.first <= t.last:
+			l.sources, end = append(l.sources, t), t.first-1
+		}
+	}
+	if end != base || len(l.images) == 0 || l.images[len(l.images)-1].last != base {
+		return nil, s.Damaged(fmt.Errorf("the balances up to entry %d are missing", end))
+	}
+	slices.Reverse(l.images)
+	slices.Reverse(l.sources)
+	h.layers.Store(l)
+	return h, h.loadUnsealed(at)
+}
+
+// endsAt reports whether the last of some sources is a segment that ends with an entry.
+func endsAt(sources []source, last juno.Index) bool {
+	t, ok := sources[len(sources)-1].(*table)
+	return ok && t.last == last
+}
+
+// readLinks returns the complete tables up to an entry, in order of their last and first entries.
+func (h *History) readLinks(at juno.Index) (tables []*table, err error) {
+	var malformed error
+	err = h.store.Scan([]byte{SpaceLinks}, at, func(key, value []byte) bool {
+		count, n := binary.Uvarint(value)
+		if len(key) != 1+8+8 || n != len(value) {
+			malformed = h.store.Damaged(fmt.Errorf("malformed record %.80q", key))
+			return false
+		}
+		t := &table{h: h, count: count}
+		t.last = juno.Index(binary.BigEndian.Uint64(key[1:]))
+		t.first = juno.Index(binary.BigEndian.Uint64(key[1+8:]))
+		if t.last <= at {
+			tables = append(tables, t)
+		}
+		return true
+	})
+	return tables, errors.Join(err, malformed)
+}
+
+// Add appends changes, which follow all others in the log. It copies them.
+func (h *History) Add(changes []Change) {
+	h.live.mu.Lock()
+	defer h.live.mu.Unlock()
+	for i := range changes {
+		h.live.add(&changes[i])
+	}
+}
+
+// Full reports whether Save should be called to bound the memory.
+func (h *History) Full() bool { return h.live.bytes() >= h.layout.BufferBytes }
+
+// Keys returns the number of keys in the newest image.
+func (h *History) Keys() int {
+	images := h.layers.Load().images
+	return int(images[len(images)-1].count)
+}

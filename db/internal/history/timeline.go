@@ -1,0 +1,108 @@
+package history
+
+import (
+	"bytes"
+	"slices"
+	"sort"
+
+	"juno"
+)
+
+// chunkChanges is about how many changes of a key a Timeline reads at a time.
+const chunkChanges = 256
+
+// Timeline reads the changes of one key, in the order of the log or in reverse.
+type Timeline struct {
+	h          *History
+	key        []byte
+	from, to   juno.Index // the entries that are left to read
+	descending bool
+	chunk      []Change // in reading order
+	used       int
+}
+
+// Timeline returns the changes that the entries [from, to) made to a key.
+func (h *History) Timeline(key []byte, from, to juno.Index, descending bool) *Timeline {
+	from = max(from, h.layers.Load().sources[0].begin())
+	return &Timeline{h: h, key: key, from: from, to: to, descending: descending}
+}
+
+// Next returns the next change; its value is nil at the end.
+func (t *Timeline) Next() (Change, error) {
+	for t.used == len(t.chunk) {
+		if t.from >= t.to {
+			return Change{}, nil
+		}
+		t.chunk, t.used = t.chunk[:0], 0
+		load := t.loadOldest
+		if t.descending {
+			load = t.loadNewest
+		}
+		if err := load(t.h.layers.Load()); err != nil {
+			return Change{}, err
+		}
+	}
+	t.used++
+	return t.chunk[t.used-1], nil
+}
+
+// loadNewest reads the last changes that are left, or skips entries that have none.
+func (t *Timeline) loadNewest(l *layers) error {
+	s := l.sources[l.sourceAt(t.to-1)]
+	if _, err := s.before(t.key, t.to-1, &t.chunk); err != nil {
+		return err
+	}
+	if len(t.chunk) == 0 {
+		c, err := l.latest(t.key, s.begin()-1)
+		t.to = min(c.Index+1, s.begin())
+		return err
+	}
+	t.to = t.chunk[0].Index
+	t.chunk = slices.DeleteFunc(t.chunk, func(c Change) bool { return c.Index < t.from })
+	slices.Reverse(t.chunk)
+	return nil
+}
+
+// loadOldest reads the first changes that are left, or skips entries that have none.
+func (t *Timeline) loadOldest(l *layers) error {
+	i := l.sourceAt(t.from)
+	changes := l.sources[i].cursor(&scan{
+		prefix: t.key, start: t.key, from: t.from, upto: t.to - 1, single: true,
+	})
+	for len(t.chunk) < chunkChanges {
+		c, err := changes.next()
+		if err != nil {
+			return err
+		}
+		if c == nil || !bytes.Equal(c.Key, t.key) {
+			return t.leave(l, i)
+		}
+		t.chunk, t.from = append(t.chunk, Change{t.key, c.Index, c.Value}), c.Index+1
+	}
+	return nil
+}
+
+// leave goes on after a source. Where that had no change and ends with an image, it also skips the
+// images that have no newer one.
+func (t *Timeline) leave(l *layers, source int) (err error) {
+	if source+1 == len(l.sources) {
+		t.from = t.to
+		return nil
+	}
+	t.from = l.sources[source+1].begin()
+	later := l.images[l.imagesUpto(t.from-1):max(l.imagesUpto(t.to-1), l.imagesUpto(t.from-1))]
+	if len(t.chunk) > 0 || l.imageAt(t.from-1).last != t.from-1 {
+		return nil
+	}
+	unchanged := sort.Search(len(later), func(i int) bool {
+		var c Change
+		if err == nil {
+			c, err = later[i].before(t.key, later[i].last, nil)
+		}
+		return c.Index >= t.from
+	})
+	if unchanged > 0 {
+		t.from = later[unchanged-1].last + 1
+	}
+	return err
+}

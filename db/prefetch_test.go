@@ -1,0 +1,85 @@
+package db
+
+import (
+	"fmt"
+	"math/rand"
+	"testing"
+
+	"juno/db/state"
+)
+
+// reopenedAccounts returns a ledger with a cold cache, whose log has entries that it has not
+// applied: transfers between its accounts, and to new ones.
+func reopenedAccounts(t *testing.T, accounts, cacheBytes int) (*writer, *Ledger) {
+	w, rng := newWriter(), rand.New(rand.NewSource(6))
+	name := func(i int) string { return fmt.Sprintf("customer%05d", i) }
+	for i := range accounts {
+		w.transfer("bank", name(i), 100)
+	}
+	o := w.options(t.TempDir())
+	o.CacheBytes, o.layout.PageBytes, o.layout.BlockPages = cacheBytes, 0, 0
+	l := mustOpen(t, o)
+	mustApply(t, l, w.log.entries...)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	for range 4 * prefetchEntries {
+		w.transfer(name(rng.Intn(accounts)), name(rng.Intn(accounts+accounts/10)), 1+rng.Intn(60))
+	}
+	return w, mustOpen(t, o)
+}
+
+// A cache that is far too small evicts what was prefetched, and what is not projected yet.
+func TestPrefetchChangesNoResult(t *testing.T) {
+	w, l := reopenedAccounts(t, 3000, 1)
+	m := &model{machine: state.NewMachine(), elements: newModel(t, w.genesis, false).elements}
+	var fx state.Effects
+	from := int(l.Applied())
+	results := mustApply(t, l, w.log.entries[from:]...)
+	for i := range w.log.entries {
+		want, err := m.machine.Apply(m, &w.log.entries[i], &fx)
+		if err != nil || i >= from && results[i-from] != want {
+			t.Fatalf("entry %d: %v, or not %+v", i+1, err, want)
+		}
+		for _, w := range fx.Writes {
+			m.elements[string(w.Key)] = append([]byte(nil), w.After...)
+		}
+	}
+	m.note()
+	if _, got, err := l.StateHash(t.Context()); err != nil || got != m.hashes[0] {
+		t.Errorf("state hash %s, %v, want %s", got.Short(), err, m.hashes[0].Short())
+	}
+}
+
+func TestPrefetchLeavesNoMiss(t *testing.T) {
+	w, l := reopenedAccounts(t, 3000, 4<<20)
+	entries := w.log.entries[l.Applied():][:200]
+	l.prefetcher.misses = 1
+	if err := l.prefetch(entries); err != nil || l.prefetcher.misses < 600 {
+		t.Fatalf("%d elements were read, %v", l.prefetcher.misses, err)
+	}
+	l.prefetcher.misses = 0
+	for i := range entries {
+		if _, err := l.apply(&entries[i]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if n := l.prefetcher.misses; n > 3 { // the key, the currency and the ledger's constants
+		t.Errorf("%d misses after the prefetch", n)
+	}
+}
+
+func TestMissesWarmTheCache(t *testing.T) {
+	const accounts = 3000
+	w, l := reopenedAccounts(t, accounts, 4<<20)
+	for _, e := range w.log.entries[l.Applied():][:700] {
+		mustApply(t, l, e)
+	}
+	for i := range accounts {
+		name := fmt.Sprintf("customer%05d", i)
+		if !l.cache.has(state.AppendAccountKey(nil, name)) ||
+			!l.cache.has(state.AppendBalanceKey(nil, name, state.DefaultCurrency)) {
+			t.Fatalf("the cache lacks %s", name)
+		}
+	}
+}
