@@ -47,6 +47,7 @@ func CompareWithReplay(
 		return f, err
 	}
 	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
+	o.noColumns = true
 	c := &comparison{ctx: ctx, to: head}
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o, copies, filepath.Join(scratch, "replay"))

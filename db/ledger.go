@@ -65,6 +65,8 @@ type Options struct {
 	// Smaller in tests, so that tables are flushed and compacted, and balances sealed.
 	memTableBytes int64
 	layout        history.Layout
+	blockEntries  int  // of a column block; fewer in tests
+	noColumns     bool // no column block is built or read
 }
 
 // Defaults of Options.
@@ -111,6 +113,9 @@ type Ledger struct {
 	epochs    atomic.Pointer[[]epoch]
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
 	annotated atomic.Uint64 // no later entry has anything for the indexes
+
+	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
+	columns *columnBlocks
 
 	readings readings
 	modules  moduleTables
@@ -242,6 +247,7 @@ func (l *Ledger) Check(ctx context.Context) error {
 // it only lets go of what it can.
 func (l *Ledger) Close() error {
 	l.closeOnce.Do(func() {
+		l.columns.stop()
 		l.closeErr = l.projector.stop()
 		failure := l.Err()
 		l.closed.Store(true)

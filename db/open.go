@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"juno"
+	"juno/db/internal/columns"
 	"juno/db/internal/history"
 	"juno/db/state"
 	"juno/vfs"
@@ -64,6 +65,9 @@ func withDefaults(o Options) Options {
 	}
 	if o.layout == (history.Layout{}) {
 		o.layout = history.LayoutFor(o.CacheBytes / historyShare)
+	}
+	if o.blockEntries == 0 {
+		o.blockEntries = columns.BlockEntries()
 	}
 	if o.memTableBytes == 0 {
 		o.memTableBytes = memTableFor(o.Dir)
@@ -136,6 +140,7 @@ func begin(
 	}
 	failed := func(err error) { _ = l.fail(err) }
 	s.log.failed.Store(&failed)
+	l.startColumns()
 	go l.projector.run()
 	return l, nil
 }

@@ -76,6 +76,7 @@ func (p *projector) advance(head juno.Index) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.head = head
+	p.l.columns.projected(head)
 	p.release()
 }
 

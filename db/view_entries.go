@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/journal"
@@ -63,15 +64,28 @@ func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], er
 	q := &lookup{labels: true, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
 	}}
-	entries, err := v.opScan(scan.Range, scan.TransferID, q, scan.Source, scan.Target,
-		scan.Account)
+	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Source, scan.Target, scan.Account)
 	if err != nil {
 		return nil, err
+	}
+	if blocks, err := v.blocksOf(columns.Transfers, &plan); err != nil {
+		return nil, err
+	} else if blocks != nil {
+		return v.blockTransfers(blocks, &scan), nil
 	}
 	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
 		return v.transferRows(rows, e, &scan)
 	}
-	return rowsOfEntries(v, entries, scan.Descending, rows), nil
+	return rowsOfEntries(v, v.entriesOf(&plan), scan.Descending, rows), nil
+}
+
+// wantsTransfer reports whether a scan asks for a movement of the journal entry at a place.
+func wantsTransfer(scan *sql.TransferScan, source, target, reference string, place int) bool {
+	return (scan.Source == "" || source == scan.Source) &&
+		(scan.Target == "" || target == scan.Target) &&
+		(scan.Account == "" || source == scan.Account || target == scan.Account) &&
+		(scan.Reference == "" || reference == scan.Reference) &&
+		(scan.Entry == 0 || scan.Entry == place+1)
 }
 
 // transferRows appends the movements of an entry that the scan asks for. To drop the others here
@@ -80,11 +94,7 @@ func (v *view) transferRows(
 	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
 ) ([]sql.TransferRow, error) {
 	add := func(op *state.Op, place int, date journal.Date) error {
-		if scan.Source != "" && op.Source != scan.Source ||
-			scan.Target != "" && op.Target != scan.Target ||
-			scan.Account != "" && op.Source != scan.Account && op.Target != scan.Account ||
-			scan.Reference != "" && op.Label != scan.Reference ||
-			scan.Entry != 0 && scan.Entry != place+1 {
+		if !wantsTransfer(scan, op.Source, op.Target, op.Label, place) {
 			return nil
 		}
 		scale, err := v.scale(op.Currency)
@@ -116,52 +126,68 @@ func (v *view) transferRows(
 	return rows, nil
 }
 
+// opPlan says which entries can hold the movements that a scan asks for.
+type opPlan struct {
+	r     sql.Range
+	found spans // the candidates in r
+	// account, if not nil, has the entries in r of the least active account that is asked for.
+	account *indexMerge
+}
+
 // opScan returns the entries that can hold the movements asked for.
 func (v *view) opScan(r sql.Range, id string, q *lookup, accounts ...string) (entryScan, error) {
-	if id != "" {
-		index, ok := parseTransferID(id)
-		if !ok {
-			return &pointScan{index: noIndex}, nil
-		}
-		r.From, r.To = max(r.From, index), min(r.To, index+1)
-	}
-	found, err := v.candidates(r, q)
+	p, err := v.planOps(r, id, q, accounts...)
 	if err != nil {
 		return nil, err
 	}
-	all := &spanScan{v: v, r: r, rest: found}
-	if found.count() <= 1 {
-		return all, nil
+	return v.entriesOf(&p), nil
+}
+
+func (v *view) planOps(
+	r sql.Range, id string, q *lookup, accounts ...string,
+) (p opPlan, err error) {
+	if p.r = r; id != "" {
+		index, ok := parseTransferID(id)
+		if !ok {
+			return p, nil
+		}
+		p.r.From, p.r.To = max(r.From, index), min(r.To, index+1)
 	}
-	r.From, r.To = found[0].from, found[len(found)-1].to
-	var best *indexMerge
+	if p.found, err = v.candidates(p.r, q); err != nil || p.found.count() <= 1 {
+		return p, err
+	}
+	p.r.From, p.r.To = p.found[0].from, p.found[len(p.found)-1].to
 	for _, account := range accounts {
 		if account == "" || account == state.TransitAccount { // which has no history
 			continue
 		}
-		m, err := v.accountIndexes(account, r)
+		m, err := v.accountIndexes(account, p.r)
 		if err != nil {
-			return nil, err
+			return p, err
 		}
-		if best == nil || m.count < best.count {
-			best = m
+		if p.account == nil || m.count < p.account.count {
+			p.account = m
 		}
 	}
-	if best == nil {
-		return all, nil
-	}
+	return p, nil
+}
+
+// entriesOf reads the entries of a plan from the log.
+func (v *view) entriesOf(p *opPlan) entryScan {
 	// Reading an entry by its index costs about as much as reading pointCost in a row. Of the
 	// account's entries only the candidates are read, but all of them are stepped over.
-	if best.count*pointCost > uint64(r.To-r.From) || best.count > found.count()*pointCost {
-		return all, nil
+	account, found := p.account, p.found
+	if account == nil || account.count*pointCost > uint64(p.r.To-p.r.From) ||
+		account.count > found.count()*pointCost {
+		return &spanScan{v: v, r: p.r, rest: found}
 	}
 	return v.entriesAt(depthOps, func() (juno.Index, bool, error) {
 		for {
-			if index, ok, err := best.next(); !ok || err != nil || found.has(index) {
+			if index, ok, err := account.next(); !ok || err != nil || found.has(index) {
 				return index, ok, err
 			}
 		}
-	}), nil
+	})
 }
 
 // pointCost is how many entries in a row cost as much as one that is looked up.

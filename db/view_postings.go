@@ -3,6 +3,7 @@ package db
 import (
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/internal/effects"
 	"juno/internal/journal"
@@ -14,10 +15,16 @@ func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	q := &lookup{EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
 	}}
-	entries, err := v.opScan(scan.Range, scan.TransferID, q, scan.Account)
+	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Account)
 	if err != nil {
 		return nil, err
 	}
+	if blocks, err := v.blocksOf(columns.Postings, &plan); err != nil {
+		return nil, err
+	} else if blocks != nil {
+		return v.blockPostings(blocks, &scan, q), nil
+	}
+	entries := v.entriesOf(&plan)
 	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()
 	p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, ordered)}
 	return rowsOfEntries(v, p.carried.along(entries), scan.Descending, p.ofEntry), nil

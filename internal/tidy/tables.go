@@ -63,7 +63,7 @@ var arrows = map[string]string{
 
 	"db/internal/books":   ". internal/journal",
 	"db/internal/history": ".",
-	"db/internal/columns": ".",
+	"db/internal/columns": ". internal/budget internal/journal vfs",
 	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +

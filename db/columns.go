@@ -1,0 +1,114 @@
+package db
+
+import (
+	"context"
+	"fmt"
+	"sync/atomic"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/vfs"
+)
+
+// columnsRoomBytes must be free on the disk for a block to be written, so that the store keeps the
+// space that it needs.
+const columnsRoomBytes = roomBytes + 64<<20
+
+// columnBlocks builds the column blocks of a ledger behind the projector, in a goroutine of its
+// own. Nothing that goes wrong here stops the ledger: queries read the log instead.
+type columnBlocks struct {
+	*columns.Store
+	l       *Ledger
+	entries juno.Index    // of a block
+	due     atomic.Uint64 // the projected entry at which the goroutine has work again
+	nudge   chan struct{} // capacity 1
+	cancel  context.CancelFunc
+	done    chan struct{}
+}
+
+func newColumnBlocks(l *Ledger) *columnBlocks {
+	c := &columnBlocks{
+		l: l, entries: juno.Index(l.options.blockEntries), nudge: make(chan struct{}, 1),
+		done: make(chan struct{}),
+	}
+	c.Store = columns.NewStore(columns.Options{
+		FS: vfs.OS{}, Dir: l.options.Dir, Log: c, BlockEntries: l.options.blockEntries,
+		Writable: c.writable,
+	})
+	return c
+}
+
+// startColumns starts building blocks, unless the options say that the ledger has none.
+func (l *Ledger) startColumns() {
+	if l.options.noColumns {
+		return
+	}
+	c := newColumnBlocks(l)
+	var ctx context.Context
+	ctx, c.cancel = context.WithCancel(context.Background())
+	c.due.Store(uint64(l.base + c.entries))
+	c.projected(l.Applied())
+	l.columns = c
+	go c.run(ctx)
+}
+
+// projected tells the goroutine the newest projected entry. It does not block.
+func (c *columnBlocks) projected(head juno.Index) {
+	if c == nil || uint64(head) < c.due.Load() {
+		return
+	}
+	c.due.Store(uint64(head + c.entries/2))
+	select {
+	case c.nudge <- struct{}{}:
+	default:
+	}
+}
+
+func (c *columnBlocks) run(ctx context.Context) {
+	defer close(c.done)
+	for {
+		select {
+		case <-c.nudge:
+			_ = c.Build(ctx, c.l.projector.projected()+1) // the next time tries again
+		case <-c.l.stopped:
+			return
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// stop ends the goroutine. The rows that are in no file are read from the log after the next start.
+func (c *columnBlocks) stop() {
+	if c != nil {
+		c.cancel()
+		<-c.done
+	}
+}
+
+func (c *columnBlocks) writable() error {
+	if err := c.l.Err(); err != nil {
+		return err
+	}
+	if freeBytes := c.l.options.FreeBytes; freeBytes != nil {
+		if free, err := freeBytes(c.l.options.Dir); err != nil {
+			return err
+		} else if free < columnsRoomBytes {
+			return fmt.Errorf("%w: %d MiB free", ErrFull, free>>20)
+		}
+	}
+	return c.l.store.checkPath()
+}
+
+// Bounds implements columns.Log.
+func (c *columnBlocks) Bounds() (first, end juno.Index) {
+	return c.l.FirstEntry(), c.l.projector.projected() + 1
+}
+
+// Pos implements columns.Log.
+func (c *columnBlocks) Pos(index juno.Index) (juno.Pos, error) { return c.l.options.Log.Pos(index) }
+
+// Follow implements columns.Log.
+func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.Index) error {
+	return c.Read(ctx, b, to)
+}

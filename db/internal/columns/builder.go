@@ -1,0 +1,280 @@
+package columns
+
+import (
+	"cmp"
+	"slices"
+	"sync/atomic"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+const (
+	// BlockEntriesMax bounds the entries of a block. A block also ends with the entry with which it
+	// reaches that many transfers, twice as many postings, or blockTextBytesMax.
+	BlockEntriesMax   = 8192
+	blockTextBytesMax = 512 << 10
+)
+
+var blockEntries atomic.Int64
+
+// BlockEntries returns the entries per block of a ledger that is opened now.
+func BlockEntries() int { return cmp.Or(int(blockEntries.Load()), BlockEntriesMax) }
+
+// SetBlockEntries gives the ledgers that are opened until restore small blocks. It is for tests.
+func SetBlockEntries(n int) (restore func()) {
+	before := blockEntries.Swap(int64(n))
+	return func() { blockEntries.Store(before) }
+}
+
+// Statement is a journal entry, or a command of another language, with the money that it moved.
+type Statement struct {
+	Entry                  int
+	Time                   juno.Millis
+	Date                   journal.Date // 0 for the day of Time
+	Actor, Reference, Memo string
+	Transfers              []Transfer
+	Postings               []Posting // none stands for the debit and the credit of each transfer
+}
+
+// Transfer is a movement of money between two accounts.
+type Transfer struct {
+	Op                       int
+	Kind                     uint8 // a state.OpKind
+	Source, Target, Currency string
+	Amount                   juno.Amount
+	Label                    string // its reference, if its statement has none
+}
+
+// Posting is a debit or a credit.
+type Posting struct {
+	Op, TransferOp    int
+	Debit             bool
+	Account, Currency string
+	Amount            juno.Amount
+}
+
+// Builder collects the rows of consecutive entries for a block. It keeps no string that it gets.
+type Builder struct {
+	names      *names
+	from, next juno.Index
+	entriesMax int
+	err        error // the first
+
+	ints                           [transferAmount][]int64
+	transferAmounts, storedAmounts amountList
+	references, memos, labels      textList
+	postings                       int
+
+	recent     [dictionaries]uint32 // the code that each gave last
+	day        journal.Date
+	dayBegin   juno.Millis
+	intEncoder intEncoder
+	amounts    [2]Amounts
+}
+
+func newBuilder(n *names, from juno.Index, entriesMax int) *Builder {
+	return &Builder{names: n, from: from, next: from, entriesMax: entriesMax}
+}
+
+// reset begins the next block.
+func (b *Builder) reset() {
+	for i := range b.ints {
+		b.ints[i] = b.ints[i][:0]
+	}
+	b.transferAmounts.reset()
+	b.storedAmounts.reset()
+	b.references.reset()
+	b.memos.reset()
+	b.labels.reset()
+	b.from, b.postings = b.next, 0
+}
+
+// Next returns the entry that is added next.
+func (b *Builder) Next() juno.Index { return b.next }
+
+// Limit returns the entry before which the block ends at the latest. It is Next if it is full.
+func (b *Builder) Limit() juno.Index {
+	bytes := len(b.references.bytes) + len(b.memos.bytes) + len(b.labels.bytes) +
+		exactBytes*(len(b.transferAmounts.others)+len(b.storedAmounts.others))
+	if len(b.ints[transferOp]) >= b.entriesMax || b.postings >= 2*b.entriesMax ||
+		bytes >= blockTextBytesMax {
+		return b.next
+	}
+	return b.from + juno.Index(b.entriesMax)
+}
+
+// Advance says that the entries before next are complete. It must not pass Limit as it was before
+// the last of them.
+func (b *Builder) Advance(next juno.Index) { b.next = next }
+
+// Add adds a statement of the entry Next. One that moved no money is left out.
+func (b *Builder) Add(s *Statement) {
+	if len(s.Transfers)+len(s.Postings) == 0 {
+		return
+	}
+	stored := s.Postings
+	if s.twoSided() {
+		stored = nil
+		b.postings += 2 * len(s.Transfers)
+	}
+	b.put(statementIndex, int64(b.next))
+	b.put(statementEntry, int64(s.Entry))
+	b.put(statementTime, int64(s.Time))
+	b.put(statementDate, int64(b.dateOf(s)))
+	b.put(statementActor, b.recentCode(actorNames, s.Actor))
+	b.put(statementTransfers, int64(len(s.Transfers)))
+	b.put(statementPostings, int64(len(stored)))
+	b.references.add(s.Reference)
+	b.memos.add(s.Memo)
+	for i := range s.Transfers {
+		t, step := &s.Transfers[i], 0
+		if len(stored) < len(s.Postings) {
+			step = s.Postings[2*i+1].Op - t.Op
+		}
+		b.put(transferOp, int64(t.Op))
+		b.put(transferCreditStep, int64(step))
+		b.put(transferSource, b.code(accountNames, t.Source))
+		b.put(transferTarget, b.code(accountNames, t.Target))
+		b.put(transferKind, int64(t.Kind))
+		b.put(transferCurrency, b.recentCode(currencyNames, t.Currency))
+		b.transferAmounts.add(t.Amount)
+		b.labels.add(t.Label)
+	}
+	for i := range stored {
+		p, side := &stored[i], int64(1)
+		if p.Debit {
+			side = 0
+		}
+		b.put(postingOp, int64(p.Op))
+		b.put(postingTransferOp, int64(p.TransferOp))
+		b.put(postingAccount, b.code(accountNames, p.Account))
+		b.put(postingSide, side)
+		b.put(postingCurrency, b.recentCode(currencyNames, p.Currency))
+		b.storedAmounts.add(p.Amount)
+	}
+	b.postings += len(stored)
+}
+
+// twoSided reports whether the postings are the debit and the credit of each transfer.
+func (s *Statement) twoSided() bool {
+	if len(s.Postings) != 2*len(s.Transfers) {
+		return len(s.Postings) == 0
+	}
+	for i := range s.Postings {
+		p, t := &s.Postings[i], &s.Transfers[i/2]
+		placed := p.Debit && p.Op == t.Op && p.Account == t.Source
+		if i%2 == 1 {
+			placed = !p.Debit && p.Account == t.Target
+		}
+		if !placed || p.TransferOp != t.Op || p.Currency != t.Currency || !p.Amount.Equal(t.Amount) {
+			return false
+		}
+	}
+	return true
+}
+
+func (b *Builder) put(s section, v int64) { b.ints[s] = append(b.ints[s], v) }
+
+func (b *Builder) code(which int, text string) int64 {
+	code, err := b.names.code(which, text)
+	if err != nil && b.err == nil {
+		b.err = err
+	}
+	return int64(code)
+}
+
+// recentCode is code for texts that seldom change from row to row.
+func (b *Builder) recentCode(which int, text string) int64 {
+	if d := &b.names.of[which]; d.Len() == 0 || d.Text(b.recent[which]) != text {
+		b.recent[which] = uint32(b.code(which, text))
+	}
+	return int64(b.recent[which])
+}
+
+func (b *Builder) dateOf(s *Statement) journal.Date {
+	const dayMillis = 24 * 60 * 60 * 1000
+	if s.Date != 0 {
+		return s.Date
+	}
+	if b.day == 0 || s.Time < b.dayBegin || s.Time >= b.dayBegin+dayMillis {
+		b.day = journal.DateOf(s.Time)
+		b.dayBegin = juno.Millis(b.day.Time().UnixMilli())
+	}
+	return b.day
+}
+
+// encode returns the rows so far as a block in memory, which overwrites buffer. The same rows and
+// codes always give the same bytes.
+func (b *Builder) encode(buffer []byte, mark namesMark, c *chain) (*block, error) {
+	if b.err != nil {
+		return nil, b.err
+	}
+	described := b.describe()
+	described.names = mark
+	directory := make([]byte, 8*sections)
+	data := described.appendHeader(buffer[:0], directory, c)
+	for s := range sections {
+		start := len(data)
+		data = b.appendSection(data, s)
+		little.PutUint32(directory[8*s:], uint32(len(data)-start))
+		little.PutUint32(directory[8*s+4:], checksum(data[start:]))
+	}
+	described.appendHeader(data[:0], directory, c)
+	encoded, _, err := parseHeader(data)
+	if err != nil {
+		return nil, err
+	}
+	encoded.data = data
+	return encoded, nil
+}
+
+func (b *Builder) appendSection(data []byte, s section) []byte {
+	texts := &b.labels
+	switch s {
+	case transferAmount, postingAmount:
+		return b.intEncoder.appendAmounts(data, &b.amounts[s-transferAmount])
+	case statementReference:
+		texts = &b.references
+	case statementMemo:
+		texts = &b.memos
+	case transferLabel:
+	default:
+		return b.intEncoder.append(data, b.ints[s])
+	}
+	return append(b.intEncoder.append(data, texts.marks), texts.bytes...)
+}
+
+// describe returns the fields of the header, and scales the amounts.
+func (b *Builder) describe() *block {
+	highest := func(s section) int64 { _, hi := bounds(b.ints[s]); return hi }
+	d := &block{
+		from: b.from, to: b.next, statements: uint32(len(b.ints[statementIndex])),
+		transfers: uint32(len(b.ints[transferOp])), storedPostings: uint32(len(b.ints[postingOp])),
+		postings: uint32(b.postings), entryMax: highest(statementEntry),
+		opMax: max(highest(transferOp)+highest(transferCreditStep), highest(postingOp)),
+		scale: uint8(bestScale(&b.transferAmounts, &b.storedAmounts)),
+	}
+	d.timeMin, d.timeMax = bounds(b.ints[statementTime])
+	d.dateMin, d.dateMax = bounds(b.ints[statementDate])
+	b.transferAmounts.scaled(&b.amounts[0], int(d.scale))
+	b.storedAmounts.scaled(&b.amounts[1], int(d.scale))
+	var currencies []int64
+	var amounts []juno.Amount
+	for i, s := range []section{transferCurrency, postingCurrency} {
+		if a := &b.amounts[i]; len(a.Units) > 0 {
+			lo, hi := bounds(b.ints[s])
+			currencies = append(currencies, lo, hi)
+			lo, hi = bounds(a.Units)
+			amounts = append(amounts, amountOf(lo, a.Scale), amountOf(hi, a.Scale))
+			amounts = append(amounts, a.Exact...)
+		}
+	}
+	if len(amounts) > 0 {
+		lo, hi := bounds(currencies)
+		d.currency, d.oneCurrency = uint32(lo), lo == hi
+		d.amountMin = slices.MinFunc(amounts, juno.Amount.Cmp)
+		d.amountMax = slices.MaxFunc(amounts, juno.Amount.Cmp)
+	}
+	return d
+}

@@ -1,0 +1,392 @@
+package columns
+
+import (
+	"cmp"
+	"io"
+
+	"juno/vfs"
+)
+
+// decoder makes the columns of a table from the sections of blocks. Its first error stays until the
+// next block, and what it decodes after one is of no use but has the right length.
+type decoder struct {
+	fsys  vfs.FS
+	names *names
+	table Table
+	batch Batch
+	err   error
+
+	block    *block
+	header   []byte
+	file     vfs.File
+	fileName string
+
+	// How many rows of the table each statement has: each, or if that is 0, counts.
+	counted                   bool
+	each                      int
+	counts, transfers, stored []uint32
+
+	headerBuffer []byte
+	buffers      [4][]byte // of any section, and of the three with texts
+	runs         []int64
+	ints         [3][]int64
+	codes        [3][]uint32
+	texts        [3]Texts
+	amounts      [2]Amounts
+	references   []byte // where labels are mixed with them
+}
+
+func (d *decoder) fail(err error) {
+	if d.err == nil {
+		d.err = err
+	}
+}
+
+func (d *decoder) close() {
+	if d.file != nil {
+		_ = d.file.Close() // it was only read
+	}
+	d.file, d.fileName = nil, ""
+}
+
+// memory returns the bytes that the decoder holds.
+func (d *decoder) memory() int {
+	n := 4*(cap(d.counts)+cap(d.transfers)+cap(d.stored)) + 8*cap(d.runs) + cap(d.references) +
+		d.batch.Amounts.memory() + d.amounts[0].memory() + d.amounts[1].memory()
+	for c := range Count {
+		n += 8*cap(d.batch.Ints[c]) + 4*cap(d.batch.Codes[c]) + d.batch.Texts[c].memory()
+	}
+	for i := range d.ints {
+		n += 8*cap(d.ints[i]) + 4*cap(d.codes[i]) + d.texts[i].memory()
+	}
+	for _, b := range d.buffers {
+		n += cap(b)
+	}
+	return n
+}
+
+// decode decodes some columns of a block into d.batch.
+func (d *decoder) decode(b *block, columns Set) error {
+	if d.block != b || d.err != nil {
+		d.begin(b)
+	}
+	d.batch.Rows = b.rows(d.table)
+	for c := Column(0); c < Count && d.err == nil; c++ {
+		if columns.Has(c) {
+			d.column(c)
+		}
+	}
+	return d.err
+}
+
+// begin reads the header of a block.
+func (d *decoder) begin(b *block) {
+	d.block, d.err, d.counted = b, nil, false
+	if b.data == nil && b.file != d.fileName {
+		d.close()
+		if d.file, d.err = d.fsys.Open(b.file); d.err != nil {
+			d.file = nil
+			return
+		}
+		d.fileName = b.file
+	}
+	header, sum, err := checkedHeader(d.read(&d.headerBuffer, 0, int64(b.headerBytes)))
+	if d.header = header; err != nil || sum != b.headerSum {
+		d.fail(errMalformed)
+	}
+}
+
+// read returns a part of the block, in buffer if it comes from a file.
+func (d *decoder) read(buffer *[]byte, offset, size int64) []byte {
+	if offset+size > int64(d.block.size) {
+		d.fail(errMalformed)
+		return nil
+	}
+	if d.block.data != nil {
+		return d.block.data[offset : offset+size]
+	}
+	*buffer = resize(*buffer, int(size))
+	if n, err := d.file.ReadAt(*buffer, d.block.offset+offset); n < len(*buffer) {
+		d.fail(cmp.Or(err, io.ErrUnexpectedEOF))
+	}
+	return *buffer
+}
+
+// section returns the checked bytes of a section. Unless they are texts, the next call overwrites
+// them.
+func (d *decoder) section(s section) []byte {
+	if d.err != nil {
+		return nil
+	}
+	p := locate(d.header, s)
+	b := d.read(&d.buffers[max(s, postingAmount)-postingAmount], p.offset, p.size)
+	if checksum(b) != p.sum {
+		d.fail(errMalformed)
+	}
+	return b
+}
+
+// list decodes the n integers of a section into dst.
+func list[T integer](d *decoder, dst *[]T, b []byte, n uint32) []T {
+	*dst = resize(*dst, int(n))
+	if rest, err := decodeInts(*dst, b, &d.runs); err != nil || len(rest) > 0 {
+		d.fail(errMalformed)
+	}
+	return *dst
+}
+
+// count finds out how many rows each statement has.
+func (d *decoder) count() {
+	if d.counted {
+		return
+	}
+	b, each := d.block, 1+int(d.table)
+	d.counted, d.each = true, 0
+	transfers := d.section(statementTransfers)
+	if v, ok := constant(transfers); ok && v == 1 && b.transfers == b.statements &&
+		(d.table == Transfers || b.storedPostings == 0 && b.postings == 2*b.transfers) {
+		d.each = each
+		return
+	}
+	list(d, &d.transfers, transfers, b.statements)
+	list(d, &d.stored, d.section(statementPostings), b.statements)
+	d.counts = resize(d.counts, int(b.statements))
+	var allTransfers, allStored, allRows uint64
+	for i, n := range d.transfers {
+		rows := uint64(each) * uint64(n)
+		if d.table == Postings && d.stored[i] > 0 {
+			rows = uint64(d.stored[i])
+		}
+		d.counts[i] = uint32(rows)
+		allTransfers, allStored = allTransfers+uint64(n), allStored+uint64(d.stored[i])
+		allRows += rows
+	}
+	if allTransfers != uint64(b.transfers) || allStored != uint64(b.storedPostings) ||
+		allRows != uint64(d.batch.Rows) {
+		d.fail(errMalformed)
+	}
+}
+
+// spread gives each row the value of its statement.
+func spread[T integer](d *decoder, dst *[]T, values []T) {
+	*dst = resize(*dst, d.batch.Rows)
+	switch rows := *dst; {
+	case d.err != nil:
+	case d.each == 1:
+		copy(rows, values)
+	case d.each == 2:
+		interleave(rows, values, values)
+	default:
+		at := 0
+		for i, n := range d.counts {
+			for end := at + int(n); at < end; at++ {
+				rows[at] = values[i]
+			}
+		}
+	}
+}
+
+func interleave[T integer](dst, even, odd []T) {
+	odd = odd[:len(even)]
+	for i, v := range even {
+		pair := dst[2*i : 2*i+2 : 2*i+2]
+		pair[0], pair[1] = v, odd[i]
+	}
+}
+
+// ofStatements decodes a column that the rows of a statement share.
+func ofStatements[T integer](d *decoder, dst *[]T, scratch *[3][]T, s section) {
+	d.count()
+	b := d.section(s)
+	if _, same := constant(b); same || d.each == 1 {
+		list(d, dst, b, uint32(d.batch.Rows))
+		return
+	}
+	spread(d, dst, list(d, &scratch[0], b, d.block.statements))
+}
+
+// merge makes a column of postings from the values of the two sides of each transfer, and those of
+// the stored postings.
+func merge[T integer](d *decoder, dst *[]T, debits, credits, stored []T) {
+	d.count()
+	*dst = resize(*dst, d.batch.Rows)
+	rows := *dst
+	if d.err != nil {
+		return
+	}
+	if len(stored) == 0 {
+		interleave(rows, debits, credits)
+		return
+	}
+	at, transfer, posting := 0, 0, 0
+	for i, n := range d.stored {
+		end := transfer + int(d.transfers[i])
+		for ; n == 0 && transfer < end; transfer, at = transfer+1, at+2 {
+			rows[at], rows[at+1] = debits[transfer], credits[transfer]
+		}
+		for transfer = end; n > 0; n, posting, at = n-1, posting+1, at+1 {
+			rows[at] = stored[posting]
+		}
+	}
+}
+
+func ofTransfers[T integer](d *decoder, dst *[]T, s section) []T {
+	return list(d, dst, d.section(s), d.block.transfers)
+}
+
+func ofStored[T integer](d *decoder, dst *[]T, s section) []T {
+	if d.block.storedPostings == 0 {
+		return nil
+	}
+	return list(d, dst, d.section(s), d.block.storedPostings)
+}
+
+// column decodes a column. One that the table does not have is left alone.
+func (d *decoder) column(c Column) {
+	ints, codes := &d.batch.Ints[c], &d.batch.Codes[c]
+	switch c {
+	case LogIndex:
+		ofStatements(d, ints, &d.ints, statementIndex)
+	case Entry:
+		ofStatements(d, ints, &d.ints, statementEntry)
+	case CommittedAt:
+		ofStatements(d, ints, &d.ints, statementTime)
+	case Date:
+		ofStatements(d, ints, &d.ints, statementDate)
+	case Actor:
+		ofStatements(d, codes, &d.codes, statementActor)
+	case Memo:
+		d.statementTexts(&d.batch.Texts[c], statementMemo)
+	default:
+		if d.table == Transfers {
+			d.transferColumn(c, ints, codes)
+		} else {
+			d.postingColumn(c, ints, codes)
+		}
+	}
+	if names := d.names.dictionary(c); names != nil && !below(*codes, names.Len()) {
+		d.fail(errMalformed)
+	}
+}
+
+// below reports whether all codes are below n, without a branch for each.
+func below(codes []uint32, n int) bool {
+	var a, b int64
+	last := int64(n) - 1
+	for ; len(codes) >= 4; codes = codes[4:] {
+		a |= (last - int64(codes[0])) | (last - int64(codes[1]))
+		b |= (last - int64(codes[2])) | (last - int64(codes[3]))
+	}
+	for _, code := range codes {
+		a |= last - int64(code)
+	}
+	return a|b >= 0
+}
+
+func (d *decoder) transferColumn(c Column, ints *[]int64, codes *[]uint32) {
+	switch c {
+	case Op:
+		ofTransfers(d, ints, transferOp)
+	case SourceName:
+		ofTransfers(d, codes, transferSource)
+	case TargetName:
+		ofTransfers(d, codes, transferTarget)
+	case Kind:
+		ofTransfers(d, codes, transferKind)
+	case Currency:
+		ofTransfers(d, codes, transferCurrency)
+	case Amount:
+		d.amountList(&d.batch.Amounts, transferAmount, d.block.transfers)
+	case Reference:
+		t, references, labels := &d.batch.Texts[c], &d.texts[1], &d.texts[2]
+		d.statementTexts(references, statementReference)
+		d.fail(labels.decode(d.section(transferLabel), d.batch.Rows, &d.runs))
+		switch {
+		case d.err != nil:
+		case len(labels.Bytes) == 0:
+			*t, *references = *references, *t
+		case len(references.Bytes) == 0:
+			*t, *labels = *labels, *t
+		default:
+			t.Bytes = d.references
+			t.either(references, labels)
+			d.references = t.Bytes
+		}
+	}
+}
+
+func (d *decoder) postingColumn(c Column, ints *[]int64, codes *[]uint32) {
+	switch c {
+	case Op:
+		debits := ofTransfers(d, &d.ints[0], transferOp)
+		credits := ofTransfers(d, &d.ints[1], transferCreditStep)
+		for i, op := range debits {
+			credits[i] += op
+		}
+		merge(d, ints, debits, credits, ofStored(d, &d.ints[2], postingOp))
+	case TransferOp:
+		ops := ofTransfers(d, &d.ints[0], transferOp)
+		merge(d, ints, ops, ops, ofStored(d, &d.ints[2], postingTransferOp))
+	case Account:
+		merge(d, codes, ofTransfers(d, &d.codes[0], transferSource),
+			ofTransfers(d, &d.codes[1], transferTarget), ofStored(d, &d.codes[2], postingAccount))
+	case Side:
+		for side := range uint32(2) {
+			d.codes[side] = resize(d.codes[side], int(d.block.transfers))
+			fill(d.codes[side], side)
+		}
+		merge(d, codes, d.codes[0], d.codes[1], ofStored(d, &d.codes[2], postingSide))
+	case Currency:
+		currencies := ofTransfers(d, &d.codes[0], transferCurrency)
+		merge(d, codes, currencies, currencies, ofStored(d, &d.codes[2], postingCurrency))
+	case Amount:
+		d.postingAmounts()
+	case Reference:
+		d.statementTexts(&d.batch.Texts[c], statementReference)
+	}
+}
+
+func (d *decoder) statementTexts(t *Texts, s section) {
+	if d.count(); d.each == 1 {
+		d.fail(t.decode(d.section(s), d.batch.Rows, &d.runs))
+		return
+	}
+	shared := &d.texts[0]
+	d.fail(shared.decode(d.section(s), int(d.block.statements), &d.runs))
+	t.Bytes = shared.Bytes
+	spread(d, &t.Starts, shared.Starts)
+	spread(d, &t.Ends, shared.Ends)
+}
+
+func (d *decoder) amountList(a *Amounts, s section, n uint32) {
+	d.fail(a.decode(d.section(s), int(n), int(d.block.scale), &d.runs))
+}
+
+func (d *decoder) postingAmounts() {
+	a, moved, stored := &d.batch.Amounts, &d.amounts[0], &d.amounts[1]
+	d.amountList(moved, transferAmount, d.block.transfers)
+	d.amountList(stored, postingAmount, d.block.storedPostings)
+	a.Scale, a.ExactRows, a.Exact = moved.Scale, a.ExactRows[:0], a.Exact[:0]
+	merge(d, &a.Units, moved.Units, moved.Units, stored.Units)
+	if d.err != nil || len(moved.Exact)+len(stored.Exact) == 0 {
+		return
+	}
+	// The exact amounts of both lists are numbered from 1, and their numbers merged like a column.
+	number := uint32(0)
+	for i := range d.amounts {
+		d.codes[i] = resize(d.codes[i], len(d.amounts[i].Units))
+		clear(d.codes[i])
+		for _, row := range d.amounts[i].ExactRows {
+			number++
+			d.codes[i][row] = number
+		}
+	}
+	moved.Exact = append(moved.Exact, stored.Exact...)
+	merge(d, &d.codes[2], d.codes[0], d.codes[0], d.codes[1])
+	for row, number := range d.codes[2] {
+		if number > 0 {
+			a.ExactRows = append(a.ExactRows, uint32(row))
+			a.Exact = append(a.Exact, moved.Exact[number-1])
+		}
+	}
+}

@@ -1,0 +1,201 @@
+package columns
+
+import (
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"hash/maphash"
+	"math"
+	"sync/atomic"
+	"unsafe"
+)
+
+// dictionary numbers texts in the order in which they were added. One goroutine adds. A copy of the
+// struct is a snapshot, which any goroutine may read meanwhile.
+type dictionary struct {
+	bytes []byte   // never overwritten
+	ends  []uint32 // of each text in bytes
+	// slots is a hash table with linear probing, at most half full: 0, or 1 more than a code.
+	slots []atomic.Uint32
+}
+
+var hashSeed = maphash.MakeSeed()
+
+func newDictionary(texts ...string) *dictionary {
+	d := &dictionary{}
+	for _, text := range texts {
+		d.add(text)
+	}
+	return d
+}
+
+// The dictionaries that are the same for all ledgers. The codes of kinds are those of state.OpKind.
+var kinds, sides = newDictionary("transfer", "issue", "redeem"), newDictionary("D", "C")
+
+// Len implements Dictionary.
+func (d *dictionary) Len() int { return len(d.ends) }
+
+// Text implements Dictionary. It does not allocate.
+func (d *dictionary) Text(code uint32) string {
+	start := uint32(0)
+	if code > 0 {
+		start = d.ends[code-1]
+	}
+	return stringOf(d.bytes[start:d.ends[code]])
+}
+
+// stringOf returns bytes that do not change as a string.
+func stringOf(b []byte) string { return unsafe.String(unsafe.SliceData(b), len(b)) }
+
+// Code implements Dictionary.
+func (d *dictionary) Code(text string) (uint32, bool) {
+	if len(d.slots) == 0 {
+		return 0, false
+	}
+	mask := uint64(len(d.slots) - 1)
+	for i := maphash.String(hashSeed, text); ; i++ {
+		slot := d.slots[i&mask].Load()
+		if slot == 0 {
+			return 0, false
+		}
+		if int(slot) <= len(d.ends) && d.Text(slot-1) == text { // or it came after the snapshot
+			return slot - 1, true
+		}
+	}
+}
+
+// add adds a text that is not there yet.
+func (d *dictionary) add(text string) uint32 {
+	code := d.push(text)
+	if 2*len(d.ends) > len(d.slots) {
+		d.index()
+	} else {
+		d.slots[freeSlot(d, d.slots, code, (*atomic.Uint32).Load)].Store(code + 1)
+	}
+	return code
+}
+
+// push adds a text without entering it into the hash table.
+func (d *dictionary) push(text string) uint32 {
+	d.bytes = append(d.bytes, text...)
+	d.ends = append(d.ends, uint32(len(d.bytes)))
+	return uint32(len(d.ends) - 1)
+}
+
+// freeSlot returns where the text of a code belongs, -1 if the table has it already.
+func freeSlot[T any](d *dictionary, slots []T, code uint32, load func(*T) uint32) int {
+	text, mask := d.Text(code), uint64(len(slots)-1)
+	for i := maphash.String(hashSeed, text); ; i++ {
+		slot := load(&slots[i&mask])
+		if slot == 0 {
+			return int(i & mask)
+		}
+		if d.Text(slot-1) == text {
+			return -1
+		}
+	}
+}
+
+// index makes a new hash table, and reports whether the texts are distinct.
+func (d *dictionary) index() bool {
+	size := 16
+	for size < 2*len(d.ends) {
+		size *= 2
+	}
+	slots := make([]uint32, size) // nobody sees it yet, and atomic stores are slow
+	for code := range uint32(len(d.ends)) {
+		at := freeSlot(d, slots, code, func(slot *uint32) uint32 { return *slot })
+		if at < 0 {
+			return false
+		}
+		slots[at] = code + 1
+	}
+	d.slots = unsafe.Slice((*atomic.Uint32)(unsafe.Pointer(&slots[0])), size)
+	return true
+}
+
+// The dictionaries of a ledger.
+const (
+	accountNames = iota
+	currencyNames
+	actorNames
+	dictionaries
+)
+
+// namesBytesMax bounds the file of the dictionaries, so that offsets fit 32 bits.
+const namesBytesMax = math.MaxUint32
+
+var (
+	errNamesFull   = errors.New("columns: the dictionaries are full")
+	errUnknownName = errors.New("columns: the log has a name that the dictionary lacks")
+)
+
+// namesMark identifies the start of the file of the dictionaries: its length and its checksum.
+type namesMark struct{ bytes, sum uint32 }
+
+func (m namesMark) after(records []byte) namesMark {
+	return namesMark{m.bytes + uint32(len(records)), crc32.Update(m.sum, castagnoli, records)}
+}
+
+// names are the dictionaries of a ledger. Their file has a record for each text: four times its
+// length plus the number of its dictionary (uvarint), and the text.
+type names struct {
+	of      [dictionaries]dictionary
+	written namesMark
+	pending []byte // the records after written
+	frozen  bool   // of a snapshot
+}
+
+// snapshot returns the dictionaries as they are now.
+func (n *names) snapshot() *names { return &names{of: n.of, frozen: true} }
+
+// code returns the code of a text, which it adds if it is new.
+func (n *names) code(which int, text string) (uint32, error) {
+	if code, ok := n.of[which].Code(text); ok {
+		return code, nil
+	}
+	if n.frozen {
+		return 0, errUnknownName
+	}
+	if int64(n.written.bytes)+int64(len(n.pending)+len(text)) > namesBytesMax-binary.MaxVarintLen64 {
+		return 0, errNamesFull
+	}
+	n.pending = append(binary.AppendUvarint(n.pending, uint64(4*len(text)+which)), text...)
+	return n.of[which].add(text), nil
+}
+
+// push adds the texts of some records of the file. The hash tables are made by index.
+func (n *names) push(records []byte) error {
+	for len(records) > 0 {
+		head, size := binary.Uvarint(records)
+		if size <= 0 || head%4 >= dictionaries || head/4 > uint64(len(records)-size) {
+			return errMalformed
+		}
+		end := size + int(head/4)
+		n.of[head%4].push(stringOf(records[size:end]))
+		records = records[end:]
+	}
+	return nil
+}
+
+// index reports whether the texts of each dictionary are distinct.
+func (n *names) index() bool {
+	return n.of[accountNames].index() && n.of[currencyNames].index() && n.of[actorNames].index()
+}
+
+// dictionary returns the dictionary of a column, nil if it has none.
+func (n *names) dictionary(c Column) *dictionary {
+	switch c {
+	case SourceName, TargetName, Account:
+		return &n.of[accountNames]
+	case Currency:
+		return &n.of[currencyNames]
+	case Actor:
+		return &n.of[actorNames]
+	case Kind:
+		return kinds
+	case Side:
+		return sides
+	}
+	return nil
+}

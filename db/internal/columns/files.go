@@ -1,0 +1,284 @@
+package columns
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"sort"
+	"strings"
+
+	"juno"
+	"juno/vfs"
+)
+
+// Blocks are appended to segment files, and the dictionaries to a file of their own. Nothing is
+// synced: a header has the checksums of its sections and of the dictionaries, so whatever a crash
+// leaves is either found to be whole or made again.
+
+const (
+	segmentSuffix = ".col"
+	namesFile     = "COLUMNS.dict"
+	// segmentBlocks is how many blocks a segment file has, which are removed together.
+	segmentBlocks = 128
+)
+
+// Files returns which of the names in a directory are those of a store, in an order in which they
+// can be copied while it is written.
+func Files(names []string) []string {
+	files := segmentsOf(names)
+	if slices.Contains(names, namesFile) {
+		files = append(files, namesFile)
+	}
+	return files
+}
+
+func segmentsOf(names []string) (segments []string) {
+	for _, name := range names {
+		if strings.HasSuffix(name, segmentSuffix) {
+			segments = append(segments, name)
+		}
+	}
+	slices.Sort(segments)
+	return segments
+}
+
+func (s *Store) path(name string) string { return filepath.Join(s.o.Dir, name) }
+
+// segmentPath returns the file of the segment that begins with an entry.
+func (s *Store) segmentPath(from juno.Index) string {
+	return s.path(fmt.Sprintf("%020d%s", from, segmentSuffix))
+}
+
+// list makes s.blocks the usable blocks, and returns the first entry of the log.
+func (s *Store) list(ctx context.Context) (juno.Index, error) {
+	if err := ctx.Err(); err != nil {
+		return 0, err
+	}
+	first, end := s.o.Log.Bounds()
+	if s.open != nil && s.open.from < first {
+		s.forget()
+	}
+	if !s.listed {
+		blocks, err := s.readHeaders(ctx, first, end)
+		if err != nil {
+			return 0, err
+		}
+		s.blocks, s.listed = blocks, true
+	}
+	for len(s.blocks) > 0 && s.blocks[0].to <= first {
+		file := s.blocks[0].file
+		s.blocks = s.blocks[1:]
+		if (len(s.blocks) == 0 || s.blocks[0].file != file) && s.o.Writable() == nil {
+			_ = s.o.FS.Remove(file) // or removeUnused does it
+		}
+	}
+	return first, nil
+}
+
+// readHeaders returns the consecutive blocks from the start of the log on that belong to that log.
+func (s *Store) readHeaders(ctx context.Context, first, end juno.Index) ([]*block, error) {
+	names, err := s.o.FS.List(s.o.Dir)
+	if err != nil {
+		return nil, err
+	}
+	var blocks []*block
+	var hashes []juno.Hash // after each block
+	follows := func(b *block, c *chain) bool {
+		n := len(blocks)
+		switch {
+		case b.to > end || b.offset == 0 && b.file != s.segmentPath(b.from):
+			return false
+		case b.from <= first: // those before it are not needed, and may have gaps
+			blocks, hashes = blocks[:0], hashes[:0]
+		case n == 0 || b.from != blocks[n-1].to || c.before != hashes[n-1]:
+			return false
+		}
+		blocks, hashes = append(blocks, b), append(hashes, c.after)
+		return true
+	}
+	for _, name := range segmentsOf(names) {
+		if err := errors.Join(ctx.Err(), s.readSegment(s.path(name), follows)); err != nil {
+			return nil, err
+		}
+	}
+	// A chain hash stands for all entries before it.
+	foreign := func(i int) bool {
+		if blocks[i].to <= first {
+			return false
+		}
+		pos, errPos := s.o.Log.Pos(blocks[i].to - 1)
+		err = errors.Join(err, errPos)
+		return pos.Hash != hashes[i]
+	}
+	if n := len(blocks); n > 0 && foreign(n-1) {
+		blocks = blocks[:sort.Search(n, foreign)]
+	}
+	return blocks, err
+}
+
+// openFile opens a file. One that cannot be read is nil, unless that will pass.
+func (s *Store) openFile(name string) (f vfs.File, size int64, err error) {
+	info, err := s.o.FS.Stat(name)
+	if err == nil {
+		f, err = s.o.FS.Open(name)
+	}
+	if err == nil {
+		return f, info.Bytes, nil
+	}
+	if vfs.IsShortage(err) {
+		return nil, 0, err
+	}
+	return nil, 0, nil
+}
+
+// readSegment yields the blocks of a file up to the first whose header or length is wrong.
+func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error {
+	f, size, err := s.openFile(name)
+	if f == nil {
+		return err
+	}
+	defer f.Close()
+	header := make([]byte, headerBytesMax)
+	for offset := int64(0); offset < size; {
+		n, _ := f.ReadAt(header, offset) // what is missing makes it malformed
+		b, c, err := parseHeader(header[:n])
+		if err != nil {
+			break
+		}
+		b.file, b.offset = name, offset
+		if offset += int64(b.size); offset > size || !yield(b, &c) {
+			break
+		}
+	}
+	return nil
+}
+
+// readNames reads the dictionaries, drops the blocks that were made with others, and begins the
+// open block.
+func (s *Store) readNames(ctx context.Context, first juno.Index) error {
+	f, size, err := s.openFile(s.path(namesFile))
+	if err != nil {
+		return err
+	}
+	n, usable := &names{}, 0
+	if f != nil {
+		defer f.Close()
+	}
+	var records []byte
+	for _, b := range s.blocks {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if b.names.bytes < n.written.bytes || int64(b.names.bytes) > size {
+			break
+		}
+		if records = resize(records, int(b.names.bytes-n.written.bytes)); len(records) > 0 {
+			part := io.NewSectionReader(f, int64(n.written.bytes), int64(len(records)))
+			if _, err := io.ReadFull(part, records); err != nil {
+				break
+			}
+		}
+		before := n.of
+		if n.written.after(records) != b.names || n.push(records) != nil ||
+			b.oneCurrency && int64(b.currency) >= int64(n.of[currencyNames].Len()) {
+			n.of = before
+			break
+		}
+		n.written, usable = b.names, usable+1
+	}
+	if !n.index() {
+		n, usable = &names{}, 0
+	}
+	s.blocks, s.names = s.blocks[:usable:usable], n
+	s.open = newBuilder(n, s.stored(first), s.o.BlockEntries)
+	return nil
+}
+
+// seal writes the open block, and begins the next one.
+func (s *Store) seal() error {
+	if err := s.o.Writable(); err != nil {
+		return err
+	}
+	c, err := s.chainOf(s.open.from, s.open.next)
+	if err != nil {
+		return err
+	}
+	n := s.names
+	mark := n.written.after(n.pending)
+	b, err := s.open.encode(s.buffer, mark, c)
+	if err != nil {
+		return err
+	}
+	s.buffer, b.data, b.file = b.data, nil, s.segmentPath(b.from)
+	if all := s.blocks; len(all) > 0 {
+		last := all[len(all)-1]
+		if len(all) < segmentBlocks || all[len(all)-segmentBlocks].file != last.file {
+			b.file, b.offset = last.file, last.offset+int64(last.size)
+		}
+	}
+	err = s.write(s.path(namesFile), int64(n.written.bytes), n.pending, true)
+	if err == nil {
+		err = s.write(b.file, b.offset, s.buffer, true)
+	}
+	if errors.Is(err, errLost) {
+		s.forget()
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	n.written, n.pending = mark, n.pending[:0]
+	s.blocks, s.newest = append(s.blocks, b), nil
+	s.open.reset()
+	if b.offset == 0 || !s.cleaned {
+		s.cleaned = s.removeUnused() == nil
+	}
+	return nil
+}
+
+var errLost = errors.New("columns: a file was removed or cut short")
+
+// write writes data into a file that has everything before offset. If the data is last, the file
+// ends with it.
+func (s *Store) write(name string, offset int64, data []byte, last bool) (err error) {
+	var f vfs.File
+	info, err := s.o.FS.Stat(name)
+	switch missing := errors.Is(err, fs.ErrNotExist); {
+	case missing && (offset > 0 || !last) || err == nil && info.Bytes < offset:
+		return errLost
+	case missing:
+		f, err = s.o.FS.Create(name)
+	case err == nil:
+		f, err = s.o.FS.OpenReadWrite(name)
+	}
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, f.Close()) }()
+	if last && info.Bytes > offset {
+		if err := f.Truncate(offset); err != nil {
+			return err
+		}
+	}
+	_, err = f.WriteAt(data, offset)
+	return err
+}
+
+// removeUnused removes the segment files that have none of the blocks.
+func (s *Store) removeUnused() error {
+	names, err := s.o.FS.List(s.o.Dir)
+	used := map[string]bool{}
+	for _, b := range s.blocks {
+		used[b.file] = true
+	}
+	for _, name := range segmentsOf(names) {
+		if !used[s.path(name)] {
+			err = errors.Join(err, s.o.FS.Remove(s.path(name)))
+		}
+	}
+	return err
+}
