@@ -81,9 +81,12 @@ func (s *store) value(item *badger.Item, b []byte) ([]byte, error) {
 		return item.ValueCopy(b)
 	}
 	want := int(valueBytes(item))
-	txn := s.badger.NewTransactionAt(item.Version(), false)
-	defer txn.Discard()
 	prefix := appendChunkPrefix(nil, item.Key(), item.Version())
+	txn, err := s.read(prefix, item.Version())
+	if err != nil {
+		return nil, err
+	}
+	defer txn.Discard()
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
 	b = slices.Grow(b[:0], want)

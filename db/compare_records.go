@@ -37,17 +37,21 @@ type changes struct {
 }
 
 func (s *store) newChanges(prefix []byte) *changes {
-	c := &changes{s: s, txn: s.badger.NewTransactionAt(math.MaxUint64, false)}
+	c := &changes{s: s}
 	c.later.s = s
-	c.it = c.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
-	c.it.Rewind()
+	if c.txn, c.err = s.read(prefix, math.MaxUint64); c.err == nil {
+		c.it = c.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
+		c.it.Rewind()
+	}
 	return c
 }
 
 func (c *changes) close() {
 	c.later.close()
-	c.it.Close()
-	c.txn.Discard()
+	if c.it != nil {
+		c.it.Close()
+		c.txn.Discard()
+	}
 }
 
 // next goes to the next change, and reports whether there is one.

@@ -38,8 +38,11 @@ func CopyTables(from, to string) error {
 			if !errors.Is(err, fs.ErrNotExist) {
 				break
 			}
-		} else if same, errList := sameList(from, list); errList != nil || same {
+		} else if same, errList := sameList(from, list); errList != nil {
 			return errList
+		} else if same {
+			// Damage that is found later would be copied again, and never lead to a rebuild.
+			return demandVerification(to)
 		} else {
 			err = errors.New("it is written faster than it can be copied")
 		}

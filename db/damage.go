@@ -2,31 +2,38 @@ package db
 
 import (
 	"bytes"
-	"encoding/binary"
+	"cmp"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strconv"
-	"strings"
+	"slices"
+	"sort"
+	"sync"
+	"sync/atomic"
+	"time"
 
 	badger "github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/options"
 	"github.com/dgraph-io/badger/v4/table"
 )
 
-// Badger opens its tables in goroutines of its own, where a damaged end of one ends the process, at
-// every start again. So the ends are looked at here first. What is damaged elsewhere is found when
-// it is read; where badger reads it by itself, to merge tables, that can end the process, too.
+// Badger does not report damage: a read that meets a damaged block says that there is no such key,
+// an iterator that it is at its end, and a compaction leaves out the rest. So the tables that a
+// store has when it is opened are verified: a block before the first read that needs it
+// (store.read), and all of them in the background and before the first compaction takes effect
+// (store.awaitVerified).
 
-// startsName is the file that counts the starts since the store was last closed. A killed process
-// leaves it as well, so that only several of them in a row are a reason to look at everything.
+// startsName is a file that makes the next start verify all tables before badger runs. It exists
+// while some are unverified, because a compaction that meets a damaged block can end the process.
+// Earlier releases count their starts in it, and verify likewise from startsText on.
 const (
 	startsName = "STARTS"
-	startsMany = 3
+	startsText = "3\n"
 )
+
+// verifiedAtOnce is up to how many memtables' size the tables are verified while opening.
+const verifiedAtOnce = 2
 
 // checkFiles returns an error if anything in a store's directory is no regular file. Badger would
 // wait for a pipe, and write through a link to wherever it leads, and the directory may have come
@@ -47,103 +54,185 @@ func checkFiles(dir string) error {
 	return nil
 }
 
-// checkTables returns an error if a table cannot be opened, or if after many starts without an end
-// any byte of one is damaged.
-func checkTables(o *badger.Options) error {
-	list, err := os.Open(filepath.Join(o.Dir, manifestName))
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil // a new store
-	}
-	if err != nil {
-		return err
-	}
-	defer list.Close()
-	m, _, err := badger.ReplayManifestFile(list, 0, *o)
-	if err != nil {
-		return err
-	}
-	name := filepath.Join(o.Dir, startsName)
-	text, err := os.ReadFile(name)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	starts, _ := strconv.Atoi(strings.TrimSpace(string(text))) // one that cannot be read counts 0
-	for id, t := range m.Tables {
-		file := table.NewFilename(id, o.Dir)
-		if err := checkTable(file, id, t.Compression, starts >= startsMany); err != nil {
-			return fmt.Errorf("%s: %w", file, err)
-		}
-	}
-	if starts >= startsMany {
-		starts = 0
-	}
-	return os.WriteFile(name, []byte(strconv.Itoa(starts+1)+"\n"), 0o600)
+// verifier knows which blocks of a store's tables are still unverified. It is safe for concurrent
+// use.
+type verifier struct {
+	// levels have tables that do not overlap, in the order of their keys. Each table of badger's
+	// level 0 is a level here.
+	levels [][]*tableCheck
+	done   atomic.Bool // all blocks are sound
+	damage atomic.Pointer[error]
+
+	closing    chan struct{}
+	closeOnce  sync.Once
+	background sync.WaitGroup
 }
 
-// checkTable does to a table what badger does when it opens it, and reads all of it if it is told
-// to.
-func checkTable(file string, id uint64, c options.CompressionType, whole bool) (err error) {
-	f, err := os.Open(file)
-	if err != nil {
-		return err
-	}
-	defer f.Close()
-	st, err := f.Stat()
-	if err != nil {
-		return err
-	}
-	if st.Size() == 0 {
-		return errTableEnd
-	}
-	b, unmap, err := mapFile(f, int(st.Size()))
-	if err != nil {
-		return &os.PathError{Op: "map", Path: file, Err: err}
-	}
+// openVerifier returns an error if a table cannot be opened. It verifies all of them if they are
+// small, or if the file startsName asks for it.
+func openVerifier(o *badger.Options) (_ *verifier, err error) {
+	v := &verifier{closing: make(chan struct{})}
 	defer func() {
-		if r := recover(); r != nil {
-			err = errors.New("a block of it is damaged")
+		if err != nil {
+			v.release()
 		}
-		err = errors.Join(err, unmap())
 	}()
-	if err := checkTableEnd(b); err != nil {
-		return err
+	size, err := v.load(o)
+	if err != nil {
+		return nil, err
 	}
-	t, err := table.OpenInMemoryTable(b, id, &table.Options{
-		Compression: c, BlockSize: badger.DefaultOptions("").BlockSize,
-		ChkMode: options.OnBlockRead,
-	})
-	if err != nil || !whole {
-		return err
+	starts := filepath.Join(o.Dir, startsName)
+	if _, err := os.Lstat(starts); err != nil && size > verifiedAtOnce*o.MemTableSize {
+		return v, demandVerification(o.Dir)
 	}
-	return t.VerifyChecksum()
+	for _, t := range slices.Concat(v.levels...) {
+		if err := t.verify(nil); err != nil {
+			return nil, err
+		}
+	}
+	v.done.Store(true)
+	return v, forgetStarts(o.Dir)
 }
 
-var errTableEnd = errors.New("its end is damaged")
+// demandVerification makes the next start of the store in dir verify all tables first.
+func demandVerification(dir string) error {
+	return os.WriteFile(filepath.Join(dir, startsName), []byte(startsText), 0o600)
+}
 
-// checkTableEnd looks at the end of a table: index, length of the index, checksum of the index,
-// length of the checksum.
-func checkTableEnd(b []byte) error {
-	rest, checksum := cutLast(b)
-	rest, index := cutLast(rest)
-	if rest == nil {
-		return errTableEnd
-	}
-	// A message of protocol buffers, whose field 2 is a CRC-32C.
-	sum := crc32.Checksum(index, crc32.MakeTable(crc32.Castagnoli))
-	if want := binary.AppendUvarint([]byte{2 << 3}, uint64(sum)); !bytes.Equal(checksum, want) {
-		return errTableEnd
+func forgetStarts(dir string) error {
+	if err := os.Remove(filepath.Join(dir, startsName)); !errors.Is(err, fs.ErrNotExist) {
+		return err
 	}
 	return nil
 }
 
-// cutLast cuts off bytes that stand before their length. rest is nil where there are fewer.
-func cutLast(b []byte) (rest, last []byte) {
-	if len(b) < 4 {
-		return nil, nil
+// load opens the tables that badger lists, and returns their size.
+func (v *verifier) load(o *badger.Options) (size int64, err error) {
+	list, err := os.Open(filepath.Join(o.Dir, manifestName))
+	if errors.Is(err, fs.ErrNotExist) {
+		return 0, nil // a new store
 	}
-	b, length := b[:len(b)-4], binary.BigEndian.Uint32(b[len(b)-4:])
-	if uint64(length) > uint64(len(b)) {
-		return nil, nil
+	if err != nil {
+		return 0, err
 	}
-	return b[:len(b)-int(length)], b[len(b)-int(length):]
+	defer list.Close()
+	m, _, err := badger.ReplayManifestFile(list, 0, *o)
+	if err != nil {
+		return 0, err
+	}
+	v.levels = make([][]*tableCheck, len(m.Levels))
+	for id, listed := range m.Tables {
+		file := table.NewFilename(id, o.Dir)
+		t, err := openTableCheck(file, id, listed.Compression)
+		if err != nil {
+			return 0, fmt.Errorf("%s: %w", file, err)
+		}
+		if size += t.size; listed.Level == 0 {
+			v.levels = append(v.levels, []*tableCheck{t})
+		} else {
+			v.levels[listed.Level] = append(v.levels[listed.Level], t)
+		}
+	}
+	for _, level := range v.levels {
+		slices.SortFunc(level, func(a, b *tableCheck) int {
+			return cmp.Or(bytes.Compare(a.first, b.first), bytes.Compare(a.last, b.last))
+		})
+	}
+	return size, nil
+}
+
+// err returns the damage that was found.
+func (v *verifier) err() error {
+	if e := v.damage.Load(); e != nil {
+		return *e
+	}
+	return nil
+}
+
+// stop ends the background verification. Nothing reads the store after it.
+func (v *verifier) stop() {
+	v.closeOnce.Do(func() { close(v.closing) })
+	v.background.Wait()
+}
+
+// release gives up the mappings, when badger does not run.
+func (v *verifier) release() {
+	for _, t := range slices.Concat(v.levels...) {
+		t.mu.Lock()
+		_ = t.release() // only read from
+		t.mu.Unlock()
+	}
+}
+
+// read begins a transaction that reads keys with a prefix, and no others, as of a version. Every
+// read of the store begins here.
+func (s *store) read(prefix []byte, version uint64) (*badger.Txn, error) {
+	if err := s.verify(prefix, nil); err != nil {
+		return nil, err
+	}
+	return s.badger.NewTransactionAt(version, false), nil
+}
+
+// verify verifies the blocks that are needed for the keys with a prefix, unless quit is closed
+// before. Damage fails the store.
+func (s *store) verify(prefix []byte, quit <-chan struct{}) error {
+	v := s.verifier
+	if v.done.Load() {
+		return nil
+	}
+	for _, level := range v.levels {
+		i := sort.Search(len(level), func(i int) bool {
+			return compareToPrefix(level[i].last, prefix) >= 0
+		})
+		for ; i < len(level) && compareToPrefix(level[i].first, prefix) <= 0; i++ {
+			select {
+			case <-quit:
+				return ErrClosed
+			default:
+			}
+			if err := level[i].verify(prefix); err != nil {
+				err = damaged(s.dir, err)
+				v.damage.CompareAndSwap(nil, &err)
+				s.log.fail(err)
+				return err
+			}
+		}
+	}
+	if err := v.err(); err != nil {
+		return err
+	}
+	if len(prefix) == 0 && v.done.CompareAndSwap(false, true) && s.checkPath() == nil {
+		_ = forgetStarts(s.dir) // if it stays, the next start is slower
+	}
+	return nil
+}
+
+// verifyInBackground verifies what no read has needed yet.
+func (s *store) verifyInBackground() {
+	v := s.verifier
+	v.background.Go(func() { _ = s.verify(nil, v.closing) }) // damage has failed the store
+}
+
+// awaitVerified is called by a compaction before its tables replace those that it has read. If one
+// is damaged it does not return until nobody reads the store and nobody will open it again.
+func (s *store) awaitVerified() {
+	err := s.verify(nil, nil)
+	if err == nil {
+		return
+	}
+	<-s.verifier.closing
+	for !s.markFailed() {
+		s.log.fail(err) // so that close gives up
+		time.Sleep(time.Second)
+	}
+}
+
+// closeDamaged closes the store if damaged tables have stopped the ledger. Badger itself is sound
+// then, and the directory must be free to be rebuilt.
+func (l *Ledger) closeDamaged() {
+	if v := l.store.verifier; v.err() != nil {
+		v.stop() // the projector may wait for a compaction that is held back
+		<-l.projector.done
+		_ = l.store.close()
+	}
 }

@@ -86,8 +86,9 @@
 //
 // The results, the state hash and every row are functions of the log. They do not depend on how
 // the entries were batched, on restarts, or on the size of the cache. A failed write, or any error
-// that badger logs, stops the ledger for good (ErrFailed); the process must end. The checksums of
-// all blocks are verified when a ledger is opened, and that of a block whenever it is read.
+// that badger logs, stops the ledger for good (ErrFailed); the process must end. Every block that
+// the store has when it is opened is verified before it is used, and in the background (damage.go);
+// damage that is found after Open stops the ledger, and the next Open returns ErrDamaged.
 //
 // # What it does not do
 //

@@ -49,6 +49,8 @@ type walk struct {
 	// At most one of these is set, in the place of txn and it.
 	merge    *mergeWalk // where the store has an overlay
 	balances *balanceCursor
+	// refused is why there is no iterator.
+	refused error
 
 	key     []byte
 	value   []byte
@@ -76,10 +78,11 @@ type balanceCursor struct {
 
 // newRecordWalk returns a walk over what badger has under keys that begin with prefix.
 func (s *store) newRecordWalk(prefix []byte, at juno.Index) *walk {
-	w := &walk{s: s, at: at, txn: s.badger.NewTransactionAt(version(at), false)}
+	w := &walk{s: s, at: at}
 	w.later.s = s
-	o := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
-	w.it = w.txn.NewIterator(o)
+	if w.txn, w.refused = s.read(prefix, version(at)); w.refused == nil {
+		w.it = w.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
+	}
 	return w
 }
 
@@ -88,8 +91,8 @@ func (w *walk) close() {
 	if w.merge != nil {
 		w = w.merge.under
 	}
-	if w.balances == nil {
-		w.later.close()
+	w.later.close()
+	if w.it != nil {
 		w.it.Close()
 		w.txn.Discard()
 	}
@@ -104,6 +107,9 @@ func (w *walk) seek(key []byte) (bool, error) {
 		b.Cursor = w.s.balances.State(b.prefix, key, w.at)
 		return w.nextBalance()
 	}
+	if w.refused != nil {
+		return false, w.refused
+	}
 	w.it.Seek(key)
 	return w.take()
 }
@@ -117,8 +123,7 @@ func (w *walk) next() (bool, error) {
 		return w.nextBalance()
 	}
 	if w.key == nil {
-		w.it.Rewind()
-		return w.take()
+		return w.seek(nil)
 	}
 	for w.steps = 0; w.steps < manyVersions; w.steps++ {
 		w.it.Next()

@@ -72,7 +72,10 @@ func (s *store) versions(
 	if s.overlay != nil {
 		return s.overlay.versions(all, key, from, to, wanted)
 	}
-	txn := s.badger.NewTransactionAt(version(to-1), false)
+	txn, err := s.read(key, version(to-1))
+	if err != nil {
+		return nil, err
+	}
 	defer txn.Discard()
 	it := txn.NewKeyIterator(key, badger.IteratorOptions{})
 	defer it.Close()

@@ -254,6 +254,7 @@ func (l *Ledger) Close() error {
 		if failure != nil { // perhaps of Apply: then the projector may have ended well
 			// Badger may be retrying for ever; its files are as a crash leaves them.
 			l.closeErr = failure
+			l.closeDamaged()
 			return
 		}
 		if err := l.store.close(); l.closeErr == nil {

@@ -7,6 +7,9 @@ import (
 	"syscall"
 )
 
+// mapsLazily says that the result of mapFile takes no memory.
+const mapsLazily = true
+
 // mapFile returns the bytes of a file without reading those that nobody looks at.
 func mapFile(f *os.File, size int) (b []byte, unmap func() error, err error) {
 	b, err = syscall.Mmap(int(f.Fd()), 0, size, syscall.PROT_READ, syscall.MAP_SHARED)

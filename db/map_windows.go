@@ -5,6 +5,9 @@ import (
 	"os"
 )
 
+// mapsLazily says that the result of mapFile takes no memory.
+const mapsLazily = false
+
 // mapFile reads a file.
 func mapFile(f *os.File, size int) (b []byte, unmap func() error, err error) {
 	b = make([]byte, size)

@@ -142,6 +142,7 @@ func begin(
 	s.log.failed.Store(&failed)
 	l.startColumns()
 	go l.projector.run()
+	s.verifyInBackground()
 	return l, nil
 }
 

@@ -357,7 +357,7 @@ func TestDamage(t *testing.T) {
 }
 
 // A damaged end of a table, which badger does not survive, is an error like any other. So is damage
-// in the middle, after the process has ended several times without closing the store.
+// in the middle, after the process has ended without verifying the store.
 func TestDamagedTablesEndNothing(t *testing.T) {
 	w := newWriter()
 	o := w.options(t.TempDir())

@@ -63,7 +63,10 @@ func (s *store) countedResults(
 	}
 	// Not at the version of to-1: the results that follow would be skipped there, one by one to the
 	// end of the log, instead of ending the loop.
-	txn := s.badger.NewTransactionAt(math.MaxUint64, false)
+	txn, err := s.read([]byte{spaceResult}, math.MaxUint64)
+	if err != nil {
+		return nil, err
+	}
 	defer txn.Discard()
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	defer it.Close()

@@ -106,17 +106,20 @@ func (p *spiller) count(w *state.Write) bool {
 
 // spills reads spilled changes, newest first. It must be closed.
 type spills struct {
-	s      *store
-	txn    *badger.Txn
-	it     *badger.Iterator
-	prefix []byte
-	after  juno.Index
+	s       *store
+	txn     *badger.Txn
+	it      *badger.Iterator
+	prefix  []byte
+	after   juno.Index
+	refused error // why there is no iterator
 }
 
 // seek begins with the changes of an element in (after, upto].
 func (p *spills) seek(key []byte, after, upto juno.Index) {
 	if p.it == nil {
-		p.txn = p.s.badger.NewTransactionAt(math.MaxUint64, false)
+		if p.txn, p.refused = p.s.read([]byte{spaceSpill}, math.MaxUint64); p.refused != nil {
+			return
+		}
 		p.it = p.txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceSpill}})
 	}
 	p.prefix, p.after = appendSpillPrefix(p.prefix[:0], key), after
@@ -126,7 +129,7 @@ func (p *spills) seek(key []byte, after, upto juno.Index) {
 // next returns the next change; its value is nil at the end.
 func (p *spills) next() (c change, err error) {
 	if p.it == nil || !p.it.ValidForPrefix(p.prefix) {
-		return c, nil
+		return c, p.refused
 	}
 	item := p.it.Item()
 	if c.index = indexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],

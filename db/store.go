@@ -60,6 +60,7 @@ type store struct {
 	memTable int64       // bytes of a table in memory
 	badger   *badger.DB
 	log      *storeLog
+	verifier *verifier
 	// free returns how many bytes can still be written below a directory; nil does not ask.
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
@@ -90,17 +91,22 @@ func openStore(
 		return nil, err
 	}
 	if err := s.prepare(); err != nil {
+		if s.verifier != nil {
+			s.verifier.release()
+		}
 		return nil, err
 	}
-	s.log.mark = s.markFailed
+	s.log.mark, s.log.compacted = s.markFailed, s.awaitVerified
 	if s.badger, err = openBadger(s.options()); err != nil {
+		s.verifier.release()
 		if strings.Contains(err.Error(), "Another process is using") {
 			return nil, fmt.Errorf("%w: %s", ErrLocked, dir)
 		}
 		return nil, damaged(dir, err)
 	}
-	if err := errors.Join(s.check(), s.keepOwner()); err != nil {
-		_ = s.badger.Close()
+	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
+	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
+		_ = s.close()
 		return nil, err
 	}
 	return s, nil
@@ -135,7 +141,7 @@ func (s *store) prepare() error {
 		err = damaged(s.dir, err)
 	} else if err = removeEmpty(s.dir); err == nil {
 		o := s.options()
-		if err = checkTables(&o); err != nil {
+		if s.verifier, err = openVerifier(&o); err != nil {
 			err = damaged(s.dir, err)
 		} else {
 			err = rewriteLogs(vfs.OS{}, s.dir)
@@ -301,7 +307,10 @@ const (
 // get returns the newest version of key that is not above version, and that version. It returns
 // nil if there is none. The value is the caller's.
 func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err error) {
-	txn := s.badger.NewTransactionAt(version, false)
+	txn, err := s.read(key, version)
+	if err != nil {
+		return nil, 0, err
+	}
 	defer txn.Discard()
 	item, err := txn.Get(key)
 	if errors.Is(err, badger.ErrKeyNotFound) {
@@ -316,13 +325,12 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 	return value, item.Version(), nil
 }
 
-// check reads every block and verifies its checksum, at about a gigabyte per second.
-//
-// It runs whenever a store is opened, because badger itself does not report damage: a read that
-// meets a damaged block says that there is no such key, an iterator that it is at its end, and a
-// compaction leaves out the rest. Here it panics, too. Damaged tables that it finds while opening
-// it leaves out, and only logs that it did.
+// check reads every block and verifies its checksum, also of those that were sound before. Badger
+// panics at some damaged ones.
 func (s *store) check() (err error) {
+	if err := s.verify(nil, nil); err != nil {
+		return err
+	}
 	defer func() {
 		if recover() != nil {
 			err = damaged(s.dir, errors.New("a block of a table cannot be read"))
@@ -337,6 +345,7 @@ func (s *store) check() (err error) {
 // close flushes and closes badger. Where badger cannot write it would try for ever: then it is left
 // alone, and its files are as a crash leaves them.
 func (s *store) close() error {
+	s.verifier.stop()
 	if err := s.checkPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
 	}
@@ -353,8 +362,9 @@ func (s *store) close() error {
 			_ = f.Close()
 		}
 		err := s.badger.Close()
-		if err == nil {
-			err = os.Remove(filepath.Join(s.dir, startsName))
+		s.verifier.release()
+		if err == nil && s.verifier.err() == nil {
+			err = forgetStarts(s.dir)
 		}
 		if errors.Is(err, os.ErrNotExist) {
 			err = nil
@@ -380,7 +390,10 @@ func (s *store) close() error {
 type storeLog struct {
 	first atomic.Pointer[error]
 	// mark, if set, is called at the first error. It is set before badger starts.
-	mark func()
+	mark func() bool
+	// compacted, if set, is called by a compaction that has read its tables and changed nothing yet.
+	// It is set before badger starts.
+	compacted func()
 	// failed, if set, is called with every error, from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
@@ -416,8 +429,16 @@ func (l *storeLog) Warningf(format string, args ...any) {
 // Infof drops progress.
 func (l *storeLog) Infof(string, ...any) {}
 
+// compactionRead begins the trace with which each part of a compaction ends. Badger has no other
+// way to hold one back.
+const compactionRead = "Discard stats"
+
 // Debugf drops traces.
-func (l *storeLog) Debugf(string, ...any) {}
+func (l *storeLog) Debugf(format string, _ ...any) {
+	if l.compacted != nil && strings.HasPrefix(format, compactionRead) {
+		l.compacted()
+	}
+}
 
 func (l *storeLog) err() error {
 	if e := l.first.Load(); e != nil {

@@ -88,15 +88,16 @@ func (s *store) checkPath() error {
 	return err
 }
 
-// markFailed keeps later processes from using the store, as far as the disk allows.
-func (s *store) markFailed() {
+// markFailed keeps later processes from using the store, and reports whether the disk allowed it.
+func (s *store) markFailed() bool {
 	if s.checkPath() != nil {
-		return
+		return false
 	}
-	if f, err := (vfs.OS{}).Create(filepath.Join(s.dir, failedName)); err == nil {
+	f, err := vfs.OS{}.Create(filepath.Join(s.dir, failedName))
+	if err == nil {
 		_ = f.Close()
-		_ = vfs.OS{}.SyncDir(s.dir)
 	}
+	return (err == nil || errors.Is(err, fs.ErrExist)) && vfs.OS{}.SyncDir(s.dir) == nil
 }
 
 // filesOf returns the paths of the files in a directory whose names have one of some ends.

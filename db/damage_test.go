@@ -1,0 +1,209 @@
+package db
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"juno"
+)
+
+const (
+	smallTableBytes = 128 << 10
+	numberedKeys    = 3000
+)
+
+func numberedKey(i int) []byte { return fmt.Appendf(nil, "g%05d", i) }
+
+func numberedValue(i int) []byte {
+	return append(fmt.Appendf(nil, "value %05d", i), make([]byte, 200)...)
+}
+
+func mustOpenStore(t *testing.T, dir string) *store {
+	t.Helper()
+	s, err := openStore(dir, smallTableBytes, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// writeNumbered writes the numbered keys so that the tables overlap.
+func writeNumbered(t *testing.T, s *store, version uint64) {
+	t.Helper()
+	var records []record
+	for i := range numberedKeys {
+		n := i * 7 % numberedKeys
+		records = append(records, record{numberedKey(n), numberedValue(n), version})
+	}
+	if err := s.write(records); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// numberedStore returns the directory of a store that is too large to be verified while opening.
+func numberedStore(t *testing.T) string {
+	dir := t.TempDir()
+	s := mustOpenStore(t, dir)
+	writeNumbered(t, s, 1)
+	if err := s.close(); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+// damageValue flips a bit of a numbered value, and returns the table that has it.
+func damageValue(t *testing.T, dir string, i int) string {
+	t.Helper()
+	tables, _ := filepath.Glob(filepath.Join(dir, "*"+tableSuffix))
+	for _, name := range tables {
+		b := readFile(t, name)
+		if at := bytes.Index(b, numberedValue(i)); at >= 0 {
+			b[at] ^= 1
+			writeFile(t, name, b)
+			return name
+		}
+	}
+	t.Fatalf("no table has value %d", i)
+	return ""
+}
+
+func wantDamagedStore(t *testing.T, dir string) {
+	t.Helper()
+	if _, err := openStore(dir, smallTableBytes, nil); !errors.Is(err, ErrDamaged) {
+		t.Errorf("opening: got %v, want ErrDamaged", err)
+	}
+}
+
+func TestDamagedBlockIsNeverRead(t *testing.T) {
+	sound := numberedStore(t)
+	reads := map[string]func(s *store, i int) error{
+		"get": func(s *store, i int) error {
+			_, _, err := s.get(numberedKey(i), 1)
+			return err
+		},
+		"scan": func(s *store, i int) error {
+			return s.scan(numberedKey(i)[:4], 0, func(_, _ []byte, _ juno.Index) bool { return true })
+		},
+		"versions": func(s *store, i int) error {
+			_, err := s.versions(nil, numberedKey(i), 0, 1, nil)
+			return err
+		},
+		"changes": func(s *store, i int) error {
+			c := s.newChanges(numberedKey(i)[:5])
+			defer c.close()
+			c.next()
+			return c.err
+		},
+	}
+	for i, name := range slices.Repeat([]string{"get", "scan", "versions", "changes"}, 3) {
+		dir, n := t.TempDir(), 1000+i*83
+		copyFiles(t, sound, dir)
+		damageValue(t, dir, n)
+		s := mustOpenStore(t, dir)
+		if got, _, err := s.get(numberedKey(2500), 1); !bytes.Equal(got, numberedValue(2500)) {
+			t.Errorf("a sound block: got %.20q, %v", got, err)
+		}
+		if err := reads[name](s, n); !errors.Is(err, ErrDamaged) {
+			t.Errorf("%s of key %d: got %v, want ErrDamaged", name, n, err)
+		}
+		if err := s.close(); err != nil {
+			t.Error(err)
+		}
+		wantDamagedStore(t, dir)
+	}
+}
+
+func TestCompactionKeepsDamagedTable(t *testing.T) {
+	dir := numberedStore(t)
+	table := damageValue(t, dir, 1500)
+	s := mustOpenStore(t, dir)
+	for version := uint64(2); s.badger.Levels()[0].NumTables < levelZeroTables; version++ {
+		if s.log.err() != nil {
+			break
+		}
+		_ = s.send([]record{{numberedKey(0), make([]byte, smallTableBytes/10), version}}, nil)
+	}
+	for tick := time.Tick(compactionLook); s.log.err() == nil; <-tick {
+		if s.badger.Levels()[0].NumTables < levelZeroTables {
+			t.Fatal("the damaged table was compacted")
+		}
+	}
+	if _, err := os.Stat(table); err != nil || !errors.Is(s.log.err(), ErrDamaged) {
+		t.Errorf("the table: %v; the store: %v, want ErrDamaged", err, s.log.err())
+	}
+	if err := s.close(); err != nil {
+		t.Error(err)
+	}
+	wantDamagedStore(t, dir)
+}
+
+// A process that ends before it has verified everything may have ended because of the damage. A
+// copy is opened only once.
+func TestNextStartVerifiesEverything(t *testing.T) {
+	dir, killed, copied := numberedStore(t), t.TempDir(), filepath.Join(t.TempDir(), "copy")
+	damageValue(t, dir, 1500)
+	s := mustOpenStore(t, dir)
+	copyFiles(t, dir, killed)
+	if err := errors.Join(s.close(), CopyTables(dir, copied)); err != nil {
+		t.Fatal(err)
+	}
+	wantDamagedStore(t, killed)
+	wantDamagedStore(t, copied)
+}
+
+func TestVerifiedStoreStartsLazilyAgain(t *testing.T) {
+	dir, killed := numberedStore(t), t.TempDir()
+	s := mustOpenStore(t, dir)
+	s.verifyInBackground()
+	s.verifier.background.Wait()
+	copyFiles(t, dir, killed)
+	again := mustOpenStore(t, killed)
+	if !s.verifier.done.Load() || again.verifier.done.Load() {
+		t.Error("want the first verified, and the second not")
+	}
+	if err := errors.Join(s.close(), again.close()); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestLateDamageStopsLedger(t *testing.T) {
+	w := newWriter()
+	o := w.options(t.TempDir())
+	o.memTableBytes = smallTableBytes
+	l := mustOpen(t, o)
+	writeNumbered(t, l.store, 1)
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	damageValue(t, o.Dir, 1500)
+	l, err := Open(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	<-l.stopped
+	if err := l.Close(); !errors.Is(err, ErrDamaged) {
+		t.Errorf("closing: got %v, want ErrDamaged", err)
+	}
+	wantDamagedStore(t, o.Dir)
+}
+
+func TestEveryReadIsVerified(t *testing.T) {
+	names, _ := filepath.Glob("*.go")
+	var readers []string
+	for _, name := range names {
+		if !strings.HasSuffix(name, "_test.go") &&
+			bytes.Contains(readFile(t, name), []byte(".NewTransactionAt(")) {
+			readers = append(readers, name)
+		}
+	}
+	if !slices.Equal(readers, []string{"damage.go"}) {
+		t.Errorf("%v begin transactions, want store.read to", readers)
+	}
+}
