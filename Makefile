@@ -61,6 +61,11 @@ FORGERIES ?= 1000000
 REMEMBER = go run ./internal/mutate -edits verify/forge/testdata/remember.edits
 # How many transfers the ledger of `make bench-datasets` has.
 TRANSFERS ?= 10000000
+# What `make bench-scale` compares with: a commit of Juno, and the path of a TigerBeetle binary.
+# Either may be empty. SCALEFLAGS are further flags of bench/scale, such as `-only queries`.
+BASELINE ?= ddd072e
+TIGERBEETLE ?=
+SCALEFLAGS ?=
 
 # How many receipts `make test-clients` shows to the verifiers in other languages.
 RECEIPTS ?= 2000
@@ -72,7 +77,7 @@ MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness
 
 .PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
+	bench-scale bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check check-rest sql-differential
 
 help: ## list the targets
@@ -196,6 +201,8 @@ fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 peers: setup
 	go -C bench vet ./...
 	go -C bench test ./...
+	go -C bench/scale vet -mod=mod .
+	go -C bench/scale test -mod=mod .
 	go -C bench/languages vet -mod=mod .
 	go -C bench/languages test -mod=mod .
 
@@ -251,6 +258,10 @@ bench: build ## measure Juno and its peers in one run, write docs/BENCHMARKS.md
 
 bench-cluster: build ## measure clusters of Juno and its peers, write docs/BENCHMARKS.cluster.md
 	go -C bench run ./report -cluster -juno ../bin/juno -out ../docs/BENCHMARKS.cluster.md
+
+bench-scale: setup-clients clients/dataset/node_modules ## measure 1M accounts, 20M transfers and queries, write docs/BENCHMARKS.scale.md
+	go -C bench/scale run -mod=mod . -out ../../docs/BENCHMARKS.scale.md -baseline '$(BASELINE)' \
+		-tigerbeetle '$(abspath $(TIGERBEETLE))' $(SCALEFLAGS)
 
 bench-gateway: build ## measure callers over HTTP, write docs/BENCHMARKS.gateway.md
 	go -C bench run ./report -gateway -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md

@@ -61,7 +61,8 @@ default.
 func (p Page) ClusterMarkdown(plot string) string {
 	var b strings.Builder
 	b.WriteString("# Cluster benchmarks\n\nWritten by `make bench-cluster`; do not edit. " +
-		"Single node: BENCHMARKS.md.\n\n## Machine and commands\n\n")
+		"Single node: BENCHMARKS.md.\n\n" + fewAccounts +
+		" Bursts and failovers use two accounts.\n\n## Machine and commands\n\n")
 	p.provenance(&b)
 	fmt.Fprintf(&b, "\nEach figure is the median of its runs (%d unless a row says otherwise); "+
 		"the spread is the range of the runs divided by the median. "+

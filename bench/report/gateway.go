@@ -47,7 +47,7 @@ var gatewayChapters = []chapter{
 func (p Page) GatewayMarkdown() string {
 	var b strings.Builder
 	b.WriteString("# HTTP gateway benchmarks\n\nWritten by `make bench-gateway`; do not edit. " +
-		"The ledger has 1M entries.\n\n## Machine and commands\n\n")
+		"The ledger has 1M entries.\n\n" + fewAccounts + "\n\n## Machine and commands\n\n")
 	p.provenance(&b)
 	b.WriteString("\n## Goals\n\n| what | goal | measured | reached |\n|---|---|---|---|\n")
 	for _, g := range gatewayGoals {

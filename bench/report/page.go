@@ -10,6 +10,10 @@ import (
 	"juno/bench/measure"
 )
 
+// fewAccounts says which of the benchmarks these are.
+const fewAccounts = "Unless a row says otherwise, there are 1,000 accounts; " +
+	"BENCHMARKS.scale.md has up to 1M."
+
 // Page is everything that docs/BENCHMARKS.md tells.
 type Page struct {
 	Machine measure.Machine
@@ -88,7 +92,7 @@ func (p Page) Markdown() string {
 	var b strings.Builder
 	b.WriteString("# Benchmarks\n\nWritten by `make bench`; do not edit. " +
 		"The workload is described in `bench/measure`. Clusters: BENCHMARKS.cluster.md; callers " +
-		"over HTTP: BENCHMARKS.gateway.md.\n\n" +
+		"over HTTP: BENCHMARKS.gateway.md.\n\n" + fewAccounts + "\n\n" +
 		"## Machine and commands\n\n")
 	p.provenance(&b)
 	fmt.Fprintf(&b, "\nEach figure is the median of its runs (peers: %d); the spread is the "+

@@ -10,10 +10,12 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"flag"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -46,12 +48,19 @@ type part struct {
 
 var parts = []part{
 	{"writes", measureWrites},
+	{"growth", measureGrowth},
+	{"queries", measureQueries},
 }
 
 func main() {
 	run := func() error { return runFlags(os.Args[1:]) }
 	if os.Getenv(workerVariable) != "" {
 		run = serve
+	} else {
+		// Ctrl-C ends the workers, so the run fails, stops PostgreSQL and removes its files.
+		// A second one ends it at once.
+		interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+		context.AfterFunc(interrupted, stop)
 	}
 	if err := run(); err != nil {
 		say("%v", err)
@@ -64,7 +73,7 @@ func say(format string, args ...any) { fmt.Fprintf(os.Stderr, "scale: "+format+"
 func runFlags(args []string) (err error) {
 	var s settings
 	f := flag.NewFlagSet("scale", flag.ExitOnError)
-	only := f.String("only", "writes", "the parts to measure")
+	only := f.String("only", "writes,growth,queries", "the parts to measure")
 	match := f.String("match", "", "only the workloads and queries whose id matches this regexp")
 	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
 	f.StringVar(&s.page, "out", "", "the page to write; default: standard output")
@@ -106,7 +115,8 @@ func runFlags(args []string) (err error) {
 
 // run measures the parts. It writes the page after each, so that a failure loses only one.
 func (s *settings) run() (err error) {
-	if s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale))); err != nil {
+	s.data, err = filepath.Abs(filepath.Join(s.data, fmt.Sprint("scale-", s.scale)))
+	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(s.data, 0o755); err != nil {
@@ -135,10 +145,11 @@ func (s *settings) run() (err error) {
 			}
 		}
 	}
-	if s.page == "" {
-		fmt.Print(all.markdown())
+	if s.page != "" {
+		return all.write(s.page) // also without a part
 	}
-	return nil
+	_, err = fmt.Print(all.markdown())
+	return err
 }
 
 // scaled returns a count at the scale of this run. Two is the least that a transfer needs.

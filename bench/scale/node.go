@@ -29,6 +29,7 @@ type node struct {
 
 var operations = map[string]func(*node, request) error{
 	"create":  (*node).create,
+	"history": (*node).history,
 	"open":    (*node).open,
 	"restart": (*node).restart,
 	"load":    (*node).load,
@@ -103,20 +104,35 @@ func (n *node) create(q request) error {
 	if err := n.initialize(q); err != nil {
 		return err
 	}
-	for first := 0; first < q.Workload.Accounts; first += batchSize {
-		var texts []string
-		for a := first; a < min(first+batchSize, q.Workload.Accounts); a++ {
-			texts = append(texts, opening(a).command())
+	return n.fund(q.Workload, func(string, transfer, *juno.Outcome) {})
+}
+
+// recorder is told of every transfer that a client has committed.
+type recorder func(client string, t transfer, o *juno.Outcome)
+
+func (n *node) fund(w workload, record recorder) error {
+	for first := 0; first < w.Accounts; first += batchSize {
+		var batch []transfer
+		for a := first; a < min(first+batchSize, w.Accounts); a++ {
+			batch = append(batch, transfer{source: -1, target: a, cents: openingCents})
 		}
-		if _, err := n.submitAs("operator", juno.Batch, texts...); err != nil {
+		if err := n.commit("operator", batch, record); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func opening(account int) transfer {
-	return transfer{source: -1, target: account, cents: openingCents}
+func (n *node) commit(client string, batch []transfer, record recorder) error {
+	texts := make([]string, len(batch))
+	for i, t := range batch {
+		texts[i] = t.command()
+	}
+	outcomes, err := n.submitAs(client, juno.Batch, texts...)
+	for i := range outcomes {
+		record(client, batch[i], &outcomes[i])
+	}
+	return err
 }
 
 // load commits exactly q.Transfers transfers.
@@ -161,6 +177,9 @@ func (n *node) submitAs(name string, mode juno.Mode, texts ...string) ([]juno.Ou
 // submit fails unless every command is applied, and for the first time.
 func submit(client *embedded.Client, mode juno.Mode, texts []string) ([]juno.Outcome, error) {
 	outcomes, err := client.Submit(context.Background(), texts, mode, nil)
+	if err != nil {
+		return nil, err
+	}
 	for i := range outcomes {
 		o := &outcomes[i]
 		if o.Err != nil {
@@ -170,7 +189,7 @@ func submit(client *embedded.Client, mode juno.Mode, texts []string) ([]juno.Out
 			return nil, fmt.Errorf("%s: not applied: %s", texts[i], o.Result.Message)
 		}
 	}
-	return outcomes, err
+	return outcomes, nil
 }
 
 // query reads all rows of a query.

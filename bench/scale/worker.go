@@ -101,7 +101,13 @@ func (s *settings) open(program, dir string) (*worker, error) {
 
 // create makes a closed ledger with the accounts of a workload.
 func (s *settings) create(program, dir string, l workload) error {
-	w, _, err := startWorker(program, request{Do: "create", Dir: dir, Workload: l, Quiet: s.quiet})
+	return s.work(program, request{Do: "create", Dir: dir, Workload: l})
+}
+
+// work gives one request to a new worker, and closes its ledger when it is idle.
+func (s *settings) work(program string, q request) error {
+	q.Quiet = s.quiet
+	w, _, err := startWorker(program, q)
 	if err == nil {
 		_, err = w.close()
 	}

@@ -93,9 +93,6 @@ func appendAccount(b []byte, n int) []byte {
 }
 
 func appendAmount(b []byte, cents int) []byte {
-	if cents < 0 {
-		b, cents = append(b, '-'), -cents
-	}
 	return appendPadded(append(strconv.AppendInt(b, int64(cents/100), 10), '.'), cents%100, 2)
 }
 

@@ -102,7 +102,8 @@ func (s *settings) startWriter(shape shape, r *results) (w *writer, err error) {
 		}
 		w.dir += "-" + r.Versions["baseline"]
 	}
-	if err := once(w.dir, func() error { return s.create(program, w.dir, w.workload) }); err != nil {
+	err = once(w.dir, func() error { return s.create(program, w.dir, w.workload) })
+	if err != nil {
 		return nil, err
 	}
 	if w.before, err = ledgerBytes(w.dir); err != nil {

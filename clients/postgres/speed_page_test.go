@@ -17,7 +17,8 @@ import (
 const speedHead = `# Benchmarks against PostgreSQL
 
 Written by "make bench-postgres"; do not edit. One Juno node and one PostgreSQL server run
-alternately on one machine, with the same tables and %d transfers. The client runs there too.
+alternately on one machine, with the same tables and %d transfers between 1,000 accounts.
+The client runs there too.
 
 %s
 

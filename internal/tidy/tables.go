@@ -114,7 +114,8 @@ var arrows = map[string]string{
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
 		"internal/sql/texts internal/sql/times internal/sql/tree internal/sql/types",
 	"postgres/system":    "",
-	"postgres/reference": "internal/testenv", // for tests
+	"postgres/reference": "internal/pgserver internal/testenv", // for tests
+	"internal/pgserver":  "",
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay " +

@@ -119,7 +119,8 @@ Written by ` + "`make bench-engines`" + ` on %s; do not edit. See [ENGINES](ENGI
 One machine (%s/%s, %d cores, load average %s at the start) runs the clients and all voters.
 Each voter is a process with its own log, on the same disk. The state machine, signatures, log and
 client protocol are the same; only the engine differs. Other load on the machine affects the
-figures, so compare only those of one run. Each client sends an individually signed payment, waits
+figures, so compare only those of one run. Each client has one account and pays into a shared one.
+It sends an individually signed payment, waits
 until f+1 voters have signed its result, and sends the next. The engines alternate, %d times,
 	or twice
 with %d voters and more, %s for each number of clients. Each figure is the median, with the minimum

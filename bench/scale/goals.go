@@ -1,0 +1,151 @@
+package main
+
+import (
+	"fmt"
+	"math"
+	"slices"
+)
+
+// Bytes per transfer without snapshots, measured with the workload of this program at a commit
+// before column blocks.
+const (
+	releasedCommit    = "ddd072e"
+	releasedBytes100k = 134
+	releasedBytes1m   = 137
+)
+
+// formula computes a ratio from one sample of each series. A missing sample is NaN.
+type formula func(sample func(series string) float64) float64
+
+// goal is a limit for a ratio of the results of one part.
+type goal struct {
+	part, text string
+	value      formula
+	bound      string
+	limit      float64
+}
+
+const (
+	atMost  = "at most"
+	atLeast = "at least"
+	below   = "below"
+)
+
+var goals = []goal{
+	{"writes", "CPU per transfer, 1M accounts over 1,000", over("1m/cpu", "1k/cpu"), atMost, 2.5},
+	{
+		"writes", "CPU per transfer at 1,000 accounts, over the baseline commit's",
+		over("1k/cpu", baselineID+"/cpu"), atMost, 1,
+	},
+	{"writes", "rate over TigerBeetle's, 1,000 accounts", overTigerBeetle("1k"), atLeast, 1},
+	{"writes", "rate over TigerBeetle's, 100,000 accounts", overTigerBeetle("100k"), atLeast, 0.7},
+	{"writes", "rate over TigerBeetle's, 1M accounts", overTigerBeetle("1m"), atLeast, 0.5},
+	{"queries", "GROUP BY, over SQLite's CPU time", overPeer("2", "sqlite"), atMost, 0.25},
+	{"queries", "top ten, over SQLite's CPU time", overPeer("3", "sqlite"), atMost, 0.25},
+	{"queries", "the worst full scan, over PostgreSQL's CPU time", worstScan, below, 1},
+	{"queries", "full scans over DuckDB's CPU time, geometric mean", meanScan, atMost, 2},
+	{
+		"queries", "join with `commands`, over PostgreSQL's CPU time",
+		overPeer("14a", "postgres"), atMost, 2,
+	},
+	{"queries", "the same with request numbers", overPeer("14b", "postgres"), atMost, 2},
+	{
+		"growth", "`sum(balance)` after 10M transfers, over a fresh ledger's CPU time",
+		over("sum/grown/cpu", "sum/fresh/cpu"), atMost, 1.5,
+	},
+	{"growth", "anonymous memory at 20M transfers over 2M", longOverShort("memory"), atMost, 1.2},
+	{"growth", "restart at 20M transfers over 2M", longOverShort("clean"), atMost, 2},
+	{"growth", "the same after `kill -9`", longOverShort("crash"), atMost, 2},
+	{
+		"writes", "disk per transfer at 1,000 accounts, over the baseline commit's",
+		over("1k/disk", baselineID+"/disk"), atMost, 1.25,
+	},
+	diskGoal("100k", "100,000", releasedBytes100k),
+	diskGoal("1m", "1M", releasedBytes1m),
+}
+
+func over(a, b string) formula {
+	return func(sample func(string) float64) float64 { return sample(a) / sample(b) }
+}
+
+func overTigerBeetle(id string) formula { return over(id+"/tigerbeetle", id+"/wall") }
+func overPeer(id, peer string) formula  { return over(id+"/juno/cpu", id+"/"+peer+"/cpu") }
+func longOverShort(what string) formula { return over("long/"+what, "short/"+what) }
+
+func diskGoal(id, accounts string, released float64) goal {
+	return goal{
+		"writes",
+		fmt.Sprintf("disk per transfer at %s accounts, over the %.0f bytes of %s", accounts,
+			released, releasedCommit),
+		func(sample func(string) float64) float64 { return sample(id+"/disk") / released },
+		atMost, 1.25,
+	}
+}
+
+func scanRatios(sample func(string) float64, peer string) (ratios []float64) {
+	for _, q := range queries {
+		if q.scan {
+			ratios = append(ratios, overPeer(q.id, peer)(sample))
+		}
+	}
+	return ratios
+}
+
+func worstScan(sample func(string) float64) float64 {
+	return slices.Max(scanRatios(sample, "postgres"))
+}
+
+func meanScan(sample func(string) float64) float64 {
+	logs := scanRatios(sample, "duckdb")
+	for i := range logs {
+		logs[i] = math.Log(logs[i])
+	}
+	return math.Exp(mean(logs))
+}
+
+// rounds evaluates a formula for every round that has all its samples.
+func (r *results) rounds(f formula) (values []float64) {
+	for round := 0; r != nil; round++ {
+		value := f(func(name string) float64 {
+			if round >= len(r.Series[name]) {
+				return math.NaN()
+			}
+			return r.Series[name][round]
+		})
+		if math.IsNaN(value) {
+			break
+		}
+		values = append(values, value)
+	}
+	return values
+}
+
+// overall evaluates a formula for all rounds together. Unlike a median, this counts work that
+// happens in only one of them.
+func (r *results) overall(f formula) float64 {
+	return f(func(name string) float64 { return mean(r.Series[name]) })
+}
+
+func (g goal) holds(value float64) bool {
+	switch g.bound {
+	case atLeast:
+		return value >= g.limit
+	case below:
+		return value < g.limit
+	}
+	return value <= g.limit
+}
+
+// row returns the cells of the table of goals.
+func (g goal) row(r *results) []string {
+	cells := []string{g.text, fmt.Sprint(g.bound, " ", g.limit)}
+	values := r.rounds(g.value)
+	if len(values) == 0 {
+		return append(cells, missing, missing, "not measured")
+	}
+	overall, reached := r.overall(g.value), "no"
+	if g.holds(median(values)) && g.holds(overall) {
+		reached = "yes"
+	}
+	return append(cells, interval(values), figure(overall), reached)
+}
