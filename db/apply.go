@@ -235,6 +235,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		}
 		cache = v.references
 	}
+	v.prefetcher.anticipate(cache, key)
 	start := len(v.scratch)
 	b, ok := cache.get(v.scratch, key)
 	if ok && len(b) == start {

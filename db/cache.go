@@ -29,6 +29,8 @@ const (
 	cacheBytesMin   = 64 << 10
 	// The ring is allocated in parts as it fills, so that an unused cache takes no memory.
 	ringPartBytes = 1 << 20
+	// After the first few, that many parts are allocated at a time, in huge pages.
+	ringPartsFirst, ringParts = 2, 16
 
 	recordUsed  = 1
 	recordDirty = 2
@@ -64,6 +66,8 @@ type cache struct {
 	buckets []bucket
 	// bucketsMax is a multiple of the buckets that there are: see grow.
 	bucketsMax int
+
+	touched byte // keeps the loads of touch
 
 	spared []asideKey // records that get another turn; empty between calls
 
@@ -107,6 +111,7 @@ func newCache(size int) *cache {
 func (c *cache) grow() {
 	before := c.buckets
 	c.buckets = make([]bucket, c.bucketsMax)
+	preferHugePages(c.buckets)
 	for i := range before {
 		for way, at := range before[i].at {
 			if at == 0 {
@@ -173,6 +178,28 @@ func (c *cache) get(b, key []byte) ([]byte, bool) {
 	return b, false
 }
 
+// touch brings the records of two keys into the processor's cache, so that the waits for memory
+// overlap. That pays only where the records are too many to be there already.
+func (c *cache) touch(key, other []byte) {
+	hash, b := c.hash(key)
+	otherHash, otherBucket := c.hash(other)
+	c.touched += byte(b.tags[0] + otherBucket.tags[0])
+	for _, at := range [...]uint32{b.first(hash), otherBucket.first(otherHash)} {
+		if at != 0 {
+			r := c.record(int(at-1) * recordUnitBytes)
+			c.touched += r[0] + r[min(3*recordUnitBytes, len(r))-1]
+		}
+	}
+}
+
+// first returns the place of the first record that may have a hash, or 0.
+func (b *bucket) first(hash uint32) uint32 {
+	if way := slices.Index(b.tags[:], uint16(hash>>16)); way >= 0 {
+		return b.at[way]
+	}
+	return 0
+}
+
 // has reports whether the cache has an element. It changes nothing, so several goroutines may call
 // it at once while no other method runs.
 func (c *cache) has(key []byte) bool {
@@ -183,7 +210,7 @@ func (c *cache) has(key []byte) bool {
 }
 
 // nearlyFull reports whether new elements will soon evict others.
-func (c *cache) nearlyFull() bool { return c.free < len(c.ring)/32 }
+func (c *cache) nearlyFull() bool { return c.free < c.size/32 }
 
 // put notes the value that the entry at index gave to an element. It copies both. Index 0 is for
 // values that were read from the store.
@@ -294,6 +321,17 @@ func (c *cache) take(size int) int {
 	return at
 }
 
+// extend allocates the part of the ring that begins at next.
+func (c *cache) extend() {
+	parts := ringParts
+	if len(c.ring) < ringPartsFirst {
+		parts = 1
+	}
+	memory := make([]byte, min(parts*ringPartBytes, c.size-c.next))
+	preferHugePages(memory)
+	c.ring = slices.AppendSeq(c.ring, slices.Chunk(memory, ringPartBytes))
+}
+
 // partLeft returns the bytes from next to the end of its part of the ring.
 func (c *cache) partLeft() int { return min(ringPartBytes-c.next%ringPartBytes, c.size-c.next) }
 
@@ -309,7 +347,7 @@ func (c *cache) skip(end int) bool {
 // claim makes the next bytes, which are free, a dead record.
 func (c *cache) claim(size int) {
 	if c.next == len(c.ring)*ringPartBytes {
-		c.ring = append(c.ring, make([]byte, c.partLeft()))
+		c.extend()
 	}
 	r := c.record(c.next)
 	clear(r[:recordHeadBytes])

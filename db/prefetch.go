@@ -12,7 +12,8 @@ import (
 )
 
 // Execution is serial, and a read of the store costs more than a transfer. So while the cache
-// misses often, elements are read before they are needed, in two ways. Neither changes a result.
+// misses often, elements are read before they are needed, by batch and in key order. Nothing
+// here changes a result.
 const (
 	// prefetchEntries is how many entries are looked at together; fewer than prefetchEntriesMin are
 	// not worth a goroutine.
@@ -33,6 +34,27 @@ type prefetcher struct {
 	cold            int // misses since the last slice of warm
 	// unread has the next key to warm of each kind; a kind that is done is removed.
 	unread [][]byte
+	// currency is what follows the account in the key of the last balance that was read.
+	currency, balance []byte
+}
+
+// touchedElements is from how many elements on the cache is larger than the processor's.
+const touchedElements = 16 << 10
+
+// anticipate is called before an element is read. After an account, execution mostly reads its
+// balance in the same currency as last time.
+func (p *prefetcher) anticipate(c *cache, key []byte) {
+	if c.held < touchedElements {
+		return
+	}
+	switch state.KindOf(key) {
+	case state.KindBalance:
+		p.currency = append(p.currency[:0], key[max(bytes.IndexByte(key, 0), 0):]...)
+	case state.KindAccount:
+		p.balance = append(append(p.balance[:0], byte(state.KindBalance)), key[1:]...)
+		p.balance = append(p.balance, p.currency...)
+		c.touch(key, p.balance)
+	}
 }
 
 func newPrefetcher() prefetcher {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"hash/maphash"
+	"slices"
 	"sort"
 	"sync"
 
@@ -20,7 +21,8 @@ type buffer struct {
 	contents
 	// table finds keys: it has 32 bits of the hash, and the number of the key plus 1. Its length is
 	// a power of two.
-	table []uint64
+	table   []uint64
+	touched uint32
 
 	order keyOrder
 }
@@ -72,21 +74,66 @@ func (c *contents) name(key uint32) []byte {
 	return name
 }
 
+func (b *buffer) hash(key []byte) uint64 { return maphash.Bytes(b.seed, key) >> 32 }
+
 // find returns the place of a key in the table, which is empty if the buffer lacks it.
-func (b *buffer) find(key []byte) (place *uint64, hash uint64) {
-	hash = maphash.Bytes(b.seed, key) >> 32
+func (b *buffer) find(key []byte, hash uint64) *uint64 {
 	for i := hash; ; i++ {
-		place = &b.table[i&uint64(len(b.table)-1)]
+		place := &b.table[i&uint64(len(b.table)-1)]
 		if *place == 0 || *place>>32 == hash && bytes.Equal(b.name(uint32(*place)-1), key) {
-			return place, hash
+			return place
 		}
 	}
 }
 
-// add appends a change. The caller holds b.mu.
-func (b *buffer) add(c *Change) {
-	offset := uint32(len(b.changes))
-	place, hash := b.find(c.Key)
+// overlapped is how many keys go through each step of a lookup together. Nearly every step waits
+// for memory, and the processor can wait for that many at once.
+const overlapped = 32
+
+// add appends changes.
+func (b *buffer) add(changes []Change) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	var hashes [overlapped]uint64
+	var found [overlapped]uint32
+	for some := range slices.Chunk(changes, overlapped) {
+		for i := range some {
+			hashes[i] = b.hash(some[i].Key)
+		}
+		keys := found[:0]
+		for _, hash := range hashes[:len(some)] {
+			if e := b.table[hash&uint64(len(b.table)-1)]; e>>32 == hash && e != 0 {
+				keys = append(keys, uint32(e)-1)
+			}
+		}
+		b.touched += b.touch(keys)
+		for i := range some {
+			b.addOne(&some[i], hashes[i])
+		}
+	}
+}
+
+// touch brings some keys and their last changes into the processor's cache. The result only keeps
+// the compiler from dropping the loads. The caller holds b.mu.
+func (b *buffer) touch(keys []uint32) (sum uint32) {
+	var all [overlapped]bufferKey
+	for i, key := range keys {
+		all[i] = b.keys[key]
+	}
+	for i := range keys {
+		if k := &all[i]; k.count > 1 {
+			k.list = b.lists[k.list+k.count-1]
+		}
+		sum += uint32(b.names[all[i].name])
+	}
+	for i := range keys {
+		sum += uint32(b.changes[all[i].list])
+	}
+	return sum
+}
+
+func (b *buffer) addOne(c *Change, hash uint64) {
+	offset, place := uint32(len(b.changes)), b.find(c.Key, hash)
 	if *place == 0 {
 		b.keys = append(b.keys, bufferKey{uint32(len(b.names)), 1, offset})
 		b.names = juno.AppendBytes(b.names, c.Key)
@@ -184,7 +231,7 @@ func (k *keyChanges) upto(at juno.Index) int {
 func (b *buffer) lookUp(key []byte) keyChanges {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
-	if place, _ := b.find(key); *place != 0 {
+	if place := b.find(key, b.hash(key)); *place != 0 {
 		return b.changesOf(uint32(*place) - 1)
 	}
 	return keyChanges{}
@@ -219,6 +266,9 @@ type bufferCursor struct {
 	b *buffer
 	*scan
 	keys      sortedKeys
+	ahead     []keyChanges // the next keys
+	used      int          // of ahead
+	touched   uint32
 	key       keyChanges
 	at, end   int // the changes of key that are left
 	returning Change
@@ -235,17 +285,26 @@ func (c *bufferCursor) enter(k keyChanges) {
 
 func (c *bufferCursor) next() (*Change, error) {
 	for c.at >= c.end {
-		c.b.mu.RLock()
-		key, ok := c.keys.next(&c.b.contents)
-		if ok {
-			c.enter(c.b.changesOf(key))
+		if c.used == len(c.ahead) {
+			if c.readAhead(); len(c.ahead) == 0 {
+				return nil, nil
+			}
 		}
-		c.b.mu.RUnlock()
-		if !ok {
-			return nil, nil
-		}
+		c.enter(c.ahead[c.used])
+		c.used++
 	}
 	c.returning = c.key.at(c.at)
 	c.at++
 	return &c.returning, nil
+}
+
+func (c *bufferCursor) readAhead() {
+	c.b.mu.RLock()
+	defer c.b.mu.RUnlock()
+	keys := c.keys.take(make([]uint32, 0, overlapped), &c.b.contents)
+	c.touched += c.b.touch(keys)
+	c.ahead, c.used = c.ahead[:0], 0
+	for _, key := range keys {
+		c.ahead = append(c.ahead, c.b.changesOf(key))
+	}
 }

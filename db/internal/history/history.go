@@ -188,13 +188,7 @@ func (h *History) readLinks(at juno.Index) (tables []*table, err error) {
 }
 
 // Add appends changes, which follow all others in the log. It copies them.
-func (h *History) Add(changes []Change) {
-	h.live.mu.Lock()
-	defer h.live.mu.Unlock()
-	for i := range changes {
-		h.live.add(&changes[i])
-	}
-}
+func (h *History) Add(changes []Change) { h.live.add(changes) }
 
 // Full reports whether Save should be called to bound the memory.
 func (h *History) Full() bool { return h.live.bytes() >= h.layout.BufferBytes }

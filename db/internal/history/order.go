@@ -22,17 +22,17 @@ type keyOrder struct {
 // sortedKeys is the keys of a scan, in two sorted lists.
 type sortedKeys struct{ older, newer []uint32 }
 
-func (s *sortedKeys) next(c *contents) (key uint32, ok bool) {
-	list := &s.older
-	if len(s.older) == 0 ||
-		len(s.newer) > 0 && bytes.Compare(c.name(s.newer[0]), c.name(s.older[0])) < 0 {
-		list = &s.newer
+// take appends the next keys, up to the capacity of the list.
+func (s *sortedKeys) take(keys []uint32, c *contents) []uint32 {
+	for len(keys) < cap(keys) && len(s.older)+len(s.newer) > 0 {
+		list := &s.older
+		if len(s.older) == 0 ||
+			len(s.newer) > 0 && bytes.Compare(c.name(s.newer[0]), c.name(s.older[0])) < 0 {
+			list = &s.newer
+		}
+		keys, *list = append(keys, (*list)[0]), (*list)[1:]
 	}
-	if len(*list) == 0 {
-		return 0, false
-	}
-	key, *list = (*list)[0], (*list)[1:]
-	return key, true
+	return keys
 }
 
 // sorted returns the keys from start on that have a prefix. start is not before the prefix.

@@ -123,7 +123,7 @@ func (h *History) loadUnsealed(at juno.Index) error {
 			if c.Value, rest = cutBytes(rest); len(c.Value) == 0 || c.Index == 0 || c.Index > at {
 				malformed = h.store.Damaged(fmt.Errorf("malformed record %.80q", key))
 			} else {
-				h.live.add(&c)
+				h.live.addOne(&c, h.live.hash(c.Key))
 			}
 		}
 		return malformed == nil
