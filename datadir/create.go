@@ -39,8 +39,8 @@ type Options struct {
 	Transport juno.Transport
 }
 
-// DefaultCheckpointEvery is how often a ledger takes a snapshot by itself. Restarts do not depend
-// on it; it bounds what has to be replayed where the computed state was lost.
+// DefaultCheckpointEvery is how many entries lie between two checkpoints. With this interval a
+// large state gets a snapshot only at some of them. Restarts do not depend on it.
 const DefaultCheckpointEvery = 250_000
 
 // Place is where a node of a new cluster gets its directory.

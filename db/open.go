@@ -210,7 +210,8 @@ func (l *Ledger) load(point *Point) error {
 	p.quiet, p.begun = true, at
 	l.balances = newBalanceCache(at)
 	l.applied.Store(&standing{at, point.Time})
-	l.cache.projected, l.references.projected, l.filter = at, at, newReferenceFilter(at)
+	l.cache.projected, l.references.projected = at, at
+	l.filter = newReferenceFilter(at, l.options.CacheBytes/filterShare)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := l.store.scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}

@@ -10,7 +10,7 @@ import (
 
 func TestReferenceFilterGrows(t *testing.T) {
 	const keys = 4 * filterBlocksFirst * filterKeysPerBlock
-	f := newReferenceFilter(0)
+	f := newReferenceFilter(0, DefaultCacheBytes/filterShare)
 	f.unread = nil
 	for i := range keys {
 		f.add(fmt.Append(nil, "n", i))
@@ -26,6 +26,27 @@ func TestReferenceFilterGrows(t *testing.T) {
 	}
 	if passed > keys/50 {
 		t.Errorf("%d of %d absent keys pass", passed, keys)
+	}
+}
+
+func TestReferenceFilterIsBounded(t *testing.T) {
+	const blocks = 3 * filterBlocksFirst
+	f := newReferenceFilter(0, blocks*64)
+	f.unread = nil
+	var key []byte
+	for i := range blocks * filterKeysMax {
+		key = juno.AppendU32(key[:0], uint32(i))
+		f.add(key)
+		held := 0
+		for _, layer := range f.layers {
+			held += len(layer)
+		}
+		if absent, _ := f.excludes(nil, key); absent || held > blocks {
+			t.Fatalf("key %d: lost is %v, with %d blocks", i, absent, held)
+		}
+	}
+	if absent, _ := f.excludes(nil, juno.AppendU32(nil, 0)); absent || f.layers != nil {
+		t.Error("a full filter is still in use")
 	}
 }
 
@@ -51,6 +72,7 @@ func TestReferencesAfterRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	l = mustOpen(t, o)
+	l.store.verifier.background.Wait()
 	for range 2 {
 		for i, r := range post() {
 			if first, ok := journal.Replayed(&r); !ok || first.Index != juno.Index(i+2) {

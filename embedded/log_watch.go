@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"time"
 
+	"juno/db"
 	"juno/wal"
 )
 
@@ -12,8 +13,11 @@ import (
 // one notices at the next sync.
 const pathCheckEvery = time.Second
 
-// watchLog stops the node when its log is no longer at its path, until stop is called.
+// watchLog stops the node when its log is no longer at its path or its state is found damaged, and
+// remembers how far the log goes, until stop is called.
 func (l *Ledger) watchLog() (stop func()) {
+	held := heldNote{l.heldPosition().Index, time.Now()}
+	l.advanceHeldPosition(&held, held.time)
 	quit, done := make(chan struct{}), make(chan struct{})
 	go func() {
 		defer close(done)
@@ -26,8 +30,14 @@ func (l *Ledger) watchLog() (stop func()) {
 			case <-tick.C:
 			}
 			// A closed log is what a failed replacement leaves, and that reports its own error.
-			if err := l.log.checkPath(); err != nil && !errors.Is(err, wal.ErrClosed) {
+			if err := l.log.checkPath(); err == nil {
+				l.advanceHeldPosition(&held, time.Now())
+			} else if !errors.Is(err, wal.ErrClosed) {
 				l.fatal(fmt.Errorf("%w: %w", wal.ErrFailed, err))
+				return
+			}
+			if err := l.db().Err(); errors.Is(err, db.ErrDamaged) { // the next start rebuilds it
+				l.fatal(err)
 				return
 			}
 		}

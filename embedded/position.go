@@ -1,7 +1,9 @@
 package embedded
 
 import (
+	"fmt"
 	"path/filepath"
+	"time"
 
 	"juno"
 	"juno/vfs"
@@ -35,9 +37,32 @@ func (l *Ledger) heldPosition() juno.Pos {
 	return pos
 }
 
-// writeHeldPosition remembers the newest position that the state was computed to.
+// A running ledger remembers its position after so many entries, or after so long, which bounds
+// what a start after a crash verifies.
+const heldEveryEntries, heldEvery = 64 << 10, time.Minute
+
+// heldNote is when the position was last remembered.
+type heldNote struct {
+	index juno.Index
+	time  time.Time
+}
+
+// advanceHeldPosition remembers the position if that is due. A failure only makes a start slower.
+func (l *Ledger) advanceHeldPosition(n *heldNote, now time.Time) {
+	applied := l.db().Applied()
+	if applied < n.index+heldEveryEntries && (applied <= n.index || now.Sub(n.time) < heldEvery) {
+		return
+	}
+	*n = heldNote{applied, now}
+	if err := l.writeHeldPosition(); err != nil {
+		l.warn(fmt.Sprintf("note the position of the log: %v", err))
+	}
+}
+
+// writeHeldPosition remembers the newest durable position that the state was computed to.
 func (l *Ledger) writeHeldPosition() error {
-	pos, err := l.log.wal().Pos(l.db().Applied())
+	log := l.log.wal()
+	pos, err := log.Pos(min(l.db().Applied(), log.Durable().Index))
 	if err != nil {
 		return nil // the log is not open any more; the next start verifies all of it
 	}

@@ -327,7 +327,7 @@ func stateElements(s *snapshot.Snapshot) iter.Seq2[state.Element, error] {
 	}
 }
 
-// snapshotter writes a snapshot at every checkpoint, and puts into it what a quorum signs about it.
+// snapshotter writes snapshots at checkpoints, and puts into it what a quorum signs about it.
 type snapshotter struct {
 	mu     sync.Mutex // held while a snapshot is written or certified
 	work   chan func(context.Context)
@@ -335,24 +335,9 @@ type snapshotter struct {
 	done   chan struct{}
 	beside sync.WaitGroup // what must not hold up the others
 	ledger *Ledger
-	// rested is when the next automatic snapshot may begin. The goroutine of work has it.
-	rested time.Time
-}
-
-// References make the state grow with the log, so a snapshot at every checkpoint would cost ever
-// more for each entry. After one of snapshotLargeElements or more, checkpoints get none for
-// snapshotRest times as long as it took: a busy node spends at most a tenth of its time on them.
-const (
-	snapshotLargeElements = 200_000
-	snapshotRest          = 9
-)
-
-// restAfter returns for how long no automatic snapshot follows one that took so long.
-func restAfter(elements uint64, took time.Duration) time.Duration {
-	if elements < snapshotLargeElements {
-		return 0
-	}
-	return snapshotRest * took
+	// The goroutine of work has these: see wanted.
+	rested time.Time  // when the next automatic snapshot may begin
+	last   juno.Index // of the newest one
 }
 
 // snapshotsWaiting is how many checkpoints may wait for those before them to be written. Where the
@@ -392,12 +377,14 @@ func (s *snapshotter) due(point db.Point) {
 	s.put(func(ctx context.Context) {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		begun := time.Now()
-		if begun.Before(s.rested) {
-			return
+		wanted, err := s.wanted(point.Pos.Index)
+		if wanted {
+			begun := time.Now()
+			var info juno.SnapshotInfo
+			info, err = s.ledger.writeSnapshot(ctx, point, nil)
+			s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
+			s.last = max(s.last, info.Index)
 		}
-		info, err := s.ledger.writeSnapshot(ctx, point, nil)
-		s.rested = time.Now().Add(restAfter(info.Elements, time.Since(begun)))
 		if err != nil && ctx.Err() == nil && !errors.Is(err, cluster.ErrStopped) {
 			s.ledger.warn(fmt.Sprintf("automatic snapshot: %v", err))
 		}

@@ -7,9 +7,13 @@ import (
 	"juno/vfs"
 )
 
-// filesOpenMax is how many segments are kept open for reading, with their indexes: some 10 MiB
+// filesOpenMax is how many segments are kept open for reading, with their indexes: some 35 MiB
 // of memory, and few enough file descriptors for any machine.
 const filesOpenMax = 64
+
+// indexesWritten is how many of the newest sealed segments keep the index that their writer had.
+// The others have one in memory only after they were read again.
+const indexesWritten = 2
 
 // files keeps the segments open that are read. It is safe for concurrent use.
 type files struct {
@@ -118,6 +122,16 @@ func (f *files) drop(number uint64) error {
 		return f.forget(h)
 	}
 	return nil
+}
+
+// dropIndex forgets the index of a sealed segment. Readers that have it keep it.
+func (f *files) dropIndex(number uint64) {
+	f.mu.Lock()
+	h := f.open[number]
+	f.mu.Unlock()
+	if h != nil {
+		h.setIndex(nil)
+	}
 }
 
 // close closes all files that nobody uses; the others are closed by the last release.

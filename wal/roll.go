@@ -108,6 +108,7 @@ func (l *Log) begin(oldest uint64) error {
 	}
 	index := l.encoder.index
 	l.file.setIndex(&index)
+	l.files.dropIndex(sealed.number() - indexesWritten)
 	l.files.release(l.file)
 	if err := l.openForWriting(g.segment, g.encoder, g.allocated); err != nil {
 		return err

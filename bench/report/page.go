@@ -71,7 +71,7 @@ var chapters = []chapter{
 		"Also replays all commands, and compares states and balances.",
 	},
 	{"restart", "Restart", "From opening the directory to the first query result."},
-	{"restart-killed", "Restart after a kill", "The whole log is verified, and the entries " +
+	{"restart-killed", "Restart after a kill", "The end of the log is verified, and the entries " +
 		"after the last sync point are replayed."},
 	{"memory", "Memory", "Resident memory of the process."},
 }

@@ -46,7 +46,7 @@ func setupInit(set *flag.FlagSet) cli.Action {
 	open := set.Bool("open", false,
 		"disable account ownership and overdraft checks, for experiments")
 	every := set.Uint64("checkpoint-every", datadir.DefaultCheckpointEvery,
-		"number of entries between automatic snapshots")
+		"number of entries between automatic snapshots; the default grows with the state")
 	nodes := set.Int("nodes", 0, "create a cluster of `n` nodes; 0 creates an embedded ledger")
 	listen := set.String("listen", "127.0.0.1:7101",
 		"`address` of the first node, each other node one port higher; or one for each, `a,b`")

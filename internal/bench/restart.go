@@ -65,7 +65,7 @@ func (b *bench) kill(ledger, killed string) error {
 	if err := os.CopyFS(origin, os.DirFS(ledger)); err != nil {
 		return err
 	}
-	// Without the note of a clean end, the whole log is verified.
+	// The note of the clean end is not to help.
 	if err := os.RemoveAll(filepath.Join(origin, "held")); err != nil {
 		return err
 	}
