@@ -113,7 +113,7 @@ func (v *view) byReference(q *lookup) (found spans, err error) {
 			return nil, err
 		}
 	}
-	references, err := v.References(q.Reference)
+	references, err := v.References(books.Only(q.Reference))
 	if err != nil {
 		return nil, err
 	}

@@ -2,73 +2,126 @@ package db
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
-	"maps"
-	"slices"
-	"strings"
+	"sort"
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
 	"juno/internal/journal"
 )
 
-// Balances calls yield for the balances that are not zero at the end of an accounting date, in byte
-// order of account and currency, of the accounts whose names begin with prefix. They are the stored
-// balances after the last entry committed by that day, corrected by the entries that have another
-// date than their commit day.
-func (v *view) Balances(date journal.Date, prefix string, yield func(books.Balance) error) error {
-	if err := v.checkDated(date); err != nil {
-		return err
+// Balances returns the balances that are not zero at the end of an accounting date, in byte order
+// of account and currency. They are the stored balances after the last entry committed by that day,
+// corrected by the entries that have another date than their commit day.
+func (v *view) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], error) {
+	if err := v.checkDated(scan.Date); err != nil {
+		return nil, err
 	}
-	cut, err := v.committedBy(endOf(date))
+	cut, err := v.committedBy(endOf(scan.Date))
 	if err != nil {
-		return err
+		return nil, err
 	}
-	held := v.buffer()
-	defer held.Release()
-	shifts, err := v.shifts(date, prefix, &held)
-	if err != nil {
-		return err
+	c := &datedBalances{v: v, held: v.buffer(), used: true}
+	if c.shifts, err = v.shifts(&scan, cut, shiftIndexBytesMax, &c.held); err != nil {
+		c.held.Release()
+		return nil, err
 	}
-	rest := slices.Sorted(maps.Keys(shifts))
-	kinds := kindReader{v: v}
-	emit := func(key string, stored juno.Amount) (err error) {
-		if len(rest) > 0 && rest[0] == key {
-			stored, err = stored.Add(*shifts[key])
-			rest = rest[1:]
-		}
-		if err != nil || stored.Sign() == 0 {
-			return cmp.Or(err, v.ctx.Err())
-		}
-		b := books.Balance{Stored: stored}
-		b.Account, b.Currency, _ = strings.Cut(key, "\x00")
-		if b.Kind, err = kinds.of(b.Account); err != nil {
-			return err
-		}
-		return yield(b)
+	c.stored = v.walkKeys([]byte{byte(state.KindBalance)}, scan.Keys, cut)
+	if !scan.NoKind {
+		accounts := v.walkKeys([]byte{byte(state.KindAccount)}, scan.Keys, v.at)
+		c.kinds = &kindReader{v: v, accounts: accounts}
 	}
-	var failed error
-	start := append([]byte{byte(state.KindBalance)}, prefix...)
-	err = v.l.store.scan(start, cut, func(key, value []byte, _ juno.Index) bool {
-		b, err := state.ParseBalance(value)
+	return c, nil
+}
+
+// datedBalances merges stored balances with their corrections.
+type datedBalances struct {
+	v      *view
+	stored *keyWalk
+	head   correction // the balance that stored stands on
+	used   bool       // head has been returned or skipped
+	shifts []correction
+	kinds  *kindReader // nil: nobody reads them
+	held   budget.Buffer
+	row    books.Balance
+	count  int
+}
+
+// Next implements sql.Cursor.
+func (c *datedBalances) Next() (_ *books.Balance, err error) {
+	for {
+		if c.count++; c.count%entriesPerLook == 0 && c.v.ctx.Err() != nil {
+			return nil, c.v.ctx.Err()
+		}
+		if c.used {
+			if err := c.advance(); err != nil {
+				return nil, err
+			}
+		}
+		var b correction
+		switch {
+		case len(c.shifts) == 0 && c.stored.over:
+			return nil, nil
+		case c.stored.over || len(c.shifts) > 0 && c.shifts[0].compare(c.head.balanceOf) < 0:
+			b, c.shifts = c.shifts[0], c.shifts[1:]
+		default:
+			if b, c.used = c.head, true; len(c.shifts) > 0 && c.shifts[0].balanceOf == b.balanceOf {
+				b.amount, err = b.amount.Add(c.shifts[0].amount)
+				c.shifts = c.shifts[1:]
+			}
+		}
 		if err != nil {
-			failed = damaged(v.l.store.dir, fmt.Errorf("balance %.80q: %w", key, err))
+			return nil, err
 		}
-		for failed == nil && len(rest) > 0 && rest[0] < string(key[1:]) {
-			failed = emit(rest[0], juno.Amount{})
+		if b.amount.Sign() == 0 {
+			continue
 		}
-		if failed == nil {
-			failed = emit(string(key[1:]), b.Amount)
+		c.row = books.Balance{Account: b.account, Currency: b.currency, Stored: b.amount}
+		if c.kinds != nil {
+			c.row.Kind, err = c.kinds.of(b.account)
 		}
-		return failed == nil
-	})
-	for err = cmp.Or(err, failed); err == nil && len(rest) > 0; {
-		err = emit(rest[0], juno.Amount{})
+		return &c.row, err
 	}
-	return err
+}
+
+// advance reads the next stored balance.
+func (c *datedBalances) advance() error {
+	c.used = false
+	if more, err := c.stored.advance(); !more {
+		return err
+	}
+	b, err := state.ParseBalance(c.stored.value)
+	if err != nil {
+		return damaged(c.v.l.store.dir, fmt.Errorf("balance %.80q: %w", c.stored.key, err))
+	}
+	account, currency, _ := bytes.Cut(c.stored.rest(), []byte{0})
+	c.head.account, c.head.amount = string(account), b.Amount
+	if c.head.currency != string(currency) {
+		c.head.currency = string(currency)
+	}
+	return nil
+}
+
+// SkipTo leaves out the accounts before a name.
+func (c *datedBalances) SkipTo(name string) {
+	c.shifts = c.shifts[sort.Search(len(c.shifts), func(i int) bool {
+		return c.shifts[i].account >= name
+	}):]
+	if c.head.account < name {
+		c.stored.skipTo(name)
+		c.used = true
+	}
+}
+
+// Close implements sql.Cursor.
+func (c *datedBalances) Close() {
+	if c.stored.close(); c.kinds != nil {
+		c.kinds.accounts.close()
+	}
+	c.held.Release()
 }
 
 // checkDated refuses a date whose balances depend on entries that are neither held nor indexed.
@@ -120,67 +173,45 @@ func (v *view) latestDate(at juno.Index) (journal.Date, error) {
 	return latest, err
 }
 
-// shifts returns what must be added to the balances by commit day to get those by accounting date,
-// by account, 0 and currency.
-func (v *view) shifts(
-	date journal.Date, prefix string, held *budget.Buffer,
-) (map[string]*juno.Amount, error) {
-	const shiftBytes = 128
-	size := int64(0)
-	sums, start := make(map[string]*juno.Amount), []byte(prefix)
-	var tooLarge, refused error
-	err := v.scanIndex([]byte{spaceShift}, func(_, value []byte) error {
-		d := juno.NewDecoder(value)
-		for d.Rest() > 0 && d.Err() == nil {
-			days := shiftDays{journal.Date(d.Uvarint()), journal.Date(d.Uvarint())}
-			group := juno.NewDecoder(d.Bytes(d.Rest()))
-			if from, to := days.span(); date < from || date >= to {
-				continue
-			}
-			for group.Rest() > 0 && group.Err() == nil {
-				key, amount := group.Bytes(group.Rest()), group.Amount()
-				if !bytes.HasPrefix(key, start) {
-					continue
-				}
-				if days.date > date {
-					amount = amount.Neg()
-				}
-				if sum := sums[string(key)]; sum == nil {
-					sums[string(key)] = new(amount)
-					size += shiftBytes + int64(len(key))
-				} else if tooLarge == nil {
-					*sum, tooLarge = sum.Add(amount)
-				}
-			}
-			if err := group.Done(); err != nil {
-				return err
-			}
-		}
-		refused = hold(held, size)
-		return cmp.Or(refused, d.Done())
-	})
-	return sums, cmp.Or(refused, err, tooLarge)
-}
+// accountStepsMax is how many accounts a kindReader steps over before it seeks.
+const accountStepsMax = 8
 
-// kindReader reads the kinds of accounts that come in order.
+// kindReader reads the kinds of accounts that come in order, by walking along all accounts.
 type kindReader struct {
-	v    *view
-	name string
-	kind journal.Kind
+	v        *view
+	accounts *keyWalk
+	name     string
+	kind     journal.Kind
+	terms    []byte // that kind is of: neighbours mostly have the same
 }
 
 func (r *kindReader) of(name string) (journal.Kind, error) {
 	if name == r.name {
 		return r.kind, nil
 	}
-	a, _, err := r.v.accountOf(name)
-	if err != nil {
-		return 0, err
+	w := r.accounts
+	for steps := 1; !w.over && string(w.rest()) < name; steps++ {
+		if steps > accountStepsMax || r.name == "" {
+			w.skipTo(name)
+		}
+		if _, err := w.advance(); err != nil {
+			return 0, err
+		}
 	}
-	terms, err := r.v.termsOf(&a)
-	if err != nil {
-		return 0, err
+	if w.over || string(w.rest()) != name {
+		return 0, nil // the transit account of a program is not stored
 	}
-	r.name, r.kind = name, terms.Kind
+	a, err := state.ParseAccount(w.value)
+	if err != nil {
+		return 0, damaged(r.v.l.store.dir, fmt.Errorf("account %.80q: %w", name, err))
+	}
+	if b := a.Terms(); !bytes.Equal(b, r.terms) {
+		terms, err := r.v.termsOf(&a)
+		if err != nil {
+			return 0, err
+		}
+		r.kind, r.terms = terms.Kind, append(r.terms[:0], b...)
+	}
+	r.name = name
 	return r.kind, nil
 }

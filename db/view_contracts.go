@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/db/state"
 )
@@ -213,19 +214,19 @@ func (v *view) Guards() (sql.Cursor[sql.GuardRow], error) {
 
 // Records returns the rows of a contract's table.
 func (v *view) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
-	prefix := state.AppendRowPrefix(nil, scan.Module, scan.Table)
-	w := v.l.store.newWalk(append(slices.Clone(prefix), scan.Key...), v.at)
+	keys := books.Keys{From: scan.KeyFrom, To: scan.KeyTo}
+	if scan.Key != "" {
+		keys = books.Only(scan.Key)
+	}
+	w := v.walkKeys(state.AppendRowPrefix(nil, scan.Module, scan.Table), keys, v.at)
 	row, held := sql.RecordRow{}, v.buffer()
 	next := func() (*sql.RecordRow, error) {
 		for {
-			ok, err := w.next()
-			if err != nil || !ok {
+			ok, err := w.advance()
+			if !ok {
 				return nil, err
 			}
-			row = sql.RecordRow{Key: string(w.key[len(prefix):]), SetIndex: w.changed}
-			if scan.Key != "" && row.Key != scan.Key {
-				return nil, nil // a longer key; the one that is asked for comes first
-			}
+			row = sql.RecordRow{Key: string(w.rest()), SetIndex: w.changed}
 			err = hold(&held, decodedFactor*int64(len(w.value)))
 			if err = cmp.Or(err, v.ctx.Err()); err != nil {
 				return nil, err

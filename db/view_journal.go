@@ -92,27 +92,20 @@ func (v *view) reference(name, client string) (journal.Reference, error) {
 	return ref, err
 }
 
-// References returns the references in byte order of reference and client: all, or those with one
-// name. Idempotency keys are left out.
-func (v *view) References(name string) (sql.Cursor[books.Reference], error) {
-	prefix := []byte{journal.ReferenceKind}
-	if name != "" {
-		prefix = journal.AppendReferenceKey(nil, name, "")
-	}
-	w := v.l.store.newWalk(prefix, v.at)
+// References returns a range of references in byte order of reference and client. Idempotency keys
+// are left out.
+func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error) {
+	w := v.walkKeys([]byte{journal.ReferenceKind}, names, v.at)
 	var row books.Reference
-	over := false
 	next := func() (*books.Reference, error) {
-		if over {
-			return nil, nil
-		}
-		more, err := w.next()
-		for more && err == nil && bytes.HasPrefix(w.key[1:], []byte(journal.KeyPrefix)) {
-			if err = v.ctx.Err(); err == nil {
-				more, err = w.next()
+		more, err := w.advance()
+		for more && bytes.HasPrefix(w.rest(), []byte(journal.KeyPrefix)) {
+			if err := v.ctx.Err(); err != nil {
+				return nil, err
 			}
+			more, err = w.advance()
 		}
-		if over = !more; over || err != nil {
+		if !more {
 			return nil, err
 		}
 		ref, err := journal.ParseReference(w.value)

@@ -85,6 +85,8 @@ type RecordScan struct {
 	Module, Table string
 	Key           string // exactly this one, if not empty
 	RowsHint      int
+	// KeyFrom and KeyTo bound the key in byte order: [KeyFrom, KeyTo). Empty ones do not.
+	KeyFrom, KeyTo string
 }
 
 // RecordRow is a row of a contract's table.

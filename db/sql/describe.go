@@ -36,7 +36,8 @@ func Describe(
 		}
 	}
 	return describeWith(text, given, func(shape []resolve.Argument) (*plan, error) {
-		return makePlanWithin(context.Background(), text, shape, func() *contractSet { return set })
+		contracts := func() *contractSet { return set }
+		return makePlanWithin(context.Background(), text, shape, false, contracts)
 	})
 }
 

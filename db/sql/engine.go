@@ -191,7 +191,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 			return nil, err
 		}
 	}
-	p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b.contracts)
+	p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b)
 	if err != nil {
 		return nil, err
 	}
@@ -212,24 +212,26 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 }
 
 // planKey is what a plan is found again by: the values of arguments do not count.
-type planKey struct{ text, shape string }
+type planKey struct {
+	text, shape string
+	pending     bool
+}
 
 // plan returns the plan of a statement.
 func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument) (*plan, error) {
-	return e.planWith(ctx, text, shape, e.contracts)
+	return e.planWith(ctx, text, shape, basis{contracts: e.contracts})
 }
 
-// planWith is plan for some tables of contracts.
+// planWith is plan for a basis.
 func (e *Engine) planWith(
-	ctx context.Context, text string, shape []resolve.Argument,
-	tables func(context.Context) (*contractSet, error),
+	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
-	key := planKey{text, shapeKey(shape)}
+	key := planKey{text, shapeKey(shape), b.pending}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
 	if ok && p.contracts != nil {
-		now, err := tables(ctx)
+		now, err := b.contracts(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -247,9 +249,9 @@ func (e *Engine) planWith(
 	var failed error
 	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	defer cancel()
-	p, err = makePlanWithin(timed, text, shape, func() *contractSet {
+	p, err = makePlanWithin(timed, text, shape, b.pending, func() *contractSet {
 		if contracts == nil && failed == nil {
-			contracts, failed = tables(ctx)
+			contracts, failed = b.contracts(ctx)
 		}
 		return contracts
 	})

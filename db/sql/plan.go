@@ -89,7 +89,8 @@ func shapeKey(shape []resolve.Argument) string {
 // makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It
 // asks for the tables of contracts only if the statement names one.
 func makePlanWithin(
-	ctx context.Context, text string, shape []resolve.Argument, contracts func() *contractSet,
+	ctx context.Context, text string, shape []resolve.Argument, pending bool,
+	contracts func() *contractSet,
 ) (*plan, error) {
 	m := newMeter(ctx)
 	defer m.close()
@@ -109,6 +110,7 @@ func makePlanWithin(
 		return nil, refuseAs(types.FeatureNotSupported, "see the tables named tables and columns",
 			"only the PostgreSQL port has the catalog and a session")
 	}
+	rewrite(s, named.tables, pending)
 	p := &plan{
 		textBytes: len(
 			text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,

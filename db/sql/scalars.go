@@ -34,6 +34,7 @@ func scalars() []scalar {
 		{"is_ilike", []int{-1}, likeFunc(foldUnicode, 1, true)},
 		{"is_not_ilike", []int{-1}, likeFunc(foldUnicode, 1, false)},
 		{"glob", []int{2}, globFunc},
+		{prefixHint.Native, []int{2}, prefixHintFunc},
 		{"instr", []int{2}, instrFunc},
 	}
 }

@@ -7,7 +7,7 @@ const (
 	needCostly  needs = 1 << iota // the column tableInfo.costly
 	needDetails                   // of an account: what is not stored with its balance
 	needUpdated                   // the time of an account's last change
-	needKind                      // of a command
+	needKind                      // of a command, or of the account of a dated balance
 	needBody                      // of a command
 )
 

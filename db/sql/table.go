@@ -80,6 +80,7 @@ type scan struct {
 	at               juno.Index // the moment that is read
 	name, currency   string
 	nameFrom, nameTo string
+	prefix           keyPrefix // of the name, if it has several spellings
 	transfer         string
 	source, target   string
 	account, client  string

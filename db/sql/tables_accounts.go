@@ -75,8 +75,17 @@ func accountsTable() *tableInfo {
 			if s.name != "" {
 				return s.run.accounts.read(s.run, v, scan)
 			}
-			return v.Accounts(scan)
+			return accountsByPrefix(v, s, scan)
 		})
+}
+
+// accountsByPrefix is View.Accounts within the prefix of a scan.
+func accountsByPrefix(v View, s *scan, accounts AccountScan) (Cursor[AccountRow], error) {
+	name := func(r *AccountRow) string { return r.Name }
+	return byPrefix(s, name, func(from string) (Cursor[AccountRow], error) {
+		accounts.NameFrom = from
+		return v.Accounts(accounts)
+	})
 }
 
 func accountChangesTable() *tableInfo {

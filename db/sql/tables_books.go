@@ -1,8 +1,6 @@
 package sql
 
 import (
-	"io"
-	"iter"
 	"strings"
 
 	"juno"
@@ -40,11 +38,24 @@ func (r *report) balances(date journal.Date, prefix string) (all []books.Balance
 	if date == 0 {
 		return nil, nil
 	}
-	err = r.books.Balances(date, prefix, func(b books.Balance) error {
-		all = append(all, b)
-		return r.keep(len(b.Account) + strings.Count(b.Account, books.Separator)*reportRowBytes/2)
+	rows, err := r.books.Balances(books.BalanceScan{
+		Date: date, Keys: books.Keys{From: prefix, To: prefixEnd(prefix)},
 	})
-	return all, err
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	for {
+		b, err := rows.Next()
+		if b == nil || err != nil {
+			return all, err
+		}
+		all = append(all, *b)
+		parents := strings.Count(b.Account, books.Separator)
+		if err := r.keep(len(b.Account) + parents*reportRowBytes/2); err != nil {
+			return nil, err
+		}
+	}
 }
 
 // reportRows holds the view and the memory of a report until its rows are read.
@@ -101,43 +112,6 @@ func streamTable[R any](
 	return info
 }
 
-// balanceRows reads balances one by one, so that their number has no limit.
-type balanceRows struct {
-	next func() (books.Balance, bool)
-	stop func()
-	row  books.Balance
-	err  error
-}
-
-func (r *report) openBalances(date journal.Date) *balanceRows {
-	c := &balanceRows{}
-	c.next, c.stop = iter.Pull(func(yield func(books.Balance) bool) {
-		prefix := ""
-		if r.account != "" {
-			prefix = r.account + "\x00" // the name ends there in the key of a balance
-		}
-		c.err = r.books.Balances(date, prefix, func(b books.Balance) error {
-			if !yield(b) {
-				return io.EOF // the cursor is closed
-			}
-			return nil
-		})
-	})
-	return c
-}
-
-// Next implements Cursor.
-func (c *balanceRows) Next() (*books.Balance, error) {
-	var more bool
-	if c.row, more = c.next(); !more {
-		return nil, c.err
-	}
-	return &c.row, nil
-}
-
-// Close implements Cursor.
-func (c *balanceRows) Close() { c.stop() }
-
 func balancesTable() *tableInfo {
 	type row = books.Balance
 	return streamTable(tableInfo{
@@ -147,22 +121,27 @@ func balancesTable() *tableInfo {
 		// A condition on the account narrows the scan, so row numbers cannot identify the rows.
 		key: "account, currency, argument1, as_of",
 	}, []field[row]{
-		f("account", kindText, pushAccount, "name of the account",
+		f("account", kindText, pushName, "name of the account",
 			func(o *result, r *row) { o.string(r.Account) }),
-		f("kind", kindText, pushNone, kindDoc,
-			func(o *result, r *row) { o.text(r.Kind.String()) }),
+		needing(needKind, f("kind", kindText, pushNone, kindDoc,
+			func(o *result, r *row) { o.text(r.Kind.String()) })),
 		f("currency", kindText, pushNone, "what the balance is in",
 			func(o *result, r *row) { o.string(r.Currency) }),
 		f("net_debit", kindExact, pushNone, "debits less credits",
 			func(o *result, r *row) { o.amount(r.Stored.Neg()) }),
-		f("book_balance", kindExact, pushNone, bookBalanceDoc,
-			func(o *result, r *row) { o.amount(r.Kind.Book(r.Stored)) }),
+		needing(needKind, f("book_balance", kindExact, pushNone, bookBalanceDoc,
+			func(o *result, r *row) { o.amount(r.Kind.Book(r.Stored)) })),
 	}, func(r *report) (Cursor[row], error) {
 		date, err := r.dateArgument("balances", 0, false)
 		if err != nil {
 			return nil, err
 		}
-		return r.openBalances(date), nil
+		account := func(r *row) string { return r.Account }
+		return byPrefix(r.scan, account, func(from string) (Cursor[row], error) {
+			return r.books.Balances(books.BalanceScan{
+				Date: date, Keys: r.keysFrom(from), NoKind: r.omits(needKind),
+			})
+		})
 	})
 }
 

@@ -145,7 +145,7 @@ func diffsTable() *tableInfo {
 func contractTable(t *ContractTable, name string) *tableInfo {
 	type row = RecordRow
 	fields := []field[row]{
-		f("key", kindText, pushAccount, "key of the row",
+		f("key", kindText, pushName, "key of the row",
 			func(o *result, r *row) { o.string(r.Key) }),
 	}
 	taken := map[string]bool{"key": true, "set_index": true, asOfColumn: true}
@@ -166,8 +166,12 @@ func contractTable(t *ContractTable, name string) *tableInfo {
 		name: name, doc: "table " + t.Table + " of module " + t.Module,
 		key: `"key", as_of`, order: []string{"key"}, few: 1, perEntry: 0.1,
 	}, fields, func(v View, s *scan) (Cursor[row], error) {
-		return v.Records(RecordScan{
-			Module: t.Module, Table: t.Table, Key: s.account, RowsHint: s.RowsHint,
+		key := func(r *row) string { return r.Key }
+		return byPrefix(s, key, func(from string) (Cursor[row], error) {
+			return v.Records(RecordScan{
+				Module: t.Module, Table: t.Table, Key: s.name, RowsHint: s.RowsHint,
+				KeyFrom: from, KeyTo: s.nameTo,
+			})
 		})
 	})
 }

@@ -10,11 +10,10 @@ import (
 type bookView interface {
 	// Journal returns the journal entries in order of log index and place.
 	Journal(r Range, scan books.EntryScan) (Cursor[books.Entry], error)
-	// References returns the references in byte order of reference and client; "" asks for all.
-	References(name string) (Cursor[books.Reference], error)
-	// Balances yields the balances that are not zero at the end of an accounting date, in byte
-	// order of account and currency, of the accounts whose names begin with prefix.
-	Balances(date journal.Date, prefix string, yield func(books.Balance) error) error
+	// References returns a range of references in byte order of reference and client.
+	References(names books.Keys) (Cursor[books.Reference], error)
+	// Balances returns the balances that are not zero, in byte order of account and currency.
+	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
 	// HoldsAfter returns an error unless every entry with a later date is held.
 	HoldsAfter(date journal.Date) error
 }
@@ -141,7 +140,7 @@ func referencesTable() *tableInfo {
 	}, []field[row]{
 		f("actor", kindText, pushNone, "client whose reference it is",
 			func(o *result, r *row) { o.string(r.Actor) }),
-		f("reference", kindText, pushReference, "the reference",
+		f("reference", kindText, pushName, "the reference",
 			func(o *result, r *row) { o.string(r.Reference) }),
 		f("log_index", kindIndex, pushNone, "log entry that used it first",
 			func(o *result, r *row) { o.index(r.LogIndex) }),
@@ -154,6 +153,9 @@ func referencesTable() *tableInfo {
 		if err != nil {
 			return nil, err
 		}
-		return b.References(s.entries.Reference)
+		name := func(r *row) string { return r.Reference }
+		return byPrefix(s, name, func(from string) (Cursor[row], error) {
+			return b.References(s.keysFrom(from))
+		})
 	})
 }

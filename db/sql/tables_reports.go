@@ -36,7 +36,7 @@ func trialBalanceTable() *tableInfo {
 		hidden(f(accountKeyColumn, kindText, pushNone, "name and currency",
 			func(o *result, r *row) { o.string(r.Name + "/" + r.Currency) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		accounts, err := v.Accounts(onlyBalances(AccountScan{
+		accounts, err := accountsByPrefix(v, s, onlyBalances(AccountScan{
 			Name: s.name, Currency: s.currency,
 			NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
 		}))

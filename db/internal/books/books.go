@@ -46,3 +46,37 @@ type Balance struct {
 	Kind              journal.Kind
 	Stored            juno.Amount // credits less debits
 }
+
+// Keys is the texts [From, To) in byte order. An empty To is no bound.
+type Keys struct{ From, To string }
+
+// Only returns the range of one key, or of all keys if that is empty.
+func Only(key string) Keys {
+	if key == "" {
+		return Keys{}
+	}
+	return Keys{key, key + "\x00"}
+}
+
+// Covers reports whether a key is in the range.
+func (k Keys) Covers(key string) bool { return key >= k.From && !k.EndsBefore(key) }
+
+// EndsBefore reports whether a key comes after the range.
+func (k Keys) EndsBefore(key string) bool { return k.To != "" && key >= k.To }
+
+// Prefix returns a text with which all keys of the range begin.
+func (k Keys) Prefix() string {
+	n := 0
+	for n < min(len(k.From), len(k.To)) && k.From[n] == k.To[n] {
+		n++
+	}
+	return k.From[:n]
+}
+
+// BalanceScan asks for the balances of a range of accounts at the end of an accounting date.
+type BalanceScan struct {
+	Keys
+	Date journal.Date
+	// NoKind says that nobody reads Balance.Kind.
+	NoKind bool
+}

@@ -1,0 +1,127 @@
+package db
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// correctionsOf returns the corrections that are not zero, with so much of the index.
+func correctionsOf(t *testing.T, v *view, scan books.BalanceScan, indexBytes int) (all []string) {
+	t.Helper()
+	cut, err := v.committedBy(endOf(scan.Date))
+	if err != nil {
+		t.Fatal(err)
+	}
+	held := v.buffer()
+	defer held.Release()
+	shifts, err := v.shifts(&scan, cut, indexBytes, &held)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range shifts {
+		if c.amount.Sign() != 0 {
+			all = append(all, fmt.Sprint(c.account, " ", c.currency, " ", c.amount))
+		}
+	}
+	return all
+}
+
+// awkwardBooks has sums that overflow an int64, fractions, and more currencies than dense lanes.
+func awkwardBooks(seed int64) *bookDraw {
+	d := randomBooks(seed, 0)
+	for i := range denseLanesMax {
+		d.text("CreateCurrency C%c 2", 'A'+i)
+	}
+	for range 4 * timeBlock {
+		if d.Intn(3) > 0 {
+			d.command()
+			continue
+		}
+		amount := []string{
+			"1%3 XXX", "0.125 XXX", "9000000000000000 USD", "90000000000000000000000 XXX",
+			fmt.Sprintf("1.25 C%c", 'A'+d.Intn(denseLanesMax)),
+		}[d.Intn(5)]
+		d.text(`Post date %s debit "plain" %s, credit %q %[2]s`, d.day(), amount, d.account())
+	}
+	return d
+}
+
+func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
+	d := awkwardBooks(1)
+	l, _, _ := countedLedger(t, d.writer)
+	check := func(l *Ledger) {
+		t.Helper()
+		found := 0
+		for range 25 {
+			v := l.newView(t.Context(), l.Applied()-juno.Index(d.Intn(2)*d.Intn(400)))
+			date, _ := journal.ParseDate(d.day())
+			scan := books.BalanceScan{Date: date}
+			if d.Intn(3) == 0 {
+				scan.Keys = books.Keys{From: d.account(), To: "j"}
+			}
+			want := correctionsOf(t, v, scan, math.MaxInt)
+			for _, indexBytes := range []int{0, 10_000} {
+				if got := correctionsOf(t, v, scan, indexBytes); !slices.Equal(got, want) {
+					t.Fatalf("%+v at %d after %d bytes:\n got %q\nwant %q", scan, v.at, indexBytes,
+						got, want)
+				}
+			}
+			found += len(want)
+			v.Close()
+		}
+		if found < 200 {
+			t.Errorf("only %d corrections", found)
+		}
+	}
+	check(l)
+	o := l.options
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	o.Log = d.log.suffix(timeBlock + 40)
+	check(mustOpen(t, o))
+}
+
+// The index is not read beyond its budget: a damaged record there goes unnoticed.
+func TestShiftsLeaveALongIndex(t *testing.T) {
+	d := randomBooks(1, 3*timeBlock)
+	l, _, _ := countedLedger(t, d.writer)
+	v := l.newView(t.Context(), l.Applied())
+	defer v.Close()
+	scan := books.BalanceScan{Date: journal.DateOf(d.genesis.Created)}
+	want := correctionsOf(t, v, scan, math.MaxInt)
+	key := juno.AppendU64(juno.AppendU64([]byte{spaceShift}, 2), 0)
+	if err := l.store.write([]record{{key, []byte{0xff}, version(v.at)}}); err != nil {
+		t.Fatal(err)
+	}
+	if got := correctionsOf(t, v, scan, 100); !slices.Equal(got, want) || len(got) == 0 {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	held := v.buffer()
+	if _, err := v.shifts(&scan, v.at, math.MaxInt, &held); err == nil {
+		t.Error("the whole index was read without an error")
+	}
+}
+
+// The kinds of balances(date) are those of accounts, however sparse the balances are among them.
+func TestKindsOfBalances(t *testing.T) {
+	d := randomBooks(1, 0)
+	kinds := []string{"", " kind asset", " kind asset", " kind income"}
+	for i := range 150 {
+		d.text(`Open "n%03d"%s floor none`, i, kinds[d.Intn(len(kinds))])
+		if i < 30 || d.Intn(12) == 0 {
+			d.text(`Post debit "n%03d" 1 USD, debit "n%03[1]d" 2 XXX, `+
+				`credit "plain" 1 USD, credit "plain" 2 XXX`, i)
+		}
+	}
+	_, e, _ := countedLedger(t, d.writer)
+	checkSame(t, e, "SELECT account, currency, kind, book_balance FROM balances('2030-01-01')",
+		"SELECT name, currency, kind, book_balance FROM accounts WHERE balance <> 0")
+	checkQueries(t, e, []queryCase{{"SELECT count(kind) > 40 FROM balances('2030-01-01')", "1"}})
+}
