@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"path/filepath"
+	"math/rand/v2"
 	"strconv"
 	"syscall"
 	"time"
@@ -28,11 +28,16 @@ const (
 	requestsSuffix    = ".requests"
 	requestsFileBytes = 21
 	// requestsPause is how long another program is given to take its numbers before the next try.
-	requestsPause = 100 * time.Microsecond
+	// It doubles with each try, up to requestsPauseMax.
+	requestsPause    = 100 * time.Microsecond
+	requestsPauseMax = 5 * time.Millisecond
 	// takenAhead is how many numbers more a program takes that needs some all the time: a small
 	// part of those that nodes remember one by one, or they would be too old when they are used.
 	takenAhead = 64
-	// takenFor is how long numbers that were taken are used: others may be far ahead then.
+	// aheadShare is how many numbers a slower program gives away for each one that it takes ahead.
+	aheadShare = 4
+	// takenFor is how long numbers that were taken are used without a look at the file: others may
+	// be far ahead then.
 	takenFor = 10 * time.Millisecond
 )
 
@@ -46,6 +51,9 @@ type Reservations struct {
 	next  juno.RequestID // no number from it on was given away here
 	end   juno.RequestID // what the file said last; those from next on are this program's
 	taken time.Time      // when that was
+	// givenAlone counts the numbers given away since another program took some, up to a bound.
+	givenAlone int
+	watch      watch
 }
 
 // Reservations returns those of a client.
@@ -63,30 +71,49 @@ func NewReservations() *Reservations { return (*Directory)(nil).Reservations("")
 func (r *Reservations) Take(
 	ctx context.Context, from juno.RequestID, count int,
 ) (juno.RequestID, error) {
-	select {
-	case r.turn <- struct{}{}: // also if ctx has ended: nobody has to be waited for
-	default:
-		select {
-		case r.turn <- struct{}{}:
-		case <-ctx.Done():
-			return 0, fmt.Errorf("take request numbers of %s: %w", r.name, ctx.Err())
-		}
+	if err := acquire(ctx, r.turn); err != nil {
+		return 0, fmt.Errorf("take request numbers of %s: %w", r.name, err)
 	}
 	defer func() { <-r.turn }()
 	first := max(r.next, from)
-	recent := time.Since(r.taken) <= takenFor
-	if r.dir != nil && (first+juno.RequestID(count) > r.end || count > 0 && !recent) {
-		ahead := 0
-		if count > 0 && recent {
-			ahead = takenAhead
-		}
+	if r.dir != nil && (first+juno.RequestID(count) > r.end || count > 0 && !r.current()) {
 		var err error
-		if first, err = r.refill(ctx, first, count+ahead); err != nil {
+		if first, err = r.refill(ctx, first, count); err != nil {
 			return 0, fmt.Errorf("take request numbers of %s: %w", r.name, err)
 		}
 	}
 	r.next = first + juno.RequestID(count)
+	r.givenAlone = min(r.givenAlone+count, aheadShare*takenAhead)
 	return first, nil
+}
+
+func (r *Reservations) recent() bool { return time.Since(r.taken) <= takenFor }
+
+// current reports whether the numbers that were taken ahead are still among the newest. Looking
+// takes no lock: a write that is under way reads as the old end, as if it came later, or as
+// something else, which sends the caller to refill.
+func (r *Reservations) current() bool {
+	if r.recent() {
+		return true
+	}
+	now := time.Now()
+	if end, err := r.watch.taken(r.dir, r.name); err != nil || end != r.end {
+		return false
+	}
+	r.taken = now
+	return true
+}
+
+// ahead returns how many numbers to take besides the count that is needed now. What a program
+// leaves when it ends stays unused, so one that sends little takes little.
+func (r *Reservations) ahead(count int) int {
+	switch {
+	case count == 0:
+		return 0
+	case r.recent():
+		return takenAhead
+	}
+	return r.givenAlone / aheadShare
 }
 
 // Reserve is Take for numbers that are used later, perhaps after this process has ended: no other
@@ -124,7 +151,7 @@ func (d *Directory) rewriteRequests(ctx context.Context, name string) error {
 	return errors.Join(err, f.Close())
 }
 
-// refill takes count numbers, from one on or later, from the file, and returns the first.
+// refill takes count numbers or more, from one on or later, from the file, and returns the first.
 func (r *Reservations) refill(
 	ctx context.Context, from juno.RequestID, count int,
 ) (first juno.RequestID, err error) {
@@ -142,9 +169,9 @@ func (r *Reservations) refill(
 		return 0, err
 	}
 	if taken != r.end { // others took some: what is left here could soon be too old
-		from = max(from, taken)
+		from, r.givenAlone = max(from, taken), 0
 	}
-	end := max(taken, from+juno.RequestID(count))
+	end := max(taken, from+juno.RequestID(count+r.ahead(count)))
 	if end != taken {
 		if _, err := f.WriteAt(requestsText(end), 0); err != nil {
 			return 0, err
@@ -160,10 +187,10 @@ func (d *Directory) lockRequests(ctx context.Context, name string) (vfs.File, er
 		return nil, err
 	}
 	file := keyPath(d.Path, name, requestsSuffix)
-	for {
+	for pause := requestsPause; ; pause = min(2*pause, requestsPauseMax) {
 		f, err := d.fsys.OpenLocked(file)
 		if errors.Is(err, fs.ErrNotExist) {
-			if err = d.createRequests(name); err == nil {
+			if err = d.createRequests(ctx, name); err == nil {
 				continue
 			}
 		}
@@ -171,25 +198,11 @@ func (d *Directory) lockRequests(ctx context.Context, name string) (vfs.File, er
 			return f, err
 		}
 		select {
-		case <-time.After(requestsPause):
+		case <-time.After(pause/2 + rand.N(pause)):
 		case <-ctx.Done():
 			return nil, errors.Join(err, ctx.Err())
 		}
 	}
-}
-
-// createRequests makes the file of a client, unless another program does so, or has done it.
-func (d *Directory) createRequests(name string) (err error) {
-	lock, err := d.fsys.Lock(filepath.Join(d.Path, keysName))
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, lock.Close()) }()
-	_, err = d.fsys.Stat(keyPath(d.Path, name, requestsSuffix))
-	if errors.Is(err, fs.ErrNotExist) {
-		return d.noteRequests(name, 0)
-	}
-	return err
 }
 
 func (d *Directory) noteRequests(name string, end juno.RequestID) error {
@@ -220,8 +233,8 @@ func readRequests(f vfs.File) (juno.RequestID, error) {
 	if err != nil && err != io.EOF {
 		return 0, err
 	}
-	end, err := strconv.ParseUint(string(b[:max(n, 1)-1]), 10, 64)
-	if err != nil || string(requestsText(juno.RequestID(end))) != string(b[:n]) {
+	end, err := strconv.ParseUint(string(b[:requestsFileBytes-1]), 10, 64)
+	if err != nil || n != requestsFileBytes || b[n-1] != '\n' {
 		return 0, fmt.Errorf("%s: want a number of 20 digits and a newline; without the file, "+
 			"numbers that somebody noted and has not used yet can be given away again", f.Name())
 	}

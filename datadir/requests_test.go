@@ -3,12 +3,17 @@ package datadir
 import (
 	"context"
 	"errors"
+	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"juno"
 	"juno/vfs"
@@ -224,4 +229,155 @@ func TestReserveAfterFailedSync(t *testing.T) {
 			t.Errorf("numbers from %d on are free (%v), %d was reserved", end, err, reserved)
 		}
 	})
+}
+
+// A program that sends now and then seldom writes the file, and still sees at once, but for
+// takenFor, that another one has moved on.
+func TestTakeRequestsNowAndThen(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		mem := vfs.NewMem()
+		d := create(t, mem)
+		disk := vfs.NewFault(mem)
+		d.fsys = disk
+		writes := 0
+		disk.Before(func(op vfs.Op) error {
+			if op.Kind == vfs.OpWrite {
+				writes++
+			}
+			return nil
+		})
+		r := d.Reservations("alice")
+		take := func(want juno.RequestID) {
+			<-time.After(takenFor + 1) // of the bubble's clock
+			if first, err := r.Take(t.Context(), 1, 1); err != nil || first != want {
+				t.Fatalf("got %d, %v, want %d", first, err, want)
+			}
+		}
+		for n := juno.RequestID(1); n <= 1000; n++ {
+			take(n)
+			end, err := d.takenRequests("alice")
+			if err != nil || end <= n || end-n-1 > min(n/aheadShare, takenAhead) {
+				t.Fatalf("after number %d the file says %d, %v", n, end, err)
+			}
+		}
+		if writes > 50 {
+			t.Errorf("%d writes for 1000 numbers", writes)
+		}
+		other, err := d.Reservations("alice").Take(t.Context(), 1, 10_000)
+		if err != nil || other <= 1001 {
+			t.Fatalf("the other program got %d, %v; want some numbers left here", other, err)
+		}
+		take(other + 10_000)
+		<-time.After(watchFor)
+	})
+}
+
+// countedLocks counts how often a directory was found locked.
+type countedLocks struct {
+	vfs.FS
+	refused atomic.Int64
+}
+
+func (c *countedLocks) Lock(dir string) (io.Closer, error) {
+	lock, err := c.FS.Lock(dir)
+	if err != nil {
+		c.refused.Add(1)
+	}
+	return lock, err
+}
+
+// Many clients of one process are used for the first time at once, each of them twice: no file is
+// replaced, nobody polls the lock on the keys, and it is free afterwards.
+func TestFirstRequestsOfManyClients(t *testing.T) {
+	mem := vfs.NewMem()
+	d := create(t, mem)
+	disk := vfs.NewFault(mem)
+	disk.Before(func(vfs.Op) error { runtime.Gosched(); return nil })
+	locks := &countedLocks{FS: disk}
+	d.fsys = locks
+	var got [200][2]juno.RequestID
+	var wait sync.WaitGroup
+	for i := range 2 * len(got) {
+		wait.Go(func() {
+			var err error
+			got[i/2][i%2], err = d.Reservations(fmt.Sprint("c", i/2)).Take(t.Context(), 1, 1)
+			if err != nil {
+				t.Error(err)
+			}
+		})
+	}
+	wait.Wait()
+	for i, pair := range got {
+		if min(pair[0], pair[1]) != 1 || max(pair[0], pair[1]) != 2 {
+			t.Errorf("client %d got %v", i, pair)
+		}
+	}
+	if n := locks.refused.Load(); n != 0 {
+		t.Errorf("the lock was refused %d times", n)
+	}
+	held, err := mem.Lock("/books/keys")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer held.Close()
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	if first, err := d.Reservations("new").Take(ended, 1, 1); !errors.Is(err, ErrLocked) {
+		t.Errorf("while another program has the lock: got %d, %v", first, err)
+	}
+}
+
+// countedOpens counts the files that were opened for reading, and those that still are.
+type countedOpens struct {
+	vfs.FS
+	opened, open int
+}
+
+type countedFile struct {
+	vfs.File
+	of *countedOpens
+}
+
+func (c *countedOpens) Open(name string) (vfs.File, error) {
+	f, err := c.FS.Open(name)
+	if err != nil {
+		return nil, err
+	}
+	c.opened, c.open = c.opened+1, c.open+1
+	return countedFile{f, c}, nil
+}
+
+func (f countedFile) Close() error {
+	f.of.open--
+	return f.File.Close()
+}
+
+// A file that is looked at stays open for a while, unless too many are.
+func TestWatchOfRequests(t *testing.T) {
+	if watchesMax() == 0 {
+		t.Skip("files are not kept open on this system")
+	}
+	for others, want := range map[int64]int{0: 1, watchesMax(): 10} {
+		synctest.Test(t, func(t *testing.T) {
+			watches.Add(others)
+			defer watches.Add(-others)
+			mem := vfs.NewMem()
+			d, opens := create(t, mem), &countedOpens{FS: mem}
+			d.fsys = opens
+			var w watch
+			for i := range juno.RequestID(10) {
+				if _, err := d.Reservations("alice").Take(t.Context(), 1, 1); err != nil {
+					t.Fatal(err)
+				}
+				if end, err := w.taken(d, "alice"); err != nil || end != i+2 {
+					t.Fatalf("got %d, %v, want %d", end, err, i+2)
+				}
+			}
+			<-time.After(watchFor) // of the bubble's clock
+			synctest.Wait()
+			if opens.opened != want || opens.open != 0 {
+				t.Errorf("opened %d times, want %d; %d are open", opens.opened, want, opens.open)
+			}
+		})
+	}
 }
