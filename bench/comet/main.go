@@ -21,6 +21,8 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"strconv"
+	"strings"
 	"time"
 
 	"juno/bench/measure"
@@ -47,6 +49,7 @@ func main() {
 	flag.DurationVar(&plan.Length, "length", 10*time.Second, "length of one run")
 	flag.DurationVar(&plan.Warmup, "warmup", time.Second, "before each run, not counted")
 	dir := flag.String("dir", "", "where validators live; default: where temporary files are")
+	flag.Func("in-flight", "run only with these numbers of clients, as in 512,2000", chooseLoads)
 	flag.Parse()
 	if flag.NArg() > 0 || plan.Samples < 1 {
 		flag.Usage()
@@ -60,6 +63,19 @@ func main() {
 		fmt.Fprintln(os.Stderr, "comet:", err)
 		os.Exit(1)
 	}
+}
+
+// chooseLoads replaces the loads by closed loops with the given numbers of clients.
+func chooseLoads(list string) error {
+	loads = nil
+	for word := range strings.SplitSeq(list, ",") {
+		clients, err := strconv.Atoi(word)
+		if err != nil || clients < 1 {
+			return fmt.Errorf("%q: want a number of clients", word)
+		}
+		loads = append(loads, load{"cluster-many", clients})
+	}
+	return nil
 }
 
 // run starts a cluster in a new directory, puts it under every load and checks what it kept.

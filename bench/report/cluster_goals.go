@@ -52,11 +52,7 @@ var clusterGoals = []goal{
 		why: always("heartbeats of all connections, and the timers of 20 processes"),
 	},
 	rateGoal("64 commands in flight, 4 nodes", "juno/cluster-many", 4, 64, 4000, nil),
-	rateGoal("512 commands in flight, 4 nodes", "juno/cluster-many", 4, 512, 10_000, nil),
-	rateGoal("2000 commands in flight, 4 nodes", "juno/cluster-many", 4, 2000, 14_000, nil),
-	cometGoal(64),
-	cometGoal(512),
-	cometGoal(2000),
+	cometGoal("cluster-many", 64),
 	{
 		text: "leader killed, to the first new commit, p50", value: median("juno/cluster-failover"),
 		limit: 2, most: true, unit: "s",
@@ -88,8 +84,8 @@ func rateGoal(
 }
 
 // cometGoal compares with CometBFT, with so many commands in flight.
-func cometGoal(clients int) goal {
-	juno, comet := "juno/cluster-many", "cometbft/cluster-many"
+func cometGoal(name string, clients int) goal {
+	juno, comet := "juno/"+name, "cometbft/"+name
 	return goal{
 		text:  fmt.Sprintf("the same with %d in flight, as a multiple of CometBFT's", clients),
 		value: ratio(rate(juno, 4, clients), rate(comet, 4, clients)), limit: 2, unit: "×",

@@ -52,9 +52,7 @@ func TestClusterMarkdown(t *testing.T) {
 		"worst cluster size | at least 1.00 × | 0.500 × | **no** | " +
 			"12 nodes: 1,550/s against 3100/s |",
 		"worst cluster size | at least 1.00 × | 11.6 × | yes |",
-		"with 512 in flight, as a multiple of CometBFT's | at least 2.00 × | 6.20 × | yes | " +
-			"juno: 15,500/s at 50.0 ms; cometbft: 2,500/s at 100 ms |",
-		"with 2000 in flight, as a multiple of CometBFT's | at least 2.00 × | not measured |",
+		"with 64 in flight, as a multiple of CometBFT's | at least 2.00 × | not measured |",
 		"| measure | nodes | clients | cpu of nodes | syncs |\n|---|---:|---:|---:|---:|\n" +
 			"| cluster-crypto | 4 | 2 | | 8.00 |\n| cluster-many | 4 | 512 | 208 | |\n",
 		"## What failed\n\n- juno/cluster-size, 16 nodes: node7: killed\n",

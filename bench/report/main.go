@@ -2,6 +2,7 @@
 //
 //	make bench            one node, and embedded stores
 //	make bench-cluster    clusters, with -cluster: docs/BENCHMARKS.cluster.md and a plot
+//	make bench-comet      only its section in turns with CometBFT, with -cluster -paired
 //	make bench-gateway    callers over HTTP, with -gateway: docs/BENCHMARKS.gateway.md
 //	make bench-writes     only its section on writes to a cluster, with -gateway -writes
 //
@@ -36,6 +37,7 @@ type settings struct {
 	cluster bool
 	gateway bool
 	writes  bool
+	paired  bool
 	nodes   string
 	kills   int
 	soak    time.Duration
@@ -52,6 +54,8 @@ func main() {
 	flag.BoolVar(&s.cluster, "cluster", false, "measure clusters instead of one node")
 	flag.BoolVar(&s.gateway, "gateway", false, "measure callers over HTTP instead")
 	flag.BoolVar(&s.writes, "writes", false, "replace only the section on writes of that page")
+	flag.BoolVar(&s.paired, "paired", false,
+		"replace only the section in turns with CometBFT of the page about clusters")
 	flag.StringVar(&s.nodes, "nodes", "1,4,8,12,16,20", "sizes of Juno's clusters")
 	flag.IntVar(&s.kills, "kills", 20, "leaders of Juno's cluster that are killed")
 	flag.DurationVar(&s.soak, "soak", 10*time.Minute,
@@ -80,6 +84,9 @@ func (s settings) run() error {
 	defer os.RemoveAll(dir)
 	if s.writes {
 		return s.measureWrites(dir)
+	}
+	if s.paired {
+		return s.measurePaired(dir)
 	}
 	page := Page{Machine: measure.ThisMachine(dir), Samples: s.samples}
 	switch {
@@ -111,8 +118,14 @@ func (s settings) run() error {
 	if err := os.WriteFile(base+".json", raw.Bytes(), 0o644); err != nil {
 		return err
 	}
-	if err := os.WriteFile(s.page, []byte(text()), 0o644); err != nil || !s.gateway {
+	if err := os.WriteFile(s.page, []byte(text()), 0o644); err != nil {
 		return err
+	}
+	if s.cluster && s.juno != "" {
+		return s.measurePaired(dir)
+	}
+	if !s.gateway {
+		return nil
 	}
 	return s.measureWrites(dir)
 }

@@ -53,6 +53,11 @@ func (s settings) measureWrites(dir string) error {
 	if err := s.measureJuno(dir, &page, "writes"); err != nil {
 		return err
 	}
+	return s.replaceSection(writesHeading, page.WritesMarkdown(), page.Results)
+}
+
+// replaceSection replaces the last section of the page, from its heading on, and its raw results.
+func (s settings) replaceSection(heading, section string, fresh []measure.Result) error {
 	rawPath := strings.TrimSuffix(s.page, ".md") + ".json"
 	text, errText := os.ReadFile(s.page)
 	raw, errRaw := os.ReadFile(rawPath)
@@ -64,15 +69,15 @@ func (s settings) measureWrites(dir string) error {
 		return err
 	}
 	all = slices.DeleteFunc(all, func(old measure.Result) bool {
-		return slices.ContainsFunc(page.Results, func(r measure.Result) bool {
+		return slices.ContainsFunc(fresh, func(r measure.Result) bool {
 			return r.Name == old.Name
 		})
 	})
 	var merged bytes.Buffer
-	if err := measure.Write(&merged, append(all, page.Results...)); err != nil {
+	if err := measure.Write(&merged, append(all, fresh...)); err != nil {
 		return err
 	}
-	rest, _, _ := strings.Cut(string(text), writesHeading)
+	rest, _, _ := strings.Cut(string(text), heading)
 	return errors.Join(os.WriteFile(rawPath, merged.Bytes(), 0o644),
-		os.WriteFile(s.page, []byte(rest+page.WritesMarkdown()), 0o644))
+		os.WriteFile(s.page, []byte(rest+section), 0o644))
 }

@@ -25,6 +25,7 @@ type plan struct {
 	references int           // of the ledger on which journal measures a second time
 	nodes      string        // sizes of the clusters
 	over       string        // transports that each size is measured with; empty: the default
+	inFlight   string        // the only loads of the clusters, as closed loops; empty: all measures
 	kills      int           // of leaders
 	soak       time.Duration // how long a cluster is kept under load for its memory; 0: not at all
 	profiles   string        // directory for CPU profiles of nodes; empty: none
@@ -116,6 +117,8 @@ func setup(set *flag.FlagSet, version string) cli.Action {
 		"measure clusters over each of these, `zmq,tls` (default: that of juno init)")
 	set.StringVar(&b.plan.nodes, "nodes", "1,4,8,12,16,20",
 		"cluster sizes; empty to run only --soak")
+	set.StringVar(&b.plan.inFlight, "in-flight", "",
+		"measure clusters only with this many single commands in flight, `512,2000`")
 	set.IntVar(&b.plan.kills, "kills", 20, "number of leader kills in the failover benchmark")
 	set.DurationVar(&b.plan.soak, "soak", 0,
 		"keep a cluster under load for this long, and measure its memory")

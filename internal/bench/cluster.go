@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,15 +46,21 @@ func (b *bench) cluster() error {
 	if err != nil {
 		return err
 	}
+	loops, err := numberList("in-flight", b.plan.inFlight, clusterBurst)
+	if err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(b.ctx, b.plan.within)
 	defer cancel()
 	for _, nodes := range sizes {
 		for _, b.transport = range transports {
 			b.attempt(ctx, "cluster-size", nodes, func(b *bench) error {
-				return b.clusterOf(nodes)
+				return b.clusterOf(nodes, loops)
 			})
 		}
-		b.transport = ""
+		if b.transport = ""; loops != nil {
+			continue
+		}
 		if nodes == mainNodes && b.plan.kills > 0 {
 			b.attempt(ctx, "cluster-failover", nodes, (*bench).failover)
 		}
@@ -69,16 +76,19 @@ func (b *bench) cluster() error {
 }
 
 // clusterSizes reads a list such as "1,4,8".
-func clusterSizes(text string) ([]int, error) {
+func clusterSizes(text string) ([]int, error) { return numberList("nodes", text, clusterNodesMax) }
+
+// numberList reads the numbers of a flag, and sorts them.
+func numberList(flag, text string, most int) ([]int, error) {
 	var sizes []int
 	if text == "" {
 		return nil, nil
 	}
 	for word := range strings.SplitSeq(text, ",") {
 		n, err := strconv.Atoi(word)
-		if err != nil || n < 1 || n > clusterNodesMax {
-			return nil, cli.Usagef("nodes %.40q: want numbers from 1 to %d, such as 1,4,8", text,
-				clusterNodesMax)
+		if err != nil || n < 1 || n > most {
+			return nil, cli.Usagef("%s %.40q: want numbers from 1 to %d, such as 1,4,8", flag,
+				text, most)
 		}
 		sizes = append(sizes, n)
 	}
@@ -133,28 +143,24 @@ func (b *bench) attemptWithin(
 	b.say("juno/%s of %d nodes took %s", name, nodes, took)
 }
 
-// clusterOf measures one size.
-func (b *bench) clusterOf(nodes int) error {
-	c, err := b.startCluster(b.path(fmt.Sprintf("cluster%d", nodes)), nodes, "")
+// clusterOf measures one size: with all loads, or only with the given closed loops, of which the
+// profiles are then.
+func (b *bench) clusterOf(nodes int, loops []int) error {
+	profiles := ""
+	if loops != nil && b.plan.profiles != "" {
+		if err := os.MkdirAll(b.plan.profiles, 0o755); err != nil {
+			return err
+		}
+		profiles = filepath.Join(b.plan.profiles, fmt.Sprintf("in-flight-%d-", nodes))
+	}
+	c, err := b.startCluster(b.path(fmt.Sprintf("cluster%d", nodes)), nodes, profiles)
 	if err != nil {
 		return err
 	}
-	var gauges []*gauge
-	if nodes <= mainNodes {
-		for _, clients := range clusterInFlight {
-			gauges = append(gauges, b.inFlight(c, "cluster-many", clients))
-		}
-	} else {
-		b.plan.samples = min(b.plan.samples, largeSamples)
-	}
-	gauges = append(gauges, b.burst(c, "cluster-many", juno.Single),
-		b.burst(c, "cluster-batch", juno.Batch), b.clusterCrypto(nodes))
-	if nodes == mainNodes {
-		gauges = append(gauges, b.inFlight(c, "cluster-idle", 1))
-	}
 	before := len(b.results)
-	err = b.rounds(gauges...)
-	if err == nil {
+	if loops != nil {
+		err = b.rounds(b.closedLoops(c, loops)...)
+	} else if err = b.rounds(b.allLoads(c)...); err == nil {
 		err = b.clusterMemory(c)
 	}
 	if b.transport != "" {
@@ -163,6 +169,30 @@ func (b *bench) clusterOf(nodes int) error {
 		}
 	}
 	return errors.Join(err, c.stop(), os.RemoveAll(c.dir))
+}
+
+func (b *bench) closedLoops(c *processes, inFlight []int) (gauges []*gauge) {
+	for _, clients := range inFlight {
+		gauges = append(gauges, b.inFlight(c, "cluster-many", clients))
+	}
+	return gauges
+}
+
+// allLoads returns the gauges of a cluster's size.
+func (b *bench) allLoads(c *processes) []*gauge {
+	nodes := c.size
+	var gauges []*gauge
+	if nodes <= mainNodes {
+		gauges = b.closedLoops(c, clusterInFlight)
+	} else {
+		b.plan.samples = min(b.plan.samples, largeSamples)
+	}
+	gauges = append(gauges, b.burst(c, "cluster-many", juno.Single),
+		b.burst(c, "cluster-batch", juno.Batch), b.clusterCrypto(nodes))
+	if nodes == mainNodes {
+		gauges = append(gauges, b.inFlight(c, "cluster-idle", 1))
+	}
+	return gauges
 }
 
 // burst is a gauge of clusterBurst commands given at once, again and again.
