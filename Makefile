@@ -75,9 +75,14 @@ RECEIPTS ?= 2000
 MUTATED = ./cluster/consensus ./cluster/sim ./verify/forge ./db/hopper/soundness \
 	./witness ./archive ./dataset
 
-.PHONY: help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
+# The packages with generated assembly, and for one of them its generator and its file.
+ASSEMBLY = db/state/internal/lanes internal/cpuid internal/sha
+ASMGEN = go -C internal/asmgen run ./$${package\#\#*/}
+ASMFILE = $$package/$${package\#\#*/}_amd64.s
+
+.PHONY: generate help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
-	bench-scale bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
+	bench-scale bench-comet bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check check-rest sql-differential
 
 help: ## list the targets
@@ -170,6 +175,9 @@ picture: setup-clients ## make the README's picture of the pages anew
 fmt: setup ## format the code
 	go tool gofumpt -l -w .
 
+generate: setup ## write the assembly that internal/asmgen describes
+	for package in $(ASSEMBLY); do $(ASMGEN) > $(ASMFILE); done
+
 fmt-check: setup
 	@unformatted=$$(go tool gofumpt -l .); \
 	if [ -n "$$unformatted" ]; then \
@@ -179,8 +187,8 @@ fmt-check: setup
 vet: setup
 	go vet ./...
 	go run ./internal/mutate vet $(MUTATED)
-	go vet -tags purego ./db/state/internal/lanes
-	go -C db/state/internal/lanes/generate run . | diff -I '^// Code generated' - db/state/internal/lanes/lanes_amd64.s
+	go test -tags purego $(addprefix ./,$(ASSEMBLY))
+	for package in $(ASSEMBLY); do $(ASMGEN) | diff - $(ASMFILE); done
 
 lint: setup-cc
 	go tool staticcheck ./...
@@ -262,6 +270,9 @@ bench-cluster: build ## measure clusters of Juno and its peers, write docs/BENCH
 bench-scale: setup-clients clients/dataset/node_modules ## measure 1M accounts, 20M transfers and queries, write docs/BENCHMARKS.scale.md
 	go -C bench/scale run -mod=mod . -out ../../docs/BENCHMARKS.scale.md -baseline '$(BASELINE)' \
 		-tigerbeetle '$(abspath $(TIGERBEETLE))' $(SCALEFLAGS)
+
+bench-comet: build ## measure only four nodes in turns with CometBFT, for docs/BENCHMARKS.cluster.md
+	go -C bench run ./report -cluster -paired -juno ../bin/juno -out ../docs/BENCHMARKS.cluster.md
 
 bench-gateway: build ## measure callers over HTTP, write docs/BENCHMARKS.gateway.md
 	go -C bench run ./report -gateway -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md

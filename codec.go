@@ -107,8 +107,13 @@ func (d *Decoder) Uvarint() uint64 {
 	if d.err != nil {
 		return 0
 	}
-	v, n := binary.Uvarint(d.b[d.off:])
-	if n <= 0 || (n > 1 && d.b[d.off+n-1] == 0) {
+	b := d.b[d.off:]
+	if len(b) > 0 && b[0] < 0x80 { // most are that short
+		d.off++
+		return uint64(b[0])
+	}
+	v, n := binary.Uvarint(b)
+	if n <= 0 || b[n-1] == 0 {
 		d.fail("bad or overlong number")
 		return 0
 	}
@@ -127,7 +132,15 @@ func (d *Decoder) Count(most int) int {
 }
 
 // Bytes reads a length and that many bytes, at most most. The result aliases the input.
-func (d *Decoder) Bytes(most int) []byte { return d.Fixed(d.Count(most)) }
+func (d *Decoder) Bytes(most int) []byte {
+	if b := d.b[d.off:]; d.err == nil && len(b) > 0 {
+		if n := int(b[0]); n < 0x80 && n <= most && n < len(b) { // most are that short
+			d.off += 1 + n
+			return b[1 : 1+n : 1+n]
+		}
+	}
+	return d.Fixed(d.Count(most))
+}
 
 // Text reads a length and that many bytes of UTF-8, at most most bytes.
 func (d *Decoder) Text(most int) string {

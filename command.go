@@ -2,7 +2,6 @@ package juno
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -11,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"juno/internal/calltag"
+	"juno/internal/sha"
 )
 
 // Language says how the text of a command is read. It is chosen where the command is made and is
@@ -118,8 +118,11 @@ func (c *Command) appendBody(b []byte) []byte {
 
 // Payload returns the canonical bytes.
 func (c *Command) Payload() []byte {
-	b := c.appendBody(make([]byte, 0, commandHeadBytesMax+len(c.Text)+SignatureBytes))
-	if !c.Batched {
+	return c.appendPayload(make([]byte, 0, commandHeadBytesMax+len(c.Text)+SignatureBytes))
+}
+
+func (c *Command) appendPayload(b []byte) []byte {
+	if b = c.appendBody(b); !c.Batched {
 		b = append(b, c.Signature[:]...)
 	}
 	return c.appendCosignatures(b)
@@ -294,14 +297,19 @@ func SignBatch(
 			len(commands), first, BatchCommandsMax))
 	}
 	payloads := make([][]byte, len(commands))
-	leaves := make([]Hash, len(commands))
+	size := 0
+	for i := range commands {
+		size += commandHeadBytesMax + len(commands[i].Text)
+	}
+	all := make([]byte, 0, size)
 	for i := range commands {
 		c := &commands[i]
 		c.Key, c.Request, c.Batched, c.Signature = h.Key, first+RequestID(i), true, Signature{}
-		payloads[i] = c.Payload()
-		leaves[i] = MerkleLeaf(payloads[i])
+		start := len(all)
+		all = c.appendPayload(all)
+		payloads[i] = slices.Clip(all[start:])
 	}
-	h.Root = MerkleRoot(leaves)
+	h.Root = MerkleRoot(merkleLeaves(payloads))
 	h.Signature = Seal(key, cluster, KindBatch, h.signedBody()).Signature
 	return h, payloads
 }
@@ -313,11 +321,7 @@ func (h *BatchHead) CheckBatch(payloads [][]byte) error {
 		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",
 			h.Key, h.FirstRequest, h.Count, len(payloads))
 	}
-	leaves := make([]Hash, len(payloads))
-	for i, p := range payloads {
-		leaves[i] = MerkleLeaf(p)
-	}
-	if root := MerkleRoot(leaves); root != h.Root {
+	if root := MerkleRoot(merkleLeaves(payloads)); root != h.Root {
 		return fmt.Errorf("batch of %s from %d: signed root %s, the commands give %s",
 			h.Key, h.FirstRequest, h.Root.Short(), root.Short())
 	}
@@ -336,7 +340,7 @@ func (h *BatchHead) CheckBatch(payloads [][]byte) error {
 
 // CommandID is the hash that names a command in answers and messages: of its payload, as in
 // EntryHeader.
-func CommandID(payload []byte) Hash { return sha256.Sum256(payload) }
+func CommandID(payload []byte) Hash { return sha.Sum(nil, payload) }
 
 // CosignersMax bounds the signatures of a command besides its sender's.
 const CosignersMax = 63

@@ -1,13 +1,14 @@
 package juno
 
 import (
-	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
 	"strconv"
 	"strings"
 	"time"
+
+	"juno/internal/sha"
 )
 
 // EntryType says what the payload of an entry is.
@@ -90,7 +91,7 @@ const chainInputBytes = len(chainTag) + HashBytes + 8 + 8 + 8 + 1 + HashBytes
 // Header returns the entry without its payload.
 func (e *Entry) Header() EntryHeader {
 	return EntryHeader{
-		Term: e.Term, Time: e.Time, Type: e.Type, PayloadHash: sha256.Sum256(e.Payload),
+		Term: e.Term, Time: e.Time, Type: e.Type, PayloadHash: sha.Sum(nil, e.Payload),
 	}
 }
 
@@ -109,7 +110,7 @@ func (l EntryHeader) Chain(prev Hash, index Index) Hash {
 	binary.BigEndian.PutUint64(b[n+16:], uint64(l.Time))
 	b[n+24] = byte(l.Type)
 	copy(b[n+25:], l.PayloadHash[:])
-	return sha256.Sum256(b[:])
+	return sha.Sum(nil, b[:])
 }
 
 // entryHeaderBytes is what an encoded entry takes without its payload and the payload's length.

@@ -2,7 +2,6 @@ package juno
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -40,12 +39,13 @@ func CommandLanguage(text string) Language {
 	if strings.HasPrefix(text, VerbTransfer) {
 		return LanguageHoplite // most commands
 	}
-	trimmed := strings.TrimLeft(text, Blanks)
-	marked := strings.Contains(trimmed, CodeMark)
-	switch {
-	case syntax.Verb(trimmed) != "" && (!marked || marksAreText(trimmed, false)):
-		return LanguageJournal
-	case marked && (trimmed[0] == '(' || trimmed[0] == ';') && marksAreText(trimmed, true):
+	switch trimmed := syntax.SkipBlanks(text); {
+	case syntax.Verb(trimmed) != "":
+		if !strings.Contains(trimmed, CodeMark) || marksAreText(trimmed, false) {
+			return LanguageJournal
+		}
+	case trimmed != "" && (trimmed[0] == '(' || trimmed[0] == ';') &&
+		strings.Contains(trimmed, CodeMark) && marksAreText(trimmed, true):
 		return LanguageHopper
 	}
 	return DetectLanguage(text)
@@ -80,16 +80,18 @@ func marksAreText(s string, program bool) bool {
 // DetectLanguage returns the language of a text as rules versions 0 to 2 define it, for ever. To
 // sign a command, use CommandLanguage.
 func DetectLanguage(text string) Language {
-	trimmed := strings.TrimLeft(text, Blanks)
+	trimmed := syntax.SkipBlanks(text)
 	if strings.HasPrefix(trimmed, VerbTransfer) {
 		return LanguageHoplite
 	}
-	word := trimmed
-	if i := strings.IndexAny(word, Blanks); i >= 0 {
-		word = word[:i]
-	}
-	if slices.Contains(adminVerbs, word) {
-		return LanguageAdmin
+	for _, verb := range adminVerbs {
+		if trimmed == "" || trimmed[0] != verb[0] {
+			continue
+		}
+		rest, found := strings.CutPrefix(trimmed, verb)
+		if found && (rest == "" || syntax.IsBlank(rest[0])) {
+			return LanguageAdmin
+		}
 	}
 	if strings.Contains(trimmed, CodeMark) || hasPrimitive(trimmed) {
 		return LanguageHoplite

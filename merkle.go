@@ -1,27 +1,38 @@
 package juno
 
-import "crypto/sha256"
+import (
+	"crypto/sha256"
 
-// merkleLeafBytes is how long a leaf can be and still be hashed without an allocation.
-const merkleLeafBytes = 511
+	"juno/internal/sha"
+)
+
+// What the hashed bytes of leaves and of inner nodes begin with, RFC 6962 §2.1.
+var leafPrefix, nodePrefix = []byte{0}, []byte{1}
 
 // MerkleLeaf returns SHA-256(0x00 | data), RFC 6962 §2.1.
-func MerkleLeaf(data []byte) Hash {
-	var short [1 + merkleLeafBytes]byte // on the stack: this runs once per command
-	b := short[:1]
-	if len(data) > merkleLeafBytes {
-		b = make([]byte, 1, 1+len(data))
+func MerkleLeaf(data []byte) Hash { return sha.Sum(leafPrefix, data) }
+
+// merkleLeaves returns MerkleLeaf of each.
+func merkleLeaves(all [][]byte) []Hash {
+	leaves := make([]Hash, len(all))
+	for i := 1; i < len(all); i += 2 {
+		leaves[i-1], leaves[i] = sha.SumPair(leafPrefix, all[i-1], all[i])
 	}
-	return sha256.Sum256(append(b, data...))
+	if last := len(all) - 1; len(all)%2 == 1 {
+		leaves[last] = MerkleLeaf(all[last])
+	}
+	return leaves
 }
 
 // merkleNode returns SHA-256(0x01 | left | right), RFC 6962 §2.1.
 func merkleNode(left, right *Hash) Hash {
-	var b [1 + 2*HashBytes]byte
-	b[0] = 1
-	copy(b[1:], left[:])
-	copy(b[1+HashBytes:], right[:])
-	return sha256.Sum256(b[:])
+	b := children(left, right)
+	return sha.Sum(nodePrefix, b[:])
+}
+
+func children(left, right *Hash) (b [2 * HashBytes]byte) {
+	*(*Hash)(b[:]), *(*Hash)(b[HashBytes:]) = *left, *right
+	return b
 }
 
 // MerkleRoot returns the root over leaves, which it overwrites. Of no leaves it is the hash of
@@ -41,7 +52,12 @@ func MerkleRoot(leaves []Hash) Hash {
 
 // foldLevel writes the parents of level to its front.
 func foldLevel(level []Hash) {
-	for i := 0; i < len(level); i += 2 {
+	i := 0
+	for ; i+3 < len(level); i += 4 {
+		a, b := children(&level[i], &level[i+1]), children(&level[i+2], &level[i+3])
+		level[i/2], level[i/2+1] = sha.SumPair(nodePrefix, a[:], b[:])
+	}
+	for ; i < len(level); i += 2 {
 		if i+1 < len(level) {
 			level[i/2] = merkleNode(&level[i], &level[i+1])
 		} else {

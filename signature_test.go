@@ -590,8 +590,7 @@ func corruptPaths(t *testing.T, leaf Hash, i, n int, path []Hash, root Hash) {
 }
 
 func TestMerkleLeafOfAnyLength(t *testing.T) {
-	const short = merkleLeafBytes
-	for _, n := range []int{0, 1, 254, short - 1, short, short + 1, 9999} {
+	for _, n := range []int{0, 1, 246, 247, 254, 511, 512, 9999} {
 		data := make([]byte, n)
 		if got, want := MerkleLeaf(data), Hash(sha256.Sum256(make([]byte, n+1))); got != want {
 			t.Errorf("leaf of %d bytes: %s, want %s", n, got, want)

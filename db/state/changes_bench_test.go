@@ -45,7 +45,8 @@ func BenchmarkChanges(b *testing.B) {
 	for _, accounts := range []int{1000, 100_000, 1_000_000} {
 		b.Run(fmt.Sprint(accounts), func(b *testing.B) {
 			hash, changes, rng := &SetHash{}, Changes{}, rand.New(rand.NewPCG(1, 2))
-			w := Write{AppendBalanceKey(nil, "cust0000000", "USD"), make([]byte, 9), make([]byte, 8)}
+			key := AppendBalanceKey(nil, "cust0000000", "USD")
+			w := Write{key, make([]byte, 9), make([]byte, 8)}
 			fx := &Effects{Writes: []Write{w}}
 			b.ReportAllocs()
 			for b.Loop() {

@@ -172,7 +172,7 @@ func (r *run) readCurrency(code string) (Currency, error) {
 		return Currency{}, refuse(juno.CodeCurrency, "no currency %s; an operator makes it with "+
 			"CreateCurrency %s 2", code, code)
 	}
-	return ParseCurrency(value)
+	return r.m.currency.parse(value)
 }
 
 // movable refuses amounts that could make a balance too large for the payments of others, in

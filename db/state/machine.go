@@ -2,13 +2,13 @@ package state
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"fmt"
 	"strings"
 
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/sha"
 )
 
 // signersMax bounds the decoded keys that a machine keeps; beyond it, it starts over.
@@ -25,6 +25,9 @@ type Machine struct {
 	value   []byte // likewise
 	hashed  []byte
 
+	currency knownCurrency
+	newest   *signer // of the entry before
+
 	staged  staged
 	command journal.Command
 	changes []balanceChange
@@ -38,6 +41,25 @@ type Machine struct {
 type signer struct {
 	value  []byte
 	record juno.KeyRecord
+}
+
+// knownCurrency is the currency that was decoded last, and the bytes it was decoded from.
+type knownCurrency struct {
+	value    []byte
+	currency Currency
+}
+
+// parse is ParseCurrency.
+func (k *knownCurrency) parse(value []byte) (Currency, error) {
+	if k.value == nil || !bytes.Equal(k.value, value) {
+		own := bytes.Clone(value)
+		c, err := ParseCurrency(own)
+		if err != nil {
+			return c, err
+		}
+		*k = knownCurrency{own, c}
+	}
+	return k.currency, nil
 }
 
 // scratchBytes holds all keys and nearly all values; longer ones cost an allocation.
@@ -179,8 +201,11 @@ func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 	if err != nil || value == nil {
 		return nil, err
 	}
-	if known := m.signers[id]; known != nil && bytes.Equal(known.value, value) {
-		return &known.record, nil
+	if m.newest == nil || m.newest.record.ID != id {
+		m.newest = m.signers[id]
+	}
+	if m.newest != nil && bytes.Equal(m.newest.value, value) {
+		return &m.newest.record, nil
 	}
 	record, err := ParseKeyRecord(value)
 	if err != nil {
@@ -190,7 +215,7 @@ func (m *Machine) signer(view View, id juno.KeyID) (*juno.KeyRecord, error) {
 		clear(m.signers)
 	}
 	known := &signer{value: bytes.Clone(value), record: record}
-	m.signers[id] = known
+	m.signers[id], m.newest = known, known
 	return &known.record, nil
 }
 
@@ -323,7 +348,7 @@ func (m *Machine) trace(p *Progress, result *juno.Result, fx *Effects) juno.Hash
 		b = juno.AppendBytes(juno.AppendBytes(b, fx.Writes[i].Key), fx.Writes[i].After)
 	}
 	m.hashed = b
-	return sha256.Sum256(b)
+	return sha.Sum(nil, b)
 }
 
 // write notes one changed element. It copies key and after; before belongs to the view.

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 // parseHoplite reads the two forms of Hoplite that are executed: transfer(…), and the one
@@ -87,7 +88,7 @@ func (s *scanner) routeName() (string, bool) {
 			name := s.rest[:end]
 			s.rest = s.rest[i:]
 			return name, name != ""
-		case !isBlank(c):
+		case !syntax.IsBlank(c):
 			end = i + 1
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 // scanner reads a command from left to right. Its methods report success; a refusal is made by
@@ -12,14 +13,7 @@ import (
 type scanner struct{ rest string }
 
 // skip passes over blanks.
-func (s *scanner) skip() {
-	for s.rest != "" && isBlank(s.rest[0]) {
-		s.rest = s.rest[1:]
-	}
-}
-
-// isBlank reports whether c is one of juno.Blanks.
-func isBlank(c byte) bool { return c == ' ' || c == '\t' || c == '\r' || c == '\n' }
+func (s *scanner) skip() { s.rest = syntax.SkipBlanks(s.rest) }
 
 // take passes over token if it comes next, after blanks or not.
 func (s *scanner) take(token string) bool {

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/state/internal/lanes"
+	"juno/internal/sha"
 )
 
 // SetHashBytes is the length of a SetHash: 1024 lanes of 16 bits.
@@ -44,12 +45,13 @@ func (h *SetHash) Remove(key, value []byte) {
 // elementDigest returns SHA-256("juno1/element" | length of key (2) | key | value). What an element
 // adds to the lanes is the key stream of AES-256 under that key, in counter mode from counter 0.
 // AES is there because machines have it in hardware; all that is asked of it is to be random.
-func elementDigest(key, value []byte) (digest lanes.Key) {
+func elementDigest(key, value []byte) lanes.Key {
 	var space [128]byte
 	b := binary.BigEndian.AppendUint16(append(space[:0], elementTag...), uint16(len(key)))
 	if len(b)+len(key)+len(value) <= len(space) {
-		return sha256.Sum256(append(append(b, key...), value...))
+		return sha.Sum(nil, append(append(b, key...), value...))
 	}
+	var digest lanes.Key
 	long := sha256.New()
 	long.Write(b)
 	long.Write(key)

@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"encoding/binary"
 	"math/bits"
 
 	"juno"
@@ -65,16 +66,13 @@ func (w Window) Use(id juno.RequestID) Window {
 func (w Window) advance(id juno.RequestID) Window {
 	by := min(id-w.highest, WindowRequests)
 	size := min(windowBytesMax, (int(by)+7)/8+len(w.skipped))
-	skipped := make([]byte, size)
+	skipped := make([]byte, size, size+7) // shifted in words
 	byteShift, bitShift := int(by/8), by%8
-	for i := size - 1; i >= byteShift; i-- {
-		from := i - byteShift
-		if from < len(w.skipped) {
-			skipped[i] = w.skipped[from] << bitShift
-		}
-		if from > 0 && from-1 < len(w.skipped) {
-			skipped[i] |= byte(uint16(w.skipped[from-1]) << bitShift >> 8)
-		}
+	copy(skipped[byteShift:], w.skipped)
+	for b, carry := skipped[byteShift:cap(skipped)], uint64(0); len(b) >= 8; b = b[8:] {
+		word := binary.LittleEndian.Uint64(b)
+		binary.LittleEndian.PutUint64(b, word<<bitShift|carry)
+		carry = word >> (64 - bitShift)
 	}
 	for k := juno.RequestID(1); k < by; k++ {
 		skipped[k/8] |= 1 << (k % 8)

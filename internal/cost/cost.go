@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
 const (
@@ -40,13 +41,13 @@ const (
 // Variable reports whether the cost of a command depends on the state more than on the length of
 // its text: it runs a program, reverses an entry or scans the state. It errs towards true.
 func Variable(c *juno.Command) bool {
-	text := strings.TrimLeft(c.Text, juno.Blanks)
+	text := syntax.SkipBlanks(c.Text)
 	switch c.Language {
 	case juno.LanguageAdmin:
 		return strings.HasPrefix(text, juno.VerbObserve)
 	case juno.LanguageHoplite:
 		if _, code, found := strings.Cut(text, juno.CodeMark); found {
-			text = strings.TrimLeft(code, juno.Blanks)
+			text = syntax.SkipBlanks(code)
 		}
 		return !strings.HasPrefix(text, juno.VerbTransfer) &&
 			!strings.HasPrefix(text, juno.VerbAdjust) && !isPrimitive(text)

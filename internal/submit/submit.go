@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/cost"
+	"juno/internal/syntax"
 )
 
 const (
@@ -64,7 +65,7 @@ var unquoter = strings.NewReplacer(`\"`, `"`, `\\`, `\`)
 // checkNewAccount checks the name in a CreateAccount. One that no account can have is left to the
 // ledger, whose refusal has a code.
 func checkNewAccount(text string) error {
-	name, found := strings.CutPrefix(strings.Trim(text, juno.Blanks), juno.VerbCreateAccount)
+	name, found := strings.CutPrefix(syntax.SkipBlanks(text), juno.VerbCreateAccount)
 	if !found {
 		return nil
 	}
@@ -178,19 +179,21 @@ func singles[U any](
 ) []U {
 	units := make([]U, len(part))
 	workers := min(runtime.GOMAXPROCS(0), len(part)/commandsPerWorker+1)
-	var group sync.WaitGroup
-	for w := range workers {
-		group.Go(func() {
-			for i := w; i < len(part); i += workers {
-				c := &part[i]
-				c.Request = first + juno.RequestID(i)
-				c.Sign(key, cluster)
-				units[i] = prepare(Unit{
-					First: c.Request, Count: 1, Type: juno.EntryCommand, Payload: c.Payload(),
-				})
-			}
-		})
+	work := func(w int) {
+		for i := w; i < len(part); i += workers {
+			c := &part[i]
+			c.Request = first + juno.RequestID(i)
+			c.Sign(key, cluster)
+			units[i] = prepare(Unit{
+				First: c.Request, Count: 1, Type: juno.EntryCommand, Payload: c.Payload(),
+			})
+		}
 	}
+	var group sync.WaitGroup
+	for w := 1; w < workers; w++ {
+		group.Go(func() { work(w) })
+	}
+	work(0) // a new goroutine would first have to grow its stack
 	group.Wait()
 	return units
 }

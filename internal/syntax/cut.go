@@ -1,7 +1,6 @@
 package syntax
 
 import (
-	"slices"
 	"strings"
 )
 
@@ -11,15 +10,28 @@ var verbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "Set
 
 // Verb returns the first word of a text if it is that of a journal command, and otherwise "".
 func Verb(text string) string {
-	const longest = len("SetAccount")
-	word := text[:min(len(text), longest+1)]
-	if i := strings.IndexAny(word, blanks+`"{`); i >= 0 {
-		word = word[:i]
+	for _, verb := range verbs {
+		if text == "" || text[0] != verb[0] {
+			continue
+		}
+		rest, found := strings.CutPrefix(text, verb)
+		if found && (rest == "" || IsBlank(rest[0]) || rest[0] == '"' || rest[0] == '{') {
+			return verb
+		}
 	}
-	if !slices.Contains(verbs, word) {
-		return ""
+	return ""
+}
+
+// IsBlank reports whether c may stand between the words of a command.
+func IsBlank(c byte) bool { return c == ' ' || c == '\t' || c == '\r' || c == '\n' }
+
+// SkipBlanks returns a text without the blanks that it begins with. It runs several times for each
+// command, and strings.TrimLeft builds a table each time.
+func SkipBlanks(text string) string {
+	for text != "" && IsBlank(text[0]) {
+		text = text[1:]
 	}
-	return word
+	return text
 }
 
 // Command is a journal command that stands among other statements.

@@ -13,7 +13,7 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
 // package is.
 var arrows = map[string]string{
-	".":                "internal/calltag internal/syntax",
+	".":                "internal/calltag internal/sha internal/syntax",
 	"vfs":              "internal/owner",
 	"internal/owner":   "",
 	"internal/tidy":    "",
@@ -30,7 +30,7 @@ var arrows = map[string]string{
 	"internal/cosign":          ". datadir",
 	"internal/caller":          "",
 	"internal/logqueue":        "",
-	"internal/submit":          ". datadir internal/cost",
+	"internal/submit":          ". datadir internal/cost internal/syntax",
 	"internal/typed":           ". internal/journal",
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
@@ -43,7 +43,7 @@ var arrows = map[string]string{
 	"internal/rules2":      "",
 	"internal/iso4217":     "",
 	"internal/lookalike":   "",
-	"internal/cost":        ".",
+	"internal/cost":        ". internal/syntax",
 	"internal/syntax":      "",
 	"internal/calltag":     "",
 	"internal/textfile":    "",
@@ -58,8 +58,10 @@ var arrows = map[string]string{
 	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/journal internal/pending",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
-		"internal/lookalike internal/replay db/state/internal/lanes",
-	"db/state/internal/lanes": "",
+		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes",
+	"db/state/internal/lanes": "internal/cpuid",
+	"internal/cpuid":          "",
+	"internal/sha":            "internal/cpuid",
 
 	"db/internal/books":   ". internal/journal",
 	"db/internal/history": ".",
@@ -249,7 +251,7 @@ var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/st
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
 	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
 	internal/syntax
-	internal/effects db/state/internal/lanes`)
+	internal/effects db/state/internal/lanes internal/sha`)
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.
@@ -293,7 +295,7 @@ var tenancies = []tenancy{
 	{room: "internal/bookfile", module: "golang.org/x/text"},
 	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
-	{room: "db/state/internal/lanes", module: "golang.org/x/sys/cpu"},
+	{room: "internal/cpuid", module: "golang.org/x/sys/cpu"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
 	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},

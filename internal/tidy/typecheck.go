@@ -6,12 +6,15 @@ import (
 	"errors"
 	"fmt"
 	"go/ast"
+	"go/build"
 	"go/importer"
 	"go/token"
 	"go/types"
 	"io"
 	"os"
 	"os/exec"
+	"path"
+	"path/filepath"
 )
 
 // TypeCheck checks the non-test files of the rooms that exist. root is the directory of the
@@ -20,7 +23,9 @@ import (
 func TypeCheck(root string, rooms []string, sources []*Source) ([]Checked, error) {
 	files := make(map[string][]*Source)
 	for _, s := range sources {
-		if !s.Test {
+		// Of files with build constraints, those for this machine.
+		built, err := build.Default.MatchFile(filepath.Join(root, s.Room), path.Base(s.Path))
+		if !s.Test && (built || err != nil) {
 			files[s.Room] = append(files[s.Room], s)
 		}
 	}

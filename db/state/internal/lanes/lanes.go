@@ -3,7 +3,7 @@
 //
 // On amd64 it uses VAES with AVX2, or AES-NI, whichever the processor has, and allocates nothing.
 // Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes.
-// The module in the folder generate writes the assembly.
+// `make generate` writes the assembly.
 package lanes
 
 import (

@@ -5,23 +5,17 @@ package lanes
 import (
 	"crypto/aes"
 
-	"golang.org/x/sys/cpu"
+	"juno/internal/cpuid"
 )
-
-//go:generate go -C generate run . -out ../lanes_amd64.s
-
-// featureVAES is a bit of extendedFeatures. Package cpu reports it only together with AVX-512,
-// which many processors with VAES lack.
-const featureVAES = 1 << 9
 
 func detect() variant {
 	switch {
-	case !cpu.X86.HasAES || !cpu.X86.HasSSSE3:
-		return portable
-	case cpu.X86.HasAVX2 && extendedFeatures()&featureVAES != 0:
+	case cpuid.Has.VAES:
 		return vaes
+	case cpuid.Has.AES:
+		return aesni
 	}
-	return aesni
+	return portable
 }
 
 // counters holds the blocks that are encrypted: 0 to 127, big-endian.
@@ -65,6 +59,3 @@ func addVAES(lanes *[256]uint64, key *[32]byte, counters *[2048]byte)
 
 //go:noescape
 func subVAES(lanes *[256]uint64, key *[32]byte, counters *[2048]byte)
-
-// extendedFeatures returns ECX of CPUID's leaf 7, which every processor with AVX2 has.
-func extendedFeatures() uint32

@@ -1,4 +1,4 @@
-module juno/db/state/internal/lanes/generate
+module juno/internal/asmgen
 
 go 1.26.0
 

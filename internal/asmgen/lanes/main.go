@@ -1,8 +1,4 @@
-// Command generate writes the assembly of package lanes:
-//
-//	go run . -out ../lanes_amd64.s
-//
-// It is a module of its own, so that avo is no dependency of Juno.
+// Command lanes writes the assembly of package db/state/internal/lanes.
 package main
 
 import (
@@ -32,7 +28,6 @@ func main() {
 	kernel("subAESNI", rotate, blockBytes, func(s step) { s.aesni(PSUBW) })
 	kernel("addVAES", rotate, 2*blockBytes, func(s step) { s.vaes(VPADDW) })
 	kernel("subVAES", rotate, 2*blockBytes, func(s step) { s.vaes(VPSUBW) })
-	extendedFeatures()
 	Generate()
 }
 
@@ -148,14 +143,4 @@ func (s step) vaes(combine func(...Op)) {
 		combine(block, sum, sum)
 		VMOVDQU(sum, lanes)
 	}
-}
-
-// extendedFeatures writes a function that returns ECX of CPUID's leaf 7.
-func extendedFeatures() {
-	TEXT("extendedFeatures", NOSPLIT, "func() uint32")
-	MOVL(U32(7), EAX)
-	XORL(ECX, ECX)
-	CPUID()
-	Store(ECX, ReturnIndex(0))
-	RET()
 }
