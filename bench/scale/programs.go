@@ -58,6 +58,7 @@ func (s *settings) buildBaseline() (program, name string, err error) {
 		return "", "", err
 	}
 	return program, name, runAll([][]string{
+		{"cp", "-r", root + "/internal/pgserver", tree + "/internal"}, // which it may lack
 		{"cp", "go.mod", modules},
 		{"cp", "go.sum", filepath.Join(tree, "scale.sum")},
 		{"go", "mod", "edit", "-replace", "juno=" + tree, modules},
