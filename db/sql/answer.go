@@ -81,7 +81,7 @@ func (a *answer) start(args []juno.Arg) {
 		if err := a.run.holdPending(); err != nil {
 			return err
 		}
-		return a.startProgram(args)
+		return a.startAdaptively(args)
 	})
 }
 

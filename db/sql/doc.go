@@ -101,6 +101,11 @@
 // memory, disk and the number of running statements are limited (see [Options] and lite.go). A
 // panic inside the engine becomes an error of the statement, and its connection is discarded.
 //
+// # Column blocks
+//
+// A statement that meets a long scan of transfers or postings begins again, with the parts that
+// package vector computes from column blocks (columns.go).
+//
 // # Memory and disk
 //
 // What a statement keeps, in SQLite and in Go, counts against its own limit, its client's and that

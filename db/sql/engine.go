@@ -101,6 +101,8 @@ type Engine struct {
 	slots   chan struct{} // one for each row that may be computed
 	quick   chan struct{} // one for each statement that may be tried beside them, see quick.go
 
+	columnLimits columnLimits
+
 	mu      sync.Mutex // guards what follows
 	idle    []*conn
 	plans   *lru[planKey, *plan]
@@ -133,8 +135,8 @@ func New(source Source, options Options) (*Engine, error) {
 			Message: fmt.Sprintf("the statement ran longer than %s", o.Timeout),
 			Hint:    "narrow it with a condition on log_index, or with LIMIT",
 		},
-		quick: make(chan struct{}, runtime.GOMAXPROCS(0)),
-		idle:  []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
+		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), columnLimits: defaultColumnLimits,
+		idle: []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
 	}, nil
 }
 

@@ -14,10 +14,13 @@ type planRows struct {
 	*answer
 	depth map[int64]int // of the steps so far, by their numbers
 	row   []juno.Value
+	last  []string // the steps that follow those of SQLite
 }
 
 func newPlanRows(a *answer) *planRows {
-	return &planRows{answer: a, depth: map[int64]int{}, row: make([]juno.Value, 1)}
+	p := &planRows{answer: a, depth: map[int64]int{}, row: make([]juno.Value, 1)}
+	a.guard(func() error { p.last = a.columnSteps(); return nil })
+	return p
 }
 
 // Columns implements juno.Rows.
@@ -28,6 +31,10 @@ func (p *planRows) Columns() []juno.Column {
 // Next implements juno.Rows.
 func (p *planRows) Next() ([]juno.Value, bool) {
 	row, more := p.answer.Next() // number, that of the step above, 0, text
+	if !more && len(p.last) > 0 && p.err == nil && !p.closed {
+		p.row[0], p.last = juno.TextValue(p.last[0]), p.last[1:]
+		return p.row, true
+	}
 	if !more {
 		return nil, false
 	}

@@ -3,6 +3,7 @@ package sql
 import (
 	"fmt"
 	"runtime"
+	"strings"
 	"sync"
 	"unsafe"
 
@@ -225,7 +226,8 @@ func authorize(_ *libc.TLS, _ uintptr, action int32, first, second, _, _ uintptr
 		// An empty column stands for a table of which no column is read, such as count(*).
 		name := libc.GoString(first)
 		if name == declaredName || findTable(name) != nil || isContractTable(name) ||
-			emit.IsSite(name) || libc.GoString(second) == "" {
+			emit.IsSite(name) || strings.HasPrefix(name, resultPrefix) ||
+			libc.GoString(second) == "" {
 			return lite.SQLITE_OK
 		}
 	case lite.SQLITE_FUNCTION:

@@ -223,12 +223,7 @@ func globFunc(c *conn, a *arguments, o *result) error {
 func (c *conn) match(pattern, text string, escape rune, f folding) (bool, error) {
 	w := c.patterns.wildcards
 	if w == nil || w.pattern != pattern || w.escape != escape || w.folding != f {
-		const elementBytes, rangeBytes = 64, 16
-		n := min(len(pattern), wildcardsMax)*elementBytes + len(pattern)
-		if f == foldNone {
-			n += len(pattern) * rangeBytes
-		}
-		if err := c.run.resize(&c.patterns.wildcardBytes, n); err != nil {
+		if err := c.run.resize(&c.patterns.wildcardBytes, wildcardBytes(pattern, f)); err != nil {
 			return false, err
 		}
 		w = &wildcards{pattern: strings.Clone(pattern), escape: escape, folding: f}
@@ -238,6 +233,16 @@ func (c *conn) match(pattern, text string, escape rune, f folding) (bool, error)
 		c.patterns.wildcards = w
 	}
 	return w.match(c.run, text)
+}
+
+// wildcardBytes returns the most that a compiled pattern takes.
+func wildcardBytes(pattern string, f folding) int {
+	const elementBytes, rangeBytes = 64, 16
+	n := min(len(pattern), wildcardsMax)*elementBytes + len(pattern)
+	if f == foldNone {
+		n += len(pattern) * rangeBytes
+	}
+	return n
 }
 
 // wildcardsMax bounds the elements of a pattern, and so what a connection keeps of one.

@@ -4,11 +4,14 @@ import (
 	"cmp"
 	"context"
 	"strings"
+	"sync/atomic"
 
 	"juno"
+	"juno/db/internal/vector"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -16,21 +19,25 @@ import (
 // forms of the arguments, and not otherwise on their values.
 type plan struct {
 	executable
-	textBytes int // of the statement
-	explain   bool
-	direct    []int            // places of the columns in their table; nil: see direct.go
-	needs     needs            // by those columns
-	local     bool             // each node has a result of its own
-	takes     []juno.ValueKind // the kinds of the arguments
+	text    string
+	shape   []resolve.Argument
+	explain bool
+	direct  []int            // places of the columns in their table; nil: see direct.go
+	needs   needs            // by those columns
+	local   bool             // each node has a result of its own
+	takes   []juno.ValueKind // the kinds of the arguments
 	// contracts are those whose tables it reads; nil: none.
 	contracts *contractSet
 	tables    map[string]*tableInfo // those tables, by name
+	// whole is vector.Whole, and rowsOnly says that vector.Find is known to find nothing.
+	whole    bool
+	rowsOnly atomic.Bool
 }
 
 // bytes returns about how much memory a plan takes.
 func (p *plan) bytes() int {
 	const contractColumnBytes = 256
-	n := p.textBytes + p.size()
+	n := len(p.text) + p.size()
 	for _, t := range p.tables { // order: a sum
 		n += contractColumnBytes * len(t.columns)
 	}
@@ -112,14 +119,23 @@ func makePlanWithin(
 	}
 	rewrite(s, named.tables, pending)
 	p := &plan{
-		textBytes: len(
-			text), explain: s.Explain, local: s.Local, takes: s.Kinds, tables: named.tables,
+		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
+		tables: named.tables, whole: vector.Whole(s),
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
 		return nil, err
 	}
 	return p, m.Spend(p.size())
+}
+
+// resolveAgain returns the tree of the statement, which is too large for a plan to keep.
+func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
+	m := newMeter(ctx)
+	defer m.close()
+	named := &namedContracts{get: func() *contractSet { return p.contracts }}
+	return resolve.Text(explainCall(p.text),
+		resolve.Options{Contracts: named, Meter: m, Args: p.shape})
 }
 
 // namedContracts gives the resolver the tables of contracts, and keeps those that it asks for.

@@ -32,6 +32,7 @@ type run struct {
 	views   []*openView
 	shown   needs // by the columns that are read directly
 	allowance
+	columnUse
 	err    error
 	scales map[string]int8 // of the currencies, once they were asked for
 	// contracts returns the tables of contracts.
@@ -136,8 +137,11 @@ func (r *run) release(v *openView) { v.uses-- }
 
 // close closes all views. SQLite has closed all cursors before.
 func (r *run) close() {
+	for _, s := range r.scans {
+		s.Close()
+	}
 	for _, v := range r.views {
 		v.Close()
 	}
-	r.views = nil
+	r.views, r.columnUse = nil, columnUse{}
 }

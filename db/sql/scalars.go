@@ -17,7 +17,7 @@ import (
 // instr, like and glob grows with the product of their arguments' lengths, and they cannot be
 // stopped.
 func scalars() []scalar {
-	return []scalar{
+	list := []scalar{
 		{"index_at", []int{1}, indexAtFunc},
 		{"last_index", []int{0}, lastIndexFunc},
 		{"balance", []int{1, 2, 3}, balanceFunc},
@@ -29,14 +29,14 @@ func scalars() []scalar {
 		{"regexp", []int{2}, regexpFunc},
 		{"like", []int{2, 3}, likeFunc(foldASCII, 0, true)},
 		{"like_case", []int{2, 3}, likeFunc(foldCase, 1, true)},
-		{"is_like", []int{-1}, likeFunc(foldASCII, 1, true)},
-		{"is_not_like", []int{-1}, likeFunc(foldASCII, 1, false)},
-		{"is_ilike", []int{-1}, likeFunc(foldUnicode, 1, true)},
-		{"is_not_ilike", []int{-1}, likeFunc(foldUnicode, 1, false)},
 		{"glob", []int{2}, globFunc},
 		{prefixHint.Native, []int{2}, prefixHintFunc},
 		{"instr", []int{2}, instrFunc},
 	}
+	for name, op := range likeOperators { // order: each has its own name
+		list = append(list, scalar{name, []int{-1}, likeFunc(op.folding, 1, op.want)})
+	}
+	return list
 }
 
 // balanceFunc is balance(account [, index [, currency]]); NULL where there is no such account.

@@ -207,6 +207,9 @@ func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
 	}
 	if !cur.restart(plan) {
 		cur.closeReader()
+		if err := r.watch(cur, true); err != nil {
+			return err
+		}
 		reader, err := cur.table.open(r, &cur.scan)
 		if err != nil {
 			return err
@@ -235,6 +238,9 @@ func (cur *cursor) advance(r *run) error {
 	cur.row++
 	if cur.end && cur.scan.cut && err == nil {
 		return r.lack()
+	}
+	if more && err == nil && r.watcher != nil {
+		return r.watch(cur, false)
 	}
 	return err
 }

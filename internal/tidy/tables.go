@@ -66,7 +66,10 @@ var arrows = map[string]string{
 	"db/internal/books":   ". internal/journal",
 	"db/internal/history": ".",
 	"db/internal/columns": ". internal/budget internal/journal vfs",
-	"db/sql": ". db/internal/books internal/budget internal/heap internal/journal " +
+	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
+		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
+	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +
+		"internal/budget internal/heap internal/journal " +
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +

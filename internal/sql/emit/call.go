@@ -97,11 +97,7 @@ func (w *writer) nativeArgs(e *tree.Expr) []string {
 		return w.compared(e.Args...)
 	}
 	texts := make([]string, len(e.Args))
-	for i, a := range e.Args {
-		declared := f.Args[min(i, len(f.Args)-1)]
-		if (declared == types.Any || declared == types.AnyNonArray) && f.Native != "count" {
-			a = shown(a)
-		}
+	for i, a := range NativeOperands(e) {
 		if e.Aggregate != nil && e.Aggregate.Distinct {
 			texts[i] = w.collated(a)
 		} else {
@@ -109,6 +105,27 @@ func (w *writer) nativeArgs(e *tree.Expr) []string {
 		}
 	}
 	return texts
+}
+
+// NativeOperands returns what the call of a native function passes to it.
+func NativeOperands(e *tree.Expr) []*tree.Expr {
+	f, args := e.Func, slices.Clone(e.Args)
+	for i, a := range args {
+		declared := f.Args[min(i, len(f.Args)-1)]
+		if (declared == types.Any || declared == types.AnyNonArray) && f.Native != "count" {
+			args[i] = shown(a)
+		}
+	}
+	return args
+}
+
+// NativeQuery returns a statement that calls a native function with its n parameters.
+func NativeQuery(name string, n int) string {
+	args := make([]string, n)
+	for i := range args {
+		args[i] = "?" + itoa(i+1)
+	}
+	return "SELECT " + native(name, args)
 }
 
 // shown returns a value as a result shows it, for a native function that takes any type.

@@ -289,6 +289,17 @@ func (d Decimal) Int64() (n int64, ok bool) {
 	return d.small, d.large == nil
 }
 
+// Units returns d × 10^scale if that is an int64, and otherwise 0 and false.
+func (d Decimal) Units(scale int) (n int64, ok bool) {
+	if d.scale > scale && d.isSmall() {
+		d = d.Trim()
+	}
+	if n, _, ok = aligned(d, Decimal{scale: scale}); !ok || d.scale > scale {
+		return 0, false
+	}
+	return n, true
+}
+
 // isInteger reports whether d is a whole number, whatever its scale.
 func (d Decimal) isInteger() bool { return d.den == nil && d.Trim().scale == 0 }
 

@@ -120,16 +120,21 @@ func (s *exactSum) Result(c *types.Call) (types.Value, error) {
 	if s.count == 0 {
 		return types.Value{}, nil
 	}
-	d := s.total.sum()
+	return SumResult(c, s.name, s.total.sum(), s.count)
+}
+
+// SumResult returns the value of the aggregate "sum" or "avg" from the sum of count terms, which
+// has the largest of their scales.
+func SumResult(c *types.Call, name string, sum Decimal, count int64) (types.Value, error) {
 	if c.Result == int8 {
-		n, ok := d.Int64()
-		return integer(c, s.name, n, ok)
+		n, ok := sum.Int64()
+		return integer(c, name, n, ok)
 	}
 	var err error
-	if s.name == "avg" {
-		d, err = d.Div(c.Env, Decimal{small: s.count})
+	if name == "avg" {
+		sum, err = sum.Div(c.Env, Decimal{small: count})
 	}
-	return numericResult(c, s.name, d, err)
+	return numericResult(c, name, sum, err)
 }
 
 // floatSum adds in the order of the rows; with exact numbers it carries the rounding error along.

@@ -1,0 +1,163 @@
+package vector
+
+import (
+	"math"
+
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// newState compiles a call that supportsAggregate accepts.
+func (w *worker) newState(e *tree.Expr) state {
+	if d := direction(e); d != 0 {
+		return &extremes{ranking: w.newRanking(e.Args[0]), direction: d}
+	}
+	if e.Func.Name != "count" {
+		return w.newSums(e)
+	}
+	c := counts{w: w}
+	if len(e.Args) == 0 {
+		return &c
+	}
+	arg := e.Args[0]
+	if column, bare := columnOf(arg); !bare || !counted.Has(column) {
+		test := equation(arg, &tree.Expr{Op: tree.OpConst, Type: arg.Type})
+		test.Name = "IS NOT"
+		c.notNull = w.filter(test)
+	}
+	if !e.Aggregate.Distinct {
+		return &c
+	}
+	d := &distinctCounts{counts: c, values: w.newIDs()}
+	d.number, _ = w.numbered(arg)
+	return d
+}
+
+// counts is the state of count.
+type counts struct {
+	w       *worker
+	notNull filter // may be nil
+	counts  []int64
+}
+
+func (c *counts) grow(n int) { c.counts = grown(c.w, c.counts, n) }
+
+func (c *counts) add(rows []row, groups *ids) {
+	if c.notNull != nil {
+		rows = c.notNull(rows)
+	}
+	if len(c.counts) == 1 {
+		c.counts[0] += int64(len(rows))
+		return
+	}
+	for _, r := range rows {
+		c.counts[groups[r]]++
+	}
+}
+
+func (c *counts) merge(other state, to []uint32) {
+	for i, n := range other.(*counts).counts {
+		c.counts[to[i]] += n
+	}
+}
+
+func (c *counts) finish() {}
+
+func (c *counts) result(group uint32) (types.Value, error) {
+	return types.Int(c.counts[group]), nil
+}
+
+// distinctCounts is the state of count(DISTINCT x).
+type distinctCounts struct {
+	counts
+	number numbering
+	values *ids
+	seen   pairs // of a value and a group
+}
+
+func (d *distinctCounts) add(rows []row, groups *ids) {
+	if d.notNull != nil {
+		rows = d.notNull(rows)
+	}
+	d.number(rows, d.values)
+	for _, r := range rows {
+		d.note(d.values[r], groups[r])
+	}
+}
+
+func (d *distinctCounts) note(value, group uint32) {
+	if next := d.seen.count; d.seen.number(d.w, value, group) == next {
+		d.counts.counts[group]++
+	}
+}
+
+func (d *distinctCounts) merge(other state, to []uint32) {
+	seen := &other.(*distinctCounts).seen
+	for value, p := range seen.near {
+		if p.number != 0 {
+			d.note(uint32(value), to[p.right])
+		}
+	}
+	for pair := range seen.far { // order: only counts follow from it
+		d.note(uint32(pair>>32), to[uint32(pair)])
+	}
+}
+
+// extremes is the state of min and max.
+type extremes struct {
+	ranking
+	direction int
+	best      []datum
+}
+
+func (x *extremes) grow(n int) { x.best = grown(x.w, x.best, n) }
+
+func (x *extremes) add(rows []row, groups *ids) {
+	var d datum
+	isCounted, ints, scale := x.isCounted(), x.w.ints[x.column], x.scale()
+	for _, r := range rows {
+		switch best := &x.best[groups[r]]; {
+		case !isCounted || !best.counted || best.scale != scale:
+			x.read(r, &d)
+			x.offer(best, &d)
+		case x.direction > 0:
+			best.n = max(best.n, ints[r])
+		default:
+			best.n = min(best.n, ints[r])
+		}
+	}
+}
+
+func (x *extremes) offer(best, d *datum) {
+	if d.isNull() {
+		return
+	}
+	if d.value.Float == 0 && math.Signbit(d.value.Float) {
+		check(errAmbiguous)
+	}
+	if !best.isNull() {
+		order := x.direction * x.compare(d, best)
+		if order == 0 && !x.counted && d.value != best.value {
+			check(errAmbiguous) // as 1.0 and 1.00
+		}
+		if order <= 0 {
+			return
+		}
+	}
+	x.w.take(len(d.value.Text) - len(best.value.Text))
+	*best = *d
+	best.value = kept(d.value)
+}
+
+func (x *extremes) merge(other state, to []uint32) {
+	theirs := other.(*extremes).best
+	for i := range theirs {
+		x.offer(&x.best[to[i]], &theirs[i])
+	}
+}
+
+func (x *extremes) finish() {}
+
+func (x *extremes) result(group uint32) (types.Value, error) {
+	return x.valueOf(&x.best[group]), nil
+}

@@ -1,0 +1,200 @@
+package vector
+
+import (
+	"slices"
+	"strings"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// nodesMax bounds the operations of a fragment, since each worker compiles them.
+const nodesMax = 512
+
+var columnsByName = map[string]columns.Column{
+	"log_index": columns.LogIndex, "op": columns.Op, "entry": columns.Entry,
+	"committed_at": columns.CommittedAt, "date": columns.Date, "source": columns.SourceName,
+	"target": columns.TargetName, "kind": columns.Kind, "account": columns.Account,
+	"side": columns.Side, "currency": columns.Currency, "actor": columns.Actor,
+	"reference": columns.Reference, "memo": columns.Memo, "amount": columns.Amount,
+}
+
+// The columns by their representation in a chunk.
+const (
+	coded columns.Set = 1<<columns.SourceName | 1<<columns.TargetName | 1<<columns.Kind |
+		1<<columns.Account | 1<<columns.Side | 1<<columns.Currency | 1<<columns.Actor
+	textual columns.Set = 1<<columns.Reference | 1<<columns.Memo
+	counted             = ^(coded | textual) // integers that are ordered as their values are
+)
+
+func words(list string) map[string]bool {
+	set := map[string]bool{}
+	for word := range strings.FieldsSeq(list) {
+		set[word] = true
+	}
+	return set
+}
+
+var (
+	// pureNatives are functions of the executor that depend on the values of their arguments alone.
+	pureNatives = words("substr substring instr || concat concat_ws printf format unicode glob " +
+		"regexp like like_case is_like is_not_like is_ilike is_not_ilike date time datetime " +
+		"strftime julianday unixepoch")
+	// momentNatives read the ledger, so they are called only once, with fixed arguments.
+	momentNatives = words("index_at last_index")
+	// totalFunctions fail for all values of a column in their first argument, or for none.
+	totalFunctions = words("lower upper length left right date strftime date_trunc date_part " +
+		"extract to_char text timestamp abs round substr substring")
+)
+
+// columnOf returns the column that an expression is.
+func columnOf(e *tree.Expr) (columns.Column, bool) {
+	for e.Op == tree.OpRelabel && e.Type.Category() == e.Args[0].Type.Category() {
+		e = e.Args[0]
+	}
+	if e.Op != tree.OpColumn {
+		return 0, false
+	}
+	c, ok := columnsByName[e.Source.Columns[e.Index].Name]
+	return c, ok
+}
+
+func is(e *tree.Expr, want columns.Column) bool {
+	c, ok := columnOf(e)
+	return ok && c == want
+}
+
+// uses returns the columns that supported expressions read.
+func uses(list ...*tree.Expr) (set columns.Set) {
+	for _, e := range list {
+		if e == nil {
+			continue
+		}
+		if c, ok := columnOf(e); ok {
+			set |= 1 << c
+		}
+		if set |= uses(e.Args...); e.Aggregate != nil {
+			set |= uses(e.Aggregate.Filter)
+		}
+	}
+	return set
+}
+
+// isOrdered reports whether Env.Compare orders a type as SQLite does, and equal values look the
+// same but for the trailing zeros of a numeric and the sign of a zero.
+func isOrdered(t types.Type) bool {
+	switch t {
+	case types.Text, types.Varchar, types.Name, types.Date, types.Timestamp, types.Timestamptz,
+		types.Time, types.Float8:
+		return true
+	}
+	return isExact(t)
+}
+
+func isExact(t types.Type) bool {
+	return t == types.Bool || t == types.Int2 || t == types.Int4 || t == types.Int8 ||
+		t == types.Numeric
+}
+
+// supports reports whether a worker can compute expressions.
+func (f *Fragment) supports(list ...*tree.Expr) bool {
+	return all(list, func(e *tree.Expr) bool { return e == nil || f.supportsOne(e) })
+}
+
+func (f *Fragment) supportsOne(e *tree.Expr) bool {
+	switch e.Op {
+	case tree.OpConst, tree.OpParam:
+		return true
+	case tree.OpColumn:
+		_, ok := columnOf(e)
+		return ok && e.Source == f.Source
+	}
+	if f.nodes++; f.nodes > nodesMax || !f.supports(e.Args...) {
+		return false
+	}
+	switch e.Op {
+	case tree.OpRelabel, tree.OpAnd, tree.OpOr, tree.OpNot, tree.OpCase, tree.OpCoalesce:
+		return true
+	case tree.OpCompare, tree.OpIn, tree.OpSwitch:
+		return isOrdered(e.Args[0].Type)
+	case tree.OpCall:
+		s := e.Func
+		if e.Aggregate != nil || e.Window != nil ||
+			s.Flags&(types.Volatile|types.ReadsCatalog) != 0 {
+			return false
+		}
+		return s.Scalar != nil && s.Flags&types.ReadsLedger == 0 || pureNatives[s.Native] ||
+			momentNatives[s.Native] && uses(e) == 0
+	}
+	return false
+}
+
+// isFixed reports whether an expression is missing, or has one value in an execution.
+func (f *Fragment) isFixed(e *tree.Expr) bool { return f.supports(e) && uses(e) == 0 }
+
+// supportsAggregate reports whether newState knows the call of an aggregate.
+func (f *Fragment) supportsAggregate(e *tree.Expr) bool {
+	a := e.Aggregate
+	f.nodes++
+	switch {
+	case f.nodes > nodesMax, len(e.Args) > 1, a.Order != nil, !f.supports(e.Args...),
+		!f.supports(a.Filter, a.Currency):
+		return false
+	case e.Func.Name == "count":
+		return len(e.Args) == 0 || isOrdered(e.Args[0].Type)
+	case direction(e) != 0:
+		return isOrdered(e.Args[0].Type) && a.Currency == nil
+	}
+	name := e.Func.Name
+	return (name == "sum" || name == "avg" || name == "total") && !a.Distinct &&
+		isExact(e.Args[0].Type) && isExact(e.Type)
+}
+
+// direction returns 1 for an aggregate that keeps the greatest value, -1 for the least, or 0.
+func direction(e *tree.Expr) int {
+	switch e.Func.Name {
+	case "max", "bool_or":
+		return 1
+	case "min", "bool_and", "every":
+		return -1
+	}
+	return 0
+}
+
+// cannotFail reports whether it does not depend on the row if an expression fails.
+func cannotFail(e *tree.Expr) bool {
+	switch {
+	case e.Query != nil, e.Aggregate != nil, e.Window != nil:
+		return false
+	case e.Op == tree.OpCall && readsRow(e):
+		operator := e.Func.Native == "||" || e.Func.Name == "||" ||
+			e.Func.Name == "-" && len(e.Args) == 1 && e.Type == types.Numeric
+		if !operator && !isTotalCall(e) {
+			return false
+		}
+	case e.Op == tree.OpCall && e.Func.Rows != nil:
+		return false
+	}
+	return all(e.Args, cannotFail)
+}
+
+// isTotalCall reports whether a call is one of totalFunctions on a value that it need not parse.
+func isTotalCall(e *tree.Expr) bool {
+	at := slices.IndexFunc(e.Args, readsRow)
+	if !totalFunctions[e.Func.Name] || slices.ContainsFunc(e.Args[at+1:], readsRow) {
+		return false
+	}
+	switch t := e.Args[at].Type; t.Category() {
+	case 'S':
+		return at == 0 && e.Type.Category() != 'D'
+	case 'D':
+		return true
+	default:
+		return at == 0 && t == types.Numeric
+	}
+}
+
+func readsRow(e *tree.Expr) bool {
+	return e.Op == tree.OpColumn || slices.ContainsFunc(e.Args, readsRow)
+}

@@ -1,0 +1,328 @@
+package vector
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// filter returns those of some rows for which a condition is true. The result is valid until the
+// next call.
+type filter func(rows []row) []row
+
+// verdict says for which rows of a block a condition is true.
+type verdict uint8
+
+const (
+	someRows verdict = iota
+	noRow
+	everyRow
+)
+
+// condition is an operand of the AND in WHERE.
+type condition struct {
+	keep      filter
+	judge     func(*columns.Summary) verdict
+	columns   columns.Set
+	safe      bool // it cannot fail
+	boundsLog bool // a scan of rows would not read the entries for which it is false
+}
+
+func (w *worker) compileConditions() []condition {
+	list := make([]condition, len(w.conditions))
+	for i, e := range w.conditions {
+		c := condition{
+			keep: w.filter(e), judge: func(*columns.Summary) verdict { return someRows },
+			columns: uses(e), safe: cannotFail(e),
+		}
+		if b := w.boundOf(e); b != nil && counted.Has(b.column) {
+			c.judge = b.judge
+			c.boundsLog = narrows(e) &&
+				(b.column == columns.LogIndex || b.column == columns.CommittedAt)
+		}
+		list[i] = c
+	}
+	return list
+}
+
+// filter compiles a condition.
+func (w *worker) filter(e *tree.Expr) filter {
+	switch b := w.boundOf(e); {
+	case b != nil && counted.Has(b.column):
+		return b.byRange()
+	case b != nil && coded.Has(b.column) && e.Name == "=" && b.value.Text != "":
+		return b.byCode()
+	case w.hasFewValues(e):
+	case e.Op == tree.OpAnd:
+		return w.conjunction(e.Args)
+	case e.Op == tree.OpOr:
+		return w.disjunction(e.Args)
+	}
+	value := w.forMemo(e)
+	truth := w.memoized(e, func(r row) uint32 { return uint32(oneIf(isTrue(value(r)))) })
+	holds, out, candidates := w.newIDs(), w.newRows(), w.likeCandidates(e)
+	return func(rows []row) []row {
+		if candidates != nil {
+			rows = candidates(rows)
+		}
+		truth(rows, holds)
+		n := 0
+		for _, r := range rows {
+			out[n] = r
+			n += int(holds[r])
+		}
+		return out[:n]
+	}
+}
+
+func oneIf(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}
+
+func (w *worker) filters(list []*tree.Expr) (filters []filter) {
+	for _, e := range list {
+		filters = append(filters, w.filter(e))
+	}
+	return filters
+}
+
+func (w *worker) conjunction(list []*tree.Expr) filter {
+	filters := w.filters(list)
+	return func(rows []row) []row {
+		for _, keep := range filters {
+			rows = keep(rows)
+		}
+		return rows
+	}
+}
+
+func (w *worker) disjunction(list []*tree.Expr) filter {
+	filters, failed, out := w.filters(list), w.newRows(), w.newRows()
+	return func(rows []row) []row {
+		rest := rows
+		for _, keep := range filters {
+			rest = without(failed, rest, keep(rows))
+		}
+		return without(out, rows, rest)
+	}
+}
+
+// without writes the rows that are not among others to out, which may be rows itself.
+func without(out, rows, others []row) []row {
+	var drop [chunkRows]bool
+	for _, r := range others {
+		drop[r] = true
+	}
+	n := 0
+	for _, r := range rows {
+		out[n] = r
+		n += oneIf(!drop[r])
+	}
+	return out[:n]
+}
+
+// bound is a comparison of a column with a fixed value that is not NULL.
+type bound struct {
+	w      *worker
+	column columns.Column
+	t      types.Type
+	value  types.Value
+	holds  [3]bool // if the column is less, equal and greater
+}
+
+func (w *worker) boundOf(e *tree.Expr) *bound {
+	if e.Op != tree.OpCompare || e.Name[0] == 'I' {
+		return nil
+	}
+	for i, a := range e.Args {
+		c, bare := columnOf(a)
+		if !bare || uses(e.Args[1-i]) != 0 {
+			continue
+		}
+		b := &bound{w, c, a.Type, w.fixed(e.Args[1-i]), outcomes(e.Name)}
+		if i == 1 {
+			slices.Reverse(b.holds[:])
+		}
+		if !b.value.IsNull() {
+			return b
+		}
+	}
+	return nil
+}
+
+// side returns the place in holds for a value of the column.
+func (b *bound) side(v types.Value) int { return 1 + sign(b.w.compare(b.t, v, b.value)) }
+
+// span returns the least and the greatest integer of a counted column.
+func span(c columns.Column) (first, last int64) {
+	switch c {
+	case columns.CommittedAt:
+		return 0, 253402300799999 // the end of the year 9999
+	case columns.Date:
+		return 0, 9999_12_31
+	}
+	return math.MinInt64, math.MaxInt64
+}
+
+func (b *bound) judge(s *columns.Summary) verdict {
+	k := ranking{column: b.column}
+	low, high := limits(b.column, s)
+	possible := b.holds[b.side(k.valueOf(&low)) : b.side(k.valueOf(&high))+1]
+	switch {
+	case !slices.Contains(possible, true):
+		return noRow
+	case !slices.Contains(possible, false) && (b.column != columns.CommittedAt || low.n > 0):
+		return everyRow
+	}
+	return someRows
+}
+
+// interval is the integers from first to last; it is empty if first is greater.
+type interval struct{ first, last int64 }
+
+// from returns the integers of the column that are on a side of the value, or beyond it. The search
+// uses the comparison of the type, so nothing here knows how the value is written.
+func (b *bound) from(side, scale int) interval {
+	low, last := span(b.column)
+	reaches := func(n int64) bool { return b.side(valueOf(b.column, n, scale)) >= side }
+	if !reaches(last) {
+		return interval{1, 0}
+	}
+	for high := last; low < high; {
+		if middle := low + int64(uint64(high-low)/2); reaches(middle) {
+			high = middle
+		} else {
+			low = middle + 1
+		}
+	}
+	return interval{low, last}
+}
+
+// accepted returns the integers for which the comparison holds, or with inverted does not hold.
+func (b *bound) accepted(scale int) (_ interval, inverted bool) {
+	switch b.holds {
+	case [3]bool{false, false, true}, [3]bool{true, true, false}:
+		return b.from(2, scale), b.holds[0]
+	case [3]bool{false, true, true}, [3]bool{true, false, false}:
+		return b.from(1, scale), b.holds[0]
+	}
+	in := b.from(1, scale)
+	if in.first > in.last || b.side(valueOf(b.column, in.first, scale)) != 1 {
+		return interval{1, 0}, b.holds[0]
+	}
+	return interval{in.first, in.first}, b.holds[0]
+}
+
+func (b *bound) byRange() filter {
+	w, out, value := b.w, b.w.newRows(), b.w.column(b.column)
+	isAmount, byScale, inverted := b.column == columns.Amount, map[int]interval{}, false
+	return func(rows []row) []row {
+		scale := w.scale * oneIf(isAmount)
+		in, ok := byScale[scale]
+		if !ok {
+			in, inverted = b.accepted(scale)
+			byScale[scale] = in
+		}
+		ints, n, out := w.ints[b.column], 0, out
+		if isAmount && len(w.exact) > 0 || in.first > in.last {
+			for _, r := range rows {
+				holds := (ints[r] >= in.first && ints[r] <= in.last) != inverted
+				if isAmount && w.isExact(r) {
+					holds = b.holds[b.side(value(r))]
+				}
+				out[n] = r
+				n += oneIf(holds)
+			}
+			return out[:n]
+		}
+		width, flip := uint64(in.last-in.first), oneIf(inverted)
+		for _, r := range rows {
+			out[n] = r
+			n += oneIf(uint64(ints[r]-in.first) <= width) ^ flip
+		}
+		return out[:n]
+	}
+}
+
+func (b *bound) byCode() filter {
+	if b.value.Class != types.String {
+		check(errClass)
+	}
+	w, out := b.w, b.w.newRows()
+	code, known := w.scan.Dictionary(b.column).Code(b.value.Text)
+	return func(rows []row) []row {
+		if !known {
+			return nil
+		}
+		codes, n := w.codes[b.column], 0
+		for _, r := range rows {
+			out[n] = r
+			n += oneIf(codes[r] == code)
+		}
+		return out[:n]
+	}
+}
+
+// likeCandidates returns a filter that drops rows that cannot match a LIKE or ILIKE, because they
+// lack the longest literal of its pattern in either case. It returns nil for other conditions.
+func (w *worker) likeCandidates(e *tree.Expr) filter {
+	if e.Op != tree.OpCall || e.Func.Name != "~~" && e.Func.Name != "~~*" || len(e.Args) != 2 {
+		return nil
+	}
+	c, bare := columnOf(e.Args[0])
+	if !bare || !textual.Has(c) || uses(e.Args[1]) != 0 {
+		return nil
+	}
+	pattern, literal := w.fixed(e.Args[1]).Text, ""
+	for part := range strings.FieldsFuncSeq(pattern, func(r rune) bool {
+		return r == '%' || r == '_' || r >= utf8.RuneSelf
+	}) {
+		if len(part) > len(literal) {
+			literal = part
+		}
+	}
+	if literal == "" || strings.Contains(pattern, `\`) || len(pattern) > chunkRows {
+		return nil
+	}
+	contains, out := mayContain, w.newRows()
+	if strings.ToLower(literal) == strings.ToUpper(literal) {
+		contains = strings.Contains
+	}
+	return func(rows []row) []row {
+		n := 0
+		for _, r := range rows {
+			out[n] = r
+			n += oneIf(contains(w.text(c, r), literal))
+		}
+		return out[:n]
+	}
+}
+
+// mayContain is false only if a text is ASCII and lacks an ASCII literal in any case.
+func mayContain(text, literal string) bool {
+	const lower = 'a' - 'A'
+	first := literal[0] | lower
+	for i := range len(text) {
+		if c := text[i]; c >= utf8.RuneSelf {
+			return true
+		} else if c|lower != first {
+			continue
+		}
+		n := 1
+		for n < len(literal) && i+n < len(text) && text[i+n]|lower == literal[n]|lower {
+			n++
+		}
+		if n == len(literal) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,251 @@
+package vector
+
+import (
+	"cmp"
+	"encoding/binary"
+	"slices"
+	"strings"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/types"
+)
+
+// pairs numbers pairs of numbers from 0, in the order in which it meets them. The first partner of
+// each left number is in an array, since it is often the only one.
+type pairs struct {
+	near  []partner
+	far   map[uint64]uint32
+	count uint32
+}
+
+type partner struct{ right, number uint32 } // the number plus one
+
+func (p *pairs) number(w *worker, left, right uint32) uint32 {
+	if int(left) < len(p.near) {
+		if near := p.near[left]; near.right == right && near.number != 0 {
+			return near.number - 1
+		}
+	}
+	return p.find(w, left, right)
+}
+
+func (p *pairs) find(w *worker, left, right uint32) uint32 {
+	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
+		p.count++
+		p.near[left] = partner{right, p.count}
+		return p.count - 1
+	}
+	key := uint64(left)<<32 | uint64(right)
+	n, ok := p.far[key]
+	if !ok {
+		if w.take(entryBytes); p.far == nil {
+			p.far = map[uint64]uint32{}
+		}
+		n, p.far[key] = p.count, p.count
+		p.count++
+	}
+	return n
+}
+
+// key is an expression of GROUP BY.
+type key struct {
+	number  numbering
+	domain  *domain
+	current *ids     // the values of the chunk
+	groups  pairs    // of the groups by the keys before it, and its values
+	values  []uint32 // of each group
+}
+
+// groups is the sink of Groups and Distinct.
+type groups struct {
+	w          *worker
+	columns    columns.Set
+	keys       []key
+	aggregates []aggregate
+	count      int
+	current    *ids     // the groups of the chunk
+	firsts     []uint64 // of Distinct: the position of the first row of each group
+}
+
+// aggregate is a call of one.
+type aggregate struct {
+	state
+	filter filter // may be nil
+}
+
+// state has the values of an aggregate for all groups.
+type state interface {
+	// grow makes it have n groups.
+	grow(n int)
+	add(rows []row, groups *ids)
+	// merge adds each group i of another state to group to[i].
+	merge(other state, to []uint32)
+	// finish gives up unless result is certain to succeed.
+	finish()
+	result(group uint32) (types.Value, error)
+}
+
+func (w *worker) newGroups() *groups {
+	g := &groups{w: w, columns: uses(w.keys...) | uses(w.aggregates...), current: w.newIDs()}
+	for _, e := range w.keys {
+		k := key{current: w.newIDs()}
+		k.number, k.domain = w.numbered(e)
+		g.keys = append(g.keys, k)
+	}
+	for _, e := range w.aggregates {
+		a := aggregate{state: w.newState(e)}
+		if e.Aggregate.Filter != nil {
+			a.filter = w.filter(e.Aggregate.Filter)
+		}
+		g.columns |= uses(w.currencyOf(e))
+		g.aggregates = append(g.aggregates, a)
+	}
+	if len(g.keys) == 0 { // there is one group even without rows
+		g.count = 1
+		g.grow()
+	}
+	return g
+}
+
+func (g *groups) grow() {
+	for _, a := range g.aggregates {
+		a.grow(g.count)
+	}
+}
+
+func (g *groups) needs(*columns.Summary) (columns.Set, bool) { return g.columns, false }
+
+func (g *groups) add(rows []row) {
+	for i := range g.keys {
+		g.keys[i].number(rows, g.keys[i].current)
+	}
+	g.assign(rows)
+	for _, a := range g.aggregates {
+		if a.filter != nil {
+			a.add(a.filter(rows), g.current)
+		} else {
+			a.add(rows, g.current)
+		}
+	}
+}
+
+// assign finds the groups of rows from the values of their keys.
+func (g *groups) assign(rows []row) {
+	if len(g.keys) == 0 {
+		return
+	}
+	w, current := g.w, g.current
+	first, values := &g.keys[0].groups, g.keys[0].current
+	for _, r := range rows {
+		if v := values[r]; int(v) < len(first.near) && first.near[v].number != 0 {
+			current[r] = first.near[v].number - 1
+		} else {
+			current[r] = first.find(w, v, 0)
+		}
+	}
+	for i := 1; i < len(g.keys); i++ {
+		k := &g.keys[i]
+		for _, r := range rows {
+			current[r] = k.groups.number(w, current[r], k.current[r])
+		}
+	}
+	count := int(g.keys[len(g.keys)-1].groups.count)
+	if count == g.count {
+		return
+	}
+	for i := range g.keys {
+		g.keys[i].values = grown(w, g.keys[i].values, count)
+	}
+	if w.Kind == Distinct {
+		g.firsts = grown(w, g.firsts, count)
+	}
+	for _, r := range rows {
+		if int(current[r]) != g.count {
+			continue
+		}
+		for i := range g.keys {
+			g.keys[i].values[g.count] = g.keys[i].current[r]
+		}
+		if w.Kind == Distinct {
+			g.firsts[g.count] = w.position + uint64(r)
+		}
+		g.count++
+	}
+	g.grow()
+}
+
+func (g *groups) merge(s sink) {
+	other, known := s.(*groups), uint32(g.count)
+	to := grown[uint32](other.w, nil, other.count)
+	for start := 0; start < other.count; start += chunkRows {
+		end := min(other.count, start+chunkRows)
+		for i := range g.keys {
+			copy(g.keys[i].current[:], other.keys[i].values[start:end])
+		}
+		g.assign(everyRowOfChunk[:end-start])
+		copy(to[start:end], g.current[:])
+		check(g.w.Work(chunkRows))
+	}
+	for i, first := range other.firsts {
+		if to[i] >= known || first < g.firsts[to[i]] {
+			g.firsts[to[i]] = first
+		}
+	}
+	for i, a := range g.aggregates {
+		a.merge(other.aggregates[i].state, to)
+	}
+}
+
+// sorted is a group with the beginning of what it is sorted by.
+type sorted struct {
+	high       uint64
+	low, group uint32
+}
+
+func (g *groups) result() Result {
+	for _, a := range g.aggregates {
+		a.finish()
+	}
+	order := grown[sorted](g.w, nil, g.count)
+	for i := range order {
+		if order[i].group = uint32(i); g.w.Kind == Distinct {
+			order[i].high = g.firsts[i]
+		} else if len(g.keys) > 0 {
+			var prefix [12]byte
+			copy(prefix[:], g.keys[0].value(uint32(i)).Text)
+			order[i].high = binary.BigEndian.Uint64(prefix[:])
+			order[i].low = binary.BigEndian.Uint32(prefix[8:])
+		}
+	}
+	slices.SortFunc(order, g.compare)
+	return Result{Rows: g.count, Read: func(row int, into []types.Value) (err error) {
+		group := order[row].group
+		for i := range g.keys {
+			into[i] = g.keys[i].value(group)
+		}
+		for i := 0; i < len(g.aggregates) && err == nil; i++ {
+			into[len(g.keys)+i], err = g.aggregates[i].result(group)
+		}
+		return err
+	}}
+}
+
+func (k *key) value(group uint32) types.Value { return k.domain.value(k.values[group]) }
+
+// compare orders groups as SQLite orders their keys without a collation.
+func (g *groups) compare(a, b sorted) int {
+	if a.high != b.high {
+		return cmp.Compare(a.high, b.high)
+	} else if a.low != b.low {
+		return cmp.Compare(a.low, b.low)
+	}
+	check(g.w.Work(len(g.keys)))
+	for i := range g.keys {
+		if k := &g.keys[i]; k.values[a.group] != k.values[b.group] {
+			x, y := k.value(a.group), k.value(b.group)
+			return cmp.Or(cmp.Compare(x.Class, y.Class), cmp.Compare(x.Int, y.Int),
+				cmp.Compare(x.Float, y.Float), strings.Compare(x.Text, y.Text))
+		}
+	}
+	return 0
+}

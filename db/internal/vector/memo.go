@@ -1,0 +1,215 @@
+package vector
+
+import (
+	"math"
+	"math/bits"
+	"strings"
+	"sync"
+	"time"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// numbering sets a number for each of some rows.
+type numbering func(rows []row, out *ids)
+
+// memoEntriesMax bounds how many integers of a column an operation remembers.
+const memoEntriesMax = 1 << 17
+
+// onlyColumn returns the column of an expression that reads exactly one.
+func onlyColumn(e *tree.Expr) (columns.Column, bool) {
+	set := uint32(uses(e))
+	return columns.Column(bits.TrailingZeros32(set)), bits.OnesCount32(set) == 1
+}
+
+// hasFewValues reports whether an expression is worth keeping all values of.
+func (w *worker) hasFewValues(e *tree.Expr) bool {
+	c, ok := onlyColumn(e)
+	return ok && (coded.Has(c) || c == columns.Date || c == columns.CommittedAt && w.grain(e) > 1)
+}
+
+// repeats reports whether memoized saves computations of an expression.
+func repeats(e *tree.Expr) bool {
+	c, ok := onlyColumn(e)
+	return ok && !textual.Has(c)
+}
+
+// memoized returns compute for many rows. compute must depend on the value of e alone, and is not
+// called again for a row that is known to have the value of an earlier one.
+func (w *worker) memoized(e *tree.Expr, compute func(row) uint32) numbering {
+	switch c, _ := onlyColumn(e); {
+	case !repeats(e):
+		return func(rows []row, out *ids) {
+			for _, r := range rows {
+				out[r] = compute(r)
+			}
+		}
+	case coded.Has(c):
+		return w.byCode(c, compute)
+	case c == columns.CommittedAt:
+		return w.byPeriod(c, w.grain(e), compute)
+	case c == columns.LogIndex:
+		return w.byPeriod(c, 1, compute)
+	default:
+		return w.byInteger(c, compute)
+	}
+}
+
+func (w *worker) byCode(c columns.Column, compute func(row) uint32) numbering {
+	known := grown[uint32](w, nil, w.scan.Dictionary(c).Len()) // the numbers plus one
+	return func(rows []row, out *ids) {
+		codes := w.codes[c]
+		for _, r := range rows {
+			n := known[codes[r]]
+			if n == 0 {
+				n = compute(r) + 1
+				known[codes[r]] = n
+			}
+			out[r] = n - 1
+		}
+	}
+}
+
+// byPeriod is for a column that never decreases, so only the last period is worth remembering.
+func (w *worker) byPeriod(c columns.Column, grain int64, compute func(row) uint32) numbering {
+	var from, to int64
+	var number uint32
+	return func(rows []row, out *ids) {
+		ints := w.ints[c]
+		for _, r := range rows {
+			if n := ints[r]; n < from || n >= to {
+				number = compute(r)
+				from, to = periodOf(n, grain, w.env.Zone)
+			}
+			out[r] = number
+		}
+	}
+}
+
+// periodOf returns the milliseconds around t that lie in the same multiple of grain both in UTC and
+// in a zone, and have the same offset.
+func periodOf(t, grain int64, zone *time.Location) (from, to int64) {
+	if grain == 1 {
+		return t, t + 1
+	}
+	local := time.UnixMilli(t).In(zone)
+	_, offset := local.Zone()
+	inUTC, inZone := t%grain, ((t+1000*int64(offset))%grain+grain)%grain
+	from, to = t-min(inUTC, inZone), t+grain-max(inUTC, inZone)
+	start, end := local.ZoneBounds()
+	if !start.IsZero() {
+		from = max(from, start.UnixMilli())
+	}
+	if !end.IsZero() {
+		to = min(to, end.UnixMilli())
+	}
+	return from, to
+}
+
+func (w *worker) byInteger(c columns.Column, compute func(row) uint32) numbering {
+	known, scale, charged := map[int64]uint32{}, 0, 0
+	return func(rows []row, out *ids) {
+		if c == columns.Amount && scale != w.scale || len(known) > memoEntriesMax {
+			clear(known)
+			scale = w.scale
+		}
+		ints, hasLast, last, number := w.ints[c], false, int64(0), uint32(0)
+		for _, r := range rows {
+			if c == columns.Amount && w.isExact(r) {
+				out[r] = compute(r)
+				continue
+			}
+			if n := ints[r]; n != last || !hasLast {
+				if number, hasLast = known[n]; !hasLast {
+					number, hasLast = compute(r), true
+					known[n] = number
+				}
+				last = n
+			}
+			out[r] = number
+		}
+		if len(known) > charged {
+			w.take((len(known) - charged) * entryBytes)
+			charged = len(known)
+		}
+	}
+}
+
+// domain numbers the distinct values of an expression, in the same way for all workers.
+type domain struct {
+	dictionary columns.Dictionary // if the expression is a coded column
+
+	mu      sync.Mutex // guards what follows while the workers run
+	numbers map[types.Value]uint32
+	values  []types.Value
+	class   types.Class
+}
+
+func (d *domain) value(n uint32) types.Value {
+	if d.dictionary != nil {
+		return textOf(d.dictionary.Text(n))
+	}
+	return d.values[n]
+}
+
+// number returns the number of a value. SQLite shows the first of equal values that look different.
+func (d *domain) number(w *worker, t types.Type, v types.Value) uint32 {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if d.class == types.Null {
+		d.class = v.Class
+	}
+	if !v.IsNull() && v.Class != d.class || v.Float == 0 && math.Signbit(v.Float) {
+		check(errClass)
+	}
+	key := v
+	if t == types.Numeric && strings.Contains(v.Text, ".") {
+		key.Text = strings.TrimSuffix(strings.TrimRight(v.Text, "0"), ".")
+	}
+	n, ok := d.numbers[key]
+	if !ok {
+		w.take(3*valueBytes + len(v.Text))
+		n, v = uint32(len(d.values)), kept(v)
+		key.Text = v.Text[:len(key.Text)]
+		d.numbers[key], d.values = n, append(d.values, v)
+	} else if d.values[n] != v {
+		check(errAmbiguous)
+	}
+	return n
+}
+
+// numbered compiles an expression to the numbers of its values.
+func (w *worker) numbered(e *tree.Expr) (numbering, *domain) {
+	c, bare := columnOf(e)
+	if bare && coded.Has(c) {
+		return func(rows []row, out *ids) {
+			codes := w.codes[c]
+			if len(rows) == len(codes) {
+				copy(out[:], codes)
+				return
+			}
+			for _, r := range rows {
+				out[r] = codes[r]
+			}
+		}, &domain{dictionary: w.scan.Dictionary(c)}
+	}
+	w.mu.Lock()
+	d := w.domains[e]
+	if d == nil {
+		d = &domain{numbers: map[types.Value]uint32{}}
+		w.domains[e] = d
+	}
+	w.mu.Unlock()
+	value := w.forMemo(e)
+	return w.memoized(e, func(r row) uint32 { return d.number(w, e.Type, value(r)) }), d
+}
+
+// forMemo compiles an expression whose results memoized will remember.
+func (w *worker) forMemo(e *tree.Expr) scalar {
+	if w.hasFewValues(e) {
+		return w.plain(e)
+	}
+	return w.scalar(e)
+}

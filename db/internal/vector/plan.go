@@ -1,0 +1,257 @@
+// Package vector filters, groups and ranks the column blocks of transfers and postings.
+//
+// Find looks for fragments in a resolved statement: SELECTs over one of the two tables that it can
+// compute. Run computes one on several cores. Replace then makes the SELECT read that result as a
+// table, and SQLite does the rest: HAVING, projection, ORDER BY, LIMIT and joins.
+//
+// A statement must return the same rows in the same order with and without this package. So it
+// calls the functions that SQLite would call, on at least the rows that SQLite would call them on,
+// and reports no SQL error itself. If a function fails, currencies are mixed, or the result would
+// depend on the order in which rows are read, Run gives up and the caller reads rows.
+package vector
+
+import (
+	"slices"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Kind says what a fragment computes.
+type Kind uint8
+
+// The kinds.
+const (
+	Groups   Kind = iota // the keys and aggregates of each group, in ascending order of the keys
+	Distinct             // the distinct results, in order of their first occurrence
+	Top                  // the log indexes of the rows that ORDER BY and LIMIT keep
+	Filter               // the log indexes of the rows that WHERE keeps
+)
+
+// String returns the word that EXPLAIN shows.
+func (k Kind) String() string { return [...]string{"group", "distinct", "top", "filter"}[k] }
+
+// Fragment is a SELECT over one table that refers to no enclosing query while it reads rows.
+type Fragment struct {
+	Kind   Kind
+	Source *tree.Source
+	Table  columns.Table
+	// Reorders says that SQLite may read the table piecewise, for the items of an IN or an OR.
+	Reorders bool
+	// Narrows says that a condition may let SQLite read only a part of the table.
+	Narrows bool
+
+	query      *tree.Query
+	conditions []*tree.Expr
+	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
+	aggregates []*tree.Expr
+	nodes      int // that were checked
+
+	output    *tree.Source // the result, as a table
+	rewritten tree.Query
+	replaced  map[*tree.Expr]*tree.Expr
+}
+
+// Plan is what Find found.
+type Plan struct {
+	Fragments []*Fragment
+	// Scans counts the SELECTs' uses of transfers and postings.
+	Scans int
+}
+
+var tables = map[string]columns.Table{"transfers": columns.Transfers, "postings": columns.Postings}
+
+// HasColumns reports whether a table is stored by column too.
+func HasColumns(table string) bool {
+	_, ok := tables[table]
+	return ok
+}
+
+// Whole reports whether a statement is one fragment that needs every row that it selects.
+func Whole(s *tree.Statement) bool {
+	f := fragmentOf(s.Query, place{root: true})
+	return f != nil && (f.Kind != Distinct || s.Query.Limit == nil || s.Query.Order != nil)
+}
+
+// Find returns the fragments of a statement.
+func Find(s *tree.Statement) Plan {
+	w := walker{seen: map[*tree.Query]bool{}}
+	w.query(s.Query)
+	p := Plan{Scans: w.scans}
+	for _, q := range w.queries {
+		at := place{root: q == s.Query, joined: w.joins, filtered: w.filters > 0}
+		if q.Select != nil && q.Select.Where != nil {
+			at.filtered = w.filters > 1
+		}
+		if f := fragmentOf(q, at); f != nil {
+			p.Fragments = append(p.Fragments, f)
+		}
+	}
+	return p
+}
+
+// place is what surrounds a SELECT. SQLite orders joins by estimates and moves conditions into
+// subqueries, and both decide the order of rows. A rewritten SELECT must change neither.
+type place struct {
+	root     bool
+	joined   bool // the statement has a join
+	filtered bool // another SELECT has a condition
+}
+
+func fragmentOf(q *tree.Query, at place) *Fragment {
+	s := q.Select
+	if s == nil || s.From == nil || s.From.Table == nil || s.From.Table.Catalog || s.Sets != nil ||
+		!HasColumns(s.From.Table.Name) || !s.Grouped && !s.Distinct && s.Where == nil &&
+		q.Order == nil {
+		return nil
+	}
+	f := &Fragment{
+		Source: s.From, Table: tables[s.From.Table.Name], query: q,
+		conditions: conjuncts(nil, s.Where),
+	}
+	if !f.supports(f.conditions...) || !f.isFixed(s.From.AsOf) {
+		return nil
+	}
+	for _, c := range f.conditions {
+		f.Narrows = f.Narrows || narrows(c)
+		f.Reorders = f.Reorders || narrows(c) && c.Op != tree.OpCompare
+	}
+	var ok bool
+	switch {
+	case s.Grouped:
+		ok = f.planGroups(Groups, s.GroupBy)
+	case s.DistinctOn != nil, q.WithTies, at.joined && !at.root:
+	case s.Distinct:
+		ok = !f.Reorders && (at.root || !at.filtered) && f.planGroups(Distinct, s.Results)
+	case q.Limit != nil:
+		ok = f.planTop()
+	case at.root:
+		ok = f.planFilter()
+	}
+	if !ok {
+		return nil
+	}
+	return f
+}
+
+func conjuncts(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
+	if e == nil {
+		return list
+	}
+	if e.Op != tree.OpAnd {
+		return append(list, e)
+	}
+	for _, a := range e.Args {
+		list = conjuncts(list, a)
+	}
+	return list
+}
+
+// indexed are the columns whose comparisons narrow a scan of rows.
+const indexed columns.Set = 1<<columns.LogIndex | 1<<columns.CommittedAt | 1<<columns.Date |
+	1<<columns.Entry | 1<<columns.SourceName | 1<<columns.TargetName | 1<<columns.Account |
+	1<<columns.Reference
+
+// narrows reports whether a scan of rows may use a condition.
+func narrows(e *tree.Expr) bool {
+	switch e.Op {
+	case tree.OpAnd, tree.OpOr:
+		return slices.ContainsFunc(e.Args, narrows)
+	case tree.OpCompare, tree.OpIn:
+		return e.Name != "<>" && e.Name != "IS NOT" &&
+			slices.ContainsFunc(e.Args, func(a *tree.Expr) bool {
+				c, ok := columnOf(a)
+				return ok && indexed.Has(c)
+			})
+	}
+	return false
+}
+
+func (f *Fragment) planGroups(kind Kind, keys []*tree.Expr) bool {
+	f.Kind, f.keys = kind, keys
+	if len(keys) == 0 && kind == Distinct || !f.supports(keys...) ||
+		slices.ContainsFunc(keys, func(e *tree.Expr) bool {
+			return !isOrdered(e.Type) || is(e, columns.LogIndex) // such groups are streamed
+		}) || !f.rewriteGroups() {
+		return false
+	}
+	// SQLite finds the least or greatest log index at one end of the table.
+	return len(keys) > 0 || slices.ContainsFunc(f.aggregates, func(e *tree.Expr) bool {
+		return direction(e) == 0 || !is(e.Args[0], columns.LogIndex)
+	})
+}
+
+// orderKeys returns the expressions of ORDER BY.
+func (f *Fragment) orderKeys() (keys []*tree.Expr) {
+	for _, o := range f.query.Order {
+		if o.Expr.Op == tree.OpOutput {
+			o.Expr = f.query.Select.Results[o.Expr.Index]
+		}
+		keys = append(keys, o.Expr)
+	}
+	return keys
+}
+
+// sorts reports whether SQLite is certain to sort by some keys, and so keeps ties in the order of
+// the table. Otherwise it may read the table in their order, also backward.
+func (f *Fragment) sorts(keys []*tree.Expr) bool {
+	for _, key := range keys {
+		c, bare := columnOf(key)
+		equated := func(e *tree.Expr) bool {
+			return e.Op == tree.OpIn && is(e.Args[0], c) || e.Op == tree.OpCompare &&
+				(e.Name == "=" || e.Name == "IS") && (is(e.Args[0], c) || is(e.Args[1], c))
+		}
+		if uses(key) != 0 && (!bare || !slices.ContainsFunc(f.conditions, equated)) {
+			return !bare || c != columns.LogIndex && c != columns.Op
+		}
+	}
+	return false
+}
+
+func (f *Fragment) planTop() bool {
+	q := f.query
+	f.Kind, f.keys = Top, f.orderKeys()
+	// SQLite also computes the results of rows that later ones displace.
+	if !f.supports(f.keys...) || !f.sorts(f.keys) || !f.isFixed(q.Limit) || !f.isFixed(q.Offset) ||
+		!all(f.keys, func(e *tree.Expr) bool { return isOrdered(e.Type) }) ||
+		!all(q.Select.Results, cannotFail) {
+		return false
+	}
+	f.rewriteAsLookup()
+	return true
+}
+
+func (f *Fragment) planFilter() bool {
+	q, keys := f.query, f.orderKeys()
+	f.Kind = Filter
+	backward := slices.ContainsFunc(q.Order, func(o tree.Order) bool { return o.Descending })
+	if f.Reorders || all(f.conditions, narrows) || !f.supports(keys...) ||
+		backward && !f.sorts(keys) || slices.ContainsFunc(q.Select.Results, hasWindow) {
+		return false
+	}
+	f.rewriteAsLookup()
+	return true
+}
+
+func hasWindow(e *tree.Expr) bool {
+	return e.Window != nil || slices.ContainsFunc(e.Args, hasWindow)
+}
+
+func all(list []*tree.Expr, holds func(*tree.Expr) bool) bool {
+	return !slices.ContainsFunc(list, func(e *tree.Expr) bool { return !holds(e) })
+}
+
+// Width returns the number of columns of the result.
+func (f *Fragment) Width() int { return len(f.output.Columns) }
+
+// Replace changes the statement so that it reads the result of the fragment from table(number),
+// whose columns are c1, c2 and so on.
+func (f *Fragment) Replace(table string, number int) {
+	// Like those of the catalog, its columns declare no collation.
+	f.output.Table = &tree.Table{Name: table, ArgsMax: 1, Catalog: true}
+	f.output.Args = []*tree.Expr{
+		{Op: tree.OpConst, Type: types.Int8, Value: types.Int(int64(number))},
+	}
+	*f.query = f.rewritten
+}

@@ -1,0 +1,227 @@
+package vector
+
+import (
+	"context"
+	"errors"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+
+	"juno/db/internal/columns"
+	"juno/internal/budget"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Host is what a fragment needs of its statement.
+type Host struct {
+	Context context.Context
+	// Env has a Now that several goroutines may call.
+	Env    types.Env
+	Params []types.Value
+	// Native returns a function of the executor, for use by one goroutine.
+	Native func(name string, args int) types.Scalar
+	// Memory is charged up to BytesMax.
+	Memory   *budget.Account
+	BytesMax int64
+	// Workers is how many goroutines may compute.
+	Workers int
+	// LookupsMax is how many rows are faster to look up in the log than to find by reading it all.
+	LookupsMax int
+}
+
+// Result is a table.
+type Result struct {
+	Rows int
+	// Read fills a row. Its texts are valid as long as the scan is open.
+	Read func(row int, into []types.Value) error
+	// Bytes remain charged to Host.Memory.
+	Bytes int64
+}
+
+// The reasons for giving up that are not the errors of others.
+var (
+	errMemory    = errors.New("vector: not enough memory")
+	errAmbiguous = errors.New("vector: the result depends on the order of the rows")
+	errClass     = errors.New("vector: a value does not have the form of its type")
+	errMixed     = errors.New("vector: a sum has several currencies")
+	errTooMany   = errors.New("vector: too many rows to look up")
+)
+
+// givenUp is the panic that ends a worker.
+type givenUp struct{ error }
+
+func check(err error) {
+	if err != nil {
+		panic(givenUp{err})
+	}
+}
+
+// execution is what the workers of one run share.
+type execution struct {
+	*Fragment
+	host  *Host
+	scan  columns.Scan
+	next  atomic.Int64 // how many blocks were handed out
+	bytes atomic.Int64
+	found atomic.Int64 // rows of a Filter
+	ended atomic.Bool
+
+	mu       sync.Mutex // guards what follows
+	domains  map[*tree.Expr]*domain
+	err      error
+	panicked any
+}
+
+// sink takes the rows that meet the conditions.
+type sink interface {
+	// needs returns the columns to read of a block; skip says that no row of it matters.
+	needs(s *columns.Summary) (set columns.Set, skip bool)
+	// add takes some rows of the worker's chunk.
+	add(rows []row)
+	// merge takes over what another worker has.
+	merge(other sink)
+	result() Result
+}
+
+// Moment returns the value of AS OF, which the fragment must have.
+func (f *Fragment) Moment(h *Host) (v types.Value, err error) {
+	x := &execution{Fragment: f, host: h}
+	x.guard(func() { v = x.newWorker().fixed(f.Source.AsOf) })
+	h.Memory.Drop(x.bytes.Load())
+	return v, x.outcome()
+}
+
+// Run computes the fragment. After an error the statement must read rows instead. A panic of a
+// worker is raised again in the caller's goroutine.
+func (f *Fragment) Run(h *Host, scan columns.Scan) (Result, error) {
+	workers := max(1, min(h.Workers, scan.Blocks()))
+	r, err := f.run(h, scan, workers)
+	if errors.Is(err, errMemory) && workers > 1 { // each has had most of the groups
+		return f.run(h, scan, 1)
+	}
+	return r, err
+}
+
+func (f *Fragment) run(h *Host, scan columns.Scan, n int) (r Result, _ error) {
+	x := &execution{Fragment: f, host: h, scan: scan, domains: map[*tree.Expr]*domain{}}
+	workers := make([]*worker, n)
+	work := func(i int) {
+		x.guard(func() {
+			workers[i] = x.newWorker()
+			workers[i].scanBlocks()
+		})
+	}
+	var group sync.WaitGroup
+	for i := 1; i < n; i++ {
+		group.Go(func() { work(i) })
+	}
+	work(0)
+	group.Wait()
+	if !x.ended.Load() {
+		x.guard(func() {
+			for _, w := range workers[1:] {
+				workers[0].sink.merge(w.sink)
+				w.release()
+			}
+			r = workers[0].sink.result()
+		})
+	}
+	if r.Bytes = x.bytes.Load(); x.ended.Load() {
+		h.Memory.Drop(r.Bytes)
+		return Result{}, x.outcome()
+	}
+	return r, nil
+}
+
+// guard runs f, and ends the execution if it gives up or panics.
+func (x *execution) guard(f func()) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true)) // blocks may be mapped files
+	defer func() {
+		r := recover()
+		if r == nil {
+			return
+		}
+		x.mu.Lock()
+		defer x.mu.Unlock()
+		x.ended.Store(true)
+		if g, ok := r.(givenUp); !ok {
+			x.panicked = r
+		} else if x.err == nil {
+			x.err = g.error
+		}
+	}()
+	f()
+}
+
+func (x *execution) outcome() error {
+	if x.panicked != nil {
+		panic(x.panicked)
+	}
+	return x.err
+}
+
+// scanBlocks processes blocks until none is left.
+func (w *worker) scanBlocks() {
+	conditions := w.compileConditions()
+	backward := false
+	switch w.Kind {
+	case Groups, Distinct:
+		w.sink = w.newGroups()
+	case Top:
+		// Times grow along the log, so the latest rows displace all others.
+		w.sink, backward = w.newTop(), w.query.Order[0].Descending
+	case Filter:
+		w.sink = &matches{w: w}
+	}
+	reader := w.scan.NewReader()
+	defer reader.Close()
+	for blocks := w.scan.Blocks(); !w.ended.Load(); {
+		block := int(w.next.Add(1) - 1)
+		if block >= blocks {
+			return
+		}
+		if backward {
+			block = blocks - 1 - block
+		}
+		w.scanBlock(reader, block, conditions)
+	}
+}
+
+func (w *worker) scanBlock(reader columns.Reader, block int, conditions []condition) {
+	check(w.Work(stepsPerLook))
+	summary := w.scan.Summary(block)
+	set, skip := w.sink.needs(summary)
+	w.active = w.active[:0]
+	safe := true // no condition so far can fail
+	for i := range conditions {
+		c := &conditions[i]
+		switch v := c.judge(summary); {
+		case v == noRow && (safe || c.boundsLog):
+			return
+		case v != everyRow:
+			set, safe = set|c.columns, safe && c.safe
+			w.active = append(w.active, c.keep)
+		}
+	}
+	if summary.Rows == 0 || skip && safe {
+		return
+	}
+	batch := &columns.Batch{Rows: summary.Rows}
+	if set != 0 {
+		var err error
+		batch, err = reader.Read(block, set)
+		check(err)
+		defer runtime.Gosched() // writes do not wait for the end of a time slice
+	}
+	for start := 0; start < batch.Rows; start += chunkRows {
+		rows := w.load(batch, set, block, start)
+		for _, keep := range w.active {
+			rows = keep(rows)
+		}
+		if len(rows) > 0 {
+			w.sink.add(rows)
+		}
+	}
+}

@@ -1,0 +1,297 @@
+package vector
+
+import (
+	"math/big"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+var powersOfTen = [...]int64{
+	1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15, 1e16, 1e17,
+	1e18,
+}
+
+// total is the sum of one group, as far as it fits an int64.
+type total struct {
+	units, count int64
+	currency     uint32 // of its terms that are not zero, plus one; 0: none so far
+	places       uint16 // the most decimal places of a term, which the sum shows
+	scale        uint8  // of units
+}
+
+// sums is the state of sum, avg and total.
+type sums struct {
+	w      *worker
+	call   types.Call
+	f      *types.Signature
+	terms  func(rows []row, groups *ids)
+	totals []total
+	rests  map[uint32]numbers.Decimal // what does not fit totals
+	// denominator is a multiple of that of every term in rests. While it is small, no order of the
+	// terms makes a partial sum overflow.
+	denominator *big.Int
+
+	currency   numbering // nil if the terms cannot have two
+	currencies *domain
+	current    *ids // the currencies of the chunk
+}
+
+// currencyOf returns the currency that an aggregate must check, or nil.
+func (w *worker) currencyOf(e *tree.Expr) *tree.Expr {
+	currency := e.Aggregate.Currency
+	if currency == nil || !is(currency, columns.Currency) {
+		return currency
+	}
+	for _, k := range w.keys {
+		if is(k, columns.Currency) {
+			return nil
+		}
+	}
+	var first *columns.Summary
+	for block := range w.scan.Blocks() {
+		s := w.scan.Summary(block)
+		if s.Rows == 0 {
+			continue
+		}
+		if first == nil {
+			first = s
+		}
+		if !s.OneCurrency || s.Currency != first.Currency {
+			return currency
+		}
+	}
+	return nil
+}
+
+func (w *worker) newSums(e *tree.Expr) *sums {
+	s := &sums{
+		w: w, f: e.Func, rests: map[uint32]numbers.Decimal{}, denominator: big.NewInt(1),
+		call: types.Call{Env: &w.env, Args: []types.Type{e.Args[0].Type}, Result: e.Type},
+	}
+	if currency := w.currencyOf(e); currency != nil {
+		s.currency, s.currencies = w.numbered(currency)
+		s.current = w.newIDs()
+	}
+	s.terms = s.compile(e.Args[0])
+	return s
+}
+
+func (s *sums) grow(n int) { s.totals = grown(s.w, s.totals, n) }
+
+func (s *sums) add(rows []row, groups *ids) {
+	if s.currency != nil {
+		s.currency(rows, s.current)
+	}
+	s.terms(rows, groups)
+}
+
+// compile returns a function that adds the values of an expression.
+func (s *sums) compile(e *tree.Expr) func([]row, *ids) {
+	switch {
+	case is(e, columns.Amount):
+		return s.amounts(1)
+	case e.Op == tree.OpCall && e.Func.Name == "-" && len(e.Args) == 1 &&
+		is(e.Args[0], columns.Amount):
+		return s.amounts(-1)
+	case e.Op == tree.OpSwitch:
+		return s.compile(asCase(e))
+	case e.Op == tree.OpCase && len(e.Args) >= 2:
+		rest := &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: e.Args[2:]}
+		if len(rest.Args) == 1 {
+			rest = rest.Args[0]
+		}
+		keep, then, otherwise := s.w.filter(e.Args[0]), s.compile(e.Args[1]), s.compile(rest)
+		others := s.w.newRows()
+		return func(rows []row, groups *ids) {
+			chosen := keep(rows)
+			then(chosen, groups)
+			otherwise(without(others, rows, chosen), groups)
+		}
+	}
+	value := s.w.scalar(e)
+	var last types.Value
+	var term numbers.Decimal
+	return func(rows []row, groups *ids) {
+		for _, r := range rows {
+			v := value(r)
+			if v.IsNull() {
+				continue
+			}
+			if v != last {
+				last, term = kept(v), s.parse(v)
+			}
+			s.addTerm(r, groups[r], term)
+		}
+	}
+}
+
+func (s *sums) parse(v types.Value) numbers.Decimal {
+	d, err := numbers.Of(&s.w.env, v)
+	check(err)
+	return d
+}
+
+// amounts adds the column amount, times 1 or -1.
+func (s *sums) amounts(factor int64) func([]row, *ids) {
+	w := s.w
+	showsPlaces := !w.env.Profile.ExactNumbers
+	return func(rows []row, groups *ids) {
+		units, scale, totals := w.ints[columns.Amount], uint8(w.scale), s.totals
+		plain := len(w.exact) == 0
+		for _, r := range rows {
+			t, u := &totals[groups[r]], units[r]*factor
+			sum := t.units + u
+			if t.scale != scale || (sum^t.units)&(sum^u) < 0 || u == -u && (u != 0 || !plain) {
+				s.addAmount(r, groups[r], factor)
+				continue
+			}
+			t.units = sum
+			t.count++
+			for showsPlaces && t.places < uint16(scale) &&
+				u%powersOfTen[uint16(scale)-t.places] != 0 {
+				t.places++
+			}
+			if s.currency != nil && u != 0 && t.currency != s.current[r]+1 {
+				s.noteCurrency(t, s.current[r])
+			}
+		}
+	}
+}
+
+// addAmount adds an amount that is not known to fit.
+func (s *sums) addAmount(r row, group uint32, factor int64) {
+	w := s.w
+	term := numbers.NewDecimal(w.ints[columns.Amount][r], w.scale).Trim()
+	if w.isExact(r) {
+		term = s.parse(types.Str(w.exact[r].String()))
+	}
+	if factor < 0 {
+		term = term.Neg()
+		_, err := term.Value(&w.env)
+		check(err)
+	}
+	s.addTerm(r, group, term)
+	if t := &s.totals[group]; t.scale != uint8(w.scale) {
+		s.rescale(group, w.scale) // for the rows that follow
+	}
+}
+
+// rescale changes the scale of a total.
+func (s *sums) rescale(group uint32, scale int) {
+	t := &s.totals[group]
+	sum := numbers.NewDecimal(t.units, int(t.scale))
+	units, ok := sum.Units(scale)
+	if !ok {
+		s.addRest(group, sum)
+	}
+	t.units, t.scale = units, uint8(scale)
+}
+
+func (s *sums) addTerm(r row, group uint32, term numbers.Decimal) {
+	t := &s.totals[group]
+	t.count++
+	t.places = max(t.places, uint16(term.Scale()))
+	if s.currency != nil && term.Sign() != 0 && t.currency != s.current[r]+1 {
+		s.noteCurrency(t, s.current[r])
+	}
+	s.addNumber(group, term)
+}
+
+func (s *sums) addNumber(group uint32, term numbers.Decimal) {
+	t := &s.totals[group]
+	if scale := term.Scale(); scale > int(t.scale) && scale < len(powersOfTen) {
+		s.rescale(group, scale)
+	}
+	u, ok := term.Units(int(t.scale))
+	switch sum := t.units + u; {
+	case !ok:
+		s.addRest(group, term)
+	case (sum^t.units)&(sum^u) < 0:
+		s.addRest(group, numbers.NewDecimal(t.units, int(t.scale)))
+		t.units = u
+	default:
+		t.units = sum
+	}
+}
+
+// restBytes is about the most that a rest takes, since the digits of its terms are bounded.
+const restBytes = 128 + juno.AmountBitsMax/2
+
+func (s *sums) addRest(group uint32, term numbers.Decimal) {
+	rest, ok := s.rests[group]
+	if !ok {
+		s.w.take(restBytes)
+	}
+	if _, small := term.Units(term.Scale()); !small || term.Scale() >= len(powersOfTen) {
+		ratio := term.Rat()
+		if ratio.Num().BitLen() > juno.AmountBitsMax {
+			check(errMemory)
+		}
+		s.noteDenominator(ratio.Denom())
+	}
+	s.rests[group] = rest.Add(term)
+}
+
+func (s *sums) noteDenominator(n *big.Int) {
+	common := new(big.Int).GCD(nil, nil, s.denominator, n)
+	if s.denominator.Mul(s.denominator, common.Quo(n, common)).BitLen() > juno.AmountBitsMax {
+		check(errAmbiguous)
+	}
+}
+
+// noteCurrency notes the currency of a term that is not zero.
+func (s *sums) noteCurrency(t *total, currency uint32) {
+	s.currencies.mu.Lock()
+	name := s.currencies.value(currency).Text
+	s.currencies.mu.Unlock()
+	if name == "" { // which matches all
+		return
+	}
+	if t.currency != 0 && t.currency != currency+1 || types.IsMixedCurrency(name) {
+		check(errMixed)
+	}
+	t.currency = currency + 1
+}
+
+func (s *sums) merge(state state, to []uint32) {
+	other := state.(*sums)
+	for i, theirs := range other.totals {
+		t := &s.totals[to[i]]
+		t.count, t.places = t.count+theirs.count, max(t.places, theirs.places)
+		if theirs.currency != 0 && theirs.currency != t.currency {
+			s.noteCurrency(t, theirs.currency-1)
+		}
+		s.addNumber(to[i], numbers.NewDecimal(theirs.units, int(theirs.scale)))
+	}
+	s.noteDenominator(other.denominator)
+	for group, rest := range other.rests { // order: sums commute
+		s.addRest(to[group], rest)
+	}
+}
+
+func (s *sums) finish() {
+	for group := range s.rests { // order: any error gives up
+		_, err := s.result(group)
+		check(err)
+	}
+}
+
+func (s *sums) result(group uint32) (types.Value, error) {
+	t := &s.totals[group]
+	if t.count == 0 {
+		return s.f.Aggregate().Result(&s.call)
+	}
+	sum := numbers.NewDecimal(t.units, int(t.scale))
+	if rest, ok := s.rests[group]; ok {
+		sum = sum.Add(rest)
+	}
+	sum = sum.Trim().Add(numbers.NewDecimal(0, int(t.places)))
+	if s.f.Name == "avg" {
+		return numbers.SumResult(&s.call, "avg", sum, t.count)
+	}
+	return numbers.SumResult(&s.call, "sum", sum, t.count)
+}

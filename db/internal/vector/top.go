@@ -1,0 +1,239 @@
+package vector
+
+import (
+	"cmp"
+	"container/heap"
+	"slices"
+	"unsafe"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// candidate is a row with the values that it is sorted by.
+type candidate struct {
+	position uint64
+	keys     []datum
+}
+
+// top is the sink of Top. It is a heap.Interface with the last of the best rows at its root.
+type top struct {
+	w       *worker
+	order   []tree.Order
+	keys    []ranking
+	columns columns.Set
+	safe    bool // no key can fail
+	size    int
+	best    []candidate
+	next    candidate
+}
+
+func (w *worker) newTop() *top {
+	t := &top{
+		w: w, order: w.query.Order, columns: uses(w.keys...), safe: all(w.keys, cannotFail),
+		next: candidate{keys: make([]datum, len(w.keys))},
+	}
+	for _, e := range w.keys {
+		t.keys = append(t.keys, w.newRanking(e))
+	}
+	for _, e := range []*tree.Expr{w.query.Limit, w.query.Offset} {
+		if e == nil {
+			continue
+		}
+		n := w.fixed(e)
+		if n.Class != types.Integer || n.Int < 0 || n.Int > int64(w.host.LookupsMax-t.size) {
+			check(errTooMany)
+		}
+		t.size += int(n.Int)
+	}
+	t.size++ // one more shows whether the last has a tie
+	return t
+}
+
+// compareKey is negative if a value of key i comes before another.
+func (t *top) compareKey(i int, a, b *datum) int {
+	if a.isNull() || b.isNull() {
+		order := oneIf(a.isNull()) - oneIf(b.isNull())
+		if t.order[i].NullsFirst {
+			return -order
+		}
+		return order
+	}
+	if t.order[i].Descending {
+		a, b = b, a
+	}
+	return t.keys[i].compare(a, b)
+}
+
+func (t *top) compareKeys(a, b *candidate) int {
+	for i := range t.keys {
+		if order := t.compareKey(i, &a.keys[i], &b.keys[i]); order != 0 {
+			return order
+		}
+	}
+	return 0
+}
+
+// compare keeps ties in the order of the table, as SQLite's sorter does.
+func (t *top) compare(a, b *candidate) int {
+	if order := t.compareKeys(a, b); order != 0 {
+		return order
+	}
+	return cmp.Compare(a.position, b.position)
+}
+
+// Len implements heap.Interface.
+func (t *top) Len() int { return len(t.best) }
+
+// Less implements heap.Interface.
+func (t *top) Less(i, j int) bool { return t.compare(&t.best[i], &t.best[j]) > 0 }
+
+// Swap implements heap.Interface.
+func (t *top) Swap(i, j int) { t.best[i], t.best[j] = t.best[j], t.best[i] }
+
+// Push implements heap.Interface.
+func (t *top) Push(c any) { t.best = append(t.best, c.(candidate)) }
+
+// Pop implements heap.Interface.
+func (t *top) Pop() any {
+	last := t.best[len(t.best)-1]
+	t.best = t.best[:len(t.best)-1]
+	return last
+}
+
+func (t *top) needs(s *columns.Summary) (columns.Set, bool) {
+	if !t.safe || !t.keys[0].counted || len(t.best) < t.size {
+		return t.columns, false
+	}
+	// No row of the block comes before this one.
+	limit := candidate{keys: t.next.keys}
+	for i := range t.keys {
+		if !t.keys[i].counted {
+			return t.columns, false
+		}
+		low, high := limits(t.keys[i].column, s)
+		if limit.keys[i] = low; t.order[i].Descending {
+			limit.keys[i] = high
+		}
+		if order := t.compareKey(i, &limit.keys[i], &t.best[0].keys[i]); order != 0 {
+			return t.columns, order > 0
+		}
+	}
+	return t.columns, false
+}
+
+func (t *top) add(rows []row) {
+	first := &t.keys[0]
+	quick, ints, scale := t.safe && first.isCounted(), t.w.ints[first.column], first.scale()
+	flip := -int64(oneIf(t.order[0].Descending)) // which reverses the order of integers
+	for i := 0; i < len(rows); i++ {
+		if quick && len(t.best) == t.size {
+			if last := &t.best[0].keys[0]; last.counted && last.scale == scale {
+				for limit := last.n ^ flip; i < len(rows) && ints[rows[i]]^flip > limit; {
+					i++
+				}
+			}
+			if i == len(rows) {
+				return
+			}
+		}
+		t.next.position = t.w.position + uint64(rows[i])
+		for k := range t.keys {
+			t.keys[k].read(rows[i], &t.next.keys[k])
+		}
+		t.offer(&t.next)
+	}
+}
+
+func (t *top) offer(c *candidate) {
+	if len(t.best) < t.size {
+		t.w.take(2*int(unsafe.Sizeof(*c)) + len(c.keys)*int(unsafe.Sizeof(datum{})))
+		added := candidate{keys: make([]datum, len(c.keys))}
+		t.set(&added, c)
+		heap.Push(t, added)
+	} else if t.compare(c, &t.best[0]) < 0 {
+		t.set(&t.best[0], c)
+		heap.Fix(t, 0)
+	}
+}
+
+func (t *top) set(to, from *candidate) {
+	to.position = from.position
+	for i, d := range from.keys {
+		t.w.take(len(d.value.Text) - len(to.keys[i].value.Text))
+		d.value = kept(d.value)
+		to.keys[i] = d
+	}
+}
+
+func (t *top) merge(other sink) {
+	for _, c := range other.(*top).best {
+		t.offer(&c)
+	}
+}
+
+func (t *top) result() Result {
+	slices.SortFunc(t.best, func(a, b candidate) int { return t.compare(&a, &b) })
+	positions := make([]uint64, len(t.best))
+	for i := range t.best {
+		if t.w.Reorders && i > 0 && t.compareKeys(&t.best[i-1], &t.best[i]) == 0 {
+			check(errAmbiguous)
+		}
+		positions[i] = t.best[i].position
+	}
+	positions = positions[:min(len(positions), t.size-1)]
+	slices.Sort(positions)
+	reader := t.w.scan.NewReader()
+	defer reader.Close()
+	var batch *columns.Batch
+	indexes := make([]int64, len(positions))
+	for i, p := range positions {
+		if i == 0 || p>>32 != positions[i-1]>>32 {
+			var err error
+			batch, err = reader.Read(int(p>>32), 1<<columns.LogIndex)
+			check(cmp.Or(err, t.w.Work(stepsPerLook)))
+		}
+		indexes[i] = batch.Ints[columns.LogIndex][uint32(p)]
+	}
+	return resultOf(indexes)
+}
+
+func resultOf(indexes []int64) Result {
+	return Result{Rows: len(indexes), Read: func(row int, into []types.Value) error {
+		into[0] = types.Int(indexes[row])
+		return nil
+	}}
+}
+
+// matches is the sink of Filter.
+type matches struct {
+	w       *worker
+	indexes []int64
+}
+
+func (m *matches) needs(*columns.Summary) (columns.Set, bool) {
+	return 1 << columns.LogIndex, false
+}
+
+func (m *matches) add(rows []row) {
+	if m.w.found.Add(int64(len(rows))) > int64(m.w.host.LookupsMax) {
+		check(errTooMany)
+	}
+	n := len(m.indexes)
+	m.indexes = grown(m.w, m.indexes, n+len(rows))
+	for i, r := range rows {
+		m.indexes[n+i] = m.w.ints[columns.LogIndex][r]
+	}
+}
+
+func (m *matches) merge(other sink) {
+	theirs, n := other.(*matches).indexes, len(m.indexes)
+	m.indexes = grown(m.w, m.indexes, n+len(theirs))
+	copy(m.indexes[n:], theirs)
+}
+
+func (m *matches) result() Result {
+	slices.Sort(m.indexes)
+	return resultOf(m.indexes)
+}

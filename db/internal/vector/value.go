@@ -1,0 +1,153 @@
+package vector
+
+import (
+	"cmp"
+	"strings"
+	"unsafe"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/internal/journal"
+	"juno/internal/sql/numbers"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// valueOf returns what an integer stands for in a counted column. The scale is that of an amount.
+func valueOf(c columns.Column, n int64, scale int) types.Value {
+	switch c {
+	case columns.Amount:
+		return types.Str(numbers.NewDecimal(n, scale).Trim().String())
+	case columns.CommittedAt:
+		return types.Str(juno.Millis(n).String())
+	case columns.Date:
+		return types.Str(journal.Date(n).String())
+	}
+	return types.Int(n)
+}
+
+// textOf returns a text as the tables show it.
+func textOf(s string) types.Value {
+	if s == "" {
+		return types.Value{}
+	}
+	return types.Str(s)
+}
+
+// text returns a text of the chunk, which is valid until the next block is read.
+func (w *worker) text(c columns.Column, r row) string {
+	b := w.texts[c].At(int(r))
+	return unsafe.String(unsafe.SliceData(b), len(b))
+}
+
+// column compiles the reading of a column.
+func (w *worker) column(c columns.Column) scalar {
+	switch {
+	case coded.Has(c):
+		d := w.scan.Dictionary(c)
+		return func(r row) types.Value { return textOf(d.Text(w.codes[c][r])) }
+	case textual.Has(c):
+		return func(r row) types.Value { return textOf(w.text(c, r)) }
+	}
+	var last types.Value
+	var lastN int64
+	var lastScale int
+	return func(r row) types.Value {
+		if c == columns.Amount && w.isExact(r) {
+			return types.Str(w.exact[r].String())
+		}
+		if n := w.ints[c][r]; n != lastN || w.scale != lastScale || last.IsNull() {
+			last, lastN, lastScale = valueOf(c, n, w.scale), n, w.scale
+		}
+		return last
+	}
+}
+
+// compare orders two values that are not NULL.
+func (w *worker) compare(t types.Type, a, b types.Value) int {
+	if a.Class != b.Class {
+		check(errClass) // SQLite would convert one
+	}
+	return w.env.Compare(t, a, b)
+}
+
+// kept returns a value that outlives the block.
+func kept(v types.Value) types.Value {
+	v.Text = strings.Clone(v.Text)
+	return v
+}
+
+// datum is a value, or the integer that stands for it in a counted column, which is faster to
+// compare. The zero datum is NULL.
+type datum struct {
+	value   types.Value
+	n       int64
+	scale   uint8
+	counted bool
+}
+
+func (d *datum) isNull() bool { return !d.counted && d.value.IsNull() }
+
+// ranking computes and compares the values of an expression.
+type ranking struct {
+	w       *worker
+	t       types.Type
+	column  columns.Column
+	counted bool // the expression is that column
+	value   scalar
+}
+
+func (w *worker) newRanking(e *tree.Expr) ranking {
+	c, bare := columnOf(e)
+	return ranking{w: w, t: e.Type, column: c, counted: bare && counted.Has(c), value: w.scalar(e)}
+}
+
+// scale returns that of the column's integers in the chunk.
+func (k *ranking) scale() uint8 {
+	if k.column == columns.Amount {
+		return uint8(k.w.scale)
+	}
+	return 0
+}
+
+// isCounted reports whether all rows of the chunk have an integer that stands for their value.
+func (k *ranking) isCounted() bool {
+	return k.counted && (k.column != columns.Amount || len(k.w.exact) == 0)
+}
+
+func (k *ranking) read(r row, d *datum) {
+	if k.counted && (k.column != columns.Amount || !k.w.isExact(r)) {
+		*d = datum{n: k.w.ints[k.column][r], scale: k.scale(), counted: true}
+	} else {
+		*d = datum{value: k.value(r)}
+	}
+}
+
+func (k *ranking) valueOf(d *datum) types.Value {
+	if d.counted {
+		return valueOf(k.column, d.n, int(d.scale))
+	}
+	return d.value
+}
+
+// compare orders two that are not NULL.
+func (k *ranking) compare(a, b *datum) int {
+	switch {
+	case !a.counted || !b.counted:
+		return k.w.compare(k.t, k.valueOf(a), k.valueOf(b))
+	case a.scale == b.scale:
+		return cmp.Compare(a.n, b.n)
+	}
+	return numbers.NewDecimal(a.n, int(a.scale)).Cmp(numbers.NewDecimal(b.n, int(b.scale)))
+}
+
+// limits returns the bounds that a summary gives for a counted column.
+func limits(c columns.Column, s *columns.Summary) (low, high datum) {
+	if c == columns.Amount {
+		return datum{value: types.Str(s.AmountMin.String())},
+			datum{value: types.Str(s.AmountMax.String())}
+	}
+	first, last := span(c)
+	return datum{n: max(first, s.Min[c]), counted: true},
+		datum{n: min(last, s.Max[c]), counted: true}
+}

@@ -1,0 +1,218 @@
+package sql
+
+import (
+	"errors"
+	"fmt"
+	"runtime"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/db/internal/vector"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Every statement begins by reading rows, since only the indexes know whether an account has five
+// postings or a million. If it opens a long scan of transfers or postings, or has read many of
+// their rows, before it has returned any, it begins again with the parts that package vector
+// computes from column blocks. So a look-up pays nothing for them, not even planning.
+
+// columnLimits say when column blocks are used.
+type columnLimits struct {
+	// entriesMin is the shortest stretch of the log for which they are.
+	entriesMin juno.Index
+	// Look-ups may read rowsMin rows, or one for every entriesPerRow entries if that is more. That
+	// takes about as long as a scan of columns.
+	rowsMin, entriesPerRow int
+	// entriesPerLookup is how many entries a scan of rows reads in the time of one look-up.
+	entriesPerLookup int
+}
+
+var defaultColumnLimits = columnLimits{
+	entriesMin: 4096, rowsMin: 512, entriesPerRow: 1024, entriesPerLookup: 16,
+}
+
+// errUseColumns ends the first attempt of a statement.
+var errUseColumns = errors.New("sql: the statement begins again with columns")
+
+// columnUse is the state of a run concerning column blocks.
+type columnUse struct {
+	// watcher is the answer as long as it may begin again, and rowsLeft what it may read till then.
+	watcher  *answer
+	rowsLeft int
+	// statement is the run's own copy of the tree, which the fragments change.
+	statement *tree.Statement
+	fragments []*vector.Fragment
+	results   []vector.Result
+	scans     []columns.Scan // that the results refer to
+}
+
+// rowsBeforeColumns returns how many rows a statement reads before it turns to columns.
+func (e *Engine) rowsBeforeColumns(r *run) int {
+	return max(e.columnLimits.rowsMin, int(r.head.Index)/e.columnLimits.entriesPerRow)
+}
+
+// startAdaptively runs a statement to its first row.
+func (a *answer) startAdaptively(args []juno.Arg) error {
+	r := a.run
+	r.watcher, r.rowsLeft = a, a.engine.rowsBeforeColumns(r)
+	err := a.startProgram(args)
+	if r.watcher = nil; !errors.Is(r.err, errUseColumns) {
+		return err
+	}
+	a.conn.reset(a.stmt)
+	a.stmt, r.err = nil, nil
+	if err := a.computeFragments(args); err != nil {
+		return err
+	}
+	return a.startProgram(args)
+}
+
+// watch is told that a cursor has read a row, or with opening is about to read its first. It
+// returns errUseColumns if the statement should begin again.
+func (r *run) watch(cur *cursor, opening bool) error {
+	a, s := r.watcher, &cur.scan
+	if a == nil || s.To < s.From+a.engine.columnLimits.entriesMin ||
+		!vector.HasColumns(cur.table.name) {
+		return nil
+	}
+	if opening {
+		if !a.plan.whole || s.looksUp() {
+			return nil
+		}
+	} else if r.rowsLeft--; r.rowsLeft > 0 {
+		return nil
+	}
+	if r.watcher = nil; a.findFragments() {
+		return errUseColumns
+	}
+	return nil
+}
+
+// looksUp reports whether a scan uses an index.
+func (s *scan) looksUp() bool {
+	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
+		s.entries.Reference != "" || s.entries.DateFrom != "" && s.entries.DateTo != ""
+}
+
+// findFragments reports whether column blocks can compute a part of the statement.
+func (a *answer) findFragments() bool {
+	r := a.run
+	if a.plan.rowsOnly.Load() {
+		return false
+	}
+	v, err := r.view(r.present().Index)
+	if err != nil {
+		return false
+	}
+	_, ok := v.View.(columns.Source)
+	if r.release(v); !ok {
+		return false
+	}
+	if r.statement, err = a.plan.resolveAgain(r.ctx); err != nil {
+		return false
+	}
+	found := vector.Find(r.statement)
+	a.plan.rowsOnly.Store(found.Fragments == nil)
+	for _, f := range found.Fragments {
+		// A scan of rows refuses or reports entries that are not held. It must have had its say.
+		if r.first <= 1 || a.plan.explain || found.Scans == 1 && !f.Reorders ||
+			r.lacking && !f.Narrows {
+			r.fragments = append(r.fragments, f)
+		}
+	}
+	return r.fragments != nil
+}
+
+// computeFragments gives the answer a plan that reads the results of the fragments that succeed.
+func (a *answer) computeFragments(args []juno.Arg) error {
+	r := a.run
+	params, err := a.plan.arguments(&r.env, args)
+	if r.giveBack(); err != nil {
+		return err
+	}
+	natives := &nativeCalls{conn: a.conn}
+	host := vector.Host{
+		Context: r.ctx, Env: r.env, Params: params, Native: natives.function, Memory: r.memory,
+		BytesMax:   r.options.statementBytes() / 4 * 3, // the rest is for SQLite
+		Workers:    1,
+		LookupsMax: int(r.head.Index) / a.engine.columnLimits.entriesPerLookup,
+	}
+	host.Env.Now = natives.now
+	for ; host.Workers < runtime.GOMAXPROCS(0) && a.lane.tryEnter(); host.Workers++ {
+		defer a.lane.leave()
+	}
+	for _, f := range r.fragments {
+		result, err := r.compute(f, &host)
+		if r.err = nil; err != nil { // the scan of rows will meet it again, if it matters
+			continue
+		}
+		t := resultTable(f)
+		if err := a.conn.provideTable(t); err != nil {
+			return err
+		}
+		f.Replace(t.name, len(r.results))
+		r.results, host.BytesMax = append(r.results, result), host.BytesMax-result.Bytes
+	}
+	if err := r.tick(); err != nil || r.results == nil {
+		return err
+	}
+	x, err := compile(r.statement, false)
+	if err != nil {
+		return nil // it has become too long, so the first plan stays
+	}
+	x.results = a.plan.results
+	a.plan = &plan{executable: x}
+	return r.take(int64(x.size()))
+}
+
+var errNoColumns = errors.New("sql: the source has no columns")
+
+// compute runs a fragment.
+func (r *run) compute(f *vector.Fragment, host *vector.Host) (none vector.Result, err error) {
+	at := r.present().Index
+	if f.Source.AsOf != nil {
+		moment, err := f.Moment(host)
+		if err != nil || moment.Class != types.Integer {
+			return none, errNoColumns
+		}
+		if at, err = r.heldIndex(moment.Int); err != nil {
+			return none, err
+		}
+	}
+	v, err := r.view(at) // it stays open for the scan
+	if err != nil {
+		return none, err
+	}
+	source, ok := v.View.(columns.Source)
+	if !ok {
+		return none, errNoColumns
+	}
+	scan, err := source.Columns(f.Table, min(max(r.first, 1), at+1), at+1)
+	if scan == nil || err != nil {
+		return none, errNoColumns
+	}
+	r.scans = append(r.scans, scan)
+	result, err := f.Run(host, scan)
+	if err != nil {
+		r.scans = r.scans[:len(r.scans)-1]
+		scan.Close()
+	}
+	return result, err
+}
+
+// columnSteps returns the lines that EXPLAIN adds for the parts that column blocks compute.
+func (a *answer) columnSteps() (steps []string) {
+	r := a.run
+	if r.head.Index < a.engine.columnLimits.entriesMin || !a.findFragments() {
+		return nil
+	}
+	for _, f := range r.fragments {
+		step := fmt.Sprintf("USE COLUMNS OF %s (%s)", f.Source.Table.Name, f.Kind)
+		if f.Narrows || !a.plan.whole {
+			step += fmt.Sprintf(" IF MORE THAN %d ROWS ARE READ", a.engine.rowsBeforeColumns(r))
+		}
+		steps = append(steps, step)
+	}
+	return steps
+}
