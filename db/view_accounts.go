@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/journal"
@@ -20,6 +21,9 @@ func (v *view) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error
 	}
 	if scan.Name != "" && scan.NameFrom == "" && scan.NameTo == "" {
 		return v.balancesOf(scan)
+	}
+	if scan.NoDetails && scan.Name == "" && (scan.NoEmpty || scan.Currency != "") {
+		return v.onlyBalances(scan), nil
 	}
 	j := v.joinAccounts(scan)
 	return &cursor[sql.AccountRow]{ctx: v.ctx, next: j.next, end: j.close}, nil
@@ -160,6 +164,24 @@ func (v *view) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index
 	row.UpdatedIndex = changed
 	row.UpdatedAt, err = v.l.times.at(changed)
 	return err
+}
+
+// onlyBalances returns the balances of a range of accounts, without reading the accounts.
+func (v *view) onlyBalances(scan sql.AccountScan) sql.Cursor[sql.AccountRow] {
+	names := books.Keys{From: scan.NameFrom, To: scan.NameTo}
+	w := v.walkKeys([]byte{byte(state.KindBalance)}, names, v.at)
+	var row sql.AccountRow
+	return &cursor[sql.AccountRow]{ctx: v.ctx, end: w.close, next: func() (*sql.AccountRow, error) {
+		if more, err := w.advance(); !more {
+			return nil, err
+		}
+		name, currency, _ := bytes.Cut(w.rest(), []byte{0})
+		row = sql.AccountRow{Name: string(name), Currency: row.Currency}
+		if row.Currency != string(currency) {
+			row.Currency = string(currency)
+		}
+		return &row, v.fillFor(&scan, &row, nil, w.value, w.changed)
+	}}
 }
 
 // accountJoin walks accounts and their balances side by side: both are in order of the name.

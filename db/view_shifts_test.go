@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -123,5 +124,14 @@ func TestKindsOfBalances(t *testing.T) {
 	_, e, _ := countedLedger(t, d.writer)
 	checkSame(t, e, "SELECT account, currency, kind, book_balance FROM balances('2030-01-01')",
 		"SELECT name, currency, kind, book_balance FROM accounts WHERE balance <> 0")
+	// Without details, the balances are read without the accounts.
+	for _, names := range []string{"@ > ''", "@ BETWEEN 'n010' AND 'n100'"} {
+		checkSame(t, e, "SELECT account, currency, ifnull(credit, -debit) FROM trial_balance "+
+			"WHERE "+strings.ReplaceAll(names, "@", "account"),
+			"SELECT name, currency, balance FROM accounts WHERE status = 'open' AND "+
+				"currency NOTNULL AND "+strings.ReplaceAll(names, "@", "name"))
+	}
+	checkSame(t, e, "SELECT name, balance, updated_at FROM accounts WHERE currency = 'XXX'",
+		"SELECT name, balance, updated_at FROM accounts WHERE currency || '' = 'XXX'")
 	checkQueries(t, e, []queryCase{{"SELECT count(kind) > 40 FROM balances('2030-01-01')", "1"}})
 }

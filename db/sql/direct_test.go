@@ -64,3 +64,20 @@ func TestDirect(t *testing.T) {
 		}
 	}
 }
+
+// Texts around the size of the buffer that values are written to reach SQLite whole.
+func TestTextsAroundTheBufferSize(t *testing.T) {
+	for n := resultBytes - 2; n <= resultBytes+2; n++ {
+		l := newLedger()
+		l.append("command", CommandRow{Body: strings.Repeat("a", n)})
+		l.log[0].Payload = strings.Repeat("a", n/2)
+		for text, length := range map[string]int{ // order: each by itself
+			"SELECT length(payload) FROM log": n / 2 * 2, "SELECT length(body) FROM commands": n,
+		} {
+			got, err := ask(l.engine(t, Options{}), text)
+			if want := fmt.Sprintln(length); err != nil || !strings.HasSuffix(got, want) {
+				t.Errorf("%s: %q, %v, want %q", text, got, err, want)
+			}
+		}
+	}
+}

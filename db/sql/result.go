@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 
 	"juno"
@@ -94,12 +95,15 @@ func (o *result) string(s string) {
 		*o.into, *o.texts = juno.Value{Kind: juno.Text}, append(*o.texts, s...)
 		return
 	}
-	if s == "" {
-		o.bytes(o.buf[:0])
-		return
-	}
-	o.grow(len(s))
-	lite.Xsqlite3_result_text(o.tls, o.context, o.word, int32(copy(o.buf, s)), transient)
+	o.grow(len(s) + 1)
+	o.buffered(copy(o.buf, s))
+}
+
+// buffered shows the first n bytes of buf as text. It ends them with a zero byte: SQLite would
+// otherwise reallocate its copy to add one when a function reads it, and again for the next row.
+func (o *result) buffered(n int) {
+	o.buf[n] = 0
+	lite.Xsqlite3_result_text64(o.tls, o.context, o.word, uint64(n), transient, lite.SQLITE_UTF8_ZT)
 }
 
 // text shows a text, NULL where it is empty.
@@ -117,11 +121,14 @@ func (o *result) bytes(b []byte) {
 		*o.into, *o.texts = juno.Value{Kind: juno.Text}, append(*o.texts, b...)
 		return
 	}
+	if len(b) == len(o.buf) {
+		b = slices.Clone(b) // it may be all of buf, which is about to move
+	}
 	if len(b) > 0 && &b[0] != &o.buf[0] {
-		o.grow(len(b))
+		o.grow(len(b) + 1)
 		copy(o.buf, b)
 	}
-	lite.Xsqlite3_result_text(o.tls, o.context, o.word, int32(len(b)), transient)
+	o.buffered(len(b))
 }
 
 // blob shows bytes that are no text.

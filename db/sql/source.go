@@ -155,6 +155,7 @@ type AccountScan struct {
 	NoOwner          bool // nobody reads OwnerKey
 	NoDetails        bool // nor Scale, Floor, Guard, Status, the opening, Kind, Ceiling and Tags
 	NoUpdated        bool // nobody reads UpdatedIndex and UpdatedAt
+	NoEmpty          bool // nobody wants the rows of accounts that never held anything
 }
 
 // AccountChangeScan narrows the history of accounts. Empty fields do not narrow.

@@ -38,7 +38,7 @@ func trialBalanceTable() *tableInfo {
 	}, func(v View, s *scan) (Cursor[row], error) {
 		accounts, err := accountsByPrefix(v, s, onlyBalances(AccountScan{
 			Name: s.name, Currency: s.currency,
-			NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
+			NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint, NoEmpty: true,
 		}))
 		return &funded{accounts}, err
 	})
