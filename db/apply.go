@@ -106,6 +106,7 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 		}
 	}
 	l.batch.entry(e, &result)
+	l.columns.executed(e, &result, fx.Ops)
 	l.batch.quiet = l.machine.BatchLeft() == 0
 	return result, nil
 }
@@ -165,6 +166,7 @@ func (l *Ledger) hand() error {
 		b.session(s.key, s.value)
 		s.touched = false
 	}
+	l.columns.publish(b)
 	l.applied.Store(&standing{b.last, b.time})
 	l.batch = l.projector.free()
 	if err := l.projector.hand(b); err != nil {

@@ -19,6 +19,7 @@ const columnsRoomBytes = roomBytes + 64<<20
 type columnBlocks struct {
 	*columns.Store
 	l       *Ledger
+	feed    feed
 	entries juno.Index    // of a block
 	due     atomic.Uint64 // the projected entry at which the goroutine has work again
 	nudge   chan struct{} // capacity 1
@@ -107,8 +108,3 @@ func (c *columnBlocks) Bounds() (first, end juno.Index) {
 
 // Pos implements columns.Log.
 func (c *columnBlocks) Pos(index juno.Index) (juno.Pos, error) { return c.l.options.Log.Pos(index) }
-
-// Follow implements columns.Log.
-func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.Index) error {
-	return c.Read(ctx, b, to)
-}

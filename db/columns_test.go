@@ -10,13 +10,14 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/derived"
 	"juno/internal/journal"
 )
 
 // oddAmounts fit one scale, only another, or none.
 var oddAmounts = []string{
-	"0", "1", "12.5", "0.000000000000000001", "1%3", "22%7", "4611686018427387904", "99999999999999",
-	"9223372036854775807", "123456789012345678901234567890", "0.0009765625",
+	"0", "1", "12.5", "0.000000000000000001", "1%3", "22%7", "4611686018427387904",
+	"99999999999999", "9223372036854775807", "123456789012345678901234567890", "0.0009765625",
 }
 
 // randomMovements returns a log with every way of moving money.
@@ -35,8 +36,8 @@ func randomMovements(seed int64, n int) *writer {
 		case 1:
 			d.text(`Post memo "m%d" credit %q %s XXX, debit %q %[3]s XXX`, d.Intn(9), a, amount, b)
 		case 2:
-			d.text(`Post debit %q %s XXX, debit %q 1 XXX, credit %q 1 XXX, credit "plain" %[2]s XXX`,
-				a, amount, b, c)
+			d.text(`Post debit %q %s XXX, debit %q 1 XXX, credit %q 1 XXX, `+
+				`credit "plain" %[2]s XXX`, a, amount, b, c)
 		case 3:
 			d.text(`why##CODEAdjustAccount %q %d USD`, a, d.Intn(9)-4)
 		case 4:
@@ -64,9 +65,7 @@ func logView(t *testing.T, l *Ledger, at juno.Index) *view {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	v := l.newView(t.Context(), at)
-	v.fromLog = true
-	return v
+	return l.newView(derived.Distrust(t.Context()), at)
 }
 
 // scanned returns the rows of a scan by column as texts, and checks them against the summaries.
@@ -90,7 +89,8 @@ func scanned(t *testing.T, v *view, table columns.Table, from, to juno.Index) (r
 			for c := range columns.Count {
 				switch {
 				case b.Ints[c] != nil:
-					if row = append(row, b.Ints[c][i]); b.Ints[c][i] < s.Min[c] || b.Ints[c][i] > s.Max[c] {
+					n := b.Ints[c][i]
+					if row = append(row, n); n < s.Min[c] || n > s.Max[c] {
 						t.Fatalf("column %d of %v is outside %+v", c, row, s)
 					}
 				case b.Codes[c] != nil:
@@ -123,8 +123,8 @@ func checkColumns(t *testing.T, l *Ledger, at juno.Index, r sql.Range) {
 	transfers, err := log.Transfers(sql.TransferScan{Range: r})
 	for _, r := range all(t, transfers, err) {
 		want = append(want, fmt.Sprintln(r.LogIndex, r.Op, r.Entry, int64(r.CommittedAt),
-			dateNumber(r.Date), r.Source, r.Target, r.Kind, r.Currency, r.Actor, r.Reference, r.Memo,
-			r.Amount))
+			dateNumber(r.Date), r.Source, r.Target, r.Kind, r.Currency, r.Actor, r.Reference,
+			r.Memo, r.Amount))
 	}
 	same(t, "transfers", scanned(t, v, columns.Transfers, r.From, r.To), want)
 	want = nil
@@ -152,7 +152,9 @@ func checkCursors(t *testing.T, l *Ledger, at juno.Index, r sql.Range, rng *rand
 		}
 		return texts[rng.Intn(len(texts))]
 	}
-	accounts := []string{"plain", "income", "A", "nobody", state.IssuanceAccount, state.TransitAccount}
+	accounts := []string{
+		"plain", "income", "A", "nobody", state.IssuanceAccount, state.TransitAccount,
+	}
 	r.Descending = rng.Intn(2) == 0
 	ts := sql.TransferScan{
 		Range: r, Source: sometimes(accounts...), Target: sometimes(accounts...),

@@ -24,8 +24,8 @@ const CheckTables = "tables"
 const compareCacheBytes = 32 << 20
 
 // CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
-// version of every element, the results, the times, the indexes and the sync points. It works on
-// copies in scratch, an empty directory, so the store may be open elsewhere and memory is bounded.
+// version of every element, the results, the times, the indexes, the sync points and the column
+// blocks. It works on copies in scratch, an empty directory, so the store may be open elsewhere.
 //
 // open is called after the store was copied, so that the log is not behind the copy. It returns
 // Genesis, Log, Base and FreeBytes. The replay goes to the entry head, or as far as the store does.
@@ -50,7 +50,7 @@ func CompareWithReplay(
 	o.noColumns = true
 	c := &comparison{ctx: ctx, to: head}
 	defer func() { err = errors.Join(err, c.close()) }()
-	err = c.run(o, copies, filepath.Join(scratch, "replay"))
+	err = c.run(o, dir, copies, filepath.Join(scratch, "replay"))
 	f.From, f.To, f.Items = c.from, c.to+1, c.items
 	if c.reworded > 0 {
 		f.Detail = fmt.Sprintf("the messages of %d refusals in state/, which this release words "+
@@ -69,7 +69,7 @@ func CompareWithReplay(
 // sees it.
 func copyViews(dir, scratch string) ([]string, error) {
 	tables, all := filepath.Join(scratch, "tables"), filepath.Join(scratch, "all")
-	if err := CopyTables(dir, tables); err != nil {
+	if err := copyStore(dir, tables); err != nil {
 		return nil, err
 	}
 	for range copiesMax {
@@ -89,7 +89,7 @@ func copyViews(dir, scratch string) ([]string, error) {
 // copyWithMemTables reports false if the list of tables changed meanwhile. Otherwise the copy is
 // what a killed process would have left.
 func copyWithMemTables(from, to string) (bool, error) {
-	if err := CopyTables(from, to); err != nil {
+	if err := copyStore(from, to); err != nil {
 		return false, err
 	}
 	paths, err := filesOf(vfs.OS{}, from, memTableSuffix)
@@ -154,7 +154,7 @@ type comparison struct {
 	reworded int // refusals whose messages differ
 }
 
-func (c *comparison) run(o Options, copies []string, scratch string) (err error) {
+func (c *comparison) run(o Options, dir string, copies []string, scratch string) (err error) {
 	for _, o.Dir = range copies {
 		l, err := Open(o)
 		if errors.Is(err, ErrBehind) && o.Dir != copies[len(copies)-1] {
@@ -165,6 +165,10 @@ func (c *comparison) run(o Options, copies []string, scratch string) (err error)
 		}
 		c.stored = append(c.stored, l)
 		c.to = max(c.to, l.Applied(), indexOf(max(l.store.badger.MaxVersion(), 1)))
+	}
+	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], dir)
+	if err != nil {
+		return err
 	}
 	o.Dir = scratch
 	if c.replay, err = Open(o); err != nil {
@@ -189,7 +193,10 @@ func (c *comparison) run(o Options, copies []string, scratch string) (err error)
 			return unusable(err)
 		}
 	}
-	return wrongPoint
+	if wrongPoint != nil {
+		return wrongPoint
+	}
+	return c.blocks(blocks)
 }
 
 func (c *comparison) advance(l *Ledger, to juno.Index) error {

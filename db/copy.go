@@ -9,6 +9,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"juno/db/internal/columns"
+	"juno/vfs"
 )
 
 // The files of badger's that hold what is durable: tables that never change, and the list of those
@@ -28,6 +31,21 @@ const copiesMax = 5
 // store that is not there, or changes faster than it can be copied, gives an error; then the state
 // has to be computed.
 func CopyTables(from, to string) error {
+	if err := copyStore(from, to); err != nil {
+		return err
+	}
+	// Column blocks that are missing or cut short are made again from the log.
+	names, _ := vfs.OS{}.List(from)
+	for _, name := range columns.Files(names) {
+		if copyFile(filepath.Join(from, name), filepath.Join(to, name)) != nil {
+			_ = os.Remove(filepath.Join(to, name))
+		}
+	}
+	return nil
+}
+
+// copyStore is CopyTables without the column blocks.
+func copyStore(from, to string) error {
 	var err error
 	for range copiesMax {
 		if err = os.Mkdir(to, 0o700); err != nil {

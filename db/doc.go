@@ -75,9 +75,10 @@
 //	                 one the milliseconds since the one before (uvarint)
 //	V version key n  a part of a long value (chunk.go)
 //
-// Transfers, postings, commands and the log are not stored again: their rows are made from the
-// entries. The history of an account's balances serves as the index of its transfers. A transfer
-// is identified by its entry and its place in the entry, "4711.0".
+// The rows of transfers, postings, commands and the log are made from the entries. Those of
+// transfers and postings are also kept in column blocks, files beside the store that long scans
+// read (columns.go). The history of an account's balances serves as the index of its transfers. A
+// transfer is identified by its entry and its place in the entry, "4711.0".
 //
 // A, D and G are written with the last entry of their block, and only if it has such entries. The
 // elements of references are the index by reference, and commit times that of all other dates.

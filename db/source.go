@@ -103,8 +103,6 @@ type view struct {
 	l   *Ledger
 	ctx context.Context
 	at  juno.Index
-	// fromLog says that no column block is read.
-	fromLog bool
 
 	memory *budget.Account // of the statement; may be nil
 	// What keys, machine and tail take of it.

@@ -187,10 +187,9 @@ func (v *view) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[s
 
 // blockPostings returns the postings of blocks that a scan asks for.
 func (v *view) blockPostings(
-	b *blockRows, scan *sql.PostingScan, q *lookup,
+	b *blockRows, scan *sql.PostingScan, q *lookup, balances *carried,
 ) sql.Cursor[sql.PostingRow] {
 	b.only(scan.Account, 1<<columns.Account)
-	balances := newCarried(v, true)
 	var r sql.PostingRow
 	next := func() (*sql.PostingRow, error) {
 		for {

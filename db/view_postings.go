@@ -22,7 +22,7 @@ func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	if blocks, err := v.blocksOf(columns.Postings, &plan); err != nil {
 		return nil, err
 	} else if blocks != nil {
-		return v.blockPostings(blocks, &scan, q), nil
+		return v.blockPostings(blocks, &scan, q, newCarried(v, true)), nil
 	}
 	entries := v.entriesOf(&plan)
 	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()

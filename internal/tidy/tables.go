@@ -77,12 +77,13 @@ var arrows = map[string]string{
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
+	"internal/derived":   "",
 	"db/audit":           ". db/state verify",
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/history " +
-		"db/internal/books db/sql db/state " +
+		"db/internal/books db/internal/columns db/sql db/state internal/derived " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",
@@ -106,7 +107,7 @@ var arrows = map[string]string{
 	"gateway/explorer": ". internal/journal internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
-	"dataset":          ". objects verify",
+	"dataset":          ". internal/derived objects verify",
 	"archive":          ". objects snapshot",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +

@@ -66,6 +66,10 @@ type Builder struct {
 	references, memos, labels      textList
 	postings                       int
 
+	// The accounts whose codes are still to be put, and their sections.
+	accounts        dictionary
+	accountSections []section
+
 	recent     [dictionaries]uint32 // the code that each gave last
 	day        journal.Date
 	dayBegin   juno.Millis
@@ -134,8 +138,8 @@ func (b *Builder) Add(s *Statement) {
 		}
 		b.put(transferOp, int64(t.Op))
 		b.put(transferCreditStep, int64(step))
-		b.put(transferSource, b.code(accountNames, t.Source))
-		b.put(transferTarget, b.code(accountNames, t.Target))
+		b.putAccount(transferSource, t.Source)
+		b.putAccount(transferTarget, t.Target)
 		b.put(transferKind, int64(t.Kind))
 		b.put(transferCurrency, b.recentCode(currencyNames, t.Currency))
 		b.transferAmounts.add(t.Amount)
@@ -148,7 +152,7 @@ func (b *Builder) Add(s *Statement) {
 		}
 		b.put(postingOp, int64(p.Op))
 		b.put(postingTransferOp, int64(p.TransferOp))
-		b.put(postingAccount, b.code(accountNames, p.Account))
+		b.putAccount(postingAccount, p.Account)
 		b.put(postingSide, side)
 		b.put(postingCurrency, b.recentCode(currencyNames, p.Currency))
 		b.storedAmounts.add(p.Amount)
@@ -167,7 +171,8 @@ func (s *Statement) twoSided() bool {
 		if i%2 == 1 {
 			placed = !p.Debit && p.Account == t.Target
 		}
-		if !placed || p.TransferOp != t.Op || p.Currency != t.Currency || !p.Amount.Equal(t.Amount) {
+		if !placed || p.TransferOp != t.Op || p.Currency != t.Currency ||
+			!p.Amount.Equal(t.Amount) {
 			return false
 		}
 	}
@@ -175,6 +180,23 @@ func (s *Statement) twoSided() bool {
 }
 
 func (b *Builder) put(s section, v int64) { b.ints[s] = append(b.ints[s], v) }
+
+// putAccount puts the code of an account, at the latest with the next putAccounts.
+func (b *Builder) putAccount(s section, name string) {
+	b.accounts.push(name)
+	if b.accountSections = append(b.accountSections, s); b.accounts.Len() == prefetchTexts {
+		b.putAccounts()
+	}
+}
+
+func (b *Builder) putAccounts() {
+	b.names.of[accountNames].prefetch(&b.accounts)
+	for i, s := range b.accountSections {
+		b.put(s, b.code(accountNames, b.accounts.Text(uint32(i))))
+	}
+	b.accounts = dictionary{bytes: b.accounts.bytes[:0], ends: b.accounts.ends[:0]}
+	b.accountSections = b.accountSections[:0]
+}
 
 func (b *Builder) code(which int, text string) int64 {
 	code, err := b.names.code(which, text)
@@ -207,7 +229,7 @@ func (b *Builder) dateOf(s *Statement) journal.Date {
 // encode returns the rows so far as a block in memory, which overwrites buffer. The same rows and
 // codes always give the same bytes.
 func (b *Builder) encode(buffer []byte, mark namesMark, c *chain) (*block, error) {
-	if b.err != nil {
+	if b.putAccounts(); b.err != nil {
 		return nil, b.err
 	}
 	described := b.describe()

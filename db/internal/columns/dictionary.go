@@ -5,7 +5,6 @@ import (
 	"errors"
 	"hash/crc32"
 	"hash/maphash"
-	"math"
 	"sync/atomic"
 	"unsafe"
 )
@@ -62,6 +61,38 @@ func (d *dictionary) Code(text string) (uint32, bool) {
 			return slot - 1, true
 		}
 	}
+}
+
+const (
+	// prefetchTexts is how many texts are looked up together.
+	prefetchTexts = 128
+	// prefetchLenMin is the length from which a dictionary is not in the processor's cache.
+	prefetchLenMin = 4096
+)
+
+// prefetch loads what the look-ups of some texts will read. One look-up waits for memory three
+// times in a row; here the loads of each step are independent, so they overlap.
+//
+//go:noinline
+func (d *dictionary) prefetch(texts *dictionary) (sum byte) {
+	if d.Len() < prefetchLenMin {
+		return 0
+	}
+	var memory [prefetchTexts]uint32
+	at, mask := memory[:texts.Len()], uint64(len(d.slots)-1)
+	for i := range at {
+		at[i] = uint32(maphash.String(hashSeed, texts.Text(uint32(i))) & mask)
+	}
+	for i, slot := range at {
+		at[i] = d.slots[slot].Load()
+	}
+	for i, code := range at {
+		at[i] = d.ends[min(code-1, uint32(len(d.ends)-1))]
+	}
+	for _, end := range at {
+		sum += d.bytes[max(end, 1)-1]
+	}
+	return sum
 }
 
 // add adds a text that is not there yet.
@@ -122,8 +153,8 @@ const (
 	dictionaries
 )
 
-// namesBytesMax bounds the file of the dictionaries, so that offsets fit 32 bits.
-const namesBytesMax = math.MaxUint32
+// namesBytesMax is where the file of the dictionaries stops growing, so that offsets fit 32 bits.
+const namesBytesMax = 1 << 31
 
 var (
 	errNamesFull   = errors.New("columns: the dictionaries are full")
@@ -142,8 +173,10 @@ func (m namesMark) after(records []byte) namesMark {
 type names struct {
 	of      [dictionaries]dictionary
 	written namesMark
-	pending []byte // the records after written
-	frozen  bool   // of a snapshot
+	// pending are the records after written. They are kept apart, so that the file does not depend
+	// on when the codes of accounts were looked up.
+	pending [dictionaries][]byte
+	frozen  bool // of a snapshot
 }
 
 // snapshot returns the dictionaries as they are now.
@@ -157,10 +190,11 @@ func (n *names) code(which int, text string) (uint32, error) {
 	if n.frozen {
 		return 0, errUnknownName
 	}
-	if int64(n.written.bytes)+int64(len(n.pending)+len(text)) > namesBytesMax-binary.MaxVarintLen64 {
+	if n.written.bytes > namesBytesMax {
 		return 0, errNamesFull
 	}
-	n.pending = append(binary.AppendUvarint(n.pending, uint64(4*len(text)+which)), text...)
+	records := binary.AppendUvarint(n.pending[which], uint64(4*len(text)+which))
+	n.pending[which] = append(records, text...)
 	return n.of[which].add(text), nil
 }
 

@@ -208,7 +208,8 @@ func (s *Store) seal() error {
 		return err
 	}
 	n := s.names
-	mark := n.written.after(n.pending)
+	records := slices.Concat(n.pending[:]...)
+	mark := n.written.after(records)
 	b, err := s.open.encode(s.buffer, mark, c)
 	if err != nil {
 		return err
@@ -220,7 +221,7 @@ func (s *Store) seal() error {
 			b.file, b.offset = last.file, last.offset+int64(last.size)
 		}
 	}
-	err = s.write(s.path(namesFile), int64(n.written.bytes), n.pending, true)
+	err = s.write(s.path(namesFile), int64(n.written.bytes), records, true)
 	if err == nil {
 		err = s.write(b.file, b.offset, s.buffer, true)
 	}
@@ -231,7 +232,7 @@ func (s *Store) seal() error {
 	if err != nil {
 		return err
 	}
-	n.written, n.pending = mark, n.pending[:0]
+	n.written, n.pending = mark, [dictionaries][]byte{}
 	s.blocks, s.newest = append(s.blocks, b), nil
 	s.open.reset()
 	if b.offset == 0 || !s.cleaned {
@@ -245,6 +246,9 @@ var errLost = errors.New("columns: a file was removed or cut short")
 // write writes data into a file that has everything before offset. If the data is last, the file
 // ends with it.
 func (s *Store) write(name string, offset int64, data []byte, last bool) (err error) {
+	if offset == 0 && last {
+		_ = s.o.FS.Remove(name) // it may be one that cannot be opened
+	}
 	var f vfs.File
 	info, err := s.o.FS.Stat(name)
 	switch missing := errors.Is(err, fs.ErrNotExist); {

@@ -3,6 +3,10 @@
 // A block holds the rows of consecutive log entries. It is immutable and checksummed, derived from
 // the log, and rebuilt if it is lost. Package db fills blocks and implements [Source]; package
 // db/sql evaluates queries over a [Scan].
+//
+// A [Store] keeps the blocks in files (docs/FORMATS.md), and the rows after the last one in a
+// [Builder]. A scan never answers from bytes with a wrong checksum, or from blocks of another log:
+// it reads the log instead. It does trust valid checksums; [Store.Verify] does not.
 package columns
 
 import "juno"
@@ -48,9 +52,9 @@ func (s Set) Has(c Column) bool { return s&(1<<c) != 0 }
 
 // Source is what a view of the ledger implements if it can be scanned by column.
 type Source interface {
-	// Columns returns the rows of the entries [from, to) that the view shows, the uncommitted entry
-	// of a transaction included. Entries that are in no block yet are part of it. It returns nil if
-	// the caller should read rows instead.
+	// Columns returns the rows of the entries [from, to) that the view shows. Entries that are in
+	// no block yet are part of it. It returns nil if the caller should read rows instead, as in a
+	// transaction that has written.
 	Columns(table Table, from, to juno.Index) (Scan, error)
 }
 
@@ -71,8 +75,11 @@ type Scan interface {
 
 // Dictionary numbers distinct texts from 0, in no particular order.
 type Dictionary interface {
+	// Len returns the number of texts.
 	Len() int
+	// Text returns the text of a code below Len.
 	Text(code uint32) string
+	// Code returns the code of a text, if it has one.
 	Code(text string) (code uint32, ok bool)
 }
 
@@ -118,8 +125,8 @@ func (t *Texts) At(row int) []byte { return t.Bytes[t.Starts[row]:t.Ends[row]] }
 type Amounts struct {
 	Scale int // 0 to 18
 	Units []int64
-	// ExactRows are the rows, ascending, whose amounts do not fit Units, which is 0 there. Exact has
-	// those amounts.
+	// ExactRows are the rows, ascending, whose amounts do not fit Units, which is 0 there. Exact
+	// has those amounts.
 	ExactRows []uint32
 	Exact     []juno.Amount
 }

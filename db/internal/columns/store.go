@@ -108,7 +108,8 @@ func (s *Store) step(ctx context.Context, first, to juno.Index) error {
 	if s.open == nil {
 		return s.readNames(ctx, first)
 	}
-	if err := s.o.Log.Follow(ctx, s.open, to); err != nil || s.open.err != nil {
+	err := s.o.Log.Follow(ctx, s.open, to)
+	if s.open.putAccounts(); err != nil || s.open.err != nil {
 		return errors.Join(err, s.open.err)
 	}
 	if s.open.next < s.open.Limit() {
@@ -223,8 +224,8 @@ func (s *Store) repair(ctx context.Context, b *block, n *names) (*block, error) 
 		return nil, fmt.Errorf("rebuild the column block of entry %d: %w", b.from, err)
 	}
 	if good.headerSum != b.headerSum { // the scan has relied on its summary
-		return nil, fmt.Errorf("the column block of entry %d in %s differs from the log: stop the "+
-			"node and delete that file", b.from, b.file)
+		return nil, fmt.Errorf("%w: stop the node and delete that file",
+			&Mismatch{b.file, b.from, b.to})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -1,0 +1,79 @@
+package columns
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+)
+
+// Mismatch is a block that scans would trust, and that does not have the rows of the log.
+type Mismatch struct {
+	File     string
+	From, To juno.Index // its entries
+}
+
+// Error implements error.
+func (m *Mismatch) Error() string {
+	return fmt.Sprintf("the column block of the entries %d to %d in %s differs from the log",
+		m.From, m.To-1, m.File)
+}
+
+// End returns the entry after the last block that is in a file.
+func (s *Store) End(ctx context.Context) (juno.Index, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	first, err := s.list(ctx)
+	return s.stored(first), err
+}
+
+// Verify makes each block that scans would read again from the log, and returns a *Mismatch for the
+// first that differs. Bytes with a wrong checksum are no mismatch: no scan answers from them.
+func (s *Store) Verify(ctx context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	first, err := s.list(ctx)
+	if err == nil && s.open == nil {
+		err = s.readNames(ctx, first)
+	}
+	if err != nil {
+		return err
+	}
+	n, d := s.names.snapshot(), decoder{fsys: s.o.FS}
+	defer d.close()
+	for _, b := range s.blocks {
+		if b.from < first {
+			continue
+		}
+		good, err := s.rederive(ctx, b, n)
+		if errors.Is(err, errUnknownName) || errors.Is(err, errTooLong) ||
+			err == nil && !d.trustsOnly(b, good) {
+			return &Mismatch{b.file, b.from, b.to}
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// trustsOnly reports whether all of b that has the right checksum is as in good. It compares bytes,
+// as a checksum is easy to forge.
+func (d *decoder) trustsOnly(b, good *block) bool {
+	if d.begin(b); d.err != nil {
+		return b.headerSum == good.headerSum // its file was changed meanwhile
+	}
+	if !bytes.Equal(d.header, good.data[:good.headerBytes]) {
+		return false
+	}
+	for s := range sections {
+		p := locate(d.header, s)
+		if got := d.section(s); d.err == nil && !bytes.Equal(got, good.data[p.offset:][:p.size]) {
+			return false
+		}
+		d.err = nil
+	}
+	return true
+}
