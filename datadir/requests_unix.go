@@ -9,7 +9,7 @@ import (
 
 // watchesMax leaves nearly all descriptors of the process to connections and the store.
 var watchesMax = sync.OnceValue(func() int64 {
-	const share, most = 32, 1 << 14
+	const share, most = 16, 1 << 14
 	var limit syscall.Rlimit
 	if err := syscall.Getrlimit(syscall.RLIMIT_NOFILE, &limit); err != nil {
 		return 0
