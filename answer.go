@@ -1,9 +1,10 @@
 package juno
 
 import (
-	"crypto/sha256"
 	"fmt"
 	"slices"
+
+	"juno/internal/sha"
 )
 
 // Answer is a node's signed word on a command (CMDR): what it gave and where it stands in the
@@ -117,7 +118,7 @@ func askHash(t EntryType, l Language, text []byte) Hash {
 		b = make([]byte, 0, len(askTag)+2+len(text))
 	}
 	b = append(append(b, askTag...), byte(t), byte(l))
-	return sha256.Sum256(append(b, text...))
+	return sha.Sum(nil, append(b, text...))
 }
 
 // AnswerItem is what became of one command, as a node says.

@@ -120,6 +120,26 @@ func TestBelieve(t *testing.T) {
 	})
 }
 
+// Commands that have their outcomes stop counting against the window and the bytes under way.
+func TestWindowOpensAgain(t *testing.T) {
+	c := &Client{commands: make(map[juno.RequestID]*command)}
+	w, units := newWaiting(3, nil), make([]*unit, 3)
+	for i := range units {
+		units[i] = &unit{first: juno.RequestID(10 - i), count: 1, hashes: make([]juno.Hash, 1)}
+	}
+	units[1].item.Commands = [][]byte{make([]byte, bytesUnderWayMax+1)}
+	c.launch(w, 0, units)
+	if c.fits(11, 1) {
+		t.Error("a command fits beside too many bytes")
+	}
+	for _, step := range []struct{ settled, lowest juno.RequestID }{{9, 8}, {8, 10}} {
+		c.settle(c.commands[step.settled], juno.Outcome{})
+		if end := step.lowest + windowRequests; !c.fits(end-1, 1) || c.fits(end-1, 2) {
+			t.Errorf("after request %d the window does not end at %d", step.settled, end)
+		}
+	}
+}
+
 // TestWindow wants no two numbers under way of which the higher one would make the lower one old.
 func TestWindow(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -127,6 +147,7 @@ func TestWindow(t *testing.T) {
 		c := w.open()
 		c.mu.Lock()
 		c.units = []*unit{{first: 1, count: 1, left: 1, next: time.Now().Add(time.Hour)}}
+		c.underWay.add(c.units[0])
 		c.mu.Unlock()
 		for first, fits := range map[juno.RequestID]bool{4096: true, 4097: false} {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Second)

@@ -55,6 +55,7 @@ type Client struct {
 	commands     map[juno.RequestID]*command
 	settled      []juno.RequestID // in commands, for late answers; oldest first
 	units        []*unit          // under way, as they were sent
+	underWay     extent           // of at least the units without an outcome
 	queue        []*unit          // those that were not sent yet
 	latency      time.Duration    // of commands, usual
 	awaited      time.Time        // until when what only the leader has is left in its queue

@@ -27,14 +27,18 @@ const (
 	numbersWithin = 2 * time.Second
 )
 
+// hasFreshNumbers reports whether the next number is known without asking the nodes.
+func (c *Client) hasFreshNumbers() bool {
+	now := time.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.callerCounts || c.next != 0 && now.Sub(c.numbered) <= numbersIdle ||
+		c.next == 0 && c.findNext(now.Add(-numbersIdle))
+}
+
 // freshNumbers sees to it that the next number is one that nobody has used.
 func (c *Client) freshNumbers(ctx context.Context) error {
-	asked := time.Now()
-	c.mu.Lock()
-	fresh := c.callerCounts || c.next != 0 && asked.Sub(c.numbered) <= numbersIdle ||
-		c.next == 0 && c.findNext(asked.Add(-numbersIdle))
-	c.mu.Unlock()
-	if fresh {
+	if c.hasFreshNumbers() {
 		return nil
 	}
 	c.askNumbers(ctx)

@@ -44,6 +44,7 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		}
 		at += u.count
 		c.units = append(c.units, u)
+		c.underWay.add(u)
 	}
 	c.queue = append(c.queue, units...)
 	c.mu.Unlock()

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,13 +59,15 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
-	beginning, begun := c.limit(ctx)
-	defer begun()
 	switch {
 	case len(texts) == 0:
 	case first != 0:
+		beginning, begun := c.limit(ctx)
+		defer begun()
 		c.askNumbers(beginning) // what is in the log by now is Replayed
-	default:
+	case !c.hasFreshNumbers():
+		beginning, begun := c.limit(ctx)
+		defer begun()
 		if err := c.freshNumbers(beginning); err != nil {
 			return nil, err
 		}
@@ -283,17 +286,40 @@ func (c *Client) room(ctx context.Context, first juno.RequestID, n int) (juno.Re
 // fits reports whether n commands from one on can be under way besides those that are. The caller
 // holds mu.
 func (c *Client) fits(from juno.RequestID, n int) bool {
-	lowest, bytes := from, 0
+	if c.underWay.allows(from, n) {
+		return true
+	}
+	c.underWay = extent{}
 	for _, u := range c.units {
 		if u.left > 0 {
-			lowest = min(lowest, u.first)
-			bytes += len(u.item.Payload)
-			for _, p := range u.item.Commands {
-				bytes += len(p)
-			}
+			c.underWay.add(u)
 		}
 	}
-	return from+juno.RequestID(n)-lowest <= windowRequests && bytes <= bytesUnderWayMax
+	return c.underWay.allows(from, n)
+}
+
+// extent is how far back the numbers of some units reach, and their bytes. Units that have their
+// outcomes stay in the client's until fits would refuse because of them, so it seldom has to look
+// at all that are under way.
+type extent struct {
+	lowest juno.RequestID // 0 for no unit
+	bytes  int
+}
+
+func (e *extent) add(u *unit) {
+	if e.lowest == 0 || u.first < e.lowest {
+		e.lowest = u.first
+	}
+	e.bytes += len(u.item.Payload)
+	for _, p := range u.item.Commands {
+		e.bytes += len(p)
+	}
+}
+
+// allows reports whether n commands from one on can be under way besides the units.
+func (e *extent) allows(from juno.RequestID, n int) bool {
+	lowest := min(from, cmp.Or(e.lowest, from))
+	return from+juno.RequestID(n)-lowest <= windowRequests && e.bytes <= bytesUnderWayMax
 }
 
 // newUnit makes what is sent of what one signature covers.

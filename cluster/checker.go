@@ -175,9 +175,13 @@ func (c *checker) checkEntries(v *verifier, a arrival) {
 	c.pass(incoming{from: a.from, message: checked})
 }
 
-// clientChunkMin is how many signatures are worth a goroutine of their own: a batch of that size
-// costs hardly more per signature than a larger one.
-const clientChunkMin = 256
+const (
+	// clientChunkMin is how many signatures are worth a goroutine of their own.
+	clientChunkMin = 256
+	// clientChunkMax is how many go into one equation, which takes a few milliseconds. A signature
+	// costs a quarter more in one of 256.
+	clientChunkMax = 1024
+)
 
 // verifyClients verifies the clients' signatures of entries, so that the validator finds them in
 // seen.
@@ -202,8 +206,8 @@ func (c *checker) verifyPart(checks []check) {
 	}
 	v := c.node.verifiers.Get().(*verifier)
 	defer c.node.verifiers.Put(v)
-	for len(checks) > 0 {
-		n := min(len(checks), clientChunkMin)
+	for chunks := (len(checks)-1)/clientChunkMax + 1; chunks > 0; chunks-- {
+		n := len(checks) / chunks
 		v.run(checks[:n])
 		checks = checks[n:]
 		runtime.Gosched()
@@ -229,7 +233,7 @@ func (c *checker) clientChecks(entries []juno.Entry) []check {
 			envelope.Body)
 		h := signatureHash(record.Public, message, envelope.Signature)
 		if !c.seen.has(h) {
-			checks = append(checks, check{public: record.Public, envelope: &envelope, hash: h})
+			checks = append(checks, check{public: record.Public, envelope: new(envelope), hash: h})
 		}
 	}
 	return checks

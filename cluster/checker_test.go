@@ -59,3 +59,27 @@ func TestSkippedVotesAreRemembered(t *testing.T) {
 		}
 	}
 }
+
+// Signatures beyond one equation are all verified, and only the good ones are remembered.
+func TestVerifyPartInChunks(t *testing.T) {
+	h := newHouse(t)
+	if err := h.n.Stop(); err != nil {
+		t.Fatal(err)
+	}
+	key := juno.NewPrivateKey([juno.SeedBytes]byte{7})
+	good := juno.Seal(key, h.n.cfg.Cluster, juno.KindCommand, []byte("signed"))
+	bad := good
+	bad.Body = []byte("not signed")
+	checks := make([]check, clientChunkMax+1)
+	for i := range checks {
+		name := juno.Hash{byte(i), byte(i >> 8)}
+		checks[i] = check{public: key.Public(), envelope: &good, hash: name}
+	}
+	checks[len(checks)/2].envelope = &bad
+	(&checker{node: h.n}).verifyPart(checks)
+	for i, c := range checks {
+		if got := h.n.seen.has(c.hash); got != (c.envelope == &good) {
+			t.Errorf("signature %d is remembered: %v", i, got)
+		}
+	}
+}

@@ -108,7 +108,9 @@ func NewProposal(kind juno.EntryType, payload []byte) (*Proposal, error) {
 			return nil, fmt.Errorf("command %d of %s: without its batch", c.Request, c.Key)
 		}
 		p.key, p.request, p.envelope = c.Key, c.Request, c.Envelope()
-		p.estimate()
+		var e cost.Estimate
+		e.Add(&c)
+		p.setCost(e)
 	case juno.EntryKeyOp:
 		o, err := juno.ParseKeyOp(payload)
 		if err != nil {
@@ -159,7 +161,7 @@ func NewBatchProposal(head []byte, commands [][]byte) (*Proposal, error) {
 	for _, c := range commands {
 		p.entries = append(p.entries, juno.Entry{Type: juno.EntryCommand, Payload: c})
 	}
-	p.estimate()
+	p.setCost(estimate(p.commands()))
 	return p, nil
 }
 
@@ -173,10 +175,7 @@ func (p *Proposal) commands() []juno.Entry {
 	return p.entries
 }
 
-func (p *Proposal) estimate() {
-	e := estimate(p.commands())
-	p.cost, p.variable = e.Total(), e.Variable()
-}
+func (p *Proposal) setCost(e cost.Estimate) { p.cost, p.variable = e.Total(), e.Variable() }
 
 // last returns the index of its last entry, once it is in the log.
 func (p *Proposal) last() juno.Index { return p.first + juno.Index(len(p.entries)) - 1 }

@@ -1,10 +1,10 @@
 package cluster
 
 import (
-	"crypto/sha256"
 	"sync"
 
 	"juno"
+	"juno/internal/sha"
 )
 
 // seenMax bounds each of the two generations of seen: the signatures of a whole window of entries
@@ -27,7 +27,7 @@ func newSeen() *seen {
 func signatureHash(public juno.PublicKey, message []byte, s juno.Signature) juno.Hash {
 	b := make([]byte, 0, 512)
 	b = append(append(b, public[:]...), s[:]...)
-	return sha256.Sum256(append(b, message...))
+	return sha.Sum(nil, append(b, message...))
 }
 
 // has reports whether a signature was verified before.

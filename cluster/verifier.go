@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"runtime"
 	"sync/atomic"
 
 	"juno"
@@ -101,6 +102,9 @@ func (v *verifier) run(checks []check) []bool {
 		v.message = juno.AppendSigningBytes(v.message[:0], c.envelope.Kind, v.members.cluster,
 			c.envelope.Body)
 		v.batch.Add(c.public, v.message, c.envelope.Signature)
+		if (i+1)%clientChunkMin == 0 {
+			runtime.Gosched() // see verifyPart
+		}
 	}
 	v.count.Add(uint64(len(checks)))
 	good := v.batch.Verify()

@@ -111,6 +111,9 @@ func (a *resultSender) replay(
 			}})
 		}
 	}
+	if len(all) == 0 {
+		return
+	}
 	a.mu.Lock()
 	a.replays = append(a.replays, all...)
 	a.mu.Unlock()

@@ -87,7 +87,7 @@ var arrows = map[string]string{
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",
-	"cluster":               ". cluster/consensus internal/cost",
+	"cluster":               ". cluster/consensus internal/cost internal/sha",
 	"cluster/wire":          ".",
 	"cluster/wire/wiretest": ". cluster/wire",
 	"cluster/stream":        ". cluster/wire internal/rawconn",
