@@ -197,14 +197,15 @@ func (s *pointScan) close() { s.held.Release() }
 // rangeRows is a cursor over a range of the log that a join can restart without allocating.
 type rangeRows[Row any] struct {
 	cursor[Row]
-	scan windowScan
-	made rowScan[Row]
+	scan   windowScan
+	made   rowScan[Row]
+	single bool // longer ranges than one entry have a better way
 }
 
 // rowsOfRange returns the rows of a range. Those of an entry must not depend on earlier entries.
 func rowsOfRange[Row any](
 	v *view, r sql.Range, d depth, make func([]Row, *decoded) ([]Row, error),
-) sql.Cursor[Row] {
+) *rangeRows[Row] {
 	c := &rangeRows[Row]{scan: windowScan{v: v, depth: d, held: v.buffer()}}
 	c.made = rowScan[Row]{entries: &c.scan, make: make}
 	c.cursor = cursor[Row]{ctx: v.ctx, next: c.made.next, end: c.scan.close}
@@ -212,8 +213,23 @@ func rowsOfRange[Row any](
 	return c
 }
 
-// Restart begins again with another range.
-func (c *rangeRows[Row]) Restart(r sql.Range) {
+func isSingle(r sql.Range) bool { return r.To == r.From+1 }
+
+// rowsOfSingle is rowsOfRange for the movements of one entry, which need no index and no plan.
+func rowsOfSingle[Row any](
+	v *view, r sql.Range, make func([]Row, *decoded) ([]Row, error),
+) sql.Cursor[Row] {
+	c := rowsOfRange(v, r, depthOps, make)
+	c.single = true
+	return c
+}
+
+// Restart begins again with another range, unless that is better read by a new cursor.
+func (c *rangeRows[Row]) Restart(r sql.Range) bool {
+	if c.single && !isSingle(r) {
+		return false
+	}
 	c.scan.start(r)
 	c.made.descending, c.made.rows, c.made.used = r.Descending, c.made.rows[:0], 0
+	return true
 }

@@ -104,6 +104,8 @@ func TestJoinsAgreeWithScans(t *testing.T) {
 		{"commands", "kind"},
 		{"log", "hash, prev_hash"},
 		{"postings", "account, amount, balance_after"},
+		{"transfers", "source, amount, date"},
+		{"journal", "reference, reversed_by"},
 		{"operations", "kind, account, amount"},
 	} {
 		// The reference reads all columns, so that the source leaves none out.
@@ -126,6 +128,23 @@ func TestJoinsAgreeWithScans(t *testing.T) {
 			c.columns, strings.Join(indexes, ","), c.table))
 		if !slices.Equal(got, want) || len(got) < 200 {
 			t.Errorf("%s of %s:\n got %q\nwant %q", c.columns, c.table, got, want)
+		}
+	}
+}
+
+// The inner cursor of a join allocates nothing for an entry that is decoded.
+func TestInnerCursorsRestart(t *testing.T) {
+	w := newWriter()
+	for range 20 {
+		w.transfer("a", "b", 1)
+	}
+	_, engine, _ := countedLedger(t, w)
+	const rows = 2000
+	for _, table := range []string{"commands", "transfers", "postings", "journal"} {
+		text := fmt.Sprintf("SELECT count(*) FROM generate_series(1, %d) CROSS JOIN %s "+
+			"ON log_index = 1 + value / 200", rows, table)
+		if n := testing.AllocsPerRun(1, func() { query(t, engine, text) }); n > rows/2 {
+			t.Errorf("%s: %v allocations", text, n)
 		}
 	}
 }

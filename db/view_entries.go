@@ -61,6 +61,12 @@ func parseTransferID(id string) (juno.Index, bool) {
 
 // Transfers returns the movements of money.
 func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
+	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
+		return v.transferRows(rows, e, &scan)
+	}
+	if isSingle(scan.Range) && scan.TransferID == "" {
+		return rowsOfSingle(v, scan.Range, rows), nil
+	}
 	q := &lookup{labels: true, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
 	}}
@@ -72,9 +78,6 @@ func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], er
 		return nil, err
 	} else if blocks != nil {
 		return v.blockTransfers(blocks, &scan), nil
-	}
-	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
-		return v.transferRows(rows, e, &scan)
 	}
 	return rowsOfEntries(v, v.entriesOf(&plan), scan.Descending, rows), nil
 }

@@ -36,12 +36,15 @@ func (v *view) dateOf(date journal.Date, t juno.Millis) string {
 // languages is one entry if it moved money.
 func (v *view) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entry], error) {
 	q := &lookup{EntryScan: scan}
+	rows := func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
+		return v.journalRows(rows, e, q)
+	}
+	if isSingle(r) {
+		return rowsOfSingle(v, r, rows), nil
+	}
 	entries, err := v.opScan(r, "", q)
 	if err != nil {
 		return nil, err
-	}
-	rows := func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
-		return v.journalRows(rows, e, q)
 	}
 	return rowsOfEntries(v, entries, r.Descending, rows), nil
 }

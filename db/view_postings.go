@@ -15,6 +15,10 @@ func (v *view) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error
 	q := &lookup{EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
 	}}
+	if isSingle(scan.Range) && scan.TransferID == "" {
+		p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, false)}
+		return rowsOfSingle(v, scan.Range, p.ofEntry), nil
+	}
 	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Account)
 	if err != nil {
 		return nil, err

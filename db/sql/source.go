@@ -132,8 +132,9 @@ type Cursor[Row any] interface {
 	Close()
 }
 
-// restartable is a Cursor of the log that can begin again with another range, as if it were new.
-type restartable interface{ Restart(Range) }
+// restartable is a Cursor of the log that may be able to begin again with another range, as if it
+// were new. It reports whether it did.
+type restartable interface{ Restart(Range) bool }
 
 // Range is a stretch of the log and the direction it is read in.
 type Range struct {

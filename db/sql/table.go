@@ -215,10 +215,7 @@ type viewRows[R any] struct {
 // restart begins again with another range, if the cursor can and the moment is the same.
 func (r *viewRows[R]) restart(s *scan) bool {
 	c, ok := r.cursor.(restartable)
-	if ok = ok && s.at == r.at; ok {
-		c.Restart(s.Range)
-	}
-	return ok
+	return ok && s.at == r.at && c.Restart(s.Range)
 }
 
 func (r *viewRows[R]) close() {
