@@ -3,19 +3,16 @@ package db
 import (
 	"os"
 	"path/filepath"
-	"runtime/debug"
 	"testing"
 )
 
 func TestMemTableSize(t *testing.T) {
-	const smallHeapBytes = 1 << 30
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
-	for _, c := range []struct{ limit, left, want int64 }{
-		{smallHeapBytes, 0, memTableBytes},
-		{smallHeapBytes - 1, 0, smallMemTableBytes},
-		{smallHeapBytes - 1, 2 * smallMemTableBytes, smallMemTableBytes},
-		{smallHeapBytes - 1, 2 * memTableBytes, memTableBytes},
-		{smallHeapBytes - 1, 100, memTableBytes},
+	for _, c := range []struct{ cache, left, want int64 }{
+		{largeMemTablesFrom, 0, largeMemTableBytes},
+		{largeMemTablesFrom - 1, 0, smallMemTableBytes},
+		{largeMemTablesFrom - 1, 2 * smallMemTableBytes, smallMemTableBytes},
+		{largeMemTablesFrom - 1, 2 * largeMemTableBytes, largeMemTableBytes},
+		{largeMemTablesFrom - 1, 100, largeMemTableBytes},
 	} {
 		dir := t.TempDir()
 		if name := filepath.Join(dir, "00001"+memTableSuffix); c.left > 0 {
@@ -26,8 +23,7 @@ func TestMemTableSize(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		debug.SetMemoryLimit(c.limit)
-		if got := memTableFor(dir); got != c.want {
+		if got := memTableFor(dir, int(c.cache)); got != c.want {
 			t.Errorf("%+v: got %d", c, got)
 		}
 	}

@@ -70,7 +70,7 @@ func withDefaults(o Options) Options {
 		o.blockEntries = columns.BlockEntries()
 	}
 	if o.memTableBytes == 0 {
-		o.memTableBytes = memTableFor(o.Dir)
+		o.memTableBytes = memTableFor(o.Dir, o.CacheBytes)
 	}
 	return o
 }

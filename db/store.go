@@ -22,17 +22,14 @@ import (
 	"juno/vfs"
 )
 
-// Sizes of the store, chosen by measurement with a million accounts (doc.go): a smaller table in
-// memory costs more compaction, a larger one memory, of which there are three at a time.
+// Sizes of the store; memtable.go has that of a table in memory.
 const (
-	memTableBytes = 16 << 20
-	memTables     = 2
+	// memTables is how many full tables in memory may wait to be written.
+	memTables = 2
 	// References are spread over all keys, so each compaction rewrites a whole level. With more
 	// tables at a time and fewer levels than badger's defaults, each is rewritten less often.
 	levelZeroTables = 12
 	baseLevelTables = 8
-	blockCacheBytes = 24 << 20
-	indexCacheBytes = 16 << 20
 	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
 	// and badger's value log is empty.
 	valueBytesMax = 1 << 20
@@ -43,7 +40,7 @@ const (
 	loaderWrites = 512
 	// roomBytes must be free on the disk before a batch is written. Badger writes through mapped
 	// sparse files: on a full disk the kernel answers with SIGBUS, which cannot be caught.
-	roomBytes = 3*2*memTableBytes + 32<<20
+	roomBytes = 3*2*largeMemTableBytes + 32<<20
 	// Where so much more is free, the disk is not asked again for a moment: it would have to fill
 	// at 20 GB a second.
 	roomPlenty = 2 << 30
@@ -120,7 +117,9 @@ func (s *store) options() badger.Options {
 	o = o.WithMetricsEnabled(false).WithCompression(options.None)
 	o = o.WithChecksumVerificationMode(options.OnBlockRead)
 	o = o.WithMemTableSize(s.memTable).WithNumMemtables(memTables)
-	o = o.WithBlockCacheSize(blockCacheBytes).WithIndexCacheSize(indexCacheBytes)
+	// Blocks and indexes are read in place. The cache of blocks would count each with the rest of
+	// its file, and so hold next to none.
+	o = o.WithBlockCacheSize(0).WithIndexCacheSize(0)
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
 	o = o.WithNumLevelZeroTables(levelZeroTables).WithNumLevelZeroTablesStall(3 * levelZeroTables)
 	o = o.WithBaseLevelSize(baseLevelTables * s.memTable)

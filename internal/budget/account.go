@@ -13,7 +13,7 @@ import (
 const TotalBytesDefault = 256 << 20
 
 // Scarce reports whether the heap of the process is limited to less than 1 GiB. Then statements get
-// less, and the store trades speed for memory.
+// less.
 func Scarce() bool { return debug.SetMemoryLimit(-1) < 1<<30 }
 
 // DefaultTotal returns TotalBytesDefault, or half of it where memory is Scarce.
