@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
+	"juno/internal/derived"
 	"juno/internal/sql/settings"
 )
 
@@ -24,11 +25,13 @@ type watchedView struct {
 }
 
 func (l *watchedLedger) View(ctx context.Context, at juno.Index) (sql.View, error) {
+	if l.fromLog {
+		ctx = derived.Distrust(ctx)
+	}
 	v, err := l.Ledger.View(ctx, at)
 	if err != nil {
 		return nil, err
 	}
-	v.(*view).fromLog = l.fromLog
 	return watchedView{v.(*view), l}, nil
 }
 

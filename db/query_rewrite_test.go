@@ -246,3 +246,19 @@ func TestJoinWithCommandsInATransaction(t *testing.T) {
 		t.Errorf("%q joined and all, %q committed", got, committed)
 	}
 }
+
+// Without the join, the statement is computed over column blocks.
+func TestRemovedJoinUsesColumns(t *testing.T) {
+	w := newWriter()
+	for range 5000 {
+		w.transfer("a", "b", 1)
+	}
+	_, e, _ := countedLedger(t, w)
+	const text = "SELECT c.client, count(*), sum(t.amount) FROM transfers t JOIN commands c " +
+		"ON c.log_index = t.log_index WHERE c.status = 'applied' GROUP BY c.client"
+	checkQueries(t, e, []queryCase{{text, "alice|5000|5000"}})
+	plan := strings.Join(query(t, e, "EXPLAIN "+text), "\n")
+	if !strings.Contains(plan, "USE COLUMNS OF transfers (group)") {
+		t.Errorf("the plan is\n%s", plan)
+	}
+}

@@ -166,6 +166,16 @@ func (v *view) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index
 	return err
 }
 
+// FirstAccount returns the first name of a range, "" if it has none.
+func (v *view) FirstAccount(names books.Keys) (string, error) {
+	w := v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)
+	defer w.close()
+	if found, err := w.advance(); !found {
+		return "", err
+	}
+	return string(w.rest()), nil
+}
+
 // onlyBalances returns the balances of a range of accounts, without reading the accounts.
 func (v *view) onlyBalances(scan sql.AccountScan) sql.Cursor[sql.AccountRow] {
 	names := books.Keys{From: scan.NameFrom, To: scan.NameTo}

@@ -24,6 +24,7 @@ type plan struct {
 	explain bool
 	direct  []int            // places of the columns in their table; nil: see direct.go
 	needs   needs            // by those columns
+	pending bool             // it is for statements that see uncommitted writes
 	local   bool             // each node has a result of its own
 	takes   []juno.ValueKind // the kinds of the arguments
 	// contracts are those whose tables it reads; nil: none.
@@ -102,14 +103,14 @@ func makePlanWithin(
 	m := newMeter(ctx)
 	defer m.close()
 	named := &namedContracts{get: contracts}
-	o := resolve.Options{Contracts: named, Meter: m}
+	o := resolve.Options{Meter: m}
 	for _, a := range shape {
 		if a.Kind == openKind {
 			a.Kind, o.Describe = juno.Null, true
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolve.Text(explainCall(text), o)
+	s, err := resolveText(text, o, named, pending)
 	if err != nil {
 		return nil, err
 	}
@@ -117,10 +118,9 @@ func makePlanWithin(
 		return nil, refuseAs(types.FeatureNotSupported, "see the tables named tables and columns",
 			"only the PostgreSQL port has the catalog and a session")
 	}
-	rewrite(s, named.tables, pending)
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
-		tables: named.tables, whole: vector.Whole(s),
+		tables: named.tables, whole: vector.Whole(s), pending: pending,
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
@@ -134,8 +134,19 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	m := newMeter(ctx)
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
-	return resolve.Text(explainCall(p.text),
-		resolve.Options{Contracts: named, Meter: m, Args: p.shape})
+	return resolveText(p.text, resolve.Options{Meter: m, Args: p.shape}, named, p.pending)
+}
+
+// resolveText returns the rewritten tree of a statement.
+func resolveText(
+	text string, o resolve.Options, named *namedContracts, pending bool,
+) (*tree.Statement, error) {
+	o.Contracts = named
+	s, err := resolve.Text(explainCall(text), o)
+	if err == nil {
+		rewrite(s, named.tables, pending)
+	}
+	return s, err
 }
 
 // namedContracts gives the resolver the tables of contracts, and keeps those that it asks for.

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"strings"
 	"unicode/utf8"
 
@@ -122,6 +123,23 @@ func (s *scan) keysFrom(from string) books.Keys {
 		return books.Only(s.name)
 	}
 	return books.Keys{From: from, To: s.nameTo}
+}
+
+// firstWithPrefix returns the first key from one on that has the prefix, "" if there is none.
+func (s *scan) firstWithPrefix(
+	from string, first func(books.Keys) (string, error),
+) (string, error) {
+	for from != "" {
+		key, err := first(s.keysFrom(from))
+		if err = cmp.Or(err, s.run.tick()); key == "" || err != nil {
+			return "", err
+		}
+		has, next := s.prefix.follow(key)
+		if from = next; has {
+			return key, nil
+		}
+	}
+	return "", nil
 }
 
 // skipper is a Cursor that goes on at a later key for less than it costs to open another.

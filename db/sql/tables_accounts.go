@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/internal/books"
 )
 
 // accountFields are the columns of an account; history has them too.
@@ -84,8 +85,20 @@ func accountsByPrefix(v View, s *scan, accounts AccountScan) (Cursor[AccountRow]
 	name := func(r *AccountRow) string { return r.Name }
 	return byPrefix(s, name, func(from string) (Cursor[AccountRow], error) {
 		accounts.NameFrom = from
+		if names, ok := v.(nameView); ok && s.prefix.text != "" && s.name == "" {
+			first, err := s.firstWithPrefix(from, names.FirstAccount)
+			if accounts.NameFrom = first; first == "" {
+				return &inMemory[AccountRow]{}, err
+			}
+		}
 		return v.Accounts(accounts)
 	})
+}
+
+// nameView is a View that finds the name of an account without reading its balances.
+type nameView interface {
+	// FirstAccount returns the first name of a range, "" if it has none.
+	FirstAccount(names books.Keys) (string, error)
 }
 
 func accountChangesTable() *tableInfo {
