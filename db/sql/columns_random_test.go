@@ -47,7 +47,7 @@ var columnGrammar = map[string]string{
 		SELECT DISTINCT <key>, <key> FROM <from> ORDER BY 1 <dir>
 		SELECT DISTINCT <key> FROM <from> ORDER BY 1 <dir>`,
 	"byName": `SELECT <name> AS k, <sum> AS a FROM <from> GROUP BY 1`,
-	"nested": `SELECT count(*), sum(a), max(k) FROM (<byName>) g
+	"nested": `SELECT count(*), sum(a), max(k) FROM (<byName>) g ¦ SELECT sum(a) FROM (<byName>) g
 		SELECT * FROM (<byName>) g WHERE k IN ('hot', 'customer:0003') OR a > 20
 		SELECT * FROM (<byName>) g WHERE k IN ('hot', 'customer:0003')
 		WITH g AS (<byName>) SELECT * FROM g JOIN (<byName>) h ON g.k = h.k
@@ -65,7 +65,9 @@ var columnGrammar = map[string]string{
 	"number": `amount ¦ -amount ¦ op ¦ amount * 1.10 ¦ round(amount, 1) ¦ amount / 3 ¦ length(memo)
 		CASE WHEN <cond> THEN amount ELSE -amount END ¦ CASE WHEN <cond> THEN 1 ELSE 0 END
 		CASE <class> WHEN 'D' THEN amount WHEN 'adjust' THEN 0.50 END ¦ log_index + entry
-		CASE WHEN op > 0 THEN 6 / op ELSE 1.0 END ¦ 10 / (amount - 7)`,
+		CASE WHEN op > 0 THEN 6 / op ELSE 1.0 END ¦ 10 / (amount - 7)
+		amount * CASE WHEN <cond> THEN 1 WHEN op = 1 THEN 0 ELSE -1 END ¦ -1 * amount ¦ amount * 1.0
+		CASE <class> WHEN 'D' THEN -1 WHEN 'adjust' THEN 1 END * amount`,
 	"key": `<name> ¦ <name> ¦ <class> ¦ currency ¦ actor ¦ date ¦ memo ¦ reference ¦ amount ¦ op
 		<period> ¦ <period> ¦ substr(<name>, 1, 3) ¦ upper(<name>) || <class> ¦ committed_at
 		coalesce(reference, actor, '-') ¦ (amount > <amount>) ¦ floor(amount / 5) ¦ log_index / 16

@@ -320,7 +320,9 @@ func (w *wildcards) match(r *run, text string) (bool, error) {
 			steps = 0
 		}
 		if i < len(w.elements) && w.elements[i].many {
-			i++
+			if i++; i == len(w.elements) {
+				return true, nil
+			}
 			retry, from = i, at
 			continue
 		}

@@ -2,6 +2,7 @@ package vector
 
 import (
 	"math"
+	"math/bits"
 
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -10,7 +11,7 @@ import (
 // newState compiles a call that supportsAggregate accepts.
 func (w *worker) newState(e *tree.Expr) state {
 	if d := direction(e); d != 0 {
-		return &extremes{ranking: w.newRanking(e.Args[0]), direction: d}
+		return w.newExtremes(e.Args[0], d)
 	}
 	if e.Func.Name != "count" {
 		return w.newSums(e)
@@ -72,8 +73,13 @@ type distinctCounts struct {
 	counts
 	number numbering
 	values *ids
-	seen   pairs // of a value and a group
+	// masks has a bit for each of the first groups that has a value, and seen the pairs of a value
+	// and a later group.
+	masks []uint64
+	seen  pairs
 }
+
+const maskBits = 64
 
 func (d *distinctCounts) add(rows []row, groups *ids) {
 	if d.notNull != nil {
@@ -86,12 +92,25 @@ func (d *distinctCounts) add(rows []row, groups *ids) {
 }
 
 func (d *distinctCounts) note(value, group uint32) {
-	if next := d.seen.count; d.seen.number(d.w, value, group) == next {
-		d.counts.counts[group]++
+	if group >= maskBits {
+		if next := d.seen.count; d.seen.number(d.w, value, group) == next {
+			d.counts.counts[group]++
+		}
+		return
 	}
+	if int(value) >= len(d.masks) {
+		d.masks = grown(d.w, d.masks, int(value)+1)
+	}
+	d.counts.counts[group] += int64(^d.masks[value] >> group & 1)
+	d.masks[value] |= 1 << group
 }
 
 func (d *distinctCounts) merge(other state, to []uint32) {
+	for value, mask := range other.(*distinctCounts).masks {
+		for ; mask != 0; mask &= mask - 1 {
+			d.note(uint32(value), to[bits.TrailingZeros64(mask)])
+		}
+	}
 	seen := &other.(*distinctCounts).seen
 	for value, p := range seen.near {
 		if p.number != 0 {
@@ -108,12 +127,45 @@ type extremes struct {
 	ranking
 	direction int
 	best      []datum
+	keep      filter // may be nil
+	// last has, of a coded column, the code plus one that each group was offered last.
+	last  []uint32
+	coded bool
 }
 
-func (x *extremes) grow(n int) { x.best = grown(x.w, x.best, n) }
+func (w *worker) newExtremes(arg *tree.Expr, direction int) *extremes {
+	x := &extremes{direction: direction}
+	// This is how a sum passes its currency on to an enclosing query.
+	if isCall(arg, types.CurrencyUnlessZero, 2) && cannotFail(arg.Args[1]) {
+		x.keep, arg = w.nonZero(arg.Args[0]), arg.Args[1]
+	}
+	c, bare := columnOf(arg)
+	x.ranking, x.coded = w.newRanking(arg), bare && coded.Has(c)
+	return x
+}
+
+func (x *extremes) grow(n int) {
+	if x.best = grown(x.w, x.best, n); x.coded {
+		x.last = grown(x.w, x.last, n)
+	}
+}
 
 func (x *extremes) add(rows []row, groups *ids) {
+	if x.keep != nil {
+		rows = x.keep(rows)
+	}
 	var d datum
+	if x.coded {
+		codes := x.w.codes[x.column]
+		for _, r := range rows {
+			if last := &x.last[groups[r]]; *last != codes[r]+1 {
+				*last = codes[r] + 1
+				x.read(r, &d)
+				x.offer(&x.best[groups[r]], &d)
+			}
+		}
+		return
+	}
 	isCounted, ints, scale := x.isCounted(), x.w.ints[x.column], x.scale()
 	for _, r := range rows {
 		switch best := &x.best[groups[r]]; {
@@ -146,7 +198,9 @@ func (x *extremes) offer(best, d *datum) {
 	}
 	x.w.take(len(d.value.Text) - len(best.value.Text))
 	*best = *d
-	best.value = kept(d.value)
+	if !x.coded { // whose texts stay
+		best.value = kept(d.value)
+	}
 }
 
 func (x *extremes) merge(other state, to []uint32) {

@@ -91,20 +91,11 @@ func (s *sums) add(rows []row, groups *ids) {
 
 // compile returns a function that adds the values of an expression.
 func (s *sums) compile(e *tree.Expr) func([]row, *ids) {
-	switch {
-	case is(e, columns.Amount):
-		return s.amounts(1)
-	case e.Op == tree.OpCall && e.Func.Name == "-" && len(e.Args) == 1 &&
-		is(e.Args[0], columns.Amount):
-		return s.amounts(-1)
-	case e.Op == tree.OpSwitch:
-		return s.compile(asCase(e))
-	case e.Op == tree.OpCase && len(e.Args) >= 2:
-		rest := &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: e.Args[2:]}
-		if len(rest.Args) == 1 {
-			rest = rest.Args[0]
-		}
-		keep, then, otherwise := s.w.filter(e.Args[0]), s.compile(e.Args[1]), s.compile(rest)
+	if factor := s.w.factorOf(e); factor != 0 {
+		return s.amounts(factor)
+	}
+	if condition, a, b := branches(e); condition != nil {
+		keep, then, otherwise := s.w.filter(condition), s.compile(a), s.compile(b)
 		others := s.w.newRows()
 		return func(rows []row, groups *ids) {
 			chosen := keep(rows)

@@ -111,7 +111,7 @@ func (r *resolver) isSignColumn(q *tree.Query, i int) bool {
 
 // The names of the functions that compute the currency of an addition.
 const (
-	unlessZeroName = "currency unless zero"
+	unlessZeroName = types.CurrencyUnlessZero
 	bothName       = "currency of both"
 )
 

@@ -4,6 +4,10 @@ import "strings"
 
 const currencySeparator = " and "
 
+// CurrencyUnlessZero names the function of an amount and its currency that returns the currency, or
+// NULL if the amount IsZero.
+const CurrencyUnlessZero = "currency unless zero"
+
 // MixedCurrency returns what stands for the currency of a sum of amounts in two currencies.
 func MixedCurrency(a, b string) string {
 	if IsMixedCurrency(a) {

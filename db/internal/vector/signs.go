@@ -1,0 +1,90 @@
+package vector
+
+import (
+	"slices"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Reports give amounts a sign by their side, in many spellings. This file finds them, so that their
+// sums need no text for each amount.
+
+func isCall(e *tree.Expr, name string, args int) bool {
+	return e.Op == tree.OpCall && e.Func.Name == name && len(e.Args) == args
+}
+
+// factorOf returns 1 for an expression that is amount, -1 for its negation, and otherwise 0.
+func (w *worker) factorOf(e *tree.Expr) int64 {
+	switch {
+	case is(e, columns.Amount):
+		return 1
+	case e.Type != types.Numeric:
+	case isCall(e, "-", 1):
+		return -w.factorOf(e.Args[0])
+	case isCall(e, "*", 2):
+		for i, a := range e.Args {
+			if uses(a) == 0 {
+				return map[string]int64{"1": 1, "-1": -1}[w.fixed(a).Text] * w.factorOf(e.Args[1-i])
+			}
+		}
+	}
+	return 0
+}
+
+// branches returns an expression as CASE WHEN condition THEN a ELSE b END, or three nils. It moves
+// a cast, or a product with amount, into the branches of a CASE.
+func branches(e *tree.Expr) (condition, a, b *tree.Expr) {
+	at := 0
+	switch {
+	case e.Op == tree.OpSwitch:
+		return branches(asCase(e))
+	case e.Op == tree.OpCase && len(e.Args) == 3:
+		return e.Args[0], e.Args[1], e.Args[2]
+	case e.Op == tree.OpCase && len(e.Args) > 3:
+		return e.Args[0], e.Args[1], &tree.Expr{Op: tree.OpCase, Type: e.Type, Args: e.Args[2:]}
+	case isCall(e, "*", 2) && is(e.Args[0], columns.Amount):
+		at = 1
+	case isCall(e, "*", 2) && is(e.Args[1], columns.Amount), isCall(e, e.Type.Name(), 1):
+	default:
+		return nil, nil, nil
+	}
+	if condition, a, b = branches(e.Args[at]); condition == nil {
+		return nil, nil, nil
+	}
+	with := func(operand *tree.Expr) *tree.Expr {
+		c := *e
+		c.Args = slices.Clone(e.Args)
+		c.Args[at] = operand
+		return &c
+	}
+	return condition, with(a), with(b)
+}
+
+// nonZero compiles the condition that a number is neither zero nor NULL.
+func (w *worker) nonZero(e *tree.Expr) filter {
+	if w.factorOf(e) != 0 {
+		b := bound{w, columns.Amount, types.Numeric, types.Str("0"), outcomes("<>")}
+		return b.byRange()
+	}
+	out := w.newRows()
+	if condition, a, b := branches(e); condition != nil {
+		keep, then, otherwise, zeros := w.filter(condition), w.nonZero(a), w.nonZero(b), w.newRows()
+		return func(rows []row) []row {
+			chosen := keep(rows)
+			found := otherwise(without(zeros, rows, chosen))
+			return without(out, rows, without(zeros, without(zeros, rows, found), then(chosen)))
+		}
+	}
+	value := w.scalar(e)
+	return func(rows []row) []row {
+		n := 0
+		for _, r := range rows {
+			v := value(r)
+			out[n] = r
+			n += oneIf(!types.IsZero(&v))
+		}
+		return out[:n]
+	}
+}
