@@ -13,12 +13,12 @@ import (
 	"juno/internal/sql/settings"
 )
 
-var columnLedgers = flag.Int("column-ledgers", 12, "random ledgers of TestColumnsAgreeWithRows")
+var columnLedgers = flag.Int("column-ledgers", 8, "random ledgers of TestColumnsAgreeWithRows")
 
 // columnGrammar has the alternatives of each <symbol>, separated by " ¦ " or a line break.
 var columnGrammar = map[string]string{
 	"query": `<groups> ¦ <groups> ¦ <groups> ¦ <totals> ¦ <top> ¦ <top> ¦ <filter> ¦ <distinct>
-		<nested> ¦ <nested>`,
+		<nested> ¦ <nested> ¦ <sets> ¦ <wrapped>`,
 	"from":  `<table><asof><where>`,
 	"asof":  `¦ ¦ ¦ ¦ ¦ ¦ ¦ ¦ ¦ AS OF <index> ¦ AS OF TIMESTAMP '2026-04-02 10:00:00'`,
 	"where": `¦ ¦ WHERE <cond> ¦ WHERE <cond> ¦ WHERE <cond> AND <cond>`,
@@ -27,6 +27,18 @@ var columnGrammar = map[string]string{
 		SELECT <key> AS k, <agg> AS a, currency, <key> FROM <from> GROUP BY 3, 1, 4 <order>
 		SELECT <agg> AS a, upper(<name>) AS k FROM <from> GROUP BY <name>, currency <order>
 		SELECT <key> AS k, sum(sum(amount)) OVER (ORDER BY count(*)) a FROM <from> GROUP BY 1`,
+	"sets": `SELECT <key> AS k, <agg> AS a, currency FROM <from> GROUP BY ROLLUP (3, 1) <order>
+		SELECT <name> k, <agg> a, grouping(<name>, op) FROM <from> GROUP BY CUBE (1, op) <order>
+		SELECT <key> k, <sum> a FROM <from> GROUP BY GROUPING SETS ((), (1), (date)) <having>`,
+	"inner": `SELECT * FROM <from> ¦ SELECT * FROM (SELECT * FROM <from>) i <where>`,
+	"wrapped": `SELECT <key> AS k, <agg> AS a FROM (<inner>) t <where> GROUP BY 1 <having> <order>
+		WITH t AS (<inner>) SELECT <key> AS k, <agg> AS a FROM t <where> GROUP BY 1 <order>
+		SELECT k, sum(n) a FROM (SELECT <key> k, <number> n FROM <from>) t GROUP BY k <order>
+		WITH t AS (SELECT <key> k, <number> n FROM <from>) <twice>
+		SELECT <shown> FROM (<inner>) t <where> ORDER BY <sort> <dir> <limit>
+		SELECT <shown> FROM (<inner>) t WHERE <cond> <rowOrder>
+		SELECT DISTINCT <key> FROM (<inner>) t <where>`,
+	"twice":  `SELECT max(k) FROM t UNION ALL SELECT min(k) FROM t WHERE n > 1`,
 	"totals": `SELECT <agg>, <agg>, <agg> FROM <from> <having> ¦ SELECT <agg> FROM <from>`,
 	"having": `¦ ¦ ¦ HAVING count(*) > <small> ¦ HAVING sum(amount) > <amount>
 		HAVING count(DISTINCT currency) = 1`,

@@ -8,13 +8,13 @@ import (
 	"juno/internal/sql/types"
 )
 
-// newState compiles a call that supportsAggregate accepts.
-func (w *worker) newState(e *tree.Expr) state {
+// newState compiles a call that supportsAggregate accepts. A sum checks a currency, or nil.
+func (w *worker) newState(e, currency *tree.Expr) state {
 	if d := direction(e); d != 0 {
 		return w.newExtremes(e.Args[0], d)
 	}
 	if e.Func.Name != "count" {
-		return w.newSums(e)
+		return w.newSums(e, currency)
 	}
 	c := counts{w: w}
 	if len(e.Args) == 0 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -85,19 +86,20 @@ type state interface {
 	result(group uint32) (types.Value, error)
 }
 
-func (w *worker) newGroups() *groups {
-	g := &groups{w: w, columns: uses(w.keys...) | uses(w.aggregates...), current: w.newIDs()}
-	for _, e := range w.keys {
+func (w *worker) newGroups(keys []*tree.Expr) *groups {
+	g := &groups{w: w, columns: uses(keys...) | uses(w.aggregates...), current: w.newIDs()}
+	for _, e := range keys {
 		k := key{current: w.newIDs()}
 		k.number, k.domain = w.numbered(e)
 		g.keys = append(g.keys, k)
 	}
 	for _, e := range w.aggregates {
-		a := aggregate{state: w.newState(e)}
+		currency := w.currencyOf(e, keys)
+		a := aggregate{state: w.newState(e, currency)}
 		if e.Aggregate.Filter != nil {
 			a.filter = w.filter(e.Aggregate.Filter)
 		}
-		g.columns |= uses(w.currencyOf(e))
+		g.columns |= uses(currency)
 		g.aggregates = append(g.aggregates, a)
 	}
 	if len(g.keys) == 0 { // there is one group even without rows

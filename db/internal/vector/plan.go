@@ -42,7 +42,9 @@ type Fragment struct {
 	// Narrows says that a condition may let SQLite read only a part of the table.
 	Narrows bool
 
-	query      *tree.Query
+	written    *tree.Query // in the statement
+	query      *tree.Query // the same, inlined
+	sets       [][]int
 	conditions []*tree.Expr
 	keys       []*tree.Expr // of GROUP BY, DISTINCT or ORDER BY
 	aggregates []*tree.Expr
@@ -50,7 +52,6 @@ type Fragment struct {
 
 	output    *tree.Source // the result, as a table
 	rewritten tree.Query
-	replaced  map[*tree.Expr]*tree.Expr
 }
 
 // Plan is what Find found.
@@ -99,15 +100,14 @@ type place struct {
 	filtered bool // another SELECT has a condition
 }
 
-func fragmentOf(q *tree.Query, at place) *Fragment {
-	s := q.Select
-	if s == nil || s.From == nil || s.From.Table == nil || s.From.Table.Catalog || s.Sets != nil ||
-		!HasColumns(s.From.Table.Name) || !s.Grouped && !s.Distinct && s.Where == nil &&
-		q.Order == nil {
+func fragmentOf(written *tree.Query, at place) *Fragment {
+	q := inlined(written, 0)
+	if q == nil || len(q.Select.Sets) > setsMax {
 		return nil
 	}
+	s := q.Select
 	f := &Fragment{
-		Source: s.From, Table: tables[s.From.Table.Name], query: q,
+		Source: s.From, Table: tables[s.From.Table.Name], written: written, query: q, sets: s.Sets,
 		conditions: conjuncts(nil, s.Where),
 	}
 	if !f.supports(f.conditions...) || !f.isFixed(s.From.AsOf) {
@@ -124,6 +124,7 @@ func fragmentOf(q *tree.Query, at place) *Fragment {
 	case s.DistinctOn != nil, q.WithTies, at.joined && !at.root:
 	case s.Distinct:
 		ok = !f.Reorders && (at.root || !at.filtered) && f.planGroups(Distinct, s.Results)
+	case q != written && readsCTE(written): // whose source would appear twice in the statement
 	case q.Limit != nil:
 		ok = f.planTop()
 	case at.root:
@@ -133,6 +134,12 @@ func fragmentOf(q *tree.Query, at place) *Fragment {
 		return nil
 	}
 	return f
+}
+
+// readsCTE reports whether there is a WITH query among those that inlined has merged.
+func readsCTE(q *tree.Query) bool {
+	from := q.Select.From
+	return from.CTE != nil || from.Query != nil && readsCTE(from.Query)
 }
 
 func conjuncts(list []*tree.Expr, e *tree.Expr) []*tree.Expr {
@@ -250,8 +257,6 @@ func (f *Fragment) Width() int { return len(f.output.Columns) }
 func (f *Fragment) Replace(table string, number int) {
 	// Like those of the catalog, its columns declare no collation.
 	f.output.Table = &tree.Table{Name: table, ArgsMax: 1, Catalog: true}
-	f.output.Args = []*tree.Expr{
-		{Op: tree.OpConst, Type: types.Int8, Value: types.Int(int64(number))},
-	}
-	*f.query = f.rewritten
+	f.output.Args = []*tree.Expr{integer(types.Int8, number)}
+	*f.written = f.rewritten
 }

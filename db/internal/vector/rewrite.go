@@ -35,9 +35,7 @@ func (f *Fragment) rewriteAsLookup() {
 		Query: &tree.Query{Select: found, Columns: f.output.Columns},
 	}
 	s := *f.query.Select
-	s.Where = &tree.Expr{
-		Op: tree.OpAnd, Type: types.Bool, Args: append(slices.Clone(f.conditions), among),
-	}
+	s.Where = conjunctionOf(append(slices.Clone(f.conditions), among))
 	f.rewritten = *f.query
 	f.rewritten.Select = &s
 }
@@ -46,91 +44,64 @@ func (f *Fragment) rewriteAsLookup() {
 // DISTINCT, although each group is now one row, so that SQLite plans all around it as before and
 // returns the groups in the same order.
 func (f *Fragment) rewriteGroups() bool {
-	f.output, f.replaced = &tree.Source{Alias: "columns"}, map[*tree.Expr]*tree.Expr{}
-	s := *f.query.Select
-	s.From, s.Where, s.GroupBy = f.output, nil, nil
+	f.output = &tree.Source{Alias: "columns"}
+	var keys []*tree.Expr
+	if f.sets != nil {
+		keys = append(keys, f.addOutput(types.Int8))
+	}
 	for i, key := range f.keys {
-		if column := f.addOutput(key.Type); f.Kind == Groups {
-			s.GroupBy = append(s.GroupBy, column)
-		}
-		if key.Op == tree.OpColumn {
+		if keys = append(keys, f.addOutput(key.Type)); key.Op == tree.OpColumn && f.sets == nil {
 			f.output.Columns[i].NotNull = key.Source.Columns[key.Index].NotNull
 		}
 	}
-	r := replacer{Fragment: f, ok: true}
-	s.Results, s.DistinctOn, s.Having = r.list(s.Results), r.list(s.DistinctOn), r.expr(s.Having)
-	f.rewritten = *f.query
-	f.rewritten.Select, f.rewritten.Order = &s, r.order(f.query.Order)
-	return r.ok && f.Width() > 0
-}
-
-// replacer copies expressions over the table as expressions over the result.
-type replacer struct {
-	*Fragment
-	ok bool // nothing needed a single row of the table
-}
-
-func (r *replacer) list(list []*tree.Expr) []*tree.Expr {
-	list = slices.Clone(list)
-	for i, e := range list {
-		list[i] = r.expr(e)
+	var c *copier
+	c = newCopier(f.Source, func(e *tree.Expr) *tree.Expr {
+		column, ok := f.outputOf(e, len(keys))
+		c.ok = ok
+		return column
+	})
+	f.rewritten = *c.query(f.query)
+	s := f.rewritten.Select
+	if s.From, s.Where, s.Sets = f.output, nil, nil; f.Kind == Groups {
+		s.GroupBy = keys
 	}
-	return list
+	return c.ok && f.Width() > 0
 }
 
-func (r *replacer) order(list []tree.Order) []tree.Order {
-	list = slices.Clone(list)
-	for i := range list {
-		list[i].Expr = r.expr(list[i].Expr)
-	}
-	return list
-}
-
-func (r *replacer) expr(e *tree.Expr) *tree.Expr {
-	if e == nil || !r.ok {
-		return e
-	}
-	if r.replaced[e] == nil { // what is shared stays shared
-		r.replaced[e] = r.replace(e)
-	}
-	return r.replaced[e]
-}
-
-func (r *replacer) replace(e *tree.Expr) *tree.Expr {
+// outputOf returns what stands for an expression in the result, or nil if that has only its parts.
+// The aggregates begin at a column.
+func (f *Fragment) outputOf(e *tree.Expr, aggregatesAt int) (_ *tree.Expr, ok bool) {
 	same := func(other *tree.Expr) bool { return equal(e, other) }
-	if i := slices.IndexFunc(r.keys, same); i >= 0 && readsRow(e) {
-		return r.outputAt(i)
-	}
-	if e.Aggregate != nil && e.Window == nil {
-		if i := slices.IndexFunc(r.aggregates, same); i >= 0 {
-			return r.outputAt(len(r.keys) + i)
+	switch key := slices.IndexFunc(f.keys, same); {
+	case e.Op == tree.OpGroupKey && f.sets != nil:
+		return f.outputAt(1 + e.Index), true
+	case e.Op == tree.OpGrouping && f.sets != nil:
+		return f.grouping(e), true
+	case key >= 0 && f.sets == nil && readsRow(e):
+		return f.outputAt(key), true
+	case e.Aggregate != nil && e.Window == nil:
+		if i := slices.IndexFunc(f.aggregates, same); i >= 0 {
+			return f.outputAt(aggregatesAt + i), true
 		}
-		r.ok, r.aggregates = r.supportsAggregate(e), append(r.aggregates, e)
-		return r.addOutput(e.Type)
+		f.aggregates = append(f.aggregates, e)
+		return f.addOutput(e.Type), f.supportsAggregate(e)
 	}
-	isAmount := func(a *tree.Expr) bool { return a.Source == r.Source && is(a, columns.Amount) }
-	if e.Op == tree.OpColumn && e.Source == r.Source ||
-		e.Query != nil && reads(e.Query, r.Source) ||
-		// A native function gets a fraction as it is only from the column itself.
-		e.Func != nil && e.Func.Native != "" && e.Window == nil &&
-			slices.ContainsFunc(e.Args, isAmount) {
-		r.ok = false
-		return e
+	// A native function gets a fraction as it is only from the column itself.
+	isAmount := func(a *tree.Expr) bool { return a.Source == f.Source && is(a, columns.Amount) }
+	return nil, e.Func == nil || e.Func.Native == "" || e.Window != nil ||
+		!slices.ContainsFunc(e.Args, isAmount)
+}
+
+func integer(t types.Type, n int) *tree.Expr {
+	return &tree.Expr{Op: tree.OpConst, Type: t, Value: types.Int(int64(n))}
+}
+
+// conjunctionOf returns the AND of some conditions, or nil.
+func conjunctionOf(list []*tree.Expr) *tree.Expr {
+	if len(list) == 0 {
+		return nil
 	}
-	c := *e
-	c.Args = r.list(e.Args)
-	if a := e.Aggregate; a != nil {
-		c.Aggregate = &tree.Aggregate{
-			Distinct: a.Distinct, Order: r.order(a.Order), Filter: r.expr(a.Filter),
-			Currency: r.expr(a.Currency),
-		}
-	}
-	if e.Window != nil {
-		over := *e.Window
-		over.Partition, over.Order = r.list(over.Partition), r.order(over.Order)
-		c.Window = &over
-	}
-	return &c
+	return &tree.Expr{Op: tree.OpAnd, Type: types.Bool, Args: list}
 }
 
 // equal reports whether an expression equals a supported one.

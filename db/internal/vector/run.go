@@ -168,7 +168,11 @@ func (w *worker) scanBlocks() {
 	backward := false
 	switch w.Kind {
 	case Groups, Distinct:
-		w.sink = w.newGroups()
+		if w.sets != nil {
+			w.sink = w.newGroupingSets()
+		} else {
+			w.sink = w.newGroups(w.keys)
+		}
 	case Top:
 		// Times grow along the log, so the latest rows displace all others.
 		w.sink, backward = w.newTop(), w.query.Order[0].Descending

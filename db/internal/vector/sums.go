@@ -40,13 +40,13 @@ type sums struct {
 	current    *ids // the currencies of the chunk
 }
 
-// currencyOf returns the currency that an aggregate must check, or nil.
-func (w *worker) currencyOf(e *tree.Expr) *tree.Expr {
+// currencyOf returns the currency that an aggregate must check in groups by some keys, or nil.
+func (w *worker) currencyOf(e *tree.Expr, keys []*tree.Expr) *tree.Expr {
 	currency := e.Aggregate.Currency
 	if currency == nil || !is(currency, columns.Currency) {
 		return currency
 	}
-	for _, k := range w.keys {
+	for _, k := range keys {
 		if is(k, columns.Currency) {
 			return nil
 		}
@@ -67,12 +67,12 @@ func (w *worker) currencyOf(e *tree.Expr) *tree.Expr {
 	return nil
 }
 
-func (w *worker) newSums(e *tree.Expr) *sums {
+func (w *worker) newSums(e, currency *tree.Expr) *sums {
 	s := &sums{
 		w: w, f: e.Func, rests: map[uint32]numbers.Decimal{}, denominator: big.NewInt(1),
 		call: types.Call{Env: &w.env, Args: []types.Type{e.Args[0].Type}, Result: e.Type},
 	}
-	if currency := w.currencyOf(e); currency != nil {
+	if currency != nil {
 		s.currency, s.currencies = w.numbered(currency)
 		s.current = w.newIDs()
 	}
@@ -135,6 +135,9 @@ func (s *sums) amounts(factor int64) func([]row, *ids) {
 		plain := len(w.exact) == 0
 		for _, r := range rows {
 			t, u := &totals[groups[r]], units[r]*factor
+			if t.scale != scale && t.units == 0 {
+				t.scale = scale
+			}
 			sum := t.units + u
 			if t.scale != scale || (sum^t.units)&(sum^u) < 0 || u == -u && (u != 0 || !plain) {
 				s.addAmount(r, groups[r], factor)

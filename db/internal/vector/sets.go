@@ -1,0 +1,88 @@
+package vector
+
+import (
+	"slices"
+
+	"juno/db/internal/columns"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// setsMax bounds the grouping sets of a fragment, since each has its own groups.
+const setsMax = 16
+
+// groupingSets is the sink of ROLLUP, CUBE and GROUPING SETS. A row of its result has the number of
+// its set, all keys, of which those that the set lacks are NULL, and the aggregates.
+type groupingSets struct {
+	w    *worker
+	sets []*groups
+}
+
+func (w *worker) newGroupingSets() *groupingSets {
+	s := &groupingSets{w: w}
+	for _, set := range w.sets {
+		var keys []*tree.Expr
+		for _, i := range set {
+			keys = append(keys, w.keys[i])
+		}
+		s.sets = append(s.sets, w.newGroups(keys))
+	}
+	return s
+}
+
+func (s *groupingSets) needs(*columns.Summary) (set columns.Set, skip bool) {
+	for _, g := range s.sets {
+		set |= g.columns
+	}
+	return set, false
+}
+
+func (s *groupingSets) add(rows []row) {
+	for _, g := range s.sets {
+		g.add(rows)
+	}
+}
+
+func (s *groupingSets) merge(other sink) {
+	for i, g := range s.sets {
+		g.merge(other.(*groupingSets).sets[i])
+	}
+}
+
+func (s *groupingSets) result() (all Result) {
+	var results []Result
+	for _, g := range s.sets {
+		results = append(results, g.result())
+		all.Rows += g.count
+	}
+	own := make([]types.Value, s.w.Width())
+	all.Read = func(row int, into []types.Value) error {
+		n := 0
+		for ; row >= results[n].Rows; n++ {
+			row -= results[n].Rows
+		}
+		err, set := results[n].Read(row, own), s.w.sets[n]
+		clear(into)
+		into[0] = types.Int(int64(n))
+		for i, key := range set {
+			into[1+key] = own[i]
+		}
+		copy(into[1+len(s.w.keys):], own[len(set):])
+		return err
+	}
+	return all
+}
+
+// grouping returns GROUPING(…) as a CASE over the number of the set.
+func (f *Fragment) grouping(e *tree.Expr) *tree.Expr {
+	choice := &tree.Expr{Op: tree.OpSwitch, Type: e.Type, Args: []*tree.Expr{f.outputAt(0)}}
+	for n, set := range f.sets {
+		bits := 0
+		for _, key := range e.Args {
+			bits = bits<<1 | oneIf(!slices.Contains(set, key.Index))
+		}
+		choice.Args = append(choice.Args, integer(types.Int8, n), integer(e.Type, bits))
+	}
+	choice.Args = append(choice.Args, &tree.Expr{Op: tree.OpConst, Type: e.Type})
+	return choice
+}
