@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/vector"
+	"juno/internal/budget"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -60,12 +61,43 @@ func (a *answer) startAdaptively(args []juno.Arg) error {
 	if r.watcher = nil; !errors.Is(r.err, errUseColumns) {
 		return err
 	}
-	a.conn.reset(a.stmt)
-	a.stmt, r.err = nil, nil
-	if err := a.computeFragments(args); err != nil {
+	withRows := a.plan
+	a.abandonAttempt()
+	if err = a.computeFragments(args); err == nil {
+		err = a.startProgram(args)
+	}
+	if err == nil || r.results == nil || !lacksMemory(a.translate(err)) {
 		return err
 	}
+	a.abandonAttempt() // a scan of rows keeps no groups in memory
+	r.closeColumns()
+	a.plan = withRows
 	return a.startProgram(args)
+}
+
+// abandonAttempt ends a program that has returned no row.
+func (a *answer) abandonAttempt() {
+	if a.stmt != nil {
+		a.run.closing = true
+		a.conn.reset(a.stmt)
+	}
+	a.stmt, a.run.err, a.run.closing = nil, nil, false
+}
+
+func lacksMemory(err error) bool {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	return ok && q.Code == budget.StateOutOfMemory || errors.Is(err, juno.ErrBusy)
+}
+
+// closeColumns releases the results of fragments.
+func (r *run) closeColumns() {
+	for _, s := range r.scans {
+		s.Close()
+	}
+	for _, result := range r.results {
+		r.drop(result.Bytes)
+	}
+	r.columnUse = columnUse{}
 }
 
 // watch is told that a cursor has read a row, or with opening is about to read its first. It
@@ -147,12 +179,12 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 		if r.err = nil; err != nil { // the scan of rows will meet it again, if it matters
 			continue
 		}
+		r.results, host.BytesMax = append(r.results, result), host.BytesMax-result.Bytes
 		t := resultTable(f)
 		if err := a.conn.provideTable(t); err != nil {
 			return err
 		}
-		f.Replace(t.name, len(r.results))
-		r.results, host.BytesMax = append(r.results, result), host.BytesMax-result.Bytes
+		f.Replace(t.name, len(r.results)-1)
 	}
 	if err := r.tick(); err != nil || r.results == nil {
 		return err

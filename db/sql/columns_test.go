@@ -115,6 +115,26 @@ func TestColumnsYieldToMemoryLimit(t *testing.T) {
 	}
 }
 
+// The groups fit, but then leave too little for the rest of the statement.
+func TestColumnsLeaveMemoryToTheRest(t *testing.T) {
+	on, off := newBlockLedger(2, 50).engines(t, Options{RunningMax: 1})
+	q := juno.Query{Text: "SELECT length(repeat('x', 500000 + max(op))) FROM transfers " +
+		"WHERE memo <> ''" + strings.Repeat(" AND memo <> 'x'", 100)}
+	fellBack := false
+	for bytes := int64(2 << 20); bytes < 8<<20; bytes += 512 << 10 {
+		on.options.MemoryBytesMax, off.options.MemoryBytesMax = bytes, bytes
+		want, _, err := observe(t, off, q)
+		if got, used, _ := observe(t, on, q); err == nil && got != want {
+			t.Errorf("%d bytes: %s", bytes, got)
+		} else if err == nil && !used {
+			fellBack = true
+		}
+	}
+	if !fellBack {
+		t.Error("no limit lies between the needs of rows and of columns")
+	}
+}
+
 func TestColumnWorkersKeepToClientsShare(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(4))
 	l := newBlockLedger(2, 200)

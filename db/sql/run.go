@@ -137,11 +137,9 @@ func (r *run) release(v *openView) { v.uses-- }
 
 // close closes all views. SQLite has closed all cursors before.
 func (r *run) close() {
-	for _, s := range r.scans {
-		s.Close()
-	}
+	r.closeColumns()
 	for _, v := range r.views {
 		v.Close()
 	}
-	r.views, r.columnUse = nil, columnUse{}
+	r.views = nil
 }

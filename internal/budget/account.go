@@ -170,6 +170,9 @@ func (a *Account) Spare() bool {
 		(a.client == nil || a.client.bytes < clientBytesMax()/4)
 }
 
+// StateOutOfMemory is the SQLSTATE of a statement that needs more than one may have.
+const StateOutOfMemory = "53200"
+
 // Refusal returns why memory was refused last: a *juno.QueryError if the statement needs too much,
 // juno.ErrBusy if others have it.
 func (a *Account) Refusal() error {
@@ -184,7 +187,7 @@ func (a *Account) refusal() error {
 			juno.ErrBusy, a.shared>>20)
 	}
 	return &juno.QueryError{
-		Code:   "53200",
+		Code:   StateOutOfMemory,
 		Offset: -1, Hint: "fewer rows to sort or group need less",
 		Message: fmt.Sprintf("the statement needs more memory than the %d MiB that one may take",
 			a.bytesMax>>20),
