@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	dbm "github.com/cometbft/cometbft-db"
 	"github.com/cometbft/cometbft/abci/example/kvstore"
 	"github.com/cometbft/cometbft/config"
 	"github.com/cometbft/cometbft/libs/log"
@@ -87,7 +88,7 @@ func startValidator(
 ) (*validator, error) {
 	app := kvstore.NewPersistentApplication(filepath.Join(c.RootDir, config.DefaultDataDir))
 	n, err := node.NewNode(c, signer, key, proxy.NewConnSyncLocalClientCreator(app),
-		func() (*types.GenesisDoc, error) { return genesis, nil }, config.DefaultDBProvider,
+		func() (*types.GenesisDoc, error) { return genesis, nil }, openStore,
 		node.DefaultMetricsProvider(c.Instrumentation), log.NewNopLogger())
 	if err != nil {
 		return nil, err
@@ -97,6 +98,17 @@ func startValidator(
 		return nil, err
 	}
 	return v, n.Start()
+}
+
+// lasting is a store that stays open until the process ends. CometBFT does not wait for its gossip
+// goroutines when a node stops, and they panic on a closed store.
+type lasting struct{ dbm.DB }
+
+func (lasting) Close() error { return nil }
+
+func openStore(c *config.DBContext) (dbm.DB, error) {
+	store, err := config.DefaultDBProvider(c)
+	return lasting{store}, err
 }
 
 // warm sends one transaction to each validator: then all of them are connected and agree. A

@@ -71,6 +71,7 @@ func (s settings) measurePaired(dir string) (err error) {
 		}
 		slices.Reverse(commands)
 	}
+	page.Runs = page.Runs[:len(commands)] // those of one turn
 	if page.Results, err = joinTurns(page.Results); err != nil {
 		return err
 	}
