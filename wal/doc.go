@@ -129,8 +129,8 @@
 // The first batch of a segment holds the newest state record of each kind, so the last segment
 // alone tells the state.
 //
-// A segment that is full is sealed by an index and a summary after the last batch, and ends
-// there:
+// A segment that is full, or long when the log is closed, is sealed by an index and a summary after
+// the last batch, and ends there:
 //
 //	index   0 1 0xEA
 //	        1 4 length of the body

@@ -558,3 +558,26 @@ func TestLargeBatch(t *testing.T) {
 	}
 	must(t, l.Close())
 }
+
+func TestCloseSealsLongSegment(t *testing.T) {
+	for bytes, want := range map[int]int{sealOnCloseBytes / 2: 1, sealOnCloseBytes: 2} {
+		mem := vfs.NewMem()
+		o := testOptions(mem)
+		o.SegmentBytes = SegmentBytesDefault
+		l, m := mustCreate(t, o), &model{start: testStart()}
+		b := &Batch{Entries: make([]juno.Entry, bytes>>16)}
+		for i := range b.Entries {
+			b.Entries[i] = noop(juno.Index(i + 1))
+			b.Entries[i].Payload = make([]byte, 1<<16)
+		}
+		must(t, l.Append(b))
+		must(t, l.Close())
+		o.FS = mem.CrashClone(0)
+		l, err := Open(o)
+		must(t, err)
+		if n, s := len(l.view.Load().segments), m.after(b).differs(l); n != want || s != "" {
+			t.Errorf("%d bytes: got %d segments, want %d; %s", bytes, n, want, s)
+		}
+		must(t, l.Close())
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 
 	"juno"
+	"juno/vfs"
 )
 
 // began is a segment that was just created, and what the writer needs to go on in it.
@@ -235,9 +236,25 @@ func (l *Log) closeFiles() error {
 	return err
 }
 
+// sealOnCloseBytes is from what length on Close seals the last segment: Open reads all of a segment
+// that is not sealed.
+const sealOnCloseBytes = 4 << 20
+
 func (l *Log) closeClean() error {
 	if err := l.MarkDurable(); err != nil {
 		return err
+	}
+	if l.encoder.end-l.firstBatchEnd >= sealOnCloseBytes {
+		err := l.roll(l.view.Load().last().header.oldest)
+		if errors.Is(err, vfs.ErrNoSpace) {
+			return nil // all batches are durable, and Open removes what follows them
+		}
+		if err != nil {
+			return l.fail(err)
+		}
+		if err := l.MarkDurable(); err != nil {
+			return err
+		}
 	}
 	if l.allocated == l.encoder.end {
 		return nil
