@@ -156,6 +156,19 @@ func TestPrefixesKeepRows(t *testing.T) {
 	if found < 150 {
 		t.Errorf("%d queries had rows", found)
 	}
+	const patterns = "(SELECT 'a%' AS p UNION ALL SELECT 'nobody%' UNION ALL SELECT NULL) "
+	for _, from := range []string{
+		patterns + "JOIN accounts ON @ LIKE p",
+		patterns + "LEFT JOIN accounts ON @ LIKE p",
+		patterns + "FULL JOIN accounts ON @ LIKE p",
+		patterns + "LEFT JOIN accounts ON name < p WHERE @ LIKE '1%' OR name IS NULL",
+		patterns + ", (SELECT name FROM accounts ORDER BY name LIMIT 30) WHERE @ LIKE p",
+		patterns + ", accounts WHERE NOT @ LIKE p AND @ LIKE 'k%' AND @ GLOB 'k1*'",
+	} {
+		text := "SELECT p, name FROM " + from + " ORDER BY 1, 2"
+		checkSame(t, e, strings.ReplaceAll(text, "@", "name"),
+			strings.ReplaceAll(text, "@", "(name || '')"))
+	}
 }
 
 func TestPrefixesNarrowScans(t *testing.T) {
