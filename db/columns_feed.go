@@ -44,7 +44,7 @@ func (c *columnBlocks) executed(e *juno.Entry, r *juno.Result, ops []state.Op) {
 		return
 	}
 	start := binary.LittleEndian.AppendUint64(c.feed.staged, uint64(e.Index))
-	if isVerb {
+	if isVerb && len(start) < feedBytesMax/2 { // a batch may have any number of long memos
 		b := binary.AppendUvarint(start, uint64(len(ops)))
 		b = binary.LittleEndian.AppendUint64(b, uint64(e.Time))
 		b = appendText(appendText(b, (*c.l.signers.Load())[command.Key]), ops[0].Memo)

@@ -198,17 +198,24 @@ func TestBlocksLeaveTheStoreItsSpace(t *testing.T) {
 
 func TestFeedIsBounded(t *testing.T) {
 	w, l, _ := paidLedger(t, func(o *Options) { o.blockEntries = columns.BlockEntriesMax })
-	for i := range 3 * feedBytesMax / 2 / 60_000 {
+	const perBatch = 5 * feedBytesMax / 4 / 60_000
+	for i := range 2 * perBatch {
 		text := fmt.Sprint(strings.Repeat("m", 60_000), i, "##CODEtransfer(hot->a1, 1%1)")
-		if r := mustApply(t, l, w.command(juno.LanguageHoplite, text)); r[0] != accepted {
-			t.Fatal(r)
+		w.command(juno.LanguageHoplite, text)
+	}
+	for entries := range slices.Chunk(w.log.entries[l.Applied():], perBatch) {
+		if r := mustApply(t, l, entries...); r[0] != accepted {
+			t.Fatal(r[0])
 		}
 	}
 	if m := l.columns.feed.shared; len(m.records) > feedBytesMax || m.from == 1 {
 		t.Errorf("the feed has %d bytes from entry %d on", len(m.records), m.from)
 	}
-	checkColumns(t, l, l.Applied(), sql.Range{From: 1, To: 105})
 	checkColumns(t, l, l.Applied(), sql.Range{From: l.Applied() - 2, To: l.Applied() + 1})
+	if got := query(t, mustEngine(t, l), "SELECT count(*) FROM transfers"); got[0] !=
+		fmt.Sprint(91+2*perBatch) {
+		t.Errorf("%s transfers", got)
+	}
 }
 
 // forgingLog adds a transfer to the first block.

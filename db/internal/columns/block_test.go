@@ -140,19 +140,45 @@ func FuzzBlock(f *testing.F) {
 		if read := new(names); read.push(data) == nil {
 			read.index()
 		}
-		data = withChecksums(slices.Clone(data))
-		b, _, err := parseHeader(data)
-		if err != nil || int(b.size) > len(data) ||
-			max(b.statements, b.transfers, b.postings, b.storedPostings) > 1000 {
-			return
-		}
-		b.data = data
-		for _, table := range []Table{Transfers, Postings} {
-			if d := (decoder{names: n, table: table}); d.decode(b, allColumns) == nil {
-				appendRows(nil, &d.batch, func(c Column) Dictionary { return n.dictionary(c) })
-			}
-		}
+		readForged(data, n)
 	})
+}
+
+// readForged reads all rows of what some bytes are with valid checksums, and returns their number.
+func readForged(data []byte, n *names) (rows int) {
+	data = withChecksums(slices.Clone(data))
+	b, _, err := parseHeader(data)
+	if err != nil || int(b.size) > len(data) ||
+		max(b.statements, b.transfers, b.postings, b.storedPostings) > 1000 {
+		return 0
+	}
+	b.data = data
+	for _, table := range []Table{Transfers, Postings} {
+		if d := (decoder{names: n, table: table}); d.decode(b, allColumns) == nil {
+			rows += len(appendRows(nil, &d.batch, func(c Column) Dictionary {
+				return n.dictionary(c)
+			}))
+		}
+	}
+	return rows
+}
+
+func TestForgedBlocksAreReadOrRefused(t *testing.T) {
+	fsys := vfs.NewMem()
+	s := built(t, fsys, &testLog{first: 1, end: 8}, 7)
+	data := []byte(filesOf(t, fsys)[s.blocks[0].file])
+	whole, refused := readForged(data, s.names), 0
+	for i := range data {
+		for _, bit := range []byte{1, 128} {
+			if data[i] ^= bit; readForged(data, s.names) < whole {
+				refused++
+			}
+			data[i] ^= bit
+		}
+	}
+	if whole != 18 || refused < len(data)/2 {
+		t.Errorf("%d rows; %d of %d forgeries were refused", whole, refused, 2*len(data))
+	}
 }
 
 // withChecksums corrects the checksums of a block, as far as it is one.
