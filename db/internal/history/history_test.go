@@ -2,6 +2,7 @@ package history
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -94,32 +95,36 @@ func (m *memory) crash(rng *rand.Rand) {
 // log is the changes of each entry; those of the first are the base.
 type log [][]Change
 
-func (l log) keys() (all []string) {
-	for _, c := range l.sorted(0, juno.Index(len(l))) {
-		all = append(all, string(c.Key))
+func (l log) keys() []string {
+	all := map[string]bool{}
+	for _, c := range slices.Concat(l...) {
+		all[string(c.Key)] = true
 	}
-	return slices.Compact(all)
+	return slices.Sorted(maps.Keys(all))
 }
 
 func (l log) sorted(from, upto juno.Index) []Change {
 	all := slices.DeleteFunc(slices.Concat(l...), func(c Change) bool {
 		return c.Index < from || c.Index > upto
 	})
-	slices.SortStableFunc(all, func(a, b Change) int { return bytes.Compare(a.Key, b.Key) })
+	slices.SortFunc(all, func(a, b Change) int {
+		return cmp.Or(bytes.Compare(a.Key, b.Key), cmp.Compare(a.Index, b.Index))
+	})
 	return all
 }
 
-func (l log) state(prefix, start string, at juno.Index) (all []Change) {
-	for _, c := range l.sorted(0, at) {
-		if !strings.HasPrefix(string(c.Key), prefix) || string(c.Key) < start {
-			continue
+func (l log) state(prefix, start string, at juno.Index) []Change {
+	newest := map[string]Change{}
+	for _, changes := range l {
+		for _, c := range changes {
+			if c.Index <= at && bytes.HasPrefix(c.Key, []byte(prefix)) && string(c.Key) >= start {
+				newest[string(c.Key)] = c
+			}
 		}
-		if len(all) > 0 && bytes.Equal(all[len(all)-1].Key, c.Key) {
-			all = all[:len(all)-1]
-		}
-		all = append(all, c)
 	}
-	return all
+	return slices.SortedFunc(maps.Values(newest), func(a, b Change) int {
+		return bytes.Compare(a.Key, b.Key)
+	})
 }
 
 // randomLog has a busy key, keys that are prefixes of others, and accounts that rest for long.
@@ -321,6 +326,20 @@ func TestReadsDoNotGrowWithHistory(t *testing.T) {
 	long, longResting := gets(10_000)
 	if long > 3*short || longResting > 3*shortResting {
 		t.Errorf("%d and %d reads become %d and %d", short, shortResting, long, longResting)
+	}
+}
+
+func TestStateSkipsTheChangesOfABusyKey(t *testing.T) {
+	const entries = 3000
+	l, m := make(log, entries+1), newMemory(t)
+	for i := range l {
+		l[i] = []Change{{[]byte("bhub\x00X"), juno.Index(i), []byte("value")}}
+	}
+	h := filled(t, m, l, entries)
+	m.gets = 0
+	all, err := read(h.State(nil, nil, entries/2))
+	if err != nil || len(all) != 1 || all[0].Index != entries/2 || m.gets > 12 {
+		t.Errorf("%v, %v, after %d reads", all, err, m.gets)
 	}
 }
 

@@ -53,6 +53,16 @@ func (r *pageReader) nextChange() bool {
 	return true
 }
 
+// skipTo goes on to the last change of the run that is not after an entry.
+func (r *pageReader) skipTo(at juno.Index) {
+	for len(r.run) > 0 {
+		distance, _ := cutUvarint(r.run)
+		if distance > uint64(at-r.Index) || !r.nextChange() {
+			return
+		}
+	}
+}
+
 func (r *pageReader) fail() bool {
 	r.rest, r.run, r.malformed = nil, nil, true
 	return false

@@ -130,6 +130,9 @@ func (c *tableCursor) next() (_ *Change, err error) {
 		switch {
 		case r.nextChange():
 			if r.Index >= c.from && r.Index <= c.upto {
+				if c.newest {
+					r.skipTo(c.upto)
+				}
 				return &r.Change, nil
 			}
 		case r.nextRun():
@@ -171,9 +174,30 @@ func (c *tableCursor) nextPage() (err error) {
 	if c.ended = c.passed(&c.current.fences[c.page]); c.ended {
 		return nil
 	}
+	if err := c.skipPages(); err != nil {
+		return err
+	}
 	page, err := c.t.record(c.block+1, c.page+1)
 	c.reader.reset(page, c.t.first)
 	return err
+}
+
+// skipPages passes over the pages that have nothing but unwanted changes of one busy key.
+func (c *tableCursor) skipPages() (err error) {
+	f, at := &c.current.fences[c.page], c.upto
+	if f.index > at {
+		at = ^juno.Index(0)
+	} else if !c.newest {
+		return nil
+	}
+	if block := c.root.find(f.key, at); block > c.block {
+		if c.current, err = c.t.index(&c.root.blocks[block], block+1); err != nil {
+			return err
+		}
+		c.block, c.page = block, 0
+	}
+	c.page = max(c.current.find(f.key, at), c.page)
+	return nil
 }
 
 // passed reports whether all changes from a fence on are after those of the scan.
