@@ -9,6 +9,7 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/internal/derived"
+	"juno/internal/pending"
 	"juno/internal/sql/settings"
 )
 
@@ -76,5 +77,12 @@ func TestQueriesOverBlocks(t *testing.T) {
 		if !slices.Equal(got, want) || len(want) == 0 || blocks.scans != 1 {
 			t.Errorf("%s: %d scans by column\n got %q\nwant %q", text, blocks.scans, got, want)
 		}
+	}
+	// The uncommitted entry of a transaction is in no block.
+	const pay = `Post debit "plain" 70000 USD, credit "income" 70000 USD`
+	q := juno.Query{Text: "SELECT (SELECT count(*) FROM postings WHERE amount = 70000), side " +
+		"FROM postings WHERE currency = 'USD' ORDER BY -amount, 2 LIMIT 2"}
+	if got, _ := answerOf(t, engines[0], pending.Attach(q, "alice", pay)); got != "2|C|\n2|D|\n" {
+		t.Errorf("with uncommitted writes: %q", got)
 	}
 }

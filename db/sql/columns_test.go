@@ -53,6 +53,23 @@ func TestWhenColumnsAreUsed(t *testing.T) {
 	}
 }
 
+func TestManyGroupsOverColumns(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(3))
+	l := newBlockLedger(2, 1200)
+	l.blockRowsMax = 300
+	on, off := l.engines(t, Options{})
+	for _, text := range []string{
+		"SELECT memo || op, date, currency, count(*), sum(amount) FROM postings GROUP BY 1, 2, 3",
+		"SELECT date, count(DISTINCT account), count(DISTINCT amount) FROM postings GROUP BY 1",
+		"SELECT DISTINCT date, account FROM postings",
+	} {
+		want, _, _ := observe(t, off, juno.Query{Text: text})
+		if got, used, _ := observe(t, on, juno.Query{Text: text}); got != want || !used {
+			t.Errorf("%s: columns used: %v\n%.200s\nwant %.200s", text, used, got, want)
+		}
+	}
+}
+
 func TestExplainShowsColumns(t *testing.T) {
 	on, off := newBlockLedger(2, 20).engines(t, Options{})
 	for text, want := range map[string]string{

@@ -68,6 +68,18 @@ func (c *counts) result(group uint32) (types.Value, error) {
 	return types.Int(c.counts[group]), nil
 }
 
+// termCounts is count(*) beside a sum that has a term for every row.
+type termCounts struct{ of *sums }
+
+func (termCounts) grow(int)              {}
+func (termCounts) add([]row, *ids)       {}
+func (termCounts) merge(state, []uint32) {}
+func (termCounts) finish()               {}
+
+func (c termCounts) result(group uint32) (types.Value, error) {
+	return types.Int(c.of.totals[group].count), nil
+}
+
 // distinctCounts is the state of count(DISTINCT x).
 type distinctCounts struct {
 	counts
@@ -111,14 +123,8 @@ func (d *distinctCounts) merge(other state, to []uint32) {
 			d.note(uint32(value), to[bits.TrailingZeros64(mask)])
 		}
 	}
-	seen := &other.(*distinctCounts).seen
-	for value, p := range seen.near {
-		if p.number != 0 {
-			d.note(uint32(value), to[p.right])
-		}
-	}
-	for pair := range seen.far { // order: only counts follow from it
-		d.note(uint32(pair>>32), to[uint32(pair)])
+	for value, group := range other.(*distinctCounts).seen.all() {
+		d.note(value, to[group])
 	}
 }
 

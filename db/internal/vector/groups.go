@@ -11,43 +11,6 @@ import (
 	"juno/internal/sql/types"
 )
 
-// pairs numbers pairs of numbers from 0, in the order in which it meets them. The first partner of
-// each left number is in an array, since it is often the only one.
-type pairs struct {
-	near  []partner
-	far   map[uint64]uint32
-	count uint32
-}
-
-type partner struct{ right, number uint32 } // the number plus one
-
-func (p *pairs) number(w *worker, left, right uint32) uint32 {
-	if int(left) < len(p.near) {
-		if near := p.near[left]; near.right == right && near.number != 0 {
-			return near.number - 1
-		}
-	}
-	return p.find(w, left, right)
-}
-
-func (p *pairs) find(w *worker, left, right uint32) uint32 {
-	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
-		p.count++
-		p.near[left] = partner{right, p.count}
-		return p.count - 1
-	}
-	key := uint64(left)<<32 | uint64(right)
-	n, ok := p.far[key]
-	if !ok {
-		if w.take(entryBytes); p.far == nil {
-			p.far = map[uint64]uint32{}
-		}
-		n, p.far[key] = p.count, p.count
-		p.count++
-	}
-	return n
-}
-
 // key is an expression of GROUP BY.
 type key struct {
 	number  numbering
@@ -102,11 +65,29 @@ func (w *worker) newGroups(keys []*tree.Expr) *groups {
 		g.columns |= uses(currency)
 		g.aggregates = append(g.aggregates, a)
 	}
+	g.shareCounts()
 	if len(g.keys) == 0 { // there is one group even without rows
 		g.count = 1
 		g.grow()
 	}
 	return g
+}
+
+// shareCounts lets count(*) read the number of terms of a sum(amount), if there is one.
+func (g *groups) shareCounts() {
+	calls := g.w.aggregates
+	sum := -1
+	for i, e := range calls {
+		if _, ok := g.aggregates[i].state.(*sums); ok && e.Aggregate.Filter == nil &&
+			is(e.Args[0], columns.Amount) {
+			sum = i
+		}
+	}
+	for i, e := range calls {
+		if sum >= 0 && len(e.Args) == 0 && e.Aggregate.Filter == nil {
+			g.aggregates[i].state = termCounts{g.aggregates[sum].state.(*sums)}
+		}
+	}
 }
 
 func (g *groups) grow() {
@@ -204,9 +185,48 @@ type sorted struct {
 	low, group uint32
 }
 
+// presortMax bounds the groups for which presorted may double the memory.
+const presortMax = 1 << 18
+
+// presorted is a radix sort by high and low. It returns one of its two slices.
+func presorted(list, spare []sorted) []sorted {
+	var differing sorted
+	for _, s := range list {
+		differing.high |= s.high ^ list[0].high
+		differing.low |= s.low ^ list[0].low
+	}
+	for shift := 0; shift < 96; shift += 8 {
+		digit := func(s sorted) byte {
+			if shift < 32 {
+				return byte(s.low >> shift)
+			}
+			return byte(s.high >> (shift - 32))
+		}
+		if digit(differing) == 0 {
+			continue
+		}
+		var starts [257]int
+		for _, s := range list {
+			starts[1+int(digit(s))]++
+		}
+		for i := range 256 {
+			starts[i+1] += starts[i]
+		}
+		for _, s := range list {
+			spare[starts[digit(s)]] = s
+			starts[digit(s)]++
+		}
+		list, spare = spare, list
+	}
+	return list
+}
+
 func (g *groups) result() Result {
 	for _, a := range g.aggregates {
 		a.finish()
+	}
+	for i := range g.keys {
+		g.keys[i].groups.release(g.w)
 	}
 	order := grown[sorted](g.w, nil, g.count)
 	for i := range order {
@@ -218,6 +238,9 @@ func (g *groups) result() Result {
 			order[i].high = binary.BigEndian.Uint64(prefix[:])
 			order[i].low = binary.BigEndian.Uint32(prefix[8:])
 		}
+	}
+	if len(order) >= chunkRows && len(order) <= presortMax {
+		order = presorted(order, grown[sorted](g.w, nil, len(order)))
 	}
 	slices.SortFunc(order, g.compare)
 	return Result{Rows: g.count, Read: func(row int, into []types.Value) (err error) {

@@ -150,7 +150,8 @@ func grown[T any](w *worker, s []T, n int) []T {
 	if n <= cap(s) {
 		return s[:max(n, len(s))]
 	}
-	size := max(n, cap(s)+cap(s)/2, 16)
+	const large = 1 << 18 // from where memory matters more than copies
+	size := max(n, cap(s)+min(cap(s), max(large, cap(s)/4)), 16)
 	w.take((size - cap(s)) * int(unsafe.Sizeof(*new(T))))
 	larger := make([]T, n, size)
 	copy(larger, s)

@@ -1,0 +1,96 @@
+package vector
+
+import (
+	"iter"
+	"math/bits"
+	"unsafe"
+)
+
+// pairs numbers pairs of numbers from 0, in the order in which it meets them.
+type pairs struct {
+	// near has the first partner of each left number, which is often the only one.
+	near []partner
+	// far has the others, in a hash table with linear probing. A map would take twice the memory.
+	far             []pair
+	count, farCount uint32
+}
+
+type partner struct{ right, number uint32 } // the number plus one
+
+type pair struct {
+	left uint32
+	partner
+}
+
+func (p *pairs) number(w *worker, left, right uint32) uint32 {
+	if int(left) < len(p.near) {
+		if near := p.near[left]; near.right == right && near.number != 0 {
+			return near.number - 1
+		}
+	}
+	return p.find(w, left, right)
+}
+
+func (p *pairs) find(w *worker, left, right uint32) uint32 {
+	if p.near = grown(w, p.near, int(left)+1); p.near[left].number == 0 {
+		p.count++
+		p.near[left] = partner{right, p.count}
+		return p.count - 1
+	}
+	if 4*int(p.farCount) >= 3*len(p.far) {
+		old := p.far
+		size := max(len(old)+len(old)/2, 64)
+		w.take((size - len(old)) * int(unsafe.Sizeof(pair{})))
+		p.far = make([]pair, size)
+		for _, o := range old {
+			if o.number != 0 {
+				*p.slot(o.left, o.right) = o
+			}
+		}
+	}
+	slot := p.slot(left, right)
+	if slot.number == 0 {
+		p.count, p.farCount = p.count+1, p.farCount+1
+		*slot = pair{left, partner{right, p.count}}
+	}
+	return slot.number - 1
+}
+
+// slot returns where a pair is in far, or else where it belongs.
+func (p *pairs) slot(left, right uint32) *pair {
+	const golden = 0x9e3779b97f4a7c15
+	hash := (uint64(left)<<32 | uint64(right)) * golden
+	i, _ := bits.Mul64((hash^hash>>32)*golden, uint64(len(p.far)))
+	for {
+		if s := &p.far[i]; s.number == 0 || s.left == left && s.right == right {
+			return s
+		}
+		if i++; i == uint64(len(p.far)) {
+			i = 0
+		}
+	}
+}
+
+// all yields the pairs. Those in far come in steps of a prime, since to add them to another table
+// in the order of their hashes would fill it from one end, and so take quadratic time.
+func (p *pairs) all() iter.Seq2[uint32, uint32] {
+	const step = 2654435761 // above every length
+	return func(yield func(left, right uint32) bool) {
+		for left, s := range p.near {
+			if s.number != 0 && !yield(uint32(left), s.right) {
+				return
+			}
+		}
+		for i := range uint64(len(p.far)) {
+			if s := p.far[i*step%uint64(len(p.far))]; s.number != 0 && !yield(s.left, s.right) {
+				return
+			}
+		}
+	}
+}
+
+// release gives the memory back.
+func (p *pairs) release(w *worker) {
+	w.take(-cap(p.near)*int(unsafe.Sizeof(partner{})) - len(p.far)*int(unsafe.Sizeof(pair{})))
+	*p = pairs{}
+}
