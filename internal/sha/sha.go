@@ -57,9 +57,7 @@ func blocksOf(bytes int) int { return (bytes+lengthBytes)/sha256.BlockSize + 1 }
 // pad fills a message of zeros as FIPS 180-4, section 5.1.1 says, and returns its blocks.
 func pad(message *padded, prefix, body []byte) (blocks int) {
 	n := len(prefix) + len(body)
-	for i, c := range prefix { // few or none
-		message[i] = c
-	}
+	copy(message[:], prefix)
 	copy(message[len(prefix):], body)
 	message[n], blocks = 0x80, blocksOf(n)
 	binary.BigEndian.PutUint64(message[blocks*sha256.BlockSize-lengthBytes:], 8*uint64(n))
