@@ -2,6 +2,7 @@ package db
 
 import (
 	"os"
+	"slices"
 
 	"juno/vfs"
 )
@@ -20,19 +21,28 @@ const (
 // Badger wants a value that is not cut into chunks to fit a transaction.
 const _ = uint(largeMemTableBytes*15/100 - valueBytesMax)
 
-// memTableFor returns the size of the tables in memory for the store in a directory.
-func memTableFor(dir string, cacheBytes int) int64 {
+// memTableFor returns the size of the tables in memory that goes with a cache.
+func memTableFor(cacheBytes int) int64 {
 	if cacheBytes >= largeMemTablesFrom {
 		return largeMemTableBytes
 	}
-	// Badger ends the process if the file of a table that a crash has left does not fit. It creates
-	// such a file with twice the size of the table.
-	paths, _ := filesOf(vfs.OS{}, dir, memTableSuffix) // opening the store reports an error
-	for _, path := range paths {
-		info, err := os.Stat(path)
-		if err == nil && info.Size() != 2*smallMemTableBytes {
-			return largeMemTableBytes
-		}
-	}
 	return smallMemTableBytes
+}
+
+// flushLargeMemTables opens and closes a store with large memtables if a crash may have left one
+// of them: badger ends the process if the file of a memtable does not fit. It creates such a file
+// with twice the size of the table.
+func flushLargeMemTables(o *Options) error {
+	paths, _ := filesOf(vfs.OS{}, o.Dir, memTableSuffix) // opening the store reports an error
+	if o.memTableBytes != smallMemTableBytes || !slices.ContainsFunc(paths, func(path string) bool {
+		info, err := os.Stat(path)
+		return err == nil && info.Size() != 2*smallMemTableBytes
+	}) {
+		return nil
+	}
+	s, err := openStore(o.Dir, largeMemTableBytes, o.FreeBytes)
+	if err != nil {
+		return err
+	}
+	return s.close()
 }

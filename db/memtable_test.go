@@ -1,30 +1,27 @@
 package db
 
-import (
-	"os"
-	"path/filepath"
-	"testing"
-)
+import "testing"
 
-func TestMemTableSize(t *testing.T) {
-	for _, c := range []struct{ cache, left, want int64 }{
-		{largeMemTablesFrom, 0, largeMemTableBytes},
-		{largeMemTablesFrom - 1, 0, smallMemTableBytes},
-		{largeMemTablesFrom - 1, 2 * smallMemTableBytes, smallMemTableBytes},
-		{largeMemTablesFrom - 1, 2 * largeMemTableBytes, largeMemTableBytes},
-		{largeMemTablesFrom - 1, 100, largeMemTableBytes},
-	} {
-		dir := t.TempDir()
-		if name := filepath.Join(dir, "00001"+memTableSuffix); c.left > 0 {
-			if err := os.WriteFile(name, nil, 0o600); err != nil {
-				t.Fatal(err)
-			}
-			if err := os.Truncate(name, c.left); err != nil {
-				t.Fatal(err)
-			}
-		}
-		if got := memTableFor(dir, int(c.cache)); got != c.want {
-			t.Errorf("%+v: got %d", c, got)
-		}
+// The node is killed with more in its large memtable than a small one takes, and comes back with a
+// smaller cache.
+func TestLargeMemTableIsFlushed(t *testing.T) {
+	w := newWriter()
+	o := w.options(t.TempDir())
+	o.memTableBytes, o.CacheBytes = 0, largeMemTablesFrom
+	l := mustOpen(t, o)
+	var records []record
+	for i := range 8 {
+		records = append(records, record{numberedKey(i), make([]byte, smallMemTableBytes/4), 1})
+	}
+	if err := l.store.write(records); err != nil || l.store.memTable != largeMemTableBytes {
+		t.Fatalf("memtables of %d bytes: %v", l.store.memTable, err)
+	}
+	killed := t.TempDir()
+	copyFiles(t, o.Dir, killed)
+	o.Dir, o.CacheBytes = killed, largeMemTablesFrom-1
+	s := mustOpen(t, o).store
+	value, _, err := s.get(numberedKey(7), 1)
+	if len(value) != smallMemTableBytes/4 || s.memTable != smallMemTableBytes {
+		t.Errorf("got %d bytes, %v, with memtables of %d", len(value), err, s.memTable)
 	}
 }

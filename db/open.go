@@ -24,6 +24,9 @@ func Open(o Options) (*Ledger, error) {
 	if err := o.Genesis.Check(); err != nil {
 		return nil, err
 	}
+	if err := flushLargeMemTables(&o); err != nil {
+		return nil, err
+	}
 	s, err := openStore(o.Dir, o.memTableBytes, o.FreeBytes)
 	if err != nil {
 		return nil, err
@@ -70,7 +73,7 @@ func withDefaults(o Options) Options {
 		o.blockEntries = columns.BlockEntries()
 	}
 	if o.memTableBytes == 0 {
-		o.memTableBytes = memTableFor(o.Dir, o.CacheBytes)
+		o.memTableBytes = memTableFor(o.CacheBytes)
 	}
 	return o
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"juno/datadir"
 	"juno/vfs"
 )
 
@@ -33,6 +34,7 @@ func TestDeprecatedReadSettings(t *testing.T) {
 	})
 	want := DefaultSettings()
 	want.LogDropped, want.SnapshotsKept = true, 7
+	want.CacheBytes = datadir.DefaultSettings().CacheBytes
 	if err != nil || got != want {
 		t.Errorf("got %+v, %v; want %+v", got, err, want)
 	}
