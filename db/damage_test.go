@@ -89,7 +89,8 @@ func TestDamagedBlockIsNeverRead(t *testing.T) {
 			return err
 		},
 		"scan": func(s *store, i int) error {
-			return s.scan(numberedKey(i)[:4], 0, func(_, _ []byte, _ juno.Index) bool { return true })
+			all := func(_, _ []byte, _ juno.Index) bool { return true }
+			return s.scan(numberedKey(i)[:4], 0, all)
 		},
 		"versions": func(s *store, i int) error {
 			_, err := s.versions(nil, numberedKey(i), 0, 1, nil)

@@ -390,7 +390,7 @@ type storeLog struct {
 	first atomic.Pointer[error]
 	// mark, if set, is called at the first error. It is set before badger starts.
 	mark func() bool
-	// compacted, if set, is called by a compaction that has read its tables and changed nothing yet.
+	// compacted, if set, is called by a compaction that has read its tables and changed nothing.
 	// It is set before badger starts.
 	compacted func()
 	// failed, if set, is called with every error, from badger's goroutines.

@@ -30,7 +30,7 @@ func snapshotStride(m *snapshot.Manifest) juno.Index {
 }
 
 // spaced reports whether a checkpoint gets a snapshot under the default interval, given those
-// that exist, oldest first, and the newest automatic one of this process. Snapshots that an operator
+// that exist, oldest first, and the newest automatic one of this process. Those that an operator
 // takes postpone nothing: they get no certificate, which a node that catches up needs.
 func spaced(index, last juno.Index, all []snapshot.Listed) bool {
 	stride := juno.Index(0)

@@ -25,7 +25,8 @@ func TestSnapshotRestLength(t *testing.T) {
 
 func TestNoAutomaticSnapshotWhileResting(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "books")
-	if _, err := datadir.Create(path, datadir.Options{Open: true, CheckpointEvery: 1000}); err != nil {
+	_, err := datadir.Create(path, datadir.Options{Open: true, CheckpointEvery: 1000})
+	if err != nil {
 		t.Fatal(err)
 	}
 	l := open(t, path)
@@ -56,7 +57,7 @@ func TestSnapshotsAreSpacedByState(t *testing.T) {
 		want  []int // numbers of checkpoints, up to 64
 	}{
 		"a million accounts": {constant(snapshot.Manifest{Elements: 2e6}), []int{1, 32, 64}},
-		"long values":        {constant(snapshot.Manifest{FileBytes: 256e6}), []int{1, 16, 32, 48, 64}},
+		"long values":        {constant(snapshot.Manifest{FileBytes: 512e6}), []int{1, 32, 64}},
 		"references": {
 			func(entries uint64) snapshot.Manifest { return snapshot.Manifest{Elements: entries} },
 			[]int{1, 4, 16, 64},
@@ -78,7 +79,8 @@ func TestSnapshotsAreSpacedByState(t *testing.T) {
 			t.Errorf("%s: snapshots at checkpoints %v, want %v", name, got, c.want)
 		}
 	}
-	if got := snapshotStride(&snapshot.Manifest{Elements: every / entriesPerElement}); got != every {
+	small := &snapshot.Manifest{Elements: every / entriesPerElement}
+	if got := snapshotStride(small); got != every {
 		t.Errorf("a small state is written every %d entries, want %d", got, every)
 	}
 }
