@@ -22,7 +22,7 @@ import (
 // an iterator that it is at its end, and a compaction leaves out the rest. So the tables that a
 // store has when it is opened are verified: a block before the first read that needs it
 // (store.read), and all of them in the background and before the first compaction takes effect
-// (store.awaitVerified).
+// (store.awaitVerified). mismatch.go is about damage after that.
 
 // startsName is a file that makes the next start verify all tables before badger runs. It exists
 // while some are unverified, because a compaction that meets a damaged block can end the process.
@@ -165,7 +165,7 @@ func (v *verifier) release() {
 }
 
 // read begins a transaction that reads keys with a prefix, and no others, as of a version. Every
-// read of the store begins here.
+// read of the store begins here, and calls confirm before it returns anything.
 func (s *store) read(prefix []byte, version uint64) (*badger.Txn, error) {
 	if err := s.verify(prefix, nil); err != nil {
 		return nil, err
@@ -216,23 +216,23 @@ func (s *store) verifyInBackground() {
 // awaitVerified is called by a compaction before its tables replace those that it has read. If one
 // is damaged it does not return until nobody reads the store and nobody will open it again.
 func (s *store) awaitVerified() {
-	err := s.verify(nil, nil)
-	if err == nil {
+	if s.verify(nil, nil) == nil && s.confirm() == nil {
 		return
 	}
 	<-s.verifier.closing
 	for !s.markFailed() {
-		s.log.fail(err) // so that close gives up
+		s.log.fail(errors.New("a damaged store cannot be marked")) // so that close gives up
 		time.Sleep(time.Second)
 	}
 }
 
-// closeDamaged closes the store if damaged tables have stopped the ledger. Badger itself is sound
+// closeDamaged closes the store if damaged records have stopped the ledger. Badger itself is sound
 // then, and the directory must be free to be rebuilt.
 func (l *Ledger) closeDamaged() {
-	if v := l.store.verifier; v.err() != nil {
-		v.stop() // the projector may wait for a compaction that is held back
+	if errors.Is(l.store.log.err(), ErrDamaged) {
+		l.store.verifier.stop() // the projector may wait for a compaction that is held back
 		<-l.projector.done
+		l.projector.savers.Wait()
 		_ = l.store.close()
 	}
 }

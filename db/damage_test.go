@@ -65,13 +65,32 @@ func damageValue(t *testing.T, dir string, i int) string {
 	for _, name := range tables {
 		b := readFile(t, name)
 		if at := bytes.Index(b, numberedValue(i)); at >= 0 {
-			b[at] ^= 1
-			writeFile(t, name, b)
+			f, err := os.OpenFile(name, os.O_WRONLY, 0) // in place: it may be mapped
+			if err == nil {
+				_, err = f.WriteAt([]byte{b[at] ^ 1}, int64(at))
+			}
+			if err = errors.Join(err, f.Close()); err != nil {
+				t.Fatal(err)
+			}
 			return name
 		}
 	}
 	t.Fatalf("no table has value %d", i)
 	return ""
+}
+
+// damagedStore opens a store with a damaged value: from before, or from after it was verified.
+func damagedStore(t *testing.T, dir string, i int, whileOpen bool) (s *store, table string) {
+	t.Helper()
+	if !whileOpen {
+		table = damageValue(t, dir, i)
+		return mustOpenStore(t, dir), table
+	}
+	s = mustOpenStore(t, dir)
+	if err := s.check(); err != nil {
+		t.Fatal(err)
+	}
+	return s, damageValue(t, dir, i)
 }
 
 func wantDamagedStore(t *testing.T, dir string) {
@@ -106,8 +125,7 @@ func TestDamagedBlockIsNeverRead(t *testing.T) {
 	for i, name := range slices.Repeat([]string{"get", "scan", "versions", "changes"}, 3) {
 		dir, n := t.TempDir(), 1000+i*83
 		copyFiles(t, sound, dir)
-		damageValue(t, dir, n)
-		s := mustOpenStore(t, dir)
+		s, _ := damagedStore(t, dir, n, i%3 == 0 && name != "changes") // that reads only copies
 		if got, _, err := s.get(numberedKey(2500), 1); !bytes.Equal(got, numberedValue(2500)) {
 			t.Errorf("a sound block: got %.20q, %v", got, err)
 		}
@@ -122,9 +140,14 @@ func TestDamagedBlockIsNeverRead(t *testing.T) {
 }
 
 func TestCompactionKeepsDamagedTable(t *testing.T) {
-	dir := numberedStore(t)
-	table := damageValue(t, dir, 1500)
-	s := mustOpenStore(t, dir)
+	for _, whileOpen := range []bool{false, true} {
+		dir := numberedStore(t)
+		s, table := damagedStore(t, dir, 1500, whileOpen)
+		checkCompactionKeeps(t, s, table)
+	}
+}
+
+func checkCompactionKeeps(t *testing.T, s *store, table string) {
 	for version := uint64(2); s.badger.Levels()[0].NumTables < levelZeroTables; version++ {
 		if s.log.err() != nil {
 			break
@@ -142,7 +165,7 @@ func TestCompactionKeepsDamagedTable(t *testing.T) {
 	if err := s.close(); err != nil {
 		t.Error(err)
 	}
-	wantDamagedStore(t, dir)
+	wantDamagedStore(t, s.dir)
 }
 
 // A process that ends before it has verified everything may have ended because of the damage. A

@@ -88,13 +88,14 @@
 // The results, the state hash and every row are functions of the log. They do not depend on how
 // the entries were batched, on restarts, or on the size of the cache. A failed write, or any error
 // that badger logs, stops the ledger for good (ErrFailed); the process must end. Every block that
-// the store has when it is opened is verified before it is used, and in the background (damage.go);
-// damage that is found after Open stops the ledger, and the next Open returns ErrDamaged.
+// the store has when it is opened is verified before it is used, and in the background (damage.go),
+// and again at every read (mismatch.go). Damage that is found after Open stops the ledger, and the
+// next Open returns ErrDamaged.
 //
 // # What it does not do
 //
 // The package does not know what is committed, and verifies no signature unless it is asked to
-// ([Ledger.Audit]). It does not protect an open store against damage to its files, because badger
-// reads a damaged block as an empty one; [Ledger.Check] finds such damage. It never deletes
-// history. A history that begins later is made by importing a snapshot ([Base]).
+// ([Ledger.Audit]). While a store is open, only [Ledger.Check] finds damage to the index of a table,
+// or to the few bytes that locate the checksum of a block. The package never deletes history. A
+// history that begins later is made by importing a snapshot ([Base]).
 package db

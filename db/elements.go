@@ -127,10 +127,7 @@ func (w *walk) next() (bool, error) {
 	}
 	for w.steps = 0; w.steps < manyVersions; w.steps++ {
 		w.it.Next()
-		if !w.it.Valid() {
-			return false, nil
-		}
-		if !bytes.Equal(w.it.Item().Key(), w.key) {
+		if !w.it.Valid() || !bytes.Equal(w.it.Item().Key(), w.key) {
 			return w.take()
 		}
 	}
@@ -150,8 +147,8 @@ func (w *walk) nextBalance() (bool, error) {
 
 // take reads the item that the iterator stands on.
 func (w *walk) take() (bool, error) {
-	if !w.it.Valid() {
-		return false, nil
+	if err := w.s.confirm(); err != nil || !w.it.Valid() {
+		return false, err
 	}
 	item := w.it.Item()
 	w.key = append(w.key[:0], item.Key()...)

@@ -95,14 +95,14 @@ func (s *store) versions(
 		}
 		switch {
 		case c.index < from:
-			return all, nil
+			return all, s.confirm()
 		case c.index >= to: // written twice, around a crash
 		case wanted == nil || wanted(c):
 			met, all = true, append(all, c)
 		case met:
-			return all, nil
+			return all, s.confirm()
 		}
 		to = min(to, c.index)
 	}
-	return all, nil
+	return all, s.confirm()
 }

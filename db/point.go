@@ -63,13 +63,13 @@ func (p *projector) save() error {
 	}
 	saveAndSync, done := p.l.store.balances.Save(p.head), make(chan saved, 1)
 	p.saving = done
-	go func() {
+	p.savers.Go(func() {
 		err := saveAndSync()
 		if err == nil {
 			err = p.l.store.write(named)
 		}
 		done <- saved{point, err}
-	}()
+	})
 	return nil
 }
 

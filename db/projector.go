@@ -57,6 +57,7 @@ type projector struct {
 	requests chan request
 	nudge    chan struct{} // somebody waits; capacity 1
 	done     chan struct{} // closed when the goroutine has ended
+	savers   sync.WaitGroup
 
 	mu      sync.Mutex
 	cond    *sync.Cond // of head and failure

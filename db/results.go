@@ -92,5 +92,5 @@ func (s *store) countedResults(
 			return nil, damaged(s.dir, fmt.Errorf("result of %d: %w", index, err))
 		}
 	}
-	return all, nil
+	return all, s.confirm()
 }

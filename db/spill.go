@@ -128,8 +128,11 @@ func (p *spills) seek(key []byte, after, upto juno.Index) {
 
 // next returns the next change; its value is nil at the end.
 func (p *spills) next() (c change, err error) {
-	if p.it == nil || !p.it.ValidForPrefix(p.prefix) {
+	if p.it == nil {
 		return c, p.refused
+	}
+	if err := p.s.confirm(); err != nil || !p.it.ValidForPrefix(p.prefix) {
+		return c, err
 	}
 	item := p.it.Item()
 	if c.index = indexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],

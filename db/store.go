@@ -52,12 +52,13 @@ const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMa
 
 // store is badger with the few operations that a ledger needs. It is safe for concurrent use.
 type store struct {
-	dir      string
-	opened   os.FileInfo // of dir
-	memTable int64       // bytes of a table in memory
-	badger   *badger.DB
-	log      *storeLog
-	verifier *verifier
+	dir        string
+	opened     os.FileInfo // of dir
+	memTable   int64       // bytes of a table in memory
+	badger     *badger.DB
+	log        *storeLog
+	verifier   *verifier
+	mismatches mismatchWatch
 	// free returns how many bytes can still be written below a directory; nil does not ask.
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
@@ -94,6 +95,7 @@ func openStore(
 		return nil, err
 	}
 	s.log.mark, s.log.compacted = s.markFailed, s.awaitVerified
+	s.mismatches.foreign.Store(mismatches.Load())
 	if s.badger, err = openBadger(s.options()); err != nil {
 		s.verifier.release()
 		if strings.Contains(err.Error(), "Another process is using") {
@@ -101,6 +103,7 @@ func openStore(
 		}
 		return nil, damaged(dir, err)
 	}
+	s.mismatches.ready.Store(true)
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
 		_ = s.close()
@@ -312,6 +315,9 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 	}
 	defer txn.Discard()
 	item, err := txn.Get(key)
+	if err := s.confirm(); err != nil {
+		return nil, 0, err
+	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, 0, nil
 	}
@@ -350,6 +356,9 @@ func (s *store) close() error {
 	}
 	closed := make(chan error, 2) // neither sender ever waits: the first word counts
 	s.log.failed.Store(new(func(err error) {
+		if errors.Is(err, ErrDamaged) { // badger itself is sound, and the store is marked
+			return
+		}
 		select {
 		case closed <- err:
 		default:

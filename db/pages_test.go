@@ -1,0 +1,34 @@
+package db
+
+import (
+	"errors"
+	"testing"
+
+	"juno/db/internal/history"
+	"juno/db/state"
+)
+
+// A page that is lost is no absent balance. It stops the ledger, and the next start asks for a
+// rebuild.
+func TestLostPageStopsTheLedger(t *testing.T) {
+	w := oldLog()
+	o := oldOptions(w, t.TempDir())
+	l, err := Open(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	mustApply(t, l, w.log.entries...)
+	if _, err := l.Checkpoint(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if err := l.store.badger.DropPrefix([]byte{history.SpacePages}); err != nil {
+		t.Fatal(err)
+	}
+	got, err := l.Balance(t.Context(), "hub", state.DefaultCurrency, 500)
+	if !errors.Is(err, ErrDamaged) || !errors.Is(l.Close(), ErrFailed) {
+		t.Fatalf("got %s, %v; the ledger: %v", got, err, l.Err())
+	}
+	if _, err := Open(o); !errors.Is(err, ErrDamaged) {
+		t.Errorf("got %v, want ErrDamaged", err)
+	}
+}
