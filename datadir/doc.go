@@ -15,7 +15,8 @@
 //	keys/         node.key, NAME.key for each client and NAME.admin for each administrator that
 //	              acts from here; mode 0600; NAME.requests for reserved request numbers
 //	log/          the write-ahead log: the truth (package wal)
-//	state/        what is computed from the log; may be deleted at any time (package db)
+//	state/        what is computed from the log; rebuilt if deleted (package db)
+//	state.old/    the last state/ that was replaced while the log was shortened
 //	snapshots/    signed copies of the state at some index (package snapshot)
 //	node          which member of its cluster the node is, if it is one of several
 //	epochs        proofs of all changes of the membership, if there were any

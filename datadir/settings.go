@@ -200,10 +200,10 @@ func (s *Settings) set(name, value string) (err error) {
 	case "query_rows_max":
 		s.QueryRowsMax, err = number(value, 1, queryRowsMax)
 	case "cache_bytes":
-		s.CacheBytes, err = number(value, budget.CacheBytesMin, int64(budget.CacheBytesMax))
+		s.CacheBytes, err = byteCount(value, budget.CacheBytesMin, budget.CacheBytesMax)
 	case "memory_bytes":
 		if s.MemoryBytes = 0; value != "0" {
-			s.MemoryBytes, err = number(value, budget.MemoryBytesMin, int64(budget.MemoryBytesMax))
+			s.MemoryBytes, err = byteCount(value, budget.MemoryBytesMin, budget.MemoryBytesMax)
 		}
 	case "log_kept":
 		s.LogKept = LogKept(value)
@@ -337,4 +337,12 @@ func number[T int | int64](s string, least, most T) (T, error) {
 		return 0, fmt.Errorf("want a whole number from %d to %d", least, most)
 	}
 	return T(n), nil
+}
+
+func byteCount(s string, least, most int64) (int64, error) {
+	n, err := number(s, least, most)
+	if err != nil {
+		return 0, fmt.Errorf("%w, in bytes and without a unit: 1073741824 for 1 GiB", err)
+	}
+	return n, nil
 }

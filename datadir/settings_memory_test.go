@@ -19,6 +19,8 @@ func TestCacheFollowsMemory(t *testing.T) {
 		{"536870912", "", 112 << 20, ""},
 		{"536870912", "9000000", 9000000, ""},
 		{"536870912", "536870912", 0, "does not fit into memory_bytes"},
+		{"1GiB", "", 0, "without a unit: 1073741824"},
+		{"", "64MiB", 0, "without a unit"},
 		{"268435455", "", 0, "from 268435456"},
 	} {
 		s, err := d.Settings(func(name string) (string, bool) {

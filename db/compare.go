@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/db/state"
@@ -52,16 +53,31 @@ func CompareWithReplay(
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o, dir, copies, filepath.Join(scratch, "replay"))
 	f.From, f.To, f.Items = c.from, c.to+1, c.items
-	if c.reworded > 0 {
-		f.Detail = fmt.Sprintf("the messages of %d refusals in state/, which this release words "+
-			"differently", c.reworded)
-	}
+	f.Detail = c.unconfirmed()
 	if d := (*difference)(nil); errors.As(err, &d) && ctx.Err() == nil {
+		var loss string
+		if o.Log.Start().Index > 0 {
+			loss = "; keep a copy, as a rebuild lacks the history from before the log begins"
+		}
 		f.Fail(d.index, d.want, d.got, d.what+"; queries would answer from it: stop the node "+
-			"and delete "+dir+", which is rebuilt from the log")
+			"and delete "+dir+", which is rebuilt from the log"+loss)
 		return f, nil
 	}
 	return f, err
+}
+
+// unconfirmed names what is no difference, and yet not what the replay gives.
+func (c *comparison) unconfirmed() string {
+	var parts []string
+	if c.reworded > 0 {
+		parts = append(parts, fmt.Sprintf("the messages of %d refusals in state/, which this "+
+			"release words differently", c.reworded))
+	}
+	if len(c.damaged) > 0 {
+		parts = append(parts, fmt.Sprintf("damaged column blocks in state/ (%s), which are not "+
+			"used and will be rebuilt from the log", strings.Join(c.damaged, ", ")))
+	}
+	return strings.Join(parts, ", and ")
 }
 
 // copyViews copies a store as its readers see it, which is its tables alone. If it has memtable
@@ -151,7 +167,8 @@ type comparison struct {
 	stored   []*Ledger
 	from, to juno.Index // first and last entry that are compared in full
 	items    uint64
-	reworded int // refusals whose messages differ
+	reworded int      // refusals whose messages differ
+	damaged  []string // files of column blocks with wrong checksums
 }
 
 func (c *comparison) run(o Options, dir string, copies []string, scratch string) (err error) {

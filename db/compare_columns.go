@@ -32,6 +32,7 @@ func (c *comparison) listBlocks(l *Ledger, dir string) (*columns.Store, error) {
 // blocks compares column blocks with the log, and with results that were compared before.
 func (c *comparison) blocks(blocks *columns.Store) error {
 	err := blocks.Verify(c.ctx)
+	c.damaged = blocks.Damaged()
 	if m := (*columns.Mismatch)(nil); errors.As(err, &m) {
 		return &difference{m.From, m.Error(), "the rows of the log", "other rows"}
 	}

@@ -45,7 +45,7 @@ func checkFiles(dir string) error {
 	}
 	for _, n := range names {
 		if n.Name() == failedName {
-			return errors.New("a write, sync or read of it has failed")
+			return errors.New("an earlier run found it damaged, or could not write or sync it")
 		}
 		if !n.Type().IsRegular() {
 			return fmt.Errorf("%s: want regular files only", filepath.Join(dir, n.Name()))

@@ -12,8 +12,9 @@ var (
 	ErrDiverged = errors.New("db: state and log belong to different histories")
 	// ErrBehind is a state that the log cannot bring forward: the entries after it are not held.
 	ErrBehind = errors.New("db: the log begins after this state")
-	// ErrDamaged is a directory that cannot be read. The log is the truth: it may be deleted, and
-	// Rebuild makes it again.
+	// ErrDamaged is a directory that cannot be read. Rebuild makes it again, without the history
+	// of entries that the log no longer has. If only access to a file was denied, the error is
+	// also fs.ErrPermission. A shortage of descriptors or memory is never ErrDamaged.
 	ErrDamaged = errors.New("db: damaged")
 	// ErrLocked is a directory that another process, or another Ledger of this one, holds open.
 	ErrLocked = errors.New("db: in use by another process")

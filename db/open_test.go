@@ -418,7 +418,7 @@ func sameOrDamaged(t *testing.T, o Options, want juno.Hash) bool {
 	t.Helper()
 	l, err := Open(o)
 	if err != nil {
-		if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), "delete") {
+		if !errors.Is(err, ErrDamaged) || !strings.Contains(err.Error(), o.Dir) {
 			t.Errorf("error is no good help: %v", err)
 		}
 		return false

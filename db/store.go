@@ -101,7 +101,7 @@ func openStore(
 		if strings.Contains(err.Error(), "Another process is using") {
 			return nil, fmt.Errorf("%w: %s", ErrLocked, dir)
 		}
-		return nil, damaged(dir, err)
+		return nil, openError(dir, err)
 	}
 	s.mismatches.ready.Store(true)
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
@@ -140,11 +140,11 @@ func (s *store) prepare() error {
 		return fmt.Errorf("db: lock: %w", err)
 	}
 	if err = checkFiles(s.dir); err != nil {
-		err = damaged(s.dir, err)
+		err = openError(s.dir, err)
 	} else if err = removeEmpty(s.dir); err == nil {
 		o := s.options()
 		if s.verifier, err = openVerifier(&o); err != nil {
-			err = damaged(s.dir, err)
+			err = openError(s.dir, err)
 		} else {
 			err = rewriteLogs(vfs.OS{}, s.dir)
 		}
@@ -183,8 +183,7 @@ func removeEmpty(dir string) error {
 }
 
 func damaged(dir string, err error) error {
-	return fmt.Errorf("%w: %s: %w; the log is the truth: delete that directory, or rebuild it, "+
-		"and nothing is lost", ErrDamaged, dir, err)
+	return fmt.Errorf("%w: %s: %w", ErrDamaged, dir, err)
 }
 
 // checkRoom reports ErrFull before the disk is really full.
@@ -377,10 +376,10 @@ func (s *store) close() error {
 		if errors.Is(err, os.ErrNotExist) {
 			err = nil
 		}
-		if err != nil {
-			s.markFailed()
-		} else {
+		if err == nil {
 			err = s.keepOwner()
+		} else if !vfs.IsShortage(err) {
+			s.markFailed()
 		}
 		select {
 		case closed <- err:
@@ -409,7 +408,7 @@ type storeLog struct {
 // Errorf keeps the first error. A lack of descriptors is none: badger tries again, and it passes.
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
-	if !vfs.IsShortage(err) {
+	if !vfs.IsShortage(err) && !isRefusedOpen(format, err) {
 		l.fail(err)
 	}
 }

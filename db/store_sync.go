@@ -122,7 +122,7 @@ func rewriteLogs(fsys vfs.FS, dir string) error {
 	}
 	for _, path := range paths {
 		if err = rewrite(fsys, path); errors.Is(err, fs.ErrPermission) {
-			return damaged(dir, err) // left by a process of root's that was killed
+			return openError(dir, err) // left by a process of root's that was killed
 		} else if err != nil {
 			return fmt.Errorf("db: make the store durable: %w", err)
 		}

@@ -15,7 +15,8 @@
 // # Concepts
 //
 // A directory holds one node of one ledger; package datadir says what is in it. The log is the
-// truth; the state is computed from it, and may be deleted at any time.
+// truth; the state is computed from it, and may be deleted, with the loss of the history of entries
+// that the log no longer has.
 //
 // # Clusters
 //

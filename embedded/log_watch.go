@@ -36,8 +36,8 @@ func (l *Ledger) watchLog() (stop func()) {
 				l.fatal(fmt.Errorf("%w: %w", wal.ErrFailed, err))
 				return
 			}
-			if err := l.db().Err(); errors.Is(err, db.ErrDamaged) { // the next start rebuilds it
-				l.fatal(err)
+			if err := l.db().Err(); errors.Is(err, db.ErrDamaged) {
+				l.fatal(fmt.Errorf("%w; the next start computes the state again", err))
 				return
 			}
 		}

@@ -69,6 +69,10 @@ func (l *Ledger) dbOptions() db.Options {
 func (l *Ledger) migrationProgress() juno.Progress {
 	const noticeableBalances, noticeableEntries = 10_000, 100_000
 	var shown time.Time
+	what := l.dir.StatePath()
+	if l.reader != nil {
+		what = "a temporary copy of " + what
+	}
 	return func(done, total int) {
 		if total < noticeableBalances && l.log.wal().LastIndex() < noticeableEntries ||
 			done < total && time.Since(shown) < time.Second {
@@ -76,23 +80,19 @@ func (l *Ledger) migrationProgress() juno.Progress {
 		}
 		shown = time.Now()
 		l.warn(fmt.Sprintf("migrating %s to the format of this release: %d of %d balances",
-			l.dir.StatePath(), done, total))
+			what, done, total))
 	}
 }
 
-// openState opens the computed state. One that is damaged is computed again: the log is the
-// truth. One that contradicts the log is not: then entries that were executed are missing from
-// the log, and an operator must know.
+// openState opens the computed state. One that is damaged is computed again from the log.
+// One that contradicts the log is not: then entries that were executed are missing from the log,
+// and an operator must know.
 func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
 	o := l.dbOptions()
 	opened, err := db.Open(o)
 	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) {
-		if l.reader != nil {
-			err = fmt.Errorf("%s cannot be used", l.dir.StatePath())
-		}
-		l.warn(fmt.Sprintf("%v; computing the state again from the log", err))
-		opened, err = db.Rebuild(o)
+		opened, err = l.rebuildState(o, err)
 	}
 	if err != nil {
 		return l.explainState(err)

@@ -147,6 +147,7 @@ func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error 
 		n, _ := f.ReadAt(header, offset) // what is missing makes it malformed
 		b, c, err := parseHeader(header[:n])
 		if err != nil {
+			s.noteDamage(name)
 			break
 		}
 		b.file, b.offset = name, offset
@@ -192,6 +193,9 @@ func (s *Store) readNames(ctx context.Context, first juno.Index) error {
 	}
 	if !n.index() {
 		n, usable = &names{}, 0
+	}
+	if usable < len(s.blocks) {
+		s.noteDamage(namesFile)
 	}
 	s.blocks, s.names = s.blocks[:usable:usable], n
 	s.open = newBuilder(n, s.stored(first), s.o.BlockEntries)

@@ -52,6 +52,8 @@ type Store struct {
 	// Blocks in memory: what open had when it was last scanned, and what the log still has of a
 	// block whose start it has dropped.
 	newest, oldest *block
+	// damaged are the names of the files in which bytes were found to be wrong.
+	damaged []string
 }
 
 // rebuildBytes is about the memory that it takes to make a block from the log.

@@ -306,6 +306,29 @@ func TestShortenedLog(t *testing.T) {
 	}
 }
 
+func TestVerifyNamesDamagedFiles(t *testing.T) {
+	fsys, log := vfs.NewMem(), &testLog{first: 1, end: 15}
+	s := built(t, fsys, log, 7)
+	if err := s.Verify(t.Context()); err != nil || s.Damaged() != nil {
+		t.Fatalf("sound files: %v, %v", s.Damaged(), err)
+	}
+	b := s.blocks[0]
+	for _, c := range []struct {
+		file   string
+		offset int64
+	}{{b.file, 20}, {b.file, int64(b.headerBytes)}, {s.path(namesFile), 1}} {
+		disk := fsys.Clone()
+		if err := vfs.FlipBit(disk, c.file, 8*c.offset); err != nil {
+			t.Fatal(err)
+		}
+		s := newTestStore(disk, log, 7)
+		err := s.Verify(t.Context())
+		if got := s.Damaged(); err != nil || len(got) != 1 || s.path(got[0]) != c.file {
+			t.Errorf("%+v: got %v, %v", c, got, err)
+		}
+	}
+}
+
 func TestVerifyFindsForgeries(t *testing.T) {
 	for name, forge := range map[string]func(*Statement){
 		"amount":      func(s *Statement) { s.Transfers[0].Amount = juno.NewAmount(4) },

@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
+	"slices"
 
 	"juno"
 )
@@ -29,6 +31,20 @@ func (s *Store) End(ctx context.Context) (juno.Index, error) {
 	return s.stored(first), err
 }
 
+// Damaged returns the names of the files in which Verify, or opening them, met wrong checksums.
+func (s *Store) Damaged() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.damaged)
+}
+
+// noteDamage is called with mu held.
+func (s *Store) noteDamage(file string) {
+	if name := filepath.Base(file); !slices.Contains(s.damaged, name) {
+		s.damaged = append(s.damaged, name)
+	}
+}
+
 // Verify makes each block that scans would read again from the log, and returns a *Mismatch for the
 // first that differs. Bytes with a wrong checksum are no mismatch: no scan answers from them.
 func (s *Store) Verify(ctx context.Context) error {
@@ -49,7 +65,7 @@ func (s *Store) Verify(ctx context.Context) error {
 		}
 		good, err := s.rederive(ctx, b, n)
 		if errors.Is(err, errUnknownName) || errors.Is(err, errTooLong) ||
-			err == nil && !d.trustsOnly(b, good) {
+			err == nil && !s.trustsOnly(&d, b, good) {
 			return &Mismatch{b.file, b.from, b.to}
 		}
 		if err != nil {
@@ -61,16 +77,19 @@ func (s *Store) Verify(ctx context.Context) error {
 
 // trustsOnly reports whether all of b that has the right checksum is as in good. It compares bytes,
 // as a checksum is easy to forge.
-func (d *decoder) trustsOnly(b, good *block) bool {
+func (s *Store) trustsOnly(d *decoder, b, good *block) bool {
 	if d.begin(b); d.err != nil {
+		s.noteDamage(b.file)
 		return b.headerSum == good.headerSum // its file was changed meanwhile
 	}
 	if !bytes.Equal(d.header, good.data[:good.headerBytes]) {
 		return false
 	}
-	for s := range sections {
-		p := locate(d.header, s)
-		if got := d.section(s); d.err == nil && !bytes.Equal(got, good.data[p.offset:][:p.size]) {
+	for i := range sections {
+		p := locate(d.header, i)
+		if got := d.section(i); d.err != nil {
+			s.noteDamage(b.file)
+		} else if !bytes.Equal(got, good.data[p.offset:][:p.size]) {
 			return false
 		}
 		d.err = nil

@@ -1,0 +1,51 @@
+package embedded
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"juno/db"
+)
+
+// oldStateSuffix names the directory beside state/ that holds the last one that was replaced while
+// the log was shortened.
+const oldStateSuffix = ".old"
+
+// rebuildState computes the state again, because opening it has failed with cause. If the log does
+// not begin with the genesis, the old state may have history that nothing else has: it is kept.
+func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
+	shortened := l.Dropped() > 0
+	if l.reader != nil {
+		cause = fmt.Errorf("%s cannot be used", l.dir.StatePath())
+	} else if shortened {
+		if errors.Is(cause, fs.ErrPermission) {
+			return nil, fmt.Errorf("%w; give this user access to that file: the log begins at "+
+				"entry %d, so a rebuild would lose the history before it", cause, l.Dropped()+1)
+		}
+		old := o.Dir + oldStateSuffix
+		if err := l.moveState(o.Dir, old); err != nil {
+			return nil, fmt.Errorf("%w; keep it as %s: %w", cause, old, err)
+		}
+		cause = fmt.Errorf("%w; it is kept as %s", cause, old)
+	}
+	l.warn(fmt.Sprintf("%v; computing the state again from the log", cause))
+	opened, err := db.Rebuild(o)
+	if err == nil && shortened {
+		l.warn(fmt.Sprintf("the log was shortened, so history now begins at index %d: earlier "+
+			"states, and the entries up to it, can no longer be queried", opened.FirstEntry()-1))
+	}
+	return opened, err
+}
+
+// moveState durably renames a state directory, replacing the target.
+func (l *Ledger) moveState(from, to string) error {
+	if err := os.RemoveAll(to); err != nil {
+		return err
+	}
+	if err := os.Rename(from, to); err != nil {
+		return err
+	}
+	return l.fsys.SyncDir(l.dir.Path)
+}
