@@ -337,6 +337,7 @@ type stateFiller struct {
 	set      state.SetHash
 	in       chan snapshot.Element
 	done     chan error
+	made     *snapshot.Manifest // after done
 	ended    bool
 }
 
@@ -344,7 +345,7 @@ func newStateFiller(ctx context.Context, dir string, m *snapshot.Manifest) *stat
 	in := make(chan snapshot.Element, 256)
 	f := &stateFiller{manifest: m, in: in, done: make(chan error, 1)}
 	go func() {
-		_, err := snapshot.Create(ctx, dir, *m, func(yield func(snapshot.Element, error) bool) {
+		made, err := snapshot.Create(ctx, dir, *m, func(yield func(snapshot.Element, error) bool) {
 			for e := range in {
 				if !yield(e, nil) {
 					return
@@ -354,6 +355,7 @@ func newStateFiller(ctx context.Context, dir string, m *snapshot.Manifest) *stat
 				yield(snapshot.Element{}, errors.New("the carrier was not complete"))
 			}
 		}, func([]byte) (juno.KeyID, juno.Signature) { return m.Key, m.Signature })
+		f.made = made
 		f.done <- err
 		for range in { // let put go on until end sees the error
 			continue
@@ -379,6 +381,11 @@ func (f *stateFiller) end() error {
 	if got := f.set.Hash(); got != f.manifest.StateHash {
 		return fmt.Errorf("%w: the elements give state hash %s, the manifest names %s",
 			snapshot.ErrCorrupt, got.Short(), f.manifest.StateHash.Short())
+	}
+	if f.made.FileHash != f.manifest.FileHash {
+		return fmt.Errorf("%w: the elements give the file %s, the manifest names %s; was it made "+
+			"on a machine with another page size?", snapshot.ErrCorrupt, f.made.FileHash.Short(),
+			f.manifest.FileHash.Short())
 	}
 	return nil
 }

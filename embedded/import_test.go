@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db/audit"
+	"juno/db/state"
 	"juno/snapshot"
 	"juno/verify/files"
 )
@@ -215,5 +216,16 @@ func TestImportOfNoFile(t *testing.T) {
 		if _, err := Import(t.Context(), name, to, ImportOptions{}); err == nil {
 			t.Errorf("%s was imported", name)
 		}
+	}
+}
+
+// A snapshot whose file cannot be made again would leave a directory that does not open.
+func TestImportWantsTheFileThatWasSigned(t *testing.T) {
+	e := snapshot.Element{Key: []byte("a"), Value: []byte("1")}
+	var set state.SetHash
+	set.Add(e.Key, e.Value)
+	f := newStateFiller(t.Context(), t.TempDir(), &snapshot.Manifest{StateHash: set.Hash()})
+	if err := errors.Join(f.put(e), f.end()); !errors.Is(err, snapshot.ErrCorrupt) {
+		t.Errorf("got %v, want ErrCorrupt", err)
 	}
 }

@@ -17,8 +17,9 @@ const (
 	// (db/state: names of 256 bytes, memberships of a thousand nodes, windows of requests).
 	elementBytesMax = 1 << 20
 	// elementsPerTx and bytesPerTx bound the memory of a bbolt transaction, which keeps all that
-	// is put into it until it ends, in one node whose growth costs more than a commit.
-	elementsPerTx = 2_000
+	// is put into it until it ends. They are part of the format: an import writes the file again,
+	// and must get the bytes that were signed.
+	elementsPerTx = 20_000
 	bytesPerTx    = 8 << 20
 	// openTimeout is how long bbolt waits for the lock of a file that nobody else should have.
 	openTimeout = time.Second

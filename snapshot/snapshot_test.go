@@ -101,6 +101,18 @@ func TestCreateOpenElements(t *testing.T) {
 	}
 }
 
+// An export has elements, and a signature of the file that they make.
+func TestStateFileGolden(t *testing.T) {
+	if os.Getpagesize() != 4096 {
+		t.Skip("bbolt uses the page size of the machine")
+	}
+	m := makeSnapshot(t, t.TempDir(), 1, 45_000)
+	const want = "1060d349e2250d16f8fe4ea819fd97a0bd375673f8c6c29a03ea50dcdabbd128"
+	if got := m.FileHash.String(); got != want {
+		t.Errorf("the file has the hash %s, releases write %s", got, want)
+	}
+}
+
 func TestManifestGolden(t *testing.T) {
 	m := testManifest(258)
 	m.Elements, m.FileBytes = 5, 4096
