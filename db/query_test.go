@@ -322,3 +322,20 @@ func countRows[Row any](t *testing.T, rows sql.Cursor[Row], err error) (n int) {
 		n++
 	}
 }
+
+func TestHistoryOfAnEntryInTwoCurrencies(t *testing.T) {
+	d := randomBooks(1, 0)
+	d.text("CreateCurrency EUR 2")
+	for range 2 {
+		d.text(`Post debit "plain" 1 USD, credit "income" 1 USD, ` +
+			`debit "plain" 2 EUR, credit "income" 2 EUR`)
+	}
+	e := newRehearsal(t, d).engine
+	for _, order := range []string{"ASC", "DESC"} {
+		got := query(t, e, "SELECT currency FROM accounts_history WHERE name = 'plain' AND "+
+			"currency IS NOT NULL ORDER BY log_index "+order)
+		if want := "EUR USD EUR USD"; strings.Join(got, " ") != want {
+			t.Errorf("%s: got %q, want %s", order, got, want)
+		}
+	}
+}

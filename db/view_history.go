@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -56,20 +57,17 @@ func (v *view) actorsOf(r sql.Range, m *indexMerge) *actors {
 type actors struct {
 	entryScan
 	wanted juno.Index
+	last   *decoded
 }
 
-// at returns the entry at index.
-func (a *actors) at(index juno.Index) (*decoded, error) {
-	a.wanted = index
-	for {
-		e, err := a.next()
-		if err == nil && e == nil {
-			err = fmt.Errorf("db: the log ends before entry %d", index)
-		}
-		if err != nil || e.Index == index {
-			return e, err
+// at returns the entry at index. One that changed several currencies is asked for again.
+func (a *actors) at(index juno.Index) (_ *decoded, err error) {
+	for a.wanted = index; a.last == nil || a.last.Index != index; {
+		if a.last, err = a.next(); a.last == nil {
+			return nil, cmp.Or(err, fmt.Errorf("db: the log ends before entry %d", index))
 		}
 	}
+	return a.last, nil
 }
 
 func (v *view) accountOf(name string) (state.Account, bool, error) {
