@@ -16,6 +16,8 @@ import (
 
 	badger "github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/table"
+
+	"juno/vfs"
 )
 
 // Badger does not report damage: a read that meets a damaged block says that there is no such key,
@@ -110,7 +112,12 @@ func forgetStarts(dir string) error {
 func (v *verifier) load(o *badger.Options) (size int64, err error) {
 	list, err := os.Open(filepath.Join(o.Dir, manifestName))
 	if errors.Is(err, fs.ErrNotExist) {
-		return 0, nil // a new store
+		// A new store, unless it has tables, which badger would delete.
+		tables, errList := filesOf(vfs.OS{}, o.Dir, tableSuffix)
+		if len(tables) > 0 {
+			return 0, err
+		}
+		return 0, errList
 	}
 	if err != nil {
 		return 0, err

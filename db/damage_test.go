@@ -182,6 +182,14 @@ func TestNextStartVerifiesEverything(t *testing.T) {
 	wantDamagedStore(t, copied)
 }
 
+func TestTablesWithoutTheirListAreDamage(t *testing.T) {
+	dir := numberedStore(t)
+	if err := os.Remove(filepath.Join(dir, manifestName)); err != nil {
+		t.Fatal(err)
+	}
+	wantDamagedStore(t, dir)
+}
+
 func TestVerifiedStoreStartsLazilyAgain(t *testing.T) {
 	dir, killed := numberedStore(t), t.TempDir()
 	s := mustOpenStore(t, dir)
