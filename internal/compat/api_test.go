@@ -21,8 +21,8 @@ import (
 
 // movingConstants may have another value than in a release, for the given reason.
 var movingConstants = map[string]string{
-	"juno.ContractsVersion":     "the newest version of the rules, which new ledgers get",
-	"juno/db.DefaultCacheBytes": "a default that follows the size of an account",
+	"juno.ContractsVersion": "the newest version of the rules, which new ledgers get",
+	"db.DefaultCacheBytes":  "a default that follows the size of an account",
 }
 
 // TestAPI compares the Go API with every release's. The incompatible names must be exactly those

@@ -2,6 +2,7 @@ package compat
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -54,7 +55,9 @@ func TestUpgradeDirectory(t *testing.T) {
 	eachRelease(t, func(t *testing.T, r release) {
 		now, dir := current(t), r.unpack(t, "single")
 		now.refuses(t, "juno upgrade", "shell", dir, "--as", "bank", "-c", openAndPost[0])
-		if *withReleases {
+		if *withReleases { // the log is still one that the release reads
+			r.program(t).refuses(t, "written by a newer version", "snapshot", "create", dir)
+			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			r.program(t).shell(t, []string{dir, "--as", "alice"}, "transfer(alice->bob, 1 USD)")
 		}
 		for _, want := range []string{
