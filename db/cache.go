@@ -40,9 +40,9 @@ const (
 	bucketWays    = 10
 	bucketBytes   = 64
 	ringPerBucket = bucketWays / 2 * 4 * recordUnitBytes // accounts take 6 units, balances 3
-	// bucketsFirst is how many buckets there are while few elements are in use: a look-up takes as
-	// long as it waits for memory, and less memory is nearer to the processor.
-	bucketsFirst = 1 << 15
+	// A cache begins with at most bucketsFirst buckets, and multiplies them by bucketsGrowth as it
+	// fills: a lookup takes as long as it waits for memory, and less memory is nearer.
+	bucketsFirst, bucketsGrowth = 1 << 10, 4
 
 	// turnsMax bounds the records that are given another turn to make room for one.
 	turnsMax = 4
@@ -98,7 +98,10 @@ type asideKey struct{ key, value []byte }
 func newCache(size int) *cache {
 	buckets := max(size, cacheBytesMin) / (ringPerBucket + bucketBytes)
 	ring := buckets * ringPerBucket
-	growth := (buckets + bucketsFirst - 1) / bucketsFirst
+	growth := 1
+	for buckets/growth > bucketsFirst {
+		growth *= bucketsGrowth
+	}
 	return &cache{
 		seed: maphash.MakeSeed(), size: ring, free: ring,
 		buckets: make([]bucket, buckets/growth), bucketsMax: buckets / growth * growth,
@@ -106,11 +109,11 @@ func newCache(size int) *cache {
 	}
 }
 
-// grow makes all buckets, once the first ones are a quarter full, which takes some ten
-// milliseconds. A new bucket gets records of one old bucket only, so there is a way for each.
+// grow multiplies the buckets, once they are a quarter full. A new bucket gets records of one old
+// bucket only, so there is a way for each.
 func (c *cache) grow() {
 	before := c.buckets
-	c.buckets = make([]bucket, c.bucketsMax)
+	c.buckets = make([]bucket, bucketsGrowth*len(before))
 	preferHugePages(c.buckets)
 	for i := range before {
 		for way, at := range before[i].at {

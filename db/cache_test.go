@@ -76,7 +76,7 @@ func TestCacheGrows(t *testing.T) {
 	c := newCache(64 << 20)
 	key := func(i int) []byte { return fmt.Appendf(nil, "account %d", i) }
 	value := func(i int) []byte { return fmt.Appendf(nil, "value %d", i) }
-	elements := len(c.buckets) * bucketWays / 2
+	elements := c.bucketsMax * bucketWays / 8
 	for i := range elements {
 		c.put(key(i), value(i), juno.Index(i+1))
 	}

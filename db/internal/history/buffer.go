@@ -293,6 +293,11 @@ func (c *bufferCursor) next() (*Change, error) {
 		c.enter(c.ahead[c.used])
 		c.used++
 	}
+	if k := &c.key; c.at%overlapped == 0 && k.list != nil {
+		for _, offset := range k.list[c.at:min(c.at+overlapped, c.end)] {
+			c.touched += uint32(k.changes[offset])
+		}
+	}
 	c.returning = c.key.at(c.at)
 	c.at++
 	return &c.returning, nil
