@@ -65,7 +65,7 @@
 //	M                version (1: 4; migrate.go has the older ones), cluster (32), base position
 //	                 (40); written when all of it is
 //	N                position up to which a batch is about to be written
-//	O P U            balances (package history)
+//	@ O U            balances (package history)
 //	Q client 0 n(8)  index (uvarint) of the first request with an id from 256n on; not there where
 //	                 a client left out all 256
 //	R index          a result, if it is more than OK without a value; after that of a program

@@ -9,7 +9,7 @@ import (
 
 // The key spaces of the store, by first byte. Those of elements are the lower-case letters of
 // state.Kind, so that elements lie in the order of their own keys, all in one stretch. Package
-// history has O, P and U, and older stores have B.
+// history has @, O and U, and older stores have B.
 const (
 	spaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
 	spaceDate     = 'D' // D | block (8): the dates of those entries

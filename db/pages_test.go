@@ -8,6 +8,21 @@ import (
 	"juno/db/state"
 )
 
+// A key before the pages would make compactions rewrite all of them.
+func TestPagesSortFirst(t *testing.T) {
+	w := randomBooks(1, 300)
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	if _, err := l.Checkpoint(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	all := l.store.newRecordWalk(nil, l.Applied())
+	defer all.close()
+	if ok, err := all.next(); !ok || all.key[0] != history.SpacePages {
+		t.Errorf("the first key is %q, %v", all.key, err)
+	}
+}
+
 // A page that is lost is no absent balance. It stops the ledger, and the next start asks for a
 // rebuild.
 func TestLostPageStopsTheLedger(t *testing.T) {

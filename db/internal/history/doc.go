@@ -22,9 +22,9 @@
 // image is 0. "bytes" is a uvarint length and that many bytes.
 //
 //	O last(8) first(8)                   the table is complete: its number of changes (uvarint)
-//	P last(8) first(8) 0(4) 0(1)         root: an index of the index blocks, without a filter
-//	P last(8) first(8) block(4) 0(1)     index block, from 1: an index of its pages
-//	P last(8) first(8) block(4) page(1)  page, from 1
+//	@ last(8) first(8) 0(4) 0(1)         root: an index of the index blocks, without a filter
+//	@ last(8) first(8) block(4) 0(1)     index block, from 1: an index of its pages
+//	@ last(8) first(8) block(4) page(1)  page, from 1
 //	U index(8) part(4)                   changes of an entry that was in the buffer at a sync
 //	                                     point: key (bytes) and value (bytes) of each
 //

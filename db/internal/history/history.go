@@ -12,10 +12,12 @@ import (
 	"juno"
 )
 
-// The first bytes of the keys that a history writes to its store.
+// The first bytes of the keys that a history writes to its store. Pages sort before all other keys
+// of the store. Otherwise a table with new pages and the keys before them would overlap all old
+// pages, and its compaction would rewrite the whole history.
 const (
+	SpacePages    = '@'
 	SpaceLinks    = 'O'
-	SpacePages    = 'P'
 	SpaceUnsealed = 'U'
 )
 

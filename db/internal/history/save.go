@@ -30,39 +30,33 @@ func (h *History) Save(last juno.Index) func() error {
 // seal replaces a buffer by a segment, and adds an image if one is due.
 func (h *History) seal(b *buffer, last juno.Index) error {
 	l := *h.layers.Load()
-	segment, err := h.write(span{b.first, last}, b.cursor(&scan{upto: last}))
-	if err != nil {
-		return err
-	}
-	l.sources = slices.Clone(l.sources)
-	l.sources[len(l.sources)-2] = segment
-	h.layers.Store(new(l))
-	image, changes := l.imageAt(last), uint64(0)
-	for _, s := range l.between(image.last+1, last) {
+	image, changes := l.imageAt(last), uint64(b.count)
+	for _, s := range l.between(image.last+1, b.first-1) {
 		changes += s.(*table).count
 	}
-	if changes < imageChanges*image.count {
-		return nil
-	}
-	if image, err = h.write(span{0, last}, l.state(image, nil, nil, last)); err != nil {
-		return err
-	}
-	l.images = append(slices.Clip(l.images), image)
-	h.layers.Store(&l)
-	return nil
-}
-
-// write makes a durable table of the changes of a cursor.
-func (h *History) write(s span, changes cursor) (*table, error) {
-	w := &writer{span: s, layout: h.layout, put: h.store.Put}
-	err := w.copy(changes)
-	if errors.Is(err, errOrder) {
-		return nil, h.store.Damaged(err)
+	segment := &writer{span: span{b.first, last}, layout: h.layout, put: h.store.Put}
+	written := []*writer{segment}
+	var err error
+	if changes >= imageChanges*image.count {
+		next := &writer{span: span{0, last}, layout: h.layout, put: h.store.Put}
+		written, err = append(written, next), next.copy(l.state(image, nil, nil, last))
+		l.images = append(slices.Clip(l.images), &table{span: next.span, h: h, count: next.count})
 	}
 	if err == nil {
-		err = link(h.store, w)
+		err = segment.copy(b.cursor(&scan{upto: last}))
 	}
-	return &table{span: s, h: h, count: w.count}, err
+	if errors.Is(err, errOrder) {
+		return h.store.Damaged(err)
+	}
+	if err == nil {
+		err = link(h.store, written...)
+	}
+	if err == nil {
+		l.sources = slices.Clone(l.sources)
+		l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
+		h.layers.Store(&l)
+	}
+	return err
 }
 
 // link makes finished tables durable, and then the records that say so.
