@@ -19,6 +19,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/db/internal/history"
+	"juno/internal/budget"
 	"juno/vfs"
 )
 
@@ -126,6 +127,9 @@ func (s *store) options() badger.Options {
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
 	o = o.WithNumLevelZeroTables(levelZeroTables).WithNumLevelZeroTablesStall(3 * levelZeroTables)
 	o = o.WithBaseLevelSize(baseLevelTables * s.memTable)
+	if s.memTable >= smallMemTableBytes && !budget.Scarce() {
+		o.BaseTableSize, o.TableSizeMultiplier = tableBytes, 1
+	}
 	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(2)
 }
 
