@@ -377,8 +377,10 @@ func TestCheckFindsEveryWrongRecord(t *testing.T) {
 
 func TestIndexCacheIsBounded(t *testing.T) {
 	m := newMemory(t)
-	filled(t, m, randomLog(rand.New(rand.NewSource(3)), 0, 200), 20)
-	h := mustOpen(t, m, 0, 200)
+	h := filled(t, m, randomLog(rand.New(rand.NewSource(3)), 0, 200), 20)
+	if h.indexes.bytes != 0 {
+		t.Errorf("writing left %d bytes of old indexes", h.indexes.bytes)
+	}
 	h.indexes.bytesMax = 2000
 	if err := h.Check(t.Context()); err != nil || h.indexes.bytes > 2000 || h.indexes.bytes == 0 {
 		t.Errorf("%d bytes, %v", h.indexes.bytes, err)

@@ -121,7 +121,19 @@ func (c *indexCache) add(place *atomic.Pointer[index], x *index) {
 		return
 	}
 	c.held = append(c.held, place)
-	for c.bytes += x.bytes; c.bytes > c.bytesMax; c.held = c.held[1:] {
+	c.bytes += x.bytes
+	c.shrink(c.bytesMax)
+}
+
+// clear drops all indexes.
+func (c *indexCache) clear() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.shrink(0)
+}
+
+func (c *indexCache) shrink(bytes int) {
+	for ; c.bytes > bytes; c.held = c.held[1:] {
 		c.bytes -= c.held[0].Swap(nil).bytes
 		c.held[0] = nil
 	}

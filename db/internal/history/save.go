@@ -51,12 +51,16 @@ func (h *History) seal(b *buffer, last juno.Index) error {
 	if err == nil {
 		err = link(h.store, written...)
 	}
-	if err == nil {
-		l.sources = slices.Clone(l.sources)
-		l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
-		h.layers.Store(&l)
+	if err != nil {
+		return err
 	}
-	return err
+	l.sources = slices.Clone(l.sources)
+	l.sources[len(l.sources)-2] = &table{span: segment.span, h: h, count: segment.count}
+	h.layers.Store(&l)
+	if l.imageAt(last) != image {
+		h.indexes.clear() // the present no longer needs any of them
+	}
+	return nil
 }
 
 // link makes finished tables durable, and then the records that say so.
