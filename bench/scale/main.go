@@ -78,7 +78,7 @@ func runFlags(args []string) (err error) {
 	peers := f.String("peers", "postgres,sqlite,duckdb", "the databases that run the queries too")
 	f.StringVar(&s.page, "out", "", "the page to write; default: standard output")
 	f.StringVar(&s.data, "data", "", "keep the databases in this directory, and reuse those in it")
-	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU profiles into this directory")
+	f.StringVar(&s.profiles, "cpuprofile", "", "write Juno's CPU and heap profiles here")
 	f.StringVar(&s.tigerBeetle, "tigerbeetle", "", "a TigerBeetle binary to compare with")
 	f.StringVar(&s.baseline, "baseline", "", "a commit of Juno to compare with at 1,000 accounts")
 	f.IntVar(&s.scale, "scale", 1, "divide the numbers of accounts, keys and transfers by this")

@@ -101,5 +101,9 @@ func startProfile(path string) (stop func(), err error) {
 	return func() {
 		pprof.StopCPUProfile()
 		file.Close()
+		if heap, err := os.Create(path + ".heap"); err == nil {
+			_ = pprof.WriteHeapProfile(heap) // only a diagnosis
+			heap.Close()
+		}
 	}, pprof.StartCPUProfile(file)
 }
