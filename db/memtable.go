@@ -20,7 +20,7 @@ const (
 
 // tableBytes is the size of the tables of all levels, unless memory is scarce. Pages of balances
 // stay in tables of the first size, and each table costs a descriptor and time at every start.
-const tableBytes = 8 << 20
+const tableBytes = 4 << 20
 
 // Badger wants a value that is not cut into chunks to fit a transaction.
 const _ = uint(largeMemTableBytes*15/100 - valueBytesMax)

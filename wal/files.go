@@ -12,7 +12,7 @@ import (
 const filesOpenMax = 64
 
 // indexesWritten is how many of the newest sealed segments keep the index that their writer had.
-// The others have one in memory only after they were read again.
+// The others have one in memory only from a read until the next segment is sealed.
 const indexesWritten = 2
 
 // files keeps the segments open that are read. It is safe for concurrent use.
@@ -124,12 +124,18 @@ func (f *files) drop(number uint64) error {
 	return nil
 }
 
-// dropIndex forgets the index of a sealed segment. Readers that have it keep it.
-func (f *files) dropIndex(number uint64) {
+// dropIndexes forgets the indexes of all segments but the newest sealed ones. Readers that have one
+// keep it.
+func (f *files) dropIndexes(sealed uint64) {
+	var old []*handle
 	f.mu.Lock()
-	h := f.open[number]
+	for number, h := range f.open {
+		if number+indexesWritten <= sealed {
+			old = append(old, h)
+		}
+	}
 	f.mu.Unlock()
-	if h != nil {
+	for _, h := range old {
 		h.setIndex(nil)
 	}
 }

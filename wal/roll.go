@@ -109,7 +109,7 @@ func (l *Log) begin(oldest uint64) error {
 	}
 	index := l.encoder.index
 	l.file.setIndex(&index)
-	l.files.dropIndex(sealed.number() - indexesWritten)
+	l.files.dropIndexes(sealed.number())
 	l.files.release(l.file)
 	if err := l.openForWriting(g.segment, g.encoder, g.allocated); err != nil {
 		return err
