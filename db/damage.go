@@ -214,10 +214,19 @@ func (s *store) verify(prefix []byte, quit <-chan struct{}) error {
 	return nil
 }
 
+// verifyDelay leaves the cores to the start, and to a process that only asks one question.
+const verifyDelay = 500 * time.Millisecond
+
 // verifyInBackground verifies what no read has needed yet.
 func (s *store) verifyInBackground() {
 	v := s.verifier
-	v.background.Go(func() { _ = s.verify(nil, v.closing) }) // damage has failed the store
+	v.background.Go(func() {
+		select {
+		case <-time.After(verifyDelay):
+			_ = s.verify(nil, v.closing) // damage has failed the store
+		case <-v.closing:
+		}
+	})
 }
 
 // awaitVerified is called by a compaction before its tables replace those that it has read. If one
