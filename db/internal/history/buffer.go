@@ -66,6 +66,8 @@ func (b *buffer) begin() juno.Index { return b.first }
 // bytes returns about how much memory the contents take, with the table and the order.
 func (b *buffer) bytes() int {
 	const keyBytes = 12 + 16 + 4
+	b.mu.RLock()
+	defer b.mu.RUnlock()
 	return len(b.changes) + len(b.names) + keyBytes*len(b.keys) + 4*len(b.lists)
 }
 
