@@ -71,12 +71,12 @@ func (l *Ledger) openBalances(held *identity, point *Point) error {
 	return s.sync()
 }
 
-// holds reports whether there is a record with a prefix.
+// holds reports whether there may be a record with a prefix: also where a block is damaged.
 func (s *store) holds(prefix []byte) bool {
 	w := s.newRecordWalk(prefix, ^juno.Index(0)-1)
 	defer w.close()
-	w.it.Rewind()
-	return w.it.Valid()
+	found, err := w.next()
+	return found || err != nil
 }
 
 func (s *store) convertBalances(o *Options, held *identity, at juno.Index) error {
