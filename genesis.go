@@ -2,6 +2,7 @@ package juno
 
 import (
 	"crypto/sha256"
+	"errors"
 	"fmt"
 )
 
@@ -28,6 +29,10 @@ type Genesis struct {
 	// Contracts is the rules version that the ledger begins with; ModeChange.Rules raises it. With
 	// 0 the ledger runs no programs until an operator enables them, which gives version 1.
 	Contracts uint8
+	// ProtectClients makes the ledger begin with client protection: an operator alone can neither
+	// take over a client's name nor debit its accounts (docs/CONCEPTS.md). It needs RulesJournal
+	// and administrators.
+	ProtectClients bool
 }
 
 const (
@@ -51,13 +56,38 @@ func RulesVersion() uint8 { return RulesJournal }
 // execute nothing, read the genesis of a ledger whose rules are newer than they are.
 const rulesTag = "juno1/rules"
 
+// protectTag follows the rules version in the nonce of a genesis with ProtectClients.
+const protectTag = "/protect"
+
 // nonce returns the nonce as it is encoded.
 func (g *Genesis) nonce() Hash {
 	nonce := g.Nonce
 	if g.Contracts >= RulesJournal {
 		nonce[copy(nonce[:], rulesTag)] = g.Contracts
+		if g.ProtectClients {
+			copy(nonce[len(rulesTag)+1:], protectTag)
+		}
 	}
 	return nonce
+}
+
+// taggedProtect reports whether Nonce says that clients are protected.
+func (g *Genesis) taggedProtect() bool {
+	return g.Contracts >= RulesJournal &&
+		string(g.Nonce[len(rulesTag)+1:][:len(protectTag)]) == protectTag
+}
+
+// checkProtect reports what is wrong with ProtectClients.
+func (g *Genesis) checkProtect() error {
+	switch {
+	case !g.ProtectClients && g.taggedProtect():
+		return errors.New("genesis: no client protection, and a nonce that says there is")
+	case g.ProtectClients && g.Contracts < RulesJournal:
+		return fmt.Errorf("genesis: client protection needs rules version %d", RulesJournal)
+	case g.ProtectClients && g.Config.AdminThreshold == 0:
+		return errors.New("genesis: client protection needs administrators")
+	}
+	return nil
 }
 
 // taggedRules returns the rules version that Nonce names, if it names one.
@@ -71,7 +101,8 @@ const genesisTag = "juno1/genesis"
 // AppendGenesis appends the canonical bytes of g: version (1), created (8), nonce (32), open (1),
 // membership, clients (count, then name (text), role (1), public key (32)). With contracts it has
 // version 2, and their version (1) at its end. From RulesJournal on that byte stays 2, and the
-// first 12 bytes of the nonce are replaced by "juno1/rules" and the rules version.
+// first 12 bytes of the nonce are replaced by "juno1/rules" and the rules version; with
+// ProtectClients the next 8 are replaced by "/protect".
 func AppendGenesis(b []byte, g *Genesis) []byte {
 	version := byte(genesisVersion)
 	if g.Contracts != 0 {
@@ -120,6 +151,7 @@ func (d *Decoder) Genesis() *Genesis {
 		}
 		if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
 			g.Contracts = rules
+			g.ProtectClients = g.taggedProtect()
 		}
 	}
 	if d.err == nil {
@@ -148,6 +180,9 @@ func (g *Genesis) Check() error {
 	}
 	if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
 		return fmt.Errorf("genesis: rules version %d, and a nonce that says %d", g.Contracts, rules)
+	}
+	if err := g.checkProtect(); err != nil {
+		return err
 	}
 	names := make(map[string]bool, len(g.Clients))
 	for _, c := range g.Clients {
