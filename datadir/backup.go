@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/keyfile"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -86,17 +87,18 @@ func (d *Directory) copyChangedKeys(source *Directory) error {
 		name, isKey := strings.CutSuffix(file, keySuffix)
 		from := filepath.Join(source.Path, keysName, file)
 		info, err := source.fsys.Stat(from)
-		if errors.Is(err, fs.ErrNotExist) || !isKey || info.Bytes > keyFileBytesMax || info.IsDir {
+		if errors.Is(err, fs.ErrNotExist) || !isKey || info.Bytes > keyfile.BytesMax || info.IsDir {
 			continue
 		}
-		now, err := vfs.ReadFile(source.fsys, from, keyFileBytesMax)
+		now, err := vfs.ReadFile(source.fsys, from, keyfile.BytesMax)
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
 		if err != nil {
 			return fmt.Errorf("read key: %w", err)
 		}
-		before, err := vfs.ReadFile(d.fsys, filepath.Join(d.Path, keysName, file), keyFileBytesMax)
+		copied := filepath.Join(d.Path, keysName, file)
+		before, err := vfs.ReadFile(d.fsys, copied, keyfile.BytesMax)
 		if err == nil && bytes.Equal(before, now) {
 			continue
 		}

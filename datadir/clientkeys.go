@@ -200,12 +200,12 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	// A next key is read before the one whose place it may take meanwhile.
 	for _, suffix := range []string{nextSuffix + keySuffix, keySuffix} {
 		for _, name := range names {
-			k, err := readKey(from.fsys, from.Path, name, suffix)
+			f, err := loadKey(from.fsys, from.Path, name, suffix)
 			if errors.Is(err, ErrNoKey) {
 				continue
 			}
 			if err == nil {
-				err = writeKey(d.fsys, d.Path, name, suffix, k)
+				err = f.Save(d.fsys, keyPath(d.Path, name, suffix))
 			}
 			if err != nil {
 				return false, err

@@ -229,7 +229,7 @@ func TestDamagedFiles(t *testing.T) {
 		read             func(d *Directory) error
 	}{
 		{"keys/alice.key", secret, `want "juno key 1"`, readAlice},
-		{"keys/alice.key", keyFileHeader + secret, "damaged key file", readAlice},
+		{"keys/alice.key", "juno key 1\n" + secret, "damaged key file", readAlice},
 		{"genesis", "\x02", "genesis", func(d *Directory) error {
 			_, err := openOn(d.fsys, d.Path)
 			return err

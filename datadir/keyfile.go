@@ -2,28 +2,15 @@ package datadir
 
 import (
 	"crypto/rand"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path/filepath"
-	"strings"
 
 	"juno"
-	"juno/internal/textfile"
+	"juno/internal/keyfile"
 	"juno/vfs"
 )
-
-// A key file is three lines of text:
-//
-//	juno key 1
-//	public 64 hexadecimal digits
-//	secret 64 hexadecimal digits
-//
-// The public half is there for people, and is checked against the secret.
-const keyFileHeader = "juno key 1\n"
-
-const keyFileBytesMax = 1024
 
 // The names of key files: a name and a suffix. Administrators' keys have one of their own, because
 // no command is ever signed with one. nextSuffix stands before keySuffix in the name of a key that
@@ -39,7 +26,7 @@ const (
 var ErrNoKey = errors.New("no key of that name here")
 
 // ErrDamagedKey is returned for a key file that holds no key.
-var ErrDamagedKey = errors.New("damaged key file")
+var ErrDamagedKey = keyfile.ErrDamaged
 
 // drawSeed draws a secret from the system's source.
 func drawSeed() (seed [juno.SeedBytes]byte, err error) {
@@ -57,67 +44,30 @@ func newKey(
 		return juno.PrivateKey{}, fmt.Errorf("draw a key for %s: %w", name, err)
 	}
 	k := juno.NewPrivateKey(seed)
-	return k, writeKey(fsys, path, name, suffix, k)
-}
-
-func writeKey(fsys vfs.FS, path, name, suffix string, k juno.PrivateKey) error {
-	seed := k.Seed()
-	text := keyFileHeader + "public " + k.Public().String() + "\nsecret " +
-		hex.EncodeToString(seed[:]) + "\n"
-	return vfs.WriteFile(fsys, keyPath(path, name, suffix), []byte(text))
+	return k, keyfile.Write(fsys, keyPath(path, name, suffix), k)
 }
 
 func keyPath(path, name, suffix string) string {
 	return filepath.Join(path, keysName, name+suffix)
 }
 
-// readKey reads the key file of a name.
-func readKey(fsys vfs.FS, path, name, suffix string) (juno.PrivateKey, error) {
+// loadKey reads the key file of a name.
+func loadKey(fsys vfs.FS, path, name, suffix string) (*keyfile.File, error) {
 	file := keyPath(path, name, suffix)
-	if info, err := fsys.Stat(file); err == nil && info.Bytes > keyFileBytesMax {
-		return juno.PrivateKey{}, fmt.Errorf("%s: %w: %d bytes, at most %d", file, ErrDamagedKey,
-			info.Bytes, keyFileBytesMax)
-	}
-	b, err := vfs.ReadFile(fsys, file, keyFileBytesMax)
+	f, err := keyfile.Load(fsys, file)
 	if errors.Is(err, fs.ErrNotExist) {
-		return juno.PrivateKey{}, fmt.Errorf("key of %s: %w (%s)", name, ErrNoKey, file)
+		return nil, fmt.Errorf("key of %s: %w (%s)", name, ErrNoKey, file)
 	}
-	if err != nil {
-		return juno.PrivateKey{}, fmt.Errorf("read key: %w", err)
-	}
-	k, err := parseKey(string(b))
-	if err != nil {
-		return juno.PrivateKey{}, fmt.Errorf("%s: %w", file, err)
-	}
-	return k, nil
+	return f, err
 }
 
-// parseKey never puts what it read into an error: it may be a secret.
-func parseKey(text string) (juno.PrivateKey, error) {
-	text, err := textfile.Compact([]byte(text))
+// readKey returns the private key of a name.
+func readKey(fsys vfs.FS, path, name, suffix string) (juno.PrivateKey, error) {
+	f, err := loadKey(fsys, path, name, suffix)
 	if err != nil {
-		return juno.PrivateKey{}, fmt.Errorf("%w: %w", ErrDamagedKey, err)
+		return juno.PrivateKey{}, err
 	}
-	rest, ok := strings.CutPrefix(text, keyFileHeader)
-	if !ok {
-		return juno.PrivateKey{}, fmt.Errorf("%w: want %q on the first line", ErrDamagedKey,
-			strings.TrimSpace(keyFileHeader))
-	}
-	public, rest, ok1 := strings.Cut(rest, "\n")
-	secret, rest, ok2 := strings.Cut(rest, "\n")
-	public, ok3 := strings.CutPrefix(public, "public ")
-	secret, ok4 := strings.CutPrefix(secret, "secret ")
-	b, err := hex.DecodeString(secret)
-	if !ok1 || !ok2 || !ok3 || !ok4 || rest != "" || err != nil || len(b) != juno.SeedBytes {
-		return juno.PrivateKey{}, fmt.Errorf("%w: want a public and a secret line",
-			ErrDamagedKey)
-	}
-	k := juno.NewPrivateKey([juno.SeedBytes]byte(b))
-	if k.Public().String() != public {
-		return juno.PrivateKey{}, fmt.Errorf("%w: the halves do not belong together",
-			ErrDamagedKey)
-	}
-	return k, nil
+	return f.Key()
 }
 
 // SharedKeys returns the paths of the key files that others than their owner may read. Whoever

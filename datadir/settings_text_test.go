@@ -63,7 +63,8 @@ func TestEditedFiles(t *testing.T) {
 	}
 	crlf := strings.ReplaceAll(string(key), "\n", "\r\n")
 	for i, text := range []string{crlf, wide(crlf), "\ufeff" + strings.TrimSpace(string(key))} {
-		if k, err := parseKey(text); err != nil || !strings.Contains(crlf, k.Public().String()) {
+		write("keys/alice.key", text)
+		if k, err := d.ClientKey("alice"); err != nil || !strings.Contains(crlf, k.Public().String()) {
 			t.Errorf("key in form %d: %v", i, err)
 		}
 	}

@@ -35,7 +35,7 @@ var arrows = map[string]string{
 	"wal":                      ". vfs",
 	"snapshot":                 ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
-		"verify wal vfs",
+		"internal/keyfile verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite",
 	"db/hopper/hoplite":    ".",
 	"db/hopper/script":     ". db/hopper internal/iso4217",
@@ -47,6 +47,7 @@ var arrows = map[string]string{
 	"internal/syntax":      "",
 	"internal/calltag":     "",
 	"internal/textfile":    "",
+	"internal/keyfile":     ". internal/textfile vfs",
 	"internal/redact":      "",
 	"internal/awstest":     "",
 	"internal/spreadsheet": "",
