@@ -54,6 +54,7 @@ var arrows = map[string]string{
 	"internal/csvrow":      ".",
 	"internal/replay":      ".",
 	"internal/pending":     ".",
+	"internal/scope":       ".",
 	"internal/reading":     ". internal/pending internal/sql/settings",
 	"internal/journal":     ". internal/replay internal/syntax",
 	"internal/effects":     ". db/hopper internal/journal",

@@ -1,0 +1,27 @@
+package scope
+
+import "context"
+
+type key struct{}
+
+// With returns a context whose reader sees only what both s and the scope of ctx cover.
+func With(ctx context.Context, s Scope) context.Context {
+	if !s.Limited() {
+		return ctx
+	}
+	return context.WithValue(ctx, key{}, From(ctx).Intersect(s))
+}
+
+// From returns the scope of the reader of ctx. It is unlimited unless With has narrowed it.
+func From(ctx context.Context) Scope {
+	s, _ := ctx.Value(key{}).(Scope)
+	return s
+}
+
+// Refuse returns the error of [Forbid] if the reader of ctx is limited, and nil otherwise.
+func Refuse(ctx context.Context, what string) error {
+	if From(ctx).Limited() {
+		return Forbid(what)
+	}
+	return nil
+}
