@@ -28,6 +28,7 @@ var arrows = map[string]string{
 	"internal/health":          ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign":          ". datadir",
+	"internal/enrol":           ". datadir internal/textfile",
 	"internal/caller":          "",
 	"internal/logqueue":        "",
 	"internal/submit":          ". datadir internal/cost internal/syntax",

@@ -1,0 +1,5 @@
+// Package enrol brings keys into a ledger without their secrets leaving their owners.
+//
+// An owner generates a key and publishes a request, FILE.pub. A genesis is made from requests
+// alone. Each party then makes its own directory from that genesis and its own key files.
+package enrol
