@@ -39,7 +39,8 @@ func program() *cli.Program {
 	p.Verbs = slices.Concat(
 		cli.Group("Create and use", initVerb, shellVerb, hopperVerb, demo.Verb(tools)),
 		cli.Group("Serve", serverVerb, gatewayVerb, tokenVerb, feedVerb),
-		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, freezeVerb, resumeVerb, upgradeVerb),
+		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, adminVerb, freezeVerb, resumeVerb,
+			upgradeVerb),
 		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, restoreVerb),
 		cli.Group("Import and export", importVerb, exportVerb, datasetVerb, logVerb),
 		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
