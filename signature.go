@@ -1,6 +1,8 @@
 package juno
 
 import (
+	"crypto"
+	"crypto/ed25519"
 	"crypto/sha256"
 	"crypto/sha512"
 	"encoding/binary"
@@ -28,30 +30,48 @@ import (
 type PrivateKey struct {
 	// A function, because fmt cannot look into one: where a PrivateKey is an unexported field it
 	// calls no methods, and would print what it finds.
-	reveal func() voi.PrivateKey
+	reveal   func() voi.PrivateKey
+	external *externalKey // instead of reveal; see NewSignerKey
 }
 
 // NewPrivateKey returns the key of a 32-byte seed, which the caller draws from a good source.
 func NewPrivateKey(seed [SeedBytes]byte) PrivateKey {
 	key := voi.NewKeyFromSeed(seed[:])
-	return PrivateKey{func() voi.PrivateKey { return key }}
+	return PrivateKey{reveal: func() voi.PrivateKey { return key }}
 }
 
-// Seed returns the secret that the key is made from.
+// ed25519Public returns the key of a crypto.Signer.
+func ed25519Public(key crypto.PublicKey) (PublicKey, error) {
+	b, ok := key.(ed25519.PublicKey)
+	if !ok || len(b) != PublicKeyBytes {
+		return PublicKey{}, fmt.Errorf("its public key is a %T, want an ed25519.PublicKey of %d "+
+			"bytes", key, PublicKeyBytes)
+	}
+	return PublicKey(b), PublicKey(b).Check()
+}
+
+// Seed returns the secret that the key is made from. It panics if the key is
+// [PrivateKey.External].
 func (k PrivateKey) Seed() (seed [SeedBytes]byte) {
+	if k.external != nil {
+		panic("juno: the key of an external signer has no seed")
+	}
 	copy(seed[:], k.reveal().Seed())
 	return seed
 }
 
 // Public returns the public half.
 func (k PrivateKey) Public() (p PublicKey) {
+	if k.external != nil {
+		return k.external.public
+	}
 	copy(p[:], k.reveal()[SeedBytes:])
 	return p
 }
 
 // String returns the public half, so that a log line never holds a secret.
 func (k PrivateKey) String() string {
-	if k.reveal == nil {
+	if k.reveal == nil && k.external == nil {
 		return "no private key"
 	}
 	return "private key of " + k.Public().ID().String()
@@ -62,8 +82,13 @@ func (k PrivateKey) Format(f fmt.State, _ rune) { _, _ = io.WriteString(f, k.Str
 
 // Sign signs message as it is, in about 17 µs. Everything of Juno's goes through
 // AppendSigningBytes first, so that a signature says what kind of thing it signs, and in which
-// cluster.
+// cluster. If an external signer fails, the result is the zero signature, which is never valid;
+// [PrivateKey.Try] returns the reason.
 func (k PrivateKey) Sign(message []byte) (s Signature) {
+	if k.external != nil {
+		s, _ = k.external.sign(message)
+		return s
+	}
 	copy(s[:], voi.Sign(k.reveal(), message))
 	return s
 }

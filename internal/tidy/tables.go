@@ -48,6 +48,7 @@ var arrows = map[string]string{
 	"internal/syntax":      "",
 	"internal/calltag":     "",
 	"internal/textfile":    "",
+	"internal/signing":     ".",
 	"internal/keyfile":     ". internal/textfile vfs",
 	"internal/redact":      "",
 	"internal/awstest":     "",
@@ -296,6 +297,8 @@ var tenancies = []tenancy{
 	{room: ".", module: "crypto/ed25519", file: signatureFile},
 	// A handshake of TLS signs with a node's key, and nothing that the ledger holds.
 	{room: "cluster/tls", module: "crypto/ed25519", file: "cluster/tls/identity.go"},
+	// The types that crypto.Signer and the OpenSSH formats use for keys.
+	{room: "internal/signing", module: "crypto/ed25519"},
 	{room: ".", module: "golang.org/x/text", file: "names.go"},
 	{room: "internal/lookalike", module: "golang.org/x/text"},
 	{room: "internal/lookalike", module: "github.com/mtibben/confusables"},
