@@ -124,11 +124,17 @@ func (c *EpochConfig) publicKeys() map[KeyID]PublicKey {
 // (8) and signature (64) each: one of every key that the present membership does not know),
 // approvals of present administrators (likewise). Both lists ascend by key id; the signed bytes
 // are everything before the first list.
+//
+// The change of a Recovery has version 2, and the predecessor (32) and its head (40) in place of
+// the two lists.
 type ConfigChange struct {
 	Previous  Hash // EpochConfig.Hash of the membership that it ends
 	Next      EpochConfig
 	Possessed []Approval
 	Approvals []Approval
+	// Predecessor is zero, except in a Recovery: there it is the ledger that ends at Head.
+	Predecessor ClusterID
+	Head        Pos
 }
 
 const configChangeVersion = 1
@@ -150,15 +156,31 @@ func (c *ConfigChange) Possess(key PrivateKey, cluster ClusterID) {
 
 // Payload returns the canonical bytes.
 func (c *ConfigChange) Payload() []byte {
+	if c.Recovers() {
+		b := AppendConfig(append([]byte{recoveryVersion}, c.Previous[:]...), &c.Next)
+		return AppendPos(append(b, c.Predecessor[:]...), c.Head)
+	}
 	return appendApprovals(appendApprovals(c.body(), c.Possessed), c.Approvals)
 }
+
+// Recovers reports whether the change is that of a Recovery.
+func (c *ConfigChange) Recovers() bool { return c.Predecessor != ClusterID{} }
 
 // ParseConfigChange reads the payload of an entry of type EntryConfig.
 func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 	d := NewDecoder(payload)
-	d.Version(configChangeVersion, "membership change")
+	recovers := len(payload) > 0 && payload[0] == recoveryVersion
+	if recovers {
+		d.Version(recoveryVersion, "recovery")
+	} else {
+		d.Version(configChangeVersion, "membership change")
+	}
 	c := &ConfigChange{Previous: d.Hash(), Next: *d.Config()}
-	c.Possessed, c.Approvals = d.approvals(approvalsMax), d.approvals(approvalsMax)
+	if !recovers {
+		c.Possessed, c.Approvals = d.approvals(approvalsMax), d.approvals(approvalsMax)
+	} else if c.Predecessor, c.Head = d.Hash(), d.Pos(); !c.Recovers() {
+		d.Fail("recovery without a predecessor")
+	}
 	if err := d.Done(); err != nil {
 		return nil, fmt.Errorf("membership change: %w", err)
 	}
@@ -168,6 +190,9 @@ func ParseConfigChange(payload []byte) (*ConfigChange, error) {
 // Verify checks a change against the membership in force: that it follows it, that enough of its
 // administrators approve, and that every new key is in somebody's possession.
 func (c *ConfigChange) Verify(present *EpochConfig, cluster ClusterID) error {
+	if c.Recovers() {
+		return ErrRecovery
+	}
 	if c.Next.Epoch != present.Epoch+1 || c.Previous != present.Hash() {
 		return fmt.Errorf("membership of epoch %d on top of %s: the present one is epoch %d, %s",
 			c.Next.Epoch, c.Previous.Short(), present.Epoch, present.Hash().Short())

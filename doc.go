@@ -52,9 +52,9 @@
 //	Command       Command            EntryCommand               1
 //	BatchHead     BatchHead          EntryBatchHead             1
 //	KeyOp         KeyOp              EntryKeyOp                 1
-//	ConfigChange  ConfigChange       EntryConfig                1
+//	ConfigChange  ConfigChange       EntryConfig                1, 2
 //	ModeChange    ModeChange         EntryMode                  1
-//	Genesis       AppendGenesis      ParseGenesis               1
+//	Genesis       AppendGenesis      ParseGenesis               1 to 3
 //	EpochConfig   AppendConfig       Decoder.Config             1
 //	KeyRecord     AppendKeyRecord    Decoder.KeyRecord          (the reader's)
 //	Vote          Vote.Body          Decoder.SignedVote         1

@@ -17,7 +17,8 @@ type ClientKey struct {
 const genesisClientsMax = 10_000
 
 // Genesis is what a ledger starts from. Its hash is the cluster's name in every signature and
-// the chain hash before the first entry, so two ledgers can never be mixed up.
+// the chain hash before the first entry, so two ledgers can never be mixed up. That of a recovered
+// ledger is the genesis of its first predecessor, and the recoveries since.
 type Genesis struct {
 	Created Millis
 	Nonce   Hash // drawn at random, so that no two ledgers are equal
@@ -33,12 +34,16 @@ type Genesis struct {
 	// take over a client's name nor debit its accounts (docs/CONCEPTS.md). It needs RulesJournal
 	// and administrators.
 	ProtectClients bool
+	// Recoveries are in the order of the log. The last one gives the ledger its identity.
+	Recoveries []Recovery
 }
 
 const (
 	genesisVersion = 1
 	// programsVersion is that of a genesis with contracts, which end it.
 	programsVersion = 2
+	// recoveredVersion is that of a genesis with recoveries.
+	recoveredVersion = 3
 	// ContractsVersion is the rules version that introduced genesis version 2. New ledgers get
 	// RulesVersion.
 	ContractsVersion = 2
@@ -103,7 +108,21 @@ const genesisTag = "juno1/genesis"
 // version 2, and their version (1) at its end. From RulesJournal on that byte stays 2, and the
 // first 12 bytes of the nonce are replaced by "juno1/rules" and the rules version; with
 // ProtectClients the next 8 are replaced by "/protect".
+//
+// With recoveries it is version (1: 3), the bytes without them, their count, and each Recovery.
 func AppendGenesis(b []byte, g *Genesis) []byte {
+	if len(g.Recoveries) == 0 {
+		return appendOrigin(b, g)
+	}
+	b = AppendUvarint(appendOrigin(append(b, recoveredVersion), g), uint64(len(g.Recoveries)))
+	for i := range g.Recoveries {
+		b = appendRecovery(b, &g.Recoveries[i])
+	}
+	return b
+}
+
+// appendOrigin appends the genesis without its recoveries.
+func appendOrigin(b []byte, g *Genesis) []byte {
 	version := byte(genesisVersion)
 	if g.Contracts != 0 {
 		version = programsVersion
@@ -131,9 +150,34 @@ func ParseGenesis(b []byte) (*Genesis, error) {
 // Genesis reads what AppendGenesis wrote, and checks it.
 func (d *Decoder) Genesis() *Genesis {
 	version := d.U8()
+	recovered := version == recoveredVersion
+	if recovered {
+		version = d.U8()
+	}
+	g := d.origin(version)
+	if recovered {
+		for range d.Count(recoveriesMax) {
+			if d.err == nil {
+				g.Recoveries = append(g.Recoveries, d.recovery())
+			}
+		}
+		if d.err == nil && len(g.Recoveries) == 0 {
+			d.fail("genesis of version %d without a recovery", recoveredVersion)
+		}
+	}
+	if d.err == nil {
+		if err := g.Check(); err != nil {
+			d.fail("%v", err)
+		}
+	}
+	return g
+}
+
+// origin reads what appendOrigin wrote after the version.
+func (d *Decoder) origin(version uint8) *Genesis {
 	if d.err == nil && version != genesisVersion && version != programsVersion {
-		d.fail("genesis has version %d, this program knows %d and %d", version, genesisVersion,
-			programsVersion)
+		d.fail("genesis has version %d, this program knows %d to %d", version, genesisVersion,
+			recoveredVersion)
 	}
 	g := &Genesis{Created: Millis(d.U64()), Nonce: d.Hash(), Open: d.Bool()}
 	g.Config = *d.Config()
@@ -152,11 +196,6 @@ func (d *Decoder) Genesis() *Genesis {
 		if rules, ok := g.taggedRules(); ok && g.Contracts == ContractsVersion {
 			g.Contracts = rules
 			g.ProtectClients = g.taggedProtect()
-		}
-	}
-	if d.err == nil {
-		if err := g.Check(); err != nil {
-			d.fail("%v", err)
 		}
 	}
 	return g
@@ -201,14 +240,23 @@ func (g *Genesis) Check() error {
 		}
 		names[c.Name] = true
 	}
-	_, err := g.Keyring()
-	return err
+	if _, err := g.Keyring(); err != nil {
+		return err
+	}
+	return g.checkRecoveries()
 }
 
-// ID returns the cluster's name: SHA-256 of "juno1/genesis" and the canonical bytes.
+// ID returns the cluster's name: its Origin, or the chain hash of its last recovery.
 func (g *Genesis) ID() ClusterID {
-	return sha256.Sum256(AppendGenesis([]byte(genesisTag), g))
+	if n := len(g.Recoveries); n > 0 {
+		return g.Recoveries[n-1].Pos().Hash
+	}
+	return g.Origin()
 }
+
+// Origin returns the chain hash before the first entry: SHA-256 of "juno1/genesis" and the
+// canonical bytes without the recoveries.
+func (g *Genesis) Origin() Hash { return sha256.Sum256(appendOrigin([]byte(genesisTag), g)) }
 
 // Keyring returns the clients' keys as they are before the first entry.
 func (g *Genesis) Keyring() (*Keyring, error) {
@@ -219,5 +267,5 @@ func (g *Genesis) Keyring() (*Keyring, error) {
 			From: 1,
 		}
 	}
-	return NewKeyring(g.ID(), records)
+	return NewKeyring(g.Origin(), records)
 }

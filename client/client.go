@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"encoding/binary"
 	"fmt"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -122,7 +121,7 @@ func (c *Client) dialFirst() error {
 		if err != nil {
 			return err
 		}
-		c.members, c.epochs = newMembers(all), slices.Clone(c.cfg.Epochs)
+		c.members, c.epochs = newMembers(all), g.Epochs(c.cfg.Epochs)
 		c.relink()
 		return nil
 	}

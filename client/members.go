@@ -34,6 +34,8 @@ func (c *Client) learn(l *link, i *rpc.Info, frame []byte) (more, changed bool) 
 	at := c.members
 	known := c.epoch()
 	c.mu.Unlock()
+	var proven []juno.EpochChange // from the end of epoch first on
+	first := int(known)
 	if at == nil {
 		if i.Genesis == nil {
 			return true, false
@@ -43,10 +45,8 @@ func (c *Client) learn(l *link, i *rpc.Info, frame []byte) (more, changed bool) 
 			c.accuse(l.node.ID, BadProof, [][]byte{frame}, "its genesis: %v", err)
 			return false, false
 		}
-		at = newMembers(all)
+		at, proven = newMembers(all), i.Genesis.Epochs(nil)
 	}
-	first := int(at.config.Epoch)
-	var proven []juno.EpochChange // from the end of epoch first on
 	for k := range i.Epochs {
 		e := &i.Epochs[k]
 		if e.Certificate.Term.Epoch() != at.config.Epoch {

@@ -359,11 +359,11 @@ func (d *Directory) beginNode(id juno.NodeID) error {
 	if err := writeNodeFile(d.fsys, d.Path, id); err != nil {
 		return err
 	}
-	cluster := d.Genesis.ID()
+	origin := d.Genesis.Origin()
 	log, err := wal.Create(wal.Options{
-		FS: d.fsys, Dir: d.LogPath(), Cluster: cluster,
+		FS: d.fsys, Dir: d.LogPath(), Cluster: d.Genesis.ID(), Origin: origin,
 		Fenced: d.Genesis.Contracts >= juno.RulesJournal,
-	}, juno.Pos{Hash: cluster})
+	}, juno.Pos{Hash: origin})
 	if err == nil {
 		err = log.Close()
 	}

@@ -34,7 +34,8 @@ func (d *Directory) Epochs() ([]juno.EpochChange, error) {
 	if _, err := d.Memberships(juno.ClusterID{}); err != nil {
 		return nil, err
 	}
-	return d.readEpochs()
+	all, err := d.readEpochs()
+	return d.Genesis.Epochs(all), err
 }
 
 // Memberships returns what the file of epochs proves, from the genesis on. pinned is the ledger

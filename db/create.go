@@ -82,7 +82,7 @@ const createRecords = 16 << 10
 // create fills an empty store with the state that the log begins with. A crash in between leaves
 // no sync point, and Open begins again with an empty store.
 func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, error) {
-	base, err := beginning(o, cluster)
+	base, err := beginning(o)
 	if err != nil {
 		return nil, Point{}, err
 	}
@@ -148,7 +148,7 @@ func (s *store) settle(id *identity, point Point) (*identity, Point, error) {
 }
 
 // beginning returns the state that the log begins with.
-func beginning(o *Options, cluster juno.ClusterID) (*Base, error) {
+func beginning(o *Options) (*Base, error) {
 	start := o.Log.Start()
 	if start.Index == 0 {
 		all, err := state.Genesis(o.Genesis)
@@ -162,7 +162,7 @@ func beginning(o *Options, cluster juno.ClusterID) (*Base, error) {
 				}
 			}
 		}
-		return &Base{Pos: juno.Pos{Hash: cluster}, Elements: elements}, nil
+		return &Base{Pos: juno.Pos{Hash: o.Genesis.Origin()}, Elements: elements}, nil
 	}
 	var base *Base
 	if o.Base != nil {

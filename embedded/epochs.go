@@ -15,6 +15,9 @@ func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(l.dir.Genesis.Recoveries) > 0 {
+		all = l.dir.Genesis.Epochs(all)
+	}
 	// The certificate of the end of an epoch is of that epoch, and the file may lack the first.
 	for len(all) > 0 && all[0].Certificate.Term.Epoch() < from {
 		all = all[1:]

@@ -122,7 +122,7 @@ func (i *importer) Genesis(g *juno.Genesis) error {
 	if err := i.audit.Genesis(g); err != nil {
 		return err
 	}
-	i.info.Cluster, i.start, i.fenced = g.ID(), juno.Pos{Hash: g.ID()}, fencedFromStart(g)
+	i.info.Cluster, i.start, i.fenced = g.ID(), juno.Pos{Hash: g.Origin()}, fencedFromStart(g)
 	var err error
 	if i.dir, err = datadir.Begin(i.path, g); err != nil {
 		return fmt.Errorf("import into %s: %w", i.path, err)
@@ -183,7 +183,7 @@ func (i *importer) openLog() (err error) {
 	if i.log == nil {
 		i.log, err = wal.Create(wal.Options{
 			FS: i.fsys, Dir: i.dir.LogPath(),
-			Cluster: i.info.Cluster, Fenced: i.fenced,
+			Cluster: i.info.Cluster, Origin: i.dir.Genesis.Origin(), Fenced: i.fenced,
 		}, i.start)
 	}
 	return err

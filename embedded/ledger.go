@@ -19,6 +19,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
 	"juno/witness"
@@ -196,6 +197,11 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 	if err != nil {
 		return nil, err
 	}
+	if len(dir.Genesis.Recoveries) > 0 {
+		if _, err := verify.FromGenesis(dir.Genesis, juno.ClusterID{}); err != nil {
+			return nil, fmt.Errorf("genesis of %s: %w", path, err)
+		}
+	}
 	l := &Ledger{
 		dir: dir, cluster: dir.Genesis.ID(), warn: o.Warn, fsys: o.FS,
 		segmentBytes: o.SegmentBytes, spoil: o.spoil,
@@ -244,14 +250,15 @@ func (l *Ledger) openLog() error {
 	}
 	o := wal.Options{
 		FS: l.fsys, Dir: l.dir.LogPath(), Cluster: l.cluster, Held: l.heldPosition(),
-		SegmentBytes: l.segmentBytes, Fenced: fencedFromStart(l.dir.Genesis),
+		Origin: l.dir.Genesis.Origin(), SegmentBytes: l.segmentBytes,
+		Fenced: fencedFromStart(l.dir.Genesis),
 	}
 	log, err := wal.OpenUnmended(o)
 	if errors.Is(err, wal.ErrNoLog) && o.Held == (juno.Pos{}) {
 		if err := l.mayBeginLog(); err != nil {
 			return err
 		}
-		log, err = wal.Create(o, juno.Pos{Hash: l.cluster})
+		log, err = wal.Create(o, juno.Pos{Hash: o.Origin})
 	}
 	if err != nil {
 		return l.explainLog(err, o.Held)
@@ -340,6 +347,7 @@ func (l *Ledger) replayValidator() (*state.Prefix, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the state: %w", err)
 	}
+	prefix.Inherit(l.dir.Genesis)
 	if err := l.recallBatch(prefix); err != nil {
 		return nil, err
 	}

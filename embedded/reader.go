@@ -146,12 +146,13 @@ func (l *Ledger) readLog(held juno.Pos) error {
 		}
 	}
 	o := wal.Options{FS: l.fsys, Dir: path, Cluster: l.cluster, Held: held}
+	o.Origin = l.dir.Genesis.Origin()
 	log, err := wal.OpenReadOnly(o)
 	if missing := errors.Is(err, wal.ErrNoLog) || errors.Is(err, fs.ErrNotExist); missing &&
 		held == (juno.Pos{}) && l.mayBeginLog() == nil {
 		// Nobody has opened the ledger yet: it is empty.
 		o.FS, o.Dir = vfs.NewMem(), "/log"
-		log, err = wal.Create(o, juno.Pos{Hash: l.cluster})
+		log, err = wal.Create(o, juno.Pos{Hash: o.Origin})
 	}
 	if err != nil {
 		return l.explainLog(err, held)

@@ -114,7 +114,7 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 		if err != nil {
 			return err
 		}
-		if known && c.CosignedBy(i, record.Public, l.cluster) {
+		if known && c.CosignedBy(i, record.Public, l.dir.Genesis.IDOf(r.Entry.Term.Epoch())) {
 			r.Cosigners = append(r.Cosigners, record.Public)
 		}
 	}

@@ -41,10 +41,11 @@ func Reset(path string) error {
 			return fmt.Errorf("reset %s: %w", path, err)
 		}
 	}
-	cluster := dir.Genesis.ID()
+	g := dir.Genesis
 	log, err := wal.Create(wal.Options{
-		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: cluster, Fenced: fencedFromStart(dir.Genesis),
-	}, juno.Pos{Hash: cluster})
+		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: g.ID(), Origin: g.Origin(),
+		Fenced: fencedFromStart(g),
+	}, juno.Pos{Hash: g.Origin()})
 	if err != nil {
 		return errors.Join(fmt.Errorf("reset %s", path), err)
 	}

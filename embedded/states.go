@@ -198,7 +198,12 @@ func (r *receiving) Finish() (cluster.Validator, error) {
 	if err := <-r.done; err != nil {
 		return nil, err
 	}
-	return state.LoadPrefix(r.memory)
+	prefix, err := state.LoadPrefix(r.memory)
+	if err != nil {
+		return nil, err
+	}
+	prefix.Inherit(r.ledger.dir.Genesis)
+	return prefix, nil
 }
 
 // Abort implements cluster.Incoming.

@@ -15,13 +15,15 @@ var ErrPin = errors.New("another ledger")
 
 // ProvenMembership is the membership of one epoch, proven from the genesis. It is never changed.
 type ProvenMembership struct {
-	cluster juno.ClusterID
+	cluster juno.ClusterID // under which the epoch signs
 	config  *juno.EpochConfig
 	ring    *juno.Keyring
 	// begin is the entry that began the epoch, the last of the one before: the epoch's own entries
-	// lie after it. {0, cluster} for epoch 0.
+	// lie after it. {0, origin} for epoch 0.
 	begin juno.Pos
 	time  juno.Millis // of that entry
+	// recovered is the certificate of that entry, if it is a recovery.
+	recovered *juno.QuorumCertificate
 }
 
 // Config returns the membership. It is shared and must not be changed.
@@ -63,8 +65,9 @@ func (m *ProvenMembership) next(e *juno.EpochChange) (*ProvenMembership, error) 
 			at.Index,
 			m.begin.Index)
 	}
-	if at.Index == 1 && e.Prev != m.cluster { // rule: epoch-first
-		return nil, fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", e.Prev, m.cluster)
+	if at.Index == 1 && e.Prev != m.begin.Hash { // rule: epoch-first
+		return nil, fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", e.Prev,
+			m.begin.Hash)
 	}
 	if e.Entry.Time < m.time { // rule: epoch-time
 		return nil, fmt.Errorf("epoch %d ends at %s, before it begins at %s", m.config.Epoch,
@@ -103,36 +106,63 @@ type Memberships struct {
 	members int // of all epochs together
 }
 
-// FromGenesis begins with the membership of a genesis. pinned is the ledger that the caller
-// expects, ErrPin otherwise; zero stands for any, and Pinned says so. It costs 10 µs for each key.
+// FromGenesis begins with the membership of a genesis, and proves its recoveries. pinned is the
+// ledger that the caller expects, ErrPin otherwise; zero stands for any, and Pinned says so. It
+// costs 10 µs for each key.
 func FromGenesis(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
 	if err := g.Check(); err != nil {
 		return nil, err
 	}
-	cluster := g.ID()
-	if pinned != (juno.ClusterID{}) && pinned != cluster { // rule: pin
-		return nil, fmt.Errorf("%w: it is of ledger %s, expected %s", ErrPin, cluster, pinned)
+	if pinned != (juno.ClusterID{}) && pinned != g.ID() { // rule: pin
+		return nil, otherLedger(g, pinned)
 	}
-	first, err := newMembership(cluster, &g.Config, juno.Pos{Hash: cluster}, 0)
+	origin := g.Origin()
+	first, err := newMembership(origin, &g.Config, juno.Pos{Hash: origin}, 0)
 	if err != nil {
 		return nil, err
 	}
-	return &Memberships{
-		cluster: cluster, pinned: pinned != (juno.ClusterID{}), all: []*ProvenMembership{first},
-	}, nil
+	m := &Memberships{
+		cluster: origin, pinned: pinned != (juno.ClusterID{}), all: []*ProvenMembership{first},
+	}
+	for i := range g.Recoveries {
+		r := &g.Recoveries[i]
+		if err := m.inherit(r); err != nil {
+			return nil, fmt.Errorf("%w: recovery after entry %d: %w", ErrEvidence,
+				r.Change.Head.Index, err)
+		}
+	}
+	return m, nil
+}
+
+// otherLedger is the error for a genesis that is not the pinned one.
+func otherLedger(g *juno.Genesis, pinned juno.ClusterID) error {
+	err := fmt.Errorf("%w: it is of ledger %s, expected %s", ErrPin, g.ID(), pinned)
+	for i := range g.Recoveries {
+		if c := &g.Recoveries[i].Change; c.Predecessor == pinned {
+			return fmt.Errorf("%w; it claims to continue that ledger after entry %d, by a "+
+				"recovery: confirm the new identity with the parties before you pin it", err,
+				c.Head.Index)
+		}
+	}
+	return err
 }
 
 // Extend proves the membership of the next epoch. After an error nothing has changed.
 func (m *Memberships) Extend(e *juno.EpochChange) error {
 	newest := m.Newest()
-	if len(m.all) == epochsMax {
-		return fmt.Errorf("end of epoch %d: more than %d epochs", newest.config.Epoch, epochsMax)
-	}
 	next, err := newest.next(e)
 	if err != nil {
 		return fmt.Errorf("end of epoch %d: %w", newest.config.Epoch, err)
 	}
-	c := next.config
+	return m.add(next)
+}
+
+// add appends a proven membership, within the limits.
+func (m *Memberships) add(next *ProvenMembership) error {
+	newest, c := m.Newest(), next.config
+	if len(m.all) == epochsMax {
+		return fmt.Errorf("end of epoch %d: more than %d epochs", newest.config.Epoch, epochsMax)
+	}
 	members := m.members + len(c.Voters) + len(c.Observers) + len(c.Admins)
 	if members > membersMax {
 		return fmt.Errorf("end of epoch %d: more than %d members in all epochs together",
@@ -167,6 +197,9 @@ func (m *Memberships) ExtendAll(all []juno.EpochChange) error {
 
 // Cluster returns the ledger's identity.
 func (m *Memberships) Cluster() juno.ClusterID { return m.cluster }
+
+// origin returns the position before the first entry.
+func (m *Memberships) origin() juno.Pos { return m.all[0].begin }
 
 // Pinned reports whether the caller expected this very ledger. If not, the evidence is about some
 // ledger with that genesis: anybody can make one.

@@ -54,6 +54,15 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 				h.Short())
 		}
 	}
+	switch end := m.recoveryOf(of); {
+	case end == nil:
+	case sameCertificate(c, end):
+		return &Attestation{members: of, certificate: c, entry: c.Head}, nil
+	case c.Term > end.Term: // rule: recovery-term
+		// The head of a recovery may be only prepared, and a later term may have abandoned it.
+		return nil, fmt.Errorf("%s certificate of term %s at %s: the ledger was recovered from "+
+			"term %s", c.Kind, c.Term, c.Pos, end.Term)
+	}
 	if err := c.Check(of.config, log); err != nil { // rule: certificate
 		return nil, err
 	}

@@ -127,8 +127,8 @@ func (m *Memberships) checkQueryPosition(r *juno.QueryReceipt) error {
 	if r.Index < r.At { // rule: query-index
 		return fmt.Errorf("the statement was asked at entry %d, and read at %d", r.At, r.Index)
 	}
-	if r.Index == 1 && r.Prev != m.cluster { // rule: query-first
-		return fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", r.Prev, m.cluster)
+	if r.Index == 1 && r.Prev != m.origin().Hash { // rule: query-first
+		return fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", r.Prev, m.origin().Hash)
 	}
 	epoch := r.Header.Term.Epoch()
 	if _, err := m.inForce(epoch, r.Head().Pos); err != nil { // rule: query-epoch

@@ -141,9 +141,18 @@ func receiptMemberships(
 	if err != nil {
 		return nil, err
 	}
+	inherited := g.Epochs(nil)
 	for i := range epochs {
-		if err := m.Extend(&epochs[i]); err != nil {
-			return nil, err
+		if i >= len(inherited) {
+			if err := m.Extend(&epochs[i]); err != nil {
+				return nil, err
+			}
+			continue
+		}
+		want := juno.AppendEpochChange(nil, &inherited[i])
+		if epochs[i].Certificate == nil ||
+			!slices.Equal(juno.AppendEpochChange(nil, &epochs[i]), want) { // rule: receipt-inherited
+			return nil, fmt.Errorf("the end of epoch %d is not the one in the genesis", i)
 		}
 	}
 	return m, nil
@@ -164,8 +173,9 @@ func (v *receiptVerifier) chain() error {
 		return fmt.Errorf("no entry: index %d, %s, time %d, %d bytes", e.Index, e.Type, e.Time,
 			len(e.Payload))
 	}
-	if e.Index == 1 && r.Prev != v.report.Cluster { // rule: receipt-first
-		return fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", r.Prev, v.report.Cluster)
+	if e.Index == 1 && r.Prev != r.Genesis.Origin() { // rule: receipt-first
+		return fmt.Errorf("entry 1 follows %s, want the ledger's hash %s", r.Prev,
+			r.Genesis.Origin())
 	}
 	hash := e.ChainHash(r.Prev)
 	v.report.Pos = juno.Pos{Index: e.Index, Hash: hash}
@@ -222,12 +232,17 @@ func (v *receiptVerifier) signer() error {
 	if err := r.Signer.Check(); err != nil {
 		return err
 	}
-	message := juno.AppendSigningBytes(nil, e.Kind, report.Cluster, e.Body)
+	message := juno.AppendSigningBytes(nil, e.Kind, v.signedUnder(), e.Body)
 	if !juno.VerifySignature(r.Signer, message, e.Signature) { // rule: receipt-signature
 		return fmt.Errorf("key %s: %w", e.Key, juno.ErrBadSignature)
 	}
 	report.Signer, report.Client = r.Signer, v.clientOf(r.Signer)
 	return nil
+}
+
+// signedUnder returns the identity that the ledger had at the entry.
+func (v *receiptVerifier) signedUnder() juno.ClusterID {
+	return v.receipt.Genesis.IDOf(v.receipt.Entry.Term.Epoch())
 }
 
 // clientOf returns whose key it is, if the genesis says so.
@@ -250,7 +265,7 @@ func (v *receiptVerifier) cosigners() error {
 				if err := keys[0].Check(); err != nil {
 					return err
 				}
-				if !c.CosignedBy(i, keys[0], report.Cluster) { // rule: receipt-cosignature
+				if !c.CosignedBy(i, keys[0], v.signedUnder()) { // rule: receipt-cosignature
 					return fmt.Errorf("cosigner %s: %w", by.Key, juno.ErrBadSignature)
 				}
 				by.Signed, by.Client, keys = true, v.clientOf(keys[0]), keys[1:]

@@ -25,7 +25,7 @@ func (s *ProvenState) String() string { return s.how }
 
 // Genesis returns the state before the first entry.
 func (m *Memberships) Genesis() *ProvenState {
-	return &ProvenState{pos: juno.Pos{Hash: m.cluster}, how: "the genesis"}
+	return &ProvenState{pos: m.origin(), how: "the genesis"}
 }
 
 // StateClaim is what a node says that the state after an entry is.

@@ -46,6 +46,9 @@ type Verdict struct {
 // it is not behind what they have seen.
 func (v *Verdict) Head() juno.Pos {
 	head := juno.Pos{Hash: v.Ledger}
+	if v.Start.Index == 0 && v.Start.Hash != (juno.Hash{}) {
+		head = v.Start
+	}
 	if v.Base != nil {
 		head = v.Base.Pos()
 	}

@@ -1,6 +1,7 @@
 package wal
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -65,9 +66,9 @@ func Create(o Options, start juno.Pos) (*Log, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
 	}
-	if start.Index == 0 && start.Hash != o.Cluster {
+	if origin := cmp.Or(o.Origin, o.Cluster); start.Index == 0 && start.Hash != origin {
 		return nil, fmt.Errorf("%w: a log that begins at 0 has the cluster id %v as hash, not %v",
-			ErrOptions, o.Cluster, start.Hash)
+			ErrOptions, origin, start.Hash)
 	}
 	if err := vfs.MkdirAllSync(o.FS, o.Dir); err != nil {
 		return nil, err

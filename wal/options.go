@@ -34,6 +34,8 @@ type Options struct {
 	// Cluster is written by Create and compared by Open. A zero Cluster given to Open is not
 	// compared.
 	Cluster juno.ClusterID
+	// Origin is the chain hash before entry 1, which Create checks; zero stands for Cluster.
+	Origin juno.Hash
 	// SegmentBytes is the length at which a segment is sealed, 0 for SegmentBytesDefault. A
 	// batch is never split: one that is longer makes a segment longer.
 	SegmentBytes int64

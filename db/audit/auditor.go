@@ -59,7 +59,6 @@ type RecordedState struct {
 // its own, which end with Finish.
 type Auditor struct {
 	options Options
-	cluster juno.ClusterID
 	chain   juno.Finding
 	at      juno.Pos         // last entry of the chain
 	before  juno.EntryHeader // the same without its payload
@@ -90,7 +89,7 @@ func New(o Options) (*Auditor, error) {
 			return nil, err
 		}
 	}
-	a := &Auditor{options: o, cluster: o.Genesis.ID(), at: o.Start}
+	a := &Auditor{options: o, at: o.Start}
 	a.chain = juno.Finding{Check: CheckChain, From: o.From, OK: true}
 	if o.Signatures || o.Proofs {
 		a.pool = newPool(o.Workers)
@@ -146,9 +145,11 @@ func (o *Options) prefix(view state.View) (*state.Prefix, error) {
 	if err != nil {
 		return nil, fmt.Errorf("audit: state at the start: %w", err)
 	}
-	if cluster := p.Keyring().Cluster(); p.Last() != o.StateAt.Index || cluster != o.Genesis.ID() {
+	p.Inherit(o.Genesis)
+	want := o.Genesis.IDOf(p.Config().Epoch)
+	if cluster := p.Keyring().Cluster(); p.Last() != o.StateAt.Index || cluster != want {
 		return nil, fmt.Errorf("audit: state of entry %d in cluster %s, want that of entry %d in "+
-			"cluster %s", p.Last(), cluster.Short(), o.StateAt.Index, o.Genesis.ID().Short())
+			"cluster %s", p.Last(), cluster.Short(), o.StateAt.Index, want.Short())
 	}
 	if err := p.Recalled(); err != nil {
 		return nil, fmt.Errorf("audit: state at the start: %w", err)

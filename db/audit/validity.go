@@ -14,7 +14,6 @@ const CheckSignatures = "signatures"
 type validity struct {
 	finding juno.Finding
 	prefix  *state.Prefix
-	cluster juno.ClusterID
 	pool    *pool
 	broken  bool // an entry was refused: what follows cannot be judged
 }
@@ -25,7 +24,7 @@ func newValidity(prefix *state.Prefix, pool *pool, o *Options) *validity {
 			Check: CheckSignatures, From: max(o.From, o.StateAt.Index+1),
 			OK: true,
 		},
-		prefix: prefix, cluster: o.Genesis.ID(), pool: pool,
+		prefix: prefix, pool: pool,
 	}
 }
 
@@ -63,7 +62,7 @@ func (v *validity) signature(e *juno.Entry) {
 	}
 	v.finding.Items++
 	s := item{public: signer.Public, index: e.Index, finding: &v.finding, what: signer.Subject}
-	v.pool.add(s, v.cluster, &envelope)
+	v.pool.add(s, v.prefix.Keyring().Cluster(), &envelope)
 }
 
 // refuse notes an entry that may not stand where it stands.

@@ -24,13 +24,14 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 	if err != nil {
 		return nil, err
 	}
-	progress := Progress{Time: g.Created, Trace: genesisTrace(g.ID())}
+	progress := Progress{Time: g.Created, Trace: genesisTrace(g.Origin())}
 	if g.Contracts >= juno.RulesJournal {
 		progress.quiet = 1
 	}
+	ledger := Ledger{Cluster: g.Origin(), Open: g.Open, Created: g.Created}
 	all := []Element{
 		{keyConfig, juno.AppendConfig(nil, &g.Config)},
-		{keyLedger, AppendLedger(nil, &Ledger{Cluster: g.ID(), Open: g.Open, Created: g.Created})},
+		{keyLedger, AppendLedger(nil, &ledger)},
 		{keyMode, AppendMode(nil, Mode{})},
 		{keyProgress, AppendProgress(nil, &progress)},
 		{AppendCurrencyKey(nil, DefaultCurrency), AppendCurrency(nil, &Currency{Scale: ScaleAny})},

@@ -69,6 +69,9 @@ func (r *run) config() (juno.Result, error) {
 		return juno.Result{}, err
 	}
 	r.fx.write(keyConfig, before, juno.AppendConfig(r.m.value[:0], &c.Next))
+	if c.Recovers() {
+		return accepted, r.recover(c)
+	}
 	return accepted, nil
 }
 

@@ -38,6 +38,8 @@ type Prefix struct {
 	clients map[string]*requests
 	batch   *openBatch // nil between batches
 
+	recoveries []juno.Recovery
+
 	committed juno.Index
 	journal   []undo // journal[i] takes back entry committed+1+i
 }
@@ -59,6 +61,7 @@ type undo struct {
 	batch  *openBatch // before the entry
 	leaves int        // of that batch
 
+	ring   *juno.Keyring     // nil if it was not replaced
 	config *juno.EpochConfig // nil if unchanged
 	mode   *Mode             // nil if unchanged
 }
@@ -73,7 +76,9 @@ func NewPrefix(g *juno.Genesis) (*Prefix, error) {
 		return nil, err
 	}
 	config := g.Config
-	return &Prefix{ring: ring, config: &config, clients: make(map[string]*requests)}, nil
+	p := &Prefix{ring: ring, config: &config, clients: make(map[string]*requests)}
+	p.Inherit(g)
+	return p, nil
 }
 
 // Last returns the index of the entry that the prefix ends with, 0 for none.
@@ -121,6 +126,9 @@ func (p *Prefix) judge(e *juno.Entry, u *undo) error {
 	if len(e.Payload) > juno.EntryPayloadBytesMax {
 		return fmt.Errorf("%w: %d bytes, at most %d",
 			ErrPayload, len(e.Payload), juno.EntryPayloadBytesMax)
+	}
+	if r := p.recoveryAt(e.Index); r != nil {
+		return p.recover(r, e, u)
 	}
 	if e.Type == juno.EntryCommand {
 		return p.command(e, u)

@@ -86,6 +86,9 @@ func (p *Prefix) takeBack(u *undo) {
 	if p.batch != nil {
 		p.batch.leaves = p.batch.leaves[:u.leaves]
 	}
+	if u.ring != nil {
+		p.ring = u.ring
+	}
 	if u.config != nil {
 		p.config = u.config
 	}

@@ -100,8 +100,8 @@ func (x *ExportAudit) Genesis(g *juno.Genesis) error {
 	if err != nil {
 		return err
 	}
-	x.members, x.tip = m, juno.Pos{Hash: m.Cluster()}
-	x.witnessed = x.options.witnessed(m.Cluster())
+	x.members, x.tip = m, m.Genesis().Pos()
+	x.epochs, x.witnessed = g.Epochs(nil), x.options.witnessed(m.Cluster())
 	x.verdict = &verify.Verdict{
 		Ledger: m.Cluster(), Pinned: m.Pinned(), Start: x.tip, Skipped: x.options.skipped(),
 		Base: m.Genesis(),

@@ -1,0 +1,70 @@
+package state
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// Inherit tells the prefix the recoveries of a genesis, which the caller has verified. Each is then
+// the only valid entry at its index. Any other recovery is invalid everywhere.
+func (p *Prefix) Inherit(g *juno.Genesis) { p.recoveries = g.Recoveries }
+
+// recoveryAt returns the recovery whose entry has that index; nil if there is none.
+func (p *Prefix) recoveryAt(index juno.Index) *juno.Recovery {
+	for i := range p.recoveries {
+		if r := &p.recoveries[i]; r.Change.Head.Index+1 == index {
+			return r
+		}
+	}
+	return nil
+}
+
+// recover judges the entry at the index of a recovery, and switches to the successor's identity.
+func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
+	id := r.Pos().Hash
+	if e.ChainHash(r.Change.Head.Hash) != id || p.batch != nil ||
+		r.Change.Previous != p.config.Hash() {
+		return fmt.Errorf("%w: ledger %s ends at entry %d, where ledger %s continues it",
+			ErrPayload, r.Change.Predecessor.Short(), r.Change.Head.Index, id.Short())
+	}
+	ring, err := juno.NewKeyring(id, p.ring.Records())
+	if err != nil {
+		return err
+	}
+	mode := p.mode
+	u.ring, u.config, u.mode = p.ring, p.config, &mode
+	p.ring, p.config, p.mode = ring, &r.Change.Next, mode.recovered(e.Index)
+	return nil
+}
+
+// recovered returns the mode after a recovery at index. A halt stays, except the permanent one of a
+// predecessor, which nothing could end.
+func (m Mode) recovered(index juno.Index) Mode {
+	if m.Nonce == juno.FinalNonce {
+		return Mode{Set: index}
+	}
+	return m
+}
+
+// recover gives the ledger the identity of its successor.
+func (r *run) recover(c *juno.ConfigChange) error {
+	before, err := r.view.Get(keyLedger)
+	if err != nil {
+		return err
+	}
+	ledger, err := ParseLedger(before)
+	if err != nil {
+		return err
+	}
+	ledger.Cluster = r.entry.ChainHash(c.Head.Hash)
+	r.fx.write(keyLedger, before, AppendLedger(r.m.value[:0], &ledger))
+	if before, err = r.view.Get(keyMode); err != nil {
+		return err
+	}
+	mode, err := ParseMode(before)
+	if after := mode.recovered(r.entry.Index); err == nil && after != mode {
+		r.fx.write(keyMode, before, AppendMode(r.m.value[:0], after))
+	}
+	return err
+}

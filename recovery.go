@@ -1,0 +1,194 @@
+package juno
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+)
+
+// Recovery continues a ledger that has lost its quorum, with new voters and under a new identity
+// (docs/SPECIFICATION.md, D1). The chain goes on with one Config entry after the head of the
+// predecessor. No quorum commits that entry: its chain hash is the identity of the successor, so it
+// counts only for those who pin the successor. Package verify checks what a recovery proves.
+//
+// Canonical bytes: Epochs (count, then AppendEpochChange each), term (8), time (8), the payload of
+// the entry (length-prefixed), certificate (0, or 1 and AppendCertificate), Approvals and Halts
+// (each as in ConfigChange).
+type Recovery struct {
+	// Epochs are the ends of the predecessor's epochs since its own genesis, up to the head.
+	Epochs []EpochChange
+	Term   Term // of the entry
+	Time   Millis
+	// Change is the payload of the entry. It names the predecessor and its head.
+	Change ConfigChange
+	// Certificate, detached and of either kind, is for the head or for a Config entry right after
+	// it. It is nil if the head is where its epoch begins.
+	Certificate *QuorumCertificate
+	// Approvals are those of the administrators at the head. With Halts the same administrators
+	// halt the predecessor permanently.
+	Approvals, Halts []Approval
+}
+
+const (
+	// recoveryVersion is that of the ConfigChange of a recovery.
+	recoveryVersion = 2
+	// recoveriesMax bounds how often a ledger can be recovered.
+	recoveriesMax = 64
+	// FinalNonce is the number of the halt of a ledger that has a successor. Nothing can follow it.
+	FinalNonce = math.MaxUint64
+)
+
+// ErrRecovery: a recovery was shown to a ledger whose genesis does not name it.
+var ErrRecovery = errors.New("a recovery begins another ledger, and does not extend this one")
+
+// Entry returns the first entry after the predecessor's head.
+func (r *Recovery) Entry() Entry {
+	return Entry{
+		Index: r.Change.Head.Index + 1, Term: r.Term, Time: r.Time, Type: EntryConfig,
+		Payload: r.Change.Payload(),
+	}
+}
+
+// Pos returns the position of the entry. Its hash is the identity of the successor.
+func (r *Recovery) Pos() Pos {
+	e := r.Entry()
+	return Pos{Index: e.Index, Hash: e.ChainHash(r.Change.Head.Hash)}
+}
+
+// End returns the end of the predecessor's last epoch. Its certificate has no votes.
+func (r *Recovery) End() EpochChange {
+	e, prev := r.Entry(), r.Change.Head.Hash
+	return EpochChange{Prev: prev, Entry: e, Certificate: &QuorumCertificate{
+		Term: r.Term, Pos: r.Pos(), Kind: Commit, Detached: true, PrevHash: prev, Head: e.Header(),
+	}}
+}
+
+// Halt returns the order that halts the predecessor permanently.
+func (r *Recovery) Halt() *ModeChange {
+	return &ModeChange{
+		Halted: true, Nonce: FinalNonce, Reason: "superseded by ledger " + r.Pos().Hash.String(),
+		Approvals: slices.Clone(r.Halts),
+	}
+}
+
+func (r *Recovery) approved() []byte {
+	id := r.Pos().Hash
+	return append([]byte{recoveryVersion}, id[:]...)
+}
+
+// Approve adds the two signatures of an administrator of the predecessor.
+func (r *Recovery) Approve(admin PrivateKey) {
+	r.Approvals = addApproval(r.Approvals, admin, r.Change.Predecessor, KindConfig, r.approved())
+	halt := r.Halt()
+	halt.Approve(admin, r.Change.Predecessor)
+	r.Halts = halt.Approvals
+}
+
+// CheckApprovals requires both signatures of enough administrators of the membership at the head.
+func (r *Recovery) CheckApprovals(present *EpochConfig) error {
+	of := r.Change.Predecessor
+	if err := checkApprovals(present, of, KindConfig, r.approved(), r.Approvals); err != nil {
+		return err
+	}
+	return r.Halt().Verify(present, of, 0)
+}
+
+func appendRecovery(b []byte, r *Recovery) []byte {
+	b = AppendUvarint(b, uint64(len(r.Epochs)))
+	for i := range r.Epochs {
+		b = AppendEpochChange(b, &r.Epochs[i])
+	}
+	b = AppendU64(AppendU64(b, uint64(r.Term)), uint64(r.Time))
+	b = AppendBool(AppendBytes(b, r.Change.Payload()), r.Certificate != nil)
+	if r.Certificate != nil {
+		b = AppendCertificate(b, r.Certificate)
+	}
+	return appendApprovals(appendApprovals(b, r.Approvals), r.Halts)
+}
+
+func (d *Decoder) recovery() (r Recovery) {
+	for range d.Count(epochChangesMax) {
+		if d.err != nil {
+			return r
+		}
+		r.Epochs = append(r.Epochs, d.EpochChange())
+	}
+	r.Term, r.Time = Term(d.U64()), Millis(d.U64())
+	change, err := ParseConfigChange(d.Bytes(EntryPayloadBytesMax))
+	if err != nil {
+		d.Fail("recovery: %v", err)
+		return r
+	}
+	if r.Change = *change; d.Bool() {
+		r.Certificate = d.Certificate()
+	}
+	r.Approvals, r.Halts = d.approvals(adminsMax), d.approvals(adminsMax)
+	return r
+}
+
+// checkRecoveries checks the form of the recoveries: each names the ledger before it, so that the
+// identity covers the whole genesis.
+func (g *Genesis) checkRecoveries() error {
+	if len(g.Recoveries) == 0 {
+		return nil
+	}
+	if len(g.Recoveries) > recoveriesMax {
+		return fmt.Errorf("genesis: %d recoveries, at most %d", len(g.Recoveries), recoveriesMax)
+	}
+	predecessor, epoch := g.Origin(), 0
+	for i := range g.Recoveries {
+		r := &g.Recoveries[i]
+		next := &r.Change.Next
+		epoch += len(r.Epochs)
+		err := errors.Join(next.Check(), next.checkKeys())
+		switch {
+		case err != nil:
+		case r.Change.Predecessor != predecessor:
+			err = fmt.Errorf("it continues ledger %s, want %s", r.Change.Predecessor, predecessor)
+		case int64(r.Term.Epoch()) != int64(epoch) || int64(next.Epoch) != int64(epoch)+1:
+			err = fmt.Errorf("term %s and epoch %d, want the end of epoch %d", r.Term, next.Epoch,
+				epoch)
+		case r.Time < 0 || r.Change.Head.Index >= math.MaxInt64:
+			err = fmt.Errorf("time %d after entry %d", r.Time, r.Change.Head.Index)
+		}
+		if err != nil {
+			return fmt.Errorf("genesis: recovery %d: %w", i+1, err)
+		}
+		predecessor, epoch = r.Pos().Hash, epoch+1
+	}
+	return nil
+}
+
+// Epochs returns the ends of epochs from epoch 0 on: those that the ledger inherits, and after them
+// the later ones of known, which begins with epoch 0 too and may be nil.
+func (g *Genesis) Epochs(known []EpochChange) (all []EpochChange) {
+	for i := range g.Recoveries {
+		all = append(append(all, g.Recoveries[i].Epochs...), g.Recoveries[i].End())
+	}
+	return append(all, known[min(len(all), len(known)):]...)
+}
+
+// IDOf returns the identity under which everything in an epoch is signed: the ledger's own, or for
+// an epoch that it inherits that of a predecessor.
+func (g *Genesis) IDOf(epoch uint32) ClusterID {
+	for i := range g.Recoveries {
+		if r := &g.Recoveries[i]; epoch <= r.Term.Epoch() {
+			return r.Change.Predecessor
+		}
+	}
+	return g.ID()
+}
+
+// Predecessor returns the genesis of the ledger that this one continues; nil if there is none.
+func (g *Genesis) Predecessor() *Genesis {
+	n := len(g.Recoveries)
+	if n == 0 {
+		return nil
+	}
+	p := *g
+	if p.Recoveries = g.Recoveries[: n-1 : n-1]; n == 1 {
+		p.Recoveries = nil
+	}
+	return &p
+}

@@ -1,0 +1,83 @@
+package verify
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+
+	"juno"
+)
+
+// inherit proves the epochs of a predecessor, and the membership that its recovery begins. Only
+// FromGenesis calls it: evidence that comes later can never change the identity.
+func (m *Memberships) inherit(r *juno.Recovery) error {
+	for i := range r.Epochs {
+		if err := m.Extend(&r.Epochs[i]); err != nil {
+			return err
+		}
+	}
+	present := m.Newest()
+	if err := m.checkHead(r); err != nil {
+		return err
+	}
+	if r.Change.Previous != present.config.Hash() { // rule: recovery-previous
+		return fmt.Errorf("it does not follow the membership of epoch %d", present.config.Epoch)
+	}
+	if err := r.CheckApprovals(present.config); err != nil { // rule: recovery-approvals
+		return err
+	}
+	at := r.Pos()
+	next, err := newMembership(at.Hash, &r.Change.Next, at, r.Time)
+	if err != nil {
+		return err
+	}
+	end := r.End()
+	next.recovered, m.cluster = end.Certificate, at.Hash
+	return m.add(next)
+}
+
+// checkHead requires a quorum of the newest epoch to have certified the head of a recovery, so that
+// administrators cannot choose the entries before it.
+func (m *Memberships) checkHead(r *juno.Recovery) error {
+	present, c := m.Newest(), r.Certificate
+	head, term, time := present.begin, juno.TermOf(present.config.Epoch, 0), present.time
+	if c != nil {
+		if !c.Detached || c.Term.Epoch() != present.config.Epoch { // rule: recovery-epoch
+			return errors.New("want a detached certificate of the predecessor's last epoch")
+		}
+		if err := m.Certified(c); err != nil { // rule: recovery-certificate
+			return err
+		}
+		head, term, time = HeadOf(c), c.Term, max(time, c.Head.Time)
+	}
+	if r.Change.Head != head { // rule: recovery-head
+		return fmt.Errorf("its head is %s, the certified one is %s", r.Change.Head, head)
+	}
+	if r.Term != term || r.Time < time { // rule: recovery-order
+		return fmt.Errorf("it is of term %s and %s, want term %s and not before %s", r.Term, r.Time,
+			term, time)
+	}
+	return nil
+}
+
+// HeadOf returns the position at which a detached certificate lets a recovery continue: its own,
+// or the one before a Config entry, which may be the last of its epoch without being committed.
+func HeadOf(c *juno.QuorumCertificate) juno.Pos {
+	if c.Head.Type == juno.EntryConfig {
+		return juno.Pos{Index: c.Pos.Index - 1, Hash: c.PrevHash}
+	}
+	return c.Pos
+}
+
+// recoveryOf returns the certificate without votes of the recovery that ended an epoch; nil if no
+// recovery did.
+func (m *Memberships) recoveryOf(of *ProvenMembership) *juno.QuorumCertificate {
+	if next := m.Of(of.config.Epoch + 1); next != nil {
+		return next.recovered
+	}
+	return nil
+}
+
+func sameCertificate(a, b *juno.QuorumCertificate) bool {
+	return bytes.Equal(juno.AppendCertificate(nil, a), juno.AppendCertificate(nil, b))
+}
