@@ -115,6 +115,7 @@ func (l *listener) serve(conn net.Conn) {
 		dismiss(conn)
 		return
 	}
+	defer release(channel)
 	if old, tells := channel.(interface{ Legacy() bool }); tells {
 		line.legacy = old.Legacy()
 	}

@@ -112,6 +112,8 @@ func (c *outbound) attempt(hurried *bool) error {
 	if err != nil {
 		return err
 	}
+	defer release(channel)
+	channel = &frames{Channel: channel}
 	if err := c.greet(s, channel); err != nil {
 		return err
 	}
@@ -132,7 +134,7 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 	channel, err := c.t.own.Connect(c.ctx, conn, c.wake, c.Server)
 	switch {
 	case err == nil:
-		return &frames{Channel: channel}, nil
+		return channel, nil
 	case errors.Is(err, ErrRefused):
 		return nil, c.refused()
 	case errors.Is(err, os.ErrDeadlineExceeded):

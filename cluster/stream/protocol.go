@@ -37,7 +37,7 @@ type Handshaker interface {
 }
 
 // Channel carries frames over a connection. One goroutine reads, another one calls the other
-// methods.
+// methods. One that is an io.Closer is closed when its connection ends.
 type Channel interface {
 	// Read returns the next frame, an empty one for a heartbeat. The error is a *FrameError if the
 	// other end has sent what is none, and wraps ErrRefused if it refuses the key of this side.
@@ -110,6 +110,13 @@ func (f *frames) Read(most int) ([]byte, error) {
 			return nil, &FrameError{fmt.Sprintf("more than %d heartbeats within %s", heartbeatsMax,
 				wire.HeartbeatTTL)}
 		}
+	}
+}
+
+// release closes a channel that holds more than memory.
+func release(c Channel) {
+	if closer, holds := c.(io.Closer); holds {
+		_ = closer.Close() // the connection has ended anyway
 	}
 }
 

@@ -1,6 +1,10 @@
 package wire
 
-import "fmt"
+import (
+	"fmt"
+
+	"juno/internal/libzmq"
+)
 
 // Budgets of connections that others make. They are smaller where the process may open few files;
 // see budgetOf.
@@ -32,11 +36,11 @@ type budget struct{ newcomers, perAddress, clients, admins int }
 
 // budgetOf divides the descriptors that a process may have: at most half are for files, then come
 // the peers. Of the rest a quarter is nobody's, because a connection is accepted before the gate
-// can refuse it. It returns an error if too few are left.
+// can refuse it. It returns an error if too few are left. With libzmq a connection takes several.
 func budgetOf(descriptors, peers int) (budget, error) {
-	left := descriptors - min(filesMax, descriptors/2) - peers*peerDescriptors
+	left := (descriptors-min(filesMax, descriptors/2))/libzmq.Descriptors - peers*peerDescriptors
 	if left < descriptorsMin {
-		want := 2 * (peers*peerDescriptors + descriptorsMin)
+		want := 2 * libzmq.Descriptors * (peers*peerDescriptors + descriptorsMin)
 		return budget{}, fmt.Errorf("the process may open %d files and connections; expected at "+
 			"least %d for %d peers: raise the limit (ulimit -n, LimitNOFILE=)", descriptors, want,
 			peers)

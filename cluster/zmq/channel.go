@@ -125,6 +125,11 @@ func (c *channel) writeCommand(name string, b []byte) error {
 	return c.out.Flush()
 }
 
+// refuse tells a client that its key is not admitted.
+func (c *channel) refuse() error {
+	return c.writeCommand(commandError, append([]byte{byte(len(refusedReason))}, refusedReason...))
+}
+
 // header appends flags and length of a frame.
 func header(to []byte, flags byte, length int) []byte {
 	if length < 256 {
@@ -151,16 +156,25 @@ func (c *channel) Read(most int) ([]byte, error) {
 	}
 }
 
-// readMessage returns what the next message has sealed: flags and a frame.
-func (c *channel) readMessage(most int) ([]byte, error) {
+// readLength reads the header of the next message, and returns how many bytes follow.
+func (c *channel) readLength(most int) (uint64, error) {
 	flags, length, err := c.readHeader()
 	switch {
 	case err != nil:
-		return nil, err
+		return 0, err
 	case flags != 0 || length < uint64(overheadBytes):
-		return nil, &stream.FrameError{Problem: "a frame that is not encrypted"}
+		return 0, &stream.FrameError{Problem: "a frame that is not encrypted"}
 	case length > uint64(max(most, heartbeatBytesMax)+overheadBytes):
-		return nil, stream.TooLong(length-uint64(overheadBytes), most)
+		return 0, stream.TooLong(length-uint64(overheadBytes), most)
+	}
+	return length, nil
+}
+
+// readMessage returns what the next message has sealed: flags and a frame.
+func (c *channel) readMessage(most int) ([]byte, error) {
+	length, err := c.readLength(most)
+	if err != nil {
+		return nil, err
 	}
 	var b []byte
 	if length <= keptBytes {

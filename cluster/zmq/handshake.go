@@ -18,7 +18,9 @@ import (
 	"juno/cluster/wire"
 )
 
-var protocol = &stream.Protocol{Name: juno.TransportZeroMQ, Identify: curvePublic, Own: own}
+var protocol = &stream.Protocol{
+	Name: juno.TransportZeroMQ, Identify: curvePublic, Own: implementation,
+}
 
 // Listen returns an endpoint that listens and has begun to connect to its peers. It admits only
 // peers until SetClients.
@@ -236,8 +238,7 @@ func (h *handshaker) Accept(
 		return nil, curveKey{}, err
 	}
 	if err := admit(proof); err != nil {
-		reason := append([]byte{byte(len(refusedReason))}, refusedReason...)
-		return nil, curveKey{}, errors.Join(err, c.writeCommand(commandError, reason))
+		return nil, curveKey{}, errors.Join(err, c.refuse())
 	}
 	ready := c.sealNext(nil, metadata(router), "CurveZMQREADY---", &c.shared)
 	return c, proof, c.writeCommand(commandReady, ready)

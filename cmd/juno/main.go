@@ -13,9 +13,10 @@ import (
 	"juno/internal/bench"
 	"juno/internal/cli"
 	"juno/internal/demo"
+	"juno/internal/libzmq"
 )
 
-// version is set by the linker, see the Makefile.
+// version is set by the linker, see the Makefile. main adds the version of libzmq, if it is linked.
 var version = "unknown"
 
 // manualNotes end the man page.
@@ -51,6 +52,7 @@ func program() *cli.Program {
 }
 
 func main() {
+	version += libzmq.VersionSuffix()
 	limitGarbage()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
