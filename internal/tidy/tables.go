@@ -30,6 +30,7 @@ var arrows = map[string]string{
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign":          ". datadir",
 	"internal/enrol":           ". datadir internal/textfile",
+	"internal/recovery":        ". verify",
 	"internal/caller":          "",
 	"internal/logqueue":        "",
 	"internal/submit":          ". datadir internal/cost internal/syntax",
@@ -259,6 +260,7 @@ var testArrows = map[string]string{
 var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
 	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
 	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
+	internal/recovery
 	internal/syntax
 	internal/effects db/state/internal/lanes internal/sha`)
 

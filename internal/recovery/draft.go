@@ -1,0 +1,68 @@
+package recovery
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// Draft returns the genesis of a successor that continues g after a head, with these voters, sorted
+// by id, and no observers. The administrators stay. It counts once enough of them have approved its
+// last recovery.
+func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*juno.Genesis, error) {
+	switch {
+	case h.Members.AdminThreshold == 0:
+		return nil, errors.New("the ledger has no administrators who could approve a recovery")
+	case len(voters) == 0:
+		return nil, errors.New("a recovered ledger needs a voter")
+	}
+	if err := checkNewKeys(g, h, voters); err != nil {
+		return nil, err
+	}
+	change, err := h.Members.Draft(func(next *juno.EpochConfig) error {
+		next.Voters, next.Observers, next.FirstLeader = slices.Clone(voters), nil, voters[0].ID
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	change.Predecessor, change.Head = g.ID(), h.Pos
+	r := juno.Recovery{
+		Epochs: slices.Clone(h.Epochs[len(g.Epochs(nil)):]), Term: juno.TermOf(h.Members.Epoch, 0),
+		Time: max(now, h.Time, g.Created), Change: *change, Certificate: h.Certificate,
+	}
+	if h.Certificate != nil {
+		r.Term = h.Certificate.Term
+	}
+	successor := *g
+	successor.Recoveries = append(slices.Clone(g.Recoveries), r)
+	return &successor, successor.Check()
+}
+
+// checkNewKeys refuses a key that a node or an administrator has had: whoever finds an old disk must
+// not find a key of the successor on it.
+func checkNewKeys(g *juno.Genesis, h *Head, voters []juno.Member) error {
+	configs := []*juno.EpochConfig{&g.Config}
+	for i := range h.Epochs {
+		change, err := juno.ParseConfigChange(h.Epochs[i].Entry.Payload)
+		if err != nil {
+			return err
+		}
+		configs = append(configs, &change.Next)
+	}
+	for _, c := range configs {
+		ring, err := c.Keyring(juno.ClusterID{})
+		if err != nil {
+			return err
+		}
+		for _, m := range voters {
+			if old, used := ring.Lookup(m.Public.ID()); used {
+				return fmt.Errorf("key %s was that of %s in epoch %d: generate a new key for "+
+					"every node of the recovered ledger", old.ID, old.Subject, c.Epoch)
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,143 @@
+package recovery
+
+import (
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/verify"
+)
+
+// Source is what a node's directory, a backup, an export or an archive says of a ledger. None of it
+// is trusted.
+type Source struct {
+	Name string
+	// Epochs are the ends of epochs that the source holds, from epoch 0 on.
+	Epochs []juno.EpochChange
+	// Certificates are detached, of either kind, and for entries that the source holds. The newest
+	// commit certificate and the highest prepare certificate are enough.
+	Certificates []*juno.QuorumCertificate
+}
+
+// Head is the highest certified position of a source.
+type Head struct {
+	Source string
+	Pos    juno.Pos
+	Time   juno.Millis // of the entry; 0 if there is none
+	// Committed is the newest position that is proven to be committed. The entries from there to
+	// Pos are prepared, and may have been acknowledged.
+	Committed juno.Pos
+	// Members is the membership at Pos, and Epochs lead to it from epoch 0.
+	Members *juno.EpochConfig
+	Epochs  []juno.EpochChange
+	// Certificate is nil if Pos is where its epoch begins.
+	Certificate *juno.QuorumCertificate
+}
+
+// ErrFork: sources prove different histories.
+var ErrFork = errors.New("the sources prove different histories")
+
+// Prove returns the head of a source of the ledger with that genesis.
+func Prove(g *juno.Genesis, s *Source) (*Head, error) {
+	m, err := verify.FromGenesis(g, juno.ClusterID{})
+	if err == nil {
+		err = m.ExtendAll(s.Epochs)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", s.Name, err)
+	}
+	newest := m.Newest()
+	h := &Head{
+		Source: s.Name, Pos: newest.Begin(), Committed: newest.Begin(), Members: newest.Config(),
+		Epochs: g.Epochs(s.Epochs),
+	}
+	if n := len(h.Epochs); n > 0 {
+		h.Time = h.Epochs[n-1].Entry.Time
+	}
+	for _, c := range s.Certificates {
+		if c.Term.Epoch() < h.Members.Epoch {
+			continue // the end of its epoch says more
+		}
+		if err := m.Certified(c); err != nil {
+			return nil, fmt.Errorf("%s: %w", s.Name, err)
+		}
+		at := verify.HeadOf(c)
+		if c.Kind == juno.Commit && at.Index > h.Committed.Index {
+			h.Committed = at
+		}
+		if outranks(c, h.Certificate) {
+			h.Pos, h.Time, h.Certificate = at, max(h.Time, c.Head.Time), c
+		}
+	}
+	return h, nil
+}
+
+// outranks orders the certificates of one epoch as an election does: the chain of the highest one
+// holds everything that was committed in its term or before. nil is the lowest.
+func outranks(a, b *juno.QuorumCertificate) bool {
+	if a == nil || b == nil {
+		return a != nil
+	}
+	if a.Rank() == b.Rank() {
+		return a.Kind == juno.Commit && b.Kind != juno.Commit
+	}
+	return b.Rank().Less(a.Rank())
+}
+
+// Above reports whether h is to be preferred to other.
+func (h *Head) Above(other *Head) bool {
+	if h.Members.Epoch != other.Members.Epoch {
+		return h.Members.Epoch > other.Members.Epoch
+	}
+	return outranks(h.Certificate, other.Certificate)
+}
+
+// Contradicts returns ErrFork if the certificates alone show that h, which is not below other,
+// lacks what other has committed.
+func (h *Head) Contradicts(other *Head) error {
+	for i := range min(len(h.Epochs), len(other.Epochs)) {
+		if a, b := h.Epochs[i].Certificate.Pos, other.Epochs[i].Certificate.Pos; a != b {
+			return fmt.Errorf("%w: epoch %d ends at %s in %s, and at %s in %s", ErrFork, i, a,
+				h.Source, b, other.Source)
+		}
+	}
+	for _, at := range []juno.Pos{h.Pos, h.Committed} {
+		if at.Index == other.Committed.Index && at != other.Committed ||
+			h.Pos.Index < other.Committed.Index {
+			return fmt.Errorf("%w: %s has %s, %s has committed %s", ErrFork, h.Source, at,
+				other.Source, other.Committed)
+		}
+	}
+	return nil
+}
+
+// Choose returns the highest of some heads, of which there is at least one.
+func Choose(heads []*Head) (*Head, error) {
+	best := heads[0]
+	for _, h := range heads {
+		if h.Above(best) {
+			best = h
+		}
+	}
+	for _, h := range heads {
+		if err := best.Contradicts(h); err != nil {
+			return nil, err
+		}
+	}
+	return best, nil
+}
+
+// Recovered returns the head that the last recovery of a genesis continues. Its approvals are not
+// checked.
+func Recovered(name string, successor *juno.Genesis) (*Head, error) {
+	g := successor.Predecessor()
+	if g == nil {
+		return nil, fmt.Errorf("%s is not the genesis of a recovered ledger", name)
+	}
+	r := &successor.Recoveries[len(g.Recoveries)]
+	s := &Source{Name: name, Epochs: append(g.Epochs(nil), r.Epochs...)}
+	if r.Certificate != nil {
+		s.Certificates = []*juno.QuorumCertificate{r.Certificate}
+	}
+	return Prove(g, s)
+}
