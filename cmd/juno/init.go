@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/enrol"
 )
 
 var initVerb = cli.Verb{
@@ -28,12 +29,18 @@ var initVerb = cli.Verb{
   juno server books/node1        # likewise node2 to node4, here or on their own machines
   juno shell --connect books
 
+  juno init ledger --member ann.node.pub --member ann.admin.pub … --threshold 3
+
 The first client is an operator: it may issue money and create currencies. --open disables
 authorization checks: any client may debit any account, and a transfer creates missing accounts.
 
 With --nodes, books holds the genesis, the client and administrator keys, and one self-contained
 directory per node. Administrators change the membership and halt the ledger. --transport is written
 to each juno.conf, and must be the same throughout a cluster.
+
+--nodes generates every key on this machine, which suits a trial. With --member, the genesis is made
+from requests of juno key generate, and DIR holds no secret: each party runs juno join. Nodes are
+numbered in the order of their requests. See docs/CONSORTIUM.md.
 `,
 	Setup: setupInit,
 }
@@ -57,7 +64,21 @@ func setupInit(set *flag.FlagSet) cli.Action {
 		"transport between nodes and clients: `zmq` or tls")
 	with := set.String("with", "",
 		"deploy these contracts, signed by the first client: `a,b`; see juno help hopper deploy")
+	var members texts
+	set.Var(&members, "member", "a request `file` of a node, administrator or client; repeat it")
+	protect := set.Bool("protect-clients", true,
+		"with --member: replacing a client's lost key needs the administrators")
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		switch given := givenFlags(set); {
+		case len(members) > 0:
+			return initMembers(c, words[0], members, given, enrol.Terms{
+				Threshold: *threshold, ProtectClients: *protect, Open: *open,
+				CheckpointEvery: *every,
+			}, *transport)
+		case given["protect-clients"]:
+			return cli.Usagef("--protect-clients needs --member; for another cluster, see juno " +
+				"admin protect")
+		}
 		o := datadir.Options{
 			Clients: strings.Split(*clients, ","), Open: *open, CheckpointEvery: *every,
 		}

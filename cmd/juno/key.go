@@ -14,7 +14,7 @@ import (
 
 var keyVerb = cli.Verb{
 	Name:    "key",
-	Summary: "list, add, rotate and revoke client keys",
+	Summary: "generate keys; list, add, rotate and revoke those of clients",
 	Help: `  juno key show books
   juno key new books carol --as alice        alice, an operator, adds carol
   juno key rotate books --as carol           carol's old key authorizes its replacement
@@ -25,6 +25,7 @@ A new key is saved to disk before it is submitted. If the outcome is unknown (ex
 keys are kept; repeat the command to resolve and complete the change.
 `,
 	Verbs: []cli.Verb{
+		keyGenerateVerb, keyFingerprintVerb,
 		{
 			Name: "show", Args: "[DIR]", Summary: "list the clients' keys in a directory",
 			Help: "  juno key show books\n", Setup: setupKey("show", ""),

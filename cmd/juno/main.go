@@ -38,7 +38,8 @@ func program() *cli.Program {
 	}
 	tools := demo.Tools{Call: p.Call, Version: version, HistoryFile: historyFile()}
 	p.Verbs = slices.Concat(
-		cli.Group("Create and use", initVerb, shellVerb, hopperVerb, demo.Verb(tools)),
+		cli.Group("Create and use", initVerb, genesisVerb, joinVerb, shellVerb, hopperVerb,
+			demo.Verb(tools)),
 		cli.Group("Serve", serverVerb, gatewayVerb, tokenVerb, feedVerb),
 		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, adminVerb, freezeVerb, resumeVerb,
 			upgradeVerb),

@@ -1,0 +1,61 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"flag"
+	"fmt"
+
+	"juno/internal/cli"
+	"juno/internal/enrol"
+)
+
+var genesisVerb = cli.Verb{
+	Name:    "genesis",
+	Summary: "show a genesis with the fingerprints of its keys",
+	Args:    "DIR|FILE",
+	Help: `  juno genesis shared/ledger
+  juno genesis books --publish shared/ledger
+
+Check every line before juno join, and compare the ledger hash with the other parties: it covers all
+the rest. --publish writes what a newcomer needs, and no secret: the genesis, the proofs of later
+memberships, and the transport.
+`,
+	Setup: setupGenesis,
+}
+
+func setupGenesis(set *flag.FlagSet) cli.Action {
+	format := set.String("format", "text", "output `format`: text or json")
+	publish := set.String("publish", "", "also write the ledger's public files to this `directory`")
+	return func(_ context.Context, c cli.Console, words []string) error {
+		if *format != "text" && *format != "json" {
+			return cli.Usagef("--format %.40q: want text or json", *format)
+		}
+		l, err := enrol.ReadLedger(words[0])
+		if err != nil {
+			return err
+		}
+		s, err := enrol.Summarize(l.Genesis)
+		if err == nil && *publish != "" {
+			err = l.Publish(*publish)
+		}
+		if err != nil {
+			return err
+		}
+		if *format == "json" {
+			return json.NewEncoder(c.Out).Encode(s)
+		}
+		printWarnings(c, s.Warnings)
+		if len(l.Epochs) > 0 {
+			fmt.Fprintf(c.Err, "note: the membership has changed since the genesis; juno admin "+
+				"list and juno status show the present one\n")
+		}
+		return s.Print(c.Out)
+	}
+}
+
+func printWarnings(c cli.Console, warnings []string) {
+	for _, w := range warnings {
+		fmt.Fprintf(c.Err, "warning: %s\n", w)
+	}
+}

@@ -1,0 +1,140 @@
+package enrol
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"juno"
+	"juno/datadir"
+	"juno/verify"
+	"juno/vfs"
+)
+
+// WritePublic writes a file that is meant for other parties, so that every user may read it
+// whatever the umask. In a shared folder it replaces another user's file.
+func WritePublic(path string, data []byte) error {
+	const mode = 0o644
+	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
+		return os.WriteFile(path, data, mode) // a pipe, a device or a link
+	}
+	f, err := os.CreateTemp(filepath.Dir(path), ".juno-*")
+	if err != nil {
+		return os.WriteFile(path, data, mode) // the file may be writable although its folder is not
+	}
+	_, err = f.Write(data)
+	_ = f.Chmod(mode) // a file system for removable media has no modes
+	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+		return errors.Join(err, os.Remove(f.Name()))
+	}
+	if os.Rename(f.Name(), path) != nil { // in a folder with the sticky bit
+		return errors.Join(os.Remove(f.Name()), os.WriteFile(path, data, mode))
+	}
+	return nil
+}
+
+// Ledger is the public description of a ledger: all that a party needs to make its directory.
+type Ledger struct {
+	Genesis   *juno.Genesis
+	Epochs    []juno.EpochChange
+	Transport juno.Transport // empty if unknown
+}
+
+// The files of a published Ledger have the names that they have in a data directory.
+const (
+	genesisName  = "genesis"
+	epochsName   = "epochs"
+	settingsName = "juno.conf"
+)
+
+const genesisBytesMax = 4 << 20
+
+// ReadLedger reads a genesis file, or a directory that has one.
+func ReadLedger(path string) (*Ledger, error) {
+	if info, err := os.Stat(path); err == nil && info.IsDir() {
+		return readDirectory(path)
+	}
+	b, err := readFile(path, genesisBytesMax, "genesis")
+	if err != nil {
+		return nil, err
+	}
+	if strings.HasPrefix(string(b), "juno ") {
+		return nil, fmt.Errorf("%s is a key or a key request, not a genesis", path)
+	}
+	g, err := juno.ParseGenesis(b)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+	return &Ledger{Genesis: g}, nil
+}
+
+func readDirectory(path string) (*Ledger, error) {
+	dir, err := datadir.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	epochs, err := dir.Epochs()
+	if err != nil {
+		return nil, err
+	}
+	settings, err := dir.Settings(func(string) (string, bool) { return "", false })
+	if err != nil {
+		return nil, err
+	}
+	return &Ledger{Genesis: dir.Genesis, Epochs: epochs, Transport: settings.Transport}, nil
+}
+
+// Memberships returns the memberships that the genesis and the epochs prove.
+func (l *Ledger) Memberships() (*verify.Memberships, error) {
+	all, err := verify.FromGenesis(l.Genesis, juno.ClusterID{})
+	if err != nil {
+		return nil, err
+	}
+	return all, all.ExtendAll(l.Epochs)
+}
+
+// Publish writes the ledger's description to a directory that every user may read. The directory
+// must be absent, empty, or an earlier publication of the same ledger.
+func (l *Ledger) Publish(path string) error {
+	names, err := vfs.OS{}.List(path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		if err = os.MkdirAll(path, 0o755); err == nil {
+			_ = os.Chmod(path, 0o755) // as in WritePublic
+		}
+	case err == nil && len(names) > 0:
+		err = l.checkUpdate(path, names)
+	}
+	if err == nil && l.Transport != "" {
+		err = WritePublic(filepath.Join(path, settingsName),
+			fmt.Appendf(nil, "transport = %s\n", l.Transport))
+	}
+	if err == nil && len(l.Epochs) > 0 {
+		err = WritePublic(filepath.Join(path, epochsName), juno.AppendEpochChanges(nil, l.Epochs))
+	}
+	if err != nil {
+		return err
+	}
+	return WritePublic(filepath.Join(path, genesisName), juno.AppendGenesis(nil, l.Genesis))
+}
+
+// checkUpdate reports why a directory with these files cannot be published to.
+func (l *Ledger) checkUpdate(path string, names []string) error {
+	exists := fmt.Errorf("%s: %w", path, datadir.ErrExists)
+	for _, name := range names {
+		if name != genesisName && name != epochsName && name != settingsName {
+			return exists
+		}
+	}
+	there, err := readDirectory(path)
+	switch {
+	case err != nil || there.Genesis.ID() != l.Genesis.ID():
+		return exists
+	case len(there.Epochs) > len(l.Epochs):
+		return fmt.Errorf("%s has a newer membership already", path)
+	}
+	return nil
+}
