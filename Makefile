@@ -20,6 +20,16 @@ export TEST_MODE := strict
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
+# Which ZeroMQ implementation `make build` and `make install` use: builtin, in a static program, or
+# libzmq (docs/OPERATIONS.md).
+ZMQ ?= builtin
+BUILD = go build -ldflags "-X main.version=$(VERSION)"
+BUILD_builtin = $(BUILD)
+BUILD_libzmq = CGO_ENABLED=1 $(BUILD) -tags libzmq
+ifndef BUILD_$(ZMQ)
+$(error ZMQ is "$(ZMQ)"; expected builtin or libzmq)
+endif
+
 # Where `make install` puts Juno. DESTDIR, if set, is put before it.
 PREFIX ?= /usr/local
 
@@ -54,6 +64,9 @@ RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/rpc cl
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
 RACEFLAGS = -race $(foreach package,$(UNRACED),-gcflags=$(package)=-race=false)
 
+# The packages that have files with the build tag libzmq.
+LIBZMQ = ./cluster/zmq ./internal/libzmq
+
 # How many forgeries `make forge` shows to the verifier.
 FORGERIES ?= 1000000
 # The go command for programs that remember the signatures that they made and checked: half of the
@@ -80,7 +93,7 @@ ASSEMBLY = db/state/internal/lanes internal/cpuid internal/sha
 ASMGEN = go -C internal/asmgen run ./$${package\#\#*/}
 ASMFILE = $$package/$${package\#\#*/}_amd64.s
 
-.PHONY: generate help build install build-engines demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
+.PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-scale bench-comet bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check check-rest sql-differential
@@ -88,9 +101,12 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-build: setup ## build bin/juno
+build: $(if $(filter libzmq,$(ZMQ)),setup-cc,setup) ## build bin/juno; with ZMQ=libzmq it links libzmq
 	@mkdir -p bin
-	go build -ldflags "-X main.version=$(VERSION)" -o bin/juno ./cmd/juno
+	$(BUILD_$(ZMQ)) -o bin/juno ./cmd/juno
+
+build-libzmq: setup-cc
+	$(BUILD_libzmq) -o bin/juno-libzmq ./cmd/juno
 
 install: build ## install juno, its man page, completions and manual (make install PREFIX=$HOME/.local)
 	deploy/install "$(DESTDIR)$(PREFIX)"
@@ -112,9 +128,13 @@ test-long: setup-clients ## run the tests that make test skips or shortens: proc
 test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
 	go run ./internal/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
-test-libzmq: setup-cc ## test the ZeroMQ transport against libzmq, under the race detector
-	CGO_ENABLED=1 go vet -tags libzmq ./cluster/zmq
-	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) ./cluster/zmq
+# The conformance tests mostly wait for timeouts, so those of both implementations run at once.
+test-libzmq: build-libzmq ## test both ZeroMQ implementations under the race detector, and a cluster of both
+	CGO_ENABLED=1 go vet -tags libzmq $(LIBZMQ)
+	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) -c -o bin/zmq.test ./cluster/zmq
+	cd cluster/zmq; printf '%s\n' -test.run=LibzmqConformance -test.skip=LibzmqConformance | \
+		xargs -n 1 -P 2 ../../bin/zmq.test -test.timeout=30m
+	go test -count=1 -run TestLibzmqMixedCluster ./internal/compat -libzmq $(CURDIR)/bin/juno-libzmq
 
 test-clients: setup-clients clients/typescript/node_modules clients/postgres/node_modules clients/dataset/node_modules ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
 	npm --prefix clients/typescript test
@@ -148,9 +168,10 @@ test-engines: setup ## test ledgers on CometBFT: the same states, crashes, and v
 	go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -v ./juno-comet -rounds $(FAULTS)
 
 # Builds the releases from the Git history; 5d3b088 links libzmq.
-compat: setup-cc ## test against the releases: data, Go API, and their programs with today's
+compat: build-libzmq ## test against the releases: data, Go API, and their programs with today's
 	@.ci/setup python
-	CGO_ENABLED=1 go test -count=1 ./internal/compat -releases
+	CGO_ENABLED=1 go test -count=1 ./internal/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
+		-skip TestLibzmqMixedCluster
 
 # Everything is installed first, and the targets that write into the tree run alone. The others run
 # two at a time, so that one computes while another waits, and the longest first. Without
@@ -193,7 +214,7 @@ vet: setup
 lint: setup-cc
 	go tool staticcheck ./...
 	go tool staticcheck -tags mutant $(MUTATED)
-	CGO_ENABLED=1 go tool staticcheck -tags libzmq ./cluster/zmq
+	CGO_ENABLED=1 go tool staticcheck -tags libzmq $(LIBZMQ)
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
 lint-scripts: setup-clients clients/typescript/node_modules
@@ -254,10 +275,12 @@ exactly-once: setup ## pay through gateways and nodes that are killed, for ROUND
 	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
+	$(if $(filter libzmq,$(ZMQ)),$(error packages contain the static program: omit ZMQ=libzmq))
 	deploy/package "$(VERSION)" packages
 	go test -count=1 -v -run 'Test(Package.*|BillOfMaterials|Install|GoModule)$$' ./cmd/juno -package $(CURDIR)/dist
 
 static: setup ## make programs for Linux, macOS and Windows in dist/
+	$(if $(filter libzmq,$(ZMQ)),$(error a static program cannot link libzmq: omit ZMQ=libzmq))
 	deploy/package "$(VERSION)" static
 	go test -count=1 -v -run 'TestStatic$$' ./cmd/juno -package $(CURDIR)/dist
 

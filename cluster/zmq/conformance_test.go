@@ -12,6 +12,7 @@ import (
 	zmq4 "github.com/pebbe/zmq4"
 
 	"juno"
+	"juno/cluster/stream"
 	"juno/cluster/wire"
 	"juno/cluster/wire/wiretest"
 )
@@ -19,14 +20,31 @@ import (
 // greeting is that of a CURVE client.
 const greeting = "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f\x03\x00CURVE"
 
-var suite = wiretest.Transport{
-	Listen: Listen, Dial: Dial, Connect: connect, Accept: accept, Greeting: greeting,
-	Garbage: []string{strings.Replace(greeting, "CURVE", "NULL", 1) + strings.Repeat("\x00", 100)},
+// builtin returns the protocol of a build without the tag libzmq.
+func builtin() *stream.Protocol {
+	p := *protocol
+	p.Own = own
+	return &p
 }
 
-func TestConformance(t *testing.T) { wiretest.Run(t, suite) }
+func suite(p *stream.Protocol) wiretest.Transport {
+	return wiretest.Transport{
+		Listen: func(cfg wire.Config) (*wire.Endpoint, error) { return stream.Listen(p, cfg) },
+		Dial:   func(cfg wire.DialConfig) (*wire.Conn, error) { return stream.Dial(p, cfg) },
 
-func BenchmarkTransport(b *testing.B) { wiretest.Bench(b, suite) }
+		Connect: connect, Accept: accept, Greeting: greeting,
+		Garbage: []string{
+			strings.Replace(greeting, "CURVE", "NULL", 1) + strings.Repeat("\x00", 100),
+		},
+	}
+}
+
+// The two count the descriptors of the process, so make test-libzmq runs each in its own.
+func TestConformance(t *testing.T)       { wiretest.Run(t, suite(builtin())) }
+func TestLibzmqConformance(t *testing.T) { wiretest.Run(t, suite(protocol)) }
+
+func BenchmarkBuiltin(b *testing.B) { wiretest.Bench(b, suite(builtin())) }
+func BenchmarkLibzmq(b *testing.B)  { wiretest.Bench(b, suite(protocol)) }
 
 // raw is a socket that may break every rule of the protocol.
 type raw struct {
@@ -117,8 +135,13 @@ func (r *raw) Receive() ([]byte, error) { return r.RecvBytes(0) }
 
 // A message of several parts is none of ours, and ends the connection on both sides.
 func TestMessagesOfSeveralParts(t *testing.T) {
+	testMessagesOfSeveralParts(t, builtin())
+	testMessagesOfSeveralParts(t, protocol)
+}
+
+func testMessagesOfSeveralParts(t *testing.T, p *stream.Protocol) {
 	refused := make(chan struct{}, 9)
-	n, err := Listen(wire.Config{
+	n, err := stream.Listen(p, wire.Config{
 		ID: 1, Key: testKey(1), Listen: "127.0.0.1:0",
 		Deliver: func(_ juno.NodeID, frame []byte) { t.Errorf("delivered %q", frame) },
 		OnChange: func(s wire.PeerStatus) {

@@ -3,6 +3,9 @@
 // stream opens the connections and moves the frames. This one proves the keys, encrypts, and says
 // where frames begin. It speaks as libzmq does, which is the other end in its tests.
 //
+// With the build tag libzmq, which needs cgo and Linux, libzmq itself proves the keys and encrypts:
+// each connection is relayed to a socket of its own, a DEALER also on the listening side.
+//
 // # Concepts
 //
 //	here            | elsewhere

@@ -8,5 +8,8 @@
 // With -releases (make compat) they also build the releases from the Git history, compare the Go
 // API, and run released programs against current ones.
 //
+// With -libzmq (make test-libzmq, make compat) they run the program that links libzmq beside the
+// static one and the releases.
+//
 // internal/compat/testdata/README.md says how to record a release or a corrected result.
 package compat
