@@ -31,7 +31,7 @@ func Listen(p *Protocol, cfg wire.Config) (*wire.Endpoint, error) {
 // Dial begins to connect to a node and returns at once. Conn.Err returns the state.
 func Dial(p *Protocol, cfg wire.DialConfig) (*wire.Conn, error) {
 	return wire.Dial(cfg, p.Identify, func(frameBytesMax int) (wire.Transport, error) {
-		return newTransport(p, cfg.Key, frameBytesMax)
+		return newTransport(p, cfg.TransportKey(), frameBytesMax)
 	})
 }
 

@@ -20,6 +20,7 @@ type Identify func(juno.PublicKey) (HandshakeKey, error)
 // and an administrator at once.
 type principal struct {
 	proof  HandshakeKey
+	guest  HandshakeKey // what the handshake proves if the key is external; see guestKey
 	node   juno.NodeID // 0: not a peer
 	client bool
 	admin  bool
@@ -36,16 +37,37 @@ func (p principal) serves() bool { return p.client || p.admin }
 // an identity that another client registered and cannot use.
 type allowlist struct {
 	identify   Identify
+	cluster    juno.ClusterID
+	node       juno.PublicKey // of the listener
 	mu         sync.RWMutex
 	principals map[juno.PublicKey]principal
-	proofs     map[HandshakeKey]bool
+	proofs     map[HandshakeKey]bool // true for a guest key
 }
 
 // allows reports whether the key of a handshake may connect.
 func (a *allowlist) allows(k HandshakeKey) bool {
 	a.mu.RLock()
 	defer a.mu.RUnlock()
+	_, allowed := a.proofs[k]
+	return allowed
+}
+
+// isGuest reports whether the key of a handshake is a guest key, which proves no identity.
+func (a *allowlist) isGuest(k HandshakeKey) bool {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
 	return a.proofs[k]
+}
+
+// proves reports whether a handshake and its hello prove the hello's key, whose principal is p.
+func (a *allowlist) proves(p principal, proof HandshakeKey, h *Hello) bool {
+	switch {
+	case p == (principal{}):
+		return false
+	case h.Signature == (juno.Signature{}):
+		return proof == p.proof
+	}
+	return proof == p.guest && juno.VerifySignature(h.Key, helloMessage(h, a.node), h.Signature)
 }
 
 // lookup returns the principal of a key, or the zero principal if the key is not in the list.
@@ -82,10 +104,10 @@ func (a *allowlist) setAdmins(keys []juno.PublicKey) error {
 // number in a principal, or with -1 that there is none.
 func (a *allowlist) setRole(role string, keys []juno.PublicKey, set func(*principal, int)) error {
 	var err error
-	proofs := make([]HandshakeKey, len(keys))
+	proofs := make([]principal, len(keys))
 	for i, key := range keys {
 		var bad error
-		if proofs[i], bad = a.proofOf(key); bad != nil {
+		if proofs[i], bad = a.proofsOf(key); bad != nil {
 			err = cmp.Or(err, fmt.Errorf("set %s: key %s: %w", role, key.ID(), bad))
 		}
 	}
@@ -98,26 +120,37 @@ func (a *allowlist) setRole(role string, keys []juno.PublicKey, set func(*princi
 		}
 	}
 	for i, key := range keys {
-		if proofs[i] != (HandshakeKey{}) {
+		if proofs[i] != (principal{}) {
 			p := next[key]
-			p.proof = proofs[i]
+			p.proof, p.guest = proofs[i].proof, proofs[i].guest
 			set(&p, i)
 			next[key] = p
 		}
 	}
 	a.principals = next
-	a.proofs = make(map[HandshakeKey]bool, len(next))
+	a.proofs = make(map[HandshakeKey]bool, 2*len(next))
 	for _, p := range next {
-		a.proofs[p.proof] = true
+		a.proofs[p.proof] = false
+	}
+	for _, p := range next {
+		if p.serves() {
+			a.proofs[p.guest] = true
+		}
 	}
 	return err
 }
 
-// proofOf returns the key of the handshake. It converts only keys that are not in the list yet:
-// long lists are set often, with few changes.
-func (a *allowlist) proofOf(key juno.PublicKey) (HandshakeKey, error) {
-	if p := a.lookup(key); p != (principal{}) {
-		return p.proof, nil
+// proofsOf returns a principal with the keys of the handshake. It converts only keys that are not
+// in the list yet: long lists are set often, with few changes.
+func (a *allowlist) proofsOf(key juno.PublicKey) (p principal, err error) {
+	if p = a.lookup(key); p != (principal{}) {
+		return p, nil
 	}
-	return a.identify(key)
+	if p.proof, err = a.identify(key); err == nil {
+		p.guest, err = a.identify(guestKey(a.cluster, a.node, key).Public())
+	}
+	if err != nil {
+		return principal{}, err
+	}
+	return p, nil
 }

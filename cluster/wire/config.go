@@ -85,6 +85,9 @@ func (c *Config) prepare() error {
 	switch {
 	case c.ID == 0:
 		return fmt.Errorf("listen: Config.ID is 0; expected a node ID")
+	case c.Key.External():
+		return errors.New("listen: Config.Key is held by an external signer; a node's key must " +
+			"have a seed")
 	case c.Deliver == nil:
 		return fmt.Errorf("listen: Config.Deliver is nil")
 	case c.FrameBytesMax < 0:

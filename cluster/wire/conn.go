@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"context"
 	"fmt"
 	"sync"
 )
@@ -12,13 +13,16 @@ type Conn struct {
 	link          *Link
 	frameBytesMax int
 	end           sync.Once
+	signing       sync.WaitGroup // see signHello
+	stopSigning   context.CancelFunc
 
 	mu      sync.Mutex
 	problem error
 }
 
 // Dial begins to connect to a node and returns at once. Conn.Err returns the state. open returns
-// the transport for frames of at most so many bytes; the connection closes it.
+// the transport for frames of at most so many bytes, under cfg.TransportKey; the connection closes
+// it.
 func Dial(
 	cfg DialConfig, identify Identify, open func(frameBytesMax int) (Transport, error),
 ) (*Conn, error) {
@@ -61,7 +65,13 @@ func Dial(
 		return nil, err
 	}
 	c.link.out = c.transport.Connect(c.link)
-	c.transport.Post(c.link.out.Start)
+	ctx, stop := context.WithCancel(context.Background())
+	if c.stopSigning = stop; cfg.Key.External() {
+		message := helloMessage(&c.link.Hello, cfg.Server)
+		c.signing.Go(func() { c.signHello(ctx, &cfg, message) })
+	} else {
+		c.transport.Post(c.link.out.Start)
+	}
 	return c, nil
 }
 
@@ -76,7 +86,7 @@ func (c *Conn) Send(request []byte) bool {
 }
 
 // Err returns nil while the connection is up, and otherwise the reason why it is not, which wraps
-// one of the errors of this package.
+// one of the errors of this package, or juno.ErrSigner.
 func (c *Conn) Err() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -86,6 +96,8 @@ func (c *Conn) Err() error {
 // Close closes the connection. No callback is called afterwards. The error is always nil.
 func (c *Conn) Close() error {
 	c.end.Do(func() {
+		c.stopSigning()
+		c.signing.Wait()
 		closed := make(chan struct{})
 		c.transport.Post(func() {
 			c.link.out.Close(ErrClosed)

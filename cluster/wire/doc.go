@@ -29,6 +29,10 @@
 // under any other key is closed before it can send a frame. That key, and not the content of a
 // frame, decides which node or client sent it.
 //
+// A client whose key is held by an external signer shakes hands under a guest key, which is derived
+// from its public key, and signs its hello for this node instead. Its connection counts as one
+// without a hello until then, and gets one hello only.
+//
 // # Budgets
 //
 // What others may use of an endpoint is bounded for everybody by itself, so that nobody can use up

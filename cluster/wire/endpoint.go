@@ -107,7 +107,7 @@ func (n *Endpoint) SetPeers(peers []Peer) error {
 
 // SetClients replaces the keys of the clients that may connect. Requests under a removed key are
 // refused from then on. An unusable key is left out, and the error of the first is returned. A
-// new key costs 30 µs, a key that was in the list before much less.
+// new key costs 80 µs, a key that was in the list before much less.
 func (n *Endpoint) SetClients(keys []juno.PublicKey) error {
 	n.setMu.Lock()
 	defer n.setMu.Unlock()

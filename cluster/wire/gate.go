@@ -29,6 +29,8 @@ type Inbound struct {
 	place   *list.Element // among the newcomers
 	role    role
 	session atomic.Pointer[Session]
+
+	lastHello bool // no further hello is read; the executor owns it
 }
 
 // Session returns the session of the connection; nil if no hello was accepted.

@@ -34,15 +34,23 @@ type Hello struct {
 	To       juno.NodeID    // 0 for any node, which a client sends
 	Key      juno.PublicKey // the ed25519 key of the connecting side
 	Software string
+	// Signature proves Key where the handshake has not, because a client's key is external; see
+	// DialConfig.TransportKey. It is zero otherwise.
+	Signature juno.Signature
 }
 
 // AppendHello appends: version (1), name (text), purpose (1), cluster (32), from (4), to (4),
-// key (32), software (text). Numbers are big-endian; a text is its length as a uvarint, then UTF-8.
+// key (32), software (text) and, unless it is zero, signature (64). Numbers are big-endian; a text
+// is its length as a uvarint, then UTF-8.
 func AppendHello(b []byte, h *Hello) []byte {
 	b = juno.AppendText(append(b, ProtocolVersion), protocolName)
 	b = append(append(b, byte(h.Purpose)), h.Cluster[:]...)
 	b = juno.AppendU32(juno.AppendU32(b, uint32(h.From)), uint32(h.To))
-	return juno.AppendText(append(b, h.Key[:]...), h.Software)
+	b = juno.AppendText(append(b, h.Key[:]...), h.Software)
+	if h.Signature != (juno.Signature{}) {
+		b = append(b, h.Signature[:]...)
+	}
+	return b
 }
 
 // ParseHello is the inverse of AppendHello. Of another version it returns only the number; 0 means
@@ -58,6 +66,11 @@ func ParseHello(b []byte) (h Hello, version uint8, err error) {
 	h.From, h.To = juno.NodeID(d.U32()), juno.NodeID(d.U32())
 	copy(h.Key[:], d.Fixed(juno.PublicKeyBytes))
 	h.Software = d.Text(SoftwareBytesMax)
+	if h.Purpose == PurposeClient && d.Rest() == juno.SignatureBytes {
+		if copy(h.Signature[:], d.Fixed(juno.SignatureBytes)); h.Signature == (juno.Signature{}) {
+			d.Fail("signature is zero; expected none instead")
+		}
+	}
 	switch {
 	case d.Err() != nil:
 	case h.Purpose < PurposeUrgent || h.Purpose > PurposeClient:

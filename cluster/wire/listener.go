@@ -41,7 +41,8 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 		return nil, fmt.Errorf("listen on %s: %w", cfg.Listen, err)
 	}
 	return &Listener{
-		Gate: newGate(b), cfg: cfg, allowlist: allowlist{identify: identify},
+		Gate: newGate(b), cfg: cfg,
+		allowlist: allowlist{identify: identify, cluster: cfg.Cluster, node: cfg.Key.Public()},
 		peers: make(map[juno.NodeID]*peer), sessions: make(map[*Session]bool), uses: make(keyUses),
 	}, nil
 }
@@ -111,6 +112,13 @@ func (l *Listener) Receive(s *Session, frame []byte) {
 // Greet handles the first frame of a connection, whose handshake has proven a key. It returns the
 // session; nil if the hello was refused.
 func (l *Listener) Greet(c *Inbound, line Line, frame []byte, proof HandshakeKey) *Session {
+	// Whoever knows a client's public key can get this far under its guest key. One hello is all
+	// that such a connection gets: each costs a verification and would prolong its time.
+	if c.lastHello {
+		l.Gate.end(c)
+		return nil
+	}
+	c.lastHello = l.allowlist.isGuest(proof) || !l.allowlist.allows(proof)
 	now := time.Now()
 	h, version, err := ParseHello(frame)
 	if version == 0 || (err != nil && version == ProtocolVersion) {
@@ -148,7 +156,7 @@ func (l *Listener) check(h *Hello, proof HandshakeKey, now time.Time) (AnswerCod
 			h.Cluster.Short(), l.cfg.Cluster.Short())
 	case h.To != 0 && h.To != l.cfg.ID:
 		return CodeNode, fmt.Sprintf("hello for %s; this node is %s", h.To, l.cfg.ID)
-	case p == (principal{}) || p.proof != proof:
+	case !l.allowlist.proves(p, proof, h):
 		return CodeIdentity, fmt.Sprintf("key %s is not the key of the handshake", h.Key.ID())
 	case h.Purpose != PurposeClient && (p.node != h.From || l.peers[h.From] == nil):
 		return CodeIdentity, fmt.Sprintf("key %s is not the key of %s here", h.Key.ID(), h.From)

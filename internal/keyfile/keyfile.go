@@ -1,10 +1,16 @@
-// Package keyfile reads and writes the files that hold private keys. A key file is self-contained,
-// so a copy of its bytes is a copy of the key with its protection.
+// Package keyfile reads and writes the files that hold private keys: plain, encrypted with a
+// passphrase, or naming a key of an SSH agent. A key file is self-contained, so a copy of its bytes
+// is a copy of the key with its protection. Its public key can always be read.
+//
+// An encrypted key is decrypted once per process. The package asks for a passphrase only through
+// the function given to [SetPrompt].
 package keyfile
 
 import (
+	"crypto/rand"
 	"errors"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/internal/textfile"
@@ -14,19 +20,34 @@ import (
 // BytesMax bounds the size of a key file.
 const BytesMax = 4096
 
+// NextSuffix ends the name, before the extension, of a key that is to replace another one.
+const NextSuffix = "-next"
+
 // ErrDamaged is returned for a file that holds no key.
 var ErrDamaged = errors.New("damaged key file")
 
-// A File is a key file that has been read and parsed.
+// Form says how a key is protected.
+type Form string
+
+// The forms of key files.
+const (
+	Plain     Form = "plain"
+	Encrypted Form = "encrypted"
+	Agent     Form = "ssh-agent"
+)
+
+// A File is a key file in memory.
 type File struct {
-	Path   string
+	Path   string // where it was read, or is to be saved
 	Public juno.PublicKey
+	Form   Form
 
 	data []byte
-	key  juno.PrivateKey
+	key  juno.PrivateKey // of a plain file
+	pem  string          // of an encrypted file
 }
 
-// Load reads a key file. Its errors never quote the file's contents, which may be secret.
+// Load reads a key file. It needs no passphrase and no agent.
 func Load(fsys vfs.FS, path string) (*File, error) {
 	if info, err := fsys.Stat(path); err == nil && info.Bytes > BytesMax {
 		return nil, fmt.Errorf("%s: %w: %d bytes, at most %d", path, ErrDamaged, info.Bytes,
@@ -36,10 +57,19 @@ func Load(fsys vfs.FS, path string) (*File, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read key: %w", err)
 	}
+	return parse(path, data)
+}
+
+// parse never quotes the file's contents in an error: they may be secret.
+func parse(path string, data []byte) (*File, error) {
 	f := &File{Path: path, data: data}
 	text, err := textfile.Compact(data)
-	if err == nil {
-		err = f.parsePlain(text)
+	switch {
+	case err != nil:
+	case strings.HasPrefix(text, opensshHeader):
+		err = f.parseOpenSSH(text)
+	default:
+		err = f.parseText(text)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w: %w", path, ErrDamaged, err)
@@ -47,13 +77,90 @@ func Load(fsys vfs.FS, path string) (*File, error) {
 	return f, nil
 }
 
-// Key returns the private key.
-func (f *File) Key() (juno.PrivateKey, error) { return f.key, nil }
+// Key returns the private key. It decrypts an encrypted key, and checks that the agent holds an
+// agent's key.
+func (f *File) Key() (juno.PrivateKey, error) {
+	switch f.Form {
+	case Encrypted:
+		s, err := f.unlock()
+		return s.key, err
+	case Agent:
+		return f.agentKey()
+	}
+	return f.key, nil
+}
 
 // Save writes the file's bytes to path atomically, replacing a file that is there.
 func (f *File) Save(fsys vfs.FS, path string) error { return vfs.WriteFile(fsys, path, f.data) }
 
-// Read returns the private key of a key file.
+// Generate returns a file for path with a new key. An encrypted one gets a new passphrase.
+func Generate(path string, encrypt bool) (*File, error) {
+	f, err := newPlain(path, generateKey())
+	if err != nil || !encrypt {
+		return f, err
+	}
+	return f.Encrypt()
+}
+
+// Successor returns a file for path with a new key that is protected like f's, by the same
+// passphrase.
+func (f *File) Successor(path string) (*File, error) {
+	switch f.Form {
+	case Encrypted:
+		s, err := f.unlock()
+		if err != nil {
+			return nil, err
+		}
+		return newEncrypted(path, secret{generateKey(), s.passphrase})
+	case Agent:
+		return nil, fmt.Errorf("%s: %w", f.Path, ErrNoSuccessor)
+	}
+	return Generate(path, false)
+}
+
+// ErrNoSuccessor is returned instead of replacing an external key by one in a file.
+var ErrNoSuccessor = errors.New("the key is held by an agent or another external signer, so its " +
+	"replacement cannot be generated here: create it with juno key generate, and name it with " +
+	"juno key rotate --to FILE")
+
+// Encrypt returns the file under a new passphrase.
+func (f *File) Encrypt() (*File, error) {
+	key, err := f.ownKey()
+	if err != nil {
+		return nil, err
+	}
+	passphrase, err := newPassphrase(f.Path, f.Form == Encrypted)
+	if err != nil {
+		return nil, err
+	}
+	return newEncrypted(f.Path, secret{key, passphrase})
+}
+
+// Decrypt returns the file in the plain form.
+func (f *File) Decrypt() (*File, error) {
+	key, err := f.ownKey()
+	if err != nil {
+		return nil, err
+	}
+	return newPlain(f.Path, key)
+}
+
+// ownKey returns a key whose secret is in the file.
+func (f *File) ownKey() (juno.PrivateKey, error) {
+	if f.Form == Agent {
+		return juno.PrivateKey{}, fmt.Errorf("%s holds no secret: the key is in an SSH agent",
+			f.Path)
+	}
+	return f.Key()
+}
+
+func generateKey() juno.PrivateKey {
+	var seed [juno.SeedBytes]byte
+	_, _ = rand.Read(seed[:]) // it never fails
+	return juno.NewPrivateKey(seed)
+}
+
+// Read returns the private key of a key file; see [File.Key].
 func Read(fsys vfs.FS, path string) (juno.PrivateKey, error) {
 	f, err := Load(fsys, path)
 	if err != nil {
@@ -71,8 +178,12 @@ func Public(fsys vfs.FS, path string) (juno.PublicKey, error) {
 	return f.Public, nil
 }
 
-// Write writes an unencrypted key file atomically, replacing a file that is there. To copy a key
-// file use [File.Save], which keeps its protection.
+// Write writes a plain key file atomically, replacing a file that is there. To copy a key file use
+// [File.Save], which keeps its protection.
 func Write(fsys vfs.FS, path string, key juno.PrivateKey) error {
-	return vfs.WriteFile(fsys, path, plainText(key))
+	f, err := newPlain(path, key)
+	if err != nil {
+		return err
+	}
+	return f.Save(fsys, path)
 }
