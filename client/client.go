@@ -174,13 +174,15 @@ func (c *Client) announce() {
 func (c *Client) await(ctx context.Context, ready func() bool) error {
 	for {
 		c.mu.Lock()
-		ok, closed, changed := ready(), c.closed, c.changed
+		ok, closed, changed, unsigned := ready(), c.closed, c.changed, c.signerProblem()
 		c.mu.Unlock()
 		switch {
 		case ok:
 			return nil
 		case closed:
 			return ErrClosed
+		case unsigned != nil:
+			return unsigned
 		}
 		select {
 		case <-changed:

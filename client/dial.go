@@ -18,7 +18,8 @@ import (
 type Options struct {
 	// Name is whose key is used; empty: the first client of the genesis whose key is there.
 	Name string
-	// Key, if not nil, is used in the place of one from the directory.
+	// Key, if not nil, is used in the place of one from the directory. It may be external; see
+	// juno.NewSignerKey.
 	Key *juno.PrivateKey
 	// Addresses go before those that the membership gives the nodes; nil: as the directory's
 	// setting "addresses" says.
@@ -74,7 +75,7 @@ func Connect(ctx context.Context, path string, o Options) (*Client, error) {
 	if name != "" {
 		cfg.Reserved = dir.Reservations(name)
 		cfg.KeyPending = func() bool {
-			_, err := dir.NextKey(name)
+			_, err := dir.NextPublic(name)
 			return err == nil
 		}
 	}

@@ -125,6 +125,12 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	return k.changes().Rotate(ctx)
 }
 
+// RotateTo is Rotate with the key of a key file as the new key; the file is copied into the
+// directory. It is how a key moves into an SSH agent, and how an agent's key is replaced.
+func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) {
+	return k.changes().RotateTo(ctx, file)
+}
+
 // Revoke ends a key for good: the client's own, or for an operator that of any client.
 func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return k.changes().Revoke(ctx, id)
@@ -188,7 +194,9 @@ func (l keyLedger) Submit(
 		return juno.Outcome{}, err
 	}
 	op.Request = request
-	op.Sign(key, next, c.Cluster())
+	if err := submit.SignKeyOp(ctx, &op, key, next, c.Cluster()); err != nil {
+		return juno.Outcome{}, err
+	}
 	o, err := c.SubmitSigned(ctx, juno.EntryKeyOp, op.Payload())
 	return o, errors.Join(err, o.Err)
 }

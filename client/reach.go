@@ -80,7 +80,7 @@ func (e *ReachError) Unwrap() []error {
 // Await waits until a quorum of voters answers, so that commands can be numbered and queries
 // believed. Where that does not come about while ctx lasts, or where so many voters refuse the
 // connection that waiting does not help, the error is a *ReachError. If ctx is canceled, or the
-// client closed, the error says that.
+// client closed, or its external signer fails, the error says that.
 func (c *Client) Await(ctx context.Context) error {
 	return c.reach(ctx, func(step context.Context) error {
 		_, err := c.Next(step)
@@ -112,7 +112,8 @@ func (c *Client) reach(ctx context.Context, try func(step context.Context) error
 		step, done := context.WithTimeout(ctx, awaitStep)
 		err := try(step)
 		done()
-		if err == nil || errors.Is(err, ErrClosed) || errors.Is(ctx.Err(), context.Canceled) {
+		if err == nil || errors.Is(err, ErrClosed) || errors.Is(err, juno.ErrSigner) ||
+			errors.Is(ctx.Err(), context.Canceled) {
 			return err
 		}
 		e := c.reachError(pending)
@@ -145,6 +146,17 @@ func (c *Client) problem(id juno.NodeID) error {
 		return l.problem
 	}
 	return nil
+}
+
+// signerProblem returns the failure of the external signer if that keeps the client from every
+// node. The caller holds mu.
+func (c *Client) signerProblem() (problem error) {
+	for _, l := range c.links {
+		if problem = l.problem; !errors.Is(problem, juno.ErrSigner) {
+			return nil
+		}
+	}
+	return problem
 }
 
 // NodeStatus is how one node is.

@@ -12,6 +12,7 @@ import (
 	"juno/cluster/rpc"
 	"juno/internal/calltag"
 	"juno/internal/cost"
+	"juno/internal/signing"
 	"juno/internal/submit"
 )
 
@@ -127,7 +128,7 @@ func (c *Client) SubmitSigned(
 		return juno.Outcome{}, fmt.Errorf("submit: signed by key %s, and key %s would wait for "+
 			"the answer", ask.Key, c.key)
 	}
-	if err := ctx.Err(); err != nil {
+	if err := cmp.Or(signing.CheckPayload(payload), ctx.Err()); err != nil {
 		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
 	}
 	if err := c.pass(ctx, ask.Request+1); err != nil {
@@ -230,7 +231,7 @@ func (c *Client) Next(ctx context.Context) (juno.RequestID, error) {
 	err := c.await(ctx, func() bool { return c.next != 0 || c.findNext(time.Time{}) })
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if err != nil && !errors.Is(err, ErrClosed) {
+	if err != nil && !errors.Is(err, ErrClosed) && !errors.Is(err, juno.ErrSigner) {
 		heard := 0
 		for _, l := range c.voters() {
 			if l.info != nil {

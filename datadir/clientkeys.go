@@ -1,6 +1,7 @@
 package datadir
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -8,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/keyfile"
 )
 
 // clientNameBytesMax bounds the name of a client or administrator: it is a file's name, too.
@@ -97,17 +99,41 @@ func (d *Directory) Signer() (string, error) {
 // ClientKey returns the signing key of a client; [ErrNoKey] if it is not here. A key that the
 // genesis gives to another client is refused: a file that was copied to the wrong name must not
 // sign for somebody else. Who has a later key, the log knows: see [CheckOwner].
+//
+// Like all methods that return a private key, it decrypts an encrypted one ([ErrPassphrase]) and
+// checks that the SSH agent has an agent's ([juno.ErrSigner]).
 func (d *Directory) ClientKey(name string) (juno.PrivateKey, error) {
-	key, err := d.namedKey(name, keySuffix)
+	f, err := d.clientFile(name)
 	if err != nil {
-		return key, err
+		return juno.PrivateKey{}, err
+	}
+	return f.Key()
+}
+
+// ClientPublic returns the public half of [Directory.ClientKey]. Like all methods that return a
+// public key, it needs no passphrase and no agent.
+func (d *Directory) ClientPublic(name string) (juno.PublicKey, error) {
+	f, err := d.clientFile(name)
+	if err != nil {
+		return juno.PublicKey{}, err
+	}
+	return f.Public, nil
+}
+
+func (d *Directory) clientFile(name string) (*keyfile.File, error) {
+	if err := CheckClientName(name); err != nil {
+		return nil, err
+	}
+	f, err := loadKey(d.fsys, d.Path, name, keySuffix)
+	if err != nil {
+		return nil, err
 	}
 	for i := range d.Genesis.Clients {
-		if c := &d.Genesis.Clients[i]; c.Public == key.Public() {
-			return key, CheckOwner(name, c.Name)
+		if c := &d.Genesis.Clients[i]; c.Public == f.Public {
+			return f, CheckOwner(name, c.Name)
 		}
 	}
-	return key, nil
+	return f, nil
 }
 
 // CheckOwner refuses the key in a client's file if it belongs to another client.
@@ -130,6 +156,23 @@ func (d *Directory) NextKey(name string) (juno.PrivateKey, error) {
 	return d.namedKey(name, nextSuffix+keySuffix)
 }
 
+// AdminPublic returns the public half of [Directory.AdminKey].
+func (d *Directory) AdminPublic(name string) (juno.PublicKey, error) {
+	return d.namedPublic(name, adminSuffix)
+}
+
+// NextPublic returns the public half of [Directory.NextKey].
+func (d *Directory) NextPublic(name string) (juno.PublicKey, error) {
+	return d.namedPublic(name, nextSuffix+keySuffix)
+}
+
+func (d *Directory) namedPublic(name, suffix string) (juno.PublicKey, error) {
+	if err := CheckClientName(name); err != nil {
+		return juno.PublicKey{}, err
+	}
+	return d.readPublic(name, suffix)
+}
+
 func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 	if err := CheckClientName(name); err != nil {
 		return juno.PrivateKey{}, err
@@ -141,16 +184,67 @@ func (d *Directory) namedKey(name, suffix string) (juno.PrivateKey, error) {
 // then on disk. A change that is tried again is tried with the same key. So it does not matter
 // which of the tries gets into the log, and no key is lost that may be the only valid one. The
 // caller holds the lock.
+//
+// A fresh key is protected like the client's present one, by the same passphrase. A key in an agent
+// can be replaced only through [Directory.StageKey].
 func (d *Directory) DrawKey(name string) (key juno.PrivateKey, fresh bool, err error) {
-	key, err = d.NextKey(name)
-	if err == nil {
-		err = d.syncKeys()
-	}
-	if !errors.Is(err, ErrNoKey) {
+	return d.DrawKeyFor(name, name)
+}
+
+// DrawKeyFor is DrawKey on behalf of another client. The first key of a new client is encrypted,
+// with a new passphrase, if the key file of that sponsor is not plain.
+func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh bool, err error) {
+	if err := cmp.Or(CheckClientName(name), CheckClientName(sponsor)); err != nil {
 		return key, false, err
 	}
-	key, err = newKey(d.fsys, d.Path, name, nextSuffix+keySuffix, drawSeed)
-	return key, true, err
+	return d.nextKey(name, func(path string) (*keyfile.File, error) {
+		present, err := loadKey(d.fsys, d.Path, name, keySuffix)
+		if err == nil {
+			return present.Successor(path)
+		}
+		if !errors.Is(err, ErrNoKey) {
+			return nil, err
+		}
+		protected, err := d.protected(sponsor)
+		if err != nil {
+			return nil, err
+		}
+		return keyfile.Generate(path, protected)
+	})
+}
+
+// StageKey is DrawKey with a copy of a key file in the place of a fresh key. It refuses a plain
+// file as the successor of a protected one.
+func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool, err error) {
+	if err := CheckClientName(name); err != nil {
+		return key, false, err
+	}
+	f, err := keyfile.Load(d.fsys, file)
+	if err != nil {
+		return key, false, err
+	}
+	protected, err := d.protected(name)
+	if err == nil && protected && f.Form == keyfile.Plain {
+		err = fmt.Errorf("%s is not encrypted, and would replace a protected key: run juno key "+
+			"encrypt on it first", file)
+	}
+	if next, missing := d.NextPublic(name); err == nil && missing == nil && next != f.Public {
+		err = fmt.Errorf("a change of the key of %s to key %s is pending: finish it first, with "+
+			"juno key rotate", name, next.ID())
+	}
+	if err != nil {
+		return key, false, err
+	}
+	return d.nextKey(name, func(string) (*keyfile.File, error) { return f, nil })
+}
+
+// protected reports whether a client has a key file here that is not plain.
+func (d *Directory) protected(name string) (bool, error) {
+	f, err := loadKey(d.fsys, d.Path, name, keySuffix)
+	if errors.Is(err, ErrNoKey) {
+		return false, nil
+	}
+	return err == nil && f.Form != keyfile.Plain, err
 }
 
 // syncKeys makes the names of the files in keys/ durable. A file can be read although its write has

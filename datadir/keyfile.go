@@ -18,7 +18,7 @@ import (
 const (
 	nodeKeyName = "node"
 	keySuffix   = ".key"
-	nextSuffix  = "-next"
+	nextSuffix  = keyfile.NextSuffix
 	adminSuffix = ".admin"
 )
 
@@ -27,6 +27,16 @@ var ErrNoKey = errors.New("no key of that name here")
 
 // ErrDamagedKey is returned for a key file that holds no key.
 var ErrDamagedKey = keyfile.ErrDamaged
+
+// ErrPassphrase is returned for an encrypted key whose passphrase is missing or wrong.
+var ErrPassphrase = keyfile.ErrPassphrase
+
+// SetPassphrasePrompt sets the function that this process asks for the passphrase of a key file,
+// or if isNew for the passphrase to encrypt one with, when the environment has none (docs/KEYS.md).
+// Without it nothing is asked. The function must not read keys.
+func SetPassphrasePrompt(ask func(path string, isNew bool) (string, error)) {
+	keyfile.SetPrompt(ask)
+}
 
 // drawSeed draws a secret from the system's source.
 func drawSeed() (seed [juno.SeedBytes]byte, err error) {
@@ -58,6 +68,9 @@ func loadKey(fsys vfs.FS, path, name, suffix string) (*keyfile.File, error) {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("key of %s: %w (%s)", name, ErrNoKey, file)
 	}
+	if err == nil && name == nodeKeyName && suffix != adminSuffix && f.Form == keyfile.Agent {
+		return nil, fmt.Errorf("%s: %w", file, keyfile.ErrNodeAgent)
+	}
 	return f, err
 }
 
@@ -68,6 +81,38 @@ func readKey(fsys vfs.FS, path, name, suffix string) (juno.PrivateKey, error) {
 		return juno.PrivateKey{}, err
 	}
 	return f.Key()
+}
+
+// readPublic returns the public key of a name. It needs no passphrase and no agent.
+func (d *Directory) readPublic(name, suffix string) (juno.PublicKey, error) {
+	f, err := loadKey(d.fsys, d.Path, name, suffix)
+	if err != nil {
+		return juno.PublicKey{}, err
+	}
+	return f.Public, nil
+}
+
+// nextKey returns the next key of a name. If it has none, that is the key of the file that create
+// returns for a path, and is saved first.
+func (d *Directory) nextKey(name string, create func(path string) (*keyfile.File, error)) (
+	key juno.PrivateKey, fresh bool, err error,
+) {
+	key, err = readKey(d.fsys, d.Path, name, nextSuffix+keySuffix)
+	if err == nil {
+		err = d.syncKeys()
+	}
+	if !errors.Is(err, ErrNoKey) {
+		return key, false, err
+	}
+	path := keyPath(d.Path, name, nextSuffix+keySuffix)
+	f, err := create(path)
+	if err == nil {
+		key, err = f.Key()
+	}
+	if err != nil {
+		return key, false, err
+	}
+	return key, true, f.Save(d.fsys, path)
 }
 
 // SharedKeys returns the paths of the key files that others than their owner may read. Whoever

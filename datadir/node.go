@@ -139,32 +139,30 @@ func (d *Directory) NextNodeKey() (juno.PrivateKey, error) {
 
 // NodePublic returns the public half of the node's key.
 func (d *Directory) NodePublic() (juno.PublicKey, error) {
-	key, err := d.NodeKey()
-	if err != nil {
-		return juno.PublicKey{}, err
-	}
-	return key.Public(), nil
+	return d.readPublic(nodeKeyName, keySuffix)
+}
+
+// NextNodePublic returns the public half of [Directory.NextNodeKey].
+func (d *Directory) NextNodePublic() (juno.PublicKey, error) {
+	return d.readPublic(nodeKeyName, nextSuffix+keySuffix)
 }
 
 // DrawNodeKey draws another key for the node, keeps it beside the one in force, and returns its
 // public half, for juno.Replace. The node may run there: it takes the key into use when a
 // membership comes into force that names it. One that was drawn before and is not in its place yet
 // is returned again. Two calls at the same time never draw two keys: one of them gives ErrLocked.
+// If the key in force is encrypted, so is the new one, with the same passphrase.
 func (d *Directory) DrawNodeKey() (public juno.PublicKey, err error) {
 	lock, err := d.fsys.Lock(filepath.Join(d.Path, keysName))
 	if err != nil {
 		return juno.PublicKey{}, err
 	}
 	defer func() { err = errors.Join(err, lock.Close()) }()
-	if _, err := d.NodeKey(); err != nil {
+	present, err := loadKey(d.fsys, d.Path, nodeKeyName, keySuffix)
+	if err != nil {
 		return juno.PublicKey{}, err
 	}
-	key, err := d.NextNodeKey()
-	if err == nil {
-		err = d.syncKeys()
-	} else if errors.Is(err, ErrNoKey) {
-		key, err = newKey(d.fsys, d.Path, nodeKeyName, nextSuffix+keySuffix, drawSeed)
-	}
+	key, _, err := d.nextKey(nodeKeyName, present.Successor)
 	if err != nil {
 		return juno.PublicKey{}, err
 	}

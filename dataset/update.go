@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/signing"
 	"juno/objects"
 )
 
@@ -378,7 +379,7 @@ func (u *updater) prove(ctx context.Context, m *Manifest) error {
 	m.Software, m.Key, m.Signature = u.Software, juno.PublicKey{}, juno.Signature{}
 	slices.SortFunc(m.Files, func(a, b File) int { return strings.Compare(a.Path, b.Path) })
 	if u.Key != nil {
-		m.sign(*u.Key)
+		return signing.Do(ctx, *u.Key, m.sign)
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"juno/datadir"
 	"juno/internal/calltag"
 	"juno/internal/replay"
+	"juno/internal/signing"
 	"juno/internal/submit"
 	"juno/internal/typed"
 )
@@ -33,6 +34,67 @@ type Client struct {
 	next juno.RequestID // no number from it on was used here
 	// skipped is what next was after the last collision with another program.
 	skipped juno.RequestID
+}
+
+// Client returns the client of that name, whose key is in the directory.
+func (l *Ledger) Client(name string) (*Client, error) {
+	if l.readOnly {
+		return nil, l.notWritable()
+	}
+	l.mu.Lock()
+	c := l.clients[name]
+	l.mu.Unlock()
+	if c != nil {
+		return c, nil
+	}
+	key, err := l.dir.ClientKey(name) // not under mu: it may wait for a passphrase
+	if err != nil {
+		return nil, err
+	}
+	if r, known := l.node.Key(key.Public().ID()); known {
+		if err := datadir.CheckOwner(name, r.Subject); err != nil {
+			return nil, err
+		}
+	}
+	return l.clientOf(name, key), nil
+}
+
+// ClientWithKey returns the client that a key is registered for, which then signs with that key.
+// The key needs no file in the directory, and may be external; see [juno.NewSignerKey].
+func (l *Ledger) ClientWithKey(key juno.PrivateKey) (*Client, error) {
+	if l.readOnly {
+		return nil, l.notWritable()
+	}
+	id := key.Public().ID()
+	r, known := l.node.Key(id)
+	switch {
+	case !known || r.Public != key.Public() ||
+		r.Role != juno.RoleClient && r.Role != juno.RoleOperator:
+		return nil, fmt.Errorf("client key %s: %w", id, juno.ErrUnknownKey)
+	case r.Until != 0:
+		return nil, fmt.Errorf("key %s of %s: %w", id, juno.Clean(r.Subject), juno.ErrKeyNotValid)
+	}
+	if err := datadir.CheckClientName(r.Subject); err != nil { // it names a file of numbers
+		return nil, err
+	}
+	c := l.clientOf(r.Subject, key)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.key = key
+	return c, nil
+}
+
+// clientOf returns the one Client of a name. key is that of a new one.
+func (l *Ledger) clientOf(name string, key juno.PrivateKey) *Client {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.clients[name] == nil {
+		l.clients[name] = &Client{
+			ledger: l, name: name, key: key, reserved: l.dir.Reservations(name),
+			session: rand.Uint64(),
+		}
+	}
+	return l.clients[name]
 }
 
 // Name returns the name of the client.
@@ -178,6 +240,9 @@ func (c *Client) SubmitSigned(
 	if id := c.KeyID(); ask.Key != id {
 		return juno.Outcome{}, fmt.Errorf("submit: signed by key %s, want %s of %s", ask.Key, id,
 			c.name)
+	}
+	if err := signing.CheckPayload(payload); err != nil {
+		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)
 	}
 	if err := c.pass(ctx, ask.Request+1); err != nil {
 		return juno.Outcome{}, fmt.Errorf("not sent: %w", err)

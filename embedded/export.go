@@ -150,7 +150,10 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 	if l.node == nil {
 		proven = l.proven() // a state after it could not be proven
 	}
-	if _, votes := l.secret(); alone && votes && l.Head().Index <= proven {
+	if alone && l.signs() && l.Head().Index <= proven {
+		if _, _, err := l.secret(); err != nil {
+			return nil, err
+		}
 		if _, err := l.takeSnapshot(ctx, nil); err != nil {
 			return nil, err
 		}

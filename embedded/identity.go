@@ -38,7 +38,7 @@ func (l *Ledger) readIdentity() (err error) {
 // lookForDamagedKey notes a key file of the node that holds no key, and warns of it. Reading the
 // ledger needs none.
 func (l *Ledger) lookForDamagedKey() {
-	for _, read := range []func() (juno.PrivateKey, error){l.dir.NodeKey, l.dir.NextNodeKey} {
+	for _, read := range l.nodePublics() {
 		if _, err := read(); errors.Is(err, datadir.ErrDamagedKey) {
 			l.damagedKey = err
 			l.warn(fmt.Sprintf("%v; the ledger can be read, not written: put the file back from a "+
@@ -46,6 +46,11 @@ func (l *Ledger) lookForDamagedKey() {
 			return
 		}
 	}
+}
+
+// nodePublics returns the readers of the node's public key and of its next one.
+func (l *Ledger) nodePublics() []func() (juno.PublicKey, error) {
+	return []func() (juno.PublicKey, error){l.dir.NodePublic, l.dir.NextNodePublic}
 }
 
 // checkNodeKey finds files that were put together from two ledgers, or from two nodes. A key may be

@@ -31,6 +31,14 @@ func (c *Client) Rotate(ctx context.Context) (juno.Outcome, error) {
 	})
 }
 
+// RotateTo is Rotate with the key of a key file as the new key; the file is copied into the
+// directory. It is how a key moves into an SSH agent, and how an agent's key is replaced.
+func (c *Client) RotateTo(ctx context.Context, file string) (juno.Outcome, error) {
+	return c.changeKeys(ctx, c.name, func(k *submit.Keys) (juno.Outcome, error) {
+		return k.RotateTo(ctx, file)
+	})
+}
+
 // Revoke ends a key for good: the client's own, or for an operator that of any client.
 func (c *Client) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) {
 	return c.changeKeys(ctx, "", func(k *submit.Keys) (juno.Outcome, error) {
@@ -95,7 +103,9 @@ func (k keyLedger) Submit(
 		return juno.Outcome{}, err
 	}
 	k.client.next = op.Request + 1
-	op.Sign(key, next, k.cluster)
+	if err := submit.SignKeyOp(ctx, &op, key, next, k.cluster); err != nil {
+		return juno.Outcome{}, err
+	}
 	p, err := cluster.NewProposal(juno.EntryKeyOp, op.Payload())
 	if err != nil {
 		return juno.Outcome{}, err
@@ -148,7 +158,7 @@ func (l *Ledger) finishKeyChanges(ring *juno.Keyring) error {
 	}
 	records := ringRecords{ring, l.alone()}
 	for _, name := range names {
-		if _, _, err := submit.Settle(context.Background(), l.dir, records, name); err != nil {
+		if _, err := submit.Settle(context.Background(), l.dir, records, name); err != nil {
 			return err
 		}
 	}

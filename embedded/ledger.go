@@ -394,32 +394,6 @@ func (l *Ledger) fatal(err error) {
 	}
 }
 
-// Client returns the client of that name, whose key is in the directory.
-func (l *Ledger) Client(name string) (*Client, error) {
-	if l.readOnly {
-		return nil, l.notWritable()
-	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if c := l.clients[name]; c != nil {
-		return c, nil
-	}
-	key, err := l.dir.ClientKey(name)
-	if err != nil {
-		return nil, err
-	}
-	if r, known := l.node.Key(key.Public().ID()); known {
-		if err := datadir.CheckOwner(name, r.Subject); err != nil {
-			return nil, err
-		}
-	}
-	c := &Client{
-		ledger: l, name: name, key: key, reserved: l.dir.Reservations(name), session: rand.Uint64(),
-	}
-	l.clients[name] = c
-	return c, nil
-}
-
 // Query starts one SQL statement. What was acknowledged before is seen by it.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	return l.Engine().Query(ctx, q)

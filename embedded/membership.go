@@ -103,7 +103,14 @@ func (l *Ledger) DrawNodeKey() (juno.PublicKey, error) {
 // findNodeKey returns the key that was drawn for the node, if that is its public half. Whoever drew
 // it may have been another process, while this one held the ledger.
 func (l *Ledger) findNodeKey(public juno.PublicKey) (juno.PrivateKey, bool) {
+	if next, err := l.dir.NextNodePublic(); err != nil || next != public {
+		return juno.PrivateKey{}, false
+	}
 	key, err := l.dir.NextNodeKey()
+	if err != nil {
+		l.warn(fmt.Sprintf("%v; the node cannot vote until it is restarted with that passphrase",
+			err))
+	}
 	return key, err == nil && key.Public() == public
 }
 
@@ -112,13 +119,13 @@ func (l *Ledger) findNodeKey(public juno.PublicKey) (juno.PrivateKey, bool) {
 func (l *Ledger) adoptNodeKey() error {
 	l.adopting.Lock()
 	defer l.adopting.Unlock()
-	key, err := l.dir.NextNodeKey()
+	next, err := l.dir.NextNodePublic()
 	if errors.Is(err, datadir.ErrNoKey) {
 		return nil
 	}
 	s := l.node.Status()
 	m, _, ok := s.Config.Member(l.id)
-	if err != nil || !ok || m.Public != key.Public() || !decided(&s) {
+	if err != nil || !ok || m.Public != next || !decided(&s) {
 		return err
 	}
 	return l.dir.AdoptNodeKey()

@@ -48,11 +48,11 @@ func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 // soleSigner returns this node's key and epoch, if its signature alone proves a result.
 func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 	config := l.Membership()
-	key, votes := l.secret()
-	switch {
-	case config.Faulty() > 0:
-		err = reading.ErrOneNode
-	case !votes:
+	if config.Faulty() > 0 {
+		return key, config.Epoch, reading.ErrOneNode
+	}
+	key, votes, err := l.secret()
+	if err == nil && !votes {
 		err = reading.ErrNoKey
 	}
 	return key, config.Epoch, err

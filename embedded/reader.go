@@ -47,7 +47,7 @@ func OpenReader(path string, o Options) (_ *Ledger, err error) {
 	if own, err := l.ownKeys(); err != nil {
 		return nil, err
 	} else if len(own) > 0 {
-		if err := l.checkNodeKey(own[0].Public()); err != nil {
+		if err := l.checkNodeKey(own[0]); err != nil {
 			return nil, err
 		}
 	}
@@ -249,17 +249,31 @@ func (l *Ledger) Refresh() error {
 	return l.readFinal(nil)
 }
 
-// secret returns the key that this node's word is signed with, and whether it votes today, so that
-// its word counts. A ledger that is only read has the keys that may be read.
-func (l *Ledger) secret() (key juno.PrivateKey, votes bool) {
+// signs reports whether this node votes today, so that its word counts. A ledger that is only read
+// must be able to read the key's file. It needs no passphrase.
+func (l *Ledger) signs() bool {
 	m, votes := l.Membership().Voter(l.id)
-	if l.node != nil {
-		return l.node.Secret(), votes
+	if l.node != nil || !votes {
+		return votes
 	}
 	own, err := l.ownKeys()
-	i := slices.IndexFunc(own, func(k juno.PrivateKey) bool { return k.Public() == m.Public })
-	if err != nil || !votes || i < 0 {
-		return juno.PrivateKey{}, false
+	return err == nil && slices.Contains(own, m.Public)
+}
+
+// secret returns the key that this node's word is signed with, and whether it votes. A ledger that
+// is only read decrypts the key here, and only then.
+func (l *Ledger) secret() (key juno.PrivateKey, votes bool, err error) {
+	if l.node != nil {
+		return l.node.Secret(), l.signs(), nil
 	}
-	return own[i], true
+	if !l.signs() {
+		return key, false, nil
+	}
+	m, _ := l.Membership().Voter(l.id)
+	read := l.dir.NodeKey
+	if next, err := l.dir.NextNodePublic(); err == nil && next == m.Public {
+		read = l.dir.NextNodeKey
+	}
+	key, err = read()
+	return key, err == nil, err
 }

@@ -53,7 +53,7 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err != nil {
 		return nil, err
 	}
-	if _, votes := l.secret(); e.Type != juno.EntryCommand || !votes {
+	if e.Type != juno.EntryCommand || !l.signs() {
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
 	r, err := juno.NewReceipt(l.dir.Genesis, epochs, l.log, e, c, signer.Public)
@@ -125,7 +125,10 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 	if err != nil {
 		return err
 	}
-	key, votes := l.secret()
+	key, votes, err := l.secret()
+	if err != nil {
+		return err
+	}
 	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
 		return nil // the last epoch that the receipt proves knows no key of this node
 	}

@@ -127,7 +127,7 @@ func (l *Ledger) elementsAt(
 }
 
 func (l *Ledger) signSnapshot(body []byte) (juno.KeyID, juno.Signature) {
-	key, _ := l.secret()
+	key, _, _ := l.secret() // a reader has checked it: see provenSnapshot
 	e := juno.Seal(key, l.cluster, juno.KindSnapshot, body)
 	return e.Key, e.Signature
 }
@@ -145,8 +145,7 @@ func (l *Ledger) nodeKeys() (*juno.Keyring, error) {
 		return nil, err
 	}
 	records := named.Records()
-	for _, key := range own {
-		public := key.Public()
+	for _, public := range own {
 		if _, known := named.Lookup(public.ID()); !known {
 			records = append(records, juno.KeyRecord{
 				ID: public.ID(), Subject: l.id.String(), Role: juno.RoleNode, Public: public,
@@ -156,10 +155,10 @@ func (l *Ledger) nodeKeys() (*juno.Keyring, error) {
 	return juno.NewKeyring(l.cluster, records)
 }
 
-// ownKeys returns the keys of the node that are here. Who only reads does without those that it may
-// not or cannot read.
-func (l *Ledger) ownKeys() (keys []juno.PrivateKey, err error) {
-	for _, read := range []func() (juno.PrivateKey, error){l.dir.NodeKey, l.dir.NextNodeKey} {
+// ownKeys returns the public keys of the node that are here. Who only reads does without those that
+// it may not or cannot read.
+func (l *Ledger) ownKeys() (keys []juno.PublicKey, err error) {
+	for _, read := range l.nodePublics() {
 		key, err := read()
 		switch {
 		case err == nil:

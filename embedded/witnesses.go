@@ -46,7 +46,10 @@ func (l *Ledger) AskWitnesses(ctx context.Context) ([]witness.Answer, error) {
 	if len(l.settings.Witnesses) == 0 {
 		return nil, ErrNoWitnesses
 	}
-	key, votes := l.secret()
+	key, votes, err := l.secret()
+	if err != nil {
+		return nil, err
+	}
 	if !votes {
 		return nil, errors.New("ask witnesses: this node does not vote, or its key is not here; " +
 			"a voter has to ask")

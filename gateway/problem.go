@@ -76,6 +76,7 @@ var problems = []struct {
 	after  time.Duration
 }{
 	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
+	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{
 		juno.ErrUnknown, http.StatusGatewayTimeout,

@@ -61,6 +61,7 @@ var states = []struct {
 	hint  string
 }{
 	{caller.ErrRevoked, "28000", ""},
+	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrUnknown, "08007", "Send it again under the same request number: it is executed once."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},

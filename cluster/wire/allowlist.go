@@ -21,7 +21,7 @@ type Identify func(juno.PublicKey) (HandshakeKey, error)
 type principal struct {
 	proof  HandshakeKey
 	guest  HandshakeKey // what the handshake proves if the key is external; see guestKey
-	node   juno.NodeID // 0: not a peer
+	node   juno.NodeID  // 0: not a peer
 	client bool
 	admin  bool
 }

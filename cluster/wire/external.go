@@ -45,7 +45,7 @@ func (c *DialConfig) TransportKey() juno.PrivateKey {
 // signHello starts the link once its hello is signed, and reports the signer's failures until then.
 // The signature serves every later attempt, so a reconnection needs no signer.
 func (c *Conn) signHello(ctx context.Context, cfg *DialConfig, message []byte) {
-	for {
+	for failed := false; ; failed = true {
 		var s juno.Signature
 		err := signing.Do(ctx, cfg.Key, func(k juno.PrivateKey) { s = k.Sign(message) })
 		if ctx.Err() != nil {
@@ -53,7 +53,9 @@ func (c *Conn) signHello(ctx context.Context, cfg *DialConfig, message []byte) {
 		}
 		if err == nil {
 			c.transport.Post(func() {
-				c.link.Hello.Signature = s
+				if c.link.Hello.Signature = s; failed {
+					c.link.Problem(ErrConnecting)
+				}
 				c.link.out.Start()
 			})
 			return

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"crypto/sha256"
 	"encoding/hex"
 	"reflect"
 	"strings"
@@ -62,6 +63,35 @@ func TestGoldenHello(t *testing.T) {
 	}
 	if n := len(AppendAnswer(nil, &reason)); n > HelloBytesMax {
 		t.Errorf("longest answer has %d bytes, want at most %d", n, HelloBytesMax)
+	}
+}
+
+func TestGoldenSignedHello(t *testing.T) {
+	h := goldenHello()
+	h.Purpose, h.From, h.Software = PurposeClient, 0, ""
+	unsigned := AppendHello(nil, &h)
+	h.Signature = juno.Signature{0: 0x51, 63: 0x52}
+	b := AppendHello(nil, &h)
+	if got, _, err := ParseHello(b); err != nil || got != h ||
+		string(b) != string(unsigned)+string(h.Signature[:]) {
+		t.Errorf("%x is parsed as %+v, %v", b, got, err)
+	}
+	peer := goldenHello()
+	peer.Signature = h.Signature
+	zero := append(unsigned, make([]byte, juno.SignatureBytes)...)
+	for _, bad := range [][]byte{zero, b[:len(b)-1], append(b, 0), AppendHello(nil, &peer)} {
+		if _, _, err := ParseHello(bad); err == nil {
+			t.Errorf("%x is accepted", bad)
+		}
+	}
+	node := juno.PublicKey{0: 0xb1, 31: 0xb2}
+	values := string(h.Cluster[:]) + string(node[:]) + string(h.Key[:])
+	if got := helloMessage(&h, node); string(got) != "juno hello 1\x00\x03"+values {
+		t.Errorf("signed bytes %q", got)
+	}
+	seed := sha256.Sum256([]byte("juno guest key 1\x00" + values))
+	if guestKey(h.Cluster, node, h.Key).Seed() != seed {
+		t.Error("the guest key has another seed than the format says")
 	}
 }
 

@@ -43,7 +43,7 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 	return &Listener{
 		Gate: newGate(b), cfg: cfg,
 		allowlist: allowlist{identify: identify, cluster: cfg.Cluster, node: cfg.Key.Public()},
-		peers: make(map[juno.NodeID]*peer), sessions: make(map[*Session]bool), uses: make(keyUses),
+		peers:     make(map[juno.NodeID]*peer), sessions: make(map[*Session]bool), uses: make(keyUses),
 	}, nil
 }
 

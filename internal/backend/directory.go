@@ -30,11 +30,11 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 	if s.name, s.unsigned = SignerName(dir, name); s.unsigned != nil {
 		return s, nil
 	}
-	key, err := dir.ClientKey(s.name)
-	if _, next := dir.NextKey(s.name); next == nil && errors.Is(err, datadir.ErrNoKey) {
+	key, err := dir.ClientPublic(s.name)
+	if _, next := dir.NextPublic(s.name); next == nil && errors.Is(err, datadir.ErrNoKey) {
 		// The client is new, and its key not in its place yet: opening the ledger puts it there.
 		if _, err = s.writing(); err == nil {
-			key, err = dir.ClientKey(s.name)
+			key, err = dir.ClientPublic(s.name)
 		}
 	}
 	if name == "" && errors.Is(err, datadir.ErrDamagedKey) {
@@ -44,7 +44,7 @@ func OpenSession(o Options, path, name string) (*Session, error) {
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
-	s.identity.Client, s.identity.Key = s.name, key.Public().ID()
+	s.identity.Client, s.identity.Key = s.name, key.ID()
 	return s, nil
 }
 

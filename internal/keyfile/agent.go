@@ -28,6 +28,10 @@ const (
 	agentListTimeout = 5 * time.Second
 )
 
+// ErrNodeAgent is returned for a node's key that is in an agent.
+var ErrNodeAgent = errors.New("a node's key cannot be held by an SSH agent: the node needs the " +
+	"key itself for its transport; use a key file with a passphrase")
+
 // ForAgent returns a file for path that names a key of the SSH agent. which is the key's
 // fingerprint as ssh-add -l prints it, or the path of its OpenSSH public key.
 func ForAgent(fsys vfs.FS, path, which string) (*File, error) {

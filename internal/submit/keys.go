@@ -1,12 +1,16 @@
 package submit
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/keyfile"
+	"juno/internal/signing"
+	"juno/vfs"
 )
 
 // Records is what a ledger knows of keys.
@@ -63,13 +67,13 @@ func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.
 	if err != nil || settled != nil {
 		return take(settled), wrap("register", name, err)
 	}
-	if _, err := k.Dir.ClientKey(name); !errors.Is(err, datadir.ErrNoKey) {
+	if _, err := k.Dir.ClientPublic(name); !errors.Is(err, datadir.ErrNoKey) {
 		if err == nil {
 			err = errors.New("there is a key of that name here")
 		}
 		return juno.Outcome{}, wrap("register", name, err)
 	}
-	return k.introduce(ctx, juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role})
+	return k.introduce(ctx, juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role}, "")
 }
 
 // Rotate gives the client that signs a new key, which the present one introduces; that one ends. An
@@ -79,6 +83,35 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	if err != nil || settled != nil {
 		return take(settled), wrap("rotate the key of", k.Name, err)
 	}
+	if _, err := k.Dir.NextPublic(k.Name); k.Key.External() && errors.Is(err, datadir.ErrNoKey) {
+		return juno.Outcome{}, wrap("rotate the key of", k.Name, keyfile.ErrNoSuccessor)
+	}
+	return k.rotate(ctx, "")
+}
+
+// RotateTo is Rotate with the key of a key file as the new key.
+func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) {
+	public, err := keyfile.Public(vfs.OS{}, file)
+	if err != nil {
+		return juno.Outcome{}, wrap("rotate the key of", k.Name, err)
+	}
+	settled, err := k.settle(ctx, k.Name)
+	if err != nil || settled != nil && k.Key.Public() == public {
+		return take(settled), wrap("rotate the key of", k.Name, err)
+	}
+	// Settle takes a next key that is in the log for the result of the change.
+	record, err := k.Ledger.Record(ctx, public.ID())
+	if err == nil && record != nil {
+		err = fmt.Errorf("%s: %w, as a key of %s", file, juno.ErrKeyExists,
+			juno.Clean(record.Subject))
+	}
+	if err != nil {
+		return juno.Outcome{}, wrap("rotate the key of", k.Name, err)
+	}
+	return k.rotate(ctx, file)
+}
+
+func (k *Keys) rotate(ctx context.Context, file string) (juno.Outcome, error) {
 	id := k.Key.Public().ID()
 	record, err := k.Ledger.Record(ctx, id)
 	if err == nil && record == nil {
@@ -92,7 +125,7 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	}
 	return k.introduce(ctx, juno.KeyOp{
 		Action: juno.KeyRotate, Subject: k.Name, Role: record.Role, Ends: id,
-	})
+	}, file)
 }
 
 // Revoke ends a key for good: the client's own, or for an operator that of any client.
@@ -117,10 +150,15 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 	}, k.Key, nil)
 }
 
-// introduce submits a change that brings the next key of its subject.
-func (k *Keys) introduce(ctx context.Context, op juno.KeyOp) (juno.Outcome, error) {
+// introduce submits a change that brings the next key of its subject: that of a file, if one is
+// named.
+func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.Outcome, error) {
 	name := op.Subject
-	next, fresh, err := k.Dir.DrawKey(name)
+	prepare, from := k.Dir.DrawKeyFor, k.Name
+	if file != "" {
+		prepare, from = k.Dir.StageKey, file
+	}
+	next, fresh, err := prepare(name, from)
 	if err != nil {
 		return juno.Outcome{}, err
 	}
@@ -133,8 +171,8 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp) (juno.Outcome, erro
 			name, err)
 	case err != nil:
 		// Not taken here. Where there are other nodes it may have been handed on, and be taken
-		// elsewhere.
-		if fresh && k.Ledger.Complete() {
+		// elsewhere, unless it was not even signed.
+		if fresh && (k.Ledger.Complete() || errors.Is(err, juno.ErrSigner)) {
 			err = errors.Join(err, k.Dir.DropKey(name))
 		}
 		return o, err
@@ -170,8 +208,12 @@ func (k *Keys) adopt(name string, next juno.PrivateKey) error {
 
 // settle finishes an earlier change for name; nil if none is in the log.
 func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
-	next, record, err := Settle(ctx, k.Dir, k.Ledger, name)
+	record, err := Settle(ctx, k.Dir, k.Ledger, name)
 	if err != nil || record == nil {
+		return nil, err
+	}
+	next, err := k.Dir.ClientKey(name)
+	if err != nil {
 		return nil, err
 	}
 	if name == k.Name {
@@ -184,27 +226,43 @@ func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 }
 
 // Settle finishes what an earlier change of the key of name has left: a next key that the log has
-// for that name takes its place, and is returned with its record; one that cannot get there any
-// more is removed. Otherwise nothing changes, and record is nil.
+// for that name takes its place, and its record is returned; one that cannot get there any more is
+// removed. Otherwise nothing changes, and record is nil. It needs no passphrase and no agent.
 func Settle(ctx context.Context, dir *datadir.Directory, r Records, name string) (
-	next juno.PrivateKey, record *juno.KeyRecord, err error,
+	record *juno.KeyRecord, err error,
 ) {
-	next, err = dir.NextKey(name)
+	next, err := dir.NextPublic(name)
 	if errors.Is(err, datadir.ErrNoKey) {
-		return next, nil, nil
+		return nil, nil
 	}
 	if err == nil {
-		record, err = r.Record(ctx, next.Public().ID())
+		record, err = r.Record(ctx, next.ID())
 	}
 	switch {
 	case err != nil:
-		return next, nil, err
+		return nil, err
 	case record != nil && record.Subject == name:
-		return next, record, dir.AdoptKey(name)
+		return record, dir.AdoptKey(name)
 	case record == nil && r.Complete():
 		err = dir.DropKey(name)
 	}
-	return next, nil, err
+	return nil, err
+}
+
+// SignKeyOp is [juno.KeyOp.Sign] for keys that may fail.
+func SignKeyOp(
+	ctx context.Context, op *juno.KeyOp, key juno.PrivateKey, next *juno.PrivateKey,
+	cluster juno.ClusterID,
+) error {
+	var inner error
+	outer := signing.Do(ctx, key, func(key juno.PrivateKey) {
+		if next == nil {
+			op.Sign(key, nil, cluster)
+			return
+		}
+		inner = signing.Do(ctx, *next, func(next juno.PrivateKey) { op.Sign(key, &next, cluster) })
+	})
+	return cmp.Or(inner, outer)
 }
 
 func take(o *juno.Outcome) juno.Outcome {

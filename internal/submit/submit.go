@@ -1,6 +1,7 @@
 package submit
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"runtime"
@@ -9,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/cost"
+	"juno/internal/signing"
 	"juno/internal/syntax"
 )
 
@@ -104,9 +106,9 @@ type Numbers func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey,
 
 // Each cuts the commands of a submission into parts, numbers and signs each part, and hands it to
 // launch, in order. prepare makes of a unit what launch needs; it runs on all cores. at is the
-// place of the part's first command. If numbers fails, or ctx has ended when a part would be
-// launched, Each ends with that error, and with the place of the first command that was not
-// launched.
+// place of the part's first command. If numbers or a signer fails, or ctx has ended when a part
+// would be launched, Each ends with that error, and with the place of the first command that was
+// not launched.
 func Each[U any](
 	ctx context.Context, s *Submission, numbers Numbers, prepare func(Unit) U,
 	launch func(at int, units []U),
@@ -129,11 +131,13 @@ func Each[U any](
 		}
 		var units []U
 		if s.Mode == juno.Batch {
-			units = []U{prepare(batch(key, s.Cluster, first, part))}
+			err = signing.Do(ctx, key, func(key juno.PrivateKey) {
+				units = []U{prepare(batch(key, s.Cluster, first, part))}
+			})
 		} else {
-			units = singles(key, s.Cluster, first, part, prepare)
+			units, err = singles(ctx, key, s.Cluster, first, part, prepare)
 		}
-		if err := ctx.Err(); err != nil {
+		if err := cmp.Or(err, ctx.Err()); err != nil {
 			return at, err
 		}
 		launch(at, units)
@@ -174,20 +178,23 @@ func batch(
 
 // singles signs commands on all cores: that costs more than all else that this side does.
 func singles[U any](
-	key juno.PrivateKey, cluster juno.ClusterID, first juno.RequestID, part []juno.Command,
-	prepare func(Unit) U,
-) []U {
+	ctx context.Context, key juno.PrivateKey, cluster juno.ClusterID, first juno.RequestID,
+	part []juno.Command, prepare func(Unit) U,
+) ([]U, error) {
 	units := make([]U, len(part))
 	workers := min(runtime.GOMAXPROCS(0), len(part)/commandsPerWorker+1)
+	failures := make([]error, workers)
 	work := func(w int) {
-		for i := w; i < len(part); i += workers {
-			c := &part[i]
-			c.Request = first + juno.RequestID(i)
-			c.Sign(key, cluster)
-			units[i] = prepare(Unit{
-				First: c.Request, Count: 1, Type: juno.EntryCommand, Payload: c.Payload(),
-			})
-		}
+		failures[w] = signing.Do(ctx, key, func(key juno.PrivateKey) {
+			for i := w; i < len(part); i += workers {
+				c := &part[i]
+				c.Request = first + juno.RequestID(i)
+				c.Sign(key, cluster)
+				units[i] = prepare(Unit{
+					First: c.Request, Count: 1, Type: juno.EntryCommand, Payload: c.Payload(),
+				})
+			}
+		})
 	}
 	var group sync.WaitGroup
 	for w := 1; w < workers; w++ {
@@ -195,5 +202,5 @@ func singles[U any](
 	}
 	work(0) // a new goroutine would first have to grow its stack
 	group.Wait()
-	return units
+	return units, cmp.Or(failures...)
 }

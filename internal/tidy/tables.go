@@ -34,10 +34,11 @@ var arrows = map[string]string{
 	"internal/recovery": ". verify",
 	"internal/caller":   "",
 	"internal/logqueue": "",
-	"internal/submit":   ". datadir internal/cost internal/syntax",
-	"internal/typed":    ". internal/journal",
-	"wal":               ". vfs",
-	"snapshot":          ". internal/owner vfs",
+	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
+		"internal/signing vfs",
+	"internal/typed": ". internal/journal",
+	"wal":            ". vfs",
+	"snapshot":       ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
 		"internal/keyfile verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite",
@@ -52,7 +53,7 @@ var arrows = map[string]string{
 	"internal/calltag":     "",
 	"internal/textfile":    "",
 	"internal/signing":     ".",
-	"internal/keyfile":     ". internal/textfile vfs",
+	"internal/keyfile":     ". internal/textfile vfs internal/signing",
 	"internal/redact":      "",
 	"internal/awstest":     "",
 	"internal/spreadsheet": "",
@@ -95,7 +96,7 @@ var arrows = map[string]string{
 		"internal/owner internal/pending verify vfs",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus internal/cost internal/sha",
-	"cluster/wire":          ". internal/libzmq",
+	"cluster/wire":          ". internal/libzmq internal/signing",
 	"cluster/wire/wiretest": ". cluster/wire",
 	"cluster/stream":        ". cluster/wire internal/rawconn",
 	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq",
@@ -104,7 +105,7 @@ var arrows = map[string]string{
 		"internal/reading",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
-		"internal/reading internal/sql/settings",
+		"internal/reading internal/sql/settings internal/signing",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
@@ -114,7 +115,7 @@ var arrows = map[string]string{
 	"gateway/explorer": ". internal/journal internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
-	"dataset":          ". internal/derived objects verify",
+	"dataset":          ". internal/derived objects verify internal/signing",
 	"archive":          ". objects snapshot",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
@@ -131,8 +132,8 @@ var arrows = map[string]string{
 	"internal/pgserver":  "",
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
-		"internal/replay " +
-		"internal/calltag internal/submit vfs internal/typed internal/reading",
+		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
+		"internal/signing",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"datadir embedded vfs witness",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
@@ -303,6 +304,9 @@ var tenancies = []tenancy{
 	{room: "cluster/tls", module: "crypto/ed25519", file: "cluster/tls/identity.go"},
 	// The types that crypto.Signer and the OpenSSH formats use for keys.
 	{room: "internal/signing", module: "crypto/ed25519"},
+	{room: "internal/keyfile", module: "crypto/ed25519"},
+	{room: "cluster/wire/wiretest", module: "crypto/ed25519"},
+	{room: "internal/keyfile", module: "golang.org/x/crypto/ssh"},
 	{room: ".", module: "golang.org/x/text", file: "names.go"},
 	{room: "internal/lookalike", module: "golang.org/x/text"},
 	{room: "internal/lookalike", module: "github.com/mtibben/confusables"},
