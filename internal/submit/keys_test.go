@@ -187,7 +187,7 @@ func TestNoKeyIsLost(t *testing.T) {
 				}
 			}
 			if at != "" || dice.IntN(3) == 0 { // another process goes on
-				if _, _, err := Settle(context.Background(), k.Dir, f, "bank"); err != nil {
+				if _, err := Settle(context.Background(), k.Dir, f, "bank"); err != nil {
 					t.Fatal(err)
 				}
 				k = again(t, k.Dir, f)
