@@ -94,9 +94,6 @@ func (r *reader) hashesAround(chain, others []Part) (map[juno.Index]juno.Hash, e
 		last := min(p.To, chain[len(chain)-1].To) - 1
 		t.wanted[p.From-1], t.wanted[last], t.last = true, true, max(t.last, last)
 	}
-	if len(chain) > 0 && !chain[0].State {
-		t.pass(juno.Pos{Hash: r.ledger})
-	}
 	for i := 0; i < len(chain) && chain[i].From <= t.last; i++ {
 		p := &chain[i]
 		if err := r.part(p, &joined{to: t, ledger: r.ledger, part: p}, nil); err != nil {

@@ -286,6 +286,9 @@ type joined struct {
 // Genesis implements snapshot.Receiver.
 func (j *joined) Genesis(g *juno.Genesis) error {
 	j.next = j.part.From
+	if t, traces := j.to.(*tracer); traces && j.part.From == 1 && !j.part.State {
+		t.pass(juno.Pos{Hash: g.Origin()})
+	}
 	return sameLedger(g, j.ledger)
 }
 

@@ -56,8 +56,12 @@ func (r *Report) Summary() string {
 	if !r.Receipt.Pinned {
 		pinned = " (not pinned)"
 	}
-	s := fmt.Sprintf("ledger %s%s, entries %d to %d/%s, proven by %d of %d voters", m.Ledger,
-		pinned, m.From, m.Head.Index, m.Head.Hash, len(r.Receipt.Attested), r.Receipt.Voters)
+	by := fmt.Sprintf("%d of %d voters", len(r.Receipt.Attested), r.Receipt.Voters)
+	if len(r.Receipt.Attested) == 0 {
+		by = "the recovery and not by voters"
+	}
+	s := fmt.Sprintf("ledger %s%s, entries %d to %d/%s, proven by %s", m.Ledger, pinned, m.From,
+		m.Head.Index, m.Head.Hash, by)
 	if r.Compared {
 		return s + "; every row is what the other ledger has"
 	}
@@ -76,6 +80,8 @@ type Record struct {
 	Key      string               `json:"key,omitempty"`
 	Compared bool                 `json:"compared"`
 	Checks   []verify.CheckRecord `json:"checks"`
+	// Recoveries are those by which the ledger continues others.
+	Recoveries []verify.RecoveryRecord `json:"recoveries,omitempty"`
 }
 
 // Record returns the JSON form.
@@ -89,6 +95,9 @@ func (r *Report) Record() Record {
 	}
 	if m.Key != (juno.PublicKey{}) {
 		record.Key = m.Key.String()
+	}
+	if r.Receipt != nil {
+		record.Recoveries = r.Receipt.Recoveries.Records()
 	}
 	return record
 }

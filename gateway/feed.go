@@ -57,7 +57,7 @@ func (g *Gateway) entry(w http.ResponseWriter, r *http.Request) error {
 	}
 	f := g.newFeed(w, r)
 	f.next = index
-	w.Header().Set("Cache-Control", forEver)
+	w.Header().Set("Cache-Control", cacheHistory)
 	w.Header().Set("Content-Type", typeJSON)
 	return f.stretch(index + 1)
 }

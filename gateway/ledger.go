@@ -19,17 +19,18 @@ func (g *Gateway) head(w http.ResponseWriter, _ *http.Request) error {
 	}{g.id, h.Index, h.Hash.String(), h.Time.String()})
 }
 
-// genesis is GET /v1/genesis: the bytes whose hash is the name of the ledger.
+// genesis is GET /v1/genesis: the bytes from which the id of the ledger follows.
 func (g *Gateway) genesis(w http.ResponseWriter, _ *http.Request) error {
-	w.Header().Set("Cache-Control", forEver)
+	w.Header().Set("Cache-Control", "private, no-cache") // a successor may take over the URL
 	return answerJSON(w, http.StatusOK, struct {
 		Ledger  string `json:"ledger"`
 		Genesis string `json:"genesis"`
 	}{g.id, base64.StdEncoding.EncodeToString(juno.AppendGenesis(nil, g.ledger.Genesis()))})
 }
 
-// forEver is for what never changes.
-const forEver = "private, max-age=31536000, immutable"
+// cacheHistory is for what never changes in a ledger. A successor that takes over the URL has other
+// entries in the place of those that its recovery lost.
+const cacheHistory = "private, max-age=300"
 
 // epochs is GET /v1/epochs: what ended each epoch, so that a verifier that knows the genesis knows
 // every membership.
@@ -93,12 +94,12 @@ func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 	}{g.id, signs, report})
 }
 
-// at reads the parameter at, and makes the answer one that can be kept for ever where it is there:
+// at reads the parameter at, and makes the answer one that can be cached where it is there:
 // the state after an entry never changes.
 func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error) {
 	at, err := indexOf(r.URL.Query().Get("at"), 0)
 	if err == nil && at != 0 {
-		w.Header().Set("Cache-Control", forEver)
+		w.Header().Set("Cache-Control", cacheHistory)
 	}
 	return at, err
 }

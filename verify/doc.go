@@ -20,6 +20,10 @@
 //     of a quorum of the epoch in which that entry lies; where there is one voter, by its signature
 //     alone; by replay from a proven state to a proven position; or it is the genesis.
 //
+// A [Recovery] ends an epoch without its quorum, and counts only in a genesis: it changes the
+// ledger's identity, so administrators can never extend a ledger that somebody has pinned. It is
+// proven by a certificate of its head and the approvals of the administrators there.
+//
 // A [QueryReport] is the result of a statement that f+1 voters of the newest proven epoch signed.
 //
 // Everything else is a [Claim]: it is carried on with the name of whoever claims it, printed so,

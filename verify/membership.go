@@ -22,8 +22,8 @@ type ProvenMembership struct {
 	// lie after it. {0, origin} for epoch 0.
 	begin juno.Pos
 	time  juno.Millis // of that entry
-	// recovered is the certificate of that entry, if it is a recovery.
-	recovered *juno.QuorumCertificate
+	// recovery is that entry, if it is one.
+	recovery *Recovery
 }
 
 // Config returns the membership. It is shared and must not be changed.

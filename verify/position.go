@@ -24,7 +24,8 @@ func (p *ProvenPosition) Header() juno.EntryHeader { return p.entry }
 // Members returns the membership of the epoch that the position lies in.
 func (p *ProvenPosition) Members() *ProvenMembership { return p.members }
 
-// Attested returns the voters whose signatures are the proof. The caller must not change it.
+// Attested returns the voters whose signatures are the proof: none for the entry of a recovery,
+// which its genesis proves. The caller must not change it.
 func (p *ProvenPosition) Attested() []juno.NodeID { return p.nodes }
 
 // Attestation is a commit certificate that passed every rule but the check of its signatures.
@@ -54,14 +55,14 @@ func (m *Memberships) Attest(c *juno.QuorumCertificate, log juno.History) (*Atte
 				h.Short())
 		}
 	}
-	switch end := m.recoveryOf(of); {
-	case end == nil:
-	case sameCertificate(c, end):
+	switch r := m.recoveryOf(of); {
+	case r == nil:
+	case c.Pos == r.end.Pos && sameCertificate(c, r.end):
 		return &Attestation{members: of, certificate: c, entry: c.Head}, nil
-	case c.Term > end.Term: // rule: recovery-term
+	case c.Term > r.end.Term: // rule: recovery-term
 		// The head of a recovery may be only prepared, and a later term may have abandoned it.
 		return nil, fmt.Errorf("%s certificate of term %s at %s: the ledger was recovered from "+
-			"term %s", c.Kind, c.Term, c.Pos, end.Term)
+			"term %s", c.Kind, c.Term, c.Pos, r.end.Term)
 	}
 	if err := c.Check(of.config, log); err != nil { // rule: certificate
 		return nil, err

@@ -34,6 +34,11 @@ type QueryReport struct {
 	// Witnesses have seen Head. They attest nothing about the rows. Witness sets it.
 	Witnesses []Seen
 	witnessed *juno.WitnessProof
+
+	// Recoveries and Inherited are as in Report.
+	Recoveries Recoveries
+	Inherited  *Inheritance
+	place      place
 }
 
 // QueryReceipt checks a query receipt, offline. If the error is nil, all of it is proven. pinned is
@@ -65,6 +70,10 @@ func verifyQuery(r *juno.QueryReceipt, pinned juno.ClusterID) (*QueryReport, err
 		Cluster: m.Cluster(), Pinned: m.Pinned(), SQL: r.SQL, Settings: maps.Clone(r.Settings),
 		At: r.At, Head: r.Head(), Columns: slices.Clone(r.Columns), witnessed: r.Witnessed,
 		Epoch: of.config.Epoch, Voters: len(of.config.Voters), Faulty: of.config.Faulty(),
+		Recoveries: m.Recoveries(), place: place{
+			members: m, index: r.Index, term: r.Header.Term, chain: []juno.Hash{r.Head().Hash},
+			committedIn: anyTerm,
+		},
 	}
 	if report.Signers, err = of.checkReadings(r); err != nil {
 		return nil, err

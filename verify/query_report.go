@@ -61,6 +61,8 @@ func (r *QueryReport) String() string {
 	if r.witnessed != nil && len(r.Witnesses) == 0 {
 		line("not checked: which witnesses have seen that entry; name their keys with --witness")
 	}
+	r.Inherited.describe(line, r.Head.Index)
+	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)
 	line("assumed: %s", queryAssumption)
 	line("not proven: that later entries have not changed the result")
@@ -165,12 +167,16 @@ func (r *QueryReport) MarshalJSON() ([]byte, error) {
 		Answered  []string        `json:"answered"`
 		Witnesses []SeenRecord    `json:"witnesses,omitempty"`
 		Assumed   string          `json:"assumed"`
+
+		Recoveries  []RecoveryRecord   `json:"recoveries,omitempty"`
+		InheritedBy *InheritanceRecord `json:"inherited_by,omitempty"`
 	}
 	err = json.Unmarshal(text, &out)
 	out.Verified, out.Ledger, out.Pinned = true, r.Cluster.String(), r.Pinned
 	out.Entry, out.Time, out.Epoch = posRecord(r.Head.Pos), r.Head.Time.String(), r.Epoch
 	out.Answered, out.Witnesses = names(r.Signers), seenRecords(r.Witnesses)
 	out.Assumed = queryAssumption
+	out.Recoveries, out.InheritedBy = r.Recoveries.Records(), r.Inherited.record()
 	var b strings.Builder
 	encoder := json.NewEncoder(&b)
 	encoder.SetEscapeHTML(false)

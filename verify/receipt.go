@@ -53,6 +53,12 @@ type Report struct {
 	// witnesses count is for the caller to say.
 	Witnesses []Seen
 	witnessed *juno.WitnessProof // nil: the receipt says nothing of witnesses
+
+	// Recoveries are those by which the ledger continues others. If Attested is empty, Certified is
+	// the entry of one of them. InheritedBy sets Inherited, and adds the successor's recoveries.
+	Recoveries Recoveries
+	Inherited  *Inheritance
+	place      place
 }
 
 // Cosigner is a key that a command names besides its signer's.
@@ -117,7 +123,10 @@ func verifyReceipt(r *juno.Receipt, pinned juno.ClusterID) (*Report, error) {
 	report := &Report{
 		Cluster: m.Cluster(), Pinned: m.Pinned(), Term: r.Entry.Term, Time: r.Entry.Time,
 		Type: r.Entry.Type, Certified: at.Pos(), Attested: at.Attested(),
-		Epoch: of.Epoch, Voters: len(of.Voters), Faulty: of.Faulty(),
+		Epoch: of.Epoch, Voters: len(of.Voters), Faulty: of.Faulty(), Recoveries: m.Recoveries(),
+		place: place{
+			members: m, index: r.Entry.Index, term: r.Entry.Term, committedIn: r.Certificate.Term,
+		},
 	}
 	v := receiptVerifier{receipt: r, report: report, members: m}
 	for _, step := range []func() error{
@@ -149,9 +158,9 @@ func receiptMemberships(
 			}
 			continue
 		}
-		want := juno.AppendEpochChange(nil, &inherited[i])
-		if epochs[i].Certificate == nil ||
-			!slices.Equal(juno.AppendEpochChange(nil, &epochs[i]), want) { // rule: receipt-inherited
+		e, want := &epochs[i], juno.AppendEpochChange(nil, &inherited[i])
+		if e.Certificate == nil ||
+			!slices.Equal(juno.AppendEpochChange(nil, e), want) { // rule: receipt-inherited
 			return nil, fmt.Errorf("the end of epoch %d is not the one in the genesis", i)
 		}
 	}
@@ -179,6 +188,8 @@ func (v *receiptVerifier) chain() error {
 	}
 	hash := e.ChainHash(r.Prev)
 	v.report.Pos = juno.Pos{Index: e.Index, Hash: hash}
+	hashes := &v.report.place.chain
+	*hashes = []juno.Hash{hash}
 	_, err := v.members.inForce(e.Term.Epoch(), v.report.Pos)
 	if err != nil { // rule: receipt-epoch
 		return fmt.Errorf("entry %d of term %s: %w", e.Index, e.Term, err)
@@ -201,6 +212,7 @@ func (v *receiptVerifier) chain() error {
 			return err
 		}
 		hash, last = h.Chain(hash, at), h
+		*hashes = append(*hashes, hash)
 		_, err := v.members.inForce(h.Term.Epoch(), juno.Pos{Index: at, Hash: hash})
 		if err != nil { // rule: receipt-epochs
 			return fmt.Errorf("entry %d of term %s: %w", at, h.Term, err)
@@ -210,6 +222,7 @@ func (v *receiptVerifier) chain() error {
 		return fmt.Errorf("the chain leads from entry %d to %s at %d, the certificate follows %s",
 			e.Index, hash.Short(), c.Pos.Index-1, c.PrevHash.Short())
 	}
+	*hashes = append(*hashes, c.Pos.Hash)
 	return CheckOrder(last, c.Head, c.Pos.Index)
 }
 

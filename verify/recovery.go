@@ -2,8 +2,8 @@ package verify
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 )
@@ -31,9 +31,34 @@ func (m *Memberships) inherit(r *juno.Recovery) error {
 	if err != nil {
 		return err
 	}
-	end := r.End()
-	next.recovered, m.cluster = end.Certificate, at.Hash
+	next.recovery, m.cluster = provenRecovery(r, present), at.Hash
 	return m.add(next)
+}
+
+// provenRecovery describes a recovery that ends the epoch of present, and has been checked.
+func provenRecovery(r *juno.Recovery, present *ProvenMembership) *Recovery {
+	p := &Recovery{
+		Predecessor: r.Change.Predecessor, Successor: r.Pos().Hash, Head: r.Change.Head,
+		Time: r.Time, Epoch: present.config.Epoch, end: r.End().Certificate,
+		committed: r.Change.Head.Index,
+	}
+	for _, admin := range present.config.Admins {
+		id := admin.Public.ID()
+		if slices.ContainsFunc(r.Approvals, func(a juno.Approval) bool { return a.Key == id }) {
+			p.Administrators = append(p.Administrators, admin.Name)
+		}
+	}
+	if c := r.Certificate; c != nil && c.Kind == juno.Prepare {
+		// Each voter says what it knows to be committed, and one of any f+1 is correct.
+		known := make([]juno.Index, len(c.Votes))
+		for i := range c.Votes {
+			known[i] = c.Votes[i].Committed.Index
+		}
+		slices.Sort(known)
+		certain := max(known[len(known)-present.CorrectMin()], present.begin.Index)
+		p.committed = min(p.committed, certain)
+	}
+	return p
 }
 
 // checkHead requires a quorum of the newest epoch to have certified the head of a recovery, so that
@@ -42,9 +67,6 @@ func (m *Memberships) checkHead(r *juno.Recovery) error {
 	present, c := m.Newest(), r.Certificate
 	head, term, time := present.begin, juno.TermOf(present.config.Epoch, 0), present.time
 	if c != nil {
-		if !c.Detached || c.Term.Epoch() != present.config.Epoch { // rule: recovery-epoch
-			return errors.New("want a detached certificate of the predecessor's last epoch")
-		}
 		if err := m.Certified(c); err != nil { // rule: recovery-certificate
 			return err
 		}
@@ -53,6 +75,7 @@ func (m *Memberships) checkHead(r *juno.Recovery) error {
 	if r.Change.Head != head { // rule: recovery-head
 		return fmt.Errorf("its head is %s, the certified one is %s", r.Change.Head, head)
 	}
+	// Genesis.Check has put r.Term into the newest epoch, so the certificate is of that one too.
 	if r.Term != term || r.Time < time { // rule: recovery-order
 		return fmt.Errorf("it is of term %s and %s, want term %s and not before %s", r.Term, r.Time,
 			term, time)
@@ -69,11 +92,10 @@ func HeadOf(c *juno.QuorumCertificate) juno.Pos {
 	return c.Pos
 }
 
-// recoveryOf returns the certificate without votes of the recovery that ended an epoch; nil if no
-// recovery did.
-func (m *Memberships) recoveryOf(of *ProvenMembership) *juno.QuorumCertificate {
+// recoveryOf returns the recovery that ended an epoch; nil if none did.
+func (m *Memberships) recoveryOf(of *ProvenMembership) *Recovery {
 	if next := m.Of(of.config.Epoch + 1); next != nil {
-		return next.recovered
+		return next.recovery
 	}
 	return nil
 }

@@ -18,11 +18,18 @@ func (r *Report) String() string {
 	line("proven: entry %d (%s) of %s is committed in cluster %s", r.Pos.Index, r.Type, r.Time,
 		r.Cluster)
 	line("proven: its chain hash is %s, and with it everything before it", r.Pos.Hash)
-	line("because %d of the %d voters of epoch %d attest index %d: %s", len(r.Attested), r.Voters,
-		r.Epoch, r.Certified.Index, juno.NodeNames(r.Attested))
+	if len(r.Attested) == 0 {
+		line("because the chain leads to the recovery at index %d, which the ledger's id covers; "+
+			"no voter attests that entry", r.Certified.Index)
+	} else {
+		line("because %d of the %d voters of epoch %d attest index %d: %s", len(r.Attested),
+			r.Voters, r.Epoch, r.Certified.Index, juno.NodeNames(r.Attested))
+	}
 	r.describeSigner(line)
 	r.describeResult(line)
 	r.describeWitnesses(line)
+	r.Inherited.describe(line, r.Pos.Index)
+	b.WriteString(r.Recoveries.String())
 	describeFaulty(line, r.Voters, r.Faulty)
 	line("assumed: %s", r.assumed())
 	if !r.Pinned {
@@ -149,6 +156,10 @@ type ReportRecord struct {
 	Witnesses    []SeenRecord `json:"witnesses,omitempty"`
 	Assumed      string       `json:"assumed"`
 	Problem      string       `json:"problem,omitempty"` // why it is not verified
+	// Recoveries and ByRecovery are as in VerdictRecord.
+	Recoveries  []RecoveryRecord   `json:"recoveries,omitempty"`
+	ByRecovery  bool               `json:"proven_by_recovery,omitempty"`
+	InheritedBy *InheritanceRecord `json:"inherited_by,omitempty"`
 }
 
 // SeenRecord is a witness in the JSON form of a report.
@@ -182,6 +193,8 @@ func (r *Report) Record() ReportRecord {
 		Certified: posRecord(r.Certified), Attested: names(r.Attested),
 		Client: juno.Clean(r.Client), ResultProven: r.ResultProven(), Answered: names(r.Answered),
 		Witnesses: seenRecords(r.Witnesses), Assumed: r.assumed(),
+		Recoveries: r.Recoveries.Records(), ByRecovery: len(r.Attested) == 0,
+		InheritedBy: r.Inherited.record(),
 	}
 	if r.Signer != (juno.PublicKey{}) {
 		out.SignedBy = r.Signer.ID().String()

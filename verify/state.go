@@ -12,6 +12,9 @@ type ProvenState struct {
 	pos  juno.Pos
 	hash juno.Hash
 	how  string
+	// unlinked: the state is a predecessor's, of entries that its recovery may have replaced. Only
+	// a chain from it to a proven position shows that it is the successor's too.
+	unlinked bool
 }
 
 // Pos returns the entry that the state is right after.
@@ -86,8 +89,10 @@ func (m *Memberships) Checkpoint(k *juno.CheckpointCertificate) (*ProvenState, e
 	if err := k.Verify(of.config, of.ring); err != nil { // rule: checkpoint-certificate
 		return nil, err
 	}
+	r := m.recoveryOf(of)
 	return &ProvenState{
 		pos: k.Pos(), hash: k.StateRoot,
+		unlinked: r != nil && k.Index > r.committed && k.Pos() != r.Head && k.Pos() != r.end.Pos,
 		how: fmt.Sprintf("checkpoint certificate of %d of the %d voters of epoch %d", len(k.Votes),
 			len(of.config.Voters), k.Epoch),
 	}, nil
@@ -111,7 +116,15 @@ func (m *Memberships) single(s *StateClaim) (*ProvenState, error) {
 		}
 	}
 	opened := of.ring.OpenAll([]juno.Envelope{s.Envelope}, 0)
-	if err := opened[0].By(voters[0].ID); err != nil { // rule: single-signature
+	err := opened[0].By(voters[0].ID)
+	if err != nil && of.cluster != m.cluster { // nodes of a successor sign inherited states too
+		return nil, &ClaimError{
+			What: "the state at " + s.Pos.String(), By: s.Node,
+			Want: fmt.Sprintf("a checkpoint certificate of epoch %d, which is inherited",
+				of.config.Epoch),
+		}
+	}
+	if err != nil { // rule: single-signature
 		return nil, fmt.Errorf("the state at %s: want the signature of %s, the only voter: %w",
 			s.Pos,
 			voters[0].ID, err)

@@ -39,6 +39,8 @@ type Verdict struct {
 	Witnesses []Seen
 	// Skipped names what was not checked, mostly because the caller did not want it.
 	Skipped []string
+	// Recoveries are those by which the ledger continues others.
+	Recoveries Recoveries
 }
 
 // Head returns the newest position that is proven to be committed, the end of what the verdict is
@@ -80,6 +82,11 @@ func (v *Verdict) Problem() string {
 			return f.String()
 		}
 	}
+	if b := v.Base; b != nil && b.unlinked &&
+		(v.Proven == nil || v.Proven.pos.Index < b.pos.Index) { // rule: recovery-state
+		return fmt.Sprintf("the state at %s is a predecessor's, and only the entries from there "+
+			"to the recovery can show that this ledger has inherited it", b.pos)
+	}
 	if v.Head().Index < v.Held.Index && v.Head().Index <= v.Start.Index { // rule: nothing-proven
 		return fmt.Sprintf("%d entries are held, and no certificate proves any of them",
 			v.Unproven())
@@ -105,6 +112,9 @@ func (v *Verdict) Summary() string {
 	default:
 		s += fmt.Sprintf(", %d entries to %d/%s", n, head.Index, head.Hash)
 	}
+	if v.byRecovery() {
+		s += ", proven by the recovery and not by voters"
+	}
 	behind := "not proven to be committed"
 	if v.Witnessed != nil {
 		s += fmt.Sprintf(", cosigned by %s", seenBy(v.Witnesses))
@@ -123,6 +133,11 @@ func (v *Verdict) Summary() string {
 		}
 	}
 	return s
+}
+
+// byRecovery reports whether the head is the entry of a recovery, which no voter has attested.
+func (v *Verdict) byRecovery() bool {
+	return v.Proven != nil && v.Proven.pos == v.Head() && len(v.Proven.nodes) == 0
 }
 
 // Assumed returns what the verdict rests upon, for people; empty if nothing is verified, or if the
@@ -178,6 +193,10 @@ type VerdictRecord struct {
 	NotChecked []string      `json:"not_checked"`
 	Assumed    string        `json:"assumed,omitempty"`
 	Checks     []CheckRecord `json:"checks"`
+	// Recoveries are those by which the ledger continues others. ByRecovery says that one of them
+	// proves the head, and no voter does.
+	Recoveries []RecoveryRecord `json:"recoveries,omitempty"`
+	ByRecovery bool             `json:"proven_by_recovery,omitempty"`
 }
 
 // Record returns the JSON form.
@@ -188,6 +207,7 @@ func (v *Verdict) Record() VerdictRecord {
 		Attested: []string{}, Held: posRecord(v.Held), Unproven: v.Unproven(),
 		NotChecked: append([]string{}, v.Skipped...), Assumed: v.Assumed(),
 		Checks: CheckRecords(v.Findings), Witnesses: seenRecords(v.Witnesses),
+		Recoveries: v.Recoveries.Records(), ByRecovery: v.byRecovery(),
 	}
 	if v.Base != nil {
 		r.Base = v.Base.String()

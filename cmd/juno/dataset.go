@@ -206,6 +206,9 @@ func (v *verifyCall) verifyDataset(
 		err = printJSON(c.Out, r.Record())
 	} else {
 		printFindings(c.Out, r.Findings)
+		if r.Verified() {
+			fmt.Fprint(c.Out, r.Receipt.Recoveries)
+		}
 		fmt.Fprintf(c.Out, "%s: %s\n", path, r.Summary())
 	}
 	if err == nil && !r.Verified() {

@@ -38,6 +38,7 @@ var verifyVerb = cli.Verb{
   juno verify books.juno            an export
   juno verify books/snapshots/00000000000000001000.manifest
   juno verify receipt.json --ledger 3fa0…   require this ledger
+  juno verify old.json --genesis books      is this receipt's entry in the recovered ledger?
   juno verify books --known 812/77c1…       require the head from an earlier run
   juno verify s3://bucket/ledgers           an archive
   juno verify data --against books          a dataset, row by row; books is verified first
@@ -66,7 +67,7 @@ type verifyCall struct {
 	memory                       func() int64
 	hashOnly, signatures, replay bool
 	ledger, known, format        string
-	against                      string
+	against, genesis             string
 	witnesses                    witnessFlags
 	manifest                     *dataset.Manifest // of a dataset in a bucket
 }
@@ -94,6 +95,8 @@ func setupVerify(set *flag.FlagSet) cli.Action {
 	set.StringVar(&v.known, "known", "", knownUsage)
 	set.StringVar(&v.against, "against", "",
 		"verify the ledger in this `directory`, and compare every row of a dataset with it")
+	set.StringVar(&v.genesis, "genesis", "",
+		"require a receipt's entry to be in the recovered ledger of this `genesis` or directory")
 	set.StringVar(&v.format, "format", "text", "text, or json: one record for each check")
 	v.witnesses.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
@@ -128,7 +131,7 @@ func (v *verifyCall) run(ctx context.Context, c cli.Console, path string) error 
 		return v.verifyDataset(ctx, c, path, pinned)
 	}
 	if kind == kindReceipt {
-		return verifyReceipt(c, path, pinned, witnesses, v.format)
+		return v.verifyReceipt(c, path, pinned, witnesses)
 	}
 	o := files.Options{
 		Pinned: pinned, Known: known, HashOnly: v.hashOnly, SkipSignatures: !v.signatures,
@@ -202,7 +205,11 @@ func parseKnown(text string) (at juno.Pos, err error) {
 // no ledger's.
 func refuse(c cli.Console, path string, err error, format string) error {
 	if format == "json" {
-		_ = printJSON(c.Out, map[string]any{"verified": false, "problem": juno.Clean(err.Error())})
+		_ = printJSON(c.Out, struct {
+			Problem  string `json:"problem"`
+			Verified bool   `json:"verified"`
+			Lost     bool   `json:"lost,omitempty"`
+		}{Problem: juno.Clean(err.Error()), Lost: errors.Is(err, verify.ErrLost)})
 	} else {
 		fmt.Fprintf(c.Out, "BAD  %s: %s\n", path, juno.Clean(err.Error()))
 	}
@@ -344,6 +351,7 @@ func report(
 				fmt.Fprintf(c.Out, "not proven: nothing wrong was found, but no quorum has "+
 					"certified the state. %s\n", unprovenExportAdvice)
 			}
+			fmt.Fprint(c.Out, v.Recoveries)
 			if assumed := v.Assumed(); assumed != "" {
 				if v.Witnessed == nil {
 					assumed += " (--known)"

@@ -34,6 +34,7 @@ var verifyFlagKinds = map[string][]pathKind{
 	"memory":     {kindDirectory, kindCarrier, kindArchive, kindDataset},
 	"state":      {kindDirectory},
 	"against":    {kindDataset},
+	"genesis":    {kindReceipt},
 }
 
 // checkFlags refuses flags that do not apply to a kind of path, or that contradict each other.
@@ -58,7 +59,7 @@ func (v *verifyCall) checkFlags(kind pathKind, path string) error {
 	case kind == kindDataset && given["memory"] && v.against == "":
 		return cli.Usagef("--memory applies to a dataset only with --against")
 	}
-	return refuseEmpty(v.set, "ledger", "known", "against", "checkpoint")
+	return refuseEmpty(v.set, "ledger", "known", "against", "checkpoint", "genesis")
 }
 
 // comparesState reports whether state/ is compared with the replay.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -9,11 +10,18 @@ import (
 
 	"juno"
 	"juno/internal/cli"
+	"juno/internal/enrol"
 	"juno/verify"
 )
 
-func verifyReceipt(
-	c cli.Console, path string, pinned juno.ClusterID, witnesses *verify.Witnesses, format string,
+// receiptReport is what both kinds of receipts prove.
+type receiptReport interface {
+	Witness(*verify.Witnesses) error
+	InheritedBy(*juno.Genesis, juno.ClusterID) error
+}
+
+func (v *verifyCall) verifyReceipt(
+	c cli.Console, path string, pinned juno.ClusterID, witnesses *verify.Witnesses,
 ) error {
 	f, err := os.Open(path)
 	if err != nil {
@@ -24,53 +32,71 @@ func verifyReceipt(
 	if err != nil {
 		return err
 	}
-	if juno.IsQueryReceipt(text) {
-		return verifyQueryReceipt(c, path, text, pinned, witnesses, format)
+	var successor *juno.Genesis
+	if v.genesis != "" {
+		published, err := enrol.ReadLedger(v.genesis)
+		if err != nil {
+			return fmt.Errorf("--genesis: %w", err)
+		}
+		successor = published.Genesis
 	}
-	r, err := juno.ParseReceipt(text)
-	if err != nil {
-		return refuse(c, path, err, format)
+	// With a successor, --ledger names either of the two ledgers.
+	var pinnedSuccessor juno.ClusterID
+	if successor != nil && successor.ID() == pinned {
+		pinned, pinnedSuccessor = pinnedSuccessor, pinned
 	}
-	proven, err := verify.Receipt(r, pinned)
+	proven, err := proveReceipt(text, pinned)
 	if err == nil && witnesses != nil {
 		err = proven.Witness(witnesses)
 	}
+	if err == nil && successor != nil {
+		err = proven.InheritedBy(successor, pinnedSuccessor)
+	}
+	if errors.Is(err, verify.ErrPin) && successor == nil {
+		err = fmt.Errorf("%w%s", err, predecessorAdvice)
+	}
 	if err != nil {
-		return refuse(c, path, err, format)
+		return refuse(c, path, err, v.format)
 	}
-	if format == "json" {
-		err = printJSON(c.Out, proven.Record())
-	} else {
-		_, err = fmt.Fprintln(c.Out, proven)
+	return printReceiptReport(c, proven, v.format)
+}
+
+func proveReceipt(text []byte, pinned juno.ClusterID) (receiptReport, error) {
+	if juno.IsQueryReceipt(text) {
+		r, err := juno.ParseQueryReceipt(text)
+		if err != nil {
+			return nil, err
+		}
+		return verify.QueryReceipt(r, pinned)
 	}
-	if err != nil || proven.Verified() {
+	r, err := juno.ParseReceipt(text)
+	if err != nil {
+		return nil, err
+	}
+	return verify.Receipt(r, pinned)
+}
+
+func printReceiptReport(c cli.Console, proven receiptReport, format string) (err error) {
+	entry, ofEntry := proven.(*verify.Report)
+	switch {
+	case format == "json" && ofEntry:
+		err = printJSON(c.Out, entry.Record())
+	case format == "json":
+		err = printJSON(c.Out, proven)
+	case ofEntry:
+		_, err = fmt.Fprintln(c.Out, entry)
+	default:
+		_, err = fmt.Fprint(c.Out, proven)
+	}
+	if err != nil || !ofEntry || entry.Verified() {
 		return err
 	}
 	fmt.Fprintln(c.Err, unprovenResultAdvice)
 	return cli.ExitVerify
 }
 
-func verifyQueryReceipt(
-	c cli.Console, path string, text []byte, pinned juno.ClusterID, witnesses *verify.Witnesses,
-	format string,
-) error {
-	r, err := juno.ParseQueryReceipt(text)
-	if err != nil {
-		return refuse(c, path, err, format)
-	}
-	proven, err := verify.QueryReceipt(r, pinned)
-	if err == nil && witnesses != nil {
-		err = proven.Witness(witnesses)
-	}
-	if err != nil {
-		return refuse(c, path, err, format)
-	}
-	if format == "json" {
-		return printJSON(c.Out, proven)
-	}
-	_, err = fmt.Fprint(c.Out, proven)
-	return err
-}
+const predecessorAdvice = "; for a receipt from before a recovery, add --genesis with the " +
+	"recovered ledger's genesis"
 
 const unprovenResultAdvice = `To prove the result, get a new receipt from the ledger (of a ` +
 	`cluster: juno receipt --connect).

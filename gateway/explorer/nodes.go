@@ -63,6 +63,9 @@ func (v *visit) epochs() (Table, *juno.EpochConfig, error) {
 			return t, members, err
 		}
 		what := members.Differences(&change.Next)
+		if change.Recovers() {
+			what = fmt.Sprintf("recovery of ledger %s: %s", change.Predecessor, what)
+		}
 		members = &change.Next
 		add(e.Index, e.Time, what)
 	}

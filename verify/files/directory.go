@@ -74,7 +74,9 @@ func look(ctx context.Context, path string, o Options) (_ *verify.Verdict, err e
 		return nil, err
 	}
 	r := &directory{ctx: ctx, dir: d, members: m, options: o}
-	r.verdict = &verify.Verdict{Ledger: m.Cluster(), Pinned: m.Pinned(), Skipped: o.skipped()}
+	r.verdict = &verify.Verdict{
+		Ledger: m.Cluster(), Pinned: m.Pinned(), Skipped: o.skipped(), Recoveries: m.Recoveries(),
+	}
 	if _, err := os.Stat(d.StatePath()); err == nil {
 		// Whoever gives a ledger away may have written there what he likes.
 		r.verdict.Skipped = append(r.verdict.Skipped, skippedTables)

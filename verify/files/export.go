@@ -104,7 +104,7 @@ func (x *ExportAudit) Genesis(g *juno.Genesis) error {
 	x.epochs, x.witnessed = g.Epochs(nil), x.options.witnessed(m.Cluster())
 	x.verdict = &verify.Verdict{
 		Ledger: m.Cluster(), Pinned: m.Pinned(), Start: x.tip, Skipped: x.options.skipped(),
-		Base: m.Genesis(),
+		Base: m.Genesis(), Recoveries: m.Recoveries(),
 	}
 	x.audit = audit.Options{
 		Genesis: g, Start: x.tip, From: x.options.From, To: x.options.To, Members: m, Proofs: true,

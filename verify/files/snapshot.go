@@ -41,6 +41,7 @@ func Snapshot(ctx context.Context, path string, o Options) (*verify.Verdict, err
 		v := &verify.Verdict{
 			Ledger: m.Cluster(), Pinned: m.Pinned(), Findings: []juno.Finding{c.finding},
 			Base: c.state, Missing: c.claim, Skipped: []string{"that the log leads to it"},
+			Recoveries: m.Recoveries(),
 		}
 		if c.manifest != nil {
 			v.Start, v.Held = c.manifest.Pos, c.manifest.Pos

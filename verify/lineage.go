@@ -1,0 +1,205 @@
+package verify
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strings"
+
+	"juno"
+)
+
+// Recovery is what a genesis proves of one of its recoveries. It does not prove that the
+// predecessor ended at Head, nor that Successor is its only successor.
+type Recovery struct {
+	Predecessor, Successor juno.ClusterID
+	Head                   juno.Pos    // the last entry that is inherited
+	Time                   juno.Millis // as the administrators dated it
+	// Administrators approved it. They are those of Epoch, in which Head lies or which it begins.
+	Administrators []string
+	Epoch          uint32
+
+	end *juno.QuorumCertificate // of the recovery's entry, without votes
+	// committed is the index up to which the predecessor is known to have committed the inherited
+	// entries. Later ones were only prepared, and it may have committed others in their place.
+	committed juno.Index
+}
+
+// String says in one sentence what is proven.
+func (r Recovery) String() string {
+	return fmt.Sprintf("ledger %s continues ledger %s after entry %d/%s, by a recovery dated %s "+
+		"that these administrators of epoch %d approved: %s", r.Successor, r.Predecessor,
+		r.Head.Index, r.Head.Hash, r.Time, r.Epoch, juno.Clean(strings.Join(r.Administrators, ", ")))
+}
+
+// Recoveries are those of one ledger, oldest first.
+type Recoveries []Recovery
+
+// String says in sentences what is proven and what is not, one a line; empty without a recovery.
+func (all Recoveries) String() string {
+	var b strings.Builder
+	for _, r := range all {
+		fmt.Fprintf(&b, "proven: %s\n", r)
+	}
+	if len(all) > 0 {
+		b.WriteString("not proven: that a recovery lost no entries, or that no other ledger " +
+			"continues the same one\n")
+	}
+	return b.String()
+}
+
+// RecoveryRecord is the JSON form of a Recovery.
+type RecoveryRecord struct {
+	Predecessor    string    `json:"predecessor"`
+	Successor      string    `json:"successor"`
+	Head           PosRecord `json:"head"`
+	Time           string    `json:"time"`
+	Epoch          uint32    `json:"epoch"`
+	Administrators []string  `json:"administrators"`
+}
+
+// Records returns the JSON form; nil without a recovery.
+func (all Recoveries) Records() (records []RecoveryRecord) {
+	for _, r := range all {
+		record := RecoveryRecord{
+			Predecessor: r.Predecessor.String(), Successor: r.Successor.String(),
+			Head: posRecord(r.Head), Time: r.Time.String(), Epoch: r.Epoch,
+		}
+		for _, name := range r.Administrators {
+			record.Administrators = append(record.Administrators, juno.Clean(name))
+		}
+		records = append(records, record)
+	}
+	return records
+}
+
+// Recoveries returns those of the genesis.
+func (m *Memberships) Recoveries() (all Recoveries) {
+	for _, of := range m.all {
+		if of.recovery != nil {
+			all = append(all, *of.recovery)
+		}
+	}
+	return all
+}
+
+var (
+	// ErrLost: a receipt is genuine, and a successor of its ledger has not inherited its entry.
+	ErrLost = errors.New("lost in the recovery")
+	// ErrUndecided: a receipt is genuine, and only the successor's log can show whether it has
+	// inherited the entry.
+	ErrUndecided = errors.New("the genesis does not show whether the entry is inherited")
+)
+
+// Inheritance says that a ledger has the entry of a receipt that one of its predecessors issued.
+type Inheritance struct {
+	Successor juno.ClusterID
+	Pinned    bool // it is the successor that the caller expected
+}
+
+// InheritanceRecord is the JSON form of an Inheritance.
+type InheritanceRecord struct {
+	Ledger string `json:"ledger"`
+	Pinned bool   `json:"pinned"`
+}
+
+func (i *Inheritance) record() *InheritanceRecord {
+	if i == nil {
+		return nil
+	}
+	return &InheritanceRecord{i.Successor.String(), i.Pinned}
+}
+
+func (i *Inheritance) describe(line func(string, ...any), entry juno.Index) {
+	if i == nil {
+		return
+	}
+	line("proven: entry %d is in the history of ledger %s", entry, i.Successor)
+	if !i.Pinned {
+		line("not proven: that this is the successor you mean; compare its id with one you trust")
+	}
+}
+
+// InheritedBy requires the entry to be in the history of the ledger with that genesis, a successor
+// of the receipt's ledger or that ledger itself: ErrLost or ErrUndecided otherwise. pinned is the
+// successor that the caller expects, or zero; it pins the receipt's ledger too.
+func (r *Report) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
+	m, err := r.place.inheritedBy(successor, pinned)
+	if err == nil {
+		r.Inherited = &Inheritance{m.Cluster(), m.Pinned()}
+		r.Recoveries, r.Pinned = m.Recoveries(), r.Pinned || m.Pinned()
+	}
+	return err
+}
+
+// InheritedBy is Report.InheritedBy for the newest entry that the statement saw.
+func (r *QueryReport) InheritedBy(successor *juno.Genesis, pinned juno.ClusterID) error {
+	m, err := r.place.inheritedBy(successor, pinned)
+	if err == nil {
+		r.Inherited = &Inheritance{m.Cluster(), m.Pinned()}
+		r.Recoveries, r.Pinned = m.Recoveries(), r.Pinned || m.Pinned()
+	}
+	return err
+}
+
+// place is where a receipt proves a committed entry to be.
+type place struct {
+	members *Memberships
+	index   juno.Index
+	term    juno.Term   // of the entry
+	chain   []juno.Hash // of the entry and the later ones that the receipt proves
+	// committedIn is the term of the certificate, or anyTerm.
+	committedIn juno.Term
+}
+
+const anyTerm juno.Term = math.MaxUint64
+
+// inheritedBy returns the memberships of a ledger that has the entry.
+func (p *place) inheritedBy(g *juno.Genesis, pinned juno.ClusterID) (*Memberships, error) {
+	m, err := FromGenesis(g, pinned)
+	if err != nil {
+		return nil, fmt.Errorf("the successor's genesis: %w", err)
+	}
+	ledger := p.members.Cluster()
+	if m.Cluster() == ledger {
+		return m, nil
+	}
+	// Later recoveries keep all that the first one has inherited.
+	for _, r := range m.Recoveries() {
+		if r.Predecessor != ledger {
+			continue
+		}
+		for epoch := uint32(1); epoch <= r.Epoch && p.members.Of(epoch) != nil; epoch++ {
+			if ours, theirs := p.members.Of(epoch).begin, m.Of(epoch).begin; ours != theirs {
+				return nil, fmt.Errorf("%w: two histories: epoch %d ends at %s in the receipt, "+
+					"and at %s in the genesis", ErrEvidence, epoch-1, ours, theirs)
+			}
+		}
+		return m, p.fate(&r)
+	}
+	return nil, fmt.Errorf("%w: the receipt is of ledger %s, which ledger %s does not continue",
+		ErrPin, ledger, m.Cluster())
+}
+
+// fate returns nil if a recovery of the receipt's ledger has inherited the entry.
+func (p *place) fate(r *Recovery) error {
+	head := r.Head
+	lost := fmt.Errorf("%w: the receipt proves entry %d of ledger %s, and ledger %s does not have "+
+		"it: that one continues after entry %d/%s", ErrLost, p.index, r.Predecessor, r.Successor,
+		head.Index, head.Hash)
+	if p.index > head.Index || p.term > r.end.Term {
+		return lost
+	}
+	reaches := head.Index-p.index < juno.Index(len(p.chain))
+	switch {
+	case reaches && p.chain[head.Index-p.index] == head.Hash:
+		return nil
+	case p.index == head.Index:
+		return lost
+	case p.index <= r.committed, !reaches && p.committedIn <= r.end.Term:
+		return nil // a certificate extends all that was committed in its term or before
+	}
+	return fmt.Errorf("%w: the entries after %d were only prepared when ledger %s was recovered; "+
+		"verify the successor's directory or export with --known %d/%s", ErrUndecided, r.committed,
+		r.Predecessor, p.index, p.chain[0])
+}
