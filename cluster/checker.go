@@ -229,11 +229,13 @@ func (c *checker) clientChecks(entries []juno.Entry) []check {
 		if !known {
 			continue
 		}
-		message = juno.AppendSigningBytes(message[:0], envelope.Kind, c.node.cfg.Cluster,
-			envelope.Body)
+		cluster := c.node.members.idOf(entries[i].Term.Epoch())
+		message = juno.AppendSigningBytes(message[:0], envelope.Kind, cluster, envelope.Body)
 		h := signatureHash(record.Public, message, envelope.Signature)
 		if !c.seen.has(h) {
-			checks = append(checks, check{public: record.Public, envelope: new(envelope), hash: h})
+			checks = append(checks, check{
+				public: record.Public, cluster: cluster, envelope: new(envelope), hash: h,
+			})
 		}
 	}
 	return checks

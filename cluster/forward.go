@@ -157,6 +157,9 @@ const (
 func (n *Node) sweep() {
 	ring := n.validator.Keyring()
 	now := n.core.Status()
+	if now.Inherited {
+		return // the validator judges by the predecessor's identity yet
+	}
 	tip := now.Last.Index
 	commands := 0
 	n.pool.dropAges()

@@ -77,7 +77,7 @@ func (n *Node) Secret() juno.PrivateKey {
 // key that the membership names: another process signs with it, or it was lost together with the
 // promises made under it (docs/SPECIFICATION.md §3.4).
 func (n *Node) mustObserve(config *juno.EpochConfig) bool {
-	m, voting, ok := config.Member(n.cfg.ID)
+	m, voting, ok := n.members.acting(config).Member(n.cfg.ID)
 	if !ok || !voting {
 		return false // not a voter anyway
 	}

@@ -216,6 +216,10 @@ func (n *Node) enqueue(all []*Proposal) {
 	now := n.core.Status()
 	leads := now.Role == consensus.Leader
 	for _, p := range all {
+		if now.Superseded && !p.isCommand() {
+			p.ticket.finish(nil, consensus.ErrSuperseded)
+			continue
+		}
 		if p.from != 0 && !leads {
 			p.ticket.finish(nil, ErrNotLeader)
 			continue
@@ -376,8 +380,8 @@ func (n *Node) enter(config *juno.EpochConfig) {
 	if err := n.members.add(config); err != nil {
 		panic(fmt.Sprintf("cluster: epoch %d: %v", config.Epoch, err))
 	}
+	n.config, config = config, n.members.acting(config)
 	n.findKey(config)
-	n.config = config
 	n.admission.config.Store(config)
 	if n.transport != nil {
 		n.transport.SetMembers(config)
@@ -430,6 +434,9 @@ func (n *Node) become(r *consensus.RoleChange) {
 	}
 	if r.Role == consensus.Quarantined {
 		n.enterQuarantine()
+	}
+	if n.core.Status().Superseded {
+		n.requestLater(n.endSuperseded) // after the entries that are final already
 	}
 }
 

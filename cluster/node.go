@@ -219,7 +219,7 @@ func (n *Node) begin(st *consensus.Stored) error {
 	if err != nil {
 		return err
 	}
-	if n.members, err = newMembers(n.cfg.Cluster, st.Genesis); err != nil {
+	if n.members, err = newMembers(n.cfg.Cluster, st); err != nil {
 		return err
 	}
 	for _, c := range configs[1:] {
@@ -229,7 +229,7 @@ func (n *Node) begin(st *consensus.Stored) error {
 	}
 	n.verifiers.New = func() any { return n.newVerifier() }
 	n.config = configs[len(configs)-1]
-	n.admission.config.Store(n.config)
+	n.admission.config.Store(n.members.acting(n.config))
 	for i := range st.Records {
 		if st.Records[i].Kind == juno.RecordEvidence {
 			n.alarms.evidence++
@@ -250,7 +250,7 @@ func (n *Node) makeCore(st *consensus.Stored) (err error) {
 	n.observing = n.mustObserve(n.config)
 	n.core, err = consensus.New(consensus.Config{
 		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Limits: n.cfg.Limits, Observe: n.observing,
-		Recall: n.cfg.Connect != nil,
+		Recall: n.cfg.Connect != nil, Known: n.cfg.Known,
 	}, st, consensus.Ports{
 		Validator: validator, Pool: n.pool, Log: n.cfg.Log, Rand: n.cfg.Rand,
 	}, n.cfg.Clock())
@@ -273,24 +273,29 @@ func configsOf(st *consensus.Stored) ([]*juno.EpochConfig, error) {
 	return all, nil
 }
 
+// newestConfig returns the newest membership that is known to have come into force.
+func (n *Node) newestConfig() *juno.EpochConfig {
+	config := n.members.acting(n.config)
+	if known := n.cfg.Known; known != nil && known.Epoch > config.Epoch {
+		return known
+	}
+	return config
+}
+
 // connect connects the node to the other members, and begins to verify their messages.
 func (n *Node) connect() (err error) {
 	if n.cfg.Connect == nil {
 		return nil
 	}
 	n.admission.seen = n.seen
-	config := n.config
-	if known := n.cfg.Known; known != nil && known.Epoch > config.Epoch {
-		config = known
-	}
 	n.transport, err = n.cfg.Connect(TransportConfig{
-		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Config: config, Secret: n.keys.secret,
+		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Config: n.newestConfig(), Secret: n.keys.secret,
 		Keys: n.keys.newestFirst, Deliver: n.Receive,
 	})
 	if err != nil {
 		return fmt.Errorf("connect %s: %w", n.cfg.ID, err)
 	}
-	n.transport.SetMembers(n.config)
+	n.transport.SetMembers(n.members.acting(n.config))
 	c := &checker{node: n, seen: n.seen, out: n.incoming, stop: n.quit}
 	n.done.Go(c.runUrgent)
 	n.done.Go(c.runBulk)
@@ -444,10 +449,11 @@ func (n *Node) fail(err error) {
 	n.stopOnce.Do(func() { close(n.stop) })
 }
 
-// publishKeys gives admission a copy of the keyring.
+// publishKeys gives admission a copy of the keyring. It has the ledger's own identity, also while
+// the validator is in an inherited epoch: what was signed for a predecessor is not admitted.
 func (n *Node) publishKeys() error {
 	ring := n.validator.Keyring()
-	copied, err := juno.NewKeyring(ring.Cluster(), ring.Records())
+	copied, err := juno.NewKeyring(n.cfg.Cluster, ring.Records())
 	if err != nil {
 		return errors.Join(errors.New("cluster: a keyring that cannot be copied"), err)
 	}

@@ -128,6 +128,23 @@ func (n *Node) deliverAgain() error {
 	return nil
 }
 
+// endSuperseded ends the proposals of a node that is halted permanently. Those that are in a log
+// may be in the successor's.
+func (n *Node) endSuperseded() {
+	committed := n.core.Status().Committed.Index
+	for _, p := range n.pool.all() {
+		err := consensus.ErrSuperseded
+		if p.stage == stageNone || p.stage == stagePlaced && p.last() <= committed {
+			continue // it is final
+		}
+		if p.stage == stageTaken || p.stage == stagePlaced || p.sent > 0 {
+			err = fmt.Errorf("%w: %w", juno.ErrUnknown, err)
+		}
+		n.pool.drop(p)
+		p.ticket.finish(nil, err)
+	}
+}
+
 // enterQuarantine reports to the operator, once, that the node is quarantined.
 func (n *Node) enterQuarantine() {
 	if n.quarantine != "" {

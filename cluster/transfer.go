@@ -146,7 +146,7 @@ func (n *Node) endFetch() {
 // sources returns the nodes to fetch a state from: first the one that offered it.
 func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 	all := []juno.NodeID{first}
-	for _, p := range n.peers.list(n.cfg.ID, n.config, n.ticks) {
+	for _, p := range n.peers.list(n.cfg.ID, n.newestConfig(), n.ticks) {
 		if p.Node != first {
 			all = append(all, p.Node)
 		}
@@ -157,7 +157,7 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 // fetched installs a fetched state, if it is still needed.
 func (n *Node) fetched(r *consensus.SnapshotRequest, validator Validator, err error) {
 	k := r.Checkpoint
-	if err != nil || n.core.Status().Committed.Index >= k.Index {
+	if s := n.core.Status(); err != nil || s.Committed.Index >= k.Index || s.Superseded {
 		if err != nil && !errors.Is(err, context.Canceled) {
 			n.alarms.add(n.cfg.Clock(), fmt.Sprintf("Y5: the state at %d: %v", k.Index, err))
 		}

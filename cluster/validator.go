@@ -34,17 +34,25 @@ func (j *signatureValidator) Append(e *juno.Entry) error {
 	return j.Validator.Append(e)
 }
 
+// Halted passes the mode on to the core, if the Validator knows it.
+func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
+	if v, ok := j.Validator.(interface{ Halted() (bool, uint64) }); ok {
+		return v.Halted()
+	}
+	return false, 0
+}
+
 func (j *signatureValidator) verifyClient(e *juno.Entry) error {
 	envelope, signed := clientEnvelope(e)
 	if !signed {
 		return nil
 	}
-	record, known := j.Keyring().Lookup(envelope.Key)
+	ring := j.Keyring() // it has the identity that the ledger has at the entry
+	record, known := ring.Lookup(envelope.Key)
 	if !known {
 		return nil // the Validator refuses it
 	}
-	j.message = juno.AppendSigningBytes(j.message[:0], envelope.Kind, j.node.cfg.Cluster,
-		envelope.Body)
+	j.message = juno.AppendSigningBytes(j.message[:0], envelope.Kind, ring.Cluster(), envelope.Body)
 	h := signatureHash(record.Public, j.message, envelope.Signature)
 	if j.node.seen.has(h) {
 		return nil

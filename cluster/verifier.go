@@ -12,13 +12,36 @@ import (
 // members knows the keys of every epoch since the genesis. It grows while others read.
 type members struct {
 	cluster juno.ClusterID
-	rings   atomic.Pointer[[]*juno.Keyring] // by epoch; never changed once it is stored here
+	ledger  *juno.Genesis // see consensus.Stored
+	// founders are the members of the first epoch that the ledger does not inherit.
+	founders *juno.EpochConfig
+	rings    atomic.Pointer[[]*juno.Keyring] // by epoch; never changed once it is stored here
 }
 
-func newMembers(cluster juno.ClusterID, genesis *juno.EpochConfig) (*members, error) {
-	m := &members{cluster: cluster}
+func newMembers(cluster juno.ClusterID, st *consensus.Stored) (*members, error) {
+	m := &members{cluster: cluster, ledger: st.Ledger, founders: st.Genesis}
+	if g := st.Ledger; g != nil && len(g.Recoveries) > 0 {
+		m.founders = &g.Recoveries[len(g.Recoveries)-1].Change.Next
+	}
 	m.rings.Store(&[]*juno.Keyring{})
-	return m, m.add(genesis)
+	return m, m.add(st.Genesis)
+}
+
+// idOf returns the identity under which an epoch signs.
+func (m *members) idOf(epoch uint32) juno.ClusterID {
+	if epoch >= m.founders.Epoch {
+		return m.cluster
+	}
+	return m.ledger.IDOf(epoch)
+}
+
+// acting returns the membership that decides the node's key, peers and administrators while config
+// is in force: an inherited one has none of them (D1).
+func (m *members) acting(config *juno.EpochConfig) *juno.EpochConfig {
+	if config.Epoch < m.founders.Epoch {
+		return m.founders
+	}
+	return config
 }
 
 // add adds the next membership. A known one changes nothing.
@@ -30,7 +53,7 @@ func (m *members) add(config *juno.EpochConfig) error {
 	case config.Epoch > n:
 		return fmt.Errorf("membership of epoch %d: the next one is epoch %d", config.Epoch, n)
 	}
-	ring, err := config.Keyring(m.cluster)
+	ring, err := config.Keyring(m.idOf(config.Epoch))
 	if err != nil {
 		return err
 	}
@@ -58,6 +81,7 @@ func (n *Node) newVerifier() *verifier {
 // check is one signature to be verified.
 type check struct {
 	public    juno.PublicKey
+	cluster   juno.ClusterID
 	envelope  *juno.Envelope
 	hash      juno.Hash
 	statement int // number of its message, if there are several
@@ -85,11 +109,15 @@ func (v *verifier) prepare(checks []check, all []consensus.Statement, of int) ([
 		if err != nil {
 			return checks, err
 		}
-		v.message = juno.AppendSigningBytes(v.message[:0], s.Envelope.Kind, v.members.cluster,
+		cluster := v.members.cluster
+		if !s.Anywhere {
+			cluster = v.members.idOf(s.Epoch)
+		}
+		v.message = juno.AppendSigningBytes(v.message[:0], s.Envelope.Kind, cluster,
 			s.Envelope.Body)
 		h := signatureHash(record.Public, v.message, s.Envelope.Signature)
 		if !v.seen.has(h) {
-			checks = append(checks, check{record.Public, &s.Envelope, h, of})
+			checks = append(checks, check{record.Public, cluster, &s.Envelope, h, of})
 		}
 	}
 	return checks, nil
@@ -99,7 +127,7 @@ func (v *verifier) prepare(checks []check, all []consensus.Statement, of int) ([
 func (v *verifier) run(checks []check) []bool {
 	for i := range checks {
 		c := &checks[i]
-		v.message = juno.AppendSigningBytes(v.message[:0], c.envelope.Kind, v.members.cluster,
+		v.message = juno.AppendSigningBytes(v.message[:0], c.envelope.Kind, c.cluster,
 			c.envelope.Body)
 		v.batch.Add(c.public, v.message, c.envelope.Signature)
 		if (i+1)%clientChunkMin == 0 {
@@ -121,7 +149,7 @@ func (v *verifier) run(checks []check) []bool {
 func (v *verifier) signer(s *consensus.Statement) (juno.KeyRecord, error) {
 	rings := *v.members.rings.Load()
 	if s.Anywhere {
-		for i := len(rings) - 1; i >= 0; i-- {
+		for i := len(rings) - 1; i >= int(v.members.founders.Epoch); i-- {
 			if r, known := rings[i].Lookup(s.Envelope.Key); known && isBy(s, &r) == nil {
 				return r, nil
 			}
@@ -132,7 +160,7 @@ func (v *verifier) signer(s *consensus.Statement) (juno.KeyRecord, error) {
 	switch {
 	case s.Members != nil:
 		var err error
-		if ring, err = s.Members.Keyring(v.members.cluster); err != nil {
+		if ring, err = s.Members.Keyring(v.members.idOf(s.Epoch)); err != nil {
 			return juno.KeyRecord{}, err
 		}
 	case s.Epoch >= uint32(len(rings)):

@@ -143,7 +143,7 @@ func (l *clusterLog) Certificate(index juno.Index) (*juno.QuorumCertificate, boo
 // Stored implements cluster.Log.
 func (l *clusterLog) Stored() (*consensus.Stored, error) {
 	st := &consensus.Stored{
-		Genesis: &l.dir.Genesis.Config, Start: l.wal().Start(),
+		Genesis: &l.dir.Genesis.Config, Ledger: l.dir.Genesis, Start: l.wal().Start(),
 		Last: l.wal().Tip(),
 	}
 	for _, k := range []juno.RecordKind{

@@ -17,12 +17,10 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	if m.Nonce == 0 {
 		return c.stepHint(m)
 	}
-	i := c.peer(m.Node)
-	if i < 0 || c.sync.peers[i].nonce != m.Nonce {
-		return fmt.Errorf("sync reply of %s that answers no request", m.Node)
+	a, err := c.answeredBy(m)
+	if err != nil {
+		return err
 	}
-	a := &c.sync.peers[i]
-	a.answered(c.ticks)
 	before := c.reach()
 	if m.Snapshot != nil {
 		return c.stepOffer(m)
@@ -53,6 +51,17 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	return err
 }
 
+// answeredBy returns the request that a reply answers, and notes the answer.
+func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
+	i := c.peer(m.Node)
+	if i < 0 || c.sync.peers[i].nonce != m.Nonce {
+		return nil, fmt.Errorf("sync reply of %s that answers no request", m.Node)
+	}
+	a := &c.sync.peers[i]
+	a.answered(c.ticks)
+	return a, nil
+}
+
 // leadsNowhere reports that a peer has committed more than this node, and has no entries that
 // continue its fragment: the fragment belongs to a term that is over. The next request begins at
 // the commit index.
@@ -79,6 +88,9 @@ func (c *Core) checkCommit(proof *juno.QuorumCertificate) error {
 	if proof.Kind != juno.Commit || proof.Term.Epoch() != c.epoch.config.Epoch {
 		return fmt.Errorf("%s certificate of term %s: want a commit certificate of epoch %d",
 			proof.Kind, proof.Term, c.epoch.config.Epoch)
+	}
+	if err := c.heritage.checkEnd(proof); err != nil || c.heritage.names(proof) {
+		return err
 	}
 	return c.checkCertificate(proof)
 }

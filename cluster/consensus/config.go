@@ -19,6 +19,9 @@ type Config struct {
 	// Recall makes a voter ask the others what it has signed before it signs anything (H3). A host
 	// sets it unless it knows that the log is the newest one: whoever starts a process does not.
 	Recall bool
+	// Known, if not nil, is a membership that is proven to have come into force. A node that is not
+	// a member of an earlier epoch also fetches from the members of this one.
+	Known *juno.EpochConfig
 }
 
 // Limits are the constants of the protocol. The zero value is invalid; start from DefaultLimits.

@@ -32,6 +32,9 @@ type Core struct {
 
 	epoch *epoch
 	past  []*juno.EpochRecord // all epoch records known, oldest first; the last one began epoch
+	// heritage is empty unless the ledger was recovered.
+	heritage heritage
+	known    *juno.EpochConfig // see Config.Known
 
 	// Durable state, docs/SPECIFICATION.md §3.4.
 	hard         HardState
@@ -92,6 +95,7 @@ func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 	c := &Core{
 		id: cfg.ID, cluster: cfg.Cluster, limits: cfg.Limits, observe: cfg.Observe,
 		validator: ports.Validator, pool: ports.Pool, rand: ports.Rand, now: now,
+		heritage: newHeritage(st.Ledger), known: cfg.Known,
 	}
 	if err := c.restore(st, ports.Log); err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.ID, err)
@@ -106,6 +110,10 @@ func (c *Core) Step(in Checked) error {
 	switch {
 	case c.role == Quarantined:
 		return errQuarantined
+	case c.superseded():
+		return c.stepSuperseded(in.message)
+	case c.epoch.end != nil:
+		return c.stepInherited(in.message)
 	case c.recall.asking && !heedsWhileRecalling(in.message.Kind()):
 		return errRecalling
 	}
@@ -151,6 +159,12 @@ func (c *Core) Tick(now juno.Millis) {
 	if c.role == Quarantined {
 		return
 	}
+	if c.superseded() {
+		if c.ticks%c.limits.ElectionTicks == 0 {
+			c.spreadHalt(c.epoch.peers)
+		}
+		return
+	}
 	c.drainBuffered() // an entry's time may have come
 	c.tickTimers()
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
@@ -176,7 +190,8 @@ func (c *Core) Status() Status {
 		ModeNonce: c.hard.ModeNonce,
 		Config:    c.epoch.config, TermKnown: c.term.known, Base: c.term.base,
 		ClockAhead: c.term.ahead, Recalling: c.recall.asking,
-		Forgotten: c.lostVote(c.epoch.config),
+		Forgotten: c.lostVote(c.epoch.config), Inherited: c.epoch.end != nil,
+		Superseded: c.superseded(),
 	}
 	if c.epoch.votes() {
 		s.RequestedTerm = c.requestedTerms[c.epoch.me]

@@ -22,12 +22,15 @@ type epoch struct {
 	baseRank juno.Rank
 	// record ended the epoch before; nil in epoch 0.
 	record *juno.EpochRecord
+	// end is the end of an inherited epoch, and nil in one of the ledger's own (D1).
+	end *juno.EpochChange
 }
 
 // newEpoch returns an epoch as seen by this node.
 func (c *Core) newEpoch(config *juno.EpochConfig, base juno.Pos, r *juno.EpochRecord) *epoch {
 	e := &epoch{
 		config: config, quorum: config.Quorum(), faulty: config.Faulty(), base: base, record: r,
+		end: c.heritage.end(config.Epoch),
 	}
 	if r != nil {
 		e.baseRank = juno.Rank{Term: r.Certificate.Head.Term, Index: base.Index}
@@ -35,18 +38,31 @@ func (c *Core) newEpoch(config *juno.EpochConfig, base juno.Pos, r *juno.EpochRe
 	for _, m := range config.Voters {
 		e.voters = append(e.voters, m.ID)
 	}
-	for _, all := range [][]juno.Member{config.Voters, config.Observers} {
-		for _, m := range all {
-			if m.ID != c.id {
-				e.peers = append(e.peers, m.ID)
-			}
-		}
+	if e.end == nil {
+		e.peers = c.othersOf(config)
+	} else {
+		e.peers = c.othersOf(c.heritage.members)
 	}
-	slices.Sort(e.peers)
-	if e.me = e.voter(c.id); c.observe || c.lostVote(config) {
+	_, _, member := config.Member(c.id)
+	if k := c.known; k != nil && k.Epoch > config.Epoch && (!member || e.end != nil) {
+		e.peers = union(e.peers, c.othersOf(k))
+	}
+	stops := e.end != nil || c.hard.FinalHalt != ""
+	if e.me = e.voter(c.id); c.observe || c.lostVote(config) || stops {
 		e.me = -1
 	}
 	return e
+}
+
+// othersOf returns the voters and observers of a membership without this node, sorted.
+func (c *Core) othersOf(config *juno.EpochConfig) (others []juno.NodeID) {
+	for _, m := range slices.Concat(config.Voters, config.Observers) {
+		if m.ID != c.id {
+			others = append(others, m.ID)
+		}
+	}
+	slices.Sort(others)
+	return others
 }
 
 // baseQC returns the highest certificate of a node that knows nothing else of the epoch.
@@ -88,6 +104,9 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 	c.past = append(c.past, r)
 	c.writeSynced(r.Record())
 	c.startEpoch(c.newEpoch(r.Next, pos, r))
+	if before.end != nil {
+		c.adoptMode(true)
+	}
 	c.out.ready.Epochs = append(c.out.ready.Epochs, r.Next)
 	c.closeGate() // nothing of the new epoch leaves before its record is on disk
 	hint := &SyncReply{Node: c.id, Proof: proof, Commit: c.commit}
@@ -123,7 +142,7 @@ func (c *Core) startEpoch(e *epoch) {
 // epoch before (docs/SPECIFICATION.md §3.1).
 func (c *Core) openRound0() {
 	c.term = termState{}
-	if c.hard.Term.Round() == 0 {
+	if c.hard.Term.Round() == 0 && c.epoch.end == nil {
 		c.term.known, c.term.base = true, c.epoch.base
 	}
 }

@@ -66,6 +66,8 @@ type peerRequest struct {
 	at    reach // position of this node when it asked
 	// took is how many ticks the peer's answers take, smoothed; 0 before there was one.
 	took uint64
+	// claim waits for the peer's links, in an inherited epoch.
+	claim *claim
 }
 
 const (
@@ -205,10 +207,12 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 		c.dropFragment(peer)
 	}
 	a.tick, a.ever, a.at = c.ticks, true, c.reach()
-	c.send([]juno.NodeID{peer}, &SyncRequest{
+	m := &SyncRequest{
 		Node: c.id, Nonce: a.nonce, Term: c.hard.Term, Commit: c.commit, From: from, Want: want,
 		BytesMax: max(c.limits.SyncBytesMax>>a.late, 1),
-	})
+	}
+	c.askLinks(a, m)
+	c.send([]juno.NodeID{peer}, m)
 }
 
 // mayLeadTo reports whether the fragment can still become the chain to a position. If it turns out
@@ -361,6 +365,11 @@ func (c *Core) checkLag() {
 	told := s.hinted
 	s.hinted = false
 	switch {
+	case c.epoch.end != nil: // there is always more, and no vote says who has it
+		if !moved || s.lagging == 0 {
+			s.lagging = c.randomPeer()
+		}
+		return
 	case c.leaderSilent() || told && c.role == Leader:
 		// No leader is heard, or messages of an unknown epoch arrive (a leader hears no other
 		// leader): there may be a new membership.

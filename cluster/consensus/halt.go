@@ -67,11 +67,16 @@ func (c *Core) stepHalt(h *Halt) error {
 	if h.Change.Nonce == c.hard.ModeNonce && c.hard.Halted {
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, ErrObeyed)
 	}
-	if h.Change.Nonce <= c.hard.ModeNonce {
+	final := h.Change.Nonce == juno.FinalNonce // not even a resume with that number comes later
+	if h.Change.Nonce <= c.hard.ModeNonce && !final {
 		return fmt.Errorf("halt %d: mode change %d came later", h.Change.Nonce, c.hard.ModeNonce)
 	}
 	if err := c.checkAdmins(h.Change.Approvals); err != nil {
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, err)
+	}
+	if final {
+		c.supersede(h.Change)
+		return nil
 	}
 	c.setMode(true, h.Change.Nonce)
 	c.lastHalt = h
@@ -140,7 +145,9 @@ func (c *Core) obeyModes(after, last juno.Index) {
 			c.alarm("H1: the final entry %d is no mode change: %v", e.Index, err)
 			continue
 		}
-		if m.Nonce > c.hard.ModeNonce {
+		if m.Halted && m.Nonce == juno.FinalNonce && c.epoch.end == nil {
+			c.supersede(m)
+		} else if m.Nonce > c.hard.ModeNonce {
 			c.setMode(m.Halted, m.Nonce)
 		}
 	}

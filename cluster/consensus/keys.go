@@ -12,6 +12,7 @@ type Keys struct {
 	cluster juno.ClusterID
 	rings   []*juno.Keyring // by epoch, from first on
 	first   uint32
+	ledger  *juno.Genesis // nil: every epoch signs under cluster
 }
 
 // NewKeys returns a Verifier that knows one membership.
@@ -23,13 +24,28 @@ func NewKeys(cluster juno.ClusterID, config *juno.EpochConfig) (*Keys, error) {
 	return &Keys{cluster: cluster, rings: []*juno.Keyring{ring}, first: config.Epoch}, nil
 }
 
+// NewLedgerKeys returns a Verifier that knows epoch 0 of a ledger, and under which identity each
+// epoch signs.
+func NewLedgerKeys(g *juno.Genesis) (*Keys, error) {
+	k := &Keys{cluster: g.ID(), ledger: g}
+	return k, k.Add(&g.Config)
+}
+
+// keyring returns the keys of a membership, under the identity of its epoch.
+func (k *Keys) keyring(config *juno.EpochConfig) (*juno.Keyring, error) {
+	if k.ledger == nil {
+		return config.Keyring(k.cluster)
+	}
+	return config.Keyring(k.ledger.IDOf(config.Epoch))
+}
+
 // Add adds the next membership. A membership that is known or does not follow is an error and
 // changes nothing.
 func (k *Keys) Add(config *juno.EpochConfig) error {
 	if next := k.first + uint32(len(k.rings)); config.Epoch != next {
 		return fmt.Errorf("keys of epoch %d: the next one is epoch %d", config.Epoch, next)
 	}
-	ring, err := config.Keyring(k.cluster)
+	ring, err := k.keyring(config)
 	if err == nil {
 		k.rings = append(k.rings, ring)
 	}
@@ -83,7 +99,7 @@ func (k *Keys) verifyRun(all []Statement) error {
 // ring returns the keys of a statement's membership.
 func (k *Keys) ring(s *Statement) (*juno.Keyring, error) {
 	if s.Members != nil {
-		return s.Members.Keyring(k.cluster)
+		return k.keyring(s.Members)
 	}
 	if s.Epoch < k.first || s.Epoch-k.first >= uint32(len(k.rings)) {
 		return nil, fmt.Errorf("epoch %d, known are [%d,%d): %w", s.Epoch, k.first,
@@ -92,10 +108,10 @@ func (k *Keys) ring(s *Statement) (*juno.Keyring, error) {
 	return k.rings[s.Epoch-k.first], nil
 }
 
-// verifyAnywhere looks for the key in all memberships, the newest first.
+// verifyAnywhere looks for the key in the ledger's own memberships, the newest first.
 func (k *Keys) verifyAnywhere(s *Statement) error {
 	err := fmt.Errorf("key %s: %w", s.Envelope.Key, juno.ErrUnknownKey)
-	for i := len(k.rings) - 1; i >= 0; i-- {
+	for i := len(k.rings) - 1; i >= 0 && k.rings[i].Cluster() == k.cluster; i-- {
 		if _, known := k.rings[i].Lookup(s.Envelope.Key); !known {
 			continue
 		}

@@ -62,8 +62,8 @@ type Statement struct {
 	// stands for any administrator.
 	Epoch uint32
 	Node  juno.NodeID
-	// Anywhere allows a key of any epoch that the verifier knows: a node that is far behind, or
-	// joins, sends requests under the newest key that it has.
+	// Anywhere allows a key of any epoch that the verifier knows and the ledger does not inherit: a
+	// node that is far behind, or joins, sends requests under the newest key that it has.
 	Anywhere bool
 	// Members, if not nil, is the membership of Epoch as the message itself proves it; otherwise
 	// the verifier must know it. Its keys count for this message only.
@@ -276,6 +276,9 @@ func describeReply(m *SyncReply) string {
 	}
 	if len(m.Headers) > 0 {
 		fmt.Fprintf(&b, ", %d headers", len(m.Headers))
+	}
+	if l := m.Links; l != nil {
+		fmt.Fprintf(&b, ", %d links after %s", len(l.Headers), describePos(&l.Prev))
 	}
 	if m.Snapshot != nil {
 		fmt.Fprintf(&b, ", snapshot at %d", m.Snapshot.Checkpoint.Index)

@@ -136,6 +136,12 @@ type Status struct {
 	// Forgotten says that the node has signed votes that its log does not know: it does not vote
 	// until a membership gives it another key (H3).
 	Forgotten bool
+	// Inherited says that the log ends in an epoch of the ledger's predecessor: the node only
+	// fetches (D1).
+	Inherited bool
+	// Superseded says that the ledger is halted permanently: the node votes and commits no more, and
+	// its host installs no state (D1).
+	Superseded bool
 }
 
 // outbox collects the contents of the next Ready, and knows what is on disk.

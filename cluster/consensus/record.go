@@ -6,12 +6,15 @@ import (
 	"juno"
 )
 
-// Stored is the contents of a log when a node starts. Of an empty log only Genesis is used.
+// Stored is the contents of a log when a node starts. An empty log has no records.
 type Stored struct {
 	// Genesis is the membership of epoch 0.
 	Genesis *juno.EpochConfig
+	// Ledger is the whole genesis, which the host has verified. It may be nil unless it has
+	// recoveries.
+	Ledger *juno.Genesis
 	// Start is the position before the first entry of the log, Last that of its last entry.
-	// Both zero: the log is empty and begins at {0, Config.Cluster}.
+	// Both zero: the log is empty and begins at the ledger's origin.
 	Start, Last juno.Pos
 	// Records are, in any order between kinds, the newest HardState, Accepted, HighQC and Headers,
 	// the newest Proof and Checkpoint, and all Epoch and Evidence records as they were written.
@@ -24,8 +27,9 @@ const recordVersion = 1
 // HardState is the durable state of a node besides its log and its certificates.
 //
 // Canonical bytes: version (1), flags (1: bit 0 Led is there, bit 1 Muted is there, bit 2 halted,
-// bit 3 Forgotten is there), term (8), led (8, if there), muted (8, if there), mode nonce
-// (uvarint), committed (40), forgotten (8, if there).
+// bit 3 Forgotten is there, bit 4 FinalHalt is there), term (8), led (8, if there), muted (8, if
+// there), mode nonce (uvarint), committed (40), forgotten (8, if there), final halt
+// (length-prefixed, if there).
 type HardState struct {
 	// Term is the newest term that the node entered. It signs nothing for older ones (E3).
 	Term juno.Term
@@ -44,6 +48,8 @@ type HardState struct {
 	// Committed is a position known to be final. It is a hint that saves fetching; it is written
 	// lazily.
 	Committed juno.Pos
+	// FinalHalt is the payload of the permanent halt, if the node has received one (D1).
+	FinalHalt string
 }
 
 const (
@@ -51,6 +57,7 @@ const (
 	hardStateMuted     = 2
 	hardStateHalted    = 4
 	hardStateForgotten = 8
+	hardStateFinal     = 16
 )
 
 func (h *HardState) record() juno.Record {
@@ -67,6 +74,9 @@ func (h *HardState) record() juno.Record {
 	if h.EverForgotten {
 		flags |= hardStateForgotten
 	}
+	if h.FinalHalt != "" {
+		flags |= hardStateFinal
+	}
 	b := append(make([]byte, 0, 88), recordVersion, flags)
 	b = juno.AppendU64(b, uint64(h.Term))
 	if h.EverLed {
@@ -79,6 +89,9 @@ func (h *HardState) record() juno.Record {
 	if h.EverForgotten {
 		b = append(b, h.Forgotten[:]...)
 	}
+	if h.FinalHalt != "" {
+		b = juno.AppendBytes(b, []byte(h.FinalHalt))
+	}
 	return juno.Record{Kind: juno.RecordHardState, Index: h.Committed.Index, Bytes: b}
 }
 
@@ -87,7 +100,7 @@ func ParseHardState(b []byte) (h HardState, err error) {
 	d := juno.NewDecoder(b)
 	d.Version(recordVersion, "hard state")
 	flags := d.U8()
-	if flags > hardStateLed|hardStateMuted|hardStateHalted|hardStateForgotten {
+	if flags > hardStateLed|hardStateMuted|hardStateHalted|hardStateForgotten|hardStateFinal {
 		d.Fail("hard state with flags %d", flags)
 	}
 	h.EverLed, h.EverMuted = flags&hardStateLed != 0, flags&hardStateMuted != 0
@@ -102,6 +115,11 @@ func ParseHardState(b []byte) (h HardState, err error) {
 	h.ModeNonce, h.Committed = d.Uvarint(), d.Pos()
 	if h.EverForgotten {
 		copy(h.Forgotten[:], d.Fixed(juno.KeyIDBytes))
+	}
+	if flags&hardStateFinal != 0 {
+		if h.FinalHalt = string(d.Bytes(haltBytesMax)); h.FinalHalt == "" {
+			d.Fail("hard state with an empty halt")
+		}
 	}
 	if err := d.Done(); err != nil {
 		return HardState{}, fmt.Errorf("hard state: %w", err)

@@ -13,6 +13,9 @@ func (c *Core) restore(st *Stored, store Log) error {
 		return err
 	}
 	genesis := juno.Pos{Hash: c.cluster}
+	if st.Ledger != nil {
+		genesis.Hash = st.Ledger.Origin()
+	}
 	start, last := st.Start, st.Last
 	if last == (juno.Pos{}) {
 		start, last = genesis, genesis
@@ -39,7 +42,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 	if err := c.restoreLog(store, start, last); err != nil {
 		return err
 	}
-	if c.lostVote(c.epoch.config) {
+	if c.lostVote(c.epoch.config) || c.superseded() {
 		c.epoch.me = -1
 	}
 	return c.checkRestored()
@@ -56,6 +59,9 @@ func (c *Core) restoreEpochs(records []juno.Record) error {
 		}
 		if len(c.past) > 0 && r.Next.Epoch != c.epoch.config.Epoch+1 {
 			return fmt.Errorf("epoch %d follows epoch %d", r.Next.Epoch, c.epoch.config.Epoch)
+		}
+		if err := c.heritage.checkEnd(r.Certificate); err != nil {
+			return fmt.Errorf("log: %w", err)
 		}
 		c.past = append(c.past, r)
 		c.epoch = c.newEpoch(r.Next, r.Certificate.Pos, r)
@@ -149,6 +155,9 @@ func (c *Core) begin(recalls bool) {
 		}
 	}
 	c.pruneHeaders()
+	if c.commit == c.log.tip() {
+		c.adoptMode(false) // a log that the node was given has no hard state
+	}
 	if recalls {
 		c.startRecall()
 		c.askRecall()

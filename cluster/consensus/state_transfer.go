@@ -1,6 +1,7 @@
 package consensus
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -147,7 +148,7 @@ func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
 			return nil, fmt.Errorf("epoch %d at %s follows epoch %d at %s", r.Next.Epoch,
 				r.Certificate.Pos, config.Epoch, at)
 		}
-		if err := r.Certificate.Check(config, nil); err != nil {
+		if err := c.checkOffered(r.Certificate, config); err != nil {
 			return nil, err
 		}
 		before, config, at = config, r.Next, r.Certificate.Pos
@@ -173,7 +174,15 @@ func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
 		(p.Pos.Index == k.Index && p.Pos != k.Pos()) {
 		return nil, fmt.Errorf("checkpoint at %s with the certificate of %s", k.Pos(), p.Pos)
 	}
-	return config, o.Proof.Check(config, nil)
+	return config, c.checkOffered(o.Proof, config)
+}
+
+// checkOffered checks a certificate in an offer against the membership of its epoch.
+func (c *Core) checkOffered(cert *juno.QuorumCertificate, config *juno.EpochConfig) error {
+	if cert.Term.Epoch() == config.Epoch && c.heritage.names(cert) {
+		return nil
+	}
+	return cmp.Or(c.heritage.checkEnd(cert), cert.Check(config, nil))
 }
 
 // NotInstalled notes that the state of the newest SnapshotRequest could not be fetched.
@@ -200,7 +209,7 @@ func (c *Core) Installed() error {
 		c.hard.Muted, c.hard.EverMuted = c.hard.Term, true
 		c.out.dirtyHard = true
 	}
-	entered := c.epoch.config.Epoch
+	entered, inherited := c.epoch.config.Epoch, c.epoch.end != nil
 	for _, r := range o.Epochs {
 		if r.Next.Epoch <= entered {
 			continue // entered while the state was fetched
@@ -229,6 +238,7 @@ func (c *Core) Installed() error {
 	}
 	c.sync.incomplete = c.highQC.Pos.Index > pos.Index
 	c.sync.fragments = nil
+	c.adoptMode(inherited)
 	c.takeRole()
 	return nil
 }

@@ -16,7 +16,8 @@ type SyncRequest struct {
 	Term   juno.Term
 	Commit juno.Pos   // of the requester, which has everything up to it
 	From   juno.Index // first entry that is needed
-	// Want, if not nil, asks for the chain that leads to this position, final or not.
+	// Want, if not nil, asks for the chain that leads to this position, final or not. In an
+	// inherited epoch it asks for its Links.
 	Want     *juno.Pos
 	BytesMax int // 0 asks for no entries, but for the newest vote of the requester (H3)
 	signed
@@ -78,7 +79,7 @@ const syncBytesMax = 16 << 20
 // Canonical bytes: version (1), node (4), nonce (8), entries (count, then each), proof (flag, then
 // the certificate), election (flag, then the election), headers (count, then each with its
 // signature), commit (40), snapshot offer (flag, then the offer); in version 2 also the signed
-// vote.
+// vote, and in version 3 the links.
 type SyncReply struct {
 	Node    juno.NodeID
 	Nonce   uint64
@@ -94,11 +95,15 @@ type SyncReply struct {
 	// Signed answers a request for nothing (BytesMax 0): the newest vote of the requester that the
 	// sender holds, if there is one (H3). Only such an answer has version 2.
 	Signed *juno.SignedVote
+	// Links are there instead of the entries if a node in an inherited epoch wants a position (D1).
+	// Only such an answer has version 3.
+	Links *Links
 }
 
 const (
 	syncReplyVersion       = 1
 	syncReplySignedVersion = 2
+	syncReplyLinksVersion  = 3
 )
 
 // Kind implements Message.
@@ -125,6 +130,8 @@ func (s *SyncReply) appendTo(b []byte) []byte {
 	version := byte(syncReplyVersion)
 	if s.Signed != nil {
 		version = syncReplySignedVersion
+	} else if s.Links != nil {
+		version = syncReplyLinksVersion
 	}
 	b = juno.AppendU32(append(b, version), uint32(s.Node))
 	b = juno.AppendUvarint(juno.AppendU64(b, s.Nonce), uint64(len(s.Entries)))
@@ -139,6 +146,8 @@ func (s *SyncReply) appendTo(b []byte) []byte {
 	b = appendOptionalOffer(juno.AppendPos(b, s.Commit), s.Snapshot)
 	if s.Signed != nil {
 		b = juno.AppendSignedVote(b, s.Signed)
+	} else if s.Links != nil {
+		b = s.Links.appendTo(b)
 	}
 	return b
 }
@@ -148,9 +157,9 @@ const syncEntriesMax = 1 << 17
 
 func decodeSyncReply(d *juno.Decoder) Message {
 	version := d.U8()
-	if version != syncReplyVersion && version != syncReplySignedVersion {
-		d.Fail("sync reply of version %d, this program knows %d and %d", version, syncReplyVersion,
-			syncReplySignedVersion)
+	if version < syncReplyVersion || version > syncReplyLinksVersion {
+		d.Fail("sync reply of version %d, this program knows %d to %d", version, syncReplyVersion,
+			syncReplyLinksVersion)
 	}
 	s := &SyncReply{Node: juno.NodeID(d.U32()), Nonce: d.U64()}
 	s.Entries = decodeEntries(d, d.Count(syncEntriesMax))
@@ -165,6 +174,8 @@ func decodeSyncReply(d *juno.Decoder) Message {
 	if version == syncReplySignedVersion {
 		v := d.SignedVote()
 		s.Signed = &v
+	} else if version == syncReplyLinksVersion {
+		s.Links = decodeLinks(d)
 	}
 	return s
 }
@@ -184,6 +195,11 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	}
 	r := &SyncReply{Node: c.id, Nonce: m.Nonce, Commit: c.commit}
 	budget := min(m.BytesMax, c.limits.SyncBytesMax)
+	if m.Want != nil && c.heritage.end(m.Term.Epoch()) != nil {
+		r.Links = c.links(m.From, *m.Want, budget)
+		c.send([]juno.NodeID{m.Node}, r)
+		return nil
+	}
 	if m.From < c.log.lowest() {
 		r.Snapshot = c.offer(m)
 		c.send([]juno.NodeID{m.Node}, r)

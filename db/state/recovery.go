@@ -10,6 +10,10 @@ import (
 // the only valid entry at its index. Any other recovery is invalid everywhere.
 func (p *Prefix) Inherit(g *juno.Genesis) { p.recoveries = g.Recoveries }
 
+// Halted returns the mode after the last entry, for a node that was given entries or a state and
+// has not obeyed their mode changes one by one.
+func (p *Prefix) Halted() (halted bool, nonce uint64) { return p.mode.Halted, p.mode.Nonce }
+
 // recoveryAt returns the recovery whose entry has that index; nil if there is none.
 func (p *Prefix) recoveryAt(index juno.Index) *juno.Recovery {
 	for i := range p.recoveries {

@@ -1,0 +1,294 @@
+package consensus
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// A recovered ledger inherits the epochs of its predecessors (D1). A node whose log ends in one of
+// them only fetches, and from the members of the successor. The certificates of such an epoch prove
+// too little: the predecessor may have gone on after the head, it may have abandoned a head that
+// was only prepared, and its keys are on lost disks. So a position counts only if the hash chain
+// leads from it to the end of its epoch, which the genesis names. The node follows that chain
+// backwards by the headers of the entries, and then fetches the entries forwards.
+
+// heritage is what a node knows of the chain that its ledger inherits.
+type heritage struct {
+	ends    []juno.EpochChange // of the inherited epochs, by epoch
+	members *juno.EpochConfig  // of the epoch after them
+	// anchors are positions that are known to be on the chain, ascending: the ends of the epochs,
+	// and some of those that links have led to.
+	anchors []juno.Pos
+}
+
+// newHeritage returns what a genesis inherits; g may be nil.
+func newHeritage(g *juno.Genesis) (h heritage) {
+	if g == nil || len(g.Recoveries) == 0 {
+		return h
+	}
+	h.ends, h.members = g.Epochs(nil), &g.Recoveries[len(g.Recoveries)-1].Change.Next
+	for i := range h.ends {
+		h.anchors = append(h.anchors, h.ends[i].Certificate.Pos)
+	}
+	return h
+}
+
+// end returns the end of an inherited epoch, and nil for an epoch of the ledger's own.
+func (h *heritage) end(epoch uint32) *juno.EpochChange {
+	if int64(epoch) >= int64(len(h.ends)) {
+		return nil
+	}
+	return &h.ends[epoch]
+}
+
+// above returns the place of the lowest anchor at or above index; len(anchors) if there is none.
+func (h *heritage) above(index juno.Index) int {
+	at, _ := slices.BinarySearchFunc(h.anchors, index, func(p juno.Pos, i juno.Index) int {
+		return cmp.Compare(p.Index, i)
+	})
+	return at
+}
+
+// anchor keeps a position of the chain that is below an anchor, unless one is closer than gap.
+func (h *heritage) anchor(p juno.Pos, gap juno.Index) {
+	at := h.above(p.Index)
+	if h.anchors[at].Index-p.Index >= gap && (at == 0 || p.Index-h.anchors[at-1].Index >= gap) {
+		h.anchors = slices.Insert(h.anchors, at, p)
+	}
+}
+
+// anchorBytes of Limits.SyncBytesMax stand for one entry between two anchors: 1,024 entries by
+// default, so that the links between two anchors usually fit into one reply.
+const anchorBytes = 1024
+
+// Links are a stretch of a chain without its payloads. They answer a SyncRequest of an inherited
+// epoch that wants a position, and end at that position.
+//
+// Canonical bytes: the position before the first entry (40), headers (count, then 49 each).
+type Links struct {
+	Prev    juno.Pos
+	Headers []juno.EntryHeader
+}
+
+func (l *Links) appendTo(b []byte) []byte {
+	b = juno.AppendUvarint(juno.AppendPos(b, l.Prev), uint64(len(l.Headers)))
+	for i := range l.Headers {
+		b = juno.AppendEntryHeader(b, l.Headers[i])
+	}
+	return b
+}
+
+func decodeLinks(d *juno.Decoder) *Links {
+	l := &Links{Prev: d.Pos()}
+	for range d.Count(syncEntriesMax) {
+		if d.Err() != nil {
+			break
+		}
+		l.Headers = append(l.Headers, d.EntryHeader())
+	}
+	return l
+}
+
+// last returns the position that the links lead to.
+func (l *Links) last() juno.Pos {
+	at := l.Prev
+	for i := range l.Headers {
+		at = juno.Pos{Index: at.Index + 1, Hash: l.Headers[i].Chain(at.Hash, at.Index+1)}
+	}
+	return at
+}
+
+// linksPerRead is how many entries are read at a time for their headers.
+const linksPerRead = 64
+
+// links returns the headers up to a position, as far back towards from as the entries fit into
+// budget; nil if the log does not hold them.
+func (c *Core) links(from juno.Index, to juno.Pos, budget int) *Links {
+	from = max(from, c.log.lowest())
+	if from > to.Index || !c.log.has(to) {
+		return nil
+	}
+	l, lo := &Links{}, to.Index+1
+	for size := 0; lo > from && size < budget && len(l.Headers) < syncEntriesMax/2; {
+		hi := lo
+		lo -= min(linksPerRead, hi-from)
+		entries := c.log.read(lo, hi, int(^uint(0)>>1))
+		if len(entries) != int(hi-lo) {
+			return nil
+		}
+		for i := len(entries) - 1; i >= 0; i-- {
+			l.Headers = append(l.Headers, entries[i].Header())
+			size += juno.EntryBytes(&entries[i])
+		}
+	}
+	slices.Reverse(l.Headers)
+	l.Prev, _ = c.posAt(lo - 1)
+	return l
+}
+
+// claim is a position that a peer has certified and that is not known to be on the chain yet.
+type claim struct {
+	pos   juno.Pos
+	reply *SyncReply // with the certificate or the offer, and without entries
+	at    juno.Pos   // the lowest position known to be on the chain that is not below pos
+}
+
+// errInherited refuses everything but fetching in an inherited epoch.
+var errInherited = errors.New("this node still fetches the history of the ledger's predecessor")
+
+// stepInherited processes a message in an inherited epoch.
+func (c *Core) stepInherited(in Message) error {
+	m, ok := in.(*SyncReply)
+	if !ok || m.Nonce == 0 {
+		if c.peer(in.Sender()) >= 0 {
+			c.requestFrom(in.Sender())
+		}
+		return errInherited
+	}
+	a, err := c.answeredBy(m)
+	if err != nil {
+		return err
+	}
+	switch {
+	case m.Links != nil:
+		err = c.followLinks(a.claim, m.Links)
+	case m.Snapshot != nil:
+		a.claim, err = c.claimOffer(m)
+	default:
+		a.claim, err = c.claimEntries(m)
+	}
+	if err == nil && a.claim != nil {
+		err = c.settle(a)
+	}
+	if err != nil {
+		a.claim = nil
+		c.dropFragment(m.Node)
+	}
+	c.pruneFragments()
+	return err
+}
+
+// followLinks moves a claim down the chain.
+func (c *Core) followLinks(k *claim, l *Links) error {
+	if k == nil || l.Prev.Index < k.pos.Index || l.Prev.Index >= k.at.Index || l.last() != k.at {
+		return fmt.Errorf("links after %s: they do not lead to the position asked for", l.Prev)
+	}
+	k.at = l.Prev
+	c.heritage.anchor(k.at, juno.Index(max(c.limits.SyncBytesMax/anchorBytes, 1)))
+	return nil
+}
+
+// claimEntries keeps the entries of a reply, and returns a claim once they reach a certificate.
+func (c *Core) claimEntries(m *SyncReply) (*claim, error) {
+	if m.Proof == nil {
+		return nil, fmt.Errorf("sync reply of %s: it has no certificate of epoch %d", m.Node,
+			c.epoch.config.Epoch)
+	}
+	if err := c.checkCommit(m.Proof); err != nil {
+		return nil, err
+	}
+	f, err := c.receive(m)
+	if err != nil || f.last().Index < m.Proof.Pos.Index || m.Proof.Pos.Index <= c.commit.Index {
+		return nil, err
+	}
+	return &claim{
+		pos: m.Proof.Pos, reply: &SyncReply{Node: m.Node, Proof: m.Proof},
+		at: c.epoch.end.Certificate.Pos,
+	}, nil
+}
+
+// claimOffer returns a claim for an inherited checkpoint. One of the ledger's own needs none.
+func (c *Core) claimOffer(m *SyncReply) (*claim, error) {
+	k := m.Snapshot.Checkpoint
+	end := c.heritage.end(k.Epoch)
+	if old := c.sync.offered; end == nil || old != nil && old.Checkpoint.Index >= k.Index {
+		return nil, c.stepOffer(m)
+	}
+	if _, err := c.checkOffer(m.Snapshot); err != nil {
+		return nil, fmt.Errorf("snapshot offer of %s: %w", m.Node, err)
+	}
+	return &claim{
+		pos: k.Pos(), reply: &SyncReply{Node: m.Node, Snapshot: m.Snapshot},
+		at: end.Certificate.Pos,
+	}, nil
+}
+
+// settle acts on a peer's claim, if the chain is known down to its index.
+func (c *Core) settle(a *peerRequest) error {
+	k, h := a.claim, &c.heritage
+	if at := h.above(k.pos.Index); at < len(h.anchors) && h.anchors[at].Index < k.at.Index {
+		k.at = h.anchors[at]
+	}
+	if k.at.Index > k.pos.Index {
+		return nil // the next request is for links
+	}
+	a.claim = nil
+	switch m := k.reply; {
+	case k.at != k.pos:
+		return fmt.Errorf("%s certifies %s: the chain of this ledger has %s", m.Node, k.pos, k.at)
+	case m.Snapshot != nil:
+		return c.stepOffer(m)
+	default:
+		return c.adoptProof(m.Proof, c.fragmentOf(m.Node))
+	}
+}
+
+// askLinks makes a request one for the links that the peer's claim needs, if it has one.
+func (c *Core) askLinks(a *peerRequest, m *SyncRequest) {
+	if a.claim != nil && a.claim.pos.Index <= c.commit.Index {
+		a.claim = nil
+	}
+	if k := a.claim; k != nil {
+		m.From, m.Want = k.pos.Index+1, new(k.at)
+	}
+}
+
+// names reports whether the genesis has this very certificate as the end of an epoch. It is the
+// only way in which the certificate of a recovery, which has no votes, can count.
+func (h *heritage) names(cert *juno.QuorumCertificate) bool {
+	end := h.end(cert.Term.Epoch())
+	return end != nil && cert.Pos == end.Certificate.Pos &&
+		bytes.Equal(juno.AppendCertificate(nil, cert), juno.AppendCertificate(nil, end.Certificate))
+}
+
+// checkEnd checks a certificate that is at the end of an epoch, or says that it is: an inherited
+// epoch ends where the genesis says, and a recovery has no other certificate than that one.
+func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
+	end := h.end(cert.Term.Epoch())
+	if end == nil || cert.Head.Type != juno.EntryConfig || h.names(cert) {
+		return nil
+	}
+	if cert.Pos != end.Certificate.Pos || len(end.Certificate.Votes) == 0 {
+		return fmt.Errorf("certificate of term %s at %s: the genesis has another end of the "+
+			"epoch, at %s", cert.Term, cert.Pos, end.Certificate.Pos)
+	}
+	return nil
+}
+
+// modeValidator is a Validator that knows the mode after its last entry.
+type modeValidator interface {
+	// Halted returns the mode, and the number of the change that set it.
+	Halted() (halted bool, nonce uint64)
+}
+
+// adoptMode takes the mode from the validator, which is at the commit index, after entries that
+// this node has not committed one by one. With overrule the node has obeyed no halt from outside
+// the log, and the validator's mode counts even if its number is lower: a recovery ends the
+// permanent halt of its predecessor.
+func (c *Core) adoptMode(overrule bool) {
+	v, ok := c.validator.(modeValidator)
+	if !ok {
+		return
+	}
+	if halted, nonce := v.Halted(); nonce > c.hard.ModeNonce || overrule {
+		c.setMode(halted, nonce)
+	}
+	if c.superseded() {
+		c.retire()
+	}
+}
