@@ -230,7 +230,8 @@ const modeReasonBytesMax = 1024
 // Canonical bytes, the payload of an entry of type EntryMode: version (1), halted (1), nonce
 // (uvarint, above that of every mode change before it), reason (text), approvals of
 // administrators (count, then key id (8) and signature (64) each, ascending by key id, over
-// everything before the count). An upgrade has version 2, and Rules (1) in place of halted.
+// everything before the count). An upgrade has version 2, and Rules (1) in place of halted. A
+// change of client protection has version 3, and ProtectClients (1) in place of halted.
 type ModeChange struct {
 	Halted    bool
 	Nonce     uint64
@@ -240,17 +241,24 @@ type ModeChange struct {
 	// Like a resume, it ends a halt with a lower nonce. It is ignored if Halted is set. Where a
 	// ledger has no administrators, all its voters approve with their node keys.
 	Rules uint8
+	// ProtectClients, if not nil, makes the change turn client protection on or off (see Genesis),
+	// which needs RulesJournal. Such changes have a sequence of nonces of their own, and neither
+	// begin nor end a halt. It is ignored if Halted or Rules is set.
+	ProtectClients *bool
 }
 
 const (
 	modeChangeVersion = 1
 	upgradeVersion    = 2
+	protectVersion    = 3
 )
 
 func (m *ModeChange) body() []byte {
 	b := AppendBool([]byte{modeChangeVersion}, m.Halted)
 	if m.Rules != 0 && !m.Halted {
 		b = []byte{upgradeVersion, m.Rules}
+	} else if m.ProtectClients != nil && !m.Halted {
+		b = AppendBool([]byte{protectVersion}, *m.ProtectClients)
 	}
 	return AppendText(AppendUvarint(b, m.Nonce), m.Reason)
 }
@@ -272,6 +280,9 @@ func ParseModeChange(payload []byte) (*ModeChange, error) {
 		if m.Rules = d.U8(); m.Rules < RulesJournal {
 			d.Fail("upgrade to rules version %d", m.Rules)
 		}
+	} else if len(payload) > 0 && payload[0] == protectVersion {
+		d.Version(protectVersion, "change of client protection")
+		m.ProtectClients = new(d.Bool())
 	} else {
 		d.Version(modeChangeVersion, "mode change")
 		m.Halted = d.Bool()
@@ -284,8 +295,8 @@ func ParseModeChange(payload []byte) (*ModeChange, error) {
 	return m, nil
 }
 
-// Verify checks a change of the mode against the membership in force and the nonce of the mode
-// change before it.
+// Verify checks a change of the mode against the membership in force and the nonce of the change
+// before it in the same sequence.
 func (m *ModeChange) Verify(present *EpochConfig, cluster ClusterID, newest uint64) error {
 	if m.Nonce <= newest {
 		return fmt.Errorf("mode change %d: change %d was made already; use a higher number",

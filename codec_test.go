@@ -300,6 +300,14 @@ func formats(t testing.TB) []format {
 	revoke.Sign(testKey(1), nil, scene.cluster)
 	mode := &ModeChange{Halted: true, Nonce: 1, Reason: "audit"}
 	mode.Approve(testKey(90), scene.cluster)
+	protect := &ModeChange{ProtectClients: new(true), Nonce: 1}
+	protect.Approve(testKey(90), scene.cluster)
+	request := KeyRequest{Name: "bob", Role: RoleClient}
+	request.Sign(testKey(22))
+	replace := NewKeyOp(&request, testKey(2).Public().ID())
+	replace.Approve(testKey(90), scene.cluster)
+	replace.Request = 5
+	replace.Sign(testKey(1), nil, scene.cluster)
 	held := scene.certificate(Commit, 5)
 	detached := scene.detached(Commit, 5, 7)
 	entry := *scene.entry(2)
@@ -321,7 +329,9 @@ func formats(t testing.TB) []format {
 		{"batch head", scene.entries[3].Payload, batchAgain},
 		{"key register", scene.entries[2].Payload, keyOpAgain},
 		{"key revoke", revoke.Payload(), keyOpAgain},
+		{"key replace", replace.Payload(), keyOpAgain},
 		{"mode change", mode.Payload(), modeAgain},
+		{"mode protect", protect.Payload(), modeAgain},
 		{"membership change", scene.entries[7].Payload, configAgain},
 		{"entry", AppendEntry(nil, &entry), entryAgain},
 		{"link", AppendEntryHeader(nil, entry.Header()), linkAgain},

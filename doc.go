@@ -51,9 +51,9 @@
 //	Pos           AppendPos          Decoder.Pos                (40 bytes)
 //	Command       Command            EntryCommand               1
 //	BatchHead     BatchHead          EntryBatchHead             1
-//	KeyOp         KeyOp              EntryKeyOp                 1
+//	KeyOp         KeyOp              EntryKeyOp                 1, 2
 //	ConfigChange  ConfigChange       EntryConfig                1, 2
-//	ModeChange    ModeChange         EntryMode                  1
+//	ModeChange    ModeChange         EntryMode                  1 to 3
 //	Genesis       AppendGenesis      ParseGenesis               1 to 3
 //	EpochConfig   AppendConfig       Decoder.Config             1
 //	KeyRecord     AppendKeyRecord    Decoder.KeyRecord          (the reader's)

@@ -10,9 +10,10 @@ const (
 	KeyRegister KeyAction = 1 // an operator introduces a client and its first key
 	KeyRotate   KeyAction = 2 // a client's key introduces the next one and ends itself
 	KeyRevoke   KeyAction = 3 // a client's own key, or an operator's, ends a key
+	KeyReplace  KeyAction = 4 // somebody else gives a client a new key; the one it has ends
 )
 
-// String returns "register", "rotate" or "revoke".
+// String returns "register", "rotate", "revoke" or "replace".
 func (a KeyAction) String() string {
 	switch a {
 	case KeyRegister:
@@ -21,6 +22,8 @@ func (a KeyAction) String() string {
 		return "rotate"
 	case KeyRevoke:
 		return "revoke"
+	case KeyReplace:
+		return "replace"
 	}
 	return fmt.Sprintf("key-action(%d)", uint8(a))
 }
@@ -33,32 +36,89 @@ func (a KeyAction) String() string {
 // revocation), key id that ends (8, zero for a registration), proof of possession (64: the new
 // key's signature over all before it, zero for a revocation), signature of the signer (64: over
 // all before it).
+//
+// Version 2 needs RulesJournal, and is made by NewKeyOp or Approve. It registers, revokes or
+// replaces. Its proof of possession is KeyRequest.Proof, and the approvals of administrators follow
+// it (count, then key id (8) and signature (64) each, ascending by key id). An approval is of
+// KindKeyOp, over "juno1/key-approval", the action, and the four fields from the subject on.
 type KeyOp struct {
-	Action    KeyAction
-	Key       KeyID // who signs
-	Request   RequestID
-	Subject   string // the client whose key it is
-	Role      Role
-	Public    PublicKey // the new key
-	Ends      KeyID     // the key that ends
+	Action  KeyAction
+	Key     KeyID // who signs
+	Request RequestID
+	Subject string // the client whose key it is
+	Role    Role
+	Public  PublicKey // the new key
+	// Ends is the key that ends. In version 2 it may have ended already or been rotated: the key
+	// that its rotations led to ends, if it is still valid.
+	Ends      KeyID
 	Possessed Signature
 	Signature Signature
+
+	approvals string // encoded, so that a KeyOp stays comparable; empty in version 1
 }
 
-const keyOpVersion = 1
+const (
+	keyOpVersion         = 1
+	keyOpApprovedVersion = 2
+	keyApprovalTag       = "juno1/key-approval"
+)
+
+// NewKeyOp returns the change that enrols the key of a request: as the first key of a new client if
+// old is zero, and otherwise in place of that key of the client.
+func NewKeyOp(r *KeyRequest, old KeyID) KeyOp {
+	o := KeyOp{
+		Action: KeyRegister, Subject: r.Name, Role: r.Role, Public: r.Public, Ends: old,
+		Possessed: r.Proof, approvals: string(appendApprovals(nil, nil)),
+	}
+	if old != (KeyID{}) {
+		o.Action = KeyReplace
+	}
+	return o
+}
+
+// Approve adds the signature of an administrator to a revocation, or to a change made by NewKeyOp.
+// It covers neither the sender nor the request id: any client can then Sign and send the change.
+func (o *KeyOp) Approve(admin PrivateKey, cluster ClusterID) {
+	all := addApproval(o.Approvals(), admin, cluster, KindKeyOp, o.approvedBody())
+	o.approvals = string(appendApprovals(nil, all))
+}
+
+// Approvals returns the signatures of administrators, ascending by key id.
+func (o *KeyOp) Approvals() []Approval {
+	if !o.second() {
+		return nil
+	}
+	return NewDecoder([]byte(o.approvals)).approvals(approvalsMax)
+}
+
+// second reports whether the change has version 2.
+func (o *KeyOp) second() bool { return o.approvals != "" }
+
+func (o *KeyOp) approvedBody() []byte {
+	return o.appendKeys(append([]byte(keyApprovalTag), byte(o.Action)))
+}
 
 func (o *KeyOp) body() []byte {
 	b := append(make([]byte, 0, 320), keyOpVersion, byte(o.Action))
-	b = AppendUvarint(append(b, o.Key[:]...), uint64(o.Request))
+	if o.second() {
+		b[0] = keyOpApprovedVersion
+	}
+	return o.appendKeys(AppendUvarint(append(b, o.Key[:]...), uint64(o.Request)))
+}
+
+func (o *KeyOp) appendKeys(b []byte) []byte {
 	b = append(AppendText(b, o.Subject), byte(o.Role))
 	b = append(b, o.Public[:]...)
 	return append(b, o.Ends[:]...)
 }
 
-// Sign fills in the signer's key id and both signatures. newKey is nil for a revocation.
+// Sign fills in the signer's key id and both signatures. newKey is nil for a revocation, and for a
+// change made by NewKeyOp, which has its proof already.
 func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	o.Key = signer.Public().ID()
-	o.Public, o.Possessed = PublicKey{}, Signature{}
+	if !o.second() {
+		o.Public, o.Possessed = PublicKey{}, Signature{}
+	}
 	if newKey != nil {
 		o.Public = newKey.Public()
 		o.Possessed = Seal(*newKey, cluster, KindProof, o.body()).Signature
@@ -66,7 +126,9 @@ func (o *KeyOp) Sign(signer PrivateKey, newKey *PrivateKey, cluster ClusterID) {
 	o.Signature = Seal(signer, cluster, KindKeyOp, o.signedBody()).Signature
 }
 
-func (o *KeyOp) signedBody() []byte { return append(o.body(), o.Possessed[:]...) }
+func (o *KeyOp) signedBody() []byte {
+	return append(append(o.body(), o.Possessed[:]...), o.approvals...)
+}
 
 // Payload returns the canonical bytes.
 func (o *KeyOp) Payload() []byte { return append(o.signedBody(), o.Signature[:]...) }
@@ -79,17 +141,24 @@ func (o *KeyOp) Envelope() Envelope {
 // ParseKeyOp reads the payload of an entry of type EntryKeyOp.
 func ParseKeyOp(payload []byte) (KeyOp, error) {
 	d := NewDecoder(payload)
-	d.Version(keyOpVersion, "key change")
+	version, other := uint8(keyOpVersion), KeyReplace // other is the action that it has not
+	if len(payload) > 0 && payload[0] == keyOpApprovedVersion {
+		version, other = keyOpApprovedVersion, KeyRotate
+	}
+	d.Version(version, "key change")
 	o := KeyOp{Action: KeyAction(d.U8())}
 	copy(o.Key[:], d.Fixed(KeyIDBytes))
 	o.Request, o.Subject, o.Role = RequestID(d.Uvarint()), d.Name(), Role(d.U8())
 	copy(o.Public[:], d.Fixed(PublicKeyBytes))
 	copy(o.Ends[:], d.Fixed(KeyIDBytes))
 	copy(o.Possessed[:], d.Fixed(SignatureBytes))
+	if version == keyOpApprovedVersion {
+		o.approvals = string(appendApprovals(nil, d.approvals(adminsMax)))
+	}
 	copy(o.Signature[:], d.Fixed(SignatureBytes))
 	registers, ends := o.Action != KeyRevoke, o.Action != KeyRegister
 	switch {
-	case o.Action < KeyRegister || o.Action > KeyRevoke:
+	case o.Action < KeyRegister || o.Action > KeyReplace || o.Action == other:
 		d.Fail("unknown key action %d", o.Action)
 	case o.Request == 0:
 		d.Fail("request id 0")
@@ -104,58 +173,4 @@ func ParseKeyOp(payload []byte) (KeyOp, error) {
 		return KeyOp{}, fmt.Errorf("key change: %w", err)
 	}
 	return o, nil
-}
-
-// Verify checks a key change that is to stand at index against the keyring before it: both
-// signatures, and that the signer may do this. It changes nothing; Apply does.
-func (o *KeyOp) Verify(ring *Keyring, index Index) (Verified, error) {
-	v, err := ring.Open(o.Envelope(), index)
-	if err != nil {
-		return Verified{}, err
-	}
-	signer := v.Signer()
-	old, known := ring.Lookup(o.Ends)
-	switch {
-	case o.Action == KeyRegister && signer.Role != RoleOperator:
-		return v, fmt.Errorf("register %s: %s is no operator", o.Subject, signer.Subject)
-	case o.Action == KeyRegister && len(ring.Current(o.Subject, index)) > 0:
-		return v, fmt.Errorf("register %s: %w; rotate it instead", o.Subject, ErrKeyExists)
-	case o.Action != KeyRegister && (!known || old.Subject != o.Subject || !old.ValidAt(index)):
-		return v, fmt.Errorf("%s key %s of %s: %w", o.Action, o.Ends, o.Subject, ErrKeyNotValid)
-	case o.Action == KeyRotate && (signer.ID != o.Ends || signer.Role != o.Role):
-		return v, fmt.Errorf("rotate key %s: only that key itself can, to its own role", o.Ends)
-	case o.Action == KeyRevoke && signer.Subject != o.Subject && signer.Role != RoleOperator:
-		return v, fmt.Errorf("revoke key of %s: %s is neither that nor an operator",
-			o.Subject, signer.Subject)
-	}
-	if o.Action == KeyRevoke {
-		return v, nil
-	}
-	if err := o.Public.Check(); err != nil {
-		return v, fmt.Errorf("%s %s: %w", o.Action, o.Subject, err)
-	}
-	if _, taken := ring.Lookup(o.Public.ID()); taken {
-		return v, fmt.Errorf("%s %s: key %s: %w", o.Action, o.Subject, o.Public.ID(), ErrKeyExists)
-	}
-	message := AppendSigningBytes(nil, KindProof, ring.Cluster(), o.body())
-	if !VerifySignature(o.Public, message, o.Possessed) {
-		return v, fmt.Errorf("%s %s: proof of possession: %w", o.Action, o.Subject, ErrBadSignature)
-	}
-	return v, nil
-}
-
-// Apply makes the change, which Judge allowed at the same index.
-func (o *KeyOp) Apply(ring *Keyring, index Index) error {
-	if o.Action != KeyRegister {
-		if err := ring.Revoke(o.Ends, o.Key, index); err != nil {
-			return err
-		}
-	}
-	if o.Action == KeyRevoke {
-		return nil
-	}
-	return ring.Introduce(KeyRecord{
-		Subject: o.Subject, Role: o.Role, Public: o.Public,
-		IntroducedBy: o.Key,
-	}, index)
 }

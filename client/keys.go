@@ -136,6 +136,18 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 	return k.changes().Revoke(ctx, id)
 }
 
+// Enrol introduces a client by its request, so that only its owner ever has the private key. Only
+// an operator can. If the key is enrolled already, the outcome is Replayed.
+func (k *Keys) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
+	return k.changes().Enrol(ctx, r)
+}
+
+// SendKeyOp numbers, signs and submits a change made by juno.NewKeyOp, or a revocation, with the
+// approvals that it has. If its new key is enrolled already, the outcome is Replayed.
+func (k *Keys) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, error) {
+	return k.changes().Send(ctx, op)
+}
+
 func (k *Keys) changes() *submit.Keys {
 	k.keys.Step = func(ctx context.Context, step submit.Step) {
 		if k.OnStep != nil {

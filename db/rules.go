@@ -14,3 +14,12 @@ func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	}
 	return state.Rules(pointView{l.store, at})
 }
+
+// ProtectNonce is state.ProtectNonce after the newest applied entry. It waits like Rules.
+func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
+	at := l.Applied()
+	if err := l.projector.await(ctx, at); err != nil {
+		return 0, err
+	}
+	return state.ProtectNonce(pointView{l.store, at})
+}

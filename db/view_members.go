@@ -138,6 +138,10 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 		{Name: "first_leader", Value: c.FirstLeader.String(), SetIndex: since},
 		{Name: "halted", Value: strconv.FormatBool(mode.Halted), SetIndex: mode.Set},
 		{Name: "open", Value: strconv.FormatBool(ledger.Open)},
+		{
+			Name: "protect_clients", Value: strconv.FormatBool(mode.Protected),
+			SetIndex: mode.ProtectSet,
+		},
 		{Name: "quorum", Value: strconv.Itoa(c.Quorum()), SetIndex: since},
 		rules,
 		{Name: "voters", Value: strconv.Itoa(len(c.Voters)), SetIndex: since},

@@ -46,6 +46,22 @@ func (c *Client) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error
 	})
 }
 
+// Enrol introduces a client by its request, so that only its owner ever has the private key. Only
+// an operator can. If the key is enrolled already, the outcome is Replayed.
+func (c *Client) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
+	return c.changeKeys(ctx, r.Name, func(k *submit.Keys) (juno.Outcome, error) {
+		return k.Enrol(ctx, r)
+	})
+}
+
+// SendKeyOp numbers, signs and submits a change made by juno.NewKeyOp, or a revocation, with the
+// approvals that it has. If its new key is enrolled already, the outcome is Replayed.
+func (c *Client) SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, error) {
+	return c.changeKeys(ctx, op.Subject, func(k *submit.Keys) (juno.Outcome, error) {
+		return k.Send(ctx, op)
+	})
+}
+
 // changeKeys makes one change of keys, once an earlier one of name that is still under way has an
 // outcome. No command is signed meanwhile: one with the old key after the change would be refused.
 func (c *Client) changeKeys(
@@ -115,7 +131,7 @@ func (k keyLedger) Submit(
 		return juno.Outcome{}, err
 	}
 	o, err := await(ctx, ticket)
-	if errors.Is(err, juno.ErrUnknown) && next != nil {
+	if errors.Is(err, juno.ErrUnknown) && op.Action != juno.KeyRevoke {
 		k.undecided[op.Subject] = ticket
 	}
 	o.Request = op.Request

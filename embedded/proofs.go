@@ -101,7 +101,13 @@ func (l *Ledger) Admin(kind juno.Kind, payload []byte) error {
 		if change.Halted {
 			return l.Halt(change)
 		}
-		if err := change.Verify(l.Membership(), l.cluster, l.Status().ModeNonce); err != nil {
+		newest := l.Status().ModeNonce
+		if change.ProtectClients != nil {
+			if newest, err = l.db().ProtectNonce(context.Background()); err != nil {
+				return err
+			}
+		}
+		if err := change.Verify(l.Membership(), l.cluster, newest); err != nil {
 			return err
 		}
 		return l.propose(juno.EntryMode, payload)

@@ -147,7 +147,7 @@ func (c *Core) obeyModes(after, last juno.Index) {
 		}
 		if m.Halted && m.Nonce == juno.FinalNonce && c.epoch.end == nil {
 			c.supersede(m)
-		} else if m.Nonce > c.hard.ModeNonce {
+		} else if m.Nonce > c.hard.ModeNonce && m.ProtectClients == nil {
 			c.setMode(m.Halted, m.Nonce)
 		}
 	}

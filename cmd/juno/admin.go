@@ -18,6 +18,7 @@ var adminVerb = cli.Verb{
 			Name: "list", Args: "DIR", Summary: "list the administrators and their fingerprints",
 			Help: "  juno admin list books\n", Setup: cli.NoFlags(listAdmins),
 		},
+		protectVerb,
 	},
 }
 

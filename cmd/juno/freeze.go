@@ -133,7 +133,8 @@ func (s *signing) modeChange(fresh *juno.ModeChange) (*juno.ModeChange, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", *s.with, err)
 	}
-	if change.Rules != fresh.Rules {
+	if change.Rules != fresh.Rules ||
+		(change.ProtectClients == nil) != (fresh.ProtectClients == nil) {
 		return nil, cli.Usagef("%s holds a change for another subcommand, or another rules version",
 			*s.with)
 	}

@@ -17,6 +17,7 @@ var keyVerb = cli.Verb{
 	Summary: "generate keys; list, add, rotate and revoke those of clients",
 	Help: `  juno key show books
   juno key new books carol --as alice        alice, an operator, adds carol
+  juno key enrol books dan.key.pub --as alice    alice adds dan, who keeps his private key
   juno key rotate books --as carol           carol's old key authorizes its replacement
   juno key revoke books 5f0c1d2e3a4b5c6d     the key is invalid from now on
   juno key rotate --connect books --as carol   in a cluster; books is the clients' directory
@@ -37,6 +38,8 @@ keys are kept; repeat the command to resolve and complete the change.
 `,
 			Setup: setupKey("new", "NAME"),
 		},
+		enrolVerb,
+		replaceVerb,
 		{
 			Name: "rotate", Args: "[DIR]", Summary: "replace a client's key",
 			Help: `  juno key rotate books --as carol
@@ -46,8 +49,14 @@ keys are kept; repeat the command to resolve and complete the change.
 		},
 		{
 			Name: "revoke", Args: "[DIR] KEYID", Summary: "revoke a client's key",
-			Help:  "  juno key revoke books 5f0c1d2e3a4b5c6d --as alice\n",
-			Setup: setupKey("revoke", "KEYID"),
+			Help: `  juno key revoke books 5f0c1d2e3a4b5c6d --as alice
+  juno key revoke books 5f0c1d2e3a4b5c6d --sign-only change --by ann      and on another machine:
+  juno key revoke books 5f0c1d2e3a4b5c6d --with change --by ben --as carol
+
+A client revokes its own key, and an operator any other. If the ledger protects its clients,
+administrators must approve the revocation of another operator's key.
+`,
+			Setup: setupKeyOp("KEYID", (*keyOpCall).revoke),
 		},
 	},
 }
@@ -75,10 +84,14 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 				return err
 			case action == "show":
 				return showKeys(c, path)
-			case *far != "" || backend.IsClientDirectory(path):
-				return changeKeyOfCluster(ctx, c, path, *name, action, word, role)
 			}
-			return changeKey(ctx, c, path, *name, action, word, role)
+			return changeKey(ctx, c, path, *name, *far != "",
+				func(k keyClient) (juno.Outcome, error) {
+					if action == "new" {
+						return k.Register(ctx, word, role)
+					}
+					return k.Rotate(ctx)
+				})
 		}
 	}
 }
@@ -108,29 +121,20 @@ type keyClient interface {
 	Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error)
 	Rotate(ctx context.Context) (juno.Outcome, error)
 	Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error)
+	SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, error)
 }
 
-// changeKeyWith does one of the actions new, rotate and revoke.
-func changeKeyWith(
-	ctx context.Context, k keyClient, action, word string, role juno.Role,
-) (juno.Outcome, error) {
-	switch action {
-	case "new":
-		return k.Register(ctx, word, role)
-	case "rotate":
-		return k.Rotate(ctx)
-	}
-	id, err := juno.ParseKeyID(word)
-	if err != nil {
-		return juno.Outcome{}, err
-	}
-	return k.Revoke(ctx, id)
-}
+// keyChange makes one change of keys.
+type keyChange func(keyClient) (juno.Outcome, error)
 
-// changeKey does one of the actions new, rotate and revoke on a ledger in this process.
+// changeKey makes a change as the named client: in the cluster of a clients' directory, or in the
+// ledger of any other.
 func changeKey(
-	ctx context.Context, c cli.Console, path, name, action, word string, role juno.Role,
+	ctx context.Context, c cli.Console, path, name string, cluster bool, change keyChange,
 ) (err error) {
+	if cluster || backend.IsClientDirectory(path) {
+		return changeKeyOfCluster(ctx, c, path, name, change)
+	}
 	ledger, err := openLedger(c, path)
 	if err != nil {
 		return err
@@ -140,9 +144,9 @@ func changeKey(
 	if err != nil {
 		return err
 	}
-	o, err := changeKeyWith(ctx, client, action, word, role)
+	o, err := change(client)
 	if err != nil {
 		return err
 	}
-	return sayKeyChange(c, o.Index, &o.Result)
+	return sayKeyChange(c, &o)
 }

@@ -15,9 +15,9 @@ import (
 // keyStep is told of the steps of a change of keys. Tests crash there.
 var keyStep func(context.Context, client.KeyStep)
 
-// changeKeyOfCluster does one of the actions new, rotate and revoke.
+// changeKeyOfCluster is changeKey for a cluster.
 func changeKeyOfCluster(
-	ctx context.Context, c cli.Console, path, name, action, word string, role juno.Role,
+	ctx context.Context, c cli.Console, path, name string, change keyChange,
 ) (err error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -32,21 +32,25 @@ func changeKeyOfCluster(
 	}
 	defer func() { err = errors.Join(err, keys.Close()) }()
 	keys.OnStep, keys.Within = keyStep, backend.ConnectWithin
-	o, err := changeKeyWith(ctx, keys, action, word, role)
+	o, err := change(keys)
 	switch {
 	case errors.Is(err, juno.ErrUnknown):
 		return fmt.Errorf("%w: give the same command again", err)
 	case err != nil:
 		return backend.ExplainReach(err, path, keys.Name())
 	}
-	return sayKeyChange(c, o.Index, &o.Result)
+	return sayKeyChange(c, &o)
 }
 
 // sayKeyChange says what became of a change of keys.
-func sayKeyChange(c cli.Console, index juno.Index, r *juno.Result) error {
+func sayKeyChange(c cli.Console, o *juno.Outcome) error {
+	index, r := o.Index, &o.Result
 	if r.Status != juno.StatusOK {
 		return fmt.Errorf("refused at index %d: %s %s", index, r.Code, juno.Clean(r.Message))
 	}
 	fmt.Fprintf(c.Out, "done at index %d, with effect from index %d\n", index, index+1)
+	if r.Value != "" {
+		fmt.Fprintf(c.Err, "warning: %s\n", juno.Clean(r.Value))
+	}
 	return nil
 }

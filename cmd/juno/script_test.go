@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 
 // longScripts run for long, most of them with a cluster of processes.
 var longScripts = strings.Fields(`bench_cluster changes contracts_cluster demo demo_cluster
-	import_samples keys_cluster missed node recover tls`)
+	import_samples keys_cluster missed node protect_cluster recover tls`)
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
 func TestScripts(t *testing.T) { runScripts(t, false) }

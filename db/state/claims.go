@@ -13,6 +13,7 @@ import (
 // under juno.RulesJournal. Its value is a name.
 const (
 	claimAccount = 'a' // by skeleton: the first account whose name has it
+	claimClient  = 'c' // by name: that name, or nameSettled; see claimUnenrolledClients
 	claimGuard   = 'g' // by name: that name; guards referred to it, undefined, before the upgrade
 	claimModule  = 'j' // by name: the client that deployed it last, or deployedByOperator
 )
@@ -50,7 +51,7 @@ func (r *run) admitAccount(name, owner string) error {
 	if !r.progress.Journal() {
 		return nil
 	}
-	g, parent, err := r.namespace(name)
+	g, parent, err := r.namespace(name, owner)
 	if err != nil {
 		return err
 	}
@@ -58,16 +59,21 @@ func (r *run) admitAccount(name, owner string) error {
 		if ok, err := r.authorized(g); err != nil {
 			return err
 		} else if !ok {
+			whom := " and operators"
+			if g.Kind != hopper.GuardAny || g.Parts[0].Kind != hopper.GuardOps {
+				whom = ""
+			}
 			return refuse(juno.CodeAuth, "account %s: names that begin with %s: are reserved for "+
-				"the owner of %s and operators", name, parent, parent)
+				"the owner of %s%s", name, parent, parent, whom)
 		}
 	}
 	return r.claimName(name, owner)
 }
 
 // namespace returns the nearest account that reserves a name, and who may use the name; nil if no
-// account does. An account also reserves the names under those that look like its own.
-func (r *run) namespace(name string) (g *hopper.Guard, parent string, err error) {
+// account does. An account also reserves the names under those that look like its own. owner is
+// the client that the new account will belong to; "" if a guard decides that.
+func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err error) {
 	for i := strings.LastIndexByte(name, ':'); i > 0; i = strings.LastIndexByte(name[:i], ':') {
 		parent = name[:i]
 		a, err := r.account(parent)
@@ -80,8 +86,8 @@ func (r *run) namespace(name string) (g *hopper.Guard, parent string, err error)
 			return nil, "", err
 		}
 		if a != nil && a.terms != nil && a.terms.Namespace {
-			parts := []*hopper.Guard{hopper.OperatorGuard(), a.DebitGuard()}
-			return &hopper.Guard{Kind: hopper.GuardAny, Parts: parts}, parent, nil
+			g, err := r.namespaceGuard(a, owner)
+			return g, parent, err
 		}
 	}
 	return nil, "", nil

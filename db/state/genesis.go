@@ -32,7 +32,7 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 	all := []Element{
 		{keyConfig, juno.AppendConfig(nil, &g.Config)},
 		{keyLedger, AppendLedger(nil, &ledger)},
-		{keyMode, AppendMode(nil, Mode{})},
+		{keyMode, AppendMode(nil, Mode{Protected: g.ProtectClients})},
 		{keyProgress, AppendProgress(nil, &progress)},
 		{AppendCurrencyKey(nil, DefaultCurrency), AppendCurrency(nil, &Currency{Scale: ScaleAny})},
 		{

@@ -51,21 +51,21 @@ func (j *journalRun) openAccount(s *journal.Settings) error {
 }
 
 // checkClient refuses a name that no key was ever registered under.
-func (j *journalRun) checkClient(name string) error {
-	if name == j.client {
+func (r *run) checkClient(name string) error {
+	if name == r.client {
 		return nil
 	}
 	// The map only saves the scan: what it says is checked against the view.
-	if id, ok := j.m.clients[name]; ok {
-		if k, err := j.m.signer(j.view, id); err != nil || k != nil && k.Subject == name {
+	if id, ok := r.m.clients[name]; ok {
+		if k, err := r.m.signer(r.view, id); err != nil || k != nil && k.Subject == name {
 			return err
 		}
 	}
 	found, failed, keys := false, error(nil), 0
-	err := j.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
+	err := r.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
 		var k juno.KeyRecord
 		if k, failed = ParseKeyRecord(value); failed == nil {
-			j.m.clients[k.Subject], found = k.ID, found || k.Subject == name
+			r.m.clients[k.Subject], found = k.ID, found || k.Subject == name
 		}
 		keys++
 		return failed == nil
@@ -73,7 +73,7 @@ func (j *journalRun) checkClient(name string) error {
 	if err = cmp.Or(err, failed); err != nil || found {
 		return err
 	}
-	j.cost += int64(cost.Scan + scannedCost*keys) // only this scan is never saved
+	r.cost += int64(cost.Scan + scannedCost*keys) // only this scan is never saved
 	return refuse(juno.CodeKey, "no client %q; an operator registers it with juno key new", name)
 }
 
@@ -89,6 +89,9 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 		a.terms = &journal.Terms{Status: journal.StatusOpen}
 	}
 	if err := j.checkMaySet(a, s); err != nil {
+		return err
+	}
+	if err := j.checkFloorChange(a, s); err != nil {
 		return err
 	}
 	if s.Status == journal.StatusClosed {

@@ -28,6 +28,7 @@ func books(t tester, rules uint8) *ledger {
 
 var signersByName = map[string]juno.PrivateKey{
 	"alice": keyAlice, "bob": keyBob, "ops": keyOperator,
+	"carol": keyCarol, "carol2": keyCarol2, "aIice": juno.NewPrivateKey(seed(63)),
 }
 
 // send executes a text as a current client signs it, and checks what holds for every command.
@@ -109,6 +110,9 @@ func (l *ledger) upgrade() {
 //	moved A>B N, …               the movements of the last command
 //	rules N                      begins a new ledger; the first has the newest rules
 //	upgrade
+//	protect on|off
+//	enrol NAME [=> WANT]         ops enrols a client
+//	approve NAME                 administrators replace its key by that of the signer NAME2
 func TestJournalScripts(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/journal/*.txt")
 	if len(paths) == 0 {
@@ -138,6 +142,10 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 		*l = *books(l.t, rest[0]-'0')
 	case "upgrade":
 		l.upgrade()
+	case "protect", "enrol", "approve":
+		_, want, _ = strings.Cut(rest, " => ")
+		r := l.protectionStep(word, args[0])
+		return fmt.Sprint(r.Status == juno.StatusOK, " ", r.Value), "true …" + want
 	case "holds":
 		return "[" + l.balance(args[0], args[1]) + "]", "[" + args[2] + "]"
 	case "moved":

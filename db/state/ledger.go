@@ -323,6 +323,9 @@ func (r *run) adjust(st *Statement) error {
 	if op.Kind == OpIssue {
 		return r.move(issuance, account, op)
 	}
+	if err := r.checkRedemption(&r.m.slots[account]); err != nil {
+		return err
+	}
 	return r.move(account, issuance, op)
 }
 

@@ -136,6 +136,7 @@ type run struct {
 	guardGas  int64 // left for the guards that the command tests outside of programs
 	setsQuota bool  // an operator's SetQuota was executed
 	key       newKey
+	protects  *bool // Mode.Protected, once it was read
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte

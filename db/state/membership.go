@@ -1,6 +1,10 @@
 package state
 
-import "juno"
+import (
+	"cmp"
+
+	"juno"
+)
 
 // keyOp makes a change of keys that Prefix judged: the signatures are not checked again.
 func (r *run) keyOp() (juno.Result, error) {
@@ -20,7 +24,7 @@ func (r *run) keyOp() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
-	return accepted, nil
+	return r.settleName(&o)
 }
 
 // changeKeys does to the elements what juno.KeyOp.Apply does to a keyring.
@@ -40,22 +44,41 @@ func (r *run) changeKeys(o *juno.KeyOp) (*Refusal, error) {
 		}
 	}
 	if o.Action != juno.KeyRegister {
-		old, err := r.m.signer(r.view, o.Ends)
-		if err != nil {
+		old, err := r.ending(o)
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		if old == nil || old.Until != 0 {
+		case old != nil && old.Until == 0:
+			ended := *old
+			ended.Until, ended.RevokedBy = r.entry.Index+1, o.Key
+			r.fx.write(AppendKeyKey(r.m.key[:0], ended.ID), AppendKeyRecord(nil, *old),
+				AppendKeyRecord(r.m.value[:0], ended))
+		case old == nil || o.Action != juno.KeyReplace:
 			return refuse(juno.CodeKey, "%s key %s: it is not valid", o.Action, o.Ends), nil
 		}
-		ended := *old
-		ended.Until, ended.RevokedBy = r.entry.Index+1, o.Key
-		r.fx.write(AppendKeyKey(r.m.key[:0], ended.ID), AppendKeyRecord(nil, *old),
-			AppendKeyRecord(r.m.value[:0], ended))
 	}
 	if o.Action != juno.KeyRevoke {
 		r.fx.write(AppendKeyKey(r.m.key[:0], fresh.ID), nil, AppendKeyRecord(r.m.value[:0], fresh))
 	}
 	return nil, nil
+}
+
+// ending returns the key that a change ends, or nil. Prefix lets only a change of version 2 name a
+// key that has ended; then it is the subject's valid one, if there is any.
+func (r *run) ending(o *juno.KeyOp) (*juno.KeyRecord, error) {
+	old, err := r.m.signer(r.view, o.Ends)
+	if old == nil || old.Until == 0 || o.Action == juno.KeyRotate || !r.progress.Journal() {
+		return old, err
+	}
+	var valid *juno.KeyRecord
+	err = scan(r.view, KindKey, func(_, value []byte) error {
+		k, err := ParseKeyRecord(value)
+		if k.Subject == o.Subject && k.Until == 0 {
+			valid = &k
+		}
+		return err
+	})
+	return cmp.Or(valid, old), err
 }
 
 // config puts the next membership in force, which Prefix judged.
@@ -75,7 +98,7 @@ func (r *run) config() (juno.Result, error) {
 	return accepted, nil
 }
 
-// mode halts, resumes or upgrades, which Prefix judged.
+// mode halts, resumes, upgrades or sets client protection, which Prefix judged.
 func (r *run) mode() (juno.Result, error) {
 	c, err := juno.ParseModeChange(r.entry.Payload)
 	if err != nil {
@@ -85,10 +108,17 @@ func (r *run) mode() (juno.Result, error) {
 	if err != nil {
 		return juno.Result{}, err
 	}
-	mode := Mode{Halted: c.Halted, Nonce: c.Nonce, Set: r.entry.Index}
+	old, err := ParseMode(before)
+	if err != nil {
+		return juno.Result{}, err
+	}
+	mode := old.after(c, r.entry.Index)
 	r.fx.write(keyMode, before, AppendMode(r.m.value[:0], mode))
-	if c.Rules != 0 {
+	switch {
+	case c.Rules != 0:
 		return accepted, r.upgrade(c.Rules)
+	case mode.Protected && !old.Protected:
+		return accepted, r.claimUnenrolledClients()
 	}
 	return accepted, nil
 }

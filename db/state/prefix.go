@@ -31,12 +31,14 @@ var (
 //
 // A Prefix is not safe for concurrent use.
 type Prefix struct {
-	ring    *juno.Keyring
-	config  *juno.EpochConfig
-	mode    Mode
-	last    juno.Index
-	clients map[string]*requests
-	batch   *openBatch // nil between batches
+	ring   *juno.Keyring
+	config *juno.EpochConfig
+	mode   Mode
+	// upgraded is whether the ledger follows juno.RulesJournal.
+	upgraded bool
+	last     juno.Index
+	clients  map[string]*requests
+	batch    *openBatch // nil between batches
 
 	recoveries []juno.Recovery
 
@@ -64,6 +66,8 @@ type undo struct {
 	ring   *juno.Keyring     // nil if it was not replaced
 	config *juno.EpochConfig // nil if unchanged
 	mode   *Mode             // nil if unchanged
+	// upgrade is whether the entry brought juno.RulesJournal.
+	upgrade bool
 }
 
 // NewPrefix returns the prefix before the first entry.
@@ -76,7 +80,10 @@ func NewPrefix(g *juno.Genesis) (*Prefix, error) {
 		return nil, err
 	}
 	config := g.Config
-	p := &Prefix{ring: ring, config: &config, clients: make(map[string]*requests)}
+	p := &Prefix{
+		ring: ring, config: &config, clients: make(map[string]*requests),
+		mode: Mode{Protected: g.ProtectClients}, upgraded: g.Contracts >= juno.RulesJournal,
+	}
 	p.Inherit(g)
 	return p, nil
 }

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -13,7 +14,11 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 	if err != nil {
 		return err
 	}
-	v, err := o.Verify(p.ring, e.Index)
+	policy := juno.KeyPolicy{ProtectClients: p.mode.Protected}
+	if p.upgraded {
+		policy.Members = p.config
+	}
+	v, err := o.VerifyUnder(policy, p.ring, e.Index)
 	if err != nil {
 		return err
 	}
@@ -41,16 +46,43 @@ func (p *Prefix) configChange(e *juno.Entry, u *undo) error {
 	return nil
 }
 
+var errProtectRules = fmt.Errorf("client protection needs rules version %d: an administrator "+
+	"raises the ledger to it with juno upgrade", juno.RulesJournal)
+
+// ProtectNonce returns the nonce that a change of client protection must exceed, or an error if
+// the rules of the state have no such change.
+func ProtectNonce(view View) (uint64, error) {
+	if rules, err := Rules(view); err != nil || rules < juno.RulesJournal {
+		return 0, cmp.Or(err, errProtectRules)
+	}
+	value, err := view.Get(keyMode)
+	if err != nil {
+		return 0, err
+	}
+	mode, err := ParseMode(value)
+	return mode.ProtectNonce, err
+}
+
 func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	c, err := juno.ParseModeChange(e.Payload)
 	if err != nil {
 		return err
 	}
-	if err := c.Verify(p.config, p.ring.Cluster(), p.mode.Nonce); err != nil {
+	newest := p.mode.Nonce
+	if c.ProtectClients != nil {
+		if !p.upgraded { // rule: protect-rules
+			return errProtectRules
+		}
+		newest = p.mode.ProtectNonce
+	}
+	if err := c.Verify(p.config, p.ring.Cluster(), newest); err != nil { // rule: mode-approved
 		return err
 	}
 	before := p.mode
-	u.mode, p.mode = &before, Mode{Halted: c.Halted, Nonce: c.Nonce, Set: e.Index}
+	u.mode, p.mode = &before, before.after(c, e.Index)
+	if c.Rules != 0 && !p.upgraded {
+		u.upgrade, p.upgraded = true, true
+	}
 	return nil
 }
 
@@ -58,7 +90,7 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 // holds a newer one. The caller has checked the order, and says the same on all nodes.
 func (p *Prefix) HaltedBy(nonce uint64) {
 	if nonce > p.mode.Nonce {
-		p.mode = Mode{Halted: true, Nonce: nonce, Set: p.last}
+		p.mode = p.mode.after(&juno.ModeChange{Halted: true, Nonce: nonce}, p.last)
 	}
 }
 
@@ -94,6 +126,9 @@ func (p *Prefix) takeBack(u *undo) {
 	}
 	if u.mode != nil {
 		p.mode = *u.mode
+	}
+	if u.upgrade {
+		p.upgraded = false
 	}
 }
 

@@ -30,7 +30,7 @@ func LoadPrefix(view View) (*Prefix, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.last, p.committed = progress.Index, progress.Index
+	p.last, p.committed, p.upgraded = progress.Index, progress.Index, progress.Journal()
 	if progress.BatchLeft > 0 {
 		p.batch = &openBatch{at: progress.BatchHead}
 	}

@@ -135,15 +135,15 @@ func (r *run) env() (*hopper.Env, error) {
 		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
 		Hash: juno.CommandID(r.entry.Payload), AnyAmount: version < juno.ContractsMovable,
 	}
-	add := func(record *juno.KeyRecord) {
+	for _, record := range append([]*juno.KeyRecord{r.signer}, r.cosigners...) {
+		client, err := r.guardName(record.Subject)
+		if err != nil {
+			return nil, err
+		}
 		env.Signers = append(env.Signers, hopper.Signer{
-			Key: hopper.Key(record.Public), Client: record.Subject,
+			Key: hopper.Key(record.Public), Client: client,
 			Operator: open || record.Role == juno.RoleOperator,
 		})
-	}
-	add(r.signer)
-	for _, record := range r.cosigners {
-		add(record)
 	}
 	return env, nil
 }

@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -32,7 +33,7 @@ func (r *run) programState() hopper.State {
 func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err error) {
 	switch i.Kind {
 	case hopper.ItemAccount:
-		g, parent, err := v.run.namespace(i.Name)
+		g, parent, err := v.run.namespace(i.Name, "")
 		return g, "an account under " + parent + ":", err
 	case hopper.ItemCurrency:
 		if _, ok := iso4217.Places(i.Name); ok {
@@ -44,7 +45,8 @@ func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err e
 		}
 	case hopper.ItemGuard:
 		if claimed, err := v.run.claim(claimGuard, i.Name); claimed != "" || err != nil {
-			return hopper.OperatorGuard(), "the guard " + i.Name + ", which is referred to", err
+			g, why, failed := v.run.claimedGuard(i.Name)
+			return g, why, cmp.Or(err, failed)
 		}
 	}
 	return nil, "", nil
@@ -83,12 +85,17 @@ func (v *policyView) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
 // checkItem refuses a change of a program that the rules forbid and that the interpreter cannot
 // know of. text is the program.
 func (r *run) checkItem(c *hopper.Change, text string) error {
+	if !r.progress.Journal() {
+		return nil
+	}
+	if err := r.checkGuardedClients(c.After); err != nil {
+		return err
+	}
 	switch {
-	case !r.progress.Journal():
 	case c.Item.Kind == hopper.ItemAccount && c.Before == nil:
 		return r.claimName(c.Item.Name, r.client)
 	case c.Item.Kind == hopper.ItemModule:
-		return r.claimModule(c.Item.Name, text)
+		return r.claimModule(c.Item.Name, text, c.Before != nil)
 	case c.Item.Kind == hopper.ItemBalance:
 		return r.checkProgramBalance(c)
 	}
@@ -117,7 +124,7 @@ const deployedByOperator = "\x00"
 
 // claimModule records who deploys a module. An upgrade keeps the rows and vaults of the version
 // before, so one over another client's version has to name that version by its hash.
-func (r *run) claimModule(name, text string) error {
+func (r *run) claimModule(name, text string, upgrades bool) error {
 	env, err := r.env()
 	if err != nil {
 		return err
@@ -131,6 +138,11 @@ func (r *run) claimModule(name, text string) error {
 	signed := slices.ContainsFunc(env.Signers, func(s hopper.Signer) bool {
 		return s.Client == last
 	})
+	if upgrades {
+		if err := r.checkUpgrade(name, last, signed); err != nil {
+			return err
+		}
+	}
 	if last != "" && last != deployedByOperator && !signed && !pins(text, name) {
 		return refuse(hopper.CodeGovern, "module %s was deployed by %s, and an upgrade adopts "+
 			"its rows and vaults: review them, then put (use %s :hash HASH) before the module",

@@ -46,7 +46,7 @@ func (p *Prefix) recover(r *juno.Recovery, e *juno.Entry, u *undo) error {
 // predecessor, which nothing could end.
 func (m Mode) recovered(index juno.Index) Mode {
 	if m.Nonce == juno.FinalNonce {
-		return Mode{Set: index}
+		m.Halted, m.Nonce, m.Set = false, 0, index
 	}
 	return m
 }

@@ -56,20 +56,9 @@ func (r *run) claimAccounts() error {
 // claimUndefinedGuards reserves for operators the names that stored guards refer to and that
 // nobody has defined: whoever defined one would satisfy those guards.
 func (r *run) claimUndefinedGuards() error {
-	names := make(map[string]bool)
-	for _, kind := range []Kind{KindAccount, KindCurrency, KindGuard, KindModule, KindRow} {
-		var failed error
-		err := r.view.Scan([]byte{byte(kind)}, nil, func(_, value []byte) bool {
-			var v hopper.Value
-			v, failed = parseItem((&ElementKey{Kind: kind}).item(), value)
-			if failed == nil {
-				collectGuardNames(hopper.Describe(v), names)
-			}
-			return failed == nil
-		})
-		if err = cmp.Or(err, failed); err != nil {
-			return err
-		}
+	names, err := r.storedGuardNames(hopper.GuardRef)
+	if err != nil {
+		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		defined, err := (&programView{run: r}).Get(hopper.Item{Kind: hopper.ItemGuard, Name: name})
@@ -83,12 +72,32 @@ func (r *run) claimUndefinedGuards() error {
 	return nil
 }
 
-// collectGuardNames adds the names that the guards in a value refer to.
-func collectGuardNames(v hopper.Value, names map[string]bool) {
+// storedGuardNames returns the names in all stored guards of one kind.
+func (r *run) storedGuardNames(of hopper.GuardKind) (map[string]bool, error) {
+	names := make(map[string]bool)
+	for _, kind := range []Kind{KindAccount, KindCurrency, KindGuard, KindModule, KindRow} {
+		var failed error
+		err := r.view.Scan([]byte{byte(kind)}, nil, func(_, value []byte) bool {
+			var v hopper.Value
+			v, failed = parseItem((&ElementKey{Kind: kind}).item(), value)
+			if failed == nil {
+				collectGuardNames(hopper.Describe(v), of, names)
+			}
+			return failed == nil
+		})
+		if err = cmp.Or(err, failed); err != nil {
+			return nil, err
+		}
+	}
+	return names, nil
+}
+
+// collectGuardNames adds the names in the guards of one kind that a value holds.
+func collectGuardNames(v hopper.Value, of hopper.GuardKind, names map[string]bool) {
 	var parts []hopper.Value
 	switch v := v.(type) {
 	case *hopper.Guard:
-		if v.Kind == hopper.GuardRef {
+		if v.Kind == of {
 			names[v.Name] = true
 		}
 		for _, g := range v.Parts {
@@ -106,6 +115,6 @@ func collectGuardNames(v hopper.Value, names map[string]bool) {
 		parts = append(parts, v.Value)
 	}
 	for _, part := range parts {
-		collectGuardNames(part, names)
+		collectGuardNames(part, of, names)
 	}
 }

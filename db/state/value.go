@@ -215,26 +215,58 @@ func ParseConfig(value []byte) (*juno.EpochConfig, error) {
 	return c, done(d, "membership")
 }
 
-// Mode says whether the ledger takes commands.
+// Mode says whether the ledger takes commands, and whether it protects its clients.
 type Mode struct {
 	Halted bool
 	Nonce  uint64     // of the newest order; the next one has a higher one
 	Set    juno.Index // entry of that order, 0 for none
+
+	// The same three for client protection (juno.Genesis.ProtectClients).
+	Protected    bool
+	ProtectNonce uint64
+	ProtectSet   juno.Index
 }
 
+// modeProtectVersion is the version of a mode that has or had client protection.
+const modeProtectVersion = 2
+
 // AppendMode appends the canonical bytes of m: version (1), halted (1), nonce (uvarint), set
-// (uvarint).
+// (uvarint). Version 2 has the same three for client protection after the version.
 func AppendMode(b []byte, m Mode) []byte {
-	b = juno.AppendBool(append(b, valueVersion), m.Halted)
+	if m.Protected || m.ProtectSet != 0 {
+		b = juno.AppendBool(append(b, modeProtectVersion), m.Protected)
+		b = juno.AppendUvarint(juno.AppendUvarint(b, m.ProtectNonce), uint64(m.ProtectSet))
+	} else {
+		b = append(b, valueVersion)
+	}
+	b = juno.AppendBool(b, m.Halted)
 	return juno.AppendUvarint(juno.AppendUvarint(b, m.Nonce), uint64(m.Set))
 }
 
 // ParseMode reads what AppendMode wrote.
 func ParseMode(value []byte) (m Mode, err error) {
 	d := juno.NewDecoder(value)
-	d.Version(valueVersion, "mode")
+	if len(value) > 0 && value[0] == modeProtectVersion {
+		d.Version(modeProtectVersion, "mode")
+		m.Protected, m.ProtectNonce, m.ProtectSet = d.Bool(), d.Uvarint(), juno.Index(d.Uvarint())
+		if !m.Protected && m.ProtectSet == 0 {
+			d.Fail("mode of version 2 that never had client protection")
+		}
+	} else {
+		d.Version(valueVersion, "mode")
+	}
 	m.Halted, m.Nonce, m.Set = d.Bool(), d.Uvarint(), juno.Index(d.Uvarint())
 	return m, done(d, "mode")
+}
+
+// after returns the mode after a change at index.
+func (m Mode) after(c *juno.ModeChange, index juno.Index) Mode {
+	if c.ProtectClients != nil {
+		m.Protected, m.ProtectNonce, m.ProtectSet = *c.ProtectClients, c.Nonce, index
+	} else {
+		m.Halted, m.Nonce, m.Set = c.Halted, c.Nonce, index
+	}
+	return m
 }
 
 // Progress says how far the log is folded into the state.

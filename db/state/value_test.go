@@ -44,6 +44,11 @@ var goldenValues = []struct {
 	},
 	{"mode", KindMode, AppendMode(nil, Mode{Halted: true, Nonce: 3, Set: 200}), "010103c801"},
 	{
+		"mode with protection", KindMode,
+		AppendMode(nil, Mode{Nonce: 3, Set: 4, Protected: true, ProtectNonce: 5, ProtectSet: 6}),
+		"02010506000304",
+	},
+	{
 		"progress", KindProgress, AppendProgress(nil, &Progress{
 			Index: 10, Time: 20,
 			Trace: juno.Hash{9}, BatchHead: 8, BatchLeft: 3,

@@ -150,6 +150,68 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 	}, k.Key, nil)
 }
 
+// Enrol introduces a client by its request, so that its private key is never here.
+func (k *Keys) Enrol(ctx context.Context, r *juno.KeyRequest) (juno.Outcome, error) {
+	if err := CheckRequest(r); err != nil {
+		return juno.Outcome{}, err
+	}
+	return k.Send(ctx, juno.NewKeyOp(r, juno.KeyID{}))
+}
+
+// CheckRequest reports why a request cannot be that of a client.
+func CheckRequest(r *juno.KeyRequest) error {
+	if err := r.Verify(); err != nil {
+		return err
+	}
+	if r.Role != juno.RoleClient && r.Role != juno.RoleOperator {
+		return fmt.Errorf("the request of %s is for the role %s, want client or operator: see juno "+
+			"%s", juno.Clean(r.Name), r.Role, r.Role)
+	}
+	return datadir.CheckClientName(r.Name)
+}
+
+// Send submits a change that needs no new private key: one of juno.NewKeyOp, or a revocation. If
+// its new key is in the log already, the outcome is Replayed.
+func (k *Keys) Send(ctx context.Context, op juno.KeyOp) (juno.Outcome, error) {
+	if earlier, err := k.enrolled(ctx, &op); earlier != nil || err != nil {
+		return take(earlier), err
+	}
+	o, err := k.Ledger.Submit(ctx, op, k.Key, nil)
+	if err != nil && !errors.Is(err, juno.ErrUnknown) { // an earlier call may have come first
+		if earlier, _ := k.enrolled(ctx, &op); earlier != nil {
+			return *earlier, nil
+		}
+	}
+	return o, err
+}
+
+// enrolled returns the outcome of the entry that brought the new key of op; nil if none did.
+func (k *Keys) enrolled(ctx context.Context, op *juno.KeyOp) (*juno.Outcome, error) {
+	if op.Action == juno.KeyRevoke {
+		return nil, nil
+	}
+	record, err := k.Ledger.Record(ctx, op.Public.ID())
+	switch {
+	case err != nil || record == nil:
+	case record.Subject != op.Subject || record.Role != op.Role:
+		err = fmt.Errorf("%w, as that of the %s %s", juno.ErrKeyExists, record.Role,
+			juno.Clean(record.Subject))
+	case record.Until != 0:
+		err = fmt.Errorf("%w, and has ended at index %d: a key never comes back",
+			juno.ErrKeyExists, record.Until-1)
+	default:
+		return replayed(record), nil
+	}
+	return nil, wrap(op.Action.String(), op.Subject, err)
+}
+
+// replayed returns the outcome of the entry that brought a key.
+func replayed(r *juno.KeyRecord) *juno.Outcome {
+	return &juno.Outcome{
+		Index: r.From - 1, Result: juno.Result{Status: juno.StatusOK}, Replayed: true,
+	}
+}
+
 // introduce submits a change that brings the next key of its subject: that of a file, if one is
 // named.
 func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.Outcome, error) {
@@ -220,9 +282,7 @@ func (k *Keys) settle(ctx context.Context, name string) (*juno.Outcome, error) {
 		k.Key = next
 	}
 	k.Ledger.Adopted(name, next)
-	return &juno.Outcome{
-		Index: record.From - 1, Result: juno.Result{Status: juno.StatusOK}, Replayed: true,
-	}, nil
+	return replayed(record), nil
 }
 
 // Settle finishes what an earlier change of the key of name has left: a next key that the log has

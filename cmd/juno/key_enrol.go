@@ -1,0 +1,339 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/internal/cosign"
+	"juno/internal/enrol"
+	"juno/internal/submit"
+)
+
+var enrolVerb = cli.Verb{
+	Name: "enrol", Args: "[DIR] FILE.pub", Summary: "add a client by its key request",
+	Help: `  juno key enrol books carol.key.pub --as alice
+  juno key enrol --connect town bank.key.pub --sign-only change --by ann   and on another machine:
+  juno key enrol --connect town bank.key.pub --with change --by ben --as alice
+
+The request comes from juno key generate; compare its fingerprint with its owner first. An operator
+enrols clients. If the ledger protects its clients, administrators must approve a new operator.
+Repeating the command is safe.
+`,
+	Setup: setupKeyOp("FILE.pub", (*keyOpCall).enrol),
+}
+
+var replaceVerb = cli.Verb{
+	Name: "replace", Args: "[DIR] FILE.pub", Summary: "replace a client's lost or stolen key",
+	Help: `  juno key replace books carol.key.pub --sign-only change --by ann     and on another machine:
+  juno key replace books carol.key.pub --with change --by ben --as alice
+
+The request comes from juno key generate, with the client's name and role. The old key ends, and
+the client keeps its accounts. If the ledger protects its clients, administrators must approve, and
+any other client can submit the change; otherwise an operator can make it alone.
+`,
+	Setup: func(set *flag.FlagSet) cli.Action {
+		old := set.String("old", "", "`id` of the key to replace (default: ask the ledger)")
+		return setupKeyOp("FILE.pub", func(k *keyOpCall, ctx context.Context) error {
+			return k.replace(ctx, *old)
+		})(set)
+	},
+}
+
+// keyOpCall is a call for a change of keys that administrators may have to approve.
+type keyOpCall struct {
+	c          cli.Console
+	s          *signing
+	path, word string
+	sender     string // --as
+	cluster    bool   // --connect
+}
+
+func setupKeyOp(
+	word string, run func(*keyOpCall, context.Context) error,
+) func(*flag.FlagSet) cli.Action {
+	return func(set *flag.FlagSet) cli.Action {
+		name := set.String("as", "", "sign as the client with this `name`")
+		far := set.String("connect", "",
+			"change the keys of the cluster of this client `directory`")
+		s := signingFlags(set)
+		return func(ctx context.Context, c cli.Console, words []string) (err error) {
+			k := &keyOpCall{c: c, s: s, sender: *name, cluster: *far != ""}
+			if k.path, k.word, err = place(words, *far, word); err != nil {
+				return err
+			}
+			return run(k, ctx)
+		}
+	}
+}
+
+// approved reports whether the command line involves administrators. Their keys are never used
+// without that.
+func (k *keyOpCall) approved() bool { return *k.s.by+*k.s.signOnly+*k.s.with != "" }
+
+func (k *keyOpCall) request() (*juno.KeyRequest, error) {
+	r, err := enrol.ReadRequest(k.word)
+	if err != nil {
+		return nil, err
+	}
+	if err := submit.CheckRequest(r); err != nil {
+		return nil, fmt.Errorf("%s: %w", k.word, err)
+	}
+	return r, nil
+}
+
+func (k *keyOpCall) enrol(ctx context.Context) error {
+	r, err := k.request()
+	if err != nil {
+		return err
+	}
+	op := juno.NewKeyOp(r, juno.KeyID{})
+	if *k.s.with != "" {
+		if op, err = k.begun(func(o *juno.KeyOp) bool { return sameKeyOp(o, &op) }); err != nil {
+			return err
+		}
+	}
+	return k.finish(ctx, op)
+}
+
+func (k *keyOpCall) replace(ctx context.Context, oldID string) error {
+	r, err := k.request()
+	var old juno.KeyID
+	if err == nil && oldID != "" {
+		old, err = juno.ParseKeyID(oldID)
+	}
+	switch {
+	case err != nil:
+		return err
+	case *k.s.with != "":
+		op, err := k.begun(func(o *juno.KeyOp) bool {
+			if oldID == "" {
+				old = o.Ends
+			}
+			return o.Action == juno.KeyReplace && sameKeyOp(o, new(juno.NewKeyOp(r, old)))
+		})
+		if err != nil {
+			return err
+		}
+		return k.finish(ctx, op)
+	case oldID == "":
+		newest, err := k.newestKey(ctx, "subject", r.Name)
+		if err != nil {
+			return err
+		}
+		if old = newest.ID; newest.Role != r.Role {
+			return fmt.Errorf("%s has the role %s, and %s asks for %s: generate the key with "+
+				"--role %s, or give --old %s to change the role", r.Name, newest.Role, k.word,
+				r.Role, newest.Role, old)
+		}
+	case old == juno.KeyID{}:
+		return cli.Usagef("--old %s: no key has that id", old)
+	}
+	return k.finish(ctx, juno.NewKeyOp(r, old))
+}
+
+func (k *keyOpCall) revoke(ctx context.Context) error {
+	id, err := juno.ParseKeyID(k.word)
+	switch {
+	case err != nil:
+		return err
+	case !k.approved():
+		return k.send(ctx, func(to keyClient) (juno.Outcome, error) { return to.Revoke(ctx, id) })
+	case *k.s.with != "":
+		op, err := k.begun(func(o *juno.KeyOp) bool {
+			return o.Action == juno.KeyRevoke && o.Ends == id
+		})
+		if err != nil {
+			return err
+		}
+		return k.finish(ctx, op)
+	}
+	r, err := k.newestKey(ctx, "key_id", id.String())
+	if err != nil {
+		return err
+	}
+	return k.finish(ctx,
+		juno.KeyOp{Action: juno.KeyRevoke, Subject: r.Subject, Role: r.Role, Ends: id})
+}
+
+// sameKeyOp compares what administrators approve of two changes, and their proofs.
+func sameKeyOp(a, b *juno.KeyOp) bool {
+	return a.Action == b.Action && a.Subject == b.Subject && a.Role == b.Role &&
+		a.Public == b.Public && a.Ends == b.Ends && a.Possessed == b.Possessed
+}
+
+// begun returns the change in the file of --with, if it is the one that was asked for.
+func (k *keyOpCall) begun(asked func(*juno.KeyOp) bool) (juno.KeyOp, error) {
+	payload, err := readChange(*k.s.with)
+	if err != nil {
+		return juno.KeyOp{}, err
+	}
+	op, err := juno.ParseKeyOp(payload)
+	if err != nil {
+		return op, fmt.Errorf("%s: %w", *k.s.with, err)
+	}
+	if !asked(&op) {
+		return op, cli.Usagef("%s holds another change than this command asks for, so nothing was "+
+			"signed:\n%s", *k.s.with, describeKeyOp(&op))
+	}
+	return op, nil
+}
+
+// describeKeyOp returns all that an approval covers but the ledger.
+func describeKeyOp(o *juno.KeyOp) string {
+	whom := fmt.Sprintf("the %s %s", o.Role, juno.Clean(o.Subject))
+	switch o.Action {
+	case juno.KeyRegister:
+		return fmt.Sprintf("enrol %s with key %s", whom, enrol.Fingerprint(o.Public))
+	case juno.KeyRevoke:
+		return fmt.Sprintf("revoke key %s of %s", o.Ends, whom)
+	}
+	return fmt.Sprintf("%s key %s of %s with key %s", o.Action, o.Ends, whom,
+		enrol.Fingerprint(o.Public))
+}
+
+// finish shows a change, has it approved if that is asked for, and submits it or writes it to a
+// file.
+func (k *keyOpCall) finish(ctx context.Context, op juno.KeyOp) error {
+	out := k.c.Out
+	if *k.s.signOnly == "-" {
+		out = k.c.Err
+	}
+	fmt.Fprintln(out, describeKeyOp(&op))
+	if k.approved() {
+		if complete, err := k.approve(&op); !complete {
+			return err
+		}
+	}
+	return k.send(ctx, func(to keyClient) (juno.Outcome, error) { return to.SendKeyOp(ctx, op) })
+}
+
+func (k *keyOpCall) send(ctx context.Context, change keyChange) error {
+	return changeKey(ctx, k.c, k.path, k.sender, k.cluster, change)
+}
+
+// approve adds the approvals of the administrators here. Unless the change can be submitted now, it
+// writes it to a file.
+func (k *keyOpCall) approve(op *juno.KeyOp) (complete bool, err error) {
+	dir, err := datadir.Open(k.path)
+	if err != nil {
+		return false, err
+	}
+	members, err := cosign.Members(k.path)
+	if err != nil {
+		return false, err
+	}
+	missing := func() int { return members.AdminThreshold - len(op.Approvals()) }
+	if *k.s.by+*k.s.signOnly != "" || missing() > 0 {
+		keys, err := cosign.AdminKeys(k.path, words(*k.s.by), members)
+		if err != nil {
+			return false, fmt.Errorf("%d of %d approvals: %w", len(op.Approvals()),
+				members.AdminThreshold, err)
+		}
+		for _, key := range keys {
+			op.Approve(key, dir.Genesis.ID())
+		}
+	}
+	op.Request = 1 // the sender numbers it; a payload must have some number
+	clients, err := dir.ClientNames()
+	switch {
+	case err != nil:
+		return false, err
+	case *k.s.signOnly != "":
+		return false, k.s.write(k.c, op.Payload())
+	case missing() > 0:
+		return false, k.s.unfinished(k.c, op.Payload(), len(op.Approvals()), missing())
+	case len(clients) > 0 || k.sender != "":
+		return true, nil
+	case *k.s.with == "":
+		return false, fmt.Errorf("no client's key in %s to submit the change: --sign-only FILE "+
+			"writes it to a file for any client", k.path)
+	}
+	if err = k.s.write(k.c, op.Payload()); err == nil {
+		fmt.Fprintf(k.c.Out, "approved, but not submitted: there is no client's key here; any "+
+			"other client than %s submits it with --with %s\n", juno.Clean(op.Subject), *k.s.with)
+	}
+	return false, err
+}
+
+// newestKey returns the newest key of a client that has that value in a column of the table keys.
+func (k *keyOpCall) newestKey(ctx context.Context, column, value string) (*juno.KeyRecord, error) {
+	ledger, done, err := k.reader(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("look up the key of the client: %w", err)
+	}
+	defer done()
+	row, err := oneRow(ctx, ledger, juno.Query{
+		Text: "SELECT key_id, subject, role FROM keys WHERE role IN ('client', 'operator') AND " +
+			column + " = ? ORDER BY valid_from_index DESC LIMIT 1",
+		Args: juno.Args(juno.TextValue(value)),
+	}, 3)
+	if err != nil {
+		return nil, err
+	}
+	if row == nil && column == "subject" {
+		return nil, fmt.Errorf("no client %s; juno key enrol adds one", value)
+	} else if row == nil {
+		return nil, fmt.Errorf("no client has the key %s: %w", value, juno.ErrUnknownKey)
+	}
+	id, badID := juno.ParseKeyID(row[0].Text)
+	role, badRole := juno.ParseRole(row[2].Text)
+	return &juno.KeyRecord{ID: id, Subject: row[1].Text, Role: role}, errors.Join(badID, badRole)
+}
+
+// reader opens the ledger for a query. It connects with an administrator's key if the call has one.
+func (k *keyOpCall) reader(ctx context.Context) (_ backend.Queried, done func(), err error) {
+	o := backendOptions(k.c)
+	if !k.cluster && !backend.IsClientDirectory(k.path) {
+		ledger, err := backend.OpenReader(o, k.path)
+		return ledger, func() { _ = ledger.Close() }, err // only read
+	}
+	var remote *backend.Remote
+	if k.approved() {
+		remote, err = connectAdmin(ctx, k.c, k.path, *k.s.by)
+	} else {
+		remote, err = backend.Connect(ctx, o, k.path, k.sender)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	return remote, remote.Close, nil
+}
+
+// connectAdmin connects as the first of the administrators that --by names.
+func connectAdmin(ctx context.Context, c cli.Console, path, by string) (*backend.Remote, error) {
+	members, err := cosign.Members(path)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := cosign.AdminKeys(path, words(by), members)
+	if err != nil {
+		return nil, err
+	}
+	return backend.ConnectAdmin(ctx, backendOptions(c), path, keys[0])
+}
+
+// oneRow returns the first row of an answer of so many columns; nil if there is none.
+func oneRow(
+	ctx context.Context, ledger backend.Queried, q juno.Query, columns int,
+) ([]juno.Value, error) {
+	rows, err := ledger.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	if !ok {
+		return nil, rows.Err()
+	}
+	if len(row) != columns {
+		return nil, fmt.Errorf("an answer of %d columns, want %d", len(row), columns)
+	}
+	return slices.Clone(row), nil
+}

@@ -1,0 +1,184 @@
+package state
+
+import (
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+// This file has every rule that client protection adds to commands (docs/CONCEPTS.md): an operator
+// alone can neither debit another client's account nor gain the right to. The rules for keys are in
+// juno.KeyOp.VerifyUnder. An operator can enrol clients, so no rule may rest on a signer not being
+// an operator.
+
+// protected reports whether the ledger protects its clients.
+func (r *run) protected() (bool, error) {
+	if r.protects == nil {
+		mode := Mode{}
+		if r.progress.Journal() {
+			value, err := r.view.Get(keyMode)
+			if err == nil {
+				mode, err = ParseMode(value)
+			}
+			if err != nil {
+				return false, err
+			}
+		}
+		r.protects = new(mode.Protected)
+	}
+	return *r.protects, nil
+}
+
+func refuseProtected(code juno.Code, format string, args ...any) *Refusal {
+	return refuse(code, "this ledger protects its clients: "+format, args...)
+}
+
+// checkOwnerSigned refuses a deed unless the signers may debit the account.
+func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
+	if on, err := r.protected(); !on {
+		return err
+	}
+	g := a.DebitGuard()
+	if ok, err := r.authorized(g); ok || err != nil {
+		return err
+	}
+	return refuseProtected(juno.CodeAuth, "to %s account %s, its owner must cosign; its guard is %s",
+		deed, name, g)
+}
+
+// checkRedemption is for an AdjustAccount that takes money out of an account.
+func (r *run) checkRedemption(s *slot) error {
+	a := Account{Owner: string(s.owner), Public: s.public, Guard: s.guard}
+	return r.checkOwnerSigned(&a, s.name, "redeem money from")
+}
+
+// checkFloorChange is for SetAccount. A guard can let a module debit an account for others, and
+// then the floor bounds what they get.
+func (r *run) checkFloorChange(a *Account, s *journal.Settings) error {
+	if a.Guard == nil || !s.FloorNone && !s.FloorZero && len(s.Floors) == 0 {
+		return nil
+	}
+	return r.checkOwnerSigned(a, s.Name, "change the floor of")
+}
+
+// namespaceGuard returns who may create an account for owner under the name of parent. Payers take
+// such an account for one of the parent's owner.
+func (r *run) namespaceGuard(parent *Account, owner string) (*hopper.Guard, error) {
+	on, err := r.protected()
+	if on && (parent.Guard != nil || owner != parent.Owner) {
+		return parent.DebitGuard(), nil
+	}
+	parts := []*hopper.Guard{hopper.OperatorGuard(), parent.DebitGuard()}
+	return &hopper.Guard{Kind: hopper.GuardAny, Parts: parts}, err
+}
+
+// claimedGuard returns who may define a guard that stored guards refer to, and why.
+func (r *run) claimedGuard(name string) (g *hopper.Guard, why string, err error) {
+	why = "the guard " + name + ", which is referred to"
+	if on, err := r.protected(); !on {
+		return hopper.OperatorGuard(), why, err
+	}
+	return hopper.NeverGuard(), why + ", while this ledger protects its clients", nil
+}
+
+// checkUpgrade is for the next version of a module, which gets its vaults and the accounts whose
+// guards name it. deployer is the value of its claim, and signed whether that client signed.
+func (r *run) checkUpgrade(module, deployer string, signed bool) error {
+	switch on, err := r.protected(); {
+	case !on:
+		return err
+	case deployer == "" || deployer == deployedByOperator || slices.Contains(bundledModules, module):
+		return refuseProtected(hopper.CodeGovern, "module %s cannot be upgraded, because an "+
+			"operator deployed it or its deployer is unknown; deploy the new version under another "+
+			"name", module)
+	case !signed:
+		return refuseProtected(hopper.CodeGovern, "%s deployed module %s, and must cosign its "+
+			"upgrade", deployer, module)
+	}
+	return nil
+}
+
+// checkGuardedClients refuses to store a guard that names a client who was never enrolled: an
+// operator could enrol any key under that name.
+func (r *run) checkGuardedClients(v hopper.Value) error {
+	if on, err := r.protected(); !on {
+		return err
+	}
+	names := make(map[string]bool)
+	collectGuardNames(hopper.Describe(v), hopper.GuardClient, names)
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		claimed, err := r.claim(claimClient, name)
+		if err == nil && claimed == "" {
+			err = r.checkClient(name)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// nameSettled is the value of a claimClient that no longer holds. It is no name of a client.
+const nameSettled = "\x00"
+
+// claimUnenrolledClients claims the names that stored guards took for clients before protection
+// began, and that have no key. Prefix cannot know them, so an operator can enrol them; but they
+// satisfy no guard until administrators have approved their key.
+func (r *run) claimUnenrolledClients() error {
+	names, err := r.storedGuardNames(hopper.GuardClient)
+	if err != nil {
+		return err
+	}
+	err = scan(r.view, KindKey, func(_, value []byte) error {
+		k, err := ParseKeyRecord(value)
+		delete(names, k.Subject)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	for _, name := range slices.Sorted(maps.Keys(names)) {
+		claimed, err := r.claim(claimClient, name)
+		if err != nil {
+			return err
+		}
+		if claimed == "" {
+			r.fx.write(appendClaimKey(r.m.key[:0], claimClient, name), nil, []byte(name))
+		}
+	}
+	return nil
+}
+
+// guardName returns the name by which guards know a client: none while its name is claimed.
+func (r *run) guardName(client string) (string, error) {
+	if on, err := r.protected(); !on {
+		return client, err
+	}
+	if claimed, err := r.claim(claimClient, client); claimed == client || err != nil {
+		return "", err
+	}
+	return client, nil
+}
+
+// settleName returns the result of a change of keys that was made. It ends the claim of the
+// subject's name if administrators approved the new key, or need not.
+func (r *run) settleName(o *juno.KeyOp) (juno.Result, error) {
+	if !r.progress.Journal() || o.Action == juno.KeyRevoke {
+		return accepted, nil
+	}
+	if claimed, err := r.claim(claimClient, o.Subject); claimed != o.Subject || err != nil {
+		return accepted, err
+	}
+	on, err := r.protected()
+	if on && len(o.Approvals()) == 0 {
+		return juno.Result{Status: juno.StatusOK, Value: "guards named this client before it was " +
+			"enrolled: it satisfies no client-guard until administrators approve a key for it with " +
+			"juno key replace"}, nil
+	}
+	r.fx.write(appendClaimKey(r.m.key[:0], claimClient, o.Subject), []byte(o.Subject),
+		[]byte(nameSettled))
+	return accepted, err
+}
