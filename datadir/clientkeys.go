@@ -45,7 +45,9 @@ func (d *Directory) PendingNames() ([]string, error) {
 
 // AdminNames returns the administrators whose keys are in the directory, sorted.
 func (d *Directory) AdminNames() ([]string, error) {
-	return d.names(adminSuffix, func(string) bool { return true })
+	return d.names(adminSuffix, func(name string) bool {
+		return !strings.HasSuffix(name, nextSuffix)
+	})
 }
 
 // names returns the names of key files with a suffix, the node's left out.
@@ -64,8 +66,8 @@ func (d *Directory) names(suffix string, wanted func(name string) bool) ([]strin
 	return names, nil
 }
 
-// DefaultClient returns the first client of the genesis whose key is in the directory;
-// [ErrNoClientKey] if there is none.
+// DefaultClient returns the first client of the genesis whose key is in the directory, or else the
+// first one by name that was enrolled later; [ErrNoClientKey] if there is none.
 func (d *Directory) DefaultClient() (string, error) {
 	here, err := d.ClientNames()
 	if err != nil {
@@ -75,6 +77,9 @@ func (d *Directory) DefaultClient() (string, error) {
 		if slices.Contains(here, k.Name) {
 			return k.Name, nil
 		}
+	}
+	if len(here) > 0 {
+		return here[0], nil
 	}
 	return "", fmt.Errorf("%s: %w", d.Path, ErrNoClientKey)
 }

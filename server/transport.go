@@ -44,7 +44,8 @@ type transport struct {
 	key      juno.PrivateKey // what the endpoint speaks under
 	config   *juno.EpochConfig
 	clients  []juno.PublicKey
-	address  string // that was to be listened on
+	retired  []juno.PublicKey // of former administrators, for adminGrace
+	address  string           // that was to be listened on
 	closed   bool
 	doubting bool // it will be looked again whether the members know us
 	tried    int  // how many keys were tried in vain
@@ -129,7 +130,7 @@ func (w *transport) listen() error {
 	}
 	w.endpoint, w.address = endpoint, listen
 	w.complain(errors.Join(endpoint.SetPeers(w.peersOf(w.config)), endpoint.SetClients(w.clients),
-		endpoint.SetAdmins(adminsOf(w.config))))
+		endpoint.SetAdmins(w.admins())))
 	return nil
 }
 
@@ -281,6 +282,33 @@ func adminsOf(config *juno.EpochConfig) []juno.PublicKey {
 	return all
 }
 
+// adminGrace is how long an administrator's key may still connect after a change has replaced or
+// removed it, so that whoever submitted the change with that key gets the proof. It approves
+// nothing meanwhile: approvals are judged by the membership.
+const adminGrace = 10 * time.Second
+
+// admins returns the keys that may connect as administrators. The caller holds w.mu.
+func (w *transport) admins() []juno.PublicKey { return append(adminsOf(w.config), w.retired...) }
+
+// retire begins the grace of the administrators that only the membership before has. The caller
+// holds w.mu.
+func (w *transport) retire(before *juno.EpochConfig) {
+	for _, key := range adminsOf(before) {
+		if slices.Contains(w.admins(), key) {
+			continue
+		}
+		w.retired = append(w.retired, key)
+		time.AfterFunc(adminGrace, func() {
+			w.mu.Lock()
+			defer w.mu.Unlock()
+			w.retired = slices.DeleteFunc(w.retired, func(k juno.PublicKey) bool { return k == key })
+			if w.endpoint != nil {
+				w.complain(w.endpoint.SetAdmins(w.admins()))
+			}
+		})
+	}
+}
+
 // outgoing is a transport as its node sees it.
 type outgoing struct{ w *transport }
 
@@ -305,6 +333,7 @@ func (t outgoing) SetMembers(config *juno.EpochConfig) {
 		w.key = w.keys()[0]
 		return
 	}
+	w.retire(before)
 	now := w.peersOf(config)
 	kept := slices.Clone(now)
 	for i := range kept {
@@ -312,7 +341,7 @@ func (t outgoing) SetMembers(config *juno.EpochConfig) {
 			kept[i].Key = m.Public
 		}
 	}
-	w.complain(errors.Join(w.endpoint.SetPeers(kept), w.endpoint.SetAdmins(adminsOf(config))))
+	w.complain(errors.Join(w.endpoint.SetPeers(kept), w.endpoint.SetAdmins(w.admins())))
 	if !slices.Equal(kept, now) || w.renamed() || w.ownAddress() != w.address {
 		time.AfterFunc(keyGrace, func() { t.settle(config) })
 	}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
@@ -38,22 +37,23 @@ func setupProtect(set *flag.FlagSet) cli.Action {
 		if word != "on" && word != "off" {
 			return cli.Usagef("%.40q: want on or off", word)
 		}
-		change, err := s.modeChange(&juno.ModeChange{ProtectClients: new(word == "on")})
+		party, err := s.open(ctx, c, path)
 		if err != nil {
 			return err
 		}
-		if *change.ProtectClients != (word == "on") {
-			return cli.Usagef("%s does not turn client protection %s, but the opposite, so nothing "+
-				"was signed", *s.with, word)
+		if party.Members().AdminThreshold == 0 {
+			return fmt.Errorf("%s has no administrators, which client protection needs", path)
 		}
-		if complete, err := approveProtection(c, path, s, change); !complete {
+		asked := &juno.ModeChange{ProtectClients: new(word == "on")}
+		change, err := s.approveMode(ctx, c, party, asked)
+		if change == nil {
 			return err
 		}
 		submit := protectDirectory
 		if *far != "" || backend.IsClientDirectory(path) {
 			submit = protectCluster
 		}
-		index, err := submit(ctx, c, path, s, change)
+		index, err := submit(ctx, c, party, change)
 		if err == nil {
 			fmt.Fprintf(c.Out, "client protection is %s, since entry %d\n", word, index)
 		}
@@ -61,42 +61,10 @@ func setupProtect(set *flag.FlagSet) cli.Action {
 	}
 }
 
-// approveProtection adds the approvals of the administrators here. Unless the change can be
-// submitted now, it writes it to a file.
-func approveProtection(
-	c cli.Console, path string, s *signing, change *juno.ModeChange,
-) (complete bool, err error) {
-	dir, err := datadir.Open(path)
-	if err != nil {
-		return false, err
-	}
-	members, err := cosign.Members(path)
-	if err != nil {
-		return false, err
-	}
-	if members.AdminThreshold == 0 {
-		return false, fmt.Errorf("%s has no administrators, which client protection needs", path)
-	}
-	keys, err := cosign.AdminKeys(path, words(*s.by), members)
-	if err != nil {
-		return false, err
-	}
-	for _, key := range keys {
-		change.Approve(key, dir.Genesis.ID())
-	}
-	if *s.signOnly != "" {
-		return false, s.write(c, change.Payload())
-	}
-	if missing := members.AdminThreshold - len(change.Approvals); missing > 0 {
-		return false, s.unfinished(c, change.Payload(), len(change.Approvals), missing)
-	}
-	return true, nil
-}
-
 func protectDirectory(
-	ctx context.Context, c cli.Console, path string, _ *signing, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
 ) (_ juno.Index, err error) {
-	ledger, err := openLedger(c, path)
+	ledger, err := openLedger(c, party.Dir.Path)
 	if err != nil {
 		return 0, err
 	}
@@ -113,9 +81,9 @@ const protectLook = 50 * time.Millisecond
 
 // protectCluster submits the change, and waits until f+1 nodes show it in their settings.
 func protectCluster(
-	ctx context.Context, c cli.Console, path string, s *signing, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
 ) (juno.Index, error) {
-	k, err := connectAdmin(ctx, c, path, *s.by)
+	k, err := connectParty(ctx, c, party, (*backend.Remote).AwaitAny)
 	if err != nil {
 		return 0, err
 	}

@@ -87,3 +87,15 @@ func scriptAwait(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Fatalf("waited for %q; the last answer:\n%s%s", args[0], ts.ReadFile("stdout"),
 		ts.ReadFile("stderr"))
 }
+
+// scriptCapture sets a variable to the first group of a pattern in standard output: capture NAME
+// PATTERN.
+func scriptCapture(ts *testscript.TestScript, _ bool, args []string) {
+	pattern, err := regexp.Compile("(?m)" + args[1])
+	ts.Check(err)
+	found := pattern.FindStringSubmatch(ts.ReadFile("stdout"))
+	if len(found) < 2 {
+		ts.Fatalf("no match for %q", args[1])
+	}
+	ts.Setenv(args[0], found[1])
+}

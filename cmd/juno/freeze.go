@@ -2,12 +2,12 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"time"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
@@ -21,6 +21,7 @@ var freezeVerb = cli.Verb{
   juno freeze books --with halt --by ben
 
 Each node halts as soon as it receives the signed order, without consensus. juno resume undoes it.
+A cosigner is shown the reason and the number; those that its own command gives must match.
 `,
 	Args:  "DIR",
 	Setup: setupMode(true),
@@ -48,46 +49,77 @@ func setupMode(halted bool) func(*flag.FlagSet) cli.Action {
 	}
 }
 
-// changeMode signs a change of the mode, or the one that was begun elsewhere, and has submit hand
-// it in once it is approved. It speaks to nobody with --sign-only.
+// changeMode signs a change of the mode, and has submit hand it in once it is approved.
 func changeMode(
-	ctx context.Context, c cli.Console, path string, s *signing, change *juno.ModeChange,
+	ctx context.Context, c cli.Console, path string, s *signing, asked *juno.ModeChange,
 	submit func(context.Context, cli.Console, *backend.Remote, *juno.ModeChange) error,
 ) error {
-	change, err := s.modeChange(change)
+	party, err := s.open(ctx, c, path)
 	if err != nil {
 		return err
 	}
-	dir, err := datadir.Open(path)
-	if err != nil {
+	change, err := s.approveMode(ctx, c, party, asked)
+	if change == nil {
 		return err
 	}
-	members, err := cosign.Members(path)
-	if err != nil {
-		return err
-	}
-	keys, err := cosign.AdminKeys(path, words(*s.by), members)
-	if err != nil {
-		return err
-	}
-	for _, key := range keys {
-		change.Approve(key, dir.Genesis.ID())
-	}
-	if *s.signOnly != "" {
-		return s.write(c, change.Payload())
-	}
-	k, err := backend.ConnectAdmin(ctx, backendOptions(c), path, keys[0])
+	k, err := connectParty(ctx, c, party, (*backend.Remote).AwaitAny)
 	if err != nil {
 		return err
 	}
 	defer k.Close()
-	if err := k.AwaitAny(ctx); err != nil {
-		return err
-	}
-	if missing := k.Members().AdminThreshold - len(change.Approvals); missing > 0 {
-		return s.unfinished(c, change.Payload(), len(change.Approvals), missing)
-	}
 	return submit(ctx, c, k, change)
+}
+
+// approveMode signs a new change of the mode, or that of --with if it is the one that was asked
+// for. It returns the change if it is to be submitted now, and otherwise hands it on.
+func (s *signing) approveMode(
+	ctx context.Context, c cli.Console, party *cosign.Party, change *juno.ModeChange,
+) (*juno.ModeChange, error) {
+	numbered := change.Nonce != 0
+	if *s.with != "" {
+		payload, err := readChange(*s.with)
+		if err != nil {
+			return nil, err
+		}
+		change, err = party.ReviewMode(*change, *s.with, payload, time.Now())
+		if errors.Is(err, cosign.ErrOtherChange) {
+			return nil, cli.Usagef("%v", err)
+		} else if err != nil {
+			return nil, err
+		}
+	} else if !numbered {
+		change.Nonce = nowMillis()
+	}
+	s.show(c, party.DescribeMode(change))
+	if err := party.Approve(ctx, change.Approvals, change.Approve); err != nil {
+		return nil, err
+	}
+	if p := party.Progress(change.Approvals); *s.signOnly != "" || !p.Complete() {
+		return nil, s.handOn(c, change.Payload(), p, modeCommand(change, numbered))
+	}
+	return change, nil
+}
+
+// modeCommand returns how another party asks for the same change.
+func modeCommand(m *juno.ModeChange, numbered bool) string {
+	text := "resume DIR"
+	switch {
+	case m.Halted:
+		text = "freeze DIR"
+	case m.Rules != 0:
+		return "upgrade --connect DIR"
+	case m.ProtectClients != nil && *m.ProtectClients:
+		return "admin protect DIR on"
+	case m.ProtectClients != nil:
+		return "admin protect DIR off"
+	}
+	if m.Reason != "" && juno.Clean(m.Reason) == m.Reason {
+		text += " --reason " + shellWord(m.Reason)
+	}
+	if numbered {
+		text += fmt.Sprint(" --number ", m.Nonce)
+	}
+	return text
 }
 
 // submitMode hands in an approved change, and returns how many voters confirm it.
@@ -114,35 +146,6 @@ func haltOrResume(
 	}
 	fmt.Fprintf(c.Out, text, said, len(k.Members().Voters))
 	return nil
-}
-
-// modeChange returns the change that is to be signed: a new one with a number, or the one in the
-// file that was begun elsewhere, which has to be for the same verb.
-func (s *signing) modeChange(fresh *juno.ModeChange) (*juno.ModeChange, error) {
-	if fresh.Nonce == 0 {
-		fresh.Nonce = nowMillis()
-	}
-	if *s.with == "" {
-		return fresh, nil
-	}
-	payload, err := readChange(*s.with)
-	if err != nil {
-		return nil, err
-	}
-	change, err := juno.ParseModeChange(payload)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", *s.with, err)
-	}
-	if change.Rules != fresh.Rules ||
-		(change.ProtectClients == nil) != (fresh.ProtectClients == nil) {
-		return nil, cli.Usagef("%s holds a change for another subcommand, or another rules version",
-			*s.with)
-	}
-	if change.Halted != fresh.Halted {
-		return nil, cli.Usagef("%s holds a change for the other verb: freeze halts, resume ends "+
-			"that", *s.with)
-	}
-	return change, nil
 }
 
 // nowMillis numbers changes of the mode that nobody has numbered.

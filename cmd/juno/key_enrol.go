@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/datadir"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
@@ -207,7 +206,7 @@ func (k *keyOpCall) finish(ctx context.Context, op juno.KeyOp) error {
 	}
 	fmt.Fprintln(out, describeKeyOp(&op))
 	if k.approved() {
-		if complete, err := k.approve(&op); !complete {
+		if complete, err := k.approve(ctx, &op); !complete {
 			return err
 		}
 	}
@@ -220,46 +219,38 @@ func (k *keyOpCall) send(ctx context.Context, change keyChange) error {
 
 // approve adds the approvals of the administrators here. Unless the change can be submitted now, it
 // writes it to a file.
-func (k *keyOpCall) approve(op *juno.KeyOp) (complete bool, err error) {
-	dir, err := datadir.Open(k.path)
+func (k *keyOpCall) approve(ctx context.Context, op *juno.KeyOp) (complete bool, err error) {
+	party, err := k.s.open(ctx, k.c, k.path)
 	if err != nil {
 		return false, err
 	}
-	members, err := cosign.Members(k.path)
-	if err != nil {
-		return false, err
-	}
-	missing := func() int { return members.AdminThreshold - len(op.Approvals()) }
-	if *k.s.by+*k.s.signOnly != "" || missing() > 0 {
-		keys, err := cosign.AdminKeys(k.path, words(*k.s.by), members)
-		if err != nil {
-			return false, fmt.Errorf("%d of %d approvals: %w", len(op.Approvals()),
-				members.AdminThreshold, err)
-		}
-		for _, key := range keys {
-			op.Approve(key, dir.Genesis.ID())
-		}
+	if err := party.Approve(ctx, op.Approvals(), op.Approve); err != nil {
+		return false, fmt.Errorf("%d of %d approvals: %w", len(op.Approvals()),
+			party.Members().AdminThreshold, err)
 	}
 	op.Request = 1 // the sender numbers it; a payload must have some number
-	clients, err := dir.ClientNames()
+	clients, err := party.Dir.ClientNames()
+	p, sends := party.Progress(op.Approvals()), len(clients) > 0 || k.sender != ""
 	switch {
 	case err != nil:
 		return false, err
-	case *k.s.signOnly != "":
-		return false, k.s.write(k.c, op.Payload())
-	case missing() > 0:
-		return false, k.s.unfinished(k.c, op.Payload(), len(op.Approvals()), missing())
-	case len(clients) > 0 || k.sender != "":
+	case *k.s.signOnly == "" && p.Complete() && sends:
 		return true, nil
-	case *k.s.with == "":
+	case *k.s.signOnly+*k.s.with == "" && p.Complete():
 		return false, fmt.Errorf("no client's key in %s to submit the change: --sign-only FILE "+
 			"writes it to a file for any client", k.path)
 	}
-	if err = k.s.write(k.c, op.Payload()); err == nil {
-		fmt.Fprintf(k.c.Out, "approved, but not submitted: there is no client's key here; any "+
-			"other client than %s submits it with --with %s\n", juno.Clean(op.Subject), *k.s.with)
+	command := fmt.Sprintf("key %s DIR %s", keyOpAction(op), shellWord(k.word))
+	submitter := "any other client than " + juno.Clean(op.Subject)
+	return false, k.s.handOnTo(k.c, op.Payload(), p, command, submitter)
+}
+
+// keyOpAction returns the subcommand that asks for a change.
+func keyOpAction(op *juno.KeyOp) string {
+	if op.Action == juno.KeyRegister {
+		return "enrol"
 	}
-	return false, err
+	return op.Action.String()
 }
 
 // newestKey returns the newest key of a client that has that value in a column of the table keys.
@@ -296,7 +287,10 @@ func (k *keyOpCall) reader(ctx context.Context) (_ backend.Queried, done func(),
 	}
 	var remote *backend.Remote
 	if k.approved() {
-		remote, err = connectAdmin(ctx, k.c, k.path, *k.s.by)
+		var party *cosign.Party
+		if party, err = k.s.open(ctx, k.c, k.path); err == nil {
+			remote, err = connectParty(ctx, k.c, party, (*backend.Remote).AwaitAny)
+		}
 	} else {
 		remote, err = backend.Connect(ctx, o, k.path, k.sender)
 	}
@@ -304,19 +298,6 @@ func (k *keyOpCall) reader(ctx context.Context) (_ backend.Queried, done func(),
 		return nil, nil, err
 	}
 	return remote, remote.Close, nil
-}
-
-// connectAdmin connects as the first of the administrators that --by names.
-func connectAdmin(ctx context.Context, c cli.Console, path, by string) (*backend.Remote, error) {
-	members, err := cosign.Members(path)
-	if err != nil {
-		return nil, err
-	}
-	keys, err := cosign.AdminKeys(path, words(by), members)
-	if err != nil {
-		return nil, err
-	}
-	return backend.ConnectAdmin(ctx, backendOptions(c), path, keys[0])
 }
 
 // oneRow returns the first row of an answer of so many columns; nil if there is none.

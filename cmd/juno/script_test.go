@@ -32,8 +32,8 @@ func TestMain(m *testing.M) {
 }
 
 // longScripts run for long, most of them with a cluster of processes.
-var longScripts = strings.Fields(`bench_cluster changes contracts_cluster demo demo_cluster
-	import_samples keys_cluster missed node protect_cluster recover tls`)
+var longScripts = strings.Fields(`bench_cluster changes consortium contracts_cluster demo
+	demo_cluster import_samples keys_cluster missed node protect_cluster recover tls`)
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
 func TestScripts(t *testing.T) { runScripts(t, false) }
@@ -68,6 +68,7 @@ func runScripts(t *testing.T, long bool) {
 			"copy": scriptCopy, "hold": scriptHold, "json": scriptJSON, "csv": scriptCSV,
 			"ports": scriptPorts, "serve": scriptServe, "keyid": scriptKeyID, "lock": scriptLock,
 			"unlink": scriptUnlink, "forgestate": scriptForgeState, "folder": scriptFolder,
+			"capture":   scriptCapture,
 			"addresses": scriptAddresses, "await": scriptAwait, "monthends": scriptMonthEnds,
 		},
 	})

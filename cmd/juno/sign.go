@@ -1,12 +1,17 @@
 package main
 
 import (
+	"cmp"
+	"context"
 	"flag"
 	"fmt"
-	"os"
+	"regexp"
 	"strings"
 
+	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/cosign"
+	"juno/internal/enrol"
 	"juno/vfs"
 )
 
@@ -27,31 +32,95 @@ func signingFlags(set *flag.FlagSet) *signing {
 	}
 }
 
-// write writes a signed change to the file that was asked for.
-func (s *signing) write(c cli.Console, payload []byte) error {
-	file := *s.signOnly
-	if file == "" {
-		file = *s.with
+// open reads the signer's directory, and updates its membership if the cluster can be reached.
+func (s *signing) open(ctx context.Context, c cli.Console, path string) (*cosign.Party, error) {
+	party, err := cosign.Open(path, words(*s.by))
+	if err != nil {
+		return nil, err
 	}
-	if file == "-" {
-		_, err := c.Out.Write(payload)
+	return party, party.Refresh(ctx, backend.ClientOptions(backendOptions(c), ""))
+}
+
+// show prints the change that is about to be signed.
+func (s *signing) show(c cli.Console, description string) {
+	fmt.Fprintf(c.Err, "%s: %s\n", cmp.Or(*s.with, "change"), description)
+}
+
+// handOn writes a change that is not submitted to its file, and says who runs which command next.
+// command is that of the other parties, without --with; DIR in it stands for their directory.
+func (s *signing) handOn(c cli.Console, payload []byte, p cosign.Progress, command string) error {
+	return s.handOnTo(c, payload, p, command, "an administrator")
+}
+
+// handOnTo is handOn for a change that somebody else than an administrator submits.
+func (s *signing) handOnTo(
+	c cli.Console, payload []byte, p cosign.Progress, command, submitter string,
+) error {
+	file, out := cmp.Or(*s.signOnly, *s.with), c.Out
+	var err error
+	switch file {
+	case "":
+		return fmt.Errorf("%d of %d signatures: --sign-only FILE writes the change to a file for "+
+			"the others; still to sign: %s", len(p.Approved), len(p.Approved)+p.Missing,
+			cmp.Or(p.Waiting(), "nobody"))
+	case "-":
+		_, err = c.Out.Write(payload)
+		file, out = "FILE", c.Err
+	default:
+		if err = enrol.WritePublic(file, payload); err == nil {
+			fmt.Fprintf(out, "signed, and written to %s; ", file)
+		}
+	}
+	if err != nil {
 		return err
 	}
-	if err := os.WriteFile(file, payload, 0o644); err != nil {
-		return err
+	fmt.Fprintf(out, "approvals: %s\n", cmp.Or(strings.Join(p.Approved, ", "), "none yet"))
+	who := "each of them"
+	if p.Complete() {
+		who = submitter
+		fmt.Fprintln(out, "approved, but not submitted; nobody else has to sign")
+	} else {
+		fmt.Fprintf(out, "still to sign: %s\n", p.Waiting())
 	}
-	fmt.Fprintf(c.Out, "signed, and written to %s; the next administrator adds --with %s\n", file,
-		file)
+	fmt.Fprintf(out, "next, %s, with their own directory as DIR:\n  juno %s --with %s\n", who,
+		command, shellWord(file))
 	return nil
 }
 
-// unfinished keeps a change that more administrators have to sign.
-func (s *signing) unfinished(c cli.Console, payload []byte, have, missing int) error {
-	if *s.with == "" {
-		return fmt.Errorf("%d of %d signatures: --sign-only FILE writes the change to a file for "+
-			"the other administrators", have, have+missing)
+var plainWord = regexp.MustCompile(`^[\w@%+=:,./-]+$`)
+
+// shellWord quotes a word for a POSIX shell, if it needs that.
+func shellWord(word string) string {
+	if plainWord.MatchString(word) {
+		return word
 	}
-	return s.write(c, payload)
+	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+}
+
+// connectParty connects with the party's administrator key, and waits as await does.
+func connectParty(
+	ctx context.Context, c cli.Console, party *cosign.Party,
+	await func(*backend.Remote, context.Context) error,
+) (*backend.Remote, error) {
+	key, err := party.ConnectionKey()
+	if err != nil {
+		return nil, err
+	}
+	k, err := backend.ConnectAdmin(ctx, backendOptions(c), party.Dir.Path, key)
+	if err != nil {
+		return nil, err
+	}
+	if err := await(k, ctx); err != nil {
+		k.Close()
+		return nil, err
+	}
+	return k, nil
+}
+
+// disconnectParty closes a connection, and has the party learn what was proven over it.
+func disconnectParty(party *cosign.Party, k *backend.Remote) error {
+	k.Close()
+	return party.Learn(k.Client.Epochs(0))
 }
 
 // words splits a list with commas; an empty text is an empty list.

@@ -41,18 +41,19 @@ func setupUpgrade(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
-		members, err := cosign.Members(path)
+		party, err := cosign.Open(path, nil)
 		if err != nil {
 			return err
 		}
-		change := &juno.ModeChange{Rules: juno.RulesVersion(), Nonce: nowMillis()}
+		change := &juno.ModeChange{Rules: juno.RulesVersion()}
 		switch {
-		case members.AdminThreshold > 0:
+		case party.Members().AdminThreshold > 0:
 			return changeMode(ctx, c, path, s, change, upgradeCluster)
 		case *far != "" || *s.by != "" || *s.signOnly != "" || *s.with != "":
 			return cli.Usagef("%s has no administrators, so its node approves the upgrade: stop "+
 				"the node and run juno upgrade with its directory, without flags", path)
 		}
+		change.Nonce = nowMillis()
 		return upgradeDirectory(ctx, c, path, change)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
+	"juno/internal/cosign"
 )
 
 const (
@@ -46,7 +47,7 @@ func ClientOptions(o Options, name string) client.Options {
 }
 
 // Connect connects to the cluster of a client directory as the client of that name; empty: the
-// first one of the genesis whose key is there. It does not wait for the nodes.
+// directory's default client, or without any its administrator. It does not wait for the nodes.
 func Connect(ctx context.Context, o Options, path, name string) (*Remote, error) {
 	return dial(ctx, o, path, ClientOptions(o, name))
 }
@@ -65,6 +66,12 @@ func dial(ctx context.Context, o Options, path string, as client.Options) (*Remo
 	dir, err := datadir.Open(path)
 	if err == nil && as.Name == "" && as.Key == nil {
 		as.Name, err = dir.DefaultClient()
+	}
+	if errors.Is(err, datadir.ErrNoClientKey) { // an administrator may read, too
+		if party, bad := cosign.Open(path, nil); bad == nil && party.CanConnect() {
+			as.Key = new(juno.PrivateKey)
+			*as.Key, err = party.ConnectionKey()
+		}
 	}
 	if err != nil {
 		return nil, err

@@ -135,9 +135,12 @@ func (k *Keys) Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error) 
 	case err != nil:
 	case record == nil:
 		err = juno.ErrUnknownKey
-	case record.Role != juno.RoleClient && record.Role != juno.RoleOperator:
-		err = fmt.Errorf("it belongs to %s, which is no client: see juno node",
-			juno.Clean(record.Subject))
+	case record.Role == juno.RoleAdmin:
+		err = fmt.Errorf("it belongs to the administrator %s, who is no client: juno admin rotate "+
+			"replaces the key, and juno admin remove ends it", juno.Clean(record.Subject))
+	case record.Role == juno.RoleNode:
+		err = fmt.Errorf("it belongs to %s, which is no client: see juno node rotate, recover "+
+			"and remove", juno.Clean(record.Subject))
 	case record.Until != 0:
 		err = fmt.Errorf("the key of %s has ended already, at index %d", juno.Clean(record.Subject),
 			record.Until-1)
@@ -301,12 +304,24 @@ func Settle(ctx context.Context, dir *datadir.Directory, r Records, name string)
 	switch {
 	case err != nil:
 		return nil, err
+	case record != nil && record.Until != 0 && holdsValid(ctx, dir, r, name):
+		err = dir.DropKey(name) // a retired key that was installed again
 	case record != nil && record.Subject == name:
 		return record, dir.AdoptKey(name)
 	case record == nil && r.Complete():
 		err = dir.DropKey(name)
 	}
 	return nil, err
+}
+
+// holdsValid reports whether the directory's key of a client is known to be valid.
+func holdsValid(ctx context.Context, dir *datadir.Directory, r Records, name string) bool {
+	key, err := dir.ClientPublic(name)
+	if err != nil {
+		return false
+	}
+	record, err := r.Record(ctx, key.ID())
+	return err == nil && record != nil && record.Until == 0
 }
 
 // SignKeyOp is [juno.KeyOp.Sign] for keys that may fail.

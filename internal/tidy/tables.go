@@ -28,7 +28,8 @@ var arrows = map[string]string{
 	"internal/mutate/remember": "",
 	"internal/health":          ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
-	"internal/cosign":          ". datadir",
+	"internal/cosign": ". client datadir internal/enrol internal/keyfile internal/signing " +
+		"verify vfs",
 	"internal/enrol": ". datadir internal/keyfile internal/signing internal/textfile " +
 		"verify vfs",
 	"internal/recovery": ". verify",

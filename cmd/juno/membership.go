@@ -1,0 +1,205 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/client"
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/internal/cosign"
+	"juno/internal/enrol"
+)
+
+// membershipCall is one call of a subcommand that changes the membership.
+type membershipCall struct {
+	cosign.Request
+	signing *signing
+	path    string // the signer's directory
+	member  string // the file of Request.Member
+	force   bool   // promote a node that lags
+}
+
+func newMembershipCall(set *flag.FlagSet, action cosign.Action) *membershipCall {
+	m := &membershipCall{signing: signingFlags(set)}
+	if m.Action = action; action.NewKeyRole() != 0 {
+		set.StringVar(&m.member, "member", "", "the request `file` of the new key")
+		set.StringVar(&m.Fingerprint, "fingerprint", "",
+			"sign only if the new key has this `fingerprint`")
+	}
+	return m
+}
+
+// run signs the change. It then submits it and waits until it is in force, or hands it on.
+func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
+	if m.Fingerprint != "" {
+		if m.Fingerprint, err = enrol.ParseFingerprint(m.Fingerprint); err != nil {
+			return cli.Usagef("%v", err)
+		}
+	}
+	if m.member != "" {
+		if m.Member, err = enrol.ReadRequest(m.member); err != nil {
+			return err
+		}
+	}
+	s := m.signing
+	party, err := s.open(ctx, c, m.path)
+	if err != nil {
+		return err
+	}
+	if *s.signOnly == "" && *s.with == "" && !party.Reached() {
+		// Wait for the nodes before a key is generated.
+		if err := m.awaitCluster(ctx, c, party); err != nil {
+			return err
+		}
+	}
+	change, err := m.change(party)
+	if err != nil {
+		return err
+	}
+	s.show(c, change.Description)
+	if change.InForce {
+		return m.say(c, change)
+	}
+	if m.Action.OfAdmins() {
+		printWarnings(c, enrol.ThresholdWarnings(&change.Next))
+	}
+	if err := change.Sign(ctx); err != nil {
+		return err
+	}
+	if p := change.Progress(); *s.signOnly != "" || !p.Complete() || !party.CanConnect() {
+		return s.handOn(c, change.Payload(), p, m.command(change))
+	}
+	if err := m.submit(ctx, c, party, change); err != nil {
+		return err
+	}
+	return m.say(c, change)
+}
+
+func (m *membershipCall) awaitCluster(ctx context.Context, c cli.Console, p *cosign.Party) error {
+	k, err := connectParty(ctx, c, p, (*backend.Remote).AwaitQuorum)
+	if errors.Is(err, cosign.ErrNoAdminKey) && m.Action.NewKeyRole() != 0 {
+		return fmt.Errorf("%w; the holder of a new key begins the change with --sign-only FILE", err)
+	}
+	if err != nil {
+		return err
+	}
+	return disconnectParty(p, k)
+}
+
+// change returns a new change, or that of --with if it is what the command line says.
+func (m *membershipCall) change(party *cosign.Party) (*cosign.Change, error) {
+	file := *m.signing.with
+	if file == "" {
+		return party.Draft(m.Request)
+	}
+	payload, err := readChange(file)
+	if err != nil {
+		return nil, err
+	}
+	return party.Review(m.Request, file, payload)
+}
+
+// changeWithin is how long a change of the membership or of the mode may take until it is in force:
+// a few elections on a slow network.
+const changeWithin = 30 * time.Second
+
+func (m *membershipCall) submit(
+	ctx context.Context, c cli.Console, party *cosign.Party, change *cosign.Change,
+) (err error) {
+	k, err := connectParty(ctx, c, party, (*backend.Remote).AwaitQuorum)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, disconnectParty(party, k)) }()
+	if m.Action == cosign.NodePromote && !m.force {
+		if err := caughtUp(ctx, k, m.Node); err != nil {
+			return err
+		}
+	}
+	within, cancel := context.WithTimeout(ctx, changeWithin)
+	defer cancel()
+	switch err := k.ChangeMembers(within, change.ConfigChange); {
+	case errors.Is(err, client.ErrOvertaken) && *m.signing.with != "":
+		return fmt.Errorf("%w: look at juno status --connect %s, and begin the change anew with "+
+			"--sign-only", err, m.path)
+	case err != nil:
+		return fmt.Errorf("%w: look at juno status --connect %s, and give the command again if it "+
+			"is still wanted", err, m.path)
+	}
+	return nil
+}
+
+// promoteWithin is how long a node that is to vote has to answer: it may just have been started.
+const promoteWithin = 2 * backend.StatusWithin
+
+// caughtUp wants a node to follow closely that is to vote.
+func caughtUp(ctx context.Context, k *backend.Remote, id juno.NodeID) error {
+	ctx, cancel := context.WithTimeout(ctx, promoteWithin)
+	defer cancel()
+	if err := k.CaughtUp(ctx, id); err != nil {
+		return fmt.Errorf("promote %w; wait, or promote it all the same with --force", err)
+	}
+	return nil
+}
+
+// command returns how a party that has no node's directory asks for the same change.
+func (m *membershipCall) command(change *cosign.Change) string {
+	text := string(m.Action) + " DIR"
+	switch m.Action {
+	case cosign.NodeRotate:
+		text = fmt.Sprintf("%s %d --connect DIR", m.Action, change.Node)
+	case cosign.NodePromote, cosign.NodeMove, cosign.NodeRemove, cosign.NodeRecover:
+		text += fmt.Sprintf(" %d", m.Node)
+	case cosign.AdminRemove:
+		text += " " + shellWord(m.Admin)
+	case cosign.AdminThreshold:
+		return fmt.Sprint(text, " ", *m.Threshold)
+	}
+	if m.Address != "" {
+		text += " --address " + shellWord(m.Address)
+	}
+	if m.Threshold != nil {
+		text += fmt.Sprint(" --threshold ", *m.Threshold)
+	}
+	if m.force {
+		text += " --force"
+	}
+	switch {
+	case m.member != "":
+		text += " --member " + shellWord(m.member)
+	case m.Action.NewKeyRole() != 0:
+		text += " --fingerprint " + enrol.Fingerprint(change.NewKey)
+	}
+	return text
+}
+
+// say tells what is in force now, and what is to be done next.
+func (m *membershipCall) say(c cli.Console, change *cosign.Change) error {
+	next := &change.Next
+	if m.Action.OfAdmins() {
+		fmt.Fprintf(c.Out, "epoch %d: %d of %d administrators must sign a change\n", next.Epoch,
+			next.AdminThreshold, len(next.Admins))
+		return nil
+	}
+	fmt.Fprintf(c.Out, "epoch %d: %d voters, %d observers\n", next.Epoch, len(next.Voters),
+		len(next.Observers))
+	node, _, _ := next.Member(change.Node)
+	switch {
+	case m.Action == cosign.NodeMove:
+		fmt.Fprintf(c.Out, "next: start it there, if it does not run there yet: juno server "+
+			"NODEDIR --listen %s\n", m.Address)
+	case m.Action == cosign.NodeRotate:
+		fmt.Fprintf(c.Out, "%s signs with key %s from now on\n", node.ID, node.Public.ID())
+	case change.Home != nil:
+		fmt.Fprintf(c.Out, "next: juno server %s --listen %s\n", change.Home.Path, node.Address)
+	case m.Action.NewKeyRole() != 0:
+		fmt.Fprintf(c.Out, "next, the owner of %s: juno server NODEDIR --listen %s\n", node.ID,
+			node.Address)
+	}
+	return nil
+}

@@ -1,0 +1,64 @@
+package cosign
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"time"
+
+	"juno"
+)
+
+// numberAheadMax is how far ahead of the clock the number of a mode change may be without the
+// cosigner's naming it. Later changes need higher numbers, so a very high one would block them.
+const numberAheadMax = 10 * time.Minute
+
+// DescribeMode returns all that a change of the mode does, in several lines.
+func (p *Party) DescribeMode(m *juno.ModeChange) string {
+	what := "resume writes"
+	switch {
+	case m.Halted:
+		what = "halt writes"
+	case m.Rules != 0:
+		what = fmt.Sprintf("upgrade to rules version %d, for good, and end any halt", m.Rules)
+	case m.ProtectClients != nil && *m.ProtectClients:
+		what = "turn client protection on"
+	case m.ProtectClients != nil:
+		what = "turn client protection off"
+	}
+	return fmt.Sprintf("%s\n  ledger %s\n  number %d, reason %q", what, p.Dir.Genesis.ID(), m.Nonce,
+		m.Reason)
+}
+
+// ReviewMode reads a change of the mode that was begun elsewhere, and refuses it unless it is the
+// one that was asked for. Where asked has no reason or no number, those of the file are accepted.
+// It signs nothing.
+func (p *Party) ReviewMode(asked juno.ModeChange, file string, payload []byte, now time.Time) (
+	*juno.ModeChange, error,
+) {
+	begun, err := juno.ParseModeChange(payload)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	numbered := asked.Nonce != 0
+	asked.Nonce, asked.Reason = cmp.Or(asked.Nonce, begun.Nonce), cmp.Or(asked.Reason, begun.Reason)
+	if !bytes.Equal(modeBody(asked), modeBody(*begun)) {
+		return nil, fmt.Errorf("%s is %w: in it, %s", file, ErrOtherChange, p.DescribeMode(begun))
+	}
+	if !numbered && begun.Nonce > uint64(now.Add(numberAheadMax).UnixMilli()) {
+		return nil, fmt.Errorf("%s has the number %d, which is ahead of the time in ms, and "+
+			"every later change would need a higher one; nothing was signed: confirm it with "+
+			"--number", file, begun.Nonce)
+	}
+	if err := p.checkApprovals(juno.KindMode, modeBody(*begun), begun.Approvals); err != nil {
+		return nil, fmt.Errorf("%s: %w", file, err)
+	}
+	return begun, nil
+}
+
+// modeBody returns the signed bytes: the payload without its list, which takes one byte if empty.
+func modeBody(m juno.ModeChange) []byte {
+	m.Approvals = nil
+	b := m.Payload()
+	return b[:len(b)-1]
+}
