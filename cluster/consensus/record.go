@@ -260,6 +260,9 @@ func NewDurable(id juno.NodeID, st *Stored) (*Durable, error) {
 			return nil, err
 		}
 	}
+	if d.hard == (HardState{}) { // a log that the node was given: its epoch records say the term
+		d.hard.Term = juno.TermOf(d.epoch, 0)
+	}
 	return d, nil
 }
 

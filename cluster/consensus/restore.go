@@ -14,7 +14,7 @@ func (c *Core) restore(st *Stored, store Log) error {
 	}
 	genesis := juno.Pos{Hash: c.cluster}
 	if st.Ledger != nil {
-		genesis.Hash = st.Ledger.Origin()
+		genesis.Hash = st.Ledger.IDOf(0)
 	}
 	start, last := st.Start, st.Last
 	if last == (juno.Pos{}) {
