@@ -102,7 +102,8 @@ func (o *KeyOp) checkAuthority(p KeyPolicy, ring *Keyring, signer KeyRecord) err
 	}
 	if what, verb := o.reserved(ring); p.ProtectClients && what != "" { // rule: key-protected
 		return fmt.Errorf("%s %s: %w: this ledger protects its clients, so administrators must "+
-			"approve %s: use juno key %s with --by", o.Action, o.Subject, ErrNotApproved, what, verb)
+			"approve %s: use juno key %s with --by", o.Action, o.Subject, ErrNotApproved, what,
+			verb)
 	}
 	return nil
 }

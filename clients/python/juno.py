@@ -395,11 +395,14 @@ def read_membership(r: Reader) -> Thing:
 def read_genesis(r: Reader) -> Thing:
     """What a ledger begins with. Its hash is the name of the ledger."""
     g = Thing(version=r.version(1, 2))
-    r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
+    _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
-    if g.version == 2:
-        want(r.number(1) in (1, 2), "contracts of a version that this program does not know")
+    contracts = r.number(1) if g.version == 2 else None
+    want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
+    g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
+    g.protected = g.upgraded and nonce[12:20] == b"/protect"
+    want(not g.protected or g.membership.threshold, "client protection without administrators")
     g.ledger = sha256(b"juno1/genesis", r.data)
     want(g.membership.epoch == 0, "a genesis of a later epoch")
     want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
@@ -489,14 +492,19 @@ def read_batch_head(r: Reader) -> Thing:
 
 
 def read_key_change(r: Reader) -> Thing:
-    """A client's key is registered (1), rotated (2) or revoked (3)."""
-    r.version(1)
+    """A client's key is registered (1), rotated (2), revoked (3) or replaced (4)."""
+    version = r.version(1, 2)
     o = Thing(kind=KEY_CHANGE, action=r.number(1), key=r.fixed(8), request=r.uvarint())
-    o.client, o.role, o.new, o.ends = r.name(), r.number(1), r.fixed(32), r.fixed(8)
+    o.version, start = version, r.at
+    o.client, o.role, o.new = r.name(), r.number(1), r.fixed(32)
+    o.requested, o.ends = b"juno1/request" + r.since(start) + b"\0", r.fixed(8)
+    o.approved = b"juno1/key-approval" + bytes([o.action]) + r.since(start)
     o.unsigned, o.possessed = r.since(0), r.fixed(64)
+    o.approvals = read_approvals(r, 100) if version == 2 else []
     o.body = r.since(0)
     o.signature = r.fixed(64)
-    want(o.action in (1, 2, 3) and o.role in (1, 2) and o.request, "no change of a client's key")
+    actions = (1, 2, 3) if version == 1 else (1, 3, 4)
+    want(o.action in actions and o.role in (1, 2) and o.request, "no change of a client's key")
     want(any(o.new) == any(o.possessed) == (o.action != 3), "with or without a new key")
     want(any(o.ends) == (o.action != 1), "with or without a key that ends")
     return o

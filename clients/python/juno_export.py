@@ -91,13 +91,15 @@ def read_epoch_record(r):
 
 
 def read_mode_change(r):
-    upgrade = r.version(1, 2) == 2
+    version = r.version(1, 2, 3)
+    upgrade = version == 2
     if upgrade:  # it ends a halt as a resume does
         want(r.number(1) == 3, "an upgrade to a rules version that this program does not know")
         halted = 0
     else:
         halted = r.number(1, 1)
     change = Thing(upgrade=upgrade, halted=halted, nonce=r.uvarint())
+    change.protect = halted if version == 3 else None  # its flag is in that place
     r.text(1024)  # why
     change.body, change.approvals = r.since(0), juno.read_approvals(r, 100)
     return change
@@ -113,10 +115,13 @@ class Log:
         self.hashes, self.headers = [self.ledger], [None]  # by index
         self.waiting, self.signed = [], 0
         self.halted, self.nonce, self.batch, self.leaves = 0, 0, None, []
+        self.upgraded, self.protected, self.protect_nonce = genesis.upgraded, genesis.protected, 0
         self.highest, self.used = {}, {}  # the requests of each client
         self.keys = {}  # by id; a key that has ended stays
+        self.lines = {}  # by client: its keys since the last one that no rotation brought
         for client, role, key in genesis.clients:
             self.keys[key_id(key)] = Thing(client=client, role=role, key=key, valid=True)
+            self.lines[client] = [key_id(key)]
 
     def end(self, before, entry, certificate):
         """Proves the next epoch, or wants the end of an earlier one to be the proven one."""
@@ -189,6 +194,12 @@ class Log:
 
     def mode(self, e):
         change = whole(e.payload, read_mode_change)
+        if change.protect is not None:
+            want(self.upgraded, "client protection before rules version 3")
+            want(change.nonce > self.protect_nonce, "a change of protection that was there before")
+            juno.check_approvals(self.ledger, self.members, MODE, change)
+            self.protected, self.protect_nonce = change.protect, change.nonce
+            return
         want(change.nonce > self.nonce, "a halt or resume that was there before")
         approvers = self.members
         if change.upgrade and not approvers.threshold:  # without administrators, all voters approve
@@ -196,6 +207,7 @@ class Log:
             approvers = Thing(admins=voters, threshold=len(voters))
         juno.check_approvals(self.ledger, approvers, MODE, change)
         self.halted, self.nonce = change.halted, change.nonce
+        self.upgraded = self.upgraded or change.upgrade
 
     def signer(self, id):
         """Returns whose key it is, if it may sign now."""
@@ -238,26 +250,42 @@ class Log:
 
     def change_key(self, e):
         o = whole(e.payload, juno.read_key_change)
-        by, old = self.signer(o.key), self.keys.get(o.ends)
+        by, line = self.signer(o.key), self.lines.get(o.client, [])
         self.check(by, o)
+        want(o.version == 1 or self.upgraded, "a key change of version 2 before rules version 3")
+        old = self.keys[line[-1]] if line else None
         if o.action == 1:
-            known = any(key.valid and key.client == o.client for key in self.keys.values())
-            want(by.role == OPERATOR and not known, "a client that cannot be registered")
+            want(not old or (o.version == 1 and not old.valid), "a name that is taken")
         else:
-            valid = old and old.valid and old.client == o.client
-            want(valid, "a key that has ended, or is of somebody else")
-            own = by.client == o.client or by.role == OPERATOR
-            own = (by is old and by.role == o.role) if o.action == 2 else own
-            want(own, "a key that somebody else changed")
-            old.valid = False
+            named = o.ends in (line if o.version == 2 else line[-1:])
+            want(named and (old.valid or o.action == 4), "a key that has ended, or is another's")
+        self.check_authority(o, by, old)
         self.use(by.client, o.request)
+        if old:
+            old.valid = False
         if o.action != 3:
             check_key(o.new)
             want(key_id(o.new) not in self.keys, "a new key that is not new")
-            proof = (self.ledger, o.unsigned, o.possessed, "a new key")
-            check_signature(o.new, juno.POSSESSION, *proof)
+            proof = (self.ledger, o.unsigned) if o.version == 1 else (bytes(32), o.requested)
+            check_signature(o.new, juno.POSSESSION, *proof, o.possessed, "a new key")
             new = Thing(client=o.client, role=o.role, key=o.new, valid=True)
             self.keys[key_id(o.new)] = new
+            self.lines[o.client] = line if o.action == 2 else []
+            self.lines[o.client].append(key_id(o.new))
+
+    def check_authority(self, o, by, old):
+        """Wants the sender of a key change to be allowed it. old is the client's newest key."""
+        own = by.client == o.client
+        want(not (own and o.action == 4), "a key that its own client replaced")
+        if o.approvals:
+            approved = Thing(body=o.approved, approvals=o.approvals)
+            juno.check_approvals(self.ledger, self.members, o.kind, approved)
+        elif o.action == 2:
+            want(own and by.role == o.role, "a key that somebody else rotated")
+        elif not (own and o.action == 3):
+            want(by.role == OPERATOR, "a key that a client changed for another")
+            reserved = old.role == OPERATOR if o.action == 3 else old or o.role == OPERATOR
+            want(not (self.protected and reserved), "a key change that administrators must approve")
 
 
 def root_of(nodes):

@@ -85,6 +85,8 @@ declare function readGenesis(r: Reader): {
 		role: number;
 		key: string;
 	}[];
+	upgraded: boolean;
+	protects: boolean;
 };
 type Certificate = ReturnType<typeof readCertificate>;
 declare function readCertificate(r: Reader): {
@@ -157,6 +159,7 @@ declare function readChange(r: Reader): {
 declare function readModeChange(r: Reader): {
 	upgrade: boolean;
 	halted: boolean;
+	protects: boolean | undefined;
 	nonce: bigint;
 	body: Uint8Array;
 	approvals: {
@@ -194,6 +197,13 @@ type KeyChange = ReturnType<typeof readKeyChange>;
 declare function readKeyChange(r: Reader): {
 	body: Uint8Array;
 	signature: Uint8Array;
+	version: number;
+	requested: Uint8Array;
+	approved: Uint8Array;
+	approvals: {
+		id: string;
+		signature: Uint8Array;
+	}[];
 	action: number;
 	client: string;
 	role: number;

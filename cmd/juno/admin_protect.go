@@ -20,7 +20,7 @@ var protectVerb = cli.Verb{
   juno admin protect books on --with change --by ben
 
 With client protection an operator alone cannot debit another client's account, give a key to a
-name that has had one, add an operator, revoke another operator's key, or upgrade a contract.
+name that has had one, add an operator, revoke another operator's key, or upgrade a module.
 It needs rules version 3. A halt stays in force. The table settings shows it as protect_clients.
 `,
 	Setup: setupProtect,

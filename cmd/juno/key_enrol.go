@@ -30,7 +30,7 @@ Repeating the command is safe.
 
 var replaceVerb = cli.Verb{
 	Name: "replace", Args: "[DIR] FILE.pub", Summary: "replace a client's lost or stolen key",
-	Help: `  juno key replace books carol.key.pub --sign-only change --by ann     and on another machine:
+	Help: `  juno key replace books carol.key.pub --sign-only change --by ann     and then:
   juno key replace books carol.key.pub --with change --by ben --as alice
 
 The request comes from juno key generate, with the client's name and role. The old key ends, and

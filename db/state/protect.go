@@ -45,8 +45,8 @@ func (r *run) checkOwnerSigned(a *Account, name, deed string) error {
 	if ok, err := r.authorized(g); ok || err != nil {
 		return err
 	}
-	return refuseProtected(juno.CodeAuth, "to %s account %s, its owner must cosign; its guard is %s",
-		deed, name, g)
+	return refuseProtected(juno.CodeAuth, "to %s account %s, its owner must cosign; its guard "+
+		"is %s", deed, name, g)
 }
 
 // checkRedemption is for an AdjustAccount that takes money out of an account.
@@ -90,10 +90,10 @@ func (r *run) checkUpgrade(module, deployer string, signed bool) error {
 	switch on, err := r.protected(); {
 	case !on:
 		return err
-	case deployer == "" || deployer == deployedByOperator || slices.Contains(bundledModules, module):
+	case deployer == "", deployer == deployedByOperator, slices.Contains(bundledModules, module):
 		return refuseProtected(hopper.CodeGovern, "module %s cannot be upgraded, because an "+
-			"operator deployed it or its deployer is unknown; deploy the new version under another "+
-			"name", module)
+			"operator deployed it or its deployer is unknown; deploy the new version under "+
+			"another name", module)
 	case !signed:
 		return refuseProtected(hopper.CodeGovern, "%s deployed module %s, and must cosign its "+
 			"upgrade", deployer, module)
@@ -175,8 +175,8 @@ func (r *run) settleName(o *juno.KeyOp) (juno.Result, error) {
 	on, err := r.protected()
 	if on && len(o.Approvals()) == 0 {
 		return juno.Result{Status: juno.StatusOK, Value: "guards named this client before it was " +
-			"enrolled: it satisfies no client-guard until administrators approve a key for it with " +
-			"juno key replace"}, nil
+			"enrolled: it satisfies no client-guard until administrators approve a key for it " +
+			"with juno key replace"}, nil
 	}
 	r.fx.write(appendClaimKey(r.m.key[:0], claimClient, o.Subject), []byte(o.Subject),
 		[]byte(nameSettled))

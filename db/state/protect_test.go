@@ -11,7 +11,9 @@ import (
 var keyCarol, keyCarol2 = juno.NewPrivateKey(seed(61)), juno.NewPrivateKey(seed(62))
 
 // byRequest returns the change that enrols a key, in place of old if that is given.
-func byRequest(name string, role juno.Role, key juno.PrivateKey, old ...juno.PrivateKey) juno.KeyOp {
+func byRequest(
+	name string, role juno.Role, key juno.PrivateKey, old ...juno.PrivateKey,
+) juno.KeyOp {
 	r := juno.KeyRequest{Name: name, Role: role}
 	r.Sign(key)
 	if len(old) > 0 {
@@ -123,7 +125,8 @@ func TestOperatorAlone(t *testing.T) {
 		},
 	} {
 		c := chainOf(t, juno.RulesJournal, true)
-		c.both(juno.EntryKeyOp, c.sent(byRequest("olga", juno.RoleOperator, olga), keyBob, keyAdmin))
+		c.both(juno.EntryKeyOp, c.sent(byRequest("olga", juno.RoleOperator, olga), keyBob,
+			keyAdmin))
 		c.both(juno.EntryKeyOp, c.sent(byRequest("carol", juno.RoleClient, keyCarol2), keyOperator))
 		c.both(juno.EntryKeyOp, c.sent(revocation("bob", keyBob), keyOperator))
 		c.refuse(what, juno.EntryKeyOp, payload(c), juno.ErrNotApproved)
@@ -148,8 +151,10 @@ func TestApprovedKeyChanges(t *testing.T) {
 	c.refuse("approved elsewhere", juno.EntryKeyOp, c.sent(elsewhere, keyBob), juno.ErrNotApproved)
 	replace.Approve(keyAdmin, c.genesis.ID())
 	for what, change := range map[string]func(*juno.KeyOp){
-		"role":   func(o *juno.KeyOp) { o.Role = juno.RoleClient },
-		"key":    func(o *juno.KeyOp) { o.Public, o.Possessed = withheld.Public, withheld.Possessed },
+		"role": func(o *juno.KeyOp) { o.Role = juno.RoleClient },
+		"key": func(o *juno.KeyOp) {
+			o.Public, o.Possessed = withheld.Public, withheld.Possessed
+		},
 		"client": func(o *juno.KeyOp) { o.Subject, o.Ends = "alice", keyAlice.Public().ID() },
 	} {
 		changed := replace
@@ -171,8 +176,8 @@ func TestApprovedKeyChanges(t *testing.T) {
 	c.refuse("replayed", juno.EntryKeyOp, c.sent(replace, keyAlice), juno.ErrKeyNotValid)
 	c.refuse("withheld", juno.EntryKeyOp, c.sent(withheld, keyAlice, keyAdmin), juno.ErrKeyNotValid)
 	c.both(juno.EntryKeyOp, c.sent(revocation("ops", keyCarol), keyAlice, keyAdmin))
-	c.refuse("revoked twice", juno.EntryKeyOp, c.sent(revocation("ops", keyCarol), keyBob, keyAdmin),
-		juno.ErrKeyNotValid)
+	c.refuse("revoked twice", juno.EntryKeyOp,
+		c.sent(revocation("ops", keyCarol), keyBob, keyAdmin), juno.ErrKeyNotValid)
 }
 
 func TestProtectionChange(t *testing.T) {

@@ -167,8 +167,8 @@ func CheckRequest(r *juno.KeyRequest) error {
 		return err
 	}
 	if r.Role != juno.RoleClient && r.Role != juno.RoleOperator {
-		return fmt.Errorf("the request of %s is for the role %s, want client or operator: see juno "+
-			"%s", juno.Clean(r.Name), r.Role, r.Role)
+		return fmt.Errorf("the request of %s is for the role %s, want client or operator: see "+
+			"juno %s", juno.Clean(r.Name), r.Role, r.Role)
 	}
 	return datadir.CheckClientName(r.Name)
 }

@@ -16,7 +16,8 @@ import (
 
 // ruleForgeries returns the forgery that each rule stops.
 func ruleForgeries() []ruleForgery {
-	return slices.Concat(receiptForgeries, endForgeries, fileForgeries, witnessForgeries)
+	return slices.Concat(receiptForgeries, endForgeries, fileForgeries, keyForgeries,
+		witnessForgeries)
 }
 
 const (

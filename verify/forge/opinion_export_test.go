@@ -62,6 +62,9 @@ var oddRequests = []int64{1, 1, 1, 1, 2, 9, 4095, 4096, 5000, 0, -1, -2, -4094, 
 // oddExport is a log that clients and administrators sign and a quorum commits. Its last entry may
 // be one that must not stand there.
 func oddExport(f *forger) *pieces {
+	if f.chance(70) {
+		f.refound(f.chance(70))
+	}
 	w, config := f.w, f.configOf(0)
 	p := &pieces{w: w, kind: anExport, genesis: copyGenesis(w.genesis), version: 2}
 	p.start.Hash = w.cluster
@@ -99,7 +102,15 @@ func (f *forger) oddPayload(
 	client string, request juno.RequestID, config *juno.EpochConfig,
 ) (juno.EntryType, []byte) {
 	key := clientKey(client, f.rng.IntN(3))
-	switch f.rng.IntN(8) {
+	switch f.rng.IntN(13) {
+	case 8, 9, 10, 11:
+		return juno.EntryKeyOp, f.oddKeyOp(key, request)
+	case 12:
+		m := pick(f, juno.ModeChange{ProtectClients: new(f.chance(70))},
+			juno.ModeChange{Rules: juno.RulesJournal})
+		m.Nonce = f.rng.Uint64N(9)
+		f.approveFirst(f.chance(80), m.Approve)
+		return juno.EntryMode, m.Payload()
 	case 0, 1:
 		c := juno.Command{Request: request, Text: "a", Expires: juno.Index(f.rng.IntN(40))}
 		c.Sign(key, f.w.cluster)

@@ -117,6 +117,10 @@ class Log {
   private readonly requests = new Map<string, { highest: bigint; used: bigint[] }>();
   private members: formats.Membership;
   private mode = { halted: false, nonce: 0n };
+  private upgraded: boolean; // to rules version 3
+  private protection: { on: boolean; nonce: bigint };
+  // By client: its keys since the last one that no rotation brought.
+  private readonly lines = new Map<string, Hex[]>();
   private batch?: { head: formats.BatchHead; leaves: Hex[] };
 
   constructor(genesis: formats.Genesis) {
@@ -125,8 +129,11 @@ class Log {
     this.tip = this.proven = { index: 0n, hash: genesis.ledger };
     this.hashes = [genesis.ledger];
     this.members = genesis.membership;
+    this.upgraded = genesis.upgraded;
+    this.protection = { on: genesis.protects, nonce: 0n };
     for (const { name, role, key } of genesis.clients) {
       this.keys.set(keyID(key), { client: name, role, key });
+      this.lines.set(name, [keyID(key)]);
     }
   }
 
@@ -219,6 +226,13 @@ class Log {
       this.members = change.next;
     } else if (type === "mode") {
       const change = whole(e.payload, formats.readModeChange);
+      if (change.protects !== undefined) {
+        want(this.upgraded, "client protection before rules version 3");
+        want(change.nonce > this.protection.nonce, "a change of protection that was there before");
+        checkApprovals(this.ledger, this.members, MODE, change.body, change.approvals);
+        this.protection = { on: change.protects, nonce: change.nonce };
+        return;
+      }
       want(change.nonce > this.mode.nonce, "a halt or resume that was there before");
       let approvers = this.members;
       if (change.upgrade && !approvers.threshold) {
@@ -228,6 +242,7 @@ class Log {
       }
       checkApprovals(this.ledger, approvers, MODE, change.body, change.approvals);
       this.mode = change;
+      this.upgraded ||= change.upgrade;
     } else {
       want(e.payload.length === (type === "noop" ? 0 : 32), `${type} with another payload`);
     }
@@ -277,24 +292,43 @@ class Log {
     const o = whole(e.payload, formats.readKeyChange);
     const by = this.signer(o.key, e);
     this.check(by, o);
-    const old = this.keys.get(o.ends);
-    const valid = (key?: ClientKey) => key?.client === o.client && key.until === undefined;
-    const operator = by.role === OPERATOR;
+    want(o.version === 1 || this.upgraded, "a key change of version 2 before rules version 3");
+    const line = this.lines.get(o.client) ?? [];
+    const old = this.keys.get(line.at(-1) ?? "");
+    const valid = old && old.until === undefined;
     if (o.action === 1) {
-      want(operator && ![...this.keys.values()].some(valid), "a client that cannot be registered");
+      want(!old || (o.version === 1 && !valid), "a name that is taken");
     } else {
-      want(old && valid(old), "a key that has ended, or is of somebody else");
-      const own = o.action === 2 ? by === old && by.role === o.role : by.client === o.client;
-      want(own || (operator && o.action === 3), "a key that somebody else changed");
-      old.until = e.index;
+      const named = o.version === 2 ? line.includes(o.ends) : line.at(-1) === o.ends;
+      want(named && (valid || o.action === 4), "a key that has ended, or is another's");
     }
+    this.checkAuthority(o, by, old);
     this.use(by.client, o.request);
+    if (valid) old.until = e.index;
     if (o.action === 3) return;
     const id = keyID(o.fresh);
     checkKey(o.fresh);
     want(!this.keys.has(id), "a new key that is not new");
-    checkSignature(o.fresh, POSSESSION, this.ledger, o.unsigned, o.possessed, "a new key");
+    const [of, body] = o.version === 1 ? [this.ledger, o.unsigned] : ["00".repeat(32), o.requested];
+    checkSignature(o.fresh, POSSESSION, of, body, o.possessed, "a new key");
     this.keys.set(id, { client: o.client, role: o.role, key: o.fresh });
+    if (o.action === 2) line.push(id);
+    else this.lines.set(o.client, [id]);
+  }
+
+  /** Wants the sender of a key change to be allowed it. old is the client's newest key. */
+  private checkAuthority(o: formats.KeyChange, by: ClientKey, old?: ClientKey): void {
+    const own = by.client === o.client;
+    want(!(own && o.action === 4), "a key that its own client replaced");
+    if (o.approvals.length) {
+      checkApprovals(this.ledger, this.members, o.kind, o.approved, o.approvals);
+    } else if (o.action === 2) {
+      want(own && by.role === o.role, "a key that somebody else rotated");
+    } else if (!(own && o.action === 3)) {
+      want(by.role === OPERATOR, "a key that a client changed for another");
+      const reserved = o.action === 3 ? old?.role === OPERATOR : old || o.role === OPERATOR;
+      want(!(this.protection.on && reserved), "a key change that administrators must approve");
+    }
   }
 }
 

@@ -2,7 +2,7 @@
 // What is signed or hashed is kept as the bytes that were read: there is only one way to write a
 // thing, so nothing is written again.
 
-import { ascend, fixed, hash, join, Reader, TIME_MAX, U64, unhex, want } from "./bytes.ts";
+import { ascend, fixed, hash, join, Reader, TIME_MAX, U64, unhex, utf8, want } from "./bytes.ts";
 import type { Hex } from "./bytes.ts";
 import { BATCH, checkKey, COMMAND, KEY_CHANGE, keyID, NO_KEY } from "./signatures.ts";
 
@@ -77,18 +77,22 @@ export type Genesis = ReturnType<typeof readGenesis>;
 export function readGenesis(r: Reader) {
   const version = r.byte(1, 2);
   r.u64(TIME_MAX); // created
-  r.bytes(32); // nonce
+  const nonce = r.bytes(32);
   const open = r.byte(0, 1) === 1;
   const membership = readMembership(r);
   const client = (r: Reader) => ({ name: r.name(), role: r.byte(1, 2), key: r.hex(32) });
   const clients = r.list(10000, client);
-  if (version === 2) r.byte(1, 2); // of contracts
+  const contracts = version === 2 ? r.byte(1, 2) : 0;
+  const tag = (from: number, to: number) => String.fromCharCode(...nonce.subarray(from, to));
+  const upgraded = contracts === 2 && tag(0, 11) === "juno1/rules" && nonce[11]! >= 3;
+  const protects = upgraded && tag(12, 20) === "/protect";
+  want(!protects || membership.threshold, "client protection without administrators");
   want(membership.epoch === 0, "a genesis of a later epoch");
   want(new Set(clients.map((c) => c.name)).size === clients.length, "a client twice");
   const ids = new Set(clients.map((c) => keyID(c.key)));
   want(ids.size === clients.length && !ids.has(NO_KEY), "a client's key that is there twice");
   for (const key of [...membership.keys.values(), ...clients.map((c) => c.key)]) checkKey(key);
-  return { ledger: hash("juno1/genesis", r.data), open, membership, clients };
+  return { ledger: hash("juno1/genesis", r.data), open, membership, clients, upgraded, protects };
 }
 
 /** What a node says of its log, signed. Only what it has prepared matters here. */
@@ -140,12 +144,15 @@ export function readChange(r: Reader) {
   return { previous, next, body, possessed: readApprovals(r), approvals: readApprovals(r) };
 }
 
-/** Reads what halts the ledger, lets it go on, or upgrades its rules, which ends a halt too. */
+/** Reads what halts the ledger, lets it go on, upgrades its rules, which ends a halt too, or sets
+ * client protection. */
 export function readModeChange(r: Reader) {
-  const upgrade = r.byte(1, 2) === 2;
-  const [halted, nonce] = [(upgrade ? r.byte(3) : r.byte(0, 1)) === 1, r.uvarint()];
+  const version = r.byte(1, 2, 3);
+  const upgrade = version === 2;
+  const [flag, nonce] = [(upgrade ? r.byte(3) : r.byte(0, 1)) === 1, r.uvarint()];
+  const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why
-  return { upgrade, halted, nonce, body: r.since(0), approvals: readApprovals(r, 100) };
+  return { upgrade, halted, protects, nonce, body: r.since(0), approvals: readApprovals(r, 100) };
 }
 
 export type Command = ReturnType<typeof readCommand>;
@@ -178,22 +185,28 @@ export function readBatchHead(r: Reader) {
   return { kind: BATCH, key, first, count, root, body, signature: r.bytes(64) };
 }
 
-/** A client's key is registered (1), rotated (2) or revoked (3). */
+/** A client's key is registered (1), rotated (2), revoked (3) or replaced (4). */
 export type KeyChange = ReturnType<typeof readKeyChange>;
 
 export function readKeyChange(r: Reader) {
-  r.byte(1);
-  const [action, key, request] = [r.byte(1, 2, 3), r.hex(8), r.uvarint()];
-  const [client, role, fresh, ends] = [r.name(), r.byte(1, 2), r.hex(32), r.hex(8)];
+  const version = r.byte(1, 2);
+  const [action, key, request] = [r.byte(1, 3, version === 1 ? 2 : 4), r.hex(8), r.uvarint()];
+  const start = r.at;
+  const [client, role, fresh] = [r.name(), r.byte(1, 2), r.hex(32)];
+  const requested = join(utf8("juno1/request"), r.since(start), fixed(0, 1));
+  const ends = r.hex(8);
+  const approved = join(utf8("juno1/key-approval"), fixed(action, 1), r.since(start));
   const unsigned = r.since(0);
   const possessed = r.bytes(64);
+  const approvals = version === 2 ? readApprovals(r, 100) : [];
   want(request, "request 0");
   want(/[^0]/.test(fresh) === (action !== 3), "with or without a new key");
   want(possessed.some(Boolean) === (action !== 3), "with or without a proof of possession");
   want((ends !== NO_KEY) === (action !== 1), "with or without a key that ends");
   const body = r.since(0);
   const change = { action, client, role, fresh, ends, unsigned, possessed };
-  return { kind: KEY_CHANGE, key, request, ...change, body, signature: r.bytes(64) };
+  const second = { version, requested, approved, approvals };
+  return { kind: KEY_CHANGE, key, request, ...change, ...second, body, signature: r.bytes(64) };
 }
 
 /** What a command gave. The message is for people, and nodes need not agree on it. */
