@@ -64,7 +64,8 @@ func TestEditedFiles(t *testing.T) {
 	crlf := strings.ReplaceAll(string(key), "\n", "\r\n")
 	for i, text := range []string{crlf, wide(crlf), "\ufeff" + strings.TrimSpace(string(key))} {
 		write("keys/alice.key", text)
-		if k, err := d.ClientKey("alice"); err != nil || !strings.Contains(crlf, k.Public().String()) {
+		k, err := d.ClientKey("alice")
+		if err != nil || !strings.Contains(crlf, k.Public().String()) {
 			t.Errorf("key in form %d: %v", i, err)
 		}
 	}

@@ -41,9 +41,9 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 		return nil, fmt.Errorf("listen on %s: %w", cfg.Listen, err)
 	}
 	return &Listener{
-		Gate: newGate(b), cfg: cfg,
+		Gate: newGate(b), cfg: cfg, uses: make(keyUses),
 		allowlist: allowlist{identify: identify, cluster: cfg.Cluster, node: cfg.Key.Public()},
-		peers:     make(map[juno.NodeID]*peer), sessions: make(map[*Session]bool), uses: make(keyUses),
+		peers:     make(map[juno.NodeID]*peer), sessions: make(map[*Session]bool),
 	}, nil
 }
 

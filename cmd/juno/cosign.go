@@ -76,7 +76,9 @@ func (t *terms) save(c cli.Console, payload []byte, missing []string) error {
 
 // begin finds out who signs, where that matters, and goes on with the command in a file, if there
 // is one. It returns true if nothing is left to do.
-func (t *terms) begin(c cli.Console, path, name string, texts *texts) (done bool, err error) {
+func (t *terms) begin(
+	ctx context.Context, c cli.Console, path, name string, texts *texts,
+) (done bool, err error) {
 	if t.Gas > cost.ProgramMax { // no error: released versions accept it
 		fmt.Fprintf(c.Err, "warning: --gas %d is above the maximum; the limit is %d\n", t.Gas,
 			cost.ProgramMax)
@@ -91,12 +93,12 @@ func (t *terms) begin(c cli.Console, path, name string, texts *texts) (done bool
 	if err != nil || t.with == "" {
 		return false, err
 	}
-	return t.resume(c, texts)
+	return t.resume(ctx, c, texts)
 }
 
 // resume goes on with the command in a file. If it is the sender's and complete, it is submitted
 // next, and done is false.
-func (t *terms) resume(c cli.Console, texts *texts) (done bool, err error) {
+func (t *terms) resume(ctx context.Context, c cli.Console, texts *texts) (done bool, err error) {
 	payload, err := readChange(t.with)
 	if err != nil {
 		return false, err
@@ -105,7 +107,7 @@ func (t *terms) resume(c cli.Console, texts *texts) (done bool, err error) {
 	if err != nil {
 		return false, fmt.Errorf("%s: %w", t.with, err)
 	}
-	complete, missing, err := t.Resume(t.with, &command, *texts)
+	complete, missing, err := t.Resume(ctx, t.with, &command, *texts)
 	if err != nil {
 		return false, err
 	}

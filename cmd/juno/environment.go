@@ -10,6 +10,7 @@ import (
 
 	"juno/datadir"
 	"juno/internal/cli"
+	"juno/internal/keyfile"
 )
 
 // injectedVariable matches what Kubernetes and Docker links define for a service whose name begins
@@ -32,7 +33,8 @@ func checkingEnvironment(action cli.Action) cli.Action {
 // unknownVariables returns the names in an environment that look like settings and are none.
 func unknownVariables(environment []string) (unknown []string) {
 	// The systemd units expand JUNO_ARGS.
-	known := append(datadir.SettingVariables(), cli.ProfileVariable, "JUNO_ARGS")
+	known := append(datadir.SettingVariables(), cli.ProfileVariable, "JUNO_ARGS",
+		keyfile.PassphraseVariable, keyfile.NewPassphraseVariable)
 	for _, pair := range environment {
 		name, _, _ := strings.Cut(pair, "=")
 		if strings.HasPrefix(strings.ToUpper(name), "JUNO_") && !slices.Contains(known, name) &&

@@ -122,7 +122,7 @@ func (r *repl) submit(ctx context.Context, c *script.Command) (err error) {
 	}
 	text := texts{c.Text}
 	t := &terms{others: strings.Join(others, ",")}
-	if _, err := t.begin(r.console, r.path, d.Identity().Client, &text); err != nil {
+	if _, err := t.begin(ctx, r.console, r.path, d.Identity().Client, &text); err != nil {
 		return err
 	}
 	d.Cosign = &t.Sender

@@ -26,7 +26,7 @@ A new key is saved to disk before it is submitted. If the outcome is unknown (ex
 keys are kept; repeat the command to resolve and complete the change.
 `,
 	Verbs: []cli.Verb{
-		keyGenerateVerb, keyFingerprintVerb,
+		keyGenerateVerb, keyFingerprintVerb, keyEncryptVerb, keyDecryptVerb,
 		{
 			Name: "show", Args: "[DIR]", Summary: "list the clients' keys in a directory",
 			Help: "  juno key show books\n", Setup: setupKey("show", ""),
@@ -44,6 +44,9 @@ keys are kept; repeat the command to resolve and complete the change.
 			Name: "rotate", Args: "[DIR]", Summary: "replace a client's key",
 			Help: `  juno key rotate books --as carol
   juno key rotate --connect books --as carol
+  juno key rotate books --as carol --to new.key
+
+A fresh key is protected like the old one. A key in an SSH agent needs --to; see docs/KEYS.md.
 `,
 			Setup: setupKey("rotate", ""),
 		},
@@ -69,6 +72,11 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 		far := set.String("connect", "",
 			"change the keys of the cluster of this client `directory`")
 		operator := new(bool)
+		var to *string // an empty value, from an unset variable, must not give a fresh key
+		if action == "rotate" {
+			set.Func("to", "use the key in this key `file` instead of a fresh one",
+				func(s string) error { to = &s; return nil })
+		}
 		if action == "new" {
 			operator = set.Bool("operator", false, "make the client an operator, who may issue "+
 				"money")
@@ -90,6 +98,9 @@ func setupKey(action, word string) func(*flag.FlagSet) cli.Action {
 					if action == "new" {
 						return k.Register(ctx, word, role)
 					}
+					if to != nil {
+						return k.RotateTo(ctx, *to)
+					}
 					return k.Rotate(ctx)
 				})
 		}
@@ -107,11 +118,11 @@ func showKeys(c cli.Console, path string) error {
 		return err
 	}
 	for _, n := range names {
-		k, err := dir.ClientKey(n)
+		k, err := dir.ClientPublic(n)
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(c.Out, "%-20s %s  %s\n", n, k.Public().ID(), k.Public())
+		fmt.Fprintf(c.Out, "%-20s %s  %s\n", n, k.ID(), k)
 	}
 	return nil
 }
@@ -120,6 +131,7 @@ func showKeys(c cli.Console, path string) error {
 type keyClient interface {
 	Register(ctx context.Context, name string, role juno.Role) (juno.Outcome, error)
 	Rotate(ctx context.Context) (juno.Outcome, error)
+	RotateTo(ctx context.Context, file string) (juno.Outcome, error)
 	Revoke(ctx context.Context, id juno.KeyID) (juno.Outcome, error)
 	SendKeyOp(ctx context.Context, op juno.KeyOp) (juno.Outcome, error)
 }

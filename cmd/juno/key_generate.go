@@ -8,16 +8,20 @@ import (
 	"juno"
 	"juno/internal/cli"
 	"juno/internal/enrol"
+	"juno/internal/keyfile"
+	"juno/vfs"
 )
 
 var keyGenerateVerb = cli.Verb{
 	Name: "generate", Args: "FILE", Summary: "generate a key, and a public request to enrol it",
 	Help: `  juno key generate ann.admin --name ann --role admin
   juno key generate ann.node --name ann --role node --address 10.0.0.1:7101
+  juno key generate ann.key --name ann --role client --encrypt
+  juno key generate ann.key --name ann --role client --agent ~/.ssh/id_ed25519.pub
 
 FILE is the private key, and stays with its owner. FILE.pub holds no secret: send it to whoever runs
 juno init --member, or enrols the key later. Neither file is ever overwritten. See
-docs/CONSORTIUM.md.
+docs/CONSORTIUM.md, and docs/KEYS.md for passphrases and agents.
 `,
 	Setup: setupKeyGenerate,
 }
@@ -27,6 +31,10 @@ func setupKeyGenerate(set *flag.FlagSet) cli.Action {
 	set.StringVar(&r.Name, "name", "", "the owner's `name` in the ledger")
 	role := set.String("role", "", "the key's `role`: node, admin, operator or client")
 	set.StringVar(&r.Address, "address", "", "`host:port` at which the others reach a node")
+	encrypt := set.Bool("encrypt", false, "encrypt the key with a passphrase")
+	var agent *string // an empty value, from an unset variable, must not give a plain key
+	set.Func("agent", "use a `key` of the SSH agent: its public key file, or its SHA256: "+
+		"fingerprint", func(s string) error { agent = &s; return nil })
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if r.Name == "" || *role == "" {
 			return cli.Usagef("want --name and --role")
@@ -37,7 +45,21 @@ func setupKeyGenerate(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return cli.Usagef("%v", err)
 		}
-		if err := enrol.Generate(ctx, words[0], r, enrol.PlainKey); err != nil {
+		create := func(path string) (*keyfile.File, error) {
+			return keyfile.Generate(path, *encrypt)
+		}
+		switch {
+		case agent == nil:
+		case *encrypt || *agent == "":
+			return cli.Usagef("--agent wants a key, and cannot be combined with --encrypt")
+		case r.Role == juno.RoleNode:
+			return cli.Usagef("%v", keyfile.ErrNodeAgent)
+		default:
+			create = func(path string) (*keyfile.File, error) {
+				return keyfile.ForAgent(vfs.OS{}, path, *agent)
+			}
+		}
+		if err := enrol.Generate(ctx, words[0], r, create); err != nil {
 			return err
 		}
 		printRequest(c, r)

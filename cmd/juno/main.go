@@ -10,6 +10,7 @@ import (
 	"syscall"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/bench"
 	"juno/internal/cli"
 	"juno/internal/demo"
@@ -55,6 +56,7 @@ func program() *cli.Program {
 func main() {
 	version += libzmq.VersionSuffix()
 	limitGarbage()
+	datadir.SetPassphrasePrompt(askPassphrase)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	c := cli.Console{In: os.Stdin, Out: os.Stdout, Err: os.Stderr}

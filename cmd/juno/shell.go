@@ -93,7 +93,7 @@ func setupShell(set *flag.FlagSet) cli.Action {
 		if !known {
 			return cli.Usagef("--read %q: want quorum, ordered or local", s.read)
 		}
-		if done, err := s.terms.begin(c, path, s.name, &s.texts); done || err != nil {
+		if done, err := s.terms.begin(ctx, c, path, s.name, &s.texts); done || err != nil {
 			return err
 		}
 		s.options.Commands, s.options.Args = s.texts, s.args

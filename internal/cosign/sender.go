@@ -1,6 +1,7 @@
 package cosign
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/signing"
 )
 
 // Sender signs commands that have cosigners or a gas limit.
@@ -64,7 +66,13 @@ func (s *Sender) Submit(
 					strings.Join(missing, ", "))
 			}
 			if err == nil {
-				payload, err = s.finish(c)
+				payload, err = s.finish(ctx, c)
+			}
+			if i > 0 && errors.Is(err, juno.ErrSigner) { // those before it have their outcomes
+				for ; i < len(texts); i++ {
+					outcomes[i].Err = fmt.Errorf("not sent: %w", err)
+				}
+				break
 			}
 			if err != nil {
 				return nil, err
@@ -83,7 +91,7 @@ func (s *Sender) Submit(
 }
 
 // finish signs a command that its sender has begun and all others have signed.
-func (s *Sender) finish(c *juno.Command) (payload []byte, err error) {
+func (s *Sender) finish(ctx context.Context, c *juno.Command) (payload []byte, err error) {
 	key, err := s.Dir.ClientKey(s.Name)
 	if err != nil {
 		return nil, err
@@ -93,7 +101,9 @@ func (s *Sender) finish(c *juno.Command) (payload []byte, err error) {
 		return nil, fmt.Errorf("this is not the command that %s has begun: %w", s.Name,
 			juno.ErrBadSignature)
 	}
-	c.Sign(key, cluster)
+	if err := signing.Do(ctx, key, func(k juno.PrivateKey) { c.Sign(k, cluster) }); err != nil {
+		return nil, err
+	}
 	return c.Payload(), nil
 }
 
@@ -140,12 +150,24 @@ func (s *Sender) Begin(
 		return nil, nil, err
 	}
 	for _, k := range here {
-		if err := c.Cosign(k, s.Dir.Genesis.ID()); err != nil {
+		if err := s.cosign(ctx, c, k); err != nil {
 			return nil, nil, err
 		}
 	}
-	c.Begin(key, s.Dir.Genesis.ID())
+	err = signing.Do(ctx, key, func(k juno.PrivateKey) { c.Begin(k, s.Dir.Genesis.ID()) })
+	if err != nil {
+		return nil, nil, err
+	}
 	return c, missing, nil
+}
+
+// cosign adds a cosigner's signature.
+func (s *Sender) cosign(ctx context.Context, c *juno.Command, key juno.PrivateKey) error {
+	var unnamed error
+	err := signing.Do(ctx, key, func(k juno.PrivateKey) {
+		unnamed = c.Cosign(k, s.Dir.Genesis.ID())
+	})
+	return cmp.Or(err, unnamed)
 }
 
 // keyOf returns the key of a client as the ledger knows it.
@@ -172,23 +194,23 @@ func keyOf(ctx context.Context, l Ledger, name string) (id juno.KeyID, err error
 // Resume continues a command that was read from a file, and returns the keys that have yet to sign.
 // A cosigner adds its signature to c, but only if it has stated the text that it agreed to. If c is
 // the sender's own, it must be fully cosigned; complete is then true, and Submit sends it.
-func (s *Sender) Resume(file string, c *juno.Command, agreed []string) (
+func (s *Sender) Resume(ctx context.Context, file string, c *juno.Command, agreed []string) (
 	complete bool, missing []string, err error,
 ) {
 	if len(agreed) > 1 || len(agreed) == 1 && agreed[0] != c.Text {
 		return false, nil, fmt.Errorf("%s holds another command than that of -c: %s", file,
 			juno.Clean(c.Text))
 	}
-	key, err := s.Dir.ClientKey(s.Name)
+	public, err := s.Dir.ClientPublic(s.Name)
 	if err != nil {
 		return false, nil, err
 	}
-	if c.Key == key.Public().ID() {
+	if c.Key == public.ID() {
 		if missing := unsigned(c); len(missing) > 0 {
 			return false, nil, fmt.Errorf("%s: not signed yet by %s", file,
 				strings.Join(missing, ", "))
 		}
-		if s.signed, err = s.finish(c); err != nil {
+		if s.signed, err = s.finish(ctx, c); err != nil {
 			return false, nil, fmt.Errorf("%s: %w", file, err)
 		}
 		return true, nil, nil
@@ -197,7 +219,11 @@ func (s *Sender) Resume(file string, c *juno.Command, agreed []string) (
 		return false, nil, fmt.Errorf("%s holds, from key %s: %s\nto sign it, give the same "+
 			"text with -c", file, c.Key, juno.Clean(c.Text))
 	}
-	if err := c.Cosign(key, s.Dir.Genesis.ID()); err != nil {
+	key, err := s.Dir.ClientKey(s.Name)
+	if err == nil {
+		err = s.cosign(ctx, c, key)
+	}
+	if err != nil {
 		return false, nil, fmt.Errorf("%s: %w", file, err)
 	}
 	return false, unsigned(c), nil

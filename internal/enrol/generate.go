@@ -2,7 +2,6 @@ package enrol
 
 import (
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -14,19 +13,6 @@ import (
 	"juno/internal/signing"
 	"juno/vfs"
 )
-
-// A KeyWriter writes a key file to path, and returns its key.
-type KeyWriter func(path string) (juno.PrivateKey, error)
-
-// PlainKey is the KeyWriter of a new, unencrypted key.
-func PlainKey(path string) (juno.PrivateKey, error) {
-	var seed [juno.SeedBytes]byte
-	if _, err := rand.Read(seed[:]); err != nil {
-		return juno.PrivateKey{}, err
-	}
-	key := juno.NewPrivateKey(seed)
-	return key, keyfile.Write(vfs.OS{}, path, key)
-}
 
 // CheckFields reports what is wrong with the name, role and address of a request.
 func CheckFields(r *juno.KeyRequest) error {
@@ -43,9 +29,12 @@ func CheckFields(r *juno.KeyRequest) error {
 	return checkName(r.Name)
 }
 
-// Generate writes a key to path and signs the request, which it writes to path.pub. It overwrites
-// neither file, and leaves neither after an error.
-func Generate(ctx context.Context, path string, r *juno.KeyRequest, write KeyWriter) (err error) {
+// Generate writes the key file that create returns to path and signs the request, which it writes
+// to path.pub. It overwrites neither file, and leaves neither after an error.
+func Generate(
+	ctx context.Context, path string, r *juno.KeyRequest,
+	create func(path string) (*keyfile.File, error),
+) (err error) {
 	if strings.HasSuffix(path, RequestSuffix) {
 		return fmt.Errorf("%s: the name of a private key must not end in %s", path, RequestSuffix)
 	}
@@ -62,9 +51,16 @@ func Generate(ctx context.Context, path string, r *juno.KeyRequest, write KeyWri
 			}
 		}()
 	}
-	key, err := write(path)
+	f, err := create(path)
+	if err != nil {
+		return err
+	}
+	key, err := f.Key()
 	if err == nil {
 		err = signing.Do(ctx, key, r.Sign)
+	}
+	if err == nil {
+		err = f.Save(vfs.OS{}, path)
 	}
 	if err != nil {
 		return err

@@ -104,8 +104,8 @@ func findInAgent(fingerprint string) (ssh.PublicKey, error) {
 	case err != nil:
 		return nil, err
 	case len(keys) == 0: // a locked agent answers as an empty one does
-		return nil, fmt.Errorf("the SSH agent is locked or has no keys: unlock it with ssh-add -X, "+
-			"or load key %s with ssh-add", juno.Clean(fingerprint))
+		return nil, fmt.Errorf("the SSH agent is locked or has no keys: unlock it with "+
+			"ssh-add -X, or load key %s with ssh-add", juno.Clean(fingerprint))
 	case i < 0:
 		return nil, fmt.Errorf("the SSH agent does not have key %s: load it with ssh-add",
 			juno.Clean(fingerprint))

@@ -7,9 +7,12 @@
 package keyfile
 
 import (
+	"bytes"
+	"cmp"
 	"crypto/rand"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"juno"
@@ -143,6 +146,29 @@ func (f *File) Decrypt() (*File, error) {
 		return nil, err
 	}
 	return newPlain(f.Path, key)
+}
+
+// Convert replaces a key file atomically by what convert makes of it.
+func Convert(fsys vfs.FS, path string, convert func(*File) (*File, error)) error {
+	before, err := Load(fsys, path)
+	if err != nil {
+		return err
+	}
+	after, err := convert(before)
+	if err != nil {
+		return err
+	}
+	ext := filepath.Ext(path)
+	next, err := Load(fsys, strings.TrimSuffix(path, ext)+NextSuffix+ext)
+	if err == nil && next.Form == Plain && after.Form != Plain {
+		return fmt.Errorf("%s is about to be replaced by %s, which is not encrypted: encrypt that "+
+			"file first", path, next.Path)
+	}
+	// A person may take minutes over a passphrase, and the key may be rotated meanwhile.
+	if now, err := Load(fsys, path); err != nil || !bytes.Equal(now.data, before.data) {
+		return cmp.Or(err, fmt.Errorf("%s has changed meanwhile: try again", path))
+	}
+	return after.Save(fsys, path)
 }
 
 // ownKey returns a key whose secret is in the file.

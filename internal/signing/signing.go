@@ -1,5 +1,9 @@
 // Package signing is how the program signs with the key of a client or an administrator, whose
 // external signer may fail or never answer.
+//
+// The signing methods of package juno return no error. Call them inside [Do], and send or write
+// nothing that they have signed if it fails. A key with a seed costs nothing here and never fails.
+// A signer that does not answer keeps its goroutine until it does.
 package signing
 
 import (
