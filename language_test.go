@@ -24,6 +24,7 @@ func plainLanguages(text string) (detected, signed Language) {
 	}
 	switch {
 	case begins(Blanks+`"{`, "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota",
+		"SetScope",
 		"Group") && (!marked || marksAreText(trimmed, false)):
 		return detected, LanguageJournal
 	case marked && (trimmed[0] == '(' || trimmed[0] == ';') && marksAreText(trimmed, true):
@@ -37,7 +38,7 @@ func TestLanguagesOfRandomTexts(t *testing.T) {
 	pieces := append([]string{
 		" ", "\t", "\r", "\n", "\v", "\u00a0", `"`, "{", "(", ")", ";", "#", "s", "\\", "O", "\xff",
 		CodeMark, VerbTransfer, "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota",
-		"Group",
+		"SetScope", "Group",
 	}, adminVerbs...)
 	rng := rand.New(rand.NewPCG(1, 2))
 	for range 100_000 {

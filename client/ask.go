@@ -7,6 +7,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/scope"
+	"juno/internal/typed"
 )
 
 // ask sends a request to one node and waits for its one answer.
@@ -62,6 +64,9 @@ func askAny[T rpc.Response](ctx context.Context, c *Client, r rpc.Request) (answ
 // Accounts returns at most limit names of accounts that begin with prefix, in byte order, as one
 // node says: it is for completion.
 func (c *Client) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	if scope.From(ctx).Limited() {
+		return typed.Accounts(ctx, c.queryTyped, prefix, min(max(0, limit), rpc.NamesMax))
+	}
 	r := &rpc.Complete{Prefix: prefix, Limit: min(max(0, limit), rpc.NamesMax)}
 	names, err := askAny[*rpc.Names](ctx, c, r)
 	if err != nil {
@@ -80,11 +85,14 @@ func (c *Client) reportOf(ctx context.Context, l *link) (*juno.NodeReport, error
 	if !ok {
 		return nil, fmt.Errorf("%s: answers with %T", l.node.ID, a)
 	}
-	return juno.ReadNodeReport(f.Facts), nil
+	return scope.From(ctx).Report(juno.ReadNodeReport(f.Facts)), nil
 }
 
 // Snapshots returns the snapshots that one node holds, oldest first.
 func (c *Client) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
+	if err := scope.Refuse(ctx, "snapshots"); err != nil {
+		return nil, err
+	}
 	l, err := askAny[*rpc.SnapshotList](ctx, c, &rpc.Snapshots{})
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/reading"
+	"juno/internal/scope"
 	"juno/verify"
 )
 
@@ -18,9 +19,11 @@ import (
 //
 // A result that cannot be proven is a *juno.QueryError: one that differs from node to node, needs
 // entries that the nodes do not hold, or exceeds q.RowsMax or the limits of a receipt.
+//
+// The receipt of a limited client has the setting scope, and is read like Ordered.
 func (c *Client) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	for try := 0; ; try++ {
-		r, err := c.queryReceipt(ctx, q)
+		r, err := c.limitedReceipt(ctx, q)
 		if !errors.Is(err, errEpochChanged) || try == receiptRetries {
 			return r, err
 		}
@@ -29,12 +32,14 @@ func (c *Client) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 
 var errEpochChanged = fmt.Errorf("%w: the membership changed during the query", ErrNoQuorum)
 
-func (c *Client) queryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
-	d, err := reading.NewDraft(q)
+func (c *Client) queryReceipt(
+	ctx context.Context, q juno.Query, limit scope.Scope, how Consistency,
+) (*juno.QueryReceipt, error) {
+	d, err := reading.NewDraft(q, limit)
 	if err != nil {
 		return nil, err
 	}
-	question, err := c.question(ctx, d.Query, Quorum)
+	question, err := c.question(ctx, d.Query, how)
 	if err != nil {
 		return nil, err
 	}
@@ -49,6 +54,9 @@ func (c *Client) queryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRec
 	d.Query.At = question.At
 	if err := d.Collect(rows); err != nil {
 		return nil, err
+	}
+	if rows.Head().Hash == (juno.Hash{}) {
+		return nil, errWithheld
 	}
 	epoch := readings[0].Term.Epoch()
 	other := func(by juno.Reading) bool { return by.Term.Epoch() != epoch }

@@ -10,6 +10,7 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/pending"
+	"juno/internal/scope"
 	"juno/internal/sql/settings"
 )
 
@@ -81,6 +82,7 @@ type Rows struct {
 	proof   Proof
 	own     bool // see Proof.Own
 	shift   int  // see settings.Fold
+	limited bool // the reader has a scope, and gets no chain hash
 
 	readings []juno.Reading // of proof.Nodes, if the rows are agreed on
 }
@@ -131,12 +133,14 @@ func (r *Rows) end(err error) {
 func (r *Rows) Err() error { return settings.Unshift(r.err, r.shift) }
 
 // Head implements juno.Rows.
-func (r *Rows) Head() juno.Head { return r.proof.Head }
+func (r *Rows) Head() juno.Head { return r.Proof().Head }
 
 // Proof returns what stands behind the rows.
 func (r *Rows) Proof() Proof {
 	p := r.proof
-	p.Own = r.own
+	if p.Own = r.own; r.limited {
+		p.Head.Hash = juno.Hash{}
+	}
 	return p
 }
 
@@ -153,7 +157,7 @@ func (r *Rows) Close() error {
 // What f+1 voters sign are the rows of this text with these arguments. A node that has not executed
 // entry q.At yet is waited for.
 func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
-	q, shift, err := settings.Fold(q)
+	q, shift, err := settings.Narrow(q, scope.From(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -161,7 +165,7 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 	if err != nil {
 		return nil, settings.Unshift(err, shift)
 	}
-	rows.shift = shift
+	rows.shift, rows.limited = shift, scope.From(ctx).Limited()
 	return rows, nil
 }
 

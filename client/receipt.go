@@ -22,6 +22,9 @@ const (
 // For a command it holds the result with the signed answers of f+1 voters. If fewer give theirs, it
 // holds no result, so that everything in it is proven.
 func (c *Client) Receipt(ctx context.Context, index juno.Index) ([]byte, error) {
+	if err := c.checkEntry(ctx, index); err != nil {
+		return nil, err
+	}
 	all := receipts{ledger: c.cfg.Cluster}
 	again, err := c.collectReceipts(ctx, &all, c.byLastHeard(), index)
 	for n := 0; n < receiptRetries && len(again) > 0 && all.lackAnswers(); n++ {

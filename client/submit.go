@@ -12,6 +12,7 @@ import (
 	"juno/cluster/rpc"
 	"juno/internal/calltag"
 	"juno/internal/cost"
+	"juno/internal/scope"
 	"juno/internal/signing"
 	"juno/internal/submit"
 )
@@ -347,6 +348,9 @@ func newUnit(u submit.Unit) *unit {
 // with ErrMissing says that a quorum does not have the request: it may still be on its way, unless
 // its number has left the window meanwhile.
 func (c *Client) Ask(ctx context.Context, requests ...juno.RequestID) ([]juno.Outcome, error) {
+	if s := scope.From(ctx); s.Limited() && !s.Owns(c.Name()) {
+		return nil, scope.Forbid("the requests of this client")
+	}
 	if len(requests) > rpc.AskRequestsMax {
 		return nil, fmt.Errorf("ask about %d requests, at most %d", len(requests),
 			rpc.AskRequestsMax)

@@ -2,6 +2,7 @@ package db
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -151,7 +152,7 @@ func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 		all := append(slices.Clip(*l.epochs.Load()), epoch{index + 1, c})
 		l.epochs.Store(&all)
 	case journal.BooksKind:
-		return l.noticeQuota(w.Key, w.After)
+		return cmp.Or(l.noticeQuota(w.Key, w.After), l.noticeScope(w.Key, w.After))
 	}
 	return nil
 }

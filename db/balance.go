@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/state"
+	"juno/internal/scope"
 )
 
 // Balance returns what an account held of a currency right after the entry at index, zero if it
@@ -14,6 +15,9 @@ import (
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {
+	if !scope.From(ctx).Covers(account) {
+		return juno.Amount{}, scope.Forbid("the balance of an account outside the scope")
+	}
 	if at < l.base || at > l.Applied() {
 		return juno.Amount{}, l.outside(at)
 	}

@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/history"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/internal/scope"
 )
 
 // Log is the committed log, as the ledger reads it. All methods may be called from many
@@ -112,6 +113,7 @@ type Ledger struct {
 	signers   atomic.Pointer[map[juno.KeyID]string] // key to client
 	epochs    atomic.Pointer[[]epoch]
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
+	scopes    sync.Map      // scope.Scope by the name of each client that is limited
 	annotated atomic.Uint64 // no later entry has anything for the indexes
 
 	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
@@ -203,6 +205,9 @@ func (l *Ledger) Projected(ctx context.Context) (juno.Pos, juno.Hash, error) {
 }
 
 func (l *Ledger) standing(ctx context.Context, upto juno.Index) (juno.Pos, juno.Hash, error) {
+	if err := scope.Refuse(ctx, "the state hash"); err != nil {
+		return juno.Pos{}, juno.Hash{}, err
+	}
 	point, err := l.projector.ask(ctx, request{upto: upto})
 	if err != nil {
 		return juno.Pos{}, juno.Hash{}, err
@@ -214,6 +219,9 @@ func (l *Ledger) standing(ctx context.Context, upto juno.Index) (juno.Pos, juno.
 // read it from now on. It is at the newest applied entry, or, if that is inside a client's batch,
 // at the end of the batch, for which it waits.
 func (l *Ledger) Checkpoint(ctx context.Context) (Point, error) {
+	if err := scope.Refuse(ctx, "a checkpoint"); err != nil {
+		return Point{}, err
+	}
 	return l.projector.ask(ctx, request{point: true, upto: l.Applied()})
 }
 

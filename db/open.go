@@ -239,6 +239,9 @@ func (l *Ledger) load(point *Point) error {
 	if err := l.loadQuotas(at); err != nil {
 		return err
 	}
+	if err := l.loadScopes(at); err != nil {
+		return err
+	}
 	if err := l.loadEpochs(at); err != nil {
 		return err
 	}

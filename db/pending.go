@@ -111,7 +111,7 @@ func (p *pendingSource) View(ctx context.Context, at juno.Index) (sql.View, erro
 	if err := budget.AccountOf(ctx).Take(int64(bytes)); err != nil {
 		return nil, err
 	}
-	return p.next.newView(ctx, at), nil
+	return p.next.viewFor(ctx, at), nil
 }
 
 // Contracts implements sql.Source, with the tables of the modules that the entry deploys.

@@ -81,7 +81,8 @@ func (l *Ledger) IndexAt(ctx context.Context, t juno.Millis) (juno.Index, error)
 	return index, err
 }
 
-// View opens the state right after an entry, and waits until it is projected.
+// View opens the state right after an entry, and waits until it is projected. It shows what the
+// reader of ctx may see.
 func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if at < l.base || at > l.Applied() {
 		return nil, l.outside(at)
@@ -89,7 +90,7 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err
 	}
-	return l.newView(ctx, at), nil
+	return l.viewFor(ctx, at), nil
 }
 
 func (l *Ledger) newView(ctx context.Context, at juno.Index) *view {

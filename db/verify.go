@@ -11,6 +11,7 @@ import (
 	"juno/db/audit"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/scope"
 	"juno/verify"
 )
 
@@ -54,6 +55,9 @@ func (l *Ledger) Verify(
 func (l *Ledger) Audit(
 	ctx context.Context, r sql.VerifyRequest, progress func(done, total juno.Index),
 ) ([]juno.Finding, error) {
+	if err := scope.Refuse(ctx, "verification"); err != nil {
+		return nil, err
+	}
 	if progress == nil {
 		progress = func(_, _ juno.Index) {}
 	}

@@ -86,7 +86,8 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 			return nil, damaged(v.l.store.dir, err)
 		}
 		var all []hopper.Change
-		if did != nil && e.command.Language != juno.LanguageJournal {
+		if did != nil && e.command.Language != juno.LanguageJournal &&
+			!slices.ContainsFunc(did.Diff, state.Concealed) {
 			all = did.Diff
 		} else if all, err = v.nativeDiff(e, did); err != nil {
 			return nil, err

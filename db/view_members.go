@@ -127,7 +127,12 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	e := epochs[len(epochs)-1]
 	c, since := e.config, e.from-1
 	number := func(n uint64) string { return strconv.FormatUint(n, 10) }
+	scopes, err := v.scopeSettings()
+	if err != nil {
+		return nil, err
+	}
 	rows, err := v.quotaSettings()
+	rows = append(rows, scopes...)
 	rows = append(rows, []sql.SettingRow{
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},
 		{Name: "checkpoint_every", Value: number(c.CheckpointEvery), SetIndex: since},

@@ -65,11 +65,11 @@ func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRo
 	return rows, err
 }
 
-// add appends the row of a posting, if the scan asks for it.
+// add appends the row of a posting, if the scan asks for it and its account is not masked.
 func (p *postings) add(
 	rows []sql.PostingRow, e *decoded, entry *journal.Entry, l *effects.Line,
 ) ([]sql.PostingRow, error) {
-	if p.scan.Account != "" && l.Account != p.scan.Account {
+	if l.Account == "" || p.scan.Account != "" && l.Account != p.scan.Account {
 		return rows, nil
 	}
 	var after juno.Amount

@@ -153,6 +153,9 @@ func (v *view) closedAt(at juno.Index) (through string, since juno.Index, err er
 	return day.String(), since, nil
 }
 
+// termsItem begins the item of the terms of an account in the table diffs.
+const termsItem = "terms/"
+
 // appendBookDiffs appends what Open, SetAccount and CloseBooks changed that programs cannot see.
 func (v *view) appendBookDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
 	if e.command.Language != juno.LanguageJournal {
@@ -165,7 +168,7 @@ func (v *view) appendBookDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, e
 		var before, after error
 		switch st.Verb {
 		case journal.Open, journal.SetAccount:
-			row.Item = "terms/" + st.Account.Name
+			row.Item = termsItem + st.Account.Name
 			row.Before, before = v.termsText(st.Account.Name, e.Index-1)
 			row.After, after = v.termsText(st.Account.Name, e.Index)
 		case journal.CloseBooks:

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/scope"
 )
 
 // Try returns what a command would do right after the view, line by line.
@@ -117,12 +118,12 @@ func (v *view) apply() *state.Machine {
 	return v.machine
 }
 
-// execute runs a trial or a call within the budget of the statement.
+// execute runs a trial or a call within the budget of the statement and the scope of its reader.
 func (v *view) execute(run func(*state.Machine, state.View) error) error {
 	if err := v.memory.Take(programBytes); err != nil {
 		return err
 	}
-	err := run(v.apply(), trialView{pointView{v.l.store, v.at}, v})
+	err := run(v.apply(), state.Limited(trialView{pointView{v.l.store, v.at}, v}, scope.From(v.ctx)))
 	v.memory.Drop(programBytes)
 	kept := int64(0)
 	for _, n := range v.loaded { // order: a sum

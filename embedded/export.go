@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/scope"
 	"juno/snapshot"
 	"juno/vfs"
 )
@@ -49,6 +50,9 @@ func (l *Ledger) ExportTo(ctx context.Context, w io.Writer, whole bool) (ExportI
 // carrier that continues the one before. The first part, after 0, begins with entry 1 or with a
 // snapshot whose state is proven. The last entry is to be at most what Certified returned.
 func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Index) (err error) {
+	if err := scope.Refuse(ctx, "an export"); err != nil {
+		return err
+	}
 	epochs, err := l.epochsBefore(to + 1)
 	if err != nil {
 		return err
@@ -99,6 +103,9 @@ func (c *countingWriter) Write(b []byte) (int, error) {
 func (l *Ledger) export(
 	ctx context.Context, whole bool, write func(snapshot.Cargo) (int64, error),
 ) (info ExportInfo, err error) {
+	if err := scope.Refuse(ctx, "an export"); err != nil {
+		return ExportInfo{}, err
+	}
 	if whole && l.log.wal().Start().Index > 0 {
 		return info, fmt.Errorf("export: entries before %d are not held here",
 			l.log.wal().Start().Index+1)

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/reading"
+	"juno/internal/scope"
 	"juno/verify"
 )
 
@@ -17,7 +18,10 @@ import (
 // a directory without a voter's key, and of a cluster with four or more voters, where package
 // client collects the signatures.
 func (l *Ledger) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
-	d, err := reading.NewDraft(q)
+	d, err := reading.NewDraft(q, scope.From(ctx))
+	if err == nil && q.At != 0 { // the receipt has the header of that entry
+		err = reading.CheckEntry(ctx, l.Query, q.At)
+	}
 	if err != nil {
 		return nil, err
 	}

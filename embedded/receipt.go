@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db"
+	"juno/internal/reading"
 	"juno/wal"
 )
 
@@ -21,6 +22,9 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // does not prove a result; package client collects enough. What witnesses have seen of the entry is
 // in it if AskWitnesses has asked them since.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
+	if err := reading.CheckEntry(ctx, l.Query, index); err != nil {
+		return nil, err
+	}
 	e, err := l.log.wal().Entry(index)
 	if first := l.log.wal().FirstIndex(); err != nil && 0 < index && index < first {
 		return nil, notHeld{&juno.QueryError{Offset: -1, Message: fmt.Sprintf(

@@ -6,13 +6,14 @@ import (
 
 	"juno"
 	"juno/internal/health"
+	"juno/internal/scope"
 )
 
 // Report returns what an operator wants to know of this ledger and its node. What concerns the
 // network is for whoever connects it to add.
 func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	status := l.Status()
-	at, hash, err := l.ProjectedHash(ctx)
+	at, hash, err := l.ProjectedHash(scope.Lift(ctx))
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +54,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	for _, a := range status.Alarms {
 		r.Alarms = append(r.Alarms, juno.AlarmReport{Time: a.Time, Text: a.Text})
 	}
-	return r, nil
+	return scope.From(ctx).Report(r), nil
 }
 
 // reportRounds adds the newest rounds of the witnesses and of the archiver.

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/scope"
 )
 
 // NodeID returns which member of the cluster this ledger is.
@@ -73,6 +74,9 @@ func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.Reque
 	record, known, err := l.db().Key(ctx, key)
 	if err != nil || !known {
 		return e, r, false, err
+	}
+	if !scope.From(ctx).Owns(record.Subject) {
+		return e, r, false, scope.Forbid("the request of another client")
 	}
 	index, found, err := l.db().Find(record.Subject, request)
 	if err != nil || !found {

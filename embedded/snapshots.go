@@ -17,6 +17,7 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/state"
+	"juno/internal/scope"
 	"juno/snapshot"
 	"juno/verify/files"
 	"juno/vfs"
@@ -39,6 +40,9 @@ func toInfo(l snapshot.Listed) juno.SnapshotInfo {
 // the oldest ones beyond the setting snapshots_kept. progress counts elements; their total is
 // not known.
 func (l *Ledger) Snapshot(ctx context.Context, progress juno.Progress) (juno.SnapshotInfo, error) {
+	if err := scope.Refuse(ctx, "a snapshot"); err != nil {
+		return juno.SnapshotInfo{}, err
+	}
 	if l.readOnly {
 		return juno.SnapshotInfo{}, l.notWritable()
 	}

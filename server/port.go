@@ -11,6 +11,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/rpc"
 	"juno/embedded"
+	"juno/internal/scope"
 )
 
 // proofTime bounds how long an answer waits for its certificate: it comes without one then.
@@ -111,7 +112,11 @@ func (p *port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Row
 		q.At, q.Shared = at, true
 	}
 	q.Whole = true // answers are compared, and a client is not told what one lacks
-	return p.ledger.Query(ctx, q)
+	rows, err := p.ledger.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	return p.withHead(ctx, q.Text, rows), nil
 }
 
 // Proof implements rpc.Ledger.
@@ -151,7 +156,7 @@ func (p *port) Status(ctx context.Context) ([]juno.Fact, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.Facts(), nil
+	return scope.From(ctx).Report(r).Facts(), nil
 }
 
 // Admin implements rpc.Ledger.
@@ -160,7 +165,10 @@ func (p *port) Admin(_ context.Context, kind juno.Kind, payload []byte) error {
 }
 
 // Snapshots implements rpc.Ledger.
-func (p *port) Snapshots(context.Context) ([]juno.SnapshotInfo, error) {
+func (p *port) Snapshots(ctx context.Context) ([]juno.SnapshotInfo, error) {
+	if err := scope.Refuse(ctx, "snapshots"); err != nil {
+		return nil, err
+	}
 	all, err := embedded.Snapshots(p.ledger.Directory())
 	return slices.DeleteFunc(all, func(s juno.SnapshotInfo) bool { return s.Err != nil }), err
 }

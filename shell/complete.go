@@ -108,6 +108,7 @@ var verbs = []verb{
 	{"SetAccount ", `SetAccount "a" status frozen`, "also kind, floor, ceiling, tag"},
 	{"CloseBooks ", "CloseBooks 2026-01-31", "refuse entries dated on or before that day"},
 	{"SetQuota ", `SetQuota "eve" 500 MiB`, "limit the storage that a client uses"},
+	{"SetScope ", `SetScope "bob" "bob" "shared"`, "limit a client to some accounts"},
 	{"Group ", `Group { Open "a"; Post … }`, "several journal commands, atomically"},
 	{"(", `(transfer! "bob" "eve" "USD" 5)`, "a Hopper program, on one or more lines"},
 	{"ObserveAccount ", "ObserveAccount alice", "read its balances, and log the read"},

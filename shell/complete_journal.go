@@ -19,7 +19,7 @@ var journalClauses = map[string][]string{
 }
 
 var journalStatements = []string{
-	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Do",
+	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
 }
 
 // journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
@@ -29,7 +29,8 @@ var journalValues = map[string][]string{
 	"floor":  {"none"}, "ceiling": {"none"}, "expect": {"unchanged"}, "unchanged": {"since"},
 	",": {"debit", "credit"}, "{": journalStatements, ";": journalStatements,
 	"ref": nil, "date": nil, "memo": nil, "tag": nil, "owner": nil, "since": nil,
-	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "Do": nil, "}": nil,
+	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,
+	"Do": nil, "}": nil,
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.

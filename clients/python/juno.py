@@ -965,7 +965,7 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
 QUERY_FORMAT = "juno query receipt 1"
 READING = 18  # the kind of a node's signature over a result
 CELLS_MAX = 1_000_000
-SETTINGS = ("dialect", "timezone", "quotients", "parameters", "user", "database")
+SETTINGS = ("dialect", "timezone", "quotients", "parameters", "user", "database", "scope")
 HAS_SETTINGS = re.compile("[ \t\r\n]*[Ss][Ee][Tt]")
 QUERY_ASSUMPTION = (
     "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: "
@@ -1932,7 +1932,7 @@ ADMIN_VERB = re.compile(
     r"|EnableContracts)([ \t\r\n]|\Z)"
 )
 JOURNAL_VERB = re.compile(
-    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|\Z)'
+    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
 )
 REFERENCE_FIRST = re.compile(
     r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'
@@ -1998,7 +1998,9 @@ def argument_value(arg: Any) -> tuple[str, object]:
     return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
 
 
-def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
+def fetch_query_receipt(
+    gateway: Gateway, ledger: bytes, body: dict[str, Any], limited: bool
+) -> bytes:
     """Returns the verified receipt of the question in the body of a request."""
     times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
     sql = body["sql"][times.end() :] if times else body["sql"]
@@ -2012,6 +2014,9 @@ def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -
         del settings["dialect"]
     if times:
         settings["parameters"] = times[1]
+    if "scope" in q.settings:
+        want(limited, "the receipt is limited to some accounts; pass limited=True to accept that")
+        settings["scope"] = q.settings["scope"]
     blanks = " \t\r\n"
     want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
     want(q.settings == settings, "the receipt has other settings")
@@ -2389,11 +2394,13 @@ class Ledger(Gateway):
         at: int | None = None,
         dialect: str | None = None,
         timezone: str | None = None,
+        limited: bool = False,
     ) -> bytes:
         """Runs a statement as query does, and returns the text of its receipt; verify_query returns
-        the rows. Raises Refused unless it proves this statement, arguments and settings."""
+        the rows. Raises Refused unless it proves this statement, arguments and settings.
+        limited accepts a receipt with the setting scope, as a limited token gets it."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return fetch_query_receipt(self, self.hash, body)
+        return fetch_query_receipt(self, self.hash, body, limited)
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None

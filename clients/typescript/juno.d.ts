@@ -281,6 +281,8 @@ export interface Question {
 	dialect?: "juno" | "postgres";
 	/** A name such as Asia/Tokyo; without one, UTC. */
 	timezone?: string;
+	/** For queryReceipt: accept a receipt with the setting scope, as a limited token gets it. */
+	limited?: boolean;
 }
 interface Entry$1 {
 	index: number;

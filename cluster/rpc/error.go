@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // Code says why a request failed.
@@ -125,6 +126,9 @@ func (e *Error) Is(target error) bool {
 
 // Unwrap returns the error of the vocabulary that the code stands for; nil if there is none.
 func (e *Error) Unwrap() error {
+	if _, state := cutState(e.Hint); e.Code == CodeQuery && state == scope.StateForbidden {
+		return scope.ErrForbidden
+	}
 	for _, k := range vocabulary {
 		if k.code == e.Code {
 			return k.err
@@ -139,9 +143,13 @@ func (e *Error) AsQuery() error {
 		return e
 	}
 	hint, state := cutState(e.Hint)
-	return &juno.QueryError{
+	q := &juno.QueryError{
 		Message: juno.Clean(e.Text), Offset: e.Offset, Hint: juno.Clean(hint), Code: state,
 	}
+	if state == scope.StateForbidden {
+		return scope.Forbidden(q)
+	}
+	return q
 }
 
 // The SQLSTATE of a statement ends its hint, where clients of earlier releases merely show it.

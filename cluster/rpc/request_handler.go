@@ -19,11 +19,14 @@ type requestHandler struct {
 	number  uint64
 	ctx     context.Context
 	under   *request
+	// unlimited is ctx without the scope of the session; nil if the request reads nothing.
+	unlimited context.Context
 }
 
-func (h *requestHandler) send(r Response) { h.session.send(h.number, r) }
-
 func (h *requestHandler) answer(r Request) error {
+	if err := h.limit(r); err != nil {
+		return err
+	}
 	ledger := h.server.cfg.Ledger
 	switch r := r.(type) {
 	case *Hello:
@@ -31,7 +34,7 @@ func (h *requestHandler) answer(r Request) error {
 		if err != nil {
 			return err
 		}
-		h.send(i)
+		return h.send(i)
 	case *Ask:
 		return h.find(r)
 	case *Query:
@@ -43,7 +46,7 @@ func (h *requestHandler) answer(r Request) error {
 		if err != nil {
 			return err
 		}
-		h.send(&Names{names[:min(len(names), r.Limit)]})
+		return h.send(&Names{names[:min(len(names), r.Limit)]})
 	case *Receipt:
 		return h.receipt(r)
 	case *Status:
@@ -51,22 +54,20 @@ func (h *requestHandler) answer(r Request) error {
 		if err != nil {
 			return err
 		}
-		h.send(&Facts{facts[:min(len(facts), factsMax)]})
+		return h.send(&Facts{facts[:min(len(facts), factsMax)]})
 	case *Admin:
 		if err := ledger.Admin(h.ctx, r.Kind, r.Payload); err != nil {
 			return err
 		}
-		h.send(&Done{})
+		return h.send(&Done{})
 	case *Snapshots:
 		all, err := ledger.Snapshots(h.ctx)
 		if err != nil {
 			return err
 		}
-		h.send(&SnapshotList{all[max(0, len(all)-snapshotsMax):]})
-	default:
-		return fmt.Errorf("%w: %T", ErrUnsupported, r)
+		return h.send(&SnapshotList{all[max(0, len(all)-snapshotsMax):]})
 	}
-	return nil
+	return fmt.Errorf("%w: %T", ErrUnsupported, r)
 }
 
 func (h *requestHandler) info(hello *Hello) (*Info, error) {
@@ -177,10 +178,10 @@ func (h *requestHandler) query(q *Query) error {
 		if err := h.await(); err != nil {
 			return err
 		}
-		h.send(frame)
+		full := frame
 		frames++
 		frame, size = &Rows{Place: frames, Width: frame.Width}, 0
-		return nil
+		return h.send(full)
 	}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		n, err := rowBytes(row)
@@ -208,18 +209,21 @@ func (h *requestHandler) query(q *Query) error {
 	if err := flush(); err != nil {
 		return err
 	}
-	e := &End{Frames: frames, Rows: sum.Count(), Head: rows.Head()}
-	if e.Reading, err = h.reading(q.Hash(), e.Head.Pos, sum.Sum()); err != nil {
+	return h.end(q, &End{Frames: frames, Rows: sum.Count(), Head: rows.Head()}, sum.Sum())
+}
+
+// end signs an answer. A limited one whose head has no hash comes without a certificate.
+func (h *requestHandler) end(q *Query, e *End, rows juno.Hash) (err error) {
+	if e.Reading, err = h.reading(q.Hash(), e.Head.Pos, rows); err != nil {
 		return err
 	}
-	if e.Head.Index > 0 {
+	if e.Head.Index > 0 && e.Head.Hash != (juno.Hash{}) {
 		e.Certificate, err = h.server.cfg.Ledger.Proof(h.ctx, e.Head.Index)
 		if err != nil {
 			return err
 		}
 	}
-	h.send(e)
-	return nil
+	return h.send(e)
 }
 
 // rowBytes returns about how long a row is, or that a frame cannot hold it.
@@ -274,10 +278,10 @@ func (h *requestHandler) position(p *Position) (err error) {
 		return err
 	}
 	a := &Positioned{Certificate: c}
-	if a.Reading, err = h.reading(p.Nonce, committed, CertificateHash(c)); err == nil {
-		h.send(a)
+	if a.Reading, err = h.reading(p.Nonce, committed, CertificateHash(c)); err != nil {
+		return err
 	}
-	return err
+	return h.send(a)
 }
 
 func (h *requestHandler) receipt(r *Receipt) error {
@@ -293,9 +297,9 @@ func (h *requestHandler) receipt(r *Receipt) error {
 			return err
 		}
 		n := min(len(text), StreamFrameBytes)
-		h.send(&Chunk{Place: place, Last: n == len(text), Data: text[:n]})
-		if text = text[n:]; len(text) == 0 {
-			return nil
+		err := h.send(&Chunk{Place: place, Last: n == len(text), Data: text[:n]})
+		if text = text[n:]; len(text) == 0 || err != nil {
+			return err
 		}
 	}
 }

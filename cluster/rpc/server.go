@@ -257,6 +257,10 @@ func (s *Server) submit(c *session, number uint64, r *Submit) {
 			)
 			continue
 		}
+		if e := s.checkSigners(c, asks); e != nil {
+			s.resultSender.refuse(c, number, Verdict{first, len(asks), e.Code, e.Text})
+			continue
+		}
 		commands, bytes := len(asks), SubmissionBytes(item)
 		if !c.take(commands, bytes) {
 			s.resultSender.refuse(c, number, Verdict{first, commands, CodeBusy, CodeBusy.String()})

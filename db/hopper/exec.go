@@ -88,6 +88,7 @@ func (x *Interpreter) machine(state State, env *Env, text string) *machine {
 	if m.limit == 0 {
 		m.limit = GasDefault
 	}
+	m.limits = limitsOf(state)
 	m.texts[CommandSource] = text
 	return m
 }
@@ -161,7 +162,7 @@ func (m *machine) hoplite(text, currency string) Value {
 	steps, err := hoplite.Run(text, func(t hoplite.Transfer) error {
 		amount, in := ratOf(t.Amount), context{}
 		m.account(start, t.Source)
-		m.account(start, t.Target)
+		m.payee(start, t.Target)
 		m.debit(start, in, t.Source, currency, amount)
 		m.credit(start, in, t.Target, currency, amount)
 		m.did(start, Op{

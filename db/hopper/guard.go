@@ -213,6 +213,9 @@ func (m *machine) demand(pos Pos, g *Guard, in context, what string) {
 		if in.module != "" {
 			by = "module " + in.module
 		}
+		if m.limits != nil { // a guard may name other clients
+			m.fail(pos, CodeAuth, "%s may not %s", by, what)
+		}
 		m.fail(pos, CodeAuth, "%s may not %s; its guard is %s", by, what, g)
 	}
 }

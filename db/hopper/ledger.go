@@ -24,7 +24,14 @@ func (m *machine) currency(pos Pos, code string) *Currency {
 	return c
 }
 
+// account returns an account in the scope of the command.
 func (m *machine) account(pos Pos, name string) *Account {
+	m.checkScope(pos, name)
+	return m.payee(pos, name)
+}
+
+// payee returns an account that is only credited.
+func (m *machine) payee(pos Pos, name string) *Account {
 	a, ok := m.read(pos, Item{Kind: ItemAccount, Name: name}).(*Account)
 	if !ok {
 		m.fail(pos, CodeAccount, "there is no account %q", name)
@@ -93,7 +100,7 @@ func (m *machine) credit(pos Pos, in context, name, currency string, amount Rat)
 	if strings.HasPrefix(name, systemPrefix) { // rule: authority-system
 		m.fail(pos, CodeReserved, "%q is an account of the system", name)
 	}
-	a := m.account(pos, name)
+	a := m.payee(pos, name)
 	m.setBalance(pos, name, currency, addRat(m.balance(pos, name, currency), amount))
 	m.touch(pos, a.Vault)
 }
@@ -103,12 +110,17 @@ func (m *machine) setBalance(pos Pos, account, currency string, to Rat) {
 		m.fail(pos, CodeNumSize, "the balance of %s in %s would need more than %d bits", account,
 			currency, balanceBitsMax)
 	}
-	m.write(pos, Item{Kind: ItemBalance, Name: account, Part: currency}, to, 8*to.limbs())
+	limbs := to.limbs()
+	if m.hides(account) {
+		limbs = Rat{den: 1}.limbs() // gas does not tell how large the balance is
+	}
+	m.write(pos, Item{Kind: ItemBalance, Name: account, Part: currency}, to, 8*limbs)
 }
 
 // issue changes the supply of a currency, which is what Issuance owes. The caller moves what was
 // made or taken away.
 func (m *machine) issue(pos Pos, in context, code string, amount Rat, redeem bool) {
+	m.checkScope(pos, Issuance)
 	c := m.currency(pos, code)
 	m.checkAmount(pos, code, c, amount)
 	what := "issue "
@@ -137,6 +149,7 @@ func vaultOf(name string) (module string, ok bool) {
 // that this key alone may debit, for ever: whoever pays it needs to ask nobody.
 func (m *machine) createAccount(pos Pos, in context, name string, g *Guard) {
 	m.checkName(pos, name)
+	m.checkScope(pos, name)
 	m.checkPrincipal(pos, name, g)
 	if m.read(pos, Item{Kind: ItemAccount, Name: name}) != nil {
 		m.fail(pos, CodeExists, "account %q exists", name)

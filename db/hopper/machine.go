@@ -69,6 +69,7 @@ type code func(*frame) Value
 // machine runs one command.
 type machine struct {
 	state   State
+	limits  limits // nil unless the command has a scope
 	env     *Env
 	gas     int64 // used
 	limit   int64

@@ -186,6 +186,7 @@ var ledgerFunctions = []builtIn{
 	{
 		"(supply (currency Text)) Rat ledger", 5,
 		func(m *machine, pos Pos, _ context, args []Value) Value {
+			m.checkScope(pos, Issuance)
 			m.currency(pos, text(args[0]))
 			return negRat(m.balance(pos, Issuance, text(args[0])))
 		}, "how much of a currency there is",

@@ -47,7 +47,11 @@ func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
 		return Bool(false)
 	}
 	before := m.balance(pos, name, currency)
-	m.chargeRat(pos, before, amount)
+	if !m.hides(name) {
+		m.chargeRat(pos, before, amount)
+	} else if refusal, _ := movable(amount); refusal != "" {
+		return Bool(false) // amounts near the limit of a balance would measure it
+	}
 	after := addRat(before, amount)
 	if amount.sign() < 0 || after.bits() > balanceBitsMax {
 		return Bool(false)

@@ -106,6 +106,7 @@ func (m *machine) entry(pos Pos, i Item) (e *entry, first bool) {
 	if e := m.known(i); e != nil {
 		return e, false
 	}
+	m.checkModuleScope(pos, i)
 	if m.seen < len(m.few) {
 		e = &m.few[m.seen]
 	} else {

@@ -45,7 +45,13 @@ func (a *answer) Columns() []juno.Column { return a.columns }
 func (a *answer) Err() error { return a.err }
 
 // Head implements juno.Rows.
-func (a *answer) Head() juno.Head { return a.run.head }
+func (a *answer) Head() juno.Head {
+	head := a.run.head
+	if a.run.limited { // two chain hashes in a row would confirm a guess of an entry
+		head.Hash = juno.Hash{}
+	}
+	return head
+}
 
 // Lacks returns the last entry that the tables of the log could not show though the statement
 // asked for it, because the ledger holds no history before; 0 for a whole answer. It is complete

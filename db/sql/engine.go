@@ -13,6 +13,7 @@ import (
 	"juno/internal/budget"
 	"juno/internal/heap"
 	"juno/internal/pending"
+	"juno/internal/scope"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/settings"
 )
@@ -174,6 +175,9 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
+	if ctx, err = withOwnScope(ctx, &q); err != nil {
+		return nil, err
+	}
 	r := request{q, writes}
 	var rows juno.Rows
 	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
@@ -216,7 +220,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 // planKey is what a plan is found again by: the values of arguments do not count.
 type planKey struct {
 	text, shape string
-	pending     bool
+	partial     bool
 }
 
 // plan returns the plan of a statement.
@@ -228,7 +232,8 @@ func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument
 func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
-	key := planKey{text, shapeKey(shape), b.pending}
+	partial := b.pending || scope.From(ctx).Limited()
+	key := planKey{text, shapeKey(shape), partial}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
@@ -251,7 +256,7 @@ func (e *Engine) planWith(
 	var failed error
 	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	defer cancel()
-	p, err = makePlanWithin(timed, text, shape, b.pending, func() *contractSet {
+	p, err = makePlanWithin(timed, text, shape, partial, func() *contractSet {
 		if contracts == nil && failed == nil {
 			contracts, failed = b.contracts(ctx)
 		}
@@ -297,6 +302,7 @@ func (e *Engine) begin(
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
+		limited: scope.From(ctx).Limited(),
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {

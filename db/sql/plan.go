@@ -24,7 +24,7 @@ type plan struct {
 	explain bool
 	direct  []int            // places of the columns in their table; nil: see direct.go
 	needs   needs            // by those columns
-	pending bool             // it is for statements that see uncommitted writes
+	partial bool             // see rewrite
 	local   bool             // each node has a result of its own
 	takes   []juno.ValueKind // the kinds of the arguments
 	// contracts are those whose tables it reads; nil: none.
@@ -97,7 +97,7 @@ func shapeKey(shape []resolve.Argument) string {
 // makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It
 // asks for the tables of contracts only if the statement names one.
 func makePlanWithin(
-	ctx context.Context, text string, shape []resolve.Argument, pending bool,
+	ctx context.Context, text string, shape []resolve.Argument, partial bool,
 	contracts func() *contractSet,
 ) (*plan, error) {
 	m := newMeter(ctx)
@@ -110,7 +110,7 @@ func makePlanWithin(
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolveText(text, o, named, pending)
+	s, err := resolveText(text, o, named, partial)
 	if err != nil {
 		return nil, err
 	}
@@ -120,7 +120,7 @@ func makePlanWithin(
 	}
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
-		tables: named.tables, whole: vector.Whole(s), pending: pending,
+		tables: named.tables, whole: vector.Whole(s), partial: partial,
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
@@ -134,17 +134,17 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	m := newMeter(ctx)
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
-	return resolveText(p.text, resolve.Options{Meter: m, Args: p.shape}, named, p.pending)
+	return resolveText(p.text, resolve.Options{Meter: m, Args: p.shape}, named, p.partial)
 }
 
 // resolveText returns the rewritten tree of a statement.
 func resolveText(
-	text string, o resolve.Options, named *namedContracts, pending bool,
+	text string, o resolve.Options, named *namedContracts, partial bool,
 ) (*tree.Statement, error) {
 	o.Contracts = named
 	s, err := resolve.Text(explainCall(text), o)
 	if err == nil {
-		rewrite(s, named.tables, pending)
+		rewrite(s, named.tables, partial)
 	}
 	return s, err
 }

@@ -87,6 +87,9 @@ func callScalar(tls *libc.TLS, context uintptr, count int32, words uintptr) {
 	c.out.context = context
 	c.arguments.words, c.arguments.count = words, int(count)
 	err := c.run.tick()
+	if err == nil && c.run != nil {
+		err = c.run.admit(f.name)
+	}
 	if err == nil {
 		err = f.call(c, &c.arguments, &c.out)
 		if r := c.run; r != nil {

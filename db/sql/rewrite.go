@@ -5,8 +5,9 @@ import "juno/internal/sql/tree"
 // A resolved statement is rewritten into one with the same rows that reads less, before anything
 // else looks at it.
 
-// rewrite changes a statement in place. pending says that it will see uncommitted writes.
-func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
+// rewrite changes a statement in place. partial says that a posting may have no row in commands: it
+// is uncommitted, or the reader is limited.
+func rewrite(s *tree.Statement, contracts map[string]*tableInfo, partial bool) {
 	if !s.Ledger {
 		return
 	}
@@ -14,8 +15,7 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending bool) {
 	p.query(s.Query)
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
-		// The uncommitted entry has postings, but no row in commands.
-		for !pending && p.removeJoin(selection, &selection.From) {
+		for !partial && p.removeJoin(selection, &selection.From) {
 		}
 		selection.Where = prefixes.condition(selection.Where)
 		prefixes.joins(selection.From)

@@ -49,7 +49,7 @@ type AccountChangeRow struct {
 type CurrencyRow struct {
 	Name         string
 	Scale        int8
-	Issuer       string // the issuance account
+	Issuer       string // the issuance account; empty: it is hidden, and so is Supply
 	Supply       juno.Amount
 	CreatedIndex juno.Index
 	IssuerGuard  string // who may issue it
@@ -126,7 +126,7 @@ type LogRow struct {
 	Term        juno.Term
 	Leader      juno.NodeID
 	Kind        string
-	PayloadHash juno.Hash
+	PayloadHash juno.Hash // zero: it is hidden, and so are Bytes and Payload
 	Hash        juno.Hash // chain hash at this entry
 	PrevHash    juno.Hash
 	Bytes       int // of the payload

@@ -149,7 +149,7 @@ func currenciesTable() *tableInfo {
 		f("issuer", kindText, pushNone, "issuance account",
 			func(o *result, r *row) { o.text(r.Issuer) }),
 		f("supply", kindExact, pushNone, "what the issuer has put into circulation",
-			func(o *result, r *row) { o.amount(r.Supply) }),
+			func(o *result, r *row) { o.optional(r.Supply, r.Issuer != "") }),
 		f("created_index", kindIndex, pushNone, "log index it was created at",
 			func(o *result, r *row) { o.index(r.CreatedIndex) }),
 		f("issuer_guard", kindText, pushNone, "who may issue it",

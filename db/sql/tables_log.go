@@ -26,12 +26,23 @@ func logTable() *tableInfo {
 		f("prev_hash", kindText, pushNone, "chain hash before it",
 			func(o *result, r *row) { o.hash(r.PrevHash) }),
 		f("bytes", kindInteger, pushNone, "length of the payload",
-			func(o *result, r *row) { o.integer(int64(r.Bytes)) }),
+			ofPayload(func(o *result, r *row) { o.integer(int64(r.Bytes)) })),
 		f("committed_at", kindInstant, pushTime, "commit time",
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 		hidden(f("payload", kindText, pushNone, "the payload, hexadecimal",
-			func(o *result, r *row) { o.hex([]byte(r.Payload)) })),
+			ofPayload(func(o *result, r *row) { o.hex([]byte(r.Payload)) }))),
 	}, func(v View, s *scan) (Cursor[row], error) { return v.Log(s.Range) })
+}
+
+// ofPayload makes a column NULL where the payload is hidden.
+func ofPayload(get func(*result, *LogRow)) func(*result, *LogRow) {
+	return func(o *result, r *LogRow) {
+		if r.PayloadHash == (juno.Hash{}) {
+			o.null()
+		} else {
+			get(o, r)
+		}
+	}
 }
 
 func proofsTable() *tableInfo {

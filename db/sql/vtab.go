@@ -199,6 +199,9 @@ func filterCursor(tls *libc.TLS, p uintptr, plan int32, _ uintptr, count int32,
 }
 
 func (cur *cursor) open(r *run, plan *scanPlan, args *arguments) error {
+	if err := r.admit(cur.table.name); err != nil {
+		return err
+	}
 	if err := plan.fill(r, &cur.scan, args, cur.table.tableInfo); err != nil {
 		return err
 	}

@@ -26,6 +26,11 @@ var refuseBatch = refuse(juno.CodeBatch, "not executed: earlier commands of the 
 // budgeted is statement under juno.RulesJournal: within the budget of the batch and the storage
 // quota of the sender.
 func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
+	if r.progress.scopes {
+		if err := r.loadScope(); err != nil {
+			return result, err
+		}
+	}
 	r.guardGas = int64(cost.GuardsFirst + cost.GuardsPerByte*len(c.Text))
 	if c.Batched && r.progress.spent >= cost.Budget {
 		result = refuseBatch.Result()
@@ -53,7 +58,9 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 func (r *run) written() (bytes, created int) {
 	for i := range r.fx.Writes {
 		w := &r.fx.Writes[i]
-		if bytes += len(w.Key) + len(w.After); w.Before == nil {
+		if r.hidesBalance(w.Key) {
+			bytes += len(w.Key) + hiddenBalanceBytes
+		} else if bytes += len(w.Key) + len(w.After); w.Before == nil {
 			created++
 		}
 	}

@@ -48,8 +48,8 @@ func (r *run) account(name string) (*Account, error) {
 
 // admitAccount refuses a new account that the signers may not create, and claims its name.
 func (r *run) admitAccount(name, owner string) error {
-	if !r.progress.Journal() {
-		return nil
+	if err := within(r.scope, "create account", name); err != nil || !r.progress.Journal() {
+		return err
 	}
 	g, parent, err := r.namespace(name, owner)
 	if err != nil {
@@ -86,6 +86,9 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 			return nil, "", err
 		}
 		if a != nil && a.terms != nil && a.terms.Namespace {
+			if !r.scope.Covers(parent) {
+				parent = name[:i] // and not the name that looks like it
+			}
 			g, err := r.namespaceGuard(a, owner)
 			return g, parent, err
 		}
@@ -119,6 +122,9 @@ func (r *run) claimName(name, owner string) error {
 	if err != nil ||
 		lookalike.ASCII(name) && lookalike.ASCII(other) && (a == nil || a.Owner == owner) {
 		return err
+	}
+	if !r.scope.Covers(other) {
+		return refuse(juno.CodeName, "name %+q looks like that of another account", name)
 	}
 	return refuse(juno.CodeName, "name %+q looks like that of the account %+q", name, other)
 }

@@ -29,6 +29,7 @@
 //	l                            the day through which the books are closed
 //	l | d                        the latest date that an entry named
 //	l | q | client               a storage quota: limit, bytes used
+//	l | s | client               the account prefixes that a client is limited to
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	p                            Progress: index, time, trace, place in a client batch; session

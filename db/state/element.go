@@ -201,8 +201,9 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	case KindKey:
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
 	case kindBooks:
-		client, isQuota := bytes.CutPrefix(key, []byte(journal.QuotaPrefix))
-		ok = isQuota && validName(client) || string(key) == journal.ClosedKey ||
+		ofClient := bytes.HasPrefix(key, []byte(journal.QuotaPrefix)) ||
+			bytes.HasPrefix(key, []byte(journal.ScopePrefix))
+		ok = ofClient && validName(rest[1:]) || string(key) == journal.ClosedKey ||
 			string(key) == journal.LatestKey
 	case KindConfig, KindLedger, KindMode, KindProgress:
 		ok = len(rest) == 0

@@ -130,6 +130,8 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 		return j.closeBooks(st.Through)
 	case journal.SetQuota:
 		return j.setQuota(st.Client, st.Limit)
+	case journal.SetScope:
+		return j.setScope(i, st.Client, st.Scope)
 	}
 	return j.book(i, st)
 }

@@ -13,6 +13,9 @@ import (
 
 // existing returns an account, or refuses its name.
 func (j *journalRun) existing(name string) (*Account, error) {
+	if err := within(j.scope, "read or change account", name); err != nil {
+		return nil, err
+	}
 	a, err := j.account(name)
 	if a == nil && err == nil {
 		return nil, refuseMissing(name)
@@ -195,8 +198,8 @@ func (j *journalRun) checkLimits(s *journal.Settings) error {
 		if ok, err := j.authorized(c.IssueGuard()); err != nil {
 			return err
 		} else if !ok {
-			return refuse(juno.CodeAuth, "a negative floor needs the authority to issue %s; its "+
-				"guard is %s", l.Currency, c.IssueGuard())
+			return refuse(juno.CodeAuth, "a negative floor needs the authority to issue %s%s",
+				l.Currency, j.guardText(c.IssueGuard()))
 		}
 	}
 	return nil

@@ -69,6 +69,12 @@ func (j *journalRun) reverse(i int, st *effects.Applied) (err error) {
 	if st.Entry.Postings, err = j.reversed(st.Entry.Reverses); err != nil {
 		return err
 	}
+	for _, p := range st.Entry.Postings { // they come from the state, so the refusal names none
+		if !j.scope.Covers(p.Account) {
+			return refuse(juno.CodeAuth, "%q has postings outside the sender's scope",
+				st.Entry.Reverses)
+		}
+	}
 	j.chargeReversal(st.Entry.Postings)
 	if err := j.record(i, st.Operations()); err != nil {
 		return err
@@ -109,6 +115,11 @@ func (j *journalRun) post(postings []journal.Posting) error {
 func (j *journalRun) apply(p *journal.Posting) error {
 	if reserved(p.Account) {
 		return refuseReserved(p.Account)
+	}
+	if p.Debit {
+		if err := within(j.scope, "debit account", p.Account); err != nil {
+			return err
+		}
 	}
 	if err := j.currency(p.Currency, p.Amount, false); err != nil {
 		return err

@@ -152,8 +152,8 @@ func (r *run) currency(code string, amount juno.Amount, issues bool) error {
 		if ok, err := r.satisfied(c.Guard); err != nil {
 			return err
 		} else if !ok {
-			return refuse(juno.CodeAuth, "the signers may not issue %s; its guard is %s", code,
-				c.Guard)
+			return refuse(juno.CodeAuth, "the signers may not issue %s%s", code,
+				r.guardText(c.Guard))
 		}
 	}
 	if c.Scale != ScaleAny && !amount.HasScale(uint8(c.Scale)) {
@@ -190,9 +190,14 @@ func (r *run) movable(currency string, amount juno.Amount) error {
 
 // transfer moves the amount along the route, hop by hop.
 func (r *run) transfer(st *Statement) error {
-	for _, name := range st.Accounts {
+	for i, name := range st.Accounts {
 		if reserved(name) {
 			return refuseReserved(name)
+		}
+		if i < len(st.Accounts)-1 {
+			if err := within(r.scope, "debit account", name); err != nil {
+				return err
+			}
 		}
 	}
 	if err := r.currency(st.Currency, st.Amount, false); err != nil {
@@ -303,6 +308,11 @@ func (r *run) adjust(st *Statement) error {
 	}
 	if err := r.operator("adjust a balance"); err != nil {
 		return err
+	}
+	for _, account := range []string{name, IssuanceAccount} {
+		if err := within(r.scope, "adjust account", account); err != nil {
+			return err
+		}
 	}
 	if err := r.currency(st.Currency, st.Amount, true); err != nil {
 		return err

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"errors"
+
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
@@ -17,6 +19,16 @@ type balanceChange struct {
 // checkChange refuses a change that the status or the limits of the account forbid. Every way to
 // move money ends here. A balance that is beyond a limit may move towards it.
 func (r *run) checkChange(c *balanceChange) error {
+	err := r.checkTerms(c)
+	if err != nil && !r.scope.Covers(c.account) {
+		if refusal, ok := errors.AsType[*Refusal](err); ok {
+			return concealed(refusal.Code)
+		}
+	}
+	return err
+}
+
+func (r *run) checkTerms(c *balanceChange) error {
 	if c.terms != nil && c.terms.Status != journal.StatusOpen {
 		return refuse(juno.CodeStatus, "account %s is %s", c.account, c.terms.Status)
 	}

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/scope"
 	"juno/internal/sha"
 )
 
@@ -26,6 +27,7 @@ type Machine struct {
 	hashed  []byte
 
 	currency knownCurrency
+	scope    knownScope
 	newest   *signer // of the entry before
 
 	staged  staged
@@ -131,6 +133,7 @@ type run struct {
 	signer   *juno.KeyRecord
 	// cosigners signed the command, too; their signatures were checked.
 	cosigners []*juno.KeyRecord
+	scope     scope.Scope // of the sender, and of whoever asks for a trial
 
 	cost      int64 // of the command, as far as its result and its writes do not show it
 	guardGas  int64 // left for the guards that the command tests outside of programs

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/cost"
+	"juno/internal/scope"
 )
 
 // Limits of what an observing command answers; it is kept with the command for ever. Everything
@@ -22,6 +23,9 @@ const _ = uint(juno.ResultTextBytesMax - observeBytesMax - len(observeMore))
 // observe answers ObserveAccount: one line per currency, account TAB currency TAB balance. An
 // account that never held anything has the one line of the default currency.
 func (r *run) observe(name string) (string, error) {
+	if err := within(r.scope, "observe account", name); err != nil {
+		return "", err
+	}
 	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
 	if err != nil {
 		return "", err
@@ -31,7 +35,7 @@ func (r *run) observe(name string) (string, error) {
 	}
 	r.cost += cost.Scan
 	lines := answer{}
-	if err := lines.balances(r.view, AppendBalancePrefix(nil, name)); err != nil {
+	if err := lines.balances(r.view, scope.Range{From: name, To: name + "\x00"}); err != nil {
 		return "", err
 	}
 	if lines.count == 0 {
@@ -40,17 +44,20 @@ func (r *run) observe(name string) (string, error) {
 	return lines.text.String(), nil
 }
 
-// observeAll answers ObserveAccounts with the lines of all accounts in byte order, cut at
-// observeLinesMax.
+// observeAll answers ObserveAccounts with the lines of all accounts of the scope in byte order,
+// cut at observeLinesMax.
 func (r *run) observeAll() (string, error) {
-	names, cut, err := firstAccounts(r.view)
+	ranges := r.scope.Ranges()
+	names, cut, err := firstAccounts(r.view, ranges)
 	if err != nil {
 		return "", err
 	}
-	r.cost += 2*cost.Scan + int64(scannedCost*len(names))
+	r.cost += int64(2*cost.Scan*len(ranges) + scannedCost*len(names))
 	lines := answer{waiting: names}
-	if err := lines.balances(r.view, []byte{byte(KindBalance)}); err != nil {
-		return "", err
+	for _, of := range ranges {
+		if err := lines.balances(r.view, of); err != nil {
+			return "", err
+		}
 	}
 	for _, name := range lines.waiting {
 		lines.add(name, DefaultCurrency, juno.Amount{})
@@ -62,16 +69,29 @@ func (r *run) observeAll() (string, error) {
 }
 
 // firstAccounts returns the names of the first accounts, and whether there are more.
-func firstAccounts(view View) (names []string, more bool, err error) {
-	err = view.Scan([]byte{byte(KindAccount)}, nil, func(key, _ []byte) bool {
-		if len(names) == observeLinesMax {
-			more = true
-			return false
-		}
-		names = append(names, string(key[1:]))
-		return true
-	})
+func firstAccounts(view View, ranges []scope.Range) (names []string, more bool, err error) {
+	for i := 0; i < len(ranges) && err == nil; i++ {
+		err = scanNames(view, KindAccount, ranges[i], func(key, _ []byte) bool {
+			if more = len(names) == observeLinesMax; !more {
+				names = append(names, string(key[1:]))
+			}
+			return !more
+		})
+	}
 	return names, more, err
+}
+
+// scanNames scans the accounts or the balances of a range of accounts. The names of a range of a
+// scope all begin with its first one.
+func scanNames(view View, kind Kind, of scope.Range, yield func(key, value []byte) bool) error {
+	prefix := append([]byte{byte(kind)}, of.From...)
+	one := of.To == of.From+"\x00"
+	if one && kind == KindBalance {
+		prefix = append(prefix, separator)
+	}
+	return view.Scan(prefix, nil, func(key, value []byte) bool {
+		return (!one || kind == KindBalance || len(key) == len(prefix)) && yield(key, value)
+	})
 }
 
 // answer collects lines up to the limits.
@@ -101,11 +121,11 @@ func (a *answer) add(account, currency string, amount juno.Amount) bool {
 	return true
 }
 
-// balances writes the lines of all balances under a prefix, and those of waiting accounts that
-// have none in between.
-func (a *answer) balances(view View, prefix []byte) error {
+// balances writes the lines of the balances of a range of accounts, and those of waiting accounts
+// that have none in between.
+func (a *answer) balances(view View, of scope.Range) error {
 	failed := error(nil)
-	err := view.Scan(prefix, nil, func(key, value []byte) bool {
+	err := scanNames(view, KindBalance, of, func(key, value []byte) bool {
 		account, currency, _ := bytes.Cut(key[1:], []byte{separator})
 		balance, err := ParseBalance(value)
 		if err != nil {

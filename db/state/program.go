@@ -201,6 +201,7 @@ func (m *Machine) programs() *hopper.Interpreter {
 // outcome turns what a program did into a result. If that is a refusal, it discards the effects.
 func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	result := juno.Result{Status: juno.StatusOK, Gas: uint64(max(out.Gas, 1))}
+	r.concealDiff(out.Diff)
 	effects := &hopper.Effects{Ops: out.Ops, Diff: out.Diff}
 	if out.Err == nil {
 		short := true

@@ -1,6 +1,8 @@
 package state
 
 import (
+	"slices"
+
 	"juno"
 	"juno/db/hopper"
 )
@@ -41,6 +43,7 @@ func (m *Machine) Try(
 		did, err := hopper.ParseEffects([]byte(result.Program))
 		if err == nil {
 			t.Effects = *did
+			t.Diff = slices.DeleteFunc(t.Diff, Concealed)
 		}
 		return t, err
 	}
@@ -59,6 +62,9 @@ func (m *Machine) Try(
 		if key.Kind == kindBooks || key.Kind == kindReference || key.Kind == kindClaim {
 			continue // no items of programs
 		}
+		if r.hidesBalance(w.Key) {
+			continue
+		}
 		change, err := ItemChange(key.item(), w.Before, w.After)
 		if err != nil {
 			return nil, err
@@ -72,9 +78,12 @@ func (m *Machine) Try(
 // "expect unchanged" holds in it.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault}
+	if limited, ok := view.(limitedView); ok {
+		r.scope = limited.scope
+	}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {
-		r.progress.quiet, r.progress.quotas = 1, true
+		r.progress.quiet, r.progress.quotas, r.progress.scopes = 1, true, true
 	}
 	return r, err
 }

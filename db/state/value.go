@@ -288,11 +288,15 @@ type Progress struct {
 	spent uint64
 	// quotas is whether SetQuota may have written an element; if not, no command looks for one.
 	quotas bool
+	// scopes is the same for SetScope.
+	scopes bool
 }
 
 // progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
 // know these rules cannot load a state that has it.
 const progressJournalVersion = 2
+
+const flagQuotas, flagScopes = 1, 2
 
 // Journal reports whether the ledger follows juno.RulesJournal.
 func (p *Progress) Journal() bool { return p.quiet != 0 }
@@ -300,11 +304,18 @@ func (p *Progress) Journal() bool { return p.quiet != 0 }
 // AppendProgress appends the canonical bytes of p: version (1), index (uvarint), time (uvarint),
 // trace (32), batch head (uvarint), batch left (uvarint). Version 2 has, after the version, the
 // index since which no command changed an element (uvarint), the cost of the open batch (uvarint),
-// and whether there are quotas (1).
+// and flags (1): 1 if there are quotas, plus 2 if there are scopes.
 func AppendProgress(b []byte, p *Progress) []byte {
 	if p.Journal() {
 		b = juno.AppendUvarint(append(b, progressJournalVersion), uint64(p.quiet))
-		b = juno.AppendBool(juno.AppendUvarint(b, p.spent), p.quotas)
+		flags := byte(0)
+		if p.quotas {
+			flags |= flagQuotas
+		}
+		if p.scopes {
+			flags |= flagScopes
+		}
+		b = append(juno.AppendUvarint(b, p.spent), flags)
 	} else {
 		b = append(b, valueVersion)
 	}
@@ -321,7 +332,12 @@ func ParseProgress(value []byte) (p Progress, err error) {
 		if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
 			d.Fail("progress of version 2 without an index")
 		}
-		p.spent, p.quotas = d.Uvarint(), d.Bool()
+		p.spent = d.Uvarint()
+		flags := d.U8()
+		if flags > flagQuotas|flagScopes {
+			d.Fail("progress with the flags %d", flags)
+		}
+		p.quotas, p.scopes = flags&flagQuotas != 0, flags&flagScopes != 0
 	} else {
 		d.Version(valueVersion, "progress")
 	}

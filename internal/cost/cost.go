@@ -64,7 +64,7 @@ func isPrimitive(text string) bool {
 }
 
 // variableWords begin the parts of journal commands that run a program or scan the state.
-var variableWords = []string{"(", "Reverse", "SetQuota", "owner", "closed"}
+var variableWords = []string{"(", "Reverse", "SetQuota", "SetScope", "owner", "closed"}
 
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {

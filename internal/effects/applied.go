@@ -19,6 +19,7 @@ const (
 	opSetAccount hopper.OpKind = "set"
 	opCloseBooks hopper.OpKind = "close"
 	opSetQuota   hopper.OpKind = "quota"
+	opSetScope   hopper.OpKind = "scope"
 )
 
 // Applied is a statement that the ledger executed. If it is a Post or a Reverse, its Entry has the
@@ -127,6 +128,8 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opCloseBooks, Name: a.Through.String()}}
 	case a.Verb == journal.SetQuota:
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
+	case a.Verb == journal.SetScope:
+		return []hopper.Op{{Kind: opSetScope, Name: a.Client}}
 	case a.Verb == journal.Do || a.Entry.Program != "":
 		return a.Ops
 	}

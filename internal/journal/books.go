@@ -7,7 +7,7 @@ import (
 )
 
 // BooksKind is the first byte of the keys of the elements that hold a date of the whole ledger,
-// or a quota.
+// a quota or a scope.
 const BooksKind = 'l'
 
 // The keys of these elements. Each is absent until it has a date.

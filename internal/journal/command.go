@@ -1,6 +1,9 @@
 package journal
 
-import "juno"
+import (
+	"juno"
+	"juno/internal/scope"
+)
 
 // Limits of a command, besides juno.CommandTextBytesMax.
 const (
@@ -42,12 +45,13 @@ type Expectation struct {
 // Statement is one step of a command. Only the field of its verb is set.
 type Statement struct {
 	Verb    Verb
-	Entry   Entry    // Post, Reverse
-	Account Settings // Open, SetAccount
-	Through Date     // CloseBooks
-	Client  string   // SetQuota
-	Limit   uint64   // SetQuota, in bytes
-	Text    string   // Do: a command that is no journal command
+	Entry   Entry       // Post, Reverse
+	Account Settings    // Open, SetAccount
+	Through Date        // CloseBooks
+	Client  string      // SetQuota, SetScope
+	Scope   scope.Scope // SetScope
+	Limit   uint64      // SetQuota, in bytes
+	Text    string      // Do: a command that is no journal command
 }
 
 // Verb says what a statement does.
@@ -61,11 +65,12 @@ const (
 	SetAccount
 	CloseBooks
 	SetQuota
+	SetScope
 	Do // only in a group
 )
 
 var verbNames = []string{
-	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Do",
+	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
 }
 
 const groupWord = "Group"

@@ -15,6 +15,7 @@
 //	           | "Reverse" TEXT { header }
 //	           | "CloseBooks" DATE
 //	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
+//	           | "SetScope" TEXT ( "none" | TEXT { TEXT } )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
 //	           | "tag" TEXT TEXT
 //	header     = "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT | "nonce" TEXT

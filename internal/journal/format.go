@@ -57,6 +57,8 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		return st.Through.appendText(append(b, ' '))
 	case SetQuota:
 		return append(append(appendClause(b, " ", st.Client), ' '), FormatLimit(st.Limit)...)
+	case SetScope:
+		return append(append(appendClause(b, " ", st.Client), ' '), formatScope(st.Scope)...)
 	}
 	e := &st.Entry
 	b = appendClause(appendClause(b, " ", e.Reverses), " ref ", e.Reference)

@@ -91,9 +91,10 @@ func (s *scanner) expectation() (e Expectation) {
 }
 
 func (s *scanner) statement(st *Statement, inGroup bool) {
-	verbs, what := verbNames[:Do], "Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"
+	const alone = "Open, Post, Reverse, SetAccount, CloseBooks, SetQuota or SetScope"
+	verbs, what := verbNames[:Do], alone
 	if inGroup {
-		verbs, what = verbNames, "Do, Open, Post, Reverse, SetAccount, CloseBooks or SetQuota"
+		verbs, what = verbNames, "Do, "+alone
 	}
 	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
 	case Do:
@@ -114,6 +115,8 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		st.Through = s.date()
 	case SetQuota:
 		st.Client, st.Limit = s.name("a client"), s.size()
+	case SetScope:
+		st.Client, st.Scope = s.name("a client"), s.scope()
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/pending"
+	"juno/internal/scope"
 	"juno/internal/sql/settings"
 )
 
@@ -42,15 +43,15 @@ type Draft struct {
 	rowsMax int
 }
 
-// NewDraft begins the receipt of a query.
-func NewDraft(q juno.Query) (*Draft, error) {
+// NewDraft begins the receipt of a query within a scope, which becomes one of its settings.
+func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
 	if _, writes, err := pending.Detach(q); err != nil || writes != nil {
 		return nil, ErrPending
 	}
 	if err := juno.CheckArgs(q.Args); err != nil {
 		return nil, err
 	}
-	folded, shift, err := settings.Fold(q)
+	folded, shift, err := settings.Narrow(q, limit)
 	if err != nil {
 		return nil, err
 	}

@@ -7,11 +7,13 @@ import (
 
 	"juno"
 	"juno/internal/pending"
+	"juno/internal/scope"
 )
 
 func TestDraftHasTheCanonicalPrefix(t *testing.T) {
 	const text = "set statement TIMEZONE='Asia/Tokyo'  for  SELECT x"
-	d, err := NewDraft(juno.Query{Text: text, Dialect: juno.DialectPostgres, TimeZone: "UTC"})
+	d, err := NewDraft(juno.Query{Text: text, Dialect: juno.DialectPostgres, TimeZone: "UTC"},
+		scope.Scope{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -23,7 +25,8 @@ func TestDraftHasTheCanonicalPrefix(t *testing.T) {
 	if got.Offset != len(text)-1 {
 		t.Errorf("the offset of x is %d, want %d", got.Offset, len(text)-1)
 	}
-	if _, err := NewDraft(pending.Attach(juno.Query{}, "a", "b")); !errors.Is(err, ErrPending) {
+	_, err = NewDraft(pending.Attach(juno.Query{}, "a", "b"), scope.Scope{})
+	if !errors.Is(err, ErrPending) {
 		t.Errorf("with uncommitted writes: %v", err)
 	}
 }
@@ -34,7 +37,7 @@ func collect(n int, row []juno.Value) (*juno.QueryReceipt, error) {
 	for range n {
 		rows.Add(row...)
 	}
-	d, _ := NewDraft(juno.Query{})
+	d, _ := NewDraft(juno.Query{}, scope.Scope{})
 	d.Receipt.Genesis = &juno.Genesis{}
 	return d.Receipt, d.Collect(rows)
 }

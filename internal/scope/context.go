@@ -25,3 +25,12 @@ func Refuse(ctx context.Context, what string) error {
 	}
 	return nil
 }
+
+// Lift returns a context without the scope of ctx. It is for reads that a program makes for itself,
+// and whose results it does not pass on to the limited reader.
+func Lift(ctx context.Context) context.Context {
+	if !From(ctx).Limited() {
+		return ctx
+	}
+	return context.WithValue(ctx, key{}, Scope{})
+}

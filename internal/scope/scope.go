@@ -2,7 +2,12 @@
 //
 // A front end puts the scope of its caller into the context with [With]. Every read of
 // embedded.Ledger, db, db/sql and client.Client takes it from there, and either filters its answer
-// or fails with an error that wraps [ErrForbidden].
+// or fails with an error that wraps [ErrForbidden]. A dry run (the table trial, the writes of a
+// transaction) is such a read. The head of a limited answer has no chain hash.
+//
+// A context does not limit commands: the ledger executes them in the scope of the client that
+// signs. Whoever signs for a limited caller therefore asks state.CheckScope before, and passes the
+// result through state.Conceal.
 package scope
 
 import (
@@ -19,20 +24,42 @@ import (
 // long. The intersection of two scopes can have twice as many.
 const PrefixesMax = 32
 
-// Separator divides the name of an account into components.
-const Separator = ":"
+const (
+	// separator divides the name of an account into components.
+	separator = ':'
+	// The vaults of a module are named vaults, the module, vaultSeparator and a suffix.
+	vaults, vaultSeparator = "v:", '/'
+)
 
 // ErrForbidden is wrapped by the error of a read that a limited reader may not make.
 var ErrForbidden = errors.New("not permitted for a reader that is limited to some accounts")
 
-// Forbid returns the error for what a limited reader may not read.
-func Forbid(what string) error { return fmt.Errorf("%s: %w", what, ErrForbidden) }
+// StateForbidden is the SQLSTATE of ErrForbidden.
+const StateForbidden = "42501"
 
-// Scope is a set of accounts. The zero value is unlimited. Equal scopes compare equal with ==.
+// Forbid returns the error for what a limited reader may not read. It wraps a *juno.QueryError and
+// ErrForbidden.
+func Forbid(what string) error {
+	return Forbidden(&juno.QueryError{
+		Message: what + ": " + ErrForbidden.Error(), Offset: -1, Code: StateForbidden,
+	})
+}
+
+// Forbidden returns an error that reads like q, and wraps both q and ErrForbidden.
+func Forbidden(q *juno.QueryError) error { return forbidden{q} }
+
+type forbidden struct{ query *juno.QueryError }
+
+func (f forbidden) Error() string   { return f.query.Error() }
+func (f forbidden) Unwrap() []error { return []error{f.query, ErrForbidden} }
+
+// Scope is a set of accounts, and optionally the client that is limited to them. The zero value is
+// unlimited. Equal scopes compare equal with ==.
 type Scope struct {
 	// text is empty if the scope is unlimited. Otherwise it is a line end, and then each prefix
 	// with a line end, in byte order. No prefix covers another.
-	text string
+	text   string
+	client string
 }
 
 // New returns the scope of 1 to PrefixesMax prefixes. A prefix matches whole components of a name:
@@ -43,40 +70,41 @@ func New(prefixes []string) (Scope, error) {
 		return Scope{}, fmt.Errorf("a scope has 1 to %d account prefixes, not %d",
 			PrefixesMax, len(prefixes))
 	}
+	return checked(prefixes)
+}
+
+// Nothing returns the scope that covers no account.
+func Nothing() Scope { return of(nil) }
+
+func checked(prefixes []string) (Scope, error) {
 	for _, p := range prefixes {
-		if err := checkPrefix(p); err != nil {
-			return Scope{}, err
+		if err := juno.CheckName(p); err != nil {
+			return Scope{}, fmt.Errorf("account prefix: %w", err)
+		}
+		if last := p[len(p)-1]; last == separator || last == '*' {
+			return Scope{}, fmt.Errorf("account prefix %q ends in %q: a prefix is a name, such as "+
+				"alice, and covers the accounts below it, such as alice:savings", p, p[len(p)-1:])
 		}
 	}
 	return of(prefixes), nil
 }
 
-func checkPrefix(p string) error {
-	if err := juno.CheckName(p); err != nil {
-		return fmt.Errorf("account prefix: %w", err)
-	}
-	if strings.HasSuffix(p, Separator) || strings.HasSuffix(p, "*") {
-		return fmt.Errorf("account prefix %q ends in %q: a prefix is a name, such as alice, and "+
-			"covers the accounts below it, such as alice:savings", p, p[len(p)-1:])
-	}
-	return nil
-}
-
 // of returns the limited scope of valid prefixes, which may be none.
 func of(prefixes []string) Scope {
 	sorted := slices.Compact(slices.Sorted(slices.Values(prefixes)))
-	text := "\n"
+	text := []byte{'\n'}
 	for i, p := range sorted {
 		if !slices.ContainsFunc(sorted[:i], func(above string) bool { return covers(above, p) }) {
-			text += p + "\n"
+			text = append(append(text, p...), '\n')
 		}
 	}
-	return Scope{text}
+	return Scope{text: string(text)}
 }
 
 func covers(prefix, account string) bool {
 	rest, ok := strings.CutPrefix(account, prefix)
-	return ok && (rest == "" || rest[0] == Separator[0])
+	return ok && (rest == "" || rest[0] == separator ||
+		rest[0] == vaultSeparator && strings.HasPrefix(prefix, vaults))
 }
 
 // Limited reports whether there are accounts that s does not cover.
@@ -94,20 +122,64 @@ func (s Scope) all() iter.Seq[string] {
 }
 
 // Prefixes returns the prefixes in byte order, without those that another covers. There are none
-// if s is unlimited, and none if it is an intersection that covers nothing: ask Limited.
+// if s is unlimited, and none if it covers nothing: ask Limited.
 func (s Scope) Prefixes() []string { return slices.Collect(s.all()) }
 
 // Covers reports whether an account is in the scope.
-func (s Scope) Covers(account string) bool {
+func (s Scope) Covers(account string) bool { return s.text == "" || s.lists(account) }
+
+func (s Scope) lists(account string) bool {
 	for p := range s.all() {
 		if covers(p, account) {
 			return true
 		}
 	}
-	return !s.Limited()
+	return false
 }
 
-// Intersect returns the scope of the accounts that both cover.
+// ModulePrefix returns the prefix that covers a module of contracts: its code, tables and vaults.
+func ModulePrefix(module string) string { return vaults + strings.ReplaceAll(module, "/", ".") }
+
+// CoversModule reports whether a module is in the scope.
+func (s Scope) CoversModule(module string) bool {
+	return s.text == "" || s.lists(ModulePrefix(module))
+}
+
+// Range is the names [From, To) in byte order. An empty To is no bound.
+type Range struct{ From, To string }
+
+// Ranges returns the names that s covers, as disjoint ranges in byte order.
+func (s Scope) Ranges() (all []Range) {
+	if !s.Limited() {
+		return []Range{{}}
+	}
+	for p := range s.all() {
+		all = append(all, Range{p, p + "\x00"}, Range{p + string(separator), p + string(separator+1)})
+		if strings.HasPrefix(p, vaults) {
+			all = append(all, Range{p + string(vaultSeparator), p + string(vaultSeparator+1)})
+		}
+	}
+	slices.SortFunc(all, func(a, b Range) int { return strings.Compare(a.From, b.From) })
+	return all
+}
+
+// For returns a limited scope as that of a client. Its reader also sees all that this client has
+// signed: commands, results, receipts and references. So it suits a token only if nobody else
+// writes as that client. A reader without a client sees no command.
+func (s Scope) For(client string) Scope {
+	if s.Limited() {
+		s.client = client
+	}
+	return s
+}
+
+// Client returns the client that For has set, or "".
+func (s Scope) Client() string { return s.client }
+
+// Owns reports whether the reader sees what a client has signed.
+func (s Scope) Owns(client string) bool { return s.text == "" || client != "" && client == s.client }
+
+// Intersect returns the scope that shows only what both show.
 func (s Scope) Intersect(other Scope) Scope {
 	switch {
 	case !s.Limited():
@@ -115,44 +187,11 @@ func (s Scope) Intersect(other Scope) Scope {
 	case !other.Limited(), s == other:
 		return s
 	}
-	outside := func(of Scope) func(string) bool {
-		return func(p string) bool { return !of.Covers(p) }
+	both := of(append(
+		slices.DeleteFunc(s.Prefixes(), func(p string) bool { return !other.Covers(p) }),
+		slices.DeleteFunc(other.Prefixes(), func(p string) bool { return !s.Covers(p) })...))
+	if s.client == other.client {
+		both.client = s.client
 	}
-	return of(append(slices.DeleteFunc(s.Prefixes(), outside(other)),
-		slices.DeleteFunc(other.Prefixes(), outside(s))...))
-}
-
-// String returns the prefixes for people, each in quotes.
-func (s Scope) String() string {
-	switch prefixes := s.Prefixes(); {
-	case !s.Limited():
-		return "all accounts"
-	case len(prefixes) == 0:
-		return "no account"
-	default:
-		return strings.TrimSuffix(fmt.Sprintf("%q", prefixes)[1:], "]")
-	}
-}
-
-// Encode returns the canonical form of s, which is empty if s is unlimited.
-func (s Scope) Encode() string { return s.text }
-
-// Decode reads what Encode wrote, and nothing else.
-func Decode(text string) (Scope, error) {
-	if text == "" {
-		return Scope{}, nil
-	}
-	if n := strings.Count(text, "\n") - 1; n > 2*PrefixesMax {
-		return Scope{}, fmt.Errorf("scope: %d prefixes, want at most %d", n, 2*PrefixesMax)
-	}
-	prefixes := Scope{text}.Prefixes()
-	for _, p := range prefixes {
-		if err := checkPrefix(p); err != nil {
-			return Scope{}, fmt.Errorf("scope: %w", err)
-		}
-	}
-	if s := of(prefixes); s.text == text {
-		return s, nil
-	}
-	return Scope{}, errors.New("scope: not in canonical form")
+	return both
 }

@@ -6,7 +6,9 @@ import (
 
 const blanks = " \t\r\n"
 
-var verbs = []string{"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "Group"}
+var verbs = []string{
+	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Group",
+}
 
 // Verb returns the first word of a text if it is that of a journal command, and otherwise "".
 func Verb(text string) string {

@@ -62,12 +62,13 @@ var arrows = map[string]string{
 	"internal/replay":      ".",
 	"internal/pending":     ".",
 	"internal/scope":       ".",
-	"internal/reading":     ". internal/pending internal/sql/settings",
-	"internal/journal":     ". internal/replay internal/syntax",
+	"internal/reading":     ". internal/pending internal/sql/settings internal/scope",
+	"internal/journal":     ". internal/replay internal/syntax internal/scope",
 	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/journal internal/pending",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
-		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes",
+		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
+		"internal/scope",
 	"db/state/internal/lanes": "internal/cpuid",
 	"internal/cpuid":          "",
 	"internal/sha":            "internal/cpuid",
@@ -82,7 +83,7 @@ var arrows = map[string]string{
 		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
-		"internal/sql/numbers internal/syntax postgres/system",
+		"internal/sql/numbers internal/syntax postgres/system internal/scope",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
@@ -94,7 +95,7 @@ var arrows = map[string]string{
 	"db": ". db/audit db/hopper db/internal/history " +
 		"db/internal/books db/internal/columns db/sql db/state internal/derived " +
 		"internal/budget internal/effects internal/journal " +
-		"internal/owner internal/pending verify vfs",
+		"internal/owner internal/pending verify vfs internal/scope",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus internal/cost internal/sha",
 	"cluster/wire":          ". internal/libzmq internal/signing",
@@ -103,10 +104,10 @@ var arrows = map[string]string{
 	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq",
 	"cluster/tls":           ". cluster/stream cluster/wire",
 	"cluster/rpc": ". internal/budget internal/calltag internal/pending " +
-		"internal/reading",
+		"internal/reading internal/scope",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
-		"internal/reading internal/sql/settings internal/signing",
+		"internal/reading internal/sql/settings internal/signing internal/scope",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
@@ -134,9 +135,9 @@ var arrows = map[string]string{
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
-		"internal/signing",
+		"internal/signing internal/scope",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
-		"datadir embedded vfs witness",
+		"datadir embedded vfs witness internal/scope internal/reading internal/sql/settings",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
 	// Import paths of release 5d3b088.
 	"remote":         ". client cluster/client datadir",
@@ -161,7 +162,7 @@ var arrows = map[string]string{
 	"internal/chaos":      everything,
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// The SQL front end.
-	"internal/sql/settings": ".",
+	"internal/sql/settings": ". internal/scope",
 
 	"internal/sql/types": ".",
 

@@ -89,11 +89,15 @@ export interface Question {
   dialect?: "juno" | "postgres";
   /** A name such as Asia/Tokyo; without one, UTC. */
   timezone?: string;
+  /** For queryReceipt: accept a receipt with the setting scope, as a limited token gets it. */
+  limited?: boolean;
 }
 
 export function questionBody(sql: string | Question, values: unknown[]): Question & { args: unknown[] } {
   const args = values.map((v) => (typeof v === "bigint" ? bigArgument(v) : v));
-  return { ...(typeof sql === "string" ? { sql } : sql), args };
+  const body: Question & { args: unknown[] } = { ...(typeof sql === "string" ? { sql } : sql), args };
+  delete body.limited;
+  return body;
 }
 
 const bigArgument = (n: bigint) => ({

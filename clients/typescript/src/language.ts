@@ -3,7 +3,7 @@
 const MARK = "##CODE";
 const ADMIN_VERB =
   /^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/;
-const JOURNAL_VERB = /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|$)/;
+const JOURNAL_VERB = /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/;
 // A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 const PRIMITIVE = /"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 

@@ -169,7 +169,8 @@ export class Ledger {
   /** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the
    * rows. Throws Refused unless it proves this statement with these arguments and settings. */
   async queryReceipt(sql: string | Question, ...args: unknown[]): Promise<string> {
-    return fetchQueryReceipt(this.gateway, this.hash, questionBody(sql, args));
+    const limited = typeof sql !== "string" && sql.limited === true;
+    return fetchQueryReceipt(this.gateway, this.hash, questionBody(sql, args), limited);
   }
 
   /** Returns the text of the receipt of an entry; verify says what it proves. Throws Refused if it

@@ -39,6 +39,7 @@ export async function fetchQueryReceipt(
   gateway: Gateway,
   ledger: Hex,
   question: Question & { args: unknown[] },
+  limited: boolean,
 ): Promise<string> {
   if (HAS_SETTINGS.test(question.sql)) {
     throw new RangeError("pass settings as dialect and timezone, and not in the statement");
@@ -47,7 +48,8 @@ export async function fetchQueryReceipt(
   const q = verifyQuery(text, ledger);
   const trimmed = (sql: string): string => sql.replace(/^[ \t\r\n]+/, "");
   want(trimmed(q.sql) === trimmed(question.sql), "the receipt is of another statement");
-  const { dialect = "juno", timezone = "", ...others } = q.settings;
+  const { dialect = "juno", timezone = "", scope, ...others } = q.settings;
+  want(limited || !scope, "the receipt is limited to some accounts; pass limited: true to accept that");
   const settings = dialect === (question.dialect || "juno") && timezone === (question.timezone ?? "");
   want(settings && !Object.keys(others).length, "the receipt has other settings");
   want(!question.at || q.at === BigInt(question.at), `the receipt was asked at entry ${q.at}`);

@@ -17,7 +17,7 @@ import { checkSeen, readSeen, readWitness } from "./witnesses.ts";
 const FORMAT = "juno query receipt 1";
 const READING = 18; // the kind of a node's signature over a result
 const CELLS_MAX = 1_000_000;
-const SETTINGS = ["dialect", "timezone", "quotients", "parameters", "user", "database"];
+const SETTINGS = ["dialect", "timezone", "quotients", "parameters", "user", "database", "scope"];
 export const HAS_SETTINGS = /^[ \t\r\n]*set/i;
 const ASSUMPTION =
   "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: " +

@@ -52,12 +52,12 @@ new Uint32Array(8),Math.sqrt,-1516613119);var _n=Uint32Array.from([1779033703,40
 1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ur=Sn(new Int32Array(64),Math.cbrt,-366505483),Ut=new Int32Array(new ArrayBuffer(64)),In=!1;function Mr(e,t,n){
 e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Mr,"setBig32");var Os=new Int32Array(8);function jr(e,t){
 let n=e[0],r=e[1],o=e[2],s=e[3],i=e[4],c=e[5],u=e[6],f=e[7],d=0,l=0;for(let p=0;p<64;p+=2){let y=p&15,
-x=t[y];if(p>=16){let b=t[y+1&15],A=t[y+14&15];x=(x+((b>>>7|b<<25)^(b>>>18|b<<14)^b>>>3)|0)+(t[y+9&15]+
-((A>>>17|A<<15)^(A>>>19|A<<13)^A>>>10)|0)|0,t[y]=x}d=((f+Ur[p]|0)+x|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<
+g=t[y];if(p>=16){let b=t[y+1&15],A=t[y+14&15];g=(g+((b>>>7|b<<25)^(b>>>18|b<<14)^b>>>3)|0)+(t[y+9&15]+
+((A>>>17|A<<15)^(A>>>19|A<<13)^A>>>10)|0)|0,t[y]=g}d=((f+Ur[p]|0)+g|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let m=p+1&15,w=t[m];if(p>=16){let b=t[m+1&15],A=t[m+14&15];w=
-(w+((b>>>7|b<<25)^(b>>>18|b<<14)^b>>>3)|0)+(t[m+9&15]+((A>>>17|A<<15)^(A>>>19|A<<13)^A>>>10)|0)|0,t[m]=
-w}d=((f+Ur[p+1]|0)+w|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
+f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let m=p+1&15,x=t[m];if(p>=16){let b=t[m+1&15],A=t[m+14&15];x=
+(x+((b>>>7|b<<25)^(b>>>18|b<<14)^b>>>3)|0)+(t[m+9&15]+((A>>>17|A<<15)^(A>>>19|A<<13)^A>>>10)|0)|0,t[m]=
+x}d=((f+Ur[p+1]|0)+x|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0}e[0]=n+e[0]|
 0,e[1]=r+e[1]|0,e[2]=o+e[2]|0,e[3]=s+e[3]|0,e[4]=i+e[4]|0,e[5]=c+e[5]|0,e[6]=u+e[6]|0,e[7]=f+e[7]|0}
 a(jr,"sha256Compress");function Bs(e,t,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
@@ -76,18 +76,18 @@ super(32,$n)}};var qr=(()=>{let e=new Uint32Array(160),t=BigInt,n=t(2),r=t(3),o=
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=t(s)<<t(192),f=t(Math.ceil(Math.cbrt(s)*2**40))<<t(24),d;
 do d=f,f=(n*d+u/(d*d))/r;while(f<d);e[i++]=Number(d/o),e[i++]=Number(d%o)}return e})(),qt=new Uint32Array(
 16),Ct=new Uint32Array(16),Ts=new Int32Array(16),Nn=!1;function Pr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
-0,i=e[3]|0,c=e[4]|0,u=e[5]|0,f=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,x=e[11]|0,m=e[12]|0,w=e[13]|
+0,i=e[3]|0,c=e[4]|0,u=e[5]|0,f=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,g=e[11]|0,m=e[12]|0,x=e[13]|
 0,b=e[14]|0,A=e[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let O=t[v+1&15],T=n[v+1&15],_=t[v+14&
 15],U=n[v+14&15],Q=O>>>1^T<<31^O>>>8^T<<24^O>>>7,te=O<<31^T>>>1^O<<24^T>>>8^O<<25^T>>>7,re=_>>>19^U<<
 13^_<<3^U>>>29^_>>>6,se=_<<13^U>>>19^_>>>29^U<<3^_<<26^U>>>6,ie=n[v+9&15]+n[v]+(te>>>0)+(se>>>0);t[v]=
-t[v+9&15]+t[v]+Q+re+(ie/2**32|0),n[v]=ie}let g=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,H=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,q=(A>>>0)+qr[2*E+1]+n[v]+((w^p&(x^w))>>>0)+(H>>>0),j=b+qr[2*E]+t[v]+(m^l&(y^
-m))+g,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,P=r&s^c&(r^s),M=o&
-i^u&(o^i);b=m,A=w,m=y,w=x,y=l,x=p;let k=(d>>>0)+q;l=f+j+(k/2**32|0)|0,p=k|0,f=c,d=u,c=s,u=i,s=r,i=o;
+t[v+9&15]+t[v]+Q+re+(ie/2**32|0),n[v]=ie}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,H=l<<18^p>>>14^
+l<<14^p>>>18^l>>>9^p<<23,q=(A>>>0)+qr[2*E+1]+n[v]+((x^p&(g^x))>>>0)+(H>>>0),j=b+qr[2*E]+t[v]+(m^l&(y^
+m))+w,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,P=r&s^c&(r^s),M=o&
+i^u&(o^i);b=m,A=x,m=y,x=g,y=l,g=p;let k=(d>>>0)+q;l=f+j+(k/2**32|0)|0,p=k|0,f=c,d=u,c=s,u=i,s=r,i=o;
 let R=q+($>>>0)+(M>>>0);r=j+I+P+(R/2**32|0)|0,o=R|0}let B=(e[1]>>>0)+(o>>>0);e[0]+=r+(B/2**32|0),e[1]=
 B,B=(e[3]>>>0)+(i>>>0),e[2]+=s+(B/2**32|0),e[3]=B,B=(e[5]>>>0)+(u>>>0),e[4]+=c+(B/2**32|0),e[5]=B,B=
 (e[7]>>>0)+(d>>>0),e[6]+=f+(B/2**32|0),e[7]=B,B=(e[9]>>>0)+(p>>>0),e[8]+=l+(B/2**32|0),e[9]=B,B=(e[11]>>>
-0)+(x>>>0),e[10]+=y+(B/2**32|0),e[11]=B,B=(e[13]>>>0)+(w>>>0),e[12]+=m+(B/2**32|0),e[13]=B,B=(e[15]>>>
+0)+(g>>>0),e[10]+=y+(B/2**32|0),e[11]=B,B=(e[13]>>>0)+(x>>>0),e[12]+=m+(B/2**32|0),e[13]=B,B=(e[15]>>>
 0)+(A>>>0),e[14]+=b+(B/2**32|0),e[15]=B}a(Pr,"sha512Compress");function Cr(e,t,n){if(n+4<=t)return e[n]<<
 24|e[n+1]<<16|e[n+2]<<8|e[n+3];let r=0;for(let o=0;o<4&&n+o<=t;o++)r|=(n+o<t?e[n+o]:128)<<24-8*o;return r}
 a(Cr,"sha512PaddedWord");function ks(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let f=0;f<c;f+=
@@ -135,24 +135,24 @@ if(r.code=e,Error.captureStackTrace&&Error.captureStackTrace(r,V),!n)throw r;ret
 for(var r=0,o=0;r<n;++r)o|=e[t++]<<(r<<3);return o},"rb"),Cs=a(function(e,t){return(e[t]|e[t+1]<<8|e[t+
 2]<<16|e[t+3]<<24)>>>0},"b4"),Ms=a(function(e,t){var n=e[0]|e[1]<<8|e[2]<<16;if(n==3126568&&e[3]==253){
 var r=e[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&V(0);var u=6-o,f=i==3?4:i,d=Fr(e,u,f);u+=f;var l=c?1<<
-c:o,p=Fr(e,u,l)+(c==1&&256),y=p;if(!o){var x=1<<10+(e[5]>>3);y=x+(x>>3)*(e[5]&7)}y>2145386496&&V(1);
+c:o,p=Fr(e,u,l)+(c==1&&256),y=p;if(!o){var g=1<<10+(e[5]>>3);y=g+(g>>3)*(e[5]&7)}y>2145386496&&V(1);
 var m=new G((t==1?p||y:t?0:y)+12);return m[0]=1,m[4]=4,m[8]=8,{b:u+l,y:0,l:0,d,w:t&&t!=1?t:m.subarray(
 12),e:y,o:new Dt(m.buffer,0,3),u:p,c:s,m:Math.min(131072,y)}}else if((n>>4|e[3]<<20)==25481893)return Cs(
 e,4)+8;V(0)},"rzfh"),De=a(function(e){for(var t=0;1<<t<=e;++t);return t-1},"msb"),lt=a(function(e,t,n){
 var r=(t<<3)+4,o=(e[t]&15)+5;o>n&&V(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new Ns(512+(s<<2)),p=new Hs(
-l,0,256),y=new Ft(l,0,256),x=new Ft(l,512,s),m=512+(s<<1),w=new G(l,m,s),b=new G(l,m+s);c<255&&i>0;){
-var A=De(i+1),B=r>>3,E=(1<<A+1)-1,v=(e[B]|e[B+1]<<8|e[B+2]<<16)>>(r&7)&E,g=(1<<A)-1,H=E-i-1,q=v&g;if(q<
-H?(r+=A,v=q):(r+=A+1,v>g&&(v-=H)),p[++c]=--v,v==-1?(i+=v,w[--d]=c):i-=v,!v)do{var j=r>>3;u=(e[j]|e[j+
+l,0,256),y=new Ft(l,0,256),g=new Ft(l,512,s),m=512+(s<<1),x=new G(l,m,s),b=new G(l,m+s);c<255&&i>0;){
+var A=De(i+1),B=r>>3,E=(1<<A+1)-1,v=(e[B]|e[B+1]<<8|e[B+2]<<16)>>(r&7)&E,w=(1<<A)-1,H=E-i-1,q=v&w;if(q<
+H?(r+=A,v=q):(r+=A+1,v>w&&(v-=H)),p[++c]=--v,v==-1?(i+=v,x[--d]=c):i-=v,!v)do{var j=r>>3;u=(e[j]|e[j+
 1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&V(0);for(var I=0,$=(s>>1)+(s>>3)+3,P=s-1,M=0;M<=c;++M){
-var k=p[M];if(k<1){y[M]=-k;continue}for(f=0;f<k;++f){w[I]=M;do I=I+$&P;while(I>=d)}}for(I&&V(0),f=0;f<
-s;++f){var R=y[w[f]]++,O=b[f]=o-De(R);x[f]=(R<<O)-s}return[r+7>>3,{b:o,s:w,n:b,t:x}]},"rfse"),js=a(function(e,t){
+var k=p[M];if(k<1){y[M]=-k;continue}for(f=0;f<k;++f){x[I]=M;do I=I+$&P;while(I>=d)}}for(I&&V(0),f=0;f<
+s;++f){var R=y[x[f]]++,O=b[f]=o-De(R);g[f]=(R<<O)-s}return[r+7>>3,{b:o,s:x,n:b,t:g}]},"rfse"),js=a(function(e,t){
 var n=0,r=-1,o=new G(292),s=e[t],i=o.subarray(0,256),c=o.subarray(256,268),u=new Ft(o.buffer,268);if(s<
-128){var f=lt(e,t+1,6),d=f[0],l=f[1];t+=s;var p=d<<3,y=e[t];y||V(0);for(var x=0,m=0,w=l.b,b=w,A=(++t<<
-3)-8+De(y);A-=w,!(A<p);){var B=A>>3;if(x+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<w)-1,i[++r]=l.s[x],A-=b,A<p)break;
-B=A>>3,m+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<b)-1,i[++r]=l.s[m],w=l.n[x],x=l.t[x],b=l.n[m],m=l.t[m]}++r>255&&
-V(0)}else{for(r=s-127;n<r;n+=2){var E=e[++t];i[n]=E>>4,i[n+1]=E&15}++t}var v=0;for(n=0;n<r;++n){var g=i[n];
-g>11&&V(0),v+=g&&1<<g-1}var H=De(v)+1,q=1<<H,j=q-v;for(j&j-1&&V(0),i[r++]=De(j)+1,n=0;n<r;++n){var g=i[n];
-++c[i[n]=g&&H+1-g]}var I=new G(q<<1),$=I.subarray(0,q),P=I.subarray(q);for(u[H]=0,n=H;n>0;--n){var M=u[n];
+128){var f=lt(e,t+1,6),d=f[0],l=f[1];t+=s;var p=d<<3,y=e[t];y||V(0);for(var g=0,m=0,x=l.b,b=x,A=(++t<<
+3)-8+De(y);A-=x,!(A<p);){var B=A>>3;if(g+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<x)-1,i[++r]=l.s[g],A-=b,A<p)break;
+B=A>>3,m+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<b)-1,i[++r]=l.s[m],x=l.n[g],g=l.t[g],b=l.n[m],m=l.t[m]}++r>255&&
+V(0)}else{for(r=s-127;n<r;n+=2){var E=e[++t];i[n]=E>>4,i[n+1]=E&15}++t}var v=0;for(n=0;n<r;++n){var w=i[n];
+w>11&&V(0),v+=w&&1<<w-1}var H=De(v)+1,q=1<<H,j=q-v;for(j&j-1&&V(0),i[r++]=De(j)+1,n=0;n<r;++n){var w=i[n];
+++c[i[n]=w&&H+1-w]}var I=new G(q<<1),$=I.subarray(0,q),P=I.subarray(q);for(u[H]=0,n=H;n>0;--n){var M=u[n];
 dt(P,n,M,u[n-1]=M+c[n]*(1<<H-n))}for(u[0]!=q&&V(0),n=0;n<r;++n){var k=i[n];if(k){var R=u[k];dt($,n,R,
 u[k]=R+(1<<H-k))}}return[t,{n:P,b:H,s:$}]},"rhu"),Ps=lt(new G([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],Fs=lt(new G([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
@@ -168,15 +168,15 @@ s,i),n),ht(e.subarray(r,r+=e[4]|e[5]<<8),t.subarray(i,c),n),ht(e.subarray(r),t.s
 Ks=a(function(e,t,n){var r,o=t.b,s=e[o],i=s>>1&3;t.l=s&1;var c=s>>3|e[o+1]<<5|e[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=e.length?void 0:(t.b=o+1,n?(dt(n,e[o],t.y,t.y+=c),n):dt(new G(c),e[o]));if(!(u>e.length)){
 if(i==0)return t.b=u,n?(n.set(e.subarray(o,u),t.y),t.y+=c,n):Pn(e,o,u);if(i==2){var f=e[o],d=f&3,l=f>>
-2&3,p=f>>4,y=0,x=0;d<2?l&1?p|=e[++o]<<4|(l&2&&e[++o]<<12):p=f>>3:(x=l,l<2?(p|=(e[++o]&63)<<4,y=e[o]>>
+2&3,p=f>>4,y=0,g=0;d<2?l&1?p|=e[++o]<<4|(l&2&&e[++o]<<12):p=f>>3:(g=l,l<2?(p|=(e[++o]&63)<<4,y=e[o]>>
 6|e[++o]<<2):l==2?(p|=e[++o]<<4|(e[++o]&3)<<12,y=e[o]>>2|e[++o]<<6):(p|=e[++o]<<4|(e[++o]&63)<<12,y=
-e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var m=n?n.subarray(t.y,t.y+t.m):new G(t.m),w=m.length-p;if(d==0)m.
-set(e.subarray(o,o+=p),w);else if(d==1)dt(m,e[o++],w);else{var b=t.h;if(d==2){var A=js(e,o);y+=o-(o=
-A[0]),t.h=b=A[1]}else b||V(0);(x?Vs:ht)(e.subarray(o,o+=y),m.subarray(w),b)}var B=e[o++];if(B){B==255?
-B=(e[o++]|e[o++]<<8)+32512:B>127&&(B=B-128<<8|e[o++]);var E=e[o++];E&3&&V(0);for(var v=[Fs,Ds,Ps],g=2;g>
--1;--g){var H=E>>(g<<1)+2&3;if(H==1){var q=new G([0,0,e[o++]]);v[g]={s:q.subarray(2,3),n:q.subarray(
-0,1),t:new Ft(q.buffer,0,1),b:0}}else H==2?(r=lt(e,o,9-(g&1)),o=r[0],v[g]=r[1]):H==3&&(t.t||V(0),v[g]=
-t.t[g])}var j=t.t=v,I=j[0],$=j[1],P=j[2],M=e[u-1];M||V(0);var k=(u<<3)-8+De(M)-P.b,R=k>>3,O=0,T=(e[R]|
+e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var m=n?n.subarray(t.y,t.y+t.m):new G(t.m),x=m.length-p;if(d==0)m.
+set(e.subarray(o,o+=p),x);else if(d==1)dt(m,e[o++],x);else{var b=t.h;if(d==2){var A=js(e,o);y+=o-(o=
+A[0]),t.h=b=A[1]}else b||V(0);(g?Vs:ht)(e.subarray(o,o+=y),m.subarray(x),b)}var B=e[o++];if(B){B==255?
+B=(e[o++]|e[o++]<<8)+32512:B>127&&(B=B-128<<8|e[o++]);var E=e[o++];E&3&&V(0);for(var v=[Fs,Ds,Ps],w=2;w>
+-1;--w){var H=E>>(w<<1)+2&3;if(H==1){var q=new G([0,0,e[o++]]);v[w]={s:q.subarray(2,3),n:q.subarray(
+0,1),t:new Ft(q.buffer,0,1),b:0}}else H==2?(r=lt(e,o,9-(w&1)),o=r[0],v[w]=r[1]):H==3&&(t.t||V(0),v[w]=
+t.t[w])}var j=t.t=v,I=j[0],$=j[1],P=j[2],M=e[u-1];M||V(0);var k=(u<<3)-8+De(M)-P.b,R=k>>3,O=0,T=(e[R]|
 e[R+1]<<8)>>(k&7)&(1<<P.b)-1;R=(k-=$.b)>>3;var _=(e[R]|e[R+1]<<8)>>(k&7)&(1<<$.b)-1;R=(k-=I.b)>>3;var U=(e[R]|
 e[R+1]<<8)>>(k&7)&(1<<I.b)-1;for(++B;--B;){var Q=P.s[T],te=P.n[T],re=I.s[U],se=I.n[U],ie=$.s[_],be=$.
 n[_];R=(k-=ie)>>3;var Pe=1<<ie,ae=Pe+((e[R]|e[R+1]<<8|e[R+2]<<16|e[R+3]<<24)>>>(k&7)&Pe-1);R=(k-=Dn[re])>>
@@ -184,11 +184,11 @@ n[_];R=(k-=ie)>>3;var Pe=1<<ie,ae=Pe+((e[R]|e[R+1]<<8|e[R+2]<<16|e[R+3]<<24)>>>(
 e[R+1]<<8|e[R+2]<<16)>>(k&7)&(1<<Fn[Q])-1);if(R=(k-=te)>>3,T=P.t[T]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<te)-
 1),R=(k-=se)>>3,U=I.t[U]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<se)-1),R=(k-=be)>>3,_=$.t[_]+((e[R]|e[R+1]<<8)>>
 (k&7)&(1<<be)-1),ae>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=ae-=3;else{var Ye=ae-(Fe!=0);Ye?(ae=Ye==3?t.
-o[0]-1:t.o[Ye],Ye>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ae):ae=t.o[0]}for(var g=0;g<Fe;++g)m[O+g]=
-m[w+g];O+=Fe,w+=Fe;var We=O-ae;if(We<0){var Xe=-We,ms=t.e+We;Xe>Re&&(Xe=Re);for(var g=0;g<Xe;++g)m[O+
-g]=t.w[ms+g];O+=Xe,Re-=Xe,We=0}for(var g=0;g<Re;++g)m[O+g]=m[We+g];O+=Re}if(O!=w)for(;w<m.length;)m[O++]=
-m[w++];else O=m.length;n?t.y+=O:m=Pn(m,0,O)}else if(n){if(t.y+=p,w)for(var g=0;g<p;++g)m[g]=m[w+g]}else
-w&&(m=Pn(m,w));return t.b=u,m}V(2)}},"rzb"),Dr=a(function(e,t){if(e.length==1)return e[0];for(var n=new G(
+o[0]-1:t.o[Ye],Ye>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ae):ae=t.o[0]}for(var w=0;w<Fe;++w)m[O+w]=
+m[x+w];O+=Fe,x+=Fe;var We=O-ae;if(We<0){var Xe=-We,ms=t.e+We;Xe>Re&&(Xe=Re);for(var w=0;w<Xe;++w)m[O+
+w]=t.w[ms+w];O+=Xe,Re-=Xe,We=0}for(var w=0;w<Re;++w)m[O+w]=m[We+w];O+=Re}if(O!=x)for(;x<m.length;)m[O++]=
+m[x++];else O=m.length;n?t.y+=O:m=Pn(m,0,O)}else if(n){if(t.y+=p,x)for(var w=0;w<p;++w)m[w]=m[x+w]}else
+x&&(m=Pn(m,x));return t.b=u,m}V(2)}},"rzb"),Dr=a(function(e,t){if(e.length==1)return e[0];for(var n=new G(
 t),r=0,o=0;r<e.length;++r){var s=e[r];n.set(s,o),o+=s.length}return n},"cct");var zr=(function(){function e(t){this.ondata=t,this.c=[],this.l=0,this.z=0}return a(e,"Decompress"),
 e.prototype.push=function(t,n){if(typeof this.s=="number"){var r=Math.min(t.length,this.s);t=t.subarray(
 r),this.s-=r}var o=t.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new G(0),!0);return}s<5&&
@@ -249,16 +249,16 @@ sertIsSquare");function Xn(e,t){if((e&K)===J)throw new Error(t+": expected odd m
 mod4");function ei(e,t){let n=e,r=(n.ORDER-to)/no,o=n.mul(t,ze),s=n.pow(o,r),i=n.mul(t,s),c=n.mul(n.
 mul(i,ze),s),u=n.mul(i,n.sub(c,n.ONE));return Wn(n,u,t),u}a(ei,"sqrt5mod8");function ti(e){let t=Zt(
 e),n=so(e),r=n(t,t.neg(t.ONE)),o=n(t,r),s=n(t,t.neg(r)),i=(e+Ys)/ro;return((c,u)=>{let f=c,d=f.pow(u,
-i),l=f.mul(d,r),p=f.mul(d,o),y=f.mul(d,s),x=f.eql(f.sqr(l),u),m=f.eql(f.sqr(p),u);d=f.cmov(d,l,x),l=
-f.cmov(y,p,m);let w=f.eql(f.sqr(l),u),b=f.cmov(d,l,w);return Wn(f,b,u),b})}a(ti,"sqrt9mod16");function so(e){
+i),l=f.mul(d,r),p=f.mul(d,o),y=f.mul(d,s),g=f.eql(f.sqr(l),u),m=f.eql(f.sqr(p),u);d=f.cmov(d,l,g),l=
+f.cmov(y,p,m);let x=f.eql(f.sqr(l),u),b=f.cmov(d,l,x);return Wn(f,b,u),b})}a(ti,"sqrt9mod16");function so(e){
 if(e<eo)throw new Error("sqrt is not defined for small field");Xn(e,"tonelliShanks");let t=e-K,n=0;for(;t%
 ze===J;)t/=ze,n++;let r=ze,o=Zt(e);for(;gt(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square \
 root: probably non-prime P");if(n===1)return oo;let s=o.pow(r,t),i=(t+K)/ze;return a(function(u,f){let d=u;
 if(d.is0(f))return f;if(gt(d,f)!==1)throw new Error("Cannot find square root");let l=n,p=d.mul(d.ONE,
-s),y=d.pow(f,t),x=d.pow(f,i);for(;!d.eql(y,d.ONE);){if(d.is0(y))throw new Error("Cannot find square \
-root: probably non-prime P");let m=1,w=d.sqr(y);for(;!d.eql(w,d.ONE);)if(m++,w=d.sqr(w),m===l)throw new Error(
-"Cannot find square root");let b=K<<BigInt(l-m-1),A=d.pow(p,b);l=m,p=d.sqr(A),y=d.mul(y,p),x=d.mul(x,
-A)}return x},"tonelliSlow")}a(so,"tonelliShanks");function ni(e){return Xn(e,"Fp.sqrt"),e%Yn===eo?oo:
+s),y=d.pow(f,t),g=d.pow(f,i);for(;!d.eql(y,d.ONE);){if(d.is0(y))throw new Error("Cannot find square \
+root: probably non-prime P");let m=1,x=d.sqr(y);for(;!d.eql(x,d.ONE);)if(m++,x=d.sqr(x),m===l)throw new Error(
+"Cannot find square root");let b=K<<BigInt(l-m-1),A=d.pow(p,b);l=m,p=d.sqr(A),y=d.mul(y,p),g=d.mul(g,
+A)}return g},"tonelliSlow")}a(so,"tonelliShanks");function ni(e){return Xn(e,"Fp.sqrt"),e%Yn===eo?oo:
 e%no===to?ei:e%ro===Ws?ti(e):so(e)}a(ni,"FpSqrt");var io=a((e,t)=>(X(e,t)&K)===K,"isNegativeLE"),ri=[
 "create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div","addN","subN",
 "mulN","sqrN"];function tt(e){if($e(e,"field"),typeof e.ORDER!="bigint")throw new TypeError('param "\
@@ -320,8 +320,8 @@ wt(t),this.randomBytes=fi(n,Qn),this.Point=t,this.BASE=t.BASE,this.ZERO=t.ZERO,t
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=t;for(let u=0;u<o;u++){let f=c;for(let d=0;d<s;d++)i.push(f),
 f=f.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(t,n){let{W:r,windows:o,
 comp:s}=t,i=2**(r-1),c=li(n,r,o),u=this.ZERO,f=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,y=Math.
-abs(l)-1,x=s[p];for(let w=1;w<i;w++)x=w===y?s[p+w]:x;let m=x.negate();l===0?f=f.add(s[p]):u=u.add(l<
-0?m:x)}return{p:u,f}}getWnafPrecomputes(t,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
+abs(l)-1,g=s[p];for(let x=1;x<i;x++)g=x===y?s[p+x]:g;let m=g.negate();l===0?f=f.add(s[p]):u=u.add(l<
+0?m:g)}return{p:u,f}}getWnafPrecomputes(t,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.W===
 t&&c.bits===r);return i||(i=this.buildWnafTable(n,t,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(t){if(!(t instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof t)}validateMulInput(t,n){if(this.assertPoint(t),
@@ -364,65 +364,65 @@ re top bit for the sign of x, use wider Fp");function l(B){if(!o.isOdd)throw new
 ot have .isOdd()");return o.isOdd(B)}a(l,"isOdd");let p=f===void 0?(B,E)=>{try{return{isValid:!0,value:o.
 sqrt(o.div(B,E))}}catch{return{isValid:!1,value:Wt}}}:f;if(!mi(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let y=o.eql(i.a,o.neg(o.ONE))?B=>o.neg(B):o.eql(i.a,o.ONE)?B=>B:B=>o.
-mul(i.a,B);function x(B,E,v=!1){let g=v?xt:Wt;return Gn("coordinate "+B,E,g,o.ORDER),E}a(x,"acoord");
-function m(B){if(!(B instanceof w))throw new Error("EdwardsPoint expected")}a(m,"aedpoint");class w{static{
-a(this,"Point")}static BASE=new w(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new w(o.ZERO,o.ONE,o.
-ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,g,H){this.X=x("x",E),this.Y=x("y",v),this.
-Z=x("z",g,!0),this.T=x("t",H),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
-w)throw new Error("extended point not allowed");let{x:v,y:g}=E||{};return x("x",v),x("y",g),new w(v,
-g,o.ONE,o.mul(v,g))}static fromBytes(E,v=!1){let g=o.BYTES,{a:H,d:q}=i;E=Ie(ne(E,g,"point")),de(v,"z\
-ip215");let j=Ie(E),I=E[g-1];j[g-1]=I&-129;let $=et(j),P=v?d:o.ORDER;Gn("point.y",$,Wt,P);let M=o.sqr(
+mul(i.a,B);function g(B,E,v=!1){let w=v?xt:Wt;return Gn("coordinate "+B,E,w,o.ORDER),E}a(g,"acoord");
+function m(B){if(!(B instanceof x))throw new Error("EdwardsPoint expected")}a(m,"aedpoint");class x{static{
+a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new x(o.ZERO,o.ONE,o.
+ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,w,H){this.X=g("x",E),this.Y=g("y",v),this.
+Z=g("z",w,!0),this.T=g("t",H),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
+x)throw new Error("extended point not allowed");let{x:v,y:w}=E||{};return g("x",v),g("y",w),new x(v,
+w,o.ONE,o.mul(v,w))}static fromBytes(E,v=!1){let w=o.BYTES,{a:H,d:q}=i;E=Ie(ne(E,w,"point")),de(v,"z\
+ip215");let j=Ie(E),I=E[w-1];j[w-1]=I&-129;let $=et(j),P=v?d:o.ORDER;Gn("point.y",$,Wt,P);let M=o.sqr(
 $),k=o.sub(M,o.ONE),R=o.sub(o.mulN(q,M),H),{isValid:O,value:T}=p(k,R);if(!O)throw new RangeError("ba\
 d point: invalid y coordinate");let _=l(T),U=(I&128)!==0;if(!v&&o.is0(T)&&U)throw new RangeError("ba\
-d point: x=0 and x_0=1");return U!==_&&(T=o.neg(T)),w.fromAffine({x:T,y:v?o.create($):$})}static fromHex(E,v=!1){
-return w.fromBytes(Zr(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
+d point: x=0 and x_0=1");return U!==_&&(T=o.neg(T)),x.fromAffine({x:T,y:v?o.create($):$})}static fromHex(E,v=!1){
+return x.fromBytes(Zr(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return de(v,"isLazy"),A.setWindowSize(this,E),v||this.multiply(Xt),this}assertValidity(){let E=this,
-{a:v,d:g}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:H,Y:q,Z:j,T:I}=E,$=o.sqr(H),P=o.
-sqr(q),M=o.sqr(j),k=o.sqr(M),R=o.mul($,v),O=o.mul(o.add(R,P),M),T=o.add(k,o.mul(g,o.mul($,P)));if(!o.
+{a:v,d:w}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:H,Y:q,Z:j,T:I}=E,$=o.sqr(H),P=o.
+sqr(q),M=o.sqr(j),k=o.sqr(M),R=o.mul($,v),O=o.mul(o.add(R,P),M),T=o.add(k,o.mul(w,o.mul($,P)));if(!o.
 eql(O,T))throw new RangeError("bad point: equation left != right (1)");let _=o.mul(H,q),U=o.mul(j,I);
 if(!o.eql(_,U))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
-Y:g,Z:H}=this,{X:q,Y:j,Z:I}=E,$=o.mul(v,I),P=o.mul(q,H),M=o.mul(g,I),k=o.mul(j,H);return o.eql($,P)&&
-o.eql(M,k)}is0(){return this.equals(w.ZERO)}negate(){return new w(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:g}=this,H=o.sqr(E),q=o.sqr(v),j=o.mul(o.sqr(g),Xt),I=y(H),$=o.addN(E,
+Y:w,Z:H}=this,{X:q,Y:j,Z:I}=E,$=o.mul(v,I),P=o.mul(q,H),M=o.mul(w,I),k=o.mul(j,H);return o.eql($,P)&&
+o.eql(M,k)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
+this.T))}double(){let{X:E,Y:v,Z:w}=this,H=o.sqr(E),q=o.sqr(v),j=o.mul(o.sqr(w),Xt),I=y(H),$=o.addN(E,
 v),P=o.sub(o.subN(o.sqr($),H),q),M=o.addN(I,q),k=o.subN(M,j),R=o.subN(I,q),O=o.mul(P,k),T=o.mul(M,R),
-_=o.mul(P,R),U=o.mul(k,M);return new w(O,T,U,_)}add(E){m(E);let{d:v}=i,{X:g,Y:H,Z:q,T:j}=this,{X:I,Y:$,
-Z:P,T:M}=E,k=o.mul(g,I),R=o.mul(H,$),O=o.mul(o.mulN(j,v),M),T=o.mul(q,P),_=o.sub(o.subN(o.mulN(o.addN(
-g,H),o.addN(I,$)),k),R),U=o.subN(T,O),Q=o.addN(T,O),te=o.sub(R,y(k)),re=o.mul(_,U),se=o.mul(Q,te),ie=o.
-mul(_,te),be=o.mul(U,Q);return new w(re,se,be,ie)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
-if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:g}=A.
-mulSecret(this,E,c,b);return b([v,g])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return E===Wt?w.ZERO:this.is0()||E===xt?this:A.mulUnsafe(
+_=o.mul(P,R),U=o.mul(k,M);return new x(O,T,U,_)}add(E){m(E);let{d:v}=i,{X:w,Y:H,Z:q,T:j}=this,{X:I,Y:$,
+Z:P,T:M}=E,k=o.mul(w,I),R=o.mul(H,$),O=o.mul(o.mulN(j,v),M),T=o.mul(q,P),_=o.sub(o.subN(o.mulN(o.addN(
+w,H),o.addN(I,$)),k),R),U=o.subN(T,O),Q=o.addN(T,O),te=o.sub(R,y(k)),re=o.mul(_,U),se=o.mul(Q,te),ie=o.
+mul(_,te),be=o.mul(U,Q);return new x(re,se,be,ie)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
+if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:w}=A.
+mulSecret(this,E,c,b);return b([v,w])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
+valid scalar: expected 0 <= sc < curve.n");return E===Wt?x.ZERO:this.is0()||E===xt?this:A.mulUnsafe(
 this,E,b)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return A.mulUnsafe(this,i.
-n).is0()}toAffine(E){let v=this,g=E;if(g!=null&&typeof g!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof g);let{X:H,Y:q,Z:j}=v,I=v.is0();g==null&&(g=I?o.create(go):o.inv(
-j));let $=o.mul(H,g),P=o.mul(q,g),M=o.mul(j,g);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(M,o.ONE))throw new Error(
+n).is0()}toAffine(E){let v=this,w=E;if(w!=null&&typeof w!="bigint")throw new TypeError('"invertedZ" \
+expected bigint, got type='+typeof w);let{X:H,Y:q,Z:j}=v,I=v.is0();w==null&&(w=I?o.create(go):o.inv(
+j));let $=o.mul(H,w),P=o.mul(q,w),M=o.mul(j,w);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(M,o.ONE))throw new Error(
 "invZ was invalid");return{x:$,y:P}}clearCofactor(){return c===xt?this:c===Xt?this.double():c===gi?this.
 double().double():c===go?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
-toAffine(),g=o.toBytes(v);return g[g.length-1]|=l(E)?128:0,g}toHex(){return Gr(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let b=a(B=>uo(w,B),"normalize"),A=new Yt(w,u);return A.
-bits>=6&&w.BASE.precompute(6),Object.freeze(w.prototype),Object.freeze(w),w}a(mo,"edwards");function wo(e,t,n={}){if(wt(e),typeof t!="function")throw new Error('"hash" function param is requir\
+toAffine(),w=o.toBytes(v);return w[w.length-1]|=l(E)?128:0,w}toHex(){return Gr(this.toBytes())}toString(){
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let b=a(B=>uo(x,B),"normalize"),A=new Yt(x,u);return A.
+bits>=6&&x.BASE.precompute(6),Object.freeze(x.prototype),Object.freeze(x),x}a(mo,"edwards");function wo(e,t,n={}){if(wt(e),typeof t!="function")throw new Error('"hash" function param is requir\
 ed');let r=t,o=n;me(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=e;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(yt(f,"hash.outputLen"),f!==d))throw new Error(
 `hash.outputLen must be ${d}, got ${f}`);let l=z(o,"randomBytes")??zn,p=z(o,"toMontgomery"),y=z(o,"t\
-oMontgomerySecret"),x=z(o,"adjustScalarBytes"),m=x===void 0?O=>O:x,w=z(o,"domain"),b=w===void 0?(O,T,_)=>{
-if(de(_,"phflag"),T.length||_)throw new Error("Contexts/pre-hash are not supported");return O}:w;function A(O){
+oMontgomerySecret"),g=z(o,"adjustScalarBytes"),m=g===void 0?O=>O:g,x=z(o,"domain"),b=x===void 0?(O,T,_)=>{
+if(de(_,"phflag"),T.length||_)throw new Error("Contexts/pre-hash are not supported");return O}:x;function A(O){
 return u.create(et(O))}a(A,"modN_LE");function B(O){let T=$.secretKey;ne(O,$.secretKey,"secretKey");
 let _=ne(r(O),2*T,"hashedSecretKey"),U=m(_.slice(0,T)),Q=_.slice(T,2*T),te=A(U);return{head:U,prefix:Q,
 scalar:te}}a(B,"getPrivateScalar");function E(O){let{head:T,prefix:_,scalar:U}=B(O),Q=i.multiply(U),
 te=Q.toBytes();return{head:T,prefix:_,scalar:U,point:Q,pointBytes:te}}a(E,"getExtendedPublicKey");function v(O){
-return E(O).pointBytes}a(v,"getPublicKey");function g(O=Uint8Array.of(),...T){let _=Ln(...T);return A(
-r(b(_,ne(O,void 0,"context"),!!s)))}a(g,"hashDomainToScalar");function H(O,T,_={}){me(_,{},{},"optio\
+return E(O).pointBytes}a(v,"getPublicKey");function w(O=Uint8Array.of(),...T){let _=Ln(...T);return A(
+r(b(_,ne(O,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function H(O,T,_={}){me(_,{},{},"optio\
 ns"),O=Ie(ne(O,void 0,"message"));let U=z(_,"context");U!==void 0&&(U=Ie(ne(U,void 0,"context"))),s&&
-(O=s(O));let{prefix:Q,scalar:te,pointBytes:re}=E(T),se=g(U,Q,O),ie=i.multiply(se).toBytes(),be=g(U,ie,
+(O=s(O));let{prefix:Q,scalar:te,pointBytes:re}=E(T),se=w(U,Q,O),ie=i.multiply(se).toBytes(),be=w(U,ie,
 re,O),Pe=u.create(se+be*te);if(!u.isValid(Pe))throw new Error("sign failed: invalid s");let ae=Ln(ie,
 u.toBytes(Pe));return ne(ae,$.signature,"result")}a(H,"sign");let q={zip215:z(o,"zip215")};function j(O,T,_,U=q){
 me(U);let Q=z(U,"context"),te=z(U,"zip215"),re=te===void 0?!!q.zip215:te,se=$.signature;O=Ie(ne(O,se,
 "signature")),T=ne(T,void 0,"message"),_=Ie(ne(_,$.publicKey,"publicKey")),re!==void 0&&de(re,"zip21\
 5"),b(Uint8Array.of(),Q===void 0?Uint8Array.of():ne(Q,void 0,"context"),!!s),s&&(T=s(T));let ie=se/2,
 be=O.subarray(0,ie),Pe=et(O.subarray(ie,se)),ae,Re,Fe;try{ae=e.fromBytes(_,re),Re=e.fromBytes(be,re),
-Fe=i.multiplyUnsafe(Pe)}catch{return!1}if(!re&&ae.isSmallOrder())return!1;let Ye=g(Q,be,_,T);return Re.
+Fe=i.multiplyUnsafe(Pe)}catch{return!1}if(!re&&ae.isSmallOrder())return!1;let Ye=w(Q,be,_,T);return Re.
 add(ae.multiplyUnsafe(Ye)).subtract(Fe).clearCofactor().is0()}a(j,"verify");let I=c.BYTES,$={secretKey:I,
 publicKey:I,signature:2*I,seed:I};function P(O){return O=O===void 0?l($.seed):O,ne(O,$.seed,"seed")}
 a(P,"randomSecretKey");function M(O){return pt(O)&&O.length===$.secretKey}a(M,"isValidSecretKey");function k(O,T){
@@ -438,7 +438,7 @@ b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3c
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function vi(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=nr,c=e*e%
 s*e%s,u=le(c,xo,s)*c%s,f=le(u,tr,s)*e%s,d=le(f,wi,s)*f%s,l=le(d,t,s)*d%s,p=le(l,n,s)*l%s,y=le(p,r,s)*
-p%s,x=le(y,o,s)*y%s,m=le(x,o,s)*y%s,w=le(m,t,s)*d%s;return{pow_p_5_8:le(w,xo,s)*e%s,b2:c}}a(vi,"ed25\
+p%s,g=le(y,o,s)*y%s,m=le(g,o,s)*y%s,x=le(m,t,s)*d%s;return{pow_p_5_8:le(x,xo,s)*e%s,b2:c}}a(vi,"ed25\
 519_pow_2_252_3");function Eo(e){return e[0]&=248,e[31]&=127,e[31]|=64,e}a(Eo,"adjustScalarBytes");var bo=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function Ei(e,t){let n=nr,
 r=X(t*t*t,n),o=X(r*r*t,n),s=vi(e*o).pow_p_5_8,i=X(e*r*s,n),c=X(t*i*i,n),u=i,f=X(i*bo,n),d=c===e,l=c===
@@ -470,9 +470,9 @@ node,b.key])),p=[...o,...s].map(b=>b.node);for(let b of[o,s]){let A=b.every((B,E
 B.node);h(A,"nodes that are not in order")}h(Pt(i.map(b=>b.name)),"administrators that are not in or\
 der"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(d.size===f.length&&!d.
 has(en),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administrat\
-ors"),h(l.has(u),"a first leader who does not vote");let y=new Map(i.map(b=>[Y(b.key),b.key])),x=Math.
-floor((o.length-1)/3),m=Math.ceil((o.length+x+1)/2),w=L("juno1/config",e.since(t));return{epoch:n,voters:l,
-admins:y,keys:d,threshold:c,faulty:x,quorum:m,hash:w}}a(sr,"readMembership");function Be(e){let t=e.
+ors"),h(l.has(u),"a first leader who does not vote");let y=new Map(i.map(b=>[Y(b.key),b.key])),g=Math.
+floor((o.length-1)/3),m=Math.ceil((o.length+g+1)/2),x=L("juno1/config",e.since(t));return{epoch:n,voters:l,
+admins:y,keys:d,threshold:c,faulty:g,quorum:m,hash:x}}a(sr,"readMembership");function Be(e){let t=e.
 byte(1,2);e.u64(jt);let n=e.bytes(32),r=e.byte(0,1)===1,o=sr(e),s=a(p=>({name:p.name(),role:p.byte(1,
 2),key:p.hex(32)}),"client"),i=e.list(1e4,s),c=t===2?e.byte(1,2):0,u=a((p,y)=>String.fromCharCode(...n.
 subarray(p,y)),"tag"),f=c===2&&u(0,11)==="juno1/rules"&&n[11]>=3,d=f&&u(12,20)==="/protect";h(!d||o.
@@ -494,7 +494,7 @@ eadChange");function ir(e){let t=e.byte(1,2,3),n=t===2,[r,o]=[(n?e.byte(3):e.byt
 [s,i]=t===3?[!1,r]:[r,void 0];return e.text(1024),{upgrade:n,halted:s,protects:i,nonce:o,body:e.since(
 0),approvals:rn(e,100)}}a(ir,"readModeChange");function fe(e){e.byte(1);let[t,n,r,o]=[e.byte(0,1,2),
 e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],c=t===2?e.uvarint():0n,u=t===2?
-e.list(63,x=>x.hex(8)):[];h(t!==2||c||u.length,"a long form without a reason"),h(Pt(u)&&!u.includes(
+e.list(63,g=>g.hex(8)):[];h(t!==2||c||u.length,"a long form without a reason"),h(Pt(u)&&!u.includes(
 n),"cosigners that are not in order"),h(r,"request 0");let f=e.since(0),d=t===1?new Uint8Array:e.bytes(
 64),l=u.map(()=>e.bytes(64)),p=C(f,...l);return{kind:oe,...{form:t,key:n,request:r,expires:o,language:s,
 text:i,gas:c,cosigners:u},cosigned:f,cosignatures:l,body:p,signature:d}}a(fe,"readCommand");function nt(e){
@@ -502,11 +502,11 @@ e.byte(1);let[t,n,r]=[e.hex(8),e.uvarint(),e.uvarint(4095n)];h(r&&n&&n+r<=ke,"a 
 ds or numbers");let[o,s]=[e.hex(32),e.since(0)];return{kind:tn,key:t,first:n,count:r,root:o,body:s,signature:e.
 bytes(64)}}a(nt,"readBatchHead");function Et(e){let t=e.byte(1,2),[n,r,o]=[e.byte(1,3,t===1?2:4),e.hex(
 8),e.uvarint()],s=e.at,[i,c,u]=[e.name(),e.byte(1,2),e.hex(32)],f=C(F("juno1/request"),e.since(s),Z(
-0,1)),d=e.hex(8),l=C(F("juno1/key-approval"),Z(n,1),e.since(s)),p=e.since(0),y=e.bytes(64),x=t===2?rn(
+0,1)),d=e.hex(8),l=C(F("juno1/key-approval"),Z(n,1),e.since(s)),p=e.since(0),y=e.bytes(64),g=t===2?rn(
 e,100):[];h(o,"request 0"),h(/[^0]/.test(u)===(n!==3),"with or without a new key"),h(y.some(Boolean)===
 (n!==3),"with or without a proof of possession"),h(d!==en==(n!==1),"with or without a key that ends");
 let m=e.since(0);return{kind:To,key:r,request:o,...{action:n,client:i,role:c,fresh:u,ends:d,unsigned:p,
-possessed:y},...{version:t,requested:f,approved:l,approvals:x},body:m,signature:e.bytes(64)}}a(Et,"r\
+possessed:y},...{version:t,requested:f,approved:l,approvals:g},body:m,signature:e.bytes(64)}}a(Et,"r\
 eadKeyChange");function sn(e){let t=e.at,[n,r,o,s]=[e.byte(1,2),e.byte(1,2),e.text(32),e.text(65536)];
 n===2&&(h(e.uvarint(),"a program that cost nothing"),e.text(128),e.bytes(32));let i=L("juno1/result",
 e.since(t)),c=e.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(o),`status ${r}, code ${o}`),
@@ -560,8 +560,8 @@ a($i,"unpack");var[hn,fr,ur,hr,_o]=[1,4,5,6,7];function _i(e,t,n){let r=new Qe(e
 te: only whole ledgers are checked here");let f=new Qe(r.bytes(r.u32()));r.bytes(4);let d=o.indexOf(
 t&&u===ur?fr:u),l=d>i||d===i&&u!==hn;if(h(f.data.length&&l,`a frame of type ${u} in the wrong place`),
 i=d,u===hn){let p=S(f.data,Be);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new lr(p);
-continue}if(h(s,"an export without a genesis"),u===hr){let[p,y,x]=[f.u64(),f.u64(),f.hex(32)],m=!p&&
-y===s.tip.index&&f.at===f.data.length;return h(m&&x===L("",e.subarray(0,c)),"an export that was chan\
+continue}if(h(s,"an export without a genesis"),u===hr){let[p,y,g]=[f.u64(),f.u64(),f.hex(32)],m=!p&&
+y===s.tip.index&&f.at===f.data.length;return h(m&&g===L("",e.subarray(0,c)),"an export that was chan\
 ged"),h(r.at===e.length,"something behind the end"),s}if(u===_o)s.end(S(f.data,Ii));else if(u===ur)s.
 record(f,t);else for(;f.at<f.data.length;)s.append(Oe(f))}}a(_i,"readFrames");function Ii(e){let[t,n]=[
 e.hex(32),Oe(e)];return{before:t,entry:n,certificate:Ae(e)}}a(Ii,"readEnd");var dr=2,Io=4096n,lr=class{static{
@@ -621,7 +621,7 @@ t.role,"a key that somebody else rotated");else if(!(o&&t.action===3)){h(n.role=
 lient changed for another");let s=t.action===3?r?.role===dr:r||t.role===dr;h(!(this.protection.on&&s),
 "a key change that administrators must approve")}}};function Ni(e){for(;e.length>1;){let t=[];for(let n=0;n<
 e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:L("",r,o))}e=t}return e[0]}a(Ni,"rootOf");var Ho="##CODE",Hi=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-Ui=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|$)/,qi=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
+Ui=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/,qi=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 function dn(e){let t=e.replace(/^[ \t\r\n]+/,""),n=t.includes(Ho);if(Ui.test(t)&&(!n||No(t,!1)))return 3;
 if(n&&/^[(;]/.test(t)&&No(t,!0))return 2;if(Hi.test(t))return 0;let r=[...t.matchAll(qi)].some(o=>o[1]);
 return t.startsWith("transfer(")||n||r?1:2}a(dn,"languageOf");function No(e,t){let[n,r,o]=[0,!1,!1];
@@ -642,10 +642,10 @@ Idempotency-Key"]=r);let s=await fetch(this.url+t,{headers:o,...n});if(s.ok)retu
 await s.text())}send(t,n,r="POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(t,
 {...s,signal:AbortSignal.timeout(Mi)},o)}async ask(t,n,r="POST",o){return(await this.send(t,n,r,o)).
 json()}async query(t,n){return(await this.ask("/v1/query",pr(t,n))).rows}};function pr(e,t){let n=t.
-map(r=>typeof r=="bigint"?ji(r):r);return{...typeof e=="string"?{sql:e}:e,args:n}}a(pr,"questionBody");
-var ji=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),"bigArgument");function Pi(e,t){
-let n=[408,429].includes(e)||e>=500?xe:we,r=new n(`${e}: ${t}`);r.status=e;try{r.details={...JSON.parse(
-t)}}catch{}return r}a(Pi,"problemOf");function Fi(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(Fi,"debit");function Di(e,t,n){
+map(o=>typeof o=="bigint"?ji(o):o),r={...typeof e=="string"?{sql:e}:e,args:n};return delete r.limited,
+r}a(pr,"questionBody");var ji=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),
+"bigArgument");function Pi(e,t){let n=[408,429].includes(e)||e>=500?xe:we,r=new n(`${e}: ${t}`);r.status=
+e;try{r.details={...JSON.parse(t)}}catch{}return r}a(Pi,"problemOf");function Fi(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(Fi,"debit");function Di(e,t,n){
 return{account:e,side:"credit",amount:t,currency:n}}a(Di,"credit");function Co(e){let t=e.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
 currency}});return{...e,tags:e.tags??{},postings:t}}a(Co,"postedEntry");var Mo=4,Li=100,zi=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Vi(e){let t=e[0]===255&&
@@ -684,8 +684,8 @@ if(e){h(e.origin==="juno/"+t,"a checkpoint of another ledger"),h(n.index<=e.size
 esses have not seen");let c=un(L("\0",n.hash),n.index-1n,e.size,e.path);h(c===e.root,"an entry that \
 is not the one that witnesses have seen")}if(!r.length)return h(!o,`${o} of 0 witnesses: name their \
 keys`),e?["not checked: which witnesses have seen it; name their keys"]:[];h(e,"a receipt that says \
-nothing of witnesses");let s=new Map;for(let{name:c,data:u}of e.signatures){let f=r.find(x=>x.name===
-c&&x.id===D(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+D(u.subarray(4,12)).padStart(
+nothing of witnesses");let s=new Map;for(let{name:c,data:u}of e.signatures){let f=r.find(g=>g.name===
+c&&g.id===D(u.subarray(0,4)));if(!f||s.has(f.key))continue;let d=BigInt("0x"+D(u.subarray(4,12)).padStart(
 1,"0")),l=F(`cosignature/v1
 time ${d}
 ${e.text}`),p=u.length===76&&d<=253402300799n;h(p&&Jt(f.key,l,u.subarray(12)),`${c} did not sign tha\
@@ -720,56 +720,56 @@ void 0;return h(Gi.includes(t.type)&&!o,"a cell with a type that it cannot have"
 tes");function Ce(e){let t=146097n*86400000n,n=new Date(Number(e%t)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(e/t)).toString().padStart(4,"0")+n.slice(4)}a(Ce,"timeText");var Ke=a(e=>`${e>>32n}.${e&0xffffffffn}`,
 "termText");var bn="juno query receipt 1",Qi=18,Ji=1e6,Vo=["dialect","timezone","quotients","parameters","user",
-"database"],xr=/^[ \t\r\n]*set/i,ea="assumed: nobody has the keys of a third or more of the voters o\
-f any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an invented on\
-e";function br(e){try{let t=typeof e=="string"?F(e):e;return t.length>32<<20?!1:At(t,!0).format.startsWith(
-bn.slice(0,-1))}catch{return!1}}a(br,"isQueryReceipt");function ta(e){let t=e.at;e.byte(1);let n={node:e.
-u32(),term:e.u64(),asked:e.hex(32),at:e.position()};return h(n.node,"a reading of no node"),{...n,answer:e.
-hex(32),body:e.since(t),key:e.hex(8),signature:e.bytes(64)}}a(ta,"readReading");function na({sql:e,settings:t,
-args:n,at:r}){let o=a(([u,f])=>Vo.includes(u)&&f!=="","known"),s=typeof t=="object"&&!Array.isArray(
-t);h(s&&Object.entries(t).every(o),"a bad setting"),h(typeof e=="string"&&!xr.test(e),"a statement w\
-ith settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was not asked at an entry");
-let i=Vo.filter(u=>u in t).map(u=>`${u} = '${t[u].replaceAll("'","''")}'`).join(", "),c=ut.create().
-update(F("juno1/typed-query"));return c.update(Rt(i?`SET STATEMENT ${i} FOR ${e}`:e)),c.update(ge(0)).
-update(Z(r,8)).update(ge(n.length)),n.forEach(u=>c.update(Lo(u))),D(c.digest())}a(na,"questionHash");
-function ra({columns:e,rows:t}){h(e.length&&t.length*e.length<=Ji,"no columns, or too many cells");let n=ut.
-create().update(F("juno1/rows")).update(ge(e.length));return e.forEach(({name:r,type:o})=>n.update(Rt(
-r)).update(xn(o))),t.forEach(r=>{h(Array.isArray(r)&&r.length===e.length,"a row of another width"),n.
-update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(zo(e[s].type,o)))}),D(n.update(Uint8Array.of(0)).
-update(Z(t.length,8)).digest())}a(ra,"rowsHash");function oa(e){h(e.format===bn,`this program knows \
-the format "${bn}"`),h(e.epochs.length<=4096&&e.readings.length<=100,"too many epochs or readings");
-let{index:t,previous_hash:n}=e.position;h(typeof t=="bigint","an index that is no number");let r=S(N(
-e.position.header),Ve);return{words:e,genesis:S(N(e.genesis),Be),ends:e.epochs.map(o=>({before:D(N(o.
-previous_hash,32)),entry:S(N(o.entry),Oe),certificate:S(N(o.certificate),Ae)})),header:r,asked:na(e.
-query),at:{index:t,hash:ee(D(N(n,32)),t,r)},answer:ra(e),readings:e.readings.map(o=>S(N(o.bytes),ta)),
-seen:e.witnessed===void 0?void 0:gn(e.witnessed)}}a(oa,"readParts");function sa(e){let t=e.words,{sql:n,
-settings:r,args:o,at:s}=t.query,{previous_hash:i,header:c}=t.position,[u,f]=[Ke(e.header.term),Ce(e.
-header.time)];return{format:bn,cluster:e.genesis.ledger,query:{sql:n,settings:r,args:o,at:s},columns:t.
-columns.map(({name:d,type:l})=>({name:d,type:l})),rows:t.rows,position:{...e.at,term:u,time:f,previous_hash:i,
-header:c},readings:e.readings.map((d,l)=>({node:`node${d.node}`,bytes:t.readings[l].bytes})),epochs:t.
-epochs.map(({previous_hash:d,entry:l,certificate:p},y)=>({index:e.ends[y].entry.index,previous_hash:d,
-entry:l,certificate:p})),genesis:t.genesis,witnessed:t.witnessed&&{checkpoint:t.witnessed.checkpoint,
-path:t.witnessed.path}}}a(sa,"inWords");function ia(e){h(e.length<=32<<20,"a receipt of more than 32\
- MiB");try{let t=At(e,!0),n=oa(t);return h(ue(t)===ue(sa(n)),"words that are not those of its bytes"),
-n}catch(t){throw t instanceof W?t:new W(`this is no query receipt: ${t}`)}}a(ia,"readQueryReceipt");
-function aa(e,t){let n=[];for(let o of e.readings){let[s,i]=[`node${o.node}`,t.voters.get(o.node)];h(
-i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),h(He(o.term)===t.epoch,`${s} sign\
-ed in another epoch`),h(o.key===Y(i),`a signature under a key that is not that of ${s}`),ce(i,Qi,e.genesis.
-ledger,o.body,o.signature,s),h(o.asked===e.asked,`${s} signed another statement, setting, argument o\
-r index`),h(he(o.at,e.at),`${s} signed another position`),h(o.answer===e.answer,`${s} signed other r\
-ows or columns`),n.push(s)}let r=`${n.length} of the ${t.faulty+1} voter signatures`;return h(n.length>
-t.faulty,`the result has ${r} that it needs`),n}a(aa,"checkReadings");function Tt(e,t,n=[],r=n.length){
-let o=ia(typeof e=="string"?F(e):e),{query:s,columns:i,rows:c,position:u}=o.words,[f,{index:d,hash:l}]=[
-o.genesis.ledger,o.at];h(t===void 0||t===f,`it is of ledger ${f}`);let p=[rt(o.genesis)];for(let A of o.
+"database","scope"],xr=/^[ \t\r\n]*set/i,ea="assumed: nobody has the keys of a third or more of the \
+voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
+ented one";function br(e){try{let t=typeof e=="string"?F(e):e;return t.length>32<<20?!1:At(t,!0).format.
+startsWith(bn.slice(0,-1))}catch{return!1}}a(br,"isQueryReceipt");function ta(e){let t=e.at;e.byte(1);
+let n={node:e.u32(),term:e.u64(),asked:e.hex(32),at:e.position()};return h(n.node,"a reading of no n\
+ode"),{...n,answer:e.hex(32),body:e.since(t),key:e.hex(8),signature:e.bytes(64)}}a(ta,"readReading");
+function na({sql:e,settings:t,args:n,at:r}){let o=a(([u,f])=>Vo.includes(u)&&f!=="","known"),s=typeof t==
+"object"&&!Array.isArray(t);h(s&&Object.entries(t).every(o),"a bad setting"),h(typeof e=="string"&&!xr.
+test(e),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
+t asked at an entry");let i=Vo.filter(u=>u in t).map(u=>`${u} = '${t[u].replaceAll("'","''")}'`).join(
+", "),c=ut.create().update(F("juno1/typed-query"));return c.update(Rt(i?`SET STATEMENT ${i} FOR ${e}`:
+e)),c.update(ge(0)).update(Z(r,8)).update(ge(n.length)),n.forEach(u=>c.update(Lo(u))),D(c.digest())}
+a(na,"questionHash");function ra({columns:e,rows:t}){h(e.length&&t.length*e.length<=Ji,"no columns, \
+or too many cells");let n=ut.create().update(F("juno1/rows")).update(ge(e.length));return e.forEach(
+({name:r,type:o})=>n.update(Rt(r)).update(xn(o))),t.forEach(r=>{h(Array.isArray(r)&&r.length===e.length,
+"a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(zo(e[s].type,o)))}),D(
+n.update(Uint8Array.of(0)).update(Z(t.length,8)).digest())}a(ra,"rowsHash");function oa(e){h(e.format===
+bn,`this program knows the format "${bn}"`),h(e.epochs.length<=4096&&e.readings.length<=100,"too man\
+y epochs or readings");let{index:t,previous_hash:n}=e.position;h(typeof t=="bigint","an index that i\
+s no number");let r=S(N(e.position.header),Ve);return{words:e,genesis:S(N(e.genesis),Be),ends:e.epochs.
+map(o=>({before:D(N(o.previous_hash,32)),entry:S(N(o.entry),Oe),certificate:S(N(o.certificate),Ae)})),
+header:r,asked:na(e.query),at:{index:t,hash:ee(D(N(n,32)),t,r)},answer:ra(e),readings:e.readings.map(
+o=>S(N(o.bytes),ta)),seen:e.witnessed===void 0?void 0:gn(e.witnessed)}}a(oa,"readParts");function sa(e){
+let t=e.words,{sql:n,settings:r,args:o,at:s}=t.query,{previous_hash:i,header:c}=t.position,[u,f]=[Ke(
+e.header.term),Ce(e.header.time)];return{format:bn,cluster:e.genesis.ledger,query:{sql:n,settings:r,
+args:o,at:s},columns:t.columns.map(({name:d,type:l})=>({name:d,type:l})),rows:t.rows,position:{...e.
+at,term:u,time:f,previous_hash:i,header:c},readings:e.readings.map((d,l)=>({node:`node${d.node}`,bytes:t.
+readings[l].bytes})),epochs:t.epochs.map(({previous_hash:d,entry:l,certificate:p},y)=>({index:e.ends[y].
+entry.index,previous_hash:d,entry:l,certificate:p})),genesis:t.genesis,witnessed:t.witnessed&&{checkpoint:t.
+witnessed.checkpoint,path:t.witnessed.path}}}a(sa,"inWords");function ia(e){h(e.length<=32<<20,"a re\
+ceipt of more than 32 MiB");try{let t=At(e,!0),n=oa(t);return h(ue(t)===ue(sa(n)),"words that are no\
+t those of its bytes"),n}catch(t){throw t instanceof W?t:new W(`this is no query receipt: ${t}`)}}a(
+ia,"readQueryReceipt");function aa(e,t){let n=[];for(let o of e.readings){let[s,i]=[`node${o.node}`,
+t.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),h(He(o.term)===
+t.epoch,`${s} signed in another epoch`),h(o.key===Y(i),`a signature under a key that is not that of ${s}`),
+ce(i,Qi,e.genesis.ledger,o.body,o.signature,s),h(o.asked===e.asked,`${s} signed another statement, s\
+etting, argument or index`),h(he(o.at,e.at),`${s} signed another position`),h(o.answer===e.answer,`${s}\
+ signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${t.faulty+1} voter signatures`;
+return h(n.length>t.faulty,`the result has ${r} that it needs`),n}a(aa,"checkReadings");function Tt(e,t,n=[],r=n.
+length){let o=ia(typeof e=="string"?F(e):e),{query:s,columns:i,rows:c,position:u}=o.words,[f,{index:d,
+hash:l}]=[o.genesis.ledger,o.at];h(t===void 0||t===f,`it is of ledger ${f}`);let p=[rt(o.genesis)];for(let A of o.
 ends)p.push(ot(f,p.at(-1),A));h(d>=s.at,"a position before the entry that was asked for"),h(d>1n||u.
 previous_hash===f,"a first entry that does not follow the genesis"),h(o.header.time>=st(p,o.header.term,
-o.at).time,"an entry older than its epoch");let[y,x]=[p.at(-1).members,Ce(o.header.time)],m=aa(o,y),
-w=wn(o.seen,f,o.at,n.map(mn),r),b=[`proven: that is the result at entry ${d} of ${x} in ledger ${f}`,
+o.at).time,"an entry older than its epoch");let[y,g]=[p.at(-1).members,Ce(o.header.time)],m=aa(o,y),
+x=wn(o.seen,f,o.at,n.map(mn),r),b=[`proven: that is the result at entry ${d} of ${g} in ledger ${f}`,
 `because ${m.length} of the ${y.voters.size} voters of epoch ${y.epoch} signed that, and it takes ${y.
-faulty+1}: ${m.join(", ")}`,`proven: the chain hash of entry ${d} is ${l}`,...w.map(A=>`${A}; witnes\
+faulty+1}: ${m.join(", ")}`,`proven: the chain hash of entry ${d} is ${l}`,...x.map(A=>`${A}; witnes\
 ses check the entry, and not the rows`),`assumed: at most ${y.faulty} of those ${y.voters.size} vote\
 rs lie`,ea,"not proven: that later entries have not changed the result"];return t||b.push("not prove\
-n: that this is the ledger you mean; compare its hash"),{ledger:f,...s,index:d,hash:l,time:x,columns:i,
+n: that this is the ledger you mean; compare its hash"),{ledger:f,...s,index:d,hash:l,time:g,columns:i,
 rows:c,proven:b}}a(Tt,"verifyQuery");function Ko(e){let t=a(r=>Mt(ue(r)),"json"),n={dialect:"juno",timezone:"\
 UTC",...e.settings};return[`proven: the statement ${t(e.sql)}`,`with settings ${t(n)} and arguments ${t(
 e.args)}`,`has the columns ${t(e.columns)}`,`and exactly ${e.rows.length} ${e.rows.length===1?"row":
@@ -789,15 +789,15 @@ answers:n.map(c=>S(N(c.bytes),ar)),links:r.map(c=>S(N(c),Ve)),certificate:S(N(o.
 map(i),genesis:S(N(e.genesis),Be),seen:e.witnessed===void 0?void 0:gn(e.witnessed)}}a(ua,"readParts");
 function kt(e){return N(e,32),e}a(kt,"hex32");var Go=a(e=>e.length?e:void 0,"unlessEmpty");function ha(e,t){
 let{entry:n,certificate:r,signed:o,head:s}=e,i;if(o?.kind===oe){let{key:d,request:l,expires:p,language:y,
-text:x}=o;i={key:d,request:l,expires:p,language:y,text:x},i={...i,gas:o.gas||void 0,cosigners:Go(o.cosigners)}}
+text:g}=o;i={key:d,request:l,expires:p,language:y,text:g},i={...i,gas:o.gas||void 0,cosigners:Go(o.cosigners)}}
 let c=s&&o?.kind===oe?o.request-s.first:0n,u=s&&{place:c,count:s.count,head:t.batch.head,path:t.batch.
 path},f=r.votes.map(d=>`node${d.node}`);return{format:e.seen?"juno receipt 2":"juno receipt 1",cluster:e.
 genesis.ledger,entry:{index:n.index,hash:ee(e.before,n.index,n),term:Ke(n.term),time:Ce(n.time),type:Ee[n.
 type],command:i,previous_hash:t.entry.previous_hash,bytes:t.entry.bytes},signer:t.signer,cosigners:Go(
 e.cosigners),batch:u,result:e.result?.words,answers:e.answers.map((d,l)=>({node:`node${d.node}`,bytes:t.
 answers[l].bytes})),links:t.links,certificate:{index:r.at.index,term:Ke(r.term),nodes:f,bytes:t.certificate.
-bytes},epochs:e.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:y,certificate:x}=t.epochs[l];return{
-index:d.index,previous_hash:p,entry:y,certificate:x}}),genesis:t.genesis,witnessed:e.seen&&{checkpoint:t.
+bytes},epochs:e.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:y,certificate:g}=t.epochs[l];return{
+index:d.index,previous_hash:p,entry:y,certificate:g}}),genesis:t.genesis,witnessed:e.seen&&{checkpoint:t.
 witnessed.checkpoint,path:t.witnessed.path}}}a(ha,"inWords");function vr(e){h(e.length<=32<<20,"a re\
 ceipt of more than 32 MiB");try{let t=At(e),n=ua(t);return h(ue(t)===ue(ha(n,t)),"words that are not\
  those of its bytes"),n}catch(t){throw t instanceof W?t:new W(`this is no receipt: ${t}`)}}a(vr,"rea\
@@ -808,12 +808,12 @@ u,f,i);h(s.index>1n||o.before===u,"a first entry that does not follow the genesi
 hash:ee(o.before,s.index,s)};if(st(f,s.term,p),he(p,i.at))h(!c.length,"links that lead nowhere");else{
 let A=p;for(let E of c){let v=A.index+1n;A={index:v,hash:ee(A.hash,v,E)},st(f,E.term,A)}let B=A.index+
 1n===i.at.index&&A.hash===i.before;h(B,"a chain that does not lead to the certificate"),Ot([s,...c,i.
-first])}let y=`entry ${s.index} (${Ee[s.type]}) of ${Ce(s.time)}`,x=da(o),{result:m,problem:w}=la(o,
+first])}let y=`entry ${s.index} (${Ee[s.type]}) of ${Ce(s.time)}`,g=da(o),{result:m,problem:x}=la(o,
 p,f.at(-1).members),b=[`proven: ${y} is in ledger ${u}`,`proven: its chain hash is ${p.hash}, and wi\
 th it everything before it`,`because ${l.length} of the ${d.voters.size} voters of epoch ${d.epoch} \
-signed that entry ${i.at.index} is final: ${l.map(A=>`node${A}`).join(", ")}`,...x,...m,...wn(o.seen,
+signed that entry ${i.at.index} is final: ${l.map(A=>`node${A}`).join(", ")}`,...g,...m,...wn(o.seen,
 u,p,n.map(mn),r),`assumed: at most ${d.faulty} of those ${d.voters.size} voters lie`,n.length?jo:cn];
-if(t||b.push("not proven: that this is the ledger you mean; compare its hash"),w)throw new Me(w,b);return b}
+if(t||b.push("not proven: that this is the ledger you mean; compare its hash"),x)throw new Me(x,b);return b}
 a(Ge,"verify");function Zo(e,t){let n=e.genesis.clients.find(r=>r.key===t)?.name;return n?`proven: t\
 he genesis says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that is; the g\
 enesis does not know it, the voters accepted it"}a(Zo,"owner");function da(e){let{signed:t,signer:n,
@@ -831,11 +831,11 @@ c}a(da,"checkSigner");function la(e,t,n){let{signed:r,result:o,answers:s}=e;if(!
 "answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===oe?"; the receipt ho\
 lds no result, and the command may have been refused":"")]:[]};h(r&&r.kind!==tn,"a result of an entr\
 y that has none");let i=e.genesis.clients.find(y=>y.key===e.signer)?.name??s[0]?.client,c=new Set;for(let y of s){
-let[x,m]=[`node${y.node}`,n.voters.get(y.node)],w=y.client===i&&y.request===r.request&&he(y.at,t);h(
-w&&y.command===e.entry.payloadHash,"an answer about something else"),h(y.result.hash===o.hash,"an an\
-swer with another result"),h(m&&!c.has(y.node),`an answer of ${x}, who is no voter or answered twice`),
-h(y.key===Y(m),`an answer under a key that is not that of ${x}`),ce(m,Ao,e.genesis.ledger,y.body,y.signature,
-x),c.add(y.node)}let u=s.some(y=>y.result.message===o.message);if(h(u||!s.length,"a message that is \
+let[g,m]=[`node${y.node}`,n.voters.get(y.node)],x=y.client===i&&y.request===r.request&&he(y.at,t);h(
+x&&y.command===e.entry.payloadHash,"an answer about something else"),h(y.result.hash===o.hash,"an an\
+swer with another result"),h(m&&!c.has(y.node),`an answer of ${g}, who is no voter or answered twice`),
+h(y.key===Y(m),`an answer under a key that is not that of ${g}`),ce(m,Ao,e.genesis.ledger,y.body,y.signature,
+g),c.add(y.node)}let u=s.some(y=>y.result.message===o.message);if(h(u||!s.length,"a message that is \
 not that of any answer"),c.size<=n.faulty){let y=`it has ${c.size} of the ${n.faulty+1} voter signat\
 ures that it needs`;return{result:[],problem:`the result is not proven: ${y}; the entry itself is pr\
 oven`}}let f=o.value&&JSON.stringify(o.value),d=[o.status,o.code,f].filter(Boolean).join(" "),l=`${c.
@@ -862,7 +862,7 @@ signed:t},n){if(Or(n)||t?.kind!==oe)return e.payloadHash===L("",n);let r=a(s=>`$
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,fe);return r(t)===r(o)&&t.text===o.text}a(Xo,
 "isOfPayload");async function Ar(e,t,n,r){let[o,s]=[yn(r.command),n.entry.index],i=`entry ${s} is no\
 t the command that was sent`;if(!Xo(n,o)){h(r.replayed,i);let p=await En(e,r.client,S(o,fe).request),
-{text:y,r:x}=await je(e,t,p);Ge(y,t),h(Xo(x,o)&&x.result&&!x.result.words.gas,i),h(x.result.value.startsWith(
+{text:y,r:g}=await je(e,t,p);Ge(y,t),h(Xo(g,o)&&g.result&&!g.result.words.gas,i),h(g.result.value.startsWith(
 `replay of entry ${s} at `),i)}if(!n.result)return;let{status:c,code:u,value:f}=n.result,d=u===(r.code??
 "")&&f===(r.value??""),l=r.status===(c==="ok"?"applied":"refused");h(d&&l,`entry ${s} has another re\
 sult`)}a(Ar,"checkOutcome");async function Qo(e,t,n){let r=S(n,fe),{client:o}=await e.ask(`/v1/keys/${r.
@@ -913,14 +913,15 @@ exec(e.replaceAll(",",""))??[];if(t)return[BigInt(t+n),BigInt(r)*10n**BigInt(n.l
 function Ba(e,t){if(e.type==="null"||e.type==="any")return t.type==="null";let[n,r]=[e.value,t.value];
 if(e.type!==t.type||n===void 0||r===void 0)return!1;if(e.type==="real")return Number(n)===Number(r);
 if(e.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(e.type))return n===
-r;let[o,s]=[is(n),is(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Ba,"sameArgument");async function as(e,t,n){
+r;let[o,s]=[is(n),is(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Ba,"sameArgument");async function as(e,t,n,r){
 if(xr.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
-ent");let r=await(await e.send("/v1/query/receipt",n)).text(),o=Tt(r,t),s=a(p=>p.replace(/^[ \t\r\n]+/,
-""),"trimmed");h(s(o.sql)===s(n.sql),"the receipt is of another statement");let{dialect:i="juno",timezone:c="",
-...u}=o.settings,f=i===(n.dialect||"juno")&&c===(n.timezone??"");h(f&&!Object.keys(u).length,"the re\
-ceipt has other settings"),h(!n.at||o.at===BigInt(n.at),`the receipt was asked at entry ${o.at}`);let d=JSON.
-parse(JSON.stringify(n.args)).map(Oa),l=d.length===o.args.length&&o.args.every((p,y)=>p.name===void 0&&
-Ba(d[y],p));return h(l,"the receipt has other arguments"),r}a(as,"fetchQueryReceipt");var Aa={'"':'\\"',"\\":"\\\\","\n":"\\n"};function _t(e){if(typeof e!="string")throw new TypeError(`\
+ent");let o=await(await e.send("/v1/query/receipt",n)).text(),s=Tt(o,t),i=a(g=>g.replace(/^[ \t\r\n]+/,
+""),"trimmed");h(i(s.sql)===i(n.sql),"the receipt is of another statement");let{dialect:c="juno",timezone:u="",
+scope:f,...d}=s.settings;h(r||!f,"the receipt is limited to some accounts; pass limited: true to acc\
+ept that");let l=c===(n.dialect||"juno")&&u===(n.timezone??"");h(l&&!Object.keys(d).length,"the rece\
+ipt has other settings"),h(!n.at||s.at===BigInt(n.at),`the receipt was asked at entry ${s.at}`);let p=JSON.
+parse(JSON.stringify(n.args)).map(Oa),y=p.length===s.args.length&&s.args.every((g,m)=>g.name===void 0&&
+Ba(p[m],g));return h(y,"the receipt has other arguments"),o}a(as,"fetchQueryReceipt");var Aa={'"':'\\"',"\\":"\\\\","\n":"\\n"};function _t(e){if(typeof e!="string")throw new TypeError(`\
 want a string, not ${e}`);if(/\p{Surrogate}/u.test(e))throw new RangeError("a text has an unpaired s\
 urrogate");if(e.includes("\0"))throw new RangeError("a text contains a zero byte");let t=a(n=>Aa[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${e.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
@@ -980,14 +981,14 @@ gateway.ask(`${t}?${o.join("&")}`)}async balances(t,n={}){if(t==="")throw new Ra
 balances",{account:t,date:r,at:s,after:i});if(o.push(...c.balances),c.next===null)return o;[s,i]=[c.
 index,c.next]}}async lookup(t,{client:n,at:r}={}){let{entries:o}=await this.get("/v1/journal",{reference:t,
 client:n,at:r});return o.map(Co)}async query(t,...n){return this.gateway.query(t,n)}async queryReceipt(t,...n){
-return as(this.gateway,this.hash,pr(t,n))}async receipt(t){let{text:n,r}=await je(this.gateway,this.
-hash,t);for(let o of this.outcomes.filter(s=>Number(s.index)===Number(t)))await Ar(this.gateway,this.
-hash,r,o);return n}async prove(t,n=[],r){if(!t.command)throw new RangeError("the gateway signed this\
- command: verify its receipt instead");let{text:o,r:s}=await je(this.gateway,this.hash,t.index);await Ar(
-this.gateway,this.hash,s,t);let i=Ge(o,this.hash,n,r);if(!s.result)throw new Me("the receipt holds n\
-o result",i);return i}follow(t=1){return ss(this.gateway,this.hash,t)}async proveEntry(t,n=[],r){let{
-text:o,r:s}=await je(this.gateway,this.hash,t.index),i=ee(s.before,s.entry.index,s.entry)===t.hash;return h(
-i,`entry ${t.index} of the feed is not the ledger's`),Ge(o,this.hash,n,r)}};export{Tr as Ledger,qe as NumberTooOld,Ue as NumberUsed,we as Problem,W as Refused,xe as Unavailable,
+let r=typeof t!="string"&&t.limited===!0;return as(this.gateway,this.hash,pr(t,n),r)}async receipt(t){
+let{text:n,r}=await je(this.gateway,this.hash,t);for(let o of this.outcomes.filter(s=>Number(s.index)===
+Number(t)))await Ar(this.gateway,this.hash,r,o);return n}async prove(t,n=[],r){if(!t.command)throw new RangeError(
+"the gateway signed this command: verify its receipt instead");let{text:o,r:s}=await je(this.gateway,
+this.hash,t.index);await Ar(this.gateway,this.hash,s,t);let i=Ge(o,this.hash,n,r);if(!s.result)throw new Me(
+"the receipt holds no result",i);return i}follow(t=1){return ss(this.gateway,this.hash,t)}async proveEntry(t,n=[],r){
+let{text:o,r:s}=await je(this.gateway,this.hash,t.index),i=ee(s.before,s.entry.index,s.entry)===t.hash;
+return h(i,`entry ${t.index} of the feed is not the ledger's`),Ge(o,this.hash,n,r)}};export{Tr as Ledger,qe as NumberTooOld,Ue as NumberUsed,we as Problem,W as Refused,xe as Unavailable,
 it as Unknown,Me as UnprovenResult,Di as credit,Fi as debit,an as formats,Jt as goodSignature,br as isQueryReceipt,
 dn as languageOf,Ri as readKey,Ge as verify,ki as verifyExport,Tt as verifyQuery,Mt as visible,S as whole};
 /*! Bundled license information:

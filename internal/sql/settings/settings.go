@@ -25,6 +25,8 @@ type Settings struct {
 	Parameters string
 	// User and Database are the values of current_user and current_database().
 	User, Database string
+	// Scope narrows the accounts that the statement reads; see scope.Scope.Encode.
+	Scope string
 }
 
 // Exact is the one value of Settings.Quotients.
@@ -43,6 +45,7 @@ func (s *Settings) fields() []field {
 		{"parameters", &s.Parameters},
 		{"user", &s.User},
 		{"database", &s.Database},
+		{"scope", &s.Scope},
 	}
 }
 

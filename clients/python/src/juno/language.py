@@ -8,7 +8,7 @@ ADMIN_VERB = re.compile(
     r"|EnableContracts)([ \t\r\n]|\Z)"
 )
 JOURNAL_VERB = re.compile(
-    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|Group)([ \t\r\n"{]|\Z)'
+    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
 )
 REFERENCE_FIRST = re.compile(
     r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'

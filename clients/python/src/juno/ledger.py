@@ -258,11 +258,13 @@ class Ledger(Gateway):
         at: int | None = None,
         dialect: str | None = None,
         timezone: str | None = None,
+        limited: bool = False,
     ) -> bytes:
         """Runs a statement as query does, and returns the text of its receipt; verify_query returns
-        the rows. Raises Refused unless it proves this statement, arguments and settings."""
+        the rows. Raises Refused unless it proves this statement, arguments and settings.
+        limited accepts a receipt with the setting scope, as a limited token gets it."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return fetch_query_receipt(self, self.hash, body)
+        return fetch_query_receipt(self, self.hash, body, limited)
 
     def prove(
         self, outcome: Outcome, witnesses: Sequence[str] = (), least: int | None = None

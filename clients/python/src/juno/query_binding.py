@@ -26,7 +26,9 @@ def argument_value(arg: Any) -> tuple[str, object]:
     return kind, float(text) if kind == "real" else text.lower() if kind == "bytes" else text
 
 
-def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -> bytes:
+def fetch_query_receipt(
+    gateway: Gateway, ledger: bytes, body: dict[str, Any], limited: bool
+) -> bytes:
     """Returns the verified receipt of the question in the body of a request."""
     times = re.match(r"SET STATEMENT parameters = '([a-z,]*)' FOR ", body["sql"])  # declare_times
     sql = body["sql"][times.end() :] if times else body["sql"]
@@ -40,6 +42,9 @@ def fetch_query_receipt(gateway: Gateway, ledger: bytes, body: dict[str, Any]) -
         del settings["dialect"]
     if times:
         settings["parameters"] = times[1]
+    if "scope" in q.settings:
+        want(limited, "the receipt is limited to some accounts; pass limited=True to accept that")
+        settings["scope"] = q.settings["scope"]
     blanks = " \t\r\n"
     want(q.sql.lstrip(blanks) == sql.lstrip(blanks), "the receipt is of another statement")
     want(q.settings == settings, "the receipt has other settings")

@@ -29,7 +29,7 @@ from .witnesses import check_seen, read_checkpoint, read_witness
 QUERY_FORMAT = "juno query receipt 1"
 READING = 18  # the kind of a node's signature over a result
 CELLS_MAX = 1_000_000
-SETTINGS = ("dialect", "timezone", "quotients", "parameters", "user", "database")
+SETTINGS = ("dialect", "timezone", "quotients", "parameters", "user", "database", "scope")
 HAS_SETTINGS = re.compile("[ \t\r\n]*[Ss][Ee][Tt]")
 QUERY_ASSUMPTION = (
     "assumed: nobody has the keys of a third or more of the voters of any epoch, however old: "

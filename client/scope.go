@@ -1,0 +1,60 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"juno"
+	"juno/internal/reading"
+	"juno/internal/scope"
+)
+
+// The scope of a context is a setting of each statement, so nodes sign it, and nodes that do not
+// know it refuse the statement. Nodes apply the scope of this client by themselves.
+
+// errWithheld is an answer without the chain hash that a receipt needs, because this client is
+// limited, and the statement does not say so or is not read at an entry of this client.
+var errWithheld = scope.Forbid("a query receipt at an entry of another client (use AS OF)")
+
+// limitedReceipt is queryReceipt within the scope of ctx and that of this client. A limited client
+// has its statement ordered, because the receipt holds the header of the entry that it is read at.
+func (c *Client) limitedReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
+	if q.At != 0 {
+		if err := c.checkEntry(ctx, q.At); err != nil {
+			return nil, err
+		}
+	}
+	limit, ctx := scope.From(ctx), scope.Lift(ctx)
+	r, err := c.queryReceipt(ctx, q, limit, Quorum)
+	if !errors.Is(err, errWithheld) {
+		return r, err
+	}
+	own, err := c.ownScope(ctx)
+	if err != nil {
+		return nil, fmt.Errorf("read the scope of this client: %w", err)
+	}
+	return c.queryReceipt(ctx, q, limit.Intersect(own), Ordered)
+}
+
+func (c *Client) ownScope(ctx context.Context) (scope.Scope, error) {
+	rows, err := c.Query(ctx, juno.Query{
+		Text: "SELECT value FROM settings WHERE name = ? AND value <> 'none'",
+		Args: juno.Args(juno.TextValue("scope/" + c.Name())),
+	}, Quorum)
+	if err != nil {
+		return scope.Scope{}, err
+	}
+	defer rows.Close()
+	row, found := rows.Next()
+	if !found {
+		return scope.Scope{}, rows.Err()
+	}
+	own, err := scope.Decode(row[0].Text)
+	return own.For(c.Name()), err
+}
+
+// checkEntry refuses an entry that the reader of ctx may not see whole.
+func (c *Client) checkEntry(ctx context.Context, index juno.Index) error {
+	return reading.CheckEntry(ctx, c.queryTyped, index)
+}

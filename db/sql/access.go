@@ -1,0 +1,72 @@
+package sql
+
+import (
+	"context"
+	"strings"
+
+	"juno"
+	"juno/internal/scope"
+	"juno/internal/sql/settings"
+)
+
+// A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine only
+// refuses the tables and functions that are not known to read nothing else.
+
+// access says what a table or a native function gives to a limited reader.
+type access uint8
+
+const (
+	accessUndeclared access = iota // refused, and a test fails
+	accessRefused
+	accessFiltered // it reads the ledger through a View alone
+	accessPublic   // it reads positions of the log, the schema, or nothing of the ledger
+)
+
+// accessOf returns the declaration of a table or a native function.
+var accessOf = declare(map[access]string{
+	accessFiltered: `accounts accounts_history currencies transfers postings commands log keys
+		nodes settings trial_balance modules functions operations events diffs trial journal
+		journal_tags entry_references statement balances balance_sheet income_statement
+		account_statement
+		balance balance_currency fixed hopper`,
+	accessPublic: `generate_series tables columns json_each json_tree
+		index_at last_index sha256 ed25519_verify regexp like like_case glob instr`,
+	accessRefused: `proofs snapshots evidence denied guards verify_chain verify_signatures
+		verify_proofs verify_balances verify_snapshot verify_all`,
+})
+
+func declare(names map[access]string) func(string) access {
+	byName := map[string]access{prefixHint.Native: accessPublic}
+	for name := range likeOperators { // order: each has its own name
+		byName[name] = accessPublic
+	}
+	for a, list := range names { // order: likewise
+		for _, name := range strings.Fields(list) {
+			byName[name] = a
+		}
+	}
+	return func(name string) access {
+		if isContractTable(name) {
+			return accessFiltered
+		}
+		return byName[name]
+	}
+}
+
+// admit refuses a table or a function that the reader of the statement may not use.
+func (r *run) admit(name string) error {
+	if !r.limited || accessOf(name) >= accessFiltered {
+		return nil
+	}
+	return scope.Forbid(name)
+}
+
+// withOwnScope narrows a context by the setting scope of a statement.
+func withOwnScope(ctx context.Context, q *juno.Query) (context.Context, error) {
+	own, _, err := settings.Cut(q.Text)
+	if err != nil || own.Scope == "" {
+		return ctx, nil // the parser reports the error
+	}
+	s, err := own.Limit()
+	return scope.With(ctx, s), err
+}

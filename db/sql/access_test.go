@@ -1,0 +1,21 @@
+package sql
+
+import "testing"
+
+func TestEveryTableAndFunctionIsDeclaredForLimitedReaders(t *testing.T) {
+	var names []string
+	for _, table := range catalog() {
+		names = append(names, table.name)
+	}
+	for _, s := range scalars() {
+		names = append(names, s.name)
+	}
+	for _, name := range names {
+		if accessOf(name) == accessUndeclared {
+			t.Errorf("%s: say in access.go what a limited reader gets, and in docs/PRIVACY.md", name)
+		}
+	}
+	if r := (run{limited: true}); r.admit("new_table") == nil {
+		t.Error("what is not declared is admitted")
+	}
+}

@@ -1,0 +1,160 @@
+package state
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+	"juno/internal/scope"
+)
+
+// A command of a limited sender may credit any account. All else that it does with an account or a
+// module outside its scope is refused before the state is looked at, and its result says nothing of
+// the accounts that it credits (docs/PRIVACY.md).
+
+func appendScopeKey(b []byte, client string) []byte {
+	return append(append(b, journal.ScopePrefix...), client...)
+}
+
+// loadScope narrows the scope of the run by that of its sender.
+func (r *run) loadScope() error {
+	value, err := r.view.Get(appendScopeKey(r.m.key[:0], r.client))
+	if value == nil || err != nil {
+		return err
+	}
+	if known := &r.m.scope; known.value != string(value) {
+		s, err := journal.ParseScope(value)
+		if err != nil {
+			return err
+		}
+		*known = knownScope{string(value), s}
+	}
+	r.scope = r.scope.Intersect(r.m.scope.scope)
+	return nil
+}
+
+// knownScope is the scope that was decoded last, and the bytes it was decoded from.
+type knownScope struct {
+	value string
+	scope scope.Scope
+}
+
+// Limited returns a view in which trials and calls are confined to a scope.
+func Limited(view View, s scope.Scope) View { return limitedView{view, s} }
+
+type limitedView struct {
+	View
+	scope scope.Scope
+}
+
+// setScope executes SetScope, the i-th statement.
+func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
+	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
+		return err
+	} else if !ok {
+		return refuse(juno.CodeAuth, "only an operator may set a scope")
+	}
+	known, operator, err := j.roleOf(client)
+	if err != nil {
+		return err
+	}
+	open, err := j.open()
+	switch {
+	case err != nil:
+		return err
+	case s.Limited() && open:
+		return refuse(juno.CodeAuth, "in an open ledger every client has the rights of an "+
+			"operator, and could lift its own limit")
+	case s.Limited() && operator:
+		return refuse(juno.CodeAuth, "%s is an operator, and could lift its own limit: limit a "+
+			"client instead", client)
+	}
+	key := appendScopeKey(j.m.key[:0], client)
+	before, err := j.view.Get(key)
+	if err != nil {
+		return err
+	}
+	j.m.staged.put(key, before, journal.AppendScope(j.m.value[:0], s))
+	if j.progress.scopes = true; !known {
+		return j.answer(i, fmt.Sprintf("no client %s yet: the scope applies from its first key on",
+			journal.Quote(client)))
+	}
+	return nil
+}
+
+// roleOf reports whether a client has had a key, and whether it has a valid one of an operator.
+func (j *journalRun) roleOf(client string) (known, operator bool, err error) {
+	var failed error
+	err = j.view.Scan([]byte{byte(KindKey)}, nil, func(_, value []byte) bool {
+		var k juno.KeyRecord
+		if k, failed = ParseKeyRecord(value); failed == nil && k.Subject == client {
+			known, operator = true, operator || k.Role == juno.RoleOperator && k.Until == 0
+		}
+		j.cost += scannedCost
+		return failed == nil
+	})
+	return known, operator, cmp.Or(err, failed)
+}
+
+// within refuses to do something with an account outside the scope.
+func within(s scope.Scope, deed, account string) error {
+	if s.Covers(account) {
+		return nil
+	}
+	return refuse(juno.CodeAuth, "cannot %s %s: it is outside the sender's scope", deed, account)
+}
+
+// concealed returns the refusal of a payment to an account outside the scope, without the account's
+// name, status, balance and limits.
+func concealed(code juno.Code) *Refusal {
+	return refuse(code, "an account outside the sender's scope cannot take the payment")
+}
+
+// guardText ends a refusal with the guard of a currency, which may name other clients.
+func (r *run) guardText(g *hopper.Guard) string {
+	if r.scope.Limited() {
+		return ""
+	}
+	return "; its guard is " + g.String()
+}
+
+// hidesBalance reports whether an element is a balance outside the scope.
+func (r *run) hidesBalance(key []byte) bool {
+	if !r.scope.Limited() || KindOf(key) != KindBalance {
+		return false
+	}
+	account, _, _ := strings.Cut(string(key[1:]), string(rune(separator)))
+	return !r.scope.Covers(account)
+}
+
+// hiddenBalanceBytes is what a balance outside the scope counts for in quotas and budgets. Its
+// length would tell how many digits it has.
+const hiddenBalanceBytes = 16
+
+// concealDiff removes the values of balances outside the scope from the changes of a program. Their
+// hash is in the result, where it would confirm a guess.
+func (r *run) concealDiff(all []hopper.Change) {
+	for i := 0; i < len(all) && r.scope.Limited(); i++ {
+		if c := &all[i]; c.Item.Kind == hopper.ItemBalance && !r.scope.Covers(c.Item.Name) {
+			c.Before, c.After = nil, nil
+		}
+	}
+}
+
+// Concealed reports whether a change in the effects of a result lacks its values, because the
+// balance was outside the sender's scope. The elements have them.
+func Concealed(c hopper.Change) bool { return c.Item.Kind == hopper.ItemBalance && c.After == nil }
+
+// Hides reports whether an account or a module is outside the scope. The interpreter asks.
+func (v *programView) Hides(i hopper.Item) bool {
+	if i.Kind == hopper.ItemModule {
+		return !v.run.scope.CoversModule(i.Name)
+	}
+	return !v.run.scope.Covers(i.Name)
+}
+
+// Limited reports whether Hides is true of anything.
+func (v *programView) Limited() bool { return v.run.scope.Limited() }

@@ -1,0 +1,25 @@
+package embedded
+
+import (
+	"context"
+
+	"juno"
+)
+
+// AsReader returns a context in which this ledger shows only what the client of a key may read now:
+// everything, unless an operator has limited it with SetScope (docs/PRIVACY.md). It waits until the
+// entry that registers the key is executed. A key of no client reads no account if any client is
+// limited.
+func (l *Ledger) AsReader(ctx context.Context, key juno.KeyID) (context.Context, error) {
+	reader, known := l.db().AsReader(ctx, key)
+	if known || l.node == nil {
+		return reader, nil
+	}
+	if record, logged := l.node.Key(key); logged && record.From > 0 {
+		if err := l.AwaitExecuted(ctx, record.From-1); err != nil {
+			return nil, err
+		}
+		reader, _ = l.db().AsReader(ctx, key)
+	}
+	return reader, nil
+}

@@ -1,0 +1,32 @@
+package scope
+
+import "juno"
+
+// Report returns what the reader sees of a node's report. A limited one gets the positions and the
+// health of the node, and no hashes, sizes, counts of work or alarms.
+func (s Scope) Report(r *juno.NodeReport) *juno.NodeReport {
+	if !s.Limited() {
+		return r
+	}
+	shown := &juno.NodeReport{
+		Node: r.Node, Version: r.Version, Address: r.Address, Role: r.Role, Term: r.Term,
+		Leader: r.Leader, Epoch: r.Epoch, Observing: r.Observing, Forgotten: r.Forgotten,
+		Recalling: r.Recalling, Last: r.Last, Committed: r.Committed, Executed: r.Executed,
+		ExecutedTime: r.ExecutedTime, Clock: r.Clock, Certified: r.Certified, Fetching: r.Fetching,
+		Reachable: r.Reachable, Halted: r.Halted, ModeChange: r.ModeChange, DiskFreeBytes: -1,
+		DiskWaitMillis: r.DiskWaitMillis, Rules: r.Rules, RulesMax: r.RulesMax, Voter: r.Voter,
+		Voters: r.Voters, Quorum: r.Quorum, CosignedAgeMillis: -1, ArchivedAgeMillis: -1,
+	}
+	const hidden = "the reason is not shown to a limited reader"
+	if r.Quarantine != "" {
+		shown.Quarantine = hidden
+	}
+	if r.Stalled != "" {
+		shown.Stalled = hidden
+	}
+	for _, p := range r.Peers {
+		shown.Peers = append(shown.Peers,
+			juno.PeerReport{Node: p.Node, HeardMillis: p.HeardMillis, Committed: p.Committed})
+	}
+	return shown
+}

@@ -1,0 +1,56 @@
+package server
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+	"juno/internal/reading"
+	"juno/internal/scope"
+	"juno/internal/sql/settings"
+)
+
+// AsReader gives package rpc the scope of a session. Members and administrators have none.
+func (p *port) AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error) {
+	reader, err := p.ledger.AsReader(ctx, key.ID())
+	if err != nil || scope.From(reader) != scope.Nothing() {
+		return reader, err
+	}
+	config := p.ledger.Membership()
+	has := func(m juno.Member) bool { return m.Public == key }
+	if slices.Contains(adminsOf(config), key) || slices.ContainsFunc(config.Voters, has) ||
+		slices.ContainsFunc(config.Observers, has) {
+		return ctx, nil
+	}
+	return reader, nil
+}
+
+// limitedRows is an answer within a scope. The engine withholds the chain hash of its head, and
+// without that hash no receipt can be made of the node's signature.
+type limitedRows struct {
+	juno.Rows
+	port *port
+	ctx  context.Context // with the scope of the session
+}
+
+// withHead returns rows whose head has its hash if a receipt of them would tell the truth: the
+// statement, which the node signs, has to name the very scope that it was read in.
+func (p *port) withHead(ctx context.Context, text string, rows juno.Rows) juno.Rows {
+	own, _, _ := settings.Cut(text) // the engine has accepted it
+	stated, _ := own.Limit()
+	if !stated.Limited() || stated.Intersect(scope.From(ctx)) != stated {
+		return rows
+	}
+	return &limitedRows{rows, p, ctx}
+}
+
+// Head implements juno.Rows. A limited session gets the hashes of its own entries only.
+func (r *limitedRows) Head() juno.Head {
+	head := r.Rows.Head()
+	if reading.CheckEntry(r.ctx, r.port.ledger.Query, head.Index) == nil {
+		if pos, err := r.port.ledger.Position(head.Index); err == nil {
+			head.Pos = pos
+		}
+	}
+	return head
+}
