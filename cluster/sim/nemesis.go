@@ -283,6 +283,9 @@ func (w *World) toggleHalt() {
 	change := &juno.ModeChange{Halted: halted, Nonce: w.admin.nonce}
 	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)
 	change.Approve(secretKeyOf(holderAdmin+1, 0).private, w.book.cluster)
+	if w.plan.Contracts && w.admin.nonce%3 == 0 {
+		w.unprotect()
+	}
 	if !halted || w.rng.IntN(3) == 0 {
 		w.submit(newRequest(juno.Entry{Type: juno.EntryMode, Payload: change.Payload()}))
 		return
@@ -291,6 +294,15 @@ func (w *World) toggleHalt() {
 	p := newPacket(0, halt)
 	w.note(nil, "button", "%s", consensus.Describe(halt))
 	w.carry(p, juno.NodeID(1+w.rng.IntN(len(w.parties))))
+}
+
+// unprotect sets client protection, with a number above that of every halt and resume: a node that
+// took it for one of them would obey no later one. It is off, because clients upgrade modules.
+func (w *World) unprotect() {
+	change := &juno.ModeChange{ProtectClients: new(false), Nonce: 1<<32 + w.admin.nonce}
+	change.Approve(secretKeyOf(holderAdmin, 0).private, w.book.cluster)
+	change.Approve(secretKeyOf(holderAdmin+1, 0).private, w.book.cluster)
+	w.submit(newRequest(juno.Entry{Type: juno.EntryMode, Payload: change.Payload()}))
 }
 
 // resume ends every halt, for good.

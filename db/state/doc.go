@@ -57,6 +57,7 @@
 // names it, anyone may debit it without limit, and anyone may adjust balances and create
 // currencies. In all other ledgers an account belongs to the client that created it. Only that
 // client may debit it, and never below zero; operators adjust balances and create currencies.
+// With client protection (Mode.Protected) they cannot debit the accounts of others; see protect.go.
 //
 // # What holds after every entry
 //
