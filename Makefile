@@ -128,13 +128,15 @@ test-long: setup-clients ## run the tests that make test skips or shortens: proc
 test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
 	go run ./internal/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
-# The conformance tests mostly wait for timeouts, so those of both implementations run at once.
+# These tests mostly wait for timeouts, so they run in four processes at once.
 test-libzmq: build-libzmq ## test both ZeroMQ implementations under the race detector, and a cluster of both
 	CGO_ENABLED=1 go vet -tags libzmq $(LIBZMQ)
 	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) -c -o bin/zmq.test ./cluster/zmq
-	cd cluster/zmq; printf '%s\n' -test.run=LibzmqConformance -test.skip=LibzmqConformance | \
-		xargs -n 1 -P 2 ../../bin/zmq.test -test.timeout=30m
-	go test -count=1 -run TestLibzmqMixedCluster ./internal/compat -libzmq $(CURDIR)/bin/juno-libzmq
+	trap wait EXIT; \
+	go test -count=1 -run TestLibzmqMixedCluster ./internal/compat -libzmq $(CURDIR)/bin/juno-libzmq & \
+	cd cluster/zmq; printf -- '-test.%s\n' run=TestConformance run=LibzmqConformance skip=Conformance | \
+		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
+	wait $$!
 
 test-clients: setup-clients clients/typescript/node_modules clients/postgres/node_modules clients/dataset/node_modules ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
 	npm --prefix clients/typescript test
