@@ -10,7 +10,7 @@ import (
 
 // fullBudget is that of a node with a high open-file limit.
 func fullBudget(t *testing.T) budget {
-	b, err := budgetOf(65536, 3)
+	b, err := budgetOf(65536, 1, 3)
 	if err != nil {
 		t.Fatal(err)
 	}

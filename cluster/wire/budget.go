@@ -1,10 +1,6 @@
 package wire
 
-import (
-	"fmt"
-
-	"juno/internal/libzmq"
-)
+import "fmt"
 
 // Budgets of connections that others make. They are smaller where the process may open few files;
 // see budgetOf.
@@ -36,11 +32,11 @@ type budget struct{ newcomers, perAddress, clients, admins int }
 
 // budgetOf divides the descriptors that a process may have: at most half are for files, then come
 // the peers. Of the rest a quarter is nobody's, because a connection is accepted before the gate
-// can refuse it. It returns an error if too few are left. With libzmq a connection takes several.
-func budgetOf(descriptors, peers int) (budget, error) {
-	left := (descriptors-min(filesMax, descriptors/2))/libzmq.Descriptors - peers*peerDescriptors
+// can refuse it. A connection takes each descriptors. It returns an error if too few are left.
+func budgetOf(descriptors, each, peers int) (budget, error) {
+	left := (descriptors-min(filesMax, descriptors/2))/each - peers*peerDescriptors
 	if left < descriptorsMin {
-		want := 2 * libzmq.Descriptors * (peers*peerDescriptors + descriptorsMin)
+		want := 2 * each * (peers*peerDescriptors + descriptorsMin)
 		return budget{}, fmt.Errorf("the process may open %d files and connections; expected at "+
 			"least %d for %d peers: raise the limit (ulimit -n, LimitNOFILE=)", descriptors, want,
 			peers)

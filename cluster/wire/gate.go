@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/libzmq"
 )
 
 // addressBits6 is how much of an IPv6 address counts: one customer has 2^64 addresses at least.
@@ -248,7 +249,7 @@ func (g *Gate) tick(now time.Time) (next time.Time) {
 
 // setPeers divides the descriptors anew. Where too few are left, the budget stays as it was.
 func (g *Gate) setPeers(peers int) error {
-	b, err := budgetOf(descriptorLimit(), peers)
+	b, err := budgetOf(descriptorLimit(), libzmq.Descriptors, peers)
 	if err != nil {
 		return fmt.Errorf("set peers: %w", err)
 	}

@@ -64,21 +64,23 @@ func TestGateTimes(t *testing.T) {
 }
 
 func TestBudget(t *testing.T) {
-	for _, c := range []struct{ descriptors, peers, newcomers, clients int }{
-		{1 << 20, 100, NewcomersMax, ClientConnsMax},
-		{1024, 3, 123, 217},
-		{256, 3, 27, 49},
+	for _, c := range []struct{ descriptors, each, peers, newcomers, clients int }{
+		{1 << 20, 1, 100, NewcomersMax, ClientConnsMax},
+		{1024, 1, 3, 123, 217},
+		{256, 1, 3, 27, 49},
+		{16384, 5, 20, NewcomersMax, ClientConnsMax},
+		{1024, 5, 3, 21, 37},
 	} {
-		b, err := budgetOf(c.descriptors, c.peers)
+		b, err := budgetOf(c.descriptors, c.each, c.peers)
 		if err != nil || b.newcomers != c.newcomers || b.clients != c.clients || b.admins == 0 {
 			t.Errorf("%d descriptors, %d peers: %+v, %v; want %d newcomers, %d clients",
 				c.descriptors, c.peers, b, err, c.newcomers, c.clients)
 		}
-		if all := b.newcomers + b.clients + b.admins; all > c.descriptors/2 {
+		if all := b.newcomers + b.clients + b.admins; all*c.each > c.descriptors/2 {
 			t.Errorf("%d connections of %d descriptors", all, c.descriptors)
 		}
 	}
-	_, err := budgetOf(1024, 90)
+	_, err := budgetOf(1024, 1, 90)
 	if err == nil {
 		t.Error("90 peers with 1024 descriptors: got no error")
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/libzmq"
 )
 
 // lastAnswers is how long a client whose key has ended stays connected: it may have ended the key
@@ -36,7 +37,7 @@ func NewListener(cfg Config, identify Identify) (*Listener, error) {
 	if _, err := identify(cfg.Key.Public()); err != nil {
 		return nil, fmt.Errorf("listen: Config.Key: %w", err)
 	}
-	b, err := budgetOf(descriptorLimit(), len(cfg.Peers))
+	b, err := budgetOf(descriptorLimit(), libzmq.Descriptors, len(cfg.Peers))
 	if err != nil {
 		return nil, fmt.Errorf("listen on %s: %w", cfg.Listen, err)
 	}
