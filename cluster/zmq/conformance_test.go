@@ -4,6 +4,8 @@ package zmq
 
 import (
 	"errors"
+	"io"
+	"os"
 	"runtime"
 	"strings"
 	"testing"
@@ -131,7 +133,26 @@ func (r *raw) Send(frame []byte) error {
 	return err
 }
 
-func (r *raw) Receive() ([]byte, error) { return r.RecvBytes(0) }
+// Receive implements wiretest.Raw. libzmq does not report that a connection has ended, but a DEALER
+// that does not reconnect is no longer writable then.
+func (r *raw) Receive() ([]byte, error) {
+	poller := zmq4.NewPoller()
+	poller.Add(r.Socket, zmq4.POLLIN)
+	for end := time.Now().Add(time.Minute); time.Now().Before(end); {
+		switch events, err := r.GetEvents(); {
+		case err != nil:
+			return nil, err
+		case events&zmq4.POLLIN != 0:
+			return r.RecvBytes(0)
+		case events&zmq4.POLLOUT == 0:
+			return nil, io.EOF
+		}
+		if _, err := poller.Poll(10 * time.Millisecond); err != nil {
+			return nil, err
+		}
+	}
+	return nil, os.ErrDeadlineExceeded
+}
 
 // A message of several parts is none of ours, and ends the connection on both sides.
 func TestMessagesOfSeveralParts(t *testing.T) {

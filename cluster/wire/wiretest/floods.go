@@ -87,9 +87,10 @@ func testConnsOfOneKey(t *testing.T, tr Transport) {
 // A client that sends a frame beyond its limit, or more than its rate, is disconnected; a vote is
 // not kept waiting.
 func testFloodOfOneKey(t *testing.T, tr Transport) {
+	const size = 128 << 10 // small, so that even a busy machine exceeds the rate
 	var served atomic.Int64
 	w := newWorld(t, tr, 2, func(c *wire.Config) {
-		c.RequestBytesMax, c.RequestRateMax = 1<<20, 8<<20
+		c.RequestBytesMax, c.RequestRateMax = size, 8*size
 		c.Serve = func(juno.PublicKey, []byte, func([]byte)) { served.Add(1) }
 	})
 	w.connected(1, 2)
@@ -100,14 +101,14 @@ func testFloodOfOneKey(t *testing.T, tr Transport) {
 	c := w.dial(1, func(c *wire.DialConfig) { c.QueueBytesMax = 1 << 30 })
 	up := func() bool { return len(c.problems) > 0 && c.problems[len(c.problems)-1] == nil }
 	c.await(t, "up", up)
-	c.Send(make([]byte, 1<<20+1))
+	c.Send(make([]byte, size+1))
 	t.Log(c.problem(t, wire.ErrLost))
 	c.await(t, "up again", up)
 	if n := served.Load(); n != 0 {
 		t.Errorf("%d frames beyond the limit were served", n)
 	}
 	const frames = 64
-	frame := make([]byte, 1<<20)
+	frame := make([]byte, size)
 	for range frames {
 		c.Send(frame)
 	}
