@@ -46,6 +46,14 @@ func newTown(t *testing.T, n int) *town {
 // newTownWith returns one with snapshots after so many entries; 0 stands for the usual number.
 func newTownWith(t *testing.T, n int, checkpointEvery uint64, o server.Options) *town {
 	t.Helper()
+	return foundTown(t, n, o, datadir.Options{
+		Clients: []string{"bank", "alice"}, Open: true, Admins: []string{"admin"},
+		CheckpointEvery: checkpointEvery,
+	})
+}
+
+func foundTown(t *testing.T, n int, o server.Options, ledger datadir.Options) *town {
+	t.Helper()
 	w := &town{t: t, servers: make([]*server.Server, n), options: o}
 	root := t.TempDir()
 	var places []datadir.Place
@@ -54,10 +62,7 @@ func newTownWith(t *testing.T, n int, checkpointEvery uint64, o server.Options) 
 		w.paths = append(w.paths, path)
 		places = append(places, datadir.Place{Path: path, Address: freeAddress(t)})
 	}
-	if _, err := datadir.CreateCluster(places, datadir.Options{
-		Clients: []string{"bank", "alice"}, Open: true, Admins: []string{"admin"},
-		CheckpointEvery: checkpointEvery,
-	}); err != nil {
+	if _, err := datadir.CreateCluster(places, ledger); err != nil {
 		t.Fatal(err)
 	}
 	for i := range n {

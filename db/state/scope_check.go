@@ -59,9 +59,11 @@ func checkStatement(s scope.Scope, st *journal.Statement) (err error) {
 }
 
 func checkVerb(s scope.Scope, text string) error {
-	st, refusal := Parse(juno.CommandLanguage(text), text)
+	language := juno.CommandLanguage(text)
+	st, refusal := Parse(language, text)
 	switch {
-	case refusal != nil && refusal.Code == juno.CodeLanguage:
+	case refusal != nil && refusal.Code == juno.CodeLanguage,
+		language == juno.LanguageHopper && isProgram(text):
 		return scope.Forbid("a program")
 	case refusal != nil:
 		return &juno.RefusalError{Code: refusal.Code, Message: refusal.Message}
