@@ -214,6 +214,7 @@ func (c *Core) writeLazily(r juno.Record) { c.out.records = append(c.out.records
 // Ready returns what the host must do, if there is anything. The host calls it until it returns
 // false.
 func (c *Core) Ready() (Ready, bool) {
+	c.commitOffered()
 	c.sendNewTerm()
 	c.vote()
 	c.deliver()

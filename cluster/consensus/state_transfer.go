@@ -138,6 +138,20 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	return nil
 }
 
+// commitOffered commits up to the offered checkpoint if the highest certificate lies beyond it on
+// the log, so that the state is not installed. That would drop the certificate, and with it the
+// promise of the node's vote, on which others may have committed (R5). Every Ready checks it,
+// because the certificate may rise while the state is fetched.
+func (c *Core) commitOffered() {
+	if c.sync.offered == nil || c.role == Quarantined || c.superseded() {
+		return
+	}
+	k, high := c.sync.offered.Checkpoint.Pos(), c.highQC.Pos
+	if k.Index > c.commit.Index && high.Index > k.Index && c.log.has(high) && c.log.has(k) {
+		c.commitTo(k, nil)
+	}
+}
+
 // checkOffer follows the epochs from the present one to the checkpoint, and returns the membership
 // there.
 func (c *Core) checkOffer(o *SnapshotOffer) (*juno.EpochConfig, error) {
