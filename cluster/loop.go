@@ -130,9 +130,13 @@ func (n *Node) step(in *incoming) {
 	}
 	switch m := in.message.Message().(type) {
 	case *consensus.Vote:
-		n.peers.voted(m, n.ticks)
+		if m.Term.Epoch() >= n.members.founders.Epoch { // otherwise it is of another node
+			n.peers.voted(m, n.ticks)
+		}
 	case *consensus.Checkpoint:
-		n.peers.signed(&m.Checkpoint)
+		if m.Epoch >= n.members.founders.Epoch {
+			n.peers.signed(&m.Checkpoint)
+		}
 	}
 	if err := n.core.Step(in.message); err != nil {
 		n.peers.refused(in.from, err)

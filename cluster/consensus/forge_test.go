@@ -52,6 +52,7 @@ func term(text string) (juno.Term, error) {
 //	say 4 append term=0.3 prev=1:4 entries=start/x/y to=1
 //	say 4 new-term term=0.3 high=2:5 of=0.1 to=1
 //	say 4 hint cert=0.0:2:5 to=1
+//	say 4 from-disk of=2 [upto=5] [offer] to=1
 //	say 1 again of=4 to=2/3 times=200 sign-as=4
 func (s *script) forge(who int, d *datadriven.TestData) (consensus.Message, error) {
 	t, err := term(arg(d, "term", "0.0"))
@@ -84,6 +85,8 @@ func (s *script) forge(who int, d *datadriven.TestData) (consensus.Message, erro
 		return s.forgeAppend(node, t, d)
 	case d.HasArg("reply"):
 		return s.forgeReply(node, d)
+	case d.HasArg("from-disk"):
+		return s.replyFromDisk(node, d)
 	case d.HasArg("hint"):
 		c, err := s.forgeCertificate(arg(d, "cert", ""), d)
 		return &consensus.SyncReply{Node: node, Proof: c}, err

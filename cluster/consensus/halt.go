@@ -381,7 +381,7 @@ const leaveTicks = 6000
 
 // stepLeave reports to the operator that another node has left.
 func (c *Core) stepLeave(l *Leave) error {
-	if c.peer(l.Node) < 0 {
+	if c.peer(l.Node) < 0 || c.heritage.end(l.Epoch) != nil {
 		return fmt.Errorf("leave of %s: not a member", l.Node)
 	}
 	if !c.sync.leaveNoted.due(l.Node, c.ticks, leaveTicks) {

@@ -54,6 +54,12 @@ const (
 	MutantTrustLog               // believe that the log is the newest one
 	MutantLeadBehind             // lead although others have to wait for that
 	MutantClockRunaway           // let entries be newer than the one before, whatever the clock
+	MutantDropPrepared           // install a state below the highest certificate
+	MutantTrustOldKeys           // take a certified position of an inherited epoch to be on the chain
+	MutantAnyEnd                 // let an inherited epoch end wherever a certificate says
+	MutantVoteInherited          // vote in an inherited epoch, by the node's number
+	MutantForgetMode             // do not take the mode from a log or a state that the node was given
+	MutantGoOn                   // obey the permanent halt like any other
 	mutants
 )
 
@@ -74,6 +80,9 @@ var mutantNames = [...]string{
 	MutantNewTermEarly: "new-term-early", MutantAccuseAgain: "accuse-again",
 	MutantClockAlone: "clock-alone", MutantClockRunaway: "clock-runaway",
 	MutantTrustLog: "trust-log", MutantLeadBehind: "lead-behind",
+	MutantDropPrepared: "drop-prepared",
+	MutantTrustOldKeys: "trust-old-keys", MutantAnyEnd: "any-end",
+	MutantVoteInherited: "vote-inherited", MutantForgetMode: "forget-mode", MutantGoOn: "go-on",
 }
 
 // String returns the name of the mutant.

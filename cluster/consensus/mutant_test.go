@@ -70,6 +70,12 @@ var killers = map[consensus.Mutant]struct{ scenario, fault string }{
 	consensus.MutantTrustLog:        {"h3_backup", "node 3 accepts"},
 	consensus.MutantLeadBehind:      {"e8_far_behind", "is in term 0.1, want 0.2"},
 	consensus.MutantClockRunaway:    {"n12_runaway", "is ahead of all clocks"},
+	consensus.MutantDropPrepared:    {"y5_prepared", "FORK"},
+	consensus.MutantTrustOldKeys:    {"d1_abandoned", "FORK"},
+	consensus.MutantAnyEnd:          {"d1_state", "the genesis has another"},
+	consensus.MutantVoteInherited:   {"d1_join", "in an inherited epoch"},
+	consensus.MutantForgetMode:      {"d1_halted", "is halted: false"},
+	consensus.MutantGoOn:            {"d1_superseded", "want observer"},
 }
 
 // TestMutants shows that a broken rule is noticed, and for its own reason. Its log is the table of

@@ -24,6 +24,8 @@ type told struct {
 	payload string    // of commands and heads of batches
 	root    juno.Hash // of the head of a batch
 	open    int       // commands of a batch that must follow
+	halted  bool      // after the entry
+	nonce   uint64
 }
 
 // newRules begins after a position at which everything is whole.
@@ -39,7 +41,13 @@ func (r *rules) Append(e *juno.Entry) error {
 	if n := len(r.told); n > 0 {
 		last = r.told[n-1]
 	}
-	next := told{}
+	next := told{halted: last.halted, nonce: last.nonce}
+	if m, err := juno.ParseModeChange(e.Payload); e.Type == juno.EntryMode && err == nil {
+		next.halted, next.nonce = m.Halted, m.Nonce
+	}
+	if e.Type == juno.EntryConfig && last.nonce == juno.FinalNonce { // a recovery
+		next = told{}
+	}
 	if e.Type == juno.EntryCommand || e.Type == juno.EntryBatchHead {
 		next.payload = string(e.Payload)
 	}
@@ -65,6 +73,14 @@ func (r *rules) Append(e *juno.Entry) error {
 	}
 	r.told = append(r.told, next)
 	return nil
+}
+
+// Halted returns the mode after the last entry.
+func (r *rules) Halted() (halted bool, nonce uint64) {
+	if n := len(r.told); n > 0 {
+		return r.told[n-1].halted, r.told[n-1].nonce
+	}
+	return false, 0
 }
 
 // precedes reports whether a command is the next one of the batch.

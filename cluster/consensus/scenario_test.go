@@ -114,6 +114,7 @@ var commandTable = map[string]func(*script, *datadriven.TestData) error{
 	"recall":  (*script).recall,
 	"backup":  (*script).backup,
 	"putback": (*script).putBack,
+	"recover": (*script).recover,
 }
 
 // arg reads an optional argument.
@@ -482,7 +483,7 @@ func (s *script) config(d *datadriven.TestData) error {
 // mode 1 resume nonce=2: an administrator proposes a mode entry.
 func (s *script) mode(d *datadriven.TestData) error {
 	n := s.world.node(ids(d)[0])
-	m := modePayload(d.HasArg("halt"), uint64(number(d, "nonce", 1)))
+	m := modePayload(d.HasArg("halt"), nonce(d))
 	n.pool.add(juno.Entry{Type: juno.EntryMode, Payload: m.Payload()})
 	s.pokeAll()
 	return nil
@@ -490,8 +491,16 @@ func (s *script) mode(d *datadriven.TestData) error {
 
 // halt 1 nonce=1: an administrator presses the red button at one node.
 func (s *script) halt(d *datadriven.TestData) error {
-	s.world.press(uint64(number(d, "nonce", 1)), number(d, "admin", 1), ids(d)...)
+	s.world.press(nonce(d), number(d, "admin", 1), ids(d)...)
 	return nil
+}
+
+// nonce reads the number of a mode change; final is that of the permanent halt.
+func nonce(d *datadriven.TestData) uint64 {
+	if d.HasArg("final") {
+		return juno.FinalNonce
+	}
+	return uint64(number(d, "nonce", 1))
 }
 
 // press brings the big red button to some nodes.
@@ -631,8 +640,8 @@ func (s *script) byzantine(d *datadriven.TestData) error {
 	return nil
 }
 
-// expect committed=5 [role=quarantined] [term=0.1] [1 2 3]: it is a fault if a node that runs, of
-// those named or of all, has less or is something else.
+// expect committed=5 [role=quarantined] [term=0.1] [halted=true] [1 2 3]: it is a fault if a node
+// that runs, of those named or of all, has less or is something else.
 func (s *script) expect(d *datadriven.TestData) error {
 	only := ids(d)
 	want := juno.Index(number(d, "committed", 0))
@@ -646,6 +655,9 @@ func (s *script) expect(d *datadriven.TestData) error {
 		}
 		if role := arg(d, "role", st.Role.String()); role != st.Role.String() {
 			s.world.fault("node %d is %s, want %s", n.id, st.Role, role)
+		}
+		if halted := fmt.Sprint(st.Halted); arg(d, "halted", halted) != halted {
+			s.world.fault("node %d is halted: %s", n.id, halted)
 		}
 		if t := arg(d, "term", st.Term.String()); t != st.Term.String() {
 			s.world.fault("node %d is in term %s, want %s", n.id, st.Term, t)

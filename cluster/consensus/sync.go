@@ -338,7 +338,8 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 // sendEpochEnd sends the end of its epoch to a node that does not know it yet (M2).
 func (c *Core) sendEpochEnd(peer juno.NodeID, epoch uint32) {
 	r := c.recordEnding(epoch)
-	if r == nil || peer == c.id || !c.sync.epochHinted.due(peer, c.ticks, c.limits.HeartbeatTicks) {
+	if r == nil || peer == c.id || c.heritage.end(epoch) != nil || // no member speaks in that one
+		!c.sync.epochHinted.due(peer, c.ticks, c.limits.HeartbeatTicks) {
 		return
 	}
 	c.send([]juno.NodeID{peer}, &SyncReply{Node: c.id, Proof: r.Certificate, Commit: c.commit})

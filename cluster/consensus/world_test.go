@@ -17,6 +17,8 @@ import (
 type world struct {
 	cluster juno.ClusterID
 	genesis *juno.EpochConfig
+	ledger  *juno.Genesis // nil until it is recovered
+	old     []*node       // of the predecessor
 	limits  consensus.Limits
 	mutant  mutant
 	nodes   []*node
@@ -136,8 +138,11 @@ func (v verifier) verify(s *consensus.Statement) error {
 	for _, config := range known {
 		key, ok := keyOf(config, s)
 		e := &s.Envelope
-		if ok && key.ID() == e.Key &&
-			seal(v.node.world.cluster, key, e.Kind, e.Body) == e.Signature {
+		cluster := v.node.world.idOf(config.Epoch)
+		if s.Anywhere && cluster != v.node.world.cluster {
+			continue
+		}
+		if ok && key.ID() == e.Key && seal(cluster, key, e.Kind, e.Body) == e.Signature {
 			return nil
 		}
 	}
@@ -209,7 +214,7 @@ func newWorld(voters, observers int, limits consensus.Limits, mutant mutant) *wo
 // addNode makes a node with an empty disk; it is not started.
 func (w *world) addNode(id int) *node {
 	n := &node{
-		id: id, world: w, disk: newDisk(w.cluster), seed: uint64(id) << 40, now: 1000, down: true,
+		id: id, world: w, disk: newDisk(w.idOf(0)), seed: uint64(id) << 40, now: 1000, down: true,
 	}
 	n.disk.oracle = w.oracle
 	w.nodes = append(w.nodes, n)
@@ -221,6 +226,7 @@ func (w *world) node(id int) *node { return w.nodes[id-1] }
 // start starts a node on its disk.
 func (n *node) start() error {
 	stored := n.disk.stored(n.world.genesis)
+	stored.Ledger = n.world.ledger
 	n.rules = newRules(n.world, n.disk.start.Index)
 	copy(n.rules.told, n.snapshot)
 	for i := range n.disk.entries {
@@ -356,6 +362,9 @@ func (n *node) checkSaid(m consensus.Message) {
 	case *consensus.NewTerm:
 		n.reportedFor = max(n.reportedFor, m.Term)
 	case *consensus.Vote:
+		if n.world.idOf(m.Term.Epoch()) != n.world.cluster {
+			n.world.fault("node %d votes in an inherited epoch: %s", n.id, consensus.Describe(m))
+		}
 		if m.Term < n.reportedFor {
 			n.world.fault("node %d signs a vote of term %s after its new-term message for %s",
 				n.id, m.Term, n.reportedFor)
@@ -414,6 +423,7 @@ func (n *node) observe(r *consensus.Ready) {
 		n.world.log("node %d: checkpoint %d certified", n.id, r.Certified.Index)
 	}
 	if r.Snapshot != nil {
+		n.checkWanted(r.Snapshot)
 		n.installs = r.Snapshot
 		n.world.log("node %d: wants the snapshot at %d", n.id, r.Snapshot.Checkpoint.Index)
 	}
@@ -495,7 +505,7 @@ func (n *node) checkProof(c *consensus.Committed) {
 			c.Pos, c.Certificate.Pos)
 		return
 	}
-	if err := c.Certificate.Check(configs[epoch], nil); err != nil {
+	if err := c.Certificate.Check(configs[epoch], nil); err != nil && c.Pos.Hash != n.world.cluster {
 		n.world.fault("node %d believes that %s is final: %v", n.id, c.Pos, err)
 	}
 }

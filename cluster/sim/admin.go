@@ -114,7 +114,7 @@ func (w *World) drawKeys(now *juno.EpochConfig) []*secretKey {
 	for _, p := range w.parties {
 		m, _, _ := now.Member(p.id)
 		if p.id == lucky || (w.diskless(p.id) && m.Public == p.hosts[0].lostKey) {
-			fresh[p.id-1] = w.book.add(secretKeyOf(uint32(p.id), now.Epoch+1))
+			fresh[p.id-1] = w.book.add(nodeKeyOf(p.id, len(w.genesis.Recoveries), now.Epoch+1))
 		}
 	}
 	return fresh

@@ -18,6 +18,7 @@ type Operation struct {
 	Return  Micros // 0 if the answer had not come when the run ended
 	Code    juno.Code
 	Value   string
+	at      juno.Pos // of the entry that was answered
 }
 
 // Verb is what an operation does.
@@ -73,11 +74,16 @@ func (w *World) makeClients() {
 
 // act sends the next command.
 func (c *client) act() {
-	w := c.w
 	c.next++
 	op := c.draw()
-	entries := c.entries(&op)
-	c.op, c.request = &op, newRequest(entries...)
+	c.op = &op
+	c.submit(c.entries(&op))
+}
+
+// submit sends the entries of the operation.
+func (c *client) submit(entries []juno.Entry) {
+	w := c.w
+	c.request = newRequest(entries...)
 	c.command = juno.CommandID(entries[len(entries)-1].Payload)
 	c.heard, c.asked = c.heard[:0], 0
 	w.requestFrom(juno.NodeID(1+w.rng.IntN(len(w.parties))), c.request)
@@ -146,18 +152,13 @@ func (c *client) entries(op *Operation) []juno.Entry {
 	if op.Verb == Rotate {
 		return []juno.Entry{c.rotation()}
 	}
-	w, key, cluster, text := c.w, c.seal.private, c.w.book.cluster, op.text()
-	command := juno.Command{
-		Key: c.seal.id, Request: c.next, Language: juno.DetectLanguage(text), Text: text,
-	}
+	w, text := c.w, op.text()
+	command := juno.Command{Language: juno.DetectLanguage(text), Text: text}
 	if op.Verb == Exhaust {
 		command.Gas = exhaustGas
 	}
 	if w.rng.IntN(8) != 0 || command.Gas != 0 { // which no batch has
-		if w.plan.Real {
-			command.Sign(key, cluster)
-		}
-		return []juno.Entry{{Type: juno.EntryCommand, Payload: command.Payload()}}
+		return c.sign(c.next, []juno.Command{command})
 	}
 	w.count(Batches)
 	more := 1 + w.rng.IntN(3)
@@ -166,8 +167,20 @@ func (c *client) entries(op *Operation) []juno.Entry {
 		transfer := fmt.Sprintf("transfer(left%d->right, %d%%1)", c.number, 1+w.rng.IntN(9))
 		all = append(all, juno.Command{Language: juno.DetectLanguage(transfer), Text: transfer})
 	}
-	head, payloads := juno.SignBatch(key, cluster, c.next, append(all, command))
 	c.next += juno.RequestID(more)
+	return c.sign(c.next-juno.RequestID(more), append(all, command))
+}
+
+// sign returns the entries of one command, or of a batch of several.
+func (c *client) sign(first juno.RequestID, all []juno.Command) []juno.Entry {
+	key, cluster := c.seal.private, c.w.book.cluster
+	if command := all[0]; len(all) == 1 {
+		if command.Key, command.Request = c.seal.id, first; c.w.plan.Real {
+			command.Sign(key, cluster)
+		}
+		return []juno.Entry{{Type: juno.EntryCommand, Payload: command.Payload()}}
+	}
+	head, payloads := juno.SignBatch(key, cluster, first, all)
 	entries := []juno.Entry{{Type: juno.EntryBatchHead, Payload: head.Payload()}}
 	for _, p := range payloads {
 		entries = append(entries, juno.Entry{Type: juno.EntryCommand, Payload: p})
@@ -213,7 +226,8 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 	case agree <= c.w.faulty():
 		return
 	default:
-		c.w.oracle.believed(c, said, command)
+		c.w.oracle.believed(c, said)
+		c.op.at = c.w.oracle.golden[at].pos
 	}
 	c.op.Return, c.op.Code, c.op.Value = c.w.now, r.Code, r.Value
 	c.w.history = append(c.w.history, *c.op)
@@ -228,13 +242,15 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 }
 
 // believed is I13: an answer that a client believes agrees with the one history.
-func (o *oracle) believed(c *client, said answerFrom, command juno.Hash) {
+func (o *oracle) believed(c *client, said answerFrom) {
 	if int(said.at) >= len(o.golden) {
 		o.fail("I13", "client %d believes that its command is at %d, the history ends at %d",
 			c.number, said.at, len(o.golden)-1)
 	}
-	e := &o.golden[said.at].entry
-	if juno.CommandID(e.Payload) != command || o.results[said.at] != said.result {
+	// After a recovery the request has another signature than the entry.
+	e, sent := &o.golden[said.at].entry, &c.request.entries[len(c.request.entries)-1]
+	name, _ := requestOf(sent)
+	if o.requests[name] != said.at || e.Type == juno.EntryCommand && !juno.SameRequest(e, sent) || o.results[said.at] != said.result {
 		o.fail("I13", "client %d believes %s at %d, the history says %s", c.number,
 			said.result.Short(), said.at, o.results[said.at].Short())
 	}

@@ -82,7 +82,7 @@ func (a *adversary) vote(id juno.NodeID, t juno.Term, accepted, prepared *block,
 		return nil, false
 	}
 	v := &consensus.Vote{}
-	v.Term, v.Node, v.Committed = t, id, juno.Pos{Hash: a.w.book.cluster}
+	v.Term, v.Node, v.Committed = t, id, a.w.initial.pos
 	if accepted != nil {
 		v.Accepted = &accepted.pos
 	}
@@ -196,7 +196,7 @@ func (a *adversary) elect(t juno.Term) (*consensus.ElectionCertificate, *block) 
 // clients, or of its own.
 func (a *adversary) extend(f *fork, n int) []juno.Entry {
 	last := f.tip
-	clock := a.w.genesis.Created + juno.Millis(a.w.now/millisecond)
+	clock := a.w.clock()
 	var entries []juno.Entry
 	add := func(kind juno.EntryType, payload []byte) {
 		e := juno.Entry{

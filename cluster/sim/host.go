@@ -202,6 +202,7 @@ func (n *node) commit(c *consensus.Committed) {
 		o := n.w.oracle
 		o.committed(n.id, o.must(n.id, c.Pos, "committed"))
 		o.proven(n.id, c)
+		n.w.archive.addProof(c.Certificate)
 	}
 	n.execute(c.Entries, true)
 	n.prefix.Committed(c.Pos.Index)
@@ -263,6 +264,7 @@ func (n *node) checkpoint(at juno.Index) {
 func (n *node) compact(k *juno.CheckpointCertificate) {
 	if !n.party.byzantine {
 		n.w.oracle.certified(k)
+		n.w.archive.addCheckpoint(k, n.snapshotAt(k.Index))
 	}
 	before := n.certified
 	n.certified = k.Index
@@ -295,6 +297,9 @@ func (n *node) forward(leader juno.NodeID) {
 func (n *node) admit(r *request) {
 	if n.w.replay(n, r) {
 		return
+	}
+	if t := r.entries[0].Type; n.seen.Inherited && t != juno.EntryMode && t != juno.EntryConfig {
+		return // it may be in the log yet to come, under another signature; the client retries
 	}
 	if n.pool.add(r) {
 		n.core.Propose(n.clock())

@@ -3,6 +3,7 @@ package sim
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"sync"
 
 	"juno"
@@ -49,6 +50,11 @@ func secretKeyOf(holder, generation uint32) *secretKey {
 	return s
 }
 
+// nodeKeyOf returns a node's key from an epoch on, in the ledger after so many recoveries.
+func nodeKeyOf(id juno.NodeID, recoveries int, epoch uint32) *secretKey {
+	return secretKeyOf(uint32(id), uint32(recoveries)<<16|epoch)
+}
+
 // mix is a step of a fast hash that tells values apart; nothing in the simulator attacks it.
 func mix(h, word uint64) uint64 {
 	h = (h ^ word) * 0xff51afd7ed558ccd
@@ -78,6 +84,41 @@ type keyBook struct {
 	byID    map[juno.KeyID]*secretKey
 	// checked caches real signatures that are good: the same one is verified by every node.
 	checked map[uint64]bool
+	// before is the book of the predecessor, whose epochs end before founded; nil if there is none.
+	before  *keyBook
+	founded uint32
+	salt    uint64 // of the fast signatures, in place of the identity
+}
+
+// of returns the book of a successor.
+func (k *keyBook) of(g *juno.Genesis) *keyBook {
+	return &keyBook{
+		cluster: g.ID(), real: k.real, byID: k.byID, checked: make(map[uint64]bool), before: k,
+		founded: uint32(len(g.Epochs(nil))), salt: k.salt + 1,
+	}
+}
+
+// in returns the book under whose identity an epoch signs.
+func (k *keyBook) in(epoch uint32) *keyBook {
+	for epoch < k.founded {
+		k = k.before
+	}
+	return k
+}
+
+// notarize returns a certificate with real signatures in place of good fast ones, for package
+// verify.
+func (k *keyBook) notarize(c *juno.QuorumCertificate) *juno.QuorumCertificate {
+	k = k.in(c.Term.Epoch())
+	signed := *c
+	signed.Votes = slices.Clone(c.Votes)
+	for i := range signed.Votes {
+		v := &signed.Votes[i]
+		if s := k.byID[v.Key]; v.Signature == fastSignature(s.secret+k.salt, juno.KindVote, v.Body()) {
+			*v = juno.SignVote(s.private, k.cluster, v.Vote)
+		}
+	}
+	return &signed
 }
 
 func newKeyBook(real bool) *keyBook {
@@ -104,7 +145,7 @@ func (s signer) Sign(kind juno.Kind, body []byte) (juno.KeyID, juno.Signature) {
 		e := juno.Seal(s.seal.private, s.book.cluster, kind, body)
 		return s.seal.id, e.Signature
 	}
-	return s.seal.id, fastSignature(s.seal.secret, kind, body)
+	return s.seal.id, fastSignature(s.seal.secret+s.book.salt, kind, body)
 }
 
 func fastSignature(secret uint64, kind juno.Kind, body []byte) (sig juno.Signature) {
@@ -120,8 +161,9 @@ func (k *keyBook) good(public juno.PublicKey, e *juno.Envelope, admin bool) bool
 	if s == nil || s.public != public {
 		return false
 	}
-	if !k.real && !admin { // administrators sign through package juno, which has no fast signatures
-		return e.Signature == fastSignature(s.secret, e.Kind, e.Body)
+	// Administrators sign through package juno, which has no fast signatures; see also notarize.
+	if !k.real && !admin && binary.LittleEndian.Uint64(e.Signature[16:]) == 0 {
+		return e.Signature == fastSignature(s.secret+k.salt, e.Kind, e.Body)
 	}
 	h := mixBytes(mixBytes(mix(s.secret, uint64(e.Kind)), e.Body), e.Signature[:])
 	if good, known := k.checked[h]; known {
@@ -158,7 +200,7 @@ func (v *verifier) Verify(all []consensus.Statement) error {
 
 func (v *verifier) verify(s *consensus.Statement) error {
 	if s.Anywhere {
-		for i := len(v.configs) - 1; i >= 0; i-- {
+		for i := len(v.configs) - 1; i >= int(v.book.founded); i-- {
 			if v.signedUnder(v.configs[i], s) {
 				return nil
 			}
@@ -180,13 +222,14 @@ func (v *verifier) verify(s *consensus.Statement) error {
 }
 
 func (v *verifier) signedUnder(config *juno.EpochConfig, s *consensus.Statement) bool {
+	book := v.book.in(config.Epoch)
 	if s.Node != 0 {
 		m, _, ok := config.Member(s.Node)
-		return ok && v.book.good(m.Public, &s.Envelope, false)
+		return ok && book.good(m.Public, &s.Envelope, false)
 	}
 	for _, a := range config.Admins {
 		if a.Public.ID() == s.Envelope.Key {
-			return v.book.good(a.Public, &s.Envelope, true)
+			return book.good(a.Public, &s.Envelope, true)
 		}
 	}
 	return false

@@ -26,6 +26,8 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantLeadTwice: 73, consensus.MutantNewTermEarly: 10, consensus.MutantNoSeal: 279,
 	consensus.MutantForgetMuted: 13, consensus.MutantAccuseAgain: 1,
 	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 573,
+	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 1, consensus.MutantVoteInherited: 1,
+	consensus.MutantForgetMode: 1, consensus.MutantGoOn: 1,
 }
 
 // killersMax is how many seeds from there on may be needed: a change of the core or of the plans
@@ -35,13 +37,14 @@ const killersMax = 150
 // rare are the mutants that take more seeds than make test has time for, with the scenario of
 // cluster/consensus that kills each; TestMutants there plays them all.
 var rare = map[consensus.Mutant]string{
-	consensus.MutantMaxByIndex: "f2_rank", // one of 720 seeds once, none of 1500 later
-	consensus.MutantNewestOnly: "f11_ring",
-	consensus.MutantOverwrite:  "r6_too_many_liars", // two of 720 seeds once, none of 1200 later
-	consensus.MutantAskHolders: "y2_only_liar",      // once by seed 1,009,424
-	consensus.MutantKeepStale:  "y2_stale_entries",  // once by seed 2,002,156
-	consensus.MutantBaseOnly:   "n4_other_base",
-	consensus.MutantLeadBehind: "e8_far_behind",
+	consensus.MutantMaxByIndex:   "f2_rank", // one of 720 seeds once, none of 1500 later
+	consensus.MutantNewestOnly:   "f11_ring",
+	consensus.MutantOverwrite:    "r6_too_many_liars", // two of 720 seeds once, none of 1200 later
+	consensus.MutantAskHolders:   "y2_only_liar",      // once by seed 1,009,424
+	consensus.MutantKeepStale:    "y2_stale_entries",  // once by seed 2,002,156
+	consensus.MutantBaseOnly:     "n4_other_base",
+	consensus.MutantLeadBehind:   "e8_far_behind",
+	consensus.MutantDropPrepared: "y5_prepared",
 	// A liar would have to lead one term for long, and be believed.
 	consensus.MutantClockRunaway: "n12_runaway",
 }
@@ -60,12 +63,12 @@ func TestMutants(t *testing.T) {
 		t.Run(m.String(), func(t *testing.T) {
 			from, rule := seed, ""
 			for ; rule == "" && seed < from+killersMax; seed++ {
-				rule = mutate(seed, m)
+				rule = mutate(seed, m, ofRecovery(m))
 			}
 			if rule == "" {
 				t.Fatalf("it survives the seeds %d to %d", from, seed-1)
 			}
-			if rule := mutate(seed-1, consensus.NoMutant); rule != "" {
+			if rule := mutate(seed-1, consensus.NoMutant, ofRecovery(m)); rule != "" {
 				t.Errorf("seed %d breaks %s, and so it does without the mutant", seed-1, rule)
 			}
 			t.Logf("killed by seed %d: %s", seed-1, rule)
@@ -93,7 +96,7 @@ func TestHunt(t *testing.T) {
 		kills, first := 0, uint64(0)
 		rules := make(map[string]int)
 		for seed := *fromFlag; seed < *fromFlag+uint64(*huntFlag); seed++ {
-			rule := mutate(seed, m)
+			rule := mutate(seed, m, ofRecovery(m))
 			if rule == "" {
 				continue
 			}
@@ -107,10 +110,16 @@ func TestHunt(t *testing.T) {
 	}
 }
 
+// ofRecovery reports whether a mutant breaks rule D1: every seed has a disaster for it, and none
+// for the others.
+func ofRecovery(m consensus.Mutant) bool { return m >= consensus.MutantTrustOldKeys }
+
 // mutate runs a seed with a broken rule, and returns the invariant that was broken, if one was.
-func mutate(seed uint64, m consensus.Mutant) string {
+func mutate(seed uint64, m consensus.Mutant, disaster bool) string {
 	p := PlanOf(seed)
-	p.Mutant = Mutant{m}
+	if p.Mutant, p.Disaster = (Mutant{m}), nil; disaster {
+		p.fillDisaster(true)
+	}
 	r := Run(p, false)
 	switch {
 	case r.Violation != nil:

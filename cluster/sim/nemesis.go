@@ -52,7 +52,11 @@ func (w *World) unleash() {
 	if f.Corrupt {
 		w.queue.plan(w.now+between(w.rng, 0, w.plan.Chaos), func() { w.corrupt(w.randomNode()) })
 	}
-	w.planCopies()
+	if w.plan.Disaster == nil {
+		w.planCopies()
+	} else {
+		w.planDisaster()
+	}
 	w.adversary.unleash()
 }
 
@@ -89,7 +93,7 @@ func (w *World) startLater(n *node, after Micros) {
 // loseDisk takes everything from a correct node. It may never vote again under its key, because it
 // does not know its promises.
 func (w *World) loseDisk(n *node) {
-	if n.party.byzantine || w.healed {
+	if n.party.byzantine || w.healed || n == w.keeper || n.spread {
 		return
 	}
 	n.observe = true
@@ -126,7 +130,7 @@ func (n *node) regainVote() {
 // corrupt makes a correct node compute wrong states: its memory is damaged, or it runs another
 // version. All nodes must notice, itself included (H2).
 func (w *World) corrupt(n *node) {
-	if n.party.byzantine || w.healed || !n.up {
+	if n.party.byzantine || w.healed || !n.up || n == w.keeper {
 		return
 	}
 	n.corrupt = n.executed + 1
@@ -141,7 +145,7 @@ func (w *World) corrupt(n *node) {
 // bearableNow reports whether every epoch that a node may still be in, or that was proposed, is
 // large enough for the faults among its voters.
 func (w *World) bearableNow() bool {
-	for _, c := range slices.Concat(w.oracle.configs, w.admin.asked) {
+	for _, c := range slices.Concat(w.oracle.configs[w.founded:], w.admin.asked) {
 		if !w.bearable(voters(c)) {
 			return false
 		}
@@ -191,6 +195,7 @@ func (w *World) strike(n *node, m moment) {
 		return
 	}
 	w.count(Strikes)
+	n.backUp() // nobody else may ever learn what it knows now
 	w.note(n, "strike", "it has just %s", m)
 	if w.plan.Faults.FreezeEvery > 0 && w.rng.IntN(3) == 0 {
 		w.freeze(n)
@@ -307,7 +312,7 @@ func (w *World) unprotect() {
 
 // resume ends every halt, for good.
 func (w *World) resume() {
-	if w.plan.Faults.HaltEvery == 0 {
+	if w.plan.Faults.HaltEvery == 0 && w.admin.nonce == 0 {
 		return
 	}
 	w.admin.nonce++

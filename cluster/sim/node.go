@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/state"
+	"juno/internal/recovery"
 )
 
 // party is an identity: a node of the cluster, correct or not. A correct party is one process; one
@@ -38,6 +39,8 @@ type node struct {
 	copied    bool       // its disk was put back, or has a copy that runs
 	lostKey   juno.PublicKey
 	lostIn    uint32 // newest epoch in which it may have made a promise that it lost
+	spread    bool   // it has passed on the permanent halt
+	backup    *recovery.Source
 
 	// The state that a crash takes.
 	up        bool
@@ -87,7 +90,7 @@ func (w *World) newNode(p *party, twin int) *node {
 
 // clock returns the time as the node sees it.
 func (n *node) clock() juno.Millis {
-	t := n.w.genesis.Created + juno.Millis((n.w.now+n.skew+n.leap)/millisecond)
+	t := n.w.began + juno.Millis((n.w.now+n.skew+n.leap)/millisecond)
 	if !n.party.byzantine {
 		n.w.latest = max(n.w.latest, t)
 	}
@@ -120,6 +123,7 @@ func (n *node) snapshotAt(i juno.Index) *snapshot {
 func (n *node) start() {
 	n.up, n.life = true, n.life+1
 	st := n.disk.stored(&n.w.genesis.Config)
+	st.Ledger = n.w.genesis
 	n.pool = newPool(&n.ticks)
 	n.ticks, n.pending, n.written, n.syncing = 0, nil, 0, false
 	n.certified, n.wanted, n.wrongAt = 0, nil, 0
@@ -167,6 +171,7 @@ func (n *node) loadPrefix(view *elements) {
 	var err error
 	n.prefix, err = state.LoadPrefix(view)
 	n.check(err)
+	n.prefix.Inherit(n.w.genesis)
 }
 
 // read returns the entries [lo, hi) of the disk.
@@ -259,9 +264,17 @@ func (n *node) Append(e *juno.Entry) error {
 // TruncateTo implements consensus.Validator.
 func (n *node) TruncateTo(index juno.Index) { n.prefix.TruncateTo(index) }
 
-// signer returns the key that the node signs with: the one in its newest membership.
+// Halted tells the core the mode, as package cluster does.
+func (n *node) Halted() (halted bool, nonce uint64) { return n.prefix.Halted() }
+
+// signer returns the key that the node signs with: the one in its newest membership that is not
+// inherited.
 func (n *node) signer() signer {
-	m, _, ok := n.config.Member(n.id)
+	config := n.config
+	if int(config.Epoch) < n.w.founded {
+		config = n.w.oracle.configs[n.w.founded]
+	}
+	m, _, ok := config.Member(n.id)
 	if !ok {
 		panic(fmt.Sprintf("%s is no member of epoch %d", n.id, n.config.Epoch))
 	}

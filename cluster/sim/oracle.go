@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"math/bits"
+	"slices"
 	"strings"
 
 	"juno"
@@ -58,11 +59,11 @@ func requestOf(e *juno.Entry) (requestName, error) {
 	return requestName{}, fmt.Errorf("%s is no request of a client", e.Type)
 }
 
-func newOracle(w *World, genesis *juno.Genesis) *oracle {
+func newOracle(w *World, tree *tree) *oracle {
 	o := &oracle{
-		w: w, tree: newTree(genesis.ID()), requests: make(map[requestName]juno.Index),
-		configs: []*juno.EpochConfig{&genesis.Config},
-		bases:   []juno.Pos{{Hash: genesis.ID()}},
+		w: w, tree: tree, requests: make(map[requestName]juno.Index),
+		configs: []*juno.EpochConfig{&w.genesis.Config},
+		bases:   []juno.Pos{tree.root.pos},
 		roots: make(
 			map[juno.Index]juno.Hash,
 		), termVotes: make(map[juno.Term]*termVotes), promises: make([]promises, len(w.parties)),
@@ -195,6 +196,7 @@ func count(set uint64) int { return bits.OnesCount64(set) }
 // status checks the changes of a correct node's status: I2 and I4.
 func (o *oracle) status(n *node, before, now *consensus.Status) {
 	o.enteredTerm(n, now)
+	o.stopped(n, before, now)
 	if now.Committed.Index < before.Committed.Index {
 		o.fail("I2", "%s committed %s and then %s", n.id, before.Committed, now.Committed)
 	}
@@ -226,7 +228,10 @@ func (o *oracle) proven(id juno.NodeID, c *consensus.Committed) {
 	if config == nil || cert.Kind != juno.Commit || cert.Pos != c.Pos {
 		o.fail("I7", "%s proves %s by a %s certificate of %s", id, c.Pos, cert.Kind, cert.Pos)
 	}
-	if err := cert.Check(config, nil); err != nil {
+	recovers := slices.ContainsFunc(o.w.genesis.Recoveries, func(r juno.Recovery) bool {
+		return len(cert.Votes) == 0 && r.Pos() == cert.Pos
+	})
+	if err := cert.Check(config, nil); err != nil && !recovers {
 		o.fail("I7", "%s proves %s by: %v", id, c.Pos, err)
 	}
 }
@@ -281,7 +286,7 @@ func (o *oracle) accused(n *node, e *consensus.Evidence) {
 // alarmed checks the alarms of a node. No alarm is right in a run, except that one of the
 // adversary's nodes left, or one with a damaged state.
 func (o *oracle) alarmed(id juno.NodeID, a consensus.Alarm) {
-	if o.w.adversary.left(a.Text) {
+	if o.w.adversary.left(a.Text) || o.w.fenced && strings.HasPrefix(a.Text, "D1: ") {
 		return
 	}
 	for _, n := range o.w.honest {

@@ -36,6 +36,8 @@ type Plan struct {
 	Faults Faults
 	Moves  []string // of the adversary, besides the styles
 	Styles []style  // of the nodes of the adversary
+	// Disaster, if not nil, ends the run of this ledger before it heals.
+	Disaster *Disaster
 }
 
 // Net configures the network.
@@ -78,17 +80,18 @@ type Faults struct {
 // PlanOf derives a plan from a seed: the size of the cluster, the limits of the core, the faults
 // and the adversary are all drawn at random.
 func PlanOf(seed uint64) Plan {
-	rng := rand.New(rand.NewPCG(seed, 0x706c616e))
-	p := Plan{Seed: seed, Limit: 60 * second}
 	sizes := []int{4, 4, 4, 4, 4, 4, 4, 4, 5, 5, 6, 6, 7, 7, 7, 10, 1, 4, 4, 7}
-	return p.fill(rng, sizes[seed%uint64(len(sizes))])
+	return PlanFor(seed, sizes[seed%uint64(len(sizes))])
 }
 
 // PlanFor is PlanOf for a cluster of n voters.
 func PlanFor(seed uint64, n int) Plan {
 	rng := rand.New(rand.NewPCG(seed, 0x706c616e))
-	p := Plan{Seed: seed, Limit: 60 * second}
-	return p.fill(rng, n)
+	p := Plan{Seed: seed, Limit: 60 * second}.fill(rng, n)
+	if seed%disasterEvery == 0 {
+		p.fillDisaster(true)
+	}
+	return p
 }
 
 func (p Plan) fill(rng *rand.Rand, n int) Plan {
@@ -242,10 +245,17 @@ func (p *Plan) String() string {
 	fmt.Fprintf(&b, "limits %+v, checkpoints every %d, recall %v, contracts %v\n", p.Limits,
 		p.CheckpointEvery, p.Recall, p.Contracts)
 	fmt.Fprintf(&b, "adversary %v: %s", p.Styles, strings.Join(p.Moves, " "))
+	if d := p.Disaster; d != nil {
+		fmt.Fprintf(&b, "\ndisaster at %s, all lost %v, halted before %v, unnoticed for %s; then\n%s",
+			d.At, d.All, d.Halted, d.Unnoticed, d.Successor)
+	}
 	return b.String()
 }
 
 // String prints seconds with three decimals.
 func (m Micros) String() string {
+	if m < 0 { // before the recovery
+		return "-" + (-m).String()
+	}
 	return fmt.Sprintf("%d.%03ds", m/second, m%second/millisecond)
 }

@@ -38,6 +38,7 @@ func (o *oracle) word(id juno.NodeID, t juno.Term) *word {
 
 // signed checks a message that a correct node is about to send.
 func (o *oracle) signed(n *node, m consensus.Message, to []juno.NodeID) {
+	o.silent(n, m)
 	switch m := m.(type) {
 	case *consensus.Vote:
 		o.voted(n, m)
@@ -150,7 +151,7 @@ func (o *oracle) enteredTerm(n *node, st *consensus.Status) {
 	}
 	p.entered = st.Term
 	config := o.config(st.Term)
-	if st.Term.Round() == 0 || config == nil {
+	if st.Term.Round() == 0 || config == nil || st.Inherited {
 		return
 	}
 	asking := o.w.byzantineIn(config)

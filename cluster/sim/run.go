@@ -33,41 +33,58 @@ func Run(p Plan, trace bool) (r Result) {
 				w.note(nil, "panic", "%s", debug.Stack())
 			}
 		}
-		w.sum()
-		r.Plan, r.Digest, r.Trace, r.Stats = p, w.digest, w.log, w.Stats
-		r.History = w.operations()
+		r.Plan, r.History = p, w.operations()
+		for ; w != nil; w = w.before {
+			w.sum()
+			r.Digest, r.Trace = r.Digest*31+w.digest, append(w.log, r.Trace...)
+			r.Stats.Add(&w.Stats)
+		}
 	}()
-	w.run()
+	for w.run(); w.struck; w.run() {
+		w = w.recover()
+	}
 	return r
 }
 
 // more is how many entries must become final after healing.
 const more = 10
 
-// run runs the cluster until it is well again after all the faults.
+// run runs the cluster until it is well again after all the faults, or the disaster comes.
 func (w *World) run() {
 	for _, n := range w.nodes {
 		n.guard(n.start)
 	}
 	w.unleash()
-	w.queue.plan(w.plan.Chaos, w.heal)
-	for {
-		e, ok := w.queue.next()
-		if !ok {
-			w.oracle.fail("live", "nothing happens any more")
-		}
-		if w.now = e.at; w.healed && w.now > w.plan.Chaos+w.plan.Limit {
-			w.oracle.fail("live", "%s after healing: %s", w.plan.Limit, w.stragglers())
-		}
-		w.count(Events)
-		e.run()
-		if w.healed && w.isWell() {
-			break
-		}
+	if w.plan.Disaster == nil {
+		w.queue.plan(w.plan.Chaos, w.heal)
+	}
+	if !w.runUntil(w.plan.Chaos+w.plan.Limit, func() bool {
+		return w.struck || w.healed && w.isWell()
+	}) {
+		w.oracle.fail("live", "%s after healing: %s", w.plan.Limit, w.stragglers())
 	}
 	for _, n := range w.honest {
 		w.oracle.damaged(n)
 	}
+	if w.before != nil {
+		w.pinned()
+	}
+}
+
+// runUntil runs events until done, or up to a time: then it returns false.
+func (w *World) runUntil(end Micros, done func() bool) bool {
+	for !done() {
+		e, ok := w.queue.next()
+		if !ok {
+			w.oracle.fail("live", "nothing happens any more")
+		}
+		w.now = e.at
+		w.count(Events)
+		if e.run(); w.now > end {
+			return false
+		}
+	}
+	return true
 }
 
 // heal ends all faults except for the adversary.

@@ -8,11 +8,12 @@ import (
 )
 
 var (
-	seedFlag   = flag.Uint64("seed", 0, "run this seed with its trace (with -run TestSeed)")
-	sizeFlag   = flag.Int("n", 0, "so many voters in every run; 0 leaves it to the seed")
-	walFlag    = flag.Bool("wal", false, "run every seed on package wal")
-	realFlag   = flag.Bool("real", false, "run every seed with ed25519")
-	mutantFlag = flag.String("mutant", "", "run with this rule of the core broken")
+	seedFlag     = flag.Uint64("seed", 0, "run this seed with its trace (with -run TestSeed)")
+	sizeFlag     = flag.Int("n", 0, "so many voters in every run; 0 leaves it to the seed")
+	walFlag      = flag.Bool("wal", false, "run every seed on package wal")
+	realFlag     = flag.Bool("real", false, "run every seed with ed25519")
+	disasterFlag = flag.Bool("disaster", false, "run every seed with a disaster")
+	mutantFlag   = flag.String("mutant", "", "run with this rule of the core broken")
 )
 
 // TestSeed runs one seed and tells in words what happens.
@@ -36,6 +37,9 @@ func planOf(t *testing.T, seed uint64) Plan {
 	if *sizeFlag > 0 {
 		p = PlanFor(seed, *sizeFlag)
 	}
+	if *disasterFlag {
+		p.fillDisaster(true)
+	}
 	p.WAL, p.Real = p.WAL || *walFlag, p.Real || *realFlag
 	if *mutantFlag != "" {
 		m, err := parseMutant(*mutantFlag)
@@ -58,6 +62,9 @@ func replay(seed uint64) string {
 	}
 	if *realFlag {
 		b += " -real"
+	}
+	if *disasterFlag {
+		b += " -disaster"
 	}
 	if *mutantFlag != "" {
 		b += " -mutant " + *mutantFlag

@@ -26,7 +26,7 @@ func (n *node) install(r *consensus.SnapshotRequest) {
 	s := n.w.offered(n, r)
 	k := r.Checkpoint
 	if s == nil || s.pos != k.Pos() || rootOf(s.view) != k.StateRoot ||
-		n.core.Status().Committed.Index >= k.Index {
+		n.core.Status().Committed.Index >= k.Index || n.core.Status().Superseded {
 		n.core.NotInstalled()
 		return
 	}
@@ -51,6 +51,9 @@ func (w *World) offered(to *node, r *consensus.SnapshotRequest) *snapshot {
 			continue
 		}
 		p := w.parties[id-1]
+		if p.byzantine && w.before != nil && w.archive.states[r.Checkpoint.Hash] != nil {
+			return w.adversary.forgeState(w.archive.states[r.Checkpoint.Hash])
+		}
 		for _, n := range p.hosts {
 			s := n.snapshotAt(r.Checkpoint.Index)
 			if s == nil || !n.up {

@@ -52,6 +52,12 @@ const (
 	Voided         // holds
 	Failed         // programs, after they had moved money
 	Exhausted      // programs that ran out of gas, likewise
+	Recoveries     // after the loss of a quorum
+	EntriesLost    // that were committed, in recoveries with too few survivors
+	SeededStates   // nodes of a successor that began with an inherited state
+	Joiners        // nodes of a successor that began with an empty log
+	Misleads       // answers of the adversary to nodes in an inherited epoch
+	Retries        // requests that were sent to a ledger and to its successor
 	TwinRuns       // runs with two processes that share a key
 	WALRuns        // runs on package wal
 	RealRuns       // runs with ed25519
@@ -75,6 +81,9 @@ var countNames = [counts]string{
 	Observed: "entries of observers", Deployed: "modules deployed", Upgraded: "modules upgraded",
 	Called: "modules asked", Placed: "holds placed", Captured: "holds captured",
 	Voided: "holds voided", Failed: "programs that failed", Exhausted: "programs out of gas",
+	Recoveries: "recoveries", EntriesLost: "committed entries lost with a quorum",
+	SeededStates: "nodes seeded with a state", Joiners: "empty nodes of a successor",
+	Misleads: "lies about an inherited history", Retries: "requests retried after a recovery",
 	TwinRuns: "runs with twins", WALRuns: "runs on the real log",
 	RealRuns: "runs with ed25519",
 }
@@ -114,10 +123,10 @@ func (w *World) sum() {
 	s := &w.Stats
 	s.Healed, s.End = w.now-w.plan.Chaos, w.now
 	o := w.oracle
-	s.Counts[Commits] = len(o.golden) - 1
+	s.Counts[Commits] = len(o.golden) - 1 - int(o.bases[w.founded].Index)
 	s.Counts[Terms] = len(o.terms)
-	s.Counts[Epochs] = len(o.configs) - 1
-	for i := 1; i < len(o.configs); i++ {
+	s.Counts[Epochs] = len(o.configs) - 1 - w.founded
+	for i := w.founded + 1; i < len(o.configs); i++ {
 		before, now := o.configs[i-1], o.configs[i]
 		if !sameVoters(before, now) {
 			w.count(MembersChanged)

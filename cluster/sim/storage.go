@@ -5,5 +5,5 @@ func (w *World) newDisk(n *node) disk {
 	if w.plan.WAL {
 		return newWALDisk(w, uint64(n.id)<<8|uint64(n.twin)|1<<32)
 	}
-	return newMemDisk(w.book.cluster)
+	return newMemDisk(w.initial.pos.Hash)
 }

@@ -31,7 +31,7 @@ const walSegmentBytes = 16 << 10
 func (d *walDisk) options(number int) wal.Options {
 	return wal.Options{
 		FS: d.fs, Dir: walDir(number), Cluster: d.w.book.cluster, SegmentBytes: walSegmentBytes,
-		Entropy: d,
+		Origin: d.w.initial.pos.Hash, Entropy: d,
 	}
 }
 
@@ -47,7 +47,7 @@ func (d *walDisk) Read(b []byte) (int, error) {
 
 func newWALDisk(w *World, salt uint64) *walDisk {
 	d := &walDisk{w: w, fs: vfs.NewMem(), rng: w.fresh(salt)}
-	d.create(juno.Pos{Hash: w.book.cluster})
+	d.create(w.initial.pos)
 	return d
 }
 

@@ -19,6 +19,15 @@ type World struct {
 	genesis *juno.Genesis
 	initial *snapshot // the state before the first entry
 	book    *keyBook
+	began   juno.Millis // what a right clock shows at time 0
+
+	before   *World   // the predecessor; nil unless the ledger was recovered
+	founded  int      // the first epoch that is not inherited
+	keeper   *node    // a correct node that was seeded, and keeps its disk and state
+	archive  *archive // nil in a run without a disaster
+	archived int      // proofs in the archive when this ledger had stopped
+	struck   bool     // the disaster has come
+	fenced   bool     // administrators have sent a permanent halt
 
 	parties   []*party // by id-1
 	nodes     []*node  // all processes, those of the adversary too
@@ -46,11 +55,30 @@ type World struct {
 
 // newWorld builds the cluster of a plan; nothing has happened in it yet.
 func newWorld(p Plan) *World {
-	w := &World{plan: p, rng: rand.New(rand.NewPCG(p.Seed, 0x776f726c64))}
+	w := newEmptyWorld(p)
 	w.book = newKeyBook(p.Real)
-	w.makeParties()
 	w.makeGenesis()
-	w.oracle = newOracle(w, w.genesis)
+	w.oracle = newOracle(w, newTree(w.book.cluster))
+	if p.Disaster != nil {
+		w.archive = newArchive()
+	}
+	w.populate()
+	w.makeClients()
+	return w
+}
+
+// newEmptyWorld returns a world that has parties, and no ledger yet.
+func newEmptyWorld(p Plan) *World {
+	w := &World{plan: p, rng: rand.New(rand.NewPCG(p.Seed, 0x776f726c64)), began: genesisTime}
+	w.makeParties()
+	return w
+}
+
+// clock returns the right time.
+func (w *World) clock() juno.Millis { return w.began + juno.Millis(w.now/millisecond) }
+
+// populate makes the network, the adversary and the nodes.
+func (w *World) populate() {
 	w.links = newLinks(len(w.parties))
 	w.adversary = newAdversary(w)
 	for _, party := range w.parties {
@@ -67,8 +95,6 @@ func newWorld(p Plan) *World {
 			}
 		}
 	}
-	w.makeClients()
-	return w
 }
 
 // makeParties draws which of the voters belong to the adversary.
@@ -93,7 +119,7 @@ func (w *World) makeGenesis() {
 		},
 	}
 	for _, p := range w.parties {
-		m := juno.Member{ID: p.id, Public: w.book.add(secretKeyOf(uint32(p.id), 0)).public}
+		m := juno.Member{ID: p.id, Public: w.book.add(nodeKeyOf(p.id, 0, 0)).public}
 		if int(p.id) <= w.plan.Voters {
 			g.Config.Voters = append(g.Config.Voters, m)
 		} else {

@@ -1,0 +1,119 @@
+package sim
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/cluster/consensus"
+	"juno/internal/recovery"
+)
+
+// archive is everything that correct nodes certified, in a ledger and its predecessors, whether a
+// recovery kept it or not. Successors are seeded from it, and the adversary has all of it.
+type archive struct {
+	proofs      []*juno.QuorumCertificate
+	checkpoints []*juno.CheckpointCertificate
+	proven      map[juno.Hash]bool // positions of proofs
+	states      map[juno.Hash]*snapshot
+}
+
+func newArchive() *archive {
+	return &archive{proven: make(map[juno.Hash]bool), states: make(map[juno.Hash]*snapshot)}
+}
+
+// addProof keeps the first commit certificate of a position. A run without a disaster has no
+// archive.
+func (a *archive) addProof(c *juno.QuorumCertificate) {
+	if a != nil && c != nil && !a.proven[c.Pos.Hash] {
+		a.proven[c.Pos.Hash], a.proofs = true, append(a.proofs, c)
+	}
+}
+
+// addCheckpoint keeps a checkpoint with its state, if the node has that.
+func (a *archive) addCheckpoint(k *juno.CheckpointCertificate, s *snapshot) {
+	if a != nil && s != nil && s.root == k.StateRoot && a.states[k.Hash] == nil {
+		a.states[k.Hash], a.checkpoints = s, append(a.checkpoints, k)
+	}
+}
+
+// onChain reports whether a position is on the one history.
+func (o *oracle) onChain(p juno.Pos) bool {
+	return int(p.Index) < len(o.golden) && o.golden[p.Index].pos == p
+}
+
+// source reads a node's disk as juno recover does. complete is false if the log does not reach the
+// node's highest certificate.
+func (n *node) source() (s *recovery.Source, complete bool) {
+	s, complete = &recovery.Source{Name: n.id.String()}, true
+	held := func(c *juno.QuorumCertificate) bool {
+		hash, ok := n.disk.HashAt(c.Pos.Index)
+		return ok && hash == c.Pos.Hash
+	}
+	for _, r := range n.disk.stored(&n.w.genesis.Config).Records {
+		var c *juno.QuorumCertificate
+		switch r.Kind {
+		case juno.RecordEpoch:
+			e, err := juno.ParseEpochRecord(r.Bytes)
+			n.check(err)
+			s.Epochs = append(s.Epochs, e.Change())
+		case juno.RecordHighQC:
+			high, err := consensus.ParseHighQC(r.Bytes)
+			n.check(err)
+			c, complete = high.Certificate, high.Pos.Index <= n.disk.tip().Index
+		case juno.RecordProof:
+			var err error
+			c, err = juno.ParseProof(r.Bytes)
+			n.check(err)
+		}
+		if c != nil && held(c) {
+			s.Certificates = append(s.Certificates, c)
+		}
+	}
+	return s, complete
+}
+
+// notarizeSource is notarize for everything in a source.
+func (w *World) notarizeSource(s *recovery.Source) *recovery.Source {
+	signed := &recovery.Source{Name: s.Name, Epochs: slices.Clone(s.Epochs)}
+	for i := range signed.Epochs {
+		signed.Epochs[i].Certificate = w.book.notarize(signed.Epochs[i].Certificate)
+	}
+	for _, c := range s.Certificates {
+		signed.Certificates = append(signed.Certificates, w.book.notarize(c))
+	}
+	return signed
+}
+
+// seed gives a node of a successor the inherited history: all of it, or a certified state and the
+// entries after it; with some of the certificates, and no hard state.
+func (w *World) seed(n *node) {
+	o := w.oracle
+	tip, start := o.golden[len(o.golden)-1], o.golden[0]
+	rd := &consensus.Ready{Tip: tip.pos}
+	k, ok := pick(w.rng, w.archive.checkpoints)
+	if ok && o.onChain(k.Pos()) && w.rng.IntN(2) == 0 {
+		s := w.archive.states[k.Hash]
+		start, rd.Reset = o.golden[k.Index], &s.pos
+		rd.Records = append(rd.Records, k.Record())
+		n.snapshots = []*snapshot{s}
+		for index, result := range s.results { // order: a map is filled
+			n.results[index] = result
+		}
+		w.count(SeededStates)
+	}
+	rd.Append = tip.entriesAfter(start)
+	proofs := slices.SortedFunc(slices.Values(w.archive.proofs),
+		func(a, b *juno.QuorumCertificate) int { return cmp.Compare(a.Pos.Index, b.Pos.Index) })
+	for _, c := range proofs {
+		if o.onChain(c.Pos) && c.Pos.Index > start.pos.Index && w.rng.IntN(3) == 0 {
+			rd.Records = append(rd.Records, c.Record())
+		}
+	}
+	for _, end := range w.genesis.Epochs(nil) {
+		r := juno.EpochRecord{Payload: end.Entry.Payload, Certificate: end.Certificate}
+		rd.Records = append(rd.Records, r.Record())
+	}
+	n.disk.write(rd)
+	n.disk.sync(1)
+}
