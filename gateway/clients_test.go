@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -90,6 +91,26 @@ func runClient(t *testing.T, name string, run []string, program string) string {
 		t.Fatalf("%v; it printed\n%s", err, out)
 	}
 	return string(out)
+}
+
+func TestClientsRefuseProtectedKeys(t *testing.T) {
+	if !*clientsFlag {
+		t.Skip("only with -clients: make test-clients")
+	}
+	for text, want := range map[string]string{
+		"-----BEGIN OPENSSH PRIVATE KEY-----\n":     "juno key decrypt",
+		"juno key 1\npublic 00\nsigner ssh-agent\n": "SSH agent",
+	} {
+		path := filepath.Join(t.TempDir(), "alice.key")
+		if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		got := runClient(t, "python", clients[0].run, "import juno\ntry:\n    juno.read_key("+
+			strconv.Quote(path)+")\nexcept juno.Refused as err:\n    print(err)")
+		if !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
 }
 
 // serveBooks serves a site, and returns what a program has to say in place of the words of the

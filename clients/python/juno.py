@@ -322,7 +322,13 @@ def check_signature(
 def read_key(path: str | os.PathLike[str]) -> tuple[Ed25519PrivateKey, bytes]:
     """Reads a file with a client's key. Returns the secret key and the id of the public one."""
     with open(path) as file:
-        found = re.fullmatch(r"juno key 1\npublic (\w{64})\nsecret (\w{64})\n", file.read())
+        text = file.read()
+    only = "this client reads plain key files only"
+    if "BEGIN OPENSSH PRIVATE KEY" in text:
+        raise Refused(f"{path} is an encrypted or OpenSSH key; {only}: see juno key decrypt")
+    if "signer ssh-agent" in text:
+        raise Refused(f"{path} names a key in an SSH agent; {only}")
+    found = re.fullmatch(r"juno key 1\npublic (\w{64})\nsecret (\w{64})\n", text)
     if not found:
         raise Refused(f"{path} is no key file")
     secret = Ed25519PrivateKey.from_private_bytes(unhex(found[2]))

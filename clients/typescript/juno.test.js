@@ -7,6 +7,11 @@ import * as juno from "./juno.js";
 const receipt = readFileSync(new URL("receipt.json", import.meta.url), "utf8");
 const { cluster } = JSON.parse(receipt);
 
+test("protected key files are refused with the reason", () => {
+  assert.throws(() => juno.readKey("-----BEGIN OPENSSH PRIVATE KEY-----\n"), /juno key decrypt/);
+  assert.throws(() => juno.readKey("juno key 1\npublic 00\nsigner ssh-agent\n"), /SSH agent/);
+});
+
 test("a receipt proves what it says", () => {
   const said = verify(receipt, cluster);
   assert.match(said[0], /^proven: entry 3 \(command\) of .* is in ledger /);

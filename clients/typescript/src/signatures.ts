@@ -68,6 +68,12 @@ export interface Key {
 
 /** Reads the text of a key file. */
 export function readKey(text: string): Key {
+  const only = "this client reads plain key files only";
+  want(
+    !text.includes("BEGIN OPENSSH PRIVATE KEY"),
+    `this is an encrypted or OpenSSH key; ${only}: see juno key decrypt`,
+  );
+  want(!text.includes("signer ssh-agent"), `this file names a key in an SSH agent; ${only}`);
   const found = /^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(text);
   want(found, "this is no key file");
   const secret = unhex(found[2]);

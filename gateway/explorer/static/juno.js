@@ -1,16 +1,16 @@
 // Built of src by: npm run build
 var kr=Object.defineProperty;var a=(e,t)=>kr(e,"name",{value:t,configurable:!0});var ws=(e,t)=>{for(var n in t)kr(e,n,{get:t[n],enumerable:!0})};var xs=a(e=>e/2**32|0,"fromNumH"),bs=a(e=>e>>>0,"fromNumL");function Sr(e,t,n,r){let o=xs(n),s=bs(n);
-e.setUint32(t,r?s:o,r),e.setUint32(t+4,r?o:s,r)}a(Sr,"setU64FromNum");function It(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Arr\
-ay"&&"BYTES_PER_ELEMENT"in e&&e.BYTES_PER_ELEMENT===1}a(It,"isBytes");var Nt=a(e=>e?`"${e}" `:"","at\
+e.setUint32(t,r?s:o,r),e.setUint32(t+4,r?o:s,r)}a(Sr,"setU64FromNum");function _t(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Arr\
+ay"&&"BYTES_PER_ELEMENT"in e&&e.BYTES_PER_ELEMENT===1}a(_t,"isBytes");var Nt=a(e=>e?`"${e}" `:"","at\
 itle");function ve(e,t=""){if(typeof e!="number")throw new TypeError(Nt(t)+"expected number, got "+typeof e);
 if(!Number.isSafeInteger(e)||e<0)throw new RangeError(Nt(t)+"expected integer >= 0, got "+e);return e}
-a(ve,"anumber");function _r(e,t=""){if(typeof e!="boolean")throw new TypeError(Nt(t)+"expected boolean, got type="+typeof e);
-return e}a(_r,"abool");function ye(e,t,n=""){if(It(e)&&(t===void 0||e.length===t))return e;t!==void 0&&
-ve(t,"length");let r=It(e),o=t!==void 0?` of length ${t}`:"",s=r?`length=${e.length}`:`type=${typeof e}`,
+a(ve,"anumber");function Ir(e,t=""){if(typeof e!="boolean")throw new TypeError(Nt(t)+"expected boolean, got type="+typeof e);
+return e}a(Ir,"abool");function ye(e,t,n=""){if(_t(e)&&(t===void 0||e.length===t))return e;t!==void 0&&
+ve(t,"length");let r=_t(e),o=t!==void 0?` of length ${t}`:"",s=r?`length=${e.length}`:`type=${typeof e}`,
 i=Nt(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(ye,"abytes");function Bn(e,t=!0){if(t!==!0&&t!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof t);if(e.destroyed)throw new Error("hash was destroyed");if(t&&e.finished)throw new Error(
-"digest() was already called")}a(Bn,"aexists");function Ir(e,t){ye(e,void 0,"output");let n=t.outputLen;
-if(!(e.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Ir,"aoutput");function Ht(...e){for(let t=0;t<e.length;t++)e[t].fill(0)}a(Ht,"clean");function An(e){return new DataView(
+"digest() was already called")}a(Bn,"aexists");function _r(e,t){ye(e,void 0,"output");let n=t.outputLen;
+if(!(e.length>=n))throw new RangeError('"output" expected length >= '+n)}a(_r,"aoutput");function Ht(...e){for(let t=0;t<e.length;t++)e[t].fill(0)}a(Ht,"clean");function An(e){return new DataView(
 e.buffer,e.byteOffset,e.byteLength)}a(An,"createView");var Nr=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",vs=Array.
 from({length:256},(e,t)=>t.toString(16).padStart(2,"0"));function D(e){if(ye(e),Nr)return e.toHex();
 let t=[],n="";for(let r of e)t.push(vs[r]),t.length===4096&&(n+=t.join(""),t.length=0);return n+t.join(
@@ -32,13 +32,13 @@ throw s.destroy(),i}},"hashC"),e,t)}a(Tn,"_createHasher");function Hr(e=32){ve(e
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(e>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${e}`);return t.getRandomValues(new Uint8Array(e))}a(Hr,"rando\
 mBytes");var kn=a(e=>({oid:Uint8Array.from([6,9,96,134,72,1,101,3,4,2,e])}),"oidNist");var ft=class{static{a(this,"HashMD")}blockLen;outputLen;canXOF=!1;padOffset;isLE;buffer;view;finished=!1;length=0;pos=0;destroyed=!1;constructor(t,n,r,o){
-ve(t,"blockLen"),ve(n,"outputLen"),ve(r,"padOffset"),_r(o,"isLE"),this.blockLen=t,this.outputLen=n,this.
+ve(t,"blockLen"),ve(n,"outputLen"),ve(r,"padOffset"),Ir(o,"isLE"),this.blockLen=t,this.outputLen=n,this.
 padOffset=r,this.isLE=o,this.buffer=new Uint8Array(t),this.view=An(this.buffer)}update(t){Bn(this),ye(
 t);let{view:n,buffer:r,blockLen:o}=this,s=t.length,i=!1;for(let c=0;c<s;){let u=Math.min(o-this.pos,
 s-c);if(u===o){if(s-c<2*o&&t.byteLength-c>=o){r.set(s===o?t:t.subarray(c,c+o)),this.process(n,0),r.fill(
 0),c+=o,i=!0;continue}let f=An(t);for(;o<=s-c;c+=o)this.process(f,c);i=!0;continue}r.set(c===0&&u===
 s?t:t.subarray(c,c+u),this.pos),this.pos+=u,c+=u,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
-length+=t.length,i&&this.roundClean(),this}digestInto(t){Bn(this),Ir(t,this),this.finished=!0;let{buffer:n,
+length+=t.length,i&&this.roundClean(),this}digestInto(t){Bn(this),_r(t,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
 r,0),n.fill(0)),Sr(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,u=c/
 4,f=this.get();if(c%4||u>f.length)throw new Error("invalid outputLen");for(let d=0,l=0;d<u;d++,l+=4){
@@ -48,9 +48,9 @@ destroy(),r}_cloneIntoMeta(t){let{buffer:n,length:r,finished:o,destroyed:s,pos:i
 s,t.finished=o,t.length=r,t.pos=i,i&&t.buffer.set(n),t}clone(){return this._cloneInto()}};function Sn(e,t,n){
 let r=0;for(let o=2,s=0;s<e.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=t(o)%1*4294967296|0;e[s++]=
 c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return e}a(Sn,"_primeRoots");var $n=Sn(
-new Uint32Array(8),Math.sqrt,-1516613119);var _n=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ur=Sn(new Int32Array(64),Math.cbrt,-366505483),Ut=new Int32Array(new ArrayBuffer(64)),In=!1;function Mr(e,t,n){
-e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Mr,"setBig32");var Os=new Int32Array(8);function jr(e,t){
+new Uint32Array(8),Math.sqrt,-1516613119);var In=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var Ur=Sn(new Int32Array(64),Math.cbrt,-366505483),Ut=new Int32Array(new ArrayBuffer(64)),_n=!1;function Mr(e,t,n){
+e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Mr,"setBig32");var Os=new Int32Array(8);function Pr(e,t){
 let n=e[0],r=e[1],o=e[2],s=e[3],i=e[4],c=e[5],u=e[6],f=e[7],d=0,l=0;for(let p=0;p<64;p+=2){let y=p&15,
 g=t[y];if(p>=16){let b=t[y+1&15],A=t[y+14&15];g=(g+((b>>>7|b<<25)^(b>>>18|b<<14)^b>>>3)|0)+(t[y+9&15]+
 ((A>>>17|A<<15)^(A>>>19|A<<13)^A>>>10)|0)|0,t[y]=g}d=((f+Ur[p]|0)+g|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<
@@ -60,57 +60,57 @@ f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let m=p+1&15,x=t[m];if(p>=16){let b=t[m+
 x}d=((f+Ur[p+1]|0)+x|0)+(u^i&(c^u))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,f=u,u=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0}e[0]=n+e[0]|
 0,e[1]=r+e[1]|0,e[2]=o+e[2]|0,e[3]=s+e[3]|0,e[4]=i+e[4]|0,e[5]=c+e[5]|0,e[6]=u+e[6]|0,e[7]=f+e[7]|0}
-a(jr,"sha256Compress");function Bs(e,t,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
+a(Pr,"sha256Compress");function Bs(e,t,n,r,o,s){s.set(n);for(let c=0;;c+=64){let u=Math.min(64,Math.
 max(0,t-c)),f=0;for(;f+4<=u;f+=4){let y=c+f;o[f>>>2]=e[y]<<24|e[y+1]<<16|e[y+2]<<8|e[y+3]}for(let y=f>>>
 2;y<16;y++)o[y]=0;let d=0,l=24;for(;f<u;f++,l-=8)d|=e[c+f]<<l;t>=c&&u<64&&(o[f>>>2]=d|128<<l);let p=t-
-c<56;if(p&&(o[15]=t*8),jr(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Mr(i,c,s[c>>>2]);
-return i}a(Bs,"sha256OneShotCore");function As(e,t,n,r){let o=!In,s=o?Ut:new Int32Array(16),i=o?Os:new Int32Array(
-8);o&&(In=!0);try{return Bs(e,t,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(In=!1)}}a(As,"sha256HashOneShot");function Rs(e,t){let n=e.outputLen;return Rn(e,119,(r,o)=>As(
+c<56;if(p&&(o[15]=t*8),Pr(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Mr(i,c,s[c>>>2]);
+return i}a(Bs,"sha256OneShotCore");function As(e,t,n,r){let o=!_n,s=o?Ut:new Int32Array(16),i=o?Os:new Int32Array(
+8);o&&(_n=!0);try{return Bs(e,t,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(_n=!1)}}a(As,"sha256HashOneShot");function Rs(e,t){let n=e.outputLen;return Rn(e,119,(r,o)=>As(
 r,o,t,n))}a(Rs,"sha256Wrap");var Hn=class extends ft{static{a(this,"SHA2_32B")}S;constructor(t,n){super(
 64,t,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(t){return(t||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,n+=4)Ut[r]=t.getInt32(
-n,!1);jr(this.S,Ut)}roundClean(){for(let t=0;t<16;t++)Ut[t]=0}destroy(){this.destroyed=!0,this.buffer.
+n,!1);Pr(this.S,Ut)}roundClean(){for(let t=0;t<16;t++)Ut[t]=0}destroy(){this.destroyed=!0,this.buffer.
 fill(0);for(let t=0;t<8;t++)this.S[t]=0}},Un=class extends Hn{static{a(this,"_SHA256")}constructor(){
 super(32,$n)}};var qr=(()=>{let e=new Uint32Array(160),t=BigInt,n=t(2),r=t(3),o=t(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let u=t(s)<<t(192),f=t(Math.ceil(Math.cbrt(s)*2**40))<<t(24),d;
 do d=f,f=(n*d+u/(d*d))/r;while(f<d);e[i++]=Number(d/o),e[i++]=Number(d%o)}return e})(),qt=new Uint32Array(
-16),Ct=new Uint32Array(16),Ts=new Int32Array(16),Nn=!1;function Pr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
+16),Ct=new Uint32Array(16),Ts=new Int32Array(16),Nn=!1;function jr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
 0,i=e[3]|0,c=e[4]|0,u=e[5]|0,f=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,g=e[11]|0,m=e[12]|0,x=e[13]|
-0,b=e[14]|0,A=e[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let O=t[v+1&15],T=n[v+1&15],_=t[v+14&
-15],U=n[v+14&15],Q=O>>>1^T<<31^O>>>8^T<<24^O>>>7,te=O<<31^T>>>1^O<<24^T>>>8^O<<25^T>>>7,re=_>>>19^U<<
-13^_<<3^U>>>29^_>>>6,se=_<<13^U>>>19^_>>>29^U<<3^_<<26^U>>>6,ie=n[v+9&15]+n[v]+(te>>>0)+(se>>>0);t[v]=
+0,b=e[14]|0,A=e[15]|0;for(let E=0;E<80;E++){let v=E&15;if(E>=16){let O=t[v+1&15],T=n[v+1&15],I=t[v+14&
+15],U=n[v+14&15],Q=O>>>1^T<<31^O>>>8^T<<24^O>>>7,te=O<<31^T>>>1^O<<24^T>>>8^O<<25^T>>>7,re=I>>>19^U<<
+13^I<<3^U>>>29^I>>>6,se=I<<13^U>>>19^I>>>29^U<<3^I<<26^U>>>6,ie=n[v+9&15]+n[v]+(te>>>0)+(se>>>0);t[v]=
 t[v+9&15]+t[v]+Q+re+(ie/2**32|0),n[v]=ie}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,H=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,q=(A>>>0)+qr[2*E+1]+n[v]+((x^p&(g^x))>>>0)+(H>>>0),j=b+qr[2*E]+t[v]+(m^l&(y^
-m))+w,I=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,P=r&s^c&(r^s),M=o&
-i^u&(o^i);b=m,A=x,m=y,x=g,y=l,g=p;let k=(d>>>0)+q;l=f+j+(k/2**32|0)|0,p=k|0,f=c,d=u,c=s,u=i,s=r,i=o;
-let R=q+($>>>0)+(M>>>0);r=j+I+P+(R/2**32|0)|0,o=R|0}let B=(e[1]>>>0)+(o>>>0);e[0]+=r+(B/2**32|0),e[1]=
+l<<14^p>>>18^l>>>9^p<<23,q=(A>>>0)+qr[2*E+1]+n[v]+((x^p&(g^x))>>>0)+(H>>>0),P=b+qr[2*E]+t[v]+(m^l&(y^
+m))+w,_=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,j=r&s^c&(r^s),M=o&
+i^u&(o^i);b=m,A=x,m=y,x=g,y=l,g=p;let k=(d>>>0)+q;l=f+P+(k/2**32|0)|0,p=k|0,f=c,d=u,c=s,u=i,s=r,i=o;
+let R=q+($>>>0)+(M>>>0);r=P+_+j+(R/2**32|0)|0,o=R|0}let B=(e[1]>>>0)+(o>>>0);e[0]+=r+(B/2**32|0),e[1]=
 B,B=(e[3]>>>0)+(i>>>0),e[2]+=s+(B/2**32|0),e[3]=B,B=(e[5]>>>0)+(u>>>0),e[4]+=c+(B/2**32|0),e[5]=B,B=
 (e[7]>>>0)+(d>>>0),e[6]+=f+(B/2**32|0),e[7]=B,B=(e[9]>>>0)+(p>>>0),e[8]+=l+(B/2**32|0),e[9]=B,B=(e[11]>>>
 0)+(g>>>0),e[10]+=y+(B/2**32|0),e[11]=B,B=(e[13]>>>0)+(x>>>0),e[12]+=m+(B/2**32|0),e[13]=B,B=(e[15]>>>
-0)+(A>>>0),e[14]+=b+(B/2**32|0),e[15]=B}a(Pr,"sha512Compress");function Cr(e,t,n){if(n+4<=t)return e[n]<<
+0)+(A>>>0),e[14]+=b+(B/2**32|0),e[15]=B}a(jr,"sha512Compress");function Cr(e,t,n){if(n+4<=t)return e[n]<<
 24|e[n+1]<<16|e[n+2]<<8|e[n+3];let r=0;for(let o=0;o<4&&n+o<=t;o++)r|=(n+o<t?e[n+o]:128)<<24-8*o;return r}
 a(Cr,"sha512PaddedWord");function ks(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let f=0;f<c;f+=
-128){for(let d=0;d<16;d++)s[d]=Cr(e,t,f+d*8),i[d]=Cr(e,t,f+d*8+4);f+128===c&&(i[15]=t*8),Pr(o,s,i)}let u=new Uint8Array(
+128){for(let d=0;d<16;d++)s[d]=Cr(e,t,f+d*8),i[d]=Cr(e,t,f+d*8+4);f+128===c&&(i[15]=t*8),jr(o,s,i)}let u=new Uint8Array(
 r);for(let f=0;f<r;f+=4)Mr(u,f,o[f>>>2]);return u}a(ks,"sha512OneShotCore");function Ss(e,t,n,r){let o=!Nn,
 s=o?Ts:new Int32Array(16),i=o?qt:new Uint32Array(16),c=o?Ct:new Uint32Array(16);o&&(Nn=!0);try{return ks(
 e,t,n,r,s,i,c)}finally{Ht(s,i,c),o&&(Nn=!1)}}a(Ss,"sha512HashOneShot");function $s(e,t){let n=e.outputLen;
 return Rn(e,239,(r,o)=>Ss(r,o,t,n))}a($s,"sha512Wrap");var qn=class extends ft{static{a(this,"SHA2_6\
 4B")}S;constructor(t,n){super(128,t,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(t){
 return(t||=new this.constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,
-n+=8)qt[r]=t.getUint32(n),Ct[r]=t.getUint32(n+4);Pr(this.S,qt,Ct)}roundClean(){Ht(qt,Ct)}destroy(){this.
+n+=8)qt[r]=t.getUint32(n),Ct[r]=t.getUint32(n+4);jr(this.S,qt,Ct)}roundClean(){Ht(qt,Ct)}destroy(){this.
 destroyed=!0,Ht(this.buffer,this.S)}},Cn=class extends qn{static{a(this,"_SHA512")}constructor(){super(
-64,_n)}};var ut=Rs(Tn(()=>new Un,kn(1)),$n);var Mn=$s(Tn(()=>new Cn,kn(3)),_n);var W=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&Mt(t),n)}},_s=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
+64,In)}};var ut=Rs(Tn(()=>new Un,kn(1)),$n);var Mn=$s(Tn(()=>new Cn,kn(3)),In);var W=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&Mt(t),n)}},Is=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
 function Mt(e){let t=a(n=>"\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return e.replace(
-_s,n=>n.split("").map(t).join(""))}a(Mt,"visible");function h(e,t){if(!e)throw new W(t)}a(h,"want");
+Is,n=>n.split("").map(t).join(""))}a(Mt,"visible");function h(e,t){if(!e)throw new W(t)}a(h,"want");
 function N(e,t){let n=typeof e=="string"&&e.length%2===0&&/^[0-9a-f]*$/.test(e);return h(n&&(t??e.length/
 2)*2===e.length,"bad hexadecimal digits"),Te(e)}a(N,"unhex");var F=a(e=>new TextEncoder().encode(e),
-"utf8"),Is=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});function jn(e){try{return Is.decode(e)}catch{
-throw new W("a text that is not UTF-8")}}a(jn,"fromUTF8");function L(e,...t){let n=t.map(r=>typeof r==
+"utf8"),_s=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});function Pn(e){try{return _s.decode(e)}catch{
+throw new W("a text that is not UTF-8")}}a(Pn,"fromUTF8");function L(e,...t){let n=t.map(r=>typeof r==
 "string"?Te(r):r);return D(ut(C(F(e),...n)))}a(L,"hash");function Z(e,t){return Te(BigInt(e).toString(
 16).padStart(2*t,"0"))}a(Z,"fixed");function ge(e){let t=[],n=BigInt(e);for(;n>=128n;n>>=7n)t.push(Number(
 n&127n)|128);return Uint8Array.from([...t,Number(n)])}a(ge,"uvarint");var Se=a(e=>C(ge(e.length),e),
-"sized"),ke=2n**64n-1n,jt=2n**63n-1n,he=a((e,t)=>e.index===t.index&&e.hash===t.hash,"same"),Qe=class{constructor(t){
+"sized"),ke=2n**64n-1n,Pt=2n**63n-1n,he=a((e,t)=>e.index===t.index&&e.hash===t.hash,"same"),Qe=class{constructor(t){
 this.data=t}data;static{a(this,"Reader")}at=0;bytes(t){return h(t<=this.data.length-this.at,`${t} by\
 tes wanted at ${this.at}, fewer are left`),this.at+=t,this.data.subarray(this.at-t,this.at)}hex(t){return D(
 this.bytes(t))}u64(t=ke){let n=BigInt("0x"+this.hex(8));return h(n<=t,`${n} at ${this.at}, at most ${t}`),
@@ -118,13 +118,13 @@ n}u32(){return parseInt(this.hex(4),16)}byte(...t){let n=this.bytes(1)[0];return
  at ${this.at}, this program knows ${t}`),n}uvarint(t=ke){let n=0n;for(let r=0n;;r+=7n){h(r<70n,"a n\
 umber that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(n<=t,`${n} a\
 t ${this.at}, at most ${t}`),h(o>0||r===0n,"a number that is longer than it has to be"),n}}sized(t){
-return this.bytes(Number(this.uvarint(BigInt(t))))}text(t){return jn(this.sized(t))}line(){let t=this.
+return this.bytes(Number(this.uvarint(BigInt(t))))}text(t){return Pn(this.sized(t))}line(){let t=this.
 text(256);return h(!/[\0-\x1f\x7f-\x9f]/.test(t),"a name with control characters"),t}name(){let t=this.
 line();return h(t,"an empty name"),t}position(){return{index:this.u64(),hash:this.hex(32)}}list(t,n){
 let r=[];for(let o=this.uvarint(BigInt(t));o>0n;o--)r.push(n(this));return r}since(t){return this.data.
 subarray(t,this.at)}};function S(e,t){let n=new Qe(e),r=t(n);return h(n.at===e.length,`${e.length-n.
-at} bytes left over`),r}a(S,"whole");function Pt(e){let t=e.map(n=>D(F(n)));return t.every((n,r)=>r===
-0||t[r-1]<n)}a(Pt,"ascend");var Ns=ArrayBuffer,G=Uint8Array,Ft=Uint16Array,Hs=Int16Array;var Dt=Int32Array,Pn=a(function(e,t,n){if(G.prototype.slice)return G.prototype.slice.call(e,t,n);(t==
+at} bytes left over`),r}a(S,"whole");function jt(e){let t=e.map(n=>D(F(n)));return t.every((n,r)=>r===
+0||t[r-1]<n)}a(jt,"ascend");var Ns=ArrayBuffer,G=Uint8Array,Ft=Uint16Array,Hs=Int16Array;var Dt=Int32Array,jn=a(function(e,t,n){if(G.prototype.slice)return G.prototype.slice.call(e,t,n);(t==
 null||t<0)&&(t=0),(n==null||n>e.length)&&(n=e.length);var r=new G(n-t);return r.set(e.subarray(t,n)),
 r},"slc"),dt=a(function(e,t,n,r){if(G.prototype.fill)return G.prototype.fill.call(e,t,n,r);for((n==null||
 n<0)&&(n=0),(r==null||r>e.length)&&(r=e.length);n<r;++n)e[n]=t;return e},"fill"),Us=a(function(e,t,n,r){
@@ -142,19 +142,19 @@ e,4)+8;V(0)},"rzfh"),De=a(function(e){for(var t=0;1<<t<=e;++t);return t-1},"msb"
 var r=(t<<3)+4,o=(e[t]&15)+5;o>n&&V(3);for(var s=1<<o,i=s,c=-1,u=-1,f=-1,d=s,l=new Ns(512+(s<<2)),p=new Hs(
 l,0,256),y=new Ft(l,0,256),g=new Ft(l,512,s),m=512+(s<<1),x=new G(l,m,s),b=new G(l,m+s);c<255&&i>0;){
 var A=De(i+1),B=r>>3,E=(1<<A+1)-1,v=(e[B]|e[B+1]<<8|e[B+2]<<16)>>(r&7)&E,w=(1<<A)-1,H=E-i-1,q=v&w;if(q<
-H?(r+=A,v=q):(r+=A+1,v>w&&(v-=H)),p[++c]=--v,v==-1?(i+=v,x[--d]=c):i-=v,!v)do{var j=r>>3;u=(e[j]|e[j+
-1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&V(0);for(var I=0,$=(s>>1)+(s>>3)+3,P=s-1,M=0;M<=c;++M){
-var k=p[M];if(k<1){y[M]=-k;continue}for(f=0;f<k;++f){x[I]=M;do I=I+$&P;while(I>=d)}}for(I&&V(0),f=0;f<
-s;++f){var R=y[x[f]]++,O=b[f]=o-De(R);g[f]=(R<<O)-s}return[r+7>>3,{b:o,s:x,n:b,t:g}]},"rfse"),js=a(function(e,t){
+H?(r+=A,v=q):(r+=A+1,v>w&&(v-=H)),p[++c]=--v,v==-1?(i+=v,x[--d]=c):i-=v,!v)do{var P=r>>3;u=(e[P]|e[P+
+1]<<8)>>(r&7)&3,r+=2,c+=u}while(u==3)}(c>255||i)&&V(0);for(var _=0,$=(s>>1)+(s>>3)+3,j=s-1,M=0;M<=c;++M){
+var k=p[M];if(k<1){y[M]=-k;continue}for(f=0;f<k;++f){x[_]=M;do _=_+$&j;while(_>=d)}}for(_&&V(0),f=0;f<
+s;++f){var R=y[x[f]]++,O=b[f]=o-De(R);g[f]=(R<<O)-s}return[r+7>>3,{b:o,s:x,n:b,t:g}]},"rfse"),Ps=a(function(e,t){
 var n=0,r=-1,o=new G(292),s=e[t],i=o.subarray(0,256),c=o.subarray(256,268),u=new Ft(o.buffer,268);if(s<
 128){var f=lt(e,t+1,6),d=f[0],l=f[1];t+=s;var p=d<<3,y=e[t];y||V(0);for(var g=0,m=0,x=l.b,b=x,A=(++t<<
 3)-8+De(y);A-=x,!(A<p);){var B=A>>3;if(g+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<x)-1,i[++r]=l.s[g],A-=b,A<p)break;
 B=A>>3,m+=(e[B]|e[B+1]<<8)>>(A&7)&(1<<b)-1,i[++r]=l.s[m],x=l.n[g],g=l.t[g],b=l.n[m],m=l.t[m]}++r>255&&
 V(0)}else{for(r=s-127;n<r;n+=2){var E=e[++t];i[n]=E>>4,i[n+1]=E&15}++t}var v=0;for(n=0;n<r;++n){var w=i[n];
-w>11&&V(0),v+=w&&1<<w-1}var H=De(v)+1,q=1<<H,j=q-v;for(j&j-1&&V(0),i[r++]=De(j)+1,n=0;n<r;++n){var w=i[n];
-++c[i[n]=w&&H+1-w]}var I=new G(q<<1),$=I.subarray(0,q),P=I.subarray(q);for(u[H]=0,n=H;n>0;--n){var M=u[n];
-dt(P,n,M,u[n-1]=M+c[n]*(1<<H-n))}for(u[0]!=q&&V(0),n=0;n<r;++n){var k=i[n];if(k){var R=u[k];dt($,n,R,
-u[k]=R+(1<<H-k))}}return[t,{n:P,b:H,s:$}]},"rhu"),Ps=lt(new G([81,16,99,140,49,198,24,99,12,33,196,24,
+w>11&&V(0),v+=w&&1<<w-1}var H=De(v)+1,q=1<<H,P=q-v;for(P&P-1&&V(0),i[r++]=De(P)+1,n=0;n<r;++n){var w=i[n];
+++c[i[n]=w&&H+1-w]}var _=new G(q<<1),$=_.subarray(0,q),j=_.subarray(q);for(u[H]=0,n=H;n>0;--n){var M=u[n];
+dt(j,n,M,u[n-1]=M+c[n]*(1<<H-n))}for(u[0]!=q&&V(0),n=0;n<r;++n){var k=i[n];if(k){var R=u[k];dt($,n,R,
+u[k]=R+(1<<H-k))}}return[t,{n:j,b:H,s:$}]},"rhu"),js=lt(new G([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],Fs=lt(new G([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],Ds=lt(new G([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Lr=a(function(e,t){for(var n=e.length,r=new Dt(n),o=0;o<n;++o)r[o]=t,t+=1<<e[o];return r},"b2bl"),Fn=new G(
@@ -167,28 +167,28 @@ n.s[u],d-=f=n.n[u]}(d!=c||l+1!=o)&&V(0)},"dhu"),Vs=a(function(e,t,n){var r=6,o=t
 s,i),n),ht(e.subarray(r,r+=e[4]|e[5]<<8),t.subarray(i,c),n),ht(e.subarray(r),t.subarray(c),n)},"dhu4"),
 Ks=a(function(e,t,n){var r,o=t.b,s=e[o],i=s>>1&3;t.l=s&1;var c=s>>3|e[o+1]<<5|e[o+2]<<13,u=(o+=3)+c;
 if(i==1)return o>=e.length?void 0:(t.b=o+1,n?(dt(n,e[o],t.y,t.y+=c),n):dt(new G(c),e[o]));if(!(u>e.length)){
-if(i==0)return t.b=u,n?(n.set(e.subarray(o,u),t.y),t.y+=c,n):Pn(e,o,u);if(i==2){var f=e[o],d=f&3,l=f>>
+if(i==0)return t.b=u,n?(n.set(e.subarray(o,u),t.y),t.y+=c,n):jn(e,o,u);if(i==2){var f=e[o],d=f&3,l=f>>
 2&3,p=f>>4,y=0,g=0;d<2?l&1?p|=e[++o]<<4|(l&2&&e[++o]<<12):p=f>>3:(g=l,l<2?(p|=(e[++o]&63)<<4,y=e[o]>>
 6|e[++o]<<2):l==2?(p|=e[++o]<<4|(e[++o]&3)<<12,y=e[o]>>2|e[++o]<<6):(p|=e[++o]<<4|(e[++o]&63)<<12,y=
 e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var m=n?n.subarray(t.y,t.y+t.m):new G(t.m),x=m.length-p;if(d==0)m.
-set(e.subarray(o,o+=p),x);else if(d==1)dt(m,e[o++],x);else{var b=t.h;if(d==2){var A=js(e,o);y+=o-(o=
+set(e.subarray(o,o+=p),x);else if(d==1)dt(m,e[o++],x);else{var b=t.h;if(d==2){var A=Ps(e,o);y+=o-(o=
 A[0]),t.h=b=A[1]}else b||V(0);(g?Vs:ht)(e.subarray(o,o+=y),m.subarray(x),b)}var B=e[o++];if(B){B==255?
-B=(e[o++]|e[o++]<<8)+32512:B>127&&(B=B-128<<8|e[o++]);var E=e[o++];E&3&&V(0);for(var v=[Fs,Ds,Ps],w=2;w>
+B=(e[o++]|e[o++]<<8)+32512:B>127&&(B=B-128<<8|e[o++]);var E=e[o++];E&3&&V(0);for(var v=[Fs,Ds,js],w=2;w>
 -1;--w){var H=E>>(w<<1)+2&3;if(H==1){var q=new G([0,0,e[o++]]);v[w]={s:q.subarray(2,3),n:q.subarray(
 0,1),t:new Ft(q.buffer,0,1),b:0}}else H==2?(r=lt(e,o,9-(w&1)),o=r[0],v[w]=r[1]):H==3&&(t.t||V(0),v[w]=
-t.t[w])}var j=t.t=v,I=j[0],$=j[1],P=j[2],M=e[u-1];M||V(0);var k=(u<<3)-8+De(M)-P.b,R=k>>3,O=0,T=(e[R]|
-e[R+1]<<8)>>(k&7)&(1<<P.b)-1;R=(k-=$.b)>>3;var _=(e[R]|e[R+1]<<8)>>(k&7)&(1<<$.b)-1;R=(k-=I.b)>>3;var U=(e[R]|
-e[R+1]<<8)>>(k&7)&(1<<I.b)-1;for(++B;--B;){var Q=P.s[T],te=P.n[T],re=I.s[U],se=I.n[U],ie=$.s[_],be=$.
-n[_];R=(k-=ie)>>3;var Pe=1<<ie,ae=Pe+((e[R]|e[R+1]<<8|e[R+2]<<16|e[R+3]<<24)>>>(k&7)&Pe-1);R=(k-=Dn[re])>>
+t.t[w])}var P=t.t=v,_=P[0],$=P[1],j=P[2],M=e[u-1];M||V(0);var k=(u<<3)-8+De(M)-j.b,R=k>>3,O=0,T=(e[R]|
+e[R+1]<<8)>>(k&7)&(1<<j.b)-1;R=(k-=$.b)>>3;var I=(e[R]|e[R+1]<<8)>>(k&7)&(1<<$.b)-1;R=(k-=_.b)>>3;var U=(e[R]|
+e[R+1]<<8)>>(k&7)&(1<<_.b)-1;for(++B;--B;){var Q=j.s[T],te=j.n[T],re=_.s[U],se=_.n[U],ie=$.s[I],be=$.
+n[I];R=(k-=ie)>>3;var je=1<<ie,ae=je+((e[R]|e[R+1]<<8|e[R+2]<<16|e[R+3]<<24)>>>(k&7)&je-1);R=(k-=Dn[re])>>
 3;var Re=zs[re]+((e[R]|e[R+1]<<8|e[R+2]<<16)>>(k&7)&(1<<Dn[re])-1);R=(k-=Fn[Q])>>3;var Fe=Ls[Q]+((e[R]|
-e[R+1]<<8|e[R+2]<<16)>>(k&7)&(1<<Fn[Q])-1);if(R=(k-=te)>>3,T=P.t[T]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<te)-
-1),R=(k-=se)>>3,U=I.t[U]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<se)-1),R=(k-=be)>>3,_=$.t[_]+((e[R]|e[R+1]<<8)>>
+e[R+1]<<8|e[R+2]<<16)>>(k&7)&(1<<Fn[Q])-1);if(R=(k-=te)>>3,T=j.t[T]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<te)-
+1),R=(k-=se)>>3,U=_.t[U]+((e[R]|e[R+1]<<8)>>(k&7)&(1<<se)-1),R=(k-=be)>>3,I=$.t[I]+((e[R]|e[R+1]<<8)>>
 (k&7)&(1<<be)-1),ae>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=ae-=3;else{var Ye=ae-(Fe!=0);Ye?(ae=Ye==3?t.
 o[0]-1:t.o[Ye],Ye>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ae):ae=t.o[0]}for(var w=0;w<Fe;++w)m[O+w]=
 m[x+w];O+=Fe,x+=Fe;var We=O-ae;if(We<0){var Xe=-We,ms=t.e+We;Xe>Re&&(Xe=Re);for(var w=0;w<Xe;++w)m[O+
 w]=t.w[ms+w];O+=Xe,Re-=Xe,We=0}for(var w=0;w<Re;++w)m[O+w]=m[We+w];O+=Re}if(O!=x)for(;x<m.length;)m[O++]=
-m[x++];else O=m.length;n?t.y+=O:m=Pn(m,0,O)}else if(n){if(t.y+=p,x)for(var w=0;w<p;++w)m[w]=m[x+w]}else
-x&&(m=Pn(m,x));return t.b=u,m}V(2)}},"rzb"),Dr=a(function(e,t){if(e.length==1)return e[0];for(var n=new G(
+m[x++];else O=m.length;n?t.y+=O:m=jn(m,0,O)}else if(n){if(t.y+=p,x)for(var w=0;w<p;++w)m[w]=m[x+w]}else
+x&&(m=jn(m,x));return t.b=u,m}V(2)}},"rzb"),Dr=a(function(e,t){if(e.length==1)return e[0];for(var n=new G(
 t),r=0,o=0;r<e.length;++r){var s=e[r];n.set(s,o),o+=s.length}return n},"cct");var zr=(function(){function e(t){this.ondata=t,this.c=[],this.l=0,this.z=0}return a(e,"Decompress"),
 e.prototype.push=function(t,n){if(typeof this.s=="number"){var r=Math.min(t.length,this.s);t=t.subarray(
 r),this.s-=r}var o=t.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new G(0),!0);return}s<5&&
@@ -211,19 +211,19 @@ if(t in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r
 Object.prototype)return;throw new TypeError(`param "${String(t)}" is invalid: expected own property`)}}}
 a(z,"_getOwnOption");function Le(e,t){if(typeof e!="function")throw new TypeError(`"${t}" is invalid\
 : expected function, got ${typeof e}`);return e}a(Le,"afunction");var Gr=D,Ln=a((...e)=>C(...e),"con\
-catBytes"),Zr=a(e=>Te(e),"hexToBytes"),pt=It,zn=a(e=>Hr(e),"randomBytes"),Lt=BigInt(0),Kr=BigInt(1),
+catBytes"),Zr=a(e=>Te(e),"hexToBytes"),pt=_t,zn=a(e=>Hr(e),"randomBytes"),Lt=BigInt(0),Kr=BigInt(1),
 Gs=a(e=>e?`"${e}" `:"","atitle");function de(e,t=""){if(typeof e!="boolean")throw new TypeError(Gs(t)+
 "expected boolean, got type="+typeof e);return e}a(de,"abool");function Zs(e){if(typeof e=="bigint"){
-if(!_e(e))throw new RangeError("positive bigint expected, got "+e)}else Je(e);return e}a(Zs,"abignum\
+if(!Ie(e))throw new RangeError("positive bigint expected, got "+e)}else Je(e);return e}a(Zs,"abignum\
 ber");function yt(e,t=""){if(typeof e!="number"){let n=t&&`"${t}" `;throw new TypeError(n+"expected \
 number, got type="+typeof e)}if(!Number.isSafeInteger(e)){let n=t&&`"${t}" `;throw new RangeError(n+
 "expected safe integer, got "+e)}}a(yt,"asafenumber");function Yr(e){if(typeof e!="string")throw new TypeError("hex string expected, got "+typeof e);return e===
 ""?Lt:BigInt("0x"+e)}a(Yr,"hexToNumber");function Vt(e){return Yr(D(e))}a(Vt,"bytesToNumberBE");function et(e){
-return Yr(D(Ie(ye(e)).reverse()))}a(et,"bytesToNumberLE");function Vn(e,t){if(ve(t),t===0)throw new Error(
+return Yr(D(_e(ye(e)).reverse()))}a(et,"bytesToNumberLE");function Vn(e,t){if(ve(t),t===0)throw new Error(
 "zero output length is invalid");e=Zs(e);let n=t*2,r=e.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return Te(r.padStart(n,"0"))}a(Vn,"numberToBytesBE");function Wr(e,t){return Vn(
-e,t).reverse()}a(Wr,"numberToBytesLE");function Ie(e){return Uint8Array.from(ne(e))}a(Ie,"copyBytes");function _e(e){return typeof e=="bigint"&&Lt<=e}a(_e,"isPosBig");function Kn(e,t,n){return _e(e)&&_e(
-t)&&_e(n)&&t<=e&&e<n}a(Kn,"inRange");function Gn(e,t,n,r){if(!Kn(t,n,r))throw new RangeError("expect\
+e,t).reverse()}a(Wr,"numberToBytesLE");function _e(e){return Uint8Array.from(ne(e))}a(_e,"copyBytes");function Ie(e){return typeof e=="bigint"&&Lt<=e}a(Ie,"isPosBig");function Kn(e,t,n){return Ie(e)&&Ie(
+t)&&Ie(n)&&t<=e&&e<n}a(Kn,"inRange");function Gn(e,t,n,r){if(!Kn(t,n,r))throw new RangeError("expect\
 ed valid "+e+": "+n+" <= n < "+r+", got "+t)}a(Gn,"aInRange");function Zn(e){if(e<Lt)throw new Error(
 "expected non-negative bigint, got "+e);return e===Lt?0:e.toString(2).length}a(Zn,"bitLen");var Xr=a(e=>(Je(e,"n"),(Kr<<BigInt(e))-Kr),"bitMask");function me(e,t={},n={},r="object"){$e(e,r),$e(t,"fields"),$e(n,"optFields");function o(i,c,u){let f=r===
 "object"?`param "${String(i)}"`:`"${r}.${String(i)}"`,d;if(!u&&c==="function")d=e[i];else try{d=z(e,
@@ -306,7 +306,7 @@ idateTableBytes");function fi(e,t){if(e!==void 0){Le(e,"randomBytes");try{let n=
 t)return}catch{return}return e}}a(fi,"probeRandomBytes");function ho(e,t){zt(e,"points"),e.forEach((n,r)=>{
 if(!(n instanceof t))throw new Error("invalid point at index "+r)})}a(ho,"validateMSMPoints");function ui(e,t,n){
 if(!Array.isArray(e))throw new Error("array of scalars expected");e.forEach((r,o)=>{if(!(n===void 0?
-t.isValid(r):_e(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(ui,"validateMSMScalars");
+t.isValid(r):Ie(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(ui,"validateMSMScalars");
 var lo=new WeakMap;function Jn(e){return lo.get(e)||1}a(Jn,"getWindowSize");function hi(e,t){let n=e.
 double(),r=[e];for(let o=1;o<t;o++)r.push(r[o-1].add(n));return r}a(hi,"oddMultiples");function di(e,t){
 let n=2**t,r=n/2,o=BigInt(n-1),s=[];for(;e>er;){let i=0;e&mt&&(i=Number(e&o),i>=r&&(i-=n),e-=BigInt(
@@ -337,7 +337,7 @@ n>>BigInt(d*o)&i),p=c[0];for(let y=1;y<s;y++)p=y===l?c[y]:p;f=f.add(p)}return{p:
 return this.randomBytes===void 0?!1:n===mt?!0:t!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(t,n,r,o){
 return this.shouldBlind(t,r)?this.mulCTBlinded(t,n,o):this.mulCT(t,n,o)}mulUnsafe(t,n,r){if(this.assertPoint(
-t),!_e(n))throw new Error("invalid scalar");let o=Jn(t);if(o===1||n>=this.Point.Fn.ORDER)return yi(this.
+t),!Ie(n))throw new Error("invalid scalar");let o=Jn(t);if(o===1||n>=this.Point.Fn.ORDER)return yi(this.
 Point,[t],[n],!0);let s=this.getWnafPrecomputes(o,t,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(t,n){
 this.assertPoint(t),ai(n,this.bits);let r=Math.ceil((this.bits+ao)/n)+1;ci(r*2**(n-1),this.Point.Fp.
 BYTES),lo.set(t,n),this.wnafPrecomputes.delete(t)}hasWindowSize(t){return Jn(t)!==1}};function yi(e,t,n,r=!1){
@@ -348,7 +348,7 @@ e.ZERO,o,s)}a(yi,"mulAddUnsafe");function fo(e,t,n){if(t){if(t.ORDER!==e)throw n
 weierstrass"&&e!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=e==="edwards"),!t||typeof t!="object")throw new Error(`expected valid ${e} CURVE object`);
 me(n);let o=e==="weierstrass"?"b":"d",s={};for(let u of["p","n","h","Gx","Gy","a",o]){let f=z(t,u);f!==
-void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(_e(f)&&f!==er))throw new Error(`CURVE.${u}\
+void 0&&(s[u]=f)}for(let u of["p","n","h"]){let f=s[u];if(!(Ie(f)&&f!==er))throw new Error(`CURVE.${u}\
  must be positive bigint`)}let i=fo(s.p,z(n,"Fp"),r),c=fo(s.n,z(n,"Fn"),r);for(let u of["Gx","Gy","a",
 o])if(!i.isValid(s[u]))throw new Error(`CURVE.${u} must be valid field element of CURVE.Fp`);return t=
 Object.freeze({...t,...s}),{CURVE:t,Fp:i,Fn:c}}a(po,"createCurveFields");function yo(e,t){return a(function(r){
@@ -370,33 +370,33 @@ a(this,"Point")}static BASE=new x(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=
 ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(E,v,w,H){this.X=g("x",E),this.Y=g("y",v),this.
 Z=g("z",w,!0),this.T=g("t",H),Object.freeze(this)}static CURVE(){return i}static fromAffine(E){if(E instanceof
 x)throw new Error("extended point not allowed");let{x:v,y:w}=E||{};return g("x",v),g("y",w),new x(v,
-w,o.ONE,o.mul(v,w))}static fromBytes(E,v=!1){let w=o.BYTES,{a:H,d:q}=i;E=Ie(ne(E,w,"point")),de(v,"z\
-ip215");let j=Ie(E),I=E[w-1];j[w-1]=I&-129;let $=et(j),P=v?d:o.ORDER;Gn("point.y",$,Wt,P);let M=o.sqr(
+w,o.ONE,o.mul(v,w))}static fromBytes(E,v=!1){let w=o.BYTES,{a:H,d:q}=i;E=_e(ne(E,w,"point")),de(v,"z\
+ip215");let P=_e(E),_=E[w-1];P[w-1]=_&-129;let $=et(P),j=v?d:o.ORDER;Gn("point.y",$,Wt,j);let M=o.sqr(
 $),k=o.sub(M,o.ONE),R=o.sub(o.mulN(q,M),H),{isValid:O,value:T}=p(k,R);if(!O)throw new RangeError("ba\
-d point: invalid y coordinate");let _=l(T),U=(I&128)!==0;if(!v&&o.is0(T)&&U)throw new RangeError("ba\
-d point: x=0 and x_0=1");return U!==_&&(T=o.neg(T)),x.fromAffine({x:T,y:v?o.create($):$})}static fromHex(E,v=!1){
+d point: invalid y coordinate");let I=l(T),U=(_&128)!==0;if(!v&&o.is0(T)&&U)throw new RangeError("ba\
+d point: x=0 and x_0=1");return U!==I&&(T=o.neg(T)),x.fromAffine({x:T,y:v?o.create($):$})}static fromHex(E,v=!1){
 return x.fromBytes(Zr(E),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(E=6,v=!0){
 return de(v,"isLazy"),A.setWindowSize(this,E),v||this.multiply(Xt),this}assertValidity(){let E=this,
-{a:v,d:w}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:H,Y:q,Z:j,T:I}=E,$=o.sqr(H),P=o.
-sqr(q),M=o.sqr(j),k=o.sqr(M),R=o.mul($,v),O=o.mul(o.add(R,P),M),T=o.add(k,o.mul(w,o.mul($,P)));if(!o.
-eql(O,T))throw new RangeError("bad point: equation left != right (1)");let _=o.mul(H,q),U=o.mul(j,I);
-if(!o.eql(_,U))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
-Y:w,Z:H}=this,{X:q,Y:j,Z:I}=E,$=o.mul(v,I),P=o.mul(q,H),M=o.mul(w,I),k=o.mul(j,H);return o.eql($,P)&&
+{a:v,d:w}=i;if(E.is0())throw new RangeError("bad point: ZERO");let{X:H,Y:q,Z:P,T:_}=E,$=o.sqr(H),j=o.
+sqr(q),M=o.sqr(P),k=o.sqr(M),R=o.mul($,v),O=o.mul(o.add(R,j),M),T=o.add(k,o.mul(w,o.mul($,j)));if(!o.
+eql(O,T))throw new RangeError("bad point: equation left != right (1)");let I=o.mul(H,q),U=o.mul(P,_);
+if(!o.eql(I,U))throw new RangeError("bad point: equation left != right (2)")}equals(E){m(E);let{X:v,
+Y:w,Z:H}=this,{X:q,Y:P,Z:_}=E,$=o.mul(v,_),j=o.mul(q,H),M=o.mul(w,_),k=o.mul(P,H);return o.eql($,j)&&
 o.eql(M,k)}is0(){return this.equals(x.ZERO)}negate(){return new x(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:E,Y:v,Z:w}=this,H=o.sqr(E),q=o.sqr(v),j=o.mul(o.sqr(w),Xt),I=y(H),$=o.addN(E,
-v),P=o.sub(o.subN(o.sqr($),H),q),M=o.addN(I,q),k=o.subN(M,j),R=o.subN(I,q),O=o.mul(P,k),T=o.mul(M,R),
-_=o.mul(P,R),U=o.mul(k,M);return new x(O,T,U,_)}add(E){m(E);let{d:v}=i,{X:w,Y:H,Z:q,T:j}=this,{X:I,Y:$,
-Z:P,T:M}=E,k=o.mul(w,I),R=o.mul(H,$),O=o.mul(o.mulN(j,v),M),T=o.mul(q,P),_=o.sub(o.subN(o.mulN(o.addN(
-w,H),o.addN(I,$)),k),R),U=o.subN(T,O),Q=o.addN(T,O),te=o.sub(R,y(k)),re=o.mul(_,U),se=o.mul(Q,te),ie=o.
-mul(_,te),be=o.mul(U,Q);return new x(re,se,be,ie)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
+this.T))}double(){let{X:E,Y:v,Z:w}=this,H=o.sqr(E),q=o.sqr(v),P=o.mul(o.sqr(w),Xt),_=y(H),$=o.addN(E,
+v),j=o.sub(o.subN(o.sqr($),H),q),M=o.addN(_,q),k=o.subN(M,P),R=o.subN(_,q),O=o.mul(j,k),T=o.mul(M,R),
+I=o.mul(j,R),U=o.mul(k,M);return new x(O,T,U,I)}add(E){m(E);let{d:v}=i,{X:w,Y:H,Z:q,T:P}=this,{X:_,Y:$,
+Z:j,T:M}=E,k=o.mul(w,_),R=o.mul(H,$),O=o.mul(o.mulN(P,v),M),T=o.mul(q,j),I=o.sub(o.subN(o.mulN(o.addN(
+w,H),o.addN(_,$)),k),R),U=o.subN(T,O),Q=o.addN(T,O),te=o.sub(R,y(k)),re=o.mul(I,U),se=o.mul(Q,te),ie=o.
+mul(I,te),be=o.mul(U,Q);return new x(re,se,be,ie)}subtract(E){return m(E),this.add(E.negate())}multiply(E){
 if(!s.isValidNot0(E))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:w}=A.
 mulSecret(this,E,c,b);return b([v,w])[0]}multiplyUnsafe(E){if(!s.isValid(E))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return E===Wt?x.ZERO:this.is0()||E===xt?this:A.mulUnsafe(
 this,E,b)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return A.mulUnsafe(this,i.
 n).is0()}toAffine(E){let v=this,w=E;if(w!=null&&typeof w!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof w);let{X:H,Y:q,Z:j}=v,I=v.is0();w==null&&(w=I?o.create(go):o.inv(
-j));let $=o.mul(H,w),P=o.mul(q,w),M=o.mul(j,w);if(I)return{x:o.ZERO,y:o.ONE};if(!o.eql(M,o.ONE))throw new Error(
-"invZ was invalid");return{x:$,y:P}}clearCofactor(){return c===xt?this:c===Xt?this.double():c===gi?this.
+expected bigint, got type='+typeof w);let{X:H,Y:q,Z:P}=v,_=v.is0();w==null&&(w=_?o.create(go):o.inv(
+P));let $=o.mul(H,w),j=o.mul(q,w),M=o.mul(P,w);if(_)return{x:o.ZERO,y:o.ONE};if(!o.eql(M,o.ONE))throw new Error(
+"invZ was invalid");return{x:$,y:j}}clearCofactor(){return c===xt?this:c===Xt?this.double():c===gi?this.
 double().double():c===go?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:E,y:v}=this.
 toAffine(),w=o.toBytes(v);return w[w.length-1]|=l(E)?128:0,w}toHex(){return Gr(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let b=a(B=>uo(x,B),"normalize"),A=new Yt(x,u);return A.
@@ -406,32 +406,32 @@ function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontg
 n"});let s=z(o,"prehash"),{BASE:i,Fp:c,Fn:u}=e;if(!u.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let f=r.outputLen,d=2*c.BYTES;if(f!==void 0&&(yt(f,"hash.outputLen"),f!==d))throw new Error(
 `hash.outputLen must be ${d}, got ${f}`);let l=z(o,"randomBytes")??zn,p=z(o,"toMontgomery"),y=z(o,"t\
-oMontgomerySecret"),g=z(o,"adjustScalarBytes"),m=g===void 0?O=>O:g,x=z(o,"domain"),b=x===void 0?(O,T,_)=>{
-if(de(_,"phflag"),T.length||_)throw new Error("Contexts/pre-hash are not supported");return O}:x;function A(O){
+oMontgomerySecret"),g=z(o,"adjustScalarBytes"),m=g===void 0?O=>O:g,x=z(o,"domain"),b=x===void 0?(O,T,I)=>{
+if(de(I,"phflag"),T.length||I)throw new Error("Contexts/pre-hash are not supported");return O}:x;function A(O){
 return u.create(et(O))}a(A,"modN_LE");function B(O){let T=$.secretKey;ne(O,$.secretKey,"secretKey");
-let _=ne(r(O),2*T,"hashedSecretKey"),U=m(_.slice(0,T)),Q=_.slice(T,2*T),te=A(U);return{head:U,prefix:Q,
-scalar:te}}a(B,"getPrivateScalar");function E(O){let{head:T,prefix:_,scalar:U}=B(O),Q=i.multiply(U),
-te=Q.toBytes();return{head:T,prefix:_,scalar:U,point:Q,pointBytes:te}}a(E,"getExtendedPublicKey");function v(O){
-return E(O).pointBytes}a(v,"getPublicKey");function w(O=Uint8Array.of(),...T){let _=Ln(...T);return A(
-r(b(_,ne(O,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function H(O,T,_={}){me(_,{},{},"optio\
-ns"),O=Ie(ne(O,void 0,"message"));let U=z(_,"context");U!==void 0&&(U=Ie(ne(U,void 0,"context"))),s&&
+let I=ne(r(O),2*T,"hashedSecretKey"),U=m(I.slice(0,T)),Q=I.slice(T,2*T),te=A(U);return{head:U,prefix:Q,
+scalar:te}}a(B,"getPrivateScalar");function E(O){let{head:T,prefix:I,scalar:U}=B(O),Q=i.multiply(U),
+te=Q.toBytes();return{head:T,prefix:I,scalar:U,point:Q,pointBytes:te}}a(E,"getExtendedPublicKey");function v(O){
+return E(O).pointBytes}a(v,"getPublicKey");function w(O=Uint8Array.of(),...T){let I=Ln(...T);return A(
+r(b(I,ne(O,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function H(O,T,I={}){me(I,{},{},"optio\
+ns"),O=_e(ne(O,void 0,"message"));let U=z(I,"context");U!==void 0&&(U=_e(ne(U,void 0,"context"))),s&&
 (O=s(O));let{prefix:Q,scalar:te,pointBytes:re}=E(T),se=w(U,Q,O),ie=i.multiply(se).toBytes(),be=w(U,ie,
-re,O),Pe=u.create(se+be*te);if(!u.isValid(Pe))throw new Error("sign failed: invalid s");let ae=Ln(ie,
-u.toBytes(Pe));return ne(ae,$.signature,"result")}a(H,"sign");let q={zip215:z(o,"zip215")};function j(O,T,_,U=q){
-me(U);let Q=z(U,"context"),te=z(U,"zip215"),re=te===void 0?!!q.zip215:te,se=$.signature;O=Ie(ne(O,se,
-"signature")),T=ne(T,void 0,"message"),_=Ie(ne(_,$.publicKey,"publicKey")),re!==void 0&&de(re,"zip21\
+re,O),je=u.create(se+be*te);if(!u.isValid(je))throw new Error("sign failed: invalid s");let ae=Ln(ie,
+u.toBytes(je));return ne(ae,$.signature,"result")}a(H,"sign");let q={zip215:z(o,"zip215")};function P(O,T,I,U=q){
+me(U);let Q=z(U,"context"),te=z(U,"zip215"),re=te===void 0?!!q.zip215:te,se=$.signature;O=_e(ne(O,se,
+"signature")),T=ne(T,void 0,"message"),I=_e(ne(I,$.publicKey,"publicKey")),re!==void 0&&de(re,"zip21\
 5"),b(Uint8Array.of(),Q===void 0?Uint8Array.of():ne(Q,void 0,"context"),!!s),s&&(T=s(T));let ie=se/2,
-be=O.subarray(0,ie),Pe=et(O.subarray(ie,se)),ae,Re,Fe;try{ae=e.fromBytes(_,re),Re=e.fromBytes(be,re),
-Fe=i.multiplyUnsafe(Pe)}catch{return!1}if(!re&&ae.isSmallOrder())return!1;let Ye=w(Q,be,_,T);return Re.
-add(ae.multiplyUnsafe(Ye)).subtract(Fe).clearCofactor().is0()}a(j,"verify");let I=c.BYTES,$={secretKey:I,
-publicKey:I,signature:2*I,seed:I};function P(O){return O=O===void 0?l($.seed):O,ne(O,$.seed,"seed")}
-a(P,"randomSecretKey");function M(O){return pt(O)&&O.length===$.secretKey}a(M,"isValidSecretKey");function k(O,T){
+be=O.subarray(0,ie),je=et(O.subarray(ie,se)),ae,Re,Fe;try{ae=e.fromBytes(I,re),Re=e.fromBytes(be,re),
+Fe=i.multiplyUnsafe(je)}catch{return!1}if(!re&&ae.isSmallOrder())return!1;let Ye=w(Q,be,I,T);return Re.
+add(ae.multiplyUnsafe(Ye)).subtract(Fe).clearCofactor().is0()}a(P,"verify");let _=c.BYTES,$={secretKey:_,
+publicKey:_,signature:2*_,seed:_};function j(O){return O=O===void 0?l($.seed):O,ne(O,$.seed,"seed")}
+a(j,"randomSecretKey");function M(O){return pt(O)&&O.length===$.secretKey}a(M,"isValidSecretKey");function k(O,T){
 T!==void 0&&de(T,"zip215");try{return!!e.fromBytes(O,T===void 0?q.zip215:T)}catch{return!1}}a(k,"isV\
-alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:P,isValidSecretKey:M,isValidPublicKey:k,
+alidPublicKey");let R={getExtendedPublicKey:E,randomSecretKey:j,isValidSecretKey:M,isValidPublicKey:k,
 toMontgomery(O){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(e.fromBytes(O))},toMontgomerySecret(O){if(y===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return y(O)}};return Object.freeze($),Object.freeze(R),Object.freeze(
-{keygen:yo(P,v),getPublicKey:v,sign:H,verify:j,utils:R,Point:e,lengths:$})}a(wo,"eddsa");var tr=BigInt(1),xo=BigInt(2);var wi=BigInt(5),xi=BigInt(8),nr=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+{keygen:yo(j,v),getPublicKey:v,sign:H,verify:P,utils:R,Point:e,lengths:$})}a(wo,"eddsa");var tr=BigInt(1),xo=BigInt(2);var wi=BigInt(5),xi=BigInt(8),nr=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),bi={p:nr,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:xi,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
@@ -454,12 +454,15 @@ Jt,"goodSignature");function pe(e){let t=!1;try{t=!bt.Point.fromHex(e,!1).isSmal
 `${e} is no public key, or a weak one`)}a(pe,"checkKey");var Y=a(e=>L("",e).slice(0,16),"keyID"),en="\
 0".repeat(16),oe=1,tn=2,Bo=3,Ao=7,Ro=9,To=10,or=11,nn=15;function ko(e,t,n){return C(F("juno1"),Z(e,
 1),N(t),n)}a(ko,"toBeSigned");function ce(e,t,n,r,o,s){let i=Jt(e,ko(t,n,r),o);h(i,`the signature of\
- ${s} is not one of key ${Y(e)}`)}a(ce,"checkSignature");function Ri(e){let t=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.
-exec(e);h(t,"this is no key file");let n=N(t[2]),r=D(bt.getPublicKey(n));return h(r===t[1],"the publ\
-ic key in the file is not that of the secret"),{secret:n,id:Y(r)}}a(Ri,"readKey");function So(e,t,n,r){
-return bt.sign(ko(t,n,r),e.secret)}a(So,"sign");var Ee=["","term-start","command","batch","config","key","mode","noop"],Ne=4;function Ve(e){let[t,n,
-r]=[e.u64(),e.u64(jt),e.byte(1,2,3,4,5,6,7)];return{term:t,time:n,type:r,payloadHash:e.hex(32)}}a(Ve,
-"readHeader");function Oe(e){let[t,n,r]=[e.u64(),e.u64(),e.u64(jt)],[o,s]=[e.byte(1,2,3,4,5,6,7),e.sized(
+ ${s} is not one of key ${Y(e)}`)}a(ce,"checkSignature");function Ri(e){let t="this client reads pla\
+in key files only";h(!e.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${t}\
+: see juno key decrypt`),h(!e.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${t}`);
+let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(e);h(n,"this is no key fil\
+e");let r=N(n[2]),o=D(bt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+of the secret"),{secret:r,id:Y(o)}}a(Ri,"readKey");function So(e,t,n,r){return bt.sign(ko(t,n,r),e.secret)}
+a(So,"sign");var Ee=["","term-start","command","batch","config","key","mode","noop"],Ne=4;function Ve(e){let[t,n,
+r]=[e.u64(),e.u64(Pt),e.byte(1,2,3,4,5,6,7)];return{term:t,time:n,type:r,payloadHash:e.hex(32)}}a(Ve,
+"readHeader");function Oe(e){let[t,n,r]=[e.u64(),e.u64(),e.u64(Pt)],[o,s]=[e.byte(1,2,3,4,5,6,7),e.sized(
 524288)];return h(t,"entry 0"),{index:t,term:n,time:r,type:o,payload:s,payloadHash:L("",s)}}a(Oe,"re\
 adEntry");function ee(e,t,n){let r=C(Z(t,8),Z(n.term,8),Z(n.time,8),Z(n.type,1));return L("juno1/ent\
 ry",e,r,n.payloadHash)}a(ee,"chainHash");function sr(e){let t=e.at;e.byte(1);let n=e.u32(),r=a(b=>({
@@ -467,13 +470,13 @@ node:b.u32(),address:b.line(),key:b.hex(32)}),"member"),[o,s]=[e.list(100,r),e.l
 100,b=>({name:b.name(),key:b.hex(32)})),[c,u]=[Number(e.uvarint(100n)),e.u32()];h(e.uvarint(),"no ch\
 eckpoints");let f=[...o,...s,...i].map(b=>b.key),d=new Map(f.map(b=>[Y(b),b])),l=new Map(o.map(b=>[b.
 node,b.key])),p=[...o,...s].map(b=>b.node);for(let b of[o,s]){let A=b.every((B,E)=>E===0||b[E-1].node<
-B.node);h(A,"nodes that are not in order")}h(Pt(i.map(b=>b.name)),"administrators that are not in or\
+B.node);h(A,"nodes that are not in order")}h(jt(i.map(b=>b.name)),"administrators that are not in or\
 der"),h(!p.includes(0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(d.size===f.length&&!d.
 has(en),"a key that is there twice"),h(c<=i.length,"more approvals wanted than there are administrat\
 ors"),h(l.has(u),"a first leader who does not vote");let y=new Map(i.map(b=>[Y(b.key),b.key])),g=Math.
 floor((o.length-1)/3),m=Math.ceil((o.length+g+1)/2),x=L("juno1/config",e.since(t));return{epoch:n,voters:l,
 admins:y,keys:d,threshold:c,faulty:g,quorum:m,hash:x}}a(sr,"readMembership");function Be(e){let t=e.
-byte(1,2);e.u64(jt);let n=e.bytes(32),r=e.byte(0,1)===1,o=sr(e),s=a(p=>({name:p.name(),role:p.byte(1,
+byte(1,2);e.u64(Pt);let n=e.bytes(32),r=e.byte(0,1)===1,o=sr(e),s=a(p=>({name:p.name(),role:p.byte(1,
 2),key:p.hex(32)}),"client"),i=e.list(1e4,s),c=t===2?e.byte(1,2):0,u=a((p,y)=>String.fromCharCode(...n.
 subarray(p,y)),"tag"),f=c===2&&u(0,11)==="juno1/rules"&&n[11]>=3,d=f&&u(12,20)==="/protect";h(!d||o.
 threshold,"client protection without administrators"),h(o.epoch===0,"a genesis of a later epoch"),h(
@@ -487,14 +490,14 @@ let t=on(e);return h(t.before&&t.first,"a certificate that does not stand alone"
 first:t.first}}a(Ae,"readCertificate");function on(e){e.byte(1),e.byte(2);let t=e.byte(0,1),[n,r,o]=[
 e.u64(),e.position(),e.list(100,Ti)];if(!t)return{term:n,at:r,votes:o,headers:[]};let[s,i]=[e.hex(32),
 Ve(e)];return{term:n,at:r,votes:o,before:s,first:i,headers:[i,...e.list(65536,Ve)]}}a(on,"readProof");
-function rn(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(Pt(n.map(r=>r.
+function rn(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(jt(n.map(r=>r.
 id)),"approvals that are not in order"),n}a(rn,"readApprovals");function vt(e){e.byte(1);let[t,n]=[e.
 hex(32),sr(e)],r=e.since(0);return{previous:t,next:n,body:r,possessed:rn(e),approvals:rn(e)}}a(vt,"r\
 eadChange");function ir(e){let t=e.byte(1,2,3),n=t===2,[r,o]=[(n?e.byte(3):e.byte(0,1))===1,e.uvarint()],
 [s,i]=t===3?[!1,r]:[r,void 0];return e.text(1024),{upgrade:n,halted:s,protects:i,nonce:o,body:e.since(
 0),approvals:rn(e,100)}}a(ir,"readModeChange");function fe(e){e.byte(1);let[t,n,r,o]=[e.byte(0,1,2),
 e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],c=t===2?e.uvarint():0n,u=t===2?
-e.list(63,g=>g.hex(8)):[];h(t!==2||c||u.length,"a long form without a reason"),h(Pt(u)&&!u.includes(
+e.list(63,g=>g.hex(8)):[];h(t!==2||c||u.length,"a long form without a reason"),h(jt(u)&&!u.includes(
 n),"cosigners that are not in order"),h(r,"request 0");let f=e.since(0),d=t===1?new Uint8Array:e.bytes(
 64),l=u.map(()=>e.bytes(64)),p=C(f,...l);return{kind:oe,...{form:t,key:n,request:r,expires:o,language:s,
 text:i,gas:c,cosigners:u},cosigned:f,cosignatures:l,body:p,signature:d}}a(fe,"readCommand");function nt(e){
@@ -547,7 +550,7 @@ ntry of epoch ${r} before it began`);let i=!s||n.index<s.begin.index||he(n,s.beg
 ntry of epoch ${r} after it ended`),o}a(st,"inForce");function un(e,t,n,r){let[o,s]=[e,0];for(;n>1n;t/=
 2n,n=(n+1n)/2n){if((t^1n)>=n)continue;let i=r[s++];h(i!==void 0,"a path that is too short"),o=t%2n===
 0n?L("",o,i):L("",i,o)}return h(s===r.length,"a path that is too long"),o}a(un,"merkleRoot");function ki(e,t){let n=/^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(e.subarray(0,16)));
-h(n,"this is no export");let r=_i($i(e.subarray(16)),n[1]!=="1",t),{ledger:o,tip:s}=r;r.settle(!0),h(
+h(n,"this is no export");let r=Ii($i(e.subarray(16)),n[1]!=="1",t),{ledger:o,tip:s}=r;r.settle(!0),h(
 he(r.proven,s),`nothing proves the entries behind ${r.proven.index}`);let i=[`proven: entries 1 to ${s.
 index} are in ledger ${o}, and none is missing`,`proven: the chain hash of the last one is ${s.hash}`,
 `proven: clients signed ${r.signed} commands and changes of keys, each there once`,"not checked: wha\
@@ -555,16 +558,16 @@ t came of them; juno verify executes them again",cn];return t||i.push("not prove
 ledger you mean; compare its hash"),i}a(ki,"verifyExport");var Si=1<<29;function $i(e){let t=[],n=0,
 r=new zr(o=>{n+=o.length,h(n<=Si,"more than 512 MiB of contents, which juno verify can check"),t.push(
 o)});try{return r.push(e,!0),C(...t)}catch(o){throw o instanceof W?o:new W(`this export is damaged: ${o}`)}}
-a($i,"unpack");var[hn,fr,ur,hr,_o]=[1,4,5,6,7];function _i(e,t,n){let r=new Qe(e),o=t?[hn,_o,fr,hr]:
+a($i,"unpack");var[hn,fr,ur,hr,Io]=[1,4,5,6,7];function Ii(e,t,n){let r=new Qe(e),o=t?[hn,Io,fr,hr]:
 [hn,fr,ur,hr],s,i=-1;for(;;){let c=r.at,u=r.byte(1,2,3,4,5,6,7);h(u!==2&&u!==3,"it begins with a sta\
 te: only whole ledgers are checked here");let f=new Qe(r.bytes(r.u32()));r.bytes(4);let d=o.indexOf(
 t&&u===ur?fr:u),l=d>i||d===i&&u!==hn;if(h(f.data.length&&l,`a frame of type ${u} in the wrong place`),
 i=d,u===hn){let p=S(f.data,Be);h((n??p.ledger)===p.ledger,`it is of ledger ${p.ledger}`),s=new lr(p);
 continue}if(h(s,"an export without a genesis"),u===hr){let[p,y,g]=[f.u64(),f.u64(),f.hex(32)],m=!p&&
 y===s.tip.index&&f.at===f.data.length;return h(m&&g===L("",e.subarray(0,c)),"an export that was chan\
-ged"),h(r.at===e.length,"something behind the end"),s}if(u===_o)s.end(S(f.data,Ii));else if(u===ur)s.
-record(f,t);else for(;f.at<f.data.length;)s.append(Oe(f))}}a(_i,"readFrames");function Ii(e){let[t,n]=[
-e.hex(32),Oe(e)];return{before:t,entry:n,certificate:Ae(e)}}a(Ii,"readEnd");var dr=2,Io=4096n,lr=class{static{
+ged"),h(r.at===e.length,"something behind the end"),s}if(u===Io)s.end(S(f.data,_i));else if(u===ur)s.
+record(f,t);else for(;f.at<f.data.length;)s.append(Oe(f))}}a(Ii,"readFrames");function _i(e){let[t,n]=[
+e.hex(32),Oe(e)];return{before:t,entry:n,certificate:Ae(e)}}a(_i,"readEnd");var dr=2,_o=4096n,lr=class{static{
 a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[void 0];waiting=[];keys=new Map;requests=new Map;members;mode={
 halted:!1,nonce:0n};upgraded;protection;lines=new Map;batch;constructor(t){this.ledger=t.ledger,this.
 epochs=[rt(t)],this.tip=this.proven={index:0n,hash:t.ledger},this.hashes=[t.ledger],this.members=t.membership,
@@ -604,8 +607,8 @@ batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a command that 
 of its batch"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(Ni(s)===o.root,"a batch of other co\
 mmands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.get(t);return h(r&&n.index<=
 (r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){ce(t.key,n.kind,this.ledger,n.body,n.
-signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},o=Number(n%Io),s=r.highest-
-n<Io&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),r.used[o]=n,n>r.highest&&
+signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},o=Number(n%_o),s=r.highest-
+n<_o&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),r.used[o]=n,n>r.highest&&
 (r.highest=n),this.requests.set(t,r),this.signed++}changeKey(t){let n=S(t.payload,Et),r=this.signer(
 n.key,t);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2 before rules vers\
 ion 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;if(n.
@@ -638,18 +641,18 @@ a(this,"Unknown")}},pn=a(e=>new Promise(t=>setTimeout(t,e)),"pause"),qo=a(e=>bto
 fromCharCode(t)).join("")),"toBase64"),yn=a(e=>Uint8Array.from(atob(e),t=>t.charCodeAt(0)),"fromBase\
 64"),Mi=6e4,ln=class{constructor(t,n){this.url=t;this.token=n}url;token;static{a(this,"Gateway")}async open(t,n={},r){
 let o={"Content-Type":"application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["\
-Idempotency-Key"]=r);let s=await fetch(this.url+t,{headers:o,...n});if(s.ok)return s;throw Pi(s.status,
+Idempotency-Key"]=r);let s=await fetch(this.url+t,{headers:o,...n});if(s.ok)return s;throw ji(s.status,
 await s.text())}send(t,n,r="POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(t,
 {...s,signal:AbortSignal.timeout(Mi)},o)}async ask(t,n,r="POST",o){return(await this.send(t,n,r,o)).
 json()}async query(t,n){return(await this.ask("/v1/query",pr(t,n))).rows}};function pr(e,t){let n=t.
-map(o=>typeof o=="bigint"?ji(o):o),r={...typeof e=="string"?{sql:e}:e,args:n};return delete r.limited,
-r}a(pr,"questionBody");var ji=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),
-"bigArgument");function Pi(e,t){let n=[408,429].includes(e)||e>=500?xe:we,r=new n(`${e}: ${t}`);r.status=
-e;try{r.details={...JSON.parse(t)}}catch{}return r}a(Pi,"problemOf");function Fi(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(Fi,"debit");function Di(e,t,n){
+map(o=>typeof o=="bigint"?Pi(o):o),r={...typeof e=="string"?{sql:e}:e,args:n};return delete r.limited,
+r}a(pr,"questionBody");var Pi=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),
+"bigArgument");function ji(e,t){let n=[408,429].includes(e)||e>=500?xe:we,r=new n(`${e}: ${t}`);r.status=
+e;try{r.details={...JSON.parse(t)}}catch{}return r}a(ji,"problemOf");function Fi(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(Fi,"debit");function Di(e,t,n){
 return{account:e,side:"credit",amount:t,currency:n}}a(Di,"credit");function Co(e){let t=e.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
 currency}});return{...e,tags:e.tags??{},postings:t}}a(Co,"postedEntry");var Mo=4,Li=100,zi=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function Vi(e){let t=e[0]===255&&
-e[1]===254,n=e[0]===254&&e[1]===255;return!t&&!n?jn(e).replace(/^\ufeff/,""):new TextDecoder(t?"utf-\
+e[1]===254,n=e[0]===254&&e[1]===255;return!t&&!n?Pn(e).replace(/^\ufeff/,""):new TextDecoder(t?"utf-\
 16le":"utf-16be",{fatal:!0}).decode(e)}a(Vi,"decode");function Ki(e){h(e.length<=Li,"a number of mor\
 e than 100 characters");let t=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(e);h(t,`${e}, which no receipt has`);
 let[,n="",r="",o]=t,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
@@ -662,8 +665,8 @@ let u=Object.create(null);for(;(i=o())!=="}";){let f=s(i,c);h(!(f in u),`duplica
 f.slice(0,40))}`),u[f]=s(o(),c+1)}return u}return a(s,"read"),s(o(),0)}a(At,"parseJSON");function ue(e){
 return typeof e=="string"?JSON.stringify(e):typeof e!="object"||e===null?String(e):Array.isArray(e)?
 `[${e.map(ue)}]`:`{${Object.keys(e).filter(n=>e[n]!==void 0).sort().map(n=>`${ue(n)}:${ue(e[n])}`)}}`}
-a(ue,"canonical");var jo="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
-f all of them can show another history",Po=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
+a(ue,"canonical");var Po="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
+f all of them can show another history",jo=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
 function yr(e){let t="";try{t=atob(e??"")}catch{}return h(e&&btoa(t)===e,"bad base64"),Uint8Array.from(
 t,n=>n.charCodeAt(0))}a(yr,"unbase64");function gn({checkpoint:e,path:t}){h(F(e).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(e),"a checkpoint with control characters"),
@@ -674,10 +677,10 @@ h(t.length<=64,"a path that is too long"),t.forEach(f=>N(f,32));let n=e.lastInde
 `);h(o.pop()===""&&o.length>0&&o.length<=100,"a note without signatures"),h(r.length>=3&&r.every(Boolean),
 "a checkpoint without origin, size and root"),h(/^(0|[1-9][0-9]{0,18})$/.test(r[1]),"a size that is \
 no number");let[s,i]=[BigInt(r[1]),yr(r[2])];h(s<2n**63n&&i.length===32,"a size or a root that canno\
-t be");let c=o.map(f=>{let[d,l,...p]=f.split(" ");h(d==="\u2014"&&l&&!Po.test(l),"a signature of nob\
+t be");let c=o.map(f=>{let[d,l,...p]=f.split(" ");h(d==="\u2014"&&l&&!jo.test(l),"a signature of nob\
 ody");let y=yr(p.join(" "));return h(y.length>=5,"a signature that is none"),{name:l,data:y}});return{
 text:e.slice(0,n+1),origin:r[0],size:s,root:D(i),signatures:c,path:t}}a(gn,"readSeen");function mn(e){
-let[t,n,...r]=e.split("+"),o=yr(r.join("+"));h(t&&!Po.test(t)&&o.length===33&&o[0]===4,"no key of a \
+let[t,n,...r]=e.split("+"),o=yr(r.join("+"));h(t&&!jo.test(t)&&o.length===33&&o[0]===4,"no key of a \
 witness");let s=D(o.subarray(1));return pe(s),h(L(t+`
 `,o).slice(0,8)===n,`a part of the key of ${t} is wrong`),{name:t,id:n,key:s}}a(mn,"readWitness");function wn(e,t,n,r,o){
 if(e){h(e.origin==="juno/"+t,"a checkpoint of another ledger"),h(n.index<=e.size,"an entry that witn\
@@ -812,7 +815,7 @@ first])}let y=`entry ${s.index} (${Ee[s.type]}) of ${Ce(s.time)}`,g=da(o),{resul
 p,f.at(-1).members),b=[`proven: ${y} is in ledger ${u}`,`proven: its chain hash is ${p.hash}, and wi\
 th it everything before it`,`because ${l.length} of the ${d.voters.size} voters of epoch ${d.epoch} \
 signed that entry ${i.at.index} is final: ${l.map(A=>`node${A}`).join(", ")}`,...g,...m,...wn(o.seen,
-u,p,n.map(mn),r),`assumed: at most ${d.faulty} of those ${d.voters.size} voters lie`,n.length?jo:cn];
+u,p,n.map(mn),r),`assumed: at most ${d.faulty} of those ${d.voters.size} voters lie`,n.length?Po:cn];
 if(t||b.push("not proven: that this is the ledger you mean; compare its hash"),x)throw new Me(x,b);return b}
 a(Ge,"verify");function Zo(e,t){let n=e.genesis.clients.find(r=>r.key===t)?.name;return n?`proven: t\
 he genesis says that this is a key of ${JSON.stringify(n)}`:"attested only: whose key that is; the g\
@@ -855,18 +858,18 @@ c});try{if(s&&(!o||await pa(e,s,o,t)))return{...s,command:r};await n()}catch(i){
 f request ${o} cannot be confirmed: ${i}`;throw new xe(c,{cause:i})}throw new Ue(`409: request ${o} \
 is that of another command`)}a(Wo,"submitOnce");async function Br(e,t,n){let r;for(let o=0;o<t;o++){
 r&&await pn(50*2**o);try{return await e()}catch(s){let i=s instanceof we&&!(s instanceof xe);if(s instanceof
-Ue||s instanceof qe||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(Br,"untilKnown");async function je(e,t,n){let r=await(await e.open(`/v1/entries/${n}/receipt`)).text(),o=vr(F(r));return h(
+Ue||s instanceof qe||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(Br,"untilKnown");async function Pe(e,t,n){let r=await(await e.open(`/v1/entries/${n}/receipt`)).text(),o=vr(F(r));return h(
 o.genesis.ledger===t,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`th\
-e receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(je,"fetchReceipt");function Xo({entry:e,
+e receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Pe,"fetchReceipt");function Xo({entry:e,
 signed:t},n){if(Or(n)||t?.kind!==oe)return e.payloadHash===L("",n);let r=a(s=>`${s.key} ${s.request}\
  ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=S(n,fe);return r(t)===r(o)&&t.text===o.text}a(Xo,
 "isOfPayload");async function Ar(e,t,n,r){let[o,s]=[yn(r.command),n.entry.index],i=`entry ${s} is no\
 t the command that was sent`;if(!Xo(n,o)){h(r.replayed,i);let p=await En(e,r.client,S(o,fe).request),
-{text:y,r:g}=await je(e,t,p);Ge(y,t),h(Xo(g,o)&&g.result&&!g.result.words.gas,i),h(g.result.value.startsWith(
+{text:y,r:g}=await Pe(e,t,p);Ge(y,t),h(Xo(g,o)&&g.result&&!g.result.words.gas,i),h(g.result.value.startsWith(
 `replay of entry ${s} at `),i)}if(!n.result)return;let{status:c,code:u,value:f}=n.result,d=u===(r.code??
 "")&&f===(r.value??""),l=r.status===(c==="ok"?"applied":"refused");h(d&&l,`entry ${s} has another re\
 sult`)}a(Ar,"checkOutcome");async function Qo(e,t,n){let r=S(n,fe),{client:o}=await e.ask(`/v1/keys/${r.
-key}`),s=await En(e,o,r.request),{text:i,r:c}=await je(e,t,s),{answers:u}=c;try{Ge(i,t)}catch(p){if(!(p instanceof
+key}`),s=await En(e,o,r.request),{text:i,r:c}=await Pe(e,t,s),{answers:u}=c;try{Ge(i,t)}catch(p){if(!(p instanceof
 Me))throw p;u=[]}let{signed:f}=c;if(h(f?.kind===oe,`entry ${s} is not a command`),h(f.request===r.request,
 `entry ${s} has another request number`),h(f.expires!==r.expires,`entry ${s} is the command that was\
  sent`),f.key===r.key)return;let d=a(p=>c.genesis.clients.find(y=>Y(y.key)===p)?.name,"owner"),l=u[0]?.
@@ -891,7 +894,7 @@ date=t()),i==="ref"&&(r.reference=Ze(t())),i==="memo"&&(r.memo=Ze(t())||void 0),
 Ze(t()),r.tags=o),i==="debit"||i==="credit"){let[c,u,f]=[Ze(t()),$t(t()),t()];s.push({account:c,side:i,
 amount:u,currency:f}),r.postings=s}return{expected:r,end:i}}a(xa,"expectedEntry");async function*ss(e,t,n){let r=Number(n);for(let o=r===1?t:void 0;;await pn(1e3))try{let s=await e.open(
 `/v1/entries?from=${r}&follow=1&payload=1`);for await(let i of Ea(s.body)){let c=os(r,()=>ba(JSON.parse(
-i),r,o)),f=c.payload===void 0&&c.type==="command"?(await je(e,t,r)).r:void 0;os(r,()=>va(c,f?.entry.
+i),r,o)),f=c.payload===void 0&&c.type==="command"?(await Pe(e,t,r)).r:void 0;os(r,()=>va(c,f?.entry.
 payload)),[o,r]=[c.hash,r+1],yield c}}catch(s){if(!(s instanceof TypeError||s instanceof xe))throw s}}
 a(ss,"followLog");function os(e,t){try{return t()}catch(n){throw n instanceof W?n:new W(`entry ${e} \
 is malformed: ${n}`)}}a(os,"refuseMalformed");function ba(e,t,n=e.prev_hash){h(e.index===t,`entry ${t}\
@@ -921,11 +924,11 @@ scope:f,...d}=s.settings;h(r||!f,"the receipt is limited to some accounts; pass 
 ept that");let l=c===(n.dialect||"juno")&&u===(n.timezone??"");h(l&&!Object.keys(d).length,"the rece\
 ipt has other settings"),h(!n.at||s.at===BigInt(n.at),`the receipt was asked at entry ${s.at}`);let p=JSON.
 parse(JSON.stringify(n.args)).map(Oa),y=p.length===s.args.length&&s.args.every((g,m)=>g.name===void 0&&
-Ba(p[m],g));return h(y,"the receipt has other arguments"),o}a(as,"fetchQueryReceipt");var Aa={'"':'\\"',"\\":"\\\\","\n":"\\n"};function _t(e){if(typeof e!="string")throw new TypeError(`\
+Ba(p[m],g));return h(y,"the receipt has other arguments"),o}a(as,"fetchQueryReceipt");var Aa={'"':'\\"',"\\":"\\\\","\n":"\\n"};function It(e){if(typeof e!="string")throw new TypeError(`\
 want a string, not ${e}`);if(/\p{Surrogate}/u.test(e))throw new RangeError("a text has an unpaired s\
 urrogate");if(e.includes("\0"))throw new RangeError("a text contains a zero byte");let t=a(n=>Aa[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${e.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-t)}"`}a(_t,"quote");var cs=256;function On(e,t){let n=_t(e);if(e==="")throw new RangeError(`${t} is \
+t)}"`}a(It,"quote");var cs=256;function On(e,t){let n=It(e);if(e==="")throw new RangeError(`${t} is \
 empty`);if(F(e).length>cs)throw new RangeError(`${t} has more than ${cs} bytes`);if(/\p{Cc}/u.test(e))
 throw new RangeError(`${t} has a control character`);return n}a(On,"quoteName");function at(e,t,n){if(typeof e==
 "string"&&new RegExp(`^(${t})$`).test(e))return e;throw new RangeError(`"${String(e).slice(0,80)}" i\
@@ -940,9 +943,9 @@ r,n)}`.trimStart()),this.body[n]=r}choice(t,n,r){n!==void 0&&(this.words.push(t,
 this.body[t]=n)}money(t,n){let r=$t(t);return this.words.push(r,at(n,"[A-Z][A-Z0-9]{0,31}","a curren\
 cy such as USD")),r}limit(t,n,r){if(n===void 0||typeof n=="string")return this.choice(t,n,r);let o={};
 for(let[s,i]of fs(n))this.words.push(t),o[s]=this.money(i,s),this.body[t]=o}tags(t={}){for(let[n,r]of fs(
-t))this.words.push("tag",On(n,"the key of a tag"),_t(r)),this.body.tags={...t}}header({reference:t,date:n,
+t))this.words.push("tag",On(n,"the key of a tag"),It(r)),this.body.tags={...t}}header({reference:t,date:n,
 memo:r,tags:o}){t!==void 0&&this.name("ref","reference",t),n!==void 0&&this.words.push("date",this.body.
-date=Rr(n)),r!==void 0&&r!==""&&this.words.push("memo",_t(this.body.memo=r)),this.tags(o)}postings(t){
+date=Rr(n)),r!==void 0&&r!==""&&this.words.push("memo",It(this.body.memo=r)),this.tags(o)}postings(t){
 if(!t.length)throw new RangeError("an entry has no postings");this.body.postings=t.map(({account:n,side:r,
 amount:o,currency:s},i)=>{i&&this.words.push(`${this.words.pop()},`),this.words.push(at(r,"debit|cre\
 dit","debit or credit")),this.words.push(On(n,"account"));let c=this.money(o,s);if(c[0]!=="-")return{
@@ -971,7 +974,7 @@ this.gateway,this.hash,t),"taken"),s=await Br(()=>Wo(this.gateway,t,o),n,r);retu
 skipUsedNumbers(o).catch(()=>{});try{return await this.submit(this.sign(t),n)}catch(s){if(!(s instanceof
 Ue||s instanceof qe&&Uo(t))||r===Ta)throw s}}}write({text:t,method:n,path:r,body:o},s){if(s!==void 0&&
 at(s,"[!-~]{1,200}","an idempotency key: 1 to 200 visible ASCII characters"),this.key)return this.send(
-s?`Group key ${_t(s)} { ${t} }`:t);let c=s??`${St().toString(16)}-${St().toString(16)}`;return Br(()=>this.
+s?`Group key ${It(s)} { ${t} }`:t);let c=s??`${St().toString(16)}-${St().toString(16)}`;return Br(()=>this.
 gateway.ask(r,o,n,c),gs,a(f=>new it(new Uint8Array,f,c),"unknown"))}async post(t,n={}){return this.write(
 ds(t,n),n.idempotencyKey)}async reverse(t,n={}){return this.write(ls(t,n),n.idempotencyKey)}async openAccount(t,n={}){
 return this.write(ps(t,n),n.idempotencyKey)}async setAccount(t,n){return this.write(ys(t,n),n.idempotencyKey)}get(t,n){
@@ -982,12 +985,12 @@ balances",{account:t,date:r,at:s,after:i});if(o.push(...c.balances),c.next===nul
 index,c.next]}}async lookup(t,{client:n,at:r}={}){let{entries:o}=await this.get("/v1/journal",{reference:t,
 client:n,at:r});return o.map(Co)}async query(t,...n){return this.gateway.query(t,n)}async queryReceipt(t,...n){
 let r=typeof t!="string"&&t.limited===!0;return as(this.gateway,this.hash,pr(t,n),r)}async receipt(t){
-let{text:n,r}=await je(this.gateway,this.hash,t);for(let o of this.outcomes.filter(s=>Number(s.index)===
+let{text:n,r}=await Pe(this.gateway,this.hash,t);for(let o of this.outcomes.filter(s=>Number(s.index)===
 Number(t)))await Ar(this.gateway,this.hash,r,o);return n}async prove(t,n=[],r){if(!t.command)throw new RangeError(
-"the gateway signed this command: verify its receipt instead");let{text:o,r:s}=await je(this.gateway,
+"the gateway signed this command: verify its receipt instead");let{text:o,r:s}=await Pe(this.gateway,
 this.hash,t.index);await Ar(this.gateway,this.hash,s,t);let i=Ge(o,this.hash,n,r);if(!s.result)throw new Me(
 "the receipt holds no result",i);return i}follow(t=1){return ss(this.gateway,this.hash,t)}async proveEntry(t,n=[],r){
-let{text:o,r:s}=await je(this.gateway,this.hash,t.index),i=ee(s.before,s.entry.index,s.entry)===t.hash;
+let{text:o,r:s}=await Pe(this.gateway,this.hash,t.index),i=ee(s.before,s.entry.index,s.entry)===t.hash;
 return h(i,`entry ${t.index} of the feed is not the ledger's`),Ge(o,this.hash,n,r)}};export{Tr as Ledger,qe as NumberTooOld,Ue as NumberUsed,we as Problem,W as Refused,xe as Unavailable,
 it as Unknown,Me as UnprovenResult,Di as credit,Fi as debit,an as formats,Jt as goodSignature,br as isQueryReceipt,
 dn as languageOf,Ri as readKey,Ge as verify,ki as verifyExport,Tt as verifyQuery,Mt as visible,S as whole};
