@@ -210,11 +210,11 @@ func (d *Directory) DrawKeyFor(name, sponsor string) (key juno.PrivateKey, fresh
 		if !errors.Is(err, ErrNoKey) {
 			return nil, err
 		}
-		protected, err := d.protected(sponsor)
-		if err != nil {
+		model, err := loadKey(d.fsys, d.Path, sponsor, keySuffix)
+		if err != nil && !errors.Is(err, ErrNoKey) {
 			return nil, err
 		}
-		return keyfile.Generate(path, protected)
+		return keyfile.Generate(path, err == nil && model.Form != keyfile.Plain)
 	})
 }
 
@@ -228,10 +228,11 @@ func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool
 	if err != nil {
 		return key, false, err
 	}
-	protected, err := d.protected(name)
-	if err == nil && protected && f.Form == keyfile.Plain {
-		err = fmt.Errorf("%s is not encrypted, and would replace a protected key: run juno key "+
-			"encrypt on it first", file)
+	present, err := loadKey(d.fsys, d.Path, name, keySuffix)
+	if err == nil {
+		err = present.CheckSuccessor(f)
+	} else if errors.Is(err, ErrNoKey) { // an external key has no file
+		err = nil
 	}
 	if next, missing := d.NextPublic(name); err == nil && missing == nil && next != f.Public {
 		err = fmt.Errorf("a change of the key of %s to key %s is pending: finish it first, with "+
@@ -241,15 +242,6 @@ func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool
 		return key, false, err
 	}
 	return d.nextKey(name, func(string) (*keyfile.File, error) { return f, nil })
-}
-
-// protected reports whether a client has a key file here that is not plain.
-func (d *Directory) protected(name string) (bool, error) {
-	f, err := loadKey(d.fsys, d.Path, name, keySuffix)
-	if errors.Is(err, ErrNoKey) {
-		return false, nil
-	}
-	return err == nil && f.Form != keyfile.Plain, err
 }
 
 // syncKeys makes the names of the files in keys/ durable. A file can be read although its write has

@@ -122,6 +122,9 @@ func (j *joining) plan(file string) error {
 	if err != nil {
 		return err
 	}
+	if k.role == juno.RoleNode && k.Form == keyfile.Agent {
+		return fmt.Errorf("%s: %w", file, keyfile.ErrNodeAgent)
+	}
 	s := step{key: k, Joined: Joined{
 		File: file, Public: k.Public, Role: k.role, Name: k.name, Address: k.address,
 	}}
@@ -189,14 +192,17 @@ func (j *joining) place(s *step) error {
 		s.to = present
 		return j.checkFirstStart(s)
 	}
-	there, err := keyfile.Public(vfs.OS{}, present)
+	there, err := keyfile.Load(vfs.OS{}, present)
 	switch absent := errors.Is(err, fs.ErrNotExist); {
 	case absent && k.role == juno.RoleNode:
 		return fmt.Errorf("a node's key needs a directory of its own, and %s exists", j.dir.Path)
 	case absent:
 		s.to = present
 		return nil
-	case err != nil || there == k.Public:
+	case err != nil || there.Public == k.Public:
+		return err
+	}
+	if err := there.CheckSuccessor(k.File); err != nil {
 		return err
 	}
 	s.Next = true

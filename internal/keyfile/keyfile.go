@@ -126,6 +126,15 @@ var ErrNoSuccessor = errors.New("the key is held by an agent or another external
 	"replacement cannot be generated here: create it with juno key generate, and name it with " +
 	"juno key rotate --to FILE")
 
+// CheckSuccessor refuses a plain file as the replacement of a protected one.
+func (f *File) CheckSuccessor(next *File) error {
+	if f.Form != Plain && next.Form == Plain {
+		return fmt.Errorf("%s is not encrypted, and would replace the protected key %s: run juno "+
+			"key encrypt on it first", next.Path, f.Path)
+	}
+	return nil
+}
+
 // Encrypt returns the file under a new passphrase.
 func (f *File) Encrypt() (*File, error) {
 	key, err := f.ownKey()
@@ -159,10 +168,10 @@ func Convert(fsys vfs.FS, path string, convert func(*File) (*File, error)) error
 		return err
 	}
 	ext := filepath.Ext(path)
-	next, err := Load(fsys, strings.TrimSuffix(path, ext)+NextSuffix+ext)
-	if err == nil && next.Form == Plain && after.Form != Plain {
-		return fmt.Errorf("%s is about to be replaced by %s, which is not encrypted: encrypt that "+
-			"file first", path, next.Path)
+	if next, err := Load(fsys, strings.TrimSuffix(path, ext)+NextSuffix+ext); err == nil {
+		if err := after.CheckSuccessor(next); err != nil {
+			return err
+		}
 	}
 	// A person may take minutes over a passphrase, and the key may be rotated meanwhile.
 	if now, err := Load(fsys, path); err != nil || !bytes.Equal(now.data, before.data) {

@@ -210,7 +210,7 @@ func TestConvertChangesNothingAfterAnError(t *testing.T) {
 		t.Fatal(err)
 	}
 	keep := func(f *File) (*File, error) { return f, nil }
-	wantError(t, Convert(vfs.OS{}, path, keep), nil, "about to be replaced")
+	wantError(t, Convert(vfs.OS{}, path, keep), nil, "would replace the protected key")
 	if string(must(os.ReadFile(path))) != goldenEncrypted {
 		t.Error("the file has changed")
 	}
