@@ -136,7 +136,7 @@ func (c *Client) ChangeMembers(ctx context.Context, change *juno.ConfigChange) e
 		within, cancel = context.WithTimeout(ctx, heardWithin)
 		defer cancel()
 	}
-	err := c.await(within, func() bool { return c.epoch() >= change.Next.Epoch })
+	err := c.awaitEpoch(within, change.Next.Epoch)
 	if done, decided := c.decided(change); done {
 		return decided
 	}
@@ -144,6 +144,20 @@ func (c *Client) ChangeMembers(ctx context.Context, change *juno.ConfigChange) e
 		return handed
 	}
 	return &submitted{fmt.Sprintf("epoch %d has not begun", change.Next.Epoch), err}
+}
+
+// awaitEpoch waits until an epoch is proven. It asks often: if the change has replaced the key of
+// this connection, the nodes soon stop answering.
+func (c *Client) awaitEpoch(ctx context.Context, epoch uint32) error {
+	for {
+		step, done := context.WithTimeout(ctx, modeLook)
+		err := c.await(step, func() bool { return c.epoch() >= epoch })
+		done()
+		if ctx.Err() != nil || !errors.Is(err, context.DeadlineExceeded) {
+			return err
+		}
+		c.helloAll()
+	}
 }
 
 // submitted is the error of a change that was handed in and is not in force yet. It may still come
@@ -179,7 +193,7 @@ func (c *Client) decided(change *juno.ConfigChange) (bool, error) {
 		ErrOvertaken, epoch, before.Differences(began))
 }
 
-// modeLook is how often nodes are asked whether a mode is in force.
+// modeLook is how often nodes are asked whether a change is in force.
 const modeLook = 100 * time.Millisecond
 
 // ChangeMode hands in a change of the mode that enough administrators have approved, and waits

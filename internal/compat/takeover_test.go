@@ -50,7 +50,7 @@ func (o *takeover) replaceKeys(t *testing.T) {
 		o.status(t, now)
 	}
 	for name, role := range map[string]string{
-		"bank": "operator", "alice": "client", "bob": "client",
+		"bank": "operator", "alice": "client", "bob": "client", "carol": "client",
 	} {
 		now.run(t, "join", o.dir, "--key", o.generate(t, name, role), "--replace")
 		now.run(t, "key", "rotate", o.dir, "--as", name)
@@ -114,8 +114,8 @@ func TestTakeOverFromFounder(t *testing.T) {
 	valid := fmt.Sprint(now.shell(t, o.as("bank"),
 		"SELECT public_key FROM keys WHERE valid_to_index IS NULL"))
 	seen := o.founderKeys(t)
-	if len(seen) != 8 || strings.Count(valid, "public_key") != 8 {
-		t.Fatalf("want 8 keys of each; the founder has %v, and valid are %s", seen, valid)
+	if len(seen) != 9 || strings.Count(valid, "public_key") != 9 {
+		t.Fatalf("want 9 keys of each; the founder has %v, and valid are %s", seen, valid)
 	}
 	for _, key := range seen {
 		if strings.Contains(valid, key) {

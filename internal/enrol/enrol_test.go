@@ -101,6 +101,17 @@ func TestAlteredRequest(t *testing.T) {
 	}
 }
 
+func TestRequestFileBoundary(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "key.pub")
+	text := goldenRequest + strings.Repeat("\n", requestBytesMax-len(goldenRequest))
+	must(t, WritePublic(path, []byte(text)))
+	_, err := ReadRequest(path)
+	must(t, err)
+	must(t, WritePublic(path, []byte(text+"\n")))
+	_, err = ReadRequest(path)
+	wantError(t, err, "more than 16384 bytes")
+}
+
 func FuzzParseRequest(f *testing.F) {
 	for _, r := range founders() {
 		f.Add(FormatRequest(r))
