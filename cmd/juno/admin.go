@@ -87,15 +87,9 @@ func setupAdmin(action cosign.Action) func(*flag.FlagSet) cli.Action {
 }
 
 func listAdmins(ctx context.Context, c cli.Console, words []string) error {
-	party, err := (&signing{by: new(string)}).open(ctx, c, words[0])
-	if party == nil {
+	party, err := openUpdated(ctx, c, words[0])
+	if err != nil {
 		return err
-	}
-	if !party.Reached() {
-		fmt.Fprintf(c.Err, "warning: no node has answered, so a newer epoch may exist\n")
-	}
-	if err != nil { // listing needs no private key
-		fmt.Fprintf(c.Err, "warning: %v\n", err)
 	}
 	m := party.Members()
 	fmt.Fprintf(c.Out, "epoch %d: %d of %d administrators must sign a change\n", m.Epoch,

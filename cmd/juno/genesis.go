@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"os"
 
 	"juno/internal/cli"
 	"juno/internal/enrol"
@@ -27,9 +28,14 @@ memberships, and the transport.
 func setupGenesis(set *flag.FlagSet) cli.Action {
 	format := set.String("format", "text", "output `format`: text or json")
 	publish := set.String("publish", "", "also write the ledger's public files to this `directory`")
-	return func(_ context.Context, c cli.Console, words []string) error {
+	return func(ctx context.Context, c cli.Console, words []string) error {
 		if *format != "text" && *format != "json" {
 			return cli.Usagef("--format %.40q: want text or json", *format)
+		}
+		if info, err := os.Stat(words[0]); err == nil && info.IsDir() && *publish != "" {
+			if _, err := openUpdated(ctx, c, words[0]); err != nil {
+				return err
+			}
 		}
 		l, err := enrol.ReadLedger(words[0])
 		if err != nil {
@@ -46,7 +52,7 @@ func setupGenesis(set *flag.FlagSet) cli.Action {
 			return json.NewEncoder(c.Out).Encode(s)
 		}
 		printWarnings(c, s.Warnings)
-		if len(l.Epochs) > 0 {
+		if len(l.Epochs) > len(l.Genesis.Epochs(nil)) {
 			fmt.Fprintf(c.Err, "note: the membership has changed since the genesis; juno admin "+
 				"list and juno status show the present one\n")
 		}

@@ -61,6 +61,9 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if err != nil {
 		return err
 	}
+	if *s.signOnly != "" && *s.with == "" {
+		warnUnreached(c, party)
+	}
 	s.show(c, change.Description)
 	if change.InForce {
 		return m.say(c, change)

@@ -41,6 +41,27 @@ func (s *signing) open(ctx context.Context, c cli.Console, path string) (*cosign
 	return party, party.Refresh(ctx, backend.ClientOptions(backendOptions(c), ""))
 }
 
+// openUpdated is open for a subcommand that signs nothing, and so needs no private key. It warns if
+// the membership could not be updated.
+func openUpdated(ctx context.Context, c cli.Console, path string) (*cosign.Party, error) {
+	party, err := cosign.Open(path, nil)
+	if err != nil {
+		return nil, err
+	}
+	if err := party.Refresh(ctx, backend.ClientOptions(backendOptions(c), "")); err != nil {
+		fmt.Fprintf(c.Err, "warning: %v\n", err)
+	}
+	warnUnreached(c, party)
+	return party, nil
+}
+
+func warnUnreached(c cli.Console, party *cosign.Party) {
+	if !party.Reached() {
+		fmt.Fprintf(c.Err, "note: the cluster was not reached; assuming that epoch %d, which %s "+
+			"knows, is the newest\n", party.Members().Epoch, party.Dir.Path)
+	}
+}
+
 // show prints the change that is about to be signed.
 func (s *signing) show(c cli.Console, description string) {
 	fmt.Fprintf(c.Err, "%s: %s\n", cmp.Or(*s.with, "change"), description)
@@ -75,7 +96,7 @@ func (s *signing) handOnTo(
 		return err
 	}
 	fmt.Fprintf(out, "approvals: %s\n", cmp.Or(strings.Join(p.Approved, ", "), "none yet"))
-	who := "each of them"
+	who := "a remaining signer"
 	if p.Complete() {
 		who = submitter
 		fmt.Fprintln(out, "approved, but not submitted; nobody else has to sign")

@@ -127,7 +127,7 @@ func TestTakeOverFromFounder(t *testing.T) {
 	epochs, err := os.ReadFile(filepath.Join(o.dir, "epochs"))
 	check(t, err)
 	check(t, os.WriteFile(filepath.Join(o.founder.dir, "epochs"), epochs, 0o600))
-	const changes = "SELECT count(*) AS n FROM log WHERE type <> 'noop'"
+	const changes = "SELECT count(*) AS n FROM log WHERE kind <> 'noop'"
 	before := fmt.Sprint(now.shell(t, o.as("bank"), changes))
 	for _, n := range fixtureNodes { // the copies dial the real nodes
 		o.founder.addresses[n] = freeAddress(t, 1)
