@@ -139,3 +139,35 @@ func TestKeyChangesWhileHalted(t *testing.T) {
 		t.Errorf("a command while halted: %+v, %v", outcomes, err)
 	}
 }
+
+// An enrolment that nobody waited for is finished by the same call, and happens once.
+func TestEnrolAgain(t *testing.T) {
+	gone, cancel := context.WithCancel(t.Context())
+	cancel()
+	l := open(t, newLedger(t, false, "bank"))
+	bank, err := l.Client("bank")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := &juno.KeyRequest{Name: "carol", Role: juno.RoleClient}
+	r.Sign(juno.NewPrivateKey([32]byte{1}))
+	if _, err := bank.Enrol(gone, r); err != nil && !errors.Is(err, context.Canceled) &&
+		!errors.Is(err, juno.ErrUnknown) {
+		t.Fatal(err)
+	}
+	first, err := bank.Enrol(t.Context(), r)
+	if err != nil || first.Result.Status != juno.StatusOK {
+		t.Fatalf("enrol: %+v, %v", first, err)
+	}
+	if o, err := bank.Enrol(t.Context(), r); err != nil || !o.Replayed || o.Index != first.Index {
+		t.Errorf("again, after entry %d: %+v, %v", first.Index, o, err)
+	}
+	r.Name = "dan"
+	if _, err := bank.Enrol(t.Context(), r); !errors.Is(err, juno.ErrBadSignature) {
+		t.Errorf("another name with carol's proof: %v", err)
+	}
+	r.Sign(juno.NewPrivateKey([32]byte{1}))
+	if _, err := bank.Enrol(t.Context(), r); !errors.Is(err, juno.ErrKeyExists) {
+		t.Errorf("another name with carol's key: %v", err)
+	}
+}
