@@ -3,10 +3,12 @@ package embedded
 import (
 	"errors"
 	"fmt"
+	"path/filepath"
 	"slices"
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/recovery"
 )
 
 // readIdentity reads who the node is, and its keys. One that was drawn for it and is not in force
@@ -22,6 +24,7 @@ func (l *Ledger) readIdentity() (err error) {
 	switch l.key, err = l.dir.NodeKey(); {
 	case errors.Is(err, datadir.ErrNoKey):
 		l.readOnly = true
+		l.warnIfRetired()
 		return nil
 	case err != nil:
 		return err
@@ -33,6 +36,15 @@ func (l *Ledger) readIdentity() (err error) {
 		return err
 	}
 	return l.checkNodeKey(l.key.Public())
+}
+
+// warnIfRetired says why a node of a ledger that was recovered has no key.
+func (l *Ledger) warnIfRetired() {
+	marker := filepath.Join(l.dir.Path, recovery.SupersededName)
+	if _, err := l.fsys.Stat(marker); err == nil {
+		l.warn(fmt.Sprintf("this node is retired: its ledger was recovered, and continues as the "+
+			"one that juno genesis %s shows", marker))
+	}
 }
 
 // lookForDamagedKey notes a key file of the node that holds no key, and warns of it. Reading the

@@ -19,6 +19,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/internal/logswap"
 	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
@@ -245,7 +246,7 @@ func (l *Ledger) warnOfSharedKeys() error {
 
 // openLog opens the log, or makes it on the first start.
 func (l *Ledger) openLog() error {
-	if err := finishLogReplacement(l.fsys, l.dir.LogPath()); err != nil {
+	if err := logswap.Finish(l.fsys, l.dir.LogPath()); err != nil {
 		return err
 	}
 	o := wal.Options{

@@ -14,6 +14,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/db"
+	"juno/internal/logswap"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -141,8 +142,8 @@ func (l *Ledger) snapshotsPath() string {
 func (l *Ledger) readLog(held juno.Pos) error {
 	path := l.dir.LogPath()
 	if _, err := l.fsys.Stat(path); errors.Is(err, fs.ErrNotExist) {
-		if _, err := l.fsys.Stat(path + oldLogSuffix); err == nil {
-			path += nextLogSuffix
+		if _, err := l.fsys.Stat(path + logswap.OldSuffix); err == nil {
+			path += logswap.NextSuffix
 		}
 	}
 	o := wal.Options{FS: l.fsys, Dir: path, Cluster: l.cluster, Held: held}

@@ -74,7 +74,7 @@ func TestNothingIsAcknowledgedWithoutLog(t *testing.T) {
 // never synced, such as that of a replaced log. The next one syncs them before it builds on them.
 func TestNamesAreDurableBeforeUse(t *testing.T) {
 	path := newLedger(t, true)
-	if err := os.Mkdir(filepath.Join(path, "log"+oldLogSuffix), 0o700); err != nil {
+	if err := os.Mkdir(filepath.Join(path, "log.old"), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	var mu sync.Mutex

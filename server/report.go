@@ -15,6 +15,7 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 		return nil, err
 	}
 	r.Version, r.Address = s.net.Software, s.Address()
+	r.Alarms = append(r.Alarms, s.returned.report()...)
 	e := s.net.Endpoint()
 	if e == nil {
 		return r, nil
@@ -36,6 +37,9 @@ func (s *Server) Report(ctx context.Context) (*juno.NodeReport, error) {
 		if p.Connected, p.Version = link.Connected, link.Software; link.Problem != nil {
 			p.Problem = link.Problem.Error()
 		}
+	}
+	if waits := s.awaitsHistory(r.Last); waits != "" {
+		r.Stalled = waits
 	}
 	if r.Stalled == "" && r.Reachable && s.ownEngine {
 		r.Stalled = unheard(r, s.Ledger.Membership(), links)

@@ -66,6 +66,7 @@ type Server struct {
 	endWatch context.CancelFunc
 	// ownEngine says that the nodes use net to reach each other.
 	ownEngine bool
+	returned  returned
 
 	mu  sync.RWMutex
 	rpc *rpc.Server // nil until the ledger is open
@@ -130,6 +131,7 @@ func Open(path string, o Options) (*Server, error) {
 	watching, end := context.WithCancel(context.Background())
 	s.endWatch = end
 	s.watching.Go(func() { s.watch(watching) })
+	s.watching.Go(func() { s.watchPredecessor(watching) })
 	s.watching.Go(func() { ledger.KeepWitnessed(watching, s.witnessed) })
 	return s, nil
 }

@@ -100,6 +100,10 @@ func sayJoined(c cli.Console, path string, g *juno.Genesis, joined []enrol.Joine
 		}
 		switch pub := j.File + enrol.RequestSuffix; {
 		case j.Enrolled && j.Role == juno.RoleNode:
+			if g.Predecessor() != nil {
+				fmt.Fprintf(c.Out, "  if you have the recovered history: juno recover seed %s "+
+					"SOURCE\n", path)
+			}
 			fmt.Fprintf(c.Out, "  next: juno server %s\n", path)
 		case j.Enrolled:
 		case j.Role == juno.RoleNode || j.Role == juno.RoleAdmin:

@@ -44,7 +44,7 @@ func program() *cli.Program {
 		cli.Group("Serve", serverVerb, gatewayVerb, tokenVerb, feedVerb),
 		cli.Group("Administer", statusVerb, keyVerb, nodeVerb, adminVerb, freezeVerb, resumeVerb,
 			upgradeVerb),
-		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, restoreVerb),
+		cli.Group("Back up", backupVerb, snapshotVerb, archiveVerb, restoreVerb, recoverVerb),
 		cli.Group("Import and export", importVerb, exportVerb, datasetVerb, logVerb),
 		cli.Group("Verify", verifyVerb, receiptVerb, witnessVerb),
 		cli.Group("Other", bench.Verb(version), p.CompletionVerb(), p.ManualVerb(), versionVerb),

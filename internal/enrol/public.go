@@ -50,14 +50,15 @@ const (
 	settingsName = "juno.conf"
 )
 
-const genesisBytesMax = 4 << 20
+// GenesisBytesMax bounds a genesis file.
+const GenesisBytesMax = 4 << 20
 
 // ReadLedger reads a genesis file, or a directory that has one.
 func ReadLedger(path string) (*Ledger, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
 		return readDirectory(path)
 	}
-	b, err := readFile(path, genesisBytesMax, "genesis")
+	b, err := readFile(path, GenesisBytesMax, "genesis")
 	if err != nil {
 		return nil, err
 	}

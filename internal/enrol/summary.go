@@ -31,6 +31,9 @@ type Summary struct {
 	Threshold       int      `json:"threshold"`
 	Members         []Holder `json:"members"`
 	Warnings        []string `json:"warnings"`
+	// Continues is the ledger that a recovery has ended, and After its last entry, as INDEX/HASH.
+	Continues string `json:"continues,omitempty"`
+	After     string `json:"after,omitempty"`
 
 	config *juno.EpochConfig
 }
@@ -47,6 +50,10 @@ func Summarize(g *juno.Genesis) (*Summary, error) {
 		Rules: int(g.Contracts), Open: g.Open, ProtectClients: g.ProtectClients,
 		CheckpointEvery: c.CheckpointEvery, FirstLeader: c.FirstLeader.String(),
 		Threshold: c.AdminThreshold, Warnings: append([]string{}, Warnings(c)...), config: c,
+	}
+	if n := len(g.Recoveries); n > 0 {
+		r := &g.Recoveries[n-1].Change
+		s.Continues, s.After = r.Predecessor.String(), fmt.Sprint(r.Head.Index, "/", r.Head.Hash)
 	}
 	if g.Open {
 		s.Warnings = append(s.Warnings, "the ledger is open: any client may debit any account")
@@ -80,6 +87,10 @@ func (s *Summary) Print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(w, "ledger\t%s\ncreated\t%s\nrules version\t%d\naccounts\t%s\nclients\t%s\n",
 		s.Ledger, s.Created, s.Rules, accounts, clients)
+	if s.Continues != "" {
+		fmt.Fprintf(w, "continues\tledger %s\nafter entry\t%s\n", s.Continues, s.After)
+		fmt.Fprintf(w, "\t(rules, protection and clients are shown as they were before entry 1)\n")
+	}
 	fmt.Fprintf(w, "voters\t%d, of which %d may be faulty; %s leads first\n", len(s.config.Voters),
 		s.config.Faulty(), s.FirstLeader)
 	fmt.Fprintf(w, "threshold\t%d of %d administrators\ncheckpoints\tevery %d entries\n\n",

@@ -8,6 +8,9 @@ import (
 	"juno"
 )
 
+// SupersededName is the file in the directory of a retired node that holds its successor's genesis.
+const SupersededName = "superseded"
+
 // Draft returns the genesis of a successor that continues g after a head, with these voters, sorted
 // by id, and no observers. The administrators stay. It counts once enough of them have approved its
 // last recovery.
@@ -41,8 +44,8 @@ func Draft(g *juno.Genesis, h *Head, voters []juno.Member, now juno.Millis) (*ju
 	return &successor, successor.Check()
 }
 
-// checkNewKeys refuses a key that a node or an administrator has had: whoever finds an old disk must
-// not find a key of the successor on it.
+// checkNewKeys refuses a key that a node or an administrator has had: whoever finds an old disk
+// must not find a key of the successor on it.
 func checkNewKeys(g *juno.Genesis, h *Head, voters []juno.Member) error {
 	configs := []*juno.EpochConfig{&g.Config}
 	for i := range h.Epochs {

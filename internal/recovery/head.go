@@ -30,6 +30,9 @@ type Head struct {
 	// Members is the membership at Pos, and Epochs lead to it from epoch 0.
 	Members *juno.EpochConfig
 	Epochs  []juno.EpochChange
+	// Survivors is how many voters meet every quorum: with so many correct and current sources, the
+	// head has every acknowledged entry.
+	Survivors int
 	// Certificate is nil if Pos is where its epoch begins.
 	Certificate *juno.QuorumCertificate
 }
@@ -49,7 +52,8 @@ func Prove(g *juno.Genesis, s *Source) (*Head, error) {
 	newest := m.Newest()
 	h := &Head{
 		Source: s.Name, Pos: newest.Begin(), Committed: newest.Begin(), Members: newest.Config(),
-		Epochs: g.Epochs(s.Epochs),
+		Epochs:    g.Epochs(s.Epochs),
+		Survivors: len(newest.Config().Voters) - newest.QuorumMin() + 1,
 	}
 	if n := len(h.Epochs); n > 0 {
 		h.Time = h.Epochs[n-1].Entry.Time

@@ -33,6 +33,10 @@ var arrows = map[string]string{
 	"internal/enrol": ". datadir internal/keyfile internal/signing internal/textfile " +
 		"verify vfs",
 	"internal/recovery": ". verify",
+	"internal/logswap":  "vfs",
+	"internal/successor": ". archive client cluster/consensus datadir embedded internal/cosign " +
+		"internal/enrol internal/logswap internal/recovery internal/redact objects snapshot " +
+		"verify verify/files vfs wal",
 	"internal/caller":   "",
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
@@ -135,9 +139,9 @@ var arrows = map[string]string{
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
-		"internal/signing internal/scope",
+		"internal/signing internal/scope internal/logswap internal/recovery",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
-		"datadir embedded vfs witness internal/scope internal/reading internal/sql/settings",
+		"datadir embedded verify vfs witness internal/scope internal/reading internal/sql/settings",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
 	// Import paths of release 5d3b088.
 	"remote":         ". client cluster/client datadir",
@@ -253,8 +257,9 @@ var testArrows = map[string]string{
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.
-	"internal/importer": "datadir embedded",
-	"internal/exporter": "datadir embedded internal/journal",
+	"internal/importer":  "datadir embedded",
+	"internal/successor": "server",
+	"internal/exporter":  "datadir embedded internal/journal",
 	// Its pages are asked for as a browser does.
 	"gateway/explorer": "contracts datadir embedded gateway verify wal",
 }

@@ -1,0 +1,273 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"time"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/backend"
+	"juno/internal/cli"
+	"juno/internal/cosign"
+	"juno/internal/successor"
+	"juno/verify"
+)
+
+var recoverVerb = cli.Verb{
+	Name:    "recover",
+	Summary: "continue a cluster that has lost its quorum, under a new identity",
+	Help: `  juno recover inspect books node backup.juno s3://bucket/ledgers
+  juno recover approve books plan --from node --member ann2.node.pub --member ben2.node.pub …
+  juno recover approve books genesis2 --with plan --from node --member ann2.node.pub …
+  juno recover adopt node genesis2 --ledger HASH       retire an old node
+  juno recover adopt books genesis2 --ledger HASH      switch a clients' directory
+  juno join node2 genesis2 --ledger HASH --key ann2.node
+  juno recover seed node2 node
+  juno recover fence books
+
+books is a clients' directory. A source is the directory of a stopped node, a backup, an export or
+an archive. The ledger continues after the highest certified entry of all sources, with new nodes
+and a new hash; the threshold of administrators must approve. While a quorum is left, use juno node
+recover instead. docs/RECOVERY.md has the procedure.
+`,
+	Verbs: []cli.Verb{
+		{
+			Name: "inspect", Args: "DIR SOURCE...", Summary: "compare the sources of a recovery",
+			Help: `  juno recover inspect books node backup.juno s3://bucket/ledgers
+
+After a recovery, it says what a source of the superseded ledger holds that was lost, and then exits
+with 1.
+`,
+			Setup: cli.NoFlags(inspectSources),
+		},
+		{
+			Name: "approve", Args: "DIR FILE", Summary: "sign a recovery into a new file",
+			Help: `  juno recover approve books plan --from node --member a.pub --member b.pub …
+  juno recover approve books genesis2 --with plan --from node --member a.pub --member b.pub …
+
+Every administrator names the same requests of new nodes, and its own sources, if it has any. With
+the last approval, FILE is the genesis of the recovered ledger. That cannot be undone: it also lets
+any administrator halt the old ledger permanently.
+`,
+			Setup: setupApprove,
+		},
+		{
+			Name: "adopt", Args: "DIR GENESIS",
+			Summary: "switch a clients' directory to the recovered ledger, or retire an old node",
+			Help:    "  juno recover adopt books genesis2 --ledger HASH\n", Setup: setupAdopt,
+		},
+		{
+			Name: "seed", Args: "NODEDIR SOURCE", Summary: "give a new node the recovered history",
+			Help: `  juno recover seed node2 node
+
+At least one node must be seeded before its first start. The others fetch the history from it.
+`,
+			Setup: cli.NoFlags(seedNode),
+		},
+		{
+			Name: "fence", Args: "DIR", Summary: "permanently halt old nodes that have returned",
+			Help: "  juno recover fence books\n", Setup: setupFence,
+		},
+	},
+}
+
+func warnTo(c cli.Console) func(string) {
+	return func(text string) { printWarnings(c, []string{text}) }
+}
+
+// openSources verifies sources of a ledger, and returns them with the best one.
+func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []string) (
+	all []*successor.Source, best *successor.Source, err error,
+) {
+	for _, path := range paths {
+		s, err := successor.OpenSource(ctx, g, path, warnTo(c))
+		if err != nil {
+			return nil, nil, err
+		}
+		all = append(all, s)
+	}
+	if len(all) > 0 {
+		best, err = successor.Best(ctx, all)
+	}
+	return all, best, err
+}
+
+func inspectSources(ctx context.Context, c cli.Console, words []string) error {
+	dir, err := datadir.Open(words[0])
+	if err != nil {
+		return err
+	}
+	g, paths := dir.Genesis, words[1:]
+	all, best, err := openSources(ctx, c, g, paths)
+	for p := g.Predecessor(); p != nil && errors.Is(err, verify.ErrPin); p = p.Predecessor() {
+		if all, _, err = openSources(ctx, c, p, paths); err == nil {
+			return printLost(ctx, c, successor.Ends(g, p.ID()), all)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	printSources(c, all)
+	printHead(c, dir, best.Head)
+	return nil
+}
+
+func setupApprove(set *flag.FlagSet) cli.Action {
+	var from, members texts
+	set.Var(&from, "from", "a `source` of the history; may be repeated")
+	set.Var(&members, "member", "the request `file` of a new node; repeat it for every voter")
+	with := set.String("with", "", "add to the approvals in this `file`")
+	by := set.String("by", "", "sign as these administrators, `a,b`")
+	return func(ctx context.Context, c cli.Console, args []string) error {
+		if len(members) == 0 || len(from) == 0 && *with == "" {
+			return cli.Usagef("want --member for every new node, and --from or --with")
+		}
+		if _, err := os.Lstat(args[1]); err == nil {
+			return fmt.Errorf("%s exists: name a new file, and read approvals with --with", args[1])
+		}
+		dir, err := datadir.Open(args[0])
+		if err != nil {
+			return err
+		}
+		plan, err := planRecovery(ctx, c, dir.Genesis, from, members, *with)
+		if err != nil {
+			return err
+		}
+		printRecovery(c, dir, plan)
+		keys, err := cosign.AdminKeys(dir.Path, words(*by), plan.Head.Members)
+		if err != nil {
+			return err
+		}
+		names, err := plan.Approve(keys)
+		if err != nil {
+			return err
+		}
+		if err := plan.Write(args[1]); err != nil {
+			return err
+		}
+		printApprovals(c, dir, plan, names, args[1])
+		return nil
+	}
+}
+
+// planRecovery returns a new plan, or the one in a file if it is what the other arguments say.
+func planRecovery(
+	ctx context.Context, c cli.Console, g *juno.Genesis, from, members []string, with string,
+) (*successor.Plan, error) {
+	nodes, err := readRequests(members)
+	if err != nil {
+		return nil, err
+	}
+	sources, best, err := openSources(ctx, c, g, from)
+	if err != nil {
+		return nil, err
+	}
+	printSources(c, sources)
+	now := juno.Millis(time.Now().UnixMilli())
+	if with == "" {
+		return successor.NewPlan(g, best.Head, nodes, now)
+	}
+	return successor.ReadPlan(g, with, best, nodes, now)
+}
+
+func setupAdopt(set *flag.FlagSet) cli.Action {
+	hash := set.String("ledger", "", "the new ledger's `hash`, as agreed with the other parties")
+	return func(ctx context.Context, c cli.Console, words []string) error {
+		if *hash == "" {
+			return cli.Usagef("want --ledger HASH: check the genesis with juno genesis %s, and "+
+				"compare its hash with the other parties", words[1])
+		}
+		l, err := ledgerToJoin(words[1], *hash, "")
+		if err != nil {
+			return err
+		}
+		dir, err := datadir.Open(words[0])
+		if err != nil {
+			return err
+		}
+		retired, err := successor.Adopt(dir, l.Genesis, warnTo(c))
+		switch {
+		case err != nil:
+			return err
+		case !retired:
+			fmt.Fprintf(c.Out, "%s belongs to ledger %s now; restart the programs that use it\n",
+				dir.Path, l.Genesis.ID())
+			return nil
+		}
+		fmt.Fprintf(c.Out, "%s is retired: it can be read, and its node does not start again\n",
+			dir.Path)
+		// A damaged directory is retired all the same.
+		s, err := successor.OpenSource(ctx, dir.Genesis, dir.Path, warnTo(c))
+		if err == nil {
+			err = printLost(ctx, c, successor.Ends(l.Genesis, dir.Genesis.ID()),
+				[]*successor.Source{s})
+		}
+		if err != nil {
+			warnTo(c)(err.Error())
+		}
+		return nil
+	}
+}
+
+// openSuccessor opens a directory of a recovered ledger.
+func openSuccessor(path string) (*datadir.Directory, error) {
+	dir, err := datadir.Open(path)
+	if err == nil && dir.Genesis.Predecessor() == nil {
+		err = fmt.Errorf("%s is not a directory of a recovered ledger: see juno recover adopt, "+
+			"and juno join", path)
+	}
+	return dir, err
+}
+
+func seedNode(ctx context.Context, c cli.Console, words []string) error {
+	dir, err := openSuccessor(words[0])
+	if err != nil {
+		return err
+	}
+	from, err := successor.OpenSource(ctx, dir.Genesis.Predecessor(), words[1], warnTo(c))
+	if err != nil {
+		return err
+	}
+	if err := successor.Seed(ctx, dir, from); err != nil {
+		return err
+	}
+	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
+	fmt.Fprintf(c.Out, "%s has the history up to entry %d\nnext: juno server %[1]s\n", dir.Path,
+		r.Change.Head.Index)
+	return nil
+}
+
+func setupFence(set *flag.FlagSet) cli.Action {
+	by := set.String("by", "", "connect as the administrator with this `name`")
+	wait := set.Duration("wait", 5*time.Second, "keep trying for this `duration`")
+	return func(ctx context.Context, c cli.Console, args []string) error {
+		dir, err := openSuccessor(args[0])
+		if err != nil {
+			return err
+		}
+		ctx, cancel := context.WithTimeout(ctx, *wait)
+		defer cancel()
+		nodes, err := successor.Fence(ctx, dir, words(*by),
+			backend.ClientOptions(backendOptions(c), ""))
+		if err != nil {
+			return err
+		}
+		var running error
+		for i := range nodes {
+			n, state := &nodes[i], "does not answer"
+			if successor.Fenced(n) {
+				state = fmt.Sprintf("halted permanently at entry %d", n.Report.Committed)
+			} else if successor.Runs(n) {
+				state = "runs, and is NOT halted"
+				running = errors.New("a node of the superseded ledger is not halted: have its " +
+					"owner stop and retire it")
+			}
+			fmt.Fprintf(c.Out, "old %s at %s: %s\n", n.Node.ID, juno.Clean(n.Node.Address), state)
+		}
+		return running
+	}
+}

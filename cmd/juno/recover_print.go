@@ -1,0 +1,110 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/cli"
+	"juno/internal/enrol"
+	"juno/internal/recovery"
+	"juno/internal/successor"
+)
+
+func printSources(c cli.Console, all []*successor.Source) {
+	for _, s := range all {
+		fmt.Fprintf(c.Out, "%s: certified up to entry %d, in epoch %d", s.Source, s.Pos.Index,
+			s.Members.Epoch)
+		if s.Start > 0 {
+			fmt.Fprintf(c.Out, "; lacks entries 1 to %d", s.Start)
+		}
+		if s.Held > s.Pos.Index {
+			fmt.Fprintf(c.Out, "; holds uncertified entries up to %d", s.Held)
+		}
+		fmt.Fprintln(c.Out)
+	}
+}
+
+// printHead says where a ledger would continue, and what may be lost.
+func printHead(c cli.Console, dir *datadir.Directory, h *recovery.Head) {
+	fmt.Fprintf(c.Out, "head: %d/%s", h.Pos.Index, h.Pos.Hash)
+	if h.Pos.Index > 0 {
+		fmt.Fprintf(c.Out, ", of %s", h.Time)
+	}
+	fmt.Fprintf(c.Out, ", from %s\n", h.Source)
+	fmt.Fprintf(c.Out, "may be lost: every entry after the head, including changes of keys and "+
+		"administrators.\nNo acknowledged entry is lost if the directories, not backups, of at "+
+		"least %d correct voters of the %d are among the parties' sources.\n", h.Survivors,
+		len(h.Members.Voters))
+	if known, err := dir.Epochs(); err == nil && len(known) > len(h.Epochs) {
+		fmt.Fprintf(c.Err, "warning: entries are lost for certain: %s knows that entry %d, a "+
+			"membership change, was committed\n", dir.Path, known[len(known)-1].Entry.Index)
+	}
+}
+
+// printRecovery shows everything that an administrator approves.
+func printRecovery(c cli.Console, dir *datadir.Directory, p *successor.Plan) {
+	printHead(c, dir, p.Head)
+	fmt.Fprintf(c.Out, "old ledger: %s\nnew ledger: %s\n", dir.Genesis.ID(), p.Genesis.ID())
+	for i, r := range p.Nodes {
+		fmt.Fprintf(c.Out, "  %s is %s at %s, %s\n", juno.NodeID(i+1), r.Name,
+			juno.Clean(r.Address), enrol.Fingerprint(r.Public))
+	}
+	for _, a := range p.Head.Members.Admins {
+		fmt.Fprintf(c.Out, "  administrator %s stays, %s\n", juno.Clean(a.Name),
+			enrol.Fingerprint(a.Public))
+	}
+	printWarnings(c, enrol.Warnings(&p.Recovery().Change.Next))
+}
+
+func printApprovals(
+	c cli.Console, dir *datadir.Directory, p *successor.Plan, names []string, file string,
+) {
+	want := p.Head.Members.AdminThreshold
+	fmt.Fprintf(c.Out, "approved by %s: %d of the %d needed; written to %s\n",
+		juno.Clean(strings.Join(names, ", ")), len(names), want, file)
+	if len(names) < want {
+		fmt.Fprintf(c.Out, "next: another administrator runs this command with its own sources, "+
+			"a new FILE, and --with %s\n", file)
+		return
+	}
+	transport := ""
+	if s, err := dir.Settings(os.LookupEnv); err == nil && s.Transport != juno.TransportZeroMQ {
+		transport = " --transport " + string(s.Transport)
+	}
+	fmt.Fprintf(c.Out, "next, at every party:\n"+
+		"  juno recover adopt DIR %s --ledger %s   for every old directory\n"+
+		"  juno join NODEDIR %[1]s --ledger %[2]s --key FILE%[3]s\n"+
+		"  juno recover seed NODEDIR SOURCE   where a source has the head\n",
+		file, p.Genesis.ID(), transport)
+}
+
+// printLost compares sources of a predecessor with the recovery that ended it. It returns an error
+// if they have committed entries that the successor lacks.
+func printLost(
+	ctx context.Context, c cli.Console, r *juno.Recovery, all []*successor.Source,
+) (err error) {
+	for _, s := range all {
+		lost, failed := s.Lost(ctx, r)
+		switch {
+		case failed != nil:
+			return failed
+		case lost.From == 0:
+			fmt.Fprintf(c.Out, "%s has no committed entry that the recovered ledger lacks\n",
+				s.Source)
+			continue
+		}
+		fmt.Fprintf(c.Out, "%s: entries %d to %d were committed, and are NOT in the recovered "+
+			"ledger; list them with juno log\n", s.Source, lost.From, lost.To)
+		if lost.Time > r.Time {
+			fmt.Fprintf(c.Out, "%s: SECOND HISTORY: the old ledger committed until %s, after its "+
+				"recovery at %s\n", s.Source, lost.Time, r.Time)
+		}
+		err = errors.New("entries of the superseded ledger were lost: tell their clients")
+	}
+	return err
+}

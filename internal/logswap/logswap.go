@@ -1,0 +1,70 @@
+// Package logswap replaces the log of a node atomically:
+//
+//  1. the new log is made, complete and durable, as log.next;
+//  2. log is renamed to log.old;
+//  3. log.next is renamed to log;
+//  4. log.old is removed.
+//
+// After a crash there is log, which counts, or only log.next, which then is complete.
+package logswap
+
+import (
+	"errors"
+	"io/fs"
+	"path/filepath"
+
+	"juno/vfs"
+)
+
+// The suffixes of the log that is to count, and of the one that it replaces.
+const (
+	NextSuffix = ".next"
+	OldSuffix  = ".old"
+)
+
+// Swap does steps 2 and 3. Finish does the last one.
+func Swap(fsys vfs.FS, path string) error {
+	if err := renameSynced(fsys, path, path+OldSuffix); err != nil {
+		return err
+	}
+	return renameSynced(fsys, path+NextSuffix, path)
+}
+
+// Finish completes a replacement that has passed step 2, and rolls any other back.
+func Finish(fsys vfs.FS, path string) error {
+	_, errLog := fsys.Stat(path)
+	_, errOld := fsys.Stat(path + OldSuffix)
+	if errors.Is(errLog, fs.ErrNotExist) && errOld == nil {
+		if err := renameSynced(fsys, path+NextSuffix, path); err != nil {
+			return err
+		}
+	}
+	if err := removeDir(fsys, path+NextSuffix); err != nil {
+		return err
+	}
+	return removeDir(fsys, path+OldSuffix)
+}
+
+func renameSynced(fsys vfs.FS, from, to string) error {
+	if err := fsys.Rename(from, to); err != nil {
+		return err
+	}
+	return fsys.SyncDir(filepath.Dir(to))
+}
+
+// removeDir removes a directory of files, if it is there.
+func removeDir(fsys vfs.FS, path string) error {
+	names, err := fsys.List(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	for _, name := range names {
+		if err := fsys.Remove(filepath.Join(path, name)); err != nil {
+			return err
+		}
+	}
+	return fsys.Remove(path)
+}

@@ -1,0 +1,98 @@
+package successor
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/internal/recovery"
+	"juno/verify"
+	"juno/vfs"
+)
+
+// retiredSuffix is appended to the key files of a retired node, so that no release finds them.
+const retiredSuffix = ".retired"
+
+// Ends returns the recovery with which a successor ended another ledger; nil if it does not
+// continue that one.
+func Ends(successor *juno.Genesis, ledger juno.ClusterID) *juno.Recovery {
+	i := slices.IndexFunc(successor.Recoveries, func(r juno.Recovery) bool {
+		return r.Change.Predecessor == ledger
+	})
+	if i < 0 {
+		return nil
+	}
+	return &successor.Recoveries[i]
+}
+
+// Adopt makes a directory of a predecessor follow an approved successor, and can be repeated. A
+// clients' directory is switched to it. A node's directory is retired: it can still be read, but
+// its node never runs again.
+func Adopt(dir *datadir.Directory, g *juno.Genesis, warn func(string)) (retired bool, err error) {
+	m, err := verify.FromGenesis(g, juno.ClusterID{})
+	if err != nil {
+		return false, err
+	}
+	if dir.Genesis.ID() == g.ID() {
+		return false, nil
+	}
+	if Ends(g, dir.Genesis.ID()) == nil {
+		return false, fmt.Errorf("ledger %s does not continue ledger %s of %s", g.ID(),
+			dir.Genesis.ID(), dir.Path)
+	}
+	lock, err := dir.Lock()
+	if err != nil {
+		return false, fmt.Errorf("%w: stop it first", err)
+	}
+	defer func() { err = errors.Join(err, lock.Close()) }()
+	if exists(dir.LogPath()) || exists(dir.NodeKeyPath()) {
+		return true, retire(dir, g)
+	}
+	return false, switchTo(dir, g, m, warn)
+}
+
+func exists(path string) bool {
+	_, err := vfs.OS{}.Stat(path)
+	return !errors.Is(err, fs.ErrNotExist)
+}
+
+// retire records the successor, and sets the node's keys aside.
+func retire(dir *datadir.Directory, g *juno.Genesis) error {
+	fsys, keys := vfs.OS{}, filepath.Dir(dir.NodeKeyPath())
+	marker := filepath.Join(dir.Path, recovery.SupersededName)
+	if err := vfs.WriteFile(fsys, marker, juno.AppendGenesis(nil, g)); err != nil {
+		return err
+	}
+	for _, name := range []string{"node-next.key", "node.key"} {
+		if path := filepath.Join(keys, name); exists(path) {
+			err := errors.Join(fsys.Rename(path, path+retiredSuffix), fsys.SyncDir(keys))
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// switchTo replaces the genesis of a clients' directory. Its file of epochs goes first: the
+// successor's genesis has those that still count.
+func switchTo(
+	dir *datadir.Directory, g *juno.Genesis, m *verify.Memberships, warn func(string),
+) error {
+	if known, err := dir.Epochs(); err == nil && m.ExtendAll(known) != nil {
+		warn(fmt.Sprintf("%s knows of a membership change at entry %d, which the recovery has "+
+			"lost: check with juno admin list who the administrators are now", dir.Path,
+			known[len(known)-1].Entry.Index))
+	}
+	fsys := vfs.OS{}
+	if epochs := filepath.Join(dir.Path, "epochs"); exists(epochs) {
+		if err := errors.Join(fsys.Remove(epochs), fsys.SyncDir(dir.Path)); err != nil {
+			return err
+		}
+	}
+	return vfs.WriteFile(fsys, filepath.Join(dir.Path, "genesis"), juno.AppendGenesis(nil, g))
+}

@@ -1,0 +1,203 @@
+package successor
+
+import (
+	"bufio"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+
+	"juno"
+	"juno/archive"
+	"juno/datadir"
+	"juno/internal/recovery"
+	"juno/internal/redact"
+	"juno/objects"
+	"juno/snapshot"
+	"juno/verify"
+	"juno/verify/files"
+	"juno/vfs"
+)
+
+// Source is a verified copy of a ledger's history: a node's directory, a backup, an export or an
+// archive.
+type Source struct {
+	*recovery.Head
+	// Start is the entry after which it begins, and Held its last one, certified or not.
+	Start, Held juno.Index
+	// read shows the history up to the head to a receiver.
+	read func(ctx context.Context, to snapshot.Receiver) error
+}
+
+// OpenSource verifies the chain and the certificates of a source of the ledger with that genesis.
+// One of another ledger gives verify.ErrPin. warn is told of parts that cannot be used.
+func OpenSource(
+	ctx context.Context, g *juno.Genesis, path string, warn func(string),
+) (s *Source, err error) {
+	name := redact.URL(path)
+	info, statErr := os.Stat(path)
+	switch dir, errDir := datadir.Open(path); {
+	case statErr == nil && !info.IsDir():
+		s, err = openStream(ctx, g, name, readExport(path))
+	case errDir == nil:
+		s, err = openDirectory(ctx, g, dir, warn)
+	case statErr == nil && !errors.Is(errDir, datadir.ErrNoLedger):
+		err = errDir
+	default:
+		s, err = openArchive(ctx, g, path, warn)
+	}
+	if err == nil && (s.Pos.Index < s.Start || s.Pos.Index > s.Held) {
+		err = errors.New("it has no certificate for any of its entries")
+	}
+	if err != nil {
+		return nil, fmt.Errorf("source %s: %w", name, err)
+	}
+	return s, nil
+}
+
+func readExport(path string) func(context.Context, snapshot.Receiver) error {
+	return func(ctx context.Context, to snapshot.Receiver) error {
+		f, _, err := files.OpenExport(path)
+		if err != nil {
+			return err
+		}
+		defer f.Close()
+		return snapshot.Import(ctx, bufio.NewReaderSize(f, 1<<20), to, nil)
+	}
+}
+
+// openArchive uses as much of an archive as is intact: after a disaster there may be nothing else.
+func openArchive(
+	ctx context.Context, g *juno.Genesis, path string, warn func(string),
+) (*Source, error) {
+	store, err := objects.Open(path, vfs.OS{})
+	if err != nil {
+		return nil, err
+	}
+	name, read := redact.URL(path), archive.Read
+	stream := func(ctx context.Context, to snapshot.Receiver) error {
+		return read(ctx, store, g.ID(), to, nil)
+	}
+	s, err := openStream(ctx, g, name, stream)
+	switch {
+	case errors.Is(err, archive.ErrNone):
+		return nil, noSource{g.ID()}
+	case errors.Is(err, archive.ErrGap), errors.Is(err, archive.ErrDamaged):
+		warn(fmt.Sprintf("%s: %v; using what is intact", name, err))
+		read = archive.ReadPartial
+		return openStream(ctx, g, name, stream)
+	}
+	return s, err
+}
+
+// noSource is the error for a place that has nothing of a ledger.
+type noSource struct{ ledger juno.ClusterID }
+
+func (e noSource) Error() string {
+	return "not a node's directory, a backup, an export or an archive of ledger " + e.ledger.Short()
+}
+
+// Unwrap serves errors.Is.
+func (noSource) Unwrap() error { return verify.ErrPin }
+
+// openStream reads an export or an archive to its end.
+func openStream(
+	ctx context.Context, g *juno.Genesis, name string,
+	read func(context.Context, snapshot.Receiver) error,
+) (*Source, error) {
+	audit := files.NewExportAudit(files.Options{Pinned: g.ID(), HashOnly: true})
+	seen := &proofs{Receiver: audit}
+	failed := read(ctx, seen)
+	verdict, err := audit.Verdict(failed)
+	if err = cmp.Or(failed, err); err != nil {
+		return nil, err
+	}
+	if !verdict.Verified() {
+		return nil, errors.New(verdict.Problem())
+	}
+	claim := &recovery.Source{Name: name, Epochs: extend(audit.Epochs(), seen.epochs)}
+	if seen.newest != nil {
+		claim.Certificates = append(claim.Certificates, seen.newest)
+	}
+	head, err := recovery.Prove(g, claim)
+	if err != nil {
+		return nil, err
+	}
+	return &Source{head, verdict.Start.Index, verdict.Held.Index, read}, nil
+}
+
+// extend appends to the ends of epochs from epoch 0 on those of more that follow them.
+func extend(all, more []juno.EpochChange) []juno.EpochChange {
+	for _, e := range more {
+		if int(e.Certificate.Term.Epoch()) == len(all) {
+			all = append(all, e)
+		}
+	}
+	return all
+}
+
+// proofs notes the newest commit certificate of a history, and the ends of epochs in its records.
+type proofs struct {
+	snapshot.Receiver
+	newest *juno.QuorumCertificate
+	epochs []juno.EpochChange
+}
+
+// Record implements snapshot.Receiver. The audit reports records that cannot be parsed.
+func (p *proofs) Record(r juno.Record) error {
+	switch r.Kind {
+	case juno.RecordProof:
+		if c, err := juno.ParseProof(r.Bytes); err == nil && c.Detached {
+			p.newest = c
+		}
+	case juno.RecordEpoch:
+		if e, err := juno.ParseEpochRecord(r.Bytes); err == nil {
+			p.epochs = append(p.epochs, e.Change())
+		}
+	}
+	return p.Receiver.Record(r)
+}
+
+// Best returns the source with the highest head, of at least one. It reads that source again, to
+// check that it holds what each of the others has committed.
+func Best(ctx context.Context, all []*Source) (*Source, error) {
+	heads := make([]*recovery.Head, len(all))
+	for i, s := range all {
+		heads[i] = s.Head
+	}
+	head, err := recovery.Choose(heads)
+	if err != nil {
+		return nil, err
+	}
+	var best *Source
+	for _, s := range all {
+		if s.Head == head {
+			best = s
+		}
+	}
+	wanted := map[juno.Index]juno.Hash{}
+	for _, s := range all {
+		if at := s.Committed.Index; at > best.Start && s.Committed != best.Committed {
+			wanted[at] = juno.Hash{}
+		}
+	}
+	if len(wanted) == 0 {
+		return best, nil
+	}
+	err = best.walk(ctx, func(e *juno.Entry, hash juno.Hash) {
+		if _, ok := wanted[e.Index]; ok {
+			wanted[e.Index] = hash
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range all {
+		if hash, held := wanted[s.Committed.Index]; held && hash != s.Committed.Hash {
+			return nil, fmt.Errorf("%w: %s has committed %s, %s has hash %s there",
+				recovery.ErrFork, s.Source, s.Committed, best.Source, hash.Short())
+		}
+	}
+	return best, nil
+}
