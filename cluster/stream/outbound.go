@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"juno"
 	"juno/cluster/wire"
 )
 
@@ -151,8 +152,12 @@ func (c *outbound) handshake(conn net.Conn) (Channel, error) {
 }
 
 func (c *outbound) refused() error {
+	release := ""
+	if c.Hello.Signature != (juno.Signature{}) {
+		release = " Releases up to ddd072e refuse every key of an agent or another external signer."
+	}
 	return fmt.Errorf("%w: the node refused key %s; is it the key of a member or of a registered "+
-		"client there?", wire.ErrNotAdmitted, c.Hello.Key.ID())
+		"client there?%s", wire.ErrNotAdmitted, c.Hello.Key.ID(), release)
 }
 
 // errSilent is a remote end that says nothing in time.
