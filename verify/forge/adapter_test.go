@@ -29,6 +29,8 @@ type outcome struct {
 	report   *verify.Report
 	stated   bool   // the receipt states a result
 	text     string // all that people are shown
+
+	recoveries verify.Recoveries
 }
 
 func (o *outcome) String() string {
@@ -158,8 +160,8 @@ func judgeReceipt(proof *juno.Receipt, o files.Options) *outcome {
 	}
 	return &outcome{
 		ledger: r.Cluster, pinned: r.Pinned, verified: true, head: r.Pos, report: r,
-		stated: proof.Result != nil,
-		text:   r.String() + fmt.Sprintf("%+v", r.Record()),
+		stated: proof.Result != nil, recoveries: r.Recoveries,
+		text: r.String() + fmt.Sprintf("%+v", r.Record()),
 	}
 }
 
@@ -169,7 +171,7 @@ func verdictOutcome(v *verify.Verdict, err error) *outcome {
 	}
 	return &outcome{
 		ledger: v.Ledger, pinned: v.Pinned, verified: v.Verified(), problem: v.Problem(),
-		head: v.Head(), start: v.Start, held: v.Held, base: v.Base,
+		head: v.Head(), start: v.Start, held: v.Held, base: v.Base, recoveries: v.Recoveries,
 		text: v.Summary() + fmt.Sprintf("%+v", v.Record()),
 	}
 }

@@ -23,13 +23,16 @@ func soundPieces(w *world, kind artifact, rng *rand.Rand) *pieces {
 }
 
 func (p *pieces) soundReceipt(rng *rand.Rand) {
+	p.soundReceiptOf(rng, 1+juno.Index(rng.IntN(int(p.w.committed))))
+}
+
+func (p *pieces) soundReceiptOf(rng *rand.Rand, at juno.Index) {
 	w := p.w
-	at := 1 + juno.Index(rng.IntN(int(w.committed)))
 	c := w.proofAt(at)
 	if rng.IntN(3) == 0 {
 		c = w.proofAt(min(w.committed, c.Pos.Index+juno.Index(rng.IntN(12))))
 	}
-	newest := int(c.Term.Epoch())
+	newest := int(max(c.Term.Epoch(), w.own().config.Epoch))
 	if rng.IntN(3) == 0 {
 		newest += rng.IntN(len(w.epochs) - newest)
 	}
@@ -166,7 +169,7 @@ func (w *world) endsUpTo(i juno.Index) []juno.EpochChange {
 // provenStates returns where a state is proven: by a checkpoint certificate, or by the only voter.
 func (w *world) provenStates() []juno.Index {
 	return slices.DeleteFunc(w.snapshotIndexes(), func(i juno.Index) bool {
-		single := len(w.epochAt(i).config.Voters) == 1
+		single := len(w.epochAt(i).config.Voters) == 1 && i >= w.own().first
 		return i > w.committed || w.pointAt(i) == nil && !single
 	})
 }
@@ -244,7 +247,7 @@ func (p *pieces) soundDirectory(rng *rand.Rand) {
 func (p *pieces) soundSnapshot() {
 	proven := p.w.provenStates()
 	for _, s := range p.snaps {
-		if slices.Contains(proven, s.manifest.Pos.Index) {
+		if at := s.manifest.Pos.Index; slices.Contains(proven, at) && !p.w.unlinked(at) {
 			p.snaps = []*snap{s}
 			p.epochs, p.noEpochs = p.w.endsUpTo(p.w.last()), false
 			p.expect = s.manifest.Pos

@@ -42,13 +42,16 @@ func voteOf(k juno.PrivateKey, cluster juno.ClusterID, id juno.NodeID, t juno.Te
 	return juno.SignVote(k, cluster, v)
 }
 
+// idOf returns the identity under which the voters of a term sign.
+func (f *forger) idOf(t juno.Term) juno.ClusterID { return f.w.genesis.IDOf(t.Epoch()) }
+
 // ownVotes returns the votes of the voters that the forger owns, at most n.
 func (f *forger) ownVotes(cfg *juno.EpochConfig, c *juno.QuorumCertificate, n int,
 ) []juno.SignedVote {
 	var all []juno.SignedVote
 	for _, m := range cfg.Voters {
 		if k, ok := f.has(m.Public); ok && len(all) < n {
-			all = append(all, voteOf(k, f.w.cluster, m.ID, c.Term, c.Pos, c.Kind))
+			all = append(all, voteOf(k, f.idOf(c.Term), m.ID, c.Term, c.Pos, c.Kind))
 		}
 	}
 	return all
@@ -127,7 +130,7 @@ func (f *forger) voteAs(cfg *juno.EpochConfig, c *juno.QuorumCertificate, how ba
 	w, honest := f.w, f.keyOf(m.Public)
 	switch how {
 	case asOthers:
-		return voteOf(f.anyKey(cfg), w.cluster, m.ID, c.Term, c.Pos, c.Kind), true
+		return voteOf(f.anyKey(cfg), f.idOf(c.Term), m.ID, c.Term, c.Pos, c.Kind), true
 	case foreign:
 		return voteOf(honest, w.foreign, m.ID, c.Term, c.Pos, c.Kind), true
 	case accepted:
@@ -141,11 +144,11 @@ func (f *forger) voteAs(cfg *juno.EpochConfig, c *juno.QuorumCertificate, how ba
 		for generation := range 4 {
 			k := nodeKey(m.ID, generation)
 			if f.owned[k.Public().ID()] && k.Public() != m.Public {
-				return voteOf(k, w.cluster, m.ID, c.Term, c.Pos, c.Kind), true
+				return voteOf(k, f.idOf(c.Term), m.ID, c.Term, c.Pos, c.Kind), true
 			}
 		}
 	}
-	v := voteOf(f.anyKey(cfg), w.cluster, m.ID, c.Term, c.Pos, c.Kind)
+	v := voteOf(f.anyKey(cfg), f.idOf(c.Term), m.ID, c.Term, c.Pos, c.Kind)
 	v.Key = m.Public.ID()
 	return v, true
 }
@@ -156,7 +159,7 @@ func (f *forger) outsideVotes(cfg *juno.EpochConfig, c *juno.QuorumCertificate, 
 	var all []juno.SignedVote
 	add := func(id juno.NodeID, k juno.PrivateKey) {
 		if len(all) < n {
-			all = append(all, voteOf(k, f.w.cluster, id, c.Term, c.Pos, c.Kind))
+			all = append(all, voteOf(k, f.idOf(c.Term), id, c.Term, c.Pos, c.Kind))
 		}
 	}
 	for _, m := range cfg.Observers {

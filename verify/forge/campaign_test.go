@@ -31,6 +31,14 @@ func kindOf(seed uint64) artifact {
 	return aSnapshot
 }
 
+// seedOf returns the seed of a campaign's forgery. Every fourth is of a recovered ledger.
+func seedOf(n uint64) uint64 {
+	if n%4 == 3 {
+		return recoveredFrom + *fromFlag + n/4
+	}
+	return *fromFlag + n
+}
+
 // forgeryOf returns the forgery of a seed.
 func forgeryOf(seed uint64) *forger {
 	f := newForger(seed, kindOf(seed))
@@ -96,7 +104,7 @@ func TestForger(t *testing.T) {
 		own := filepath.Join(scratch, strconv.Itoa(int(n)))
 		group.Go(func() {
 			for i := n; i < mutations && c.goesOn(); i += workers {
-				c.try(t, *fromFlag+i, own)
+				c.try(t, seedOf(i), own)
 			}
 		})
 	}

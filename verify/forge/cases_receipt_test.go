@@ -27,7 +27,8 @@ func (f *forger) quorumOf(
 		c.Term = juno.TermOf(cfg.Epoch, 0)
 	}
 	for _, m := range cfg.Voters[:cfg.Quorum()] {
-		c.Votes = append(c.Votes, voteOf(f.keyOf(m.Public), f.w.cluster, m.ID, c.Term, c.Pos, kind))
+		c.Votes = append(c.Votes,
+			voteOf(f.keyOf(m.Public), f.idOf(c.Term), m.ID, c.Term, c.Pos, kind))
 	}
 	detach(c, h)
 	return c

@@ -17,7 +17,7 @@ import (
 // ruleForgeries returns the forgery that each rule stops.
 func ruleForgeries() []ruleForgery {
 	return slices.Concat(receiptForgeries, endForgeries, fileForgeries, keyForgeries,
-		witnessForgeries)
+		witnessForgeries, recoveryForgeries)
 }
 
 const (
@@ -31,8 +31,11 @@ func (c *ruleForgery) try(
 	t *testing.T, scratch string, yield func(f *forger, run func() *outcome) bool,
 ) int {
 	t.Helper()
-	fits := 0
-	for seed := uint64(1); seed <= seedsEach; seed++ {
+	fits, from := 0, uint64(0)
+	if slices.ContainsFunc(recoveryForgeries, func(r ruleForgery) bool { return r.rule == c.rule }) {
+		from = recoveredFrom
+	}
+	for seed := from + 1; seed <= from+seedsEach; seed++ {
 		f := newForger(seed, c.kind)
 		f.options = files.Options{Pinned: f.w.cluster}
 		for id := range f.w.keys {
@@ -74,7 +77,7 @@ func TestSave(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s: %v", c.rule, err)
 			}
-			ledgers += fmt.Sprintf("%s %s\n", name, f.w.cluster)
+			ledgers += fmt.Sprintf("%s %s\n", name, f.options.Pinned)
 			return false
 		})
 	}

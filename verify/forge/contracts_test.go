@@ -96,7 +96,9 @@ func (w *world) cosigners(payload []byte) []juno.PublicKey {
 	}
 	var all []juno.PublicKey
 	for i := range c.Cosigners {
-		if k, known := w.keys[c.Cosigners[i].Key]; known && c.CosignedBy(i, k.Public(), w.cluster) {
+		k, known := w.keys[c.Cosigners[i].Key]
+		signed := func(e *epoch) bool { return c.CosignedBy(i, k.Public(), e.cluster) }
+		if known && slices.ContainsFunc(w.epochs, signed) {
 			all = append(all, k.Public())
 		}
 	}

@@ -60,6 +60,7 @@ func (p *pieces) log(files map[string][]byte) (err error) {
 	}
 	l, err := wal.Create(wal.Options{
 		FS: fsys, Dir: "log", Cluster: p.genesis.ID(), SegmentBytes: p.segment,
+		Origin:  p.genesis.Origin(),
 		Entropy: rand.NewChaCha8([32]byte(p.start.Hash)),
 	}, p.start)
 	if err != nil {

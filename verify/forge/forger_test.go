@@ -48,6 +48,7 @@ type forger struct {
 	broken, liars []bool
 	request       juno.RequestID // of its clients' next command
 	notes         []string       // what it did
+	unearned      string         // why a recovery in the evidence must be refused, if it must
 }
 
 const (
@@ -65,9 +66,8 @@ func newForger(seed uint64, kind artifact) *forger {
 	w := worldOf(first + rng.Uint64N(worldsEach))
 	f := &forger{
 		rng: rng, worlds: first, w: w, p: soundPieces(w, kind, rng),
-		owned:  make(map[juno.KeyID]bool),
-		made:   make(map[juno.KeyID]juno.PrivateKey),
-		broken: make([]bool, len(w.epochs)), liars: make([]bool, len(w.epochs)),
+		owned:   make(map[juno.KeyID]bool),
+		made:    make(map[juno.KeyID]juno.PrivateKey),
 		request: 10_000,
 		power: []power{
 			aThief, aThief, aThief, theAdministrators, anOldQuorum,
@@ -131,6 +131,7 @@ func (f *forger) steal() {
 			voters(e)
 		}
 	}
+	f.broken, f.liars = make([]bool, len(w.epochs)), make([]bool, len(w.epochs))
 	for i, e := range w.epochs {
 		n := 0
 		for _, m := range e.config.Voters {
@@ -222,6 +223,10 @@ var fitting = func() map[artifact][]operator {
 
 // forge applies one to four operators; mostly one, because a second fault hides the first.
 func (f *forger) forge() {
+	if f.w.predecessor != nil && f.chance(50) {
+		f.forgeRecovery()
+		return
+	}
 	all := fitting[f.p.kind]
 	n := []int{1, 1, 1, 1, 1, 2, 2, 2, 3, 4}[f.rng.IntN(10)]
 	for range 20 * n {

@@ -3,6 +3,7 @@ package forge
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
@@ -16,12 +17,14 @@ import (
 func TestOpinionsOnExports(t *testing.T) {
 	others := newOpinions(t)
 	verified, refused, differ := 0, 0, 0
-	for seed := *fromFlag; seed < *fromFlag+*opinionsFlag/2; seed++ {
+	for seed := range opinionSeeds(*opinionsFlag / 2) {
 		f := newForger(seed, anExport)
 		switch seed % 4 {
 		case 0: // it stays sound
 		case 1:
-			f.p = oddExport(f)
+			if f.w.predecessor == nil {
+				f.p = oddExport(f)
+			}
 		default:
 			f.forge()
 		}
@@ -40,6 +43,7 @@ func TestOpinionsOnExports(t *testing.T) {
 		for _, said := range others.on(t, "export/"+pinned(f), b) {
 			if out.crash == nil && out.verified == (said.Refused == "") &&
 				(!out.verified || slices.Contains(said.Proven, last) &&
+					strings.Contains(strings.Join(said.Proven, "\n"), out.recoveries.String()) &&
 					slices.Contains(said.Proven, "assumed: "+verify.Assumption)) {
 				continue
 			}

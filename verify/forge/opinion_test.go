@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"iter"
 	"maps"
 	"os"
 	"os/exec"
@@ -130,6 +131,7 @@ func difference(out *outcome, said spoken) string {
 		"not claimed: what came of it; ":                   r.Command != nil && !out.stated,
 		"not proven: that this is the ledger":              !r.Pinned,
 		"assumed: " + verify.Assumption:                    len(r.Witnesses) == 0,
+		"because the chain leads to the recovery":          len(r.Attested) == 0,
 		"not checked: which witnesses":                     r.Unchecked(),
 		"proven: key " + r.Signer.ID().String():            r.Signer != (juno.PublicKey{}),
 	} {
@@ -138,6 +140,9 @@ func difference(out *outcome, said spoken) string {
 			return fmt.Sprintf("%s says %q: %t, want %t: %q", said.Language, start, !want, want,
 				said.Proven)
 		}
+	}
+	if !strings.Contains(strings.Join(said.Proven, "\n")+"\n", r.Recoveries.String()) {
+		return fmt.Sprintf("%s does not say %q: %q", said.Language, r.Recoveries, said.Proven)
 	}
 	for _, w := range r.Witnesses {
 		line := fmt.Sprintf("proven: %s has seen it in the one history that it knows, at %s or "+
@@ -226,6 +231,21 @@ func pinned(f *forger) string {
 	return f.options.Pinned.String()
 }
 
+// opinionSeeds yields so many seeds, of which the last quarter are of recovered ledgers.
+func opinionSeeds(n uint64) iter.Seq[uint64] {
+	return func(yield func(uint64) bool) {
+		for i := range n {
+			seed := *fromFlag + i
+			if i >= n-n/4 {
+				seed += recoveredFrom
+			}
+			if !yield(seed) {
+				return
+			}
+		}
+	}
+}
+
 // TestOpinions wants the verifiers in clients to judge sound and forged receipts as package verify
 // does.
 func TestOpinions(t *testing.T) {
@@ -252,7 +272,7 @@ func TestOpinions(t *testing.T) {
 			}
 		}
 	}
-	for seed := *fromFlag; seed < *fromFlag+*opinionsFlag; seed++ {
+	for seed := range opinionSeeds(*opinionsFlag) {
 		f := newForger(seed, aReceipt)
 		switch seed % 4 {
 		case 0: // it stays sound
@@ -266,7 +286,7 @@ func TestOpinions(t *testing.T) {
 		compare(f, fmt.Sprintf("seed %d", seed))
 	}
 	for _, c := range slices.Concat(receiptForgeries, endForgeries, witnessForgeries,
-		oddReceipts) {
+		oddReceipts, recoveryForgeries) {
 		if c.kind != aReceipt {
 			continue
 		}
@@ -324,6 +344,9 @@ func (f *forger) things() map[string][]byte {
 	for i := range w.entries { // the next one of each type
 		i = (at + i) % len(w.entries)
 		e := &w.entries[i]
+		if e.Type == juno.EntryConfig && e.Payload[0] != 1 {
+			continue // a recovery is read only as a part of its genesis
+		}
 		if name := payloads[e.Type]; name != "" && all[name] == nil {
 			all[name] = e.Payload
 			if e.Type == juno.EntryCommand {
@@ -342,7 +365,7 @@ func (f *forger) things() map[string][]byte {
 func TestOpinionsOnForms(t *testing.T) {
 	others := newOpinions(t)
 	good, bad, differ := make(map[string]int), make(map[string]int), 0
-	for seed := *fromFlag; seed < *fromFlag+*opinionsFlag; seed++ {
+	for seed := range opinionSeeds(*opinionsFlag) {
 		f := newForger(seed, aReceipt)
 		all := f.things()
 		for _, name := range slices.Sorted(maps.Keys(all)) {

@@ -51,7 +51,7 @@ func (f *forger) possess(c *juno.ConfigChange, present *juno.EpochConfig) {
 			continue
 		}
 		if k, ok := f.has(public); ok {
-			c.Possess(k, f.w.cluster)
+			c.Possess(k, f.w.genesis.IDOf(present.Epoch))
 		} else {
 			// A key whose owner has not agreed.
 			c.Possess(f.outsider(9), f.w.cluster)
@@ -83,7 +83,7 @@ func (f *forger) approve(c *juno.ConfigChange, present *juno.EpochConfig) {
 	var honest []juno.Admin
 	for _, a := range present.Admins {
 		if k, ok := f.has(a.Public); ok && len(c.Approvals) < present.AdminThreshold {
-			c.Approve(k, f.w.cluster)
+			c.Approve(k, f.w.genesis.IDOf(present.Epoch))
 		} else if !ok {
 			honest = append(honest, a)
 		}
@@ -137,7 +137,7 @@ func (f *forger) approve(c *juno.ConfigChange, present *juno.EpochConfig) {
 
 // borrowApproval takes an approval of the change that the administrators did sign.
 func (f *forger) borrowApproval(c *juno.ConfigChange, present *juno.EpochConfig) {
-	if int(present.Epoch) >= len(f.w.ends) {
+	if int(present.Epoch) >= len(f.w.ends) || f.w.ends[present.Epoch].Certificate.Votes == nil {
 		return
 	}
 	real, err := juno.ParseConfigChange(f.w.ends[present.Epoch].Payload)

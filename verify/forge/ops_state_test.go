@@ -138,7 +138,7 @@ func (f *forger) fillPoint(cfg *juno.EpochConfig, k *juno.CheckpointCertificate)
 	k.Votes = nil
 	for _, m := range cfg.Voters {
 		if key, ok := f.has(m.Public); ok && len(k.Votes) < q {
-			k.Votes = append(k.Votes, signCheckpoint(key, f.w.cluster, k, m.ID))
+			k.Votes = append(k.Votes, signCheckpoint(key, f.w.genesis.IDOf(k.Epoch), k, m.ID))
 		}
 	}
 	if len(k.Votes) == q && f.chance(80) {

@@ -149,6 +149,7 @@ func (f *forger) clientsFalsehood(out *outcome) string {
 	if err != nil {
 		return "the state that it began with cannot be read: " + err.Error()
 	}
+	prefix.Inherit(f.w.genesis)
 	for i := range p.entries {
 		e := &p.entries[i]
 		if e.Index <= late || e.Index > out.head.Index || o.To != 0 && e.Index >= o.To {

@@ -1,6 +1,7 @@
 package forge
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,7 +25,13 @@ func (f *forger) falsehood(out *outcome) string {
 	if pinned := f.options.Pinned != (juno.ClusterID{}); out.pinned != pinned {
 		return fmt.Sprintf("it says pinned: %t", out.pinned)
 	}
+	if f.unearned != "" {
+		return "a recovery counts, and " + f.unearned
+	}
 	if out.ledger != f.w.cluster {
+		if out.pinned && out.ledger == f.options.Pinned {
+			return "" // the successor that the forger made, for somebody who wants it
+		}
 		if out.pinned {
 			return "another ledger than the one that was pinned"
 		}
@@ -37,6 +44,9 @@ func (f *forger) falsehood(out *outcome) string {
 	if !strings.Contains(out.text, out.head.Hash.String()) ||
 		!strings.Contains(out.text, out.ledger.String()) {
 		return "the hashes of ledger and head are not shown in full"
+	}
+	if why := f.w.lineageFalsehood(out); why != "" && !f.p.torn {
+		return why
 	}
 	if why := f.witnessFalsehood(out); why != "" {
 		return why
@@ -87,6 +97,7 @@ func (f *forger) excusedState(i juno.Index) bool {
 // receiptFalsehood judges the report on a receipt.
 func (f *forger) receiptFalsehood(out *outcome) string {
 	w, r := f.w, out.report
+	f.p.epochs = w.genesis.Epochs(f.p.epochs)
 	if why := f.epochsFalsehood(); why != "" {
 		return why
 	}
@@ -159,7 +170,7 @@ func (f *forger) epochsFalsehood() string {
 			return fmt.Sprintf("epoch %d ends before the one before it", i)
 		case e.Entry.Term.Epoch() != uint32(i) || e.Entry.Type != juno.EntryConfig:
 			return fmt.Sprintf("epoch %d ends with %s in term %s", i, e.Entry.Type, e.Entry.Term)
-		case at.Index == 1 && e.Prev != w.cluster:
+		case at.Index == 1 && e.Prev != w.hashes[0]:
 			return "entry 1 does not follow the genesis"
 		case !w.onChain(at) && !f.broken[i] && !f.revived(at.Index):
 			return fmt.Sprintf("epoch %d did not end at %s", i, at)
@@ -171,10 +182,13 @@ func (f *forger) epochsFalsehood() string {
 
 // approvedBy counts the administrators who did approve a change, without the code that is tested.
 func approvedBy(c *juno.ConfigChange, present *juno.EpochConfig, w *world) int {
-	n := 0
+	e, n := w.epochs[present.Epoch], 0
+	if c.Recovers() && e.last != 0 && bytes.Equal(c.Payload(), w.entries[e.last-1].Payload) {
+		return present.AdminThreshold
+	}
 	for _, a := range present.Admins {
 		again := juno.ConfigChange{Previous: c.Previous, Next: c.Next}
-		again.Approve(w.keys[a.Public.ID()], w.cluster)
+		again.Approve(w.keys[a.Public.ID()], e.cluster)
 		for _, b := range c.Approvals {
 			if b == again.Approvals[0] {
 				n++
@@ -189,6 +203,10 @@ func approvedBy(c *juno.ConfigChange, present *juno.EpochConfig, w *world) int {
 func (f *forger) attestFalsehood(out *outcome) string {
 	r := out.report
 	e := f.w.epochs[r.Epoch]
+	if len(r.Attested) == 0 && r.Certified.Hash == f.w.genesis.IDOf(r.Epoch+1) &&
+		r.Certified == f.w.pos(e.last) {
+		return "" // a recovery
+	}
 	seen := make(map[juno.NodeID]bool)
 	for _, id := range r.Attested {
 		if _, ok := e.config.Voter(id); !ok || seen[id] {
@@ -275,7 +293,7 @@ func (f *forger) orderFalsehood(out *outcome) string {
 			return fmt.Sprintf("entry %d of epoch %d is of term %s", at, number, h.Term)
 		}
 	}
-	if r.Entry.Index == 1 && r.Prev != f.w.cluster {
+	if r.Entry.Index == 1 && r.Prev != f.w.hashes[0] {
 		return "entry 1 does not follow the genesis"
 	}
 	return ""

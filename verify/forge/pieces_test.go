@@ -117,7 +117,7 @@ func (s *snap) seal() {
 
 // snapOf returns the snapshot of a world at an entry, as a member of the epoch made it.
 func (w *world) snapOf(rng *rand.Rand, at juno.Index) *snap {
-	e := w.epochAt(at)
+	e := w.epochAt(max(at, w.own().first)) // a successor's nodes sign inherited states
 	all := slices.Concat(e.config.Voters, e.config.Observers)
 	id := all[rng.IntN(len(all))].ID
 	if len(e.config.Voters) == 1 {

@@ -97,7 +97,7 @@ func (v *queryVector) readingBy(m juno.Member) juno.Reading {
 		panic(err)
 	}
 	by.Node, by.Term = m.ID, juno.TermOf(v.epoch().config.Epoch, 2)
-	by.Sign(v.w.keys[m.Public.ID()], v.w.cluster)
+	by.Sign(v.w.keys[m.Public.ID()], v.epoch().cluster)
 	return by
 }
 

@@ -48,17 +48,21 @@ func newBuilder(w *world, rng *rand.Rand, spare []int) *builder {
 		b.memory[string(e.Key)] = e.Value
 		b.set.Add(e.Key, e.Value)
 	}
-	w.hashes, w.roots = []juno.Hash{w.cluster}, []juno.Hash{b.set.Hash()}
+	w.hashes, w.roots = []juno.Hash{w.genesis.Origin()}, []juno.Hash{b.set.Hash()}
 	return b
 }
 
 func (b *builder) last() juno.Index { return b.w.last() }
 
-// append judges an entry, executes it and notes what is true after it.
+// append writes a new entry.
 func (b *builder) append(t juno.EntryType, payload []byte) {
-	w := b.w
 	b.time += juno.Millis(b.rng.IntN(40))
-	e := juno.Entry{Index: b.last() + 1, Term: b.term, Time: b.time, Type: t, Payload: payload}
+	b.add(juno.Entry{Index: b.last() + 1, Term: b.term, Time: b.time, Type: t, Payload: payload})
+}
+
+// add judges an entry, executes it and notes what is true after it.
+func (b *builder) add(e juno.Entry) {
+	w := b.w
 	if err := b.prefix.Append(&e); err != nil {
 		panic(fmt.Sprintf("world %d: %v", w.seed, err))
 	}

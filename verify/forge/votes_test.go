@@ -23,7 +23,8 @@ func (b *builder) prove() {
 		}
 		w.proofs = append(w.proofs, b.certificate(at, term))
 	}
-	for _, e := range w.epochs {
+	own := w.own()
+	for _, e := range w.epochs[own.config.Epoch:] {
 		if e.last == 0 {
 			break
 		}
@@ -32,14 +33,16 @@ func (b *builder) prove() {
 			Payload: w.entries[e.last-1].Payload, Next: &next, Certificate: w.proofAt(e.last),
 		})
 	}
-	for i := juno.Index(1); i <= w.committed; i++ {
+	for i := own.first; i <= w.committed; i++ {
 		e := w.epochAt(i)
 		if i%juno.Index(e.config.CheckpointEvery) == 0 && i != e.last {
 			w.points = append(w.points, b.checkpoint(e, i))
 		}
 	}
 	for _, d := range w.dead {
-		b.vote(d)
+		if d.base >= own.first {
+			b.vote(d)
+		}
 	}
 }
 
@@ -94,7 +97,7 @@ func (b *builder) certificate(at juno.Index, term juno.Term) *juno.QuorumCertifi
 
 // voteFor is the vote of a node that has prepared a position.
 func (w *world) voteFor(e *epoch, id juno.NodeID, term juno.Term, p juno.Pos) juno.SignedVote {
-	return juno.SignVote(e.key(w, id), w.cluster, juno.Vote{
+	return juno.SignVote(e.key(w, id), e.cluster, juno.Vote{
 		Term: term, Node: id, Accepted: &p, Prepared: &p, Committed: w.pos(p.Index / 2),
 	})
 }
@@ -108,7 +111,7 @@ func (b *builder) checkpoint(e *epoch, i juno.Index) *juno.CheckpointCertificate
 	ids := b.someVoters(&e.config, e.config.Quorum())
 	slices.Sort(ids)
 	for _, id := range ids {
-		k.Votes = append(k.Votes, signCheckpoint(e.key(w, id), w.cluster, k, id))
+		k.Votes = append(k.Votes, signCheckpoint(e.key(w, id), e.cluster, k, id))
 	}
 	return k
 }
@@ -144,7 +147,7 @@ func (b *builder) vote(d *branch) {
 	}
 	for _, id := range b.someVoters(&e.config, b.quorumSize(&e.config)) {
 		v := juno.Vote{Term: d.term, Node: id, Accepted: &tip, Committed: w.pos(d.base)}
-		c.Votes = append(c.Votes, juno.SignVote(e.key(w, id), w.cluster, v))
+		c.Votes = append(c.Votes, juno.SignVote(e.key(w, id), e.cluster, v))
 	}
 	d.prepared = c
 	w.votes = append(w.votes, c.Votes...)

@@ -45,14 +45,18 @@ type world struct {
 	stolen, lying, stolenAdmins []juno.KeyID
 	// foreign is an honest statement's cluster in another ledger that has the same keys.
 	foreign juno.ClusterID
+
+	predecessor *world // nil unless the ledger is a recovered one
+	cut         *cut
 }
 
 // epoch is a membership of a world, and the entries that it decided: [first, last].
 type epoch struct {
-	config juno.EpochConfig
-	ring   *juno.Keyring
-	first  juno.Index
-	last   juno.Index // the config entry that ended it; 0 while it goes on
+	cluster juno.ClusterID // under which it signs
+	config  juno.EpochConfig
+	ring    *juno.Keyring
+	first   juno.Index
+	last    juno.Index // the config entry that ended it; 0 while it goes on
 }
 
 // branch is a chain that voters accepted, and that another leader's chain took the place of.
@@ -85,7 +89,11 @@ func worldOf(seed uint64) *world {
 		if len(worlds.bySeed) >= worldsMax {
 			clear(worlds.bySeed)
 		}
-		w = newWorld(seed)
+		if seed < recoveredWorldsFrom {
+			w = newWorld(seed)
+		} else {
+			w = newRecoveredWorld(seed)
+		}
 		worlds.bySeed[seed] = w
 	}
 	return w
@@ -125,7 +133,13 @@ func newWorld(seed uint64) *world {
 	spare := make([]int, len(configs))
 	w.stolen, w.lying = p.stealing(configs, spare)
 	w.stolenAdmins = p.stealingAdmins(configs)
-	b := newBuilder(w, rng, spare)
+	newBuilder(w, rng, spare).write(configs)
+	return w
+}
+
+// write writes the epochs of a world's own.
+func (b *builder) write(configs []juno.EpochConfig) {
+	w := b.w
 	for i := range configs {
 		w.begin(configs[i])
 		if i+1 < len(configs) {
@@ -137,7 +151,6 @@ func newWorld(seed uint64) *world {
 	w.committed = w.commits[len(w.commits)-1]
 	b.prove()
 	b.tail()
-	return w
 }
 
 func (w *world) begin(c juno.EpochConfig) {
@@ -146,7 +159,7 @@ func (w *world) begin(c juno.EpochConfig) {
 		panic(err)
 	}
 	w.epochs = append(w.epochs, &epoch{
-		config: c, ring: ring, first: juno.Index(len(w.entries) + 1),
+		cluster: w.cluster, config: c, ring: ring, first: juno.Index(len(w.entries) + 1),
 	})
 }
 
