@@ -19,6 +19,7 @@ import itertools
 import json
 import math
 import os
+import pathlib
 import re
 import secrets
 import struct
@@ -383,6 +384,7 @@ def read_membership(r: Reader) -> Thing:
 
     m.voters = {node: key for node, _, key in voters}
     m.admins = {key_id(key): key for _, key in admins}
+    m.names = {key_id(key): name for name, key in admins}
     everybody = [each[-1] for each in voters + observers + admins]
     m.keys = {key_id(key): key for key in everybody}
     groups: list[list[Any]] = [voters, observers, admins]
@@ -399,17 +401,27 @@ def read_membership(r: Reader) -> Thing:
 
 
 def read_genesis(r: Reader) -> Thing:
-    """What a ledger begins with. Its hash is the name of the ledger."""
-    g = Thing(version=r.version(1, 2))
+    """What a ledger begins with. Its hash is the name of the ledger, unless that was recovered."""
+    g = Thing(version=r.version(1, 2, 3), recoveries=[])
+    start = r.at - (g.version < 3)
+    founding = r.version(1, 2) if g.version == 3 else g.version
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
-    contracts = r.number(1) if g.version == 2 else None
+    contracts = r.number(1) if founding == 2 else None
     want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
     g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
     g.protected = g.upgraded and nonce[12:20] == b"/protect"
     want(not g.protected or g.membership.threshold, "client protection without administrators")
-    g.ledger = sha256(b"juno1/genesis", r.data)
+    g.ledger = g.origin = sha256(b"juno1/genesis", r.since(start))
+    if g.version == 3:
+        g.recoveries, epoch = r.list(64, read_recovery), 0
+        want(g.recoveries, "a recovered ledger without a recovery")
+        for each in g.recoveries:
+            epoch += len(each.ends) + 1
+            want(each.predecessor == g.ledger, "a recovery of another ledger")
+            want(epoch_of(each.term) + 1 == each.next.epoch == epoch, "a recovery of another epoch")
+            g.ledger = each.at[1]
     want(g.membership.epoch == 0, "a genesis of a later epoch")
     want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
     want(len({name for name, _, _ in g.clients}) == len(g.clients), "a client that is there twice")
@@ -420,16 +432,38 @@ def read_genesis(r: Reader) -> Thing:
     return g
 
 
+def read_recovery(r: Reader) -> Thing:
+    """One entry after a certified head. Its chain hash is the name of the recovered ledger."""
+    x = Thing(ends=r.list(65536, lambda r: (r.fixed(32), read_entry(r), read_any_proof(r))))
+    x.term, x.time, payload = r.number(8), r.number(8, TIME_MAX), r.sized(512 << 10)
+    x.certificate = read_any_proof(r) if r.number(1, 1) else None
+    x.approvals, x.halts = read_approvals(r, 100), read_approvals(r, 100)
+    p = Reader(payload)
+    p.version(2)
+    x.previous, x.next = p.fixed(32), read_membership(p)
+    x.predecessor, x.head = p.fixed(32), p.position()
+    want(p.at == len(payload), "bytes left over in a recovery")
+    want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
+    for key in x.next.keys.values():
+        check_key(key)
+    header = Thing(term=x.term, time=x.time, type=4, payload_hash=sha256(payload))
+    x.at = (x.head[0] + 1, chain_hash(x.head[1], x.head[0] + 1, header))
+    # The entry's certificate has no votes, and exactly these bytes.
+    x.end = struct.pack(
+        ">3BQQ32sx32sQQB32sx", 1, 2, 1, x.term, *x.at, x.head[1], *vars(header).values()
+    )
+    return x
+
+
 def read_vote(r: Reader) -> Thing:
-    """What a node says of its log, signed. Only what it has prepared matters here."""
+    """What a node says of its log, signed."""
     start = r.at
     r.version(1)
     v = Thing(term=r.number(8), node=r.number(4))
     flags = r.number(1, 3)
-    if flags & 1:
-        r.position()  # accepted
+    v.accepted = r.position() if flags & 1 else None
     v.prepared = r.position() if flags & 2 else None
-    r.position()  # committed
+    v.committed = r.position()
     v.body = r.since(start)
     v.key, v.signature = r.fixed(8), r.fixed(64)
     want(v.node, "a vote of node 0")
@@ -445,13 +479,21 @@ def read_certificate(r: Reader) -> Thing:
 
 def read_proof(r: Reader) -> Thing:
     """A certificate as a log has them, which may leave the headers to the log."""
+    c = read_any_proof(r)
+    want(not c.prepare, "no commit certificate")
+    return c
+
+
+def read_any_proof(r: Reader) -> Thing:
+    """A commit certificate, or a prepare certificate, which only a recovery has."""
+    start = r.at
     r.version(1)
-    want(r.number(1) == 2, "no commit certificate")
-    detached = r.number(1, 1)
+    prepare, detached = r.version(1, 2) == 1, r.number(1, 1)
     c = Thing(term=r.number(8), at=r.position(), votes=r.list(100, read_vote), headers=[])
     if detached:
         c.before, first = r.fixed(32), read_header(r)
         c.headers = [first, *r.list(65536, read_header)]
+    c.prepare, c.bytes = prepare, r.since(start)
     return c
 
 
@@ -575,7 +617,8 @@ def check_order(headers: Sequence[Thing]) -> None:
 
 
 def check_certificate(ledger: bytes, members: Thing, c: Thing) -> list[int]:
-    """Wants a quorum of the members to have prepared the certificate's entry: then it is final."""
+    """Wants a quorum of the members to have prepared the certificate's entry: then it is final.
+    For a prepare certificate it is enough that they have accepted it."""
     index, hash = c.at
     first, hashes = c.headers[0], {}
     before = c.before
@@ -593,7 +636,8 @@ def check_certificate(ledger: bytes, members: Thing, c: Thing) -> list[int]:
         key = members.voters.get(v.node)
         want(key and v.node not in voted and v.term == c.term, f"a vote of {whose} that counts not")
         voted.append(v.node)
-        on_chain = v.prepared and hashes.get(v.prepared[0]) == v.prepared[1]
+        said = (v.prepared, v.accepted if c.prepare else None)
+        on_chain = any(at and hashes.get(at[0]) == at[1] for at in said)
         want(on_chain, f"a vote of {whose} for something else")
         want(v.key == key_id(key), f"a vote under a key that is not that of {whose}")
         check_signature(key, VOTE, ledger, v.body, v.signature, whose)
@@ -607,9 +651,10 @@ def next_epoch(
     """Proves who votes after an epoch, from its last entry: a quorum of the epoch committed it, its
     administrators approved it, and whoever is new has shown to have his secret key."""
     members, at = epoch.members, (entry.index, chain_hash(before, entry.index, entry))
+    want(certificate.headers and not certificate.prepare, "an epoch whose end is not committed")
     want(entry.type == CONFIG and at == certificate.at, "an epoch that ends with another entry")
     want(entry.index > epoch.begin[0] and entry.time >= epoch.time, "an epoch that ends too early")
-    want(entry.index > 1 or before == ledger, "a first entry that does not follow the genesis")
+    want(entry.index > 1 or before == epoch.begin[1], "a first entry that follows no genesis")
     check_certificate(ledger, members, certificate)
 
     change = whole(entry.payload, read_change)
@@ -650,8 +695,13 @@ def in_force(epochs: Sequence[Thing], term: int, at: Position) -> Thing:
 
 
 def check_final(ledger: bytes, epochs: Sequence[Thing], c: Thing) -> tuple[Thing, list[int]]:
-    """Wants a certificate to be one of the epochs that are proven. Returns that, and who voted."""
+    """Wants a certificate to be one of the epochs that are proven. Returns that, and who voted:
+    nobody for the entry of a recovery. ledger is the identity under which the epoch signs."""
     epoch = in_force(epochs, c.term, c.at)
+    if epoch is not epochs[-1] and (r := vars(epochs[epoch.members.epoch + 1]).get("recovery")):
+        if c.bytes == r.end:
+            return epoch, []
+        want(c.term <= r.term, "a certificate of a later term than the ledger was recovered from")
     voted = check_certificate(ledger, epoch.members, c)
     last = epoch is epochs[-1] or c.headers[0].type != CONFIG
     want(last or c.at == epochs[epoch.members.epoch + 1].begin, "an epoch with two ends")
@@ -964,6 +1014,136 @@ def in_words(r: Thing, w: Any) -> dict[str, Any]:
     }
 
 
+# --- recovery -------------------------------------------------------------------------------------
+# What the genesis of a recovered ledger proves (docs/RECEIPTS.md, "Recovered ledgers").
+
+
+End = tuple[bytes, Thing, Thing]  # the hash before an epoch's last entry, that, its certificate
+MODE = 11  # the kind of the statement that halts a ledger, or lets it go on
+
+
+def id_of(genesis: Thing, term: int) -> bytes:
+    """Returns the identity under which everything in the epoch of a term is signed."""
+    earlier = (r.predecessor for r in genesis.recoveries if epoch_of(term) <= epoch_of(r.term))
+    ledger: bytes = next(earlier, genesis.ledger)
+    return ledger
+
+
+def prove_epochs(genesis: Thing, ends: Sequence[End] = ()) -> list[Thing]:
+    """Returns the epochs that a genesis inherits, and those that more ends of epochs prove."""
+    epochs = [Thing(members=genesis.membership, begin=(0, genesis.origin), time=0)]
+    inherited = []
+    for r in genesis.recoveries:
+        for end in r.ends:
+            epochs.append(next_epoch(r.predecessor, epochs[-1], *end))
+        epochs.append(recovered_epoch(epochs, r))
+        inherited += [*((entry_of(end), end[2].bytes) for end in r.ends), (r.at, r.end)]
+    for end, known in zip(ends, inherited):
+        want((entry_of(end), end[2].bytes) == known, "an end of an epoch that is not the genesis's")
+    for end in ends[len(inherited) :]:
+        epochs.append(next_epoch(genesis.ledger, epochs[-1], *end))
+    return epochs
+
+
+def entry_of(end: End) -> Position:
+    before, entry, _ = end
+    return (entry.index, chain_hash(before, entry.index, entry))
+
+
+def recovered_epoch(epochs: Sequence[Thing], r: Thing) -> Thing:
+    """Proves a recovery: a quorum certified its head, and the administrators there approved it."""
+    last, c = epochs[-1], r.certificate
+    members, head, term, time = last.members, last.begin, last.members.epoch << 32, last.time
+    if c:
+        want(c.headers, "a certificate that cannot be checked alone")
+        in_force(epochs, c.term, c.at)
+        check_certificate(r.predecessor, members, c)
+        head = (c.at[0] - 1, c.before) if c.headers[0].type == CONFIG else c.at
+        term, time = c.term, max(time, c.headers[0].time)
+    want(r.head == head, "a recovery after another entry than the certified one")
+    want(r.term == term and r.time >= time, "a recovery of another term, or before its head")
+    want(r.previous == sha256(b"juno1/config", members.bytes), "a recovery of other members")
+    approved = Thing(body=b"\2" + r.at[1], approvals=r.approvals)
+    check_approvals(r.predecessor, members, MEMBERSHIP, approved)
+    halt = b"\1\1" + uvarint(U64) + sized(f"superseded by ledger {r.at[1].hex()}".encode())
+    check_approvals(r.predecessor, members, MODE, Thing(body=halt, approvals=r.halts))
+
+    committed = head[0]  # so far the predecessor is known to have committed the same entries
+    if c and c.prepare:  # of any f+1 voters one is correct
+        known = sorted(v.committed[0] for v in c.votes)[-members.faulty - 1]
+        committed = min(committed, max(known, last.begin[0]))
+    names = [name for id, name in members.names.items() if id in dict(r.approvals)]
+    recovery = Thing(**vars(r), committed=committed, names=names)
+    return Thing(members=r.next, begin=r.at, time=r.time, recovery=recovery)
+
+
+def recoveries_of(epochs: Sequence[Thing]) -> list[Thing]:
+    return [epoch.recovery for epoch in epochs if hasattr(epoch, "recovery")]
+
+
+def recovery_sentences(epochs: Sequence[Thing]) -> list[str]:
+    said = [
+        f"proven: ledger {r.at[1].hex()} continues ledger {r.predecessor.hex()} after entry "
+        f"{r.head[0]}/{r.head[1].hex()}, by a recovery dated {time_text(r.time)} that these "
+        f"administrators of epoch {epoch_of(r.term)} approved: {ascii_names(r.names)}"
+        for r in recoveries_of(epochs)
+    ]
+    unknown = "that a recovery lost no entries, or that no other ledger continues the same one"
+    return said and [*said, "not proven: " + unknown]
+
+
+def ascii_names(names: Sequence[str]) -> str:
+    """Names may hold invisible characters."""
+    return ", ".join(name if name.isprintable() else ascii(name) for name in names)
+
+
+def read_successor(genesis: Thing, successor: bytes | None, pinned: bytes | None) -> Thing | None:
+    """Reads the genesis of a successor, and wants the pinned ledger to be that or the receipt's."""
+    other = None if successor is None else whole(successor, read_genesis)
+    meant = (None, genesis.ledger, other and other.ledger)
+    want(pinned in meant, f"it is of ledger {genesis.ledger.hex()}")
+    return other
+
+
+def lineage(place: Thing, successor: Thing | None, pinned: bytes | None) -> list[str]:
+    """Returns the sentences about recoveries, and wants a successor to have a receipt's entry.
+    place has the receipt's ledger and epochs, the entry's index and term, the chain hashes from it
+    on, and the term of the certificate."""
+    if successor is None:
+        return recovery_sentences(place.epochs)
+    epochs = prove_epochs(successor)
+    if successor.ledger != place.ledger:
+        ours = [r for r in recoveries_of(epochs) if r.predecessor == place.ledger]
+        want(ours, f"it is of ledger {place.ledger.hex()}, which the successor does not continue")
+        shared = zip(place.epochs, epochs[: epoch_of(ours[0].term) + 1])
+        want(all(a.begin == b.begin for a, b in shared), "two histories: an epoch with two ends")
+        check_inherited(place, ours[0])
+    said = [f"proven: entry {place.index} is in the history of ledger {successor.ledger.hex()}"]
+    if pinned != successor.ledger:
+        said.append("not proven: that this is the successor you mean; name it with --ledger")
+    return said + recovery_sentences(epochs)
+
+
+def check_inherited(p: Thing, r: Thing) -> None:
+    index, hash = r.head
+    reaches = 0 <= index - p.index < len(p.chain)
+    if reaches and p.chain[index - p.index] == hash:
+        return
+    want(
+        p.index < index and p.term <= r.term,
+        f"lost in the recovery: the receipt proves entry {p.index} of ledger {p.ledger.hex()}, and "
+        f"ledger {r.at[1].hex()} does not have it: that one continues after entry "
+        f"{index}/{hash.hex()}",
+    )
+    # A certificate extends all that was committed in its term or before.
+    want(
+        p.index <= r.committed or (not reaches and p.committed_in <= r.term),
+        "the genesis does not show whether the entry is inherited: the entries after "
+        f"{r.committed} were only prepared when ledger {p.ledger.hex()} was recovered; verify the "
+        f"successor's directory or export with --known {p.index}/{p.chain[0].hex()}",
+    )
+
+
 # --- query_receipts -------------------------------------------------------------------------------
 # What a query receipt proves: the rows of one SQL statement at one position of a ledger.
 
@@ -1144,28 +1324,30 @@ def verify_query(
     pinned: bytes | None = None,
     witnesses: Sequence[str] = (),
     least: int | None = None,
+    genesis: bytes | None = None,
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
     r = read_query_receipt(text)
     ledger, query = r.genesis.ledger, r.words["query"]
-    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
-    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
-    for end in r.epochs:
-        epochs.append(next_epoch(ledger, epochs[-1], *end))
+    successor = read_successor(r.genesis, genesis, pinned)
+    epochs = prove_epochs(r.genesis, r.epochs)
     want(r.index >= query["at"], "a position before the entry that was asked for")
-    want(r.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    want(r.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
     epoch = in_force(epochs, r.header.term, r.at)
     want(r.header.time >= epoch.time, "an entry older than its epoch")
     m, time = epochs[-1].members, time_text(r.header.time)
     signers = check_readings(r, m)
     seen = check_seen(r, r.at, [read_witness(key) for key in witnesses], least)
+    place = Thing(ledger=ledger, epochs=epochs, index=r.index, term=r.header.term, chain=[r.at[1]])
+    place.committed_in = U64
     said = [
         f"proven: that is the result at entry {r.index} of {time} in ledger {ledger.hex()}",
         f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
         f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
+        *lineage(place, successor, pinned),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
         QUERY_ASSUMPTION,
         "not proven: that later entries have not changed the result",
@@ -1201,32 +1383,34 @@ def verify(
     pinned: bytes | None = None,
     witnesses: Sequence[str] = (),
     least: int | None = None,
+    genesis: bytes | None = None,
 ) -> list[str]:
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult. Of a query receipt, the sentences include the statement and its rows."""
+    UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
+    With the genesis of a successor, the entry must be in that ledger too, which pinned may name."""
     if is_query_receipt(text):
-        return verify_query(text, pinned, witnesses, least).sentences()
+        return verify_query(text, pinned, witnesses, least, genesis).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
-    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
-    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
-    for end in r.epochs:
-        epochs.append(next_epoch(ledger, epochs[-1], *end))
-
-    epoch, voted = check_final(ledger, epochs, c)
+    successor = read_successor(r.genesis, genesis, pinned)
+    epochs = prove_epochs(r.genesis, r.epochs)
+    epoch, voted = check_final(id_of(r.genesis, c.term), epochs, c)
 
     # The chain: the receipt's entry is that of the certificate, or lies before it.
-    want(e.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    want(e.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
     here = at = (e.index, chain_hash(r.before, e.index, e))
     in_force(epochs, e.term, at)
+    chain = [here[1]]
     if at != c.at:
         for link in r.links:
             at = (at[0] + 1, chain_hash(at[1], at[0] + 1, link))
             in_force(epochs, link.term, at)
+            chain.append(at[1])
         want(at == (c.at[0] - 1, c.before), "a chain that does not lead to the certificate")
         check_order([e, *r.links, c.headers[0]])
+        chain.append(c.at[1])
     else:
         want(not r.links, "links that lead nowhere")
 
@@ -1236,12 +1420,18 @@ def verify(
         f"proven: {what} is in ledger {ledger.hex()}",
         f"proven: its chain hash is {here[1].hex()}, and with it everything before it",
         f"because {len(voted)} of the {len(m.voters)} voters of epoch {m.epoch} signed that entry "
-        f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}",
+        f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}"
+        if voted
+        else f"because the chain leads to the recovery at index {c.at[0]}, which the ledger's id "
+        "covers; no voter attests that entry",
     ]
     said += check_signer(r)
     result, problem = check_result(r, here, epochs[-1].members)
     said += result
     said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
+    place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
+    place.committed_in = c.term
+    said += lineage(place, successor, pinned)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
     if pinned is None:
@@ -1260,7 +1450,7 @@ def owner(r: Thing, key: bytes) -> str:
 
 def check_signer(r: Thing) -> list[str]:
     """Checks what clients signed: a command, its batch, or a change of a key."""
-    s, ledger = r.signed, r.genesis.ledger
+    s, ledger = r.signed, id_of(r.genesis, r.entry.term)
     if s is None:
         want(not (r.signer or r.cosigners or r.head), "a signer, of an entry that has none")
         return []
@@ -1334,9 +1524,12 @@ def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str
 # The command line: verify FILE.
 
 
-def verify_file(path: str, pinned: bytes | None, **witnesses: Any) -> list[str]:
+def verify_file(
+    path: str, pinned: bytes | None, genesis: str | None = None, **witnesses: Any
+) -> list[str]:
+    successor = None if genesis is None else pathlib.Path(genesis).read_bytes()
     with open(path, "rb") as file:
-        return verify(file.read(), pinned, **witnesses)
+        return verify(file.read(), pinned, genesis=successor, **witnesses)
 
 
 def main(check: Callable[..., list[str]] = verify_file) -> int:
@@ -1353,6 +1546,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
             help="key of a witness that must have seen it; may be repeated",
         )
         parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
+        parser.add_argument("--genesis", help="file of a recovered ledger that must have the entry")
     asked = vars(parser.parse_args())
     del asked["verb"]
     try:

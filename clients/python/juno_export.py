@@ -18,7 +18,7 @@ GENESIS, ENTRIES, RECORD, END, EPOCH = 1, 4, 5, 6, 7  # the types of frames
 FRAME_MAX = 8 << 20
 OPERATOR = 2
 WINDOW = 4096  # how far a client's requests may lie behind his highest one
-MODE = 11  # the kind of the statement that halts a ledger, or lets it go on
+MODE = juno.MODE
 
 
 def verify(path, pinned=None):
@@ -39,6 +39,7 @@ def verify(path, pinned=None):
         f"proven: the chain hash of the last one is {hash.hex()}",
         f"proven: clients signed {log.signed} commands and changes of keys, each there once",
         "not checked: what came of them; juno verify executes them again",
+        *juno.recovery_sentences(log.epochs),
         juno.ASSUMPTION,
     ]
     if pinned is None:
@@ -110,9 +111,11 @@ class Log:
 
     def __init__(self, genesis):
         self.ledger, self.members = genesis.ledger, genesis.membership
-        self.tip = self.proven = (0, self.ledger)
-        self.epochs = [Thing(members=self.members, begin=self.tip, time=0)]
-        self.hashes, self.headers = [self.ledger], [None]  # by index
+        self.genesis, self.signing = genesis, genesis.origin  # the identity at the next entry
+        self.recoveries = {r.at[0]: r for r in genesis.recoveries}
+        self.tip = self.proven = (0, genesis.origin)
+        self.epochs = juno.prove_epochs(genesis)
+        self.hashes, self.headers = [genesis.origin], [None]  # by index
         self.waiting, self.signed = [], 0
         self.halted, self.nonce, self.batch, self.leaves = 0, 0, None, []
         self.upgraded, self.protected, self.protect_nonce = genesis.upgraded, genesis.protected, 0
@@ -164,7 +167,7 @@ class Log:
             if not c.headers:
                 c.before = self.hashes[c.at[0] - 1]
                 c.headers = self.headers[c.at[0] : furthest + 1]
-            juno.check_final(self.ledger, self.epochs, c)
+            juno.check_final(juno.id_of(self.genesis, c.term), self.epochs, c)
             self.proven = max(self.proven, c.at)
         for epoch in self.epochs if all else ():
             index, hash = epoch.begin
@@ -178,18 +181,28 @@ class Log:
             juno.check_order([self.headers[-1], e])
         want(e.type == 2 or not self.batch, "a batch that is not complete")
         judge = {2: self.command, 3: self.start_batch, 4: self.config, 5: self.change_key}
-        judge.get(e.type, self.mode if e.type == 6 else self.other)(e)
+        if e.index in self.recoveries:
+            self.recover(e, self.recoveries[e.index])
+        else:
+            judge.get(e.type, self.mode if e.type == 6 else self.other)(e)
         header = Thing(term=e.term, time=e.time, type=e.type, payload_hash=e.payload_hash)
         self.headers.append(header)
         self.tip = (e.index, chain_hash(self.tip[1], e.index, e))
         self.hashes.append(self.tip[1])
+
+    def recover(self, e, r):
+        """Wants the entry that the genesis names. It ends the predecessor's permanent halt."""
+        want(chain_hash(self.tip[1], e.index, e) == r.at[1], "another entry than the recovery")
+        self.signing, self.members = r.at[1], r.next
+        if self.nonce == juno.U64:
+            self.halted, self.nonce = 0, 0
 
     def other(self, e):
         want(len(e.payload) == (32 if e.type == 1 else 0), "an entry with another payload")
 
     def config(self, e):
         change = whole(e.payload, juno.read_change)
-        juno.check_change(self.ledger, self.members, change)
+        juno.check_change(self.signing, self.members, change)
         self.members = change.next
 
     def mode(self, e):
@@ -197,7 +210,7 @@ class Log:
         if change.protect is not None:
             want(self.upgraded, "client protection before rules version 3")
             want(change.nonce > self.protect_nonce, "a change of protection that was there before")
-            juno.check_approvals(self.ledger, self.members, MODE, change)
+            juno.check_approvals(self.signing, self.members, MODE, change)
             self.protected, self.protect_nonce = change.protect, change.nonce
             return
         want(change.nonce > self.nonce, "a halt or resume that was there before")
@@ -205,7 +218,7 @@ class Log:
         if change.upgrade and not approvers.threshold:  # without administrators, all voters approve
             voters = {key_id(key): key for key in approvers.voters.values()}
             approvers = Thing(admins=voters, threshold=len(voters))
-        juno.check_approvals(self.ledger, approvers, MODE, change)
+        juno.check_approvals(self.signing, approvers, MODE, change)
         self.halted, self.nonce = change.halted, change.nonce
         self.upgraded = self.upgraded or change.upgrade
 
@@ -215,7 +228,7 @@ class Log:
         return self.keys[id]
 
     def check(self, by, of):
-        check_signature(by.key, of.kind, self.ledger, of.body, of.signature, by.client)
+        check_signature(by.key, of.kind, self.signing, of.body, of.signature, by.client)
 
     def use(self, client, request):
         """Wants a client to use each number once."""
@@ -266,7 +279,7 @@ class Log:
         if o.action != 3:
             check_key(o.new)
             want(key_id(o.new) not in self.keys, "a new key that is not new")
-            proof = (self.ledger, o.unsigned) if o.version == 1 else (bytes(32), o.requested)
+            proof = (self.signing, o.unsigned) if o.version == 1 else (bytes(32), o.requested)
             check_signature(o.new, juno.POSSESSION, *proof, o.possessed, "a new key")
             new = Thing(client=o.client, role=o.role, key=o.new, valid=True)
             self.keys[key_id(o.new)] = new
@@ -279,7 +292,7 @@ class Log:
         want(not (own and o.action == 4), "a key that its own client replaced")
         if o.approvals:
             approved = Thing(body=o.approved, approvals=o.approvals)
-            juno.check_approvals(self.ledger, self.members, o.kind, approved)
+            juno.check_approvals(self.signing, self.members, o.kind, approved)
         elif o.action == 2:
             want(own and by.role == o.role, "a key that somebody else rotated")
         elif not (own and o.action == 3):

@@ -60,6 +60,7 @@ declare function readMembership(r: Reader): {
 	epoch: number;
 	voters: Map<number, string>;
 	admins: Map<string, string>;
+	names: Map<string, string>;
 	keys: Map<string, string>;
 	threshold: number;
 	faulty: number;
@@ -74,6 +75,7 @@ declare function readGenesis(r: Reader): {
 		epoch: number;
 		voters: Map<number, string>;
 		admins: Map<string, string>;
+		names: Map<string, string>;
 		keys: Map<string, string>;
 		threshold: number;
 		faulty: number;
@@ -87,6 +89,240 @@ declare function readGenesis(r: Reader): {
 	}[];
 	upgraded: boolean;
 	protects: boolean;
+	origin: string;
+	recoveries: {
+		at: {
+			index: bigint;
+			hash: string;
+		};
+		end: string;
+		previous: string;
+		next: {
+			epoch: number;
+			voters: Map<number, string>;
+			admins: Map<string, string>;
+			names: Map<string, string>;
+			keys: Map<string, string>;
+			threshold: number;
+			faulty: number;
+			quorum: number;
+			hash: string;
+		};
+		predecessor: string;
+		head: Position;
+		ends: {
+			before: string;
+			entry: {
+				index: bigint;
+				term: bigint;
+				time: bigint;
+				type: number;
+				payload: Uint8Array;
+				payloadHash: string;
+			};
+			certificate: {
+				term: bigint;
+				at: Position;
+				votes: {
+					term: bigint;
+					node: number;
+					accepted: Position | undefined;
+					prepared: Position | undefined;
+					committed: Position;
+					body: Uint8Array;
+					key: string;
+					signature: Uint8Array;
+				}[];
+				headers: never[];
+				prepare: boolean;
+				bytes: Uint8Array;
+				before?: undefined;
+				first?: undefined;
+			} | {
+				term: bigint;
+				at: Position;
+				votes: {
+					term: bigint;
+					node: number;
+					accepted: Position | undefined;
+					prepared: Position | undefined;
+					committed: Position;
+					body: Uint8Array;
+					key: string;
+					signature: Uint8Array;
+				}[];
+				before: string;
+				first: Header;
+				headers: Header[];
+				prepare: boolean;
+				bytes: Uint8Array;
+			};
+		}[];
+		term: bigint;
+		time: bigint;
+		certificate: {
+			term: bigint;
+			at: Position;
+			votes: {
+				term: bigint;
+				node: number;
+				accepted: Position | undefined;
+				prepared: Position | undefined;
+				committed: Position;
+				body: Uint8Array;
+				key: string;
+				signature: Uint8Array;
+			}[];
+			headers: never[];
+			prepare: boolean;
+			bytes: Uint8Array;
+			before?: undefined;
+			first?: undefined;
+		} | {
+			term: bigint;
+			at: Position;
+			votes: {
+				term: bigint;
+				node: number;
+				accepted: Position | undefined;
+				prepared: Position | undefined;
+				committed: Position;
+				body: Uint8Array;
+				key: string;
+				signature: Uint8Array;
+			}[];
+			before: string;
+			first: Header;
+			headers: Header[];
+			prepare: boolean;
+			bytes: Uint8Array;
+		} | undefined;
+		approvals: {
+			id: string;
+			signature: Uint8Array;
+		}[];
+		halts: {
+			id: string;
+			signature: Uint8Array;
+		}[];
+	}[];
+};
+type Recovery = ReturnType<typeof readRecovery>;
+declare function readRecovery(r: Reader): {
+	at: {
+		index: bigint;
+		hash: string;
+	};
+	end: string;
+	previous: string;
+	next: {
+		epoch: number;
+		voters: Map<number, string>;
+		admins: Map<string, string>;
+		names: Map<string, string>;
+		keys: Map<string, string>;
+		threshold: number;
+		faulty: number;
+		quorum: number;
+		hash: string;
+	};
+	predecessor: string;
+	head: Position;
+	ends: {
+		before: string;
+		entry: {
+			index: bigint;
+			term: bigint;
+			time: bigint;
+			type: number;
+			payload: Uint8Array;
+			payloadHash: string;
+		};
+		certificate: {
+			term: bigint;
+			at: Position;
+			votes: {
+				term: bigint;
+				node: number;
+				accepted: Position | undefined;
+				prepared: Position | undefined;
+				committed: Position;
+				body: Uint8Array;
+				key: string;
+				signature: Uint8Array;
+			}[];
+			headers: never[];
+			prepare: boolean;
+			bytes: Uint8Array;
+			before?: undefined;
+			first?: undefined;
+		} | {
+			term: bigint;
+			at: Position;
+			votes: {
+				term: bigint;
+				node: number;
+				accepted: Position | undefined;
+				prepared: Position | undefined;
+				committed: Position;
+				body: Uint8Array;
+				key: string;
+				signature: Uint8Array;
+			}[];
+			before: string;
+			first: Header;
+			headers: Header[];
+			prepare: boolean;
+			bytes: Uint8Array;
+		};
+	}[];
+	term: bigint;
+	time: bigint;
+	certificate: {
+		term: bigint;
+		at: Position;
+		votes: {
+			term: bigint;
+			node: number;
+			accepted: Position | undefined;
+			prepared: Position | undefined;
+			committed: Position;
+			body: Uint8Array;
+			key: string;
+			signature: Uint8Array;
+		}[];
+		headers: never[];
+		prepare: boolean;
+		bytes: Uint8Array;
+		before?: undefined;
+		first?: undefined;
+	} | {
+		term: bigint;
+		at: Position;
+		votes: {
+			term: bigint;
+			node: number;
+			accepted: Position | undefined;
+			prepared: Position | undefined;
+			committed: Position;
+			body: Uint8Array;
+			key: string;
+			signature: Uint8Array;
+		}[];
+		before: string;
+		first: Header;
+		headers: Header[];
+		prepare: boolean;
+		bytes: Uint8Array;
+	} | undefined;
+	approvals: {
+		id: string;
+		signature: Uint8Array;
+	}[];
+	halts: {
+		id: string;
+		signature: Uint8Array;
+	}[];
 };
 type Certificate = ReturnType<typeof readCertificate>;
 declare function readCertificate(r: Reader): {
@@ -97,12 +333,16 @@ declare function readCertificate(r: Reader): {
 	votes: {
 		term: bigint;
 		node: number;
+		accepted: Position | undefined;
 		prepared: Position | undefined;
+		committed: Position;
 		body: Uint8Array;
 		key: string;
 		signature: Uint8Array;
 	}[];
 	headers: Header[];
+	prepare: boolean;
+	bytes: Uint8Array;
 };
 declare function readProof(r: Reader): {
 	term: bigint;
@@ -110,12 +350,16 @@ declare function readProof(r: Reader): {
 	votes: {
 		term: bigint;
 		node: number;
+		accepted: Position | undefined;
 		prepared: Position | undefined;
+		committed: Position;
 		body: Uint8Array;
 		key: string;
 		signature: Uint8Array;
 	}[];
 	headers: never[];
+	prepare: boolean;
+	bytes: Uint8Array;
 	before?: undefined;
 	first?: undefined;
 } | {
@@ -124,7 +368,9 @@ declare function readProof(r: Reader): {
 	votes: {
 		term: bigint;
 		node: number;
+		accepted: Position | undefined;
 		prepared: Position | undefined;
+		committed: Position;
 		body: Uint8Array;
 		key: string;
 		signature: Uint8Array;
@@ -132,6 +378,8 @@ declare function readProof(r: Reader): {
 	before: string;
 	first: Header;
 	headers: Header[];
+	prepare: boolean;
+	bytes: Uint8Array;
 };
 type Change = ReturnType<typeof readChange>;
 declare function readChange(r: Reader): {
@@ -140,6 +388,7 @@ declare function readChange(r: Reader): {
 		epoch: number;
 		voters: Map<number, string>;
 		admins: Map<string, string>;
+		names: Map<string, string>;
 		keys: Map<string, string>;
 		threshold: number;
 		faulty: number;
@@ -507,7 +756,7 @@ export interface ProvenQuery {
 export declare function isQueryReceipt(receipt: Uint8Array | string): boolean;
 /** Returns what a query receipt proves, or throws Refused. The parameters are those of verify.
  * Witnesses attest the position, and not the rows. */
-export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number): ProvenQuery;
+export declare function verifyQuery(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array): ProvenQuery;
 /** The receipt proves its entry, but too few voters signed its result. */
 export declare class UnprovenResult extends Refused {
 	/** The sentences about the entry. */
@@ -517,11 +766,12 @@ export declare class UnprovenResult extends Refused {
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. */
-export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number): string[];
+ * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
+ * genesis of a successor, the entry must be in that ledger too, which ledger may name. */
+export declare function verify(receipt: Uint8Array | string, ledger?: Hex, witnesses?: string[], least?: number, genesis?: Uint8Array): string[];
 
 declare namespace formats {
-	export { BatchHead, CONFIG, Certificate, Change, Command, Entry, Genesis, Header, KeyChange, Membership, Result, TYPES, chainHash, readAnswer, readBatchHead, readCertificate, readChange, readCommand, readEntry, readGenesis, readHeader, readKeyChange, readMembership, readModeChange, readProof, readResult };
+	export { BatchHead, CONFIG, Certificate, Change, Command, Entry, Genesis, Header, KeyChange, Membership, Recovery, Result, TYPES, chainHash, readAnswer, readBatchHead, readCertificate, readChange, readCommand, readEntry, readGenesis, readHeader, readKeyChange, readMembership, readModeChange, readProof, readResult };
 }
 
 export {

@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"maps"
@@ -184,6 +185,14 @@ func (v *visit) Read() string { return v.values.Get(paramRead) }
 
 // Ledger returns the id of the ledger.
 func (v *visit) Ledger() string { return v.site.id }
+
+// RecoveredGenesis returns the genesis in hexadecimal, if the ledger continues another one.
+func (v *visit) RecoveredGenesis() string {
+	if g := v.site.ledger.Genesis(); len(g.Recoveries) > 0 {
+		return hex.EncodeToString(juno.AppendGenesis(nil, g))
+	}
+	return ""
+}
 
 // Param is a parameter that a form carries on.
 type Param struct{ Name, Value string }

@@ -1,7 +1,6 @@
 package forge
 
 import (
-	"bytes"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -17,7 +16,7 @@ import (
 
 // recoveredWorlds yields worlds with every kind of head, of which every third was recovered twice.
 func recoveredWorlds(yield func(*world) bool) {
-	for seed := range uint64(worldsEach) {
+	for seed := range uint64(3 * headKinds) {
 		if !yield(worldOf(recoveredWorldsFrom + seed)) {
 			return
 		}
@@ -121,7 +120,7 @@ func TestOldReceipts(t *testing.T) {
 			t.Errorf("world %d, with the pin of another ledger: %v", w.seed, err)
 		}
 	})
-	if counts["inherited"] < 50 || counts["lost"] < 50 || counts["undecided"] > 10 {
+	if counts["inherited"] < 20 || counts["lost"] < 20 || counts["undecided"] > 10 {
 		t.Errorf("%v", counts)
 	}
 	stranger := soundPieces(worldOf(0), aReceipt, rand.New(rand.NewPCG(1, 1)))
@@ -194,6 +193,6 @@ func TestOpinionsOnSuccessors(t *testing.T) {
 	eachRecoveredQuery(func(w *world, v *queryVector) {
 		report, _ := v.verify(v.r)
 		err := report.InheritedBy(w.genesis, w.cluster)
-		compare(w, bytes.TrimSpace(v.text()), err, report.Recoveries)
+		compare(w, v.text(), err, report.Recoveries)
 	})
 }

@@ -3,12 +3,13 @@
 // computed.
 
 import { Decompress } from "fzstd";
-import { hash, join, Reader, Refused, same, want, whole } from "./bytes.ts";
+import { hash, join, Reader, Refused, same, U64, want, whole } from "./bytes.ts";
 import type { Hex, Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, CONFIG, type Entry, type Header } from "./formats.ts";
 import { ASSUMPTION, checkApprovals, checkChange, checkFinal, checkOrder } from "./proofs.ts";
-import { firstEpoch, nextEpoch, type End, type Epoch } from "./proofs.ts";
+import { nextEpoch, type End, type Epoch } from "./proofs.ts";
+import { idOf, proveEpochs, recoverySentences } from "./recovery.ts";
 import { checkKey, checkSignature, keyID, MODE, POSSESSION } from "./signatures.ts";
 
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
@@ -25,6 +26,7 @@ export function verifyExport(file: Uint8Array, ledger?: Hex): string[] {
     `proven: the chain hash of the last one is ${tip.hash}`,
     `proven: clients signed ${log.signed} commands and changes of keys, each there once`,
     "not checked: what came of them; juno verify executes them again",
+    ...recoverySentences(log.epochs),
     ASSUMPTION,
   ];
   if (!ledger) said.push("not proven: that this is the ledger you mean; compare its hash");
@@ -122,12 +124,14 @@ class Log {
   // By client: its keys since the last one that no rotation brought.
   private readonly lines = new Map<string, Hex[]>();
   private batch?: { head: formats.BatchHead; leaves: Hex[] };
+  private signing: Hex; // the identity at the next entry
 
-  constructor(genesis: formats.Genesis) {
+  constructor(private readonly genesis: formats.Genesis) {
     this.ledger = genesis.ledger;
-    this.epochs = [firstEpoch(genesis)];
-    this.tip = this.proven = { index: 0n, hash: genesis.ledger };
-    this.hashes = [genesis.ledger];
+    this.signing = genesis.origin;
+    this.epochs = proveEpochs(genesis);
+    this.tip = this.proven = { index: 0n, hash: genesis.origin };
+    this.hashes = [genesis.origin];
     this.members = genesis.membership;
     this.upgraded = genesis.upgraded;
     this.protection = { on: genesis.protects, nonce: 0n };
@@ -187,7 +191,7 @@ class Log {
       const first = c.first ?? this.headers[i]!;
       const rest = this.headers.slice(i, Number(furthest) + 1) as Header[];
       const headers = c.first ? c.headers : rest;
-      checkFinal(this.ledger, this.epochs, { ...c, before, first, headers });
+      checkFinal(idOf(this.genesis, c.term), this.epochs, { ...c, before, first, headers });
       if (c.at.index > this.proven.index) this.proven = c.at;
     }
     if (!all) return;
@@ -202,11 +206,21 @@ class Log {
     want(e.index === this.tip.index + 1n, `entry ${e.index} behind entry ${this.tip.index}`);
     const before = this.headers.at(-1);
     if (before) checkOrder([before, e]);
-    this.judge(e);
+    const recovery = this.genesis.recoveries.find((r) => r.at.index === e.index);
+    if (recovery) this.recover(e, recovery);
+    else this.judge(e);
     const { payload, ...header } = e;
     this.headers.push(header);
     this.tip = { index: e.index, hash: chainHash(this.tip.hash, e.index, e) };
     this.hashes.push(this.tip.hash);
+  }
+
+  /** Wants the entry that the genesis names. It ends the predecessor's permanent halt. */
+  private recover(e: Entry, r: formats.Recovery): void {
+    want(!this.batch, "a batch that is not complete");
+    want(chainHash(this.tip.hash, e.index, e) === r.at.hash, "another entry than the recovery");
+    [this.signing, this.members] = [r.at.hash, r.next];
+    if (this.mode.nonce === U64) this.mode = { halted: false, nonce: 0n };
   }
 
   private judge(e: Entry): void {
@@ -222,14 +236,14 @@ class Log {
       this.changeKey(e);
     } else if (type === "config") {
       const change = whole(e.payload, formats.readChange);
-      checkChange(this.ledger, this.members, change);
+      checkChange(this.signing, this.members, change);
       this.members = change.next;
     } else if (type === "mode") {
       const change = whole(e.payload, formats.readModeChange);
       if (change.protects !== undefined) {
         want(this.upgraded, "client protection before rules version 3");
         want(change.nonce > this.protection.nonce, "a change of protection that was there before");
-        checkApprovals(this.ledger, this.members, MODE, change.body, change.approvals);
+        checkApprovals(this.signing, this.members, MODE, change.body, change.approvals);
         this.protection = { on: change.protects, nonce: change.nonce };
         return;
       }
@@ -240,7 +254,7 @@ class Log {
         const admins = new Map([...approvers.voters.values()].map((key) => [keyID(key), key]));
         approvers = { ...approvers, admins, threshold: admins.size };
       }
-      checkApprovals(this.ledger, approvers, MODE, change.body, change.approvals);
+      checkApprovals(this.signing, approvers, MODE, change.body, change.approvals);
       this.mode = change;
       this.upgraded ||= change.upgrade;
     } else {
@@ -273,7 +287,7 @@ class Log {
   }
 
   private check(by: ClientKey, of: formats.Command | formats.BatchHead | formats.KeyChange): void {
-    checkSignature(by.key, of.kind, this.ledger, of.body, of.signature, by.client);
+    checkSignature(by.key, of.kind, this.signing, of.body, of.signature, by.client);
   }
 
   /** Wants a client to use each number once. */
@@ -309,7 +323,7 @@ class Log {
     const id = keyID(o.fresh);
     checkKey(o.fresh);
     want(!this.keys.has(id), "a new key that is not new");
-    const [of, body] = o.version === 1 ? [this.ledger, o.unsigned] : ["00".repeat(32), o.requested];
+    const [of, body] = o.version === 1 ? [this.signing, o.unsigned] : ["00".repeat(32), o.requested];
     checkSignature(o.fresh, POSSESSION, of, body, o.possessed, "a new key");
     this.keys.set(id, { client: o.client, role: o.role, key: o.fresh });
     if (o.action === 2) line.push(id);
@@ -321,7 +335,7 @@ class Log {
     const own = by.client === o.client;
     want(!(own && o.action === 4), "a key that its own client replaced");
     if (o.approvals.length) {
-      checkApprovals(this.ledger, this.members, o.kind, o.approved, o.approvals);
+      checkApprovals(this.signing, this.members, o.kind, o.approved, o.approvals);
     } else if (o.action === 2) {
       want(own && by.role === o.role, "a key that somebody else rotated");
     } else if (!(own && o.action === 3)) {

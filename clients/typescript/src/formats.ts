@@ -2,7 +2,8 @@
 // What is signed or hashed is kept as the bytes that were read: there is only one way to write a
 // thing, so nothing is written again.
 
-import { ascend, fixed, hash, join, Reader, TIME_MAX, U64, unhex, utf8, want } from "./bytes.ts";
+import { ascend, fixed, hash, hex, join, Reader, TIME_MAX, U64, unhex, utf8 } from "./bytes.ts";
+import { want, whole } from "./bytes.ts";
 import type { Hex } from "./bytes.ts";
 import { BATCH, checkKey, COMMAND, KEY_CHANGE, keyID, NO_KEY } from "./signatures.ts";
 
@@ -65,17 +66,20 @@ export function readMembership(r: Reader) {
   want(voters.has(firstLeader), "a first leader who does not vote");
 
   const admins = new Map(approve.map((one) => [keyID(one.key), one.key]));
+  const names = new Map(approve.map((one) => [keyID(one.key), one.name]));
   const faulty = Math.floor((votes.length - 1) / 3); // so many voters may lie,
   const quorum = Math.ceil((votes.length + faulty + 1) / 2); // so many decide
   const itsHash = hash("juno1/config", r.since(start));
-  return { epoch, voters, admins, keys, threshold, faulty, quorum, hash: itsHash };
+  return { epoch, voters, admins, names, keys, threshold, faulty, quorum, hash: itsHash };
 }
 
-/** What a ledger begins with. Its hash is the name of the ledger. */
+/** What a ledger begins with. Its hash is the name of the ledger, unless that was recovered. */
 export type Genesis = ReturnType<typeof readGenesis>;
 
 export function readGenesis(r: Reader) {
-  const version = r.byte(1, 2);
+  const outer = r.byte(1, 2, 3);
+  const start = outer === 3 ? r.at : r.at - 1;
+  const version = outer === 3 ? r.byte(1, 2) : outer;
   r.u64(TIME_MAX); // created
   const nonce = r.bytes(32);
   const open = r.byte(0, 1) === 1;
@@ -92,20 +96,56 @@ export function readGenesis(r: Reader) {
   const ids = new Set(clients.map((c) => keyID(c.key)));
   want(ids.size === clients.length && !ids.has(NO_KEY), "a client's key that is there twice");
   for (const key of [...membership.keys.values(), ...clients.map((c) => c.key)]) checkKey(key);
-  return { ledger: hash("juno1/genesis", r.data), open, membership, clients, upgraded, protects };
+  const origin = hash("juno1/genesis", r.since(start));
+  const recoveries = outer === 3 ? r.list(64, readRecovery) : [];
+  want(outer !== 3 || recoveries.length, "a recovered ledger without a recovery");
+  let [ledger, epoch] = [origin, 0];
+  for (const { ends, predecessor, term, next, at } of recoveries) {
+    epoch += ends.length + 1;
+    want(predecessor === ledger, "a recovery of another ledger");
+    want(Number(term >> 32n) + 1 === epoch && next.epoch === epoch, "a recovery of another epoch");
+    ledger = at.hash;
+  }
+  return { ledger, open, membership, clients, upgraded, protects, origin, recoveries };
 }
 
-/** What a node says of its log, signed. Only what it has prepared matters here. */
+/** One entry after a certified head. Its chain hash is the name of the recovered ledger. */
+export type Recovery = ReturnType<typeof readRecovery>;
+
+function readRecovery(r: Reader) {
+  const end = (r: Reader) => ({ before: r.hex(32), entry: readEntry(r), certificate: readAny(r) });
+  const ends = r.list(65536, end);
+  const [term, time, payload] = [r.u64(), r.u64(TIME_MAX), r.sized(512 << 10)];
+  const certificate = r.byte(0, 1) ? readAny(r) : undefined;
+  const [approvals, halts] = [readApprovals(r, 100), readApprovals(r, 100)];
+  const change = whole(payload, (r) => {
+    r.byte(2);
+    const [previous, next] = [r.hex(32), readMembership(r)];
+    return { previous, next, predecessor: r.hex(32), head: r.position() };
+  });
+  const { head, next } = change;
+  want(head.index < 2n ** 63n - 1n, "a recovery after too many entries");
+  for (const key of next.keys.values()) checkKey(key);
+  const [index, payloadHash] = [head.index + 1n, hash("", payload)];
+  const at = { index, hash: chainHash(head.hash, index, { term, time, type: CONFIG, payloadHash }) };
+  // The entry's certificate has no votes, and exactly these bytes.
+  const u64 = (n: bigint) => hex(fixed(n, 8));
+  const header = `${u64(term)}${u64(time)}04${payloadHash}`;
+  const its = `010201${u64(term)}${u64(index)}${at.hash}00${head.hash}${header}00`;
+  return { ends, term, time, certificate, approvals, halts, ...change, at, end: its };
+}
+
+/** What a node says of its log, signed. */
 function readVote(r: Reader) {
   const start = r.at;
   r.byte(1);
   const [term, node, flags] = [r.u64(), r.u32(), r.byte(0, 1, 2, 3)];
-  if (flags & 1) r.position(); // accepted
+  const accepted = flags & 1 ? r.position() : undefined;
   const prepared = flags & 2 ? r.position() : undefined;
-  r.position(); // committed
+  const committed = r.position();
   want(node, "a vote of node 0");
   const body = r.since(start);
-  return { term, node, prepared, body, key: r.hex(8), signature: r.bytes(64) };
+  return { term, node, accepted, prepared, committed, body, key: r.hex(8), signature: r.bytes(64) };
 }
 
 /** Votes that make an entry final, and the headers of the entries that they speak of. */
@@ -119,13 +159,21 @@ export function readCertificate(r: Reader) {
 
 /** Reads a certificate as a log has them, which may leave the headers to the log. */
 export function readProof(r: Reader) {
+  const c = readAny(r);
+  want(!c.prepare, "no commit certificate");
+  return c;
+}
+
+/** Reads a commit certificate, or a prepare certificate, which only a recovery has. */
+function readAny(r: Reader) {
+  const start = r.at;
   r.byte(1);
-  r.byte(2); // commit
-  const detached = r.byte(0, 1);
+  const [prepare, detached] = [r.byte(1, 2) === 1, r.byte(0, 1)];
   const [term, at, votes] = [r.u64(), r.position(), r.list(100, readVote)];
-  if (!detached) return { term, at, votes, headers: [] };
+  if (!detached) return { term, at, votes, headers: [], prepare, bytes: r.since(start) };
   const [before, first] = [r.hex(32), readHeader(r)];
-  return { term, at, votes, before, first, headers: [first, ...r.list(65536, readHeader)] };
+  const headers = [first, ...r.list(65536, readHeader)];
+  return { term, at, votes, before, first, headers, prepare, bytes: r.since(start) };
 }
 
 function readApprovals(r: Reader, most = 1200) {

@@ -1,8 +1,9 @@
 // Who may vote, and what their votes prove (docs/RECEIPTS.md, "What is checked", 2 and 3).
 
-import { hash, same, want, whole, type Hex, type Position } from "./bytes.ts";
+import { hash, hex, same, want, whole, type Hex, type Position } from "./bytes.ts";
 import { chainHash, CONFIG, readChange } from "./formats.ts";
 import type { Certificate, Change, Entry, Genesis, Header, Membership } from "./formats.ts";
+import type { Recovery } from "./formats.ts";
 import { checkKey, checkSignature, keyID, MEMBERSHIP, POSSESSION, VOTE } from "./signatures.ts";
 
 /** What every proof rests upon, in the words of juno verify. */
@@ -23,7 +24,7 @@ export function checkOrder(headers: Header[]): void {
 }
 
 /** Wants a quorum of the members to have prepared the certificate's entry: then it is final.
- * Returns who voted. */
+ * For a prepare certificate it is enough that they have accepted it. Returns who voted. */
 export function checkCertificate(ledger: Hex, members: Membership, c: Certificate): number[] {
   const hashes: Hex[] = []; // of the certificate's entry and those behind it
   for (const header of c.headers) {
@@ -43,8 +44,8 @@ export function checkCertificate(ledger: Hex, members: Membership, c: Certificat
     const counts = key && !voted.includes(v.node) && v.term === c.term;
     want(counts, `a vote of ${whose} that does not count`);
     voted.push(v.node);
-    const on = v.prepared && hashes[Number(v.prepared.index - c.at.index)] === v.prepared.hash;
-    want(on, `a vote of ${whose} for something else`);
+    const on = (at?: Position) => at && hashes[Number(at.index - c.at.index)] === at.hash;
+    want(on(v.prepared) || (c.prepare && on(v.accepted)), `a vote of ${whose} for something else`);
     want(v.key === keyID(key), `a vote under a key that is not that of ${whose}`);
     checkSignature(key, VOTE, ledger, v.body, v.signature, whose);
   }
@@ -57,10 +58,19 @@ export interface Epoch {
   members: Membership;
   begin: Position;
   time: bigint;
+  /** That entry, if it is a recovery. */
+  recovery?: ProvenRecovery;
+}
+
+export interface ProvenRecovery extends Recovery {
+  /** So far the predecessor is known to have committed the entries that are inherited. */
+  committed: bigint;
+  /** The administrators who approved it. */
+  names: string[];
 }
 
 export function firstEpoch(genesis: Genesis): Epoch {
-  return { members: genesis.membership, begin: { index: 0n, hash: genesis.ledger }, time: 0n };
+  return { members: genesis.membership, begin: { index: 0n, hash: genesis.origin }, time: 0n };
 }
 
 /** What ends an epoch: its last entry, the hash before that, and the proof that it is final. */
@@ -79,7 +89,8 @@ export function nextEpoch(ledger: Hex, epoch: Epoch, end: End): Epoch {
   want(entry.type === CONFIG && same(at, certificate.at), "an epoch that ends with another entry");
   const later = entry.index > epoch.begin.index && entry.time >= epoch.time;
   want(later, "an epoch that ends too early");
-  want(entry.index > 1n || before === ledger, "a first entry that does not follow the genesis");
+  want(entry.index > 1n || before === epoch.begin.hash, "a first entry that follows no genesis");
+  want(!certificate.prepare, "an epoch whose end is not committed");
   checkCertificate(ledger, members, certificate);
 
   const change = whole(entry.payload, readChange);
@@ -116,11 +127,17 @@ export function checkApprovals(
   }
 }
 
-/** Wants a certificate to be one of the epochs that are proven. Returns that, and who voted. */
+/** Wants a certificate to be one of the epochs that are proven. Returns that, and who voted:
+ * nobody for the entry of a recovery. ledger is the identity under which the epoch signs. */
 export function checkFinal(ledger: Hex, epochs: Epoch[], c: Certificate) {
   const epoch = inForce(epochs, c.term, c.at);
-  const voted = checkCertificate(ledger, epoch.members, c);
   const next = epochs[epoch.members.epoch + 1];
+  if (next?.recovery) {
+    if (hex(c.bytes) === next.recovery.end) return { members: epoch.members, voted: [] };
+    const later = "a certificate of a later term than the ledger was recovered from";
+    want(c.term <= next.recovery.term, later);
+  }
+  const voted = checkCertificate(ledger, epoch.members, c);
   const oneEnd = !next || c.first.type !== CONFIG || same(c.at, next.begin);
   want(oneEnd, "an epoch with two ends");
   want(c.first.time >= epoch.time, "an entry older than its epoch");

@@ -3,11 +3,12 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { fixed, hex, Refused, same, unhex, utf8, uvarint, visible, want, whole } from "./bytes.ts";
-import type { Hex, Position, Reader } from "./bytes.ts";
+import { U64, type Hex, type Position, type Reader } from "./bytes.ts";
 import { chainHash, readCertificate, readEntry, readGenesis, readHeader } from "./formats.ts";
 import type { Genesis, Header, Membership } from "./formats.ts";
 import { canonical, parseJSON, type Value } from "./json.ts";
-import { epochOf, firstEpoch, inForce, nextEpoch, type End } from "./proofs.ts";
+import { epochOf, inForce, type End } from "./proofs.ts";
+import { lineage, proveEpochs, readSuccessor } from "./recovery.ts";
 import { argumentBytes, cellBytes, textBytes, typeByte } from "./query_values.ts";
 import type { Cell, TypedValue } from "./query_values.ts";
 import { checkSignature, keyID } from "./signatures.ts";
@@ -212,25 +213,28 @@ export function verifyQuery(
   ledger?: Hex,
   witnesses: string[] = [],
   least: number = witnesses.length,
+  genesis?: Uint8Array,
 ): ProvenQuery {
   const r = readQueryReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { query, columns, rows, position } = r.words;
   const [its, { index, hash }] = [r.genesis.ledger, r.at];
-  want(ledger === undefined || ledger === its, `it is of ledger ${its}`);
-  const epochs = [firstEpoch(r.genesis)];
-  for (const end of r.ends) epochs.push(nextEpoch(its, epochs.at(-1)!, end));
+  const successor = readSuccessor(r.genesis, genesis, ledger);
+  const epochs = proveEpochs(r.genesis, r.ends);
   want(index >= query.at, "a position before the entry that was asked for");
-  want(index > 1n || position.previous_hash === its, "a first entry that does not follow the genesis");
+  const follows = index > 1n || position.previous_hash === r.genesis.origin;
+  want(follows, "a first entry that follows no genesis");
   want(r.header.time >= inForce(epochs, r.header.term, r.at).time, "an entry older than its epoch");
   const [m, time] = [epochs.at(-1)!.members, timeText(r.header.time)];
   const signers = checkReadings(r, m);
   const seen = checkSeen(r.seen, its, r.at, witnesses.map(readWitness), least);
+  const place = { ledger: its, epochs, index, term: r.header.term, chain: [hash], committedIn: U64 };
   const proven = [
     `proven: that is the result at entry ${index} of ${time} in ledger ${its}`,
     `because ${signers.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that, ` +
       `and it takes ${m.faulty + 1}: ${signers.join(", ")}`,
     `proven: the chain hash of entry ${index} is ${hash}`,
     ...seen.map((line) => `${line}; witnesses check the entry, and not the rows`),
+    ...lineage(place, successor, ledger),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     ASSUMPTION,
     "not proven: that later entries have not changed the result",

@@ -6,8 +6,8 @@ import { hash, join, want, whole, type Hex, type Position } from "./bytes.ts";
 import * as formats from "./formats.ts";
 import { chainHash, TYPES, type Membership } from "./formats.ts";
 import { canonical, parseJSON, type Fields } from "./json.ts";
-import { ASSUMPTION, checkFinal, checkOrder, firstEpoch, inForce } from "./proofs.ts";
-import { merkleRoot, nextEpoch, type End } from "./proofs.ts";
+import { ASSUMPTION, checkFinal, checkOrder, inForce, merkleRoot, type End } from "./proofs.ts";
+import { idOf, lineage, proveEpochs, readSuccessor } from "./recovery.ts";
 import { checkSeen, readSeen, readWitness, WITNESS_ASSUMPTION } from "./witnesses.ts";
 import { BATCH, checkKey, checkSignature, COMMAND, keyID } from "./signatures.ts";
 import { RESULT } from "./signatures.ts";
@@ -155,27 +155,30 @@ export function readReceipt(data: Uint8Array): Receipt {
 /** Returns the sentences that a receipt proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. All of it rests on ASSUMPTION, unless keys of witnesses are named: then so many
  * of them, or all, must have seen the entry. A result that too few voters signed throws
- * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. */
+ * UnprovenResult. Of a query receipt, the sentences include the statement and its rows. With the
+ * genesis of a successor, the entry must be in that ledger too, which ledger may name. */
 export function verify(
   receipt: Uint8Array | string,
   ledger?: Hex,
   witnesses: string[] = [],
   least = witnesses.length,
+  genesis?: Uint8Array,
 ): string[] {
-  if (isQueryReceipt(receipt)) return querySentences(verifyQuery(receipt, ledger, witnesses, least));
+  if (isQueryReceipt(receipt)) {
+    return querySentences(verifyQuery(receipt, ledger, witnesses, least, genesis));
+  }
   const r = readReceipt(typeof receipt === "string" ? utf8(receipt) : receipt);
   const { entry: e, certificate: c, links } = r;
   const its = r.genesis.ledger;
-  want(ledger === undefined || ledger === its, `it is of ledger ${its}`);
-  const epochs = [firstEpoch(r.genesis)];
-  for (const end of r.ends) epochs.push(nextEpoch(its, epochs.at(-1)!, end));
-
-  const { members: m, voted } = checkFinal(its, epochs, c);
+  const successor = readSuccessor(r.genesis, genesis, ledger);
+  const epochs = proveEpochs(r.genesis, r.ends);
+  const { members: m, voted } = checkFinal(idOf(r.genesis, c.term), epochs, c);
 
   // The chain: the receipt's entry is that of the certificate, or lies before it.
-  want(e.index > 1n || r.before === its, "a first entry that does not follow the genesis");
+  want(e.index > 1n || r.before === r.genesis.origin, "a first entry that follows no genesis");
   const here = { index: e.index, hash: chainHash(r.before, e.index, e) };
   inForce(epochs, e.term, here);
+  const chain = [here.hash];
   if (same(here, c.at)) {
     want(!links.length, "links that lead nowhere");
   } else {
@@ -184,23 +187,30 @@ export function verify(
       const index = at.index + 1n;
       at = { index, hash: chainHash(at.hash, index, link) };
       inForce(epochs, link.term, at);
+      chain.push(at.hash);
     }
     const meets = at.index + 1n === c.at.index && at.hash === c.before;
     want(meets, "a chain that does not lead to the certificate");
     checkOrder([e, ...links, c.first]);
+    chain.push(c.at.hash);
   }
 
   const what = `entry ${e.index} (${TYPES[e.type]}) of ${timeText(e.time)}`;
   const signer = checkSigner(r);
   const { result, problem } = checkResult(r, here, epochs.at(-1)!.members);
+  const place = { ledger: its, epochs, index: e.index, term: e.term, chain, committedIn: c.term };
   const said = [
     `proven: ${what} is in ledger ${its}`,
     `proven: its chain hash is ${here.hash}, and with it everything before it`,
-    `because ${voted.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that ` +
-      `entry ${c.at.index} is final: ${voted.map((node) => `node${node}`).join(", ")}`,
+    voted.length
+      ? `because ${voted.length} of the ${m.voters.size} voters of epoch ${m.epoch} signed that ` +
+        `entry ${c.at.index} is final: ${voted.map((node) => `node${node}`).join(", ")}`
+      : `because the chain leads to the recovery at index ${c.at.index}, which the ledger's id ` +
+        "covers; no voter attests that entry",
     ...signer,
     ...result,
     ...checkSeen(r.seen, its, here, witnesses.map(readWitness), least),
+    ...lineage(place, successor, ledger),
     `assumed: at most ${m.faulty} of those ${m.voters.size} voters lie`,
     witnesses.length ? WITNESS_ASSUMPTION : ASSUMPTION,
   ];
@@ -218,7 +228,7 @@ function owner(r: Receipt, key: Hex): string {
 /** Checks what clients signed: a command, its batch, or a change of a key. */
 function checkSigner(r: Receipt): string[] {
   const { signed: s, signer, head } = r;
-  const ledger = r.genesis.ledger;
+  const ledger = idOf(r.genesis, r.entry.term);
   if (!s) {
     want(!signer && !r.cosigners.length && !head, "a signer, of an entry that has none");
     return [];

@@ -3,15 +3,17 @@
 import {isQueryReceipt, Refused, verify, verifyExport, verifyQuery, visible} from "./juno.js";
 
 // check returns what a file proves, and why it is refused if it is.
-async function check({file, ledger}) {
+async function check({file, ledger, genesis}) {
 	try {
+		// A recovered ledger says whether it has the entry of a predecessor's receipt.
+		const own = genesis && Uint8Array.from(genesis.match(/../g), byte => parseInt(byte, 16));
 		const bytes = new Uint8Array(await file.arrayBuffer());
 		if (isQueryReceipt(bytes)) {
-			const {proven, ...query} = verifyQuery(bytes, ledger);
+			const {proven, ...query} = verifyQuery(bytes, ledger, [], 0, own);
 			return {proven, query};
 		}
 		const whole = new TextDecoder().decode(bytes.subarray(0, 5)) === "juno ";
-		return {proven: (whole ? verifyExport : verify)(bytes, ledger)};
+		return {proven: whole ? verifyExport(bytes, ledger) : verify(bytes, ledger, [], 0, own)};
 	} catch (err) {
 		if (err instanceof Refused) return {refused: err.message, proven: err.proven};
 		return {refused: `The check failed: ${err}`};
@@ -21,6 +23,7 @@ async function check({file, ledger}) {
 // headline returns the class and the text of the badge. A command without its result is not green:
 // it may be a payment that was refused.
 function headline(proven, refused) {
+	if (refused?.startsWith("lost in the recovery")) return ["bad", "Not in this ledger"];
 	if (refused !== undefined) return ["bad", "Not proven"];
 	const open = line => line.startsWith("not claimed: what came of it; ");
 	return proven.some(open) ? ["plain", "Entry proven, result unknown"] : ["good", "Proven"];
@@ -98,7 +101,7 @@ if (globalThis.document) {
 		worker = new Worker(import.meta.url, {type: "module"});
 		worker.onmessage = ({data}) => show(place, data);
 		worker.onerror = ({message}) => show(place, {refused: `The check failed: ${message}`});
-		worker.postMessage({file, ledger: target.dataset.ledger});
+		worker.postMessage({file, ledger: target.dataset.ledger, genesis: target.dataset.genesis});
 	});
 } else {
 	onmessage = async ({data}) => postMessage(await check(data));

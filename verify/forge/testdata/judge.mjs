@@ -17,6 +17,9 @@ function judge(what, data, least, witnesses) {
   const verify = { receipt: juno.verify, export: juno.verifyExport }[kind];
   const read = what.replace(/(^|_)(.)/g, (_, __, letter) => letter.toUpperCase());
   try {
+    if (kind === "inherited") {
+      return { proven: juno.verify(data, ledger, [], 0, Buffer.from(least, "base64")) };
+    }
     if (verify && !least) return { proven: verify(data, ledger || undefined) };
     if (verify) return { proven: verify(data, ledger || undefined, witnesses, Number(least)) };
     juno.whole(data, juno.formats["read" + read]);

@@ -1,6 +1,7 @@
 """Answers each line with what clients/python says, as JSON. A line has receipt/ or export/ with a
 ledger, if one is meant, or the name of a thing; and bytes in base64 that may be that. Of a receipt
-there may follow how many witnesses are wanted, and their keys."""
+there may follow how many witnesses are wanted, and their keys. With inherited/ a receipt is
+followed by the genesis of a successor."""
 
 import base64
 import json
@@ -27,6 +28,9 @@ for line in sys.stdin:
         if hasattr(juno, "read_" + what):
             juno.whole(data, getattr(juno, "read_" + what))
             said = {"proven": []}
+        elif what.startswith("inherited/"):
+            ledger, genesis = bytes.fromhex(what.split("/")[1]), base64.b64decode(witnesses[0])
+            said = {"proven": juno.verify(data, ledger, genesis=genesis)}
         else:
             kind, ledger = what.split("/")
             wanted = (witnesses[1:], int(witnesses[0])) if witnesses else ()

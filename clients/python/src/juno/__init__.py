@@ -64,6 +64,7 @@ from .proofs import (
 from .query_receipts import ProvenQuery, verify_query
 from .receipt_json import in_words, present, read_claimed, read_receipt
 from .receipts import ASSUMPTION, WITNESS_ASSUMPTION, check_result, check_signer, owner, verify
+from .recovery import MODE, id_of, prove_epochs, recovery_sentences
 from .signatures import (
     BASE,
     BATCH,
@@ -110,6 +111,6 @@ __all__ = [
     "read_key_change", "read_membership", "read_proof", "read_receipt", "read_result", "read_vote",
     "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
     "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
-    "whole", "ProvenQuery", "verify_query",
+    "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
 ]
 # fmt: on

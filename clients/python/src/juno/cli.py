@@ -2,6 +2,7 @@
 
 import argparse
 import os
+import pathlib
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -10,9 +11,12 @@ from .errors import Refused, UnprovenResult
 from .receipts import verify
 
 
-def verify_file(path: str, pinned: bytes | None, **witnesses: Any) -> list[str]:
+def verify_file(
+    path: str, pinned: bytes | None, genesis: str | None = None, **witnesses: Any
+) -> list[str]:
+    successor = None if genesis is None else pathlib.Path(genesis).read_bytes()
     with open(path, "rb") as file:
-        return verify(file.read(), pinned, **witnesses)
+        return verify(file.read(), pinned, genesis=successor, **witnesses)
 
 
 def main(check: Callable[..., list[str]] = verify_file) -> int:
@@ -29,6 +33,7 @@ def main(check: Callable[..., list[str]] = verify_file) -> int:
             help="key of a witness that must have seen it; may be repeated",
         )
         parser.add_argument("--least", type=int, help="so many of the witnesses are enough")
+        parser.add_argument("--genesis", help="file of a recovered ledger that must have the entry")
     asked = vars(parser.parse_args())
     del asked["verb"]
     try:

@@ -53,6 +53,7 @@ def read_membership(r: Reader) -> Thing:
 
     m.voters = {node: key for node, _, key in voters}
     m.admins = {key_id(key): key for _, key in admins}
+    m.names = {key_id(key): name for name, key in admins}
     everybody = [each[-1] for each in voters + observers + admins]
     m.keys = {key_id(key): key for key in everybody}
     groups: list[list[Any]] = [voters, observers, admins]
@@ -69,17 +70,27 @@ def read_membership(r: Reader) -> Thing:
 
 
 def read_genesis(r: Reader) -> Thing:
-    """What a ledger begins with. Its hash is the name of the ledger."""
-    g = Thing(version=r.version(1, 2))
+    """What a ledger begins with. Its hash is the name of the ledger, unless that was recovered."""
+    g = Thing(version=r.version(1, 2, 3), recoveries=[])
+    start = r.at - (g.version < 3)
+    founding = r.version(1, 2) if g.version == 3 else g.version
     _, nonce, _ = r.number(8, TIME_MAX), r.fixed(32), r.number(1, 1)  # created, nonce, open
     g.membership = read_membership(r)
     g.clients = r.list(10000, lambda r: (r.name(), r.number(1), r.fixed(32)))
-    contracts = r.number(1) if g.version == 2 else None
+    contracts = r.number(1) if founding == 2 else None
     want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
     g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
     g.protected = g.upgraded and nonce[12:20] == b"/protect"
     want(not g.protected or g.membership.threshold, "client protection without administrators")
-    g.ledger = sha256(b"juno1/genesis", r.data)
+    g.ledger = g.origin = sha256(b"juno1/genesis", r.since(start))
+    if g.version == 3:
+        g.recoveries, epoch = r.list(64, read_recovery), 0
+        want(g.recoveries, "a recovered ledger without a recovery")
+        for each in g.recoveries:
+            epoch += len(each.ends) + 1
+            want(each.predecessor == g.ledger, "a recovery of another ledger")
+            want(epoch_of(each.term) + 1 == each.next.epoch == epoch, "a recovery of another epoch")
+            g.ledger = each.at[1]
     want(g.membership.epoch == 0, "a genesis of a later epoch")
     want(all(role in (1, 2) for _, role, _ in g.clients), "a client that is no client")
     want(len({name for name, _, _ in g.clients}) == len(g.clients), "a client that is there twice")
@@ -90,16 +101,38 @@ def read_genesis(r: Reader) -> Thing:
     return g
 
 
+def read_recovery(r: Reader) -> Thing:
+    """One entry after a certified head. Its chain hash is the name of the recovered ledger."""
+    x = Thing(ends=r.list(65536, lambda r: (r.fixed(32), read_entry(r), read_any_proof(r))))
+    x.term, x.time, payload = r.number(8), r.number(8, TIME_MAX), r.sized(512 << 10)
+    x.certificate = read_any_proof(r) if r.number(1, 1) else None
+    x.approvals, x.halts = read_approvals(r, 100), read_approvals(r, 100)
+    p = Reader(payload)
+    p.version(2)
+    x.previous, x.next = p.fixed(32), read_membership(p)
+    x.predecessor, x.head = p.fixed(32), p.position()
+    want(p.at == len(payload), "bytes left over in a recovery")
+    want(x.head[0] < 2**63 - 1, "a recovery after too many entries")
+    for key in x.next.keys.values():
+        check_key(key)
+    header = Thing(term=x.term, time=x.time, type=4, payload_hash=sha256(payload))
+    x.at = (x.head[0] + 1, chain_hash(x.head[1], x.head[0] + 1, header))
+    # The entry's certificate has no votes, and exactly these bytes.
+    x.end = struct.pack(
+        ">3BQQ32sx32sQQB32sx", 1, 2, 1, x.term, *x.at, x.head[1], *vars(header).values()
+    )
+    return x
+
+
 def read_vote(r: Reader) -> Thing:
-    """What a node says of its log, signed. Only what it has prepared matters here."""
+    """What a node says of its log, signed."""
     start = r.at
     r.version(1)
     v = Thing(term=r.number(8), node=r.number(4))
     flags = r.number(1, 3)
-    if flags & 1:
-        r.position()  # accepted
+    v.accepted = r.position() if flags & 1 else None
     v.prepared = r.position() if flags & 2 else None
-    r.position()  # committed
+    v.committed = r.position()
     v.body = r.since(start)
     v.key, v.signature = r.fixed(8), r.fixed(64)
     want(v.node, "a vote of node 0")
@@ -115,13 +148,21 @@ def read_certificate(r: Reader) -> Thing:
 
 def read_proof(r: Reader) -> Thing:
     """A certificate as a log has them, which may leave the headers to the log."""
+    c = read_any_proof(r)
+    want(not c.prepare, "no commit certificate")
+    return c
+
+
+def read_any_proof(r: Reader) -> Thing:
+    """A commit certificate, or a prepare certificate, which only a recovery has."""
+    start = r.at
     r.version(1)
-    want(r.number(1) == 2, "no commit certificate")
-    detached = r.number(1, 1)
+    prepare, detached = r.version(1, 2) == 1, r.number(1, 1)
     c = Thing(term=r.number(8), at=r.position(), votes=r.list(100, read_vote), headers=[])
     if detached:
         c.before, first = r.fixed(32), read_header(r)
         c.headers = [first, *r.list(65536, read_header)]
+    c.prepare, c.bytes = prepare, r.since(start)
     return c
 
 

@@ -20,7 +20,8 @@ def check_order(headers: Sequence[Thing]) -> None:
 
 
 def check_certificate(ledger: bytes, members: Thing, c: Thing) -> list[int]:
-    """Wants a quorum of the members to have prepared the certificate's entry: then it is final."""
+    """Wants a quorum of the members to have prepared the certificate's entry: then it is final.
+    For a prepare certificate it is enough that they have accepted it."""
     index, hash = c.at
     first, hashes = c.headers[0], {}
     before = c.before
@@ -38,7 +39,8 @@ def check_certificate(ledger: bytes, members: Thing, c: Thing) -> list[int]:
         key = members.voters.get(v.node)
         want(key and v.node not in voted and v.term == c.term, f"a vote of {whose} that counts not")
         voted.append(v.node)
-        on_chain = v.prepared and hashes.get(v.prepared[0]) == v.prepared[1]
+        said = (v.prepared, v.accepted if c.prepare else None)
+        on_chain = any(at and hashes.get(at[0]) == at[1] for at in said)
         want(on_chain, f"a vote of {whose} for something else")
         want(v.key == key_id(key), f"a vote under a key that is not that of {whose}")
         check_signature(key, VOTE, ledger, v.body, v.signature, whose)
@@ -52,9 +54,10 @@ def next_epoch(
     """Proves who votes after an epoch, from its last entry: a quorum of the epoch committed it, its
     administrators approved it, and whoever is new has shown to have his secret key."""
     members, at = epoch.members, (entry.index, chain_hash(before, entry.index, entry))
+    want(certificate.headers and not certificate.prepare, "an epoch whose end is not committed")
     want(entry.type == CONFIG and at == certificate.at, "an epoch that ends with another entry")
     want(entry.index > epoch.begin[0] and entry.time >= epoch.time, "an epoch that ends too early")
-    want(entry.index > 1 or before == ledger, "a first entry that does not follow the genesis")
+    want(entry.index > 1 or before == epoch.begin[1], "a first entry that follows no genesis")
     check_certificate(ledger, members, certificate)
 
     change = whole(entry.payload, read_change)
@@ -95,8 +98,13 @@ def in_force(epochs: Sequence[Thing], term: int, at: Position) -> Thing:
 
 
 def check_final(ledger: bytes, epochs: Sequence[Thing], c: Thing) -> tuple[Thing, list[int]]:
-    """Wants a certificate to be one of the epochs that are proven. Returns that, and who voted."""
+    """Wants a certificate to be one of the epochs that are proven. Returns that, and who voted:
+    nobody for the entry of a recovery. ledger is the identity under which the epoch signs."""
     epoch = in_force(epochs, c.term, c.at)
+    if epoch is not epochs[-1] and (r := vars(epochs[epoch.members.epoch + 1]).get("recovery")):
+        if c.bytes == r.end:
+            return epoch, []
+        want(c.term <= r.term, "a certificate of a later term than the ledger was recovered from")
     voted = check_certificate(ledger, epoch.members, c)
     last = epoch is epochs[-1] or c.headers[0].type != CONFIG
     want(last or c.at == epochs[epoch.members.epoch + 1].begin, "an epoch with two ends")

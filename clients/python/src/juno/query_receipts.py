@@ -20,9 +20,10 @@ from .formats import (
     term_text,
     time_text,
 )
-from .proofs import in_force, next_epoch
+from .proofs import in_force
 from .query_values import VALUE_TYPES, argument_bytes, cell_bytes
 from .receipt_json import canonical, parse_json
+from .recovery import lineage, prove_epochs, read_successor
 from .signatures import check_signature, key_id
 from .witnesses import check_seen, read_checkpoint, read_witness
 
@@ -202,28 +203,30 @@ def verify_query(
     pinned: bytes | None = None,
     witnesses: Sequence[str] = (),
     least: int | None = None,
+    genesis: bytes | None = None,
 ) -> ProvenQuery:
     """Returns what a query receipt proves, or raises Refused. The parameters are those of verify.
     Witnesses attest the position, and not the rows."""
     r = read_query_receipt(text)
     ledger, query = r.genesis.ledger, r.words["query"]
-    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
-    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
-    for end in r.epochs:
-        epochs.append(next_epoch(ledger, epochs[-1], *end))
+    successor = read_successor(r.genesis, genesis, pinned)
+    epochs = prove_epochs(r.genesis, r.epochs)
     want(r.index >= query["at"], "a position before the entry that was asked for")
-    want(r.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    want(r.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
     epoch = in_force(epochs, r.header.term, r.at)
     want(r.header.time >= epoch.time, "an entry older than its epoch")
     m, time = epochs[-1].members, time_text(r.header.time)
     signers = check_readings(r, m)
     seen = check_seen(r, r.at, [read_witness(key) for key in witnesses], least)
+    place = Thing(ledger=ledger, epochs=epochs, index=r.index, term=r.header.term, chain=[r.at[1]])
+    place.committed_in = U64
     said = [
         f"proven: that is the result at entry {r.index} of {time} in ledger {ledger.hex()}",
         f"because {len(signers)} of the {len(m.voters)} voters of epoch {m.epoch} signed that, and "
         f"it takes {m.faulty + 1}: {', '.join(f'node{node}' for node in signers)}",
         f"proven: the chain hash of entry {r.index} is {r.at[1].hex()}",
         *(f"{line}; witnesses check the entry, and not the rows" for line in seen),
+        *lineage(place, successor, pinned),
         f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie",
         QUERY_ASSUMPTION,
         "not proven: that later entries have not changed the result",

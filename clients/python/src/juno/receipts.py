@@ -9,9 +9,10 @@ from types import SimpleNamespace as Thing
 from .encoding import Position, sha256
 from .errors import UnprovenResult, want
 from .formats import TYPES, chain_hash, time_text
-from .proofs import check_final, check_order, in_force, merkle_root, next_epoch
+from .proofs import check_final, check_order, in_force, merkle_root
 from .query_receipts import is_query_receipt, verify_query
 from .receipt_json import read_receipt
+from .recovery import id_of, lineage, prove_epochs, read_successor
 from .signatures import COMMAND, RESULT, check_key, check_signature, key_id
 from .witnesses import check_seen, read_witness
 
@@ -33,32 +34,34 @@ def verify(
     pinned: bytes | None = None,
     witnesses: Sequence[str] = (),
     least: int | None = None,
+    genesis: bytes | None = None,
 ) -> list[str]:
     """Returns the sentences that a receipt proves, or raises Refused. pinned is the ledger that it
     must be of. All of it rests on ASSUMPTION, unless you name the keys of witnesses: then so many
     of them, or all, must have seen the entry. A result that too few voters signed raises
-    UnprovenResult. Of a query receipt, the sentences include the statement and its rows."""
+    UnprovenResult. Of a query receipt, the sentences include the statement and its rows.
+    With the genesis of a successor, the entry must be in that ledger too, which pinned may name."""
     if is_query_receipt(text):
-        return verify_query(text, pinned, witnesses, least).sentences()
+        return verify_query(text, pinned, witnesses, least, genesis).sentences()
     r = read_receipt(text)
     e, c, ledger = r.entry, r.certificate, r.genesis.ledger
-    want(pinned in (None, ledger), f"it is of ledger {ledger.hex()}")
-    epochs = [Thing(members=r.genesis.membership, begin=(0, ledger), time=0)]
-    for end in r.epochs:
-        epochs.append(next_epoch(ledger, epochs[-1], *end))
-
-    epoch, voted = check_final(ledger, epochs, c)
+    successor = read_successor(r.genesis, genesis, pinned)
+    epochs = prove_epochs(r.genesis, r.epochs)
+    epoch, voted = check_final(id_of(r.genesis, c.term), epochs, c)
 
     # The chain: the receipt's entry is that of the certificate, or lies before it.
-    want(e.index > 1 or r.before == ledger, "a first entry that does not follow the genesis")
+    want(e.index > 1 or r.before == r.genesis.origin, "a first entry that follows no genesis")
     here = at = (e.index, chain_hash(r.before, e.index, e))
     in_force(epochs, e.term, at)
+    chain = [here[1]]
     if at != c.at:
         for link in r.links:
             at = (at[0] + 1, chain_hash(at[1], at[0] + 1, link))
             in_force(epochs, link.term, at)
+            chain.append(at[1])
         want(at == (c.at[0] - 1, c.before), "a chain that does not lead to the certificate")
         check_order([e, *r.links, c.headers[0]])
+        chain.append(c.at[1])
     else:
         want(not r.links, "links that lead nowhere")
 
@@ -68,12 +71,18 @@ def verify(
         f"proven: {what} is in ledger {ledger.hex()}",
         f"proven: its chain hash is {here[1].hex()}, and with it everything before it",
         f"because {len(voted)} of the {len(m.voters)} voters of epoch {m.epoch} signed that entry "
-        f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}",
+        f"{c.at[0]} is final: {', '.join(f'node{node}' for node in voted)}"
+        if voted
+        else f"because the chain leads to the recovery at index {c.at[0]}, which the ledger's id "
+        "covers; no voter attests that entry",
     ]
     said += check_signer(r)
     result, problem = check_result(r, here, epochs[-1].members)
     said += result
     said += check_seen(r, here, [read_witness(key) for key in witnesses], least)
+    place = Thing(ledger=ledger, epochs=epochs, index=e.index, term=e.term, chain=chain)
+    place.committed_in = c.term
+    said += lineage(place, successor, pinned)
     said.append(f"assumed: at most {m.faulty} of those {len(m.voters)} voters lie")
     said.append(WITNESS_ASSUMPTION if witnesses else ASSUMPTION)
     if pinned is None:
@@ -92,7 +101,7 @@ def owner(r: Thing, key: bytes) -> str:
 
 def check_signer(r: Thing) -> list[str]:
     """Checks what clients signed: a command, its batch, or a change of a key."""
-    s, ledger = r.signed, r.genesis.ledger
+    s, ledger = r.signed, id_of(r.genesis, r.entry.term)
     if s is None:
         want(not (r.signer or r.cosigners or r.head), "a signer, of an entry that has none")
         return []
