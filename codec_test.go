@@ -323,6 +323,7 @@ func formats(t testing.TB) []format {
 	epoch := EpochChange{
 		Prev: scene.hashes[7], Entry: *scene.entry(8), Certificate: scene.detached(Commit, 8, 8),
 	}
+	recovered := newScene(t, 1).recovered()
 	all := []format{
 		{"command", scene.entries[1].Payload, commandAgain},
 		{"command batched", scene.entries[4].Payload, commandAgain},
@@ -347,6 +348,8 @@ func formats(t testing.TB) []format {
 		{"answers", AppendAnswerSheet(nil, scene.sheets()[1]), answersAgain},
 		{"reading", AppendReading(nil, scene.reading()), readingAgain},
 		{"epoch change", AppendEpochChange(nil, &epoch), epochAgain},
+		{"membership change of a recovery", recovered.Recoveries[0].Change.Payload(), configAgain},
+		{"genesis recovered", AppendGenesis(nil, recovered), genesisAgain},
 	}
 	for _, s := range []string{
 		"0", "1", "-1", "255", "256", "12.5", "-1%3", "9223372036854775807",

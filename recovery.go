@@ -180,6 +180,15 @@ func (g *Genesis) IDOf(epoch uint32) ClusterID {
 	return g.ID()
 }
 
+// FirstConfig returns the first membership under the ledger's own identity: Config, or that which
+// its last recovery names. It must not be changed.
+func (g *Genesis) FirstConfig() *EpochConfig {
+	if n := len(g.Recoveries); n > 0 {
+		return &g.Recoveries[n-1].Change.Next
+	}
+	return &g.Config
+}
+
 // Predecessor returns the genesis of the ledger that this one continues; nil if there is none.
 func (g *Genesis) Predecessor() *Genesis {
 	n := len(g.Recoveries)

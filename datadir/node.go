@@ -66,7 +66,7 @@ var ErrNoNodeFile = errors.New("the file that says which node this is is missing
 // onlyNode returns the node of a directory without a file, if there can be only one. Without a key
 // that is whole the directory is nobody's, and can only be read: as the first voter's.
 func (d *Directory) onlyNode(file string) (juno.NodeID, error) {
-	config := &d.Genesis.Config
+	config := d.Genesis.FirstConfig()
 	only := &config.Voters[0]
 	key, err := d.NodePublic()
 	if errors.Is(err, ErrNoKey) || errors.Is(err, ErrDamagedKey) {

@@ -17,11 +17,7 @@ const (
 // From then on nothing moves by itself: a query right after Open, and one a second later, see the
 // same ledger. The error is why the node stopped instead.
 func (l *Ledger) awaitLead() error {
-	founders := &l.dir.Genesis.Config
-	if all := l.dir.Genesis.Recoveries; len(all) > 0 {
-		founders = &all[len(all)-1].Change.Next
-	}
-	if len(founders.Voters) > 1 || l.node.Status().Superseded {
+	if len(l.dir.Genesis.FirstConfig().Voters) > 1 || l.node.Status().Superseded {
 		return nil
 	}
 	ticker := time.NewTicker(leadLook)

@@ -18,7 +18,7 @@ func (l *Ledger) Membership() *juno.EpochConfig {
 		if m := l.members.Load(); m != nil {
 			return m
 		}
-		return &l.dir.Genesis.Config
+		return l.dir.Genesis.FirstConfig()
 	}
 	return l.node.Status().Config
 }

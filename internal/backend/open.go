@@ -66,7 +66,7 @@ func SignerName(dir *datadir.Directory, name string) (string, error) {
 // neither a node nor entries. What was imported from a node has entries, and is read where it is.
 func IsClientDirectory(path string) bool {
 	dir, err := datadir.Open(path)
-	if err != nil || len(dir.Genesis.Config.Voters) < 2 {
+	if err != nil || len(dir.Genesis.FirstConfig().Voters) < 2 {
 		return false
 	}
 	if _, err := os.Stat(dir.LogPath()); !errors.Is(err, fs.ErrNotExist) {
