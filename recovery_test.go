@@ -107,7 +107,7 @@ func TestRecoveriesCheck(t *testing.T) {
 		"term 3.0 and epoch 3":     func(g *Genesis) { last(g).Term = TermOf(3, 0) },
 		"term 2.0 and epoch 4":     func(g *Genesis) { last(g).Change.Next.Epoch++ },
 		"recovery 2: membership":   func(g *Genesis) { last(g).Change.Next.Voters = nil },
-		"small order":              func(g *Genesis) { last(g).Change.Next.Voters[0].Public = PublicKey{} },
+		"small order":              func(g *Genesis) { clear(g.FirstConfig().Voters[0].Public[:]) },
 		"time -1":                  func(g *Genesis) { last(g).Time = -1 },
 		"after entry 92233":        func(g *Genesis) { last(g).Change.Head.Index = math.MaxInt64 },
 	} {
@@ -124,10 +124,10 @@ func TestRecoveriesCheck(t *testing.T) {
 
 func TestRecoveriesLimits(t *testing.T) {
 	g := testGenesis(1)
-	plain := AppendGenesis(nil, g)
+	plain, recovered := AppendGenesis(nil, g), AppendGenesis(nil, recoveredAfter(g, Pos{}))
 	for what, b := range map[string][]byte{
 		"no recovery": slices.Concat([]byte{recoveredVersion}, plain, []byte{0}),
-		"nested":      append([]byte{recoveredVersion}, AppendGenesis(nil, recoveredAfter(g, Pos{}))...),
+		"nested":      append([]byte{recoveredVersion}, recovered...),
 	} {
 		if _, err := ParseGenesis(b); !errors.Is(err, ErrMalformed) {
 			t.Errorf("%s: %v", what, err)

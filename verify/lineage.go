@@ -29,7 +29,8 @@ type Recovery struct {
 func (r Recovery) String() string {
 	return fmt.Sprintf("ledger %s continues ledger %s after entry %d/%s, by a recovery dated %s "+
 		"that these administrators of epoch %d approved: %s", r.Successor, r.Predecessor,
-		r.Head.Index, r.Head.Hash, r.Time, r.Epoch, juno.Clean(strings.Join(r.Administrators, ", ")))
+		r.Head.Index, r.Head.Hash, r.Time, r.Epoch,
+		juno.Clean(strings.Join(r.Administrators, ", ")))
 }
 
 // Recoveries are those of one ledger, oldest first.

@@ -83,8 +83,9 @@ func TestRecoveryAndHalts(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, p := range []*Prefix{c.prefix, loaded} {
-			if p.Mode() != want || p.Keyring().Cluster() != c.genesis.ID() || p.Config().Epoch != 1 {
-				t.Errorf("halt %d: ledger %s, %s", nonce, p.Keyring().Cluster(), c.dump(p))
+			id := p.Keyring().Cluster()
+			if p.Mode() != want || id != c.genesis.ID() || p.Config().Epoch != 1 {
+				t.Errorf("halt %d: ledger %s, %s", nonce, id, c.dump(p))
 			}
 		}
 		c.prefix.TruncateTo(1)

@@ -32,7 +32,8 @@ func (c *ruleForgery) try(
 ) int {
 	t.Helper()
 	fits, from := 0, uint64(0)
-	if slices.ContainsFunc(recoveryForgeries, func(r ruleForgery) bool { return r.rule == c.rule }) {
+	same := func(r ruleForgery) bool { return r.rule == c.rule }
+	if slices.ContainsFunc(recoveryForgeries, same) {
 		from = recoveredFrom
 	}
 	for seed := from + 1; seed <= from+seedsEach; seed++ {

@@ -169,8 +169,8 @@ func TestRecoveredQueries(t *testing.T) {
 	})
 }
 
-// TestOpinionsOnSuccessors wants the verifiers in clients to say of old receipts what package verify
-// says.
+// TestOpinionsOnSuccessors wants the verifiers in clients to say of old receipts what package
+// verify says.
 func TestOpinionsOnSuccessors(t *testing.T) {
 	others := newOpinions(t)
 	compare := func(w *world, text []byte, err error, lineage fmt.Stringer) {
