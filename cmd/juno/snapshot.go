@@ -12,6 +12,7 @@ import (
 	"juno/db/audit"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/cosign"
 	"juno/shell"
 	"juno/verify"
 )
@@ -248,6 +249,10 @@ func takeIn(
 		return err
 	}
 	printImport(c, path, info)
+	if m, err := cosign.Members(path); err == nil && info.CanWrite && len(m.Voters) > 1 {
+		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
+			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n", path)
+	}
 	return nil
 }
 

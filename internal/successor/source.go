@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"strings"
 
 	"juno"
 	"juno/archive"
@@ -35,7 +36,7 @@ type Source struct {
 func OpenSource(
 	ctx context.Context, g *juno.Genesis, path string, warn func(string),
 ) (s *Source, err error) {
-	name := redact.URL(path)
+	name := nameOf(path)
 	info, statErr := os.Stat(path)
 	switch dir, errDir := datadir.Open(path); {
 	case statErr == nil && !info.IsDir():
@@ -54,6 +55,14 @@ func OpenSource(
 		return nil, fmt.Errorf("source %s: %w", name, err)
 	}
 	return s, nil
+}
+
+// nameOf returns a place without the secrets that a URL may hold.
+func nameOf(path string) string {
+	if strings.Contains(path, "://") {
+		return redact.URL(path)
+	}
+	return path
 }
 
 func readExport(path string) func(context.Context, snapshot.Receiver) error {
@@ -75,7 +84,7 @@ func openArchive(
 	if err != nil {
 		return nil, err
 	}
-	name, read := redact.URL(path), archive.Read
+	name, read := nameOf(path), archive.Read
 	stream := func(ctx context.Context, to snapshot.Receiver) error {
 		return read(ctx, store, g.ID(), to, nil)
 	}
