@@ -73,7 +73,7 @@ func TestVerifyPartInChunks(t *testing.T) {
 	checks := make([]check, clientChunkMax+1)
 	for i := range checks {
 		name := juno.Hash{byte(i), byte(i >> 8)}
-		checks[i] = check{public: key.Public(), cluster: h.n.cfg.Cluster, envelope: &good, hash: name}
+		checks[i] = check{key.Public(), h.n.cfg.Cluster, &good, name, 0}
 	}
 	checks[len(checks)/2].envelope = &bad
 	(&checker{node: h.n}).verifyPart(checks)

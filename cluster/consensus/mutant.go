@@ -55,10 +55,10 @@ const (
 	MutantLeadBehind             // lead although others have to wait for that
 	MutantClockRunaway           // let entries be newer than the one before, whatever the clock
 	MutantDropPrepared           // install a state below the highest certificate
-	MutantTrustOldKeys           // take a certified position of an inherited epoch to be on the chain
+	MutantTrustOldKeys           // trust a certificate of an inherited epoch without its links
 	MutantAnyEnd                 // let an inherited epoch end wherever a certificate says
 	MutantVoteInherited          // vote in an inherited epoch, by the node's number
-	MutantForgetMode             // do not take the mode from a log or a state that the node was given
+	MutantForgetMode             // ignore the mode of a log or a state that the node was given
 	MutantGoOn                   // obey the permanent halt like any other
 	mutants
 )

@@ -139,8 +139,8 @@ type Status struct {
 	// Inherited says that the log ends in an epoch of the ledger's predecessor: the node only
 	// fetches (D1).
 	Inherited bool
-	// Superseded says that the ledger is halted permanently: the node votes and commits no more, and
-	// its host installs no state (D1).
+	// Superseded says that the ledger is halted permanently: the node votes and commits no more,
+	// and its host installs no state (D1).
 	Superseded bool
 }
 

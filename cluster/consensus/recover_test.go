@@ -124,7 +124,8 @@ func (s *script) replyFromDisk(
 	case asked.Want != nil:
 		reply.Links = &consensus.Links{Prev: juno.Pos{Index: asked.From - 1}}
 		reply.Links.Prev.Hash, _ = disk.HashAt(asked.From - 1)
-		for _, e := range disk.Entries(asked.From, min(asked.Want.Index, disk.tip().Index)+1, 1<<20) {
+		last := min(asked.Want.Index, disk.tip().Index)
+		for _, e := range disk.Entries(asked.From, last+1, 1<<20) {
 			reply.Links.Headers = append(reply.Links.Headers, e.Header())
 		}
 	default:
@@ -134,8 +135,8 @@ func (s *script) replyFromDisk(
 	return reply, err
 }
 
-// signAgain signs the checkpoint and the certificate of an offer under the identity that their epoch
-// has now, as whoever has the keys of a predecessor's voters can.
+// signAgain signs the checkpoint and the certificate of an offer under the identity that their
+// epoch has now, as whoever has the keys of a predecessor's voters can.
 func (w *world) signAgain(o *consensus.SnapshotOffer) {
 	k := o.Checkpoint
 	for i := range k.Votes {

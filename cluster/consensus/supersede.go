@@ -42,12 +42,12 @@ func (c *Core) spreadHalt(to []juno.NodeID) {
 	}
 }
 
-// stepSuperseded answers every message with the halt.
+// stepSuperseded answers the messages of members with the halt.
 func (c *Core) stepSuperseded(in Message) error {
 	if h, ok := in.(*Halt); ok && h.Change.Nonce == juno.FinalNonce {
 		return fmt.Errorf("halt %d: %w", h.Change.Nonce, ErrObeyed)
 	}
-	if from := in.Sender(); from != 0 && from != c.id &&
+	if from := in.Sender(); c.peer(from) >= 0 &&
 		c.sync.epochHinted.due(from, c.ticks, c.limits.HeartbeatTicks) {
 		c.spreadHalt([]juno.NodeID{from})
 	}

@@ -119,6 +119,9 @@ func samples() map[string]Message {
 		},
 		"sync-reply-empty":  &SyncReply{Node: 2},
 		"sync-reply-signed": &SyncReply{Node: 2, Nonce: 1, Signed: &signed},
+		"sync-reply-links": &SyncReply{Node: 2, Nonce: 1, Links: &Links{
+			Prev: testPos(3), Headers: []juno.EntryHeader{testEntries(1)[0].Header()},
+		}},
 		"sync-reply-snapshot": &SyncReply{Node: 2, Nonce: 1, Snapshot: &SnapshotOffer{
 			Epochs: []*juno.EpochRecord{{
 				Payload: payload, Next: &config.Next,
@@ -278,6 +281,7 @@ func recordSamples() []juno.Record {
 	}
 	return []juno.Record{
 		hard.record(), (&HardState{}).record(),
+		(&HardState{Halted: true, ModeNonce: juno.FinalNonce, FinalHalt: "order"}).record(),
 		(&Accepted{Term: 3, Pos: testPos(4)}).record(),
 		(&HighQC{
 			Rank: juno.Rank{Term: juno.TermOf(1, 2), Index: 7}, Pos: testPos(7),

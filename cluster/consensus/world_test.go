@@ -505,7 +505,8 @@ func (n *node) checkProof(c *consensus.Committed) {
 			c.Pos, c.Certificate.Pos)
 		return
 	}
-	if err := c.Certificate.Check(configs[epoch], nil); err != nil && c.Pos.Hash != n.world.cluster {
+	recovery := c.Pos.Hash == n.world.cluster // its certificate has no votes
+	if err := c.Certificate.Check(configs[epoch], nil); err != nil && !recovery {
 		n.world.fault("node %d believes that %s is final: %v", n.id, c.Pos, err)
 	}
 }

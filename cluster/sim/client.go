@@ -250,7 +250,8 @@ func (o *oracle) believed(c *client, said answerFrom) {
 	// After a recovery the request has another signature than the entry.
 	e, sent := &o.golden[said.at].entry, &c.request.entries[len(c.request.entries)-1]
 	name, _ := requestOf(sent)
-	if o.requests[name] != said.at || e.Type == juno.EntryCommand && !juno.SameRequest(e, sent) || o.results[said.at] != said.result {
+	if o.requests[name] != said.at || e.Type == juno.EntryCommand && !juno.SameRequest(e, sent) ||
+		o.results[said.at] != said.result {
 		o.fail("I13", "client %d believes %s at %d, the history says %s", c.number,
 			said.result.Short(), said.at, o.results[said.at].Short())
 	}

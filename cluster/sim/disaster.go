@@ -28,8 +28,8 @@ type Disaster struct {
 }
 
 const (
-	// disasterEvery is the share of the seeds that have a disaster. It is prime, so that clusters of
-	// every size have some.
+	// disasterEvery is the share of the seeds that have a disaster. It is prime, so that clusters
+	// of every size have some.
 	disasterEvery = 7
 	// haltWithin is the time in which the permanent halt must reach every correct node.
 	haltWithin = 5 * second
@@ -144,7 +144,7 @@ func (w *World) salvage() (heads []*recovery.Head, current uint64) {
 
 // kept is I16: a recovery keeps what any source proves to be committed, and every command of an
 // epoch of which more than n-q correct voters have survived with their disks. A voter that is a
-// quorum by itself answers before it has written a certificate, and needs no recovery if it is left.
+// quorum by itself answers before it has written a certificate, and needs no recovery.
 func (o *oracle) kept(chain *block, heads []*recovery.Head, current uint64) {
 	for _, h := range heads {
 		if !chain.holds(o.must(0, h.Committed, "is proven at")) {
@@ -170,9 +170,9 @@ func (o *oracle) kept(chain *block, heads []*recovery.Head, current uint64) {
 func (w *World) draft(head *recovery.Head) *juno.Genesis {
 	p := w.plan.Disaster.Successor
 	var members []juno.Member
-	for id := range uint32(p.Voters + p.Spares) {
-		key := nodeKeyOf(juno.NodeID(id+1), len(w.genesis.Recoveries)+1, 0)
-		members = append(members, juno.Member{ID: juno.NodeID(id + 1), Public: w.book.add(key).public})
+	for id := range juno.NodeID(p.Voters + p.Spares) {
+		key := w.book.add(nodeKeyOf(id+1, len(w.genesis.Recoveries)+1, 0))
+		members = append(members, juno.Member{ID: id + 1, Public: key.public})
 	}
 	g, err := recovery.Draft(w.genesis, head, members[:p.Voters], w.clock())
 	if err != nil {
@@ -322,8 +322,8 @@ func (o *oracle) stopped(n *node, before, now *consensus.Status) {
 	moved := now.Committed != before.Committed || now.Last != before.Last
 	if (before.Superseded || n.spread) && (!now.Superseded || moved) ||
 		now.Superseded && !o.w.fenced {
-		o.fail("I17", "%s is halted permanently: %v, before: %v; it has committed %s after %s", n.id,
-			now.Superseded, before.Superseded, now.Committed, before.Committed)
+		o.fail("I17", "%s is halted permanently: %v, before: %v; it has committed %s after %s",
+			n.id, now.Superseded, before.Superseded, now.Committed, before.Committed)
 	}
 	if _, nonce := n.prefix.Halted(); now.Committed == now.Last && nonce > now.ModeNonce {
 		o.fail("H1", "%s has obeyed mode change %d, its log has %d", n.id, now.ModeNonce, nonce)

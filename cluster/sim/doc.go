@@ -16,6 +16,10 @@
 // voted, signed a new-term message or committed. Then all faults end, except for the adversary, and
 // the cluster must make progress.
 //
+// In every seventh run the quorum is lost before that (Disaster). The ledger is recovered from
+// survivors and backups by package recovery, and the run goes on in a second World, the successor,
+// with the same clients. The old nodes return, and run until the permanent halt has reached them.
+//
 // # The adversary
 //
 // Up to f nodes belong to one adversary. It sees every message that a correct node sends, at once,
@@ -25,11 +29,12 @@
 // sends stale or under-claimed certificates, makes up commits, states, evidence and leave messages,
 // answers sync requests with the wrong chain, goes on after the end of an epoch, replays, and
 // sends noise. Cores with a broken rule exist only in the build of internal/mutate; otherwise these
-// nodes run correct cores.
+// nodes run correct cores. The adversary of a successor also has everything that the predecessor
+// certified, and the keys of all its nodes.
 //
 // # Invariants
 //
-// An oracle checks the invariants I1 to I15 of docs/SPECIFICATION.md §4.1 on what correct nodes
+// An oracle checks the invariants I1 to I18 of docs/SPECIFICATION.md §4.1 on what correct nodes
 // sign, commit and execute, after each of their steps, and also:
 //
 //	alarm no correct node finds anything that only an operator could mend

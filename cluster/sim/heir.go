@@ -42,8 +42,8 @@ func (a *adversary) mislead(id juno.NodeID, q *consensus.SyncRequest) {
 	a.launch(newPacket(id, reply), []juno.NodeID{q.Node})
 }
 
-// impersonate says with an old key that a voter of the node's epoch has left, whose number a correct
-// node may have now.
+// impersonate says with an old key that a voter of the node's epoch has left, whose number a
+// correct node may have now.
 func (a *adversary) impersonate(id juno.NodeID, q *consensus.SyncRequest) {
 	m, _ := pick(a.rng, a.w.oracle.config(q.Term).Voters)
 	l := &consensus.Leave{Node: m.ID, Epoch: q.Term.Epoch(), Reason: consensus.LeaveState}

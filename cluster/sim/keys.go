@@ -114,7 +114,8 @@ func (k *keyBook) notarize(c *juno.QuorumCertificate) *juno.QuorumCertificate {
 	signed.Votes = slices.Clone(c.Votes)
 	for i := range signed.Votes {
 		v := &signed.Votes[i]
-		if s := k.byID[v.Key]; v.Signature == fastSignature(s.secret+k.salt, juno.KindVote, v.Body()) {
+		s := k.byID[v.Key]
+		if v.Signature == fastSignature(s.secret+k.salt, juno.KindVote, v.Body()) {
 			*v = juno.SignVote(s.private, k.cluster, v.Vote)
 		}
 	}

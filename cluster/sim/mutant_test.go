@@ -26,8 +26,8 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantLeadTwice: 73, consensus.MutantNewTermEarly: 10, consensus.MutantNoSeal: 279,
 	consensus.MutantForgetMuted: 13, consensus.MutantAccuseAgain: 1,
 	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 573,
-	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 1, consensus.MutantVoteInherited: 1,
-	consensus.MutantForgetMode: 1, consensus.MutantGoOn: 1,
+	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 79, consensus.MutantVoteInherited: 1,
+	consensus.MutantForgetMode: 11, consensus.MutantGoOn: 1,
 }
 
 // killersMax is how many seeds from there on may be needed: a change of the core or of the plans

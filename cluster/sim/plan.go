@@ -246,7 +246,7 @@ func (p *Plan) String() string {
 		p.CheckpointEvery, p.Recall, p.Contracts)
 	fmt.Fprintf(&b, "adversary %v: %s", p.Styles, strings.Join(p.Moves, " "))
 	if d := p.Disaster; d != nil {
-		fmt.Fprintf(&b, "\ndisaster at %s, all lost %v, halted before %v, unnoticed for %s; then\n%s",
+		fmt.Fprintf(&b, "\ndisaster at %s, all lost %v, halted before %v, unnoticed %s; then\n%s",
 			d.At, d.All, d.Halted, d.Unnoticed, d.Successor)
 	}
 	return b.String()

@@ -112,7 +112,8 @@ var arrows = map[string]string{
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
 		"internal/reading internal/sql/settings internal/signing internal/scope",
-	"cluster/sim": ". cluster/consensus contracts db/hopper db/state wal vfs",
+	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
+		"wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
@@ -234,6 +235,8 @@ var testArrows = map[string]string{
 	"internal/sql/times":   "internal/sql/builtin internal/sql/oracle",
 
 	"client": "cluster server",
+	// The nodes of a successor are tested with the real validator and the real choice of a head.
+	"cluster": "db/state internal/recovery",
 	// Every transport runs the same tests.
 	"cluster/tls": "cluster/wire/wiretest",
 	"cluster/zmq": "cluster/wire/wiretest",
