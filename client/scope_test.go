@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -120,7 +121,8 @@ func checkLimitedRequests(
 	wantForbidden[*client.Rows](t, "verification")(
 		bob.Query(ctx, juno.Query{Text: "SELECT * FROM verify_all()"}, client.Quorum))
 	for _, s := range bob.Status(ctx) {
-		if r := s.Report; s.Err != nil || r.Executed == 0 || r.State != (juno.Hash{}) {
+		if r := s.Report; s.Err != nil || r.Executed == 0 || r.State != (juno.Hash{}) ||
+			!slices.ContainsFunc(r.Peers, func(p juno.PeerReport) bool { return p.Connected }) {
 			t.Errorf("status: %+v, %v", r, s.Err)
 		}
 	}

@@ -1,8 +1,8 @@
 package db
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -10,7 +10,6 @@ import (
 	"juno/db/hopper"
 	"juno/db/internal/books"
 	"juno/db/sql"
-	"juno/db/state"
 	"juno/internal/journal"
 	"juno/internal/pending"
 	"juno/internal/scope"
@@ -197,19 +196,54 @@ func (l *limitedView) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 	})
 }
 
-// References returns the references of the reader's client. Without one it refuses, because no rows
-// would mean that a reference is unused.
+// References returns the references of the reader's client, and those of entries that post to the
+// scope alone, so that an import finds what another client has imported. Without a client it
+// refuses: no rows would mean that a reference is unused.
 func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference], error) {
 	if l.scope.Client() == "" {
 		return nil, scope.Forbid("the references of clients (search the table journal instead)")
 	}
-	rows, err := l.v.References(names)
-	return filtered(l, rows, err, func(r *books.Reference) (books.Reference, bool) {
+	all, err := l.v.References(names)
+	rows, err := filtered(l, all, err, func(r *books.Reference) (books.Reference, bool) {
+		inside := len(r.Postings) > 0 && !slices.ContainsFunc(r.Postings,
+			func(p journal.Posting) bool { return !l.scope.Covers(p.Account) })
 		return books.Reference{
-			Actor: r.Actor, Reference: r.Reference, LogIndex: r.LogIndex, ReversedBy: r.ReversedBy,
-			Digest: r.Digest,
-		}, l.scope.Owns(r.Actor)
+			Actor: l.client(r.Actor), Reference: r.Reference, LogIndex: r.LogIndex,
+			ReversedBy: r.ReversedBy, Digest: r.Digest,
+		}, inside || l.scope.Owns(r.Actor)
 	})
+	if err != nil {
+		return nil, err
+	}
+	return &sortedReferences{Cursor: rows}, nil
+}
+
+// sortedReferences sorts the uses of each reference again, once the names of clients are hidden.
+type sortedReferences struct {
+	sql.Cursor[books.Reference]
+	ready, ahead []books.Reference // the uses of one reference, and of the next one
+}
+
+// Next implements sql.Cursor.
+func (c *sortedReferences) Next() (*books.Reference, error) {
+	for len(c.ready) == 0 {
+		row, err := c.Cursor.Next()
+		if err != nil || row == nil && c.ahead == nil {
+			return nil, err
+		}
+		if row == nil || c.ahead != nil && row.Reference != c.ahead[0].Reference {
+			c.ready, c.ahead = c.ahead, nil
+			slices.SortFunc(c.ready, func(a, b books.Reference) int {
+				return cmp.Or(cmp.Compare(a.Actor, b.Actor), cmp.Compare(a.LogIndex, b.LogIndex))
+			})
+		}
+		if row != nil {
+			c.ahead = append(c.ahead, *row)
+		}
+	}
+	row := &c.ready[0]
+	c.ready = c.ready[1:]
+	return row, nil
 }
 
 // Keys returns the keys of nodes, of administrators and of the reader's client.
@@ -326,7 +360,7 @@ func accountOfItem(item string) string {
 
 // Try executes a command within the scope; see view.execute.
 func (l *limitedView) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], error) {
-	if err := l.checkTrial(command, signers...); err != nil {
+	if err := l.checkSigners(signers...); err != nil {
 		return nil, err
 	}
 	return l.v.Try(command, signers)
@@ -334,22 +368,15 @@ func (l *limitedView) Try(command string, signers []string) (sql.Cursor[sql.Tria
 
 // WithPending executes writes within the scope. Views of its result are limited by their context.
 func (l *limitedView) WithPending(w *pending.Writes) (sql.Source, error) {
-	if err := l.checkTrial(w.Command, w.Client); err != nil {
+	if err := l.checkSigners(w.Client); err != nil {
 		return nil, err
 	}
 	return l.v.WithPending(w)
 }
 
-// checkTrial refuses to try what the reader could not send. In the name of another client a command
-// would read that client's references and quota.
-func (l *limitedView) checkTrial(command string, signers ...string) error {
-	if l.scope.Client() == "" {
-		err := state.CheckScope(l.scope, command)
-		if !errors.Is(err, scope.ErrForbidden) {
-			return nil // the trial reports a syntax error
-		}
-		return err
-	}
+// checkSigners refuses a dry run in the name of another client: it would read that client's
+// references and quota.
+func (l *limitedView) checkSigners(signers ...string) error {
 	if slices.ContainsFunc(signers, func(name string) bool { return !l.scope.Owns(name) }) {
 		return scope.Forbid("a dry run in the name of another client")
 	}

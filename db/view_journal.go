@@ -119,6 +119,7 @@ func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error)
 		row = books.Reference{
 			Actor: string(client), Reference: string(reference),
 			LogIndex: ref.Index, ReversedBy: ref.ReversedBy, Digest: ref.Content,
+			Postings: ref.Postings,
 		}
 		return &row, nil
 	}

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/scope"
 )
 
 // epochsAt returns the memberships that are known at the view, oldest first.
@@ -91,7 +92,7 @@ func (v *view) Nodes() (sql.Cursor[sql.NodeRow], error) {
 	config := epochs[len(epochs)-1].config
 	live := make(map[juno.NodeID]sql.NodeRow)
 	if known := v.l.options.Tables.Nodes; known != nil && v.l.present(v.at) {
-		rows, err := known(v.ctx)
+		rows, err := known(scope.Lift(v.ctx)) // limitedView hides the hashes
 		if err != nil {
 			return nil, err
 		}

@@ -59,6 +59,14 @@ func TestEveryReadHonoursAScope(t *testing.T) {
 		errorOf(verify.QueryReceipt(r, l.cluster)) != nil {
 		t.Errorf("QueryReceipt: %+v, %v", r, err)
 	}
+	rows, err := l.Query(ctx, juno.Query{Text: "SELECT hash, state_hash FROM nodes"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer rows.Close()
+	if row, ok := rows.Next(); !ok || row[0].Kind != juno.Null || row[1].Kind != juno.Null {
+		t.Errorf("nodes: %v, %v", row, rows.Err())
+	}
 	// The others are filtered, write, wait, or tell positions of the log.
 	others := strings.Fields(`Accounts Query QueryReceipt Report AsReader Propose SubmitSigned
 		Alive Watch AwaitExecuted Certified Proof Standing AskWitnesses KeepWitnessed`)

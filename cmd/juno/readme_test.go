@@ -36,6 +36,11 @@ func TestBooksSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
 }
 
+// TestPrivacySession does so with the page on limited readers.
+func TestPrivacySession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "PRIVACY.md"))
+}
+
 // TestAuditSession does so with the audit recipes.
 func TestAuditSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "AUDIT.md"))

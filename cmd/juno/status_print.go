@@ -38,6 +38,10 @@ func statusRow(n *diagnosis.Node) []string {
 	if r.DiskFreeBytes >= 0 {
 		free = diagnosis.BytesText(r.DiskFreeBytes)
 	}
+	state := "-" // for a limited client
+	if r.State != (juno.Hash{}) {
+		state = fmt.Sprintf("%.8s@%d", r.State, r.StateAt)
+	}
 	clock := "ok"
 	if r.Clock == 0 {
 		clock = "-"
@@ -45,8 +49,7 @@ func statusRow(n *diagnosis.Node) []string {
 		clock = fmt.Sprintf("%+.1fs", n.ClockOff.Seconds())
 	}
 	return append(row, r.Role, r.Term.String(), fmt.Sprint(r.Committed), fmt.Sprint(n.Behind),
-		fmt.Sprintf("%.1f", n.BehindSeconds), fmt.Sprintf("%.8s@%d", r.State, r.StateAt), clock,
-		free, r.Version)
+		fmt.Sprintf("%.1f", n.BehindSeconds), state, clock, free, r.Version)
 }
 
 func printStatusTable(c cli.Console, s *diagnosis.Cluster) error {

@@ -26,8 +26,11 @@ func NodeLine(n *client.NodeStatus) string {
 		return "no answer: " + n.Err.Error()
 	}
 	r := &n.Report
-	text := fmt.Sprintf("%s of %s, committed %d, executed %d, state %.8s at %d",
-		r.Role, r.Term, r.Committed, r.Executed, r.State, r.StateAt)
+	text := fmt.Sprintf("%s of %s, committed %d, executed %d",
+		r.Role, r.Term, r.Committed, r.Executed)
+	if r.State != (juno.Hash{}) { // a limited client gets none
+		text += fmt.Sprintf(", state %.8s at %d", r.State, r.StateAt)
+	}
 	if r.Quarantine != "" {
 		text += "; QUARANTINED: " + r.Quarantine
 	}

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -9,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/scope"
 )
 
 // listBytesMax bounds a list of names, or a command, in a query: a request has at most 64 KiB.
@@ -27,6 +29,7 @@ type books struct {
 
 	closed     journal.Date
 	scales     map[string]int // by currency
+	standIn    string         // an account that does not exist, and that the client may open
 	references bool           // the ledger has some
 }
 
@@ -77,13 +80,15 @@ func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) 
 }
 
 func (b *books) load() error {
-	version := 0
+	version, limit := 0, scope.Scope{}
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {
 		case "rules_version":
 			version, err = strconv.Atoi(value)
 		case "closed_through":
 			b.closed, _ = journal.ParseDate(value) // none if the books were never closed
+		case "scope/" + b.client:
+			limit, _ = scope.Decode(value) // unlimited if it is none
 		case "halted":
 			if value == "true" {
 				err = juno.ErrHalted
@@ -97,6 +102,9 @@ func (b *books) load() error {
 	if version < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
 	}
+	if err := b.nameStandIn(limit); err != nil {
+		return err
+	}
 	b.scales = map[string]int{}
 	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
 		b.scales[row[0].Text] = int(row[1].Integer)
@@ -109,6 +117,19 @@ func (b *books) load() error {
 		b.references = true
 		return nil
 	})
+}
+
+// nameStandIn chooses the other account of trials, within the scope of the client.
+func (b *books) nameStandIn(limit scope.Scope) error {
+	name := "import-" + rand.Text()
+	b.standIn = name
+	for _, prefix := range limit.Prefixes() {
+		b.standIn = prefix + ":" + name
+		if code, _, err := b.try("Open " + journal.Quote(b.standIn)); code == "" {
+			return err
+		}
+	}
+	return nil
 }
 
 // try returns the result that a command would have. The ledger keeps nothing of it.

@@ -2,7 +2,6 @@ package importer
 
 import (
 	"cmp"
-	"crypto/rand"
 	"fmt"
 	"slices"
 	"sort"
@@ -187,7 +186,7 @@ func (c *checker) trial(probes []probe, way int) (cause string, err error) {
 	if len(probes) == 0 {
 		return "", nil
 	}
-	other := journal.Settings{Name: "import-" + rand.Text(), FloorZero: true}
+	other := journal.Settings{Name: c.books.standIn, FloorZero: true}
 	group := journal.Command{Group: true}
 	group.Statements = []journal.Statement{{Verb: journal.Open, Account: other}}
 	opened := map[string]bool{}

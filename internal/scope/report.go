@@ -25,8 +25,10 @@ func (s Scope) Report(r *juno.NodeReport) *juno.NodeReport {
 		shown.Stalled = hidden
 	}
 	for _, p := range r.Peers {
-		shown.Peers = append(shown.Peers,
-			juno.PeerReport{Node: p.Node, HeardMillis: p.HeardMillis, Committed: p.Committed})
+		shown.Peers = append(shown.Peers, juno.PeerReport{
+			Node: p.Node, Connected: p.Connected, Problem: p.Problem, Version: p.Version,
+			HeardMillis: p.HeardMillis, Committed: p.Committed,
+		})
 	}
 	return shown
 }

@@ -6,8 +6,7 @@
 // transaction) is such a read. The head of a limited answer has no chain hash.
 //
 // A context does not limit commands: the ledger executes them in the scope of the client that
-// signs. Whoever signs for a limited caller therefore asks state.CheckScope before, and passes the
-// result through state.Conceal.
+// signs. So a limited caller may only write as a client that the ledger limits as well.
 package scope
 
 import (

@@ -38,6 +38,7 @@ type Reference struct {
 	Actor, Reference     string
 	LogIndex, ReversedBy juno.Index
 	Digest               journal.Digest
+	Postings             []journal.Posting // of its entry; none for a group
 }
 
 // Balance is what an account held in one currency at the end of an accounting date.
