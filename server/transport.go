@@ -301,7 +301,7 @@ func (w *transport) retire(before *juno.EpochConfig) {
 		time.AfterFunc(adminGrace, func() {
 			w.mu.Lock()
 			defer w.mu.Unlock()
-			w.retired = slices.DeleteFunc(w.retired, func(k juno.PublicKey) bool { return k == key })
+			w.retired = w.retired[1:] // all have the same grace, so they end in order
 			if w.endpoint != nil {
 				w.complain(w.endpoint.SetAdmins(w.admins()))
 			}

@@ -90,7 +90,9 @@ func (s *signing) approveMode(
 	} else if !numbered {
 		change.Nonce = nowMillis()
 	}
-	s.show(c, party.DescribeMode(change))
+	if s.shared() {
+		s.show(c, party.DescribeMode(change))
+	}
 	if err := party.Approve(ctx, change.Approvals, change.Approve); err != nil {
 		return nil, err
 	}

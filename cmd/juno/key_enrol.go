@@ -271,7 +271,8 @@ func (k *keyOpCall) newestKey(ctx context.Context, column, value string) (*juno.
 	if row == nil && column == "subject" {
 		return nil, fmt.Errorf("no client %s; juno key enrol adds one", value)
 	} else if row == nil {
-		return nil, fmt.Errorf("no client has the key %s: %w", value, juno.ErrUnknownKey)
+		return nil, fmt.Errorf("no client has the key %s: %w; for an administrator's or a "+
+			"node's key, see juno admin and juno node", value, juno.ErrUnknownKey)
 	}
 	id, badID := juno.ParseKeyID(row[0].Text)
 	role, badRole := juno.ParseRole(row[2].Text)

@@ -51,7 +51,7 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if err != nil {
 		return err
 	}
-	if *s.signOnly == "" && *s.with == "" && !party.Reached() {
+	if !s.shared() && !party.Reached() {
 		// Wait for the nodes before a key is generated.
 		if err := m.awaitCluster(ctx, c, party); err != nil {
 			return err
@@ -64,7 +64,9 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if *s.signOnly != "" && *s.with == "" {
 		warnUnreached(c, party)
 	}
-	s.show(c, change.Description)
+	if s.shared() || m.member != "" {
+		s.show(c, change.Description)
+	}
 	if change.InForce {
 		return m.say(c, change)
 	}
@@ -86,7 +88,7 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 func (m *membershipCall) awaitCluster(ctx context.Context, c cli.Console, p *cosign.Party) error {
 	k, err := connectParty(ctx, c, p, (*backend.Remote).AwaitQuorum)
 	if errors.Is(err, cosign.ErrNoAdminKey) && m.Action.NewKeyRole() != 0 {
-		return fmt.Errorf("%w; the holder of a new key begins the change with --sign-only FILE", err)
+		return fmt.Errorf("%w; the holder of a new key begins with --sign-only FILE", err)
 	}
 	if err != nil {
 		return err

@@ -145,7 +145,7 @@ func (m *membershipCall) readRotated(word string) error {
 	} else {
 		m.NodeDir = word
 	}
-	if m.path == "" && *m.signing.signOnly+*m.signing.with != "" {
+	if m.path == "" && m.signing.shared() {
 		m.path = m.NodeDir // the node's owner need not be an administrator
 	}
 	switch {

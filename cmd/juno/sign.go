@@ -32,6 +32,9 @@ func signingFlags(set *flag.FlagSet) *signing {
 	}
 }
 
+// shared reports whether the change passes between parties in a file.
+func (s *signing) shared() bool { return *s.signOnly != "" || *s.with != "" }
+
 // open reads the signer's directory, and updates its membership if the cluster can be reached.
 func (s *signing) open(ctx context.Context, c cli.Console, path string) (*cosign.Party, error) {
 	party, err := cosign.Open(path, words(*s.by))

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -103,7 +104,7 @@ func TestTakeOverFromFounder(t *testing.T) {
 	testenv.Long(t)
 	now := current(t)
 	o := &takeover{cluster: release("ddd072e").cluster(t), now: now, keys: t.TempDir()}
-	o.founder = &cluster{filepath.Join(t.TempDir(), "founder"), map[int]string{}, map[int]*process{}}
+	o.founder = &cluster{t.TempDir(), map[int]string{}, map[int]*process{}}
 	check(t, os.CopyFS(o.founder.dir, os.DirFS(o.dir)))
 	halt := filepath.Join(o.keys, "halt")
 	now.run(t, "freeze", o.founder.dir, "--sign-only", halt)
@@ -166,4 +167,13 @@ func submitAsFounder(t *testing.T, o *takeover, haltFile string) {
 			t.Errorf("statement of kind %d: got %v, want it not approved", kind, err)
 		}
 	}
+	eventually(t, func() error { // once the grace of a replaced key has passed
+		old, err := client.Connect(t.Context(), o.founder.dir, client.Options{Key: &key})
+		check(t, err)
+		defer old.Close()
+		if err := old.Await(t.Context()); !errors.Is(err, client.ErrNotAdmitted) {
+			return errors.Join(errors.New("the founder's key is not refused"), err)
+		}
+		return nil
+	})
 }

@@ -161,8 +161,8 @@ func (p *Party) Review(r Request, file string, payload []byte) (*Change, error) 
 	began := p.all.Of(epoch)
 	if began != nil && began.Config().Hash() != begun.Next.Hash() {
 		return nil, fmt.Errorf("%w: epoch %d began with %q; nothing of %s is in force: begin the "+
-			"change anew with --sign-only, in a directory with the current epochs", client.ErrOvertaken,
-			epoch, summary(before, began.Config()), file)
+			"change anew with --sign-only, in a directory with the current epochs",
+			client.ErrOvertaken, epoch, summary(before, began.Config()), file)
 	}
 	if began == nil {
 		if err := p.checkSignatures(begun, key); err != nil {

@@ -50,7 +50,7 @@ func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldK
 	for _, next := range []bool{false, true} {
 		f, err := keyfile.Load(vfs.OS{}, dir.KeyPath(role, name, next))
 		if err == nil {
-			all = append(all, &heldKey{File: f, name: name, admin: role == juno.RoleAdmin, next: next})
+			all = append(all, &heldKey{f, name, role == juno.RoleAdmin, next})
 		} else if !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}

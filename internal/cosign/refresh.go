@@ -65,7 +65,7 @@ type links struct {
 func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) {
 	ctx, cancel := context.WithTimeout(ctx, refreshWithin)
 	defer cancel()
-	members := p.Members()
+	proven, members := p.all.Newest(), p.Members()
 	var mu sync.Mutex
 	states, changed := map[juno.NodeID]error{}, make(chan struct{}, 1)
 	o.OnChange = func(node juno.NodeID, problem error) {
@@ -83,7 +83,7 @@ func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) 
 	if err != nil {
 		return l, err
 	}
-	for l.up < members.Quorum() && l.up+l.down < len(members.Voters) && ctx.Err() == nil {
+	for !proven.Quorum(l.up) && l.up+l.down < len(members.Voters) && ctx.Err() == nil {
 		select {
 		case <-changed:
 		case <-ctx.Done():
@@ -93,7 +93,7 @@ func (p *Party) ask(ctx context.Context, o client.Options) (l links, err error) 
 		mu.Unlock()
 	}
 	// Whatever was proven counts, however the wait ends.
-	if l.up >= members.Quorum() {
+	if proven.Quorum(l.up) {
 		_ = c.Await(ctx)
 	} else if l.up > 0 {
 		_ = c.AwaitOne(ctx)

@@ -2,4 +2,7 @@
 //
 // An owner generates a key and publishes a request, FILE.pub. A genesis is made from requests
 // alone. Each party then makes its own directory from that genesis and its own key files.
+//
+// A request proves that its maker holds the key, not who the maker is: people compare a
+// [Fingerprint] for that. docs/FORMATS.md has the format, and docs/CONSORTIUM.md the procedure.
 package enrol

@@ -118,7 +118,7 @@ func kindOf(role juno.Role) juno.Role {
 
 // Warnings returns what is allowed but unwise in a membership.
 func Warnings(c *juno.EpochConfig) (all []string) {
-	if c.Faulty() == 0 {
+	if len(c.Voters) < 4 {
 		all = append(all, "fewer than 4 voters tolerate no faulty node")
 	}
 	return append(all, ThresholdWarnings(c)...)

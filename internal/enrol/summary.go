@@ -36,6 +36,7 @@ type Summary struct {
 	After     string `json:"after,omitempty"`
 
 	config *juno.EpochConfig
+	faulty int
 }
 
 // Summarize describes a genesis.
@@ -55,6 +56,7 @@ func Summarize(g *juno.Genesis) (*Summary, error) {
 		r := &g.Recoveries[n-1].Change
 		s.Continues, s.After = r.Predecessor.String(), fmt.Sprint(r.Head.Index, "/", r.Head.Hash)
 	}
+	s.faulty = all.Newest().CorrectMin() - 1
 	if g.Open {
 		s.Warnings = append(s.Warnings, "the ledger is open: any client may debit any account")
 	}
@@ -92,7 +94,7 @@ func (s *Summary) Print(out io.Writer) error {
 		fmt.Fprintf(w, "\t(rules, protection and clients are shown as they were before entry 1)\n")
 	}
 	fmt.Fprintf(w, "voters\t%d, of which %d may be faulty; %s leads first\n", len(s.config.Voters),
-		s.config.Faulty(), s.FirstLeader)
+		s.faulty, s.FirstLeader)
 	fmt.Fprintf(w, "threshold\t%d of %d administrators\ncheckpoints\tevery %d entries\n\n",
 		s.Threshold, len(s.config.Admins), s.CheckpointEvery)
 	for _, h := range s.Members {
