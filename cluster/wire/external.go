@@ -13,7 +13,7 @@ import (
 // client shakes hands under its guest key, and proves its identity by a signature in the hello.
 //
 // A guest key is derived from public values and proves only that the client knows a key that the
-// node admits. That lets the handshake refuse strangers as it always has. The handshake still
+// node admits. That lets the handshake refuse other keys as it always has. The handshake still
 // authenticates the node and encrypts under ephemeral keys, so only that node sees the signature,
 // and it is valid at no other.
 const (

@@ -70,6 +70,12 @@ func TestOperationsSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "OPERATIONS.md"))
 }
 
+// TestKeysSession does so with the page on keys.
+func TestKeysSession(t *testing.T) {
+	testenv.Long(t)
+	typeSession(t, filepath.Join("..", "..", "docs", "KEYS.md"))
+}
+
 // TestArchivesSession does so with that of the page on archives.
 func TestArchivesSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "ARCHIVES.md"))
