@@ -249,7 +249,8 @@ func takeIn(
 		return err
 	}
 	printImport(c, path, info)
-	if m, err := cosign.Members(path); err == nil && info.CanWrite && len(m.Voters) > 1 {
+	party, err := cosign.Open(path, nil)
+	if err == nil && info.CanWrite && len(party.Members().Voters) > 1 {
 		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
 			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n", path)
 	}
