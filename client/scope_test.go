@@ -166,7 +166,7 @@ func checkLimitedReceipts(
 		}
 	}
 	q.At = theirs
-	wantForbidden[*juno.QueryReceipt](t, "a receipt with another's header")(bob.QueryReceipt(ctx, q))
+	wantForbidden[*juno.QueryReceipt](t, "another's header")(bob.QueryReceipt(ctx, q))
 	wantForbidden[[]byte](t, "a receipt for a token")(bank.Receipt(token, theirs))
 	wantForbidden[[]juno.Outcome](t, "a result for a token")(bank.Ask(token, 1))
 

@@ -122,7 +122,8 @@ func (s *maskedScan) next() (*decoded, error) {
 func (s *maskedScan) maskMovements(e *decoded) {
 	m, lines := &s.moves, e.lines()
 	m.Lines, m.Payments = m.Lines[:0], m.Payments[:0]
-	if !slices.ContainsFunc(lines, func(l effects.Line) bool { return s.l.scope.Covers(l.Account) }) {
+	inside := func(l effects.Line) bool { return s.l.scope.Covers(l.Account) }
+	if !slices.ContainsFunc(lines, inside) {
 		return
 	}
 	s.countParts(lines)
@@ -133,7 +134,7 @@ func (s *maskedScan) maskMovements(e *decoded) {
 		if replace {
 			replaced, line.Payment = append(replaced, line.Op), line.Op
 		}
-		if !s.l.scope.Covers(line.Account) {
+		if !inside(line) {
 			continue
 		}
 		if m.Lines = append(m.Lines, line); replace {

@@ -40,7 +40,8 @@ func newWorld(t *testing.T, seed, variant uint64) *world {
 	}
 	// Names that sort before, between and after those of the scope.
 	w.outside = [][]string{
-		{"ann", "bob2", "shared", "zed", "shared:bobby"}, {"bob;", "shared:ann", "a", "bob x", "bo"},
+		{"ann", "bob2", "shared", "zed", "shared:bobby"},
+		{"bob;", "shared:ann", "a", "bob x", "bo"},
 	}[variant]
 	w.text(`CreateCurrency USD 2`)
 	w.text(`SetScope "bob" "bob" "shared:bob" "v:mine"`)
@@ -85,9 +86,9 @@ func (w *world) step(i int) {
 	x, part := w.amount(), 1+w.secret.IntN(n-1)
 	switch kind := (i + w.shape.IntN(2)) % 12; kind {
 	case 0:
-		w.text(`Post ref %q date 2023-0%d-01 memo %q tag "k" %q debit %q %d USD, credit %q %[6]d USD`,
-			fmt.Sprint(w.memo(), "-", i), 1+w.secret.IntN(9), w.memo(), w.memo(), w.other(), x,
-			w.other())
+		w.text(`Post ref %q date 2023-0%d-01 memo %q tag "k" %q `+
+			`debit %q %d USD, credit %q %[6]d USD`, fmt.Sprint(w.memo(), "-", i),
+			1+w.secret.IntN(9), w.memo(), w.memo(), w.other(), x, w.other())
 	case 1: // one payer, and another payee
 		w.text(`Post ref "in%d" date 2023-05-01 memo "pay" tag "k" "v" debit %q %d USD, `+
 			`credit %q %d USD, credit %q %d USD`, i, w.other(), x+n, in, n, w.other(), x)
@@ -117,8 +118,8 @@ func (w *world) step(i int) {
 		w.asBob(`Post ref "own%d" debit "bob" %d USD, credit "bob:savings" 1 USD, `+
 			`credit "shared:bob" %d USD`, i, n, n-1)
 	case 9: // the text of its own commands is the same, so the payee has one name
-		w.text(`Group { Open "payee%d" floor none; Post debit %q %d USD, credit "payee%[1]d" %[3]d USD }`,
-			i, w.other(), x)
+		w.text(`Group { Open "payee%d" floor none; `+
+			`Post debit %q %d USD, credit "payee%[1]d" %[3]d USD }`, i, w.other(), x)
 		w.asBob(`(do (transfer! %q "payee%d" "USD" %d) (mine.note! "%[2]d" "paid"))`, in, i, n)
 		w.asBob(`Post debit %q %d USD, credit "payee%d" %[2]d USD`, in, n, i)
 	case 10:
@@ -181,7 +182,8 @@ func probes(t *testing.T, a, b *world) (all []string) {
 		for _, column := range query(t, a.engine,
 			"SELECT name FROM columns WHERE type = 'text' AND table_name = '"+table+"'") {
 			all = append(all, fmt.Sprintf("%s WHERE %q IN ('%s', 'in1', 'k') ORDER BY 1 DESC", from,
-				column, strings.Join(names, "', '")), fmt.Sprintf("%s WHERE %q LIKE 'b%%'", from, column))
+				column, strings.Join(names, "', '")),
+				fmt.Sprintf("%s WHERE %q LIKE 'b%%'", from, column))
 		}
 	}
 	for _, name := range names {

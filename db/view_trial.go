@@ -123,7 +123,7 @@ func (v *view) execute(run func(*state.Machine, state.View) error) error {
 	if err := v.memory.Take(programBytes); err != nil {
 		return err
 	}
-	err := run(v.apply(), state.Limited(trialView{pointView{v.l.store, v.at}, v}, scope.From(v.ctx)))
+	err := run(v.apply(), trialView{pointView{v.l.store, v.at}, v})
 	v.memory.Drop(programBytes)
 	kept := int64(0)
 	for _, n := range v.loaded { // order: a sum
@@ -141,6 +141,9 @@ type trialView struct {
 	pointView
 	v *view
 }
+
+// Scope confines what the state machine executes to the scope of the reader.
+func (t trialView) Scope() scope.Scope { return scope.From(t.v.ctx) }
 
 // Get returns the value of an element.
 func (t trialView) Get(key []byte) ([]byte, error) {

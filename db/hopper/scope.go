@@ -29,7 +29,7 @@ func (m *machine) checkScope(pos Pos, account string) {
 	}
 }
 
-// checkModuleScope fails if a module is outside the scope. Its code reads the rows of all its users.
+// checkModuleScope fails if a module is outside the scope: its code reads everybody's rows.
 func (m *machine) checkModuleScope(pos Pos, i Item) {
 	if m.limits != nil && i.Kind == ItemModule && m.limits.Hides(i) {
 		m.fail(pos, CodeAuth, "module %s is outside the sender's scope", i.Name)

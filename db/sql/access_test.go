@@ -12,7 +12,7 @@ func TestEveryTableAndFunctionIsDeclaredForLimitedReaders(t *testing.T) {
 	}
 	for _, name := range names {
 		if accessOf(name) == accessUndeclared {
-			t.Errorf("%s: say in access.go what a limited reader gets, and in docs/PRIVACY.md", name)
+			t.Errorf("%s: declare it in access.go, and in docs/PRIVACY.md", name)
 		}
 	}
 	if r := (run{limited: true}); r.admit("new_table") == nil {

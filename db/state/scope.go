@@ -42,13 +42,8 @@ type knownScope struct {
 	scope scope.Scope
 }
 
-// Limited returns a view in which trials and calls are confined to a scope.
-func Limited(view View, s scope.Scope) View { return limitedView{view, s} }
-
-type limitedView struct {
-	View
-	scope scope.Scope
-}
+// limitedView is a View whose trials and calls are confined to the scope of a reader.
+type limitedView interface{ Scope() scope.Scope }
 
 // setScope executes SetScope, the i-th statement.
 func (j *journalRun) setScope(i int, client string, s scope.Scope) error {

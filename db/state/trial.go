@@ -79,7 +79,7 @@ func (m *Machine) Try(
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault}
 	if limited, ok := view.(limitedView); ok {
-		r.scope = limited.scope
+		r.scope = limited.Scope()
 	}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {

@@ -14,7 +14,8 @@ func TestScopeBytes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := AppendScope(nil, c.Statements[0].Scope); string(got) != want || c.String() != text {
+		got := AppendScope(nil, c.Statements[0].Scope)
+		if string(got) != want || c.String() != text {
 			t.Errorf("%s is %s, with the bytes %q, want %q", text, c, got, want)
 		}
 	}

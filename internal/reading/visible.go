@@ -29,7 +29,9 @@ func CheckEntry(
 	case rows.Err() != nil:
 		return rows.Err()
 	case !found:
-		return &juno.QueryError{Message: fmt.Sprintf("entry %d does not exist yet", index), Offset: -1}
+		return &juno.QueryError{
+			Message: fmt.Sprintf("entry %d does not exist yet", index), Offset: -1,
+		}
 	case row[0].Kind == juno.Null:
 		return scope.Forbid(fmt.Sprintf("entry %d, which another client has signed", index))
 	}

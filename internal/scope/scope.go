@@ -153,7 +153,8 @@ func (s Scope) Ranges() (all []Range) {
 		return []Range{{}}
 	}
 	for p := range s.all() {
-		all = append(all, Range{p, p + "\x00"}, Range{p + string(separator), p + string(separator+1)})
+		all = append(all, Range{p, p + "\x00"},
+			Range{p + string(separator), p + string(separator+1)})
 		if strings.HasPrefix(p, vaults) {
 			all = append(all, Range{p + string(vaultSeparator), p + string(vaultSeparator+1)})
 		}
@@ -176,7 +177,9 @@ func (s Scope) For(client string) Scope {
 func (s Scope) Client() string { return s.client }
 
 // Owns reports whether the reader sees what a client has signed.
-func (s Scope) Owns(client string) bool { return s.text == "" || client != "" && client == s.client }
+func (s Scope) Owns(client string) bool {
+	return s.text == "" || client != "" && client == s.client
+}
 
 // Intersect returns the scope that shows only what both show.
 func (s Scope) Intersect(other Scope) Scope {
