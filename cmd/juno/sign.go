@@ -91,7 +91,7 @@ func (s *signing) handOnTo(
 		_, err = c.Out.Write(payload)
 		file, out = "FILE", c.Err
 	default:
-		if err = enrol.WritePublic(file, payload); err == nil {
+		if err = enrol.WriteForCosigners(file, payload); err == nil {
 			fmt.Fprintf(out, "signed, and written to %s; ", file)
 		}
 	}

@@ -15,25 +15,74 @@ import (
 )
 
 // WritePublic writes a file that is meant for other parties, so that every user may read it
-// whatever the umask. In a shared folder it replaces another user's file.
-func WritePublic(path string, data []byte) error {
-	const mode = 0o644
-	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() {
-		return os.WriteFile(path, data, mode) // a pipe, a device or a link
+// whatever the umask. In a shared folder it replaces another user's file, and follows no link.
+func WritePublic(path string, data []byte) error { return writePublic(path, data, 0o644) }
+
+// WriteForCosigners is WritePublic for a file that other parties add their signatures to. In a
+// folder with the sticky bit they cannot replace it, so those who may write to the folder may write
+// to the file. Every cosigner checks its contents.
+func WriteForCosigners(path string, data []byte) error {
+	mode := fs.FileMode(0o644)
+	switch folder := folderMode(path); {
+	case folder&fs.ModeSticky == 0:
+	case folder&0o002 != 0:
+		mode = 0o666
+	case folder&0o020 != 0 && folder&fs.ModeSetgid != 0: // the file gets the folder's group
+		mode = 0o664
+	}
+	err := writePublic(path, data, mode)
+	if errors.Is(err, fs.ErrPermission) {
+		err = fmt.Errorf("%w; name a file that you may write to with --sign-only", err)
+	}
+	return err
+}
+
+// folderMode returns the mode of the folder that path is in, or 0.
+func folderMode(path string) fs.FileMode {
+	if info, err := os.Stat(filepath.Dir(path)); err == nil {
+		return info.Mode()
+	}
+	return 0
+}
+
+func writePublic(path string, data []byte, mode fs.FileMode) error {
+	// A pipe, a device or a link. In a shared folder, another party may have made it, to have a
+	// private key overwritten.
+	if info, err := os.Lstat(path); err == nil && !info.Mode().IsRegular() &&
+		(folderMode(path)&0o022 == 0 || info.Mode()&fs.ModeSymlink == 0) {
+		return os.WriteFile(path, data, mode)
 	}
 	f, err := os.CreateTemp(filepath.Dir(path), ".juno-*")
-	if err != nil {
-		return os.WriteFile(path, data, mode) // the file may be writable although its folder is not
+	if err != nil { // the file may be writable although its folder is not
+		return overwrite(path, data, err)
 	}
 	_, err = f.Write(data)
 	_ = f.Chmod(mode) // a file system for removable media has no modes
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
-	if os.Rename(f.Name(), path) != nil { // in a folder with the sticky bit
-		return errors.Join(os.Remove(f.Name()), os.WriteFile(path, data, mode))
+	if err := os.Rename(f.Name(), path); err != nil { // in a folder with the sticky bit
+		return errors.Join(os.Remove(f.Name()), overwrite(path, data, err))
 	}
 	return nil
+}
+
+// overwrite writes to a regular file that could not be replaced, for the reason given.
+func overwrite(path string, data []byte, reason error) error {
+	before, err := os.Lstat(path)
+	if err != nil || !before.Mode().IsRegular() {
+		return &fs.PathError{Op: "write", Path: path, Err: errors.Unwrap(reason)}
+	}
+	// With O_CREATE, Linux may refuse another user's file: see fs.protected_regular.
+	f, err := os.OpenFile(path, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	if opened, err := f.Stat(); err != nil || !os.SameFile(before, opened) {
+		return errors.Join(fmt.Errorf("%s has changed meanwhile: try again", path), f.Close())
+	}
+	_, err = f.Write(data)
+	return errors.Join(err, f.Truncate(int64(len(data))), f.Sync(), f.Close())
 }
 
 // Ledger is the public description of a ledger: all that a party needs to make its directory.
