@@ -4,6 +4,9 @@
 // A session is a fenced block of "console". Lines that begin with "$ " are commands; after each one
 // is what it prints, where "…" stands for anything within a line, and a line of it alone for any
 // lines. "? 1" after that is the exit code, if it is not 0.
+//
+// A page for several parties has blocks of "sh" instead, with prompts such as "ann$ " and without
+// output; see [Turns].
 package typist
 
 import (
@@ -103,6 +106,29 @@ func Session(t *testing.T, page, bin string) {
 			}
 		}
 	}
+}
+
+// Turn is a command, and the party that types it.
+type Turn struct{ Party, Command string }
+
+// Turns returns the commands in the blocks of "sh" of a page. Each has a party's prompt, and
+// continues on the next line after a backslash. The nodes get other ports, which are free.
+func Turns(t *testing.T, page string) (all []Turn) {
+	t.Helper()
+	first, err := ports.Free(pagePorts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	prompt := regexp.MustCompile(`^([a-z]+)\$ (.+)$`)
+	text := otherPorts(t, strings.Join(Blocks(t, page, "sh"), ""), first)
+	for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", "")) {
+		m := prompt.FindStringSubmatch(strings.TrimSuffix(line, "\n"))
+		if m == nil {
+			t.Fatalf("%s: no prompt in %q", page, line)
+		}
+		all = append(all, Turn{m[1], m[2]})
+	}
+	return all
 }
 
 // pagePorts is how many ports pages have, from 7101 on: those of nodes, of the gateway, and of

@@ -25,6 +25,12 @@ func newShell(t *testing.T, bin string) *shell {
 	cmd := exec.Command("bash")
 	cmd.Dir = t.TempDir()
 	cmd.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"), "NO_COLOR=1", "COLUMNS=200")
+	return startShell(t, cmd)
+}
+
+// startShell starts cmd, which is a shell.
+func startShell(t *testing.T, cmd *exec.Cmd) *shell {
+	t.Helper()
 	input, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
