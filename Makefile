@@ -148,6 +148,7 @@ test-clients: setup-clients clients/typescript/node_modules clients/postgres/nod
 	go test -count=1 -run 'TestRandomBooks' ./internal/exporter -clients -seeds 20
 	go test -count=1 -run 'TestDemoShell' ./cmd/juno -clients
 	go test -count=1 -timeout 0 -v -run 'TestOpinions' ./verify/forge -opinions $(RECEIPTS)
+	go test -count=1 -run 'TestScriptsLong/successor' ./cmd/juno -clients
 
 test-devices: setup-clients ## test failed syncs and a frozen volume on loop devices; skipped without root
 	go test -count=1 -v -run 'TestDevice' ./embedded -loop

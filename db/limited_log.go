@@ -303,7 +303,7 @@ func (l *limitedView) Log(r sql.Range) (sql.Cursor[sql.LogRow], error) {
 	rows := rowsOfRange(l.v, r, depthEntry,
 		func(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
 			row := sql.LogRow{
-				LogIndex: e.Index, Term: e.Term, Leader: l.v.l.leader(e.Term),
+				LogIndex: e.Index, Term: e.Term, Leader: l.v.l.leader(&e.Entry),
 				Kind: e.Type.String(), CommittedAt: e.Time,
 			}
 			if l.seesWhole(&e.Entry) {

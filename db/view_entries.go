@@ -221,15 +221,27 @@ func (v *view) Log(scan sql.Range) (sql.Cursor[sql.LogRow], error) {
 func (v *view) logRows(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
 	link := e.Header()
 	return append(rows, sql.LogRow{
-		LogIndex: e.Index, Term: e.Term, Leader: v.l.leader(e.Term), Kind: e.Type.String(),
+		LogIndex: e.Index, Term: e.Term, Leader: v.l.leader(&e.Entry), Kind: e.Type.String(),
 		PayloadHash: link.PayloadHash, Hash: e.Hash, PrevHash: e.prev, Bytes: len(e.Payload),
 		CommittedAt: e.Time, Payload: string(e.Payload),
 	}), nil
 }
 
-// leader returns who led a term, 0 if nobody did, or its membership is older than the history.
-func (l *Ledger) leader(t juno.Term) juno.NodeID {
-	if l.options.Leaderless {
+// recoveredAt returns the index of the newest recovery up to an entry, 0 if there is none.
+func (l *Ledger) recoveredAt(index juno.Index) (at juno.Index) {
+	for i := range l.options.Genesis.Recoveries {
+		if head := l.options.Genesis.Recoveries[i].Change.Head.Index; head < index {
+			at = head + 1
+		}
+	}
+	return at
+}
+
+// leader returns who proposed an entry, 0 if nobody did, or its membership is older than the
+// history.
+func (l *Ledger) leader(entry *juno.Entry) juno.NodeID {
+	t := entry.Term
+	if l.options.Leaderless || l.recoveredAt(entry.Index) == entry.Index {
 		return 0
 	}
 	for _, e := range *l.epochs.Load() {

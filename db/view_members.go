@@ -138,7 +138,7 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},
 		{Name: "checkpoint_every", Value: number(c.CheckpointEvery), SetIndex: since},
 		closed,
-		{Name: "cluster", Value: ledger.Cluster.String()},
+		{Name: "cluster", Value: ledger.Cluster.String(), SetIndex: v.l.recoveredAt(v.at)},
 		{Name: "created_at", Value: ledger.Created.String()},
 		{Name: "epoch", Value: number(uint64(c.Epoch)), SetIndex: since},
 		{Name: "first_leader", Value: c.FirstLeader.String(), SetIndex: since},

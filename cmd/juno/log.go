@@ -157,6 +157,11 @@ func printEntry(w io.Writer, e *juno.Chained) error {
 	if e.Type == juno.EntryCommand {
 		what = fmt.Sprintf("%s#%d %q", row.Key, row.Request, row.Text)
 	}
+	if e.Type == juno.EntryConfig {
+		if change, err := juno.ParseConfigChange(e.Payload); err == nil && change.Recovers() {
+			what = "recovery of ledger " + change.Predecessor.String()
+		}
+	}
 	if row.Rules != 0 {
 		what = fmt.Sprintf("upgrade to rules version %d", row.Rules)
 	}

@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 // longScripts run for long, most of them with a cluster of processes.
 var longScripts = strings.Fields(`bench_cluster changes consortium contracts_cluster demo
 	demo_cluster import_samples keys_agent keys_cluster keys_encrypted missed node
-	protect_cluster recover tls`)
+	protect_cluster recover successor tls`)
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
 func TestScripts(t *testing.T) { runScripts(t, false) }
@@ -60,9 +60,16 @@ func runScripts(t *testing.T, long bool) {
 			e.Vars = append(e.Vars, awstest.Environment()...)
 			e.Setenv("HOME", e.WorkDir)
 			e.Setenv("TMPDIR", e.WorkDir)
-			samples, err := filepath.Abs("../../internal/bookfile/testdata/samples")
-			e.Setenv("SAMPLES", samples)
+			root, err := filepath.Abs("../..")
+			e.Setenv("SAMPLES", filepath.Join(root, "internal/bookfile/testdata/samples"))
+			e.Setenv("CLIENTS", filepath.Join(root, "clients"))
 			return err
+		},
+		Condition: func(name string) (bool, error) {
+			if name != "clients" {
+				return false, errors.New("unknown condition " + name)
+			}
+			return *clientsFlag, nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"code": scriptCode, "flip": scriptFlip, "patch": scriptPatch, "cut": scriptCut,
