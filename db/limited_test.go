@@ -210,7 +210,7 @@ func TestLimitedReadersCannotTellWhatIsOutside(t *testing.T) {
 				x, errA := a.ask(a.reader(t, i == 1), q)
 				y, errB := b.ask(b.reader(t, i == 1), q)
 				if x, y = fmt.Sprint(x, errA), fmt.Sprint(y, errB); x != y ||
-					strings.Contains(x, "hidden") && !strings.HasSuffix(text, "columns") {
+					strings.Contains(x, "hidden") {
 					t.Fatalf("seed %d, reader %d: %s\n%s\n%s", seed, i, text, x, y)
 				}
 			}
@@ -283,13 +283,17 @@ func TestLimitedReadersSeeAllThatIsInside(t *testing.T) {
 func TestLimitedReadersAreRefused(t *testing.T) {
 	w := newWorld(t, 0, 0)
 	for _, text := range []string{
-		"SELECT * FROM theirs.notes", "SELECT * FROM verify_all()", "SELECT * FROM proofs",
+		"SELECT * FROM verify_all()", "SELECT * FROM proofs",
 		"SELECT * FROM guards", "EXPLAIN CALL ObserveAccount bob AS alice",
 	} {
 		_, err := w.ask(w.reader(t, false), juno.Query{Text: text})
 		if !errors.Is(err, scope.ErrForbidden) {
 			t.Errorf("%s: %v", text, err)
 		}
+	}
+	_, err := w.ask(w.reader(t, false), juno.Query{Text: "SELECT * FROM theirs.notes"})
+	if err == nil || !strings.Contains(err.Error(), "no such table") {
+		t.Errorf("a table of a module outside the scope: %v", err)
 	}
 	// A statement narrows its own scope, and cannot widen it.
 	const wider = `SET STATEMENT scope = '"ann" "bob:savings" as "alice"' FOR ` +

@@ -160,7 +160,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 				return f.ended(m, hash, err)
 			}
 		}
-		if e.Index != m.Last+1 || hash != "" && e.PrevHash != hash {
+		if e.Index != m.Last+1 || hash != "" && !e.Limited && e.PrevHash != hash {
 			return nil, "", permanentError{fmt.Errorf("%w: entry %d follows %.16s, want entry %d "+
 				"behind %.16s", ErrOther, e.Index, e.PrevHash, m.Last+1, hash)}
 		}

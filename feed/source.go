@@ -57,6 +57,7 @@ type entry struct {
 	Index    juno.Index `json:"index"`
 	Hash     string     `json:"hash"`
 	PrevHash string     `json:"prev_hash"`
+	Limited  bool       `json:"limited"` // the token has a scope, and gets no hashes
 	line     []byte     // with its line feed
 }
 
@@ -120,7 +121,8 @@ func (r *reading) next() (*entry, error) {
 			continue // it only says that it is alive
 		}
 		e := &entry{line: line}
-		if err := json.Unmarshal(line, e); err != nil || e.Index == 0 || e.Hash == "" {
+		if err := json.Unmarshal(line, e); err != nil || e.Index == 0 ||
+			e.Hash == "" && !e.Limited {
 			return nil, permanentError{fmt.Errorf("this is no entry: %.100q (%w)", line, err)}
 		}
 		return e, nil

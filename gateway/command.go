@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/caller"
 	"juno/internal/replay"
 )
 
@@ -162,6 +163,9 @@ func (g *Gateway) request(w http.ResponseWriter, r *http.Request) error {
 	number, err := strconv.ParseUint(r.PathValue("number"), 10, 63)
 	if err != nil || number == 0 {
 		return bad("want the number of a request, from 1", "")
+	}
+	if err := caller.CheckClient(r.Context(), client); err != nil {
+		return err
 	}
 	row, lacks, err := g.row(r, "SELECT log_index, committed_at, status, error_code, result, cost "+
 		"FROM commands WHERE client = ? AND request_id = ?",

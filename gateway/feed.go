@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // entriesDefault and entriesMax are how many entries one answer has that does not follow the log.
@@ -41,7 +42,8 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 			return err
 		}
 		defer done()
-		if _, chosen := r.Context().Value(readingKey{}).(Ledger); !chosen && !f.payloads {
+		_, chosen := r.Context().Value(readingKey{}).(Ledger)
+		if !chosen && !f.payloads && !scope.From(r.Context()).Limited() {
 			f.tail = g.tail
 		}
 	}
@@ -57,7 +59,7 @@ func (g *Gateway) entry(w http.ResponseWriter, r *http.Request) error {
 	}
 	f := g.newFeed(w, r)
 	f.next = index
-	w.Header().Set("Cache-Control", cacheHistory)
+	allowCache(w, r)
 	w.Header().Set("Content-Type", typeJSON)
 	return f.stretch(index + 1)
 }
@@ -249,17 +251,24 @@ func readEntries(
 	var line []byte
 	for e, more := entries.Next(); more; e, more = entries.Next() {
 		line = appendFields(append(line[:0], '{'), e, names...)
+		posted := false
 		if command != nil && command[0].Integer == e[0].Integer {
 			line = appendFields(append(line, `,"command":{`...), command[1:], "client", "key",
 				"request", "kind", "text", "status", "code", "result", "gas")
 			line = append(line, '}')
-			if command[6].Text == statusApplied &&
-				juno.CommandLanguage(command[5].Text) == juno.LanguageJournal {
-				if line, err = journal.appendMember(ctx, line, e[0].Integer); err != nil {
-					return err
-				}
-			}
+			posted = command[6].Text == statusApplied &&
+				juno.CommandLanguage(command[5].Text) == juno.LanguageJournal
 			command, _ = commands.Next()
+		}
+		if e[4].Kind == juno.Null {
+			// A limited reader has no chain hashes, and of most entries no command to read.
+			line, posted = append(line, `,"limited":true`...), true
+		}
+		if posted {
+			line, err = journal.appendMember(ctx, line, e[0].Integer)
+		}
+		if err != nil {
+			return err
 		}
 		if err := use(append(line, '}', '\n')); err != nil {
 			return err

@@ -153,11 +153,16 @@ func (g *Gateway) route(r route) http.Handler {
 		}
 		if err == nil {
 			var done func()
-			request, done = g.identify(request, r.role)
+			request, done, err = g.identify(request, r.role)
 			defer done()
+		}
+		if err == nil {
+			err = g.admitLimited(request.Context(), &r)
+		}
+		if err == nil {
 			out.request = request.Context()
 			out.Header().Set("Juno-Ledger", g.id)
-			out.Header().Set("Juno-Head", g.headFor(&r).Pos.String())
+			out.Header().Set("Juno-Head", shownHead(out.request, g.headFor(&r)).Pos.String())
 			request, err = g.choose(request)
 		}
 		if err == nil {

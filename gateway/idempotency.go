@@ -41,9 +41,9 @@ func keyHeader(r *http.Request) (string, error) {
 	return r.Header.Get("Idempotency-Key"), nil
 }
 
-// scope returns the key of a header within the scope of a token's name, which is empty without
+// scopeKey returns the key of a header within the scope of a token's name, which is empty without
 // tokens.
-func scope(token, header string) (scopedKey, error) {
+func scopeKey(token, header string) (scopedKey, error) {
 	k := scopedKey{given: unquoteKey(header)}
 	if len(k.given) > idempotencyKeyBytesMax {
 		return k, bad(fmt.Sprintf("Idempotency-Key has %d bytes, want at most %d", len(k.given),
@@ -78,7 +78,7 @@ func unquoteKey(header string) string {
 
 // signOnce executes a text at most once for an Idempotency-Key.
 func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission) error {
-	key, err := scope(caller.From(r.Context()).Token, s.key)
+	key, err := scopeKey(caller.From(r.Context()).Token, s.key)
 	if err == nil {
 		err = g.noticeUpgrade(r)
 	}

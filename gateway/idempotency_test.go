@@ -19,7 +19,7 @@ import (
 
 func anonymous(t *testing.T, header string) scopedKey {
 	t.Helper()
-	key, err := scope("", header)
+	key, err := scopeKey("", header)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -216,7 +216,7 @@ func TestKeysAreScopedByToken(t *testing.T) {
 	s.keyed("7", payOne, bearer+"3") // shop1 and 7 is not shop and 17
 	s.wantCell("16.5", bobBalance)
 
-	key, _ := scope("shop", "18")
+	key, _ := scopeKey("shop", "18")
 	forged := journal.WithKey("ObserveAccount bob", key.String())
 	for _, body := range []map[string]string{
 		{"text": forged}, {"sql": "CALL " + forged}, {"sql": "CALL ;" + forged},
@@ -259,7 +259,7 @@ func TestKeyForms(t *testing.T) {
 			t.Errorf("%s is the key %s, want %s", header, got, want)
 		}
 	}
-	if key, _ := scope("shop", "order-17"); key.String() != "SM6wzOxxvu-w3syiF21sDA" {
+	if key, _ := scopeKey("shop", "order-17"); key.String() != "SM6wzOxxvu-w3syiF21sDA" {
 		t.Errorf("the stored form of a key is now %s", key)
 	}
 }

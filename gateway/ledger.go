@@ -9,8 +9,8 @@ import (
 )
 
 // head is GET /v1/head.
-func (g *Gateway) head(w http.ResponseWriter, _ *http.Request) error {
-	h := g.ledger.Head()
+func (g *Gateway) head(w http.ResponseWriter, r *http.Request) error {
+	h := shownHead(r.Context(), g.ledger.Head())
 	return answerJSON(w, http.StatusOK, struct {
 		Ledger string     `json:"ledger"`
 		Index  juno.Index `json:"index"`
@@ -99,7 +99,7 @@ func (g *Gateway) status(w http.ResponseWriter, r *http.Request) error {
 func (g *Gateway) at(w http.ResponseWriter, r *http.Request) (juno.Index, error) {
 	at, err := indexOf(r.URL.Query().Get("at"), 0)
 	if err == nil && at != 0 {
-		w.Header().Set("Cache-Control", cacheHistory)
+		allowCache(w, r)
 	}
 	return at, err
 }

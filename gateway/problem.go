@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/scope"
 )
 
 // problem is what went wrong, as RFC 9457 has it. It is an error, too.
@@ -77,6 +78,7 @@ var problems = []struct {
 }{
 	{caller.ErrRevoked, http.StatusUnauthorized, "Nothing was executed.", 0},
 	{juno.ErrSigner, http.StatusServiceUnavailable, "Nothing was sent.", time.Second},
+	{scope.ErrForbidden, http.StatusForbidden, "", 0},
 	{juno.ErrBusy, http.StatusTooManyRequests, "", time.Second},
 	{
 		juno.ErrUnknown, http.StatusGatewayTimeout,
@@ -113,6 +115,9 @@ func problemOf(err error) *problem {
 		p = bad(q.Message, q.Hint)
 		if p.SQLState = q.Code; q.Offset >= 0 {
 			p.Offset = &q.Offset
+		}
+		if errors.Is(err, scope.ErrForbidden) {
+			p.Status = http.StatusForbidden
 		}
 		return p
 	case errors.As(err, &invalid):

@@ -9,10 +9,13 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
 
+	"juno/internal/caller"
+	"juno/internal/scope"
 	"juno/internal/textfile"
 )
 
@@ -22,7 +25,7 @@ type Role uint8
 // The roles.
 const (
 	RoleNone   Role = iota // what needs no token: is it alive?
-	RoleRead               // everything that the ledger holds
+	RoleRead               // everything that the ledger holds, or some accounts
 	RoleSubmit             // to hand on commands, and to have texts signed where that is on
 )
 
@@ -40,15 +43,17 @@ type token struct {
 	hash     [sha256.Size]byte
 	role     Role
 	verifier string
+	accounts scope.Scope
 }
 
 // ReadTokens reads a file of tokens: a line for each, with a name, the SHA-256 of the token in
-// hexadecimal digits, and read or submit. For other protocols than HTTP a line can end with what
-// they check the token against. Empty lines and those that begin with # are left out.
+// hexadecimal digits, optionally the accounts= and the client= that it is limited to, and read or
+// submit. For other protocols than HTTP a line can end with what they check the token against.
+// Empty lines and those that begin with # are left out.
 func ReadTokens(r io.Reader) (*Tokens, error) {
 	t := &Tokens{}
 	lines := textfile.NewScanner(r, tokenLineBytesMax)
-	roles := make(map[[sha256.Size]byte]Role)
+	seen := make(map[[sha256.Size]byte]token)
 	for n := 1; ; n++ {
 		line, err := lines.Next()
 		if errors.Is(err, io.EOF) {
@@ -61,27 +66,50 @@ func ReadTokens(r io.Reader) (*Tokens, error) {
 		if len(fields) == 0 || strings.HasPrefix(fields[0], "#") {
 			continue
 		}
-		if len(fields) != 3 && len(fields) != 4 {
-			return nil, fmt.Errorf("tokens, line %d: want NAME SHA256 read|submit [VERIFIER]", n)
+		one, err := parseToken(fields)
+		if err != nil {
+			return nil, fmt.Errorf("tokens, line %d: %w", n, err)
 		}
-		hash, err := hex.DecodeString(fields[1])
-		role := slices.Index(roleNames, fields[2])
-		if err != nil || len(hash) != sha256.Size || role < int(RoleRead) {
-			return nil, fmt.Errorf("tokens, line %d: want the SHA-256 of the token as 64 "+
-				"hexadecimal digits, then read or submit", n)
+		if before, twice := seen[one.hash]; twice &&
+			(before.role != one.role || before.accounts != one.accounts) {
+			return nil, fmt.Errorf("tokens, line %d: the token has another role or "+
+				"limit on an earlier line: keep one line", n)
 		}
-		one := token{name: fields[0], hash: [sha256.Size]byte(hash), role: Role(role)}
-		if len(fields) == 4 {
-			one.verifier = fields[3]
-		}
-		if before, twice := roles[one.hash]; twice && before != one.role {
-			return nil, fmt.Errorf("tokens, line %d: the token has another role on an earlier "+
-				"line: keep one line", n)
-		}
-		roles[one.hash] = one.role
+		seen[one.hash] = one
 		t.all = append(t.all, one)
 	}
 }
+
+// parseToken reads the words of a line. The limit precedes the role, so that neither a release
+// without limits nor a line that is cut off makes an unlimited token of a limited one.
+func parseToken(fields []string) (t token, err error) {
+	isRole := func(word string) bool { return slices.Index(roleNames, word) >= int(RoleRead) }
+	at := min(2, len(fields))
+	for at < len(fields) && !isRole(fields[at]) {
+		at++
+	}
+	if at+1 < len(fields) {
+		t.verifier = fields[at+1]
+	}
+	// A limit after the role, also with a typing error, must not pass for a verifier.
+	if at == len(fields) || at+2 < len(fields) || misplacedLimit.MatchString(t.verifier) {
+		return t, errors.New("want NAME SHA256 [accounts=PREFIX,… [client=NAME]] read|submit " +
+			"[VERIFIER]")
+	}
+	hash, err := hex.DecodeString(fields[1])
+	if err != nil || len(hash) != sha256.Size {
+		return t, errors.New("want the SHA-256 of the token as 64 hexadecimal digits")
+	}
+	t.name, t.hash = fields[0], [sha256.Size]byte(hash)
+	t.role = Role(slices.Index(roleNames, fields[at]))
+	t.accounts, err = caller.ParseLimit(strings.Join(fields[2:at], " "))
+	if err == nil && t.role == RoleSubmit && t.accounts.Limited() && t.accounts.Client() == "" {
+		err = errors.New("a limited token that submits needs client=NAME after its accounts")
+	}
+	return t, err
+}
+
+var misplacedLimit = regexp.MustCompile(`^(?i:-*(account|client))`)
 
 const tokenLineBytesMax = 64 << 10
 
@@ -89,16 +117,25 @@ const tokenLineBytesMax = 64 << 10
 type Login struct {
 	Name     string
 	Hash     [sha256.Size]byte // SHA-256 of the token
-	Verifier string            // the fourth word of its line; may be empty
+	Verifier string            // the word after its role; may be empty
 	Role     Role
+	Limit    string // the words accounts=… and client=… of its line; empty: it has none
 }
 
-// Logins returns all tokens.
-func (t *Tokens) Logins() []Login {
-	tokens := t.current()
-	all := make([]Login, len(tokens))
-	for i, one := range tokens {
-		all[i] = Login{one.name, one.hash, one.verifier, one.role}
+// Logins returns the tokens that are not limited to some accounts.
+func (t *Tokens) Logins() []Login { return t.logins(false) }
+
+// LimitedLogins returns the other tokens. Whoever admits them must enforce Login.Limit.
+func (t *Tokens) LimitedLogins() []Login { return t.logins(true) }
+
+func (t *Tokens) logins(limited bool) []Login {
+	all := []Login{}
+	for _, one := range t.current() {
+		if one.accounts.Limited() == limited {
+			all = append(all, Login{
+				one.name, one.hash, one.verifier, one.role, caller.FormatLimit(one.accounts),
+			})
+		}
 	}
 	return all
 }

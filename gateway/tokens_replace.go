@@ -7,25 +7,27 @@ import (
 	"net/http"
 
 	"juno/internal/caller"
+	"juno/internal/scope"
 )
 
 // running is a request that a token has admitted, and that has not ended.
 type running struct {
 	hash   [sha256.Size]byte
 	needs  Role
+	sees   scope.Scope
 	caller *caller.Caller
 	cancel context.CancelCauseFunc
 }
 
 // Replace makes t hold the tokens of next, in every gateway that uses t. Running reads whose token
-// is gone, such as feed streams, are ended.
+// is gone or has lost accounts, such as feed streams, are ended.
 func (t *Tokens) Replace(next *Tokens) {
 	all := next.current()
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.all = all
 	for r := range t.running {
-		if find(all, r.hash).role < r.needs {
+		if now := find(all, r.hash); now.role < r.needs || !caller.Within(r.sees, now.accounts) {
 			r.revoke()
 		}
 	}
@@ -33,29 +35,29 @@ func (t *Tokens) Replace(next *Tokens) {
 
 // revoke ends a read. A write is refused if it has not begun, and is answered if it has.
 func (r *running) revoke() {
-	r.caller.Revoke()
-	if r.needs < RoleSubmit {
+	if writing := r.caller.Revoke(); !writing {
 		r.cancel(caller.ErrRevoked)
 	}
 }
 
-// identify puts the caller of an admitted request into its context, and has Replace check the
-// request until done is called.
-func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done func()) {
+// identify puts the caller of an admitted request and its scope into its context, and has Replace
+// check the request until done is called.
+func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done func(), _ error) {
 	who := &caller.Caller{Port: "http", Address: r.RemoteAddr}
 	ctx, t := caller.With(r.Context(), who), g.options.Tokens
 	if t == nil || needs == RoleNone {
-		return r.WithContext(ctx), func() {}
+		return r.WithContext(ctx), func() {}, nil
 	}
 	given, _ := g.presented(r)
 	this := &running{hash: sha256.Sum256([]byte(given)), needs: needs, caller: who}
-	ctx, this.cancel = context.WithCancelCause(ctx)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	found := find(t.all, this.hash)
-	if who.Token = found.name; found.role < needs { // replaced since it was admitted
-		this.revoke()
+	if found.role < needs { // replaced since it was admitted
+		return r, func() {}, caller.ErrRevoked
 	}
+	who.Token, this.sees = found.name, found.accounts
+	ctx, this.cancel = context.WithCancelCause(scope.With(ctx, found.accounts))
 	if t.running == nil {
 		t.running = make(map[*running]struct{})
 	}
@@ -65,7 +67,7 @@ func (g *Gateway) identify(r *http.Request, needs Role) (_ *http.Request, done f
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		delete(t.running, this)
-	}
+	}, nil
 }
 
 // revoked reports whether Replace has ended the request of a context, which may be nil.

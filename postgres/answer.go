@@ -24,7 +24,7 @@ type answer struct {
 }
 
 // context returns the context of the rows, and what cancels them.
-func (a *answer) context() (context.Context, context.CancelCauseFunc) {
+func (a *answer) context(session context.Context) (context.Context, context.CancelCauseFunc) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.paused != nil {
@@ -32,7 +32,7 @@ func (a *answer) context() (context.Context, context.CancelCauseFunc) {
 		a.paused = nil
 	}
 	if a.rows == nil {
-		a.ctx, a.cancel = context.WithCancelCause(context.Background())
+		a.ctx, a.cancel = context.WithCancelCause(session)
 	}
 	return a.ctx, a.cancel
 }

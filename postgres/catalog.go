@@ -83,7 +83,7 @@ func (s *session) catalogFor(
 	ctx context.Context, of *dialect.Statement,
 ) (*openCatalog, *catalogs, error) {
 	version := "PostgreSQL " + s.settings.get("server_version")
-	if own := s.server.texts.ownSchema(); of.Public && own.Tables != nil {
+	if own := s.texts.ownSchema(); of.Public && own.Tables != nil {
 		c, err := s.server.publicCatalogs.take(own, version)
 		if err != nil || c.Has(of.Objects) {
 			return c, &s.server.publicCatalogs, err
@@ -94,9 +94,9 @@ func (s *session) catalogFor(
 	if err != nil {
 		return nil, nil, err
 	}
-	s.server.texts.know(schema)
-	c, err := s.server.catalogs.take(schema, version)
-	return c, &s.server.catalogs, err
+	s.texts.know(schema)
+	c, err := s.catalogs.take(schema, version)
+	return c, s.catalogs, err
 }
 
 // askCatalog calls f with the catalog of a statement and what it has to know of the session.
@@ -149,7 +149,7 @@ func (s *session) describeCatalog(p *prepared) error {
 	for i := range p.parameters {
 		p.parameters[i].take(juno.Text)
 	}
-	ctx := context.Background()
+	ctx := s.context()
 	return s.askCatalog(ctx, p.statement, func(c *openCatalog, who *catalog.Session) error {
 		columns, err := c.Describe(ctx, who, catalog.Query{
 			Text: p.query, Types: p.statement.Types,

@@ -239,7 +239,7 @@ func (s *session) indexAt(value string, in settings) (int64, error) {
 	if in.zone != nil {
 		q.TimeZone = in.get("timezone")
 	}
-	rows, err := s.ledger().Query(context.Background(), q)
+	rows, err := s.ledger().Query(s.context(), q)
 	if err != nil {
 		return 0, fail("22023", "juno.as_of %.60q: %v", value, err).
 			advise("It is the number of an entry, or a time such as '2026-03-31 23:59:59'.")

@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/scope"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -62,6 +63,7 @@ var states = []struct {
 }{
 	{caller.ErrRevoked, "28000", ""},
 	{juno.ErrSigner, "58000", "Nothing was sent. Try again when the key is available."},
+	{scope.ErrForbidden, scope.StateForbidden, ""},
 	{juno.ErrBusy, "53400", "Try again in a moment."},
 	{juno.ErrUnknown, "08007", "Send it again under the same request number: it is executed once."},
 	{juno.ErrReused, "23505", "SHOW juno.request says which number is next."},

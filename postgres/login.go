@@ -17,6 +17,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgproto3"
 	"github.com/xdg-go/scram"
+
+	"juno/internal/caller"
 )
 
 // Login is somebody who may connect. Either is enough; with both, SCRAM is used.
@@ -29,6 +31,8 @@ type Login struct {
 	Verifier string
 	// Writes says that Options.Sign signs what it writes.
 	Writes bool
+	// Limit has the words accounts=… and client=… of a token file; empty: there is none.
+	Limit string
 }
 
 const (
@@ -87,6 +91,21 @@ func readVerifier(text string) (c scram.StoredCredentials, err error) {
 		return c, errVerifier
 	}
 	return c, nil
+}
+
+// limit gives an authenticated session the scope of its login.
+func (s *session) limit() (err error) {
+	if s.scope, err = caller.ParseLimit(s.login.Limit); err != nil {
+		return fail("28000", "user %q: %v", s.parameters["user"], err)
+	}
+	if !s.scope.Limited() {
+		return nil
+	}
+	if _, guarded := s.server.ledger.(caller.Guarded); !guarded {
+		return caller.ErrUnguarded
+	}
+	s.texts, s.catalogs = &texts{}, &catalogs{} // the shared ones know all tables of contracts
+	return nil
 }
 
 // authenticate has the client show that it is who it says.

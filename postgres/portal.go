@@ -187,7 +187,7 @@ func (s *session) answering(p *portal, f func() error) error {
 	if p.answer.ask == nil {
 		p.answer.ask = s.asking(p)
 	}
-	ctx, cancel := p.answer.context()
+	ctx, cancel := p.answer.context(s.context())
 	return s.execute(cancel, func() error {
 		if err := p.answer.resume(ctx); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 	"github.com/xdg-go/scram"
 
 	"juno/internal/caller"
+	"juno/internal/scope"
 )
 
 // errRevoked ends a session whose login has changed. Pools reconnect after this SQLSTATE.
@@ -15,7 +16,8 @@ var errRevoked = fail("57P01", "terminating connection: %v", caller.ErrRevoked).
 	advise("An open transaction is rolled back.")
 
 // SetLogins replaces Options.Logins. It ends the sessions of users who are gone, have another
-// password or may no longer write; a write that has been submitted is answered first.
+// password, may no longer write or have lost accounts; a write that has been submitted is answered
+// first.
 func (s *Server) SetLogins(logins map[string]Login) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -35,12 +37,17 @@ func (s *Server) SetLogins(logins map[string]Login) {
 func (s *session) stillAdmitted() bool {
 	logins := *s.server.logins.Load()
 	now, known := logins[s.parameters["user"]]
-	return logins == nil || known && now.Password == s.login.Password &&
+	accounts, err := caller.ParseLimit(now.Limit)
+	return logins == nil || known && err == nil && caller.Within(s.scope, accounts) &&
+		now.Password == s.login.Password &&
 		now.Verifier == s.login.Verifier && (now.Writes || !s.submits)
 }
 
-// context returns the context in which the session's statements run.
-func (s *session) context() context.Context { return caller.With(context.Background(), s.caller) }
+// context returns the context in which the session's statements run. Every call to the ledger has
+// it, because it carries the scope.
+func (s *session) context() context.Context {
+	return scope.With(caller.With(context.Background(), s.caller), s.scope)
+}
 
 // identity is how the server presents itself in TLS.
 type identity struct {

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/scope"
 	"juno/internal/transaction"
 )
 
@@ -28,8 +29,11 @@ type session struct {
 
 	parameters map[string]string // that the client began with
 	settings   settings
-	initial    settings // as the client began, for RESET
-	login      Login    // as it was at authentication
+	initial    settings    // as the client began, for RESET
+	login      Login       // as it was at authentication
+	scope      scope.Scope // of the login
+	texts      *texts
+	catalogs   *catalogs
 	caller     *caller.Caller
 	submits    bool // the client may add entries to the log
 	writes     bool // and somebody signs them
@@ -53,7 +57,8 @@ func newSession(
 		out: &writer{
 			conn: conn, stuckAfter: s.options.StuckAfter, traffic: s.options.Traffic,
 		},
-		caller:     &caller.Caller{Port: "postgres", Address: raw.RemoteAddr().String()},
+		caller: &caller.Caller{Port: "postgres", Address: raw.RemoteAddr().String()},
+		texts:  &s.texts, catalogs: &s.catalogs,
 		parameters: parameters, settings: newSettings(s.options.Version),
 		statements: make(map[string]*prepared), portals: make(map[string]*portal),
 	}
@@ -66,6 +71,9 @@ func (s *session) begin() bool {
 	s.in.strict = true
 	err := s.authenticate()
 	s.in.strict = false
+	if err == nil {
+		err = s.limit()
+	}
 	if err == nil {
 		s.out.send(&pgproto3.AuthenticationOk{}) // before any notice, which drivers expect nowhere
 		err = s.start()
@@ -97,6 +105,9 @@ func (s *session) refuse(err error) {
 // end releases what the client has left open.
 func (s *session) end() {
 	s.closePortals(true)
+	if s.catalogs != &s.server.catalogs {
+		s.catalogs.close()
+	}
 	if s.process != 0 {
 		_ = s.rollback("connection ended in a transaction") // nobody is left to tell
 		s.server.leave(s)
@@ -232,7 +243,10 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 	s.running = cancel
 	s.mu.Unlock()
 	stop := s.settings.timer(cancel)
-	err := f()
+	err := error(errRevoked)
+	if !s.caller.Revoked() { // between two statements of one message there was nothing to cancel
+		err = f()
+	}
 	stop()
 	s.mu.Lock()
 	s.running = nil
@@ -260,6 +274,6 @@ func (s *session) at() juno.Index {
 	if s.settings.asOf != 0 {
 		return s.settings.asOf
 	}
-	at, _ := s.tx.Snapshot(context.Background()) // without a quorum, 0 means what this server knows
+	at, _ := s.tx.Snapshot(s.context()) // without a quorum, 0 means what this server knows
 	return at
 }

@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"cmp"
-	"context"
 	"strings"
 
 	"juno"
@@ -70,9 +69,9 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		key.with.Parameters = typeNames(oids)
 	}
 	var err error
-	p.parsed, err = s.server.texts.read(key)
+	p.parsed, err = s.texts.read(key)
 	if mayBeStale(p.statement, err) && s.learnSchema() {
-		p.parsed, err = s.server.texts.read(key)
+		p.parsed, err = s.texts.read(key)
 	}
 	if err != nil {
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
@@ -96,9 +95,9 @@ func mayBeStale(c *dialect.Statement, err error) bool {
 
 // learnSchema asks what tables there are. A ledger that cannot say so says why when it is queried.
 func (s *session) learnSchema() bool {
-	schema, err := s.ledger().Schema(context.Background())
+	schema, err := s.ledger().Schema(s.context())
 	if err == nil {
-		s.server.texts.know(schema)
+		s.texts.know(schema)
 	}
 	return err == nil
 }
@@ -225,7 +224,7 @@ func (s *session) describeQuery(p *prepared) error {
 			given[i] = juno.Text
 		}
 	}
-	takes, columns, err := s.ledger().Describe(context.Background(), p.query, given)
+	takes, columns, err := s.ledger().Describe(s.context(), p.query, given)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/caller"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -27,6 +28,9 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 			advise("RESET juno.as_of returns to the present.")
 	case s.block.readOnly || !s.inBlock() && s.settings.readOnly():
 		return fail("25006", "cannot execute %s in a read-only transaction", c.Tag)
+	}
+	if s.scope.Limited() { // a transaction would hear of it only at COMMIT
+		return caller.CheckClient(s.context(), s.server.options.Sign.Name())
 	}
 	return nil
 }

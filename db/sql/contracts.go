@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"juno/internal/scope"
 )
 
 // contractSet are the tables of contracts as statements see them, from one change of a module to
@@ -46,6 +48,24 @@ func (s *contractSet) names() []string {
 	}
 	s.sorting.Do(func() { s.sorted = slices.Sorted(maps.Keys(s.tables)) })
 	return s.sorted
+}
+
+// shows reports whether there is a table of that name whose module is in a scope.
+func (s *contractSet) shows(name string, in scope.Scope) bool {
+	if s == nil {
+		return false
+	}
+	t := s.tables[strings.ToLower(name)]
+	return t != nil && in.CoversModule(t.Module)
+}
+
+// namesIn returns the names of the tables that a reader with a scope may know of.
+func (s *contractSet) namesIn(in scope.Scope) []string {
+	if !in.Limited() {
+		return s.names()
+	}
+	hidden := func(name string) bool { return !s.shows(name, in) }
+	return slices.DeleteFunc(slices.Clone(s.names()), hidden)
 }
 
 // contracts returns the tables of contracts as they are now.

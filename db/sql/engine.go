@@ -221,6 +221,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 type planKey struct {
 	text, shape string
 	partial     bool
+	scope       scope.Scope // decides which tables of contracts exist
 }
 
 // plan returns the plan of a statement.
@@ -233,7 +234,7 @@ func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
 	partial := b.pending || scope.From(ctx).Limited()
-	key := planKey{text, shapeKey(shape), partial}
+	key := planKey{text, shapeKey(shape), partial, scope.From(ctx)}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/vector"
+	"juno/internal/scope"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
@@ -102,7 +103,7 @@ func makePlanWithin(
 ) (*plan, error) {
 	m := newMeter(ctx)
 	defer m.close()
-	named := &namedContracts{get: contracts}
+	named := &namedContracts{get: contracts, scope: scope.From(ctx)}
 	o := resolve.Options{Meter: m}
 	for _, a := range shape {
 		if a.Kind == openKind {
@@ -152,12 +153,16 @@ func resolveText(
 // namedContracts gives the resolver the tables of contracts, and keeps those that it asks for.
 type namedContracts struct {
 	get    func() *contractSet
+	scope  scope.Scope // the tables of modules outside it do not exist
 	tables map[string]*tableInfo
 }
 
 // Table implements schema.Contracts.
 func (c *namedContracts) Table(name string) (*schema.Table, error) {
 	set := c.get()
+	if c.scope.Limited() && !set.shows(name, c.scope) {
+		return nil, nil
+	}
 	t := cmp.Or(c.tables[name], set.find(name))
 	if t == nil {
 		return nil, set.failure(name)
@@ -170,4 +175,4 @@ func (c *namedContracts) Table(name string) (*schema.Table, error) {
 }
 
 // Names implements schema.Contracts.
-func (c *namedContracts) Names() []string { return c.get().names() }
+func (c *namedContracts) Names() []string { return c.get().namesIn(c.scope) }

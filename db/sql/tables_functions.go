@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // functionTables returns the table-valued functions and the tables about tables.
@@ -212,7 +213,8 @@ func (r *run) tables() (*tableRows, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &tableRows{own: catalog(), contracts: contracts, names: contracts.names()}, nil
+	names := contracts.namesIn(scope.From(r.ctx))
+	return &tableRows{own: catalog(), contracts: contracts, names: names}, nil
 }
 
 // tableRows describes tables one by one: clients decide how many there are.

@@ -1,9 +1,11 @@
 package explorer
 
 import (
+	"errors"
 	"strconv"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // listRows is how many rows a list shows at once.
@@ -147,6 +149,11 @@ func buildEntry(v *visit) (any, error) {
 			}
 		}
 	}
+	if e.Command == nil { // a limited reader has the postings of other clients' commands
+		if err := e.journal(v); err != nil {
+			return nil, err
+		}
+	}
 	if _, err = v.table(&e.Transfers, partsMax, entryTransfersSQL, at, most); err != nil {
 		return nil, err
 	}
@@ -154,6 +161,11 @@ func buildEntry(v *visit) (any, error) {
 		return nil, err
 	}
 	_, err = v.table(&e.Signatures, partsMax, entryProofsSQL, at, at, most)
+	if errors.Is(err, scope.ErrForbidden) {
+		if err = nil; e.Command == nil {
+			e.Receipt = ""
+		}
+	}
 	return e, err
 }
 

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // Ledger is what the pages ask. Its methods may be called from many goroutines at once.
@@ -86,6 +87,20 @@ func pages() []page {
 		{"/nodes", "Nodes and epochs", "tables", buildNodes, groupAudit},
 		{"/evidence", "Evidence", "tables", buildEvidence, groupAudit},
 	}
+}
+
+// forLimited are the paths that a reader with a scope may open; it is refused all others. They show
+// only what queries return.
+var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
+	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
+	/income-statement /sql /verify /keys /find /chart`)
+
+// admit refuses a path that the reader may not open.
+func (v *visit) admit(path string) error {
+	if slices.Contains(forLimited, path) {
+		return nil
+	}
+	return scope.Refuse(v.ctx, "the page "+juno.Clean(path))
 }
 
 // StaticPath is where the files are that say how the pages look. They tell nothing of the ledger.
@@ -162,6 +177,13 @@ func (e *Explorer) Serve(w http.ResponseWriter, r *http.Request) error {
 	defer cancel()
 	v, err := e.visit(ctx, r)
 	if err != nil {
+		return err
+	}
+	path := r.URL.Path
+	if v.index != "" {
+		path = "/entries/{index}"
+	}
+	if err := v.admit(path); err != nil {
 		return err
 	}
 	if v.moved || r.URL.Path == "/find" {
@@ -247,7 +269,7 @@ type Problem struct {
 
 // Refuse answers with a page that says what is wrong, and what the reader can do.
 func (e *Explorer) Refuse(w http.ResponseWriter, p Problem) {
-	v := &visit{site: e, path: "/", values: url.Values{}, Bare: p.Bare}
+	v := &visit{site: e, ctx: context.Background(), path: "/", values: url.Values{}, Bare: p.Bare}
 	if !v.Bare {
 		v.Newest = e.ledger.Head()
 		v.At, v.Time = v.Newest.Index, v.Newest.Time

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // overview is the first page: how the ledger is, and what happens in it.
@@ -34,6 +35,15 @@ func buildOverview(v *visit) (any, error) {
 		Live:    !v.Past,
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
+	}
+	// The gateway's own key may be limited, too. No limited reader gets chain hashes.
+	hidden, err := v.one("SELECT 1 FROM log WHERE log_index = ? AND hash IS NULL",
+		juno.IndexValue(v.At))
+	if err != nil {
+		return nil, err
+	}
+	if hidden != nil || scope.From(v.ctx).Limited() {
+		return o, o.readLimited(v)
 	}
 	report, err := v.site.ledger.Report(v.ctx)
 	if err != nil {
@@ -70,6 +80,24 @@ func buildOverview(v *visit) (any, error) {
 	}
 	// Every start of an embedded ledger and every election adds a term-start.
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
+}
+
+// readLimited shows a reader with a scope its own money, in place of the ledger's and the nodes.
+func (o *overview) readLimited(v *visit) error {
+	o.Figures = []Figure{{"Entries", grouped(indexText(v.At)), "you see only some accounts"}}
+	o.Supply = Table{Caption: "Your accounts", Empty: "There is no account yet."}
+	o.Entries = Table{Caption: "Newest postings", Empty: "No money has moved yet.", Stack: true}
+	most := juno.IntegerValue(overviewRows)
+	_, err := v.table(&o.Supply, overviewRows, "SELECT name, currency, fixed(book_balance, "+
+		"currency) AS balance FROM accounts ORDER BY name, currency LIMIT ?", most)
+	if err != nil {
+		return err
+	}
+	_, err = v.table(&o.Entries, overviewRows, "SELECT log_index, account, memo, "+
+		"iif(side = 'D', fixed(amount, currency), NULL) AS debit, "+
+		"iif(side = 'C', fixed(amount, currency), NULL) AS credit, currency "+
+		"FROM postings ORDER BY log_index DESC LIMIT ?", most)
+	return err
 }
 
 // nodes shows how the members are, as far as the node that answers knows.

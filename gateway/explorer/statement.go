@@ -157,6 +157,10 @@ func (v *visit) parties(array string) Cell {
 	}
 	var parts []Cell
 	for _, name := range names[:min(len(names), partiesMax)] {
+		if name == "" { // NULL: it is outside the reader's scope
+			parts = append(parts, Cell{Text: "another account"})
+			continue
+		}
 		parts = append(parts, Cell{Text: juno.Clean(name), Href: toAccount(v, name)})
 	}
 	if n := len(names) - partiesMax; n > 0 {

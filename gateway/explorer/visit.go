@@ -218,7 +218,7 @@ type navGroup struct {
 func (v *visit) Links() []navGroup {
 	var all []navGroup
 	for _, p := range pages() {
-		if p.group == "" {
+		if p.group == "" || v.admit(p.path) != nil {
 			continue
 		}
 		if len(all) == 0 || all[len(all)-1].Title != p.group {

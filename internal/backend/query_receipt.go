@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/internal/reading"
+	"juno/internal/scope"
 )
 
 // QueryReceipt implements Backend. A node whose own signature is not enough asks the cluster.
@@ -23,6 +24,12 @@ func (l *Local) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryRece
 	}
 	if err := peers.Await(within); err != nil {
 		return nil, fmt.Errorf("%w: %w", juno.ErrNoQuorum, err)
+	}
+	if limit, err := scopeOf(scope.Lift(ctx), l, peers.Name()); err != nil {
+		return nil, err
+	} else if limit.Limited() { // the nodes would sign only the rows of that client
+		return nil, fmt.Errorf("%w: this node has only the key of %s to ask the others, and that "+
+			"client is limited to some accounts", juno.ErrLocal, peers.Name())
 	}
 	if head := l.Head().Index; q.At > head {
 		return nil, notThereYet(q.At, head)

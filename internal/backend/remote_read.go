@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/db/sql"
+	"juno/internal/scope"
 )
 
 // Reading returns the same connection with another read consistency. The default is quorum.
@@ -36,10 +37,14 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own {
+	if t != nil && q.At == 0 && k.how != client.Local && !rows.Proof().Own &&
+		rows.Head().Hash != (juno.Hash{}) { // which a limited answer lacks, and other callers need
 		t.confirmed(rows.Head())
 	}
 	if pinned {
+		if scope.From(ctx).Limited() {
+			head.Hash = juno.Hash{}
+		}
 		return pinnedRows{vouchedRows{rows}, head}, nil
 	}
 	return vouchedRows{rows}, nil
@@ -77,10 +82,15 @@ func (r pinnedRows) Head() juno.Head { return r.head }
 
 // Schema implements Backend.
 func (k *Remote) Schema(ctx context.Context) (juno.Schema, error) {
-	if k.how == client.Ordered { // which would add an entry to the log
-		k = k.Reading(client.Quorum)
+	return k.schemas.get(ctx, unordered(k).Query)
+}
+
+// unordered returns a backend whose queries add no entry to the log.
+func unordered(b Backend) Backend {
+	if k, remote := b.(*Remote); remote && k.how == client.Ordered {
+		return k.Reading(client.Quorum)
 	}
-	return k.schemas.get(ctx, k.Query)
+	return b
 }
 
 // Describe implements Backend.

@@ -2,17 +2,23 @@ package backend
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"juno"
+	"juno/internal/scope"
 )
 
 // schemas keeps the schema of a ledger for a moment: a client that draws a tree of tables asks for
 // it many times.
 type schemas struct {
-	mu    sync.Mutex
+	mu      sync.Mutex
+	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
+}
+
+type askedSchema struct {
 	asked time.Time
 	known juno.Schema
 }
@@ -26,8 +32,8 @@ func (s *schemas) get(
 ) (juno.Schema, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if time.Since(s.asked) < schemaLasts {
-		return s.known, nil
+	if kept := s.byScope[scope.From(ctx)]; time.Since(kept.asked) < schemaLasts {
+		return kept.known, nil
 	}
 	schema := Languages{}.Schema()
 	rows, err := query(ctx, juno.Query{
@@ -54,6 +60,12 @@ func (s *schemas) get(
 		})
 	}
 	schema.Tables = tables
-	s.known, s.asked = schema, time.Now()
+	if s.byScope == nil {
+		s.byScope = make(map[scope.Scope]askedSchema)
+	}
+	maps.DeleteFunc(s.byScope, func(_ scope.Scope, kept askedSchema) bool {
+		return time.Since(kept.asked) >= schemaLasts
+	})
+	s.byScope[scope.From(ctx)] = askedSchema{time.Now(), schema}
 	return schema, rows.Err()
 }

@@ -14,12 +14,12 @@ import (
 // Gateway returns the view for the HTTP gateway. A Remote must Track.
 func Gateway(b Backend) gateway.Ledger {
 	if k, remote := b.(*Remote); remote {
-		return gatewayCluster{gatewayView{k}, k}
+		return gatewayCluster{gatewayView{guard{k}}, k}
 	}
-	return gatewayView{b}
+	return gatewayView{guard{b}}
 }
 
-type gatewayView struct{ Backend }
+type gatewayView struct{ guard }
 
 // Submit implements gateway.Ledger.
 func (v gatewayView) Submit(ctx context.Context, payload []byte) (juno.Outcome, error) {
@@ -53,12 +53,12 @@ func (v gatewayCluster) Reading(name gateway.Reading) gateway.Ledger {
 // Postgres returns the view for the PostgreSQL port. A Remote must Track.
 func Postgres(b Backend) postgres.Ledger {
 	if k, remote := b.(*Remote); remote {
-		return postgresCluster{postgresView{k}, k}
+		return postgresCluster{postgresView{guard{k}}, k}
 	}
-	return postgresView{b}
+	return postgresView{guard{b}}
 }
 
-type postgresView struct{ Backend }
+type postgresView struct{ guard }
 
 // ParseWrite implements postgres.Ledger.
 func (postgresView) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {

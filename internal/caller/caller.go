@@ -50,6 +50,13 @@ func (c *Caller) Revoke() (writing bool) {
 	return c.writing
 }
 
+// Revoked reports whether Revoke has been called.
+func (c *Caller) Revoked() bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.revoked
+}
+
 // BeginRequest is called before each request of a session. The error is ErrRevoked.
 func (c *Caller) BeginRequest() error { return c.begin(false) }
 

@@ -109,7 +109,7 @@ func WatchCertificate(o Options) (_ *tls.Config, stop func(), _ error) {
 // logins are tokens as users with passwords.
 func logins(tokens *gateway.Tokens) (map[string]postgres.Login, error) {
 	all := make(map[string]postgres.Login)
-	for _, l := range tokens.Logins() {
+	for _, l := range append(tokens.Logins(), tokens.LimitedLogins()...) {
 		if _, twice := all[l.Name]; twice {
 			return nil, fmt.Errorf("tokens: %s is there twice: no user has two passwords", l.Name)
 		}
@@ -120,6 +120,7 @@ func logins(tokens *gateway.Tokens) (map[string]postgres.Login, error) {
 		}
 		all[l.Name] = postgres.Login{
 			Password: l.Hash, Verifier: l.Verifier, Writes: l.Role >= gateway.RoleSubmit,
+			Limit: l.Limit,
 		}
 	}
 	return all, nil

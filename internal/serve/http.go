@@ -58,7 +58,7 @@ func (s *Server) gatewayOptions() gateway.Options {
 	o := gateway.Options{
 		Version: s.options.Version, Tokens: s.access.tokens, Sign: s.httpSigner(),
 		Parquet: s.parquet, ParseWrite: sql.ParseWrite, NumbersSpread: client.NumbersSpread,
-		QueryReceipt: s.backend.QueryReceipt,
+		QueryReceipt: backend.Guard(s.backend).QueryReceipt,
 	}
 	if s.options.Hosts != "" {
 		o.Hosts = strings.Split(s.options.Hosts, ",")

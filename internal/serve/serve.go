@@ -79,8 +79,8 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	}
 	if o.SignAs != "" {
 		var signer backend.Signer
-		signer, err = b.Signer(o.SignAs)
-		s.signer = loggedSigner{backend.Coalesce(signer), o.Log}
+		signer, err = backend.Guard(b).Signer(o.SignAs)
+		s.signer = loggedSigner{signer, o.Log}
 	}
 	if err == nil && o.HTTP != "" {
 		s.http, err = s.startHTTP()

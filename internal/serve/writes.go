@@ -11,6 +11,7 @@ import (
 	"juno/gateway"
 	"juno/internal/backend"
 	"juno/internal/caller"
+	"juno/internal/scope"
 	"juno/internal/transaction"
 	"juno/postgres"
 )
@@ -54,6 +55,9 @@ type loggedLedger struct {
 	log         *slog.Logger
 	coordinator *transaction.Coordinator
 }
+
+// Guards implements caller.Guarded: the ledger is a view of package backend.
+func (loggedLedger) Guards(scope.Scope) {}
 
 // Submit implements gateway.Ledger.
 func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcome, err error) {

@@ -37,11 +37,11 @@ var arrows = map[string]string{
 	"internal/successor": ". archive client cluster/consensus datadir embedded internal/cosign " +
 		"internal/enrol internal/logswap internal/recovery internal/redact objects snapshot " +
 		"verify verify/files vfs wal",
-	"internal/caller":   "",
+	"internal/caller":   ". internal/scope",
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
 		"internal/signing vfs",
-	"internal/typed": ". internal/journal",
+	"internal/typed": ". internal/journal internal/scope",
 	"wal":            ". vfs",
 	"snapshot":       ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
@@ -118,8 +118,8 @@ var arrows = map[string]string{
 		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
-		"internal/caller internal/sql/settings internal/typed gateway/explorer",
-	"gateway/explorer": ". internal/journal internal/sql/times",
+		"internal/caller internal/sql/settings internal/typed internal/scope gateway/explorer",
+	"gateway/explorer": ". internal/journal internal/scope internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
 	"dataset":          ". internal/derived objects verify internal/signing",
@@ -127,7 +127,7 @@ var arrows = map[string]string{
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types " +
-		"internal/sql/parse",
+		"internal/sql/parse internal/scope",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",
@@ -155,10 +155,11 @@ var arrows = map[string]string{
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
+		"internal/caller internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
 	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
-		"server",
+		"internal/scope server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
 		"internal/backend internal/ports internal/serve vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +

@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/scope"
 )
 
 // Query starts a SQL statement on a ledger.
@@ -105,10 +106,7 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 	if err := juno.CheckName(reference); err != nil {
 		return nil, 0, invalid("reference", err)
 	}
-	// This table is complete even where the log is not, so a used reference is never missed.
-	uses, read, err := query.all(ctx, at, "SELECT log_index FROM entry_references "+
-		"WHERE reference = ?1 AND ?2 IN ('', actor) ORDER BY log_index",
-		juno.TextValue(reference), juno.TextValue(client))
+	uses, read, err := usesOf(ctx, query, at, juno.TextValue(reference), juno.TextValue(client))
 	if err != nil {
 		return nil, 0, err
 	}
@@ -128,6 +126,28 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 		found = append(found, entries...)
 	}
 	return found, read, nil
+}
+
+// usesOf returns the log indexes at which a reference was used. A limited reader has the references
+// of its own client, if it has one, and those of the entries that post to its accounts.
+func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value) (
+	[][]juno.Value, juno.Index, error,
+) {
+	const (
+		match = " WHERE reference = ?1 AND ?2 IN ('', actor)"
+		// This table is complete even where the log is not, so a used reference is never missed.
+		used   = "SELECT log_index FROM entry_references" + match
+		posted = "SELECT DISTINCT log_index FROM journal" + match
+		order  = " ORDER BY log_index"
+	)
+	if !scope.From(ctx).Limited() {
+		return query.all(ctx, at, used+order, args...)
+	}
+	uses, read, err := query.all(ctx, at, used+" UNION "+posted+order, args...)
+	if errors.Is(err, scope.ErrForbidden) {
+		return query.all(ctx, at, posted+order, args...)
+	}
+	return uses, read, err
 }
 
 // entriesAt returns the journal entries of one command.

@@ -1,0 +1,63 @@
+package gateway
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"juno"
+	"juno/gateway/explorer"
+	"juno/internal/caller"
+	"juno/internal/scope"
+)
+
+// forLimited are the routes that a token with a scope may use; it is refused all others. They reach
+// the ledger only with the context of the request, and use no cache that other callers fill. The
+// explorer has a list of its own.
+var forLimited = func() map[string]bool {
+	all := make(map[string]bool)
+	for method, paths := range map[string]string{
+		"GET": `/v1/head /v1/genesis /v1/epochs /v1/query /sql.csv /v1/accounts /v1/accounts/{name}
+			/v1/accounts/{name}/history /v1/balances /v1/journal /v1/entries /v1/entries/{index}
+			/v1/entries/{index}/receipt /v1/keys/{key} /v1/requests/{client}/{number} ` +
+			strings.Join(explorer.Patterns(), " "),
+		"POST": `/v1/query /v1/query/receipt /v1/accounts /v1/journal /v1/journal/reversals
+			/v1/commands`,
+		"PATCH": "/v1/accounts/{name}",
+	} {
+		for path := range strings.FieldsSeq(paths) {
+			all[method+" "+path] = true
+		}
+	}
+	return all
+}()
+
+// admitLimited refuses a caller with a scope a route that is not known to respect it.
+func (g *Gateway) admitLimited(ctx context.Context, r *route) error {
+	if !scope.From(ctx).Limited() {
+		return nil
+	}
+	if _, guarded := g.ledger.(caller.Guarded); !guarded {
+		return caller.ErrUnguarded
+	}
+	if !forLimited[r.pattern] {
+		return scope.Forbid(r.pattern)
+	}
+	return nil
+}
+
+// shownHead returns a head as the caller may see it. Two chain hashes in a row would confirm a
+// guess of the entry between them.
+func shownHead(ctx context.Context, h juno.Head) juno.Head {
+	if scope.From(ctx).Limited() {
+		h.Hash = juno.Hash{}
+	}
+	return h
+}
+
+// allowCache lets a browser keep an answer about the past, unless it depends on a scope.
+func allowCache(w http.ResponseWriter, r *http.Request) {
+	if !scope.From(r.Context()).Limited() {
+		w.Header().Set("Cache-Control", cacheHistory)
+	}
+}
