@@ -252,7 +252,8 @@ func takeIn(
 	party, err := cosign.Open(path, nil)
 	if err == nil && info.CanWrite && len(party.Members().Voters) > 1 {
 		fmt.Fprintf(c.Err, "warning: %s has the key of a cluster's node, and has forgotten its "+
-			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n", path)
+			"votes: do not start it. Use juno node recover, or without a quorum juno recover\n",
+			path)
 	}
 	return nil
 }

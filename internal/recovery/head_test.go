@@ -8,7 +8,9 @@ import (
 )
 
 // head returns one whose certificate has a kind, a round and an index; kind 0 stands for none.
-func head(epoch uint32, kind juno.CertificateKind, round uint32, index, committed juno.Index) *Head {
+func head(
+	epoch uint32, kind juno.CertificateKind, round uint32, index, committed juno.Index,
+) *Head {
 	at := func(i juno.Index) juno.Pos { return juno.Pos{Index: i, Hash: juno.Hash{byte(i)}} }
 	h := &Head{Pos: at(index), Committed: at(committed), Members: &juno.EpochConfig{Epoch: epoch}}
 	if kind != 0 {
