@@ -275,7 +275,10 @@ func (f *forger) orderFalsehood(out *outcome) string {
 	if c.Pos.Index != r.Entry.Index {
 		all = append(all, c.Head)
 	}
-	all = append(all, c.Headers...)
+	// Votes in an epoch that a recovery ended may be for entries that it lost.
+	if g, e := f.w.genesis, c.Term.Epoch(); g.IDOf(e) == g.IDOf(e+1) {
+		all = append(all, c.Headers...)
+	}
 	for i, h := range all {
 		at := r.Entry.Index + juno.Index(i)
 		number := 0
