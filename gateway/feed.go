@@ -261,6 +261,9 @@ func readEntries(
 			command, _ = commands.Next()
 		}
 		if e[4].Kind == juno.Null {
+			if payloads {
+				return scope.Forbid("a feed whose hash chain can be checked (payload=1)")
+			}
 			// A limited reader has no chain hashes, and of most entries no command to read.
 			line, posted = append(line, `,"limited":true`...), true
 		}
