@@ -155,7 +155,7 @@ func TestRecoveredQueries(t *testing.T) {
 		}
 		err = report.InheritedBy(w.genesis, w.cluster)
 		if has := w.onChain(report.Head.Pos); (err == nil) != has ||
-			has && !strings.Contains(report.String(), "continues ledger "+w.foreign.String()) {
+			has && !strings.Contains(report.String(), w.predecessor.cluster.String()) {
 			t.Errorf("world %d, entry %d, which the successor has: %t: %v", w.seed, v.r.Index, has,
 				err)
 		}

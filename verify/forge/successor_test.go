@@ -157,7 +157,7 @@ func (w *world) succeed(rng *rand.Rand, kind headKind) *world {
 	}
 	s := &world{
 		genesis: copyGenesis(w.genesis), cluster: r.Pos().Hash, keys: p.keys, predecessor: w,
-		cut: c, said: maps.Clone(w.said), cosigned: maps.Clone(w.cosigned), foreign: w.cluster,
+		cut: c, said: maps.Clone(w.said), cosigned: maps.Clone(w.cosigned), foreign: w.foreign,
 		pending: slices.Clone(w.pending), votes: slices.Clone(w.votes),
 	}
 	s.genesis.Recoveries = append(s.genesis.Recoveries, r)
