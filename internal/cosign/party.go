@@ -168,8 +168,8 @@ func (p *Party) approvers() (keys []*heldKey, err error) {
 	case len(keys) > 0:
 		return keys, nil
 	case len(p.admins) > 0:
-		return nil, fmt.Errorf("%w in %s: its keys are none in epoch %d, the newest that is known "+
-			"here", ErrNoAdminKey, p.Dir.Path, p.Members().Epoch)
+		return nil, fmt.Errorf("%w in %s: none of its keys is an administrator's in epoch %d, the "+
+			"newest that is known here", ErrNoAdminKey, p.Dir.Path, p.Members().Epoch)
 	}
 	return nil, fmt.Errorf("%w in %s", ErrNoAdminKey, p.Dir.Path)
 }
