@@ -48,8 +48,10 @@ func (s *secretSearch) inFiles() error {
 		if err != nil {
 			return unlessDeleted(err)
 		}
-		if key, err := keyfile.Load(vfs.OS{}, filepath.Join(s.root, file)); err == nil {
-			return s.add(file, key)
+		if info.Size() <= keyfile.BytesMax && !s.searched[file].Equal(info.ModTime()) {
+			if key, err := keyfile.Load(vfs.OS{}, filepath.Join(s.root, file)); err == nil {
+				return s.add(file, key)
+			}
 		}
 		others[file] = info.ModTime()
 		return nil

@@ -20,16 +20,28 @@ import (
 // TestConsortiumGuide follows docs/CONSORTIUM.md as four Unix users.
 func TestConsortiumGuide(t *testing.T) {
 	testenv.Long(t)
-	t.Run("as written", func(t *testing.T) { followGuide(t, "") })
-	// Chance seldom gives the survivors different heads.
-	t.Run("ann is behind", func(t *testing.T) { followGuide(t, "ann") })
+	t.Run("as written", func(t *testing.T) {
+		c := newConsortium(t)
+		c.secrets = newSecretSearch(c.root)
+		c.checkHomesArePrivate()
+		c.followGuide("")
+		for _, name := range partyNames {
+			c.must(name, "juno verify node2 --ledger NEWHASH")
+		}
+		c.must("ben", "juno verify receipt.json --ledger HASH")
+		c.must("ben", "juno verify receipt.json --genesis shared/genesis2 --ledger NEWHASH")
+		c.checkOldAdministrator()
+		c.checkHomesArePrivate()
+		c.checkLeaksAreFound()
+	})
+	// Chance seldom gives the second survivor the higher head.
+	t.Run("ann is behind", func(t *testing.T) { newConsortium(t).followGuide("ann") })
 }
 
-// followGuide types the guide. The node of behind, if any, misses the last entry before the
-// disaster.
-func followGuide(t *testing.T, behind string) {
-	c := newConsortium(t)
-	c.checkHomesArePrivate()
+// followGuide types the guide, and compares the books before and after the disaster. The node of
+// behind, if any, misses the last entries before it.
+func (c *consortium) followGuide(behind string) {
+	t := c.t
 	turns := typist.Turns(t, filepath.Join("..", "..", "docs", "CONSORTIUM.md"))
 	disaster := slices.IndexFunc(turns, func(turn typist.Turn) bool {
 		return strings.HasPrefix(turn.Command, "kill -9")
@@ -58,13 +70,7 @@ func followGuide(t *testing.T, behind string) {
 		if after := c.must(name, "juno shell node2 "+booksQueries); after != before {
 			t.Errorf("the new node of %s has\n%s\nwant\n%s", name, after, before)
 		}
-		c.must(name, "juno verify node2 --ledger NEWHASH")
 	}
-	c.must("ben", "juno verify receipt.json --ledger HASH")
-	c.must("ben", "juno verify receipt.json --genesis shared/genesis2 --ledger NEWHASH")
-	c.checkOldAdministrator()
-	c.checkHomesArePrivate()
-	c.checkLeaksAreFound()
 }
 
 // booksQueries print the balances and the journal.
@@ -84,7 +90,7 @@ type consortium struct {
 	root    string
 	parties map[string]*guideParty
 	agreed  map[string]string // HASH and NEWHASH, as the first party typed them
-	secrets *secretSearch
+	secrets *secretSearch     // nil: no search
 }
 
 type guideParty struct {
@@ -108,7 +114,7 @@ func newConsortium(t *testing.T) *consortium {
 			t.Error(err)
 		}
 	})
-	c := &consortium{t, root, map[string]*guideParty{}, map[string]string{}, newSecretSearch(root)}
+	c := &consortium{t, root, map[string]*guideParty{}, map[string]string{}, nil}
 	shared, bin := filepath.Join(root, "shared"), t.TempDir()
 	c.check(os.Chmod(root, 0o755), os.Mkdir(shared, 0o700), os.Chmod(shared, os.ModeSticky|0o777),
 		os.Chmod(filepath.Dir(bin), 0o755), os.Chmod(bin, 0o755))
@@ -176,7 +182,9 @@ func (c *consortium) run(name, command string) (out string, code int) {
 		return p.read[word]
 	}))
 	c.t.Logf("%s$ %s\n%s", name, command, strings.TrimSpace(out))
-	c.check(c.secrets.inFiles(), c.secrets.in("the output", []byte(out)))
+	if c.secrets != nil {
+		c.check(c.secrets.inFiles(), c.secrets.in("the output", []byte(out)))
+	}
 	return out, code
 }
 
@@ -199,9 +207,9 @@ func (c *consortium) mustFail(name, command, message string) {
 func (c *consortium) checkHomesArePrivate() {
 	for _, name := range partyNames {
 		for _, other := range partyNames {
-			if other != name {
-				c.mustFail(name, "ls ../"+other, "Permission denied")
-				c.mustFail(name, "cat ../"+other+"/"+other+".admin", "Permission denied")
+			out, _ := c.parties[name].Run(fmt.Sprintf(": < ../%s; : < ../%[1]s/%[1]s.admin", other))
+			if denied := strings.Count(out, "Permission denied") == 2; denied != (other != name) {
+				c.t.Errorf("%s opens the home and the key of %s: %q", name, other, out)
 			}
 		}
 	}
