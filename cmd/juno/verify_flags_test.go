@@ -15,7 +15,7 @@ func TestVerifyFlagsByKind(t *testing.T) {
 		"format": "xxxxxx", "ledger": "xxxxxx", "known": "xxxx--", "witness": "xxx-x-",
 		"least": "xxx-x-", "checkpoint": "xxx---", "from": "xxx---", "to": "xxx---",
 		"hash-only": "xxx---", "signatures": "xxx---", "replay": "xxx---", "memory": "xxx--x",
-		"state": "x-----", "against": "-----x",
+		"state": "x-----", "against": "-----x", "genesis": "----x-",
 	}
 	all := flag.NewFlagSet("verify", flag.ContinueOnError)
 	setupVerify(all)
