@@ -229,10 +229,10 @@ func (c *consortium) checkOldAdministrator() {
 
 // checkLeaksAreFound shows that the search for secrets can fail.
 func (c *consortium) checkLeaksAreFound() {
-	// Four keys of administrators and of nodes, one replacement of each, the operator's, the
+	// Four keys of administrators and of nodes, one replacement of each, two operators', the
 	// client's, and four of new nodes.
-	if n := len(c.secrets.keys); n != 16 {
-		c.t.Errorf("found %d keys, want 16", n)
+	if n := len(c.secrets.keys); n != 17 {
+		c.t.Errorf("found %d keys, want 17", n)
 	}
 	key, err := os.ReadFile(filepath.Join(c.root, "ann", "ann.admin"))
 	c.check(err)

@@ -57,6 +57,16 @@ func Summarize(g *juno.Genesis) (*Summary, error) {
 		s.Continues, s.After = r.Predecessor.String(), fmt.Sprint(r.Head.Index, "/", r.Head.Hash)
 	}
 	s.faulty = all.Newest().CorrectMin() - 1
+	operators := 0
+	for _, k := range g.Clients {
+		if k.Role == juno.RoleOperator {
+			operators++
+		}
+	}
+	if g.ProtectClients && operators == 1 && s.Continues == "" {
+		s.Warnings = append(s.Warnings, "a single operator can revoke every other client, and "+
+			"then nobody could submit what the administrators approve: add a second one")
+	}
 	if g.Open {
 		s.Warnings = append(s.Warnings, "the ledger is open: any client may debit any account")
 	}
