@@ -45,8 +45,8 @@ func TestFilesOfANewerVersion(t *testing.T) {
 		want     string // empty: it opens
 	}{
 		{
-			filepath.Join(path, genesisName), "\x02", "\x03", opens,
-			"version 3, this program knows 1 and 2",
+			filepath.Join(path, genesisName), "\x02", "\x04", opens,
+			"version 4, this program knows 1 to 3",
 		},
 		{settings, "# snapshots_kept = 3", "snapshots_shared = 3", opens, "no setting"},
 		{keyPath(path, "node"), "juno key 1", "juno key 2", func() error {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -101,19 +102,42 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
-	g, paths := dir.Genesis, words[1:]
-	all, best, err := openSources(ctx, c, g, paths)
-	for p := g.Predecessor(); p != nil && errors.Is(err, verify.ErrPin); p = p.Predecessor() {
-		if all, _, err = openSources(ctx, c, p, paths); err == nil {
-			return printLost(ctx, c, successor.Ends(g, p.ID()), all)
+	var current []*successor.Source
+	var lost error
+	for _, path := range words[1:] {
+		var foreign error // why it is no source of the directory's ledger
+		found := false
+		// An archive can have the ledger and its predecessors.
+		for g := dir.Genesis; g != nil; g = g.Predecessor() {
+			s, err := successor.OpenSource(ctx, g, path, warnTo(c))
+			switch {
+			case errors.Is(err, verify.ErrPin):
+				foreign = cmp.Or(foreign, err)
+				continue
+			case err != nil:
+				return err
+			case g == dir.Genesis:
+				current = append(current, s)
+			default:
+				fmt.Fprintf(c.Out, "%s has the superseded ledger %s, which is no source for a "+
+					"recovery of this one\n", s.Source, g.ID().Short())
+				lost = cmp.Or(printLost(ctx, c, successor.Ends(dir.Genesis, g.ID()), s), lost)
+			}
+			found = true
+		}
+		if !found {
+			return foreign
 		}
 	}
-	if err != nil {
-		return err
+	if len(current) > 0 {
+		best, err := successor.Best(ctx, current)
+		if err != nil {
+			return err
+		}
+		printSources(c, current)
+		printHead(c, dir, best.Head)
 	}
-	printSources(c, all)
-	printHead(c, dir, best.Head)
-	return nil
+	return lost
 }
 
 func setupApprove(set *flag.FlagSet) cli.Action {
@@ -203,8 +227,7 @@ func setupAdopt(set *flag.FlagSet) cli.Action {
 		// A damaged directory is retired all the same.
 		s, err := successor.OpenSource(ctx, dir.Genesis, dir.Path, warnTo(c))
 		if err == nil {
-			err = printLost(ctx, c, successor.Ends(l.Genesis, dir.Genesis.ID()),
-				[]*successor.Source{s})
+			err = printLost(ctx, c, successor.Ends(l.Genesis, dir.Genesis.ID()), s)
 		}
 		if err != nil {
 			warnTo(c)(err.Error())
@@ -236,6 +259,11 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 		return err
 	}
 	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
+	if from.Held > r.Change.Head.Index {
+		if err := printLost(ctx, c, r, from); err != nil {
+			warnTo(c)(err.Error())
+		}
+	}
 	fmt.Fprintf(c.Out, "%s has the history up to entry %d\nnext: juno server %[1]s\n", dir.Path,
 		r.Change.Head.Index)
 	return nil

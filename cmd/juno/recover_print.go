@@ -83,28 +83,28 @@ func printApprovals(
 		file, p.Genesis.ID(), transport)
 }
 
-// printLost compares sources of a predecessor with the recovery that ended it. It returns an error
-// if they have committed entries that the successor lacks.
-func printLost(
-	ctx context.Context, c cli.Console, r *juno.Recovery, all []*successor.Source,
-) (err error) {
-	for _, s := range all {
-		lost, failed := s.Lost(ctx, r)
-		switch {
-		case failed != nil:
-			return failed
-		case lost.From == 0:
-			fmt.Fprintf(c.Out, "%s has no committed entry that the recovered ledger lacks\n",
-				s.Source)
-			continue
-		}
-		fmt.Fprintf(c.Out, "%s: entries %d to %d were committed, and are NOT in the recovered "+
-			"ledger; list them with juno log\n", s.Source, lost.From, lost.To)
-		if lost.Time > r.Time {
-			fmt.Fprintf(c.Out, "%s: SECOND HISTORY: the old ledger committed until %s, after its "+
-				"recovery at %s\n", s.Source, lost.Time, r.Time)
-		}
+// printLost compares a source of a predecessor with the recovery that ended it. It returns an error
+// if the source has certified entries that the successor lacks.
+func printLost(ctx context.Context, c cli.Console, r *juno.Recovery, s *successor.Source) error {
+	lost, err := s.Lost(ctx, r)
+	switch {
+	case err != nil:
+		return err
+	case lost.From == 0:
+		fmt.Fprintf(c.Out, "%s has no certified entry that the recovered ledger lacks\n", s.Source)
+	default:
+		fmt.Fprintf(c.Out, "%s: entries %d to %d are certified, may have been acknowledged, and "+
+			"are NOT in the recovered ledger; list them with juno log\n", s.Source, lost.From,
+			lost.To)
 		err = errors.New("entries of the superseded ledger were lost: tell their clients")
+	}
+	if from := max(s.Pos.Index, r.Change.Head.Index) + 1; s.Held >= from {
+		fmt.Fprintf(c.Out, "%s: entries %d to %d are not recovered either; it has no certificate "+
+			"for them, but another node may have\n", s.Source, from, s.Held)
+	}
+	if lost.Time > r.Time {
+		fmt.Fprintf(c.Out, "%s: SECOND HISTORY: the old ledger went on until %s, after its "+
+			"recovery at %s\n", s.Source, lost.Time, r.Time)
 	}
 	return err
 }

@@ -85,7 +85,13 @@ func (r *run) namespace(name, owner string) (g *hopper.Guard, parent string, err
 		if err != nil {
 			return nil, "", err
 		}
-		if a != nil && a.terms != nil && a.terms.Namespace {
+		reserves := a != nil && a.terms != nil && a.terms.Namespace
+		if a != nil && !reserves && !reserved(name) { // a protected client's account always does
+			if reserves, err = r.protected(); err != nil {
+				return nil, "", err
+			}
+		}
+		if reserves {
 			if !r.scope.Covers(parent) {
 				parent = name[:i] // and not the name that looks like it
 			}

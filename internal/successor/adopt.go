@@ -46,7 +46,7 @@ func Adopt(dir *datadir.Directory, g *juno.Genesis, warn func(string)) (retired 
 	}
 	lock, err := dir.Lock()
 	if err != nil {
-		return false, fmt.Errorf("%w: stop it first", err)
+		return false, err
 	}
 	defer func() { err = errors.Join(err, lock.Close()) }()
 	if exists(dir.LogPath()) || exists(dir.NodeKeyPath()) {

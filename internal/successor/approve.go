@@ -24,16 +24,13 @@ type Plan struct {
 }
 
 // NewPlan continues a ledger after a head, with the nodes of some requests as its voters. They are
-// numbered in the order of their names.
+// numbered in that order.
 func NewPlan(
 	g *juno.Genesis, head *recovery.Head, nodes []*juno.KeyRequest, now juno.Millis,
 ) (*Plan, error) {
 	if err := enrol.CheckDistinct(nodes); err != nil {
 		return nil, err
 	}
-	nodes = slices.SortedFunc(slices.Values(nodes), func(a, b *juno.KeyRequest) int {
-		return cmp.Compare(a.Name, b.Name)
-	})
 	voters := make([]juno.Member, len(nodes))
 	for i, r := range nodes {
 		if r.Role != juno.RoleNode {
@@ -77,6 +74,15 @@ func ReadPlan(
 	if theirs.Time > max(now+juno.Millis(clockSkewMax.Milliseconds()), head.Time) {
 		return nil, fmt.Errorf("%s is dated %s, in the future: check the clocks", file, theirs.Time)
 	}
+	// The first administrator has numbered the nodes. One that it has not named goes last.
+	voters := theirs.Change.Next.Voters
+	place := func(r *juno.KeyRequest) uint {
+		has := func(m juno.Member) bool { return m.Public == r.Public }
+		return uint(slices.IndexFunc(voters, has))
+	}
+	nodes = slices.SortedStableFunc(slices.Values(nodes), func(a, b *juno.KeyRequest) int {
+		return cmp.Compare(place(a), place(b))
+	})
 	p, err := NewPlan(g, head, nodes, theirs.Time)
 	if err != nil {
 		return nil, err

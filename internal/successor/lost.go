@@ -6,20 +6,20 @@ import (
 	"juno"
 )
 
-// Loss is a range of committed entries of a predecessor that its successor lacks. From is 0 if
+// Loss is a range of certified entries of a predecessor that its successor lacks. From is 0 if
 // there are none.
 type Loss struct {
 	From, To juno.Index
 	Time     juno.Millis // of the last one
 }
 
-// Lost returns what a source of the predecessor has committed, and a recovery has not kept: the
+// Lost returns what a source of the predecessor has certified, and a recovery has not kept: the
 // entries after its head, and those of a later term, which has abandoned a head that was only
 // prepared.
 func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err error) {
 	err = s.walk(ctx, func(e *juno.Entry, _ juno.Hash) {
 		kept := e.Index <= r.Change.Head.Index && e.Term <= r.Term
-		if e.Index <= s.Committed.Index && !kept && changes(e) {
+		if e.Index <= s.Pos.Index && !kept && changes(e) {
 			if loss.From == 0 {
 				loss.From = e.Index
 			}
