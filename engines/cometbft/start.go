@@ -29,6 +29,9 @@ const Name = "cometbft"
 // of CometBFT go to log.
 func Engine(home string, g *juno.Genesis, log *slog.Logger) embedded.Engine {
 	start := func(o embedded.EngineOptions) (embedded.Node, error) {
+		if len(g.Recoveries) > 0 {
+			return nil, errors.New("a recovered ledger runs only on Juno's own consensus")
+		}
 		n, err := newNode(&o, g, home)
 		if err != nil {
 			return nil, err
