@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -40,6 +41,8 @@ type Keys struct {
 	keys    submit.Keys
 	client  *Client    // nil: none yet, or the key that it signs with has ended
 	signer  juno.KeyID // of client
+	// former is a replaced key that the nodes admit while they refuse the present one.
+	former *juno.PrivateKey
 }
 
 // OpenKeys locks a client's directory to change keys of its cluster. Options.Key must be nil: the
@@ -120,7 +123,8 @@ func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.
 
 // Rotate gives the client that signs another key, which the present one introduces; that one ends.
 // Where an earlier rotation has taken effect after its caller had stopped waiting, its key takes
-// its place, and the outcome is that of the earlier rotation, Replayed.
+// its place, and the outcome is that of the earlier rotation, Replayed. A rotation that a recovery
+// has lost is repeated, with the same new key.
 func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	return k.changes().Rotate(ctx)
 }
@@ -161,13 +165,26 @@ func (k *Keys) changes() *submit.Keys {
 type keyLedger struct{ k *Keys }
 
 // Record implements submit.Records. If the key in use is of no use any more, an earlier rotation
-// may have ended it: then the nodes know the next one.
+// may have ended it: then the nodes know the next one. A recovery may also have lost the rotation
+// that brought it: then they know a replaced one.
 func (l keyLedger) Record(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {
-	record, err := l.recordWith(ctx, l.k.keys.Key, id)
+	record, err := l.recordWith(ctx, *cmp.Or(l.k.former, &l.k.keys.Key), id)
 	if err == nil {
 		return record, nil
 	}
-	next, missing := l.k.keys.Dir.NextKey(l.k.keys.Name)
+	dir := l.k.keys.Dir
+	var e *ReachError
+	if errors.As(err, &e) && e.KeyRefused && dir.Genesis.Predecessor() != nil {
+		for _, f := range submit.ReplacedKeys(dir, l.k.keys.Name) {
+			if key, failed := f.Key(); failed != nil {
+				err = errors.Join(err, failed)
+			} else if record, failed := l.recordWith(ctx, key, id); failed == nil {
+				l.k.former = &key
+				return record, nil
+			}
+		}
+	}
+	next, missing := dir.NextKey(l.k.keys.Name)
 	if missing != nil {
 		return nil, err
 	}
@@ -214,7 +231,7 @@ func (l keyLedger) Submit(
 }
 
 // Adopted implements submit.Ledger. The next change connects with the new key.
-func (keyLedger) Adopted(string, juno.PrivateKey) {}
+func (l keyLedger) Adopted(string, juno.PrivateKey) { l.k.former = nil }
 
 // KeyRecord returns what f+1 nodes say of a key; nil if it is not in the log.
 func (c *Client) KeyRecord(ctx context.Context, id juno.KeyID) (*juno.KeyRecord, error) {

@@ -248,9 +248,14 @@ func (d *Directory) StageKey(name, file string) (key juno.PrivateKey, fresh bool
 // failed, or was interrupted, at that last step.
 func (d *Directory) syncKeys() error { return d.fsys.SyncDir(filepath.Join(d.Path, keysName)) }
 
-// AdoptKey replaces the key of a client by its next key, which is in the log.
+// AdoptKey replaces the key of a client by its next key, which is in the log. The replaced key is
+// kept as keys/NAME.key.KEYID.old.
 func (d *Directory) AdoptKey(name string) error {
-	if err := CheckClientName(name); err != nil {
+	next, err := d.NextPublic(name)
+	if err == nil {
+		err = keyfile.Keep(d.fsys, keyPath(d.Path, name, keySuffix), next)
+	}
+	if err != nil {
 		return err
 	}
 	return d.adopt(name)
@@ -274,7 +279,7 @@ func (d *Directory) DropKey(name string) error {
 // CopyKeys copies the keys of clients and of the node, as far as they are there, from another
 // directory of the same ledger. withNode says that the node's was among them. Next keys come along:
 // after a change that was interrupted, one may be the only valid key of its client. So do the ends
-// of reserved request numbers.
+// of reserved request numbers, and replaced keys.
 func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 	clients, err := from.ClientNames()
 	if err != nil {
@@ -302,6 +307,14 @@ func (d *Directory) CopyKeys(from *Directory) (withNode bool, err error) {
 				return false, err
 			}
 			withNode = withNode || name == nodeKeyName && suffix == keySuffix
+		}
+	}
+	for _, name := range clients {
+		for _, f := range keyfile.Replaced(from.fsys, keyPath(from.Path, name, keySuffix)) {
+			to := keyfile.ReplacedPath(keyPath(d.Path, name, keySuffix), f.Public)
+			if err := f.Save(d.fsys, to); err != nil {
+				return false, err
+			}
 		}
 	}
 	if !withNode {

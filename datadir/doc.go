@@ -32,6 +32,8 @@
 // A key that is to replace another is drawn into a file of its own, NAME-next.key, and synced
 // before anybody hears of it. It takes the place of the key before when it is known to be in the
 // log. So a crash at any moment leaves both, and no key is lost that may be the only valid one.
+// The replaced key of a client or administrator is kept, with .KEYID.old appended to its name: it
+// is valid again in a ledger that is recovered from before the change.
 //
 // # Guarantees
 //

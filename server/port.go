@@ -40,7 +40,8 @@ func (p *port) report(what string, err error) error {
 	if err == nil {
 		return nil
 	}
-	if err = codeOf(fmt.Errorf("%s: %w", what, err)); !errors.Is(err, rpc.ErrNoLeader) {
+	gone := errors.Is(err, context.Canceled) // the client has left
+	if err = codeOf(fmt.Errorf("%s: %w", what, err)); !gone && !errors.Is(err, rpc.ErrNoLeader) {
 		p.server.complain(err)
 	}
 	return err

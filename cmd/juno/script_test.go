@@ -34,7 +34,7 @@ func TestMain(m *testing.M) {
 // longScripts run for long, most of them with a cluster of processes.
 var longScripts = strings.Fields(`bench_cluster changes consortium contracts_cluster demo
 	demo_cluster import_samples keys_agent keys_cluster keys_encrypted missed node
-	private protect_cluster recover successor tls`)
+	private protect_cluster recover recover_keys successor tls`)
 
 // TestScripts runs the command line as text, see testdata/script and docs/TESTING.md.
 func TestScripts(t *testing.T) { runScripts(t, false) }

@@ -11,6 +11,7 @@ import (
 	"juno/client"
 	"juno/datadir"
 	"juno/internal/cosign"
+	"juno/internal/submit"
 )
 
 const (
@@ -138,7 +139,27 @@ func ExplainReach(err error, path, name string) error {
 		return fmt.Errorf("%s: %w: juno key rotate --connect %s --as %s finishes that", path, err,
 			path, name)
 	}
+	if dir, bad := datadir.Open(path); e.KeyRefused && bad == nil {
+		if hint := lostInRecovery(dir, name); hint != "" {
+			return fmt.Errorf("%s: %w; %s", path, err, hint)
+		}
+	}
 	return fmt.Errorf("%s: %w", path, err)
+}
+
+// lostInRecovery says what to do about a client's key that a recovered ledger refuses.
+func lostInRecovery(dir *datadir.Directory, name string) string {
+	if name == "" {
+		name, _ = dir.DefaultClient()
+	}
+	if name == "" || dir.Genesis.Predecessor() == nil {
+		return ""
+	}
+	if len(submit.ReplacedKeys(dir, name)) > 0 {
+		return fmt.Sprintf("if the recovery has lost a rotation of this key, repeat it: juno key "+
+			"rotate --connect %s --as %s", dir.Path, name)
+	}
+	return "if the recovery has lost the enrolment of this key, an operator must repeat it"
 }
 
 // Signs reports why commands are not signed, if they are not: name is the client that a person

@@ -35,6 +35,7 @@ type heldKey struct {
 	name  string
 	admin bool
 	next  bool // it is to replace the key of that name
+	old   bool // it was replaced, and counts only where a membership names it
 }
 
 func (h *heldKey) sign(ctx context.Context, sign func(juno.PrivateKey)) error {
@@ -50,7 +51,8 @@ func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldK
 	for _, next := range []bool{false, true} {
 		f, err := keyfile.Load(vfs.OS{}, dir.KeyPath(role, name, next))
 		if err == nil {
-			all = append(all, &heldKey{f, name, role == juno.RoleAdmin, next})
+			admin := role == juno.RoleAdmin
+			all = append(all, &heldKey{File: f, name: name, admin: admin, next: next})
 		} else if !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
 		}
@@ -60,7 +62,16 @@ func heldKeys(dir *datadir.Directory, role juno.Role, name string) (all []*heldK
 
 // Open reads a party's directory. by names the administrators who sign; without names, as many
 // sign as are needed.
-func Open(path string, by []string) (p *Party, err error) {
+func Open(path string, by []string) (*Party, error) {
+	p, err := read(path, by)
+	if err == nil {
+		p.adopt()
+	}
+	return p, err
+}
+
+// read is Open without any change to the directory.
+func read(path string, by []string) (p *Party, err error) {
 	p = &Party{by: by}
 	if p.Dir, err = datadir.Open(path); err != nil {
 		return nil, err
@@ -90,9 +101,13 @@ func Open(path string, by []string) (p *Party, err error) {
 		if err != nil {
 			return nil, err
 		}
+		for _, f := range keyfile.Replaced(vfs.OS{}, p.Dir.KeyPath(juno.RoleAdmin, name, false)) {
+			if !slices.ContainsFunc(keys, func(h *heldKey) bool { return h.Public == f.Public }) {
+				keys = append(keys, &heldKey{File: f, name: name, admin: true, old: true})
+			}
+		}
 		p.admins = append(p.admins, keys...)
 	}
-	p.adopt()
 	return p, nil
 }
 
@@ -115,22 +130,27 @@ func (p *Party) Learn(epochs []juno.EpochChange) error {
 	return nil
 }
 
-// adopt puts an administrator's next key in the place of the one that it has replaced. Keys are
-// found by their public half, so nothing depends on its success.
+// adopt puts an administrator's next key in the place of the one that it has replaced, which is
+// kept. Keys are found by their public half, so nothing depends on its success.
 func (p *Party) adopt() {
 	for _, h := range slices.Clone(p.admins) {
 		if !h.next || !p.administrates(h) {
 			continue
 		}
-		old := func(o *heldKey) bool { return o.name == h.name && !o.next }
-		if i := slices.IndexFunc(p.admins, old); i >= 0 && p.administrates(p.admins[i]) {
+		old := func(o *heldKey) bool { return o.name == h.name && !o.next && !o.old }
+		i := slices.IndexFunc(p.admins, old)
+		if i >= 0 && p.administrates(p.admins[i]) {
 			continue
 		}
-		to := p.Dir.KeyPath(juno.RoleAdmin, h.name, false)
-		if (vfs.OS{}).Rename(h.Path, to) == nil {
-			_ = vfs.OS{}.SyncDir(filepath.Dir(to)) // a crash may undo the rename
-			p.admins = slices.DeleteFunc(p.admins, old)
-			h.Path, h.next = to, false
+		fsys, to := vfs.OS{}, p.Dir.KeyPath(juno.RoleAdmin, h.name, false)
+		if keyfile.Keep(fsys, to, h.Public) != nil || fsys.Rename(h.Path, to) != nil {
+			continue
+		}
+		_ = fsys.SyncDir(filepath.Dir(to)) // a crash may undo the rename
+		h.Path, h.next = to, false
+		if i >= 0 {
+			o := p.admins[i]
+			o.Path, o.old = keyfile.ReplacedPath(to, o.Public), true
 		}
 	}
 }
@@ -232,11 +252,12 @@ func (p *Party) Approve(
 }
 
 // AdminKeys returns the keys in a directory that approve for a membership which need not be the
-// newest: those of the named administrators, or without names as many as it requires.
+// newest: those of the named administrators, or without names as many as it requires. It changes
+// no file.
 func AdminKeys(path string, names []string, members *juno.EpochConfig) (
 	keys []juno.PrivateKey, err error,
 ) {
-	p, err := Open(path, names)
+	p, err := read(path, names)
 	if err != nil {
 		return nil, err
 	}

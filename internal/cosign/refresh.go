@@ -25,7 +25,7 @@ func (p *Party) Refresh(ctx context.Context, o client.Options) error {
 	for _, h := range p.admins {
 		if p.administrates(h) {
 			known = append(known, h)
-		} else {
+		} else if !h.old {
 			others = append(others, h)
 		}
 	}

@@ -206,6 +206,13 @@ func (s *Sender) Resume(ctx context.Context, file string, c *juno.Command, agree
 		return false, nil, err
 	}
 	if c.Key == public.ID() {
+		for g := s.Dir.Genesis.Predecessor(); g != nil; g = g.Predecessor() {
+			if c.BegunBy(public, g.ID()) {
+				return false, nil, fmt.Errorf("%s was signed for ledger %s, which a recovery has "+
+					"superseded: begin the command again with --sign-only, and have it cosigned "+
+					"again", file, g.ID())
+			}
+		}
 		if missing := unsigned(c); len(missing) > 0 {
 			return false, nil, fmt.Errorf("%s: not signed yet by %s", file,
 				strings.Join(missing, ", "))

@@ -168,8 +168,13 @@ func (j *joining) identify(s *step) error {
 		return nil
 	}
 	if holder, epoch := LastUse(j.Genesis, j.all, newest.Epoch, k.Public); holder != "" {
-		return fmt.Errorf("this key of %s was retired after epoch %d: generate a new one", holder,
+		err := fmt.Errorf("this key of %s was retired after epoch %d: generate a new one", holder,
 			epoch)
+		if k.role == juno.RoleAdmin && !j.fresh {
+			err = fmt.Errorf("%w. To approve a recovery from before that change, copy it to %s",
+				err, keyfile.ReplacedPath(j.dir.KeyPath(k.role, k.name, false), k.Public))
+		}
+		return err
 	}
 	// The number of a new node is provisional until it signs the change that enrols it.
 	for _, m := range slices.Concat(newest.Voters, newest.Observers) {

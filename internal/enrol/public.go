@@ -180,6 +180,12 @@ func (l *Ledger) checkUpdate(path string, names []string) error {
 		}
 	}
 	there, err := readDirectory(path)
+	for g := l.Genesis.Predecessor(); err == nil && g != nil; g = g.Predecessor() {
+		if g.ID() == there.Genesis.ID() {
+			return fmt.Errorf("%w: it holds ledger %s, which this one has superseded; publish to "+
+				"a new folder, or move that one away first", exists, g.ID())
+		}
+	}
 	switch {
 	case err != nil || there.Genesis.ID() != l.Genesis.ID():
 		return exists

@@ -66,7 +66,7 @@ func SetPrompt(p Prompt) {
 
 // owner returns the name of a key file's owner: alice for keys/alice.key and keys/alice-next.key.
 func owner(path string) string {
-	name := filepath.Base(path)
+	name := filepath.Base(original(path))
 	return strings.TrimSuffix(strings.TrimSuffix(name, filepath.Ext(name)), NextSuffix)
 }
 

@@ -67,13 +67,77 @@ func (k *Keys) Register(ctx context.Context, name string, role juno.Role) (juno.
 	if err != nil || settled != nil {
 		return take(settled), wrap("register", name, err)
 	}
-	if _, err := k.Dir.ClientPublic(name); !errors.Is(err, datadir.ErrNoKey) {
-		if err == nil {
-			err = errors.New("there is a key of that name here")
-		}
+	file, err := k.unenrolled(ctx, name)
+	if err != nil {
 		return juno.Outcome{}, wrap("register", name, err)
 	}
-	return k.introduce(ctx, juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role}, "")
+	return k.introduce(ctx, juno.KeyOp{Action: juno.KeyRegister, Subject: name, Role: role}, file)
+}
+
+// unenrolled returns the file of a client's key that the ledger does not know, as after a recovery
+// that has lost its enrolment; empty if the directory has no key of that name.
+func (k *Keys) unenrolled(ctx context.Context, name string) (file string, err error) {
+	public, err := k.Dir.ClientPublic(name)
+	if errors.Is(err, datadir.ErrNoKey) {
+		return "", nil
+	} else if err != nil {
+		return "", err
+	}
+	file = k.Dir.KeyPath(juno.RoleClient, name, false)
+	record, err := k.Ledger.Record(ctx, public.ID())
+	switch {
+	case err != nil || record == nil:
+		return file, err
+	case record.Until != 0:
+		return "", fmt.Errorf("there is a key of that name here, which has ended at index %d: "+
+			"move %s away first", record.Until-1, file)
+	}
+	return "", errors.New("there is a key of that name here, and it is enrolled: juno key rotate " +
+		"replaces it")
+}
+
+// ReplacedKeys returns the keys that a client had in a directory before its present one.
+func ReplacedKeys(dir *datadir.Directory, name string) []*keyfile.File {
+	return keyfile.Replaced(vfs.OS{}, dir.KeyPath(juno.RoleClient, name, false))
+}
+
+// reinstate puts a replaced key of the signer back in its place if it is valid and the present one
+// is unknown: the ledger was recovered or restored from before a rotation. With again, the present
+// key becomes the next one, so that the rotation is repeated.
+func (k *Keys) reinstate(ctx context.Context, again bool) error {
+	path := k.Dir.KeyPath(juno.RoleClient, k.Name, false)
+	replaced := ReplacedKeys(k.Dir, k.Name)
+	if public, _ := k.Dir.ClientPublic(k.Name); len(replaced) == 0 || public != k.Key.Public() {
+		return nil
+	}
+	if record, err := k.Ledger.Record(ctx, k.Key.Public().ID()); err != nil || record != nil {
+		return err
+	}
+	for _, f := range replaced {
+		record, err := k.Ledger.Record(ctx, f.Public.ID())
+		if err != nil {
+			return err
+		}
+		if record == nil || record.Until != 0 || record.Subject != k.Name {
+			continue
+		}
+		key, err := f.Key()
+		if _, none := k.Dir.NextPublic(k.Name); err == nil && again && none != nil {
+			_, _, err = k.Dir.StageKey(k.Name, path)
+		}
+		if err == nil {
+			err = keyfile.Keep(vfs.OS{}, path, f.Public)
+		}
+		if err == nil {
+			err = f.Save(vfs.OS{}, path)
+		}
+		if err == nil {
+			k.Key = key
+			k.Ledger.Adopted(k.Name, key)
+		}
+		return err
+	}
+	return nil
 }
 
 // Rotate gives the client that signs a new key, which the present one introduces; that one ends. An
@@ -82,6 +146,9 @@ func (k *Keys) Rotate(ctx context.Context) (juno.Outcome, error) {
 	settled, err := k.settle(ctx, k.Name)
 	if err != nil || settled != nil {
 		return take(settled), wrap("rotate the key of", k.Name, err)
+	}
+	if err := k.reinstate(ctx, true); err != nil {
+		return juno.Outcome{}, wrap("rotate the key of", k.Name, err)
 	}
 	if _, err := k.Dir.NextPublic(k.Name); k.Key.External() && errors.Is(err, datadir.ErrNoKey) {
 		return juno.Outcome{}, wrap("rotate the key of", k.Name, keyfile.ErrNoSuccessor)
@@ -104,6 +171,9 @@ func (k *Keys) RotateTo(ctx context.Context, file string) (juno.Outcome, error) 
 	if err == nil && record != nil {
 		err = fmt.Errorf("%s: %w, as a key of %s", file, juno.ErrKeyExists,
 			juno.Clean(record.Subject))
+	}
+	if err == nil {
+		err = k.reinstate(ctx, false)
 	}
 	if err != nil {
 		return juno.Outcome{}, wrap("rotate the key of", k.Name, err)
@@ -236,8 +306,10 @@ func (k *Keys) introduce(ctx context.Context, op juno.KeyOp, file string) (juno.
 			name, err)
 	case err != nil:
 		// Not taken here. Where there are other nodes it may have been handed on, and be taken
-		// elsewhere, unless it was not even signed.
-		if fresh && (k.Ledger.Complete() || errors.Is(err, juno.ErrSigner)) {
+		// elsewhere, unless it was not even signed. A first key also goes when enough nodes agree
+		// on the refusal; the new key of a rotation stays, because losing it locks a client out.
+		refused := op.Action == juno.KeyRegister && errors.Is(err, juno.ErrRefused)
+		if fresh && (refused || k.Ledger.Complete() || errors.Is(err, juno.ErrSigner)) {
 			err = errors.Join(err, k.Dir.DropKey(name))
 		}
 		return o, err
