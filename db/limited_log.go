@@ -138,11 +138,11 @@ func (s *maskedScan) maskMovements(e *decoded) {
 			continue
 		}
 		if m.Lines = append(m.Lines, line); replace {
-			m.Payments = append(m.Payments, paymentOf(&line))
+			m.Payments = append(m.Payments, line.AsPayment(e.moves.Payments))
 		}
 	}
 	for _, p := range e.moves.Payments {
-		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
+		p.Mask(s.l.account)
 		if _, found := slices.BinarySearch(replaced, p.Op); !found && p.Source+p.Target != "" {
 			m.Payments = append(m.Payments, p)
 		}
@@ -173,16 +173,6 @@ func isTransferLine(lines []effects.Line, i int) bool {
 	return i > 0 && lines[i-1].Op == lines[i].Op || i+1 < len(lines) && lines[i+1].Op == lines[i].Op
 }
 
-func paymentOf(l *effects.Line) effects.Payment {
-	p := effects.Payment{
-		Statement: l.Statement, Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency,
-	}
-	if l.Debit {
-		p.Source, p.Target = p.Target, ""
-	}
-	return p
-}
-
 // Transfers returns the movements from or to the scope.
 func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
 	if l.outside(scan.Source, scan.Target, scan.Account) {
@@ -201,16 +191,12 @@ func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferR
 			return l.v.transferRows(rows, e, &scan)
 		})
 	return filtered(l, rows, nil, func(r *sql.TransferRow) (sql.TransferRow, bool) {
-		shown := sql.TransferRow{
+		return sql.TransferRow{
 			LogIndex: r.LogIndex, Op: r.Op, Source: r.Source, Target: r.Target,
 			Currency: r.Currency, Amount: r.Amount, Scale: r.Scale, Kind: r.Kind,
 			Reference: r.Reference, Memo: r.Memo, Actor: r.Actor, CommittedAt: r.CommittedAt,
 			Date: r.Date, Entry: r.Entry,
-		}
-		if r.Source == "" || r.Target == "" { // issue and redeem would name the counterparty
-			shown.Kind = state.OpTransfer.String()
-		}
-		return shown, true
+		}, true
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -335,6 +336,44 @@ func TestLimitedReadersLookUp(t *testing.T) {
 		got, err := bob.ask(bob.reader(t, false), juno.Query{Text: "SELECT count(*) FROM " + table})
 		if read := log.read.Load() - before; !strings.HasPrefix(got, "3|") || read > 10 {
 			t.Errorf("%s: %s, %v, after %d entries", table, got, err, read)
+		}
+	}
+}
+
+func TestLimitedReadersGetTheKindOfATransfer(t *testing.T) {
+	w := newWorld(t, 0, 0)
+	w.text(`AdjustAccount bob -5 USD`)
+	w.text(`(deposit! "bob" (mint! "USD" 7))`)
+	w.text(`(let (((a b) (split (mint! "USD" 9) 8))) (do (deposit! "bob" a) (deposit! "ann" b)))`)
+	w.commit()
+	mustApply(t, w.ledger, w.log.entries[len(w.results):]...)
+	for _, from := range []string{
+		"transfers WHERE 'bob' IN (source, target) AND",
+		"statement('bob') WHERE",
+	} {
+		text := "SELECT log_index, kind FROM " + from + " kind IN ('issue', 'redeem')"
+		q := juno.Query{Text: text}
+		got, err := w.ask(w.reader(t, true), q)
+		if want, _ := w.ask(t.Context(), q); got != want || strings.Count(got, "\n") != 4 {
+			t.Errorf("%s: %v\n got %s\nwant %s", from, err, got, want)
+		}
+	}
+}
+
+func TestLimitedReadersGetNoAdviceThatTheyCannotFollow(t *testing.T) {
+	w := newWorld(t, 0, 0)
+	for _, text := range []string{
+		`SELECT hopper('(balance "ann" "USD")')`,
+		`EXPLAIN CALL transfer(bob->nobody, 1 USD) AS bob`,
+		`EXPLAIN CALL Post debit "bob" 1 USD, credit "nobody" 1 USD AS bob`,
+		`EXPLAIN CALL (transfer! "bob" "nobody" "USD" 1) AS bob`,
+	} {
+		got, err := w.ask(w.reader(t, false), juno.Query{Text: text})
+		got = fmt.Sprint(got, err)
+		if !strings.Contains(got, "outside the sender's scope") ||
+			regexp.MustCompile(`cosign|CreateAccount|Open|create-account`).MatchString(got) ||
+			strings.ContainsAny(fmt.Sprint(err), "\n\\") {
+			t.Errorf("%s: %s", text, got)
 		}
 	}
 }

@@ -120,7 +120,7 @@ func (g *Gateway) queryOf(w http.ResponseWriter, r *http.Request) typed.Query {
 // postedJSON is an entry in the answer of GET /v1/journal.
 type postedJSON struct {
 	Index       juno.Index        `json:"index"`
-	Client      string            `json:"client"`
+	Client      *string           `json:"client"`
 	Reference   *string           `json:"reference"`
 	Date        string            `json:"date"`
 	Memo        *string           `json:"memo"`
@@ -157,7 +157,7 @@ func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
 			}
 		}
 		entries[i] = postedJSON{
-			e.Index, e.Client, orNull(e.Reference), e.Date, orNull(e.Memo), e.Tags,
+			e.Index, orNull(e.Client), orNull(e.Reference), e.Date, orNull(e.Memo), e.Tags,
 			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(), postings,
 		}
 	}

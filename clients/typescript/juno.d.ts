@@ -609,7 +609,7 @@ export interface AccountChange extends AccountSettings {
 /** An entry that Ledger.lookup found. */
 export interface PostedEntry {
 	index: number;
-	client: string;
+	client: string | null;
 	/** null if only its group has one. */
 	reference: string | null;
 	date: string;

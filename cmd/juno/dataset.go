@@ -14,6 +14,7 @@ import (
 	"juno/embedded"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/scope"
 	"juno/objects"
 	"juno/shell"
 	"juno/verify/files"
@@ -53,6 +54,7 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 	var o dataset.Options
 	set.StringVar(&d.to, "to", "", "`directory` or s3://BUCKET/PREFIX")
 	set.StringVar(&d.connect, "connect", "", "read from the cluster of this client `directory`")
+	as := readerFlag(set)
 	set.BoolVar(&d.follow, "follow", false, "keep running as the ledger grows")
 	set.DurationVar(&d.every, "every", 10*time.Second, "polling interval with --follow")
 	set.Func("as-of", "also write the balances at this `point` in time: an index, a time, or "+
@@ -76,6 +78,9 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if err := checkFollow(set, d.follow); err != nil {
 			return err
 		}
+		if err := checkReader(set); err != nil {
+			return err
+		}
 		path, _, err := place(words, d.connect, "")
 		if err != nil {
 			return err
@@ -83,7 +88,7 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 		if o.To, err = objects.Open(d.to, vfs.OS{}); err != nil {
 			return err
 		}
-		source, closing, err := openSource(ctx, c, path, d.connect != "", &o)
+		source, closing, err := openSource(ctx, c, path, *as, d.connect != "", &o)
 		if err != nil {
 			return err
 		}
@@ -95,7 +100,7 @@ func setupDataset(set *flag.FlagSet) cli.Action {
 // openSource opens the ledger in a directory, or that of the cluster whose client has it, and says
 // in o which ledger it is, and who signs.
 func openSource(
-	ctx context.Context, c cli.Console, path string, far bool, o *dataset.Options,
+	ctx context.Context, c cli.Console, path, as string, far bool, o *dataset.Options,
 ) (backend.Backend, func() error, error) {
 	dir, err := datadir.Open(path)
 	if err != nil {
@@ -103,7 +108,9 @@ func openSource(
 	}
 	o.ID, o.Software = dir.Genesis.ID(), version
 	key, err := dir.NodeKey()
-	if errors.Is(err, datadir.ErrNoKey) {
+	if as != "" {
+		key, err = dir.ClientKey(as)
+	} else if errors.Is(err, datadir.ErrNoKey) {
 		var name string
 		if name, err = dir.DefaultClient(); err == nil {
 			key, err = dir.ClientKey(name)
@@ -116,12 +123,19 @@ func openSource(
 		return nil, nil, err
 	}
 	if far {
-		k, err := connect(ctx, c, path, "")
+		k, err := connect(ctx, c, path, as)
 		if err != nil {
 			return nil, nil, err
 		}
 		closing := func() error { k.Close(); return nil }
-		if err := k.AwaitQuorum(ctx); err != nil {
+		if err = k.AwaitQuorum(ctx); err == nil {
+			err = k.CheckUnlimited(ctx)
+		}
+		if errors.Is(err, scope.ErrForbidden) {
+			err = fmt.Errorf("a dataset has the whole ledger, but client %q is limited to some "+
+				"accounts: name another with --as", k.As)
+		}
+		if err != nil {
 			return nil, nil, errors.Join(err, closing())
 		}
 		return k, closing, nil

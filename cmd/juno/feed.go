@@ -40,6 +40,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	var access feed.Access
 	to := set.String("to", "", "`address` of the webhook, or nats://HOST:PORT/SUBJECT")
 	far := set.String("connect", "", "read from the cluster of this client `directory`")
+	as := readerFlag(set)
 	token := set.String("token", "", "`file` with the token for the gateway")
 	secret := set.String("secret", "", "`file` with the secret that signs messages to a webhook")
 	format := set.String("format", "ndjson", "`format` of a message: ndjson or json")
@@ -51,6 +52,9 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		if *to == "" || o.Cursor == "" || (len(words) == 1) == (*far != "") {
 			return cli.Usagef("want --to, --cursor, and the URL of a gateway or --connect DIR")
+		}
+		if err := checkReader(set); err != nil {
+			return err
 		}
 		if access.JSON = *format == "json"; !access.JSON && *format != "ndjson" {
 			return cli.Usagef("--format %.40q: want ndjson or json", *format)
@@ -77,7 +81,7 @@ func setupFeed(set *flag.FlagSet) cli.Action {
 		}
 		defer func() { err = errors.Join(err, o.To.Close()) }()
 		if *far != "" {
-			return feedCluster(ctx, c, *far, o)
+			return feedCluster(ctx, c, *far, *as, o)
 		}
 		if !strings.Contains(words[0], "://") {
 			if strings.ContainsAny(words[0], "@?") { // it may contain a secret
@@ -117,8 +121,8 @@ func readToken(path string) (string, error) {
 }
 
 // feedCluster delivers the entries of a cluster.
-func feedCluster(ctx context.Context, c cli.Console, path string, o feed.Options) error {
-	k, err := connect(ctx, c, path, "")
+func feedCluster(ctx context.Context, c cli.Console, path, as string, o feed.Options) error {
+	k, err := connect(ctx, c, path, as)
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"flag"
 	"strings"
 
 	"juno/embedded"
@@ -27,6 +28,19 @@ func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
 // connect connects to the cluster of a client directory.
 func connect(ctx context.Context, c cli.Console, path, name string) (*backend.Remote, error) {
 	return backend.Connect(ctx, backendOptions(c), path, name)
+}
+
+// readerFlag adds --as to a subcommand that reads from a cluster with --connect.
+func readerFlag(set *flag.FlagSet) *string {
+	return set.String("as", "", "with --connect, read as the client with this `name`")
+}
+
+// checkReader refuses a --as that would be ignored: a directory is read without a scope.
+func checkReader(set *flag.FlagSet) error {
+	if givenFlags(set)["as"] && set.Lookup("connect").Value.String() == "" {
+		return cli.Usagef("--as needs --connect")
+	}
+	return refuseEmpty(set, "as")
 }
 
 // actAs returns the client that a verb acts for, see signer.

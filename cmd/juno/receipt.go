@@ -36,14 +36,18 @@ at which they were read. It has no other rows or entries. With four or more vote
 func setupReceipt(set *flag.FlagSet) cli.Action {
 	file := set.String("o", "", "write to this `file`; - is standard output")
 	far := set.String("connect", "", "ask the cluster of this client `directory`")
+	as := readerFlag(set)
 	var query queryFlags
 	query.add(set)
 	return func(ctx context.Context, c cli.Console, words []string) error {
+		if err := checkReader(set); err != nil {
+			return err
+		}
 		switch wanted, err := query.wanted(set); {
 		case err != nil:
 			return err
 		case wanted:
-			text, err := query.receipt(ctx, c, words, *far)
+			text, err := query.receipt(ctx, c, words, *far, *as)
 			if err != nil {
 				return err
 			}
@@ -57,11 +61,12 @@ func setupReceipt(set *flag.FlagSet) cli.Action {
 		if err != nil || index == 0 {
 			return cli.Usagef("index %q: want a number from 1", word)
 		}
-		take := receiptHere
+		var text []byte
 		if *far != "" {
-			take = receiptOfCluster
+			text, err = receiptOfCluster(ctx, c, path, *as, juno.Index(index))
+		} else {
+			text, err = receiptHere(ctx, c, path, juno.Index(index))
 		}
-		text, err := take(ctx, c, path, juno.Index(index))
 		if err != nil {
 			return err
 		}
@@ -95,9 +100,9 @@ func receiptHere(
 
 // receiptOfCluster asks the nodes.
 func receiptOfCluster(
-	ctx context.Context, c cli.Console, path string, index juno.Index,
+	ctx context.Context, c cli.Console, path, as string, index juno.Index,
 ) ([]byte, error) {
-	k, err := connect(ctx, c, path, "")
+	k, err := connect(ctx, c, path, as)
 	if err != nil {
 		return nil, err
 	}

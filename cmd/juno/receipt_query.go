@@ -42,7 +42,7 @@ func (f *queryFlags) wanted(set *flag.FlagSet) (bool, error) {
 
 // receipt returns the text of the query's receipt, from a directory or from its cluster.
 func (f *queryFlags) receipt(
-	ctx context.Context, c cli.Console, words []string, far string,
+	ctx context.Context, c cli.Console, words []string, far, as string,
 ) ([]byte, error) {
 	path, _, err := place(words, far, "")
 	if err != nil {
@@ -52,11 +52,12 @@ func (f *queryFlags) receipt(
 	if q.Args, err = shell.ParseArgs(f.args); err != nil {
 		return nil, cli.Usagef("%v", err)
 	}
-	take := queryReceiptHere
+	var r *juno.QueryReceipt
 	if far != "" || backend.IsClientDirectory(path) {
-		take = queryReceiptOfCluster
+		r, err = queryReceiptOfCluster(ctx, c, path, as, q)
+	} else {
+		r, err = queryReceiptHere(ctx, c, path, q)
 	}
-	r, err := take(ctx, c, path, q)
 	if err != nil {
 		return nil, err
 	}
@@ -75,9 +76,9 @@ func queryReceiptHere(
 }
 
 func queryReceiptOfCluster(
-	ctx context.Context, c cli.Console, path string, q juno.Query,
+	ctx context.Context, c cli.Console, path, as string, q juno.Query,
 ) (*juno.QueryReceipt, error) {
-	k, err := connect(ctx, c, path, "")
+	k, err := connect(ctx, c, path, as)
 	if err != nil {
 		return nil, err
 	}

@@ -13,6 +13,9 @@ func (m *machine) advise(e *Error) {
 	if e.Code == CodeRequire || e.Code == CodeFail {
 		return // the program says what it wants
 	}
+	if m.limits != nil && strings.Contains(e.Message, outsideScope) {
+		return
+	}
 	e.Message = articles.Replace(e.Message)
 	switch e.Code {
 	case CodeArity, CodeType, CodeIndex, CodeUnbound:

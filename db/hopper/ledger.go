@@ -34,6 +34,9 @@ func (m *machine) account(pos Pos, name string) *Account {
 func (m *machine) payee(pos Pos, name string) *Account {
 	a, ok := m.read(pos, Item{Kind: ItemAccount, Name: name}).(*Account)
 	if !ok {
+		if m.hides(name) {
+			m.fail(pos, CodeAccount, "there is no account %q, and it %s", name, outsideScope)
+		}
 		m.fail(pos, CodeAccount, "there is no account %q", name)
 	}
 	return a

@@ -8,6 +8,10 @@ type limits interface {
 	Hides(Item) bool
 }
 
+// outsideScope is in the message of every error that the scope causes. The usual advice for its
+// code would not help.
+const outsideScope = "is outside the sender's scope"
+
 // limitsOf returns the limits of a command, nil if it has none.
 func limitsOf(s State) limits {
 	if l, ok := s.(limits); ok && l.Limited() {
@@ -24,14 +28,13 @@ func (m *machine) hides(account string) bool {
 // checkScope fails if an account is outside the scope. It looks at no state.
 func (m *machine) checkScope(pos Pos, account string) {
 	if m.hides(account) {
-		m.fail(pos, CodeAuth, "account %s is outside the sender's scope: it can only be paid",
-			account)
+		m.fail(pos, CodeAuth, "account %s %s: it can only be paid", account, outsideScope)
 	}
 }
 
 // checkModuleScope fails if a module is outside the scope: its code reads everybody's rows.
 func (m *machine) checkModuleScope(pos Pos, i Item) {
 	if m.limits != nil && i.Kind == ItemModule && m.limits.Hides(i) {
-		m.fail(pos, CodeAuth, "module %s is outside the sender's scope", i.Name)
+		m.fail(pos, CodeAuth, "module %s %s", i.Name, outsideScope)
 	}
 }

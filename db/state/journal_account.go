@@ -18,7 +18,7 @@ func (j *journalRun) existing(name string) (*Account, error) {
 	}
 	a, err := j.account(name)
 	if a == nil && err == nil {
-		return nil, refuseMissing(name)
+		return nil, j.refuseMissing(name)
 	}
 	return a, err
 }

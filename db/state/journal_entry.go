@@ -130,7 +130,7 @@ func (j *journalRun) apply(p *journal.Posting) error {
 	}
 	s := &j.m.slots[0]
 	if !s.exists {
-		return refuseMissing(p.Account)
+		return j.refuseMissing(p.Account)
 	}
 	if p.Debit {
 		if err := j.checkDebit(s); err != nil {
@@ -171,7 +171,6 @@ func (j *journalRun) checkDebit(s *slot) error {
 	return j.refuseDebit(s)
 }
 
-func refuseMissing(account string) *Refusal {
-	return refuse(juno.CodeAccount, "no account %s; create it with Open %s", account,
-		journal.Quote(account))
+func (j *journalRun) refuseMissing(account string) *Refusal {
+	return j.missing(account, "create it with Open "+journal.Quote(account))
 }

@@ -259,7 +259,7 @@ func (r *run) endpoint(name string, st *Statement) (int, error) {
 		}
 	}
 	if !open {
-		return 0, refuse(juno.CodeAccount, "no account %s; make it with CreateAccount", name)
+		return 0, r.missing(name, "make it with CreateAccount")
 	}
 	r.create(i, true)
 	return i, r.admitAccount(name, r.client)

@@ -108,6 +108,14 @@ func concealed(code juno.Code) *Refusal {
 	return refuse(code, "an account outside the sender's scope cannot take the payment")
 }
 
+// missing refuses an account that does not exist, with advice if the sender can follow it.
+func (r *run) missing(account, advice string) *Refusal {
+	if !r.scope.Covers(account) {
+		advice = "it is outside the sender's scope, so another client has to create it"
+	}
+	return refuse(juno.CodeAccount, "no account %s; %s", account, advice)
+}
+
 // guardText ends a refusal with the guard of a currency, which may name other clients.
 func (r *run) guardText(g *hopper.Guard) string {
 	if r.scope.Limited() {

@@ -2,6 +2,7 @@ package state
 
 import (
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/db/hopper"
@@ -139,7 +140,10 @@ func (m *Machine) Call(
 		return juno.Value{}, err
 	}
 	if out.Err != nil {
-		return juno.Value{}, refuse(out.Err.Code, "%s", out.Err.Explain())
+		brief := *out.Err // the error of a statement is one line
+		brief.Line = ""
+		return juno.Value{}, refuse(brief.Code, "%s",
+			strings.ReplaceAll(brief.Explain(), "\n  ", "; "))
 	}
 	return hopper.CellOf(out.Value), nil
 }

@@ -14,6 +14,7 @@ type exportLinks struct {
 	CSV, JSON   string
 	Console     string // the statement in the SQL console; empty on that page
 	Receipt     string // the body of POST /v1/query/receipt
+	ReceiptFile string
 	Name        string // of the files, without the extension
 	At          juno.Index
 }
@@ -21,6 +22,15 @@ type exportLinks struct {
 // export returns the downloads of a statement without arguments.
 func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	request := map[string]any{"sql": q.Text, "at": v.At}
+	file := name + "-" + indexText(v.At)
+	limited, err := v.limited()
+	if err != nil {
+		return nil, err
+	}
+	if limited && !v.Past { // it may not name another client's entry, but may ask for the newest
+		delete(request, "at")
+		file = name
+	}
 	values := url.Values{"sql": {q.Text}, paramAt: {indexText(v.At)}}
 	for name, value := range map[string]string{"dialect": q.Dialect, "timezone": q.TimeZone} {
 		if value != "" {
@@ -36,6 +46,7 @@ func (v *visit) export(name string, q juno.Query) (*exportLinks, error) {
 	e := &exportLinks{
 		Spreadsheet: "/sql.csv?name=" + name + "&" + query, CSV: "/v1/query?format=csv&" + query,
 		JSON: "/v1/query?" + query, Receipt: string(body), Name: name, At: v.At,
+		ReceiptFile: file + ".receipt.json",
 	}
 	if v.page != "/sql" {
 		e.Console = v.Link("/sql", "sql", q.Text)

@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,13 +37,11 @@ func buildOverview(v *visit) (any, error) {
 		Supply:  Table{Caption: "Money in circulation", Empty: "There is no currency yet."},
 		Entries: Table{Caption: "Newest entries", Empty: "There is no command yet."},
 	}
-	// The gateway's own key may be limited, too. No limited reader gets chain hashes.
-	hidden, err := v.one("SELECT 1 FROM log WHERE log_index = ? AND hash IS NULL",
-		juno.IndexValue(v.At))
+	limited, err := v.limited()
 	if err != nil {
 		return nil, err
 	}
-	if hidden != nil || scope.From(v.ctx).Limited() {
+	if limited {
 		return o, o.readLimited(v)
 	}
 	report, err := v.site.ledger.Report(v.ctx)
@@ -80,6 +79,19 @@ func buildOverview(v *visit) (any, error) {
 	}
 	// Every start of an embedded ledger and every election adds a term-start.
 	return o, v.entries(&o.Entries, v.At+1, overviewRows, "term-start")
+}
+
+// limited reports whether the reader has a scope: its token's, or that of the gateway's key.
+func (v *visit) limited() (bool, error) {
+	if scope.From(v.ctx).Limited() {
+		return true, nil
+	}
+	// Every limited reader is refused this table, and it needs no entry of the log.
+	_, err := v.one("SELECT 1 FROM guards LIMIT 1")
+	if errors.Is(err, scope.ErrForbidden) {
+		return true, nil
+	}
+	return false, err
 }
 
 // readLimited shows a reader with a scope its own money, in place of the ledger's and the nodes.

@@ -60,12 +60,23 @@ func (g guard) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err != nil {
 		return nil, err
 	}
-	return g.backend.Query(ctx, q)
+	rows, err := g.backend.Query(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	if err := g.checkRows(ctx, rows); err != nil {
+		rows.Close()
+		return nil, err
+	}
+	return rows, nil
 }
 
 // QueryReceipt implements Backend.
 func (g guard) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
 	ctx, err := g.reader(ctx)
+	if err == nil {
+		err = g.checkKey(ctx)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -93,6 +104,9 @@ func (g guard) Describe(ctx context.Context, text string, given []juno.ValueKind
 
 // Accounts implements Backend.
 func (g guard) Accounts(ctx context.Context, prefix string, limit int) ([]string, error) {
+	if err := g.checkKey(ctx); err != nil {
+		return nil, err
+	}
 	return g.backend.Accounts(ctx, prefix, limit)
 }
 
@@ -102,6 +116,9 @@ func (g guard) ClientOf(ctx context.Context, key juno.KeyID) (string, error) {
 	name, err := g.backend.ClientOf(scope.Lift(ctx), key)
 	if err == nil {
 		err = caller.CheckClient(ctx, name)
+	}
+	if err == nil && name == "" {
+		err = g.checkKey(ctx)
 	}
 	if err != nil {
 		return "", err

@@ -42,12 +42,16 @@ type Payment struct {
 	Amount         juno.Amount
 	Currency       string
 	Label          string // of a transfer of the prototype
+
+	maskedKind uint8 // the kind, once an account is hidden
 }
 
 // Kind returns the number of the payment's state.OpKind: 0 for a transfer, 1 if it issues money, 2
 // if it redeems money.
 func (p *Payment) Kind() uint8 {
 	switch {
+	case p.maskedKind != 0:
+		return p.maskedKind
 	case p.Source == p.Target: // what a program mints and burns again changes no supply
 	case p.Source == hopper.Issuance:
 		return 1
@@ -55,6 +59,34 @@ func (p *Payment) Kind() uint8 {
 		return 2
 	}
 	return 0
+}
+
+// Mask replaces the accounts by what show makes of them. The kind stays.
+func (p *Payment) Mask(show func(account string) string) {
+	p.maskedKind = p.Kind()
+	p.Source, p.Target = show(p.Source), show(p.Target)
+}
+
+// AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
+// if all payments are that its entry makes on that side of the account.
+func (l *Line) AsPayment(all []Payment) Payment {
+	one := Payment{
+		Statement: l.Statement, Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency,
+	}
+	if l.Debit {
+		one.Source, one.Target = one.Target, ""
+	}
+	for i := range all {
+		p := &all[i]
+		if p.Statement != l.Statement || p.Currency != l.Currency ||
+			l.Debit && p.Source != l.Account || !l.Debit && p.Target != l.Account {
+			continue
+		}
+		if one.maskedKind = p.Kind(); one.maskedKind == 0 {
+			break
+		}
+	}
+	return one
 }
 
 // AppliedBy is Executed for a journal command or a program, which has gas in its result.
@@ -142,7 +174,7 @@ func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
 			m.add(postings[1], statement, first+i)
 			m.Lines[at].Payment, m.Lines[at+1].Payment = first+i, first+i
 			m.made[at] = Payment{
-				statement, first + i, o.Account, o.Target, p.Amount, p.Currency, o.Name,
+				statement, first + i, o.Account, o.Target, p.Amount, p.Currency, o.Name, 0,
 			}
 			continue
 		}
@@ -208,7 +240,7 @@ func (m *Movements) pair(places []int) {
 		}
 		l := &m.Lines[at]
 		l.Payment = l.Op
-		m.made[at] = Payment{l.Statement, l.Op, t.Source, t.Target, t.Amount, t.Currency, ""}
+		m.made[at] = Payment{l.Statement, l.Op, t.Source, t.Target, t.Amount, t.Currency, "", 0}
 	}
 }
 

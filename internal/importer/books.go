@@ -27,6 +27,7 @@ type books struct {
 	client string
 	at     juno.Index
 
+	limit      scope.Scope // of the client; only trials can tell about accounts outside it
 	closed     journal.Date
 	scales     map[string]int // by currency
 	standIn    string         // an account that does not exist, and that the client may open
@@ -80,7 +81,7 @@ func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) 
 }
 
 func (b *books) load() error {
-	version, limit := 0, scope.Scope{}
+	version := 0
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {
 		case "rules_version":
@@ -88,7 +89,7 @@ func (b *books) load() error {
 		case "closed_through":
 			b.closed, _ = journal.ParseDate(value) // none if the books were never closed
 		case "scope/" + b.client:
-			limit, _ = scope.Decode(value) // unlimited if it is none
+			b.limit, _ = scope.Decode(value) // unlimited if it is none
 		case "halted":
 			if value == "true" {
 				err = juno.ErrHalted
@@ -102,7 +103,7 @@ func (b *books) load() error {
 	if version < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
 	}
-	if err := b.nameStandIn(limit); err != nil {
+	if err := b.nameStandIn(); err != nil {
 		return err
 	}
 	b.scales = map[string]int{}
@@ -120,10 +121,10 @@ func (b *books) load() error {
 }
 
 // nameStandIn chooses the other account of trials, within the scope of the client.
-func (b *books) nameStandIn(limit scope.Scope) error {
+func (b *books) nameStandIn() error {
 	name := "import-" + rand.Text()
 	b.standIn = name
-	for _, prefix := range limit.Prefixes() {
+	for _, prefix := range b.limit.Prefixes() {
 		b.standIn = prefix + ":" + name
 		if code, _, err := b.try("Open " + journal.Quote(b.standIn)); code == "" {
 			return err

@@ -203,7 +203,7 @@ func (c *checker) planAccounts() error {
 	skeletons := map[string]string{}
 	for _, name := range c.names {
 		a := c.accounts[name]
-		if a.exists {
+		if a.exists = a.exists || !c.books.limit.Covers(name); a.exists { // or a trial refuses it
 			continue
 		}
 		if !c.create {

@@ -40,6 +40,7 @@ func (c *checker) chooseDirection() error {
 	wallet, asset := "", ""
 	for _, name := range names {
 		kind, exists := kinds[name]
+		exists = exists || !c.books.limit.Covers(name) // a hidden account can be a wallet
 		implied := bookfile.KindOf(name)
 		switch cmp.Or(kind, implied) {
 		case journal.Asset.String(), journal.Expense.String():

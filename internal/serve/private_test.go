@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"html"
 	"io"
 	"net/http"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -219,6 +221,7 @@ func TestLimitedTokensCannotTellTwoLedgersApart(t *testing.T) {
 	a.want(a.fetch("reader", "GET /v1/entries/12/receipt"), "403\n")
 	a.want(a.fetch("till", "GET /v1/entries?payload=1&follow=1"), "403\n")
 	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1"), `"credit":"5"`)
+	a.want(a.fetch("reader", "GET /v1/journal?reference=inv-1"), `"client":null`)
 	a.want(a.exec(a.session("reader"), "SELECT * FROM proofs"), "42501")
 
 	// No route that reads may be missing from the comparison.
@@ -257,8 +260,62 @@ func TestLimitsHoldThroughACluster(t *testing.T) {
 	if strings.Contains(head, juno.Hash{}.String()) {
 		t.Errorf("a limited read has spoilt the head of the others: %s", head)
 	}
-	wantSame(t, "all", a.served("shop", true), b.served("shop", true))
+	wantSame(t, "reader", a.served("shop", true), b.served("shop", true))
 	checkWrites(a.served("shop", true), unlimited)
+}
+
+func TestUnlimitedTokenNeverGetsPartialRows(t *testing.T) {
+	w := newPrivate(t, 1, hiddenA)
+	s := w.served("shop", true)
+	s.want(s.warnings.String(), "unlimited tokens cannot read here")
+	const accounts = "GET /v1/query?sql=SELECT+name+FROM+accounts&read="
+	check := func(status string) {
+		t.Helper()
+		for _, request := range []string{
+			accounts + "quorum", accounts + "local", "GET /v1/accounts",
+			`POST /v1/query?read=ordered {"sql":"SELECT name FROM accounts"}`,
+			"GET /v1/entries", "GET /accounts", `POST /v1/query/receipt {"sql":"SELECT 1"}`,
+		} {
+			if got := s.fetch("all", request); !strings.HasPrefix(got, status) {
+				t.Errorf("%s: want %s, got %.300s", request, status, got)
+			}
+		}
+		s.want(s.fetch("reader", accounts+"quorum"), "200\n", "shop:till")
+	}
+	check("403")
+	s.want(s.exec(s.session("all"), "SELECT name FROM accounts"), "42501", "--sign-as")
+	s.want(s.fetch("till", `POST /v1/accounts {"name":"shop:new"}`), `"status":"applied"`)
+	s.must(s.backend.AwaitExecuted(t.Context(), w.submit("bank", `SetScope "shop" none`).Index))
+	check("200")
+	s.must(s.backend.AwaitExecuted(t.Context(), w.submit("bank", `SetScope "shop" "shop"`).Index))
+	check("403")
+}
+
+func TestGatewayWithoutTokensShowsTheScopeOfItsKey(t *testing.T) {
+	s := newPrivate(t, 1, hiddenA).served("shop", true)
+	open, err := Start(s.backend, Options{HTTP: "127.0.0.1:0"})
+	s.must(err)
+	defer func() { s.must(open.Close()) }()
+	w := &world{T: t, Server: open}
+	w.want(w.fetch("", "GET /"), "200\n", "you see only some accounts")
+	page := w.fetch("", "GET /accounts")
+	w.want(page, "200\n", "Café Nord")
+	body := html.UnescapeString(receiptButton.FindStringSubmatch(page)[1])
+	w.want(w.fetch("", "POST /v1/query/receipt "+body), "200\n", "shop:till")
+}
+
+var receiptButton = regexp.MustCompile(`value="([^"]*)" data-receipt`)
+
+func TestReceiptButtonOfALimitedToken(t *testing.T) {
+	s := newPrivate(t, 0, hiddenA).served("shop", false) // bank has signed the newest entry
+	for token, pinned := range map[string]bool{"reader": false, "all": true} {
+		page := s.fetch(token, "GET /accounts")
+		body := html.UnescapeString(receiptButton.FindStringSubmatch(page)[1])
+		got := s.fetch(token, "POST /v1/query/receipt "+body)
+		if !strings.HasPrefix(got, "200") || strings.Contains(body, `"at"`) != pinned {
+			t.Errorf("%s, %s: %.300s", token, body, got)
+		}
+	}
 }
 
 func TestLimitedTokensWriteOnlyAsAConfinedClient(t *testing.T) {

@@ -148,6 +148,7 @@ func (w *world) served(as string, connect bool) *world {
 	w.write("tokens", limitLines(privateLimits))
 	var err error
 	s.Server, err = Start(b, Options{
+		Err:  &s.warnings,
 		HTTP: "127.0.0.1:0", Reload: s.reloads, Log: slog.New(slog.NewJSONHandler(s.events, nil)),
 		Flags: Flags{Postgres: "127.0.0.1:0", SignAs: as, Tokens: w.path("tokens")},
 	})

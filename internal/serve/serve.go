@@ -10,8 +10,10 @@ import (
 	"os"
 	"sync/atomic"
 
+	"juno/client"
 	"juno/internal/backend"
 	"juno/internal/cli"
+	"juno/internal/scope"
 	"juno/internal/transaction"
 	"juno/postgres"
 )
@@ -91,8 +93,22 @@ func Start(b backend.Backend, o Options) (_ *Server, err error) {
 	if err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+	s.warnOfLimitedKey()
 	s.unwatch = watch(s.access.files, o.Reload, o.Log)
 	return s, nil
+}
+
+// warnOfLimitedKey warns if there are unlimited tokens whose reads will be refused.
+func (s *Server) warnOfLimitedKey() {
+	k, remote := s.backend.(*backend.Remote)
+	if !remote || s.access.tokens == nil || len(s.access.tokens.Logins()) == 0 {
+		return
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), backend.StatusWithin)
+	defer cancel()
+	if err := k.Reading(client.Local).CheckUnlimited(ctx); errors.Is(err, scope.ErrForbidden) {
+		s.warn(err.Error())
+	}
 }
 
 // listen opens a port; flag is how an error names it.

@@ -35,6 +35,7 @@ import (
 
 // world is a ledger with both ports, whose writes alice signs.
 type world struct {
+	warnings strings.Builder
 	*testing.T
 	*Server
 	ledger  *embedded.Ledger

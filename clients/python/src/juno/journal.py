@@ -40,7 +40,7 @@ class JournalEntry:
     """An entry that Ledger.lookup found."""
 
     index: int
-    client: str
+    client: str | None  # None if it is hidden from a limited reader
     reference: str | None  # None if only its group has one
     date: datetime.date
     memo: str | None
