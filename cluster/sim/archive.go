@@ -100,7 +100,7 @@ func (w *World) seed(n *node) {
 		for index, result := range s.results { // order: a map is filled
 			n.results[index] = result
 		}
-		w.count(SeededStates)
+		w.count(seededStates)
 	}
 	rd.Append = tip.entriesAfter(start)
 	proofs := slices.SortedFunc(slices.Values(w.archive.proofs),

@@ -81,7 +81,7 @@ func (w *World) planDisaster() {
 // recover stops all nodes, and returns the successor, in which nothing has happened yet. The old
 // nodes run on here until they are halted.
 func (w *World) recover() *World {
-	w.count(Recoveries)
+	w.count(recoveries)
 	for _, n := range w.nodes {
 		n.crash(w.rng.IntN(2) == 0)
 	}
@@ -162,7 +162,7 @@ func (o *oracle) kept(chain *block, heads []*recovery.Head, current uint64) {
 			o.fail("I16", "%s is committed, %d voters survive, and the head is %s", b.pos,
 				survivors, chain.pos)
 		}
-		o.w.count(EntriesLost)
+		o.w.count(entriesLost)
 	}
 }
 
@@ -206,7 +206,7 @@ func (w *World) found(g *juno.Genesis, chain *block) *World {
 		if n == next.keeper || next.rng.IntN(3) == 0 {
 			next.seed(n)
 		} else {
-			next.count(Joiners)
+			next.count(joiners)
 		}
 	}
 	next.takeClients(w)
@@ -257,7 +257,7 @@ func (w *World) takeClients(old *World) {
 		}
 		c.op = new(earlier(*c.op))
 		c.submit(c.signAgain())
-		w.count(Retries)
+		w.count(retries)
 	}
 }
 

@@ -38,7 +38,7 @@ func (a *adversary) mislead(id juno.NodeID, q *consensus.SyncRequest) {
 		last := a.forgeAfter(from, q.Term, a.rng.IntN(2) == 0)
 		reply.Entries, reply.Proof = last.entriesAfter(from), a.certifyForged(last, last.entry.Term)
 	}
-	a.w.count(Misleads)
+	a.w.count(misleads)
 	a.launch(newPacket(id, reply), []juno.NodeID{q.Node})
 }
 

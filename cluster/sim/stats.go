@@ -52,19 +52,25 @@ const (
 	Voided         // holds
 	Failed         // programs, after they had moved money
 	Exhausted      // programs that ran out of gas, likewise
-	Recoveries     // after the loss of a quorum
-	EntriesLost    // that were committed, in recoveries with too few survivors
-	SeededStates   // nodes of a successor that began with an inherited state
-	Joiners        // nodes of a successor that began with an empty log
-	Misleads       // answers of the adversary to nodes in an inherited epoch
-	Retries        // requests that were sent to a ledger and to its successor
 	TwinRuns       // runs with two processes that share a key
 	WALRuns        // runs on package wal
 	RealRuns       // runs with ed25519
 	counts
 )
 
-var countNames = [counts]string{
+// What is counted of disasters. The length of Stats.Counts is part of the API, so these are kept
+// beside it.
+const (
+	recoveries   = counts + iota // after the loss of a quorum
+	entriesLost                  // that were committed, in recoveries with too few survivors
+	seededStates                 // nodes of a successor that began with an inherited state
+	joiners                      // nodes of a successor that began with an empty log
+	misleads                     // answers of the adversary to nodes in an inherited epoch
+	retries                      // requests that were sent to a ledger and to its successor
+	allCounts
+)
+
+var countNames = [allCounts]string{
 	Events: "events", Messages: "messages", Commits: "commits", Terms: "terms",
 	Epochs: "epochs", MembersChanged: "epochs with other voters",
 	KeysChanged: "epochs with another node key", Kills: "processes killed",
@@ -81,14 +87,14 @@ var countNames = [counts]string{
 	Observed: "entries of observers", Deployed: "modules deployed", Upgraded: "modules upgraded",
 	Called: "modules asked", Placed: "holds placed", Captured: "holds captured",
 	Voided: "holds voided", Failed: "programs that failed", Exhausted: "programs out of gas",
-	Recoveries: "recoveries", EntriesLost: "committed entries lost with a quorum",
-	SeededStates: "nodes seeded with a state", Joiners: "empty nodes of a successor",
-	Misleads: "lies about an inherited history", Retries: "requests retried after a recovery",
 	TwinRuns: "runs with twins", WALRuns: "runs on the real log",
-	RealRuns: "runs with ed25519",
+	RealRuns:   "runs with ed25519",
+	recoveries: "recoveries", entriesLost: "committed entries lost with a quorum",
+	seededStates: "nodes seeded with a state", joiners: "empty nodes of a successor",
+	misleads: "lies about an inherited history", retries: "requests retried after a recovery",
 }
 
-// Counts returns everything that is counted.
+// Counts returns everything that Stats.Counts holds.
 func Counts() []Count {
 	all := make([]Count, counts)
 	for i := range all {
@@ -105,18 +111,28 @@ type Stats struct {
 	Counts [counts]int
 	Healed Micros // how long it took to make progress after healing
 	End    Micros // how long the run was
+
+	disasters [allCounts - counts]int
+}
+
+// at returns the counter of a count.
+func (s *Stats) at(c Count) *int {
+	if c < counts {
+		return &s.Counts[c]
+	}
+	return &s.disasters[c-counts]
 }
 
 // Add sums up, but takes the longest of the spans.
 func (s *Stats) Add(o *Stats) {
-	for i, n := range o.Counts {
-		s.Counts[i] += n
+	for c := range allCounts {
+		*s.at(c) += *o.at(c)
 	}
 	s.Healed, s.End = max(s.Healed, o.Healed), max(s.End, o.End)
 }
 
 // count notes that something happened.
-func (w *World) count(c Count) { w.Stats.Counts[c]++ }
+func (w *World) count(c Count) { *w.Stats.at(c)++ }
 
 // sum counts what is known at the end of a run only.
 func (w *World) sum() {

@@ -13,8 +13,8 @@ type Conn struct {
 	link          *Link
 	frameBytesMax int
 	end           sync.Once
-	signing       sync.WaitGroup // see signHello
-	stopSigning   context.CancelFunc
+	signing       sync.WaitGroup      // see signHello
+	stopSigning   *context.CancelFunc // a pointer, so that a Conn stays comparable
 
 	mu      sync.Mutex
 	problem error
@@ -66,7 +66,7 @@ func Dial(
 	}
 	c.link.out = c.transport.Connect(c.link)
 	ctx, stop := context.WithCancel(context.Background())
-	if c.stopSigning = stop; cfg.Key.External() {
+	if c.stopSigning = &stop; cfg.Key.External() {
 		message := helloMessage(&c.link.Hello, cfg.Server)
 		c.signing.Go(func() { c.signHello(ctx, &cfg, message) })
 	} else {
@@ -96,7 +96,7 @@ func (c *Conn) Err() error {
 // Close closes the connection. No callback is called afterwards. The error is always nil.
 func (c *Conn) Close() error {
 	c.end.Do(func() {
-		c.stopSigning()
+		(*c.stopSigning)()
 		c.signing.Wait()
 		closed := make(chan struct{})
 		c.transport.Post(func() {
