@@ -42,7 +42,9 @@ func TestSignerKeySignsLikeItsSeed(t *testing.T) {
 
 func TestSignerKeyNeedsAnEd25519Key(t *testing.T) {
 	for i, s := range []crypto.Signer{
-		nil, funcSigner{}, funcSigner{public: &ecdsa.PublicKey{}},
+		nil,
+		funcSigner{},
+		funcSigner{public: &ecdsa.PublicKey{}},
 		funcSigner{public: ed25519.PublicKey{1}},
 		funcSigner{public: make(ed25519.PublicKey, PublicKeyBytes)}, // of small order
 	} {

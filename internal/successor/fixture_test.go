@@ -81,10 +81,8 @@ func (w *world) genesis() *juno.Genesis { return must(datadir.Open(w.home)).Gene
 func (w *world) start(paths ...string) {
 	w.t.Helper()
 	for _, path := range paths {
-		s, err := server.Open(path, server.Options{
-			SegmentBytes: 4096,
-			Log: slog.New(slog.NewTextHandler(w.t.Output(), nil)).With("in", filepath.Base(path)),
-		})
+		log := slog.New(slog.NewTextHandler(w.t.Output(), nil)).With("in", filepath.Base(path))
+		s, err := server.Open(path, server.Options{SegmentBytes: 4096, Log: log})
 		w.check(err)
 		w.running[path] = s
 	}
