@@ -55,7 +55,8 @@ func (v *volume) mount() { v.run("mount", "-o", "loop", v.image(), v.dir) }
 
 // dropCache leaves what is on the device, as a reboot does.
 func (v *volume) dropCache() {
-	v.run("umount", v.dir)
+	// A client's file of request numbers can stay open for a second after its ledger is closed.
+	v.run("timeout", "30", "sh", "-c", `until umount "$0"; do sleep 0.1; done`, v.dir)
 	v.mount()
 }
 
