@@ -110,7 +110,9 @@ func (k *Remote) Meet(ctx context.Context) error {
 	within, cancel := context.WithTimeoutCause(ctx, meetMax, errNoHead)
 	defer cancel()
 	err := k.tracker.look(within)
-	if err != nil && errors.Is(context.Cause(within), errNoHead) {
+	// The read can give up before meetMax, if the nodes do.
+	if errors.Is(err, client.ErrNoQuorum) && ctx.Err() == nil ||
+		err != nil && errors.Is(context.Cause(within), errNoHead) {
 		return errNoHead
 	}
 	return err
