@@ -67,8 +67,8 @@ func retire(dir *datadir.Directory, g *juno.Genesis) error {
 	if err := vfs.WriteFile(fsys, marker, juno.AppendGenesis(nil, g)); err != nil {
 		return err
 	}
-	for _, name := range []string{"node-next.key", "node.key"} {
-		if path := filepath.Join(keys, name); exists(path) {
+	for _, next := range []bool{true, false} {
+		if path := dir.KeyPath(juno.RoleNode, "", next); exists(path) {
 			err := errors.Join(fsys.Rename(path, path+retiredSuffix), fsys.SyncDir(keys))
 			if err != nil {
 				return err
