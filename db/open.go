@@ -10,7 +10,6 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/internal/history"
 	"juno/db/state"
-	"juno/vfs"
 )
 
 // Open opens the ledger in a directory, at its newest sync point; the caller brings it forward
@@ -48,13 +47,13 @@ func Open(o Options) (*Ledger, error) {
 // Rebuild deletes the directory and opens a new ledger in it, which holds nothing but the state
 // that the log begins with: Replay does the rest. It refuses a directory that is in use.
 func Rebuild(o Options) (*Ledger, error) {
-	lock, err := vfs.OS{}.Lock(o.Dir) // as badger does
-	if errors.Is(err, vfs.ErrLocked) {
-		return nil, fmt.Errorf("%w: %s", ErrLocked, o.Dir)
+	unlock, err := lockStore(o.Dir)
+	if errors.Is(err, ErrLocked) {
+		return nil, err
 	}
 	err = os.RemoveAll(o.Dir)
-	if lock != nil {
-		err = errors.Join(err, lock.Close())
+	if unlock != nil {
+		err = errors.Join(err, unlock())
 	}
 	if err != nil {
 		return nil, fmt.Errorf("db: rebuild: %w", err)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"os"
-	"path/filepath"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -54,8 +53,9 @@ const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMa
 // store is badger with the few operations that a ledger needs. It is safe for concurrent use.
 type store struct {
 	dir        string
-	opened     os.FileInfo // of dir
-	memTable   int64       // bytes of a table in memory
+	opened     os.FileInfo  // of dir
+	unlock     func() error // of dir, once badger is closed
+	memTable   int64        // bytes of a table in memory
 	badger     *badger.DB
 	log        *storeLog
 	verifier   *verifier
@@ -89,20 +89,20 @@ func openStore(
 	if err := s.checkRoom(); err != nil {
 		return nil, err
 	}
+	if s.unlock, err = lockStore(dir); err != nil {
+		return nil, err
+	}
 	if err := s.prepare(); err != nil {
 		if s.verifier != nil {
 			s.verifier.release()
 		}
-		return nil, err
+		return nil, errors.Join(err, s.unlock())
 	}
 	s.log.mark, s.log.compacted = s.markFailed, s.awaitVerified
 	s.mismatches.foreign.Store(mismatches.Load())
 	if s.badger, err = openBadger(s.options()); err != nil {
 		s.verifier.release()
-		if strings.Contains(err.Error(), "Another process is using") {
-			return nil, fmt.Errorf("%w: %s", ErrLocked, dir)
-		}
-		return nil, openError(dir, err)
+		return nil, errors.Join(openError(dir, err), s.unlock())
 	}
 	s.mismatches.ready.Store(true)
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
@@ -114,7 +114,7 @@ func openStore(
 }
 
 func (s *store) options() badger.Options {
-	o := badger.DefaultOptions(s.dir).WithLogger(s.log)
+	o := badger.DefaultOptions(s.dir).WithLogger(s.log).WithBypassLockGuard(true) // see lockStore
 	o = o.WithNumVersionsToKeep(math.MaxInt).WithDetectConflicts(false).WithSyncWrites(false)
 	// Badger ends a table by its compressed size and builds it in memory uncompressed, so
 	// repetitive values would make a compaction take twenty times the memory.
@@ -133,16 +133,8 @@ func (s *store) options() badger.Options {
 	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(2)
 }
 
-// prepare looks at the files before badger does, and removes what it cannot open, under the lock
-// that badger takes, too: in a store that is in use files come and go.
-func (s *store) prepare() error {
-	lock, err := vfs.OS{}.Lock(s.dir)
-	if errors.Is(err, vfs.ErrLocked) {
-		return fmt.Errorf("%w: %s", ErrLocked, s.dir)
-	}
-	if err != nil {
-		return fmt.Errorf("db: lock: %w", err)
-	}
+// prepare looks at the files before badger does, and removes what it cannot open.
+func (s *store) prepare() (err error) {
 	if err = checkFiles(s.dir); err != nil {
 		err = openError(s.dir, err)
 	} else if err = removeEmpty(s.dir); err == nil {
@@ -153,7 +145,7 @@ func (s *store) prepare() error {
 			err = rewriteLogs(vfs.OS{}, s.dir)
 		}
 	}
-	return errors.Join(err, lock.Close())
+	return err
 }
 
 // openBadger turns the panics with which badger meets some damaged files into errors.
@@ -296,10 +288,6 @@ func (s *store) send(records []record, marks []byte) error {
 	return loader.Finish()
 }
 
-// lockName is the file in which badger names who has the store open. What is locked is the
-// directory.
-const lockName = "LOCK"
-
 // registryName is badger's list of encryption keys. It has none, but must be readable.
 const registryName = "KEYREGISTRY"
 
@@ -368,10 +356,6 @@ func (s *store) close() error {
 		}
 	}))
 	go func() {
-		// Badger fails if somebody has removed the file that it is about to remove.
-		if f, err := os.OpenFile(filepath.Join(s.dir, lockName), os.O_CREATE, 0o600); err == nil {
-			_ = f.Close()
-		}
 		err := s.badger.Close()
 		s.verifier.release()
 		if err == nil && s.verifier.err() == nil {
@@ -386,7 +370,7 @@ func (s *store) close() error {
 			s.markFailed()
 		}
 		select {
-		case closed <- err:
+		case closed <- errors.Join(err, s.unlock()):
 		default:
 		}
 	}()

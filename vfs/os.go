@@ -52,7 +52,21 @@ func (OS) OpenLocked(name string) (File, error) {
 		_ = f.Close() // nothing was read or written
 		return nil, err
 	}
-	return osFile{f}, nil
+	return lockedFile{osFile{f}}, nil
+}
+
+// lockedFile is a file whose lock this process holds.
+type lockedFile struct{ osFile }
+
+// Close releases the lock and closes the file.
+func (f lockedFile) Close() error { return closeLocked(f.File) }
+
+// closeLocked releases the lock of a file, if it has one, and closes it. Closing alone does not
+// release the lock while a copy of the descriptor exists, and a child that any goroutine has forked
+// has a copy until its exec.
+func closeLocked(f *os.File) error {
+	unlockFile(f)
+	return f.Close()
 }
 
 // Rename renames a file or directory within its directory.
@@ -143,7 +157,7 @@ func (OS) Lock(dir string) (io.Closer, error) {
 	}
 	f, err := lockNamed(dir, name)
 	if err != nil {
-		_ = d.Close() // the first error is the one to report
+		_ = closeLocked(d) // the first error is the one to report
 		return nil, err
 	}
 	return &osLock{directory: d, file: f}, nil
@@ -166,7 +180,7 @@ func lockNamed(dir, name string) (*os.File, error) {
 		_, err = f.WriteAt([]byte(strconv.Itoa(os.Getpid())+"\n"), 0)
 	}
 	if err != nil {
-		_ = f.Close() // the first error is the one to report
+		_ = closeLocked(f) // the first error is the one to report
 		return nil, err
 	}
 	return f, nil
@@ -176,7 +190,7 @@ func lockNamed(dir, name string) (*os.File, error) {
 type osLock struct{ directory, file *os.File }
 
 // Close gives the lock back. The file stays: an older program may be about to lock it.
-func (l *osLock) Close() error { return errors.Join(l.file.Close(), l.directory.Close()) }
+func (l *osLock) Close() error { return errors.Join(closeLocked(l.file), closeLocked(l.directory)) }
 
 // readPID returns the process that a LOCK file names, 0 if there is none to be read.
 func readPID(name string) int {

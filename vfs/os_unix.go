@@ -24,6 +24,13 @@ func lockFile(f *os.File) (held bool, err error) {
 	return false, err
 }
 
+// unlockFile ignores a failure, after which the lock still ends with the last descriptor.
+func unlockFile(f *os.File) {
+	_ = osFile{f}.control("unlock", func(fd int) error {
+		return syscall.Flock(fd, syscall.LOCK_UN)
+	})
+}
+
 func freeBytes(dir string) (int64, error) {
 	var st syscall.Statfs_t
 	if err := syscall.Statfs(dir, &st); err != nil {

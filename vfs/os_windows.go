@@ -61,6 +61,9 @@ func lockFile(f *os.File) (held bool, err error) {
 	return false, &os.PathError{Op: "lock", Path: f.Name(), Err: err}
 }
 
+// unlockFile leaves the lock to Close: a child process does not inherit the handle.
+func unlockFile(*os.File) {}
+
 func freeBytes(dir string) (n int64, err error) {
 	name, err := syscall.UTF16PtrFromString(dir)
 	if err != nil {
