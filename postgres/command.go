@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"strconv"
@@ -105,6 +106,9 @@ func (s *session) putBack(to settings) {
 func (s *session) restore(to settings) {
 	from := s.settings
 	s.settings = to
+	if to.readOnly() && !from.readOnly() && !s.inBlock() {
+		_ = s.tx.SetReadOnly(true) // the next write of the message may commit by itself
+	}
 	for _, name := range reported {
 		if value := to.get(name); value != from.get(name) {
 			s.out.send(&pgproto3.ParameterStatus{Name: name, Value: value})
@@ -130,6 +134,9 @@ func (s *session) set(c *dialect.Statement) error {
 		name, value = settingReadOnly, strconv.FormatBool(c.ReadOnly)
 	}
 	reset := c.Verb == dialect.Reset || c.Default
+	if name == settingAccess {
+		return s.setReadOnly(value, reset)
+	}
 	if reset {
 		value = s.initial.get(name)
 	}
@@ -152,6 +159,22 @@ func (s *session) set(c *dialect.Statement) error {
 	return nil
 }
 
+// setReadOnly sets transaction_read_only, which belongs to the transaction even without LOCAL.
+func (s *session) setReadOnly(value string, reset bool) (err error) {
+	on := s.settings.readOnly()
+	if !reset {
+		on, err = readBoolean(value)
+	}
+	switch {
+	case err != nil:
+		return err
+	case !on && !s.writes:
+		s.notice("NOTICE", "00000", settingAccess+" stays on", "")
+		return nil
+	}
+	return s.tx.SetReadOnly(on)
+}
+
 // setConfig is set_config. A nil value resets the setting.
 func (s *session) setConfig(name string, value *string, local bool) (string, error) {
 	c := &dialect.Statement{Verb: dialect.Set, Name: name, Local: local, Default: value == nil}
@@ -162,6 +185,9 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 	s.implicit.several = true // the rest of the statement sees a local value
 	err := s.set(c)
 	s.implicit.several = several
+	if e, refused := errors.AsType[*transaction.Error](err); refused {
+		err = &juno.QueryError{Message: e.Message, Code: e.State, Offset: -1} // keeps its SQLSTATE
+	}
 	return s.setting(strings.ToLower(name)), err
 }
 
@@ -269,8 +295,6 @@ func (s *session) show(p *portal) error {
 	switch {
 	case name == "juno.head":
 		value = strconv.FormatUint(uint64(s.head()), 10)
-	case name == "transaction_read_only" && !s.block.readOnly && !s.settings.readOnly():
-		value = "off"
 	case name == transaction.ModeSetting && s.writes:
 		if err := s.cancelable(func(ctx context.Context) error {
 			mode, err := s.tx.Mode(ctx, transaction.Mode(value))
@@ -294,8 +318,13 @@ func (s *session) show(p *portal) error {
 
 // setting returns the value of a setting in this session.
 func (s *session) setting(name string) string {
-	if name == settingIsolation {
+	switch {
+	case name == settingIsolation:
 		return string(s.isolation())
+	case name == settingAccess && s.tx.ReadOnly():
+		return "on"
+	case name == settingAccess:
+		return "off"
 	}
 	return s.settings.get(name)
 }
@@ -337,10 +366,14 @@ func (s *session) start() error {
 	}
 	for _, option := range readOptions(s.parameters["options"]) {
 		name, value, _ := strings.Cut(option, "=")
-		given = append(given, [2]string{strings.ToLower(name), value})
+		name = strings.ReplaceAll(strings.ToLower(name), "-", "_")
+		given = append(given, [2]string{name, value})
 	}
 	asOf := ""
 	for _, g := range given {
+		if on, _ := readBoolean(g[1]); on && g[0] == settingAccess {
+			g[0] = settingReadOnly // there is no transaction yet, so it can only mean them all
+		}
 		if g[0] == "juno.as_of" { // it comes last, because it depends on the time zone
 			asOf = g[1]
 		} else if to, err = s.change(to, g[0], g[1]); err != nil {
@@ -366,7 +399,7 @@ func readOptions(text string) []string {
 		case c == '\\' && i+1 < len(text):
 			i++
 			word, open = append(word, text[i]), true
-		case c == ' ' || c == '\t':
+		case strings.IndexByte(juno.Blanks, c) >= 0:
 			if open {
 				words = append(words, string(word))
 			}
@@ -384,7 +417,7 @@ func readOptions(text string) []string {
 			i++
 			settings = append(settings, words[i])
 		} else if rest, found := strings.CutPrefix(words[i], "--"); found {
-			settings = append(settings, strings.ReplaceAll(rest, "-", "_"))
+			settings = append(settings, rest)
 		} else if rest, found := strings.CutPrefix(words[i], "-c"); found {
 			settings = append(settings, rest)
 		}

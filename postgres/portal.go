@@ -184,6 +184,7 @@ func (s *session) open(p *portal) error {
 
 // answering calls f while the answer of a portal can be read, and canceled.
 func (s *session) answering(p *portal, f func() error) error {
+	s.tx.NoteQuery()
 	if p.answer.ask == nil {
 		p.answer.ask = s.asking(p)
 	}

@@ -51,7 +51,7 @@ var known = map[string]setting{
 	"synchronize_seqscans":                {value: "on"},
 	"timezone":                            {value: "UTC", read: readZone},
 	settingIsolation:                      {value: "read committed", read: readIsolation},
-	"transaction_read_only":               {value: "on", fixed: true},
+	settingAccess:                         {read: readSwitch},
 	"juno.as_of":                          {},
 	settingDialect:                        {value: juno.DialectPostgres, read: readDialect},
 	"juno.exact":                          {value: exactNumeric, read: readExact},
@@ -72,6 +72,7 @@ const (
 	settingRows     = "juno.rows"
 	settingRead     = "juno.read"
 
+	settingAccess           = "transaction_read_only"
 	settingIsolation        = "transaction_isolation"
 	settingDefaultIsolation = "default_transaction_isolation"
 )

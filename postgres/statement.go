@@ -174,8 +174,9 @@ func (s *session) current(name string) (*prepared, error) {
 	return p, nil
 }
 
-// allowed refuses what a failed transaction no longer executes.
+// allowed puts a statement into a transaction, and refuses what a failed one no longer executes.
 func (s *session) allowed(statement *dialect.Statement) error {
+	s.startImplicit()
 	if s.tx.State() != transaction.Failed {
 		return nil
 	}

@@ -17,7 +17,6 @@ import (
 
 // block is the part of a transaction block that concerns the connection.
 type block struct {
-	readOnly   bool
 	before     settings   // as they were at BEGIN
 	savepoints []settings // as they were at each savepoint
 }
@@ -26,6 +25,7 @@ type block struct {
 // PostgreSQL makes a transaction of them, and so does the mode strict. In the other modes each
 // write commits by itself, and a later error names those that did.
 type implicit struct {
+	started   bool // s.tx has its access mode
 	several   bool // more than one statement may come
 	script    bool // they are those of one simple query
 	open      bool // s.tx is a block that the client has not begun
@@ -60,15 +60,36 @@ func (s *session) startTransaction(c *dialect.Statement) error {
 			s.tx.Begin(s.isolation())
 		}
 		s.implicit.open = false
-		s.block = block{before: s.settings, readOnly: s.settings.readOnly()}
+		s.block = block{before: s.settings}
 	case !s.inBlock():
-		s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks", "")
-		return nil
+		if !s.implicit.script || c.Isolation != "" {
+			s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks",
+				"")
+		}
+		return s.setAccess(c)
 	case c.Name == "":
 		s.notice("WARNING", "25001", "there is already a transaction in progress", "")
 	}
-	s.block.readOnly = c.ReadOnly || s.block.readOnly && !c.ReadWrite
+	if err := s.setAccess(c); err != nil {
+		return err
+	}
 	return s.tx.SetIsolation(cmp.Or(transaction.Isolation(c.Isolation), s.isolation()))
+}
+
+// setAccess applies READ ONLY or READ WRITE.
+func (s *session) setAccess(c *dialect.Statement) error {
+	if !c.ReadOnly && !c.ReadWrite {
+		return nil
+	}
+	return s.tx.SetReadOnly(c.ReadOnly)
+}
+
+// startImplicit begins a transaction for a statement that is in none.
+func (s *session) startImplicit() {
+	if !s.implicit.started && s.tx.State() == transaction.Idle {
+		s.tx.Start(s.settings.readOnly())
+		s.implicit.started = true
+	}
 }
 
 // finish ends a transaction, even if it returns an error.
@@ -94,7 +115,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 		}
 		s.putBack(after)
 	}
-	s.block, s.implicit.open = block{}, false
+	s.block, s.implicit.open, s.implicit.started = block{}, false, false
 	if err == nil {
 		s.complete(tag, 0)
 	}

@@ -26,8 +26,9 @@ func (s *session) mayWrite(c *dialect.Statement) error {
 	case s.settings.asOf != 0:
 		return fail("25006", "cannot execute %s at entry %d", c.Tag, s.settings.asOf).
 			advise("RESET juno.as_of returns to the present.")
-	case s.block.readOnly || !s.inBlock() && s.settings.readOnly():
-		return fail("25006", "cannot execute %s in a read-only transaction", c.Tag)
+	}
+	if err := s.tx.CheckWrite(c.Tag); err != nil {
+		return err
 	}
 	if s.scope.Limited() { // a transaction would hear of it only at COMMIT
 		return caller.CheckClient(s.context(), s.server.options.Sign.Name())

@@ -85,9 +85,6 @@ func (s *session) nextRequest() juno.RequestID {
 // submit executes or buffers a statement that writes.
 func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Result, error) {
 	st := transaction.Statement{Write: w, Mode: s.mode, Request: s.nextRequest()}
-	if s.block.readOnly {
-		return nil, errors.New("cannot write in a read-only transaction")
-	}
 	if ledger, ok := s.ledger.(signingLedger); ok {
 		st.Untried = ledger.Cosigned()
 	}
@@ -177,6 +174,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 func (s *session) begin(c *dialect.Statement) error {
 	switch idle := s.txn.State() == transaction.Idle; {
 	case idle && c.Name == "":
+		s.txn.Start(false)
 		s.txn.Begin(transaction.ReadCommitted)
 		s.block = block{modeBefore: s.mode, zones: []string{s.sql.TimeZone}}
 	case idle:
@@ -184,13 +182,16 @@ func (s *session) begin(c *dialect.Statement) error {
 	case c.Name == "":
 		s.note("warning: there is already a transaction in progress")
 	}
-	s.block.readOnly = c.ReadOnly || s.block.readOnly && !c.ReadWrite
+	if c.ReadOnly || c.ReadWrite {
+		if err := s.txn.SetReadOnly(c.ReadOnly); err != nil {
+			return err
+		}
+	}
 	return s.txn.SetIsolation(cmp.Or(transaction.Isolation(c.Isolation), s.txn.Isolation()))
 }
 
 // block is the part of a transaction block that concerns the shell.
 type block struct {
-	readOnly   bool
 	modeBefore transaction.Mode
 	keepMode   bool // it was set without LOCAL
 	// zones has the time zone at BEGIN, and then that at each savepoint.
@@ -204,6 +205,7 @@ func (s *session) finish(ctx context.Context, c *dialect.Statement) error {
 		s.note("warning: there is no transaction in progress")
 		return s.tag(c.Tag)
 	}
+	defer s.txn.Start(false)
 	mode, zone := s.mode, s.sql.TimeZone
 	s.mode, s.sql.TimeZone, s.block = ended.modeBefore, ended.zones[0], block{}
 	if c.Verb == dialect.Rollback || state == transaction.Failed {

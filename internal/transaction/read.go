@@ -28,6 +28,7 @@ func (s *Session) Snapshot(ctx context.Context) (_ juno.Index, err error) {
 // Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
 // writes.
 func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
+	s.NoteQuery()
 	switch s.state {
 	case Idle:
 		return q, nil

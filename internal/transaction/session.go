@@ -41,6 +41,7 @@ const savepointsMax = 1000
 type Session struct {
 	ledger      Ledger
 	coordinator *Coordinator
+	access
 	block
 }
 
@@ -61,6 +62,8 @@ type savepoint struct {
 	name    string
 	buffer  buffer
 	applied int
+	// readOnly returns when the savepoint is released or rolled back to.
+	readOnly bool
 }
 
 // New returns a session. All sessions of a server share one coordinator.
@@ -116,7 +119,7 @@ func (s *Session) Savepoint(name string) error {
 	case len(s.savepoints) == savepointsMax:
 		return fail("54000", "more than %d savepoints", savepointsMax)
 	}
-	s.savepoints = append(s.savepoints, savepoint{name, s.buffer, len(s.applied)})
+	s.savepoints = append(s.savepoints, savepoint{name, s.buffer, len(s.applied), s.readOnly})
 	return nil
 }
 
@@ -127,6 +130,7 @@ func (s *Session) Savepoints() int { return len(s.savepoints) }
 func (s *Session) Release(name string) error {
 	i, err := s.find("RELEASE SAVEPOINT", name)
 	if err == nil {
+		s.readOnly = s.savepoints[i].readOnly
 		s.savepoints = s.savepoints[:i]
 	}
 	return err
@@ -144,6 +148,7 @@ func (s *Session) RollbackTo(name string) error {
 		return err
 	}
 	s.savepoints, s.buffer, s.state = s.savepoints[:i+1], to.buffer, Open
+	s.readOnly = to.readOnly
 	return nil
 }
 

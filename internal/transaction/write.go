@@ -39,6 +39,10 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	if s.state == Failed {
 		return nil, ErrAborted
 	}
+	if err := s.CheckWrite("a write"); err != nil {
+		return nil, err
+	}
+	s.NoteQuery()
 	mode, err := st.Mode, error(nil)
 	if s.state == Open || mode == Strict {
 		if mode, err = s.Mode(ctx, mode); err != nil {
