@@ -30,6 +30,9 @@ type limitedView struct {
 
 var _ sql.View = (*limitedView)(nil)
 
+// Rules returns the rules version, which every reader may know.
+func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
+
 // viewFor returns the view of the reader of ctx.
 func (l *Ledger) viewFor(ctx context.Context, at juno.Index) sql.View {
 	v := l.newView(ctx, at)

@@ -109,6 +109,12 @@ func (v *view) soleKey(g *hopper.Guard, at juno.Index) (juno.KeyID, error) {
 	return juno.KeyID{}, nil
 }
 
+// Rules returns the rules version of the view, for the SQL engine.
+func (v *view) Rules() (uint8, error) {
+	rules, _, err := v.rulesAt(v.at)
+	return uint8(rules), err
+}
+
 // rulesAt returns the rules version right after the entry at an index, and the entry that set it.
 func (v *view) rulesAt(at juno.Index) (rules int64, since juno.Index, err error) {
 	value, since, err := v.l.store.element(state.AppendParamKey(nil, state.ParamContracts), at)

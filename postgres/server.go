@@ -28,6 +28,7 @@ type Server struct {
 	logins         atomic.Pointer[map[string]Login]
 	identity       atomic.Pointer[identity]
 	decoy          [sha256.Size]byte // makes salts for users that there are none of
+	upgraded       atomic.Bool       // the ledger has the newest rules version
 
 	mu        sync.Mutex
 	listeners map[net.Listener]struct{}

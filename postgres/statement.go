@@ -69,9 +69,9 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		key.with.Parameters = typeNames(oids)
 	}
 	var err error
-	p.parsed, err = s.texts.read(key)
+	p.parsed, err = s.texts.read(key, s.rules)
 	if mayBeStale(p.statement, err) && s.learnSchema() {
-		p.parsed, err = s.texts.read(key)
+		p.parsed, err = s.texts.read(key, s.rules)
 	}
 	if err != nil {
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
@@ -225,7 +225,7 @@ func (s *session) describeQuery(p *prepared) error {
 			given[i] = juno.Text
 		}
 	}
-	takes, columns, err := s.ledger().Describe(s.context(), p.query, given)
+	takes, columns, err := s.describeByRules(p, given)
 	if err != nil {
 		return err
 	}

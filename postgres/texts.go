@@ -31,16 +31,19 @@ type textKey struct {
 
 // read reads the text. The session's dialect is that of queries and writes of the ledger. The
 // statements about the session and the queries of the catalog, which tools send, are PostgreSQL's.
-func (k textKey) read(reader *dialect.Dialect) (p parsed, err error) {
+func (k textKey) read(reader *dialect.Dialect, rules func() uint8) (p parsed, err error) {
 	text, shift, err := k.with.Apply(k.text)
 	if p.shift = shift; err == nil {
-		p.statement, err = reader.Read(text)
+		p.statement, err = reader.ReadFor(text, func() uint8 {
+			p.rules = new(rules())
+			return *p.rules
+		})
 	}
 	if k.with.Dialect == "" || err == nil && usesLedger(p.statement) {
 		return p, err
 	}
 	k.with.Dialect = ""
-	standard, refusal := k.read(reader)
+	standard, refusal := k.read(reader, rules)
 	if refusal == nil && !usesLedger(standard.statement) ||
 		refusal != nil && err != nil && namesCatalog(k.text) {
 		return standard, refusal
@@ -65,7 +68,8 @@ func namesCatalog(text string) bool {
 // parsed is a statement, which is not to be changed.
 type parsed struct {
 	statement *dialect.Statement
-	shift     int // how many bytes the settings have added before the client's text
+	shift     int    // how many bytes the settings have added before the client's text
+	rules     *uint8 // the rules version that its columns depend on, or nil
 }
 
 const (
@@ -103,8 +107,8 @@ func (t *texts) ownSchema() juno.Schema {
 	return t.own
 }
 
-// read returns a statement.
-func (t *texts) read(key textKey) (parsed, error) {
+// read returns a statement. One that depends on the rules version is not kept.
+func (t *texts) read(key textKey, rules func() uint8) (parsed, error) {
 	t.mu.Lock()
 	if t.dialect == nil {
 		t.dialect = dialect.New(t.schema)
@@ -124,7 +128,7 @@ func (t *texts) read(key textKey) (parsed, error) {
 			defer t.long.Unlock()
 		}
 		var err error
-		if p, err = key.read(reader); err != nil {
+		if p, err = key.read(reader, rules); err != nil || p.rules != nil {
 			return p, err
 		}
 	}

@@ -25,9 +25,17 @@ func (e *Engine) Describe(
 	})
 }
 
-// Describe is Engine.Describe without an engine. It knows the tables of contracts that it is told.
+// Describe is Engine.Describe without an engine. It knows the tables of contracts that it is told,
+// and assumes the newest rules version.
 func Describe(
 	text string, given []juno.ValueKind, contracts []juno.TableInfo,
+) (args []juno.ValueKind, columns []juno.Column, err error) {
+	return DescribeFor(text, given, contracts, juno.RulesVersion())
+}
+
+// DescribeFor is Describe for a ledger of a rules version.
+func DescribeFor(
+	text string, given []juno.ValueKind, contracts []juno.TableInfo, rules uint8,
 ) (args []juno.ValueKind, columns []juno.Column, err error) {
 	set := &contractSet{tables: make(map[string]*ContractTable)}
 	for _, t := range contracts {
@@ -37,7 +45,7 @@ func Describe(
 	}
 	return describeWith(text, given, func(shape []resolve.Argument) (*plan, error) {
 		contracts := func() *contractSet { return set }
-		return makePlanWithin(context.Background(), text, shape, false, contracts)
+		return makePlanWithin(context.Background(), text, shape, false, rules, contracts)
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"runtime"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -103,6 +104,7 @@ type Engine struct {
 	quick   chan struct{} // one for each statement that may be tried beside them, see quick.go
 
 	columnLimits columnLimits
+	lastRules    atomic.Uint32 // the rules version that a statement found last
 
 	mu      sync.Mutex // guards what follows
 	idle    []*conn
@@ -126,7 +128,7 @@ func New(source Source, options Options) (*Engine, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Engine{
+	e := &Engine{
 		source: source, options: o, slots: make(chan struct{}, o.RunningMax),
 		disk: &diskUse{
 			Disk: o.Disk, bytesMax: o.DiskBytesMax, inMemoryMax: o.MemoryBytesMax / fileShare,
@@ -138,7 +140,9 @@ func New(source Source, options Options) (*Engine, error) {
 		},
 		quick: make(chan struct{}, runtime.GOMAXPROCS(0)), columnLimits: defaultColumnLimits,
 		idle: []*conn{c}, plans: newLRU[planKey, *plan](plansMax), running: map[*answer]struct{}{},
-	}, nil
+	}
+	e.lastRules.Store(uint32(juno.RulesVersion()))
+	return e, nil
 }
 
 // Close ends all running statements and refuses new ones.
@@ -197,11 +201,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 			return nil, err
 		}
 	}
-	p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b)
-	if err != nil {
-		return nil, err
-	}
-	a, err := e.begin(ctx, p, &q.Query, b)
+	a, err := e.planAndBegin(ctx, &q.Query, b)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +211,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 		a.Close()
 		return nil, err
 	}
-	if p.explain {
+	if a.plan.explain {
 		return newPlanRows(a), nil
 	}
 	return a, nil
@@ -221,12 +221,21 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 type planKey struct {
 	text, shape string
 	partial     bool
+	rules       uint8
 	scope       scope.Scope // decides which tables of contracts exist
 }
 
-// plan returns the plan of a statement.
+// plan returns the plan of a statement at the head.
 func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument) (*plan, error) {
-	return e.planWith(ctx, text, shape, basis{contracts: e.contracts})
+	b := basis{contracts: e.contracts, rules: uint8(e.lastRules.Load())}
+	p, err := e.planWith(ctx, text, shape, b)
+	if err != nil || !p.byRules {
+		return p, err
+	}
+	if b.rules, err = e.rulesAt(ctx, e.source.Head().Index); err != nil {
+		return nil, err
+	}
+	return e.planWith(ctx, text, shape, b)
 }
 
 // planWith is plan for a basis.
@@ -234,7 +243,7 @@ func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
 	partial := b.pending || scope.From(ctx).Limited()
-	key := planKey{text, shapeKey(shape), partial, scope.From(ctx)}
+	key := planKey{text, shapeKey(shape), partial, b.rules, scope.From(ctx)}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
@@ -257,7 +266,7 @@ func (e *Engine) planWith(
 	var failed error
 	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	defer cancel()
-	p, err = makePlanWithin(timed, text, shape, partial, func() *contractSet {
+	p, err = makePlanWithin(timed, text, shape, partial, b.rules, func() *contractSet {
 		if contracts == nil && failed == nil {
 			contracts, failed = b.contracts(ctx)
 		}
@@ -307,6 +316,9 @@ func (e *Engine) begin(
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
+		return nil, err
+	}
+	if err := e.checkRules(ctx, p, r.head.Index); err != nil {
 		return nil, err
 	}
 	c, err := e.take(p)

@@ -30,6 +30,7 @@ type basis struct {
 	head      juno.Head // the last committed entry
 	pending   bool      // source ends with an uncommitted entry after head
 	contracts func(context.Context) (*contractSet, error)
+	rules     uint8 // the rules version to plan for
 }
 
 // pendingBasis executes the writes of a request, within the time and memory of one statement.

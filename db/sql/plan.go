@@ -27,6 +27,8 @@ type plan struct {
 	needs   needs            // by those columns
 	partial bool             // see rewrite
 	local   bool             // each node has a result of its own
+	rules   uint8            // the rules version that it was made for
+	byRules bool             // under another one it may be wrong
 	takes   []juno.ValueKind // the kinds of the arguments
 	// contracts are those whose tables it reads; nil: none.
 	contracts *contractSet
@@ -98,13 +100,13 @@ func shapeKey(shape []resolve.Argument) string {
 // makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It
 // asks for the tables of contracts only if the statement names one.
 func makePlanWithin(
-	ctx context.Context, text string, shape []resolve.Argument, partial bool,
+	ctx context.Context, text string, shape []resolve.Argument, partial bool, rules uint8,
 	contracts func() *contractSet,
 ) (*plan, error) {
 	m := newMeter(ctx)
 	defer m.close()
 	named := &namedContracts{get: contracts, scope: scope.From(ctx)}
-	o := resolve.Options{Meter: m}
+	o := resolve.Options{Meter: m, Rules: rules}
 	for _, a := range shape {
 		if a.Kind == openKind {
 			a.Kind, o.Describe = juno.Null, true
@@ -122,6 +124,7 @@ func makePlanWithin(
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
 		tables: named.tables, whole: vector.Whole(s), partial: partial,
+		rules: rules, byRules: s.ByRules,
 	}
 	p.direct, p.needs = readDirectly(s)
 	if p.executable, err = compile(s, p.direct != nil); err != nil {
@@ -135,7 +138,8 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	m := newMeter(ctx)
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
-	return resolveText(p.text, resolve.Options{Meter: m, Args: p.shape}, named, p.partial)
+	o := resolve.Options{Meter: m, Args: p.shape, Rules: p.rules}
+	return resolveText(p.text, o, named, p.partial)
 }
 
 // resolveText returns the rewritten tree of a statement.

@@ -127,7 +127,7 @@ var arrows = map[string]string{
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types " +
-		"internal/sql/parse internal/scope",
+		"internal/sql/parse internal/scope db/sql",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",

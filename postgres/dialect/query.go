@@ -2,11 +2,14 @@ package dialect
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"juno"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/resolve"
 	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -59,7 +62,7 @@ func (w *watched) Table(name string) (*schema.Table, error) {
 // that is left to the ledger, which may have got one since.
 func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	contracts := &watched{Contracts: p.contracts}
-	resolved, err := resolve.Statement(query, resolve.Options{Describe: true, Contracts: contracts})
+	resolved, err := p.outline(query, contracts)
 	if s.Locking = query.Locking; err != nil && contracts.missed {
 		return nil
 	} else if err != nil {
@@ -83,11 +86,31 @@ func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	return nil
 }
 
+// outline resolves a query for its parameters and result columns. Asking for the rules version may
+// take a query, so it is asked for only if it decides them.
+func (p *parser) outline(q *parse.Statement, contracts schema.Contracts) (*tree.Statement, error) {
+	o := resolve.Options{Describe: true, Contracts: contracts, Rules: juno.RulesJournal}
+	newer, err := resolve.Statement(q, o)
+	if err != nil || !newer.ByRules {
+		return newer, err
+	}
+	o.Rules = juno.RulesJournal - 1
+	older, err := resolve.Statement(q, o)
+	if err != nil {
+		return nil, err
+	}
+	same := slices.Equal(older.Query.Columns, newer.Query.Columns) &&
+		slices.Equal(older.Params, newer.Params)
+	if same || p.rules() >= juno.RulesJournal {
+		return newer, nil
+	}
+	return older, nil
+}
+
 // inferred returns the types of the parameters of an INSERT's query, or nil. Its errors are
 // reported when it runs.
 func (p *parser) inferred(q *parse.Query) []uint32 {
-	resolved, err := resolve.Statement(p.Finish(q),
-		resolve.Options{Describe: true, Contracts: p.contracts})
+	resolved, err := p.outline(p.Finish(q), p.contracts)
 	if err != nil {
 		return nil
 	}

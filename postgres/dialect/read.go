@@ -33,8 +33,15 @@ func Read(text string) (*Statement, error) { return New(juno.Schema{}).Read(text
 
 // Read reads one statement; semicolons may follow it. It may begin with SET STATEMENT … FOR, whose
 // settings go into Statement.Text. An error is an *Error, whose offset is a place in text.
+// It assumes the newest rules version.
 func (d *Dialect) Read(text string) (*Statement, error) {
-	s, err := d.read(text)
+	return d.ReadFor(text, juno.RulesVersion)
+}
+
+// ReadFor is Read for a ledger of any rules version. It calls rules only if the parameters or the
+// result columns of the statement depend on that version.
+func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
+	s, err := d.read(text, rules)
 	if err != nil {
 		return nil, wrap(err)
 	}
@@ -45,9 +52,10 @@ func (d *Dialect) Read(text string) (*Statement, error) {
 type parser struct {
 	*parse.Parser
 	contracts schema.Contracts
+	rules     func() uint8
 }
 
-func (d *Dialect) read(text string) (s *Statement, err error) {
+func (d *Dialect) read(text string, rules func() uint8) (s *Statement, err error) {
 	defer parse.Catch(&err)
 	with, start, err := settings.Cut(text)
 	if err != nil {
@@ -57,7 +65,7 @@ func (d *Dialect) read(text string) (s *Statement, err error) {
 	if s := readCommand(text, start, with); s != nil {
 		return s, nil
 	}
-	p := &parser{parse.NewWith(text, start, with, nil), d.contracts}
+	p := &parser{parse.NewWith(text, start, with, nil), d.contracts, rules}
 	s = &Statement{}
 	for p.Symbol(";") {
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"juno/internal/sql/parse"
-	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 )
 
@@ -59,7 +58,7 @@ func (r *resolver) findCTE(w *cteScope, name parse.Ident) (unresolved *cte) {
 			case !r.sameName(e.def.Name.Text, name.Text):
 			case e.relation != nil, w.recursive:
 				return e
-			case schema.Ledger(strings.ToLower(name.Text)) != nil:
+			case r.ledgerTable(strings.ToLower(name.Text)) != nil:
 			case r.LooseNames:
 				return e
 			case unresolved == nil && !strings.HasPrefix(name.Text, "pg_"):
@@ -80,7 +79,7 @@ func (r *resolver) define(e *cte) {
 	outside := r.expanded // the executor compiles it where it is read
 	for e.relation == nil {
 		r.expanded, e.reads = 0, 0
-		rel := r.settled(r.query(e.def.Query, e.in.scope, e.in, e))
+		rel := r.settled(r.withNewer(r.query(e.def.Query, e.in.scope, e.in, e)))
 		if !e.tree.Recursive {
 			e.relation = rel
 			break

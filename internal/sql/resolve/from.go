@@ -35,7 +35,7 @@ func (r *resolver) source(s *parse.Source, sc *scope) (source *tree.Source) {
 		if sc.clause = (clause{name: "FROM clause of their own query level"}); s.Lateral {
 			outer = sc
 		}
-		rel := r.settled(r.query(s.Query, outer, sc.ctes, nil))
+		rel := r.settled(r.withNewer(r.query(s.Query, outer, sc.ctes, nil)))
 		source = &tree.Source{Query: rel.query, Lateral: sc.references > before}
 		it = r.derive(rel, source, sc, s.Start)
 	case s.Call != nil:
@@ -77,7 +77,7 @@ func (r *resolver) checkNames(columns int, names []parse.Ident, table parse.Iden
 func (r *resolver) rename(it *item, names []parse.Ident, table parse.Ident) {
 	n := 0
 	for _, c := range it.columns {
-		if !c.hidden && n < len(names) {
+		if !c.hidden && n < len(names) && r.has(c.release) {
 			c.name = names[n].Text
 			n++
 		}
@@ -110,7 +110,7 @@ func (r *resolver) derive(rel *relation, source *tree.Source, sc *scope, at int)
 	it := r.newItem(source, sc, at)
 	it.columns = it.columns[:len(rel.outputs)]
 	for i, c := range it.columns {
-		c.facts = rel.outputs[i].facts
+		c.facts, c.release = rel.outputs[i].facts, rel.outputs[i].release
 		if c.collation = c.collation.ofColumn(); c.currency != nil {
 			c.currency = once(func() *tree.Expr {
 				if n := r.carry(rel, i); n >= 0 {

@@ -77,7 +77,7 @@ func (r *resolver) using(
 	names := s.Using
 	r.step(s.Start, len(left)+len(right))
 	for _, c := range left {
-		if !s.Natural || c.hidden {
+		if !s.Natural || c.hidden || !r.has(c.release) {
 			continue
 		}
 		if other := r.findColumn(right, c.name, s.Start); other != nil && !other.hidden {
@@ -123,7 +123,7 @@ func (r *resolver) joinColumn(columns []*column, name parse.Ident) (c *column) {
 	if r.LooseNames { // the first one counts
 		r.search(name.Start, name.Text, len(columns))
 		i := slices.IndexFunc(columns,
-			func(c *column) bool { return r.sameName(c.name, name.Text) })
+			func(c *column) bool { return r.sameName(c.name, name.Text) && r.has(c.release) })
 		if i >= 0 {
 			return columns[i]
 		}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -15,6 +16,7 @@ type relation struct {
 	query *tree.Query
 	// outputs are the results of a SELECT; those of other queries are OpOutput.
 	outputs     []output
+	newer       []output  // see withNewer
 	scope       *scope    // of a SELECT
 	left, right *relation // of a set operation
 	columns     [][]value // of VALUES
@@ -29,7 +31,8 @@ type output struct {
 	// defined is how the column that it names is spelled where it is defined, if it has no alias.
 	defined string
 	value
-	calls calls // in its expression
+	calls   calls          // in its expression
+	release schema.Release // of a column that * stands for
 }
 
 // query resolves a query. defining is the WITH query that it is, if that may refer to itself.

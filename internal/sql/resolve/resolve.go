@@ -47,6 +47,8 @@ type Options struct {
 	Contracts schema.Contracts
 	// Meter may be nil.
 	Meter Meter
+	// Rules is the rules version of the ledger at the index that is read; see releases.go.
+	Rules uint8
 }
 
 // Text parses and resolves a query, which may begin with the prefix of package settings. The error
@@ -59,26 +61,29 @@ func Text(text string, o Options) (*tree.Statement, error) {
 	return Statement(s, o)
 }
 
-// Statement resolves a parsed query, which it does not change.
-func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
+// inRelease resolves a query into out, with the tables and columns that a release has.
+func inRelease(
+	release schema.Release, s *parse.Statement, o Options, out *tree.Statement,
+) (err error) {
 	defer parse.Catch(&err)
 	env := builtin.NewEnv(s.Profile)
 	env.ExactQuotients = env.ExactQuotients || s.Settings.Quotients == settings.Exact
 	if s.Settings.TimeZone != "" {
 		if env.Zone, err = times.LoadZone(s.Settings.TimeZone); err != nil {
-			return nil, err
+			return err
 		}
 	}
+	out.Explain, out.Locking, out.Env = s.Explain, s.Locking, env
 	r := &resolver{
 		Profile: s.Profile, in: s, options: o, env: *env, budget: budget{meter: o.Meter},
-		out:    &tree.Statement{Explain: s.Explain, Locking: s.Locking, Env: env},
+		out: out, release: release,
 		owners: map[*tree.Source]*scope{}, made: map[string]*types.Signature{},
 		arrayCasts: map[*types.Signature]bool{},
 		subqueries: map[*tree.Query]string{}, outerAggregates: map[*tree.Expr]*scope{},
 	}
 	r.env.Budget = &r.budget
 	r.bindParameters()
-	result := r.settled(r.query(s.Query, nil, nil, nil))
+	result := r.settled(r.withNewer(r.query(s.Query, nil, nil, nil)))
 	r.checkAdditions(result)
 	r.finishParameters()
 	if r.out.Catalog && r.out.Ledger {
@@ -87,7 +92,7 @@ func Statement(s *parse.Statement, o Options) (_ *tree.Statement, err error) {
 	}
 	r.out.Query = result.query
 	result.nameAsDefined()
-	return r.out, nil
+	return nil
 }
 
 // resolver resolves one statement. An error ends it as it ends the parser, by a panic.
@@ -97,7 +102,8 @@ type resolver struct {
 	in      *parse.Statement
 	out     *tree.Statement
 	options Options
-	env     types.Env // for literals and constants: it has a budget and no clock
+	release schema.Release // whose tables and columns can be named
+	env     types.Env      // for literals and constants: it has a budget and no clock
 
 	arguments map[*parse.Expr]int // of the parameters
 	declared  []types.Type        // of the arguments; 0 if the settings have none

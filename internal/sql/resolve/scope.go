@@ -59,8 +59,9 @@ type item struct {
 
 // column is a column that an expression can name.
 type column struct {
-	name   string
-	hidden bool
+	name    string
+	hidden  bool
+	release schema.Release // that added it
 	facts
 	source   *tree.Source
 	position int
@@ -161,7 +162,7 @@ func (r *resolver) findColumn(columns []*column, name string, at int) (found *co
 	ambiguous := false
 	for _, c := range columns {
 		switch {
-		case !r.sameName(c.name, name):
+		case !r.sameName(c.name, name), !r.has(c.release):
 		case found == nil, found.hidden && !c.hidden:
 			found, ambiguous = c, false
 		case found.hidden == c.hidden:
@@ -235,7 +236,7 @@ func (r *resolver) visible(columns []*column, at int) (shown []output) {
 	r.visit(at, len(columns))
 	for _, c := range columns {
 		if !c.hidden {
-			shown = append(shown, output{name: c.name, value: r.use(c, at)})
+			shown = append(shown, output{name: c.name, value: r.use(c, at), release: c.release})
 		}
 	}
 	return shown

@@ -20,7 +20,7 @@ func (r *resolver) selection(
 	r.declareWindows(s.Windows, sc)
 	sc.clause = clause{name: "SELECT", aggregates: true, windows: true, sets: true}
 	for _, result := range s.Results {
-		rel.outputs = append(rel.outputs, r.result(result, sc)...)
+		r.addResults(rel, r.result(result, sc))
 		r.checkWidth(b.Start, len(rel.outputs))
 		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
 	}

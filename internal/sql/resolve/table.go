@@ -54,7 +54,7 @@ func (r *resolver) findTable(qualifier, name string, at int) *schema.Table {
 		name = qualifier + "." + name
 	}
 	if !strings.Contains(name, ".") || r.options.Contracts == nil {
-		return schema.Ledger(name)
+		return r.ledgerTable(name)
 	}
 	t, err := r.options.Contracts.Table(name)
 	if err != nil {
@@ -165,6 +165,7 @@ func (r *resolver) readTable(
 		ofRow = func() *tree.Expr { return columnOf(source, t.CurrencyColumn(), -1) }
 	}
 	for i, c := range it.columns {
+		c.release = t.Columns[i].Release
 		if c.index = t.Columns[i].Kind == juno.LogIndex; c.money {
 			c.currency = ofRow
 		}

@@ -3,7 +3,8 @@
 // There are three kinds: the ledger's own tables, the tables of contracts, and the relations of
 // PostgreSQL's catalog. The package is pure and needs no executor, so that a client or a gateway
 // can resolve a statement by itself. The ledger's tables come from ledger.txt, which a test of
-// db/sql generates from their implementations. Callers must not modify the descriptions.
+// db/sql generates from their implementations; releases.txt says which release added each
+// column. Callers must not modify the descriptions.
 package schema
 
 import (
@@ -30,6 +31,8 @@ type Table struct {
 	Unique [][]string `json:",omitzero"`
 	Flags  Flags
 	OID    uint32 `json:",omitzero"` // of a relation of the catalog
+	// Release is the one that added the table.
+	Release Release `json:"-"`
 }
 
 // Flags are properties of a table.
@@ -66,6 +69,8 @@ type Column struct {
 	NotNull bool `json:",omitzero"`
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32 `json:",omitzero"`
+	// Release is the one that added the column.
+	Release Release `json:"-"`
 }
 
 // Column returns the position of a column, or -1.

@@ -26,6 +26,7 @@ type Statement struct {
 	Catalog bool // it reads the catalog or the session
 	Local   bool // each node has its own result
 	Locking bool // it has FOR UPDATE or FOR SHARE
+	ByRules bool // it may mean something else under another rules version
 	// Moments are the times after AS OF that consist of constants and parameters, which the
 	// executor waits for before it reads.
 	Moments []*Expr

@@ -1,0 +1,62 @@
+package sql
+
+import (
+	"context"
+	"errors"
+
+	"juno"
+)
+
+// The names of a few statements mean other columns from rules version 3 on (package resolve). The
+// version at the statement's head decides, so that all nodes agree. That head is final only after
+// the statement has been planned and has waited for its times, so the first plan is a guess.
+
+// rulesView is a View that knows its rules version. Any other has the newest.
+type rulesView interface{ Rules() (uint8, error) }
+
+// otherRules is the error of a plan that does not fit the rules version, which it holds.
+type otherRules uint8
+
+func (otherRules) Error() string { return "sql: the plan is for another rules version" }
+
+// planAndBegin begins a statement with its plan for the rules version at its head.
+func (e *Engine) planAndBegin(ctx context.Context, q *juno.Query, b basis) (*answer, error) {
+	b.rules = uint8(e.lastRules.Load())
+	for {
+		p, err := e.planWith(ctx, q.Text, shapeOf(q.Args), b)
+		if err != nil {
+			return nil, err
+		}
+		a, err := e.begin(ctx, p, q, b)
+		actual, again := errors.AsType[otherRules](err)
+		if !again {
+			return a, err
+		}
+		b.rules = uint8(actual)
+		e.lastRules.Store(uint32(actual))
+	}
+}
+
+// checkRules returns otherRules if a plan is not the one for an index.
+func (e *Engine) checkRules(ctx context.Context, p *plan, at juno.Index) error {
+	if !p.byRules {
+		return nil
+	}
+	rules, err := e.rulesAt(ctx, at)
+	if err == nil && rules != p.rules {
+		return otherRules(rules)
+	}
+	return err
+}
+
+func (e *Engine) rulesAt(ctx context.Context, at juno.Index) (uint8, error) {
+	v, err := e.source.View(ctx, at)
+	if err != nil {
+		return 0, err
+	}
+	defer v.Close()
+	if known, ok := v.(rulesView); ok {
+		return known.Rules()
+	}
+	return juno.RulesVersion(), nil
+}

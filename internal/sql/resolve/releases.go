@@ -1,0 +1,78 @@
+package resolve
+
+import (
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/schema"
+	"juno/internal/sql/tree"
+)
+
+// A new column could hide an alias or the column of an outer query, make a name ambiguous, or join
+// a NATURAL JOIN. So a statement means what it means in the first release, in the order of
+// schema.Precedence, whose tables and columns resolve all of it. The columns of later releases
+// cannot be named there, but * shows them after all other results.
+
+// Statement resolves a parsed query, which it does not change. Whether that fails does not depend
+// on Options.Rules.
+func Statement(s *parse.Statement, o Options) (*tree.Statement, error) {
+	var refusal error
+	var newest schema.Release
+	for _, release := range schema.Precedence(o.Rules) {
+		out := &tree.Statement{ByRules: refusal != nil}
+		err := inRelease(release, s, o, out)
+		if err == nil {
+			return out, nil
+		}
+		if _, refused := errors.AsType[*juno.QueryError](err); !refused || !out.ByRules {
+			return nil, err
+		}
+		if release >= newest {
+			refusal, newest = err, release
+		}
+	}
+	return nil, refusal
+}
+
+// has reports whether the statement can name what a release added.
+func (r *resolver) has(added schema.Release) bool {
+	r.out.ByRules = r.out.ByRules || added > 0
+	return added <= r.release
+}
+
+// ledgerTable returns a table of the ledger that the statement can name, or nil.
+func (r *resolver) ledgerTable(name string) *schema.Table {
+	if t := schema.Ledger(name); t != nil && r.has(t.Release) {
+		return t
+	}
+	return nil
+}
+
+// addResults adds results to a SELECT, and sets aside those of later releases.
+func (r *resolver) addResults(rel *relation, results []output) {
+	for _, o := range results {
+		if r.has(o.release) {
+			rel.outputs = append(rel.outputs, o)
+		} else {
+			rel.newer = append(rel.newer, o)
+		}
+	}
+}
+
+// withNewer appends the results that were set aside, unless they would change the rows or repeat a
+// name. It is for relations whose readers accept any number of columns.
+func (r *resolver) withNewer(rel *relation) *relation {
+	if s := rel.query.Select; s == nil || s.Distinct || s.Grouped {
+		return rel
+	}
+	for _, o := range rel.newer {
+		r.search(o.Offset, o.name, len(rel.outputs))
+		taken := func(other output) bool { return r.sameName(other.name, o.name) }
+		if len(rel.outputs) < ColumnsMax && !slices.ContainsFunc(rel.outputs, taken) {
+			rel.outputs = append(rel.outputs, o)
+		}
+	}
+	return rel
+}
