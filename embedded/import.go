@@ -383,9 +383,8 @@ func (f *stateFiller) end() error {
 			snapshot.ErrCorrupt, got.Short(), f.manifest.StateHash.Short())
 	}
 	if f.made.FileHash != f.manifest.FileHash {
-		return fmt.Errorf("%w: the elements give the file %s, the manifest names %s; was it made "+
-			"on a machine with another page size?", snapshot.ErrCorrupt, f.made.FileHash.Short(),
-			f.manifest.FileHash.Short())
+		return fmt.Errorf("%w: the elements give the file %s, the manifest names %s",
+			snapshot.ErrCorrupt, f.made.FileHash.Short(), f.manifest.FileHash.Short())
 	}
 	return nil
 }

@@ -19,8 +19,9 @@ import (
 const (
 	stateSuffix     = ".state"
 	manifestSuffix  = ".manifest"
-	partSuffix      = ".part" // a state that is being written
-	temporarySuffix = ".tmp"  // a manifest that is being written, see vfs.WriteFile
+	partSuffix      = ".part"  // a state that is being written
+	otherSuffix     = ".other" // after partSuffix: the same state with another page size
+	temporarySuffix = ".tmp"   // a manifest that is being written, see vfs.WriteFile
 )
 
 // Signer signs a manifest's body as juno.KindSnapshot.
@@ -30,6 +31,9 @@ type Signer func(body []byte) (juno.KeyID, juno.Signature)
 // Key and Signature are filled in here. elements come in the order of their keys and may be
 // reused between two steps. If ctx ends, or anything fails, no snapshot is left behind. A
 // snapshot of the same index is replaced. Memory is bounded whatever the size of the state.
+//
+// The file has pages of 4 KiB, unless m already has the FileBytes and FileHash of one with the same
+// elements and another usual page size.
 //
 // One Create at a time may work in a directory; readers may list and read the others meanwhile.
 // An error of writing or syncing means that the disk is not to be relied on: stop.
@@ -51,13 +55,17 @@ func create(ctx context.Context, fsys vfs.FS, dir string, m Manifest,
 		return nil, err
 	}
 	part := statePath(dir, m.Pos.Index) + partSuffix
-	n, err := fill(ctx, part, elements)
-	if err == nil {
-		err = owner.Inherit(part)
-	}
+	given := m
+	n, err := fill(ctx, part, pageBytes, elements)
 	if err == nil {
 		m.Elements = n
 		m.FileHash, m.FileBytes, err = hashFile(ctx, part)
+	}
+	if err == nil && given.FileBytes != 0 && given.FileHash != m.FileHash {
+		err = refill(ctx, part, &m, &given)
+	}
+	if err == nil {
+		err = owner.Inherit(part)
 	}
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("create snapshot at %s: %w", m.Pos, err),

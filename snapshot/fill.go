@@ -6,9 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"os"
 	"time"
 
 	bolt "go.etcd.io/bbolt"
+
+	"juno"
+	"juno/vfs"
 )
 
 // Limits of elements and of how they are written.
@@ -23,7 +27,12 @@ const (
 	bytesPerTx    = 8 << 20
 	// openTimeout is how long bbolt waits for the lock of a file that nobody else should have.
 	openTimeout = time.Second
+	// pageBytes is the size of bbolt's pages. It is part of the format too.
+	pageBytes = 4096
 )
+
+// otherPageBytes are the page sizes of other machines. Releases up to eb8a9c4 used the machine's.
+var otherPageBytes = []int{16 << 10, 64 << 10, 8 << 10, 32 << 10}
 
 var elementsBucket = []byte("elements")
 
@@ -44,10 +53,11 @@ func checkElement(e Element, last []byte) error {
 
 // fill writes elements into a new bbolt file and syncs it.
 func fill(
-	ctx context.Context, path string, elements iter.Seq2[Element, error],
+	ctx context.Context, path string, page int, elements iter.Seq2[Element, error],
 ) (n uint64, err error) {
 	db, err := bolt.Open(path, 0o600, &bolt.Options{
 		NoFreelistSync: true, NoGrowSync: true, NoStatistics: true, Timeout: openTimeout,
+		PageSize: page,
 	})
 	if err != nil {
 		return 0, err
@@ -69,6 +79,45 @@ func fill(
 		return 0, errors.Join(err, db.Close())
 	}
 	return w.n, errors.Join(db.Sync(), db.Close())
+}
+
+// refill looks for a page size with which the elements of a file give the one that a manifest
+// names, and then replaces the file. Otherwise it leaves the file as it is.
+func refill(ctx context.Context, path string, made, want *Manifest) (err error) {
+	f, err := vfs.OS{}.Open(path)
+	if err != nil {
+		return err
+	}
+	elements := (&Snapshot{Manifest: made, file: f}).Elements()
+	other, found := path+otherSuffix, false
+	for _, page := range otherPageBytes {
+		if found || err != nil || want.FileBytes%uint64(page) != 0 {
+			continue
+		}
+		found, err = fillsTo(ctx, other, page, elements, want.FileHash)
+	}
+	if err = errors.Join(err, f.Close()); err != nil || !found {
+		return errors.Join(err, ignoreMissing(os.Remove(other)))
+	}
+	if err := os.Rename(other, path); err != nil {
+		return err
+	}
+	made.FileHash, made.FileBytes, err = hashFile(ctx, path)
+	return err
+}
+
+// fillsTo writes a file anew, and reports whether it has a hash.
+func fillsTo(
+	ctx context.Context, path string, page int, elements iter.Seq2[Element, error], want juno.Hash,
+) (bool, error) {
+	if err := ignoreMissing(os.Remove(path)); err != nil {
+		return false, err
+	}
+	if _, err := fill(ctx, path, page, elements); err != nil {
+		return false, err
+	}
+	got, _, err := hashFile(ctx, path)
+	return got == want, err
 }
 
 // filler puts elements into bbolt in transactions of a bounded size.

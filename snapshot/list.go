@@ -211,7 +211,8 @@ func removeParts(fsys vfs.FS, dir string) error {
 		switch suffix {
 		case stateSuffix:
 			ours = ours && !have[baseName(index)+manifestSuffix]
-		case stateSuffix + partSuffix, manifestSuffix + temporarySuffix:
+		case stateSuffix + partSuffix, stateSuffix + partSuffix + otherSuffix,
+			manifestSuffix + temporarySuffix:
 		default:
 			continue
 		}

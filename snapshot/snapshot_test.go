@@ -103,13 +103,43 @@ func TestCreateOpenElements(t *testing.T) {
 
 // An export has elements, and a signature of the file that they make.
 func TestStateFileGolden(t *testing.T) {
-	if os.Getpagesize() != 4096 {
-		t.Skip("bbolt uses the page size of the machine")
-	}
 	m := makeSnapshot(t, t.TempDir(), 1, 45_000)
 	const want = "1060d349e2250d16f8fe4ea819fd97a0bd375673f8c6c29a03ea50dcdabbd128"
 	if got := m.FileHash.String(); got != want {
 		t.Errorf("the file has the hash %s, releases write %s", got, want)
+	}
+}
+
+// Releases wrote with the page size of their machine, and an import must make that file again.
+func TestCreateFindsThePageSize(t *testing.T) {
+	const n = 3000
+	for _, page := range []int{4096, 8192, 16384, 32768, 65536, 2048} {
+		path, signed := filepath.Join(t.TempDir(), "state"), testManifest(1)
+		_, err := fill(t.Context(), path, page, elements(n))
+		if err == nil {
+			signed.FileHash, signed.FileBytes, err = hashFile(t.Context(), path)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		dir := t.TempDir()
+		made, err := Create(t.Context(), dir, signed, elements(n), sign)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := made.FileHash == signed.FileHash, page != 2048; got != want {
+			t.Errorf("pages of %d bytes: the same file: %t, want %t", page, got, want)
+		}
+		s, err := openNewest(t, dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := s.Close(); err != nil {
+			t.Fatal(err)
+		}
+		if files, _ := os.ReadDir(dir); len(files) != 2 {
+			t.Errorf("pages of %d bytes: files %v, want a state and its manifest", page, files)
+		}
 	}
 }
 

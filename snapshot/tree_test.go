@@ -13,7 +13,7 @@ import (
 func stateBytes(t testing.TB, n int) []byte {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "state")
-	if _, err := fill(t.Context(), path, elements(n)); err != nil {
+	if _, err := fill(t.Context(), path, pageBytes, elements(n)); err != nil {
 		t.Fatal(err)
 	}
 	b, err := os.ReadFile(path)
@@ -52,7 +52,7 @@ func TestHostileTrees(t *testing.T) {
 		for range 3000 {
 			file := bytes.Clone(sound)
 			for range 1 + rng.IntN(3) { // numbers of pages and lengths are at their beginnings
-				page := rng.IntN(len(file)/os.Getpagesize()) * os.Getpagesize()
+				page := rng.IntN(len(file)/pageBytes) * pageBytes
 				file[page+rng.IntN(80)] = byte(rng.IntN(4) * rng.IntN(86))
 			}
 			if checkTree(t, file) != nil {
@@ -69,7 +69,7 @@ func TestHostileTrees(t *testing.T) {
 func TestTreeThatLeadsBack(t *testing.T) {
 	sound := stateBytes(t, 3000)
 	branch := 0
-	for at := 0; at < len(sound); at += os.Getpagesize() {
+	for at := 0; at < len(sound); at += pageBytes {
 		if order.Uint16(sound[at+8:]) == pageBranch {
 			branch = at
 		}
