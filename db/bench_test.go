@@ -113,7 +113,7 @@ func benchmarkApply(b *testing.B, accounts uint64) {
 	w := newWriter()
 	log := &forgetfulLog{memoryLog: w.log}
 	o := w.options(b.TempDir())
-	o.Log, o.CacheBytes, o.memTableBytes = log, DefaultCacheBytes, 0
+	o.Log, o.CacheBytes, o.memTableBytes = log, cacheBytesDefault, 0
 	l := mustOpen(b, o)
 	entries := make([]juno.Entry, 1000)
 	apply := func(n int, text func(i int) string) {

@@ -51,14 +51,14 @@ func fillWithAccounts(t *testing.T, c *cache, accounts int) (held int) {
 func TestDefaultCacheHoldsMillionAccounts(t *testing.T) {
 	scale := testenv.Size(t, 16, 1)
 	accounts := 1_000_000 / scale
-	held := fillWithAccounts(t, newCache(DefaultCacheBytes/scale), accounts)
+	held := fillWithAccounts(t, newCache(cacheBytesDefault/scale), accounts)
 	if want := 2 * accounts / 1000 * 995; held < want { // a few find their bucket full
 		t.Errorf("%d elements of %d accounts are held, want %d", held, accounts, want)
 	}
 }
 
 func TestCacheTakesMemoryAsItFills(t *testing.T) {
-	c := newCache(DefaultCacheBytes)
+	c := newCache(cacheBytesDefault)
 	fillWithAccounts(t, c, 1000)
 	if got := len(c.ring)*ringPartBytes + len(c.buckets)*bucketBytes; got > 4<<20 {
 		t.Errorf("1000 accounts take %d bytes", got)

@@ -92,7 +92,7 @@ func TestCacheGrows(t *testing.T) {
 }
 
 func BenchmarkCache(b *testing.B) {
-	c := newCache(DefaultCacheBytes)
+	c := newCache(cacheBytesDefault)
 	const accounts = 1_000_000
 	key := make([]byte, 0, 32)
 	value := []byte{2, 0, 3, 232, 1}

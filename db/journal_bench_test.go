@@ -28,7 +28,7 @@ func benchmarkJournal(b *testing.B, format string) {
 	}
 	w, pairs := newBookWriter(), &randomPairs{state: 1, accounts: 10_000}
 	o := w.options(b.TempDir())
-	o.CacheBytes, o.memTableBytes = DefaultCacheBytes, 0
+	o.CacheBytes, o.memTableBytes = cacheBytesDefault, 0
 	l := mustOpen(b, o)
 	w.text("CreateCurrency USD 2")
 	for i := range pairs.accounts {

@@ -46,7 +46,7 @@ type Options struct {
 	// where the directory is empty and the log does not begin with the genesis; nil if there is
 	// none.
 	Base func() (*Base, error)
-	// CacheBytes is the memory for accounts; 0 means DefaultCacheBytes.
+	// CacheBytes is the memory for accounts; 0 means enough for a million of them, 192 MiB.
 	CacheBytes int
 	// PointEvery is how many entries lie between two sync points; 0 means one for each balance,
 	// from DefaultPointEvery to eight times that.
@@ -72,8 +72,12 @@ type Options struct {
 
 // Defaults of Options.
 const (
-	// DefaultCacheBytes holds a million accounts in one currency: two elements each.
-	DefaultCacheBytes = budget.CacheBytesDefault
+	// DefaultCacheBytes is the default of release ddd072e.
+	//
+	// Deprecated: leave Options.CacheBytes zero for the default.
+	DefaultCacheBytes = 128 << 20
+	// cacheBytesDefault holds a million accounts in one currency: two elements each.
+	cacheBytesDefault = budget.CacheBytesDefault
 	// DefaultPointEvery bounds what a restart applies again, to about half a second.
 	DefaultPointEvery = 32 << 10
 )

@@ -15,7 +15,7 @@ const (
 	smallMemTableBytes = 3 << 20
 	largeMemTableBytes = 16 << 20
 	// largeMemTablesFrom is the smallest Options.CacheBytes with large memtables.
-	largeMemTablesFrom = 2 * DefaultCacheBytes
+	largeMemTablesFrom = 2 * cacheBytesDefault
 )
 
 // tableBytes is the size of the tables of all levels, unless memory is scarce. Pages of balances

@@ -63,7 +63,7 @@ func Rebuild(o Options) (*Ledger, error) {
 
 func withDefaults(o Options) Options {
 	if o.CacheBytes == 0 {
-		o.CacheBytes = DefaultCacheBytes
+		o.CacheBytes = cacheBytesDefault
 	}
 	if o.layout == (history.Layout{}) {
 		o.layout = history.LayoutFor(o.CacheBytes / historyShare)

@@ -206,7 +206,7 @@ func BenchmarkStatements(b *testing.B) {
 	const entries, accounts = 1_000_000, 10_000
 	w := newWriter()
 	o := w.options(b.TempDir())
-	o.CacheBytes, o.memTableBytes = DefaultCacheBytes, 0
+	o.CacheBytes, o.memTableBytes = cacheBytesDefault, 0
 	l := mustOpen(b, o)
 	pairs := &randomPairs{state: 1, accounts: accounts}
 	for range entries / 1000 {

@@ -10,7 +10,7 @@ import (
 
 func TestReferenceFilterGrows(t *testing.T) {
 	const keys = 4 * filterBlocksFirst * filterKeysPerBlock
-	f := newReferenceFilter(0, DefaultCacheBytes/filterShare)
+	f := newReferenceFilter(0, cacheBytesDefault/filterShare)
 	f.unread = nil
 	for i := range keys {
 		f.add(fmt.Append(nil, "n", i))

@@ -19,12 +19,6 @@ import (
 	"juno/internal/testenv"
 )
 
-// movingConstants may have another value than in a release, for the given reason.
-var movingConstants = map[string]string{
-	"juno.ContractsVersion": "the newest version of the rules, which new ledgers get",
-	"db.DefaultCacheBytes":  "a default that follows the size of an account",
-}
-
 // TestAPI compares the Go API with every release's. The incompatible names must be exactly those
 // in the release's section of docs/UPGRADING.md; a release without a section may have none.
 func TestAPI(t *testing.T) {
@@ -42,9 +36,7 @@ func TestAPI(t *testing.T) {
 			}
 		}
 		for _, name := range slices.Sorted(maps.Keys(breaks)) {
-			if movingConstants[name] == "" || !strings.HasPrefix(breaks[name], "value changed") {
-				t.Errorf("%s: %s", name, breaks[name])
-			}
+			t.Errorf("%s: %s", name, breaks[name])
 		}
 	})
 }
