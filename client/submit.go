@@ -57,6 +57,10 @@ func (c *Client) submit(
 	ctx context.Context, first juno.RequestID, texts []string, mode juno.Mode,
 	progress juno.Progress,
 ) ([]juno.Outcome, error) {
+	texts, err := c.rules.Deployable(ctx, c.queryTyped, texts)
+	if err != nil {
+		return nil, err
+	}
 	commands, err := submit.Commands(texts)
 	if err != nil {
 		return nil, err

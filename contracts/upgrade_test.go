@@ -1,6 +1,7 @@
 package contracts
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -36,6 +37,24 @@ func TestUpgrade(t *testing.T) {
 				t.Errorf("%s upgraded at %s: balances %v, want %v", name, f.Pos, got, want)
 			}
 		}
+	}
+}
+
+func TestTextFor(t *testing.T) {
+	for _, name := range Names() {
+		newest, _ := Text(name)
+		older, _ := rules2.Text(name)
+		if name == "recurring" { // which every rules version accepts
+			older = newest
+		}
+		for rules, want := range map[uint8]string{1: older, 2: older, 3: newest} {
+			if got, err := TextFor(name, rules); err != nil || got != want {
+				t.Errorf("%s under rules version %d: another text (%v)", name, rules, err)
+			}
+		}
+	}
+	if _, err := TextFor("nothing", 2); !errors.Is(err, ErrUnknown) {
+		t.Errorf("got %v, want ErrUnknown", err)
 	}
 }
 

@@ -174,7 +174,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	if err != nil {
 		return err
 	}
-	if m.bundled && !journal && needsJournalRules(m.text) {
+	if m.bundled && !journal && rules2.Refuses(m.text) {
 		earlier, err := readWith(rules2.Text, []string{m.name})
 		if err != nil {
 			return err
@@ -195,7 +195,7 @@ func deployModule(ctx context.Context, c cli.Console, to shell.Ledger, m moduleT
 	}
 	if err := ended(&outcomes[0]); err != nil {
 		code := outcomes[0].Result.Code
-		if !journal && needsJournalRules(m.text) &&
+		if !journal && rules2.Refuses(m.text) &&
 			(code == hopper.CodeUnbound || code == juno.CodeLanguage) {
 			return fmt.Errorf("%w\n%s needs rules version %d: run juno upgrade first", err, m.name,
 				juno.RulesJournal)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"juno"
 	"juno/shell"
@@ -65,9 +64,4 @@ func hasJournalRules(ctx context.Context, l shell.Ledger) (bool, error) {
 		return false, nil
 	}
 	return err == nil, err
-}
-
-// needsJournalRules reports whether a module calls a function of juno.RulesJournal.
-func needsJournalRules(text string) bool {
-	return strings.Contains(text, "(as-payer") || strings.Contains(text, "(can-receive?")
 }

@@ -1,11 +1,14 @@
 // Package rules2 holds the bundled contracts for ledgers that are not upgraded to rules version 3.
 //
 // They are the texts of release ddd072e, and never change. Those of package contracts call
-// functions that earlier rules do not have, so juno hopper deploy falls back to these. They accept
-// any name as the payer.
+// functions that earlier rules do not have, so those ledgers get these. They accept any name as
+// the payer.
 package rules2
 
-import "embed"
+import (
+	"embed"
+	"strings"
+)
 
 //go:embed *.hop
 var files embed.FS
@@ -14,4 +17,9 @@ var files embed.FS
 func Text(name string) (string, error) {
 	text, err := files.ReadFile(name + ".hop")
 	return string(text), err
+}
+
+// Refuses reports whether a text calls a function that rules version 2 does not have.
+func Refuses(text string) bool {
+	return strings.Contains(text, "(as-payer") || strings.Contains(text, "(can-receive?")
 }

@@ -41,7 +41,7 @@ var arrows = map[string]string{
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
 		"internal/signing vfs",
-	"internal/typed": ". internal/journal internal/scope",
+	"internal/typed": ". contracts internal/journal internal/rules2 internal/scope",
 	"wal":            ". vfs",
 	"snapshot":       ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
@@ -49,7 +49,7 @@ var arrows = map[string]string{
 	"db/hopper":            ". db/hopper/hoplite",
 	"db/hopper/hoplite":    ".",
 	"db/hopper/script":     ". db/hopper internal/iso4217",
-	"contracts":            "",
+	"contracts":            ". internal/rules2",
 	"internal/rules2":      "",
 	"internal/iso4217":     "",
 	"internal/lookalike":   "",
@@ -241,7 +241,7 @@ var testArrows = map[string]string{
 	// Every transport runs the same tests.
 	"cluster/tls": "cluster/wire/wiretest",
 	"cluster/zmq": "cluster/wire/wiretest",
-	"contracts":   "db/hopper db/hopper/script internal/rules2",
+	"contracts":   "db/hopper db/hopper/script",
 	"db/state":    "contracts internal/worstcase",
 	"db":          "internal/worstcase",
 	"embedded":    "internal/worstcase",
@@ -364,6 +364,7 @@ var tenancies = []tenancy{
 	{room: "witness", module: "filippo.io/mldsa"},
 	{room: "witness", module: "golang.org/x/mod", file: "witness/tree.go"},
 	{room: "internal/compat", module: "golang.org/x/exp/apidiff"},
+	{room: "internal/compat", module: "github.com/jackc/pgx/v5"},
 	{room: "feed", module: "github.com/nats-io/nats.go"},
 	{room: "feed", module: "github.com/cenkalti/backoff/v5"},
 	{room: "feed", module: "github.com/standard-webhooks/standard-webhooks/libraries"},
