@@ -9,6 +9,9 @@ import (
 	"testing"
 )
 
+// withLibraries are the releases that have Python and TypeScript clients.
+var withLibraries = releases[1:]
+
 // rules3Ledgers returns a new ledger and an upgraded one. In both alice holds money, and has
 // received a journal entry.
 func rules3Ledgers(t *testing.T) []string {
@@ -48,11 +51,12 @@ console.log(paid.status, verify(await ledger.receipt(paid.index), ledger.hash)[3
 for await (const entry of ledger.follow()) if (entry.index === paid.index) break;
 `
 
-// The Python and TypeScript clients of ddd072e pay, verify receipts and follow the log on ledgers
-// of rules version 3.
-func TestReleasedLibrariesOnNewRules(t *testing.T) {
-	source := release("ddd072e").source(t)
-	t.Parallel()
+// The Python and TypeScript clients of a release pay, verify receipts and follow the log on
+// ledgers of rules version 3.
+func TestReleasedLibrariesOnNewRules(t *testing.T) { eachOf(t, withLibraries, useLibraries) }
+
+func useLibraries(t *testing.T, r release) {
+	source := r.source(t)
 	script, err := filepath.Abs("testdata/use_gateway.py")
 	check(t, err)
 	for _, dir := range rules3Ledgers(t) {
@@ -70,10 +74,11 @@ func TestReleasedLibrariesOnNewRules(t *testing.T) {
 	}
 }
 
-// The Python package, its single file and the TypeScript module have every name of ddd072e.
-func TestLibrariesKeepTheirNames(t *testing.T) {
-	source := release("ddd072e").source(t)
-	t.Parallel()
+// The Python package, its single file and the TypeScript module have every released name.
+func TestLibrariesKeepTheirNames(t *testing.T) { eachOf(t, withLibraries, keepNames) }
+
+func keepNames(t *testing.T, r release) {
+	source := r.source(t)
 	const python = `
 import sys, types
 sys.path.insert(0, sys.argv[1])

@@ -45,13 +45,20 @@ var fixtureNodes = []int{1, 2, 3, 5}
 func (r release) cluster(t *testing.T) *cluster {
 	t.Helper()
 	c := &cluster{r.unpack(t, "cluster"), map[int]string{}, map[int]*process{}}
+	c.move(t, 5, fixtureNodes...) // node 4 was removed, but the genesis has an address for it
+	return c
+}
+
+// move gives nodes 1 to last free ports, and tells the clients and the voters.
+func (c *cluster) move(t *testing.T, last int, voters ...int) {
+	t.Helper()
 	var moved []string
-	for n := 1; n <= 5; n++ { // node 4 was removed, but the genesis has an address for it
+	for n := 1; n <= last; n++ {
 		c.addresses[n] = freeAddress(t, 1)
 		moved = append(moved, fmt.Sprintf("node%d=%s", n, c.addresses[n]))
 	}
 	dirs := []string{c.dir}
-	for _, n := range fixtureNodes {
+	for _, n := range voters {
 		dirs = append(dirs, c.node(n))
 	}
 	for _, dir := range dirs {
@@ -62,7 +69,6 @@ func (r release) cluster(t *testing.T) *cluster {
 		check(t, err)
 		check(t, f.Close())
 	}
-	return c
 }
 
 // node returns the directory of a node.

@@ -2,8 +2,8 @@
 // It has tests only.
 //
 // Without flags the tests use what the releases left in testdata: their ledgers must open, verify
-// and replay to the same results and state hashes, and their flags, routes, JSON fields and SQL
-// columns must still exist.
+// and replay to the same results and state hashes, their flags, routes, JSON fields and SQL
+// columns must still exist, and their queries must give the recorded results.
 //
 // With -releases (make compat) they also build the releases from the Git history, compare the Go
 // API, and run released programs against current ones.

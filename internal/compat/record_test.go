@@ -32,6 +32,18 @@ var sampleQueries = []query{
 	{SQL: "SELECT key_id, subject, role FROM keys ORDER BY key_id"},
 }
 
+// booksQueries are asked of ledgers with journal entries. The first two read column blocks.
+var booksQueries = []query{
+	{SQL: "SELECT source, target, currency, count(*) AS n, sum(amount) AS total FROM transfers" +
+		" GROUP BY 1, 2, 3 ORDER BY 1, 2, 3"},
+	{SQL: "SELECT account, side, currency, count(*) AS n, sum(amount) AS total FROM postings" +
+		" GROUP BY 1, 2, 3 ORDER BY 1, 2, 3"},
+	{SQL: "SELECT name, currency, balance, book_balance, kind, status, owner_key FROM accounts" +
+		" ORDER BY name, currency"},
+	{SQL: "SELECT log_index, entry, date, reference, memo, tags, reverses_reference FROM journal" +
+		" WHERE reference IS NOT NULL ORDER BY log_index, entry"},
+}
+
 // unrecordedTables describe the program or one node, not the ledger's history.
 var unrecordedTables = strings.Fields(
 	"tables columns functions settings nodes snapshots evidence denied proofs")
@@ -51,14 +63,23 @@ func TestRecord(t *testing.T) {
 	}
 	f := facts{Contracts: s["command hopper"]}
 	for _, file := range rowFiles {
+		if !r.has(file.fixture + ".tar.gz") {
+			continue
+		}
 		dir := filepath.Join(r.unpack(t, file.fixture), file.inside)
 		queries := sampleQueries
-		if strings.HasSuffix(file.name, "tables.json") {
+		switch {
+		case strings.HasSuffix(file.name, "tables.json"):
 			queries = wholeTables(t, p, dir)
-		} else if file.fixture == "single" {
+		case file.fixture == "single":
 			f.Single = hashesOf(t, p, dir)
-		} else {
+		case file.fixture == "cluster":
 			f.Cluster = hashesOf(t, p, dir)
+		case file.fixture == "books":
+			queries, f.Books = booksQueries, hashesOf(t, p, dir)
+		default:
+			queries, f.Recovered = booksQueries, hashesOf(t, p, dir)
+			f.Founded.Ledger = ledgerHash.FindString(p.run(t, "genesis", r.file("founded.genesis")))
 		}
 		var elements []string
 		for _, q := range p.ask(t, []string{dir}, queries) {
@@ -69,6 +90,7 @@ func TestRecord(t *testing.T) {
 			writeList(t, r.file(file.name), elements)
 		}
 	}
+	r.recordAnswers(t, p)
 	if !r.has("facts.json") {
 		text, err := json.MarshalIndent(f, "", " ")
 		check(t, err)
@@ -97,7 +119,10 @@ func wholeTables(t *testing.T, p program, dir string) (queries []query) {
 	return queries
 }
 
-var stateHash = regexp.MustCompile(`state hash at the end is (\w+)`)
+var (
+	stateHash  = regexp.MustCompile(`state hash at the end is (\w+)`)
+	ledgerHash = regexp.MustCompile(`[0-9a-f]{64}`)
+)
 
 func hashesOf(t *testing.T, p program, dir string) hashes {
 	t.Helper()

@@ -16,7 +16,7 @@ import (
 type release string
 
 // releases lists every release, oldest first.
-var releases = []release{"5d3b088", "ddd072e"}
+var releases = []release{"5d3b088", "ddd072e", "eb8a9c4"}
 
 var withReleases = flag.Bool("releases", false,
 	"also run the tests that build the releases from the Git history")
@@ -36,9 +36,11 @@ func TestMain(m *testing.M) {
 }
 
 // eachRelease runs a parallel subtest for every release.
-func eachRelease(t *testing.T, test func(*testing.T, release)) {
+func eachRelease(t *testing.T, test func(*testing.T, release)) { eachOf(t, releases, test) }
+
+func eachOf(t *testing.T, some []release, test func(*testing.T, release)) {
 	t.Parallel()
-	for _, r := range releases {
+	for _, r := range some {
 		t.Run(string(r), func(t *testing.T) {
 			t.Parallel()
 			test(t, r)
@@ -169,6 +171,10 @@ type facts struct {
 	Contracts bool   `json:"contracts"`
 	Single    hashes `json:"single"`
 	Cluster   hashes `json:"cluster"`
+	// From eb8a9c4 on.
+	Books     hashes `json:"books,omitzero"`
+	Founded   hashes `json:"founded,omitzero"`
+	Recovered hashes `json:"recovered,omitzero"`
 }
 
 type hashes struct {

@@ -39,6 +39,8 @@ var rowFiles = []struct{ name, fixture, inside string }{
 	{"tables.json", "single", "."},
 	{"cluster-expected.json", "cluster", "node1"},
 	{"cluster-tables.json", "cluster", "node1"},
+	{"books-expected.json", "books", "."},
+	{"recovered-expected.json", "recovered", "ann"},
 }
 
 // corrections returns the release's corrections, oldest first.
@@ -168,6 +170,9 @@ func TestCorrect(t *testing.T) {
 		all := r.corrections(t)
 		before := len(all)
 		for _, f := range rowFiles {
+			if !r.has(f.name) {
+				continue
+			}
 			dir := filepath.Join(r.unpack(t, f.fixture), f.inside)
 			check(t, os.RemoveAll(filepath.Join(dir, "state")))
 			for _, c := range changes(t, []string{dir}, r.expected(t, f.name)) {

@@ -10,6 +10,9 @@ import (
 	"juno/internal/testenv"
 )
 
+// beforeRules3 are the releases whose ledgers need juno upgrade.
+var beforeRules3 = releases[:2]
+
 var openAndPost = []string{
 	`Open "assets:bank" kind asset floor none`,
 	`Post ref "r" date 2026-01-31 debit "assets:bank" 7 USD, credit "alice" 7 USD`,
@@ -52,7 +55,7 @@ func refusesLedger(t *testing.T, old program, dir string) {
 
 // A single ledger of a release takes journal commands after juno upgrade, and only then.
 func TestUpgradeDirectory(t *testing.T) {
-	eachRelease(t, func(t *testing.T, r release) {
+	eachOf(t, beforeRules3, func(t *testing.T, r release) {
 		now, dir := current(t), r.unpack(t, "single")
 		now.refuses(t, "juno upgrade", "shell", dir, "--as", "bank", "-c", openAndPost[0])
 		if *withReleases { // the log is still one that the release reads
@@ -130,7 +133,7 @@ func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
 // client is lost or repeated, and that client goes on working.
 func TestUpgradeCluster(t *testing.T) {
 	testenv.Long(t)
-	eachRelease(t, func(t *testing.T, r release) {
+	eachOf(t, beforeRules3, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old, "--clients", "bank,alice,bob,load", "--admins", "ann,ben",
 			"--threshold", "2")
