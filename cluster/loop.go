@@ -105,6 +105,14 @@ func (n *Node) stepAll(in incoming) {
 	}
 }
 
+// serving keeps a node from resting while a peer fetches entries from it: the core answers one
+// request in a tick, and would refuse all that come between the ticks of a node at rest.
+func (n *Node) serving(reply consensus.Message) {
+	if entryBytes(reply) > 0 {
+		n.lastWork, n.idle = n.ticks, false
+	}
+}
+
 // entryBytes returns the bytes of the entries that a message brings.
 func entryBytes(m consensus.Message) (size int) {
 	var entries []juno.Entry
@@ -483,6 +491,7 @@ func (n *Node) send(all []consensus.Out) {
 		n.work.messages.Add(uint64(len(out.To)))
 		if out.Message.Kind() == consensus.KindSyncReply {
 			n.work.syncReplies.Add(uint64(len(out.To)))
+			n.serving(out.Message)
 		}
 	}
 }

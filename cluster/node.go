@@ -167,7 +167,7 @@ type loopState struct {
 	leader      juno.NodeID // to which proposals were forwarded last
 	unforwarded []*Proposal // of this node's clients, not sent to the leader yet
 
-	lastWork uint64 // tick of the last write
+	lastWork uint64 // tick of the last write, or of the last entries served
 	listNext uint64 // tick from which on the peers are listed again
 	idle     bool
 	resting  bool   // several ticks are taken at a time

@@ -21,16 +21,25 @@ func (c *Core) stepSyncReply(m *SyncReply) error {
 	if err != nil {
 		return err
 	}
-	before := c.reach()
+	before := c.commit.Index
 	if m.Snapshot != nil {
-		return c.stepOffer(m)
+		err = c.stepOffer(m)
+	} else {
+		err = c.stepEntries(m, a)
 	}
+	c.noteSource(m.Node, err == nil && c.hasMore(m, before), before)
+	return err
+}
+
+// stepEntries processes an answer that offers no snapshot.
+func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
+	before := c.reach()
 	f, err := c.receive(m)
 	if err != nil {
 		return err
 	}
 	if m.Proof != nil {
-		err = c.adoptProof(m.Proof, f)
+		err = c.adoptReached(m.Proof, f)
 	}
 	if err == nil {
 		err = c.relay(m, f)
@@ -58,6 +67,9 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 		return nil, fmt.Errorf("sync reply of %s that answers no request", m.Node)
 	}
 	a := &c.sync.peers[i]
+	if a.short && len(m.Entries) == 1 {
+		a.first = a.tick // the first request was lost, which says nothing of the peer's latency
+	}
 	a.answered(c.ticks)
 	return a, nil
 }
@@ -93,6 +105,23 @@ func (c *Core) checkCommit(proof *juno.QuorumCertificate) error {
 		return err
 	}
 	return c.checkCertificate(proof)
+}
+
+// adoptReached adopts the certificate of a reply, or keeps it until the fragment reaches it. Peers
+// of earlier releases send the entries up to one certificate together with the next certificate.
+func (c *Core) adoptReached(proof *juno.QuorumCertificate, f *fragment) error {
+	if err := c.adoptProof(proof, f); err != nil || proof.Pos.Index <= c.commit.Index {
+		return err
+	}
+	kept := f.ahead
+	if kept != nil && kept.Pos.Index > f.last().Index {
+		return nil
+	}
+	f.ahead = proof
+	if kept == nil {
+		return nil
+	}
+	return c.adoptProof(kept, f)
 }
 
 // adoptProof commits what a commit certificate proves (Y3). f holds the entries, if they are not on

@@ -152,7 +152,7 @@ func (c *Core) resetPeers() {
 	c.requestedTerms = make([]juno.Term, len(c.epoch.voters))
 	c.votes = make([]voterVotes, len(c.epoch.voters))
 	c.sync.peers = make([]peerRequest, len(c.epoch.peers))
-	c.sync.fragments, c.sync.lagging = nil, 0
+	c.sync.fragments, c.sync.lagging, c.sync.source = nil, 0, source{}
 	if c.sync.answered == nil {
 		c.sync.answered, c.sync.epochHinted = make(throttle), make(throttle)
 		c.sync.leaveNoted, c.sync.reminded = make(throttle), make(throttle)

@@ -13,6 +13,7 @@ type syncing struct {
 	fragments []*fragment
 	// lagging is the peer that requests go to, as long as its answers help; 0 for none.
 	lagging juno.NodeID
+	source  source
 	// hinted says that since the last heartbeat a peer seemed to be ahead in a way that its votes
 	// do not show.
 	hinted bool
@@ -62,6 +63,7 @@ type peerRequest struct {
 	first uint64 // tick at which it was first sent
 	tick  uint64 // tick at which it was last sent
 	ever  bool
+	short bool  // it was repeated, for one entry
 	late  int   // how often a request had to be repeated, less how often the answer came soon
 	at    reach // position of this node when it asked
 	// took is how many ticks the peer's answers take, smoothed; 0 before there was one.
@@ -106,6 +108,8 @@ type fragment struct {
 	entries []juno.Entry
 	hashes  []juno.Hash
 	bytes   int
+	// ahead is a valid commit certificate that the entries had not reached when it came.
+	ahead *juno.QuorumCertificate
 }
 
 // fragmentWindows bounds the size of unproven entries, in windows (W of N1). A peer can have one
@@ -142,6 +146,18 @@ func (f *fragment) add(entries []juno.Entry) error {
 		f.bytes += juno.EntryBytes(e)
 	}
 	return nil
+}
+
+// trim drops the entries up to a position, if the fragment has it.
+func (f *fragment) trim(p juno.Pos) {
+	if !f.has(p) {
+		return
+	}
+	n := p.Index - f.start.Index
+	for i := range f.entries[:n] {
+		f.bytes -= juno.EntryBytes(&f.entries[i])
+	}
+	f.start, f.entries, f.hashes = p, f.entries[n:], f.hashes[n:]
 }
 
 // continuedBy reports whether entries begin in the fragment or right after it.
@@ -194,7 +210,8 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	if a.ever && (c.ticks-a.tick < c.limits.SyncTicks || waits) {
 		return
 	}
-	if a.nonce != 0 {
+	repeated := a.nonce != 0
+	if repeated {
 		a.late = min(a.late+1, lateMax)
 	} else {
 		a.nonce, a.first = c.rand.Uint64()|1, c.ticks
@@ -210,6 +227,11 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	m := &SyncRequest{
 		Node: c.id, Nonce: a.nonce, Term: c.hard.Term, Commit: c.commit, From: from, Want: want,
 		BytesMax: max(c.limits.SyncBytesMax>>a.late, 1),
+	}
+	a.short = repeated && peer == c.sync.source.peer
+	if a.short {
+		// The answer is probably on its way. If not, one entry is enough to go on.
+		m.BytesMax = 1
 	}
 	c.askLinks(a, m)
 	c.send([]juno.NodeID{peer}, m)
@@ -268,8 +290,11 @@ func (c *Core) boundFragments() {
 	}
 }
 
-// pruneFragments drops fragments that have become part of the log, or lie before it.
+// pruneFragments drops what has become part of the log, or lies before it.
 func (c *Core) pruneFragments() {
+	for _, f := range c.sync.fragments {
+		f.trim(c.commit)
+	}
 	c.sync.fragments = slices.DeleteFunc(c.sync.fragments, func(f *fragment) bool {
 		return f.last().Index <= c.commit.Index || !c.log.has(f.start)
 	})
@@ -283,6 +308,8 @@ func (c *Core) Pause(paused bool) { c.sync.paused = paused }
 func (c *Core) tickSync() {
 	switch {
 	case len(c.epoch.peers) == 0 || c.sync.paused || c.ticks < c.sync.rest:
+	case c.sync.source.peer != 0:
+		c.ask(c.sync.source.peer, nil)
 	case c.missesBase() && (c.sync.lagging == 0 || c.rand.Uint64()%2 == 0):
 		base := c.term.base
 		c.ask(c.holderOf(base), &base)
@@ -365,6 +392,9 @@ func (c *Core) checkLag() {
 	told := s.hinted
 	s.hinted = false
 	switch {
+	case c.checkSource():
+		s.stuck = 0
+		return
 	case c.epoch.end != nil: // there is always more, and no vote says who has it
 		if !moved || s.lagging == 0 {
 			s.lagging = c.randomPeer()

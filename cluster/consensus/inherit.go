@@ -154,6 +154,7 @@ func (c *Core) stepInherited(in Message) error {
 	if err != nil {
 		return err
 	}
+	before, epoch := c.commit.Index, c.epoch
 	switch {
 	case m.Links != nil:
 		err = c.followLinks(a.claim, m.Links)
@@ -170,6 +171,8 @@ func (c *Core) stepInherited(in Message) error {
 		c.dropFragment(m.Node)
 	}
 	c.pruneFragments()
+	linked := m.Links != nil && c.epoch == epoch // the links may have ended the epoch
+	c.noteSource(m.Node, err == nil && (linked || c.hasMore(m, before)), before)
 	return err
 }
 

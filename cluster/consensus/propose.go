@@ -230,7 +230,7 @@ func (c *Core) feed(i int) {
 	p := &c.leading.peers[i]
 	tip := c.log.tip().Index
 	prev, ok := c.posAt(p.next - 1)
-	if !ok || p.next > tip {
+	if !ok || p.next > tip || c.fetchesItself(p) {
 		return
 	}
 	hi := min(tip+1, p.next+juno.Index(c.limits.BatchEntriesMax))
@@ -251,6 +251,21 @@ func (c *Core) feed(i int) {
 	p.sending(c.ticks)
 	p.next += juno.Index(n)
 	p.unacked++
+}
+
+// fetchesItself reports whether a peer lacks more final entries than a leader ever has on their way
+// to it. Such a peer sends sync requests, because it needs the certificates (N10), and would get
+// every entry twice. Entries on disk are only counted: reading them would delay the votes.
+func (c *Core) fetchesItself(p *progress) bool {
+	if p.next > c.commit.Index {
+		return false
+	}
+	batches := 2 * c.limits.InFlightMax
+	if c.commit.Index-p.next >= juno.Index(batches*c.limits.BatchEntriesMax) {
+		return true
+	}
+	cached := c.log.slice(max(p.next, c.log.first), c.commit.Index+1)
+	return cutAt(cached, batches*c.limits.BatchBytesMax) < len(cached)
 }
 
 // sending records that entries are sent to the peer now.

@@ -237,42 +237,31 @@ func (c *Core) recordEnding(epoch uint32) *juno.EpochRecord {
 	return nil
 }
 
-// provenRun returns final entries from an index on, and the certificate that proves the most of
-// them; or, if not even the stretch to the first certificate fits, its beginning and that
-// certificate.
+// provenRun returns final entries from an index on, up to the last certificate that they reach
+// within the budget, and that certificate; or, if not even the entries up to the first certificate
+// fit, their beginning and that certificate. So the requester commits at every certificate.
 func (c *Core) provenRun(from, end juno.Index, budget int) ([]juno.Entry, *juno.QuorumCertificate) {
-	proof := c.proofFrom(from, end)
-	if proof == nil {
-		return nil, nil
-	}
 	var entries []juno.Entry
-	for next, size := from, 0; ; {
-		more := c.log.read(next, proof.Pos.Index+1, budget-size)
+	var proven *juno.QuorumCertificate
+	for next := from; budget > 0; next = proven.Pos.Index + 1 {
+		proof := c.proofFrom(next, end)
+		if proof == nil {
+			break
+		}
+		more := c.log.read(next, min(proof.Pos.Index+1, from+syncEntriesMax/2), budget)
+		more = more[:cutAt(more, budget)] // Log counts only the payloads
 		for i := range more {
-			size += juno.EntryBytes(&more[i])
+			budget -= juno.EntryBytes(&more[i])
 		}
-		if len(entries) == 0 || size <= budget {
-			entries = append(entries, more...)
+		if budget < 0 || next+juno.Index(len(more)) <= proof.Pos.Index {
+			if proven == nil {
+				return more, proof
+			}
+			break
 		}
-		next = from + juno.Index(len(entries))
-		if len(more) == 0 || size >= budget || len(entries) >= syncEntriesMax/2 {
-			return entries, proof
-		}
-		if next <= proof.Pos.Index {
-			continue // cut where memory and disk meet
-		}
-		following := c.proofFrom(next, end)
-		if following == nil || size+estimate(next, following.Pos.Index) > budget {
-			return entries, proof
-		}
-		proof = following
+		entries, proven = append(entries, more...), proof
 	}
-}
-
-// estimate estimates the bytes of the entries [lo, hi] from their number.
-func estimate(lo, hi juno.Index) int {
-	const typicalBytes = 256
-	return int(hi-lo+1) * typicalBytes
+	return entries, proven
 }
 
 // proofFrom returns the commit certificate with the lowest position in [from, end] that is known

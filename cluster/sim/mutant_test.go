@@ -25,7 +25,7 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantOpenGate: 121, consensus.MutantStay: 47, consensus.MutantAnyBase: 1055,
 	consensus.MutantLeadTwice: 73, consensus.MutantNewTermEarly: 10, consensus.MutantNoSeal: 279,
 	consensus.MutantForgetMuted: 13, consensus.MutantAccuseAgain: 1,
-	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 573,
+	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 994,
 	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 79, consensus.MutantVoteInherited: 1,
 	consensus.MutantForgetMode: 11, consensus.MutantGoOn: 1,
 }

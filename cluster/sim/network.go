@@ -147,6 +147,7 @@ func (n *node) receive(p *packet) {
 	if w.logging {
 		w.note(n, "receive", "from %d: %s", p.from, consensus.Describe(m))
 	}
+	n.entryBytes += entryBytes(m)
 	checked, err := consensus.Check(m, n.verifier)
 	if err != nil {
 		w.refused(n, m, err)
@@ -163,6 +164,21 @@ func (n *node) receive(p *packet) {
 		return
 	}
 	n.advance()
+}
+
+// entryBytes returns the bytes of the entries in a message.
+func entryBytes(m consensus.Message) (size int) {
+	var entries []juno.Entry
+	switch m := m.(type) {
+	case *consensus.Append:
+		entries = m.Entries
+	case *consensus.SyncReply:
+		entries = m.Entries
+	}
+	for i := range entries {
+		size += juno.EntryBytes(&entries[i])
+	}
+	return size
 }
 
 // crowdMax bounds how long a full inbox keeps a host from asking its core for a Ready.

@@ -30,6 +30,8 @@ type node struct {
 	drift  Micros // of its ticks
 	leap   Micros // of its clock, besides; it may be negative
 
+	entryBytes int // of all entries that reached it in messages, useful or not
+
 	// The state that a crash leaves.
 	disk      disk
 	snapshots []*snapshot // by index
