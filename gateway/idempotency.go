@@ -29,12 +29,15 @@ func (k scopedKey) String() string { return base64.RawURLEncoding.EncodeToString
 // keyHeader returns the Idempotency-Key header of a request, "" if there is none. A header that
 // names no single key is an error: its caller counts on a retry being safe.
 func keyHeader(r *http.Request) (string, error) {
-	all := r.Header.Values("Idempotency-Key")
-	for _, header := range all {
-		switch key := unquoteKey(header); {
+	var all []string
+	for _, header := range r.Header.Values("Idempotency-Key") {
+		all = append(all, keysOf(header)...)
+	}
+	for _, key := range all {
+		switch {
 		case strings.TrimSpace(key) == "":
 			return "", bad("Idempotency-Key is empty", "Send a key, or no such header.")
-		case key != unquoteKey(all[0]):
+		case key != all[0]:
 			return "", bad("Idempotency-Key is given twice, with different values", "")
 		}
 	}
@@ -44,36 +47,72 @@ func keyHeader(r *http.Request) (string, error) {
 // scopeKey returns the key of a header within the scope of a token's name, which is empty without
 // tokens.
 func scopeKey(token, header string) (scopedKey, error) {
-	k := scopedKey{given: unquoteKey(header)}
-	if len(k.given) > idempotencyKeyBytesMax {
-		return k, bad(fmt.Sprintf("Idempotency-Key has %d bytes, want at most %d", len(k.given),
-			idempotencyKeyBytesMax), "")
+	key := keysOf(header)[0]
+	if len(key) > idempotencyKeyBytesMax {
+		return scopedKey{}, bad(fmt.Sprintf("Idempotency-Key has %d bytes, want at most %d",
+			len(key), idempotencyKeyBytesMax), "")
 	}
-	sum := sha256.Sum256(append(juno.AppendText([]byte("juno1/idempotency"), token), k.given...))
-	copy(k.digest[:], sum[:])
-	return k, nil
+	return newScopedKey(token, key), nil
 }
 
-// unquoteKey returns the content of a header that is a string of RFC 8941, the form of the IETF
-// draft. Any other header is the key as it stands.
-func unquoteKey(header string) string {
-	if len(header) < len(`""`) || header[0] != '"' {
-		return header
-	}
-	var key []byte
-	for i := 1; i < len(header); i++ {
-		c := header[i]
-		switch last := i == len(header)-1; {
-		case c == '"' && last:
-			return string(key)
-		case c == '\\' && !last && (header[i+1] == '"' || header[i+1] == '\\'):
-			i++
-		case c == '"' || c == '\\':
-			return header
+func newScopedKey(token, key string) scopedKey {
+	sum := sha256.Sum256(append(juno.AppendText([]byte("juno1/idempotency"), token), key...))
+	return scopedKey{key, [16]byte(sum[:16])}
+}
+
+// keysOf returns the keys that a header names, at least one. The IETF draft makes it an item of RFC
+// 8941: a string, whose parameters are no part of the key. Proxies join several headers to a list.
+// A header that does not begin with such an item is the key as it stands.
+func keysOf(header string) (keys []string) {
+	for rest := header; ; {
+		key, after, ok := cutItem(rest)
+		if !ok {
+			return append(keys, rest)
 		}
-		key = append(key, header[i])
+		keys = append(keys, key)
+		if after == "" {
+			return keys
+		}
+		rest = strings.TrimLeft(after[len(","):], " \t")
 	}
-	return header
+}
+
+// cutItem returns the content of the string that s begins with, and what follows its parameters:
+// nothing, or a comma and more.
+func cutItem(s string) (key, rest string, ok bool) {
+	key, rest, ok = cutString(s)
+	rest = strings.TrimLeft(rest, " \t")
+	if !ok || rest != "" && rest[0] != ';' && rest[0] != ',' {
+		return "", "", false
+	}
+	for rest != "" && rest[0] != ',' {
+		if _, after, quoted := cutString(rest); quoted {
+			rest = after
+		} else {
+			rest = rest[1:]
+		}
+	}
+	return key, rest, true
+}
+
+// cutString returns the content of the string of RFC 8941 that s begins with, and what follows it.
+func cutString(s string) (content, rest string, ok bool) {
+	if !strings.HasPrefix(s, `"`) {
+		return "", "", false
+	}
+	var b []byte
+	for i := 1; i < len(s); i++ {
+		switch c := s[i]; {
+		case c == '"':
+			return string(b), s[i+1:], true
+		case c == '\\' && i+1 < len(s) && (s[i+1] == '"' || s[i+1] == '\\'):
+			i++
+		case c == '\\':
+			return "", "", false
+		}
+		b = append(b, s[i])
+	}
+	return "", "", false
 }
 
 // signOnce executes a text at most once for an Idempotency-Key.
@@ -95,7 +134,31 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 			return g.signRemembered(w, r, same, s)
 		}
 	}
+	key, err = g.storedKey(r, key, s.key)
+	if err != nil {
+		return err
+	}
 	return g.signKeyed(w, r, key, s)
+}
+
+// textOfUnusedKey is submitted to find out whether a key is used. The ledger refuses it.
+const textOfUnusedKey = "transfer(the parameters of an Idempotency-Key are no part of it)"
+
+// storedKey returns the key under which the ledger has a header, or will have it. Earlier releases
+// took a header with parameters, or a list, whole for the key. No query finds a key, so a text that
+// cannot pay is submitted under that one. If it was free it is used then, so that a gateway of an
+// earlier release cannot pay under it later.
+func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
+	if _, rest, _ := cutString(header); key.given == header || rest == "" ||
+		len(header) > idempotencyKeyBytesMax {
+		return key, nil
+	}
+	whole := newScopedKey(caller.From(r.Context()).Token, header)
+	o, err := g.submitKeyed(r, journal.WithKey(textOfUnusedKey, whole.String()))
+	if o.Result.Code == journal.CodeKeyReused {
+		return whole, err
+	}
+	return key, err
 }
 
 // noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
@@ -112,7 +175,6 @@ func (g *Gateway) noticeUpgrade(r *http.Request) error {
 func (g *Gateway) signKeyed(
 	w http.ResponseWriter, r *http.Request, key scopedKey, s *submission,
 ) error {
-	signer := g.options.Sign
 	text := journal.WithDigest(s.Text, key.String(), s.digest)
 	if len(text) > juno.CommandTextBytesMax {
 		return &problem{
@@ -122,27 +184,37 @@ func (g *Gateway) signKeyed(
 			Hint: `Retry it by a number in "request" instead.`,
 		}
 	}
-	const again = "Send it again with the same Idempotency-Key: it is executed once."
-	o, err := submitText(r.Context(), signer, 0, text)
+	o, err := g.submitKeyed(r, text)
 	if err != nil {
-		return unanswered(err, signer.Name(), o.Request, again)
+		return err
 	}
-	switch o.Result.Code {
-	case journal.CodeKeyReused:
+	if o.Result.Code == journal.CodeKeyReused {
 		return keyReused(key)
-	case juno.CodeBatch, juno.CodeExpired, codeUsed:
-		// The ledger did not read the key, under which another attempt may have paid.
-		return &problem{
-			Status: http.StatusServiceUnavailable, Title: o.Result.Message,
-			Code: string(o.Result.Code), Hint: again, after: time.Second,
-		}
 	}
 	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		// The first use of the key was textWithoutRows.
 		return cmp.Or(s.rowsErr, errNoRowsBefore)
 	}
 	g.completeReplay(r, &o)
-	return g.answerOutcome(w, signer.Name(), &o)
+	return g.answerOutcome(w, g.options.Sign.Name(), &o)
+}
+
+// submitKeyed submits a group with a key. Without an error the ledger has read the key.
+func (g *Gateway) submitKeyed(r *http.Request, text string) (juno.Outcome, error) {
+	const again = "Send it again with the same Idempotency-Key: it is executed once."
+	o, err := submitText(r.Context(), g.options.Sign, 0, text)
+	if err != nil {
+		return o, unanswered(err, g.options.Sign.Name(), o.Request, again)
+	}
+	switch o.Result.Code {
+	case juno.CodeBatch, juno.CodeExpired, codeUsed:
+		// The ledger did not read the key, under which another attempt may have paid.
+		return o, &problem{
+			Status: http.StatusServiceUnavailable, Title: o.Result.Message,
+			Code: string(o.Result.Code), Hint: again, after: time.Second,
+		}
+	}
+	return o, nil
 }
 
 // codeUsed refuses a request number that was used before.

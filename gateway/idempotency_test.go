@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -249,9 +250,46 @@ func TestKeyWithReference(t *testing.T) {
 	s.wantCell("13.5", bobBalance)
 }
 
+func TestKeyParametersMakeNoOtherKey(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}})
+	first := s.keyed(`"race";v=1`, payOne)
+	if first.Code != "" || first.Replayed || first.Index == 0 {
+		t.Fatalf("%+v", first)
+	}
+	for _, header := range []string{`"race";v=1`, `"race"`, "race", `"race";v=2`, `"race", race`} {
+		s.wantReplay(first, header, payOne)
+	}
+	if got := s.keyed(`"race";v=3`, "transfer(alice->bob, 9 USD)"); got.Status != "422" {
+		t.Errorf("another text: %+v", got)
+	}
+	// A gateway of an earlier release submits the whole header, as this one does if it is quoted.
+	if got := s.keyed(strconv.Quote(`"race";v=1`), payOne); got.Status != "422" {
+		t.Errorf("a retry with the whole header as the key: %+v", got)
+	}
+	s.wantCell("1", "SELECT count(*) FROM commands WHERE kind = 'transfer' AND body = '"+payOne+"'")
+}
+
+// Earlier releases stored a header with parameters, or a list, whole as the key.
+func TestKeyThatWasStoredWhole(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}})
+	for _, header := range []string{`"a";v=1`, `"a";v=2`, `"b", "b"`} {
+		first := s.keyed(strconv.Quote(header), payOne)
+		if first.Code != "" || first.Replayed || first.Index == 0 {
+			t.Fatalf("%s: %+v", header, first)
+		}
+		s.wantReplay(first, header, payOne)
+		if got := s.keyed(header, "transfer(alice->bob, 9 USD)"); got.Status != "422" {
+			t.Errorf("another text for %s: %+v", header, got)
+		}
+	}
+	s.wantCell("3", "SELECT count(*) FROM commands WHERE kind = 'transfer' AND body = '"+payOne+"'")
+}
+
 func TestKeyForms(t *testing.T) {
 	for header, want := range map[string]string{
 		`"a b"`: "a b", `"a\"\\"`: `a"\`, `a"`: `a"`, `""`: "", `"a`: `"a`, `"a"b"`: `"a"b"`,
+		`"a";v=1`: "a", `"a"; x="1,\"2";y`: "a", `"a;b"`: "a;b", `"a", "a"`: "a", `"a" b`: `"a" b`,
+		"a;v=1": "a;v=1", "a, b": "a, b",
 		`"a\"`: `"a\"`, `"\n"`: `"\n"`, "\xff##CODE": "\xff##CODE",
 		`"` + strings.Repeat(`\"`, 255) + `"`: strings.Repeat(`"`, 255),
 	} {

@@ -32,7 +32,19 @@ func TestUnusableKeyIsRefused(t *testing.T) {
 		{"POST /v1/accounts", `{"name":"d"}`},
 		{"PATCH /v1/accounts/bob", `{"kind":"asset"}`},
 	} {
-		for _, keys := range [][]string{{""}, {`""`}, {" \t"}, {`" "`}, {"a", "b"}, {"", "a"}} {
+		for _, keys := range [][]string{
+			{""},
+			{`""`},
+			{" \t"},
+			{`" "`},
+			{"a", "b"},
+			{"", "a"},
+			{`"";v=1`},
+			{`"a", "b"`},
+			{`"a";v=1,b`},
+			{`"a",`},
+			{`"a", "a"`, `"b"`},
+		} {
 			if got := send(write[0], write[1], keys...); got != http.StatusBadRequest {
 				t.Errorf("%s with the keys %q: status %d", write, keys, got)
 			}
