@@ -102,6 +102,10 @@ func TestWorkbookBoundaries(t *testing.T) {
 		{1 << 20, "1048576 rows", func(n int) error {
 			return (&partScan{item: "row"}).tag(fmt.Appendf(nil, `row r="%d">`, n))
 		}},
+		{4_000_000, "merged cells", func(n int) error {
+			s := partScan{finished: true, cells: sheetCells{merges: make([]merge, n-1, n)}}
+			return s.tag([]byte(`mergeCell ref="A1:B1"/>`))
+		}},
 		{2_000_000, "distinct texts", func(n int) error {
 			return (&partScan{item: "si", items: n - 1}).tag([]byte("si>"))
 		}},

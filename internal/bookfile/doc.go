@@ -28,6 +28,7 @@ const (
 	sheetsMax        = 256
 	smallPartsMax    = 4 << 20 // bytes of the parts that are parsed whole
 	stringsMax       = 2_000_000
+	mergesMax        = 4_000_000
 	ratioMax         = 200 // of unpacked to stored size; worksheets have 5 to 30
 	depthMax         = 32  // of XML elements
 

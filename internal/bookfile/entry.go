@@ -39,14 +39,15 @@ type Entry struct {
 
 	DateCell, ReferenceCell Cell
 
-	described int // bytes of Memo before the notes
+	described int    // bytes of Memo before the notes
+	roundedID string // the id cut to 15 significant digits, if it is a number with more digits
 }
 
 // Clone returns a copy that shares no memory with the file.
 func (e *Entry) Clone() Entry {
 	c := *e
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
-	c.Memo = strings.Clone(e.Memo)
+	c.Memo, c.roundedID = strings.Clone(e.Memo), strings.Clone(e.roundedID)
 	c.Origin.Entry = strings.Clone(e.Origin.Entry)
 	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)

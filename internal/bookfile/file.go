@@ -27,12 +27,15 @@ type File struct {
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
+	// LongIDs says that some id is a number with more than 15 digits: see RoundedReference.
+	LongIDs bool
 
 	options Options
 	rows    spool
 
 	format     string
 	workbook   bool
+	cells      *sheetCells // of a workbook
 	since1904  bool        // the workbook counts days from 1904
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // cells of the first lines, with the empty ones at their end
@@ -115,14 +118,24 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
-		f.findLayout, f.findExport, f.survey, f.checkSigns, f.settleLabels,
-		f.checkTotals, f.orderRows, f.surveyIDs,
+		f.findLayout, f.findExport, f.classifyRows, f.orderRows, f.surveyIDs,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
 		}
 	}
 	return f, nil
+}
+
+// classifyRows decides which rows are posted. A cell that does not hold what it shows is reported
+// first, because it is the likely cause of any other fault.
+func (f *File) classifyRows() (err error) {
+	for _, step := range []func() error{f.survey, f.checkSigns, f.settleLabels, f.checkTotals} {
+		if err = step(); err != nil {
+			break
+		}
+	}
+	return cmp.Or(f.checkCells(), err)
 }
 
 func (f *File) decode(data *io.SectionReader) error {

@@ -88,7 +88,7 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
-		b := builder{File: f, id: r.text(f.idColumn())}
+		b := builder{File: f, id: r.id(f.idColumn())}
 		account := cmp.Or(f.options.account, accountName(r.text(f.at[roleAccount])))
 		b.entry.Postings = []Posting{{Account: account}}
 		if reference := b.idReference(); b.id != "" && !posted(reference) {
@@ -122,6 +122,20 @@ func (b *builder) idReference() string {
 		return derivedPrefix + "id:" + hex.EncodeToString(sum[:16])
 	}
 	return reference
+}
+
+// RoundedReference returns the reference of the n-th entry, from 1, whose id is that of e when both
+// are rounded to 15 significant digits. It is empty unless the id is a workbook's number with more
+// digits. Ledgers have such references from earlier releases.
+func (f *File) RoundedReference(e *Entry, n int) string {
+	if e.roundedID == "" {
+		return ""
+	}
+	b := builder{File: f, id: e.roundedID, entry: Entry{Postings: e.Postings}}
+	if n > 1 {
+		b.id += OccurrenceMark + strconv.Itoa(n)
+	}
+	return b.idReference()
 }
 
 // hasher computes the hash of what an entry says, whatever the file's spelling.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -44,9 +45,10 @@ func (f *File) readWorkbook(data *io.SectionReader) (err error) {
 	}
 	f.since1904 = properties.Date1904 != nil && *properties.Date1904
 	f.format = fmt.Sprintf("workbook, sheet %q", sheet)
-	return w.each(sheet, func(line int, cells []string) (bool, error) {
+	f.cells, err = w.each(sheet, func(line int, cells []string) (bool, error) {
 		return true, f.rows.add(line, cells)
 	})
+	return err
 }
 
 func damaged(err error) error { return fmt.Errorf("the workbook is damaged: %w", err) }
@@ -74,7 +76,7 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 			continue
 		}
 		rows, header := 0, false
-		err := w.each(name, func(_ int, cells []string) (bool, error) {
+		_, err := w.each(name, func(_ int, cells []string) (bool, error) {
 			if cells = cleanRow(cells); len(cells) > 0 {
 				rows, header = rows+1, f.headerScore(cells) > 0
 			}
@@ -105,49 +107,78 @@ func (f *File) chooseSheet(w workbook) (string, error) {
 }
 
 // each visits the rows of a sheet until visit returns false. Cells that are numbers get typedMark.
-func (w workbook) each(sheet string, visit func(line int, cells []string) (bool, error)) error {
+func (w workbook) each(
+	sheet string, visit func(line int, cells []string) (bool, error),
+) (*sheetCells, error) {
 	part := w.parts.sheets[sheet]
 	if part == nil {
-		return fmt.Errorf("sheet %q has no cells", sheet)
+		return nil, fmt.Errorf("sheet %q has no cells", sheet)
 	}
-	numeric, err := scanPart(part, "row", rowBytesMax)
+	scan, err := scanPart(part, "row", rowBytesMax)
 	if err != nil {
-		return fmt.Errorf("sheet %q: %w", sheet, err)
+		return nil, fmt.Errorf("sheet %q: %w", sheet, err)
+	}
+	if w.parts.stale {
+		scan.distrustZeros()
 	}
 	rows, err := w.Rows(sheet)
 	if err != nil {
-		return damaged(err)
+		return nil, damaged(err)
 	}
 	defer rows.Close()
 	// Rows ends silently at malformed XML, so the scan says how many rows there are.
-	for line := 1; line <= len(numeric); line++ {
+	for line, more := 1, true; more && line <= scan.lines; line++ {
 		if !rows.Next() {
-			return damaged(fmt.Errorf("sheet %q: row %d cannot be read", sheet, line))
+			return nil, damaged(fmt.Errorf("sheet %q: row %d cannot be read", sheet, line))
 		}
 		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
 		if err != nil {
-			return damaged(err)
+			return nil, damaged(err)
 		}
 		for i, cell := range cells {
-			cells[i] = cellText(cell, numeric[line-1].has(i))
+			cells[i] = cellText(cell, scan.cells.numeric.has(line, i))
+			if scan.cells.uncomputed.has(line, i) {
+				cells[i] = ""
+			}
 		}
-		if more, err := visit(line, cells); err != nil || !more {
-			return err
+		if more, err = visit(line, cells); err != nil {
+			return nil, err
 		}
 	}
-	return nil
+	return &scan.cells, nil
 }
 
 var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
 
 // cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
-// spreadsheet shows: the rest is the error of binary floating point.
+// spreadsheet shows: the rest is the error of binary floating point. An integer that loses digits
+// by that keeps them after a second typedMark.
 func cellText(cell string, numeric bool) string {
-	if numeric {
-		if x, err := strconv.ParseFloat(cell, 64); err == nil {
-			x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', 14, 64), 64)
-			return typedMark + strconv.FormatFloat(x, 'f', -1, 64)
-		}
+	if !numeric {
+		return cellControls.Replace(cell)
 	}
-	return cellControls.Replace(cell)
+	x, err := strconv.ParseFloat(cell, 64)
+	if err != nil {
+		return cellControls.Replace(cell)
+	}
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', 14, 64), 64)
+	text := strconv.FormatFloat(rounded, 'f', -1, 64)
+	if digits := longInteger(cell, x); digits != "" && digits != text {
+		return typedMark + text + typedMark + digits
+	}
+	return typedMark + text
+}
+
+// longInteger returns all digits of a cell that holds the number x, if that is an integer of more
+// than 15 digits and they are certain: beyond 2^53 only if they are written out.
+func longInteger(cell string, x float64) string {
+	switch size := math.Abs(x); {
+	case size < 1e15 || x != math.Trunc(x):
+		return ""
+	case allDigits(strings.TrimPrefix(cell, "-")):
+		return cell
+	case size < 1<<53:
+		return strconv.FormatFloat(x, 'f', 0, 64)
+	}
+	return ""
 }

@@ -18,6 +18,8 @@ type cellParts struct {
 	sheets map[string]*zip.File // by name of the sheet
 	small  uint64               // bytes of the parts that are parsed whole
 	total  uint64
+	// stale says that the workbook asks to be recalculated when it is opened.
+	stale bool
 }
 
 // copyCellParts checks a workbook against the limits and writes a copy with only the parts that
@@ -71,6 +73,9 @@ func (p *cellParts) find() error {
 			Name string `xml:"name,attr"`
 			ID   string `xml:"id,attr"`
 		} `xml:"sheets>sheet"`
+		Calculation struct {
+			OnLoad string `xml:"fullCalcOnLoad,attr"`
+		} `xml:"calcPr"`
 	}
 	var links struct {
 		All []struct {
@@ -87,6 +92,7 @@ func (p *cellParts) find() error {
 	if len(book.Sheets) > sheetsMax {
 		return fmt.Errorf("a workbook has at most %d sheets", sheetsMax)
 	}
+	p.stale = book.Calculation.OnLoad == "1" || book.Calculation.OnLoad == "true"
 	targets := map[string]string{}
 	for _, link := range links.All {
 		name := strings.ToLower(strings.ReplaceAll(link.Target, `\`, "/"))

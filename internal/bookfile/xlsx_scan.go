@@ -19,7 +19,7 @@ func (s *columnSet) has(i int) bool { return i < columnsMax && s[i/64]>>(i%64)&1
 
 // partScan walks over the tags of a worksheet or of the shared strings. It does what the row
 // iterator of excelize does not: it bounds what one row or string can take of memory, notices a
-// part that is cut off, and tells numbers from text that looks like a number.
+// part that is cut off, and reports the types of the cells, their formulas and the merged ranges.
 type partScan struct {
 	item     string // the element that repeats: row or si
 	items    int
@@ -28,12 +28,17 @@ type partScan struct {
 	finished bool // with the cells
 
 	line, column, values int
-	isNumber             bool
-	numeric              []columnSet // by row, up to the last one with a value
+	kind                 string // of the cell
+	formula              bool   // the cell has one, and no result so far
+
+	cells    sheetCells
+	lines    int     // up to the last one with a value
+	zeros    cellSet // formulas whose result is 0
+	computed bool    // some formula has another result
 }
 
-// scanPart checks a part and returns, for each row, the columns that hold numbers.
-func scanPart(part *zip.File, item string, itemBytesMax int) ([]columnSet, error) {
+// scanPart checks a part and returns what it has found.
+func scanPart(part *zip.File, item string, itemBytesMax int) (*partScan, error) {
 	r, err := part.Open()
 	if err != nil {
 		return nil, damaged(err)
@@ -63,7 +68,7 @@ func scanPart(part *zip.File, item string, itemBytesMax int) ([]columnSet, error
 	case s.depth != 0:
 		return nil, damaged(fmt.Errorf("part %q is cut off", part.Name))
 	}
-	return s.numeric, nil
+	return &s, nil
 }
 
 func (s *partScan) tag(piece []byte) error {
@@ -79,6 +84,9 @@ func (s *partScan) tag(piece []byte) error {
 	name = name[bytes.IndexByte(name, ':')+1:]
 	if tag[0] == '/' {
 		s.depth--
+		if string(name) == "c" {
+			s.endCell()
+		}
 		s.finished = s.finished || s.item == "row" && string(name) == "sheetData"
 		return nil
 	}
@@ -88,6 +96,8 @@ func (s *partScan) tag(piece []byte) error {
 		}
 	}
 	switch {
+	case s.finished && string(name) == "mergeCell":
+		return s.merge(tag)
 	case s.finished:
 	case string(name) == s.item:
 		return s.beginItem(tag)
@@ -97,11 +107,60 @@ func (s *partScan) tag(piece []byte) error {
 		if ref := attribute(tag, "r"); ref != nil {
 			s.column, _, _ = excelize.CellNameToCoordinates(string(ref))
 		}
-		kind := attribute(tag, "t")
-		s.isNumber = kind == nil || string(kind) == "n"
+		s.kind = string(attribute(tag, "t"))
+	case string(name) == "f":
+		s.formula = true
 	case string(name) == "v" || string(name) == "is":
+		s.result(string(name), bytes.Trim(piece[end+1:], " \t\r\n<"))
 		return s.value()
 	}
+	return nil
+}
+
+// result notes the value of a cell with a formula. Programs that compute nothing write none, or an
+// empty one; only a text can really be empty.
+func (s *partScan) result(element string, text []byte) {
+	if !s.formula || element == "v" && len(text) == 0 && s.kind != "str" {
+		return
+	}
+	s.formula = false
+	if string(text) != "0" {
+		s.computed = true
+	} else if s.inTable() {
+		s.zeros.add(s.line, s.column-1)
+	}
+}
+
+func (s *partScan) endCell() {
+	if s.formula && s.inTable() {
+		s.cells.uncomputed.add(s.line, s.column-1)
+	}
+	s.formula = false
+}
+
+func (s *partScan) inTable() bool { return s.line >= 1 && s.column >= 1 && s.column <= columnsMax }
+
+// distrustZeros counts the results as missing if all are 0. That is the placeholder of programs
+// that leave the computation to the one that opens the workbook.
+func (s *partScan) distrustZeros() {
+	for line := 1; line <= len(s.zeros) && !s.computed; line++ {
+		for column := range columnsMax {
+			if s.zeros.has(line, column) {
+				s.cells.uncomputed.add(line, column)
+			}
+		}
+	}
+}
+
+func (s *partScan) merge(tag []byte) error {
+	m, err := parseMerge(string(attribute(tag, "ref")))
+	switch {
+	case err != nil:
+		return damaged(fmt.Errorf("merged cells: %w", err))
+	case len(s.cells.merges) == mergesMax:
+		return fmt.Errorf("a sheet has at most %d ranges of merged cells", mergesMax)
+	}
+	s.cells.merges = append(s.cells.merges, m)
 	return nil
 }
 
@@ -132,11 +191,14 @@ func (s *partScan) value() error {
 	if s.values++; s.column > columnsMax || s.values > columnsMax {
 		return tooWide(s.line)
 	}
-	for len(s.numeric) < s.line {
-		s.numeric = append(s.numeric, columnSet{})
-	}
-	if i := s.column - 1; s.isNumber {
-		s.numeric[s.line-1][i/64] |= 1 << (i % 64)
+	s.lines = s.line
+	switch s.kind {
+	case "", "n":
+		s.cells.numeric.add(s.line, s.column-1)
+	case "b":
+		s.cells.boolean.add(s.line, s.column-1)
+	case "e":
+		s.cells.failed.add(s.line, s.column-1)
 	}
 	return nil
 }

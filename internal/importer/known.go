@@ -25,20 +25,15 @@ type doubt struct {
 }
 
 // findKnown reports which entries the ledger has, and refuses an id that it has for another entry.
-func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
+// rounded is the result of findRounded.
+func (c *checker) findKnown(chunk []bookfile.Entry, rounded map[int]bool) ([]bool, error) {
 	var references []string
 	for i := range chunk {
 		if references = append(references, chunk[i].Reference); chunk[i].Alias != "" {
 			references = append(references, chunk[i].Alias)
 		}
 	}
-	uses := map[string][]use{}
-	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
-	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
-		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
-		uses[row[0].Text] = append(uses[row[0].Text], u)
-		return nil
-	})
+	uses, err := c.usesOf(references)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +43,8 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 	for i := range chunk {
 		e := &chunk[i]
 		found, alias := uses[e.Reference], uses[e.Alias]
-		if len(found)+len(alias) == 0 {
+		known[i] = rounded[c.Entries+i]
+		if known[i] || len(found)+len(alias) == 0 {
 			continue
 		}
 		c.statement(e, &st)
@@ -65,14 +61,27 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 			c.Changed++
 		case e.Derived:
 			// The id is not unique here, so only the same content makes it the same entry.
-			st.Entry.Reference = e.Alias
-			st.Entry.Tags = slices.DeleteFunc(st.Entry.Tags, func(t journal.Tag) bool {
-				return t.Key == bookfile.IDTag
-			})
+			st.Entry.Reference, st.Entry.Tags = e.Alias, withoutIDTag(st.Entry.Tags)
 			known[i] = sameDigest(alias, &st)
 		}
 	}
 	return known, c.settle(doubts)
+}
+
+// usesOf returns the uses of those references that the ledger has.
+func (c *checker) usesOf(references []string) (map[string][]use, error) {
+	uses := map[string][]use{}
+	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
+	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
+		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
+		uses[row[0].Text] = append(uses[row[0].Text], u)
+		return nil
+	})
+	return uses, err
+}
+
+func withoutIDTag(tags []journal.Tag) []journal.Tag {
+	return slices.DeleteFunc(tags, func(t journal.Tag) bool { return t.Key == bookfile.IDTag })
 }
 
 func isOwn(u use) bool { return u.own }
@@ -122,11 +131,7 @@ func (c *checker) settle(doubts []*doubt) error {
 	var st journal.Statement
 	for _, d := range doubts {
 		c.statement(d.entry, &st)
-		only := ""
-		if c.file.Shape == bookfile.Statement {
-			only = st.Entry.Postings[0].Account
-		}
-		if d.date == d.entry.Date.String() && sameChanges(d.postings, st.Entry.Postings, only) {
+		if c.sameMoney(d.date, d.postings, d.entry, &st) {
 			continue
 		}
 		if sibling, err := c.isSibling(d.entry, &st); err != nil {
@@ -144,6 +149,18 @@ func (c *checker) settle(doubts []*doubt) error {
 			c.file.IDHint())
 	}
 	return nil
+}
+
+// sameMoney reports whether an entry, whose command is st, has a date and moves money as postings
+// do. Of a statement only its own account counts.
+func (c *checker) sameMoney(
+	date string, postings []journal.Posting, e *bookfile.Entry, st *journal.Statement,
+) bool {
+	only := ""
+	if c.file.Shape == bookfile.Statement {
+		only = st.Entry.Postings[0].Account
+	}
+	return date == e.Date.String() && sameChanges(postings, st.Entry.Postings, only)
 }
 
 // sameChanges reports whether two lists of postings move every account alike, or only one.

@@ -1,0 +1,249 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// sheetCells is what a sheet says about its cells besides their values.
+type sheetCells struct {
+	numeric, boolean, failed cellSet // by the type of the value; failed is an error such as #N/A
+	uncomputed               cellSet // formulas without a stored result
+	merges                   []merge
+}
+
+// cellSet has the columns of each line, up to the last line with a member.
+type cellSet []columnSet
+
+func (s cellSet) has(line, column int) bool {
+	return line <= len(s) && column >= 0 && s[line-1].has(column)
+}
+
+func (s *cellSet) add(line, column int) {
+	for len(*s) < line {
+		*s = append(*s, columnSet{})
+	}
+	(*s)[line-1][column/64] |= 1 << (column % 64)
+}
+
+// merge is a range of merged cells, with its last line and column. It shows only its first cell.
+type merge struct{ top, bottom, left, right int32 }
+
+// shown is a merge with the value of its first cell.
+type shown struct {
+	merge
+	value string
+}
+
+// cellCheck walks over the lines of a sheet.
+type cellCheck struct {
+	*File
+	waiting []merge           // that begin further down, by their first line
+	over    [columnsMax]shown // the merge that began last in each column
+	used    []int             // columns
+}
+
+// checkCells refuses the cells that the table uses and that do not hold what a spreadsheet shows in
+// their place. They would be read as empty, or as another value.
+func (f *File) checkCells() error {
+	if !f.workbook {
+		return nil
+	}
+	c := &cellCheck{File: f, waiting: f.cells.merges}
+	slices.SortFunc(c.waiting, func(a, b merge) int { return cmp.Compare(a.top, b.top) })
+	for i := range f.columns {
+		if f.columns[i].role != roleNone || f.mayBeDirection(i) {
+			c.used = append(c.used, i)
+		}
+	}
+	var r row
+	line := 0
+	for i := range f.rows.count() {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		if err := cmp.Or(c.checkBlank(line+1, r.line, i), c.checkLine(&r, f.kinds[i])); err != nil {
+			return err
+		}
+		line = r.line
+	}
+	return c.checkBlank(line+1, len(f.cells.uncomputed)+1, f.rows.count())
+}
+
+// mayBeDirection reports a column that findDirection would choose if it had a value in every row.
+func (f *File) mayBeDirection(i int) bool {
+	c, main := &f.columns[i], f.at[f.mainAmount()]
+	return !c.given && c.values.sides[noSide] == 0 && c.values.sides[debitSide] > 0 &&
+		!f.has(roleDirection) && !f.has(roleDebit) && main != noColumn &&
+		!f.columns[main].numbers.signed()
+}
+
+// checkBlank checks the lines [lo, hi), which have no value, before the row with an index.
+func (c *cellCheck) checkBlank(lo, hi, index int) error {
+	if c.header != nil && index < c.first {
+		return nil
+	}
+	for line := lo; line < min(hi, len(c.cells.uncomputed)+1); line++ {
+		if err := c.checkOther(&row{line: line}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *cellCheck) checkLine(r *row, kind rowKind) error {
+	c.enterMerges(r)
+	switch {
+	case c.header != nil && r.index == c.first-1:
+		return c.checkHeader(r)
+	case c.header != nil && r.index < c.first, kind == skippedRow:
+		return nil
+	case kind == dataRow:
+		return c.checkData(r)
+	case labelKind(r.cells) != dataRow || strings.HasSuffix(r.raw(c.at[roleDate]), ":"):
+		return nil // a total, a balance or a remark, which is not posted
+	case kind == totalRow && c.covers(r, c.at[roleDate]) != nil:
+		return c.checkData(r) // it is taken for a total only because its date is merged
+	}
+	return c.checkOther(r)
+}
+
+// enterMerges notes the merges that begin in a row or above it.
+func (c *cellCheck) enterMerges(r *row) {
+	for ; len(c.waiting) > 0 && int(c.waiting[0].top) <= r.line; c.waiting = c.waiting[1:] {
+		s := shown{merge: c.waiting[0]}
+		if int(s.top) == r.line {
+			s.value = strings.Clone(r.raw(int(s.left)))
+		}
+		for i := s.left; i <= min(s.right, columnsMax-1); i++ {
+			c.over[i] = s
+		}
+	}
+}
+
+// covers returns the merge that hides a cell, or nil.
+func (c *cellCheck) covers(r *row, column int) *shown {
+	if column == noColumn {
+		return nil
+	}
+	s := &c.over[column]
+	if r.line > int(s.bottom) || r.line == int(s.top) && column == int(s.left) {
+		return nil
+	}
+	return s
+}
+
+// checkHeader refuses a name that is not known, because it could be that of the fee.
+func (c *cellCheck) checkHeader(r *row) error {
+	for i := range columnsMax {
+		if c.cells.uncomputed.has(r.line, i) && !c.options.positional() {
+			return c.refuseUncomputed(r, i)
+		}
+	}
+	return nil
+}
+
+func (c *cellCheck) checkData(r *row) error {
+	for _, i := range c.used {
+		of, name := c.columns[i].role, func() string { return cellName(r.line, i) }
+		switch s := c.covers(r, i); {
+		case s != nil && !c.readsAsShown(r, i, s):
+			return c.fault(r, i, "cell %s is merged into %s: unmerge the cells, and give each its "+
+				"own value", name(), cellName(int(s.top), int(s.left)))
+		case c.cells.uncomputed.has(r.line, i) && (of != roleBalance || c.has(roleFee)):
+			// A balance only checks the rows, unless it decides whether amounts include the fee.
+			return c.refuseUncomputed(r, i)
+		case c.cells.failed.has(r.line, i) && !c.describes(i):
+			return c.fault(r, i, "cell %s holds an error, not a value", name())
+		case c.cells.boolean.has(r.line, i) && isMoney(of):
+			return c.fault(r, i, "cell %s holds TRUE or FALSE, not an amount", name())
+		case r.digits(i) != "" && (isMoney(of) || of >= roleAccount && of < rolePayee):
+			return c.fault(r, i, "cell %s holds %s, and numbers are read to 15 digits: store it "+
+				"as text", name(), r.digits(i))
+		}
+	}
+	return nil
+}
+
+// describes reports a column that only adds to the memo or the tags of an entry.
+func (f *File) describes(i int) bool {
+	of := f.columns[i].role
+	return of >= rolePayee || of == roleType || of == roleCode ||
+		of == roleReference && i != f.idColumn()
+}
+
+func isMoney(of role) bool { return of >= roleAmount && of <= roleBalance }
+
+// readsAsShown reports whether a cell under a merge means what the merge shows.
+func (c *cellCheck) readsAsShown(r *row, i int, s *shown) bool {
+	of, cell, left := c.columns[i].role, r.raw(i), int(s.left)
+	switch {
+	case cell == s.value: // an amount that is shown once must not count twice
+		return !c.cells.uncomputed.has(int(s.top), left) && (!isMoney(of) || isBlank(cell))
+	case cell != "":
+		return false
+	case int(s.top) == r.line: // the texts of a row are joined
+		return of >= rolePayee && c.columns[left].role >= rolePayee
+	case c.Shape != Journal && (c.Shape != "" || !c.has(roleAccount)):
+		return false
+	case of == roleCurrency: // it is that of the row with the date
+		date := c.covers(r, c.at[roleDate])
+		return date != nil && date.top == s.top
+	}
+	// What describes an entry of a journal is read from its first row.
+	return of == roleDate || of >= roleType && of <= roleCode || of >= rolePayee
+}
+
+// checkOther checks a row that is not posted, which it might be if its formulas had results.
+func (c *cellCheck) checkOther(r *row) error {
+	date := c.at[roleDate]
+	unknown, money, other := noColumn, false, false
+	for _, i := range c.used {
+		of := c.columns[i].role
+		lacks := c.cells.uncomputed.has(r.line, i) ||
+			c.cells.failed.has(r.line, i) && c.cells.failed.has(r.line, date)
+		if lacks && of != roleBalance && unknown == noColumn {
+			unknown = i
+		}
+		switch {
+		case of == roleBalance || of == roleCurrency:
+		case isMoney(of):
+			money = money || lacks || strings.ContainsAny(r.raw(i), "0123456789")
+		default:
+			other = other || lacks || r.raw(i) != ""
+		}
+	}
+	switch {
+	case unknown == noColumn || !money || !other:
+		return nil
+	case c.cells.failed.has(r.line, unknown):
+		return c.fault(r, unknown, "cell %s holds an error, not a value", cellName(r.line, unknown))
+	}
+	return c.refuseUncomputed(r, unknown)
+}
+
+func (c *cellCheck) refuseUncomputed(r *row, column int) error {
+	return c.fault(r, column, "cell %s has a formula without a stored result: recalculate and "+
+		"save the workbook in a spreadsheet program", cellName(r.line, column))
+}
+
+// cellName returns a name such as B7.
+func cellName(line, column int) string {
+	name, _ := excelize.CoordinatesToCellName(column+1, line) // both are within a sheet
+	return name
+}
+
+// parseMerge reads a range such as B7:C9.
+func parseMerge(ref string) (merge, error) {
+	first, last, _ := strings.Cut(ref, ":")
+	left, top, err := excelize.CellNameToCoordinates(first)
+	right, bottom, lastErr := excelize.CellNameToCoordinates(cmp.Or(last, first))
+	return merge{
+		int32(min(top, bottom)), int32(max(top, bottom)),
+		int32(min(left, right) - 1), int32(max(left, right) - 1),
+	}, errors.Join(err, lastErr)
+}

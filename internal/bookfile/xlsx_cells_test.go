@@ -1,0 +1,81 @@
+package bookfile
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+)
+
+// sheetOf returns a workbook whose sheet is written as lines of cells between bars. A line
+// "merge A1:B2" merges cells, and a line "recalculate" asks for that when the workbook is opened.
+func sheetOf(t *testing.T, text string) []byte {
+	t.Helper()
+	var rows, merges, calculation string
+	n := 0
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		if ref, ok := strings.CutPrefix(line, "merge "); ok {
+			merges += fmt.Sprintf(`<mergeCell ref=%q/>`, ref)
+		} else if line == "recalculate" {
+			calculation = ` fullCalcOnLoad="1"`
+		} else {
+			n++
+			rows += fmt.Sprintf(`<row r="%d">`, n)
+			for i, cell := range strings.Split(line, "|") {
+				content := cellOf(strings.TrimSpace(cell))
+				rows += fmt.Sprintf(`<c r=%q%s</c>`, cellName(n, i), content)
+			}
+			rows += "</row>"
+		}
+	}
+	data := workbookOf(t, map[string][][]any{"Sheet1": {{"x"}}})
+	data = edited(t, data, "xl/workbook.xml", func(s string) string {
+		return strings.Replace(s, "<calcPr", "<calcPr"+calculation, 1)
+	})
+	return edited(t, data, "xl/worksheets/sheet1.xml", func(string) string {
+		return "<worksheet><sheetData>" + rows + "</sheetData><mergeCells>" + merges +
+			"</mergeCells></worksheet>"
+	})
+}
+
+// cellOf returns the type and the content of a cell: a number, a text, TRUE, an error, a formula
+// with its result (=3, or ="" for the empty text), or one of three forms without a result.
+func cellOf(cell string) string {
+	_, notNumber := strconv.ParseFloat(strings.TrimPrefix(cell, "="), 64)
+	switch {
+	case cell == "":
+		return ">"
+	case cell == "=":
+		return "><f>A1</f>"
+	case cell == "=v":
+		return "><f>A1</f><v/>"
+	case cell == "=str":
+		return ` t="str"><f t="shared" si="0"/>`
+	case cell == `=""`:
+		return ` t="str"><f>A1</f><v></v>`
+	case cell == "TRUE":
+		return ` t="b"><v>1</v>`
+	case cell[0] == '#':
+		return ` t="e"><f>A1</f><v>` + cell + "</v>"
+	case cell[0] == '=':
+		return "><f>A1</f><v>" + cell[1:] + "</v>"
+	case notNumber == nil:
+		return "><v>" + cell + "</v>"
+	}
+	return ` t="inlineStr"><is><t>` + cell + "</t></is>"
+}
+
+// TestWorkbookCells reads the sheets of testdata/cells.txt. The first line of each has the options.
+func TestWorkbookCells(t *testing.T) {
+	datadriven.RunTest(t, "testdata/cells.txt", func(t *testing.T, d *datadriven.TestData) string {
+		options, text, _ := strings.Cut(d.Input, "\n")
+		got := describe(t, sheetOf(t, text), options)
+		if refused := strings.HasPrefix(got, "refused"); refused != (d.Cmd == "refuse") {
+			t.Errorf("%s: %s", d.Pos, got)
+		}
+		return got
+	})
+}
