@@ -4,14 +4,12 @@
 // For one or two blocks, crypto/sha256 spends about as long on buffering as on hashing, and the
 // processor's SHA unit is idle half of the time. With the SHA extensions of amd64 this package pads
 // in place, and hashes two messages side by side. Longer messages and other processors use
-// crypto/sha256.
+// crypto/sha256, as does a processor on which the assembly fails a test at the start.
 package sha
 
 import (
 	"crypto/sha256"
 	"encoding/binary"
-
-	"juno/internal/cpuid"
 )
 
 // Digest is a hash.
@@ -27,7 +25,7 @@ const (
 
 // Sum returns SHA-256(prefix | body).
 func Sum(prefix, body []byte) (digest Digest) {
-	if cpuid.Has.SHA && len(prefix)+len(body) <= shortMax {
+	if useAssembly && len(prefix)+len(body) <= shortMax {
 		var message padded
 		sumOne(&digest, &message, pad(&message, prefix, body))
 		return digest
@@ -42,7 +40,7 @@ func Sum(prefix, body []byte) (digest Digest) {
 // SumPair returns Sum(prefix, a) and Sum(prefix, b).
 func SumPair(prefix, a, b []byte) (digestA, digestB Digest) {
 	blocks := blocksOf(len(prefix) + len(a))
-	if !cpuid.Has.SHA || len(prefix)+len(a) > shortMax || blocks != blocksOf(len(prefix)+len(b)) {
+	if !useAssembly || len(prefix)+len(a) > shortMax || blocks != blocksOf(len(prefix)+len(b)) {
 		return Sum(prefix, a), Sum(prefix, b)
 	}
 	var messageA, messageB padded

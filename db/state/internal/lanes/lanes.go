@@ -2,8 +2,8 @@
 // mode to 1024 lanes of 16 bits, or subtracts it.
 //
 // On amd64 it uses VAES with AVX2, or AES-NI, whichever the processor has, and allocates nothing.
-// Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes.
-// `make generate` writes the assembly.
+// Elsewhere, and with the build tag purego, it uses crypto/aes. All variants give the same lanes;
+// one that does not in a test at the start is not used. `make generate` writes the assembly.
 package lanes
 
 import (
@@ -39,7 +39,7 @@ const (
 )
 
 // fastest is the variant in use. The processor supports those before it, too.
-var fastest = detect()
+var fastest = firstCorrect(detect(), (*Sum).add, (*Sum).sub)
 
 // Add adds the key stream from counter 0, read as little-endian lanes, modulo 2^16.
 func (s *Sum) Add(key *Key) { s.add(fastest, key) }

@@ -12,7 +12,7 @@ var names = [...]string{portable: "portable", aesni: "AES-NI", vaes: "VAES"}
 func TestVariantsAgree(t *testing.T) {
 	for v := portable + 1; v <= vaes; v++ {
 		t.Run(names[v], func(t *testing.T) {
-			if v > fastest {
+			if v > detect() {
 				t.Skip("not on this processor, or not in this build")
 			}
 			for seed := range 200 {
