@@ -2,8 +2,8 @@
 //
 // A reading names a question (text, row limit, index, arguments) and an answer (columns, rows) by
 // their hashes. The protocol, the embedded ledger and the verifier all compute them here, so they
-// cannot disagree. docs/RECEIPTS.md specifies the bytes. The package is pure, and checks no
-// signature: package verify does.
+// cannot disagree. docs/RECEIPTS.md specifies the bytes. The package checks no signature: package
+// verify does.
 package reading
 
 import (

@@ -69,7 +69,14 @@ func TestArrows(t *testing.T) {
 }
 
 func TestPurity(t *testing.T) {
-	rooms, err := TypeCheck(root, pure, readHouse(t).sources)
+	sources := readHouse(t).sources
+	pure := PureRooms(page(t, "ARCHITECTURE.md"), sources)
+	for _, room := range strings.Fields(". cluster/consensus db/hopper db/state verify") {
+		if !slices.Contains(pure, room) {
+			t.Errorf("%s is not called pure, but all nodes must compute the same with it", room)
+		}
+	}
+	rooms, err := TypeCheck(root, pure, sources)
 	if err != nil {
 		t.Error(err)
 	}

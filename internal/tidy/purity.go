@@ -10,6 +10,31 @@ import (
 	"strings"
 )
 
+// The ways in which a row of docs/ARCHITECTURE.md and a package comment call their package pure.
+var (
+	pureRow     = regexp.MustCompile(`(?i)\bpure\b`)
+	pureComment = regexp.MustCompile(`\b(is|is\s+a)\s+pure\b|\bPure\b`)
+)
+
+// PureRooms returns the rooms that their row in docs/ARCHITECTURE.md, whose text is handed in, or
+// their package comment calls pure: the same inputs give the same bytes on every node, in every
+// run, on every machine. There is no other list, so no such claim goes unchecked.
+func PureRooms(architecture string, sources []*Source) []string {
+	var rooms []string
+	for _, line := range prose(architecture) {
+		if m := roomRow.FindStringSubmatch(line); m != nil && pureRow.MatchString(line) {
+			rooms = append(rooms, unquoted(m[1]))
+		}
+	}
+	for _, s := range sources {
+		if !s.Test && pureComment.MatchString(s.AST.Doc.Text()) {
+			rooms = append(rooms, s.Room)
+		}
+	}
+	slices.Sort(rooms)
+	return slices.Compact(rooms)
+}
+
 // Checked is one pure room with its types, test files left out.
 type Checked struct {
 	Room    string
@@ -109,13 +134,13 @@ func (c *purityCheck) clock(id *ast.Ident) {
 	}
 }
 
-// lock refuses all of package sync but OnceValue.
+// lock refuses all of package sync but OnceValue and OnceValues.
 func (c *purityCheck) lock(id *ast.Ident) {
 	obj := c.info.Uses[id]
-	if obj == nil || obj.Pkg() == nil || obj.Pkg().Path() != "sync" || obj.Name() == "OnceValue" {
+	if obj == nil || obj.Pkg() == nil || obj.Pkg().Path() != "sync" {
 		return
 	}
-	if obj.Parent() == obj.Pkg().Scope() {
+	if obj.Parent() == obj.Pkg().Scope() && !strings.HasPrefix(obj.Name(), "OnceValue") {
 		c.fault(id, impure["sync"], "sync.%s", obj.Name())
 	}
 }

@@ -49,11 +49,6 @@ func StaleArrows(sources []*Source) []Fault {
 			}
 		}
 	}
-	for _, room := range pure {
-		if used[room] == nil {
-			report("take it out", "the list of pure rooms names %s, which is no package", room)
-		}
-	}
 	return faults
 }
 
@@ -127,10 +122,7 @@ func Rooms(architecture string) []Fault {
 		if m == nil {
 			continue
 		}
-		room := strings.Trim(m[1], "`")
-		if room == "root" {
-			room = "."
-		}
+		room := unquoted(m[1])
 		fault := Fault{File: page, Line: i + 1}
 		switch _, known := arrows[room]; {
 		case rows[room]:
@@ -161,4 +153,12 @@ func quoted(room string) string {
 		return "root"
 	}
 	return "`" + room + "`"
+}
+
+// unquoted is the inverse of quoted.
+func unquoted(name string) string {
+	if name == "root" {
+		return "."
+	}
+	return strings.Trim(name, "`")
 }

@@ -130,14 +130,24 @@ func attic(t *testing.T) []*Source {
 	}
 }
 
+func TestPureRooms(t *testing.T) {
+	const table = "| root | Types, pure. |\n| `attic` | Pure: boxes. |\n| `porch` | Impure. |\n"
+	got := PureRooms(table, []*Source{
+		parse(t, "attic/a.go", "// Package attic is pure.\npackage attic\n"),
+		parse(t, "hall/a.go", "// Package hall has doors. It is\n// pure.\npackage hall\n"),
+		parse(t, "cellar/a.go", "// Package cellar caches pure functions.\npackage cellar\n"),
+	})
+	if want := []string{".", "attic", "hall"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestStaleArrowsRule(t *testing.T) {
-	restore(t, &pure, []string{"hall"})
 	restore(t, &testArrows, map[string]string{"attic": "cellar"})
 	restore(t, &arrows, map[string]string{"attic": "hall", "hall": "", "cellar": everything})
 	if got := StaleArrows(attic(t)); len(got) > 0 {
 		t.Errorf("got %v, want no fault", got)
 	}
-	pure = []string{"hall", "porch"}
 	testArrows = map[string]string{"attic": "cellar garage hall", "cellar": "attic"}
 	arrows = map[string]string{
 		"attic": "hall nowhere cellar", "hall": "", "cellar": "attic", "garage": everything,
@@ -153,7 +163,6 @@ func TestStaleArrowsRule(t *testing.T) {
 		"no test of attic needs an arrow of its own to garage",
 		"no test of attic needs an arrow of its own to hall",
 		"no test of cellar needs an arrow of its own to attic",
-		"pure rooms names porch",
 	} {
 		if !strings.Contains(got, part) {
 			t.Errorf("got %s, want %q in it", got, part)

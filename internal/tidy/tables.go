@@ -268,15 +268,6 @@ var testArrows = map[string]string{
 	"gateway/explorer": "contracts datadir embedded gateway verify wal",
 }
 
-// pure lists the rooms that are functions of their inputs: the same inputs give the same bytes
-// on every node, in every run, on every machine.
-var pure = strings.Fields(`. cluster/consensus db/hopper db/hopper/hoplite db/state
-	internal/iso4217 internal/journal internal/lookalike postgres/dialect postgres/system verify
-	internal/calltag internal/cost internal/csvrow internal/replay internal/spreadsheet
-	internal/recovery
-	internal/syntax
-	internal/effects db/state/internal/lanes internal/sha`)
-
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All
 // others ask package verify, so that the rules of evidence are written once.
 var quorums = map[string]string{
@@ -412,9 +403,14 @@ var clockFuncs = strings.Fields(
 
 // floatFiles may mention floating point in a pure room, with the reason.
 var floatFiles = map[string]string{
-	"postgres/dialect/spread.go": "it writes the floats among the elements of an argument",
-	"query_receipt_value.go":     "the cells of a receipt, with which nothing is computed",
-	"value.go":                   "a cell may come from a SQL function that is inexact by name",
+	"internal/sql/emit/expr.go":              "it copies the bits of a float8 constant",
+	"internal/sql/emit/pack.go":              "it copies the bits of a float8",
+	"internal/sql/emit/window.go":            "it compares and prints a frame offset",
+	"internal/sql/resolve/compare.go":        "one addition, which all machines round alike",
+	"internal/sql/resolve/currency_calls.go": "it compares a constant with 1 and -1",
+	"postgres/dialect/spread.go":             "it writes the floats in an argument",
+	"query_receipt_value.go":                 "nothing is computed with the cells of a receipt",
+	"value.go":                               "a cell may come from an inexact SQL function",
 }
 
 // Limits of shape.

@@ -102,7 +102,9 @@ func (r *report) section(kind journal.Kind) {
 		}
 		return l
 	}
-	for at, amount := range own {
+	// In a fixed order, because it decides whether a partial sum overflows.
+	for _, at := range slices.SortedFunc(maps.Keys(own), comparePlaces) {
+		amount := own[at]
 		if amount.Sign() == 0 {
 			continue
 		}
@@ -117,6 +119,10 @@ func (r *report) section(kind journal.Kind) {
 	for _, l := range slices.SortedFunc(maps.Values(lines), compareLines) {
 		r.lines = append(r.lines, *l)
 	}
+}
+
+func comparePlaces(a, b place) int {
+	return cmp.Or(strings.Compare(a.account, b.account), strings.Compare(a.currency, b.currency))
 }
 
 // compareLines orders accounts as a tree, and totals last.

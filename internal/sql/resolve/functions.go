@@ -43,6 +43,7 @@ func Functions(p *types.Profile) []juno.FunctionInfo {
 			infos[s.Name] = info
 		}
 	}
+	// order: sorted by name below.
 	all := append(slices.Collect(maps.Values(infos)), conditionals...)
 	slices.SortFunc(all, func(a, b juno.FunctionInfo) int { return cmp.Compare(a.Name, b.Name) })
 	return all
