@@ -153,7 +153,7 @@ func startPair(t *testing.T) pair {
 	if !*clientsFlag {
 		t.Skip("only with -clients: make test-clients")
 	}
-	program := buildJuno(t)
+	program := testenv.Juno(t)
 	dir, past := makeBooks(t, program)
 	p := pair{postgres: startPostgres(t)}
 	fillPostgres(t, p.postgres, dir, past)
@@ -168,18 +168,6 @@ func startPair(t *testing.T) pair {
 	p.juno, p.shop = startJuno(t, program, dir), startJuno(t, program, shop, "--sign-as", "alice")
 	p.juno.past = fmt.Sprintf("SET juno.as_of = %d", past)
 	return p
-}
-
-// buildJuno builds the program, and returns its path.
-func buildJuno(t *testing.T) string {
-	t.Helper()
-	program := filepath.Join(t.TempDir(), "juno")
-	out, err := exec.CommandContext(t.Context(), "go", "build", "-o", program,
-		"../../cmd/juno").CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	return program
 }
 
 // TestClients compares what clients make of the two servers.

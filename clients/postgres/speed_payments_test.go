@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/jackc/pgx/v5"
+
+	"juno/internal/testenv"
 )
 
 const (
@@ -51,7 +53,7 @@ func TestSpeedPayments(t *testing.T) {
 	if *speedFlag == "" {
 		t.Skip("only with -speed: make bench-writes")
 	}
-	program, dir := buildJuno(t), filepath.Join(t.TempDir(), "books")
+	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	fillSpeed(t, dir, paymentAccounts, 0)
 	theirs := &speedServer{server: startPostgres(t, "fsync=on"), t: t}
 	must(t, theirs.connect(t, "books"), fmt.Sprintf(`

@@ -21,6 +21,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/testenv"
 )
 
 var (
@@ -94,7 +95,7 @@ func TestSpeed(t *testing.T) {
 	if *speedFlag == "" {
 		t.Skip("only with -speed: make bench-postgres")
 	}
-	program, dir := buildJuno(t), filepath.Join(t.TempDir(), "books")
+	program, dir := testenv.Juno(t), filepath.Join(t.TempDir(), "books")
 	half := fillSpeed(t, dir, speedAccounts, *rowsFlag)
 	postgres := startPostgres(t, "fsync=on", "max_connections=300")
 	conn := postgres.connect(t, "books")

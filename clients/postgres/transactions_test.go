@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5"
+
+	"juno/internal/testenv"
 )
 
 // scenario is something that every program does with alice's 100 USD.
@@ -98,7 +100,7 @@ func TestClientsTransactions(t *testing.T) {
 	if !*clientsFlag {
 		t.Skip("only with -clients: make test-clients")
 	}
-	juno, postgres := buildJuno(t), startPostgres(t)
+	juno, postgres := testenv.Juno(t), startPostgres(t)
 	ledger := makeShop(t, juno)
 	marks := make([]map[string]string, len(libraries))
 	t.Run("library", func(t *testing.T) {

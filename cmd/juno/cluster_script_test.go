@@ -1,11 +1,9 @@
 package main
 
 import (
-	"bytes"
-	"context"
 	"fmt"
-	"io"
 	"net"
+	"os/exec"
 	"regexp"
 	"strconv"
 	"time"
@@ -13,7 +11,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"juno/datadir"
-	"juno/internal/cli"
+	"juno/internal/launch"
 	"juno/internal/ports"
 )
 
@@ -32,32 +30,16 @@ func scriptPorts(ts *testscript.TestScript, _ bool, args []string) {
 	ts.Setenv("NEXT", net.JoinHostPort(host, strconv.Itoa(first+n-1)))
 }
 
-// scriptServe runs a node in this process until the script ends, and wants it to end cleanly:
-// serve DIR [ADDRESS].
+// scriptServe runs a node until the script ends, and wants it to end cleanly: serve DIR [ADDRESS].
 func scriptServe(ts *testscript.TestScript, _ bool, args []string) {
-	ctx, stop := context.WithCancel(context.Background())
-	reading, out := io.Pipe()
-	ended := make(chan cli.ExitCode, 1)
 	words := []string{"server", ts.MkAbs(args[0])}
 	if len(args) > 1 {
 		words = append(words, "--listen", args[1])
 	}
-	var says bytes.Buffer // to be read when it has ended
-	go func() {
-		code := program().Run(ctx, cli.Console{Out: out, Err: &says}, words)
-		out.Close()
-		ended <- code
-	}()
-	ts.Defer(func() {
-		stop()
-		if code := <-ended; code != cli.ExitOK {
-			ts.Fatalf("juno server %s ended with code %d: %s", args[0], code, says.String())
-		}
-	})
-	if _, err := reading.Read(make([]byte, 1)); err != nil {
-		ts.Fatalf("juno server %s: %v", args[0], err)
-	}
-	go func() { _, _ = io.Copy(io.Discard, reading) }()
+	node, err := launch.Start(exec.Command("juno", words...), "")
+	ts.Check(err)
+	ts.Defer(func() { ts.Check(node.Stop()) })
+	ts.Check(node.Ready())
 }
 
 // scriptAddresses sets ADDRESS1, ADDRESS2, … to where the members of a genesis listen: addresses
@@ -70,8 +52,8 @@ func scriptAddresses(ts *testscript.TestScript, _ bool, args []string) {
 	}
 }
 
-// awaitMost is how long a script waits for what it awaits: a machine that is busy is no failure.
-const awaitMost = 2 * time.Minute
+// awaitMost is how long a test waits for an event.
+const awaitMost = launch.Patience
 
 // scriptAwait runs a program again and again until what it prints matches: await PATTERN PROGRAM
 // ARGS.

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"juno/datadir"
+	"juno/internal/launch"
 	"juno/internal/ports"
 	"juno/internal/testenv"
 )
@@ -161,11 +162,11 @@ func TestStatic(t *testing.T) {
 	}
 	run(t, nil, juno, "init", town, "--nodes", "4", "--listen", listen)
 	for _, node := range []string{"node1", "node2", "node3", "node4"} {
-		c := exec.CommandContext(t.Context(), juno, "server", filepath.Join(town, node))
-		if err := c.Start(); err != nil {
+		p, err := launch.Start(exec.Command(juno, "server", filepath.Join(town, node)), "")
+		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = c.Wait() }) // it was killed
+		t.Cleanup(p.Kill)
 	}
 	run(t, nil, juno, "shell", "--connect", town, "-c", "CreateAccount alice")
 }

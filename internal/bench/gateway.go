@@ -11,9 +11,9 @@ import (
 	"os/exec"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
+	"juno/internal/launch"
 	"juno/internal/ports"
 )
 
@@ -37,9 +37,8 @@ func (b *bench) gateway() error {
 // door is a process that answers over HTTP.
 type door struct {
 	ctx     context.Context
-	process *exec.Cmd
+	process *launch.Process
 	url     string
-	errors  bytes.Buffer // to be read when it has ended
 }
 
 // openDoor starts juno gateway with these arguments.
@@ -53,10 +52,8 @@ func (b *bench) openDoor(args ...string) (*door, error) {
 		return nil, err
 	}
 	d := &door{ctx: b.ctx, url: "http://" + address}
-	d.process = exec.CommandContext(b.ctx, program,
-		append([]string{"gateway", "--listen", address}, args...)...)
-	d.process.Stderr = &d.errors
-	if err := d.process.Start(); err != nil {
+	args = append([]string{"gateway", "--listen", address}, args...)
+	if d.process, err = launch.Start(exec.CommandContext(b.ctx, program, args...), ""); err != nil {
 		return nil, err
 	}
 	return d, d.await()
@@ -105,10 +102,7 @@ func (d *door) get(path, accept string) (lines int, err error) {
 	}
 }
 
-func (d *door) close() error {
-	err := d.process.Process.Signal(syscall.SIGTERM)
-	return errors.Join(err, d.process.Wait())
-}
+func (d *door) close() error { return d.process.Stop() }
 
 // explored are the pages that a reader looks at most. The account and the entry are those of any
 // ledger that this program makes.
@@ -136,7 +130,7 @@ func (b *bench) callers(path string) error {
 		Name: "juno/gateway-idle", Unit: "cores",
 		Note: "CPU time of an idle gateway",
 	}}
-	idle.sample = func(*gauge) (float64, error) { return b.idleCores(d.process.Process.Pid) }
+	idle.sample = func(*gauge) (float64, error) { return b.idleCores(d.process.Pid()) }
 	err = b.rounds(
 		idle,
 		timed("juno/http-metrics", "GET /metrics", []string{"/metrics"}, ""),
@@ -156,7 +150,7 @@ func (b *bench) streamed(d *door) error {
 		Note: "growth of the gateway's resident memory during that response",
 	}}
 	r := result{Name: "juno/http-rows", Unit: "rows/s", Clients: 1, Note: text + ", as NDJSON"}
-	pid := strconv.Itoa(d.process.Process.Pid)
+	pid := strconv.Itoa(d.process.Pid())
 	rows := b.whole(r, func(int, *pairs) (int, error) {
 		return d.get("/v1/query?format=ndjson&sql="+strings.ReplaceAll(text, " ", "+"), "")
 	})

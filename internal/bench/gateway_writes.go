@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"strings"
-	"syscall"
 	"time"
 
 	"juno"
@@ -64,7 +63,7 @@ func (c *processes) slowFollower() (stop func() error, err error) {
 	}
 	n := c.nodes[i]
 	c.nodes[i] = nil
-	if err := errors.Join(n.process.Process.Signal(syscall.SIGTERM), n.process.Wait()); err != nil {
+	if err := n.Stop(); err != nil {
 		return nil, fmt.Errorf("stop node%d: %w", i+1, err)
 	}
 	disk := vfs.NewFault(vfs.OS{})

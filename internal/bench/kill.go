@@ -109,8 +109,8 @@ func (k *killer) kill(ctx context.Context) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
-	node := k.nodes[leader-1].process
-	if err := node.Process.Kill(); err != nil {
+	node := k.nodes[leader-1]
+	if err := node.Signal(os.Kill); err != nil {
 		return 0, err
 	}
 	begin := time.Now()

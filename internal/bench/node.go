@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -10,11 +9,11 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
-	"time"
 
 	"juno"
 	"juno/client"
 	"juno/internal/cli"
+	"juno/internal/launch"
 	"juno/internal/ports"
 )
 
@@ -23,8 +22,6 @@ const (
 	clusterKeys = 4
 	// clusterTransfer is the command of the prototype's `many` and `batch`.
 	clusterTransfer = "transfer(Acct1->Acct2, 1%1)"
-	// stopWithin is how long a node has for its clean end; then it is killed.
-	stopWithin = 15 * time.Second
 )
 
 // processes is a cluster of processes, and clients of it in this one.
@@ -41,9 +38,8 @@ type processes struct {
 
 // node is one process.
 type node struct {
-	process *exec.Cmd
-	errors  bytes.Buffer // what it says; to be read when it has ended
-	calls   *callCounter // nil before it was asked for
+	*launch.Process
+	calls *callCounter // nil before it was asked for
 }
 
 // startCluster makes and starts a cluster with the accounts of the load.
@@ -104,19 +100,18 @@ func (b *bench) startCluster(
 
 // startNode starts the process of one node, for the first time or again.
 func (c *processes) startNode(i int) error {
-	n := &node{}
 	args := []string{"server", filepath.Join(c.dir, fmt.Sprintf("node%d", i+1))}
-	n.process = exec.CommandContext(c.ctx, c.program, append(args, c.flags...)...)
-	n.process.Stderr = &n.errors
+	cmd := exec.CommandContext(c.ctx, c.program, append(args, c.flags...)...)
 	profile := ""
 	if c.profiles != "" {
 		profile = fmt.Sprintf("%snode%d.prof", c.profiles, i+1)
 	}
-	n.process.Env = append(ports.Share(c.size), cli.ProfileVariable+"="+profile)
-	if err := n.process.Start(); err != nil {
+	cmd.Env = append(ports.Share(c.size), cli.ProfileVariable+"="+profile)
+	p, err := launch.Start(cmd, "")
+	if err != nil {
 		return err
 	}
-	c.nodes[i] = n
+	c.nodes[i] = &node{Process: p}
 	return nil
 }
 
@@ -172,30 +167,20 @@ func (c *processes) stop() error {
 	var errs []error
 	for _, n := range c.nodes {
 		if n != nil {
-			errs = append(errs, n.process.Process.Signal(syscall.SIGTERM))
+			errs = append(errs, n.Signal(syscall.SIGTERM))
 		}
 	}
-	for i, n := range c.nodes {
+	for _, n := range c.nodes {
 		if n == nil {
 			continue
 		}
 		if n.calls != nil {
 			n.calls.close()
 		}
-		late := time.AfterFunc(stopWithin, func() { _ = n.process.Process.Kill() })
-		if err := n.process.Wait(); err != nil {
-			errs = append(errs, fmt.Errorf("node%d: %w: %s", i+1, err, n.last()))
-		}
-		late.Stop()
+		errs = append(errs, n.Wait())
 	}
 	if c.ctx.Err() != nil {
 		return nil // they were killed; that the time was over is an error already
 	}
 	return errors.Join(errs...)
-}
-
-// last is the last line that a process wrote before it ended.
-func (n *node) last() string {
-	lines := strings.Split(strings.TrimSpace(n.errors.String()), "\n")
-	return lines[len(lines)-1]
 }

@@ -74,7 +74,7 @@ func (b *bench) watchMemory(c *processes) ([]float64, error) {
 func (c *processes) largest() (int64, error) {
 	most := int64(0)
 	for _, n := range c.nodes {
-		bytes, err := residentBytes(strconv.Itoa(n.process.Process.Pid))
+		bytes, err := residentBytes(strconv.Itoa(n.Pid()))
 		if err != nil {
 			return 0, err
 		}

@@ -44,7 +44,7 @@ func (c *processes) usage(ctx context.Context) (usage, error) {
 		u[signaturesSeen] += float64(w.Verified)
 	}
 	for _, n := range c.nodes {
-		pid := n.process.Process.Pid
+		pid := n.Pid()
 		if used, err := processTime(pid); err == nil {
 			u[nodesCPU] += float64(used.Microseconds())
 		}

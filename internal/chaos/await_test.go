@@ -6,15 +6,16 @@ import (
 	"context"
 	"fmt"
 	"time"
+
+	"juno/internal/launch"
 )
 
 // Real processes have no virtual time: how long a node stays frozen, and when it is back, only a
 // clock can tell. All waiting of this package goes through these two functions, so that it is
 // bounded, and ends with its context.
 
-// busy bounds what takes moments, and on a machine that is busy minutes: only what hangs takes
-// longer.
-const busy = 3 * time.Minute
+// busy bounds every wait for an event.
+const busy = launch.Patience
 
 // pause waits for a while, or until ctx ends.
 func pause(ctx context.Context, d time.Duration) {

@@ -8,7 +8,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -26,36 +25,11 @@ var (
 	lasts  = flag.Duration("lasts", 0, "how long a round breaks things; 0: as many rounds allow")
 )
 
-// programs is the directory of the programs that build makes for all tests.
-var programs string
-
-func TestMain(m *testing.M) {
-	var err error
-	if programs, err = os.MkdirTemp("", "juno-chaos-"); err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(programs)
-	m.Run()
-}
-
-// build makes the program as everybody has it, and the one that lies. The go command does not link
-// them again if they are there.
+// build returns the program as everybody has it, and the one that lies.
 func build(t *testing.T) binaries {
 	t.Helper()
-	b := binaries{honest: filepath.Join(programs, "juno"), liar: filepath.Join(programs, "liar")}
-	compile(t, b.honest, "juno/cmd/juno", "chaos")
-	compile(t, b.liar, "juno/internal/chaos/liar", "")
-	return b
-}
-
-// compile builds a program that says that it has a version.
-func compile(t *testing.T, path, program, version string) {
-	t.Helper()
-	out, err := exec.CommandContext(t.Context(), "go", "build", "-ldflags",
-		"-X main.version="+version, "-o", path, program).CombinedOutput()
-	if err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
-	}
+	liar := testenv.Program(t, "juno/internal/chaos/liar", testenv.Version)
+	return binaries{honest: testenv.Juno(t), liar: liar}
 }
 
 // TestChaos runs rounds, see the package comment. One short round with four nodes, one of them a

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"syscall"
@@ -65,21 +66,20 @@ func (n *node) fill(t *testing.T, ballast string, left int64) {
 	if err := weigh(ballast, left); err != nil {
 		t.Fatal(err)
 	}
-	err, over := n.ended(busy)
-	n.complains(t, before, err, over)
+	n.complains(t, before, n.wait())
 	before = n.saidBytes()
-	n.complains(t, before, n.start(), true)
+	n.complains(t, before, n.start())
 	if err := os.Remove(ballast); err != nil {
 		t.Fatal(err)
 	}
 }
 
 // complains wants a process that has ended for want of room to have said so.
-func (n *node) complains(t *testing.T, before int64, err error, over bool) {
+func (n *node) complains(t *testing.T, before int64, err error) {
 	t.Helper()
 	said := n.said(before)
-	if !over || err == nil {
-		t.Fatalf("%s goes on without room on its disk: %s", n.id, said)
+	if _, ended := errors.AsType[*exec.ExitError](err); !ended {
+		t.Fatalf("%s goes on without room on its disk: %v, %s", n.id, err, said)
 	}
 	full := strings.Contains(said, "disk full") || strings.Contains(said, "no space left")
 	if !full || !strings.Contains(said, n.path) {

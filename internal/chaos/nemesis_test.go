@@ -231,14 +231,10 @@ func (x *nemesis) fill(ctx context.Context, n *node) {
 		x.fail(err)
 		return
 	}
-	err, over := n.ended(20 * time.Second)
+	err := n.wait()
 	said := n.said(before)
 	var exit interface{ ExitCode() int }
 	switch {
-	case !over:
-		_ = n.signal(syscall.SIGQUIT) // for the stacks, into the journal
-		x.fail(fmt.Errorf("%s goes on without room on its disk", n.id))
-		_, _ = n.ended(10 * time.Second)
 	case !errors.As(err, &exit) || exit.ExitCode() != 1:
 		x.fail(fmt.Errorf("%s without room ended with %w, want exit code 1; %s", n.id, err, said))
 	case !strings.Contains(said, n.path) || !strings.Contains(said, "too large"):

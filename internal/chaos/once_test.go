@@ -27,8 +27,7 @@ const workers = 16
 // TestExactlyOnce runs rounds in which money must move exactly when an application is told so.
 func TestExactlyOnce(t *testing.T) {
 	testenv.Long(t)
-	b, sum := binaries{honest: filepath.Join(programs, "juno")}, make(events)
-	compile(t, b.honest, "juno/cmd/juno", "chaos")
+	b, sum := binaries{honest: testenv.Juno(t)}, make(events)
 	p := plan{nodes: 4, owned: true, lasts: cmp.Or(*lasts, 5*time.Second)}
 	if *lasts == 0 && *rounds > 1 {
 		p.lasts = 15 * time.Second

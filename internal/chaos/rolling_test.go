@@ -7,7 +7,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"path/filepath"
 	"syscall"
 	"testing"
 	"time"
@@ -26,8 +25,7 @@ func TestRollingUpgrade(t *testing.T) {
 	b := build(t)
 	old := binaries{honest: *before}
 	if old.honest == "" {
-		old.honest = filepath.Join(t.TempDir(), "before")
-		compile(t, old.honest, "juno/cmd/juno", "before")
+		old.honest = testenv.Program(t, "juno/cmd/juno", "before")
 	}
 	besieged(t, old, 0, func(ctx context.Context, w *town, l *load) {
 		for _, n := range w.nodes {
@@ -35,8 +33,8 @@ func TestRollingUpgrade(t *testing.T) {
 			if err := n.signal(syscall.SIGTERM); err != nil {
 				t.Fatal(err)
 			}
-			if err, over := n.ended(busy); err != nil || !over {
-				t.Fatalf("%s after SIGTERM: ended %t, %v", n.id, over, err)
+			if err := n.wait(); err != nil {
+				t.Fatal(err)
 			}
 			if err := n.start(); err != nil {
 				t.Fatal(err)
@@ -46,7 +44,7 @@ func TestRollingUpgrade(t *testing.T) {
 			}
 		}
 		for _, s := range l.handles[0].Status(ctx) {
-			if want := "juno chaos"; s.Report.Version != want {
+			if want := "juno " + testenv.Version; s.Report.Version != want {
 				t.Errorf("%s runs %q after the upgrade, want %q", s.Node.ID, s.Report.Version, want)
 			}
 		}

@@ -156,9 +156,8 @@ func (w *town) stop() error {
 		if n.pid() == 0 {
 			continue
 		}
-		err, over := n.ended(busy)
-		if n != w.liar && !n.lost && (err != nil || !over) {
-			all = errors.Join(all, fmt.Errorf("%s after SIGTERM: ended %t, %w", n.id, over, err))
+		if err := n.wait(); n != w.liar && !n.lost {
+			all = errors.Join(all, err)
 		}
 	}
 	return all
@@ -171,10 +170,7 @@ func (w *town) close() error {
 		all = append(all, w.copy)
 	}
 	for _, n := range all {
-		if n.pid() != 0 {
-			_ = n.signal(syscall.SIGKILL) // it may have ended just now
-			_, _ = n.ended(busy)
-		}
+		n.process.Load().Kill()
 	}
 	return w.net.close()
 }

@@ -91,7 +91,7 @@ func (c *cluster) stop(t *testing.T, nodes ...int) {
 	t.Helper()
 	for _, n := range nodes {
 		if s := c.running[n]; s != nil {
-			s.stop(t)
+			check(t, s.Stop())
 			delete(c.running, n)
 		}
 	}

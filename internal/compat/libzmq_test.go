@@ -3,6 +3,7 @@ package compat
 import (
 	"flag"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 )
@@ -47,8 +48,8 @@ func TestLibzmqMixedCluster(t *testing.T) {
 		gateways = append(gateways, client.gateway(t, "--connect", c.dir, "--sign-as", "alice"))
 	}
 	for _, n := range []int{3, 1, 4} {
-		check(t, c.running[n].cmd.Process.Kill())
-		<-c.running[n].ended
+		check(t, c.running[n].Signal(os.Kill))
+		_ = c.running[n].Wait() // it reports the signal
 		delete(c.running, n)
 		for _, gateway := range gateways {
 			callContract(t, gateway)

@@ -5,21 +5,18 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
+	"juno/internal/launch"
 	"juno/internal/ports"
 )
 
 // patience ends a wait that would otherwise last for ever.
-const patience = 2 * time.Minute
+const patience = launch.Patience
 
 // program is the path of a juno binary: current(t), or release.program(t).
 type program string
@@ -87,60 +84,24 @@ func decodeAll[T any](t *testing.T, text string) (all []T) {
 }
 
 // process is a running server.
-type process struct {
-	cmd   *exec.Cmd
-	ended chan struct{}
-}
+type process = launch.Process
 
 // serve starts a server and waits until it listens at address. The server ends with the test; if
 // that has failed, its output is logged.
 func (p program) serve(t *testing.T, address string, args ...string) *process {
 	t.Helper()
-	log, err := os.Create(filepath.Join(t.TempDir(), "log"))
+	cmd := exec.Command(string(p), append(args, "--listen", address)...)
+	cmd.Env = ports.Share(4)
+	s, err := launch.Start(cmd, "")
 	check(t, err)
-	defer log.Close()
-	s := &process{exec.Command(string(p), args...), make(chan struct{})}
-	s.cmd.Args = append(s.cmd.Args, "--listen", address)
-	s.cmd.Stdout, s.cmd.Stderr, s.cmd.Env = log, log, ports.Share(4)
-	check(t, s.cmd.Start())
-	go func() {
-		_ = s.cmd.Wait() // stop looks at the exit code
-		close(s.ended)
-	}()
 	t.Cleanup(func() {
-		_ = s.cmd.Process.Kill() // it may have ended
-		<-s.ended
-		if text, _ := os.ReadFile(log.Name()); t.Failed() {
-			t.Logf("%s:\n%s", s.cmd, text[max(0, len(text)-1500):])
+		s.Kill()
+		if t.Failed() {
+			t.Log(s.Failure())
 		}
 	})
-	eventually(t, func() error {
-		select {
-		case <-s.ended:
-			t.Fatalf("%s: %s", s.cmd, s.cmd.ProcessState)
-		default:
-		}
-		conn, err := net.Dial("tcp", address)
-		if err != nil {
-			return err
-		}
-		return conn.Close()
-	})
+	check(t, s.Ready())
 	return s
-}
-
-// stop shuts the server down cleanly.
-func (s *process) stop(t *testing.T) {
-	t.Helper()
-	check(t, s.cmd.Process.Signal(syscall.SIGTERM))
-	select {
-	case <-s.ended:
-	case <-time.After(patience):
-		t.Fatalf("%s ignores SIGTERM", s.cmd)
-	}
-	if !s.cmd.ProcessState.Success() {
-		t.Fatalf("%s: %s", s.cmd, s.cmd.ProcessState)
-	}
 }
 
 // gateway starts juno gateway with these arguments, and returns its URL.

@@ -8,8 +8,12 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"strings"
 	"sync"
 	"testing"
+
+	"juno/internal/testenv"
 )
 
 // release is the commit of a released version, and the name of its folder in testdata.
@@ -22,18 +26,6 @@ var withReleases = flag.Bool("releases", false,
 	"also run the tests that build the releases from the Git history")
 
 const moduleRoot = "../.."
-
-// binaries is the temporary directory of the programs that this run has built.
-var binaries string
-
-func TestMain(m *testing.M) {
-	var err error
-	if binaries, err = os.MkdirTemp("", "juno-compat-"); err != nil {
-		panic(err)
-	}
-	defer os.RemoveAll(binaries)
-	m.Run()
-}
 
 // eachRelease runs a parallel subtest for every release.
 func eachRelease(t *testing.T, test func(*testing.T, release)) { eachOf(t, releases, test) }
@@ -52,9 +44,7 @@ func eachOf(t *testing.T, some []release, test func(*testing.T, release)) {
 func current(t *testing.T) program {
 	t.Helper()
 	listTree(t)
-	return program(once(t, "current", func() (string, error) {
-		return build(moduleRoot, "current")
-	}))
+	return program(testenv.Juno(t))
 }
 
 // listTree lists the module's directories. These tests build sources that they do not import, and
@@ -71,12 +61,13 @@ func listTree(t *testing.T) {
 	})
 }
 
-// program returns the juno program of the release. It skips the test without -releases.
+// program returns the juno program of the release, which is kept beside its sources for later runs.
+// It skips the test without -releases.
 func (r release) program(t *testing.T) program {
 	t.Helper()
 	source := r.source(t)
 	return program(once(t, "program "+string(r), func() (string, error) {
-		return build(source, string(r))
+		return build(source)
 	}))
 }
 
@@ -110,7 +101,8 @@ func (r release) extract(dir string) error {
 		return err
 	}
 	defer os.RemoveAll(partial)
-	tar := filepath.Join(binaries, string(r)+".tar")
+	tar := partial + ".tar"
+	defer os.Remove(tar)
 	if _, err := tool(moduleRoot, "git", "archive", "-o", tar, string(r)); err != nil {
 		return fmt.Errorf("%w\nin a shallow clone, run git fetch --unshallow", err)
 	}
@@ -123,10 +115,27 @@ func (r release) extract(dir string) error {
 	return err
 }
 
-func build(source, name string) (string, error) {
-	path := filepath.Join(binaries, "juno-"+name)
-	_, err := tool(source, "go", "build", "-buildvcs=false", "-o", path, "./cmd/juno")
-	return path, err
+// build creates the program of a release atomically, unless this toolchain has built it before.
+func build(source string) (string, error) {
+	path := fmt.Sprintf("%s-%s-%s", source, runtime.Version(), runtime.GOARCH)
+	if _, err := exec.LookPath(path); err == nil {
+		return path, nil
+	}
+	partial := fmt.Sprintf("%s.%d", path, os.Getpid())
+	_, err := tool(source, "go", "build", "-buildvcs=false", "-o", partial, "./cmd/juno")
+	if err != nil {
+		return "", err
+	}
+	return path, os.Rename(partial, path)
+}
+
+// TestReleasedPrograms lets make compat build the releases before any process test starts.
+func TestReleasedPrograms(t *testing.T) {
+	eachRelease(t, func(t *testing.T, r release) {
+		if help := r.program(t).run(t, "help"); !strings.Contains(help, "server") {
+			t.Errorf("juno help does not list juno server:\n%s", help)
+		}
+	})
 }
 
 var onces sync.Map

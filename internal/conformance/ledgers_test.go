@@ -4,39 +4,15 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"net"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
-	"syscall"
 	"testing"
-	"time"
 
+	"juno/internal/launch"
 	"juno/internal/ports"
+	"juno/internal/testenv"
 )
-
-// program is the path of the juno program.
-var program string
-
-func TestMain(m *testing.M) { os.Exit(buildAndRun(m)) }
-
-func buildAndRun(m *testing.M) int {
-	dir, err := os.MkdirTemp("", "conformance")
-	if err != nil {
-		fmt.Println(err)
-		return 1
-	}
-	defer os.RemoveAll(dir)
-	program = filepath.Join(dir, "juno")
-	out, err := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", program,
-		"juno/cmd/juno").CombinedOutput()
-	if err != nil {
-		fmt.Printf("build: %v\n%s", err, out)
-		return 1
-	}
-	return m.Run()
-}
 
 // signer is the client of all front ends, an operator.
 const signer = "alice"
@@ -54,48 +30,24 @@ func check(t *testing.T, err error) {
 // run runs a subcommand that must succeed.
 func run(t *testing.T, args ...string) {
 	t.Helper()
-	if out, err := exec.CommandContext(t.Context(), program, args...).CombinedOutput(); err != nil {
+	out, err := exec.CommandContext(t.Context(), testenv.Juno(t), args...).CombinedOutput()
+	if err != nil {
 		t.Fatalf("juno %q: %v\n%s", args, err, out)
 	}
 }
 
-// start runs a subcommand until the test ends or stop is called, and waits until it listens on some
-// addresses.
-func start(t *testing.T, addresses []string, args ...string) (stop func()) {
+// start runs a node or a gateway until the test ends or stop is called.
+func start(t *testing.T, args ...string) (stop func()) {
 	t.Helper()
-	var out bytes.Buffer
-	ctx, cancel := context.WithCancel(t.Context())
-	cmd := exec.CommandContext(ctx, program, args...)
-	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = &out, &out, patience
-	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
-	check(t, cmd.Start())
-	running, ended := context.WithTimeout(context.Background(), patience)
-	done := make(chan struct{})
-	go func() {
-		defer close(done)
-		defer ended()
-		_ = cmd.Wait() // it reports the cancellation
-	}()
+	p, err := launch.Start(exec.Command(testenv.Juno(t), args...), "")
+	check(t, err)
 	stop = sync.OnceFunc(func() {
-		cancel()
-		if <-done; !cmd.ProcessState.Success() {
-			t.Errorf("juno %q: %v\n%s", args, cmd.ProcessState, &out)
+		if err := p.Stop(); err != nil {
+			t.Error(err)
 		}
 	})
 	t.Cleanup(stop)
-	poll := time.NewTicker(10 * time.Millisecond)
-	defer poll.Stop()
-	for len(addresses) > 0 {
-		select {
-		case <-running.Done():
-			t.Fatalf("juno %q does not listen on %s", args, addresses[0])
-		case <-poll.C:
-		}
-		if conn, err := net.Dial("tcp", addresses[0]); err == nil {
-			check(t, conn.Close())
-			addresses = addresses[1:]
-		}
-	}
+	check(t, p.Ready())
 	return stop
 }
 
@@ -139,7 +91,7 @@ func newCluster(t *testing.T, flags ...string) (dir string, stops []func()) {
 		"init", dir, "--nodes", "4", "--clients", signer, "--listen", freeAddress(t, 4),
 	}, flags...)...)
 	for _, node := range nodesOf(dir) {
-		stops = append(stops, start(t, nil, "server", node))
+		stops = append(stops, start(t, "server", node))
 	}
 	run(t, append([]string{"shell", "--connect", dir}, seed...)...)
 	return dir, stops
@@ -166,7 +118,7 @@ func newPartialCluster(t *testing.T) string {
 	for _, node := range nodesOf(dir) { // an export has the whole log until a quorum signs a state
 		for out := []byte{}; !bytes.Contains(out, []byte("holds the state at")); {
 			check(t, ctx.Err())
-			out, _ = exec.CommandContext(ctx, program, "snapshot", "export", node,
+			out, _ = exec.CommandContext(ctx, testenv.Juno(t), "snapshot", "export", node,
 				filepath.Join(t.TempDir(), "trial.juno")).Output()
 		}
 	}
@@ -176,7 +128,7 @@ func newPartialCluster(t *testing.T) string {
 	for _, node := range nodesOf(dir) {
 		run(t, "snapshot", "export", node, node+".juno")
 		run(t, "snapshot", "import", node+".juno", node+"-part", "--keys", node)
-		start(t, nil, "server", node+"-part")
+		start(t, "server", node+"-part")
 	}
 	run(t, append([]string{"shell", "--connect", dir}, after...)...)
 	return dir
@@ -188,7 +140,7 @@ func embeddedFronts(t *testing.T, create func(*testing.T) string) map[string]fro
 	original := create(t)
 	fronts := gatewayFronts(t, copyOf(t, original))
 	fronts["go"] = newEmbeddedFront(t, copyOf(t, original))
-	fronts["shell"] = shellFront{original}
+	fronts["shell"] = shellFront{testenv.Juno(t), original}
 	return fronts
 }
 
@@ -203,14 +155,14 @@ func copyOf(t *testing.T, dir string) string {
 func clusterFronts(t *testing.T, dir string) map[string]front {
 	fronts := gatewayFronts(t, "--connect", dir)
 	fronts["go"] = newClusterFront(t, dir)
-	fronts["shell"] = shellFront{"--connect", dir}
+	fronts["shell"] = shellFront{testenv.Juno(t), "--connect", dir}
 	return fronts
 }
 
 // gatewayFronts starts a gateway, and returns its two front ends.
 func gatewayFronts(t *testing.T, ledger ...string) map[string]front {
 	web, pg := freeAddress(t, 1), freeAddress(t, 1)
-	start(t, []string{web, pg},
+	start(t,
 		append([]string{"gateway", "--listen", web, "--pg", pg, "--sign-as", signer}, ledger...)...)
 	return map[string]front{"http": httpFront("http://" + web), "postgres": postgresFront(pg)}
 }

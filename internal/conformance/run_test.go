@@ -9,14 +9,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-	"time"
 
 	"juno"
+	"juno/internal/launch"
 	"juno/internal/testenv"
 )
 
-// patience bounds a step, and the start of a process. A busy machine is no failure.
-const patience = 2 * time.Minute
+// patience bounds a step.
+const patience = launch.Patience
 
 // request is one thing that a user asks of a front end. Exactly one of the first group is set.
 type request struct {

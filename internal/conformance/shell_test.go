@@ -12,7 +12,8 @@ import (
 	"juno"
 )
 
-// shellFront is the arguments of juno shell that name the ledger. Each request is a process.
+// shellFront is the juno program, followed by the arguments of juno shell that name the ledger.
+// Each request is a process.
 type shellFront []string
 
 var lacksNote = regexp.MustCompile(`note: entries 1 to (\d+) are not held here`)
@@ -21,7 +22,7 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 	if r.rowsMax > 0 {
 		return answer{text: unsupported}
 	}
-	args := append([]string{"shell", "--format", "json"}, f...)
+	args := append([]string{"shell", "--format", "json"}, f[1:]...)
 	if r.csv {
 		args[2] = "csv"
 	}
@@ -38,7 +39,7 @@ func (f shellFront) do(ctx context.Context, r request) answer {
 		args = append(args, "-c", strings.TrimSpace(statement))
 	}
 	var out, errs bytes.Buffer
-	cmd := exec.CommandContext(ctx, program, args...)
+	cmd := exec.CommandContext(ctx, f[0], args...)
 	cmd.Stdout, cmd.Stderr = &out, &errs
 	err := cmd.Run()
 	if r.block != "" {

@@ -52,7 +52,7 @@ func (d *clusterRun) receipt(ctx context.Context) error {
 func (d *clusterRun) verify(ctx context.Context) error {
 	d.say("All nodes stop; their directories are verified offline, without a key")
 	d.disconnect()
-	if err := d.stopAll(ctx); err != nil {
+	if err := d.stopAll(); err != nil {
 		return err
 	}
 	d.printf("%d processes ended with exit code 0", len(d.nodes))
@@ -77,10 +77,10 @@ func (d *clusterRun) verify(ctx context.Context) error {
 }
 
 // stopAll asks all nodes to end, all at once, and wants exit code 0 of each.
-func (d *clusterRun) stopAll(ctx context.Context) error {
+func (d *clusterRun) stopAll() error {
 	ended := make(chan error, len(d.nodes))
 	for _, n := range d.nodes {
-		go func() { ended <- n.stop(ctx) }()
+		go func() { ended <- n.Stop() }()
 	}
 	var all []error
 	for range d.nodes {
@@ -114,5 +114,5 @@ func (d *clusterRun) reopen(ctx context.Context) error {
 		served.Close()
 	}
 	d.disconnect()
-	return errors.Join(err, d.stopAll(context.WithoutCancel(ctx)))
+	return errors.Join(err, d.stopAll())
 }

@@ -33,12 +33,11 @@ const (
 // clusterRun is one run on four nodes.
 type clusterRun struct {
 	stage
-	path    string // the client's directory, with those of the nodes in it
-	starter *starter
-	nodes   []*node
-	ledger  *backend.Remote
-	shell   shell.Ledger // a session on it
-	load    *load
+	path   string // the client's directory, with those of the nodes in it
+	nodes  []*node
+	ledger *backend.Remote
+	shell  shell.Ledger // a session on it
+	load   *load
 
 	setup  int        // payments before the load
 	paid   int        // all payments that were acknowledged, once they are counted
@@ -52,15 +51,11 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 	if d.path, err = placeFor(dir, "cluster"); err != nil {
 		return err
 	}
-	if d.starter, err = newStarter(); err != nil {
-		return err
-	}
 	defer func() {
 		d.disconnect()
 		for _, n := range d.nodes {
-			n.kill()
+			n.Kill()
 		}
-		d.starter.close()
 		if dir == "" {
 			err = errors.Join(err, os.RemoveAll(filepath.Dir(d.path)))
 		}
@@ -80,8 +75,8 @@ func runCluster(ctx context.Context, s stage, dir string, ends bool) (err error)
 func (d *clusterRun) dead() error {
 	var all []error
 	for _, n := range d.nodes {
-		if n.ended != nil && !n.runs() && n.err != nil && !n.killed {
-			all = append(all, n.failure())
+		if n.Process != nil && !n.Running() && !n.killed {
+			all = append(all, n.Wait())
 		}
 	}
 	return errors.Join(all...)
@@ -115,7 +110,7 @@ func (d *clusterRun) create(ctx context.Context) error {
 		return err
 	}
 	for i, m := range d.ledger.Members().Voters {
-		d.printf("%s at %s: juno server, process %d", m.ID, m.Address, d.nodes[i].cmd.Process.Pid)
+		d.printf("%s at %s: juno server, process %d", m.ID, m.Address, d.nodes[i].Pid())
 	}
 	d.printf("ledger %s: %s leads in term %s, %s after the start", d.ledger.Cluster().Short(),
 		leader.Node.ID, leader.Report.Term, brief(time.Since(started)))
@@ -125,7 +120,7 @@ func (d *clusterRun) create(ctx context.Context) error {
 // startAll starts all nodes and connects to them.
 func (d *clusterRun) startAll(ctx context.Context) (err error) {
 	for _, n := range d.nodes {
-		if err := d.starter.start(n); err != nil {
+		if err := n.start(); err != nil {
 			return err
 		}
 	}

@@ -41,7 +41,7 @@ func (d *clusterRun) crash(ctx context.Context) error {
 	victim := d.nodes[leader.Node.ID-1]
 	victim.killed = true
 	d.load.mark()
-	victim.kill()
+	victim.Kill()
 	d.printf("killed %s, which led in term %s", victim.id, leader.Report.Term)
 	if err := d.recovery(ctx, leader.Node.ID); err != nil {
 		return err
@@ -179,7 +179,7 @@ func (d *clusterRun) restart(ctx context.Context) error {
 	d.say("%s starts again, under load", victim.id)
 	d.load = startLoad(ctx, d.ledger.Client)
 	started := time.Now()
-	if err := d.starter.start(victim); err != nil {
+	if err := victim.start(); err != nil {
 		return err
 	}
 	victim.killed = false
@@ -220,7 +220,7 @@ func (d *clusterRun) cutOff(ctx context.Context) error {
 	}
 	n := d.nodes[int(leader.Node.ID)%len(d.nodes)]
 	d.say("%s is cut off for %s, under load", n.id, cutFor)
-	if err := n.cmd.Process.Signal(signalPause); err != nil {
+	if err := n.Signal(signalPause); err != nil {
 		return fmt.Errorf("stop %s: %w", n.id, err)
 	}
 	d.load.mark()
@@ -230,7 +230,7 @@ func (d *clusterRun) cutOff(ctx context.Context) error {
 	}
 	d.printf("the other three went on: %d payments, of which none waited for more than %s",
 		d.load.count()-before, brief(d.load.longest()))
-	if err := n.cmd.Process.Signal(signalResume); err != nil {
+	if err := n.Signal(signalResume); err != nil {
 		return fmt.Errorf("continue %s: %w", n.id, err)
 	}
 	if err := d.caughtUp(ctx, n.id, time.Now()); err != nil {

@@ -9,3 +9,7 @@ const (
 	signalPause  = syscall.SIGSTOP
 	signalResume = syscall.SIGCONT
 )
+
+// ownGroup puts a process in a group of its own, so that Ctrl-C at the terminal is for the demo
+// alone.
+func ownGroup() *syscall.SysProcAttr { return &syscall.SysProcAttr{Setpgid: true} }

@@ -8,5 +8,5 @@ const (
 	signalResume = syscall.SIGTERM
 )
 
-// endsWithUs has no counterpart here.
-func endsWithUs() *syscall.SysProcAttr { return nil }
+// ownGroup has no counterpart here.
+func ownGroup() *syscall.SysProcAttr { return nil }

@@ -77,7 +77,7 @@ func nextBlock() bool {
 func allFree(first, n int) bool {
 	for port := first; port < first+n; port++ {
 		l, err := listen(port)
-		if err != nil || l.Close() != nil {
+		if err != nil || release(l.(*net.TCPListener)) != nil {
 			return false
 		}
 	}

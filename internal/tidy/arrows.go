@@ -53,7 +53,8 @@ func mayImport(s *Source, room string) bool {
 		return false
 	}
 	return room == s.Room || room == "vfs" || room == "internal/ports" ||
-		room == "internal/testenv" || below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
+		room == "internal/testenv" || room == "internal/launch" ||
+		below(s.Room)[room] || hasArrow(testArrows, s.Room, room)
 }
 
 // hasArrow says whether a table has an arrow.

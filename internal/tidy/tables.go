@@ -18,6 +18,7 @@ var arrows = map[string]string{
 	"internal/owner":   "",
 	"internal/tidy":    "",
 	"internal/ports":   "",
+	"internal/launch":  "",
 	"internal/rawconn": "",
 	"internal/libzmq":  "",
 	"internal/mutate":  "",
@@ -161,9 +162,9 @@ var arrows = map[string]string{
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
-		"internal/backend internal/ports internal/serve vfs shell",
+		"internal/backend internal/launch internal/ports internal/serve vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
-		"internal/ports server verify/files vfs",
+		"internal/launch internal/ports server verify/files vfs",
 	"cmd/juno":            everything,
 	"internal/chaos":      everything,
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
@@ -225,7 +226,7 @@ var arrows = map[string]string{
 }
 
 // testArrows says what the tests of a package import besides what the package reaches through
-// arrows, itself, vfs, internal/ports and internal/testenv.
+// arrows, itself, vfs, internal/launch, internal/ports and internal/testenv.
 var testArrows = map[string]string{
 	"internal/sql/texts":     "internal/sql/builtin internal/sql/oracle",
 	"internal/sql/pgcatalog": "internal/sql/oracle",

@@ -3,10 +3,10 @@ package main
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"juno/internal/testenv"
 	"juno/internal/typist"
 )
 
@@ -14,9 +14,8 @@ import (
 func TestPage(t *testing.T) {
 	root := filepath.Join("..", "..", "..")
 	bin := t.TempDir()
-	build := exec.Command("go", "build", "-C", root, "-o", filepath.Join(bin, "juno"), "./cmd/juno")
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("build: %v\n%s", err, out)
+	if err := os.Symlink(testenv.Juno(t), filepath.Join(bin, "juno")); err != nil {
+		t.Fatal(err)
 	}
 	self, err := os.Executable()
 	if err != nil {
