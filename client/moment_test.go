@@ -2,6 +2,7 @@ package client_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"sync"
 	"testing"
@@ -9,6 +10,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/cluster/rpc"
 )
 
 // TestMomentsStay asks a cluster for the state at the present time while others write, in every
@@ -114,9 +116,9 @@ func TestMomentWithoutANode(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	// Nor is it asked for the receipt of an entry that nobody has.
-	start := time.Now()
-	if _, err := bank.Receipt(ctx, 99999); err == nil || time.Since(start) > patience/4 {
-		t.Errorf("receipt of an entry to come: %v after %s", err, time.Since(start))
+	// Nor is it asked for the receipt of an entry that nobody has. It would be asked last, and its
+	// timeout would be the error in the place of the others' answer.
+	if _, err := bank.Receipt(ctx, 99999); !errors.As(err, new(*rpc.Error)) {
+		t.Errorf("receipt of an entry to come: %v, want the answer of a node", err)
 	}
 }

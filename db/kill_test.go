@@ -41,7 +41,7 @@ func TestKilledProcess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rng := rand.New(rand.NewSource(int64(os.Getpid())))
+	rng := rand.New(rand.NewSource(int64(l.Applied())))
 	for next := l.Applied(); next < w.log.LastIndex(); next = l.Applied() {
 		n := min(uint64(1+rng.Intn(200)), uint64(w.log.LastIndex()-next))
 		mustApply(t, l, w.log.entries[next:uint64(next)+n]...)

@@ -56,10 +56,11 @@ func TestMomentsStay(t *testing.T) {
 			}
 		})
 	}
-	for range askers {
+	for seed := range uint64(askers) {
 		asking.Go(func() {
+			random := rand.New(rand.NewPCG(seed, 0))
 			for range questionsEach {
-				ask(juno.Millis(time.Now().UnixMilli() - rand.Int64N(3)))
+				ask(juno.Millis(time.Now().UnixMilli() - random.Int64N(3)))
 			}
 		})
 	}

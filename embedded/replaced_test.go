@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/launch"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -40,7 +41,7 @@ func TestRestoreUnderARunningLedger(t *testing.T) {
 	before := treeOf(t, path)
 	select {
 	case <-l.Failed():
-	case <-time.After(20 * time.Second):
+	case <-time.After(launch.Patience):
 		t.Error("an idle ledger does not notice")
 	}
 	if err := l.Close(); err == nil {

@@ -212,7 +212,8 @@ func TestLimit(t *testing.T) {
 	for address, s := range stores(t) {
 		Limit(s, 1) // the first 64 KiB are free
 		write(t, s, "small", []byte("small"))
-		ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+		// At this pace the write would last for hours, which the limiter sees at once.
+		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 		w, err := s.Create(ctx, "large")
 		if err != nil {
 			t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/launch"
 	"juno/postgres/catalog"
 )
 
@@ -126,7 +127,8 @@ func TestClose(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	server := New(open(t), Options{})
+	// Only Close can end the write to the client that does not listen.
+	server := New(open(t), Options{StuckAfter: 24 * time.Hour})
 	go func() { _ = server.Serve(l) }()
 	url := "postgresql://someone@" + l.Addr().String() + "/juno"
 	waits, deaf := newRaw(t, url), newRaw(t, url)
@@ -137,9 +139,15 @@ func TestClose(t *testing.T) {
 	if _, err := deaf.Receive(); err != nil {
 		t.Fatal(err)
 	}
-	began := time.Now()
-	if err := server.Close(); err != nil || time.Since(began) > stuckAfterDefault/2 {
-		t.Errorf("it takes %s: %v", time.Since(began), err)
+	closed := make(chan error, 1)
+	go func() { closed <- server.Close() }()
+	select {
+	case err := <-closed:
+		if err != nil {
+			t.Error(err)
+		}
+	case <-time.After(launch.Patience):
+		t.Fatal("Close waits for a client")
 	}
 	m, err := waits.Receive()
 	if e, told := m.(*pgproto3.ErrorResponse); !told || e.Code != "57P01" {

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"syscall"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"juno/vfs"
@@ -13,7 +14,9 @@ import (
 
 // TestShortage takes every descriptor of the process for a moment, as a flood of connections does:
 // what opens a file waits, and does not fail.
-func TestShortage(t *testing.T) {
+func TestShortage(t *testing.T) { synctest.Test(t, testShortage) }
+
+func testShortage(t *testing.T) {
 	dir := t.TempDir()
 	var before syscall.Rlimit
 	must(t, syscall.Getrlimit(syscall.RLIMIT_NOFILE, &before))
@@ -35,9 +38,10 @@ func TestShortage(t *testing.T) {
 	})
 	start := time.Now()
 	f, err := vfs.OS{}.Create(filepath.Join(dir, "segment"))
+	took := time.Since(start)
 	must(t, <-restored)
 	must(t, err)
-	if took := time.Since(start); took < short/2 {
+	if took < short {
 		t.Errorf("create took %s: the descriptors were not short", took)
 	}
 	must(t, f.Close())

@@ -121,7 +121,7 @@ func TestStraightLine(t *testing.T) {
 
 // TestPatternThatExplodes: a pattern of 990 bytes can make a million steps.
 func TestPatternThatExplodes(t *testing.T) {
-	e := randomLedger(30, 5, true).engine(t, Options{Timeout: time.Second})
+	e := randomLedger(30, 5, true).engine(t, Options{})
 	pattern := "(?:" + strings.Repeat("a?", 490) + "){1000}"
 	_, err := ask(e, "SELECT regexp('"+pattern+"', 'aab')")
 	if err == nil || !strings.Contains(err.Error(), "repeats too much") {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"pgregory.net/rapid"
@@ -46,8 +47,8 @@ func TestHostile(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer c.Close()
-	c.queryTime = time.Second / 4
 	for _, text := range hostile {
+		c.queryTime = time.Second / 4
 		start := time.Now()
 		_, err := c.Query(t.Context(), &Session{}, Query{Text: text})
 		var q *juno.QueryError
@@ -57,6 +58,7 @@ func TestHostile(t *testing.T) {
 		if took := time.Since(start); took > endsWithin {
 			t.Errorf("%s took %s", text, took)
 		}
+		c.queryTime = endsWithin
 		rows, err := c.Query(t.Context(), &Session{}, Query{Text: "SELECT count(*) FROM pg_class"})
 		if err != nil {
 			t.Fatalf("after %s: %v", text, err)
@@ -162,7 +164,9 @@ func TestCatalogAtRandom(t *testing.T) {
 }
 
 // TestSlowKeepNobody: however many ask what takes long, a driver that connects has its answer.
-func TestSlowKeepNobody(t *testing.T) {
+func TestSlowKeepNobody(t *testing.T) { synctest.Test(t, testSlowKeepNobody) }
+
+func testSlowKeepNobody(t *testing.T) {
 	c, err := New(testSchema, "PostgreSQL")
 	if err != nil {
 		t.Fatal(err)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 )
 
@@ -49,7 +50,9 @@ func TestSessions(t *testing.T) {
 }
 
 // TestSleep: pg_sleep takes its time, and ends with its query.
-func TestSleep(t *testing.T) {
+func TestSleep(t *testing.T) { synctest.Test(t, testSleep) }
+
+func testSleep(t *testing.T) {
 	c, err := New(testSchema, "PostgreSQL")
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +64,7 @@ func TestSleep(t *testing.T) {
 	if _, err := c.Query(t.Context(), &Session{}, Query{Text: text}); err == nil {
 		t.Error("slept longer than a query may run")
 	}
-	if took := time.Since(start); took > endsWithin {
+	if took := time.Since(start); took != c.queryTime {
 		t.Errorf("took %s", took)
 	}
 }

@@ -2,11 +2,10 @@ package soundness
 
 import (
 	"fmt"
+	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/db/hopper"
@@ -19,15 +18,6 @@ func times(n int, text string) string {
 		b.WriteString(strings.ReplaceAll(text, "#", fmt.Sprint(i)))
 	}
 	return b.String()
-}
-
-// processorTime returns how long this process has computed, however busy the machine is.
-func processorTime(t *testing.T) time.Duration {
-	var used syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &used); err != nil {
-		t.Fatal(err)
-	}
-	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
 }
 
 // busyPrograms each kept a node busy for seconds, or for ever, for little gas.
@@ -61,26 +51,28 @@ var busyPrograms = []struct {
 	},
 }
 
-// TestBusyPrograms: time follows from gas. The bound is far above what the slowest machine needs,
-// and far below what these took.
+// TestBusyPrograms: work follows from gas. Allocated bytes measure the work, whatever the machine.
 func TestBusyPrograms(t *testing.T) {
-	const most = 3 * time.Second
+	const compileBytesMax, gasBytesMax = 32 << 20, 128
 	b := newBank(t)
 	b.sign("o")
 	b.env.Gas = hopper.GasMax
 	for _, c := range busyPrograms {
-		begin := processorTime(t)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
 		out, err := hopper.New().Exec(b.state, &b.env, c.text)
 		if err != nil {
 			t.Fatal(err)
 		}
+		runtime.ReadMemStats(&after)
 		var code juno.Code
 		if out.Err != nil {
 			code = out.Err.Code
 		}
-		if took := processorTime(t) - begin; took > most || code != c.code {
-			t.Errorf("%s: %q after %s and %d gas, want %q within %s: %.300v", c.name, code, took,
-				out.Gas, c.code, most, out.Err)
+		most := uint64(compileBytesMax + gasBytesMax*out.Gas)
+		if used := after.TotalAlloc - before.TotalAlloc; used > most || code != c.code {
+			t.Errorf("%s: %q after %d bytes and %d gas, want %q within %d bytes: %.300v", c.name,
+				code, used, out.Gas, c.code, most, out.Err)
 		}
 	}
 }
