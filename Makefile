@@ -17,6 +17,9 @@ export GOFLAGS := $(strip -timeout=30m $(GOFLAGS) -buildvcs=false -trimpath)
 export CGO_ENABLED := 0
 # A test fails if a program that it needs is missing (go doc juno/internal/testenv).
 export TEST_MODE := strict
+# The first seed of property tests and campaigns. Only `make check-all` draws one at random.
+SEED ?= 1
+export RAPID_SEED := $(SEED)
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
 
@@ -33,8 +36,8 @@ endif
 # Where `make install` puts Juno. DESTDIR, if set, is put before it.
 PREFIX ?= /usr/local
 
-# How long each fuzz target runs; CI has less patience than a night has.
-FUZZTIME ?= $(if $(CI),5s,10s)
+# How long each fuzz target runs.
+FUZZTIME ?= 10s
 # How many statements `make sql-differential` compares.
 QUERIES ?= 200000
 # How many seeds `make sim` runs.
@@ -63,6 +66,8 @@ RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/rpc cl
 # sees nothing, and field arithmetic on local variables.
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
 RACEFLAGS = -race $(foreach package,$(UNRACED),-gcflags=$(package)=-race=false)
+# Whether `make race` runs the quick tests, or with strict all of them at their full size.
+RACE_MODE ?= quick
 
 # The packages that have files with the build tag libzmq.
 LIBZMQ = ./cluster/zmq ./internal/libzmq
@@ -81,7 +86,7 @@ TIGERBEETLE ?=
 SCALEFLAGS ?=
 
 # How many receipts `make test-clients` shows to the verifiers in other languages.
-RECEIPTS ?= 2000
+RECEIPTS ?= 500
 
 # The rooms whose tests break the rules of the protocol, and of what is proven, one at a time
 # (internal/mutate).
@@ -96,7 +101,9 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 .PHONY: generate help build install build-engines build-libzmq demo test test-clients test-services test-engines compat check fmt fmt-check vet lint race \
 	fuzz peers sim rules prices forge chaos exactly-once worst-case heal upgrade packages static bench bench-cluster bench-gateway \
 	bench-scale bench-comet bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
-	test-long test-mutants test-libzmq lint-scripts setup-check check-rest sql-differential
+	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
+	check-all check-build check-static check-processes build-tests build-race build-libzmq-tests \
+	build-engines-tests compat-source compat-processes test-campaigns
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -118,40 +125,48 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
-# Many tests wait for timers, so twice as many packages run at once as there are cores.
 test: setup ## run the quick tests of every package; needs only Go and make
-	TEST_MODE=quick go test -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) ./...
+	TEST_MODE=quick .ci/test all
 
-test-long: setup-clients ## run the tests that make test skips or shortens: processes, mounts, PostgreSQL, campaigns
-	.ci/long
+test-long: setup-clients ## run the tests that make test skips or shortens: processes, mounts, PostgreSQL
+	.ci/test long
+
+test-campaigns: setup ## run the simulator, the forger and random contracts at their full size
+	JUNO_SEED=$(SEED) .ci/test campaigns ./verify/forge ./cluster/sim ./db/hopper/soundness
+
+build-tests: setup
+	.ci/test build
 
 test-mutants: setup ## break each rule of the protocol and of verification, and require a test to fail
 	go run ./internal/mutate test -run 'Test(Mutants|Rules)$$' $(MUTATED)
 
-# These tests mostly wait for timeouts, so they run in four processes at once.
-test-libzmq: build-libzmq ## test both ZeroMQ implementations under the race detector, and a cluster of both
+build-libzmq-tests: build-libzmq
 	CGO_ENABLED=1 go vet -tags libzmq $(LIBZMQ)
 	CGO_ENABLED=1 go test -tags libzmq $(RACEFLAGS) -c -o bin/zmq.test ./cluster/zmq
+	.ci/test build ./internal/compat
+
+# These tests mostly wait for timeouts, so they run in four processes at once.
+test-libzmq: build-libzmq-tests ## test both ZeroMQ implementations under the race detector, and a cluster of both
 	trap wait EXIT; \
-	go test -count=1 -run TestLibzmqMixedCluster ./internal/compat -libzmq $(CURDIR)/bin/juno-libzmq & \
+	.ci/test one ./internal/compat -test.run TestLibzmqMixedCluster -libzmq $(CURDIR)/bin/juno-libzmq & \
 	cd cluster/zmq; printf -- '-test.%s\n' run=TestConformance run=LibzmqConformance skip=Conformance | \
 		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
 	wait $$!
 
 test-clients: setup-clients clients/typescript/node_modules clients/postgres/node_modules clients/dataset/node_modules ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
 	npm --prefix clients/typescript test
-	go test -count=1 -run 'Test(Alerts|Dashboard)$$' ./cmd/juno -promtool
-	go test -count=1 -run 'TestBrowser' ./gateway/explorer -browser
-	go test -count=1 -run 'TestClients' ./gateway -clients
-	go test -count=1 -run 'TestClients' ./clients/postgres -clients $(if $(WRITE),-write)
-	go test -count=1 -run 'TestClients' ./dataset -clients
-	go test -count=1 -run 'TestRandomBooks' ./internal/exporter -clients -seeds 20
-	go test -count=1 -run 'TestDemoShell' ./cmd/juno -clients
-	go test -count=1 -timeout 0 -v -run 'TestOpinions' ./verify/forge -opinions $(RECEIPTS)
-	go test -count=1 -run 'TestScriptsLong/successor' ./cmd/juno -clients
+	.ci/test one ./cmd/juno -test.run 'Test(Alerts|Dashboard)$$' -promtool
+	.ci/test one ./gateway/explorer -test.run 'TestBrowser' -browser
+	.ci/test one ./gateway -test.run 'TestClients' -clients
+	.ci/test one ./clients/postgres -test.run 'TestClients' -clients $(if $(WRITE),-write)
+	.ci/test one ./dataset -test.run 'TestClients' -clients
+	.ci/test one ./internal/exporter -test.run 'TestRandomBooks' -clients -seeds 20
+	.ci/test one ./cmd/juno -test.run 'TestDemoShell' -clients
+	.ci/test one ./verify/forge -test.timeout 0 -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
+	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/successor' -clients
 
 test-devices: setup-clients ## test failed syncs and a frozen volume on loop devices; skipped without root
-	go test -count=1 -v -run 'TestDevice' ./embedded -loop
+	.ci/test one ./embedded -test.v -test.run 'TestDevice' -loop
 
 clients/%/node_modules: clients/%/package-lock.json | setup-clients
 	cd $(@D) && npm ci --no-audit --no-fund
@@ -161,32 +176,68 @@ clients/%/node_modules: clients/%/package-lock.json | setup-clients
 test-services lint-scripts: export SERVICES_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/juno/services
 test-services: ## test against MinIO on loopback, and render the Helm chart
 	@.ci/setup services
-	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 ./objects -services
-	PATH="$$PATH:$$SERVICES_DIR/bin" go test -count=1 -run 'TestHelm' ./cmd/juno -helm
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./objects -services
+	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/test one ./cmd/juno -test.run 'TestHelm' -helm
 
 # With -mod=mod a module that Juno gets new need not be written down there, too.
-test-engines: setup ## test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults
+build-engines-tests: setup
 	go -C engines/cometbft vet -mod=mod ./...
-	go -C engines/cometbft test -mod=mod -count=1 .
-	go -C engines/cometbft test -mod=mod -count=1 -timeout 0 -v ./juno-comet -rounds $(FAULTS)
+	go -C engines/cometbft test -mod=mod -c -ldflags '-s -w' -o $(CURDIR)/bin/engines/ . ./juno-comet
 
-# Builds the releases from the Git history; 5d3b088 links libzmq.
-compat: build-libzmq ## test against the releases: data, Go API, and their programs with today's
+test-engines: build-engines-tests ## test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults
+	cd engines/cometbft && $(CURDIR)/bin/engines/cometbft.test -test.timeout=30m -seed $(SEED)
+	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v -seed $(SEED) -rounds $(FAULTS)
+
+compat: compat-source compat-processes ## test against the releases: data, Go API, and their programs with today's
+
+# These tests compile, and build the releases from the Git history; 5d3b088 links libzmq.
+COMPILING = ^Test(API|GoPrograms|ReleasedPrograms)$$
+compat-source: setup-cc
+	CGO_ENABLED=1 .ci/test one ./internal/compat -releases -test.run '$(COMPILING)'
+
+compat-processes: compat-source build-libzmq
 	@.ci/setup python
-	CGO_ENABLED=1 go test -count=1 ./internal/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
-		-skip TestLibzmqMixedCluster
+	CGO_ENABLED=1 .ci/test one ./internal/compat -releases -libzmq $(CURDIR)/bin/juno-libzmq \
+		-test.skip '$(COMPILING)|TestLibzmqMixedCluster'
 
-# Everything is installed first, and the targets that write into the tree run alone. The others run
-# two at a time, so that one computes while another waits, and the longest first. Without
-# --assume-old, make would postpone each target whose setup it checks again, and end with one job.
-# test-long starts late enough not to compete with race, which would starve its clusters.
-check: setup-check ## everything CI runs, about 20 minutes on two cores
-	$(MAKE) --no-print-directory fmt-check test packages
-	$(MAKE) --no-print-directory --jobs=2 --output-sync=target \
-		$(addprefix --assume-old=,setup setup-cc setup-clients) check-rest
+# The phases run one after the other, so that no node with real timeouts competes with a compiler or
+# with the race detector. Within check-static and check-processes two targets run at a time, the
+# longest first, so that one computes while another waits.
+check: ## everything CI runs, with fixed seeds; prints the time of each phase
+	@mkdir -p bin; rm -f $(TIMES)
+	+@trap 'echo; cat $(TIMES)' EXIT; \
+	$(SUBMAKE) timed-setup-check; \
+	$(SUBMAKE) --jobs=1 DONE='setup setup-cc setup-clients' \
+		$(addprefix timed-,check-build check-static packages test race check-processes)
 
-check-rest: race test-clients test-engines test-long compat test-mutants fuzz vet lint lint-scripts \
-	test-libzmq test-services test-devices peers
+check-build:
+	+$(SUBMAKE) $(addprefix timed-,$(BUILT))
+
+check-static:
+	+$(SUBMAKE) --jobs=2 --output-sync=recurse \
+		$(addprefix timed-,test-mutants lint vet lint-scripts peers fmt-check)
+
+check-processes: export TEST_PROGRAMS = $(CURDIR)/bin/test
+check-processes:
+	+$(SUBMAKE) --jobs=2 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,test-long \
+		test-clients test-engines compat-processes test-libzmq test-services test-devices)
+
+BUILT = build-tests build-libzmq build-libzmq-tests build-engines-tests build-race compat-source
+SUBMAKE = $(MAKE) --no-print-directory
+TIMES = bin/check-times
+
+# timed-TARGET makes a target, without the prerequisites in DONE, and records its time. The targets
+# of a phase are indented, and come before it.
+timed-%:
+	+@TIMEFORMAT="$$(printf '%*s%-*s' $(MAKELEVEL) '' $$((26 - $(MAKELEVEL))) $*) %0lR, CPU %0lU user + %0lS system"; \
+	{ time $(SUBMAKE) $(addprefix --assume-old=,$(DONE)) $* 2>&3; } 3>&2 2>>$(TIMES)
+
+check-all: ## make check with a random SEED, then fuzzing and campaigns; CI runs it every night
+	+@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
+	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
+	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
+		check $(addprefix timed-,fuzz test-campaigns sim forge sql-differential chaos exactly-once); \
+	cat $(TIMES)
 
 setup-check: setup-cc setup-clients clients/typescript/node_modules clients/postgres/node_modules \
 	clients/dataset/node_modules
@@ -224,8 +275,12 @@ lint-scripts: setup-clients clients/typescript/node_modules
 	@.ci/setup ruff
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/lint-scripts
 
-race: setup-cc ## run the tests of the concurrent rooms under the race detector
-	CGO_ENABLED=1 go test $(RACEFLAGS) $(addprefix ./,$(RACE))
+build-race: setup-cc
+	CGO_ENABLED=1 go list $(RACEFLAGS) -export -test -deps $(addprefix ./,$(RACE)) >/dev/null
+
+race: build-race ## run the tests of the concurrent rooms under the race detector
+	TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(RACEFLAGS) \
+		$(addprefix ./,$(RACE))
 
 fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 	.ci/fuzz $(FUZZTIME)
@@ -240,7 +295,7 @@ peers: setup
 
 sim: setup ## run SEEDS seeds of the simulator (make sim SEEDS=10000)
 	go run ./internal/mutate test -count=1 -timeout 0 -v -run 'TestCampaign$$' ./cluster/sim \
-		-seeds $(SEEDS)
+		-seeds $(SEEDS) -from $(SEED)
 
 rules: setup ## remove every rule of what is proven, and of contracts, and want it noticed
 	go run ./internal/mutate test -count=1 -v -run 'TestRules$$' ./verify/forge ./db/hopper/soundness \
@@ -254,7 +309,7 @@ prices: build ## measure what contracts take, write docs/BENCHMARKS.contracts.md
 forge: setup ## show FORGERIES forged ledgers and receipts to the verifier (make forge FORGERIES=20000)
 	$(REMEMBER) test -count=1 -run 'RFC8032|TestEdgeCases|BatchAnswers|BatchFindsBad|KeyCheck' .
 	GOGC=400 $(REMEMBER) test -count=1 -timeout 0 -v -run 'TestForger$$' ./verify/forge \
-		-mutations $(FORGERIES)
+		-mutations $(FORGERIES) -from $(SEED)
 
 upgrade: setup-cc ## upgrade a cluster under load, node by node, from commit FROM (make upgrade FROM=HEAD~5)
 	old=$$(mktemp -d); trap 'rm -rf "$$old"' EXIT; \
@@ -266,16 +321,16 @@ heal: setup ## measure what it costs clients that a node was away for AWAY (make
 	go test -count=1 -timeout 0 -v -run 'TestHeal$$' ./internal/chaos -how kill -away $(AWAY)
 
 sql-differential: setup-clients ## compare QUERIES generated statements with PostgreSQL (make sql-differential QUERIES=200000)
-	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES)
+	go test -count=1 -timeout 0 -v -run 'TestGenerated$$' ./internal/sql/oracle -queries $(QUERIES) -seed $(SEED)
 
 worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB for LASTS (make worst-case LASTS=1m)
 	go test -count=1 -timeout 0 -v -run 'TestWorstCase$$' ./internal/chaos -worst $(LASTS)
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
-	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
-	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 packages: build setup-clients ## make a deb, an rpm, a list of their modules and checksums in dist/, and look into them
 	$(if $(filter libzmq,$(ZMQ)),$(error packages contain the static program: omit ZMQ=libzmq))

@@ -11,7 +11,7 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90 # every cache is cold
     # The machine that README names: Debian with Go, git and make.
     container: docker.io/library/golang:1.26-bookworm
     steps:

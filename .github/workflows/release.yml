@@ -11,7 +11,7 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 105
     # The machine of check.yml.
     container: docker.io/library/golang:1.26-bookworm
     steps:

@@ -11,8 +11,8 @@ import (
 	"juno/cluster/consensus"
 )
 
-// killers says with which seed to begin to look for the death of each mutant. How many of so many
-// seeds kill it is in docs/TESTING.md; the numbers come from TestHunt.
+// killers says with which seed to begin to look for the death of each mutant. The numbers
+// come from TestHunt.
 var killers = map[consensus.Mutant]uint64{
 	consensus.MutantOneRound: 1, consensus.MutantAnyTerm: 1, consensus.MutantAmnesia: 5,
 	consensus.MutantNaiveQuorum: 3, consensus.MutantNoTermMatch: 1, consensus.MutantAfterConfig: 7,
@@ -84,7 +84,7 @@ func TestMutants(t *testing.T) {
 
 var huntFlag = flag.Int("hunt", 0, "count which of so many seeds kill each mutant")
 
-// TestHunt counts kills. What it prints goes into the table of killers and of docs/TESTING.md.
+// TestHunt counts kills. What it prints goes into the table of killers.
 func TestHunt(t *testing.T) {
 	if *huntFlag == 0 {
 		t.Skip("no -hunt")

@@ -6,9 +6,9 @@
 //	strict   the other make targets: a test fails if a program that it needs is missing
 //	(unset)  plain go test: every test runs, unless a program that it needs is missing
 //
-// make test-long runs exactly those Test functions whose body calls Long or Size, which .ci/long
-// finds in the source. Both fail when they are called from anywhere else, so that no test can be
-// left out by both targets.
+// make test-long runs exactly those Test functions whose body calls Long or Size, which .ci/test
+// finds in the source, and leaves the largest of them to make test-campaigns. Both fail when they
+// are called from anywhere else, so that no test can be left out by all targets.
 package testenv
 
 import (
@@ -52,7 +52,7 @@ func checkCaller(t testing.TB) {
 	runtime.Callers(3, callers[:])
 	caller, _ := runtime.CallersFrames(callers[:]).Next()
 	if !strings.HasSuffix(caller.Function, "."+t.Name()) {
-		t.Fatalf("testenv is called by %s; call it from the Test function, where .ci/long finds it",
+		t.Fatalf("testenv is called by %s; call it from the Test function, where .ci/test finds it",
 			caller.Function)
 	}
 }
