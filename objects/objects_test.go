@@ -212,15 +212,19 @@ func TestLimit(t *testing.T) {
 	for address, s := range stores(t) {
 		Limit(s, 1) // the first 64 KiB are free
 		write(t, s, "small", []byte("small"))
-		// At this pace the write would last for hours, which the limiter sees at once.
-		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
+		// Only the write that must fail has a deadline, so a busy machine changes neither result.
+		ctx, cancel := t.Context(), func() {}
+		_, limited := s.(*bucket)
+		if limited {
+			ctx, cancel = context.WithTimeout(ctx, 100*time.Millisecond)
+		}
 		w, err := s.Create(ctx, "large")
 		if err != nil {
 			t.Fatal(err)
 		}
 		_, err = w.Write(make([]byte, 2*paceBytes))
 		err = errors.Join(err, w.Commit())
-		if _, limited := s.(*bucket); limited != (err != nil) {
+		if limited != (err != nil) {
 			t.Errorf("%s: %v", address, err)
 		}
 		cancel()
