@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -10,6 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/sql/restate"
 )
 
 // barrier submits the command that an ordered read is named by in the log, and returns its index.
@@ -353,9 +355,12 @@ func readingsOf(nodes []juno.NodeID, all []said) (readings []juno.Reading) {
 // Then nobody else is waited for: a node that is down would never answer.
 func refusedBy(m *members, all []said) error {
 	var refused, local, missing int
+	var older error // a refusal of the settings goes first: the statement is then worded anew
 	for i := range all {
 		count, err := &refused, all[i].err
 		switch {
+		case restate.Refuser(err) != restate.Current:
+			older = err
 		case isQueryError(err):
 		case errors.Is(err, juno.ErrLocal):
 			count = &local
@@ -365,7 +370,7 @@ func refusedBy(m *members, all []said) error {
 			continue
 		}
 		if *count++; *count >= m.CorrectMin() {
-			return err
+			return cmp.Or(older, err)
 		}
 	}
 	return nil

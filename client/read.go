@@ -155,13 +155,19 @@ func (r *Rows) Close() error {
 
 // Query starts one SQL statement. A refused statement is a *juno.QueryError, here or from Rows.Err.
 // What f+1 voters sign are the rows of this text with these arguments. A node that has not executed
-// entry q.At yet is waited for.
+// entry q.At yet is waited for. now() is the time of this machine, or that of the entry if it is
+// later.
 func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
 	q, shift, err := settings.Narrow(q, scope.From(ctx))
 	if err != nil {
 		return nil, err
 	}
-	rows, err := c.query(ctx, q, how)
+	q, moved, err := withClock(ctx, q, how)
+	if err != nil {
+		return nil, settings.Unshift(err, shift)
+	}
+	shift += moved
+	rows, err := c.queryAnyRelease(ctx, q, how)
 	if err != nil {
 		return nil, settings.Unshift(err, shift)
 	}

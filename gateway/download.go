@@ -6,9 +6,11 @@ import (
 	"net/http"
 	"regexp"
 	"strconv"
+	"time"
 
 	"juno"
 	"juno/internal/spreadsheet"
+	"juno/internal/sql/settings"
 )
 
 // downloadName is what the parameter name may call a download.
@@ -17,17 +19,19 @@ var downloadName = regexp.MustCompile(`^[a-z-]{1,40}$`)
 // download serves the web UI's CSV file for spreadsheets: that of GET /v1/query, with text escaped
 // that would be evaluated. A browser shows nothing of a download but its name, so the name says how
 // many cells were changed and whether entries are missing, and the query runs twice at the same
-// entry: to count, and to write.
+// entry and time: to count, and to write.
 func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	q := queryOf(r.URL.Query())
 	var err error
 	if q.At, err = indexOf(r.URL.Query().Get("at"), 0); err != nil {
 		return err
 	}
+	ctx := settings.WithClock(r.Context(),
+		settings.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
 	out := newPatient(w, g.options.StuckAfter)
 	var lacks juno.Index
 	write := func(to io.Writer) (escaped int, err error) {
-		rows, err := g.query(r.Context(), g.read(r), q)
+		rows, err := g.query(ctx, g.read(r), q)
 		if err != nil {
 			return 0, err
 		}

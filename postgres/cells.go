@@ -1,9 +1,11 @@
 package postgres
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/binary"
 	"encoding/hex"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -45,7 +47,17 @@ func describes(oid uint32, kind juno.ValueKind) bool {
 	if kind == juno.LogIndex {
 		kind = juno.Integer
 	}
-	return oid != 0 && schema.KindOf(types.Type(oid)) == kind
+	t := types.Type(oid)
+	return oid != 0 && (schema.KindOf(t) == kind || slices.Contains(restatedKinds[t], kind))
+}
+
+// restatedKinds are the kinds that values of a type may have in the forms of package restate.
+var restatedKinds = map[types.Type][]juno.ValueKind{
+	types.Bool: {juno.Integer, juno.Null}, types.Numeric: {juno.Integer, juno.Null},
+	types.Int2: {juno.Null}, types.Int4: {juno.Null}, types.Int8: {juno.Null},
+	types.Float8: {juno.Integer, juno.Null}, types.Text: {juno.Null}, types.Varchar: {juno.Null},
+	types.Date: {juno.Null}, types.Time: {juno.Null}, types.Bytea: {juno.Null},
+	types.Timestamp: {juno.Instant}, types.Timestamptz: {juno.Null},
 }
 
 // sizes are those of types whose values have all the same, in bytes.
@@ -149,6 +161,10 @@ func appendText(out []byte, c *column, v *juno.Value) ([]byte, error) {
 	case juno.Text:
 		if c.oid == catalog.Timestamptz && isInstant(v.Text) {
 			return appendInstant(out, c.zone, v.Text)
+		}
+		if c.oid == catalog.Timestamp && isInstant(v.Text) {
+			out, err := appendInstant(out, nil, v.Text)
+			return bytes.TrimSuffix(out, []byte("+00")), err
 		}
 		if c.oid == catalog.Date && strings.HasPrefix(v.Text, yearZero) {
 			text, err := utc.Output(types.Date, types.Str(v.Text))

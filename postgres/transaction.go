@@ -92,6 +92,12 @@ func (s *session) startImplicit() {
 	}
 }
 
+// isStrictlyImplicit reports whether statements outside a block are one transaction.
+func (s *session) isStrictlyImplicit() bool {
+	return s.implicit.several &&
+		s.settings.get(transaction.ModeSetting) == string(transaction.Strict)
+}
+
 // finish ends a transaction, even if it returns an error.
 func (s *session) finish(c *dialect.Statement) (err error) {
 	tag, explicit := c.Tag, s.inBlock()
@@ -213,20 +219,20 @@ func (l signing) Client() string { return l.server.options.Sign.Name() }
 
 // Head implements transaction.Ledger. The head that a server of a cluster knows may lack writes
 // that other servers have acknowledged, so a snapshot asks a quorum, unless reads may be stale.
-func (l signing) Head(ctx context.Context) (juno.Index, error) {
+func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	_, several := l.server.ledger.(Cluster)
 	if !several || Reading(l.settings.get(settingRead)) == ReadLocal {
-		return l.server.ledger.Head().Index, nil
+		return l.server.ledger.Head(), nil
 	}
 	rows, err := l.Query(ctx, juno.Query{Text: "SELECT 1"})
 	if err != nil {
-		return 0, err
+		return juno.Head{}, err
 	}
 	defer rows.Close()
 	for more := true; more; {
 		_, more = rows.Next()
 	}
-	return rows.Head().Index, rows.Err()
+	return rows.Head(), rows.Err()
 }
 
 // Query implements transaction.Ledger.

@@ -33,16 +33,16 @@ type signing struct{ s *session }
 func (l signing) Client() string { return l.s.ledger.Identity().Client }
 
 // Head implements transaction.Ledger. Ledger.Head may be as old as the last answer.
-func (l signing) Head(ctx context.Context) (juno.Index, error) {
+func (l signing) Head(ctx context.Context) (juno.Head, error) {
 	rows, err := l.s.ledger.Query(ctx, juno.Query{Text: "SELECT 1"})
 	if err != nil {
-		return 0, err
+		return juno.Head{}, err
 	}
 	defer rows.Close()
 	for more := true; more; {
 		_, more = rows.Next()
 	}
-	return rows.Head().Index, rows.Err()
+	return rows.Head(), rows.Err()
 }
 
 // Query implements transaction.Ledger.
@@ -96,6 +96,7 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 
 // read starts a query, which in a transaction sees its snapshot and its writes.
 func (s *session) read(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	ctx = s.txn.Timed(ctx, q, false)
 	q, err := s.txn.Read(ctx, q)
 	if err != nil {
 		return nil, err

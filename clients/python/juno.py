@@ -29,6 +29,7 @@ import time
 import urllib.error
 import urllib.parse
 import urllib.request
+import warnings
 from collections.abc import Callable
 from collections.abc import Iterable
 from collections.abc import Iterator
@@ -1656,7 +1657,25 @@ class Gateway:
         """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
         are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return cast(list[list[Any]], self.ask("/v1/query", body)["rows"])
+        return cast(list[list[Any]], self.ask_query(body, sql, args)["rows"])
+
+    def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
+        """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
+        compares a text with its times exactly, and elsewhere takes only milliseconds."""
+        try:
+            return self.ask("/v1/query", body)
+        except Problem as problem:
+            if body["sql"] == sql or problem.details.get("title") != 'syntax error near "SET"':
+                raise
+        try:
+            return self.ask("/v1/query", {**body, "sql": sql})
+        except Problem as problem:
+            if problem.status != 400:
+                raise
+        cut = [query_argument(in_milliseconds(arg)) for arg in args]
+        answer = self.ask("/v1/query", {**body, "sql": sql, "args": cut})
+        warnings.warn("this gateway takes times in whole milliseconds", stacklevel=3)
+        return answer
 
 
 def question_body(sql: str, args: tuple[object, ...], **options: object) -> dict[str, Any]:
@@ -1668,6 +1687,13 @@ def has_microseconds(value: object) -> bool:
     if not isinstance(value, datetime.datetime) or value.utcoffset() is None:
         return False
     return value.astimezone(datetime.UTC).microsecond % 1000 != 0
+
+
+def in_milliseconds(value: object) -> object:
+    if not isinstance(value, datetime.datetime):
+        return value
+    utc = value.astimezone(datetime.UTC)
+    return utc.replace(microsecond=utc.microsecond // 1000 * 1000)
 
 
 def declare_times(sql: str, args: tuple[object, ...]) -> str:

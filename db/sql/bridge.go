@@ -39,6 +39,7 @@ type boundSite struct {
 func (r *run) beginSites(p *plan) {
 	r.env = *p.env
 	r.env.Budget, r.env.Now = r, r.time
+	r.env.StatementTime = func() time.Time { return r.statementTime().Time() }
 	r.sites = make([]site, len(p.program.Sites))
 	for i := range r.sites {
 		s := &p.program.Sites[i]

@@ -170,7 +170,8 @@ func (a *answer) computeFragments(args []juno.Arg) error {
 		Workers:    1,
 		LookupsMax: int(r.head.Index) / a.engine.columnLimits.entriesPerLookup,
 	}
-	host.Env.Now = natives.now
+	host.Env.Now, host.Env.StatementTime = natives.locked(r.env.Now),
+		natives.locked(r.env.StatementTime)
 	for ; host.Workers < runtime.GOMAXPROCS(0) && a.lane.tryEnter(); host.Workers++ {
 		defer a.lane.leave()
 	}

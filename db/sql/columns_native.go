@@ -18,10 +18,13 @@ type nativeCalls struct {
 	conn *conn
 }
 
-func (n *nativeCalls) now() time.Time {
-	n.mu.Lock()
-	defer n.mu.Unlock()
-	return n.conn.run.time()
+// locked returns a clock of the statement that several workers may read.
+func (n *nativeCalls) locked(clock func() time.Time) func() time.Time {
+	return func() time.Time {
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		return clock()
+	}
 }
 
 // function implements vector.Host.Native.

@@ -39,7 +39,8 @@ type Options struct {
 	Disk Disk
 	// DiskBytesMax caps what statements have there together. Default: 16 GiB.
 	DiskBytesMax int64
-	// Now is the clock that AS OF TIMESTAMP holds against the future. Default: the machine's.
+	// Now is the clock of now(), unless the caller sends its time, and the one that AS OF TIMESTAMP
+	// holds against the future. Default: the machine's.
 	Now func() juno.Millis
 	// Settle waits until no entry with a time at or before t can come any more, and those that came
 	// are at or before Source.Head. Its error says why that cannot be waited for. It is asked only
@@ -182,7 +183,15 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if ctx, err = withOwnScope(ctx, &q); err != nil {
 		return nil, err
 	}
-	r := request{q, writes}
+	text, clock, moved, err := settings.CutClock(q.Text)
+	if err != nil {
+		return nil, settings.Unshift(err, shift)
+	}
+	q.Text, shift = text, shift+moved
+	if clock == (settings.Clock{}) && !q.Shared {
+		clock = settings.ClockFrom(ctx)
+	}
+	r := request{q, writes, clock}
 	var rows juno.Rows
 	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
 		rows, err = e.start(ctx, &r, running)
@@ -205,7 +214,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows,
 	if err != nil {
 		return nil, err
 	}
-	a.lane = in
+	a.lane, a.run.clock = in, q.clock
 	if a.start(q.Args); a.err != nil {
 		err := a.err
 		a.Close()
@@ -312,7 +321,7 @@ func (e *Engine) begin(
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
-		limited: scope.From(ctx).Limited(),
+		limited: scope.From(ctx).Limited(), shared: q.Shared,
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {

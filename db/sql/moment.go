@@ -55,9 +55,9 @@ func (r *run) settle(t juno.Millis) error {
 }
 
 // indexAt returns the last entry with a time at or before t, where that can be said for good. What
-// a pinned statement takes for the present is its head, as with AS OF now().
+// a pinned statement takes for the present is its head, from the time of that entry until now().
 func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
-	if r.pinned && t == r.clock {
+	if r.pinned && r.head.Time <= t && t <= r.timed {
 		return r.head.Index, nil
 	}
 	if err := r.settle(t); err != nil {

@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/internal/budget"
 	"juno/internal/pending"
+	"juno/internal/sql/settings"
 )
 
 // A query may carry the uncommitted writes of a transaction (package pending). They are read as the
@@ -22,6 +23,7 @@ type pendingView interface {
 type request struct {
 	juno.Query
 	writes *pending.Writes // nil: none
+	clock  settings.Clock
 }
 
 // basis is what a statement reads.

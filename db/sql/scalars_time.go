@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"cmp"
 	"fmt"
 
 	"juno"
@@ -24,16 +25,20 @@ func (a *arguments) instant(i int) (instant, error) {
 	return instant{}, fmt.Errorf("%.40q is not a time", a.text(i))
 }
 
-// now returns the present time for a statement. Where the caller has pinned the head, several nodes
-// answer and must say the same: there it is the time of that entry.
-func (r *run) now() juno.Millis {
-	if r.clock == 0 {
-		r.clock = r.present().Time
-		if !r.pinned {
-			r.clock = max(r.clock, r.options.Now())
+// now returns the time of the transaction.
+func (r *run) now() juno.Millis { return cmp.Or(r.clock.Transaction, r.statementTime()) }
+
+// statementTime returns the current time, which is not before that of the newest entry. Nodes that
+// share a statement must all say the same, so they do not read their own clocks: without the
+// caller's, as in a query receipt, it is the time of that entry.
+func (r *run) statementTime() juno.Millis {
+	if r.timed == 0 {
+		r.timed = max(r.present().Time, r.clock.Statement)
+		if r.clock.Statement == 0 && !r.shared {
+			r.timed = max(r.timed, r.options.Now())
 		}
 	}
-	return r.clock
+	return r.timed
 }
 
 func indexAtFunc(c *conn, a *arguments, o *result) error {

@@ -2,6 +2,7 @@ package backend
 
 import (
 	"context"
+	"regexp"
 
 	"juno"
 	"juno/client"
@@ -98,14 +99,38 @@ func (k *Remote) Describe(ctx context.Context, text string, given []juno.ValueKi
 	[]juno.ValueKind, []juno.Column, error,
 ) {
 	args, columns, err := sql.Describe(text, given, nil)
-	if err == nil {
-		return args, columns, nil
+	if err != nil {
+		schema, unknown := k.Schema(ctx)
+		if unknown != nil {
+			return nil, nil, err
+		}
+		args, columns, err = sql.Describe(text, given, schema.Tables)
 	}
-	schema, unknown := k.Schema(ctx)
-	if unknown != nil {
-		return nil, nil, err
+	if err != nil || !selectsAll.MatchString(text) || !k.lacksColumns(ctx) {
+		return args, columns, err
 	}
-	return sql.Describe(text, given, schema.Tables)
+	// Only the nodes know what * stands for in their release.
+	q := juno.Query{Text: text, Args: make([]juno.Arg, len(args))}
+	if rows, err := unordered(k).Query(ctx, q); err == nil {
+		columns = rows.Columns()
+		_ = rows.Close() // it was only read
+	}
+	return args, columns, nil
+}
+
+// selectsAll matches a query that may have * among its results.
+var selectsAll = regexp.MustCompile(`(?i)\*\s*(,|from\b)|\btable\b`)
+
+// lacksColumns reports whether the nodes run a release whose tables have fewer columns. Nodes are
+// never downgraded, so they are asked only until they have them.
+func (k *Remote) lacksColumns(ctx context.Context) bool {
+	if k.schemas.complete.Load() {
+		return false
+	}
+	v, err := k.value(ctx,
+		"SELECT count(*) FROM columns WHERE table_name = 'transfers' AND name = 'date'")
+	k.schemas.complete.Store(err == nil && v.Integer > 0)
+	return err == nil && v.Integer == 0
 }
 
 // ClientOf implements Backend.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -16,6 +17,8 @@ import (
 type schemas struct {
 	mu      sync.Mutex
 	byScope map[scope.Scope]askedSchema // a limited reader has the tables of its own modules
+	// complete says that the nodes have been seen to have the columns of this release.
+	complete atomic.Bool
 }
 
 type askedSchema struct {

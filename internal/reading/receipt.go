@@ -26,6 +26,8 @@ var (
 	ErrPending = unprovable("a result that includes uncommitted writes cannot be proven",
 		"commit the transaction, and run the query again")
 
+	errClock = unprovable("a result at a time of the caller's choice cannot be proven",
+		"leave out the setting: now() is then the time of the entry")
 	errLocal = unprovable("a result that differs from node to node cannot be proven",
 		"leave out random() and the tables and functions that describe one node, such as nodes")
 )
@@ -58,6 +60,9 @@ func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
 	s, start, err := settings.Cut(folded.Text)
 	if err != nil {
 		return nil, settings.Unshift(err, shift)
+	}
+	if s.HasClock() {
+		return nil, errClock
 	}
 	if !utf8.ValidString(folded.Text) {
 		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}

@@ -70,7 +70,7 @@ var arrows = map[string]string{
 	"internal/reading":     ". internal/pending internal/sql/settings internal/scope",
 	"internal/journal":     ". internal/replay internal/syntax internal/scope",
 	"internal/effects":     ". db/hopper internal/journal",
-	"internal/transaction": ". internal/journal internal/pending",
+	"internal/transaction": ". internal/journal internal/pending internal/sql/settings",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
 		"internal/scope",
@@ -112,7 +112,8 @@ var arrows = map[string]string{
 		"internal/reading internal/scope",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
-		"internal/reading internal/sql/settings internal/signing internal/scope",
+		"internal/reading internal/sql/restate internal/sql/settings internal/signing " +
+		"internal/scope",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
 		"wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
@@ -130,6 +131,7 @@ var arrows = map[string]string{
 		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types " +
 		"internal/sql/parse internal/scope db/sql",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
+		"internal/sql/restate " +
 		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",
 	"postgres/catalog": ". db/sql postgres/system internal/journal internal/sql/builtin " +
@@ -170,6 +172,9 @@ var arrows = map[string]string{
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// The SQL front end.
 	"internal/sql/settings": ". internal/scope",
+
+	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/sql/settings " +
+		"internal/sql/types",
 
 	"internal/sql/types": ".",
 
@@ -228,6 +233,7 @@ var arrows = map[string]string{
 // testArrows says what the tests of a package import besides what the package reaches through
 // arrows, itself, vfs, internal/launch, internal/ports and internal/testenv.
 var testArrows = map[string]string{
+	"internal/sql/restate":   "datadir embedded",
 	"internal/sql/texts":     "internal/sql/builtin internal/sql/oracle",
 	"internal/sql/pgcatalog": "internal/sql/oracle",
 	"internal/sql/arrays":    "internal/sql/builtin internal/sql/oracle",

@@ -9,7 +9,9 @@ type access struct {
 
 // Start begins a transaction, with the default access mode of the session. The session must be
 // Idle. Begin makes a block of the transaction.
-func (s *Session) Start(readOnly bool) { s.access = access{readOnly: readOnly} }
+func (s *Session) Start(readOnly bool) {
+	s.access, s.clock = access{readOnly: readOnly}, clock{began: wallClock()}
+}
 
 // ReadOnly reports whether the current transaction refuses writes.
 func (s *Session) ReadOnly() bool { return s.readOnly }

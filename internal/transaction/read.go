@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/pending"
+	"juno/internal/sql/settings"
 )
 
 // Limits of the recorded reads of a block. One that exceeds them commits only if nothing at all
@@ -18,15 +19,19 @@ const (
 )
 
 // Snapshot returns the entry that the block reads at, 0 outside a block.
-func (s *Session) Snapshot(ctx context.Context) (_ juno.Index, err error) {
+func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
 	if s.state != Idle && s.snapshot == 0 {
-		s.snapshot, err = s.ledger.Head(ctx)
+		head, err := s.ledger.Head(ctx)
+		if err != nil {
+			return 0, err
+		}
+		s.snapshot, s.seen = head.Index, head.Time
 	}
-	return s.snapshot, err
+	return s.snapshot, nil
 }
 
 // Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
-// writes.
+// writes. ctx is that of Timed.
 func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
 	s.NoteQuery()
 	switch s.state {
@@ -50,7 +55,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 		q = pending.Writes{Client: s.ledger.Client(), Command: text, Time: s.time}.Attach(q)
 	}
 	if s.locked || s.level == Serializable {
-		s.reads.add(q)
+		s.reads.add(q, settings.ClockFrom(ctx))
 	}
 	return q, nil
 }
@@ -90,12 +95,13 @@ type readSet struct {
 // the application has fetched.
 type recorded struct {
 	query  juno.Query
+	clock  settings.Clock
 	digest *[sha256.Size]byte // of its result at query.At; nil until a commit needs it
 }
 
 func (r *readSet) any() bool { return r.oldest != 0 }
 
-func (r *readSet) add(q juno.Query) {
+func (r *readSet) add(q juno.Query, c settings.Clock) {
 	if r.oldest == 0 {
 		r.oldest = q.At
 	}
@@ -111,7 +117,7 @@ func (r *readSet) add(q juno.Query) {
 	for i := range q.Args { // a server may reuse the memory of a message
 		q.Args[i].Value.Blob = slices.Clone(q.Args[i].Value.Blob)
 	}
-	r.queries = append(r.queries, &recorded{query: q})
+	r.queries = append(r.queries, &recorded{query: q, clock: c})
 }
 
 // argBytes is about the size of a juno.Arg.
@@ -140,7 +146,7 @@ func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 		return 0, err
 	}
 	for _, read := range s.reads.queries {
-		q := read.query
+		ctx, q := settings.WithClock(ctx, read.clock), read.query
 		if q.At >= head.Index {
 			continue
 		}

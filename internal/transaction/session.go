@@ -14,7 +14,7 @@ type Ledger interface {
 	// Client returns who signs the commands.
 	Client() string
 	// Head returns the entry that a snapshot taken now is at.
-	Head(ctx context.Context) (juno.Index, error)
+	Head(ctx context.Context) (juno.Head, error)
 	// Query answers at quorum: what it says decides what is signed.
 	Query(ctx context.Context, q juno.Query) (juno.Rows, error)
 	// Submit signs commands under the numbers from first on, or under new ones if first is 0, and
@@ -42,6 +42,7 @@ type Session struct {
 	ledger      Ledger
 	coordinator *Coordinator
 	access
+	clock
 	block
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"time"
 
 	"juno"
 	"juno/internal/journal"
@@ -65,6 +64,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	buffered := s.state == Open && mode != Immediate && column == ""
 	if s.state == Idle && st.Rows != nil && (st.Locking || st.Isolation == Serializable) {
 		s.Begin(Serializable) // so that its query is recorded
+		s.clock = clock{began: wallClock()}
 		defer func() { s.block = block{} }()
 	}
 	if err := s.fill(ctx, &st); err != nil {
@@ -102,6 +102,7 @@ func (s *Session) fill(ctx context.Context, st *Statement) error {
 	if err := s.advance(ctx); err != nil {
 		return err
 	}
+	ctx = s.Timed(ctx, *st.Rows, false)
 	q, err := s.Read(ctx, *st.Rows)
 	if err != nil {
 		return err
@@ -187,7 +188,7 @@ func duplicate(it *item, first juno.Outcome) juno.Outcome {
 
 // writeBuffered adds a statement to the block.
 func (s *Session) writeBuffered(ctx context.Context, st *Statement) (*Result, error) {
-	s.time = juno.Millis(time.Now().UnixMilli())
+	s.time = wallClock()
 	b, err := s.numbered(ctx, s.buffer, st.Request)
 	if err != nil {
 		return nil, err

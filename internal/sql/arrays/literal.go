@@ -20,6 +20,12 @@ func errDimensions() error {
 	return err
 }
 
+// Elements returns the elements of the text form of an array, as texts.
+func Elements(text string) ([]types.Item, error) {
+	l, err := parseArray(&types.Env{}, text)
+	return l.Items, err
+}
+
 // parseArray reads the text form of an array. Its elements are still texts.
 func parseArray(e *types.Env, text string) (l types.List, err error) {
 	rest, length := strings.Trim(text, spaces), -1

@@ -143,7 +143,7 @@ func (r *resolver) numberDuplicates(columns []*column, at int) {
 // function resolves a function in FROM.
 func (r *resolver) function(s *parse.Source, sc *scope) (*tree.Source, *item) {
 	defer sc.enter(clause{name: "functions in FROM"})()
-	e, name := s.Call, impliedName(s.Call)
+	e, name := s.Call, parse.ImpliedName(s.Call)
 	var call value
 	if e.Op == parse.OpCall {
 		if source, it := r.tableFunction(s, sc); it != nil {

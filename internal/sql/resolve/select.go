@@ -64,7 +64,7 @@ func (r *resolver) result(result parse.Result, sc *scope) []output {
 		o.value, o.name = r.scalarQuery(e, sc)
 		o.src = e
 	default:
-		o.value, o.name = r.expr(e, sc), impliedName(e)
+		o.value, o.name = r.expr(e, sc), parse.ImpliedName(e)
 	}
 	switch {
 	case result.Alias != nil:

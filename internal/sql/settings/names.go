@@ -11,12 +11,13 @@ func (s Settings) Map() map[string]string {
 	return named
 }
 
-// FromMap is the inverse of Map. It refuses an unknown name and an empty value.
+// FromMap is the inverse of Map. It refuses an unknown name, an empty value, and a clock, which a
+// receipt never has.
 func FromMap(named map[string]string) (s Settings, err error) {
 	for _, f := range s.fields() {
 		*f.value = named[f.name]
 	}
-	if len(s.Map()) != len(named) {
+	if len(s.Map()) != len(named) || s.HasClock() {
 		return s, invalid(-1, "a setting is unknown or empty")
 	}
 	return s, nil

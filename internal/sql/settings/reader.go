@@ -25,7 +25,7 @@ func (r *reader) symbol(c byte) bool {
 func (r *reader) word(want string) bool {
 	r.skip()
 	end := r.at
-	for end < len(r.text) && (r.text[end]|0x20-'a' < 26 || r.text[end] == '_') {
+	for end < len(r.text) && isWordByte(r.text[end]) {
 		end++
 	}
 	if !strings.EqualFold(r.text[r.at:end], want) {
@@ -34,6 +34,8 @@ func (r *reader) word(want string) bool {
 	r.at = end
 	return true
 }
+
+func isWordByte(c byte) bool { return c|0x20-'a' < 26 || c == '_' }
 
 // setting reads name = 'value'.
 func (r *reader) setting(s *Settings) error {
@@ -55,5 +57,5 @@ func (r *reader) setting(s *Settings) error {
 		}
 		return invalid(r.at, "SET STATEMENT: unterminated quoted string")
 	}
-	return invalid(r.at, "SET STATEMENT: want dialect, timezone or quotients")
+	return invalid(r.at, "SET STATEMENT: unknown setting, want dialect, timezone or quotients")
 }

@@ -3,7 +3,7 @@
 // Settings are a prefix of the text: SET STATEMENT dialect = 'postgres', timezone = 'Asia/Tokyo'
 // FOR SELECT …. So they pass through every interface that takes a statement, and are part of the
 // question that nodes sign. A release without settings refuses the prefix as a syntax error, and
-// therefore never gives the statement another meaning.
+// therefore never gives the statement another meaning; package restate words it for such nodes.
 package settings
 
 import (
@@ -27,6 +27,8 @@ type Settings struct {
 	User, Database string
 	// Scope narrows the accounts that the statement reads; see scope.Scope.Encode.
 	Scope string
+	// StatementTime and TransactionTime are the fields of a Clock, in RFC 3339.
+	StatementTime, TransactionTime string
 }
 
 // Exact is the one value of Settings.Quotients.
@@ -46,6 +48,8 @@ func (s *Settings) fields() []field {
 		{"user", &s.User},
 		{"database", &s.Database},
 		{"scope", &s.Scope},
+		{"statement_time", &s.StatementTime},
+		{"transaction_time", &s.TransactionTime},
 	}
 }
 

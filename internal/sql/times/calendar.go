@@ -46,7 +46,7 @@ func calendarFunctions() []*types.Signature {
 	return all
 }
 
-// clockFunctions all return the time of the statement.
+// clockFunctions return the time of the transaction, or that of the statement.
 func clockFunctions() (all []*types.Signature) {
 	add := func(k kind[int64], read func(*types.Env) (int64, error), usage, doc string) {
 		name := (&scanner{text: usage}).skip(isLetter, "_")
@@ -55,18 +55,18 @@ func clockFunctions() (all []*types.Signature) {
 				return k.result(read(c.Env))
 			}), usage, doc))
 	}
-	for _, usage := range []string{
-		"now()", "current_timestamp", "transaction_timestamp()", "statement_timestamp()",
-		"clock_timestamp()",
-	} {
-		add(timestamptz, now, usage, "the time of the statement")
+	for _, usage := range []string{"now()", "current_timestamp", "transaction_timestamp()"} {
+		add(timestamptz, now, usage, "the time of the transaction")
 	}
-	add(date, localNow, "current_date", "the date of the statement")
-	add(timestamp, localNow, "localtimestamp", "the local time of the statement")
+	for _, usage := range []string{"statement_timestamp()", "clock_timestamp()"} {
+		add(timestamptz, statementTime, usage, "the time of the statement")
+	}
+	add(date, localNow, "current_date", "the date of the transaction")
+	add(timestamp, localNow, "localtimestamp", "the local time of the transaction")
 	add(clock, func(e *types.Env) (int64, error) {
 		local, err := localNow(e)
 		return floorMod(local, microsPerDay), err
-	}, "localtime", "the local time of day of the statement")
+	}, "localtime", "the local time of day of the transaction")
 	return all
 }
 

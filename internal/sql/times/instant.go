@@ -188,12 +188,19 @@ func ToTime(v types.Value) (_ time.Time, infinite int, err error) {
 	}
 }
 
-// now returns the time of the statement.
+// now returns the time of the transaction.
 func now(e *types.Env) (int64, error) {
 	if e.Now == nil {
 		return 0, types.ErrNeedsClock
 	}
 	return e.Now().UnixMicro(), nil
+}
+
+func statementTime(e *types.Env) (int64, error) {
+	if e.StatementTime == nil {
+		return now(e)
+	}
+	return e.StatementTime().UnixMicro(), nil
 }
 
 func localNow(e *types.Env) (int64, error) {

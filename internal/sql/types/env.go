@@ -13,9 +13,11 @@ type Env struct {
 	// the settings ask.
 	ExactQuotients bool
 	Zone           *time.Location
-	// Now returns the time of the statement. It is nil while literals are read for a plan, which
+	// Now returns the time of the transaction. It is nil while literals are read for a plan, which
 	// outlives the statement: see ErrNeedsClock.
 	Now func() time.Time
+	// StatementTime returns the time of the statement. If it is nil, Now does.
+	StatementTime func() time.Time
 	// Codec returns the codec of a type, or nil.
 	Codec func(Type) *Codec
 	// Budget may be nil.

@@ -1,0 +1,397 @@
+package restate
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
+)
+
+// term is a translated expression, which can stand beside any operator.
+type term struct {
+	text string
+	typ  types.Type // in PostgreSQL, as far as its form tells; 0: not known
+}
+
+func joined(terms []term) string {
+	texts := make([]string, len(terms))
+	for i, t := range terms {
+		texts[i] = t.text
+	}
+	return strings.Join(texts, ", ")
+}
+
+func typesOf(terms []term) (all []types.Type) {
+	for _, t := range terms {
+		all = append(all, t.typ)
+	}
+	return all
+}
+
+// textBytesMax bounds a translation, in which a template may repeat its arguments.
+const textBytesMax = 1 << 20
+
+// fill returns a template with $1, $2 … replaced.
+func fill(t types.Type, template string, args ...term) term {
+	var b strings.Builder
+	for i := 0; i < len(template); i++ {
+		if template[i] != '$' {
+			b.WriteByte(template[i])
+			continue
+		}
+		i++
+		b.WriteString(args[template[i]-'1'].text)
+	}
+	if b.Len() > textBytesMax {
+		refuse(-1, "a query of this size")
+	}
+	return term{b.String(), t}
+}
+
+func isInteger(t types.Type) bool { return t == types.Int2 || t == types.Int4 || t == types.Int8 }
+
+func isInstant(t types.Type) bool { return t == types.Timestamptz || t == types.Timestamp }
+
+// columnType returns the type that the name of a column implies, if it is a time or a date.
+func columnType(name string) types.Type {
+	switch {
+	case name == "date":
+		return types.Date
+	case strings.HasSuffix(name, "_at"), name == "last_seen", name == "until":
+		return types.Timestamptz
+	}
+	return 0
+}
+
+func (w *writer) terms(all []*parse.Expr) []term {
+	terms := make([]term, len(all))
+	for i, x := range all {
+		terms[i] = w.expr(x)
+	}
+	return terms
+}
+
+// condition writes an expression where a quoted literal is a boolean.
+func (w *writer) condition(x *parse.Expr) term {
+	if x.Op == parse.OpString {
+		return w.convert(x, types.Bool)
+	}
+	return w.expr(x)
+}
+
+func (w *writer) expr(x *parse.Expr) term {
+	switch x.Op {
+	case parse.OpNull:
+		return term{text: "NULL"}
+	case parse.OpBool:
+		return term{x.Text, types.Bool}
+	case parse.OpInteger:
+		return term{x.Text, types.Int4}
+	case parse.OpDecimal:
+		return term{x.Text, types.Numeric}
+	case parse.OpString:
+		return term{text: quote(x.Text)}
+	case parse.OpBytes:
+		return term{"x" + quote(x.Text), types.Bytea}
+	case parse.OpParam:
+		return w.param(x)
+	case parse.OpName:
+		name := x.Names[len(x.Names)-1].Text
+		t, alias := w.named[name]
+		if !alias {
+			t = columnType(name)
+		}
+		return term{identifiers(x.Names[max(len(x.Names)-2, 0):], "."), t}
+	case parse.OpStar:
+		table := identifiers(x.Names[max(len(x.Names)-1, 0):], "")
+		return term{text: when(table != "", table+".") + "*"}
+	case parse.OpWord:
+		return clockWord(x)
+	case parse.OpBinary:
+		return w.binary(x)
+	case parse.OpCase:
+		return w.choice(x)
+	case parse.OpCast:
+		return w.cast(x)
+	case parse.OpCall:
+		return w.call(x)
+	case parse.OpQuery:
+		text, of := w.query(x.Query)
+		return term{"(" + text + ")", append(of, 0)[0]}
+	case parse.OpRow:
+		if slices.ContainsFunc(x.Args, isQuotedNumber) { // whose type the other row decides
+			w.refuseForm(x)
+		}
+		return term{text: "(" + joined(w.terms(x.Args)) + ")"}
+	case parse.OpUnary:
+		switch x.Text {
+		case "NOT":
+			return fill(types.Bool, "(NOT $1)", w.condition(x.Args[0]))
+		case "+", "-", "~":
+			t := w.expr(x.Args[0])
+			return fill(t.typ, "("+x.Text+"$1)", t)
+		}
+	case parse.OpZone:
+		if x.Args[1].Op == parse.OpString && isUTC(x.Args[1].Text) {
+			t := w.expr(x.Args[0])
+			return term{text: t.text, typ: otherInstant[t.typ]}
+		}
+	}
+	return term{"(" + w.predicate(x) + ")", types.Bool}
+}
+
+var otherInstant = map[types.Type]types.Type{
+	types.Timestamptz: types.Timestamp, types.Timestamp: types.Timestamptz,
+}
+
+func (w *writer) refuseForm(x *parse.Expr) {
+	parse.Refuse(x.Start, "", "%.60q is not supported", w.Text[x.Start:x.End])
+}
+
+func (w *writer) predicate(x *parse.Expr) string {
+	not := when(x.Not || x.Op == parse.OpAll, " NOT")
+	switch {
+	case x.Op == parse.OpExists:
+		text, _ := w.query(x.Query)
+		return "EXISTS (" + text + ")"
+	case x.Op == parse.OpIs:
+		return w.expr(x.Args[0]).text + " IS" + not + " " +
+			strings.Replace(x.Text, "unknown", "null", 1)
+	case x.Op == parse.OpDistinct:
+		return fill(0, "$1 IS"+when(!x.Not, " NOT")+" $2", w.compared(x.Args)...).text
+	case x.Op == parse.OpBetween && x.Text == "":
+		return fill(0, "$1"+not+" BETWEEN $2 AND $3", w.compared(x.Args)...).text
+	case x.Op == parse.OpBetween:
+		return fill(0, "$1"+not+" BETWEEN min($2, $3) AND max($2, $3)", w.compared(x.Args)...).text
+	case x.Op == parse.OpLike && x.Text == "like":
+		return not + fill(0, " like_case($1, $2, $3)", w.pattern(x.Args)...).text
+	case x.Op == parse.OpLike && x.Text == "ilike":
+		return fill(0, "$1"+not+" ILIKE $2 ESCAPE $3", w.pattern(x.Args)...).text
+	case x.Op != parse.OpIn && !isMembership(x):
+		w.refuseForm(x)
+	case x.Query != nil:
+		text, _ := w.query(x.Query)
+		return w.expr(x.Args[0]).text + not + " IN (" + text + ")"
+	}
+	list := x.Args
+	if x.Op != parse.OpIn {
+		array := x.Args[1]
+		for array.Op == parse.OpCast && array.Type.Array {
+			array = array.Args[0]
+		}
+		if array.Op == parse.OpParam {
+			return w.expr(x.Args[0]).text + " " + x.Text + when(not == "", " ANY") +
+				when(not != "", " ALL") + " (" + w.param(array).text + ")"
+		}
+		list = append(x.Args[:1:1], w.elements(array)...)
+	}
+	terms := w.compared(list)
+	return terms[0].text + not + " IN (" + joined(terms[1:]) + ")"
+}
+
+// pattern returns the operands of LIKE, and its escape character.
+func (w *writer) pattern(args []*parse.Expr) []term {
+	return append(w.terms(args), term{text: `'\'`})
+}
+
+func (w *writer) elements(array *parse.Expr) (all []*parse.Expr) {
+	switch {
+	case array.Op == parse.OpArray && array.Query == nil:
+		return array.Args
+	case array.Op != parse.OpString:
+		w.refuseForm(array)
+	}
+	for _, item := range elements(array.Text) {
+		x := new(*array)
+		x.Text = item.Value.Text
+		if item.Value.IsNull() {
+			x.Op = parse.OpNull
+		}
+		all = append(all, x)
+	}
+	return all
+}
+
+var (
+	isNumber = regexp.MustCompile(`^-?\d+(\.\d+)?$`).MatchString
+	isDay    = regexp.MustCompile(`^\d{4}-\d\d-\d\d$`).MatchString
+)
+
+func isQuotedNumber(x *parse.Expr) bool { return x.Op == parse.OpString && isNumber(x.Text) }
+
+// compared writes the operands of a comparison. A quoted literal takes the type of the others.
+func (w *writer) compared(args []*parse.Expr) []term {
+	terms := w.terms(args)
+	of := typesOf(terms)
+	for i, x := range args {
+		switch {
+		case x.Op != parse.OpString:
+		case slices.ContainsFunc(of, isInteger) || slices.Contains(of, types.Numeric):
+			if !isNumber(x.Text) {
+				w.refuseForm(x)
+			}
+			terms[i].text = "(" + x.Text + ")"
+		case slices.Contains(of, types.Date):
+			terms[i] = w.convert(x, types.Date)
+		case slices.Contains(of, types.Bool):
+			terms[i] = w.convert(x, types.Bool)
+		}
+	}
+	return terms
+}
+
+func (w *writer) binary(x *parse.Expr) term {
+	plain := "($1 " + x.Text + " $2)"
+	switch x.Text {
+	case "=", "<>", "<", "<=", ">", ">=":
+		return fill(types.Bool, plain, w.compared(x.Args)...)
+	case "AND", "OR":
+		return fill(types.Bool, plain, w.condition(x.Args[0]), w.condition(x.Args[1]))
+	case "+", "-", "*", "/", "%", "&", "|", "<<", ">>":
+		return w.arithmetic(x, plain)
+	case "||":
+		args := w.terms(x.Args)
+		return fill(types.Text, plain, w.asText(args[0], x.At), w.asText(args[1], x.At))
+	case "->":
+		return fill(0, plain, w.terms(x.Args)...)
+	case "->>": // SQLite's makes a float of a number, and 1 of true
+		return fill(types.Text, "CAST(iif(typeof($1 ->> $2) IN ('text', 'null'), $1 ->> $2, "+
+			"$1 -> $2) AS text)", w.terms(x.Args)...)
+	case "~", "!~", "~*", "!~*":
+		flags := "'(?s" + when(strings.HasSuffix(x.Text, "*"), "i") + ")'"
+		return fill(types.Bool, "($1"+when(x.Text[0] == '!', " NOT")+" REGEXP ("+flags+" || $2))",
+			w.terms(x.Args)...)
+	}
+	w.refuseForm(x)
+	return term{}
+}
+
+func (w *writer) arithmetic(x *parse.Expr, plain string) term {
+	left, right, adds := x.Args[0], x.Args[1], x.Text == "+" || x.Text == "-"
+	if adds && right.Op == parse.OpCast && right.Type.Name == "interval" {
+		return plusInterval(w.expr(left), x.Text, right)
+	}
+	a, b := w.expr(left), w.expr(right)
+	isTime := func(t term) bool { return t.typ == types.Date || isInstant(t.typ) }
+	switch {
+	case x.Text == "-" && a.typ == types.Date && b.typ == types.Date:
+		return fill(types.Int4, "CAST(julianday($1) - julianday($2) AS integer)", a, b)
+	case adds && a.typ == types.Date && isInteger(b.typ):
+		return fill(types.Date, "date($1, (0 "+x.Text+" $2) || ' days')", a, b)
+	case isTime(a) || isTime(b):
+		w.refuseForm(x)
+	case a.typ == types.Float8 || b.typ == types.Float8:
+		return fill(types.Float8, plain, a, b)
+	case a.typ == types.Numeric && x.Text == "/": // whose value may be an integer in SQLite
+		return fill(types.Numeric, "(exact($1) / $2)", a, b)
+	case b.typ == types.Numeric && x.Text == "/":
+		return fill(types.Numeric, "($1 / exact($2))", a, b)
+	case a.typ == types.Numeric || b.typ == types.Numeric:
+		return fill(types.Numeric, plain, a, b)
+	case isInteger(a.typ) && isInteger(b.typ):
+		return fill(cmp.Or(commonType([]term{a, b}), types.Int8), plain, a, b)
+	}
+	return fill(0, plain, a, b)
+}
+
+func (w *writer) choice(x *parse.Expr) term {
+	var conditions []term
+	text := "CASE"
+	if x.Base != nil {
+		conditions = w.compared(append([]*parse.Expr{x.Base}, x.Whens...))
+		text, conditions = text+" "+conditions[0].text, conditions[1:]
+	} else {
+		for _, c := range x.Whens {
+			conditions = append(conditions, w.condition(c))
+		}
+	}
+	results := w.terms(x.Thens)
+	for i, c := range conditions {
+		text += " WHEN " + c.text + " THEN " + results[i].text
+	}
+	if x.Else != nil {
+		results = append(results, w.expr(x.Else))
+		text += " ELSE " + results[len(results)-1].text
+	}
+	return term{text + " END", commonType(results)}
+}
+
+// commonType returns the type of alternatives, if all that are not NULL have the same, or
+// are integers beside a numeric.
+func commonType(terms []term) types.Type {
+	terms = slices.DeleteFunc(slices.Clone(terms), func(t term) bool { return t.text == "NULL" })
+	of := typesOf(terms)
+	if slices.Contains(of, types.Numeric) {
+		of = slices.DeleteFunc(of, isInteger)
+	}
+	if len(slices.Compact(of)) == 1 {
+		return of[0]
+	}
+	return 0
+}
+
+func (w *writer) cast(x *parse.Expr) term {
+	to, modifier := types.Named(x.Type.Name), x.Type.Modifier.Args
+	if x.Type.Array || len(modifier) > 0 && to != types.Numeric && to != types.Varchar {
+		w.refuseForm(x)
+	}
+	t := w.convert(x.Args[0], to)
+	switch {
+	case len(modifier) == 0:
+		return t
+	case to == types.Varchar:
+		return fill(to, "substr($1, 1, "+strconv.Itoa(modifier[0])+")", t)
+	}
+	return fill(to, "round($1, "+strconv.Itoa(append(modifier[1:], 0)[0])+")", t)
+}
+
+// convert writes an expression as a value of a type.
+func (w *writer) convert(x *parse.Expr, to types.Type) term {
+	t, quoted := w.expr(x), x.Op == parse.OpString
+	word := when(quoted, strings.ToLower(strings.TrimSpace(x.Text)))
+	switch {
+	case x.Op == parse.OpNull, t.typ == to && x.Op != parse.OpParam:
+		return term{t.text, to}
+	case to == types.Text, to == types.Varchar:
+		// Without the collation, the text of an amount would be ordered as a number.
+		return fill(to, "(CAST($1 AS text) COLLATE BINARY)", w.asText(t, x.Start))
+	case to == types.Date || isInstant(to):
+		return w.asTime(x, t, to)
+	case t.typ == types.Date || isInstant(t.typ):
+	case isInteger(to) && (isInteger(t.typ) || t.typ == types.Bool):
+		return fill(to, "CAST($1 AS integer)", t)
+	case isInteger(to) && (!quoted || !strings.Contains(word, ".")):
+		return fill(to, "to_integer(round(exact($1)))", t)
+	case to == types.Numeric:
+		return fill(to, "exact($1)", t)
+	case to == types.Float8:
+		return fill(to, "approx($1)", t)
+	case to == types.JSON, to == types.JSONB:
+		return fill(to, "json($1)", t)
+	case to == types.Bool && truths[word] != "":
+		return term{truths[word], to}
+	case to == types.Bool && (isInteger(t.typ) || x.Op == parse.OpParam && t.typ == to):
+		return fill(to, "($1 <> 0)", t)
+	case to == types.Bytea && strings.HasPrefix(word, `\x`):
+		return term{"x" + quote(word[len(`\x`):]), to}
+	}
+	parse.Refuse(x.Start, "", "this cast to %s is not supported", to)
+	return t
+}
+
+// asText returns a term whose text in SQLite is the one that it has in PostgreSQL.
+func (w *writer) asText(t term, at int) term {
+	switch {
+	case t.typ == types.Bool:
+		return fill(types.Text, "CASE WHEN $1 THEN 'true' WHEN NOT $1 THEN 'false' END", t)
+	case isInstant(t.typ):
+		w.needUTC(at)
+		return fill(types.Text, "(rtrim(rtrim(strftime('%Y-%m-%d %H:%M:%f', $1), '0'), '.')"+
+			when(t.typ == types.Timestamptz, " || '+00'")+")", t)
+	}
+	return t
+}

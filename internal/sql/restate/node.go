@@ -1,0 +1,110 @@
+package restate
+
+import (
+	"errors"
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/settings"
+	"juno/internal/sql/types"
+)
+
+// Node is what a node lacks. A greater one lacks all that a smaller one does.
+type Node uint8
+
+// The kinds of nodes.
+const (
+	Current         Node = iota
+	WithoutClock         // release eb8a9c4
+	WithoutSettings      // release ddd072e, and the one before it
+)
+
+// unknownToken matches the errors of the lexer of ddd072e, which reads the whole text before it
+// meets the prefix. If a current node reports one, ForNode reports it too.
+var unknownToken = regexp.MustCompile(
+	`^(unexpected character|malformed (number|blob)|"[^ ]*" without a name|[a-z ]* without end)`)
+
+// Refuser returns the kind of node that an error comes from, if it is the refusal of a prefix, and
+// otherwise Current. Only the text of an error crosses the network, and these texts are released.
+func Refuser(err error) Node {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	switch {
+	case !ok:
+	case q.Message == "SET STATEMENT: want dialect, timezone or quotients":
+		return WithoutClock
+	case q.Offset == 0 && strings.EqualFold(q.Message, `syntax error near "SET"`),
+		unknownToken.MatchString(q.Message):
+		return WithoutSettings
+	}
+	return Current
+}
+
+// ForNode returns a query that has the meaning of q on a node that is not Current. The settings of
+// q are in its text. The error is a *juno.QueryError.
+func ForNode(q juno.Query, node Node) (_ juno.Query, err error) {
+	defer parse.Catch(&err)
+	with, start, err := settings.Cut(q.Text)
+	if err != nil {
+		return q, err
+	}
+	_, clock, _, err := settings.CutClock(q.Text)
+	if err != nil {
+		return q, err
+	}
+	s, err := parse.Parse(q.Text, nil)
+	if err != nil {
+		return q, err
+	}
+	with.StatementTime, with.TransactionTime = "", ""
+	q.Args = slices.Clone(q.Args)
+	if node == WithoutSettings {
+		if s, err = withoutSettings(s, q.Args); err != nil {
+			return q, tooOld(err)
+		}
+		start = s.Start
+	}
+	e := &editor{Statement: s, args: q.Args, node: node, clock: clock}
+	if clock != (settings.Clock{}) {
+		e.fixClock()
+	}
+	if node == WithoutSettings {
+		e.declare(strings.Split(with.Parameters, ","))
+		with = settings.Settings{}
+	}
+	q.Text = with.Prefix() + e.text(start)
+	return q, nil
+}
+
+// withoutSettings returns a statement in the dialect juno, or why its settings cannot be left out.
+func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, err error) {
+	defer parse.Catch(&err)
+	if s.Settings.Scope != "" {
+		parse.Refuse(-1, "", "a query within a scope is not supported")
+	}
+	checkZone(s, args)
+	if s.Profile.SQLiteTokens {
+		return s, nil
+	}
+	t, err := InJuno(s)
+	if err != nil {
+		return nil, err
+	}
+	return parse.Parse(t.Text, nil)
+}
+
+const upgradeHint = "upgrade the nodes"
+
+// tooOld says why a form that the manual has is refused.
+func tooOld(err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok {
+		return err
+	}
+	return &juno.QueryError{
+		Message: q.Message + " by nodes of an earlier release", Hint: upgradeHint,
+		Offset: q.Offset, Code: types.FeatureNotSupported,
+	}
+}

@@ -1,0 +1,76 @@
+package restate
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+)
+
+var (
+	utcNames = strings.Fields("utc gmt z zulu etc/utc etc/gmt utc0 universal")
+	// localCalls are the functions whose result depends on the time zone.
+	localCalls = strings.Fields(`date time datetime strftime julianday unixepoch end_of_day
+		date_trunc extract date_part to_char`)
+	// A text that begins with a date is a local time unless it ends with an offset.
+	beginsWithDate = regexp.MustCompile(`^\s*\d{4}-\d\d?-\d`)
+	endsWithOffset = regexp.MustCompile(`(?i):\d\d(\.\d+)? ?(z|utc|[+-]\d\d(:?\d\d)?)\s*$`)
+)
+
+func isUTC(zone string) bool { return slices.Contains(utcNames, strings.ToLower(zone)) }
+
+func isLocalTime(text string) bool {
+	_, named := namedDays[strings.ToLower(strings.TrimSpace(text))]
+	return named || beginsWithDate.MatchString(text) && !endsWithOffset.MatchString(text)
+}
+
+// checkZone refuses a statement that may have another result in its time zone than in UTC. Many
+// drivers set a zone for every session, so the others must pass.
+func checkZone(s *parse.Statement, args []juno.Arg) {
+	zone := s.Settings.TimeZone
+	if zone == "" || isUTC(zone) {
+		return
+	}
+	for _, a := range args {
+		if a.Value.Kind == juno.Text && isLocalTime(a.Value.Text) {
+			refuseZone(-1, zone)
+		}
+	}
+	(&parse.Walker{
+		Source: func(t *parse.Source) {
+			if t.AsOf != nil && t.AsOf.Day {
+				refuseZone(t.AsOf.Start, zone)
+			}
+		},
+		Expr: func(x *parse.Expr) bool {
+			if isLocal(x) {
+				refuseZone(x.Start, zone)
+			}
+			return true
+		},
+	}).WalkQuery(s.Query)
+}
+
+func refuseZone(at int, zone string) {
+	parse.Refuse(at, "", "the time zone %.40s is not supported", zone)
+}
+
+func isLocal(x *parse.Expr) bool {
+	switch x.Op {
+	case parse.OpString:
+		return isLocalTime(x.Text)
+	case parse.OpWord:
+		return isClockWord(x.Text) && x.Text != "current_timestamp"
+	case parse.OpZone:
+		return true
+	case parse.OpCast:
+		if x.Type.Name == "interval" { // a day may have 23 hours
+			months, days, _ := span(x)
+			return months != 0 || days != 0
+		}
+		return isTimeType(x.Type.Name) && x.Type.Name != "timestamptz" || isTime(x.Args[0])
+	}
+	return slices.Contains(localCalls, callName(x))
+}

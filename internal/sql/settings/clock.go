@@ -1,0 +1,113 @@
+package settings
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+)
+
+// Clock is the current time as the caller of a statement knows it. Nodes sign their results, so
+// they cannot each read their own clock. A zero field is not given.
+type Clock struct {
+	// Statement is the value of clock_timestamp(), unless the newest entry is later.
+	Statement juno.Millis
+	// Transaction is the value of now(). Without it, that is the time of the statement.
+	Transaction juno.Millis
+}
+
+type clockKey struct{}
+
+// WithClock returns a context whose statements have a clock. Within a process it travels so, and
+// leaves their texts as they are; a client of a cluster moves it into the prefix.
+func WithClock(ctx context.Context, c Clock) context.Context {
+	if c == ClockFrom(ctx) {
+		return ctx
+	}
+	return context.WithValue(ctx, clockKey{}, c)
+}
+
+// ClockFrom returns the clock of a context.
+func ClockFrom(ctx context.Context) Clock {
+	c, _ := ctx.Value(clockKey{}).(Clock)
+	return c
+}
+
+// Settings returns the clock as a prefix has it.
+func (c Clock) Settings() (s Settings) {
+	if c.Statement != 0 {
+		s.StatementTime = c.Statement.String()
+	}
+	if c.Transaction != 0 {
+		s.TransactionTime = c.Transaction.String()
+	}
+	return s
+}
+
+// CutClock returns a text without the settings of the clock, which do not change its plan. shift is
+// as in Fold.
+func CutClock(text string) (_ string, c Clock, shift int, err error) {
+	s, start, err := Cut(text)
+	if err != nil || !s.HasClock() {
+		return text, c, 0, err
+	}
+	if c.Statement, err = readTime(s.StatementTime); err != nil {
+		return text, c, 0, err
+	}
+	c.Transaction, err = readTime(s.TransactionTime)
+	s.StatementTime, s.TransactionTime = "", ""
+	prefix := s.Prefix()
+	return prefix + text[start:], c, len(prefix) - start, err
+}
+
+// HasClock reports whether a time is among the settings.
+func (s Settings) HasClock() bool { return s.StatementTime != "" || s.TransactionTime != "" }
+
+func readTime(text string) (juno.Millis, error) {
+	if text == "" {
+		return 0, nil
+	}
+	t, err := time.Parse(time.RFC3339, text)
+	if err != nil || t.UnixMilli() <= 0 || t.UTC().Year() > 9999 {
+		return 0, invalid(-1, "SET STATEMENT: %.40q is not a time such as 2026-03-31T23:59:59Z",
+			text)
+	}
+	return juno.Millis(t.UnixMilli()), nil
+}
+
+var (
+	// clockWords name the current time, as keywords, functions or the text of a literal.
+	clockWords = strings.Fields(`now today tomorrow yesterday current_date current_time
+		current_timestamp localtime localtimestamp transaction_timestamp statement_timestamp
+		clock_timestamp age datetime strftime julianday unixepoch`)
+	// clockCalls read the clock if they have no argument, and are otherwise common names.
+	clockCalls = []string{"date", "time"}
+)
+
+// MayReadClock reports whether the text of a query or of an argument names the current time. Other
+// queries are sent without a clock, in the form that nodes of every release accept.
+func MayReadClock(q juno.Query) bool {
+	return namesClock(q.Text) || slices.ContainsFunc(q.Args, func(a juno.Arg) bool {
+		return a.Value.Kind == juno.Text && namesClock(a.Value.Text)
+	})
+}
+
+func namesClock(text string) bool {
+	for start, end := 0, 0; start < len(text); start = end + 1 {
+		end = start
+		for end < len(text) && isWordByte(text[end]) {
+			end++
+		}
+		is := func(w string) bool {
+			return len(w) == end-start && strings.EqualFold(w, text[start:end])
+		}
+		rest := reader{text: text, at: end}
+		if slices.ContainsFunc(clockWords, is) ||
+			slices.ContainsFunc(clockCalls, is) && rest.symbol('(') && rest.symbol(')') {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,47 @@
+package transaction
+
+import (
+	"context"
+	"time"
+
+	"juno"
+	"juno/internal/sql/settings"
+)
+
+// clock decides the value of now() in a transaction.
+type clock struct {
+	began juno.Millis
+	seen  juno.Millis // the time of the first snapshot
+	now   juno.Millis // 0 until a statement asks
+}
+
+func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
+
+// Timed returns the context for a query, with the time of the statement and, in a block, that of
+// the transaction. implicit says that statements outside a block are one transaction, too.
+func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
+	if !settings.MayReadClock(q) {
+		return ctx
+	}
+	c := settings.Clock{Statement: wallClock()}
+	if s.state != Idle || implicit {
+		c.Transaction = s.transactionTime(ctx)
+	}
+	return settings.WithClock(ctx, c)
+}
+
+// transactionTime returns when the transaction began. The clock of the leader may be ahead of this
+// one, so it is no earlier than what the transaction sees when it first asks: a condition such as
+// committed_at <= now() must not drop that.
+func (s *Session) transactionTime(ctx context.Context) juno.Millis {
+	if s.now != 0 {
+		return s.now
+	}
+	seen := s.seen
+	if s.snapshot == 0 {
+		head, _ := s.ledger.Head(ctx) // the query reports a ledger that cannot be read
+		seen = head.Time
+	}
+	s.now = max(s.began, seen, s.time)
+	return s.now
+}
