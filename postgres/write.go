@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	sqlsettings "juno/internal/sql/settings"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -79,6 +80,7 @@ func (s *session) write(p *portal) error {
 	if err != nil {
 		return p.of.place(err)
 	}
+	s.acceptSQLiteForms(w)
 	if p.columns == nil && len(w.Returning) > 0 {
 		p.columns = returned(w)
 		s.out.send(describe(p.columns))
@@ -99,6 +101,21 @@ func (s *session) write(p *portal) error {
 	return nil
 }
 
+// acceptSQLiteForms gives the query of an INSERT the extensions that every other query has.
+func (s *session) acceptSQLiteForms(w *juno.Write) {
+	isJuno := func(text string) bool {
+		with, _, _ := sqlsettings.Cut(text) // it has been read before
+		return with.Dialect != juno.DialectPostgres
+	}
+	if w.Rows == nil || isJuno(w.Rows.Text) {
+		return
+	}
+	read, err := s.texts.read(textKey{text: w.Rows.Text}, s.rules)
+	if err == nil && isJuno(read.statement.Text) { // the ledger reports an error
+		w.Rows.Text = read.statement.Text
+	}
+}
+
 // submit executes or buffers an INSERT, a CALL or a COPY, under the number that the client has
 // chosen, if it has.
 func (s *session) submit(w *juno.Write, locking bool) (r *transaction.Result, err error) {
@@ -110,7 +127,7 @@ func (s *session) submit(w *juno.Write, locking bool) (r *transaction.Result, er
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
-	if st.Mode == transaction.Strict && s.implicit.several && s.tx.State() == transaction.Idle {
+	if s.isStrictlyImplicit() && s.tx.State() == transaction.Idle {
 		s.tx.Begin(st.Isolation)
 		s.implicit.open = true
 	}

@@ -4,7 +4,8 @@
 //
 // [Split] cuts a text into statements, and [Read] reads one. Queries are parsed and resolved by the
 // front end that juno/db/sql uses too; this package adds the statements of a session, such as SET,
-// COPY and DECLARE. A query is not translated: a prefix with its settings selects the dialect.
+// COPY and DECLARE. A prefix with its settings selects the dialect of a query. Only one that
+// PostgreSQL refuses for a form of SQLite is translated, into the dialect juno.
 // What Juno does not support is an [Error] with a SQLSTATE, a position in the text and, where there
 // is one, another way to write it.
 //

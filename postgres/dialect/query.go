@@ -17,17 +17,30 @@ import (
 func (p *parser) query(s *Statement) {
 	start := p.Peek().Start
 	p.ReadExplain()
-	q := p.ReadQuery()
+	q := p.readQuery()
 	p.End()
 	p.resolve(s, start, q)
 }
 
+func (p *parser) readQuery() *parse.Query {
+	p.isQuery = !p.Profile.SQLiteTokens
+	return p.ReadQuery()
+}
+
 // resolve makes a query, which begins at start, that of a statement.
 func (p *parser) resolve(s *Statement, start int, q *parse.Query) {
+	if p.asSQLite {
+		if err := p.resolveAsSQLite(s, start, p.Finish(q)); err != nil {
+			parse.Abort(err)
+		}
+		return
+	}
 	s.setText(p.prefix(start, q.End), p.Text, start, q.End)
-	if err := p.describe(s, p.Finish(q)); err != nil {
+	resolved, err := p.describe(s, p.Finish(q))
+	if err != nil {
 		parse.Abort(err)
 	}
+	p.doubtful = resolved == nil || failsWhenRun(q, resolved)
 }
 
 // prefix returns the settings of the text from start to end. The user and the database are left
@@ -59,14 +72,14 @@ func (w *watched) Table(name string) (*schema.Table, error) {
 }
 
 // describe finds out what a query takes and returns. If it names an unknown table of a contract,
-// that is left to the ledger, which may have got one since.
-func (p *parser) describe(s *Statement, query *parse.Statement) error {
+// that is left to the ledger, which may have got one since, and the tree is nil.
+func (p *parser) describe(s *Statement, query *parse.Statement) (*tree.Statement, error) {
 	contracts := &watched{Contracts: p.contracts}
 	resolved, err := p.outline(query, contracts)
 	if s.Locking = query.Locking; err != nil && contracts.missed {
-		return nil
+		return nil, nil
 	} else if err != nil {
-		return err
+		return nil, err
 	}
 	s.Catalog, s.Params = resolved.Catalog, len(resolved.Params)
 	s.ParamTypes, s.Types = oidsOf(resolved.Params), []uint32{}
@@ -83,7 +96,7 @@ func (p *parser) describe(s *Statement, query *parse.Statement) error {
 	if s.Catalog {
 		s.Objects, s.Public = publicObjects(resolved.Query)
 	}
-	return nil
+	return resolved, nil
 }
 
 // outline resolves a query for its parameters and result columns. Asking for the rules version may

@@ -41,7 +41,14 @@ func (d *Dialect) Read(text string) (*Statement, error) {
 // ReadFor is Read for a ledger of any rules version. It calls rules only if the parameters or the
 // result columns of the statement depend on that version.
 func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
-	s, err := d.read(text, rules)
+	first := &parser{contracts: d.contracts, rules: rules}
+	s, err := first.read(text)
+	if first.isQuery && (mayBeSQLite(err) || err == nil && first.doubtful) {
+		second := &parser{contracts: d.contracts, rules: rules, asSQLite: true}
+		if other, err := second.read(text); err == nil && second.restated {
+			return other, nil
+		}
+	}
 	if err != nil {
 		return nil, wrap(err)
 	}
@@ -53,9 +60,14 @@ type parser struct {
 	*parse.Parser
 	contracts schema.Contracts
 	rules     func() uint8
+	// See sqlite_forms.go.
+	isQuery  bool // the statement has a query in the dialect postgres
+	doubtful bool // which is resolved, but may fail on the ledger
+	asSQLite bool // this is the second reading
+	restated bool // and it has succeeded
 }
 
-func (d *Dialect) read(text string, rules func() uint8) (s *Statement, err error) {
+func (p *parser) read(text string) (s *Statement, err error) {
 	defer parse.Catch(&err)
 	with, start, err := settings.Cut(text)
 	if err != nil {
@@ -65,7 +77,8 @@ func (d *Dialect) read(text string, rules func() uint8) (s *Statement, err error
 	if s := readCommand(text, start, with); s != nil {
 		return s, nil
 	}
-	p := &parser{parse.NewWith(text, start, with, nil), d.contracts, rules}
+	p.Parser = parse.NewWith(text, start, with, nil)
+	p.Chained = p.asSQLite
 	s = &Statement{}
 	for p.Symbol(";") {
 	}

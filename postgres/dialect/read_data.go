@@ -116,7 +116,7 @@ func (p *parser) copy(s *Statement) {
 		s.Copy.Format = "binary"
 	}
 	if p.Symbol("(") {
-		q := p.ReadQuery()
+		q := p.readQuery()
 		p.resolve(s, q.Start, q)
 		p.WantSymbol(")")
 	} else {
@@ -151,7 +151,7 @@ func (p *parser) copyTable(s *Statement) {
 		s.setText(p.prefix(start, start)+"SELECT "+columns+" FROM ", p.Text, start, table.End)
 		query, err := parse.Parse(s.Text, nil)
 		if err == nil {
-			err = p.describe(s, query)
+			_, err = p.describe(s, query)
 		}
 		if q, ok := errors.AsType[*juno.QueryError](err); ok {
 			parse.Fail(q.Code, s.Offset(q.Offset), q.Hint, "%s", q.Message)

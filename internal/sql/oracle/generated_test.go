@@ -12,8 +12,11 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"juno"
+	"juno/embedded"
 	"juno/internal/sql/types"
 	"juno/internal/testenv"
+	"juno/postgres/dialect"
 )
 
 var (
@@ -34,20 +37,25 @@ var zones = []string{"UTC", "Europe/Berlin", "America/New_York", "Asia/Kolkata"}
 // same column names, types and rows, or fail on both, or be refused as not supported.
 func TestGenerated(t *testing.T) {
 	testenv.Long(t)
-	_, ours := serve(t, 90)
+	ledger, ours := serve(t, 90)
 	theirs := Start(t).conn
 	copyTables(t, ours, theirs)
 	g := readGrammar(t)
 	refusals := map[string]int{}
 	valid, answered, different := 0, 0, 0
 	for seed := *firstSeed; seed < *firstSeed+uint64(*queries) && different < 100; seed++ {
-		text := "SET TIME ZONE '" + zones[seed%uint64(len(zones))] + "'; " + g.query(seed)
+		q := juno.Query{
+			Text: g.query(seed), Dialect: juno.DialectPostgres,
+			TimeZone: zones[seed%uint64(len(zones))],
+		}
+		text := "SET TIME ZONE '" + q.TimeZone + "'; " + q.Text
 		got, want := ask(t, ours, text), ask(t, theirs, text)
 		if want.code == "" {
 			valid++
 		}
 		switch {
 		case got.code != "" && want.code != "":
+		case want.code == "22003" && isExtension(t, ledger, q):
 		case got.code == types.FeatureNotSupported:
 			refusals[got.message]++
 		case same(got, want, strings.HasSuffix(text, orderedMark)):
@@ -68,6 +76,24 @@ func TestGenerated(t *testing.T) {
 	if 10*answered < 9*valid || 10*valid < 8**queries {
 		t.Errorf("%d of %d valid statements are answered: want 90 %%", answered, valid)
 	}
+}
+
+// isExtension reports whether the port translates a query for its constants of 64 bits, and the
+// dialect postgres itself fails as PostgreSQL does.
+func isExtension(t *testing.T, ledger *embedded.Ledger, q juno.Query) bool {
+	s, err := dialect.Read(q.Text)
+	if err != nil || !strings.HasPrefix(s.Text, "SET STATEMENT dialect = 'juno'") {
+		return false
+	}
+	rows, err := ledger.Query(t.Context(), q)
+	if err != nil {
+		return true
+	}
+	defer rows.Close()
+	for more := true; more; {
+		_, more = rows.Next()
+	}
+	return rows.Err() != nil
 }
 
 // orderedMark ends a statement whose rows have one order.

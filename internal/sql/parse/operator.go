@@ -154,7 +154,7 @@ func (p *Parser) operator(left *Expr, least int) *Expr {
 	}
 	p.Take()
 	e := p.operatorRight(left, bind, text)
-	if t := p.Peek(); !p.sqlite && bind == bindCompare && e.Op == OpBinary &&
+	if t := p.Peek(); !p.sqlite && !p.Chained && bind == bindCompare && e.Op == OpBinary &&
 		t.Kind == TokenOperator && operatorBinds[t.Text] == bindCompare {
 		p.FailHere("parentheses around a comparison that is compared")
 	}

@@ -29,10 +29,12 @@ const tokenBytes = 256
 type Parser struct {
 	// Statement has what has been read so far, but no Query.
 	Statement
-	sqlite bool
-	tokens []Token
-	pos    int
-	depth  int
+	// Chained accepts a < b = c, and reads it from left to right.
+	Chained bool
+	sqlite  bool
+	tokens  []Token
+	pos     int
+	depth   int
 	// defaultsAt is the place of the VALUES of an INSERT, whose rows may say DEFAULT; 0: none.
 	defaultsAt int
 }

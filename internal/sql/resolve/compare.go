@@ -133,6 +133,9 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 func (r *resolver) unifyCompared(operator string, at int, values []value) {
 	r.inferIndexes(values...)
 	r.adaptCompared(values)
+	if r.LooseTypes {
+		r.noteCompared(values)
+	}
 	if r.LooseTypes &&
 		!slices.ContainsFunc(values, func(v value) bool { return !isClassic(v.Type) }) {
 		r.unifyLoosely(values)

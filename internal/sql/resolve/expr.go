@@ -248,6 +248,8 @@ func (r *resolver) condition(v value, clause string) value {
 	case v.money:
 		r.fail(stateMismatch, v.start(), r.written(v.src)+" <> 0", "an amount is not a condition")
 	}
+	r.unlike.certain = r.unlike.certain || !isNumeric(v.Type) && v.Type != types.Dynamic
+	r.unlike.compares = r.unlike.compares || v.Type == types.Dynamic
 	return not(not(relabel(r.typed(v), types.Bool))) // SQLite's truth, as 0 or 1
 }
 

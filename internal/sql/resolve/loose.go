@@ -241,6 +241,7 @@ func (r *resolver) looseCommonType(values []value) types.Type {
 		}
 		t = loosePair(t, own)
 	}
+	r.unlike.mixes = r.unlike.mixes || t == types.Dynamic
 	if t == types.Unknown && slices.ContainsFunc(values, r.isOpen) {
 		return types.Text
 	} else if t == types.Unknown {

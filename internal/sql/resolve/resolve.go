@@ -90,7 +90,7 @@ func inRelease(
 		r.fail(types.FeatureNotSupported, -1, "ask for one after the other",
 			"one query cannot read both the catalog and the ledger")
 	}
-	r.out.Query = result.query
+	r.out.Query, r.out.Unlike = result.query, r.unlike.found()
 	result.nameAsDefined()
 	return nil
 }
@@ -114,7 +114,8 @@ type resolver struct {
 	made       map[string]*types.Signature
 	subqueries map[*tree.Query]string    // the texts of those in expressions
 	arrayCasts map[*types.Signature]bool // those of made that convert arrays
-	asOfUses   int                       // references to a hidden column as_of
+	unlike     unlike
+	asOfUses   int // references to a hidden column as_of
 }
 
 // The SQLSTATEs of the resolver.

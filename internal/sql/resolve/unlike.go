@@ -1,0 +1,39 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/types"
+)
+
+// unlike notes what tree.Statement.Unlike depends on. A value of mixed types may be compared far
+// from where it is made, so the statement is judged as a whole.
+type unlike struct {
+	certain  bool
+	mixes    bool // alternatives have texts and numbers
+	compares bool // a value of no fixed type meets a number or a time
+}
+
+func (u *unlike) found() bool { return u.certain || u.mixes && u.compares }
+
+// isPlainText reports whether a value is a text that is not read as one of the others.
+func (r *resolver) isPlainText(v value, others []value) bool {
+	if !v.isLiteral() {
+		return v.Type.Category() == 'S'
+	}
+	return !r.canRead(v, types.Numeric) || hasType(others, types.Bool)
+}
+
+// noteCompared is told the operands of each comparison.
+func (r *resolver) noteCompared(values []value) {
+	number := slices.ContainsFunc(values, func(v value) bool {
+		return isNumeric(v.Type) || v.Type == types.Bool
+	})
+	time := hasType(values, types.Timestamptz, types.Date)
+	text := slices.ContainsFunc(values, func(v value) bool { return r.isPlainText(v, values) })
+	bytes := hasType(values, types.Bytea)
+	u := &r.unlike
+	u.certain = u.certain || number && (time || text) ||
+		bytes && (number || text)
+	u.compares = u.compares || hasType(values, types.Dynamic) && (number || time)
+}

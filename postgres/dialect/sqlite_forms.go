@@ -1,0 +1,185 @@
+package dialect
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/restate"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// The port of release ddd072e passed its queries on to SQLite, and programs rely on forms that only
+// SQLite accepts. So a query that PostgreSQL's rules refuse is read a second time, translated into
+// the dialect juno. If that fails too, the first error stands.
+
+// sqliteStates are the errors that such a form causes: of syntax, names, types, grouping and
+// recursion.
+var sqliteStates = strings.Fields(`0A000 42601 42702 42703 42712 42725 42803 42804 42883
+	42P01 42P10 42P19`)
+
+// mayBeSQLite reports whether an error may be caused by a form of SQLite.
+func mayBeSQLite(err error) bool {
+	e, ok := errors.AsType[*juno.QueryError](err)
+	return ok && (slices.Contains(sqliteStates, e.Code) ||
+		e.Code == StateValue && strings.Contains(e.Message, "%")) // a quoted ratio: '1%3'
+}
+
+// resolveAsSQLite is resolve for the second reading. Places in the translation mean nothing to the
+// client, so the statement has that of its first word for all of them.
+func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement) error {
+	t, err := restate.InJuno(query)
+	if err != nil {
+		return err
+	}
+	with := p.Settings
+	with.Dialect, with.User, with.Database = juno.DialectJuno, "", ""
+	s.setText(with.Prefix()+t.Text, p.Text, start, start)
+	translated, err := parse.Parse(s.Text, nil)
+	if err != nil {
+		return err
+	}
+	resolved, err := p.describe(s, translated)
+	if err != nil {
+		return err
+	}
+	s.Locking = query.Locking
+	p.restated = resolved != nil && !resolved.Catalog && !resolved.Unlike &&
+		!hasCall(resolved.Query, ordersMixedTypes) && !computesWithBits(query.Query)
+	for i, typ := range t.Types[:min(len(t.Types), len(s.Types))] {
+		if typ == types.Date || typ == types.Time || typ == types.Timestamp {
+			s.Types[i] = uint32(typ) // which the dialect juno has as texts and instants
+		}
+	}
+	return nil
+}
+
+// failsWhenRun reports whether a query has constants that SQLite accepts, and that PostgreSQL's
+// rules refuse only when it runs.
+func failsWhenRun(q *parse.Query, resolved *tree.Statement) (fails bool) {
+	(&parse.Walker{Expr: func(e *parse.Expr) bool {
+		switch e.Op {
+		case parse.OpBinary:
+			fails = fails || overflows(e)
+		case parse.OpCall:
+			fails = fails || hasSQLiteArgument(e.Call.Name.Text, e.Args)
+		}
+		return !fails
+	}}).WalkQuery(q)
+	return fails || hasCall(resolved.Query, isJSONPath)
+}
+
+func hasCall(q *tree.Query, matches func(call *tree.Expr) bool) (found bool) {
+	(&walker{
+		seen: map[any]bool{}, onSource: func(*tree.Source) {}, onSelect: func(*tree.Select) {},
+		onExpr: func(e *tree.Expr) { found = found || e.Op == tree.OpCall && matches(e) },
+	}).query(q)
+	return found
+}
+
+// isJSONPath reports whether a call is -> or ->> with a path, on a text. Beside json it is a key.
+func isJSONPath(e *tree.Expr) bool {
+	if e.Func.Name != "->" && e.Func.Name != "->>" || e.Args[0].Type != types.Text {
+		return false
+	}
+	key := e.Args[1].Value.Text
+	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
+}
+
+// ordersMixedTypes reports whether a call chooses among values by SQLite's order of types.
+func ordersMixedTypes(e *tree.Expr) bool {
+	return (e.Func.Name == "min" || e.Func.Name == "max") && e.Type == types.Dynamic
+}
+
+// computesWithBits reports whether X'…' stands where PostgreSQL has a result for a bit string, and
+// another one than for bytes.
+func computesWithBits(q *parse.Query) (found bool) {
+	isBits := func(e *parse.Expr) bool { return e != nil && e.Op == parse.OpBytes }
+	(&parse.Walker{Expr: func(e *parse.Expr) bool {
+		name := e.Text
+		if e.Op == parse.OpCall {
+			name = e.Call.Name.Text
+		}
+		found = found || slices.ContainsFunc(e.Args, isBits) &&
+			(e.Op == parse.OpCast || slices.Contains(bitOperations, name))
+		return !found
+	}}).WalkQuery(q)
+	return found
+}
+
+var bitOperations = strings.Fields("length substring position concat || & | ~ << >>")
+
+// hasSQLiteArgument reports whether a call has an array for json_each, or a number of 64 bits
+// for an integer.
+func hasSQLiteArgument(name string, args []*parse.Expr) bool {
+	wide := func(i int) bool { return i < len(args) && !fitsInteger(constant(args[i])) }
+	switch name {
+	case "json_each":
+		return len(args) == 1 && isJSONArray(args[0])
+	case "substr", "substring":
+		return wide(1) || wide(2)
+	case "left", "right", "round", "lag", "lead", "nth_value":
+		return wide(1)
+	case "ntile":
+		return wide(0)
+	case "split_part":
+		return wide(2)
+	}
+	return false
+}
+
+func isJSONArray(e *parse.Expr) bool {
+	for e.Op == parse.OpCast {
+		e = e.Args[0]
+	}
+	return e.Op == parse.OpString && strings.HasPrefix(strings.TrimSpace(e.Text), "[")
+}
+
+func fitsInteger(n int64) bool { return math.MinInt32 <= n && n <= math.MaxInt32 }
+
+// overflows reports whether arithmetic on constants of the type integer exceeds that type.
+func overflows(e *parse.Expr) bool {
+	n, isInteger := evaluate(e)
+	return isInteger && !fitsInteger(n)
+}
+
+// constant returns the value of an integer constant, and 0 for any other expression.
+func constant(e *parse.Expr) int64 {
+	if e.Op == parse.OpUnary && e.Text == "-" {
+		return -constant(e.Args[0])
+	}
+	n, _ := evaluate(e)
+	return n
+}
+
+// evaluate computes unsigned literals with + - and *, and reports whether PostgreSQL does so in
+// the type integer. It returns 0 for what it cannot compute.
+func evaluate(e *parse.Expr) (n int64, isInteger bool) {
+	switch {
+	case e.Op == parse.OpInteger:
+		n, _ = strconv.ParseInt(e.Text, 10, 64) // the nearest, if it is too large
+		return n, fitsInteger(n)
+	case e.Op != parse.OpBinary || e.Text != "+" && e.Text != "-" && e.Text != "*":
+		return 0, false
+	}
+	b, isInteger := evaluate(e.Args[1])
+	if !isInteger || !fitsInteger(b) {
+		return 0, false
+	}
+	a, isInteger := evaluate(e.Args[0])
+	if !isInteger || !fitsInteger(a) {
+		return 0, false
+	}
+	switch e.Text {
+	case "+":
+		return a + b, true
+	case "-":
+		return a - b, true
+	}
+	return a * b, true
+}

@@ -1,0 +1,74 @@
+package postgres
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestSQLiteForms(t *testing.T) {
+	conn := connectAsAlice(t)
+	const usd = " FROM transfers WHERE currency = 'USD' AND target = 'bob'"
+	for _, c := range []struct{ text, want string }{
+		{`SELECT '{"a":1}' ->> '$.a'`, "1"},
+		{"SELECT count(*) > 0 FROM main.transfers", "t"},
+		{`SELECT key, value FROM json_each('[1,"b"]')`, "0|1 1|b"},
+		{`SELECT fullkey FROM json_each('{"a":1}')`, "$.a"},
+		{"SELECT coalesce(NULL::text, 0)", "0"},
+		{"SELECT target, max(amount)" + usd, "bob|12.5"},
+		{"SELECT DISTINCT target" + usd + " ORDER BY log_index", "bob"},
+		{"SELECT 2000000000*4", "8000000000"},
+		{"SELECT X'00'", `\x00`},
+		{"SELECT CASE WHEN amount > 99 THEN amount ELSE target END" + usd, "bob"},
+		{"SELECT target" + usd + " UNION SELECT 1 ORDER BY 1", "1 bob"},
+		{"SELECT substr('hello', 2, 5000000000)", "ello"},
+		{"SELECT 1 < 2 = true", "t"},
+		{"WITH RECURSIVE c(n) AS (SELECT 1 UNION SELECT n + 1 FROM c LIMIT 2) TABLE c", "1 2"},
+		{"SELECT count(*)" + usd + " AND amount > '1%3'", "1"},
+		// The rest of such a query keeps its meaning.
+		{"SELECT X'00', 2.7::int, 'A' LIKE 'a', substr('hello', -1, 4)", `\x00|3|f|he`},
+		{"SELECT x FROM (VALUES (NULL), (X'00')) v(x) ORDER BY x LIMIT 1", `\x00`},
+		{"SELECT length(sha256('a')), X'00'", `32|\x00`},
+		{`SELECT '{"a":1}'::json ->> '$.a' IS NULL`, "t"},
+	} {
+		got := simple(t, conn, c.text)
+		got = strings.Join(strings.Fields(got[:max(strings.LastIndex(got, "SELECT"), 0)]), " ")
+		if got != c.want {
+			t.Errorf("%s: got %q, want %q", c.text, simple(t, conn, c.text), c.want)
+		}
+	}
+	var name, memo string
+	if err := conn.QueryRow(t.Context(), "SELECT target, coalesce(NULL::text, 0)"+usd+
+		" AND amount > $1 AND source = ANY ($2)", 1, []string{"alice"}).
+		Scan(&name, &memo); err != nil || name != "bob" || memo != "0" {
+		t.Errorf("with parameters: %q, %q, %v", name, memo, err)
+	}
+	got := simple(t, conn, "INSERT INTO accounts (name) SELECT DISTINCT 'x' FROM main.transfers")
+	if got != "INSERT 0 1\n" {
+		t.Errorf("INSERT: %s", got)
+	}
+}
+
+// SQLite would answer each of these, and wrongly.
+func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
+	conn := connectAsAlice(t)
+	for _, c := range []struct{ condition, want string }{
+		{"memo > 100", "42883"},
+		{"left(source, 1) IN (1, 2)", "42883"},
+		{"lower(source) NOT BETWEEN 7 AND 20", "42883"},
+		{"committed_at > 1900000000", "42883"},
+		{`'{"cc":10}'::json ->> 'cc' > 100`, "42883"},
+		{"source IN (SELECT log_index FROM log)", "42883"},
+		{"CASE lower(source) WHEN 1 THEN true END", "42883"},
+		{"max(memo, 3) IS NULL", "42"},
+		{"log_index < 'x'", "22P02"},
+		{"coalesce(memo, 0) > 5", "42804"},
+		{"memo", "42804"},
+		{"true ORDER BY 'memo'", "42601"},
+		{`source = "alice"`, "42703"},
+	} {
+		got := simple(t, conn, "SELECT count(*) FROM transfers WHERE "+c.condition)
+		if !strings.HasPrefix(got, c.want) {
+			t.Errorf("%s: got %q, want %s", c.condition, got, c.want)
+		}
+	}
+}
