@@ -117,7 +117,8 @@ func (r release) extract(dir string) error {
 
 // build creates the program of a release atomically, unless this toolchain has built it before.
 func build(source string) (string, error) {
-	path := fmt.Sprintf("%s-%s-%s", source, runtime.Version(), runtime.GOARCH)
+	path := fmt.Sprintf("%s-%s-%s-cgo%s", source, runtime.Version(), runtime.GOARCH,
+		os.Getenv("CGO_ENABLED"))
 	if _, err := exec.LookPath(path); err == nil {
 		return path, nil
 	}
