@@ -61,7 +61,11 @@ FAULTS ?= 4
 # The rooms with goroutines in them; the pure rooms may have none (internal/tidy), and the
 # simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
 RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/rpc client internal/submit \
-	server wal db db/internal/columns db/internal/history db/sql snapshot shell gateway feed postgres)
+	server db db/internal/columns db/internal/history snapshot shell gateway feed postgres \
+	$(RACE_$(RACE_MODE)))
+# Their own tests mostly compute in one goroutine, ten times slower under the race detector; the
+# tests of db, server, gateway and postgres use them concurrently.
+RACE_strict = db/sql wal
 # Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
 # sees nothing, and field arithmetic on local variables.
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
