@@ -165,6 +165,7 @@ func benchmarkApply(b *testing.B, accounts uint64) {
 	if err := l.store.badger.Flatten(2); err != nil {
 		b.Fatal(err)
 	}
+	l.store.compactionEnded(dropCompactor)
 	if err := l.Close(); err != nil {
 		b.Fatal(err)
 	}

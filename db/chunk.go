@@ -82,12 +82,10 @@ func (s *store) value(item *badger.Item, b []byte) ([]byte, error) {
 	}
 	want := int(valueBytes(item))
 	prefix := appendChunkPrefix(nil, item.Key(), item.Version())
-	txn, err := s.read(prefix, item.Version())
+	it, err := s.iterate(item.Version(), badger.IteratorOptions{Prefix: prefix})
 	if err != nil {
 		return nil, err
 	}
-	defer txn.Discard()
-	it := txn.NewIterator(badger.IteratorOptions{Prefix: prefix})
 	defer it.Close()
 	b = slices.Grow(b[:0], want)
 	for it.Rewind(); it.Valid() && len(b) < want; it.Next() {

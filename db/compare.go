@@ -48,7 +48,7 @@ func CompareWithReplay(
 		return f, err
 	}
 	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
-	o.noColumns = true
+	o.noColumns, o.compared = true, true
 	c := &comparison{ctx: ctx, to: head}
 	defer func() { err = errors.Join(err, c.close()) }()
 	err = c.run(o, dir, copies, filepath.Join(scratch, "replay"))

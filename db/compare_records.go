@@ -23,9 +23,8 @@ var indirectSpaces = []byte{
 // changes iterates over all changes in a store but those of balances, by key and then newest first.
 // It reads spilled changes as readers do, so the result does not depend on where they lie.
 type changes struct {
-	s   *store
-	txn *badger.Txn
-	it  *badger.Iterator
+	s  *store
+	it *iterator
 
 	key []byte // nil before the first change and after the last
 	change
@@ -39,8 +38,8 @@ type changes struct {
 func (s *store) newChanges(prefix []byte) *changes {
 	c := &changes{s: s}
 	c.later.s = s
-	if c.txn, c.err = s.read(prefix, math.MaxUint64); c.err == nil {
-		c.it = c.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
+	all := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
+	if c.it, c.err = s.iterate(math.MaxUint64, all); c.err == nil {
 		c.it.Rewind()
 	}
 	return c
@@ -50,7 +49,6 @@ func (c *changes) close() {
 	c.later.close()
 	if c.it != nil {
 		c.it.Close()
-		c.txn.Discard()
 	}
 }
 

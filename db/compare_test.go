@@ -55,7 +55,7 @@ func forgedCopy(t *testing.T, o Options, r record) (Options, *store) {
 	if err := CopyTables(o.Dir, to); err != nil {
 		t.Fatal(err)
 	}
-	s, err := openStore(to, o.memTableBytes, nil)
+	s, err := openStore(to, o.memTableBytes, nil, nil)
 	if err == nil {
 		err = s.write([]record{r})
 	}

@@ -83,6 +83,10 @@ func copyTables(from, to string) (list []byte, err error) {
 	if err := os.WriteFile(filepath.Join(to, manifestName), list, 0o600); err != nil {
 		return nil, err
 	}
+	err = copyFile(filepath.Join(from, auditName), filepath.Join(to, auditName))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
 	names, err := os.ReadDir(from)
 	if err != nil {
 		return nil, err

@@ -172,7 +172,8 @@ func (v *verifier) release() {
 }
 
 // read begins a transaction that reads keys with a prefix, and no others, as of a version. Every
-// read of the store begins here, and calls confirm before it returns anything.
+// read of the store begins here, through get or iterate, and calls confirm before it returns
+// anything.
 func (s *store) read(prefix []byte, version uint64) (*badger.Txn, error) {
 	if err := s.verify(prefix, nil); err != nil {
 		return nil, err

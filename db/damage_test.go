@@ -27,7 +27,7 @@ func numberedValue(i int) []byte {
 
 func mustOpenStore(t *testing.T, dir string) *store {
 	t.Helper()
-	s, err := openStore(dir, smallTableBytes, nil)
+	s, err := openStore(dir, smallTableBytes, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -95,7 +95,7 @@ func damagedStore(t *testing.T, dir string, i int, whileOpen bool) (s *store, ta
 
 func wantDamagedStore(t *testing.T, dir string) {
 	t.Helper()
-	if _, err := openStore(dir, smallTableBytes, nil); !errors.Is(err, ErrDamaged) {
+	if _, err := openStore(dir, smallTableBytes, nil, nil); !errors.Is(err, ErrDamaged) {
 		t.Errorf("opening: got %v, want ErrDamaged", err)
 	}
 }

@@ -90,7 +90,8 @@
 // that badger logs, stops the ledger for good (ErrFailed); the process must end. Every block that
 // the store has when it is opened is verified before it is used, and in the background (damage.go),
 // and again at every read (mismatch.go). Damage that is found after Open stops the ledger, and the
-// next Open returns ErrDamaged.
+// next Open returns ErrDamaged. No read returns what it saw while a compaction had lost a table
+// (store_audit.go).
 //
 // # What it does not do
 //

@@ -43,10 +43,9 @@ const manyVersions = 24
 type walk struct {
 	s     *store
 	at    juno.Index
-	txn   *badger.Txn
-	it    *badger.Iterator
+	it    *iterator
 	later spills
-	// At most one of these is set, in the place of txn and it.
+	// At most one of these is set, in the place of it.
 	merge    *mergeWalk // where the store has an overlay
 	balances *balanceCursor
 	// refused is why there is no iterator.
@@ -80,9 +79,8 @@ type balanceCursor struct {
 func (s *store) newRecordWalk(prefix []byte, at juno.Index) *walk {
 	w := &walk{s: s, at: at}
 	w.later.s = s
-	if w.txn, w.refused = s.read(prefix, version(at)); w.refused == nil {
-		w.it = w.txn.NewIterator(badger.IteratorOptions{AllVersions: true, Prefix: prefix})
-	}
+	all := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
+	w.it, w.refused = s.iterate(version(at), all)
 	return w
 }
 
@@ -94,7 +92,6 @@ func (w *walk) close() {
 	w.later.close()
 	if w.it != nil {
 		w.it.Close()
-		w.txn.Discard()
 	}
 }
 

@@ -14,7 +14,7 @@ var (
 	ErrBehind = errors.New("db: the log begins after this state")
 	// ErrDamaged is a directory that cannot be read. Rebuild makes it again, without the history
 	// of entries that the log no longer has. If only access to a file was denied, the error is
-	// also fs.ErrPermission. A shortage of descriptors or memory is never ErrDamaged.
+	// also fs.ErrPermission. A shortage of descriptors, memory or space is never ErrDamaged.
 	ErrDamaged = errors.New("db: damaged")
 	// ErrLocked is a directory that another process, or another Ledger of this one, holds open.
 	ErrLocked = errors.New("db: in use by another process")

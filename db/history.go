@@ -72,12 +72,12 @@ func (s *store) versions(
 	if s.overlay != nil {
 		return s.overlay.versions(all, key, from, to, wanted)
 	}
-	txn, err := s.read(key, version(to-1))
+	it, err := s.iterateBy(key, version(to-1), func(txn *badger.Txn) *badger.Iterator {
+		return txn.NewKeyIterator(key, badger.IteratorOptions{})
+	})
 	if err != nil {
 		return nil, err
 	}
-	defer txn.Discard()
-	it := txn.NewKeyIterator(key, badger.IteratorOptions{})
 	defer it.Close()
 	met := false
 	for it.Seek(key); it.Valid(); it.Next() {

@@ -266,7 +266,7 @@ func TestIndexesOfAnEarlierStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := indexRecords(t, l)
-	if err := l.store.badger.DropPrefix([]byte{spaceTag}, keyIndexed); err != nil {
+	if err := l.store.dropPrefixes([]byte{spaceTag}, keyIndexed); err != nil {
 		t.Fatal(err)
 	}
 	if left := indexRecords(t, l); len(left) > 0 || len(want) != 2*timeBlock-3 {

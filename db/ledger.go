@@ -62,6 +62,12 @@ type Options struct {
 	// Migrating, if not nil, is called often while Open converts the balances of a store that an
 	// earlier release wrote, with how many are done.
 	Migrating juno.Progress
+	// Warn, if not nil, is told of faults of the store that did not stop it. Any goroutine may call
+	// it.
+	Warn func(text string)
+
+	// compared is set by CompareWithReplay, which says more of a store than Open's checks do.
+	compared bool
 
 	// Smaller in tests, so that tables are flushed and compacted, and balances sealed.
 	memTableBytes int64

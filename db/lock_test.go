@@ -10,7 +10,7 @@ import (
 // Earlier releases leave the lock to badger. They and an open store exclude each other.
 func TestLockExcludesBadger(t *testing.T) {
 	dir := t.TempDir()
-	s, err := openStore(dir, smallMemTableBytes, nil)
+	s, err := openStore(dir, smallMemTableBytes, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -26,7 +26,7 @@ func TestLockExcludesBadger(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer earlier.Close()
-	if _, err := openStore(dir, smallMemTableBytes, nil); !errors.Is(err, ErrLocked) {
+	if _, err := openStore(dir, smallMemTableBytes, nil, nil); !errors.Is(err, ErrLocked) {
 		t.Errorf("opened beside badger: %v, want ErrLocked", err)
 	}
 }

@@ -44,7 +44,7 @@ func flushLargeMemTables(o *Options) error {
 	}) {
 		return nil
 	}
-	s, err := openStore(o.Dir, largeMemTableBytes, o.FreeBytes)
+	s, err := openStore(o.Dir, largeMemTableBytes, o.FreeBytes, o.Warn)
 	if err != nil {
 		return err
 	}

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/binary"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -59,13 +58,10 @@ func (l *Ledger) openBalances(held *identity, point *Point) error {
 	if err != nil || !migrating {
 		return err
 	}
-	if err := s.checkHash(context.Background(), point); errors.Is(err, ErrDamaged) {
-		s.log.fail(err)
-		return err
-	} else if err = cmp.Or(err, s.checkRoom()); err != nil {
+	if err := cmp.Or(s.checkHash(context.Background(), point), s.room()); err != nil {
 		return err
 	}
-	if err := s.badger.DropPrefix(old...); err != nil {
+	if err := s.dropPrefixes(old...); err != nil {
 		return fmt.Errorf("db: remove the converted balances of %s: %w", s.dir, err)
 	}
 	return s.sync()
@@ -147,6 +143,9 @@ func (s *store) eachOldKey(
 ) (err error) {
 	w := s.newRecordWalk(prefix, at)
 	defer w.close()
+	if w.refused != nil {
+		return w.refused
+	}
 	var key []byte
 	var changes []change
 	for w.it.Rewind(); w.it.Valid() && err == nil; {

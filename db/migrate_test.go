@@ -81,13 +81,13 @@ func makeOld(t *testing.T, l *Ledger, edit func([]record) []record) {
 	if err = errors.Join(err, errID, l.Close()); err != nil {
 		t.Fatal(err)
 	}
-	s, err := openStore(l.options.Dir, l.options.memTableBytes, nil)
+	s, err := openStore(l.options.Dir, l.options.memTableBytes, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	id.version = 2
 	err = errors.Join(
-		s.badger.DropPrefix(keyIdentity, []byte{history.SpaceLinks}, []byte{history.SpacePages},
+		s.dropPrefixes(keyIdentity, []byte{history.SpaceLinks}, []byte{history.SpacePages},
 			[]byte{history.SpaceUnsealed}),
 		s.write(append(records, record{keyIdentity, appendIdentity(nil, id), 1})), s.close())
 	if err != nil {

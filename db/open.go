@@ -26,7 +26,7 @@ func Open(o Options) (*Ledger, error) {
 	if err := flushLargeMemTables(&o); err != nil {
 		return nil, err
 	}
-	s, err := openStore(o.Dir, o.memTableBytes, o.FreeBytes)
+	s, err := openStore(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn)
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +88,7 @@ func (s *store) again() (*store, error) {
 	if err := os.RemoveAll(s.dir); err != nil {
 		return nil, fmt.Errorf("db: make anew: %w", err)
 	}
-	return openStore(s.dir, s.memTable, s.free)
+	return openStore(s.dir, s.memTable, s.free, s.warning)
 }
 
 // openFrom makes a ledger of what the store holds.
@@ -106,6 +106,9 @@ func openFrom(s *store, o Options) (*Ledger, error) {
 		return nil, err
 	}
 	if held == nil || !found {
+		if s.audit.doubt.unaudited {
+			return nil, damaged(s.dir, errors.New("it has tables, but no sync point or identity"))
+		}
 		return nil, errEmpty
 	}
 	// What a crash may have left above the sync point was in the log before.
@@ -132,6 +135,11 @@ func begin(
 	l := newLedger(s, o, held)
 	if err := l.openBalances(held, point); err != nil {
 		return nil, err
+	}
+	if !o.compared {
+		if err := s.settleDoubt(point, o.Log.Start().Index == 0); err != nil {
+			return nil, err
+		}
 	}
 	if err := l.load(point); err != nil {
 		return nil, err

@@ -16,6 +16,8 @@ func openError(dir string, err error) error {
 	case lacksResources(err):
 		return fmt.Errorf("db: open %s: %w; raise the limit of open files or memory, and start "+
 			"again", dir, err)
+	case lacksRoom(err):
+		return fmt.Errorf("%w: open %s: %w; make room and start again", ErrFull, dir, err)
 	case isDenied(err):
 		return deniedError{fmt.Errorf("db: open %s: %w", dir, err)}
 	}
@@ -29,6 +31,10 @@ type deniedError struct{ error }
 func (e deniedError) Unwrap() []error { return []error{e.error, ErrDamaged, fs.ErrPermission} }
 
 func lacksResources(err error) bool { return vfs.IsShortage(err) || causedBy(err, syscall.ENOMEM) }
+
+func lacksRoom(err error) bool {
+	return causedBy(err, syscall.ENOSPC) || causedBy(err, syscall.EDQUOT)
+}
 
 func isDenied(err error) bool {
 	return errors.Is(err, fs.ErrPermission) || causedBy(err, syscall.EACCES) ||
@@ -46,5 +52,6 @@ const openFailed = "Received err"
 // isRefusedOpen reports whether a message of badger's is a failure to open that says nothing about
 // the store's contents, and so must not mark it as failed.
 func isRefusedOpen(format string, err error) bool {
-	return strings.HasPrefix(format, openFailed) && (lacksResources(err) || isDenied(err))
+	return strings.HasPrefix(format, openFailed) &&
+		(lacksResources(err) || lacksRoom(err) || isDenied(err))
 }

@@ -17,7 +17,7 @@ func TestOpenErrorClasses(t *testing.T) {
 		typed := &fs.PathError{Op: "open", Path: "000001.sst", Err: cause}
 		for _, err := range []error{typed, fmt.Errorf("badger: %s", typed.Error())} {
 			got := openError("state", err)
-			var log storeLog
+			log := newStoreLog(&store{dir: t.TempDir()})
 			log.Errorf("Received err: %v. Cleaning up...", err)
 			if errors.Is(got, ErrDamaged) != want.damaged || (log.err() != nil) != want.failed ||
 				errors.Is(got, fs.ErrPermission) != want.denied || !errors.Is(got, err) {

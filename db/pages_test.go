@@ -36,7 +36,7 @@ func TestLostPageStopsTheLedger(t *testing.T) {
 	if _, err := l.Checkpoint(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.store.badger.DropPrefix([]byte{history.SpacePages}); err != nil {
+	if err := l.store.dropPrefixes([]byte{history.SpacePages}); err != nil {
 		t.Fatal(err)
 	}
 	got, err := l.Balance(t.Context(), "hub", state.DefaultCurrency, 500)

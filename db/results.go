@@ -63,12 +63,10 @@ func (s *store) countedResults(
 	}
 	// Not at the version of to-1: the results that follow would be skipped there, one by one to the
 	// end of the log, instead of ending the loop.
-	txn, err := s.read([]byte{spaceResult}, math.MaxUint64)
+	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	if err != nil {
 		return nil, err
 	}
-	defer txn.Discard()
-	it := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	defer it.Close()
 	var value []byte
 	all := make(map[juno.Index]juno.Result)

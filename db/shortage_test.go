@@ -13,7 +13,7 @@ import (
 func TestStoreWaitsForDescriptors(t *testing.T) {
 	dir := t.TempDir()
 	const memTable = 1 << 20
-	s, err := openStore(dir, memTable, nil)
+	s, err := openStore(dir, memTable, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

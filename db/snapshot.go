@@ -11,51 +11,49 @@ import (
 
 // Elements yields all elements of the state at a sync point, session elements included, in the
 // order of their keys. Keys and values are used only until the next one. It reads beside writers,
-// and what it reads never changes. Any other index than a sync point's is ErrNoPoint.
+// and what it reads never changes. Any other index than a sync point's is ErrNoPoint. If the
+// elements do not give the state hash, the last thing yielded is ErrDamaged, and the ledger stops.
 func (l *Ledger) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 	return l.store.elements(at)
 }
 
 func (s *store) elements(at juno.Index) iter.Seq2[state.Element, error] {
 	return func(yield func(state.Element, error) bool) {
-		_, found, err := s.pointAt(at, true)
+		point, found, err := s.pointAt(at, true)
 		if err == nil && !found {
 			err = fmt.Errorf("%w: %d", ErrNoPoint, at)
 		}
-		if err != nil {
-			yield(state.Element{}, err)
-			return
-		}
-		more := true
-		for kind := byte(spaceElements); kind < spaceElementsEnd && more; kind++ {
-			err := s.scan([]byte{kind}, at, func(key, value []byte, _ juno.Index) bool {
+		var hash state.SetHash
+		n, more := 0, true
+		for kind := byte(spaceElements); kind < spaceElementsEnd && more && err == nil; kind++ {
+			err = s.scan([]byte{kind}, at, func(key, value []byte, _ juno.Index) bool {
+				n++
+				hash.Add(key, value)
 				more = yield(state.Element{Key: key, Value: value}, nil)
 				return more
 			})
-			if err != nil {
-				yield(state.Element{}, err)
-				return
-			}
+		}
+		if err == nil && more && hash.Hash() != point.StateHash {
+			err = damaged(s.dir, fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+				point.Pos, point.StateHash, n, hash.Hash()))
+			s.log.fail(err)
+		}
+		if err != nil {
+			yield(state.Element{}, err)
 		}
 	}
 }
 
 // checkHash computes the state hash of a sync point again from its elements.
 func (s *store) checkHash(ctx context.Context, point *Point) error {
-	var hash state.SetHash
 	n := 0
-	for e, err := range s.elements(point.Pos.Index) {
+	for _, err := range s.elements(point.Pos.Index) {
 		if err != nil {
 			return err
 		}
 		if n++; n%entriesPerLook == 0 && ctx.Err() != nil {
 			return ctx.Err()
 		}
-		hash.Add(e.Key, e.Value)
-	}
-	if got := hash.Hash(); got != point.StateHash {
-		return damaged(s.dir, fmt.Errorf("state hash at %s is %s, its %d elements give %s",
-			point.Pos, point.StateHash, n, got))
 	}
 	return nil
 }

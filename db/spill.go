@@ -107,8 +107,7 @@ func (p *spiller) count(w *state.Write) bool {
 // spills reads spilled changes, newest first. It must be closed.
 type spills struct {
 	s       *store
-	txn     *badger.Txn
-	it      *badger.Iterator
+	it      *iterator
 	prefix  []byte
 	after   juno.Index
 	refused error // why there is no iterator
@@ -117,10 +116,10 @@ type spills struct {
 // seek begins with the changes of an element in (after, upto].
 func (p *spills) seek(key []byte, after, upto juno.Index) {
 	if p.it == nil {
-		if p.txn, p.refused = p.s.read([]byte{spaceSpill}, math.MaxUint64); p.refused != nil {
+		all := badger.IteratorOptions{Prefix: []byte{spaceSpill}}
+		if p.it, p.refused = p.s.iterate(math.MaxUint64, all); p.refused != nil {
 			return
 		}
-		p.it = p.txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceSpill}})
 	}
 	p.prefix, p.after = appendSpillPrefix(p.prefix[:0], key), after
 	p.it.Seek(appendSpillKey(nil, key, upto))
@@ -165,7 +164,6 @@ func (p *spills) latest(key []byte, record change, at juno.Index) (change, error
 func (p *spills) close() {
 	if p.it != nil {
 		p.it.Close()
-		p.txn.Discard()
 		p.it = nil
 	}
 }

@@ -1,14 +1,13 @@
 package db
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
 	"os"
-	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	badger "github.com/dgraph-io/badger/v4"
@@ -30,6 +29,8 @@ const (
 	// tables at a time and fewer levels than badger's defaults, each is rewritten less often.
 	levelZeroTables = 12
 	baseLevelTables = 8
+	// levelZeroStall is at how many tables badger stops flushing until a compaction has run.
+	levelZeroStall = 3 * levelZeroTables
 	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
 	// and badger's value log is empty.
 	valueBytesMax = 1 << 20
@@ -38,13 +39,6 @@ const (
 	// loaderWrites is from how many writes on a KVLoader is cheaper than a WriteBatch: it
 	// allocates room for a full batch at once.
 	loaderWrites = 512
-	// roomBytes must be free on the disk before a batch is written. Badger writes through mapped
-	// sparse files: on a full disk the kernel answers with SIGBUS, which cannot be caught.
-	roomBytes = 3*2*largeMemTableBytes + 32<<20
-	// Where so much more is free, the disk is not asked again for a moment: it would have to fill
-	// at 20 GB a second.
-	roomPlenty = 2 << 30
-	roomMoment = 100 * time.Millisecond
 )
 
 // A result has what a program did, and three texts.
@@ -60,10 +54,13 @@ type store struct {
 	log        *storeLog
 	verifier   *verifier
 	mismatches mismatchWatch
+	audit      compactionAudit
 	// free returns how many bytes can still be written below a directory; nil does not ask.
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
-	plenty time.Time
+	plenty atomic.Pointer[time.Time]
+	// warning, if not nil, is Options.Warn.
+	warning func(string)
 	// balances are not among the elements that badger has under their own keys.
 	balances *history.History
 	// writing is held by write and awaitCompaction.
@@ -76,9 +73,11 @@ type store struct {
 
 // openStore opens or creates the store in dir.
 func openStore(
-	dir string, memTable int64, free func(string) (int64, error),
+	dir string, memTable int64, free func(string) (int64, error), warn func(string),
 ) (*store, error) {
-	s := &store{dir: dir, memTable: memTable, log: &storeLog{}, free: free}
+	s := &store{dir: dir, memTable: memTable, free: free, warning: warn}
+	s.log = newStoreLog(s)
+	s.plenty.Store(new(time.Time))
 	err := vfs.OS{}.MkdirAll(dir)
 	if err == nil {
 		s.opened, err = os.Stat(dir)
@@ -86,7 +85,7 @@ func openStore(
 	if err != nil {
 		return nil, fmt.Errorf("db: make directory: %w", err)
 	}
-	if err := s.checkRoom(); err != nil {
+	if err := s.room(); err != nil {
 		return nil, err
 	}
 	if s.unlock, err = lockStore(dir); err != nil {
@@ -98,13 +97,12 @@ func openStore(
 		}
 		return nil, errors.Join(err, s.unlock())
 	}
-	s.log.mark, s.log.compacted = s.markFailed, s.awaitVerified
 	s.mismatches.foreign.Store(mismatches.Load())
-	if s.badger, err = openBadger(s.options()); err != nil {
-		s.verifier.release()
-		return nil, errors.Join(openError(dir, err), s.unlock())
+	if err := s.start(); err != nil {
+		return nil, err
 	}
 	s.mismatches.ready.Store(true)
+	s.audit.allowPins(true)
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
 		_ = s.close()
@@ -125,27 +123,60 @@ func (s *store) options() badger.Options {
 	// its file, and so hold next to none.
 	o = o.WithBlockCacheSize(0).WithIndexCacheSize(0)
 	o = o.WithValueThreshold(min(valueBytesMax, s.memTable*15/100))
-	o = o.WithNumLevelZeroTables(levelZeroTables).WithNumLevelZeroTablesStall(3 * levelZeroTables)
+	o = o.WithNumLevelZeroTables(levelZeroTables).WithNumLevelZeroTablesStall(levelZeroStall)
 	o = o.WithBaseLevelSize(baseLevelTables * s.memTable)
+	o.BaseTableSize = min(o.BaseTableSize, s.memTable)
 	if s.memTable >= smallMemTableBytes && !budget.Scarce() {
 		o.BaseTableSize, o.TableSizeMultiplier = tableBytes, 1
 	}
-	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(2)
+	return o.WithValueLogFileSize(1 << 20).WithNumCompactors(compactors)
 }
 
 // prepare looks at the files before badger does, and removes what it cannot open.
 func (s *store) prepare() (err error) {
-	if err = checkFiles(s.dir); err != nil {
-		err = openError(s.dir, err)
-	} else if err = removeEmpty(s.dir); err == nil {
-		o := s.options()
-		if s.verifier, err = openVerifier(&o); err != nil {
-			err = openError(s.dir, err)
-		} else {
-			err = rewriteLogs(vfs.OS{}, s.dir)
+	if err := checkFiles(s.dir); err != nil {
+		return openError(s.dir, err)
+	}
+	if err := removeEmpty(s.dir); err != nil {
+		return err
+	}
+	o := s.options()
+	if s.verifier, err = openVerifier(&o); err != nil {
+		return openError(s.dir, err)
+	}
+	if err := rewriteLogs(vfs.OS{}, s.dir); err != nil {
+		return err
+	}
+	if err := s.loadAudit(); err != nil {
+		return openError(s.dir, err)
+	}
+	return nil
+}
+
+// start opens badger. If that cannot flush the memtables that a crash left, it may try for ever:
+// then it is left alone, with the lock, as in close.
+func (s *store) start() error {
+	started := make(chan error, 1)
+	report := func(err error) {
+		select {
+		case started <- err:
+		default:
 		}
 	}
-	return err
+	s.log.failed.Store(new(func(err error) {
+		if errors.Is(err, errFlush) {
+			report(fmt.Errorf("%w: open %s: %w", ErrFailed, s.dir, err))
+		}
+	}))
+	go func() {
+		var err error
+		if s.badger, err = openBadger(s.options()); err != nil {
+			s.verifier.release()
+			err = errors.Join(openError(s.dir, err), s.unlock())
+		}
+		report(err)
+	}()
+	return <-started
 }
 
 // openBadger turns the panics with which badger meets some damaged files into errors.
@@ -178,47 +209,14 @@ func removeEmpty(dir string) error {
 	return nil
 }
 
+func (s *store) warn(text string) {
+	if s.warning != nil {
+		s.warning(text)
+	}
+}
+
 func damaged(dir string, err error) error {
 	return fmt.Errorf("%w: %s: %w", ErrDamaged, dir, err)
-}
-
-// checkRoom reports ErrFull before the disk is really full.
-func (s *store) checkRoom() error {
-	if s.free == nil || time.Since(s.plenty) < roomMoment {
-		return nil
-	}
-	free, err := s.free(s.dir)
-	if err != nil {
-		return fmt.Errorf("db: ask for free space: %w", err)
-	}
-	if free < roomBytes {
-		return fmt.Errorf("%w: %d MiB free in %s, want %d; what was acknowledged is in the log: "+
-			"make room and start again", ErrFull, free>>20, s.dir, int64(roomBytes)>>20)
-	}
-	if free >= roomBytes+roomPlenty {
-		s.plenty = time.Now()
-	}
-	return nil
-}
-
-// awaitDescriptor waits until the process can open a file. Badger may have to, for its next table,
-// and if it cannot then, it ends the process at the write after that. Package os would make seven
-// system calls of these two.
-func (s *store) awaitDescriptor() error {
-	err := vfs.Patiently(func() error {
-		f, err := syscall.Open(s.dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
-		for err == syscall.EINTR {
-			f, err = syscall.Open(s.dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
-		}
-		if err != nil {
-			return &os.PathError{Op: "open", Path: s.dir, Err: err}
-		}
-		return syscall.Close(f)
-	})
-	if err != nil {
-		return fmt.Errorf("db: is there a free descriptor: %w", err)
-	}
-	return nil
 }
 
 // record is one version of one key, to be written. Its bytes must not change until write returns.
@@ -235,7 +233,7 @@ func (s *store) write(records []record) error {
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.checkRoom(); err != nil {
+	if err := s.room(); err != nil {
 		return err
 	}
 	if err := s.awaitDescriptor(); err != nil {
@@ -305,8 +303,9 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 		return nil, 0, err
 	}
 	defer txn.Discard()
-	item, err := txn.Get(key)
-	if err := s.confirm(); err != nil {
+	var item *badger.Item
+	errWhole := s.readWhole(func() { item, err = txn.Get(key) })
+	if err := cmp.Or(errWhole, s.confirm()); err != nil {
 		return nil, 0, err
 	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
@@ -319,6 +318,48 @@ func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err er
 		return nil, 0, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
 	}
 	return value, item.Version(), nil
+}
+
+// iterator is an iterator of badger's with its transaction.
+type iterator struct {
+	*badger.Iterator
+	txn *badger.Txn
+}
+
+// Close releases both.
+func (it *iterator) Close() {
+	it.Iterator.Close()
+	it.txn.Discard()
+}
+
+// iterate returns an iterator over the records with o.Prefix, as of a version. It must be closed.
+func (s *store) iterate(version uint64, o badger.IteratorOptions) (*iterator, error) {
+	return s.iterateBy(o.Prefix, version, func(txn *badger.Txn) *badger.Iterator {
+		return txn.NewIterator(o)
+	})
+}
+
+// iterateBy is iterate for an iterator that open makes. An iterator keeps the tables that it began
+// with, so they need to be whole only then.
+func (s *store) iterateBy(
+	prefix []byte, version uint64, open func(*badger.Txn) *badger.Iterator,
+) (*iterator, error) {
+	txn, err := s.read(prefix, version)
+	if err != nil {
+		return nil, err
+	}
+	it := &iterator{txn: txn}
+	err = s.readWhole(func() {
+		if it.Iterator != nil {
+			it.Iterator.Close()
+		}
+		it.Iterator = open(txn)
+	})
+	if err != nil {
+		it.Close()
+		return nil, err
+	}
+	return it, nil
 }
 
 // check reads every block and verifies its checksum, also of those that were sound before. Badger
@@ -356,6 +397,7 @@ func (s *store) close() error {
 		}
 	}))
 	go func() {
+		s.audit.allowPins(false)
 		err := s.badger.Close()
 		s.verifier.release()
 		if err == nil && s.verifier.err() == nil {
@@ -376,68 +418,6 @@ func (s *store) close() error {
 	}()
 	if err := <-closed; err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
-	}
-	return nil
-}
-
-// storeLog takes what badger would print. Badger retries a failed flush for ever and leaves out
-// tables that it cannot read; both it only logs. So an error in its log is an error of the store.
-type storeLog struct {
-	first atomic.Pointer[error]
-	// mark, if set, is called at the first error. It is set before badger starts.
-	mark func() bool
-	// compacted, if set, is called by a compaction that has read its tables and changed nothing.
-	// It is set before badger starts.
-	compacted func()
-	// failed, if set, is called with every error, from badger's goroutines.
-	failed atomic.Pointer[func(error)]
-}
-
-// Errorf keeps the first error. A lack of descriptors is none: badger tries again, and it passes.
-func (l *storeLog) Errorf(format string, args ...any) {
-	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
-	if !vfs.IsShortage(err) && !isRefusedOpen(format, err) {
-		l.fail(err)
-	}
-}
-
-func (l *storeLog) fail(err error) {
-	if l.first.CompareAndSwap(nil, &err) && l.mark != nil {
-		l.mark()
-	}
-	if failed := l.failed.Load(); failed != nil {
-		(*failed)(err)
-	}
-}
-
-// compactionFailed begins the warning that is badger's only report of a failed write or sync in a
-// compaction. The list of tables may have a hole on the disk from then on.
-const compactionFailed = "While running doCompact"
-
-// Warningf drops the other warnings: advice about caches.
-func (l *storeLog) Warningf(format string, args ...any) {
-	if strings.HasPrefix(format, compactionFailed) {
-		l.Errorf(format, args...)
-	}
-}
-
-// Infof drops progress.
-func (l *storeLog) Infof(string, ...any) {}
-
-// compactionRead begins the trace with which each part of a compaction ends. Badger has no other
-// way to hold one back.
-const compactionRead = "Discard stats"
-
-// Debugf drops traces.
-func (l *storeLog) Debugf(format string, _ ...any) {
-	if l.compacted != nil && strings.HasPrefix(format, compactionRead) {
-		l.compacted()
-	}
-}
-
-func (l *storeLog) err() error {
-	if e := l.first.Load(); e != nil {
-		return *e
 	}
 	return nil
 }

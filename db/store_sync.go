@@ -15,8 +15,9 @@ import (
 )
 
 // After a failed sync Linux keeps the pages readable and never writes them. The next process would
-// find a whole store, and build a sync point on files that have holes on the disk. A table is safe:
-// badger lists it only after its own sync has succeeded. The other files are protected twice:
+// find a whole store, and build a sync point on files that have holes on the disk. Badger lists a
+// table only after its own sync has succeeded (store_audit.go is about one that it then omits). The
+// other files are protected twice:
 //
 //   - a store that has failed gets the file failedName, and is never opened again;
 //   - that may not be possible on a failing disk, and the process may die first. So every start

@@ -41,10 +41,10 @@ func TestLogsAreRewritten(t *testing.T) {
 func TestFailedStoreIsNotUsedAgain(t *testing.T) {
 	for name, fail := range map[string]func(*storeLog){
 		"flush":      func(l *storeLog) { l.Errorf("error flushing memtable: %v", vfs.ErrNoSpace) },
-		"compaction": func(l *storeLog) { l.Warningf(compactionFailed+": %v\n", vfs.ErrNoSpace) },
+		"compaction": func(l *storeLog) { l.Warningf(compactionFailed+": %v", 0, vfs.ErrNoSpace) },
 	} {
 		dir := t.TempDir()
-		s, err := openStore(dir, 1<<20, nil)
+		s, err := openStore(dir, 1<<20, nil, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -53,7 +53,7 @@ func TestFailedStoreIsNotUsedAgain(t *testing.T) {
 			t.Errorf("%s: a sync succeeds after the failure", name)
 		}
 		_ = s.close()
-		if _, err := openStore(dir, 1<<20, nil); !errors.Is(err, ErrDamaged) {
+		if _, err := openStore(dir, 1<<20, nil, nil); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: open: got %v, want %v", name, err, ErrDamaged)
 		}
 		if CopyTables(dir, filepath.Join(t.TempDir(), "copy")) == nil {
@@ -69,7 +69,7 @@ func TestStoreInDirectoryLikeAPattern(t *testing.T) {
 		t.Fatal(err)
 	}
 	writeFile(t, filepath.Join(dir, "00001"+memTableSuffix), nil)
-	s, err := openStore(dir, 1<<20, nil)
+	s, err := openStore(dir, 1<<20, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

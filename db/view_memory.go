@@ -126,12 +126,10 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 // resultsEnd returns how far from an index on the stored results fit into some bytes: at least one
 // entry, and at most to.
 func (s *store) resultsEnd(from, to juno.Index, bytes int64) juno.Index {
-	txn, err := s.read([]byte{spaceResult}, math.MaxUint64)
+	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	if err != nil {
 		return from + 1 // reading that result reports it
 	}
-	defer txn.Discard()
-	it := txn.NewIterator(badger.IteratorOptions{Prefix: []byte{spaceResult}})
 	defer it.Close()
 	for it.Seek(appendResultKey(nil, from)); it.Valid(); it.Next() {
 		index := juno.Index(juno.NewDecoder(it.Item().Key()[1:]).U64())

@@ -55,7 +55,7 @@ func (l *Ledger) dbOptions() db.Options {
 	return db.Options{
 		Dir: l.statePath(), Genesis: l.dir.Genesis, Log: stateLog{l.log.wal(), l.log.epochs},
 		Base: l.oldestBase, CacheBytes: int(l.settings.CacheBytes), FreeBytes: l.fsys.FreeBytes,
-		Migrating:  l.migrationProgress(),
+		Migrating: l.migrationProgress(), Warn: l.warn,
 		Leaderless: l.settings.Engine != datadir.OwnEngine,
 		Tables: db.Tables{
 			Nodes: l.nodeRows, Snapshots: l.snapshotRows, Evidence: l.evidenceRows,

@@ -20,7 +20,7 @@ var forbiddenCalls = []forbiddenCall{
 		"a path may contain [, * or ?: list the directory, or use fs.Glob(os.DirFS(dir), pattern)",
 	},
 	{"syscall.RawSyscall", []string{"internal/rawconn/conn_linux.go"}, rawSyscallFix},
-	{"unix.RawSyscall", nil, rawSyscallFix},
+	{"unix.RawSyscall", []string{"internal/sysfault/filter_linux.go"}, rawSyscallFix},
 }
 
 const rawSyscallFix = "use Syscall: a raw call that blocks stops the garbage collector, and " +

@@ -27,6 +27,8 @@ var arrows = map[string]string{
 	// Only source that internal/mutate has edited imports them, and a test.
 	"internal/mutate/rules":    "",
 	"internal/mutate/remember": "",
+	"internal/inodes":          "",
+	"internal/sysfault":        "",
 	"internal/health":          ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign": ". client datadir internal/enrol internal/keyfile internal/signing " +
@@ -97,7 +99,7 @@ var arrows = map[string]string{
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
-	"db": ". db/audit db/hopper db/internal/history " +
+	"db": ". db/audit db/hopper db/internal/history internal/inodes " +
 		"db/internal/books db/internal/columns db/sql db/state internal/derived " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner internal/pending verify vfs internal/scope",
@@ -250,8 +252,8 @@ var testArrows = map[string]string{
 	"cluster/zmq": "cluster/wire/wiretest",
 	"contracts":   "db/hopper db/hopper/script",
 	"db/state":    "contracts internal/worstcase",
-	"db":          "internal/worstcase",
-	"embedded":    "internal/worstcase",
+	"db":          "internal/worstcase internal/sysfault",
+	"embedded":    "internal/worstcase internal/sysfault",
 	"db/sql":      "internal/sql/oracle internal/worstcase",
 	"dataset":     "datadir embedded internal/mutate/rules",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
@@ -324,6 +326,7 @@ var tenancies = []tenancy{
 	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/cpuid", module: "golang.org/x/sys/cpu"},
 	{room: "db", module: "github.com/dgraph-io/badger/v4"},
+	{room: "db", module: "google.golang.org/protobuf"},
 	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},
@@ -339,6 +342,7 @@ var tenancies = []tenancy{
 	{room: "cluster/zmq", module: "github.com/pebbe/zmq4"},
 	{room: "internal/libzmq", module: "github.com/pebbe/zmq4"},
 	{room: "internal/libzmq", module: "golang.org/x/sys/unix"},
+	{room: "internal/sysfault", module: "golang.org/x/sys/unix"},
 	{room: "cluster/zmq", module: "golang.org/x/crypto"},
 	{room: "dataset", module: "github.com/parquet-go/parquet-go"},
 	{room: "objects", module: "github.com/minio/minio-go/v7"},

@@ -1,0 +1,298 @@
+package db
+
+import (
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/dgraph-io/badger/v4/pb"
+	"github.com/dgraph-io/badger/v4/table"
+	"google.golang.org/protobuf/proto"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// payments is a log of payments with references. Refusals between them fill tables with results.
+type payments struct {
+	*writer
+	// first is the first payment, and retried the first entry that repeats a reference.
+	first, retried juno.Index
+}
+
+const paymentCount, paymentsPerBatch = 2000, 25
+
+func paymentReference(i int) string {
+	return juno.Hash{byte(i), byte(i >> 8)}.String()
+}
+
+func newPayments() *payments {
+	p := &payments{writer: newBookWriter()}
+	p.text(`CreateCurrency USD 2`)
+	p.text(`Group { Open "bank" floor none; Open "shop" }`)
+	const pay = `Post ref %q debit "bank" 1 USD, credit "shop" 1 USD`
+	p.first = p.log.LastIndex() + 1
+	for i := range paymentCount {
+		p.text(pay, paymentReference(i))
+		p.text(`Post debit "bank" 1 USD, credit "%s" 1 USD`, strings.Repeat("nobody", 20))
+	}
+	p.retried = p.log.LastIndex() + 1
+	for i := 0; i < paymentCount; i += 10 {
+		p.text(pay, paymentReference(i))
+	}
+	return p
+}
+
+func (p *payments) options(dir string) Options {
+	o := p.writer.options(dir)
+	o.memTableBytes, o.PointEvery, o.noColumns = 64<<10, 500, true
+	return o
+}
+
+// holdCompactions keeps a ledger's compactions from creating tables until release is called.
+func holdCompactions(l *Ledger) (release func()) {
+	l.store.tableBuilt(dropCompactor)
+	return func() { l.store.compactionEnded(dropCompactor) }
+}
+
+// payUntil applies payments until level 0 has some tables, and no memtable waits for its flush.
+func (p *payments) payUntil(t *testing.T, l *Ledger, tables int) error {
+	for l.store.badger.Levels()[0].NumTables < tables {
+		if err := l.Replay(t.Context(), l.Applied()+paymentsPerBatch, nil); err != nil {
+			return err
+		}
+		if err := l.Flush(t.Context()); err != nil {
+			return err
+		}
+		for memTableFiles(l) > 1 && l.Err() == nil {
+			<-time.After(5 * time.Millisecond)
+		}
+	}
+	return l.Err()
+}
+
+// memTableFiles counts without opening the directory, which would be one more call to fail.
+func memTableFiles(l *Ledger) (n int) {
+	for id := range 2 * levelZeroTables {
+		name := fmt.Sprintf("%05d%s", id, memTableSuffix)
+		if _, err := os.Stat(filepath.Join(l.store.dir, name)); err == nil {
+			n++
+		}
+	}
+	return n
+}
+
+// forgotten returns a payment up to an entry whose reference the store calls unused, or -1.
+func (p *payments) forgotten(l *Ledger, at juno.Index) (int, error) {
+	for i := 0; p.first+juno.Index(2*i) <= min(at, p.retried-1); i += 7 {
+		key := journal.AppendReferenceKey(nil, paymentReference(i), "alice")
+		if value, _, err := l.store.element(key, at); err != nil {
+			return -1, err
+		} else if value == nil {
+			return i, nil
+		}
+	}
+	return -1, nil
+}
+
+// awaitCompacted waits until a compaction has passed the audit.
+func awaitCompacted(l *Ledger) error {
+	for a := &l.store.audit; l.Err() == nil; <-time.After(10 * time.Millisecond) {
+		a.mu.Lock()
+		done := a.running == nil && len(a.audited.changes(0).merged) > 0
+		a.mu.Unlock()
+		if done {
+			break
+		}
+	}
+	return l.Err()
+}
+
+// compactedStore returns a closed store that has had one compaction.
+func compactedStore(t *testing.T, p *payments) string {
+	l := mustOpen(t, p.options(t.TempDir()))
+	release := holdCompactions(l)
+	err := p.payUntil(t, l, levelZeroTables)
+	release()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(awaitCompacted(l), l.Close()); err != nil {
+		t.Fatal(err)
+	}
+	return l.store.dir
+}
+
+func appendChangeSet(t *testing.T, m manifest, changes ...*pb.ManifestChange) manifest {
+	b, err := proto.Marshal(&pb.ManifestChangeSet{Changes: changes})
+	if err != nil {
+		t.Fatal(err)
+	}
+	m = binary.BigEndian.AppendUint32(slices.Clip(m), uint32(len(b)))
+	return append(binary.BigEndian.AppendUint32(m, crc32.Checksum(b, castagnoli)), b...)
+}
+
+// loseTable makes a store what it would be if its compaction had not created a table. It returns
+// the manifest from before that compaction.
+func loseTable(t *testing.T, dir string, id uint64) (before manifest) {
+	m, err := readManifest(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	edited := m[:manifestHeadBytes]
+	for rest := m[manifestHeadBytes:]; len(rest) > 0; {
+		end := changeSetHeadBytes + binary.BigEndian.Uint32(rest)
+		var set pb.ManifestChangeSet
+		if err := proto.Unmarshal(rest[changeSetHeadBytes:end], &set); err != nil {
+			t.Fatal(err)
+		}
+		kept := slices.DeleteFunc(slices.Clone(set.Changes), func(c *pb.ManifestChange) bool {
+			return c.Id == id
+		})
+		if len(kept) < len(set.Changes) {
+			before = edited
+		}
+		edited, rest = appendChangeSet(t, edited, kept...), rest[end:]
+	}
+	err = errors.Join(os.WriteFile(filepath.Join(dir, manifestName), edited, 0o600),
+		os.Remove(table.NewFilename(id, dir)), os.Remove(filepath.Join(dir, auditName)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return before
+}
+
+func TestLostTableAtStart(t *testing.T) {
+	t.Parallel()
+	p := newPayments()
+	whole := compactedStore(t, p)
+	m, err := readManifest(whole)
+	if err != nil {
+		t.Fatal(err)
+	}
+	outputs := m.changes(0).merged
+	if len(outputs) < 4 {
+		t.Fatalf("the compaction created %d tables, want several", len(outputs))
+	}
+	copied := func() Options {
+		o := p.options(t.TempDir())
+		copyDir(t, whole, o.Dir)
+		return o
+	}
+	refuse := func(o Options, want string) {
+		t.Helper()
+		for range 2 { // a start that refuses the store must not make it look audited
+			if _, err := Open(o); !errors.Is(err, ErrDamaged) ||
+				!strings.Contains(err.Error(), want) {
+				t.Fatalf("open: %v, want ErrDamaged with %q", err, want)
+			}
+		}
+	}
+	for _, id := range outputs {
+		// An earlier release audits nothing.
+		o := copied()
+		loseTable(t, o.Dir, id)
+		if f := compared(t, o); f.OK {
+			t.Errorf("the comparison with a replay passes without table %d", id)
+		}
+		refuse(o, "")
+
+		// This one was killed between the commit and the audit.
+		o = copied()
+		s := &store{dir: o.Dir}
+		s.audit.audited = loseTable(t, o.Dir, id)
+		s.opened, _ = os.Stat(o.Dir)
+		s.saveAudit(len(outputs))
+		refuse(o, "could not create 1 of its tables")
+	}
+
+	o := copied()
+	if err := os.Remove(filepath.Join(o.Dir, auditName)); err != nil {
+		t.Fatal(err)
+	}
+	if err := mustOpen(t, o).Close(); err != nil {
+		t.Fatal(err)
+	}
+	if l := mustOpen(t, o); l.Applied() == 0 {
+		t.Error("a whole store of an earlier release was emptied")
+	}
+	if _, err := os.Stat(filepath.Join(o.Dir, auditName)); err != nil {
+		t.Errorf("it will be checked at every start: %v", err)
+	}
+}
+
+// TestElementsOfIncompleteStore is what keeps a snapshot of such a store from being signed.
+func TestElementsOfIncompleteStore(t *testing.T) {
+	t.Parallel()
+	p := newPayments()
+	l, err := Open(p.options(t.TempDir()))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer l.Close()
+	mustApply(t, l, p.log.entries[:100]...)
+	point, err := l.Checkpoint(t.Context())
+	if err == nil {
+		err = l.store.dropPrefixes(referencePrefix)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, err = range l.Elements(point.Pos.Index) {
+		continue
+	}
+	if !errors.Is(err, ErrDamaged) || !errors.Is(l.Err(), ErrDamaged) {
+		t.Errorf("the elements end with %v, and the ledger has %v; want ErrDamaged", err, l.Err())
+	}
+}
+
+func TestManifestChanges(t *testing.T) {
+	create := func(id uint64, level uint32) *pb.ManifestChange {
+		return &pb.ManifestChange{Id: id, Op: pb.ManifestChange_CREATE, Level: level}
+	}
+	remove := func(id uint64) *pb.ManifestChange {
+		return &pb.ManifestChange{Id: id, Op: pb.ManifestChange_DELETE}
+	}
+	head := make(manifest, manifestHeadBytes)
+	flushed := appendChangeSet(t, appendChangeSet(t, head), create(1, 0))
+	compacted := appendChangeSet(t, flushed, create(2, 6), create(4, 6), remove(1))
+	later := appendChangeSet(t, compacted, create(3, 0))
+	rewritten := appendChangeSet(t, head, create(4, 6), create(5, 0), create(7, 6))
+	skipping := appendChangeSet(t, rewritten, create(9, 0))
+	for name, c := range map[string]struct {
+		now, earlier         manifest
+		compactions, outputs int
+		skips                bool
+	}{
+		"a flush":                {flushed, nil, 0, 0, false},
+		"an incomplete set":      {compacted[:len(compacted)-1], flushed, 0, 0, false},
+		"a skipped number":       {compacted, flushed, 1, 2, true},
+		"a flush that overtakes": {later, flushed, 1, 2, false},
+		"a rewritten file":       {rewritten, later, 1, 1, false},
+		"a skip after a rewrite": {skipping, rewritten, 0, 0, true},
+	} {
+		got := c.now.since(c.earlier)
+		if got.compactions != c.compactions || got.outputs != c.outputs ||
+			c.now.skipsTable(0) != c.skips {
+			t.Errorf("%s: %+v, skips a table: %t", name, got, c.now.skipsTable(0))
+		}
+	}
+}
+
+func FuzzAuditRecord(f *testing.F) {
+	f.Add(appendAuditRecord(nil, auditRecord{length: 4711, sum: 7, built: 3}))
+	f.Fuzz(func(t *testing.T, b []byte) {
+		r, err := parseAuditRecord(b)
+		if again := appendAuditRecord(nil, r); err == nil && !slices.Equal(again, b) {
+			t.Errorf("%x is written as %x", b, again)
+		}
+		manifest(b).skipsTable(0)
+	})
+}
