@@ -79,6 +79,9 @@ type NodeReport struct {
 
 	Peers  []PeerReport  // at most reportPeersMax
 	Alarms []AlarmReport // oldest first
+
+	// InodesLow says that the disk will soon be unable to hold another file.
+	InodesLow bool
 }
 
 // InboundReport is what others use of a node's port, and what was refused there since it was
@@ -217,6 +220,7 @@ func (r *NodeReport) fields() []reportField {
 		{"cosigned age ms", &r.CosignedAgeMillis},
 		{"archived index", &r.Archived},
 		{"archived age ms", &r.ArchivedAgeMillis},
+		{"inodes low", &r.InodesLow},
 	}
 }
 

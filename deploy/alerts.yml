@@ -68,6 +68,12 @@ groups:
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B left; it stops at 128 MiB."
+      - alert: JunoInodesLow
+        expr: juno_disk_inodes_low == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: The disk of {{ $labels.instance }} has few inodes left; it stops at 64.
       - alert: JunoDiskSlow
         expr: juno_disk_wait_seconds > 1
         for: 1m

@@ -32,7 +32,14 @@ tests:
       - { series: 'juno_applied_index{job="juno",instance="n1"}', values: '900000x20' }
       - { series: 'juno_applied_index{job="juno",instance="n2"}', values: '100x20' }
       - { series: 'juno_disk_free_bytes{job="juno",instance="n1"}', values: '1e9x20' }
+      - { series: 'juno_disk_inodes_low{job="juno",instance="n1"}', values: '1x20' }
     alert_rule_test:
+      - eval_time: 10m
+        alertname: JunoInodesLow
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno, instance: n1 }
+            exp_annotations:
+              summary: The disk of n1 has few inodes left; it stops at 64.
       - eval_time: 10m
         alertname: JunoNoQuorum
         exp_alerts:

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/inodes"
 	"juno/internal/health"
 	"juno/internal/scope"
 )
@@ -36,7 +37,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		DiskWaitMillis: status.DiskWait.Milliseconds(),
 		QueuedJobs:     status.QueuedJobs, FramesDropped: status.Dropped,
 		LogBytes: log, StateBytes: state, SnapshotBytes: snapshots,
-		DiskFreeBytes: l.DiskFreeBytes(), Work: status.Work,
+		DiskFreeBytes: l.DiskFreeBytes(), InodesLow: inodes.Low(l.dir.Path), Work: status.Work,
 		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
 		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
 	}

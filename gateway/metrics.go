@@ -156,6 +156,10 @@ var nodeGauges = []gauge{
 		func(r *juno.NodeReport) float64 { return float64(r.DiskFreeBytes) }, false,
 	},
 	{
+		"juno_disk_inodes_low", "1 if the disk has few inodes left.",
+		func(r *juno.NodeReport) float64 { return yes(r.InodesLow) }, false,
+	},
+	{
 		"juno_disk_wait_seconds", "How long the write or sync that is under way has taken.",
 		func(r *juno.NodeReport) float64 { return float64(r.DiskWaitMillis) / 1000 }, false,
 	},

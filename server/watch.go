@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/internal/inodes"
 )
 
 // Times and distances of what is told.
@@ -37,6 +38,7 @@ type watcher struct {
 	lost         bool      // that was told
 	hanging      bool
 	low          bool
+	inodesLow    bool
 	behind       bool
 	progressTold time.Time
 	fetchBegan   time.Time
@@ -91,6 +93,7 @@ func (s *Server) watch(ctx context.Context) {
 		}
 		if t := time.Now(); t.Sub(w.looked) >= lookEvery {
 			w.look(t, t.UnixMilli(), &now, s.Ledger.DiskFreeBytes())
+			w.lookAtInodes(inodes.Low(s.Ledger.Directory().Path))
 		}
 	}
 }
@@ -209,6 +212,15 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 		w.info(EventDiskEnough, "the disk has room again", "free_bytes", free)
 	}
 	w.lookAtLag(now, s)
+}
+
+func (w *watcher) lookAtInodes(low bool) {
+	if low && !w.inodesLow {
+		w.error(EventDiskLow, "the disk has few inodes left: the node will stop")
+	} else if w.inodesLow && !low {
+		w.info(EventDiskEnough, "the disk has enough inodes again")
+	}
+	w.inodesLow = low
 }
 
 // lookAtLag tells of a node that is far behind, and how it gets on.

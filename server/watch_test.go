@@ -86,6 +86,9 @@ func TestWatcher(t *testing.T) {
 		{func() { free = juno.DiskLowBytes - 1 }, "disk_low"},
 		{func() { free = juno.DiskLowBytes }, ""}, // it is not told again and again at the limit
 		{func() { free = 2 * juno.DiskLowBytes }, "disk_enough"},
+		{func() { w.lookAtInodes(true) }, "disk_low"},
+		{func() { w.lookAtInodes(true) }, ""},
+		{func() { w.lookAtInodes(false) }, "disk_enough"},
 		{func() { wall += 1001 }, "clock"},
 		{func() { wall -= 1000 }, ""},
 		{func() { s.Committed.Index = catchupBegins + 1 }, "catchup_begun"},

@@ -34,7 +34,9 @@ mount -o remount,size=127m "$1"
 juno shell books -c 'transfer(a->b, 1%1)' >out.txt 2>err.txt
 echo "writing: exit code $?"
 grep -o 'make room and start again' err.txt
-mount -o remount,size=900m "$1"
+mount -o remount,size=900m,nr_inodes=$(($(find . | wc -l) + 30)) "$1"
+juno shell books -c 'transfer(a->b, 1%1)' 2>&1 | grep -o 'inodes free in books/state, want 64'
+mount -o remount,nr_inodes=100000 "$1"
 juno shell books --format csv -c "SELECT balance >= 2000 * $acknowledged, $acknowledged > 0
 	FROM accounts WHERE name = 'b'" | sed -n 2p
 juno shell books -c 'transfer(a->b, 1%1)' >out.txt
@@ -49,6 +51,7 @@ verify: exit code 0
 reading: exit code 0
 writing: exit code 1
 make room and start again
+inodes free in books/state, want 64
 1,1
 with room: exit code 0
 `

@@ -197,6 +197,9 @@ func TestStatusOfReports(t *testing.T) {
 		{"two nodes stall", func(all []client.NodeStatus) {
 			all[1].Report.Stalled, all[2].Report.Stalled = "disk", "disk"
 		}, diagnosis.AlarmAgeMax, diagnosis.ExitNoQuorum, "2 of 4 voters complete writes"},
+		{"few inodes", func(all []client.NodeStatus) {
+			all[0].Report.InodesLow = true
+		}, diagnosis.AlarmAgeMax, diagnosis.ExitWarning, "few inodes left"},
 		{"a witness refuses", func(all []client.NodeStatus) {
 			r := &all[0].Report
 			r.Witnesses, r.WitnessProblem, r.Cosigned, r.CosignedAgeMillis = 1, "w: 403", 5, 90_000

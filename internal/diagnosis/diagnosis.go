@@ -258,6 +258,9 @@ func (s *Cluster) judge(n *Node) {
 	if r.DiskFreeBytes >= 0 && r.DiskFreeBytes < juno.DiskLowBytes {
 		s.add(ExitWarning, n, "its disk is nearly full: %s free", BytesText(r.DiskFreeBytes))
 	}
+	if r.InodesLow {
+		s.add(ExitWarning, n, "its disk has few inodes left")
+	}
 	if r.Evidence > 0 {
 		s.add(ExitWarning, n, "has %d proofs that others contradict themselves: SELECT * FROM "+
 			"evidence", r.Evidence)

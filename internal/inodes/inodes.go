@@ -5,5 +5,11 @@
 // warns long before that.
 package inodes
 
-// Low is how few free inodes are worth a warning.
-const Low = 10_000
+// low is how few free inodes are worth a warning.
+const low = 10_000
+
+// Low reports whether the file system of dir will soon run out of inodes.
+func Low(dir string) bool {
+	n, limited := Free(dir)
+	return limited && n < low
+}

@@ -143,10 +143,12 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/pgserver internal/testenv", // for tests
 	"internal/pgserver":  "",
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
+		"internal/inodes " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
+		"internal/inodes " +
 		"datadir embedded verify vfs witness internal/scope internal/reading internal/sql/settings",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
 	// Import paths of release 5d3b088.
