@@ -2054,6 +2054,8 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
     else:
         payload = None
     want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
+    if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
+        entry.pop("command", None)
     if payload is None or entry["type"] != "command":
         want("command" not in entry and "journal" not in entry, altered)
         return

@@ -960,12 +960,12 @@ t`),I(n,32),I(e.payload_hash,32);let[o,s]=e.term.split(".").map(BigInt),[i,c]=[o
 parse(e.time))],f={term:i,time:c,type:Se.indexOf(e.type),payloadHash:e.payload_hash},u=e.term===Ze(i)&&
 e.time===Re(c),d=e.hash===W(n,BigInt(t),f);return h(u&&d,`entry ${t} was altered`),e}a($a,"checkLink");
 function Ia(e,t){let n=`the content of entry ${e.index} was altered`,r=e.payload===void 0?t:I(e.payload);
-if(h(!r||L("",r)===e.payload_hash,n),e.type!=="command")return h(!e.command&&!e.journal,n);let[o,s]=[
-k(r,he),e.command];if(h(s.key===o.key&&BigInt(s.request)===o.request,n),(s.text??"")!==o.text&&(h(o.
-language===3&&cs(o.text),n),s.text=fs(o.text)),!e.journal)return;let i=o.language===3&&s.status==="a\
-pplied";h(i&&us(o.text,e.journal,e.time.slice(0,10)),n)}a(Ia,"checkContent");async function*_a(e){let[
-t,n]=[e.getReader(),new TextDecoder];try{for(let r="";;){let{done:o,value:s}=await t.read();if(o)return;
-let i=(r+n.decode(s,{stream:!0})).split(`
+if(h(!r||L("",r)===e.payload_hash,n),e.type==="key"&&delete e.command,e.type!=="command")return h(!e.
+command&&!e.journal,n);let[o,s]=[k(r,he),e.command];if(h(s.key===o.key&&BigInt(s.request)===o.request,
+n),(s.text??"")!==o.text&&(h(o.language===3&&cs(o.text),n),s.text=fs(o.text)),!e.journal)return;let i=o.
+language===3&&s.status==="applied";h(i&&us(o.text,e.journal,e.time.slice(0,10)),n)}a(Ia,"checkConten\
+t");async function*_a(e){let[t,n]=[e.getReader(),new TextDecoder];try{for(let r="";;){let{done:o,value:s}=await t.
+read();if(o)return;let i=(r+n.decode(s,{stream:!0})).split(`
 `);r=i.pop(),yield*i.filter(Boolean)}}finally{await t.cancel()}}a(_a,"lines");function Na(e){return e===null?{type:"null"}:typeof e=="object"?e:typeof e!="number"?{type:typeof e==
 "boolean"?"boolean":"text",value:String(e)}:{type:Number.isInteger(e)&&Math.abs(e)<2**63?"integer":"\
 amount",value:`${e}`}}a(Na,"typed");function ls(e){let[,t,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.

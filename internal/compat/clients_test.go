@@ -44,11 +44,11 @@ func runIn(t *testing.T, source, library string, args ...string) string {
 const useGatewayJS = `
 import { readFileSync } from "node:fs";
 import { Ledger, readKey, verify } from "./juno.js";
-const [url, file] = process.argv.slice(1);
+const [url, file, from] = process.argv.slice(1);
 const ledger = await Ledger.open(url, { key: readKey(readFileSync(file, "utf8")) });
 const paid = await ledger.send("transfer(alice->bob, 1 USD)");
 console.log(paid.status, verify(await ledger.receipt(paid.index), ledger.hash)[3].split(":")[0]);
-for await (const entry of ledger.follow()) if (entry.index === paid.index) break;
+for await (const entry of ledger.follow(Number(from))) if (entry.index === paid.index) break;
 `
 
 // The Python and TypeScript clients of a release pay, verify receipts and follow the log on
@@ -67,10 +67,41 @@ func useLibraries(t *testing.T, r release) {
 			t.Errorf("Python on %s:\n%s", dir, got)
 		}
 		got = runIn(t, source, "typescript", "node", "--input-type=module", "-e", useGatewayJS,
-			url, key)
+			url, key, followFrom(r, dir))
 		if got != "applied proven\n" {
 			t.Errorf("TypeScript on %s:\n%s", dir, got)
 		}
+	}
+}
+
+// followFrom returns the first entry that the client of a release can follow. That of eb8a9c4
+// refuses key changes, from its own gateway too, and the upgraded ledger has its last in entry 47.
+func followFrom(r release, dir string) string {
+	if r == "eb8a9c4" && filepath.Base(dir) == "single" {
+		return "48"
+	}
+	return "1"
+}
+
+// Today's clients follow the whole log of a release, with its key changes.
+func TestLibrariesFollowKeyChanges(t *testing.T) {
+	if !*withReleases {
+		t.Skip("needs -releases: run make compat")
+	}
+	t.Parallel()
+	const python = `
+import itertools, sys, juno
+print(sum(e["type"] == "key" for e in itertools.islice(juno.Ledger(sys.argv[1]).follow(1), 60)))
+`
+	dir := release("eb8a9c4").unpack(t, "single")
+	url, key := current(t).gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
+	if got := runIn(t, moduleRoot, "python", "python3", "-c", python, url); got != "2\n" {
+		t.Errorf("Python found %q key changes, want 2", got)
+	}
+	got := runIn(t, moduleRoot, "typescript", "node", "--input-type=module", "-e", useGatewayJS,
+		url, key, "1")
+	if got != "applied proven\n" {
+		t.Errorf("TypeScript: %s", got)
 	}
 }
 

@@ -92,6 +92,8 @@ function checkContent(entry: Entry, ofReceipt?: Uint8Array): void {
   const altered = `the content of entry ${entry.index} was altered`;
   const payload = entry.payload === undefined ? ofReceipt : unhex(entry.payload);
   want(!payload || hash("", payload) === entry.payload_hash, altered);
+  // The gateway describes a key change as a command, which nobody has signed.
+  if (entry.type === "key") delete entry.command;
   if (entry.type !== "command") return want(!entry.command && !entry.journal, altered);
   const [signed, told] = [whole(payload!, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
