@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/inodes"
 	"juno/internal/health"
+	"juno/internal/inodes"
 	"juno/internal/scope"
 )
 
