@@ -123,7 +123,8 @@ func (w *writer) expr(x *parse.Expr) term {
 		text, of := w.query(x.Query)
 		return term{"(" + text + ")", append(of, 0)[0]}
 	case parse.OpRow:
-		if slices.ContainsFunc(x.Args, isQuotedNumber) { // whose type the other row decides
+		// ROW makes a value, and the other row decides the type of a quoted number.
+		if x.Text == "row" || slices.ContainsFunc(x.Args, isQuotedNumber) {
 			w.refuseForm(x)
 		}
 		return term{text: "(" + joined(w.terms(x.Args)) + ")"}
@@ -336,7 +337,8 @@ func commonType(terms []term) types.Type {
 
 func (w *writer) cast(x *parse.Expr) term {
 	to, modifier := types.Named(x.Type.Name), x.Type.Modifier.Args
-	if x.Type.Array || len(modifier) > 0 && to != types.Numeric && to != types.Varchar {
+	if to == 0 || to.Element() != 0 || x.Type.Array ||
+		len(modifier) > 0 && to != types.Numeric && to != types.Varchar {
 		w.refuseForm(x)
 	}
 	t := w.convert(x.Args[0], to)
