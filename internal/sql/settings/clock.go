@@ -82,12 +82,14 @@ var (
 	clockWords = strings.Fields(`now today tomorrow yesterday current_date current_time
 		current_timestamp localtime localtimestamp transaction_timestamp statement_timestamp
 		clock_timestamp age datetime strftime julianday unixepoch`)
-	// clockCalls read the clock if they have no argument, and are otherwise common names.
-	clockCalls = []string{"date", "time"}
+	// timeTypes are common names. As a function or in a cast they read the clock if there is no
+	// argument, or if it is a text such as 'today', which may come from a row.
+	timeTypes = []string{"date", "time", "timestamp", "timestamptz"}
 )
 
-// MayReadClock reports whether the text of a query or of an argument names the current time. Other
-// queries are sent without a clock, in the form that nodes of every release accept.
+// MayReadClock reports whether the text of a query or of an argument names the current time, or
+// converts to a time. Other queries are sent without a clock, in the form that nodes of every
+// release accept.
 func MayReadClock(q juno.Query) bool {
 	return namesClock(q.Text) || slices.ContainsFunc(q.Args, func(a juno.Arg) bool {
 		return a.Value.Kind == juno.Text && namesClock(a.Value.Text)
@@ -105,9 +107,15 @@ func namesClock(text string) bool {
 		}
 		rest := reader{text: text, at: end}
 		if slices.ContainsFunc(clockWords, is) ||
-			slices.ContainsFunc(clockCalls, is) && rest.symbol('(') && rest.symbol(')') {
+			slices.ContainsFunc(timeTypes, is) && (rest.symbol('(') || endsInCast(text[:start])) {
 			return true
 		}
 	}
 	return false
+}
+
+// endsInCast reports whether the name of a type can follow a text.
+func endsInCast(text string) bool {
+	text = strings.TrimRight(text, " \t\r\n")
+	return strings.HasSuffix(text, "::") || strings.EqualFold(text[max(len(text)-2, 0):], "as")
 }
