@@ -63,6 +63,8 @@ func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 		{"log_index < 'x'", "22P02"},
 		{"coalesce(memo, 0) > 5", "42804"},
 		{"memo", "42804"},
+		{"true GROUP BY source HAVING amount > 5", "42803"},
+		{"EXISTS (SELECT * FROM transfers GROUP BY source)", "42803"},
 		{"true ORDER BY 'memo'", "42601"},
 		{`source = "alice"`, "42703"},
 	} {

@@ -183,6 +183,9 @@ func (r *resolver) checkGroups(rel *relation) {
 	}
 	// Juno's dialect has always allowed any column in HAVING and ORDER BY.
 	strict := !r.LooseNames || sc.hasSets
+	if !strict && !sc.extremum {
+		r.noteAnyRow(rel)
+	}
 	for i := range rel.outputs {
 		r.checkGrouped(sc, &rel.outputs[i].Expr, strict || !sc.bare)
 	}

@@ -3,6 +3,7 @@ package resolve
 import (
 	"slices"
 
+	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
 
@@ -36,4 +37,11 @@ func (r *resolver) noteCompared(values []value) {
 	u.certain = u.certain || number && (time || text) ||
 		bytes && (number || text)
 	u.compares = u.compares || hasType(values, types.Dynamic) && (number || time)
+}
+
+// noteAnyRow notes results and conditions of a grouped query that read some row of a group.
+func (r *resolver) noteAnyRow(rel *relation) {
+	reads := func(e *tree.Expr) bool { return e != nil && r.ungrouped(rel.scope, e) != nil }
+	r.unlike.certain = r.unlike.certain || reads(rel.query.Select.Having) ||
+		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) })
 }

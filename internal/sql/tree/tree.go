@@ -28,7 +28,7 @@ type Statement struct {
 	Locking bool // it has FOR UPDATE or FOR SHARE
 	ByRules bool // it may mean something else under another rules version
 	// Unlike says that its result may rest on SQLite's order of types, in which every number is
-	// less than every text, or on a text that is taken for a condition.
+	// less than every text, on a text that is taken for a condition, or on any row of a group.
 	Unlike bool
 	// Moments are the times after AS OF that consist of constants and parameters, which the
 	// executor waits for before it reads.
