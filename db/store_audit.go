@@ -19,8 +19,8 @@ import (
 // by a manifest without a loss has met none (store.readWhole). After a loss readers wait until the
 // records are restored (store_restore.go), and read again.
 
-// compactors is how many compactors badger runs. It numbers them from 0, and gives other numbers to
-// the compactions of DropPrefix, which count as one here.
+// compactors is how many compactors badger runs. It numbers them from 0. All compactions of a
+// DropPrefix count as one, of dropCompactor.
 const compactors, dropCompactor = 2, -1
 
 // compactionAudit is what a store knows of its compactions.
@@ -205,6 +205,7 @@ func (s *store) dropPrefixes(prefixes ...[]byte) error {
 	s.audit.allowPins(false)
 	defer s.audit.allowPins(true)
 	err := s.badger.DropPrefix(prefixes...)
+	s.log.dropping.Store(false) // a failure is not traced
 	s.compactionEnded(dropCompactor)
 	return errors.Join(err, s.log.err())
 }

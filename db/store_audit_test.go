@@ -253,6 +253,20 @@ func TestElementsOfIncompleteStore(t *testing.T) {
 	}
 }
 
+// TestDropPrefixOfSeveralLevels is what a migration does to a store that was compacted.
+func TestDropPrefixOfSeveralLevels(t *testing.T) {
+	t.Parallel()
+	p := newPayments()
+	l := mustOpen(t, p.options(compactedStore(t, p)))
+	if err := l.store.dropPrefixes([]byte{spaceResult}); err != nil {
+		t.Fatal(err)
+	}
+	results, err := l.store.results(1, l.Applied())
+	if err := errors.Join(err, l.Check(t.Context())); err != nil || len(results) > 0 {
+		t.Errorf("%d results are left: %v", len(results), err)
+	}
+}
+
 func TestManifestChanges(t *testing.T) {
 	create := func(id uint64, level uint32) *pb.ManifestChange {
 		return &pb.ManifestChange{Id: id, Op: pb.ManifestChange_CREATE, Level: level}

@@ -16,6 +16,9 @@ type storeLog struct {
 	s       *store
 	first   atomic.Pointer[error]
 	stopped chan struct{} // closed at the first error
+	// dropping is set while DropPrefix has stopped the compactors. Some of its own compactions have
+	// the number of one.
+	dropping atomic.Bool
 	// failed, if set, is called with every error, from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
@@ -74,14 +77,21 @@ func (l *storeLog) Warningf(format string, args ...any) {
 	}
 }
 
-// Infof drops progress.
-func (l *storeLog) Infof(string, ...any) {}
+// Infof drops progress, except that of DropPrefix.
+func (l *storeLog) Infof(format string, _ ...any) {
+	switch {
+	case strings.HasPrefix(format, "Dropping prefix at level"):
+		l.dropping.Store(true)
+	case strings.HasPrefix(format, "DropPrefix done"):
+		l.dropping.Store(false)
+	}
+}
 
 // Debugf drops the other traces.
 func (l *storeLog) Debugf(format string, args ...any) {
 	switch {
 	case strings.HasPrefix(format, compactionBuilt) && args[1].(uint64) > 0:
-		l.s.tableBuilt(compactorOf(args[0].(int)))
+		l.s.tableBuilt(l.compactorOf(args[0].(int)))
 	case strings.HasPrefix(format, compactionRead):
 		l.s.beforeCommit()
 	case strings.HasPrefix(format, compactionDone):
@@ -91,13 +101,13 @@ func (l *storeLog) Debugf(format string, args ...any) {
 
 // ended leaves the compactions of DropPrefix to store.dropPrefixes: not all trace their end.
 func (l *storeLog) ended(id int) {
-	if compactorOf(id) != dropCompactor {
+	if l.compactorOf(id) != dropCompactor {
 		l.s.compactionEnded(id)
 	}
 }
 
-func compactorOf(id int) int {
-	if id < 0 || id >= compactors {
+func (l *storeLog) compactorOf(id int) int {
+	if id >= compactors || l.dropping.Load() {
 		return dropCompactor
 	}
 	return id
