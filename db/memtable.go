@@ -50,3 +50,23 @@ func flushLargeMemTables(o *Options) error {
 	}
 	return s.close()
 }
+
+// memTableError returns an error once badger has failed to create a memtable. It has none from then
+// on: a write would end the process, and a read would panic.
+func (s *store) memTableError() error {
+	if err := s.log.noMemTable.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+// withMemTable calls read, and returns that error in the place of the panic.
+func (s *store) withMemTable(read func()) (err error) {
+	defer func() {
+		if err = s.memTableError(); err != nil {
+			_ = recover()
+		}
+	}()
+	read()
+	return nil
+}

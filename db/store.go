@@ -34,8 +34,9 @@ const (
 	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
 	// and badger's value log is empty.
 	valueBytesMax = 1 << 20
-	// writesPending is how many of badger's own write batches may be on their way.
-	writesPending = 4
+	// writesPending is how many of badger's own write batches may be on their way. A second one
+	// would end the process if the first finds no memtable (store.memTableError).
+	writesPending = 1
 	// loaderWrites is from how many writes on a KVLoader is cheaper than a WriteBatch: it
 	// allocates room for a full batch at once.
 	loaderWrites = 512
@@ -233,7 +234,7 @@ func (s *store) write(records []record) error {
 	}
 	s.writing.Lock()
 	defer s.writing.Unlock()
-	if err := s.room(); err != nil {
+	if err := cmp.Or(s.memTableError(), s.room()); err != nil {
 		return err
 	}
 	if err := s.awaitDescriptor(); err != nil {
@@ -258,6 +259,7 @@ func (s *store) write(records []record) error {
 func (s *store) send(records []record, marks []byte) error {
 	if len(records) < loaderWrites {
 		batch := s.badger.NewManagedWriteBatch()
+		batch.SetMaxPendingTxns(writesPending)
 		defer batch.Cancel()
 		for i := range records {
 			r := &records[i]
@@ -279,9 +281,24 @@ func (s *store) send(records []record, marks []byte) error {
 		if marks != nil {
 			kv.UserMeta = marks[i : i+1]
 		}
-		if err := loader.Set(kv); err != nil {
-			return errors.Join(err, loader.Finish())
+		if err := s.load(loader, kv); err != nil {
+			return err
 		}
+	}
+	return s.finishLoad(loader)
+}
+
+// load adds a record to a loader. After an error nothing is on its way, and the loader is dropped.
+func (s *store) load(loader *badger.KVLoader, kv *pb.KV) error {
+	if err := s.memTableError(); err != nil {
+		return err
+	}
+	return loader.Set(kv)
+}
+
+func (s *store) finishLoad(loader *badger.KVLoader) error {
+	if err := s.memTableError(); err != nil {
+		return err
 	}
 	return loader.Finish()
 }
@@ -356,7 +373,9 @@ func (s *store) iterateBy(
 		it.Iterator = open(txn)
 	})
 	if err != nil {
-		it.Close()
+		if it.Iterator != nil {
+			it.Iterator.Close() // the transaction holds nothing, and may count one that was not made
+		}
 		return nil, err
 	}
 	return it, nil

@@ -155,7 +155,9 @@ func (s *store) missingTables() (now manifest, missing int, err error) {
 func (s *store) readWhole(read func()) error {
 	for {
 		restores := s.audit.restores.Load()
-		read()
+		if err := s.withMemTable(read); err != nil {
+			return err
+		}
 		if err := s.awaitWhole(); err != nil || s.audit.restores.Load() == restores {
 			return err
 		}

@@ -94,6 +94,9 @@ func faultScenario(t *testing.T) *sysfault.Scenario {
 		if strings.Contains(o.Output, wrongMark) {
 			t.Error("the process used a store that had lost records")
 		}
+		if strings.Contains(o.Output, "panic: ") || strings.Contains(o.Output, "Assert failed") {
+			t.Error("badger ended the process, which may be that of an application")
+		}
 		full := o.Phase == "start" && o.Call == "open"
 		if full && strings.Contains(o.Output, ErrDamaged.Error()) {
 			t.Error("a full disk was taken for damage, and a rebuild can lose history")

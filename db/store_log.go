@@ -19,22 +19,27 @@ type storeLog struct {
 	// dropping is set while DropPrefix has stopped the compactors. Some of its own compactions have
 	// the number of one.
 	dropping atomic.Bool
+	// noMemTable is why badger could not create a memtable (store.withMemTable).
+	noMemTable atomic.Pointer[error]
 	// failed, if set, is called with every error, from badger's goroutines.
 	failed atomic.Pointer[func(error)]
 }
 
 func newStoreLog(s *store) *storeLog { return &storeLog{s: s, stopped: make(chan struct{})} }
 
-// flushFailed begins the message that errFlush stands for.
-const flushFailed = "error flushing memtable"
+// How the messages begin that errFlush and noMemTable stand for.
+const flushFailed, memTableFailed = "error flushing memtable", "Got error: %v for id"
 
 var errFlush = errors.New("badger: " + flushFailed)
 
 // Errorf keeps the first error. A lack of descriptors is none: badger tries again, and it passes.
 func (l *storeLog) Errorf(format string, args ...any) {
 	err := fmt.Errorf("badger: "+strings.TrimSpace(format), args...)
-	if strings.HasPrefix(format, flushFailed) {
+	switch {
+	case strings.HasPrefix(format, flushFailed):
 		err = fmt.Errorf("%w: %v", errFlush, args[0])
+	case strings.HasPrefix(format, memTableFailed):
+		l.noMemTable.Store(&err)
 	}
 	if !vfs.IsShortage(err) && !isRefusedOpen(format, err) {
 		l.fail(err)

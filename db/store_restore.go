@@ -20,13 +20,17 @@ type pinnedTables struct {
 	it     iterator
 }
 
-// pinTables returns nil if a block is damaged, which has failed the store.
+// pinTables returns nil if the store cannot be read.
 func (s *store) pinTables() *pinnedTables {
 	txn, err := s.read(nil, math.MaxUint64)
 	if err != nil {
 		return nil
 	}
-	it := txn.NewIterator(badger.IteratorOptions{AllVersions: true})
+	var it *badger.Iterator
+	all := badger.IteratorOptions{AllVersions: true}
+	if s.withMemTable(func() { it = txn.NewIterator(all) }) != nil {
+		return nil
+	}
 	return &pinnedTables{s.badger.Tables(), iterator{it, txn}}
 }
 
@@ -48,7 +52,7 @@ func (s *store) restore(c *compaction, missing int) error {
 		return damaged(s.dir, loss)
 	}
 	defer after.close()
-	r := &restorer{s: s, loader: s.badger.NewKVLoader(1)}
+	r := &restorer{s: s, loader: s.badger.NewKVLoader(writesPending)}
 	var err error
 	for _, gap := range lostRanges(c.inputs.tables, after.tables) {
 		if err == nil {
@@ -59,7 +63,10 @@ func (s *store) restore(c *compaction, missing int) error {
 	if err == nil {
 		err = r.flush()
 	}
-	if err := cmp.Or(err, r.loader.Finish(), s.confirm(), s.log.err()); err != nil {
+	if err == nil {
+		err = s.finishLoad(r.loader)
+	}
+	if err := cmp.Or(err, s.confirm(), s.log.err()); err != nil {
 		return damaged(s.dir, fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
 	}
 	if restored > 0 {
@@ -167,7 +174,7 @@ func (r *restorer) writeLast() error {
 	}
 	r.records++
 	r.bytes += int64(len(r.last.Key) + len(r.last.Value))
-	return r.loader.Set(r.last)
+	return r.s.load(r.loader, r.last)
 }
 
 // flushedAfter is after how many memtables' worth of further writes a record is in a table: badger

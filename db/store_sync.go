@@ -44,7 +44,9 @@ func (s *store) syncFiles() error {
 	if err := s.checkPath(); err != nil {
 		return err
 	}
-	if err := s.badger.Sync(); err != nil {
+	var errSync error
+	err := s.withMemTable(func() { errSync = s.badger.Sync() })
+	if err := errors.Join(err, errSync); err != nil {
 		return err
 	}
 	names, err := filesOf(vfs.OS{}, s.dir, memTableSuffix)
