@@ -101,3 +101,12 @@ func TestReadOnlyAtStartup(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedQueryKeepsTheReadOnlyDefault(t *testing.T) {
+	conn := connectAsAlice(t)
+	simple(t, conn, "SET default_transaction_read_only = on")
+	simple(t, conn, "SET default_transaction_read_only = off; SELECT 1/0")
+	if got := simple(t, conn, shorthands.Replace("PAY <1>")); !strings.HasPrefix(got, "25006") {
+		t.Errorf("got %q, want 25006", got)
+	}
+}

@@ -25,10 +25,11 @@ type block struct {
 // PostgreSQL makes a transaction of them, and so does the mode strict. In the other modes each
 // write commits by itself, and a later error names those that did.
 type implicit struct {
-	started   bool // s.tx has its access mode
-	several   bool // more than one statement may come
-	script    bool // they are those of one simple query
-	open      bool // s.tx is a block that the client has not begun
+	started   bool     // s.tx has its access mode
+	before    settings // as they were then
+	several   bool     // more than one statement may come
+	script    bool     // they are those of one simple query
+	open      bool     // s.tx is a block that the client has not begun
 	committed []string
 }
 
@@ -88,7 +89,7 @@ func (s *session) setAccess(c *dialect.Statement) error {
 func (s *session) startImplicit() {
 	if !s.implicit.started && s.tx.State() == transaction.Idle {
 		s.tx.Start(s.settings.readOnly())
-		s.implicit.started = true
+		s.implicit.started, s.implicit.before = true, s.settings
 	}
 }
 
@@ -183,6 +184,9 @@ func (s *session) abort(err error) error {
 		s.closeDiscarded(0)
 		_ = s.tx.Rollback() // committed has what it cannot undo
 		s.implicit.open = false
+	}
+	if s.implicit.started && !s.inBlock() {
+		s.putBack(s.implicit.before)
 	}
 	if e, ok := errors.AsType[*transaction.Error](err); !ok || e.State != "25000" { // it names them
 		err = transaction.WithCommitted(err, s.tx.Committed())
