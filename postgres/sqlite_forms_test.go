@@ -14,6 +14,7 @@ func TestSQLiteForms(t *testing.T) {
 		{`SELECT key, value FROM json_each('[1,"b"]')`, "0|1 1|b"},
 		{`SELECT fullkey FROM json_each('{"a":1}')`, "$.a"},
 		{"SELECT coalesce(NULL::text, 0)", "0"},
+		{"SELECT coalesce(amount, 'n/a'), iif(amount > 9, 'big', 0)" + usd, "12.5|big"},
 		{"SELECT target, max(amount)" + usd, "bob|12.5"},
 		{"SELECT DISTINCT target" + usd + " ORDER BY log_index", "bob"},
 		{"SELECT 2000000000*4", "8000000000"},

@@ -18,16 +18,15 @@ import (
 // SQLite accepts. So a query that PostgreSQL's rules refuse is read a second time, translated into
 // the dialect juno. If that fails too, the first error stands.
 
-// sqliteStates are the errors that such a form causes: of syntax, names, types, grouping and
-// recursion.
-var sqliteStates = strings.Fields(`0A000 42601 42702 42703 42712 42725 42803 42804 42883
+// sqliteStates are the errors that such a form causes: of syntax, names, types, literals,
+// grouping and recursion.
+var sqliteStates = strings.Fields(`0A000 22P02 42601 42702 42703 42712 42725 42803 42804 42883
 	42P01 42P10 42P19`)
 
 // mayBeSQLite reports whether an error may be caused by a form of SQLite.
 func mayBeSQLite(err error) bool {
 	e, ok := errors.AsType[*juno.QueryError](err)
-	return ok && (slices.Contains(sqliteStates, e.Code) ||
-		e.Code == StateValue && strings.Contains(e.Message, "%")) // a quoted ratio: '1%3'
+	return ok && slices.Contains(sqliteStates, e.Code)
 }
 
 // resolveAsSQLite is resolve for the second reading. Places in the translation mean nothing to the
