@@ -86,6 +86,7 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 	}
 	checkZone(s, args)
 	if s.Profile.SQLiteTokens {
+		checkCasts(s)
 		return s, nil
 	}
 	t, err := InJuno(s)
@@ -93,6 +94,16 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 		return nil, err
 	}
 	return parse.Parse(t.Text, nil)
+}
+
+// checkCasts refuses casts to times in the dialect juno, of which SQLite keeps the year alone.
+func checkCasts(s *parse.Statement) {
+	(&parse.Walker{Expr: func(x *parse.Expr) bool {
+		if x.Op == parse.OpCast && isTimeType(x.Type.Name) {
+			parse.Refuse(x.Start, "", "a cast to %s is not supported", x.Type.Name)
+		}
+		return true
+	}}).WalkQuery(s.Query)
 }
 
 const upgradeHint = "upgrade the nodes"

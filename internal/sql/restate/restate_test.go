@@ -149,6 +149,7 @@ func TestRefusedWithoutSettings(t *testing.T) {
 			"SELECT * FROM accounts AS OF DATE ?", "x"),
 		query(settings.Settings{Scope: `"bob"`}, "SELECT * FROM accounts"),
 		query(pg, "SELECT now() - committed_at FROM transfers"),
+		query(settings.Settings{}, "SELECT CAST(committed_at AS date) FROM transfers"),
 		query(pg, "SELECT format('%s', 1)"),
 		query(pg, "SELECT DISTINCT ON (source) * FROM transfers"),
 		query(pg, "SELECT "+strings.Repeat("right(", 40)+"'a'"+strings.Repeat(", 1)", 40)),
