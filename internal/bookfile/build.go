@@ -62,8 +62,8 @@ func (b *builder) begin(r *row) error {
 	*e = Entry{Date: b.date(r), Tags: e.Tags[:0], Postings: e.Postings[:0]}
 	e.DateCell, e.ReferenceCell = r.cell(b.at[roleDate]), r.cell(b.idColumn())
 	b.id, b.first, b.last = r.id(b.idColumn()), r.line, r.line
-	if id := r.raw(b.idColumn()); len(id) > len(typedMark)+15 && strings.HasPrefix(id, typedMark) {
-		e.roundedID, b.LongIDs = r.text(b.idColumn()), true
+	if id, ok := strings.CutPrefix(r.raw(b.idColumn()), typedMark); ok && looksRounded(id) {
+		e.Rounded = Rounded{ID: id, From: b.id}
 	}
 	b.sums, b.comments = b.sums[:0], b.comments[:0]
 	if e.Date == 0 {

@@ -31,6 +31,7 @@ type Entry struct {
 	// Repeated says that an earlier entry has the same id, so that Reference ends in a number.
 	Repeated bool
 	Origin   Origin
+	Rounded  Rounded
 
 	Date     Date
 	Memo     string
@@ -39,15 +40,23 @@ type Entry struct {
 
 	DateCell, ReferenceCell Cell
 
-	described int    // bytes of Memo before the notes
-	roundedID string // the id cut to 15 significant digits, if it is a number with more digits
+	described int // bytes of Memo before the notes
+}
+
+// Rounded is what earlier releases made of an id that is a workbook's integer of more than 15
+// digits. It is zero for any other id.
+type Rounded struct {
+	ID        string // to 15 significant digits
+	From      string // the id with all its digits
+	Reference string // that ID gives
 }
 
 // Clone returns a copy that shares no memory with the file.
 func (e *Entry) Clone() Entry {
 	c := *e
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
-	c.Memo, c.roundedID = strings.Clone(e.Memo), strings.Clone(e.roundedID)
+	c.Memo, c.Rounded.Reference = strings.Clone(e.Memo), strings.Clone(e.Rounded.Reference)
+	c.Rounded.ID, c.Rounded.From = strings.Clone(e.Rounded.ID), strings.Clone(e.Rounded.From)
 	c.Origin.Entry = strings.Clone(e.Origin.Entry)
 	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
@@ -60,7 +69,7 @@ func (e *Entry) Clone() Entry {
 	return c
 }
 
-// IDTag names the tag that keeps an id which is not unique.
+// IDTag names the tag that keeps an id which is not unique, or which looks rounded and is not.
 const IDTag = "id"
 
 // Tag is a named text of an entry.

@@ -27,8 +27,6 @@ type File struct {
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
-	// LongIDs says that some id is a number with more than 15 digits: see RoundedReference.
-	LongIDs bool
 
 	options Options
 	rows    spool

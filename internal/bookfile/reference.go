@@ -124,18 +124,9 @@ func (b *builder) idReference() string {
 	return reference
 }
 
-// RoundedReference returns the reference of the n-th entry, from 1, whose id is that of e when both
-// are rounded to 15 significant digits. It is empty unless the id is a workbook's number with more
-// digits. Ledgers have such references from earlier releases.
-func (f *File) RoundedReference(e *Entry, n int) string {
-	if e.roundedID == "" {
-		return ""
-	}
-	b := builder{File: f, id: e.roundedID, entry: Entry{Postings: e.Postings}}
-	if n > 1 {
-		b.id += OccurrenceMark + strconv.Itoa(n)
-	}
-	return b.idReference()
+// looksRounded reports whether an id could be an integer that was rounded to 15 digits.
+func looksRounded(id string) bool {
+	return len(id) > 15 && id[0] != '0' && allDigits(id) && strings.Trim(id[15:], "0") == ""
 }
 
 // hasher computes the hash of what an entry says, whatever the file's spelling.
@@ -202,6 +193,10 @@ func (f *File) Each(visit func(*Entry) error) error {
 		text := hex.AppendEncode(append(h.data[:0], derivedPrefix...), content[:12])
 		e.Reference = string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
 		e.Derived = true
+		if e.Rounded.ID != "" {
+			rounded := builder{File: f, id: e.Rounded.ID, entry: Entry{Postings: e.Postings}}
+			e.Rounded.Reference = rounded.idReference()
+		}
 		switch {
 		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
 			// An account opens once: the next statement's opening balance is not more money.
@@ -211,6 +206,9 @@ func (f *File) Each(visit func(*Entry) error) error {
 		case b.id == "" || f.rowNumbers:
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
+			if looksRounded(b.id) { // the tag tells it from the ids that earlier releases rounded
+				b.tag(IDTag, b.id)
+			}
 			if id := e.Reference; f.repeatedIDs[b.id] {
 				if repeats[id]++; repeats[id] > 1 {
 					b.id += OccurrenceMark + strconv.Itoa(repeats[id])

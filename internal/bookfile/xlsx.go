@@ -119,7 +119,7 @@ func (w workbook) each(
 		return nil, fmt.Errorf("sheet %q: %w", sheet, err)
 	}
 	if w.parts.stale {
-		scan.distrustZeros()
+		scan.distrustPlaceholders()
 	}
 	rows, err := w.Rows(sheet)
 	if err != nil {
@@ -170,15 +170,13 @@ func cellText(cell string, numeric bool) string {
 }
 
 // longInteger returns all digits of a cell that holds the number x, if that is an integer of more
-// than 15 digits and they are certain: beyond 2^53 only if they are written out.
+// than 15 digits. Unless they are written out, they are the fewest that tell x from other numbers.
 func longInteger(cell string, x float64) string {
-	switch size := math.Abs(x); {
-	case size < 1e15 || x != math.Trunc(x):
+	switch {
+	case math.Abs(x) < 1e15 || x != math.Trunc(x):
 		return ""
 	case allDigits(strings.TrimPrefix(cell, "-")):
 		return cell
-	case size < 1<<53:
-		return strconv.FormatFloat(x, 'f', 0, 64)
 	}
-	return ""
+	return strconv.FormatFloat(x, 'f', -1, 64)
 }

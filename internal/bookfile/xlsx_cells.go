@@ -30,6 +30,8 @@ func (s *cellSet) add(line, column int) {
 	(*s)[line-1][column/64] |= 1 << (column % 64)
 }
 
+func (s cellSet) remove(line, column int) { s[line-1][column/64] &^= 1 << (column % 64) }
+
 // merge is a range of merged cells, with its last line and column. It shows only its first cell.
 type merge struct{ top, bottom, left, right int32 }
 
@@ -237,8 +239,8 @@ func cellName(line, column int) string {
 	return name
 }
 
-// parseMerge reads a range such as B7:C9.
-func parseMerge(ref string) (merge, error) {
+// parseRange reads a range such as B7:C9.
+func parseRange(ref string) (merge, error) {
 	first, last, _ := strings.Cut(ref, ":")
 	left, top, err := excelize.CellNameToCoordinates(first)
 	right, bottom, lastErr := excelize.CellNameToCoordinates(cmp.Or(last, first))

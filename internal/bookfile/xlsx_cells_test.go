@@ -43,7 +43,11 @@ func sheetOf(t *testing.T, text string) []byte {
 
 // cellOf returns the type and the content of a cell: a number, a text, TRUE, an error, a formula
 // with its result (=3, or ="" for the empty text), or one of three forms without a result.
+// A range in braces before a formula makes it an array formula.
 func cellOf(cell string) string {
+	if ref, formula, ok := strings.Cut(cell, "}"); ok {
+		return strings.Replace(cellOf(formula), "<f>", `<f t="array" ref="`+ref[1:]+`">`, 1)
+	}
 	_, notNumber := strconv.ParseFloat(strings.TrimPrefix(cell, "="), 64)
 	switch {
 	case cell == "":

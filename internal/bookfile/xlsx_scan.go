@@ -29,12 +29,12 @@ type partScan struct {
 
 	line, column, values int
 	kind                 string // of the cell
-	formula              bool   // the cell has one, and no result so far
 
-	cells    sheetCells
-	lines    int     // up to the last one with a value
-	zeros    cellSet // formulas whose result is 0
-	computed bool    // some formula has another result
+	cells        sheetCells
+	lines        int             // up to the last one with a value
+	formulaEnd   [columnsMax]int // the last line of each column that a formula is known to fill
+	placeholders cellSet         // formulas whose result is zero or the empty text
+	computed     bool            // some formula has another result
 }
 
 // scanPart checks a part and returns what it has found.
@@ -84,9 +84,6 @@ func (s *partScan) tag(piece []byte) error {
 	name = name[bytes.IndexByte(name, ':')+1:]
 	if tag[0] == '/' {
 		s.depth--
-		if string(name) == "c" {
-			s.endCell()
-		}
 		s.finished = s.finished || s.item == "row" && string(name) == "sheetData"
 		return nil
 	}
@@ -109,7 +106,7 @@ func (s *partScan) tag(piece []byte) error {
 		}
 		s.kind = string(attribute(tag, "t"))
 	case string(name) == "f":
-		s.formula = true
+		return s.formula(tag)
 	case string(name) == "v" || string(name) == "is":
 		s.result(string(name), bytes.Trim(piece[end+1:], " \t\r\n<"))
 		return s.value()
@@ -117,35 +114,54 @@ func (s *partScan) tag(piece []byte) error {
 	return nil
 }
 
-// result notes the value of a cell with a formula. Programs that compute nothing write none, or an
-// empty one; only a text can really be empty.
-func (s *partScan) result(element string, text []byte) {
-	if !s.formula || element == "v" && len(text) == 0 && s.kind != "str" {
-		return
+// formula notes the cells that a formula fills. They are uncomputed until their results are found.
+// An array formula is written only in the first cell of its range, and the others may be left out.
+func (s *partScan) formula(tag []byte) error {
+	if !s.inTable() {
+		return nil
 	}
-	s.formula = false
-	if string(text) != "0" {
-		s.computed = true
-	} else if s.inTable() {
-		s.zeros.add(s.line, s.column-1)
+	bottom, right := s.line, s.column-1
+	kind, ref := string(attribute(tag, "t")), attribute(tag, "ref")
+	if ref != nil && (kind == "array" || kind == "dataTable") {
+		area, err := parseRange(string(ref))
+		if err != nil {
+			return damaged(fmt.Errorf("array formula: %w", err))
+		}
+		bottom, right = max(bottom, int(area.bottom)), max(right, int(area.right))
 	}
+	for column := s.column - 1; column <= min(right, columnsMax-1); column++ {
+		for line := max(s.line, s.formulaEnd[column]+1); line <= bottom; line++ {
+			s.cells.uncomputed.add(line, column)
+			s.formulaEnd[column] = line
+		}
+	}
+	return nil
 }
 
-func (s *partScan) endCell() {
-	if s.formula && s.inTable() {
-		s.cells.uncomputed.add(s.line, s.column-1)
+// result notes the value of a cell that a formula fills. Programs that compute nothing write none,
+// or an empty one; only a text can really be empty.
+func (s *partScan) result(element string, text []byte) {
+	empty := element == "v" && len(text) == 0
+	if !s.inTable() || !s.cells.uncomputed.has(s.line, s.column-1) || empty && s.kind != "str" {
+		return
 	}
-	s.formula = false
+	s.cells.uncomputed.remove(s.line, s.column-1)
+	x, err := strconv.ParseFloat(string(text), 64)
+	if empty || err == nil && x == 0 && s.kind != "s" { // the value of a shared string is its index
+		s.placeholders.add(s.line, s.column-1)
+	} else {
+		s.computed = true
+	}
 }
 
 func (s *partScan) inTable() bool { return s.line >= 1 && s.column >= 1 && s.column <= columnsMax }
 
-// distrustZeros counts the results as missing if all are 0. That is the placeholder of programs
-// that leave the computation to the one that opens the workbook.
-func (s *partScan) distrustZeros() {
-	for line := 1; line <= len(s.zeros) && !s.computed; line++ {
+// distrustPlaceholders counts the results as missing if all are zero or empty. Programs write such
+// results when they leave the computation to the one that opens the workbook.
+func (s *partScan) distrustPlaceholders() {
+	for line := 1; line <= len(s.placeholders) && !s.computed; line++ {
 		for column := range columnsMax {
-			if s.zeros.has(line, column) {
+			if s.placeholders.has(line, column) {
 				s.cells.uncomputed.add(line, column)
 			}
 		}
@@ -153,7 +169,7 @@ func (s *partScan) distrustZeros() {
 }
 
 func (s *partScan) merge(tag []byte) error {
-	m, err := parseMerge(string(attribute(tag, "ref")))
+	m, err := parseRange(string(attribute(tag, "ref")))
 	switch {
 	case err != nil:
 		return damaged(fmt.Errorf("merged cells: %w", err))

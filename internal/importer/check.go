@@ -46,15 +46,11 @@ type account struct {
 
 // readEntries finds the missing entries, and checks what can be said of each alone.
 func (c *checker) readEntries(progress juno.Progress) error {
-	rounded, err := c.findRounded()
-	if err != nil {
-		return err
-	}
 	var chunk []bookfile.Entry
 	var st journal.Statement
 	rows, size := 0, 0
 	flush := func() error {
-		known, err := c.findKnown(chunk, rounded)
+		known, err := c.findKnown(chunk)
 		if err == nil {
 			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known))
 		}
@@ -64,7 +60,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 		chunk, size = chunk[:0], 0
 		return err
 	}
-	err = c.file.Each(func(e *bookfile.Entry) error {
+	err := c.file.Each(func(e *bookfile.Entry) error {
 		if rows++; c.file.Shape == bookfile.Journal {
 			rows += len(e.Postings) - 1
 		}

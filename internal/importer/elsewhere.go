@@ -141,7 +141,7 @@ func (c *checker) isSibling(e *bookfile.Entry, st *journal.Statement) (found boo
 	err = eachIn(c.books, "SELECT reference, digest FROM entry_references WHERE reference"+inList,
 		references, func(row []juno.Value) error {
 			st.Entry.Reference = row[0].Text
-			found = found || sameDigest([]use{{digest: row[1].Text}}, st)
+			found = found || sameContent([]use{{digest: row[1].Text}}, *st)
 			return nil
 		})
 	return found, err

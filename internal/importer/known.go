@@ -25,15 +25,20 @@ type doubt struct {
 }
 
 // findKnown reports which entries the ledger has, and refuses an id that it has for another entry.
-// rounded is the result of findRounded.
-func (c *checker) findKnown(chunk []bookfile.Entry, rounded map[int]bool) ([]bool, error) {
+func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 	var references []string
 	for i := range chunk {
 		if references = append(references, chunk[i].Reference); chunk[i].Alias != "" {
 			references = append(references, chunk[i].Alias)
 		}
+		if rounded := chunk[i].Rounded.Reference; rounded != "" {
+			references = append(references, rounded)
+		}
 	}
 	uses, err := c.usesOf(references)
+	if err == nil {
+		err = c.refuseRounded(chunk, uses)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -43,14 +48,14 @@ func (c *checker) findKnown(chunk []bookfile.Entry, rounded map[int]bool) ([]boo
 	for i := range chunk {
 		e := &chunk[i]
 		found, alias := uses[e.Reference], uses[e.Alias]
-		known[i] = rounded[c.Entries+i]
-		if known[i] || len(found)+len(alias) == 0 {
+		if len(found)+len(alias) == 0 {
 			continue
 		}
 		c.statement(e, &st)
 		own := slices.IndexFunc(found, isOwn)
 		switch {
-		case sameDigest(found, &st): // whichever client imported it
+		case e.Derived && sameDigest(found, &st), !e.Derived && sameContent(found, st):
+			// It is the same entry, whichever client imported it.
 			known[i] = true
 		case !e.Derived && slices.ContainsFunc(alias, isOwn):
 			known[i] = true
@@ -61,8 +66,8 @@ func (c *checker) findKnown(chunk []bookfile.Entry, rounded map[int]bool) ([]boo
 			c.Changed++
 		case e.Derived:
 			// The id is not unique here, so only the same content makes it the same entry.
-			st.Entry.Reference, st.Entry.Tags = e.Alias, withoutIDTag(st.Entry.Tags)
-			known[i] = sameDigest(alias, &st)
+			st.Entry.Reference = e.Alias
+			known[i] = sameContent(alias, st)
 		}
 	}
 	return known, c.settle(doubts)
@@ -71,6 +76,8 @@ func (c *checker) findKnown(chunk []bookfile.Entry, rounded map[int]bool) ([]boo
 // usesOf returns the uses of those references that the ledger has.
 func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	uses := map[string][]use{}
+	slices.Sort(references)
+	references = slices.Compact(references)
 	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
 	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
 		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
@@ -80,8 +87,20 @@ func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	return uses, err
 }
 
-func withoutIDTag(tags []journal.Tag) []journal.Tag {
-	return slices.DeleteFunc(tags, func(t journal.Tag) bool { return t.Key == bookfile.IDTag })
+// sameContent is sameDigest for a reference that an id gives. The ledger may have the entry with or
+// without the tag that repeats the id.
+func sameContent(uses []use, st journal.Statement) bool {
+	if sameDigest(uses, &st) {
+		return true
+	}
+	at := slices.IndexFunc(st.Entry.Tags, func(t journal.Tag) bool {
+		return t.Key == bookfile.IDTag
+	})
+	if at < 0 {
+		return false
+	}
+	st.Entry.Tags = slices.Concat(st.Entry.Tags[:at], st.Entry.Tags[at+1:])
+	return sameDigest(uses, &st)
 }
 
 func isOwn(u use) bool { return u.own }

@@ -2,10 +2,14 @@ package importer
 
 import (
 	"archive/zip"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
 	"testing"
+
+	"juno/internal/bookfile"
+	"juno/internal/journal"
 )
 
 // payment is a row of a statement whose id is a number of 16 digits, given by its last two.
@@ -74,20 +78,73 @@ func TestLongIDs(t *testing.T) {
 	}
 }
 
-// Earlier releases rounded numeric ids to 15 digits, as they are in the text file here.
+// csvOf returns a statement whose ids are texts.
+func csvOf(all ...payment) string {
+	text := "id,date,amount,memo\n"
+	for _, p := range all {
+		text += fmt.Sprintf("%d,2025-03-%02d,%d,%s\n", longID+int64(p.id), p.day, p.amount, p.memo)
+	}
+	return text
+}
+
+func TestIDsThatLookRounded(t *testing.T) {
+	const options = "account bank; create true"
+	whole := payment{10, 2, 5, "a"}
+	for _, first := range []string{statementOf(t, whole), csvOf(whole)} {
+		b := newBench(t)
+		b.want(first, options, "1 added")
+		b.want(statementOf(t, payment{11, 2, 5, "a"}, payment{12, 2, 5, "a"}), options,
+			"2 added, 0 known")
+		b.want(statementOf(t, payment{13, 2, 5, "other"}), options, "1 added, 0 known")
+		b.want(statementOf(t, whole), options, "0 added, 1 known, 0 changed")
+		b.want(csvOf(whole), options+"; as ann", "0 added, 1 known, 0 changed")
+		b.want(statementOf(t, payment{10, 2, 5, "revised"}), options, "0 added, 1 known, 1 changed")
+	}
+}
+
+// Earlier releases rounded numeric ids to 15 digits, and posted them without a tag.
 func TestIDsThatWereRounded(t *testing.T) {
 	const options = "account bank; create true"
 	b := newBench(t)
-	b.want("id,date,amount,memo\n1234567890123450,2025-03-02,5,a\n"+
-		"1234567890123450,2025-03-03,6,b\n1234567890123450,2025-03-03,7,c\n"+
-		"1234567890123470,2025-03-04,8,d\n", options, "4 added")
-	all := []payment{{49, 2, 5, "a"}, {50, 3, 6, "b"}, {51, 3, 7, "c"}, {71, 4, 8, "d"}}
-	b.want(statementOf(t, all...), options, "0 added, 4 known, 0 changed")
-	b.want(statementOf(t, all[2:]...), options, "0 added, 2 known, 0 changed")
-	b.want(statementOf(t, all[2:]...), options+"; counter-account other",
-		"0 added, 2 known, 2 changed")
-	b.want(statementOf(t, payment{71, 4, 8, "revised"}), options, "line 2…E-REFERENCE…rounded")
-	all = append(all, payment{72, 4, 8, "d"}, payment{73, 5, 8, "d"})
-	b.want(statementOf(t, all...), options, "2 added, 4 known")
-	b.want(statementOf(t, all...), options, "0 added, 6 known")
+	b.want(csvOf(payment{1, 1, 1, "opens the accounts"}), options, "1 added")
+	b.postUntagged(csvOf(payment{50, 2, 5, "a"}, payment{50, 3, 6, "b"}))
+	for _, p := range []payment{
+		{49, 2, 5, "a"}, {50, 2, 5, "a"}, {51, 3, 6, "b"}, {51, 3, 6, "revised"}, {52, 4, -5, "a"},
+	} {
+		want := fmt.Sprintf("line 3…E-REFERENCE…id 1234567890123450…from %d…remove the row",
+			longID+int64(p.id))
+		file := statementOf(t, payment{60, 1, 1, "new"}, p)
+		b.want(file, options, want)
+		b.want(file, options+"; as ann", want)
+	}
+	b.want(csvOf(payment{50, 2, 5, "a"}, payment{50, 3, 6, "b"}), options,
+		"0 added, 2 known, 0 changed")
+	b.want(csvOf(payment{50, 3, 6, "b"}), options, "0 added, 1 known, 0 changed")
+	b.want(csvOf(payment{52, 2, 5, "a"}), options, "1 added")
+	b.want(statementOf(t, payment{52, 2, 5, "a"}, payment{56, 2, 5, "a"}), options,
+		"1 added, 1 known")
+}
+
+// postUntagged posts the entries of a statement without their tags.
+func (b *bench) postUntagged(text string) {
+	b.t.Helper()
+	var o Options
+	if err := errors.Join(o.Set("account", "bank"), o.Set("currency", "USD")); err != nil {
+		b.t.Fatal(err)
+	}
+	file, err := bookfile.Read(b.t.Context(), strings.NewReader(text), o.File)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	defer file.Close()
+	err = file.Each(func(e *bookfile.Entry) error {
+		var st journal.Statement
+		(&Plan{}).statement(e, &st)
+		st.Entry.Tags = nil
+		b.do(st.String())
+		return nil
+	})
+	if err != nil {
+		b.t.Fatal(err)
+	}
 }
