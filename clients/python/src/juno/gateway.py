@@ -5,9 +5,9 @@ import datetime
 import http.client
 import json
 import re
-import warnings
 import urllib.error
 import urllib.request
+import warnings
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any, BinaryIO, cast
