@@ -105,8 +105,11 @@ func TestReadOnlyAtStartup(t *testing.T) {
 func TestFailedQueryKeepsTheReadOnlyDefault(t *testing.T) {
 	conn := connectAsAlice(t)
 	simple(t, conn, "SET default_transaction_read_only = on")
-	simple(t, conn, "SET default_transaction_read_only = off; SELECT 1/0")
-	if got := simple(t, conn, shorthands.Replace("PAY <1>")); !strings.HasPrefix(got, "25006") {
-		t.Errorf("got %q, want 25006", got)
+	for _, rest := range []string{"SELECT 1/0", "ROLLBACK", "BEGIN; SELECT 1/0"} {
+		simple(t, conn, "SET default_transaction_read_only = off; "+rest)
+		simple(t, conn, "ROLLBACK")
+		if got := simple(t, conn, shorthands.Replace("PAY <1>")); !strings.HasPrefix(got, "25006") {
+			t.Errorf("after %s: got %q, want 25006", rest, got)
+		}
 	}
 }

@@ -17,7 +17,7 @@ import (
 
 // block is the part of a transaction block that concerns the connection.
 type block struct {
-	before     settings   // as they were at BEGIN
+	before     settings   // as they were before the query with BEGIN
 	savepoints []settings // as they were at each savepoint
 }
 
@@ -61,7 +61,7 @@ func (s *session) startTransaction(c *dialect.Statement) error {
 			s.tx.Begin(s.isolation())
 		}
 		s.implicit.open = false
-		s.block = block{before: s.settings}
+		s.block = block{before: s.implicit.before}
 	case !s.inBlock():
 		if !s.implicit.script || c.Isolation != "" {
 			s.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks",
@@ -121,6 +121,8 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 			after = s.settings.committed()
 		}
 		s.putBack(after)
+	} else if tag == "ROLLBACK" {
+		s.putBack(s.implicit.before)
 	}
 	s.block, s.implicit.open, s.implicit.started = block{}, false, false
 	if err == nil {
