@@ -154,7 +154,9 @@ func (p *Parser) operator(left *Expr, least int) *Expr {
 	}
 	p.Take()
 	e := p.operatorRight(left, bind, text)
-	if t := p.Peek(); !p.sqlite && !p.Chained && bind == bindCompare && e.Op == OpBinary &&
+	t := p.Peek()
+	chained := p.Chained && text != "=" && t.Text == "=" // 5 < x < 10 is a mistake
+	if !p.sqlite && !chained && bind == bindCompare && e.Op == OpBinary &&
 		t.Kind == TokenOperator && operatorBinds[t.Text] == bindCompare {
 		p.FailHere("parentheses around a comparison that is compared")
 	}

@@ -49,7 +49,9 @@ func (r *resolver) aggregate(e *parse.Expr, v value, args []value, sc *scope, be
 			r.outerAggregates[v.Expr] = owner
 		}
 		r.admit(owner, calls{aggregates: 1}, at, s.Name)
-		owner.extremum = owner.extremum || s.Name == "min" || s.Name == "max"
+		if s.Name == "min" || s.Name == "max" {
+			owner.extrema = append(owner.extrema, v.Expr)
+		}
 	}
 	if len(args) == 0 || args[0].currency == nil {
 		v.currency = nil

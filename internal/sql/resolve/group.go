@@ -16,11 +16,11 @@ type grouping struct {
 	// repeated is an item of GROUP BY that names a result equal to an earlier result, or nil.
 	repeated *parse.Expr
 	// merged are the pairs of columns that USING makes one.
-	merged [][2]*tree.Expr
-	// extremum says that it has the aggregate min or max, and bare that results may be ungrouped.
-	extremum, bare bool
-	groupings      []*tree.Expr // the calls of GROUPING
-	sums           []sum
+	merged    [][2]*tree.Expr
+	extrema   []*tree.Expr // its calls of the aggregates min and max
+	bare      bool         // results may be ungrouped
+	groupings []*tree.Expr // the calls of GROUPING
+	sums      []sum
 }
 
 // The limits of PostgreSQL.
@@ -183,7 +183,7 @@ func (r *resolver) checkGroups(rel *relation) {
 	}
 	// Juno's dialect has always allowed any column in HAVING and ORDER BY.
 	strict := !r.LooseNames || sc.hasSets
-	if !strict && !sc.extremum {
+	if !strict && !r.hasOneExtremum(sc) {
 		r.noteAnyRow(rel)
 	}
 	for i := range rel.outputs {

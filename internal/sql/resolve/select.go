@@ -24,7 +24,7 @@ func (r *resolver) selection(
 		r.checkWidth(b.Start, len(rel.outputs))
 		sc.bare = sc.bare || r.LooseNames && result.Expr.Op == parse.OpStar
 	}
-	sc.bare = sc.bare || r.LooseNames && sc.extremum
+	sc.bare = sc.bare || r.LooseNames && len(sc.extrema) > 0
 	sc.aliases = rel.outputs
 	if s.Where != nil {
 		sc.clause = clause{name: "WHERE"}

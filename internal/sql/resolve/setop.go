@@ -77,6 +77,7 @@ func (r *resolver) unify(rel *relation, want []value) *relation {
 		if !op.All || op.Op != "UNION" {
 			r.needOrder(v, "an equality")
 		}
+		r.unlike.compares = r.unlike.compares || op.Op != "UNION" && v.Type == types.Dynamic
 		left, right := rel.left.outputs[i], rel.right.outputs[i]
 		if v.currency = left.currency; v.currency == nil {
 			v.currency = right.currency // only says that there is one: see carry

@@ -45,3 +45,10 @@ func (r *resolver) noteAnyRow(rel *relation) {
 	r.unlike.certain = r.unlike.certain || reads(rel.query.Select.Having) ||
 		slices.ContainsFunc(rel.outputs, func(o output) bool { return reads(o.Expr) })
 }
+
+// hasOneExtremum reports whether a min or max decides which row of a group is read.
+func (r *resolver) hasOneExtremum(sc *scope) bool {
+	return len(sc.extrema) > 0 && !slices.ContainsFunc(sc.extrema[1:], func(e *tree.Expr) bool {
+		return r.position(sc.extrema[:1], e) < 0
+	})
+}
