@@ -57,7 +57,13 @@ type rehearsal struct {
 
 func newRehearsal(t *testing.T, d *bookDraw) *rehearsal {
 	r := &rehearsal{bookDraw: d, t: t, ledger: mustOpen(t, d.options(t.TempDir()))}
-	r.engine = mustEngine(t, r.ledger)
+	// With a clock that is behind, now() is the time of the newest entry, committed or not.
+	engine, err := sql.New(r.ledger, sql.Options{Now: func() juno.Millis { return 0 }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { engine.Close() })
+	r.engine = engine
 	r.catchUp()
 	return r
 }
