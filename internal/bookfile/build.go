@@ -24,7 +24,6 @@ type builder struct {
 	id          string
 	description string // the memo without notes, which people add later
 	label       string // of a journal's entry
-	labelID     string // the same with all its digits
 	first, last int    // lines of the entry
 	sums        sums
 	comments    []string
@@ -61,10 +60,7 @@ func (b *builder) begin(r *row) error {
 	e := &b.entry
 	*e = Entry{Date: b.date(r), Tags: e.Tags[:0], Postings: e.Postings[:0]}
 	e.DateCell, e.ReferenceCell = r.cell(b.at[roleDate]), r.cell(b.idColumn())
-	b.id, b.first, b.last = r.id(b.idColumn()), r.line, r.line
-	if id, ok := strings.CutPrefix(r.raw(b.idColumn()), typedMark); ok && looksRounded(id) {
-		e.Rounded = Rounded{ID: id, From: b.id}
-	}
+	b.id, b.first, b.last = r.text(b.idColumn()), r.line, r.line
 	b.sums, b.comments = b.sums[:0], b.comments[:0]
 	if e.Date == 0 {
 		return b.fault(r, b.at[roleDate], "the date is missing")
@@ -99,11 +95,14 @@ func (b *builder) describe(r *row) {
 	b.entry.described = len(memo)
 }
 
+// textSeparator stands between the cells that make a memo.
+const textSeparator = " | "
+
 func joined(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
 	}
-	return a + " | " + b
+	return a + textSeparator + b
 }
 
 func (b *builder) tag(name, value string) {
@@ -245,10 +244,7 @@ func (b *builder) addPosting(r *row) error {
 		if err := b.begin(r); err != nil {
 			return err
 		}
-		b.label, b.labelID, b.entryCurrency = r.text(b.key), r.id(b.key), m.currency
-	} else if key := r.id(b.key); key != "" && key != b.labelID {
-		return b.fault(r, b.key, "%s and %s on line %d are one entry, because numbers are read "+
-			"to 15 digits: store them as text", key, b.labelID, b.first)
+		b.label, b.entryCurrency = r.text(b.key), m.currency
 	} else if date := b.date(r); date != 0 && date != b.entry.Date {
 		return b.fault(r, b.at[roleDate], "%s has the date %s on line %d, and does not balance "+
 			"before this line", b.entryName(), b.entry.Date, b.first)

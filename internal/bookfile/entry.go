@@ -23,6 +23,8 @@ const (
 type Entry struct {
 	// Reference identifies the entry in this file and in every other download of the same books.
 	Reference string
+	// ID is the id that the file gives the entry, if any.
+	ID string
 	// Derived says that Reference was computed from the content, and is not an id of the file.
 	Derived bool
 	// Alias is the reference that the entry has in a download in which the id column is unique
@@ -31,7 +33,8 @@ type Entry struct {
 	// Repeated says that an earlier entry has the same id, so that Reference ends in a number.
 	Repeated bool
 	Origin   Origin
-	Rounded  Rounded
+	// Rounded has the references that the entry has if its long integers are rounded.
+	Rounded []Rounded
 
 	Date     Date
 	Memo     string
@@ -43,20 +46,11 @@ type Entry struct {
 	described int // bytes of Memo before the notes
 }
 
-// Rounded is what earlier releases made of an id that is a workbook's integer of more than 15
-// digits. It is zero for any other id.
-type Rounded struct {
-	ID        string // to 15 significant digits
-	From      string // the id with all its digits
-	Reference string // that ID gives
-}
-
 // Clone returns a copy that shares no memory with the file.
 func (e *Entry) Clone() Entry {
 	c := *e
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
-	c.Memo, c.Rounded.Reference = strings.Clone(e.Memo), strings.Clone(e.Rounded.Reference)
-	c.Rounded.ID, c.Rounded.From = strings.Clone(e.Rounded.ID), strings.Clone(e.Rounded.From)
+	c.ID, c.Memo = strings.Clone(e.ID), strings.Clone(e.Memo)
 	c.Origin.Entry = strings.Clone(e.Origin.Entry)
 	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)

@@ -88,7 +88,7 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
 		}
-		b := builder{File: f, id: r.id(f.idColumn())}
+		b := builder{File: f, id: r.text(f.idColumn())}
 		account := cmp.Or(f.options.account, accountName(r.text(f.at[roleAccount])))
 		b.entry.Postings = []Posting{{Account: account}}
 		if reference := b.idReference(); b.id != "" && !posted(reference) {
@@ -124,9 +124,10 @@ func (b *builder) idReference() string {
 	return reference
 }
 
-// looksRounded reports whether an id could be an integer that was rounded to 15 digits.
-func looksRounded(id string) bool {
-	return len(id) > 15 && id[0] != '0' && allDigits(id) && strings.Trim(id[15:], "0") == ""
+// derivedReference returns the reference of the nth entry with some content.
+func (h *hasher) derivedReference(content [sha256.Size]byte, n uint32) string {
+	text := hex.AppendEncode(append(h.data[:0], derivedPrefix...), content[:12])
+	return string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
 }
 
 // hasher computes the hash of what an entry says, whatever the file's spelling.
@@ -190,13 +191,8 @@ func (f *File) Each(visit func(*Entry) error) error {
 			f.occurrences = append(f.occurrences[:counter.entries-1], counter.add(e.Date, content))
 		}
 		n := f.occurrences[counter.entries-1]
-		text := hex.AppendEncode(append(h.data[:0], derivedPrefix...), content[:12])
-		e.Reference = string(strconv.AppendUint(append(text, '-'), uint64(n), 10))
-		e.Derived = true
-		if e.Rounded.ID != "" {
-			rounded := builder{File: f, id: e.Rounded.ID, entry: Entry{Postings: e.Postings}}
-			e.Rounded.Reference = rounded.idReference()
-		}
+		e.Reference, e.Derived = h.derivedReference(content, n), true
+		e.ID, e.Rounded = b.id, b.roundedForms(&h)
 		switch {
 		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
 			// An account opens once: the next statement's opening balance is not more money.

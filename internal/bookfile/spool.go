@@ -22,13 +22,6 @@ type row struct {
 	index int // in the spool
 	line  int
 	cells []string
-	long  []longCell
-}
-
-// longCell has all digits of an integer that the cell of a column has rounded.
-type longCell struct {
-	column int
-	digits string
 }
 
 // raw returns a cell with its typedMark, or "" if there is no such column.
@@ -40,24 +33,6 @@ func (r *row) raw(column int) string {
 }
 
 func (r *row) text(column int) string { return strings.TrimPrefix(r.raw(column), typedMark) }
-
-// digits returns all digits of an integer that text returns rounded, or "".
-func (r *row) digits(column int) string {
-	for _, c := range r.long {
-		if c.column == column {
-			return c.digits
-		}
-	}
-	return ""
-}
-
-// id is text for a cell that identifies an entry, where every digit counts.
-func (r *row) id(column int) string {
-	if digits := r.digits(column); allDigits(digits) {
-		return digits
-	}
-	return r.text(column)
-}
 
 func (r *row) cell(column int) Cell { return Cell{r.index, column} }
 
@@ -158,16 +133,10 @@ func (s *spool) read(i int, r *row) error {
 	}
 	s.last = i
 	data := s.window[start-s.windowStart : end-s.windowStart]
-	r.index, r.line, r.cells, r.long = i, number32(data), r.cells[:0], r.long[:0]
+	r.index, r.line, r.cells = i, number32(data), r.cells[:0]
 	for data = data[4:]; data != ""; {
 		n := 4 + number32(data)
-		cell := data[4:n]
-		if strings.HasPrefix(cell, typedMark) {
-			if at := strings.LastIndex(cell, typedMark); at > 0 {
-				cell, r.long = cell[:at], append(r.long, longCell{len(r.cells), cell[at+1:]})
-			}
-		}
-		r.cells, data = append(r.cells, cell), data[n:]
+		r.cells, data = append(r.cells, data[4:n]), data[n:]
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"math/big"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -151,8 +152,8 @@ func (w workbook) each(
 var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
 
 // cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
-// spreadsheet shows: the rest is the error of binary floating point. An integer that loses digits
-// by that keeps them after a second typedMark.
+// spreadsheet shows: the rest is the error of binary floating point. No digit before the decimal
+// point is cut.
 func cellText(cell string, numeric bool) string {
 	if !numeric {
 		return cellControls.Replace(cell)
@@ -161,22 +162,11 @@ func cellText(cell string, numeric bool) string {
 	if err != nil {
 		return cellControls.Replace(cell)
 	}
-	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'e', 14, 64), 64)
-	text := strconv.FormatFloat(rounded, 'f', -1, 64)
-	if digits := longInteger(cell, x); digits != "" && digits != text {
-		return typedMark + text + typedMark + digits
+	if math.Abs(x) >= 1e15 {
+		if exact, ok := new(big.Rat).SetString(cell); ok {
+			places, _ := exact.FloatPrec()
+			return typedMark + exact.FloatString(places)
+		}
 	}
-	return typedMark + text
-}
-
-// longInteger returns all digits of a cell that holds the number x, if that is an integer of more
-// than 15 digits. Unless they are written out, they are the fewest that tell x from other numbers.
-func longInteger(cell string, x float64) string {
-	switch {
-	case math.Abs(x) < 1e15 || x != math.Trunc(x):
-		return ""
-	case allDigits(strings.TrimPrefix(cell, "-")):
-		return cell
-	}
-	return strconv.FormatFloat(x, 'f', -1, 64)
+	return typedMark + roundedText(x)
 }

@@ -27,7 +27,7 @@ func (s *cellSet) add(line, column int) {
 	for len(*s) < line {
 		*s = append(*s, columnSet{})
 	}
-	(*s)[line-1][column/64] |= 1 << (column % 64)
+	(*s)[line-1].add(column)
 }
 
 func (s cellSet) remove(line, column int) { s[line-1][column/64] &^= 1 << (column % 64) }
@@ -163,9 +163,10 @@ func (c *cellCheck) checkData(r *row) error {
 			return c.fault(r, i, "cell %s holds an error, not a value", name())
 		case c.cells.boolean.has(r.line, i) && isMoney(of):
 			return c.fault(r, i, "cell %s holds TRUE or FALSE, not an amount", name())
-		case r.digits(i) != "" && (isMoney(of) || of >= roleAccount && of < rolePayee):
-			return c.fault(r, i, "cell %s holds %s, and numbers are read to 15 digits: store it "+
-				"as text", name(), r.digits(i))
+		case isLongNumber(r.raw(i)) && !(isMoney(of) && looksRounded(r.text(i))):
+			// An export writes a round amount as a number.
+			return c.fault(r, i, "cell %s holds a number of more than 15 digits, which a "+
+				"spreadsheet may have rounded: store it as text", name())
 		}
 	}
 	return nil

@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"strconv"
 	"strings"
 	"testing"
@@ -43,7 +44,7 @@ func sheetOf(t *testing.T, text string) []byte {
 
 // cellOf returns the type and the content of a cell: a number, a text, TRUE, an error, a formula
 // with its result (=3, or ="" for the empty text), or one of three forms without a result.
-// A range in braces before a formula makes it an array formula.
+// A range in braces before a formula makes it an array formula, and an apostrophe makes a text.
 func cellOf(cell string) string {
 	if ref, formula, ok := strings.Cut(cell, "}"); ok {
 		return strings.Replace(cellOf(formula), "<f>", `<f t="array" ref="`+ref[1:]+`">`, 1)
@@ -58,8 +59,8 @@ func cellOf(cell string) string {
 		return "><f>A1</f><v/>"
 	case cell == "=str":
 		return ` t="str"><f t="shared" si="0"/>`
-	case cell == `=""`:
-		return ` t="str"><f>A1</f><v></v>`
+	case strings.HasPrefix(cell, `="`):
+		return ` t="str"><f>A1</f><v>` + strings.Trim(cell, `="`) + "</v>"
 	case cell == "TRUE":
 		return ` t="b"><v>1</v>`
 	case cell[0] == '#':
@@ -69,7 +70,7 @@ func cellOf(cell string) string {
 	case notNumber == nil:
 		return "><v>" + cell + "</v>"
 	}
-	return ` t="inlineStr"><is><t>` + cell + "</t></is>"
+	return ` t="inlineStr"><is><t>` + strings.TrimPrefix(cell, "'") + "</t></is>"
 }
 
 // TestWorkbookCells reads the sheets of testdata/cells.txt. The first line of each has the options.
@@ -82,4 +83,29 @@ func TestWorkbookCells(t *testing.T) {
 		}
 		return got
 	})
+}
+
+// A workbook is refused, or has the entries of the CSV file with the same digits.
+func TestIntegersAreNotRounded(t *testing.T) {
+	const options = "account bank; currency USD"
+	random := rand.New(rand.NewPCG(1, 2))
+	columns := []string{"ID", "Reference", "Memo", "Payee", "Note", "Type", "Code", "Fee"}
+	for range 80 {
+		digits := strconv.Itoa(1 + random.IntN(9))
+		for n := 13 + random.IntN(8); len(digits) < n; {
+			digits += strconv.Itoa(random.IntN(10))
+		}
+		sign := []string{"", "-"}[random.IntN(2)]
+		cell := []string{
+			sign + digits, sign + digits + ".0", "'" + sign + digits,
+			fmt.Sprintf("%s%s.%sE+%d", sign, digits[:1], digits[1:], len(digits)-1),
+		}[random.IntN(4)]
+		table := "Date|Amount|" + columns[random.IntN(len(columns))] + "\n2026-01-05|10|"
+		got := describe(t, sheetOf(t, table+cell), options)
+		want := describe(t, []byte(strings.ReplaceAll(table, "|", ",")+sign+digits+"\n"), options)
+		refusable := len(digits) > 15 && cell[0] != '\''
+		if got != want && !(refusable && strings.Contains(got, "cell C2 holds a number")) {
+			t.Errorf("%s%s:\ngot  %s\nwant %s", table, cell, got, want)
+		}
+	}
 }

@@ -17,6 +17,8 @@ type columnSet [columnsMax / 64]uint64
 
 func (s *columnSet) has(i int) bool { return i < columnsMax && s[i/64]>>(i%64)&1 != 0 }
 
+func (s *columnSet) add(i int) { s[i/64] |= 1 << (i % 64) }
+
 // partScan walks over the tags of a worksheet or of the shared strings. It does what the row
 // iterator of excelize does not: it bounds what one row or string can take of memory, notices a
 // part that is cut off, and reports the types of the cells, their formulas and the merged ranges.
@@ -34,7 +36,8 @@ type partScan struct {
 	lines        int             // up to the last one with a value
 	formulaEnd   [columnsMax]int // the last line of each column that a formula is known to fill
 	placeholders cellSet         // formulas whose result is zero or the empty text
-	computed     bool            // some formula has another result
+	computed     columnSet       // some formula gives a number that is not zero
+	computedText columnSet       // some formula gives something else, such as a text
 }
 
 // scanPart checks a part and returns what it has found.
@@ -147,21 +150,26 @@ func (s *partScan) result(element string, text []byte) {
 	}
 	s.cells.uncomputed.remove(s.line, s.column-1)
 	x, err := strconv.ParseFloat(string(text), 64)
-	if empty || err == nil && x == 0 && s.kind != "s" { // the value of a shared string is its index
+	switch {
+	case empty || err == nil && x == 0 && s.kind != "s": // a shared string's value is its index
 		s.placeholders.add(s.line, s.column-1)
-	} else {
-		s.computed = true
+	case s.kind == "" || s.kind == "n":
+		s.computed.add(s.column - 1)
+	default:
+		s.computedText.add(s.column - 1)
 	}
 }
 
 func (s *partScan) inTable() bool { return s.line >= 1 && s.column >= 1 && s.column <= columnsMax }
 
-// distrustPlaceholders counts the results as missing if all are zero or empty. Programs write such
-// results when they leave the computation to the one that opens the workbook.
+// distrustPlaceholders counts the results of a column as missing if all are zero or empty. Programs
+// write such results when they leave the computation to the one that opens the workbook. A text,
+// such as the label of a total, says nothing about the numbers of its column.
 func (s *partScan) distrustPlaceholders() {
-	for line := 1; line <= len(s.placeholders) && !s.computed; line++ {
+	for line := 1; line <= len(s.placeholders); line++ {
 		for column := range columnsMax {
-			if s.placeholders.has(line, column) {
+			if s.placeholders.has(line, column) && !s.computed.has(column) &&
+				(s.cells.numeric.has(line, column) || !s.computedText.has(column)) {
 				s.cells.uncomputed.add(line, column)
 			}
 		}

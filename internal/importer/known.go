@@ -31,8 +31,8 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 		if references = append(references, chunk[i].Reference); chunk[i].Alias != "" {
 			references = append(references, chunk[i].Alias)
 		}
-		if rounded := chunk[i].Rounded.Reference; rounded != "" {
-			references = append(references, rounded)
+		for _, rounded := range chunk[i].Rounded {
+			references = append(references, rounded.Reference)
 		}
 	}
 	uses, err := c.usesOf(references)

@@ -15,50 +15,64 @@ type usedAt struct {
 	reference string
 }
 
-// refuseRounded refuses a row that an earlier release may have posted under its id rounded to 15
-// digits. The content cannot decide that: two payments can be equal, and one can be revised. An
-// entry with the tag [bookfile.IDTag] has an id that was not rounded.
+// refuseRounded refuses a row that release eb8a9c4 may have posted with numbers that it rounded to
+// 15 digits. The content cannot decide that: two payments can be equal, and one can be revised. An
+// entry under an id that has the tag [bookfile.IDTag] was not rounded.
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
-	var suspects []*bookfile.Entry
+	type suspect struct {
+		usedAt
+		entry   *bookfile.Entry
+		derived bool
+	}
+	var suspects []suspect
 	var indexes []int64
-	var st journal.Statement
-	exact := map[usedAt]bool{}
 	for i := range chunk {
 		e := &chunk[i]
-		held := uses[e.Rounded.Reference]
-		whole := e.Reference == e.Rounded.Reference
-		if len(held) == 0 || !whole && slices.ContainsFunc(uses[e.Reference], isOwn) {
-			continue
-		}
-		c.statement(e, &st)
-		for _, u := range held {
-			if whole && sameDigest([]use{u}, &st) { // which shows the tag also before a snapshot
-				exact[usedAt{u.index, e.Reference}] = true
-			} else {
-				suspects, indexes = append(suspects, e), append(indexes, u.index)
+		for _, form := range e.Rounded {
+			for _, u := range uses[form.Reference] {
+				if !c.hasExactly(e, uses) {
+					at := usedAt{u.index, form.Reference}
+					suspects = append(suspects, suspect{at, e, form.Derived})
+					indexes = append(indexes, u.index)
+				}
 			}
 		}
 	}
 	if len(suspects) == 0 {
 		return nil
 	}
-	if err := c.findTagged(indexes, exact); err != nil {
+	tagged := map[usedAt]bool{}
+	if err := c.findTagged(indexes, tagged); err != nil {
 		return err
 	}
-	for i, e := range suspects {
-		if exact[usedAt{indexes[i], e.Rounded.Reference}] {
-			continue
+	for _, s := range suspects {
+		if s.derived || !tagged[s.usedAt] {
+			return c.file.Errorf(s.entry.ReferenceCell, "%s entry %d of the ledger (%s) may be "+
+				"this row with a number that an earlier release rounded to 15 digits: remove the "+
+				"row if the ledger has it, or else put a letter before its id, or before its "+
+				"description if it has no id", juno.CodeReference, s.index, s.reference)
 		}
-		remedy := "store this id as text"
-		if e.Rounded.From == e.Rounded.ID {
-			remedy = "give the row another id"
-		}
-		return c.file.Errorf(e.ReferenceCell, "%s entry %d of the ledger has the id %s, which an "+
-			"earlier release may have rounded from %s or from another id: remove the row if the "+
-			"ledger has it, or else %s", juno.CodeReference, indexes[i], e.Rounded.ID,
-			e.Rounded.From, remedy)
 	}
 	return nil
+}
+
+// hasExactly reports whether the ledger has an entry with all its digits.
+func (c *checker) hasExactly(e *bookfile.Entry, uses map[string][]use) bool {
+	var st journal.Statement
+	c.statement(e, &st)
+	// A reference that is derived from the content leaves out a numeric id, but its tag has it.
+	found, complete := uses[e.Reference], !e.Derived || e.ID == ""
+	if complete && slices.ContainsFunc(found, isOwn) || sameContent(found, st) {
+		return true
+	}
+	other := *e
+	other.Reference = e.Alias
+	isID := func(t bookfile.Tag) bool { return t.Name == bookfile.IDTag }
+	if !slices.ContainsFunc(e.Tags, isID) {
+		other.Tags = append(slices.Clip(e.Tags), bookfile.Tag{Name: bookfile.IDTag, Value: e.ID})
+	}
+	c.statement(&other, &st)
+	return sameContent(uses[e.Alias], st)
 }
 
 // findTagged marks the entries at some indexes that have the tag of an id. The tags of those before

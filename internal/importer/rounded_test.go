@@ -20,7 +20,7 @@ type payment struct {
 
 const longID = 1234567890123400
 
-// statementOf returns a workbook.
+// statementOf returns a workbook whose ids are texts.
 func statementOf(t *testing.T, all ...payment) string {
 	t.Helper()
 	cell := func(value any) string {
@@ -31,8 +31,8 @@ func statementOf(t *testing.T, all ...payment) string {
 	}
 	rows := "<row>" + cell("id") + cell("date") + cell("amount") + cell("memo") + "</row>"
 	for _, p := range all {
-		rows += "<row>" + cell(longID+int64(p.id)) + cell(fmt.Sprintf("2025-03-%02d", p.day)) +
-			cell(p.amount) + cell(p.memo) + "</row>"
+		rows += "<row>" + cell(fmt.Sprint(longID+int64(p.id))) +
+			cell(fmt.Sprintf("2025-03-%02d", p.day)) + cell(p.amount) + cell(p.memo) + "</row>"
 	}
 	const office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 	link := func(kind, target string) string {
@@ -109,10 +109,9 @@ func TestIDsThatWereRounded(t *testing.T) {
 	b.want(csvOf(payment{1, 1, 1, "opens the accounts"}), options, "1 added")
 	b.postUntagged(csvOf(payment{50, 2, 5, "a"}, payment{50, 3, 6, "b"}))
 	for _, p := range []payment{
-		{49, 2, 5, "a"}, {50, 2, 5, "a"}, {51, 3, 6, "b"}, {51, 3, 6, "revised"}, {52, 4, -5, "a"},
+		{49, 2, 5, "a"}, {51, 3, 6, "b"}, {51, 3, 6, "revised"}, {52, 4, -5, "a"},
 	} {
-		want := fmt.Sprintf("line 3…E-REFERENCE…id 1234567890123450…from %d…remove the row",
-			longID+int64(p.id))
+		const want = "line 3…E-REFERENCE…bank/1234567890123450…remove the row"
 		file := statementOf(t, payment{60, 1, 1, "new"}, p)
 		b.want(file, options, want)
 		b.want(file, options+"; as ann", want)
@@ -120,9 +119,56 @@ func TestIDsThatWereRounded(t *testing.T) {
 	b.want(csvOf(payment{50, 2, 5, "a"}, payment{50, 3, 6, "b"}), options,
 		"0 added, 2 known, 0 changed")
 	b.want(csvOf(payment{50, 3, 6, "b"}), options, "0 added, 1 known, 0 changed")
-	b.want(csvOf(payment{52, 2, 5, "a"}), options, "1 added")
-	b.want(statementOf(t, payment{52, 2, 5, "a"}, payment{56, 2, 5, "a"}), options,
-		"1 added, 1 known")
+	b.want(csvOf(payment{52, 2, 5, "a"}), options, "E-REFERENCE…remove the row")
+	b.want(statementOf(t, payment{56, 2, 5, "a"}), options, "1 added")
+}
+
+// The first file of each case is what release eb8a9c4 reads from a workbook.
+func TestRowsThatWereRounded(t *testing.T) {
+	const (
+		bank     = "account bank; create true"
+		refused  = "line 2…E-REFERENCE…remove the row"
+		memo     = "date,amount,reference\n2025-03-01,10,"
+		texts    = "date,amount,payee,memo\n2025-03-01,10,4111111111111111,"
+		amount   = "date,amount\n2025-03-01,"
+		payments = "date,from,to,amount,reference\n2025-03-01,assets:a,assets:b,10,"
+		second   = "\n2025-03-01,assets:a,assets:b,11,"
+		account  = "date,amount,from,to\n2025-03-01,10,assets:a,"
+	)
+	for _, c := range []struct{ options, head, first, next, want string }{
+		{bank, memo, "1234567890123450", "1234567890123451", refused},
+		{bank, memo, "-1234567890123460000", "-1234567890123456789", refused},
+		{bank, memo, "1234567890123451", "1234567890123452", "1 added"},
+		{bank, texts, "1234567890123450", "1234567890123451", refused},
+		{bank, amount, "1234567890123450", "1234567890123451", refused},
+		{"create true", account, "4111111111111110", "4111111111111111", refused},
+		{
+			"create true", payments, "1234567890123450" + second + "1234567890123450",
+			"1234567890123453", refused,
+		},
+		{
+			"create true", payments, "1234567890123450" + second + "1234567890123450",
+			"1234567890123453" + second + "1234567890123453", refused,
+		},
+		{
+			"create true", payments, "1234567890123451" + second + "1234567890123451",
+			"1234567890123451", "0 added, 1 known",
+		},
+	} {
+		b := newBench(t)
+		b.want(c.head+c.first+"\n", c.options, "added")
+		b.want(c.head+c.next+"\n", c.options, c.want)
+		b.want(c.head+c.first+"\n", c.options, "0 added")
+	}
+}
+
+func TestNegativeIDsThatWereRounded(t *testing.T) {
+	const options, head = "account bank; create true", "date,amount,id\n2025-03-01,10,"
+	b := newBench(t)
+	b.want(head+"-2234567890123460000\n", options, "1 added")
+	b.want(head+"-2234567890123456789\n", options, "1 added")
+	b.postUntagged(head + "-1234567890123460000\n")
+	b.want(head+"-1234567890123456789\n", options, "E-REFERENCE…remove the row")
 }
 
 // postUntagged posts the entries of a statement without their tags.
