@@ -374,7 +374,7 @@ func (s *store) iterateBy(
 	})
 	if err != nil {
 		if it.Iterator != nil {
-			it.Iterator.Close() // the transaction holds nothing, and may count one that was not made
+			it.Iterator.Close() // not the transaction: it may count one that was never made
 		}
 		return nil, err
 	}
