@@ -60,12 +60,13 @@ FAULTS ?= 4
 
 # The rooms with goroutines in them; the pure rooms may have none (internal/tidy), and the
 # simulator is one goroutine by design. `make test-libzmq` covers cluster/zmq.
-RACE = $(wildcard cluster cluster/stream cluster/tls cluster/wire cluster/rpc client internal/submit \
-	server db db/internal/columns db/internal/history snapshot shell gateway feed postgres \
-	$(RACE_$(RACE_MODE)))
-# Their own tests mostly compute in one goroutine, ten times slower under the race detector; the
-# tests of db, server, gateway and postgres use them concurrently.
-RACE_strict = db/sql wal
+RACE = cluster cluster/stream cluster/wire cluster/rpc internal/submit server db/internal/columns \
+	shell feed postgres $(RACE_$(RACE_MODE))
+# The tests of these mostly compute, ten times slower under the race detector. The mode quick runs
+# only those that use them from several goroutines.
+RACE_strict = $(RACE_SOME) cluster/tls snapshot db/sql wal
+RACE_SOME = client gateway db db/internal/history
+RACE_TESTS = Beside|UnderWrites|CheckpointWaits|Compaction|DropPrefix|SharedKey|NumbersOf|ReadEndsWith|AtOnce|ManyFollow
 # Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
 # sees nothing, and field arithmetic on local variables.
 UNRACED = modernc.org/sqlite/lib github.com/oasisprotocol/curve25519-voi/internal/field
@@ -280,11 +281,13 @@ lint-scripts: setup-clients clients/typescript/node_modules
 	PATH="$$PATH:$$SERVICES_DIR/bin" .ci/lint-scripts
 
 build-race: setup-cc
-	CGO_ENABLED=1 go list $(RACEFLAGS) -export -test -deps $(addprefix ./,$(RACE)) >/dev/null
+	CGO_ENABLED=1 go list $(RACEFLAGS) -export -test -deps $(addprefix ./,$(RACE) $(RACE_SOME)) >/dev/null
 
 race: build-race ## run the tests of the concurrent rooms under the race detector
-	TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(RACEFLAGS) \
-		$(addprefix ./,$(RACE))
+	$(RACE_TEST) $(addprefix ./,$(RACE))
+	$(if $(RACE_$(RACE_MODE)),,$(RACE_TEST) -run '$(RACE_TESTS)' $(addprefix ./,$(RACE_SOME)))
+
+RACE_TEST = TEST_MODE=$(RACE_MODE) CGO_ENABLED=1 go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(RACEFLAGS)
 
 fuzz: setup ## fuzz every decoder for FUZZTIME each (make fuzz FUZZTIME=10m)
 	.ci/fuzz $(FUZZTIME)
