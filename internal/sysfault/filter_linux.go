@@ -17,6 +17,8 @@ import (
 const (
 	// dirVariable names the directory whose files are subject to faults.
 	dirVariable = "JUNO_TEST_FAULT_DIR"
+	// unsupported is what the process says where the kernel or a sandbox refuses the filter.
+	unsupported = "seccomp notifications are not available"
 	// socketFD is where the process sends the descriptor that receives its calls.
 	socketFD = 3
 	// phaseDir is below that directory. A phase begins with an attempt to open a file in it.
@@ -44,7 +46,7 @@ func Attach() (dir string, err error) {
 	listener, _, errno := unix.RawSyscall(unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, flags,
 		uintptr(unsafe.Pointer(&program)))
 	if errno != 0 {
-		return "", fmt.Errorf("seccomp: %w", errno)
+		return "", fmt.Errorf("%s: %w", unsupported, errno)
 	}
 	return dir, unix.Sendmsg(socketFD, []byte{0}, unix.UnixRights(int(listener)), nil, 0)
 }

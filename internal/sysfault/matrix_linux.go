@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 )
@@ -40,6 +41,9 @@ func (s *Scenario) Try(t *testing.T, fault Fault) *Outcome {
 		t.Fatal(err)
 	}
 	o, err := Run(s.Test, dir, fault)
+	if err != nil && strings.Contains(err.Error(), unsupported) {
+		t.Skip(err)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
