@@ -45,7 +45,8 @@ func (d *Dialect) ReadFor(text string, rules func() uint8) (*Statement, error) {
 	s, err := first.read(text)
 	if first.isQuery && (mayBeSQLite(err) || err == nil && first.doubtful) {
 		second := &parser{contracts: d.contracts, rules: rules, asSQLite: true}
-		if other, err := second.read(text); err == nil && second.restated {
+		other, refusal := second.read(text)
+		if refusal == nil && second.restated && (second.mixes || !isBadLiteral(err)) {
 			return other, nil
 		}
 	}
@@ -65,6 +66,7 @@ type parser struct {
 	doubtful bool // which is resolved, but may fail on the ledger
 	asSQLite bool // this is the second reading
 	restated bool // and it has succeeded
+	mixes    bool // with a value of no fixed type
 }
 
 func (p *parser) read(text string) (s *Statement, err error) {

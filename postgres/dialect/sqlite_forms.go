@@ -29,6 +29,13 @@ func mayBeSQLite(err error) bool {
 	return ok && slices.Contains(sqliteStates, e.Code)
 }
 
+// isBadLiteral reports an invalid literal other than a quoted ratio such as '1%3'. SQLite accepts
+// one only among alternatives of mixed types; elsewhere its error has the better position.
+func isBadLiteral(err error) bool {
+	e, ok := errors.AsType[*juno.QueryError](err)
+	return ok && e.Code == StateValue && !strings.Contains(e.Message, "%")
+}
+
 // resolveAsSQLite is resolve for the second reading. Places in the translation mean nothing to the
 // client, so the statement has that of its first word for all of them.
 func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement) error {
@@ -50,6 +57,9 @@ func (p *parser) resolveAsSQLite(s *Statement, start int, query *parse.Statement
 	s.Locking = query.Locking
 	p.restated = resolved != nil && !resolved.Catalog && !resolved.Unlike &&
 		!hasCall(resolved.Query, ordersMixedTypes) && !computesWithBits(query.Query)
+	p.mixes = p.restated && hasExpr(resolved.Query, func(e *tree.Expr) bool {
+		return e.Type == types.Dynamic
+	})
 	for i, typ := range t.Types[:min(len(t.Types), len(s.Types))] {
 		if typ == types.Date || typ == types.Time || typ == types.Timestamp {
 			s.Types[i] = uint32(typ) // which the dialect juno has as texts and instants
@@ -73,10 +83,14 @@ func failsWhenRun(q *parse.Query, resolved *tree.Statement) (fails bool) {
 	return fails || hasCall(resolved.Query, isJSONPath)
 }
 
-func hasCall(q *tree.Query, matches func(call *tree.Expr) bool) (found bool) {
+func hasCall(q *tree.Query, matches func(call *tree.Expr) bool) bool {
+	return hasExpr(q, func(e *tree.Expr) bool { return e.Op == tree.OpCall && matches(e) })
+}
+
+func hasExpr(q *tree.Query, matches func(*tree.Expr) bool) (found bool) {
 	(&walker{
 		seen: map[any]bool{}, onSource: func(*tree.Source) {}, onSelect: func(*tree.Select) {},
-		onExpr: func(e *tree.Expr) { found = found || e.Op == tree.OpCall && matches(e) },
+		onExpr: func(e *tree.Expr) { found = found || matches(e) },
 	}).query(q)
 	return found
 }
