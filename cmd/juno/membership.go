@@ -76,7 +76,11 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 	if err := change.Sign(ctx); err != nil {
 		return err
 	}
-	if p := change.Progress(); *s.signOnly != "" || !p.Complete() || !party.CanConnect() {
+	p := change.Progress()
+	if !s.shared() && len(p.Approved) == 0 && !p.Complete() {
+		return needsSignOnly(cosign.ErrNoAdminKey)
+	}
+	if *s.signOnly != "" || !p.Complete() || !party.CanConnect() {
 		return s.handOn(c, change.Payload(), p, m.command(change))
 	}
 	if err := m.submit(ctx, c, party, change); err != nil {
@@ -88,12 +92,16 @@ func (m *membershipCall) run(ctx context.Context, c cli.Console) (err error) {
 func (m *membershipCall) awaitCluster(ctx context.Context, c cli.Console, p *cosign.Party) error {
 	k, err := connectParty(ctx, c, p, (*backend.Remote).AwaitQuorum)
 	if errors.Is(err, cosign.ErrNoAdminKey) && m.Action.NewKeyRole() != 0 {
-		return fmt.Errorf("%w; the holder of a new key begins with --sign-only FILE", err)
+		return needsSignOnly(err)
 	}
 	if err != nil {
 		return err
 	}
 	return disconnectParty(p, k)
+}
+
+func needsSignOnly(err error) error {
+	return fmt.Errorf("%w; the holder of a new key begins with --sign-only FILE", err)
 }
 
 // change returns a new change, or that of --with if it is what the command line says.
