@@ -167,7 +167,7 @@ test-clients: setup-clients clients/typescript/node_modules clients/postgres/nod
 	.ci/test one ./dataset -test.run 'TestClients' -clients
 	.ci/test one ./internal/exporter -test.run 'TestRandomBooks' -clients -seeds 20
 	.ci/test one ./cmd/juno -test.run 'TestDemoShell' -clients
-	.ci/test one ./verify/forge -test.timeout 0 -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
+	.ci/test one ./verify/forge -test.v -test.run 'TestOpinions' -opinions $(RECEIPTS)
 	.ci/test one ./cmd/juno -test.run 'TestScriptsLong/successor' -clients
 
 test-devices: setup-clients ## test failed syncs and a frozen volume on loop devices; skipped without root
@@ -191,7 +191,8 @@ build-engines-tests: setup
 
 test-engines: build-engines-tests ## test ledgers on CometBFT: the same states, crashes, and validators through FAULTS faults
 	cd engines/cometbft && $(CURDIR)/bin/engines/cometbft.test -test.timeout=30m -seed $(SEED)
-	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.v -seed $(SEED) -rounds $(FAULTS)
+	cd engines/cometbft/juno-comet && $(CURDIR)/bin/engines/juno-comet.test -test.timeout=30m -test.v \
+		-seed $(SEED) -rounds $(FAULTS)
 
 compat: compat-source compat-processes ## test against the releases: data, Go API, and their programs with today's
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"juno"
 	"juno/cluster/rpc"
@@ -17,15 +18,13 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 	c.mu.Lock()
 	m, voters := c.members, c.voters()
 	c.mu.Unlock()
+	request := &rpc.Admin{Kind: kind, Payload: payload}
 	results := make(chan error, len(voters))
+	// Requests under way are not cancelled at the end: the other voters should get the change, too.
+	wanted, enough := context.WithCancel(ctx)
+	defer enough()
 	for _, l := range voters {
-		c.spawn(func() {
-			a, err := c.ask(ctx, l, &rpc.Admin{Kind: kind, Payload: payload})
-			if _, ok := a.(*rpc.Done); err == nil && !ok {
-				err = fmt.Errorf("%s: answers with %T", l.node.ID, a)
-			}
-			results <- err
-		})
+		c.spawn(func() { results <- c.handIn(ctx, wanted, l, request) })
 	}
 	took, last := 0, error(nil)
 	for left := len(voters); took+left >= m.CorrectMin() && left > 0; left-- {
@@ -41,4 +40,36 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 	}
 	return fmt.Errorf("%w: %d voters have taken it, want %d (%w)", ErrNoQuorum, took,
 		m.CorrectMin(), last)
+}
+
+// handIn sends a request to one voter, and again while it is wanted and has no answer: a transport
+// drops what is queued for a node that is restarting. The first answer counts, since a node that is
+// only slow refuses the second copy of a change that it has taken.
+func (c *Client) handIn(ctx, wanted context.Context, l *link, r *rpc.Admin) error {
+	first := make(chan error, 1)
+	send := func() {
+		once, cancel := c.limit(ctx)
+		defer cancel()
+		a, err := c.ask(once, l, r)
+		if err != nil && once.Err() != nil {
+			return
+		}
+		if _, ok := a.(*rpc.Done); err == nil && !ok {
+			err = fmt.Errorf("%s: answers with %T", l.node.ID, a)
+		}
+		select {
+		case first <- err:
+		default:
+		}
+	}
+	for pause := statusTry; ; pause = min(2*pause, heardWithin) {
+		c.spawn(send)
+		select {
+		case err := <-first:
+			return err
+		case <-wanted.Done():
+			return wanted.Err()
+		case <-time.After(pause):
+		}
+	}
 }

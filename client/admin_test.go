@@ -1,0 +1,30 @@
+package client
+
+import (
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"juno"
+)
+
+// A transport drops what is queued for a node that is restarting, and tells nobody.
+func TestAdminReachesVotersThatReturn(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		c := w.open()
+		setDead := func(dead bool) {
+			for id := juno.NodeID(2); id <= 4; id++ {
+				w.change(id, func(n *fakeNode) { n.dead = dead })
+			}
+		}
+		setDead(true)
+		time.AfterFunc(time.Minute, func() { setDead(false) })
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute+2*heardWithin)
+		defer cancel()
+		if err := c.Admin(ctx, juno.KindMode, []byte("signed")); err != nil {
+			t.Error(err)
+		}
+	})
+}
