@@ -85,7 +85,7 @@ func typed(v juno.Value, t types.Type) juno.Value {
 	switch {
 	case v.Kind != juno.Text:
 		return v
-	case t == types.Int2, t == types.Int4, t == types.Int8:
+	case isInteger(t):
 		kind = juno.Integer
 	case t == types.Numeric:
 		kind = juno.Exact

@@ -1,7 +1,7 @@
 package restate
 
 import (
-	"slices"
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -66,24 +66,24 @@ var templates = map[string]term{
 }
 
 func (w *writer) call(x *parse.Expr) term {
-	c, name := x.Call, callName(x)
+	c, name := x.Call, cmp.Or(renamedCalls[callName(x)], callName(x))
 	if c.Variadic || c.Within || c.ArgNames != nil || c.Schema != "" && c.Schema != "pg_catalog" {
 		w.refuseForm(x)
-	}
-	if other, renamed := renamedCalls[name]; renamed {
-		name = other
 	}
 	if t, isTime := w.timeCall(x, name); isTime {
 		return t
 	}
-	if name == "greatest" || name == "least" {
-		return extreme(name, w.compared(x.Args))
+	var args []term
+	switch name {
+	case "greatest":
+		return extreme("max", w.compared(x.Args))
+	case "least":
+		return extreme("min", w.compared(x.Args))
+	case "nullif":
+		args = w.compared(x.Args)
+	default:
+		args = w.terms(x.Args)
 	}
-	write := w.terms
-	if name == "nullif" {
-		write = w.compared
-	}
-	args := write(x.Args)
 	t, templated := templates[name+"/"+strconv.Itoa(len(args))]
 	typ, same := sameCalls[name]
 	switch {
@@ -118,15 +118,11 @@ func (w *writer) call(x *parse.Expr) term {
 	return term{text, resultType(typ, args)}
 }
 
-// extreme writes GREATEST or LEAST, which leave out NULL, as SQLite's max and min do not.
+// extreme writes SQLite's max or min so that it leaves out NULL, as GREATEST and LEAST do.
 func extreme(name string, args []term) term {
-	template := "coalesce(max($1, $2), $1, $2)"
-	if name == "least" {
-		template = "coalesce(min($1, $2), $1, $2)"
-	}
-	t := term{text: "NULL"}
+	t, typ := term{text: "NULL"}, commonType(args)
 	for _, a := range args {
-		t = fill(commonType(args), template, t, a)
+		t = fill(typ, "coalesce("+name+"($1, $2), $1, $2)", t, a)
 	}
 	return t
 }
@@ -140,10 +136,10 @@ func resultType(t types.Type, args []term) types.Type {
 
 // sumType returns the type of a sum. The integers of the ledger are bigint, whose sum is numeric.
 func sumType(of types.Type) types.Type {
-	switch {
-	case slices.Contains([]types.Type{types.Int2, types.Int4, types.Bool}, of):
+	switch of {
+	case types.Int2, types.Int4, types.Bool:
 		return types.Int8
-	case of == types.Float8:
+	case types.Float8:
 		return of
 	}
 	return types.Numeric

@@ -3,6 +3,7 @@ package restate
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"juno"
@@ -25,7 +26,8 @@ var (
 )
 
 // fixClock writes the caller's time in the place of whatever reads the clock.
-func (e *editor) fixClock() {
+func (e *editor) fixClock() (err error) {
+	defer parse.Catch(&err)
 	present := map[*parse.Expr]bool{}
 	(&parse.Walker{
 		Source: func(s *parse.Source) {
@@ -36,6 +38,7 @@ func (e *editor) fixClock() {
 		},
 		Expr: func(x *parse.Expr) bool { return !present[x] && !e.fix(x) },
 	}).WalkQuery(e.Query)
+	return nil
 }
 
 // isPresent reports whether the moment of an AS OF means the newest entry, whatever the time.
@@ -93,8 +96,7 @@ func (e *editor) reading(x *parse.Expr) string {
 	}
 	cast := func(to string) string {
 		if e.node == WithoutSettings { // which reads the name of any type as that of a number
-			parse.Refuse(x.Start, upgradeHint,
-				"%s is not supported by nodes of an earlier release", name)
+			refuse(x.Start, name)
 		}
 		if len(x.Args) > 0 {
 			to += "(" + x.Args[0].Text + ")"
@@ -133,23 +135,25 @@ func (e *editor) fixNamed(all ...*parse.Expr) {
 		i := e.argument(x)
 		switch {
 		case i < 0 || e.named(e.args[i].Value.Text) == "":
-		case strings.EqualFold(strings.TrimSpace(e.args[i].Value.Text), "now"):
+		case folded(e.args[i].Value.Text) == "now":
 			e.args[i].Value = juno.TextValue(e.time().String())
 		default:
-			parse.Refuse(x.Start, upgradeHint, "the argument %q is not supported by nodes of an "+
-				"earlier release", e.args[i].Value.Text)
+			refuse(x.Start, "the argument "+strconv.Quote(e.args[i].Value.Text))
 		}
 	}
 }
 
 // named returns the time or date that a text names, or "".
 func (e *editor) named(text string) string {
-	text = strings.ToLower(strings.TrimSpace(text))
-	if days, isDay := namedDays[text]; isDay {
+	text = folded(text)
+	if days, isNamed := namedDays[text]; isNamed {
 		return e.day(days)
 	}
 	return when(text == "now", e.now())
 }
+
+// folded returns a text as it is compared with the words that name times and truth values.
+func folded(text string) string { return strings.ToLower(strings.TrimSpace(text)) }
 
 func (e *editor) time() juno.Millis { return cmp.Or(e.clock.Transaction, e.clock.Statement) }
 

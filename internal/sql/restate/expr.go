@@ -56,6 +56,8 @@ func isInteger(t types.Type) bool { return t == types.Int2 || t == types.Int4 ||
 
 func isInstant(t types.Type) bool { return t == types.Timestamptz || t == types.Timestamp }
 
+func hasDate(t types.Type) bool { return t == types.Date || isInstant(t) }
+
 // columnType returns the type that the name of a column implies, if it is a time or a date.
 func columnType(name string) types.Type {
 	switch {
@@ -177,19 +179,25 @@ func (w *writer) predicate(x *parse.Expr) string {
 	case x.Query != nil:
 		text, _ := w.query(x.Query)
 		return w.expr(x.Args[0]).text + not + " IN (" + text + ")"
+	case x.Op == parse.OpIn:
+		return w.among(not, x.Args)
 	}
-	list := x.Args
-	if x.Op != parse.OpIn {
-		array := x.Args[1]
-		for array.Op == parse.OpCast && array.Type.Array {
-			array = array.Args[0]
-		}
-		if array.Op == parse.OpParam {
-			return w.expr(x.Args[0]).text + " " + x.Text + when(not == "", " ANY") +
-				when(not != "", " ALL") + " (" + w.param(array).text + ")"
-		}
-		list = append(x.Args[:1:1], w.elements(array)...)
+	array := x.Args[1]
+	for array.Op == parse.OpCast && array.Type.Array {
+		array = array.Args[0]
 	}
+	if array.Op != parse.OpParam {
+		return w.among(not, append(x.Args[:1:1], w.elements(array)...))
+	}
+	test := " = ANY ("
+	if x.Op == parse.OpAll {
+		test = " <> ALL ("
+	}
+	return w.expr(x.Args[0]).text + test + w.param(array).text + ")"
+}
+
+// among writes whether the first of some expressions is one of the others.
+func (w *writer) among(not string, list []*parse.Expr) string {
 	terms := w.compared(list)
 	return terms[0].text + not + " IN (" + joined(terms[1:]) + ")"
 }
@@ -277,13 +285,12 @@ func (w *writer) arithmetic(x *parse.Expr, plain string) term {
 		return plusInterval(w.expr(left), x.Text, right)
 	}
 	a, b := w.expr(left), w.expr(right)
-	isTime := func(t term) bool { return t.typ == types.Date || isInstant(t.typ) }
 	switch {
 	case x.Text == "-" && a.typ == types.Date && b.typ == types.Date:
 		return fill(types.Int4, "CAST(julianday($1) - julianday($2) AS integer)", a, b)
 	case adds && a.typ == types.Date && isInteger(b.typ):
 		return fill(types.Date, "date($1, (0 "+x.Text+" $2) || ' days')", a, b)
-	case isTime(a) || isTime(b):
+	case hasDate(a.typ) || hasDate(b.typ):
 		w.refuseForm(x)
 	case a.typ == types.Float8 || b.typ == types.Float8:
 		return fill(types.Float8, plain, a, b)
@@ -353,20 +360,19 @@ func (w *writer) cast(x *parse.Expr) term {
 
 // convert writes an expression as a value of a type.
 func (w *writer) convert(x *parse.Expr, to types.Type) term {
-	t, quoted := w.expr(x), x.Op == parse.OpString
-	word := when(quoted, strings.ToLower(strings.TrimSpace(x.Text)))
+	t, word := w.expr(x), when(x.Op == parse.OpString, folded(x.Text))
 	switch {
 	case x.Op == parse.OpNull, t.typ == to && x.Op != parse.OpParam:
 		return term{t.text, to}
 	case to == types.Text, to == types.Varchar:
 		// Without the collation, the text of an amount would be ordered as a number.
 		return fill(to, "(CAST($1 AS text) COLLATE BINARY)", w.asText(t, x.Start))
-	case to == types.Date || isInstant(to):
-		return w.asTime(x, t, to)
-	case t.typ == types.Date || isInstant(t.typ):
+	case hasDate(to):
+		return w.asTime(x, t, word, to)
+	case hasDate(t.typ):
 	case isInteger(to) && (isInteger(t.typ) || t.typ == types.Bool):
 		return fill(to, "CAST($1 AS integer)", t)
-	case isInteger(to) && (!quoted || !strings.Contains(word, ".")):
+	case isInteger(to) && !strings.Contains(word, "."):
 		return fill(to, "to_integer(round(exact($1)))", t)
 	case to == types.Numeric:
 		return fill(to, "exact($1)", t)
@@ -391,7 +397,7 @@ func (w *writer) asText(t term, at int) term {
 	case t.typ == types.Bool:
 		return fill(types.Text, "CASE WHEN $1 THEN 'true' WHEN NOT $1 THEN 'false' END", t)
 	case isInstant(t.typ):
-		w.needUTC(at)
+		needUTC(w.Statement, at)
 		return fill(types.Text, "(rtrim(rtrim(strftime('%Y-%m-%d %H:%M:%f', $1), '0'), '.')"+
 			when(t.typ == types.Timestamptz, " || '+00'")+")", t)
 	}

@@ -68,7 +68,9 @@ func ForNode(q juno.Query, node Node) (_ juno.Query, err error) {
 	}
 	e := &editor{Statement: s, args: q.Args, node: node, clock: clock}
 	if clock != (settings.Clock{}) {
-		e.fixClock()
+		if err := e.fixClock(); err != nil {
+			return q, tooOld(err)
+		}
 	}
 	if node == WithoutSettings {
 		e.declare(strings.Split(with.Parameters, ","))
@@ -82,7 +84,7 @@ func ForNode(q juno.Query, node Node) (_ juno.Query, err error) {
 func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, err error) {
 	defer parse.Catch(&err)
 	if s.Settings.Scope != "" {
-		parse.Refuse(-1, "", "a query within a scope is not supported")
+		refuse(-1, "a query within a scope")
 	}
 	checkZone(s, args)
 	if s.Profile.SQLiteTokens {
@@ -100,7 +102,7 @@ func withoutSettings(s *parse.Statement, args []juno.Arg) (_ *parse.Statement, e
 func checkCasts(s *parse.Statement) {
 	(&parse.Walker{Expr: func(x *parse.Expr) bool {
 		if x.Op == parse.OpCast && isTimeType(x.Type.Name) {
-			parse.Refuse(x.Start, "", "a cast to %s is not supported", x.Type.Name)
+			refuse(x.Start, "a cast to "+x.Type.Name)
 		}
 		return true
 	}}).WalkQuery(s.Query)

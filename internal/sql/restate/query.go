@@ -125,15 +125,15 @@ func (w *writer) order(terms []parse.OrderTerm, indexed bool) string {
 	for _, t := range terms {
 		w.checkPosition(t.Expr)
 		text := w.expr(t.Expr).text + when(t.Desc, " DESC")
-		key := indexed && t.Expr.Op == parse.OpName &&
-			slices.Contains(keys, parse.ImpliedName(t.Expr))
-		if key {
-			all = append(all, text)
-		} else if t.Nulls == "last" || t.Nulls == "" && !t.Desc {
-			all = append(all, text+" NULLS LAST")
-		} else {
-			all = append(all, text+" NULLS FIRST")
+		switch {
+		case indexed && t.Expr.Op == parse.OpName &&
+			slices.Contains(keys, parse.ImpliedName(t.Expr)):
+		case t.Nulls == "last", t.Nulls == "" && !t.Desc:
+			text += " NULLS LAST"
+		default:
+			text += " NULLS FIRST"
 		}
+		all = append(all, text)
 	}
 	return when(len(all) > 0, " ORDER BY "+strings.Join(all, ", "))
 }
@@ -284,9 +284,9 @@ func (w *writer) moment(a *parse.AsOf) string {
 		return "END OF DAY " + t.text
 	case t.text == "now()":
 		return t.text
-	case a.Time || isInstant(t.typ) || t.typ == types.Date:
+	case a.Time || hasDate(t.typ):
 		return "TIMESTAMP instant(" + t.text + ")"
-	case a.Moment.Op == parse.OpString && isNumber(a.Moment.Text):
+	case isQuotedNumber(a.Moment):
 		return a.Moment.Text
 	}
 	return t.text
@@ -356,13 +356,7 @@ func (w *writer) param(x *parse.Expr) term {
 		t.typ = types.Named(w.declared[x.Number-1])
 	}
 	if t.typ == types.Timestamp {
-		w.needUTC(x.Start)
+		needUTC(w.Statement, x.Start)
 	}
 	return t
-}
-
-func (w *writer) needUTC(at int) {
-	if zone := w.Settings.TimeZone; zone != "" && !isUTC(zone) {
-		refuseZone(at, zone)
-	}
 }

@@ -26,9 +26,8 @@ func clockWord(x *parse.Expr) term {
 	return t
 }
 
-// asTime writes a cast of x, which is t, to a date or a timestamp.
-func (w *writer) asTime(x *parse.Expr, t term, to types.Type) term {
-	word := when(x.Op == parse.OpString, strings.ToLower(strings.TrimSpace(x.Text)))
+// asTime writes a cast of x, which is t, to a date or a timestamp. word is x if that is quoted.
+func (w *writer) asTime(x *parse.Expr, t term, word string, to types.Type) term {
 	days, isNamed := namedDays[word]
 	switch {
 	case word == "now":
@@ -129,7 +128,7 @@ func (w *writer) toChar(x *parse.Expr) term {
 			w.refuseForm(x)
 		}
 	}
-	if t.typ != types.Date && !isInstant(t.typ) {
+	if !hasDate(t.typ) {
 		w.refuseForm(x)
 	}
 	return fill(types.Text, "strftime($1, $2)", term{text: quote(format)}, t)

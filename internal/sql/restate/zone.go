@@ -1,6 +1,7 @@
 package restate
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -22,39 +23,43 @@ var (
 func isUTC(zone string) bool { return slices.Contains(utcNames, strings.ToLower(zone)) }
 
 func isLocalTime(text string) bool {
-	_, named := namedDays[strings.ToLower(strings.TrimSpace(text))]
+	_, named := namedDays[folded(text)]
 	return named || beginsWithDate.MatchString(text) && !endsWithOffset.MatchString(text)
 }
 
 // checkZone refuses a statement that may have another result in its time zone than in UTC. Many
 // drivers set a zone for every session, so the others must pass.
 func checkZone(s *parse.Statement, args []juno.Arg) {
-	zone := s.Settings.TimeZone
-	if zone == "" || isUTC(zone) {
+	if inUTC(s) {
 		return
 	}
 	for _, a := range args {
 		if a.Value.Kind == juno.Text && isLocalTime(a.Value.Text) {
-			refuseZone(-1, zone)
+			needUTC(s, -1)
 		}
 	}
 	(&parse.Walker{
 		Source: func(t *parse.Source) {
 			if t.AsOf != nil && t.AsOf.Day {
-				refuseZone(t.AsOf.Start, zone)
+				needUTC(s, t.AsOf.Start)
 			}
 		},
 		Expr: func(x *parse.Expr) bool {
 			if isLocal(x) {
-				refuseZone(x.Start, zone)
+				needUTC(s, x.Start)
 			}
 			return true
 		},
 	}).WalkQuery(s.Query)
 }
 
-func refuseZone(at int, zone string) {
-	parse.Refuse(at, "", "the time zone %.40s is not supported", zone)
+func inUTC(s *parse.Statement) bool { return isUTC(cmp.Or(s.Settings.TimeZone, "utc")) }
+
+// needUTC refuses a statement that has another time zone.
+func needUTC(s *parse.Statement, at int) {
+	if !inUTC(s) {
+		parse.Refuse(at, "", "the time zone %.40s is not supported", s.Settings.TimeZone)
+	}
 }
 
 func isLocal(x *parse.Expr) bool {
