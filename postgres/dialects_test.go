@@ -156,7 +156,7 @@ func TestFormsOfEarlierReleases(t *testing.T) {
 		WITH c AS (SELECT 1 n) (WITH c AS (SELECT n + 1 FROM c) TABLE c) UNION SELECT 2 => 2;SELECT
 		SELECT X'00' => \x00;
 		SELECT length(X'00') => 0A000
-		SELECT source = 5 FROM transfers => 42883`)
+		SELECT source > 5 FROM transfers => 42883`)
 }
 
 func TestDatesAgainstTimesInAZone(t *testing.T) {

@@ -19,6 +19,11 @@ func TestSQLiteForms(t *testing.T) {
 		{"SELECT target, max(amount)" + usd + " ORDER BY max(amount)", "bob|12.5"},
 		{"SELECT DISTINCT target" + usd + " ORDER BY log_index", "bob"},
 		{"SELECT 2000000000*4", "8000000000"},
+		{"SELECT -2000000000*4, 2000000000 * -4", "-8000000000|-8000000000"},
+		{"SELECT -2147483648 - 1", "-2147483649"},
+		{"SELECT 1 < 2 <> true, 1 = 2 = false", "f|t"},
+		{"SELECT count(*)" + usd + " AND committed_at > 1000000000000", "1"},
+		{"SELECT count(*)" + usd + " AND committed_at BETWEEN 0 AND 1000000000000", "0"},
 		{"SELECT X'00'", `\x00`},
 		{"SELECT CASE WHEN amount > 99 THEN amount ELSE target END" + usd, "bob"},
 		{"SELECT target" + usd + " UNION SELECT 1 ORDER BY 1", "1 bob"},
@@ -50,6 +55,21 @@ func TestSQLiteForms(t *testing.T) {
 	}
 }
 
+func TestTextColumnEqualsInteger(t *testing.T) {
+	conn := connectAsAlice(t)
+	simple(t, conn, "INSERT INTO transfers (source, target, currency, amount, memo) "+
+		"VALUES ('alice', 'bob', 'USD', 1, '42')")
+	for condition, want := range map[string]string{
+		"memo = 42": "t", "42 = memo": "t", "memo <> 42": "f", "memo = 4": "f",
+		"memo IN (7, 42)": "t", "CASE memo WHEN 42 THEN true END": "t",
+	} {
+		got := simple(t, conn, "SELECT "+condition+" FROM transfers WHERE memo = '42'")
+		if !strings.HasPrefix(got, want+"\n") {
+			t.Errorf("%s: got %q, want %s", condition, got, want)
+		}
+	}
+}
+
 // SQLite would answer each of these, and wrongly.
 func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 	conn := connectAsAlice(t)
@@ -66,6 +86,7 @@ func TestSQLiteFormsKeepHelpfulErrors(t *testing.T) {
 		{"coalesce(memo, 0) > 5", "42804"},
 		{"memo", "42804"},
 		{"5 < amount < 10", "42601"},
+		{"source = target = memo", "42601"},
 		{"EXISTS (SELECT memo FROM transfers EXCEPT SELECT 42)", "42804"},
 		{"EXISTS (SELECT source, max(log_index), min(log_index) FROM transfers)", "42803"},
 		{"true GROUP BY source HAVING amount > 5", "42803"},

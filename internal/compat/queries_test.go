@@ -31,14 +31,12 @@ type corpus struct {
 	fixture string
 }
 
-var (
-	namesCorpus = corpus{"testdata/names.sql", "ddd072e", "single"}
-	// corpora has the corpus of each file of recorded answers.
-	corpora = map[string]corpus{
-		"names.json":   namesCorpus,
-		"queries.json": {"testdata/eb8a9c4/queries.sql", "eb8a9c4", "books"},
-	}
-)
+// corpora has the corpus of each file of recorded answers.
+var corpora = map[string]corpus{
+	"names.json":       {"testdata/names.sql", "ddd072e", "single"},
+	"expressions.json": {"testdata/expressions.sql", "ddd072e", "single"},
+	"queries.json":     {"testdata/eb8a9c4/queries.sql", "eb8a9c4", "books"},
+}
 
 // answersOf returns what a program answers to the queries of a corpus, on the ledger in dir.
 func (c corpus) answersOf(t *testing.T, p program, dir string) (all []answers) {
@@ -180,9 +178,19 @@ func TestReleasedQueries(t *testing.T) {
 // Where two releases resolve the names of a query differently, the rules version decides.
 func TestNames(t *testing.T) {
 	t.Parallel()
-	c := namesCorpus
-	older := release("ddd072e").recorded(t, "names.json")
-	newer := release("eb8a9c4").recorded(t, "names.json")
+	answersFollowTheRules(t, "names.json")
+}
+
+func TestExpressions(t *testing.T) {
+	t.Parallel()
+	answersFollowTheRules(t, "expressions.json")
+}
+
+func answersFollowTheRules(t *testing.T, file string) {
+	t.Helper()
+	c := corpora[file]
+	older := release("ddd072e").recorded(t, file)
+	newer := release("eb8a9c4").recorded(t, file)
 	t.Run("rules 2", func(t *testing.T) {
 		sameAnswers(t, c.answersOf(t, current(t), c.of.unpack(t, c.fixture)), older, newer)
 	})

@@ -133,7 +133,7 @@ var arrows = map[string]string{
 		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types " +
 		"internal/sql/parse internal/scope db/sql",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
-		"internal/sql/restate " +
+		"internal/sql/jsons internal/sql/restate " +
 		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",
 	"postgres/catalog": ". db/sql postgres/system internal/journal internal/sql/builtin " +

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/sql/jsons"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/restate"
 	"juno/internal/sql/tree"
@@ -97,11 +98,8 @@ func hasExpr(q *tree.Query, matches func(*tree.Expr) bool) (found bool) {
 
 // isJSONPath reports whether a call is -> or ->> with a path, on a text. Beside json it is a key.
 func isJSONPath(e *tree.Expr) bool {
-	if e.Func.Name != "->" && e.Func.Name != "->>" || e.Args[0].Type != types.Text {
-		return false
-	}
-	key := e.Args[1].Value.Text
-	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
+	return (e.Func.Name == "->" || e.Func.Name == "->>") && e.Args[0].Type == types.Text &&
+		jsons.IsPath(e.Args[1].Value.Text)
 }
 
 // ordersMixedTypes reports whether a call chooses among values by SQLite's order of types.
@@ -163,20 +161,20 @@ func overflows(e *parse.Expr) bool {
 
 // constant returns the value of an integer constant, and 0 for any other expression.
 func constant(e *parse.Expr) int64 {
-	if e.Op == parse.OpUnary && e.Text == "-" {
-		return -constant(e.Args[0])
-	}
 	n, _ := evaluate(e)
 	return n
 }
 
-// evaluate computes unsigned literals with + - and *, and reports whether PostgreSQL does so in
+// evaluate computes literals with + - and *, and reports whether PostgreSQL does so in
 // the type integer. It returns 0 for what it cannot compute.
 func evaluate(e *parse.Expr) (n int64, isInteger bool) {
 	switch {
 	case e.Op == parse.OpInteger:
 		n, _ = strconv.ParseInt(e.Text, 10, 64) // the nearest, if it is too large
 		return n, fitsInteger(n)
+	case e.Op == parse.OpUnary && e.Text == "-":
+		n, isInteger = evaluate(e.Args[0])
+		return -n, isInteger || e.Args[0].Op == parse.OpInteger && fitsInteger(-n)
 	case e.Op != parse.OpBinary || e.Text != "+" && e.Text != "-" && e.Text != "*":
 		return 0, false
 	}

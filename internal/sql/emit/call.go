@@ -85,6 +85,8 @@ func native(name string, args []string) string {
 	switch {
 	case name[0] >= 'a' && name[0] <= 'z':
 		return quoteName(name) + "(" + commas(args) + ")"
+	case strings.HasPrefix(name, "AS "):
+		return "CAST(" + args[0] + " " + name + ")"
 	case len(args) == 1:
 		return "(" + name + " " + args[0] + ")"
 	}

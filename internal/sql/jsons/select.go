@@ -44,9 +44,7 @@ func Subscript(index types.Type) *types.Signature {
 }
 
 func field(c *types.Call, args []types.Value) (types.Value, error) {
-	key := args[1].Text
-	if c.Args[0] == types.Text && (key == "$" || strings.HasPrefix(key, "$.") ||
-		strings.HasPrefix(key, "$[")) {
+	if c.Args[0] == types.Text && IsPath(args[1].Text) {
 		err := types.Unsupported("a JSON path after -> or ->>")
 		err.Hint = "Write x #> '{a,b}' for a path, or x::json -> '$.a' for a key with that name."
 		return types.Value{}, err

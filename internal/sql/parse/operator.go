@@ -1,6 +1,9 @@
 package parse
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // How tightly operators bind, as in PostgreSQL's grammar. In SQLite's, = <> BETWEEN IN and LIKE
 // bind as IS does.
@@ -155,7 +158,9 @@ func (p *Parser) operator(left *Expr, least int) *Expr {
 	p.Take()
 	e := p.operatorRight(left, bind, text)
 	t := p.Peek()
-	chained := p.Chained && text != "=" && t.Text == "=" // 5 < x < 10 is a mistake
+	// 5 < x < 10 and a = b = c are mistakes.
+	chained := p.Chained && slices.Contains([]string{"=", "<>", "!="}, t.Text) &&
+		(text != t.Text || p.IsWord(1, "true") || p.IsWord(1, "false"))
 	if !p.sqlite && !chained && bind == bindCompare && e.Op == OpBinary &&
 		t.Kind == TokenOperator && operatorBinds[t.Text] == bindCompare {
 		p.FailHere("parentheses around a comparison that is compared")

@@ -93,6 +93,7 @@ func (r *resolver) caseExpr(e *parse.Expr, sc *scope) value {
 		if !r.LooseTypes {
 			conditions[0] = r.typed(conditions[0])
 		}
+		r.adaptToTextColumn("=", conditions)
 		r.unifyCompared("=", e.At, conditions)
 	} else {
 		for _, when := range e.Whens {
@@ -205,6 +206,7 @@ func extremum(sign int) types.Scalar {
 // nullIf resolves NULLIF. Its result is the first argument, as the operator = takes it.
 func (r *resolver) nullIf(at int, a, b value) value {
 	pair := []value{a, b}
+	pair[0].affinity, pair[1].affinity = noAffinity, noAffinity // as all arguments in SQLite
 	r.unifyCompared("=", at, pair)
 	t := pair[0].Type
 	switch {

@@ -124,6 +124,7 @@ func (r *resolver) compare(operator string, at int, a, b value) value {
 		return comparison(operator, at, a, null(a.Type, at))
 	}
 	pair := []value{a, b}
+	r.adaptToTextColumn(operator, pair)
 	r.unifyCompared(operator, at, pair)
 	return comparison(operator, at, pair[0], pair[1])
 }

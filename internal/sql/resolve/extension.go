@@ -68,6 +68,24 @@ func (r *resolver) adaptCompared(values []value) {
 	}
 }
 
+// adaptToTextColumn converts integers that are tested for equality with a text column or a cast to
+// text, as in reference = 1001. An order would be that of texts, and so stays an error.
+func (r *resolver) adaptToTextColumn(operator string, values []value) {
+	isTextColumn := func(v value) bool {
+		return v.Type == types.Text && (v.Op == tree.OpColumn && v.Source.Table != nil ||
+			v.Op != tree.OpConst && v.affinity == castAffinity)
+	}
+	if r.LooseTypes || operator != "=" && operator != "<>" && operator[0] != 'I' ||
+		!slices.ContainsFunc(values, isTextColumn) {
+		return
+	}
+	for i, v := range values {
+		if isInteger(v.Type) && (v.Op == tree.OpConst || v.Op == tree.OpParam) {
+			values[i] = r.force(v, types.Text)
+		}
+	}
+}
+
 func isNumeric(t types.Type) bool { return isInteger(t) || isFloat(t) || t == types.Numeric }
 
 // adaptedCommonType is commonType for alternatives of which some adapt. It returns 0 if the others

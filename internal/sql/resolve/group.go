@@ -186,6 +186,9 @@ func (r *resolver) checkGroups(rel *relation) {
 	if !strict && !r.hasOneExtremum(sc) {
 		r.noteAnyRow(rel)
 	}
+	if r.readsRowOfExtremum(sc) {
+		strict, sc.bare = false, true
+	}
 	for i := range rel.outputs {
 		r.checkGrouped(sc, &rel.outputs[i].Expr, strict || !sc.bare)
 	}

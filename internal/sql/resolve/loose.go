@@ -83,6 +83,9 @@ func (r *resolver) unifyLoosely(values []value) {
 	if r.boundDates(values, t) || r.boundIndexes(values, t) {
 		return
 	}
+	if t == types.Dynamic {
+		r.restoreAffinities(values)
+	}
 	for i, v := range values {
 		if t == types.Timestamptz {
 			v = r.instant(v)

@@ -240,10 +240,25 @@ func (r *resolver) scalarQuery(e *parse.Expr, sc *scope) (value, string) {
 			len(rel.outputs))
 	}
 	o := rel.outputs[0]
+	if rel.query.Limit == nil && r.repeatsOuterAggregate(rel) {
+		rel.query.Limit = constant(types.Int8, types.Int(1), e.Start).Expr
+	}
 	v := r.queryNode(tree.OpSubquery, o.Type, e, rel)
 	v.facts = o.facts
 	v.null, v.currency = false, r.subqueryCurrency(rel, v.Offset)
 	return v, o.name
+}
+
+// repeatsOuterAggregate reports whether the result of a subquery is an aggregate of an outer query
+// that is the same in all of its rows, so that one of them can stand for all.
+func (r *resolver) repeatsOuterAggregate(rel *relation) bool {
+	s, result := rel.query.Select, rel.outputs[0].Expr
+	return len(r.outerAggregates) > 0 && s != nil && !s.Grouped && rel.scope != nil &&
+		rel.scope.calls == calls{} &&
+		r.contains(result, func(e *tree.Expr) bool { return r.outerAggregates[e] != nil }) &&
+		!r.contains(result, func(e *tree.Expr) bool {
+			return e.Op == tree.OpColumn && r.owners[e.Source] == rel.scope
+		})
 }
 
 // columnsOf returns a scalar subquery for each column of a relation.

@@ -25,12 +25,22 @@ func (r *resolver) isPlainText(v value, others []value) bool {
 	return !r.canRead(v, types.Numeric) || hasType(others, types.Bool)
 }
 
+// secondsMax is more than any time in seconds since 1970, and less than any in milliseconds since
+// 1974.
+const secondsMax = 100_000_000_000
+
+// mayBeMillis reports whether a value can be meant as a time in milliseconds.
+func mayBeMillis(v value) bool {
+	return v.Type == types.Int8 && (v.Op == tree.OpParam ||
+		v.Op == tree.OpConst && (v.Value.Int == 0 || v.Value.Int > secondsMax))
+}
+
 // noteCompared is told the operands of each comparison.
 func (r *resolver) noteCompared(values []value) {
-	number := slices.ContainsFunc(values, func(v value) bool {
-		return isNumeric(v.Type) || v.Type == types.Bool
-	})
 	time := hasType(values, types.Timestamptz, types.Date)
+	number := slices.ContainsFunc(values, func(v value) bool {
+		return (isNumeric(v.Type) || v.Type == types.Bool) && (!time || !mayBeMillis(v))
+	})
 	text := slices.ContainsFunc(values, func(v value) bool { return r.isPlainText(v, values) })
 	bytes := hasType(values, types.Bytea)
 	u := &r.unlike

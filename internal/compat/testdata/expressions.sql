@@ -1,0 +1,23 @@
+-- Expressions to which ddd072e and eb8a9c4 give different results. They read the ledger of names.sql.
+
+-- A cast converts the text or number that it meets. A unary plus and nullif convert nothing.
+SELECT count(*) AS n FROM transfers WHERE CAST(log_index AS text) = 17;
+SELECT count(*) AS n FROM (SELECT CAST(log_index AS text) AS c FROM transfers) t WHERE c IN (17, 18);
+-- The port refuses these comparisons, so the brackets keep them to the dialect juno.
+SELECT count(*) AS [n] FROM transfers WHERE CAST(log_index AS text) IN (SELECT 17);
+SELECT count(*) AS [n] FROM transfers WHERE (SELECT CAST(log_index AS text)) BETWEEN 17 AND 18;
+SELECT CASE CAST(lower('17') AS integer) WHEN lower('17') THEN 'same' ELSE 'other' END AS [c];
+SELECT CAST(lower('17') AS real) = lower('17') AS [same];
+SELECT count(*) AS [n] FROM transfers WHERE +log_index = lower('17');
+SELECT count(*) AS [n] FROM transfers WHERE log_index = 17 AND nullif(log_index, lower('17')) IS NULL;
+
+-- A path after a value of the type json.
+SELECT '{"a":{"b":[1,2.50]}}'::json -> '$.a' ->> '$.b[1]' AS x, '{"a b":true}'::jsonb ->> '$."a b"' AS y;
+SELECT p, '{"a":[7,8],"0":9}'::json ->> p AS x FROM (VALUES ('$.a[#-1]'), ('$.a[#]'), ('$.a[#-0]'), ('$.a.0'), ('$[0]'), ('$.0'), ('$.b'), ('$.a[0][0]')) v(p) ORDER BY p;
+
+-- An aggregate of an outer query. For eb8a9c4, memo is that of postings.
+SELECT (SELECT max(memo) FROM postings WHERE log_index < 20) AS m FROM transfers WHERE log_index < 20;
+SELECT source, (SELECT count(memo) FROM postings WHERE log_index < 20) AS n FROM transfers WHERE log_index < 20 GROUP BY source ORDER BY source;
+SELECT log_index, (SELECT max(memo) FROM postings p WHERE p.log_index = t.log_index) AS m FROM transfers t WHERE log_index < 20 ORDER BY 1;
+SELECT (SELECT max(t.log_index) FROM accounts) AS m FROM transfers t WHERE log_index < 20;
+SELECT (SELECT max(t.source) || name FROM accounts WHERE name = 'nobody') AS m FROM transfers t;

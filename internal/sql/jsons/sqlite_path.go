@@ -1,0 +1,56 @@
+package jsons
+
+import (
+	"regexp"
+	"strings"
+
+	"juno/internal/sql/types"
+)
+
+// IsPath reports whether SQLite reads a key after -> or ->> as a path.
+func IsPath(key string) bool {
+	return key == "$" || strings.HasPrefix(key, "$.") || strings.HasPrefix(key, "$[")
+}
+
+// WithPaths returns the operator -> or ->> for keys, which also follows the paths of SQLite.
+func WithPaths(s *types.Signature) *types.Signature {
+	with := *s
+	with.Scalar = func(c *types.Call, args []types.Value) (types.Value, error) {
+		if !IsPath(args[1].Text) {
+			return s.Scalar(c, args)
+		}
+		return atSQLitePath(c, args[0].Text, args[1].Text)
+	}
+	return &with
+}
+
+// pathStep matches ."key", .key, [1], and [#-1] and [#], which count from the end.
+var pathStep = regexp.MustCompile(`^(?:\."([^"]*)"|\.([^.["][^.[]*)|\[(\d+)]|\[#(-\d+)?])`)
+
+func atSQLitePath(c *types.Call, text, path string) (types.Value, error) {
+	if err := c.Work(len(path)); err != nil {
+		return types.Value{}, err
+	}
+	depth := strings.Count(path, ".") + strings.Count(path, "[")
+	n, err := parse(c.Env, text, depth, checkEscapes)
+	if err != nil {
+		return types.Value{}, err
+	}
+	for rest := path[1:]; rest != ""; {
+		m := pathStep.FindStringSubmatch(rest)
+		if m == nil {
+			return types.Value{}, types.Errorf("22P02", "bad JSON path: %.80q", path)
+		}
+		s, isKey := step{key: m[1] + m[2]}, rest[0] == '.'
+		s.index, s.isIndex = parseIndex(m[3] + m[4])
+		if isKey != (n.kind() == kindObject) || m[4] != "" && s.index == 0 {
+			return types.Value{}, nil
+		}
+		next, found := find(n, []step{s})
+		if !found {
+			return types.Value{}, nil
+		}
+		n, rest = next, rest[len(m[0]):]
+	}
+	return n.as(c.Result), nil
+}

@@ -1,0 +1,71 @@
+package resolve
+
+import (
+	"slices"
+
+	"juno/internal/sql/jsons"
+	"juno/internal/sql/tree"
+	"juno/internal/sql/types"
+)
+
+// Release ddd072e left its expressions to SQLite, and eb8a9c4 gives a few of them other results.
+// This file has those of ddd072e, for statements that are resolved with its columns.
+
+// followsSQLite reports whether the statement is resolved as in ddd072e. Asking makes the statement
+// depend on the rules version, so callers test for their form first.
+func (r *resolver) followsSQLite() bool {
+	const eb8a9c4 = 1
+	return !r.has(eb8a9c4)
+}
+
+// affinity says whether SQLite converts a text and a number that it compares. The zero value leaves
+// that to the expression: only a column converts.
+type affinity uint8
+
+const (
+	castAffinity affinity = iota + 1 // as a column of its type
+	noAffinity                       // the operand of a unary plus
+)
+
+// castOperators are SQLite's casts, by the types that have an affinity.
+var castOperators = map[types.Type]string{
+	types.Text: "AS TEXT", types.Int8: "AS INTEGER", types.Float8: "AS REAL",
+}
+
+// restoreAffinities prepares values of different types for SQLite's comparison.
+func (r *resolver) restoreAffinities(values []value) {
+	for i, v := range values {
+		operator := castOperators[v.Type]
+		if v.affinity == 0 || operator == "" || !r.followsSQLite() {
+			continue
+		}
+		if v.affinity == noAffinity {
+			operator = "+"
+		}
+		s := r.signature(operator+v.Type.Name(), func() *types.Signature {
+			return &types.Signature{
+				Name: operator, Native: operator, Args: []types.Type{v.Type}, Result: v.Type,
+			}
+		})
+		values[i] = v.with(apply(s, v.Type, v.Offset, v).Expr)
+	}
+}
+
+// readingPaths returns the signature of a call, in which a key after -> or ->> may be a JSON path.
+func (r *resolver) readingPaths(s *types.Signature, args []value) *types.Signature {
+	if r.LooseTypes || s.Name != "->" && s.Name != "->>" || s.Args[1] != types.Text ||
+		args[1].Op == tree.OpConst && !jsons.IsPath(args[1].Value.Text) || !r.followsSQLite() {
+		return s
+	}
+	return r.signature("path"+s.Name+s.Args[0].Name(), func() *types.Signature {
+		return jsons.WithPaths(s)
+	})
+}
+
+// readsRowOfExtremum reports whether the results of a query are those of the row with the min or
+// max that one of its subqueries computes of it.
+func (r *resolver) readsRowOfExtremum(sc *scope) bool {
+	inSubquery := func(e *tree.Expr) bool { return r.outerAggregates[e] != nil }
+	return !sc.hasSets && slices.ContainsFunc(sc.extrema, inSubquery) && r.hasOneExtremum(sc) &&
+		r.followsSQLite()
+}
