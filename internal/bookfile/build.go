@@ -22,9 +22,12 @@ type builder struct {
 
 	entry       Entry
 	id          string
-	description string // the memo without notes, which people add later
-	label       string // of a journal's entry
-	first, last int    // lines of the entry
+	description string   // the memo without notes, which people add later
+	label       string   // of a journal's entry
+	longLabel   bool     // a workbook stores it as a number of more than 15 digits
+	first, last int      // lines of the entry
+	indexes     []int32  // of its rows
+	long        []string // its cells that rounding to 15 digits changes
 	sums        sums
 	comments    []string
 	moved       movement // of a statement's row
@@ -32,16 +35,20 @@ type builder struct {
 }
 
 // build calls visit with each entry, which has no reference yet.
-func (f *File) build(visit func(*builder) error) error {
+func (f *File) build(visit func(*builder) error) error { return f.buildRows(f.order, nil, visit) }
+
+// buildRows is build for some rows, in which the cells with some values are rounded.
+func (f *File) buildRows(indexes []int32, rounded []string, visit func(*builder) error) error {
 	b := &builder{File: f, visit: visit}
 	add := map[Shape]func(*row) error{
 		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
 	}[f.Shape]
 	var r row
-	for n, i := range f.order {
+	for n, i := range indexes {
 		if err := f.rows.read(int(i), &r); err != nil {
 			return err
 		}
+		f.round(&r, rounded)
 		if err := add(&r); err != nil {
 			return err
 		}
@@ -62,6 +69,8 @@ func (b *builder) begin(r *row) error {
 	e.DateCell, e.ReferenceCell = r.cell(b.at[roleDate]), r.cell(b.idColumn())
 	b.id, b.first, b.last = r.text(b.idColumn()), r.line, r.line
 	b.sums, b.comments = b.sums[:0], b.comments[:0]
+	b.indexes, b.long = b.indexes[:0], b.long[:0]
+	b.noteRow(r)
 	if e.Date == 0 {
 		return b.fault(r, b.at[roleDate], "the date is missing")
 	}
@@ -95,14 +104,11 @@ func (b *builder) describe(r *row) {
 	b.entry.described = len(memo)
 }
 
-// textSeparator stands between the cells that make a memo.
-const textSeparator = " | "
-
 func joined(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
 	}
-	return a + textSeparator + b
+	return a + " | " + b
 }
 
 func (b *builder) tag(name, value string) {
@@ -245,9 +251,12 @@ func (b *builder) addPosting(r *row) error {
 			return err
 		}
 		b.label, b.entryCurrency = r.text(b.key), m.currency
+		b.longLabel = isLongNumber(r.raw(b.key))
 	} else if date := b.date(r); date != 0 && date != b.entry.Date {
 		return b.fault(r, b.at[roleDate], "%s has the date %s on line %d, and does not balance "+
 			"before this line", b.entryName(), b.entry.Date, b.first)
+	} else {
+		b.noteRow(r)
 	}
 	if len(b.entry.Postings) == postingsMax {
 		return b.fault(r, noColumn, "%s, which begins on line %d, has more than %d postings",
@@ -298,6 +307,11 @@ func (b *builder) finishJournalEntry() error {
 	if len(b.entry.Postings) == 0 {
 		return nil
 	}
+	if b.longLabel && len(b.indexes) >= JoinedPostingsMin {
+		// The rows may be those of two entries whose numbers the spreadsheet made equal.
+		at := Cell{int(b.indexes[0]), b.key}
+		return b.Errorf(at, "the cell "+causeLongNumber)
+	}
 	if slices.ContainsFunc(b.sums, func(s sum) bool { return s.amount.Sign() != 0 }) {
 		if err := b.balance(b.entryName()); err != nil {
 			return err
@@ -305,6 +319,9 @@ func (b *builder) finishJournalEntry() error {
 	}
 	if b.has(roleEntry) && !allDigits(strings.TrimSuffix(b.label, ".0")) {
 		b.tag("entry", b.label)
+	}
+	if isLong(b.label) {
+		b.entry.Joinable = len(b.indexes)
 	}
 	b.tag("comment", strings.Join(b.comments, "\n"))
 	return b.visit(b)

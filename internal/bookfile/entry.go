@@ -33,8 +33,11 @@ type Entry struct {
 	// Repeated says that an earlier entry has the same id, so that Reference ends in a number.
 	Repeated bool
 	Origin   Origin
-	// Rounded has the references that the entry has if its long integers are rounded.
+	// Rounded has the references that the entry has if its long numbers are rounded.
 	Rounded []Rounded
+	// Joinable is the number of rows, which give the first postings, of a journal's entry whose
+	// number may be that of another when it is rounded. Otherwise it is 0.
+	Joinable int
 
 	Date     Date
 	Memo     string

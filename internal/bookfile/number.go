@@ -2,6 +2,7 @@ package bookfile
 
 import (
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -327,6 +328,9 @@ func (f *File) amountAt(r *row, column, like int) (amount, error) {
 	}
 	if a.Amount, ok = n.value(c.mark); !ok {
 		return a, f.fault(r, column, "the number is too large, or has too many decimal places")
+	}
+	if slices.Contains(r.rounded, cell) {
+		a.Amount = roundAmount(a.Amount)
 	}
 	if f.options.unmarked != "" && n.side == noSide && f.Shape == Statement &&
 		like == f.at[f.mainAmount()] && !f.has(roleDirection) {

@@ -192,7 +192,11 @@ func (f *File) Each(visit func(*Entry) error) error {
 		}
 		n := f.occurrences[counter.entries-1]
 		e.Reference, e.Derived = h.derivedReference(content, n), true
-		e.ID, e.Rounded = b.id, b.roundedForms(&h)
+		rounded, err := b.roundedForms(&h)
+		if err != nil {
+			return err
+		}
+		e.ID, e.Rounded = b.id, rounded
 		switch {
 		case len(f.openings) > 0 && f.openings[e.DateCell.row]:
 			// An account opens once: the next statement's opening balance is not more money.

@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -8,27 +9,58 @@ import (
 	"juno"
 )
 
+// shownDigits is how many significant digits of a number a spreadsheet shows.
+const shownDigits = 15
+
+// JoinedPostingsMin is the least number of postings of two entries.
+const JoinedPostingsMin = 4
+
+const causeLongNumber = "holds a number of more than 15 digits, which a spreadsheet may have " +
+	"rounded: store it as text"
+
 // Rounded is a reference under which release eb8a9c4 may have imported an entry from a workbook,
 // whose numbers it rounds to 15 digits.
 type Rounded struct {
 	Reference string
 	Derived   bool // from the content
+	Unchanged bool // the id is one that rounding gives, so it may have stood for another
 }
 
 // roundedText returns a number with 15 significant digits.
 func roundedText(x float64) string {
-	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', 14, 64), 64)
+	x, _ = strconv.ParseFloat(strconv.FormatFloat(x, 'e', shownDigits-1, 64), 64)
 	return strconv.FormatFloat(x, 'f', -1, 64)
 }
 
-// isLong reports a number with more than 15 digits before its decimal point.
-func isLong(text string) bool {
-	if len(text) <= 15 {
-		return false
-	}
+// wholeDigits returns the digits before the decimal point of a text that a workbook could store as
+// a number, and 0 for any other text.
+func wholeDigits(text string) int {
 	whole, fraction, _ := strings.Cut(strings.TrimPrefix(text, "-"), ".")
-	return len(whole) > 15 && whole[0] != '0' && allDigits(whole+fraction)
+	if !allDigits(whole) || fraction != "" && !allDigits(fraction) ||
+		whole[0] == '0' && whole != "0" {
+		return 0
+	}
+	return len(whole)
 }
+
+// Round returns a number with at most 15 significant digits, and any other text as it is.
+func Round(text string) string {
+	if len(text) <= shownDigits || wholeDigits(text) == 0 {
+		return text
+	}
+	x, _ := strconv.ParseFloat(text, 64)
+	return roundedText(x)
+}
+
+func roundAmount(a juno.Amount) juno.Amount {
+	if rounded, err := juno.ParseAmount(Round(a.String())); err == nil {
+		return rounded
+	}
+	return a
+}
+
+// isLong reports a number with more than 15 digits before its decimal point.
+func isLong(text string) bool { return len(text) > shownDigits && wholeDigits(text) > shownDigits }
 
 // isLongNumber is isLong for a cell that a workbook stores as a number.
 func isLongNumber(cell string) bool {
@@ -37,65 +69,70 @@ func isLongNumber(cell string) bool {
 }
 
 // looksRounded reports whether a text could be an integer that was rounded to 15 digits.
-func looksRounded(text string) bool {
-	return isLong(text) && strings.Trim(strings.TrimPrefix(text, "-")[15:], "0") == ""
+func looksRounded(text string) bool { return isLong(text) && Round(text) == text }
+
+// noteRow adds a row to those of the entry, and notes its cells that rounding changes.
+func (b *builder) noteRow(r *row) {
+	b.indexes = append(b.indexes, int32(r.index))
+	for i, cell := range r.cells {
+		if len(cell) > shownDigits && b.roundingChanges(r, i) && !slices.Contains(b.long, cell) {
+			b.long = append(b.long, cell)
+		}
+	}
 }
 
-// roundedForms returns the references that the entry has if some of its long numbers are rounded.
-// Any of them may have been a text, so the first few are tried in every combination.
-func (b *builder) roundedForms(h *hasher) (forms []Rounded) {
+func (f *File) roundingChanges(r *row, column int) bool {
+	of := f.columns[column].role
+	if !isMoney(of) {
+		return of != roleNone && Round(r.text(column)) != r.text(column)
+	}
+	a, err := f.amountAt(r, column, column)
+	return err == nil && of != roleBalance && !roundAmount(a.Amount).Equal(a.Amount)
+}
+
+// round makes a row read as if some cells were rounded. Amounts have too many spellings to be
+// rounded before they are read.
+func (f *File) round(r *row, cells []string) {
+	r.rounded = cells
+	for i := 0; len(cells) > 0 && i < len(r.cells); i++ {
+		if slices.Contains(cells, r.cells[i]) && !isMoney(f.columns[i].role) {
+			r.cells[i] = Round(r.text(i))
+		}
+	}
+}
+
+// roundedForms builds the entry again with its long numbers rounded, and returns the references
+// that it has then. Any of them may have been a text, so the first few are tried in every
+// combination. A ledger that has any occurrence of an id or of some content has the first.
+func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
 	const combined = 4
-	var long []string
-	b.mapValues(func(text string) string {
-		if isLong(text) && !looksRounded(text) && !slices.Contains(long, text) {
-			long = append(long, text)
-		}
-		return text
-	}, nil)
-	for set := 1; set < 1<<min(len(long), combined) && !b.Exported; set++ {
-		other := &builder{File: b.File, entry: Entry{Date: b.entry.Date}}
-		b.mapValues(func(text string) string {
-			if at := slices.Index(long, text); at < 0 || set>>min(at, combined-1)&1 == 0 {
-				return text
-			}
-			x, _ := strconv.ParseFloat(text, 64)
-			return roundedText(x)
-		}, other)
-		// A ledger that has any occurrence of an id or of some content has the first.
-		forms = append(forms, Rounded{h.derivedReference(h.content(other), 1), true})
-		if other.id != "" && other.idReference() != b.idReference() {
-			forms = append(forms, Rounded{strings.Clone(other.idReference()), false})
-		}
+	if b.Exported {
+		return nil, nil
 	}
-	return forms
-}
-
-// longAmount is the least amount of more than 15 digits.
-var longAmount, _ = juno.ParseAmount("1000000000000000")
-
-// mapValues calls change with the values that references depend on, except for short amounts. It
-// stores the results in a builder, if there is one.
-func (b *builder) mapValues(change func(string) string, into *builder) {
-	id := change(b.id)
-	for text := range strings.SplitSeq(b.description, textSeparator) {
-		if text = change(text); into != nil {
-			into.id, into.description = id, joined(into.description, text)
-		}
+	if looksRounded(b.id) {
+		forms = append(forms, Rounded{Reference: strings.Clone(b.idReference()), Unchanged: true})
 	}
-	for _, p := range b.entry.Postings {
-		if p.AccountCell.column != noColumn {
-			p.Account = change(p.Account)
-		}
-		if size := p.Amount.Abs(); size.Cmp(longAmount) >= 0 {
-			if a, err := juno.ParseAmount(change(size.String())); err == nil {
-				if p.Amount.Sign() < 0 {
-					a = a.Neg()
-				}
-				p.Amount = a
+	for set := 1; set < 1<<min(len(b.long), combined); set++ {
+		var cells []string
+		for at, cell := range b.long {
+			if set>>min(at, combined-1)&1 != 0 {
+				cells = append(cells, cell)
 			}
 		}
-		if into != nil {
-			into.entry.Postings = append(into.entry.Postings, p)
+		err := b.buildRows(b.indexes, cells, func(other *builder) error {
+			if content := h.content(other); content != h.content(b) || other.id != b.id {
+				reference := h.derivedReference(content, 1)
+				forms = append(forms, Rounded{Reference: reference, Derived: true})
+			}
+			if other.id != "" && other.idReference() != b.idReference() {
+				forms = append(forms, Rounded{Reference: strings.Clone(other.idReference())})
+			}
+			return nil
+		})
+		// Rows that are refused when they are rounded were not imported so.
+		if _, refused := errors.AsType[*Error](err); err != nil && !refused {
+			return nil, err
 		}
 	}
+	return forms, nil
 }

@@ -22,6 +22,8 @@ type row struct {
 	index int // in the spool
 	line  int
 	cells []string
+	// rounded has the values of the cells whose amounts are read with 15 digits.
+	rounded []string
 }
 
 // raw returns a cell with its typedMark, or "" if there is no such column.

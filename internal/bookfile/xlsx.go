@@ -152,8 +152,8 @@ func (w workbook) each(
 var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
 
 // cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
-// spreadsheet shows: the rest is the error of binary floating point. No digit before the decimal
-// point is cut.
+// spreadsheet shows: the rest is the error of binary floating point. Digits before the decimal
+// point stay, unless they spell a round number, as 9.9999999999999992E+22 does.
 func cellText(cell string, numeric bool) string {
 	if !numeric {
 		return cellControls.Replace(cell)
@@ -162,11 +162,13 @@ func cellText(cell string, numeric bool) string {
 	if err != nil {
 		return cellControls.Replace(cell)
 	}
-	if math.Abs(x) >= 1e15 {
+	rounded := roundedText(x)
+	round, _ := strconv.ParseFloat(rounded, 64)
+	if math.Abs(x) >= 1e15 && !strings.EqualFold(cell, strconv.FormatFloat(round, 'E', 16, 64)) {
 		if exact, ok := new(big.Rat).SetString(cell); ok {
 			places, _ := exact.FloatPrec()
 			return typedMark + exact.FloatString(places)
 		}
 	}
-	return typedMark + roundedText(x)
+	return typedMark + rounded
 }

@@ -41,6 +41,11 @@ type shown struct {
 	value string
 }
 
+// adviceMisread follows the refusal of a cell that release eb8a9c4 reads as another value. The
+// corrected row has other content, so no import can tell that the ledger has it.
+const adviceMisread = "; if release eb8a9c4 imported the file, first reverse what it posted for " +
+	"such rows"
+
 // cellCheck walks over the lines of a sheet.
 type cellCheck struct {
 	*File
@@ -155,21 +160,35 @@ func (c *cellCheck) checkData(r *row) error {
 		switch s := c.covers(r, i); {
 		case s != nil && !c.readsAsShown(r, i, s):
 			return c.fault(r, i, "cell %s is merged into %s: unmerge the cells, and give each its "+
-				"own value", name(), cellName(int(s.top), int(s.left)))
+				"own value"+adviceMisread, name(), cellName(int(s.top), int(s.left)))
 		case c.cells.uncomputed.has(r.line, i) && (of != roleBalance || c.has(roleFee)):
 			// A balance only checks the rows, unless it decides whether amounts include the fee.
 			return c.refuseUncomputed(r, i)
 		case c.cells.failed.has(r.line, i) && !c.describes(i):
 			return c.fault(r, i, "cell %s holds an error, not a value", name())
 		case c.cells.boolean.has(r.line, i) && isMoney(of):
-			return c.fault(r, i, "cell %s holds TRUE or FALSE, not an amount", name())
-		case isLongNumber(r.raw(i)) && !(isMoney(of) && looksRounded(r.text(i))):
-			// An export writes a round amount as a number.
-			return c.fault(r, i, "cell %s holds a number of more than 15 digits, which a "+
-				"spreadsheet may have rounded: store it as text", name())
+			return c.fault(r, i, "cell %s holds TRUE or FALSE, not an amount"+adviceMisread, name())
+		case c.mayLackDigits(r, i):
+			return c.fault(r, i, "cell %s "+causeLongNumber, name())
 		}
 	}
 	return nil
+}
+
+// mayLackDigits reports a cell with a number of more than 15 digits that may not be the one that
+// was meant: a spreadsheet keeps 15, and fills up with zeros.
+func (f *File) mayLackDigits(r *row, column int) bool {
+	const fewDigits = 10 // five more zeros are hardly chance
+	significant := len(strings.Trim(r.text(column), "-0"))
+	switch of := f.columns[column].role; {
+	case !isLongNumber(r.raw(column)), of == roleDate, of == roleEntry:
+		return false // the ledger keeps neither the time of a date nor the number of an entry
+	case isMoney(of): // an export writes a round amount as a number
+		return significant > shownDigits
+	case f.describes(column):
+		return significant > fewDigits
+	}
+	return true // ids often differ only in their last digits, after many zeros
 }
 
 // describes reports a column that only adds to the memo or the tags of an entry.
@@ -231,7 +250,7 @@ func (c *cellCheck) checkOther(r *row) error {
 
 func (c *cellCheck) refuseUncomputed(r *row, column int) error {
 	return c.fault(r, column, "cell %s has a formula without a stored result: recalculate and "+
-		"save the workbook in a spreadsheet program", cellName(r.line, column))
+		"save the workbook in a spreadsheet program"+adviceMisread, cellName(r.line, column))
 }
 
 // cellName returns a name such as B7.

@@ -35,6 +35,7 @@ type checker struct {
 
 	touched   []*flow
 	opposites []opposite
+	joinable  joinable
 }
 
 // account is an account that a missing entry uses.
@@ -83,7 +84,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	if err := flush(); err != nil {
 		return err
 	}
-	return cmp.Or(c.refuseOpposites(), c.noteWithdrawn())
+	return cmp.Or(c.refuseOpposites(), c.refuseJoined(), c.noteWithdrawn())
 }
 
 // add counts an entry, and checks it if it is missing.
@@ -98,6 +99,9 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 			fmt.Sprintf("the books are closed through %s", c.books.closed)))
 	}
 	c.statement(e, st)
+	if c.books.references {
+		c.joinable.add(e, st)
+	}
 	for i := range e.Postings {
 		if err := c.checkPosting(&e.Postings[i]); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -20,16 +21,48 @@ type held struct {
 	postings        []journal.Posting
 }
 
-// firstHeld returns the first index whose postings can be read. A ledger that was restored from a
+// usedAt is a reference with the index of an entry that used it.
+type usedAt struct {
+	index     int64
+	reference string
+}
+
+func (a usedAt) compare(b usedAt) int {
+	return cmp.Or(cmp.Compare(a.index, b.index), strings.Compare(a.reference, b.reference))
+}
+
+// eachHeld is eachIn for those indexes whose entries can be read. A ledger that was restored from a
 // snapshot has the references of earlier entries, but not the entries.
-func (b *books) firstHeld() (int64, error) {
+func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value) error) error {
+	if len(indexes) == 0 {
+		return nil
+	}
 	first := int64(math.MaxInt64)
 	err := b.each("SELECT log_index FROM postings ORDER BY log_index LIMIT 1",
 		func(row []juno.Value) error {
 			first = row[0].Integer
 			return nil
 		})
-	return first, err
+	if err != nil {
+		return err
+	}
+	indexes = slices.Compact(slices.Sorted(slices.Values(indexes)))
+	from, _ := slices.BinarySearch(indexes, first)
+	return eachIn(b, query+inList, indexes[from:], visit)
+}
+
+// heldAt returns the entries with a reference that can be read at some indexes.
+func (b *books) heldAt(indexes []int64) (map[usedAt]held, error) {
+	entries := map[usedAt]held{}
+	const query = "SELECT log_index, reference, date, account, side, amount, currency " +
+		"FROM postings WHERE reference IS NOT NULL AND log_index"
+	err := b.eachHeld(query, indexes, func(row []juno.Value) error {
+		at := usedAt{row[0].Integer, row[1].Text}
+		postings := append(entries[at].postings, postingOf(row[3:]))
+		entries[at] = held{row[2].Plain(), at.reference, postings}
+		return nil
+	})
+	return entries, err
 }
 
 // findExported marks the entries of an export that stand in this ledger where the export says.

@@ -18,10 +18,8 @@ type use struct {
 
 // doubt is an entry whose id the ledger has with another digest.
 type doubt struct {
-	entry    *bookfile.Entry
-	index    int64
-	date     string
-	postings []journal.Posting // in the ledger
+	entry *bookfile.Entry
+	index int64
 }
 
 // findKnown reports which entries the ledger has, and refuses an id that it has for another entry.
@@ -43,7 +41,7 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 		return nil, err
 	}
 	known := make([]bool, len(chunk))
-	var doubts []*doubt
+	var doubts []doubt
 	var st journal.Statement
 	for i := range chunk {
 		e := &chunk[i]
@@ -61,7 +59,7 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 			known[i] = true
 		case own >= 0:
 			if known[i] = true; !e.Derived {
-				doubts = append(doubts, &doubt{entry: e, index: found[own].index})
+				doubts = append(doubts, doubt{e, found[own].index})
 			}
 			c.Changed++
 		case e.Derived:
@@ -116,41 +114,20 @@ func sameDigest(uses []use, st *journal.Statement) bool {
 
 // settle refuses the entries whose date or amounts differ from those in the ledger. Banks revise
 // memos, and people revise rules: neither makes another entry.
-func (c *checker) settle(doubts []*doubt) error {
-	type key struct {
-		index     int64
-		reference string
-	}
-	if len(doubts) == 0 {
-		return nil
-	}
-	first, err := c.books.firstHeld()
-	if err != nil {
-		return err
-	}
-	byKey := map[key]*doubt{}
+func (c *checker) settle(doubts []doubt) error {
 	var indexes []int64
 	for _, d := range doubts {
-		if d.index >= first {
-			byKey[key{d.index, d.entry.Reference}], indexes = d, append(indexes, d.index)
-		}
+		indexes = append(indexes, d.index)
 	}
-	slices.Sort(indexes)
-	const query = "SELECT log_index, reference, date, account, side, amount, currency " +
-		"FROM postings WHERE log_index"
-	err = eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
-		if d := byKey[key{row[0].Integer, row[1].Text}]; d != nil {
-			d.date, d.postings = row[2].Plain(), append(d.postings, postingOf(row[3:]))
-		}
-		return nil
-	})
+	entries, err := c.books.heldAt(indexes)
 	if err != nil {
 		return err
 	}
 	var st journal.Statement
 	for _, d := range doubts {
 		c.statement(d.entry, &st)
-		if c.sameMoney(d.date, d.postings, d.entry, &st) {
+		h, readable := entries[usedAt{d.index, d.entry.Reference}]
+		if c.sameMoney(h, d.entry, &st) {
 			continue
 		}
 		if sibling, err := c.isSibling(d.entry, &st); err != nil {
@@ -160,7 +137,7 @@ func (c *checker) settle(doubts []*doubt) error {
 			continue
 		}
 		cause := "for another date or other amounts"
-		if d.index < first {
+		if !readable {
 			cause = "for other content; it precedes the snapshot and cannot be compared"
 		}
 		return c.file.Errorf(d.entry.ReferenceCell, "%s reference %q was used by entry %d of "+
@@ -170,16 +147,14 @@ func (c *checker) settle(doubts []*doubt) error {
 	return nil
 }
 
-// sameMoney reports whether an entry, whose command is st, has a date and moves money as postings
-// do. Of a statement only its own account counts.
-func (c *checker) sameMoney(
-	date string, postings []journal.Posting, e *bookfile.Entry, st *journal.Statement,
-) bool {
+// sameMoney reports whether an entry, whose command is st, has the date of one in the ledger and
+// moves money as that does. Of a statement only its own account counts.
+func (c *checker) sameMoney(h held, e *bookfile.Entry, st *journal.Statement) bool {
 	only := ""
 	if c.file.Shape == bookfile.Statement {
 		only = st.Entry.Postings[0].Account
 	}
-	return date == e.Date.String() && sameChanges(postings, st.Entry.Postings, only)
+	return h.date == e.Date.String() && sameChanges(h.postings, st.Entry.Postings, only)
 }
 
 // sameChanges reports whether two lists of postings move every account alike, or only one.

@@ -3,36 +3,35 @@ package importer
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/bookfile"
 	"juno/internal/journal"
 )
 
-// usedAt is a reference with the index of an entry that used it.
-type usedAt struct {
-	index     int64
-	reference string
+// neighborsMax is how far from an entry others of its import are looked for.
+const neighborsMax = 8
+
+// suspect is an entry of the ledger that may be a row, or stand in its place, by rounding.
+type suspect struct {
+	bookfile.Rounded
+	index int64
+	entry *bookfile.Entry
 }
 
 // refuseRounded refuses a row that release eb8a9c4 may have posted with numbers that it rounded to
-// 15 digits. The content cannot decide that: two payments can be equal, and one can be revised. An
-// entry under an id that has the tag [bookfile.IDTag] was not rounded.
+// 15 digits, or whose id it may have made of another by rounding. The content cannot decide that:
+// two payments can be equal, and one can be revised.
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
-	type suspect struct {
-		usedAt
-		entry   *bookfile.Entry
-		derived bool
-	}
 	var suspects []suspect
 	var indexes []int64
 	for i := range chunk {
 		e := &chunk[i]
 		for _, form := range e.Rounded {
 			for _, u := range uses[form.Reference] {
-				if !c.hasExactly(e, uses) {
-					at := usedAt{u.index, form.Reference}
-					suspects = append(suspects, suspect{at, e, form.Derived})
+				if !c.hasExactly(e, form, uses) {
+					suspects = append(suspects, suspect{form, u.index, e})
 					indexes = append(indexes, u.index)
 				}
 			}
@@ -41,28 +40,43 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 	if len(suspects) == 0 {
 		return nil
 	}
-	tagged := map[usedAt]bool{}
-	if err := c.findTagged(indexes, tagged); err != nil {
+	tagged, fromTexts, err := c.books.findExactIDs(indexes)
+	if err != nil {
 		return err
 	}
+	entries, err := c.books.heldAt(indexes)
+	if err != nil {
+		return err
+	}
+	var st journal.Statement
 	for _, s := range suspects {
-		if s.derived || !tagged[s.usedAt] {
+		at := usedAt{s.index, s.Reference}
+		c.statement(s.entry, &st)
+		same := c.sameMoney(entries[at], s.entry, &st)
+		switch {
+		case !s.Derived && tagged[at]:
+		case !s.Derived && fromTexts[at] && (s.Unchanged || !same):
+			// A column can mix texts and numbers, so the same money under a rounded id is refused.
+		default:
 			return c.file.Errorf(s.entry.ReferenceCell, "%s entry %d of the ledger (%s) may be "+
-				"this row with a number that an earlier release rounded to 15 digits: remove the "+
-				"row if the ledger has it, or else put a letter before its id, or before its "+
-				"description if it has no id", juno.CodeReference, s.index, s.reference)
+				"this row or another, as an earlier release rounded numbers to 15 digits: remove "+
+				"the row if the ledger has it, or else put a letter before its id, or before its "+
+				"description if it has no id", juno.CodeReference, s.index, s.Reference)
 		}
 	}
 	return nil
 }
 
 // hasExactly reports whether the ledger has an entry with all its digits.
-func (c *checker) hasExactly(e *bookfile.Entry, uses map[string][]use) bool {
+func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[string][]use) bool {
 	var st journal.Statement
 	c.statement(e, &st)
+	found := uses[e.Reference]
+	if form.Unchanged { // only the tag, which the digest covers, tells it from a rounded id
+		return sameDigest(found, &st)
+	}
 	// A reference that is derived from the content leaves out a numeric id, but its tag has it.
-	found, complete := uses[e.Reference], !e.Derived || e.ID == ""
-	if complete && slices.ContainsFunc(found, isOwn) || sameContent(found, st) {
+	if (!e.Derived || e.ID == "") && slices.ContainsFunc(found, isOwn) || sameContent(found, st) {
 		return true
 	}
 	other := *e
@@ -75,25 +89,35 @@ func (c *checker) hasExactly(e *bookfile.Entry, uses map[string][]use) bool {
 	return sameContent(uses[e.Alias], st)
 }
 
-// findTagged marks the entries at some indexes that have the tag of an id. The tags of those before
-// the snapshot cannot be read.
-func (c *checker) findTagged(indexes []int64, tagged map[usedAt]bool) error {
-	first, err := c.books.firstHeld()
-	if err != nil {
-		return err
+// findExactIDs looks at the entries at some indexes for signs that their ids were not rounded: the
+// tag [bookfile.IDTag], or an id with all its digits that was committed with them, so that the
+// file had texts. Entries before the snapshot cannot be read.
+func (b *books) findExactIDs(indexes []int64) (tagged, fromTexts map[usedAt]bool, err error) {
+	type batch struct{ actor, time string }
+	var near []int64
+	for _, index := range indexes {
+		for n := index - neighborsMax; n <= min(index+neighborsMax, int64(b.at)); n++ {
+			near = append(near, n)
+		}
 	}
-	indexes = slices.Compact(slices.Sorted(slices.Values(indexes)))
-	indexes = slices.DeleteFunc(indexes, func(index int64) bool { return index < first })
-	const query = "SELECT log_index, reference, tags FROM journal " +
-		"WHERE tags IS NOT NULL AND log_index"
-	return eachIn(c.books, query+inList, indexes, func(row []juno.Value) error {
+	tagged, fromTexts = map[usedAt]bool{}, map[usedAt]bool{}
+	batches, exact := map[usedAt]batch{}, map[batch]bool{}
+	const query = "SELECT log_index, reference, tags, actor, committed_at FROM journal " +
+		"WHERE log_index"
+	err = b.eachHeld(query, near, func(row []juno.Value) error {
+		at, in := usedAt{row[0].Integer, row[1].Text}, batch{row[3].Text, row[4].Plain()}
+		id := at.reference[strings.LastIndexByte(at.reference, '/')+1:]
+		batches[at], exact[in] = in, exact[in] || bookfile.Round(id) != id
+		if row[2].Kind == juno.Null {
+			return nil
+		}
 		var tags map[string]string
-		if err := json.Unmarshal([]byte(row[2].Text), &tags); err != nil {
-			return err
-		}
-		if tags[bookfile.IDTag] != "" {
-			tagged[usedAt{row[0].Integer, row[1].Text}] = true
-		}
-		return nil
+		err := json.Unmarshal([]byte(row[2].Text), &tags)
+		tagged[at] = tags[bookfile.IDTag] != ""
+		return err
 	})
+	for at, in := range batches {
+		fromTexts[at] = exact[in]
+	}
+	return tagged, fromTexts, err
 }

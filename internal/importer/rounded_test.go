@@ -116,11 +116,40 @@ func TestIDsThatWereRounded(t *testing.T) {
 		b.want(file, options, want)
 		b.want(file, options+"; as ann", want)
 	}
-	b.want(csvOf(payment{50, 2, 5, "a"}, payment{50, 3, 6, "b"}), options,
-		"0 added, 2 known, 0 changed")
-	b.want(csvOf(payment{50, 3, 6, "b"}), options, "0 added, 1 known, 0 changed")
+	// An equal payment may really have the id that another one was given.
+	b.want(csvOf(payment{50, 2, 5, "a"}), options, "E-REFERENCE…remove the row")
+	b.want(csvOf(payment{50, 3, 6, "b"}), options, "E-REFERENCE…remove the row")
 	b.want(csvOf(payment{52, 2, 5, "a"}), options, "E-REFERENCE…remove the row")
 	b.want(statementOf(t, payment{56, 2, 5, "a"}), options, "1 added")
+}
+
+// An id with all its digits shows that the others of its import were texts too.
+func TestIDsThatWereTexts(t *testing.T) {
+	const options = "account bank; create true"
+	b := newBench(t)
+	b.want(csvOf(payment{1, 1, 1, "opens the accounts"}), options, "1 added")
+	file := csvOf(payment{49, 2, 4, "a"}, payment{50, 2, 5, "a"})
+	b.postUntagged(file)
+	b.want(file, options, "0 added, 2 known, 0 changed")
+	b.want(csvOf(payment{50, 2, 5, "a"}, payment{51, 2, 6, "a"}), options, "1 added, 1 known")
+	b.want(csvOf(payment{52, 2, 5, "revised"}), options, "E-REFERENCE…remove the row")
+}
+
+func TestEntriesThatWereJoined(t *testing.T) {
+	const options, head = "create true", "date,entry,account,amount\n"
+	entry := func(number string, day, amount int) string {
+		const rows = "2025-03-0%d,%s,rent,%d\n2025-03-0%[1]d,%[2]s,bank,-%[3]d\n"
+		return fmt.Sprintf(rows, day, number, amount)
+	}
+	const rounded, one, two = "1234567890123450", "1234567890123451", "1234567890123452"
+	const refused = "line 2…E-REFERENCE…joined with another"
+	b := newBench(t)
+	b.want(head+entry(rounded, 1, 5)+entry(rounded, 1, 6), options, "1 added")
+	b.want(head+entry(one, 1, 5)+entry(two, 1, 6), options, refused)
+	b.want(head+entry(two, 1, 6), options, refused)
+	b.want(head+entry(rounded, 1, 6), options+"; as ann", refused)
+	b.want(head+entry(one, 1, 7)+entry(two, 2, 6), options, "2 added")
+	b.want(head+entry("x"+two, 1, 6), options, "1 added")
 }
 
 // The first file of each case is what release eb8a9c4 reads from a workbook.
@@ -133,6 +162,7 @@ func TestRowsThatWereRounded(t *testing.T) {
 		amount   = "date,amount\n2025-03-01,"
 		payments = "date,from,to,amount,reference\n2025-03-01,assets:a,assets:b,10,"
 		second   = "\n2025-03-01,assets:a,assets:b,11,"
+		fee      = "date,amount,fee\n2025-03-01,"
 		account  = "date,amount,from,to\n2025-03-01,10,assets:a,"
 	)
 	for _, c := range []struct{ options, head, first, next, want string }{
@@ -141,6 +171,11 @@ func TestRowsThatWereRounded(t *testing.T) {
 		{bank, memo, "1234567890123451", "1234567890123452", "1 added"},
 		{bank, texts, "1234567890123450", "1234567890123451", refused},
 		{bank, amount, "1234567890123450", "1234567890123451", refused},
+		{bank, amount, "1234567890123450", `"1,234,567,890,123,451.00"`, refused},
+		{bank, amount, "12345678901234.6", "12345678901234.56", refused},
+		{bank, fee, "1234567890123450,3", "1234567890123451,3", refused},
+		{bank, fee, "7,1234567890123450", "7,1234567890123451", refused},
+		{bank, fee, "1234567890123450,3", "1234567890123451,9", "1 added"},
 		{"create true", account, "4111111111111110", "4111111111111111", refused},
 		{
 			"create true", payments, "1234567890123450" + second + "1234567890123450",
@@ -183,14 +218,16 @@ func (b *bench) postUntagged(text string) {
 		b.t.Fatal(err)
 	}
 	defer file.Close()
+	var texts []string
 	err = file.Each(func(e *bookfile.Entry) error {
 		var st journal.Statement
 		(&Plan{}).statement(e, &st)
 		st.Entry.Tags = nil
-		b.do(st.String())
+		texts = append(texts, st.String())
 		return nil
 	})
 	if err != nil {
 		b.t.Fatal(err)
 	}
+	b.do(texts...)
 }
