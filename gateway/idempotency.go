@@ -141,13 +141,18 @@ func (g *Gateway) signOnce(w http.ResponseWriter, r *http.Request, s *submission
 	return g.signKeyed(w, r, key, s)
 }
 
-// textOfUnusedKey is submitted to find out whether a key is used. The ledger refuses it.
-const textOfUnusedKey = "transfer(the parameters of an Idempotency-Key are no part of it)"
+// These texts are submitted to find out whether a key is used, and to use it. The ledger refuses
+// them.
+const (
+	textOfUnusedKey = "transfer(the parameters of an Idempotency-Key are no part of it)"
+	textOfWholeKey  = "transfer(this Idempotency-Key is stored together with its parameters)"
+)
 
 // storedKey returns the key under which the ledger has a header, or will have it. Earlier releases
 // took a header with parameters, or a list, whole for the key. No query finds a key, so a text that
 // cannot pay is submitted under that one. If it was free it is used then, so that a gateway of an
-// earlier release cannot pay under it later.
+// earlier release cannot pay under it later. If it was not, the key without parameters is used in
+// that way, so that no other spelling of it pays again.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
 	if _, rest, _ := cutString(header); key.given == header || rest == "" ||
 		len(header) > idempotencyKeyBytesMax {
@@ -155,10 +160,26 @@ func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scop
 	}
 	whole := newScopedKey(caller.From(r.Context()).Token, header)
 	o, err := g.submitKeyed(r, journal.WithKey(textOfUnusedKey, whole.String()))
-	if o.Result.Code == journal.CodeKeyReused {
-		return whole, err
+	if o.Result.Code != journal.CodeKeyReused {
+		return key, err
 	}
-	return key, err
+	_, err = g.submitKeyed(r, journal.WithKey(textOfWholeKey, key.String()))
+	return whole, err
+}
+
+// refuseUsedKey says why the ledger has a key for another text. A caller that is told to take a
+// new key for a command that was executed would pay twice.
+func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
+	o, err := g.submitKeyed(r, journal.WithKey(textOfWholeKey, key.String()))
+	if err != nil || o.Result.Code == journal.CodeKeyReused {
+		return cmp.Or(err, keyReused(key))
+	}
+	return &problem{
+		Status: http.StatusUnprocessableEntity,
+		Title: "Idempotency-Key " + clip(key.given) + " was used with other parameters, which " +
+			"an earlier release stored as part of the key",
+		Hint: "Send the header of the first attempt to get its outcome.",
+	}
 }
 
 // noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
@@ -189,7 +210,7 @@ func (g *Gateway) signKeyed(
 		return err
 	}
 	if o.Result.Code == journal.CodeKeyReused {
-		return keyReused(key)
+		return g.refuseUsedKey(r, key)
 	}
 	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		// The first use of the key was textWithoutRows.

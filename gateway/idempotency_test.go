@@ -282,6 +282,14 @@ func TestKeyThatWasStoredWhole(t *testing.T) {
 			t.Errorf("another text for %s: %+v", header, got)
 		}
 	}
+	body, _ := json.Marshal(map[string]string{"text": payOne})
+	for _, header := range []string{`"a";v=3`, `"a"`, "a", "b"} {
+		w := s.ask("POST", "/v1/commands", string(body), "Idempotency-Key: "+header)
+		if w.Code != http.StatusUnprocessableEntity ||
+			!strings.Contains(w.Body.String(), "header of the first attempt") {
+			t.Errorf("%s: %d %s", header, w.Code, w.Body)
+		}
+	}
 	s.wantCell("3", "SELECT count(*) FROM commands WHERE kind = 'transfer' AND body = '"+payOne+"'")
 }
 
