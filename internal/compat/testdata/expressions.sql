@@ -11,6 +11,10 @@ SELECT CAST(lower('17') AS real) = lower('17') AS [same];
 SELECT count(*) AS [n] FROM transfers WHERE +log_index = lower('17');
 SELECT count(*) AS [n] FROM transfers WHERE log_index = 17 AND nullif(log_index, lower('17')) IS NULL;
 
+-- The width of a shift, and the direction in which a half is rounded.
+SELECT 1 << 40 AS a, 256 >> 34 AS b, 1 << log_index AS c FROM transfers WHERE log_index = 17;
+SELECT round(approx(2.5)) AS a, round(approx(-0.5) * 5) AS b;
+
 -- A path after a value of the type json.
 SELECT '{"a":{"b":[1,2.50]}}'::json -> '$.a' ->> '$.b[1]' AS x, '{"a b":true}'::jsonb ->> '$."a b"' AS y;
 SELECT p, '{"a":[7,8],"0":9}'::json ->> p AS x FROM (VALUES ('$.a[#-1]'), ('$.a[#]'), ('$.a[#-0]'), ('$.a.0'), ('$[0]'), ('$.0'), ('$.b'), ('$.a[0][0]')) v(p) ORDER BY p;

@@ -25,6 +25,9 @@ func (r *resolver) choose(name string, at int, args []value) *types.Signature {
 	if r.LooseTypes {
 		return r.chooseLoosely(name, at, args)
 	}
+	if s := r.chooseArithmetic(name, at, args); s != nil {
+		return s
+	}
 	return r.chooseStrictly(name, at, args)
 }
 

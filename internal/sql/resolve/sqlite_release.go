@@ -3,6 +3,7 @@ package resolve
 import (
 	"slices"
 
+	"juno/internal/sql/builtin"
 	"juno/internal/sql/jsons"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -49,6 +50,20 @@ func (r *resolver) restoreAffinities(values []value) {
 		})
 		values[i] = v.with(apply(s, v.Type, v.Offset, v).Expr)
 	}
+}
+
+// chooseArithmetic returns a shift of 64 bits, a round that takes halves away from zero, or nil.
+func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Signature {
+	switch {
+	case r.out.Catalog: // which is read without a ledger
+	case name == "round" && len(args) == 1 && isFloat(args[0].Type) && r.followsSQLite():
+		return r.nearestOverload(builtin.Overloads(types.Juno, name, 1), args)
+	case (name == "<<" || name == ">>") && len(args) == 2 && args[0].Type == types.Int4 &&
+		r.followsSQLite():
+		args[0] = r.force(args[0], types.Int8)
+		return r.chooseStrictly(name, at, args)
+	}
+	return nil
 }
 
 // readingPaths returns the signature of a call, in which a key after -> or ->> may be a JSON path.
