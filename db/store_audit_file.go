@@ -126,9 +126,14 @@ func (s *store) settleDoubt(point *Point, wholeLog bool) error {
 	if err := s.checkHash(context.Background(), point); err != nil {
 		return err
 	}
-	if a.doubt.skippedTable && wholeLog {
-		return damaged(s.dir, errors.New("a compaction of an earlier run was interrupted or has "+
-			"lost a table"))
+	if a.doubt.skippedTable {
+		const trace = "a compaction of an earlier run was interrupted or has lost a table"
+		if wholeLog {
+			return damaged(s.dir, errors.New(trace))
+		}
+		s.warn(fmt.Sprintf("db: %s: %s; the current state is complete, but past results and "+
+			"states may not be, and the log is too short to rebuild them: compare them with "+
+			"another node or an archive", s.dir, trace))
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -228,6 +228,26 @@ func TestLostTableAtStart(t *testing.T) {
 	}
 }
 
+// A shortened log cannot rebuild the history, so the store stays, and the operator must know.
+func TestSkippedTableWithShortenedLog(t *testing.T) {
+	t.Parallel()
+	var warned string
+	o := newPayments().options(t.TempDir())
+	o.Warn = func(text string) { warned = text }
+	l := mustOpen(t, o)
+	point, err := l.LastPoint()
+	if err != nil {
+		t.Fatal(err)
+	}
+	l.store.audit.doubt = doubt{unaudited: true, skippedTable: true}
+	if err := l.store.settleDoubt(&point, false); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(warned, "has lost a table") {
+		t.Errorf("the warning is %q", warned)
+	}
+}
+
 // TestElementsOfIncompleteStore is what keeps a snapshot of such a store from being signed.
 func TestElementsOfIncompleteStore(t *testing.T) {
 	t.Parallel()
