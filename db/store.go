@@ -1,7 +1,6 @@
 package db
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -12,7 +11,6 @@ import (
 
 	badger "github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/options"
-	"github.com/dgraph-io/badger/v4/pb"
 
 	"juno"
 	"juno/db/hopper"
@@ -34,12 +32,6 @@ const (
 	// valueBytesMax is above the longest value, a result, so that all values stay in the tables
 	// and badger's value log is empty.
 	valueBytesMax = 1 << 20
-	// writesPending is how many of badger's own write batches may be on their way. A second one
-	// would end the process if the first finds no memtable (store.memTableError).
-	writesPending = 1
-	// loaderWrites is from how many writes on a KVLoader is cheaper than a WriteBatch: it
-	// allocates room for a full batch at once.
-	loaderWrites = 512
 )
 
 // A result has what a program did, and three texts.
@@ -157,27 +149,38 @@ func (s *store) prepare() (err error) {
 // start opens badger. If that cannot flush the memtables that a crash left, it may try for ever:
 // then it is left alone, with the lock, as in close.
 func (s *store) start() error {
-	started := make(chan error, 1)
+	gaveUp := func(err error) error {
+		if !errors.Is(err, errFlush) {
+			return nil
+		}
+		return fmt.Errorf("%w: open %s: %w", ErrFailed, s.dir, err)
+	}
+	return s.unlessStuck(gaveUp, func() (err error) {
+		if s.badger, err = openBadger(s.options()); err != nil {
+			s.verifier.release()
+			return errors.Join(openError(s.dir, err), s.unlock())
+		}
+		return nil
+	})
+}
+
+// unlessStuck returns the result of run, or without waiting for it the first error that stuck makes
+// of one in badger's log.
+func (s *store) unlessStuck(stuck func(error) error, run func() error) error {
+	first := make(chan error, 1)
 	report := func(err error) {
 		select {
-		case started <- err:
+		case first <- err:
 		default:
 		}
 	}
-	s.log.failed.Store(new(func(err error) {
-		if errors.Is(err, errFlush) {
-			report(fmt.Errorf("%w: open %s: %w", ErrFailed, s.dir, err))
+	s.log.failed.Store(new(func(logged error) {
+		if err := stuck(logged); err != nil {
+			report(err)
 		}
 	}))
-	go func() {
-		var err error
-		if s.badger, err = openBadger(s.options()); err != nil {
-			s.verifier.release()
-			err = errors.Join(openError(s.dir, err), s.unlock())
-		}
-		report(err)
-	}()
-	return <-started
+	go func() { report(run()) }()
+	return <-first
 }
 
 // openBadger turns the panics with which badger meets some damaged files into errors.
@@ -220,89 +223,6 @@ func damaged(dir string, err error) error {
 	return fmt.Errorf("%w: %s: %w", ErrDamaged, dir, err)
 }
 
-// record is one version of one key, to be written. Its bytes must not change until write returns.
-type record struct {
-	key, value []byte
-	version    uint64
-}
-
-// write writes records in order; it returns when all are in badger's memory and in its own log,
-// which nobody has synced. Reads see them one by one.
-func (s *store) write(records []record) error {
-	if len(records) == 0 {
-		return nil
-	}
-	s.writing.Lock()
-	defer s.writing.Unlock()
-	if err := cmp.Or(s.memTableError(), s.room()); err != nil {
-		return err
-	}
-	if err := s.awaitDescriptor(); err != nil {
-		return err
-	}
-	records, marks, err := s.writeChunks(records)
-	if err == nil {
-		err = s.send(records, marks)
-	}
-	if err != nil {
-		return fmt.Errorf("db: write %d records to %s: %w", len(records), s.dir, err)
-	}
-	if err := s.log.err(); err != nil {
-		return fmt.Errorf("db: %s: %w", s.dir, err)
-	}
-	return nil
-}
-
-// send hands records over. Of a batch that fits one of badger's transactions the order inside is
-// badger's own: callers whose order matters call write twice. marks, if not nil, has the user
-// meta of each.
-func (s *store) send(records []record, marks []byte) error {
-	if len(records) < loaderWrites {
-		batch := s.badger.NewManagedWriteBatch()
-		batch.SetMaxPendingTxns(writesPending)
-		defer batch.Cancel()
-		for i := range records {
-			r := &records[i]
-			e := badger.NewEntry(r.key, r.value)
-			if marks != nil {
-				e.UserMeta = marks[i]
-			}
-			if err := batch.SetEntryAt(e, r.version); err != nil {
-				return err
-			}
-		}
-		return batch.Flush()
-	}
-	loader := s.badger.NewKVLoader(writesPending)
-	kv := &pb.KV{}
-	for i := range records {
-		r := &records[i]
-		kv.Key, kv.Value, kv.Version = r.key, r.value, r.version
-		if marks != nil {
-			kv.UserMeta = marks[i : i+1]
-		}
-		if err := s.load(loader, kv); err != nil {
-			return err
-		}
-	}
-	return s.finishLoad(loader)
-}
-
-// load adds a record to a loader. After an error nothing is on its way, and the loader is dropped.
-func (s *store) load(loader *badger.KVLoader, kv *pb.KV) error {
-	if err := s.memTableError(); err != nil {
-		return err
-	}
-	return loader.Set(kv)
-}
-
-func (s *store) finishLoad(loader *badger.KVLoader) error {
-	if err := s.memTableError(); err != nil {
-		return err
-	}
-	return loader.Finish()
-}
-
 // registryName is badger's list of encryption keys. It has none, but must be readable.
 const registryName = "KEYREGISTRY"
 
@@ -311,75 +231,6 @@ const (
 	memTableSuffix = ".mem"
 	valueLogSuffix = ".vlog"
 )
-
-// get returns the newest version of key that is not above version, and that version. It returns
-// nil if there is none. The value is the caller's.
-func (s *store) get(key []byte, version uint64) (value []byte, at uint64, err error) {
-	txn, err := s.read(key, version)
-	if err != nil {
-		return nil, 0, err
-	}
-	defer txn.Discard()
-	var item *badger.Item
-	errWhole := s.readWhole(func() { item, err = txn.Get(key) })
-	if err := cmp.Or(errWhole, s.confirm()); err != nil {
-		return nil, 0, err
-	}
-	if errors.Is(err, badger.ErrKeyNotFound) {
-		return nil, 0, nil
-	}
-	if err == nil {
-		value, err = s.value(item, nil)
-	}
-	if err != nil {
-		return nil, 0, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
-	}
-	return value, item.Version(), nil
-}
-
-// iterator is an iterator of badger's with its transaction.
-type iterator struct {
-	*badger.Iterator
-	txn *badger.Txn
-}
-
-// Close releases both.
-func (it *iterator) Close() {
-	it.Iterator.Close()
-	it.txn.Discard()
-}
-
-// iterate returns an iterator over the records with o.Prefix, as of a version. It must be closed.
-func (s *store) iterate(version uint64, o badger.IteratorOptions) (*iterator, error) {
-	return s.iterateBy(o.Prefix, version, func(txn *badger.Txn) *badger.Iterator {
-		return txn.NewIterator(o)
-	})
-}
-
-// iterateBy is iterate for an iterator that open makes. An iterator keeps the tables that it began
-// with, so they need to be whole only then.
-func (s *store) iterateBy(
-	prefix []byte, version uint64, open func(*badger.Txn) *badger.Iterator,
-) (*iterator, error) {
-	txn, err := s.read(prefix, version)
-	if err != nil {
-		return nil, err
-	}
-	it := &iterator{txn: txn}
-	err = s.readWhole(func() {
-		if it.Iterator != nil {
-			it.Iterator.Close()
-		}
-		it.Iterator = open(txn)
-	})
-	if err != nil {
-		if it.Iterator != nil {
-			it.Iterator.Close() // not the transaction: it may count one that was never made
-		}
-		return nil, err
-	}
-	return it, nil
-}
 
 // check reads every block and verifies its checksum, also of those that were sound before. Badger
 // panics at some damaged ones.
@@ -405,38 +256,32 @@ func (s *store) close() error {
 	if err := s.checkPath(); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
 	}
-	closed := make(chan error, 2) // neither sender ever waits: the first word counts
-	s.log.failed.Store(new(func(err error) {
+	gaveUp := func(err error) error {
 		if errors.Is(err, ErrDamaged) { // badger itself is sound, and the store is marked
-			return
+			return nil
 		}
-		select {
-		case closed <- err:
-		default:
-		}
-	}))
-	go func() {
-		s.audit.allowPins(false)
-		err := s.badger.Close()
-		s.verifier.release()
-		if err == nil && s.verifier.err() == nil {
-			err = forgetStarts(s.dir)
-		}
-		if errors.Is(err, os.ErrNotExist) {
-			err = nil
-		}
-		if err == nil {
-			err = s.keepOwner()
-		} else if !vfs.IsShortage(err) {
-			s.markFailed()
-		}
-		select {
-		case closed <- errors.Join(err, s.unlock()):
-		default:
-		}
-	}()
-	if err := <-closed; err != nil {
+		return err
+	}
+	if err := s.unlessStuck(gaveUp, s.closeBadger); err != nil {
 		return fmt.Errorf("db: close %s: %w", s.dir, err)
 	}
 	return nil
+}
+
+func (s *store) closeBadger() error {
+	s.audit.allowPins(false)
+	err := s.badger.Close()
+	s.verifier.release()
+	if err == nil && s.verifier.err() == nil {
+		err = forgetStarts(s.dir)
+	}
+	if errors.Is(err, os.ErrNotExist) {
+		err = nil
+	}
+	if err == nil {
+		err = s.keepOwner()
+	} else if !vfs.IsShortage(err) {
+		s.markFailed()
+	}
+	return errors.Join(err, s.unlock())
 }

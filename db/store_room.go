@@ -43,7 +43,7 @@ func (s *store) room() error {
 		return fmt.Errorf("%w: %d inodes free in %s, want %d; %s", ErrFull, files, s.dir,
 			roomInodes, remedy)
 	}
-	if free >= roomBytes+roomPlenty && !inodes.Low(s.dir) {
+	if free >= roomBytes+roomPlenty && (!limited || files >= inodes.Few) {
 		s.plenty.Store(new(time.Now()))
 	}
 	return nil

@@ -5,11 +5,11 @@
 // warns long before that.
 package inodes
 
-// low is how few free inodes are worth a warning.
-const low = 10_000
+// Few is the number of free inodes below which a node warns.
+const Few = 10_000
 
 // Low reports whether the file system of dir will soon run out of inodes.
 func Low(dir string) bool {
 	n, limited := Free(dir)
-	return limited && n < low
+	return limited && n < Few
 }
