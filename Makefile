@@ -130,6 +130,7 @@ build-engines: build ## build bin/juno-comet, for ledgers whose nodes agree by C
 demo: build ## run a cluster of four: load, kill, restart, audit, verify; ends in the shell
 	bin/juno demo
 
+test check: export TMPDIR := $(shell .ci/tmpdir)
 test: setup ## run the quick tests of every package; needs only Go and make
 	TEST_MODE=quick .ci/test all
 
@@ -216,6 +217,8 @@ check: ## everything CI runs, with fixed seeds; prints the time of each phase
 	$(SUBMAKE) --jobs=1 DONE='setup setup-cc setup-clients' \
 		$(addprefix timed-,check-build check-static packages test race check-processes)
 
+# The compiler, the linker and the linters need a quarter less time if they collect garbage rarely.
+check-build check-static: export GOGC = 400
 check-build:
 	+$(SUBMAKE) $(addprefix timed-,$(BUILT))
 
@@ -238,9 +241,10 @@ timed-%:
 	+@TIMEFORMAT="$$(printf '%*s%-*s' $(MAKELEVEL) '' $$((26 - $(MAKELEVEL))) $*) %0lR, CPU %0lU user + %0lS system"; \
 	{ time $(SUBMAKE) $(addprefix --assume-old=,$(DONE)) $* 2>&3; } 3>&2 2>>$(TIMES)
 
-check-all: ## make check with a random SEED, then fuzzing and campaigns; CI runs it every night
+check-all: ## make check on a disk with a random SEED, then fuzzing and campaigns; CI runs it every night
 	+@seed=$(if $(filter file,$(origin SEED)),$$((RANDOM * 32768 + RANDOM + 1)),$(SEED)); \
 	trap 'echo "to repeat this run: make check-all SEED=$$seed"' EXIT; \
+	TMPDIR=$${TMPDIR:-/tmp} \
 	$(SUBMAKE) --jobs=1 SEED=$$seed RACE_MODE=strict RECEIPTS=2000 FORGERIES=100000 QUERIES=20000 ROUNDS=4 \
 		check $(addprefix timed-,fuzz test-campaigns sim forge sql-differential chaos exactly-once); \
 	cat $(TIMES)
