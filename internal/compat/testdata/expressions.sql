@@ -25,3 +25,12 @@ SELECT source, (SELECT count(memo) FROM postings WHERE log_index < 20) AS n FROM
 SELECT log_index, (SELECT max(memo) FROM postings p WHERE p.log_index = t.log_index) AS m FROM transfers t WHERE log_index < 20 ORDER BY 1;
 SELECT (SELECT max(t.log_index) FROM accounts) AS m FROM transfers t WHERE log_index < 20;
 SELECT (SELECT max(t.source) || name FROM accounts WHERE name = 'nobody') AS m FROM transfers t;
+
+-- An alias comes before the column of an outer query.
+SELECT (SELECT 5 AS log_index WHERE log_index = 5) AS n FROM transfers WHERE log_index = 17;
+
+-- The digits that strftime prints are a number.
+SELECT strftime('%Y%m%d', committed_at) + 1 AS n FROM transfers WHERE log_index = 17;
+SELECT strftime('%Y', committed_at) + 1 AS n, 13 - strftime('%m', committed_at) AS m FROM transfers WHERE log_index = 17;
+SELECT strftime('%s', committed_at) - strftime('%s', '2026-01-01') AS n FROM transfers WHERE log_index = 17;
+SELECT strftime('%j', committed_at) * 2 AS n, strftime('%s', committed_at) % 7 AS m FROM transfers WHERE log_index = 17;

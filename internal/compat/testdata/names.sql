@@ -19,6 +19,15 @@ SELECT log_index AS entry FROM transfers WHERE log_index < 16 ORDER BY -entry, l
 SELECT *, -log_index AS entry FROM (SELECT log_index FROM transfers WHERE log_index < 16) t ORDER BY entry;
 SELECT count(*) AS n FROM (SELECT *, log_index AS entry FROM transfers) t WHERE entry = 18;
 SELECT source FROM (SELECT *, -log_index AS entry FROM transfers WHERE log_index < 18 ORDER BY entry, log_index LIMIT 1) t;
+SELECT date(committed_at, '+1 day') FROM transfers WHERE date IS NULL AND log_index < 15;
+
+-- Aliases of an outer query, and in another case.
+SELECT name AS reference FROM accounts WHERE name IN ('carol', 'alice') AND NOT EXISTS (SELECT 1 FROM postings WHERE account = reference) ORDER BY 1;
+SELECT name AS memo FROM accounts WHERE name IN ('carol', 'alice') AND (SELECT count(*) FROM postings WHERE account = memo) > 0 ORDER BY 1;
+SELECT name AS entry FROM accounts WHERE name = 'carol' AND EXISTS (SELECT 1 WHERE EXISTS (SELECT 1 FROM postings WHERE account = entry));
+SELECT name AS "Kind" FROM accounts WHERE kind = 'carol';
+SELECT -log_index AS "Entry" FROM transfers WHERE log_index < 18 ORDER BY entry;
+SELECT count(*) AS n FROM (SELECT 'x' AS "Memo") o WHERE EXISTS (SELECT 1 FROM postings WHERE log_index < 20 AND memo = 'x');
 
 -- Ambiguous names.
 SELECT kind, count(*) AS n FROM transfers JOIN accounts ON name = source WHERE log_index < 50 GROUP BY kind ORDER BY kind;

@@ -30,6 +30,7 @@ type output struct {
 	name string
 	// defined is how the column that it names is spelled where it is defined, if it has no alias.
 	defined string
+	aliased bool
 	value
 	calls   calls          // in its expression
 	release schema.Release // of a column that * stands for

@@ -97,7 +97,7 @@ func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
 			s.references++
 			return r.use(c, e.Start), c.name
 		}
-		if len(e.Names) > 1 || !r.LooseNames {
+		if len(e.Names) > 1 || !r.LooseNames && !r.aliasHidesOuter(last, s) {
 			continue
 		}
 		if a := r.alias(e, s); a != nil {
@@ -112,6 +112,9 @@ func (r *resolver) name(e *parse.Expr, sc *scope) (value, string) {
 		if a := r.alias(e, sc); a != nil { // PostgreSQL would fail
 			return r.again(a.value), a.name
 		}
+	}
+	if r.out.ByRules && !r.LooseNames && r.followsSQLite() {
+		return r.nameAsSQLite(e, sc)
 	}
 	r.failName(e, sc)
 	return value{}, ""

@@ -68,7 +68,7 @@ func (r *resolver) result(result parse.Result, sc *scope) []output {
 	}
 	switch {
 	case result.Alias != nil:
-		o.name = result.Alias.Text
+		o.name, o.aliased = result.Alias.Text, true
 	case r.SourceNames && (e.Op != parse.OpName || e.Parens):
 		o.name = r.in.Text[e.Start:e.End]
 	case r.SourceNames:

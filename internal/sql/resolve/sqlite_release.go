@@ -1,10 +1,13 @@
 package resolve
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/jsons"
+	"juno/internal/sql/parse"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -17,6 +20,24 @@ import (
 func (r *resolver) followsSQLite() bool {
 	const eb8a9c4 = 1
 	return !r.has(eb8a9c4)
+}
+
+// aliasHidesOuter reports whether a name stands for a result of a subquery, although an outer query
+// may have such a column.
+func (r *resolver) aliasHidesOuter(name string, s *scope) bool {
+	named := func(o output) bool { return o.aliased && o.name == name }
+	return s.outer != nil && !r.out.Catalog && slices.ContainsFunc(s.aliases, named) &&
+		r.followsSQLite()
+}
+
+// nameAsSQLite resolves a name that PostgreSQL's rules do not find: an alias of an outer query, or
+// a name in another case. Otherwise the column of a later release would take its place.
+func (r *resolver) nameAsSQLite(e *parse.Expr, sc *scope) (value, string) {
+	strict, loose := r.Profile, *r.Profile
+	loose.LooseNames, loose.SQLiteTokens = true, true
+	r.Profile = &loose
+	defer func() { r.Profile = strict }()
+	return r.name(e, sc)
 }
 
 // affinity says whether SQLite converts a text and a number that it compares. The zero value leaves
@@ -52,7 +73,29 @@ func (r *resolver) restoreAffinities(values []value) {
 	}
 }
 
-// chooseArithmetic returns a shift of 64 bits, a round that takes halves away from zero, or nil.
+// digitsFormat matches the formats of strftime that print an integer.
+var digitsFormat = regexp.MustCompile(`^(%[dGgHIjMmSsUuVWwY])+$`)
+
+// printsDigits reports whether a value is a strftime that is meant as an integer. A date without
+// separators is one only in ddd072e.
+func (r *resolver) printsDigits(v value) bool {
+	if !isClockText(v) || v.Func.Name != "strftime" {
+		return false
+	}
+	format := v.Args[0].Value.Text
+	return digitsFormat.MatchString(format) &&
+		(!strings.HasPrefix(format, "%Y%m%d") || r.followsSQLite())
+}
+
+// addsDigits reports whether a call adds or subtracts only numbers, and the digits of a strftime.
+func (r *resolver) addsDigits(name string, args []value) bool {
+	other := func(v value) bool { return !isNumeric(v.Type) && !r.printsDigits(v) }
+	return (name == "+" || name == "-") && slices.ContainsFunc(args, isClockText) &&
+		!slices.ContainsFunc(args, other)
+}
+
+// chooseArithmetic returns a shift of 64 bits, a round that takes halves away from zero, a sum of
+// printed digits, or nil.
 func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Signature {
 	switch {
 	case r.out.Catalog: // which is read without a ledger
@@ -61,6 +104,13 @@ func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Si
 	case (name == "<<" || name == ">>") && len(args) == 2 && args[0].Type == types.Int4 &&
 		r.followsSQLite():
 		args[0] = r.force(args[0], types.Int8)
+		return r.chooseStrictly(name, at, args)
+	case r.addsDigits(name, args):
+		for i, v := range args {
+			if isClockText(v) {
+				args[i] = r.force(v, types.Int8)
+			}
+		}
 		return r.chooseStrictly(name, at, args)
 	}
 	return nil
