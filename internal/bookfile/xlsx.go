@@ -151,9 +151,12 @@ func (w workbook) each(
 
 var cellControls = strings.NewReplacer("\x00", "", "\r\n", "\n", "\r", "\n")
 
+// roundedCentsMin is the least number whose first 15 digits do not include its cents.
+const roundedCentsMin = 1e13
+
 // cellText returns a cell as the spool holds it. A number is cut to the 15 digits that a
-// spreadsheet shows: the rest is the error of binary floating point. Digits before the decimal
-// point stay, unless they spell a round number, as 9.9999999999999992E+22 does.
+// spreadsheet shows: the rest is the error of binary floating point. Digits down to the cents
+// stay, unless they spell a round number, as 9.9999999999999992E+22 does.
 func cellText(cell string, numeric bool) string {
 	if !numeric {
 		return cellControls.Replace(cell)
@@ -169,6 +172,9 @@ func cellText(cell string, numeric bool) string {
 			places, _ := exact.FloatPrec()
 			return typedMark + exact.FloatString(places)
 		}
+	}
+	if math.Abs(x) >= roundedCentsMin && round != x {
+		return typedMark + strconv.FormatFloat(x, 'f', -1, 64)
 	}
 	return typedMark + rounded
 }

@@ -179,12 +179,12 @@ func (c *cellCheck) checkData(r *row) error {
 // was meant: a spreadsheet keeps 15, and fills up with zeros.
 func (f *File) mayLackDigits(r *row, column int) bool {
 	const fewDigits = 10 // five more zeros are hardly chance
-	significant := len(strings.Trim(r.text(column), "-0"))
+	significant := len(strings.Trim(strings.Replace(r.text(column), ".", "", 1), "-0"))
 	switch of := f.columns[column].role; {
+	case isMoney(of): // an export writes a round amount as a number
+		return strings.HasPrefix(r.raw(column), typedMark) && significant > shownDigits
 	case !isLongNumber(r.raw(column)), of == roleDate, of == roleEntry:
 		return false // the ledger keeps neither the time of a date nor the number of an entry
-	case isMoney(of): // an export writes a round amount as a number
-		return significant > shownDigits
 	case f.describes(column):
 		return significant > fewDigits
 	}

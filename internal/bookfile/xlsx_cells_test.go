@@ -109,3 +109,19 @@ func TestIntegersAreNotRounded(t *testing.T) {
 		}
 	}
 }
+
+func TestCentsAreNotRounded(t *testing.T) {
+	const options = "account bank; currency USD"
+	for cell, want := range map[string]string{
+		"12345678901234.56":   "cell B2 holds a number",
+		"-123456789012345.5":  "cell B2 holds a number",
+		"12345678901234.5":    "12345678901234.5",
+		"1234567890123.4502":  "1234567890123.45",
+		"0.30000000000000004": "0.3",
+	} {
+		got := describe(t, sheetOf(t, "Date|Amount\n2026-01-05|"+cell), options)
+		if !strings.Contains(got, want+" ") {
+			t.Errorf("%s: got %s, want %s", cell, got, want)
+		}
+	}
+}
