@@ -34,3 +34,4 @@ SELECT strftime('%Y%m%d', committed_at) + 1 AS n FROM transfers WHERE log_index 
 SELECT strftime('%Y', committed_at) + 1 AS n, 13 - strftime('%m', committed_at) AS m FROM transfers WHERE log_index = 17;
 SELECT strftime('%s', committed_at) - strftime('%s', '2026-01-01') AS n FROM transfers WHERE log_index = 17;
 SELECT strftime('%j', committed_at) * 2 AS n, strftime('%s', committed_at) % 7 AS m FROM transfers WHERE log_index = 17;
+SELECT round((31 - strftime('%d', committed_at)) / 8, 2) AS n, round((strftime('%m', committed_at) + 2) / 4, 1) AS m FROM transfers WHERE log_index = 17;

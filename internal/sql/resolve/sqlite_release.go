@@ -108,7 +108,7 @@ func (r *resolver) chooseArithmetic(name string, at int, args []value) *types.Si
 	case r.addsDigits(name, args):
 		for i, v := range args {
 			if isClockText(v) {
-				args[i] = r.force(v, types.Int8)
+				args[i] = r.force(v, types.Numeric) // so that a quotient keeps its fraction
 			}
 		}
 		return r.chooseStrictly(name, at, args)
