@@ -204,10 +204,11 @@ func (w *world) exec(conn *pgconn.PgConn, statement string) string {
 
 var (
 	encoded = regexp.MustCompile(`[A-Za-z0-9+/]{40,}={0,2}`)
-	// incidental matches hashes, identities and times.
+	// incidental matches hashes, identities and times, and which certificate proves an entry: a
+	// node that was briefly behind has only a later one.
 	incidental = regexp.MustCompile(encoded.String() + `|\b[0-9a-f]{8,}\b(\.\d+)?|` +
 		`\d{4}-\d\d-\d\d[T ][0-9:.]+|node\d(, node\d)*|127\.0\.0\.1:\d+|` +
-		`_request":\d+|"expires": \d+`)
+		`_request":\d+|"expires": \d+|"links": \[[^\]]*\]|"certificate": \{\s+"index": \d+`)
 )
 
 // reveals reports whether a response has the marker, in any encoding that the ports use.
