@@ -108,7 +108,7 @@ ASMFILE = $$package/$${package\#\#*/}_amd64.s
 	bench-scale bench-comet bench-postgres bench-writes bench-datasets bench-import bench-engines clean picture test-devices setup setup-cc setup-clients \
 	test-long test-mutants test-libzmq lint-scripts setup-check sql-differential \
 	check-all check-build check-static check-processes build-tests build-race build-libzmq-tests \
-	build-engines-tests compat-source compat-processes test-campaigns
+	build-engines-tests compat-source compat-processes test-campaigns test-sql-clients test-other-clients
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "make %-13s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -159,12 +159,16 @@ test-libzmq: build-libzmq-tests ## test both ZeroMQ implementations under the ra
 		xargs -n 1 -P 3 ../../bin/zmq.test -test.timeout=30m -test.parallel=8; \
 	wait $$!
 
-test-clients: setup-clients clients/typescript/node_modules clients/postgres/node_modules clients/dataset/node_modules ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
+test-clients: test-sql-clients test-other-clients ## test clients, with RECEIPTS receipts, deploy, and pages in Chromium
+
+test-sql-clients: setup-clients clients/postgres/node_modules
+	.ci/test one ./clients/postgres -test.run 'TestClients' -clients $(if $(WRITE),-write)
+
+test-other-clients: setup-clients clients/typescript/node_modules clients/dataset/node_modules
 	npm --prefix clients/typescript test
 	.ci/test one ./cmd/juno -test.run 'Test(Alerts|Dashboard)$$' -promtool
 	.ci/test one ./gateway/explorer -test.run 'TestBrowser' -browser
 	.ci/test one ./gateway -test.run 'TestClients' -clients
-	.ci/test one ./clients/postgres -test.run 'TestClients' -clients $(if $(WRITE),-write)
 	.ci/test one ./dataset -test.run 'TestClients' -clients
 	.ci/test one ./internal/exporter -test.run 'TestRandomBooks' -clients -seeds 20
 	.ci/test one ./cmd/juno -test.run 'TestDemoShell' -clients
@@ -208,7 +212,7 @@ compat-processes: compat-source build-libzmq
 		-test.skip '$(COMPILING)|TestLibzmqMixedCluster'
 
 # The phases run one after the other, so that no node with real timeouts competes with a compiler or
-# with the race detector. Within check-static and check-processes two targets run at a time, the
+# with the race detector. Within check-static and check-processes several targets run at a time, the
 # longest first, so that one computes while another waits.
 check: ## everything CI runs, with fixed seeds; prints the time of each phase
 	@mkdir -p bin; rm -f $(TIMES)
@@ -228,8 +232,9 @@ check-static:
 
 check-processes: export TEST_PROGRAMS = $(CURDIR)/bin/test
 check-processes:
-	+$(SUBMAKE) --jobs=2 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,test-long \
-		test-clients test-engines compat-processes test-libzmq test-services test-devices)
+	+$(SUBMAKE) --jobs=3 --output-sync=recurse DONE='$(DONE) $(BUILT)' $(addprefix timed-,test-long \
+		test-other-clients test-sql-clients test-engines compat-processes test-libzmq test-services \
+		test-devices)
 
 BUILT = build-tests build-libzmq build-libzmq-tests build-engines-tests build-race compat-source
 SUBMAKE = $(MAKE) --no-print-directory
