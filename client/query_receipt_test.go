@@ -10,7 +10,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/datadir"
-	"juno/internal/pending"
+	"juno/internal/query"
 	"juno/verify"
 )
 
@@ -72,7 +72,7 @@ func TestQueryReceipts(t *testing.T) {
 
 	for want, q := range map[string]juno.Query{
 		"differs from node to node": {Text: "SELECT * FROM nodes"},
-		"uncommitted writes":        pending.Attach(juno.Query{Text: "SELECT 1"}, "bank", "x"),
+		"uncommitted writes":        query.Attach(juno.Query{Text: "SELECT 1"}, "bank", "x"),
 		"more than 4 rows":          {Text: "SELECT amount FROM transfers", RowsMax: 4},
 		"unknown dialect":           {Text: "SELECT 1", Dialect: "oracle"},
 	} {

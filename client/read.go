@@ -9,9 +9,8 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/pending"
+	"juno/internal/query"
 	"juno/internal/scope"
-	"juno/internal/sql/settings"
 )
 
 // Consistency says how much an answer to a query is worth (docs/SPECIFICATION.md §3.9).
@@ -81,7 +80,7 @@ type Rows struct {
 	err     error
 	proof   Proof
 	own     bool // see Proof.Own
-	shift   int  // see settings.Fold
+	request query.Request
 	limited bool // the reader has a scope, and gets no chain hash
 
 	readings []juno.Reading // of proof.Nodes, if the rows are agreed on
@@ -130,7 +129,7 @@ func (r *Rows) end(err error) {
 }
 
 // Err implements juno.Rows.
-func (r *Rows) Err() error { return settings.Unshift(r.err, r.shift) }
+func (r *Rows) Err() error { return r.request.Locate(r.err) }
 
 // Head implements juno.Rows.
 func (r *Rows) Head() juno.Head { return r.Proof().Head }
@@ -158,24 +157,24 @@ func (r *Rows) Close() error {
 // entry q.At yet is waited for. now() is the time of this machine, or that of the entry if it is
 // later.
 func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
-	q, shift, err := settings.Narrow(q, scope.From(ctx))
+	r, err := query.Decode(q)
 	if err != nil {
 		return nil, err
 	}
-	q, moved, err := withClock(ctx, q, how)
-	if err != nil {
-		return nil, settings.Unshift(err, shift)
+	r.FromLog = false // the protocol does not carry it
+	if err := r.Narrow(scope.From(ctx)); err != nil {
+		return nil, err
 	}
-	shift += moved
-	rows, err := c.queryAnyRelease(ctx, q, how)
+	addClock(ctx, &r, how)
+	rows, err := c.queryAnyRelease(ctx, r, how)
 	if err != nil {
-		return nil, settings.Unshift(err, shift)
+		return nil, r.Locate(err)
 	}
-	rows.shift, rows.limited = shift, scope.From(ctx).Limited()
+	rows.request, rows.limited = r, scope.From(ctx).Limited()
 	return rows, nil
 }
 
-// question checks a query whose settings are in its text, and chooses the index to read at.
+// question checks the text of an encoded request, and chooses the index to read at.
 func (c *Client) question(ctx context.Context, q juno.Query, how Consistency) (rpc.Query, error) {
 	question := rpc.Query{Text: q.Text, Args: q.Args, RowsMax: q.RowsMax, At: q.At}
 	if len(q.Text) > rpc.QueryBytesMax {
@@ -185,10 +184,10 @@ func (c *Client) question(ctx context.Context, q juno.Query, how Consistency) (r
 	if !utf8.ValidString(q.Text) {
 		return question, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
-	err := pending.CheckArgs(q.Args)
-	if err == nil && q.At == 0 {
-		err = c.chooseIndex(ctx, &question, how)
+	if q.At != 0 {
+		return question, nil
 	}
+	err := c.chooseIndex(ctx, &question, how)
 	return question, err
 }
 
@@ -209,8 +208,8 @@ func (c *Client) askSettled(
 	return rows, err
 }
 
-func (c *Client) query(ctx context.Context, q juno.Query, how Consistency) (*Rows, error) {
-	question, err := c.question(ctx, q, how)
+func (c *Client) query(ctx context.Context, r query.Request, how Consistency) (*Rows, error) {
+	question, err := c.question(ctx, r.Encode(), how)
 	if err != nil {
 		return nil, err
 	}
@@ -229,10 +228,10 @@ func (c *Client) query(ctx context.Context, q juno.Query, how Consistency) (*Row
 		return rows, err
 	}
 	// The nodes are older than this form of the question. They know the one without arguments.
-	if _, writes, _ := pending.Detach(q); writes != nil {
+	if r.Writes != nil {
 		return nil, fmt.Errorf("the nodes cannot read inside a transaction yet: %w", err)
 	}
-	if len(q.Args) > 0 {
+	if len(r.Args) > 0 {
 		return nil, fmt.Errorf("the nodes take no arguments yet: %w", err)
 	}
 	question.Plain = true

@@ -8,7 +8,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/cluster/rpc"
-	"juno/internal/pending"
+	"juno/internal/query"
 )
 
 // TestQuorumReadsPendingWrites: voters agree on rows that include uncommitted writes, also where
@@ -42,7 +42,7 @@ func TestQuorumReadsPendingWrites(t *testing.T) {
 	q.At = plain.Head().Index
 	w.pay(ctx, bank, 3, juno.Single) // after the snapshot
 	const group = `Group { Post debit "000" 5 XXX, credit "001" 5 XXX }`
-	row, rows := read(pending.Attach(q, "bank", pad(group, juno.CommandTextBytesMax)))
+	row, rows := read(query.Attach(q, "bank", pad(group, juno.CommandTextBytesMax)))
 	if row[0].Text != "6" || row[1].Integer != int64(q.At)+1 || rows.Head() != plain.Head() ||
 		len(rows.Proof().Nodes) < 2 {
 		t.Errorf("%v at %v, signed by %v", row, rows.Head(), rows.Proof().Nodes)
@@ -50,9 +50,9 @@ func TestQuorumReadsPendingWrites(t *testing.T) {
 	if got := w.balance(ctx, bank, "001"); got != "4" {
 		t.Errorf("outside the transaction the balance is %s", got)
 	}
-	_, err := bank.Query(ctx, pending.Attach(q, "bank", strings.ReplaceAll(group, "000", "nobody")),
+	_, err := bank.Query(ctx, query.Attach(q, "bank", strings.ReplaceAll(group, "000", "nobody")),
 		client.Quorum)
-	if code, _, _ := pending.Refused(err); code != juno.CodeAccount {
+	if code, _, _ := query.Refused(err); code != juno.CodeAccount {
 		t.Errorf("refused writes: %v", err)
 	}
 }

@@ -6,33 +6,30 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/restate"
-	"juno/internal/sql/settings"
 )
 
-// withClock writes the time into a query that may read it, so that all nodes use the same one. It
-// is that of ctx, or else this machine's. shift is as in settings.Fold.
-func withClock(
-	ctx context.Context, q juno.Query, how Consistency,
-) (_ juno.Query, shift int, err error) {
-	if !settings.MayReadClock(q) {
-		return q, 0, nil
+// addClock writes the time into a request that may read it, so that all nodes use the same one. It
+// is that of ctx, or else this machine's.
+func addClock(ctx context.Context, q *query.Request, how Consistency) {
+	if !query.MayReadClock(q.Query) {
+		return
 	}
-	clock := settings.ClockFrom(ctx)
+	clock := query.ClockFrom(ctx)
 	if clock.Statement == 0 && (how != Local || q.At != 0) { // else one node reads its own clock
 		clock.Statement = juno.Millis(time.Now().UnixMilli())
 	}
-	q.Text, shift, err = clock.Settings().Apply(q.Text)
-	return q, shift, err
+	q.Default(clock.Settings())
 }
 
 // queryAnyRelease is query, which words the statement anew for nodes that refuse its settings.
 // Nothing is remembered of them: they are upgraded while the client runs.
 func (c *Client) queryAnyRelease(
-	ctx context.Context, q juno.Query, how Consistency,
+	ctx context.Context, q query.Request, how Consistency,
 ) (*Rows, error) {
 	rows, err := c.query(ctx, q, how)
-	if _, start, _ := settings.Cut(q.Text); start == 0 {
+	if q.Statement() == q.Text {
 		return rows, err
 	}
 	for node := restate.Current; restate.Refuser(err) > node; {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/derived"
+	"juno/internal/query"
 	"juno/vfs"
 )
 
@@ -19,7 +19,7 @@ type blockCounter struct {
 
 func (c *blockCounter) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if strings.Contains(q.Text, "FROM transfers") {
-		if derived.Distrusted(ctx) {
+		if r, _ := query.Decode(q); r.FromLog {
 			c.log.Add(1)
 		} else {
 			c.blocks.Add(1)

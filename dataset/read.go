@@ -13,7 +13,7 @@ import (
 	"github.com/parquet-go/parquet-go/format"
 
 	"juno"
-	"juno/internal/derived"
+	"juno/internal/query"
 )
 
 // parquetFile is a file whose rows are read one after the other.
@@ -251,8 +251,8 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 
 // compare wants the rows of a file to be those of the ledger that the dataset is held against.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File) error {
-	ctx = derived.Distrust(ctx) // the file was written from column blocks
-	rows, err := v.Against.Query(ctx, f.query())
+	q := query.Request{Query: f.query(), FromLog: true}.Encode() // the file came from column blocks
+	rows, err := v.Against.Query(ctx, q)
 	if err != nil {
 		return err
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // Files of release ddd072e lack the columns of journal entries, show a contract's payment as two
@@ -79,7 +80,7 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	if err != nil || !old {
 		return nil, err
 	}
-	return ledger.Query(ctx, q)
+	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
 // beforeJournal reports whether a ledger had the rules of a release without journal entries.

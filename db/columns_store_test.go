@@ -13,7 +13,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/derived"
+	sqlquery "juno/internal/query"
 	"juno/vfs"
 )
 
@@ -41,12 +41,11 @@ func paidLedger(t *testing.T, change func(*Options)) (*writer, *Ledger, *readLog
 }
 
 // entriesRead returns how many entries of the log a query reads.
-func entriesRead(
-	ctx context.Context, t *testing.T, e *sql.Engine, log *readLog, text string,
-) int64 {
+func entriesRead(t *testing.T, e *sql.Engine, log *readLog, text string, fromLog bool) int64 {
 	t.Helper()
 	before := log.read.Load()
-	rows, err := e.Query(ctx, juno.Query{Text: text})
+	r := sqlquery.Request{Query: juno.Query{Text: text}, FromLog: fromLog}
+	rows, err := e.Query(t.Context(), r.Encode())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,10 +69,10 @@ func TestScansReadBlocksAndVerificationTheLog(t *testing.T) {
 		"SELECT * FROM postings WHERE account = 'hot' ORDER BY log_index DESC",
 		"SELECT source, sum(amount) FROM transfers GROUP BY source",
 	} {
-		if n := entriesRead(t.Context(), t, e, log, text); n != 0 {
+		if n := entriesRead(t, e, log, text, false); n != 0 {
 			t.Errorf("%s: %d entries of the log were read", text, n)
 		}
-		if n := entriesRead(derived.Distrust(t.Context()), t, e, log, text); n < 90 {
+		if n := entriesRead(t, e, log, text, true); n < 90 {
 			t.Errorf("%s, for a verification: %d entries of the log were read", text, n)
 		}
 	}

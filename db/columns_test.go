@@ -10,7 +10,6 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/derived"
 	"juno/internal/journal"
 )
 
@@ -65,7 +64,9 @@ func logView(t *testing.T, l *Ledger, at juno.Index) *view {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	return l.newView(derived.Distrust(t.Context()), at)
+	v := l.newView(t.Context(), at)
+	v.fromLog = true
+	return v
 }
 
 // scanned returns the rows of a scan by column as texts, and checks them against the summaries.

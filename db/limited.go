@@ -11,7 +11,7 @@ import (
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/internal/journal"
-	"juno/internal/pending"
+	sqlquery "juno/internal/query"
 	"juno/internal/scope"
 )
 
@@ -28,7 +28,13 @@ type limitedView struct {
 	hasOwn bool
 }
 
-var _ sql.View = (*limitedView)(nil)
+var (
+	_    sql.View                  = (*limitedView)(nil)
+	_, _ sqlquery.View[sql.Source] = (*view)(nil), (*limitedView)(nil)
+)
+
+// UseBlocks changes no row.
+func (l *limitedView) UseBlocks() { l.v.UseBlocks() }
 
 // Rules returns the rules version, which every reader may know.
 func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
@@ -36,6 +42,7 @@ func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
 // viewFor returns the view of the reader of ctx.
 func (l *Ledger) viewFor(ctx context.Context, at juno.Index) sql.View {
 	v := l.newView(ctx, at)
+	v.fromLog = true
 	if s := scope.From(ctx); s.Limited() {
 		return &limitedView{v: v, scope: s}
 	}
@@ -370,7 +377,7 @@ func (l *limitedView) Try(command string, signers []string) (sql.Cursor[sql.Tria
 }
 
 // WithPending executes writes within the scope. Views of its result are limited by their context.
-func (l *limitedView) WithPending(w *pending.Writes) (sql.Source, error) {
+func (l *limitedView) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	if err := l.checkSigners(w.Client); err != nil {
 		return nil, err
 	}

@@ -10,7 +10,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
-	"juno/internal/pending"
+	sqlquery "juno/internal/query"
 )
 
 // The writes of an open SQL transaction are read as the entry after its snapshot. The state machine
@@ -19,7 +19,7 @@ import (
 
 // WithPending returns the ledger as it would be if writes were committed right after the view. Its
 // head is that entry, without a hash. The source serves one statement.
-func (v *view) WithPending(w *pending.Writes) (sql.Source, error) {
+func (v *view) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	signers, err := v.signersOf([]string{w.Client})
 	if err != nil {
 		return nil, err
@@ -37,7 +37,7 @@ func (v *view) WithPending(w *pending.Writes) (sql.Source, error) {
 		return nil, err
 	}
 	if t.Result.Status != juno.StatusOK {
-		return nil, pending.Refusal(t.Result.Code, t.Result.Message)
+		return nil, sqlquery.Refusal(t.Result.Code, t.Result.Message)
 	}
 	next, err := v.l.extended(v.ctx, e, t)
 	if err != nil {

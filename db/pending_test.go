@@ -11,7 +11,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/internal/budget"
-	"juno/internal/pending"
+	sqlquery "juno/internal/query"
 	"juno/internal/testenv"
 )
 
@@ -76,7 +76,7 @@ func (r *rehearsal) catchUp() []juno.Result {
 func (r *rehearsal) ask(command string, queries []string) (answers []string) {
 	at := r.log.LastIndex()
 	for _, text := range queries {
-		q := pending.Writes{Client: "alice", Command: command, Time: r.time + 3}.
+		q := sqlquery.Writes{Client: "alice", Command: command, Time: r.time + 3}.
 			Attach(juno.Query{Text: text, At: at})
 		answer, head := answerOf(r.t, r.engine, q)
 		if head != at && head != 0 {
@@ -97,7 +97,7 @@ func (r *rehearsal) commit(command string, queries []string) bool {
 	at := r.text("%s", command).Index
 	result := r.catchUp()[0]
 	for i, text := range queries {
-		want := "error: " + pending.Refusal(result.Code, result.Message).Error()
+		want := "error: " + sqlquery.Refusal(result.Code, result.Message).Error()
 		if result.Status == juno.StatusOK {
 			if want, _ = answerOf(r.t, r.engine, juno.Query{Text: text, At: at}); strings.HasPrefix(
 				want, "error: ") {
@@ -271,7 +271,7 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	r.askAgain()
 	for _, text := range []string{queries[0], queries[1], queries[3]} {
 		want, _ := answerOf(t, r.engine, juno.Query{Text: text, At: 501})
-		w := pending.Writes{Client: "alice", Command: pay, Time: r.log.entries[500].Time}
+		w := sqlquery.Writes{Client: "alice", Command: pay, Time: r.log.entries[500].Time}
 		if got, _ := answerOf(t, r.engine, w.Attach(juno.Query{Text: text, At: 500})); got != want {
 			t.Errorf("%s in the past\n got %s\nwant %s", text, got, want)
 		}
@@ -279,7 +279,7 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	for _, text := range queries[1:] { // the real entry 501 must not show through other writes
 		q := juno.Query{Text: text, At: 500}
 		want, _ := answerOf(t, r.engine, q)
-		if got, _ := answerOf(t, r.engine, pending.Attach(q, "alice", `Open "x"`)); got != want {
+		if got, _ := answerOf(t, r.engine, sqlquery.Attach(q, "alice", `Open "x"`)); got != want {
 			t.Errorf("%s beside other writes\n got %s\nwant %s", text, got, want)
 		}
 	}
@@ -290,7 +290,7 @@ func TestPendingWritesOnARestoredLedger(t *testing.T) {
 	d := randomBooks(2, 20)
 	at := d.log.LastIndex()
 	const pay = `Post ref "p" date 2100-01-01 debit "plain" 1 USD, credit "income" 1 USD`
-	w := pending.Writes{Client: "alice", Command: pay, Time: d.text(pay).Time}
+	w := sqlquery.Writes{Client: "alice", Command: pay, Time: d.text(pay).Time}
 	e := mustEngine(t, restored(t, d.writer, at))
 	for _, from := range []string{"accounts", "postings", "journal", "balances('2100-01-01')"} {
 		q := juno.Query{Text: "SELECT * FROM " + from}
@@ -330,7 +330,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 	head := w.log.LastIndex()
 	const pay = `Group { Post ref "new" debit "assets:bank" 1 USD, credit "tax" 1 USD }`
 	ask := func(text string) string {
-		answer, _ := answerOf(t, e, pending.Attach(juno.Query{Text: text}, "alice", pay))
+		answer, _ := answerOf(t, e, sqlquery.Attach(juno.Query{Text: text}, "alice", pay))
 		return answer
 	}
 	same := []string{
@@ -362,7 +362,7 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 	}
 	checkQueries(t, e, []queryCase{{"SELECT balance('tax')", "12"}})
 	later := juno.Query{Text: same[5], At: 7} // the time of the last entry
-	if got, _ := answerOf(t, e, pending.Attach(later, "alice", pay)); !strings.Contains(got,
+	if got, _ := answerOf(t, e, sqlquery.Attach(later, "alice", pay)); !strings.Contains(got,
 		"after the transaction's snapshot, entry 7") {
 		t.Errorf("a time after the snapshot: %s", got)
 	}
@@ -372,12 +372,12 @@ func TestPendingWritesFail(t *testing.T) {
 	_, e := exampleBooks(t)
 	const pay = `Group { Post debit "a" 1 USD, credit "b" 1 USD }`
 	q := juno.Query{Text: "SELECT 1"}
-	_, err := e.Query(t.Context(), pending.Attach(q, "bob", pay))
-	if code, message, _ := pending.Refused(err); code != juno.CodeAuth ||
+	_, err := e.Query(t.Context(), sqlquery.Attach(q, "bob", pay))
+	if code, message, _ := sqlquery.Refused(err); code != juno.CodeAuth ||
 		!strings.Contains(message, "bob may not debit") {
 		t.Errorf("another's account: %v", err)
 	}
-	_, err = e.Query(t.Context(), pending.Attach(q, "nobody", pay))
+	_, err = e.Query(t.Context(), sqlquery.Attach(q, "nobody", pay))
 	if err == nil || !strings.Contains(err.Error(), `no client "nobody"`) {
 		t.Errorf("an unknown client: %v", err)
 	}
@@ -390,7 +390,7 @@ func TestPendingWritesAreBounded(t *testing.T) {
 	for i := range 500 {
 		opens = append(opens, fmt.Sprintf(`Open "n%d"`, i))
 	}
-	w := &pending.Writes{Client: "alice", Command: "Group { " + strings.Join(opens, "; ") + " }"}
+	w := &sqlquery.Writes{Client: "alice", Command: "Group { " + strings.Join(opens, "; ") + " }"}
 	within := func(bytesMax int64) context.Context {
 		a := &budget.Account{}
 		a.Begin(nil, bytesMax, nil)

@@ -8,9 +8,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
-	"juno/internal/derived"
-	"juno/internal/pending"
-	"juno/internal/sql/settings"
+	sqlquery "juno/internal/query"
 )
 
 // watchedLedger counts the scans by column of statements, or with fromLog allows none.
@@ -26,15 +24,14 @@ type watchedView struct {
 }
 
 func (l *watchedLedger) View(ctx context.Context, at juno.Index) (sql.View, error) {
-	if l.fromLog {
-		ctx = derived.Distrust(ctx)
-	}
 	v, err := l.Ledger.View(ctx, at)
 	if err != nil {
 		return nil, err
 	}
 	return watchedView{v.(*view), l}, nil
 }
+
+func (v watchedView) UseBlocks() { v.fromLog = v.ledger.fromLog }
 
 func (v watchedView) Columns(t columns.Table, from, to juno.Index) (columns.Scan, error) {
 	v.ledger.scans++
@@ -72,7 +69,7 @@ func TestQueriesOverBlocks(t *testing.T) {
 		"SELECT DISTINCT target, memo FROM transfers",
 	} {
 		dialect := []string{juno.DialectPostgres, juno.DialectJuno}[i%2]
-		text, blocks.scans = settings.Settings{Dialect: dialect}.Prefix()+text, 0
+		text, blocks.scans = sqlquery.Settings{Dialect: dialect}.Prefix()+text, 0
 		got, want := query(t, engines[0], text), query(t, engines[1], text)
 		if !slices.Equal(got, want) || len(want) == 0 || blocks.scans != 1 {
 			t.Errorf("%s: %d scans by column\n got %q\nwant %q", text, blocks.scans, got, want)
@@ -82,7 +79,7 @@ func TestQueriesOverBlocks(t *testing.T) {
 	const pay = `Post debit "plain" 70000 USD, credit "income" 70000 USD`
 	q := juno.Query{Text: "SELECT (SELECT count(*) FROM postings WHERE amount = 70000), side " +
 		"FROM postings WHERE currency = 'USD' ORDER BY -amount, 2 LIMIT 2"}
-	if got, _ := answerOf(t, engines[0], pending.Attach(q, "alice", pay)); got != "2|C|\n2|D|\n" {
+	if got, _ := answerOf(t, engines[0], sqlquery.Attach(q, "alice", pay)); got != "2|C|\n2|D|\n" {
 		t.Errorf("with uncommitted writes: %q", got)
 	}
 }

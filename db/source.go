@@ -104,6 +104,8 @@ type view struct {
 	l   *Ledger
 	ctx context.Context
 	at  juno.Index
+	// fromLog keeps the view from column blocks.
+	fromLog bool
 
 	memory *budget.Account // of the statement; may be nil
 	// What keys, machine and tail take of it.
@@ -262,3 +264,6 @@ func rowsWithTexts[Row any](v *view, rows []Row, bytes int, err error) (sql.Curs
 		return &rows[i-1], nil
 	}}, nil
 }
+
+// UseBlocks lets the view read column blocks.
+func (v *view) UseBlocks() { v.fromLog = false }

@@ -3,7 +3,6 @@ package db
 import (
 	"juno"
 	"juno/db/internal/columns"
-	"juno/internal/derived"
 )
 
 var _ columns.Source = (*view)(nil)
@@ -21,7 +20,7 @@ func (v *view) columns(
 	table columns.Table, from, to juno.Index, extra uint64,
 ) (columns.Scan, error) {
 	c := v.l.columns
-	if c == nil || derived.Distrusted(v.ctx) {
+	if c == nil || v.fromLog {
 		return nil, nil
 	}
 	return c.Scan(v.ctx, table, from, to, extra+2*columns.BlockEntriesMax)

@@ -13,6 +13,7 @@ import (
 
 	"juno"
 	"juno/internal/csvrow"
+	"juno/internal/query"
 	"juno/internal/spreadsheet"
 )
 
@@ -109,8 +110,8 @@ func (g *Gateway) answerRows(w http.ResponseWriter, r *http.Request, q juno.Quer
 // describeRead says in headers at which entry rows were read, and from which nodes.
 func describeRead(w http.ResponseWriter, rows juno.Rows) {
 	w.Header().Set("Juno-Head", rows.Head().Pos.String())
-	if v, ok := rows.(Vouched); ok && v.Vouchers() != "" {
-		w.Header().Set("Juno-Read", v.Vouchers())
+	if who := query.Wrap(rows).Vouchers(); who != "" {
+		w.Header().Set("Juno-Read", who)
 	}
 }
 
@@ -118,7 +119,7 @@ func describeRead(w http.ResponseWriter, rows juno.Rows) {
 // Juno-Lacks says it. Few clients show trailers, so it is a header too if it is known in time.
 func answerFile(p *patient, rows juno.Rows, write func(io.Writer) error) error {
 	tell := func(name string) {
-		if lacks := lacksOf(rows); lacks > 0 {
+		if lacks := query.Wrap(rows).Lacks(); lacks > 0 {
 			p.w.Header().Set(name, strconv.FormatUint(uint64(lacks), 10))
 		}
 	}
@@ -144,14 +145,6 @@ type writerFunc func([]byte) (int, error)
 // Write implements io.Writer.
 func (f writerFunc) Write(b []byte) (int, error) { return f(b) }
 
-// lacksOf returns the last entry whose rows an answer is known to lack; 0: none.
-func lacksOf(rows juno.Rows) juno.Index {
-	if p, ok := rows.(Partial); ok {
-		return p.Lacks()
-	}
-	return 0
-}
-
 func copyRows(to sink, rows juno.Rows) error {
 	if err := to.begin(rows.Columns(), rows.Head()); err != nil {
 		return err
@@ -170,7 +163,7 @@ func copyRows(to sink, rows juno.Rows) error {
 	if err := rows.Err(); err != nil {
 		return err
 	}
-	return to.end(count, lacksOf(rows))
+	return to.end(count, query.Wrap(rows).Lacks())
 }
 
 // appendEnd appends what ends an answer in JSON.

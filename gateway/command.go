@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/query"
 	"juno/internal/replay"
 )
 
@@ -217,7 +218,7 @@ func (g *Gateway) row(
 	if row, found := rows.Next(); found {
 		return row, 0, nil
 	}
-	return nil, lacksOf(rows), rows.Err()
+	return nil, query.Wrap(rows).Lacks(), rows.Err()
 }
 
 // timeOf returns the text of a time, which an answer may have in either form.

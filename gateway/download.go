@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/spreadsheet"
-	"juno/internal/sql/settings"
 )
 
 // downloadName is what the parameter name may call a download.
@@ -26,8 +26,8 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 	if q.At, err = indexOf(r.URL.Query().Get("at"), 0); err != nil {
 		return err
 	}
-	ctx := settings.WithClock(r.Context(),
-		settings.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
+	ctx := query.WithClock(r.Context(),
+		query.Clock{Statement: juno.Millis(time.Now().UnixMilli())})
 	out := newPatient(w, g.options.StuckAfter)
 	var lacks juno.Index
 	write := func(to io.Writer) (escaped int, err error) {
@@ -39,7 +39,7 @@ func (g *Gateway) download(w http.ResponseWriter, r *http.Request) error {
 		q.At = rows.Head().Index
 		sink := &csvSink{out: to, escaper: &spreadsheet.Escaper{}}
 		err = copyRows(sink, rows)
-		lacks = lacksOf(rows)
+		lacks = query.Wrap(rows).Lacks()
 		return sink.escaper.Count, err
 	}
 	escaped, err := write(io.Discard)

@@ -9,7 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 )
 
@@ -23,7 +23,7 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if g.options.ParseWrite == nil {
 		return bad("This gateway reads no INSERT", "")
 	}
-	q, shift, err := settings.Fold(juno.Query{
+	q, err := query.Decode(juno.Query{
 		Text: s.SQL, Dialect: s.Dialect, TimeZone: s.TimeZone,
 	})
 	if err != nil {
@@ -31,10 +31,10 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	}
 	write, err := g.options.ParseWrite(q.Text, args)
 	if err != nil {
-		return settings.Unshift(err, shift)
+		return q.Locate(err)
 	}
 	s.Text, err = g.textOf(ctx, write)
-	err = settings.Unshift(err, shift)
+	err = q.Locate(err)
 	if write.Rows == nil || s.key == "" {
 		return err
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // Ledger is what a gateway serves. Its methods may be called from many goroutines at once.
@@ -75,6 +76,8 @@ type Partial interface {
 	// the last row.
 	Lacks() juno.Index
 }
+
+var _, _ = Vouched(query.Rows{}), Partial(query.Rows{})
 
 // Signer signs texts with the key of a client that the gateway keeps, and submits them.
 type Signer interface {

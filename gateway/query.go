@@ -16,6 +16,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // question is the body of POST /v1/query.
@@ -41,12 +42,12 @@ func (g *Gateway) query(ctx context.Context, l Ledger, q juno.Query) (juno.Rows,
 		done()
 		return nil, err
 	}
-	return &placedRows{rows, sync.OnceFunc(done)}, nil
+	return &placedRows{query.Wrap(rows), sync.OnceFunc(done)}, nil
 }
 
 // placedRows give their place back when they are closed.
 type placedRows struct {
-	juno.Rows
+	query.Rows
 	done func()
 }
 
@@ -55,17 +56,6 @@ func (r *placedRows) Close() error {
 	defer r.done()
 	return r.Rows.Close()
 }
-
-// Vouchers implements Vouched.
-func (r *placedRows) Vouchers() string {
-	if v, vouched := r.Rows.(Vouched); vouched {
-		return v.Vouchers()
-	}
-	return ""
-}
-
-// Lacks implements Partial.
-func (r *placedRows) Lacks() juno.Index { return lacksOf(r.Rows) }
 
 // queryJSON is POST /v1/query.
 func (g *Gateway) queryJSON(w http.ResponseWriter, r *http.Request) error {

@@ -5,6 +5,7 @@ import (
 	"regexp"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // A ledger that begins with a snapshot lacks the entries before it. A result of this protocol has
@@ -19,29 +20,23 @@ var notHeld = regexp.MustCompile(`^entries 1 to \d+ are not held here`)
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"
 
-// partialRows are rows that know, after the last one, which entries they lack.
-type partialRows interface {
-	juno.Rows
-	Lacks() juno.Index
-}
-
 // warnedRows send a warning after the last row, if they lack entries.
 type warnedRows struct {
-	partialRows
+	query.Rows
 	session *session
 }
 
 // warnIfPartial returns rows that tell the client which entries they lack.
 func (s *session) warnIfPartial(rows juno.Rows, whole bool) juno.Rows {
-	if p, ok := rows.(partialRows); ok && !whole {
-		return warnedRows{p, s}
+	if !whole {
+		return warnedRows{query.Wrap(rows), s}
 	}
 	return rows
 }
 
 // Next implements juno.Rows.
 func (r warnedRows) Next() ([]juno.Value, bool) {
-	row, ok := r.partialRows.Next()
+	row, ok := r.Rows.Next()
 	if !ok && r.Err() == nil && r.Lacks() > 0 {
 		r.session.notice("WARNING", "01000", fmt.Sprintf(
 			"entries 1 to %d are not held here; the result is without them", r.Lacks()), "")

@@ -8,7 +8,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -201,19 +201,19 @@ func (s *session) answering(p *portal, f func() error) error {
 // asking returns what asks the question of a portal, again and again the same one.
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
-	clock := sqlsettings.ClockFrom(s.tx.Timed(s.context(),
+	clock := query.ClockFrom(s.tx.Timed(s.context(),
 		juno.Query{Text: text, Args: juno.Args(args...)}, s.isStrictlyImplicit()))
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
 		return s.locking(p, func(ctx context.Context) (rows, error) {
-			return s.queryCatalog(sqlsettings.WithClock(ctx, clock), p, q)
+			return s.queryCatalog(query.WithClock(ctx, clock), p, q)
 		})
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
 	return s.locking(p, func(ctx context.Context) (rows, error) {
-		ctx = sqlsettings.WithClock(ctx, clock)
+		ctx = query.WithClock(ctx, clock)
 		if q.At == 0 { // the first time, and not in the past
 			read, err := s.tx.Read(ctx, q)
 			if err != nil {

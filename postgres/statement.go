@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
@@ -23,9 +23,9 @@ const (
 type prepared struct {
 	text string // as the client wrote it
 	parsed
-	with       sqlsettings.Settings // of the session, as it was read
-	query      string               // statement.Text, with the types of all parameters declared
-	declared   []uint32             // by the client
+	with       query.Settings // of the session, as it was read
+	query      string         // statement.Text, with the types of all parameters declared
+	declared   []uint32       // by the client
 	parameters []parameter
 	columns    []column // of its answer; nil: it has none
 }
@@ -44,8 +44,8 @@ func (p *prepared) place(err error) error {
 }
 
 // statementSettings returns what the meaning of a statement depends on in the session.
-func (s *session) statementSettings() sqlsettings.Settings {
-	with := sqlsettings.Settings{
+func (s *session) statementSettings() query.Settings {
+	with := query.Settings{
 		User:     strings.ToValidUTF8(s.parameters["user"], "?"),
 		Database: strings.ToValidUTF8(cmp.Or(s.parameters["database"], s.parameters["user"]), "?"),
 	}
@@ -56,7 +56,7 @@ func (s *session) statementSettings() sqlsettings.Settings {
 		with.TimeZone = s.settings.zone.Zone.String()
 	}
 	if s.settings.exact == exactText {
-		with.Quotients = sqlsettings.Exact
+		with.Quotients = query.Exact
 	}
 	return with
 }
@@ -140,7 +140,7 @@ func (s *session) prepare(text string, oids []uint32) (*prepared, error) {
 
 // declare makes the query say what types its parameters have.
 func (p *prepared) declare(oids []uint32) {
-	with, start, err := sqlsettings.Cut(p.query)
+	with, start, err := query.Cut(p.query)
 	if err == nil && start > 0 && len(oids) > 0 && len(oids) <= juno.ArgsMax {
 		with.Parameters = typeNames(oids)
 		p.query = with.Prefix() + p.query[start:]

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/postgres/dialect"
 )
 
@@ -25,16 +25,18 @@ type texts struct {
 
 // textKey is a text and the settings that it is read with.
 type textKey struct {
-	with sqlsettings.Settings
+	with query.Settings
 	text string
 }
 
 // read reads the text. The session's dialect is that of queries and writes of the ledger. The
 // statements about the session and the queries of the catalog, which tools send, are PostgreSQL's.
 func (k textKey) read(reader *dialect.Dialect, rules func() uint8) (p parsed, err error) {
-	text, shift, err := k.with.Apply(k.text)
-	if p.shift = shift; err == nil {
-		p.statement, err = reader.ReadFor(text, func() uint8 {
+	r, err := query.Decode(juno.Query{Text: k.text})
+	if err == nil {
+		r.Default(k.with)
+		p.shift = r.Shift()
+		p.statement, err = reader.ReadFor(r.Text, func() uint8 {
 			p.rules = new(rules())
 			return *p.rules
 		})

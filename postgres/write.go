@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -104,7 +104,7 @@ func (s *session) write(p *portal) error {
 // acceptSQLiteForms gives the query of an INSERT the extensions that every other query has.
 func (s *session) acceptSQLiteForms(w *juno.Write) {
 	isJuno := func(text string) bool {
-		with, _, _ := sqlsettings.Cut(text) // it has been read before
+		with, _, _ := query.Cut(text) // it has been read before
 		return with.Dialect != juno.DialectPostgres
 	}
 	if w.Rows == nil || isJuno(w.Rows.Text) {

@@ -117,7 +117,7 @@ func (p *port) Query(ctx context.Context, q juno.Query, at juno.Index) (juno.Row
 	if err != nil {
 		return nil, err
 	}
-	return p.withHead(ctx, q.Text, rows), nil
+	return p.withHead(ctx, q, rows), nil
 }
 
 // Proof implements rpc.Ledger.

@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/reading"
 	"juno/internal/scope"
-	"juno/internal/sql/settings"
 )
 
 // AsReader gives package rpc the scope of a session. Members and administrators have none.
@@ -28,20 +28,20 @@ func (p *port) AsReader(ctx context.Context, key juno.PublicKey) (context.Contex
 // limitedRows is an answer within a scope. The engine withholds the chain hash of its head, and
 // without that hash no receipt can be made of the node's signature.
 type limitedRows struct {
-	juno.Rows
+	query.Rows
 	port *port
 	ctx  context.Context // with the scope of the session
 }
 
 // withHead returns rows whose head has its hash if a receipt of them would tell the truth: the
 // statement, which the node signs, has to name the very scope that it was read in.
-func (p *port) withHead(ctx context.Context, text string, rows juno.Rows) juno.Rows {
-	own, _, _ := settings.Cut(text) // the engine has accepted it
-	stated, _ := own.Limit()
+func (p *port) withHead(ctx context.Context, q juno.Query, rows juno.Rows) juno.Rows {
+	own, _ := query.Decode(q) // the engine has accepted it
+	stated, _ := own.Scope()
 	if !stated.Limited() || stated.Intersect(scope.From(ctx)) != stated {
 		return rows
 	}
-	return &limitedRows{rows, p, ctx}
+	return &limitedRows{query.Wrap(rows), p, ctx}
 }
 
 // Head implements juno.Rows. A limited session gets the hashes of its own entries only.

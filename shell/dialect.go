@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/sql/times"
 	"juno/postgres/dialect"
 )
@@ -17,26 +17,23 @@ const timeZoneSetting = "timezone"
 
 // withSettings returns a statement that the user wrote, with the session's dialect and time zone.
 // The shell's own queries never get them.
-func (s *session) withSettings(text string) (_ string, shift int, err error) {
-	q, shift, err := sqlsettings.Fold(juno.Query{
-		Text: text, Dialect: s.sql.Dialect, TimeZone: s.sql.TimeZone,
-	})
-	return q.Text, shift, err
+func (s *session) withSettings(text string) (query.Request, error) {
+	return query.Decode(juno.Query{Text: text, Dialect: s.sql.Dialect, TimeZone: s.sql.TimeZone})
 }
 
 // askAsUser is ask for a query that the user wrote.
 func (s *session) askAsUser(ctx context.Context, text string, args ...juno.Arg) error {
-	folded, shift, err := s.withSettings(text)
+	folded, err := s.withSettings(text)
 	if err != nil {
 		return &failedStatement{text, err}
 	}
-	return unfolded(s.ask(ctx, folded, s.format, args...), text, shift)
+	return unfolded(s.ask(ctx, folded.Text, s.format, args...), text, folded)
 }
 
 // unfolded makes the error of a statement with settings refer to the text that the user wrote.
-func unfolded(err error, text string, shift int) error {
+func unfolded(err error, text string, q query.Request) error {
 	if failed, ok := err.(*failedStatement); ok {
-		return &failedStatement{text, sqlsettings.Unshift(failed.err, shift)}
+		return &failedStatement{text, q.Locate(failed.err)}
 	}
 	return err
 }
@@ -78,7 +75,7 @@ func checkZone(name string) (err error) {
 // setDialect is \dialect.
 func (s *session) setDialect(_ context.Context, args []string) error {
 	if len(args) > 0 {
-		if err := (sqlsettings.Settings{Dialect: args[0]}).Check(); err != nil {
+		if err := (query.Settings{Dialect: args[0]}).Check(); err != nil {
 			return err
 		}
 		s.sql.Dialect = args[0]

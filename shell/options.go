@@ -8,7 +8,7 @@ import (
 	"os"
 	"time"
 
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 )
 
@@ -71,7 +71,7 @@ func Run(ctx context.Context, o Options) (code int) {
 	o.fill()
 	format, err := ParseFormat(o.Format)
 	mode, errMode := transaction.ParseMode(o.Transactions)
-	sql := sqlsettings.Settings{Dialect: o.Dialect, TimeZone: o.TimeZone}
+	sql := query.Settings{Dialect: o.Dialect, TimeZone: o.TimeZone}
 	if err := cmp.Or(err, errMode, sql.Check(), checkZone(o.TimeZone)); err != nil {
 		fmt.Fprintf(o.Stderr, "juno: %v\n", err)
 		return ExitUsage

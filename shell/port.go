@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // Ledger is the ledger as the shell sees it: embedded in this process, or a cluster far away.
@@ -86,6 +87,8 @@ type Partial interface {
 	// the last row.
 	Lacks() juno.Index
 }
+
+var _, _ = Vouched(query.Rows{}), Partial(query.Rows{})
 
 // Text is what the shell has to know of the languages, whose readers live elsewhere. All methods
 // are functions of their arguments and cheap enough for every keystroke.

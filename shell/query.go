@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // flushPeriod is how long printed rows may wait in a buffer while an answer goes on.
@@ -25,15 +26,15 @@ func (s *session) query(ctx context.Context, u unit) error {
 		return s.control(ctx, c)
 	}
 	args := s.arguments(u.text)
-	folded, shift, err := s.withSettings(u.text)
+	folded, err := s.withSettings(u.text)
 	if err != nil {
 		return &failedStatement{u.text, err}
 	}
-	switch w, err := s.ledger.ParseWrite(folded, args); {
+	switch w, err := s.ledger.ParseWrite(folded.Text, args); {
 	case err != nil:
-		return unfolded(&failedStatement{folded, err}, u.text, shift)
+		return unfolded(&failedStatement{folded.Text, err}, u.text, folded)
 	case w != nil:
-		return unfolded(s.insert(ctx, u, w), u.text, shift)
+		return unfolded(s.insert(ctx, u, w), u.text, folded)
 	}
 	if command, clients, ok := juno.CutTrial(u.text); ok {
 		w, err := s.ledger.ParseWrite("CALL "+command, args)
@@ -106,8 +107,8 @@ func (s *session) show(rows juno.Rows, f Format, bar *ProgressBar, started time.
 		s.note(count(t.hidden, "column does", "columns do") +
 			` not fit the screen; \format vertical shows everything`)
 	}
-	if p, ok := rows.(Partial); ok && err == nil && p.Lacks() > 0 {
-		s.note(LacksText(p.Lacks()))
+	if lacks := query.Wrap(rows).Lacks(); err == nil && lacks > 0 {
+		s.note(LacksText(lacks))
 	}
 	return err
 }
@@ -193,10 +194,8 @@ func (s *session) footer(w io.Writer, rows juno.Rows, n int64, started time.Time
 	if head := rows.Head(); head.Index > 0 {
 		text += fmt.Sprintf(", at entry %d", head.Index)
 	}
-	if v, ok := rows.(Vouched); ok {
-		if who := v.Vouchers(); who != "" {
-			text += ", " + clean(who)
-		}
+	if who := query.Wrap(rows).Vouchers(); who != "" {
+		text += ", " + clean(who)
 	}
 	if s.timing {
 		text += ", " + took(s.now().Sub(started))

@@ -11,15 +11,15 @@ import (
 	"time"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 )
 
 // session is one run of the shell: its settings, and what it writes to.
 type session struct {
-	sql         sqlsettings.Settings // of the statements that the user writes
-	initialZone string               // that RESET returns to
-	unexpanded  Format               // that \x off returns to
+	sql         query.Settings // of the statements that the user writes
+	initialZone string         // that RESET returns to
+	unexpanded  Format         // that \x off returns to
 
 	ledger Ledger
 	screen *screen

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"juno"
-	sqlsettings "juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -115,7 +115,7 @@ func readControl(text string) (*dialect.Statement, error) {
 	if word != "" && !slices.Contains(controlWords, strings.ToUpper(word)) {
 		return nil, nil
 	}
-	if _, start, err := sqlsettings.Cut(text); start > 0 || err != nil {
+	if _, start, err := query.Cut(text); start > 0 || err != nil {
 		return nil, nil
 	}
 	c, err := dialect.Read(text)

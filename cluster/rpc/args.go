@@ -4,13 +4,13 @@ import (
 	"math"
 
 	"juno"
-	"juno/internal/pending"
+	"juno/internal/query"
 )
 
 // argBytesMin is how long an argument is at least: no name, and the kind of NULL.
 const argBytesMin = 2
 
-// decodeArgs reads what reading.AppendArgs wrote, if pending.CheckArgs accepts it: the last
+// decodeArgs reads what reading.AppendArgs wrote, if query.CheckArgs accepts it: the last
 // argument may hold the writes of a transaction, beyond the limits of the rest.
 func decodeArgs(d *juno.Decoder) []juno.Arg {
 	n := d.Count(juno.ArgsMax + 1)
@@ -25,14 +25,14 @@ func decodeArgs(d *juno.Decoder) []juno.Arg {
 	for i := 0; i < n && d.Err() == nil; i++ {
 		a := &args[i]
 		a.Name = d.Text(juno.ArgNameBytesMax)
-		if left = max(0, left-len(a.Name)); i == n-1 && a.Name == pending.ArgName {
-			left = pending.BytesMax
+		if left = max(0, left-len(a.Name)); i == n-1 && a.Name == query.WritesArg {
+			left = query.WritesBytesMax
 		}
 		a.Value = decodeArg(d, left)
 		left -= len(a.Value.Text) + len(a.Value.Blob)
 	}
 	if d.Err() == nil {
-		if err := pending.CheckArgs(args); err != nil {
+		if err := query.CheckArgs(args); err != nil {
 			d.Fail("%v", err)
 		}
 	}

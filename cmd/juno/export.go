@@ -18,6 +18,7 @@ import (
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/exporter"
+	"juno/internal/query"
 	"juno/internal/spreadsheet"
 	"juno/shell"
 )
@@ -136,10 +137,10 @@ func (e *exportCall) run(ctx context.Context, c cli.Console, path, file string) 
 func (e *exportCall) report(w io.Writer, file string, rows juno.Rows) {
 	head := rows.Head()
 	fmt.Fprintf(w, "%s as of entry %d (%s) in %s\n", e.table, head.Index, head.Time, file)
-	if p, ok := rows.(shell.Partial); ok && p.Lacks() > 0 && e.format == "ledger" {
-		fmt.Fprintf(w, "note: opening balances stand for entries 1 to %d\n", p.Lacks())
-	} else if ok && p.Lacks() > 0 {
-		fmt.Fprintln(w, shell.LacksText(p.Lacks()))
+	if lacks := query.Wrap(rows).Lacks(); lacks > 0 && e.format == "ledger" {
+		fmt.Fprintf(w, "note: opening balances stand for entries 1 to %d\n", lacks)
+	} else if lacks > 0 {
+		fmt.Fprintln(w, shell.LacksText(lacks))
 	}
 	if n := e.escaper.Count; n > 0 {
 		cells := "cells"

@@ -1,12 +1,9 @@
 package sql
 
 import (
-	"context"
 	"strings"
 
-	"juno"
 	"juno/internal/scope"
-	"juno/internal/sql/settings"
 )
 
 // A reader with a scope gets the rows that its View leaves it (docs/PRIVACY.md). The engine only
@@ -59,14 +56,4 @@ func (r *run) admit(name string) error {
 		return nil
 	}
 	return scope.Forbid(name)
-}
-
-// withOwnScope narrows a context by the setting scope of a statement.
-func withOwnScope(ctx context.Context, q *juno.Query) (context.Context, error) {
-	own, _, err := settings.Cut(q.Text)
-	if err != nil || own.Scope == "" {
-		return ctx, nil // the parser reports the error
-	}
-	s, err := own.Limit()
-	return scope.With(ctx, s), err
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
 var columnLedgers = flag.Int("column-ledgers", 8, "random ledgers of TestColumnsAgreeWithRows")
@@ -140,7 +140,7 @@ func randomColumnQuery(rng *rand.Rand) juno.Query {
 			q.Text = strings.ReplaceAll(q.Text, name, fmt.Sprint("$", len(q.Args)))
 		}
 	}
-	q.Text = settings.Settings{
+	q.Text = query.Settings{
 		Dialect:  pick(rng, juno.DialectJuno, juno.DialectPostgres),
 		TimeZone: pick(rng, "UTC", "Europe/Berlin", "Asia/Kathmandu"),
 	}.Prefix() + q.Text

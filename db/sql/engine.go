@@ -13,10 +13,9 @@ import (
 	"juno"
 	"juno/internal/budget"
 	"juno/internal/heap"
-	"juno/internal/pending"
+	"juno/internal/query"
 	"juno/internal/scope"
 	"juno/internal/sql/resolve"
-	"juno/internal/sql/settings"
 )
 
 // Options are the limits of an engine. Zero fields take the default.
@@ -169,43 +168,36 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	q, writes, err := pending.Detach(q)
+	decoded, err := query.Decode(q)
 	if err != nil {
 		return nil, err
 	}
-	if err := juno.CheckArgs(q.Args); err != nil {
-		return nil, err
-	}
-	q, shift, err := settings.Fold(q)
+	r := request{Request: decoded}
+	own, err := r.Scope()
 	if err != nil {
 		return nil, err
 	}
-	if ctx, err = withOwnScope(ctx, &q); err != nil {
+	ctx = scope.With(ctx, own)
+	if r.clock, err = r.CutClock(); err != nil {
 		return nil, err
 	}
-	text, clock, moved, err := settings.CutClock(q.Text)
-	if err != nil {
-		return nil, settings.Unshift(err, shift)
+	if r.clock == (query.Clock{}) && !r.Shared {
+		r.clock = query.ClockFrom(ctx)
 	}
-	q.Text, shift = text, shift+moved
-	if clock == (settings.Clock{}) && !q.Shared {
-		clock = settings.ClockFrom(ctx)
-	}
-	r := request{q, writes, clock}
 	var rows juno.Rows
 	if running, quick := e.lanes(budget.ClientOf(ctx)); running.tryEnter() {
 		rows, err = e.start(ctx, &r, running)
 	} else {
 		rows, err = e.startLater(ctx, &r, running, quick)
 	}
-	return rows, settings.Unshift(err, shift)
+	return rows, r.Locate(err)
 }
 
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
-func (e *Engine) start(ctx context.Context, q *request, in lane) (_ partialRows, err error) {
+func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partial, err error) {
 	defer in.leave()
-	b := basis{source: e.source, contracts: e.contracts}
-	if q.writes != nil {
+	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog}
+	if q.Writes != nil {
 		if b, err = e.pendingBasis(ctx, q); err != nil {
 			return nil, err
 		}
@@ -321,7 +313,7 @@ func (e *Engine) begin(
 	r := &run{
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
-		limited: scope.From(ctx).Limited(), shared: q.Shared,
+		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {

@@ -5,25 +5,17 @@ import (
 
 	"juno"
 	"juno/internal/budget"
-	"juno/internal/pending"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
-// A query may carry the uncommitted writes of a transaction (package pending). They are read as the
+// A query may carry the uncommitted writes of a transaction (package query). They are read as the
 // entry after the head: that entry is the statement's present, while the head, which AS OF and all
 // evidence go by, stays the last committed one.
 
-// pendingView is a View that can execute uncommitted writes.
-type pendingView interface {
-	// WithPending returns a source whose head is an entry of the writes, right after the view.
-	WithPending(w *pending.Writes) (Source, error)
-}
-
-// request is a query, and apart from it the writes that were attached.
+// request is a query without the settings of its clock.
 type request struct {
-	juno.Query
-	writes *pending.Writes // nil: none
-	clock  settings.Clock
+	query.Request
+	clock query.Clock
 }
 
 // basis is what a statement reads.
@@ -31,13 +23,14 @@ type basis struct {
 	source    Source
 	head      juno.Head // the last committed entry
 	pending   bool      // source ends with an uncommitted entry after head
+	fromLog   bool      // see query.Request
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
 }
 
 // pendingBasis executes the writes of a request, within the time and memory of one statement.
 func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
-	b.pending = true
+	b.pending, b.fromLog = true, q.FromLog
 	if b.head, err = e.headOf(&q.Query); err != nil {
 		return b, err
 	}
@@ -59,11 +52,11 @@ func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err err
 		return b, err
 	}
 	defer v.Close()
-	able, ok := v.(pendingView)
+	able, ok := v.(query.View[Source])
 	if !ok {
 		return b, refuse("", "this source cannot read the writes of a transaction")
 	}
-	source, err := able.WithPending(q.writes)
+	source, err := able.WithPending(q.Writes)
 	if err != nil {
 		return b, err
 	}

@@ -8,6 +8,7 @@ import (
 	"unsafe"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // A few slow statements must not keep everybody from reading one account. Nothing tells beforehand
@@ -27,12 +28,6 @@ const (
 
 // errNotQuick ends the try of a statement.
 var errNotQuick = errors.New("sql: the statement is not quick")
-
-// partialRows is an answer that says which entries it lacks.
-type partialRows interface {
-	juno.Rows
-	Lacks() juno.Index
-}
 
 // startLater starts a statement for which there is no slot.
 func (e *Engine) startLater(
@@ -76,7 +71,7 @@ func (e *Engine) try(ctx context.Context, q *request, quick lane) (juno.Rows, er
 		return nil, err
 	}
 	defer rows.Close()
-	kept := &keptRows{partialRows: rows}
+	kept := &keptRows{Partial: rows}
 	size := 0
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		for i := range row {
@@ -95,7 +90,7 @@ func (e *Engine) try(ctx context.Context, q *request, quick lane) (juno.Rows, er
 
 // keptRows is the answer of a statement that has ended.
 type keptRows struct {
-	partialRows
+	query.Partial
 	rows [][]juno.Value
 }
 
@@ -114,7 +109,7 @@ func (k *keptRows) Err() error {
 	if len(k.rows) > 0 {
 		return nil
 	}
-	return k.partialRows.Err()
+	return k.Partial.Err()
 }
 
 // Close implements juno.Rows.

@@ -3,16 +3,15 @@ package sql
 import (
 	"context"
 	"errors"
+	"strconv"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // The names of a few statements mean other columns from rules version 3 on (package resolve). The
 // version at the statement's head decides, so that all nodes agree. That head is final only after
 // the statement has been planned and has waited for its times, so the first plan is a guess.
-
-// rulesView is a View that knows its rules version. Any other has the newest.
-type rulesView interface{ Rules() (uint8, error) }
 
 // otherRules is the error of a plan that does not fit the rules version, which it holds.
 type otherRules uint8
@@ -55,8 +54,28 @@ func (e *Engine) rulesAt(ctx context.Context, at juno.Index) (uint8, error) {
 		return 0, err
 	}
 	defer v.Close()
-	if known, ok := v.(rulesView); ok {
-		return known.Rules()
+	if own, ok := v.(query.View[Source]); ok {
+		return own.Rules()
 	}
-	return juno.RulesVersion(), nil
+	return statedRules(v)
+}
+
+// statedRules returns the setting rules_version. A view that is no ledger's has none, and the names
+// of today.
+func statedRules(v View) (uint8, error) {
+	rows, err := v.Settings()
+	if err != nil {
+		return 0, err
+	}
+	defer rows.Close()
+	for {
+		row, err := rows.Next()
+		if row == nil || err != nil {
+			return juno.RulesVersion(), err
+		}
+		if row.Name == "rules_version" {
+			n, err := strconv.ParseUint(row.Value, 10, 8)
+			return uint8(n), err
+		}
+	}
 }

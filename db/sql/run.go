@@ -5,8 +5,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/types"
 )
 
@@ -21,18 +21,19 @@ type run struct {
 	ctx     context.Context
 	source  Source
 	options *Options
-	head    juno.Head      // the last committed entry that the statement sees
-	pending bool           // an uncommitted one follows it, see pending.go
-	limited bool           // its reader has a scope, see access.go
-	settled juno.Millis    // no entry of this time or before can come any more
-	pinned  bool           // the caller chose the head
-	shared  bool           // other nodes are asked the same
-	clock   settings.Clock // of the caller
-	timed   juno.Millis    // the time of the statement; 0 until it is asked
-	low     juno.Index     // first index whose state is held
-	first   juno.Index     // first entry whose history is held
-	whole   bool           // an answer must not lack entries
-	lacking bool           // the answer lacks those before first
+	head    juno.Head   // the last committed entry that the statement sees
+	pending bool        // an uncommitted one follows it, see pending.go
+	limited bool        // its reader has a scope, see access.go
+	settled juno.Millis // no entry of this time or before can come any more
+	pinned  bool        // the caller chose the head
+	shared  bool        // other nodes are asked the same
+	fromLog bool        // see query.Request
+	clock   query.Clock // of the caller
+	timed   juno.Millis // the time of the statement; 0 until it is asked
+	low     juno.Index  // first index whose state is held
+	first   juno.Index  // first entry whose history is held
+	whole   bool        // an answer must not lack entries
+	lacking bool        // the answer lacks those before first
 	views   []*openView
 	shown   needs // by the columns that are read directly
 	allowance
@@ -126,6 +127,9 @@ func (r *run) view(at juno.Index) (*openView, error) {
 	opened, err := r.source.View(r.ctx, at)
 	if err != nil {
 		return nil, err
+	}
+	if own, ok := opened.(query.View[Source]); ok && !r.fromLog {
+		own.UseBlocks()
 	}
 	v := &openView{View: opened, at: at, uses: 1}
 	if len(r.views) < viewsMax || oldest < 0 {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/numbers"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/types"
 	"juno/internal/syntax"
 
@@ -73,7 +73,7 @@ func (t *trialRows) Close() { t.cursor.Close() }
 
 // explainCall turns EXPLAIN CALL command [AS client, …] into a query.
 func explainCall(text string) string {
-	_, start, err := settings.Cut(text)
+	_, start, err := query.Cut(text)
 	command, clients, ok := juno.CutTrial(text[start:])
 	if !ok || err != nil {
 		return text

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/query"
 )
 
 // Table is an answer as people read it.
@@ -225,8 +226,8 @@ func (v *visit) read(
 		}
 		t.Rows, t.last = append(t.Rows, cells), append(t.last[:0], row...)
 	}
-	if p, ok := rows.(interface{ Lacks() juno.Index }); ok && !more {
-		t.Lacks = p.Lacks()
+	if !more {
+		t.Lacks = query.Wrap(rows).Lacks()
 	}
 	return more, rows.Err()
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // visit is one request for a page.
@@ -251,8 +252,8 @@ func (v *visit) query(text string, args ...juno.Value) (juno.Rows, error) {
 func (v *visit) start(q juno.Query) (juno.Rows, error) {
 	q.At = v.At
 	rows, err := v.site.ledger.Query(v.ctx, q)
-	if r, vouched := rows.(interface{ Vouchers() string }); vouched && r.Vouchers() != "" {
-		v.Vouchers = r.Vouchers()
+	if who := query.Wrap(rows).Vouchers(); who != "" {
+		v.Vouchers = who
 	}
 	return rows, err
 }

@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/client"
 	"juno/db/sql"
+	"juno/internal/query"
 	"juno/internal/scope"
 )
 
@@ -54,7 +55,9 @@ func (k *Remote) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 // vouchedRows are rows that say who stands behind them.
 type vouchedRows struct{ *client.Rows }
 
-// Vouchers implements shell.Vouched.
+var _ query.Vouched = vouchedRows{}
+
+// Vouchers implements query.Vouched.
 func (r vouchedRows) Vouchers() string {
 	p := r.Proof()
 	text := juno.NodeNames(p.Nodes)

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/internal/query"
 )
 
 // Ledger is what the books are read from.
@@ -83,12 +84,12 @@ func WriteLedger(
 	detail, more := details.Next()
 	opened, warned := false, false
 	open := func() error {
-		p, ok := postings.(interface{ Lacks() juno.Index })
-		if opened || !ok || p.Lacks() == 0 {
+		lacks := query.Wrap(postings).Lacks()
+		if opened || lacks == 0 {
 			return nil
 		}
 		opened = true
-		return writeOpening(ctx, w, ledger, p.Lacks(), scales)
+		return writeOpening(ctx, w, ledger, lacks, scales)
 	}
 	err = eachEntry(postings, func(e *entry) error {
 		if err := open(); err != nil {

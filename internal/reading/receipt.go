@@ -7,9 +7,8 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/pending"
+	"juno/internal/query"
 	"juno/internal/scope"
-	"juno/internal/sql/settings"
 )
 
 // The errors of statements and ledgers that cannot give a receipt. Each is a *juno.QueryError.
@@ -41,40 +40,32 @@ type Draft struct {
 	Receipt *juno.QueryReceipt
 	// Query is what to run: its text has the canonical prefix, which verifiers rebuild.
 	Query   juno.Query
-	shift   int
-	rowsMax int
+	request query.Request
 }
 
 // NewDraft begins the receipt of a query within a scope, which becomes one of its settings.
 func NewDraft(q juno.Query, limit scope.Scope) (*Draft, error) {
-	if _, writes, err := pending.Detach(q); err != nil || writes != nil {
+	r, err := query.Decode(q)
+	if err != nil {
+		return nil, err
+	}
+	if r.Writes != nil {
 		return nil, ErrPending
 	}
-	if err := juno.CheckArgs(q.Args); err != nil {
+	if err := r.Narrow(limit); err != nil {
 		return nil, err
 	}
-	folded, shift, err := settings.Narrow(q, limit)
-	if err != nil {
-		return nil, err
-	}
-	s, start, err := settings.Cut(folded.Text)
-	if err != nil {
-		return nil, settings.Unshift(err, shift)
-	}
+	s := r.Settings()
 	if s.HasClock() {
 		return nil, errClock
 	}
-	if !utf8.ValidString(folded.Text) {
+	if !utf8.ValidString(r.Text) {
 		return nil, &juno.QueryError{Message: "the query is not UTF-8", Offset: -1}
 	}
-	prefix, sql := s.Prefix(), folded.Text[start:]
-	return &Draft{
-		Receipt: &juno.QueryReceipt{SQL: sql, Settings: s.Map(), Args: slices.Clone(q.Args)},
-		Query: juno.Query{
-			Text: prefix + sql, Args: q.Args, At: q.At, Whole: true, Shared: true,
-		},
-		shift: shift + len(prefix) - start, rowsMax: q.RowsMax,
-	}, nil
+	r.Set(s)
+	receipt := &juno.QueryReceipt{SQL: r.Statement(), Settings: s.Map(), Args: slices.Clone(r.Args)}
+	run := juno.Query{Text: r.Text, Args: r.Args, At: r.At, Whole: true, Shared: true}
+	return &Draft{Receipt: receipt, Query: run, request: r}, nil
 }
 
 // Explain returns an error of running d.Query as one of the caller's query.
@@ -82,7 +73,7 @@ func (d *Draft) Explain(err error) error {
 	if errors.Is(err, juno.ErrLocal) {
 		return errLocal
 	}
-	return settings.Unshift(err, d.shift)
+	return d.request.Locate(err)
 }
 
 // Collect reads the answer to d.Query into the receipt, and closes it. A part of an answer is an
@@ -94,8 +85,8 @@ func (d *Draft) Collect(rows juno.Rows) error {
 		return unprovable("a result without columns cannot be proven", "")
 	}
 	rowsMax, size := juno.QueryReceiptCellsMax/len(r.Columns), 0
-	if d.rowsMax > 0 {
-		rowsMax = min(rowsMax, d.rowsMax)
+	if d.request.RowsMax > 0 {
+		rowsMax = min(rowsMax, d.request.RowsMax)
 	}
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
 		kept := make([]juno.Value, len(row))
@@ -124,7 +115,7 @@ func tooLarge(limit string) error {
 // Of returns the reading that a node signs for a receipt, without the node, its term and its
 // signature.
 func Of(r *juno.QueryReceipt) (juno.Reading, error) {
-	s, err := settings.FromMap(r.Settings)
+	s, err := query.FromMap(r.Settings)
 	if err != nil {
 		return juno.Reading{}, err
 	}

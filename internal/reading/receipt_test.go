@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/pending"
+	"juno/internal/query"
 	"juno/internal/scope"
 )
 
@@ -25,7 +25,7 @@ func TestDraftHasTheCanonicalPrefix(t *testing.T) {
 	if got.Offset != len(text)-1 {
 		t.Errorf("the offset of x is %d, want %d", got.Offset, len(text)-1)
 	}
-	_, err = NewDraft(pending.Attach(juno.Query{}, "a", "b"), scope.Scope{})
+	_, err = NewDraft(query.Attach(juno.Query{}, "a", "b"), scope.Scope{})
 	if !errors.Is(err, ErrPending) {
 		t.Errorf("with uncommitted writes: %v", err)
 	}

@@ -67,12 +67,12 @@ var arrows = map[string]string{
 	"internal/spreadsheet": "",
 	"internal/csvrow":      ".",
 	"internal/replay":      ".",
-	"internal/pending":     ".",
+	"internal/query":       ". internal/scope",
 	"internal/scope":       ".",
-	"internal/reading":     ". internal/pending internal/sql/settings internal/scope",
+	"internal/reading":     ". internal/query internal/scope",
 	"internal/journal":     ". internal/replay internal/syntax internal/scope",
 	"internal/effects":     ". db/hopper internal/journal",
-	"internal/transaction": ". internal/journal internal/pending internal/sql/settings",
+	"internal/transaction": ". internal/journal internal/query",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
 		"internal/scope",
@@ -87,22 +87,21 @@ var arrows = map[string]string{
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +
 		"internal/budget internal/heap internal/journal " +
-		"internal/pending internal/sql/builtin internal/sql/emit internal/sql/parse " +
-		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
+		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
+		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
 		"internal/sql/numbers internal/syntax postgres/system internal/scope",
 	"internal/budget":    ".",
 	"internal/heap":      "internal/budget",
 	"internal/worstcase": "",
-	"internal/derived":   "",
 	"db/audit":           ". db/state verify",
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/history internal/inodes " +
-		"db/internal/books db/internal/columns db/sql db/state internal/derived " +
+		"db/internal/books db/internal/columns db/sql db/state internal/query " +
 		"internal/budget internal/effects internal/journal " +
-		"internal/owner internal/pending verify vfs internal/scope",
+		"internal/owner verify vfs internal/scope",
 	"cluster/consensus":     ".",
 	"cluster":               ". cluster/consensus internal/cost internal/sha",
 	"cluster/wire":          ". internal/libzmq internal/signing",
@@ -110,34 +109,34 @@ var arrows = map[string]string{
 	"cluster/stream":        ". cluster/wire internal/rawconn",
 	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq",
 	"cluster/tls":           ". cluster/stream cluster/wire",
-	"cluster/rpc": ". internal/budget internal/calltag internal/pending " +
+	"cluster/rpc": ". internal/budget internal/calltag internal/query " +
 		"internal/reading internal/scope",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
-		"internal/cost internal/calltag internal/pending internal/replay internal/typed verify " +
-		"internal/reading internal/sql/restate internal/sql/settings internal/signing " +
+		"internal/cost internal/calltag internal/query internal/replay internal/typed verify " +
+		"internal/reading internal/sql/restate internal/signing " +
 		"internal/scope",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
 		"wal vfs",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
-		"internal/journal internal/sql/settings internal/sql/times postgres/dialect",
+		"internal/journal internal/query internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
-		"internal/caller internal/sql/settings internal/typed internal/scope gateway/explorer",
-	"gateway/explorer": ". internal/journal internal/scope internal/sql/times",
+		"internal/caller internal/query internal/typed internal/scope gateway/explorer",
+	"gateway/explorer": ". internal/query internal/journal internal/scope internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
-	"dataset":          ". internal/derived objects verify internal/signing",
+	"dataset":          ". internal/query objects verify internal/signing",
 	"archive":          ". objects snapshot",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
-		"internal/sql/schema internal/sql/settings internal/sql/times internal/sql/types " +
+		"internal/sql/schema internal/query internal/sql/times internal/sql/types " +
 		"internal/sql/parse internal/scope db/sql",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/jsons internal/sql/restate " +
-		"internal/sql/resolve internal/sql/schema internal/sql/settings internal/sql/tree " +
+		"internal/sql/resolve internal/sql/schema internal/query internal/sql/tree " +
 		"internal/sql/types internal/sql/writes",
 	"postgres/catalog": ". db/sql postgres/system internal/journal internal/sql/builtin " +
-		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/sql/settings " +
+		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema internal/query " +
 		"internal/sql/texts internal/sql/times internal/sql/tree internal/sql/types",
 	"postgres/system":    "",
 	"postgres/reference": "internal/pgserver internal/testenv", // for tests
@@ -149,7 +148,7 @@ var arrows = map[string]string{
 		"internal/signing internal/scope internal/logswap internal/recovery",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +
-		"datadir embedded verify vfs witness internal/scope internal/reading internal/sql/settings",
+		"datadir embedded verify vfs witness internal/scope internal/reading internal/query",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
 	// Import paths of release 5d3b088.
 	"remote":         ". client cluster/client datadir",
@@ -157,12 +156,12 @@ var arrows = map[string]string{
 	"cluster/raft":   ". cluster/consensus",
 	"internal/importer": ". internal/bookfile internal/iso4217 internal/journal " +
 		"internal/lookalike internal/scope",
-	"internal/exporter": ".",
+	"internal/exporter": ". internal/query",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
-		"internal/caller internal/scope " +
+		"internal/caller internal/query internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
 	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
@@ -175,9 +174,7 @@ var arrows = map[string]string{
 	"internal/chaos":      everything,
 	"internal/chaos/liar": ". cluster cluster/consensus server vfs",
 	// The SQL front end.
-	"internal/sql/settings": ". internal/scope",
-
-	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/sql/settings " +
+	"internal/sql/restate": ". internal/sql/arrays internal/sql/parse internal/query " +
 		"internal/sql/types",
 
 	"internal/sql/types": ".",
@@ -202,16 +199,16 @@ var arrows = map[string]string{
 	"internal/sql/native": ". internal/sql/numbers internal/sql/times internal/sql/types",
 
 	"internal/sql/writes": ". internal/journal internal/sql/builtin internal/sql/numbers " +
-		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
+		"internal/sql/parse internal/sql/schema internal/query internal/sql/times " +
 		"internal/sql/types",
 
-	"internal/sql/parse": ". internal/sql/settings internal/sql/types internal/syntax",
+	"internal/sql/parse": ". internal/query internal/sql/types internal/syntax",
 
 	"internal/sql/schema": ". internal/sql/types postgres/system",
 
 	"internal/sql/resolve": "internal/sql/numbers internal/sql/texts " +
 		". internal/sql/arrays internal/sql/builtin internal/sql/jsons " +
-		"internal/sql/parse internal/sql/schema internal/sql/settings internal/sql/times " +
+		"internal/sql/parse internal/sql/schema internal/query internal/sql/times " +
 		"internal/sql/tree internal/sql/types",
 
 	"internal/sql/emit": "internal/sql/arrays " +

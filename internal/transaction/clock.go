@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"juno"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
 // clock decides the value of now() in a transaction.
@@ -20,14 +20,14 @@ func wallClock() juno.Millis { return juno.Millis(time.Now().UnixMilli()) }
 // Timed returns the context for a query, with the time of the statement and, in a block, that of
 // the transaction. implicit says that statements outside a block are one transaction, too.
 func (s *Session) Timed(ctx context.Context, q juno.Query, implicit bool) context.Context {
-	if !settings.MayReadClock(q) {
+	if !query.MayReadClock(q) {
 		return ctx
 	}
-	c := settings.Clock{Statement: wallClock()}
+	c := query.Clock{Statement: wallClock()}
 	if s.state != Idle || implicit {
 		c.Transaction = s.transactionTime(ctx)
 	}
-	return settings.WithClock(ctx, c)
+	return query.WithClock(ctx, c)
 }
 
 // transactionTime returns when the transaction began. The clock of the leader may be ahead of this

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
-	"juno/internal/pending"
+	"juno/internal/query"
 )
 
 // Error is a failed statement, with the fields of a PostgreSQL error.
@@ -85,7 +85,7 @@ func Refused(o juno.Outcome) *Error {
 // Explain returns the refusal behind the error of a query whose buffered writes no longer apply,
 // and any other error as it is.
 func Explain(err error) error {
-	code, message, ok := pending.Refused(err)
+	code, message, ok := query.Refused(err)
 	if !ok {
 		return err
 	}

@@ -7,8 +7,7 @@ import (
 	"slices"
 
 	"juno"
-	"juno/internal/pending"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
 // Limits of the recorded reads of a block. One that exceeds them commits only if nothing at all
@@ -52,10 +51,10 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 			}
 			text = c.String()
 		}
-		q = pending.Writes{Client: s.ledger.Client(), Command: text, Time: s.time}.Attach(q)
+		q = query.Writes{Client: s.ledger.Client(), Command: text, Time: s.time}.Attach(q)
 	}
 	if s.locked || s.level == Serializable {
-		s.reads.add(q, settings.ClockFrom(ctx))
+		s.reads.add(q, query.ClockFrom(ctx))
 	}
 	return q, nil
 }
@@ -95,13 +94,13 @@ type readSet struct {
 // the application has fetched.
 type recorded struct {
 	query  juno.Query
-	clock  settings.Clock
+	clock  query.Clock
 	digest *[sha256.Size]byte // of its result at query.At; nil until a commit needs it
 }
 
 func (r *readSet) any() bool { return r.oldest != 0 }
 
-func (r *readSet) add(q juno.Query, c settings.Clock) {
+func (r *readSet) add(q juno.Query, c query.Clock) {
 	if r.oldest == 0 {
 		r.oldest = q.At
 	}
@@ -146,7 +145,7 @@ func (s *Session) validate(ctx context.Context) (juno.Index, error) {
 		return 0, err
 	}
 	for _, read := range s.reads.queries {
-		ctx, q := settings.WithClock(ctx, read.clock), read.query
+		ctx, q := query.WithClock(ctx, read.clock), read.query
 		if q.At >= head.Index {
 			continue
 		}

@@ -8,7 +8,7 @@ import (
 
 	"juno"
 	"juno/internal/journal"
-	"juno/internal/pending"
+	"juno/internal/query"
 )
 
 // trial is what buffered commands would do.
@@ -158,7 +158,7 @@ func (s *Session) try(ctx context.Context, items []*item, at juno.Index) (t tria
 	}
 	if slices.ContainsFunc(items, readsClock) {
 		// A trial has the time of the entry before it, which is old on an idle ledger.
-		q = pending.Writes{Client: s.ledger.Client(), Command: "(now)", Time: s.time}.Attach(q)
+		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: s.time}.Attach(q)
 	}
 	rows, head, err := s.ask(ctx, q)
 	if err != nil {

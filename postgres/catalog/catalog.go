@@ -8,9 +8,9 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/resolve"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
 )
@@ -88,7 +88,7 @@ func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) 
 	ctx, cancel := context.WithTimeoutCause(ctx, c.queryTime, late)
 	defer cancel()
 	rows, err := c.engine.Query(pgcatalog.With(ctx, c.session(s)),
-		juno.Query{Text: r.text, Args: juno.Args(q.Args...)})
+		juno.Query{Text: r.request.Text, Args: juno.Args(q.Args...)})
 	a := &answer{columns: r.columns(q.Types)}
 	if err == nil {
 		defer rows.Close()
@@ -100,7 +100,7 @@ func (c *Catalog) Query(ctx context.Context, s *Session, q Query) (Rows, error) 
 	case ctx.Err() != nil:
 		return nil, context.Cause(ctx)
 	}
-	return nil, settings.Unshift(err, r.shift)
+	return nil, r.request.Locate(err)
 }
 
 // Describe returns the columns of an answer without computing it. The values of Args do not matter.
@@ -112,24 +112,24 @@ func (c *Catalog) Describe(_ context.Context, s *Session, q Query) ([]Column, er
 	return r.columns(q.Types), nil
 }
 
-// statement is a query with the settings of its session, which have moved it by shift bytes.
+// statement is a query with the settings of its session.
 type statement struct {
 	*tree.Statement
-	text  string
-	shift int
+	request query.Request
 }
 
 func resolved(s *Session, q Query, describe bool) (r statement, err error) {
-	defaults := settings.Settings{Dialect: juno.DialectPostgres, User: s.User, Database: s.Database}
-	if r.text, r.shift, err = defaults.Apply(q.Text); err != nil {
+	defaults := query.Settings{Dialect: juno.DialectPostgres, User: s.User, Database: s.Database}
+	if r.request, err = query.Decode(juno.Query{Text: q.Text}); err != nil {
 		return r, err
 	}
+	r.request.Default(defaults)
 	o := resolve.Options{Describe: describe}
 	for _, v := range q.Args {
 		o.Args = append(o.Args, resolve.Argument{Kind: v.Kind})
 	}
-	if r.Statement, err = resolve.Text(r.text, o); err != nil {
-		return r, settings.Unshift(err, r.shift)
+	if r.Statement, err = resolve.Text(r.request.Text, o); err != nil {
+		return r, r.request.Locate(err)
 	}
 	switch {
 	case r.Ledger:

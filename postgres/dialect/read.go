@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/types"
 )
 
@@ -71,7 +71,7 @@ type parser struct {
 
 func (p *parser) read(text string) (s *Statement, err error) {
 	defer parse.Catch(&err)
-	with, start, err := settings.Cut(text)
+	with, start, err := query.Cut(text)
 	if err != nil {
 		return nil, err
 	}

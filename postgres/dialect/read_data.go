@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/types"
 	"juno/internal/sql/writes"
 )
@@ -89,7 +89,7 @@ func (p *parser) write(s *Statement, start int) {
 
 // readCommand reads a CALL of a command in the ledger's own language, which has other tokens than
 // SQL. It returns nil for every other statement.
-func readCommand(text string, start int, with settings.Settings) *Statement {
+func readCommand(text string, start int, with query.Settings) *Statement {
 	t := parse.NewLexer(text, start, types.ProfileOf(with.Dialect)).Next()
 	if !t.Is(parse.TokenWord, "call") {
 		return nil
@@ -99,7 +99,7 @@ func readCommand(text string, start int, with settings.Settings) *Statement {
 	if len(all) > 1 {
 		return nil
 	}
-	s.setText(settings.Settings{Dialect: with.Dialect}.Prefix(), text, t.Start,
+	s.setText(query.Settings{Dialect: with.Dialect}.Prefix(), text, t.Start,
 		t.Start+len(all[0].Text))
 	if !writes.IsCommand(s.Text) || strings.IndexByte(text, 0) >= 0 {
 		return nil

@@ -6,7 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
-	"juno/internal/pending"
+	"juno/internal/query"
 )
 
 // edited changes a receipt, and leaves its signatures: anybody can.
@@ -165,7 +165,7 @@ var editedQueries = []queryCase{
 var signedQueries = []queryCase{
 	{"a local read", "query-at", resigned(func(r *juno.QueryReceipt) { r.At = 0 })},
 	{"uncommitted writes", "query-argument", resigned(func(r *juno.QueryReceipt) {
-		r.Args = pending.Attach(juno.Query{Args: r.Args}, alice, "AdjustAccount alice 9%1").Args
+		r.Args = query.Attach(juno.Query{Args: r.Args}, alice, "AdjustAccount alice 9%1").Args
 	})},
 	{"settings in other case", "", resigned(func(r *juno.QueryReceipt) {
 		r.Settings, r.SQL = nil, "\r\n sEt statement timezone='Asia/Tokyo' for SELECT 1"

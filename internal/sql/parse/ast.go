@@ -7,7 +7,7 @@
 package parse
 
 import (
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/sql/types"
 )
 
@@ -15,7 +15,7 @@ import (
 type Statement struct {
 	Text     string // the whole text
 	Start    int    // of the statement, after the prefix
-	Settings settings.Settings
+	Settings query.Settings
 	Profile  *types.Profile
 	Explain  bool // EXPLAIN [QUERY PLAN]
 	Query    *Query

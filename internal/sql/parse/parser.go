@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"juno"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/sql/types"
 )
 
@@ -41,7 +41,7 @@ type Parser struct {
 
 // New returns a parser for a text with its settings prefix. The meter may be nil.
 func New(text string, meter Meter) *Parser {
-	s, start, err := settings.Cut(text)
+	s, start, err := query.Cut(text)
 	if err != nil {
 		Abort(err)
 	}
@@ -49,7 +49,7 @@ func New(text string, meter Meter) *Parser {
 }
 
 // NewWith returns a parser for text[start:], which has no prefix.
-func NewWith(text string, start int, s settings.Settings, meter Meter) *Parser {
+func NewWith(text string, start int, s query.Settings, meter Meter) *Parser {
 	profile := types.ProfileOf(s.Dialect)
 	if n := len(text) - start; n > StatementBytesMax || start > StatementBytesMax {
 		Fail(TooComplex, -1, "", "statement of %d bytes, at most %d", max(n, start),

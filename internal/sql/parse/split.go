@@ -2,7 +2,7 @@ package parse
 
 import (
 	"juno"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 	"juno/internal/sql/types"
 )
 
@@ -37,7 +37,7 @@ func Split(text string, profile *types.Profile) []juno.Statement {
 			last = t.End
 		default:
 			first, last = t.Start, t.End
-			if s, n, err := settings.Cut(text[first:]); err == nil && n > 0 {
+			if s, n, err := query.Cut(text[first:]); err == nil && n > 0 {
 				own := profile
 				if s.Dialect != "" {
 					own = types.ProfileOf(s.Dialect)
@@ -51,7 +51,7 @@ func Split(text string, profile *types.Profile) []juno.Statement {
 // Tokens returns a lexer for the statement after the prefix of a text. A malformed prefix is read
 // as tokens.
 func Tokens(text string) *Lexer {
-	s, start, err := settings.Cut(text)
+	s, start, err := query.Cut(text)
 	if err != nil {
 		return NewLexer(text, 0, types.Juno)
 	}

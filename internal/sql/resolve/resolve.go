@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/builtin"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/times"
 	"juno/internal/sql/tree"
 	"juno/internal/sql/types"
@@ -67,7 +67,7 @@ func inRelease(
 ) (err error) {
 	defer parse.Catch(&err)
 	env := builtin.NewEnv(s.Profile)
-	env.ExactQuotients = env.ExactQuotients || s.Settings.Quotients == settings.Exact
+	env.ExactQuotients = env.ExactQuotients || s.Settings.Quotients == query.Exact
 	if s.Settings.TimeZone != "" {
 		if env.Zone, err = times.LoadZone(s.Settings.TimeZone); err != nil {
 			return err

@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"juno"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
-var postgres = settings.Settings{Dialect: juno.DialectPostgres}.Prefix()
+var postgres = query.Settings{Dialect: juno.DialectPostgres}.Prefix()
 
 // outline returns the columns, parameters and sources of a statement, or its SQLSTATE.
 func outline(text string) string {

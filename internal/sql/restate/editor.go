@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/settings"
 )
 
 // editor replaces pieces of a statement, and changes its arguments.
@@ -15,7 +15,7 @@ type editor struct {
 	*parse.Statement
 	args  []juno.Arg
 	node  Node
-	clock settings.Clock
+	clock query.Clock
 	edits []edit // which do not overlap
 }
 

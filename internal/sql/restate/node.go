@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/settings"
 	"juno/internal/sql/types"
 )
 
@@ -42,23 +42,20 @@ func Refuser(err error) Node {
 	return Current
 }
 
-// ForNode returns a query that has the meaning of q on a node that is not Current. The settings of
-// q are in its text. The error is a *juno.QueryError.
-func ForNode(q juno.Query, node Node) (_ juno.Query, err error) {
+// ForNode returns a request that has the meaning of q on a node that is not Current. The error is a
+// *juno.QueryError.
+func ForNode(q query.Request, node Node) (_ query.Request, err error) {
 	defer parse.Catch(&err)
-	with, start, err := settings.Cut(q.Text)
+	text := q.Text
+	clock, err := q.CutClock()
 	if err != nil {
 		return q, err
 	}
-	_, clock, _, err := settings.CutClock(q.Text)
+	s, err := parse.Parse(text, nil)
 	if err != nil {
 		return q, err
 	}
-	s, err := parse.Parse(q.Text, nil)
-	if err != nil {
-		return q, err
-	}
-	with.StatementTime, with.TransactionTime = "", ""
+	with, start := q.Settings(), len(text)-len(q.Statement())
 	q.Args = slices.Clone(q.Args)
 	if node == WithoutSettings {
 		if s, err = withoutSettings(s, q.Args); err != nil {
@@ -67,16 +64,17 @@ func ForNode(q juno.Query, node Node) (_ juno.Query, err error) {
 		start = s.Start
 	}
 	e := &editor{Statement: s, args: q.Args, node: node, clock: clock}
-	if clock != (settings.Clock{}) {
+	if clock != (query.Clock{}) {
 		if err := e.fixClock(); err != nil {
 			return q, tooOld(err)
 		}
 	}
 	if node == WithoutSettings {
 		e.declare(strings.Split(with.Parameters, ","))
-		with = settings.Settings{}
+		with = query.Settings{}
 	}
-	q.Text = with.Prefix() + e.text(start)
+	q.Text = strings.TrimSuffix(q.Text, q.Statement()) + e.text(start)
+	q.Set(with)
 	return q, nil
 }
 

@@ -9,7 +9,7 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
-	"juno/internal/sql/settings"
+	"juno/internal/query"
 )
 
 func open(t *testing.T) *embedded.Ledger {
@@ -66,7 +66,7 @@ func answer(t *testing.T, ledger *embedded.Ledger, q juno.Query) string {
 	return b.String()
 }
 
-func query(with settings.Settings, text string, args ...string) juno.Query {
+func asked(with query.Settings, text string, args ...string) juno.Query {
 	with.StatementTime, with.TransactionTime = "2200-02-01T00:10:00Z", "2200-01-31T23:30:00Z"
 	q := juno.Query{Text: with.Prefix() + text}
 	for _, a := range args {
@@ -76,56 +76,56 @@ func query(with settings.Settings, text string, args ...string) juno.Query {
 }
 
 var (
-	own   = settings.Settings{}
-	pg    = settings.Settings{Dialect: juno.DialectPostgres}
-	tokyo = settings.Settings{Dialect: juno.DialectPostgres, TimeZone: "Asia/Tokyo"}
+	own   = query.Settings{}
+	pg    = query.Settings{Dialect: juno.DialectPostgres}
+	tokyo = query.Settings{Dialect: juno.DialectPostgres, TimeZone: "Asia/Tokyo"}
 )
 
-func declared(names string) settings.Settings {
-	return settings.Settings{Dialect: juno.DialectPostgres, Parameters: names}
+func declared(names string) query.Settings {
+	return query.Settings{Dialect: juno.DialectPostgres, Parameters: names}
 }
 
 func TestSameMeaning(t *testing.T) {
 	ledger := open(t)
 	for oldest, queries := range map[Node][]juno.Query{
 		WithoutClock: {
-			query(tokyo, "SELECT current_date, localtimestamp(0), localtime, date 'tomorrow'"),
-			query(tokyo, "SELECT 'now'::timestamptz, age(date '2199-01-01'), now()::date"),
-			query(own, "SELECT count(*) FROM transfers WHERE date < 'yesterday'"),
-			query(own, "SELECT count(*) FROM transfers WHERE date = 'today'"),
-			query(pg, "SELECT DISTINCT(now()), (SELECT current_date) UNION SELECT now(), NULL"),
+			asked(tokyo, "SELECT current_date, localtimestamp(0), localtime, date 'tomorrow'"),
+			asked(tokyo, "SELECT 'now'::timestamptz, age(date '2199-01-01'), now()::date"),
+			asked(own, "SELECT count(*) FROM transfers WHERE date < 'yesterday'"),
+			asked(own, "SELECT count(*) FROM transfers WHERE date = 'today'"),
+			asked(pg, "SELECT DISTINCT(now()), (SELECT current_date) UNION SELECT now(), NULL"),
 		},
 		WithoutSettings: {
-			query(own, "SELECT now(), current_date, clock_timestamp() AS c, (now()), current_time"),
-			query(own, "SELECT date(), date('now', '+1 day'), strftime('%Y'), unixepoch('NOW')"),
-			query(own, "SELECT date(?)", "now"),
-			query(own, "SELECT amount FROM transfers WHERE memo = 'today' OR memo = ?", "now"),
-			query(own, "SELECT name FROM accounts AS OF now() ORDER BY 1"),
-			query(pg, "SELECT now() + interval '1 month', current_date - 1, 'today'::date"),
-			query(pg, "SELECT date_trunc('month', now()), extract(year FROM now()) / 16"),
-			query(pg, "SELECT memo, memo LIKE 'r%', memo ILIKE 'r%' FROM transfers ORDER BY 1"),
-			query(pg, "SELECT 2.7::int, 7 / 2, 'a' || 1 + 2, substr('hello', -1, 4), true::text"),
-			query(pg, "SELECT sum(log_index) / 2, count(*) > '2' FROM transfers"),
-			query(pg, "SELECT 1 AS n UNION SELECT 2 INTERSECT SELECT 3"),
-			query(pg, "SELECT n, lag(n) OVER (ORDER BY n DESC) FROM generate_series(1, 3) n"),
-			query(pg, "SELECT greatest(1, NULL, 3), now()::text FROM (VALUES (1)) v(x) OFFSET 0"),
-			query(tokyo, "SELECT name FROM accounts WHERE updated_at < now() - interval '1 hour'"),
-			query(declared("int8,numeric"),
+			asked(own, "SELECT now(), current_date, clock_timestamp() AS c, (now()), current_time"),
+			asked(own, "SELECT date(), date('now', '+1 day'), strftime('%Y'), unixepoch('NOW')"),
+			asked(own, "SELECT date(?)", "now"),
+			asked(own, "SELECT amount FROM transfers WHERE memo = 'today' OR memo = ?", "now"),
+			asked(own, "SELECT name FROM accounts AS OF now() ORDER BY 1"),
+			asked(pg, "SELECT now() + interval '1 month', current_date - 1, 'today'::date"),
+			asked(pg, "SELECT date_trunc('month', now()), extract(year FROM now()) / 16"),
+			asked(pg, "SELECT memo, memo LIKE 'r%', memo ILIKE 'r%' FROM transfers ORDER BY 1"),
+			asked(pg, "SELECT 2.7::int, 7 / 2, 'a' || 1 + 2, substr('hello', -1, 4), true::text"),
+			asked(pg, "SELECT sum(log_index) / 2, count(*) > '2' FROM transfers"),
+			asked(pg, "SELECT 1 AS n UNION SELECT 2 INTERSECT SELECT 3"),
+			asked(pg, "SELECT n, lag(n) OVER (ORDER BY n DESC) FROM generate_series(1, 3) n"),
+			asked(pg, "SELECT greatest(1, NULL, 3), now()::text FROM (VALUES (1)) v(x) OFFSET 0"),
+			asked(tokyo, "SELECT name FROM accounts WHERE updated_at < now() - interval '1 hour'"),
+			asked(declared("int8,numeric"),
 				"SELECT count(*) > $1, sum(amount) + $2 FROM transfers", "1", "0.5"),
-			query(declared("_text"),
+			asked(declared("_text"),
 				"SELECT name FROM accounts WHERE name = ANY ($1)", `{x,"Bob"}`),
-			query(declared("_int8"), "SELECT 2 <> ALL ($1), 3 = ANY ($1)", "{1,2}"),
-			query(declared("_int8"), "SELECT 2 <> ALL ($1), 3 = ANY ($1)", "{}"),
+			asked(declared("_int8"), "SELECT 2 <> ALL ($1), 3 = ANY ($1)", "{1,2}"),
+			asked(declared("_int8"), "SELECT 2 <> ALL ($1), 3 = ANY ($1)", "{}"),
 		},
 	} {
 		for _, q := range queries {
 			want := answer(t, ledger, q)
 			for node := WithoutClock; node <= oldest; node++ {
-				older, err := ForNode(q, node)
+				older, err := forNode(q, node)
 				if err != nil {
 					t.Fatalf("%s: %v", q.Text, err)
 				}
-				with, start, _ := settings.Cut(older.Text)
+				with, start, _ := query.Cut(older.Text)
 				if with.HasClock() || node == WithoutSettings && start > 0 {
 					t.Errorf("%s keeps its settings", older.Text)
 				}
@@ -139,22 +139,22 @@ func TestSameMeaning(t *testing.T) {
 
 func TestRefusedWithoutSettings(t *testing.T) {
 	for _, q := range []juno.Query{
-		query(tokyo, "SELECT current_date"),
-		query(tokyo, "SELECT committed_at::date FROM transfers"),
-		query(tokyo, "SELECT committed_at || '' FROM transfers"),
-		query(tokyo, "SELECT 1 FROM transfers WHERE committed_at < '2026-03-31 12:00'"),
-		query(tokyo, "SELECT 1 FROM transfers WHERE committed_at < $1", "2026-03-31"),
-		query(tokyo, "SELECT now() - interval '1 day'"),
-		query(settings.Settings{TimeZone: "Asia/Tokyo"},
+		asked(tokyo, "SELECT current_date"),
+		asked(tokyo, "SELECT committed_at::date FROM transfers"),
+		asked(tokyo, "SELECT committed_at || '' FROM transfers"),
+		asked(tokyo, "SELECT 1 FROM transfers WHERE committed_at < '2026-03-31 12:00'"),
+		asked(tokyo, "SELECT 1 FROM transfers WHERE committed_at < $1", "2026-03-31"),
+		asked(tokyo, "SELECT now() - interval '1 day'"),
+		asked(query.Settings{TimeZone: "Asia/Tokyo"},
 			"SELECT * FROM accounts AS OF DATE ?", "x"),
-		query(settings.Settings{Scope: `"bob"`}, "SELECT * FROM accounts"),
-		query(pg, "SELECT now() - committed_at FROM transfers"),
-		query(settings.Settings{}, "SELECT CAST(committed_at AS date) FROM transfers"),
-		query(pg, "SELECT format('%s', 1)"),
-		query(pg, "SELECT DISTINCT ON (source) * FROM transfers"),
-		query(pg, "SELECT "+strings.Repeat("right(", 40)+"'a'"+strings.Repeat(", 1)", 40)),
+		asked(query.Settings{Scope: `"bob"`}, "SELECT * FROM accounts"),
+		asked(pg, "SELECT now() - committed_at FROM transfers"),
+		asked(query.Settings{}, "SELECT CAST(committed_at AS date) FROM transfers"),
+		asked(pg, "SELECT format('%s', 1)"),
+		asked(pg, "SELECT DISTINCT ON (source) * FROM transfers"),
+		asked(pg, "SELECT "+strings.Repeat("right(", 40)+"'a'"+strings.Repeat(", 1)", 40)),
 	} {
-		older, err := ForNode(q, WithoutSettings)
+		older, err := forNode(q, WithoutSettings)
 		if e, ok := errors.AsType[*juno.QueryError](err); !ok || e.Hint != upgradeHint {
 			t.Errorf("%s: %.200s, %v", q.Text, older.Text, err)
 		}
@@ -163,8 +163,16 @@ func TestRefusedWithoutSettings(t *testing.T) {
 
 // A current node must not be taken for an old one, or a misspelled setting would be sent again.
 func TestRefuser(t *testing.T) {
-	_, _, err := settings.Cut("SET STATEMENT clock = 'x' FOR SELECT 1")
+	_, _, err := query.Cut("SET STATEMENT clock = 'x' FOR SELECT 1")
 	if got := Refuser(err); err == nil || got != Current {
 		t.Errorf("%v: got %d", err, got)
 	}
+}
+
+func forNode(q juno.Query, node Node) (juno.Query, error) {
+	r, err := query.Decode(q)
+	if err == nil {
+		r, err = ForNode(r, node)
+	}
+	return r.Encode(), err
 }

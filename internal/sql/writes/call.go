@@ -8,8 +8,8 @@ import (
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
-	"juno/internal/sql/settings"
 )
 
 // A CALL is written in one of two ways:
@@ -56,7 +56,7 @@ func calledCommand(text string) (command string, ok bool) {
 		return t.Text, true
 	}
 	start := call.End
-	if s, _, _ := settings.Cut(text); s.Dialect == juno.DialectPostgres {
+	if s, _, _ := query.Cut(text); s.Dialect == juno.DialectPostgres {
 		start = t.Start // drivers add comments
 	}
 	command = strings.Trim(text[start:], ";"+juno.Blanks)

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/query"
 	"juno/internal/sql/parse"
 	"juno/internal/sql/schema"
-	"juno/internal/sql/settings"
 )
 
 // returnedMax bounds the columns of RETURNING, as those of a query are bounded.
@@ -180,7 +180,7 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 func queryText(s *parse.Statement, q *parse.Query) string {
 	with := s.Settings
 	if !s.Profile.ExactNumbers {
-		with.Quotients = settings.Exact
+		with.Quotients = query.Exact
 	}
 	prefix := with.Prefix()
 	prefix += strings.Repeat(" ", max(q.Start-len(prefix), 0))

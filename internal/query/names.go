@@ -1,4 +1,4 @@
-package settings
+package query
 
 // Map returns the settings that are not empty, by their names in the prefix.
 func (s Settings) Map() map[string]string {

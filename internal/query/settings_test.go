@@ -1,4 +1,4 @@
-package settings
+package query
 
 import (
 	"testing"
@@ -18,18 +18,18 @@ func FuzzPrefix(f *testing.F) {
 	})
 }
 
-func TestFold(t *testing.T) {
+func TestFieldsMoveIntoThePrefix(t *testing.T) {
 	const own = "set statement TimeZone='UTC'\nfor "
-	q, shift, err := Fold(juno.Query{Text: own + "SELECT x", Dialect: "postgres", TimeZone: "CET"})
+	q, err := Decode(juno.Query{Text: own + "SELECT x", Dialect: "postgres", TimeZone: "CET"})
 	const want = "SET STATEMENT dialect = 'postgres', timezone = 'UTC' FOR SELECT x"
 	if err != nil || q.Text != want || q.Dialect != "" {
 		t.Fatalf("%+v, %v", q, err)
 	}
-	moved := Unshift(&juno.QueryError{Offset: len(want) - 1}, shift).(*juno.QueryError)
+	moved := q.Locate(&juno.QueryError{Offset: len(want) - 1}).(*juno.QueryError)
 	if moved.Offset != len(own+"SELECT ") {
 		t.Errorf("offset %d", moved.Offset)
 	}
-	if q, _, _ := Fold(juno.Query{Text: "SELECT 1", Dialect: "juno"}); q.Text != "SELECT 1" {
+	if q, _ := Decode(juno.Query{Text: "SELECT 1", Dialect: "juno"}); q.Text != "SELECT 1" {
 		t.Errorf("the default has the prefix %q", q.Text)
 	}
 }

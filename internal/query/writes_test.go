@@ -1,4 +1,4 @@
-package pending
+package query
 
 import (
 	"fmt"
@@ -9,7 +9,7 @@ import (
 	"juno"
 )
 
-func TestAttachAndDetach(t *testing.T) {
+func TestWritesRoundTrip(t *testing.T) {
 	w := Writes{Client: "alice", Command: `Open "a"`, Time: 7}
 	for _, args := range [][]juno.Arg{
 		{},
@@ -21,15 +21,15 @@ func TestAttachAndDetach(t *testing.T) {
 		with := w.Attach(Attach(q, "bob", "replaced"))
 		Attach(q, "bob", "shares no memory")
 		Attach(with, "bob", "shares no memory")
-		back, got, err := Detach(with)
-		if err != nil || *got != w || !reflect.DeepEqual(back, q) {
-			t.Errorf("%v: %v, %v, %v", args, back, got, err)
+		r, err := Decode(with)
+		if err != nil || *r.Writes != w || !reflect.DeepEqual(r.Query, q) {
+			t.Errorf("%v: %+v, %v", args, r, err)
 		}
 		if juno.CheckArgs(with.Args) == nil {
 			t.Errorf("%v: code that does not know the argument accepts it", args)
 		}
-		if _, got, _ := Detach(Attach(with, "alice", "")); got != nil {
-			t.Errorf("%v: an empty command leaves %v", args, got)
+		if r, _ := Decode(Attach(with, "alice", "")); r.Writes != nil {
+			t.Errorf("%v: an empty command leaves %v", args, r.Writes)
 		}
 	}
 }
@@ -52,11 +52,11 @@ func TestLimits(t *testing.T) {
 			t.Errorf("%s, want %s", got, want)
 		}
 	}
-	if n := len(longest.Attach(juno.Query{}).Args[0].Value.Blob); n != BytesMax {
-		t.Errorf("the longest takes %d bytes, BytesMax is %d", n, BytesMax)
+	if n := len(longest.Attach(juno.Query{}).Args[0].Value.Blob); n != WritesBytesMax {
+		t.Errorf("the longest takes %d bytes, WritesBytesMax is %d", n, WritesBytesMax)
 	}
 	for _, v := range []juno.Value{juno.TextValue("x"), {Kind: juno.Blob, Blob: []byte{1}}} {
-		if CheckArgs([]juno.Arg{juno.Named(ArgName, v)}) == nil {
+		if CheckArgs([]juno.Arg{juno.Named(WritesArg, v)}) == nil {
 			t.Errorf("%v passes for writes", v)
 		}
 	}

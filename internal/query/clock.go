@@ -1,4 +1,4 @@
-package settings
+package query
 
 import (
 	"context"
@@ -46,20 +46,19 @@ func (c Clock) Settings() (s Settings) {
 	return s
 }
 
-// CutClock returns a text without the settings of the clock, which do not change its plan. shift is
-// as in Fold.
-func CutClock(text string) (_ string, c Clock, shift int, err error) {
-	s, start, err := Cut(text)
-	if err != nil || !s.HasClock() {
-		return text, c, 0, err
+// CutClock removes the settings of the clock, which do not change the plan of a statement.
+func (r *Request) CutClock() (c Clock, err error) {
+	s := r.settings
+	if !s.HasClock() {
+		return c, nil
 	}
 	if c.Statement, err = readTime(s.StatementTime); err != nil {
-		return text, c, 0, err
+		return c, err
 	}
 	c.Transaction, err = readTime(s.TransactionTime)
 	s.StatementTime, s.TransactionTime = "", ""
-	prefix := s.Prefix()
-	return prefix + text[start:], c, len(prefix) - start, err
+	r.Set(s)
+	return c, err
 }
 
 // HasClock reports whether a time is among the settings.

@@ -1,13 +1,6 @@
-// Package settings reads and writes the settings of one SQL statement.
-//
-// Settings are a prefix of the text: SET STATEMENT dialect = 'postgres', timezone = 'Asia/Tokyo'
-// FOR SELECT …. So they pass through every interface that takes a statement, and are part of the
-// question that nodes sign. A release without settings refuses the prefix as a syntax error, and
-// therefore never gives the statement another meaning; package restate words it for such nodes.
-package settings
+package query
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
@@ -107,43 +100,6 @@ func Cut(text string) (s Settings, start int, err error) {
 	}
 	r.skip()
 	return s, r.at, s.Check()
-}
-
-// Fold moves the fields Dialect and TimeZone of a query into the prefix of its text, whose own
-// settings take precedence. shift is how many bytes the statement has moved; see Unshift.
-func Fold(q juno.Query) (_ juno.Query, shift int, err error) {
-	fields := Settings{Dialect: q.Dialect, TimeZone: q.TimeZone}
-	if fields.Dialect == juno.DialectJuno { // so that older nodes accept it
-		fields.Dialect = ""
-	}
-	q.Dialect, q.TimeZone = "", ""
-	q.Text, shift, err = fields.Apply(q.Text)
-	return q, shift, err
-}
-
-// Apply returns a text with these settings, except where it has its own.
-func (s Settings) Apply(text string) (_ string, shift int, err error) {
-	if s == (Settings{}) {
-		return text, 0, nil
-	}
-	own, start, err := Cut(text)
-	if err != nil {
-		return text, 0, err
-	}
-	s = own.Over(s)
-	prefix := s.Prefix()
-	return prefix + text[start:], len(prefix) - start, s.Check()
-}
-
-// Unshift returns an error of a folded statement with its offset in the original text.
-func Unshift(err error, shift int) error {
-	q, ok := errors.AsType[*juno.QueryError](err)
-	if !ok || shift == 0 || q.Offset < 0 {
-		return err
-	}
-	moved := *q
-	moved.Offset = max(q.Offset-shift, -1)
-	return &moved
 }
 
 func invalid(offset int, format string, args ...any) error {

@@ -1,28 +1,21 @@
-// Package pending attaches the uncommitted writes of a SQL transaction to a query.
-//
-// The writes travel as the last argument of the query, under a name that no parameter can have. So
-// they pass through every interface that takes a juno.Query, and are part of the question that
-// voters sign. Code that does not know this package fails in juno.CheckArgs, and therefore never
-// answers without them.
-package pending
+package query
 
 import (
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
 	"juno"
 )
 
-// ArgName is the name of the argument. Its value is a blob: the time (8), the client (length,
-// bytes), and the text of the command.
-const ArgName = "juno.pending"
+// WritesArg names the argument that has Writes. Its value is a blob: the time (8), the client
+// (length, bytes), and the text of the command.
+const WritesArg = "juno.pending"
 
-// BytesMax bounds the value of the argument. It does not count against juno.ArgsBytesMax, nor the
+// WritesBytesMax bounds its value. That does not count against juno.ArgsBytesMax, nor the
 // argument against juno.ArgsMax.
-const BytesMax = 8 + 2 + juno.NameBytesMax + juno.CommandTextBytesMax
+const WritesBytesMax = 8 + 2 + juno.NameBytesMax + juno.CommandTextBytesMax
 
 // Writes is a command that is not committed, and the client that would sign it.
 type Writes struct {
@@ -41,60 +34,49 @@ func Attach(q juno.Query, client, command string) juno.Query {
 
 // Attach is the function Attach with a time.
 func (w Writes) Attach(q juno.Query) juno.Query {
-	if attached(q.Args) {
-		q.Args = q.Args[:len(q.Args)-1]
-	}
-	if w.Command != "" {
-		b := append(juno.AppendText(juno.AppendU64(nil, uint64(w.Time)), w.Client), w.Command...)
-		value := juno.Value{Kind: juno.Blob, Blob: b}
-		q.Args = append(slices.Clip(q.Args), juno.Named(ArgName, value))
-	}
-	return q
+	q.Args, _, _ = cutArg(q.Args, WritesArg)
+	return Request{Query: q, Writes: &w}.Encode()
 }
 
-// Detach is the inverse of Attach. The writes are nil if none are attached. The error is a
-// *juno.QueryError.
-func Detach(q juno.Query) (juno.Query, *Writes, error) {
-	if !attached(q.Args) {
-		return q, nil, nil
+func (w *Writes) encode() []byte {
+	return append(juno.AppendText(juno.AppendU64(nil, uint64(w.Time)), w.Client), w.Command...)
+}
+
+// cutWrites removes the writes from arguments. They are nil if there are none.
+func cutWrites(args []juno.Arg) ([]juno.Arg, *Writes, error) {
+	args, b, found := cutArg(args, WritesArg)
+	if !found {
+		return args, nil, nil
 	}
-	last := len(q.Args) - 1
-	b := q.Args[last].Value.Blob
 	d := juno.NewDecoder(b)
 	w := &Writes{Time: juno.Millis(d.U64()), Client: strings.Clone(d.Text(juno.NameBytesMax))}
 	w.Command = string(b[len(b)-d.Rest():])
 	switch {
 	case d.Err() != nil || w.Client == "" || w.Command == "":
-		return q, nil, invalid("need a client and a command")
+		return nil, nil, invalidWrites("need a client and a command")
 	case len(w.Command) > juno.CommandTextBytesMax:
-		return q, nil, invalid("take %d bytes, at most %d", len(w.Command),
+		return nil, nil, invalidWrites("take %d bytes, at most %d", len(w.Command),
 			juno.CommandTextBytesMax)
 	case !utf8.ValidString(w.Command):
-		return q, nil, invalid("are not UTF-8")
+		return nil, nil, invalidWrites("are not UTF-8")
 	case juno.CheckArgs(juno.Args(juno.TimeValue(w.Time))) != nil:
-		return q, nil, invalid("have a time outside the years 0 to 9999")
+		return nil, nil, invalidWrites("have a time outside the years 0 to 9999")
 	}
-	q.Args = q.Args[:last:last]
-	return q, w, nil
+	return args, w, nil
 }
 
-// CheckArgs is juno.CheckArgs for arguments that may have writes attached.
+// CheckArgs is juno.CheckArgs for the arguments in the protocol of a cluster.
 func CheckArgs(args []juno.Arg) error {
-	q, _, err := Detach(juno.Query{Args: args})
+	args, _, err := cutWrites(args)
 	if err != nil {
 		return err
 	}
-	return juno.CheckArgs(q.Args)
-}
-
-func attached(args []juno.Arg) bool {
-	n := len(args)
-	return n > 0 && args[n-1].Name == ArgName && args[n-1].Value.Kind == juno.Blob
+	return juno.CheckArgs(args)
 }
 
 const subject = "the writes of the transaction "
 
-func invalid(format string, args ...any) error {
+func invalidWrites(format string, args ...any) error {
 	return &juno.QueryError{Message: subject + fmt.Sprintf(format, args...), Offset: -1}
 }
 

@@ -1,0 +1,136 @@
+// Package query encodes and decodes the options of a SQL query.
+//
+// Options travel inside a juno.Query, so they pass through every interface that takes one, and are
+// part of the question that nodes sign. Settings are a prefix of the text: SET STATEMENT dialect =
+// 'postgres', timezone = 'Asia/Tokyo' FOR SELECT …. The others are the last arguments, under names
+// that no parameter can have. Code that does not know an option refuses it, as a syntax error or in
+// juno.CheckArgs, and therefore never gives the statement another meaning.
+package query
+
+import (
+	"errors"
+	"slices"
+
+	"juno"
+	"juno/internal/scope"
+)
+
+// Request is a query with its options decoded. Errors of its methods are *juno.QueryError.
+type Request struct {
+	// Query has all settings in the prefix of its text, and only the arguments of parameters.
+	juno.Query
+	// Writes are read as if they were committed right after the entry At; nil: none.
+	Writes *Writes
+	// FromLog keeps the statement from column blocks, which are derived from the log: its caller
+	// checks something that was made from them. The protocol of a cluster does not carry it.
+	FromLog bool
+
+	settings Settings
+	start    int // of the statement in Text
+	shift    int // how far it has moved from its place in the caller's text
+}
+
+const fromLogArg = "juno.from_log"
+
+// Decode checks a query and reads its options. The prefix takes precedence over the fields Dialect
+// and TimeZone.
+func Decode(q juno.Query) (r Request, err error) {
+	fields := Settings{Dialect: q.Dialect, TimeZone: q.TimeZone}
+	if fields.Dialect == juno.DialectJuno { // so that older nodes accept it
+		fields.Dialect = ""
+	}
+	r.Query = q
+	r.Dialect, r.TimeZone = "", ""
+	if r.Args, r.Writes, err = cutWrites(q.Args); err != nil {
+		return r, err
+	}
+	r.Args, _, r.FromLog = cutArg(r.Args, fromLogArg)
+	if err := juno.CheckArgs(r.Args); err != nil {
+		return r, err
+	}
+	if r.settings, r.start, err = Cut(q.Text); err != nil {
+		return r, err
+	}
+	r.Default(fields)
+	return r, r.settings.Check()
+}
+
+// Encode is the inverse of Decode. It does not change the array of r.Args.
+func (r Request) Encode() juno.Query {
+	q := r.Query
+	if r.FromLog {
+		q.Args = appendArg(q.Args, fromLogArg, nil)
+	}
+	if w := r.Writes; w != nil && w.Command != "" {
+		q.Args = appendArg(q.Args, WritesArg, w.encode())
+	}
+	return q
+}
+
+func appendArg(args []juno.Arg, name string, value []byte) []juno.Arg {
+	return append(slices.Clip(args), juno.Named(name, juno.Value{Kind: juno.Blob, Blob: value}))
+}
+
+// cutArg removes the last argument if it is a blob of that name.
+func cutArg(args []juno.Arg, name string) (rest []juno.Arg, value []byte, found bool) {
+	last := len(args) - 1
+	if last < 0 || args[last].Name != name || args[last].Value.Kind != juno.Blob {
+		return args, nil, false
+	}
+	return args[:last:last], args[last].Value.Blob, true
+}
+
+// Settings returns the settings in the prefix.
+func (r *Request) Settings() Settings { return r.settings }
+
+// Statement returns the text after the prefix.
+func (r *Request) Statement() string { return r.Text[r.start:] }
+
+// Shift returns how many bytes the statement has moved since it was decoded.
+func (r *Request) Shift() int { return r.shift }
+
+// Set replaces the prefix by the canonical one of s.
+func (r *Request) Set(s Settings) {
+	prefix := s.Prefix()
+	r.Text, r.shift = prefix+r.Statement(), r.shift+len(prefix)-r.start
+	r.settings, r.start = s, len(prefix)
+}
+
+// Default adds the settings that the request does not have.
+func (r *Request) Default(s Settings) {
+	if s != (Settings{}) {
+		r.Set(r.settings.Over(s))
+	}
+}
+
+// Scope returns the scope that the settings name.
+func (r *Request) Scope() (scope.Scope, error) {
+	limit, err := scope.Decode(r.settings.Scope)
+	if err != nil {
+		return scope.Nothing(), invalid(-1, "%v", err)
+	}
+	return limit, nil
+}
+
+// Narrow writes a scope into the settings, within the one that is there.
+func (r *Request) Narrow(limit scope.Scope) error {
+	if !limit.Limited() {
+		return nil
+	}
+	own, err := r.Scope()
+	s := r.settings
+	s.Scope = own.Intersect(limit).Encode()
+	r.Set(s)
+	return err
+}
+
+// Locate returns an error of running the request with its offset in the text that was decoded.
+func (r *Request) Locate(err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || r.shift == 0 || q.Offset < 0 {
+		return err
+	}
+	moved := *q
+	moved.Offset = max(q.Offset-r.shift, -1)
+	return &moved
+}

@@ -1,0 +1,43 @@
+package query
+
+import "juno"
+
+// Partial is an answer of a ledger that may not hold its whole history.
+type Partial interface {
+	juno.Rows
+	// Lacks returns the last entry whose rows the answer lacks, 0 if it is whole. It is complete
+	// after the last row.
+	Lacks() juno.Index
+}
+
+// Vouched is an answer that says who stands behind it.
+type Vouched interface {
+	juno.Rows
+	// Vouchers returns for example "node1, node2 agree"; empty: the answer is still coming in.
+	Vouchers() string
+}
+
+// Rows gives any answer the optional methods. A type that wraps an answer embeds it, since
+// embedding juno.Rows would hide them.
+type Rows struct{ juno.Rows }
+
+var _, _ = Partial(Rows{}), Vouched(Rows{})
+
+// Lacks implements Partial.
+func (r Rows) Lacks() juno.Index {
+	if p, ok := r.Rows.(Partial); ok {
+		return p.Lacks()
+	}
+	return 0
+}
+
+// Vouchers implements Vouched.
+func (r Rows) Vouchers() string {
+	if v, ok := r.Rows.(Vouched); ok {
+		return v.Vouchers()
+	}
+	return ""
+}
+
+// Wrap returns an answer with the optional methods.
+func Wrap(rows juno.Rows) Rows { return Rows{rows} }

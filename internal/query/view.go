@@ -1,0 +1,13 @@
+package query
+
+// View is what a view of package db has for the options of a request. The released sql.View cannot
+// get these methods. S is sql.Source.
+type View[S any] interface {
+	// Rules returns the rules version, which every view also has among its settings.
+	Rules() (uint8, error)
+	// WithPending returns a source whose head is an entry of the writes, right after the view.
+	WithPending(w *Writes) (S, error)
+	// UseBlocks lets the view read column blocks. Until then it reads the log, so a wrapper that
+	// hides this method cannot defeat Request.FromLog.
+	UseBlocks()
+}
