@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/state"
+	"juno/internal/effects"
 )
 
 // feedBytesMax bounds what execution leaves for the blocks. If they fall further behind it is
@@ -102,7 +103,7 @@ func (f *feed) take() {
 // Follow implements columns.Log.
 func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.Index) (err error) {
 	m := &c.feed.taken
-	var s columns.Statement
+	var s effects.Entry
 	for err == nil && b.Next() < min(to, b.Limit()) {
 		if b.Next() >= m.to {
 			c.feed.take()
@@ -122,7 +123,7 @@ func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.I
 
 // add adds entries to a builder up to to or its limit. It reports false if it stops before one that
 // is to be read from the log. It overwrites s.
-func (m *moves) add(b *columns.Builder, s *columns.Statement, to juno.Index) bool {
+func (m *moves) add(b *columns.Builder, s *effects.Entry, to juno.Index) bool {
 	for ; ; m.from = b.Next() {
 		end := min(to, b.Limit())
 		r := movesReader(m.records)
@@ -139,11 +140,14 @@ func (m *moves) add(b *columns.Builder, s *columns.Statement, to juno.Index) boo
 				return false
 			}
 		}
+		var time juno.Millis
+		var actor string
 		if ops > 0 {
-			r.statement(s, ops)
+			time, actor = juno.Millis(r.fixed()), r.text()
+			r.entry(s, ops)
 		}
 		if m.records = r; index == b.Next() { // or it was read from the log
-			b.Add(s)
+			b.Add(time, actor, s)
 			b.Advance(index + 1)
 		}
 	}
@@ -171,15 +175,14 @@ func (r *movesReader) text() string {
 	return text
 }
 
-func (r *movesReader) statement(s *columns.Statement, ops uint64) {
-	s.Time, s.Actor, s.Memo = juno.Millis(r.fixed()), r.text(), r.text()
-	s.Transfers = s.Transfers[:0]
+func (r *movesReader) entry(s *effects.Entry, ops uint64) {
+	s.Memo, s.Payments = r.text(), s.Payments[:0]
 	for range ops {
-		t := columns.Transfer{
+		t := effects.Payment{
 			Op: int(r.number()), Kind: uint8(r.number()), Source: r.text(), Target: r.text(),
 			Currency: r.text(), Label: r.text(),
 		}
 		t.Amount, _ = juno.NewRatio(int64(r.number()), int64(r.number())) // it was an amount
-		s.Transfers = append(s.Transfers, t)
+		s.Payments = append(s.Payments, t)
 	}
 }

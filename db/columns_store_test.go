@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/sql"
+	"juno/internal/effects"
 	sqlquery "juno/internal/query"
 	"juno/vfs"
 )
@@ -222,7 +223,7 @@ type forgingLog struct{ *columnBlocks }
 
 func (f forgingLog) Follow(ctx context.Context, b *columns.Builder, to juno.Index) error {
 	if b.Next() == 1 {
-		b.Add(&columns.Statement{Transfers: []columns.Transfer{{Source: "hot", Target: "a1"}}})
+		b.Add(0, "", &effects.Entry{Payments: []effects.Payment{{Source: "hot", Target: "a1"}}})
 	}
 	return f.Read(ctx, b, to)
 }

@@ -81,7 +81,7 @@ func (l *Ledger) indexBlock(ctx context.Context, block uint64, to juno.Index) ([
 	}
 	held := budget.Buffer{Account: budget.AccountOf(ctx)}
 	entries := &rangeScan{
-		Range: sql.Range{From: from, To: to}, ctx: ctx, decoder: l.newDecoder(depthBook),
+		Range: sql.Range{From: from, To: to}, ctx: ctx, decoder: l.newDecoder(depthOps),
 		size: timeBlock, held: held,
 	}
 	defer entries.close()
@@ -107,38 +107,29 @@ const indexItemBytes = 320
 
 func (x *blockIndex) add(e *decoded) {
 	offset := byte(e.Index % timeBlock)
-	for i := range e.ops {
-		x.label(e.ops[i].Label, offset)
-	}
 	committed := journal.DateOf(e.Time)
 	var first, last journal.Date
-	for i := range e.statements {
-		entry := &e.statements[i].Entry
-		for _, tag := range entry.Tags {
+	for i := range e.moves {
+		entry := &e.moves[i]
+		for _, tag := range e.written(entry).Tags {
 			x.tag(tag.Key, tag.Value, offset)
 		}
-		for j := range e.statements[i].Ops {
-			if o := &e.statements[i].Ops[j]; o.MovesMoney() {
-				x.label(o.Name, offset)
+		for j := range entry.Payments {
+			if label := entry.Payments[j].Label; label != "" {
+				x.tag(labelKey, label, offset)
 			}
 		}
 		if entry.Date == 0 || entry.Date == committed {
 			continue
 		}
 		first, last = min(cmp.Or(first, entry.Date), entry.Date), max(last, entry.Date)
-		for j := range entry.Postings {
-			x.shift(shiftDays{entry.Date, committed}, &entry.Postings[j])
+		for l := range entry.Postings() {
+			x.shift(shiftDays{entry.Date, committed}, &l.Posting)
 		}
 	}
 	if first != 0 {
 		x.dates = juno.AppendUvarint(append(x.dates, offset), uint64(first))
 		x.dates = juno.AppendUvarint(x.dates, uint64(last-first))
-	}
-}
-
-func (x *blockIndex) label(label string, offset byte) {
-	if label != "" {
-		x.tag(labelKey, label, offset)
 	}
 }
 

@@ -76,19 +76,16 @@ type maskedScan struct {
 	entryScan
 	l     *limitedView
 	entry decoded
-	moves effects.Movements
 	// actor signed the entry. Its references say what is reversed.
 	actor string
-	parts map[entryPart]partLines
+
+	lines    []effects.Line    // memory for the postings of entry
+	payments []effects.Payment // and for its payments
+	whole    []effects.Line    // the postings of the journal entry that is being masked
+	parts    map[string]partLines
 }
 
-// entryPart is the postings of one journal entry in one currency.
-type entryPart struct {
-	statement int
-	currency  string
-}
-
-// partLines counts them, and those outside the scope.
+// partLines counts the postings of a journal entry in one currency, and those outside the scope.
 type partLines struct{ all, hidden int }
 
 func (s *maskedScan) next() (*decoded, error) {
@@ -97,17 +94,16 @@ func (s *maskedScan) next() (*decoded, error) {
 		if e == nil || err != nil {
 			return nil, err
 		}
-		ops := s.entry.ops[:0]
-		for _, op := range e.ops {
-			op.Source, op.Target = s.l.account(op.Source), s.l.account(op.Target)
-			if op.Source != "" || op.Target != "" {
-				ops = append(ops, op)
+		moves := s.entry.moves[:0]
+		s.lines, s.payments = s.lines[:0], s.payments[:0]
+		for i := range e.moves {
+			if s.touches(&e.moves[i]) {
+				moves = append(moves, s.mask(e.moves[i]))
 			}
 		}
-		s.maskMovements(e)
-		s.entry, s.actor = *e, e.actor
-		s.entry.ops, s.entry.moves, s.entry.actor = ops, &s.moves, s.l.client(e.actor)
-		if len(ops)+len(s.moves.Lines) > 0 {
+		if len(moves) > 0 {
+			s.entry, s.actor = *e, e.actor
+			s.entry.moves, s.entry.actor = moves, s.l.client(e.actor)
 			return &s.entry, nil
 		}
 		if err := s.l.v.ctx.Err(); err != nil {
@@ -116,59 +112,67 @@ func (s *maskedScan) next() (*decoded, error) {
 	}
 }
 
-// maskMovements keeps the postings in the scope, and their payments. Where more than two postings
-// are paired into payments and one is hidden, the payments would tell its amount. Each posting of
-// the scope then stands for one payment with a hidden counterparty.
-func (s *maskedScan) maskMovements(e *decoded) {
-	m, lines := &s.moves, e.lines()
-	m.Lines, m.Payments = m.Lines[:0], m.Payments[:0]
-	inside := func(l effects.Line) bool { return s.l.scope.Covers(l.Account) }
-	if !slices.ContainsFunc(lines, inside) {
-		return
+// touches reports whether a journal entry has a posting in the scope.
+func (s *maskedScan) touches(e *effects.Entry) bool {
+	for l := range e.Postings() {
+		if s.l.scope.Covers(l.Account) {
+			return true
+		}
 	}
-	s.countParts(lines)
+	return false
+}
+
+// mask keeps the postings in the scope, and their payments. Where more than two postings are paired
+// into payments and one is hidden, the payments would tell its amount. Each posting of the scope
+// then stands for one payment with a hidden counterparty.
+func (s *maskedScan) mask(e effects.Entry) effects.Entry {
+	s.whole = slices.AppendSeq(s.whole[:0], e.Postings())
+	s.countParts(s.whole)
+	lines, payments := len(s.lines), len(s.payments)
 	var replaced []int // the operations whose payments are replaced, ascending
-	for i, line := range lines {
-		part := s.parts[entryPart{line.Statement, line.Currency}]
-		replace := !isTransferLine(lines, i) && part.all > 2 && part.hidden > 0
+	for i, line := range s.whole {
+		part := s.parts[line.Currency]
+		replace := !isTransferLine(s.whole, i) && part.all > 2 && part.hidden > 0
 		if replace {
 			replaced, line.Payment = append(replaced, line.Op), line.Op
 		}
-		if !inside(line) {
+		if !s.l.scope.Covers(line.Account) {
 			continue
 		}
-		if m.Lines = append(m.Lines, line); replace {
-			m.Payments = append(m.Payments, line.AsPayment(e.moves.Payments))
+		if s.lines = append(s.lines, line); replace {
+			s.payments = append(s.payments, e.AsPayment(&line))
 		}
 	}
-	for _, p := range e.moves.Payments {
-		p.Mask(s.l.account)
-		if _, found := slices.BinarySearch(replaced, p.Op); !found && p.Source+p.Target != "" {
-			m.Payments = append(m.Payments, p)
+	for _, p := range e.Payments {
+		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
+		_, found := slices.BinarySearch(replaced, p.Op)
+		if !found && (p.Source != "" || p.Target != "") {
+			s.payments = append(s.payments, p)
 		}
 	}
-	slices.SortFunc(m.Payments, func(a, b effects.Payment) int { return cmp.Compare(a.Op, b.Op) })
+	e.Lines, e.Payments = s.lines[lines:], s.payments[payments:]
+	slices.SortFunc(e.Payments, func(a, b effects.Payment) int { return cmp.Compare(a.Op, b.Op) })
+	return e
 }
 
 func (s *maskedScan) countParts(lines []effects.Line) {
 	if s.parts == nil {
-		s.parts = make(map[entryPart]partLines)
+		s.parts = make(map[string]partLines)
 	}
 	clear(s.parts)
 	for i := range lines {
 		if isTransferLine(lines, i) {
 			continue
 		}
-		key := entryPart{lines[i].Statement, lines[i].Currency}
-		part := s.parts[key]
+		part := s.parts[lines[i].Currency]
 		if part.all++; !s.l.scope.Covers(lines[i].Account) {
 			part.hidden++
 		}
-		s.parts[key] = part
+		s.parts[lines[i].Currency] = part
 	}
 }
 
-// isTransferLine reports whether a line is one of the two that a program's transfer makes.
+// isTransferLine reports whether a line is one of the two that a transfer makes.
 func isTransferLine(lines []effects.Line, i int) bool {
 	return i > 0 && lines[i-1].Op == lines[i].Op || i+1 < len(lines) && lines[i+1].Op == lines[i].Op
 }
@@ -235,12 +239,7 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 	rows := rowsOfEntries(l.v, entries, r.Descending,
 		func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
 			e.actor = entries.actor
-			rows, err := l.v.journalRows(rows, e, q)
-			return slices.DeleteFunc(rows, func(r books.Entry) bool {
-				_, posts := slices.BinarySearchFunc(e.lines(), int(r.Entry),
-					func(l effects.Line, entry int) int { return cmp.Compare(l.Statement, entry) })
-				return !posts && len(e.ops) == 0
-			}), err
+			return l.v.journalRows(rows, e, q)
 		})
 	return filtered(l, rows, nil, func(r *books.Entry) (books.Entry, bool) {
 		return books.Entry{

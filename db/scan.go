@@ -24,8 +24,7 @@ const (
 	depthResult               // its result
 	depthText                 // its text
 	depthCommand              // what it does
-	depthBook                 // its statements, or the movements of a verb
-	depthOps                  // and all movements of money
+	depthOps                  // its statements, and the money that they moved
 )
 
 // decoded is an entry with what a table needs of it. Strings are parts of the payload.
@@ -38,21 +37,11 @@ type decoded struct {
 	verb      string
 	actor     string
 	result    juno.Result
-	ops       []state.Op // of a verb
-	accounts  []string   // those that the statement names
-	currency  string     // the one that it names
+	created   string // the account of a CreateAccount
+	currency  string // the one that a verb names
 
-	// Of a journal command or a program that was applied.
-	statements []effects.Applied
-	moves      *effects.Movements
-}
-
-// lines returns the postings of a journal command or a program.
-func (e *decoded) lines() []effects.Line {
-	if e.moves == nil {
-		return nil
-	}
-	return e.moves.Lines
+	statements []effects.Applied // of a journal command or a program that was applied
+	moves      []effects.Entry   // of a command in any language
 }
 
 // decoder turns entries into decoded ones.
@@ -62,7 +51,9 @@ type decoder struct {
 	depth   depth
 	command journal.Command
 	moves   effects.Movements
-	spare   []decoded // memory for the next stretch
+	route   [2]string  // memory for the accounts of a verb
+	ops     []state.Op // and for its movements
+	spare   []decoded  // memory for the next stretch
 	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
 	// fails with errStretchTooLong.
 	bytes, bytesMax int64
@@ -84,8 +75,8 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 		return nil, err
 	}
 	var m memory
-	if d.depth >= depthBook && len(all) > 1 { // most commands move money once, between two accounts
-		m.ops, m.accounts = make([]state.Op, 0, len(all)), make([]string, 2*len(all))
+	if d.depth == depthOps && len(all) > 1 { // most commands make one payment
+		m = memory{make([]effects.Entry, 0, len(all)), make([]effects.Payment, 0, len(all))}
 	}
 	for i := range all {
 		d.decode(&all[i], results, &m)
@@ -163,20 +154,24 @@ func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded
 	return all, nil
 }
 
-// memory is where the entries of a stretch have their movements of money, and the names in them.
+// memory is where the verbs of a stretch have their movements of money.
 type memory struct {
-	ops      []state.Op
-	accounts []string
+	entries  []effects.Entry
+	payments []effects.Payment
 }
 
-// route returns room for the accounts of a command.
-func (m *memory) route() []string {
-	if len(m.accounts) < 2 {
-		return nil
+// entryOf returns the movements of a verb as its one journal entry.
+func (m *memory) entryOf(ops []state.Op) []effects.Entry {
+	first := len(m.payments)
+	for i := range ops {
+		op := &ops[i]
+		m.payments = append(m.payments, effects.Payment{
+			Op: op.Number, Kind: uint8(op.Kind), Source: op.Source, Target: op.Target,
+			Amount: op.Amount, Currency: op.Currency, Label: op.Label,
+		})
 	}
-	room := m.accounts[:2:2]
-	m.accounts = m.accounts[2:]
-	return room
+	m.entries = append(m.entries, effects.Entry{Memo: ops[0].Memo, Payments: m.payments[first:]})
+	return m.entries[len(m.entries)-1:]
 }
 
 // decode fills in what the depth asks for.
@@ -202,28 +197,30 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	}
 	e.isCommand, e.command, e.actor = true, c, d.signers[c.Key]
 	if d.depth >= depthCommand && c.Language != juno.LanguageJournal {
-		e.decodeVerb(d.depth, m)
+		d.decodeVerb(e, m)
 	}
 }
 
 // decodeVerb decodes a command that is no journal command.
-func (e *decoded) decodeVerb(d depth, m *memory) {
+func (d *decoder) decodeVerb(e *decoded, m *memory) {
 	if e.result.Gas != 0 {
 		e.verb = "program"
 		return
 	}
-	st, refusal := state.ParseInto(e.command.Language, e.command.Text, m.route())
+	st, refusal := state.ParseInto(e.command.Language, e.command.Text, d.route[:])
 	if refusal != nil {
 		return
 	}
 	e.verb = st.Verb.String()
-	if d < depthBook || e.result.Status != juno.StatusOK {
+	if d.depth < depthOps || e.result.Status != juno.StatusOK {
 		return
 	}
-	start := len(m.ops)
-	m.ops = st.AppendOps(m.ops)
-	e.ops = m.ops[start:len(m.ops):len(m.ops)]
-	e.accounts, e.currency = st.Accounts, st.Currency
+	e.currency, d.ops = st.Currency, st.AppendOps(d.ops[:0])
+	if len(d.ops) > 0 {
+		e.moves = m.entryOf(d.ops)
+	} else if st.Verb == state.VerbCreateAccount {
+		e.created = st.Accounts[0]
+	}
 }
 
 // book decodes a journal command or a program.
@@ -241,12 +238,7 @@ func (d *decoder) book(e *decoded) (err error) {
 	if e.statements, err = effects.AppliedBy(&e.command, &e.result, verbOf); err != nil {
 		return err
 	}
-	if d.depth == depthOps && len(e.statements) > 0 {
-		d.moves.Set(e.statements)
-		e.moves = &effects.Movements{
-			Lines: slices.Clone(d.moves.Lines), Payments: slices.Clone(d.moves.Payments),
-		}
-	}
+	e.moves = effects.Clone(d.moves.Of(e.statements))
 	return nil
 }
 
@@ -261,7 +253,7 @@ func (d *decoder) describe(e *decoded) {
 		e.verb = d.command.Verb()
 	case st.Verb == journal.Do:
 		e.command.Language, e.command.Text = juno.CommandLanguage(st.Text), st.Text
-		e.decodeVerb(depthCommand, &memory{})
+		d.decodeVerb(e, &memory{})
 	default:
 		e.verb, e.command.Text = st.Verb.String(), st.String()
 	}

@@ -119,7 +119,7 @@ func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 	var items []hopper.Item
 	switch e.verb {
 	case createVerb:
-		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: e.accounts[0]})
+		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: e.created})
 	case juno.VerbCreateCurrency:
 		items = append(items, hopper.Item{Kind: hopper.ItemCurrency, Name: e.currency})
 	case juno.VerbContracts:

@@ -11,7 +11,6 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/db/state"
-	"juno/internal/journal"
 )
 
 // rowScan makes rows of entries: none, one or many per entry, in order, or in reverse order where
@@ -96,34 +95,25 @@ func wantsTransfer(scan *sql.TransferScan, source, target, reference string, pla
 func (v *view) transferRows(
 	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
 ) ([]sql.TransferRow, error) {
-	add := func(op *state.Op, place int, date journal.Date) error {
-		if !wantsTransfer(scan, op.Source, op.Target, op.Label, place) {
-			return nil
-		}
-		scale, err := v.scale(op.Currency)
-		rows = append(rows, sql.TransferRow{
-			LogIndex: e.Index, Op: uint32(op.Number),
-			Source: op.Source, Target: op.Target, Currency: op.Currency, Amount: op.Amount,
-			Scale: scale, Kind: op.Kind.String(), Reference: op.Label, Memo: op.Memo,
-			Actor: e.actor, CommittedAt: e.Time, Date: v.dateOf(date, e.Time), Entry: uint32(place),
-		})
-		return err
-	}
-	for i := range e.ops {
-		if err := add(&e.ops[i], 0, 0); err != nil {
-			return nil, err
-		}
-	}
-	for i := 0; e.moves != nil && i < len(e.moves.Payments); i++ {
-		p := &e.moves.Payments[i]
-		entry := &e.statements[p.Statement].Entry
-		op := state.Op{
-			Number: p.Op, Kind: state.OpKind(p.Kind()), Source: p.Source, Target: p.Target,
-			Currency: p.Currency, Amount: p.Amount, Label: cmp.Or(entry.Reference, p.Label),
-			Memo: entry.Memo,
-		}
-		if err := add(&op, p.Statement, entry.Date); err != nil {
-			return nil, err
+	for i := range e.moves {
+		m := &e.moves[i]
+		for j := range m.Payments {
+			p := &m.Payments[j]
+			reference := cmp.Or(m.Reference, p.Label)
+			if !wantsTransfer(scan, p.Source, p.Target, reference, m.Place) {
+				continue
+			}
+			scale, err := v.scale(p.Currency)
+			if err != nil {
+				return nil, err
+			}
+			rows = append(rows, sql.TransferRow{
+				LogIndex: e.Index, Op: uint32(p.Op), Source: p.Source, Target: p.Target,
+				Currency: p.Currency, Amount: p.Amount, Scale: scale,
+				Kind: state.OpKind(p.Kind).String(), Reference: reference, Memo: m.Memo,
+				Actor: e.actor, CommittedAt: e.Time, Date: v.dateOf(m.Date, e.Time),
+				Entry: uint32(m.Place),
+			})
 		}
 	}
 	return rows, nil

@@ -258,7 +258,7 @@ func (c *changeRows) ofEntry(
 ) ([]sql.AccountChangeRow, error) {
 	c.carried.begin()
 	for _, of := range e.touched() {
-		if len(e.ops) > 0 {
+		if len(e.moves) > 0 && len(e.statements) == 0 {
 			row, err := c.ofVerb(e, of)
 			if err != nil {
 				return nil, err
@@ -306,12 +306,9 @@ func (c *changeRows) ofVerb(e *decoded, of balanceOf) (row sql.AccountChangeRow,
 	if err := c.v.fill(&row.AccountRow, a, nil, 0, e.Index); err != nil {
 		return row, err
 	}
-	for i := range e.ops {
-		if e.ops[i].Source == of.account && err == nil {
-			row.Delta, err = row.Delta.Sub(e.ops[i].Amount)
-		}
-		if e.ops[i].Target == of.account && err == nil {
-			row.Delta, err = row.Delta.Add(e.ops[i].Amount)
+	for l := range e.moves[0].Postings() {
+		if l.Account == of.account && err == nil {
+			row.Delta, err = row.Delta.Add(l.Change())
 		}
 	}
 	if err == nil {
@@ -365,7 +362,11 @@ func (e *decoded) touched() []balanceOf {
 	if !e.isCommand || e.result.Status != juno.StatusOK {
 		return nil
 	}
-	all := make([]balanceOf, 0, 2*len(e.ops)+len(e.accounts)+len(e.lines()))
+	postings := 0
+	for i := range e.moves {
+		postings += e.moves[i].PostingCount()
+	}
+	all := make([]balanceOf, 0, postings)
 	var seen map[balanceOf]bool // where there are many
 	if cap(all) > 16 {
 		seen = make(map[balanceOf]bool, cap(all))
@@ -378,15 +379,13 @@ func (e *decoded) touched() []balanceOf {
 			seen[of] = true
 		}
 	}
-	for i := range e.ops {
-		add(balanceOf{e.ops[i].Source, e.ops[i].Currency})
-		add(balanceOf{e.ops[i].Target, e.ops[i].Currency})
+	for i := range e.moves {
+		for l := range e.moves[i].Postings() {
+			add(balanceOf{l.Account, l.Currency})
+		}
 	}
-	for _, name := range e.accounts {
-		add(balanceOf{name, e.currency})
-	}
-	for _, l := range e.lines() {
-		add(balanceOf{l.Account, l.Currency})
+	if e.created != "" {
+		add(balanceOf{e.created, e.currency})
 	}
 	if opened := e.opened(); len(opened) > 0 {
 		named := make(map[string]bool, len(all))

@@ -7,6 +7,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/db/sql"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -51,22 +52,14 @@ func (v *view) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entr
 
 func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.Entry, error) {
 	row := books.Entry{LogIndex: e.Index, Actor: e.actor, CommittedAt: e.Time}
-	if len(e.ops) > 0 {
-		row.Date, row.Memo = v.dateOf(0, e.Time), e.ops[0].Memo
-		return append(rows, row), nil
-	}
-	if e.command.Language != juno.LanguageJournal && (e.moves == nil || len(e.moves.Lines) == 0) {
-		return rows, nil
-	}
-	for i := range e.statements {
-		st := &e.statements[i]
-		entry := &st.Entry
-		if !st.IsEntry() ||
-			q.Entry != 0 && q.Entry != i+1 || q.Reference != "" && q.Reference != entry.Reference {
+	for i := range e.moves {
+		m := &e.moves[i]
+		if q.Entry != 0 && q.Entry != m.Place+1 || q.Reference != "" && q.Reference != m.Reference {
 			continue
 		}
-		row.Entry, row.Date = uint32(i), v.dateOf(entry.Date, e.Time)
-		row.Reference, row.Memo, row.Tags = entry.Reference, entry.Memo, entry.Tags
+		entry := e.written(m)
+		row.Entry, row.Date = uint32(m.Place), v.dateOf(m.Date, e.Time)
+		row.Reference, row.Memo, row.Tags = m.Reference, m.Memo, entry.Tags
 		row.ReversesReference = entry.Reverses
 		reversed, err := v.reference(entry.Reverses, e.actor)
 		if err != nil {
@@ -84,6 +77,17 @@ func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 	}
 	return rows, nil
 }
+
+// written returns the statement of a journal entry, for what its movements do not say. That of a
+// verb is empty.
+func (e *decoded) written(m *effects.Entry) *journal.Entry {
+	if len(e.statements) == 0 {
+		return &unwritten
+	}
+	return &e.statements[m.Place].Entry
+}
+
+var unwritten journal.Entry
 
 // reference returns what a client used a reference for; nothing if the reference is empty.
 func (v *view) reference(name, client string) (journal.Reference, error) {

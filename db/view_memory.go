@@ -46,7 +46,7 @@ func (d *decoder) count(bytes int) error {
 
 // countResult counts a stored result of some length.
 func (d *decoder) countResult(bytes int) error {
-	if d.depth >= depthBook {
+	if d.depth == depthOps {
 		bytes *= decodedFactor
 	}
 	return d.count(bytes)
@@ -54,7 +54,7 @@ func (d *decoder) countResult(bytes int) error {
 
 // countDecoded counts what an entry takes beyond its payload and its result.
 func (d *decoder) countDecoded(e *decoded) error {
-	if len(e.statements) == 0 && len(e.ops) <= 1 {
+	if len(e.statements) == 0 && (len(e.moves) == 0 || len(e.moves[0].Payments) == 1) {
 		return nil
 	}
 	return d.count(decodedFactor * len(e.Payload))
@@ -63,7 +63,7 @@ func (d *decoder) countDecoded(e *decoded) error {
 // rowBytes returns about what the rows of an entry take. They outlive the window that it is in.
 func (e *decoded) rowBytes(d depth) int64 {
 	n := int64(len(e.Payload) + resultBytes(&e.result))
-	if d >= depthBook {
+	if d == depthOps {
 		n *= decodedFactor
 	}
 	return n

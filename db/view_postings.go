@@ -6,7 +6,6 @@ import (
 	"juno/db/internal/columns"
 	"juno/db/sql"
 	"juno/internal/effects"
-	"juno/internal/journal"
 )
 
 // Postings returns the postings of journal entries as they were written, and the two sides of every
@@ -44,32 +43,21 @@ type postings struct {
 
 func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRow, err error) {
 	p.carried.begin()
-	for i := range e.ops {
-		op := &e.ops[i]
-		entry := journal.Entry{Memo: op.Memo}
-		line := effects.Line{Op: op.Number, Payment: op.Number, Posting: journal.Posting{
-			Account: op.Source, Debit: true, Amount: op.Amount, Currency: op.Currency,
-		}}
-		if rows, err = p.add(rows, e, &entry, &line); err != nil {
-			return nil, err
-		}
-		line.Account, line.Debit = op.Target, false
-		if rows, err = p.add(rows, e, &entry, &line); err != nil {
-			return nil, err
+	for i := range e.moves {
+		for l := range e.moves[i].Postings() {
+			if rows, err = p.add(rows, e, &e.moves[i], &l); err != nil {
+				return nil, err
+			}
 		}
 	}
-	lines := e.lines()
-	for i := 0; i < len(lines) && err == nil; i++ {
-		rows, err = p.add(rows, e, &e.statements[lines[i].Statement].Entry, &lines[i])
-	}
-	return rows, err
+	return rows, nil
 }
 
-// add appends the row of a posting, if the scan asks for it and its account is not masked.
+// add appends the row of a posting, if the scan asks for it.
 func (p *postings) add(
-	rows []sql.PostingRow, e *decoded, entry *journal.Entry, l *effects.Line,
+	rows []sql.PostingRow, e *decoded, entry *effects.Entry, l *effects.Line,
 ) ([]sql.PostingRow, error) {
-	if l.Account == "" || p.scan.Account != "" && l.Account != p.scan.Account {
+	if p.scan.Account != "" && l.Account != p.scan.Account {
 		return rows, nil
 	}
 	var after juno.Amount
@@ -83,7 +71,7 @@ func (p *postings) add(
 		}
 		after = b.Amount
 	}
-	if p.q.Entry != 0 && p.q.Entry != l.Statement+1 ||
+	if p.q.Entry != 0 && p.q.Entry != entry.Place+1 ||
 		p.q.Reference != "" && p.q.Reference != entry.Reference {
 		return rows, nil
 	}
@@ -91,13 +79,13 @@ func (p *postings) add(
 		LogIndex: e.Index, Op: uint32(l.Op), Account: l.Account, Currency: l.Currency, Side: 'C',
 		Amount: l.Amount, BalanceAfter: after, Actor: e.actor, CommittedAt: e.Time,
 		Date: p.v.dateOf(entry.Date, e.Time), Reference: entry.Reference, Memo: entry.Memo,
-		Entry: uint32(l.Statement), TransferShift: int32(l.Payment - l.Op),
+		Entry: uint32(entry.Place), TransferShift: int32(l.Payment - l.Op),
 		NoTransfer: l.Payment == effects.NoPayment,
 	}
 	if l.Debit {
 		row.Side = 'D'
 	}
-	if !p.q.admits(l.Statement, row.Date) {
+	if !p.q.admits(entry.Place, row.Date) {
 		return rows, nil
 	}
 	return append(rows, row), nil

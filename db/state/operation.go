@@ -92,15 +92,15 @@ func (st *Statement) AppendOps(ops []Op) []Op {
 
 // appendJournalOps appends the payments of the statements of a command. It overwrites m.
 func appendJournalOps(ops []Op, m *effects.Movements, statements []effects.Applied) []Op {
-	m.Set(statements)
-	for i := range m.Payments {
-		p := &m.Payments[i]
-		e := &statements[p.Statement].Entry
-		ops = append(ops, Op{
-			Number: p.Op, Kind: OpKind(p.Kind()), Source: p.Source, Target: p.Target,
-			Currency: p.Currency, Amount: p.Amount, Label: cmp.Or(e.Reference, p.Label),
-			Memo: e.Memo,
-		})
+	for _, e := range m.Of(statements) {
+		for i := range e.Payments {
+			p := &e.Payments[i]
+			ops = append(ops, Op{
+				Number: p.Op, Kind: OpKind(p.Kind), Source: p.Source, Target: p.Target,
+				Currency: p.Currency, Amount: p.Amount, Label: cmp.Or(e.Reference, p.Label),
+				Memo: e.Memo,
+			})
+		}
 	}
 	return ops
 }

@@ -2,7 +2,6 @@ package effects
 
 import (
 	"fmt"
-	"slices"
 
 	"juno"
 	"juno/db/hopper"
@@ -28,12 +27,6 @@ const (
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // of Entry.Program, or of a Do
-}
-
-// IsEntry reports whether the statement is a journal entry. A Do is one if it moved money.
-func (a *Applied) IsEntry() bool {
-	return a.Verb == journal.Post || a.Verb == journal.Reverse ||
-		slices.ContainsFunc(a.Ops, func(o hopper.Op) bool { return o.MovesMoney() })
 }
 
 // VerbReader returns the memo and the operations of a command that was applied and is neither a

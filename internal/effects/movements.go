@@ -10,83 +10,16 @@ import (
 	"juno/internal/journal"
 )
 
-// Movements are the postings and the payments of one command. Both are numbered by the operations
-// of the command (Applied.Operations), and ascend by that number.
+// Movements computes the journal entries of commands, and reuses its memory for each.
 type Movements struct {
-	Lines    []Line
-	Payments []Payment
+	entries  []Entry
+	lines    []Line
+	payments []Payment
 
 	postings  []journal.Posting // that are being paired
-	places    []int             // of each of them in Lines
+	places    []int             // of each of them in lines
 	transfers []journal.Transfer
-	made      []Payment // by place in Lines; Source is empty where a line stands for none
-}
-
-// Line is a posting with its place in the command.
-type Line struct {
-	journal.Posting
-	Statement int
-	Op        int
-	// Payment is the Op of the payment that the posting belongs to, or NoPayment.
-	Payment int
-}
-
-// NoPayment is the Payment of a posting that is split over several payments, or is part of none.
-const NoPayment = -1
-
-// Payment is money that one account paid to another.
-type Payment struct {
-	Statement      int
-	Op             int
-	Source, Target string
-	Amount         juno.Amount
-	Currency       string
-	Label          string // of a transfer of the prototype
-
-	maskedKind uint8 // the kind, once an account is hidden
-}
-
-// Kind returns the number of the payment's state.OpKind: 0 for a transfer, 1 if it issues money, 2
-// if it redeems money.
-func (p *Payment) Kind() uint8 {
-	switch {
-	case p.maskedKind != 0:
-		return p.maskedKind
-	case p.Source == p.Target: // what a program mints and burns again changes no supply
-	case p.Source == hopper.Issuance:
-		return 1
-	case p.Target == hopper.Issuance:
-		return 2
-	}
-	return 0
-}
-
-// Mask replaces the accounts by what show makes of them. The kind stays.
-func (p *Payment) Mask(show func(account string) string) {
-	p.maskedKind = p.Kind()
-	p.Source, p.Target = show(p.Source), show(p.Target)
-}
-
-// AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
-// if all payments are that its entry makes on that side of the account.
-func (l *Line) AsPayment(all []Payment) Payment {
-	one := Payment{
-		Statement: l.Statement, Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency,
-	}
-	if l.Debit {
-		one.Source, one.Target = one.Target, ""
-	}
-	for i := range all {
-		p := &all[i]
-		if p.Statement != l.Statement || p.Currency != l.Currency ||
-			l.Debit && p.Source != l.Account || !l.Debit && p.Target != l.Account {
-			continue
-		}
-		if one.maskedKind = p.Kind(); one.maskedKind == 0 {
-			break
-		}
-	}
-	return one
+	made      []Payment // by place in lines; Source is empty where a line stands for none
 }
 
 // AppliedBy is Executed for a journal command or a program, which has gas in its result.
@@ -112,42 +45,53 @@ func memoOf(language juno.Language, text string) string {
 
 // OfProgram returns a program that is no journal command as the one statement of its command.
 func OfProgram(ops []hopper.Op, memo string) []Applied {
-	post := journal.Statement{Verb: journal.Post, Entry: journal.Entry{Memo: memo}}
-	return []Applied{{Statement: post, Ops: ops}}
+	do := journal.Statement{Verb: journal.Do, Entry: journal.Entry{Memo: memo}}
+	return []Applied{{Statement: do, Ops: ops}}
 }
 
-// Set computes the movements of the statements of a command, reusing the memory of m.
-func (m *Movements) Set(statements []Applied) {
-	m.Lines, m.Payments, m.made = m.Lines[:0], m.Payments[:0], m.made[:0]
+// Of returns the journal entries among the statements of a command. They are valid until the next
+// call.
+func (m *Movements) Of(statements []Applied) []Entry {
+	m.entries, m.lines, m.payments, m.made = m.entries[:0], m.lines[:0], m.payments[:0], m.made[:0]
 	op := 0
 	for i := range statements {
-		switch a := &statements[i]; {
+		a, lines, payments := &statements[i], len(m.lines), len(m.payments)
+		switch {
 		case a.Verb != journal.Post && a.Verb != journal.Reverse && a.Verb != journal.Do:
 			op++
+			continue
 		case a.Ops != nil:
-			m.addProgram(i, op, a.Ops)
+			m.addProgram(op, a.Ops)
 			op += len(a.Ops)
 		default:
 			m.places = m.places[:0]
 			for _, p := range a.Entry.Postings {
-				m.places = append(m.places, m.add(p, i, op))
+				m.places = append(m.places, m.add(p, op))
 				op++
 			}
 			m.pair(m.places)
 		}
-	}
-	for i := range m.made {
-		if m.made[i].Source != "" {
-			m.Payments = append(m.Payments, m.made[i])
+		for _, p := range m.made[lines:] {
+			if p.Source != "" {
+				p.Kind = kindOf(p.Source, p.Target)
+				m.payments = append(m.payments, p)
+			}
+		}
+		if a.Verb != journal.Do || len(m.lines) > lines {
+			m.entries = append(m.entries, Entry{
+				Place: i, Date: a.Entry.Date, Reference: a.Entry.Reference, Memo: a.Entry.Memo,
+				Payments: m.payments[payments:], Lines: m.lines[lines:],
+			})
 		}
 	}
+	return m.entries
 }
 
 // add appends a line and returns its place.
-func (m *Movements) add(p journal.Posting, statement, op int) int {
-	m.Lines = append(m.Lines, Line{p, statement, op, NoPayment})
+func (m *Movements) add(p journal.Posting, op int) int {
+	m.lines = append(m.lines, Line{p, op, NoPayment})
 	m.made = append(m.made, Payment{})
-	return len(m.Lines) - 1
+	return len(m.lines) - 1
 }
 
 // held is the money of one currency that a program has taken and not paid out yet.
@@ -159,7 +103,7 @@ type held struct {
 
 // addProgram adds the operations of a program. A transfer is a payment as it stands. The other
 // postings are paired whenever the program has paid out all that it took in a currency.
-func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
+func (m *Movements) addProgram(first int, ops []hopper.Op) {
 	var open map[string]*held
 	for i := range ops {
 		o := &ops[i]
@@ -169,12 +113,13 @@ func (m *Movements) addProgram(statement, first int, ops []hopper.Op) {
 			continue
 		}
 		p := postings[0]
-		at := m.add(p, statement, first+i)
+		at := m.add(p, first+i)
 		if o.Target != "" {
-			m.add(postings[1], statement, first+i)
-			m.Lines[at].Payment, m.Lines[at+1].Payment = first+i, first+i
+			m.add(postings[1], first+i)
+			m.lines[at].Payment, m.lines[at+1].Payment = first+i, first+i
 			m.made[at] = Payment{
-				statement, first + i, o.Account, o.Target, p.Amount, p.Currency, o.Name, 0,
+				Op: first + i, Source: o.Account, Target: o.Target, Amount: p.Amount,
+				Currency: p.Currency, Label: o.Name,
 			}
 			continue
 		}
@@ -212,7 +157,7 @@ func (m *Movements) balanced(places []int) bool {
 func (m *Movements) gather(places []int) []journal.Posting {
 	m.postings = m.postings[:0]
 	for _, at := range places {
-		m.postings = append(m.postings, m.Lines[at].Posting)
+		m.postings = append(m.postings, m.lines[at].Posting)
 	}
 	return m.postings
 }
@@ -227,20 +172,22 @@ func (m *Movements) pair(places []int) {
 		if m.alone(i) {
 			first := -1
 			for _, place := range places {
-				l := &m.Lines[place]
+				l := &m.lines[place]
 				if l.Currency != t.Currency || l.Amount.Sign() != t.Amount.Sign() {
 					continue
 				}
 				if first < 0 {
 					first = place
 				}
-				l.Payment = m.Lines[first].Op
+				l.Payment = m.lines[first].Op
 			}
 			at = first
 		}
-		l := &m.Lines[at]
+		l := &m.lines[at]
 		l.Payment = l.Op
-		m.made[at] = Payment{l.Statement, l.Op, t.Source, t.Target, t.Amount, t.Currency, "", 0}
+		m.made[at] = Payment{
+			Op: l.Op, Source: t.Source, Target: t.Target, Amount: t.Amount, Currency: t.Currency,
+		}
 	}
 }
 

@@ -38,11 +38,10 @@ func TestPaymentsOfPrograms(t *testing.T) {
 			ops = append(ops, o)
 		}
 		var m Movements
-		m.Set(OfProgram(ops, ""))
 		var got []string
-		for _, p := range m.Payments {
+		for _, p := range m.Of(OfProgram(ops, ""))[0].Payments {
 			got = append(got,
-				fmt.Sprintf("%d %s>%s %s %d", p.Op, p.Source, p.Target, p.Amount, p.Kind()))
+				fmt.Sprintf("%d %s>%s %s %d", p.Op, p.Source, p.Target, p.Amount, p.Kind))
 		}
 		if strings.Join(got, ", ") != c.want {
 			t.Errorf("%s\n got %q\nwant %s", c.ops, got, c.want)

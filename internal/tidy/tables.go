@@ -82,7 +82,7 @@ var arrows = map[string]string{
 
 	"db/internal/books":   ". internal/journal",
 	"db/internal/history": ".",
-	"db/internal/columns": ". internal/budget internal/journal vfs",
+	"db/internal/columns": ". internal/budget internal/effects internal/journal vfs",
 	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/effects"
 	"juno/vfs"
 )
 
@@ -28,7 +29,7 @@ func benchLog(accounts int) *testLog {
 		row := all[39*(i-1):]
 		amount, _ := juno.NewRatio(1+rng.Int64N(100_000), 100)
 		s.Time, s.Actor, s.Memo = juno.Millis(i/1000*7), "bank", row[22:39]
-		s.Transfers = append(s.Transfers[:0], Transfer{
+		s.Payments = append(s.Payments[:0], effects.Payment{
 			Source: row[:11], Target: row[11:22], Currency: "USD", Amount: amount,
 		})
 	}}

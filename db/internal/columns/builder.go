@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"juno"
+	"juno/internal/effects"
 	"juno/internal/journal"
 )
 
@@ -25,33 +26,6 @@ func BlockEntries() int { return cmp.Or(int(blockEntries.Load()), BlockEntriesMa
 func SetBlockEntries(n int) (restore func()) {
 	before := blockEntries.Swap(int64(n))
 	return func() { blockEntries.Store(before) }
-}
-
-// Statement is a journal entry, or a command of another language, with the money that it moved.
-type Statement struct {
-	Entry                  int
-	Time                   juno.Millis
-	Date                   journal.Date // 0 for the day of Time
-	Actor, Reference, Memo string
-	Transfers              []Transfer
-	Postings               []Posting // none stands for the debit and the credit of each transfer
-}
-
-// Transfer is a movement of money between two accounts.
-type Transfer struct {
-	Op                       int
-	Kind                     uint8 // a state.OpKind
-	Source, Target, Currency string
-	Amount                   juno.Amount
-	Label                    string // its reference, if its statement has none
-}
-
-// Posting is a debit or a credit.
-type Posting struct {
-	Op, TransferOp    int
-	Debit             bool
-	Account, Currency string
-	Amount            juno.Amount
 }
 
 // Builder collects the rows of consecutive entries for a block. It keeps no string that it gets.
@@ -112,29 +86,30 @@ func (b *Builder) Limit() juno.Index {
 // the last of them.
 func (b *Builder) Advance(next juno.Index) { b.next = next }
 
-// Add adds a statement of the entry Next. One that moved no money is left out.
-func (b *Builder) Add(s *Statement) {
-	if len(s.Transfers)+len(s.Postings) == 0 {
+// Add adds a journal entry of the log entry Next as a statement. One that moved no money is left
+// out.
+func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
+	if s.PostingCount() == 0 {
 		return
 	}
-	stored := s.Postings
-	if s.twoSided() {
+	stored := s.Lines
+	if twoSided(s) {
 		stored = nil
-		b.postings += 2 * len(s.Transfers)
 	}
+	b.postings += s.PostingCount()
 	b.put(statementIndex, int64(b.next))
-	b.put(statementEntry, int64(s.Entry))
-	b.put(statementTime, int64(s.Time))
-	b.put(statementDate, int64(b.dateOf(s)))
-	b.put(statementActor, b.recentCode(actorNames, s.Actor))
-	b.put(statementTransfers, int64(len(s.Transfers)))
+	b.put(statementEntry, int64(s.Place))
+	b.put(statementTime, int64(time))
+	b.put(statementDate, int64(b.dateOf(s.Date, time)))
+	b.put(statementActor, b.recentCode(actorNames, actor))
+	b.put(statementTransfers, int64(len(s.Payments)))
 	b.put(statementPostings, int64(len(stored)))
 	b.references.add(s.Reference)
 	b.memos.add(s.Memo)
-	for i := range s.Transfers {
-		t, step := &s.Transfers[i], 0
-		if len(stored) < len(s.Postings) {
-			step = s.Postings[2*i+1].Op - t.Op
+	for i := range s.Payments {
+		t, step := &s.Payments[i], 0
+		if len(stored) < len(s.Lines) {
+			step = s.Lines[2*i+1].Op - t.Op
 		}
 		b.put(transferOp, int64(t.Op))
 		b.put(transferCreditStep, int64(step))
@@ -151,27 +126,26 @@ func (b *Builder) Add(s *Statement) {
 			side = 0
 		}
 		b.put(postingOp, int64(p.Op))
-		b.put(postingTransferOp, int64(p.TransferOp))
+		b.put(postingTransferOp, int64(p.Payment))
 		b.putAccount(postingAccount, p.Account)
 		b.put(postingSide, side)
 		b.put(postingCurrency, b.recentCode(currencyNames, p.Currency))
 		b.storedAmounts.add(p.Amount)
 	}
-	b.postings += len(stored)
 }
 
 // twoSided reports whether the postings are the debit and the credit of each transfer.
-func (s *Statement) twoSided() bool {
-	if len(s.Postings) != 2*len(s.Transfers) {
-		return len(s.Postings) == 0
+func twoSided(s *effects.Entry) bool {
+	if len(s.Lines) != 2*len(s.Payments) {
+		return len(s.Lines) == 0
 	}
-	for i := range s.Postings {
-		p, t := &s.Postings[i], &s.Transfers[i/2]
+	for i := range s.Lines {
+		p, t := &s.Lines[i], &s.Payments[i/2]
 		placed := p.Debit && p.Op == t.Op && p.Account == t.Source
 		if i%2 == 1 {
 			placed = !p.Debit && p.Account == t.Target
 		}
-		if !placed || p.TransferOp != t.Op || p.Currency != t.Currency ||
+		if !placed || p.Payment != t.Op || p.Currency != t.Currency ||
 			!p.Amount.Equal(t.Amount) {
 			return false
 		}
@@ -214,13 +188,13 @@ func (b *Builder) recentCode(which int, text string) int64 {
 	return int64(b.recent[which])
 }
 
-func (b *Builder) dateOf(s *Statement) journal.Date {
+func (b *Builder) dateOf(date journal.Date, time juno.Millis) journal.Date {
 	const dayMillis = 24 * 60 * 60 * 1000
-	if s.Date != 0 {
-		return s.Date
+	if date != 0 {
+		return date
 	}
-	if b.day == 0 || s.Time < b.dayBegin || s.Time >= b.dayBegin+dayMillis {
-		b.day = journal.DateOf(s.Time)
+	if b.day == 0 || time < b.dayBegin || time >= b.dayBegin+dayMillis {
+		b.day = journal.DateOf(time)
 		b.dayBegin = juno.Millis(b.day.Time().UnixMilli())
 	}
 	return b.day

@@ -13,6 +13,8 @@ import (
 
 	"juno"
 	"juno/internal/budget"
+	"juno/internal/effects"
+	"juno/internal/journal"
 	"juno/vfs"
 )
 
@@ -59,27 +61,40 @@ func (l *testLog) Read(_ context.Context, b *Builder, to juno.Index) error {
 			l.read.Add(1)
 			s = mixedStatement(int(b.Next()), l.variantAt(b.Next()))
 		}
-		b.Add(&s)
+		b.Add(s.Time, s.Actor, &s.Entry)
 		b.Advance(b.Next() + 1)
 	}
 	return nil
+}
+
+// Statement is what Builder.Add takes.
+type Statement struct {
+	Time  juno.Millis
+	Actor string
+	effects.Entry
 }
 
 func mixedStatement(i int, variant byte) Statement {
 	amount, _ := juno.NewRatio(int64(i), []int64{1, 100, 3}[i%3])
 	a, b := fmt.Sprint("a", i/2, variant), fmt.Sprint("b", i%5)
 	s := Statement{
-		Time: juno.Millis(i) * 40_000_000, Actor: "alice", Memo: fmt.Sprint("m", i/2),
-		Transfers: []Transfer{{Source: a, Target: b, Currency: "USD", Amount: amount}},
+		Time: juno.Millis(i) * 40_000_000, Actor: "alice", Entry: effects.Entry{
+			Memo:     fmt.Sprint("m", i/2),
+			Payments: []effects.Payment{{Source: a, Target: b, Currency: "USD", Amount: amount}},
+		},
 	}
 	switch i % 7 {
 	case 0:
 		return Statement{}
 	case 1:
-		s.Transfers[0].Label = "label"
+		s.Payments[0].Label = "label"
 	case 2:
-		s.Reference, s.Date, s.Entry = "ref", 2024_02_29, 1
-		s.Postings = []Posting{{0, 0, false, b, "USD", amount}, {1, -1, true, a, "EUR", amount}}
+		s.Reference, s.Date, s.Place = "ref", 2024_02_29, 1
+		s.Lines = []effects.Line{{}, {Op: 1, Payment: effects.NoPayment}}
+		s.Lines[0].Posting = journal.Posting{Account: b, Currency: "USD", Amount: amount}
+		s.Lines[1].Posting = journal.Posting{
+			Account: a, Debit: true, Currency: "EUR", Amount: amount,
+		}
 	}
 	return s
 }
@@ -331,13 +346,15 @@ func TestVerifyNamesDamagedFiles(t *testing.T) {
 
 func TestVerifyFindsForgeries(t *testing.T) {
 	for name, forge := range map[string]func(*Statement){
-		"amount":      func(s *Statement) { s.Transfers[0].Amount = juno.NewAmount(4) },
-		"account":     func(s *Statement) { s.Transfers[0].Target = "b1" },
-		"new account": func(s *Statement) { s.Transfers[0].Source = "mallory" },
+		"amount":      func(s *Statement) { s.Payments[0].Amount = juno.NewAmount(4) },
+		"account":     func(s *Statement) { s.Payments[0].Target = "b1" },
+		"new account": func(s *Statement) { s.Payments[0].Source = "mallory" },
 		"memo":        func(s *Statement) { s.Memo = "" },
 		"date":        func(s *Statement) { s.Date = 1970_01_01 },
-		"no row":      func(s *Statement) { s.Transfers = nil },
-		"posting":     func(s *Statement) { s.Postings = []Posting{{Account: "b0"}} },
+		"no row":      func(s *Statement) { s.Payments = nil },
+		"posting": func(s *Statement) {
+			s.Lines = []effects.Line{{Posting: journal.Posting{Account: "b0"}}}
+		},
 	} {
 		fsys := vfs.NewMem()
 		built(t, fsys, &testLog{first: 1, end: 20, statement: func(s *Statement, i juno.Index) {
@@ -363,7 +380,7 @@ func TestVerifyFindsForgeries(t *testing.T) {
 func TestLongTextsEndBlocks(t *testing.T) {
 	memo := string(make([]byte, blockTextBytesMax/4))
 	log := &testLog{first: 1, end: 10, statement: func(s *Statement, i juno.Index) {
-		*s = Statement{Memo: memo + fmt.Sprint(i), Transfers: make([]Transfer, 100)}
+		s.Entry = effects.Entry{Memo: memo + fmt.Sprint(i), Payments: make([]effects.Payment, 100)}
 	}}
 	var account budget.Account
 	ctx := budget.WithAccount(t.Context(), &account)
