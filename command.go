@@ -5,7 +5,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"unicode/utf8"
 
@@ -217,125 +216,6 @@ func parseCommand(payload []byte) (c Command, text []byte, err error) {
 		return Command{}, nil, fmt.Errorf("command: %w", err)
 	}
 	return c, text, nil
-}
-
-// BatchCommandsMax bounds a client batch, so that the head and its commands fit one AppendEntries
-// of 4,096 entries (docs/SPECIFICATION.md, N1).
-const BatchCommandsMax = 4095
-
-const batchVersion = 1
-
-// BatchHead is one client's signature over many commands. They follow it in the log, one entry
-// each, with the request ids FirstRequest, FirstRequest+1, …
-//
-// Canonical bytes, the payload of an entry of type EntryBatchHead:
-//
-//	size    field
-//	1       version, 1
-//	8       key id
-//	uvarint first request id, from 1
-//	uvarint number of commands, 1 to 4095
-//	32      Merkle root (RFC 6962 §2.1) over the payloads of the commands
-//	64      signature over everything before it
-type BatchHead struct {
-	Key          KeyID
-	FirstRequest RequestID
-	Count        int
-	Root         Hash
-	Signature    Signature
-}
-
-func (h *BatchHead) signedBody() []byte {
-	b := append(make([]byte, 0, 128), batchVersion)
-	b = append(b, h.Key[:]...)
-	b = AppendUvarint(b, uint64(h.FirstRequest))
-	b = AppendUvarint(b, uint64(h.Count))
-	return append(b, h.Root[:]...)
-}
-
-// numbered reports whether there are commands, and request ids from 1 on for all of them.
-func (h *BatchHead) numbered() bool {
-	return h.Count >= 1 && h.Count <= BatchCommandsMax && h.FirstRequest >= 1 &&
-		uint64(h.FirstRequest) <= math.MaxUint64-uint64(h.Count)
-}
-
-// Payload returns the canonical bytes.
-func (h *BatchHead) Payload() []byte { return append(h.signedBody(), h.Signature[:]...) }
-
-// Envelope returns the head as a statement to be opened by a Keyring.
-func (h *BatchHead) Envelope() Envelope {
-	return Envelope{Kind: KindBatch, Key: h.Key, Body: h.signedBody(), Signature: h.Signature}
-}
-
-// ParseBatchHead reads the payload of an entry of type EntryBatchHead.
-func ParseBatchHead(payload []byte) (BatchHead, error) {
-	d := NewDecoder(payload)
-	d.Version(batchVersion, "batch head")
-	h := BatchHead{}
-	copy(h.Key[:], d.Fixed(KeyIDBytes))
-	h.FirstRequest, h.Count = RequestID(d.Uvarint()), d.Count(BatchCommandsMax)
-	h.Root = d.Hash()
-	copy(h.Signature[:], d.Fixed(SignatureBytes))
-	if d.err == nil && !h.numbered() {
-		d.Fail("%d commands from request id %d", h.Count, h.FirstRequest)
-	}
-	if err := d.Done(); err != nil {
-		return BatchHead{}, fmt.Errorf("batch head: %w", err)
-	}
-	return h, nil
-}
-
-// SignBatch numbers commands from first, marks them as batched under key, and returns their
-// signed head and their payloads. It panics unless there are 1 to BatchCommandsMax and first is
-// at least 1. Whoever takes the texts from outside calls Check on each command first.
-func SignBatch(
-	key PrivateKey, cluster ClusterID, first RequestID, commands []Command,
-) (BatchHead, [][]byte) {
-	h := BatchHead{Key: key.Public().ID(), FirstRequest: first, Count: len(commands)}
-	if !h.numbered() {
-		panic(fmt.Sprintf("batch of %d commands from request id %d, want 1 to %d from 1 on",
-			len(commands), first, BatchCommandsMax))
-	}
-	payloads := make([][]byte, len(commands))
-	size := 0
-	for i := range commands {
-		size += commandHeadBytesMax + len(commands[i].Text)
-	}
-	all := make([]byte, 0, size)
-	for i := range commands {
-		c := &commands[i]
-		c.Key, c.Request, c.Batched, c.Signature = h.Key, first+RequestID(i), true, Signature{}
-		start := len(all)
-		all = c.appendPayload(all)
-		payloads[i] = slices.Clip(all[start:])
-	}
-	h.Root = MerkleRoot(merkleLeaves(payloads))
-	h.Signature = Seal(key, cluster, KindBatch, h.signedBody()).Signature
-	return h, payloads
-}
-
-// CheckBatch reports whether payloads are exactly the commands that h is about. It does not check
-// the signature of h.
-func (h *BatchHead) CheckBatch(payloads [][]byte) error {
-	if len(payloads) != h.Count {
-		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",
-			h.Key, h.FirstRequest, h.Count, len(payloads))
-	}
-	if root := MerkleRoot(merkleLeaves(payloads)); root != h.Root {
-		return fmt.Errorf("batch of %s from %d: signed root %s, the commands give %s",
-			h.Key, h.FirstRequest, h.Root.Short(), root.Short())
-	}
-	for i, p := range payloads {
-		c, _, err := parseCommand(p)
-		if err != nil {
-			return fmt.Errorf("batch of %s from %d: command %d: %w", h.Key, h.FirstRequest, i, err)
-		}
-		if !c.Batched || c.Key != h.Key || c.Request != h.FirstRequest+RequestID(i) {
-			return fmt.Errorf("batch of %s from %d: command %d is request %d of %s",
-				h.Key, h.FirstRequest, i, c.Request, c.Key)
-		}
-	}
-	return nil
 }
 
 // CommandID is the hash that names a command in answers and messages: of its payload, as in

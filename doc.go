@@ -50,7 +50,7 @@
 //	EntryHeader   AppendEntryHeader  Decoder.EntryHeader        (49 bytes)
 //	Pos           AppendPos          Decoder.Pos                (40 bytes)
 //	Command       Command            EntryCommand               1
-//	BatchHead     BatchHead          EntryBatchHead             1
+//	BatchHead     BatchHead          EntryBatchHead             1, 2
 //	KeyOp         KeyOp              EntryKeyOp                 1, 2
 //	ConfigChange  ConfigChange       EntryConfig                1, 2
 //	ModeChange    ModeChange         EntryMode                  1 to 3

@@ -51,10 +51,13 @@ const (
 	ContractsMovable = 2
 	// RulesJournal is the rules version since which a ledger executes LanguageJournal.
 	RulesJournal = 3
+	// RulesAtomic is the rules version since which a ledger executes atomic batches, and every
+	// spelling of a payment follows the same rules.
+	RulesAtomic = 4
 )
 
 // RulesVersion returns the newest rules version that this program executes.
-func RulesVersion() uint8 { return RulesJournal }
+func RulesVersion() uint8 { return RulesAtomic }
 
 // rulesTag begins the nonce of a genesis of RulesJournal or later, and the rules version follows
 // it. The version is not in a field of its own, so that clients and verifiers of receipts, which

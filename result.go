@@ -101,6 +101,12 @@ const (
 	CodeQuota     Code = "E-QUOTA"     // the sender's storage quota would be exceeded
 )
 
+// The refusals that RulesAtomic adds.
+const (
+	CodeAtomic Code = "E-ATOMIC" // another command of the atomic batch was refused
+	CodeID     Code = "E-ID"     // the payment id is in use
+)
+
 const (
 	resultVersion  = 1
 	programVersion = 2 // of the result of a program
@@ -228,6 +234,11 @@ const (
 	// Batch puts one signature over up to [BatchCommandsMax] commands. Each of them is still an
 	// entry of its own, with a result of its own.
 	Batch
+	// Atomic is Batch for commands that are all applied, or all refused: one with its own code, and
+	// the others with [CodeAtomic]. No reader sees a part of them. There can be
+	// [AtomicCommandsMax], with [AtomicTextBytesMax] of text; more are a [*RefusalError] with
+	// [CodeSize]. It needs [RulesAtomic].
+	Atomic
 )
 
 // Progress is told how much of a long task is done. total is 0 where it is not known yet. It may

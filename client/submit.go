@@ -61,6 +61,9 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
+	if err := submit.CheckMode(texts, mode); err != nil {
+		return nil, err
+	}
 	commands, err := submit.Commands(texts)
 	if err != nil {
 		return nil, err
@@ -324,7 +327,10 @@ func (e *extent) add(u *unit) {
 
 // allows reports whether n commands from one on can be under way besides the units.
 func (e *extent) allows(from juno.RequestID, n int) bool {
-	lowest := min(from, cmp.Or(e.lowest, from))
+	if e.lowest == 0 {
+		return true // an atomic batch may be longer than the window
+	}
+	lowest := min(from, e.lowest)
 	return from+juno.RequestID(n)-lowest <= windowRequests && e.bytes <= bytesUnderWayMax
 }
 

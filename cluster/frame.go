@@ -114,7 +114,7 @@ func parseProposals(frame []byte) ([]*Proposal, error) {
 }
 
 func decodeProposal(d *juno.Decoder) (*Proposal, error) {
-	n := d.Count(juno.BatchCommandsMax + 1)
+	n := d.Count(juno.AtomicCommandsMax + 1)
 	if n == 0 {
 		d.Fail("proposal without entries")
 	}

@@ -39,7 +39,7 @@ const resultsBytesMax = 4 << 20
 
 // ApplySome is Apply in bounded memory: it stops after the entry with which the results reach
 // 4 MiB, and returns one result for each entry that it executed. A short command can have a result
-// of almost 1 MiB.
+// of almost 1 MiB. It does not stop early inside an atomic batch.
 func (l *Ledger) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 	return l.applyWithin(entries, resultsBytesMax)
 }
@@ -49,11 +49,13 @@ func (l *Ledger) applyWithin(entries []juno.Entry, bytesMax int) ([]juno.Result,
 		return nil, err
 	}
 	results := make([]juno.Result, 0, len(entries))
-	for i := 0; i < len(entries) && bytesMax > 0; i++ {
-		if i%prefetchEntries == 0 {
-			if err := l.prefetch(entries[i:min(i+prefetchEntries, len(entries))]); err != nil {
-				return nil, l.fail(err)
-			}
+	for i := 0; i < len(entries) && (bytesMax > 0 || l.inAtomic()); i++ {
+		err := l.prefetchAt(entries, i)
+		if err == nil && entries[i].Type == juno.EntryBatchHead {
+			err = l.decide(entries[i:])
+		}
+		if err != nil {
+			return nil, l.fail(err)
 		}
 		r, err := l.apply(&entries[i])
 		if err != nil {
@@ -108,7 +110,8 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 	}
 	l.batch.entry(e, &result)
 	l.columns.executed(e, &result, fx.Ops)
-	l.batch.quiet = l.machine.BatchLeft() == 0
+	l.executed = e.Index
+	l.batch.quiet, l.batch.partial = l.machine.BatchLeft() == 0, l.inAtomic()
 	return result, nil
 }
 
@@ -157,7 +160,8 @@ func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 	return nil
 }
 
-// hand gives what was applied to the projector and publishes it as applied.
+// hand gives what was applied to the projector and publishes it as applied unless it ends inside
+// an atomic batch.
 func (l *Ledger) hand() error {
 	b := l.batch
 	if b.entries() == 0 {
@@ -168,7 +172,9 @@ func (l *Ledger) hand() error {
 		s.touched = false
 	}
 	l.columns.publish(b)
-	l.applied.Store(&standing{b.last, b.time})
+	if !b.partial {
+		l.applied.Store(&standing{b.last, b.time})
+	}
 	l.batch = l.projector.free()
 	if err := l.projector.hand(b); err != nil {
 		return err
@@ -178,12 +184,22 @@ func (l *Ledger) hand() error {
 	return nil
 }
 
-// Replay applies what the log holds after the newest applied entry, up to and including to. It
-// calls progress, which may be nil, with how many entries are done and how many there are.
+// Replay applies what the log holds after the newest applied entry, up to and including to, or to
+// the end of the atomic batch that to is in. It calls progress, which may be nil, with how many
+// entries are done and how many there are.
 func (l *Ledger) Replay(
 	ctx context.Context, to juno.Index, progress func(done, total juno.Index),
 ) error {
-	from := l.Applied()
+	if err := l.replay(ctx, to, progress); err != nil || !l.inAtomic() {
+		return err
+	}
+	return l.replay(ctx, l.atomicEnd, nil)
+}
+
+func (l *Ledger) replay(
+	ctx context.Context, to juno.Index, progress func(done, total juno.Index),
+) error {
+	from := l.executed
 	if to < from || to > l.options.Log.LastIndex() {
 		return fmt.Errorf("%w: replay to %d, applied is %d and the log ends at %d", ErrRange, to,
 			from, l.options.Log.LastIndex())
@@ -203,7 +219,7 @@ func (l *Ledger) Replay(
 				return err
 			}
 			if rest = rest[len(results):]; progress != nil {
-				progress(l.Applied()-from, to-from)
+				progress(l.executed-from, to-from)
 			}
 			if err := ctx.Err(); err != nil {
 				return err
@@ -211,8 +227,8 @@ func (l *Ledger) Replay(
 		}
 		chunk, size = chunk[:0], 0
 	}
-	if l.Applied() != to {
-		return fmt.Errorf("db: replay to %d: the log gave entries up to %d", to, l.Applied())
+	if l.executed != to {
+		return fmt.Errorf("db: replay to %d: the log gave entries up to %d", to, l.executed)
 	}
 	return nil
 }
@@ -249,7 +265,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		return b[start:len(b):len(b)], nil
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
-	value, _, err := v.store.element(key, v.position())
+	value, _, err := v.store.element(key, v.executed)
 	if value != nil && cache == v.cache {
 		v.prefetcher.misses++
 	}
@@ -260,14 +276,6 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	return value, err
 }
 
-// position returns the newest executed entry, published or not.
-func (v *liveView) position() juno.Index {
-	if v.batch.entries() > 0 {
-		return v.batch.last
-	}
-	return v.applied.Load().index
-}
-
 // Scan waits until the store has everything that was executed, and reads it from there: it serves
 // the observing commands, which read many accounts.
 func (v *liveView) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
@@ -275,7 +283,7 @@ func (v *liveView) Scan(prefix, from []byte, yield func(key, value []byte) bool)
 		return v.scanSessions(prefix, from, yield)
 	}
 	l := (*Ledger)(v)
-	at := v.position()
+	at := v.executed
 	if err := l.hand(); err != nil {
 		return err
 	}

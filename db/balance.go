@@ -11,7 +11,8 @@ import (
 
 // Balance returns what an account held of a currency right after the entry at index, zero if it
 // held none or was not there yet. It is one or two reads of the store, some microseconds; beyond
-// what is projected it waits. The error is ErrRange for an index whose state is not held.
+// what is projected it waits. The error is ErrRange for an index whose state is not held. An
+// index inside an atomic batch stands for its end.
 func (l *Ledger) Balance(
 	ctx context.Context, account, currency string, at juno.Index,
 ) (juno.Amount, error) {
@@ -20,6 +21,10 @@ func (l *Ledger) Balance(
 	}
 	if at < l.base || at > l.Applied() {
 		return juno.Amount{}, l.outside(at)
+	}
+	at, err := l.whole(ctx, at)
+	if err != nil {
+		return juno.Amount{}, err
 	}
 	if err := l.projector.await(ctx, at); err != nil {
 		return juno.Amount{}, err

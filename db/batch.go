@@ -22,6 +22,7 @@ type batch struct {
 	first, last juno.Index
 	time        juno.Millis // of the last entry
 	quiet       bool        // the last entry is not inside a client's batch
+	partial     bool        // the last entry is inside an atomic batch
 	bytes       int         // of the writes and results
 	gas         uint64      // of the results
 

@@ -200,6 +200,7 @@ func (c *comparison) run(o Options, dir string, copies []string, scratch string)
 	if err := c.advance(c.replay, c.to); err != nil {
 		return err
 	}
+	c.to = c.replay.Applied() // a crash may have left a part of an atomic batch
 	for _, l := range c.stored {
 		// As opening the ledger does. It overwrites what a crash left above the sync point.
 		if err := c.advance(l, c.to); err != nil {

@@ -12,6 +12,7 @@ import (
 // history has @, O and U, and older stores have B.
 const (
 	spaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
+	spaceAtomic   = 'C' // C | index (8): the head of the atomic batch that ends with this entry
 	spaceDate     = 'D' // D | block (8): the dates of those entries
 	spaceTag      = 'G' // G | key | 0 | hash of the value (8) | block (8): entries with a tag
 	spaceSpill    = 'H' // H | key | inverted index (8): a change of an element that changes often

@@ -112,8 +112,10 @@ type Ledger struct {
 	filter     *referenceFilter
 	prefetcher prefetcher
 	sessions   map[string]*session
-	scratch    []byte // what View.Get returned for this entry
-	batch      *batch // what was applied and not handed to the projector yet
+	scratch    []byte     // what View.Get returned for this entry
+	batch      *batch     // what was applied and not handed to the projector yet
+	executed   juno.Index // the newest executed entry, published or not
+	atomicEnd  juno.Index // the last entry of the newest atomic batch
 
 	applied   atomic.Pointer[standing]
 	projector *projector
@@ -125,6 +127,7 @@ type Ledger struct {
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
 	scopes    sync.Map      // scope.Scope by the name of each client that is limited
 	annotated atomic.Uint64 // no later entry has anything for the indexes
+	anyAtomic atomic.Bool   // the history may have an atomic batch
 
 	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
 	columns *columnBlocks

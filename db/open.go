@@ -220,6 +220,12 @@ func (l *Ledger) load(point *Point) error {
 	p.quiet, p.begun = true, at
 	l.balances = newBalanceCache(at)
 	l.applied.Store(&standing{at, point.Time})
+	_, atomicEnd, err := l.store.atomicBatch(0, at)
+	if err != nil {
+		return err
+	}
+	l.executed = at
+	l.anyAtomic.Store(atomicEnd != 0)
 	l.cache.projected, l.references.projected = at, at
 	l.filter = newReferenceFilter(at, l.options.CacheBytes/filterShare)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {

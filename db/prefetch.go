@@ -61,6 +61,14 @@ func newPrefetcher() prefetcher {
 	return prefetcher{unread: [][]byte{{byte(state.KindAccount)}, {byte(state.KindBalance)}}}
 }
 
+// prefetchAt is called before the i-th of some entries is executed.
+func (l *Ledger) prefetchAt(entries []juno.Entry, i int) error {
+	if i%prefetchEntries != 0 {
+		return nil
+	}
+	return l.prefetch(entries[i:min(i+prefetchEntries, len(entries))])
+}
+
 // prefetch prepares the cache for the entries that are executed next.
 func (l *Ledger) prefetch(entries []juno.Entry) error {
 	p := &l.prefetcher
@@ -72,7 +80,7 @@ func (l *Ledger) prefetch(entries []juno.Entry) error {
 	readers := make([]prefetchReader, min(runtime.GOMAXPROCS(0), len(entries)/prefetchEntriesMin))
 	var group sync.WaitGroup
 	for i := range readers {
-		readers[i] = prefetchReader{l: l, at: (*liveView)(l).position()}
+		readers[i] = prefetchReader{l: l, at: l.executed}
 		group.Go(func() {
 			readers[i].read(entries[i*len(entries)/len(readers) : (i+1)*len(entries)/len(readers)])
 		})
@@ -161,7 +169,7 @@ func (l *Ledger) warm() error {
 	}
 	from, left := p.unread[0], min(p.cold, 4*prefetchEntries)*warmElements
 	p.cold, p.unread = 0, p.unread[1:]
-	at := (*liveView)(l).position()
+	at := l.executed
 	return l.store.scanFrom(from[:1], from, at, func(key, value []byte) bool {
 		if left--; left < 0 {
 			p.unread = append(p.unread, bytes.Clone(key))

@@ -66,7 +66,7 @@ func (p *projector) project(batches []*batch) error {
 	}
 	clear(p.records)
 	clear(p.balances)
-	p.quiet, p.headTime = last.quiet, last.time
+	p.quiet, p.partial, p.headTime = last.quiet, last.partial, last.time
 	p.recycle(batches)
 	return nil
 }

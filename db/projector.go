@@ -78,6 +78,7 @@ type projector struct {
 	begun    juno.Index        // of the newest sync point that is made or being made
 	saving   chan saved        // nil unless save has a goroutine running
 	quiet    bool              // the head is not inside a client's batch
+	partial  bool              // the head is inside an atomic batch
 	headTime juno.Millis
 	records  []record
 	balances []history.Change
@@ -322,7 +323,7 @@ func (p *projector) serve() error {
 	rest := p.waiting[:0]
 	for _, r := range p.waiting {
 		switch {
-		case r.upto > p.head:
+		case r.upto > p.head, !r.point && p.partial:
 			rest = append(rest, r)
 		case !r.point:
 			at, err := p.standing()

@@ -27,6 +27,10 @@ func (l *Ledger) Head() juno.Head {
 
 // HeadAt implements sql.Source.
 func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
+	at, err := l.whole(context.Background(), at)
+	if err != nil {
+		return juno.Head{}, err
+	}
 	pos, err := l.options.Log.Pos(at)
 	if err != nil {
 		return juno.Head{}, fmt.Errorf("db: head at %d: %w", at, err)

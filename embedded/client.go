@@ -260,6 +260,9 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
+	if err := submit.CheckMode(texts, mode); err != nil {
+		return nil, err
+	}
 	commands, err := submit.Commands(texts)
 	if err != nil {
 		return nil, err

@@ -153,8 +153,8 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 // command's request number is beyond the first one.
 func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 	from := juno.Index(1)
-	if r.Entry.Index > juno.BatchCommandsMax {
-		from = r.Entry.Index - juno.BatchCommandsMax
+	if r.Entry.Index > juno.AtomicCommandsMax {
+		from = r.Entry.Index - juno.AtomicCommandsMax
 	}
 	log := l.log.wal()
 	for e, err := range log.EntriesBackward(max(from, log.FirstIndex()), r.Entry.Index) {

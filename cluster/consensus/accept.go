@@ -330,13 +330,16 @@ func (c *Core) validate(e *juno.Entry) error {
 // it must be validated at once (docs/SPECIFICATION.md §3.2).
 func checkGroups(entries []juno.Entry) error {
 	for i := 0; i < len(entries); {
-		size, want := 0, 1
+		size, want, bytesMax := 0, 1, groupBytesMax
 		if entries[i].Type == juno.EntryBatchHead {
 			head, err := juno.ParseBatchHead(entries[i].Payload)
 			if err != nil {
 				return fmt.Errorf("%w: entry %d: %w", errInvalid, entries[i].Index, err)
 			}
 			want = 1 + head.Count
+			if head.Atomic {
+				bytesMax = atomicBytesMax
+			}
 		}
 		if want > len(entries)-i {
 			return fmt.Errorf("%w: the batch at %d has %d commands, %d are there", errInvalid,
@@ -345,9 +348,9 @@ func checkGroups(entries []juno.Entry) error {
 		for _, e := range entries[i : i+want] {
 			size += len(e.Payload)
 		}
-		if size > groupBytesMax {
+		if size > bytesMax {
 			return fmt.Errorf("%w: the batch at %d takes %d bytes, at most %d", errInvalid,
-				entries[i].Index, size, groupBytesMax)
+				entries[i].Index, size, bytesMax)
 		}
 		i += want
 	}
@@ -403,7 +406,7 @@ func groupLen(entries []juno.Entry) int {
 // uncut returns how many of entries, which begin with a whole group, come before a batch that is
 // cut at their end. It looks back no further than a batch can reach.
 func uncut(entries []juno.Entry) int {
-	lowest := max(0, len(entries)-juno.BatchCommandsMax)
+	lowest := max(0, len(entries)-juno.AtomicCommandsMax)
 	for n := len(entries) - 1; n >= lowest; n-- {
 		if entries[n].Type == juno.EntryCommand {
 			continue

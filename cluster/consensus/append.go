@@ -71,7 +71,7 @@ func (ae *Append) appendTo(b []byte) []byte {
 }
 
 // appendEntriesMax bounds the entries of one append: a batch head and all its commands.
-const appendEntriesMax = juno.BatchCommandsMax + 1
+const appendEntriesMax = juno.AtomicCommandsMax + 1
 
 func decodeAppendHeader(d *juno.Decoder) (h AppendHeader) {
 	d.Version(appendHeaderVersion, "append header")

@@ -98,6 +98,9 @@ func DefaultLimits() Limits {
 // §3.2).
 const groupBytesMax = 4 << 20
 
+// atomicBytesMax is the same for an atomic batch. A command has under 36 bytes besides its text.
+const atomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
+
 // Check returns an error for the first limit that is out of range.
 func (l *Limits) Check() error {
 	counts := []struct {

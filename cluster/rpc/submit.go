@@ -75,7 +75,7 @@ func decodeSubmission(d *juno.Decoder) (s Submission) {
 		d.Fail("clients cannot submit entries of type %s", s.Type)
 		return s
 	}
-	n := d.Count(juno.BatchCommandsMax)
+	n := d.Count(juno.AtomicCommandsMax)
 	s.Commands = make([][]byte, 0, min(n, d.Rest()))
 	for i := 0; i < n && d.Err() == nil; i++ {
 		s.Commands = append(s.Commands, d.Bytes(juno.EntryPayloadBytesMax))
@@ -128,7 +128,7 @@ func decodeVerdicts(d *juno.Decoder) *Verdicts {
 		if d.Err() != nil {
 			break
 		}
-		x := Verdict{First: juno.RequestID(d.Uvarint()), Count: d.Count(juno.BatchCommandsMax)}
+		x := Verdict{First: juno.RequestID(d.Uvarint()), Count: d.Count(juno.AtomicCommandsMax)}
 		x.Code, x.Text = Code(d.U8()), d.Text(textBytesMax)
 		if d.Err() == nil && (!x.Code.Valid() || x.First == 0 || x.Count == 0) {
 			d.Fail("verdict %d on %d requests from %d", x.Code, x.Count, x.First)

@@ -30,6 +30,10 @@ type replay struct {
 	recorded []RecordedState // what is still to be met, in order
 	books    *books          // nil if the balances are not asked for
 
+	// atomic holds the entries of an atomic batch until the one at atomicEnd has come.
+	atomic    []juno.Entry
+	atomicEnd juno.Index
+
 	chunks chan chunk
 	done   chan struct{}
 	failed error
@@ -116,7 +120,7 @@ func (r *replay) run() {
 				break
 			}
 			if r.execute {
-				r.entry(&c.entries[i])
+				r.take(&c.entries[i])
 				continue
 			}
 			result, ok := c.results[c.entries[i].Index]
@@ -132,12 +136,49 @@ func (r *replay) run() {
 	}
 }
 
+// take executes an entry, and an atomic batch once all of it is there.
+func (r *replay) take(e *juno.Entry) {
+	if e.Type == juno.EntryBatchHead && r.atomic == nil {
+		if h, err := juno.ParseBatchHead(e.Payload); err == nil && h.Atomic {
+			r.atomicEnd = e.Index + juno.Index(h.Count)
+		}
+	}
+	if e.Index > r.atomicEnd {
+		r.entry(e)
+		return
+	}
+	r.atomic = append(r.atomic, *e)
+	if e.Index < r.atomicEnd {
+		return
+	}
+	all := r.atomic
+	r.atomic = nil
+	err := r.machine.Decide(r.state, func(yield func(*juno.Entry) bool) {
+		for i := range all {
+			if !yield(&all[i]) {
+				return
+			}
+		}
+	})
+	if err != nil {
+		r.stopAt(all[0].Index, err)
+	}
+	for i := 0; i < len(all) && !r.broken && r.failed == nil; i++ {
+		r.entry(&all[i])
+	}
+}
+
+// stopAt ends the replay at an entry that cannot be executed.
+func (r *replay) stopAt(index juno.Index, err error) {
+	r.broken = true
+	keep(&r.finding, fault{index, "an entry that can be executed", "an error", err.Error()})
+}
+
 // entry executes one entry.
 func (r *replay) entry(e *juno.Entry) {
 	result, err := r.machine.Apply(r.state, e, &r.effects)
 	if err != nil {
-		r.broken = true
-		keep(&r.finding, fault{e.Index, "an entry that can be executed", "an error", err.Error()})
+		r.stopAt(e.Index, err)
 		return
 	}
 	// Before Put: the values before the entry are in the memory that it writes to.

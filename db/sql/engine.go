@@ -348,7 +348,7 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	if q.At == 0 || q.At == head.Index {
 		return head, nil
 	}
-	r := run{head: head}
+	r := run{source: e.source, head: head}
 	r.low, _ = e.source.Held()
 	if _, err := r.heldIndex(int64(q.At)); err != nil {
 		return head, err

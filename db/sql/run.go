@@ -96,7 +96,7 @@ func (r *run) lack() error {
 	return nil
 }
 
-// heldIndex checks a log index that a user wrote.
+// heldIndex checks a log index that a user wrote. One inside an atomic batch stands for its end.
 func (r *run) heldIndex(n int64) (juno.Index, error) {
 	switch {
 	case r.isPending(n):
@@ -107,7 +107,11 @@ func (r *run) heldIndex(n int64) (juno.Index, error) {
 	case n < int64(r.low):
 		return 0, refuse("", "there is no state at index %d: %s", n, r.held())
 	}
-	return juno.Index(n), nil
+	if n == int64(r.head.Index) {
+		return r.head.Index, nil
+	}
+	head, err := r.source.HeadAt(juno.Index(n))
+	return head.Index, err
 }
 
 // view opens the state at an index, or finds it open. The caller releases it.

@@ -18,6 +18,7 @@ type Source interface {
 	Head() juno.Head
 
 	// HeadAt returns the head as it was when at, which is held and not above Head, was the newest.
+	// For an entry inside an atomic batch it is the end of that batch.
 	HeadAt(at juno.Index) (juno.Head, error)
 
 	// Held returns the indexes [lo, hi) whose state can still be read: lo is 1, or the index of

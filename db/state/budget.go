@@ -32,9 +32,15 @@ func (r *run) budgeted(c *juno.Command) (result juno.Result, err error) {
 		}
 	}
 	r.guardGas = int64(cost.GuardsFirst + cost.GuardsPerByte*len(c.Text))
-	if c.Batched && r.progress.spent >= cost.Budget {
+	switch {
+	case r.progress.atomic:
+		result, err = r.member(c)
+	case c.Batched && r.progress.spent >= cost.Budget:
 		result = refuseBatch.Result()
-	} else if result, err = r.statement(c); err != nil {
+	default:
+		result, err = r.statement(c)
+	}
+	if err != nil {
 		return result, err
 	}
 	changed := len(r.fx.Writes) > 0

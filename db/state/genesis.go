@@ -26,7 +26,7 @@ func Genesis(g *juno.Genesis) ([]Element, error) {
 	}
 	progress := Progress{Time: g.Created, Trace: genesisTrace(g.Origin())}
 	if g.Contracts >= juno.RulesJournal {
-		progress.quiet = 1
+		progress.setRules(g.Contracts, 0)
 	}
 	ledger := Ledger{Cluster: g.Origin(), Open: g.Open, Created: g.Created}
 	all := []Element{

@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -15,8 +16,9 @@ import (
 // signersMax bounds the decoded keys that a machine keeps; beyond it, it starts over.
 const signersMax = 4096
 
-// Machine applies entries. It holds no state of the ledger, only memory that it uses again: two
-// machines give the same effects for the same view and entry. It is not safe for concurrent use.
+// Machine applies entries. It holds no state of the ledger, only memory that it uses again and what
+// Decide found: two machines give the same effects for the same view and entries. It is not safe
+// for concurrent use.
 type Machine struct {
 	signers map[juno.KeyID]*signer
 	run     run
@@ -37,6 +39,7 @@ type Machine struct {
 	clients map[string]juno.KeyID // a key that each of them was seen to have
 
 	interpreter *hopper.Interpreter // made when a program comes
+	verdict     verdict             // on the newest atomic batch
 }
 
 // signer is a key record that was decoded before, and the bytes it was decoded from.
@@ -85,7 +88,7 @@ func NewMachine() *Machine {
 // session elements. A log that Prefix judged holds no malformed payload, no unknown key and no
 // request twice; met all the same, they are refused. An error means that the view cannot be
 // read, holds malformed elements, or is not the one right before the entry: then the caller
-// must stop, and fx means nothing.
+// must stop, and fx means nothing. Decide precedes the head of an atomic batch.
 func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, error) {
 	fx.Reset()
 	before, err := view.Get(keyProgress)
@@ -103,12 +106,15 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	r := &m.run
 	*r = run{m: m, view: view, entry: e, fx: fx, progress: progress}
 	result, err := r.dispatch()
+	if err == nil && r.progress.atomic {
+		err = m.verdict.check(cmp.Or(progress.BatchHead, e.Index), &result)
+	}
 	if err != nil {
 		return juno.Result{}, fmt.Errorf("apply entry %d: %w", e.Index, err)
 	}
 	r.progress.Index, r.progress.Time = e.Index, e.Time
 	if r.progress.BatchLeft == 0 {
-		r.progress.spent = 0
+		r.progress.spent, r.progress.atomic = 0, false
 	}
 	r.progress.Trace = m.trace(&r.progress, &result, fx)
 	if r.client != "" {
@@ -331,7 +337,11 @@ func (r *run) batchHead() (juno.Result, error) {
 	if err != nil {
 		return refuse(juno.CodeSyntax, "%v", err).Result(), nil
 	}
+	if h.Atomic && !r.progress.follows(juno.RulesAtomic) {
+		return juno.Result{}, errAtomicRules // Prefix keeps it out of the log
+	}
 	r.progress.BatchHead, r.progress.BatchLeft = r.entry.Index, h.Count
+	r.progress.atomic = h.Atomic
 	return accepted, nil
 }
 

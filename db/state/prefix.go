@@ -31,14 +31,13 @@ var (
 //
 // A Prefix is not safe for concurrent use.
 type Prefix struct {
-	ring   *juno.Keyring
-	config *juno.EpochConfig
-	mode   Mode
-	// upgraded is whether the ledger follows juno.RulesJournal.
-	upgraded bool
-	last     juno.Index
-	clients  map[string]*requests
-	batch    *openBatch // nil between batches
+	ring    *juno.Keyring
+	config  *juno.EpochConfig
+	mode    Mode
+	rules   uint8 // the rules version; below juno.RulesJournal it may be 0
+	last    juno.Index
+	clients map[string]*requests
+	batch   *openBatch // nil between batches
 
 	recoveries []juno.Recovery
 
@@ -49,6 +48,7 @@ type Prefix struct {
 // openBatch is a client batch of which not all commands are in the log yet.
 type openBatch struct {
 	at     juno.Index
+	time   juno.Millis // of the head
 	head   juno.BatchHead
 	leaves []juno.Hash // of the commands so far
 }
@@ -66,8 +66,7 @@ type undo struct {
 	ring   *juno.Keyring     // nil if it was not replaced
 	config *juno.EpochConfig // nil if unchanged
 	mode   *Mode             // nil if unchanged
-	// upgrade is whether the entry brought juno.RulesJournal.
-	upgrade bool
+	rules  *uint8            // nil if unchanged
 }
 
 // NewPrefix returns the prefix before the first entry.
@@ -82,7 +81,7 @@ func NewPrefix(g *juno.Genesis) (*Prefix, error) {
 	config := g.Config
 	p := &Prefix{
 		ring: ring, config: &config, clients: make(map[string]*requests),
-		mode: Mode{Protected: g.ProtectClients}, upgraded: g.Contracts >= juno.RulesJournal,
+		mode: Mode{Protected: g.ProtectClients}, rules: g.Contracts,
 	}
 	p.Inherit(g)
 	return p, nil
@@ -233,6 +232,10 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 		return fmt.Errorf("%w: request %d of key %s, the batch at entry %d goes on with %d of %s",
 			ErrBatch, c.Request, c.Key, b.at, next, b.head.Key)
 	}
+	if b.head.Atomic && e.Time != b.time { // or a time would name a part of it
+		return fmt.Errorf("%w: request %d has another time than its atomic batch", ErrBatch,
+			c.Request)
+	}
 	leaves := append(b.leaves, juno.MerkleLeaf(e.Payload))
 	if len(leaves) < b.head.Count {
 		b.leaves = leaves
@@ -258,6 +261,9 @@ func (p *Prefix) batchHead(e *juno.Entry) error {
 	if _, err := p.ring.Signer(h.Key, e.Index); err != nil {
 		return err
 	}
-	p.batch = &openBatch{at: e.Index, head: h, leaves: make([]juno.Hash, 0, h.Count)}
+	if h.Atomic && p.rules < juno.RulesAtomic {
+		return errAtomicRules
+	}
+	p.batch = &openBatch{at: e.Index, time: e.Time, head: h, leaves: make([]juno.Hash, 0, h.Count)}
 	return nil
 }

@@ -15,7 +15,7 @@ func (p *Prefix) keyOp(e *juno.Entry, u *undo) error {
 		return err
 	}
 	policy := juno.KeyPolicy{ProtectClients: p.mode.Protected}
-	if p.upgraded {
+	if p.rules >= juno.RulesJournal {
 		policy.Members = p.config
 	}
 	v, err := o.VerifyUnder(policy, p.ring, e.Index)
@@ -70,7 +70,7 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	}
 	newest := p.mode.Nonce
 	if c.ProtectClients != nil {
-		if !p.upgraded { // rule: protect-rules
+		if p.rules < juno.RulesJournal { // rule: protect-rules
 			return errProtectRules
 		}
 		newest = p.mode.ProtectNonce
@@ -80,8 +80,8 @@ func (p *Prefix) modeChange(e *juno.Entry, u *undo) error {
 	}
 	before := p.mode
 	u.mode, p.mode = &before, before.after(c, e.Index)
-	if c.Rules != 0 && !p.upgraded {
-		u.upgrade, p.upgraded = true, true
+	if c.Rules > p.rules {
+		u.rules, p.rules = new(p.rules), c.Rules
 	}
 	return nil
 }
@@ -127,8 +127,8 @@ func (p *Prefix) takeBack(u *undo) {
 	if u.mode != nil {
 		p.mode = *u.mode
 	}
-	if u.upgrade {
-		p.upgraded = false
+	if u.rules != nil {
+		p.rules = *u.rules
 	}
 }
 

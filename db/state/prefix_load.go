@@ -30,7 +30,7 @@ func LoadPrefix(view View) (*Prefix, error) {
 	if err != nil {
 		return nil, err
 	}
-	p.last, p.committed, p.upgraded = progress.Index, progress.Index, progress.Journal()
+	p.last, p.committed, p.rules = progress.Index, progress.Index, progress.knownRules()
 	if progress.BatchLeft > 0 {
 		p.batch = &openBatch{at: progress.BatchHead}
 	}
@@ -136,6 +136,7 @@ func (p *Prefix) recallHead(e *juno.Entry) error {
 	if err != nil {
 		return err
 	}
+	p.batch.time = e.Time
 	p.batch.head, p.batch.leaves = h, make([]juno.Hash, 0, h.Count)
 	return nil
 }

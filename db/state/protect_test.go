@@ -70,10 +70,10 @@ func chainOf(t *testing.T, rules uint8, protected bool) *chain {
 // prefix that is loaded from the state takes the place of the first, which it must agree with.
 func (c *chain) both(typ juno.EntryType, payload []byte) {
 	c.t.Helper()
-	before, upgraded := c.dump(c.prefix), c.prefix.upgraded
+	before, rules := c.dump(c.prefix), c.prefix.rules
 	c.append(typ, payload)
 	c.prefix.TruncateTo(c.prefix.Last() - 1)
-	if after := c.dump(c.prefix); after != before || c.prefix.upgraded != upgraded {
+	if after := c.dump(c.prefix); after != before || c.prefix.rules != rules {
 		c.t.Errorf("taken back:\n%swant\n%s", after, before)
 	}
 	c.append(typ, payload)
@@ -89,7 +89,7 @@ func (c *chain) both(typ juno.EntryType, payload []byte) {
 			c.t.Errorf("the state has key %+v, the prefix %+v", got, r)
 		}
 	}
-	if loaded.mode != c.prefix.mode || loaded.upgraded != c.prefix.upgraded {
+	if loaded.mode != c.prefix.mode || max(loaded.rules, 2) != max(c.prefix.rules, 2) {
 		c.t.Errorf("the state has mode %+v, the prefix %+v", loaded.mode, c.prefix.mode)
 	}
 	c.prefix = loaded

@@ -46,7 +46,7 @@ func (r *run) quota(client string) (q journal.Quota, value []byte, err error) {
 // chargeStorage adds what a command leaves on disk to its sender's quota, and refuses the command
 // if that exceeds the limit. A refused command is in the log too, so its bytes count. The
 // repetition of a reference keeps its result: the sender must learn that it was applied. So does
-// SetQuota, or operators could lock themselves out.
+// SetQuota, or operators could lock themselves out, and a command of a refused atomic batch.
 func (r *run) chargeStorage(result *juno.Result) error {
 	q, before, err := r.quota(r.client)
 	if before == nil || err != nil {
@@ -56,7 +56,7 @@ func (r *run) chargeStorage(result *juno.Result) error {
 	written, _ := r.written()
 	need := logged + uint64(written+len(result.Value)+len(result.Program))
 	_, repeated := replay.First(result)
-	if exempt := repeated || r.setsQuota; !exempt && q.Used+need > q.Limit {
+	if exempt := repeated || r.setsQuota || r.aborts(); !exempt && q.Used+need > q.Limit {
 		r.fx.Reset()
 		*result = refuse(juno.CodeQuota, "%s has used %d bytes of a storage quota of %d, and "+
 			"the command needs %d; an operator raises it with SetQuota", r.client, q.Used, q.Limit,

@@ -71,28 +71,14 @@ func (s *staged) Get(key []byte) ([]byte, error) {
 
 // Scan implements View.
 func (s *staged) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
-	var own []Write
+	var own []*Element
 	for _, w := range s.fx.Writes {
-		if bytes.HasPrefix(w.Key, prefix) && bytes.Compare(w.Key, from) >= 0 {
-			own = append(own, w)
+		if bytes.HasPrefix(w.Key, prefix) {
+			own = append(own, &Element{w.Key, w.After})
 		}
 	}
-	slices.SortFunc(own, func(a, b Write) int { return bytes.Compare(a.Key, b.Key) })
-	more := true
-	err := s.base.Scan(prefix, from, func(key, value []byte) bool {
-		for ; more && len(own) > 0 && bytes.Compare(own[0].Key, key) < 0; own = own[1:] {
-			more = yield(own[0].Key, own[0].After)
-		}
-		if len(own) > 0 && bytes.Equal(own[0].Key, key) {
-			value, own = own[0].After, own[1:]
-		}
-		more = more && yield(key, value)
-		return more
-	})
-	for ; err == nil && more && len(own) > 0; own = own[1:] {
-		more = yield(own[0].Key, own[0].After)
-	}
-	return err
+	slices.SortFunc(own, compareElements)
+	return scanOver(s.base.Scan, own)(prefix, from, yield)
 }
 
 // putBalance writes a balance for which Get returned before. However often a command does so, it

@@ -84,7 +84,8 @@ func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	}
 	version, err := r.contracts()
 	if version >= juno.RulesJournal {
-		r.progress.quiet, r.progress.quotas, r.progress.scopes = 1, true, true
+		r.progress.setRules(version, 0)
+		r.progress.quotas, r.progress.scopes = true, true
 	}
 	return r, err
 }

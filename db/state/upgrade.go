@@ -20,10 +20,11 @@ func checkRules(version uint8) error {
 	return nil
 }
 
-// upgrade raises the rules version, unless the ledger has it already. It reads all accounts and
-// rows once, to make the claims that a ledger that began with these rules would have.
+// upgrade raises the rules version, unless the ledger has it already. From below
+// juno.RulesJournal it reads all accounts and rows once, to make the claims that a ledger that
+// began with these rules would have.
 func (r *run) upgrade(version uint8) error {
-	if err := checkRules(version); err != nil || r.progress.Journal() {
+	if err := checkRules(version); err != nil || r.progress.follows(version) {
 		return err
 	}
 	key := AppendParamKey(nil, ParamContracts)
@@ -32,7 +33,11 @@ func (r *run) upgrade(version uint8) error {
 		return err
 	}
 	r.fx.write(key, before, contractsValue(version))
-	r.progress.quiet = r.entry.Index + 1
+	claimed := r.progress.Journal()
+	r.progress.setRules(version, r.entry.Index)
+	if claimed {
+		return nil
+	}
 	if err := r.claimAccounts(); err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func parseTransaction(b []byte) (*transaction, error) {
 	d.Version(transactionVersion, "transaction")
 	var kind juno.EntryType
 	var payloads [][]byte
-	for i := range d.Count(1 + juno.BatchCommandsMax) {
+	for i := range d.Count(1 + juno.AtomicCommandsMax) {
 		t := juno.EntryType(d.U8())
 		if i == 0 {
 			kind = t

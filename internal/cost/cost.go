@@ -38,6 +38,10 @@ const (
 	signature = 1_000
 )
 
+// AtomicBudget returns what an atomic batch of n commands may cost. It grows with n, so that a
+// limit on n bounds how long other clients wait. It is part of juno.RulesAtomic.
+func AtomicBudget(n int) uint64 { return uint64(min(Budget+2_000*n, 40*Budget)) }
+
 // Variable reports whether the cost of a command depends on the state more than on the length of
 // its text: it runs a program, reverses an entry or scans the state. It errs towards true.
 func Variable(c *juno.Command) bool {

@@ -130,9 +130,9 @@ func Each[U any](
 			part[i].Expires = s.Tag
 		}
 		var units []U
-		if s.Mode == juno.Batch {
+		if s.Mode != juno.Single {
 			err = signing.Do(ctx, key, func(key juno.PrivateKey) {
-				units = []U{prepare(batch(key, s.Cluster, first, part))}
+				units = []U{prepare(s.batch(key, first, part))}
 			})
 		} else {
 			units, err = singles(ctx, key, s.Cluster, first, part, prepare)
@@ -149,8 +149,11 @@ func Each[U any](
 // cut returns the commands from one on that go together, at least one.
 func (s *Submission) cut(at int) []juno.Command {
 	rest := s.Commands[at:]
-	if s.Mode == juno.Single {
+	switch s.Mode {
+	case juno.Single:
 		return rest[:min(len(rest), signedAhead)]
+	case juno.Atomic:
+		return rest
 	}
 	n, likely := 0, 0
 	for n < len(rest) && n < s.BatchMax {
@@ -166,10 +169,12 @@ func (s *Submission) cut(at int) []juno.Command {
 	return rest[:n]
 }
 
-func batch(
-	key juno.PrivateKey, cluster juno.ClusterID, first juno.RequestID, part []juno.Command,
-) Unit {
-	head, payloads := juno.SignBatch(key, cluster, first, part)
+func (s *Submission) batch(key juno.PrivateKey, first juno.RequestID, part []juno.Command) Unit {
+	sign := juno.SignBatch
+	if s.Mode == juno.Atomic {
+		sign = juno.SignAtomicBatch
+	}
+	head, payloads := sign(key, s.Cluster, first, part)
 	return Unit{
 		First: first, Count: len(part), Type: juno.EntryBatchHead, Payload: head.Payload(),
 		Commands: payloads,

@@ -1,0 +1,169 @@
+package juno
+
+import (
+	"fmt"
+	"math"
+	"slices"
+)
+
+// BatchCommandsMax bounds a client batch that is not atomic, so that the head and its commands fit
+// one AppendEntries of 4,096 entries (docs/SPECIFICATION.md, N1).
+const BatchCommandsMax = 4095
+
+// The limits of an atomic batch: its commands, and the bytes of their texts together. With them it
+// fits one message between nodes.
+const (
+	AtomicCommandsMax  = 110_000
+	AtomicTextBytesMax = 15 << 20
+)
+
+const batchVersion, atomicVersion = 1, 2
+
+// BatchHead is one client's signature over many commands. They follow it in the log, one entry
+// each, with the request ids FirstRequest, FirstRequest+1, …
+//
+// Canonical bytes, the payload of an entry of type EntryBatchHead:
+//
+//	size    field
+//	1       version: 1, or 2 if the batch is atomic
+//	8       key id
+//	uvarint first request id, from 1
+//	uvarint number of commands, 1 to 4,095; in version 2, 1 to 110,000
+//	32      Merkle root (RFC 6962 §2.1) over the payloads of the commands
+//	64      signature over everything before it
+type BatchHead struct {
+	Key          KeyID
+	FirstRequest RequestID
+	Count        int
+	Root         Hash
+	Signature    Signature
+	// Atomic says that all commands are applied, or none. It needs RulesAtomic.
+	Atomic bool
+}
+
+func (h *BatchHead) version() byte {
+	if h.Atomic {
+		return atomicVersion
+	}
+	return batchVersion
+}
+
+func (h *BatchHead) countMax() int {
+	if h.Atomic {
+		return AtomicCommandsMax
+	}
+	return BatchCommandsMax
+}
+
+func (h *BatchHead) signedBody() []byte {
+	b := append(make([]byte, 0, 128), h.version())
+	b = append(b, h.Key[:]...)
+	b = AppendUvarint(b, uint64(h.FirstRequest))
+	b = AppendUvarint(b, uint64(h.Count))
+	return append(b, h.Root[:]...)
+}
+
+// numbered reports whether there are commands, and request ids from 1 on for all of them.
+func (h *BatchHead) numbered() bool {
+	return h.Count >= 1 && h.Count <= h.countMax() && h.FirstRequest >= 1 &&
+		uint64(h.FirstRequest) <= math.MaxUint64-uint64(h.Count)
+}
+
+// Payload returns the canonical bytes.
+func (h *BatchHead) Payload() []byte { return append(h.signedBody(), h.Signature[:]...) }
+
+// Envelope returns the head as a statement to be opened by a Keyring.
+func (h *BatchHead) Envelope() Envelope {
+	return Envelope{Kind: KindBatch, Key: h.Key, Body: h.signedBody(), Signature: h.Signature}
+}
+
+// ParseBatchHead reads the payload of an entry of type EntryBatchHead.
+func ParseBatchHead(payload []byte) (BatchHead, error) {
+	d := NewDecoder(payload)
+	h := BatchHead{Atomic: len(payload) > 0 && payload[0] == atomicVersion}
+	d.Version(h.version(), "batch head")
+	copy(h.Key[:], d.Fixed(KeyIDBytes))
+	h.FirstRequest, h.Count = RequestID(d.Uvarint()), d.Count(h.countMax())
+	h.Root = d.Hash()
+	copy(h.Signature[:], d.Fixed(SignatureBytes))
+	if d.err == nil && !h.numbered() {
+		d.Fail("%d commands from request id %d", h.Count, h.FirstRequest)
+	}
+	if err := d.Done(); err != nil {
+		return BatchHead{}, fmt.Errorf("batch head: %w", err)
+	}
+	return h, nil
+}
+
+// SignBatch numbers commands from first, marks them as batched under key, and returns their
+// signed head and their payloads. It panics unless there are 1 to BatchCommandsMax and first is
+// at least 1. Whoever takes the texts from outside calls Check on each command first.
+func SignBatch(
+	key PrivateKey, cluster ClusterID, first RequestID, commands []Command,
+) (BatchHead, [][]byte) {
+	return BatchHead{FirstRequest: first}.sign(key, cluster, commands)
+}
+
+// SignAtomicBatch is SignBatch for 1 to AtomicCommandsMax commands that apply all or not at all.
+func SignAtomicBatch(
+	key PrivateKey, cluster ClusterID, first RequestID, commands []Command,
+) (BatchHead, [][]byte) {
+	return BatchHead{FirstRequest: first, Atomic: true}.sign(key, cluster, commands)
+}
+
+func (h BatchHead) sign(
+	key PrivateKey, cluster ClusterID, commands []Command,
+) (BatchHead, [][]byte) {
+	first := h.FirstRequest
+	h.Key, h.Count = key.Public().ID(), len(commands)
+	if !h.numbered() {
+		panic(fmt.Sprintf("batch of %d commands from request id %d, want 1 to %d from 1 on",
+			len(commands), first, h.countMax()))
+	}
+	payloads := make([][]byte, len(commands))
+	size := 0
+	for i := range commands {
+		size += commandHeadBytesMax + len(commands[i].Text)
+	}
+	all := make([]byte, 0, size)
+	for i := range commands {
+		c := &commands[i]
+		c.Key, c.Request, c.Batched, c.Signature = h.Key, first+RequestID(i), true, Signature{}
+		start := len(all)
+		all = c.appendPayload(all)
+		payloads[i] = slices.Clip(all[start:])
+	}
+	h.Root = MerkleRoot(merkleLeaves(payloads))
+	h.Signature = Seal(key, cluster, KindBatch, h.signedBody()).Signature
+	return h, payloads
+}
+
+// CheckBatch reports whether payloads are exactly the commands that h is about. It does not check
+// the signature of h.
+func (h *BatchHead) CheckBatch(payloads [][]byte) error {
+	if len(payloads) != h.Count {
+		return fmt.Errorf("batch of %s from %d: head names %d commands, %d follow",
+			h.Key, h.FirstRequest, h.Count, len(payloads))
+	}
+	if root := MerkleRoot(merkleLeaves(payloads)); root != h.Root {
+		return fmt.Errorf("batch of %s from %d: signed root %s, the commands give %s",
+			h.Key, h.FirstRequest, h.Root.Short(), root.Short())
+	}
+	size := 0
+	for i, p := range payloads {
+		c, text, err := parseCommand(p)
+		size += len(text)
+		if err != nil {
+			return fmt.Errorf("batch of %s from %d: command %d: %w", h.Key, h.FirstRequest, i, err)
+		}
+		if !c.Batched || c.Key != h.Key || c.Request != h.FirstRequest+RequestID(i) {
+			return fmt.Errorf("batch of %s from %d: command %d is request %d of %s",
+				h.Key, h.FirstRequest, i, c.Request, c.Key)
+		}
+	}
+	if h.Atomic && size > AtomicTextBytesMax {
+		return fmt.Errorf("atomic batch of %s from %d: texts of %d bytes, at most %d",
+			h.Key, h.FirstRequest, size, AtomicTextBytesMax)
+	}
+	return nil
+}

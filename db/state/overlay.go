@@ -1,0 +1,99 @@
+package state
+
+import (
+	"bytes"
+	"slices"
+)
+
+// overlay is a View of the state with the writes of many commands over it.
+type overlay struct {
+	base  View
+	byKey map[string]*Element
+	// sorted and fresh hold every element once. Only a scan sorts, and it merges the two only when
+	// fresh is long: otherwise each of many scans would move all elements.
+	sorted, fresh []*Element
+	bytes         int
+}
+
+const (
+	// overlayFreshMax is from how many unsorted elements on a scan merges them into the others.
+	overlayFreshMax = 1024
+	// overlayElementBytes is what an element takes besides its key and its value.
+	overlayElementBytes = 128
+)
+
+func newOverlay(base View) *overlay {
+	return &overlay{base: base, byKey: make(map[string]*Element)}
+}
+
+// put copies writes into the overlay. What Get returned before may change.
+func (o *overlay) put(writes []Write) {
+	for i := range writes {
+		w := &writes[i]
+		e := o.byKey[string(w.Key)]
+		if e == nil {
+			e = &Element{Key: bytes.Clone(w.Key)}
+			o.byKey[string(w.Key)], o.fresh = e, append(o.fresh, e)
+			o.bytes += overlayElementBytes + 2*len(w.Key)
+		}
+		o.bytes += len(w.After) - len(e.Value)
+		e.Value = append(e.Value[:0], w.After...)
+	}
+}
+
+// Get implements View.
+func (o *overlay) Get(key []byte) ([]byte, error) {
+	if e := o.byKey[string(key)]; e != nil {
+		return e.Value, nil
+	}
+	return o.base.Get(key)
+}
+
+// Scan implements View.
+func (o *overlay) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
+	slices.SortFunc(o.fresh, compareElements)
+	if len(o.fresh) > overlayFreshMax {
+		o.sorted, o.fresh = mergeElements(o.sorted, o.fresh), nil
+	}
+	return scanOver(scanOver(o.base.Scan, o.sorted), o.fresh)(prefix, from, yield)
+}
+
+func compareElements(a, b *Element) int { return bytes.Compare(a.Key, b.Key) }
+
+func mergeElements(a, b []*Element) []*Element {
+	all := make([]*Element, 0, len(a)+len(b))
+	for _, e := range b {
+		n, _ := slices.BinarySearchFunc(a, e, compareElements)
+		all, a = append(append(all, a[:n]...), e), a[n:]
+	}
+	return append(all, a...)
+}
+
+// scanFunc is View.Scan.
+type scanFunc func(prefix, from []byte, yield func(key, value []byte) bool) error
+
+// scanOver returns the scan of base with some elements over it, which ascend by key.
+func scanOver(base scanFunc, over []*Element) scanFunc {
+	return func(prefix, from []byte, yield func(key, value []byte) bool) error {
+		start := &Element{Key: prefix}
+		if bytes.Compare(from, prefix) > 0 {
+			start.Key = from
+		}
+		first, _ := slices.BinarySearchFunc(over, start, compareElements)
+		own, more := over[first:], true
+		err := base(prefix, from, func(key, value []byte) bool {
+			for ; more && len(own) > 0 && bytes.Compare(own[0].Key, key) < 0; own = own[1:] {
+				more = yield(own[0].Key, own[0].Value)
+			}
+			if len(own) > 0 && bytes.Equal(own[0].Key, key) {
+				value, own = own[0].Value, own[1:]
+			}
+			more = more && yield(key, value)
+			return more
+		})
+		for err == nil && more && len(own) > 0 && bytes.HasPrefix(own[0].Key, prefix) {
+			more, own = yield(own[0].Key, own[0].Value), own[1:]
+		}
+		return err
+	}
+}

@@ -1,0 +1,136 @@
+package state
+
+import "juno"
+
+// Progress says how far the log is folded into the state.
+type Progress struct {
+	Index juno.Index  // the newest entry that is in the state
+	Time  juno.Millis // of that entry, or of the genesis
+	// Trace is a rolling hash over the results and the changes of all entries so far. Two ledgers
+	// whose traces agree at an index did the same at every index up to it.
+	Trace juno.Hash
+	// BatchHead is the entry of a client's batch of which BatchLeft commands are still to come;
+	// both 0 between batches.
+	BatchHead juno.Index
+	BatchLeft int
+
+	// quiet is 1 more than the index of the newest command that changed an element, or of the entry
+	// that brought juno.RulesJournal. It is 0 under earlier rules.
+	quiet juno.Index
+	// spent is what the commands of the open batch have cost; 0 between batches.
+	spent uint64
+	// quotas is whether SetQuota may have written an element; if not, no command looks for one.
+	quotas bool
+	// scopes is the same for SetScope.
+	scopes bool
+	// atomic is whether the open batch is.
+	atomic bool
+	// rules is the rules version from juno.RulesAtomic on, and 0 before.
+	rules uint8
+}
+
+// progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
+// know these rules cannot load a state that has it.
+const progressJournalVersion = 2
+
+// progressRulesVersion is the version of a progress that names its rules.
+const progressRulesVersion = 3
+
+const flagQuotas, flagScopes, flagAtomic = 1, 2, 4
+
+// setRules notes a rules version of at least juno.RulesJournal, which applies after an entry.
+func (p *Progress) setRules(version uint8, after juno.Index) {
+	p.quiet = after + 1
+	if version >= juno.RulesAtomic {
+		p.rules = version
+	}
+}
+
+// follows reports whether the rules are those of a version, from juno.RulesJournal on, or later.
+func (p *Progress) follows(version uint8) bool { return p.knownRules() >= version }
+
+// knownRules returns the rules version, or 0 if that is below juno.RulesJournal.
+func (p *Progress) knownRules() uint8 {
+	if p.Journal() {
+		return max(p.rules, juno.RulesJournal)
+	}
+	return 0
+}
+
+// Journal reports whether the ledger follows juno.RulesJournal.
+func (p *Progress) Journal() bool { return p.quiet != 0 }
+
+// AppendProgress appends the canonical bytes of p: version (1), index (uvarint), time (uvarint),
+// trace (32), batch head (uvarint), batch left (uvarint). Version 2 has, after the version, the
+// index since which no command changed an element (uvarint), the cost of the open batch (uvarint),
+// and flags (1): 1 if there are quotas, plus 2 if there are scopes. Version 3 is version 2 with the
+// rules version (1) after the version, and the flag 4 inside an atomic batch.
+func AppendProgress(b []byte, p *Progress) []byte {
+	if p.Journal() {
+		if p.rules != 0 {
+			b = append(b, progressRulesVersion, p.rules)
+		} else {
+			b = append(b, progressJournalVersion)
+		}
+		b = juno.AppendUvarint(b, uint64(p.quiet))
+		flags := byte(0)
+		if p.atomic {
+			flags |= flagAtomic
+		}
+		if p.quotas {
+			flags |= flagQuotas
+		}
+		if p.scopes {
+			flags |= flagScopes
+		}
+		b = append(juno.AppendUvarint(b, p.spent), flags)
+	} else {
+		b = append(b, valueVersion)
+	}
+	b = juno.AppendUvarint(b, uint64(p.Index))
+	b = append(juno.AppendUvarint(b, uint64(p.Time)), p.Trace[:]...)
+	return juno.AppendUvarint(juno.AppendUvarint(b, uint64(p.BatchHead)), uint64(p.BatchLeft))
+}
+
+// ParseProgress reads what AppendProgress wrote.
+func ParseProgress(value []byte) (p Progress, err error) {
+	d := juno.NewDecoder(value)
+	switch {
+	case len(value) > 0 && value[0] == progressRulesVersion:
+		d.Version(progressRulesVersion, "progress")
+		if p.rules = d.U8(); p.rules < juno.RulesAtomic || p.rules > juno.RulesVersion() {
+			d.Fail("rules version %d, this program knows %d", p.rules, juno.RulesVersion())
+		}
+		p.readJournal(d, flagQuotas|flagScopes|flagAtomic)
+	case len(value) > 0 && value[0] == progressJournalVersion:
+		d.Version(progressJournalVersion, "progress")
+		p.readJournal(d, flagQuotas|flagScopes)
+	default:
+		d.Version(valueVersion, "progress")
+	}
+	p.Index, p.Time, p.Trace = juno.Index(d.Uvarint()), millis(d), d.Hash()
+	leftMax := juno.BatchCommandsMax
+	if p.atomic {
+		leftMax = juno.AtomicCommandsMax
+	}
+	p.BatchHead, p.BatchLeft = juno.Index(d.Uvarint()), d.Count(leftMax)
+	if (p.BatchHead == 0) != (p.BatchLeft == 0) || p.BatchHead > p.Index ||
+		p.atomic && p.BatchLeft == 0 {
+		d.Fail("batch at entry %d with %d commands to come", p.BatchHead, p.BatchLeft)
+	}
+	return p, done(d, "progress")
+}
+
+// readJournal reads the fields that version 2 adds.
+func (p *Progress) readJournal(d *juno.Decoder, known byte) {
+	if p.quiet = juno.Index(d.Uvarint()); p.quiet == 0 {
+		d.Fail("progress of version 2 without an index")
+	}
+	p.spent = d.Uvarint()
+	flags := d.U8()
+	if flags > known {
+		d.Fail("progress with the flags %d", flags)
+	}
+	p.quotas, p.scopes = flags&flagQuotas != 0, flags&flagScopes != 0
+	p.atomic = flags&flagAtomic != 0
+}
