@@ -178,6 +178,9 @@ func withMemo(memo, transfer string) (string, error) {
 		// The memo reads as a program or a journal command, and the transfer as its comment:
 		// "(March); rent". A line break ends that comment, and leaves a parenthesis over.
 		text = strings.TrimSuffix(text, ")") + "\n)"
+	} else if syntax.OpensCode(memo) {
+		// No mistyped program has the transfer on a line of its own, so this has one reading.
+		text = memo + CodeMark + "\n" + transfer
 	}
 	data, _, _ := strings.Cut(text, CodeMark)
 	switch {

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"juno/internal/syntax"
+	"juno/internal/written"
 )
 
 // Write is a statement of SQL that changes the ledger: an INSERT, or a CALL of a contract. Each of
@@ -38,7 +39,11 @@ type Write struct {
 	SkipConflicts bool
 
 	given [][]Value // the rows, if the answer shows something of them
+	writtenRows
 }
+
+// writtenRows has the fields of each of Texts, so that no front end has to parse them.
+type writtenRows = written.Rows[Amount]
 
 // Returned is one column of the answer to a Write.
 type Returned struct {
@@ -112,11 +117,12 @@ func (w *Write) Add(row []Value) error {
 			return err
 		}
 	}
-	text, err := r.command()
-	if err != nil {
+	var err error
+	if r.Text, err = r.command(); err != nil {
 		return err
 	}
-	w.Texts = append(w.Texts, text)
+	rows := written.Of[Amount](w)
+	w.Texts, *rows = append(w.Texts, r.Text), append(*rows, r.Row)
 	if len(w.Returning) > 0 {
 		given := slices.Clone(row)
 		for i, column := range w.Columns {
@@ -241,9 +247,8 @@ func (e *CellError) Unwrap() error { return e.Err }
 
 // writtenRow is one row of an INSERT.
 type writtenRow struct {
-	into                                       string
-	source, target, currency, memo, name, side string
-	amount                                     Amount
+	written.Row[Amount]
+	into string
 	// clauses are by column, and not nil if the row has one of journalColumns.
 	clauses map[string]string
 }
@@ -252,7 +257,7 @@ type writtenRow struct {
 func (r *writtenRow) returned(column string, given Value) Value {
 	switch {
 	case column == "amount":
-		return AmountValue(r.amount)
+		return AmountValue(r.Amount)
 	case given.Kind == Null:
 	case column == "date":
 		return TextValue(r.clauses[column])
@@ -275,7 +280,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 			err = errors.New("the ledger fills this column")
 		}
 	case column == "amount":
-		r.amount, err = v.amount()
+		r.Amount, err = v.amount()
 	case slices.Contains(journalColumns, column):
 		err = r.clause(column, v)
 	case text == nil:
@@ -298,30 +303,30 @@ func (r *writtenRow) command() (string, error) {
 	case r.into == "accounts" && r.clauses != nil:
 		return r.open()
 	case r.into == "accounts":
-		return AccountText(r.name)
+		return AccountText(r.Account)
 	case r.into == "postings":
 		return r.posting()
 	case r.clauses != nil:
 		return r.post()
 	}
-	return TransferText(r.source, r.target, r.amount, r.currency, r.memo)
+	return TransferText(r.Source, r.Target, r.Amount, r.Currency, r.Memo)
 }
 
 // text returns where the text of a column goes.
 func (r *writtenRow) text(column string) *string {
 	switch column {
 	case "source":
-		return &r.source
+		return &r.Source
 	case "target":
-		return &r.target
+		return &r.Target
 	case "currency":
-		return &r.currency
+		return &r.Currency
 	case "memo":
-		return &r.memo
+		return &r.Memo
 	case "name", "account":
-		return &r.name
+		return &r.Account
 	case "side":
-		return &r.side
+		return &r.Side
 	}
 	return nil
 }
@@ -363,6 +368,12 @@ func (r *writtenRow) clause(column string, v *Value) error {
 	}
 	text, err := clauseText(column, v)
 	r.clauses[column] = text
+	switch column {
+	case "reference":
+		r.Reference = v.Text
+	case "date":
+		r.Date = text
+	}
 	return err
 }
 
@@ -417,64 +428,65 @@ func (r *writtenRow) optional(keyword, column string) string {
 
 // post returns the Post of a row of transfers.
 func (r *writtenRow) post() (string, error) {
-	if err := checkTransfer(r.source, r.target, r.amount, r.currency); err != nil {
+	if err := checkTransfer(r.Source, r.Target, r.Amount, r.Currency); err != nil {
 		return "", err
 	}
-	amount := " " + r.amount.String() + " " + r.currency
-	return r.entry(" debit " + syntax.Quote(r.source) + amount + ", credit " +
-		syntax.Quote(r.target) + amount)
+	amount := " " + r.Amount.String() + " " + r.Currency
+	return r.entry(" debit " + syntax.Quote(r.Source) + amount + ", credit " +
+		syntax.Quote(r.Target) + amount)
 }
 
 // posting returns the Post of a row of postings.
 func (r *writtenRow) posting() (string, error) {
-	side := map[string]string{"D": " debit ", "C": " credit "}[r.side]
-	if err := checkAccount(r.name); err != nil {
+	side := map[string]string{"D": " debit ", "C": " credit "}[r.Side]
+	if err := checkAccount(r.Account); err != nil {
 		return "", &CellError{"account", err}
 	}
 	switch {
 	case side == "":
-		return "", &CellError{"side", fmt.Errorf("%.40q: want D for debit or C for credit", r.side)}
-	case r.amount.Sign() < 0:
+		return "", &CellError{"side", fmt.Errorf("%.40q: want D for debit or C for credit", r.Side)}
+	case r.Amount.Sign() < 0:
 		return "", &CellError{"amount", fmt.Errorf("amount %s is negative: use the other side",
-			r.amount)}
+			r.Amount)}
 	}
-	if err := checkCurrency(r.currency); err != nil {
+	if err := checkCurrency(r.Currency); err != nil {
 		return "", err
 	}
-	return r.entry(side + syntax.Quote(r.name) + " " + r.amount.String() + " " + r.currency)
+	return r.entry(side + syntax.Quote(r.Account) + " " + r.Amount.String() + " " + r.Currency)
 }
 
 // entry returns the Post with the header of the row and these postings.
 func (r *writtenRow) entry(postings string) (string, error) {
+	r.Post = true
 	text := "Post" + r.optional("ref", "reference") + r.optional("date", "date")
-	if r.memo != "" {
-		text += " memo " + syntax.Quote(r.memo)
+	if r.Memo != "" {
+		text += " memo " + syntax.Quote(r.Memo)
 	}
 	switch text += postings; {
-	case !utf8.ValidString(r.memo) || strings.IndexByte(r.memo, 0) >= 0:
-		return "", &CellError{"memo", errMemoBytes(r.memo)}
+	case !utf8.ValidString(r.Memo) || strings.IndexByte(r.Memo, 0) >= 0:
+		return "", &CellError{"memo", errMemoBytes(r.Memo)}
 	case len(text) > CommandTextBytesMax:
-		return "", &CellError{"memo", errMemoLength(r.memo)}
+		return "", &CellError{"memo", errMemoLength(r.Memo)}
 	}
 	return text, nil
 }
 
 // open returns the Open of a row of accounts.
 func (r *writtenRow) open() (string, error) {
-	if _, err := AccountText(r.name); err != nil {
+	if _, err := AccountText(r.Account); err != nil {
 		return "", err
 	}
-	text := "Open " + syntax.Quote(r.name) + r.optional("owner", "owner") +
+	text := "Open " + syntax.Quote(r.Account) + r.optional("owner", "owner") +
 		r.optional("kind", "kind")
 	for _, limit := range []string{"floor", "ceiling"} {
 		text += r.optional(limit, limit)
 		switch amount := r.clauses[limit]; {
 		case amount == "" || amount == "none":
-		case r.currency != "":
-			if err := checkCurrency(r.currency); err != nil {
+		case r.Currency != "":
+			if err := checkCurrency(r.Currency); err != nil {
 				return "", err
 			}
-			text += " " + r.currency
+			text += " " + r.Currency
 		case limit != "floor" || amount != "0":
 			return "", &CellError{limit, errors.New("an amount needs the column currency")}
 		}

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/command"
 	"juno/internal/journal"
 )
 
@@ -120,7 +121,10 @@ func TestDoIsThePlainCommand(t *testing.T) {
 		want, plain := runWrapped(t, open, texts, plainText)
 		for name, wrap := range map[string]func(int, string) string{
 			"group": func(_ int, text string) string { return inGroup(text) },
-			"key":   func(i int, s string) string { return journal.WithKey(s, fmt.Sprint(i)) },
+			"key": func(i int, s string) string {
+				c, _ := command.Read(s)
+				return c.Fields().WithKey(fmt.Sprint(i), "").String()
+			},
 		} {
 			t.Run(fmt.Sprintf("%s, open %v", name, open), func(t *testing.T) {
 				got, wrapped := runWrapped(t, open, texts, wrap)

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/command"
 )
 
 // languagePrograms print the language of each text in the JSON file TEXTS.
@@ -119,4 +120,34 @@ func TestClientsJournal(t *testing.T) {
 			t.Errorf("%s prints\n%s\nwant\n%s", c.name, got, want)
 		}
 	}
+}
+
+// TestClientsTwoReadings compares the clients with command.Language: on the shared vectors, and on
+// random texts.
+func TestClientsTwoReadings(t *testing.T) {
+	var vectors []struct{ Text string }
+	data, err := os.ReadFile("../testdata/readings.json")
+	must(t, err)
+	must(t, json.Unmarshal(data, &vectors))
+	r := rand.New(rand.NewPCG(4, 15))
+	parts := strings.Split("Post |memo |run |(|(|)|()|\"|\\|;|; |\n|x|##CODE", "|")
+	ends := []string{"transfer(a->b, 1 USD)", "transfer(a->b, 1 USD\n)", "(f)", "AdjustAccount a 1"}
+	for range 600 {
+		text := ""
+		for range r.IntN(6) {
+			text += parts[r.IntN(len(parts))]
+		}
+		vectors = append(vectors, struct{ Text string }{text + juno.CodeMark + ends[r.IntN(4)]})
+	}
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s := newSite(t, Options{})
+		l := d.open(s, s, true)
+		for _, v := range vectors {
+			if _, err := command.Language(v.Text); err == nil {
+				l.get(new(any), "sign", v.Text)
+			} else if _, got := l.try("send", v.Text); !strings.Contains(got, "two readings") {
+				t.Errorf("%q: %s", v.Text, got)
+			}
+		}
+	})
 }

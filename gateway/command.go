@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/command"
 	"juno/internal/query"
 	"juno/internal/replay"
 )
@@ -30,11 +31,12 @@ type submission struct {
 	// Request is the number under which that text is signed; 0: the next one.
 	Request juno.RequestID `json:"request"`
 
-	key string // the Idempotency-Key header, if any
-	// digest identifies SQL and Args if there is a key and Text is computed from a query, so that
-	// a retry may have another Text.
+	parsed command.Parsed // what the gateway is to sign
+	key    string         // the Idempotency-Key header, if any
+	// digest identifies SQL and Args if there is a key and the command is computed from a query, so
+	// that a retry may have another one.
 	digest string
-	// rowsErr says why that query gave no command. Text is then textWithoutRows.
+	// rowsErr says why that query gave no command. parsed is then the empty command.
 	rowsErr error
 }
 
@@ -43,7 +45,7 @@ func (s *submission) identity() string {
 	if s.digest != "" {
 		return "sql " + s.digest
 	}
-	return "text " + s.Text
+	return "text " + s.parsed.Text
 }
 
 // outcome is what became of a command.
@@ -95,6 +97,9 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 		}
 		return g.sign(w, r, &s)
 	case s.Text != "":
+		if s.parsed, err = command.Read(s.Text); err != nil {
+			return err
+		}
 		return g.sign(w, r, &s)
 	case s.Request != 0:
 		return bad("A signed command has a number already", "request belongs to a text.")

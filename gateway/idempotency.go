@@ -2,15 +2,18 @@ package gateway
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/base64"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/command"
 	"juno/internal/journal"
 )
 
@@ -62,12 +65,12 @@ func newScopedKey(token, key string) scopedKey {
 
 // keysOf returns the keys that a header names, at least one. The IETF draft makes it an item of RFC
 // 8941: a string, whose parameters are no part of the key. Proxies join several headers to a list.
-// A header that does not begin with such an item is the key as it stands.
+// A header that does not begin with such an item is the key as it stands, unless it repeats one.
 func keysOf(header string) (keys []string) {
 	for rest := header; ; {
 		key, after, ok := cutItem(rest)
 		if !ok {
-			return append(keys, rest)
+			return append(keys, unjoined(rest))
 		}
 		keys = append(keys, key)
 		if after == "" {
@@ -75,6 +78,17 @@ func keysOf(header string) (keys []string) {
 		}
 		rest = strings.TrimLeft(after[len(","):], " \t")
 	}
+}
+
+// unjoined returns the bare key that a header repeats between commas, or else the header.
+func unjoined(header string) string {
+	for _, separator := range []string{", ", ","} {
+		keys := slices.Compact(strings.Split(header, separator))
+		if len(keys) == 1 && keys[0] != "" && keys[0] != header {
+			return keys[0]
+		}
+	}
+	return header
 }
 
 // cutItem returns the content of the string that s begins with, and what follows its parameters:
@@ -148,30 +162,41 @@ const (
 	textOfWholeKey  = "transfer(this Idempotency-Key is stored together with its parameters)"
 )
 
+// keyed returns one of these texts under a key.
+func keyed(text string, key scopedKey) string {
+	return command.Do(text).WithKey(key.String(), "").String()
+}
+
 // storedKey returns the key under which the ledger has a header, or will have it. Earlier releases
-// took a header with parameters, or a list, whole for the key. No query finds a key, so a text that
-// cannot pay is submitted under that one. If it was free it is used then, so that a gateway of an
+// took a header with parameters, or a list, whole for the key. A text that cannot pay is
+// submitted under that one. If it was free it is used then, so that a gateway of an
 // earlier release cannot pay under it later. If it was not, the key without parameters is used in
 // that way, so that no other spelling of it pays again.
 func (g *Gateway) storedKey(r *http.Request, key scopedKey, header string) (scopedKey, error) {
-	if _, rest, _ := cutString(header); key.given == header || rest == "" ||
+	if _, rest, quoted := cutString(header); key.given == header || quoted && rest == "" ||
 		len(header) > idempotencyKeyBytesMax {
 		return key, nil
 	}
 	whole := newScopedKey(caller.From(r.Context()).Token, header)
-	o, err := g.submitKeyed(r, journal.WithKey(textOfUnusedKey, whole.String()))
+	o, err := g.submitKeyed(r, keyed(textOfUnusedKey, whole))
 	if o.Result.Code != journal.CodeKeyReused {
 		return key, err
 	}
-	_, err = g.submitKeyed(r, journal.WithKey(textOfWholeKey, key.String()))
+	_, err = g.submitKeyed(r, keyed(textOfWholeKey, key))
 	return whole, err
 }
 
 // refuseUsedKey says why the ledger has a key for another text. A caller that is told to take a
 // new key for a command that was executed would pay twice.
 func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
-	o, err := g.submitKeyed(r, journal.WithKey(textOfWholeKey, key.String()))
-	if err != nil || o.Result.Code == journal.CodeKeyReused {
+	text := keyed(textOfWholeKey, key)
+	code, err := g.try(r.Context(), text)
+	if err != nil || code != journal.CodeKeyReused { // rare, and only the log is sure of it
+		var o juno.Outcome
+		o, err = g.submitKeyed(r, text)
+		code = o.Result.Code
+	}
+	if err != nil || code == journal.CodeKeyReused {
 		return cmp.Or(err, keyReused(key))
 	}
 	return &problem{
@@ -180,6 +205,22 @@ func (g *Gateway) refuseUsedKey(r *http.Request, key scopedKey) error {
 			"an earlier release stored as part of the key",
 		Hint: "Send the header of the first attempt to get its outcome.",
 	}
+}
+
+// try returns the code that the ledger would refuse a text with now. It logs nothing.
+func (g *Gateway) try(ctx context.Context, text string) (juno.Code, error) {
+	rows, err := g.query(ctx, g.byQuorum(), juno.Query{
+		Text: "SELECT item FROM trial WHERE command = ? AND signers = ? AND what = 'code'",
+		Args: juno.Args(juno.TextValue(text), juno.TextValue(g.options.Sign.Name())),
+	})
+	if err != nil {
+		return "", err
+	}
+	defer rows.Close()
+	if row, found := rows.Next(); found {
+		return juno.Code(strings.Clone(row[0].Text)), nil
+	}
+	return "", rows.Err()
 }
 
 // noticeUpgrade closes the memory of keys as soon as the ledger can keep them.
@@ -196,7 +237,7 @@ func (g *Gateway) noticeUpgrade(r *http.Request) error {
 func (g *Gateway) signKeyed(
 	w http.ResponseWriter, r *http.Request, key scopedKey, s *submission,
 ) error {
-	text := journal.WithDigest(s.Text, key.String(), s.digest)
+	text := s.parsed.Fields().WithKey(key.String(), s.digest).String()
 	if len(text) > juno.CommandTextBytesMax {
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,
@@ -213,8 +254,7 @@ func (g *Gateway) signKeyed(
 		return g.refuseUsedKey(r, key)
 	}
 	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
-		// The first use of the key was textWithoutRows.
-		return cmp.Or(s.rowsErr, errNoRowsBefore)
+		return withoutRows(s, o.Index)
 	}
 	g.completeReplay(r, &o)
 	return g.answerOutcome(w, g.options.Sign.Name(), &o)

@@ -15,7 +15,6 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/embedded"
-	"juno/internal/journal"
 )
 
 func anonymous(t *testing.T, header string) scopedKey {
@@ -218,7 +217,7 @@ func TestKeysAreScopedByToken(t *testing.T) {
 	s.wantCell("16.5", bobBalance)
 
 	key, _ := scopeKey("shop", "18")
-	forged := journal.WithKey("ObserveAccount bob", key.String())
+	forged := keyed("ObserveAccount bob", key)
 	for _, body := range []map[string]string{
 		{"text": forged}, {"sql": "CALL " + forged}, {"sql": "CALL ;" + forged},
 	} {
@@ -256,7 +255,10 @@ func TestKeyParametersMakeNoOtherKey(t *testing.T) {
 	if first.Code != "" || first.Replayed || first.Index == 0 {
 		t.Fatalf("%+v", first)
 	}
-	for _, header := range []string{`"race";v=1`, `"race"`, "race", `"race";v=2`, `"race", race`} {
+	for _, header := range []string{
+		`"race";v=1`, `"race"`, "race", `"race";v=2`, `"race", race`,
+		"race, race",
+	} {
 		s.wantReplay(first, header, payOne)
 	}
 	if got := s.keyed(`"race";v=3`, "transfer(alice->bob, 9 USD)"); got.Status != "422" {
@@ -272,7 +274,7 @@ func TestKeyParametersMakeNoOtherKey(t *testing.T) {
 // Earlier releases stored a header with parameters, or a list, whole as the key.
 func TestKeyThatWasStoredWhole(t *testing.T) {
 	s := newSite(t, Options{Sign: forgetful{}})
-	for _, header := range []string{`"a";v=1`, `"a";v=2`, `"b", "b"`} {
+	for _, header := range []string{`"a";v=1`, `"a";v=2`, `"b", "b"`, "c, c"} {
 		first := s.keyed(strconv.Quote(header), payOne)
 		if first.Code != "" || first.Replayed || first.Index == 0 {
 			t.Fatalf("%s: %+v", header, first)
@@ -283,21 +285,22 @@ func TestKeyThatWasStoredWhole(t *testing.T) {
 		}
 	}
 	body, _ := json.Marshal(map[string]string{"text": payOne})
-	for _, header := range []string{`"a";v=3`, `"a"`, "a", "b"} {
+	for _, header := range []string{`"a";v=3`, `"a"`, "a", "b", "c"} {
 		w := s.ask("POST", "/v1/commands", string(body), "Idempotency-Key: "+header)
 		if w.Code != http.StatusUnprocessableEntity ||
 			!strings.Contains(w.Body.String(), "header of the first attempt") {
 			t.Errorf("%s: %d %s", header, w.Code, w.Body)
 		}
 	}
-	s.wantCell("3", "SELECT count(*) FROM commands WHERE kind = 'transfer' AND body = '"+payOne+"'")
+	s.wantCell("4", "SELECT count(*) FROM commands WHERE kind = 'transfer' AND body = '"+payOne+"'")
 }
 
 func TestKeyForms(t *testing.T) {
 	for header, want := range map[string]string{
 		`"a b"`: "a b", `"a\"\\"`: `a"\`, `a"`: `a"`, `""`: "", `"a`: `"a`, `"a"b"`: `"a"b"`,
 		`"a";v=1`: "a", `"a"; x="1,\"2";y`: "a", `"a;b"`: "a;b", `"a", "a"`: "a", `"a" b`: `"a" b`,
-		"a;v=1": "a;v=1", "a, b": "a, b",
+		"a;v=1": "a;v=1", "a, b": "a, b", "a, a": "a", "a,a,a": "a", "a,b, a,b": "a,b",
+		`"a, a"`: "a, a", ",": ",",
 		`"a\"`: `"a\"`, `"\n"`: `"\n"`, "\xff##CODE": "\xff##CODE",
 		`"` + strings.Repeat(`\"`, 255) + `"`: strings.Repeat(`"`, 255),
 	} {
@@ -320,4 +323,13 @@ func TestKeyedTextBoundary(t *testing.T) {
 			t.Errorf("%d bytes: %s, want %s", len(text), a.Status, want)
 		}
 	}
+}
+
+func TestReusedKeyIsLoggedOnce(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}})
+	first := s.keyed("k", payOne)
+	if got := s.keyed("k", "transfer(alice->bob, 9 USD)"); got.Status != "422" {
+		t.Errorf("another text: %+v", got)
+	}
+	s.wantCell("1", fmt.Sprint("SELECT count(*) FROM commands WHERE log_index > ", first.Index))
 }

@@ -6,9 +6,10 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/http"
+	"strings"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command"
 	"juno/internal/query"
 	"juno/internal/transaction"
 )
@@ -33,30 +34,38 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return q.Locate(err)
 	}
-	s.Text, err = g.textOf(ctx, write)
+	s.parsed, err = g.commandOf(ctx, write)
 	err = q.Locate(err)
 	if write.Rows == nil || s.key == "" {
 		return err
 	}
 	s.digest = digestOf(q.Text, args)
 	if err != nil && causedByRows(err) { // an earlier attempt may have had other rows
-		s.Text, s.rowsErr, err = textWithoutRows, err, nil
+		s.parsed, s.rowsErr, err = command.Parsed{}, err, nil
 	}
 	return err
 }
 
-// textWithoutRows is submitted for a keyed INSERT whose query gives no command. The ledger replays
-// the first outcome if the key is used. Otherwise it refuses this text with juno.CodeSyntax, which
-// no text of rows gets, and that uses the key: an attempt that is still on its way cannot pay.
-const textWithoutRows = "transfer(the INSERT has no valid rows)"
+const nothingWritten = "Nothing was written."
 
-var errNoRowsBefore error = &problem{
-	Status: http.StatusUnprocessableEntity,
-	Title:  "The INSERT had no valid rows when its Idempotency-Key was first used",
-	Hint:   "Nothing was written. To try it again, use a new key.",
+// withoutRows answers a keyed INSERT whose query gave no command when the key was first used. The
+// key was then submitted with the empty command, which alone gets juno.CodeSyntax. That uses the
+// key, so an attempt that is still on its way cannot pay after this answer.
+func withoutRows(s *submission, first juno.Index) error {
+	p := problem{
+		Status: http.StatusUnprocessableEntity,
+		Title:  "The INSERT had no valid rows when its Idempotency-Key was first used",
+	}
+	if s.rowsErr != nil {
+		p = *problemOf(s.rowsErr)
+	}
+	p.Hint = strings.TrimSpace(fmt.Sprintf("No row was inserted, and entry %d records that under "+
+		"the Idempotency-Key. To try again, use a new key. %s", first,
+		strings.TrimSpace(strings.TrimPrefix(p.Hint, nothingWritten))))
+	return &p
 }
 
-// causedByRows reports whether an error of textOf may depend on the data, as opposed to one that
+// causedByRows reports whether an error of commandOf may depend on the data, as opposed to one that
 // says that the ledger could not be read.
 func causedByRows(err error) bool {
 	status := problemOf(err).Status
@@ -75,53 +84,33 @@ func digestOf(sql string, args []juno.Arg) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:16])
 }
 
-// textOf returns the command for the rows of a write, which it computes if necessary.
-func (g *Gateway) textOf(ctx context.Context, write *juno.Write) (string, error) {
+// commandOf returns the command for the rows of a write, which it computes if necessary.
+func (g *Gateway) commandOf(ctx context.Context, write *juno.Write) (c command.Parsed, err error) {
 	if write.Rows != nil {
 		if err := g.addRows(ctx, write); err != nil {
-			return "", err
+			return c, err
 		}
 	}
-	texts, err := transaction.Commands(write)
-	if err != nil {
-		return "", bad(err.Error(), "Nothing was written.")
-	}
-	if write.SkipConflicts && len(texts) > 1 {
-		return "", bad("ON CONFLICT takes one row or entry here",
+	c, n, err := transaction.Whole(write)
+	switch {
+	case err != nil:
+		return c, bad(err.Error(), nothingWritten)
+	case n == 0:
+		return c, &problem{
+			Status: http.StatusUnprocessableEntity, Title: "The INSERT selects no rows",
+			Hint: nothingWritten,
+		}
+	case n > 1 && write.SkipConflicts:
+		return c, bad("ON CONFLICT takes one row or entry here",
 			"Several apply whole or not at all.")
 	}
-	switch len(texts) {
-	case 0:
-		return "", &problem{
-			Status: http.StatusUnprocessableEntity, Title: "The INSERT selects no rows",
-			Hint: "Nothing was written.",
-		}
-	case 1:
-		return texts[0], nil
-	}
-	group := journal.Command{Group: true}
-	for i, text := range texts {
-		statements, err := journal.Statements(text)
-		if err != nil {
-			return "", badRow(i, err)
-		}
-		group.Statements = append(group.Statements, statements...)
-	}
-	return group.String(), nil
-}
-
-func badRow(i int, err error) error {
-	return bad(fmt.Sprintf("Row %d: %v", i+1, err), "Nothing was written.")
+	return c, nil
 }
 
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
 func (g *Gateway) addRows(ctx context.Context, write *juno.Write) error {
-	ledger := g.ledger
-	if cluster, several := ledger.(Cluster); several {
-		ledger = cluster.Reading(ReadQuorum)
-	}
-	rows, err := g.query(ctx, ledger, *write.Rows)
+	rows, err := g.query(ctx, g.byQuorum(), *write.Rows)
 	if err != nil {
 		return err
 	}
@@ -129,16 +118,24 @@ func (g *Gateway) addRows(ctx context.Context, write *juno.Write) error {
 	size := 0
 	for row, more := rows.Next(); more; row, more = rows.Next() {
 		if err := write.Add(row); err != nil {
-			return badRow(len(write.Texts), err)
+			return bad(fmt.Sprintf("Row %d: %v", len(write.Texts)+1, err), nothingWritten)
 		}
 		if size += len(write.Texts[len(write.Texts)-1]); size > juno.CommandTextBytesMax {
 			return &problem{
 				Status: http.StatusRequestEntityTooLarge,
 				Title: fmt.Sprintf("The first %d rows exceed the %d bytes of one command",
 					len(write.Texts), juno.CommandTextBytesMax),
-				Hint: "Nothing was written. Insert fewer rows at a time.",
+				Hint: nothingWritten + " Insert fewer rows at a time.",
 			}
 		}
 	}
 	return rows.Err()
+}
+
+// byQuorum returns the ledger, read by quorum if it is a cluster.
+func (g *Gateway) byQuorum() Ledger {
+	if cluster, several := g.ledger.(Cluster); several {
+		return cluster.Reading(ReadQuorum)
+	}
+	return g.ledger
 }

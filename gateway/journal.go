@@ -96,9 +96,9 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, write typed.
 		return err
 	}
 	if key != "" { // a retry must have the same text
-		return g.sign(w, r, &submission{Text: write.Text(), key: key})
+		return g.sign(w, r, &submission{parsed: write.Command(), key: key})
 	}
-	err = g.sign(w, r, &submission{Text: write.UniqueText()})
+	err = g.sign(w, r, &submission{parsed: write.Unique()})
 	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
 		p.Hint = "GET " + p.Request + " says what became of it. Only a request with a reference " +
 			"or an Idempotency-Key is safe to send again."

@@ -51,7 +51,7 @@ func (r *repeat) submit(ctx context.Context, signer Signer, s *submission) (juno
 	if r.first != nil {
 		return *r.first, nil
 	}
-	text := cmp.Or(r.sent, s.Text)
+	text := cmp.Or(r.sent, s.parsed.Text)
 	o, err := submitText(ctx, signer, r.number, text)
 	if err != nil && !errors.Is(err, juno.ErrUnknown) || o.Request == 0 {
 		return o, err

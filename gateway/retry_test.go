@@ -119,6 +119,20 @@ func TestKeyWithoutRowsNeverPays(t *testing.T) {
 	s.wantCell("1", bobBalance)
 }
 
+func TestKeyWithoutRowsSaysThatItIsUsed(t *testing.T) {
+	s := newSite(t, Options{})
+	s.newGateway()
+	body, _ := json.Marshal(map[string]any{"sql": sweep + " AND false", "args": []string{"alice"}})
+	s.expect("POST /v1/commands", string(body), 422, "Nothing was written")
+	for range 2 {
+		s.expect("POST /v1/commands", string(body), 422,
+			`"hint":"No row was inserted, and entry 7 records that under the Idempotency-Key. `+
+				`To try again, use a new key."`, "Idempotency-Key: k")
+	}
+	s.wantCell("1", "SELECT count(*) FROM commands WHERE log_index = 7 AND body IS NULL")
+	s.expect("GET /v1/entries/7", "", 200, "E-SYNTAX")
+}
+
 func TestRetryGeneratesNothingNew(t *testing.T) {
 	s := newSite(t, Options{})
 	s.newGateway()

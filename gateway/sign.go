@@ -7,7 +7,7 @@ import (
 	"net/http"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command"
 	"juno/internal/submit"
 )
 
@@ -30,7 +30,7 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 		}
 		return g.signOnce(w, r, s)
 	}
-	o, err := submitText(r.Context(), signer, s.Request, s.Text)
+	o, err := submitText(r.Context(), signer, s.Request, s.parsed.Text)
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
 	}
@@ -40,16 +40,19 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 // checkText refuses what a signer would refuse before it signs, with the status of a caller's
 // mistake.
 func checkText(s *submission) error {
-	if len(s.Text) > juno.CommandTextBytesMax {
+	if len(s.parsed.Text) > juno.CommandTextBytesMax {
 		return &problem{
 			Status: http.StatusRequestEntityTooLarge,
-			Title: fmt.Sprintf("The command has %d bytes, at most %d are allowed", len(s.Text),
-				juno.CommandTextBytesMax),
+			Title: fmt.Sprintf("The command has %d bytes, at most %d are allowed",
+				len(s.parsed.Text), juno.CommandTextBytesMax),
 		}
 	}
-	_, err := submit.Commands([]string{s.Text})
-	if err == nil && journal.HasKey(s.Text) {
-		err = journal.ErrKeyed
+	var err error
+	if s.rowsErr == nil {
+		_, err = submit.Commands([]string{s.parsed.Text})
+	}
+	if err == nil && s.parsed.HasKey() {
+		err = command.ErrKeyed
 	}
 	if err == nil && s.Request != 0 {
 		err = submit.CheckNumber(s.Request)

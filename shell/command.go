@@ -16,6 +16,11 @@ import (
 
 // command sends one ledger command and prints what became of it.
 func (s *session) command(ctx context.Context, u unit) error {
+	return s.call(ctx, u, &juno.Write{Texts: []string{u.text}})
+}
+
+// call is command for the write that the text of a unit stands for.
+func (s *session) call(ctx context.Context, u unit, w *juno.Write) error {
 	if err := s.misread(u.text, u.line); err != nil {
 		return err
 	}
@@ -23,7 +28,7 @@ func (s *session) command(ctx context.Context, u unit) error {
 		return s.evaluate(ctx, u.text)
 	}
 	started := s.now()
-	r, err := s.submit(ctx, &juno.Write{Texts: []string{u.text}})
+	r, err := s.submit(ctx, w)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ const refusalsShown = 10
 func (s *session) insert(ctx context.Context, u unit, w *juno.Write) error {
 	if w.Into == "" {
 		u.text = w.Texts[0]
-		return s.command(ctx, u)
+		return s.call(ctx, u, w)
 	}
 	r, err := s.submit(ctx, w)
 	if err != nil {

@@ -79,7 +79,7 @@ func TestDoIsAsVariableAsItsCommand(t *testing.T) {
 // Snapshots and restores accept only elements that parse.
 func TestKeyIsAnElement(t *testing.T) {
 	l := books(t, juno.RulesJournal)
-	l.send("ops", journal.WithKey("transfer(a->b, 1 USD)", "k"))
+	l.send("ops", `Group key "k" { Do "transfer(a->b, 1 USD)" }`)
 	key := journal.AppendReferenceKey(nil, journal.KeyPrefix+"k", l.machine.run.client)
 	if _, err := ParseKey(key); err != nil {
 		t.Error(err)

@@ -1,12 +1,14 @@
 package backend
 
 import (
+	"errors"
 	"strings"
 
 	"juno"
 	"juno/db/hopper"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/command"
 	"juno/internal/journal"
 	"juno/internal/syntax"
 	"juno/shell"
@@ -96,8 +98,8 @@ func isOpenProgram(text string) bool {
 
 // endsInCode reports whether the end of a program's text is in neither a string nor a comment.
 func endsInCode(text string) bool {
-	text = strings.Repeat("(", strings.Count(text, ")")+strings.Count(text, "}")) + text
-	return hopper.Unclosed(text+"(") > hopper.Unclosed(text)
+	_, quoted, comment := syntax.Scan(text, syntax.InProgram)
+	return !quoted && !comment
 }
 
 func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }
@@ -116,28 +118,24 @@ func openBrackets(language juno.Language, text string) int {
 // Misread implements shell.Text. The reader is the ledger's own. What another version may
 // understand is the ledger's to refuse.
 func (Languages) Misread(text string) *juno.Result {
-	language := juno.CommandLanguage(text)
-	if language == juno.LanguageJournal {
-		if _, err := journal.Parse(text); err != nil {
-			return &juno.Result{Status: juno.StatusRefused, Code: err.Code, Message: err.Error()}
-		}
-		return nil
+	c, err := command.Read(text)
+	if r, ok := errors.AsType[*juno.RefusalError](err); ok {
+		return &juno.Result{Status: juno.StatusRefused, Code: r.Code, Message: r.Message}
 	}
-	memo, program, marked := strings.Cut(text, juno.CodeMark)
-	if marked && language == juno.LanguageHoplite {
-		if strings.HasPrefix(memo, "(") && !endsInCode(memo) && endsInCode(memo+"\n") {
-			// The ledger would take the program for a memo, and run its comment.
-			return &juno.Result{
-				Status: juno.StatusRefused, Code: juno.CodeSyntax,
-				Message: "the parentheses do not match, and a comment has " + juno.CodeMark,
-			}
-		}
-		if strings.HasPrefix(strings.TrimLeft(program, juno.Blanks), "(") &&
-			juno.CommandLanguage(program) == juno.LanguageHopper {
-			return nil // the interpreter reads it
-		}
+	return misread(c)
+}
+
+// misread returns the refusal of a command that does not parse, or nil.
+func misread(c command.Parsed) *juno.Result {
+	if e := c.Invalid; e != nil {
+		return &juno.Result{Status: juno.StatusRefused, Code: e.Code, Message: e.Error()}
 	}
-	_, refusal := state.Parse(language, text)
+	_, program, _ := strings.Cut(c.Text, juno.CodeMark)
+	if c.Journal != nil || strings.HasPrefix(syntax.SkipBlanks(program), "(") &&
+		juno.CommandLanguage(program) == juno.LanguageHopper {
+		return nil // the interpreter reads a program
+	}
+	_, refusal := state.Parse(c.Language, c.Text)
 	if refusal == nil || refusal.Code != juno.CodeSyntax {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"juno/client"
 	"juno/db/sql"
 	"juno/gateway"
+	"juno/internal/command"
 	"juno/postgres"
 	"juno/shell"
 )
@@ -60,9 +61,18 @@ func Postgres(b Backend) postgres.Ledger {
 
 type postgresView struct{ guard }
 
-// ParseWrite implements postgres.Ledger.
+// ParseWrite implements postgres.Ledger. A CALL that does not parse is an error either way, so it
+// need not be logged.
 func (postgresView) ParseWrite(text string, args []juno.Arg) (*juno.Write, error) {
-	return sql.ParseWrite(text, args)
+	w, err := sql.ParseWrite(text, args)
+	if err != nil || w.Into != "" {
+		return w, err
+	}
+	c, _, err := command.At(w, 0)
+	if r := misread(c); err == nil && r != nil && r.Code == juno.CodeSyntax {
+		return nil, &juno.QueryError{Message: r.Message, Offset: -1, Code: "42601"}
+	}
+	return w, err
 }
 
 // DescribeWrite implements postgres.Ledger.

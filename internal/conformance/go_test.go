@@ -112,12 +112,15 @@ func (f goFront) read(ctx context.Context, q juno.Query, how client.Consistency)
 
 func goError(err error) answer {
 	var refused *juno.QueryError
+	var unsent *juno.RefusalError
 	class := ""
 	switch {
 	case errors.Is(err, juno.ErrReused):
 		class = reused
 	case strings.Contains(err.Error(), fmt.Sprint(juno.CommandTextBytesMax)):
 		class = tooLarge
+	case errors.As(err, &unsent):
+		class = invalid + " " + string(unsent.Code)
 	case errors.As(err, &refused):
 		class = invalid
 	}

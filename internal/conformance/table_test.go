@@ -78,7 +78,8 @@ var (
 	oneNode     = exception{
 		"embedded/http", invalid, "without --connect, a gateway serves only local reads",
 	}
-	noCSV = exception{"go", unsupported, "Go returns values"}
+	twoReadings = exception{"http go", "invalid E-SYNTAX", "the error has a code"}
+	noCSV       = exception{"go", unsupported, "Go returns values"}
 )
 
 var cases = []testCase{
@@ -102,6 +103,22 @@ var cases = []testCase{
 		}),
 		query("SELECT FROM WHERE", invalid),
 		insert(intoTransfers+"VALUES (", invalid),
+	}},
+	{name: "two readings", steps: []step{
+		funded,
+		command(`(f)) ; ##CODEtransfer(@a->@b, 1 USD)`, invalid, twoReadings),
+		command(`Post memo "x##CODEtransfer(@a->@b, 2 USD)`, invalid, twoReadings),
+		command(`(transfer! "@a" "@b" "USD" 50) ; ##CODEtransfer(@a->@b, 4 USD)`, invalid,
+			twoReadings),
+		paid("0"),
+		insert("INSERT INTO transfers (source, target, amount, currency, memo) "+
+			"VALUES ('@a', '@b', 8, 'USD', '(f)) ; ')", "applied"),
+		paid("8", noInsert),
+	}},
+	{name: "a transfer that does not parse", steps: []step{
+		command(`transfer(@a->@b, x)`, invalid, exception{
+			"http go", "refused E-SYNTAX", "a program's text is signed and logged as it is",
+		}),
 	}},
 	{name: "retry by request number", long: true, steps: []step{
 		funded,

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/command"
 	"juno/internal/signing"
 )
 
@@ -112,6 +113,10 @@ func (s *Sender) finish(ctx context.Context, c *juno.Command) (payload []byte, e
 func (s *Sender) Begin(
 	ctx context.Context, l Ledger, request juno.RequestID, text string,
 ) (c *juno.Command, missing []string, err error) {
+	language, err := command.Language(text)
+	if err != nil {
+		return nil, nil, err
+	}
 	if request == 0 {
 		a, err := l.Author()
 		if err != nil {
@@ -126,9 +131,7 @@ func (s *Sender) Begin(
 	if err != nil {
 		return nil, nil, err
 	}
-	c = &juno.Command{
-		Language: juno.CommandLanguage(text), Text: text, Request: request, Gas: s.Gas,
-	}
+	c = &juno.Command{Language: language, Text: text, Request: request, Gas: s.Gas}
 	var ids []juno.KeyID
 	var here []juno.PrivateKey
 	for _, name := range s.Cosigners {

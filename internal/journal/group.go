@@ -1,31 +1,10 @@
 package journal
 
 import (
-	"errors"
 	"fmt"
 	"strconv"
 	"strings"
-
-	"juno"
 )
-
-// Statements returns the statements that stand for a command in a group: a journal statement as it
-// is, those of a group, or a Do for any other text. A journal command that does not parse is an
-// *Error. A group with a reference, a key or a condition is an error, because its statements would
-// not mean the same without them.
-func Statements(text string) ([]Statement, error) {
-	if juno.CommandLanguage(text) != juno.LanguageJournal {
-		return []Statement{{Verb: Do, Text: text}}, nil
-	}
-	c, failed := Parse(text)
-	if failed != nil {
-		return nil, failed
-	}
-	if c.Reference != "" || c.Key != "" || len(c.Expect) > 0 {
-		return nil, errors.New("a Group with ref, key or expect cannot be part of another group")
-	}
-	return c.Statements, nil
-}
 
 // Sole returns the statement that the command stands for: its only one, unless it is a group
 // without a key, or with a reference or a condition. Otherwise it returns nil.

@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"juno"
+	"juno/internal/command"
 	"juno/internal/cost"
 	"juno/internal/signing"
 	"juno/internal/syntax"
@@ -42,16 +43,14 @@ const (
 	NumbersSpread juno.RequestID = cost.WindowRequests / 4
 )
 
-// Commands reads texts as commands. It refuses what no node could read, and new accounts with names
-// that people could not tell from others: see juno.CheckNewName.
+// Commands reads texts as commands. It refuses what no node could read, texts with two readings,
+// and new accounts with names that people could not tell from others: see juno.CheckNewName.
 func Commands(texts []string) ([]juno.Command, error) {
 	commands := make([]juno.Command, len(texts))
 	for i, t := range texts {
-		commands[i] = juno.Command{Language: juno.CommandLanguage(t), Text: t, Request: 1}
-		err := commands[i].Check()
-		if err == nil {
-			err = checkNewAccount(t)
-		}
+		language, err := command.Language(t)
+		commands[i] = juno.Command{Language: language, Text: t, Request: 1}
+		err = cmp.Or(commands[i].Check(), err, checkNewAccount(t))
 		if err != nil && len(texts) > 1 {
 			err = fmt.Errorf("command %d: %w", i+1, err)
 		}

@@ -13,7 +13,7 @@ const everything = "*"
 // without a package, and an arrow that no file needs. docs/ARCHITECTURE.md says what each
 // package is.
 var arrows = map[string]string{
-	".":                "internal/calltag internal/sha internal/syntax",
+	".":                "internal/calltag internal/sha internal/syntax internal/written",
 	"vfs":              "internal/owner",
 	"internal/owner":   "",
 	"internal/tidy":    "",
@@ -32,7 +32,7 @@ var arrows = map[string]string{
 	"internal/health":          ". vfs",
 	"internal/diagnosis":       ". client internal/cli internal/health",
 	"internal/cosign": ". client datadir internal/enrol internal/keyfile internal/signing " +
-		"verify vfs",
+		"internal/command verify vfs",
 	"internal/enrol": ". datadir internal/keyfile internal/signing internal/textfile " +
 		"verify vfs",
 	"internal/recovery": ". verify",
@@ -43,10 +43,11 @@ var arrows = map[string]string{
 	"internal/caller":   ". internal/scope",
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
-		"internal/signing vfs",
-	"internal/typed": ". contracts internal/journal internal/rules2 internal/scope",
-	"wal":            ". vfs",
-	"snapshot":       ". internal/owner vfs",
+		"internal/command internal/signing vfs",
+	"internal/typed": ". contracts internal/command internal/journal internal/rules2 " +
+		"internal/scope",
+	"wal":      ". vfs",
+	"snapshot": ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
 		"internal/keyfile verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite",
@@ -71,8 +72,10 @@ var arrows = map[string]string{
 	"internal/scope":       ".",
 	"internal/reading":     ". internal/query internal/scope",
 	"internal/journal":     ". internal/replay internal/syntax internal/scope",
+	"internal/written":     "",
+	"internal/command":     ". internal/journal internal/syntax internal/written",
 	"internal/effects":     ". db/hopper internal/journal",
-	"internal/transaction": ". internal/journal internal/query",
+	"internal/transaction": ". internal/command internal/journal internal/query",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
 		"internal/scope",
@@ -120,6 +123,7 @@ var arrows = map[string]string{
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/query internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
+		"internal/command " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
 		"internal/caller internal/query internal/typed internal/scope gateway/explorer",
 	"gateway/explorer": ". internal/query internal/journal internal/scope internal/sql/times",
@@ -161,7 +165,7 @@ var arrows = map[string]string{
 	"internal/cli": "",
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
-		"internal/caller internal/query internal/scope " +
+		"internal/caller internal/command internal/query internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
 	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
@@ -198,7 +202,7 @@ var arrows = map[string]string{
 
 	"internal/sql/native": ". internal/sql/numbers internal/sql/times internal/sql/types",
 
-	"internal/sql/writes": ". internal/journal internal/sql/builtin internal/sql/numbers " +
+	"internal/sql/writes": ". internal/command internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/parse internal/sql/schema internal/query internal/sql/times " +
 		"internal/sql/types",
 

@@ -80,7 +80,7 @@ func (s *Session) commit(ctx context.Context, b buffer) (o juno.Outcome, culprit
 	case b.logged != "" && sameWrites(b.logged, b.items, c):
 		o, err = s.send(ctx, b.request, b.logged, false)
 	case plain:
-		o, err = s.sendShared(ctx, b.request, b.items[0].text, false)
+		o, err = s.sendShared(ctx, b.request, b.items[0].Text, false)
 	case err != nil:
 	case s.reads.any():
 		o, err = s.sendValidated(ctx, b.request, c)
@@ -236,7 +236,7 @@ func (s *Session) logged(ctx context.Context, request juno.RequestID) (string, j
 // sameWrites reports whether a logged command is the commit of these items, whatever its nonce and
 // precondition were. c is their group, nil if they make none.
 func sameWrites(logged string, items []*item, c *journal.Command) bool {
-	if len(items) == 1 && items[0].text == logged {
+	if len(items) == 1 && items[0].Text == logged {
 		return true
 	}
 	first, err := journal.Parse(logged)

@@ -7,13 +7,14 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/command"
 	"juno/internal/journal"
 )
 
 // item is one command: that of a CALL, of a row, or of the postings of one entry. It is immutable.
 type item struct {
-	text string
-	// entry is set if the item comes from an INSERT and is a Post.
+	command.Parsed
+	// entry is set if the item comes from an INSERT and is a Post. finish makes the command of it.
 	entry *journal.Entry
 	// postings says that further rows of postings may join the entry, and unnamed that they do so
 	// without giving a reference.
@@ -38,18 +39,6 @@ func (it *item) incomplete() bool {
 
 // continued reports whether the item has postings of an earlier statement.
 func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
-
-// members returns the item as statements of a group.
-func (it *item) members() ([]journal.Statement, error) {
-	if it.entry != nil {
-		return []journal.Statement{{Verb: journal.Post, Entry: *it.entry}}, nil
-	}
-	statements, err := journal.Statements(it.text)
-	if err != nil {
-		return nil, fail("0A000", "the command cannot be part of a transaction: %v", err)
-	}
-	return statements, nil
-}
 
 // buffer is the commands of a block, in order. A copy is not affected by later changes.
 type buffer struct {
@@ -125,18 +114,14 @@ func (b buffer) without(it *item) buffer {
 }
 
 func newItem(w *juno.Write, row, statement int) (*item, error) {
+	c, entry, err := command.At(w, row)
 	it := &item{
-		text: w.Texts[row], optional: w.SkipConflicts, statement: statement, rows: []int{row},
+		Parsed: c, entry: entry, optional: w.SkipConflicts, statement: statement, rows: []int{row},
 	}
-	if w.Into == "" || w.Into == "accounts" ||
-		juno.CommandLanguage(it.text) != juno.LanguageJournal {
-		return it, nil
+	if entry == nil {
+		return it, err
 	}
-	c, err := journal.Parse(it.text)
-	if err != nil {
-		return nil, Refused(refusal(err.Code, "row %d: %v", row+1, err))
-	}
-	it.entry, it.postings = &c.Statements[0].Entry, w.Into == "postings"
+	it.postings = w.Into == "postings"
 	it.unnamed = it.entry.Reference == ""
 	it.unique = !it.unnamed && (it.optional || !returns(w, "replayed"))
 	return it, nil
@@ -161,7 +146,7 @@ func join(to, row *item) (*item, error) {
 	return to, nil
 }
 
-// finish fills in the defaults of a new item, and writes its text.
+// finish fills in the defaults of a new item, and makes its command.
 func (it *item) finish(d defaults) {
 	if it.entry == nil {
 		return
@@ -170,16 +155,16 @@ func (it *item) finish(d defaults) {
 		it.entry.Reference = d.reference()
 	}
 	it.entry.Date = cmp.Or(it.entry.Date, d.date)
-	it.text = (&journal.Statement{Verb: journal.Post, Entry: *it.entry}).String()
+	it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *it.entry})
 }
 
 // group returns items as one command, and the item of each of its statements.
 func group(items []*item) (c *journal.Command, owners []*item, err error) {
 	c = &journal.Command{Group: true}
 	for _, it := range items {
-		members, err := it.members()
+		members, err := it.Members()
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, fail("0A000", "the command cannot be part of a transaction: %v", err)
 		}
 		c.Statements = append(c.Statements, members...)
 		owners = append(owners, slices.Repeat([]*item{it}, len(members))...)
@@ -193,18 +178,12 @@ const bytesMax = juno.CommandTextBytesMax - 128
 
 // checkSize refuses items that do not fit in one command.
 func checkSize(items []*item) error {
-	size, most := 0, bytesMax
-	if len(items) == 1 {
-		size, most = len(items[0].text), juno.CommandTextBytesMax
-	} else if c, _, err := group(items); err != nil {
-		return err
-	} else {
-		size = len(c.String())
+	c, err := together(items)
+	if err == nil && (len(c.Text) > juno.CommandTextBytesMax ||
+		len(items) > 1 && len(c.Text) > bytesMax) {
+		return tooLarge(len(c.Text))
 	}
-	if size > most {
-		return tooLarge(size)
-	}
-	return nil
+	return err
 }
 
 func tooLarge(size int) error {
@@ -216,17 +195,24 @@ func tooLarge(size int) error {
 // randomName returns 100 random bits as a nonce or a reference.
 func randomName() string { return strings.ToLower(rand.Text()[:20]) }
 
-// Commands returns the commands of a statement whose Texts are complete: one for each row, or for
-// each entry if the rows are postings.
-func Commands(w *juno.Write) ([]string, error) {
+// Whole returns a statement whose Texts are complete as one command, and how many it is made of:
+// one for each row, or for each entry if the rows are postings. Several are a group.
+func Whole(w *juno.Write) (c command.Parsed, n int, err error) {
 	b, err := buffer{}.add(w, defaults{})
-	return textsOf(b.items), err
+	if err == nil && len(b.items) > 0 {
+		c, err = together(b.items)
+	}
+	return c, len(b.items), err
 }
 
-func textsOf(items []*item) []string {
-	texts := make([]string, len(items))
-	for i, it := range items {
-		texts[i] = it.text
+// together returns the command of one item, or the group of several.
+func together(items []*item) (command.Parsed, error) {
+	if len(items) == 1 {
+		return items[0].Parsed, nil
 	}
-	return texts
+	c, _, err := group(items)
+	if err != nil {
+		return command.Parsed{}, err
+	}
+	return command.Format(*c), nil
 }

@@ -43,15 +43,11 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 		return q, err
 	}
 	if items := s.buffer.complete(); len(items) > 0 {
-		text := items[0].text
-		if len(items) > 1 {
-			c, _, err := group(items)
-			if err != nil {
-				return q, err
-			}
-			text = c.String()
+		c, err := together(items)
+		if err != nil {
+			return q, err
 		}
-		q = query.Writes{Client: s.ledger.Client(), Command: text, Time: s.time}.Attach(q)
+		q = query.Writes{Client: s.ledger.Client(), Command: c.Text, Time: s.time}.Attach(q)
 	}
 	if s.locked || s.level == Serializable {
 		s.reads.add(q, query.ClockFrom(ctx))

@@ -103,7 +103,7 @@ func (s *Session) findUsed(
 func references(items []*item) map[string]bool {
 	used := make(map[string]bool)
 	for _, it := range items {
-		members, _ := it.members() // admit reports the error
+		members, _ := it.Members() // admit reports the error
 		for i := range members {
 			used[members[i].Entry.Reference] = true
 		}

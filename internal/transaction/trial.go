@@ -85,7 +85,7 @@ func (s *Session) tryFirst(ctx context.Context, b buffer) (t trial, err error) {
 	}
 	items := b.complete()
 	for i, size := 0, 0; i < len(items); i++ { // an estimate, which is cheaper than checkSize
-		if size += len(items[i].text); size > bytesMax && i > 0 && items[i].optional {
+		if size += len(items[i].Text); size > bytesMax && i > 0 && items[i].optional {
 			items = items[:i]
 		}
 	}
@@ -113,7 +113,7 @@ func (s *Session) moves(b buffer) bool {
 
 // readsClock reports whether what an item does may depend on the commit time.
 func readsClock(it *item) bool {
-	members, _ := it.members()
+	members, _ := it.Members()
 	return members == nil || slices.ContainsFunc(members, func(m journal.Statement) bool {
 		return m.Verb == journal.CloseBooks || m.Entry.Program != "" ||
 			m.Verb == journal.Do && juno.CommandLanguage(m.Text) == juno.LanguageHopper
@@ -142,7 +142,7 @@ func (s *Session) try(ctx context.Context, items []*item, at juno.Index) (t tria
 		_, t.at, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
 		return t, err
 	}
-	text, owners := items[0].text, items
+	text, owners := items[0].Text, items
 	if len(items) > 1 {
 		c, all, err := group(items)
 		if err != nil {

@@ -155,14 +155,16 @@ func (s *Session) writeRows(ctx context.Context, st *Statement) (*Result, error)
 		e := fail("22023", "%d rows under a number for %d", n, st.Numbers)
 		return nil, e.advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", n))
 	}
-	for _, it := range b.items {
-		if len(it.text) > juno.CommandTextBytesMax && it.entry != nil {
+	texts := make([]string, len(b.items))
+	for i, it := range b.items {
+		texts[i] = it.Text
+		if len(it.Text) > juno.CommandTextBytesMax && it.entry != nil {
 			return nil, fail("54000", "the entry of row %d takes %d bytes, at most %d",
-				it.rows[0]+1, len(it.text), juno.CommandTextBytesMax)
+				it.rows[0]+1, len(it.Text), juno.CommandTextBytesMax)
 		}
 	}
 	r := &Result{write: st.Write}
-	if r.outcomes, err = s.submit(ctx, st.Request, textsOf(b.items)); err != nil {
+	if r.outcomes, err = s.submit(ctx, st.Request, texts); err != nil {
 		return nil, err
 	}
 	for i, it := range b.items {

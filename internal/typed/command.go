@@ -10,13 +10,14 @@ import (
 	"unicode/utf8"
 
 	"juno"
+	"juno/internal/command"
 	"juno/internal/journal"
 )
 
 // Write is a command that was checked, or the reason why there is none.
 type Write struct {
-	statement journal.Statement
-	err       error
+	command command.Parsed
+	err     error
 }
 
 // Post returns the command that posts an entry.
@@ -77,21 +78,22 @@ func SetAccount(name string, s juno.AccountSettings) Write {
 // Err returns why there is no command, or nil.
 func (w Write) Err() error { return w.err }
 
-// Text returns the text of a valid command. Equal writes have equal texts.
-func (w Write) Text() string { return w.statement.String() }
+// Command returns a valid command. Equal writes have equal texts.
+func (w Write) Command() command.Parsed { return w.command }
 
-// UniqueText is Text with a random nonce, unless the command has a reference. Two programs that
+// Unique is Command with a random nonce, unless the command has a reference. Two programs that
 // share a key may choose the same request number, and equal texts would then count as one.
-func (w Write) UniqueText() string {
-	st := w.statement
-	switch {
+func (w Write) Unique() command.Parsed {
+	c := *w.command.Journal
+	switch st := c.Statements[0]; {
 	case st.Verb == journal.Open || st.Verb == journal.SetAccount: // only a group has a nonce
-		c := journal.Command{Group: true, Nonce: rand.Text(), Statements: []journal.Statement{st}}
-		return c.String()
+		c.Group, c.Nonce = true, rand.Text()
+		return command.Format(c)
 	case st.Entry.Reference == "":
 		st.Entry.Nonce = rand.Text()
+		return command.Of(st)
 	}
-	return st.String()
+	return w.command
 }
 
 // builder converts values, and keeps the first error.
@@ -103,14 +105,18 @@ func (b *builder) fail(code juno.Code, field, format string, args ...any) {
 	}
 }
 
-// write leaves the remaining rules, such as the number of tags, to the parser of the ledger.
 func (b *builder) write(st journal.Statement) Write {
-	if b.err == nil {
-		if _, err := journal.Parse(st.String()); err != nil {
+	if b.err != nil {
+		return Write{err: b.err}
+	}
+	c := command.Of(st)
+	// The parser of the ledger owns the limits of tags and currencies, and the words for them.
+	if len(st.Entry.Tags) > 0 || st.Verb == journal.Open || st.Verb == journal.SetAccount {
+		if _, err := journal.Parse(c.Text); err != nil {
 			b.err = &juno.RefusalError{Code: err.Code, Message: err.Cause}
 		}
 	}
-	return Write{st, b.err}
+	return Write{c, b.err}
 }
 
 func (b *builder) header(e *juno.JournalEntry) journal.Entry {

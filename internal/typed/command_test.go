@@ -28,18 +28,18 @@ func TestTextIsNeverSyntax(t *testing.T) {
 		w := Post(e)
 		if names := e.Reference + e.Postings[0].Account; strings.Contains(names, "\n") {
 			if w.Err() == nil {
-				t.Fatalf("a line end in a name is accepted: %s", w.Text())
+				t.Fatalf("a line end in a name is accepted: %s", w.Command().Text)
 			}
 			return
 		}
-		c, failed := journal.Parse(w.UniqueText())
+		c, failed := journal.Parse(w.Unique().Text)
 		if w.Err() != nil || failed != nil || c.Group {
-			t.Fatalf("%s: %v, %v", w.Text(), w.Err(), failed)
+			t.Fatalf("%s: %v, %v", w.Command().Text, w.Err(), failed)
 		}
 		read := c.Statements[0].Entry
 		got := entry(read.Reference, read.Memo, read.Postings[0].Account)
 		if len(read.Postings) != 2 || !reflect.DeepEqual(got, e) {
-			t.Fatalf("%s reads as %+v, want %+v", w.Text(), read, e)
+			t.Fatalf("%s reads as %+v, want %+v", w.Command().Text, read, e)
 		}
 	})
 }
@@ -50,7 +50,7 @@ func TestCallsWithoutReferenceDiffer(t *testing.T) {
 		OpenAccount("a", juno.AccountSettings{}),
 		SetAccount("a", juno.AccountSettings{Status: "open"}),
 	} {
-		if first := w.UniqueText(); w.Err() != nil || first == w.UniqueText() {
+		if first := w.Unique().Text; w.Err() != nil || first == w.Unique().Text {
 			t.Errorf("%s is the same twice, or invalid: %v", first, w.Err())
 		}
 	}

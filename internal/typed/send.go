@@ -57,7 +57,7 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if w.err != nil {
 		return juno.Outcome{Err: w.err}, w.err
 	}
-	text := w.UniqueText()
+	text := w.Unique().Text
 	err := rules.Require(ctx, query)
 	if err == nil && len(text) > juno.CommandTextBytesMax {
 		err = &juno.RefusalError{Code: juno.CodeSize, Message: fmt.Sprintf(

@@ -18,6 +18,59 @@ export function languageOf(command: string): number {
   return text.startsWith("transfer(") || marked || primitive ? 1 : 2;
 }
 
+// The beginning of a program, which is the group, or of a journal command.
+const CODE_BEGINS =
+  /^[ \t\r\n]*(?:([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)[ \t\r\n"{(])))/;
+// A transfer, an AdjustAccount, or the beginning of a program, which is the group.
+const AFTER_MEMO =
+  /^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
+
+/** Is languageOf, but throws for a text with two readings. */
+export function onlyLanguageOf(text: string): number {
+  const language = languageOf(text);
+  const [first, last] = [text.indexOf(MARK), text.lastIndexOf(MARK)];
+  if (first < 0) return language;
+  const breaksLine = /^(\ntransfer\(|transfer\(.*\n\)$)/s.test(text.slice(first + MARK.length));
+  const inCode = language === 1 && !breaksLine && opensCode(text.slice(0, first));
+  if (inCode || ((language !== 1 || last > first) && isWhole(text.slice(last + MARK.length)))) {
+    throw new TypeError(
+      `the text has two readings: ${MARK} may end a memo, or be part of a comment or a string; ` +
+        "write such a memo with post()",
+    );
+  }
+  return language;
+}
+
+/** Says whether a memo reads as unbalanced code that ends in a comment or a string. */
+function opensCode(memo: string): boolean {
+  const begins = CODE_BEGINS.exec(memo);
+  if (!begins) return false;
+  const { quoted, comment } = openAtEnd(memo, begins[1] ? -Infinity : 1);
+  return quoted || (comment && !openAtEnd(memo, Infinity).closed);
+}
+
+/** Says whether a text has the form of a command that can follow a memo. */
+function isWhole(text: string): boolean {
+  const found = AFTER_MEMO.exec(text);
+  return found !== null && (!found[1] || openAtEnd(text, -Infinity).closed);
+}
+
+/** Says what is open at the end of a text. A semicolon begins a comment from a depth on. */
+function openAtEnd(text: string, comments: number): Record<"closed" | "quoted" | "comment", boolean> {
+  let [depth, quoted, comment] = [0, false, false];
+  for (let i = 0; i < text.length; i++) {
+    const c = text[i];
+    if (comment) comment = c !== "\n";
+    else if (quoted && c === "\\") i++;
+    else if (c === '"') quoted = !quoted;
+    else if (quoted) continue;
+    else if (c === ";") comment = depth >= comments;
+    else if (c === "(") depth++;
+    else if (c === ")") depth--;
+  }
+  return { closed: depth === 0 && !quoted, quoted, comment };
+}
+
 /** Says whether every MARK is in a string or a comment, and all strings and parentheses are closed.
  * Outside parentheses only a program has comments. */
 function marksAreText(text: string, program: boolean): boolean {

@@ -8,7 +8,7 @@ import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gatewa
 import { questionBody, type Question } from "./gateway.ts";
 import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
 import type { EntryOptions, NewAccount, PostedEntry, Posting } from "./journal.ts";
-import { isIdempotent, languageOf } from "./language.ts";
+import { isIdempotent, onlyLanguageOf } from "./language.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
@@ -66,7 +66,7 @@ export class Ledger {
   }
 
   /** Returns the bytes of a command. They can be submitted again and again, and run once. */
-  sign(text: string, language = languageOf(text), expires = 0): Uint8Array {
+  sign(text: string, language = onlyLanguageOf(text), expires = 0): Uint8Array {
     const { key } = this;
     if (!key) throw new Error("a command has to be signed: open the ledger with a key");
     const numbers = join(uvarint(this.next++), uvarint(expires || newCallTag()), fixed(language, 1));

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command"
 	"juno/internal/query"
 	"juno/internal/sql/parse"
 )
@@ -33,38 +33,37 @@ type callNode struct {
 func IsCommand(text string) (is bool) {
 	defer parse.Catch(new(error))
 	is = true // if it fails
-	_, is = calledCommand(text)
+	_, _, is = calledCommand(text)
 	return is
 }
 
-// calledCommand returns such a command. SQL has no say in its quotes and comments.
-func calledCommand(text string) (command string, ok bool) {
+// calledCommand returns such a command and its offset. SQL has no say in its quotes and comments.
+func calledCommand(text string) (called string, start int, ok bool) {
 	l := parse.Tokens(text)
 	call := l.Next()
 	if !call.Is(parse.TokenWord, "call") {
-		return "", false
+		return "", 0, false
 	}
 	t := l.Next()
 	if t.Kind == parse.TokenCommand {
-		checkJournal(t.Text, t.Start)
 		for rest := l.Next(); rest.Kind != parse.TokenEnd; rest = l.Next() {
 			if !rest.Is(parse.TokenSymbol, ";") {
 				fail(rest.Start, "Group { …; … } makes one command of several",
 					"syntax error near %.60q", text[rest.Start:rest.End])
 			}
 		}
-		return t.Text, true
+		return t.Text, t.Start, true
 	}
-	start := call.End
+	start = call.End
 	if s, _, _ := query.Cut(text); s.Dialect == juno.DialectPostgres {
 		start = t.Start // drivers add comments
 	}
-	command = strings.Trim(text[start:], ";"+juno.Blanks)
-	if strings.Contains(command, juno.CodeMark) && checkCall(text) == nil {
-		return "", false // the mark is in a text or a comment of SQL, and ends no memo
+	called = strings.Trim(text[start:], ";"+juno.Blanks)
+	if strings.Contains(called, juno.CodeMark) && checkCall(text) == nil {
+		return "", 0, false // the mark is in a text or a comment of SQL, and ends no memo
 	}
-	return command, strings.HasPrefix(command, "(") ||
-		command != "" && juno.CommandLanguage(command) != juno.LanguageHopper
+	return called, start + strings.Index(text[start:], called), strings.HasPrefix(called, "(") ||
+		called != "" && juno.CommandLanguage(called) != juno.LanguageHopper
 }
 
 // checkCall returns why a text is not CALL name(arguments).
@@ -76,17 +75,22 @@ func checkCall(text string) (err error) {
 	return nil
 }
 
-// checkJournal refuses a journal command that does not parse. It begins at offset start.
-func checkJournal(command string, start int) {
-	_, err := journal.Parse(command)
-	if err == nil || err.Code != juno.CodeSyntax { // the ledger refuses the others, with their code
-		return
+// readCommand refuses a text with two readings, and a journal command that does not parse. The text
+// begins at offset start.
+func readCommand(text string, start int) command.Parsed {
+	c, err := command.Read(text)
+	if err != nil {
+		fail(start, "", "%v", err)
+	}
+	if c.Invalid == nil || c.Invalid.Code != juno.CodeSyntax { // the ledger refuses the others
+		return c
 	}
 	hint := ""
-	if rest := command[err.Offset:]; rest != "" && strings.IndexByte("$?:'", rest[0]) >= 0 {
+	if rest := text[c.Invalid.Offset:]; rest != "" && strings.IndexByte("$?:'", rest[0]) >= 0 {
 		hint = "a command takes texts in double quotes, and no parameters; INSERT takes them"
 	}
-	fail(start+err.Offset, hint, "syntax error: %s", err.Cause)
+	fail(start+c.Invalid.Offset, hint, "syntax error: %s", c.Invalid.Cause)
+	return c
 }
 
 // calls reads CALL name(arguments).

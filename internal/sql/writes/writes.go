@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"juno"
-	"juno/internal/journal"
+	"juno/internal/command"
 	"juno/internal/sql/parse"
 )
 
@@ -35,11 +35,11 @@ func Parse(text string, args []juno.Arg) (w *juno.Write, err error) {
 	case s.call != nil:
 		var b strings.Builder
 		s.call.write(&b, c)
-		w.Texts = []string{b.String()}
-	case journal.HasKey(s.command):
-		fail(0, "", "%v", journal.ErrKeyed)
+		command.Call(w, readCommand(b.String(), 0))
+	case s.command.HasKey():
+		fail(0, "", "%v", command.ErrKeyed)
 	default:
-		w.Texts = []string{s.command}
+		command.Call(w, s.command)
 	}
 	return w, nil
 }
@@ -65,7 +65,7 @@ type statement struct {
 	kinds   []juno.ValueKind // of the columns; Null for those that the ledger generates
 	query   *parse.Query     // the VALUES or SELECT of an INSERT
 	call    *callNode
-	command string
+	command command.Parsed
 }
 
 func (s *statement) newWrite() *juno.Write {
@@ -86,8 +86,8 @@ func read(text string) *statement {
 	if s := recent.get(text); s != nil {
 		return s
 	}
-	if command, ok := calledCommand(text); ok {
-		return &statement{command: command}
+	if called, start, ok := calledCommand(text); ok {
+		return &statement{command: readCommand(called, start)}
 	}
 	p := &parser{Parser: parse.New(text, nil), statement: &statement{}}
 	if p.IsWord(0, "call") {

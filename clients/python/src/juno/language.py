@@ -1,5 +1,6 @@
 """The language that a command is signed with."""
 
+import math
 import re
 
 MARK = "##CODE"
@@ -15,6 +16,19 @@ REFERENCE_FIRST = re.compile(
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
+# The beginning of a program, which is the group, or of a journal command.
+CODE_BEGINS = re.compile(
+    r"([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
+    r'(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
+    r'[ \t\r\n"{(]))'
+)
+# A transfer, an AdjustAccount, or the beginning of a program, which is the group.
+AFTER_MEMO = re.compile(
+    r'[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*\Z'
+    r'|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*\Z'
+    r"|(?:;[^\n]*\n[ \t\r\n]*)*(\())",
+    re.DOTALL,
+)
 
 
 def language_of(text: str) -> int:
@@ -28,6 +42,53 @@ def language_of(text: str) -> int:
     if ADMIN_VERB.match(text):
         return 0
     return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def only_language_of(text: str) -> int:
+    """Is language_of, but raises ValueError for a text with two readings (docs/RECEIPTS.md)."""
+    language = language_of(text)
+    memo, mark, rest = text.partition(MARK)
+    breaks_line = rest.startswith("\ntransfer(") or (
+        rest.startswith("transfer(") and rest.endswith("\n)")
+    )
+    in_code = language == 1 and not breaks_line and opens_code(memo)
+    unsplit = language != 1 or MARK in rest
+    if mark and (in_code or (unsplit and is_whole(text.rpartition(MARK)[2]))):
+        raise ValueError(
+            f"the text has two readings: {MARK} may end a memo, or be part of a comment or a "
+            "string; write such a memo with post()"
+        )
+    return language
+
+
+def opens_code(memo: str) -> bool:
+    """Says whether a memo reads as unbalanced code that ends in a comment or a string."""
+    begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
+    if not begins:
+        return False
+    _, quoted, comment = open_at_end(memo, -math.inf if begins[1] else 1)
+    return quoted or (comment and any(open_at_end(memo, math.inf)))
+
+
+def is_whole(text: str) -> bool:
+    """Says whether a text has the form of a command that can follow a memo."""
+    found = AFTER_MEMO.match(text)
+    return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
+
+
+def open_at_end(text: str, comments: float) -> tuple[int, bool, bool]:
+    """Returns the depth of parentheses, and whether a string or a comment is open. A semicolon
+    begins a comment from the depth comments on."""
+    depth, quoted, comment, escaped = 0, False, False, False
+    for c in text:
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        else:
+            quoted, comment = c == '"', c == ";" and depth >= comments
+            depth += (c == "(") - (c == ")")
+    return depth, quoted, comment
 
 
 def is_idempotent(text: str) -> bool:

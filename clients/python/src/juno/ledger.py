@@ -29,7 +29,7 @@ from .journal import (
     balance_of,
     journal_entry_of,
 )
-from .language import is_idempotent, language_of
+from .language import is_idempotent, only_language_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
@@ -97,7 +97,7 @@ class Ledger(Gateway):
         if not self.key:
             raise TypeError("a command has to be signed: open the ledger with a key")
         secret, id = self.key
-        language = language_of(text) if language is None else language
+        language = only_language_of(text) if language is None else language
         rest = uvarint(expires or (0 if self._explicit else new_call_tag()))
         rest += bytes([language]) + sized(text.encode())
         if not self._next:

@@ -1,0 +1,93 @@
+// Package command is a command on its way from a front end to the signer.
+//
+// A front end builds a [Parsed] from fields ([Of], [At]) or reads a user's text into one ([Read]).
+// From then on it inspects fields and combines values; the text is formatted once, and a text that
+// a user wrote is signed as it is.
+//
+// The package is pure.
+package command
+
+import (
+	"errors"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// ErrKeyed refuses a key in a text that a front end is to sign for its callers: with it, one caller
+// could use up or read the keys of another.
+var ErrKeyed = errors.New("only the gateway sets the key of a Group: send an Idempotency-Key " +
+	"header, or use ref")
+
+// Parsed is a command. Nothing that it points to may be changed.
+type Parsed struct {
+	Text     string // to sign
+	Language juno.Language
+	// Journal is set for a valid command of juno.LanguageJournal, and Invalid for any other of that
+	// language. Only the ledger parses the other languages.
+	Journal *journal.Command
+	Invalid *journal.Error
+}
+
+// Read returns the command that a user's text is. The error is that of Language.
+func Read(text string) (Parsed, error) {
+	language, err := Language(text)
+	if err != nil {
+		return Parsed{}, err
+	}
+	c := Parsed{Text: text, Language: language}
+	if language == juno.LanguageJournal {
+		c.Journal, c.Invalid = journal.Parse(text)
+	}
+	if c.Journal == nil {
+		return c, nil
+	}
+	for i := range c.Journal.Statements {
+		if _, err := Language(c.Journal.Statements[i].Text); err != nil {
+			return Parsed{}, err
+		}
+	}
+	return c, nil
+}
+
+// Of returns the command of one statement, which is no Do.
+func Of(st journal.Statement) Parsed {
+	return Format(journal.Command{Statements: []journal.Statement{st}})
+}
+
+// Format returns a journal command with its canonical text.
+func Format(c journal.Command) Parsed {
+	return Parsed{Text: c.String(), Language: juno.LanguageJournal, Journal: &c}
+}
+
+// HasKey reports whether the command is a group with an idempotency key.
+func (c Parsed) HasKey() bool { return c.Journal != nil && c.Journal.Key != "" }
+
+// Members returns the statements that stand for the command in a group: a journal statement as it
+// is, those of a group, or a Do for any other language. A group with a reference, a key or a
+// condition is an error, because its statements would not mean the same without them.
+func (c Parsed) Members() ([]journal.Statement, error) {
+	switch j := c.Journal; {
+	case c.Invalid != nil:
+		return nil, c.Invalid
+	case j != nil && (j.Reference != "" || j.Key != "" || len(j.Expect) > 0):
+		return nil, errors.New("a Group with ref, key or expect cannot be part of another group")
+	}
+	return c.Fields().Statements, nil
+}
+
+// Fields returns the command as a journal command. A text of another language, or an invalid one,
+// becomes a group of one Do, which the ledger executes or refuses as it would the text.
+func (c Parsed) Fields() journal.Command {
+	if c.Journal == nil {
+		return Do(c.Text)
+	}
+	return *c.Journal
+}
+
+// Do returns the group that has the meaning of a text.
+func Do(text string) journal.Command {
+	return journal.Command{
+		Group: true, Statements: []journal.Statement{{Verb: journal.Do, Text: text}},
+	}
+}

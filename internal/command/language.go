@@ -1,0 +1,64 @@
+package command
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+
+	"juno"
+	"juno/internal/syntax"
+)
+
+// errTwoReadings is the same for every text, so that it can be the result of a command.
+var errTwoReadings = &juno.RefusalError{
+	Code: juno.CodeSyntax,
+	Message: "the text has two readings: " + juno.CodeMark + " may end a memo, or be part of a " +
+		"comment or a string; write such a memo with Post or INSERT, and check the quotes and " +
+		"parentheses of a program",
+}
+
+// Language returns the language to sign a text with. It returns a *juno.RefusalError if the text
+// reads both as a memo with a command and as a program or a journal command
+// (docs/RECEIPTS.md). No text of juno.TransferText does, and no canonical text without a program.
+func Language(text string) (juno.Language, error) {
+	language := juno.CommandLanguage(text)
+	memo, rest, marked := strings.Cut(text, juno.CodeMark)
+	if !marked {
+		return language, nil
+	}
+	if language == juno.LanguageHoplite && syntax.OpensCode(memo) && !breaksLine(rest) {
+		return language, errTwoReadings // the ledger would run what may be a comment
+	}
+	last := strings.LastIndex(text, juno.CodeMark)
+	if (language != juno.LanguageHoplite || last > len(memo)) &&
+		isWhole(text[last+len(juno.CodeMark):]) {
+		return language, errTwoReadings // the ledger would run what may be a memo
+	}
+	return language, nil
+}
+
+// breaksLine reports whether what follows a memo is a transfer with one of the line breaks by which
+// juno.TransferText says that the memo is no program.
+func breaksLine(rest string) bool {
+	return strings.HasPrefix(rest, "\n"+juno.VerbTransfer) ||
+		strings.HasPrefix(rest, juno.VerbTransfer) && strings.HasSuffix(rest, "\n)")
+}
+
+// afterMemo matches a transfer, an AdjustAccount, or, in its group, the beginning of a program.
+var afterMemo = sync.OnceValue(func() *regexp.Regexp {
+	const blank, quoted = `[ \t\r\n]`, `"(?:[^"\\]|\\.)*"`
+	return regexp.MustCompile(`(?s)^` + blank + `*(?:` +
+		`transfer\((?:` + quoted + `|[^"()])*\)` + blank + `*$|` +
+		`AdjustAccount` + blank + `+(?:` + quoted + `|[^" \t\r\n]+` + blank + `)[^"]*$|` +
+		`(?:;[^\n]*\n` + blank + `*)*(\())`)
+})
+
+// isWhole reports whether a text has the form of a command that can follow a memo.
+func isWhole(text string) bool {
+	found := afterMemo().FindStringSubmatch(text)
+	if found == nil || found[1] == "" {
+		return found != nil
+	}
+	depth, quoted, _ := syntax.Scan(text, syntax.InProgram)
+	return depth == 0 && !quoted
+}

@@ -1,0 +1,58 @@
+package command
+
+import (
+	"juno"
+	"juno/internal/journal"
+	"juno/internal/written"
+)
+
+// Row is a row of an INSERT.
+type Row = written.Row[juno.Amount]
+
+// Call makes a command the only one of a write.
+func Call(w *juno.Write, c Parsed) *juno.Write {
+	w.Texts, *written.Of[juno.Amount](w) = []string{c.Text}, []Row{{Text: c.Text, Called: &c}}
+	return w
+}
+
+// At returns the command of row i of a write, from 0. If that is a Post of transfers or postings,
+// it returns its entry instead, which the caller may complete before it calls Of.
+func At(w *juno.Write, i int) (c Parsed, entry *journal.Entry, err error) {
+	var r *Row
+	if rows := *written.Of[juno.Amount](w); i < len(rows) && rows[i].Text == w.Texts[i] {
+		r = &rows[i]
+	}
+	switch {
+	case r == nil || w.Into == "accounts": // a program may have set Texts
+	case r.Called != nil:
+		return *r.Called.(*Parsed), nil, nil
+	case r.Post:
+		return Parsed{}, entryOf(r), nil
+	default:
+		return Parsed{Text: r.Text, Language: juno.LanguageHoplite}, nil, nil
+	}
+	c, err = Read(w.Texts[i])
+	if c.Journal != nil && w.Into != "" && c.Journal.Verb() == journal.Post.String() {
+		return Parsed{}, &c.Journal.Statements[0].Entry, nil
+	}
+	return c, nil, err
+}
+
+// entryOf returns a row of transfers or postings as an entry.
+func entryOf(r *Row) *journal.Entry {
+	posting := func(account string, debit bool) journal.Posting {
+		return journal.Posting{
+			Account: account, Debit: debit, Amount: r.Amount, Currency: r.Currency,
+		}
+	}
+	e := &journal.Entry{Reference: r.Reference, Memo: r.Memo}
+	if r.Date != "" {
+		e.Date, _ = journal.ParseDate(r.Date) // the row was checked
+	}
+	if r.Side == "" {
+		e.Postings = []journal.Posting{posting(r.Source, true), posting(r.Target, false)}
+	} else {
+		e.Postings = []journal.Posting{posting(r.Account, r.Side == "D")}
+	}
+	return e
+}

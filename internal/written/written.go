@@ -1,0 +1,32 @@
+// Package written keeps the fields of the rows of a juno.Write beside its Texts. The released
+// interfaces pass a juno.Write from the SQL parser to the front ends; with this package it carries
+// the fields too, without exporting a name. Package command reads them.
+//
+// The package is pure and imports no other package of the module, so that the root package can use
+// it. A is juno.Amount.
+package written
+
+// Row is one row of an INSERT, checked, or the command of a CALL.
+type Row[A any] struct {
+	Source, Target string // of transfers
+	Account, Side  string // of postings
+	Amount         A
+	Currency       string
+	Memo           string
+	Reference      string
+	Date           string // YYYY-MM-DD
+
+	// Text is the row's element of Texts, and Post says that it is a Post.
+	Text string
+	Post bool
+	// Called is the *command.Parsed of a CALL, which has no other fields but Text.
+	Called any
+}
+
+// Rows is what a juno.Write embeds.
+type Rows[A any] struct{ all []Row[A] }
+
+func (r *Rows[A]) writtenRows() *[]Row[A] { return &r.all }
+
+// Of returns the rows of a *juno.Write.
+func Of[A any](w interface{ writtenRows() *[]Row[A] }) *[]Row[A] { return w.writtenRows() }
