@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/optional"
 )
 
 // applier executes final entries, outside the loop, and completes the tickets with their outcomes.
@@ -55,7 +56,7 @@ type job struct {
 
 // run works until the queue is closed and empty, or the machine fails.
 func (a *applier) run() {
-	if _, concurrent := a.machine.(boundedMachine); concurrent {
+	if _, concurrent := a.machine.(optional.BoundedMachine); concurrent {
 		a.replays = newQueue[job]()
 		var reader sync.WaitGroup
 		reader.Go(a.answerReplays)

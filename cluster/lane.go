@@ -6,6 +6,7 @@ import (
 	"juno"
 	"juno/cluster/consensus"
 	"juno/internal/cost"
+	"juno/internal/optional"
 )
 
 // Entries are executed in log order, so execution is shared when they get their place: the
@@ -137,7 +138,7 @@ func (n *Node) settleRefunds() {
 			r.lane.cost -= r.cost
 		}
 	}
-	if m, ok := n.cfg.Machine.(boundedMachine); ok && len(p.storing) > 0 {
+	if m, ok := n.cfg.Machine.(optional.BoundedMachine); ok && len(p.storing) > 0 {
 		if stored, bytes := m.Lag(); bytes >= lagBytesMin {
 			done = stored
 		}
@@ -177,7 +178,7 @@ func (n *Node) release(q *Proposal, now *consensus.Status) bool {
 }
 
 func (n *Node) overQuota(client string) bool {
-	m, ok := n.cfg.Machine.(boundedMachine)
+	m, ok := n.cfg.Machine.(optional.BoundedMachine)
 	return ok && m.OverQuota(client)
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/optional"
 )
 
 // Log is the durable log. The node writes it from one goroutine, while others read. After the first
@@ -53,22 +54,9 @@ type Machine interface {
 	Find(client string, request juno.RequestID) (juno.Index, bool, error)
 }
 
-// boundedMachine is a Machine that helps to bound what one client can use. Its Result and Find may
-// run beside ApplySome.
-type boundedMachine interface {
-	// ApplySome is Apply, but may stop early, after one entry at least, to bound the memory of the
-	// results.
-	ApplySome(entries []juno.Entry) ([]juno.Result, error)
-	// OverQuota reports whether a client's storage quota is exhausted. Any goroutine may call it.
-	OverQuota(client string) bool
-	// Lag returns the newest entry whose writes are stored, and the bytes of those after it. Any
-	// goroutine may call it.
-	Lag() (stored juno.Index, bytes int)
-}
-
 // applySome executes the first of some entries, and returns one result for each of those.
 func applySome(m Machine, entries []juno.Entry) ([]juno.Result, error) {
-	if b, ok := m.(boundedMachine); ok {
+	if b, ok := m.(optional.BoundedMachine); ok {
 		return b.ApplySome(entries)
 	}
 	return m.Apply(entries)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // signatureValidator is the Validator that the core sees: it refuses entries whose client signature
@@ -34,9 +35,11 @@ func (j *signatureValidator) Append(e *juno.Entry) error {
 	return j.Validator.Append(e)
 }
 
+var _ optional.ModeValidator = (*signatureValidator)(nil)
+
 // Halted passes the mode on to the core, if the Validator knows it.
 func (j *signatureValidator) Halted() (halted bool, nonce uint64) {
-	if v, ok := j.Validator.(interface{ Halted() (bool, uint64) }); ok {
+	if v, ok := j.Validator.(optional.ModeValidator); ok {
 		return v.Halted()
 	}
 	return false, 0

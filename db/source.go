@@ -9,6 +9,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	"juno/internal/scope"
 )
 
 var _ sql.Source = (*Ledger)(nil)
@@ -90,6 +91,9 @@ func (l *Ledger) IndexAt(ctx context.Context, t juno.Millis) (juno.Index, error)
 func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if at < l.base || at > l.Applied() {
 		return nil, l.outside(at)
+	}
+	if err := scope.CheckResolved(ctx, l.AsReader); err != nil {
+		return nil, err
 	}
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err

@@ -142,6 +142,8 @@ type trialView struct {
 	v *view
 }
 
+var _ scope.Reader = trialView{}
+
 // Scope confines what the state machine executes to the scope of the reader.
 func (t trialView) Scope() scope.Scope { return scope.From(t.v.ctx) }
 

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db"
 	"juno/internal/reading"
+	"juno/internal/scope"
 	"juno/wal"
 )
 
@@ -22,6 +23,9 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // does not prove a result; package client collects enough. What witnesses have seen of the entry is
 // in it if AskWitnesses has asked them since.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
+	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
+		return nil, err
+	}
 	if err := reading.CheckEntry(ctx, l.Query, index); err != nil {
 		return nil, err
 	}

@@ -71,6 +71,9 @@ func (l *Ledger) ClientOf(key juno.KeyID) (name string, next juno.RequestID) {
 func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.RequestID) (
 	e juno.Entry, r juno.Result, found bool, err error,
 ) {
+	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
+		return e, r, false, err
+	}
 	record, known, err := l.db().Key(ctx, key)
 	if err != nil || !known {
 		return e, r, false, err

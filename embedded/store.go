@@ -15,6 +15,8 @@ import (
 	"juno/datadir"
 	"juno/db"
 	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/optional"
 	"juno/wal"
 )
 
@@ -120,7 +122,11 @@ func (l *Ledger) show(opened *db.Ledger) error {
 // machine is the ledger as its node sees it where execution is concerned.
 type machine struct{ *Ledger }
 
-var _ cluster.Machine = machine{}
+var (
+	_ cluster.Machine         = machine{}
+	_ optional.BoundedMachine = machine{}
+	_ optional.ModeValidator  = (*state.Prefix)(nil)
+)
 
 // Apply implements cluster.Machine.
 func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) { return m.db().Apply(entries) }

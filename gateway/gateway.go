@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/internal/caller"
+	methods "juno/internal/optional"
 	"juno/internal/typed"
 )
 
@@ -189,7 +190,7 @@ func (g *Gateway) route(r route) http.Handler {
 // to be asked for it. Writes and probes do not wait for that, nor do queries, whose rows name
 // their own head.
 func (g *Gateway) headFor(r *route) juno.Head {
-	cluster, ok := g.ledger.(interface{ KnownHead() juno.Head })
+	cluster, ok := g.ledger.(methods.HeadCache)
 	if ok && (r.role != RoleRead || strings.Contains(r.pattern, " /v1/query")) {
 		return cluster.KnownHead()
 	}

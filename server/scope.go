@@ -5,10 +5,13 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/optional"
 	"juno/internal/query"
 	"juno/internal/reading"
 	"juno/internal/scope"
 )
+
+var _ optional.ScopedLedger = (*port)(nil)
 
 // AsReader gives package rpc the scope of a session. Members and administrators have none.
 func (p *port) AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error) {

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // A recovered ledger inherits the epochs of its predecessors (D1). A node whose log ends in one of
@@ -273,18 +274,12 @@ func (h *heritage) checkEnd(cert *juno.QuorumCertificate) error {
 	return nil
 }
 
-// modeValidator is a Validator that knows the mode after its last entry.
-type modeValidator interface {
-	// Halted returns the mode, and the number of the change that set it.
-	Halted() (halted bool, nonce uint64)
-}
-
 // adoptMode takes the mode from the validator, which is at the commit index, after entries that
 // this node has not committed one by one. With overrule the node has obeyed no halt from outside
 // the log, and the validator's mode counts even if its number is lower: a recovery ends the
 // permanent halt of its predecessor.
 func (c *Core) adoptMode(overrule bool) {
-	v, ok := c.validator.(modeValidator)
+	v, ok := c.validator.(optional.ModeValidator)
 	if !ok {
 		return
 	}

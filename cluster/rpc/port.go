@@ -8,6 +8,9 @@ import (
 
 // Ledger is the node as the server sees it. Its methods are called from several goroutines at a
 // time. Errors that wrap one of this package's keep their code; see ErrorOf for the others.
+//
+// To serve clients that have a scope it also needs the method AsReader(context.Context,
+// juno.PublicKey) (context.Context, error); see embedded.Ledger.AsReader.
 type Ledger interface {
 	// Genesis returns what the ledger started from. It never changes.
 	Genesis() *juno.Genesis

@@ -5,23 +5,17 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/optional"
 	"juno/internal/scope"
 )
 
-// scopedLedger is a Ledger whose clients may be limited to some accounts (docs/PRIVACY.md). Its
-// reads take the scope from their context.
-type scopedLedger interface {
-	// AsReader returns a context with the current scope of the client of a key. It waits only for
-	// a key whose registration the node has not executed yet.
-	AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error)
-}
-
-// asReader returns a context with the current scope of a session.
+// asReader returns a context with the current scope of a session. If the Ledger cannot tell it, the
+// database refuses the reads of a client that has one.
 func (s *Server) asReader(ctx context.Context, c *session) (context.Context, error) {
-	if l, ok := s.cfg.Ledger.(scopedLedger); ok {
+	if l, ok := s.cfg.Ledger.(optional.ScopedLedger); ok {
 		return l.AsReader(ctx, c.name.client)
 	}
-	return ctx, nil
+	return scope.Unresolved(ctx, c.key), nil
 }
 
 // limit puts the scope of the session into the context of a request.

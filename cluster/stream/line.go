@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"juno/cluster/wire"
+	"juno/internal/optional"
 )
 
 // answersMax is how many answers to hellos may wait: a connection says one hello, unless that is
@@ -30,6 +31,8 @@ func (l *line) Answer(frame []byte) {
 	l.mu.Unlock()
 	l.Schedule()
 }
+
+var _ optional.LegacyChannel = (*line)(nil)
 
 // Legacy tells the listener whose connection this is; see wire.Config.ServeLegacy.
 func (l *line) Legacy() bool { return l.legacy }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno/cluster/wire"
+	"juno/internal/optional"
 )
 
 const (
@@ -116,7 +117,7 @@ func (l *listener) serve(conn net.Conn) {
 		return
 	}
 	defer release(channel)
-	if old, tells := channel.(interface{ Legacy() bool }); tells {
+	if old, tells := channel.(optional.LegacyChannel); tells {
 		line.legacy = old.Legacy()
 	}
 	channel = &frames{Channel: channel}

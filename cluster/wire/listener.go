@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/internal/libzmq"
+	"juno/internal/optional"
 )
 
 // lastAnswers is how long a client whose key has ended stays connected: it may have ended the key
@@ -205,7 +206,7 @@ func (l *Listener) add(c *Inbound, line Line, h *Hello) *Session {
 	}
 	r := rolePeer
 	if h.Purpose == PurposeClient {
-		old, tells := line.(interface{ Legacy() bool })
+		old, tells := line.(optional.LegacyChannel)
 		s.legacy = tells && old.Legacy() && l.cfg.ServeLegacy != nil
 		s.use = l.uses[h.Key]
 		s.use.conns++

@@ -16,6 +16,7 @@ import (
 	"juno"
 	"juno/cluster/stream"
 	"juno/cluster/wire"
+	"juno/internal/optional"
 )
 
 var protocol = &stream.Protocol{
@@ -81,6 +82,8 @@ func (c *channel) greet(conn net.Conn) (err error) {
 	}
 	return nil
 }
+
+var _ optional.LegacyChannel = (*channel)(nil)
 
 // Legacy reports whether the client connected through libzmq. Release 5d3b088 is the only one that
 // does, and nothing else that its clients send tells them from those of ddd072e.

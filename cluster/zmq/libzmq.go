@@ -14,6 +14,7 @@ import (
 	"juno/cluster/stream"
 	"juno/cluster/wire"
 	"juno/internal/libzmq"
+	"juno/internal/optional"
 )
 
 // implementation runs the handshakes and channels of Listen and Dial; builtin.go has the other one.
@@ -269,6 +270,8 @@ func (r *relay) Beat() error { return nil }
 
 // Flush implements stream.Channel. libzmq sends at once.
 func (r *relay) Flush() error { return nil }
+
+var _ optional.LegacyChannel = (*relay)(nil)
 
 // Legacy is as for a channel.
 func (r *relay) Legacy() bool { return r.outer.legacy }

@@ -71,6 +71,9 @@ func (x *Interpreter) exec(
 		}
 		x.idle = m
 	}()
+	if err := m.bind(); err != nil {
+		return nil, err
+	}
 	value := run(m, text)
 	m.conserves(start)
 	return &Outcome{Gas: m.gas, Value: value, Ops: m.ops, Diff: m.diff()}, nil
@@ -88,7 +91,6 @@ func (x *Interpreter) machine(state State, env *Env, text string) *machine {
 	if m.limit == 0 {
 		m.limit = GasDefault
 	}
-	m.limits = limitsOf(state)
 	m.texts[CommandSource] = text
 	return m
 }

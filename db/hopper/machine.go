@@ -29,6 +29,11 @@ type Env struct {
 	// AnyAmount is whether also amounts move that are not juno.Amount.Movable: in ledgers that are
 	// older than the rule.
 	AnyAmount bool
+	// Rules is the rules version of the ledger, and Limited says that the command has a scope. A
+	// State that does not enforce them, such as a wrapper that hides methods, is an error. With
+	// Rules 0 the State decides.
+	Rules   uint8
+	Limited bool
 }
 
 // frame holds the variables of one call.
@@ -69,7 +74,9 @@ type code func(*frame) Value
 // machine runs one command.
 type machine struct {
 	state   State
-	limits  limits // nil unless the command has a scope
+	policy  policy       // nil before juno.RulesJournal
+	terms   accountTerms // likewise
+	limits  limits       // nil unless the command has a scope
 	env     *Env
 	gas     int64 // used
 	limit   int64

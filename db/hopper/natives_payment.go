@@ -56,7 +56,7 @@ func canReceive(m *machine, pos Pos, _ context, args []Value) Value {
 	if amount.sign() < 0 || after.bits() > balanceBitsMax {
 		return Bool(false)
 	}
-	return Bool(nil == must(m.state.(accountTerms).CheckBalance(&Change{
+	return Bool(nil == must(m.terms.CheckBalance(&Change{
 		Item: Item{Kind: ItemBalance, Name: name, Part: currency}, Before: before, After: after,
 	})))
 }
@@ -72,7 +72,7 @@ func (c *checker) native(name string) *function {
 	if fn := c.loader.natives[name]; fn != nil || c.machine == nil {
 		return fn
 	}
-	if _, ok := c.machine.state.(accountTerms); ok {
+	if c.machine.terms != nil {
 		return c.loader.payments[name]
 	}
 	return nil

@@ -1,13 +1,13 @@
 package hopper
 
 import (
+	"fmt"
 	"strings"
 
 	"juno"
 )
 
-// policy is what the State of a ledger under juno.RulesJournal implements besides. With any other
-// State a program runs by the earlier rules.
+// policy is what the State of a ledger under juno.RulesJournal implements besides.
 type policy interface {
 	// Reserved returns who may create an item and why, or nil if anybody may.
 	Reserved(Item) (g *Guard, why string, err error)
@@ -21,6 +21,23 @@ type accountTerms interface {
 	IsOpen(account string) (bool, error)
 	// CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
 	CheckBalance(*Change) (*Error, error)
+}
+
+// bind finds the rules and the scope that the state enforces. They must be those of the Env: other
+// rules would give another outcome than on the other nodes.
+func (m *machine) bind() error {
+	m.policy, _ = m.state.(policy)
+	m.terms, _ = m.state.(accountTerms)
+	m.limits = limitsOf(m.state)
+	journal := m.env.Rules >= juno.RulesJournal
+	switch {
+	case m.env.Rules != 0 && (journal != (m.policy != nil) || journal != (m.terms != nil)):
+		return fmt.Errorf("hopper: a state of type %T does not follow rules version %d", m.state,
+			m.env.Rules)
+	case m.env.Limited && m.limits == nil:
+		return fmt.Errorf("hopper: a state of type %T does not enforce the scope", m.state)
+	}
+	return nil
 }
 
 // The prices of what a policy does outside of the machine.
@@ -38,12 +55,11 @@ func must[T any](v T, err error) T {
 
 // claim fails unless the code of that context may create an item.
 func (m *machine) claim(pos Pos, in context, i Item) {
-	p, ok := m.state.(policy)
-	if !ok {
+	if m.policy == nil {
 		return
 	}
 	m.charge(pos, claimGas*int64(strings.Count(i.Name, ":")))
-	g, why, err := p.Reserved(i)
+	g, why, err := m.policy.Reserved(i)
 	if must(g, err) != nil {
 		m.demand(pos, g, in, "create "+why)
 	}
@@ -51,16 +67,15 @@ func (m *machine) claim(pos Pos, in context, i Item) {
 
 // checkDefined fails if no guard has the name: whoever defined it first would satisfy it.
 func (m *machine) checkDefined(pos Pos, name string) {
-	if _, ok := m.state.(policy); ok && m.read(pos, Item{Kind: ItemGuard, Name: name}) == nil {
+	if m.policy != nil && m.read(pos, Item{Kind: ItemGuard, Name: name}) == nil {
 		m.fail(pos, CodeGuard, "there is no guard %q, and whoever defines it first would "+
 			"satisfy it: call define-guard! before", name)
 	}
 }
 
 func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool {
-	p, ok := m.state.(policy)
 	amount, err := left.Amount()
-	if !ok || err != nil || !must(p.MayOverdraw(account, currency, amount)) {
+	if m.policy == nil || err != nil || !must(m.policy.MayOverdraw(account, currency, amount)) {
 		return false
 	}
 	if m.currency(pos, currency).Issuer.Kind != GuardOps {
@@ -70,6 +85,5 @@ func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool 
 }
 
 func (m *machine) isOpen(account string) bool {
-	p, ok := m.state.(accountTerms)
-	return !ok || must(p.IsOpen(account))
+	return m.terms == nil || must(m.terms.IsOpen(account))
 }

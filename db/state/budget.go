@@ -75,11 +75,9 @@ func (r *run) written() (bytes, created int) {
 
 // passes reports whether signers satisfy a guard. All such tests of a command share its allowance.
 func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
-	env := hopper.Env{
-		Signers: signers, Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
-		Gas: max(r.guardGas, 1), // 0 would be the default
-	}
-	out, err := r.m.programs().TestGuard(&programView{run: r}, &env, g)
+	env := r.baseEnv()
+	env.Signers, env.Gas = signers, max(r.guardGas, 1) // 0 would be the default
+	out, err := r.m.programs().TestGuard(r.programState(), &env, g)
 	if err != nil {
 		return false, err
 	}

@@ -131,10 +131,8 @@ func (r *run) env() (*hopper.Env, error) {
 	if err != nil {
 		return nil, err
 	}
-	env := &hopper.Env{
-		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
-		Hash: juno.CommandID(r.entry.Payload), AnyAmount: version < juno.ContractsMovable,
-	}
+	env := new(r.baseEnv())
+	env.Hash, env.AnyAmount = juno.CommandID(r.entry.Payload), version < juno.ContractsMovable
 	for _, record := range append([]*juno.KeyRecord{r.signer}, r.cosigners...) {
 		client, err := r.guardName(record.Subject)
 		if err != nil {
@@ -187,7 +185,7 @@ func (r *run) satisfied(g *hopper.Guard) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return r.m.programs().Satisfied(&programView{run: r}, env, g)
+	return r.m.programs().Satisfied(r.programState(), env, g)
 }
 
 // programs returns the interpreter, which few ledgers need.

@@ -29,6 +29,19 @@ func (r *run) programState() hopper.State {
 	return &programView{run: r}
 }
 
+// baseEnv returns what every program and guard knows of its entry. The interpreter refuses a state
+// that does not enforce its rules and its scope.
+func (r *run) baseEnv() hopper.Env {
+	env := hopper.Env{
+		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index, Rules: juno.RulesJournal,
+		Limited: r.scope.Limited(),
+	}
+	if !r.progress.Journal() {
+		env.Rules = juno.ContractsMovable // earlier versions differ in AnyAmount alone
+	}
+	return env
+}
+
 // Reserved returns who may create an item and why, or nil if anybody may.
 func (v *policyView) Reserved(i hopper.Item) (g *hopper.Guard, why string, err error) {
 	switch i.Kind {

@@ -42,9 +42,6 @@ type knownScope struct {
 	scope scope.Scope
 }
 
-// limitedView is a View whose trials and calls are confined to the scope of a reader.
-type limitedView interface{ Scope() scope.Scope }
-
 // setScope executes SetScope, the i-th statement.
 func (j *journalRun) setScope(i int, client string, s scope.Scope) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/internal/scope"
 )
 
 // Trial is what a command would do.
@@ -79,7 +80,7 @@ func (m *Machine) Try(
 // "expect unchanged" holds in it.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
 	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault}
-	if limited, ok := view.(limitedView); ok {
+	if limited, ok := view.(scope.Reader); ok {
 		r.scope = limited.Scope()
 	}
 	version, err := r.contracts()
@@ -131,12 +132,11 @@ func (st *Statement) Did() []hopper.Op {
 func (m *Machine) Call(
 	view View, e *juno.Entry, function string, args []juno.Value,
 ) (juno.Value, error) {
-	env := hopper.Env{Time: hopper.Time(e.Time) * 1000, Index: e.Index}
 	r, err := m.trial(view, e)
 	if err != nil {
 		return juno.Value{}, err
 	}
-	out, err := m.programs().Call(r.programState(), &env, function, args)
+	out, err := m.programs().Call(r.programState(), new(r.baseEnv()), function, args)
 	if err != nil {
 		return juno.Value{}, err
 	}

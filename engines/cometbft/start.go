@@ -20,6 +20,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/embedded"
+	"juno/internal/optional"
 )
 
 // Name is what the setting "engine" of a ledger on CometBFT says.
@@ -147,9 +148,7 @@ const (
 // run. All of the log is final.
 func execute(o *embedded.EngineOptions) error {
 	apply := o.Machine.Apply
-	if bounded, ok := o.Machine.(interface {
-		ApplySome([]juno.Entry) ([]juno.Result, error)
-	}); ok {
+	if bounded, ok := o.Machine.(optional.BoundedMachine); ok {
 		apply = bounded.ApplySome // which stops before the results take much memory
 	}
 	for at, last := o.Executed, o.Prefix.Last(); at < last; {

@@ -8,6 +8,7 @@ import (
 	"juno/db/sql"
 	"juno/gateway"
 	"juno/internal/command"
+	"juno/internal/optional"
 	"juno/postgres"
 	"juno/shell"
 )
@@ -36,8 +37,7 @@ type gatewayCluster struct {
 // without KnownHead, each write would wait for the head after the one before it.
 type GatewayCluster interface {
 	gateway.Cluster
-	// KnownHead returns the newest entry that is known without waiting.
-	KnownHead() juno.Head
+	optional.HeadCache
 }
 
 var _ GatewayCluster = gatewayCluster{}

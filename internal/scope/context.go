@@ -1,6 +1,10 @@
 package scope
 
-import "context"
+import (
+	"context"
+
+	"juno"
+)
 
 type key struct{}
 
@@ -33,4 +37,28 @@ func Lift(ctx context.Context) context.Context {
 		return ctx
 	}
 	return context.WithValue(ctx, key{}, Scope{})
+}
+
+// Reader is a state.View whose trials and calls are confined to a scope.
+type Reader interface {
+	// Scope returns the scope of whoever reads the view.
+	Scope() Scope
+}
+
+type unresolvedKey struct{}
+
+// Unresolved returns the context of a client whose scope its server cannot look up.
+func Unresolved(ctx context.Context, client juno.KeyID) context.Context {
+	return context.WithValue(ctx, unresolvedKey{}, client)
+}
+
+// CheckResolved refuses the reader of an [Unresolved] context if the ledger limits it.
+func CheckResolved(
+	ctx context.Context, asReader func(context.Context, juno.KeyID) (context.Context, bool),
+) error {
+	if client, ok := ctx.Value(unresolvedKey{}).(juno.KeyID); ok {
+		reader, _ := asReader(ctx, client)
+		return Refuse(reader, "a server whose rpc.Ledger has no method AsReader")
+	}
+	return nil
 }

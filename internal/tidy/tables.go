@@ -68,6 +68,7 @@ var arrows = map[string]string{
 	"internal/spreadsheet": "",
 	"internal/csvrow":      ".",
 	"internal/replay":      ".",
+	"internal/optional":    ".",
 	"internal/query":       ". internal/scope",
 	"internal/scope":       ".",
 	"internal/reading":     ". internal/query internal/scope",
@@ -105,15 +106,15 @@ var arrows = map[string]string{
 		"db/internal/books db/internal/columns db/sql db/state internal/query " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner verify vfs internal/scope",
-	"cluster/consensus":     ".",
-	"cluster":               ". cluster/consensus internal/cost internal/sha",
-	"cluster/wire":          ". internal/libzmq internal/signing",
+	"cluster/consensus":     ". internal/optional",
+	"cluster":               ". cluster/consensus internal/cost internal/sha internal/optional",
+	"cluster/wire":          ". internal/libzmq internal/signing internal/optional",
 	"cluster/wire/wiretest": ". cluster/wire",
-	"cluster/stream":        ". cluster/wire internal/rawconn",
-	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq",
+	"cluster/stream":        ". cluster/wire internal/rawconn internal/optional",
+	"cluster/zmq":           ". cluster/stream cluster/wire internal/libzmq internal/optional",
 	"cluster/tls":           ". cluster/stream cluster/wire",
 	"cluster/rpc": ". internal/budget internal/calltag internal/query " +
-		"internal/reading internal/scope",
+		"internal/reading internal/scope internal/optional",
 	"client": ". cluster/rpc cluster/tls cluster/wire cluster/zmq datadir internal/submit " +
 		"internal/cost internal/calltag internal/query internal/replay internal/typed verify " +
 		"internal/reading internal/sql/restate internal/signing " +
@@ -125,7 +126,8 @@ var arrows = map[string]string{
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
 		"internal/command " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
-		"internal/caller internal/query internal/typed internal/scope gateway/explorer",
+		"internal/caller internal/query internal/typed internal/scope gateway/explorer " +
+		"internal/optional",
 	"gateway/explorer": ". internal/query internal/journal internal/scope internal/sql/times",
 	"feed":             ". internal/redact vfs",
 	"objects":          "internal/redact vfs",
@@ -149,10 +151,11 @@ var arrows = map[string]string{
 		"internal/inodes " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
-		"internal/signing internal/scope internal/logswap internal/recovery",
+		"internal/signing internal/scope internal/logswap internal/recovery internal/optional",
 	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +
-		"datadir embedded verify vfs witness internal/scope internal/reading internal/query",
+		"datadir embedded verify vfs witness internal/scope internal/reading internal/query " +
+		"internal/optional",
 	"internal/bookfile": ". internal/iso4217 internal/textfile",
 	// Import paths of release 5d3b088.
 	"remote":         ". client cluster/client datadir",
@@ -166,7 +169,8 @@ var arrows = map[string]string{
 	"internal/backend": ". client datadir db db/hopper db/sql db/state embedded feed gateway " +
 		"internal/cosign internal/diagnosis internal/health internal/journal internal/syntax " +
 		"internal/caller internal/command internal/query internal/scope " +
-		"internal/cost internal/reading internal/submit postgres shell verify verify/files",
+		"internal/cost internal/reading internal/submit postgres shell verify verify/files " +
+		"internal/optional",
 	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",

@@ -1,0 +1,52 @@
+// Package optional declares the methods that an implementation of a released interface may have
+// besides, since such an interface cannot get new ones.
+//
+// A caller finds them by a type assertion, which a wrapper defeats without an error. So each is
+// declared only here, and every type of Juno that is passed for one has a compile-time check.
+// Package query has those of rows and views.
+package optional
+
+import (
+	"context"
+
+	"juno"
+)
+
+// ModeValidator is a consensus.Validator that knows the mode after its last entry.
+type ModeValidator interface {
+	// Halted returns the mode, and the number of the change that set it.
+	Halted() (halted bool, nonce uint64)
+}
+
+// BoundedMachine is a cluster.Machine that helps to bound what one client can use. Its Result and
+// Find may run beside ApplySome.
+type BoundedMachine interface {
+	// ApplySome is Apply, but may stop early, after one entry at least, to bound the memory of the
+	// results.
+	ApplySome(entries []juno.Entry) ([]juno.Result, error)
+	// OverQuota reports whether a client's storage quota is exhausted. Any goroutine may call it.
+	OverQuota(client string) bool
+	// Lag returns the newest entry whose writes are stored, and the bytes of those after it. Any
+	// goroutine may call it.
+	Lag() (stored juno.Index, bytes int)
+}
+
+// ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts (docs/PRIVACY.md).
+// Its reads take the scope from their context.
+type ScopedLedger interface {
+	// AsReader returns a context with the current scope of the client of a key. It waits only for
+	// a key whose registration the node has not executed yet.
+	AsReader(ctx context.Context, key juno.PublicKey) (context.Context, error)
+}
+
+// LegacyChannel is a stream.Channel or a wire.Line that tells which protocol its peer speaks.
+type LegacyChannel interface {
+	// Legacy reports whether it is that of release 5d3b088.
+	Legacy() bool
+}
+
+// HeadCache is a gateway.Cluster that remembers its head.
+type HeadCache interface {
+	// KnownHead returns the newest entry that is known without waiting.
+	KnownHead() juno.Head
+}
