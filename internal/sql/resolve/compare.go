@@ -74,7 +74,7 @@ func (r *resolver) compareOperands(operator string, at int, a, b operand) value 
 		for i := range n {
 			parts[i] = r.compare(operator, at, a.values[i], b.values[i])
 		}
-		if n > 0 || operator[0] == 'I' {
+		if n > 0 || equatesNulls(operator) {
 			return junction(op, at, parts...)
 		}
 	}
@@ -114,9 +114,17 @@ func (r *resolver) single(o operand, at int) value {
 	return r.record(fields, at)
 }
 
+// equatesNulls reports whether a comparison takes two NULLs for equal.
+func equatesNulls(operator string) bool { return operator == "IS" || operator == "IS NOT" }
+
+// testsEquality reports whether a comparison needs no order.
+func testsEquality(operator string) bool {
+	return operator == "=" || operator == "<>" || equatesNulls(operator)
+}
+
 // compare compares two values.
 func (r *resolver) compare(operator string, at int, a, b value) value {
-	if operator[0] == 'I' && (a.isNull() || b.isNull()) { // this needs no equality
+	if equatesNulls(operator) && (a.isNull() || b.isNull()) { // this needs no equality
 		if a.isNull() {
 			a = b
 		}

@@ -75,8 +75,7 @@ func (r *resolver) adaptToTextColumn(operator string, values []value) {
 		return v.Type == types.Text && (v.Op == tree.OpColumn && v.Source.Table != nil ||
 			v.Op != tree.OpConst && v.affinity == castAffinity)
 	}
-	if r.LooseTypes || operator != "=" && operator != "<>" && operator[0] != 'I' ||
-		!slices.ContainsFunc(values, isTextColumn) {
+	if r.LooseTypes || !testsEquality(operator) || !slices.ContainsFunc(values, isTextColumn) {
 		return
 	}
 	for i, v := range values {

@@ -42,6 +42,10 @@ func TestPostgresTypes(t *testing.T) {
 		{"SELECT date '2026-01-31' + interval '1 month' x", "x:timestamp"},
 		{"SELECT round(1), round(1, 2), 1::int2 + 1 x", "round:float8 round:numeric x:int4"},
 		{"SELECT coalesce(1, 2.5), ARRAY[1], 1::text", "coalesce:numeric array:_int4 text:text"},
+		{
+			"SELECT strftime('%f', '2026-01-31') + 1 a, 1 - strftime('%J', '2026-01-31') b",
+			"a:numeric b:numeric",
+		},
 		{"SELECT NULL a UNION SELECT 1", "a:int4"},
 		{
 			"SELECT * FROM unnest('{1}'::int[], ARRAY['a']) WITH ORDINALITY t(a, b)",

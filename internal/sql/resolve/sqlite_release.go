@@ -73,10 +73,10 @@ func (r *resolver) restoreAffinities(values []value) {
 	}
 }
 
-// digitsFormat matches the formats of strftime that print an integer.
-var digitsFormat = regexp.MustCompile(`^(%[dGgHIjMmSsUuVWwY])+$`)
+// digitsFormat matches the formats of strftime that print a number. Only its end has a fraction.
+var digitsFormat = regexp.MustCompile(`^(%[dGgHIjMmSsUuVWwY])*%[dfGgHIJjMmSsUuVWwY]$`)
 
-// printsDigits reports whether a value is a strftime that is meant as an integer. A date without
+// printsDigits reports whether a value is a strftime that is meant as a number. A date without
 // separators is one only in ddd072e.
 func (r *resolver) printsDigits(v value) bool {
 	if !isClockText(v) || v.Func.Name != "strftime" {
