@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/internal/traffic"
 )
 
 // loop owns the core. It processes one input at a time, and then carries out the Readies of the
@@ -93,7 +94,7 @@ const (
 func (n *Node) stepAll(in incoming) {
 	for steps, size := 1, 0; ; steps++ {
 		n.step(&in)
-		size += entryBytes(in.message.Message())
+		size += traffic.EntryBytes(in.message.Message())
 		if steps == stepsMax || size > stepBytesMax {
 			return
 		}
@@ -108,24 +109,9 @@ func (n *Node) stepAll(in incoming) {
 // serving keeps a node from resting while a peer fetches entries from it: the core answers one
 // request in a tick, and would refuse all that come between the ticks of a node at rest.
 func (n *Node) serving(reply consensus.Message) {
-	if entryBytes(reply) > 0 {
+	if traffic.EntryBytes(reply) > 0 {
 		n.lastWork, n.idle = n.ticks, false
 	}
-}
-
-// entryBytes returns the bytes of the entries that a message brings.
-func entryBytes(m consensus.Message) (size int) {
-	var entries []juno.Entry
-	switch m := m.(type) {
-	case *consensus.Append:
-		entries = m.Entries
-	case *consensus.SyncReply:
-		entries = m.Entries
-	}
-	for i := range entries {
-		size += juno.EntryBytes(&entries[i])
-	}
-	return size
 }
 
 func (n *Node) step(in *incoming) {

@@ -3,6 +3,7 @@ package sim
 import (
 	"juno"
 	"juno/cluster/consensus"
+	"juno/cluster/internal/traffic"
 )
 
 // packet is a message on its way.
@@ -147,7 +148,7 @@ func (n *node) receive(p *packet) {
 	if w.logging {
 		w.note(n, "receive", "from %d: %s", p.from, consensus.Describe(m))
 	}
-	n.entryBytes += entryBytes(m)
+	n.entryBytes += traffic.EntryBytes(m)
 	checked, err := consensus.Check(m, n.verifier)
 	if err != nil {
 		w.refused(n, m, err)
@@ -164,21 +165,6 @@ func (n *node) receive(p *packet) {
 		return
 	}
 	n.advance()
-}
-
-// entryBytes returns the bytes of the entries in a message.
-func entryBytes(m consensus.Message) (size int) {
-	var entries []juno.Entry
-	switch m := m.(type) {
-	case *consensus.Append:
-		entries = m.Entries
-	case *consensus.SyncReply:
-		entries = m.Entries
-	}
-	for i := range entries {
-		size += juno.EntryBytes(&entries[i])
-	}
-	return size
 }
 
 // crowdMax bounds how long a full inbox keeps a host from asking its core for a Ready.

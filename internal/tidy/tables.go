@@ -106,8 +106,9 @@ var arrows = map[string]string{
 		"db/internal/books db/internal/columns db/sql db/state internal/query " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner verify vfs internal/scope",
-	"cluster/consensus":     ". internal/optional",
-	"cluster":               ". cluster/consensus internal/cost internal/sha internal/optional",
+	"cluster/consensus": ". internal/optional",
+	"cluster": ". cluster/consensus internal/cost internal/sha internal/optional " +
+		"cluster/internal/traffic",
 	"cluster/wire":          ". internal/libzmq internal/signing internal/optional",
 	"cluster/wire/wiretest": ". cluster/wire",
 	"cluster/stream":        ". cluster/wire internal/rawconn internal/optional",
@@ -119,8 +120,9 @@ var arrows = map[string]string{
 		"internal/cost internal/calltag internal/query internal/replay internal/typed verify " +
 		"internal/reading internal/sql/restate internal/signing " +
 		"internal/scope",
+	"cluster/internal/traffic": ". cluster/consensus",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
-		"wal vfs",
+		"wal vfs cluster/internal/traffic",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/query internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +

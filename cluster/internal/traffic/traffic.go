@@ -1,0 +1,22 @@
+// Package traffic measures consensus messages, alike for a node and for the simulator.
+package traffic
+
+import (
+	"juno"
+	"juno/cluster/consensus"
+)
+
+// EntryBytes returns the bytes of the entries that a message brings.
+func EntryBytes(m consensus.Message) (size int) {
+	var entries []juno.Entry
+	switch m := m.(type) {
+	case *consensus.Append:
+		entries = m.Entries
+	case *consensus.SyncReply:
+		entries = m.Entries
+	}
+	for i := range entries {
+		size += juno.EntryBytes(&entries[i])
+	}
+	return size
+}
