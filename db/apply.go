@@ -173,7 +173,8 @@ func (l *Ledger) hand() error {
 	}
 	l.columns.publish(b)
 	if !b.partial {
-		l.applied.Store(&standing{b.last, b.time})
+		progress := bytes.Clone(l.sessions[string(state.ProgressKey())].value)
+		l.applied.Store(&standing{b.last, b.time, progress})
 	}
 	l.batch = l.projector.free()
 	if err := l.projector.hand(b); err != nil {

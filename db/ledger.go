@@ -148,6 +148,8 @@ type Ledger struct {
 type standing struct {
 	index juno.Index
 	time  juno.Millis
+	// progress is that element, for trials; nil after an uncommitted entry.
+	progress []byte
 }
 
 // epoch is a membership and the first entry after the one that brought it.

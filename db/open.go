@@ -1,6 +1,7 @@
 package db
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"math"
@@ -219,7 +220,6 @@ func (l *Ledger) load(point *Point) error {
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet, p.begun = true, at
 	l.balances = newBalanceCache(at)
-	l.applied.Store(&standing{at, point.Time})
 	_, atomicEnd, err := l.store.atomicBatch(0, at)
 	if err != nil {
 		return err
@@ -239,7 +239,9 @@ func (l *Ledger) load(point *Point) error {
 			return err
 		}
 	}
-	progress, err := state.ParseProgress(p.sessions[string(state.ProgressKey())])
+	stored := p.sessions[string(state.ProgressKey())]
+	l.applied.Store(&standing{at, point.Time, bytes.Clone(stored)})
+	progress, err := state.ParseProgress(stored)
 	if err == nil && progress.Index != at {
 		err = fmt.Errorf("progress is that of entry %d", progress.Index)
 	}

@@ -63,7 +63,7 @@ func (l *Ledger) extended(ctx context.Context, e *juno.Entry, t *state.Trial) (*
 		store: &store{dir: l.store.dir, overlay: o},
 	}
 	next.options.Log = pendingLog{l.options.Log, e}
-	next.applied.Store(&standing{e.Index, e.Time})
+	next.applied.Store(&standing{index: e.Index, time: e.Time})
 	next.signers.Store(l.signers.Load())
 	next.epochs.Store(l.epochs.Load())
 	next.annotated.Store(uint64(e.Index))

@@ -100,7 +100,7 @@ func (v *view) reference(name, client string) (journal.Reference, error) {
 }
 
 // References returns a range of references in byte order of reference and client. Idempotency keys
-// are left out.
+// and ids are left out.
 func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error) {
 	w := v.walkKeys([]byte{journal.ReferenceKind}, names, v.at)
 	var row books.Reference
@@ -112,7 +112,7 @@ func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error)
 			}
 			more, err = w.advance()
 		}
-		if !more {
+		if !more || bytes.HasPrefix(w.key, []byte(journal.IDPrefix)) {
 			return nil, err
 		}
 		ref, err := journal.ParseReference(w.value)

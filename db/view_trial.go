@@ -30,6 +30,7 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 	}
 	rows, bytes := trialRows(t), 0
 	for i := range rows {
+		rows[i].Moves = t.Moves
 		bytes += len(rows[i].Item) + len(rows[i].Before) + len(rows[i].After)
 	}
 	return rowsWithTexts(v, rows, bytes, nil)
@@ -151,6 +152,9 @@ func (t trialView) Scope() scope.Scope { return scope.From(t.v.ctx) }
 func (t trialView) Get(key []byte) ([]byte, error) {
 	if err := t.v.ctx.Err(); err != nil {
 		return nil, err
+	}
+	if state.KindOf(key) == state.KindProgress { // the store has it only at sync points
+		return t.v.l.applied.Load().progress, nil
 	}
 	value, err := t.pointView.Get(key)
 	if value != nil && key[0] == byte(state.KindModule) {

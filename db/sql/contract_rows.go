@@ -60,6 +60,7 @@ type TrialRow struct {
 	What          string // "status", "code", "message", "value", "gas", "operation", "change"
 	Item          string
 	Before, After string // of a change
+	Moves         string // in every row: the digest of the command's payments, unless it is refused
 }
 
 // Contracts are the tables that modules declare.

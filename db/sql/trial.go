@@ -35,6 +35,8 @@ func trialTable() *tableInfo {
 			func(o *result, r *row) { o.string(r.signers) })),
 		hidden(f("line", kindInteger, pushNone, "place of the row",
 			func(o *result, r *row) { o.integer(r.line) })),
+		hidden(f("moves", kindText, pushNone, "digest of the payments, for Group expect moves",
+			func(o *result, r *row) { o.text(r.Moves) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		if s.account == "" || s.client == "" {
 			return nil, refuse("EXPLAIN CALL (transfer! \"A\" \"B\" \"USD\" 5) AS alice",

@@ -137,7 +137,8 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 func (r *run) abort(c *juno.Command) (juno.Result, error) {
 	v := &r.m.verdict
 	j := journalRun{run: r, parsed: &r.m.command}
-	if c.Language == juno.LanguageJournal && j.parsed.Parse(c.Text) == nil {
+	rules := r.progress.knownRules()
+	if c.Language == juno.LanguageJournal && j.parsed.ParseUnder(rules, c.Text) == nil {
 		first, err := j.repeatsKey()
 		if _, refused := errors.AsType[*Refusal](err); err != nil && !refused {
 			return juno.Result{}, err

@@ -32,6 +32,7 @@
 //	l | s | client               the account prefixes that a client is limited to
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
+//	n | 0xff | id                the entry and the statement that have an id
 //	p                            Progress: index, time, trace, place in a client batch; session
 //	s | class | name             who has a right to a name
 //	w | client                   Window: the request ids of a client; session

@@ -163,7 +163,7 @@ type ElementKey struct {
 	Currency string     // currency, or currency of a balance
 	Key      juno.KeyID // key record
 	Table    string     // row; Name is its module
-	Row      string     // row; or a reference, whose client is Name
+	Row      string     // row; a reference, whose client is Name; or an id
 }
 
 // ParseKey takes the key of an element apart. It accepts exactly what the Append functions give
@@ -190,6 +190,10 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		k.Name, k.Currency = string(account), string(currency)
 		ok = found && validName(account) && juno.ValidCurrency(currency)
 	case kindReference:
+		if id, isID := bytes.CutPrefix(key, []byte(journal.IDPrefix)); isID {
+			k.Row, ok = string(id), journal.CheckID(string(id)) == nil
+			break
+		}
 		reference, client, found := bytes.Cut(rest, []byte{separator})
 		k.Name, k.Row = string(client), string(reference)
 		reference = bytes.TrimPrefix(reference, []byte(journal.KeyPrefix))

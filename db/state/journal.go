@@ -33,7 +33,7 @@ func (r *run) journal(c *juno.Command) (juno.Result, error) {
 		run: r, parsed: &r.m.command, gas: hopper.GasDefault,
 		did: hopper.Outcome{Value: hopper.Unit{}},
 	}
-	if err := j.parsed.Parse(c.Text); err != nil {
+	if err := j.parsed.ParseUnder(r.progress.knownRules(), c.Text); err != nil {
 		return refuse(err.Code, "%v", err).Result(), nil
 	}
 	if c.Gas != 0 {
@@ -115,10 +115,16 @@ func (j *journalRun) statements() error {
 			return err
 		}
 	}
+	if err := j.checkMoves(); err != nil {
+		return err
+	}
 	return j.keepValue()
 }
 
 func (j *journalRun) step(i int, st *effects.Applied) error {
+	if err := j.claimID(i, st.Entry.ID); err != nil {
+		return err
+	}
 	switch st.Verb {
 	case journal.Do:
 		return j.do(i, st)
@@ -134,34 +140,6 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 		return j.setScope(i, st.Client, st.Scope)
 	}
 	return j.book(i, st)
-}
-
-func (j *journalRun) checkExpectations() error {
-	for _, e := range j.parsed.Expect {
-		if e.Account == "" {
-			if changed := j.progress.quiet - 1; changed > e.Since {
-				return refuse(juno.CodeConflict, "entry %d changed the ledger after entry %d",
-					changed, e.Since)
-			}
-			continue
-		}
-		if _, err := j.existing(e.Account); err != nil {
-			return err
-		}
-		value, err := j.view.Get(AppendBalanceKey(j.m.key[:0], e.Account, e.Currency))
-		if err != nil {
-			return err
-		}
-		b, err := balanceOf(value)
-		if err != nil {
-			return err
-		}
-		if b.Changes != e.Version {
-			return refuse(juno.CodeConflict, "the balance of %s in %s has version %d, not %d",
-				e.Account, e.Currency, b.Changes, e.Version)
-		}
-	}
-	return nil
 }
 
 // record adds the operations of a statement to those that the result carries.

@@ -11,7 +11,7 @@ import (
 func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: juno.CommandLanguage(st.Text), Text: st.Text}
 	if c.Language == juno.LanguageJournal {
-		if _, err := journal.Parse(c.Text); err != nil {
+		if err := new(journal.Command).ParseUnder(j.progress.knownRules(), c.Text); err != nil {
 			return refuse(err.Code, "%v", err)
 		}
 		return refuse(juno.CodeSyntax, "Do takes no journal command: write it as a statement of "+

@@ -144,6 +144,7 @@ type run struct {
 	cost      int64 // of the command, as far as its result and its writes do not show it
 	guardGas  int64 // left for the guards that the command tests outside of programs
 	setsQuota bool  // an operator's SetQuota was executed
+	trying    bool  // nothing remains of the run, and progress has only the rules
 	key       newKey
 	protects  *bool // Mode.Protected, once it was read
 

@@ -15,6 +15,8 @@ type Trial struct {
 	hopper.Effects
 	// Writes are the elements that it would change if it is not refused, without session elements.
 	Writes []Write
+	// Moves is the digest of its payments, for "Group expect moves"; empty if it is refused.
+	Moves string
 }
 
 // Try runs a command right after a state, as if it were in entry e and these clients had signed
@@ -40,7 +42,7 @@ func (m *Machine) Try(
 	if result.Status != juno.StatusOK {
 		return t, nil
 	}
-	t.Writes = r.fx.Writes
+	t.Writes, t.Moves = r.fx.Writes, movesDigest(r.fx.Ops)
 	if result.Gas != 0 && c.Language != juno.LanguageJournal {
 		did, err := hopper.ParseEffects([]byte(result.Program))
 		if err == nil {
@@ -76,10 +78,10 @@ func (m *Machine) Try(
 	return t, nil
 }
 
-// trial returns a run of which nothing remains. The view need not have the session elements, so
-// "expect unchanged" holds in it.
+// trial returns a run of which nothing remains. Of the session elements, only "expect unchanged"
+// reads one: the progress, which may be that of a later entry.
 func (m *Machine) trial(view View, e *juno.Entry) (*run, error) {
-	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault}
+	r := &run{m: m, view: view, entry: e, fx: &Effects{}, guardGas: hopper.GasDefault, trying: true}
 	if limited, ok := view.(scope.Reader); ok {
 		r.scope = limited.Scope()
 	}

@@ -70,7 +70,7 @@ func (c Parsed) Members() ([]journal.Statement, error) {
 	switch j := c.Journal; {
 	case c.Invalid != nil:
 		return nil, c.Invalid
-	case j != nil && (j.Reference != "" || j.Key != "" || len(j.Expect) > 0):
+	case j != nil && (j.Reference != "" || j.Key != "" || j.Conditional()):
 		return nil, errors.New("a Group with ref, key or expect cannot be part of another group")
 	}
 	return c.Fields().Statements, nil

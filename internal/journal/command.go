@@ -18,7 +18,8 @@ const (
 
 // Command is the text of a command, parsed. Its strings may be parts of that text.
 type Command struct {
-	// Statements apply in order and atomically. There is exactly one unless Group is set.
+	// Statements apply in order and atomically. There is exactly one unless Group is set. A group
+	// with a precondition may have none.
 	Statements []Statement
 	Group      bool
 	Reference  string // of a group; optional
@@ -31,6 +32,9 @@ type Command struct {
 	// statements.
 	Digest string
 	Expect []Expectation
+	// Moves is the precondition that the payments of the group have this digest, which a trial
+	// gives; optional. Like a nonce, it is not part of the group's content.
+	Moves string
 }
 
 // Expectation is a precondition of a group. With an Account, its balance in Currency has changed
@@ -88,6 +92,10 @@ func (c *Command) Verb() string {
 
 // Entry is a journal entry: postings that sum to zero in each currency.
 type Entry struct {
+	// ID names the payments of the statement, which may also be a Do; optional. It is unique in the
+	// ledger, permanently, and not part of the entry's content. See CheckID.
+	ID string
+
 	Reference string // unique per client, permanently; optional
 	Date      Date   // 0 stands for the commit day
 	Memo      string

@@ -6,9 +6,9 @@
 //
 //	command    = statement | group
 //	group      = "Group" { "ref" TEXT | "key" TEXT | "digest" TEXT | "nonce" TEXT | expect }
-//	             "{" member { ";" member } "}"
-//	member     = statement | "Do" TEXT
-//	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N )
+//	             "{" [ member { ";" member } ] "}"
+//	member     = statement | "Do" [ "id" TEXT ] TEXT
+//	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N | "moves" TEXT )
 //	statement  = "Open" TEXT { setting | "owner" TEXT }
 //	           | "SetAccount" TEXT { setting | "status" ( "open" | "frozen" | "closed" ) }
 //	           | "Post" { header } ( posting { "," posting } | "run" PROGRAM )
@@ -18,14 +18,16 @@
 //	           | "SetScope" TEXT ( "none" | TEXT { TEXT } )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
 //	           | "tag" TEXT TEXT
-//	header     = "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT | "nonce" TEXT
+//	header     = "id" TEXT | "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT
+//	           | "nonce" TEXT
 //	posting    = ( "debit" | "credit" ) TEXT amount
 //	amount     = NUMBER CURRENCY
 //
 // TEXT is in double quotes, with the escapes \" \\ \n \r \t and \u{HEX}. DATE is YYYY-MM-DD. NUMBER
 // is a decimal or a ratio, 12.50 or 1%3. PROGRAM is one or more Hopper forms in parentheses. A
 // command may end with a semicolon. The TEXT of Do is a command of another language, and the only
-// one that may have a zero byte.
+// one that may have a zero byte. A group without an expect has at least one member.
 //
-// What the parser accepts, and the code with which it refuses, is part of rules version 3.
+// What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
+// "id", "expect moves" and groups without members.
 package journal

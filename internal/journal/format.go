@@ -14,11 +14,11 @@ func (c *Command) String() string { return string(c.appendText(nil, true)) }
 // String returns the canonical text of the statement, which is a command unless it is a Do.
 func (st *Statement) String() string { return string(st.appendText(nil, true)) }
 
-// AppendContent appends what a reference of the group stands for: its text without key and
-// nonces.
+// AppendContent appends what a reference of the group stands for: its text without key, ids,
+// nonces and "expect moves".
 func (c *Command) AppendContent(b []byte) []byte { return c.appendText(b, false) }
 
-// AppendContent appends what a reference of the entry stands for: its text without the nonce.
+// AppendContent appends what a reference of the entry stands for: its text without id and nonce.
 func (st *Statement) AppendContent(b []byte) []byte { return st.appendText(b, false) }
 
 func (c *Command) appendText(b []byte, nonces bool) []byte {
@@ -28,7 +28,7 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 	b = appendClause(append(b, groupWord...), " ref ", c.Reference)
 	if nonces {
 		b = appendClause(appendClause(b, " key ", c.Key), " digest ", c.Digest)
-		b = appendClause(b, " nonce ", c.Nonce)
+		b = appendClause(appendClause(b, " nonce ", c.Nonce), " expect moves ", c.Moves)
 	}
 	for _, e := range c.Expect {
 		if e.Account == "" {
@@ -38,7 +38,8 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 		b = append(appendClause(b, " expect ", e.Account), " "+e.Currency+" version "...)
 		b = strconv.AppendUint(b, e.Version, 10)
 	}
-	separator := " { "
+	b = append(b, " {"...)
+	separator := " "
 	for i := range c.Statements {
 		b = c.Statements[i].appendText(append(b, separator...), nonces)
 		separator = "; "
@@ -52,6 +53,9 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	case Open, SetAccount:
 		return st.Account.appendText(b)
 	case Do:
+		if nonces {
+			b = appendClause(b, " id ", st.Entry.ID)
+		}
 		return syntax.AppendQuoted(append(b, ' '), st.Text)
 	case CloseBooks:
 		return st.Through.appendText(append(b, ' '))
@@ -61,7 +65,11 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		return append(append(appendClause(b, " ", st.Client), ' '), formatScope(st.Scope)...)
 	}
 	e := &st.Entry
-	b = appendClause(appendClause(b, " ", e.Reverses), " ref ", e.Reference)
+	b = appendClause(b, " ", e.Reverses)
+	if nonces {
+		b = appendClause(b, " id ", e.ID)
+	}
+	b = appendClause(b, " ref ", e.Reference)
 	if e.Date != 0 {
 		b = e.Date.appendText(append(b, " date "...))
 	}

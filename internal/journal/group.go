@@ -6,10 +6,14 @@ import (
 	"strings"
 )
 
-// Sole returns the statement that the command stands for: its only one, unless it is a group
-// without a key, or with a reference or a condition. Otherwise it returns nil.
+// Conditional reports whether the command has a precondition.
+func (c *Command) Conditional() bool { return len(c.Expect) > 0 || c.Moves != "" }
+
+// Sole returns the statement that the command stands for: its only one, unless it is a group that
+// adds something other than a key or "expect moves", or nothing. Otherwise it returns nil.
 func (c *Command) Sole() *Statement {
-	if c.Group && (c.Key == "" || c.Reference != "" || len(c.Statements) > 1 || len(c.Expect) > 0) {
+	wraps := (c.Key != "" || c.Moves != "") && c.Reference == "" && len(c.Expect) == 0
+	if c.Group && (!wraps || len(c.Statements) != 1) {
 		return nil
 	}
 	return &c.Statements[0]

@@ -7,8 +7,8 @@ import (
 	"juno"
 )
 
-// Parse reads the text of a command. It checks the form only: not the balance of an entry, nor
-// whether accounts and currencies exist.
+// Parse reads the text of a command under the newest rules. It checks the form only: not the
+// balance of an entry, nor whether accounts and currencies exist.
 func Parse(text string) (*Command, *Error) {
 	c := new(Command)
 	if err := c.Parse(text); err != nil {
@@ -18,13 +18,17 @@ func Parse(text string) (*Command, *Error) {
 }
 
 // Parse is the function Parse, reusing the memory of c. After an error c is undefined.
-func (c *Command) Parse(text string) *Error {
+func (c *Command) Parse(text string) *Error { return c.ParseUnder(juno.RulesVersion(), text) }
+
+// ParseUnder is Parse for a ledger with a rules version. What earlier rules accept, later ones read
+// in the same way.
+func (c *Command) ParseUnder(rules uint8, text string) *Error {
 	var postings []Posting
 	if len(c.Statements) > 0 {
 		postings = c.Statements[0].Entry.Postings[:0]
 	}
 	*c = Command{Statements: c.Statements[:0]}
-	s := scanner{text: text}
+	s := scanner{text: text, atomic: rules >= juno.RulesAtomic}
 	if c.Group = s.takeWord(groupWord); c.Group {
 		s.group(c)
 	} else {
@@ -56,10 +60,13 @@ func (s *scanner) group(c *Command) {
 			s.once(word, c.Nonce != "")
 			c.Nonce = s.name("a nonce")
 		case "expect":
-			c.Expect = append(c.Expect, s.expectation())
+			s.precondition(c)
 		default:
 			s.want("ref, expect, or { and the statements of the group")
 		}
+	}
+	if s.atomic && c.Conditional() && s.take('}') {
+		return
 	}
 	for s.err == nil {
 		c.Statements = append(c.Statements, Statement{})
@@ -72,6 +79,15 @@ func (s *scanner) group(c *Command) {
 			s.want("; or }")
 		}
 	}
+}
+
+func (s *scanner) precondition(c *Command) {
+	if s.atomic && s.takeWord("moves") {
+		s.once("expect moves", c.Moves != "")
+		c.Moves = s.name("a digest")
+		return
+	}
+	c.Expect = append(c.Expect, s.expectation())
 }
 
 func (s *scanner) expectation() (e Expectation) {
@@ -98,6 +114,9 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	}
 	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
 	case Do:
+		if s.atomic && s.takeWord("id") {
+			st.Entry.ID = s.id()
+		}
 		s.anyByte = true
 		st.Text = s.quoted("a command")
 		s.anyByte = false
@@ -144,20 +163,23 @@ func (s *scanner) once(clause string, given bool) {
 
 func (s *scanner) header(e *Entry) {
 	for s.err == nil {
-		switch word := s.word(); word {
-		case "ref":
+		switch word := s.word(); {
+		case word == "id" && s.atomic:
+			s.once(word, e.ID != "")
+			e.ID = s.id()
+		case word == "ref":
 			s.once(word, e.Reference != "")
 			e.Reference = s.name("a reference")
-		case "date":
+		case word == "date":
 			s.once(word, e.Date != 0)
 			e.Date = s.date()
-		case "memo":
+		case word == "memo":
 			s.once(word, e.Memo != "")
 			e.Memo = s.quoted("a memo")
-		case "nonce":
+		case word == "nonce":
 			s.once(word, e.Nonce != "")
 			e.Nonce = s.name("a nonce")
-		case "tag":
+		case word == "tag":
 			e.Tags = s.tag(e.Tags)
 		default:
 			s.at = s.token

@@ -32,6 +32,8 @@ type scanner struct {
 	err   *Error
 	// anyByte allows the escape of a zero byte.
 	anyByte bool
+	// atomic allows what juno.RulesAtomic adds.
+	atomic bool
 }
 
 // fail records a failure at the last token, unless there was one before.

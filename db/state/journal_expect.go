@@ -1,0 +1,99 @@
+package state
+
+import (
+	"encoding/hex"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// checkExpectations refuses a group whose preconditions on the state before it do not hold.
+func (j *journalRun) checkExpectations() error {
+	for i := range j.parsed.Expect {
+		check := j.checkVersion
+		if j.parsed.Expect[i].Account == "" {
+			check = j.checkUnchanged
+		}
+		if err := check(&j.parsed.Expect[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (j *journalRun) checkVersion(e *journal.Expectation) error {
+	if _, err := j.existing(e.Account); err != nil {
+		return err
+	}
+	value, err := j.view.Get(AppendBalanceKey(j.m.key[:0], e.Account, e.Currency))
+	if err != nil {
+		return err
+	}
+	b, err := balanceOf(value)
+	if err != nil {
+		return err
+	}
+	if b.Changes != e.Version {
+		return refuse(juno.CodeConflict, "the balance of %s in %s has version %d, not %d",
+			e.Account, e.Currency, b.Changes, e.Version)
+	}
+	return nil
+}
+
+func (j *journalRun) checkUnchanged(e *journal.Expectation) error {
+	last := j.entry.Index - 1
+	if e.Since >= last {
+		return nil
+	}
+	changed, err := j.lastChange()
+	switch {
+	case err != nil:
+		return err
+	case changed > last:
+		return refuse(juno.CodeConflict, "the ledger has changed after entry %d, and a trial "+
+			"cannot tell whether it had by entry %d", e.Since, last)
+	case changed > e.Since:
+		return refuse(juno.CodeConflict, "entry %d changed the ledger after entry %d", changed,
+			e.Since)
+	}
+	return nil
+}
+
+// lastChange returns the newest command that changed an element. Progress has no history, so for a
+// trial that may be a command after its view.
+func (r *run) lastChange() (juno.Index, error) {
+	if !r.trying {
+		return r.progress.quiet - 1, nil
+	}
+	value, err := r.view.Get(keyProgress)
+	if value == nil || err != nil {
+		return r.entry.Index, err
+	}
+	p, err := ParseProgress(value)
+	return p.quiet - 1, err
+}
+
+// checkMoves refuses a group whose payments are not those that it expects.
+func (j *journalRun) checkMoves() error {
+	if j.parsed.Moves == "" ||
+		j.parsed.Moves == movesDigest(appendJournalOps(nil, &j.fx.movements, j.fx.statements)) {
+		return nil
+	}
+	j.fx.statements = j.fx.statements[:0] // the refusal is of the group, and of none of them
+	return refuse(juno.CodeConflict, "the command would move other money than it expects")
+}
+
+const movesTag = "juno1/moves"
+
+// movesDigest returns the digest of payments as "expect moves" takes it: the journal.Digest, in
+// hex, of movesTag and each payment's source, target, currency (text each) and amount.
+func movesDigest(ops []Op) string {
+	b := []byte(movesTag)
+	for i := range ops {
+		op := &ops[i]
+		b = juno.AppendText(juno.AppendText(b, op.Source), op.Target)
+		b = juno.AppendAmount(juno.AppendText(b, op.Currency), op.Amount)
+	}
+	digest := journal.DigestOf(b)
+	return hex.EncodeToString(digest[:])
+}
