@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/sql/parse"
 	"juno/internal/transaction"
 	"juno/postgres/dialect"
 )
@@ -65,8 +66,12 @@ func (s *session) control(p *portal) error {
 		return s.closeCursor(c)
 	case dialect.Lock:
 		return s.cancelable(s.tx.Lock)
-	case dialect.Listen: // nobody notifies
-		return nil
+	case dialect.Listen:
+		if c.Tag == "UNLISTEN" { // connection pools send it to reset a session
+			return nil
+		}
+		return fail("0A000", "%s is not supported", c.Tag).
+			advise("Follow the change feed: juno feed, or GET /v1/entries?follow=1&journal=all.")
 	}
 	return fail("0A000", "%s is not supported here", c.Tag)
 }
@@ -187,6 +192,8 @@ func (s *session) setConfig(name string, value *string, local bool) (string, err
 	s.implicit.several = several
 	if e, refused := errors.AsType[*transaction.Error](err); refused {
 		err = &juno.QueryError{Message: e.Message, Code: e.State, Offset: -1} // keeps its SQLSTATE
+	} else if f, failed := errors.AsType[*failure](err); failed {
+		err = &juno.QueryError{Message: f.message, Hint: f.hint, Code: f.state, Offset: -1}
 	}
 	return s.setting(strings.ToLower(name)), err
 }
@@ -201,6 +208,8 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 	switch {
 	case name == "juno.as_of":
 		return s.travel(to, value)
+	case !found && strings.HasPrefix(name, "juno."):
+		return to, unknownSetting(name)
 	case !found:
 		s.notice("NOTICE", "00000", "setting "+name+" does nothing here", "")
 	case of.fixed:
@@ -223,6 +232,15 @@ func (s *session) change(to settings, name, value string) (settings, error) {
 		}
 	}
 	return to.with(name, value), nil
+}
+
+// unknownSetting returns the error for a name that is no setting, with the nearest one as its hint.
+func unknownSetting(name string) error {
+	hint := "SHOW ALL lists the settings."
+	if near := parse.Nearest(name, slices.Sorted(maps.Keys(known))); near != "" {
+		hint = "D" + near[1:] // a hint is a sentence
+	}
+	return fail("42704", "unrecognized configuration parameter %.80q", name).advise(hint)
 }
 
 // means reports whether what a client wants is what a setting is: ISO is a part of "ISO, MDY".
@@ -309,7 +327,7 @@ func (s *session) show(p *portal) error {
 			return err
 		}
 	case !found && value == "":
-		return fail("42704", "unrecognized configuration parameter %q", name)
+		return unknownSetting(name)
 	}
 	err := s.showRow(p, value)
 	s.complete("SHOW", 0)
