@@ -20,7 +20,13 @@ type cursor struct {
 	Until juno.Index `json:"until,omitempty"`
 	// Hash is the chain hash of the entry before Next; empty where that is not known.
 	Hash string `json:"hash,omitempty"`
+	// Journal is the parameter journal that the entries are read with. It is fixed by the first
+	// message, so that one that is sent again has the same bytes.
+	Journal string `json:"journal,omitempty"`
 }
+
+// journalAll asks a gateway for the postings of every movement of money.
+const journalAll = "all"
 
 // cursorBytesMax is more than a cursor file can have.
 const cursorBytesMax = 4096
@@ -29,7 +35,7 @@ const cursorBytesMax = 4096
 func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	text, err := vfs.ReadFile(fsys, path, cursorBytesMax)
 	if errors.Is(err, fs.ErrNotExist) {
-		return &cursor{Next: max(from, 1)}, nil
+		return &cursor{Next: max(from, 1), Journal: journalAll}, nil
 	}
 	if err == nil { // the last write may have failed, or been interrupted, at this step
 		err = fsys.SyncDir(filepath.Dir(path))
@@ -45,6 +51,9 @@ func readCursor(fsys vfs.FS, path string, from juno.Index) (*cursor, error) {
 	}
 	if c.Next == 0 || c.Until != 0 && c.Until <= c.Next || c.Ledger == "" {
 		return nil, fmt.Errorf("cursor %s: want a ledger, and entries in order: %s", path, text)
+	}
+	if c.Journal != "" && c.Journal != journalAll {
+		return nil, fmt.Errorf("cursor %s: journal is %.40q, want all or none", path, c.Journal)
 	}
 	return c, nil
 }

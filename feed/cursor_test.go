@@ -1,6 +1,9 @@
 package feed
 
 import (
+	"context"
+	"os"
+	"strings"
 	"testing"
 
 	"juno/vfs"
@@ -21,5 +24,62 @@ func TestCursorAfterFailedWrite(t *testing.T) {
 		if got, err := readCursor(mem.CrashClone(0), "/cursor", 1); err != nil || *got != *resumed {
 			t.Errorf("operation %d failed: got %+v, %v, want %+v", n, got, err, resumed)
 		}
+	}
+}
+
+// received is a sink that keeps the lines of all messages.
+type received struct{ strings.Builder }
+
+func (r *received) Send(_ context.Context, m *Message) error {
+	_, err := r.Write(m.Lines)
+	return err
+}
+
+func (r *received) Close() error { return nil }
+
+func TestCursorKeepsItsJournal(t *testing.T) {
+	for name, c := range map[string]struct {
+		cursor string
+		old    bool // the gateway, during the first run
+		want   int  // of the 6 lines, those with journal=all
+	}{
+		"new":                {want: 6},
+		"released":           {cursor: `{"ledger":"aaaa","next":1,"until":3}`},
+		"new, older gateway": {old: true},
+	} {
+		b, got := newBooks(t), &received{}
+		if c.cursor != "" {
+			if err := os.WriteFile(b.cursor, []byte(c.cursor), 0o600); err != nil {
+				t.Fatal(err)
+			}
+		}
+		for _, old := range []bool{c.old, false} {
+			b.old.Store(old)
+			b.grow(3)
+			b.run(got)
+		}
+		text := got.String()
+		if strings.Count(text, "\n") != 6 || strings.Count(text, `"journal"`) != c.want {
+			t.Errorf("%s: want %d lines with journal in\n%s", name, c.want, text)
+		}
+	}
+}
+
+func TestCursorWaitsForItsJournal(t *testing.T) {
+	b, got := newBooks(t), &received{}
+	b.grow(1)
+	b.run(got)
+	b.grow(1)
+	b.old.Store(true)
+	o, warned := b.options(got), ""
+	o.Warn = func(text string) {
+		warned += text
+		b.old.Store(false)
+	}
+	if err := Run(t.Context(), o); err != nil || !strings.Contains(warned, "upgrade that gateway") {
+		t.Errorf("%v, warning %q", err, warned)
+	}
+	if strings.Count(got.String(), `"journal"`) != 2 {
+		t.Errorf("want two lines with journal in\n%s", got)
 	}
 }

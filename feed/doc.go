@@ -14,6 +14,9 @@
 // again, also by another run, has the same id and the same bytes; a receiver that knows the id has
 // it already. One that keeps the index of its newest entry needs no id.
 //
+// A new cursor reads with journal=all, and records that. One without that record keeps the lines
+// that it began with, in which only journal commands have postings.
+//
 // # What it does not do
 //
 // It does not filter or transform entries. It cannot know whether a receiver that confirms a

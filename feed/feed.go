@@ -138,7 +138,7 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		}
 	}()
 	if f.reading == nil {
-		if f.reading, err = f.Source.open(ctx, f.at.Next); err != nil {
+		if f.reading, err = f.Source.open(ctx, f.at); err != nil {
 			return nil, "", err
 		}
 		if f.head == 0 {
@@ -148,6 +148,9 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 	if f.at.Ledger != "" && f.reading.ledger != f.at.Ledger {
 		return nil, "", permanentError{fmt.Errorf("%w: %s is of ledger %s, want %s", ErrOther,
 			redact.URL(f.Source.URL), juno.Clean(f.reading.ledger), f.at.Ledger)}
+	}
+	if err := f.checkJournal(); err != nil {
+		return nil, "", err
 	}
 	if f.Once && f.at.Until == 0 && f.at.Next > f.head {
 		return nil, "", errAll
@@ -171,6 +174,21 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		m.Lines, m.Last, hash = append(m.Lines, e.line...), e.Index, e.Hash
 	}
 	return m, hash, nil
+}
+
+// checkJournal handles a gateway of an earlier release, which ignores the parameter journal. A new
+// cursor does without it. Any other waits for a gateway that gives the same lines as before.
+func (f *feed) checkJournal() error {
+	if f.reading.journal == f.at.Journal {
+		return nil
+	}
+	lacks := redact.URL(f.Source.URL) + " gives the postings of journal commands only"
+	if f.at.Ledger != "" {
+		return errors.New(lacks + ", and the cursor wants all: upgrade that gateway")
+	}
+	f.at.Journal = ""
+	f.Warn(lacks + ": to get all, upgrade that gateway and begin a new cursor")
+	return nil
 }
 
 // more reports whether another entry belongs to a message. One that was on its way before has the

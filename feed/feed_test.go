@@ -42,6 +42,7 @@ type books struct {
 	mu     sync.Mutex
 	hashes []string // hashes[i] is that of entry i
 	grown  chan struct{}
+	old    atomic.Bool // the gateway ignores the parameter journal
 }
 
 func newBooks(t *testing.T) *books {
@@ -79,14 +80,19 @@ func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		w.WriteHeader(http.StatusBadRequest)
 		return
 	}
+	journal := ""
+	if r.URL.Query().Get("journal") == "all" && !b.old.Load() {
+		w.Header().Set("Juno-Journal", "all")
+		journal = `,"journal":[]`
+	}
 	follow := r.URL.Query().Get("follow") != ""
 	for end := from + entriesDefault; ; {
 		b.mu.Lock()
 		hashes, grown := b.hashes, b.grown
 		b.mu.Unlock()
 		for ; from < len(hashes) && (follow || from < end); from++ {
-			fmt.Fprintf(w, `{"index":%d,"hash":%q,"prev_hash":%q}`+"\n", from, hashes[from],
-				hashes[from-1])
+			fmt.Fprintf(w, `{"index":%d,"hash":%q,"prev_hash":%q%s}`+"\n", from, hashes[from],
+				hashes[from-1], journal)
 		}
 		if !follow {
 			return

@@ -44,12 +44,13 @@ func (e permanentError) Unwrap() error { return e.error }
 
 // reading is one answer of the gateway: the entries from one on.
 type reading struct {
-	ledger string
-	head   juno.Index // the newest entry when the answer began
-	body   io.ReadCloser
-	lines  *bufio.Reader
-	alive  *time.Timer
-	cancel context.CancelFunc
+	ledger  string
+	head    juno.Index // the newest entry when the answer began
+	journal string     // the parameter journal, if the gateway knows it
+	body    io.ReadCloser
+	lines   *bufio.Reader
+	alive   *time.Timer
+	cancel  context.CancelFunc
 }
 
 // entry is one entry, and what the chain says of it.
@@ -62,10 +63,13 @@ type entry struct {
 }
 
 // open begins to read. The answer has no end: one that does not follow the log has a limit.
-func (s *Source) open(ctx context.Context, from juno.Index) (*reading, error) {
+func (s *Source) open(ctx context.Context, at *cursor) (*reading, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	r := &reading{cancel: cancel, alive: time.AfterFunc(silentMax, cancel)}
-	url := fmt.Sprintf("%s/v1/entries?from=%d&follow=1", strings.TrimSuffix(s.URL, "/"), from)
+	url := fmt.Sprintf("%s/v1/entries?from=%d&follow=1", strings.TrimSuffix(s.URL, "/"), at.Next)
+	if at.Journal != "" {
+		url += "&journal=" + at.Journal
+	}
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
 		r.close()
@@ -96,7 +100,7 @@ func (s *Source) open(ctx context.Context, from juno.Index) (*reading, error) {
 		return nil, permanentError{fmt.Errorf("%s is no gateway of Juno: Juno-Head is %.40q, want "+
 			"INDEX/HASH", redact.URL(s.URL), answer.Header.Get("Juno-Head"))}
 	}
-	r.head = juno.Index(number)
+	r.head, r.journal = juno.Index(number), answer.Header.Get("Juno-Journal")
 	r.lines = bufio.NewReaderSize(r.body, 256<<10)
 	return r, nil
 }

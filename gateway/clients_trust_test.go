@@ -122,6 +122,39 @@ func TestClientsCheckTheFeed(t *testing.T) {
 	})
 }
 
+func TestClientsFollowEveryMovement(t *testing.T) {
+	eachLibrary(t, func(t *testing.T, d *driver) {
+		s, all := newSite(t, Options{}), named{"journal": "all"}
+		f := &forger{s, map[string]string{}}
+		l, last := d.open(s, f, true), 6+len(followed)
+		for _, text := range followed {
+			l.get(new(told), "send", text)
+		}
+		var entries []struct{ Journal []struct{ Postings []any } }
+		l.get(&entries, "follow", 1, last, all)
+		postings := 0
+		for _, e := range entries {
+			for _, entry := range e.Journal {
+				postings += len(entry.Postings)
+			}
+		}
+		if want := s.count("SELECT count(*) FROM postings"); postings != want {
+			t.Errorf("the feed has %d postings, the table %d", postings, want)
+		}
+		honest := s.body("/v1/entries?payload=1&journal=all")
+		f.answers["/v1/entries"] = honest
+		l.fails("Refused: the gateway has postings of journal", "follow", 1, last, all)
+		l = d.open(s, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Juno-Journal", "all")
+			f.ServeHTTP(w, r)
+		}), false)
+		for _, forged := range []string{`"journal":[{"reference":"r",`, `"journal":[{},{`} {
+			f.answers["/v1/entries"] = strings.Replace(honest, `"journal":[{`, forged, 1)
+			l.fails("Refused: the content of entry 5", "follow", 1, last, all)
+		}
+	})
+}
+
 // A gateway that never submits a payment, and passes an earlier one off as it.
 func TestClientsBindReceipts(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {

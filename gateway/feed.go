@@ -21,9 +21,9 @@ const (
 // between do not take the connection for dead.
 const keepAliveEvery = 15 * time.Second
 
-// entries is GET /v1/entries?from=N[&limit=N][&follow=1][&payload=1]: a cursor over the log. The
-// number of the last entry that a caller has is all that it needs to go on, here or at any other
-// node. The entries are those that are committed and executed.
+// entries is GET /v1/entries?from=N[&limit=N][&follow=1][&payload=1][&journal=all]: a cursor over
+// the log. The number of the last entry that a caller has is all that it needs to go on, here or at
+// any other node. The entries are those that are committed and executed.
 func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	form, err := accepted(r, typeLines, typeSSE)
 	if err != nil {
@@ -36,6 +36,9 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 	if err := f.read(r); err != nil {
 		return err
 	}
+	if err := f.readJournal(w, r); err != nil {
+		return err
+	}
 	if f.follow {
 		done, err := take(g.followers, "followers of the log")
 		if err != nil {
@@ -45,6 +48,9 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 		_, chosen := r.Context().Value(readingKey{}).(Ledger)
 		if !chosen && !f.payloads && !scope.From(r.Context()).Limited() {
 			f.tail = g.tail
+			if f.allJournal {
+				f.tail = g.journalTail
+			}
 		}
 	}
 	w.Header().Set("Content-Type", form)
@@ -58,6 +64,9 @@ func (g *Gateway) entry(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	f := g.newFeed(w, r)
+	if err := f.readJournal(w, r); err != nil {
+		return err
+	}
 	f.next = index
 	allowCache(w, r)
 	w.Header().Set("Content-Type", typeJSON)
@@ -91,8 +100,13 @@ type feed struct {
 	next   juno.Index
 	end    juno.Index // 0: none
 	b      []byte
+	lineForm
+}
 
-	payloads bool // each line has the bytes of its entry, which the shared lines do not
+// lineForm says what the lines of a feed have. Those of one form never change.
+type lineForm struct {
+	payloads   bool // the bytes of the entry, which the shared lines do not have
+	allJournal bool // the member journal for commands of every language
 }
 
 func (g *Gateway) newFeed(w http.ResponseWriter, r *http.Request) *feed {
@@ -132,6 +146,21 @@ func (f *feed) read(r *http.Request) error {
 	if limit > 0 {
 		f.end = f.next + limit
 	}
+	return nil
+}
+
+// readJournal takes the parameter journal. The response repeats it, because gateways of earlier
+// releases ignore it.
+func (f *feed) readJournal(w http.ResponseWriter, r *http.Request) error {
+	values := r.URL.Query()
+	if !values.Has("journal") {
+		return nil
+	}
+	if values.Get("journal") != "all" {
+		return bad("journal: want all", "")
+	}
+	f.allJournal = true
+	w.Header().Set("Juno-Journal", "all")
 	return nil
 }
 
@@ -197,7 +226,7 @@ func (f *feed) stretch(to juno.Index) error {
 }
 
 func (f *feed) piece(to juno.Index) error {
-	if err := readEntries(f.ctx, f.ledger, f.next, to, f.payloads, f.add); err != nil {
+	if err := readEntries(f.ctx, f.ledger, f.next, to, f.lineForm, f.add); err != nil {
 		return err
 	}
 	return f.flush()
@@ -225,13 +254,13 @@ func (f *feed) advance(to juno.Index) error {
 
 // readEntries reads entries [from, to), each as a line of JSON, which is use's until it returns.
 func readEntries(
-	ctx context.Context, l Ledger, from, to juno.Index, payloads bool,
+	ctx context.Context, l Ledger, from, to juno.Index, form lineForm,
 	use func(line []byte) error,
 ) error {
 	args := juno.Args(juno.IndexValue(from), juno.IndexValue(to))
 	text := feedLog + feedLogRange
 	names := []string{"index", "time", "term", "type", "hash", "prev_hash", "payload_hash"}
-	if payloads {
+	if form.payloads {
 		text, names = feedLog+", payload"+feedLogRange, append(names, "payload")
 	}
 	// The index is given, so that a cluster need not be asked how far its log is agreed on.
@@ -257,11 +286,11 @@ func readEntries(
 				"request", "kind", "text", "status", "code", "result", "gas")
 			line = append(line, '}')
 			posted = command[6].Text == statusApplied &&
-				juno.CommandLanguage(command[5].Text) == juno.LanguageJournal
+				(form.allJournal || juno.CommandLanguage(command[5].Text) == juno.LanguageJournal)
 			command, _ = commands.Next()
 		}
 		if e[4].Kind == juno.Null {
-			if payloads {
+			if form.payloads {
 				return scope.Forbid("a feed whose hash chain can be checked (payload=1)")
 			}
 			// A limited reader has no chain hashes, and of most entries no command to read.

@@ -3,6 +3,7 @@ package gateway
 import (
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -35,9 +36,32 @@ func TestPaymentForms(t *testing.T) {
 				got += s.rowsOfEntry(text, index)
 			}
 			day, journal := s.journalOf(fmt.Sprint("/v1/entries/", index))
-			got += "feed:" + journal + "\n"
+			_, all := s.journalOf(fmt.Sprint("/v1/entries/", index, "?journal=all"))
+			got += "feed:" + journal + "\nfeed of all:" + all + "\n"
 			return strings.ReplaceAll(got, day, "TODAY")
 		})
+}
+
+// Followers of one form share their lines, and those of the other form do not get them.
+func TestFollowersChooseTheJournal(t *testing.T) {
+	s := newSite(t, Options{})
+	for _, option := range []string{"", "&journal=all", ""} {
+		next, stop := s.follow("/v1/entries?from=6&follow=1" + option)
+		w := s.ask("GET", "/v1/entries?from=6"+option, "")
+		line, want := next(), strings.TrimSpace(w.Body.String())
+		if line != want || strings.Contains(line, `"postings"`) != (option != "") {
+			t.Errorf("%q: a follower gets %s, others %s", option, line, want)
+		}
+		if got := w.Header().Get("Juno-Journal"); got != strings.TrimPrefix(option, "&journal=") {
+			t.Errorf("%q: Juno-Journal is %q", option, got)
+		}
+		stop()
+	}
+	for _, path := range []string{"/v1/entries?journal=1", "/v1/entries/6?journal="} {
+		if w := s.ask("GET", path, ""); w.Code != http.StatusBadRequest {
+			t.Errorf("%s: status %d", path, w.Code)
+		}
+	}
 }
 
 // rowsOfEntry returns the rows of a query at one log index, each after the name of its table.

@@ -18,7 +18,7 @@ const (
 )
 
 // journalReader adds journal entries to the lines of a feed, in order of the log up to entry to. It
-// runs no query before the first journal command.
+// runs no query before the first line that may have them.
 type journalReader struct {
 	ledger            Ledger
 	to                juno.Index

@@ -61,12 +61,13 @@ type Gateway struct {
 	handler http.Handler
 	metrics *metrics
 
-	queries   chan struct{} // one for each statement that may run
-	followers chan struct{}
-	reports   chan struct{}
-	tail      *tail // of the log, for followers
-	repeats   repeats
-	rules     typed.Rules
+	queries     chan struct{} // one for each statement that may run
+	followers   chan struct{}
+	reports     chan struct{}
+	tail        *tail // of the log, for followers
+	journalTail *tail // for journal=all
+	repeats     repeats
+	rules       typed.Rules
 }
 
 // New returns a gateway over a ledger.
@@ -83,7 +84,8 @@ func New(ledger Ledger, o Options) *Gateway {
 	g := &Gateway{
 		ledger: ledger, options: o, id: ledger.Genesis().ID().String(),
 		queries: make(chan struct{}, o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
-		tail: newTail(ledger, tailBytesMax), reports: make(chan struct{}, reportsMax),
+		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
+		journalTail: newTail(ledger, lineForm{allJournal: true}),
 	}
 	g.metrics = newMetrics(g)
 	mux := http.NewServeMux()

@@ -15,6 +15,7 @@ const tailBytesMax = 16 << 20
 // from the ledger, and the others get it from here, so that many cost little more than one.
 type tail struct {
 	ledger   Ledger
+	form     lineForm
 	bytesMax int
 	turn     chan struct{} // has room for the one that reads the ledger
 
@@ -24,8 +25,8 @@ type tail struct {
 	bytes int
 }
 
-func newTail(l Ledger, bytesMax int) *tail {
-	return &tail{ledger: l, bytesMax: bytesMax, turn: make(chan struct{}, 1)}
+func newTail(l Ledger, form lineForm) *tail {
+	return &tail{ledger: l, form: form, bytesMax: tailBytesMax, turn: make(chan struct{}, 1)}
 }
 
 // from returns the lines from an entry on, which the log has: some of them. It returns none if the
@@ -68,7 +69,7 @@ func (t *tail) read(ctx context.Context, next juno.Index) error {
 	to := min(t.ledger.Head().Index+1, next+stretchEntries)
 	var lines [][]byte
 	size := 0
-	err := readEntries(ctx, t.ledger, next, to, false, func(line []byte) error {
+	err := readEntries(ctx, t.ledger, next, to, t.form, func(line []byte) error {
 		lines = append(lines, append([]byte(nil), line...))
 		size += len(line)
 		return nil

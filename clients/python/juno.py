@@ -1980,6 +1980,14 @@ def journal_matches(text: str, entries: list[dict[str, Any]], day: str) -> bool:
     return next(rest, None) is None
 
 
+def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
+    """Says whether entries can be those of a command of another language: one, of the commit day,
+    without a reference or tags."""
+    return [{**e, "memo": "", "postings": []} for e in entries] == [
+        {"date": day, "memo": "", "postings": []}
+    ]
+
+
 def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
     """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it."""
     entry: dict[str, Any] = {"date": day}
@@ -2008,17 +2016,22 @@ def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str
 UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
-def follow_log(gateway: Gateway, ledger: bytes, index: int) -> Iterator[dict[str, Any]]:
+def follow_log(
+    gateway: Gateway, ledger: bytes, index: int, journal: str | None
+) -> Iterator[dict[str, Any]]:
+    option = "&journal=all" if journal else ""
     before = ledger if index == 1 else None
     while True:
         try:
-            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1") as lines:
+            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
+                if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
+                    raise Refused("the gateway has postings of journal commands only: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry)
+                        check_content(gateway, ledger, entry, journal)
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1
@@ -2044,7 +2057,7 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
+def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | None) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
     if "payload" in entry:
@@ -2065,8 +2078,12 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
     if "journal" in entry:
-        posted = signed.language == 3 and told["status"] == "applied"
-        want(posted and journal_matches(signed.text, entry["journal"], entry["time"][:10]), altered)
+        day = entry["time"][:10]
+        if signed.language == 3:
+            matches = journal_matches(signed.text, entry["journal"], day)
+        else:
+            matches = bool(journal) and is_plain_entry(entry["journal"], day)
+        want(matches and told["status"] == "applied", altered)
 
 
 # --- journal --------------------------------------------------------------------------------------
@@ -2704,10 +2721,13 @@ class Ledger(Gateway):
             raise UnprovenResult("the receipt holds no result", said)
         return said
 
-    def follow(self, index: int = 1) -> Iterator[dict[str, Any]]:
+    def follow(self, index: int = 1, *, journal: str | None = None) -> Iterator[dict[str, Any]]:
         """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
-        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's."""
-        return follow_log(self, self.hash, index)
+        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's.
+        With journal="all", every entry that moved money has its postings."""
+        if journal not in (None, "all"):
+            raise ValueError(f'journal is {journal!r}: want "all"')
+        return follow_log(self, self.hash, index, journal)
 
     def prove_entry(
         self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None

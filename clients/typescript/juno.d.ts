@@ -551,7 +551,7 @@ interface Entry$1 {
 		code?: string;
 		result?: string;
 	};
-	/** What a journal command posted. */
+	/** What a journal command posted; with `journal: "all"`, what any command did. */
 	journal?: JournalEntry[];
 }
 export interface JournalEntry {
@@ -715,8 +715,11 @@ export declare class Ledger {
 	 * the sentences of verify, or throws Refused. */
 	prove(outcome: Outcome, witnesses?: string[], least?: number): Promise<string[]>;
 	/** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
-	 * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. */
-	follow(index?: number): AsyncGenerator<Entry$1, never>;
+	 * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. With
+	 * `journal: "all"`, every entry that moved money has its postings. */
+	follow(index?: number, { journal }?: {
+		journal?: "all";
+	}): AsyncGenerator<Entry$1, never>;
 	/** Proves that an entry from follow is in the log, and with it all that were yielded before it.
 	 * Returns the sentences of verify, or throws Refused. */
 	proveEntry(entry: Entry$1, witnesses?: string[], least?: number): Promise<string[]>;

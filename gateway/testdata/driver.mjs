@@ -16,7 +16,9 @@ async function call({ ledger: n, method, args, options }) {
       return ledgers.push(await juno.Ledger.open(args[0], { ...options, key })) - 1;
     }
     case "follow":
-      for await (const entry of ledger.follow(args[0])) if (all.push(entry) === args[1]) break;
+      for await (const entry of ledger.follow(args[0], options)) {
+        if (all.push(entry) === args[1]) break;
+      }
       return all;
     case "send_concurrently": {
       let left = args[2];

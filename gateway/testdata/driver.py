@@ -28,7 +28,7 @@ def plain(value: Any) -> Any:
 
 def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, Any]) -> Any:
     if method == "follow":
-        return list(itertools.islice(ledger.follow(args[0]), args[1]))
+        return list(itertools.islice(ledger.follow(args[0], **options), args[1]))
     if method == "send_concurrently":
         with concurrent.futures.ThreadPoolExecutor(args[1]) as threads:
             return list(threads.map(ledger.send, [args[0]] * args[2]))

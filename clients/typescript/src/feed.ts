@@ -2,7 +2,12 @@
 
 import { fetchReceipt } from "./binding.ts";
 import { hash, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
-import { hasIdempotencyKey, journalMatches, withoutIdempotencyKey } from "./feed_journal.ts";
+import {
+  hasIdempotencyKey,
+  isPlainEntry,
+  journalMatches,
+  withoutIdempotencyKey,
+} from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
 import { pause, Unavailable, type Gateway } from "./gateway.ts";
 import { termText, timeText } from "./texts.ts";
@@ -25,7 +30,7 @@ export interface Entry {
     code?: string;
     result?: string;
   };
-  /** What a journal command posted. */
+  /** What a journal command posted; with `journal: "all"`, what any command did. */
   journal?: JournalEntry[];
 }
 
@@ -42,17 +47,23 @@ export async function* followLog(
   gateway: Gateway,
   ledger: Hex,
   from: number,
+  all: boolean,
 ): AsyncGenerator<Entry, never> {
   let index = Number(from);
+  const options = `follow=1&payload=1${all ? "&journal=all" : ""}`;
   for (let before = index === 1 ? ledger : undefined; ; await pause(1000)) {
     try {
-      const response = await gateway.open(`/v1/entries?from=${index}&follow=1&payload=1`);
+      const response = await gateway.open(`/v1/entries?from=${index}&${options}`);
+      if (all && response.headers.get("Juno-Journal") !== "all") {
+        await response.body!.cancel();
+        throw new Refused("the gateway has postings of journal commands only: upgrade it");
+      }
       for await (const line of lines(response.body!)) {
         const entry = refuseMalformed(index, () => checkLink(JSON.parse(line), index, before));
         // An older gateway has the bytes only in receipts.
         const lacking = entry.payload === undefined && entry.type === "command";
         const receipt = lacking ? (await fetchReceipt(gateway, ledger, index)).r : undefined;
-        refuseMalformed(index, () => checkContent(entry, receipt?.entry.payload));
+        refuseMalformed(index, () => checkContent(entry, all, receipt?.entry.payload));
         [before, index] = [entry.hash, index + 1];
         yield entry;
       }
@@ -88,7 +99,7 @@ function checkLink(entry: Entry, index: number, before: Hex = entry.prev_hash): 
 }
 
 /** Requires the decoded fields of an entry to be those of its payload. */
-function checkContent(entry: Entry, ofReceipt?: Uint8Array): void {
+function checkContent(entry: Entry, all: boolean, ofReceipt?: Uint8Array): void {
   const altered = `the content of entry ${entry.index} was altered`;
   const payload = entry.payload === undefined ? ofReceipt : unhex(entry.payload);
   want(!payload || hash("", payload) === entry.payload_hash, altered);
@@ -102,8 +113,12 @@ function checkContent(entry: Entry, ofReceipt?: Uint8Array): void {
     told.text = withoutIdempotencyKey(signed.text);
   }
   if (!entry.journal) return;
-  const posted = signed.language === 3 && told.status === "applied";
-  want(posted && journalMatches(signed.text, entry.journal, entry.time.slice(0, 10)), altered);
+  const day = entry.time.slice(0, 10);
+  const matches =
+    signed.language === 3
+      ? journalMatches(signed.text, entry.journal, day)
+      : all && isPlainEntry(entry.journal, day);
+  want(matches && told.status === "applied", altered);
 }
 
 /** Yields the lines of an answer that are not empty. */

@@ -51,6 +51,13 @@ export function journalMatches(text: string, entries: JournalEntry[], day: strin
   return count === entries.length;
 }
 
+/** Says whether entries can be those of a command of another language: one, of the commit day,
+ * without a reference or tags. */
+export function isPlainEntry(entries: JournalEntry[], day: string): boolean {
+  const rest = { ...entries[0], memo: undefined, postings: undefined };
+  return entries.length === 1 && canonical(rest) === canonical({ date: day });
+}
+
 /** Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it. */
 function expectedEntry(verb: string, next: () => string, day: string) {
   const expected: Fields = { date: day };

@@ -197,9 +197,11 @@ export class Ledger {
   }
 
   /** Yields every entry from one on, for ever. Throws Refused if one is left out, or differs from
-   * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. */
-  follow(index = 1): AsyncGenerator<Entry, never> {
-    return followLog(this.gateway, this.hash, index);
+   * the bytes that its hash covers. proveEntry shows that the chain is the ledger's. With
+   * `journal: "all"`, every entry that moved money has its postings. */
+  follow(index = 1, { journal }: { journal?: "all" } = {}): AsyncGenerator<Entry, never> {
+    if (journal !== undefined && journal !== "all") throw new TypeError('journal: want "all"');
+    return followLog(this.gateway, this.hash, index, journal === "all");
   }
 
   /** Proves that an entry from follow is in the log, and with it all that were yielded before it.

@@ -1,5 +1,5 @@
 // Built of src by: npm run build
-var qr=Object.defineProperty;var a=(e,t)=>qr(e,"name",{value:t,configurable:!0});var Ts=(e,t)=>{for(var n in t)qr(e,n,{get:t[n],enumerable:!0})};var ks=a(e=>e/2**32|0,"fromNumH"),Ss=a(e=>e>>>0,"fromNumL");function Mr(e,t,n,r){let o=ks(n),s=Ss(n);
+var qr=Object.defineProperty;var a=(e,t)=>qr(e,"name",{value:t,configurable:!0});var ks=(e,t)=>{for(var n in t)qr(e,n,{get:t[n],enumerable:!0})};var Ss=a(e=>e/2**32|0,"fromNumH"),$s=a(e=>e>>>0,"fromNumL");function Mr(e,t,n,r){let o=Ss(n),s=$s(n);
 e.setUint32(t,r?s:o,r),e.setUint32(t+4,r?o:s,r)}a(Mr,"setU64FromNum");function Mt(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Arr\
 ay"&&"BYTES_PER_ELEMENT"in e&&e.BYTES_PER_ELEMENT===1}a(Mt,"isBytes");var Pt=a(e=>e?`"${e}" `:"","at\
 itle");function ke(e,t=""){if(typeof e!="number")throw new TypeError(Pt(t)+"expected number, got "+typeof e);
@@ -11,9 +11,9 @@ i=Pt(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeErr
 e='+typeof t);if(e.destroyed)throw new Error("hash was destroyed");if(t&&e.finished)throw new Error(
 "digest() was already called")}a(_n,"aexists");function Fr(e,t){be(e,void 0,"output");let n=t.outputLen;
 if(!(e.length>=n))throw new RangeError('"output" expected length >= '+n)}a(Fr,"aoutput");function jt(...e){for(let t=0;t<e.length;t++)e[t].fill(0)}a(jt,"clean");function Nn(e){return new DataView(
-e.buffer,e.byteOffset,e.byteLength)}a(Nn,"createView");var Dr=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",$s=Array.
+e.buffer,e.byteOffset,e.byteLength)}a(Nn,"createView");var Dr=typeof Uint8Array.from([]).toHex=="function"&&typeof Uint8Array.fromHex=="function",Is=Array.
 from({length:256},(e,t)=>t.toString(16).padStart(2,"0"));function P(e){if(be(e),Dr)return e.toHex();
-let t=[],n="";for(let r of e)t.push($s[r]),t.length===4096&&(n+=t.join(""),t.length=0);return n+t.join(
+let t=[],n="";for(let r of e)t.push(Is[r]),t.length===4096&&(n+=t.join(""),t.length=0);return n+t.join(
 "")}a(P,"bytesToHex");function Pr(e){return e>=48&&e<=57?e-48:e>=65&&e<=70?e-55:e>=97&&e<=102?e-87:void 0}
 a(Pr,"asciiToBase16");function _e(e){if(typeof e!="string")throw new TypeError("hex string expected,\
  got "+typeof e);if(Dr)try{return Uint8Array.fromHex(e)}catch(o){throw o instanceof SyntaxError?new RangeError(
@@ -25,9 +25,9 @@ t);for(let r=0,o=0;r<e.length;r++){let s=e[r];n.set(s,o),o+=s.length}return n}a(
 prototype.hasOwnProperty,f=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((d,l)=>r&&l!==void 0||!i(d)||s(d)!==o||f.call(d)!=="Uint8Array"||c.call(d,"le\
 ngth")||c.call(d,"buffer")||c.call(d,"byteOffset")||c.call(d,"byteLength")||d.length>t?e(d,l):n(d,d.
-length),"oneShot"),e))}a(Hn,"_wrapShortHash");function Is(e,t,n){let r=t(void 0);return e.outputLen=
+length),"oneShot"),e))}a(Hn,"_wrapShortHash");function _s(e,t,n){let r=t(void 0);return e.outputLen=
 r.outputLen,e.blockLen=r.blockLen,e.canXOF=r.canXOF,e.create=o=>t(o),n&&Object.assign(e,n),Object.freeze(
-e)}a(Is,"_initHasher");function Un(e,t){return Is(a((r,o)=>{let s=e(o);try{return s.update(r).digest()}catch(i){
+e)}a(_s,"_initHasher");function Un(e,t){return _s(a((r,o)=>{let s=e(o);try{return s.update(r).digest()}catch(i){
 throw s.destroy(),i}},"hashC"),e,t)}a(Un,"_createHasher");function Lr(e=32){ke(e,"bytesLength");let t=typeof globalThis=="object"?globalThis.crypto:null;if(typeof t?.
 getRandomValues!="function")throw new Error("crypto.getRandomValues must be defined");if(e>65536)throw new RangeError(
 `"bytesLength" expected <= 65536, got ${e}`);return t.getRandomValues(new Uint8Array(e))}a(Lr,"rando\
@@ -50,7 +50,7 @@ let r=0;for(let o=2,s=0;s<e.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=t(
 c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return e}a(qn,"_primeRoots");var Mn=qn(
 new Uint32Array(8),Math.sqrt,-1516613119);var Pn=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
 1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var zr=qn(new Int32Array(64),Math.cbrt,-366505483),Ft=new Int32Array(new ArrayBuffer(64)),jn=!1;function Kr(e,t,n){
-e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Kr,"setBig32");var _s=new Int32Array(8);function Zr(e,t){
+e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Kr,"setBig32");var Ns=new Int32Array(8);function Zr(e,t){
 let n=e[0],r=e[1],o=e[2],s=e[3],i=e[4],c=e[5],f=e[6],u=e[7],d=0,l=0;for(let p=0;p<64;p+=2){let y=p&15,
 g=t[y];if(p>=16){let A=t[y+1&15],m=t[y+14&15];g=(g+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(t[y+9&15]+
 ((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,t[y]=g}d=((u+zr[p]|0)+g|0)+(f^i&(c^f))|0,d=d+((i>>>6|i<<
@@ -60,14 +60,14 @@ u=f,f=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let x=p+1&15,b=t[x];if(p>=16){let A=t[x+
 b}d=((u+zr[p+1]|0)+b|0)+(f^i&(c^f))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,u=f,f=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0}e[0]=n+e[0]|
 0,e[1]=r+e[1]|0,e[2]=o+e[2]|0,e[3]=s+e[3]|0,e[4]=i+e[4]|0,e[5]=c+e[5]|0,e[6]=f+e[6]|0,e[7]=u+e[7]|0}
-a(Zr,"sha256Compress");function Ns(e,t,n,r,o,s){s.set(n);for(let c=0;;c+=64){let f=Math.min(64,Math.
+a(Zr,"sha256Compress");function Hs(e,t,n,r,o,s){s.set(n);for(let c=0;;c+=64){let f=Math.min(64,Math.
 max(0,t-c)),u=0;for(;u+4<=f;u+=4){let y=c+u;o[u>>>2]=e[y]<<24|e[y+1]<<16|e[y+2]<<8|e[y+3]}for(let y=u>>>
 2;y<16;y++)o[y]=0;let d=0,l=24;for(;u<f;u++,l-=8)d|=e[c+u]<<l;t>=c&&f<64&&(o[u>>>2]=d|128<<l);let p=t-
 c<56;if(p&&(o[15]=t*8),Zr(s,o),p)break}let i=new Uint8Array(r);for(let c=0;c<r;c+=4)Kr(i,c,s[c>>>2]);
-return i}a(Ns,"sha256OneShotCore");function Hs(e,t,n,r){let o=!jn,s=o?Ft:new Int32Array(16),i=o?_s:new Int32Array(
-8);o&&(jn=!0);try{return Ns(e,t,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
-0;o&&(jn=!1)}}a(Hs,"sha256HashOneShot");function Us(e,t){let n=e.outputLen;return Hn(e,119,(r,o)=>Hs(
-r,o,t,n))}a(Us,"sha256Wrap");var Dn=class extends dt{static{a(this,"SHA2_32B")}S;constructor(t,n){super(
+return i}a(Hs,"sha256OneShotCore");function Us(e,t,n,r){let o=!jn,s=o?Ft:new Int32Array(16),i=o?Ns:new Int32Array(
+8);o&&(jn=!0);try{return Hs(e,t,n,r,s,i)}finally{for(let c=0;c<16;c++)s[c]=0;for(let c=0;c<8;c++)i[c]=
+0;o&&(jn=!1)}}a(Us,"sha256HashOneShot");function Cs(e,t){let n=e.outputLen;return Hn(e,119,(r,o)=>Us(
+r,o,t,n))}a(Cs,"sha256Wrap");var Dn=class extends dt{static{a(this,"SHA2_32B")}S;constructor(t,n){super(
 64,t,8,!1);let r=new Int32Array(8);r.set(n),this.S=r}get(){return this.S}_cloneInto(t){return(t||=new this.
 constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,n+=4)Ft[r]=t.getInt32(
 n,!1);Zr(this.S,Ft)}roundClean(){for(let t=0;t<16;t++)Ft[t]=0}destroy(){this.destroyed=!0,this.buffer.
@@ -75,12 +75,12 @@ fill(0);for(let t=0;t<8;t++)this.S[t]=0}},Ln=class extends Dn{static{a(this,"_SH
 super(32,Mn)}};var Gr=(()=>{let e=new Uint32Array(160),t=BigInt,n=t(2),r=t(3),o=t(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let f=t(s)<<t(192),u=t(Math.ceil(Math.cbrt(s)*2**40))<<t(24),d;
 do d=u,u=(n*d+f/(d*d))/r;while(u<d);e[i++]=Number(d/o),e[i++]=Number(d%o)}return e})(),Dt=new Uint32Array(
-16),Lt=new Uint32Array(16),Cs=new Int32Array(16),Fn=!1;function Yr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
+16),Lt=new Uint32Array(16),qs=new Int32Array(16),Fn=!1;function Yr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
 0,i=e[3]|0,c=e[4]|0,f=e[5]|0,u=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,g=e[11]|0,x=e[12]|0,b=e[13]|
 0,A=e[14]|0,m=e[15]|0;for(let O=0;O<80;O++){let v=O&15;if(O>=16){let R=t[v+1&15],T=n[v+1&15],_=t[v+14&
 15],C=n[v+14&15],J=R>>>1^T<<31^R>>>8^T<<24^R>>>7,te=R<<31^T>>>1^R<<24^T>>>8^R<<25^T>>>7,re=_>>>19^C<<
-13^_<<3^C>>>29^_>>>6,ae=_<<13^C>>>19^_>>>29^C<<3^_<<26^C>>>6,ce=n[v+9&15]+n[v]+(te>>>0)+(ae>>>0);t[v]=
-t[v+9&15]+t[v]+J+re+(ce/2**32|0),n[v]=ce}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,N=l<<18^p>>>14^
+13^_<<3^C>>>29^_>>>6,ce=_<<13^C>>>19^_>>>29^C<<3^_<<26^C>>>6,fe=n[v+9&15]+n[v]+(te>>>0)+(ce>>>0);t[v]=
+t[v+9&15]+t[v]+J+re+(fe/2**32|0),n[v]=fe}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,N=l<<18^p>>>14^
 l<<14^p>>>18^l>>>9^p<<23,U=(m>>>0)+Gr[2*O+1]+n[v]+((b^p&(g^b))>>>0)+(N>>>0),M=A+Gr[2*O]+t[v]+(x^l&(y^
 x))+w,H=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,D=r&s^c&(r^s),j=o&
 i^f&(o^i);A=x,m=b,x=y,b=g,y=l,g=p;let S=(d>>>0)+U;l=u+M+(S/2**32|0)|0,p=S|0,u=c,d=f,c=s,f=i,s=r,i=o;
@@ -90,32 +90,32 @@ E,E=(e[3]>>>0)+(i>>>0),e[2]+=s+(E/2**32|0),e[3]=E,E=(e[5]>>>0)+(f>>>0),e[4]+=c+(
 0)+(g>>>0),e[10]+=y+(E/2**32|0),e[11]=E,E=(e[13]>>>0)+(b>>>0),e[12]+=x+(E/2**32|0),e[13]=E,E=(e[15]>>>
 0)+(m>>>0),e[14]+=A+(E/2**32|0),e[15]=E}a(Yr,"sha512Compress");function Vr(e,t,n){if(n+4<=t)return e[n]<<
 24|e[n+1]<<16|e[n+2]<<8|e[n+3];let r=0;for(let o=0;o<4&&n+o<=t;o++)r|=(n+o<t?e[n+o]:128)<<24-8*o;return r}
-a(Vr,"sha512PaddedWord");function qs(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let u=0;u<c;u+=
+a(Vr,"sha512PaddedWord");function Ms(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let u=0;u<c;u+=
 128){for(let d=0;d<16;d++)s[d]=Vr(e,t,u+d*8),i[d]=Vr(e,t,u+d*8+4);u+128===c&&(i[15]=t*8),Yr(o,s,i)}let f=new Uint8Array(
-r);for(let u=0;u<r;u+=4)Kr(f,u,o[u>>>2]);return f}a(qs,"sha512OneShotCore");function Ms(e,t,n,r){let o=!Fn,
-s=o?Cs:new Int32Array(16),i=o?Dt:new Uint32Array(16),c=o?Lt:new Uint32Array(16);o&&(Fn=!0);try{return qs(
-e,t,n,r,s,i,c)}finally{jt(s,i,c),o&&(Fn=!1)}}a(Ms,"sha512HashOneShot");function Ps(e,t){let n=e.outputLen;
-return Hn(e,239,(r,o)=>Ms(r,o,t,n))}a(Ps,"sha512Wrap");var zn=class extends dt{static{a(this,"SHA2_6\
+r);for(let u=0;u<r;u+=4)Kr(f,u,o[u>>>2]);return f}a(Ms,"sha512OneShotCore");function Ps(e,t,n,r){let o=!Fn,
+s=o?qs:new Int32Array(16),i=o?Dt:new Uint32Array(16),c=o?Lt:new Uint32Array(16);o&&(Fn=!0);try{return Ms(
+e,t,n,r,s,i,c)}finally{jt(s,i,c),o&&(Fn=!1)}}a(Ps,"sha512HashOneShot");function js(e,t){let n=e.outputLen;
+return Hn(e,239,(r,o)=>Ps(r,o,t,n))}a(js,"sha512Wrap");var zn=class extends dt{static{a(this,"SHA2_6\
 4B")}S;constructor(t,n){super(128,t,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(t){
 return(t||=new this.constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,
 n+=8)Dt[r]=t.getUint32(n),Lt[r]=t.getUint32(n+4);Yr(this.S,Dt,Lt)}roundClean(){jt(Dt,Lt)}destroy(){this.
 destroyed=!0,jt(this.buffer,this.S)}},Gn=class extends zn{static{a(this,"_SHA512")}constructor(){super(
-64,Pn)}};var lt=Us(Un(()=>new Ln,Cn(1)),Mn);var Vn=Ps(Un(()=>new Gn,Cn(3)),Pn);var X=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&rt(t),n)}},js=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
+64,Pn)}};var lt=Cs(Un(()=>new Ln,Cn(1)),Mn);var Vn=js(Un(()=>new Gn,Cn(3)),Pn);var W=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&rt(t),n)}},Fs=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
 function rt(e){let t=a(n=>"\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return e.replace(
-js,n=>n.split("").map(t).join(""))}a(rt,"visible");function h(e,t){if(!e)throw new X(t)}a(h,"want");
+Fs,n=>n.split("").map(t).join(""))}a(rt,"visible");function h(e,t){if(!e)throw new W(t)}a(h,"want");
 function I(e,t){let n=typeof e=="string"&&e.length%2===0&&/^[0-9a-f]*$/.test(e);return h(n&&(t??e.length/
 2)*2===e.length,"bad hexadecimal digits"),_e(e)}a(I,"unhex");var F=a(e=>new TextEncoder().encode(e),
-"utf8"),Fs=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});function Kn(e){try{return Fs.decode(e)}catch{
-throw new X("a text that is not UTF-8")}}a(Kn,"fromUTF8");function L(e,...t){let n=t.map(r=>typeof r==
+"utf8"),Ds=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});function Kn(e){try{return Ds.decode(e)}catch{
+throw new W("a text that is not UTF-8")}}a(Kn,"fromUTF8");function L(e,...t){let n=t.map(r=>typeof r==
 "string"?_e(r):r);return P(lt(q(F(e),...n)))}a(L,"hash");function K(e,t){return _e(BigInt(e).toString(
 16).padStart(2*t,"0"))}a(K,"fixed");function pe(e){let t=[],n=BigInt(e);for(;n>=128n;n>>=7n)t.push(Number(
 n&127n)|128);return Uint8Array.from([...t,Number(n)])}a(pe,"uvarint");var ve=a(e=>q(pe(e.length),e),
-"sized"),ie=2n**64n-1n,pt=2n**63n-1n,oe=a((e,t)=>e.index===t.index&&e.hash===t.hash,"same"),nt=class{constructor(t){
+"sized"),ae=2n**64n-1n,pt=2n**63n-1n,oe=a((e,t)=>e.index===t.index&&e.hash===t.hash,"same"),nt=class{constructor(t){
 this.data=t}data;static{a(this,"Reader")}at=0;bytes(t){return h(t<=this.data.length-this.at,`${t} by\
 tes wanted at ${this.at}, fewer are left`),this.at+=t,this.data.subarray(this.at-t,this.at)}hex(t){return P(
-this.bytes(t))}u64(t=ie){let n=BigInt("0x"+this.hex(8));return h(n<=t,`${n} at ${this.at}, at most ${t}`),
+this.bytes(t))}u64(t=ae){let n=BigInt("0x"+this.hex(8));return h(n<=t,`${n} at ${this.at}, at most ${t}`),
 n}u32(){return parseInt(this.hex(4),16)}byte(...t){let n=this.bytes(1)[0];return h(t.includes(n),`${n}\
- at ${this.at}, this program knows ${t}`),n}uvarint(t=ie){let n=0n;for(let r=0n;;r+=7n){h(r<70n,"a n\
+ at ${this.at}, this program knows ${t}`),n}uvarint(t=ae){let n=0n;for(let r=0n;;r+=7n){h(r<70n,"a n\
 umber that never ends");let o=this.bytes(1)[0];if(n|=BigInt(o&127)<<r,!(o>127))return h(n<=t,`${n} a\
 t ${this.at}, at most ${t}`),h(o>0||r===0n,"a number that is longer than it has to be"),n}}sized(t){
 return this.bytes(Number(this.uvarint(BigInt(t))))}text(t){return Kn(this.sized(t))}line(){let t=this.
@@ -124,28 +124,28 @@ line();return h(t,"an empty name"),t}position(){return{index:this.u64(),hash:thi
 let r=[];for(let o=this.uvarint(BigInt(t));o>0n;o--)r.push(n(this));return r}since(t){return this.data.
 subarray(t,this.at)}};function k(e,t){let n=new nt(e),r=t(n);return h(n.at===e.length,`${e.length-n.
 at} bytes left over`),r}a(k,"whole");function zt(e){let t=e.map(n=>P(F(n)));return t.every((n,r)=>r===
-0||t[r-1]<n)}a(zt,"ascend");var Ds=ArrayBuffer,Z=Uint8Array,Gt=Uint16Array,Ls=Int16Array;var Vt=Int32Array,Zn=a(function(e,t,n){if(Z.prototype.slice)return Z.prototype.slice.call(e,t,n);(t==
+0||t[r-1]<n)}a(zt,"ascend");var Ls=ArrayBuffer,Z=Uint8Array,Gt=Uint16Array,zs=Int16Array;var Vt=Int32Array,Zn=a(function(e,t,n){if(Z.prototype.slice)return Z.prototype.slice.call(e,t,n);(t==
 null||t<0)&&(t=0),(n==null||n>e.length)&&(n=e.length);var r=new Z(n-t);return r.set(e.subarray(t,n)),
 r},"slc"),gt=a(function(e,t,n,r){if(Z.prototype.fill)return Z.prototype.fill.call(e,t,n,r);for((n==null||
-n<0)&&(n=0),(r==null||r>e.length)&&(r=e.length);n<r;++n)e[n]=t;return e},"fill"),zs=a(function(e,t,n,r){
+n<0)&&(n=0),(r==null||r>e.length)&&(r=e.length);n<r;++n)e[n]=t;return e},"fill"),Gs=a(function(e,t,n,r){
 if(Z.prototype.copyWithin)return Z.prototype.copyWithin.call(e,t,n,r);for((n==null||n<0)&&(n=0),(r==
-null||r>e.length)&&(r=e.length);n<r;)e[t++]=e[n++]},"cpw");var Gs=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
- high","match distance too far back","unexpected EOF"],G=a(function(e,t,n){var r=new Error(t||Gs[e]);
+null||r>e.length)&&(r=e.length);n<r;)e[t++]=e[n++]},"cpw");var Vs=["invalid zstd data","window size too large (>2046MB)","invalid block type","FSE accuracy too\
+ high","match distance too far back","unexpected EOF"],G=a(function(e,t,n){var r=new Error(t||Vs[e]);
 if(r.code=e,Error.captureStackTrace&&Error.captureStackTrace(r,G),!n)throw r;return r},"err"),Wr=a(function(e,t,n){
-for(var r=0,o=0;r<n;++r)o|=e[t++]<<(r<<3);return o},"rb"),Vs=a(function(e,t){return(e[t]|e[t+1]<<8|e[t+
-2]<<16|e[t+3]<<24)>>>0},"b4"),Ks=a(function(e,t){var n=e[0]|e[1]<<8|e[2]<<16;if(n==3126568&&e[3]==253){
+for(var r=0,o=0;r<n;++r)o|=e[t++]<<(r<<3);return o},"rb"),Ks=a(function(e,t){return(e[t]|e[t+1]<<8|e[t+
+2]<<16|e[t+3]<<24)>>>0},"b4"),Zs=a(function(e,t){var n=e[0]|e[1]<<8|e[2]<<16;if(n==3126568&&e[3]==253){
 var r=e[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&G(0);var f=6-o,u=i==3?4:i,d=Wr(e,f,u);f+=u;var l=c?1<<
 c:o,p=Wr(e,f,l)+(c==1&&256),y=p;if(!o){var g=1<<10+(e[5]>>3);y=g+(g>>3)*(e[5]&7)}y>2145386496&&G(1);
 var x=new Z((t==1?p||y:t?0:y)+12);return x[0]=1,x[4]=4,x[8]=8,{b:f+l,y:0,l:0,d,w:t&&t!=1?t:x.subarray(
-12),e:y,o:new Vt(x.buffer,0,3),u:p,c:s,m:Math.min(131072,y)}}else if((n>>4|e[3]<<20)==25481893)return Vs(
+12),e:y,o:new Vt(x.buffer,0,3),u:p,c:s,m:Math.min(131072,y)}}else if((n>>4|e[3]<<20)==25481893)return Ks(
 e,4)+8;G(0)},"rzfh"),ze=a(function(e){for(var t=0;1<<t<=e;++t);return t-1},"msb"),mt=a(function(e,t,n){
-var r=(t<<3)+4,o=(e[t]&15)+5;o>n&&G(3);for(var s=1<<o,i=s,c=-1,f=-1,u=-1,d=s,l=new Ds(512+(s<<2)),p=new Ls(
+var r=(t<<3)+4,o=(e[t]&15)+5;o>n&&G(3);for(var s=1<<o,i=s,c=-1,f=-1,u=-1,d=s,l=new Ls(512+(s<<2)),p=new zs(
 l,0,256),y=new Gt(l,0,256),g=new Gt(l,512,s),x=512+(s<<1),b=new Z(l,x,s),A=new Z(l,x+s);c<255&&i>0;){
 var m=ze(i+1),E=r>>3,O=(1<<m+1)-1,v=(e[E]|e[E+1]<<8|e[E+2]<<16)>>(r&7)&O,w=(1<<m)-1,N=O-i-1,U=v&w;if(U<
 N?(r+=m,v=U):(r+=m+1,v>w&&(v-=N)),p[++c]=--v,v==-1?(i+=v,b[--d]=c):i-=v,!v)do{var M=r>>3;f=(e[M]|e[M+
 1]<<8)>>(r&7)&3,r+=2,c+=f}while(f==3)}(c>255||i)&&G(0);for(var H=0,$=(s>>1)+(s>>3)+3,D=s-1,j=0;j<=c;++j){
 var S=p[j];if(S<1){y[j]=-S;continue}for(u=0;u<S;++u){b[H]=j;do H=H+$&D;while(H>=d)}}for(H&&G(0),u=0;u<
-s;++u){var B=y[b[u]]++,R=A[u]=o-ze(B);g[u]=(B<<R)-s}return[r+7>>3,{b:o,s:b,n:A,t:g}]},"rfse"),Zs=a(function(e,t){
+s;++u){var B=y[b[u]]++,R=A[u]=o-ze(B);g[u]=(B<<R)-s}return[r+7>>3,{b:o,s:b,n:A,t:g}]},"rfse"),Ys=a(function(e,t){
 var n=0,r=-1,o=new Z(292),s=e[t],i=o.subarray(0,256),c=o.subarray(256,268),f=new Gt(o.buffer,268);if(s<
 128){var u=mt(e,t+1,6),d=u[0],l=u[1];t+=s;var p=d<<3,y=e[t];y||G(0);for(var g=0,x=0,b=l.b,A=b,m=(++t<<
 3)-8+ze(y);m-=b,!(m<p);){var E=m>>3;if(g+=(e[E]|e[E+1]<<8)>>(m&7)&(1<<b)-1,i[++r]=l.s[g],m-=A,m<p)break;
@@ -154,53 +154,53 @@ G(0)}else{for(r=s-127;n<r;n+=2){var O=e[++t];i[n]=O>>4,i[n+1]=O&15}++t}var v=0;f
 w>11&&G(0),v+=w&&1<<w-1}var N=ze(v)+1,U=1<<N,M=U-v;for(M&M-1&&G(0),i[r++]=ze(M)+1,n=0;n<r;++n){var w=i[n];
 ++c[i[n]=w&&N+1-w]}var H=new Z(U<<1),$=H.subarray(0,U),D=H.subarray(U);for(f[N]=0,n=N;n>0;--n){var j=f[n];
 gt(D,n,j,f[n-1]=j+c[n]*(1<<N-n))}for(f[0]!=U&&G(0),n=0;n<r;++n){var S=i[n];if(S){var B=f[S];gt($,n,B,
-f[S]=B+(1<<N-S))}}return[t,{n:D,b:N,s:$}]},"rhu"),Ys=mt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
-99,102,102,134,70,146,4]),0,6)[1],Ws=mt(new Z([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
-68,68,68,68,68,68,68,68,36,9]),0,6)[1],Xs=mt(new Z([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
+f[S]=B+(1<<N-S))}}return[t,{n:D,b:N,s:$}]},"rhu"),Ws=mt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
+99,102,102,134,70,146,4]),0,6)[1],Xs=mt(new Z([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
+68,68,68,68,68,68,68,68,36,9]),0,6)[1],Qs=mt(new Z([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Qr=a(function(e,t){for(var n=e.length,r=new Vt(n),o=0;o<n;++o)r[o]=t,t+=1<<e[o];return r},"b2bl"),Yn=new Z(
-new Vt([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Qs=Qr(Yn,0),Wn=new Z(
-new Vt([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),Js=Qr(Wn,3),
+new Vt([0,0,0,0,16843009,50528770,134678020,202050057,269422093]).buffer,0,36),Js=Qr(Yn,0),Wn=new Z(
+new Vt([0,0,0,0,0,0,0,0,16843009,50528770,117769220,185207048,252579084,16]).buffer,0,53),ei=Qr(Wn,3),
 yt=a(function(e,t,n){var r=e.length,o=t.length,s=e[r-1],i=(1<<n.b)-1,c=-n.b;s||G(0);for(var f=0,u=n.
 b,d=(r<<3)-8+ze(s)-u,l=-1;d>c&&l<o;){var p=d>>3,y=(e[p]|e[p+1]<<8|e[p+2]<<16)>>(d&7);f=(f<<u|y)&i,t[++l]=
-n.s[f],d-=u=n.n[f]}(d!=c||l+1!=o)&&G(0)},"dhu"),ei=a(function(e,t,n){var r=6,o=t.length,s=o+3>>2,i=s<<
+n.s[f],d-=u=n.n[f]}(d!=c||l+1!=o)&&G(0)},"dhu"),ti=a(function(e,t,n){var r=6,o=t.length,s=o+3>>2,i=s<<
 1,c=s+i;yt(e.subarray(r,r+=e[0]|e[1]<<8),t.subarray(0,s),n),yt(e.subarray(r,r+=e[2]|e[3]<<8),t.subarray(
 s,i),n),yt(e.subarray(r,r+=e[4]|e[5]<<8),t.subarray(i,c),n),yt(e.subarray(r),t.subarray(c),n)},"dhu4"),
-ti=a(function(e,t,n){var r,o=t.b,s=e[o],i=s>>1&3;t.l=s&1;var c=s>>3|e[o+1]<<5|e[o+2]<<13,f=(o+=3)+c;
+ni=a(function(e,t,n){var r,o=t.b,s=e[o],i=s>>1&3;t.l=s&1;var c=s>>3|e[o+1]<<5|e[o+2]<<13,f=(o+=3)+c;
 if(i==1)return o>=e.length?void 0:(t.b=o+1,n?(gt(n,e[o],t.y,t.y+=c),n):gt(new Z(c),e[o]));if(!(f>e.length)){
 if(i==0)return t.b=f,n?(n.set(e.subarray(o,f),t.y),t.y+=c,n):Zn(e,o,f);if(i==2){var u=e[o],d=u&3,l=u>>
 2&3,p=u>>4,y=0,g=0;d<2?l&1?p|=e[++o]<<4|(l&2&&e[++o]<<12):p=u>>3:(g=l,l<2?(p|=(e[++o]&63)<<4,y=e[o]>>
 6|e[++o]<<2):l==2?(p|=e[++o]<<4|(e[++o]&3)<<12,y=e[o]>>2|e[++o]<<6):(p|=e[++o]<<4|(e[++o]&63)<<12,y=
 e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var x=n?n.subarray(t.y,t.y+t.m):new Z(t.m),b=x.length-p;if(d==0)x.
-set(e.subarray(o,o+=p),b);else if(d==1)gt(x,e[o++],b);else{var A=t.h;if(d==2){var m=Zs(e,o);y+=o-(o=
-m[0]),t.h=A=m[1]}else A||G(0);(g?ei:yt)(e.subarray(o,o+=y),x.subarray(b),A)}var E=e[o++];if(E){E==255?
-E=(e[o++]|e[o++]<<8)+32512:E>127&&(E=E-128<<8|e[o++]);var O=e[o++];O&3&&G(0);for(var v=[Ws,Xs,Ys],w=2;w>
+set(e.subarray(o,o+=p),b);else if(d==1)gt(x,e[o++],b);else{var A=t.h;if(d==2){var m=Ys(e,o);y+=o-(o=
+m[0]),t.h=A=m[1]}else A||G(0);(g?ti:yt)(e.subarray(o,o+=y),x.subarray(b),A)}var E=e[o++];if(E){E==255?
+E=(e[o++]|e[o++]<<8)+32512:E>127&&(E=E-128<<8|e[o++]);var O=e[o++];O&3&&G(0);for(var v=[Xs,Qs,Ws],w=2;w>
 -1;--w){var N=O>>(w<<1)+2&3;if(N==1){var U=new Z([0,0,e[o++]]);v[w]={s:U.subarray(2,3),n:U.subarray(
 0,1),t:new Gt(U.buffer,0,1),b:0}}else N==2?(r=mt(e,o,9-(w&1)),o=r[0],v[w]=r[1]):N==3&&(t.t||G(0),v[w]=
 t.t[w])}var M=t.t=v,H=M[0],$=M[1],D=M[2],j=e[f-1];j||G(0);var S=(f<<3)-8+ze(j)-D.b,B=S>>3,R=0,T=(e[B]|
 e[B+1]<<8)>>(S&7)&(1<<D.b)-1;B=(S-=$.b)>>3;var _=(e[B]|e[B+1]<<8)>>(S&7)&(1<<$.b)-1;B=(S-=H.b)>>3;var C=(e[B]|
-e[B+1]<<8)>>(S&7)&(1<<H.b)-1;for(++E;--E;){var J=D.s[T],te=D.n[T],re=H.s[C],ae=H.n[C],ce=$.s[_],Te=$.
-n[_];B=(S-=ce)>>3;var De=1<<ce,fe=De+((e[B]|e[B+1]<<8|e[B+2]<<16|e[B+3]<<24)>>>(S&7)&De-1);B=(S-=Wn[re])>>
-3;var Ie=Js[re]+((e[B]|e[B+1]<<8|e[B+2]<<16)>>(S&7)&(1<<Wn[re])-1);B=(S-=Yn[J])>>3;var Le=Qs[J]+((e[B]|
+e[B+1]<<8)>>(S&7)&(1<<H.b)-1;for(++E;--E;){var J=D.s[T],te=D.n[T],re=H.s[C],ce=H.n[C],fe=$.s[_],Te=$.
+n[_];B=(S-=fe)>>3;var De=1<<fe,ue=De+((e[B]|e[B+1]<<8|e[B+2]<<16|e[B+3]<<24)>>>(S&7)&De-1);B=(S-=Wn[re])>>
+3;var Ie=ei[re]+((e[B]|e[B+1]<<8|e[B+2]<<16)>>(S&7)&(1<<Wn[re])-1);B=(S-=Yn[J])>>3;var Le=Js[J]+((e[B]|
 e[B+1]<<8|e[B+2]<<16)>>(S&7)&(1<<Yn[J])-1);if(B=(S-=te)>>3,T=D.t[T]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<te)-
-1),B=(S-=ae)>>3,C=H.t[C]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<ae)-1),B=(S-=Te)>>3,_=$.t[_]+((e[B]|e[B+1]<<8)>>
-(S&7)&(1<<Te)-1),fe>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=fe-=3;else{var Je=fe-(Le!=0);Je?(fe=Je==3?t.
-o[0]-1:t.o[Je],Je>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=fe):fe=t.o[0]}for(var w=0;w<Le;++w)x[R+w]=
-x[b+w];R+=Le,b+=Le;var et=R-fe;if(et<0){var tt=-et,Bs=t.e+et;tt>Ie&&(tt=Ie);for(var w=0;w<tt;++w)x[R+
-w]=t.w[Bs+w];R+=tt,Ie-=tt,et=0}for(var w=0;w<Ie;++w)x[R+w]=x[et+w];R+=Ie}if(R!=b)for(;b<x.length;)x[R++]=
+1),B=(S-=ce)>>3,C=H.t[C]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<ce)-1),B=(S-=Te)>>3,_=$.t[_]+((e[B]|e[B+1]<<8)>>
+(S&7)&(1<<Te)-1),ue>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=ue-=3;else{var Je=ue-(Le!=0);Je?(ue=Je==3?t.
+o[0]-1:t.o[Je],Je>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ue):ue=t.o[0]}for(var w=0;w<Le;++w)x[R+w]=
+x[b+w];R+=Le,b+=Le;var et=R-ue;if(et<0){var tt=-et,Ts=t.e+et;tt>Ie&&(tt=Ie);for(var w=0;w<tt;++w)x[R+
+w]=t.w[Ts+w];R+=tt,Ie-=tt,et=0}for(var w=0;w<Ie;++w)x[R+w]=x[et+w];R+=Ie}if(R!=b)for(;b<x.length;)x[R++]=
 x[b++];else R=x.length;n?t.y+=R:x=Zn(x,0,R)}else if(n){if(t.y+=p,b)for(var w=0;w<p;++w)x[w]=x[b+w]}else
 b&&(x=Zn(x,b));return t.b=f,x}G(2)}},"rzb"),Xr=a(function(e,t){if(e.length==1)return e[0];for(var n=new Z(
 t),r=0,o=0;r<e.length;++r){var s=e[r];n.set(s,o),o+=s.length}return n},"cct");var Jr=(function(){function e(t){this.ondata=t,this.c=[],this.l=0,this.z=0}return a(e,"Decompress"),
 e.prototype.push=function(t,n){if(typeof this.s=="number"){var r=Math.min(t.length,this.s);t=t.subarray(
 r),this.s-=r}var o=t.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Z(0),!0);return}s<5&&
 G(5)}else if(s<18){this.c.push(t),this.l=s;return}if(this.l&&(this.c.push(t),t=Xr(this.c,s),this.c=[],
-this.l=0),typeof(this.s=Ks(t))=="number")return this.push(t,n)}if(typeof this.s!="number"){if(s<(this.
+this.l=0),typeof(this.s=Zs(t))=="number")return this.push(t,n)}if(typeof this.s!="number"){if(s<(this.
 z||3)){n&&G(5),this.c.push(t),this.l=s;return}if(this.l&&(this.c.push(t),t=Xr(this.c,s),this.c=[],this.
 l=0),!this.z&&s<(this.z=t[this.s.b]&2?4:3+(t[this.s.b]>>3|t[this.s.b+1]<<5|t[this.s.b+2]<<13))){n&&G(
-5),this.c.push(t),this.l=s;return}else this.z=0;for(;;){var i=ti(t,this.s);if(i)this.ondata(i,!1),zs(
+5),this.c.push(t),this.l=s;return}else this.z=0;for(;;){var i=ni(t,this.s);if(i)this.ondata(i,!1),Gs(
 this.s.w,0,i.length),this.s.w.set(i,this.s.w.length-i.length);else{n&&G(5);var c=t.subarray(this.s.b);
 this.s.b=0,this.c.push(c),this.l+=c.length;return}if(this.s.l){var f=t.subarray(this.s.b);this.s=this.
-s.c*4,this.push(f,n);return}}}else n&&G(5)},e})();var dn={};Ts(dn,{CONFIG:()=>xe,TYPES:()=>Se,chainHash:()=>W,readAnswer:()=>pr,readBatchHead:()=>ct,readCertificate:()=>$e,
-readChange:()=>Bt,readCommand:()=>he,readEntry:()=>Oe,readGenesis:()=>we,readHeader:()=>Ke,readKeyChange:()=>Tt,
+s.c*4,this.push(f,n);return}}}else n&&G(5)},e})();var dn={};ks(dn,{CONFIG:()=>xe,TYPES:()=>Se,chainHash:()=>X,readAnswer:()=>pr,readBatchHead:()=>ct,readCertificate:()=>$e,
+readChange:()=>Bt,readCommand:()=>de,readEntry:()=>Oe,readGenesis:()=>we,readHeader:()=>Ke,readKeyChange:()=>Tt,
 readMembership:()=>fn,readModeChange:()=>lr,readProof:()=>un,readResult:()=>hn});function Zt(e,t,n=()=>{}){if(!Array.isArray(e))throw new TypeError(`"${t}" expected array, got type=${typeof e}`);
 for(let r=0;r<e.length;r++)n(e[r],`${t}[${r}]`);return e}a(Zt,"aarray");var ne=a((e,t,n)=>be(e,t,n),
 "abytes"),ot=ke;function Ne(e,t="object"){if(e===null||typeof e!="object"||Array.isArray(e)||ArrayBuffer.isView(e)||
@@ -212,15 +212,15 @@ Object.prototype)return;throw new TypeError(`param "${String(t)}" is invalid: ex
 a(z,"_getOwnOption");function Ge(e,t){if(typeof e!="function")throw new TypeError(`"${t}" is invalid\
 : expected function, got ${typeof e}`);return e}a(Ge,"afunction");var no=P,Xn=a((...e)=>q(...e),"con\
 catBytes"),ro=a(e=>_e(e),"hexToBytes"),xt=Mt,Qn=a(e=>Lr(e),"randomBytes"),Kt=BigInt(0),to=BigInt(1),
-ni=a(e=>e?`"${e}" `:"","atitle");function ye(e,t=""){if(typeof e!="boolean")throw new TypeError(ni(t)+
-"expected boolean, got type="+typeof e);return e}a(ye,"abool");function ri(e){if(typeof e=="bigint"){
-if(!He(e))throw new RangeError("positive bigint expected, got "+e)}else ot(e);return e}a(ri,"abignum\
+ri=a(e=>e?`"${e}" `:"","atitle");function ye(e,t=""){if(typeof e!="boolean")throw new TypeError(ri(t)+
+"expected boolean, got type="+typeof e);return e}a(ye,"abool");function oi(e){if(typeof e=="bigint"){
+if(!He(e))throw new RangeError("positive bigint expected, got "+e)}else ot(e);return e}a(oi,"abignum\
 ber");function wt(e,t=""){if(typeof e!="number"){let n=t&&`"${t}" `;throw new TypeError(n+"expected \
 number, got type="+typeof e)}if(!Number.isSafeInteger(e)){let n=t&&`"${t}" `;throw new RangeError(n+
 "expected safe integer, got "+e)}}a(wt,"asafenumber");function oo(e){if(typeof e!="string")throw new TypeError("hex string expected, got "+typeof e);return e===
 ""?Kt:BigInt("0x"+e)}a(oo,"hexToNumber");function Yt(e){return oo(P(e))}a(Yt,"bytesToNumberBE");function st(e){
 return oo(P(Ue(be(e)).reverse()))}a(st,"bytesToNumberLE");function Jn(e,t){if(ke(t),t===0)throw new Error(
-"zero output length is invalid");e=ri(e);let n=t*2,r=e.toString(16);if(r.length>n)throw new RangeError(
+"zero output length is invalid");e=oi(e);let n=t*2,r=e.toString(16);if(r.length>n)throw new RangeError(
 "number is too large");return _e(r.padStart(n,"0"))}a(Jn,"numberToBytesBE");function so(e,t){return Jn(
 e,t).reverse()}a(so,"numberToBytesLE");function Ue(e){return Uint8Array.from(ne(e))}a(Ue,"copyBytes");function He(e){return typeof e=="bigint"&&Kt<=e}a(He,"isPosBig");function er(e,t,n){return He(e)&&He(
 t)&&He(n)&&t<=e&&e<n}a(er,"inRange");function tr(e,t,n,r){if(!er(t,n,r))throw new RangeError("expect\
@@ -230,15 +230,15 @@ ed valid "+e+": "+n+" <= n < "+r+", got "+t)}a(tr,"aInRange");function nr(e){if(
 i)}catch{throw new TypeError(`${u} is invalid: expected own property`)}if(f&&d===void 0)return;let l=typeof d;
 if(l!==c||d===null)throw new TypeError(`${u} is invalid: expected ${c}, got ${l}`)}a(o,"checkField");
 let s=a((i,c)=>Object.entries(i).forEach(([f,u])=>o(f,u,c)),"iter");s(t,!1),s(n,!0)}a(Ee,"validateOb\
-ject");var ee=BigInt(0),V=BigInt(1),Ve=BigInt(2),fo=BigInt(3),rr=BigInt(4),uo=BigInt(5),oi=BigInt(7),ho=BigInt(
-8),si=BigInt(9),ii=BigInt(15),lo=BigInt(16),ai=BigInt("0x10000000000000000");function Q(e,t){if(t<=ee)
-throw new Error("mod: expected positive modulus, got "+t);let n=e%t;return n>=ee?n:t+n}a(Q,"mod");function ci(e,t,n){
+ject");var ee=BigInt(0),V=BigInt(1),Ve=BigInt(2),fo=BigInt(3),rr=BigInt(4),uo=BigInt(5),si=BigInt(7),ho=BigInt(
+8),ii=BigInt(9),ai=BigInt(15),lo=BigInt(16),ci=BigInt("0x10000000000000000");function Q(e,t){if(t<=ee)
+throw new Error("mod: expected positive modulus, got "+t);let n=e%t;return n>=ee?n:t+n}a(Q,"mod");function fi(e,t,n){
 if(n<=V)throw new Error("pow: expected modulus > 1, got "+n);if(typeof t!="bigint")throw new TypeError(
 "invalid exponent: expected bigint, got "+typeof t);if(t<ee)throw new Error("invalid exponent, negat\
-ives unsupported");if(t===ee)return V;if(t===V)return e;let r=e%n;if(r<ee&&(r+=n),t<ai){let c=V;for(;t>
-ee;)t&V&&(c=c*r%n),r=r*r%n,t>>=V;return c}let o=[];for(;t>ee;)o.push(Number(t&ii)),t>>=rr;let s=new Array(
+ives unsupported");if(t===ee)return V;if(t===V)return e;let r=e%n;if(r<ee&&(r+=n),t<ci){let c=V;for(;t>
+ee;)t&V&&(c=c*r%n),r=r*r%n,t>>=V;return c}let o=[];for(;t>ee;)o.push(Number(t&ai)),t>>=rr;let s=new Array(
 16);s[0]=V,s[1]=r;for(let c=2;c<16;c++)s[c]=s[c-1]*r%n;let i=s[o[o.length-1]];for(let c=o.length-2;c>=
-0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let f=o[c];f!==0&&(i=i*s[f]%n)}return i}a(ci,"pow");function me(e,t,n){
+0;c--){i=i*i%n,i=i*i%n,i=i*i%n,i=i*i%n;let f=o[c];f!==0&&(i=i*s[f]%n)}return i}a(fi,"pow");function me(e,t,n){
 if(n<=V)throw new Error("pow2: expected modulus > 1, got "+n);if(t<ee)throw new Error("pow2: expecte\
 d non-negative exponent, got "+t);let r=e;for(;t-- >ee;)r*=r,r%=n;return r}a(me,"pow2");function ao(e,t){
 if(e===ee)throw new Error("invert: expected non-zero number");if(t<=V)throw new Error("invert: expec\
@@ -246,11 +246,11 @@ ted modulus > 1, got "+t);let n=Q(e,t),r=t,o=ee,s=V;for(;n!==ee;){let c=r/n,f=r-
 o=s,s=u}if(r!==V)throw new Error("invert: does not exist");return Q(o,t)}a(ao,"invert");function or(e,t,n){let r=e;if(!r.eql(r.sqr(t),n))throw new Error("Cannot find square root")}a(or,"as\
 sertIsSquare");function sr(e,t){if((e&V)===ee)throw new Error(t+": expected odd modulus, got "+e)}a(
 sr,"aoddModulus");function po(e,t){let n=e,r=(n.ORDER+V)/rr,o=n.pow(t,r);return or(n,o,t),o}a(po,"sq\
-rt3mod4");function fi(e,t){let n=e,r=(n.ORDER-uo)/ho,o=n.mul(t,Ve),s=n.pow(o,r),i=n.mul(t,s),c=n.mul(
-n.mul(i,Ve),s),f=n.mul(i,n.sub(c,n.ONE));return or(n,f,t),f}a(fi,"sqrt5mod8");function ui(e){let t=Qt(
-e),n=yo(e),r=n(t,t.neg(t.ONE)),o=n(t,r),s=n(t,t.neg(r)),i=(e+oi)/lo;return((c,f)=>{let u=c,d=u.pow(f,
+rt3mod4");function ui(e,t){let n=e,r=(n.ORDER-uo)/ho,o=n.mul(t,Ve),s=n.pow(o,r),i=n.mul(t,s),c=n.mul(
+n.mul(i,Ve),s),f=n.mul(i,n.sub(c,n.ONE));return or(n,f,t),f}a(ui,"sqrt5mod8");function hi(e){let t=Qt(
+e),n=yo(e),r=n(t,t.neg(t.ONE)),o=n(t,r),s=n(t,t.neg(r)),i=(e+si)/lo;return((c,f)=>{let u=c,d=u.pow(f,
 i),l=u.mul(d,r),p=u.mul(d,o),y=u.mul(d,s),g=u.eql(u.sqr(l),f),x=u.eql(u.sqr(p),f);d=u.cmov(d,l,g),l=
-u.cmov(y,p,x);let b=u.eql(u.sqr(l),f),A=u.cmov(d,l,b);return or(u,A,f),A})}a(ui,"sqrt9mod16");function yo(e){
+u.cmov(y,p,x);let b=u.eql(u.sqr(l),f),A=u.cmov(d,l,b);return or(u,A,f),A})}a(hi,"sqrt9mod16");function yo(e){
 if(e<fo)throw new Error("sqrt is not defined for small field");sr(e,"tonelliShanks");let t=e-V,n=0;for(;t%
 Ve===ee;)t/=Ve,n++;let r=Ve,o=Qt(e);for(;bt(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return po;let s=o.pow(r,t),i=(t+V)/Ve;return a(function(f,u){
@@ -258,36 +258,36 @@ let d=f;if(d.is0(u))return u;if(bt(d,u)!==1)throw new Error("Cannot find square 
 d.ONE,s),y=d.pow(u,t),g=d.pow(u,i);for(;!d.eql(y,d.ONE);){if(d.is0(y))throw new Error("Cannot find s\
 quare root: probably non-prime P");let x=1,b=d.sqr(y);for(;!d.eql(b,d.ONE);)if(x++,b=d.sqr(b),x===l)
 throw new Error("Cannot find square root");let A=V<<BigInt(l-x-1),m=d.pow(p,A);l=x,p=d.sqr(m),y=d.mul(
-y,p),g=d.mul(g,m)}return g},"tonelliSlow")}a(yo,"tonelliShanks");function hi(e){return sr(e,"Fp.sqrt"),
-e%rr===fo?po:e%ho===uo?fi:e%lo===si?ui(e):yo(e)}a(hi,"FpSqrt");var go=a((e,t)=>(Q(e,t)&V)===V,"isNeg\
-ativeLE"),di=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
+y,p),g=d.mul(g,m)}return g},"tonelliSlow")}a(yo,"tonelliShanks");function di(e){return sr(e,"Fp.sqrt"),
+e%rr===fo?po:e%ho===uo?ui:e%lo===ii?hi(e):yo(e)}a(di,"FpSqrt");var go=a((e,t)=>(Q(e,t)&V)===V,"isNeg\
+ativeLE"),li=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function it(e){if(Ne(e,"field"),typeof e.ORDER!="bigint")throw new TypeError(
 'param "ORDER" is invalid: expected bigint, got '+typeof e.ORDER);wt(e.BYTES,"BYTES"),wt(e.BITS,"BIT\
-S");for(let t of di)Ge(e[t],"field."+t);if(e.BYTES<1||e.BITS<1)throw new Error("invalid field: expec\
+S");for(let t of li)Ge(e[t],"field."+t);if(e.BYTES<1||e.BITS<1)throw new Error("invalid field: expec\
 ted BYTES/BITS > 0");if(e.ORDER<=V)throw new Error("invalid field: expected ORDER > 1, got "+e.ORDER);
 return e}a(it,"validateField");function Xt(e,t,n=!1){it(e),Zt(t,"nums"),ye(n,"passZero");let r=e,o=new Array(t.length).fill(n?r.ZERO:
 void 0),s=t.reduce((c,f,u)=>r.is0(f)?c:(o[u]=c,r.mul(c,f)),r.ONE),i=r.inv(s);return t.reduceRight((c,f,u)=>r.
 is0(f)?c:(o[u]=r.mul(c,o[u]),r.mul(c,f)),i),o}a(Xt,"FpInvertBatch");function bt(e,t){it(e);let n=e;sr(n.ORDER,"FpLegendre");let r=(n.ORDER-V)/Ve,o=n.pow(t,r),s=n.eql(o,
 n.ONE),i=n.eql(o,n.ZERO),c=n.eql(o,n.neg(n.ONE));if(!s&&!i&&!c)throw new Error("invalid Legendre sym\
-bol result");return s?1:i?0:-1}a(bt,"FpLegendre");function li(e,t){if(t!==void 0&&ot(t),e<=ee)throw new Error("invalid n length: expected positive n, \
+bol result");return s?1:i?0:-1}a(bt,"FpLegendre");function pi(e,t){if(t!==void 0&&ot(t),e<=ee)throw new Error("invalid n length: expected positive n, \
 got "+e);if(t!==void 0&&t<1)throw new Error("invalid n length: expected positive bit length, got "+t);
 let n=nr(e);if(t!==void 0&&t<n)throw new Error(`invalid n length: expected nBitLength (${t}) >= bitL\
-en(n) (${n})`);let r=t!==void 0?t:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(li,"nLengt\
+en(n) (${n})`);let r=t!==void 0?t:n,o=Math.ceil(r/8);return{nBitLength:r,nByteLength:o}}a(pi,"nLengt\
 h");var co=new WeakMap,Wt=class{static{a(this,"_Field")}ORDER;BITS;BYTES;isLE;ZERO=ee;ONE=V;_lengths;_mod;constructor(t,n={}){
 if(t<=V)throw new Error("invalid field: expected ORDER > 1, got "+t);let r;this.isLE=!1,Ee(n,{},{BITS:"\
 number",sqrt:"function",isLE:"boolean",allowedLengths:"object",modFromBytes:"boolean"});let o=z(n,"B\
 ITS"),s=z(n,"sqrt"),i=z(n,"isLE"),c=z(n,"allowedLengths"),f=z(n,"modFromBytes");typeof o=="number"&&
 (r=o),typeof s=="function"&&Object.defineProperty(this,"sqrt",{value:s,enumerable:!0}),typeof i=="bo\
 olean"&&(this.isLE=i),c&&(this._lengths=Object.freeze(c.slice())),typeof f=="boolean"&&(this._mod=f);
-let{nBitLength:u,nByteLength:d}=li(t,r);if(d>2048)throw new Error("invalid field: expected ORDER of \
+let{nBitLength:u,nByteLength:d}=pi(t,r);if(d>2048)throw new Error("invalid field: expected ORDER of \
 <= 2048 bytes");this.ORDER=t,this.BITS=u,this.BYTES=d,Object.freeze(this)}create(t){return Q(t,this.
 ORDER)}isValid(t){if(typeof t!="bigint")throw new TypeError("invalid field element: expected bigint,\
  got "+typeof t);return ee<=t&&t<this.ORDER}is0(t){return t===ee}isValidNot0(t){return!this.is0(t)&&
 this.isValid(t)}isOdd(t){return(t&V)===V}neg(t){return Q(-t,this.ORDER)}eql(t,n){return t===n}sqr(t){
 return Q(t*t,this.ORDER)}add(t,n){return Q(t+n,this.ORDER)}sub(t,n){return Q(t-n,this.ORDER)}mul(t,n){
-return Q(t*n,this.ORDER)}pow(t,n){return ci(t,n,this.ORDER)}div(t,n){return Q(t*ao(n,this.ORDER),this.
+return Q(t*n,this.ORDER)}pow(t,n){return fi(t,n,this.ORDER)}div(t,n){return Q(t*ao(n,this.ORDER),this.
 ORDER)}sqrN(t){return t*t}addN(t,n){return t+n}subN(t,n){return t-n}mulN(t,n){return t*n}inv(t){return ao(
-t,this.ORDER)}sqrt(t){let n=co.get(this);return n||co.set(this,n=hi(this.ORDER)),n(this,t)}toBytes(t){
+t,this.ORDER)}sqrt(t){let n=co.get(this);return n||co.set(this,n=di(this.ORDER)),n(this,t)}toBytes(t){
 return this.isLE?so(t,this.BYTES):Jn(t,this.BYTES)}fromBytes(t,n=!1){ne(t),ye(n,"skipValidation");let{
 _lengths:r,BYTES:o,isLE:s,ORDER:i,_mod:c}=this;if(r){if(t.length<1||!r.includes(t.length)||t.length>
 o)throw new Error("Field.fromBytes: expected "+r+" bytes, got "+t.length);let u=new Uint8Array(o);u.
@@ -295,32 +295,32 @@ set(t,s?0:u.length-t.length),t=u}if(t.length!==o)throw new Error("Field.fromByte
 tes, got "+t.length);let f=s?st(t):Yt(t);if(c&&(f=Q(f,i)),!n&&!this.isValid(f))throw new Error("inva\
 lid field element: outside of range 0..ORDER");return f}invertBatch(t){return Xt(this,t,!0)}cmov(t,n,r){
 return ye(r,"condition"),r?n:t}};function Qt(e,t={}){return Object.freeze(Wt.prototype),new Wt(e,t)}
-a(Qt,"Field");var cr=BigInt(0),vt=BigInt(1),pi=BigInt(4),ir=16,mo=128,yi=5,xo=2**31;function Et(e){let t=e;if(typeof t!=
+a(Qt,"Field");var cr=BigInt(0),vt=BigInt(1),yi=BigInt(4),ir=16,mo=128,gi=5,xo=2**31;function Et(e){let t=e;if(typeof t!=
 "function")throw new TypeError('"Point" expected constructor, got type='+typeof e);Ge(t.fromAffine,"\
 Point.fromAffine"),Ge(t.fromBytes,"Point.fromBytes"),Ge(t.fromHex,"Point.fromHex"),Ne(t.BASE,"Point.\
 BASE"),Ne(t.ZERO,"Point.ZERO"),it(t.Fp),it(t.Fn)}a(Et,"validatePointCons");function bo(e,t){Et(e),vo(
 t,e);let n=Xt(e.Fp,t.map(r=>r.Z));return t.map((r,o)=>e.fromAffine(r.toAffine(n[o])))}a(bo,"normaliz\
-eZ");function gi(e,t,n=1){if(ot(e,"windowSize"),e<n||e>t)throw new RangeError("invalid window size, \
-expected ["+n+".."+t+"], got W="+e)}a(gi,"validateW");function mi(e,t){let n=e*(4*t+128);if(n>xo)throw new RangeError(
-"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+xo/2**20+" MiB")}a(mi,"val\
-idateTableBytes");function xi(e,t){if(e!==void 0){Ge(e,"randomBytes");try{let n=e(t);if(!xt(n)||n.length!==
-t)return}catch{return}return e}}a(xi,"probeRandomBytes");function vo(e,t){Zt(e,"points"),e.forEach((n,r)=>{
-if(!(n instanceof t))throw new Error("invalid point at index "+r)})}a(vo,"validateMSMPoints");function wi(e,t,n){
+eZ");function mi(e,t,n=1){if(ot(e,"windowSize"),e<n||e>t)throw new RangeError("invalid window size, \
+expected ["+n+".."+t+"], got W="+e)}a(mi,"validateW");function xi(e,t){let n=e*(4*t+128);if(n>xo)throw new RangeError(
+"invalid window size: table would need ~"+Math.ceil(n/2**20)+" MiB, max "+xo/2**20+" MiB")}a(xi,"val\
+idateTableBytes");function wi(e,t){if(e!==void 0){Ge(e,"randomBytes");try{let n=e(t);if(!xt(n)||n.length!==
+t)return}catch{return}return e}}a(wi,"probeRandomBytes");function vo(e,t){Zt(e,"points"),e.forEach((n,r)=>{
+if(!(n instanceof t))throw new Error("invalid point at index "+r)})}a(vo,"validateMSMPoints");function bi(e,t,n){
 if(!Array.isArray(e))throw new Error("array of scalars expected");e.forEach((r,o)=>{if(!(n===void 0?
-t.isValid(r):He(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(wi,"validateMSMScalars");
-var Eo=new WeakMap;function ar(e){return Eo.get(e)||1}a(ar,"getWindowSize");function bi(e,t){let n=e.
-double(),r=[e];for(let o=1;o<t;o++)r.push(r[o-1].add(n));return r}a(bi,"oddMultiples");function vi(e,t){
+t.isValid(r):He(r)&&r<n))throw new Error("invalid scalar at index "+o)})}a(bi,"validateMSMScalars");
+var Eo=new WeakMap;function ar(e){return Eo.get(e)||1}a(ar,"getWindowSize");function vi(e,t){let n=e.
+double(),r=[e];for(let o=1;o<t;o++)r.push(r[o-1].add(n));return r}a(vi,"oddMultiples");function Ei(e,t){
 let n=2**t,r=n/2,o=BigInt(n-1),s=[];for(;e>cr;){let i=0;e&vt&&(i=Number(e&o),i>=r&&(i-=n),e-=BigInt(
-i)),s.push(i),e>>=vt}return s}a(vi,"wnafDigits");function Ei(e,t,n){let r=2**t,o=r/2,s=BigInt(r-1),i=BigInt(
+i)),s.push(i),e>>=vt}return s}a(Ei,"wnafDigits");function Oi(e,t,n){let r=2**t,o=r/2,s=BigInt(r-1),i=BigInt(
 t),c=[];for(let f=0;f<n;f++){let u=Number(e&s);e>>=i,u>o&&(u-=r,e+=vt),c.push(u)}if(e!==cr)throw new Error(
-"invalid wnaf");return c}a(Ei,"signedWindowDigits");function Oi(e,t,n){let r=0;for(let s of n)r=Math.
+"invalid wnaf");return c}a(Oi,"signedWindowDigits");function Ri(e,t,n){let r=0;for(let s of n)r=Math.
 max(r,s.length);let o=e;for(let s=r-1;s>=0;s--){s!==r-1&&(o=o.double());for(let i=0;i<n.length;i++){
-let c=n[i][s];if(c){let f=t[i][Math.abs(c)-1>>1];o=o.add(c<0?f.negate():f)}}}return o}a(Oi,"wnafWalk");
+let c=n[i][s];if(c){let f=t[i][Math.abs(c)-1>>1];o=o.add(c<0?f.negate():f)}}}return o}a(Ri,"wnafWalk");
 var Jt=class{static{a(this,"ScalarMultiplier")}Point;BASE;ZERO;randomBytes;wnafPrecomputes=new WeakMap;baseCanBeBlinded;bits;constructor(t,n){
-Et(t),this.randomBytes=xi(n,ir),this.Point=t,this.BASE=t.BASE,this.ZERO=t.ZERO,this.bits=t.Fn.BITS}buildWnafTable(t,n,r){
+Et(t),this.randomBytes=wi(n,ir),this.Point=t,this.BASE=t.BASE,this.ZERO=t.ZERO,this.bits=t.Fn.BITS}buildWnafTable(t,n,r){
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=t;for(let f=0;f<o;f++){let u=c;for(let d=0;d<s;d++)i.push(u),
 u=u.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(t,n){let{W:r,windows:o,
-comp:s}=t,i=2**(r-1),c=Ei(n,r,o),f=this.ZERO,u=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,y=Math.
+comp:s}=t,i=2**(r-1),c=Oi(n,r,o),f=this.ZERO,u=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,y=Math.
 abs(l)-1,g=s[p];for(let b=1;b<i;b++)g=b===y?s[p+b]:g;let x=g.negate();l===0?u=u.add(s[p]):f=f.add(l<
 0?x:g)}return{p:f,f:u}}getWnafPrecomputes(t,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===t&&c.bits===r);return i||(i=this.buildWnafTable(n,t,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
@@ -332,19 +332,19 @@ validateMulInput(t,n),this.runCT(t,n,this.bits,r)}mulCTBlinded(t,n,r){if(this.va
 this.randomBytes===void 0)throw new Error("randomBytes is required for scalar blinding");let o=this.
 Point.Fn.BITS+mo,s=this.randomBytes(ir);if(!xt(s)||s.length!==ir)throw new Error("randomBytes return\
 ed invalid byte array");s[0]=s[0]&63|128;let i=n+Yt(s)*this.Point.Fn.ORDER;return this.runCT(t,i,o,r)}fixedWindowCT(t,n,r){
-let o=yi,s=1<<o,i=io(o),c=new Array(s);c[0]=this.ZERO;for(let d=1;d<s;d++)c[d]=c[d-1].add(t);let f=Math.
+let o=gi,s=1<<o,i=io(o),c=new Array(s);c[0]=this.ZERO;for(let d=1;d<s;d++)c[d]=c[d-1].add(t);let f=Math.
 ceil(r/o),u=this.ZERO;for(let d=f-1;d>=0;d--){if(d!==f-1)for(let y=0;y<o;y++)u=u.double();let l=Number(
 n>>BigInt(d*o)&i),p=c[0];for(let y=1;y<s;y++)p=y===l?c[y]:p;u=u.add(p)}return{p:u,f:u}}shouldBlind(t,n){
 return this.randomBytes===void 0?!1:n===vt?!0:t!==this.BASE?!1:(this.baseCanBeBlinded===void 0&&(this.
 baseCanBeBlinded=this.mulUnsafe(this.BASE,this.Point.Fn.ORDER).is0()),this.baseCanBeBlinded)}mulSecret(t,n,r,o){
 return this.shouldBlind(t,r)?this.mulCTBlinded(t,n,o):this.mulCT(t,n,o)}mulUnsafe(t,n,r){if(this.assertPoint(
-t),!He(n))throw new Error("invalid scalar");let o=ar(t);if(o===1||n>=this.Point.Fn.ORDER)return Ri(this.
+t),!He(n))throw new Error("invalid scalar");let o=ar(t);if(o===1||n>=this.Point.Fn.ORDER)return Ai(this.
 Point,[t],[n],!0);let s=this.getWnafPrecomputes(o,t,this.bits,r);return this.wnafCachedCT(s,n).p}setWindowSize(t,n){
-this.assertPoint(t),gi(n,this.bits);let r=Math.ceil((this.bits+mo)/n)+1;mi(r*2**(n-1),this.Point.Fp.
-BYTES),Eo.set(t,n),this.wnafPrecomputes.delete(t)}hasWindowSize(t){return ar(t)!==1}};function Ri(e,t,n,r=!1){
-if(Et(e),vo(t,e),ye(r,"allowOversized"),wi(n,e.Fn,r?e.Fn.ORDER**pi:void 0),t.length!==n.length)throw new Error(
-"arrays of points and scalars must have equal length");let o=t.map(i=>bi(i,4)),s=n.map(i=>vi(i,4));return Oi(
-e.ZERO,o,s)}a(Ri,"mulAddUnsafe");function wo(e,t,n){if(t){if(t.ORDER!==e)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
+this.assertPoint(t),mi(n,this.bits);let r=Math.ceil((this.bits+mo)/n)+1;xi(r*2**(n-1),this.Point.Fp.
+BYTES),Eo.set(t,n),this.wnafPrecomputes.delete(t)}hasWindowSize(t){return ar(t)!==1}};function Ai(e,t,n,r=!1){
+if(Et(e),vo(t,e),ye(r,"allowOversized"),bi(n,e.Fn,r?e.Fn.ORDER**yi:void 0),t.length!==n.length)throw new Error(
+"arrays of points and scalars must have equal length");let o=t.map(i=>vi(i,4)),s=n.map(i=>Ei(i,4));return Ri(
+e.ZERO,o,s)}a(Ai,"mulAddUnsafe");function wo(e,t,n){if(t){if(t.ORDER!==e)throw new Error("Field.ORDER must match order: Fp == p, Fn =\
 = n");return it(t),t}else return Qt(e,{isLE:n})}a(wo,"createField");function Oo(e,t,n={},r){if(e!=="\
 weierstrass"&&e!=="edwards")throw new Error('expected curve type "weierstrass" or "edwards"');if(r===
 void 0&&(r=e==="edwards"),!t||typeof t!="object")throw new Error(`expected valid ${e} CURVE object`);
@@ -353,8 +353,8 @@ void 0&&(s[f]=u)}for(let f of["p","n","h"]){let u=s[f];if(!(He(u)&&u!==cr))throw
  must be positive bigint`)}let i=wo(s.p,z(n,"Fp"),r),c=wo(s.n,z(n,"Fn"),r);for(let f of["Gx","Gy","a",
 o])if(!i.isValid(s[f]))throw new Error(`CURVE.${f} must be valid field element of CURVE.Fp`);return t=
 Object.freeze({...t,...s}),{CURVE:t,Fp:i,Fn:c}}a(Oo,"createCurveFields");function Ro(e,t){return a(function(r){
-let o=e(r);return{secretKey:o,publicKey:t(o)}},"keygen")}a(Ro,"createKeygen");var en=BigInt(0),Ot=BigInt(1),tn=BigInt(2),Ai=BigInt(4),Ao=BigInt(8);function Bi(e,t,n,r){let o=e.sqr(
-n),s=e.sqr(r),i=e.add(e.mul(t.a,o),s),c=e.add(e.ONE,e.mul(t.d,e.mul(o,s)));return e.eql(i,c)}a(Bi,"i\
+let o=e(r);return{secretKey:o,publicKey:t(o)}},"keygen")}a(Ro,"createKeygen");var en=BigInt(0),Ot=BigInt(1),tn=BigInt(2),Bi=BigInt(4),Ao=BigInt(8);function Ti(e,t,n,r){let o=e.sqr(
+n),s=e.sqr(r),i=e.add(e.mul(t.a,o),s),c=e.add(e.ONE,e.mul(t.d,e.mul(o,s)));return e.eql(i,c)}a(Ti,"i\
 sEdValidXY");function Bo(e,t={}){Ee(t,{},{FpFnLE:"boolean"},"extraOpts");let n=t,r=Oo("edwards",e,n,
 z(n,"FpFnLE")),{Fp:o,Fn:s}=r,i=r.CURVE,{h:c}=i;if(bt(o,i.a)!==1)throw new Error("edwards: CURVE.a mu\
 st be a square in Fp for complete addition formulas");if(bt(o,i.d)!==-1)throw new Error("edwards: CU\
@@ -363,7 +363,7 @@ function"});let f=z(n,"randomBytes")??Qn,u=z(n,"uvRatio"),d=tn<<BigInt(o.BYTES*8
 "edwards: Fp must be little-endian");if(o.ORDER>=d>>Ot)throw new RangeError("edwards: Fp needs a spa\
 re top bit for the sign of x, use wider Fp");function l(E){if(!o.isOdd)throw new Error("Field does n\
 ot have .isOdd()");return o.isOdd(E)}a(l,"isOdd");let p=u===void 0?(E,O)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(E,O))}}catch{return{isValid:!1,value:en}}}:u;if(!Bi(o,i,i.Gx,i.Gy))throw new Error("bad c\
+sqrt(o.div(E,O))}}catch{return{isValid:!1,value:en}}}:u;if(!Ti(o,i,i.Gx,i.Gy))throw new Error("bad c\
 urve params: generator point");let y=o.eql(i.a,o.neg(o.ONE))?E=>o.neg(E):o.eql(i.a,o.ONE)?E=>E:E=>o.
 mul(i.a,E);function g(E,O,v=!1){let w=v?Ot:en;return tr("coordinate "+E,O,w,o.ORDER),O}a(g,"acoord");
 function x(E){if(!(E instanceof b))throw new Error("EdwardsPoint expected")}a(x,"aedpoint");class b{static{
@@ -388,8 +388,8 @@ this.T))}double(){let{X:O,Y:v,Z:w}=this,N=o.sqr(O),U=o.sqr(v),M=o.mul(o.sqr(w),t
 v),D=o.sub(o.subN(o.sqr($),N),U),j=o.addN(H,U),S=o.subN(j,M),B=o.subN(H,U),R=o.mul(D,S),T=o.mul(j,B),
 _=o.mul(D,B),C=o.mul(S,j);return new b(R,T,C,_)}add(O){x(O);let{d:v}=i,{X:w,Y:N,Z:U,T:M}=this,{X:H,Y:$,
 Z:D,T:j}=O,S=o.mul(w,H),B=o.mul(N,$),R=o.mul(o.mulN(M,v),j),T=o.mul(U,D),_=o.sub(o.subN(o.mulN(o.addN(
-w,N),o.addN(H,$)),S),B),C=o.subN(T,R),J=o.addN(T,R),te=o.sub(B,y(S)),re=o.mul(_,C),ae=o.mul(J,te),ce=o.
-mul(_,te),Te=o.mul(C,J);return new b(re,ae,Te,ce)}subtract(O){return x(O),this.add(O.negate())}multiply(O){
+w,N),o.addN(H,$)),S),B),C=o.subN(T,R),J=o.addN(T,R),te=o.sub(B,y(S)),re=o.mul(_,C),ce=o.mul(J,te),fe=o.
+mul(_,te),Te=o.mul(C,J);return new b(re,ce,Te,fe)}subtract(O){return x(O),this.add(O.negate())}multiply(O){
 if(!s.isValidNot0(O))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:w}=m.
 mulSecret(this,O,c,A);return A([v,w])[0]}multiplyUnsafe(O){if(!s.isValid(O))throw new RangeError("in\
 valid scalar: expected 0 <= sc < curve.n");return O===en?b.ZERO:this.is0()||O===Ot?this:m.mulUnsafe(
@@ -397,7 +397,7 @@ this,O,A)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){retur
 n).is0()}toAffine(O){let v=this,w=O;if(w!=null&&typeof w!="bigint")throw new TypeError('"invertedZ" \
 expected bigint, got type='+typeof w);let{X:N,Y:U,Z:M}=v,H=v.is0();w==null&&(w=H?o.create(Ao):o.inv(
 M));let $=o.mul(N,w),D=o.mul(U,w),j=o.mul(M,w);if(H)return{x:o.ZERO,y:o.ONE};if(!o.eql(j,o.ONE))throw new Error(
-"invZ was invalid");return{x:$,y:D}}clearCofactor(){return c===Ot?this:c===tn?this.double():c===Ai?this.
+"invZ was invalid");return{x:$,y:D}}clearCofactor(){return c===Ot?this:c===tn?this.double():c===Bi?this.
 double().double():c===Ao?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:O,y:v}=this.
 toAffine(),w=o.toBytes(v);return w[w.length-1]|=l(O)?128:0,w}toHex(){return no(this.toBytes())}toString(){
 return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(E=>bo(b,E),"normalize"),m=new Jt(b,f);return m.
@@ -416,15 +416,15 @@ te=J.toBytes();return{head:T,prefix:_,scalar:C,point:J,pointBytes:te}}a(O,"getEx
 return O(R).pointBytes}a(v,"getPublicKey");function w(R=Uint8Array.of(),...T){let _=Xn(...T);return m(
 r(A(_,ne(R,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function N(R,T,_={}){Ee(_,{},{},"optio\
 ns"),R=Ue(ne(R,void 0,"message"));let C=z(_,"context");C!==void 0&&(C=Ue(ne(C,void 0,"context"))),s&&
-(R=s(R));let{prefix:J,scalar:te,pointBytes:re}=O(T),ae=w(C,J,R),ce=i.multiply(ae).toBytes(),Te=w(C,ce,
-re,R),De=f.create(ae+Te*te);if(!f.isValid(De))throw new Error("sign failed: invalid s");let fe=Xn(ce,
-f.toBytes(De));return ne(fe,$.signature,"result")}a(N,"sign");let U={zip215:z(o,"zip215")};function M(R,T,_,C=U){
-Ee(C);let J=z(C,"context"),te=z(C,"zip215"),re=te===void 0?!!U.zip215:te,ae=$.signature;R=Ue(ne(R,ae,
+(R=s(R));let{prefix:J,scalar:te,pointBytes:re}=O(T),ce=w(C,J,R),fe=i.multiply(ce).toBytes(),Te=w(C,fe,
+re,R),De=f.create(ce+Te*te);if(!f.isValid(De))throw new Error("sign failed: invalid s");let ue=Xn(fe,
+f.toBytes(De));return ne(ue,$.signature,"result")}a(N,"sign");let U={zip215:z(o,"zip215")};function M(R,T,_,C=U){
+Ee(C);let J=z(C,"context"),te=z(C,"zip215"),re=te===void 0?!!U.zip215:te,ce=$.signature;R=Ue(ne(R,ce,
 "signature")),T=ne(T,void 0,"message"),_=Ue(ne(_,$.publicKey,"publicKey")),re!==void 0&&ye(re,"zip21\
-5"),A(Uint8Array.of(),J===void 0?Uint8Array.of():ne(J,void 0,"context"),!!s),s&&(T=s(T));let ce=ae/2,
-Te=R.subarray(0,ce),De=st(R.subarray(ce,ae)),fe,Ie,Le;try{fe=e.fromBytes(_,re),Ie=e.fromBytes(Te,re),
-Le=i.multiplyUnsafe(De)}catch{return!1}if(!re&&fe.isSmallOrder())return!1;let Je=w(J,Te,_,T);return Ie.
-add(fe.multiplyUnsafe(Je)).subtract(Le).clearCofactor().is0()}a(M,"verify");let H=c.BYTES,$={secretKey:H,
+5"),A(Uint8Array.of(),J===void 0?Uint8Array.of():ne(J,void 0,"context"),!!s),s&&(T=s(T));let fe=ce/2,
+Te=R.subarray(0,fe),De=st(R.subarray(fe,ce)),ue,Ie,Le;try{ue=e.fromBytes(_,re),Ie=e.fromBytes(Te,re),
+Le=i.multiplyUnsafe(De)}catch{return!1}if(!re&&ue.isSmallOrder())return!1;let Je=w(J,Te,_,T);return Ie.
+add(ue.multiplyUnsafe(Je)).subtract(Le).clearCofactor().is0()}a(M,"verify");let H=c.BYTES,$={secretKey:H,
 publicKey:H,signature:2*H,seed:H};function D(R){return R=R===void 0?l($.seed):R,ne(R,$.seed,"seed")}
 a(D,"randomSecretKey");function j(R){return xt(R)&&R.length===$.secretKey}a(j,"isValidSecretKey");function S(R,T){
 T!==void 0&&ye(T,"zip215");try{return!!e.fromBytes(R,T===void 0?U.zip215:T)}catch{return!1}}a(S,"isV\
@@ -432,41 +432,41 @@ alidPublicKey");let B={getExtendedPublicKey:O,randomSecretKey:D,isValidSecretKey
 toMontgomery(R){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(e.fromBytes(R))},toMontgomerySecret(R){if(y===void 0)throw new Error("Montgomery conversion\
  is not supported for this curve");return y(R)}};return Object.freeze($),Object.freeze(B),Object.freeze(
-{keygen:Ro(D,v),getPublicKey:v,sign:N,verify:M,utils:B,Point:e,lengths:$})}a(To,"eddsa");var fr=BigInt(1),ko=BigInt(2);var Ti=BigInt(5),ki=BigInt(8),ur=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
-fffffed"),Si={p:ur,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:ki,
+{keygen:Ro(D,v),getPublicKey:v,sign:N,verify:M,utils:B,Point:e,lengths:$})}a(To,"eddsa");var fr=BigInt(1),ko=BigInt(2);var ki=BigInt(5),Si=BigInt(8),ur=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+fffffed"),$i={p:ur,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Si,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
-666666666666658")};function $i(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=ur,c=e*e%
-s*e%s,f=me(c,ko,s)*c%s,u=me(f,fr,s)*e%s,d=me(u,Ti,s)*u%s,l=me(d,t,s)*d%s,p=me(l,n,s)*l%s,y=me(p,r,s)*
-p%s,g=me(y,o,s)*y%s,x=me(g,o,s)*y%s,b=me(x,t,s)*d%s;return{pow_p_5_8:me(b,ko,s)*e%s,b2:c}}a($i,"ed25\
+666666666666658")};function Ii(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=ur,c=e*e%
+s*e%s,f=me(c,ko,s)*c%s,u=me(f,fr,s)*e%s,d=me(u,ki,s)*u%s,l=me(d,t,s)*d%s,p=me(l,n,s)*l%s,y=me(p,r,s)*
+p%s,g=me(y,o,s)*y%s,x=me(g,o,s)*y%s,b=me(x,t,s)*d%s;return{pow_p_5_8:me(b,ko,s)*e%s,b2:c}}a(Ii,"ed25\
 519_pow_2_252_3");function Io(e){return e[0]&=248,e[31]&=127,e[31]|=64,e}a(Io,"adjustScalarBytes");var So=BigInt(
-"19681161376707505956807079304988542015446066515923890162744021073123829784752");function Ii(e,t){let n=ur,
-r=Q(t*t*t,n),o=Q(r*r*t,n),s=$i(e*o).pow_p_5_8,i=Q(e*r*s,n),c=Q(t*i*i,n),f=i,u=Q(i*So,n),d=c===e,l=c===
+"19681161376707505956807079304988542015446066515923890162744021073123829784752");function _i(e,t){let n=ur,
+r=Q(t*t*t,n),o=Q(r*r*t,n),s=Ii(e*o).pow_p_5_8,i=Q(e*r*s,n),c=Q(t*i*i,n),f=i,u=Q(i*So,n),d=c===e,l=c===
 Q(-e,n),p=c===Q(-e*So,n);return d&&(i=f),(l||p)&&(i=u),go(i,n)&&(i=Q(-i,n)),{isValid:d||l,value:i}}a(
-Ii,"uvRatio");var hr=Bo(Si,{uvRatio:Ii}),$o=hr.Fp;function _i(e){let{y:t}=e;return $o.toBytes($o.div(
-fr+t,fr-t))}a(_i,"toMontgomery");function Ni(e){let t=hr.Fp.BYTES;return be(e,t),Io(Vn(e.subarray(0,
-t))).slice(0,t)}a(Ni,"toMontgomerySecret");function Hi(e){return To(hr,Vn,Object.assign({adjustScalarBytes:Io,toMontgomery:_i,toMontgomerySecret:Ni,
-zip215:!0},e))}a(Hi,"ed");var Rt=Hi({});var nn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,_o=a(e=>nn?.randomBytes(
+_i,"uvRatio");var hr=Bo($i,{uvRatio:_i}),$o=hr.Fp;function Ni(e){let{y:t}=e;return $o.toBytes($o.div(
+fr+t,fr-t))}a(Ni,"toMontgomery");function Hi(e){let t=hr.Fp.BYTES;return be(e,t),Io(Vn(e.subarray(0,
+t))).slice(0,t)}a(Hi,"toMontgomerySecret");function Ui(e){return To(hr,Vn,Object.assign({adjustScalarBytes:Io,toMontgomery:Ni,toMontgomerySecret:Hi,
+zip215:!0},e))}a(Ui,"ed");var Rt=Ui({});var nn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,_o=a(e=>nn?.randomBytes(
 e)??crypto.getRandomValues(new Uint8Array(e)),"randomBytes");function rn(e,t,n){if(nn){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(e,"hex").toString("base64url")};try{let s=nn.createPublicKey({key:o,
 format:"jwk"});if(nn.verify(null,t,s,n))return!0}catch{}}return Rt.verify(n,t,I(e,32),{zip215:!0})}a(
 rn,"goodSignature");function ge(e){let t=!1;try{t=!Rt.Point.fromHex(e,!1).isSmallOrder()}catch{}h(t,
 `${e} is no public key, or a weak one`)}a(ge,"checkKey");var Y=a(e=>L("",e).slice(0,16),"keyID"),on="\
 0".repeat(16),se=1,sn=2,No=3,Ho=7,an=9,Uo=10,At=11,cn=15;function Co(e,t,n){return q(F("juno1"),K(e,
-1),I(t),n)}a(Co,"toBeSigned");function ue(e,t,n,r,o,s){let i=rn(e,Co(t,n,r),o);h(i,`the signature of\
- ${s} is not one of key ${Y(e)}`)}a(ue,"checkSignature");function Ui(e){let t="this client reads pla\
+1),I(t),n)}a(Co,"toBeSigned");function he(e,t,n,r,o,s){let i=rn(e,Co(t,n,r),o);h(i,`the signature of\
+ ${s} is not one of key ${Y(e)}`)}a(he,"checkSignature");function Ci(e){let t="this client reads pla\
 in key files only";h(!e.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${t}\
 : see juno key decrypt`),h(!e.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${t}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(e);h(n,"this is no key fil\
 e");let r=I(n[2]),o=P(Rt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:Y(o)}}a(Ui,"readKey");function qo(e,t,n,r){return Rt.sign(Co(t,n,r),e.secret)}
+of the secret"),{secret:r,id:Y(o)}}a(Ci,"readKey");function qo(e,t,n,r){return Rt.sign(Co(t,n,r),e.secret)}
 a(qo,"sign");var Se=["","term-start","command","batch","config","key","mode","noop"],xe=4;function Ke(e){let[t,n,
 r]=[e.u64(),e.u64(pt),e.byte(1,2,3,4,5,6,7)];return{term:t,time:n,type:r,payloadHash:e.hex(32)}}a(Ke,
 "readHeader");function Oe(e){let[t,n,r]=[e.u64(),e.u64(),e.u64(pt)],[o,s]=[e.byte(1,2,3,4,5,6,7),e.sized(
 524288)];return h(t,"entry 0"),{index:t,term:n,time:r,type:o,payload:s,payloadHash:L("",s)}}a(Oe,"re\
-adEntry");function W(e,t,n){let r=q(K(t,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("juno1/entr\
-y",e,r,n.payloadHash)}a(W,"chainHash");function fn(e){let t=e.at;e.byte(1);let n=e.u32(),r=a(m=>({node:m.
+adEntry");function X(e,t,n){let r=q(K(t,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("juno1/entr\
+y",e,r,n.payloadHash)}a(X,"chainHash");function fn(e){let t=e.at;e.byte(1);let n=e.u32(),r=a(m=>({node:m.
 u32(),address:m.line(),key:m.hex(32)}),"member"),[o,s]=[e.list(100,r),e.list(1e3,r)],i=e.list(100,m=>({
 name:m.name(),key:m.hex(32)})),[c,f]=[Number(e.uvarint(100n)),e.u32()];h(e.uvarint(),"no checkpoints");
 let u=[...o,...s,...i].map(m=>m.key),d=new Map(u.map(m=>[Y(m),m])),l=new Map(o.map(m=>[m.node,m.key])),
@@ -484,24 +484,24 @@ tag"),l=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,p=l&&d(12,20)==="/protect";h(!p
 t protection without administrators"),h(i.epoch===0,"a genesis of a later epoch"),h(new Set(f.map(m=>m.
 name)).size===f.length,"a client twice");let y=new Set(f.map(m=>Y(m.key)));h(y.size===f.length&&!y.has(
 on),"a client's key that is there twice");for(let m of[...i.keys.values(),...f.map(E=>E.key)])ge(m);
-let g=L("juno1/genesis",e.since(n)),x=t===3?e.list(64,Ci):[];h(t!==3||x.length,"a recovered ledger w\
+let g=L("juno1/genesis",e.since(n)),x=t===3?e.list(64,qi):[];h(t!==3||x.length,"a recovered ledger w\
 ithout a recovery");let[b,A]=[g,0];for(let{ends:m,predecessor:E,term:O,next:v,at:w}of x)A+=m.length+
 1,h(E===b,"a recovery of another ledger"),h(Number(O>>32n)+1===A&&v.epoch===A,"a recovery of another\
  epoch"),b=w.hash;return{ledger:b,open:s,membership:i,clients:f,upgraded:l,protects:p,origin:g,recoveries:x}}
-a(we,"readGenesis");function Ci(e){let t=a(m=>({before:m.hex(32),entry:Oe(m),certificate:dr(m)}),"en\
+a(we,"readGenesis");function qi(e){let t=a(m=>({before:m.hex(32),entry:Oe(m),certificate:dr(m)}),"en\
 d"),n=e.list(65536,t),[r,o,s]=[e.u64(),e.u64(pt),e.sized(524288)],i=e.byte(0,1)?dr(e):void 0,[c,f]=[
 at(e,100),at(e,100)],u=k(s,m=>{m.byte(2);let[E,O]=[m.hex(32),fn(m)];return{previous:E,next:O,predecessor:m.
 hex(32),head:m.position()}}),{head:d,next:l}=u;h(d.index<2n**63n-1n,"a recovery after too many entri\
-es");for(let m of l.keys.values())ge(m);let[p,y]=[d.index+1n,L("",s)],g={index:p,hash:W(d.hash,p,{term:r,
+es");for(let m of l.keys.values())ge(m);let[p,y]=[d.index+1n,L("",s)],g={index:p,hash:X(d.hash,p,{term:r,
 time:o,type:xe,payloadHash:y})},x=a(m=>P(K(m,8)),"u64"),b=`${x(r)}${x(o)}04${y}`,A=`010201${x(r)}${x(
 p)}${g.hash}00${d.hash}${b}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:f,...u,at:g,
-end:A}}a(Ci,"readRecovery");function qi(e){let t=e.at;e.byte(1);let[n,r,o]=[e.u64(),e.u32(),e.byte(0,
+end:A}}a(qi,"readRecovery");function Mi(e){let t=e.at;e.byte(1);let[n,r,o]=[e.u64(),e.u32(),e.byte(0,
 1,2,3)],s=o&1?e.position():void 0,i=o&2?e.position():void 0,c=e.position();h(r,"a vote of node 0");let f=e.
 since(t);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:f,key:e.hex(8),signature:e.bytes(
-64)}}a(qi,"readVote");function $e(e){let t=un(e);return h(t.before&&t.first,"a certificate that does\
+64)}}a(Mi,"readVote");function $e(e){let t=un(e);return h(t.before&&t.first,"a certificate that does\
  not stand alone"),{...t,before:t.before,first:t.first}}a($e,"readCertificate");function un(e){let t=dr(
 e);return h(!t.prepare,"no commit certificate"),t}a(un,"readProof");function dr(e){let t=e.at;e.byte(
-1);let[n,r]=[e.byte(1,2)===1,e.byte(0,1)],[o,s,i]=[e.u64(),e.position(),e.list(100,qi)];if(!r)return{
+1);let[n,r]=[e.byte(1,2)===1,e.byte(0,1)],[o,s,i]=[e.u64(),e.position(),e.list(100,Mi)];if(!r)return{
 term:o,at:s,votes:i,headers:[],prepare:n,bytes:e.since(t)};let[c,f]=[e.hex(32),Ke(e)],u=[f,...e.list(
 65536,Ke)];return{term:o,at:s,votes:i,before:c,first:f,headers:u,prepare:n,bytes:e.since(t)}}a(dr,"r\
 eadAny");function at(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(zt(
@@ -509,13 +509,13 @@ n.map(r=>r.id)),"approvals that are not in order"),n}a(at,"readApprovals");funct
 let[t,n]=[e.hex(32),fn(e)],r=e.since(0);return{previous:t,next:n,body:r,possessed:at(e),approvals:at(
 e)}}a(Bt,"readChange");function lr(e){let t=e.byte(1,2,3),n=t===2,[r,o]=[(n?e.byte(3):e.byte(0,1))===
 1,e.uvarint()],[s,i]=t===3?[!1,r]:[r,void 0];return e.text(1024),{upgrade:n,halted:s,protects:i,nonce:o,
-body:e.since(0),approvals:at(e,100)}}a(lr,"readModeChange");function he(e){e.byte(1);let[t,n,r,o]=[e.
+body:e.since(0),approvals:at(e,100)}}a(lr,"readModeChange");function de(e){e.byte(1);let[t,n,r,o]=[e.
 byte(0,1,2),e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],c=t===2?e.uvarint():
 0n,f=t===2?e.list(63,g=>g.hex(8)):[];h(t!==2||c||f.length,"a long form without a reason"),h(zt(f)&&!f.
 includes(n),"cosigners that are not in order"),h(r,"request 0");let u=e.since(0),d=t===1?new Uint8Array:
 e.bytes(64),l=f.map(()=>e.bytes(64)),p=q(u,...l);return{kind:se,...{form:t,key:n,request:r,expires:o,
-language:s,text:i,gas:c,cosigners:f},cosigned:u,cosignatures:l,body:p,signature:d}}a(he,"readCommand");
-function ct(e){e.byte(1);let[t,n,r]=[e.hex(8),e.uvarint(),e.uvarint(4095n)];h(r&&n&&n+r<=ie,"a batch\
+language:s,text:i,gas:c,cosigners:f},cosigned:u,cosignatures:l,body:p,signature:d}}a(de,"readCommand");
+function ct(e){e.byte(1);let[t,n,r]=[e.hex(8),e.uvarint(),e.uvarint(4095n)];h(r&&n&&n+r<=ae,"a batch\
  without commands or numbers");let[o,s]=[e.hex(32),e.since(0)];return{kind:sn,key:t,first:n,count:r,
 root:o,body:s,signature:e.bytes(64)}}a(ct,"readBatchHead");function Tt(e){let t=e.byte(1,2),[n,r,o]=[
 e.byte(1,3,t===1?2:4),e.hex(8),e.uvarint()],s=e.at,[i,c,f]=[e.name(),e.byte(1,2),e.hex(32)],u=q(F("j\
@@ -531,21 +531,21 @@ o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(hn,"readResult"
 1);let[t,n,r,o]=[e.u32(),e.name(),e.u64(),e.hex(32)],s=e.position();h(t&&r&&s.index,"an answer of no\
 body or to nothing");let i=e.since(0),c=hn(e),f={node:t,client:n,request:r,command:o,at:s,result:c},
 u=q(i,I(c.hash));return{...f,body:u,key:e.hex(8),signature:e.bytes(64)}}a(pr,"readAnswer");var ln="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
-ever has can write another history from there on, and only an entry that you know shows it",de=a(e=>Number(
-e>>32n),"epochOf");function kt(e){e.slice(1).forEach((t,n)=>{let r=e[n],o=de(r.term)+(r.type===xe?1:
-0);h(de(t.term)===o,"an entry of another epoch"),h(t.term>=r.term&&t.time>=r.time,"a term or a time \
+ever has can write another history from there on, and only an entry that you know shows it",le=a(e=>Number(
+e>>32n),"epochOf");function kt(e){e.slice(1).forEach((t,n)=>{let r=e[n],o=le(r.term)+(r.type===xe?1:
+0);h(le(t.term)===o,"an entry of another epoch"),h(t.term>=r.term&&t.time>=r.time,"a term or a time \
 that goes back")})}a(kt,"checkOrder");function pn(e,t,n){let r=[];for(let i of n.headers){let c=n.at.
-index+BigInt(r.length);if(c>>64n)break;r.push(W(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.hash,
-"a certificate of another entry than it brings"),kt(n.headers);let o=n.first.type===xe&&de(n.first.term)===
-de(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(de(n.term)===
+index+BigInt(r.length);if(c>>64n)break;r.push(X(r.at(-1)??n.before,c,i))}h(n.at.index&&r[0]===n.at.hash,
+"a certificate of another entry than it brings"),kt(n.headers);let o=n.first.type===xe&&le(n.first.term)===
+le(n.term);h(n.first.term===n.term||o,"a certificate of another term than its entry"),h(le(n.term)===
 t.epoch,`a certificate not of epoch ${t.epoch}`);let s=[];for(let i of n.votes){let[c,f]=[`node${i.node}`,
 t.voters.get(i.node)],u=f&&!s.includes(i.node)&&i.term===n.term;h(u,`a vote of ${c} that does not co\
 unt`),s.push(i.node);let d=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(d(i.prepared)||n.prepare&&
 d(i.accepted),`a vote of ${c} for something else`),h(i.key===Y(f),`a vote under a key that is not th\
-at of ${c}`),ue(f,No,e,i.body,i.signature,c)}return h(s.length>=t.quorum,`${s.length} votes, ${t.quorum}\
+at of ${c}`),he(f,No,e,i.body,i.signature,c)}return h(s.length>=t.quorum,`${s.length} votes, ${t.quorum}\
  are a quorum`),s}a(pn,"checkCertificate");function Mo(e){return{members:e.membership,begin:{index:0n,
 hash:e.origin},time:0n}}a(Mo,"firstEpoch");function St(e,t,n){let{entry:r,before:o,certificate:s}=n,
-i=t.members,c={index:r.index,hash:W(o,r.index,r)};h(r.type===xe&&oe(c,s.at),"an epoch that ends with\
+i=t.members,c={index:r.index,hash:X(o,r.index,r)};h(r.type===xe&&oe(c,s.at),"an epoch that ends with\
  another entry");let f=r.index>t.begin.index&&r.time>=t.time;h(f,"an epoch that ends too early"),h(r.
 index>1n||o===t.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,"an epoch whose end\
  is not committed"),pn(e,i,s);let u=k(r.payload,Bt);return yr(e,i,u),{members:u.next,begin:c,time:r.
@@ -553,80 +553,80 @@ time}}a(St,"nextEpoch");function yr(e,t,n){let{next:r,approvals:o,possessed:s,bo
 t.hash,"a change of other members"),h(r.epoch===t.epoch+1,"an epoch that is not the next one"),Ce(e,
 t,an,i,o);let c=[...r.keys.keys()].filter(f=>!t.keys.has(f));h(c.length===s.length,"not one proof of\
  possession for each new key");for(let{id:f,signature:u}of s){let d=r.keys.get(f);h(d&&c.includes(f),
-"a proof of possession of a key that is not new"),ge(d),ue(d,cn,e,i,u,"a proof of possession")}}a(yr,
+"a proof of possession of a key that is not new"),ge(d),he(d,cn,e,i,u,"a proof of possession")}}a(yr,
 "checkChange");function Ce(e,t,n,r,o){let s=t.threshold>0&&o.length>=t.threshold;h(s,"a change that \
 too few approved");for(let{id:i,signature:c}of o){let f=t.admins.get(i);h(f,`an approval by ${i}, wh\
-o is no administrator`),ue(f,n,e,r,c,"an approval")}}a(Ce,"checkApprovals");function yn(e,t,n){let r=qe(
+o is no administrator`),he(f,n,e,r,c,"an approval")}}a(Ce,"checkApprovals");function yn(e,t,n){let r=qe(
 t,n.term,n.at),o=t[r.members.epoch+1];if(o?.recovery){if(P(n.bytes)===o.recovery.end)return{members:r.
 members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger was recov\
 ered from")}let s=pn(e,r.members,n),i=!o||n.first.type!==xe||oe(n.at,o.begin);return h(i,"an epoch w\
 ith two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,voted:s}}a(
-yn,"checkFinal");function qe(e,t,n){let r=de(t),[o,s]=[e[r],e[r+1]];h(o,`epoch ${r}, whose members a\
+yn,"checkFinal");function qe(e,t,n){let r=le(t),[o,s]=[e[r],e[r+1]];h(o,`epoch ${r}, whose members a\
 re not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||n.index<
 s.begin.index||oe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(qe,"inForce");function gn(e,t,n,r){
 let[o,s]=[e,0];for(;n>1n;t/=2n,n=(n+1n)/2n){if((t^1n)>=n)continue;let i=r[s++];h(i!==void 0,"a path \
 that is too short"),o=t%2n===0n?L("",o,i):L("",i,o)}return h(s===r.length,"a path that is too long"),
 o}a(gn,"merkleRoot");function Re(e){let t=146097n*86400000n,n=new Date(Number(e%t)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(e/t)).toString().padStart(4,"0")+n.slice(4)}a(Re,"timeText");var Ze=a(e=>`${e>>32n}.${e&0xffffffffn}`,
-"termText");function $t(e,t){return e.recoveries.find(r=>de(t)<=de(r.term))?.predecessor??e.ledger}a($t,"idOf");
-function Ye(e,t=[]){let n=[Mo(e)],r=a(s=>W(s.before,s.entry.index,s.entry)+P(s.certificate.bytes),"n\
+"termText");function $t(e,t){return e.recoveries.find(r=>le(t)<=le(r.term))?.predecessor??e.ledger}a($t,"idOf");
+function Ye(e,t=[]){let n=[Mo(e)],r=a(s=>X(s.before,s.entry.index,s.entry)+P(s.certificate.bytes),"n\
 ame"),o=[];for(let s of e.recoveries){for(let{before:i,entry:c,certificate:f}of s.ends){h(f.before&&
 f.first,"a certificate that does not stand alone");let u={before:i,entry:c,certificate:{...f,before:f.
-before,first:f.first}};n.push(St(s.predecessor,n.at(-1),u)),o.push(r(u))}n.push(Mi(n,s)),o.push(s.at.
+before,first:f.first}};n.push(St(s.predecessor,n.at(-1),u)),o.push(r(u))}n.push(Pi(n,s)),o.push(s.at.
 hash+s.end)}return t.forEach((s,i)=>{i>=o.length?n.push(St(e.ledger,n.at(-1),s)):h(r(s)===o[i],"an e\
-nd of an epoch that is not the genesis's")}),n}a(Ye,"proveEpochs");function Mi(e,t){let[{members:n,begin:r,
+nd of an epoch that is not the genesis's")}),n}a(Ye,"proveEpochs");function Pi(e,t){let[{members:n,begin:r,
 time:o},s]=[e.at(-1),t.certificate],[i,c,f]=[r,BigInt(n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;
 h(y&&g,"a certificate that does not stand alone"),qe(e,s.term,s.at),pn(t.predecessor,n,{...s,before:y,
 first:g}),i=g.type===xe?{index:s.at.index-1n,hash:y}:s.at,[c,f]=[s.term,g.time>f?g.time:f]}h(oe(t.head,
 i),"a recovery after another entry than the certified one"),h(t.term===c&&t.time>=f,"a recovery of a\
 nother term, or before its head"),h(t.previous===n.hash,"a recovery of other members"),Ce(t.predecessor,
-n,an,I("02"+t.at.hash),t.approvals);let u=q(I("0101"),pe(ie),ve(F(`superseded by ledger ${t.at.hash}`)));
+n,an,I("02"+t.at.hash),t.approvals);let u=q(I("0101"),pe(ae),ve(F(`superseded by ledger ${t.at.hash}`)));
 Ce(t.predecessor,n,At,u,t.halts);let d=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).
 sort((x,b)=>x>b?-1:+(x<b)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<d&&(d=g)}let l=[...n.names].filter(
 ([y])=>t.approvals.some(g=>g.id===y)),p={...t,committed:d,names:l.map(([,y])=>y)};return{members:t.next,
-begin:t.at,time:t.time,recovery:p}}a(Mi,"recoveredEpoch");var Po=a(e=>e.flatMap(t=>t.recovery??[]),"\
+begin:t.at,time:t.time,recovery:p}}a(Pi,"recoveredEpoch");var Po=a(e=>e.flatMap(t=>t.recovery??[]),"\
 recoveriesOf");function mn(e){let t=Po(e).map(r=>`proven: ledger ${r.at.hash} continues ledger ${r.predecessor}\
  after entry ${r.head.index}/${r.head.hash}, by a recovery dated ${Re(r.time)} that these administra\
-tors of epoch ${de(r.term)} approved: ${rt(r.names.join(", "))}`);return t.length?[...t,"not proven:\
+tors of epoch ${le(r.term)} approved: ${rt(r.names.join(", "))}`);return t.length?[...t,"not proven:\
  that a recovery lost no entries, or that no other ledger continues the same one"]:[]}a(mn,"recovery\
 Sentences");function xn(e,t,n){let r=t&&k(t,we),o=[void 0,e.ledger,r?.ledger].includes(n);return h(o,
 `it is of ledger ${e.ledger}`),r}a(xn,"readSuccessor");function wn(e,t,n){if(!t)return mn(e.epochs);
 let r=Ye(t);if(t.ledger!==e.ledger){let s=Po(r).find(f=>f.predecessor===e.ledger);h(s,`it is of ledg\
-er ${e.ledger}, which the successor does not continue`);let c=e.epochs.slice(0,de(s.term)+1).every((f,u)=>oe(
-f.begin,r[u].begin));h(c,"two histories: an epoch with two ends"),Pi(e,s)}let o=[`proven: entry ${e.
+er ${e.ledger}, which the successor does not continue`);let c=e.epochs.slice(0,le(s.term)+1).every((f,u)=>oe(
+f.begin,r[u].begin));h(c,"two histories: an epoch with two ends"),ji(e,s)}let o=[`proven: entry ${e.
 index} is in the history of ledger ${t.ledger}`];return n!==t.ledger&&o.push("not proven: that this \
-is the successor you mean; compare its hash"),[...o,...mn(r)]}a(wn,"lineage");function Pi(e,t){let n=e.
+is the successor you mean; compare its hash"),[...o,...mn(r)]}a(wn,"lineage");function ji(e,t){let n=e.
 chain[Number(t.head.index-e.index)];n!==t.head.hash&&(h(e.index<t.head.index&&e.term<=t.term,`lost i\
 n the recovery: the receipt proves entry ${e.index} of ledger ${e.ledger}, and ledger ${t.at.hash} d\
 oes not have it: that one continues after entry ${t.head.index}/${t.head.hash}`),h(e.index<=t.committed||
 !n&&e.committedIn<=t.term,`the genesis does not show whether the entry is inherited: the entries aft\
 er ${t.committed} were only prepared when ledger ${e.ledger} was recovered; verify the successor's d\
-irectory or export with --known ${e.index}/${e.chain[0]}`))}a(Pi,"checkInherited");function ji(e,t){let n=/^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(e.subarray(0,16)));
-h(n,"this is no export");let r=Li(Di(e.subarray(16)),n[1]!=="1",t),{ledger:o,tip:s}=r;r.settle(!0),h(
+irectory or export with --known ${e.index}/${e.chain[0]}`))}a(ji,"checkInherited");function Fi(e,t){let n=/^juno carrier ([123])\n\0$/.exec(new TextDecoder().decode(e.subarray(0,16)));
+h(n,"this is no export");let r=zi(Li(e.subarray(16)),n[1]!=="1",t),{ledger:o,tip:s}=r;r.settle(!0),h(
 oe(r.proven,s),`nothing proves the entries behind ${r.proven.index}`);let i=[`proven: entries 1 to ${s.
 index} are in ledger ${o}, and none is missing`,`proven: the chain hash of the last one is ${s.hash}`,
 `proven: clients signed ${r.signed} commands and changes of keys, each there once`,"not checked: wha\
 t came of them; juno verify executes them again",...mn(r.epochs),ln];return t||i.push("not proven: t\
-hat this is the ledger you mean; compare its hash"),i}a(ji,"verifyExport");var Fi=1<<29;function Di(e){
-let t=[],n=0,r=new Jr(o=>{n+=o.length,h(n<=Fi,"more than 512 MiB of contents, which juno verify can \
-check"),t.push(o)});try{return r.push(e,!0),q(...t)}catch(o){throw o instanceof X?o:new X(`this expo\
-rt is damaged: ${o}`)}}a(Di,"unpack");var[bn,gr,mr,xr,jo]=[1,4,5,6,7];function Li(e,t,n){let r=new nt(
+hat this is the ledger you mean; compare its hash"),i}a(Fi,"verifyExport");var Di=1<<29;function Li(e){
+let t=[],n=0,r=new Jr(o=>{n+=o.length,h(n<=Di,"more than 512 MiB of contents, which juno verify can \
+check"),t.push(o)});try{return r.push(e,!0),q(...t)}catch(o){throw o instanceof W?o:new W(`this expo\
+rt is damaged: ${o}`)}}a(Li,"unpack");var[bn,gr,mr,xr,jo]=[1,4,5,6,7];function zi(e,t,n){let r=new nt(
 e),o=t?[bn,jo,gr,xr]:[bn,gr,mr,xr],s,i=-1;for(;;){let c=r.at,f=r.byte(1,2,3,4,5,6,7);h(f!==2&&f!==3,
 "it begins with a state: only whole ledgers are checked here");let u=new nt(r.bytes(r.u32()));r.bytes(
 4);let d=o.indexOf(t&&f===mr?gr:f),l=d>i||d===i&&f!==bn;if(h(u.data.length&&l,`a frame of type ${f} \
 in the wrong place`),i=d,f===bn){let p=k(u.data,we);h((n??p.ledger)===p.ledger,`it is of ledger ${p.
 ledger}`),s=new br(p);continue}if(h(s,"an export without a genesis"),f===xr){let[p,y,g]=[u.u64(),u.u64(),
 u.hex(32)],x=!p&&y===s.tip.index&&u.at===u.data.length;return h(x&&g===L("",e.subarray(0,c)),"an exp\
-ort that was changed"),h(r.at===e.length,"something behind the end"),s}if(f===jo)s.end(k(u.data,zi));else if(f===
-mr)s.record(u,t);else for(;u.at<u.data.length;)s.append(Oe(u))}}a(Li,"readFrames");function zi(e){let[
-t,n]=[e.hex(32),Oe(e)];return{before:t,entry:n,certificate:$e(e)}}a(zi,"readEnd");var wr=2,Fo=4096n,
+ort that was changed"),h(r.at===e.length,"something behind the end"),s}if(f===jo)s.end(k(u.data,Gi));else if(f===
+mr)s.record(u,t);else for(;u.at<u.data.length;)s.append(Oe(u))}}a(zi,"readFrames");function Gi(e){let[
+t,n]=[e.hex(32),Oe(e)];return{before:t,entry:n,certificate:$e(e)}}a(Gi,"readEnd");var wr=2,Fo=4096n,
 br=class{constructor(t){this.genesis=t;this.ledger=t.ledger,this.signing=t.origin,this.epochs=Ye(t),
 this.tip=this.proven={index:0n,hash:t.origin},this.hashes=[t.origin],this.members=t.membership,this.
 upgraded=t.upgraded,this.protection={on:t.protects,nonce:0n};for(let{name:n,role:r,key:o}of t.clients)
 this.keys.set(Y(o),{client:n,role:r,key:o}),this.lines.set(n,[Y(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
 void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;protection;lines=new Map;batch;signing;end(t){
 let n=Number(t.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(St(this.ledger,this.
-epochs.at(-1),t));return}let{index:o}=t.entry,s={index:o,hash:W(t.before,o,t.entry)};h(oe(r.begin,s),
+epochs.at(-1),t));return}let{index:o}=t.entry,s={index:o,hash:X(t.before,o,t.entry)};h(oe(r.begin,s),
 `epoch ${n} with two ends`)}record(t,n){let[r,o]=[t.bytes(1)[0],t.u64()],s=t.bytes(t.data.length-t.at);
 if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=k(s,un);h(i.at.index===o,"a re\
 cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=k(
@@ -642,9 +642,9 @@ for(let{begin:n}of this.epochs){let r=this.hashes[Number(n.index)];h((r??n.hash)
 that ended with another entry")}}append(t){h(t.index===this.tip.index+1n,`entry ${t.index} behind en\
 try ${this.tip.index}`);let n=this.headers.at(-1);n&&kt([n,t]);let r=this.genesis.recoveries.find(i=>i.
 at.index===t.index);r?this.recover(t,r):this.judge(t);let{payload:o,...s}=t;this.headers.push(s),this.
-tip={index:t.index,hash:W(this.tip.hash,t.index,t)},this.hashes.push(this.tip.hash)}recover(t,n){h(!this.
-batch,"a batch that is not complete"),h(W(this.tip.hash,t.index,t)===n.at.hash,"another entry than t\
-he recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===ie&&(this.mode={halted:!1,
+tip={index:t.index,hash:X(this.tip.hash,t.index,t)},this.hashes.push(this.tip.hash)}recover(t,n){h(!this.
+batch,"a batch that is not complete"),h(X(this.tip.hash,t.index,t)===n.at.hash,"another entry than t\
+he recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===ae&&(this.mode={halted:!1,
 nonce:0n})}judge(t){let n=Se[t.type];if(n==="command")return this.command(t);if(h(!this.batch,"a bat\
 ch that is not complete"),n==="batch"){let r=k(t.payload,ct);h(!this.mode.halted,"a batch while the \
 ledger is halted"),this.check(this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n==="key")
@@ -655,14 +655,14 @@ ere before"),Ce(this.signing,this.members,At,r.body,r.approvals),this.protection
 nonce};return}h(r.nonce>this.mode.nonce,"a halt or resume that was there before");let o=this.members;
 if(r.upgrade&&!o.threshold){let s=new Map([...o.voters.values()].map(i=>[Y(i),i]));o={...o,admins:s,
 threshold:s.size}}Ce(this.signing,o,At,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade}else
-h(t.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=k(t.payload,he);
+h(t.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=k(t.payload,de);
 h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,t);if(h(!n.expires||
 n.expires>=t.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.
 batch,"a command in no batch, or in that of others"),!this.batch)return this.check(r,n);let{head:o,leaves:s}=this.
 batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a command that is not the next one \
-of its batch"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(Gi(s)===o.root,"a batch of other co\
+of its batch"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(Vi(s)===o.root,"a batch of other co\
 mmands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.get(t);return h(r&&n.index<=
-(r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){ue(t.key,n.kind,this.signing,n.body,
+(r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){he(t.key,n.kind,this.signing,n.body,
 n.signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},o=Number(n%Fo),s=r.highest-
 n<Fo&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),r.used[o]=n,n>r.highest&&
 (r.highest=n),this.requests.set(t,r),this.signed++}changeKey(t){let n=k(t.payload,Tt),r=this.signer(
@@ -672,32 +672,32 @@ action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let d=n.version=
 o.at(-1)===n.ends;h(d&&(i||n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(
 n,r,s),this.use(r.client,n.request),i&&(s.until=t.index),n.action===3)return;let c=Y(n.fresh);ge(n.fresh),
 h(!this.keys.has(c),"a new key that is not new");let[f,u]=n.version===1?[this.signing,n.unsigned]:["\
-00".repeat(32),n.requested];ue(n.fresh,cn,f,u,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
+00".repeat(32),n.requested];he(n.fresh,cn,f,u,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
 role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(t,n,r){
 let o=n.client===t.client;if(h(!(o&&t.action===4),"a key that its own client replaced"),t.approvals.
 length)Ce(this.signing,this.members,t.kind,t.approved,t.approvals);else if(t.action===2)h(o&&n.role===
 t.role,"a key that somebody else rotated");else if(!(o&&t.action===3)){h(n.role===wr,"a key that a c\
 lient changed for another");let s=t.action===3?r?.role===wr:r||t.role===wr;h(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function Gi(e){for(;e.length>1;){let t=[];for(let n=0;n<
-e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:L("",r,o))}e=t}return e[0]}a(Gi,"rootOf");var We="##CODE",Vi=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
-Ki=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/,Zi=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
-function Er(e){let t=e.replace(/^[ \t\r\n]+/,""),n=t.includes(We);if(Ki.test(t)&&(!n||Do(t,!1)))return 3;
-if(n&&/^[(;]/.test(t)&&Do(t,!0))return 2;if(Vi.test(t))return 0;let r=[...t.matchAll(Zi)].some(o=>o[1]);
-return t.startsWith("transfer(")||n||r?1:2}a(Er,"languageOf");var Yi=/^[ \t\r\n]*(?:([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)[ \t\r\n"{(])))/,
-Wi=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
+"a key change that administrators must approve")}}};function Vi(e){for(;e.length>1;){let t=[];for(let n=0;n<
+e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:L("",r,o))}e=t}return e[0]}a(Vi,"rootOf");var We="##CODE",Ki=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+Zi=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/,Yi=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
+function Er(e){let t=e.replace(/^[ \t\r\n]+/,""),n=t.includes(We);if(Zi.test(t)&&(!n||Do(t,!1)))return 3;
+if(n&&/^[(;]/.test(t)&&Do(t,!0))return 2;if(Ki.test(t))return 0;let r=[...t.matchAll(Yi)].some(o=>o[1]);
+return t.startsWith("transfer(")||n||r?1:2}a(Er,"languageOf");var Wi=/^[ \t\r\n]*(?:([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)[ \t\r\n"{(])))/,
+Xi=/^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
 function Lo(e){let t=Er(e),[n,r]=[e.indexOf(We),e.lastIndexOf(We)];if(n<0)return t;let o=/^(\ntransfer\(|transfer\(.*\n\)$)/s.
-test(e.slice(n+We.length));if(t===1&&!o&&Xi(e.slice(0,n))||(t!==1||r>n)&&Qi(e.slice(r+We.length)))throw new TypeError(
+test(e.slice(n+We.length));if(t===1&&!o&&Qi(e.slice(0,n))||(t!==1||r>n)&&Ji(e.slice(r+We.length)))throw new TypeError(
 `the text has two readings: ${We} may end a memo, or be part of a comment or a string; write such a \
-memo with post()`);return t}a(Lo,"onlyLanguageOf");function Xi(e){let t=Yi.exec(e);if(!t)return!1;let{
-quoted:n,comment:r}=vr(e,t[1]?-1/0:1);return n||r&&!vr(e,1/0).closed}a(Xi,"opensCode");function Qi(e){
-let t=Wi.exec(e);return t!==null&&(!t[1]||vr(e,-1/0).closed)}a(Qi,"isWhole");function vr(e,t){let[n,
+memo with post()`);return t}a(Lo,"onlyLanguageOf");function Qi(e){let t=Wi.exec(e);if(!t)return!1;let{
+quoted:n,comment:r}=vr(e,t[1]?-1/0:1);return n||r&&!vr(e,1/0).closed}a(Qi,"opensCode");function Ji(e){
+let t=Xi.exec(e);return t!==null&&(!t[1]||vr(e,-1/0).closed)}a(Ji,"isWhole");function vr(e,t){let[n,
 r,o]=[0,!1,!1];for(let s=0;s<e.length;s++){let i=e[s];if(o)o=i!==`
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;i===";"?o=n>=t:i==="("?n++:i===")"&&
 n--}}return{closed:n===0&&!r,quoted:r,comment:o}}a(vr,"openAtEnd");function Do(e,t){let[n,r,o]=[0,!1,
 !1];for(let s=0;s<e.length;s++){let i=e[s];if(o)o=i!==`
 `;else if(r&&i==="\\")s++;else if(i==='"')r=!r;else{if(r)continue;if(i===";")o=t||n>0;else if(i==="(")
 n++;else if(i===")")n--;else if(i==="\\"||e.startsWith(We,s))return!1}}return!r&&n===0}a(Do,"marksAr\
-eText");var Ji=/^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]/,zo=a(e=>Ji.test(
+eText");var ea=/^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]/,zo=a(e=>ea.test(
 e)&&Er(e)===3,"isIdempotent");var Ae=class extends Error{static{a(this,"Problem")}status=0;details={}},Be=class extends Ae{static{
 a(this,"Unavailable")}},Me=class extends Ae{static{a(this,"NumberUsed")}status=409},Pe=class extends Ae{static{
 a(this,"NumberTooOld")}status=409},ft=class extends Error{constructor(n,r,o){let s=o?`repeat the cal\
@@ -705,33 +705,33 @@ l with the idempotency key ${JSON.stringify(o)}`:"submit the same payload again"
 may be in the ledger: ${s}`,{cause:r});this.payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{
 a(this,"Unknown")}},En=a(e=>new Promise(t=>setTimeout(t,e)),"pause"),Go=a(e=>btoa(Array.from(e,t=>String.
 fromCharCode(t)).join("")),"toBase64"),On=a(e=>Uint8Array.from(atob(e),t=>t.charCodeAt(0)),"fromBase\
-64"),ea=6e4,vn=class{constructor(t,n){this.url=t;this.token=n}url;token;static{a(this,"Gateway")}async open(t,n={},r){
+64"),ta=6e4,vn=class{constructor(t,n){this.url=t;this.token=n}url;token;static{a(this,"Gateway")}async open(t,n={},r){
 let o={"Content-Type":"application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["\
-Idempotency-Key"]=r);let s=await fetch(this.url+t,{headers:o,...n});if(s.ok)return s;throw na(s.status,
+Idempotency-Key"]=r);let s=await fetch(this.url+t,{headers:o,...n});if(s.ok)return s;throw ra(s.status,
 await s.text())}send(t,n,r="POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(t,
-{...s,signal:AbortSignal.timeout(ea)},o)}async ask(t,n,r="POST",o){return(await this.send(t,n,r,o)).
+{...s,signal:AbortSignal.timeout(ta)},o)}async ask(t,n,r="POST",o){return(await this.send(t,n,r,o)).
 json()}async query(t,n){return(await this.ask("/v1/query",Or(t,n))).rows}};function Or(e,t){let n=t.
-map(o=>typeof o=="bigint"?ta(o):o),r={...typeof e=="string"?{sql:e}:e,args:n};return delete r.limited,
-r}a(Or,"questionBody");var ta=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),
-"bigArgument");function na(e,t){let n=[408,429].includes(e)||e>=500?Be:Ae,r=new n(`${e}: ${t}`);r.status=
-e;try{r.details={...JSON.parse(t)}}catch{}return r}a(na,"problemOf");function ra(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(ra,"debit");function oa(e,t,n){
-return{account:e,side:"credit",amount:t,currency:n}}a(oa,"credit");function Vo(e){let t=e.postings.map(
+map(o=>typeof o=="bigint"?na(o):o),r={...typeof e=="string"?{sql:e}:e,args:n};return delete r.limited,
+r}a(Or,"questionBody");var na=a(e=>({type:BigInt.asIntN(64,e)===e?"integer":"amount",value:String(e)}),
+"bigArgument");function ra(e,t){let n=[408,429].includes(e)||e>=500?Be:Ae,r=new n(`${e}: ${t}`);r.status=
+e;try{r.details={...JSON.parse(t)}}catch{}return r}a(ra,"problemOf");function oa(e,t,n){return{account:e,side:"debit",amount:t,currency:n}}a(oa,"debit");function sa(e,t,n){
+return{account:e,side:"credit",amount:t,currency:n}}a(sa,"credit");function Vo(e){let t=e.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
-currency}});return{...e,tags:e.tags??{},postings:t}}a(Vo,"postedEntry");var Ko=4,sa=100,ia=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function aa(e){let t=e[0]===255&&
+currency}});return{...e,tags:e.tags??{},postings:t}}a(Vo,"postedEntry");var Ko=4,ia=100,aa=/"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;function ca(e){let t=e[0]===255&&
 e[1]===254,n=e[0]===254&&e[1]===255;return!t&&!n?Kn(e).replace(/^\ufeff/,""):new TextDecoder(t?"utf-\
-16le":"utf-16be",{fatal:!0}).decode(e)}a(aa,"decode");function ca(e){h(e.length<=sa,"a number of mor\
+16le":"utf-16be",{fatal:!0}).decode(e)}a(ca,"decode");function fa(e){h(e.length<=ia,"a number of mor\
 e than 100 characters");let t=/^(-?\d+)\.?(\d*)[eE]?(.*)$/.exec(e);h(t,`${e}, which no receipt has`);
 let[,n="",r="",o]=t,s=(n+r).replace(/0+$/,"");if(s===""||s==="-")return 0n;let i=Number(o)+n.length-
-s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=ie,`${e} is not an integer from\
- 0 to 2^64-1`),c}a(ca,"exactInteger");function It(e,t=!1){let n=aa(e);JSON.parse(n);let r=n.matchAll(
-ia),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let u=JSON.parse(i);return h(!/\p{Surrogate}/u.
-test(u),"an unpaired surrogate"),u}if(t&&i==="null")return null;if(i!=="{"&&i!=="[")return ca(i);if(h(
+s.length,c=i>=0&&i<20?BigInt(s+"0".repeat(i)):-1n;return h(c>=0n&&c<=ae,`${e} is not an integer from\
+ 0 to 2^64-1`),c}a(fa,"exactInteger");function It(e,t=!1){let n=ca(e);JSON.parse(n);let r=n.matchAll(
+aa),o=a(()=>r.next().value[0],"next");function s(i,c){if(i[0]==='"'){let u=JSON.parse(i);return h(!/\p{Surrogate}/u.
+test(u),"an unpaired surrogate"),u}if(t&&i==="null")return null;if(i!=="{"&&i!=="[")return fa(i);if(h(
 c<Ko,`nested more than ${Ko} levels deep`),i==="["){let u=[];for(;(i=o())!=="]";)u.push(s(i,c+1));return u}
 let f=Object.create(null);for(;(i=o())!=="}";){let u=s(i,c);h(!(u in f),`duplicate key ${JSON.stringify(
-u.slice(0,40))}`),f[u]=s(o(),c+1)}return f}return a(s,"read"),s(o(),0)}a(It,"parseJSON");function le(e){
+u.slice(0,40))}`),f[u]=s(o(),c+1)}return f}return a(s,"read"),s(o(),0)}a(It,"parseJSON");function ie(e){
 return typeof e=="string"?JSON.stringify(e):typeof e!="object"||e===null?String(e):Array.isArray(e)?
-`[${e.map(le)}]`:`{${Object.keys(e).filter(n=>e[n]!==void 0).sort().map(n=>`${le(n)}:${le(e[n])}`)}}`}
-a(le,"canonical");var Zo="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
+`[${e.map(ie)}]`:`{${Object.keys(e).filter(n=>e[n]!==void 0).sort().map(n=>`${ie(n)}:${ie(e[n])}`)}}`}
+a(ie,"canonical");var Zo="assumed: one of these witnesses is honest, and has forgotten nothing: whoever has the keys o\
 f all of them can show another history",Yo=/[ +\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/;
 function Rr(e){let t="";try{t=atob(e??"")}catch{}return h(e&&btoa(t)===e,"bad base64"),Uint8Array.from(
 t,n=>n.charCodeAt(0))}a(Rr,"unbase64");function Rn({checkpoint:e,path:t}){h(F(e).length<=65536,"a ch\
@@ -761,122 +761,122 @@ ${e.text}`),p=f.length===76&&d<=253402300799n;h(p&&rn(u.key,l,f.subarray(12)),`$
 t`);let y=new Date(Number(d)*1e3).toISOString();s.set(u.key,`${c} has seen it in the one history tha\
 t it knows, at ${y} or before`)}let i=new Set(r.map(c=>c.key)).size===r.length;return h(i,"two witne\
 sses with the same key"),h(o>=1&&o<=r.length,`${o} of ${r.length} witnesses`),h(s.size>=o,`${s.size}\
- witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Bn,"checkSeen");var Ar=["any","integer","text","amount","real","bytes","boolean","index","time"],fa=Ar.slice(1,6),ua={
+ witnesses have cosigned, want ${o}`),[...s.values()].map(c=>`proven: ${c}`)}a(Bn,"checkSeen");var Ar=["any","integer","text","amount","real","bytes","boolean","index","time"],ua=Ar.slice(1,6),ha={
 any:"text",index:"integer",time:"text"};function Tn(e){return h(Ar.includes(e),"an unknown type"),Uint8Array.
 of(Ar.indexOf(e))}a(Tn,"typeByte");function _t(e){return h(typeof e=="string","a text that is not a \
-string"),ve(F(e))}a(_t,"textBytes");function ha(e){if(!Number.isFinite(e))return String(e);if(e===0)
+string"),ve(F(e))}a(_t,"textBytes");function da(e){if(!Number.isFinite(e))return String(e);if(e===0)
 return Object.is(e,-0)?"-0.0":"0.0";let t=Math.abs(e);return t<1e-4||t>=1e16?e.toExponential().replace(
-/([+-])(\d)$/,"$10$2"):Number.isInteger(e)?`${e}.0`:String(e)}a(ha,"realText");function da(e){let t=new Uint8Array(
+/([+-])(\d)$/,"$10$2"):Number.isInteger(e)?`${e}.0`:String(e)}a(da,"realText");function la(e){let t=new Uint8Array(
 8),n=new DataView(t.buffer);return e.startsWith("NaN:")?(t.set(I(e.slice(4),8)),h(Number.isNaN(n.getFloat64(
-0)),"a NaN that is a number")):(n.setFloat64(0,Number(e)),h(e!=="NaN"&&ha(Number(e))===e,"a value th\
-at is not of type real")),t}a(da,"realBytes");function la(e,t){if(e==="time"){let r=/^\d{4}-/.test(t)?
+0)),"a NaN that is a number")):(n.setFloat64(0,Number(e)),h(e!=="NaN"&&da(Number(e))===e,"a value th\
+at is not of type real")),t}a(la,"realBytes");function pa(e,t){if(e==="time"){let r=/^\d{4}-/.test(t)?
 Date.parse(t):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===t;return h(o,"a value that is not \
 of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(t)&&BigInt.asIntN(64,BigInt(t))===BigInt(
-t);return h(n,`a value that is not of type ${e}`),BigInt(t)}a(la,"integerOf");function Wo(e){return h(
+t);return h(n,`a value that is not of type ${e}`),BigInt(t)}a(pa,"integerOf");function Wo(e){return h(
 e==="true"||e==="false","a value that is not of type boolean"),+(e==="true")}a(Wo,"truth");function Br(e,t){
 h(typeof t=="string"&&e!=="any","a value that is not a string, or has no type");let n=Tn(e);return e===
-"text"||e==="amount"?q(n,_t(t)):e==="bytes"?q(n,ve(I(t))):e==="real"?q(n,da(t)):e==="boolean"?q(n,K(
-Wo(t),1)):q(n,K(BigInt.asUintN(64,la(e,t)),8))}a(Br,"valueBytes");var Tr=a(e=>JSON.stringify(Object.
+"text"||e==="amount"?q(n,_t(t)):e==="bytes"?q(n,ve(I(t))):e==="real"?q(n,la(t)):e==="boolean"?q(n,K(
+Wo(t),1)):q(n,K(BigInt.asUintN(64,pa(e,t)),8))}a(Br,"valueBytes");var Tr=a(e=>JSON.stringify(Object.
 keys(e).sort()),"fieldsOf");function Xo(e){if(Tr(e)==='["type","value"]')return Br(e.type,e.value);h(
 Tr(e)==='["hex","type"]'&&["text","amount"].includes(e.type),"a bad value");let t=I(e.hex),n=new TextDecoder(
 "utf-8",{ignoreBOM:!0}).decode(t);return h(P(F(n))!==e.hex,"UTF-8 in hexadecimal digits"),q(Tn(e.type),
 ve(t))}a(Xo,"typedBytes");function Qo({name:e,...t}){let n=e===void 0||e!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(e);h(n,"an argument with a name that no parameter has");let r=t.type==="null"&&Tr(t)==='["type"\
-]';return q(_t(e??""),r?Uint8Array.of(0):Xo(t))}a(Qo,"argumentBytes");function Jo(e,t){let n=ua[e]??
+]';return q(_t(e??""),r?Uint8Array.of(0):Xo(t))}a(Qo,"argumentBytes");function Jo(e,t){let n=ha[e]??
 e;if(t===null)return Uint8Array.of(0);if(typeof t=="string")return n==="boolean"?Br("integer",String(
 Wo(t))):Br(n,t);let o=n==="boolean"&&t.type==="integer"&&/^[01]$/.test(t.value??"")||t.type===n&&t.value!==
-void 0;return h(fa.includes(t.type)&&!o,"a cell with a type that it cannot have"),Xo(t)}a(Jo,"cellBy\
-tes");var kn="juno query receipt 1",pa=18,ya=1e6,es=["dialect","timezone","quotients","parameters","user",
-"database","scope"],kr=/^[ \t\r\n]*set/i,ga="assumed: nobody has the keys of a third or more of the \
+void 0;return h(ua.includes(t.type)&&!o,"a cell with a type that it cannot have"),Xo(t)}a(Jo,"cellBy\
+tes");var kn="juno query receipt 1",ya=18,ga=1e6,es=["dialect","timezone","quotients","parameters","user",
+"database","scope"],kr=/^[ \t\r\n]*set/i,ma="assumed: nobody has the keys of a third or more of the \
 voters of any epoch, however old: whoever has can sign any rows, at an entry of that epoch or an inv\
 ented one";function Sr(e){try{let t=typeof e=="string"?F(e):e;return t.length>32<<20?!1:It(t,!0).format.
-startsWith(kn.slice(0,-1))}catch{return!1}}a(Sr,"isQueryReceipt");function ma(e){let t=e.at;e.byte(1);
+startsWith(kn.slice(0,-1))}catch{return!1}}a(Sr,"isQueryReceipt");function xa(e){let t=e.at;e.byte(1);
 let n={node:e.u32(),term:e.u64(),asked:e.hex(32),at:e.position()};return h(n.node,"a reading of no n\
-ode"),{...n,answer:e.hex(32),body:e.since(t),key:e.hex(8),signature:e.bytes(64)}}a(ma,"readReading");
-function xa({sql:e,settings:t,args:n,at:r}){let o=a(([f,u])=>es.includes(f)&&u!=="","known"),s=typeof t==
+ode"),{...n,answer:e.hex(32),body:e.since(t),key:e.hex(8),signature:e.bytes(64)}}a(xa,"readReading");
+function wa({sql:e,settings:t,args:n,at:r}){let o=a(([f,u])=>es.includes(f)&&u!=="","known"),s=typeof t==
 "object"&&!Array.isArray(t);h(s&&Object.entries(t).every(o),"a bad setting"),h(typeof e=="string"&&!kr.
 test(e),"a statement with settings in its text"),h(typeof r=="bigint"&&r>0n,"a statement that was no\
 t asked at an entry");let i=es.filter(f=>f in t).map(f=>`${f} = '${t[f].replaceAll("'","''")}'`).join(
 ", "),c=lt.create().update(F("juno1/typed-query"));return c.update(_t(i?`SET STATEMENT ${i} FOR ${e}`:
 e)),c.update(pe(0)).update(K(r,8)).update(pe(n.length)),n.forEach(f=>c.update(Qo(f))),P(c.digest())}
-a(xa,"questionHash");function wa({columns:e,rows:t}){h(e.length&&t.length*e.length<=ya,"no columns, \
+a(wa,"questionHash");function ba({columns:e,rows:t}){h(e.length&&t.length*e.length<=ga,"no columns, \
 or too many cells");let n=lt.create().update(F("juno1/rows")).update(pe(e.length));return e.forEach(
 ({name:r,type:o})=>n.update(_t(r)).update(Tn(o))),t.forEach(r=>{h(Array.isArray(r)&&r.length===e.length,
 "a row of another width"),n.update(Uint8Array.of(1)),r.forEach((o,s)=>n.update(Jo(e[s].type,o)))}),P(
-n.update(Uint8Array.of(0)).update(K(t.length,8)).digest())}a(wa,"rowsHash");function ba(e){h(e.format===
+n.update(Uint8Array.of(0)).update(K(t.length,8)).digest())}a(ba,"rowsHash");function va(e){h(e.format===
 kn,`this program knows the format "${kn}"`),h(e.epochs.length<=4096&&e.readings.length<=100,"too man\
 y epochs or readings");let{index:t,previous_hash:n}=e.position;h(typeof t=="bigint","an index that i\
 s no number");let r=k(I(e.position.header),Ke);return{words:e,genesis:k(I(e.genesis),we),ends:e.epochs.
 map(o=>({before:P(I(o.previous_hash,32)),entry:k(I(o.entry),Oe),certificate:k(I(o.certificate),$e)})),
-header:r,asked:xa(e.query),at:{index:t,hash:W(P(I(n,32)),t,r)},answer:wa(e),readings:e.readings.map(
-o=>k(I(o.bytes),ma)),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(ba,"readParts");function va(e){
+header:r,asked:wa(e.query),at:{index:t,hash:X(P(I(n,32)),t,r)},answer:ba(e),readings:e.readings.map(
+o=>k(I(o.bytes),xa)),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(va,"readParts");function Ea(e){
 let t=e.words,{sql:n,settings:r,args:o,at:s}=t.query,{previous_hash:i,header:c}=t.position,[f,u]=[Ze(
 e.header.term),Re(e.header.time)];return{format:kn,cluster:e.genesis.ledger,query:{sql:n,settings:r,
 args:o,at:s},columns:t.columns.map(({name:d,type:l})=>({name:d,type:l})),rows:t.rows,position:{...e.
 at,term:f,time:u,previous_hash:i,header:c},readings:e.readings.map((d,l)=>({node:`node${d.node}`,bytes:t.
 readings[l].bytes})),epochs:t.epochs.map(({previous_hash:d,entry:l,certificate:p},y)=>({index:e.ends[y].
 entry.index,previous_hash:d,entry:l,certificate:p})),genesis:t.genesis,witnessed:t.witnessed&&{checkpoint:t.
-witnessed.checkpoint,path:t.witnessed.path}}}a(va,"inWords");function Ea(e){h(e.length<=32<<20,"a re\
-ceipt of more than 32 MiB");try{let t=It(e,!0),n=ba(t);return h(le(t)===le(va(n)),"words that are no\
-t those of its bytes"),n}catch(t){throw t instanceof X?t:new X(`this is no query receipt: ${t}`)}}a(
-Ea,"readQueryReceipt");function Oa(e,t){let n=[];for(let o of e.readings){let[s,i]=[`node${o.node}`,
-t.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),h(de(o.term)===
+witnessed.checkpoint,path:t.witnessed.path}}}a(Ea,"inWords");function Oa(e){h(e.length<=32<<20,"a re\
+ceipt of more than 32 MiB");try{let t=It(e,!0),n=va(t);return h(ie(t)===ie(Ea(n)),"words that are no\
+t those of its bytes"),n}catch(t){throw t instanceof W?t:new W(`this is no query receipt: ${t}`)}}a(
+Oa,"readQueryReceipt");function Ra(e,t){let n=[];for(let o of e.readings){let[s,i]=[`node${o.node}`,
+t.voters.get(o.node)];h(i&&!n.includes(s),`a signature of ${s}, who is no voter or twice`),h(le(o.term)===
 t.epoch,`${s} signed in another epoch`),h(o.key===Y(i),`a signature under a key that is not that of ${s}`),
-ue(i,pa,e.genesis.ledger,o.body,o.signature,s),h(o.asked===e.asked,`${s} signed another statement, s\
+he(i,ya,e.genesis.ledger,o.body,o.signature,s),h(o.asked===e.asked,`${s} signed another statement, s\
 etting, argument or index`),h(oe(o.at,e.at),`${s} signed another position`),h(o.answer===e.answer,`${s}\
  signed other rows or columns`),n.push(s)}let r=`${n.length} of the ${t.faulty+1} voter signatures`;
-return h(n.length>t.faulty,`the result has ${r} that it needs`),n}a(Oa,"checkReadings");function Nt(e,t,n=[],r=n.
-length,o){let s=Ea(typeof e=="string"?F(e):e),{query:i,columns:c,rows:f,position:u}=s.words,[d,{index:l,
+return h(n.length>t.faulty,`the result has ${r} that it needs`),n}a(Ra,"checkReadings");function Nt(e,t,n=[],r=n.
+length,o){let s=Oa(typeof e=="string"?F(e):e),{query:i,columns:c,rows:f,position:u}=s.words,[d,{index:l,
 hash:p}]=[s.genesis.ledger,s.at],y=xn(s.genesis,o,t),g=Ye(s.genesis,s.ends);h(l>=i.at,"a position be\
 fore the entry that was asked for");let x=l>1n||u.previous_hash===s.genesis.origin;h(x,"a first entr\
 y that follows no genesis"),h(s.header.time>=qe(g,s.header.term,s.at).time,"an entry older than its \
-epoch");let[b,A]=[g.at(-1).members,Re(s.header.time)],m=Oa(s,b),E=Bn(s.seen,d,s.at,n.map(An),r),O={ledger:d,
-epochs:g,index:l,term:s.header.term,chain:[p],committedIn:ie},v=[`proven: that is the result at entr\
+epoch");let[b,A]=[g.at(-1).members,Re(s.header.time)],m=Ra(s,b),E=Bn(s.seen,d,s.at,n.map(An),r),O={ledger:d,
+epochs:g,index:l,term:s.header.term,chain:[p],committedIn:ae},v=[`proven: that is the result at entr\
 y ${l} of ${A} in ledger ${d}`,`because ${m.length} of the ${b.voters.size} voters of epoch ${b.epoch}\
  signed that, and it takes ${b.faulty+1}: ${m.join(", ")}`,`proven: the chain hash of entry ${l} is ${p}`,
 ...E.map(w=>`${w}; witnesses check the entry, and not the rows`),...wn(O,y,t),`assumed: at most ${b.
-faulty} of those ${b.voters.size} voters lie`,ga,"not proven: that later entries have not changed th\
+faulty} of those ${b.voters.size} voters lie`,ma,"not proven: that later entries have not changed th\
 e result"];return t||v.push("not proven: that this is the ledger you mean; compare its hash"),{ledger:d,
 ...i,index:l,hash:p,time:A,columns:c,rows:f,proven:v}}a(Nt,"verifyQuery");function ts(e){let t=a(r=>rt(
-le(r)),"json"),n={dialect:"juno",timezone:"UTC",...e.settings};return[`proven: the statement ${t(e.sql)}`,
+ie(r)),"json"),n={dialect:"juno",timezone:"UTC",...e.settings};return[`proven: the statement ${t(e.sql)}`,
 `with settings ${t(n)} and arguments ${t(e.args)}`,`has the columns ${t(e.columns)}`,`and exactly ${e.
 rows.length} ${e.rows.length===1?"row":"rows"}:`,...e.rows.map(r=>`    ${t(r)}`),...e.proven]}a(ts,"\
-querySentences");var je=class extends X{static{a(this,"UnprovenResult")}proven;constructor(t,n){super(t),this.proven=
-n}};function Ra(e){let{status:t,code:n,value:r,message:o}=e,s=q(K(["ok","refused"].indexOf(t)+1,1),Sn(
-n),Sn(r)),i={status:t,code:n,value:r,message:o},c=BigInt(e.gas??0);return c&&(h(c>0n&&c<=ie,"gas tha\
+querySentences");var je=class extends W{static{a(this,"UnprovenResult")}proven;constructor(t,n){super(t),this.proven=
+n}};function Aa(e){let{status:t,code:n,value:r,message:o}=e,s=q(K(["ok","refused"].indexOf(t)+1,1),Sn(
+n),Sn(r)),i={status:t,code:n,value:r,message:o},c=BigInt(e.gas??0);return c&&(h(c>0n&&c<=ae,"gas tha\
 t is no number"),i={...i,gas:c,at:e.at||void 0,effects:e.effects},s=q(s,pe(c),Sn(e.at??""),I(e.effects,
-32))),s=q(K(c?2:1,1),s,Sn(o)),{...k(s,hn),status:t,words:i}}a(Ra,"readClaimed");function Sn(e){return h(
-typeof e=="string","a field of the result that is not a string"),ve(F(e))}a(Sn,"text");function Aa(e,t){
-switch(Se[e]){case"command":return k(t,he);case"batch":return k(t,ct);case"key":return k(t,Tt)}}a(Aa,
-"readSigned");function Ba(e){let{batch:t,answers:n,links:r,certificate:o}=e,s=k(I(e.entry.bytes),Oe),
+32))),s=q(K(c?2:1,1),s,Sn(o)),{...k(s,hn),status:t,words:i}}a(Aa,"readClaimed");function Sn(e){return h(
+typeof e=="string","a field of the result that is not a string"),ve(F(e))}a(Sn,"text");function Ba(e,t){
+switch(Se[e]){case"command":return k(t,de);case"batch":return k(t,ct);case"key":return k(t,Tt)}}a(Ba,
+"readSigned");function Ta(e){let{batch:t,answers:n,links:r,certificate:o}=e,s=k(I(e.entry.bytes),Oe),
 i=a(c=>({before:Ht(c.previous_hash),entry:k(I(c.entry),Oe),certificate:k(I(c.certificate),$e)}),"rea\
 dEnd");return h(r.length<=65536&&e.epochs.length<=4096,"too many links or epochs"),{entry:s,before:Ht(
-e.entry.previous_hash),signed:Aa(s.type,s.payload),signer:e.signer===void 0?void 0:Ht(e.signer),cosigners:(e.
-cosigners??[]).map(Ht),head:t&&k(I(t.head),ct),path:(t?.path??[]).map(Ht),result:e.result&&Ra(e.result),
+e.entry.previous_hash),signed:Ba(s.type,s.payload),signer:e.signer===void 0?void 0:Ht(e.signer),cosigners:(e.
+cosigners??[]).map(Ht),head:t&&k(I(t.head),ct),path:(t?.path??[]).map(Ht),result:e.result&&Aa(e.result),
 answers:n.map(c=>k(I(c.bytes),pr)),links:r.map(c=>k(I(c),Ke)),certificate:k(I(o.bytes),$e),ends:e.epochs.
-map(i),genesis:k(I(e.genesis),we),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(Ba,"readParts");
-function Ht(e){return I(e,32),e}a(Ht,"hex32");var ns=a(e=>e.length?e:void 0,"unlessEmpty");function Ta(e,t){
+map(i),genesis:k(I(e.genesis),we),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(Ta,"readParts");
+function Ht(e){return I(e,32),e}a(Ht,"hex32");var ns=a(e=>e.length?e:void 0,"unlessEmpty");function ka(e,t){
 let{entry:n,certificate:r,signed:o,head:s}=e,i;if(o?.kind===se){let{key:d,request:l,expires:p,language:y,
 text:g}=o;i={key:d,request:l,expires:p,language:y,text:g},i={...i,gas:o.gas||void 0,cosigners:ns(o.cosigners)}}
 let c=s&&o?.kind===se?o.request-s.first:0n,f=s&&{place:c,count:s.count,head:t.batch.head,path:t.batch.
 path},u=r.votes.map(d=>`node${d.node}`);return{format:e.seen?"juno receipt 2":"juno receipt 1",cluster:e.
-genesis.ledger,entry:{index:n.index,hash:W(e.before,n.index,n),term:Ze(n.term),time:Re(n.time),type:Se[n.
+genesis.ledger,entry:{index:n.index,hash:X(e.before,n.index,n),term:Ze(n.term),time:Re(n.time),type:Se[n.
 type],command:i,previous_hash:t.entry.previous_hash,bytes:t.entry.bytes},signer:t.signer,cosigners:ns(
 e.cosigners),batch:f,result:e.result?.words,answers:e.answers.map((d,l)=>({node:`node${d.node}`,bytes:t.
 answers[l].bytes})),links:t.links,certificate:{index:r.at.index,term:Ze(r.term),nodes:u,bytes:t.certificate.
 bytes},epochs:e.ends.map(({entry:d},l)=>{let{previous_hash:p,entry:y,certificate:g}=t.epochs[l];return{
 index:d.index,previous_hash:p,entry:y,certificate:g}}),genesis:t.genesis,witnessed:e.seen&&{checkpoint:t.
-witnessed.checkpoint,path:t.witnessed.path}}}a(Ta,"inWords");function $r(e){h(e.length<=32<<20,"a re\
-ceipt of more than 32 MiB");try{let t=It(e),n=Ba(t);return h(le(t)===le(Ta(n,t)),"words that are not\
- those of its bytes"),n}catch(t){throw t instanceof X?t:new X(`this is no receipt: ${t}`)}}a($r,"rea\
+witnessed.checkpoint,path:t.witnessed.path}}}a(ka,"inWords");function $r(e){h(e.length<=32<<20,"a re\
+ceipt of more than 32 MiB");try{let t=It(e),n=Ta(t);return h(ie(t)===ie(ka(n,t)),"words that are not\
+ those of its bytes"),n}catch(t){throw t instanceof W?t:new W(`this is no receipt: ${t}`)}}a($r,"rea\
 dReceipt");function Xe(e,t,n=[],r=n.length,o){if(Sr(e))return ts(Nt(e,t,n,r,o));let s=$r(typeof e=="\
 string"?F(e):e),{entry:i,certificate:c,links:f}=s,u=s.genesis.ledger,d=xn(s.genesis,o,t),l=Ye(s.genesis,
 s.ends),{members:p,voted:y}=yn($t(s.genesis,c.term),l,c);h(i.index>1n||s.before===s.genesis.origin,"\
-a first entry that follows no genesis");let g={index:i.index,hash:W(s.before,i.index,i)};qe(l,i.term,
+a first entry that follows no genesis");let g={index:i.index,hash:X(s.before,i.index,i)};qe(l,i.term,
 g);let x=[g.hash];if(oe(g,c.at))h(!f.length,"links that lead nowhere");else{let w=g;for(let U of f){
-let M=w.index+1n;w={index:M,hash:W(w.hash,M,U)},qe(l,U.term,w),x.push(w.hash)}let N=w.index+1n===c.at.
+let M=w.index+1n;w={index:M,hash:X(w.hash,M,U)},qe(l,U.term,w),x.push(w.hash)}let N=w.index+1n===c.at.
 index&&w.hash===c.before;h(N,"a chain that does not lead to the certificate"),kt([i,...f,c.first]),x.
-push(c.at.hash)}let b=`entry ${i.index} (${Se[i.type]}) of ${Re(i.time)}`,A=ka(s),{result:m,problem:E}=Sa(
+push(c.at.hash)}let b=`entry ${i.index} (${Se[i.type]}) of ${Re(i.time)}`,A=Sa(s),{result:m,problem:E}=$a(
 s,g,l.at(-1).members),O={ledger:u,epochs:l,index:i.index,term:i.term,chain:x,committedIn:c.term},v=[
 `proven: ${b} is in ledger ${u}`,`proven: its chain hash is ${g.hash}, and with it everything before\
  it`,y.length?`because ${y.length} of the ${p.voters.size} voters of epoch ${p.epoch} signed that en\
@@ -886,42 +886,42 @@ s.seen,u,g,n.map(An),r),...wn(O,d,t),`assumed: at most ${p.faulty} of those ${p.
 lie`,n.length?Zo:ln];if(t||v.push("not proven: that this is the ledger you mean; compare its hash"),
 E)throw new je(E,v);return v}a(Xe,"verify");function rs(e,t){let n=e.genesis.clients.find(r=>r.key===
 t)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
-ly: whose key that is; the genesis does not know it, the voters accepted it"}a(rs,"owner");function ka(e){
+ly: whose key that is; the genesis does not know it, the voters accepted it"}a(rs,"owner");function Sa(e){
 let{signed:t,signer:n,head:r}=e,o=$t(e.genesis,e.entry.term);if(!t)return h(!n&&!e.cosigners.length&&
 !r,"a signer, of an entry that has none"),[];let s=t;if(t.kind===se&&t.form===1){h(r&&r.key===t.key,
 "a command of a batch, without the head of its batch");let u=t.request-r.first;h(u>=0n&&u<r.count,"a\
  command that is not in its batch");let d=gn(L("\0",e.entry.payload),u,r.count,e.path);h(d===r.root,
 "a command that is not in its batch"),s=r}else h(!r,"a batch, of an entry that is in none");h(n&&Y(n)===
-s.key,"the key of somebody who did not sign"),ge(n),ue(n,s.kind,o,s.body,s.signature,"the client");let i=t.
+s.key,"the key of somebody who did not sign"),ge(n),he(n,s.kind,o,s.body,s.signature,"the client");let i=t.
 kind===se?`request ${t.request}, ${JSON.stringify(t.text)}`:"it",c=[`proven: key ${s.key} signed ${i}`,
 rs(e,n)],f=[...e.cosigners];return t.kind===se&&t.cosigners.forEach((u,d)=>{let l=f[0];if(!l||Y(l)!==
-u){c.push(`not proven: that key ${u} signed it, which it names`);return}ge(l),ue(l,se,o,t.cosigned,t.
+u){c.push(`not proven: that key ${u} signed it, which it names`);return}ge(l),he(l,se,o,t.cosigned,t.
 cosignatures[d],"a cosigner"),c.push(`proven: key ${u} signed it too`,rs(e,l)),f.shift()}),h(!f.length,
-"a key of no cosigner"),c}a(ka,"checkSigner");function Sa(e,t,n){let{signed:r,result:o,answers:s}=e;
+"a key of no cosigner"),c}a(Sa,"checkSigner");function $a(e,t,n){let{signed:r,result:o,answers:s}=e;
 if(!o)return h(!s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===
 se?"; the receipt holds no result, and the command may have been refused":"")]:[]};h(r&&r.kind!==sn,
 "a result of an entry that has none");let i=e.genesis.clients.find(y=>y.key===e.signer)?.name??s[0]?.
 client,c=new Set;for(let y of s){let[g,x]=[`node${y.node}`,n.voters.get(y.node)],b=y.client===i&&y.request===
 r.request&&oe(y.at,t);h(b&&y.command===e.entry.payloadHash,"an answer about something else"),h(y.result.
 hash===o.hash,"an answer with another result"),h(x&&!c.has(y.node),`an answer of ${g}, who is no vot\
-er or answered twice`),h(y.key===Y(x),`an answer under a key that is not that of ${g}`),ue(x,Ho,e.genesis.
+er or answered twice`),h(y.key===Y(x),`an answer under a key that is not that of ${g}`),he(x,Ho,e.genesis.
 ledger,y.body,y.signature,g),c.add(y.node)}let f=s.some(y=>y.result.message===o.message);if(h(f||!s.
 length,"a message that is not that of any answer"),c.size<=n.faulty){let y=`it has ${c.size} of the ${n.
 faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${y}; \
 the entry itself is proven`}}let u=o.value&&JSON.stringify(o.value),d=[o.status,o.code,u].filter(Boolean).
 join(" "),l=`${c.size}, it takes ${n.faulty+1}`,p=`voters of epoch ${n.epoch} who signed that`;return{
-result:[`proven: its result is ${d}; ${p}: ${l}`]}}a(Sa,"checkResult");var Ir=2n**52n,Ut=a(()=>BigInt("0x"+P(_o(8))),"random64"),os=a(()=>Ir+Ut()%Ir,"newCallTag");function _r(e){
-try{let{expires:t,request:n}=k(e,he);return t/Ir===1n?n:void 0}catch(t){if(t instanceof X)return;throw t}}
+result:[`proven: its result is ${d}; ${p}: ${l}`]}}a($a,"checkResult");var Ir=2n**52n,Ut=a(()=>BigInt("0x"+P(_o(8))),"random64"),os=a(()=>Ir+Ut()%Ir,"newCallTag");function _r(e){
+try{let{expires:t,request:n}=k(e,de);return t/Ir===1n?n:void 0}catch(t){if(t instanceof W)return;throw t}}
 a(_r,"taggedRequest");async function $n(e,t,n){let r="SELECT log_index FROM commands WHERE client = \
 ? AND request_id = ?",[o]=await e.query(r,[t,n]);if(!o)throw new Be(`the gateway does not show reque\
-st ${n} of ${t} yet`);return Number(o[0])}a($n,"findRequest");async function $a(e,t,n,r){async function o(s){
+st ${n} of ${t} yet`);return Number(o[0])}a($n,"findRequest");async function Ia(e,t,n,r){async function o(s){
 return(await e.ask(`/v1/entries/${s}`)).payload_hash===L("",r)}return a(o,"isAt"),!t.replayed&&await o(
-t.index)?!0:o(await $n(e,t.client,n))}a($a,"isOwn");var Ia=a(({details:{reason:e,title:t}})=>e?e==="\
+t.index)?!0:o(await $n(e,t.client,n))}a(Ia,"isOwn");var _a=a(({details:{reason:e,title:t}})=>e?e==="\
 number_too_old":String(t).includes("too old"),"isTooOld");async function ss(e,t,n){let[r,o]=[Go(t),_r(
 t)],s=await e.ask("/v1/commands",{command:r}).catch(i=>{if(!o||!(i instanceof Ae)||i.status!==409)throw i;
-if(!Ia(i))return;let c=new Pe(`409: the gateway says that request ${o} is too old, which cannot be v\
+if(!_a(i))return;let c=new Pe(`409: the gateway says that request ${o} is too old, which cannot be v\
 erified: check that the command is not in the log before you send it again`);throw c.details=i.details,
-c});try{if(s&&(!o||await $a(e,s,o,t)))return{...s,command:r};await n()}catch(i){let c=`the outcome o\
+c});try{if(s&&(!o||await Ia(e,s,o,t)))return{...s,command:r};await n()}catch(i){let c=`the outcome o\
 f request ${o} cannot be confirmed: ${i}`;throw new Be(c,{cause:i})}throw new Me(`409: request ${o} \
 is that of another command`)}a(ss,"submitOnce");async function Nr(e,t,n){let r;for(let o=0;o<t;o++){
 r&&await En(50*2**o);try{return await e()}catch(s){let i=s instanceof Ae&&!(s instanceof Be);if(s instanceof
@@ -929,87 +929,90 @@ Me||s instanceof Pe||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(Nr,"untilKnown")
 o.genesis.ledger===t,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`th\
 e receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Fe,"fetchReceipt");function is({entry:e,
 signed:t},n){if(_r(n)||t?.kind!==se)return e.payloadHash===L("",n);let r=a(s=>`${s.key} ${s.request}\
- ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=k(n,he);return r(t)===r(o)&&t.text===o.text}a(is,
+ ${s.language} ${s.gas} ${s.cosigners}`,"fields"),o=k(n,de);return r(t)===r(o)&&t.text===o.text}a(is,
 "isOfPayload");async function Hr(e,t,n,r){let[o,s]=[On(r.command),n.entry.index],i=`entry ${s} is no\
-t the command that was sent`;if(!is(n,o)){h(r.replayed,i);let p=await $n(e,r.client,k(o,he).request),
+t the command that was sent`;if(!is(n,o)){h(r.replayed,i);let p=await $n(e,r.client,k(o,de).request),
 {text:y,r:g}=await Fe(e,t,p);Xe(y,t),h(is(g,o)&&g.result&&!g.result.words.gas,i),h(g.result.value.startsWith(
 `replay of entry ${s} at `),i)}if(!n.result)return;let{status:c,code:f,value:u}=n.result,d=f===(r.code??
 "")&&u===(r.value??""),l=r.status===(c==="ok"?"applied":"refused");h(d&&l,`entry ${s} has another re\
-sult`)}a(Hr,"checkOutcome");async function as(e,t,n){let r=k(n,he),{client:o}=await e.ask(`/v1/keys/${r.
+sult`)}a(Hr,"checkOutcome");async function as(e,t,n){let r=k(n,de),{client:o}=await e.ask(`/v1/keys/${r.
 key}`),s=await $n(e,o,r.request),{text:i,r:c}=await Fe(e,t,s),{answers:f}=c;try{Xe(i,t)}catch(p){if(!(p instanceof
 je))throw p;f=[]}let{signed:u}=c;if(h(u?.kind===se,`entry ${s} is not a command`),h(u.request===r.request,
 `entry ${s} has another request number`),h(u.expires!==r.expires,`entry ${s} is the command that was\
  sent`),u.key===r.key)return;let d=a(p=>c.genesis.clients.find(y=>Y(y.key)===p)?.name,"owner"),l=f[0]?.
-client??d(u.key);h(l&&l===d(r.key),`entry ${s} is not proven to be this client's`)}a(as,"proveTaken");var _a=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var cs=a((e,t)=>t?cs(t,e%t):e,"gcd");function Ct(e){if(typeof e!="string"&&typeof e!="bigint")throw new TypeError(
-`an amount is a string or a bigint, not the ${typeof e} ${e}`);let t=String(e),n=t.length<=1e3&&_a.exec(
+client??d(u.key);h(l&&l===d(r.key),`entry ${s} is not proven to be this client's`)}a(as,"proveTaken");var Na=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var cs=a((e,t)=>t?cs(t,e%t):e,"gcd");function Ct(e){if(typeof e!="string"&&typeof e!="bigint")throw new TypeError(
+`an amount is a string or a bigint, not the ${typeof e} ${e}`);let t=String(e),n=t.length<=1e3&&Na.exec(
 t);if(!n)throw new RangeError(`"${t.slice(0,80)}" is not an amount such as 12.50 or 1%3`);let[,r="",
 o="",s]=n,i=BigInt(r.replace("-","")+o),c=s?BigInt(s):10n**BigInt(o.length),[f,u]=[i&&t[0]==="-"?"-":
 "",cs(i,c)];[i,c]=[i/u,c/u];for(let d=0,l=1n;1n<<BigInt(d)<=c;d++,l*=10n){if(l%c)continue;let p=String(
 i*l/c).padStart(d+1,"0");return f+(d?`${p.slice(0,-d)}.${p.slice(-d)}`:p)}return`${f}${i}%${c}`}a(Ct,
-"amountText");var fs=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Na=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
-Ha={n:`
+"amountText");var fs=/"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs,Ha=/^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s,
+Ua={n:`
 `,r:"\r",t:"	"},Qe=a(e=>e.slice(1,-1).replace(/\\u\{(\w+)\}|\\(.)/g,(t,n,r="")=>n?String.fromCodePoint(
-parseInt(n,16)):Ha[r]??r),"unquote");function us(e){let t=e.match(fs)??[];return t[0]==="Group"&&t.slice(
-0,t.indexOf("{")).includes("key")}a(us,"hasIdempotencyKey");function hs(e){let[,t,n=e]=Na.exec(e)??[];
+parseInt(n,16)):Ua[r]??r),"unquote");function us(e){let t=e.match(fs)??[];return t[0]==="Group"&&t.slice(
+0,t.indexOf("{")).includes("key")}a(us,"hasIdempotencyKey");function hs(e){let[,t,n=e]=Ha.exec(e)??[];
 return t?Qe(t):n}a(hs,"withoutIdempotencyKey");function ds(e,t,n){let r=e.matchAll(fs),o=a(()=>r.next().
 value?.[0]??"","next"),s=0;for(let i=o();i;i=o()){if(i==="Do")return!0;if(i!=="Post"&&i!=="Reverse")
-continue;let[{expected:c,end:f},u]=[Ua(i,o,n),t[s++]];if(!u)return!1;let d=c.postings&&u.postings.map(
-l=>({...l,amount:Ct(l.amount)}));if(le({...u,postings:d})!==le(c))return!1;if(f==="run")return!0}return s===
-t.length}a(ds,"journalMatches");function Ua(e,t,n){let r={date:n},o=Object.create(null),s=[];e==="Re\
-verse"&&(r.reverses=Qe(t()));let i=t();for(;!["",";","}","run"].includes(i);i=t())if(i==="date"&&(r.
-date=t()),i==="ref"&&(r.reference=Qe(t())),i==="memo"&&(r.memo=Qe(t())||void 0),i==="tag"&&(o[Qe(t())]=
-Qe(t()),r.tags=o),i==="debit"||i==="credit"){let[c,f,u]=[Qe(t()),Ct(t()),t()];s.push({account:c,side:i,
-amount:f,currency:u}),r.postings=s}return{expected:r,end:i}}a(Ua,"expectedEntry");async function*ps(e,t,n){let r=Number(n);for(let o=r===1?t:void 0;;await En(1e3))try{let s=await e.open(
-`/v1/entries?from=${r}&follow=1&payload=1`);for await(let i of Ma(s.body)){let c=ls(r,()=>Ca(JSON.parse(
-i),r,o)),u=c.payload===void 0&&c.type==="command"?(await Fe(e,t,r)).r:void 0;ls(r,()=>qa(c,u?.entry.
-payload)),[o,r]=[c.hash,r+1],yield c}}catch(s){if(!(s instanceof TypeError||s instanceof Be))throw s}}
-a(ps,"followLog");function ls(e,t){try{return t()}catch(n){throw n instanceof X?n:new X(`entry ${e} \
-is malformed: ${n}`)}}a(ls,"refuseMalformed");function Ca(e,t,n=e.prev_hash){h(e.index===t,`entry ${t}\
- was left out`);let r=(e.prev_hash??(t===1&&n))===n;h(r,`entry ${t} does not follow the one before i\
-t`),I(n,32),I(e.payload_hash,32);let[o,s]=e.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.
-parse(e.time))],f={term:i,time:c,type:Se.indexOf(e.type),payloadHash:e.payload_hash},u=e.term===Ze(i)&&
-e.time===Re(c),d=e.hash===W(n,BigInt(t),f);return h(u&&d,`entry ${t} was altered`),e}a(Ca,"checkLink");
-function qa(e,t){let n=`the content of entry ${e.index} was altered`,r=e.payload===void 0?t:I(e.payload);
-if(h(!r||L("",r)===e.payload_hash,n),e.type==="key"&&delete e.command,e.type!=="command")return h(!e.
-command&&!e.journal,n);let[o,s]=[k(r,he),e.command];if(h(s.key===o.key&&BigInt(s.request)===o.request,
-n),(s.text??"")!==o.text&&(h(o.language===3&&us(o.text),n),s.text=hs(o.text)),!e.journal)return;let i=o.
-language===3&&s.status==="applied";h(i&&ds(o.text,e.journal,e.time.slice(0,10)),n)}a(qa,"checkConten\
-t");async function*Ma(e){let[t,n]=[e.getReader(),new TextDecoder];try{for(let r="";;){let{done:o,value:s}=await t.
-read();if(o)return;let i=(r+n.decode(s,{stream:!0})).split(`
-`);r=i.pop(),yield*i.filter(Boolean)}}finally{await t.cancel()}}a(Ma,"lines");function Pa(e){return e===null?{type:"null"}:typeof e=="object"?e:typeof e!="number"?{type:typeof e==
+continue;let[{expected:c,end:f},u]=[Ca(i,o,n),t[s++]];if(!u)return!1;let d=c.postings&&u.postings.map(
+l=>({...l,amount:Ct(l.amount)}));if(ie({...u,postings:d})!==ie(c))return!1;if(f==="run")return!0}return s===
+t.length}a(ds,"journalMatches");function ls(e,t){let n={...e[0],memo:void 0,postings:void 0};return e.
+length===1&&ie(n)===ie({date:t})}a(ls,"isPlainEntry");function Ca(e,t,n){let r={date:n},o=Object.create(
+null),s=[];e==="Reverse"&&(r.reverses=Qe(t()));let i=t();for(;!["",";","}","run"].includes(i);i=t())
+if(i==="date"&&(r.date=t()),i==="ref"&&(r.reference=Qe(t())),i==="memo"&&(r.memo=Qe(t())||void 0),i===
+"tag"&&(o[Qe(t())]=Qe(t()),r.tags=o),i==="debit"||i==="credit"){let[c,f,u]=[Qe(t()),Ct(t()),t()];s.push(
+{account:c,side:i,amount:f,currency:u}),r.postings=s}return{expected:r,end:i}}a(Ca,"expectedEntry");async function*ys(e,t,n,r){let o=Number(n),s=`follow=1&payload=1${r?"&journal=all":""}`;for(let i=o===
+1?t:void 0;;await En(1e3))try{let c=await e.open(`/v1/entries?from=${o}&${s}`);if(r&&c.headers.get("\
+Juno-Journal")!=="all")throw await c.body.cancel(),new W("the gateway has postings of journal comman\
+ds only: upgrade it");for await(let f of Pa(c.body)){let u=ps(o,()=>qa(JSON.parse(f),o,i)),l=u.payload===
+void 0&&u.type==="command"?(await Fe(e,t,o)).r:void 0;ps(o,()=>Ma(u,r,l?.entry.payload)),[i,o]=[u.hash,
+o+1],yield u}}catch(c){if(!(c instanceof TypeError||c instanceof Be))throw c}}a(ys,"followLog");function ps(e,t){
+try{return t()}catch(n){throw n instanceof W?n:new W(`entry ${e} is malformed: ${n}`)}}a(ps,"refuseM\
+alformed");function qa(e,t,n=e.prev_hash){h(e.index===t,`entry ${t} was left out`);let r=(e.prev_hash??
+(t===1&&n))===n;h(r,`entry ${t} does not follow the one before it`),I(n,32),I(e.payload_hash,32);let[
+o,s]=e.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(e.time))],f={term:i,time:c,type:Se.
+indexOf(e.type),payloadHash:e.payload_hash},u=e.term===Ze(i)&&e.time===Re(c),d=e.hash===X(n,BigInt(t),
+f);return h(u&&d,`entry ${t} was altered`),e}a(qa,"checkLink");function Ma(e,t,n){let r=`the content\
+ of entry ${e.index} was altered`,o=e.payload===void 0?n:I(e.payload);if(h(!o||L("",o)===e.payload_hash,
+r),e.type==="key"&&delete e.command,e.type!=="command")return h(!e.command&&!e.journal,r);let[s,i]=[
+k(o,de),e.command];if(h(i.key===s.key&&BigInt(i.request)===s.request,r),(i.text??"")!==s.text&&(h(s.
+language===3&&us(s.text),r),i.text=hs(s.text)),!e.journal)return;let c=e.time.slice(0,10),f=s.language===
+3?ds(s.text,e.journal,c):t&&ls(e.journal,c);h(f&&i.status==="applied",r)}a(Ma,"checkContent");async function*Pa(e){
+let[t,n]=[e.getReader(),new TextDecoder];try{for(let r="";;){let{done:o,value:s}=await t.read();if(o)
+return;let i=(r+n.decode(s,{stream:!0})).split(`
+`);r=i.pop(),yield*i.filter(Boolean)}}finally{await t.cancel()}}a(Pa,"lines");function ja(e){return e===null?{type:"null"}:typeof e=="object"?e:typeof e!="number"?{type:typeof e==
 "boolean"?"boolean":"text",value:String(e)}:{type:Number.isInteger(e)&&Math.abs(e)<2**63?"integer":"\
-amount",value:`${e}`}}a(Pa,"typed");function ys(e){let[,t,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
-exec(e.replaceAll(",",""))??[];if(t)return[BigInt(t+n),BigInt(r)*10n**BigInt(n.length)]}a(ys,"ratio");
-function ja(e,t){if(e.type==="null"||e.type==="any")return t.type==="null";let[n,r]=[e.value,t.value];
+amount",value:`${e}`}}a(ja,"typed");function gs(e){let[,t,n="",r="1"]=/^([+-]?\d+)(?:\.(\d+))?(?:%([1-9]\d*))?$/.
+exec(e.replaceAll(",",""))??[];if(t)return[BigInt(t+n),BigInt(r)*10n**BigInt(n.length)]}a(gs,"ratio");
+function Fa(e,t){if(e.type==="null"||e.type==="any")return t.type==="null";let[n,r]=[e.value,t.value];
 if(e.type!==t.type||n===void 0||r===void 0)return!1;if(e.type==="real")return Number(n)===Number(r);
 if(e.type==="bytes")return n.toLowerCase()===r;if(!["integer","index","amount"].includes(e.type))return n===
-r;let[o,s]=[ys(n),ys(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(ja,"sameArgument");async function gs(e,t,n,r){
+r;let[o,s]=[gs(n),gs(r)];return o!==void 0&&s!==void 0&&o[0]*s[1]===s[0]*o[1]}a(Fa,"sameArgument");async function ms(e,t,n,r){
 if(kr.test(n.sql))throw new RangeError("pass settings as dialect and timezone, and not in the statem\
 ent");let o=await(await e.send("/v1/query/receipt",n)).text(),s=Nt(o,t),i=a(g=>g.replace(/^[ \t\r\n]+/,
 ""),"trimmed");h(i(s.sql)===i(n.sql),"the receipt is of another statement");let{dialect:c="juno",timezone:f="",
 scope:u,...d}=s.settings;h(r||!u,"the receipt is limited to some accounts; pass limited: true to acc\
 ept that");let l=c===(n.dialect||"juno")&&f===(n.timezone??"");h(l&&!Object.keys(d).length,"the rece\
 ipt has other settings"),h(!n.at||s.at===BigInt(n.at),`the receipt was asked at entry ${s.at}`);let p=JSON.
-parse(JSON.stringify(n.args)).map(Pa),y=p.length===s.args.length&&s.args.every((g,x)=>g.name===void 0&&
-ja(p[x],g));return h(y,"the receipt has other arguments"),o}a(gs,"fetchQueryReceipt");var Fa={'"':'\\"',"\\":"\\\\","\n":"\\n"};function qt(e){if(typeof e!="string")throw new TypeError(`\
+parse(JSON.stringify(n.args)).map(ja),y=p.length===s.args.length&&s.args.every((g,x)=>g.name===void 0&&
+Fa(p[x],g));return h(y,"the receipt has other arguments"),o}a(ms,"fetchQueryReceipt");var Da={'"':'\\"',"\\":"\\\\","\n":"\\n"};function qt(e){if(typeof e!="string")throw new TypeError(`\
 want a string, not ${e}`);if(/\p{Surrogate}/u.test(e))throw new RangeError("a text has an unpaired s\
-urrogate");if(e.includes("\0"))throw new RangeError("a text contains a zero byte");let t=a(n=>Fa[n]??
+urrogate");if(e.includes("\0"))throw new RangeError("a text contains a zero byte");let t=a(n=>Da[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${e.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-t)}"`}a(qt,"quote");var ms=256;function In(e,t){let n=qt(e);if(e==="")throw new RangeError(`${t} is \
-empty`);if(F(e).length>ms)throw new RangeError(`${t} has more than ${ms} bytes`);if(/\p{Cc}/u.test(e))
+t)}"`}a(qt,"quote");var xs=256;function In(e,t){let n=qt(e);if(e==="")throw new RangeError(`${t} is \
+empty`);if(F(e).length>xs)throw new RangeError(`${t} has more than ${xs} bytes`);if(/\p{Cc}/u.test(e))
 throw new RangeError(`${t} has a control character`);return n}a(In,"quoteName");function ut(e,t,n){if(typeof e==
 "string"&&new RegExp(`^(${t})$`).test(e))return e;throw new RangeError(`"${String(e).slice(0,80)}" i\
 s not ${n}`)}a(ut,"bareWord");function Ur(e){if(ut(e,"(?!0000)\\d{4}-\\d\\d-\\d\\d","a date such as \
 2026-01-31"),new Date(e).toJSON()?.startsWith(e))return e;throw new RangeError(`there is no day ${e}`)}
-a(Ur,"dateText");function xs(e){if(Object.prototype.toString.call(e)!=="[object Object]")throw new TypeError(
-`want a plain object, not ${e}`);return Object.entries(e).sort(([t],[n])=>P(F(t))<P(F(n))?-1:1)}a(xs,
+a(Ur,"dateText");function ws(e){if(Object.prototype.toString.call(e)!=="[object Object]")throw new TypeError(
+`want a plain object, not ${e}`);return Object.entries(e).sort(([t],[n])=>P(F(t))<P(F(n))?-1:1)}a(ws,
 "sorted");var ht=class{static{a(this,"Clauses")}words;body={};constructor(t,n,r){this.words=[t];for(let o of Object.
 keys(n))if(![...r,"tags","idempotencyKey"].includes(o))throw new TypeError(`there is no option ${o}`)}write(t,n){
 return{text:this.words.join(" "),method:t,path:n,body:this.body}}name(t,n,r){this.words.push(`${t} ${In(
 r,n)}`.trimStart()),this.body[n]=r}choice(t,n,r){n!==void 0&&(this.words.push(t,ut(n,r,`one of ${r}`)),
 this.body[t]=n)}money(t,n){let r=Ct(t);return this.words.push(r,ut(n,"[A-Z][A-Z0-9]{0,31}","a curren\
 cy such as USD")),r}limit(t,n,r){if(n===void 0||typeof n=="string")return this.choice(t,n,r);let o={};
-for(let[s,i]of xs(n))this.words.push(t),o[s]=this.money(i,s),this.body[t]=o}tags(t={}){for(let[n,r]of xs(
+for(let[s,i]of ws(n))this.words.push(t),o[s]=this.money(i,s),this.body[t]=o}tags(t={}){for(let[n,r]of ws(
 t))this.words.push("tag",In(n,"the key of a tag"),qt(r)),this.body.tags={...t}}header({reference:t,date:n,
 memo:r,tags:o}){t!==void 0&&this.name("ref","reference",t),n!==void 0&&this.words.push("date",this.body.
 date=Ur(n)),r!==void 0&&r!==""&&this.words.push("memo",qt(this.body.memo=r)),this.tags(o)}postings(t){
@@ -1018,49 +1021,50 @@ amount:o,currency:s},i)=>{i&&this.words.push(`${this.words.pop()},`),this.words.
 dit","debit or credit")),this.words.push(In(n,"account"));let c=this.money(o,s);if(c[0]!=="-")return{
 account:n,[r]:c,currency:s};throw new RangeError(`${c}: a posting has no sign; swap debit and credit\
  instead`)})}settings({kind:t,floor:n,ceiling:r,tags:o}){this.choice("kind",t,"asset|liability|equit\
-y|income|expense"),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.tags(o)}},ws=[
-"reference","date","memo"],bs=["kind","floor","ceiling"];function vs(e,t){let n=new ht("Post",t,ws);
-return n.header(t),n.postings(e),n.write("POST","/v1/journal")}a(vs,"post");function Es(e,t){let n=new ht(
-"Reverse",t,ws);return n.name("","reverses",e),n.header(t),n.write("POST","/v1/journal/reversals")}a(
-Es,"reverse");function Os(e,t){let n=new ht("Open",t,[...bs,"owner"]);return n.name("","name",e),t.owner!==
-void 0&&n.name("owner","owner",t.owner),n.settings(t),n.write("POST","/v1/accounts")}a(Os,"openAccou\
-nt");function Rs(e,t){let n=`SetAccount ${In(e,"name")}`,r=new ht(n,t,[...bs,"status"]);if(r.choice(
+y|income|expense"),this.limit("floor",n,"none|0"),this.limit("ceiling",r,"none"),this.tags(o)}},bs=[
+"reference","date","memo"],vs=["kind","floor","ceiling"];function Es(e,t){let n=new ht("Post",t,bs);
+return n.header(t),n.postings(e),n.write("POST","/v1/journal")}a(Es,"post");function Os(e,t){let n=new ht(
+"Reverse",t,bs);return n.name("","reverses",e),n.header(t),n.write("POST","/v1/journal/reversals")}a(
+Os,"reverse");function Rs(e,t){let n=new ht("Open",t,[...vs,"owner"]);return n.name("","name",e),t.owner!==
+void 0&&n.name("owner","owner",t.owner),n.settings(t),n.write("POST","/v1/accounts")}a(Rs,"openAccou\
+nt");function As(e,t){let n=`SetAccount ${In(e,"name")}`,r=new ht(n,t,[...vs,"status"]);if(r.choice(
 "status",t.status,"open|frozen|closed"),r.settings(t),!Object.keys(r.body).length)throw new RangeError(
 "no setting to change");let o=r.write("PATCH",`/v1/accounts/${encodeURIComponent(e)}`);return e!=="."&&
-e!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(Rs,"setAccount");var As=8,La=64,za=256n,Ga=2048n,Va=1024,Cr=class e{constructor(t,n,r,o){this.url=t;this.gateway=n;this.
+e!==".."?o:{...o,method:"POST",path:"/v1/commands",body:{text:o.text}}}a(As,"setAccount");var Bs=8,za=64,Ga=256n,Va=2048n,Ka=1024,Cr=class e{constructor(t,n,r,o){this.url=t;this.gateway=n;this.
 key=r;this.hash=o}url;gateway;key;hash;static{a(this,"Ledger")}next=1n;outcomes=[];static async open(t,n={}){
 let r=new vn(t,n.token),{genesis:o}=await r.ask("/v1/genesis"),s=k(On(o),we).ledger;h((n.ledger??s)===
 s,`${t} serves ledger ${s}`);let i=new e(t,r,n.key,s);return n.key&&(i.next=BigInt((await i.numbers()).
 next_request)),i}numbers(){return this.gateway.ask(`/v1/keys/${this.key.id}`)}async skipUsedNumbers(t){
 let n=await this.numbers(),r=BigInt(n.highest_request??n.next_request-1);r-this.next>=t&&(this.next=
-r+1n+Ut()%za)}sign(t,n=Lo(t),r=0){let{key:o}=this;if(!o)throw new Error("a command has to be signed:\
+r+1n+Ut()%Ga)}sign(t,n=Lo(t),r=0){let{key:o}=this;if(!o)throw new Error("a command has to be signed:\
  open the ledger with a key");let s=q(pe(this.next++),pe(r||os()),K(n,1)),i=q(K(256,2),I(o.id),s,ve(
-F(t)));return q(i,qo(o,se,this.hash,i))}async submit(t,n=As){let r=a(i=>new ft(t,i),"unknown"),o=a(()=>as(
+F(t)));return q(i,qo(o,se,this.hash,i))}async submit(t,n=Bs){let r=a(i=>new ft(t,i),"unknown"),o=a(()=>as(
 this.gateway,this.hash,t),"taken"),s=await Nr(()=>ss(this.gateway,t,o),n,r);return this.outcomes.push(
-{...s})>Va&&this.outcomes.shift(),s}async send(t,n){for(let r=1;;r++){let o=r===1?Ga:0n;this.key&&await this.
+{...s})>Ka&&this.outcomes.shift(),s}async send(t,n){for(let r=1;;r++){let o=r===1?Va:0n;this.key&&await this.
 skipUsedNumbers(o).catch(()=>{});try{return await this.submit(this.sign(t),n)}catch(s){if(!(s instanceof
-Me||s instanceof Pe&&zo(t))||r===La)throw s}}}write({text:t,method:n,path:r,body:o},s){if(s!==void 0&&
+Me||s instanceof Pe&&zo(t))||r===za)throw s}}}write({text:t,method:n,path:r,body:o},s){if(s!==void 0&&
 ut(s,"[!-~]{1,200}","an idempotency key: 1 to 200 visible ASCII characters"),this.key)return this.send(
 s?`Group key ${qt(s)} { ${t} }`:t);let c=s??`${Ut().toString(16)}-${Ut().toString(16)}`;return Nr(()=>this.
-gateway.ask(r,o,n,c),As,a(u=>new ft(new Uint8Array,u,c),"unknown"))}async post(t,n={}){return this.write(
-vs(t,n),n.idempotencyKey)}async reverse(t,n={}){return this.write(Es(t,n),n.idempotencyKey)}async openAccount(t,n={}){
-return this.write(Os(t,n),n.idempotencyKey)}async setAccount(t,n){return this.write(Rs(t,n),n.idempotencyKey)}get(t,n){
+gateway.ask(r,o,n,c),Bs,a(u=>new ft(new Uint8Array,u,c),"unknown"))}async post(t,n={}){return this.write(
+Es(t,n),n.idempotencyKey)}async reverse(t,n={}){return this.write(Os(t,n),n.idempotencyKey)}async openAccount(t,n={}){
+return this.write(Rs(t,n),n.idempotencyKey)}async setAccount(t,n){return this.write(As(t,n),n.idempotencyKey)}get(t,n){
 let o=Object.entries(n).filter(([,s])=>s!==void 0).map(([s,i])=>`${s}=${encodeURIComponent(i)}`);return this.
 gateway.ask(`${t}?${o.join("&")}`)}async balances(t,n={}){if(t==="")throw new RangeError("account is\
  empty");let r=n.date===void 0?void 0:Ur(n.date),o=[];for(let s=n.at,i;;){let c=await this.get("/v1/\
 balances",{account:t,date:r,at:s,after:i});if(o.push(...c.balances),c.next===null)return o;[s,i]=[c.
 index,c.next]}}async lookup(t,{client:n,at:r}={}){let{entries:o}=await this.get("/v1/journal",{reference:t,
 client:n,at:r});return o.map(Vo)}async query(t,...n){return this.gateway.query(t,n)}async queryReceipt(t,...n){
-let r=typeof t!="string"&&t.limited===!0;return gs(this.gateway,this.hash,Or(t,n),r)}async receipt(t){
+let r=typeof t!="string"&&t.limited===!0;return ms(this.gateway,this.hash,Or(t,n),r)}async receipt(t){
 let{text:n,r}=await Fe(this.gateway,this.hash,t);for(let o of this.outcomes.filter(s=>Number(s.index)===
 Number(t)))await Hr(this.gateway,this.hash,r,o);return n}async prove(t,n=[],r){if(!t.command)throw new RangeError(
 "the gateway signed this command: verify its receipt instead");let{text:o,r:s}=await Fe(this.gateway,
 this.hash,t.index);await Hr(this.gateway,this.hash,s,t);let i=Xe(o,this.hash,n,r);if(!s.result)throw new je(
-"the receipt holds no result",i);return i}follow(t=1){return ps(this.gateway,this.hash,t)}async proveEntry(t,n=[],r){
-let{text:o,r:s}=await Fe(this.gateway,this.hash,t.index),i=W(s.before,s.entry.index,s.entry)===t.hash;
-return h(i,`entry ${t.index} of the feed is not the ledger's`),Xe(o,this.hash,n,r)}};export{Cr as Ledger,Pe as NumberTooOld,Me as NumberUsed,Ae as Problem,X as Refused,Be as Unavailable,
-ft as Unknown,je as UnprovenResult,oa as credit,ra as debit,dn as formats,rn as goodSignature,Sr as isQueryReceipt,
-Er as languageOf,Ui as readKey,Xe as verify,ji as verifyExport,Nt as verifyQuery,rt as visible,k as whole};
+"the receipt holds no result",i);return i}follow(t=1,{journal:n}={}){if(n!==void 0&&n!=="all")throw new TypeError(
+'journal: want "all"');return ys(this.gateway,this.hash,t,n==="all")}async proveEntry(t,n=[],r){let{
+text:o,r:s}=await Fe(this.gateway,this.hash,t.index),i=X(s.before,s.entry.index,s.entry)===t.hash;return h(
+i,`entry ${t.index} of the feed is not the ledger's`),Xe(o,this.hash,n,r)}};export{Cr as Ledger,Pe as NumberTooOld,Me as NumberUsed,Ae as Problem,W as Refused,Be as Unavailable,
+ft as Unknown,je as UnprovenResult,sa as credit,oa as debit,dn as formats,rn as goodSignature,Sr as isQueryReceipt,
+Er as languageOf,Ci as readKey,Xe as verify,Fi as verifyExport,Nt as verifyQuery,rt as visible,k as whole};
 /*! Bundled license information:
 
 @noble/curves/utils.js:

@@ -6,29 +6,39 @@ import struct
 import time
 from collections.abc import Iterator
 from types import SimpleNamespace as Thing
-from typing import Any
+from typing import Any, cast
 
 from .binding import fetch_receipt
 from .encoding import sha256, unhex, whole
 from .errors import Refused, want
-from .feed_journal import has_idempotency_key, journal_matches, without_idempotency_key
+from .feed_journal import (
+    has_idempotency_key,
+    is_plain_entry,
+    journal_matches,
+    without_idempotency_key,
+)
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
 from .gateway import LOST, Gateway
 
 UNIX_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
 
 
-def follow_log(gateway: Gateway, ledger: bytes, index: int) -> Iterator[dict[str, Any]]:
+def follow_log(
+    gateway: Gateway, ledger: bytes, index: int, journal: str | None
+) -> Iterator[dict[str, Any]]:
+    option = "&journal=all" if journal else ""
     before = ledger if index == 1 else None
     while True:
         try:
-            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1") as lines:
+            with gateway.open(f"/v1/entries?from={index}&follow=1&payload=1{option}") as lines:
+                if journal and cast(Any, lines).headers.get("Juno-Journal") != journal:
+                    raise Refused("the gateway has postings of journal commands only: upgrade it")
                 # A line without an end is one that the connection broke in.
                 for line in (line for line in lines if line.endswith(b"\n") and line.strip()):
                     try:
                         entry = json.loads(line)
                         hash = check_link(entry, index, before)
-                        check_content(gateway, ledger, entry)
+                        check_content(gateway, ledger, entry, journal)
                     except (KeyError, TypeError, ValueError, AttributeError, struct.error) as err:
                         raise Refused(f"entry {index} is malformed: {err!r}") from err
                     before, index = hash, index + 1
@@ -54,7 +64,7 @@ def check_link(entry: Any, index: int, before: bytes | None) -> bytes:
     return hash
 
 
-def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
+def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | None) -> None:
     """Requires the decoded fields of an entry to be those of its payload."""
     altered = f"the content of entry {entry['index']} was altered"
     if "payload" in entry:
@@ -75,5 +85,9 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any) -> None:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
     if "journal" in entry:
-        posted = signed.language == 3 and told["status"] == "applied"
-        want(posted and journal_matches(signed.text, entry["journal"], entry["time"][:10]), altered)
+        day = entry["time"][:10]
+        if signed.language == 3:
+            matches = journal_matches(signed.text, entry["journal"], day)
+        else:
+            matches = bool(journal) and is_plain_entry(entry["journal"], day)
+        want(matches and told["status"] == "applied", altered)

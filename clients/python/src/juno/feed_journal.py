@@ -64,6 +64,14 @@ def journal_matches(text: str, entries: list[dict[str, Any]], day: str) -> bool:
     return next(rest, None) is None
 
 
+def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
+    """Says whether entries can be those of a command of another language: one, of the commit day,
+    without a reference or tags."""
+    return [{**e, "memo": "", "postings": []} for e in entries] == [
+        {"date": day, "memo": "", "postings": []}
+    ]
+
+
 def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
     """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it."""
     entry: dict[str, Any] = {"date": day}

@@ -280,10 +280,13 @@ class Ledger(Gateway):
             raise UnprovenResult("the receipt holds no result", said)
         return said
 
-    def follow(self, index: int = 1) -> Iterator[dict[str, Any]]:
+    def follow(self, index: int = 1, *, journal: str | None = None) -> Iterator[dict[str, Any]]:
         """Yields every entry from one on, for ever. Raises Refused if one is left out, or differs
-        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's."""
-        return follow_log(self, self.hash, index)
+        from the bytes that its hash covers. prove_entry shows that the chain is the ledger's.
+        With journal="all", every entry that moved money has its postings."""
+        if journal not in (None, "all"):
+            raise ValueError(f'journal is {journal!r}: want "all"')
+        return follow_log(self, self.hash, index, journal)
 
     def prove_entry(
         self, entry: Mapping[str, Any], witnesses: Sequence[str] = (), least: int | None = None
