@@ -161,7 +161,7 @@ func (c *Client) Query(ctx context.Context, q juno.Query, how Consistency) (*Row
 	if err != nil {
 		return nil, err
 	}
-	r.FromLog = false // the protocol does not carry it
+	r.FromLog, r.Transit = false, false // the protocol does not carry them
 	if err := r.Narrow(scope.From(ctx)); err != nil {
 		return nil, err
 	}

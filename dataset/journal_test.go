@@ -2,11 +2,14 @@ package dataset
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"juno"
+	"juno/internal/query"
 	"juno/objects"
 	"juno/vfs"
 )
@@ -78,6 +81,58 @@ func TestJournal(t *testing.T) {
 	old, err := released(t.Context(), b, &File{Table: "postings", From: 1, To: m.Head.Index + 1})
 	if old != nil || err != nil {
 		t.Errorf("rows of ddd072e under rules version %d: %v", juno.RulesJournal, err)
+	}
+}
+
+// transitBooks gives the rows of release eb8a9c4.
+type transitBooks struct{ *books }
+
+func (b transitBooks) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	return b.books.Query(ctx, query.Request{Query: q, Transit: true}.Encode())
+}
+
+// writeWithTransit writes a dataset whose entries 6 and 7 go through sys:transit, in two files.
+func writeWithTransit(t *testing.T, rules uint8) (*books, Options) {
+	const post = `Post debit "alice" 97 XXX, debit "bob" 3 XXX, ` +
+		`credit "c" 90 XXX, credit "d" 10 XXX`
+	b := openBooksWithRules(t, rules)
+	b.submit(`Group { Open "c"; Open "d"; Do "AdjustAccount bob 9 XXX" }`, post, post)
+	o := b.options(storeOf(t, vfs.NewMem()))
+	o.Ledger, o.EntriesPerFile = transitBooks{b}, 6
+	if _, err := Update(t.Context(), o); err != nil {
+		t.Fatal(err)
+	}
+	return b, o
+}
+
+// Nobody can pass off doubled payments under rules that release eb8a9c4 could not run.
+func TestNoTransitUnderLaterRules(t *testing.T) {
+	b, o := writeWithTransit(t, juno.RulesJournal+1)
+	if got := problem(t, o.To, Checks{Against: b}); !strings.Contains(got, "the ledger has") {
+		t.Errorf("got %q", got)
+	}
+}
+
+// Full files of release eb8a9c4 verify and stay. The others have each payment once.
+func TestFilesWithTransit(t *testing.T) {
+	b, o := writeWithTransit(t, juno.RulesJournal)
+	to := o.To
+	if got := problem(t, to, Checks{Against: b}); got != "" {
+		t.Fatal(got)
+	}
+	b.submit(`Open "e"`)
+	o.Ledger = b
+	m, err := Update(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := fmt.Sprint(cells(t, to, m, "transfers", "transfer_id", "source", "target", "amount")[2:])
+	if want := "[[6.0 alice sys:transit 97] [6.1 bob sys:transit 3] [6.2 sys:transit c 90] " +
+		"[6.3 sys:transit d 10] [7.0 alice d 7] [7.1 bob d 3] [7.2 alice c 90]]"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	if got := problem(t, to, Checks{Against: b}); got != "" {
+		t.Error(got)
 	}
 }
 

@@ -249,10 +249,11 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 	return l, errors.Join(errs[:]...)
 }
 
-// compare wants the rows of a file to be those of the ledger that the dataset is held against.
-func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File) error {
-	q := query.Request{Query: f.query(), FromLog: true}.Encode() // the file came from column blocks
-	rows, err := v.Against.Query(ctx, q)
+// compare wants the rows of a file to be those of the ledger that the dataset is held against; with
+// transit, as release eb8a9c4 showed them. It reads the log, as the file came from column blocks.
+func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
+	q := query.Request{Query: f.query(), FromLog: true, Transit: transit}
+	rows, err := v.Against.Query(ctx, q.Encode())
 	if err != nil {
 		return err
 	}

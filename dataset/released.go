@@ -1,7 +1,10 @@
 package dataset
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"io"
 	"strings"
 
 	"juno"
@@ -83,11 +86,39 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
+// compareWithTransit compares a file that differs from the current rows with those of release
+// eb8a9c4, in which several accounts pay several others through sys:transit. It returns differs
+// unless the whole file has those rows, and that release could run its entries.
+func (v *verifier) compareWithTransit(
+	ctx context.Context, r io.ReaderAt, f *File, differs error,
+) error {
+	if f.Table != "transfers" && f.Table != "postings" {
+		return differs
+	}
+	old, err := rulesBelow(ctx, v.Against, f.To-1, juno.RulesJournal+1)
+	if err != nil || !old {
+		return cmp.Or(err, differs)
+	}
+	in, err := v.open(r, f)
+	if err == nil {
+		err = v.compare(ctx, in, f, true)
+	}
+	if errors.Is(err, errWrong) {
+		return differs
+	}
+	return err
+}
+
 // beforeJournal reports whether a ledger had the rules of a release without journal entries.
 func beforeJournal(ctx context.Context, ledger Ledger, at juno.Index) (bool, error) {
+	return rulesBelow(ctx, ledger, at, juno.RulesJournal)
+}
+
+// rulesBelow reports whether a ledger had a lower rules version than one.
+func rulesBelow(ctx context.Context, ledger Ledger, at juno.Index, version int64) (bool, error) {
 	return hasRow(ctx, ledger, juno.Query{
 		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",
-		Args: juno.Args(juno.IntegerValue(juno.RulesJournal)), At: at,
+		Args: juno.Args(juno.IntegerValue(version)), At: at,
 	})
 }
 

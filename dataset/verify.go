@@ -384,8 +384,12 @@ func (v *verifier) file(ctx context.Context, f *File) error {
 			return err
 		}
 	}
-	if v.Against != nil {
-		return v.compare(ctx, in, f)
+	if v.Against == nil {
+		return nil
 	}
-	return nil
+	err = v.compare(ctx, in, f, false)
+	if errors.Is(err, errWrong) {
+		return v.compareWithTransit(ctx, r, f, err)
+	}
+	return err
 }

@@ -36,6 +36,9 @@ var (
 // UseBlocks changes no row.
 func (l *limitedView) UseBlocks() { l.v.UseBlocks() }
 
+// UseTransit changes only payments whose postings are all in the scope.
+func (l *limitedView) UseTransit() { l.v.UseTransit() }
+
 // Rules returns the rules version, which every reader may know.
 func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
 

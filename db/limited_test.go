@@ -360,6 +360,31 @@ func TestLimitedReadersGetTheKindOfATransfer(t *testing.T) {
 	}
 }
 
+// Whether issued money is matched with a posting depends on the hidden ones.
+func TestLimitedReadersGetNoKindFromAMatch(t *testing.T) {
+	w := newWorld(t, 0, 0)
+	const post = `Post ref "%d" debit %q 5 USD, debit %q 5 USD, credit "bob" 5 USD, credit %q 5 USD`
+	w.text(`Post ref "0" run (let ((a (mint! "USD" 5)) (b (withdraw! %q "USD" 5))) `+
+		`(do (deposit! "bob" a) (deposit! %q b)))`, w.outside[0], w.outside[1])
+	w.text(post, 1, w.outside[0], w.outside[1], w.outside[2])
+	w.commit()
+	mustApply(t, w.ledger, w.log.entries[len(w.results):]...)
+	ask := func(ctx context.Context, reference string) string {
+		got, err := w.ask(ctx, juno.Query{Text: "SELECT source, amount, kind FROM transfers " +
+			"WHERE target = 'bob' AND reference = '" + reference + "'"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return got
+	}
+	if got := ask(t.Context(), "0"); !strings.Contains(got, "issue") {
+		t.Fatalf("an unlimited reader gets %s", got)
+	}
+	if got, want := ask(w.reader(t, true), "0"), ask(w.reader(t, true), "1"); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
 func TestLimitedReadersGetNoAdviceThatTheyCannotFollow(t *testing.T) {
 	w := newWorld(t, 0, 0)
 	for _, text := range []string{

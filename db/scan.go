@@ -63,6 +63,12 @@ func (l *Ledger) newDecoder(d depth) *decoder {
 	return &decoder{l: l, signers: *l.signers.Load(), depth: d}
 }
 
+func (v *view) newDecoder(d depth) *decoder {
+	decoder := v.l.newDecoder(d)
+	decoder.moves.Transit = v.transit
+	return decoder
+}
+
 // stretch reads and decodes the entries [from, to).
 func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, error) {
 	d.bytes = 0
@@ -298,7 +304,7 @@ const (
 
 // newRangeScan returns the entries of a range that is held. It reads ahead if there are many.
 func (v *view) newRangeScan(r sql.Range, d depth) entryScan {
-	s := &rangeScan{ctx: v.ctx, decoder: v.l.newDecoder(d), Range: r, size: stretchEntries}
+	s := &rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), Range: r, size: stretchEntries}
 	s.held = v.buffer()
 	if r.RowsHint > 0 && r.RowsHint < stretchEntries {
 		s.size = max(r.RowsHint, stretchEntriesMin)

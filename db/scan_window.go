@@ -107,7 +107,7 @@ func (v *view) entryOf(d depth, index juno.Index, n int, descending bool) (*deco
 func (v *view) freeWindow(d depth) *window {
 	if len(v.windows) < windowsMax {
 		v.windows = append(v.windows, &window{
-			rangeScan: rangeScan{ctx: v.ctx, decoder: v.l.newDecoder(d), held: v.buffer()},
+			rangeScan: rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), held: v.buffer()},
 		})
 	}
 	w := v.windows.use(len(v.windows) - 1)

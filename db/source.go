@@ -114,6 +114,7 @@ type view struct {
 	at  juno.Index
 	// fromLog keeps the view from column blocks.
 	fromLog bool
+	transit bool // see effects.Movements
 
 	memory *budget.Account // of the statement; may be nil
 	// What keys, machine and tail take of it.
@@ -275,3 +276,6 @@ func rowsWithTexts[Row any](v *view, rows []Row, bytes int, err error) (sql.Curs
 
 // UseBlocks lets the view read column blocks.
 func (v *view) UseBlocks() { v.fromLog = false }
+
+// UseTransit makes the view show the payments of release eb8a9c4.
+func (v *view) UseTransit() { v.transit = true }

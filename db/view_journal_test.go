@@ -132,15 +132,15 @@ var journalCases = []queryCase{
 		"4.1|assets:bank|income:sales|100|transfer|inv|Repairs;" +
 			"4.2|assets:bank|tax|8|transfer|inv|Repairs;" +
 			"6.0|expenses:rent|assets:bank|30|transfer|rent|NULL;" +
-			"6.2|assets:cash|sys:transit|5|transfer|NULL|NULL;" +
-			"6.3|assets:bank|sys:transit|6|transfer|NULL|NULL;" +
-			"6.4|sys:transit|equity|7|transfer|NULL|NULL;" +
-			"6.5|sys:transit|tax|4|transfer|NULL|NULL;" +
+			"6.2|assets:cash|equity|5|transfer|NULL|NULL;" +
+			"6.3|assets:bank|tax|4|transfer|NULL|NULL;" +
+			"6.4|assets:bank|equity|2|transfer|NULL|NULL;" +
 			"7.0|assets:bank|expenses:rent|30|transfer|undo|NULL;" +
 			"8.0|sys:issuance|ann|20|issue|NULL|wire 88;9.2|sys:issuance|a|9|issue|fund|NULL;" +
 			"10.0|a|b|4|transfer|NULL|order 7;10.2|b|sys:issuance|1|redeem|NULL|order 7",
 	},
-	{"SELECT transfer_id FROM transfers WHERE source = 'sys:transit'", "6.4;6.5"},
+	{"SELECT transfer_id FROM transfers WHERE target = 'equity'", "6.2;6.4"},
+	{"SELECT transfer_id FROM postings WHERE log_index = 6 AND entry = 1", "6.2;NULL;NULL;6.3"},
 	{
 		"SELECT op, transfer_id, account, side FROM postings WHERE log_index = 10",
 		"0|10.0|a|D;1|10.0|b|C;2|10.2|b|D;3|10.2|sys:issuance|C",
@@ -195,7 +195,7 @@ var journalCases = []queryCase{
 	{"SELECT log_index, status FROM accounts_history WHERE name = 'ann'", "3|open;8|open"},
 	{
 		"SELECT kind, counterparty, balance FROM statement('tax')",
-		"opening|NULL|0;transfer|assets:bank|8;transfer|sys:transit|12;closing|NULL|12",
+		"opening|NULL|0;transfer|assets:bank|8;transfer|assets:bank|12;closing|NULL|12",
 	},
 	{"SELECT sum(debit) = sum(credit) FROM trial_balance", "1"},
 	{

@@ -196,7 +196,7 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
 func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partial, err error) {
 	defer in.leave()
-	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog}
+	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
 	if q.Writes != nil {
 		if b, err = e.pendingBasis(ctx, q); err != nil {
 			return nil, err
@@ -314,6 +314,7 @@ func (e *Engine) begin(
 		source: b.source, options: &e.options, head: b.head, pinned: q.At != 0, whole: q.Whole,
 		first: e.source.FirstEntry(), contracts: b.contracts, pending: b.pending,
 		limited: scope.From(ctx).Limited(), shared: q.Shared, fromLog: b.fromLog,
+		transit: b.transit,
 	}
 	r.low, _ = e.source.Held()
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {

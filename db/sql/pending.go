@@ -24,13 +24,14 @@ type basis struct {
 	head      juno.Head // the last committed entry
 	pending   bool      // source ends with an uncommitted entry after head
 	fromLog   bool      // see query.Request
+	transit   bool      // likewise
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
 }
 
 // pendingBasis executes the writes of a request, within the time and memory of one statement.
 func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
-	b.pending, b.fromLog = true, q.FromLog
+	b.pending, b.fromLog, b.transit = true, q.FromLog, q.Transit
 	if b.head, err = e.headOf(&q.Query); err != nil {
 		return b, err
 	}

@@ -28,6 +28,7 @@ type run struct {
 	pinned  bool        // the caller chose the head
 	shared  bool        // other nodes are asked the same
 	fromLog bool        // see query.Request
+	transit bool        // likewise
 	clock   query.Clock // of the caller
 	timed   juno.Millis // the time of the statement; 0 until it is asked
 	low     juno.Index  // first index whose state is held
@@ -132,7 +133,9 @@ func (r *run) view(at juno.Index) (*openView, error) {
 	if err != nil {
 		return nil, err
 	}
-	if own, ok := opened.(query.View[Source]); ok && !r.fromLog {
+	if own, ok := opened.(query.View[Source]); ok && r.transit {
+		own.UseTransit()
+	} else if ok && !r.fromLog {
 		own.UseBlocks()
 	}
 	v := &openView{View: opened, at: at, uses: 1}

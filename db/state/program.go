@@ -244,8 +244,7 @@ const effectsTag = "juno1/effects"
 // language, which has the same bound.
 var errAmount = errors.New("a program left a balance beyond its limit")
 
-// ProgramOps appends the payments among the operations of a program. TransitAccount is the
-// counterparty only where several accounts pay several others.
+// ProgramOps appends the payments among the operations of a program.
 func ProgramOps(ops []Op, all []hopper.Op, memo string) []Op {
 	return appendJournalOps(ops, new(effects.Movements), effects.OfProgram(all, memo))
 }

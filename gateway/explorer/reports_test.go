@@ -108,11 +108,12 @@ func TestReports(t *testing.T) {
 			"liabilities:vat 1,190.00 1,190.00 USD 2025-03-01 8 =Rent 100% expenses:rent , " +
 			oddAccount + " 412.50 777.50 USD"},
 		{"/statement?account=assets&currency=JPY", "7 Export assets:bank:yen income:sales 250,000"},
-		{"/statement?account=" + url.QueryEscape(oddAccount), "assets:bank , assets:bank 2 12.50"},
+		{"/statement?account=" + url.QueryEscape(oddAccount), "=Rent 100% assets:bank 2 12.50"},
 		{"/statement?account=nobody", `no account "nobody"`},
 		{"/account?name=expenses", "USD 0.00 912.50 0.00 912.50"},
-		{"/account?name=expenses:rent", "8 =Rent 100% assets:bank , assets:bank 2 900.00"},
-		{"/transfers?reference=rent", "expenses:rent several accounts 900.00 USD"},
+		{"/account?name=expenses:rent", "8 =Rent 100% assets:bank 2 , assets:bank 900.00"},
+		{"/transfers?reference=rent", "expenses:rent assets:bank 2 400.00 USD"},
+		{"/transfers?reference=rent", "expenses:rent assets:bank 500.00 USD"},
 		{"/journal?min=12,50", "12,50 is not an amount"},
 		{"/journal?text=%00", "is not valid text"},
 		{"/journal?text=" + strings.Repeat("a", 1024), "No journal entry matches"},
@@ -152,7 +153,8 @@ func TestFilters(t *testing.T) {
 		"/journal?text=%25":                        "8",
 		"/journal?text='+OR+''%3D'":                "",
 		"/transfers?account=income":                "7 6",
-		"/transfers?text=rent&min=900":             "8",
+		"/transfers?text=rent&min=500":             "8",
+		"/transfers?text=rent&min=501":             "",
 		"/transfers?to=2025-01-31":                 "5",
 	} {
 		_, page, _ := r.get(path)

@@ -133,8 +133,8 @@ func lineCounterparties(aggregate string) string {
 
 // counterparties returns an expression that aggregates the accounts that an account paid, if the
 // condition paid holds, or otherwise those that paid it. The condition same selects the rows x of
-// the entry. Where several accounts pay several others, transfers name only the transit account,
-// and the postings on the other side take its place.
+// the entry. Where transfers name only the transit account, as those of nodes of release eb8a9c4
+// do, the postings on the other side take its place.
 func counterparties(aggregate, account, paid, same string) string {
 	other := "iif(" + paid + ", x.target, x.source)"
 	transfers := " FROM transfers x\n      WHERE " + same + "\n      AND iif(" + paid +

@@ -83,6 +83,8 @@ type Payment struct {
 	Amount         juno.Amount
 	Currency       string
 	Label          string // of a transfer of the prototype; the reference if its entry has none
+
+	matched bool // several accounts paid several others, and their order chose these two
 }
 
 // kindOf returns 0 for a transfer, 1 if the payment issues money, and 2 if it redeems money.
@@ -98,7 +100,8 @@ func kindOf(source, target string) uint8 {
 }
 
 // AsPayment returns a posting as one payment without a counterparty. It is an issue or a redemption
-// if all payments are that the entry makes on that side of the account.
+// if all payments are that the entry makes on that side of the account. Matched payments do not
+// count: their kind would tell the order and the amounts of other postings.
 func (e *Entry) AsPayment(l *Line) Payment {
 	one := Payment{Op: l.Op, Target: l.Account, Amount: l.Amount, Currency: l.Currency}
 	if l.Debit {
@@ -110,7 +113,9 @@ func (e *Entry) AsPayment(l *Line) Payment {
 			l.Debit && p.Source != l.Account || !l.Debit && p.Target != l.Account {
 			continue
 		}
-		if one.Kind = p.Kind; one.Kind == 0 {
+		one.Kind = p.Kind
+		if p.matched || p.Kind == 0 {
+			one.Kind = 0
 			break
 		}
 	}

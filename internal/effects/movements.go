@@ -12,6 +12,10 @@ import (
 
 // Movements computes the journal entries of commands, and reuses its memory for each.
 type Movements struct {
+	// Transit leaves the payments of several accounts to several others as release eb8a9c4 showed
+	// them: one for each posting, to or from journal.Transit.
+	Transit bool
+
 	entries  []Entry
 	lines    []Line
 	payments []Payment
@@ -164,7 +168,7 @@ func (m *Movements) gather(places []int) []journal.Posting {
 
 // pair makes the payments of the balanced lines at some places. The only payment in a currency has
 // the number of its first posting, and all those postings belong to it. Any other payment has the
-// number of the posting that it stands for.
+// number of the posting that it stands for, or that it completes.
 func (m *Movements) pair(places []int) {
 	m.transfers = journal.AppendTransfers(m.transfers[:0], m.gather(places))
 	for i, t := range m.transfers {
@@ -188,6 +192,9 @@ func (m *Movements) pair(places []int) {
 		m.made[at] = Payment{
 			Op: l.Op, Source: t.Source, Target: t.Target, Amount: t.Amount, Currency: t.Currency,
 		}
+	}
+	if !m.Transit {
+		m.match(places)
 	}
 }
 

@@ -17,7 +17,7 @@ func TestPaymentsOfPrograms(t *testing.T) {
 		{"debit a 5, transfer c 1, debit b 2, credit d 7", "0 a>d 5 0, 1 c>z 1 0, 2 b>d 2 0"},
 		{
 			"debit a 5, debit b 2, credit c 1, credit d 6",
-			"0 a>sys:transit 5 0, 1 b>sys:transit 2 0, 2 sys:transit>c 1 0, 3 sys:transit>d 6 0",
+			"0 a>d 4 0, 1 b>d 2 0, 2 a>c 1 0",
 		},
 		{"debit a 0, credit b 0", "0 a>b 0 0"},
 		{"debit a 5, burn - 5", "0 a>sys:issuance 5 2"},

@@ -3,7 +3,7 @@ package journal
 import "juno"
 
 // Transit is the counterparty of a transfer in an entry in which several accounts pay several
-// others. It has no balance.
+// others, until package effects has matched them. It has no balance.
 const Transit = "sys:transit"
 
 // Transfer is a payment from one account to another that follows from postings.

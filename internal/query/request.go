@@ -24,13 +24,20 @@ type Request struct {
 	// FromLog keeps the statement from column blocks, which are derived from the log: its caller
 	// checks something that was made from them. The protocol of a cluster does not carry it.
 	FromLog bool
+	// Transit asks for the transfers and postings of release eb8a9c4, with which its datasets are
+	// compared: several accounts pay several others through sys:transit. It implies FromLog, and
+	// is not carried either.
+	Transit bool
 
 	settings Settings
 	start    int // of the statement in Text
 	shift    int // how far it has moved from its place in the caller's text
 }
 
-const fromLogArg = "juno.from_log"
+const (
+	fromLogArg = "juno.from_log"
+	transitArg = "juno.transit"
+)
 
 // Decode checks a query and reads its options. The prefix takes precedence over the fields Dialect
 // and TimeZone.
@@ -44,6 +51,7 @@ func Decode(q juno.Query) (r Request, err error) {
 	if r.Args, r.Writes, err = cutWrites(q.Args); err != nil {
 		return r, err
 	}
+	r.Args, _, r.Transit = cutArg(r.Args, transitArg)
 	r.Args, _, r.FromLog = cutArg(r.Args, fromLogArg)
 	if err := juno.CheckArgs(r.Args); err != nil {
 		return r, err
@@ -60,6 +68,9 @@ func (r Request) Encode() juno.Query {
 	q := r.Query
 	if r.FromLog {
 		q.Args = appendArg(q.Args, fromLogArg, nil)
+	}
+	if r.Transit {
+		q.Args = appendArg(q.Args, transitArg, nil)
 	}
 	if w := r.Writes; w != nil && w.Command != "" {
 		q.Args = appendArg(q.Args, WritesArg, w.encode())

@@ -10,4 +10,6 @@ type View[S any] interface {
 	// UseBlocks lets the view read column blocks. Until then it reads the log, so a wrapper that
 	// hides this method cannot defeat Request.FromLog.
 	UseBlocks()
+	// UseTransit gives the view the rows of Request.Transit. It is called before any is read.
+	UseTransit()
 }

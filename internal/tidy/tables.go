@@ -264,7 +264,7 @@ var testArrows = map[string]string{
 	"db":          "internal/worstcase internal/sysfault",
 	"embedded":    "internal/worstcase internal/sysfault",
 	"db/sql":      "internal/sql/oracle internal/worstcase",
-	"dataset":     "datadir embedded internal/mutate/rules",
+	"dataset":     "datadir embedded internal/mutate/rules wal",
 	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",

@@ -42,7 +42,9 @@ const (
 
 const (
 	// blockMagic begins a block. Its last byte is the version of the format.
-	blockMagic = "JCB\x01"
+	blockMagic = "JCB\x02"
+	// staleMagic begins a block of release eb8a9c4, whose transfers may go through sys:transit.
+	staleMagic = "JCB\x01"
 	// directoryAt is where the length and the checksum of each section are in a header.
 	directoryAt = len(blockMagic) + 4
 	// fieldsAt is where the fields of a header are, and fieldsBytes their length up to the amounts.

@@ -116,7 +116,7 @@ func TestGoldenBytes(t *testing.T) {
 		},
 		"segment": {
 			string(segment[:]),
-			"2c37c1e8296467293d6d3037081670977237943440e6568c26d58da99fbf6850",
+			"c2b21306ca73c6eea1969301059644c40ec5a0536a2a62865f4b93eb0a7440e0",
 		},
 	} {
 		if got := hex.EncodeToString([]byte(c.got)); got != c.want {

@@ -145,6 +145,9 @@ func (s *Store) readSegment(name string, yield func(*block, *chain) bool) error 
 	header := make([]byte, headerBytesMax)
 	for offset := int64(0); offset < size; {
 		n, _ := f.ReadAt(header, offset) // what is missing makes it malformed
+		if strings.HasPrefix(string(header[:min(n, directoryAt)]), staleMagic) {
+			break // it is no damage, and is made again like a missing one
+		}
 		b, c, err := parseHeader(header[:n])
 		if err != nil {
 			s.noteDamage(name)

@@ -344,6 +344,34 @@ func TestVerifyNamesDamagedFiles(t *testing.T) {
 	}
 }
 
+func TestBlocksOfVersion1AreMadeAgain(t *testing.T) {
+	fsys, log := vfs.NewMem(), &testLog{first: 1, end: 15}
+	transit := func(s *Statement, _ juno.Index) {
+		s.Payments = []effects.Payment{{Source: "a", Target: journal.Transit}}
+	}
+	stale := built(t, fsys, &testLog{first: 1, end: 15, statement: transit}, 7)
+	for _, b := range stale.blocks {
+		data, err := vfs.ReadFile(fsys, b.file, 1<<20)
+		if err != nil {
+			t.Fatal(err)
+		}
+		header := data[b.offset:][:b.headerBytes-4]
+		copy(header, "JCB\x01")
+		little.AppendUint32(header, checksum(header))
+		if err := vfs.WriteFile(fsys, b.file, data); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, s := range []*Store{newTestStore(fsys.Clone(), log, 7), built(t, fsys, log, 7)} {
+		if err := s.Verify(t.Context()); err != nil || s.Damaged() != nil {
+			t.Errorf("%v, damaged: %v", err, s.Damaged())
+		}
+	}
+	if end, err := newTestStore(fsys, log, 7).End(t.Context()); end != 15 || err != nil {
+		t.Errorf("the new blocks end at %d: %v", end, err)
+	}
+}
+
 func TestVerifyFindsForgeries(t *testing.T) {
 	for name, forge := range map[string]func(*Statement){
 		"amount":      func(s *Statement) { s.Payments[0].Amount = juno.NewAmount(4) },
