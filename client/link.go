@@ -203,17 +203,26 @@ func (c *Client) breakCalls(l *link, problem error) {
 
 // begin sends a request to a node; its answers come by in. end must follow.
 func (c *Client) begin(l *link, r rpc.Request, timeout time.Duration) (*call, uint64, bool) {
-	// As many frames as may come before we take one: the credit, and the end.
-	k := &call{link: l, in: make(chan rpc.Response, rpc.CreditFirst+2), lost: make(chan struct{})}
-	h := rpc.Header{Session: c.session, Number: c.frameNumber() | callBit, Timeout: timeout}
-	c.mu.Lock()
-	c.calls[h.Number] = k
-	c.mu.Unlock()
-	if !l.conn.Send(rpc.AppendRequest(nil, h, r)) {
+	k, h := c.newCall(l, timeout)
+	frame := rpc.AppendRequest(nil, h, r)
+	if len(frame) > rpc.FrameBytesMax {
+		c.spawn(func() { c.sendLong(k, h.Number, frame) })
+	} else if !l.conn.Send(frame) {
 		c.end(h.Number)
 		return nil, 0, false
 	}
 	return k, h.Number, true
+}
+
+// newCall returns a call, and the header of its request. end must follow.
+func (c *Client) newCall(l *link, timeout time.Duration) (*call, rpc.Header) {
+	// As many frames as may come before we take one: the credit, and the end.
+	k := &call{link: l, in: make(chan rpc.Response, rpc.CreditFirst+2), lost: make(chan struct{})}
+	h := rpc.Header{Session: c.session, Number: c.frameNumber() | callBit, Timeout: timeout}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.calls[h.Number] = k
+	return k, h
 }
 
 func (c *Client) end(number uint64) {

@@ -203,6 +203,7 @@ func laterSamples(h Header) []sample {
 			}}), requestAgain,
 		},
 		{"response Rows of all kinds", AppendResponse(nil, h, rows), responseAgain},
+		{"request Part", AppendRequest(nil, h, &Part{302, 300, []byte{1, 2}}), requestAgain},
 	}
 }
 

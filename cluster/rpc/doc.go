@@ -29,6 +29,8 @@
 // What a version has is never changed, only added to: a kind of request that a node does not know
 // it answers with CodeMalformed, and what its client then asks for instead is with that kind.
 //
+// A request that is longer than FrameBytesMax travels in several frames: see Part.
+//
 // # Streams
 //
 // Rows and the bytes of a receipt come as a stream: frames of at most about StreamFrameBytes,

@@ -84,6 +84,8 @@ var (
 
 func newError(c Code) *Error { return &Error{Code: c, Text: c.String(), Offset: -1} }
 
+func malformed(text string) *Error { return &Error{Code: CodeMalformed, Text: text, Offset: -1} }
+
 // errorCode is an error of a port and its code.
 type errorCode struct {
 	err  error

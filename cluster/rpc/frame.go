@@ -27,6 +27,7 @@ const (
 	KindAdmin      RequestKind = 11
 	KindSnapshots  RequestKind = 12
 	KindQuery      RequestKind = 13
+	KindPart       RequestKind = 14
 )
 
 // ResponseKind is the kind of a response.
@@ -49,7 +50,7 @@ const (
 )
 
 // Request is what a client sends: *Hello, *Submit, *Ask, *Query, *Credit, *Cancel, *Position,
-// *Complete, *Receipt, *Status, *Admin or *Snapshots.
+// *Complete, *Receipt, *Status, *Admin, *Snapshots or *Part.
 type Request interface {
 	requestKind() RequestKind
 	appendTo(b []byte) []byte
@@ -88,6 +89,10 @@ func AppendResponse(b []byte, h Header, r Response) []byte {
 func ParseRequest(frame []byte) (Header, Request, error) {
 	d := juno.NewDecoder(frame)
 	checkSize(d, frame)
+	return parseRequest(d)
+}
+
+func parseRequest(d *juno.Decoder) (Header, Request, error) {
 	h, kind := decodeHeader(d)
 	if d.Err() == nil && h.Number == 0 {
 		d.Fail("request number 0")
@@ -153,6 +158,7 @@ var requestDecoders = map[RequestKind]func(*juno.Decoder) Request{
 	KindStatus:     func(*juno.Decoder) Request { return &Status{} },
 	KindAdmin:      func(d *juno.Decoder) Request { return decodeAdmin(d) },
 	KindSnapshots:  func(*juno.Decoder) Request { return &Snapshots{} },
+	KindPart:       func(d *juno.Decoder) Request { return decodePart(d) },
 }
 
 var responseDecoders = map[ResponseKind]func(*juno.Decoder) Response{

@@ -10,6 +10,11 @@ const (
 	// FrameBytesMax bounds every frame: a batch of 1 MiB of commands fits with its head, and so
 	// does the genesis with the most clients, or the largest end of an epoch.
 	FrameBytesMax = 4 << 20
+	// RequestBytesMax bounds a request that comes in parts: the largest atomic batch fits, and so
+	// does a query with the writes of a transaction.
+	RequestBytesMax = 24 << 20
+	// PartBytes is how much of it one Part holds. Other requests wait behind PartsAhead of them.
+	PartBytes, PartsAhead = 256 << 10, 4
 	// SubmitItemsMax bounds the things that one frame submits.
 	SubmitItemsMax = 4096
 	// AskRequestsMax bounds the requests that one frame asks about.
@@ -73,4 +78,13 @@ const (
 	briefMax         = 256 // that only look at what the node has at hand
 	keyBriefMax      = 32
 	adminRequestsMax = 64 // of administrators
+)
+
+// Limits of the requests that come in parts, from the first part until they are answered.
+const (
+	keyPartsBytesMax = 2 * RequestBytesMax // of one key, in all of its sessions
+	partsBytesMax    = 8 * RequestBytesMax // of all keys
+	// keyPartRate is how many bytes of one key's parts are answered in a second: half of the rate
+	// at which a transport ends the connections of that key.
+	keyPartRate = 32 << 20
 )

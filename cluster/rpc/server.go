@@ -33,6 +33,7 @@ type Server struct {
 	halt         context.CancelFunc
 	wait         sync.WaitGroup
 	intake       *intake
+	parts        assembler
 	resultSender resultSender
 	signed       atomic.Uint64
 
@@ -53,6 +54,8 @@ func NewServer(cfg ServerConfig) *Server {
 		sessions: make(map[sessionName]*session), byKey: make(map[juno.KeyID][]*session),
 	}
 	s.intake = newIntake(s.handle)
+	s.parts.open = make(map[assemblyName]*assembly)
+	s.parts.keys = make(map[juno.PublicKey]*keyParts)
 	s.stop, s.halt = context.WithCancel(context.Background())
 	s.resultSender.init(s)
 	s.wait.Go(s.resultSender.run)
@@ -89,8 +92,7 @@ func (s *Server) serve(f *frameIn) {
 func (s *Server) handle(f *frameIn) {
 	h, r, err := ParseRequest(f.frame)
 	if err != nil {
-		e := &Error{Code: CodeMalformed, Text: err.Error(), Offset: -1}
-		f.reply(AppendResponse(nil, h, e))
+		f.reply(AppendResponse(nil, h, malformed(err.Error())))
 		return
 	}
 	c, refusal := s.session(sessionName{f.client, h.Session}, f)
@@ -98,16 +100,26 @@ func (s *Server) handle(f *frameIn) {
 		f.reply(AppendResponse(nil, h, refusal))
 		return
 	}
+	s.dispatch(c, h, r, func() {})
+}
+
+// dispatch begins to answer a request. It calls release when the server is done with its bytes.
+func (s *Server) dispatch(c *session, h Header, r Request, release func()) {
 	switch r := r.(type) {
 	case *Submit:
 		s.submit(c, h.Number, r)
+	case *Part:
+		s.assemble(c, h.Number, r)
 	case *Credit:
 		c.grant(r)
 	case *Cancel:
 		c.cancel(r.Of)
+		s.parts.cancel(assemblyName{c.name, r.Of})
 	default:
-		s.start(c, h, r)
+		s.start(c, h, r, release)
+		return
 	}
+	release()
 }
 
 // session returns the session of that name, opened if need be, and notes that it was heard of.
@@ -160,6 +172,7 @@ func (s *Server) sweep() {
 		for _, c := range s.expired(time.Now()) {
 			c.cancelAll()
 		}
+		s.parts.expire(time.Now())
 	}
 }
 
@@ -189,7 +202,7 @@ func (s *Server) evict(key juno.KeyID) bool {
 	var heard time.Time
 	for _, c := range s.byKey[key] {
 		c.mu.Lock()
-		if len(c.requests) == 0 && c.commands == 0 && (oldest == nil || c.heard.Before(heard)) {
+		if c.idle() && (oldest == nil || c.heard.Before(heard)) {
 			oldest, heard = c, c.heard
 		}
 		c.mu.Unlock()
@@ -211,7 +224,7 @@ func (s *Server) remove(c *session) {
 }
 
 // start answers a request in a goroutine of its own.
-func (s *Server) start(c *session, h Header, r Request) {
+func (s *Server) start(c *session, h Header, r Request, release func()) {
 	timeout := h.Timeout
 	if timeout == 0 {
 		timeout = requestTimeout
@@ -220,12 +233,14 @@ func (s *Server) start(c *session, h Header, r Request) {
 	under, ok := c.begin(h.Number, cancel)
 	if !ok {
 		cancel()
+		release()
 		c.send(h.Number, newError(CodeBusy))
 		return
 	}
 	end := func() {
 		c.finish(h.Number)
 		cancel()
+		release()
 	}
 	slots := s.slotsFor(c, r)
 	if !slots.take(c.name.client) {
@@ -261,13 +276,14 @@ func (s *Server) submit(c *session, number uint64, r *Submit) {
 			s.resultSender.refuse(c, number, Verdict{first, len(asks), e.Code, e.Text})
 			continue
 		}
-		commands, bytes := len(asks), SubmissionBytes(item)
-		if !c.take(commands, bytes) {
+		commands := len(asks)
+		give, ok := c.take(commands, SubmissionBytes(item))
+		if !ok {
 			s.resultSender.refuse(c, number, Verdict{first, commands, CodeBusy, CodeBusy.String()})
 			continue
 		}
 		s.cfg.Ledger.Submit(*item, func(outcomes []juno.Outcome, err error) {
-			c.give(commands, bytes)
+			give()
 			if err != nil {
 				e := ErrorOf(err)
 				s.resultSender.refuse(c, number, Verdict{first, commands, e.Code, e.Text})

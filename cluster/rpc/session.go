@@ -27,6 +27,8 @@ type session struct {
 	requests map[uint64]*request
 	commands int // under way
 	bytes    int // under way
+	// oversized counts the batches under way that are not in those two.
+	oversized int
 }
 
 // request is one request that is being answered, apart from commands.
@@ -104,21 +106,26 @@ func (s *session) cancelAll() {
 	}
 }
 
-// take accounts for commands under way, or reports that there are too many.
-func (s *session) take(commands, bytes int) bool {
+// take accounts for commands under way until give is called, or reports that there are too many. A
+// session may have one atomic batch that exceeds its limits, besides what they allow.
+func (s *session) take(commands, bytes int) (give func(), ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.commands+commands > sessionCommandsMax || s.bytes+bytes > sessionBytesMax {
-		return false
+	oversized := 0
+	if commands > sessionCommandsMax || bytes > sessionBytesMax {
+		commands, bytes, oversized = 0, 0, 1
 	}
-	s.commands += commands
-	s.bytes += bytes
-	return true
+	if s.commands+commands > sessionCommandsMax || s.bytes+bytes > sessionBytesMax ||
+		s.oversized+oversized > 1 {
+		return nil, false
+	}
+	s.commands, s.bytes, s.oversized = s.commands+commands, s.bytes+bytes, s.oversized+oversized
+	return func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.commands, s.bytes, s.oversized = s.commands-commands, s.bytes-bytes, s.oversized-oversized
+	}, true
 }
 
-func (s *session) give(commands, bytes int) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	s.commands -= commands
-	s.bytes -= bytes
-}
+// idle reports whether nothing is under way. The caller holds mu.
+func (s *session) idle() bool { return len(s.requests) == 0 && s.commands+s.oversized == 0 }

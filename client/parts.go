@@ -1,0 +1,86 @@
+package client
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+)
+
+// partsPause is how long a node is left alone that has no room for a long request.
+const partsPause = 100 * time.Millisecond
+
+var errPartsLost = fmt.Errorf("%w: a part of the request has no answer", ErrNoQuorum)
+
+// sendLong sends the request of a call in parts, as long as the call lasts. If the node does not
+// take it, the reason is the answer.
+func (c *Client) sendLong(k *call, number uint64, request []byte) {
+	lasts := func(int) bool {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		return c.calls[number] == k
+	}
+	for lasts(0) {
+		err := c.sendParts(k.link, request, lasts)
+		if !errors.Is(err, juno.ErrBusy) {
+			if err != nil {
+				c.deliver(k.link, number, rpc.ErrorOf(err))
+			}
+			return
+		}
+		select {
+		case <-time.After(partsPause):
+		case <-c.stop.Done():
+			return
+		}
+	}
+}
+
+// sendParts sends a request to a node as rpc.Part describes. It tells wanted how many bytes have
+// arrived, and gives up without an error if that returns false.
+func (c *Client) sendParts(l *link, request []byte, wanted func(arrived int) bool) error {
+	if len(request) > rpc.RequestBytesMax {
+		return fmt.Errorf("a request of %d bytes, at most %d", len(request), rpc.RequestBytesMax)
+	}
+	k, h := c.newCall(l, 0)
+	defer c.end(h.Number)
+	defer c.cancel(l, h.Number)
+	for sent, arrived, ahead := 0, 0, 1; arrived < len(request); ahead = rpc.PartsAhead {
+		for sent < min(len(request), arrived+ahead*rpc.PartBytes) {
+			data := request[sent:min(len(request), sent+rpc.PartBytes)]
+			part := &rpc.Part{Length: len(request), Offset: sent, Data: data}
+			if !l.conn.Send(rpc.AppendRequest(nil, h, part)) {
+				return juno.ErrBusy
+			}
+			sent += len(data)
+		}
+		if err := c.awaitPart(k); err != nil {
+			return err
+		}
+		arrived = min(len(request), arrived+rpc.PartBytes)
+		if !wanted(arrived) {
+			return nil
+		}
+	}
+	return nil
+}
+
+// awaitPart waits for the answer to a part, as long as the node waits for the next one.
+func (c *Client) awaitPart(k *call) error {
+	select {
+	case r := <-k.in:
+		if e, failed := r.(*rpc.Error); failed && e.Code != rpc.CodeMissing {
+			return e
+		}
+		if _, done := r.(*rpc.Done); done {
+			return nil
+		}
+	case <-k.lost:
+	case <-time.After(rpc.SessionLease):
+	case <-c.stop.Done():
+		return ErrClosed
+	}
+	return errPartsLost
+}
