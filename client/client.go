@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"juno/datadir"
+	"juno/internal/submit"
 	"juno/internal/typed"
 	"juno/verify"
 
@@ -31,6 +32,7 @@ type Client struct {
 	probing chan struct{} // one element for each read that probes
 
 	numbers *datadir.Reservations
+	turns   submit.Turns
 	rules   typed.Rules
 
 	evidenceMu sync.Mutex
@@ -59,6 +61,7 @@ type Client struct {
 	latency      time.Duration    // of commands, usual
 	awaited      time.Time        // until when what only the leader has is left in its queue
 	reached      time.Time        // when the latest one was sent that the leader alone answered
+	expected     time.Time        // until when a large batch may keep outcomes from coming
 	head         juno.Head        // the newest that is believed
 }
 

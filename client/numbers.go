@@ -74,6 +74,23 @@ func (c *Client) take(ctx context.Context, n int) (juno.RequestID, error) {
 	return c.takeBy(ctx, n, c.numbers.Take)
 }
 
+// takeFar is take for a long batch: see submit.FarAhead.
+func (c *Client) takeFar(ctx context.Context, n int) (juno.RequestID, error) {
+	c.mu.Lock()
+	counted := c.callerCounts
+	c.mu.Unlock()
+	if counted {
+		return c.take(ctx, n)
+	}
+	next, err := c.take(ctx, 0)
+	if err != nil {
+		return 0, err
+	}
+	first := submit.FarAhead(next)
+	c.used(first + juno.RequestID(n))
+	return first, nil
+}
+
 // takeBy is take by one of the methods of the Reservations.
 func (c *Client) takeBy(
 	ctx context.Context, n int,

@@ -35,6 +35,7 @@ type waiting struct {
 	left     int
 	done     chan struct{} // closed when left is 0
 	progress juno.Progress
+	atomic   bool // the outcomes are those of one atomic batch
 }
 
 // group is one thing that nodes say of a command, and which nodes.
@@ -258,10 +259,18 @@ func (c *Client) believe(k *command, s *juno.AnswerSheet) {
 			c.head.Pos = s.Upto
 		}
 	}
-	if k.unit != nil && k.unit.left == 1 {
-		c.pace(k.unit, time.Now())
+	u := k.unit
+	switch {
+	case u == nil:
+	case u.large != nil: // its time says nothing about others
+		u.believed = time.Now()
+	case u.left == 1:
+		c.pace(u, time.Now())
 	}
 	c.settle(k, o)
+	if u != nil && u.atomic && o.Err != nil {
+		c.refuse(u, o.Err) // without this number the batch cannot be in the log
+	}
 }
 
 // pace takes from a unit that is answered how long things take. What was sent to all counts as
@@ -311,6 +320,9 @@ func (c *Client) trim() {
 		c.settled = c.settled[1:]
 	}
 	for len(c.units) > 0 && c.units[0].left == 0 {
+		if b := c.units[0].large; b != nil {
+			b.request = nil // settled commands refer to their unit
+		}
 		c.units = c.units[1:]
 	}
 }

@@ -54,6 +54,9 @@ type unit struct {
 	asked    time.Time   // when the last of those rounds began
 	busy     int
 	refusals map[rpc.Code]*voterSet
+	atomic   bool
+	large    *large    // nil unless it is sent in parts
+	believed time.Time // when the newest result of a large one came
 }
 
 // hedge is how long the leader is waited for. The caller holds mu.
@@ -139,7 +142,12 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 	}
 	for _, u := range c.units {
 		switch {
-		case u.left == 0 || u.next.After(now):
+		case u.left == 0:
+		case u.large != nil && u.believed.IsZero():
+			c.sendLarge(u, now, leader)
+		case u.large != nil:
+			c.askRest(u, now)
+		case u.next.After(now):
 		case u.attempts == 0 && u.busy > 0 && now.Sub(u.sent) < c.hedge():
 			one = append(one, u) // it was only busy
 			u.next = now.Add(busyPause << u.busy)

@@ -45,8 +45,10 @@ func (c *Client) launch(w *waiting, at int, units []*unit) {
 		at += u.count
 		c.units = append(c.units, u)
 		c.underWay.add(u)
+		if u.large == nil {
+			c.queue = append(c.queue, u)
+		}
 	}
-	c.queue = append(c.queue, units...)
 	c.mu.Unlock()
 	if wasIdle {
 		c.wakeRetry()

@@ -68,6 +68,11 @@ func (c *Client) submit(
 	if err != nil {
 		return nil, err
 	}
+	if mode == juno.Atomic && len(texts) > 0 {
+		if err := c.requireAtomic(ctx); err != nil {
+			return nil, err
+		}
+	}
 	switch {
 	case len(texts) == 0:
 	case first != 0:
@@ -96,8 +101,15 @@ func (c *Client) submit(
 	}
 	return submit.Paced(&submit.Submission{
 		Cluster: c.cfg.Cluster, Commands: commands, Mode: mode, First: first,
-		BatchMax: batchCommands, Tag: juno.Index(tag),
+		BatchMax: batchCommands, Tag: juno.Index(tag), Turns: &c.turns,
 	}, progress, run), nil
+}
+
+// requireAtomic returns an error unless the ledger has atomic batches.
+func (c *Client) requireAtomic(ctx context.Context) error {
+	ctx, cancel := c.limit(ctx)
+	defer cancel()
+	return c.rules.RequireAtomic(ctx, c.queryTyped)
 }
 
 // submitAll sends all commands of a submission, and waits for their outcomes.
@@ -105,18 +117,27 @@ func (c *Client) submitAll(
 	ctx context.Context, s *submit.Submission, progress juno.Progress,
 ) []juno.Outcome {
 	w := newWaiting(len(s.Commands), progress)
+	w.atomic = s.Mode == juno.Atomic
 	at, err := submit.Each(ctx, s,
 		func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
-			first, err := c.room(ctx, first, n)
+			first, err := c.room(ctx, first, n, s.Long())
 			return first, c.cfg.Key, err
 		},
-		newUnit,
+		func(signed submit.Unit) *unit {
+			u := newUnit(signed)
+			u.atomic = s.Mode == juno.Atomic
+			c.prepareLarge(u)
+			return u
+		},
 		func(at int, units []*unit) { c.launch(w, at, units) },
 	)
 	if err != nil {
 		c.notSent(w, at, err)
 	}
 	c.finish(ctx, w)
+	if w.atomic {
+		unify(w.outcomes)
+	}
 	return w.outcomes
 }
 
@@ -179,7 +200,18 @@ func (c *Client) patiently(ctx context.Context, progress juno.Progress) (
 		return ctx, progress, func() {}
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
-	timer := time.AfterFunc(c.cfg.Timeout, func() { cancel(context.DeadlineExceeded) })
+	var timer *time.Timer
+	c.mu.Lock()
+	timer = time.AfterFunc(c.cfg.Timeout, func() {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if left := time.Until(c.expected.Add(c.cfg.Timeout)); left > 0 && ctx.Err() == nil {
+			timer.Reset(left)
+			return
+		}
+		cancel(context.DeadlineExceeded)
+	})
+	c.mu.Unlock()
 	heard := func(done, all int) {
 		timer.Reset(c.cfg.Timeout)
 		if progress != nil {
@@ -209,6 +241,9 @@ func (c *Client) finish(ctx context.Context, w *waiting) {
 	case <-w.done:
 		return
 	case <-ctx.Done():
+	}
+	if w.atomic {
+		c.awaitRest(w)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -279,12 +314,18 @@ func (c *Client) notSent(w *waiting, from int, err error) {
 
 // room waits until n commands from first on, or if that is 0 from the next number on, are within
 // the window of what is under way, and takes those numbers.
-func (c *Client) room(ctx context.Context, first juno.RequestID, n int) (juno.RequestID, error) {
+func (c *Client) room(
+	ctx context.Context, first juno.RequestID, n int, long bool,
+) (juno.RequestID, error) {
 	var err error
+	take := c.take
+	if long {
+		take = c.takeFar
+	}
 	if first != 0 {
 		err = c.pass(ctx, first+juno.RequestID(n))
 	} else if err = c.await(ctx, func() bool { return c.fits(c.next, n) }); err == nil {
-		first, err = c.take(ctx, n)
+		first, err = take(ctx, n)
 	}
 	if err != nil {
 		return 0, err
@@ -320,6 +361,9 @@ func (e *extent) add(u *unit) {
 		e.lowest = u.first
 	}
 	e.bytes += len(u.item.Payload)
+	if u.large != nil {
+		e.bytes += len(u.large.request)
+	}
 	for _, p := range u.item.Commands {
 		e.bytes += len(p)
 	}

@@ -42,6 +42,7 @@ type world struct {
 	commit  time.Duration // from the leader to being final
 	each    time.Duration // how long a command takes to be agreed on
 	due     time.Time     // when what was taken in last becomes final
+	rules   int64         // the version of the ledger's rules
 	quick   bool          // at once, and all that has come together; for benchmarks
 	taken   []taken       // by quick
 
@@ -108,7 +109,7 @@ func newWorld(t testing.TB, n int) *world {
 	w := &world{
 		t: t, genesis: g, cluster: g.ID(), hashes: []juno.Hash{g.ID()},
 		used: make(map[juno.RequestID]juno.Index), leader: 1, config: g.Config,
-		commit: time.Millisecond, each: commandTime,
+		commit: time.Millisecond, each: commandTime, rules: juno.RulesAtomic,
 	}
 	for i := range n {
 		w.join(juno.NodeID(i + 1))
@@ -709,6 +710,9 @@ func (n *fakeNode) Query(ctx context.Context, q juno.Query, at juno.Index) (juno
 		return nil, juno.ErrLocal
 	} else if q.Text == "nodes" {
 		return &fakeRows{left: 1, value: int64(n.id), head: juno.Head{Pos: juno.Pos{Index: 1}}}, nil
+	}
+	if strings.Contains(q.Text, "rules_version") {
+		return &fakeRows{left: 1, value: n.w.rules, head: juno.Head{Pos: juno.Pos{Index: at}}}, nil
 	}
 	if err != nil {
 		return nil, errTable

@@ -27,6 +27,7 @@ type Client struct {
 	name     string
 	reserved *datadir.Reservations
 	rules    typed.Rules
+	turns    submit.Turns
 	session  uint64 // see package calltag
 
 	mu   sync.Mutex
@@ -107,14 +108,19 @@ func (c *Client) KeyID() juno.KeyID {
 	return c.key.Public().ID()
 }
 
-// numbers implements submit.Numbers.
+// numbers implements submit.Numbers. Automatic ones that are far are submit.FarAhead.
 func (c *Client) numbers(
-	ctx context.Context, first juno.RequestID, n int,
+	ctx context.Context, first juno.RequestID, n int, far bool,
 ) (juno.RequestID, juno.PrivateKey, error) {
 	var err error
-	if first == 0 {
+	switch {
+	case first == 0 && far:
+		first, err = c.Next(ctx)
+		first = submit.FarAhead(first)
+		c.used(first + juno.RequestID(n))
+	case first == 0:
 		first, err = c.take(ctx, n, c.reserved.Take)
-	} else {
+	default:
 		err = c.pass(ctx, first+juno.RequestID(n))
 	}
 	c.mu.Lock()
@@ -275,7 +281,7 @@ func (c *Client) submit(
 	}
 	return submit.Paced(&submit.Submission{
 		Cluster: c.ledger.cluster, Commands: commands, Mode: mode, First: first,
-		BatchMax: juno.BatchCommandsMax, Tag: c.tag(first),
+		BatchMax: juno.BatchCommandsMax, Tag: c.tag(first), Turns: &c.turns,
 	}, progress, submit.Renumbering(ctx, run, c.skip)), nil
 }
 
@@ -288,7 +294,7 @@ func (c *Client) submitAll(
 		untagged: all.First == 0 && all.Tag == 0,
 	}
 	numbers := func(first juno.RequestID, n int) (juno.RequestID, juno.PrivateKey, error) {
-		return c.numbers(ctx, first, n)
+		return c.numbers(ctx, first, n, all.Long() && !c.ledger.alone())
 	}
 	at, err := submit.Each(ctx, all, numbers, newSigned, func(at int, units []signed) {
 		for i := range units {

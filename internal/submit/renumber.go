@@ -21,8 +21,8 @@ type Run = func(*Submission, juno.Progress) []juno.Outcome
 
 // Renumbering returns run, extended to send commands again under new numbers if their numbers were
 // automatic and turn out to be used by another command, or too old. A command with an unknown
-// outcome is never renumbered. Before each further attempt, skip is given the highest number that
-// failed, and moves the client's next number past those that others use.
+// outcome is never renumbered, nor a part of an atomic batch. Before each further attempt, skip is
+// given the highest number that failed, and moves the client's next number past those of others.
 // Under WithNumbered, skip is called and nothing is sent again.
 func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID)) Run {
 	return func(s *Submission, progress juno.Progress) []juno.Outcome {
@@ -40,7 +40,7 @@ func Renumbering(ctx context.Context, run Run, skip func(failed juno.RequestID))
 					again.Commands = append(again.Commands, s.Commands[i])
 				}
 			}
-			if len(places) == 0 {
+			if len(places) == 0 || s.Mode == juno.Atomic && len(places) < len(outcomes) {
 				break
 			}
 			skip(failed)

@@ -88,6 +88,7 @@ type Submission struct {
 	First    juno.RequestID // number of the first command; 0: numbers that were never used
 	BatchMax int            // most commands of a batch
 	Tag      juno.Index     // Expires of every command: see package calltag
+	Turns    *Turns         // of the client; nil if it makes one call at a time
 }
 
 // Unit is what one signature covers: one command, or the head of a batch with its commands.
@@ -114,35 +115,59 @@ func Each[U any](
 ) (at int, err error) {
 	for at < len(s.Commands) {
 		part := s.cut(at)
-		first := s.First
-		if first != 0 {
-			first += juno.RequestID(at)
-		}
-		first, key, err := numbers(first, len(part))
-		if tell := numberedOf(ctx); err == nil && tell != nil {
-			err = tell(at, first, len(part))
-		}
+		err := s.inTurn(ctx, func() error {
+			units, err := signPart(ctx, s, at, part, numbers, prepare)
+			if err == nil {
+				launch(at, units)
+			}
+			return err
+		})
 		if err != nil {
 			return at, err
 		}
-		for i := range part {
-			part[i].Expires = s.Tag
-		}
-		var units []U
-		if s.Mode != juno.Single {
-			err = signing.Do(ctx, key, func(key juno.PrivateKey) {
-				units = []U{prepare(s.batch(key, first, part))}
-			})
-		} else {
-			units, err = singles(ctx, key, s.Cluster, first, part, prepare)
-		}
-		if err := cmp.Or(err, ctx.Err()); err != nil {
-			return at, err
-		}
-		launch(at, units)
 		at += len(part)
 	}
 	return at, nil
+}
+
+// inTurn calls f when it is the turn of the submission.
+func (s *Submission) inTurn(ctx context.Context, f func() error) error {
+	if s.Turns != nil {
+		if err := s.Turns.Take(ctx, s.Long()); err != nil {
+			return err
+		}
+		defer s.Turns.Give()
+	}
+	return f()
+}
+
+// signPart numbers and signs the part of a submission that begins at a place.
+func signPart[U any](
+	ctx context.Context, s *Submission, at int, part []juno.Command, numbers Numbers,
+	prepare func(Unit) U,
+) (units []U, err error) {
+	first := s.First
+	if first != 0 {
+		first += juno.RequestID(at)
+	}
+	first, key, err := numbers(first, len(part))
+	if tell := numberedOf(ctx); err == nil && tell != nil {
+		err = tell(at, first, len(part))
+	}
+	if err != nil {
+		return nil, err
+	}
+	for i := range part {
+		part[i].Expires = s.Tag
+	}
+	if s.Mode != juno.Single {
+		err = signing.Do(ctx, key, func(key juno.PrivateKey) {
+			units = []U{prepare(s.batch(key, first, part))}
+		})
+	} else {
+		units, err = singles(ctx, key, s.Cluster, first, part, prepare)
+	}
+	return units, cmp.Or(err, ctx.Err())
 }
 
 // cut returns the commands from one on that go together, at least one.

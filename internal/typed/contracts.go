@@ -14,7 +14,7 @@ import (
 // the one for its rules version. No one text serves both: the functions that prove a payer need
 // rules version 3, and a ledger that has them must get them. Other commands cost no query.
 func (r *Rules) Deployable(ctx context.Context, query Query, texts []string) ([]string, error) {
-	if r.journal.Load() || !slices.ContainsFunc(texts, rules2.Refuses) {
+	if r.version.Load() >= juno.RulesJournal || !slices.ContainsFunc(texts, rules2.Refuses) {
 		return texts, nil
 	}
 	older := slices.Clone(texts)

@@ -9,25 +9,41 @@ import (
 	"juno"
 )
 
-// Rules remembers that a ledger has journal commands, which it never loses. The zero value knows
-// nothing yet. It is safe for concurrent use.
-type Rules struct{ journal atomic.Bool }
+// Rules remembers the rules version of a ledger, which never falls. The zero value knows nothing
+// yet. It is safe for concurrent use.
+type Rules struct{ version atomic.Int64 }
 
 // Journal reports whether the ledger has rules version 3. Until it does, each call is a query.
 func (r *Rules) Journal(ctx context.Context, query Query) (bool, error) {
-	if r.journal.Load() {
+	return r.reach(ctx, query, juno.RulesJournal)
+}
+
+// reach reports whether the ledger has a rules version or a later one.
+func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, error) {
+	if r.version.Load() >= least {
 		return true, nil
 	}
 	rows, _, err := query.all(ctx, 0, "SELECT value FROM settings WHERE name = 'rules_version'")
 	if err != nil || len(rows) == 0 { // nodes of earlier releases have no such row
 		return false, err
 	}
-	version, err := strconv.Atoi(rows[0][0].Plain())
-	if err != nil || version < juno.RulesJournal {
+	version, err := strconv.ParseInt(rows[0][0].Plain(), 10, 64)
+	if err != nil || version < least {
 		return false, err
 	}
-	r.journal.Store(true)
+	r.version.Store(version)
 	return true, nil
+}
+
+// RequireAtomic returns a *juno.RefusalError unless the ledger has atomic batches. Nodes of earlier
+// releases cannot read the head of one, so they would not even refuse it by its numbers.
+func (r *Rules) RequireAtomic(ctx context.Context, query Query) error {
+	has, err := r.reach(ctx, query, juno.RulesAtomic)
+	if err != nil || has {
+		return err
+	}
+	return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
+		"an atomic batch needs rules version %d: run juno upgrade", juno.RulesAtomic)}
 }
 
 // Require returns a *juno.RefusalError unless the ledger has rules version 3. Under earlier rules a

@@ -1,0 +1,169 @@
+package client
+
+import (
+	"slices"
+	"time"
+
+	"juno"
+	"juno/cluster/rpc"
+)
+
+// An atomic batch may take megabytes and seconds. The times of retry.go would have it sent to all
+// voters again and again while the first copy is on its way. So each node gets one copy at a time,
+// in parts, and is then left alone for as long as a batch of that size may take. Once one result is
+// believed the batch is in the log, and the client only asks for the others.
+
+const (
+	// The time that a cluster is given to commit and execute a large batch, besides the usual one.
+	largeTimePerMiB, largeTimePerCommand = 500 * time.Millisecond, 100 * time.Microsecond
+	// largeCopies is how many times the client's own transfer the leader may need for its peers.
+	largeCopies = 3
+	// largeShiftMax is how often the pause between two copies for a node doubles.
+	largeShiftMax = 3
+	// largeSendingMax is how many times its patience the leader may take to receive a batch.
+	largeSendingMax = 8
+)
+
+// large is the state of a unit that is sent in parts.
+type large struct {
+	request  []byte
+	copies   map[*link]*largeCopy
+	furthest int       // bytes that a node has acknowledged
+	toAll    time.Time // when the leader alone has been waited for long enough
+	rest     int       // no command before this one lacks an outcome
+	askAt    int       // when no more than so many are left, the last Ask is answered
+}
+
+// largeCopy is how a large unit is sent to one node.
+type largeCopy struct {
+	sending bool
+	arrived int // how often
+	next    time.Time
+}
+
+// prepareLarge encodes a unit once and for all, if it is large.
+func (c *Client) prepareLarge(u *unit) {
+	if !u.atomic || u.count <= batchCommands && rpc.SubmissionBytes(&u.item) <= submitBytesMax {
+		return
+	}
+	request := c.frame(&rpc.Submit{Items: []rpc.Submission{u.item}}, 0)
+	u.large, u.item = &large{request: request, copies: make(map[*link]*largeCopy)}, rpc.Submission{}
+}
+
+// patience is how long the outcomes of a large unit may take. The caller holds mu.
+func (c *Client) patience(u *unit) time.Duration {
+	return c.hedge() + time.Duration(len(u.large.request))*largeTimePerMiB>>20 +
+		time.Duration(u.count)*largeTimePerCommand
+}
+
+// sendLarge begins the transfers of a large unit that are due. The caller holds mu.
+func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
+	b := u.large
+	if u.attempts == 0 && leader != nil && u.leader != leader.node.ID {
+		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.patience(u))
+	}
+	if now.After(b.toAll) {
+		u.attempts = max(1, u.attempts)
+	}
+	for _, l := range c.voters() {
+		if b.copies[l] == nil {
+			b.copies[l] = &largeCopy{}
+		}
+		switch k := b.copies[l]; {
+		case l.problem != nil:
+			k.next = now // the node may have lost it
+			if l == leader && b.toAll.After(now.Add(hedgeMax)) {
+				b.toAll = now.Add(hedgeMax) // if it is down, there is another one by then
+			}
+		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
+			k.sending = true
+			request := b.request
+			c.wait.Go(func() { c.transfer(u, l, k, request) })
+		}
+	}
+}
+
+// transfer sends a large unit to a node once, and notes when that is due again.
+func (c *Client) transfer(u *unit, l *link, k *largeCopy, request []byte) {
+	b, began := u.large, time.Now()
+	err := c.sendParts(l, request, func(arrived int) bool {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		if arrived > b.furthest {
+			b.furthest = arrived
+			c.expect(time.Now().Add(c.patience(u) + largeCopies*time.Since(began)))
+		}
+		return u.left > 0 && u.believed.IsZero()
+	})
+	now := time.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	k.sending, k.next = false, now.Add(max(partsPause, now.Sub(began)))
+	if err != nil {
+		return
+	}
+	patience := c.patience(u) + largeCopies*now.Sub(began)
+	if k.arrived == 0 && u.leader == l.node.ID {
+		b.toAll = now.Add(patience)
+	}
+	k.arrived++
+	k.next = now.Add(patience << min(k.arrived, largeShiftMax))
+}
+
+// expect lets calls without a deadline wait until then, and their usual time more: all of them wait
+// for a large batch. The caller holds mu.
+func (c *Client) expect(until time.Time) {
+	if until.After(c.expected) {
+		c.expected = until
+	}
+}
+
+// askRest asks for the next results of a large unit that is in the log, if they have stopped
+// coming: a node drops answers that a connection does not take. The caller holds mu.
+func (c *Client) askRest(u *unit, now time.Time) {
+	b := u.large
+	if u.left > b.askAt && (now.Sub(u.believed) < hedgeMax || now.Before(u.next)) {
+		return
+	}
+	var open []juno.RequestID
+	for i := b.rest; i < u.count && len(open) < rpc.AskRequestsMax; i++ {
+		if k := c.commands[u.first+juno.RequestID(i)]; k != nil && k.unit == u && !k.settled {
+			open = append(open, k.request)
+		} else if len(open) == 0 {
+			b.rest = i + 1
+		}
+	}
+	b.askAt, u.next = u.left-len(open), now.Add(hedgeMax)
+	frame := c.frame(&rpc.Ask{Requests: open}, 0)
+	for _, l := range c.voters() {
+		l.conn.Send(frame)
+	}
+}
+
+// awaitRest gives the results of an atomic batch a moment more if they have begun to arrive: the
+// caller would otherwise be told that a verdict is unknown which is not.
+func (c *Client) awaitRest(w *waiting) {
+	c.mu.Lock()
+	begun := w.left < len(w.outcomes)
+	c.mu.Unlock()
+	if !begun {
+		return
+	}
+	select {
+	case <-w.done:
+	case <-time.After(hedgeMax):
+	}
+}
+
+// unify gives all commands of an atomic batch the error that one of them has.
+func unify(outcomes []juno.Outcome) {
+	i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
+	if i < 0 {
+		return
+	}
+	for j, o := range outcomes {
+		if o.Err == nil {
+			outcomes[j] = juno.Outcome{Request: o.Request, Err: outcomes[i].Err}
+		}
+	}
+}
