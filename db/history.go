@@ -20,7 +20,7 @@ type balanceHistory struct {
 	key        []byte
 	count      uint64 // of changes
 	committed  *history.Timeline
-	pending    change // of an overlay, until it is returned
+	pending    []record // of an overlay, until they are returned
 	descending bool
 }
 
@@ -39,12 +39,9 @@ func (s *store) newHistory(
 			return nil, err
 		}
 		h.count, to = changesOf(newest)-changesOf(before), changed+1
-		if s.overlay != nil && changed == s.overlay.index && h.count > 0 {
-			h.pending, to = change{changed, newest}, changed
-		}
 	}
-	if s.overlay != nil {
-		s = s.overlay.committed
+	if o := s.overlay; o != nil {
+		h.pending, to, s = o.between(key, from, to), min(to, o.head+1), o.committed
 	}
 	h.committed = s.balances.Timeline(key, from, to, descending)
 	return h, nil
@@ -52,13 +49,20 @@ func (s *store) newHistory(
 
 // next returns the next change, or false at the end.
 func (h *balanceHistory) next() (c change, ok bool, err error) {
-	if !h.descending || h.pending.value == nil {
+	if !h.descending || len(h.pending) == 0 {
 		if c, err := h.committed.Next(); err != nil || c.Value != nil {
 			return change{c.Index, c.Value}, err == nil, err
 		}
 	}
-	c, h.pending = h.pending, change{}
-	return c, c.value != nil, nil
+	switch last := len(h.pending) - 1; {
+	case last < 0:
+		return c, false, nil
+	case h.descending:
+		c, h.pending = h.pending[last].change(), h.pending[:last]
+	default:
+		c, h.pending = h.pending[0].change(), h.pending[1:]
+	}
+	return c, true, nil
 }
 
 // versions appends the wanted versions in [from, to) of an element that is no balance, newest

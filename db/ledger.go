@@ -132,6 +132,8 @@ type Ledger struct {
 	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
 	columns *columnBlocks
 
+	clientKeys atomic.Pointer[clientKeys] // nil until a trial needs them
+
 	readings readings
 	modules  moduleTables
 	pins     [pinsKept]atomic.Uint64 // indexes that Head returned lately

@@ -387,6 +387,16 @@ func (l *limitedView) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 	return l.v.WithPending(w)
 }
 
+// Report tries writes, or reads the states of accounts, within the scope; see view.execute.
+func (l *limitedView) Report(
+	w *sqlquery.Writes, r *sqlquery.Report, add func([]string) error,
+) error {
+	if err := l.checkSigners(w.Client); err != nil {
+		return err
+	}
+	return l.v.Report(w, r, add)
+}
+
 // checkSigners refuses a dry run in the name of another client: it would read that client's
 // references and quota.
 func (l *limitedView) checkSigners(signers ...string) error {

@@ -1,10 +1,10 @@
 package db
 
 import (
+	"bytes"
 	"context"
-	"fmt"
-	"iter"
 	"slices"
+	"unsafe"
 
 	"juno"
 	"juno/db/sql"
@@ -13,117 +13,163 @@ import (
 	sqlquery "juno/internal/query"
 )
 
-// The writes of an open SQL transaction are read as the entry after its snapshot. The state machine
-// executes them, and an ordinary view reads a Ledger whose store, log and commit times end with
-// that entry. So no table knows of transactions.
+// The writes of an open SQL transaction are read as the entries after its snapshot. The state
+// machine executes them, and an ordinary view reads a Ledger whose store, log and commit times end
+// with those entries. So no table knows of transactions.
+
+// overlayRecordBytes is the place of a record in a slice that grows.
+const overlayRecordBytes = 72
 
 // WithPending returns the ledger as it would be if writes were committed right after the view. Its
-// head is that entry, without a hash. The source serves one statement.
+// head is the entry of their last step, without a hash. The source serves one statement.
 func (v *view) WithPending(w *sqlquery.Writes) (sql.Source, error) {
-	signers, err := v.signersOf([]string{w.Client})
-	if err != nil {
+	p := &pendingSource{
+		Source: v.l, overlay: &overlay{
+			committed: v.l.store, head: v.at, results: make(map[juno.Index]juno.Result),
+		},
+	}
+	var err error
+	if p.log, err = v.pendingLog(w); err != nil {
 		return nil, err
 	}
-	e, err := v.nextEntry()
-	if err != nil {
-		return nil, err
+	if juno.Index(v.l.annotated.Load()) >= blockStart(blockOf(v.at+1)) {
+		p.annotated = []uint64{blockOf(v.at + 1)}
 	}
-	c := juno.Command{
-		Key: signers[0].ID, Request: 1, Language: juno.CommandLanguage(w.Command), Text: w.Command,
-	}
-	e.Time, e.Payload = max(e.Time, w.Time), c.Payload()
-	t, err := v.try(e, signers, &c)
-	if err != nil {
-		return nil, err
-	}
-	if t.Result.Status != juno.StatusOK {
-		return nil, sqlquery.Refusal(t.Result.Code, t.Result.Message)
-	}
-	next, err := v.l.extended(v.ctx, e, t)
-	if err != nil {
-		return nil, err
-	}
-	return &pendingSource{Source: v.l, next: next, entry: e}, nil
-}
-
-// extended returns a ledger that ends with an uncommitted entry. It has only what views read.
-func (l *Ledger) extended(ctx context.Context, e *juno.Entry, t *state.Trial) (*Ledger, error) {
-	o := &overlay{committed: l.store, index: e.Index, result: t.Result}
-	records := make([]record, len(t.Writes))
-	for i, w := range t.Writes {
-		records[i] = record{key: w.Key, value: w.After}
-	}
-	o.add(records)
-	times, err := l.times.extended(e.Index, e.Time)
-	if err != nil {
-		return nil, err
-	}
-	next := &Ledger{
-		options: l.options, cluster: l.cluster, base: l.base, times: times,
-		store: &store{dir: l.store.dir, overlay: o},
-	}
-	next.options.Log = pendingLog{l.options.Log, e}
-	next.applied.Store(&standing{index: e.Index, time: e.Time})
-	next.signers.Store(l.signers.Load())
-	next.epochs.Store(l.epochs.Load())
-	next.annotated.Store(uint64(e.Index))
-	if block := blockOf(e.Index); block < blockOf(e.Index+1) { // the projector would index it now
-		if records, err = next.indexBlock(ctx, block, e.Index+1); err != nil {
-			return nil, err
+	held := v.buffer()
+	defer held.Release()
+	err = v.rehearse(p.log, func(r *stepRun) error {
+		r.ForReading()
+		for i := range p.log.steps {
+			result, err := r.step(i, p.add)
+			if err != nil {
+				return err
+			}
+			if result.Status != juno.StatusOK {
+				return sqlquery.Refusal(result.Code, result.Message)
+			}
+			p.addResult(i, &result, r.Annotated())
+			bytes := overlayRecordBytes*len(p.overlay.records) + p.shadowed
+			if err := reserve(&held, bytes); err != nil {
+				return err
+			}
 		}
-		o.add(records)
+		return nil
+	})
+	if err != nil {
+		return nil, err
 	}
-	return next, nil
+	return p, p.extend(v.ctx, v.l)
 }
 
-// pendingSource is a source with one more entry. What it does not override is of committed entries.
+// pendingSource is a source with uncommitted entries. What it does not override is of committed
+// ones.
 type pendingSource struct {
 	sql.Source
-	next  *Ledger
-	entry *juno.Entry
+	next      *Ledger
+	log       *pendingLog
+	overlay   *overlay
+	annotated []uint64 // the blocks that have anything for the indexes
+	// bytes is the memory of the overlay, and shadowed that of the values that others replace.
+	bytes, shadowed int
 }
 
-// Head returns the uncommitted entry.
+// add notes the writes of an entry.
+func (p *pendingSource) add(index juno.Index, writes []state.Write) {
+	for _, w := range writes {
+		p.addRecord(record{w.Key, w.After, version(index)})
+		p.shadowed += len(w.Before)
+	}
+}
+
+func (p *pendingSource) addRecord(r record) {
+	p.overlay.records = append(p.overlay.records, r)
+	p.bytes += overlayRecordBytes + len(r.key) + len(r.value)
+}
+
+func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool) {
+	index := p.log.indexOf(step)
+	if *result != accepted {
+		p.overlay.results[index] = *result
+		p.bytes += 2*int(unsafe.Sizeof(*result)) + resultBytes(result)
+	}
+	if annotated {
+		p.annotated = append(p.annotated, blockOf(index))
+	}
+}
+
+// extend makes the ledger that ends with the uncommitted entries. It has only what views read.
+func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
+	p.overlay.sort()
+	last := p.log.LastIndex()
+	p.next = &Ledger{
+		options: l.options, cluster: l.cluster, base: l.base,
+		times: &times{store: l.store, committed: l.times, head: p.log.head, pending: p.log.time},
+		store: &store{dir: l.store.dir, overlay: p.overlay},
+	}
+	p.next.options.Log = p.log
+	p.next.applied.Store(&standing{index: last, time: p.log.time})
+	p.next.signers.Store(l.signers.Load())
+	p.next.epochs.Store(l.epochs.Load())
+	elements := len(p.overlay.records)
+	for _, block := range slices.Compact(p.annotated) {
+		p.next.annotated.Store(uint64(blockStart(block)))
+		if block == blockOf(last+1) { // it is not complete, so a reader indexes it
+			break
+		}
+		records, err := p.next.indexBlock(ctx, block, last+1)
+		if err != nil {
+			return err
+		}
+		for _, r := range records {
+			p.addRecord(r)
+		}
+	}
+	if len(p.overlay.records) > elements {
+		p.overlay.sort()
+	}
+	return nil
+}
+
+// Head returns the last uncommitted entry.
 func (p *pendingSource) Head() juno.Head {
-	return juno.Head{Pos: juno.Pos{Index: p.entry.Index}, Time: p.entry.Time}
+	return juno.Head{Pos: juno.Pos{Index: p.log.LastIndex()}, Time: p.log.time}
 }
 
 // HeadAt implements sql.Source.
 func (p *pendingSource) HeadAt(at juno.Index) (juno.Head, error) {
-	if at == p.entry.Index {
-		return p.Head(), nil
+	if p.log.isPending(at) {
+		return juno.Head{Pos: juno.Pos{Index: at}, Time: p.log.time}, nil
 	}
 	return p.Source.HeadAt(at)
 }
 
-// View implements sql.Source. A view of the uncommitted entry counts the memory of its writes until
-// its statement ends.
+// View implements sql.Source. A view of the last entry counts the memory of all writes until its
+// statement ends.
 func (p *pendingSource) View(ctx context.Context, at juno.Index) (sql.View, error) {
-	if at != p.entry.Index {
+	if !p.log.isPending(at) {
 		return p.Source.View(ctx, at)
 	}
-	const recordBytes = 160 // its place in a slice and in a map
-	o := p.next.store.overlay
-	bytes := len(p.entry.Payload) + resultBytes(&o.result)
-	for _, r := range o.records {
-		bytes += recordBytes + 2*(len(r.key)+len(r.value))
-	}
-	if err := budget.AccountOf(ctx).Take(int64(bytes)); err != nil {
-		return nil, err
+	if at == p.log.LastIndex() {
+		if err := budget.AccountOf(ctx).Take(int64(p.bytes + p.log.bytes())); err != nil {
+			return nil, err
+		}
 	}
 	return p.next.viewFor(ctx, at), nil
 }
 
-// Contracts implements sql.Source, with the tables of the modules that the entry deploys.
+// Contracts implements sql.Source, with the tables of the modules that the entries deploy.
 func (p *pendingSource) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	all, err := p.Source.Contracts(ctx)
 	if err != nil {
 		return nil, err
 	}
 	shared := all
-	for _, r := range p.next.store.overlay.records {
-		if state.KindOf(r.key) != state.KindModule {
-			continue
+	const kind = byte(state.KindModule)
+	o := p.overlay
+	modules := o.records[o.search([]byte{kind}, 0):o.search([]byte{kind + 1}, 0)]
+	for i, r := range modules {
+		if i+1 < len(modules) && bytes.Equal(modules[i+1].key, r.key) {
+			continue // it is deployed again
 		}
 		if all == shared {
 			all = &sql.Contracts{Tables: slices.Clone(all.Tables), Failed: slices.Clone(all.Failed)}
@@ -136,47 +182,4 @@ func (p *pendingSource) Contracts(ctx context.Context) (*sql.Contracts, error) {
 		addTables(all, name, r.value)
 	}
 	return all, ctx.Err()
-}
-
-// pendingLog is a log whose last entry is uncommitted. That entry has no place in the chain.
-type pendingLog struct {
-	Log
-	entry *juno.Entry
-}
-
-// LastIndex implements Log.
-func (p pendingLog) LastIndex() juno.Index { return p.entry.Index }
-
-// Entry implements Log.
-func (p pendingLog) Entry(index juno.Index) (juno.Entry, error) {
-	if index == p.entry.Index {
-		return *p.entry, nil
-	}
-	return p.Log.Entry(index)
-}
-
-// Entries implements Log.
-func (p pendingLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
-	return func(yield func(juno.Entry, error) bool) {
-		if end := min(to, p.entry.Index); from < end {
-			for e, err := range p.Log.Entries(from, end) {
-				if !yield(e, err) || err != nil {
-					return
-				}
-			}
-		}
-		if from <= p.entry.Index && p.entry.Index < to {
-			yield(*p.entry, nil)
-		}
-	}
-}
-
-// Chain implements Log for committed entries.
-func (p pendingLog) Chain(from, to juno.Index) iter.Seq2[juno.Chained, error] {
-	if to <= p.entry.Index {
-		return p.Log.Chain(from, to)
-	}
-	return func(yield func(juno.Chained, error) bool) {
-		yield(juno.Chained{}, fmt.Errorf("%w: entry %d is not committed", ErrRange, p.entry.Index))
-	}
 }

@@ -74,10 +74,14 @@ func (r *rehearsal) catchUp() []juno.Result {
 
 // ask attaches a command to queries, with the time that the next entry will have.
 func (r *rehearsal) ask(command string, queries []string) (answers []string) {
+	return r.askWith(sqlquery.Writes{Command: command}, queries)
+}
+
+func (r *rehearsal) askWith(w sqlquery.Writes, queries []string) (answers []string) {
 	at := r.log.LastIndex()
+	w.Client, w.Time = "alice", r.time+3
 	for _, text := range queries {
-		q := sqlquery.Writes{Client: "alice", Command: command, Time: r.time + 3}.
-			Attach(juno.Query{Text: text, At: at})
+		q := w.Attach(juno.Query{Text: text, At: at})
 		answer, head := answerOf(r.t, r.engine, q)
 		if head != at && head != 0 {
 			r.t.Fatalf("%s: read at %d, the snapshot is %d", text, head, at)
@@ -93,9 +97,18 @@ func (r *rehearsal) ask(command string, queries []string) (answers []string) {
 // commit asks, commits the command and asks again. It reports whether the command was applied.
 func (r *rehearsal) commit(command string, queries []string) bool {
 	r.t.Helper()
-	before := r.ask(command, queries)
-	at := r.text("%s", command).Index
-	result := r.catchUp()[0]
+	return r.commitWrites(sqlquery.Writes{Command: command}, queries)
+}
+
+// commitWrites is commit for any writes. Only their last step may be refused.
+func (r *rehearsal) commitWrites(w sqlquery.Writes, queries []string) bool {
+	r.t.Helper()
+	before, start := r.askWith(w, queries), r.time
+	for _, s := range w.All() {
+		r.time = start
+		r.text("%s", s.Command)
+	}
+	at, result := r.log.LastIndex(), r.catchUp()[len(w.All())-1]
 	for i, text := range queries {
 		want := "error: " + sqlquery.Refusal(result.Code, result.Message).Error()
 		if result.Status == juno.StatusOK {
@@ -105,8 +118,8 @@ func (r *rehearsal) commit(command string, queries []string) bool {
 			}
 		}
 		if before[i] != want {
-			r.t.Fatalf("entry %d, %s\n%s\nbefore the commit:\n%s\nafter it:\n%s", at, command, text,
-				before[i], want)
+			r.t.Fatalf("entry %d, %s\n%s\nbefore the commit:\n%s\nafter it:\n%s", at, w.Command,
+				text, before[i], want)
 		}
 	}
 	return result.Status == juno.StatusOK
@@ -245,6 +258,49 @@ func TestPendingWritesReadAsCommitted(t *testing.T) {
 		if r.askAgain(); applied < rounds/2 {
 			t.Errorf("seed %d: only %d of %d groups were applied", seed, applied, rounds)
 		}
+	}
+}
+
+// steps returns about n random steps that apply, of which some are replays.
+func (r *rehearsal) steps(n int) (w sqlquery.Writes) {
+	w.Client, w.Time = "alice", r.time+3
+	for range n {
+		command := []string{r.group(), r.post(), r.posted[r.Intn(len(r.posted))]}[r.Intn(3)]
+		w.Steps = append(w.Steps, sqlquery.Step{Command: command})
+		got, _ := answerOf(r.t, r.engine, w.Attach(juno.Query{Text: "SELECT 1"}))
+		if got != "1|\n" {
+			w.Steps = w.Steps[:len(w.Steps)-1]
+		}
+	}
+	return w
+}
+
+// TestPendingStepsReadAsCommitted: the same holds for many steps, also if they fill index blocks.
+func TestPendingStepsReadAsCommitted(t *testing.T) {
+	for seed := range int64(testenv.Size(t, 1, 3)) {
+		d := randomBooks(seed, 40)
+		d.text("%s", tally("  "))
+		for d.log.LastIndex() < timeBlock-20 {
+			d.log.append(d.entry(juno.EntryNoop, nil))
+		}
+		r := newRehearsal(t, d)
+		for _, n := range []int{8, 50, 8} {
+			w := r.steps(n)
+			for i := 0; i < timeBlock && n == 50; i++ {
+				text := payment(`tag "k1" "v" date `+r.day(), "plain", "income", i)
+				w.Steps = append(w.Steps, sqlquery.Step{Command: text})
+			}
+			if !r.commitWrites(w, r.queries()) {
+				t.Fatal("refused")
+			}
+		}
+		w := sqlquery.Writes{Steps: stepsOf(tally("\t"), tally(" "), `Open "plain"`)}
+		if r.commitWrites(w, []string{"SELECT 1"}) {
+			t.Error("a refused step does not fail the query")
+		}
+		w.Steps = w.Steps[:2]
+		r.commitWrites(w, []string{"SELECT * FROM modules", "SELECT * FROM tally.rows"})
+		r.askAgain()
 	}
 }
 
@@ -400,7 +456,7 @@ func TestPendingWritesAreBounded(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := l.newView(within(programBytes/2), l.Applied()).WithPending(w); err == nil {
+	if _, err := l.newView(within(plainCommandBytes/2), l.Applied()).WithPending(w); err == nil {
 		t.Error("executed without memory")
 	}
 	ctx, cancel := context.WithCancel(t.Context())

@@ -1,6 +1,8 @@
 package db
 
 import (
+	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"unsafe"
@@ -193,13 +195,18 @@ func (v *view) keyOf(client string, at juno.Index) (newest *juno.KeyRecord, err 
 		}
 	}
 	for i := range v.keys[client] {
-		// A command in the entry after that is what the key would be used for.
-		k := &v.keys[client][i]
-		if k.ValidAt(at+1) && (newest == nil || k.From >= newest.From) {
+		if k := &v.keys[client][i]; signsNext(k, newest, at) {
 			newest = k
 		}
 	}
 	return newest, nil
+}
+
+// signsNext reports whether a client would sign the entry after an index with a key rather than
+// with another one, which may be nil.
+func signsNext(k, other *juno.KeyRecord, at juno.Index) bool {
+	return k.ValidAt(at+1) && (other == nil ||
+		cmp.Or(cmp.Compare(k.From, other.From), bytes.Compare(k.ID[:], other.ID[:])) > 0)
 }
 
 // keyRecords returns the keys of clients, in order of their ids.

@@ -26,8 +26,11 @@ const (
 // since the one before (uvarint). Entries before the base of the ledger have time 0.
 type times struct {
 	store *store
-	// committed, if set, has all blocks but the tail, which ends with an uncommitted entry.
+	// committed, if set, has the times up to the entry head. All later entries are uncommitted, and
+	// have the time pending.
 	committed *times
+	head      juno.Index
+	pending   juno.Millis
 
 	mu     sync.RWMutex
 	tail   []juno.Millis            // the block that is not full yet
@@ -63,15 +66,6 @@ func (t *times) add(first juno.Index, all []juno.Millis) []record {
 	return full
 }
 
-// extended returns the times up to an uncommitted entry. The entry before it is projected.
-func (t *times) extended(index juno.Index, time juno.Millis) (*times, error) {
-	number := uint64(index) / timeBlock
-	block, err := t.block(number)
-	tail := make([]juno.Millis, uint64(index)%timeBlock, timeBlock)
-	copy(tail, block)
-	return &times{store: t.store, committed: t, tail: append(tail, time), number: number}, err
-}
-
 // keep notes a decoded block; another one goes if there are too many.
 func (t *times) keep(number uint64, block []juno.Millis) {
 	if len(t.kept) >= timeBlocksKept {
@@ -85,6 +79,12 @@ func (t *times) keep(number uint64, block []juno.Millis) {
 
 // at returns the time of an entry that is projected.
 func (t *times) at(index juno.Index) (juno.Millis, error) {
+	switch {
+	case t.committed != nil && index > t.head:
+		return t.pending, nil
+	case t.committed != nil:
+		return t.committed.at(index)
+	}
 	block, err := t.block(uint64(index) / timeBlock)
 	if err != nil {
 		return 0, err
@@ -105,9 +105,6 @@ func (t *times) block(number uint64) ([]juno.Millis, error) {
 	t.mu.RUnlock()
 	if ok {
 		return block, nil
-	}
-	if t.committed != nil {
-		return t.committed.block(number)
 	}
 	last := juno.Index((number+1)*timeBlock - 1)
 	value, _, err := t.store.get(appendTimeKey(nil, number), version(last))

@@ -24,9 +24,13 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 	c := juno.Command{
 		Key: records[0].ID, Language: juno.CommandLanguage(command), Text: command,
 	}
-	t, err := v.try(next, records, &c)
+	var t *state.Trial
+	err = v.execute(programBytes, func(m *state.Machine, s state.View) (err error) {
+		t, err = m.Try(s, next, records, &c)
+		return err
+	})
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("db: try a command: %w", err)
 	}
 	rows, bytes := trialRows(t), 0
 	for i := range rows {
@@ -40,7 +44,7 @@ func (v *view) Try(command string, signers []string) (sql.Cursor[sql.TrialRow], 
 func (v *view) signersOf(signers []string) ([]*juno.KeyRecord, error) {
 	var records []*juno.KeyRecord
 	for _, name := range signers {
-		record, err := v.keyOf(name, v.at)
+		record, err := v.signerOf(name)
 		if err != nil {
 			return nil, err
 		}
@@ -55,18 +59,32 @@ func (v *view) signersOf(signers []string) ([]*juno.KeyRecord, error) {
 	return records, nil
 }
 
-// try executes a command as the entry after the view. Nothing remains of it.
-func (v *view) try(
-	next *juno.Entry, signers []*juno.KeyRecord, c *juno.Command,
-) (t *state.Trial, err error) {
-	err = v.execute(func(m *state.Machine, s state.View) (err error) {
-		t, err = m.Try(s, next, signers, c)
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("db: try a command: %w", err)
+// clientKeys are the ids of all keys that each client has had.
+type clientKeys struct {
+	of       *map[juno.KeyID]string // the value of Ledger.signers that they were made from
+	byClient map[string][]juno.KeyID
+}
+
+// signerOf is keyOf at the index of the view. It reads only the keys of that client.
+func (v *view) signerOf(client string) (newest *juno.KeyRecord, err error) {
+	signers, keys := v.l.signers.Load(), v.l.clientKeys.Load()
+	if keys == nil || keys.of != signers {
+		keys = &clientKeys{signers, make(map[string][]juno.KeyID)}
+		for id, name := range *signers {
+			keys.byClient[name] = append(keys.byClient[name], id)
+		}
+		v.l.clientKeys.Store(keys)
 	}
-	return t, nil
+	for _, id := range keys.byClient[client] {
+		k, found, err := parsed(v.l.store, state.AppendKeyKey(nil, id), v.at, state.ParseKeyRecord)
+		if err != nil {
+			return nil, err
+		}
+		if found && signsNext(&k, newest, v.at) {
+			newest = &k
+		}
+	}
+	return newest, nil
 }
 
 func trialRows(t *state.Trial) []sql.TrialRow {
@@ -119,13 +137,14 @@ func (v *view) apply() *state.Machine {
 	return v.machine
 }
 
-// execute runs a trial or a call within the budget of the statement and the scope of its reader.
-func (v *view) execute(run func(*state.Machine, state.View) error) error {
-	if err := v.memory.Take(programBytes); err != nil {
+// execute runs a trial or a call that may use some bytes, within the budget of the statement and
+// the scope of its reader.
+func (v *view) execute(bytes int64, run func(*state.Machine, state.View) error) error {
+	if err := v.memory.Take(bytes); err != nil {
 		return err
 	}
 	err := run(v.apply(), trialView{pointView{v.l.store, v.at}, v})
-	v.memory.Drop(programBytes)
+	v.memory.Drop(bytes)
 	kept := int64(0)
 	for _, n := range v.loaded { // order: a sum
 		kept += typedFactor * int64(n)
@@ -170,7 +189,7 @@ func (v *view) Call(function string, args []juno.Value) (juno.Value, error) {
 		return juno.Value{}, err
 	}
 	var value juno.Value
-	err = v.execute(func(m *state.Machine, s state.View) (err error) {
+	err = v.execute(programBytes, func(m *state.Machine, s state.View) (err error) {
 		value, err = m.Call(s, next, function, args)
 		return err
 	})

@@ -196,6 +196,9 @@ func (e *Engine) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 // start plans a statement and runs it to its first row, in a lane that the caller has entered.
 func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partial, err error) {
 	defer in.leave()
+	if q.Report != nil {
+		return e.answerReport(ctx, q)
+	}
 	b := basis{source: e.source, contracts: e.contracts, fromLog: q.FromLog, transit: q.Transit}
 	if q.Writes != nil {
 		if b, err = e.pendingBasis(ctx, q); err != nil {

@@ -9,8 +9,8 @@ import (
 )
 
 // A query may carry the uncommitted writes of a transaction (package query). They are read as the
-// entry after the head: that entry is the statement's present, while the head, which AS OF and all
-// evidence go by, stays the last committed one.
+// entries after the head: the last of them is the statement's present, while the head, which AS OF
+// and all evidence go by, stays the last committed one.
 
 // request is a query without the settings of its clock.
 type request struct {
@@ -22,23 +22,22 @@ type request struct {
 type basis struct {
 	source    Source
 	head      juno.Head // the last committed entry
-	pending   bool      // source ends with an uncommitted entry after head
+	pending   bool      // source ends with uncommitted entries after head
 	fromLog   bool      // see query.Request
 	transit   bool      // likewise
 	contracts func(context.Context) (*contractSet, error)
 	rules     uint8 // the rules version to plan for
 }
 
-// pendingBasis executes the writes of a request, within the time and memory of one statement.
-func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
-	b.pending, b.fromLog, b.transit = true, q.FromLog, q.Transit
-	if b.head, err = e.headOf(&q.Query); err != nil {
-		return b, err
+// prepare calls f with the view that the writes of a request follow, within the time of one
+// statement and the memory of an account. It returns the head of that view.
+func (e *Engine) prepare(
+	ctx context.Context, q *request, account *budget.Account, f func(query.View[Source]) error,
+) (head juno.Head, err error) {
+	if head, err = e.headOf(&q.Query); err != nil {
+		return head, err
 	}
-	var account budget.Account
-	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
-	defer account.End()
-	ctx, cancel := context.WithTimeoutCause(budget.WithAccount(ctx, &account), e.options.Timeout,
+	ctx, cancel := context.WithTimeoutCause(budget.WithAccount(ctx, account), e.options.Timeout,
 		e.late)
 	defer cancel()
 	defer func() {
@@ -48,16 +47,29 @@ func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err err
 			err = context.Cause(ctx)
 		}
 	}()
-	v, err := e.source.View(ctx, b.head.Index)
+	v, err := e.source.View(ctx, head.Index)
 	if err != nil {
-		return b, err
+		return head, err
 	}
 	defer v.Close()
 	able, ok := v.(query.View[Source])
 	if !ok {
-		return b, refuse("", "this source cannot read the writes of a transaction")
+		return head, refuse("", "this source cannot read the writes of a transaction")
 	}
-	source, err := able.WithPending(q.Writes)
+	return head, f(able)
+}
+
+// pendingBasis executes the writes of a request.
+func (e *Engine) pendingBasis(ctx context.Context, q *request) (b basis, err error) {
+	var account budget.Account
+	account.Begin(budget.ClientOf(ctx), e.options.statementBytes(), nil)
+	defer account.End()
+	var source Source
+	b.pending, b.fromLog, b.transit = true, q.FromLog, q.Transit
+	b.head, err = e.prepare(ctx, q, &account, func(v query.View[Source]) (err error) {
+		source, err = v.WithPending(q.Writes)
+		return err
+	})
 	if err != nil {
 		return b, err
 	}
@@ -102,10 +114,12 @@ func (r *run) presentOf(t *tableInfo) juno.Index {
 	return r.present().Index
 }
 
-// isPending reports whether an index that a user wrote is that of the uncommitted entry.
-func (r *run) isPending(n int64) bool { return r.pending && n == int64(r.head.Index)+1 }
+// isPending reports whether an index that a user wrote is that of an uncommitted entry.
+func (r *run) isPending(n int64) bool {
+	return n > int64(r.head.Index) && n <= int64(r.present().Index)
+}
 
-// holdPending keeps the view of the uncommitted entry open, and so its memory counted once.
+// holdPending keeps the view of the uncommitted entries open, and so their memory counted once.
 func (r *run) holdPending() error {
 	if !r.pending {
 		return nil

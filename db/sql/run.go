@@ -22,7 +22,7 @@ type run struct {
 	source  Source
 	options *Options
 	head    juno.Head   // the last committed entry that the statement sees
-	pending bool        // an uncommitted one follows it, see pending.go
+	pending bool        // uncommitted ones follow it, see pending.go
 	limited bool        // its reader has a scope, see access.go
 	settled juno.Millis // no entry of this time or before can come any more
 	pinned  bool        // the caller chose the head

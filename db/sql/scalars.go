@@ -69,7 +69,9 @@ func showBalance(c *conn, a *arguments, o *result, show func(juno.Amount, string
 		if a.storage(1) != lite.SQLITE_INTEGER {
 			return fmt.Errorf("%.40q is not a log index", a.text(1))
 		}
-		if n := a.integer(1); !c.run.isPending(n) { // which may come from a row's log_index
+		if n := a.integer(1); c.run.isPending(n) {
+			moment = juno.Index(n)
+		} else {
 			at, err := c.run.heldIndex(n)
 			if err != nil {
 				return err

@@ -17,6 +17,17 @@ const atomicBytesMax = 128 << 20
 var errAtomicRules = fmt.Errorf("an atomic batch needs rules version %d: an administrator raises "+
 	"the ledger to it with juno upgrade", juno.RulesAtomic)
 
+var (
+	refuseTwice = refuse(juno.CodeReference,
+		"the reference is used twice in the atomic batch")
+	refuseAtomicBytes = refuse(juno.CodeBatch, "the atomic batch writes more than %d MiB",
+		atomicBytesMax>>20)
+)
+
+func refuseAtomicBudget(budget uint64) *Refusal {
+	return refuse(juno.CodeBatch, "the atomic batch needs more than its budget of %d gas", budget)
+}
+
 // verdict says whether an atomic batch applies.
 type verdict struct {
 	head    juno.Index
@@ -77,13 +88,11 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 	first, replayed := replay.First(&result)
 	switch {
 	case replayed && first.Index > v.head:
-		v.blame(e.Index, refuse(juno.CodeReference, "the reference is used twice in the atomic "+
-			"batch").Result())
+		v.blame(e.Index, refuseTwice.Result())
 	case result.Status != juno.StatusOK:
 		v.blame(e.Index, result)
 	case t.state.bytes+t.resultBytes > atomicBytesMax:
-		v.blame(e.Index, refuse(juno.CodeBatch, "the atomic batch writes more than %d MiB",
-			atomicBytesMax>>20).Result())
+		v.blame(e.Index, refuseAtomicBytes.Result())
 	case !replayed:
 		t.changed = t.changed || m.run.progress.quiet == e.Index+1
 	case t.repeating == 0:
@@ -126,8 +135,7 @@ func (r *run) member(c *juno.Command) (juno.Result, error) {
 	case r.aborts():
 		return r.abort(c)
 	case r.progress.spent >= v.budget:
-		return refuse(juno.CodeBatch, "the atomic batch needs more than its budget of %d gas",
-			v.budget).Result(), nil
+		return refuseAtomicBudget(v.budget).Result(), nil
 	}
 	return r.statement(c)
 }

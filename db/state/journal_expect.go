@@ -10,11 +10,14 @@ import (
 // checkExpectations refuses a group whose preconditions on the state before it do not hold.
 func (j *journalRun) checkExpectations() error {
 	for i := range j.parsed.Expect {
-		check := j.checkVersion
-		if j.parsed.Expect[i].Account == "" {
+		e, check := &j.parsed.Expect[i], j.checkVersion
+		switch {
+		case e.Account == "":
 			check = j.checkUnchanged
+		case e.State != "":
+			check = j.checkState
 		}
-		if err := check(&j.parsed.Expect[i]); err != nil {
+		if err := check(e); err != nil {
 			return err
 		}
 	}

@@ -36,7 +36,7 @@ func (r *run) checkTerms(c *balanceChange) error {
 	if direction < 0 {
 		return r.checkFloor(c)
 	}
-	if direction == 0 || c.terms == nil {
+	if direction == 0 || c.terms == nil || !r.ceilings.Covers(c.account) {
 		return nil
 	}
 	if ceiling, ok := c.terms.Ceiling(c.currency); ok && c.after.Cmp(ceiling) > 0 {

@@ -147,6 +147,8 @@ type run struct {
 	trying    bool  // nothing remains of the run, and progress has only the rules
 	key       newKey
 	protects  *bool // Mode.Protected, once it was read
+	// ceilings are the accounts whose ceilings are checked; see Rehearsal.Add.
+	ceilings scope.Scope
 
 	client       string // whose window changes; empty for none
 	windowBefore []byte
@@ -256,10 +258,15 @@ func (r *run) command() (juno.Result, error) {
 	if refusal != nil {
 		return refusal.Result(), nil
 	}
+	return r.execute(&c)
+}
+
+// execute runs a command whose signers are known, by the rules of the ledger.
+func (r *run) execute(c *juno.Command) (juno.Result, error) {
 	if r.progress.Journal() {
-		return r.budgeted(&c)
+		return r.budgeted(c)
 	}
-	return r.statement(&c)
+	return r.statement(c)
 }
 
 // statement does what the text of a command says.

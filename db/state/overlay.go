@@ -13,6 +13,8 @@ type overlay struct {
 	// fresh is long: otherwise each of many scans would move all elements.
 	sorted, fresh []*Element
 	bytes         int
+	// lasting makes put point the writes at its own copies, which then never change.
+	lasting bool
 }
 
 const (
@@ -37,7 +39,12 @@ func (o *overlay) put(writes []Write) {
 			o.bytes += overlayElementBytes + 2*len(w.Key)
 		}
 		o.bytes += len(w.After) - len(e.Value)
-		e.Value = append(e.Value[:0], w.After...)
+		if o.lasting {
+			e.Value = bytes.Clone(w.After)
+			w.Key, w.After = e.Key, e.Value
+		} else {
+			e.Value = append(e.Value[:0], w.After...)
+		}
 	}
 }
 

@@ -30,11 +30,7 @@ func (m *Machine) Try(
 		return nil, err
 	}
 	r.signer, r.cosigners, r.client = signers[0], signers[1:], signers[0].Subject
-	execute := r.statement
-	if r.progress.Journal() {
-		execute = r.budgeted
-	}
-	result, err := execute(c)
+	result, err := r.execute(c)
 	if err != nil {
 		return nil, err
 	}

@@ -68,7 +68,7 @@ func isPrimitive(text string) bool {
 }
 
 // variableWords begin the parts of journal commands that run a program or scan the state.
-var variableWords = []string{"(", "Reverse", "SetQuota", "SetScope", "owner", "closed"}
+var variableWords = []string{"(", "Reverse", "SetQuota", "SetScope", "owner", "closed", "state"}
 
 // variableJournal looks for one of them outside of strings, and at the text of each Do.
 func variableJournal(text string) bool {
@@ -84,7 +84,7 @@ func variableJournal(text string) bool {
 			if variableDo(text[len("Do"):]) {
 				return true
 			}
-		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c':
+		case c == '(' || c == 'R' || c == 'S' || c == 'o' || c == 'c' || c == 's':
 			if slices.ContainsFunc(variableWords, begins) {
 				return true
 			}

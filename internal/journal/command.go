@@ -38,12 +38,14 @@ type Command struct {
 }
 
 // Expectation is a precondition of a group. With an Account, its balance in Currency has changed
-// exactly Version times. Without one, no command has changed anything after the entry Since.
+// exactly Version times, or State is set and is the digest of the account and all its balances.
+// Without an Account, no command has changed anything after the entry Since.
 type Expectation struct {
 	Account  string
 	Currency string
 	Version  uint64
 	Since    juno.Index
+	State    string
 }
 
 // Statement is one step of a command. Only the field of its verb is set.

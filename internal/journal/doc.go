@@ -8,7 +8,8 @@
 //	group      = "Group" { "ref" TEXT | "key" TEXT | "digest" TEXT | "nonce" TEXT | expect }
 //	             "{" [ member { ";" member } ] "}"
 //	member     = statement | "Do" [ "id" TEXT ] TEXT
-//	expect     = "expect" ( TEXT CURRENCY "version" N | "unchanged" "since" N | "moves" TEXT )
+//	expect     = "expect" ( TEXT CURRENCY "version" N | TEXT "state" TEXT
+//	           | "unchanged" "since" N | "moves" TEXT )
 //	statement  = "Open" TEXT { setting | "owner" TEXT }
 //	           | "SetAccount" TEXT { setting | "status" ( "open" | "frozen" | "closed" ) }
 //	           | "Post" { header } ( posting { "," posting } | "run" PROGRAM )
@@ -29,5 +30,5 @@
 // one that may have a zero byte. A group without an expect has at least one member.
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
-// "id", "expect moves" and groups without members.
+// "id", "expect moves", "state" and groups without members.
 package journal

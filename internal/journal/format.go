@@ -35,6 +35,10 @@ func (c *Command) appendText(b []byte, nonces bool) []byte {
 			b = strconv.AppendUint(append(b, " expect unchanged since "...), uint64(e.Since), 10)
 			continue
 		}
+		if e.State != "" {
+			b = appendClause(appendClause(b, " expect ", e.Account), " state ", e.State)
+			continue
+		}
 		b = append(appendClause(b, " expect ", e.Account), " "+e.Currency+" version "...)
 		b = strconv.AppendUint(b, e.Version, 10)
 	}

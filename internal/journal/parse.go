@@ -98,7 +98,12 @@ func (s *scanner) expectation() (e Expectation) {
 		e.Since = juno.Index(s.count("a log index"))
 		return e
 	}
-	e.Account, e.Currency = s.name("an account"), s.currency()
+	e.Account = s.name("an account")
+	if s.atomic && s.takeWord("state") {
+		e.State = s.name("a digest")
+		return e
+	}
+	e.Currency = s.currency()
 	if !s.takeWord("version") {
 		s.want("version")
 	}

@@ -21,6 +21,8 @@ type Request struct {
 	juno.Query
 	// Writes are read as if they were committed right after the entry At; nil: none.
 	Writes *Writes
+	// Report, unless it is nil, is answered in place of the statement. It needs Writes.
+	Report *Report
 	// FromLog keeps the statement from column blocks, which are derived from the log: its caller
 	// checks something that was made from them. The protocol of a cluster does not carry it.
 	FromLog bool
@@ -48,7 +50,7 @@ func Decode(q juno.Query) (r Request, err error) {
 	}
 	r.Query = q
 	r.Dialect, r.TimeZone = "", ""
-	if r.Args, r.Writes, err = cutWrites(q.Args); err != nil {
+	if err := r.cutWrites(); err != nil {
 		return r, err
 	}
 	r.Args, _, r.Transit = cutArg(r.Args, transitArg)
@@ -72,8 +74,8 @@ func (r Request) Encode() juno.Query {
 	if r.Transit {
 		q.Args = appendArg(q.Args, transitArg, nil)
 	}
-	if w := r.Writes; w != nil && w.Command != "" {
-		q.Args = appendArg(q.Args, WritesArg, w.encode())
+	if w := r.Writes; w != nil && (len(w.All()) > 0 || r.Report != nil) {
+		q.Args = appendArg(q.Args, WritesArg, w.encode(r.Report))
 	}
 	return q
 }

@@ -30,7 +30,8 @@ func TestEncodingIsTheReleasedOne(t *testing.T) {
 func TestFromLogStaysInTheProcess(t *testing.T) {
 	w := Writes{Client: "al", Command: "x"}
 	q := w.Attach(Request{FromLog: true}.Encode())
-	if r, err := Decode(q); err != nil || !r.FromLog || *r.Writes != w || len(r.Args) > 0 {
+	if r, err := Decode(q); err != nil || !r.FromLog ||
+		!reflect.DeepEqual(*r.Writes, w) || len(r.Args) > 0 {
 		t.Errorf("%+v, %v", r, err)
 	}
 	if CheckArgs(q.Args) == nil {

@@ -9,20 +9,48 @@ import (
 	"juno"
 )
 
-// WritesArg names the argument that has Writes. Its value is a blob: the time (8), the client
-// (length, bytes), and the text of the command.
+// WritesArg names the argument that has Writes and a Report. Its value is a blob. For one command
+// that is the time (8), the client (text), and the bytes of the command. Otherwise it is:
+//
+//	size    field
+//	8       time
+//	1       0, which is no length of a client: earlier releases refuse it
+//	1       form: 1 steps to read, 2 a trial of steps, 3 the states of accounts
+//	text    client
+//	uvarint in form 2: the first step to report on
+//	…       the steps (appendSteps), or the number of accounts (uvarint) and their names (text)
 const WritesArg = "juno.pending"
+
+const formSteps, formTrial, formStates = 1, 2, 3
 
 // WritesBytesMax bounds its value. That does not count against juno.ArgsBytesMax, nor the
 // argument against juno.ArgsMax.
-const WritesBytesMax = 8 + 2 + juno.NameBytesMax + juno.CommandTextBytesMax
+const WritesBytesMax = headBytesMax + juno.AtomicTextBytesMax +
+	stepHeadBytesMax*juno.AtomicCommandsMax
 
-// Writes is a command that is not committed, and the client that would sign it.
+// headBytesMax bounds what comes before the first step.
+const headBytesMax = 8 + 2 + 2 + juno.NameBytesMax + 2*stepHeadBytesMax
+
+// Writes are commands that are not committed, and the client that would sign them.
 type Writes struct {
+	// Command is one that would be signed by itself. It excludes Steps.
 	Client, Command string
-	// Time is the commit time that the command is executed with, if it is later than that of the
-	// entry before. It decides default dates, so a transaction passes the time at which it began.
+	// Time is the commit time that they are executed with, if it is later than that of the entry
+	// before. It decides default dates, so a transaction passes the time at which it began.
 	Time juno.Millis
+	// Steps would be an atomic batch. Nodes of earlier releases refuse them.
+	Steps []Step
+}
+
+// All returns the steps, of which Command is the only one if it is set.
+func (w *Writes) All() []Step {
+	if w.Command == "" {
+		return w.Steps
+	}
+	if len(w.Steps) > 0 {
+		panic("query: writes have both a command and steps")
+	}
+	return []Step{{Command: w.Command}}
 }
 
 // Attach returns q reading the state at q.At plus the effects of command, as if client had signed
@@ -32,52 +60,111 @@ func Attach(q juno.Query, client, command string) juno.Query {
 	return Writes{Client: client, Command: command}.Attach(q)
 }
 
-// Attach is the function Attach with a time.
+// Attach is the function Attach with a time, or with steps.
 func (w Writes) Attach(q juno.Query) juno.Query {
 	q.Args, _, _ = cutArg(q.Args, WritesArg)
 	return Request{Query: q, Writes: &w}.Encode()
 }
 
-func (w *Writes) encode() []byte {
-	return append(juno.AppendText(juno.AppendU64(nil, uint64(w.Time)), w.Client), w.Command...)
+// encode returns the value of WritesArg. The report may be nil.
+func (w *Writes) encode(r *Report) []byte {
+	steps := w.All()
+	b := juno.AppendU64(make([]byte, 0, headBytesMax+stepsBytes(steps)), uint64(w.Time))
+	head := func(form byte) []byte { return juno.AppendText(append(b, 0, form), w.Client) }
+	switch {
+	case r == nil && w.Command != "":
+		return append(juno.AppendText(b, w.Client), w.Command...)
+	case r == nil:
+		return appendSteps(head(formSteps), steps)
+	case !r.States:
+		return appendSteps(juno.AppendUvarint(head(formTrial), uint64(r.From)), steps)
+	}
+	b = juno.AppendUvarint(head(formStates), uint64(len(r.Accounts)))
+	for _, name := range r.Accounts {
+		b = juno.AppendText(b, name)
+	}
+	return b
 }
 
-// cutWrites removes the writes from arguments. They are nil if there are none.
-func cutWrites(args []juno.Arg) ([]juno.Arg, *Writes, error) {
-	args, b, found := cutArg(args, WritesArg)
+// cutWrites moves the writes and the report from the arguments into their fields.
+func (r *Request) cutWrites() error {
+	args, b, found := cutArg(r.Args, WritesArg)
 	if !found {
-		return args, nil, nil
+		return nil
 	}
-	d := juno.NewDecoder(b)
-	w := &Writes{Time: juno.Millis(d.U64()), Client: strings.Clone(d.Text(juno.NameBytesMax))}
-	w.Command = string(b[len(b)-d.Rest():])
-	switch {
-	case d.Err() != nil || w.Client == "" || w.Command == "":
-		return nil, nil, invalidWrites("need a client and a command")
-	case len(w.Command) > juno.CommandTextBytesMax:
-		return nil, nil, invalidWrites("take %d bytes, at most %d", len(w.Command),
-			juno.CommandTextBytesMax)
-	case !utf8.ValidString(w.Command):
-		return nil, nil, invalidWrites("are not UTF-8")
-	case juno.CheckArgs(juno.Args(juno.TimeValue(w.Time))) != nil:
-		return nil, nil, invalidWrites("have a time outside the years 0 to 9999")
+	if len(b) > WritesBytesMax {
+		return excessiveWrites(uint64(len(b)), WritesBytesMax, "bytes")
 	}
-	return args, w, nil
+	d := &decoder{Decoder: *juno.NewDecoder(b), copied: string(b)}
+	r.Args, r.Writes = args, &Writes{Time: juno.Millis(d.U64())}
+	if juno.CheckArgs(juno.Args(juno.TimeValue(r.Writes.Time))) != nil {
+		return invalidWrites("have a time outside the years 0 to 9999")
+	}
+	if r.Writes.Client = d.Text(juno.NameBytesMax); d.Err() == nil && r.Writes.Client == "" {
+		return r.decodeForm(d)
+	}
+	r.Writes.Command = d.copied[d.Offset():]
+	switch command := r.Writes.Command; {
+	case d.Err() != nil || command == "":
+		return errIncomplete
+	case len(command) > juno.CommandTextBytesMax:
+		return invalidWrites("take %d bytes, at most %d", len(command), juno.CommandTextBytesMax)
+	case !utf8.ValidString(command):
+		return invalidWrites("are not UTF-8")
+	}
+	return nil
+}
+
+var errIncomplete = invalidWrites("need a client and a command")
+
+// decodeForm reads from the form on.
+func (r *Request) decodeForm(d *decoder) error {
+	form, w := d.U8(), r.Writes
+	if w.Client = d.Text(juno.NameBytesMax); w.Client == "" {
+		return errIncomplete
+	}
+	switch form {
+	case formSteps:
+		if w.Steps = d.steps(); len(w.Steps) == 0 {
+			d.Fail("no steps")
+		}
+	case formTrial:
+		r.Report = &Report{From: d.Count(juno.AtomicCommandsMax)}
+		w.Steps = d.steps()
+	case formStates:
+		names := make([]string, d.count(0, AccountsMax, "accounts"))
+		for i := 0; i < len(names) && d.Err() == nil; i++ {
+			names[i] = d.name()
+		}
+		r.Report = &Report{States: true, Accounts: names}
+	default:
+		d.Fail("unknown form %d", form)
+	}
+	if err := d.Done(); err != nil && d.excess == nil {
+		return invalidWrites("cannot be read: %v", err)
+	}
+	return d.excess
 }
 
 // CheckArgs is juno.CheckArgs for the arguments in the protocol of a cluster.
 func CheckArgs(args []juno.Arg) error {
-	args, _, err := cutWrites(args)
-	if err != nil {
+	r := Request{Query: juno.Query{Args: args}}
+	if err := r.cutWrites(); err != nil {
 		return err
 	}
-	return juno.CheckArgs(args)
+	return juno.CheckArgs(r.Args)
 }
 
 const subject = "the writes of the transaction "
 
 func invalidWrites(format string, args ...any) error {
 	return &juno.QueryError{Message: subject + fmt.Sprintf(format, args...), Offset: -1}
+}
+
+// excessiveWrites returns an error with the SQLSTATE program_limit_exceeded.
+func excessiveWrites(n uint64, most int, things string) error {
+	message := fmt.Sprintf("%shave %d %s, at most %d", subject, n, things, most)
+	return &juno.QueryError{Message: message, Offset: -1, Code: "54000"}
 }
 
 // refusalPrefix begins the message of Refusal: of a query's error only texts cross the network.

@@ -22,7 +22,7 @@ func TestWritesRoundTrip(t *testing.T) {
 		Attach(q, "bob", "shares no memory")
 		Attach(with, "bob", "shares no memory")
 		r, err := Decode(with)
-		if err != nil || *r.Writes != w || !reflect.DeepEqual(r.Query, q) {
+		if err != nil || !reflect.DeepEqual(*r.Writes, w) || !reflect.DeepEqual(r.Query, q) {
 			t.Errorf("%v: %+v, %v", args, r, err)
 		}
 		if juno.CheckArgs(with.Args) == nil {
@@ -51,9 +51,6 @@ func TestLimits(t *testing.T) {
 		if got := fmt.Sprint(CheckArgs(q.Args)); !strings.Contains(got, want) {
 			t.Errorf("%s, want %s", got, want)
 		}
-	}
-	if n := len(longest.Attach(juno.Query{}).Args[0].Value.Blob); n != WritesBytesMax {
-		t.Errorf("the longest takes %d bytes, WritesBytesMax is %d", n, WritesBytesMax)
 	}
 	for _, v := range []juno.Value{juno.TextValue("x"), {Kind: juno.Blob, Blob: []byte{1}}} {
 		if CheckArgs([]juno.Arg{juno.Named(WritesArg, v)}) == nil {

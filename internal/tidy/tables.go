@@ -104,6 +104,7 @@ var arrows = map[string]string{
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/history internal/inodes " +
 		"db/internal/books db/internal/columns db/sql db/state internal/query " +
+		"internal/cost internal/replay " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner verify vfs internal/scope",
 	"cluster/consensus": ". internal/optional",

@@ -1,0 +1,109 @@
+package state
+
+import (
+	"cmp"
+	"encoding/hex"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/cost"
+	"juno/internal/journal"
+)
+
+const accountStateTag = "juno1/account-state"
+
+// stateCost is what "expect state" costs besides the balances that it scans. It is part of
+// juno.RulesAtomic.
+const stateCost = 100
+
+// AccountState is what the preconditions of a group can say of an account.
+type AccountState struct {
+	Exists bool
+	// Digest is the journal.Digest, in hex, of a tag, the name, the account's element (empty if
+	// there is none), and the currency and the element of each balance, each with its length.
+	Digest   string
+	Versions map[string]uint64 // Balance.Changes, by currency
+}
+
+// States calls yield for each of some accounts that a precondition of a client can name and the
+// reader of the view may see, until it returns an error. The view is as for Try.
+func (m *Machine) States(
+	view View, client string, accounts []string, yield func(account string, s AccountState) error,
+) error {
+	r, err := m.trial(view, nil)
+	if err != nil {
+		return err
+	}
+	r.client = client
+	if err := r.loadScope(); err != nil {
+		return err
+	}
+	for _, name := range accounts {
+		if !r.scope.Covers(name) || !hasState(name) {
+			continue
+		}
+		s, err := stateOf(view, name)
+		if err != nil {
+			return err
+		}
+		if err := yield(name, s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// hasState reports whether every movement of an account changes its state. TransitAccount has
+// movements, and no balance.
+func hasState(account string) bool { return account != TransitAccount }
+
+// stateOf returns the state of an account, which need not exist.
+func stateOf(view View, name string) (s AccountState, err error) {
+	account, err := view.Get(AppendAccountKey(nil, name))
+	if err != nil {
+		return s, err
+	}
+	b := juno.AppendBytes(juno.AppendText([]byte(accountStateTag), name), account)
+	if s.Exists = account != nil; s.Exists {
+		var failed error
+		prefix := AppendBalancePrefix(nil, name)
+		s.Versions = make(map[string]uint64)
+		err = view.Scan(prefix, nil, func(key, value []byte) bool {
+			var balance Balance
+			balance, failed = ParseBalance(value)
+			s.Versions[string(key[len(prefix):])] = balance.Changes
+			b = juno.AppendBytes(juno.AppendBytes(b, key[len(prefix):]), value)
+			return failed == nil
+		})
+		err = cmp.Or(err, failed)
+	}
+	digest := journal.DigestOf(b)
+	s.Digest = hex.EncodeToString(digest[:])
+	return s, err
+}
+
+// checkState refuses a group that expects another state of an account.
+func (j *journalRun) checkState(e *journal.Expectation) error {
+	if err := within(j.scope, "read account", e.Account); err != nil {
+		return err
+	}
+	if !hasState(e.Account) {
+		return refuse(juno.CodeReserved, "account %s has no state", e.Account)
+	}
+	if j.cost == 0 { // only the first scan waits for the store
+		j.cost = cost.Scan
+	}
+	s, err := stateOf(j.view, e.Account)
+	j.cost += int64(stateCost + scannedCost*len(s.Versions))
+	switch {
+	case err != nil:
+		return err
+	case j.cost > cost.Budget:
+		return refuse(hopper.CodeGas, "the preconditions of the command need more than %d gas",
+			cost.Budget)
+	case s.Digest != e.State:
+		return refuse(juno.CodeConflict, "account %s has changed: it is not in the expected state",
+			e.Account)
+	}
+	return nil
+}

@@ -1,0 +1,180 @@
+package query
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// AccountsMax bounds the accounts of States: two for each command of an atomic batch.
+const AccountsMax = 2 * juno.AtomicCommandsMax
+
+// Report is what a request asks for in place of the rows of its statement. Its rows have only
+// texts, and are no table of the ledger.
+type Report struct {
+	// States says that it is about Accounts. Otherwise it is about the steps from From on.
+	States   bool
+	Accounts []string
+	From     int
+}
+
+// reportText is the statement of a report. It is not run.
+const reportText = "SELECT 1"
+
+var (
+	triedColumns = strings.Fields("step code message value gas moves changes")
+	stateColumns = strings.Fields("account exists digest versions")
+)
+
+// Columns returns the columns of the report's rows.
+func (r *Report) Columns() []juno.Column {
+	names := triedColumns
+	if r.States {
+		names = stateColumns
+	}
+	all := make([]juno.Column, len(names))
+	for i, name := range names {
+		all[i] = juno.Column{Name: name, Kind: juno.Text}
+	}
+	return all
+}
+
+// Try returns the query that executes the steps in order after an entry (0: the newest), and
+// reports on those from the step from on. ReadTried reads its rows.
+//
+// Steps run as the commands of an atomic batch do, and step i as the entry i+1 after the head of
+// the answer. A refused step changes nothing. The trial goes on after it if Continues says so and
+// the step is not before from; otherwise that refusal is the last report.
+func (w Writes) Try(from int, at juno.Index) juno.Query {
+	q := juno.Query{Text: reportText, At: at}
+	return Request{Query: q, Writes: &w, Report: &Report{From: from}}.Encode()
+}
+
+// Continues reports whether a trial goes on after a refusal: one for something that exists already.
+func Continues(code juno.Code) bool {
+	return code == juno.CodeReference || code == juno.CodeID || code == juno.CodeExists
+}
+
+// Tried is the report on a step that was refused, was a replay, has a value, or ran a program or a
+// reversal. Other steps have none.
+type Tried struct {
+	Step   int
+	Result juno.Result // with Status, Code, Message, Value and Gas
+	// Moves is the digest for "Group expect moves"; empty for a refusal or a replay.
+	Moves string
+	// Changes are the net changes of a program or a reversal, one for each balance that it wrote.
+	Changes []Change
+}
+
+// Row returns the cells of the report.
+func (t *Tried) Row() []string {
+	var changes strings.Builder
+	for _, c := range t.Changes {
+		changes.WriteString(c.Account + "\t" + c.Currency + "\t" + c.Amount.String() + "\n")
+	}
+	r := &t.Result
+	return []string{
+		strconv.Itoa(t.Step), string(r.Code), r.Message, r.Value, strconv.FormatUint(r.Gas, 10),
+		t.Moves, changes.String(),
+	}
+}
+
+// ReadTried reads the answer of Try.
+func ReadTried(rows [][]juno.Value) ([]Tried, error) {
+	all := make([]Tried, len(rows))
+	for i, row := range rows {
+		if err := all[i].read(row); err != nil {
+			return nil, fmt.Errorf("read row %d of a trial: %w", i+1, err)
+		}
+	}
+	return all, nil
+}
+
+func (t *Tried) read(row []juno.Value) error {
+	if len(row) != len(triedColumns) {
+		return fmt.Errorf("%d columns, want %d", len(row), len(triedColumns))
+	}
+	step, errStep := strconv.ParseUint(row[0].Text, 10, 31)
+	gas, errGas := strconv.ParseUint(row[4].Text, 10, 64)
+	t.Step, t.Moves = int(step), row[5].Text
+	t.Result = juno.Result{
+		Status: juno.StatusOK, Code: juno.Code(row[1].Text), Message: row[2].Text,
+		Value: row[3].Text, Gas: gas,
+	}
+	if t.Result.Code != "" {
+		t.Result.Status = juno.StatusRefused
+	}
+	for line := range strings.Lines(row[6].Text) {
+		account, rest, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "\t")
+		currency, number, _ := strings.Cut(rest, "\t")
+		amount, err := juno.ParseAmount(number)
+		if err != nil {
+			return err
+		}
+		t.Changes = append(t.Changes, Change{account, currency, amount})
+	}
+	return errors.Join(errStep, errGas)
+}
+
+// States returns the query for the states of at most AccountsMax accounts after an entry (0: the
+// newest). ReadStates reads its rows, which leave out what the client or the reader may not see,
+// and the transit account: no precondition can name those.
+func States(client string, accounts []string, at juno.Index) juno.Query {
+	return Request{
+		Query: juno.Query{Text: reportText, At: at}, Writes: &Writes{Client: client},
+		Report: &Report{States: true, Accounts: accounts},
+	}.Encode()
+}
+
+// State is what the preconditions of a group can say of an account.
+type State struct {
+	Exists   bool
+	Digest   string            // for "Group expect ACCOUNT state"
+	Versions map[string]uint64 // of its balances, by currency; any other has the version 0
+}
+
+// Row returns the cells of the report on an account.
+func (s *State) Row(account string) []string {
+	var versions []byte
+	for _, currency := range slices.Sorted(maps.Keys(s.Versions)) {
+		versions = append(append(versions, currency...), '\t')
+		versions = append(strconv.AppendUint(versions, s.Versions[currency], 10), '\n')
+	}
+	return []string{account, strconv.FormatBool(s.Exists), s.Digest, string(versions)}
+}
+
+// ReadStates reads the answer of States, by the names of the accounts.
+func ReadStates(rows [][]juno.Value) (map[string]State, error) {
+	all := make(map[string]State, len(rows))
+	for i, row := range rows {
+		var s State
+		if err := s.read(row); err != nil {
+			return nil, fmt.Errorf("read row %d of the states of accounts: %w", i+1, err)
+		}
+		all[row[0].Text] = s
+	}
+	return all, nil
+}
+
+func (s *State) read(row []juno.Value) (err error) {
+	if len(row) != len(stateColumns) {
+		return fmt.Errorf("%d columns, want %d", len(row), len(stateColumns))
+	}
+	for line := range strings.Lines(row[3].Text) {
+		if s.Versions == nil {
+			s.Versions = make(map[string]uint64)
+		}
+		currency, number, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "\t")
+		if s.Versions[currency], err = strconv.ParseUint(number, 10, 64); err != nil {
+			return err
+		}
+	}
+	s.Digest = row[2].Text
+	s.Exists, err = strconv.ParseBool(row[1].Text)
+	return err
+}
