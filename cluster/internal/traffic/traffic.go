@@ -1,4 +1,8 @@
 // Package traffic measures consensus messages, alike for a node and for the simulator.
+//
+// A node bounds by these sizes how much it gives the core in one step, and the simulator counts by
+// them what a node has fetched. Only entries count: the rest of a message is small. The package
+// encodes nothing; package consensus has the wire format.
 package traffic
 
 import (
