@@ -43,7 +43,7 @@ func TestQuorumReadsPendingWrites(t *testing.T) {
 	w.pay(ctx, bank, 3, juno.Single) // after the snapshot
 	const group = `Group { Post debit "000" 5 XXX, credit "001" 5 XXX }`
 	row, rows := read(query.Attach(q, "bank", pad(group, juno.CommandTextBytesMax)))
-	if row[0].Text != "6" || row[1].Integer != int64(q.At)+1 || rows.Head() != plain.Head() ||
+	if row[0].Text != "6" || row[1].Kind != juno.Null || rows.Head() != plain.Head() ||
 		len(rows.Proof().Nodes) < 2 {
 		t.Errorf("%v at %v, signed by %v", row, rows.Head(), rows.Proof().Nodes)
 	}

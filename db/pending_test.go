@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -18,6 +19,12 @@ import (
 // answerOf returns the rows of a query, or its error, and the index that it was read at.
 func answerOf(t *testing.T, e *sql.Engine, q juno.Query) (string, juno.Index) {
 	t.Helper()
+	return answerAfter(t, e, q, math.MaxInt64)
+}
+
+// answerAfter is answerOf with NULL for the positions of the entries after an index.
+func answerAfter(t *testing.T, e *sql.Engine, q juno.Query, at juno.Index) (string, juno.Index) {
+	t.Helper()
 	rows, err := e.Query(t.Context(), q)
 	if err != nil {
 		return "error: " + err.Error(), 0
@@ -25,7 +32,18 @@ func answerOf(t *testing.T, e *sql.Engine, q juno.Query) (string, juno.Index) {
 	defer rows.Close()
 	var b strings.Builder
 	for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-		for _, v := range row {
+		later := map[string]bool{}
+		for i, c := range rows.Columns() {
+			later[c.Name] = c.Kind == juno.LogIndex && row[i].Integer > int64(at) &&
+				!strings.HasPrefix(c.Name, "valid_")
+		}
+		for i, v := range row {
+			name := rows.Columns()[i].Name
+			if later[name] || later[strings.TrimSuffix(name, "_at")+"_index"] ||
+				later["log_index"] && (name == "committed_at" || name == "transfer_id" ||
+					name == "payment_id") {
+				v = juno.Value{}
+			}
 			if v.Kind == juno.Integer {
 				fmt.Fprint(&b, v.Integer)
 			}
@@ -103,7 +121,7 @@ func (r *rehearsal) commit(command string, queries []string) bool {
 // commitWrites is commit for any writes. Only their last step may be refused.
 func (r *rehearsal) commitWrites(w sqlquery.Writes, queries []string) bool {
 	r.t.Helper()
-	before, start := r.askWith(w, queries), r.time
+	before, start, snapshot := r.askWith(w, queries), r.time, r.log.LastIndex()
 	for _, s := range w.All() {
 		r.time = start
 		r.text("%s", s.Command)
@@ -112,8 +130,8 @@ func (r *rehearsal) commitWrites(w sqlquery.Writes, queries []string) bool {
 	for i, text := range queries {
 		want := "error: " + sqlquery.Refusal(result.Code, result.Message).Error()
 		if result.Status == juno.StatusOK {
-			if want, _ = answerOf(r.t, r.engine, juno.Query{Text: text, At: at}); strings.HasPrefix(
-				want, "error: ") {
+			want, _ = answerAfter(r.t, r.engine, juno.Query{Text: text, At: at}, snapshot)
+			if strings.HasPrefix(want, "error: ") {
 				r.t.Fatalf("%s: %s", text, want)
 			}
 		}
@@ -184,8 +202,10 @@ func (r *rehearsal) queries() []string {
 		text := fmt.Sprintf("SELECT * FROM %s", name)
 		if slices.Contains(query(r.t, r.engine, "SELECT table_name FROM columns WHERE name = "+
 			"'log_index' AND table_name = '"+name+"'"), name) {
-			all = append(all, text+" ORDER BY log_index DESC LIMIT 12")
-			text += fmt.Sprintf(" WHERE log_index > %d", at-9)
+			if name != "entry_references" { // whose uncommitted rows are in no order of the log
+				all = append(all, text+" ORDER BY log_index DESC NULLS FIRST LIMIT 12")
+			}
+			text += fmt.Sprintf(" WHERE log_index > %d OR log_index IS NULL", at-9)
 		}
 		all = append(all, text)
 	}
@@ -193,7 +213,9 @@ func (r *rehearsal) queries() []string {
 		r.t.Fatalf("tables are missing: %q", all)
 	}
 	fill := strings.NewReplacer("$day", "'"+day+"'", "$account", "'"+account+"'",
-		"$at", fmt.Sprint(at), "$time", "'"+(r.time+3).String()+"'")
+		"$at", fmt.Sprint(at), "$time", "'"+(r.time+3).String()+"'",
+		"$own", fmt.Sprintf("coalesce(a.log_index > %d, TRUE)", at),
+		"$newest", "ORDER BY log_index DESC NULLS FIRST")
 	for text := range strings.Lines(pendingLookups) {
 		all = append(all, fill.Replace(text))
 	}
@@ -203,20 +225,19 @@ func (r *rehearsal) queries() []string {
 const pendingLookups = `SELECT * FROM accounts WHERE name = $account
 SELECT balance, version FROM accounts WHERE name = $account AND currency = 'USD'
 SELECT * FROM accounts WHERE name >= 'assets:a' AND name < 'j'
-SELECT a.* FROM postings p JOIN accounts a ON a.name = p.account WHERE p.log_index > $at
+SELECT b.* FROM postings a JOIN accounts b ON b.name = a.account WHERE $own
 SELECT * FROM accounts_history WHERE name = $account
-SELECT * FROM accounts_history WHERE name = 'plain' AND currency = 'USD' ORDER BY log_index DESC
-SELECT * FROM postings WHERE account = $account ORDER BY log_index DESC LIMIT 9
+SELECT * FROM accounts_history WHERE name = 'plain' AND currency = 'USD' $newest
+SELECT * FROM postings WHERE account = $account $newest LIMIT 9
 SELECT * FROM postings WHERE account = $account AND date >= $day
 SELECT * FROM transfers WHERE target = $account
-SELECT * FROM transfers WHERE transfer_id = ($at + 1) || '.0'
-SELECT * FROM transfers WHERE committed_at >= $time
+SELECT * FROM transfers WHERE coalesce(committed_at >= $time, TRUE)
 SELECT count(*) FROM transfers WHERE committed_at < $time
-SELECT b.* FROM journal a CROSS JOIN journal b USING (reference) WHERE a.log_index > $at
-SELECT b.* FROM journal a CROSS JOIN journal b USING (date) WHERE a.log_index > $at
-SELECT log_index, reversed_by FROM journal WHERE reversed_by > $at
+SELECT b.* FROM journal a CROSS JOIN journal b USING (reference) WHERE $own
+SELECT b.* FROM journal a CROSS JOIN journal b USING (date) WHERE $own
+SELECT log_index, reversed_by FROM journal WHERE reversed_by > $at OR reversed_by IS NULL
 SELECT * FROM journal_tags WHERE key = 'k1'
-SELECT b.* FROM journal_tags a CROSS JOIN journal_tags b USING (key, value) WHERE a.log_index > $at
+SELECT b.* FROM journal_tags a CROSS JOIN journal_tags b USING (key, value) WHERE $own
 SELECT * FROM balances($day)
 SELECT * FROM balances('2100-01-01')
 SELECT * FROM balance_sheet($day)
@@ -224,13 +245,13 @@ SELECT * FROM income_statement($day, '2100-01-01')
 SELECT * FROM account_statement('assets', $day, '2100-01-01')
 SELECT * FROM statement($account, $at - 20)
 SELECT * FROM statement($account, $at, $at + 2)
-SELECT balance(account, log_index, currency) FROM postings WHERE log_index >= $at
+SELECT balance(account, $at + 1, currency) FROM postings a WHERE $own
 SELECT hopper('tally.sum', '', 9), now()
 SELECT * FROM accounts AS OF $at
 EXPLAIN CALL Post debit "plain" 1 USD, credit "income" 1 USD AS alice`
 
 // TestPendingWritesReadAsCommitted: given the commit time, every row is the same before and after
-// the commit. The snapshots lie on both sides of the end of an index block.
+// the commit, but for its positions. The snapshots lie on both sides of the end of a block.
 func TestPendingWritesReadAsCommitted(t *testing.T) {
 	for seed := range int64(testenv.Size(t, 1, 3)) {
 		const rounds = 14
@@ -315,8 +336,9 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	queries := []string{
 		"SELECT * FROM accounts",
 		"SELECT * FROM accounts WHERE name = 'plain' AND currency = 'USD'",
-		"SELECT * FROM accounts_history WHERE name = 'plain' AND log_index > 1020",
-		"SELECT * FROM accounts_history WHERE name = 'plain' ORDER BY log_index DESC LIMIT 9",
+		"SELECT * FROM accounts_history WHERE name = 'plain' AND coalesce(log_index > 1020, TRUE)",
+		"SELECT * FROM accounts_history WHERE name = 'plain' " +
+			"ORDER BY log_index DESC NULLS FIRST LIMIT 9",
 		"SELECT count(*), sum(delta) FROM accounts_history WHERE name = 'plain'",
 	}
 	for range 5 {
@@ -326,7 +348,7 @@ func TestPendingWritesOfABusyAccount(t *testing.T) {
 	}
 	r.askAgain()
 	for _, text := range []string{queries[0], queries[1], queries[3]} {
-		want, _ := answerOf(t, r.engine, juno.Query{Text: text, At: 501})
+		want, _ := answerAfter(t, r.engine, juno.Query{Text: text, At: 501}, 500)
 		w := sqlquery.Writes{Client: "alice", Command: pay, Time: r.log.entries[500].Time}
 		if got, _ := answerOf(t, r.engine, w.Attach(juno.Query{Text: text, At: 500})); got != want {
 			t.Errorf("%s in the past\n got %s\nwant %s", text, got, want)
@@ -350,7 +372,7 @@ func TestPendingWritesOnARestoredLedger(t *testing.T) {
 	e := mustEngine(t, restored(t, d.writer, at))
 	for _, from := range []string{"accounts", "postings", "journal", "balances('2100-01-01')"} {
 		q := juno.Query{Text: "SELECT * FROM " + from}
-		want, _ := answerOf(t, e, q)
+		want, _ := answerAfter(t, e, q, at)
 		q.At = at
 		if got, head := answerOf(t, e, w.Attach(q)); got != want || head != at || got == "" {
 			t.Errorf("%s\n got %s\nwant %s", from, got, want)
@@ -383,7 +405,6 @@ func TestPendingDefinitions(t *testing.T) {
 
 func TestPendingWritesAreNoEvidence(t *testing.T) {
 	w, e := exampleBooks(t)
-	head := w.log.LastIndex()
 	const pay = `Group { Post ref "new" debit "assets:bank" 1 USD, credit "tax" 1 USD }`
 	ask := func(text string) string {
 		answer, _ := answerOf(t, e, sqlquery.Attach(juno.Query{Text: text}, "alice", pay))
@@ -404,11 +425,10 @@ func TestPendingWritesAreNoEvidence(t *testing.T) {
 			t.Errorf("%s\n got %s\nwant %s", text, got, want)
 		}
 	}
-	last := w.log.entries[head-1].Time
 	const uncommitted = "SELECT reference, log_index, committed_at FROM journal " +
-		"WHERE log_index > last_index()"
+		"WHERE log_index IS NULL"
 	for text, want := range map[string]string{
-		uncommitted:             fmt.Sprintf("new|%d|%s|\n", head+1, last),
+		uncommitted:             "new|||\n",
 		"SELECT balance('tax')": "13|\n",
 		"SELECT * FROM accounts AS OF last_index() + 1": "is not committed yet",
 	} {

@@ -124,7 +124,7 @@ func New(source Source, options Options) (*Engine, error) {
 	if err := heap.Start(processBytes); err != nil {
 		return nil, err
 	}
-	c, err := openConn() // what is wrong shows here and not in the first statement
+	c, err := openConn(false) // what is wrong shows here and not in the first statement
 	if err != nil {
 		return nil, err
 	}
@@ -224,7 +224,7 @@ func (e *Engine) start(ctx context.Context, q *request, in lane) (_ query.Partia
 // planKey is what a plan is found again by: the values of arguments do not count.
 type planKey struct {
 	text, shape string
-	partial     bool
+	pending     bool
 	rules       uint8
 	scope       scope.Scope // decides which tables of contracts exist
 }
@@ -246,8 +246,7 @@ func (e *Engine) plan(ctx context.Context, text string, shape []resolve.Argument
 func (e *Engine) planWith(
 	ctx context.Context, text string, shape []resolve.Argument, b basis,
 ) (p *plan, err error) {
-	partial := b.pending || scope.From(ctx).Limited()
-	key := planKey{text, shapeKey(shape), partial, b.rules, scope.From(ctx)}
+	key := planKey{text, shapeKey(shape), b.pending, b.rules, scope.From(ctx)}
 	e.mu.Lock()
 	p, ok := e.plans.get(key)
 	e.mu.Unlock()
@@ -270,7 +269,7 @@ func (e *Engine) planWith(
 	var failed error
 	timed, cancel := context.WithTimeoutCause(ctx, e.options.Timeout, e.late)
 	defer cancel()
-	p, err = makePlanWithin(timed, text, shape, partial, b.rules, func() *contractSet {
+	p, err = makePlanWithin(timed, text, shape, b.pending, b.rules, func() *contractSet {
 		if contracts == nil && failed == nil {
 			contracts, failed = b.contracts(ctx)
 		}
@@ -371,11 +370,13 @@ func (e *Engine) take(p *plan) (*conn, error) {
 	if len(e.running) >= e.options.OpenMax {
 		return nil, fmt.Errorf("sql: %w: %d answers are open", juno.ErrBusy, len(e.running))
 	}
-	at := len(e.idle) - 1
-	for i := at; i >= 0 && contracts != nil; i-- {
-		if e.idle[i].contracts == contracts {
-			at = i
-			break
+	at := -1
+	for i, c := range slices.Backward(e.idle) {
+		knows := contracts == nil || c.contracts == contracts
+		if c.pending == p.pending && (at < 0 || knows) {
+			if at = i; knows {
+				break
+			}
 		}
 	}
 	var c *conn
@@ -387,7 +388,7 @@ func (e *Engine) take(p *plan) (*conn, error) {
 		}
 		c.close() // it knows tables that have changed
 	}
-	c, err := openConn()
+	c, err := openConn(p.pending)
 	if err != nil {
 		return nil, err
 	}
@@ -401,11 +402,14 @@ func (e *Engine) give(a *answer) {
 	switch {
 	case a.broken:
 		a.conn.abandon()
-	case e.closed, !a.conn.reusable(),
-		len(e.idle) >= cap(e.slots)+cap(e.quick): // no more can work at once
+	case e.closed, !a.conn.reusable():
 		a.conn.close()
 	default:
 		e.idle = append(e.idle, a.conn)
+	}
+	if len(e.idle) > cap(e.slots)+cap(e.quick) { // no more can work at once
+		e.idle[0].close() // the oldest, which may be of a kind that no statement needs
+		e.idle = slices.Delete(e.idle, 0, 1)
 	}
 	e.mu.Unlock()
 }

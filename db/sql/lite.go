@@ -81,13 +81,14 @@ type conn struct {
 	contracts *contractSet    // whose tables it knows
 	learned   map[string]bool // those of them that were named
 	provided  map[string]bool // the names of sites and collations that it has
+	pending   bool            // its statements have uncommitted writes
 }
 
 // openConn opens a hardened connection with all tables and functions on it.
-func openConn() (*conn, error) {
+func openConn(pending bool) (*conn, error) {
 	c := &conn{
 		tls: libc.NewTLS(), prepared: newLRU[string, *prepared](preparedMax),
-		provided: map[string]bool{},
+		provided: map[string]bool{}, pending: pending,
 	}
 	c.pins.Pin(c)
 	c.out.tls, c.arguments.tls, c.arguments.conn = c.tls, c.tls, c

@@ -25,7 +25,7 @@ type plan struct {
 	explain bool
 	direct  []int            // places of the columns in their table; nil: see direct.go
 	needs   needs            // by those columns
-	partial bool             // see rewrite
+	pending bool             // it reads uncommitted writes
 	local   bool             // each node has a result of its own
 	rules   uint8            // the rules version that it was made for
 	byRules bool             // under another one it may be wrong
@@ -100,7 +100,7 @@ func shapeKey(shape []resolve.Argument) string {
 // makePlanWithin plans a statement whose arguments will have a shape, unless ctx ends first. It
 // asks for the tables of contracts only if the statement names one.
 func makePlanWithin(
-	ctx context.Context, text string, shape []resolve.Argument, partial bool, rules uint8,
+	ctx context.Context, text string, shape []resolve.Argument, pending bool, rules uint8,
 	contracts func() *contractSet,
 ) (*plan, error) {
 	m := newMeter(ctx)
@@ -113,7 +113,7 @@ func makePlanWithin(
 		}
 		o.Args = append(o.Args, a)
 	}
-	s, err := resolveText(text, o, named, partial)
+	s, err := resolveText(text, o, named, pending, named.scope.Limited())
 	if err != nil {
 		return nil, err
 	}
@@ -123,7 +123,7 @@ func makePlanWithin(
 	}
 	p := &plan{
 		text: text, shape: o.Args, explain: s.Explain, local: s.Local, takes: s.Kinds,
-		tables: named.tables, whole: vector.Whole(s), partial: partial,
+		tables: named.tables, whole: vector.Whole(s), pending: pending,
 		rules: rules, byRules: s.ByRules,
 	}
 	p.direct, p.needs = readDirectly(s)
@@ -139,17 +139,17 @@ func (p *plan) resolveAgain(ctx context.Context) (*tree.Statement, error) {
 	defer m.close()
 	named := &namedContracts{get: func() *contractSet { return p.contracts }}
 	o := resolve.Options{Meter: m, Args: p.shape, Rules: p.rules}
-	return resolveText(p.text, o, named, p.partial)
+	return resolveText(p.text, o, named, p.pending, scope.From(ctx).Limited())
 }
 
 // resolveText returns the rewritten tree of a statement.
 func resolveText(
-	text string, o resolve.Options, named *namedContracts, partial bool,
+	text string, o resolve.Options, named *namedContracts, pending, limited bool,
 ) (*tree.Statement, error) {
 	o.Contracts = named
 	s, err := resolve.Text(explainCall(text), o)
 	if err == nil {
-		rewrite(s, named.tables, partial)
+		rewrite(s, named.tables, pending, limited)
 	}
 	return s, err
 }

@@ -5,17 +5,22 @@ import "juno/internal/sql/tree"
 // A resolved statement is rewritten into one with the same rows that reads less, before anything
 // else looks at it.
 
-// rewrite changes a statement in place. partial says that a posting may have no row in commands: it
-// is uncommitted, or the reader is limited.
-func rewrite(s *tree.Statement, contracts map[string]*tableInfo, partial bool) {
+// rewrite changes a statement in place. With uncommitted writes, and for a limited reader, a
+// posting may have no row in commands.
+func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending, limited bool) {
 	if !s.Ledger {
 		return
 	}
 	p := treeParts{seen: map[any]bool{}, columns: map[*tree.Source][]*tree.Expr{}}
 	p.query(s.Query)
+	for source := range p.columns { // order: each by itself
+		if pending && source != nil {
+			allowPending(source)
+		}
+	}
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
-		for !partial && p.removeJoin(selection, &selection.From) {
+		for !pending && !limited && p.removeJoin(selection, &selection.From) {
 		}
 		selection.Where = prefixes.condition(selection.Where)
 		prefixes.joins(selection.From)

@@ -1,6 +1,7 @@
 package sql
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ type scanPlan struct {
 	conditions []condition
 	backward   bool
 	needs      needs
+	sorting    sorting
 	// onlyRange says that two scans at one moment differ in nothing but their Range.
 	onlyRange bool
 }
@@ -29,6 +31,9 @@ type condition struct {
 
 // opLimit is a condition that is none: the LIMIT of the statement, as a hint.
 const opLimit = 'L'
+
+// opNull is IS NULL on a position, which only uncommitted entries meet.
+const opNull = 'N'
 
 // opPrefix is the hint that a pattern gives (rewrite_prefix.go).
 const opPrefix = '^'
@@ -95,6 +100,12 @@ func (p *planner) consider(tls *libc.TLS, words uintptr, i int) (used, possible 
 			p.low, p.high = true, true
 		}
 		return used, true
+	}
+	if c.Fop == lite.SQLITE_INDEX_CONSTRAINT_ISNULL && c.Fusable != 0 && p.bound.pending &&
+		(column.push == pushIndex || column.push == pushTime) {
+		p.take(i, condition{push: pushIndex, op: opNull}, column.name, false)
+		p.low, p.high = true, true
+		return true, true
 	}
 	switch column.push {
 	case pushNone:
@@ -166,6 +177,8 @@ func (p *planner) take(i int, c condition, name string, omit bool) {
 		p.text.WriteString(">=")
 	case opPrefix:
 		p.text.WriteString("^@")
+	case opNull:
+		p.text.WriteString(" IS NULL")
 	case opLimit:
 	default:
 		p.text.WriteByte(c.op)
@@ -189,13 +202,17 @@ func (p *planner) orders() {
 	if n == 0 {
 		return
 	}
-	backward, decided := false, false
+	backward, decided, nulls := false, false, sorting{}
 	for i := range n {
 		term := element[lite.Tsqlite3_index_orderby](p.info.FaOrderBy, i)
 		if term.FiColumn < 0 {
 			return
 		}
 		name := p.bound.columns[term.FiColumn].name
+		nullsLast := name == sortedColumn
+		if nullsLast {
+			name = indexColumn
+		}
 		if p.equal[name] {
 			continue // the same in all rows
 		}
@@ -208,6 +225,14 @@ func (p *planner) orders() {
 			return
 		}
 		natural, backward, decided = natural[1:], desc, true
+		if name == indexColumn {
+			nulls.nullsFirst = !nullsLast
+		} else {
+			nulls.bySecond = true
+		}
+	}
+	if p.bound.pending && p.bound.ofLog() && !p.equal[indexColumn] {
+		p.plan.sorting = nulls
 	}
 	p.info.ForderByConsumed = 1
 	p.plan.backward = backward
@@ -277,6 +302,9 @@ func (p *planner) hasLookup() bool {
 func (p *planner) finish(tls *libc.TLS) int32 {
 	text := p.text.String()
 	name := text + string(rune(p.plan.needs))
+	if !p.plan.sorting.isNatural() {
+		name += fmt.Sprint(p.plan.sorting)
+	}
 	number, known := p.bound.byName[name]
 	if !known {
 		number = len(p.bound.plans)

@@ -20,7 +20,7 @@ func (plan *scanPlan) fill(r *run, s *scan, args *arguments, t *tableInfo) error
 		}
 	}
 	s.From, s.To, s.Descending = 1, s.at+1, plan.backward
-	s.needs = plan.needs | r.shown
+	s.needs, s.sorting = plan.needs|r.shown, plan.sorting
 	for i, c := range plan.conditions {
 		if err := s.narrow(r, c, args, i); err != nil {
 			return err
@@ -68,6 +68,10 @@ func (s *scan) setMoment(r *run, args *arguments, i int) error {
 
 // narrow applies one condition.
 func (s *scan) narrow(r *run, c condition, args *arguments, i int) error {
+	if c.op == opNull {
+		s.From = max(s.From, r.head.Index+1)
+		return nil
+	}
 	storage := args.storage(i)
 	if storage == lite.SQLITE_NULL && c.op != 0 && c.push != pushArg && c.op != opLimit {
 		s.none = true // nothing is equal to NULL, or less, or more

@@ -34,6 +34,7 @@ type tableInfo struct {
 	pastArgs            bool // a function whose arguments are followed by a hidden column as_of
 	local               bool // its rows are what this node knows, not a part of the shared state
 	evidence            bool // its rows vouch for a commit, so it shows no uncommitted writes
+	pending             bool // it was made by withPending
 	untyped             bool // its columns have no affinity
 	open                func(r *run, s *scan) (reader, error)
 }
@@ -93,6 +94,7 @@ type scan struct {
 	ofLog            bool // the rows are of entries of the log
 	cut              bool // entries that are asked for are not held
 	needs            needs
+	sorting          sorting
 }
 
 // argument is one argument of a table-valued function.

@@ -77,6 +77,9 @@ func (c *conn) registerTables() error {
 }
 
 func (c *conn) registerTable(t *tableInfo) error {
+	if c.pending {
+		t = t.withPending()
+	}
 	bound := &boundTable{tableInfo: t, conn: c, byName: map[string]int{}}
 	c.pins.Pin(bound)
 	c.tables = append(c.tables, bound)

@@ -98,7 +98,7 @@ func TestFlatteningIsCounted(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, cancelled := range []bool{false, true} {
-		c, err := openConn()
+		c, err := openConn(false)
 		if err != nil {
 			t.Fatal(err)
 		}

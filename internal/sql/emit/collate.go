@@ -169,9 +169,17 @@ func (w *writer) direction(o tree.Order, e *tree.Expr) string {
 }
 
 func (w *writer) notNull(e *tree.Expr) bool {
+	c := w.tableColumn(e)
+	return c != nil && c.NotNull
+}
+
+// tableColumn returns the column of a table whose values an expression has unchanged, or nil.
+func (w *writer) tableColumn(e *tree.Expr) *tree.Column {
 	if e = bare(e); e.Op != tree.OpColumn || e.Source.Table == nil {
-		return false
+		return nil
 	}
-	b := w.sources[e.Source]
-	return e.Source.Columns[e.Index].NotNull && b != nil && !b.nullable && b.input == nil
+	if b := w.sources[e.Source]; b == nil || b.nullable || b.input != nil {
+		return nil
+	}
+	return &e.Source.Columns[e.Index]
 }

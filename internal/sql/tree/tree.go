@@ -60,6 +60,9 @@ type Column struct {
 	Hidden bool
 	// NotNull says that no row of a table has NULL here, which lets a scan provide any order of it.
 	NotNull bool
+	// NullsLast names a column that only the executor's table has. It is never NULL, and sorts as
+	// this one does with NULL as the greatest value.
+	NullsLast string
 	// Declared is the oid of a catalog type that is read as Type because Juno lacks it, or 0.
 	Declared uint32
 	// Money says that a Dynamic column may hold amounts, so that a float in it is an error.
