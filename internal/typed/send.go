@@ -75,9 +75,8 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	}
 	text := w.Unique().Text
 	err := rules.Require(ctx, query)
-	if err == nil && len(text) > juno.CommandTextBytesMax {
-		err = &juno.RefusalError{Code: juno.CodeSize, Message: fmt.Sprintf(
-			"the command has %d bytes, at most %d", len(text), juno.CommandTextBytesMax)}
+	if err == nil {
+		err = checkSize(text)
 	}
 	if err != nil {
 		return juno.Outcome{Err: err}, err
@@ -91,4 +90,12 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 		return o, &juno.RefusalError{Code: o.Result.Code, Message: o.Result.Message}
 	}
 	return o, o.Err
+}
+
+func checkSize(text string) error {
+	if len(text) <= juno.CommandTextBytesMax {
+		return nil
+	}
+	return &juno.RefusalError{Code: juno.CodeSize, Message: fmt.Sprintf(
+		"the command has %d bytes, at most %d", len(text), juno.CommandTextBytesMax)}
 }
