@@ -28,9 +28,10 @@ FILE is a journal (one row per posting), a payment list (source and target), or 
 --account; - is standard input. Encoding, separator, columns and the forms of dates and numbers are
 detected. If the file is ambiguous, the error names the flag to set.
 
-The whole file is checked against the ledger first; if any entry fails, nothing is written. Each
-entry has a reference, so importing a file again, an overlapping download, or after a crash adds
-exactly what is missing. docs/IMPORT.md describes columns, rules files, references and limits.
+The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
+then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
+a reference, so importing a file again, an overlapping download, or after a crash adds exactly what
+is missing. docs/IMPORT.md describes columns, rules files, references and limits.
 `,
 	Args:  "[DIR] FILE",
 	Setup: setupImportFile,
@@ -142,8 +143,11 @@ func (i *importCall) run(ctx context.Context, c cli.Console, path, name string) 
 	phase = startPhase(c, "posting entries")
 	result, err := plan.Apply(ctx, phase.report)
 	if phase.stop(); err != nil {
-		return fmt.Errorf("%s: stopped after %d of %d entries; the same command adds the rest: %w",
-			name, result.Added+result.Replayed, plan.Entries-plan.Known, err)
+		return fmt.Errorf("%s: %s: %w", name, plan.Written(result), err)
+	}
+	if result.InParts {
+		fmt.Fprintln(c.Out, "note: the file is past the limit of one atomic batch, and was "+
+			"applied in atomic parts")
 	}
 	fmt.Fprintf(c.Out, "%s: %d added, %d known, %d skipped; created %s and %s\n", name,
 		result.Added, plan.Known+result.Replayed, file.Skipped,

@@ -118,7 +118,7 @@ func logHolds(dir, text string) bool {
 
 func TestImportOutlivesTheLeader(t *testing.T) {
 	testenv.Long(t)
-	const rows = 9000 // two chunks
+	const rows = 9000 // one batch, which is sent in parts
 	v, fares := newVillage(t, 4), equalFares(t, rows)
 	k, err := connect(t.Context(), cli.Console{Err: io.Discard}, v.paths[0], "bank")
 	if err != nil {

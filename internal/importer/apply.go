@@ -1,9 +1,9 @@
 package importer
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"juno"
@@ -20,74 +20,102 @@ type Result struct {
 	Added int
 	// Replayed counts the entries that reached the ledger between the check and their submission.
 	Replayed int
+	// Created counts the currencies and accounts that atomic batches created.
+	Created int
+	// Unknown counts the commands of an atomic batch that may have been applied besides.
+	Unknown int
+	// InParts says that the file was past the limit of one atomic batch.
+	InParts bool
 }
 
-// chunk is a run of commands, with the cells that they come from.
+// chunk is a run of commands, with the entries of the file that they come from.
 type chunk struct {
-	texts []string
-	cells []bookfile.Cell
-	size  int
+	texts   []string
+	entries []int
+	size    int
 }
 
-// refusedError is a command of a chunk that the ledger refused.
-type refusedError struct {
-	cell  bookfile.Cell
-	cause string
-}
+// creation stands for the entry of a command that creates a currency or an account.
+const creation = -1
 
-// Error returns the refusal.
-func (e *refusedError) Error() string { return e.cause }
+func (p *Plan) creations() []string { return slices.Concat(p.Currencies, p.Accounts) }
 
 // Apply creates the missing currencies and accounts and posts the missing entries. progress, which
 // may be nil, counts those entries.
 func (p *Plan) Apply(ctx context.Context, progress juno.Progress) (r Result, err error) {
-	for texts := range slices.Chunk(slices.Concat(p.Currencies, p.Accounts), chunkEntries) {
-		if err := p.submit(ctx, &chunk{texts: texts}, &Result{}); err != nil {
-			return r, err
+	report := func() {
+		if progress != nil {
+			progress(r.Added+r.Replayed, p.Entries-p.Known)
 		}
 	}
-	if p.Known == p.Entries {
-		return r, nil
+	if p.atomic {
+		report() // the next report may be the last
+		err = p.applyAtomic(ctx, &r, report)
+		return r, err
 	}
-	// The next chunk is prepared while the ledger works on the last one.
+	err = p.eachChunk(ctx, func(c *chunk) error {
+		if c.entries[0] == creation {
+			return p.submit(ctx, c, &Result{})
+		}
+		defer report()
+		return p.submit(ctx, c, &r)
+	})
+	return r, p.explain(err)
+}
+
+// eachChunk is readChunks, but prepares the next chunk while the ledger works on the last one.
+func (p *Plan) eachChunk(ctx context.Context, send func(*chunk) error) (err error) {
 	chunks := make(chan *chunk)
 	reading, stop := context.WithCancel(ctx)
 	defer stop()
 	var readErr error
 	go func() {
 		defer close(chunks)
-		readErr = p.readChunks(reading, chunks)
+		readErr = p.readChunks(reading, func(c *chunk) error {
+			select {
+			case chunks <- c:
+				return nil
+			case <-reading.Done():
+				return reading.Err()
+			}
+		})
 	}()
 	for c := range chunks {
 		if err != nil {
 			continue
 		}
-		if err = p.submit(ctx, c, &r); err != nil {
+		if err = send(c); err != nil {
 			stop()
-		} else if progress != nil {
-			progress(r.Added+r.Replayed, p.Entries-p.Known)
 		}
 	}
-	if refused, ok := errors.AsType[*refusedError](err); ok {
-		return r, p.file.Errorf(refused.cell, "the ledger changed after the check, and refused "+
-			"the entry: %s", refused.cause)
-	}
-	if err == nil {
-		err = readErr
-	}
-	return r, err
+	return cmp.Or(err, readErr)
 }
 
-func (p *Plan) readChunks(ctx context.Context, chunks chan<- *chunk) error {
+// readChunks hands all commands of the plan to send, in order. The creations have chunks of their
+// own.
+func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 	c, n := &chunk{}, -1
-	send := func() error {
-		select {
-		case chunks <- c:
-			c = &chunk{}
-			return nil
-		case <-ctx.Done():
+	flush := func() error {
+		full := c
+		if c = new(chunk); len(full.texts) == 0 || ctx.Err() != nil {
 			return ctx.Err()
 		}
+		return send(full)
+	}
+	add := func(text string, entry int) error {
+		c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
+		if c.size += len(text); len(c.texts) == chunkEntries || c.size > chunkBytes {
+			return flush()
+		}
+		return nil
+	}
+	for _, text := range p.creations() {
+		if err := add(text, creation); err != nil {
+			return err
+		}
+	}
+	if err := flush(); err != nil || p.Known == p.Entries {
+		return err
 	}
 	var st journal.Statement
 	var text []byte
@@ -97,19 +125,15 @@ func (p *Plan) readChunks(ctx context.Context, chunks chan<- *chunk) error {
 		}
 		p.statement(e, &st)
 		text = st.AppendContent(text[:0])
-		c.texts, c.cells = append(c.texts, string(text)), append(c.cells, e.DateCell)
-		if c.size += len(text); len(c.texts) == chunkEntries || c.size > chunkBytes {
-			return send()
-		}
-		return nil
+		return add(string(text), n)
 	})
-	if err != nil || len(c.texts) == 0 {
+	if err != nil {
 		return err
 	}
-	return send()
+	return flush()
 }
 
-// submit sends a chunk until every command of it is in the ledger.
+// submit sends a chunk to a ledger without atomic batches, until it has every command.
 func (p *Plan) submit(ctx context.Context, c *chunk, r *Result) error {
 	places := make([]int, len(c.texts))
 	for i := range places {
@@ -173,13 +197,10 @@ func (c *chunk) count(
 		case o.Result.Status == juno.StatusOK:
 			r.Added++
 			continue
-		case c.cells == nil && o.Result.Code == juno.CodeExists: // by an earlier attempt
-			continue
-		case refused != nil:
-		case c.cells == nil:
-			refused = fmt.Errorf("%s: %s", c.texts[place], refusal(o.Result.Code, o.Result.Message))
-		default:
-			refused = &refusedError{c.cells[place], refusal(o.Result.Code, o.Result.Message)}
+		case c.entries[place] == creation && o.Result.Code == juno.CodeExists:
+			continue // an earlier attempt created it
+		case refused == nil:
+			refused = c.refused(place, &o.Result)
 		}
 		again = append(again, place)
 	}

@@ -28,6 +28,7 @@ type books struct {
 	at     juno.Index
 
 	limit      scope.Scope // of the client; only trials can tell about accounts outside it
+	rules      int
 	closed     journal.Date
 	scales     map[string]int // by currency
 	standIn    string         // an account that does not exist, and that the client may open
@@ -81,11 +82,10 @@ func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) 
 }
 
 func (b *books) load() error {
-	version := 0
 	err := b.each("SELECT name, value FROM settings", func(row []juno.Value) (err error) {
 		switch value := row[1].Plain(); row[0].Text {
 		case "rules_version":
-			version, err = strconv.Atoi(value)
+			b.rules, err = strconv.Atoi(value)
 		case "closed_through":
 			b.closed, _ = journal.ParseDate(value) // none if the books were never closed
 		case "scope/" + b.client:
@@ -100,7 +100,7 @@ func (b *books) load() error {
 	if err != nil {
 		return err
 	}
-	if version < juno.RulesJournal {
+	if b.rules < juno.RulesJournal {
 		return errors.New("the ledger's rules have no journal entries: run juno upgrade first")
 	}
 	if err := b.nameStandIn(); err != nil {

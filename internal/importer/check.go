@@ -24,8 +24,7 @@ const chunkBytes = 4 << 20
 // checker is the state of a check.
 type checker struct {
 	*Plan
-	books  *books
-	create bool
+	books *books
 
 	accounts   map[string]*account
 	names      []string // of the accounts, in the order of first use

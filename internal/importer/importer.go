@@ -7,8 +7,9 @@
 // Every entry has a reference, so that submitting it twice is harmless. That is the whole of crash
 // recovery: the importer keeps no state, and a second run finds what the first one posted.
 //
-// An import is not atomic. If another client changes a balance, a status or the closed period
-// after the check, the ledger may refuse an entry; the import stops there and can be run again.
+// An import is one atomic batch, or several if it is past the limit of one. If another client
+// changes a balance, a status or the closed period after the check, the ledger may refuse a batch;
+// the import stops there and can be run again. Below juno.RulesAtomic each entry applies by itself.
 package importer
 
 import (
@@ -69,6 +70,9 @@ type Plan struct {
 
 	ledger Ledger
 	file   *bookfile.File
+	client string
+	create bool
+	atomic bool   // the ledger has atomic batches
 	known  []bool // by entry
 }
 
@@ -82,7 +86,7 @@ func Check(
 	progress juno.Progress,
 ) (*Plan, error) {
 	c := &checker{
-		Plan: &Plan{ledger: ledger, file: file}, create: create,
+		Plan:     &Plan{ledger: ledger, file: file, client: client, create: create},
 		books:    &books{ctx: ctx, ledger: ledger, client: client},
 		accounts: map[string]*account{}, flows: map[flowKey]*flow{},
 	}
@@ -92,6 +96,7 @@ func Check(
 	if err := c.books.load(); err != nil {
 		return nil, err
 	}
+	c.atomic = c.books.rules >= juno.RulesAtomic
 	if err := c.chooseDirection(); err != nil {
 		return nil, err
 	}

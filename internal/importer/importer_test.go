@@ -18,6 +18,8 @@ import (
 type bench struct {
 	*embedded.Ledger
 	t *testing.T
+	// singly imports as into a ledger without atomic batches.
+	singly bool
 	// send, if not nil, stands between the importer and the ledger.
 	send func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome
 }
@@ -42,21 +44,21 @@ type signed struct {
 }
 
 func (s signed) Submit(
-	_ context.Context, texts []string, _ juno.Mode, _ juno.Progress,
+	_ context.Context, texts []string, mode juno.Mode, _ juno.Progress,
 ) ([]juno.Outcome, error) {
-	submit := func(texts []string) []juno.Outcome { return s.submit(s.name, texts) }
+	submit := func(texts []string) []juno.Outcome { return s.submit(s.name, texts, mode) }
 	if s.send != nil {
 		return s.send(texts, submit), nil
 	}
 	return submit(texts), nil
 }
 
-func (b *bench) submit(name string, texts []string) []juno.Outcome {
+func (b *bench) submit(name string, texts []string, mode juno.Mode) []juno.Outcome {
 	client, err := b.Client(name)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	outcomes, err := client.Submit(b.t.Context(), texts, juno.Batch, nil)
+	outcomes, err := client.Submit(b.t.Context(), texts, mode, nil)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -65,7 +67,7 @@ func (b *bench) submit(name string, texts []string) []juno.Outcome {
 
 func (b *bench) do(texts ...string) {
 	b.t.Helper()
-	for i, o := range b.submit("bank", texts) {
+	for i, o := range b.submit("bank", texts, juno.Batch) {
 		if o.Err != nil || o.Result.Status != juno.StatusOK {
 			b.t.Fatalf("%s: %+v", texts[i], o)
 		}
@@ -92,7 +94,11 @@ func (b *bench) run(text, options string) string {
 	var r Result
 	plan, err := Check(b.t.Context(), signed{b, o.As}, file, o.As, o.Create, nil)
 	if err == nil {
+		plan.atomic = plan.atomic && !b.singly
 		r, err = plan.Apply(b.t.Context(), nil)
+		if err != nil {
+			err = fmt.Errorf("%s: %w", plan.Written(r), err)
+		}
 		if err != nil || plan.Known < plan.Entries {
 			before = b.cells(commands)
 		}
@@ -238,6 +244,7 @@ func TestLongCommentContinues(t *testing.T) {
 
 func TestApplyRetries(t *testing.T) {
 	b := newBench(t)
+	b.singly = true
 	b.do("CreateCurrency USD 2", `Open "suspense" floor none`, `Open "a"`)
 	// The first round arrives in reverse order, and the outcome of its first entry is lost.
 	b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {

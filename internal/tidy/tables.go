@@ -165,7 +165,7 @@ var arrows = map[string]string{
 	"cluster/client": ". client cluster/rpc",
 	"cluster/raft":   ". cluster/consensus",
 	"internal/importer": ". internal/bookfile internal/iso4217 internal/journal " +
-		"internal/lookalike internal/scope",
+		"internal/lookalike internal/scope internal/submit",
 	"internal/exporter": ". internal/query",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",
@@ -280,7 +280,7 @@ var testArrows = map[string]string{
 	// Its remote backend reads from a real node.
 	"internal/backend": "server",
 	// They read and write real ledgers.
-	"internal/importer":  "datadir embedded",
+	"internal/importer":  "embedded",
 	"internal/successor": "server",
 	"internal/exporter":  "datadir embedded internal/journal",
 	// Its pages are asked for as a browser does.

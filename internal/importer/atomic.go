@@ -1,0 +1,142 @@
+package importer
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/submit"
+)
+
+// errTooLarge ends the reading of a file that does not fit one atomic batch.
+var errTooLarge = errors.New("the file does not fit one atomic batch")
+
+// applyAtomic applies the plan in atomic batches. The ledger refuses one of which it has a part, so
+// the file is planned again for as long as another importer makes progress.
+func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
+	for {
+		before := *r
+		err := p.applyBatches(ctx, r, progress)
+		refused, ok := errors.AsType[*refusedError](err)
+		if !ok || refused.code != juno.CodeReference && refused.code != juno.CodeExists {
+			return p.explain(err)
+		}
+		next, failed := Check(ctx, p.ledger, p.file, p.client, p.create, nil)
+		if failed != nil {
+			return failed
+		}
+		found := next.Known - p.Known - (r.Added + r.Replayed - before.Added - before.Replayed)
+		if found <= 0 && len(next.creations()) >= len(p.creations())-(r.Created-before.Created) {
+			return p.explain(err)
+		}
+		if r.Unknown > 0 { // they are those of the attempt that had no outcome
+			r.Added += found
+		} else {
+			r.Replayed += found
+		}
+		p, r.Unknown = next, 0
+	}
+}
+
+// applyBatches submits everything as one batch if it fits, and else chunk by chunk.
+func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) error {
+	send := func(c *chunk) error { return p.submitAtomic(ctx, c, r, progress) }
+	whole, err := p.whole(ctx)
+	switch {
+	case errors.Is(err, errTooLarge):
+		r.InParts = true
+		return p.eachChunk(ctx, send)
+	case err != nil || len(whole.texts) == 0:
+		return err
+	}
+	return send(whole)
+}
+
+// whole returns all commands of the plan, or errTooLarge.
+func (p *Plan) whole(ctx context.Context) (*chunk, error) {
+	all := &chunk{}
+	count := len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known
+	err := p.readChunks(ctx, func(c *chunk) error {
+		all.texts, all.entries = append(all.texts, c.texts...), append(all.entries, c.entries...)
+		if all.size += c.size; submit.CheckAtomic(count, all.size) != nil {
+			return errTooLarge
+		}
+		return nil
+	})
+	return all, err
+}
+
+// submitAtomic sends a chunk as an atomic batch until its outcome is known.
+func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress func()) error {
+	outcomes, err := p.decide(ctx, c, r)
+	if err != nil {
+		return err
+	}
+	culprit := submit.Culprit(outcomes)
+	if culprit < 0 {
+		for i := range outcomes {
+			switch {
+			case c.entries[i] == creation:
+				r.Created++
+			case outcomes[i].Replayed && r.Unknown == 0:
+				r.Replayed++
+			default:
+				r.Added++
+			}
+		}
+		r.Unknown = 0
+		progress()
+		return nil
+	}
+	result := &outcomes[culprit].Result
+	if result.Code != juno.CodeBatch || len(c.texts) == 1 {
+		return c.refused(culprit, result)
+	}
+	// Only the ledger knows the gas and the memory that a batch takes.
+	r.InParts = true
+	half := len(c.texts) / 2
+	first := &chunk{texts: c.texts[:half], entries: c.entries[:half]}
+	if err := p.submitAtomic(ctx, first, r, progress); err != nil {
+		return err
+	}
+	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:]}
+	return p.submitAtomic(ctx, rest, r, progress)
+}
+
+// decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
+func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
+	for round := 1; ; round++ {
+		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
+		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
+		if i >= 0 {
+			err = outcomes[i].Err
+		}
+		if errors.Is(err, juno.ErrUnknown) {
+			r.Unknown = len(c.texts)
+		}
+		if err == nil || ctx.Err() != nil || !mayPass(err, round) || round == idleRoundsMax {
+			return outcomes, err
+		}
+	}
+}
+
+// Written says what an import that failed has left in the ledger.
+func (p *Plan) Written(r Result) string {
+	done, all := r.Added+r.Replayed, p.Entries-p.Known
+	stopped := fmt.Sprintf("stopped after %d of %d entries", done, all)
+	switch {
+	case !p.atomic:
+	case r.Unknown > 0:
+		stopped += fmt.Sprintf(", and the next %d commands may be applied, all or none", r.Unknown)
+	case r.Added+r.Created == 0:
+		return "nothing was written"
+	default:
+		stopped += fmt.Sprintf(" and %d new accounts and currencies", r.Created)
+		if line := p.lineOfMissing(done); line > 0 {
+			stopped += fmt.Sprintf(", before the entry of line %d", line)
+		}
+	}
+	return stopped + "; the same command adds the rest"
+}
