@@ -48,6 +48,9 @@ type job struct {
 	replay *Proposal
 	client string
 	at     []juno.Index // indices of its commands; 0 is for Machine.Find, see also notInLog
+	needs  juno.Index   // the entry that must be executed before it is answered
+
+	truncated *juno.Index // the log has lost the entries above
 
 	certified *juno.CheckpointCertificate
 
@@ -98,6 +101,9 @@ func (a *applier) do(j job) error {
 		return nil
 	case j.replay != nil:
 		a.replay(j)
+		return nil
+	case j.truncated != nil:
+		a.giveUpReplays(*j.truncated)
 		return nil
 	case j.certified != nil:
 		a.states.Certified(j.certified)

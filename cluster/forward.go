@@ -62,7 +62,7 @@ func (n *Node) forwardOld(leader juno.NodeID) {
 	}
 	var all []*Proposal
 	for _, p := range n.pool.waitingSince(n.ticks-patience, forwardRoundBytes) {
-		if n.ticks-p.sent >= patience {
+		if n.ticks-p.sent >= patience+p.delay() {
 			all = append(all, p)
 		}
 	}
@@ -185,11 +185,12 @@ func (n *Node) sweep() {
 		}
 		if at, used := n.partInLog(p, signer.Subject); used {
 			n.pool.drop(p)
-			n.jobs.put(job{replay: p, client: signer.Subject, at: at})
+			n.replay(p, signer.Subject, at)
 		} else if now.Halted && p.isCommand() {
 			n.pool.drop(p)
 			p.ticket.finish(nil, p.halted())
-		} else if n.ticks-p.admitted >= n.cfg.Limits.ForwardTicks {
+		} else if n.ticks-max(p.admitted, p.checked) >= n.cfg.Limits.ForwardTicks+p.delay()/8 {
+			p.checked = n.ticks // a large batch holds the loop up, so it has its turn less often
 			n.noteMisfit(p, &now, n.validateNext(p, tip))
 		}
 	}
@@ -246,7 +247,7 @@ func (n *Node) validateNext(p *Proposal, tip juno.Index) error {
 func (n *Node) reject(p *Proposal, reason error) {
 	if signer, known := n.validator.Keyring().Lookup(p.key); known && !p.byAdmins() {
 		if at, used := n.partInLog(p, signer.Subject); used {
-			n.jobs.put(job{replay: p, client: signer.Subject, at: at})
+			n.replay(p, signer.Subject, at)
 			return
 		}
 	}

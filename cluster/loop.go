@@ -218,6 +218,10 @@ func (n *Node) enqueue(all []*Proposal) {
 			p.ticket.finish(nil, consensus.ErrSuperseded)
 			continue
 		}
+		if err := p.checkSize(); err != nil {
+			p.ticket.finish(nil, err)
+			continue
+		}
 		if p.from != 0 && !leads {
 			p.ticket.finish(nil, ErrNotLeader)
 			continue
@@ -253,10 +257,29 @@ func (n *Node) notInLogYet(p *Proposal, ring *juno.Keyring) bool {
 		return false
 	}
 	if at, used := n.inLog(p, signer.Subject); used {
-		n.jobs.put(job{replay: p, client: signer.Subject, at: at})
+		n.replay(p, signer.Subject, at)
 		return false
 	}
 	return true
+}
+
+// replay has a proposal answered of which requests are used in the log, at these indices.
+func (n *Node) replay(p *Proposal, client string, at []juno.Index) {
+	j := job{replay: p, client: client, at: at}
+	for _, index := range at {
+		switch index {
+		case notInLog:
+		case 0:
+			// It has left the window, as most of a long batch does at once. It may be in any entry,
+			// and to call it too old before all are executed would have the client pay again.
+			j.needs = n.core.Status().Last.Index
+			n.jobs.put(j)
+			return
+		default:
+			j.needs = max(j.needs, index)
+		}
+	}
+	n.jobs.put(j)
 }
 
 // notInLog stands for the index of a command that is not in the log.
@@ -349,6 +372,7 @@ func (n *Node) handle(rd *consensus.Ready) {
 	}
 	if rd.Truncate != nil {
 		n.pool.truncated(*rd.Truncate)
+		n.jobs.put(job{truncated: rd.Truncate})
 	}
 	n.pool.appended(rd.Append)
 	if len(rd.Append) > 0 {

@@ -188,7 +188,7 @@ func (p *pool) OldestTicks() (uint64, bool) {
 		case l == nil:
 			oldest = a.tick
 		default:
-			oldest = min(oldest, max(a.tick, l.excused))
+			oldest = min(oldest, max(a.tick+a.proposal.delay(), l.excused))
 		}
 	}
 	return p.now() - oldest, len(p.admitted) > 0

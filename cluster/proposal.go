@@ -23,6 +23,8 @@ type Proposal struct {
 	entries  []juno.Entry
 	first    juno.Index // of entries[0] in the log, once it is there
 	ticket   *Ticket
+	size     int   // of all payloads
+	atomic   bool  // it is an atomic batch
 	cost     int64 // the most that its execution can take; see package cost
 	variable bool  // that depends on the state
 
@@ -41,6 +43,7 @@ type Proposal struct {
 	stage    stage
 	move     uint64   // see spot
 	admitted uint64   // tick
+	checked  uint64   // tick at which sweep validated it last
 	sent     uint64   // tick at which it was forwarded last; 0: never
 	misfitAt juno.Pos // end of the log when it was found not to fit there; zero: it fits
 }
@@ -98,6 +101,7 @@ func replayed(outcomes []juno.Outcome) []juno.Outcome {
 // that stands by itself. The payload must not change afterwards.
 func NewProposal(kind juno.EntryType, payload []byte) (*Proposal, error) {
 	p := &Proposal{entries: []juno.Entry{{Type: kind, Payload: payload}}, ticket: newTicket()}
+	p.size = len(payload)
 	switch kind {
 	case juno.EntryCommand:
 		c, err := juno.ParseCommand(payload)
@@ -158,8 +162,10 @@ func NewBatchProposal(head []byte, commands [][]byte) (*Proposal, error) {
 	p := &Proposal{key: h.Key, request: h.FirstRequest, envelope: h.Envelope(), ticket: newTicket()}
 	p.entries = make([]juno.Entry, 0, 1+len(commands))
 	p.entries = append(p.entries, juno.Entry{Type: juno.EntryBatchHead, Payload: head})
+	p.size, p.atomic = len(head), h.Atomic
 	for _, c := range commands {
 		p.entries = append(p.entries, juno.Entry{Type: juno.EntryCommand, Payload: c})
+		p.size += len(c)
 	}
 	p.setCost(estimate(p.commands()))
 	return p, nil
@@ -181,10 +187,28 @@ func (p *Proposal) setCost(e cost.Estimate) { p.cost, p.variable = e.Total(), e.
 func (p *Proposal) last() juno.Index { return p.first + juno.Index(len(p.entries)) - 1 }
 
 // bytes returns the length of all payloads.
-func (p *Proposal) bytes() int {
-	n := 0
-	for i := range p.entries {
-		n += len(p.entries[i].Payload)
+func (p *Proposal) bytes() int { return p.size }
+
+// checkSize refuses what no leader proposes. A follower that kept it would depose one after the
+// other.
+func (p *Proposal) checkSize() error {
+	most := cost.BatchBytesMax
+	if p.atomic {
+		most = cost.AtomicBytesMax
 	}
-	return n
+	if p.size > most {
+		return fmt.Errorf("%w: the batch takes %d bytes, at most %d", juno.ErrRefused, p.size, most)
+	}
+	return nil
+}
+
+// slowBytesPerTick is the rate, 1 MiB/s, at which an atomic batch is expected to reach the leader.
+const slowBytesPerTick = 1 << 20 / 100
+
+// delay is how many ticks longer than others an atomic batch may take until the leader has it.
+func (p *Proposal) delay() uint64 {
+	if !p.atomic {
+		return 0
+	}
+	return uint64(p.size / slowBytesPerTick)
 }

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 
@@ -33,13 +34,24 @@ func (a *applier) outcome(index juno.Index) (juno.Outcome, error) {
 // results back takes time and waits for the store, so it is done beside the execution if possible.
 func (a *applier) replay(j job) {
 	switch {
-	case slices.ContainsFunc(j.at, func(i juno.Index) bool { return i != notInLog && i > a.index }):
+	case j.needs > a.index:
 		a.later = append(a.later, j)
 	case a.replays != nil:
 		a.replays.put(j)
 	default:
 		j.replay.ticket.finish(a.firstOutcomes(j))
 	}
+}
+
+// giveUpReplays ends the replays that wait for entries which the log has lost.
+func (a *applier) giveUpReplays(last juno.Index) {
+	a.later = slices.DeleteFunc(a.later, func(j job) bool {
+		if j.needs > last {
+			j.replay.ticket.finish(nil, fmt.Errorf("%w: the log lost entry %d", juno.ErrUnknown,
+				j.needs))
+		}
+		return j.needs > last
+	})
 }
 
 // answerReplays works until the queue is closed and empty.
@@ -59,17 +71,24 @@ func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
 	commands := j.replay.commands()
 	outcomes := make([]juno.Outcome, len(commands))
 	missing, effects := -1, 0
+	head := juno.Index(0) // of the same atomic batch, whose commands need not be found one by one
 	for i := range commands {
 		if j.at[i] == notInLog {
 			missing = i
 			continue
 		}
-		index, err := a.locate(j, i)
-		if err != nil {
-			return nil, err
+		index := head + 1 + juno.Index(i)
+		if head == 0 {
+			var err error
+			if index, err = a.locate(j, i); err != nil {
+				return nil, err
+			}
+			if err := a.sameCommand(j, i, index, &commands[i]); err != nil {
+				return nil, err
+			}
 		}
-		if err := a.sameCommand(j, i, index, &commands[i]); err != nil {
-			return nil, err
+		if i == 0 && a.isHead(j.replay, index-1) {
+			head = index - 1
 		}
 		o, err := a.outcome(index)
 		if err != nil {
@@ -84,6 +103,16 @@ func (a *applier) firstOutcomes(j job) ([]juno.Outcome, error) {
 			j.replay.request+juno.RequestID(missing))
 	}
 	return outcomes, nil
+}
+
+// isHead reports whether the entry at an index is the head of a proposal that is an atomic batch.
+func (a *applier) isHead(p *Proposal, index juno.Index) bool {
+	if !p.atomic || index < a.log.First() {
+		return false
+	}
+	e, err := a.log.Entry(index)
+	return err == nil && e.Type == juno.EntryBatchHead &&
+		bytes.Equal(e.Payload, p.entries[0].Payload)
 }
 
 func (a *applier) locate(j job, i int) (juno.Index, error) {

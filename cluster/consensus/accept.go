@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/cost"
 )
 
 // accept accepts the entries if they continue the node's chain (N3 to N6).
@@ -55,7 +56,7 @@ func isCommand(t juno.EntryType) bool {
 // lets them be (N1). The node's commit index may be behind the leader's, so the limit is doubled.
 // Beyond it a Byzantine leader could fill the memory with entries that never become final.
 func (c *Core) beyondWindow(ae *Append) bool {
-	entriesMax := 2*c.limits.WindowEntriesMax + appendEntriesMax
+	entriesMax := 2*c.limits.WindowEntriesMax + max(appendEntriesMax, ae.Count)
 	return ae.Count > 0 && (ae.Last.Index > c.commit.Index+juno.Index(entriesMax) ||
 		c.log.unfinal > 2*c.limits.WindowBytesMax)
 }
@@ -330,7 +331,7 @@ func (c *Core) validate(e *juno.Entry) error {
 // it must be validated at once (docs/SPECIFICATION.md §3.2).
 func checkGroups(entries []juno.Entry) error {
 	for i := 0; i < len(entries); {
-		size, want, bytesMax := 0, 1, groupBytesMax
+		size, want, bytesMax := 0, 1, cost.BatchBytesMax
 		if entries[i].Type == juno.EntryBatchHead {
 			head, err := juno.ParseBatchHead(entries[i].Payload)
 			if err != nil {
@@ -338,7 +339,7 @@ func checkGroups(entries []juno.Entry) error {
 			}
 			want = 1 + head.Count
 			if head.Atomic {
-				bytesMax = atomicBytesMax
+				bytesMax = cost.AtomicBytesMax
 			}
 		}
 		if want > len(entries)-i {
@@ -372,7 +373,14 @@ func (c *Core) wholeTo(index juno.Index) juno.Index {
 	if index <= c.commit.Index {
 		return index
 	}
-	return c.commit.Index + juno.Index(uncut(c.log.slice(c.commit.Index+1, index+1)))
+	for _, b := range c.log.long {
+		if b.head <= index && index < b.last {
+			return max(b.head-1, c.commit.Index)
+		}
+	}
+	// This is asked for every vote, so it looks back no further than other batches reach.
+	before := max(c.commit.Index, index-min(index, juno.BatchCommandsMax))
+	return before + juno.Index(uncut(c.log.slice(before+1, index+1)))
 }
 
 // isWhole reports whether a position on the log, or on a fragment, is at the end of a batch.

@@ -232,7 +232,7 @@ func (c *Core) relay(m *SyncReply, f *fragment) error {
 // between collects the entries (prev, last] from the log and a fragment. If one is missing, or is
 // of another chain, the hashes do not match.
 func (c *Core) between(prev, last juno.Index, f *fragment) []juno.Entry {
-	if last < prev || last-prev > appendEntriesMax {
+	if last < prev || last-prev > atomicEntriesMax {
 		return nil
 	}
 	entries := make([]juno.Entry, 0, last-prev)

@@ -70,15 +70,16 @@ func (ae *Append) appendTo(b []byte) []byte {
 	return appendOptionalElection(b, ae.Election)
 }
 
-// appendEntriesMax bounds the entries of one append: a batch head and all its commands.
-const appendEntriesMax = juno.AtomicCommandsMax + 1
+// The bounds of the entries of one append: a batch head and all its commands. The second holds only
+// for an append that is one atomic batch.
+const appendEntriesMax, atomicEntriesMax = juno.BatchCommandsMax + 1, juno.AtomicCommandsMax + 1
 
 func decodeAppendHeader(d *juno.Decoder) (h AppendHeader) {
 	d.Version(appendHeaderVersion, "append header")
 	h.Term, h.Leader = juno.Term(d.U64()), juno.NodeID(d.U32())
 	h.Prev, h.Last = d.Pos(), d.Pos()
 	count := d.U32()
-	if d.Err() == nil && (h.Leader == 0 || count > appendEntriesMax ||
+	if d.Err() == nil && (h.Leader == 0 || count > atomicEntriesMax ||
 		h.Last.Index-h.Prev.Index != juno.Index(count) || (count == 0 && h.Last != h.Prev)) {
 		d.Fail("append header of %s with %d entries from %s to %s", h.Leader, count, h.Prev, h.Last)
 	}
@@ -154,6 +155,10 @@ func (ae *Append) roll() ([]juno.Hash, error) {
 	if len(ae.Entries) != ae.Count || ae.Last.Index-ae.Prev.Index != juno.Index(ae.Count) {
 		return nil, fmt.Errorf("append of %s from %s to %s with %d entries",
 			ae.Leader, ae.Prev, ae.Last, len(ae.Entries))
+	}
+	if ae.Count > appendEntriesMax && !isAtomic(ae.Entries) {
+		return nil, fmt.Errorf("append of %s with %d entries, at most %d", ae.Leader, ae.Count,
+			appendEntriesMax)
 	}
 	hashes := make([]juno.Hash, len(ae.Entries))
 	hash := ae.Prev.Hash

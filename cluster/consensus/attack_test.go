@@ -57,6 +57,7 @@ func signedMessages() []Message {
 		&SyncRequest{Node: 2, From: 1, Term: 1},
 		&Checkpoint{Checkpoint: juno.Checkpoint{Node: 2, Index: 10}},
 		&Leave{Node: 2, Reason: LeaveState},
+		&notice{term: 1, leader: 2},
 	}
 }
 

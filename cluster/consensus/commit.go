@@ -27,15 +27,18 @@ func (c *Core) evaluatePrepare() {
 	if !ok || !c.highQC.Rank.Less(rank) {
 		return
 	}
-	cert := c.certificate(term, index, juno.Prepare)
-	c.raise(HighQC{Rank: rank, Pos: cert.Pos, Certificate: cert})
+	if cert := c.certificate(term, index, juno.Prepare); cert != nil {
+		c.raise(HighQC{Rank: rank, Pos: cert.Pos, Certificate: cert})
+	}
 }
 
 // evaluateCommit is N9b: a position that a quorum has prepared in any one term is final.
 func (c *Core) evaluateCommit(term juno.Term) {
 	if index, ok := c.quorumIndex(term, juno.Commit); ok && index > c.commit.Index {
 		cert := c.certificate(term, index, juno.Commit)
-		c.commitTo(cert.Pos, cert)
+		if cert != nil {
+			c.commitTo(cert.Pos, cert)
+		}
 	}
 }
 
@@ -151,8 +154,12 @@ func (c *Core) covers(v *juno.SignedVote, kind juno.CertificateKind, atLeast jun
 	return high, low
 }
 
+// certificateHeadersMax is the most that juno.Decoder reads, and fits a record of the log.
+const certificateHeadersMax = 65_536
+
 // certificate builds the proof that a quorum reached index: of each voter the vote closest to it,
-// of those the q closest, with the headers that lead to the furthest.
+// of those the q closest, with the headers that lead to the furthest. It returns nil if those are
+// too many, as across a long atomic batch: then the votes at its end decide.
 func (c *Core) certificate(
 	term juno.Term, index juno.Index, kind juno.CertificateKind,
 ) *juno.QuorumCertificate {
@@ -180,6 +187,9 @@ func (c *Core) certificate(
 	}
 	slices.SortStableFunc(found, func(a, b candidate) int { return cmp.Compare(a.at, b.at) })
 	found = found[:c.epoch.quorum]
+	if found[len(found)-1].at-index > certificateHeadersMax {
+		return nil
+	}
 	cert := &juno.QuorumCertificate{Term: term, Kind: kind, Detached: true}
 	cert.Pos, _ = c.posAt(index)
 	cert.PrevHash, _ = c.log.HashAt(index - 1)
@@ -206,6 +216,7 @@ func (c *Core) commitTo(pos juno.Pos, proof *juno.QuorumCertificate) {
 	before := c.commit
 	c.commit = pos
 	c.log.finalized(before.Index, pos.Index)
+	c.refillExcuse(before.Index, pos.Index)
 	// Most nodes compute what is final by themselves. So it is told with the next vote, or else
 	// after a pause: telling it at once would make three rounds of votes out of two.
 	c.voteSchedule.dueWithin(c.voteSchedule.timeout(&c.limits) - 1)

@@ -34,7 +34,7 @@ type Limits struct {
 	WindowEntriesMax int
 	WindowBytesMax   int
 	// BatchEntriesMax and BatchBytesMax bound one append. A client batch that is bigger than
-	// BatchBytesMax by itself still goes as one, see groupBytesMax.
+	// BatchBytesMax by itself still goes as one, see cost.BatchBytesMax.
 	BatchEntriesMax int
 	BatchBytesMax   int
 	// BatchTarget is how many waiting entries make a leader propose while a batch is in flight.
@@ -93,13 +93,6 @@ func DefaultLimits() Limits {
 		ClockAheadMax:    10_000,
 	}
 }
-
-// groupBytesMax bounds a client batch with its head, which is never split (docs/SPECIFICATION.md
-// §3.2).
-const groupBytesMax = 4 << 20
-
-// atomicBytesMax is the same for an atomic batch. A command has under 36 bytes besides its text.
-const atomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
 
 // Check returns an error for the first limit that is out of range.
 func (l *Limits) Check() error {

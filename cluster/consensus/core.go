@@ -83,6 +83,7 @@ type termState struct {
 	commits   uint64         // entries committed in the term, for rotation
 	ahead     juno.Millis    // of this node's clock, of entries that wait for it; 0 if none does
 	exposed   bool           // evidence for which the term must end was sent to the peers
+	excuse    excuse
 }
 
 // New starts a core on the contents of a log. now is the clock of the host.
@@ -148,6 +149,8 @@ func (c *Core) step(in Message) error {
 		return c.stepHalt(m)
 	case *Revolution:
 		return c.stepRevolution(m)
+	case *notice:
+		return c.stepNotice(m)
 	}
 	return fmt.Errorf("%s: unknown message", in.Kind())
 }
@@ -166,6 +169,7 @@ func (c *Core) Tick(now juno.Millis) {
 		return
 	}
 	c.drainBuffered() // an entry's time may have come
+	c.tickExcuse()
 	c.tickTimers()
 	if c.ticks%c.limits.HeartbeatTicks == 0 {
 		c.heartbeat()

@@ -221,7 +221,8 @@ func (c *Core) refuseConflict(ae *Append) error {
 		e := &Evidence{
 			What: EvidenceTwoChains, Headers: []AppendHeader{c.term.headers[i], ae.AppendHeader},
 		}
-		for j := range ae.Entries {
+		// Those of a long atomic batch fit no record: there the ends must contradict each other.
+		for j := 0; j < ae.Count && ae.Count <= appendEntriesMax; j++ {
 			e.EntryHeaders = append(e.EntryHeaders, ae.Entries[j].Header())
 		}
 		if e.checkChains() == nil {

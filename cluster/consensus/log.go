@@ -17,10 +17,30 @@ type chain struct {
 	hashes  []juno.Hash // at each of entries
 	// unfinal is the payload bytes of the entries that are not final.
 	unfinal int
-	store   Log
+	// long are the batches in memory that have more than juno.BatchCommandsMax commands.
+	long  []span
+	store Log
 	// anchor holds index, term, time and type of the entry right before the whole log, if the log
 	// begins at a snapshot.
 	anchor *juno.Entry
+}
+
+// span is the entries of a batch.
+type span struct{ head, last juno.Index }
+
+// note counts an entry that is appended.
+func (l *chain) note(e *juno.Entry) {
+	l.unfinal += len(e.Payload)
+	if n := groupSize(e); n > appendEntriesMax {
+		l.long = append(l.long, span{e.Index, e.Index + juno.Index(n) - 1})
+	}
+}
+
+// trimLong drops the spans that are not in memory any more.
+func (l *chain) trimLong() {
+	l.long = slices.DeleteFunc(l.long, func(b span) bool {
+		return b.last < l.first || b.head > l.tip().Index
+	})
 }
 
 // anchored keeps the head of a certificate at whose position the log begins.
@@ -71,7 +91,7 @@ func (l *chain) append(e juno.Entry) {
 	}
 	l.entries = append(roomFor(l.entries, 1), e)
 	l.hashes = append(roomFor(l.hashes, 1), e.ChainHash(tip.Hash))
-	l.unfinal += len(e.Payload)
+	l.note(&e)
 }
 
 // appendAll adds entries whose chain hashes are known.
@@ -82,7 +102,7 @@ func (l *chain) appendAll(entries []juno.Entry, hashes []juno.Hash) {
 	l.entries = append(roomFor(l.entries, len(entries)), entries...)
 	l.hashes = append(roomFor(l.hashes, len(hashes)), hashes...)
 	for i := range entries {
-		l.unfinal += len(entries[i].Payload)
+		l.note(&entries[i])
 	}
 }
 
@@ -103,6 +123,7 @@ func (l *chain) retract() {
 	n := len(l.entries) - 1
 	l.unfinal -= len(l.entries[n].Payload)
 	l.entries, l.hashes = l.entries[:n], l.hashes[:n]
+	l.trimLong()
 }
 
 // truncate makes index the tip. Slices that were given out stay as they were: the next append
@@ -116,6 +137,7 @@ func (l *chain) truncate(index juno.Index) {
 		l.unfinal -= len(e.Payload)
 	}
 	l.entries, l.hashes = l.entries[:n:n], l.hashes[:n:n]
+	l.trimLong()
 }
 
 // finalized notes that the entries (after, last] are final.
@@ -134,6 +156,7 @@ func (l *chain) forget(index juno.Index) {
 	l.prev = l.hashes[n-1]
 	l.first = index + 1
 	l.entries, l.hashes = l.entries[n:], l.hashes[n:]
+	l.trimLong()
 }
 
 // HashAt implements juno.History.

@@ -30,7 +30,7 @@ var kindNames = [...]string{
 	KindTermChange: "term-change", KindNewTerm: "new-term", KindAppend: "append",
 	KindVote: "vote", KindSyncRequest: "sync-request", KindSyncReply: "sync-reply",
 	KindCheckpoint: "checkpoint", KindEvidence: "evidence", KindLeave: "leave", KindHalt: "halt",
-	KindRevolution: "revolution",
+	KindRevolution: "revolution", kindNotice: "notice",
 }
 
 // String returns the name that traces show.
@@ -42,7 +42,8 @@ func (k MessageKind) String() string {
 }
 
 // Message is a message between nodes about consensus. The types are TermChange, NewTerm, Append,
-// Vote, SyncRequest, SyncReply, Checkpoint, Evidence, Leave, Halt and Revolution, all by pointer.
+// Vote, SyncRequest, SyncReply, Checkpoint, Evidence, Leave, Halt and Revolution, all by pointer,
+// and the notice of a large batch, which only the core reads.
 type Message interface {
 	// Kind returns the kind of the message.
 	Kind() MessageKind
@@ -169,7 +170,7 @@ var decoders = [...]func(*juno.Decoder) Message{
 	KindAppend: decodeAppend, KindVote: decodeVote,
 	KindSyncRequest: decodeSyncRequest, KindSyncReply: decodeSyncReply,
 	KindCheckpoint: decodeCheckpoint, KindEvidence: decodeEvidence, KindLeave: decodeLeave,
-	KindHalt: decodeHalt, KindRevolution: decodeRevolution,
+	KindHalt: decodeHalt, KindRevolution: decodeRevolution, kindNotice: decodeNotice,
 }
 
 // Decode reads exactly what Encode wrote and rejects everything else. The message aliases b. Its
@@ -223,6 +224,8 @@ func Describe(m Message) string {
 		return fmt.Sprintf("halt %d", m.Change.Nonce)
 	case *Revolution:
 		return fmt.Sprintf("revolution against %d in %s", m.Leader, m.Term)
+	case *notice:
+		return fmt.Sprintf("notice of %d in %s: a large batch after %d", m.leader, m.term, m.after)
 	}
 	return m.Kind().String()
 }

@@ -17,6 +17,8 @@ type rules struct {
 	told  []told // of every entry
 	// strict rules are not those of the others: they refuse what begins with "odd".
 	strict bool
+	// careless rules accept everything, in constant time.
+	careless bool
 }
 
 // told is what the rules remember of an entry.
@@ -36,6 +38,10 @@ func newRules(w *world, start juno.Index) *rules {
 func (r *rules) Append(e *juno.Entry) error {
 	if int(e.Index) != len(r.told)+1 {
 		panic(fmt.Sprintf("validator is at %d, got entry %d", len(r.told), e.Index))
+	}
+	if r.careless {
+		r.told = append(r.told, told{open: 1})
+		return nil
 	}
 	last := told{}
 	if n := len(r.told); n > 0 {

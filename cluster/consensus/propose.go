@@ -2,6 +2,7 @@ package consensus
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"juno"
@@ -20,13 +21,13 @@ func (c *Core) propose() {
 		if len(entries) == 0 {
 			return
 		}
-		c.proposeBatch(entries)
+		c.proposeNext(entries)
 	}
 }
 
 // mayPropose is N1.
 func (c *Core) mayPropose() bool {
-	if c.role != Leader || c.leading.draining || c.term.endsEpoch {
+	if c.role != Leader || c.leading.draining || c.term.endsEpoch || c.holdsBack() {
 		return false
 	}
 	inFlight, waiting := len(c.leading.batches), c.pool.Len()
@@ -149,6 +150,7 @@ type leading struct {
 	batches  []juno.Index // last index of each batch that is not committed yet
 	draining bool         // a Config entry was proposed: nothing may follow it (M2)
 	delay    commitDelay
+	large    large
 	lastTime juno.Millis // of the newest entry
 	peers    []progress  // parallel to epoch.peers
 }
@@ -165,6 +167,9 @@ type progress struct {
 	since   uint64 // tick since which an answer is due
 	latency uint64 // longest recent time to an answer, in ticks
 	resent  int    // how often entries were sent again since the last answer
+	// A large batch that ends with the entry largeLast is not lost before the tick largeDue.
+	largeLast juno.Index
+	largeDue  uint64
 }
 
 // startProgress assumes that every peer has the base.
@@ -220,7 +225,13 @@ func (c *Core) sendEntries(
 		Election: e,
 	}
 	if last > prev.Index {
-		ae.Entries = c.log.read(prev.Index+1, last+1, int(^uint(0)>>1))
+		ae.Entries = c.log.read(prev.Index+1, last+1, math.MaxInt)
+	}
+	if ticks := c.largeTicks(ae.Entries); ticks > 0 {
+		for _, id := range to {
+			p := &c.leading.peers[c.peer(id)]
+			p.largeLast, p.largeDue = last, c.ticks+ticks
+		}
 	}
 	c.send(to, ae)
 }
@@ -236,9 +247,8 @@ func (c *Core) feed(i int) {
 	hi := min(tip+1, p.next+juno.Index(c.limits.BatchEntriesMax))
 	entries := c.log.read(p.next, hi, c.limits.BatchBytesMax)
 	n := uncut(entries)
-	if n == 0 { // the first batch is bigger than that
-		entries = c.log.read(p.next, min(tip+1, p.next+appendEntriesMax), 2*groupBytesMax)
-		n = min(groupLen(entries), len(entries))
+	if n == 0 && len(entries) > 0 { // the first batch is bigger than that
+		n = groupSize(&entries[0])
 	}
 	if n == 0 || c.log.tip().Index < prev.Index+juno.Index(n) {
 		return // archived: the peer must send a sync request
@@ -287,7 +297,8 @@ func (p *progress) answered(now uint64) {
 // every copy makes all peers slower.
 func (p *progress) lost(l *Limits, now uint64) bool {
 	patience := min(max(2*l.HeartbeatTicks, 2*p.latency), l.ElectionTicks)
-	return now-p.sent >= patience<<min(p.resent, resentShiftMax)
+	return now-p.sent >= patience<<min(p.resent, resentShiftMax) &&
+		(p.accepted >= p.largeLast || now >= p.largeDue)
 }
 
 // resentShiftMax is how often the resend timeout of a peer doubles. A peer that really lacks
@@ -327,6 +338,7 @@ func (c *Core) peer(id juno.NodeID) int { return slices.Index(c.epoch.peers, id)
 // entries again for peers that seem to have lost them. A follower that has not accepted anything in
 // the term starts at its commit index, which is always common, or at the base.
 func (c *Core) retransmit() {
+	c.sendNotices()
 	tip := c.log.tip()
 	var knowing, others []juno.NodeID
 	for i, id := range c.epoch.peers {

@@ -325,6 +325,8 @@ func messageEpoch(m Message) uint32 {
 		return m.Term.Epoch()
 	case *Append:
 		return m.Term.Epoch()
+	case *notice:
+		return m.term.Epoch()
 	case *SyncRequest:
 		return m.Term.Epoch()
 	case *Checkpoint:

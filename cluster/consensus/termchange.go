@@ -264,6 +264,7 @@ func (c *Core) stalled() bool {
 func (c *Core) requestOverdue() bool {
 	age, ok := c.pool.OldestTicks()
 	age = min(age, c.ticks-c.timers.entered)
+	age -= min(age, c.term.excuse.waited) // N13
 	return ok && !c.hard.Halted && age > c.limits.ComplainTicks<<c.timers.backoff
 }
 

@@ -106,6 +106,7 @@ func samples() map[string]Message {
 			AppendHeader: testAppendHeader(2), Entries: testEntries(2),
 			Election: testElection(),
 		},
+		"notice":           &notice{term: 9, leader: 2, after: 7, signed: testSigned(3)},
 		"append-heartbeat": &Append{AppendHeader: testAppendHeader(0)},
 		"sync-request": &SyncRequest{
 			Node: 2, Nonce: 11, Term: 5, Commit: testPos(3), From: 4,

@@ -67,6 +67,7 @@ type app struct {
 	changes state.Changes
 	fx      state.Effects
 	index   juno.Index
+	atomic  execution
 	// results are those of commands. They are durable at once: package db has its own tests.
 	results map[juno.Index]juno.Result
 }

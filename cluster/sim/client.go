@@ -31,6 +31,7 @@ const (
 	Adjust   Verb = "adjust"   // the balance of an account, by Amount
 	Transfer Verb = "transfer" // Amount from Account to To; both are made if missing
 	Rotate   Verb = "rotate"   // the client's own key
+	atomic   Verb = "atomic"   // an atomic batch, which is not in the history: see wholeOrNothing
 )
 
 // client sends one command after the other and believes an answer that enough nodes give.
@@ -75,6 +76,13 @@ func (w *World) makeClients() {
 // act sends the next command.
 func (c *client) act() {
 	c.next++
+	if p := &c.w.plan; p.Contracts && p.atomic && c.next > 1 && c.w.rng.IntN(atomicEvery) == 0 {
+		all := c.atomicBatch()
+		c.op = &Operation{Client: c.number, Verb: atomic, Call: c.w.now}
+		c.next += juno.RequestID(len(all) - 1)
+		c.submit(c.sign(c.next-juno.RequestID(len(all)-1), all))
+		return
+	}
 	op := c.draw()
 	c.op = &op
 	c.submit(c.entries(&op))
@@ -180,7 +188,11 @@ func (c *client) sign(first juno.RequestID, all []juno.Command) []juno.Entry {
 		}
 		return []juno.Entry{{Type: juno.EntryCommand, Payload: command.Payload()}}
 	}
-	head, payloads := juno.SignBatch(key, cluster, first, all)
+	sign := juno.SignBatch
+	if c.op.Verb == atomic {
+		sign = juno.SignAtomicBatch
+	}
+	head, payloads := sign(key, cluster, first, all)
 	entries := []juno.Entry{{Type: juno.EntryBatchHead, Payload: head.Payload()}}
 	for _, p := range payloads {
 		entries = append(entries, juno.Entry{Type: juno.EntryCommand, Payload: p})
@@ -230,7 +242,9 @@ func (c *client) answered(from juno.NodeID, command juno.Hash, at juno.Index, r 
 		c.op.at = c.w.oracle.golden[at].pos
 	}
 	c.op.Return, c.op.Code, c.op.Value = c.w.now, r.Code, r.Value
-	c.w.history = append(c.w.history, *c.op)
+	if c.op.Verb != atomic {
+		c.w.history = append(c.w.history, *c.op)
+	}
 	c.w.count(Answers)
 	c.w.countContract(c.op)
 	if c.op.Verb == Rotate && r.Status == juno.StatusOK {

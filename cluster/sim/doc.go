@@ -34,7 +34,7 @@
 //
 // # Invariants
 //
-// An oracle checks the invariants I1 to I18 of docs/SPECIFICATION.md §4.1 on what correct nodes
+// An oracle checks the invariants I1 to I19 of docs/SPECIFICATION.md §4.1 on what correct nodes
 // sign, commit and execute, after each of their steps, and also:
 //
 //	alarm no correct node finds anything that only an operator could mend

@@ -216,6 +216,7 @@ func (n *node) execute(entries []juno.Entry, fresh bool) {
 		if e.Index <= n.executed {
 			continue
 		}
+		n.app.decide(entries[i:])
 		result := n.app.apply(e)
 		n.executed = e.Index
 		switch {
@@ -223,6 +224,7 @@ func (n *node) execute(entries []juno.Entry, fresh bool) {
 			result.Value += "wrong"
 		case !n.party.byzantine:
 			n.w.oracle.executed(n.id, e.Index, n.app.progress().Trace, result.Hash())
+			n.w.oracle.wholeOrNothing(n)
 		}
 		if fresh {
 			n.w.answer(n, e, result)

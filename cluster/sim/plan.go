@@ -38,6 +38,8 @@ type Plan struct {
 	Styles []style  // of the nodes of the adversary
 	// Disaster, if not nil, ends the run of this ledger before it heals.
 	Disaster *Disaster
+
+	atomic bool // clients also send atomic batches; it needs the rules that come with Contracts
 }
 
 // Net configures the network.
@@ -129,6 +131,7 @@ func (p Plan) fill(rng *rand.Rand, n int) Plan {
 		p.Faults.Twin = !p.Faults.PutBack
 	}
 	p.Contracts = rng.IntN(3) == 0
+	p.atomic = rng.IntN(4) > 0
 	return p
 }
 

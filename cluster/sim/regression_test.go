@@ -41,7 +41,7 @@ func TestRegressions(t *testing.T) {
 		if r.seed < 13_000_000 {
 			p.Contracts = false // clients had none then
 		}
-		p.Disaster = nil // nor were there any
+		p.Disaster, p.atomic = nil, false // nor were there any
 		result := Run(p, false)
 		if err := result.check(); err != nil {
 			t.Errorf("seed %d, once %s: %v", r.seed, r.bug, err)

@@ -58,15 +58,17 @@ const (
 	counts
 )
 
-// What is counted of disasters. The length of Stats.Counts is part of the API, so these are kept
-// beside it.
+// What is counted of disasters and atomic batches. The length of Stats.Counts is part of the API,
+// so these are kept beside it.
 const (
-	recoveries   = counts + iota // after the loss of a quorum
-	entriesLost                  // that were committed, in recoveries with too few survivors
-	seededStates                 // nodes of a successor that began with an inherited state
-	joiners                      // nodes of a successor that began with an empty log
-	misleads                     // answers of the adversary to nodes in an inherited epoch
-	retries                      // requests that were sent to a ledger and to its successor
+	recoveries    = counts + iota // after the loss of a quorum
+	entriesLost                   // that were committed, in recoveries with too few survivors
+	seededStates                  // nodes of a successor that began with an inherited state
+	joiners                       // nodes of a successor that began with an empty log
+	misleads                      // answers of the adversary to nodes in an inherited epoch
+	retries                       // requests that were sent to a ledger and to its successor
+	atomicApplied                 // atomic batches, once for each node
+	atomicRefused                 // likewise
 	allCounts
 )
 
@@ -92,6 +94,7 @@ var countNames = [allCounts]string{
 	recoveries: "recoveries", entriesLost: "committed entries lost with a quorum",
 	seededStates: "nodes seeded with a state", joiners: "empty nodes of a successor",
 	misleads: "lies about an inherited history", retries: "requests retried after a recovery",
+	atomicApplied: "atomic batches applied", atomicRefused: "atomic batches refused",
 }
 
 // Counts returns everything that Stats.Counts holds.

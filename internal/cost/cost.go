@@ -152,3 +152,10 @@ func (e Estimate) Total() int64 {
 // WindowRequests is how many of a client's newest request numbers a ledger remembers one by one.
 // It is part of the rules (docs/SPECIFICATION.md, C1), and clients must stay within it.
 const WindowRequests = 4096
+
+// The most payload of a batch with its head, which is never split between two appends
+// (docs/SPECIFICATION.md §3.2). A command without cosigners has under 36 bytes besides its text.
+const (
+	BatchBytesMax  = 4 << 20
+	AtomicBytesMax = juno.AtomicTextBytesMax + 36*juno.AtomicCommandsMax
+)

@@ -107,7 +107,7 @@ var arrows = map[string]string{
 		"internal/cost internal/replay " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner verify vfs internal/scope",
-	"cluster/consensus": ". internal/optional",
+	"cluster/consensus": ". internal/cost internal/optional",
 	"cluster": ". cluster/consensus internal/cost internal/sha internal/optional " +
 		"cluster/internal/traffic",
 	"cluster/wire":          ". internal/libzmq internal/signing internal/optional",

@@ -1,0 +1,94 @@
+package sim
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/state"
+)
+
+// atomicEvery is of how many requests of a client one is an atomic batch, on ledgers that
+// have them.
+const atomicEvery = 6
+
+// atomicBatch returns the commands of an atomic batch, which may be larger than an append. Every
+// third has a command that is refused. It moves money between accounts of its own.
+func (c *client) atomicBatch() []juno.Command {
+	rng := c.w.rng
+	all := make([]juno.Command, 2+rng.IntN(20))
+	for i := range all {
+		text := fmt.Sprintf("transfer(left%d->right, %d%%1)", c.number, 1+rng.IntN(9))
+		all[i] = juno.Command{Language: juno.DetectLanguage(text), Text: text}
+	}
+	if rng.IntN(3) == 0 {
+		text := "ObserveAccount nobody"
+		all[rng.IntN(len(all))] = juno.Command{Language: juno.DetectLanguage(text), Text: text}
+	}
+	return all
+}
+
+// decide prepares the execution of entries[0], if that is the head of an atomic batch.
+func (a *app) decide(entries []juno.Entry) {
+	head, ok := atomicHead(&entries[0])
+	if !ok {
+		return
+	}
+	err := a.machine.Decide(a.view, func(yield func(*juno.Entry) bool) {
+		for i := 0; i < len(entries) && yield(&entries[i]); i++ {
+		}
+	})
+	if err != nil {
+		panic(fmt.Sprintf("decide entry %d: %v", entries[0].Index, err))
+	}
+	a.atomic = execution{first: entries[0].Index + 1, count: head.Count, before: a.money()}
+}
+
+func atomicHead(e *juno.Entry) (juno.BatchHead, bool) {
+	head, err := juno.ParseBatchHead(e.Payload)
+	return head, e.Type == juno.EntryBatchHead && err == nil && head.Atomic
+}
+
+// execution is the newest atomic batch of an app.
+type execution struct {
+	first  juno.Index
+	count  int
+	before juno.Hash // app.money
+}
+
+// money returns a hash of all balances.
+func (a *app) money() juno.Hash {
+	var h state.SetHash
+	_ = a.view.Scan([]byte{byte(state.KindBalance)}, nil, func(key, value []byte) bool {
+		h.Add(key, value)
+		return true
+	}) // a map can be read
+	return h.Hash()
+}
+
+// wholeOrNothing is I19, checked after the last command of an atomic batch: all commands are
+// applied, or one has a refusal of its own, the others are aborted, and no balance has changed.
+func (o *oracle) wholeOrNothing(n *node) {
+	b := &n.app.atomic
+	if b.count == 0 || n.app.index != b.first+juno.Index(b.count)-1 {
+		return
+	}
+	applied, aborted := 0, 0
+	for i := range juno.Index(b.count) {
+		switch r := n.app.results[b.first+i]; {
+		case r.Status == juno.StatusOK:
+			applied++
+		case r.Code == juno.CodeAtomic:
+			aborted++
+		}
+	}
+	moved := n.app.money() != b.before
+	switch {
+	case applied == b.count && moved:
+		o.w.count(atomicApplied)
+	case applied == 0 && aborted == b.count-1 && !moved:
+		o.w.count(atomicRefused)
+	default:
+		o.fail("I19", "%s applied %d and aborted %d of the %d commands from %d; money moved: %v",
+			n.id, applied, aborted, b.count, b.first, moved)
+	}
+}
