@@ -22,14 +22,15 @@ const (
 	// in hexadecimal, and room for the rest.
 	ReceiptBytesMax = 32 << 20
 	// receiptHeadersMax bounds the entries between the one that is proven and the certificate. A
-	// ledger keeps a certificate for every batch, so a handful is normal.
-	receiptHeadersMax = certificateHeadersMax
+	// ledger keeps a certificate for every batch, so a handful is normal. The first command of an
+	// atomic batch has all the others in between.
+	receiptHeadersMax = 2 * certificateHeadersMax
 	// ReceiptEpochsMax bounds the membership changes that a receipt can go through.
 	ReceiptEpochsMax = 4096
 	// receiptFieldsMax bounds the fields of its text, with those in lists: the longest chains of
 	// links and epochs, and room for the rest. An empty one takes three bytes of text, and up to a
 	// hundred in memory.
-	receiptFieldsMax = 2 * certificateHeadersMax
+	receiptFieldsMax = receiptHeadersMax + certificateHeadersMax
 	// witnessPathMax is the longest path to the root over as many entries as there can be.
 	witnessPathMax = 64
 )

@@ -87,6 +87,13 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	if err := u.begin(ctx, certified); err != nil {
 		return nil, err
 	}
+	u.AsOf = slices.Clone(o.AsOf)
+	for i, at := range u.AsOf {
+		if last, err := wholeAt(ctx, o.Ledger, at); err == nil { // or writing the file says why
+			u.AsOf[i] = last
+		}
+	}
+	u.AsOf = slices.Compact(slices.Sorted(slices.Values(u.AsOf)))
 	first := u.manifest.Head.Index + 1
 	if first <= certified || len(u.moments()) > 0 {
 		if err := u.adopt(ctx); err != nil {
@@ -96,8 +103,11 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 	for next := first; next <= certified; next = u.manifest.Head.Index + 1 {
 		begin := u.manifest.fileOf(next)
 		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
-		to = min(to, certified+1)
-		if err := u.write(ctx, u.entries(from, to)); err != nil {
+		last, err := wholeAt(ctx, o.Ledger, min(to-1, certified))
+		if to = last + 1; err == nil {
+			err = u.write(ctx, u.entries(from, to))
+		}
+		if err != nil {
 			if lacks := lacksHistory(ctx, o.Ledger, from); lacks != nil && ctx.Err() == nil {
 				err = fmt.Errorf("%w; write the dataset from %s", lacks, fullLedger)
 			}
@@ -254,10 +264,14 @@ func (m *Manifest) pathOf(f *File) string {
 
 // entries returns the files of entries [from, to), and those of the state after them.
 func (u *updater) entries(from, to juno.Index) (all []File) {
-	for _, table := range u.tables {
-		f := File{Table: table, From: from, To: to}
-		f.Path = u.manifest.pathOf(&f)
-		all = append(all, f)
+	for from < to { // more than once if an atomic batch goes beyond the end of a file
+		end := min(to, u.manifest.fileOf(from)+juno.Index(u.manifest.EntriesPerFile))
+		for _, table := range u.tables {
+			f := File{Table: table, From: from, To: end}
+			f.Path = u.manifest.pathOf(&f)
+			all = append(all, f)
+		}
+		from = end
 	}
 	for _, table := range stateTables {
 		all = append(all, File{Path: table + suffix, Table: table, To: to})

@@ -1,6 +1,7 @@
 package db
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -71,6 +72,13 @@ func (l *Ledger) Audit(
 	}
 	if err := l.projector.await(ctx, r.To-1); err != nil {
 		return nil, err
+	}
+	if r.Kind == sql.VerifyBalances || r.Kind == sql.VerifyAll { // no state is inside a batch
+		last, err := l.whole(ctx, r.To-1)
+		if err := cmp.Or(err, l.projector.await(ctx, last)); err != nil {
+			return nil, err
+		}
+		r.To = last + 1
 	}
 	if r.Kind == sql.VerifyChain {
 		return l.auditChain(ctx, r.From, r.To, progress)

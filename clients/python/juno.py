@@ -412,6 +412,7 @@ def read_genesis(r: Reader) -> Thing:
     contracts = r.number(1) if founding == 2 else None
     want(contracts in (None, 1, 2), "contracts of a version that this program does not know")
     g.upgraded = contracts == 2 and nonce.startswith(b"juno1/rules") and nonce[11] >= 3
+    g.rules = nonce[11] if g.upgraded else 0  # 0 stands for those before version 3
     g.protected = g.upgraded and nonce[12:20] == b"/protect"
     want(not g.protected or g.membership.threshold, "client protection without administrators")
     g.ledger = g.origin = sha256(b"juno1/genesis", r.since(start))
@@ -532,8 +533,9 @@ def read_command(r: Reader) -> Thing:
 
 def read_batch_head(r: Reader) -> Thing:
     """One signature over many commands, by the root of a Merkle tree."""
-    r.version(1)
-    h = Thing(kind=BATCH, key=r.fixed(8), first=r.uvarint(), count=r.uvarint(4095))
+    atomic = r.version(1, 2) == 2
+    h = Thing(kind=BATCH, atomic=atomic, key=r.fixed(8), first=r.uvarint())
+    h.count = r.uvarint(110_000 if atomic else 4095)
     h.root, h.body = r.fixed(32), r.since(0)
     h.signature = r.fixed(64)
     want(h.count and h.first and h.first + h.count <= U64, "a batch without commands or numbers")
@@ -974,7 +976,7 @@ def read_receipt(text: bytes | str) -> Thing:
         want(canonical(w) == canonical(in_words(r, w)), "words that are not those of its bytes")
     except (KeyError, TypeError, ValueError, AttributeError, RecursionError) as err:
         raise Refused(f"this is no receipt: {type(err).__name__} {err}") from err
-    want(len(r.links) <= 65536 and len(r.epochs) <= 4096, "too many links or epochs")
+    want(len(r.links) <= 131072 and len(r.epochs) <= 4096, "too many links or epochs")
     want(len(r.way) <= 64, "a path that is too long")
     return r
 

@@ -94,12 +94,13 @@ def read_epoch_record(r):
 def read_mode_change(r):
     version = r.version(1, 2, 3)
     upgrade = version == 2
+    rules = r.number(1) if upgrade else 0
     if upgrade:  # it ends a halt as a resume does
-        want(r.number(1) == 3, "an upgrade to a rules version that this program does not know")
+        want(rules in (3, 4), "an upgrade to a rules version that this program does not know")
         halted = 0
     else:
         halted = r.number(1, 1)
-    change = Thing(upgrade=upgrade, halted=halted, nonce=r.uvarint())
+    change = Thing(upgrade=upgrade, rules=rules, halted=halted, nonce=r.uvarint())
     change.protect = halted if version == 3 else None  # its flag is in that place
     r.text(1024)  # why
     change.body, change.approvals = r.since(0), juno.read_approvals(r, 100)
@@ -119,6 +120,7 @@ class Log:
         self.waiting, self.signed = [], 0
         self.halted, self.nonce, self.batch, self.leaves = 0, 0, None, []
         self.upgraded, self.protected, self.protect_nonce = genesis.upgraded, genesis.protected, 0
+        self.rules = genesis.rules
         self.highest, self.used = {}, {}  # the requests of each client
         self.keys = {}  # by id; a key that has ended stays
         self.lines = {}  # by client: its keys since the last one that no rotation brought
@@ -221,6 +223,7 @@ class Log:
         juno.check_approvals(self.signing, approvers, MODE, change)
         self.halted, self.nonce = change.halted, change.nonce
         self.upgraded = self.upgraded or change.upgrade
+        self.rules = max(self.rules, change.rules)
 
     def signer(self, id):
         """Returns whose key it is, if it may sign now."""
@@ -243,6 +246,7 @@ class Log:
     def start_batch(self, e):
         self.batch, self.leaves = whole(e.payload, juno.read_batch_head), []
         want(not self.halted, "a batch while the ledger is halted")
+        want(self.rules >= 4 or not self.batch.atomic, "an atomic batch before rules version 4")
         self.check(self.signer(self.batch.key), self.batch)
 
     def command(self, e):
@@ -256,6 +260,7 @@ class Log:
             return self.check(signer, c)
         next = (batch.key, batch.first + len(self.leaves))
         want((c.key, c.request) == next, "a command that is not the next one of its batch")
+        want(not batch.atomic or e.time == self.headers[-1].time, "an atomic batch of two times")
         self.leaves.append(sha256(b"\0", e.payload))
         if len(self.leaves) == batch.count:
             want(root_of(self.leaves) == batch.root, "a batch of other commands than were signed")

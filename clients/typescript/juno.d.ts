@@ -88,6 +88,7 @@ declare function readGenesis(r: Reader): {
 		key: string;
 	}[];
 	upgraded: boolean;
+	rules: number;
 	protects: boolean;
 	origin: string;
 	recoveries: {
@@ -407,6 +408,7 @@ declare function readChange(r: Reader): {
 };
 declare function readModeChange(r: Reader): {
 	upgrade: boolean;
+	rules: number;
 	halted: boolean;
 	protects: boolean | undefined;
 	nonce: bigint;
@@ -435,6 +437,7 @@ declare function readCommand(r: Reader): {
 type BatchHead = ReturnType<typeof readBatchHead>;
 declare function readBatchHead(r: Reader): {
 	kind: 2;
+	atomic: boolean;
 	key: string;
 	first: bigint;
 	count: bigint;

@@ -232,7 +232,8 @@ func (p *Prefix) continues(e *juno.Entry, c *juno.Command) error {
 		return fmt.Errorf("%w: request %d of key %s, the batch at entry %d goes on with %d of %s",
 			ErrBatch, c.Request, c.Key, b.at, next, b.head.Key)
 	}
-	if b.head.Atomic && e.Time != b.time { // or a time would name a part of it
+	// Otherwise a time would name a part of the batch.
+	if b.head.Atomic && e.Time != b.time { // rule: atomic-time
 		return fmt.Errorf("%w: request %d has another time than its atomic batch", ErrBatch,
 			c.Request)
 	}
@@ -261,7 +262,7 @@ func (p *Prefix) batchHead(e *juno.Entry) error {
 	if _, err := p.ring.Signer(h.Key, e.Index); err != nil {
 		return err
 	}
-	if h.Atomic && p.rules < juno.RulesAtomic {
+	if h.Atomic && p.rules < juno.RulesAtomic { // rule: atomic-rules
 		return errAtomicRules
 	}
 	p.batch = &openBatch{at: e.Index, time: e.Time, head: h, leaves: make([]juno.Hash, 0, h.Count)}

@@ -68,7 +68,7 @@ func (a *application) finalize(
 	if err != nil {
 		return nil, err
 	}
-	a.finalized = r.Height
+	a.finalized, a.large = r.Height, nil
 	response := &abci.ResponseFinalizeBlock{
 		AppHash: state[:], ValidatorUpdates: updates(b.before, a.prefix.Config()),
 	}

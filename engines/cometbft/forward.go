@@ -43,7 +43,7 @@ const (
 	// forwardTick is how often it is looked what is due.
 	forwardTick = 5 * time.Millisecond
 	// forwardAgain is how often a transaction is sent that gets into no block: some may not have
-	// been connected.
+	// been connected. A large one has twice that more for each MiB.
 	forwardAgain = time.Second
 	// forwardBytesMax is how much is sent together, apart from a single transaction.
 	forwardBytesMax = transactionBytesMax / 4
@@ -107,7 +107,8 @@ func (f *forwarder) send(now time.Time) bool {
 		})
 	}
 	for i := range due {
-		due[i].sent, due[i].due = true, now.Add(forwardAgain)
+		again := forwardAgain * time.Duration(1+2*(len(due[i].tx)/forwardBytesMax))
+		due[i].sent, due[i].due = true, now.Add(again)
 	}
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -41,6 +41,9 @@ const (
 	// proposedWithin is how long a block may take to come, before the next validator has its turn.
 	// It grows by itself when that is not enough.
 	proposedWithin = time.Second
+	// proposedLater is by how much at least: the largest block takes seconds, and each round that
+	// fails sends it again.
+	proposedLater = 3 * time.Second
 	// mempoolSize is how many transactions may wait.
 	mempoolSize = 20_000
 	// mempoolBytes is how many bytes they may have.
@@ -81,7 +84,7 @@ func CreateHome(home, name, address string, peers []string) error {
 	c.P2P.FlushThrottleTimeout = flushThrottle
 	c.P2P.SendRate, c.P2P.RecvRate = bytesPerSecond, bytesPerSecond
 	c.Mempool.Size, c.Mempool.CacheSize = mempoolSize, 2*mempoolSize
-	c.Mempool.MaxTxBytes, c.Mempool.MaxTxsBytes = transactionBytesMax, mempoolBytes
+	c.Mempool.MaxTxBytes, c.Mempool.MaxTxsBytes = atomicBytesMax, mempoolBytes
 	c.Consensus.TimeoutPropose = proposedWithin
 	c.Consensus.TimeoutCommit, c.Consensus.SkipTimeoutCommit = 0, true
 	c.Consensus.CreateEmptyBlocksInterval = emptyBlocksEvery
@@ -96,6 +99,13 @@ func CreateHome(home, name, address string, peers []string) error {
 		return err
 	}
 	return vfs.WriteFile(vfs.OS{}, statePath(home), none)
+}
+
+// fitAtomic raises settings that are too low for the largest atomic batch, as those of earlier
+// releases are. A node with a lower limit would hang up on a peer that sends one.
+func fitAtomic(c *config.Config) {
+	c.Mempool.MaxTxBytes = max(c.Mempool.MaxTxBytes, atomicBytesMax)
+	c.Consensus.TimeoutProposeDelta = max(c.Consensus.TimeoutProposeDelta, proposedLater)
 }
 
 func configPath(home string) string {

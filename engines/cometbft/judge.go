@@ -1,6 +1,7 @@
 package cometbft
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 
@@ -17,6 +18,9 @@ type judge struct {
 	// seen has the transactions whose signatures were good, so that each is verified once. Whether
 	// the key is still valid is the prefix's to say.
 	seen recent
+	// large is the newest transaction of megabytes until the next block: CometBFT shows it five
+	// times, and parsing hashes all its commands.
+	large *transaction
 	// tip is the end of the log, and time that of its last entry.
 	tip  juno.Pos
 	time juno.Millis
@@ -48,7 +52,7 @@ func (j *judge) read(txs [][]byte) ([]*transaction, []error) {
 	var signed []int
 	var envelopes []juno.Envelope
 	for i, tx := range txs {
-		t, err := parseTransaction(tx)
+		t, err := j.parse(tx)
 		if all[i], errs[i] = t, err; err != nil || j.seen.has(t.key) {
 			continue
 		}
@@ -66,6 +70,19 @@ func (j *judge) read(txs [][]byte) ([]*transaction, []error) {
 		j.seen.add(all[i].key)
 	}
 	return all, errs
+}
+
+// parse is parseTransaction.
+func (j *judge) parse(tx []byte) (*transaction, error) {
+	if len(tx) <= forwardBytesMax {
+		return parseTransaction(tx)
+	}
+	if j.large != nil && j.large.key == sha256.Sum256(tx) {
+		return j.large, nil
+	}
+	var err error
+	j.large, err = parseTransaction(tx)
+	return j.large, err
 }
 
 // take appends the entries of a transaction to the prefix, all or none, and returns them.

@@ -214,6 +214,7 @@ func (n *Node) start(home string) error {
 		}
 		return config.DefaultDBProvider(o)
 	}
+	fitAtomic(c)
 	c.Mempool.Broadcast = false // the forwarder does that
 	n.comet, err = comet.NewNode(c, &voter{node: n, file: file}, peerKey,
 		proxy.NewConnSyncLocalClientCreator(n),

@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/cluster"
+	"juno/internal/cost"
 )
 
 const (
@@ -13,6 +14,9 @@ const (
 	// transactionBytesMax leaves room for several transactions in a block. Clients sign batches of
 	// less than a megabyte.
 	transactionBytesMax = 4 << 20
+	// atomicBytesMax is the same for an atomic batch, with type and length of each entry. A block
+	// holds 21 MiB.
+	atomicBytesMax = cost.AtomicBytesMax + 4*(1+juno.AtomicCommandsMax)
 )
 
 // transactionKey names a transaction: the hash of its bytes, as CometBFT has it.
@@ -37,8 +41,8 @@ func appendTransaction(b []byte, entries []juno.Entry) []byte {
 
 // parseTransaction reads what appendTransaction wrote. The payloads alias the input.
 func parseTransaction(b []byte) (*transaction, error) {
-	if len(b) > transactionBytesMax {
-		return nil, fmt.Errorf("transaction of %d bytes, at most %d", len(b), transactionBytesMax)
+	if most := bytesMaxOf(b); len(b) > most {
+		return nil, fmt.Errorf("transaction of %d bytes, at most %d", len(b), most)
 	}
 	d := juno.NewDecoder(b)
 	d.Version(transactionVersion, "transaction")
@@ -73,6 +77,20 @@ func parseTransaction(b []byte) (*transaction, error) {
 		return nil, fmt.Errorf("transaction: %w", err)
 	}
 	return t, nil
+}
+
+// bytesMaxOf returns how long a transaction may be that begins as b does.
+func bytesMaxOf(b []byte) int {
+	d := juno.NewDecoder(b)
+	d.Version(transactionVersion, "transaction")
+	d.Uvarint()
+	if juno.EntryType(d.U8()) == juno.EntryBatchHead {
+		head, err := juno.ParseBatchHead(d.Bytes(juno.EntryPayloadBytesMax))
+		if err == nil && head.Atomic {
+			return atomicBytesMax
+		}
+	}
+	return transactionBytesMax
 }
 
 // commands returns the entries that give an outcome: all but the head of a batch.

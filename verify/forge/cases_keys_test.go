@@ -9,10 +9,15 @@ func (f *forger) refound(protect bool) {
 	w.genesis = copyGenesis(w.genesis)
 	w.genesis.Contracts = juno.RulesJournal
 	w.genesis.ProtectClients = protect && w.genesis.Config.AdminThreshold > 0
-	w.cluster = w.genesis.ID()
 	f.w = &w
+	f.rename()
+}
+
+// rename gives the forger's ledger the identity of its genesis.
+func (f *forger) rename() {
+	f.w.cluster = f.w.genesis.ID()
 	if f.options.Pinned != (juno.ClusterID{}) {
-		f.options.Pinned = w.cluster
+		f.options.Pinned = f.w.cluster
 	}
 }
 
@@ -73,6 +78,17 @@ func (l *keyLog) send(client string, o juno.KeyOp) {
 	l.add(juno.EntryKeyOp, o.Payload())
 }
 
+// atomic adds an atomic batch whose last command is so much newer than its head.
+func (l *keyLog) atomic(later juno.Millis) {
+	head, payloads := juno.SignAtomicBatch(clientKey(bob, 0), l.w.cluster, 1,
+		[]juno.Command{{Text: "a"}, {Text: "b"}})
+	l.add(juno.EntryBatchHead, head.Payload())
+	for _, p := range payloads {
+		l.add(juno.EntryCommand, p)
+	}
+	l.entries[len(l.entries)-1].Time += later
+}
+
 // replacement returns the change that replaces bob's first key; see approveFirst.
 func (l *keyLog) replacement(generation int, enough bool) juno.KeyOp {
 	o := enrolment(bob, juno.RoleClient, generation, clientKey(bob, 0).Public().ID())
@@ -91,6 +107,7 @@ const (
 	earlierRules = iota
 	unprotected
 	protected
+	atomicRules
 )
 
 // committedLog returns the forgery of an export in which a quorum has committed what write adds.
@@ -101,6 +118,10 @@ func committedLog(ledger int, write func(*keyLog)) func(*forger) bool {
 		}
 		if ledger != earlierRules {
 			f.refound(ledger == protected)
+		}
+		if ledger == atomicRules {
+			f.w.genesis.Contracts = juno.RulesAtomic
+			f.rename()
 		}
 		l := keyLog{forger: f}
 		write(&l)
@@ -152,6 +173,8 @@ var keyForgeries = []ruleForgery{
 		o.Subject = eve // carol's request under another name
 		l.send(olga, o)
 	})},
+	{"atomic-rules", anExport, committedLog(unprotected, func(l *keyLog) { l.atomic(0) })},
+	{"atomic-time", anExport, committedLog(atomicRules, func(l *keyLog) { l.atomic(1) })},
 	{"protect-rules", anExport, committedLog(earlierRules, func(l *keyLog) {
 		l.protect(true, true)
 	})},

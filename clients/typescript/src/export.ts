@@ -120,6 +120,7 @@ class Log {
   private members: formats.Membership;
   private mode = { halted: false, nonce: 0n };
   private upgraded: boolean; // to rules version 3
+  private rules: number;
   private protection: { on: boolean; nonce: bigint };
   // By client: its keys since the last one that no rotation brought.
   private readonly lines = new Map<string, Hex[]>();
@@ -134,6 +135,7 @@ class Log {
     this.hashes = [genesis.origin];
     this.members = genesis.membership;
     this.upgraded = genesis.upgraded;
+    this.rules = genesis.rules;
     this.protection = { on: genesis.protects, nonce: 0n };
     for (const { name, role, key } of genesis.clients) {
       this.keys.set(keyID(key), { client: name, role, key });
@@ -230,6 +232,7 @@ class Log {
     if (type === "batch") {
       const head = whole(e.payload, formats.readBatchHead);
       want(!this.mode.halted, "a batch while the ledger is halted");
+      want(this.rules >= 4 || !head.atomic, "an atomic batch before rules version 4");
       this.check(this.signer(head.key, e), head);
       this.batch = { head, leaves: [] };
     } else if (type === "key") {
@@ -257,6 +260,7 @@ class Log {
       checkApprovals(this.signing, approvers, MODE, change.body, change.approvals);
       this.mode = change;
       this.upgraded ||= change.upgrade;
+      this.rules = Math.max(this.rules, change.rules);
     } else {
       want(e.payload.length === (type === "noop" ? 0 : 32), `${type} with another payload`);
     }
@@ -273,6 +277,7 @@ class Log {
     const { head, leaves } = this.batch;
     const next = c.key === head.key && c.request === head.first + BigInt(leaves.length);
     want(next, "a command that is not the next one of its batch");
+    want(!head.atomic || e.time === this.headers.at(-1)?.time, "an atomic batch of two times");
     leaves.push(hash("\0", e.payload));
     if (leaves.length < head.count) return;
     want(rootOf(leaves) === head.root, "a batch of other commands than were signed");

@@ -89,6 +89,7 @@ export function readGenesis(r: Reader) {
   const contracts = version === 2 ? r.byte(1, 2) : 0;
   const tag = (from: number, to: number) => String.fromCharCode(...nonce.subarray(from, to));
   const upgraded = contracts === 2 && tag(0, 11) === "juno1/rules" && nonce[11]! >= 3;
+  const rules = upgraded ? nonce[11]! : 0; // 0 stands for those before version 3
   const protects = upgraded && tag(12, 20) === "/protect";
   want(!protects || membership.threshold, "client protection without administrators");
   want(membership.epoch === 0, "a genesis of a later epoch");
@@ -106,7 +107,7 @@ export function readGenesis(r: Reader) {
     want(Number(term >> 32n) + 1 === epoch && next.epoch === epoch, "a recovery of another epoch");
     ledger = at.hash;
   }
-  return { ledger, open, membership, clients, upgraded, protects, origin, recoveries };
+  return { ledger, open, membership, clients, upgraded, rules, protects, origin, recoveries };
 }
 
 /** One entry after a certified head. Its chain hash is the name of the recovered ledger. */
@@ -197,10 +198,12 @@ export function readChange(r: Reader) {
 export function readModeChange(r: Reader) {
   const version = r.byte(1, 2, 3);
   const upgrade = version === 2;
-  const [flag, nonce] = [(upgrade ? r.byte(3) : r.byte(0, 1)) === 1, r.uvarint()];
+  const rules = upgrade ? r.byte(3, 4) : 0;
+  const [flag, nonce] = [!upgrade && r.byte(0, 1) === 1, r.uvarint()];
   const [halted, protects] = version === 3 ? [false, flag] : [flag, undefined];
   r.text(1024); // why
-  return { upgrade, halted, protects, nonce, body: r.since(0), approvals: readApprovals(r, 100) };
+  const body = r.since(0);
+  return { upgrade, rules, halted, protects, nonce, body, approvals: readApprovals(r, 100) };
 }
 
 export type Command = ReturnType<typeof readCommand>;
@@ -226,11 +229,11 @@ export function readCommand(r: Reader) {
 export type BatchHead = ReturnType<typeof readBatchHead>;
 
 export function readBatchHead(r: Reader) {
-  r.byte(1);
-  const [key, first, count] = [r.hex(8), r.uvarint(), r.uvarint(4095n)];
+  const atomic = r.byte(1, 2) === 2;
+  const [key, first, count] = [r.hex(8), r.uvarint(), r.uvarint(atomic ? 110_000n : 4095n)];
   want(count && first && first + count <= U64, "a batch without commands or numbers");
   const [root, body] = [r.hex(32), r.since(0)];
-  return { kind: BATCH, key, first, count, root, body, signature: r.bytes(64) };
+  return { kind: BATCH, atomic, key, first, count, root, body, signature: r.bytes(64) };
 }
 
 /** A client's key is registered (1), rotated (2), revoked (3) or replaced (4). */

@@ -69,7 +69,7 @@ function readParts(w: any) {
     entry: whole(unhex(e.entry), formats.readEntry),
     certificate: whole(unhex(e.certificate), formats.readCertificate),
   });
-  want(links.length <= 65536 && w.epochs.length <= 4096, "too many links or epochs");
+  want(links.length <= 131072 && w.epochs.length <= 4096, "too many links or epochs");
   return {
     entry,
     before: hex32(w.entry.previous_hash),

@@ -1,12 +1,12 @@
 // Built of src by: npm run build
-var qr=Object.defineProperty;var a=(e,t)=>qr(e,"name",{value:t,configurable:!0});var ks=(e,t)=>{for(var n in t)qr(e,n,{get:t[n],enumerable:!0})};var Ss=a(e=>e/2**32|0,"fromNumH"),$s=a(e=>e>>>0,"fromNumL");function Mr(e,t,n,r){let o=Ss(n),s=$s(n);
-e.setUint32(t,r?s:o,r),e.setUint32(t+4,r?o:s,r)}a(Mr,"setU64FromNum");function Mt(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Arr\
-ay"&&"BYTES_PER_ELEMENT"in e&&e.BYTES_PER_ELEMENT===1}a(Mt,"isBytes");var Pt=a(e=>e?`"${e}" `:"","at\
+var Mr=Object.defineProperty;var a=(e,t)=>Mr(e,"name",{value:t,configurable:!0});var ks=(e,t)=>{for(var n in t)Mr(e,n,{get:t[n],enumerable:!0})};var Ss=a(e=>e/2**32|0,"fromNumH"),$s=a(e=>e>>>0,"fromNumL");function qr(e,t,n,r){let o=Ss(n),s=$s(n);
+e.setUint32(t,r?s:o,r),e.setUint32(t+4,r?o:s,r)}a(qr,"setU64FromNum");function qt(e){return e instanceof Uint8Array||ArrayBuffer.isView(e)&&e.constructor.name==="Uint8Arr\
+ay"&&"BYTES_PER_ELEMENT"in e&&e.BYTES_PER_ELEMENT===1}a(qt,"isBytes");var Pt=a(e=>e?`"${e}" `:"","at\
 itle");function ke(e,t=""){if(typeof e!="number")throw new TypeError(Pt(t)+"expected number, got "+typeof e);
 if(!Number.isSafeInteger(e)||e<0)throw new RangeError(Pt(t)+"expected integer >= 0, got "+e);return e}
 a(ke,"anumber");function jr(e,t=""){if(typeof e!="boolean")throw new TypeError(Pt(t)+"expected boolean, got type="+typeof e);
-return e}a(jr,"abool");function be(e,t,n=""){if(Mt(e)&&(t===void 0||e.length===t))return e;t!==void 0&&
-ke(t,"length");let r=Mt(e),o=t!==void 0?` of length ${t}`:"",s=r?`length=${e.length}`:`type=${typeof e}`,
+return e}a(jr,"abool");function be(e,t,n=""){if(qt(e)&&(t===void 0||e.length===t))return e;t!==void 0&&
+ke(t,"length");let r=qt(e),o=t!==void 0?` of length ${t}`:"",s=r?`length=${e.length}`:`type=${typeof e}`,
 i=Pt(n)+"expected Uint8Array"+o+", got "+s;throw r?new RangeError(i):new TypeError(i)}a(be,"abytes");function _n(e,t=!0){if(t!==!0&&t!==!1)throw new TypeError('"checkFinished" expected boolean, got typ\
 e='+typeof t);if(e.destroyed)throw new Error("hash was destroyed");if(t&&e.finished)throw new Error(
 "digest() was already called")}a(_n,"aexists");function Fr(e,t){be(e,void 0,"output");let n=t.outputLen;
@@ -20,8 +20,8 @@ a(Pr,"asciiToBase16");function _e(e){if(typeof e!="string")throw new TypeError("
 o.message):o}let t=e.length,n=t/2;if(t%2)throw new RangeError("hex string expected, got unpadded hex\
  of length "+t);let r=new Uint8Array(n);for(let o=0,s=0;o<n;o++,s+=2){let i=Pr(e.charCodeAt(s)),c=Pr(
 e.charCodeAt(s+1));if(i===void 0||c===void 0){let f=e[s]+e[s+1];throw new RangeError('hex string exp\
-ected, got non-hex character "'+f+'" at index '+s)}r[o]=i*16+c}return r}a(_e,"hexToBytes");function q(...e){let t=0;for(let r=0;r<e.length;r++){let o=e[r];be(o),t+=o.length}let n=new Uint8Array(
-t);for(let r=0,o=0;r<e.length;r++){let s=e[r];n.set(s,o),o+=s.length}return n}a(q,"concatBytes");function Hn(e,t,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
+ected, got non-hex character "'+f+'" at index '+s)}r[o]=i*16+c}return r}a(_e,"hexToBytes");function M(...e){let t=0;for(let r=0;r<e.length;r++){let o=e[r];be(o),t+=o.length}let n=new Uint8Array(
+t);for(let r=0,o=0;r<e.length;r++){let s=e[r];n.set(s,o),o+=s.length}return n}a(M,"concatBytes");function Hn(e,t,n,r=!1){let o=Uint8Array.prototype,s=Object.getPrototypeOf,i=ArrayBuffer.isView,c=Object.
 prototype.hasOwnProperty,f=Object.getOwnPropertyDescriptor(s(o),Symbol.toStringTag).get;return Object.
 freeze(Object.assign(a((d,l)=>r&&l!==void 0||!i(d)||s(d)!==o||f.call(d)!=="Uint8Array"||c.call(d,"le\
 ngth")||c.call(d,"buffer")||c.call(d,"byteOffset")||c.call(d,"byteLength")||d.length>t?e(d,l):n(d,d.
@@ -40,23 +40,23 @@ s-c);if(f===o){if(s-c<2*o&&t.byteLength-c>=o){r.set(s===o?t:t.subarray(c,c+o)),t
 s?t:t.subarray(c,c+f),this.pos),this.pos+=f,c+=f,this.pos===o&&(this.process(n,0),this.pos=0,i=!0)}return this.
 length+=t.length,i&&this.roundClean(),this}digestInto(t){_n(this),Fr(t,this),this.finished=!0;let{buffer:n,
 view:r,blockLen:o,isLE:s}=this,{pos:i}=this;n[i++]=128,n.fill(0,i),this.padOffset>o-i&&(this.process(
-r,0),n.fill(0)),Mr(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,f=c/
+r,0),n.fill(0)),qr(r,o-8,this.length*8,s),this.process(r,0),this.roundClean();let c=this.outputLen,f=c/
 4,u=this.get();if(c%4||f>u.length)throw new Error("invalid outputLen");for(let d=0,l=0;d<f;d++,l+=4){
 let p=u[d];s?(t[l]=p,t[l+1]=p>>>8,t[l+2]=p>>>16,t[l+3]=p>>>24):(t[l]=p>>>24,t[l+1]=p>>>16,t[l+2]=p>>>
 8,t[l+3]=p)}}digest(){let{buffer:t,outputLen:n}=this;this.digestInto(t);let r=t.slice(0,n);return this.
 destroy(),r}_cloneIntoMeta(t){let{buffer:n,length:r,finished:o,destroyed:s,pos:i}=this;return t.destroyed=
-s,t.finished=o,t.length=r,t.pos=i,i&&t.buffer.set(n),t}clone(){return this._cloneInto()}};function qn(e,t,n){
+s,t.finished=o,t.length=r,t.pos=i,i&&t.buffer.set(n),t}clone(){return this._cloneInto()}};function Mn(e,t,n){
 let r=0;for(let o=2,s=0;s<e.length;o++){let i=2;for(;o%i;)i++;if(i===o){let c=t(o)%1*4294967296|0;e[s++]=
-c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return e}a(qn,"_primeRoots");var Mn=qn(
+c,r=(r<<5)-r+c|0}}if(r!==n)throw new Error("invalid SHA2 constants");return e}a(Mn,"_primeRoots");var qn=Mn(
 new Uint32Array(8),Math.sqrt,-1516613119);var Pn=Uint32Array.from([1779033703,4089235720,3144134277,2227873595,1013904242,4271175723,2773480762,
-1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var zr=qn(new Int32Array(64),Math.cbrt,-366505483),Ft=new Int32Array(new ArrayBuffer(64)),jn=!1;function Kr(e,t,n){
+1595750129,1359893119,2917565137,2600822924,725511199,528734635,4215389547,1541459225,327033209]);var zr=Mn(new Int32Array(64),Math.cbrt,-366505483),Ft=new Int32Array(new ArrayBuffer(64)),jn=!1;function Kr(e,t,n){
 e[t]=n>>>24,e[t+1]=n>>>16,e[t+2]=n>>>8,e[t+3]=n}a(Kr,"setBig32");var Ns=new Int32Array(8);function Zr(e,t){
 let n=e[0],r=e[1],o=e[2],s=e[3],i=e[4],c=e[5],f=e[6],u=e[7],d=0,l=0;for(let p=0;p<64;p+=2){let y=p&15,
-g=t[y];if(p>=16){let A=t[y+1&15],m=t[y+14&15];g=(g+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(t[y+9&15]+
-((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,t[y]=g}d=((u+zr[p]|0)+g|0)+(f^i&(c^f))|0,d=d+((i>>>6|i<<
+g=t[y];if(p>=16){let A=t[y+1&15],x=t[y+14&15];g=(g+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(t[y+9&15]+
+((x>>>17|x<<15)^(x>>>19|x<<13)^x>>>10)|0)|0,t[y]=g}d=((u+zr[p]|0)+g|0)+(f^i&(c^f))|0,d=d+((i>>>6|i<<
 26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,
-u=f,f=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let x=p+1&15,b=t[x];if(p>=16){let A=t[x+1&15],m=t[x+14&15];b=
-(b+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(t[x+9&15]+((m>>>17|m<<15)^(m>>>19|m<<13)^m>>>10)|0)|0,t[x]=
+u=f,f=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0;let m=p+1&15,b=t[m];if(p>=16){let A=t[m+1&15],x=t[m+14&15];b=
+(b+((A>>>7|A<<25)^(A>>>18|A<<14)^A>>>3)|0)+(t[m+9&15]+((x>>>17|x<<15)^(x>>>19|x<<13)^x>>>10)|0)|0,t[m]=
 b}d=((u+zr[p+1]|0)+b|0)+(f^i&(c^f))|0,d=d+((i>>>6|i<<26)^(i>>>11|i<<21)^(i>>>25|i<<7))|0,l=((n>>>2|n<<
 30)^(n>>>13|n<<19)^(n>>>22|n<<10))+(n&r^o&(n^r))|0,u=f,f=c,c=i,i=s+d|0,s=o,o=r,r=n,n=d+l|0}e[0]=n+e[0]|
 0,e[1]=r+e[1]|0,e[2]=o+e[2]|0,e[3]=s+e[3]|0,e[4]=i+e[4]|0,e[5]=c+e[5]|0,e[6]=f+e[6]|0,e[7]=u+e[7]|0}
@@ -72,44 +72,44 @@ r,o,t,n))}a(Cs,"sha256Wrap");var Dn=class extends dt{static{a(this,"SHA2_32B")}S
 constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,n+=4)Ft[r]=t.getInt32(
 n,!1);Zr(this.S,Ft)}roundClean(){for(let t=0;t<16;t++)Ft[t]=0}destroy(){this.destroyed=!0,this.buffer.
 fill(0);for(let t=0;t<8;t++)this.S[t]=0}},Ln=class extends Dn{static{a(this,"_SHA256")}constructor(){
-super(32,Mn)}};var Gr=(()=>{let e=new Uint32Array(160),t=BigInt,n=t(2),r=t(3),o=t(2**32);for(let s=2,i=0;i<160;s++){
+super(32,qn)}};var Gr=(()=>{let e=new Uint32Array(160),t=BigInt,n=t(2),r=t(3),o=t(2**32);for(let s=2,i=0;i<160;s++){
 let c=2;for(;s%c;)c++;if(c<s)continue;let f=t(s)<<t(192),u=t(Math.ceil(Math.cbrt(s)*2**40))<<t(24),d;
 do d=u,u=(n*d+f/(d*d))/r;while(u<d);e[i++]=Number(d/o),e[i++]=Number(d%o)}return e})(),Dt=new Uint32Array(
-16),Lt=new Uint32Array(16),qs=new Int32Array(16),Fn=!1;function Yr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
-0,i=e[3]|0,c=e[4]|0,f=e[5]|0,u=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,g=e[11]|0,x=e[12]|0,b=e[13]|
-0,A=e[14]|0,m=e[15]|0;for(let O=0;O<80;O++){let v=O&15;if(O>=16){let R=t[v+1&15],T=n[v+1&15],_=t[v+14&
-15],C=n[v+14&15],J=R>>>1^T<<31^R>>>8^T<<24^R>>>7,te=R<<31^T>>>1^R<<24^T>>>8^R<<25^T>>>7,re=_>>>19^C<<
-13^_<<3^C>>>29^_>>>6,ce=_<<13^C>>>19^_>>>29^C<<3^_<<26^C>>>6,fe=n[v+9&15]+n[v]+(te>>>0)+(ce>>>0);t[v]=
-t[v+9&15]+t[v]+J+re+(fe/2**32|0),n[v]=fe}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,N=l<<18^p>>>14^
-l<<14^p>>>18^l>>>9^p<<23,U=(m>>>0)+Gr[2*O+1]+n[v]+((b^p&(g^b))>>>0)+(N>>>0),M=A+Gr[2*O]+t[v]+(x^l&(y^
-x))+w,H=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,$=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,D=r&s^c&(r^s),j=o&
-i^f&(o^i);A=x,m=b,x=y,b=g,y=l,g=p;let S=(d>>>0)+U;l=u+M+(S/2**32|0)|0,p=S|0,u=c,d=f,c=s,f=i,s=r,i=o;
-let B=U+($>>>0)+(j>>>0);r=M+H+D+(B/2**32|0)|0,o=B|0}let E=(e[1]>>>0)+(o>>>0);e[0]+=r+(E/2**32|0),e[1]=
-E,E=(e[3]>>>0)+(i>>>0),e[2]+=s+(E/2**32|0),e[3]=E,E=(e[5]>>>0)+(f>>>0),e[4]+=c+(E/2**32|0),e[5]=E,E=
-(e[7]>>>0)+(d>>>0),e[6]+=u+(E/2**32|0),e[7]=E,E=(e[9]>>>0)+(p>>>0),e[8]+=l+(E/2**32|0),e[9]=E,E=(e[11]>>>
-0)+(g>>>0),e[10]+=y+(E/2**32|0),e[11]=E,E=(e[13]>>>0)+(b>>>0),e[12]+=x+(E/2**32|0),e[13]=E,E=(e[15]>>>
-0)+(m>>>0),e[14]+=A+(E/2**32|0),e[15]=E}a(Yr,"sha512Compress");function Vr(e,t,n){if(n+4<=t)return e[n]<<
+16),Lt=new Uint32Array(16),Ms=new Int32Array(16),Fn=!1;function Yr(e,t,n){let r=e[0]|0,o=e[1]|0,s=e[2]|
+0,i=e[3]|0,c=e[4]|0,f=e[5]|0,u=e[6]|0,d=e[7]|0,l=e[8]|0,p=e[9]|0,y=e[10]|0,g=e[11]|0,m=e[12]|0,b=e[13]|
+0,A=e[14]|0,x=e[15]|0;for(let O=0;O<80;O++){let E=O&15;if(O>=16){let R=t[E+1&15],T=n[E+1&15],N=t[E+14&
+15],C=n[E+14&15],J=R>>>1^T<<31^R>>>8^T<<24^R>>>7,te=R<<31^T>>>1^R<<24^T>>>8^R<<25^T>>>7,re=N>>>19^C<<
+13^N<<3^C>>>29^N>>>6,ce=N<<13^C>>>19^N>>>29^C<<3^N<<26^C>>>6,fe=n[E+9&15]+n[E]+(te>>>0)+(ce>>>0);t[E]=
+t[E+9&15]+t[E]+J+re+(fe/2**32|0),n[E]=fe}let w=l>>>14^p<<18^l>>>18^p<<14^l<<23^p>>>9,$=l<<18^p>>>14^
+l<<14^p>>>18^l>>>9^p<<23,U=(x>>>0)+Gr[2*O+1]+n[E]+((b^p&(g^b))>>>0)+($>>>0),q=A+Gr[2*O]+t[E]+(m^l&(y^
+m))+w,H=r>>>28^o<<4^r<<30^o>>>2^r<<25^o>>>7,I=r<<4^o>>>28^r>>>2^o<<30^r>>>7^o<<25,D=r&s^c&(r^s),j=o&
+i^f&(o^i);A=m,x=b,m=y,b=g,y=l,g=p;let S=(d>>>0)+U;l=u+q+(S/2**32|0)|0,p=S|0,u=c,d=f,c=s,f=i,s=r,i=o;
+let B=U+(I>>>0)+(j>>>0);r=q+H+D+(B/2**32|0)|0,o=B|0}let v=(e[1]>>>0)+(o>>>0);e[0]+=r+(v/2**32|0),e[1]=
+v,v=(e[3]>>>0)+(i>>>0),e[2]+=s+(v/2**32|0),e[3]=v,v=(e[5]>>>0)+(f>>>0),e[4]+=c+(v/2**32|0),e[5]=v,v=
+(e[7]>>>0)+(d>>>0),e[6]+=u+(v/2**32|0),e[7]=v,v=(e[9]>>>0)+(p>>>0),e[8]+=l+(v/2**32|0),e[9]=v,v=(e[11]>>>
+0)+(g>>>0),e[10]+=y+(v/2**32|0),e[11]=v,v=(e[13]>>>0)+(b>>>0),e[12]+=m+(v/2**32|0),e[13]=v,v=(e[15]>>>
+0)+(x>>>0),e[14]+=A+(v/2**32|0),e[15]=v}a(Yr,"sha512Compress");function Vr(e,t,n){if(n+4<=t)return e[n]<<
 24|e[n+1]<<16|e[n+2]<<8|e[n+3];let r=0;for(let o=0;o<4&&n+o<=t;o++)r|=(n+o<t?e[n+o]:128)<<24-8*o;return r}
-a(Vr,"sha512PaddedWord");function Ms(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let u=0;u<c;u+=
+a(Vr,"sha512PaddedWord");function qs(e,t,n,r,o,s,i){o.set(n);let c=t<112?128:256;for(let u=0;u<c;u+=
 128){for(let d=0;d<16;d++)s[d]=Vr(e,t,u+d*8),i[d]=Vr(e,t,u+d*8+4);u+128===c&&(i[15]=t*8),Yr(o,s,i)}let f=new Uint8Array(
-r);for(let u=0;u<r;u+=4)Kr(f,u,o[u>>>2]);return f}a(Ms,"sha512OneShotCore");function Ps(e,t,n,r){let o=!Fn,
-s=o?qs:new Int32Array(16),i=o?Dt:new Uint32Array(16),c=o?Lt:new Uint32Array(16);o&&(Fn=!0);try{return Ms(
+r);for(let u=0;u<r;u+=4)Kr(f,u,o[u>>>2]);return f}a(qs,"sha512OneShotCore");function Ps(e,t,n,r){let o=!Fn,
+s=o?Ms:new Int32Array(16),i=o?Dt:new Uint32Array(16),c=o?Lt:new Uint32Array(16);o&&(Fn=!0);try{return qs(
 e,t,n,r,s,i,c)}finally{jt(s,i,c),o&&(Fn=!1)}}a(Ps,"sha512HashOneShot");function js(e,t){let n=e.outputLen;
 return Hn(e,239,(r,o)=>Ps(r,o,t,n))}a(js,"sha512Wrap");var zn=class extends dt{static{a(this,"SHA2_6\
 4B")}S;constructor(t,n){super(128,t,16,!1),this.S=new Int32Array(n)}get(){return this.S}_cloneInto(t){
 return(t||=new this.constructor).S.set(this.S),this._cloneIntoMeta(t)}process(t,n){for(let r=0;r<16;r++,
 n+=8)Dt[r]=t.getUint32(n),Lt[r]=t.getUint32(n+4);Yr(this.S,Dt,Lt)}roundClean(){jt(Dt,Lt)}destroy(){this.
 destroyed=!0,jt(this.buffer,this.S)}},Gn=class extends zn{static{a(this,"_SHA512")}constructor(){super(
-64,Pn)}};var lt=Cs(Un(()=>new Ln,Cn(1)),Mn);var Vn=js(Un(()=>new Gn,Cn(3)),Pn);var W=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&rt(t),n)}},Fs=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
+64,Pn)}};var lt=Cs(Un(()=>new Ln,Cn(1)),qn);var Vn=js(Un(()=>new Gn,Cn(3)),Pn);var W=class extends Error{static{a(this,"Refused")}constructor(t,n){super(t&&rt(t),n)}},Fs=/[\0-\x1f\x7f-\x9f\xad\u061c\u180e\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff\ufff9-\ufffb\u{e0000}-\u{e0fff}]/gu;
 function rt(e){let t=a(n=>"\\u"+n.charCodeAt(0).toString(16).padStart(4,"0"),"escape");return e.replace(
 Fs,n=>n.split("").map(t).join(""))}a(rt,"visible");function h(e,t){if(!e)throw new W(t)}a(h,"want");
-function I(e,t){let n=typeof e=="string"&&e.length%2===0&&/^[0-9a-f]*$/.test(e);return h(n&&(t??e.length/
-2)*2===e.length,"bad hexadecimal digits"),_e(e)}a(I,"unhex");var F=a(e=>new TextEncoder().encode(e),
+function _(e,t){let n=typeof e=="string"&&e.length%2===0&&/^[0-9a-f]*$/.test(e);return h(n&&(t??e.length/
+2)*2===e.length,"bad hexadecimal digits"),_e(e)}a(_,"unhex");var F=a(e=>new TextEncoder().encode(e),
 "utf8"),Ds=new TextDecoder("utf-8",{fatal:!0,ignoreBOM:!0});function Kn(e){try{return Ds.decode(e)}catch{
 throw new W("a text that is not UTF-8")}}a(Kn,"fromUTF8");function L(e,...t){let n=t.map(r=>typeof r==
-"string"?_e(r):r);return P(lt(q(F(e),...n)))}a(L,"hash");function K(e,t){return _e(BigInt(e).toString(
+"string"?_e(r):r);return P(lt(M(F(e),...n)))}a(L,"hash");function K(e,t){return _e(BigInt(e).toString(
 16).padStart(2*t,"0"))}a(K,"fixed");function pe(e){let t=[],n=BigInt(e);for(;n>=128n;n>>=7n)t.push(Number(
-n&127n)|128);return Uint8Array.from([...t,Number(n)])}a(pe,"uvarint");var ve=a(e=>q(pe(e.length),e),
+n&127n)|128);return Uint8Array.from([...t,Number(n)])}a(pe,"uvarint");var ve=a(e=>M(pe(e.length),e),
 "sized"),ae=2n**64n-1n,pt=2n**63n-1n,oe=a((e,t)=>e.index===t.index&&e.hash===t.hash,"same"),nt=class{constructor(t){
 this.data=t}data;static{a(this,"Reader")}at=0;bytes(t){return h(t<=this.data.length-this.at,`${t} by\
 tes wanted at ${this.at}, fewer are left`),this.at+=t,this.data.subarray(this.at-t,this.at)}hex(t){return P(
@@ -136,25 +136,25 @@ for(var r=0,o=0;r<n;++r)o|=e[t++]<<(r<<3);return o},"rb"),Ks=a(function(e,t){ret
 2]<<16|e[t+3]<<24)>>>0},"b4"),Zs=a(function(e,t){var n=e[0]|e[1]<<8|e[2]<<16;if(n==3126568&&e[3]==253){
 var r=e[4],o=r>>5&1,s=r>>2&1,i=r&3,c=r>>6;r&8&&G(0);var f=6-o,u=i==3?4:i,d=Wr(e,f,u);f+=u;var l=c?1<<
 c:o,p=Wr(e,f,l)+(c==1&&256),y=p;if(!o){var g=1<<10+(e[5]>>3);y=g+(g>>3)*(e[5]&7)}y>2145386496&&G(1);
-var x=new Z((t==1?p||y:t?0:y)+12);return x[0]=1,x[4]=4,x[8]=8,{b:f+l,y:0,l:0,d,w:t&&t!=1?t:x.subarray(
-12),e:y,o:new Vt(x.buffer,0,3),u:p,c:s,m:Math.min(131072,y)}}else if((n>>4|e[3]<<20)==25481893)return Ks(
+var m=new Z((t==1?p||y:t?0:y)+12);return m[0]=1,m[4]=4,m[8]=8,{b:f+l,y:0,l:0,d,w:t&&t!=1?t:m.subarray(
+12),e:y,o:new Vt(m.buffer,0,3),u:p,c:s,m:Math.min(131072,y)}}else if((n>>4|e[3]<<20)==25481893)return Ks(
 e,4)+8;G(0)},"rzfh"),ze=a(function(e){for(var t=0;1<<t<=e;++t);return t-1},"msb"),mt=a(function(e,t,n){
 var r=(t<<3)+4,o=(e[t]&15)+5;o>n&&G(3);for(var s=1<<o,i=s,c=-1,f=-1,u=-1,d=s,l=new Ls(512+(s<<2)),p=new zs(
-l,0,256),y=new Gt(l,0,256),g=new Gt(l,512,s),x=512+(s<<1),b=new Z(l,x,s),A=new Z(l,x+s);c<255&&i>0;){
-var m=ze(i+1),E=r>>3,O=(1<<m+1)-1,v=(e[E]|e[E+1]<<8|e[E+2]<<16)>>(r&7)&O,w=(1<<m)-1,N=O-i-1,U=v&w;if(U<
-N?(r+=m,v=U):(r+=m+1,v>w&&(v-=N)),p[++c]=--v,v==-1?(i+=v,b[--d]=c):i-=v,!v)do{var M=r>>3;f=(e[M]|e[M+
-1]<<8)>>(r&7)&3,r+=2,c+=f}while(f==3)}(c>255||i)&&G(0);for(var H=0,$=(s>>1)+(s>>3)+3,D=s-1,j=0;j<=c;++j){
-var S=p[j];if(S<1){y[j]=-S;continue}for(u=0;u<S;++u){b[H]=j;do H=H+$&D;while(H>=d)}}for(H&&G(0),u=0;u<
+l,0,256),y=new Gt(l,0,256),g=new Gt(l,512,s),m=512+(s<<1),b=new Z(l,m,s),A=new Z(l,m+s);c<255&&i>0;){
+var x=ze(i+1),v=r>>3,O=(1<<x+1)-1,E=(e[v]|e[v+1]<<8|e[v+2]<<16)>>(r&7)&O,w=(1<<x)-1,$=O-i-1,U=E&w;if(U<
+$?(r+=x,E=U):(r+=x+1,E>w&&(E-=$)),p[++c]=--E,E==-1?(i+=E,b[--d]=c):i-=E,!E)do{var q=r>>3;f=(e[q]|e[q+
+1]<<8)>>(r&7)&3,r+=2,c+=f}while(f==3)}(c>255||i)&&G(0);for(var H=0,I=(s>>1)+(s>>3)+3,D=s-1,j=0;j<=c;++j){
+var S=p[j];if(S<1){y[j]=-S;continue}for(u=0;u<S;++u){b[H]=j;do H=H+I&D;while(H>=d)}}for(H&&G(0),u=0;u<
 s;++u){var B=y[b[u]]++,R=A[u]=o-ze(B);g[u]=(B<<R)-s}return[r+7>>3,{b:o,s:b,n:A,t:g}]},"rfse"),Ys=a(function(e,t){
 var n=0,r=-1,o=new Z(292),s=e[t],i=o.subarray(0,256),c=o.subarray(256,268),f=new Gt(o.buffer,268);if(s<
-128){var u=mt(e,t+1,6),d=u[0],l=u[1];t+=s;var p=d<<3,y=e[t];y||G(0);for(var g=0,x=0,b=l.b,A=b,m=(++t<<
-3)-8+ze(y);m-=b,!(m<p);){var E=m>>3;if(g+=(e[E]|e[E+1]<<8)>>(m&7)&(1<<b)-1,i[++r]=l.s[g],m-=A,m<p)break;
-E=m>>3,x+=(e[E]|e[E+1]<<8)>>(m&7)&(1<<A)-1,i[++r]=l.s[x],b=l.n[g],g=l.t[g],A=l.n[x],x=l.t[x]}++r>255&&
-G(0)}else{for(r=s-127;n<r;n+=2){var O=e[++t];i[n]=O>>4,i[n+1]=O&15}++t}var v=0;for(n=0;n<r;++n){var w=i[n];
-w>11&&G(0),v+=w&&1<<w-1}var N=ze(v)+1,U=1<<N,M=U-v;for(M&M-1&&G(0),i[r++]=ze(M)+1,n=0;n<r;++n){var w=i[n];
-++c[i[n]=w&&N+1-w]}var H=new Z(U<<1),$=H.subarray(0,U),D=H.subarray(U);for(f[N]=0,n=N;n>0;--n){var j=f[n];
-gt(D,n,j,f[n-1]=j+c[n]*(1<<N-n))}for(f[0]!=U&&G(0),n=0;n<r;++n){var S=i[n];if(S){var B=f[S];gt($,n,B,
-f[S]=B+(1<<N-S))}}return[t,{n:D,b:N,s:$}]},"rhu"),Ws=mt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
+128){var u=mt(e,t+1,6),d=u[0],l=u[1];t+=s;var p=d<<3,y=e[t];y||G(0);for(var g=0,m=0,b=l.b,A=b,x=(++t<<
+3)-8+ze(y);x-=b,!(x<p);){var v=x>>3;if(g+=(e[v]|e[v+1]<<8)>>(x&7)&(1<<b)-1,i[++r]=l.s[g],x-=A,x<p)break;
+v=x>>3,m+=(e[v]|e[v+1]<<8)>>(x&7)&(1<<A)-1,i[++r]=l.s[m],b=l.n[g],g=l.t[g],A=l.n[m],m=l.t[m]}++r>255&&
+G(0)}else{for(r=s-127;n<r;n+=2){var O=e[++t];i[n]=O>>4,i[n+1]=O&15}++t}var E=0;for(n=0;n<r;++n){var w=i[n];
+w>11&&G(0),E+=w&&1<<w-1}var $=ze(E)+1,U=1<<$,q=U-E;for(q&q-1&&G(0),i[r++]=ze(q)+1,n=0;n<r;++n){var w=i[n];
+++c[i[n]=w&&$+1-w]}var H=new Z(U<<1),I=H.subarray(0,U),D=H.subarray(U);for(f[$]=0,n=$;n>0;--n){var j=f[n];
+gt(D,n,j,f[n-1]=j+c[n]*(1<<$-n))}for(f[0]!=U&&G(0),n=0;n<r;++n){var S=i[n];if(S){var B=f[S];gt(I,n,B,
+f[S]=B+(1<<$-S))}}return[t,{n:D,b:$,s:I}]},"rhu"),Ws=mt(new Z([81,16,99,140,49,198,24,99,12,33,196,24,
 99,102,102,134,70,146,4]),0,6)[1],Xs=mt(new Z([33,20,196,24,99,140,33,132,16,66,8,33,132,16,66,8,33,
 68,68,68,68,68,68,68,68,36,9]),0,6)[1],Qs=mt(new Z([32,132,16,66,102,70,68,68,68,68,36,73,2]),0,5)[1],
 Qr=a(function(e,t){for(var n=e.length,r=new Vt(n),o=0;o<n;++o)r[o]=t,t+=1<<e[o];return r},"b2bl"),Yn=new Z(
@@ -170,25 +170,25 @@ if(i==1)return o>=e.length?void 0:(t.b=o+1,n?(gt(n,e[o],t.y,t.y+=c),n):gt(new Z(
 if(i==0)return t.b=f,n?(n.set(e.subarray(o,f),t.y),t.y+=c,n):Zn(e,o,f);if(i==2){var u=e[o],d=u&3,l=u>>
 2&3,p=u>>4,y=0,g=0;d<2?l&1?p|=e[++o]<<4|(l&2&&e[++o]<<12):p=u>>3:(g=l,l<2?(p|=(e[++o]&63)<<4,y=e[o]>>
 6|e[++o]<<2):l==2?(p|=e[++o]<<4|(e[++o]&3)<<12,y=e[o]>>2|e[++o]<<6):(p|=e[++o]<<4|(e[++o]&63)<<12,y=
-e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var x=n?n.subarray(t.y,t.y+t.m):new Z(t.m),b=x.length-p;if(d==0)x.
-set(e.subarray(o,o+=p),b);else if(d==1)gt(x,e[o++],b);else{var A=t.h;if(d==2){var m=Ys(e,o);y+=o-(o=
-m[0]),t.h=A=m[1]}else A||G(0);(g?ti:yt)(e.subarray(o,o+=y),x.subarray(b),A)}var E=e[o++];if(E){E==255?
-E=(e[o++]|e[o++]<<8)+32512:E>127&&(E=E-128<<8|e[o++]);var O=e[o++];O&3&&G(0);for(var v=[Xs,Qs,Ws],w=2;w>
--1;--w){var N=O>>(w<<1)+2&3;if(N==1){var U=new Z([0,0,e[o++]]);v[w]={s:U.subarray(2,3),n:U.subarray(
-0,1),t:new Gt(U.buffer,0,1),b:0}}else N==2?(r=mt(e,o,9-(w&1)),o=r[0],v[w]=r[1]):N==3&&(t.t||G(0),v[w]=
-t.t[w])}var M=t.t=v,H=M[0],$=M[1],D=M[2],j=e[f-1];j||G(0);var S=(f<<3)-8+ze(j)-D.b,B=S>>3,R=0,T=(e[B]|
-e[B+1]<<8)>>(S&7)&(1<<D.b)-1;B=(S-=$.b)>>3;var _=(e[B]|e[B+1]<<8)>>(S&7)&(1<<$.b)-1;B=(S-=H.b)>>3;var C=(e[B]|
-e[B+1]<<8)>>(S&7)&(1<<H.b)-1;for(++E;--E;){var J=D.s[T],te=D.n[T],re=H.s[C],ce=H.n[C],fe=$.s[_],Te=$.
-n[_];B=(S-=fe)>>3;var De=1<<fe,ue=De+((e[B]|e[B+1]<<8|e[B+2]<<16|e[B+3]<<24)>>>(S&7)&De-1);B=(S-=Wn[re])>>
+e[o]>>6|e[++o]<<2|e[++o]<<10)),++o;var m=n?n.subarray(t.y,t.y+t.m):new Z(t.m),b=m.length-p;if(d==0)m.
+set(e.subarray(o,o+=p),b);else if(d==1)gt(m,e[o++],b);else{var A=t.h;if(d==2){var x=Ys(e,o);y+=o-(o=
+x[0]),t.h=A=x[1]}else A||G(0);(g?ti:yt)(e.subarray(o,o+=y),m.subarray(b),A)}var v=e[o++];if(v){v==255?
+v=(e[o++]|e[o++]<<8)+32512:v>127&&(v=v-128<<8|e[o++]);var O=e[o++];O&3&&G(0);for(var E=[Xs,Qs,Ws],w=2;w>
+-1;--w){var $=O>>(w<<1)+2&3;if($==1){var U=new Z([0,0,e[o++]]);E[w]={s:U.subarray(2,3),n:U.subarray(
+0,1),t:new Gt(U.buffer,0,1),b:0}}else $==2?(r=mt(e,o,9-(w&1)),o=r[0],E[w]=r[1]):$==3&&(t.t||G(0),E[w]=
+t.t[w])}var q=t.t=E,H=q[0],I=q[1],D=q[2],j=e[f-1];j||G(0);var S=(f<<3)-8+ze(j)-D.b,B=S>>3,R=0,T=(e[B]|
+e[B+1]<<8)>>(S&7)&(1<<D.b)-1;B=(S-=I.b)>>3;var N=(e[B]|e[B+1]<<8)>>(S&7)&(1<<I.b)-1;B=(S-=H.b)>>3;var C=(e[B]|
+e[B+1]<<8)>>(S&7)&(1<<H.b)-1;for(++v;--v;){var J=D.s[T],te=D.n[T],re=H.s[C],ce=H.n[C],fe=I.s[N],Te=I.
+n[N];B=(S-=fe)>>3;var De=1<<fe,ue=De+((e[B]|e[B+1]<<8|e[B+2]<<16|e[B+3]<<24)>>>(S&7)&De-1);B=(S-=Wn[re])>>
 3;var Ie=ei[re]+((e[B]|e[B+1]<<8|e[B+2]<<16)>>(S&7)&(1<<Wn[re])-1);B=(S-=Yn[J])>>3;var Le=Js[J]+((e[B]|
 e[B+1]<<8|e[B+2]<<16)>>(S&7)&(1<<Yn[J])-1);if(B=(S-=te)>>3,T=D.t[T]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<te)-
-1),B=(S-=ce)>>3,C=H.t[C]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<ce)-1),B=(S-=Te)>>3,_=$.t[_]+((e[B]|e[B+1]<<8)>>
+1),B=(S-=ce)>>3,C=H.t[C]+((e[B]|e[B+1]<<8)>>(S&7)&(1<<ce)-1),B=(S-=Te)>>3,N=I.t[N]+((e[B]|e[B+1]<<8)>>
 (S&7)&(1<<Te)-1),ue>3)t.o[2]=t.o[1],t.o[1]=t.o[0],t.o[0]=ue-=3;else{var Je=ue-(Le!=0);Je?(ue=Je==3?t.
-o[0]-1:t.o[Je],Je>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ue):ue=t.o[0]}for(var w=0;w<Le;++w)x[R+w]=
-x[b+w];R+=Le,b+=Le;var et=R-ue;if(et<0){var tt=-et,Ts=t.e+et;tt>Ie&&(tt=Ie);for(var w=0;w<tt;++w)x[R+
-w]=t.w[Ts+w];R+=tt,Ie-=tt,et=0}for(var w=0;w<Ie;++w)x[R+w]=x[et+w];R+=Ie}if(R!=b)for(;b<x.length;)x[R++]=
-x[b++];else R=x.length;n?t.y+=R:x=Zn(x,0,R)}else if(n){if(t.y+=p,b)for(var w=0;w<p;++w)x[w]=x[b+w]}else
-b&&(x=Zn(x,b));return t.b=f,x}G(2)}},"rzb"),Xr=a(function(e,t){if(e.length==1)return e[0];for(var n=new Z(
+o[0]-1:t.o[Je],Je>1&&(t.o[2]=t.o[1]),t.o[1]=t.o[0],t.o[0]=ue):ue=t.o[0]}for(var w=0;w<Le;++w)m[R+w]=
+m[b+w];R+=Le,b+=Le;var et=R-ue;if(et<0){var tt=-et,Ts=t.e+et;tt>Ie&&(tt=Ie);for(var w=0;w<tt;++w)m[R+
+w]=t.w[Ts+w];R+=tt,Ie-=tt,et=0}for(var w=0;w<Ie;++w)m[R+w]=m[et+w];R+=Ie}if(R!=b)for(;b<m.length;)m[R++]=
+m[b++];else R=m.length;n?t.y+=R:m=Zn(m,0,R)}else if(n){if(t.y+=p,b)for(var w=0;w<p;++w)m[w]=m[b+w]}else
+b&&(m=Zn(m,b));return t.b=f,m}G(2)}},"rzb"),Xr=a(function(e,t){if(e.length==1)return e[0];for(var n=new Z(
 t),r=0,o=0;r<e.length;++r){var s=e[r];n.set(s,o),o+=s.length}return n},"cct");var Jr=(function(){function e(t){this.ondata=t,this.c=[],this.l=0,this.z=0}return a(e,"Decompress"),
 e.prototype.push=function(t,n){if(typeof this.s=="number"){var r=Math.min(t.length,this.s);t=t.subarray(
 r),this.s-=r}var o=t.length,s=o+this.l;if(!this.s){if(n){if(!s){this.ondata(new Z(0),!0);return}s<5&&
@@ -210,8 +210,8 @@ id options object":`"${t}" expected object, got type=${typeof e}`);return e}a(Ne
 if(t in n){for(let r=Object.getPrototypeOf(n);r!==null;r=Object.getPrototypeOf(r))if(eo(r,t)){if(r===
 Object.prototype)return;throw new TypeError(`param "${String(t)}" is invalid: expected own property`)}}}
 a(z,"_getOwnOption");function Ge(e,t){if(typeof e!="function")throw new TypeError(`"${t}" is invalid\
-: expected function, got ${typeof e}`);return e}a(Ge,"afunction");var no=P,Xn=a((...e)=>q(...e),"con\
-catBytes"),ro=a(e=>_e(e),"hexToBytes"),xt=Mt,Qn=a(e=>Lr(e),"randomBytes"),Kt=BigInt(0),to=BigInt(1),
+: expected function, got ${typeof e}`);return e}a(Ge,"afunction");var no=P,Xn=a((...e)=>M(...e),"con\
+catBytes"),ro=a(e=>_e(e),"hexToBytes"),xt=qt,Qn=a(e=>Lr(e),"randomBytes"),Kt=BigInt(0),to=BigInt(1),
 ri=a(e=>e?`"${e}" `:"","atitle");function ye(e,t=""){if(typeof e!="boolean")throw new TypeError(ri(t)+
 "expected boolean, got type="+typeof e);return e}a(ye,"abool");function oi(e){if(typeof e=="bigint"){
 if(!He(e))throw new RangeError("positive bigint expected, got "+e)}else ot(e);return e}a(oi,"abignum\
@@ -249,16 +249,16 @@ sr,"aoddModulus");function po(e,t){let n=e,r=(n.ORDER+V)/rr,o=n.pow(t,r);return 
 rt3mod4");function ui(e,t){let n=e,r=(n.ORDER-uo)/ho,o=n.mul(t,Ve),s=n.pow(o,r),i=n.mul(t,s),c=n.mul(
 n.mul(i,Ve),s),f=n.mul(i,n.sub(c,n.ONE));return or(n,f,t),f}a(ui,"sqrt5mod8");function hi(e){let t=Qt(
 e),n=yo(e),r=n(t,t.neg(t.ONE)),o=n(t,r),s=n(t,t.neg(r)),i=(e+si)/lo;return((c,f)=>{let u=c,d=u.pow(f,
-i),l=u.mul(d,r),p=u.mul(d,o),y=u.mul(d,s),g=u.eql(u.sqr(l),f),x=u.eql(u.sqr(p),f);d=u.cmov(d,l,g),l=
-u.cmov(y,p,x);let b=u.eql(u.sqr(l),f),A=u.cmov(d,l,b);return or(u,A,f),A})}a(hi,"sqrt9mod16");function yo(e){
+i),l=u.mul(d,r),p=u.mul(d,o),y=u.mul(d,s),g=u.eql(u.sqr(l),f),m=u.eql(u.sqr(p),f);d=u.cmov(d,l,g),l=
+u.cmov(y,p,m);let b=u.eql(u.sqr(l),f),A=u.cmov(d,l,b);return or(u,A,f),A})}a(hi,"sqrt9mod16");function yo(e){
 if(e<fo)throw new Error("sqrt is not defined for small field");sr(e,"tonelliShanks");let t=e-V,n=0;for(;t%
 Ve===ee;)t/=Ve,n++;let r=Ve,o=Qt(e);for(;bt(o,r)===1;)if(r++>1e3)throw new Error("Cannot find square\
  root: probably non-prime P");if(n===1)return po;let s=o.pow(r,t),i=(t+V)/Ve;return a(function(f,u){
 let d=f;if(d.is0(u))return u;if(bt(d,u)!==1)throw new Error("Cannot find square root");let l=n,p=d.mul(
 d.ONE,s),y=d.pow(u,t),g=d.pow(u,i);for(;!d.eql(y,d.ONE);){if(d.is0(y))throw new Error("Cannot find s\
-quare root: probably non-prime P");let x=1,b=d.sqr(y);for(;!d.eql(b,d.ONE);)if(x++,b=d.sqr(b),x===l)
-throw new Error("Cannot find square root");let A=V<<BigInt(l-x-1),m=d.pow(p,A);l=x,p=d.sqr(m),y=d.mul(
-y,p),g=d.mul(g,m)}return g},"tonelliSlow")}a(yo,"tonelliShanks");function di(e){return sr(e,"Fp.sqrt"),
+quare root: probably non-prime P");let m=1,b=d.sqr(y);for(;!d.eql(b,d.ONE);)if(m++,b=d.sqr(b),m===l)
+throw new Error("Cannot find square root");let A=V<<BigInt(l-m-1),x=d.pow(p,A);l=m,p=d.sqr(x),y=d.mul(
+y,p),g=d.mul(g,x)}return g},"tonelliSlow")}a(yo,"tonelliShanks");function di(e){return sr(e,"Fp.sqrt"),
 e%rr===fo?po:e%ho===uo?ui:e%lo===ii?hi(e):yo(e)}a(di,"FpSqrt");var go=a((e,t)=>(Q(e,t)&V)===V,"isNeg\
 ativeLE"),li=["create","isValid","is0","neg","inv","sqrt","sqr","eql","add","sub","mul","pow","div",
 "addN","subN","mulN","sqrN"];function it(e){if(Ne(e,"field"),typeof e.ORDER!="bigint")throw new TypeError(
@@ -321,8 +321,8 @@ Et(t),this.randomBytes=wi(n,ir),this.Point=t,this.BASE=t.BASE,this.ZERO=t.ZERO,t
 let o=Math.ceil(r/n)+1,s=2**(n-1),i=[],c=t;for(let f=0;f<o;f++){let u=c;for(let d=0;d<s;d++)i.push(u),
 u=u.add(c);c=i[i.length-1].double()}return{W:n,bits:r,windows:o,comp:i}}wnafCachedCT(t,n){let{W:r,windows:o,
 comp:s}=t,i=2**(r-1),c=Oi(n,r,o),f=this.ZERO,u=this.BASE;for(let d=0;d<o;d++){let l=c[d],p=d*i,y=Math.
-abs(l)-1,g=s[p];for(let b=1;b<i;b++)g=b===y?s[p+b]:g;let x=g.negate();l===0?u=u.add(s[p]):f=f.add(l<
-0?x:g)}return{p:f,f:u}}getWnafPrecomputes(t,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
+abs(l)-1,g=s[p];for(let b=1;b<i;b++)g=b===y?s[p+b]:g;let m=g.negate();l===0?u=u.add(s[p]):f=f.add(l<
+0?m:g)}return{p:f,f:u}}getWnafPrecomputes(t,n,r,o){let s=this.wnafPrecomputes.get(n),i=s?.find(c=>c.
 W===t&&c.bits===r);return i||(i=this.buildWnafTable(n,t,r),typeof o=="function"&&(i={...i,comp:o(i.comp)}),
 s||(s=[],this.wnafPrecomputes.set(n,s)),s.push(i)),i}assertPoint(t){if(!(t instanceof this.Point))throw new TypeError(
 '"point" expected Point instance, got type='+typeof t)}validateMulInput(t,n){if(this.assertPoint(t),
@@ -361,85 +361,85 @@ st be a square in Fp for complete addition formulas");if(bt(o,i.d)!==-1)throw ne
 RVE.d must be a non-square in Fp for complete addition formulas");Ee(n,{},{uvRatio:"function",randomBytes:"\
 function"});let f=z(n,"randomBytes")??Qn,u=z(n,"uvRatio"),d=tn<<BigInt(o.BYTES*8)-Ot;if(!o.isLE)throw new RangeError(
 "edwards: Fp must be little-endian");if(o.ORDER>=d>>Ot)throw new RangeError("edwards: Fp needs a spa\
-re top bit for the sign of x, use wider Fp");function l(E){if(!o.isOdd)throw new Error("Field does n\
-ot have .isOdd()");return o.isOdd(E)}a(l,"isOdd");let p=u===void 0?(E,O)=>{try{return{isValid:!0,value:o.
-sqrt(o.div(E,O))}}catch{return{isValid:!1,value:en}}}:u;if(!Ti(o,i,i.Gx,i.Gy))throw new Error("bad c\
-urve params: generator point");let y=o.eql(i.a,o.neg(o.ONE))?E=>o.neg(E):o.eql(i.a,o.ONE)?E=>E:E=>o.
-mul(i.a,E);function g(E,O,v=!1){let w=v?Ot:en;return tr("coordinate "+E,O,w,o.ORDER),O}a(g,"acoord");
-function x(E){if(!(E instanceof b))throw new Error("EdwardsPoint expected")}a(x,"aedpoint");class b{static{
+re top bit for the sign of x, use wider Fp");function l(v){if(!o.isOdd)throw new Error("Field does n\
+ot have .isOdd()");return o.isOdd(v)}a(l,"isOdd");let p=u===void 0?(v,O)=>{try{return{isValid:!0,value:o.
+sqrt(o.div(v,O))}}catch{return{isValid:!1,value:en}}}:u;if(!Ti(o,i,i.Gx,i.Gy))throw new Error("bad c\
+urve params: generator point");let y=o.eql(i.a,o.neg(o.ONE))?v=>o.neg(v):o.eql(i.a,o.ONE)?v=>v:v=>o.
+mul(i.a,v);function g(v,O,E=!1){let w=E?Ot:en;return tr("coordinate "+v,O,w,o.ORDER),O}a(g,"acoord");
+function m(v){if(!(v instanceof b))throw new Error("EdwardsPoint expected")}a(m,"aedpoint");class b{static{
 a(this,"Point")}static BASE=new b(i.Gx,i.Gy,o.ONE,o.mul(i.Gx,i.Gy));static ZERO=new b(o.ZERO,o.ONE,o.
-ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(O,v,w,N){this.X=g("x",O),this.Y=g("y",v),this.
-Z=g("z",w,!0),this.T=g("t",N),Object.freeze(this)}static CURVE(){return i}static fromAffine(O){if(O instanceof
-b)throw new Error("extended point not allowed");let{x:v,y:w}=O||{};return g("x",v),g("y",w),new b(v,
-w,o.ONE,o.mul(v,w))}static fromBytes(O,v=!1){let w=o.BYTES,{a:N,d:U}=i;O=Ue(ne(O,w,"point")),ye(v,"z\
-ip215");let M=Ue(O),H=O[w-1];M[w-1]=H&-129;let $=st(M),D=v?d:o.ORDER;tr("point.y",$,en,D);let j=o.sqr(
-$),S=o.sub(j,o.ONE),B=o.sub(o.mulN(U,j),N),{isValid:R,value:T}=p(S,B);if(!R)throw new RangeError("ba\
-d point: invalid y coordinate");let _=l(T),C=(H&128)!==0;if(!v&&o.is0(T)&&C)throw new RangeError("ba\
-d point: x=0 and x_0=1");return C!==_&&(T=o.neg(T)),b.fromAffine({x:T,y:v?o.create($):$})}static fromHex(O,v=!1){
-return b.fromBytes(ro(O),v)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(O=6,v=!0){
-return ye(v,"isLazy"),m.setWindowSize(this,O),v||this.multiply(tn),this}assertValidity(){let O=this,
-{a:v,d:w}=i;if(O.is0())throw new RangeError("bad point: ZERO");let{X:N,Y:U,Z:M,T:H}=O,$=o.sqr(N),D=o.
-sqr(U),j=o.sqr(M),S=o.sqr(j),B=o.mul($,v),R=o.mul(o.add(B,D),j),T=o.add(S,o.mul(w,o.mul($,D)));if(!o.
-eql(R,T))throw new RangeError("bad point: equation left != right (1)");let _=o.mul(N,U),C=o.mul(M,H);
-if(!o.eql(_,C))throw new RangeError("bad point: equation left != right (2)")}equals(O){x(O);let{X:v,
-Y:w,Z:N}=this,{X:U,Y:M,Z:H}=O,$=o.mul(v,H),D=o.mul(U,N),j=o.mul(w,H),S=o.mul(M,N);return o.eql($,D)&&
+ONE,o.ZERO);static Fp=o;static Fn=s;X;Y;Z;T;constructor(O,E,w,$){this.X=g("x",O),this.Y=g("y",E),this.
+Z=g("z",w,!0),this.T=g("t",$),Object.freeze(this)}static CURVE(){return i}static fromAffine(O){if(O instanceof
+b)throw new Error("extended point not allowed");let{x:E,y:w}=O||{};return g("x",E),g("y",w),new b(E,
+w,o.ONE,o.mul(E,w))}static fromBytes(O,E=!1){let w=o.BYTES,{a:$,d:U}=i;O=Ue(ne(O,w,"point")),ye(E,"z\
+ip215");let q=Ue(O),H=O[w-1];q[w-1]=H&-129;let I=st(q),D=E?d:o.ORDER;tr("point.y",I,en,D);let j=o.sqr(
+I),S=o.sub(j,o.ONE),B=o.sub(o.mulN(U,j),$),{isValid:R,value:T}=p(S,B);if(!R)throw new RangeError("ba\
+d point: invalid y coordinate");let N=l(T),C=(H&128)!==0;if(!E&&o.is0(T)&&C)throw new RangeError("ba\
+d point: x=0 and x_0=1");return C!==N&&(T=o.neg(T)),b.fromAffine({x:T,y:E?o.create(I):I})}static fromHex(O,E=!1){
+return b.fromBytes(ro(O),E)}get x(){return this.toAffine().x}get y(){return this.toAffine().y}precompute(O=6,E=!0){
+return ye(E,"isLazy"),x.setWindowSize(this,O),E||this.multiply(tn),this}assertValidity(){let O=this,
+{a:E,d:w}=i;if(O.is0())throw new RangeError("bad point: ZERO");let{X:$,Y:U,Z:q,T:H}=O,I=o.sqr($),D=o.
+sqr(U),j=o.sqr(q),S=o.sqr(j),B=o.mul(I,E),R=o.mul(o.add(B,D),j),T=o.add(S,o.mul(w,o.mul(I,D)));if(!o.
+eql(R,T))throw new RangeError("bad point: equation left != right (1)");let N=o.mul($,U),C=o.mul(q,H);
+if(!o.eql(N,C))throw new RangeError("bad point: equation left != right (2)")}equals(O){m(O);let{X:E,
+Y:w,Z:$}=this,{X:U,Y:q,Z:H}=O,I=o.mul(E,H),D=o.mul(U,$),j=o.mul(w,H),S=o.mul(q,$);return o.eql(I,D)&&
 o.eql(j,S)}is0(){return this.equals(b.ZERO)}negate(){return new b(o.neg(this.X),this.Y,this.Z,o.neg(
-this.T))}double(){let{X:O,Y:v,Z:w}=this,N=o.sqr(O),U=o.sqr(v),M=o.mul(o.sqr(w),tn),H=y(N),$=o.addN(O,
-v),D=o.sub(o.subN(o.sqr($),N),U),j=o.addN(H,U),S=o.subN(j,M),B=o.subN(H,U),R=o.mul(D,S),T=o.mul(j,B),
-_=o.mul(D,B),C=o.mul(S,j);return new b(R,T,C,_)}add(O){x(O);let{d:v}=i,{X:w,Y:N,Z:U,T:M}=this,{X:H,Y:$,
-Z:D,T:j}=O,S=o.mul(w,H),B=o.mul(N,$),R=o.mul(o.mulN(M,v),j),T=o.mul(U,D),_=o.sub(o.subN(o.mulN(o.addN(
-w,N),o.addN(H,$)),S),B),C=o.subN(T,R),J=o.addN(T,R),te=o.sub(B,y(S)),re=o.mul(_,C),ce=o.mul(J,te),fe=o.
-mul(_,te),Te=o.mul(C,J);return new b(re,ce,Te,fe)}subtract(O){return x(O),this.add(O.negate())}multiply(O){
-if(!s.isValidNot0(O))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:v,f:w}=m.
-mulSecret(this,O,c,A);return A([v,w])[0]}multiplyUnsafe(O){if(!s.isValid(O))throw new RangeError("in\
-valid scalar: expected 0 <= sc < curve.n");return O===en?b.ZERO:this.is0()||O===Ot?this:m.mulUnsafe(
-this,O,A)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return m.mulUnsafe(this,i.
-n).is0()}toAffine(O){let v=this,w=O;if(w!=null&&typeof w!="bigint")throw new TypeError('"invertedZ" \
-expected bigint, got type='+typeof w);let{X:N,Y:U,Z:M}=v,H=v.is0();w==null&&(w=H?o.create(Ao):o.inv(
-M));let $=o.mul(N,w),D=o.mul(U,w),j=o.mul(M,w);if(H)return{x:o.ZERO,y:o.ONE};if(!o.eql(j,o.ONE))throw new Error(
-"invZ was invalid");return{x:$,y:D}}clearCofactor(){return c===Ot?this:c===tn?this.double():c===Bi?this.
-double().double():c===Ao?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:O,y:v}=this.
-toAffine(),w=o.toBytes(v);return w[w.length-1]|=l(O)?128:0,w}toHex(){return no(this.toBytes())}toString(){
-return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(E=>bo(b,E),"normalize"),m=new Jt(b,f);return m.
+this.T))}double(){let{X:O,Y:E,Z:w}=this,$=o.sqr(O),U=o.sqr(E),q=o.mul(o.sqr(w),tn),H=y($),I=o.addN(O,
+E),D=o.sub(o.subN(o.sqr(I),$),U),j=o.addN(H,U),S=o.subN(j,q),B=o.subN(H,U),R=o.mul(D,S),T=o.mul(j,B),
+N=o.mul(D,B),C=o.mul(S,j);return new b(R,T,C,N)}add(O){m(O);let{d:E}=i,{X:w,Y:$,Z:U,T:q}=this,{X:H,Y:I,
+Z:D,T:j}=O,S=o.mul(w,H),B=o.mul($,I),R=o.mul(o.mulN(q,E),j),T=o.mul(U,D),N=o.sub(o.subN(o.mulN(o.addN(
+w,$),o.addN(H,I)),S),B),C=o.subN(T,R),J=o.addN(T,R),te=o.sub(B,y(S)),re=o.mul(N,C),ce=o.mul(J,te),fe=o.
+mul(N,te),Te=o.mul(C,J);return new b(re,ce,Te,fe)}subtract(O){return m(O),this.add(O.negate())}multiply(O){
+if(!s.isValidNot0(O))throw new RangeError("invalid scalar: expected 1 <= sc < curve.n");let{p:E,f:w}=x.
+mulSecret(this,O,c,A);return A([E,w])[0]}multiplyUnsafe(O){if(!s.isValid(O))throw new RangeError("in\
+valid scalar: expected 0 <= sc < curve.n");return O===en?b.ZERO:this.is0()||O===Ot?this:x.mulUnsafe(
+this,O,A)}isSmallOrder(){return this.clearCofactor().is0()}isTorsionFree(){return x.mulUnsafe(this,i.
+n).is0()}toAffine(O){let E=this,w=O;if(w!=null&&typeof w!="bigint")throw new TypeError('"invertedZ" \
+expected bigint, got type='+typeof w);let{X:$,Y:U,Z:q}=E,H=E.is0();w==null&&(w=H?o.create(Ao):o.inv(
+q));let I=o.mul($,w),D=o.mul(U,w),j=o.mul(q,w);if(H)return{x:o.ZERO,y:o.ONE};if(!o.eql(j,o.ONE))throw new Error(
+"invZ was invalid");return{x:I,y:D}}clearCofactor(){return c===Ot?this:c===tn?this.double():c===Bi?this.
+double().double():c===Ao?this.double().double().double():this.multiplyUnsafe(c)}toBytes(){let{x:O,y:E}=this.
+toAffine(),w=o.toBytes(E);return w[w.length-1]|=l(O)?128:0,w}toHex(){return no(this.toBytes())}toString(){
+return`<Point ${this.is0()?"ZERO":this.toHex()}>`}}let A=a(v=>bo(b,v),"normalize"),x=new Jt(b,f);return x.
 bits>=6&&b.BASE.precompute(6),Object.freeze(b.prototype),Object.freeze(b),b}a(Bo,"edwards");function To(e,t,n={}){if(Et(e),typeof t!="function")throw new Error('"hash" function param is requir\
 ed');let r=t,o=n;Ee(o,{},{adjustScalarBytes:"function",randomBytes:"function",domain:"function",prehash:"\
 function",zip215:"boolean",mapToCurve:"function",toMontgomery:"function",toMontgomerySecret:"functio\
 n"});let s=z(o,"prehash"),{BASE:i,Fp:c,Fn:f}=e;if(!f.isLE)throw new RangeError("eddsa: Fn must be li\
 ttle-endian");let u=r.outputLen,d=2*c.BYTES;if(u!==void 0&&(wt(u,"hash.outputLen"),u!==d))throw new Error(
 `hash.outputLen must be ${d}, got ${u}`);let l=z(o,"randomBytes")??Qn,p=z(o,"toMontgomery"),y=z(o,"t\
-oMontgomerySecret"),g=z(o,"adjustScalarBytes"),x=g===void 0?R=>R:g,b=z(o,"domain"),A=b===void 0?(R,T,_)=>{
-if(ye(_,"phflag"),T.length||_)throw new Error("Contexts/pre-hash are not supported");return R}:b;function m(R){
-return f.create(st(R))}a(m,"modN_LE");function E(R){let T=$.secretKey;ne(R,$.secretKey,"secretKey");
-let _=ne(r(R),2*T,"hashedSecretKey"),C=x(_.slice(0,T)),J=_.slice(T,2*T),te=m(C);return{head:C,prefix:J,
-scalar:te}}a(E,"getPrivateScalar");function O(R){let{head:T,prefix:_,scalar:C}=E(R),J=i.multiply(C),
-te=J.toBytes();return{head:T,prefix:_,scalar:C,point:J,pointBytes:te}}a(O,"getExtendedPublicKey");function v(R){
-return O(R).pointBytes}a(v,"getPublicKey");function w(R=Uint8Array.of(),...T){let _=Xn(...T);return m(
-r(A(_,ne(R,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function N(R,T,_={}){Ee(_,{},{},"optio\
-ns"),R=Ue(ne(R,void 0,"message"));let C=z(_,"context");C!==void 0&&(C=Ue(ne(C,void 0,"context"))),s&&
+oMontgomerySecret"),g=z(o,"adjustScalarBytes"),m=g===void 0?R=>R:g,b=z(o,"domain"),A=b===void 0?(R,T,N)=>{
+if(ye(N,"phflag"),T.length||N)throw new Error("Contexts/pre-hash are not supported");return R}:b;function x(R){
+return f.create(st(R))}a(x,"modN_LE");function v(R){let T=I.secretKey;ne(R,I.secretKey,"secretKey");
+let N=ne(r(R),2*T,"hashedSecretKey"),C=m(N.slice(0,T)),J=N.slice(T,2*T),te=x(C);return{head:C,prefix:J,
+scalar:te}}a(v,"getPrivateScalar");function O(R){let{head:T,prefix:N,scalar:C}=v(R),J=i.multiply(C),
+te=J.toBytes();return{head:T,prefix:N,scalar:C,point:J,pointBytes:te}}a(O,"getExtendedPublicKey");function E(R){
+return O(R).pointBytes}a(E,"getPublicKey");function w(R=Uint8Array.of(),...T){let N=Xn(...T);return x(
+r(A(N,ne(R,void 0,"context"),!!s)))}a(w,"hashDomainToScalar");function $(R,T,N={}){Ee(N,{},{},"optio\
+ns"),R=Ue(ne(R,void 0,"message"));let C=z(N,"context");C!==void 0&&(C=Ue(ne(C,void 0,"context"))),s&&
 (R=s(R));let{prefix:J,scalar:te,pointBytes:re}=O(T),ce=w(C,J,R),fe=i.multiply(ce).toBytes(),Te=w(C,fe,
 re,R),De=f.create(ce+Te*te);if(!f.isValid(De))throw new Error("sign failed: invalid s");let ue=Xn(fe,
-f.toBytes(De));return ne(ue,$.signature,"result")}a(N,"sign");let U={zip215:z(o,"zip215")};function M(R,T,_,C=U){
-Ee(C);let J=z(C,"context"),te=z(C,"zip215"),re=te===void 0?!!U.zip215:te,ce=$.signature;R=Ue(ne(R,ce,
-"signature")),T=ne(T,void 0,"message"),_=Ue(ne(_,$.publicKey,"publicKey")),re!==void 0&&ye(re,"zip21\
+f.toBytes(De));return ne(ue,I.signature,"result")}a($,"sign");let U={zip215:z(o,"zip215")};function q(R,T,N,C=U){
+Ee(C);let J=z(C,"context"),te=z(C,"zip215"),re=te===void 0?!!U.zip215:te,ce=I.signature;R=Ue(ne(R,ce,
+"signature")),T=ne(T,void 0,"message"),N=Ue(ne(N,I.publicKey,"publicKey")),re!==void 0&&ye(re,"zip21\
 5"),A(Uint8Array.of(),J===void 0?Uint8Array.of():ne(J,void 0,"context"),!!s),s&&(T=s(T));let fe=ce/2,
-Te=R.subarray(0,fe),De=st(R.subarray(fe,ce)),ue,Ie,Le;try{ue=e.fromBytes(_,re),Ie=e.fromBytes(Te,re),
-Le=i.multiplyUnsafe(De)}catch{return!1}if(!re&&ue.isSmallOrder())return!1;let Je=w(J,Te,_,T);return Ie.
-add(ue.multiplyUnsafe(Je)).subtract(Le).clearCofactor().is0()}a(M,"verify");let H=c.BYTES,$={secretKey:H,
-publicKey:H,signature:2*H,seed:H};function D(R){return R=R===void 0?l($.seed):R,ne(R,$.seed,"seed")}
-a(D,"randomSecretKey");function j(R){return xt(R)&&R.length===$.secretKey}a(j,"isValidSecretKey");function S(R,T){
+Te=R.subarray(0,fe),De=st(R.subarray(fe,ce)),ue,Ie,Le;try{ue=e.fromBytes(N,re),Ie=e.fromBytes(Te,re),
+Le=i.multiplyUnsafe(De)}catch{return!1}if(!re&&ue.isSmallOrder())return!1;let Je=w(J,Te,N,T);return Ie.
+add(ue.multiplyUnsafe(Je)).subtract(Le).clearCofactor().is0()}a(q,"verify");let H=c.BYTES,I={secretKey:H,
+publicKey:H,signature:2*H,seed:H};function D(R){return R=R===void 0?l(I.seed):R,ne(R,I.seed,"seed")}
+a(D,"randomSecretKey");function j(R){return xt(R)&&R.length===I.secretKey}a(j,"isValidSecretKey");function S(R,T){
 T!==void 0&&ye(T,"zip215");try{return!!e.fromBytes(R,T===void 0?U.zip215:T)}catch{return!1}}a(S,"isV\
 alidPublicKey");let B={getExtendedPublicKey:O,randomSecretKey:D,isValidSecretKey:j,isValidPublicKey:S,
 toMontgomery(R){if(p===void 0)throw new Error("Montgomery conversion is not supported for this curve");
 return p(e.fromBytes(R))},toMontgomerySecret(R){if(y===void 0)throw new Error("Montgomery conversion\
- is not supported for this curve");return y(R)}};return Object.freeze($),Object.freeze(B),Object.freeze(
-{keygen:Ro(D,v),getPublicKey:v,sign:N,verify:M,utils:B,Point:e,lengths:$})}a(To,"eddsa");var fr=BigInt(1),ko=BigInt(2);var ki=BigInt(5),Si=BigInt(8),ur=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
+ is not supported for this curve");return y(R)}};return Object.freeze(I),Object.freeze(B),Object.freeze(
+{keygen:Ro(D,E),getPublicKey:E,sign:$,verify:q,utils:B,Point:e,lengths:I})}a(To,"eddsa");var fr=BigInt(1),ko=BigInt(2);var ki=BigInt(5),Si=BigInt(8),ur=BigInt("0x7ffffffffffffffffffffffffffffffffffffffffffffffffffffffff\
 fffffed"),$i={p:ur,n:BigInt("0x1000000000000000000000000000000014def9dea2f79cd65812631a5cf5d3ed"),h:Si,
 a:BigInt("0x7fffffffffffffffffffffffffffffffffffffffffffffffffffffffffffffec"),d:BigInt("0x52036cee2\
 b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3"),Gx:BigInt("0x216936d3cd6e53fec0a4e231fdd6d\
 c5c692cc7609525a7b2c9562d608f25d51a"),Gy:BigInt("0x6666666666666666666666666666666666666666666666666\
 666666666666658")};function Ii(e){let t=BigInt(10),n=BigInt(20),r=BigInt(40),o=BigInt(80),s=ur,c=e*e%
 s*e%s,f=me(c,ko,s)*c%s,u=me(f,fr,s)*e%s,d=me(u,ki,s)*u%s,l=me(d,t,s)*d%s,p=me(l,n,s)*l%s,y=me(p,r,s)*
-p%s,g=me(y,o,s)*y%s,x=me(g,o,s)*y%s,b=me(x,t,s)*d%s;return{pow_p_5_8:me(b,ko,s)*e%s,b2:c}}a(Ii,"ed25\
+p%s,g=me(y,o,s)*y%s,m=me(g,o,s)*y%s,b=me(m,t,s)*d%s;return{pow_p_5_8:me(b,ko,s)*e%s,b2:c}}a(Ii,"ed25\
 519_pow_2_252_3");function Io(e){return e[0]&=248,e[31]&=127,e[31]|=64,e}a(Io,"adjustScalarBytes");var So=BigInt(
 "19681161376707505956807079304988542015446066515923890162744021073123829784752");function _i(e,t){let n=ur,
 r=Q(t*t*t,n),o=Q(r*r*t,n),s=Ii(e*o).pow_p_5_8,i=Q(e*r*s,n),c=Q(t*i*i,n),f=i,u=Q(i*So,n),d=c===e,l=c===
@@ -450,87 +450,87 @@ t))).slice(0,t)}a(Hi,"toMontgomerySecret");function Ui(e){return To(hr,Vn,Object
 zip215:!0},e))}a(Ui,"ed");var Rt=Ui({});var nn=globalThis.process?.versions?.node?await import("node:crypto"):void 0,_o=a(e=>nn?.randomBytes(
 e)??crypto.getRandomValues(new Uint8Array(e)),"randomBytes");function rn(e,t,n){if(nn){let o={kty:"O\
 KP",crv:"Ed25519",x:Buffer.from(e,"hex").toString("base64url")};try{let s=nn.createPublicKey({key:o,
-format:"jwk"});if(nn.verify(null,t,s,n))return!0}catch{}}return Rt.verify(n,t,I(e,32),{zip215:!0})}a(
+format:"jwk"});if(nn.verify(null,t,s,n))return!0}catch{}}return Rt.verify(n,t,_(e,32),{zip215:!0})}a(
 rn,"goodSignature");function ge(e){let t=!1;try{t=!Rt.Point.fromHex(e,!1).isSmallOrder()}catch{}h(t,
 `${e} is no public key, or a weak one`)}a(ge,"checkKey");var Y=a(e=>L("",e).slice(0,16),"keyID"),on="\
-0".repeat(16),se=1,sn=2,No=3,Ho=7,an=9,Uo=10,At=11,cn=15;function Co(e,t,n){return q(F("juno1"),K(e,
-1),I(t),n)}a(Co,"toBeSigned");function he(e,t,n,r,o,s){let i=rn(e,Co(t,n,r),o);h(i,`the signature of\
+0".repeat(16),se=1,sn=2,No=3,Ho=7,an=9,Uo=10,At=11,cn=15;function Co(e,t,n){return M(F("juno1"),K(e,
+1),_(t),n)}a(Co,"toBeSigned");function he(e,t,n,r,o,s){let i=rn(e,Co(t,n,r),o);h(i,`the signature of\
  ${s} is not one of key ${Y(e)}`)}a(he,"checkSignature");function Ci(e){let t="this client reads pla\
 in key files only";h(!e.includes("BEGIN OPENSSH PRIVATE KEY"),`this is an encrypted or OpenSSH key; ${t}\
 : see juno key decrypt`),h(!e.includes("signer ssh-agent"),`this file names a key in an SSH agent; ${t}`);
 let n=/^juno key 1\npublic ([0-9a-f]{64})\nsecret ([0-9a-f]{64})\n$/.exec(e);h(n,"this is no key fil\
-e");let r=I(n[2]),o=P(Rt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
-of the secret"),{secret:r,id:Y(o)}}a(Ci,"readKey");function qo(e,t,n,r){return Rt.sign(Co(t,n,r),e.secret)}
-a(qo,"sign");var Se=["","term-start","command","batch","config","key","mode","noop"],xe=4;function Ke(e){let[t,n,
+e");let r=_(n[2]),o=P(Rt.getPublicKey(r));return h(o===n[1],"the public key in the file is not that \
+of the secret"),{secret:r,id:Y(o)}}a(Ci,"readKey");function Mo(e,t,n,r){return Rt.sign(Co(t,n,r),e.secret)}
+a(Mo,"sign");var Se=["","term-start","command","batch","config","key","mode","noop"],xe=4;function Ke(e){let[t,n,
 r]=[e.u64(),e.u64(pt),e.byte(1,2,3,4,5,6,7)];return{term:t,time:n,type:r,payloadHash:e.hex(32)}}a(Ke,
 "readHeader");function Oe(e){let[t,n,r]=[e.u64(),e.u64(),e.u64(pt)],[o,s]=[e.byte(1,2,3,4,5,6,7),e.sized(
 524288)];return h(t,"entry 0"),{index:t,term:n,time:r,type:o,payload:s,payloadHash:L("",s)}}a(Oe,"re\
-adEntry");function X(e,t,n){let r=q(K(t,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("juno1/entr\
-y",e,r,n.payloadHash)}a(X,"chainHash");function fn(e){let t=e.at;e.byte(1);let n=e.u32(),r=a(m=>({node:m.
-u32(),address:m.line(),key:m.hex(32)}),"member"),[o,s]=[e.list(100,r),e.list(1e3,r)],i=e.list(100,m=>({
-name:m.name(),key:m.hex(32)})),[c,f]=[Number(e.uvarint(100n)),e.u32()];h(e.uvarint(),"no checkpoints");
-let u=[...o,...s,...i].map(m=>m.key),d=new Map(u.map(m=>[Y(m),m])),l=new Map(o.map(m=>[m.node,m.key])),
-p=[...o,...s].map(m=>m.node);for(let m of[o,s]){let E=m.every((O,v)=>v===0||m[v-1].node<O.node);h(E,
-"nodes that are not in order")}h(zt(i.map(m=>m.name)),"administrators that are not in order"),h(!p.includes(
+adEntry");function X(e,t,n){let r=M(K(t,8),K(n.term,8),K(n.time,8),K(n.type,1));return L("juno1/entr\
+y",e,r,n.payloadHash)}a(X,"chainHash");function fn(e){let t=e.at;e.byte(1);let n=e.u32(),r=a(x=>({node:x.
+u32(),address:x.line(),key:x.hex(32)}),"member"),[o,s]=[e.list(100,r),e.list(1e3,r)],i=e.list(100,x=>({
+name:x.name(),key:x.hex(32)})),[c,f]=[Number(e.uvarint(100n)),e.u32()];h(e.uvarint(),"no checkpoints");
+let u=[...o,...s,...i].map(x=>x.key),d=new Map(u.map(x=>[Y(x),x])),l=new Map(o.map(x=>[x.node,x.key])),
+p=[...o,...s].map(x=>x.node);for(let x of[o,s]){let v=x.every((O,E)=>E===0||x[E-1].node<O.node);h(v,
+"nodes that are not in order")}h(zt(i.map(x=>x.name)),"administrators that are not in order"),h(!p.includes(
 0)&&new Set(p).size===p.length,"a node twice, or node 0"),h(d.size===u.length&&!d.has(on),"a key tha\
 t is there twice"),h(c<=i.length,"more approvals wanted than there are administrators"),h(l.has(f),"\
-a first leader who does not vote");let y=new Map(i.map(m=>[Y(m.key),m.key])),g=new Map(i.map(m=>[Y(m.
-key),m.name])),x=Math.floor((o.length-1)/3),b=Math.ceil((o.length+x+1)/2),A=L("juno1/config",e.since(
-t));return{epoch:n,voters:l,admins:y,names:g,keys:d,threshold:c,faulty:x,quorum:b,hash:A}}a(fn,"read\
+a first leader who does not vote");let y=new Map(i.map(x=>[Y(x.key),x.key])),g=new Map(i.map(x=>[Y(x.
+key),x.name])),m=Math.floor((o.length-1)/3),b=Math.ceil((o.length+m+1)/2),A=L("juno1/config",e.since(
+t));return{epoch:n,voters:l,admins:y,names:g,keys:d,threshold:c,faulty:m,quorum:b,hash:A}}a(fn,"read\
 Membership");function we(e){let t=e.byte(1,2,3),n=t===3?e.at:e.at-1,r=t===3?e.byte(1,2):t;e.u64(pt);
-let o=e.bytes(32),s=e.byte(0,1)===1,i=fn(e),c=a(m=>({name:m.name(),role:m.byte(1,2),key:m.hex(32)}),
-"client"),f=e.list(1e4,c),u=r===2?e.byte(1,2):0,d=a((m,E)=>String.fromCharCode(...o.subarray(m,E)),"\
-tag"),l=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,p=l&&d(12,20)==="/protect";h(!p||i.threshold,"clien\
-t protection without administrators"),h(i.epoch===0,"a genesis of a later epoch"),h(new Set(f.map(m=>m.
-name)).size===f.length,"a client twice");let y=new Set(f.map(m=>Y(m.key)));h(y.size===f.length&&!y.has(
-on),"a client's key that is there twice");for(let m of[...i.keys.values(),...f.map(E=>E.key)])ge(m);
-let g=L("juno1/genesis",e.since(n)),x=t===3?e.list(64,qi):[];h(t!==3||x.length,"a recovered ledger w\
-ithout a recovery");let[b,A]=[g,0];for(let{ends:m,predecessor:E,term:O,next:v,at:w}of x)A+=m.length+
-1,h(E===b,"a recovery of another ledger"),h(Number(O>>32n)+1===A&&v.epoch===A,"a recovery of another\
- epoch"),b=w.hash;return{ledger:b,open:s,membership:i,clients:f,upgraded:l,protects:p,origin:g,recoveries:x}}
-a(we,"readGenesis");function qi(e){let t=a(m=>({before:m.hex(32),entry:Oe(m),certificate:dr(m)}),"en\
-d"),n=e.list(65536,t),[r,o,s]=[e.u64(),e.u64(pt),e.sized(524288)],i=e.byte(0,1)?dr(e):void 0,[c,f]=[
-at(e,100),at(e,100)],u=k(s,m=>{m.byte(2);let[E,O]=[m.hex(32),fn(m)];return{previous:E,next:O,predecessor:m.
-hex(32),head:m.position()}}),{head:d,next:l}=u;h(d.index<2n**63n-1n,"a recovery after too many entri\
-es");for(let m of l.keys.values())ge(m);let[p,y]=[d.index+1n,L("",s)],g={index:p,hash:X(d.hash,p,{term:r,
-time:o,type:xe,payloadHash:y})},x=a(m=>P(K(m,8)),"u64"),b=`${x(r)}${x(o)}04${y}`,A=`010201${x(r)}${x(
-p)}${g.hash}00${d.hash}${b}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,halts:f,...u,at:g,
-end:A}}a(qi,"readRecovery");function Mi(e){let t=e.at;e.byte(1);let[n,r,o]=[e.u64(),e.u32(),e.byte(0,
-1,2,3)],s=o&1?e.position():void 0,i=o&2?e.position():void 0,c=e.position();h(r,"a vote of node 0");let f=e.
-since(t);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:f,key:e.hex(8),signature:e.bytes(
-64)}}a(Mi,"readVote");function $e(e){let t=un(e);return h(t.before&&t.first,"a certificate that does\
- not stand alone"),{...t,before:t.before,first:t.first}}a($e,"readCertificate");function un(e){let t=dr(
-e);return h(!t.prepare,"no commit certificate"),t}a(un,"readProof");function dr(e){let t=e.at;e.byte(
-1);let[n,r]=[e.byte(1,2)===1,e.byte(0,1)],[o,s,i]=[e.u64(),e.position(),e.list(100,Mi)];if(!r)return{
-term:o,at:s,votes:i,headers:[],prepare:n,bytes:e.since(t)};let[c,f]=[e.hex(32),Ke(e)],u=[f,...e.list(
-65536,Ke)];return{term:o,at:s,votes:i,before:c,first:f,headers:u,prepare:n,bytes:e.since(t)}}a(dr,"r\
-eadAny");function at(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));return h(zt(
-n.map(r=>r.id)),"approvals that are not in order"),n}a(at,"readApprovals");function Bt(e){e.byte(1);
-let[t,n]=[e.hex(32),fn(e)],r=e.since(0);return{previous:t,next:n,body:r,possessed:at(e),approvals:at(
-e)}}a(Bt,"readChange");function lr(e){let t=e.byte(1,2,3),n=t===2,[r,o]=[(n?e.byte(3):e.byte(0,1))===
-1,e.uvarint()],[s,i]=t===3?[!1,r]:[r,void 0];return e.text(1024),{upgrade:n,halted:s,protects:i,nonce:o,
-body:e.since(0),approvals:at(e,100)}}a(lr,"readModeChange");function de(e){e.byte(1);let[t,n,r,o]=[e.
-byte(0,1,2),e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],c=t===2?e.uvarint():
-0n,f=t===2?e.list(63,g=>g.hex(8)):[];h(t!==2||c||f.length,"a long form without a reason"),h(zt(f)&&!f.
-includes(n),"cosigners that are not in order"),h(r,"request 0");let u=e.since(0),d=t===1?new Uint8Array:
-e.bytes(64),l=f.map(()=>e.bytes(64)),p=q(u,...l);return{kind:se,...{form:t,key:n,request:r,expires:o,
-language:s,text:i,gas:c,cosigners:f},cosigned:u,cosignatures:l,body:p,signature:d}}a(de,"readCommand");
-function ct(e){e.byte(1);let[t,n,r]=[e.hex(8),e.uvarint(),e.uvarint(4095n)];h(r&&n&&n+r<=ae,"a batch\
- without commands or numbers");let[o,s]=[e.hex(32),e.since(0)];return{kind:sn,key:t,first:n,count:r,
-root:o,body:s,signature:e.bytes(64)}}a(ct,"readBatchHead");function Tt(e){let t=e.byte(1,2),[n,r,o]=[
-e.byte(1,3,t===1?2:4),e.hex(8),e.uvarint()],s=e.at,[i,c,f]=[e.name(),e.byte(1,2),e.hex(32)],u=q(F("j\
-uno1/request"),e.since(s),K(0,1)),d=e.hex(8),l=q(F("juno1/key-approval"),K(n,1),e.since(s)),p=e.since(
-0),y=e.bytes(64),g=t===2?at(e,100):[];h(o,"request 0"),h(/[^0]/.test(f)===(n!==3),"with or without a\
- new key"),h(y.some(Boolean)===(n!==3),"with or without a proof of possession"),h(d!==on==(n!==1),"w\
-ith or without a key that ends");let x=e.since(0);return{kind:Uo,key:r,request:o,...{action:n,client:i,
-role:c,fresh:f,ends:d,unsigned:p,possessed:y},...{version:t,requested:u,approved:l,approvals:g},body:x,
-signature:e.bytes(64)}}a(Tt,"readKeyChange");function hn(e){let t=e.at,[n,r,o,s]=[e.byte(1,2),e.byte(
-1,2),e.text(32),e.text(65536)];n===2&&(h(e.uvarint(),"a program that cost nothing"),e.text(128),e.bytes(
-32));let i=L("juno1/result",e.since(t)),c=e.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).test(
-o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(hn,"readResult");function pr(e){e.byte(
-1);let[t,n,r,o]=[e.u32(),e.name(),e.u64(),e.hex(32)],s=e.position();h(t&&r&&s.index,"an answer of no\
-body or to nothing");let i=e.since(0),c=hn(e),f={node:t,client:n,request:r,command:o,at:s,result:c},
-u=q(i,I(c.hash));return{...f,body:u,key:e.hex(8),signature:e.bytes(64)}}a(pr,"readAnswer");var ln="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
+let o=e.bytes(32),s=e.byte(0,1)===1,i=fn(e),c=a(v=>({name:v.name(),role:v.byte(1,2),key:v.hex(32)}),
+"client"),f=e.list(1e4,c),u=r===2?e.byte(1,2):0,d=a((v,O)=>String.fromCharCode(...o.subarray(v,O)),"\
+tag"),l=u===2&&d(0,11)==="juno1/rules"&&o[11]>=3,p=l?o[11]:0,y=l&&d(12,20)==="/protect";h(!y||i.threshold,
+"client protection without administrators"),h(i.epoch===0,"a genesis of a later epoch"),h(new Set(f.
+map(v=>v.name)).size===f.length,"a client twice");let g=new Set(f.map(v=>Y(v.key)));h(g.size===f.length&&
+!g.has(on),"a client's key that is there twice");for(let v of[...i.keys.values(),...f.map(O=>O.key)])
+ge(v);let m=L("juno1/genesis",e.since(n)),b=t===3?e.list(64,Mi):[];h(t!==3||b.length,"a recovered le\
+dger without a recovery");let[A,x]=[m,0];for(let{ends:v,predecessor:O,term:E,next:w,at:$}of b)x+=v.length+
+1,h(O===A,"a recovery of another ledger"),h(Number(E>>32n)+1===x&&w.epoch===x,"a recovery of another\
+ epoch"),A=$.hash;return{ledger:A,open:s,membership:i,clients:f,upgraded:l,rules:p,protects:y,origin:m,
+recoveries:b}}a(we,"readGenesis");function Mi(e){let t=a(x=>({before:x.hex(32),entry:Oe(x),certificate:dr(
+x)}),"end"),n=e.list(65536,t),[r,o,s]=[e.u64(),e.u64(pt),e.sized(524288)],i=e.byte(0,1)?dr(e):void 0,
+[c,f]=[at(e,100),at(e,100)],u=k(s,x=>{x.byte(2);let[v,O]=[x.hex(32),fn(x)];return{previous:v,next:O,
+predecessor:x.hex(32),head:x.position()}}),{head:d,next:l}=u;h(d.index<2n**63n-1n,"a recovery after \
+too many entries");for(let x of l.keys.values())ge(x);let[p,y]=[d.index+1n,L("",s)],g={index:p,hash:X(
+d.hash,p,{term:r,time:o,type:xe,payloadHash:y})},m=a(x=>P(K(x,8)),"u64"),b=`${m(r)}${m(o)}04${y}`,A=`\
+010201${m(r)}${m(p)}${g.hash}00${d.hash}${b}00`;return{ends:n,term:r,time:o,certificate:i,approvals:c,
+halts:f,...u,at:g,end:A}}a(Mi,"readRecovery");function qi(e){let t=e.at;e.byte(1);let[n,r,o]=[e.u64(),
+e.u32(),e.byte(0,1,2,3)],s=o&1?e.position():void 0,i=o&2?e.position():void 0,c=e.position();h(r,"a v\
+ote of node 0");let f=e.since(t);return{term:n,node:r,accepted:s,prepared:i,committed:c,body:f,key:e.
+hex(8),signature:e.bytes(64)}}a(qi,"readVote");function $e(e){let t=un(e);return h(t.before&&t.first,
+"a certificate that does not stand alone"),{...t,before:t.before,first:t.first}}a($e,"readCertificat\
+e");function un(e){let t=dr(e);return h(!t.prepare,"no commit certificate"),t}a(un,"readProof");function dr(e){
+let t=e.at;e.byte(1);let[n,r]=[e.byte(1,2)===1,e.byte(0,1)],[o,s,i]=[e.u64(),e.position(),e.list(100,
+qi)];if(!r)return{term:o,at:s,votes:i,headers:[],prepare:n,bytes:e.since(t)};let[c,f]=[e.hex(32),Ke(
+e)],u=[f,...e.list(65536,Ke)];return{term:o,at:s,votes:i,before:c,first:f,headers:u,prepare:n,bytes:e.
+since(t)}}a(dr,"readAny");function at(e,t=1200){let n=e.list(t,r=>({id:r.hex(8),signature:r.bytes(64)}));
+return h(zt(n.map(r=>r.id)),"approvals that are not in order"),n}a(at,"readApprovals");function Bt(e){
+e.byte(1);let[t,n]=[e.hex(32),fn(e)],r=e.since(0);return{previous:t,next:n,body:r,possessed:at(e),approvals:at(
+e)}}a(Bt,"readChange");function lr(e){let t=e.byte(1,2,3),n=t===2,r=n?e.byte(3,4):0,[o,s]=[!n&&e.byte(
+0,1)===1,e.uvarint()],[i,c]=t===3?[!1,o]:[o,void 0];e.text(1024);let f=e.since(0);return{upgrade:n,rules:r,
+halted:i,protects:c,nonce:s,body:f,approvals:at(e,100)}}a(lr,"readModeChange");function de(e){e.byte(
+1);let[t,n,r,o]=[e.byte(0,1,2),e.hex(8),e.uvarint(),e.uvarint()],[s,i]=[e.bytes(1)[0],e.text(65536)],
+c=t===2?e.uvarint():0n,f=t===2?e.list(63,g=>g.hex(8)):[];h(t!==2||c||f.length,"a long form without a\
+ reason"),h(zt(f)&&!f.includes(n),"cosigners that are not in order"),h(r,"request 0");let u=e.since(
+0),d=t===1?new Uint8Array:e.bytes(64),l=f.map(()=>e.bytes(64)),p=M(u,...l);return{kind:se,...{form:t,
+key:n,request:r,expires:o,language:s,text:i,gas:c,cosigners:f},cosigned:u,cosignatures:l,body:p,signature:d}}
+a(de,"readCommand");function ct(e){let t=e.byte(1,2)===2,[n,r,o]=[e.hex(8),e.uvarint(),e.uvarint(t?110000n:
+4095n)];h(o&&r&&r+o<=ae,"a batch without commands or numbers");let[s,i]=[e.hex(32),e.since(0)];return{
+kind:sn,atomic:t,key:n,first:r,count:o,root:s,body:i,signature:e.bytes(64)}}a(ct,"readBatchHead");function Tt(e){
+let t=e.byte(1,2),[n,r,o]=[e.byte(1,3,t===1?2:4),e.hex(8),e.uvarint()],s=e.at,[i,c,f]=[e.name(),e.byte(
+1,2),e.hex(32)],u=M(F("juno1/request"),e.since(s),K(0,1)),d=e.hex(8),l=M(F("juno1/key-approval"),K(n,
+1),e.since(s)),p=e.since(0),y=e.bytes(64),g=t===2?at(e,100):[];h(o,"request 0"),h(/[^0]/.test(f)===(n!==
+3),"with or without a new key"),h(y.some(Boolean)===(n!==3),"with or without a proof of possession"),
+h(d!==on==(n!==1),"with or without a key that ends");let m=e.since(0);return{kind:Uo,key:r,request:o,
+...{action:n,client:i,role:c,fresh:f,ends:d,unsigned:p,possessed:y},...{version:t,requested:u,approved:l,
+approvals:g},body:m,signature:e.bytes(64)}}a(Tt,"readKeyChange");function hn(e){let t=e.at,[n,r,o,s]=[
+e.byte(1,2),e.byte(1,2),e.text(32),e.text(65536)];n===2&&(h(e.uvarint(),"a program that cost nothing"),
+e.text(128),e.bytes(32));let i=L("juno1/result",e.since(t)),c=e.text(65536);return h((r===1?/^$/:/^E(-[A-Z0-9]+)+$/).
+test(o),`status ${r}, code ${o}`),{code:o,value:s,message:c,hash:i}}a(hn,"readResult");function pr(e){
+e.byte(1);let[t,n,r,o]=[e.u32(),e.name(),e.u64(),e.hex(32)],s=e.position();h(t&&r&&s.index,"an answe\
+r of nobody or to nothing");let i=e.since(0),c=hn(e),f={node:t,client:n,request:r,command:o,at:s,result:c},
+u=M(i,_(c.hash));return{...f,body:u,key:e.hex(8),signature:e.bytes(64)}}a(pr,"readAnswer");var ln="assumed: nobody has the keys of a third or more of the voters of any epoch, however old: who\
 ever has can write another history from there on, and only an entry that you know shows it",le=a(e=>Number(
 e>>32n),"epochOf");function kt(e){e.slice(1).forEach((t,n)=>{let r=e[n],o=le(r.term)+(r.type===xe?1:
 0);h(le(t.term)===o,"an entry of another epoch"),h(t.term>=r.term&&t.time>=r.time,"a term or a time \
@@ -543,8 +543,8 @@ t.voters.get(i.node)],u=f&&!s.includes(i.node)&&i.term===n.term;h(u,`a vote of $
 unt`),s.push(i.node);let d=a(l=>l&&r[Number(l.index-n.at.index)]===l.hash,"on");h(d(i.prepared)||n.prepare&&
 d(i.accepted),`a vote of ${c} for something else`),h(i.key===Y(f),`a vote under a key that is not th\
 at of ${c}`),he(f,No,e,i.body,i.signature,c)}return h(s.length>=t.quorum,`${s.length} votes, ${t.quorum}\
- are a quorum`),s}a(pn,"checkCertificate");function Mo(e){return{members:e.membership,begin:{index:0n,
-hash:e.origin},time:0n}}a(Mo,"firstEpoch");function St(e,t,n){let{entry:r,before:o,certificate:s}=n,
+ are a quorum`),s}a(pn,"checkCertificate");function qo(e){return{members:e.membership,begin:{index:0n,
+hash:e.origin},time:0n}}a(qo,"firstEpoch");function St(e,t,n){let{entry:r,before:o,certificate:s}=n,
 i=t.members,c={index:r.index,hash:X(o,r.index,r)};h(r.type===xe&&oe(c,s.at),"an epoch that ends with\
  another entry");let f=r.index>t.begin.index&&r.time>=t.time;h(f,"an epoch that ends too early"),h(r.
 index>1n||o===t.begin.hash,"a first entry that follows no genesis"),h(!s.prepare,"an epoch whose end\
@@ -556,33 +556,33 @@ t,an,i,o);let c=[...r.keys.keys()].filter(f=>!t.keys.has(f));h(c.length===s.leng
 "a proof of possession of a key that is not new"),ge(d),he(d,cn,e,i,u,"a proof of possession")}}a(yr,
 "checkChange");function Ce(e,t,n,r,o){let s=t.threshold>0&&o.length>=t.threshold;h(s,"a change that \
 too few approved");for(let{id:i,signature:c}of o){let f=t.admins.get(i);h(f,`an approval by ${i}, wh\
-o is no administrator`),he(f,n,e,r,c,"an approval")}}a(Ce,"checkApprovals");function yn(e,t,n){let r=qe(
+o is no administrator`),he(f,n,e,r,c,"an approval")}}a(Ce,"checkApprovals");function yn(e,t,n){let r=Me(
 t,n.term,n.at),o=t[r.members.epoch+1];if(o?.recovery){if(P(n.bytes)===o.recovery.end)return{members:r.
 members,voted:[]};h(n.term<=o.recovery.term,"a certificate of a later term than the ledger was recov\
 ered from")}let s=pn(e,r.members,n),i=!o||n.first.type!==xe||oe(n.at,o.begin);return h(i,"an epoch w\
 ith two ends"),h(n.first.time>=r.time,"an entry older than its epoch"),{members:r.members,voted:s}}a(
-yn,"checkFinal");function qe(e,t,n){let r=le(t),[o,s]=[e[r],e[r+1]];h(o,`epoch ${r}, whose members a\
+yn,"checkFinal");function Me(e,t,n){let r=le(t),[o,s]=[e[r],e[r+1]];h(o,`epoch ${r}, whose members a\
 re not proven`),h(n.index>o.begin.index,`an entry of epoch ${r} before it began`);let i=!s||n.index<
-s.begin.index||oe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(qe,"inForce");function gn(e,t,n,r){
+s.begin.index||oe(n,s.begin);return h(i,`an entry of epoch ${r} after it ended`),o}a(Me,"inForce");function gn(e,t,n,r){
 let[o,s]=[e,0];for(;n>1n;t/=2n,n=(n+1n)/2n){if((t^1n)>=n)continue;let i=r[s++];h(i!==void 0,"a path \
 that is too short"),o=t%2n===0n?L("",o,i):L("",i,o)}return h(s===r.length,"a path that is too long"),
 o}a(gn,"merkleRoot");function Re(e){let t=146097n*86400000n,n=new Date(Number(e%t)).toISOString();return(BigInt(n.slice(0,
 4))+400n*(e/t)).toString().padStart(4,"0")+n.slice(4)}a(Re,"timeText");var Ze=a(e=>`${e>>32n}.${e&0xffffffffn}`,
 "termText");function $t(e,t){return e.recoveries.find(r=>le(t)<=le(r.term))?.predecessor??e.ledger}a($t,"idOf");
-function Ye(e,t=[]){let n=[Mo(e)],r=a(s=>X(s.before,s.entry.index,s.entry)+P(s.certificate.bytes),"n\
+function Ye(e,t=[]){let n=[qo(e)],r=a(s=>X(s.before,s.entry.index,s.entry)+P(s.certificate.bytes),"n\
 ame"),o=[];for(let s of e.recoveries){for(let{before:i,entry:c,certificate:f}of s.ends){h(f.before&&
 f.first,"a certificate that does not stand alone");let u={before:i,entry:c,certificate:{...f,before:f.
 before,first:f.first}};n.push(St(s.predecessor,n.at(-1),u)),o.push(r(u))}n.push(Pi(n,s)),o.push(s.at.
 hash+s.end)}return t.forEach((s,i)=>{i>=o.length?n.push(St(e.ledger,n.at(-1),s)):h(r(s)===o[i],"an e\
 nd of an epoch that is not the genesis's")}),n}a(Ye,"proveEpochs");function Pi(e,t){let[{members:n,begin:r,
 time:o},s]=[e.at(-1),t.certificate],[i,c,f]=[r,BigInt(n.epoch)<<32n,o];if(s){let{before:y,first:g}=s;
-h(y&&g,"a certificate that does not stand alone"),qe(e,s.term,s.at),pn(t.predecessor,n,{...s,before:y,
+h(y&&g,"a certificate that does not stand alone"),Me(e,s.term,s.at),pn(t.predecessor,n,{...s,before:y,
 first:g}),i=g.type===xe?{index:s.at.index-1n,hash:y}:s.at,[c,f]=[s.term,g.time>f?g.time:f]}h(oe(t.head,
 i),"a recovery after another entry than the certified one"),h(t.term===c&&t.time>=f,"a recovery of a\
 nother term, or before its head"),h(t.previous===n.hash,"a recovery of other members"),Ce(t.predecessor,
-n,an,I("02"+t.at.hash),t.approvals);let u=q(I("0101"),pe(ae),ve(F(`superseded by ledger ${t.at.hash}`)));
-Ce(t.predecessor,n,At,u,t.halts);let d=i.index;if(s?.prepare){let y=s.votes.map(x=>x.committed.index).
-sort((x,b)=>x>b?-1:+(x<b)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<d&&(d=g)}let l=[...n.names].filter(
+n,an,_("02"+t.at.hash),t.approvals);let u=M(_("0101"),pe(ae),ve(F(`superseded by ledger ${t.at.hash}`)));
+Ce(t.predecessor,n,At,u,t.halts);let d=i.index;if(s?.prepare){let y=s.votes.map(m=>m.committed.index).
+sort((m,b)=>m>b?-1:+(m<b)),g=y[n.faulty]>r.index?y[n.faulty]:r.index;g<d&&(d=g)}let l=[...n.names].filter(
 ([y])=>t.approvals.some(g=>g.id===y)),p={...t,committed:d,names:l.map(([,y])=>y)};return{members:t.next,
 begin:t.at,time:t.time,recovery:p}}a(Pi,"recoveredEpoch");var Po=a(e=>e.flatMap(t=>t.recovery??[]),"\
 recoveriesOf");function mn(e){let t=Po(e).map(r=>`proven: ledger ${r.at.hash} continues ledger ${r.predecessor}\
@@ -609,67 +609,69 @@ index} are in ledger ${o}, and none is missing`,`proven: the chain hash of the l
 t came of them; juno verify executes them again",...mn(r.epochs),ln];return t||i.push("not proven: t\
 hat this is the ledger you mean; compare its hash"),i}a(Fi,"verifyExport");var Di=1<<29;function Li(e){
 let t=[],n=0,r=new Jr(o=>{n+=o.length,h(n<=Di,"more than 512 MiB of contents, which juno verify can \
-check"),t.push(o)});try{return r.push(e,!0),q(...t)}catch(o){throw o instanceof W?o:new W(`this expo\
+check"),t.push(o)});try{return r.push(e,!0),M(...t)}catch(o){throw o instanceof W?o:new W(`this expo\
 rt is damaged: ${o}`)}}a(Li,"unpack");var[bn,gr,mr,xr,jo]=[1,4,5,6,7];function zi(e,t,n){let r=new nt(
 e),o=t?[bn,jo,gr,xr]:[bn,gr,mr,xr],s,i=-1;for(;;){let c=r.at,f=r.byte(1,2,3,4,5,6,7);h(f!==2&&f!==3,
 "it begins with a state: only whole ledgers are checked here");let u=new nt(r.bytes(r.u32()));r.bytes(
 4);let d=o.indexOf(t&&f===mr?gr:f),l=d>i||d===i&&f!==bn;if(h(u.data.length&&l,`a frame of type ${f} \
 in the wrong place`),i=d,f===bn){let p=k(u.data,we);h((n??p.ledger)===p.ledger,`it is of ledger ${p.
 ledger}`),s=new br(p);continue}if(h(s,"an export without a genesis"),f===xr){let[p,y,g]=[u.u64(),u.u64(),
-u.hex(32)],x=!p&&y===s.tip.index&&u.at===u.data.length;return h(x&&g===L("",e.subarray(0,c)),"an exp\
+u.hex(32)],m=!p&&y===s.tip.index&&u.at===u.data.length;return h(m&&g===L("",e.subarray(0,c)),"an exp\
 ort that was changed"),h(r.at===e.length,"something behind the end"),s}if(f===jo)s.end(k(u.data,Gi));else if(f===
 mr)s.record(u,t);else for(;u.at<u.data.length;)s.append(Oe(u))}}a(zi,"readFrames");function Gi(e){let[
 t,n]=[e.hex(32),Oe(e)];return{before:t,entry:n,certificate:$e(e)}}a(Gi,"readEnd");var wr=2,Fo=4096n,
 br=class{constructor(t){this.genesis=t;this.ledger=t.ledger,this.signing=t.origin,this.epochs=Ye(t),
 this.tip=this.proven={index:0n,hash:t.origin},this.hashes=[t.origin],this.members=t.membership,this.
-upgraded=t.upgraded,this.protection={on:t.protects,nonce:0n};for(let{name:n,role:r,key:o}of t.clients)
-this.keys.set(Y(o),{client:n,role:r,key:o}),this.lines.set(n,[Y(o)])}genesis;static{a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[
-void 0];waiting=[];keys=new Map;requests=new Map;members;mode={halted:!1,nonce:0n};upgraded;protection;lines=new Map;batch;signing;end(t){
-let n=Number(t.certificate.term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(St(this.ledger,this.
-epochs.at(-1),t));return}let{index:o}=t.entry,s={index:o,hash:X(t.before,o,t.entry)};h(oe(r.begin,s),
-`epoch ${n} with two ends`)}record(t,n){let[r,o]=[t.bytes(1)[0],t.u64()],s=t.bytes(t.data.length-t.at);
-if(h(!n||o<=this.tip.index,"a record before its entry"),r===32){let i=k(s,un);h(i.at.index===o,"a re\
-cord that speaks of another entry"),this.waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=k(
-s,l=>(l.byte(1),[l.sized(524288),$e(l)])),{first:f,before:u}=c,d=f.type===xe&&f.payloadHash===L("",i);
-h(d&&c.at.index===o,"a record that speaks of another entry"),this.end({before:u,certificate:c,entry:{
-index:o,payload:i,...f}})}}settle(t){for(;this.waiting.length;){let n=this.waiting[0],o=n.votes.map(
-l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<
-this.epochs.length)&&!t)return;this.waiting.shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.
-hash&&i,`a certificate of an entry ${i} that is not there`);let c=n.before??this.hashes[i-1],f=n.first??
-this.headers[i],u=this.headers.slice(i,Number(o)+1),d=n.first?n.headers:u;yn($t(this.genesis,n.term),
-this.epochs,{...n,before:c,first:f,headers:d}),n.at.index>this.proven.index&&(this.proven=n.at)}if(t)
-for(let{begin:n}of this.epochs){let r=this.hashes[Number(n.index)];h((r??n.hash)===n.hash,"an epoch \
-that ended with another entry")}}append(t){h(t.index===this.tip.index+1n,`entry ${t.index} behind en\
-try ${this.tip.index}`);let n=this.headers.at(-1);n&&kt([n,t]);let r=this.genesis.recoveries.find(i=>i.
-at.index===t.index);r?this.recover(t,r):this.judge(t);let{payload:o,...s}=t;this.headers.push(s),this.
-tip={index:t.index,hash:X(this.tip.hash,t.index,t)},this.hashes.push(this.tip.hash)}recover(t,n){h(!this.
-batch,"a batch that is not complete"),h(X(this.tip.hash,t.index,t)===n.at.hash,"another entry than t\
-he recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===ae&&(this.mode={halted:!1,
-nonce:0n})}judge(t){let n=Se[t.type];if(n==="command")return this.command(t);if(h(!this.batch,"a bat\
-ch that is not complete"),n==="batch"){let r=k(t.payload,ct);h(!this.mode.halted,"a batch while the \
-ledger is halted"),this.check(this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n==="key")
+upgraded=t.upgraded,this.rules=t.rules,this.protection={on:t.protects,nonce:0n};for(let{name:n,role:r,
+key:o}of t.clients)this.keys.set(Y(o),{client:n,role:r,key:o}),this.lines.set(n,[Y(o)])}genesis;static{
+a(this,"Log")}ledger;epochs;tip;proven;signed=0;hashes;headers=[void 0];waiting=[];keys=new Map;requests=new Map;members;mode={
+halted:!1,nonce:0n};upgraded;rules;protection;lines=new Map;batch;signing;end(t){let n=Number(t.certificate.
+term>>32n),r=this.epochs[n+1];if(!r){this.epochs.push(St(this.ledger,this.epochs.at(-1),t));return}let{
+index:o}=t.entry,s={index:o,hash:X(t.before,o,t.entry)};h(oe(r.begin,s),`epoch ${n} with two ends`)}record(t,n){
+let[r,o]=[t.bytes(1)[0],t.u64()],s=t.bytes(t.data.length-t.at);if(h(!n||o<=this.tip.index,"a record \
+before its entry"),r===32){let i=k(s,un);h(i.at.index===o,"a record that speaks of another entry"),this.
+waiting.push(i),this.settle(!1)}else if(r===33){let[i,c]=k(s,l=>(l.byte(1),[l.sized(524288),$e(l)])),
+{first:f,before:u}=c,d=f.type===xe&&f.payloadHash===L("",i);h(d&&c.at.index===o,"a record that speak\
+s of another entry"),this.end({before:u,certificate:c,entry:{index:o,payload:i,...f}})}}settle(t){for(;this.
+waiting.length;){let n=this.waiting[0],o=n.votes.map(l=>l.prepared?.index??0n).reduce((l,p)=>l>p?l:p,
+n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<this.epochs.length)&&!t)return;this.waiting.
+shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.hash&&i,`a certificate of an entry ${i} tha\
+t is not there`);let c=n.before??this.hashes[i-1],f=n.first??this.headers[i],u=this.headers.slice(i,
+Number(o)+1),d=n.first?n.headers:u;yn($t(this.genesis,n.term),this.epochs,{...n,before:c,first:f,headers:d}),
+n.at.index>this.proven.index&&(this.proven=n.at)}if(t)for(let{begin:n}of this.epochs){let r=this.hashes[Number(
+n.index)];h((r??n.hash)===n.hash,"an epoch that ended with another entry")}}append(t){h(t.index===this.
+tip.index+1n,`entry ${t.index} behind entry ${this.tip.index}`);let n=this.headers.at(-1);n&&kt([n,t]);
+let r=this.genesis.recoveries.find(i=>i.at.index===t.index);r?this.recover(t,r):this.judge(t);let{payload:o,
+...s}=t;this.headers.push(s),this.tip={index:t.index,hash:X(this.tip.hash,t.index,t)},this.hashes.push(
+this.tip.hash)}recover(t,n){h(!this.batch,"a batch that is not complete"),h(X(this.tip.hash,t.index,
+t)===n.at.hash,"another entry than the recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.
+mode.nonce===ae&&(this.mode={halted:!1,nonce:0n})}judge(t){let n=Se[t.type];if(n==="command")return this.
+command(t);if(h(!this.batch,"a batch that is not complete"),n==="batch"){let r=k(t.payload,ct);h(!this.
+mode.halted,"a batch while the ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before\
+ rules version 4"),this.check(this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n==="key")
 this.changeKey(t);else if(n==="config"){let r=k(t.payload,Bt);yr(this.signing,this.members,r),this.members=
 r.next}else if(n==="mode"){let r=k(t.payload,lr);if(r.protects!==void 0){h(this.upgraded,"client pro\
 tection before rules version 3"),h(r.nonce>this.protection.nonce,"a change of protection that was th\
 ere before"),Ce(this.signing,this.members,At,r.body,r.approvals),this.protection={on:r.protects,nonce:r.
 nonce};return}h(r.nonce>this.mode.nonce,"a halt or resume that was there before");let o=this.members;
 if(r.upgrade&&!o.threshold){let s=new Map([...o.voters.values()].map(i=>[Y(i),i]));o={...o,admins:s,
-threshold:s.size}}Ce(this.signing,o,At,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade}else
-h(t.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=k(t.payload,de);
-h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,t);if(h(!n.expires||
-n.expires>=t.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.
-batch,"a command in no batch, or in that of others"),!this.batch)return this.check(r,n);let{head:o,leaves:s}=this.
-batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a command that is not the next one \
-of its batch"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(Vi(s)===o.root,"a batch of other co\
-mmands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.get(t);return h(r&&n.index<=
-(r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){he(t.key,n.kind,this.signing,n.body,
-n.signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},o=Number(n%Fo),s=r.highest-
-n<Fo&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),r.used[o]=n,n>r.highest&&
-(r.highest=n),this.requests.set(t,r),this.signed++}changeKey(t){let n=k(t.payload,Tt),r=this.signer(
-n.key,t);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2 before rules vers\
-ion 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;if(n.
-action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let d=n.version===2?o.includes(n.ends):
-o.at(-1)===n.ends;h(d&&(i||n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(
+threshold:s.size}}Ce(this.signing,o,At,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.
+rules=Math.max(this.rules,r.rules)}else h(t.payload.length===(n==="noop"?0:32),`${n} with another pa\
+yload`)}command(t){let n=k(t.payload,de);h(!this.mode.halted,"a command while the ledger is halted");
+let r=this.signer(n.key,t);if(h(!n.expires||n.expires>=t.index,"a command that came too late"),this.
+use(r.client,n.request),h(n.form===1==!!this.batch,"a command in no batch, or in that of others"),!this.
+batch)return this.check(r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(
+s.length);h(i,"a command that is not the next one of its batch"),h(!o.atomic||t.time===this.headers.
+at(-1)?.time,"an atomic batch of two times"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(Vi(s)===
+o.root,"a batch of other commands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.
+get(t);return h(r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){he(t.key,
+n.kind,this.signing,n.body,n.signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},
+o=Number(n%Fo),s=r.highest-n<Fo&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),
+r.used[o]=n,n>r.highest&&(r.highest=n),this.requests.set(t,r),this.signed++}changeKey(t){let n=k(t.payload,
+Tt),r=this.signer(n.key,t);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2\
+ before rules version 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===
+void 0;if(n.action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let d=n.version===2?o.includes(
+n.ends):o.at(-1)===n.ends;h(d&&(i||n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(
 n,r,s),this.use(r.client,n.request),i&&(s.until=t.index),n.action===3)return;let c=Y(n.fresh);ge(n.fresh),
 h(!this.keys.has(c),"a new key that is not new");let[f,u]=n.version===1?[this.signing,n.unsigned]:["\
 00".repeat(32),n.requested];he(n.fresh,cn,f,u,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
@@ -699,7 +701,7 @@ n--}}return{closed:n===0&&!r,quoted:r,comment:o}}a(vr,"openAtEnd");function Do(e
 n++;else if(i===")")n--;else if(i==="\\"||e.startsWith(We,s))return!1}}return!r&&n===0}a(Do,"marksAr\
 eText");var ea=/^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]/,zo=a(e=>ea.test(
 e)&&Er(e)===3,"isIdempotent");var Ae=class extends Error{static{a(this,"Problem")}status=0;details={}},Be=class extends Ae{static{
-a(this,"Unavailable")}},Me=class extends Ae{static{a(this,"NumberUsed")}status=409},Pe=class extends Ae{static{
+a(this,"Unavailable")}},qe=class extends Ae{static{a(this,"NumberUsed")}status=409},Pe=class extends Ae{static{
 a(this,"NumberTooOld")}status=409},ft=class extends Error{constructor(n,r,o){let s=o?`repeat the cal\
 l with the idempotency key ${JSON.stringify(o)}`:"submit the same payload again";super(`the command \
 may be in the ledger: ${s}`,{cause:r});this.payload=n;this.idempotencyKey=o}payload;idempotencyKey;static{
@@ -736,7 +738,7 @@ f all of them can show another history",Yo=/[ +\u0085\u00a0\u1680\u2000-\u200a\u
 function Rr(e){let t="";try{t=atob(e??"")}catch{}return h(e&&btoa(t)===e,"bad base64"),Uint8Array.from(
 t,n=>n.charCodeAt(0))}a(Rr,"unbase64");function Rn({checkpoint:e,path:t}){h(F(e).length<=65536,"a ch\
 eckpoint of more than 64 KiB"),h(!/[\0-\x09\x0b-\x1f]/.test(e),"a checkpoint with control characters"),
-h(t.length<=64,"a path that is too long"),t.forEach(u=>I(u,32));let n=e.lastIndexOf(`
+h(t.length<=64,"a path that is too long"),t.forEach(u=>_(u,32));let n=e.lastIndexOf(`
 
 `);h(n>=0,"a checkpoint without signatures");let r=e.slice(0,n).split(`
 `),o=e.slice(n+2).split(`
@@ -767,7 +769,7 @@ of(Ar.indexOf(e))}a(Tn,"typeByte");function _t(e){return h(typeof e=="string","a
 string"),ve(F(e))}a(_t,"textBytes");function da(e){if(!Number.isFinite(e))return String(e);if(e===0)
 return Object.is(e,-0)?"-0.0":"0.0";let t=Math.abs(e);return t<1e-4||t>=1e16?e.toExponential().replace(
 /([+-])(\d)$/,"$10$2"):Number.isInteger(e)?`${e}.0`:String(e)}a(da,"realText");function la(e){let t=new Uint8Array(
-8),n=new DataView(t.buffer);return e.startsWith("NaN:")?(t.set(I(e.slice(4),8)),h(Number.isNaN(n.getFloat64(
+8),n=new DataView(t.buffer);return e.startsWith("NaN:")?(t.set(_(e.slice(4),8)),h(Number.isNaN(n.getFloat64(
 0)),"a NaN that is a number")):(n.setFloat64(0,Number(e)),h(e!=="NaN"&&da(Number(e))===e,"a value th\
 at is not of type real")),t}a(la,"realBytes");function pa(e,t){if(e==="time"){let r=/^\d{4}-/.test(t)?
 Date.parse(t):NaN,o=!Number.isNaN(r)&&new Date(r).toISOString()===t;return h(o,"a value that is not \
@@ -775,14 +777,14 @@ of type time"),BigInt(r)}let n=/^(0|-?[1-9]\d{0,18})$/.test(t)&&BigInt.asIntN(64
 t);return h(n,`a value that is not of type ${e}`),BigInt(t)}a(pa,"integerOf");function Wo(e){return h(
 e==="true"||e==="false","a value that is not of type boolean"),+(e==="true")}a(Wo,"truth");function Br(e,t){
 h(typeof t=="string"&&e!=="any","a value that is not a string, or has no type");let n=Tn(e);return e===
-"text"||e==="amount"?q(n,_t(t)):e==="bytes"?q(n,ve(I(t))):e==="real"?q(n,la(t)):e==="boolean"?q(n,K(
-Wo(t),1)):q(n,K(BigInt.asUintN(64,pa(e,t)),8))}a(Br,"valueBytes");var Tr=a(e=>JSON.stringify(Object.
+"text"||e==="amount"?M(n,_t(t)):e==="bytes"?M(n,ve(_(t))):e==="real"?M(n,la(t)):e==="boolean"?M(n,K(
+Wo(t),1)):M(n,K(BigInt.asUintN(64,pa(e,t)),8))}a(Br,"valueBytes");var Tr=a(e=>JSON.stringify(Object.
 keys(e).sort()),"fieldsOf");function Xo(e){if(Tr(e)==='["type","value"]')return Br(e.type,e.value);h(
-Tr(e)==='["hex","type"]'&&["text","amount"].includes(e.type),"a bad value");let t=I(e.hex),n=new TextDecoder(
-"utf-8",{ignoreBOM:!0}).decode(t);return h(P(F(n))!==e.hex,"UTF-8 in hexadecimal digits"),q(Tn(e.type),
+Tr(e)==='["hex","type"]'&&["text","amount"].includes(e.type),"a bad value");let t=_(e.hex),n=new TextDecoder(
+"utf-8",{ignoreBOM:!0}).decode(t);return h(P(F(n))!==e.hex,"UTF-8 in hexadecimal digits"),M(Tn(e.type),
 ve(t))}a(Xo,"typedBytes");function Qo({name:e,...t}){let n=e===void 0||e!==null&&/^[A-Za-z_]\w{0,63}$/.
 test(e);h(n,"an argument with a name that no parameter has");let r=t.type==="null"&&Tr(t)==='["type"\
-]';return q(_t(e??""),r?Uint8Array.of(0):Xo(t))}a(Qo,"argumentBytes");function Jo(e,t){let n=ha[e]??
+]';return M(_t(e??""),r?Uint8Array.of(0):Xo(t))}a(Qo,"argumentBytes");function Jo(e,t){let n=ha[e]??
 e;if(t===null)return Uint8Array.of(0);if(typeof t=="string")return n==="boolean"?Br("integer",String(
 Wo(t))):Br(n,t);let o=n==="boolean"&&t.type==="integer"&&/^[01]$/.test(t.value??"")||t.type===n&&t.value!==
 void 0;return h(ua.includes(t.type)&&!o,"a cell with a type that it cannot have"),Xo(t)}a(Jo,"cellBy\
@@ -806,10 +808,10 @@ or too many cells");let n=lt.create().update(F("juno1/rows")).update(pe(e.length
 n.update(Uint8Array.of(0)).update(K(t.length,8)).digest())}a(ba,"rowsHash");function va(e){h(e.format===
 kn,`this program knows the format "${kn}"`),h(e.epochs.length<=4096&&e.readings.length<=100,"too man\
 y epochs or readings");let{index:t,previous_hash:n}=e.position;h(typeof t=="bigint","an index that i\
-s no number");let r=k(I(e.position.header),Ke);return{words:e,genesis:k(I(e.genesis),we),ends:e.epochs.
-map(o=>({before:P(I(o.previous_hash,32)),entry:k(I(o.entry),Oe),certificate:k(I(o.certificate),$e)})),
-header:r,asked:wa(e.query),at:{index:t,hash:X(P(I(n,32)),t,r)},answer:ba(e),readings:e.readings.map(
-o=>k(I(o.bytes),xa)),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(va,"readParts");function Ea(e){
+s no number");let r=k(_(e.position.header),Ke);return{words:e,genesis:k(_(e.genesis),we),ends:e.epochs.
+map(o=>({before:P(_(o.previous_hash,32)),entry:k(_(o.entry),Oe),certificate:k(_(o.certificate),$e)})),
+header:r,asked:wa(e.query),at:{index:t,hash:X(P(_(n,32)),t,r)},answer:ba(e),readings:e.readings.map(
+o=>k(_(o.bytes),xa)),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(va,"readParts");function Ea(e){
 let t=e.words,{sql:n,settings:r,args:o,at:s}=t.query,{previous_hash:i,header:c}=t.position,[f,u]=[Ze(
 e.header.term),Re(e.header.time)];return{format:kn,cluster:e.genesis.ledger,query:{sql:n,settings:r,
 args:o,at:s},columns:t.columns.map(({name:d,type:l})=>({name:d,type:l})),rows:t.rows,position:{...e.
@@ -828,34 +830,34 @@ etting, argument or index`),h(oe(o.at,e.at),`${s} signed another position`),h(o.
 return h(n.length>t.faulty,`the result has ${r} that it needs`),n}a(Ra,"checkReadings");function Nt(e,t,n=[],r=n.
 length,o){let s=Oa(typeof e=="string"?F(e):e),{query:i,columns:c,rows:f,position:u}=s.words,[d,{index:l,
 hash:p}]=[s.genesis.ledger,s.at],y=xn(s.genesis,o,t),g=Ye(s.genesis,s.ends);h(l>=i.at,"a position be\
-fore the entry that was asked for");let x=l>1n||u.previous_hash===s.genesis.origin;h(x,"a first entr\
-y that follows no genesis"),h(s.header.time>=qe(g,s.header.term,s.at).time,"an entry older than its \
-epoch");let[b,A]=[g.at(-1).members,Re(s.header.time)],m=Ra(s,b),E=Bn(s.seen,d,s.at,n.map(An),r),O={ledger:d,
-epochs:g,index:l,term:s.header.term,chain:[p],committedIn:ae},v=[`proven: that is the result at entr\
-y ${l} of ${A} in ledger ${d}`,`because ${m.length} of the ${b.voters.size} voters of epoch ${b.epoch}\
- signed that, and it takes ${b.faulty+1}: ${m.join(", ")}`,`proven: the chain hash of entry ${l} is ${p}`,
-...E.map(w=>`${w}; witnesses check the entry, and not the rows`),...wn(O,y,t),`assumed: at most ${b.
+fore the entry that was asked for");let m=l>1n||u.previous_hash===s.genesis.origin;h(m,"a first entr\
+y that follows no genesis"),h(s.header.time>=Me(g,s.header.term,s.at).time,"an entry older than its \
+epoch");let[b,A]=[g.at(-1).members,Re(s.header.time)],x=Ra(s,b),v=Bn(s.seen,d,s.at,n.map(An),r),O={ledger:d,
+epochs:g,index:l,term:s.header.term,chain:[p],committedIn:ae},E=[`proven: that is the result at entr\
+y ${l} of ${A} in ledger ${d}`,`because ${x.length} of the ${b.voters.size} voters of epoch ${b.epoch}\
+ signed that, and it takes ${b.faulty+1}: ${x.join(", ")}`,`proven: the chain hash of entry ${l} is ${p}`,
+...v.map(w=>`${w}; witnesses check the entry, and not the rows`),...wn(O,y,t),`assumed: at most ${b.
 faulty} of those ${b.voters.size} voters lie`,ma,"not proven: that later entries have not changed th\
-e result"];return t||v.push("not proven: that this is the ledger you mean; compare its hash"),{ledger:d,
-...i,index:l,hash:p,time:A,columns:c,rows:f,proven:v}}a(Nt,"verifyQuery");function ts(e){let t=a(r=>rt(
+e result"];return t||E.push("not proven: that this is the ledger you mean; compare its hash"),{ledger:d,
+...i,index:l,hash:p,time:A,columns:c,rows:f,proven:E}}a(Nt,"verifyQuery");function ts(e){let t=a(r=>rt(
 ie(r)),"json"),n={dialect:"juno",timezone:"UTC",...e.settings};return[`proven: the statement ${t(e.sql)}`,
 `with settings ${t(n)} and arguments ${t(e.args)}`,`has the columns ${t(e.columns)}`,`and exactly ${e.
 rows.length} ${e.rows.length===1?"row":"rows"}:`,...e.rows.map(r=>`    ${t(r)}`),...e.proven]}a(ts,"\
 querySentences");var je=class extends W{static{a(this,"UnprovenResult")}proven;constructor(t,n){super(t),this.proven=
-n}};function Aa(e){let{status:t,code:n,value:r,message:o}=e,s=q(K(["ok","refused"].indexOf(t)+1,1),Sn(
+n}};function Aa(e){let{status:t,code:n,value:r,message:o}=e,s=M(K(["ok","refused"].indexOf(t)+1,1),Sn(
 n),Sn(r)),i={status:t,code:n,value:r,message:o},c=BigInt(e.gas??0);return c&&(h(c>0n&&c<=ae,"gas tha\
-t is no number"),i={...i,gas:c,at:e.at||void 0,effects:e.effects},s=q(s,pe(c),Sn(e.at??""),I(e.effects,
-32))),s=q(K(c?2:1,1),s,Sn(o)),{...k(s,hn),status:t,words:i}}a(Aa,"readClaimed");function Sn(e){return h(
+t is no number"),i={...i,gas:c,at:e.at||void 0,effects:e.effects},s=M(s,pe(c),Sn(e.at??""),_(e.effects,
+32))),s=M(K(c?2:1,1),s,Sn(o)),{...k(s,hn),status:t,words:i}}a(Aa,"readClaimed");function Sn(e){return h(
 typeof e=="string","a field of the result that is not a string"),ve(F(e))}a(Sn,"text");function Ba(e,t){
 switch(Se[e]){case"command":return k(t,de);case"batch":return k(t,ct);case"key":return k(t,Tt)}}a(Ba,
-"readSigned");function Ta(e){let{batch:t,answers:n,links:r,certificate:o}=e,s=k(I(e.entry.bytes),Oe),
-i=a(c=>({before:Ht(c.previous_hash),entry:k(I(c.entry),Oe),certificate:k(I(c.certificate),$e)}),"rea\
-dEnd");return h(r.length<=65536&&e.epochs.length<=4096,"too many links or epochs"),{entry:s,before:Ht(
+"readSigned");function Ta(e){let{batch:t,answers:n,links:r,certificate:o}=e,s=k(_(e.entry.bytes),Oe),
+i=a(c=>({before:Ht(c.previous_hash),entry:k(_(c.entry),Oe),certificate:k(_(c.certificate),$e)}),"rea\
+dEnd");return h(r.length<=131072&&e.epochs.length<=4096,"too many links or epochs"),{entry:s,before:Ht(
 e.entry.previous_hash),signed:Ba(s.type,s.payload),signer:e.signer===void 0?void 0:Ht(e.signer),cosigners:(e.
-cosigners??[]).map(Ht),head:t&&k(I(t.head),ct),path:(t?.path??[]).map(Ht),result:e.result&&Aa(e.result),
-answers:n.map(c=>k(I(c.bytes),pr)),links:r.map(c=>k(I(c),Ke)),certificate:k(I(o.bytes),$e),ends:e.epochs.
-map(i),genesis:k(I(e.genesis),we),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(Ta,"readParts");
-function Ht(e){return I(e,32),e}a(Ht,"hex32");var ns=a(e=>e.length?e:void 0,"unlessEmpty");function ka(e,t){
+cosigners??[]).map(Ht),head:t&&k(_(t.head),ct),path:(t?.path??[]).map(Ht),result:e.result&&Aa(e.result),
+answers:n.map(c=>k(_(c.bytes),pr)),links:r.map(c=>k(_(c),Ke)),certificate:k(_(o.bytes),$e),ends:e.epochs.
+map(i),genesis:k(_(e.genesis),we),seen:e.witnessed===void 0?void 0:Rn(e.witnessed)}}a(Ta,"readParts");
+function Ht(e){return _(e,32),e}a(Ht,"hex32");var ns=a(e=>e.length?e:void 0,"unlessEmpty");function ka(e,t){
 let{entry:n,certificate:r,signed:o,head:s}=e,i;if(o?.kind===se){let{key:d,request:l,expires:p,language:y,
 text:g}=o;i={key:d,request:l,expires:p,language:y,text:g},i={...i,gas:o.gas||void 0,cosigners:ns(o.cosigners)}}
 let c=s&&o?.kind===se?o.request-s.first:0n,f=s&&{place:c,count:s.count,head:t.batch.head,path:t.batch.
@@ -872,19 +874,19 @@ ceipt of more than 32 MiB");try{let t=It(e),n=Ta(t);return h(ie(t)===ie(ka(n,t))
 dReceipt");function Xe(e,t,n=[],r=n.length,o){if(Sr(e))return ts(Nt(e,t,n,r,o));let s=$r(typeof e=="\
 string"?F(e):e),{entry:i,certificate:c,links:f}=s,u=s.genesis.ledger,d=xn(s.genesis,o,t),l=Ye(s.genesis,
 s.ends),{members:p,voted:y}=yn($t(s.genesis,c.term),l,c);h(i.index>1n||s.before===s.genesis.origin,"\
-a first entry that follows no genesis");let g={index:i.index,hash:X(s.before,i.index,i)};qe(l,i.term,
-g);let x=[g.hash];if(oe(g,c.at))h(!f.length,"links that lead nowhere");else{let w=g;for(let U of f){
-let M=w.index+1n;w={index:M,hash:X(w.hash,M,U)},qe(l,U.term,w),x.push(w.hash)}let N=w.index+1n===c.at.
-index&&w.hash===c.before;h(N,"a chain that does not lead to the certificate"),kt([i,...f,c.first]),x.
-push(c.at.hash)}let b=`entry ${i.index} (${Se[i.type]}) of ${Re(i.time)}`,A=Sa(s),{result:m,problem:E}=$a(
-s,g,l.at(-1).members),O={ledger:u,epochs:l,index:i.index,term:i.term,chain:x,committedIn:c.term},v=[
+a first entry that follows no genesis");let g={index:i.index,hash:X(s.before,i.index,i)};Me(l,i.term,
+g);let m=[g.hash];if(oe(g,c.at))h(!f.length,"links that lead nowhere");else{let w=g;for(let U of f){
+let q=w.index+1n;w={index:q,hash:X(w.hash,q,U)},Me(l,U.term,w),m.push(w.hash)}let $=w.index+1n===c.at.
+index&&w.hash===c.before;h($,"a chain that does not lead to the certificate"),kt([i,...f,c.first]),m.
+push(c.at.hash)}let b=`entry ${i.index} (${Se[i.type]}) of ${Re(i.time)}`,A=Sa(s),{result:x,problem:v}=$a(
+s,g,l.at(-1).members),O={ledger:u,epochs:l,index:i.index,term:i.term,chain:m,committedIn:c.term},E=[
 `proven: ${b} is in ledger ${u}`,`proven: its chain hash is ${g.hash}, and with it everything before\
  it`,y.length?`because ${y.length} of the ${p.voters.size} voters of epoch ${p.epoch} signed that en\
 try ${c.at.index} is final: ${y.map(w=>`node${w}`).join(", ")}`:`because the chain leads to the reco\
-very at index ${c.at.index}, which the ledger's id covers; no voter attests that entry`,...A,...m,...Bn(
+very at index ${c.at.index}, which the ledger's id covers; no voter attests that entry`,...A,...x,...Bn(
 s.seen,u,g,n.map(An),r),...wn(O,d,t),`assumed: at most ${p.faulty} of those ${p.voters.size} voters \
-lie`,n.length?Zo:ln];if(t||v.push("not proven: that this is the ledger you mean; compare its hash"),
-E)throw new je(E,v);return v}a(Xe,"verify");function rs(e,t){let n=e.genesis.clients.find(r=>r.key===
+lie`,n.length?Zo:ln];if(t||E.push("not proven: that this is the ledger you mean; compare its hash"),
+v)throw new je(v,E);return E}a(Xe,"verify");function rs(e,t){let n=e.genesis.clients.find(r=>r.key===
 t)?.name;return n?`proven: the genesis says that this is a key of ${JSON.stringify(n)}`:"attested on\
 ly: whose key that is; the genesis does not know it, the voters accepted it"}a(rs,"owner");function Sa(e){
 let{signed:t,signer:n,head:r}=e,o=$t(e.genesis,e.entry.term);if(!t)return h(!n&&!e.cosigners.length&&
@@ -901,10 +903,10 @@ cosignatures[d],"a cosigner"),c.push(`proven: key ${u} signed it too`,rs(e,l)),f
 if(!o)return h(!s.length,"answers without a result"),{result:r?["not claimed: what came of it"+(r.kind===
 se?"; the receipt holds no result, and the command may have been refused":"")]:[]};h(r&&r.kind!==sn,
 "a result of an entry that has none");let i=e.genesis.clients.find(y=>y.key===e.signer)?.name??s[0]?.
-client,c=new Set;for(let y of s){let[g,x]=[`node${y.node}`,n.voters.get(y.node)],b=y.client===i&&y.request===
+client,c=new Set;for(let y of s){let[g,m]=[`node${y.node}`,n.voters.get(y.node)],b=y.client===i&&y.request===
 r.request&&oe(y.at,t);h(b&&y.command===e.entry.payloadHash,"an answer about something else"),h(y.result.
-hash===o.hash,"an answer with another result"),h(x&&!c.has(y.node),`an answer of ${g}, who is no vot\
-er or answered twice`),h(y.key===Y(x),`an answer under a key that is not that of ${g}`),he(x,Ho,e.genesis.
+hash===o.hash,"an answer with another result"),h(m&&!c.has(y.node),`an answer of ${g}, who is no vot\
+er or answered twice`),h(y.key===Y(m),`an answer under a key that is not that of ${g}`),he(m,Ho,e.genesis.
 ledger,y.body,y.signature,g),c.add(y.node)}let f=s.some(y=>y.result.message===o.message);if(h(f||!s.
 length,"a message that is not that of any answer"),c.size<=n.faulty){let y=`it has ${c.size} of the ${n.
 faulty+1} voter signatures that it needs`;return{result:[],problem:`the result is not proven: ${y}; \
@@ -922,10 +924,10 @@ t)],s=await e.ask("/v1/commands",{command:r}).catch(i=>{if(!o||!(i instanceof Ae
 if(!_a(i))return;let c=new Pe(`409: the gateway says that request ${o} is too old, which cannot be v\
 erified: check that the command is not in the log before you send it again`);throw c.details=i.details,
 c});try{if(s&&(!o||await Ia(e,s,o,t)))return{...s,command:r};await n()}catch(i){let c=`the outcome o\
-f request ${o} cannot be confirmed: ${i}`;throw new Be(c,{cause:i})}throw new Me(`409: request ${o} \
+f request ${o} cannot be confirmed: ${i}`;throw new Be(c,{cause:i})}throw new qe(`409: request ${o} \
 is that of another command`)}a(ss,"submitOnce");async function Nr(e,t,n){let r;for(let o=0;o<t;o++){
 r&&await En(50*2**o);try{return await e()}catch(s){let i=s instanceof Ae&&!(s instanceof Be);if(s instanceof
-Me||s instanceof Pe||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(Nr,"untilKnown");async function Fe(e,t,n){let r=await(await e.open(`/v1/entries/${n}/receipt`)).text(),o=$r(F(r));return h(
+qe||s instanceof Pe||i&&!r)throw s;if(r=s,i)break}}throw n(r)}a(Nr,"untilKnown");async function Fe(e,t,n){let r=await(await e.open(`/v1/entries/${n}/receipt`)).text(),o=$r(F(r));return h(
 o.genesis.ledger===t,`the receipt is of ledger ${o.genesis.ledger}`),h(o.entry.index===BigInt(n),`th\
 e receipt is of entry ${o.entry.index}, not ${n}`),{text:r,r:o}}a(Fe,"fetchReceipt");function is({entry:e,
 signed:t},n){if(_r(n)||t?.kind!==se)return e.payloadHash===L("",n);let r=a(s=>`${s.key} ${s.request}\
@@ -963,20 +965,20 @@ if(i==="date"&&(r.date=t()),i==="ref"&&(r.reference=Qe(t())),i==="memo"&&(r.memo
 {account:c,side:i,amount:f,currency:u}),r.postings=s}return{expected:r,end:i}}a(Ca,"expectedEntry");async function*ys(e,t,n,r){let o=Number(n),s=`follow=1&payload=1${r?"&journal=all":""}`;for(let i=o===
 1?t:void 0;;await En(1e3))try{let c=await e.open(`/v1/entries?from=${o}&${s}`);if(r&&c.headers.get("\
 Juno-Journal")!=="all")throw await c.body.cancel(),new W("the gateway has postings of journal comman\
-ds only: upgrade it");for await(let f of Pa(c.body)){let u=ps(o,()=>qa(JSON.parse(f),o,i)),l=u.payload===
-void 0&&u.type==="command"?(await Fe(e,t,o)).r:void 0;ps(o,()=>Ma(u,r,l?.entry.payload)),[i,o]=[u.hash,
+ds only: upgrade it");for await(let f of Pa(c.body)){let u=ps(o,()=>Ma(JSON.parse(f),o,i)),l=u.payload===
+void 0&&u.type==="command"?(await Fe(e,t,o)).r:void 0;ps(o,()=>qa(u,r,l?.entry.payload)),[i,o]=[u.hash,
 o+1],yield u}}catch(c){if(!(c instanceof TypeError||c instanceof Be))throw c}}a(ys,"followLog");function ps(e,t){
 try{return t()}catch(n){throw n instanceof W?n:new W(`entry ${e} is malformed: ${n}`)}}a(ps,"refuseM\
-alformed");function qa(e,t,n=e.prev_hash){h(e.index===t,`entry ${t} was left out`);let r=(e.prev_hash??
-(t===1&&n))===n;h(r,`entry ${t} does not follow the one before it`),I(n,32),I(e.payload_hash,32);let[
+alformed");function Ma(e,t,n=e.prev_hash){h(e.index===t,`entry ${t} was left out`);let r=(e.prev_hash??
+(t===1&&n))===n;h(r,`entry ${t} does not follow the one before it`),_(n,32),_(e.payload_hash,32);let[
 o,s]=e.term.split(".").map(BigInt),[i,c]=[o<<32n|s,BigInt(Date.parse(e.time))],f={term:i,time:c,type:Se.
 indexOf(e.type),payloadHash:e.payload_hash},u=e.term===Ze(i)&&e.time===Re(c),d=e.hash===X(n,BigInt(t),
-f);return h(u&&d,`entry ${t} was altered`),e}a(qa,"checkLink");function Ma(e,t,n){let r=`the content\
- of entry ${e.index} was altered`,o=e.payload===void 0?n:I(e.payload);if(h(!o||L("",o)===e.payload_hash,
+f);return h(u&&d,`entry ${t} was altered`),e}a(Ma,"checkLink");function qa(e,t,n){let r=`the content\
+ of entry ${e.index} was altered`,o=e.payload===void 0?n:_(e.payload);if(h(!o||L("",o)===e.payload_hash,
 r),e.type==="key"&&delete e.command,e.type!=="command")return h(!e.command&&!e.journal,r);let[s,i]=[
 k(o,de),e.command];if(h(i.key===s.key&&BigInt(i.request)===s.request,r),(i.text??"")!==s.text&&(h(s.
 language===3&&us(s.text),r),i.text=hs(s.text)),!e.journal)return;let c=e.time.slice(0,10),f=s.language===
-3?ds(s.text,e.journal,c):t&&ls(e.journal,c);h(f&&i.status==="applied",r)}a(Ma,"checkContent");async function*Pa(e){
+3?ds(s.text,e.journal,c):t&&ls(e.journal,c);h(f&&i.status==="applied",r)}a(qa,"checkContent");async function*Pa(e){
 let[t,n]=[e.getReader(),new TextDecoder];try{for(let r="";;){let{done:o,value:s}=await t.read();if(o)
 return;let i=(r+n.decode(s,{stream:!0})).split(`
 `);r=i.pop(),yield*i.filter(Boolean)}}finally{await t.cancel()}}a(Pa,"lines");function ja(e){return e===null?{type:"null"}:typeof e=="object"?e:typeof e!="number"?{type:typeof e==
@@ -993,12 +995,12 @@ ent");let o=await(await e.send("/v1/query/receipt",n)).text(),s=Nt(o,t),i=a(g=>g
 scope:u,...d}=s.settings;h(r||!u,"the receipt is limited to some accounts; pass limited: true to acc\
 ept that");let l=c===(n.dialect||"juno")&&f===(n.timezone??"");h(l&&!Object.keys(d).length,"the rece\
 ipt has other settings"),h(!n.at||s.at===BigInt(n.at),`the receipt was asked at entry ${s.at}`);let p=JSON.
-parse(JSON.stringify(n.args)).map(ja),y=p.length===s.args.length&&s.args.every((g,x)=>g.name===void 0&&
-Fa(p[x],g));return h(y,"the receipt has other arguments"),o}a(ms,"fetchQueryReceipt");var Da={'"':'\\"',"\\":"\\\\","\n":"\\n"};function qt(e){if(typeof e!="string")throw new TypeError(`\
+parse(JSON.stringify(n.args)).map(ja),y=p.length===s.args.length&&s.args.every((g,m)=>g.name===void 0&&
+Fa(p[m],g));return h(y,"the receipt has other arguments"),o}a(ms,"fetchQueryReceipt");var Da={'"':'\\"',"\\":"\\\\","\n":"\\n"};function Mt(e){if(typeof e!="string")throw new TypeError(`\
 want a string, not ${e}`);if(/\p{Surrogate}/u.test(e))throw new RangeError("a text has an unpaired s\
 urrogate");if(e.includes("\0"))throw new RangeError("a text contains a zero byte");let t=a(n=>Da[n]??
 `\\u{${n.charCodeAt(0).toString(16)}}`,"escape");return`"${e.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g,
-t)}"`}a(qt,"quote");var xs=256;function In(e,t){let n=qt(e);if(e==="")throw new RangeError(`${t} is \
+t)}"`}a(Mt,"quote");var xs=256;function In(e,t){let n=Mt(e);if(e==="")throw new RangeError(`${t} is \
 empty`);if(F(e).length>xs)throw new RangeError(`${t} has more than ${xs} bytes`);if(/\p{Cc}/u.test(e))
 throw new RangeError(`${t} has a control character`);return n}a(In,"quoteName");function ut(e,t,n){if(typeof e==
 "string"&&new RegExp(`^(${t})$`).test(e))return e;throw new RangeError(`"${String(e).slice(0,80)}" i\
@@ -1013,9 +1015,9 @@ r,n)}`.trimStart()),this.body[n]=r}choice(t,n,r){n!==void 0&&(this.words.push(t,
 this.body[t]=n)}money(t,n){let r=Ct(t);return this.words.push(r,ut(n,"[A-Z][A-Z0-9]{0,31}","a curren\
 cy such as USD")),r}limit(t,n,r){if(n===void 0||typeof n=="string")return this.choice(t,n,r);let o={};
 for(let[s,i]of ws(n))this.words.push(t),o[s]=this.money(i,s),this.body[t]=o}tags(t={}){for(let[n,r]of ws(
-t))this.words.push("tag",In(n,"the key of a tag"),qt(r)),this.body.tags={...t}}header({reference:t,date:n,
+t))this.words.push("tag",In(n,"the key of a tag"),Mt(r)),this.body.tags={...t}}header({reference:t,date:n,
 memo:r,tags:o}){t!==void 0&&this.name("ref","reference",t),n!==void 0&&this.words.push("date",this.body.
-date=Ur(n)),r!==void 0&&r!==""&&this.words.push("memo",qt(this.body.memo=r)),this.tags(o)}postings(t){
+date=Ur(n)),r!==void 0&&r!==""&&this.words.push("memo",Mt(this.body.memo=r)),this.tags(o)}postings(t){
 if(!t.length)throw new RangeError("an entry has no postings");this.body.postings=t.map(({account:n,side:r,
 amount:o,currency:s},i)=>{i&&this.words.push(`${this.words.pop()},`),this.words.push(ut(r,"debit|cre\
 dit","debit or credit")),this.words.push(In(n,"account"));let c=this.money(o,s);if(c[0]!=="-")return{
@@ -1037,14 +1039,14 @@ s,`${t} serves ledger ${s}`);let i=new e(t,r,n.key,s);return n.key&&(i.next=BigI
 next_request)),i}numbers(){return this.gateway.ask(`/v1/keys/${this.key.id}`)}async skipUsedNumbers(t){
 let n=await this.numbers(),r=BigInt(n.highest_request??n.next_request-1);r-this.next>=t&&(this.next=
 r+1n+Ut()%Ga)}sign(t,n=Lo(t),r=0){let{key:o}=this;if(!o)throw new Error("a command has to be signed:\
- open the ledger with a key");let s=q(pe(this.next++),pe(r||os()),K(n,1)),i=q(K(256,2),I(o.id),s,ve(
-F(t)));return q(i,qo(o,se,this.hash,i))}async submit(t,n=Bs){let r=a(i=>new ft(t,i),"unknown"),o=a(()=>as(
+ open the ledger with a key");let s=M(pe(this.next++),pe(r||os()),K(n,1)),i=M(K(256,2),_(o.id),s,ve(
+F(t)));return M(i,Mo(o,se,this.hash,i))}async submit(t,n=Bs){let r=a(i=>new ft(t,i),"unknown"),o=a(()=>as(
 this.gateway,this.hash,t),"taken"),s=await Nr(()=>ss(this.gateway,t,o),n,r);return this.outcomes.push(
 {...s})>Ka&&this.outcomes.shift(),s}async send(t,n){for(let r=1;;r++){let o=r===1?Va:0n;this.key&&await this.
 skipUsedNumbers(o).catch(()=>{});try{return await this.submit(this.sign(t),n)}catch(s){if(!(s instanceof
-Me||s instanceof Pe&&zo(t))||r===za)throw s}}}write({text:t,method:n,path:r,body:o},s){if(s!==void 0&&
+qe||s instanceof Pe&&zo(t))||r===za)throw s}}}write({text:t,method:n,path:r,body:o},s){if(s!==void 0&&
 ut(s,"[!-~]{1,200}","an idempotency key: 1 to 200 visible ASCII characters"),this.key)return this.send(
-s?`Group key ${qt(s)} { ${t} }`:t);let c=s??`${Ut().toString(16)}-${Ut().toString(16)}`;return Nr(()=>this.
+s?`Group key ${Mt(s)} { ${t} }`:t);let c=s??`${Ut().toString(16)}-${Ut().toString(16)}`;return Nr(()=>this.
 gateway.ask(r,o,n,c),Bs,a(u=>new ft(new Uint8Array,u,c),"unknown"))}async post(t,n={}){return this.write(
 Es(t,n),n.idempotencyKey)}async reverse(t,n={}){return this.write(Os(t,n),n.idempotencyKey)}async openAccount(t,n={}){
 return this.write(Rs(t,n),n.idempotencyKey)}async setAccount(t,n){return this.write(As(t,n),n.idempotencyKey)}get(t,n){
@@ -1062,7 +1064,7 @@ this.hash,t.index);await Hr(this.gateway,this.hash,s,t);let i=Xe(o,this.hash,n,r
 "the receipt holds no result",i);return i}follow(t=1,{journal:n}={}){if(n!==void 0&&n!=="all")throw new TypeError(
 'journal: want "all"');return ys(this.gateway,this.hash,t,n==="all")}async proveEntry(t,n=[],r){let{
 text:o,r:s}=await Fe(this.gateway,this.hash,t.index),i=X(s.before,s.entry.index,s.entry)===t.hash;return h(
-i,`entry ${t.index} of the feed is not the ledger's`),Xe(o,this.hash,n,r)}};export{Cr as Ledger,Pe as NumberTooOld,Me as NumberUsed,Ae as Problem,W as Refused,Be as Unavailable,
+i,`entry ${t.index} of the feed is not the ledger's`),Xe(o,this.hash,n,r)}};export{Cr as Ledger,Pe as NumberTooOld,qe as NumberUsed,Ae as Problem,W as Refused,Be as Unavailable,
 ft as Unknown,je as UnprovenResult,sa as credit,oa as debit,dn as formats,rn as goodSignature,Sr as isQueryReceipt,
 Er as languageOf,Ci as readKey,Xe as verify,Fi as verifyExport,Nt as verifyQuery,rt as visible,k as whole};
 /*! Bundled license information:

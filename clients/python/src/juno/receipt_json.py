@@ -109,7 +109,7 @@ def read_receipt(text: bytes | str) -> Thing:
         want(canonical(w) == canonical(in_words(r, w)), "words that are not those of its bytes")
     except (KeyError, TypeError, ValueError, AttributeError, RecursionError) as err:
         raise Refused(f"this is no receipt: {type(err).__name__} {err}") from err
-    want(len(r.links) <= 65536 and len(r.epochs) <= 4096, "too many links or epochs")
+    want(len(r.links) <= 131072 and len(r.epochs) <= 4096, "too many links or epochs")
     want(len(r.way) <= 64, "a path that is too long")
     return r
 

@@ -1,0 +1,33 @@
+package dataset
+
+import (
+	"slices"
+	"testing"
+
+	"juno"
+	"juno/vfs"
+)
+
+func TestADatasetNeverEndsInsideAnAtomicBatch(t *testing.T) {
+	b := openBooks(t)
+	before := b.Head().Index
+	texts := slices.Repeat([]string{"transfer(alice->bob, 1%3)"}, 25)
+	if _, err := b.bank.Submit(t.Context(), texts, juno.Atomic, nil); err != nil {
+		t.Fatal(err)
+	}
+	last := b.Head().Index
+	b.pay(12)
+	o := b.options(storeOf(t, vfs.NewMem()))
+	o.AsOf = []juno.Index{before + 5}
+	o.Progress = func(done, _ int) {
+		if head := juno.Index(done); head > before+1 && head < last {
+			t.Errorf("a manifest ends with entry %d of the batch up to %d", head, last)
+		}
+	}
+	if _, err := Update(t.Context(), o); err != nil {
+		t.Fatal(err)
+	}
+	if wrong := problem(t, o.To, Checks{}); wrong != "" {
+		t.Error(wrong)
+	}
+}

@@ -1,0 +1,71 @@
+package db
+
+import (
+	"fmt"
+	"testing"
+
+	"juno"
+	"juno/db/sql"
+)
+
+// atomicWriter returns a log of a payment and an atomic batch of 3,000, from entry 2 on.
+func atomicWriter() *writer {
+	w := newWriter()
+	w.genesis.Contracts = juno.RulesAtomic
+	w.log = newMemoryLog(juno.Pos{Hash: w.genesis.ID()})
+	w.transfer("a", "b", 1)
+	commands := make([]juno.Command, 3000)
+	for i := range commands {
+		text := fmt.Sprintf("transfer(a->payee%d, 1%%1)", i)
+		commands[i] = juno.Command{Language: juno.LanguageHoplite, Text: text}
+	}
+	head, payloads := juno.SignAtomicBatch(w.client, w.genesis.ID(), w.request+1, commands)
+	e := w.entry(juno.EntryBatchHead, head.Payload())
+	w.log.append(e)
+	for _, e.Payload = range payloads {
+		e.Index, e.Type = e.Index+1, juno.EntryCommand
+		w.log.append(e)
+	}
+	return w
+}
+
+// What was stored of a batch is left behind each time, as a crash would.
+func TestAStopInsideAnAtomicBatchLeavesNoneOfIt(t *testing.T) {
+	w, dir := atomicWriter(), t.TempDir()
+	whole := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, whole, w.log.entries...)
+	_, want, err := whole.StateHash(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, stop := range []juno.Index{2, 3, 1500, 3001, 700} {
+		l, err := Open(killedOptions(w, dir))
+		if err != nil || l.Applied() > 1 {
+			t.Fatalf("before the stop at %d: %v, or a part is applied", stop, err)
+		}
+		mustApply(t, l, w.log.entries[l.Applied():stop]...)
+		if got := l.Head().Index; got > 1 {
+			t.Errorf("entry %d is published after entry %d", got, stop)
+		}
+		if err := l.Close(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	l := mustOpen(t, killedOptions(w, dir))
+	if err := l.Replay(t.Context(), 10, nil); err != nil {
+		t.Fatal(err)
+	}
+	if pos, got, err := l.StateHash(t.Context()); err != nil || pos.Index != 3002 || got != want {
+		t.Errorf("state %s at %s, %v; want %s at 3002", got.Short(), pos, err, want.Short())
+	}
+}
+
+func TestAnAuditThatEndsInsideAnAtomicBatchCoversIt(t *testing.T) {
+	w := atomicWriter()
+	l := mustOpen(t, w.options(t.TempDir()))
+	mustApply(t, l, w.log.entries...)
+	found, err := l.Audit(t.Context(), sql.VerifyRequest{Kind: sql.VerifyBalances, To: 100}, nil)
+	if err != nil || len(found) != 1 || !found[0].OK || found[0].To != 3003 {
+		t.Errorf("findings %+v, %v; want a good one up to 3003", found, err)
+	}
+}
