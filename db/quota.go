@@ -45,21 +45,32 @@ func (l *Ledger) loadQuotas(at juno.Index) error {
 	return err
 }
 
-// quotaSettings returns two rows of the table settings for each client that has had a quota.
+// quotaSettings returns the rows of the table settings for the clients that have had a quota.
 func (v *view) quotaSettings() (rows []sql.SettingRow, err error) {
+	add := func(name, value string) { rows = append(rows, sql.SettingRow{Name: name, Value: value}) }
+	err = v.eachQuota(journal.QuotaPrefix, func(client string, q journal.Quota) {
+		add("quota_bytes/"+client, journal.FormatLimit(q.Limit))
+		add("quota_used_bytes/"+client, strconv.FormatUint(q.Used, 10))
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = v.eachQuota(journal.BatchQuotaPrefix, func(client string, q journal.Quota) {
+		add("quota_batch_commands/"+client, journal.FormatLimit(q.Limit))
+	})
+	return rows, err
+}
+
+func (v *view) eachQuota(prefix string, yield func(client string, q journal.Quota)) error {
 	var failed error
-	prefix := []byte(journal.QuotaPrefix)
-	err = v.l.store.scan(prefix, v.at, func(key, value []byte, _ juno.Index) bool {
+	err := v.l.store.scan([]byte(prefix), v.at, func(key, value []byte, _ juno.Index) bool {
 		var q journal.Quota
 		if q, failed = journal.ParseQuota(value); failed != nil {
 			failed = damaged(v.l.store.dir, failed)
 			return false
 		}
-		client, used := string(key[len(prefix):]), strconv.FormatUint(q.Used, 10)
-		rows = append(rows,
-			sql.SettingRow{Name: "quota_bytes/" + client, Value: journal.FormatLimit(q.Limit)},
-			sql.SettingRow{Name: "quota_used_bytes/" + client, Value: used})
+		yield(string(key[len(prefix):]), q)
 		return true
 	})
-	return rows, cmp.Or(err, failed)
+	return cmp.Or(err, failed)
 }

@@ -163,10 +163,11 @@ func (m *machine) hoplite(text, currency string) Value {
 	m.limit = GasMax // its steps bound it, and what its transfers cost here is nobody's business
 	steps, err := hoplite.Run(text, func(t hoplite.Transfer) error {
 		amount, in := ratOf(t.Amount), context{}
-		m.account(start, t.Source)
-		m.payee(start, t.Target)
-		m.debit(start, in, t.Source, currency, amount)
-		m.credit(start, in, t.Target, currency, amount)
+		if m.payments == nil {
+			m.account(start, t.Source)
+			m.payee(start, t.Target)
+		}
+		m.transfer(start, in, t.Source, t.Target, currency, amount)
 		m.did(start, Op{
 			Kind: OpTransfer, Account: t.Source, Target: t.Target, Currency: currency,
 			Amount: amount,

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/payment"
 )
 
 // Issuance is the account that owes all money of a currency: its balance is the supply, negative.
@@ -19,6 +20,9 @@ const balanceBitsMax = 512
 func (m *machine) currency(pos Pos, code string) *Currency {
 	c, ok := m.read(pos, Item{Kind: ItemCurrency, Name: code}).(*Currency)
 	if !ok {
+		if m.payments != nil {
+			m.refuse(pos, payment.NoCurrency(code))
+		}
 		m.fail(pos, CodeCurrency, "there is no currency %q", code)
 	}
 	return c
@@ -34,6 +38,9 @@ func (m *machine) account(pos Pos, name string) *Account {
 func (m *machine) payee(pos Pos, name string) *Account {
 	a, ok := m.read(pos, Item{Kind: ItemAccount, Name: name}).(*Account)
 	if !ok {
+		if m.payments != nil {
+			m.refuse(pos, payment.NoAccount(name, m.hides(name)))
+		}
 		if m.hides(name) {
 			m.fail(pos, CodeAccount, "there is no account %q, and it %s", name, outsideScope)
 		}
@@ -55,11 +62,17 @@ func (m *machine) checkAmount(pos Pos, code string, c *Currency, amount Rat) {
 		m.fail(pos, CodeAmount, "%s %s: an amount is not negative", amount.decimal(), code)
 	}
 	if !amount.hasScale(c.Scale) { // rule: amount-scale
+		if a, err := amount.Amount(); err == nil && m.payments != nil {
+			m.refuse(pos, payment.TooFine(a, code, c.Scale))
+		}
 		m.fail(pos, CodeScale, "%s %s: the currency has %d decimal places", amount.decimal(), code,
 			c.Scale)
 	}
 	refusal, message := movable(amount)
 	if refusal != "" && !m.env.AnyAmount { // rule: amount-movable
+		if a, err := amount.Amount(); err == nil && m.payments != nil {
+			m.refuse(pos, payment.CheckMovable(a, code))
+		}
 		m.fail(pos, refusal, "%s %s: %s", amount.decimal(), code, message)
 	}
 }
@@ -75,6 +88,10 @@ func movable(r Rat) (code juno.Code, message string) {
 
 // debit takes money out of an account. In is the context of the code that asks for it.
 func (m *machine) debit(pos Pos, in context, name, currency string, amount Rat) {
+	if m.payments != nil {
+		m.take(pos, m.admitPayer(pos, in, name, currency, amount), name, currency, amount)
+		return
+	}
 	a := m.account(pos, name)
 	m.checkAmount(pos, currency, m.currency(pos, currency), amount)
 	m.demand(pos, a.Guard, in, "debit account "+name)
@@ -91,21 +108,29 @@ func (m *machine) debit(pos Pos, in context, name, currency string, amount Rat) 
 // credit puts money into an account. The vaults of a module take money from its own code only, and
 // are made when they first do.
 func (m *machine) credit(pos Pos, in context, name, currency string, amount Rat) {
-	module, ok := vaultOf(name)
+	if m.payments != nil {
+		m.give(pos, m.admitPayee(pos, in, name), name, currency, amount)
+		return
+	}
+	module, ok := payment.VaultOf(name)
 	if ok && in.module != module { // rule: authority-vault
 		m.fail(pos, CodeAuth, "%q is a vault of module %s: its code alone may credit it", name,
 			module)
 	}
+	m.openVault(pos, name)
+	if strings.HasPrefix(name, systemPrefix) { // rule: authority-system
+		m.fail(pos, CodeReserved, "%q is an account of the system", name)
+	}
+	m.give(pos, m.payee(pos, name), name, currency, amount)
+}
+
+// openVault creates an account if it is a vault that does not exist yet.
+func (m *machine) openVault(pos Pos, name string) {
+	module, ok := payment.VaultOf(name)
 	if ok && m.read(pos, Item{Kind: ItemAccount, Name: name}) == nil {
 		v := &Account{Guard: &Guard{Kind: GuardModule, Name: module}, Floor: true, Vault: module}
 		m.write(pos, Item{Kind: ItemAccount, Name: name}, v, int64(len(name)))
 	}
-	if strings.HasPrefix(name, systemPrefix) { // rule: authority-system
-		m.fail(pos, CodeReserved, "%q is an account of the system", name)
-	}
-	a := m.payee(pos, name)
-	m.setBalance(pos, name, currency, addRat(m.balance(pos, name, currency), amount))
-	m.touch(pos, a.Vault)
 }
 
 func (m *machine) setBalance(pos Pos, account, currency string, to Rat) {
@@ -139,13 +164,6 @@ func (m *machine) issue(pos Pos, in context, code string, amount Rat, redeem boo
 // the vaults of module a.
 func vaultName(module, suffix string) string {
 	return "v:" + strings.ReplaceAll(module, "/", ".") + "/" + suffix
-}
-
-// vaultOf returns the module whose vault a name is.
-func vaultOf(name string) (module string, ok bool) {
-	rest, ok := strings.CutPrefix(name, "v:")
-	module, _, found := strings.Cut(rest, "/")
-	return strings.ReplaceAll(module, ".", "/"), ok && found
 }
 
 // createAccount makes an account with a guard. The name of a key, k: and its digits, is an account

@@ -73,27 +73,28 @@ type code func(*frame) Value
 
 // machine runs one command.
 type machine struct {
-	state   State
-	policy  policy       // nil before juno.RulesJournal
-	terms   accountTerms // likewise
-	limits  limits       // nil unless the command has a scope
-	env     *Env
-	gas     int64 // used
-	limit   int64
-	memory  int64
-	loaded  int // bytes of modules
-	calls   []Call
-	few     [8]entry        // the first items, which for most commands are all
-	seen    int             // how many items there are
-	items   map[Item]*entry // those behind the first
-	written []*entry        // in the order of their first writes
-	ops     []Op
-	touched map[string]bool    // modules of which rows or vaults changed
-	modules map[string]*module // that were looked up
-	stack   []Value            // arguments of the native functions that run
-	loader  *loader
-	texts   map[string]string // sources by their names, for errors
-	forms   [16]Form          // the first of the command; nothing keeps them when it has ended
+	state    State
+	policy   policy       // nil before juno.RulesJournal
+	terms    accountTerms // likewise
+	payments paymentRules // nil before juno.RulesAtomic
+	limits   limits       // nil unless the command has a scope
+	env      *Env
+	gas      int64 // used
+	limit    int64
+	memory   int64
+	loaded   int // bytes of modules
+	calls    []Call
+	few      [8]entry        // the first items, which for most commands are all
+	seen     int             // how many items there are
+	items    map[Item]*entry // those behind the first
+	written  []*entry        // in the order of their first writes
+	ops      []Op
+	touched  map[string]bool    // modules of which rows or vaults changed
+	modules  map[string]*module // that were looked up
+	stack    []Value            // arguments of the native functions that run
+	loader   *loader
+	texts    map[string]string // sources by their names, for errors
+	forms    [16]Form          // the first of the command; nothing keeps them when it has ended
 }
 
 // reset makes a machine as good as new. It keeps the memory of what commands need, but not that of

@@ -127,8 +127,7 @@ var ledgerFunctions = []builtIn{
 		"(transfer! (from Text) (to Text) (currency Text) (amount Rat)) Unit", 60,
 		func(m *machine, pos Pos, in context, args []Value) Value {
 			from, to, c, amount := text(args[0]), text(args[1]), text(args[2]), args[3].(Rat)
-			m.debit(pos, in, from, c, amount)
-			m.credit(pos, in, to, c, amount)
+			m.transfer(pos, in, from, to, c, amount)
 			m.did(pos, Op{Kind: OpTransfer, Account: from, Target: to, Currency: c, Amount: amount})
 			return Unit{}
 		}, "moves money from an account whose guard lets you to another one",

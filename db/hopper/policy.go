@@ -28,10 +28,12 @@ type accountTerms interface {
 func (m *machine) bind() error {
 	m.policy, _ = m.state.(policy)
 	m.terms, _ = m.state.(accountTerms)
+	m.payments, _ = m.state.(paymentRules)
 	m.limits = limitsOf(m.state)
-	journal := m.env.Rules >= juno.RulesJournal
+	journal, atomic := m.env.Rules >= juno.RulesJournal, m.env.Rules >= juno.RulesAtomic
 	switch {
-	case m.env.Rules != 0 && (journal != (m.policy != nil) || journal != (m.terms != nil)):
+	case m.env.Rules != 0 && (journal != (m.policy != nil) || journal != (m.terms != nil) ||
+		atomic != (m.payments != nil)):
 		return fmt.Errorf("hopper: a state of type %T does not follow rules version %d", m.state,
 			m.env.Rules)
 	case m.env.Limited && m.limits == nil:
@@ -78,10 +80,14 @@ func (m *machine) mayOverdraw(pos Pos, account, currency string, left Rat) bool 
 	if m.policy == nil || err != nil || !must(m.policy.MayOverdraw(account, currency, amount)) {
 		return false
 	}
+	m.chargeOverdraft(pos, currency)
+	return true
+}
+
+func (m *machine) chargeOverdraft(pos Pos, currency string) {
 	if m.currency(pos, currency).Issuer.Kind != GuardOps {
 		m.charge(pos, overdraftGas)
 	}
-	return true
 }
 
 func (m *machine) isOpen(account string) bool {

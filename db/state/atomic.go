@@ -78,6 +78,13 @@ func (t *attempt) try(m *Machine, e *juno.Entry) error {
 			return fmt.Errorf("decide entry %d: it is no head of an atomic batch", e.Index)
 		}
 		v.head, v.budget = e.Index, cost.AtomicBudget(h.Count)
+		refusal, err := m.checkBatchQuota(t.state, &h)
+		if refusal != nil {
+			v.blame(e.Index+1, refusal.Result())
+		}
+		if refusal != nil || err != nil {
+			return err
+		}
 	}
 	result, err := m.Apply(t.state, e, &t.fx)
 	if err != nil {

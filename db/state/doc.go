@@ -27,6 +27,7 @@
 //	g                            Ledger: cluster, open or not, when made
 //	k | key id                   juno.KeyRecord
 //	l                            the day through which the books are closed
+//	l | b | client               the most commands of an atomic batch
 //	l | d                        the latest date that an entry named
 //	l | q | client               a storage quota: limit, bytes used
 //	l | s | client               the account prefixes that a client is limited to
@@ -54,7 +55,7 @@
 // texts in Hoplite and Hopper are programs. Package internal/journal has the syntax of the commands
 // that juno.RulesJournal adds.
 //
-// In an open ledger, which has the rules of the prototype, an account is created when a transfer
+// In an open ledger, which has the rules of the prototype, an account is created when a payment
 // names it, anyone may debit it without limit, and anyone may adjust balances and create
 // currencies. In all other ledgers an account belongs to the client that created it. Only that
 // client may debit it, and never below zero; operators adjust balances and create currencies.

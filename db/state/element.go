@@ -206,6 +206,7 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
 	case kindBooks:
 		ofClient := bytes.HasPrefix(key, []byte(journal.QuotaPrefix)) ||
+			bytes.HasPrefix(key, []byte(journal.BatchQuotaPrefix)) ||
 			bytes.HasPrefix(key, []byte(journal.ScopePrefix))
 		ok = ofClient && validName(rest[1:]) || string(key) == journal.ClosedKey ||
 			string(key) == journal.LatestKey

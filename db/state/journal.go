@@ -135,7 +135,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	case journal.CloseBooks:
 		return j.closeBooks(st.Through)
 	case journal.SetQuota:
-		return j.setQuota(st.Client, st.Limit)
+		return j.setQuota(&st.Statement)
 	case journal.SetScope:
 		return j.setScope(i, st.Client, st.Scope)
 	}

@@ -23,12 +23,15 @@ func (j *journalRun) existing(name string) (*Account, error) {
 	return a, err
 }
 
+var refuseMarkedName = refuse(juno.CodeName, "%s is not allowed in the name of an account",
+	juno.CodeMark)
+
 func (j *journalRun) openAccount(s *journal.Settings) error {
 	if reserved(s.Name) {
 		return refuseReserved(s.Name)
 	}
 	if strings.Contains(s.Name, juno.CodeMark) {
-		return refuse(juno.CodeName, "%s is not allowed in the name of an account", juno.CodeMark)
+		return refuseMarkedName
 	}
 	if a, err := j.account(s.Name); err != nil {
 		return err

@@ -10,6 +10,9 @@ import (
 // do executes a Do, the i-th statement of a group, as statement executes its text alone.
 func (j *journalRun) do(i int, st *effects.Applied) error {
 	c := juno.Command{Language: juno.CommandLanguage(st.Text), Text: st.Text}
+	if err := j.checkLanguage(&c); err != nil {
+		return err
+	}
 	if c.Language == juno.LanguageJournal {
 		if err := new(journal.Command).ParseUnder(j.progress.knownRules(), c.Text); err != nil {
 			return refuse(err.Code, "%v", err)

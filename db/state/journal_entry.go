@@ -97,6 +97,9 @@ func (j *journalRun) post(postings []journal.Posting) error {
 		return refuse(juno.CodeBalance, "the entry does not balance: %s exceed %s by %s %s", more,
 			less, excess.Abs(), currency)
 	}
+	if j.unified() {
+		return j.payEntry(postings)
+	}
 	j.m.changes = j.m.changes[:0]
 	for i := range postings {
 		if err := j.apply(&postings[i]); err != nil {
@@ -160,15 +163,18 @@ func (j *journalRun) change(s *slot, currency string) *balanceChange {
 }
 
 // checkDebit is mayDebit, where a cosigner may be the owner, too.
-func (j *journalRun) checkDebit(s *slot) error {
-	if s.guard == nil && (s.public || string(s.owner) == j.client) {
+func (r *run) checkDebit(s *slot) error {
+	if s.guard == nil && (s.public || string(s.owner) == r.client) {
 		return nil
 	}
 	g := (&Account{Owner: string(s.owner), Guard: s.guard}).DebitGuard()
-	if ok, err := j.authorized(g); ok || err != nil {
+	if ok, err := r.authorized(g); ok || err != nil {
 		return err
 	}
-	return j.refuseDebit(s)
+	if r.unified() {
+		return refusalOf(r.refuseSigners(s.name, g))
+	}
+	return r.refuseDebit(s)
 }
 
 func (j *journalRun) refuseMissing(account string) *Refusal {

@@ -2,9 +2,11 @@ package state
 
 import (
 	"cmp"
+	"slices"
 
 	"juno"
 	"juno/internal/journal"
+	"juno/internal/payment"
 )
 
 // referenceBytesMax bounds the element of a reference. Only a program can reach it.
@@ -41,8 +43,51 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 	case c.Group && first.Group != nil && *first.Group == *j.group,
 		c.Sole() != nil && first.Content == j.digest(c.Sole().AppendContent):
 		return first, nil
+	case !j.unified():
+		return nil, refuseUsed(name, first)
 	}
-	return nil, refuseUsed(name, first)
+	if difference := j.difference(first); difference != "" {
+		return nil, refuse(juno.CodeReference, "%s: %s", refuseUsed(name, first).Message, difference)
+	}
+	return first, nil
+}
+
+// difference says how the command differs from the first use of its reference, whose digest is
+// another. It returns "" if only the order of the postings does. It shows nothing of the first use,
+// which may be outside the sender's scope.
+func (j *journalRun) difference(first *journal.Reference) string {
+	st := j.parsed.Sole()
+	switch {
+	case st == nil:
+		return "a group is compared whole, with its conditions and in its order"
+	case first.Group != nil && *first.Group == first.Content:
+		return "it is the reference of a group"
+	case st.Entry.Program != "":
+		return "a program is compared as written, so 80 is not 80.00, and so are the date, the " +
+			"memo and the tags"
+	case st.Verb == journal.Reverse:
+		return "it reverses another entry or none, or has another date, memo or tags"
+	case !slices.EqualFunc(sortedPostings(st.Entry.Postings), sortedPostings(first.Postings),
+		func(a, b journal.Posting) bool { return comparePostings(a, b) == 0 }):
+		return "it has other postings"
+	}
+	reordered := *st
+	reordered.Entry.Postings = first.Postings
+	if j.digest(reordered.AppendContent) == first.Content {
+		return ""
+	}
+	return "it has the same postings, but another date, memo or tags, or they came from a " +
+		"program or a reversal"
+}
+
+// sortedPostings returns postings in an order that depends only on what they are.
+func sortedPostings(all []journal.Posting) []journal.Posting {
+	return slices.SortedFunc(slices.Values(all), comparePostings)
+}
+
+func comparePostings(a, b journal.Posting) int {
+	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency),
+		a.Change().Cmp(b.Change()))
 }
 
 func (j *journalRun) digest(appendContent func([]byte) []byte) journal.Digest {
@@ -121,7 +166,8 @@ func (j *journalRun) reversed(name string) ([]journal.Posting, error) {
 		journal.AppendReference(j.m.value[:0], ref))
 	for i := range ref.Postings {
 		p := &ref.Postings[i]
-		if p.Debit = !p.Debit; reserved(p.Account) {
+		p.Debit = !p.Debit
+		if reserved(p.Account) && (!j.unified() || payment.CheckAccount(p.Account, "") != nil) {
 			return nil, refuse(juno.CodeReserved, "%q cannot be reversed: it moved money of %s, "+
 				"which only a program can move back", name, p.Account)
 		}

@@ -2,16 +2,17 @@ package state
 
 import (
 	"errors"
-	"strings"
 
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/payment"
 )
 
-// slot is one account, in the currency of the command that touches it.
+// slot is one account in one currency, while a statement moves its money.
 type slot struct {
-	name    string
+	name, currency string
+
 	exists  bool
 	created bool // by this command
 	owner   []byte
@@ -22,6 +23,11 @@ type slot struct {
 
 	before  []byte // value of the balance element before the command
 	balance Balance
+
+	// Of pay: the balance before its postings, and the sides that they are on.
+	start             juno.Amount
+	debited, credited bool
+	dip               dip
 }
 
 // perform carries a statement out and returns its value. After an error the caller discards the
@@ -34,7 +40,7 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	case VerbAdjust:
 		err = r.adjust(st)
 	case VerbCreateAccount:
-		err = r.createAccount(st)
+		err = r.createAccount(st.Accounts[0])
 	case VerbCreateCurrency:
 		err = r.createCurrency(st)
 	case VerbObserve:
@@ -44,13 +50,13 @@ func (r *run) perform(st *Statement) (value string, err error) {
 	case VerbContracts:
 		err = r.enableContracts()
 	}
-	if err == nil {
-		err = r.checkSlots(st.Currency)
+	if err == nil && (st.Verb == VerbAdjust || !r.unified()) {
+		err = r.checkSlots()
 	}
 	if err != nil {
 		return "", err
 	}
-	return value, r.writeSlots(st.Currency)
+	return value, r.writeSlots()
 }
 
 // refused discards what the command did, and returns a *Refusal as its result. Any other error is
@@ -65,7 +71,7 @@ func (r *run) refused(err error) (juno.Result, error) {
 }
 
 // writeSlots turns what the command did to accounts into writes.
-func (r *run) writeSlots(currency string) error {
+func (r *run) writeSlots() error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
 		if s.created {
@@ -76,7 +82,7 @@ func (r *run) writeSlots(currency string) error {
 			r.fx.write(AppendAccountKey(r.m.key[:0], s.name), nil,
 				AppendAccount(r.m.value[:0], &account))
 		}
-		key := AppendBalanceKey(r.m.key[:0], s.name, currency)
+		key := AppendBalanceKey(r.m.key[:0], s.name, s.currency)
 		if !r.isStaged() {
 			s.balance.Changes++
 			r.fx.write(key, s.before, AppendBalance(r.m.value[:0], s.balance))
@@ -87,26 +93,26 @@ func (r *run) writeSlots(currency string) error {
 	return nil
 }
 
-// reserved reports whether an account name belongs to the system: its own accounts, the vaults of
-// contracts, and the principals that a key owns by itself.
-func reserved(name string) bool {
-	return strings.HasPrefix(name, "sys:") || strings.HasPrefix(name, "v:") ||
-		strings.HasPrefix(name, "k:")
-}
+func reserved(name string) bool { return payment.IsReserved(name) }
 
-func refuseReserved(name string) *Refusal {
-	return refuse(juno.CodeReserved, "account %s: names that begin with sys:, v: or k: are the "+
-		"system's", name)
+func refuseReserved(name string) *Refusal { return refusalOf(payment.Reserved(name)) }
+
+// findSlot returns the place in r.m.slots of a balance, or -1.
+func (r *run) findSlot(name, currency string) int {
+	for i := range r.m.slots {
+		if s := &r.m.slots[i]; s.name == name && s.currency == currency {
+			return i
+		}
+	}
+	return -1
 }
 
 // slot returns the place in r.m.slots of an account, which it reads on first touch.
 func (r *run) slot(name, currency string) (int, error) {
-	for i := range r.m.slots {
-		if r.m.slots[i].name == name {
-			return i, nil
-		}
+	if i := r.findSlot(name, currency); i >= 0 {
+		return i, nil
 	}
-	s := slot{name: name}
+	s := slot{name: name, currency: currency}
 	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
 	if err != nil {
 		return 0, err
@@ -127,6 +133,7 @@ func (r *run) slot(name, currency string) (int, error) {
 			return 0, err
 		}
 	}
+	s.start = s.balance.Amount
 	r.m.slots = append(r.m.slots, s)
 	return len(r.m.slots) - 1, nil
 }
@@ -157,8 +164,7 @@ func (r *run) currency(code string, amount juno.Amount, issues bool) error {
 		}
 	}
 	if c.Scale != ScaleAny && !amount.HasScale(uint8(c.Scale)) {
-		return refuse(juno.CodeScale, "%s has %d decimal places, %s is finer",
-			code, c.Scale, amount)
+		return refusalOf(payment.TooFine(amount, code, int(c.Scale)))
 	}
 	return r.movable(code, amount)
 }
@@ -169,8 +175,7 @@ func (r *run) readCurrency(code string) (Currency, error) {
 		return Currency{}, err
 	}
 	if value == nil {
-		return Currency{}, refuse(juno.CodeCurrency, "no currency %s; an operator makes it with "+
-			"CreateCurrency %s 2", code, code)
+		return Currency{}, refusalOf(payment.NoCurrency(code))
 	}
 	return r.m.currency.parse(value)
 }
@@ -178,18 +183,21 @@ func (r *run) readCurrency(code string) (Currency, error) {
 // movable refuses amounts that could make a balance too large for the payments of others, in
 // ledgers that began with this rule.
 func (r *run) movable(currency string, amount juno.Amount) error {
-	code, message := amount.Movable()
-	if code == "" {
+	e := payment.CheckMovable(amount, currency)
+	if e == nil {
 		return nil
 	}
 	if version, err := r.contracts(); err != nil || version < juno.ContractsMovable {
 		return err
 	}
-	return refuse(code, "%s %s: %s", amount, currency, message)
+	return refusalOf(e)
 }
 
 // transfer moves the amount along the route, hop by hop.
 func (r *run) transfer(st *Statement) error {
+	if r.unified() {
+		return r.payRoute(st)
+	}
 	for i, name := range st.Accounts {
 		if reserved(name) {
 			return refuseReserved(name)
@@ -238,11 +246,9 @@ func (r *run) mayDebit(s *slot) error {
 
 func (r *run) refuseDebit(s *slot) *Refusal {
 	if s.guard != nil {
-		return refuse(juno.CodeAuth, "the signers may not debit account %s; its guard is %s",
-			s.name, s.guard)
+		return refusalOf(payment.Guarded(s.name, s.guard, false))
 	}
-	return refuse(juno.CodeAuth, "account %s belongs to %s, %s may not debit it",
-		s.name, s.owner, r.client)
+	return refusalOf(payment.NotOwner(s.name, string(s.owner), r.client))
 }
 
 // endpoint returns the slot of one end of a hop. In a ledger that is open, transfer(…) makes the
@@ -322,7 +328,7 @@ func (r *run) adjust(st *Statement) error {
 		return err
 	}
 	if !r.m.slots[account].exists {
-		return refuse(juno.CodeAccount, "no account %s; make it with CreateAccount", name)
+		return r.missing(name, "make it with CreateAccount")
 	}
 	issuance, err := r.slot(IssuanceAccount, st.Currency)
 	if err != nil {
@@ -352,8 +358,7 @@ func (r *run) operator(deed string) error {
 		r.client, r.signer.Role, deed)
 }
 
-func (r *run) createAccount(st *Statement) error {
-	name := st.Accounts[0]
+func (r *run) createAccount(name string) error {
 	if reserved(name) {
 		return refuseReserved(name)
 	}

@@ -29,11 +29,12 @@ func (r *run) checkChange(c *balanceChange) error {
 }
 
 func (r *run) checkTerms(c *balanceChange) error {
-	if c.terms != nil && c.terms.Status != journal.StatusOpen {
-		return refuse(juno.CodeStatus, "account %s is %s", c.account, c.terms.Status)
+	if err := checkStatus(c); err != nil {
+		return err
 	}
 	direction := c.after.Cmp(c.before)
 	if direction < 0 {
+		c.floor = c.floor && !r.unified() // the funds were checked at each debit
 		return r.checkFloor(c)
 	}
 	if direction == 0 || c.terms == nil || !r.ceilings.Covers(c.account) {
@@ -42,6 +43,13 @@ func (r *run) checkTerms(c *balanceChange) error {
 	if ceiling, ok := c.terms.Ceiling(c.currency); ok && c.after.Cmp(ceiling) > 0 {
 		return refuse(juno.CodeCeiling, "%s would hold %s %s, above its ceiling of %s", c.account,
 			c.after, c.currency, ceiling)
+	}
+	return nil
+}
+
+func checkStatus(c *balanceChange) error {
+	if c.terms != nil && c.terms.Status != journal.StatusOpen {
+		return refuse(juno.CodeStatus, "account %s is %s", c.account, c.terms.Status)
 	}
 	return nil
 }
@@ -92,22 +100,25 @@ func (r *run) authorized(g *hopper.Guard) (bool, error) {
 }
 
 // checkSlots is checkChange for what a transfer or an adjustment did.
-func (r *run) checkSlots(currency string) error {
+func (r *run) checkSlots() error {
 	for i := range r.m.slots {
-		s := &r.m.slots[i]
-		if s.terms == nil {
-			continue
-		}
-		before, err := balanceOf(s.before)
-		if err != nil {
-			return err
-		}
-		change := balanceChange{s.name, currency, before.Amount, s.balance.Amount, s.floor, s.terms}
-		if err := r.checkChange(&change); err != nil {
+		if err := r.checkSlot(&r.m.slots[i]); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+func (r *run) checkSlot(s *slot) error {
+	if s.terms == nil {
+		return nil
+	}
+	before, err := balanceOf(s.before)
+	if err != nil {
+		return err
+	}
+	change := balanceChange{s.name, s.currency, before.Amount, s.balance.Amount, s.floor, s.terms}
+	return r.checkChange(&change)
 }
 
 // termsCache holds parsed terms by their bytes: most accounts of a ledger share a few. They are

@@ -271,6 +271,9 @@ func (r *run) execute(c *juno.Command) (juno.Result, error) {
 
 // statement does what the text of a command says.
 func (r *run) statement(c *juno.Command) (juno.Result, error) {
+	if err := r.checkLanguage(c); err != nil {
+		return r.refused(err)
+	}
 	if c.Language == juno.LanguageJournal && r.progress.Journal() {
 		return r.journal(c)
 	}

@@ -111,7 +111,9 @@ func (r *run) interpret(
 		return nil, err
 	}
 	for i := 0; i < len(out.Diff) && err == nil; i++ {
-		if err = r.checkItem(&out.Diff[i], text); err == nil {
+		if err = r.checkItem(&out.Diff[i], text); err != nil {
+			err = r.payerFirst(out.Diff[i:], err)
+		} else {
 			err = r.writeItem(&out.Diff[i])
 		}
 	}
@@ -219,7 +221,7 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 	if e := out.Err; e != nil {
 		r.m.hashed = hopper.AppendEffects(r.m.hashed[:len(effectsTag)], &hopper.Effects{})
 		result.Status, result.Code, result.Value = juno.StatusRefused, e.Code, ""
-		result.At, result.Message = e.Pos.String(), refuse(e.Code, "%s", e.Explain()).Message
+		result.At, result.Message = e.Pos.String(), refuse(e.Code, "%s", r.explain(e)).Message
 	}
 	result.Effects = sha256.Sum256(r.m.hashed)
 	if out.Err != nil {
@@ -232,9 +234,10 @@ func (r *run) outcome(out *hopper.Outcome) juno.Result {
 
 // atStart is an error of a program as a whole.
 func atStart(code juno.Code, message string) *hopper.Error {
-	at := hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1}
-	return &hopper.Error{Code: code, Pos: at, Message: message}
+	return &hopper.Error{Code: code, Pos: commandStart, Message: message}
 }
+
+var commandStart = hopper.Pos{Source: hopper.CommandSource, Line: 1, Column: 1}
 
 const valueTooLong = "the value is too long for an answer"
 

@@ -23,6 +23,9 @@ type policyView struct{ programView }
 
 // programState returns the state as a program sees it.
 func (r *run) programState() hopper.State {
+	if r.unified() {
+		return &paymentView{policyView{programView{run: r}}}
+	}
 	if r.progress.Journal() {
 		return &policyView{programView{run: r}}
 	}
@@ -33,8 +36,8 @@ func (r *run) programState() hopper.State {
 // that does not enforce its rules and its scope.
 func (r *run) baseEnv() hopper.Env {
 	env := hopper.Env{
-		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index, Rules: juno.RulesJournal,
-		Limited: r.scope.Limited(),
+		Time: hopper.Time(r.entry.Time) * 1000, Index: r.entry.Index,
+		Rules: r.progress.knownRules(), Limited: r.scope.Limited(),
 	}
 	if !r.progress.Journal() {
 		env.Rules = juno.ContractsMovable // earlier versions differ in AnyAmount alone
@@ -88,11 +91,7 @@ func (v *policyView) IsOpen(account string) (bool, error) {
 
 // CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
 func (v *policyView) CheckBalance(c *hopper.Change) (*hopper.Error, error) {
-	err := v.run.checkProgramBalance(c)
-	if refusal, ok := errors.AsType[*Refusal](err); ok {
-		return atStart(refusal.Code, refusal.Message), nil
-	}
-	return nil, err
+	return programError(v.run.checkProgramBalance(c))
 }
 
 // checkItem refuses a change of a program that the rules forbid and that the interpreter cannot
@@ -123,11 +122,8 @@ func (r *run) checkProgramBalance(c *hopper.Change) error {
 	change := balanceChange{
 		account: c.Item.Name, currency: c.Item.Part, floor: a.Floor, terms: a.terms,
 	}
-	if before, ok := c.Before.(hopper.Rat); ok {
-		change.before, _ = before.Amount() // it was read from one
-	}
-	if change.after, err = c.After.(hopper.Rat).Amount(); err != nil {
-		return errAmount
+	if change.before, change.after, err = amountsOf(c); err != nil {
+		return err
 	}
 	return r.checkChange(&change)
 }

@@ -128,6 +128,9 @@ func (r *run) writeItem(c *hopper.Change) error {
 			}
 		}
 		a.Guard, a.Floor, a.Vault, a.Public = v.Guard, v.Floor, v.Vault, false
+		if before == nil && !v.Floor && v.Guard.Kind == hopper.GuardAlways {
+			a.Guard, a.Public = nil, true // a payment in an open ledger has created it
+		}
 		after = AppendAccount(nil, &a)
 	case *hopper.Currency:
 		after = AppendCurrency(nil, &Currency{

@@ -15,29 +15,52 @@ func appendQuotaKey(b []byte, client string) []byte {
 }
 
 // setQuota executes SetQuota. What the client has used so far stays counted.
-func (j *journalRun) setQuota(client string, limit uint64) error {
+func (j *journalRun) setQuota(st *journal.Statement) error {
 	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
 		return err
 	} else if !ok {
 		return refuse(juno.CodeAuth, "only an operator may set a quota")
 	}
-	if err := j.checkClient(client); err != nil {
+	if err := j.checkClient(st.Client); err != nil {
 		return err
 	}
-	q, before, err := j.quota(client)
+	key := appendQuotaKey(nil, st.Client)
+	if st.Batch {
+		key = []byte(journal.BatchQuotaPrefix + st.Client)
+	}
+	q, before, err := readQuota(j.view, key)
 	if err != nil {
 		return err
 	}
-	q.Limit = limit
-	j.m.staged.put(appendQuotaKey(j.m.key[:0], client), before,
-		journal.AppendQuota(j.m.value[:0], q))
-	j.progress.quotas, j.setsQuota = true, true
+	q.Limit = st.Limit
+	j.m.staged.put(key, before, journal.AppendQuota(j.m.value[:0], q))
+	j.progress.quotas, j.setsQuota = j.progress.quotas || !st.Batch, true
 	return nil
 }
 
-// quota returns the quota of a client and its element, which is nil if none was ever set.
-func (r *run) quota(client string) (q journal.Quota, value []byte, err error) {
-	if value, err = r.view.Get(appendQuotaKey(r.m.key[:0], client)); value != nil && err == nil {
+// checkBatchQuota refuses an atomic batch with more commands than its client may send in one.
+func (m *Machine) checkBatchQuota(view View, h *juno.BatchHead) (*Refusal, error) {
+	signer, err := m.signer(view, h.Key)
+	if signer == nil || err != nil {
+		return nil, err // its commands are refused for their key
+	}
+	q, value, err := readQuota(view, []byte(journal.BatchQuotaPrefix+signer.Subject))
+	if value == nil || err != nil || uint64(h.Count) <= q.Limit {
+		return nil, err
+	}
+	return refuse(juno.CodeQuota, "the atomic batch has %d commands, and %s may send at most %d; "+
+		"an operator raises that with SetQuota %s batch N", h.Count, signer.Subject, q.Limit,
+		journal.Quote(signer.Subject)), nil
+}
+
+// quota returns the storage quota of a client, as readQuota does.
+func (r *run) quota(client string) (journal.Quota, []byte, error) {
+	return readQuota(r.view, appendQuotaKey(r.m.key[:0], client))
+}
+
+// readQuota returns a quota and its element, which is nil if none was ever set.
+func readQuota(view View, key []byte) (q journal.Quota, value []byte, err error) {
+	if value, err = view.Get(key); value != nil && err == nil {
 		q, err = journal.ParseQuota(value)
 	}
 	return q, value, err

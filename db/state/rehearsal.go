@@ -163,7 +163,7 @@ func (r *run) add(c Change) error {
 	if b.Amount, err = b.Amount.Add(c.Amount); err != nil {
 		return refuseRange(c.Account, &Op{Currency: c.Currency})
 	}
-	return r.writeSlots(c.Currency)
+	return r.writeSlots()
 }
 
 // rememberingView keeps what it has read lately. Most commands read the same few elements.

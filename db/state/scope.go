@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/payment"
 	"juno/internal/scope"
 )
 
@@ -96,7 +97,7 @@ func within(s scope.Scope, deed, account string) error {
 	if s.Covers(account) {
 		return nil
 	}
-	return refuse(juno.CodeAuth, "cannot %s %s: it is outside the sender's scope", deed, account)
+	return refusalOf(payment.OutsideScope(deed, account))
 }
 
 // concealed returns the refusal of a payment to an account outside the scope, without the account's
@@ -105,10 +106,11 @@ func concealed(code juno.Code) *Refusal {
 	return refuse(code, "an account outside the sender's scope cannot take the payment")
 }
 
-// missing refuses an account that does not exist, with advice if the sender can follow it.
+// missing refuses an account that does not exist. The advice is that of the command before
+// juno.RulesAtomic.
 func (r *run) missing(account, advice string) *Refusal {
-	if !r.scope.Covers(account) {
-		advice = "it is outside the sender's scope, so another client has to create it"
+	if hidden := !r.scope.Covers(account); hidden || r.unified() {
+		return refusalOf(payment.NoAccount(account, hidden))
 	}
 	return refuse(juno.CodeAccount, "no account %s; %s", account, advice)
 }

@@ -56,7 +56,8 @@ type Statement struct {
 	Through Date        // CloseBooks
 	Client  string      // SetQuota, SetScope
 	Scope   scope.Scope // SetScope
-	Limit   uint64      // SetQuota, in bytes
+	Limit   uint64      // SetQuota: bytes, or with Batch the commands of an atomic batch
+	Batch   bool        // SetQuota
 	Text    string      // Do: a command that is no journal command
 }
 

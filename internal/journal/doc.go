@@ -16,6 +16,7 @@
 //	           | "Reverse" TEXT { header }
 //	           | "CloseBooks" DATE
 //	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
+//	           | "SetQuota" TEXT "batch" ( "none" | DIGITS )
 //	           | "SetScope" TEXT ( "none" | TEXT { TEXT } )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
 //	           | "tag" TEXT TEXT
@@ -30,5 +31,5 @@
 // one that may have a zero byte. A group without an expect has at least one member.
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
-// "id", "expect moves", "state" and groups without members.
+// "id", "batch", "expect moves", "state" and groups without members.
 package journal

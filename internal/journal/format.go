@@ -64,7 +64,11 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	case CloseBooks:
 		return st.Through.appendText(append(b, ' '))
 	case SetQuota:
-		return append(append(appendClause(b, " ", st.Client), ' '), FormatLimit(st.Limit)...)
+		b = append(appendClause(b, " ", st.Client), ' ')
+		if st.Batch {
+			b = append(b, "batch "...)
+		}
+		return append(b, FormatLimit(st.Limit)...)
 	case SetScope:
 		return append(append(appendClause(b, " ", st.Client), ' '), formatScope(st.Scope)...)
 	}

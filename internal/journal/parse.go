@@ -138,7 +138,9 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	case CloseBooks:
 		st.Through = s.date()
 	case SetQuota:
-		st.Client, st.Limit = s.name("a client"), s.size()
+		st.Client = s.name("a client")
+		st.Batch = s.atomic && s.takeWord("batch")
+		st.Limit = s.limitOfQuota(st.Batch)
 	case SetScope:
 		st.Client, st.Scope = s.name("a client"), s.scope()
 	}

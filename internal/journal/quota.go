@@ -11,6 +11,10 @@ import (
 // QuotaPrefix begins the key of a client's storage quota; the client's name follows.
 const QuotaPrefix = string(BooksKind) + "q"
 
+// BatchQuotaPrefix begins the key of the most commands that an atomic batch of a client may have;
+// the client's name follows. The value is a Quota of which nothing is used.
+const BatchQuotaPrefix = string(BooksKind) + "b"
+
 // NoQuota is the limit of "SetQuota CLIENT none".
 const NoQuota = math.MaxInt64
 
@@ -48,10 +52,13 @@ func FormatLimit(limit uint64) string {
 	return strconv.FormatUint(limit, 10)
 }
 
-// size takes "none", or a number of bytes with an optional unit.
-func (s *scanner) size() uint64 {
+// limitOfQuota takes "none", a number of commands, or a number of bytes with an optional unit.
+func (s *scanner) limitOfQuota(batch bool) uint64 {
 	if s.takeWord("none") {
 		return NoQuota
+	}
+	if batch {
+		return s.count("a number of commands, or none")
 	}
 	const what = "a size such as 500 MiB, or none"
 	n := s.count(what)

@@ -10,6 +10,9 @@ var verbs = []string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Group",
 }
 
+// Verbs returns the words that journal commands begin with. The caller must not change them.
+func Verbs() []string { return verbs }
+
 // Verb returns the first word of a text if it is that of a journal command, and otherwise "".
 func Verb(text string) string {
 	for _, verb := range verbs {

@@ -50,7 +50,7 @@ var arrows = map[string]string{
 	"snapshot": ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
 		"internal/keyfile verify wal vfs",
-	"db/hopper":            ". db/hopper/hoplite",
+	"db/hopper":            ". db/hopper/hoplite internal/payment",
 	"db/hopper/hoplite":    ".",
 	"db/hopper/script":     ". db/hopper internal/iso4217",
 	"contracts":            ". internal/rules2",
@@ -74,12 +74,13 @@ var arrows = map[string]string{
 	"internal/reading":     ". internal/query internal/scope",
 	"internal/journal":     ". internal/replay internal/syntax internal/scope",
 	"internal/written":     "",
+	"internal/payment":     ". internal/syntax",
 	"internal/command":     ". internal/journal internal/syntax internal/written",
 	"internal/effects":     ". db/hopper internal/journal",
 	"internal/transaction": ". internal/command internal/journal internal/query",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
-		"internal/scope",
+		"internal/command internal/payment internal/scope",
 	"db/state/internal/lanes": "internal/cpuid",
 	"internal/cpuid":          "",
 	"internal/sha":            "internal/cpuid",

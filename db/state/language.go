@@ -1,0 +1,52 @@
+package state
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/syntax"
+)
+
+// checkLanguage refuses, under juno.RulesAtomic, a text that could be executed as something that
+// its author did not mean: one with two readings, or one that is signed with another language than
+// it has. A word that is no verb is refused here too, with what may have been meant.
+func (r *run) checkLanguage(c *juno.Command) error {
+	if !r.unified() {
+		return nil
+	}
+	language, err := command.Language(c.Text)
+	if e, ok := errors.AsType[*juno.RefusalError](err); ok {
+		return refusalOf(e)
+	}
+	switch text := syntax.SkipBlanks(c.Text); {
+	case text == "":
+	case language != c.Language:
+		return refuseLanguage(language, c.Language)
+	case language == juno.LanguageHopper && !isProgram(text):
+		return refuseWord(text)
+	}
+	return nil
+}
+
+var verbsToSuggest = slices.Concat(syntax.Verbs(), []string{
+	juno.VerbCreateAccount, juno.VerbCreateCurrency, juno.VerbAdjust, juno.VerbObserve,
+	juno.VerbObserveAll, juno.VerbTransfer,
+})
+
+// refuseWord refuses a text whose first word is no verb. A later rules version may have the word,
+// unless it is a verb in other capitals.
+func refuseWord(text string) *Refusal {
+	word := text[:strings.IndexAny(text+" ", juno.Blanks+`"{(`)]
+	for _, verb := range verbsToSuggest {
+		// Only ASCII is folded: the code must not depend on a version of Unicode.
+		if bare := strings.TrimSuffix(verb, "("); len(word) == len(bare) &&
+			strings.EqualFold(word, bare) {
+			return refuse(juno.CodeSyntax, "%s is no command: did you mean %s", quoted(word), verb)
+		}
+	}
+	return refuse(juno.CodeLanguage, "%s is no command of this ledger: want %s…), or a program in "+
+		"parentheses", quoted(word), strings.Join(verbsToSuggest, ", "))
+}

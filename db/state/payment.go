@@ -1,0 +1,241 @@
+package state
+
+import (
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+	"juno/internal/payment"
+)
+
+// Under juno.RulesAtomic every command but a program pays through pay and checkPayments, in the
+// order of package payment. A program does the same through paymentView.
+
+// unified reports whether all spellings of a payment follow the rules of this file.
+func (r *run) unified() bool { return r.progress.rules >= juno.RulesAtomic }
+
+// refusalOf converts a refusal that is not nil.
+func refusalOf(e *payment.Refusal) *Refusal { return refuse(e.Code, "%s", e.Message) }
+
+// dip is the lowest point that the payments of a command take a balance to, and where it stood
+// before that payment.
+type dip struct {
+	before, after juno.Amount
+	found         bool
+}
+
+func (d *dip) note(before, after juno.Amount) {
+	if after.Cmp(before) < 0 && (!d.found || after.Cmp(d.after) < 0) {
+		*d = dip{before, after, true}
+	}
+}
+
+// pay applies the balanced postings of one entry, or of one hop of a route, to the slots.
+func (r *run) pay(postings []journal.Posting) error {
+	for i := range r.m.slots {
+		s := &r.m.slots[i]
+		s.start, s.debited, s.credited = s.balance.Amount, false, false
+	}
+	circular := false
+	for i := range postings {
+		p := &postings[i]
+		checked := i > 0 && p.Currency == postings[i-1].Currency &&
+			p.Amount.Cmp(postings[i-1].Amount) == 0
+		s, err := r.admitPosting(p, checked)
+		if err != nil {
+			return err
+		}
+		if s.balance.Amount, err = s.balance.Amount.Add(p.Change()); err != nil {
+			return refuseRange(p.Account, &Op{Currency: p.Currency})
+		}
+		s.debited, s.credited = s.debited || p.Debit, s.credited || !p.Debit
+		circular = circular || s.debited && s.credited
+	}
+	for i := range r.m.slots {
+		if s := &r.m.slots[i]; s.debited {
+			s.dip.note(s.start, s.balance.Amount)
+		}
+	}
+	if circular {
+		return r.noteSelfPayments(postings)
+	}
+	return nil
+}
+
+// admitPosting returns the slot of a posting that the signers may make. checked says that its
+// currency and amount were admitted before.
+func (r *run) admitPosting(p *journal.Posting, checked bool) (*slot, error) {
+	if e := payment.CheckAccount(p.Account, ""); e != nil {
+		return nil, refusalOf(e)
+	}
+	if p.Debit {
+		if err := within(r.scope, "debit account", p.Account); err != nil {
+			return nil, err
+		}
+	}
+	if !checked {
+		if err := r.currency(p.Currency, p.Amount, false); err != nil {
+			return nil, err
+		}
+	}
+	i, err := r.slot(p.Account, p.Currency)
+	if err != nil {
+		return nil, err
+	}
+	s := &r.m.slots[i]
+	if !s.exists {
+		err = r.openParty(s)
+	}
+	if err == nil && p.Debit {
+		err = r.checkDebit(s)
+	}
+	return s, err
+}
+
+// openParty creates the missing account of a slot if the ledger is open, or else refuses it.
+func (r *run) openParty(s *slot) error {
+	switch open, err := r.open(); {
+	case err != nil:
+		return err
+	case !open || reserved(s.name):
+		return r.missing(s.name, "")
+	case strings.Contains(s.name, juno.CodeMark):
+		return refuseMarkedName
+	}
+	s.exists, s.public, s.owner = true, true, []byte(r.client)
+	r.stage() // the account may have postings in other currencies
+	return r.createAccount(s.name)
+}
+
+// noteSelfPayments makes an account on both sides of an entry cover what it pays to itself, which
+// is the part of its credits that the funds of the other payers cannot explain. The balances after
+// the entry do not show it: an empty account could book any turnover.
+func (r *run) noteSelfPayments(postings []journal.Posting) error {
+	var sum sums
+	debits, funded := make([]juno.Amount, len(r.m.slots)), make([]juno.Amount, len(r.m.slots))
+	for i := range postings {
+		if p := &postings[i]; p.Debit {
+			at := r.findSlot(p.Account, p.Currency)
+			debits[at] = sum.add(debits[at], p.Amount)
+		}
+	}
+	totals := make(map[string]juno.Amount)
+	for i := range r.m.slots {
+		s := &r.m.slots[i]
+		funded[i] = s.funds(debits[i], &sum)
+		totals[s.currency] = sum.add(totals[s.currency], funded[i])
+	}
+	for i := range r.m.slots {
+		s := &r.m.slots[i]
+		if !s.debited || !s.credited {
+			continue
+		}
+		credits := sum.add(sum.sub(s.balance.Amount, s.start), debits[i])
+		others := sum.sub(totals[s.currency], funded[i])
+		if own := sum.sub(credits, others); own.Sign() > 0 {
+			highest := sum.add(s.start, others)
+			s.dip.note(highest, sum.sub(highest, own))
+		}
+	}
+	if sum.overflowed {
+		return refuse(juno.CodeNumSize, "a sum of the postings needs more than %d bits",
+			juno.AmountBitsMax)
+	}
+	return nil
+}
+
+// funds returns how much of an amount the account could pay before the entry.
+func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
+	available, unlimited := s.start, !s.floor
+	if s.terms != nil {
+		floor, limited := s.terms.Floor(s.currency)
+		unlimited = unlimited || !limited && s.terms.Unlimited != nil
+		if floor.Sign() < 0 {
+			available = sum.sub(available, floor)
+		}
+	}
+	switch {
+	case unlimited || available.Cmp(amount) >= 0:
+		return amount
+	case available.Sign() < 0:
+		return juno.Amount{}
+	}
+	return available
+}
+
+// sums adds amounts, and remembers whether a result was too large.
+type sums struct{ overflowed bool }
+
+func (s *sums) add(a, b juno.Amount) juno.Amount {
+	c, err := a.Add(b)
+	s.overflowed = s.overflowed || err != nil
+	return c
+}
+
+func (s *sums) sub(a, b juno.Amount) juno.Amount { return s.add(a, b.Neg()) }
+
+// checkPayments refuses what pay did to the slots if the status, the funds or the limits of an
+// account forbid it.
+func (r *run) checkPayments() error {
+	for i := range r.m.slots {
+		s := &r.m.slots[i]
+		if s.dip.found {
+			c := balanceChange{s.name, s.currency, s.dip.before, s.dip.after, s.floor, s.terms}
+			if err := r.checkFunds(&c); err != nil {
+				return err
+			}
+		}
+		if err := r.checkSlot(s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// checkFunds refuses a debit of an account that is not open, or that lacks the money at that
+// moment. A floor above zero and a ceiling apply only after the whole entry (checkChange).
+func (r *run) checkFunds(c *balanceChange) error {
+	if err := checkStatus(c); err != nil {
+		return err
+	}
+	if !c.floor || c.after.Sign() >= 0 || c.after.Cmp(c.before) >= 0 {
+		return nil
+	}
+	return r.checkFloor(c)
+}
+
+// payRoute is pay for each hop of a transfer, and checkPayments.
+func (r *run) payRoute(st *Statement) error {
+	r.fx.Ops = st.AppendOps(r.fx.Ops)
+	for i := 1; i < len(st.Accounts); i++ {
+		hop := [...]journal.Posting{
+			{Account: st.Accounts[i-1], Debit: true, Amount: st.Amount, Currency: st.Currency},
+			{Account: st.Accounts[i], Amount: st.Amount, Currency: st.Currency},
+		}
+		if err := r.pay(hop[:]); err != nil {
+			return err
+		}
+	}
+	return r.checkPayments()
+}
+
+// payEntry is pay and checkPayments for the postings of a journal entry, which it then writes.
+func (r *run) payEntry(postings []journal.Posting) error {
+	r.m.slots = r.m.slots[:0]
+	if err := r.pay(postings); err != nil {
+		return err
+	}
+	if err := r.checkPayments(); err != nil {
+		return err
+	}
+	return r.writeSlots()
+}
+
+// refuseSigners refuses signers who do not satisfy the guard of an account.
+func (r *run) refuseSigners(account string, g *hopper.Guard) *payment.Refusal {
+	if g.Kind == hopper.GuardClient && g.Name != r.client {
+		return payment.NotOwner(account, g.Name, r.client)
+	}
+	return payment.Guarded(account, g, r.scope.Limited())
+}
