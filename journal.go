@@ -12,6 +12,9 @@ type JournalEntry struct {
 	Memo      string
 	Tags      map[string]string
 	Postings  []Posting
+	// ID names the entry's payments. It is unique in the ledger, may be empty, and needs
+	// rules version 4. Lookup does not return it.
+	ID string
 }
 
 // Posting is one line of a journal entry.

@@ -3,10 +3,10 @@ package juno
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"juno/internal/syntax"
@@ -67,6 +67,7 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "floor", Kind: Exact, Optional: true},
 		{Name: "ceiling", Kind: Exact, Optional: true},
 		{Name: "currency", Kind: Text, Optional: true},
+		{Name: "tags", Kind: Text, Optional: true},
 	},
 	"postings": {
 		{Name: "account", Kind: Text},
@@ -281,6 +282,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		}
 	case column == "amount":
 		r.Amount, err = v.amount()
+	case column == "tags" && v.Kind == Null: // it does not make the row an Open
 	case slices.Contains(journalColumns, column):
 		err = r.clause(column, v)
 	case text == nil:
@@ -354,7 +356,7 @@ func (v *Value) amount() (Amount, error) {
 // An INSERT that names one of journalColumns becomes a Post or an Open, in the canonical text of
 // internal/journal. The values that may be NULL are left out of the command then.
 
-var journalColumns = []string{"reference", "date", "kind", "owner", "floor", "ceiling"}
+var journalColumns = []string{"reference", "date", "kind", "owner", "floor", "ceiling", "tags"}
 
 var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
 
@@ -389,6 +391,8 @@ func clauseText(column string, v *Value) (string, error) {
 		return a.String(), err
 	case v.Kind != Text:
 		return "", fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
+	case column == "tags":
+		return tagClauses(v.Text)
 	case column != "kind":
 		return syntax.Quote(v.Text), CheckName(v.Text)
 	case !slices.Contains(accountKinds, v.Text):
@@ -397,8 +401,20 @@ func clauseText(column string, v *Value) (string, error) {
 	return v.Text, nil
 }
 
-// day returns a date as YYYY-MM-DD. Drivers send dates as times at midnight, or with the offset of
-// their zone. Any other time is refused: its day depends on a zone.
+// tagClauses returns the tags of a JSON object, each after a blank.
+func tagClauses(object string) (string, error) {
+	tags, err := syntax.Tags(object)
+	var text strings.Builder
+	for _, key := range slices.Sorted(maps.Keys(tags)) {
+		if err := CheckName(key); err != nil {
+			return "", err
+		}
+		text.WriteString(" tag " + syntax.Quote(key) + " " + syntax.Quote(tags[key]))
+	}
+	return text.String(), err
+}
+
+// day returns a date as YYYY-MM-DD.
 func (v *Value) day() (string, error) {
 	text := v.Text
 	if v.Kind == Instant {
@@ -406,16 +422,7 @@ func (v *Value) day() (string, error) {
 	} else if v.Kind != Text {
 		return "", fmt.Errorf("want a date such as '2026-01-31', not %s", v.Kind)
 	}
-	for _, layout := range []string{
-		time.DateOnly, time.RFC3339, time.DateTime, "2006-01-02 Z07", "2006-01-02 Z07:00",
-		"2006-01-02 15:04:05Z07:00",
-	} {
-		t, err := time.Parse(layout, text)
-		if err == nil && t.Year() > 0 && t.Hour()+t.Minute()+t.Second()+t.Nanosecond() == 0 {
-			return t.Format(time.DateOnly), nil
-		}
-	}
-	return "", fmt.Errorf("%.40q is not a date: want YYYY-MM-DD, as in 2026-01-31", text)
+	return syntax.Day(text)
 }
 
 // optional returns the clause of a column after its keyword, "" if the column is NULL.
@@ -491,5 +498,5 @@ func (r *writtenRow) open() (string, error) {
 			return "", &CellError{limit, errors.New("an amount needs the column currency")}
 		}
 	}
-	return text, nil
+	return text + r.clauses["tags"], nil
 }

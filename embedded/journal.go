@@ -39,6 +39,15 @@ func (c *Client) SetAccount(
 	return c.sendTyped(ctx, typed.SetAccount(name, settings))
 }
 
+// Call sends a command with parameters, written as after CALL in SQL, and returns what Post
+// returns. An argument is never read as syntax.
+//
+//	c.Call(ctx, "Post ref ? run hold.expire!(?)", juno.TextValue(ref), juno.TextValue(key))
+//	c.Call(ctx, "Group { Reverse ?; SetAccount ? status frozen }", sale, account)
+func (c *Client) Call(ctx context.Context, text string, args ...juno.Value) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Call(text, args))
+}
+
 // Balances returns a page of balances.
 func (c *Client) Balances(ctx context.Context, q juno.BalanceQuery) (juno.BalancePage, error) {
 	return typed.Balances(ctx, c.queryTyped, q)

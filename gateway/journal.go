@@ -12,6 +12,7 @@ import (
 
 // headerJSON is what entries and reversals have in common.
 type headerJSON struct {
+	ID        optional          `json:"id"`
 	Reference optional          `json:"reference"`
 	Date      optional          `json:"date"`
 	Memo      optional          `json:"memo"`
@@ -29,7 +30,8 @@ type postingJSON struct {
 func (h *headerJSON) entry() (juno.JournalEntry, error) {
 	return juno.JournalEntry{
 		Reference: h.Reference.text, Date: h.Date.text, Memo: h.Memo.text, Tags: h.Tags,
-	}, notEmpty(map[string]optional{"reference": h.Reference, "date": h.Date})
+		ID: h.ID.text,
+	}, notEmpty(map[string]optional{"id": h.ID, "reference": h.Reference, "date": h.Date})
 }
 
 func (p *postingJSON) posting() (juno.Posting, error) {

@@ -66,7 +66,11 @@ func isMemo(word, text string) bool {
 		return true
 	}
 	// "Call Ann's bank": the apostrophe opens no string, since nothing closes it.
-	_, journal := syntax.Cut(strings.TrimLeft(text[len(word):], juno.Blanks))
+	called := strings.TrimLeft(text[len(word):], juno.Blanks)
+	_, journal := syntax.Cut(called)
+	// In a journal command, a string that begins after a blank may go on in the next line.
+	journal = journal || syntax.Verb(called) != "" &&
+		(strings.Contains(memo, " '") || strings.Contains(memo, " E'"))
 	return !journal && statementsEnded(text+"\n") == 0
 }
 

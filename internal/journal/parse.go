@@ -29,6 +29,12 @@ func (c *Command) ParseUnder(rules uint8, text string) *Error {
 	}
 	*c = Command{Statements: c.Statements[:0]}
 	s := scanner{text: text, atomic: rules >= juno.RulesAtomic}
+	s.command(c, postings)
+	return s.err
+}
+
+// command takes the whole text. The first statement appends to postings.
+func (s *scanner) command(c *Command, postings []Posting) {
 	if c.Group = s.takeWord(groupWord); c.Group {
 		s.group(c)
 	} else {
@@ -36,14 +42,16 @@ func (c *Command) ParseUnder(rules uint8, text string) *Error {
 		s.statement(&c.Statements[0], false)
 	}
 	s.take(';')
-	if s.peek(); s.at < len(text) {
+	if s.peek(); s.at < len(s.text) {
 		s.want("the end of the command")
 	}
-	return s.err
 }
 
 func (s *scanner) group(c *Command) {
 	for s.err == nil && !s.take('{') {
+		if s.omits() {
+			continue
+		}
 		switch word := s.word(); word {
 		case "ref":
 			s.once(word, c.Reference != "")
@@ -117,6 +125,9 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	if inGroup {
 		verbs, what = verbNames, "Do, "+alone
 	}
+	if s.atValue() {
+		s.want(what)
+	}
 	switch st.Verb = Verb(s.oneOf(verbs, what)); st.Verb {
 	case Do:
 		if s.atomic && s.takeWord("id") {
@@ -148,7 +159,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 
 // oneOf takes one of names[1:], and returns its index.
 func (s *scanner) oneOf(names []string, what string) int {
-	i := slices.Index(names, s.word())
+	i := slices.Index(names, s.wordOrValue(AsWord, names[1]))
 	if i <= 0 {
 		s.want(what)
 	}
@@ -170,6 +181,9 @@ func (s *scanner) once(clause string, given bool) {
 
 func (s *scanner) header(e *Entry) {
 	for s.err == nil {
+		if s.omits() {
+			continue
+		}
 		switch word := s.word(); {
 		case word == "id" && s.atomic:
 			s.once(word, e.ID != "")
@@ -254,6 +268,9 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 		}
 	}
 	for !s.ended() {
+		if s.omits() {
+			continue
+		}
 		switch word := s.word(); {
 		case word == "kind":
 			s.once(word, a.Kind != 0)
@@ -266,7 +283,7 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 			a.Status = Status(s.oneOf(statusNames, "open, frozen or closed"))
 		case word == "floor":
 			s.floor(a)
-		case word == "ceiling" && s.takeWord("none"):
+		case word == "ceiling" && s.takeLimit("none", AsWord):
 			a.CeilingNone = true
 		case word == "ceiling":
 			a.Ceilings = s.limit(word, a.Ceilings)
@@ -280,8 +297,8 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 
 func (s *scanner) floor(a *Settings) {
 	ahead := *s
-	none := ahead.takeWord("none")
-	if !none && (!ahead.takeWord("0") || juno.ValidCurrency(ahead.nextWord())) {
+	none := ahead.takeLimit("none", AsWord)
+	if !none && (!ahead.takeLimit("0", AsWord) || ahead.atCurrency()) {
 		a.Floors = s.limit("floor", a.Floors)
 		return
 	}
@@ -289,9 +306,6 @@ func (s *scanner) floor(a *Settings) {
 	s.once("the floor of all currencies", a.FloorNone || a.FloorZero)
 	a.FloorNone, a.FloorZero = none, !none
 }
-
-// nextWord returns the word that comes next, without taking it.
-func (s scanner) nextWord() string { return s.word() }
 
 // limit takes an amount, and inserts it in order.
 func (s *scanner) limit(clause string, limits []Limit) []Limit {

@@ -54,7 +54,7 @@ func FormatLimit(limit uint64) string {
 
 // limitOfQuota takes "none", a number of commands, or a number of bytes with an optional unit.
 func (s *scanner) limitOfQuota(batch bool) uint64 {
-	if s.takeWord("none") {
+	if s.takeLimit("none", AsCount) {
 		return NoQuota
 	}
 	if batch {

@@ -34,6 +34,8 @@ type scanner struct {
 	anyByte bool
 	// atomic allows what juno.RulesAtomic adds.
 	atomic bool
+	// binding is set for the text of a Template.
+	binding *binding
 }
 
 // fail records a failure at the last token, unless there was one before.
@@ -53,7 +55,7 @@ func (s *scanner) fail(code juno.Code, format string, args ...any) {
 // want fails because the last token is not what the syntax needs there.
 func (s *scanner) want(what string) {
 	found := "the end of the command"
-	if rest := s.text[s.token:]; rest != "" {
+	if rest := s.shown(); rest != "" {
 		found = fmt.Sprintf("%.30q", rest)
 	}
 	s.fail(juno.CodeSyntax, "want %s, found %s", what, found)
@@ -103,6 +105,9 @@ func (s *scanner) takeWord(w string) bool {
 
 // quoted takes a text in double quotes.
 func (s *scanner) quoted(what string) string {
+	if s.atValue() && !s.anyByte { // the text of a Do would be read as syntax
+		return s.distinctValue(AsText)
+	}
 	if !s.take('"') {
 		s.want(what + " in double quotes")
 		return ""
@@ -164,7 +169,7 @@ func (s *scanner) name(what string) string {
 }
 
 func (s *scanner) date() Date {
-	d, err := ParseDate(s.word())
+	d, err := ParseDate(s.wordOrValue(AsDate, "2026-01-31"))
 	if err != nil {
 		s.fail(juno.CodeSyntax, "%v", err)
 	}
@@ -172,7 +177,7 @@ func (s *scanner) date() Date {
 }
 
 func (s *scanner) count(what string) uint64 {
-	n, err := strconv.ParseUint(s.word(), 10, 63)
+	n, err := strconv.ParseUint(s.wordOrValue(AsCount, "1"), 10, 63)
 	if err != nil {
 		s.want(what)
 	}
@@ -181,7 +186,7 @@ func (s *scanner) count(what string) uint64 {
 
 // amount takes a number and a currency.
 func (s *scanner) amount() (juno.Amount, string) {
-	a, err := juno.ParseAmount(s.word())
+	a, err := juno.ParseAmount(s.wordOrValue(AsAmount, "1"))
 	switch {
 	case err == nil:
 		return a, s.currency()
@@ -196,7 +201,12 @@ func (s *scanner) amount() (juno.Amount, string) {
 }
 
 func (s *scanner) currency() string {
-	code := s.word()
+	var code string
+	if s.atValue() {
+		code = s.distinctValue(AsWord)
+	} else {
+		code = s.word()
+	}
 	switch {
 	case juno.ValidCurrency(code):
 	case code == "" && s.at+1 < len(s.text) && s.text[s.at] == ',' &&
@@ -211,6 +221,9 @@ func (s *scanner) currency() string {
 
 // program takes Hopper forms. It only finds their end; the interpreter reads them.
 func (s *scanner) program() string {
+	if s.atValue() {
+		return s.value(AsProgram, "(f)")
+	}
 	if s.peek() != '(' {
 		s.want("a program in parentheses")
 		return ""

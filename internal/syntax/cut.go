@@ -79,6 +79,16 @@ func Cut(source string) (c Command, ok bool) {
 	return c, !s.unclosed || !strings.Contains(c.Text, Mark)
 }
 
+// Enclosed returns the length of the quoted text or the form in parentheses that a source begins
+// with. One that is not closed takes all of the source.
+func Enclosed(source string) (n int, closed bool) {
+	s := cutter{source: source}
+	for s.token(); s.parens > 0 && s.at < len(source); {
+		s.token()
+	}
+	return s.at, s.parens == 0 && !s.unclosed
+}
+
 // cutter walks over the tokens of a command.
 type cutter struct {
 	source         string

@@ -38,6 +38,16 @@ func Scan(s string, comments int) (depth int, quoted, comment bool) {
 // clauses can follow the verb of a journal command, besides a quote and a brace.
 var clauses = strings.Fields("ref date memo tag nonce debit credit run key expect")
 
+// BeginsProse reports whether what follows a verb begins with a word that no command has there.
+func BeginsProse(text string) bool {
+	text = SkipBlanks(text)
+	n := 0
+	for n < len(text) && isLetter(text[n]) {
+		n++
+	}
+	return n > 0 && text[:n] != "id" && !slices.Contains(clauses, text[:n])
+}
+
 // OpensCode reports whether a memo reads as a program or a journal command with a parenthesis or a
 // quote too many or too few, in whose comment or string the Mark stands.
 func OpensCode(memo string) bool {

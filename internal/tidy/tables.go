@@ -45,7 +45,7 @@ var arrows = map[string]string{
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
 		"internal/command internal/signing vfs",
 	"internal/typed": ". contracts internal/command internal/journal internal/rules2 " +
-		"internal/scope internal/submit",
+		"internal/scope internal/sql/writes internal/submit",
 	"wal":      ". vfs",
 	"snapshot": ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
@@ -212,7 +212,7 @@ var arrows = map[string]string{
 
 	"internal/sql/writes": ". internal/command internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/parse internal/sql/schema internal/query internal/sql/times " +
-		"internal/sql/types",
+		"internal/sql/types internal/journal internal/syntax",
 
 	"internal/sql/parse": ". internal/query internal/sql/types internal/syntax",
 

@@ -18,6 +18,7 @@ import (
 type Write struct {
 	command command.Parsed
 	err     error
+	called  bool // by Call: its text is signed as it is
 }
 
 // Post returns the command that posts an entry.
@@ -84,6 +85,9 @@ func (w Write) Command() command.Parsed { return w.command }
 // Unique is Command with a random nonce, unless the command has a reference. Two programs that
 // share a key may choose the same request number, and equal texts would then count as one.
 func (w Write) Unique() command.Parsed {
+	if w.called {
+		return w.command
+	}
 	c := *w.command.Journal
 	switch st := c.Statements[0]; {
 	case st.Verb == journal.Open || st.Verb == journal.SetAccount: // only a group has a nonce
@@ -116,11 +120,15 @@ func (b *builder) write(st journal.Statement) Write {
 			b.err = &juno.RefusalError{Code: err.Code, Message: err.Cause}
 		}
 	}
-	return Write{c, b.err}
+	return Write{command: c, err: b.err}
 }
 
 func (b *builder) header(e *juno.JournalEntry) journal.Entry {
 	header := journal.Entry{Memo: b.text("memo", e.Memo), Tags: b.tags(e.Tags)}
+	if e.ID != "" {
+		header.ID = e.ID
+		b.check("id", journal.CheckID(e.ID))
+	}
 	if e.Reference != "" {
 		header.Reference = b.name("reference", e.Reference)
 	}

@@ -74,7 +74,10 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 		return juno.Outcome{Err: w.err}, w.err
 	}
 	text := w.Unique().Text
-	err := rules.Require(ctx, query)
+	var err error
+	if w.command.Language == juno.LanguageJournal {
+		err = rules.Require(ctx, query)
+	}
 	if err == nil {
 		err = checkSize(text)
 	}

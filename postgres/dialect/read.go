@@ -91,6 +91,9 @@ func (p *parser) read(text string) (s *Statement, err error) {
 	case t.Kind == parse.TokenWord && commands[t.Text] != nil:
 		s.Tag = strings.ToUpper(t.Text)
 		commands[t.Text](p, s)
+	case p.IsWord(0, "with") && parse.StartsInsert(parse.NewLexer(text, t.Start, p.Profile)):
+		s.Tag = "INSERT"
+		p.insert(s)
 	case p.IsSymbol(0, "(") || p.StartsQuery():
 		s.Verb, s.Tag = Select, "SELECT"
 		p.query(s)

@@ -15,16 +15,17 @@ import (
 // all of it.
 func (p *parser) insert(s *Statement) {
 	s.Verb = Insert
-	start := p.Take().Start
+	with := p.ReadWith()
+	p.WantWord("insert")
 	p.WantWord("into")
 	_, table := p.TableName()
 	if s.Name = table.Text; p.Symbol("(") && !p.StartsQuery() {
 		p.NameList()
 		if p.IsSymbol(0, "(") || p.StartsQuery() {
-			p.inserted(s, p.ReadInserted())
+			p.inserted(s, p.ReadInsertedAfter(with))
 		}
 	}
-	p.write(s, start)
+	p.write(s, with.Start)
 }
 
 // inserted finds the types of the parameters from which the rows of an INSERT are computed. One
@@ -75,10 +76,25 @@ func (s *Statement) noteCast(n int, t *parse.TypeName) {
 	}
 }
 
-// call reads CALL module.function!(…).
+// call reads CALL module.function!(…), or a journal command with values.
 func (p *parser) call(s *Statement) {
 	s.Verb = Call
-	p.write(s, p.Take().Start)
+	start := p.Take().Start
+	if p.Peek().Kind == parse.TokenPiece {
+		p.commandCasts(s)
+	}
+	p.write(s, start)
+}
+
+// commandCasts reads a journal command, and gives its parameters the types that they are cast to.
+func (p *parser) commandCasts(s *Statement) {
+	for t := p.Peek(); t.Kind != parse.TokenEnd && !p.IsSymbol(0, ";"); t = p.Peek() {
+		if t.Kind != parse.TokenParam {
+			p.Take()
+		} else if e := p.Param(); p.Operator("::") || p.Word("as") {
+			s.noteCast(e.Number, p.ReadType())
+		}
+	}
 }
 
 // write takes the rest of an INSERT or a CALL.

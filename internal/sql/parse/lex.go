@@ -24,6 +24,7 @@ const (
 	TokenOperator             // +, ||, ~*, ::
 	TokenSymbol               // ( ) [ ] , ; : .
 	TokenCommand              // a whole journal command after CALL, without comments
+	TokenPiece                // a part of a journal command with values, as it is written
 )
 
 // Token is one word of a statement, text[Start:End].
@@ -55,6 +56,7 @@ type Lexer struct {
 	signs, signsEnd int
 	brackets        int // open square brackets
 	call            syntax.Call
+	journal         commandState
 	// calls lets words go on as the names of contracts' functions do: open-fund!, payable?
 	calls bool
 }
@@ -217,19 +219,6 @@ func (l *Lexer) unexpected(t *Token) {
 	l.fail(t.Start, "unexpected character "+strconv.Quote(l.text[t.Start:l.pos]))
 }
 
-// command reads a journal command into t, if one comes next. Its quotes are not PostgreSQL's.
-func (l *Lexer) command(t *Token) bool {
-	if !l.call.Expected() {
-		return false
-	}
-	c, ok := syntax.Cut(l.text[l.pos:])
-	if ok {
-		t.Kind, t.Text = TokenCommand, c.Text
-		l.pos += len(c.Text)
-	}
-	return ok
-}
-
 // Lower folds a word as PostgreSQL does: letters of ASCII only.
 func Lower(s string) string {
 	for i := range len(s) {
@@ -282,7 +271,8 @@ func (l *Lexer) strings(escapes bool) string {
 	parts := []string{read()}
 	for {
 		after := l.pos
-		if l.sqlite || !l.skipSpace() || l.at(0) != '\'' || l.lastComment > after {
+		adjacent := l.journal.open && l.journal.parens == 0 // values follow each other there
+		if l.sqlite || adjacent || !l.skipSpace() || l.at(0) != '\'' || l.lastComment > after {
 			l.pos = after
 			return strings.Join(parts, "")
 		}

@@ -31,15 +31,7 @@ func (p *Parser) StartsQuery() bool {
 func (p *Parser) ReadQuery() *Query {
 	p.Enter()
 	defer p.Leave()
-	q := &Query{Start: p.Peek().Start}
-	if p.Word("with") {
-		q.Recursive = p.Word("recursive")
-		for more := true; more; more = p.Symbol(",") {
-			if q.With = append(q.With, p.cte()); len(q.With) > WithTermsMax {
-				Fail(TooComplex, p.Peek().Start, "", "more than %d terms in WITH", WithTermsMax)
-			}
-		}
-	}
+	q := p.ReadWith()
 	q.Body = p.union()
 	q.Order = p.optionalOrder()
 	p.limits(q)

@@ -66,6 +66,9 @@ var writes = wordSet(`insert update delete replace create drop alter attach deta
 const writeHint = "the ledger changes only through signed commands, such as " +
 	"CreateAccount A or transfer(A->B, 1%1)"
 
+const signHint = "a write is signed: use a write method of the client library, " +
+	"POST /v1/commands, or juno shell --as NAME"
+
 // stays are the first words of statements that would change or remove what is there.
 var stays = wordSet("update delete replace truncate merge")
 
@@ -80,7 +83,7 @@ func (p *Parser) refuseWrite() {
 	case !p.sqlite && p.pos > 0:
 		Refuse(t.Start, "", "%s inside of WITH or EXPLAIN is not supported", word)
 	case word == "INSERT" || word == "CALL":
-		Refuse(t.Start, "juno shell --as NAME signs it", "SQL here only reads: %s is refused", word)
+		Refuse(t.Start, signHint, "SQL here only reads: %s is refused", word)
 	default:
 		Refuse(t.Start, writeHint, "SQL here only reads: %s is refused", word)
 	}

@@ -18,7 +18,7 @@ import (
 //	CALL (hold.place! "room 7" "bob" @2099-01-01 (withdraw! "alice" "USD" 50))
 //
 // The first is SQL, takes parameters, and becomes the second, which is a command as the ledger
-// reads it. Every other command can stand after CALL, too.
+// reads it. Every other command can stand after CALL, too; see template for those with values.
 
 // callNode is a call of a function, a word of the language, or a value.
 type callNode struct {
@@ -45,6 +45,9 @@ func calledCommand(text string) (called string, start int, ok bool) {
 		return "", 0, false
 	}
 	t := l.Next()
+	if t.Kind == parse.TokenPiece {
+		return "", 0, false
+	}
 	if t.Kind == parse.TokenCommand {
 		for rest := l.Next(); rest.Kind != parse.TokenEnd; rest = l.Next() {
 			if !rest.Is(parse.TokenSymbol, ";") {
@@ -85,11 +88,7 @@ func readCommand(text string, start int) command.Parsed {
 	if c.Invalid == nil || c.Invalid.Code != juno.CodeSyntax { // the ledger refuses the others
 		return c
 	}
-	hint := ""
-	if rest := text[c.Invalid.Offset:]; rest != "" && strings.IndexByte("$?:'", rest[0]) >= 0 {
-		hint = "a command takes texts in double quotes, and no parameters; INSERT takes them"
-	}
-	fail(start+c.Invalid.Offset, hint, "syntax error: %s", c.Invalid.Cause)
+	fail(start+c.Invalid.Offset, "", "syntax error: %s", c.Invalid.Cause)
 	return c
 }
 
@@ -155,7 +154,13 @@ func (p *parser) callName() string {
 	return name
 }
 
-// write writes the call as a program.
+// program writes the call as a program.
+func (n *callNode) program(b *strings.Builder, c *constants) {
+	arguments := *c
+	arguments.inProgram = true
+	n.write(b, &arguments)
+}
+
 func (n *callNode) write(b *strings.Builder, c *constants) {
 	switch {
 	case n.expr != nil:

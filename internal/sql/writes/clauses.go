@@ -12,19 +12,23 @@ import (
 // statement does not give.
 
 // checkGenerated refuses a column that the ledger generates, unless every row says DEFAULT or NULL.
+// Tags that no row gives count as such a column, which RETURNING * leaves out.
 func (p *parser) checkGenerated() {
 	for i, kind := range p.kinds {
-		if kind != juno.Null {
+		if kind != juno.Null && p.write.Columns[i] != "tags" {
 			continue
 		}
 		rows := p.values()
-		if rows == nil || slices.ContainsFunc(rows, func(row []*parse.Expr) bool {
+		given := rows == nil || slices.ContainsFunc(rows, func(row []*parse.Expr) bool {
 			e := row[i]
 			for e.Op == parse.OpCast {
 				e = e.Args[0]
 			}
 			return e.Op != parse.OpNull
-		}) {
+		})
+		if !given {
+			p.kinds[i] = juno.Null
+		} else if kind == juno.Null {
 			p.failUnwritten(p.columns[i])
 		}
 	}

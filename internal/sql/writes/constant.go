@@ -20,6 +20,8 @@ type constants struct {
 	*statement
 	args  []juno.Arg
 	argOf map[*parse.Expr]int
+	// inProgram is set for the arguments of a call, whose types no column or clause gives.
+	inProgram bool
 }
 
 func newConstants(s *statement, args []juno.Arg) *constants {
@@ -87,7 +89,7 @@ func (c *constants) value(e *parse.Expr) (v juno.Value, ok bool) {
 func (c *constants) param(e *parse.Expr) (juno.Value, bool) {
 	i := c.argOf[e]
 	v := c.args[i].Value
-	if c.call != nil && v.Kind == juno.Text {
+	if c.inProgram && v.Kind == juno.Text {
 		if declared := strings.Split(c.Settings.Parameters, ","); i < len(declared) {
 			if t := types.Named(declared[i]); t == types.Timestamptz || t == types.Timestamp {
 				return c.instant(v.Text, t, types.Modifier{}, e.Start)
@@ -130,7 +132,7 @@ func (c *constants) cast(v juno.Value, to types.Type, m types.Modifier, at int) 
 		return v, true
 	case v.Kind == juno.Integer:
 		v.Text = strconv.FormatInt(v.Integer, 10)
-	case v.Kind == juno.Exact && (loose || kind != juno.Text || c.call != nil): // its scale is lost
+	case v.Kind == juno.Exact && (loose || kind != juno.Text || c.inProgram): // its scale is lost
 	case v.Kind != juno.Text:
 		return v, false
 	}
@@ -173,11 +175,11 @@ func (c *constants) instant(
 	if err != nil {
 		parse.Abort(err)
 	}
-	if env.Zone = zone; c.Profile.LooseTypes && (c.call != nil || zone == time.UTC) {
+	if env.Zone = zone; c.Profile.LooseTypes && (c.inProgram || zone == time.UTC) {
 		t = types.Timestamptz
 	}
 	v, err := input(env, text, t, m)
-	if t != types.Timestamptz && c.call != nil && err == nil {
+	if t != types.Timestamptz && c.inProgram && err == nil {
 		if text, err = env.Output(t, v); err == nil {
 			v, err = env.Input(types.Timestamptz, text)
 		}

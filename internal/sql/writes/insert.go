@@ -14,8 +14,10 @@ import (
 // returnedMax bounds the columns of RETURNING, as those of a query are bounded.
 const returnedMax = 500
 
-// insert reads INSERT INTO table (columns) VALUES … or SELECT …, and RETURNING.
+// insert reads [WITH …] INSERT INTO table (columns) VALUES … or SELECT …, and RETURNING.
 func (p *parser) insert() {
+	with := p.ReadWith()
+	p.head[0] = p.Peek().Start
 	p.WantWord("insert")
 	p.WantWord("into")
 	p.into()
@@ -28,7 +30,8 @@ func (p *parser) insert() {
 	if !p.IsSymbol(0, "(") && !p.StartsQuery() {
 		p.FailHere("VALUES or SELECT")
 	}
-	p.query = p.ReadInserted()
+	p.head[1] = p.Peek().Start
+	p.query = p.ReadInsertedAfter(with)
 	p.checkGenerated()
 	if p.Word("on") {
 		p.onConflict()
@@ -167,7 +170,7 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 	cells := c.rows(values)
 	if cells == nil {
 		// Whole: no payment is computed from a part of the history.
-		w.Rows = &juno.Query{Text: queryText(&s.Statement, s.query), Args: c.args, Whole: true}
+		w.Rows = &juno.Query{Text: s.queryText(), Args: c.args, Whole: true}
 		return
 	}
 	for i, row := range values {
@@ -177,14 +180,17 @@ func (s *statement) rows(w *juno.Write, c *constants) {
 
 // queryText returns the query of an INSERT with its settings, and with quotients that are never
 // rounded. Blanks keep the places that errors name.
-func queryText(s *parse.Statement, q *parse.Query) string {
-	with := s.Settings
+func (s *statement) queryText() string {
+	q, with := s.query, s.Settings
 	if !s.Profile.ExactNumbers {
 		with.Quotients = query.Exact
 	}
 	prefix := with.Prefix()
 	prefix += strings.Repeat(" ", max(q.Start-len(prefix), 0))
 	text := []byte(s.Text[q.Start:q.End])
+	if q.Start < s.head[0] { // a WITH precedes INSERT
+		copy(text[s.head[0]-q.Start:], strings.Repeat(" ", s.head[1]-s.head[0]))
+	}
 	(&parse.Walker{Expr: func(e *parse.Expr) bool {
 		if e.Op == parse.OpNull && e.Text == "default" {
 			copy(text[e.Start-q.Start:], "NULL   ")
@@ -231,6 +237,9 @@ func (s *statement) parameters() (all []juno.ValueKind) {
 				kinds[e] = s.kinds[i]
 			}
 		}
+	}
+	if s.template != nil {
+		s.template.noteKinds(kinds)
 	}
 	for i, e := range s.Params {
 		if e.Number > 0 {

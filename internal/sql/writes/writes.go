@@ -18,8 +18,8 @@ import (
 
 // Is reports whether a statement is an INSERT or a CALL.
 func Is(text string) bool {
-	t := parse.Tokens(text).Next()
-	return t.Is(parse.TokenWord, "insert") || t.Is(parse.TokenWord, "call")
+	return parse.Tokens(text).Next().Is(parse.TokenWord, "call") ||
+		parse.StartsInsert(parse.Tokens(text))
 }
 
 // Parse makes commands of the rows of a statement.
@@ -34,8 +34,10 @@ func Parse(text string, args []juno.Arg) (w *juno.Write, err error) {
 		s.rows(w, c)
 	case s.call != nil:
 		var b strings.Builder
-		s.call.write(&b, c)
+		s.call.program(&b, c)
 		command.Call(w, readCommand(b.String(), 0))
+	case s.template != nil:
+		command.Call(w, s.template.bind(c))
 	case s.command.HasKey():
 		fail(0, "", "%v", command.ErrKeyed)
 	default:
@@ -58,14 +60,17 @@ func fail(offset int, hint, format string, args ...any) {
 	parse.Fail(parse.SyntaxError, offset, hint, format, args...)
 }
 
-// statement is a parsed write. It has one of query, call and command, and does not change.
+// statement is a parsed write. It has one of query, call, template and command, and does not
+// change.
 type statement struct {
 	parse.Statement
-	write   juno.Write       // without rows
-	kinds   []juno.ValueKind // of the columns; Null for those that the ledger generates
-	query   *parse.Query     // the VALUES or SELECT of an INSERT
-	call    *callNode
-	command command.Parsed
+	write    juno.Write       // without rows
+	kinds    []juno.ValueKind // of the columns; Null for those that the ledger generates
+	query    *parse.Query     // the VALUES or SELECT of an INSERT
+	head     [2]int           // where INSERT and its query begin
+	call     *callNode
+	template *template
+	command  command.Parsed
 }
 
 func (s *statement) newWrite() *juno.Write {
@@ -90,9 +95,12 @@ func read(text string) *statement {
 		return &statement{command: readCommand(called, start)}
 	}
 	p := &parser{Parser: parse.New(text, nil), statement: &statement{}}
-	if p.IsWord(0, "call") {
+	switch {
+	case p.PeekAt(1).Kind == parse.TokenPiece:
+		p.template = p.journalCommand()
+	case p.IsWord(0, "call"):
 		p.call = p.calls()
-	} else {
+	default:
 		p.insert()
 	}
 	p.End()

@@ -1,0 +1,142 @@
+package journal
+
+import (
+	"strconv"
+
+	"juno"
+)
+
+// Placeholder stands for a value in the text of a Template.
+const Placeholder = '$'
+
+// Template is a command with values that are given apart from its text. A value becomes a field of
+// the command, and is never read as syntax: it can be neither a verb nor the name of a clause.
+type Template struct {
+	Text string
+	// Source has the offsets of Text, and is what errors quote.
+	Source string
+}
+
+// Use says what a value is used as.
+type Use uint8
+
+// The uses of values.
+const (
+	AsText    Use = iota // a name, a memo or the value of a tag
+	AsWord               // a currency, a kind, a status, a unit, none or the floor 0
+	AsDate               // YYYY-MM-DD
+	AsAmount             // as juno.ParseAmount reads it
+	AsCount              // digits
+	AsProgram            // Hopper
+)
+
+// Arguments gives the values of a Template by the offsets of their placeholders.
+type Arguments interface {
+	// Text returns a value in the form of a use. A text is UTF-8 without zero bytes.
+	Text(offset int, as Use) string
+	// IsNull reports whether there is no value, which omits an optional clause.
+	IsNull(offset int) bool
+}
+
+// Bind returns the command with these values, under the newest rules.
+func (t Template) Bind(values Arguments) (*Command, *Error) {
+	return t.parse(&binding{values: values})
+}
+
+// Uses returns the use of each value by the offset of its placeholder.
+func (t Template) Uses() (map[int]Use, *Error) {
+	b := &binding{uses: map[int]Use{}}
+	_, err := t.parse(b)
+	return b.uses, err
+}
+
+func (t Template) parse(b *binding) (*Command, *Error) {
+	b.source = t.Source
+	c, s := new(Command), scanner{text: t.Text, atomic: true, binding: b}
+	if s.command(c, nil); s.err != nil {
+		return nil, s.err
+	}
+	return c, nil
+}
+
+// binding has either the values of a Template, or collects their uses.
+type binding struct {
+	source string
+	values Arguments
+	uses   map[int]Use
+}
+
+// shown returns the text from the last token on, as it was written.
+func (s *scanner) shown() string {
+	if s.binding != nil {
+		return s.binding.source[s.token:]
+	}
+	return s.text[s.token:]
+}
+
+// atValue reports whether a placeholder comes next.
+func (s *scanner) atValue() bool { return s.binding != nil && s.peek() == Placeholder }
+
+// value takes the placeholder that comes next. While uses are collected it returns the sample,
+// which is valid in this place.
+func (s *scanner) value(as Use, sample string) string {
+	s.at++
+	if s.binding.values == nil {
+		s.binding.uses[s.token] = as
+		return sample
+	}
+	return s.binding.values.Text(s.token, as)
+}
+
+// distinctValue is value for texts and currencies, which some clauses must not repeat.
+func (s *scanner) distinctValue(as Use) string {
+	return s.value(as, "SAMPLE"+strconv.Itoa(s.token))
+}
+
+// wordOrValue takes a word, or a value in its place.
+func (s *scanner) wordOrValue(as Use, sample string) string {
+	if s.atValue() {
+		return s.value(as, sample)
+	}
+	return s.word()
+}
+
+// takeLimit is takeWord for the words that stand for a limit without an amount. It also skips a
+// value that is this word, unless a currency follows.
+func (s *scanner) takeLimit(w string, as Use) bool {
+	if !s.atValue() {
+		return s.takeWord(w)
+	}
+	ahead := *s
+	if ahead.at++; ahead.atCurrency() {
+		return false
+	}
+	sample := w
+	if as == AsCount {
+		sample = "1"
+	}
+	if s.value(as, sample) == w {
+		return true
+	}
+	s.at = s.token
+	return false
+}
+
+// atCurrency reports whether a currency or a value comes next.
+func (s scanner) atCurrency() bool { return s.atValue() || juno.ValidCurrency(s.word()) }
+
+// omits takes a clause with one optional value, if that value is null.
+func (s *scanner) omits() bool {
+	if s.binding == nil || s.binding.values == nil {
+		return false
+	}
+	ahead := *s
+	switch ahead.word() {
+	case "id", "ref", "date", "memo", "kind", "owner", "status":
+		if ahead.atValue() && s.binding.values.IsNull(ahead.at) {
+			s.at = ahead.at + 1
+			return true
+		}
+	}
+	return false
+}

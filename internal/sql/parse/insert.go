@@ -1,0 +1,49 @@
+package parse
+
+// StartsInsert reports whether the tokens of a lexer are an INSERT, which may follow a WITH.
+func StartsInsert(l *Lexer) bool {
+	t := l.Next()
+	if !t.Is(TokenWord, "with") {
+		return t.Is(TokenWord, "insert")
+	}
+	for depth := 0; t.Kind != TokenEnd && !t.Is(TokenSymbol, ";"); {
+		last := t
+		switch t = l.Next(); {
+		case t.Is(TokenSymbol, "("):
+			depth++
+		case t.Is(TokenSymbol, ")"):
+			depth--
+		case depth == 0 && last.Is(TokenSymbol, ")") && t.Kind == TokenWord && t.Text != "as":
+			return t.Text == "insert"
+		}
+	}
+	return false
+}
+
+// ReadWith reads the WITH of a query, if one is next, and returns the query without a body.
+func (p *Parser) ReadWith() *Query {
+	q := &Query{Start: p.Peek().Start}
+	if p.Word("with") {
+		q.Recursive = p.Word("recursive")
+		for more := true; more; more = p.Symbol(",") {
+			if q.With = append(q.With, p.cte()); len(q.With) > WithTermsMax {
+				Fail(TooComplex, p.Peek().Start, "", "more than %d terms in WITH", WithTermsMax)
+			}
+		}
+	}
+	return q
+}
+
+// ReadInsertedAfter is ReadInserted for an INSERT that follows what ReadWith has read. If that is a
+// WITH, the query begins with it, and so encloses the text from INSERT to the columns.
+func (p *Parser) ReadInsertedAfter(with *Query) *Query {
+	q := p.ReadInserted()
+	if with.With == nil {
+		return q
+	}
+	if q.With != nil {
+		Refuse(q.Start, "join them in one WITH", "WITH both before and in INSERT is not supported")
+	}
+	q.Start, q.With, q.Recursive = with.Start, with.With, with.Recursive
+	return q
+}

@@ -1,0 +1,136 @@
+package parse
+
+import (
+	"strings"
+
+	"juno/internal/syntax"
+)
+
+// A journal command after CALL is one TokenCommand, unless it has values of SQL:
+//
+//	CALL Post ref $1 memo 'Ann''s' run hold.place!($2, 12.50)
+//
+// Then its words and values are tokens of SQL, and everything else is a TokenPiece.
+
+// commandState is where the lexer is in a journal command with values.
+type commandState struct {
+	open           bool
+	braces, parens int // parens counts those of SQL
+}
+
+// command reads a journal command or a piece of one into t, if that comes next. Its quotes are not
+// PostgreSQL's.
+func (l *Lexer) command(t *Token) bool {
+	if l.journal.open {
+		return l.piece(t)
+	}
+	if !l.call.Expected() {
+		return false
+	}
+	rest := l.text[l.pos:]
+	if verb := syntax.Verb(rest); verb != "" && l.hasValues(verb) {
+		t.Kind, t.Text, l.journal.open = TokenPiece, verb, true
+		l.pos += len(verb)
+		return true
+	}
+	c, ok := syntax.Cut(rest)
+	if ok {
+		t.Kind, t.Text = TokenCommand, c.Text
+		l.pos += len(c.Text)
+	}
+	return ok
+}
+
+// hasValues reports whether a value of SQL is in the command that begins here. No valid command
+// has one, but a memo may look as if: it ends at a mark that is in no closed string.
+func (l *Lexer) hasValues(verb string) (found bool) {
+	ahead := *l
+	ahead.pos, ahead.journal.open = l.pos+len(verb), true
+	ahead.call.Next(verb)
+	prose := syntax.BeginsProse(l.text[ahead.pos:])
+	for {
+		last := ahead.last
+		ahead.fault = ""
+		t := ahead.Next()
+		source := l.text[t.Start:t.End]
+		switch {
+		case t.Kind == TokenEnd, t.Is(TokenSymbol, ";"):
+			return found
+		case t.Kind == TokenString || t.Kind == TokenQuoted:
+			apostrophe := prose && last.Kind == TokenWord && last.End == t.Start
+			if apostrophe || strings.HasSuffix(ahead.fault, "without end") &&
+				strings.Contains(source, syntax.Mark) {
+				return false
+			}
+			found = true
+		case t.Kind == TokenPiece && (source[0] == '"' || source[0] == '('):
+			if _, closed := syntax.Enclosed(source); !closed &&
+				strings.Contains(source, syntax.Mark) {
+				return false
+			}
+		case strings.Contains(l.text[t.Start:min(t.End+len(syntax.Mark)-1, len(l.text))],
+			syntax.Mark):
+			return false
+		case t.Kind == TokenWord: // after a number or a name, NULL is a currency
+			found = found || t.Text == "null" && last.Kind == TokenWord
+		default:
+			found = found || t.Kind == TokenParam || t.Kind == TokenDecimal ||
+				t.Is(TokenSymbol, "(")
+		}
+	}
+}
+
+// piece reads what SQL would read in another way than the ledger, if that comes next.
+func (l *Lexer) piece(t *Token) bool {
+	s, rest, n := &l.journal, l.text[l.pos:], 1
+	afterProgram := l.last.Kind == TokenPiece && l.last.Text[0] == '('
+	switch c := rest[0]; {
+	case c == ';' && (s.braces == 0 || s.parens > 0):
+		*s = commandState{}
+		return false
+	case c == '(' && s.parens == 0 && (l.last.Is(TokenWord, "run") || afterProgram),
+		c == '"' && s.parens == 0:
+		n, _ = syntax.Enclosed(rest)
+	case c == '(':
+		s.parens++
+		return false
+	case s.parens > 0:
+		if c == ')' {
+			s.parens--
+		}
+		return false
+	case c == '{':
+		s.braces++
+	case c == '}':
+		s.braces = max(s.braces-1, 0)
+	case c == ',' || c == ';':
+	case isDigit(c) || c == '-':
+		if n = numeralLength(rest); hasExponent(rest[:n]) {
+			return false
+		}
+	default:
+		return false
+	}
+	t.Kind, t.Text = TokenPiece, rest[:n]
+	l.pos += n
+	return true
+}
+
+// numeralLength returns the length of the amount or date that a text begins with.
+func numeralLength(text string) int {
+	n := 1
+	for n < len(text) && (isWordByte(text[n]) || strings.IndexByte(".%+-", text[n]) >= 0) &&
+		!strings.HasPrefix(text[n:], "--") {
+		n++
+	}
+	return n
+}
+
+// hasExponent reports whether a numeral is one that only SQL reads. Drivers write 100 as 1E+2.
+func hasExponent(numeral string) bool {
+	if !strings.ContainsAny(numeral, "eE") {
+		return false
+	}
+	_, err := syntax.PlainNumber(numeral)
+	return err == nil
+}

@@ -1,0 +1,200 @@
+package writes
+
+import (
+	"bytes"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/journal"
+	"juno/internal/sql/builtin"
+	"juno/internal/sql/parse"
+	"juno/internal/sql/types"
+	"juno/internal/syntax"
+)
+
+// template is a journal command with values of SQL. They are bound as its fields:
+//
+//	CALL Post ref $1 memo 'room 7' run hold.place!($2, 'bob', $3, withdraw!($4, 'USD', 50))
+type template struct {
+	journal.Template
+	values map[int]*callNode // by offset
+	start  int
+}
+
+// journalCommand reads CALL and a journal command with values.
+func (p *parser) journalCommand() *template {
+	p.WantWord("call")
+	t := &template{values: map[int]*callNode{}, start: p.Peek().Start}
+	text := bytes.Repeat([]byte{' '}, len(p.Parser.Text))
+	for next := p.Peek(); next.Kind != parse.TokenEnd && !p.IsSymbol(0, ";"); next = p.Peek() {
+		if n := p.commandValue(); n != nil {
+			text[next.Start], t.values[next.Start] = journal.Placeholder, n
+		} else {
+			copy(text[next.Start:], p.Source(p.Take()))
+		}
+	}
+	end := p.PrevEnd()
+	t.Text, t.Source = string(text[:end]), p.Parser.Text[:end]
+	return t
+}
+
+// commandValue reads a value or the call after run. It returns nil if neither comes next.
+func (p *parser) commandValue() *callNode {
+	switch t := p.Peek(); {
+	case t.Kind == parse.TokenPiece:
+		return nil
+	case t.Kind != parse.TokenWord, p.IsWord(0, "null"), p.IsWord(0, "cast") && p.IsSymbol(1, "("),
+		p.Source(t) == "DATE" && p.PeekAt(1).Kind == parse.TokenString:
+		return &callNode{expr: p.ReadOperand()}
+	case p.IsWord(-1, "run"):
+		return p.callArgument()
+	}
+	return nil
+}
+
+// bind returns the command with the values of its parameters.
+func (t *template) bind(c *constants) command.Parsed {
+	fields, invalid := t.Bind(boundValues{t, c})
+	if invalid != nil {
+		failInvalid(invalid)
+	}
+	// Signed is only what the ledger will read as these fields. A program may be written in a way
+	// that makes the text a memo, and NULL may have omitted every clause.
+	bound := readCommand(fields.String(), t.start)
+	switch {
+	case bound.Journal == nil:
+		fail(t.start, "", "the program has %s outside of its strings", juno.CodeMark)
+	case bound.HasKey():
+		fail(t.start, "", "%v", command.ErrKeyed)
+	case len(bound.Text) > juno.CommandTextBytesMax:
+		parse.Fail("54000", t.start, "", "the command has %d bytes, at most %d", len(bound.Text),
+			juno.CommandTextBytesMax)
+	}
+	return bound
+}
+
+func failInvalid(e *journal.Error) {
+	if e.Code == juno.CodeSyntax {
+		fail(e.Offset, "", "syntax error: %s", e.Cause)
+	}
+	parse.Fail("22023", e.Offset, "", "%s %s", e.Code, e.Cause)
+}
+
+// useKinds are the kinds that drivers are told. A date is a text, as in an INSERT.
+var useKinds = map[journal.Use]juno.ValueKind{
+	journal.AsText: juno.Text, journal.AsWord: juno.Text, journal.AsDate: juno.Text,
+	journal.AsAmount: juno.Exact, journal.AsCount: juno.Integer,
+}
+
+// noteKinds adds what the values are used as.
+func (t *template) noteKinds(kinds map[*parse.Expr]juno.ValueKind) {
+	uses, invalid := t.Uses()
+	if invalid != nil {
+		failInvalid(invalid)
+	}
+	for offset, use := range uses { // order: each has its own key
+		kinds[t.values[offset].expr] = useKinds[use]
+	}
+}
+
+// boundValues implements journal.Arguments.
+type boundValues struct {
+	*template
+	constants *constants
+}
+
+// IsNull implements journal.Arguments.
+func (b boundValues) IsNull(offset int) bool { return b.value(offset).Kind == juno.Null }
+
+// Text implements journal.Arguments.
+func (b boundValues) Text(offset int, as journal.Use) string {
+	if as == journal.AsProgram {
+		return b.program(offset)
+	}
+	v := b.value(offset)
+	switch {
+	case v.Kind == juno.Null:
+		fail(offset, "", "NULL where a value is wanted")
+	case as == journal.AsDate:
+		return dateText(&v, offset)
+	case v.Kind == juno.Text:
+	case as == journal.AsText:
+		fail(offset, "CAST(x AS TEXT)", "want a text, not %s", v.Kind)
+	case v.Kind == juno.Integer || v.Kind == juno.LogIndex:
+		return strconv.FormatInt(v.Integer, 10)
+	case v.Kind != juno.Exact:
+		fail(offset, "", "want a text or an exact number, not %s", v.Kind)
+	}
+	checkText(v.Text, offset)
+	if plain, err := syntax.PlainNumber(v.Text); err == nil && as != journal.AsText {
+		return plain
+	}
+	return v.Text
+}
+
+func (b boundValues) program(offset int) string {
+	n := b.values[offset]
+	if !n.call {
+		fail(offset, "run module.function!($1, 12.50)", "run takes a call, and no value")
+	}
+	var text strings.Builder
+	n.program(&text, b.constants)
+	checkText(text.String(), offset)
+	return text.String()
+}
+
+func checkText(text string, offset int) {
+	if !utf8.ValidString(text) || strings.IndexByte(text, 0) >= 0 {
+		parse.Fail("22021", offset, "", "want UTF-8 without zero bytes")
+	}
+}
+
+func (b boundValues) value(offset int) juno.Value {
+	e := b.values[offset].expr
+	if e == nil {
+		fail(offset, "", "a call can only follow run")
+	}
+	isUUID := e.Op == parse.OpCast && !e.Type.Array && types.Named(e.Type.Name) == types.UUID
+	if isUUID {
+		e = e.Args[0]
+	}
+	v, ok := b.constants.value(e)
+	if !ok {
+		fail(offset, "SELECT it first, and hand it over as a parameter",
+			"a value in a command is a literal or a parameter, which may have a cast")
+	}
+	if isUUID && v.Kind == juno.Text {
+		v.Text = uuidText(builtin.NewEnv(b.constants.Profile), v.Text)
+	}
+	return v
+}
+
+// uuidText returns the canonical form of a UUID, so that a reference is the same whether a driver
+// sends it as a parameter or writes it as a literal.
+func uuidText(env *types.Env, text string) string {
+	v, err := env.Input(types.UUID, text)
+	if err == nil {
+		text, err = env.Output(types.UUID, v)
+	}
+	if err != nil {
+		parse.Fail("22P02", -1, "", "%v", err)
+	}
+	return text
+}
+
+func dateText(v *juno.Value, offset int) string {
+	text := v.Text
+	if v.Kind == juno.Instant {
+		text = juno.Millis(v.Integer).String()
+	} else if v.Kind != juno.Text {
+		fail(offset, "", "want a date such as '2026-01-31', not %s", v.Kind)
+	}
+	day, err := syntax.Day(text)
+	if err != nil {
+		fail(offset, "", "%v", err)
+	}
+	return day
+}
