@@ -65,7 +65,8 @@ func (s *session) control(p *portal) error {
 	case dialect.Close:
 		return s.closeCursor(c)
 	case dialect.Lock:
-		return s.cancelable(s.tx.Lock)
+		s.tx.Lock()
+		return nil
 	case dialect.Listen:
 		if c.Tag == "UNLISTEN" { // connection pools send it to reset a session
 			return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5/pgproto3"
 
 	"juno"
+	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -61,10 +62,13 @@ func (s *session) copyIn(p *portal) error {
 		s.notice("WARNING", "01000", "COPY received no data, not even a header",
 			"psql sends nothing of some UTF-16 files: save the file as UTF-8.")
 	}
-	if err := addAllCopied(w, rowsOf(&o, data), format); err != nil {
+	err = addAllCopied(w, rowsOf(&o, data), format, func() error { return s.tx.CheckRows(w, s.mode()) })
+	if _, tooLarge := errors.AsType[*transaction.Error](err); tooLarge {
+		return err
+	} else if err != nil {
 		return fail("22P04", "COPY %s, %v", c.Name, err).advise(nothingWritten)
 	}
-	r, err := s.submit(w, false)
+	r, err := s.submit(w, false, false)
 	if err != nil {
 		return err
 	}
@@ -133,8 +137,8 @@ func (s *session) copyData() ([]byte, error) {
 	}
 }
 
-// addAllCopied makes a command of every row.
-func addAllCopied(w *juno.Write, fields copyFields, format int16) error {
+// addAllCopied makes a command of every row, and calls check after each.
+func addAllCopied(w *juno.Write, fields copyFields, format int16, check func() error) error {
 	if lines, isText := fields.(*copyLines); isText {
 		if err := lines.header(); err != nil {
 			return fmt.Errorf("header: %w", err)
@@ -150,6 +154,9 @@ func addAllCopied(w *juno.Write, fields copyFields, format int16) error {
 		}
 		if err != nil {
 			return fmt.Errorf("row %d: %w", line, err)
+		}
+		if err := check(); err != nil {
+			return err
 		}
 	}
 }

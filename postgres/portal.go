@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/transaction"
 	"juno/postgres/catalog"
 	"juno/postgres/dialect"
 )
@@ -158,6 +159,11 @@ func (s *session) run(p *portal, rowsMax uint32) error {
 	if err := s.allowed(p.of.statement); err != nil {
 		return err
 	}
+	if p.of.statement.Verb != dialect.Insert {
+		if err := s.settle(); err != nil {
+			return err
+		}
+	}
 	if p.of.statement.Verb != dialect.Execute { // which comes here again with what it executes
 		s.server.options.Traffic.statements.Add(1)
 	}
@@ -202,19 +208,28 @@ func (s *session) answering(p *portal, f func() error) error {
 func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 	text, args := p.of.query, p.args
 	clock := query.ClockFrom(s.tx.Timed(s.context(),
-		juno.Query{Text: text, Args: juno.Args(args...)}, s.isStrictlyImplicit()))
+		juno.Query{Text: text, Args: juno.Args(args...)},
+		s.implicit.several && s.mode() != transaction.Immediate))
 	if p.of.statement.Catalog {
 		q := catalog.Query{Text: text, Types: p.of.statement.Types, Args: args}
-		return s.locking(p, func(ctx context.Context) (rows, error) {
+		if p.of.statement.Locking {
+			s.tx.Lock()
+		}
+		return func(ctx context.Context) (rows, error) {
 			return s.queryCatalog(query.WithClock(ctx, clock), p, q)
-		})
+		}
 	}
 	q := juno.Query{Text: text, Args: juno.Args(args...), At: s.settings.asOf}
 	q.Whole = s.settings.get(settingPartial) != "on"
 	ledger := s.ledger()
-	return s.locking(p, func(ctx context.Context) (rows, error) {
+	return func(ctx context.Context) (rows, error) {
 		ctx = query.WithClock(ctx, clock)
 		if q.At == 0 { // the first time, and not in the past
+			if p.of.statement.Locking {
+				if err := s.openImplicit(ctx); err != nil {
+					return nil, err
+				}
+			}
 			read, err := s.tx.Read(ctx, q)
 			if err != nil {
 				return nil, err
@@ -236,22 +251,6 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 				advise("Prepare the statement again: juno.dialect or a table has changed.")
 		}
 		return s.warnIfPartial(rows, q.Whole), nil
-	})
-}
-
-// locking returns ask, which first takes the lock of a query with FOR UPDATE, whatever it reads.
-func (s *session) locking(
-	p *portal, ask func(context.Context) (rows, error),
-) func(context.Context) (rows, error) {
-	lock := p.of.statement.Locking
-	return func(ctx context.Context) (rows, error) {
-		if lock {
-			if err := s.tx.Lock(ctx); err != nil {
-				return nil, err
-			}
-			lock = false
-		}
-		return ask(ctx)
 	}
 }
 

@@ -28,7 +28,9 @@ func (s *session) query(body []byte) {
 		s.out.send(&pgproto3.EmptyQueryResponse{})
 	}
 	s.implicit.several, s.implicit.script = len(all) > 1, len(all) > 1
-	for _, one := range all {
+	s.implicit.pipelined = false
+	for i, one := range all {
+		s.implicit.last = i == len(all)-1
 		if err := s.once(one); err != nil {
 			s.fail(within(err, string(text), one.Offset))
 			return
@@ -113,6 +115,7 @@ func (s *session) extended(kind byte, body []byte) error {
 		if p == nil {
 			return noPortal(m.Portal)
 		}
+		s.implicit.last, s.implicit.pipelined = s.in.follows('S'), true
 		return s.run(p, m.MaxRows)
 	}
 	var m pgproto3.Close

@@ -40,6 +40,7 @@ type session struct {
 	tx         *transaction.Session
 	block      block
 	implicit   implicit
+	deferred []deferredWrite
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
 	bytes      int  // of the texts in statements
@@ -96,6 +97,9 @@ func (s *session) begin() bool {
 
 // refuse ends the connection with an error.
 func (s *session) refuse(err error) {
+	if len(s.deferred) > 0 { // they are rolled back
+		s.out.out = s.out.out[:s.deferred[0].offset]
+	}
 	r := responseTo(err)
 	r.Severity, r.SeverityUnlocalized = "FATAL", "FATAL"
 	s.out.send(r)
@@ -139,7 +143,7 @@ func (s *session) serve() {
 			err = s.answer(kind, body)
 		}
 		if err == nil {
-			err = s.out.spill()
+			err = s.spill()
 		}
 		if err != nil {
 			s.leave(err)
@@ -165,6 +169,7 @@ func (s *session) leave(err error) {
 // answer answers one message. An error ends the connection; what is wrong with a statement is told
 // the client.
 func (s *session) answer(kind byte, body []byte) error {
+	s.settleBefore(kind, body)
 	switch kind {
 	case 'X':
 		return errTerminate
@@ -214,6 +219,7 @@ func (s *session) flush() error {
 // fail tells the client what went wrong, which ends its transaction.
 func (s *session) fail(err error) {
 	s.server.options.Traffic.errors.Add(1)
+	s.takeBack(err)
 	s.out.send(responseTo(s.abort(err)))
 }
 
@@ -242,6 +248,7 @@ func (s *session) execute(cancel context.CancelCauseFunc, f func() error) error 
 	s.mu.Lock()
 	s.running = cancel
 	s.mu.Unlock()
+	s.tx.SetLockTimeout(s.settings.lockTimeout)
 	stop := s.settings.timer(cancel)
 	err := error(errRevoked)
 	if !s.caller.Revoked() { // between two statements of one message there was nothing to cancel

@@ -37,7 +37,7 @@ var known = map[string]setting{
 	"integer_datetimes":                   {value: "on", fixed: true},
 	"intervalstyle":                       {value: "postgres", fixed: true},
 	"is_superuser":                        {value: "off", fixed: true},
-	"lock_timeout":                        {value: "0"},
+	"lock_timeout":                        {value: "0", read: readTimeout},
 	"max_identifier_length":               {value: "63", fixed: true},
 	"max_index_keys":                      {value: "32", fixed: true},
 	"row_security":                        {value: "on"},
@@ -98,6 +98,7 @@ type settings struct {
 	changed map[string]string // never written to: a transaction may keep the old one
 	asOf    juno.Index        // juno.as_of; 0: the newest
 	timeout time.Duration     // statement_timeout; 0: none
+	lockTimeout time.Duration // lock_timeout; 0: none
 	request juno.RequestID    // juno.request: number of the next command; 0: the next free one
 	rows    int               // juno.rows: how many commands juno.request is for
 	exact   string            // juno.exact
@@ -144,6 +145,9 @@ func (s settings) with(name, value string) settings {
 	case "statement_timeout":
 		ms, _ := strconv.ParseInt(value, 10, 64) // readTimeout wrote it
 		s.timeout = time.Duration(ms) * time.Millisecond
+	case "lock_timeout":
+		ms, _ := strconv.ParseInt(value, 10, 64) // readTimeout wrote it
+		s.lockTimeout = time.Duration(ms) * time.Millisecond
 	case settingRequest:
 		n, _ := strconv.ParseUint(value, 10, 64) // readRequest has seen it; 0: none
 		s.request = juno.RequestID(n)

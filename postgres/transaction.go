@@ -21,21 +21,6 @@ type block struct {
 	savepoints []settings // as they were at each savepoint
 }
 
-// implicit is the statements of one simple query, or those before one Sync, outside a block.
-// PostgreSQL makes a transaction of them, and so does the mode strict. In the other modes each
-// write commits by itself, and a later error names those that did.
-type implicit struct {
-	started   bool     // s.tx has its access mode
-	before    settings // as they were then
-	several   bool     // more than one statement may come
-	script    bool     // they are those of one simple query
-	open      bool     // s.tx is a block that the client has not begun
-	committed []string
-}
-
-// committedShown is how many statements such an error names.
-const committedShown = 10
-
 // inBlock reports whether the client has begun a transaction block.
 func (s *session) inBlock() bool { return s.tx.State() != transaction.Idle && !s.implicit.open }
 
@@ -85,20 +70,6 @@ func (s *session) setAccess(c *dialect.Statement) error {
 	return s.tx.SetReadOnly(c.ReadOnly)
 }
 
-// startImplicit begins a transaction for a statement that is in none.
-func (s *session) startImplicit() {
-	if !s.implicit.started && s.tx.State() == transaction.Idle {
-		s.tx.Start(s.settings.readOnly())
-		s.implicit.started, s.implicit.before = true, s.settings
-	}
-}
-
-// isStrictlyImplicit reports whether statements outside a block are one transaction.
-func (s *session) isStrictlyImplicit() bool {
-	return s.implicit.several &&
-		s.settings.get(transaction.ModeSetting) == string(transaction.Strict)
-}
-
 // finish ends a transaction, even if it returns an error.
 func (s *session) finish(c *dialect.Statement) (err error) {
 	tag, explicit := c.Tag, s.inBlock()
@@ -110,7 +81,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
 		if !explicit && len(s.implicit.committed) > 0 {
 			err = fail("25000", "cannot roll back outside a transaction block").
-				advise("Send BEGIN first, or SET juno.transactions = strict.")
+				advise("Send BEGIN first.")
 		}
 	} else {
 		err = s.commit()
@@ -149,35 +120,13 @@ func (s *session) commit() error {
 	})
 	if err != nil {
 		s.closeDiscarded(0)
+	} else {
+		s.deferred = nil
 	}
 	for _, p := range s.portals { // order: each by itself
 		p.writes = 0
 	}
 	return err
-}
-
-// endImplicit ends an implicit transaction.
-func (s *session) endImplicit() {
-	if s.implicit.open {
-		s.implicit.open = false
-		if err := s.commit(); err != nil {
-			s.fail(err)
-		}
-	}
-	if s.implicit = (implicit{}); len(s.settings.hidden) > 0 && !s.inBlock() {
-		s.putBack(s.settings.committed()) // SET LOCAL ends here
-	}
-}
-
-// noteCommitted remembers the entries of a statement outside a block.
-func (i *implicit) noteCommitted(entries string) {
-	switch n := len(i.committed); {
-	case entries == "" || n > committedShown:
-	case n == committedShown:
-		i.committed = append(i.committed, "and more")
-	default:
-		i.committed = append(i.committed, entries)
-	}
 }
 
 // abort fails the transaction that a statement is in, and returns its error as the client gets it.

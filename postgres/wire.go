@@ -44,6 +44,15 @@ const headerBytes = 5
 // waiting reports whether the next message has not begun to come.
 func (r *reader) waiting() bool { return r.in.Buffered() == 0 }
 
+// follows reports whether the next message has begun to come, and is of a type.
+func (r *reader) follows(kind byte) bool {
+	if r.waiting() {
+		return false
+	}
+	b, _ := r.in.Peek(1)
+	return b[0] == kind
+}
+
 // next returns a message: its type and what follows, which is valid until the next call.
 func (r *reader) next() (kind byte, body []byte, err error) {
 	if r.in.Buffered() == 0 {

@@ -85,7 +85,7 @@ func (s *session) write(p *portal) error {
 		p.columns = returned(w)
 		s.out.send(describe(p.columns))
 	}
-	r, err := s.submit(w, c.Locking)
+	r, err := s.submit(w, c.Locking, true)
 	if err != nil {
 		return p.of.place(err)
 	}
@@ -118,21 +118,22 @@ func (s *session) acceptSQLiteForms(w *juno.Write) {
 
 // submit executes or buffers an INSERT, a CALL or a COPY, under the number that the client has
 // chosen, if it has.
-func (s *session) submit(w *juno.Write, locking bool) (r *transaction.Result, err error) {
+func (s *session) submit(
+	w *juno.Write, locking, deferrable bool,
+) (r *transaction.Result, err error) {
 	st := transaction.Statement{
-		Write: w, Mode: transaction.Mode(s.settings.get(transaction.ModeSetting)),
+		Write: w, Mode: s.mode(),
 		Request: s.settings.request, Numbers: s.settings.rows, Isolation: s.isolation(),
-		Locking: locking,
+		Locking: locking, Deferred: deferrable && s.implicit.pipelined,
 	}
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
-	if s.isStrictlyImplicit() && s.tx.State() == transaction.Idle {
-		s.tx.Begin(st.Isolation)
-		s.implicit.open = true
-	}
-	st.Implicit = s.implicit.open
 	err = s.cancelable(func(ctx context.Context) (err error) {
+		if err := s.joinImplicit(ctx, &st); err != nil {
+			return err
+		}
+		st.Implicit = s.implicit.open
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})
@@ -143,6 +144,11 @@ func (s *session) submit(w *juno.Write, locking bool) (r *transaction.Result, er
 	}
 	if err != nil {
 		return nil, err
+	}
+	if s.tx.Unsettled() {
+		s.deferred = append(s.deferred, deferredWrite{s.tx.Writes(), len(s.out.out)})
+	} else {
+		s.deferred = nil
 	}
 	if len(w.Texts) > 1 || r.Err() == nil {
 		s.warnOfRefused(r)
@@ -165,6 +171,11 @@ func unknownOutcome(err error, what string) error {
 	u, unknown := errors.AsType[*transaction.UnknownError](err)
 	if !unknown || u.First == 0 {
 		return err
+	}
+	if u.Count == 0 {
+		return fail("08007", "the outcome is unknown: %v", err).advise(fmt.Sprintf("Once the %s "+
+			"is in the log, the table commands has all of it from request_id %d on. Send it again "+
+			"only if its rows have references.", what, u.First))
 	}
 	set := fmt.Sprintf("SET juno.request = %d", u.First)
 	if u.Count > 1 {

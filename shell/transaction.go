@@ -157,7 +157,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	case c.Verb == dialect.Release:
 		err = s.txn.Release(c.Name)
 	case c.Verb == dialect.Lock:
-		err = s.txn.Lock(ctx)
+		s.txn.Lock()
 	case c.Name == timeZoneSetting:
 		return s.timeZone(c)
 	case c.Verb == dialect.Show:
@@ -291,6 +291,10 @@ func (s *session) abandon(code int) int {
 // resendHint adds to an unknown outcome how to find it out.
 func resendHint(err error, what string) error {
 	if u, unknown := errors.AsType[*transaction.UnknownError](err); unknown {
+		if u.Count == 0 {
+			return fmt.Errorf("%w: the table commands has the %s from request_id %d on, once it "+
+				"is in the log", err, what, u.First)
+		}
 		return fmt.Errorf("%w: \\request %d, or --request %d, and the same %s", err, u.First,
 			u.First, what)
 	}

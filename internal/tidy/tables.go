@@ -77,7 +77,11 @@ var arrows = map[string]string{
 	"internal/payment":     ". internal/syntax",
 	"internal/command":     ". internal/journal internal/syntax internal/written",
 	"internal/effects":     ". db/hopper internal/journal",
-	"internal/transaction": ". internal/command internal/journal internal/query",
+	"internal/transaction": ". db/state internal/command internal/cost internal/journal " +
+		"internal/lookalike internal/query internal/replay internal/sql/parse internal/sql/reach " +
+		"internal/submit",
+	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
+		"internal/sql/tree internal/sql/types",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
 		"internal/lookalike internal/replay internal/sha internal/syntax db/state/internal/lanes " +
 		"internal/command internal/payment internal/scope",

@@ -3,246 +3,236 @@ package transaction
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"juno"
+	"juno/internal/cost"
 	"juno/internal/journal"
+	"juno/internal/submit"
 )
 
 const (
-	// attemptsMax is how often a commit is sent while unrelated writes defeat its precondition.
+	// attemptsMax is how often a commit is sent while other writes defeat its preconditions.
 	attemptsMax = 20
-	// resendsMax is how often a group whose outcome is unknown is sent again.
-	resendsMax = 2
+	// expectationsAtOnce is how many preconditions one command of an atomic batch has.
+	expectationsAtOnce = 150
 )
 
-// Commit ends a block, and sends its buffered writes as one command. The outcome is zero if there
-// are none. After an error they are not in the ledger, unless it is a juno.ErrUnknown. A block that
-// has failed is rolled back.
+// Commit ends a block, and sends its buffered writes so that all apply or none. The outcome is that
+// of their last command, and zero if there are none. After an error they are not in the ledger,
+// unless it is a juno.ErrUnknown. A block that has failed is rolled back.
 func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 	if s.state == Failed {
 		return o, s.Rollback()
 	}
-	defer func() { s.block = block{} }()
-	if s.Buffered() == 0 {
+	defer s.end()
+	b := &s.buffer
+	if b.count == 0 {
 		return o, nil
 	}
-	o, _, err = s.commit(ctx, s.buffer)
-	switch {
+	v, err := s.commit(ctx, b, false)
+	switch o = v.Outcome; {
 	case err != nil:
+	case errors.Is(o.Err, juno.ErrUnknown) && v.each != nil:
+		err = &UnknownError{Err: o.Err, First: o.Request}
 	case errors.Is(o.Err, juno.ErrUnknown):
 		err = &UnknownError{Err: o.Err, First: o.Request, Count: 1}
 	case o.Err != nil:
 		err = o.Err
+	case v.isRace():
+		// The application was told that the row is new, and may have acted on that.
+		err = insertedRowConflict()
 	case isRefused(o):
-		err = Refused(o)
-	case o.Replayed && s.buffer.request == 0 && s.hasSeveralWrites(s.buffer):
+		err = refusedItem(v.culprit, o)
+	case o.Replayed && b.request == 0 && !b.independent && s.hasSeveralWrites(b):
 		err = repeatedAmongWrites(o.Index)
 	}
 	return o, WithCommitted(err, describe(s.applied))
 }
 
-// WithCommitted adds to an error the entries that stay in the ledger although an application would
-// take them for rolled back. It returns err itself if there are none.
-func WithCommitted(err error, entries string) error {
-	if err == nil || entries == "" {
-		return err
-	}
-	return &CommittedError{Err: err, Entries: entries}
+// verdict is what became of items that were sent together.
+type verdict struct {
+	// Outcome is the refusal that ended them, or else that of their last command.
+	juno.Outcome
+	items   []*item
+	culprit *item          // that a refusal is about; nil if it is about none
+	each    []juno.Outcome // of the items, if each was a command of an atomic batch
 }
 
-// CommittedError is an error after writes that stay.
-type CommittedError struct {
-	Err     error
-	Entries string
+// isRace reports whether another writer has taken a name that ON CONFLICT found unused.
+func (v *verdict) isRace() bool {
+	return isDuplicate(v.Outcome) && slices.ContainsFunc(v.items, func(it *item) bool {
+		return it.optional && (v.culprit == nil || v.culprit == it)
+	})
 }
 
-// Error implements error.
-func (e *CommittedError) Error() string { return e.Err.Error() + e.Note() }
-
-// Note returns what follows the message of Err.
-func (e *CommittedError) Note() string {
-	return " (earlier statements stay committed: " + e.Entries + ")"
+// commit sends the items of a buffer. separate says that each has a request number of its own.
+func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdict, err error) {
+	items := b.live()
+	if b.logged != "" && !separate && sameWrites(b.logged, items) {
+		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
+		return v.located(items), err
+	}
+	d := s.dependence(items)
+	defer s.unlock(len(s.locker.held))
+	if err := s.lockWritten(ctx, changedAccounts(items), d.accounts, lockWrite); err != nil {
+		return v, err
+	}
+	if s.depends() {
+		v, err = s.sendChecked(ctx, b, items, &d)
+	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
+		err = refused
+	} else {
+		v, err = s.sendItems(ctx, b, items, nil, separate)
+		release()
+	}
+	if i := slices.IndexFunc(items, func(it *item) bool { return it.unique }); i >= 0 &&
+		v.Replayed && !isRefused(v.Outcome) && b.request == 0 {
+		v.Outcome, v.culprit = duplicate(items[i], v.outcomeOf(i)), items[i]
+	}
+	return v, err
 }
 
-// Unwrap returns Err.
-func (e *CommittedError) Unwrap() error { return e.Err }
+// outcomeOf returns the outcome of the i-th item.
+func (v *verdict) outcomeOf(i int) juno.Outcome {
+	if v.each != nil {
+		return v.each[i]
+	}
+	return v.Outcome
+}
 
-// commit sends a buffer as one command. culprit is the item that a refusal is about, if known.
-func (s *Session) commit(ctx context.Context, b buffer) (o juno.Outcome, culprit *item, err error) {
-	if err := checkSize(b.items); err != nil {
-		return o, nil, err
+// located returns the verdict on items that were sent as one command, with its culprit.
+func (v verdict) located(items []*item) verdict {
+	v.items = items
+	if len(items) == 1 && (items[0].Journal == nil || !items[0].Journal.Group) {
+		v.culprit = items[0]
+	} else if _, owners, err := group(items); err == nil && isRefused(v.Outcome) {
+		v.culprit = locate(&v.Result, owners)
 	}
-	c, owners, err := group(b.items)
-	plain := len(b.items) == 1 && !s.reads.any()
-	switch {
-	case b.logged != "" && sameWrites(b.logged, b.items, c):
-		o, err = s.send(ctx, b.request, b.logged, false)
-	case plain:
-		o, err = s.sendShared(ctx, b.request, b.items[0].Text, false)
-	case err != nil:
-	case s.reads.any():
-		o, err = s.sendValidated(ctx, b.request, c)
-	default:
-		c.Nonce = randomName()
-		o, err = s.sendShared(ctx, b.request, c.String(), true)
+	return v
+}
+
+// sendChecked sends items under the preconditions of a dependence.
+func (s *Session) sendChecked(
+	ctx context.Context, b *buffer, items []*item, d *dependence,
+) (v verdict, err error) {
+	admit := s.coordinator.Admit
+	if d.whole {
+		// This finds most conflicts, and computes the digests, before other writers have to wait.
+		if _, err := s.validate(ctx); err != nil {
+			return v, err
+		}
+		admit = s.coordinator.exclusive
 	}
+	release, err := admit(ctx)
 	if err != nil {
-		return o, nil, err
-	}
-	if culprit = b.items[0]; !plain {
-		culprit = locate(&o.Result, owners)
-	}
-	if i := slices.IndexFunc(b.items, func(it *item) bool { return it.unique }); i >= 0 &&
-		o.Replayed && !isRefused(o) && b.request == 0 {
-		o, culprit = duplicate(b.items[i], o), b.items[i]
-	}
-	if isDuplicate(o) && slices.ContainsFunc(b.items, func(it *item) bool {
-		return it.optional && (culprit == nil || culprit == it)
-	}) {
-		// The application was told that the row is new, and may have acted on that.
-		return o, nil, insertedRowConflict()
-	}
-	return o, culprit, nil
-}
-
-// sendValidated sends a group under the precondition that the recorded reads still hold.
-func (s *Session) sendValidated(
-	ctx context.Context, request juno.RequestID, c *journal.Command,
-) (o juno.Outcome, err error) {
-	// This finds most conflicts, and computes the digests, before other writers have to wait.
-	if _, err := s.validate(ctx); err != nil {
-		return o, err
-	}
-	release, err := s.coordinator.exclusive(ctx)
-	if err != nil {
-		return o, err
+		return v, err
 	}
 	defer release()
 	for range attemptsMax {
-		head, err := s.validate(ctx)
-		if err != nil {
-			return o, err
+		expect, err := s.preconditions(ctx, d)
+		if err == nil {
+			v, err = s.sendItems(ctx, b, items, expect, false)
 		}
-		c.Nonce, c.Expect = randomName(), []journal.Expectation{{Since: head}}
-		if o, err = s.send(ctx, request, c.String(), true); err != nil ||
-			o.Result.Code != juno.CodeConflict {
-			return o, err
+		if err != nil || v.Result.Code != juno.CodeConflict || v.each != nil && v.culprit != nil {
+			return v, err
 		}
 		// A chosen number is used up now, and under another one a resend could pay twice.
-		if request != 0 || s.reads.dropped {
+		if b.request != 0 || s.reads.dropped {
 			break
 		}
-	}
-	return o, serializationFailure("other writes were committed while its reads were checked")
-}
-
-// sendShared is send, after the commits that hold back other writes.
-func (s *Session) sendShared(
-	ctx context.Context, request juno.RequestID, text string, resend bool,
-) (juno.Outcome, error) {
-	release, err := s.coordinator.Admit(ctx)
-	if err != nil {
-		return juno.Outcome{}, err
-	}
-	defer release()
-	return s.send(ctx, request, text, resend)
-}
-
-// send submits one command. resend says that it has a nonce, so that the same text under the same
-// number can only be this command: an unknown outcome is then resolved by sending it again.
-func (s *Session) send(
-	ctx context.Context, request juno.RequestID, text string, resend bool,
-) (juno.Outcome, error) {
-	if len(text) > juno.CommandTextBytesMax {
-		return juno.Outcome{}, tooLarge(len(text))
-	}
-	outcomes, err := s.ledger.Submit(ctx, request, []string{text}, juno.Single)
-	if err != nil {
-		return juno.Outcome{}, err
-	}
-	o := outcomes[0]
-	for range resendsMax {
-		if !resend || !errors.Is(o.Err, juno.ErrUnknown) || o.Request == 0 || ctx.Err() != nil {
-			break
-		}
-		again, err := s.ledger.Submit(ctx, o.Request, []string{text}, juno.Single)
-		if err == nil && again[0].Err == nil {
-			o = again[0]
-			o.Replayed = o.Replayed && !s.isRequest(ctx, o)
+		if len(items) == 1 && items[0].moves != "" { // a group of several is tried by pinGroup
+			if err := s.checkPin(ctx, items[0]); err != nil {
+				return v, err
+			}
 		}
 	}
-	return o, nil
+	return v, serializationFailure("other writes were committed while its reads were checked")
 }
 
-// isRequest reports whether the entry of an outcome is the command that was sent, and not the first
-// use of a reference that it repeats. In doubt it is.
-func (s *Session) isRequest(ctx context.Context, o juno.Outcome) bool {
-	_, index, err := s.logged(ctx, o.Request)
-	return err != nil || index == 0 || index == o.Index
+// checkPin returns the refusal that an item would get now.
+func (s *Session) checkPin(ctx context.Context, it *item) error {
+	found, _, err := s.trySteps(ctx, nil, []*item{it}, 0)
+	if err == nil && len(found) > 0 && isRefused(found[0].Outcome) {
+		return Refused(found[0].Outcome)
+	}
+	return err
 }
 
-// submit sends commands that stand alone.
-func (s *Session) submit(
-	ctx context.Context, first juno.RequestID, texts []string,
-) ([]juno.Outcome, error) {
-	release, err := s.coordinator.Admit(ctx)
+// sendItems sends items under preconditions: as one command if they fit, because that can be sent
+// again under one request number, and otherwise as an atomic batch.
+func (s *Session) sendItems(
+	ctx context.Context, b *buffer, items []*item, expect []journal.Expectation, separate bool,
+) (v verdict, err error) {
+	if len(items) == 1 && len(expect) == 0 {
+		v.Outcome, err = s.send(ctx, b.request, items[0].text(), false)
+		v.items, v.culprit = items, items[0]
+		return v, err
+	}
+	oneCommand := !separate && (s.rules < juno.RulesAtomic || b.request != 0 || b.untried)
+	if !oneCommand && (separate || !fitsGroup(b, items, expect)) {
+		return s.sendBatch(ctx, b.request, items, expect)
+	}
+	if err := checkGroup(items); err != nil {
+		return v, err
+	}
+	c, _, err := group(items)
+	if err == nil {
+		err = s.pinGroup(ctx, c, items)
+	}
 	if err != nil {
-		return nil, err
+		return v, err
 	}
-	defer release()
-	mode := juno.Batch
-	if len(texts) == 1 {
-		mode = juno.Single // whose number can be asked for by itself
-	}
-	outcomes, err := s.ledger.Submit(ctx, first, texts, mode)
-	if err == nil && len(outcomes) != len(texts) {
-		panic(fmt.Sprintf("transaction: %d commands, %d outcomes", len(texts), len(outcomes)))
-	}
-	return outcomes, err
+	c.Nonce, c.Expect = randomName(), expect
+	v.Outcome, err = s.send(ctx, b.request, c.String(), true)
+	return v.located(items), err
 }
 
-// numbered returns a buffer that commits under a number that the application chose. If the log has
-// that number, the block is a resend. It is then tried just before that entry, where its writes
-// have not spent the money and used the references yet.
-func (s *Session) numbered(ctx context.Context, b buffer, request juno.RequestID) (buffer, error) {
-	switch {
-	case request == 0 || request == b.request:
-		return b, nil
-	case b.request != 0:
-		return b, fail("0A000", "the transaction already has request number %d", b.request).
-			advise("A transaction is one command: number only its first write.")
-	}
-	text, index, err := s.logged(ctx, request)
-	if b.request, b.logged = request, text; text != "" {
-		s.snapshot = index - 1
-	}
-	return b, err
-}
-
-// logged returns the command that the log has under a number of the client, "" if there is none.
-func (s *Session) logged(ctx context.Context, request juno.RequestID) (string, juno.Index, error) {
-	rows, _, err := s.ask(ctx, juno.Query{
-		Text: "SELECT body, log_index FROM commands WHERE client = ? AND request_id = ?",
-		Args: juno.Args(juno.TextValue(s.ledger.Client()), juno.IntegerValue(int64(request))),
-	})
-	if err != nil || len(rows) == 0 {
-		return "", 0, err
-	}
-	return rows[0][0].Text, juno.Index(rows[0][1].Integer), nil
-}
-
-// sameWrites reports whether a logged command is the commit of these items, whatever its nonce and
-// precondition were. c is their group, nil if they make none.
-func sameWrites(logged string, items []*item, c *journal.Command) bool {
-	if len(items) == 1 && items[0].Text == logged {
-		return true
-	}
-	first, err := journal.Parse(logged)
-	if err != nil || c == nil {
+// fitsGroup reports whether items can share the size and the gas of one command.
+func fitsGroup(b *buffer, items []*item, expect []journal.Expectation) bool {
+	if b.bytes > bytesMax {
 		return false
 	}
-	first.Nonce, first.Expect = "", nil
-	return first.String() == c.String()
+	c, _, err := group(items)
+	if err != nil {
+		return false
+	}
+	gas, values := uint64(0), 0
+	for _, it := range items {
+		gas, values = gas+it.gas, values+len(it.value)
+	}
+	c.Expect = expect
+	return len(c.String()) <= bytesMax-pinBytes && gas <= cost.Program/2 &&
+		values <= journal.ValueBytesMax/4
+}
+
+// sendBatch sends items as an atomic batch that begins with the preconditions.
+func (s *Session) sendBatch(
+	ctx context.Context, first juno.RequestID, items []*item, expect []journal.Expectation,
+) (v verdict, err error) {
+	var texts []string
+	for part := range slices.Chunk(expect, expectationsAtOnce) {
+		texts = append(texts, (&journal.Command{Group: true, Expect: part}).String())
+	}
+	guards := len(texts)
+	for _, it := range items {
+		texts = append(texts, it.text())
+	}
+	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
+		return v, fail("54000", "%s", err.(*juno.RefusalError).Message).advise("Commit more often.")
+	}
+	outcomes, err := s.ledger.Submit(ctx, first, texts, juno.Atomic)
+	if err != nil {
+		return v, err
+	}
+	v = verdict{Outcome: outcomes[len(outcomes)-1], items: items, each: outcomes[guards:]}
+	if err := juno.Unanswered(outcomes); err != nil {
+		v.Outcome = juno.Outcome{Err: err, Request: outcomes[0].Request}
+	} else if i := submit.Culprit(outcomes); i >= 0 {
+		v.Outcome = outcomes[i]
+		if i >= guards {
+			v.culprit = items[i-guards]
+		}
+	}
+	return v, nil
 }

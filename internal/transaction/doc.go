@@ -4,18 +4,23 @@
 //
 // # Blocks
 //
-// The writes of a block are buffered, and COMMIT sends them as one Group. Each is first tried in
-// the table trial, after the writes before it. Queries read a snapshot plus the buffered writes
-// (package pending). At READ COMMITTED a write or a lock moves the snapshot to the newest entry; at
-// higher levels it never moves. [Mode] says which writes are not buffered.
+// The writes of a block are buffered. Each is first tried after the writes before it; a payment
+// needs only their net changes of its own accounts. Queries read a snapshot plus the buffered
+// writes (package query). COMMIT sends them as one Group if they fit, and otherwise as an atomic
+// batch. [Mode] says which writes are not buffered.
 //
-// # Serializability
+// # Isolation
 //
-// Nothing is locked. A block at SERIALIZABLE, or one that asked for a lock, records its queries.
-// COMMIT runs them again at the newest entry H, and fails if a result differs. Otherwise the group
-// is sent with "expect unchanged since H", so it applies to exactly the state that was checked. If
-// another command gets in between, the check is repeated a bounded number of times.
+// The ledger enforces every level by preconditions, so they hold among any number of servers:
 //
-// The ledger enforces the precondition, so it holds among any number of servers. A [Coordinator]
-// only helps progress: it holds back the writes of one server during these attempts.
+//   - A program applies only if it moves the money that its trial moved.
+//   - From REPEATABLE READ on, the balances that the block changes have the versions of its
+//     snapshot.
+//   - A block at SERIALIZABLE, or one that asked for a lock, records its queries. COMMIT runs them
+//     again at the newest entry, and fails if a result differs. Otherwise it expects the accounts
+//     that they read to be as they are at that entry, or the whole ledger if package reach cannot
+//     name them. If another command gets in between, the check is repeated.
+//
+// A [Coordinator] only helps progress among the sessions of one server: it has their locks on
+// accounts, and holds back their writes while a commit expects the whole ledger to be unchanged.
 package transaction

@@ -17,6 +17,9 @@ type Error struct {
 	Hint    string
 	// Refusal is the ledger's refusal, if that is the cause. Its Index is 0 if it is not logged.
 	Refusal *juno.Outcome
+	// Write is the number of the buffered statement that was refused, from 1, or 0. It may be an
+	// earlier one than the statement that has failed: see Statement.Deferred.
+	Write int
 }
 
 // Error implements error.
@@ -39,6 +42,7 @@ var ErrAborted = fail("25P02",
 type UnknownError struct {
 	Err error
 	// First is the first of Count request numbers. Sent again under them, it is executed once.
+	// Count is 0 for a transaction that is an atomic batch: it cannot be sent again.
 	First juno.RequestID
 	Count int
 }
@@ -90,7 +94,26 @@ func Explain(err error) error {
 		return err
 	}
 	_, message, _ = journal.Refused(message)
-	return rowError(nil, &refusedItem{outcome: refusal(code, "%s", message), earlier: true})
+	return refusedEarlier(refusal(code, "%s", message))
+}
+
+// refusedEarlier returns the refusal of a write that has passed its trial before.
+func refusedEarlier(o juno.Outcome) *Error {
+	e := Refused(o)
+	e.Message, e.Refusal = "an earlier write of the transaction is refused now: "+e.Message, nil
+	return e
+}
+
+// refusedItem returns the refusal of an item, which may be nil, with its row.
+func refusedItem(it *item, o juno.Outcome) *Error {
+	e := Refused(o)
+	if it == nil {
+		return e
+	}
+	if e.Write = it.statement; it.several {
+		e.Message = fmt.Sprintf("row %d was refused: %s", it.rows[0]+1, e.Message)
+	}
+	return e
 }
 
 // refusal returns the outcome of a command that is refused without being sent.
@@ -104,7 +127,8 @@ func isRefused(o juno.Outcome) bool { return o.Err == nil && o.Result.Status != 
 
 // isDuplicate reports whether a command was refused because its reference or name is taken.
 func isDuplicate(o juno.Outcome) bool {
-	return o.Result.Code == juno.CodeReference || o.Result.Code == juno.CodeExists
+	return o.Result.Code == juno.CodeReference || o.Result.Code == juno.CodeExists ||
+		o.Result.Code == juno.CodeID
 }
 
 func insertedRowConflict() *Error {
@@ -115,3 +139,36 @@ func serializationFailure(cause string) *Error {
 	return fail("40001", "could not serialize access: %s", cause).
 		advise("The transaction might succeed if retried.")
 }
+
+// WithCommitted adds to an error the entries that stay in the ledger although an application would
+// take them for rolled back. It returns err itself if there are none.
+func WithCommitted(err error, entries string) error {
+	if err == nil || entries == "" {
+		return err
+	}
+	return &CommittedError{Err: err, Entries: entries}
+}
+
+// CommittedError is an error after writes that stay.
+type CommittedError struct {
+	Err     error
+	Entries string
+	// Rows, if not 0, says that the entries are of the statement itself: those that begin in so many
+	// of its first rows.
+	Rows int
+}
+
+// Error implements error.
+func (e *CommittedError) Error() string { return e.Err.Error() + e.Note() }
+
+// Note returns what follows the message of Err.
+func (e *CommittedError) Note() string {
+	if e.Rows > 0 {
+		return fmt.Sprintf(" (the statement is too large to be atomic: rows 1 to %d stay "+
+			"committed, %s)", e.Rows, e.Entries)
+	}
+	return " (earlier statements stay committed: " + e.Entries + ")"
+}
+
+// Unwrap returns Err.
+func (e *CommittedError) Unwrap() error { return e.Err }

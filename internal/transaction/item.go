@@ -11,8 +11,9 @@ import (
 	"juno/internal/journal"
 )
 
-// item is one command: that of a CALL, of a row, or of the postings of one entry. It is immutable.
+// item is one command: that of a CALL, of a row, or of the postings of one entry.
 type item struct {
+	// Parsed has no Journal if there is an entry, because a block can have 100,000 items.
 	command.Parsed
 	// entry is set if the item comes from an INSERT and is a Post. finish makes the command of it.
 	entry *journal.Entry
@@ -26,6 +27,13 @@ type item struct {
 	// statement is the number of the statement that wrote it last, and rows are its rows there.
 	statement int
 	rows      []int
+	several bool // that statement has more than one row
+
+	// dropped is the number of the statement that skipped or replaced the item; 0: it is live.
+	dropped int
+	replaces *item // the entry that it continues
+	id string // of its first payment; see identify
+	effect
 }
 
 // incomplete reports whether the item is postings that do not balance yet.
@@ -40,83 +48,17 @@ func (it *item) incomplete() bool {
 // continued reports whether the item has postings of an earlier statement.
 func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
 
-// buffer is the commands of a block, in order. A copy is not affected by later changes.
-type buffer struct {
-	items      []*item
-	statements int            // how many were added
-	generated  int            // how many references were
-	request    juno.RequestID // that the application chose for the commit
-	logged     string         // the command that the log has under that number
-	repeated   juno.Index     // the entry that the only write of the block repeats; 0: none
-}
-
 // defaults are the values of columns that RETURNING names and a row leaves out.
 type defaults struct {
 	reference func() string // nil: none
 	date      journal.Date
 }
 
-// add returns the buffer with the rows of a statement.
-func (b buffer) add(w *juno.Write, d defaults) (buffer, error) {
-	b.items = slices.Clone(b.items)
-	b.statements++
-	named := make(map[string]int) // the places of entries that postings can join
-	for i, it := range b.items {
-		switch {
-		case it.postings && it.unnamed && it.incomplete():
-			named[""] = i
-		case it.postings && !it.unnamed:
-			named[it.entry.Reference] = i
-		}
-	}
-	for row := range w.Texts {
-		it, err := newItem(w, row, b.statements)
-		if err != nil {
-			return b, err
-		}
-		if it.postings {
-			if at, found := named[it.entry.Reference]; found {
-				if b.items[at], err = join(b.items[at], it); err != nil {
-					return b, err
-				}
-				continue
-			}
-			named[it.entry.Reference] = len(b.items)
-		}
-		b.items = append(b.items, it)
-	}
-	// An entry applies after everything that precedes its last posting.
-	slices.SortStableFunc(b.items, func(x, y *item) int { return x.statement - y.statement })
-	for _, it := range b.newest() {
-		it.finish(d)
-	}
-	return b, nil
-}
-
-// newest returns the items of the statement that was added last.
-func (b buffer) newest() []*item {
-	i := len(b.items)
-	for i > 0 && b.items[i-1].statement == b.statements {
-		i--
-	}
-	return b.items[i:]
-}
-
-// complete returns the items that can be executed as they are.
-func (b buffer) complete() []*item {
-	return slices.DeleteFunc(slices.Clone(b.items), (*item).incomplete)
-}
-
-// without returns the buffer without one item.
-func (b buffer) without(it *item) buffer {
-	b.items = slices.DeleteFunc(slices.Clone(b.items), func(x *item) bool { return x == it })
-	return b
-}
-
 func newItem(w *juno.Write, row, statement int) (*item, error) {
 	c, entry, err := command.At(w, row)
 	it := &item{
 		Parsed: c, entry: entry, optional: w.SkipConflicts, statement: statement, rows: []int{row},
+		several: len(w.Texts) > 1,
 	}
 	if entry == nil {
 		return it, err
@@ -134,6 +76,7 @@ func join(to, row *item) (*item, error) {
 		entry, copied := *to.entry, *to
 		entry.Postings = slices.Clone(entry.Postings)
 		copied.entry, copied.statement, copied.rows = &entry, row.statement, nil
+		copied.several, copied.replaces = row.several, to
 		to = &copied
 	}
 	e, p := to.entry, row.entry
@@ -148,21 +91,44 @@ func join(to, row *item) (*item, error) {
 
 // finish fills in the defaults of a new item, and makes its command.
 func (it *item) finish(d defaults) {
-	if it.entry == nil {
-		return
+	if e := it.entry; e != nil {
+		if e.Reference == "" && d.reference != nil {
+			e.Reference = d.reference()
+		}
+		e.Date, it.id = cmp.Or(e.Date, d.date), e.ID
+		it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *e})
+		it.Journal = nil
 	}
-	if it.entry.Reference == "" && d.reference != nil {
-		it.entry.Reference = d.reference()
+	it.effect = effectOf(it)
+}
+
+// command returns the item with its fields.
+func (it *item) command() command.Parsed {
+	c := it.Parsed
+	if it.entry != nil {
+		c.Journal = &journal.Command{
+			Statements: []journal.Statement{{Verb: journal.Post, Entry: *it.entry}},
+		}
 	}
-	it.entry.Date = cmp.Or(it.entry.Date, d.date)
-	it.Parsed = command.Of(journal.Statement{Verb: journal.Post, Entry: *it.entry})
+	return c
+}
+
+// text returns the item as a command of its own. A program applies only if it moves what its trial
+// moved.
+func (it *item) text() string {
+	if it.moves == "" {
+		return it.Text
+	}
+	c := it.command().Fields()
+	c.Group, c.Moves = true, cmp.Or(c.Moves, it.moves)
+	return c.String()
 }
 
 // group returns items as one command, and the item of each of its statements.
 func group(items []*item) (c *journal.Command, owners []*item, err error) {
 	c = &journal.Command{Group: true}
 	for _, it := range items {
-		members, err := it.Members()
+		members, err := it.command().Members()
 		if err != nil {
 			return nil, nil, fail("0A000", "the command cannot be part of a transaction: %v", err)
 		}
@@ -176,8 +142,8 @@ func group(items []*item) (c *journal.Command, owners []*item, err error) {
 // the nonce and the precondition.
 const bytesMax = juno.CommandTextBytesMax - 128
 
-// checkSize refuses items that do not fit in one command.
-func checkSize(items []*item) error {
+// checkGroup refuses items that do not fit in one command.
+func checkGroup(items []*item) error {
 	c, err := together(items)
 	if err == nil && (len(c.Text) > juno.CommandTextBytesMax ||
 		len(items) > 1 && len(c.Text) > bytesMax) {
@@ -188,8 +154,8 @@ func checkSize(items []*item) error {
 
 func tooLarge(size int) error {
 	return fail("54000", "the writes of the transaction take %d bytes, at most %d", size, bytesMax).
-		advise("Commit more often. SET " + ModeSetting + " = immediate has no such limit, but " +
-			"gives up atomicity: each row commits at once, and ROLLBACK cannot undo it.")
+		advise("That is the limit of one command. A transaction can be larger from rules " +
+			"version 4 on (juno upgrade), if it has no request number and no cosigners.")
 }
 
 // randomName returns 100 random bits as a nonce or a reference.
@@ -198,17 +164,18 @@ func randomName() string { return strings.ToLower(rand.Text()[:20]) }
 // Whole returns a statement whose Texts are complete as one command, and how many it is made of:
 // one for each row, or for each entry if the rows are postings. Several are a group.
 func Whole(w *juno.Write) (c command.Parsed, n int, err error) {
-	b, err := buffer{}.add(w, defaults{})
-	if err == nil && len(b.items) > 0 {
-		c, err = together(b.items)
+	var b buffer
+	if err := b.add(w, defaults{}); err != nil || b.count == 0 {
+		return c, 0, err
 	}
-	return c, len(b.items), err
+	c, err = together(b.live())
+	return c, b.count, err
 }
 
 // together returns the command of one item, or the group of several.
 func together(items []*item) (command.Parsed, error) {
 	if len(items) == 1 {
-		return items[0].Parsed, nil
+		return items[0].command(), nil
 	}
 	c, _, err := group(items)
 	if err != nil {

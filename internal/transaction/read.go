@@ -4,10 +4,13 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"math"
 	"slices"
+	"strings"
 
 	"juno"
 	"juno/internal/query"
+	"juno/internal/sql/reach"
 )
 
 // Limits of the recorded reads of a block. One that exceeds them commits only if nothing at all
@@ -17,65 +20,80 @@ const (
 	readBytesMax = 16 << 20
 )
 
-// Snapshot returns the entry that the block reads at, 0 outside a block.
+// Snapshot returns the entry that a statement of the block reads at, 0 outside a block.
 func (s *Session) Snapshot(ctx context.Context) (juno.Index, error) {
-	if s.state != Idle && s.snapshot == 0 {
+	if s.state == Idle {
+		return 0, nil
+	}
+	if s.snapshot == 0 || s.moves(&s.buffer) {
 		head, err := s.ledger.Head(ctx)
 		if err != nil {
 			return 0, err
 		}
-		s.snapshot, s.seen = head.Index, head.Time
+		s.snapshot, s.seen = max(s.snapshot, head.Index), head.Time
 	}
 	return s.snapshot, nil
 }
 
 // Read returns a query as the session runs it: in a block, at the snapshot and with the buffered
-// writes. ctx is that of Timed.
+// writes. A locking read first waits for its accounts. ctx is that of Timed.
 func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
-	s.NoteQuery()
-	switch s.state {
-	case Idle:
-		return q, nil
-	case Failed:
+	if s.state == Failed {
 		return q, ErrAborted
 	}
-	if q.At, err = s.Snapshot(ctx); err != nil {
+	s.NoteQuery()
+	s.begun = s.state == Open
+	if err := s.Settle(ctx); err != nil {
 		return q, err
 	}
-	if items := s.buffer.complete(); len(items) > 0 {
+	if parsed := lockingQuery(q); parsed == nil {
+		q, err = s.inBlock(ctx, q)
+	} else {
+		s.Lock()
+		q, err = s.lockRows(ctx, q, parsed)
+	}
+	if s.state == Idle {
+		s.unlock(0)
+	} else if err == nil && s.records() {
+		s.reads.add(q, query.ClockFrom(ctx))
+	}
+	return q, err
+}
+
+// records reports whether COMMIT checks what the block reads now.
+func (s *Session) records() bool { return s.locked || s.level == Serializable }
+
+// inBlock returns a query at the snapshot of the block and with its writes, if there is a block.
+func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err error) {
+	b := &s.buffer
+	if s.state == Idle || s.moves(b) && s.snapshot == 0 && !s.records() && b.count == 0 {
+		return q, nil // it reads the newest entry by itself
+	}
+	if q.At, err = s.Snapshot(ctx); err != nil || b.count == 0 {
+		return q, err
+	}
+	w := query.Writes{Client: s.ledger.Client(), Time: s.time}
+	if s.rules >= juno.RulesAtomic {
+		if showsPayments(q.Text) {
+			b.identify()
+		}
+		w.Steps = stepsOf(complete(b.items))
+		return w.Attach(q), checkBatch(b.count, b.bytes)
+	}
+	if items := complete(b.items); len(items) > 0 {
 		c, err := together(items)
 		if err != nil {
 			return q, err
 		}
-		q = query.Writes{Client: s.ledger.Client(), Command: c.Text, Time: s.time}.Attach(q)
+		w.Command = c.Text
 	}
-	if s.locked || s.level == Serializable {
-		s.reads.add(q, query.ClockFrom(ctx))
-	}
-	return q, nil
+	return w.Attach(q), nil
 }
 
-// Lock is LOCK TABLE, or a locking read: COMMIT checks the reads that follow. Outside a block it
-// does nothing.
-func (s *Session) Lock(ctx context.Context) error {
-	if s.state == Idle {
-		return nil
-	}
-	s.locked = true
-	return s.advance(ctx)
-}
-
-// advance moves the snapshot to the newest entry, if the isolation level allows.
-func (s *Session) advance(ctx context.Context) error {
-	if !s.moves(s.buffer) || s.snapshot == 0 {
-		return nil
-	}
-	t, err := s.try(ctx, s.buffer.complete(), 0)
-	if err == nil && isRefused(t.Outcome) {
-		return rowError(nil, &refusedItem{outcome: t.Outcome, earlier: true})
-	}
-	s.snapshot = max(s.snapshot, t.at.Index)
-	return err
+// showsPayments reports whether a query may show the id of a payment.
+func showsPayments(text string) bool {
+	text = strings.ToLower(text)
+	return strings.Contains(text, "transfers") || strings.Contains(text, "postings")
 }
 
 // readSet is the queries whose results a commit depends on.
@@ -117,6 +135,20 @@ func (r *readSet) add(q juno.Query, c query.Clock) {
 
 // argBytes is about the size of a juno.Arg.
 const argBytes = 96
+
+// accounts returns the accounts of which one has to change for a result to change, in order, and
+// false if there is no such list.
+func (r *readSet) accounts(rules uint8) (all []string, confined bool) {
+	for _, read := range r.queries {
+		accounts, ok := reach.Parse(read.query).Accounts(rules)
+		if !ok {
+			return nil, false
+		}
+		all = append(all, accounts...)
+	}
+	slices.Sort(all)
+	return slices.Compact(all), !r.dropped
+}
 
 // rebase makes the results at an entry the ones to compare with. The entry is a write of the block
 // itself, which applied under the precondition of these reads.
@@ -170,8 +202,12 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	if err == nil {
 		defer rows.Close()
 		var b []byte
+		provisional := q.At + 1
+		if s.rules >= juno.RulesAtomic {
+			provisional = math.MaxInt64
+		}
 		for row, ok := rows.Next(); ok; row, ok = rows.Next() {
-			b = appendRow(b[:0], rows.Columns(), row, q.At+1)
+			b = appendRow(b[:0], rows.Columns(), row, provisional)
 			h.Write(b)
 		}
 		err = rows.Err()
@@ -183,9 +219,9 @@ func (s *Session) digest(ctx context.Context, q juno.Query) (*[sha256.Size]byte,
 	return (*[sha256.Size]byte)(h.Sum(nil)), err
 }
 
-// appendRow encodes a row for a digest. A row that the buffered writes made or changed shows the
-// entry after the snapshot. That index, its time and its transfer ids are provisional, and left
-// out.
+// appendRow encodes a row for a digest. On released nodes, a row that the buffered writes made or
+// changed shows the entry after the snapshot. That index, its time and its transfer ids are
+// provisional, and left out.
 func appendRow(b []byte, columns []juno.Column, row []juno.Value, provisional juno.Index) []byte {
 	isProvisional := func(i int) bool {
 		return columns[i].Kind == juno.LogIndex && row[i].Integer == int64(provisional)

@@ -93,13 +93,34 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 	for _, row := range it.rows {
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
-			if values[i].Kind == juno.Null {
+			if c.Of == "request" && o.Request == 0 {
+				values[i] = juno.Value{}
+			} else if values[i].Kind == juno.Null {
 				if text := generated(c.Of, it, &o, op, client); text != "" {
 					values[i] = juno.TextValue(text)
 				}
 			}
 		}
 		r.Rows = append(r.Rows, Row{Number: row + 1, Outcome: o, Values: values})
+	}
+}
+
+// addAll adds the rows of items that were sent together.
+func (r *Result) addAll(v *verdict, client string) {
+	if v.each == nil {
+		r.outcomes = append(r.outcomes, v.Outcome)
+	}
+	r.outcomes = append(r.outcomes, v.each...)
+	op := 0
+	for i, it := range v.items {
+		r.add(it, v.outcomeOf(i), op, client)
+		switch {
+		case v.each != nil:
+		case it.entry != nil:
+			op += len(it.entry.Postings)
+		default:
+			op++
+		}
 	}
 }
 
@@ -115,7 +136,10 @@ func generated(column string, it *item, o *juno.Outcome, op int, client string) 
 	case o.Err != nil || isRefused(*o):
 	case column == "actor":
 		return client
-	case column == "transfer_id" && (!o.Replayed || it.entry == nil || it.unnamed):
+	case column == "payment_id" && it.id != "" && (!o.Replayed || it.entry == nil || it.unnamed):
+		return it.id
+	case (column == "transfer_id" || column == "payment_id") && o.Index != 0 &&
+		(!o.Replayed || it.entry == nil || it.unnamed):
 		return fmt.Sprintf("%d.%d", o.Index, op) // the first use of a reference may be anywhere
 	case it.entry == nil:
 	case column == "reference":
@@ -134,6 +158,13 @@ func generated(column string, it *item, o *juno.Outcome, op int, client string) 
 func returns(w *juno.Write, columns ...string) bool {
 	return slices.ContainsFunc(w.Returning, func(r juno.Returned) bool {
 		return slices.Contains(columns, r.Of)
+	})
+}
+
+// returnsAll reports whether a statement has RETURNING *.
+func returnsAll(w *juno.Write) bool {
+	return !slices.ContainsFunc(juno.ReturnedColumns, func(c juno.ColumnInfo) bool {
+		return !returns(w, c.Name)
 	})
 }
 

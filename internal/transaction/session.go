@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"juno"
 )
@@ -37,10 +38,12 @@ const (
 const savepointsMax = 1000
 
 // Session is the transaction state of one connection or shell. It is not safe for concurrent use.
-// Dropping it discards what is buffered.
+// Rollback releases its locks.
 type Session struct {
 	ledger      Ledger
 	coordinator *Coordinator
+	locker locker
+	lockTimeout time.Duration
 	access
 	clock
 	block
@@ -50,6 +53,8 @@ type Session struct {
 type block struct {
 	state      State
 	level      Isolation
+	rules uint8 // of the ledger, at most juno.RulesAtomic; 0: not asked yet
+	begun bool // a statement has read or written
 	snapshot   juno.Index // 0: not taken yet
 	buffer     buffer
 	time       juno.Millis // of the newest write: the commit time that trials and reads assume
@@ -61,8 +66,9 @@ type block struct {
 
 type savepoint struct {
 	name    string
-	buffer  buffer
+	mark mark
 	applied int
+	locks int
 	// readOnly returns when the savepoint is released or rolled back to.
 	readOnly bool
 }
@@ -77,7 +83,7 @@ func (s *Session) State() State { return s.state }
 func (s *Session) Isolation() Isolation { return s.level }
 
 // Buffered returns how many commands wait for COMMIT.
-func (s *Session) Buffered() int { return len(s.buffer.items) }
+func (s *Session) Buffered() int { return s.buffer.count }
 
 // Writes returns how many statements are buffered.
 func (s *Session) Writes() int { return s.buffer.statements }
@@ -85,9 +91,15 @@ func (s *Session) Writes() int { return s.buffer.statements }
 // Begin opens a block. The session must be Idle.
 func (s *Session) Begin(level Isolation) { s.block = block{state: Open, level: level} }
 
+// end forgets the block, and releases its locks.
+func (s *Session) end() {
+	s.block = block{}
+	s.unlock(0)
+}
+
 // SetIsolation changes the level of a block that has neither read nor written.
 func (s *Session) SetIsolation(level Isolation) error {
-	if level != s.level && (s.snapshot != 0 || len(s.applied) > 0) {
+	if level != s.level && s.begun {
 		return fail("25001", "SET TRANSACTION ISOLATION LEVEL must be called before any query")
 	}
 	s.level = level
@@ -97,18 +109,25 @@ func (s *Session) SetIsolation(level Isolation) error {
 // Committed names the entries of the block that were written at once, "" if there are none.
 func (s *Session) Committed() string { return describe(s.applied) }
 
-// Fail notes that a statement has failed, and with it the block, if there is one.
+// Fail notes that a statement has failed, and with it the block, if there is one. As in
+// PostgreSQL, that releases the locks since its newest savepoint.
 func (s *Session) Fail() {
-	if s.state == Open {
-		s.state = Failed
+	if s.state != Open {
+		return
 	}
+	s.state = Failed
+	kept := 0
+	if n := len(s.savepoints); n > 0 {
+		kept = s.savepoints[n-1].locks
+	}
+	s.unlock(kept)
 }
 
 // Rollback ends the block and discards its buffered writes. The error names the writes that it
 // cannot undo; the block has ended then, too.
 func (s *Session) Rollback() error {
 	applied := s.applied
-	s.block = block{}
+	s.end()
 	return notUndone(applied)
 }
 
@@ -120,7 +139,9 @@ func (s *Session) Savepoint(name string) error {
 	case len(s.savepoints) == savepointsMax:
 		return fail("54000", "more than %d savepoints", savepointsMax)
 	}
-	s.savepoints = append(s.savepoints, savepoint{name, s.buffer, len(s.applied), s.readOnly})
+	s.savepoints = append(s.savepoints, savepoint{
+name, s.buffer.mark, len(s.applied), len(s.locker.held), s.readOnly,
+})
 	return nil
 }
 
@@ -148,8 +169,9 @@ func (s *Session) RollbackTo(name string) error {
 	if err := notUndone(s.applied[to.applied:]); err != nil {
 		return err
 	}
-	s.savepoints, s.buffer, s.state = s.savepoints[:i+1], to.buffer, Open
-	s.readOnly = to.readOnly
+	s.savepoints, s.state, s.readOnly = s.savepoints[:i+1], Open, to.readOnly
+	s.buffer.restore(to.mark)
+	s.unlock(to.locks)
 	return nil
 }
 

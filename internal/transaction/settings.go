@@ -9,8 +9,9 @@ const ModeSetting = "juno.transactions"
 type Mode string
 
 const (
-	// Atomic buffers the writes of a block. A write that returns what only a commit knows is sent
-	// at once if nothing is buffered. Outside a block each row is a command of its own.
+	// Atomic is Strict with two exceptions: a statement that returns status or error_code goes row
+	// by row, and a write that returns a position is sent at once if nothing is buffered. Below
+	// juno.RulesAtomic, all statements outside a block go row by row.
 	Atomic Mode = "atomic"
 	// Strict buffers every write of a block, and applies a statement whole or not at all.
 	Strict Mode = "strict"
@@ -51,6 +52,9 @@ const (
 	RepeatableRead  Isolation = "repeatable read"
 	Serializable    Isolation = "serializable"
 )
+
+// fixed reports whether a transaction of the level has one snapshot.
+func (level Isolation) fixed() bool { return level == RepeatableRead || level == Serializable }
 
 // ParseIsolation reads the name of a level.
 func ParseIsolation(text string) (Isolation, error) {

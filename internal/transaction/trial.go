@@ -3,218 +3,220 @@ package transaction
 import (
 	"context"
 	"slices"
-	"strconv"
 	"strings"
 
 	"juno"
 	"juno/internal/journal"
 	"juno/internal/query"
+	"juno/internal/replay"
 )
 
-// trial is what buffered commands would do.
-type trial struct {
+// One trial takes so many new items, and so many bytes of them, at most.
+const trialItemsMax, trialBytesMax = 10_000, 1 << 20
+
+// report is what the next items of a buffer would do.
+type report struct {
+	at       juno.Head
+	upto     int       // the place after the last item that it is about
+	findings []finding // in order; an item without one applies as its text says
+}
+
+// finding is the outcome that a trial gives to an item.
+type finding struct {
 	juno.Outcome
-	at      juno.Head
-	culprit *item // that is refused or replayed; nil if the refusal names none
+	item    *item // nil if a refusal names none
+	earlier bool  // the item has passed a trial before
+	moves   string
+	changes []query.Change
 }
 
-// refusedItem is the refusal of a trial.
-type refusedItem struct {
-	item    *item // may be nil
-	outcome juno.Outcome
-	earlier bool // the item is of an earlier statement
-}
-
-// Error implements error.
-func (r *refusedItem) Error() string { return r.outcome.Result.Message }
-
-// admit tries a buffer to which a statement was added. It returns the buffer without the rows that
-// are to be skipped, and the outcome of the last trial. A refusal is a *refusedItem.
-func (s *Session) admit(ctx context.Context, b buffer) (buffer, juno.Outcome, error) {
-	b, err := s.admitIncomplete(ctx, b)
-	if err != nil {
-		return b, juno.Outcome{}, err
-	}
-	for {
-		t, err := s.tryFirst(ctx, b)
+// admit tries the items that were not tried yet, and drops those that are to be skipped. It returns
+// the replays among them.
+func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err error) {
+	for b.tried < len(b.items) {
+		at, err := s.trialEntry(ctx, b)
 		if err != nil {
-			return b, t.Outcome, err
+			return nil, err
 		}
-		it := t.culprit
-		if it != nil && it.statement != b.statements && isRefused(t.Outcome) {
-			return b, t.Outcome, &refusedItem{it, t.Outcome, true}
+		r, err := s.try(ctx, b, at)
+		if err != nil {
+			return nil, err
 		}
-		if s.moves(b) && (it != nil || !isRefused(t.Outcome)) {
-			s.snapshot = max(s.snapshot, t.at.Index)
+		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
+			return isRefused(f.Outcome) && (f.earlier || f.item == nil)
+		})
+		if s.moves(b) && !earlier {
+			s.snapshot = max(s.snapshot, r.at.Index)
 		}
-		if t.Result.Code == juno.CodeReference && it != nil && it.entry == nil {
-			alone, err := s.try(ctx, []*item{it}, t.at.Index)
-			if err != nil {
-				return b, t.Outcome, err
+		for _, f := range r.findings {
+			if f.Replayed && !isRefused(f.Outcome) && s.mayReplay(b, f.item) {
+				b.drop(f.item)
+				replays = append(replays, f)
+			} else if err := s.take(ctx, b, f, r.at.Index); err != nil {
+				return nil, err
 			}
-			if alone.Replayed { // the group's refusal would speak of other content
-				t.Outcome = alone.Outcome
-			}
 		}
-		if t.Replayed && it != nil && (it.unique || s.hasSeveralWrites(b)) {
-			t.Outcome = duplicate(it, t.Outcome)
-		}
-		switch {
-		case t.Replayed && it != nil && it.entry == nil:
-			b.repeated = t.Index
-			return b.without(it), t.Outcome, nil
-		case !isRefused(t.Outcome):
-			return b, t.Outcome, checkSize(b.items)
-		case it != nil && it.optional && isDuplicate(t.Outcome):
-			if it.continued() {
-				return b, t.Outcome, insertedRowConflict()
-			}
-			b = b.without(it)
-		default:
-			return b, t.Outcome, s.refuse(ctx, b, &t)
-		}
+		b.tried = r.upto
 	}
+	return replays, nil
 }
 
-// tryFirst tries the complete items of a buffer. If they are too many for one command, it tries as
-// many as fit: ON CONFLICT may still drop some.
-func (s *Session) tryFirst(ctx context.Context, b buffer) (t trial, err error) {
-	at, err := s.trialEntry(ctx, b)
-	if err != nil {
-		return t, err
+// take keeps what a trial has found of an item, skips the item, or returns why it fails.
+func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index) error {
+	it := f.item
+	if f.Replayed && !isRefused(f.Outcome) && it != nil {
+		f.Outcome = duplicate(it, f.Outcome)
 	}
-	items := b.complete()
-	for i, size := 0, 0; i < len(items); i++ { // an estimate, which is cheaper than checkSize
-		if size += len(items[i].Text); size > bytesMax && i > 0 && items[i].optional {
-			items = items[:i]
+	switch {
+	case !isRefused(f.Outcome):
+		if it != nil && !it.plain && !f.earlier {
+			it.value, it.gas, it.moves = f.Result.Value, f.Result.Gas, f.moves
+			it.changes = append(it.changes, f.changes...)
 		}
+	case f.earlier:
+		return refusedEarlier(f.Outcome)
+	case it == nil || !it.optional || !isDuplicate(f.Outcome):
+		if it != nil && it.incomplete() && f.Result.Code == juno.CodeReference {
+			f.Outcome = refusal(juno.CodeReference, "reference %q is already used",
+				it.entry.Reference)
+		}
+		return s.refuse(ctx, b, f, at)
+	case it.continued():
+		return insertedRowConflict()
+	default:
+		b.drop(it)
 	}
-	for len(items) > 1 && items[len(items)-1].optional && checkSize(items) != nil {
-		items = items[:len(items)*3/4]
-	}
-	if err := checkSize(items); err != nil {
-		return t, err
-	}
-	return s.try(ctx, items, at)
+	return nil
 }
 
 // trialEntry returns the entry after which a buffer is tried, 0 for the newest.
-func (s *Session) trialEntry(ctx context.Context, b buffer) (juno.Index, error) {
-	if s.moves(b) || s.state == Idle {
+func (s *Session) trialEntry(ctx context.Context, b *buffer) (juno.Index, error) {
+	if s.moves(b) {
 		return 0, nil
+	}
+	if s.state == Idle || b.logged != "" {
+		return s.snapshot, nil
 	}
 	return s.Snapshot(ctx)
 }
 
-// moves reports whether writes are tried at the newest entry, and move the snapshot there.
-func (s *Session) moves(b buffer) bool {
-	return s.state != Idle && s.level != RepeatableRead && s.level != Serializable && b.logged == ""
-}
-
-// readsClock reports whether what an item does may depend on the commit time.
-func readsClock(it *item) bool {
-	members, _ := it.Members()
-	return members == nil || slices.ContainsFunc(members, func(m journal.Statement) bool {
-		return m.Verb == journal.CloseBooks || m.Entry.Program != "" ||
-			m.Verb == journal.Do && juno.CommandLanguage(m.Text) == juno.LanguageHopper
-	})
+// moves reports whether each statement takes a new snapshot.
+func (s *Session) moves(b *buffer) bool {
+	return s.state != Idle && !s.level.fixed() && b.logged == ""
 }
 
 // refuse returns the error of a refused trial. What only a fixed snapshot refuses is a
 // serialization failure: the next attempt can succeed.
-func (s *Session) refuse(ctx context.Context, b buffer, t *trial) error {
-	if !s.moves(b) && s.state != Idle && b.logged == "" && checkSize(b.items) == nil {
-		now, err := s.try(ctx, b.complete(), 0)
+func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Index) error {
+	if !s.moves(b) && s.state != Idle && b.logged == "" {
+		now, err := s.try(ctx, b, 0)
 		if err != nil {
 			return err
 		}
-		if !isRefused(now.Outcome) && now.at.Index > t.at.Index {
+		refused := func(f finding) bool { return isRefused(f.Outcome) || f.Replayed }
+		if now.at.Index > at && !slices.ContainsFunc(now.findings, refused) {
 			return serializationFailure("the write depends on a change after the snapshot")
 		}
 	}
-	return &refusedItem{item: t.culprit, outcome: t.Outcome}
+	return refusedItem(f.item, f.Outcome)
 }
 
-// try asks what items would do after an entry, 0 for the newest.
-func (s *Session) try(ctx context.Context, items []*item, at juno.Index) (t trial, err error) {
-	t.Result.Status = juno.StatusOK
+// try asks what the next items of a buffer would do after an entry, 0 for the newest.
+func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, err error) {
+	if s.rules < juno.RulesAtomic {
+		return s.tryGroup(ctx, b, at)
+	}
+	used := b.summarize().used
+	var items []*item
+	size := 0
+	for r.upto = b.tried; r.upto < len(b.items) && len(items) < trialItemsMax &&
+		size < trialBytesMax; r.upto++ {
+		it := b.items[r.upto]
+		if o, twice := usedTwice(it, used); twice && it.dropped == 0 {
+			r.findings = append(r.findings, finding{Outcome: o, item: it})
+		} else {
+			items, size = append(items, it), size+len(it.Text)
+		}
+	}
+	items = probing(items)
+	found, head, err := s.trySteps(ctx, b.stepsBefore(items), items, at)
+	for _, f := range found {
+		f.item = f.item.probed()
+		r.findings = append(r.findings, f)
+	}
+	r.at = head
+	return r, err
+}
+
+// trySteps tries items after some steps that have passed before.
+func (s *Session) trySteps(
+	ctx context.Context, before []query.Step, items []*item, at juno.Index,
+) (found []finding, head juno.Head, err error) {
+	w := query.Writes{
+		Client: s.ledger.Client(), Time: s.time, Steps: append(before, stepsOf(items)...),
+	}
 	if len(items) == 0 {
-		_, t.at, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
-		return t, err
+		_, head, err = s.ask(ctx, juno.Query{Text: "SELECT 1", At: at})
+		return nil, head, err
 	}
-	text, owners := items[0].Text, items
-	if len(items) > 1 {
-		c, all, err := group(items)
-		if err != nil {
-			return t, err
-		}
-		c.Reference = randomName() // never a replay, so that a used reference is located
-		text, owners = c.String(), all
-	}
-	q := juno.Query{
-		Text: "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
-			"AND what IN ('status', 'code', 'message', 'value', 'gas')",
-		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: at,
-	}
-	if slices.ContainsFunc(items, readsClock) {
-		// A trial has the time of the entry before it, which is old on an idle ledger.
-		q = query.Writes{Client: s.ledger.Client(), Command: "(now)", Time: s.time}.Attach(q)
-	}
-	rows, head, err := s.ask(ctx, q)
+	rows, head, err := s.ask(ctx, w.Try(len(before), at))
 	if err != nil {
-		return t, err
+		return nil, head, err
 	}
-	t.at, t.Result = head, resultOf(rows)
-	if first, ok := journal.Replayed(&t.Result); ok {
-		t.Outcome = first
+	all, err := query.ReadTried(rows)
+	for _, t := range all {
+		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
+		f.Result = t.Result
+		replay.Resolve(&f.Outcome)
+		if !f.earlier {
+			f.item = items[t.Step-len(before)]
+		}
+		if f.Replayed && f.Index > head.Index { // of a step, and not of an entry
+			f.Outcome = refusal(juno.CodeReference, "the reference is used twice in the transaction")
+		}
+		found = append(found, f)
 	}
-	if t.culprit = items[0]; len(items) > 1 {
-		t.culprit = locate(&t.Result, owners)
-		t.Result.Value = valueOf(t.Result.Value, len(owners))
-	}
-	return t, nil
+	return found, head, err
 }
 
-// valueOf returns the value of the n-th statement, from 1, of the value of a group.
-func valueOf(group string, n int) string {
-	for _, v := range journal.Values(group) {
-		if v.Statement == n-1 {
-			return v.Value
+// usedTwice returns the refusal of an item that has a name of earlier ones.
+func usedTwice(it *item, used map[uniqueName]bool) (juno.Outcome, bool) {
+	for _, n := range it.names() {
+		if used[n] && n.id {
+			return refusal(juno.CodeID, "id %q is used twice in the transaction", n.name), true
+		}
+		if used[n] {
+			return refusal(juno.CodeReference, "reference %q is used twice in the transaction",
+				n.name), true
 		}
 	}
-	return ""
+	return juno.Outcome{}, false
 }
 
-// resultOf reads rows of the table trial.
-func resultOf(rows [][]juno.Value) (r juno.Result) {
-	lines := make(map[string][]string)
-	for _, row := range rows {
-		lines[row[0].Text] = append(lines[row[0].Text], row[1].Text)
+// probing returns the items that a trial executes for some new ones. Postings that do not balance
+// yet cannot be tried, so an entry with their reference and no effect is.
+func probing(items []*item) (all []*item) {
+	for _, it := range items {
+		switch {
+		case it.dropped != 0:
+		case !it.incomplete():
+			all = append(all, it)
+		case !it.unnamed && !it.continued():
+			probe := &item{entry: &journal.Entry{Reference: it.entry.Reference, Program: "(now)"}}
+			probe.finish(defaults{})
+			probe.replaces = it
+			all = append(all, probe)
+		}
 	}
-	field := func(what string) string { return strings.Join(lines[what], "\n") }
-	if r.Status = juno.StatusRefused; field("status") == "applied" {
-		r.Status = juno.StatusOK
-	}
-	r.Code, r.Message, r.Value = juno.Code(field("code")), field("message"), field("value")
-	r.Gas, _ = strconv.ParseUint(field("gas"), 10, 64) // 0 if there is none
-	return r
+	return all
 }
 
-// locate returns the item that the refusal of a group is about, and takes the place out of its
-// message: the application has not written a group.
-func locate(r *juno.Result, owners []*item) *item {
-	i, own, located := journal.Refused(r.Message)
-	if r.Code == codeGas && len(owners) > 1 && owners[0] != owners[len(owners)-1] {
-		r.Message, own = gasUsedUp, gasUsedUp // the statement's own names only what was left
+// probed returns the item that a probe stands for, and any other item as it is.
+func (it *item) probed() *item {
+	if it != nil && it.statement == 0 {
+		return it.replaces
 	}
-	switch {
-	case located && i < len(owners):
-		r.Message = own
-		return owners[i]
-	case len(owners) == 1:
-		return owners[0]
-	}
-	return nil
+	return it
 }
 
 // ask returns a short answer, and where it was read.
@@ -233,22 +235,4 @@ func (s *Session) ask(ctx context.Context, q juno.Query) ([][]juno.Value, juno.H
 		all = append(all, row)
 	}
 	return all, rows.Head(), rows.Err()
-}
-
-// Mode returns the mode that is in force if one is wanted: Immediate on a ledger without groups.
-func (s *Session) Mode(ctx context.Context, wanted Mode) (Mode, error) {
-	if wanted == Immediate || s.coordinator.upgraded.Load() {
-		return wanted, nil
-	}
-	rows, _, err := s.ask(ctx, juno.Query{
-		Text: "SELECT value FROM settings WHERE name = 'rules_version'",
-	})
-	if err != nil || len(rows) == 0 {
-		return Immediate, err
-	}
-	if version, _ := strconv.Atoi(rows[0][0].Text); version < juno.RulesJournal {
-		return Immediate, nil
-	}
-	s.coordinator.upgraded.Store(true)
-	return wanted, nil
 }

@@ -2,8 +2,6 @@ package transaction
 
 import (
 	"context"
-	"errors"
-	"fmt"
 
 	"juno"
 	"juno/internal/journal"
@@ -26,11 +24,14 @@ type Statement struct {
 	Untried bool
 	// Implicit says that the application has not opened the block that the statement is in.
 	Implicit bool
+	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because the
+	// application does not see the result before then.
+	Deferred bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
 }
 
-const returnReference = "Return reference, which is generated if the row has none."
+const returnID = "Return payment_id or reference, which is generated if the row has none."
 
 // Write executes or buffers a statement. With an error, none of its rows is in the buffer, nor in
 // the ledger unless Committed names it. Otherwise Result.Err says whether it succeeded.
@@ -42,30 +43,17 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 		return nil, err
 	}
 	s.NoteQuery()
-	mode, err := st.Mode, error(nil)
-	if s.state == Open || mode == Strict {
-		if mode, err = s.Mode(ctx, mode); err != nil {
-			return nil, err
-		}
+	s.begun = s.state == Open
+	buffered, err := s.chooseMode(ctx, &st)
+	if err != nil {
+		return nil, err
 	}
-	column := needsCommit(st.Write)
-	switch {
-	case s.state == Idle:
-	case column != "" && mode == Strict && !st.Implicit:
-		return nil, fail("0A000", "RETURNING %s is not known before COMMIT", column).
-			advise(returnReference)
-	case column != "" && s.Buffered() > 0:
-		return nil, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier writes "+
-			"wait for it", column).advise(returnReference)
-	case mode == Immediate && s.Buffered() > 0:
-		return nil, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
-			ModeSetting)
+	if s.state == Idle {
+		defer s.end()
 	}
-	buffered := s.state == Open && mode != Immediate && column == ""
 	if s.state == Idle && st.Rows != nil && (st.Locking || st.Isolation == Serializable) {
-		s.Begin(Serializable) // so that its query is recorded
+		s.state, s.level = Open, Serializable // so that its query is recorded
 		s.clock = clock{began: wallClock()}
-		defer func() { s.block = block{} }()
 	}
 	if err := s.fill(ctx, &st); err != nil {
 		return nil, err
@@ -78,12 +66,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
-	var r *Result
-	if s.reads.any() || mode == Strict && len(st.Texts) > 1 {
-		r, err = s.writeWhole(ctx, &st)
-	} else {
-		r, err = s.writeRows(ctx, &st)
-	}
+	r, err := s.writeAtOnce(ctx, &st)
 	if err == nil && s.state == Open {
 		others := len(s.applied) > 0
 		if s.noteApplied(r.outcomes); !st.Implicit {
@@ -93,14 +76,63 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	return r, err
 }
 
+// chooseMode puts the mode that is in force into a statement, and reports whether it is buffered.
+func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
+	// One row outside a block is the same in all modes, so it does not wait for a query.
+	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 {
+		if st.Mode, err = s.Mode(ctx, st.Mode); err != nil {
+			return false, err
+		}
+	}
+	column := needsCommit(st.Write)
+	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
+		column = "" // it names none, and gets NULL
+	}
+	switch {
+	case s.state == Idle:
+	case column != "" && st.Mode == Strict && !st.Implicit:
+		return false, fail("0A000", "RETURNING %s is not known before COMMIT", column).
+			advise(returnID)
+	case column != "" && s.Buffered() > 0:
+		return false, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier "+
+			"writes wait for it", column).advise(returnID)
+	case st.Mode == Immediate && s.Buffered() > 0:
+		return false, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
+			ModeSetting)
+	}
+	return s.state == Open && st.Mode != Immediate && column == "", nil
+}
+
+// Joins reports whether a statement of the mode Atomic can be part of a transaction that the
+// application has not opened. One that cannot commits by itself, after those before it.
+func (s *Session) Joins(st *Statement) bool {
+	bytes := s.buffer.bytes
+	for _, text := range st.Texts {
+		bytes += len(text)
+	}
+	return st.Mode == Atomic && st.Request == 0 && needsCommit(st.Write) == "" &&
+		checkBatch(s.buffer.count+len(st.Texts), bytes) == nil
+}
+
+// rowsBetweenChecks is after how many rows of a growing statement CheckRows looks at its size.
+const rowsBetweenChecks = 1024
+
+// CheckRows is called after each row that is added to a statement. It refuses one that has to be
+// atomic and is too large, before all of it is in memory.
+func (s *Session) CheckRows(w *juno.Write, mode Mode) error {
+	switch {
+	case len(w.Texts)%rowsBetweenChecks != 0, mode == Immediate, mode == Atomic && s.state == Idle:
+		return nil
+	case w.Into == "postings": // several rows are one command, and each takes 16 bytes of it
+		return checkBatch(0, s.buffer.bytes+16*len(w.Texts))
+	}
+	return checkBatch(s.buffer.count+len(w.Texts), 0)
+}
+
 // fill computes the rows of INSERT … SELECT.
 func (s *Session) fill(ctx context.Context, st *Statement) error {
 	if st.Rows == nil {
 		return nil
-	}
-	s.locked = s.locked || st.Locking && s.state != Idle
-	if err := s.advance(ctx); err != nil {
-		return err
 	}
 	ctx = s.Timed(ctx, *st.Rows, false)
 	q, err := s.Read(ctx, *st.Rows)
@@ -120,164 +152,127 @@ func (s *Session) fill(ctx context.Context, st *Statement) error {
 			return fail("22023", "row %d: column %v", len(st.Texts)+1, err).
 				advise("Nothing of the statement was written.")
 		}
+		if err := s.CheckRows(st.Write, st.Mode); err != nil {
+			return err
+		}
 	}
 	return rows.Err()
 }
 
-// with returns a buffer with the rows of a statement, and the defaults that it asks for.
-func (b buffer) with(st *Statement, date journal.Date) (buffer, error) {
-	var d defaults
-	generated := b.generated
-	if returns(st.Write, "date") {
-		d.date = date
-	}
-	if returns(st.Write, "reference") {
-		d.reference = randomName
-	}
-	if d.reference != nil && b.request != 0 { // sent again, it has to be the same command
-		d.reference = func() string {
-			generated++
-			return fmt.Sprintf("request-%d-%d", b.request, generated)
+// writeBuffered adds a statement to the block.
+func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, err error) {
+	deferred := st.Deferred && st.Into != "" && !st.SkipConflicts && st.Request == 0 &&
+		s.rules >= juno.RulesAtomic
+	if !deferred {
+		if err := s.Settle(ctx); err != nil {
+			return nil, err
 		}
 	}
-	b, err := b.add(st.Write, d)
-	b.generated = generated
-	return b, err
-}
-
-// writeRows sends each row, or each entry of postings, as a command of its own.
-func (s *Session) writeRows(ctx context.Context, st *Statement) (*Result, error) {
-	b, err := buffer{request: st.Request}.with(st, 0)
+	b := &s.buffer
+	before := b.mark
+	defer func() {
+		if err != nil {
+			b.restore(before)
+		}
+	}()
+	b.independent = st.Implicit && st.Mode == Atomic
+	if err := s.addToBlock(ctx, st); err != nil {
+		return nil, err
+	}
+	r = &Result{write: st.Write, Buffered: true}
+	if st.Untried {
+		b.untried, b.tried = true, len(b.items)
+	} else if !deferred {
+		err = s.admitStatement(ctx, r)
+	}
+	if err == nil {
+		err = s.checkSize(b)
+	}
 	if err != nil {
 		return nil, err
 	}
-	if n := len(b.items); st.Request != 0 && st.Numbers != 0 && n > st.Numbers {
-		e := fail("22023", "%d rows under a number for %d", n, st.Numbers)
-		return nil, e.advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", n))
+	for _, it := range liveOf(b.items[before.length:]) {
+		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
+		r.add(it, o, 0, s.ledger.Client())
 	}
-	texts := make([]string, len(b.items))
-	for i, it := range b.items {
-		texts[i] = it.Text
+	return r.sorted(), nil
+}
+
+// addToBlock puts the rows of a statement into the buffer.
+func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
+	b := &s.buffer
+	first := len(b.items)
+	s.time = wallClock()
+	if err := s.number(ctx, b, st.Request); err != nil {
+		return err
+	}
+	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
+		return err
+	}
+	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {
+		b.identify()
+	}
+	if err := checkEach(b.items[first:]); err != nil {
+		return err
+	}
+	if s.rules >= juno.RulesAtomic && !st.SkipConflicts { // before the trial of so many
+		if err := checkBatch(b.count, b.bytes); err != nil {
+			return err
+		}
+	}
+	if !s.level.fixed() {
+		return nil
+	}
+	// Any other write of these accounts before COMMIT would fail the transaction.
+	if err := s.lockWritten(ctx, changedAccounts(b.items[first:]), nil, lockExclusive); err != nil {
+		return err
+	}
+	_, err := s.Snapshot(ctx)
+	return err
+}
+
+// admitStatement tries the statement that was added last. A replay becomes its result.
+func (s *Session) admitStatement(ctx context.Context, r *Result) error {
+	b := &s.buffer
+	replays, err := s.admit(ctx, b)
+	if len(replays) > 0 {
+		r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
+		if !b.independent {
+			b.repeated = replays[0].Index
+		}
+	}
+	return err
+}
+
+// Settle tries the writes that were deferred. An error that is about one of them has its number.
+func (s *Session) Settle(ctx context.Context) error {
+	_, err := s.admit(ctx, &s.buffer)
+	return err
+}
+
+// Unsettled reports whether a write was deferred, and is not tried yet.
+func (s *Session) Unsettled() bool { return s.buffer.tried < len(s.buffer.items) }
+
+// checkSize refuses a buffer that cannot be committed whole.
+func (s *Session) checkSize(b *buffer) error {
+	if s.rules >= juno.RulesAtomic && b.request == 0 && !b.untried {
+		return checkBatch(b.count, b.bytes)
+	}
+	if b.count == 0 {
+		return nil
+	}
+	return checkGroup(b.live())
+}
+
+// checkEach refuses an entry that is longer than a command can be.
+func checkEach(items []*item) error {
+	for _, it := range items {
 		if len(it.Text) > juno.CommandTextBytesMax && it.entry != nil {
-			return nil, fail("54000", "the entry of row %d takes %d bytes, at most %d",
+			return fail("54000", "the entry of row %d takes %d bytes, at most %d",
 				it.rows[0]+1, len(it.Text), juno.CommandTextBytesMax)
 		}
 	}
-	r := &Result{write: st.Write}
-	if r.outcomes, err = s.submit(ctx, st.Request, texts); err != nil {
-		return nil, err
-	}
-	for i, it := range b.items {
-		o := r.outcomes[i]
-		if it.unique && o.Replayed && st.Request == 0 {
-			o = duplicate(it, o)
-		}
-		if !it.optional || !isDuplicate(o) {
-			r.add(it, o, 0, s.ledger.Client())
-		}
-	}
-	return r.sorted(), nil
-}
-
-// duplicate returns the refusal of a row that repeats the entry of an earlier outcome.
-func duplicate(it *item, first juno.Outcome) juno.Outcome {
-	if it.entry == nil {
-		return repeatedCommand(first.Index)
-	}
-	return refusal(juno.CodeReference, "reference %q was used by entry %d for the same content",
-		it.entry.Reference, first.Index)
-}
-
-// writeBuffered adds a statement to the block.
-func (s *Session) writeBuffered(ctx context.Context, st *Statement) (*Result, error) {
-	s.time = wallClock()
-	b, err := s.numbered(ctx, s.buffer, st.Request)
-	if err != nil {
-		return nil, err
-	}
-	if b, err = b.with(st, journal.DateOf(s.time)); err != nil {
-		return nil, err
-	}
-	r := &Result{write: st.Write, Buffered: true}
-	var last juno.Outcome
-	if st.Untried {
-		err = checkSize(b.items)
-	} else {
-		b, last, err = s.admit(ctx, b)
-	}
-	if err != nil {
-		return nil, rowError(st, err)
-	}
-	if st.Into == "" && len(b.newest()) == 0 {
-		r.Rows, r.Buffered = []Row{{Number: 1, Outcome: last}}, false // a replay
-	}
-	for _, it := range b.newest() {
-		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK}}
-		o.Result.Value = last.Result.Value
-		r.add(it, o, 0, s.ledger.Client())
-	}
-	s.buffer = b
-	return r.sorted(), nil
-}
-
-// rowError says which row of a statement a trial refused.
-func rowError(st *Statement, err error) error {
-	refused, ok := errors.AsType[*refusedItem](err)
-	if !ok {
-		return err
-	}
-	e := Refused(refused.outcome)
-	switch {
-	case refused.earlier:
-		e.Message = "an earlier write of the transaction is refused now: " + e.Message
-		e.Refusal = nil
-	case st != nil && len(st.Texts) > 1 && refused.item != nil:
-		e.Message = fmt.Sprintf("row %d was refused: %s", refused.item.rows[0]+1, e.Message)
-	}
-	return e
-}
-
-// writeWhole sends a statement at once as one command, under the preconditions of the block.
-func (s *Session) writeWhole(ctx context.Context, st *Statement) (*Result, error) {
-	if mode, err := s.Mode(ctx, Atomic); err != nil {
-		return nil, err
-	} else if mode == Immediate {
-		return nil, fail("0A000", "a write after a SERIALIZABLE or locked read needs rules "+
-			"version %d", juno.RulesJournal).advise("An administrator runs juno upgrade.")
-	}
-	b, err := buffer{request: st.Request}.with(st, 0)
-	if err == nil && st.Request != 0 {
-		b.logged, _, err = s.logged(ctx, st.Request)
-	}
-	if err == nil && st.SkipConflicts {
-		b, err = s.withoutDuplicates(ctx, b)
-	}
-	r := &Result{write: st.Write}
-	if err != nil || len(b.items) == 0 {
-		return r, rowError(st, err)
-	}
-	o, culprit, err := s.commit(ctx, b)
-	if err != nil {
-		return nil, err
-	}
-	r.outcomes = []juno.Outcome{o}
-	if isRefused(o) && culprit != nil && !returns(st.Write, "status", "error_code") {
-		return nil, rowError(st, &refusedItem{item: culprit, outcome: o})
-	}
-	for op, it := range b.items {
-		r.add(it, o, op, s.ledger.Client())
-	}
-	return r.sorted(), nil
-}
-
-// withoutDuplicates leaves out the rows that ON CONFLICT skips. Other refusals are left for the
-// commit.
-func (s *Session) withoutDuplicates(ctx context.Context, b buffer) (buffer, error) {
-	b, _, err := s.admit(ctx, b)
-	if _, refused := errors.AsType[*refusedItem](err); refused {
-		err = nil
-	}
-	return b, err
+	return nil
 }
 
 // noteApplied remembers a statement of a block that was sent at once, and lets reads see it.

@@ -22,6 +22,15 @@ type Statement struct {
 	// Params are all OpParam, in the order of the text.
 	Params  []*Expr
 	Locking bool // some query has FOR UPDATE or FOR SHARE
+	Lock Lock // what those clauses say
+}
+
+// Lock is the locking clauses of a statement.
+type Lock struct {
+	Exclusive bool // FOR UPDATE or FOR NO KEY UPDATE
+	NoWait    bool
+	// Skip is where SKIP LOCKED is in the text; zeros if it is not.
+	Skip [2]int
 }
 
 // Op says what an expression is.

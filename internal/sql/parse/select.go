@@ -114,13 +114,14 @@ func (p *Parser) fetch(q *Query, at int) {
 	}
 }
 
-// lockingClause reads FOR UPDATE and its variants. Nothing waits for a lock, so NOWAIT holds.
+// lockingClause reads FOR UPDATE and its variants. A node locks nothing: package transaction does.
 func (p *Parser) lockingClause() {
 	if p.Take(); p.Word("read", "only") {
 		return
 	}
-	if !p.Word("update") && !p.Word("no", "key", "update") && !p.Word("share") &&
-		!p.Word("key", "share") {
+	if p.Word("update") || p.Word("no", "key", "update") {
+		p.Lock.Exclusive = true
+	} else if !p.Word("share") && !p.Word("key", "share") {
 		p.FailHere("UPDATE or SHARE")
 	}
 	p.Locking = true
@@ -128,10 +129,10 @@ func (p *Parser) lockingClause() {
 		p.WantName("a table")
 	}
 	if p.IsWords("skip", "locked") {
-		Refuse(p.Peek().Start, "leave it out, and repeat a transaction that fails with 40001",
-			"SKIP LOCKED is not supported")
+		p.Lock.Skip = [2]int{p.Take().Start, p.Take().End}
+	} else if p.Word("nowait") {
+		p.Lock.NoWait = true
 	}
-	p.Word("nowait")
 }
 
 // union reads bodies joined from left to right. In PostgreSQL, INTERSECT binds tighter.

@@ -1,0 +1,185 @@
+package transaction
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+)
+
+// lockMode says what a session does with an account.
+type lockMode uint8
+
+// Sessions with the same mode share an account, except for lockExclusive. Payments commute, so
+// those of a busy account do not wait for each other.
+const (
+	lockShare     lockMode = iota // it must not change
+	lockWrite                     // a payment is on its way
+	lockExclusive                 // both
+)
+
+func (m lockMode) conflicts(other lockMode) bool { return m != other || m == lockExclusive }
+
+var (
+	errLocked   = errors.New("the account is locked")
+	errDeadlock = errors.New("deadlock")
+)
+
+// lockTable has the locks of one server on accounts. They only save transactions from failing: the
+// preconditions of a commit decide. The zero value is ready to use.
+type lockTable struct {
+	mu        sync.Mutex
+	byAccount map[string]*accountLock
+}
+
+// accountLock is the requests for one account: those that are granted, then those that wait.
+type accountLock struct {
+	account string
+	holders []*lockRequest
+	queue   []*lockRequest
+}
+
+type lockRequest struct {
+	owner   *locker
+	lock    *accountLock
+	mode    lockMode
+	granted chan struct{} // nil unless it had to wait
+}
+
+// locker is the locks of one session. The table's mu guards waiting.
+type locker struct {
+	held    []*lockRequest // in the order in which they were taken
+	waiting *lockRequest
+}
+
+// blockers returns the owners that a request has to wait for, after the requests ahead of it.
+func (r *lockRequest) blockers(ahead []*lockRequest) (all []*locker) {
+	for _, list := range [][]*lockRequest{r.lock.holders, ahead} {
+		for _, other := range list {
+			if other.owner != r.owner && other.mode.conflicts(r.mode) {
+				all = append(all, other.owner)
+			}
+		}
+	}
+	return all
+}
+
+// waitsFor reports whether a locker waits for another one, directly or not.
+func (l *locker) waitsFor(other *locker, seen map[*locker]bool) bool {
+	r := l.waiting
+	if r == nil || seen[l] {
+		return false
+	}
+	seen[l] = true
+	ahead := r.lock.queue[:slices.Index(r.lock.queue, r)]
+	return slices.ContainsFunc(r.blockers(ahead), func(b *locker) bool {
+		return b == other || b.waitsFor(other, seen)
+	})
+}
+
+// acquire takes a lock, and reports whether the owner did not have it before. Unless it may wait,
+// a conflict is errLocked.
+func (t *lockTable) acquire(
+	ctx context.Context, owner *locker, account string, mode lockMode, wait bool,
+) (fresh bool, err error) {
+	r, err := t.request(owner, account, mode, wait)
+	if r == nil || err != nil {
+		return false, err
+	}
+	if r.granted != nil {
+		select {
+		case <-r.granted:
+		case <-ctx.Done():
+			t.remove([]*lockRequest{r})
+			return false, context.Cause(ctx)
+		}
+	}
+	owner.held = append(owner.held, r)
+	return true, nil
+}
+
+// request grants or queues a request. It returns nil if the owner has the lock already.
+func (t *lockTable) request(
+	owner *locker, account string, mode lockMode, wait bool,
+) (*lockRequest, error) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	l := t.byAccount[account]
+	if l == nil {
+		if t.byAccount == nil {
+			t.byAccount = make(map[string]*accountLock)
+		}
+		l = &accountLock{account: account}
+		t.byAccount[account] = l
+	}
+	ahead := l.queue
+	for _, h := range l.holders {
+		if h.owner != owner {
+			continue
+		}
+		if h.mode == mode || h.mode == lockExclusive {
+			return nil, nil
+		}
+		ahead = nil // those who wait may wait for this owner
+	}
+	r := &lockRequest{owner: owner, lock: l, mode: mode}
+	if len(r.blockers(ahead)) == 0 {
+		l.holders = append(l.holders, r)
+		return r, nil
+	}
+	if !wait {
+		return nil, errLocked
+	}
+	r.granted, owner.waiting = make(chan struct{}), r
+	l.queue = slices.Insert(l.queue, len(ahead), r)
+	if owner.waitsFor(owner, make(map[*locker]bool)) {
+		t.withdraw(r)
+		return nil, errDeadlock
+	}
+	return r, nil
+}
+
+// release gives up the locks of an owner after the first n.
+func (t *lockTable) release(owner *locker, n int) {
+	if n < len(owner.held) {
+		t.remove(owner.held[n:])
+		owner.held = slices.Clone(owner.held[:n])
+	}
+}
+
+func (t *lockTable) remove(all []*lockRequest) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, r := range all {
+		t.withdraw(r)
+	}
+}
+
+// withdraw takes out a request, granted or not, and grants what has waited for it. t.mu is held.
+func (t *lockTable) withdraw(r *lockRequest) {
+	l, same := r.lock, func(other *lockRequest) bool { return other == r }
+	l.holders, l.queue = slices.DeleteFunc(l.holders, same), slices.DeleteFunc(l.queue, same)
+	r.owner.waiting = nil
+	var waiting []*lockRequest
+	for _, next := range l.queue {
+		if len(next.blockers(waiting)) > 0 {
+			waiting = append(waiting, next)
+			continue
+		}
+		l.holders, next.owner.waiting = append(l.holders, next), nil
+		close(next.granted)
+	}
+	if l.queue = waiting; len(l.holders) == 0 {
+		delete(t.byAccount, l.account)
+	}
+}
+
+// Waiting returns how many sessions wait for a lock.
+func (c *Coordinator) Waiting() (n int) {
+	c.locks.mu.Lock()
+	defer c.locks.mu.Unlock()
+	for _, l := range c.locks.byAccount { // order: a sum
+		n += len(l.queue)
+	}
+	return n
+}

@@ -1,0 +1,174 @@
+package transaction
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// writeAtOnce sends a statement that is not buffered.
+func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, error) {
+	b := &buffer{independent: true}
+	b.request, b.untried = st.Request, st.Untried
+	if err := b.addStatement(st, 0); err != nil {
+		return nil, err
+	}
+	if err := checkEach(b.items); err != nil {
+		return nil, err
+	}
+	byRows := b.count == 1 || st.Mode == Immediate ||
+		st.Mode == Atomic && (s.rules < juno.RulesAtomic || returns(st.Write, "status", "error_code"))
+	checked := s.reads.any() || s.depends() && st.Mode != Immediate
+	// In the mode Atomic each row has a request number, as it has if it goes by itself.
+	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
+	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
+		e := fail("22023", "%d rows under a number for %d", b.count, st.Numbers)
+		return nil, e.advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", b.count))
+	}
+	if byRows && !checked {
+		return s.writeRows(ctx, st, b.items)
+	}
+	if err := s.learnRules(ctx); err != nil {
+		return nil, err
+	}
+	if s.rules < juno.RulesJournal {
+		return nil, fail("0A000", "a write after a SERIALIZABLE or locked read needs rules "+
+			"version %d", juno.RulesJournal).advise("An administrator runs juno upgrade.")
+	}
+	return s.writeWhole(ctx, st, b, separate)
+}
+
+// writeRows sends each row, or each entry of postings, as a command that stands by itself.
+func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (*Result, error) {
+	defer s.unlock(len(s.locker.held))
+	if err := s.lockWritten(ctx, changedAccounts(items), nil, lockWrite); err != nil {
+		return nil, err
+	}
+	texts := make([]string, len(items))
+	for i, it := range items {
+		texts[i] = it.Text
+	}
+	outcomes, err := s.submit(ctx, st.Request, texts)
+	if err != nil {
+		return nil, err
+	}
+	r := &Result{write: st.Write, outcomes: outcomes}
+	for i, it := range items {
+		o := outcomes[i]
+		if it.unique && o.Replayed && st.Request == 0 {
+			o = duplicate(it, o)
+		}
+		if !it.optional || !isDuplicate(o) {
+			r.add(it, o, 0, s.ledger.Client())
+		}
+	}
+	return r.sorted(), nil
+}
+
+// writeWhole sends a statement so that all rows apply or none, under the preconditions of the
+// block. separate is that of commit.
+func (s *Session) writeWhole(
+	ctx context.Context, st *Statement, b *buffer, separate bool,
+) (*Result, error) {
+	r := &Result{write: st.Write}
+	for attempt := 1; ; attempt++ {
+		if err := s.sift(ctx, st, b, r, separate); err != nil || b.count == 0 {
+			return r.sorted(), err
+		}
+		if separate && checkBatch(b.count, b.bytes) != nil {
+			return s.writeParts(ctx, b, r)
+		}
+		v, err := s.commit(ctx, b, separate)
+		switch {
+		case err != nil:
+			return nil, err
+		case v.isRace() && st.Request == 0 && attempt < attemptsMax:
+			b.tried, b.summary = 0, summary{} // nobody was told that the row is new
+			continue
+		case v.isRace():
+			return nil, insertedRowConflict()
+		case isRefused(v.Outcome) && !returns(st.Write, "status", "error_code") && !v.isPartial():
+			return nil, refusedItem(v.culprit, v.Outcome)
+		}
+		r.addAll(&v, s.ledger.Client())
+		return r.sorted(), nil
+	}
+}
+
+// isPartial reports whether items that are refused have applied in part. That is the answer to a
+// retry of numbered rows that first went one by one.
+func (v *verdict) isPartial() bool {
+	return slices.ContainsFunc(v.each, func(o juno.Outcome) bool { return !isRefused(o) }) &&
+		slices.ContainsFunc(v.each, isRefused)
+}
+
+// sift drops the rows that ON CONFLICT skips. Of rows that may be replays, it adds those that are
+// to the result: a batch cannot have both replays and new commands.
+func (s *Session) sift(
+	ctx context.Context, st *Statement, b *buffer, r *Result, separate bool,
+) (err error) {
+	mayReplay := separate && slices.ContainsFunc(b.items, func(it *item) bool {
+		return it.entry != nil && !it.unnamed && !it.unique
+	})
+	tries := st.SkipConflicts || mayReplay || separate && checkBatch(b.count, b.bytes) != nil
+	if st.Request != 0 && (tries || !separate) {
+		var index juno.Index
+		if b.logged, index, err = s.logged(ctx, st.Request); err != nil {
+			return err
+		}
+		if index != 0 && s.state == Idle { // it is sent again, and has to be sifted alike
+			s.snapshot = index - 1
+		}
+	}
+	if !tries {
+		return nil
+	}
+	s.time = wallClock()
+	replays, err := s.admit(ctx, b)
+	for _, f := range replays {
+		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+	}
+	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil &&
+		returns(st.Write, "status", "error_code") {
+		return nil // the commit gives each row its status
+	}
+	return err
+}
+
+// writeParts sends a statement that has passed its trial and is too large for one atomic batch.
+func (s *Session) writeParts(ctx context.Context, all *buffer, r *Result) (*Result, error) {
+	items, request := all.live(), all.request
+	for sent := 0; sent < len(items); {
+		part := &buffer{independent: true}
+		part.request = request
+		for _, it := range items[sent:] {
+			if checkBatch(part.count+1, part.bytes+len(it.Text)) != nil {
+				break
+			}
+			part.items = append(part.items, it)
+			part.account(it, 1)
+		}
+		v, err := s.commit(ctx, part, true)
+		switch {
+		case err != nil:
+		case v.Err != nil:
+			err = v.Err
+		case isRefused(v.Outcome):
+			err = refusedItem(v.culprit, v.Outcome)
+		}
+		if err != nil && sent > 0 {
+			err = &CommittedError{Err: err, Entries: r.Committed(), Rows: items[sent].rows[0]}
+		}
+		if err != nil {
+			return nil, err
+		}
+		r.addAll(&v, s.ledger.Client())
+		if sent += part.count; request != 0 {
+			request += juno.RequestID(part.count)
+		}
+	}
+	return r.sorted(), nil
+}

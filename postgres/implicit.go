@@ -1,0 +1,99 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+
+	"juno/internal/transaction"
+)
+
+// implicit is the statements of one simple query, or those before one Sync, outside a block.
+// PostgreSQL makes a transaction of them, and so does Juno as far as the mode allows. A later error
+// names the writes that have committed by themselves.
+type implicit struct {
+	started   bool     // s.tx has its access mode
+	before    settings // as they were then
+	several   bool     // more than one statement may come
+	script    bool     // they are those of one simple query
+	pipelined bool // they come before one Sync
+	last bool // no statement follows the one that runs
+	open      bool     // s.tx is a block that the client has not begun
+	committed []string
+}
+
+// committedShown is how many statements such an error names.
+const committedShown = 10
+
+// startImplicit begins a transaction for a statement that is in none.
+func (s *session) startImplicit() {
+	if !s.implicit.started && s.tx.State() == transaction.Idle {
+		s.tx.Start(s.settings.readOnly())
+		s.implicit.started, s.implicit.before = true, s.settings
+	}
+}
+
+// mode returns the setting juno.transactions.
+func (s *session) mode() transaction.Mode {
+	return transaction.Mode(s.settings.get(transaction.ModeSetting))
+}
+
+// openImplicit makes a block of the running statement and those that follow it, if the mode allows.
+func (s *session) openImplicit(ctx context.Context) (err error) {
+	if s.tx.State() != transaction.Idle || !s.implicit.several || s.implicit.last {
+		return nil
+	}
+	opens := s.mode() == transaction.Strict
+	if s.mode() == transaction.Atomic {
+		opens, err = s.tx.Batches(ctx)
+	}
+	if opens {
+		s.tx.Begin(s.isolation())
+		s.implicit.open = true
+	}
+	return err
+}
+
+// joinImplicit puts a write into the implicit transaction, or commits that before a write that has
+// to stand alone.
+func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) error {
+	if s.inBlock() {
+		return nil
+	}
+	if st.Mode == transaction.Strict || s.tx.Joins(st) {
+		return s.openImplicit(ctx)
+	}
+	if !s.implicit.open || s.tx.Buffered() == 0 {
+		return nil
+	}
+	s.implicit.open = false
+	o, err := s.tx.Commit(ctx)
+	if err == nil {
+		s.deferred = nil
+		s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
+	}
+	return unknownOutcome(err, "transaction")
+}
+
+// endImplicit ends an implicit transaction.
+func (s *session) endImplicit() {
+	if s.implicit.open {
+		s.implicit.open = false
+		if err := s.commit(); err != nil {
+			s.fail(err)
+		}
+	}
+	if s.implicit = (implicit{}); len(s.settings.hidden) > 0 && !s.inBlock() {
+		s.putBack(s.settings.committed()) // SET LOCAL ends here
+	}
+}
+
+// noteCommitted remembers the entries of a statement outside a block.
+func (i *implicit) noteCommitted(entries string) {
+	switch n := len(i.committed); {
+	case entries == "" || n > committedShown:
+	case n == committedShown:
+		i.committed = append(i.committed, "and more")
+	default:
+		i.committed = append(i.committed, entries)
+	}
+}

@@ -1,0 +1,114 @@
+package postgres
+
+import (
+	"runtime"
+	"sync"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"juno/internal/transaction"
+)
+
+// lockers are sessions of one server.
+type lockers struct {
+	t           *testing.T
+	coordinator transaction.Coordinator
+	url         string
+}
+
+func newLockers(t *testing.T) *lockers {
+	ledger, alice := shop(t)
+	ledger.send(t, `Open "job:1"`, `Open "job:2"`, `Open "job:it's"`)
+	l := &lockers{t: t}
+	l.url = listen(t, ledger, Options{Sign: coordinated{alice, &l.coordinator}})
+	return l
+}
+
+// begin returns a new session that has run some statements in a block.
+func (l *lockers) begin(text, want string) *pgx.Conn {
+	l.t.Helper()
+	conn := connect(l.t, l.url)
+	wantAnswer(l.t, conn, "BEGIN; "+text, "BEGIN\n"+want)
+	return conn
+}
+
+// blocked starts statements that wait for a lock, and returns what waits for their answer.
+func (l *lockers) blocked(conn *pgx.Conn, text, want string) (wait func()) {
+	var running sync.WaitGroup
+	before := l.coordinator.Waiting()
+	running.Go(func() { wantAnswer(l.t, conn, text, want) })
+	for l.coordinator.Waiting() == before && !l.t.Failed() {
+		runtime.Gosched()
+	}
+	return running.Wait
+}
+
+const lockBob = "SELECT name FROM accounts WHERE name = 'bob' AND currency = 'USD' FOR UPDATE"
+
+func TestLockersWaitInOrder(t *testing.T) {
+	l := newLockers(t)
+	first := l.begin("BALANCE FOR UPDATE; PAY <1>", "87.5\n…")
+	second := l.begin("SELECT 1", "…")
+	locked := l.blocked(second, "BALANCE FOR UPDATE", "86.5\nSELECT 1\n")
+	paid := l.blocked(connect(t, l.url), "PAY <2>", "INSERT 0 1\n")
+	wantAnswer(t, first, "COMMIT", "COMMIT\n")
+	locked()
+	wantAnswer(t, second, "PAY <4>; COMMIT", "INSERT 0 1\nCOMMIT\n")
+	paid()
+	wantAnswer(t, first, "BALANCE", "80.5\n…")
+}
+
+func TestLockOptions(t *testing.T) {
+	l := newLockers(t)
+	holder := l.begin("BALANCE FOR SHARE; SAVEPOINT s; "+lockBob, "…")
+	l.begin("BALANCE FOR SHARE NOWAIT; ROLLBACK", "87.5\n…")
+	l.begin("BALANCE FOR UPDATE NOWAIT", "55P03 could not obtain lock …")
+	l.begin("SET LOCAL lock_timeout = 1; "+lockBob, "SET\n55P03 … lock timeout\n")
+	l.begin("SET LOCAL lock_timeout = 1; PAY <1>; COMMIT", "…55P03 … lock timeout\n")
+	l.begin("SET LOCAL statement_timeout = 1; "+lockBob, "SET\n57014 …")
+	wantAnswer(t, holder, "ROLLBACK TO s", "ROLLBACK\n")
+	l.begin(lockBob+" NOWAIT; BALANCE FOR UPDATE NOWAIT", "bob\nSELECT 1\n55P03 …")
+	l.begin(lockBob+" NOWAIT", "bob\n…") // the error has released it
+	locked := l.blocked(l.begin("SELECT 1", "…"), "BALANCE FOR UPDATE", "87.5\n…")
+	if err := holder.PgConn().Conn().Close(); err != nil {
+		t.Error(err)
+	}
+	locked()
+}
+
+func TestSkipLocked(t *testing.T) {
+	l := newLockers(t)
+	const next = "SELECT upper(a.name) n FROM accounts a WHERE name LIKE 'job:%' OR false " +
+		"ORDER BY 1 DESC LIMIT 1 FOR UPDATE SKIP LOCKED"
+	first := l.begin(next, "JOB:IT'S\nSELECT 1\n")
+	l.begin(next, "JOB:2\nSELECT 1\n")
+	l.begin(next, "JOB:1\nSELECT 1\n")
+	last := l.begin(next, "SELECT 0\n")
+	l.begin("SELECT DISTINCT name FROM accounts WHERE name = 'x' FOR UPDATE SKIP LOCKED", "SELECT 0\n")
+	wantAnswer(t, first, "PAY ('alice', 'job:it''s', 1, 'USD'); COMMIT", "…COMMIT\n")
+	wantAnswer(t, last, next, "JOB:IT'S\nSELECT 1\n")
+}
+
+func TestDeadlock(t *testing.T) {
+	l := newLockers(t)
+	a, b := l.begin("BALANCE FOR UPDATE", "…"), l.begin(lockBob, "…")
+	locked := l.blocked(a, lockBob, "bob\n…")
+	wantAnswer(t, b, "BALANCE FOR UPDATE", "40P01 deadlock detected\n")
+	locked()
+}
+
+func TestLockedPaymentsAllCommit(t *testing.T) {
+	l := newLockers(t)
+	var workers sync.WaitGroup
+	for range 8 {
+		conn := connect(t, l.url)
+		workers.Go(func() {
+			for range 10 {
+				wantAnswer(t, conn, "BEGIN; BALANCE FOR UPDATE; PAY <1>; COMMIT", "…COMMIT\n")
+			}
+		})
+	}
+	workers.Wait()
+	l.begin("BALANCE", "7.5\n…")
+}
