@@ -174,13 +174,14 @@ func checkCurrency(currency string) error {
 // cannot be the beginning of another command.
 func withMemo(memo, transfer string) (string, error) {
 	text := memo + CodeMark + transfer
+	if syntax.OpensCode(memo) && CommandLanguage(text) == DetectLanguage(text) {
+		// No mistyped program has the transfer on a line of its own, so this has one reading.
+		text = memo + CodeMark + "\n" + transfer
+	}
 	if CommandLanguage(text) != DetectLanguage(text) {
 		// The memo reads as a program or a journal command, and the transfer as its comment:
 		// "(March); rent". A line break ends that comment, and leaves a parenthesis over.
 		text = strings.TrimSuffix(text, ")") + "\n)"
-	} else if syntax.OpensCode(memo) {
-		// No mistyped program has the transfer on a line of its own, so this has one reading.
-		text = memo + CodeMark + "\n" + transfer
 	}
 	data, _, _ := strings.Cut(text, CodeMark)
 	switch {

@@ -11,13 +11,13 @@ import (
 )
 
 // checkLanguage refuses, under juno.RulesAtomic, a text that could be executed as something that
-// its author did not mean: one with two readings, or one that is signed with another language than
-// it has. A word that is no verb is refused here too, with what may have been meant.
+// its author did not mean: one whose memo would run, or one that is signed with another language
+// than it has. A word that is no verb is refused here too, with what may have been meant.
 func (r *run) checkLanguage(c *juno.Command) error {
 	if !r.unified() {
 		return nil
 	}
-	language, err := command.Language(c.Text)
+	language, err := command.SignedLanguage(c.Text)
 	if e, ok := errors.AsType[*juno.RefusalError](err); ok {
 		return refusalOf(e)
 	}

@@ -102,8 +102,8 @@ func isOpenProgram(text string) bool {
 
 // endsInCode reports whether the end of a program's text is in neither a string nor a comment.
 func endsInCode(text string) bool {
-	_, quoted, comment := syntax.Scan(text, syntax.InProgram)
-	return !quoted && !comment
+	s := syntax.Scan(text, syntax.InProgram)
+	return !s.Quoted && !s.Comment
 }
 
 func notLetter(r rune) bool { return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') }

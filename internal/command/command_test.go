@@ -102,6 +102,20 @@ func TestEveryMemoHasOneReading(t *testing.T) {
 	}
 }
 
+// A retry is identified by its text, so the text of an ordinary memo is that of every release.
+func TestMemosKeepTheirBytes(t *testing.T) {
+	for _, memo := range []string{
+		"rent", `5" disk`, `(1) 27" monitor`, `(a) 27" monitor`, `(27" monitor)`, "(March",
+		"(Invoice 12; May", "(see invoice; May)", "(gift) for Ann :); thanks", "Group (A; B",
+		`Post office, 5" box`, "Open day; tickets (2",
+	} {
+		got, err := juno.TransferText("a", "b", juno.NewAmount(1), "USD", memo)
+		if want := memo + "##CODEtransfer(a->b, 1 USD)"; got != want || err != nil {
+			t.Errorf("got %q, %v, want %q", got, err, want)
+		}
+	}
+}
+
 // The fields of a row and its text are one command, and a text that a program has changed wins.
 func TestFieldsOfRows(t *testing.T) {
 	for into, columns := range map[string][]string{

@@ -21,16 +21,24 @@ var errTwoReadings = &juno.RefusalError{
 // reads both as a memo with a command and as a program or a journal command
 // (docs/RECEIPTS.md). No text of juno.TransferText does, and no canonical text without a program.
 func Language(text string) (juno.Language, error) {
-	language := juno.CommandLanguage(text)
+	language, err := SignedLanguage(text)
 	memo, rest, marked := strings.Cut(text, juno.CodeMark)
-	if !marked {
-		return language, nil
-	}
-	if language == juno.LanguageHoplite && syntax.OpensCode(memo) && !breaksLine(rest) {
+	if marked && language == juno.LanguageHoplite && syntax.OpensCode(memo) && !breaksLine(rest) {
 		return language, errTwoReadings // the ledger would run what may be a comment
 	}
+	return language, err
+}
+
+// SignedLanguage is Language for a text that is signed already. It accepts a memo that reads as a
+// mistyped program: that reading cannot be executed, and released clients write such memos.
+func SignedLanguage(text string) (juno.Language, error) {
+	language := juno.CommandLanguage(text)
+	first := strings.Index(text, juno.CodeMark)
+	if first < 0 {
+		return language, nil
+	}
 	last := strings.LastIndex(text, juno.CodeMark)
-	if (language != juno.LanguageHoplite || last > len(memo)) &&
+	if (language != juno.LanguageHoplite || last > first) &&
 		isWhole(text[last+len(juno.CodeMark):]) {
 		return language, errTwoReadings // the ledger would run what may be a memo
 	}
@@ -59,6 +67,5 @@ func isWhole(text string) bool {
 	if found == nil || found[1] == "" {
 		return found != nil
 	}
-	depth, quoted, _ := syntax.Scan(text, syntax.InProgram)
-	return depth == 0 && !quoted
+	return syntax.Scan(text, syntax.InProgram).Closed()
 }

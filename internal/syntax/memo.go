@@ -13,30 +13,42 @@ const (
 	inProse   = math.MaxInt
 )
 
-// Scan returns what is open at the end of a text. A semicolon begins a comment from a depth on.
-func Scan(s string, comments int) (depth int, quoted, comment bool) {
-	for i := 0; i < len(s); i++ {
-		switch c := s[i]; {
-		case comment:
-			comment = c != '\n'
-		case quoted && c == '\\':
+// Scanned is what is open at the end of a text.
+type Scanned struct {
+	Depth           int
+	Quoted, Comment bool
+	// Loose reports a word or a string outside all parentheses.
+	Loose bool
+}
+
+// Closed reports whether all parentheses and strings are closed.
+func (s Scanned) Closed() bool { return s.Depth == 0 && !s.Quoted }
+
+// Scan reads a text in which a semicolon begins a comment from a depth on.
+func Scan(text string, comments int) (s Scanned) {
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case s.Comment:
+			s.Comment = c != '\n'
+		case s.Quoted && c == '\\':
 			i++
-		case c == '"':
-			quoted = !quoted
-		case quoted:
+		case s.Quoted:
+			s.Quoted = c != '"'
 		case c == ';':
-			comment = depth >= comments
+			s.Comment = s.Depth >= comments
 		case c == '(':
-			depth++
+			s.Depth++
 		case c == ')':
-			depth--
+			s.Depth--
+		case !IsBlank(c):
+			s.Quoted, s.Loose = c == '"', s.Loose || s.Depth <= 0
 		}
 	}
-	return depth, quoted, comment
+	return s
 }
 
 // clauses can follow the verb of a journal command, besides a quote and a brace.
-var clauses = strings.Fields("ref date memo tag nonce debit credit run key expect")
+var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect")
 
 // BeginsProse reports whether what follows a verb begins with a word that no command has there.
 func BeginsProse(text string) bool {
@@ -45,25 +57,36 @@ func BeginsProse(text string) bool {
 	for n < len(text) && isLetter(text[n]) {
 		n++
 	}
-	return n > 0 && text[:n] != "id" && !slices.Contains(clauses, text[:n])
+	return n > 0 && !slices.Contains(clauses, text[:n])
 }
 
 // OpensCode reports whether a memo reads as a program or a journal command with a parenthesis or a
-// quote too many or too few, in whose comment or string the Mark stands.
+// quote too many or too few, in whose comment or string the Mark stands. Ordinary prose does not,
+// such as `(1) 27" monitor` or `(Invoice 12; May`.
 func OpensCode(memo string) bool {
+	var s Scanned
 	memo = SkipBlanks(memo)
-	comments := InProgram
-	if verb := Verb(memo); verb != "" {
-		rest := SkipBlanks(memo[len(verb):])
-		end := strings.IndexAny(rest+" ", blanks+`"{(`)
-		if end > 0 && !slices.Contains(clauses, rest[:end]) {
-			return false
-		}
-		comments = inJournal
-	} else if memo == "" || memo[0] != '(' && memo[0] != ';' {
+	if verb := Verb(memo); verb != "" && beginsClause(SkipBlanks(memo[len(verb):])) {
+		s = Scan(memo, inJournal)
+	} else if !beginsProgram(memo) {
+		return false
+	} else if s = Scan(memo, InProgram); s.Loose {
 		return false
 	}
-	_, quoted, comment := Scan(memo, comments)
-	depth, open, _ := Scan(memo, inProse)
-	return quoted || comment && (depth != 0 || open)
+	return s.Quoted || s.Comment && !Scan(memo, inProse).Closed()
+}
+
+// beginsClause reports whether a text begins as what follows the verb of a journal command.
+func beginsClause(text string) bool {
+	end := strings.IndexAny(text, blanks+`"{(`)
+	return end == 0 && text[0] != '(' || end > 0 && slices.Contains(clauses, text[:end])
+}
+
+// beginsProgram reports whether a text begins with a comment, or with a parenthesis that no capital
+// or digit follows.
+func beginsProgram(text string) bool {
+	if len(text) > 1 && text[0] == '(' {
+		return (text[1] < 'A' || text[1] > 'Z') && (text[1] < '0' || text[1] > '9')
+	}
+	return strings.HasPrefix(text, ";")
 }

@@ -20,7 +20,7 @@ export function languageOf(command: string): number {
 
 // The beginning of a program, which is the group, or of a journal command.
 const CODE_BEGINS =
-  /^[ \t\r\n]*(?:([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)[ \t\r\n"{(])))/;
+  /^[ \t\r\n]*(?:(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)[ \t\r\n"{(])))/;
 // A transfer, an AdjustAccount, or the beginning of a program, which is the group.
 const AFTER_MEMO =
   /^[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*$|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*$|(?:;[^\n]*\n[ \t\r\n]*)*(\())/s;
@@ -45,7 +45,8 @@ export function onlyLanguageOf(text: string): number {
 function opensCode(memo: string): boolean {
   const begins = CODE_BEGINS.exec(memo);
   if (!begins) return false;
-  const { quoted, comment } = openAtEnd(memo, begins[1] ? -Infinity : 1);
+  const { quoted, comment, loose } = openAtEnd(memo, begins[1] ? -Infinity : 1);
+  if (begins[1] && loose) return false;
   return quoted || (comment && !openAtEnd(memo, Infinity).closed);
 }
 
@@ -55,20 +56,21 @@ function isWhole(text: string): boolean {
   return found !== null && (!found[1] || openAtEnd(text, -Infinity).closed);
 }
 
-/** Says what is open at the end of a text. A semicolon begins a comment from a depth on. */
-function openAtEnd(text: string, comments: number): Record<"closed" | "quoted" | "comment", boolean> {
-  let [depth, quoted, comment] = [0, false, false];
+/** Says what is open at the end of a text, and whether a word or a string is loose: outside all
+ * parentheses. A semicolon begins a comment from a depth on. */
+function openAtEnd(text: string, comments: number): Record<"closed" | "quoted" | "comment" | "loose", boolean> {
+  let [depth, quoted, comment, loose] = [0, false, false, false];
   for (let i = 0; i < text.length; i++) {
     const c = text[i];
     if (comment) comment = c !== "\n";
     else if (quoted && c === "\\") i++;
-    else if (c === '"') quoted = !quoted;
-    else if (quoted) continue;
+    else if (quoted) quoted = c !== '"';
     else if (c === ";") comment = depth >= comments;
     else if (c === "(") depth++;
     else if (c === ")") depth--;
+    else if (!" \t\r\n".includes(c!)) [quoted, loose] = [c === '"', loose || depth <= 0];
   }
-  return { closed: depth === 0 && !quoted, quoted, comment };
+  return { closed: depth === 0 && !quoted, quoted, comment, loose };
 }
 
 /** Says whether every MARK is in a string or a comment, and all strings and parentheses are closed.

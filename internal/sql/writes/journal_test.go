@@ -93,6 +93,9 @@ func TestCommandWithValues(t *testing.T) {
 		{"Post Ann's##CODEtransfer(a->O'B, 1 X)", "Post Ann's##CODEtransfer(a->O'B, 1 X)", nil},
 		{"Post 'tis##CODEtransfer(a->b, 1 X)", "Post 'tis##CODEtransfer(a->b, 1 X)", nil},
 
+		// A mark in a literal is data, although what follows it would be a program with a comment.
+		{"Reverse 'x##CODE(f) ;'", `Reverse "x\u{23}#CODE(f) ;"`, nil},
+
 		{"Group { Do $1 }", "error want a command in double quotes", []any{"CreateAccount a"}},
 		{"Group { $1 'a' }", "error want Do, Open", []any{"Open"}},
 		{"Post run $1", "error run takes a call", []any{"(f)"}},

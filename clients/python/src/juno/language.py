@@ -18,8 +18,8 @@ REFERENCE_FIRST = re.compile(
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
 CODE_BEGINS = re.compile(
-    r"([(;])|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
-    r'(?:["{]|[ \t\r\n]+(?:["{(]|(?:ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
+    r"(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
+    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
     r'[ \t\r\n"{(]))'
 )
 # A transfer, an AdjustAccount, or the beginning of a program, which is the group.
@@ -66,8 +66,10 @@ def opens_code(memo: str) -> bool:
     begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
     if not begins:
         return False
-    _, quoted, comment = open_at_end(memo, -math.inf if begins[1] else 1)
-    return quoted or (comment and any(open_at_end(memo, math.inf)))
+    _, quoted, comment, loose = open_at_end(memo, -math.inf if begins[1] else 1)
+    if begins[1] and loose:
+        return False
+    return quoted or (comment and any(open_at_end(memo, math.inf)[:2]))
 
 
 def is_whole(text: str) -> bool:
@@ -76,10 +78,11 @@ def is_whole(text: str) -> bool:
     return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
 
 
-def open_at_end(text: str, comments: float) -> tuple[int, bool, bool]:
-    """Returns the depth of parentheses, and whether a string or a comment is open. A semicolon
-    begins a comment from the depth comments on."""
-    depth, quoted, comment, escaped = 0, False, False, False
+def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
+    """Returns the depth of parentheses, whether a string or a comment is open, and whether a word
+    or a string stands outside all parentheses. A semicolon begins a comment from the depth
+    comments on."""
+    depth, quoted, comment, escaped, loose = 0, False, False, False, False
     for c in text:
         if comment:
             comment = c != "\n"
@@ -87,8 +90,9 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool]:
             quoted, escaped = escaped or c != '"', not escaped and c == "\\"
         else:
             quoted, comment = c == '"', c == ";" and depth >= comments
+            loose = loose or (depth <= 0 and c not in "(); \t\r\n")
             depth += (c == "(") - (c == ")")
-    return depth, quoted, comment
+    return depth, quoted, comment, loose
 
 
 def is_idempotent(text: str) -> bool:
