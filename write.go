@@ -311,7 +311,11 @@ func (r *writtenRow) command() (string, error) {
 	case r.clauses != nil:
 		return r.post()
 	}
-	return TransferText(r.Source, r.Target, r.Amount, r.Currency, r.Memo)
+	text, err := TransferText(r.Source, r.Target, r.Amount, r.Currency, r.Memo)
+	if cell, ok := errors.AsType[*CellError](err); ok && cell.Column == "memo" {
+		return r.post() // it quotes its memo, so it takes any
+	}
+	return text, err
 }
 
 // text returns where the text of a column goes.

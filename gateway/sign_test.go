@@ -136,8 +136,8 @@ func TestSQLIsSigned(t *testing.T) {
 		},
 		{
 			400, `{` + insert + `,"args":{"to":"bob","amount":1,` +
-				`"memo":"##CODEtransfer(alice->x, 1 USD)"}}`,
-			"has ##CODE in it",
+				`"memo":"a\u0000b"}}`,
+			"is not UTF-8 without zero bytes",
 		},
 		{400, `{` + insert + `}`, "parameter :to has no value"},
 		{400, `{"text":"transfer(alice->bob, 1 USD)","args":[1]}`, "args only with sql"},

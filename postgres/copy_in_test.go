@@ -35,7 +35,7 @@ func TestCopyIn(t *testing.T) {
 		{table, "", "COPY 0"},
 		{table, "alice\tbob\t1\tUSD\tx\nalice\tbob\t1,5\tUSD\tx\n", "row 2: amount: invalid"},
 		{table, "alice\tbob\t1\tUSD\tx\nalice\tbob\t1\tUSD\n", "row 2: 4 values for 5 columns"},
-		{table, "alice\tbob\t1\tUSD\tx##CODEtransfer(alice->eve, 1 USD)\n", "row 1: memo "},
+		{table, "alice\tbob\t1\tUSD\t" + strings.Repeat("x", 65_530) + "\n", "row 1: memo "},
 		{"COPY transfers FROM STDIN", "", "the columns have to be named"},
 		{"COPY log (log_index) FROM STDIN", "", "cannot be written"},
 	} {

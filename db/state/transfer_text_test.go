@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/command"
 )
 
 // Whatever a memo and the names look like, the text is signed and read as that transfer.
@@ -29,6 +30,9 @@ func TestTransferTextIsAlwaysATransfer(t *testing.T) {
 		if refusal != nil || st.Memo != memo || st.Accounts[0] != source ||
 			st.Accounts[1] != target {
 			t.Fatalf("%q: %+v, %v", text, st, refusal)
+		}
+		if _, err := command.Language(text); err != nil {
+			t.Fatalf("%q: %v", text, err)
 		}
 		broken += strings.Count(text, "\n")
 	}
