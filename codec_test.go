@@ -324,10 +324,13 @@ func formats(t testing.TB) []format {
 		Prev: scene.hashes[7], Entry: *scene.entry(8), Certificate: scene.detached(Commit, 8, 8),
 	}
 	recovered := newScene(t, 1).recovered()
+	atomic, _, _ := testBatch(t, 1)
+	atomic.Atomic, atomic.Count = true, BatchCommandsMax+1
 	all := []format{
 		{"command", scene.entries[1].Payload, commandAgain},
 		{"command batched", scene.entries[4].Payload, commandAgain},
 		{"batch head", scene.entries[3].Payload, batchAgain},
+		{"batch head atomic", atomic.Payload(), batchAgain},
 		{"key register", scene.entries[2].Payload, keyOpAgain},
 		{"key revoke", revoke.Payload(), keyOpAgain},
 		{"key replace", replace.Payload(), keyOpAgain},

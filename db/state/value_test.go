@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/internal/journal"
 )
 
 // goldenValues fix the bytes of every value.
@@ -244,6 +245,7 @@ func FuzzElement(f *testing.F) {
 	for _, e := range elements {
 		f.Add(e.Key, e.Value)
 	}
+	f.Add([]byte(journal.BatchQuotaPrefix+"eve"), journal.AppendQuota(nil, journal.Quota{Limit: 9}))
 	f.Add([]byte("walice"), []byte{1, 9, 1, 0x78})
 	f.Fuzz(func(t *testing.T, key, value []byte) {
 		if k, err := ParseKey(key); err == nil && k.Kind == KindBalance {

@@ -25,6 +25,11 @@ var canonical = []string{
 	`Group ref "g" nonce "n" expect "a" USD version 0 expect unchanged since 7 ` +
 		`{ Open "a"; Post run (f "}"); Reverse "r" }`,
 	`Group ref "g" key "k" nonce "n" { Do "rent\u{23}#CODEtransfer(a->\"b; }\", 1 USD)"; Do "" }`,
+	`Post id "p-1" ref "r" debit "a" 1 USD, credit "b" 1 USD`,
+	`Group { Do id "p-2" "transfer(a->b, 1 USD)"; Reverse "r" id "p-3" }`,
+	`Group expect "a" state "` + strings.Repeat("ab", 16) + `" { }`,
+	`Group expect moves "` + strings.Repeat("ab", 16) + `" { Post run (f) }`,
+	`SetQuota "eve" batch 1000`,
 	`Group { Do "(f \"\\\"\u{0}\")\n; c"; Open "a" }`,
 }
 

@@ -128,6 +128,30 @@ func rowOf(cells []string) [][]juno.Value {
 	return [][]juno.Value{row}
 }
 
+// FuzzReports reads the rows that a node reports, whose cells are separated by zero bytes here.
+// What is accepted is written and read again as the same.
+func FuzzReports(f *testing.F) {
+	tried := Tried{Step: 2, Moves: "ab", Changes: []Change{{"a", "USD", juno.NewAmount(-3)}}}
+	state := State{true, "e", map[string]uint64{"USD": 7}}
+	f.Add(strings.Join(tried.Row(), "\x00"))
+	f.Add(strings.Join(state.Row("a"), "\x00"))
+	f.Fuzz(func(t *testing.T, text string) {
+		cells := strings.Split(text, "\x00")
+		if got, err := ReadTried(rowOf(cells)); err == nil {
+			again, err := ReadTried(rowOf(got[0].Row()))
+			if err != nil || fmt.Sprint(again) != fmt.Sprint(got) {
+				t.Fatalf("%+v is read again as %+v, %v", got, again, err)
+			}
+		}
+		if got, err := ReadStates(rowOf(cells)); err == nil {
+			again, err := ReadStates(rowOf(new(got[cells[0]]).Row(cells[0])))
+			if err != nil || !reflect.DeepEqual(again, got) {
+				t.Fatalf("%+v is read again as %+v, %v", got, again, err)
+			}
+		}
+	})
+}
+
 func TestReportsRoundTrip(t *testing.T) {
 	third, _ := juno.ParseAmount("-1%3")
 	for _, want := range []Tried{
