@@ -47,7 +47,9 @@ func (l *Ledger) loadQuotas(at juno.Index) error {
 
 // quotaSettings returns the rows of the table settings for the clients that have had a quota.
 func (v *view) quotaSettings() (rows []sql.SettingRow, err error) {
-	add := func(name, value string) { rows = append(rows, sql.SettingRow{Name: name, Value: value}) }
+	add := func(name, value string) {
+		rows = append(rows, sql.SettingRow{Name: name, Value: value})
+	}
 	err = v.eachQuota(journal.QuotaPrefix, func(client string, q journal.Quota) {
 		add("quota_bytes/"+client, journal.FormatLimit(q.Limit))
 		add("quota_used_bytes/"+client, strconv.FormatUint(q.Used, 10))

@@ -47,7 +47,8 @@ func (j *journalRun) repeats() (*journal.Reference, error) {
 		return nil, refuseUsed(name, first)
 	}
 	if difference := j.difference(first); difference != "" {
-		return nil, refuse(juno.CodeReference, "%s: %s", refuseUsed(name, first).Message, difference)
+		return nil, refuse(juno.CodeReference, "%s: %s", refuseUsed(name, first).Message,
+			difference)
 	}
 	return first, nil
 }

@@ -118,7 +118,8 @@ func (l *ledger) sendAll(signers string, texts []string) juno.Code {
 		if i == 0 {
 			want, wantMoney = got, l.money()
 		}
-		if got.Code != want.Code || got.Message != want.Message || !maps.Equal(l.money(), wantMoney) {
+		if got.Code != want.Code || got.Message != want.Message ||
+			!maps.Equal(l.money(), wantMoney) {
 			l.t.Fatalf("%s> %s: %s %s\nbut %s: %s %s", signers, text, got.Code, got.Message,
 				texts[0], want.Code, want.Message)
 		}
