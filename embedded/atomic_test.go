@@ -78,7 +78,7 @@ func TestAtomicBatchAppliesAllOrNone(t *testing.T) {
 			"ok ok ok", "1",
 		},
 		{[]string{`Open "d"`, "no command"}, "E-ATOMIC E-LANG", "1"},
-		{[]string{`Post debit "a" 1 XXX, credit "d" 1 XXX`}, "E-NOACCT", "1"},
+		{[]string{`Open "d"`}, "ok", "1"}, // the refused batch left no account
 		{payroll("r", 2), "ok ok", "3"},
 		{payroll("r", 2), "replay replay", "3"},
 		{payroll("r", 3), "E-REFERENCE E-ATOMIC E-ATOMIC", "3"},
