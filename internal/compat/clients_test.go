@@ -12,9 +12,9 @@ import (
 // withLibraries are the releases that have Python and TypeScript clients.
 var withLibraries = releases[1:]
 
-// rules3Ledgers returns a new ledger and an upgraded one. In both alice holds money, and has
+// newRulesLedgers returns a new ledger and an upgraded one. In both alice holds money, and has
 // received a journal entry.
-func rules3Ledgers(t *testing.T) []string {
+func newRulesLedgers(t *testing.T) []string {
 	now := current(t)
 	fresh, upgraded := filepath.Join(t.TempDir(), "new"), release("ddd072e").unpack(t, "single")
 	now.run(t, "init", fresh, "--clients", "bank,alice")
@@ -52,14 +52,14 @@ for await (const entry of ledger.follow(Number(from))) if (entry.index === paid.
 `
 
 // The Python and TypeScript clients of a release pay, verify receipts and follow the log on
-// ledgers of rules version 3.
+// ledgers of the newest rules version.
 func TestReleasedLibrariesOnNewRules(t *testing.T) { eachOf(t, withLibraries, useLibraries) }
 
 func useLibraries(t *testing.T, r release) {
 	source := r.source(t)
 	script, err := filepath.Abs("testdata/use_gateway.py")
 	check(t, err)
-	for _, dir := range rules3Ledgers(t) {
+	for _, dir := range newRulesLedgers(t) {
 		url, key := current(t).gateway(t, dir), filepath.Join(dir, "keys", "alice.key")
 		got := runIn(t, source, "python", "python3", script, url, key)
 		if !strings.HasPrefix(got, "applied\nrefused\n") ||
@@ -155,12 +155,12 @@ func TestVerifiersOnNewRules(t *testing.T) {
 			}
 		}
 	}
-	for _, dir := range rules3Ledgers(t) {
+	for _, dir := range newRulesLedgers(t) {
 		file := filepath.Join(t.TempDir(), "whole.juno")
 		now.run(t, "snapshot", "export", dir, file, "--whole")
 		proves("juno_export.py", file)
 		for line := range strings.Lines(now.run(t, "log", dir)) {
-			if strings.Contains(line, "upgrade to rules version 3") {
+			if strings.Contains(line, "upgrade to rules version 4") {
 				upgrades++
 				receipt := now.run(t, "receipt", dir, strings.Fields(line)[0])
 				check(t, os.WriteFile(file, []byte(receipt), 0o600))

@@ -194,7 +194,7 @@ func answersFollowTheRules(t *testing.T, file string) {
 	t.Run("rules 2", func(t *testing.T) {
 		sameAnswers(t, c.answersOf(t, current(t), c.of.unpack(t, c.fixture)), older, newer)
 	})
-	t.Run("rules 3", func(t *testing.T) {
+	t.Run("upgraded", func(t *testing.T) {
 		dir := c.of.unpack(t, c.fixture)
 		current(t).run(t, "upgrade", dir)
 		sameAnswers(t, c.answersOf(t, current(t), dir), newer, older)

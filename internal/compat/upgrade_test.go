@@ -64,8 +64,8 @@ func TestUpgradeDirectory(t *testing.T) {
 			r.program(t).shell(t, []string{dir, "--as", "alice"}, "transfer(alice->bob, 1 USD)")
 		}
 		for _, want := range []string{
-			"upgraded to rules version 3",
-			"has rules version 3 already",
+			"upgraded to rules version 4",
+			"has rules version 4 already",
 		} {
 			if got := now.run(t, "upgrade", dir); !strings.Contains(got, want) {
 				t.Errorf("got %q, want %q", got, want)

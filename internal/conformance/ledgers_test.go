@@ -4,14 +4,19 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"sync"
 	"testing"
 
+	"juno"
+	"juno/datadir"
 	"juno/internal/launch"
 	"juno/internal/ports"
 	"juno/internal/testenv"
+	"juno/vfs"
+	"juno/wal"
 )
 
 // signer is the client of all front ends, an operator.
@@ -64,6 +69,23 @@ func newLedger(t *testing.T) string {
 	run(t, "init", dir, "--clients", signer)
 	run(t, append([]string{"shell", dir}, seed...)...)
 	return dir
+}
+
+// newLedgerUnder is newLedger for a given rules version.
+func newLedgerUnder(t *testing.T, rules uint8) string {
+	d, err := datadir.Create(t.TempDir(), datadir.Options{Clients: []string{signer}})
+	check(t, err)
+	d.Genesis.Contracts, d.Genesis.Nonce = rules, juno.Hash{1}
+	id := d.Genesis.ID()
+	check(t, os.RemoveAll(d.LogPath()))
+	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
+		juno.Pos{Hash: id})
+	check(t, err)
+	check(t, log.Close())
+	genesis := juno.AppendGenesis(nil, d.Genesis)
+	check(t, os.WriteFile(filepath.Join(d.Path, "genesis"), genesis, 0o600))
+	run(t, append([]string{"shell", d.Path}, seed...)...)
+	return d.Path
 }
 
 // The payments before and after the snapshot that a partial ledger begins with.

@@ -61,7 +61,17 @@ func into(columns string) string {
 // content of idempotency keys follow from these bytes, so a retry across an upgrade needs them.
 func TestSignedTexts(t *testing.T) {
 	t.Parallel()
-	dir, used := newLedger(t), 0
+	for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+		t.Run(fmt.Sprint("rules ", rules), func(t *testing.T) {
+			dir := newLedgerUnder(t, rules)
+			payInEverySpelling(t, dir)
+			compareSigned(t, signedTexts(t, dir))
+		})
+	}
+}
+
+func payInEverySpelling(t *testing.T, dir string) {
+	used := 0
 	unique := func(text string) string {
 		used++
 		return strings.ReplaceAll(text, "@", fmt.Sprint("r", used))
@@ -123,7 +133,6 @@ func TestSignedTexts(t *testing.T) {
 	}
 	check(t, conn.Close(t.Context()))
 	stop()
-	compareSigned(t, signedTexts(t, dir))
 }
 
 // numbered gives each statement of a block names of its own.
@@ -135,7 +144,8 @@ func numbered(block string) string {
 	return strings.Join(statements, ";\n")
 }
 
-var nonce = regexp.MustCompile(`nonce "\w+"`)
+// A text with a nonce is never signed twice, so its precondition may differ between rules versions.
+var nonce = regexp.MustCompile(`nonce "\w+"( expect moves "\w+")?`)
 
 // signedTexts returns the language and the text of each command in the log, without its nonce.
 func signedTexts(t *testing.T, dir string) (lines []string) {

@@ -226,9 +226,7 @@ var cases = []testCase{
 	{name: "several rows, one refused", long: true, steps: []step{
 		funded,
 		insert(row(80)+", ('@a', '@b', 80, 'USD')", "refused E-FUNDS"),
-		paid("80", noInsert, exception{
-			"http", "0", "a request has one outcome; the others apply row by row by default",
-		}),
+		paid("0", exception{"shell", "80", "outside a transaction it shows each row's outcome"}),
 	}},
 	{name: "NULL and empty text", steps: []step{
 		query("SELECT NULL AS a, '' AS b, 1 AS c", "NULL|''|1"),
