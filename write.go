@@ -35,7 +35,8 @@ type Write struct {
 	Parameters []ValueKind
 	// Returning are the columns of the answer. Without any the answer is a tag.
 	Returning []Returned
-	// SkipConflicts is ON CONFLICT DO NOTHING: a row whose reference or name is taken is left out.
+	// SkipConflicts is ON CONFLICT DO NOTHING: a row whose reference, payment_id or name is taken
+	// is left out.
 	SkipConflicts bool
 
 	given [][]Value // the rows, if the answer shows something of them
@@ -86,6 +87,7 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "memo", Kind: Text, Optional: true},
 		{Name: "reference", Kind: Text, Optional: true},
 		{Name: "date", Kind: Text, Optional: true},
+		{Name: "payment_id", Kind: Text, Optional: true},
 	},
 }
 
@@ -282,7 +284,7 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		}
 	case column == "amount":
 		r.Amount, err = v.amount()
-	case column == "tags" && v.Kind == Null: // it does not make the row an Open
+	case v.Kind == Null && (column == "tags" || column == "payment_id"): // the command is the same
 	case slices.Contains(journalColumns, column):
 		err = r.clause(column, v)
 	case text == nil:
@@ -360,7 +362,9 @@ func (v *Value) amount() (Amount, error) {
 // An INSERT that names one of journalColumns becomes a Post or an Open, in the canonical text of
 // internal/journal. The values that may be NULL are left out of the command then.
 
-var journalColumns = []string{"reference", "date", "kind", "owner", "floor", "ceiling", "tags"}
+var journalColumns = []string{
+	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags",
+}
 
 var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
 
@@ -375,6 +379,8 @@ func (r *writtenRow) clause(column string, v *Value) error {
 	text, err := clauseText(column, v)
 	r.clauses[column] = text
 	switch column {
+	case "payment_id":
+		r.ID = v.Text
 	case "reference":
 		r.Reference = v.Text
 	case "date":
@@ -397,6 +403,11 @@ func clauseText(column string, v *Value) (string, error) {
 		return "", fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
 	case column == "tags":
 		return tagClauses(v.Text)
+	case column == "payment_id":
+		if err := syntax.CheckID(v.Text); err != nil {
+			return "", fmt.Errorf("%.40q cannot be given: %w", v.Text, err)
+		}
+		return syntax.Quote(v.Text), CheckName(v.Text)
 	case column != "kind":
 		return syntax.Quote(v.Text), CheckName(v.Text)
 	case !slices.Contains(accountKinds, v.Text):
@@ -469,7 +480,8 @@ func (r *writtenRow) posting() (string, error) {
 // entry returns the Post with the header of the row and these postings.
 func (r *writtenRow) entry(postings string) (string, error) {
 	r.Post = true
-	text := "Post" + r.optional("ref", "reference") + r.optional("date", "date")
+	text := "Post" + r.optional("id", "payment_id") + r.optional("ref", "reference") +
+		r.optional("date", "date")
 	if r.Memo != "" {
 		text += " memo " + syntax.Quote(r.Memo)
 	}

@@ -84,10 +84,13 @@ func TestJournal(t *testing.T) {
 	}
 }
 
-// transitBooks gives the rows of release eb8a9c4.
+// transitBooks gives the rows and columns of release eb8a9c4.
 type transitBooks struct{ *books }
 
 func (b transitBooks) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
+	if strings.HasPrefix(q.Text, "SELECT * FROM transfers") {
+		q.Text = transfersWithoutIDs
+	}
 	return b.books.Query(ctx, query.Request{Query: q, Transit: true}.Encode())
 }
 

@@ -259,9 +259,15 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 	}
 	defer func() { rows.Close() }()
 	fields, schema := parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
-	if columnsOf(schema) != in.schema {
+	for _, earlier := range []func() (juno.Rows, error){
+		func() (juno.Rows, error) { return withoutIDs(ctx, v.Against, f, transit) },
+		func() (juno.Rows, error) { return released(ctx, v.Against, f) },
+	} {
+		if columnsOf(schema) == in.schema {
+			break
+		}
 		rows.Close()
-		old, err := released(ctx, v.Against, f)
+		old, err := earlier()
 		if err != nil {
 			return err
 		}

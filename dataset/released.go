@@ -86,6 +86,25 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
+const transfersWithoutIDs = `SELECT transfer_id, log_index, op, source, target, currency, amount,
+	amount_minor, kind, reference, memo, actor, committed_at, date, entry
+FROM transfers WHERE log_index >= ? AND log_index < ?`
+
+// withoutIDs returns the rows of a file of transfers with the columns of release eb8a9c4; nil for
+// another table, and if the entries have rules that this release could not run.
+func withoutIDs(ctx context.Context, ledger Ledger, f *File, transit bool) (juno.Rows, error) {
+	if f.Table != "transfers" {
+		return nil, nil
+	}
+	q := f.query()
+	q.Text = transfersWithoutIDs
+	old, err := rulesBelow(ctx, ledger, q.At, juno.RulesAtomic)
+	if err != nil || !old {
+		return nil, err
+	}
+	return ledger.Query(ctx, query.Request{Query: q, FromLog: true, Transit: transit}.Encode())
+}
+
 // compareWithTransit compares a file that differs from the current rows with those of release
 // eb8a9c4, in which several accounts pay several others through sys:transit. It returns differs
 // unless the whole file has those rows, and that release could run its entries.

@@ -125,7 +125,7 @@ func checkColumns(t *testing.T, l *Ledger, at juno.Index, r sql.Range) {
 	for _, r := range all(t, transfers, err) {
 		want = append(want, fmt.Sprintln(r.LogIndex, r.Op, r.Entry, int64(r.CommittedAt),
 			dateNumber(r.Date), r.Source, r.Target, r.Kind, r.Currency, r.Actor, r.Reference,
-			r.Memo, r.Amount))
+			r.Memo, r.ID, r.Amount))
 	}
 	same(t, "transfers", scanned(t, v, columns.Transfers, r.From, r.To), want)
 	want = nil

@@ -145,7 +145,10 @@ func (s *maskedScan) mask(e effects.Entry) effects.Entry {
 	}
 	for _, p := range e.Payments {
 		p.Source, p.Target = s.l.account(p.Source), s.l.account(p.Target)
-		_, found := slices.BinarySearch(replaced, p.Op)
+		before, found := slices.BinarySearch(replaced, p.Op)
+		if before > 0 { // its number would tell how many payments the hidden amounts made
+			p.ID = ""
+		}
 		if !found && (p.Source != "" || p.Target != "") {
 			s.payments = append(s.payments, p)
 		}
@@ -178,9 +181,12 @@ func isTransferLine(lines []effects.Line, i int) bool {
 }
 
 // Transfers returns the movements from or to the scope.
-func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
+func (l *limitedView) Transfers(scan sql.TransferScan) (_ sql.Cursor[sql.TransferRow], err error) {
 	if l.outside(scan.Source, scan.Target, scan.Account) {
 		return noRows[sql.TransferRow](l)
+	}
+	if scan.Range, err = l.v.rangeOfPayment(scan.Range, scan.PaymentID); err != nil {
+		return nil, err
 	}
 	q := &lookup{labels: true, EntryScan: books.EntryScan{
 		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
@@ -199,7 +205,7 @@ func (l *limitedView) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferR
 			LogIndex: r.LogIndex, Op: r.Op, Source: r.Source, Target: r.Target,
 			Currency: r.Currency, Amount: r.Amount, Scale: r.Scale, Kind: r.Kind,
 			Reference: r.Reference, Memo: r.Memo, Actor: r.Actor, CommittedAt: r.CommittedAt,
-			Date: r.Date, Entry: r.Entry,
+			Date: r.Date, Entry: r.Entry, ID: r.ID,
 		}, true
 	})
 }

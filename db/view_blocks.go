@@ -175,7 +175,7 @@ func (v *view) blockTransfers(b *blockRows, scan *sql.TransferScan) sql.Cursor[s
 				r.Scale, err = v.scale(currency)
 			}
 			r.LogIndex, r.Op = b.index(i), uint32(ints[columns.Op][i])
-			r.Amount = b.batch.Amounts.At(i)
+			r.Amount, r.ID = b.batch.Amounts.At(i), string(b.batch.Texts[columns.ID].At(i))
 			r.Kind = state.OpKind(b.batch.Codes[columns.Kind][i]).String()
 			r.Memo, r.Actor = b.text(&b.memo, columns.Memo, i), b.name(columns.Actor, i)
 			r.CommittedAt, r.Date = juno.Millis(ints[columns.CommittedAt][i]), b.date(v, i)

@@ -59,7 +59,10 @@ func parseTransferID(id string) (juno.Index, bool) {
 }
 
 // Transfers returns the movements of money.
-func (v *view) Transfers(scan sql.TransferScan) (sql.Cursor[sql.TransferRow], error) {
+func (v *view) Transfers(scan sql.TransferScan) (_ sql.Cursor[sql.TransferRow], err error) {
+	if scan.Range, err = v.rangeOfPayment(scan.Range, scan.PaymentID); err != nil {
+		return nil, err
+	}
 	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
 		return v.transferRows(rows, e, &scan)
 	}
@@ -100,7 +103,8 @@ func (v *view) transferRows(
 		for j := range m.Payments {
 			p := &m.Payments[j]
 			reference := cmp.Or(m.Reference, p.Label)
-			if !wantsTransfer(scan, p.Source, p.Target, reference, m.Place) {
+			if !wantsTransfer(scan, p.Source, p.Target, reference, m.Place) ||
+				scan.PaymentID != "" && p.ID != "" && p.ID != scan.PaymentID {
 				continue
 			}
 			scale, err := v.scale(p.Currency)
@@ -112,7 +116,7 @@ func (v *view) transferRows(
 				Currency: p.Currency, Amount: p.Amount, Scale: scale,
 				Kind: state.OpKind(p.Kind).String(), Reference: reference, Memo: m.Memo,
 				Actor: e.actor, CommittedAt: e.Time, Date: v.dateOf(m.Date, e.Time),
-				Entry: uint32(m.Place),
+				Entry: uint32(m.Place), ID: p.ID,
 			})
 		}
 	}

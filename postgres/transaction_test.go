@@ -228,8 +228,10 @@ func TestBeforeUpgrade(t *testing.T) {
 }
 
 // setRules2 gives a ledger without entries rules version 2, and with it another genesis.
-func setRules2(d *datadir.Directory) error {
-	d.Genesis.Contracts, d.Genesis.Nonce = juno.RulesJournal-1, juno.Hash{1}
+func setRules2(d *datadir.Directory) error { return setRules(d, juno.RulesJournal-1) }
+
+func setRules(d *datadir.Directory, version uint8) error {
+	d.Genesis.Contracts, d.Genesis.Nonce = version, juno.Hash{1}
 	id := d.Genesis.ID()
 	if err := os.RemoveAll(d.LogPath()); err != nil {
 		return err

@@ -124,7 +124,8 @@ func (r *run) watch(cur *cursor, opening bool) error {
 // looksUp reports whether a scan uses an index.
 func (s *scan) looksUp() bool {
 	return s.source != "" || s.target != "" || s.account != "" || s.transfer != "" ||
-		s.entries.Reference != "" || s.entries.DateFrom != "" && s.entries.DateTo != ""
+		s.payment != "" || s.entries.Reference != "" ||
+		s.entries.DateFrom != "" && s.entries.DateTo != ""
 }
 
 // findFragments reports whether column blocks can compute a part of the statement.

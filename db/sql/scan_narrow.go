@@ -234,6 +234,8 @@ func (s *scan) narrowText(c condition, text string) {
 		place = &s.currency
 	case pushTransfer:
 		place = &s.transfer
+	case pushPayment:
+		place = &s.payment
 	case pushSource:
 		place = &s.source
 	case pushTarget:

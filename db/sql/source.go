@@ -175,6 +175,7 @@ type TransferScan struct {
 	Reference        string
 	DateFrom, DateTo string // accounting dates, YYYY-MM-DD, both inclusive
 	Entry            int    // 1 more than the place of the journal entry within its command
+	PaymentID        string
 }
 
 // PostingScan narrows postings. Empty fields do not narrow.

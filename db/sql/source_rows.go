@@ -71,6 +71,7 @@ type TransferRow struct {
 	CommittedAt juno.Millis
 	Date        string // accounting date, YYYY-MM-DD
 	Entry       uint32 // place of its journal entry within the command, from 0
+	ID          string // payment_id; empty if that is TransferID
 }
 
 // TransferID returns the name of the movement.

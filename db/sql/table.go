@@ -59,6 +59,7 @@ const (
 	pushName          // equality, and bounds in byte order: scan.name
 	pushCurrency      // the others: equality on one field of scan
 	pushTransfer
+	pushPayment
 	pushSource
 	pushTarget
 	pushAccount
@@ -83,6 +84,7 @@ type scan struct {
 	nameFrom, nameTo string
 	prefix           keyPrefix // of the name, if it has several spellings
 	transfer         string
+	payment          string
 	source, target   string
 	account, client  string
 	request          juno.RequestID
@@ -344,7 +346,7 @@ func (t *tableInfo) info() juno.TableInfo {
 var filled = map[string]string{
 	"accounts":         "name balance",
 	"accounts_history": "name balance delta log_index committed_at",
-	"transfers":        "currency amount committed_at date entry",
+	"transfers":        "currency amount committed_at date entry payment_id",
 	"postings":         "currency amount committed_at date entry",
 	"journal":          "date committed_at",
 	"journal_tags":     "value",

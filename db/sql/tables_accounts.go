@@ -162,7 +162,7 @@ func transfersTable() *tableInfo {
 	return table(tableInfo{
 		name: "transfers", doc: "every movement of money from one account to another",
 		key: "log_index, op, as_of", order: []string{"log_index", "op"}, backward: true,
-		perEntry: 1, few: 100,
+		unique: [][]string{{paymentIDColumn}}, perEntry: 1, few: 100,
 	}, []field[row]{
 		f("transfer_id", kindText, pushTransfer, "name of the transfer",
 			func(o *result, r *row) { o.transferID(r.LogIndex, r.Op) }),
@@ -193,9 +193,17 @@ func transfersTable() *tableInfo {
 			func(o *result, r *row) { o.time(r.CommittedAt) }),
 		dateField(func(r *row) (string, juno.Millis) { return r.Date, r.CommittedAt }),
 		entryField(func(r *row) uint32 { return r.Entry }),
+		f(paymentIDColumn, kindText, pushPayment, "unique id, known before the commit",
+			func(o *result, r *row) {
+				if r.ID == "" {
+					o.transferID(r.LogIndex, r.Op)
+				} else {
+					o.string(r.ID)
+				}
+			}),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		return v.Transfers(TransferScan{
-			Range: s.Range, TransferID: s.transfer, Source: s.source,
+			Range: s.Range, TransferID: s.transfer, PaymentID: s.payment, Source: s.source,
 			Target: s.target, Reference: s.entries.Reference, Entry: s.entries.Entry,
 			DateFrom: s.entries.DateFrom, DateTo: s.entries.DateTo,
 		})

@@ -9,6 +9,7 @@ package command
 
 import (
 	"errors"
+	"slices"
 
 	"juno"
 	"juno/internal/journal"
@@ -62,6 +63,12 @@ func Format(c journal.Command) Parsed {
 
 // HasKey reports whether the command is a group with an idempotency key.
 func (c Parsed) HasKey() bool { return c.Journal != nil && c.Journal.Key != "" }
+
+// HasID reports whether the command gives an id to a payment, which needs juno.RulesAtomic.
+func (c Parsed) HasID() bool {
+	return c.Journal != nil && slices.ContainsFunc(c.Journal.Statements,
+		func(st journal.Statement) bool { return st.Entry.ID != "" })
+}
 
 // Members returns the statements that stand for the command in a group: a journal statement as it
 // is, those of a group, or a Do for any other language. A group with a reference, a key or a

@@ -45,7 +45,7 @@ func entryOf(r *Row) *journal.Entry {
 			Account: account, Debit: debit, Amount: r.Amount, Currency: r.Currency,
 		}
 	}
-	e := &journal.Entry{Reference: r.Reference, Memo: r.Memo}
+	e := &journal.Entry{ID: r.ID, Reference: r.Reference, Memo: r.Memo}
 	if r.Date != "" {
 		e.Date, _ = journal.ParseDate(r.Date) // the row was checked
 	}

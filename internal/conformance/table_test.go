@@ -89,6 +89,13 @@ var cases = []testCase{
 		command(pay("", 30), "applied"),
 		paid("30"),
 	}},
+	{name: "payment ids", steps: []step{
+		funded,
+		command(pay(`id "@p"`, 30), "applied"),
+		insert("INSERT INTO transfers (payment_id, source, target, amount, currency) "+
+			"VALUES ('@p', '@a', '@b', 1, 'USD')", "refused E-ID"),
+		query("SELECT amount AS seen FROM transfers WHERE payment_id = '@p'", "30"),
+	}},
 	{name: "refusals", long: true, steps: []step{
 		funded,
 		command(`Post debit "@a" 1 USD, credit "@nobody" 1 USD`, "refused E-NOACCT"),

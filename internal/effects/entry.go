@@ -83,6 +83,7 @@ type Payment struct {
 	Amount         juno.Amount
 	Currency       string
 	Label          string // of a transfer of the prototype; the reference if its entry has none
+	ID             string // empty if its statement has none
 
 	matched bool // several accounts paid several others, and their order chose these two
 }

@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/syntax"
 )
 
 // Movements computes the journal entries of commands, and reuses its memory for each.
@@ -76,10 +77,14 @@ func (m *Movements) Of(statements []Applied) []Entry {
 			m.pair(m.places)
 		}
 		for _, p := range m.made[lines:] {
-			if p.Source != "" {
-				p.Kind = kindOf(p.Source, p.Target)
-				m.payments = append(m.payments, p)
+			if p.Source == "" {
+				continue
 			}
+			p.Kind = kindOf(p.Source, p.Target)
+			if a.Entry.ID != "" {
+				p.ID = syntax.PaymentID(a.Entry.ID, len(m.payments)-payments)
+			}
+			m.payments = append(m.payments, p)
 		}
 		if a.Verb != journal.Do || len(m.lines) > lines {
 			m.entries = append(m.entries, Entry{

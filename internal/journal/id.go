@@ -1,49 +1,15 @@
 package journal
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
-	"strconv"
-	"strings"
 
 	"juno"
+	"juno/internal/syntax"
 )
 
-// ordinalMark separates the id of a statement from the number of one of its further payments.
-const ordinalMark = "#"
-
-// CheckID returns why a text cannot be an Entry.ID. An id is a name that no other payment can have:
-// it is neither a position, such as 17.0, nor does it end in # and a number.
-func CheckID(id string) error {
-	if err := juno.CheckName(id); err != nil {
-		return err
-	}
-	if index, number, _ := strings.Cut(id, "."); isDigits(index) && isDigits(number) {
-		return errors.New("it looks like a position in the log, which names payments without an id")
-	}
-	if StatementID(id) != id {
-		return errors.New("# and a number at its end name the further payments of a statement")
-	}
-	return nil
-}
-
-func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
-
-// PaymentID returns the id of the n-th payment, from 0, of a statement with an id: ID, ID#2, ID#3.
-func PaymentID(id string, n int) string {
-	if n == 0 {
-		return id
-	}
-	return id + ordinalMark + strconv.Itoa(n+1)
-}
-
-// StatementID returns the id that PaymentID was given.
-func StatementID(payment string) string {
-	if i := strings.LastIndex(payment, ordinalMark); i >= 0 && isDigits(payment[i+1:]) {
-		return payment[:i]
-	}
-	return payment
-}
+// CheckID returns why a text cannot be an Entry.ID: a name that no other payment can have.
+func CheckID(id string) error { return cmp.Or(juno.CheckName(id), syntax.CheckID(id)) }
 
 func (s *scanner) id() string {
 	id := s.name("an id")

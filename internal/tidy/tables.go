@@ -76,10 +76,10 @@ var arrows = map[string]string{
 	"internal/written":     "",
 	"internal/payment":     ". internal/syntax",
 	"internal/command":     ". internal/journal internal/syntax internal/written",
-	"internal/effects":     ". db/hopper internal/journal",
+	"internal/effects":     ". db/hopper internal/journal internal/syntax",
 	"internal/transaction": ". db/state internal/command internal/cost internal/journal " +
 		"internal/lookalike internal/query internal/replay internal/sql/parse internal/sql/reach " +
-		"internal/submit",
+		"internal/submit internal/written",
 	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
 		"internal/sql/tree internal/sql/types",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
@@ -109,7 +109,7 @@ var arrows = map[string]string{
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/hopper db/internal/history internal/inodes " +
 		"db/internal/books db/internal/columns db/sql db/state internal/query " +
-		"internal/cost internal/replay " +
+		"internal/cost internal/replay internal/syntax " +
 		"internal/budget internal/effects internal/journal " +
 		"internal/owner verify vfs internal/scope",
 	"cluster/consensus": ". internal/cost internal/optional",
@@ -216,7 +216,7 @@ var arrows = map[string]string{
 
 	"internal/sql/writes": ". internal/command internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/parse internal/sql/schema internal/query internal/sql/times " +
-		"internal/sql/types internal/journal internal/syntax",
+		"internal/sql/types internal/journal internal/syntax internal/written",
 
 	"internal/sql/parse": ". internal/query internal/sql/types internal/syntax",
 

@@ -62,7 +62,7 @@ type verdict struct {
 // isRace reports whether another writer has taken a name that ON CONFLICT found unused.
 func (v *verdict) isRace() bool {
 	return isDuplicate(v.Outcome) && slices.ContainsFunc(v.items, func(it *item) bool {
-		return it.optional && (v.culprit == nil || v.culprit == it)
+		return it.skips(v.Outcome, false) && (v.culprit == nil || v.culprit == it)
 	})
 }
 

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/internal/command"
 	"juno/internal/journal"
+	"juno/internal/written"
 )
 
 // item is one command: that of a CALL, of a row, or of the postings of one entry.
@@ -22,8 +23,9 @@ type item struct {
 	postings, unnamed bool
 	// unique says that a repeated reference is a duplicate, even with the same content.
 	unique bool
-	// optional is ON CONFLICT DO NOTHING.
+	// optional is ON CONFLICT DO NOTHING, and conflict the column that it names, if any.
 	optional bool
+	conflict string
 	// statement is the number of the statement that wrote it last, and rows are its rows there.
 	statement int
 	rows      []int
@@ -58,7 +60,7 @@ func newItem(w *juno.Write, row, statement int) (*item, error) {
 	c, entry, err := command.At(w, row)
 	it := &item{
 		Parsed: c, entry: entry, optional: w.SkipConflicts, statement: statement, rows: []int{row},
-		several: len(w.Texts) > 1,
+		several: len(w.Texts) > 1, conflict: *written.Conflict(w),
 	}
 	if entry == nil {
 		return it, err

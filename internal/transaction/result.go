@@ -25,6 +25,8 @@ type Row struct {
 	Number int // in the statement, from 1
 	juno.Outcome
 	Values []juno.Value // of RETURNING
+
+	reference string // of its entry
 }
 
 // Refused reports whether the ledger refused the row.
@@ -90,6 +92,10 @@ func (r *Result) Err() error {
 
 // add adds the rows of an item. op is its place among the operations of its command.
 func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
+	var reference string
+	if it.entry != nil {
+		reference = it.entry.Reference
+	}
 	for _, row := range it.rows {
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
@@ -101,7 +107,9 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 				}
 			}
 		}
-		r.Rows = append(r.Rows, Row{Number: row + 1, Outcome: o, Values: values})
+		r.Rows = append(r.Rows, Row{
+			Number: row + 1, Outcome: o, Values: values, reference: reference,
+		})
 	}
 }
 

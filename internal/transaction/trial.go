@@ -26,6 +26,7 @@ type finding struct {
 	juno.Outcome
 	item    *item // nil if a refusal names none
 	earlier bool  // the item has passed a trial before
+	repeats bool  // it has the reference and the content of an entry or a step
 	moves   string
 	changes []query.Change
 }
@@ -75,7 +76,7 @@ func (s *Session) take(ctx context.Context, b *buffer, f finding, at juno.Index)
 		}
 	case f.earlier:
 		return refusedEarlier(f.Outcome)
-	case it == nil || !it.optional || !isDuplicate(f.Outcome):
+	case !it.skips(f.Outcome, f.repeats):
 		if it != nil && it.incomplete() && f.Result.Code == juno.CodeReference {
 			f.Outcome = refusal(juno.CodeReference, "reference %q is already used",
 				it.entry.Reference)
@@ -126,7 +127,7 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, 
 	if s.rules < juno.RulesAtomic {
 		return s.tryGroup(ctx, b, at)
 	}
-	used := b.summarize().used
+	used, copies := b.summarize().used, copies{}
 	var items []*item
 	size := 0
 	for r.upto = b.tried; r.upto < len(b.items) && len(items) < trialItemsMax &&
@@ -134,6 +135,8 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, 
 		it := b.items[r.upto]
 		if o, twice := usedTwice(it, used); twice && it.dropped == 0 {
 			r.findings = append(r.findings, finding{Outcome: o, item: it})
+		} else if copies.add(it) {
+			r.findings = append(r.findings, finding{Outcome: idUsedTwice(it.id), item: it})
 		} else {
 			items, size = append(items, it), size+len(it.Text)
 		}
@@ -168,6 +171,7 @@ func (s *Session) trySteps(
 		f := finding{earlier: t.Step < len(before), moves: t.Moves, changes: t.Changes}
 		f.Result = t.Result
 		replay.Resolve(&f.Outcome)
+		f.repeats = f.Replayed
 		if !f.earlier {
 			f.item = items[t.Step-len(before)]
 		}
@@ -181,9 +185,13 @@ func (s *Session) trySteps(
 
 // usedTwice returns the refusal of an item that has a name of earlier ones.
 func usedTwice(it *item, used map[uniqueName]bool) (juno.Outcome, bool) {
-	for _, n := range it.names() {
+	names := it.names()
+	if it.conflict == idColumn { // its conflict counts, whatever else is used
+		slices.Reverse(names)
+	}
+	for _, n := range names {
 		if used[n] && n.id {
-			return refusal(juno.CodeID, "id %q is used twice in the transaction", n.name), true
+			return idUsedTwice(n.name), true
 		}
 		if used[n] {
 			return refusal(juno.CodeReference, "reference %q is used twice in the transaction",

@@ -67,6 +67,9 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 		return s.writeBuffered(ctx, &st)
 	}
 	r, err := s.writeAtOnce(ctx, &st)
+	if err == nil {
+		err = s.nameReplays(ctx, r)
+	}
 	if err == nil && s.state == Open {
 		others := len(s.applied) > 0
 		if s.noteApplied(r.outcomes); !st.Implicit {
@@ -88,14 +91,18 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
 		column = "" // it names none, and gets NULL
 	}
+	hint := returnID
+	if s.rules < juno.RulesAtomic && returns(st.Write, idColumn) { // it is a position there
+		column, hint = idColumn, "Return reference, or have an administrator run juno upgrade."
+	}
 	switch {
 	case s.state == Idle:
 	case column != "" && st.Mode == Strict && !st.Implicit:
 		return false, fail("0A000", "RETURNING %s is not known before COMMIT", column).
-			advise(returnID)
+			advise(hint)
 	case column != "" && s.Buffered() > 0:
 		return false, fail("0A000", "RETURNING %s is not known before COMMIT, and earlier "+
-			"writes wait for it", column).advise(returnID)
+			"writes wait for it", column).advise(hint)
 	case st.Mode == Immediate && s.Buffered() > 0:
 		return false, fail("25001", "%s is immediate, and earlier writes wait for COMMIT",
 			ModeSetting)
@@ -207,6 +214,9 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 		return err
 	}
 	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
+		return err
+	}
+	if err := s.checkIDs(ctx, b.items[first:]); err != nil {
 		return err
 	}
 	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {

@@ -19,6 +19,9 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := checkEach(b.items); err != nil {
 		return nil, err
 	}
+	if err := s.checkIDs(ctx, b.items); err != nil {
+		return nil, err
+	}
 	byRows := b.count == 1 || st.Mode == Immediate ||
 		st.Mode == Atomic && (s.rules < juno.RulesAtomic || returns(st.Write, "status", "error_code"))
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
@@ -61,7 +64,7 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 		if it.unique && o.Replayed && st.Request == 0 {
 			o = duplicate(it, o)
 		}
-		if !it.optional || !isDuplicate(o) {
+		if !it.skips(o, outcomes[i].Replayed) {
 			r.add(it, o, 0, s.ledger.Client())
 		}
 	}

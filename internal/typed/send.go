@@ -46,6 +46,17 @@ func (r *Rules) RequireAtomic(ctx context.Context, query Query) error {
 		"an atomic batch needs rules version %d: run juno upgrade", juno.RulesAtomic)}
 }
 
+// RequireIDs returns a *juno.RefusalError unless the ledger has payment ids. Under earlier rules an
+// id would be logged as a syntax error.
+func (r *Rules) RequireIDs(ctx context.Context, query Query) error {
+	has, err := r.reach(ctx, query, juno.RulesAtomic)
+	if err != nil || has {
+		return err
+	}
+	return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
+		"giving a payment_id needs rules version %d: run juno upgrade", juno.RulesAtomic)}
+}
+
 // Require returns a *juno.RefusalError unless the ledger has rules version 3. Under earlier rules a
 // journal command would be logged as a syntax error.
 func (r *Rules) Require(ctx context.Context, query Query) error {
@@ -77,6 +88,9 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	var err error
 	if w.command.Language == juno.LanguageJournal {
 		err = rules.Require(ctx, query)
+	}
+	if err == nil && w.command.HasID() {
+		err = rules.RequireIDs(ctx, query)
 	}
 	if err == nil {
 		err = checkSize(text)

@@ -15,6 +15,7 @@ type Row[A any] struct {
 	Memo           string
 	Reference      string
 	Date           string // YYYY-MM-DD
+	ID             string // payment_id
 
 	// Text is the row's element of Texts, and Post says that it is a Post.
 	Text string
@@ -24,9 +25,17 @@ type Row[A any] struct {
 }
 
 // Rows is what a juno.Write embeds.
-type Rows[A any] struct{ all []Row[A] }
+type Rows[A any] struct {
+	all      []Row[A]
+	conflict string
+}
 
 func (r *Rows[A]) writtenRows() *[]Row[A] { return &r.all }
+
+func (r *Rows[A]) conflictColumn() *string { return &r.conflict }
+
+// Conflict returns the column that ON CONFLICT names in a *juno.Write; "" stands for any.
+func Conflict(w interface{ conflictColumn() *string }) *string { return w.conflictColumn() }
 
 // Of returns the rows of a *juno.Write.
 func Of[A any](w interface{ writtenRows() *[]Row[A] }) *[]Row[A] { return w.writtenRows() }

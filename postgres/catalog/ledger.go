@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -114,8 +115,20 @@ func (b *builder) ledgerTable(t *juno.TableInfo, namespaces map[string]uint32) {
 		}
 		b.insert(statistics, values)
 	}
-	b.key(&r, t.Key, "p")
-	b.key(&r, t.Unique, "u")
+	primary, unique := keysOf(t)
+	b.key(&r, primary, "p")
+	b.key(&r, unique, "u")
+}
+
+// keysOf returns the primary key of a table, and its unique columns. A payment has no position
+// before its commit, so an ORM has to know it by its id. Nodes of earlier releases have none.
+func keysOf(t *juno.TableInfo) (primary, unique []string) {
+	const id = "payment_id"
+	isID := func(c juno.ColumnInfo) bool { return c.Name == id }
+	if t.Name == "transfers" && slices.ContainsFunc(t.Columns, isID) {
+		return []string{id}, t.Key
+	}
+	return t.Key, t.Unique
 }
 
 // relation adds a table with its columns, and the type of its rows.

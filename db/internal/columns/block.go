@@ -37,6 +37,7 @@ const (
 	statementReference
 	statementMemo
 	transferLabel // its reference, if its statement has none
+	transferID
 	sections
 )
 

@@ -116,7 +116,7 @@ func TestGoldenBytes(t *testing.T) {
 		},
 		"segment": {
 			string(segment[:]),
-			"c2b21306ca73c6eea1969301059644c40ec5a0536a2a62865f4b93eb0a7440e0",
+			"a88e2fa47a9f05e62c6355aee6453af2210e767af8b8db585302d35f45b7b902",
 		},
 	} {
 		if got := hex.EncodeToString([]byte(c.got)); got != c.want {

@@ -37,7 +37,7 @@ type Builder struct {
 
 	ints                           [transferAmount][]int64
 	transferAmounts, storedAmounts amountList
-	references, memos, labels      textList
+	references, memos, labels, ids textList
 	postings                       int
 
 	// The accounts whose codes are still to be put, and their sections.
@@ -65,6 +65,7 @@ func (b *Builder) reset() {
 	b.references.reset()
 	b.memos.reset()
 	b.labels.reset()
+	b.ids.reset()
 	b.from, b.postings = b.next, 0
 }
 
@@ -73,7 +74,7 @@ func (b *Builder) Next() juno.Index { return b.next }
 
 // Limit returns the entry before which the block ends at the latest. It is Next if it is full.
 func (b *Builder) Limit() juno.Index {
-	bytes := len(b.references.bytes) + len(b.memos.bytes) + len(b.labels.bytes) +
+	bytes := len(b.references.bytes) + len(b.memos.bytes) + len(b.labels.bytes) + len(b.ids.bytes) +
 		exactBytes*(len(b.transferAmounts.others)+len(b.storedAmounts.others))
 	if len(b.ints[transferOp]) >= b.entriesMax || b.postings >= 2*b.entriesMax ||
 		bytes >= blockTextBytesMax {
@@ -119,6 +120,7 @@ func (b *Builder) Add(time juno.Millis, actor string, s *effects.Entry) {
 		b.put(transferCurrency, b.recentCode(currencyNames, t.Currency))
 		b.transferAmounts.add(t.Amount)
 		b.labels.add(t.Label)
+		b.ids.add(t.ID)
 	}
 	for i := range stored {
 		p, side := &stored[i], int64(1)
@@ -234,6 +236,8 @@ func (b *Builder) appendSection(data []byte, s section) []byte {
 		texts = &b.references
 	case statementMemo:
 		texts = &b.memos
+	case transferID:
+		texts = &b.ids
 	case transferLabel:
 	default:
 		return b.intEncoder.append(data, b.ints[s])

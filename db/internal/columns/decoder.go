@@ -27,7 +27,7 @@ type decoder struct {
 	counts, transfers, stored []uint32
 
 	headerBuffer []byte
-	buffers      [4][]byte // of any section, and of the three with texts
+	buffers      [5][]byte // of any section, and of the four with texts
 	runs         []int64
 	ints         [3][]int64
 	codes        [3][]uint32
@@ -297,6 +297,8 @@ func (d *decoder) transferColumn(c Column, ints *[]int64, codes *[]uint32) {
 		ofTransfers(d, codes, transferCurrency)
 	case Amount:
 		d.amountList(&d.batch.Amounts, transferAmount, d.block.transfers)
+	case ID:
+		d.fail(d.batch.Texts[c].decode(d.section(transferID), d.batch.Rows, &d.runs))
 	case Reference:
 		t, references, labels := &d.batch.Texts[c], &d.texts[1], &d.texts[2]
 		d.statementTexts(references, statementReference)

@@ -40,6 +40,7 @@ const (
 	Actor                     // Codes
 	Reference                 // Texts
 	Memo                      // Texts
+	ID                        // Texts, of Transfers: empty if its statement has none
 	Amount                    // Amounts
 	Count                     // the number of columns
 )

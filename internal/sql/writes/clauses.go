@@ -6,16 +6,17 @@ import (
 
 	"juno"
 	"juno/internal/sql/parse"
+	"juno/internal/written"
 )
 
 // The clauses of an INSERT that ORMs write: DEFAULT, ON CONFLICT, and RETURNING of columns that the
 // statement does not give.
 
 // checkGenerated refuses a column that the ledger generates, unless every row says DEFAULT or NULL.
-// Tags that no row gives count as such a column, which RETURNING * leaves out.
+// Tags and ids that no row gives count as such a column, which RETURNING * leaves out.
 func (p *parser) checkGenerated() {
 	for i, kind := range p.kinds {
-		if kind != juno.Null && p.write.Columns[i] != "tags" {
+		if name := p.write.Columns[i]; kind != juno.Null && name != "tags" && name != "payment_id" {
 			continue
 		}
 		rows := p.values()
@@ -39,19 +40,24 @@ func (p *parser) failUnwritten(column parse.Ident) {
 		p.write.Into)
 }
 
+// uniqueColumns are those that ON CONFLICT can name.
+var uniqueColumns = map[string][]string{
+	"accounts": {"name"}, "postings": {"reference"}, "transfers": {"reference", "payment_id"},
+}
+
 // onConflict reads CONFLICT [(key)] DO NOTHING, after ON.
 func (p *parser) onConflict() {
-	key := "reference"
-	if p.write.Into == "accounts" {
-		key = "name"
-	}
-	hint := "ON CONFLICT (" + key + ") DO NOTHING"
+	keys := uniqueColumns[p.write.Into]
+	hint := "ON CONFLICT (" + keys[0] + ") DO NOTHING"
 	p.WantWord("conflict")
 	if p.Symbol("(") {
-		if names := p.NameList(); len(names) > 1 || !strings.EqualFold(names[0].Text, key) {
+		names := p.NameList()
+		key := strings.ToLower(names[0].Text)
+		if len(names) > 1 || !slices.Contains(keys, key) {
 			fail(names[0].Start, hint, "the only unique column that an INSERT INTO %s gives is %s",
-				p.write.Into, key)
+				p.write.Into, strings.Join(keys, " or "))
 		}
+		*written.Conflict(&p.write) = key
 	}
 	if at := p.Peek().Start; !p.Word("do") || !p.Word("nothing") {
 		parse.Refuse(at, hint, "ON CONFLICT can only DO NOTHING: rows are never updated")
@@ -66,7 +72,7 @@ func (p *parser) returnedByName() []juno.ColumnInfo {
 	}
 	names := []string{"memo", "reference", "date", "actor"}
 	if p.write.Into == "transfers" {
-		names = append(names, "transfer_id")
+		names = append(names, "transfer_id", "payment_id")
 	}
 	var all []juno.ColumnInfo
 	for _, name := range names {

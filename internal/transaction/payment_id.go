@@ -1,0 +1,84 @@
+package transaction
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+)
+
+const idColumn = "payment_id"
+
+// checkIDs refuses ids on a ledger whose rules would log them as a syntax error.
+func (s *Session) checkIDs(ctx context.Context, items []*item) error {
+	if !slices.ContainsFunc(items, func(it *item) bool { return it.id != "" || it.HasID() }) {
+		return nil
+	}
+	if err := s.learnRules(ctx); err != nil || s.rules >= juno.RulesAtomic {
+		return err
+	}
+	return fail("0A000", "giving a %s needs rules version %d", idColumn, juno.RulesAtomic).
+		advise("An administrator runs juno upgrade.")
+}
+
+// skips reports whether ON CONFLICT leaves out the item, which may be nil, after a refusal. repeats
+// says that the same payment was made under its reference. Another conflict than the one that the
+// statement names is an error, because the row would go unpaid.
+func (it *item) skips(o juno.Outcome, repeats bool) bool {
+	switch {
+	case it == nil || !it.optional || !isDuplicate(o):
+		return false
+	case o.Result.Code == juno.CodeID:
+		return it.conflict != "reference"
+	}
+	// The ledger answers a repeated payment before it looks at the id.
+	return it.conflict != idColumn || repeats && it.id != ""
+}
+
+// copies finds the rows under ON CONFLICT (payment_id) that equal an earlier one of their trial.
+// The trial would report their reference, and not their id.
+type copies map[string]bool
+
+// add notes an item, and reports whether it is such a row.
+func (c copies) add(it *item) bool {
+	if it.conflict != idColumn || it.id == "" || it.dropped != 0 {
+		return false
+	}
+	seen := c[it.Text]
+	c[it.Text] = true
+	return seen
+}
+
+func idUsedTwice(id string) juno.Outcome {
+	return refusal(juno.CodeID, "id %q is used twice in the transaction", id)
+}
+
+// nameReplays makes RETURNING give the id of the payment that a row repeats. The row's own id was
+// not used then.
+func (s *Session) nameReplays(ctx context.Context, r *Result) error {
+	if !returns(r.write, idColumn) {
+		return nil
+	}
+	for _, row := range r.Rows {
+		if !row.Replayed || row.Refused() || row.reference == "" {
+			continue
+		}
+		first, _, err := s.ask(ctx, juno.Query{
+			Text: "SELECT payment_id FROM transfers WHERE log_index = ? AND reference = ? LIMIT 1",
+			Args: juno.Args(juno.IndexValue(row.Index), juno.TextValue(row.reference)),
+		})
+		if err != nil {
+			return WithCommitted(err, r.Committed())
+		}
+		var id juno.Value
+		if len(first) > 0 {
+			id = first[0][0]
+		}
+		for i, c := range r.write.Returning {
+			if c.Of == idColumn {
+				row.Values[i] = id
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,57 @@
+package postgres
+
+import (
+	"strings"
+	"testing"
+
+	"juno"
+	"juno/datadir"
+)
+
+const payWithID = "INSERT INTO transfers (payment_id, source, target, amount, currency) VALUES "
+
+func TestCopyGivesPaymentIDs(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	copyRows := func(rows string) error {
+		_, err := conn.PgConn().CopyFrom(t.Context(), strings.NewReader(rows),
+			"COPY transfers (payment_id, source, target, amount, currency) FROM STDIN (FORMAT csv)")
+		return err
+	}
+	if err := copyRows("x,alice,bob,1,USD\n,alice,bob,1,USD\n"); err != nil {
+		t.Fatal(err)
+	}
+	err := copyRows("y,alice,bob,1,USD\nx,alice,bob,1,USD\n")
+	if err == nil || !strings.Contains(err.Error(), "23505") {
+		t.Errorf("a used id: %v", err)
+	}
+	wantAnswer(t, conn, "SELECT payment_id FROM transfers WHERE payment_id != transfer_id",
+		"x\nSELECT 1\n")
+}
+
+func TestPaymentIDLength(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	id := strings.Repeat("x", juno.NameBytesMax)
+	wantAnswer(t, conn, payWithID+"('"+id+"', 'alice', 'bob', 1, 'USD')", "INSERT 0 1\n")
+	wantAnswer(t, conn, payWithID+"('"+id+"x', 'alice', 'bob', 1, 'USD')", "…257 bytes…")
+}
+
+func TestPaymentIDsBeforeTheUpgrade(t *testing.T) {
+	ledger, alice := shop(t, func(d *datadir.Directory) error {
+		return setRules(d, juno.RulesJournal)
+	})
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	const refused = "0A000 giving a payment_id needs rules version 4…"
+	before := ledger.Head()
+	wantAnswer(t, conn, payWithID+"('x', 'alice', 'bob', 1, 'USD')", refused)
+	wantAnswer(t, conn, `CALL Post id "x" debit "alice" 1 USD, credit "bob" 1 USD`, refused)
+	wantAnswer(t, conn, "BEGIN; "+payWithID+"('x', 'alice', 'bob', 1, 'USD')", "BEGIN\n"+refused)
+	wantAnswer(t, conn, "ROLLBACK; BEGIN; PAY <1>; PAY <1> RETURNING payment_id",
+		"…0A000 RETURNING payment_id is not known before COMMIT…")
+	if after := ledger.Head(); after != before {
+		t.Errorf("the log went from entry %d to %d", before.Index, after.Index)
+	}
+	wantAnswer(t, conn, "ROLLBACK; BEGIN; "+payWithID+"(NULL, 'alice', 'bob', 1, 'USD') "+
+		"RETURNING payment_id; COMMIT", "ROLLBACK\nBEGIN\n….0\nINSERT 0 1\nCOMMIT\n")
+}
