@@ -56,6 +56,9 @@ func isCommand(t juno.EntryType) bool {
 // lets them be (N1). The node's commit index may be behind the leader's, so the limit is doubled.
 // Beyond it a Byzantine leader could fill the memory with entries that never become final.
 func (c *Core) beyondWindow(ae *Append) bool {
+	if ae.Count == 1 && ae.Prev == c.term.base {
+		return false // only the start of a term can commit a base that fills the window
+	}
 	entriesMax := 2*c.limits.WindowEntriesMax + max(appendEntriesMax, ae.Count)
 	return ae.Count > 0 && (ae.Last.Index > c.commit.Index+juno.Index(entriesMax) ||
 		c.log.unfinal > 2*c.limits.WindowBytesMax)

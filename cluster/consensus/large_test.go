@@ -16,7 +16,11 @@ type largeWorld struct {
 }
 
 func newLargeWorld(t *testing.T) *largeWorld {
-	w := &largeWorld{world: newWorld(4, 0, consensus.DefaultLimits(), noMutant), t: t}
+	return newLargeWorldWith(t, consensus.DefaultLimits())
+}
+
+func newLargeWorldWith(t *testing.T, limits consensus.Limits) *largeWorld {
+	w := &largeWorld{world: newWorld(4, 0, limits, noMutant), t: t}
 	for _, n := range w.nodes {
 		if err := n.start(); err != nil {
 			t.Fatal(err)
@@ -145,4 +149,24 @@ func TestALostLargeBatchIsSentAgainWhole(t *testing.T) {
 	w.wire = nil
 	w.run(20*w.limits.ElectionTicks, everything)
 	w.want(0, 102)
+}
+
+// A Byzantine leader can make its last append exceed the window of every follower. If that is
+// prepared and not committed, every later term begins beyond the window.
+func TestATermBeginsOnABaseBeyondTheWindow(t *testing.T) {
+	limits := consensus.DefaultLimits()
+	limits.WindowBytesMax = 1000
+	w := newLargeWorldWith(t, limits)
+	w.node(1).pool.add(atomicOf("a", 20, 1000)...)
+	w.run(10, func(p packet) bool {
+		v, ok := p.message.(*consensus.Vote)
+		return !ok || v.Prepared == nil || v.Prepared.Index == 1
+	})
+	w.node(1).crash()
+	w.wire = nil
+	w.run(10*w.limits.ElectionTicks, func(p packet) bool {
+		v, ok := p.message.(*consensus.Vote)
+		return !ok || v.Term > 0
+	})
+	w.want(1, 23)
 }
