@@ -189,7 +189,7 @@ func (c *client) sign(first juno.RequestID, all []juno.Command) []juno.Entry {
 		return []juno.Entry{{Type: juno.EntryCommand, Payload: command.Payload()}}
 	}
 	sign := juno.SignBatch
-	if c.op.Verb == atomic {
+	if c.op != nil && c.op.Verb == atomic {
 		sign = juno.SignAtomicBatch
 	}
 	head, payloads := sign(key, cluster, first, all)

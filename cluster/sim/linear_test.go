@@ -74,45 +74,41 @@ func (l ledger) call(o *Operation) (ledger, answer) {
 	case o.Verb == Deploy:
 		l.edition = o.Amount
 		return l, answer{}
-	case l.edition == 0 && o.Verb != Fail && o.Verb != Exhaust:
+	case o.Verb == Fail:
+		return refused(hopper.CodeFail)
+	case o.Verb == Exhaust:
+		return refused(hopper.CodeGas)
+	case l.edition == 0:
 		return refused(hopper.CodeNoModule)
 	case o.Verb == Edition:
 		return l, answer{value: fmt.Sprint(l.edition)}
-	case !l.exists[o.Account]:
-		return refused(juno.CodeAccount)
 	}
 	h := &l.holds[o.Hold]
-	switch o.Verb {
-	case Place:
+	if o.Verb == Place {
 		if !l.exists[o.To] || h.used {
 			return refused(hopper.CodeRequire)
 		}
 		*h = hold{used: true, from: o.Account, to: o.To, amount: o.Amount}
+		l.exists[o.Account] = true // an open ledger creates a payer
 		l.balance[o.Account] -= o.Amount
 		return l, answer{}
-	case Capture, Void:
-		paid := o.Amount
-		if o.Verb == Void {
-			paid = 0
-		}
-		if h.amount == 0 {
-			return refused(hopper.CodeNoRow)
-		}
-		if o.Account != h.to || paid > h.amount {
-			return refused(hopper.CodeRequire)
-		}
-		l.balance[h.to] += paid
-		l.balance[h.from] += h.amount - paid
-		h.amount = 0
-		return l, answer{}
 	}
-	if !l.exists[o.To] {
+	paid := o.Amount
+	if o.Verb == Void {
+		paid = 0
+	}
+	switch {
+	case !l.exists[o.Account]:
 		return refused(juno.CodeAccount)
+	case h.amount == 0:
+		return refused(hopper.CodeNoRow)
+	case o.Account != h.to || paid > h.amount:
+		return refused(hopper.CodeRequire)
 	}
-	if o.Verb == Fail {
-		return refused(hopper.CodeFail)
-	}
-	return refused(hopper.CodeGas)
+	l.balance[h.to] += paid
+	l.balance[h.from] += h.amount - paid
+	h.amount = 0
+	return l, answer{}
 }
 
 var model = porcupine.Model{
