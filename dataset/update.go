@@ -164,23 +164,28 @@ func (u *updater) begin(ctx context.Context, certified juno.Index) error {
 // from an older copy, and went on, is another history.
 func (u *updater) continues(ctx context.Context) error {
 	head := u.manifest.Head
-	rows, err := u.Ledger.Query(ctx, juno.Query{
-		Text: "SELECT hash FROM log WHERE log_index = ?",
-		Args: juno.Args(juno.IndexValue(head.Index)),
-	})
-	if err != nil {
-		return err
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if err := rows.Err(); err != nil {
-		return err
-	}
-	if !ok || row[0].Text != head.Hash.String() {
+	hash, err := hashAt(ctx, u.Ledger, head.Index)
+	if err == nil && hash != head.Hash {
 		return fmt.Errorf("dataset %s has another history: its entry %d is not that of the "+
 			"ledger; write to another place", u.To, head.Index)
 	}
-	return nil
+	return err
+}
+
+// hashAt returns the chain hash of an entry; zero if the ledger has no such entry.
+func hashAt(ctx context.Context, l Ledger, at juno.Index) (juno.Hash, error) {
+	rows, err := l.Query(ctx, juno.Query{
+		Text: "SELECT hash FROM log WHERE log_index = ?", Args: juno.Args(juno.IndexValue(at)),
+	})
+	if err != nil {
+		return juno.Hash{}, err
+	}
+	defer rows.Close()
+	row, ok := rows.Next()
+	if !ok {
+		return juno.Hash{}, rows.Err()
+	}
+	return juno.ParseHash(row[0].Text)
 }
 
 func (u *updater) create(ctx context.Context, certified juno.Index) error {
@@ -354,7 +359,8 @@ func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) 
 		free <- struct{}{}
 		running.Go(func() {
 			defer func() { <-free }()
-			if err := u.fill(ctx, to[i], &all[i]); err != nil {
+			cut := all[i].From > 0 && all[i].To < all[len(all)-1].To
+			if err := u.fill(ctx, to[i], &all[i], cut); err != nil {
 				stop(fmt.Errorf("%s of %s: %w", all[i].Path, u.To, err)) // the first one counts
 			}
 		})
@@ -363,9 +369,9 @@ func (u *updater) fillAll(ctx context.Context, to []objects.Writer, all []File) 
 	return context.Cause(ctx)
 }
 
-// fill writes the rows of one file.
-func (u *updater) fill(ctx context.Context, w io.Writer, f *File) error {
-	rows, err := u.Ledger.Query(ctx, f.query())
+// fill writes the rows of one file; see rowsOf.
+func (u *updater) fill(ctx context.Context, w io.Writer, f *File, cut bool) error {
+	rows, err := rowsOf(ctx, u.Ledger, f, cut)
 	if err != nil {
 		return err
 	}

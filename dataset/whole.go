@@ -22,3 +22,34 @@ func wholeAt(ctx context.Context, l Ledger, at juno.Index) (juno.Index, error) {
 	}
 	return max(at, rows.Head().Index), rows.Err()
 }
+
+// cutRows are the rows of a file that ends inside an atomic batch. The ledger reads them at the end
+// of the batch, which has the same time.
+type cutRows struct {
+	juno.Rows
+	last juno.Pos
+}
+
+// Head implements juno.Rows.
+func (r cutRows) Head() juno.Head {
+	head := r.Rows.Head()
+	head.Pos = r.last
+	return head
+}
+
+// rowsOf returns the rows of a file, with its last entry as their head. cut says that an atomic
+// batch goes on in the next file.
+func rowsOf(ctx context.Context, l Ledger, f *File, cut bool) (juno.Rows, error) {
+	if !cut {
+		return l.Query(ctx, f.query())
+	}
+	hash, err := hashAt(ctx, l, f.To-1)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := l.Query(ctx, f.query())
+	if err != nil {
+		return nil, err
+	}
+	return cutRows{rows, juno.Pos{Index: f.To - 1, Hash: hash}}, nil
+}

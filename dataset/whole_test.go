@@ -24,8 +24,13 @@ func TestADatasetNeverEndsInsideAnAtomicBatch(t *testing.T) {
 			t.Errorf("a manifest ends with entry %d of the batch up to %d", head, last)
 		}
 	}
-	if _, err := Update(t.Context(), o); err != nil {
+	m, err := Update(t.Context(), o)
+	if err != nil {
 		t.Fatal(err)
+	}
+	moment := func(f File) bool { return f.From == 0 && f.To == last+1 }
+	if !slices.ContainsFunc(m.Files, moment) {
+		t.Errorf("no balances as of %d, the end of the batch, in %+v", last, m.Files)
 	}
 	if wrong := problem(t, o.To, Checks{}); wrong != "" {
 		t.Error(wrong)
