@@ -169,7 +169,7 @@ func (p *proofs) Record(r juno.Record) error {
 }
 
 // Best returns the source with the highest head, of at least one. It reads that source again, to
-// check that it holds what each of the others has committed.
+// check that it holds what each of the others has committed, and that its head cuts no batch.
 func Best(ctx context.Context, all []*Source) (*Source, error) {
 	heads := make([]*recovery.Head, len(all))
 	for i, s := range all {
@@ -191,15 +191,14 @@ func Best(ctx context.Context, all []*Source) (*Source, error) {
 			wanted[at] = juno.Hash{}
 		}
 	}
-	if len(wanted) == 0 {
-		return best, nil
-	}
+	var cut error
 	err = best.walk(ctx, func(e *juno.Entry, hash juno.Hash) {
 		if _, ok := wanted[e.Index]; ok {
 			wanted[e.Index] = hash
 		}
+		cut = cmp.Or(cut, best.checkWhole(e))
 	})
-	if err != nil {
+	if err := cmp.Or(err, cut); err != nil {
 		return nil, err
 	}
 	for _, s := range all {
@@ -209,4 +208,19 @@ func Best(ctx context.Context, all []*Source) (*Source, error) {
 		}
 	}
 	return best, nil
+}
+
+// checkWhole returns an error if e begins a client batch that goes on after the head. No entry of a
+// successor could follow there, and the votes for a batch certify every entry inside it.
+func (s *Source) checkWhole(e *juno.Entry) error {
+	if e.Type != juno.EntryBatchHead || e.Index > s.Pos.Index {
+		return nil
+	}
+	h, err := juno.ParseBatchHead(e.Payload)
+	if last := e.Index + juno.Index(h.Count); err == nil && last > s.Pos.Index {
+		return fmt.Errorf("source %s: its newest certificate is for entry %d, inside the batch of "+
+			"entries %d to %d; no correct node writes that: leave the source out", s.Source,
+			s.Pos.Index, e.Index, last)
+	}
+	return err
 }

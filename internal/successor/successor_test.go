@@ -116,12 +116,17 @@ func stopped(t *testing.T) *world {
 // withoutProofs copies a node's log as a crash leaves it that comes before the lazy write of any
 // commit certificate.
 func (w *world) withoutProofs(from, to string) {
-	g := w.genesis()
-	dir := must(datadir.PrepareNode(to, g, 1))
 	old := must(openLog(must(datadir.Open(from))))
 	defer old.Close()
 	high, _ := old.Newest(juno.RecordHighQC)
-	b := wal.Batch{Tip: old.Tip(), Records: []juno.Record{high}}
+	w.copyLog(old, to, high)
+}
+
+// copyLog makes the directory of a node whose log has the entries of another, and one record.
+func (w *world) copyLog(old history, to string, r juno.Record) {
+	g := w.genesis()
+	dir := must(datadir.PrepareNode(to, g, 1))
+	b := wal.Batch{Tip: old.Tip(), Records: []juno.Record{r}}
 	for e, err := range old.Entries(1, old.LastIndex()+1) {
 		w.check(err)
 		e.Payload = slices.Clone(e.Payload)
@@ -145,6 +150,29 @@ func TestPreparedEntriesAreKept(t *testing.T) {
 	}
 	w.recover(best.Source)
 	w.goesOn(4)
+}
+
+func TestAHeadInsideABatchIsRefused(t *testing.T) {
+	w := newWorld(t, 0, "")
+	w.start(w.nodes...)
+	c := must(client.Connect(w.ctx, w.home, client.Options{}))
+	defer c.Close()
+	texts := []string{"CreateAccount a", "CreateAccount b", "CreateAccount c"}
+	outcomes := must(c.Submit(w.ctx, texts, juno.Atomic, nil))
+	w.await(outcomes[2].Index, w.nodes...)
+	w.stop()
+	s := w.source(w.genesis(), w.nodes[0])
+	must(Best(w.ctx, []*Source{s}))
+
+	// The votes for the last entry, with its header, certify the one before.
+	log := must(openLog(must(datadir.Open(w.nodes[0]))))
+	defer log.Close()
+	inside := *s.Certificate
+	inside.Pos = must(log.Pos(outcomes[1].Index))
+	inside.Detached, inside.Headers = false, nil
+	w.copyLog(log, w.path("forged"), must(inside.Detach(log)).Record())
+	_, err := Best(w.ctx, []*Source{w.source(w.genesis(), w.path("forged"))})
+	wantError(t, err, "inside the batch")
 }
 
 func TestCosignerRefuses(t *testing.T) {
