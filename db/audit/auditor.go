@@ -67,6 +67,8 @@ type Auditor struct {
 	replay  *replay
 	pool    *pool
 	failed  error // why a check cannot be carried out
+
+	atomicEnd juno.Index // the last entry of the newest atomic batch
 }
 
 // New returns an auditor. Finish must be called, also after an error.
@@ -167,6 +169,7 @@ func (a *Auditor) Entries(entries []juno.Chained) {
 		e := &entries[i]
 		link := e.Header()
 		a.link(e, &link)
+		a.atomicEnd = max(a.atomicEnd, atomicEnd(&e.Entry))
 		if a.valid != nil && e.Index > o.StateAt.Index && o.before(e.Index) {
 			a.valid.entry(&e.Entry)
 		}
@@ -284,6 +287,13 @@ func (a *Auditor) Finish() ([]juno.Finding, error) {
 		end = to
 	} else if to != 0 && a.chain.OK {
 		keep(&a.chain, fault{end, fmt.Sprintf("entry %d", end), "nothing", detailMissing})
+	}
+	// Whoever has the votes for a batch can make a certificate for any entry inside it.
+	if a.options.To == 0 && a.chain.OK && end <= a.atomicEnd { // rule: atomic-whole
+		keep(&a.chain, fault{
+			end, fmt.Sprintf("an atomic batch up to entry %d", a.atomicEnd), "a part of it",
+			detailMissing,
+		})
 	}
 	if a.proofs != nil {
 		a.proofs.finish()

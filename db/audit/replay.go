@@ -138,10 +138,8 @@ func (r *replay) run() {
 
 // take executes an entry, and an atomic batch once all of it is there.
 func (r *replay) take(e *juno.Entry) {
-	if e.Type == juno.EntryBatchHead && r.atomic == nil {
-		if h, err := juno.ParseBatchHead(e.Payload); err == nil && h.Atomic {
-			r.atomicEnd = e.Index + juno.Index(h.Count)
-		}
+	if r.atomic == nil {
+		r.atomicEnd = atomicEnd(e)
 	}
 	if e.Index > r.atomicEnd {
 		r.entry(e)
@@ -166,6 +164,16 @@ func (r *replay) take(e *juno.Entry) {
 	for i := 0; i < len(all) && !r.broken && r.failed == nil; i++ {
 		r.entry(&all[i])
 	}
+}
+
+// atomicEnd returns the last entry of the atomic batch that e is the head of, or 0.
+func atomicEnd(e *juno.Entry) juno.Index {
+	if e.Type == juno.EntryBatchHead {
+		if h, err := juno.ParseBatchHead(e.Payload); err == nil && h.Atomic {
+			return e.Index + juno.Index(h.Count)
+		}
+	}
+	return 0
 }
 
 // stopAt ends the replay at an entry that cannot be executed.

@@ -131,7 +131,7 @@ func (o *Options) judgeKnown(v *verify.Verdict, hash juno.Hash, held bool) {
 }
 
 // unprovenMax is the longest stretch without a certificate that a crash can leave: what may be in
-// flight, and the certificates that a node holds back meanwhile.
+// flight, an atomic batch, and the certificates that a node holds back meanwhile.
 const unprovenMax = 65_536 + 1 + juno.AtomicCommandsMax + 64
 
 // damage puts a damaged log into a finding, and reports whether err is that.

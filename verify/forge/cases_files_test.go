@@ -118,7 +118,7 @@ var fileForgeries = []ruleForgery{
 		return f.p.start.Index == 0
 	}},
 	{"tail", aDirectory, func(f *forger) bool { // more than a crash can leave
-		for range 66_000 {
+		for range 66_000 + juno.AtomicCommandsMax {
 			e := f.noop(len(f.w.epochs)-1, f.p.last()+1)
 			f.p.entries = append(f.p.entries, e)
 		}

@@ -175,6 +175,10 @@ var keyForgeries = []ruleForgery{
 	})},
 	{"atomic-rules", anExport, committedLog(unprotected, func(l *keyLog) { l.atomic(0) })},
 	{"atomic-time", anExport, committedLog(atomicRules, func(l *keyLog) { l.atomic(1) })},
+	{"atomic-whole", anExport, committedLog(atomicRules, func(l *keyLog) {
+		l.atomic(0)
+		l.entries = l.entries[:len(l.entries)-1]
+	})},
 	{"protect-rules", anExport, committedLog(earlierRules, func(l *keyLog) {
 		l.protect(true, true)
 	})},
