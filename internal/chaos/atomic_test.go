@@ -8,14 +8,14 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/jackc/pgx/v5"
 
 	"juno"
 	"juno/client"
@@ -23,50 +23,72 @@ import (
 	"juno/verify/files"
 )
 
-var atomicRows = flag.Int("rows", 5000, "payments of each batch of TestAtomicBatches")
+// The default is more than one append holds, so that the leader announces the batch.
+var atomicRows = flag.Int("rows", 5000, "payments of each transaction of TestLargeTransactions")
 
-// atomicRowBytes is the length of the text of a payment.
-const atomicRowBytes = 140
+// insertRows is how many rows an INSERT has.
+const insertRows = 1000
 
-// payroll is a cluster that pays atomic batches from one account to another, 1 in each row.
+// statusEvery is how often nodes are asked how far they are, to aim a kill.
+const statusEvery = 10 * time.Millisecond
+
+// payroll is a cluster with a gateway, through which transactions pay 1 in each row to one account.
 type payroll struct {
 	*town
 	t       *testing.T
-	payer   *client.Client
+	gateway *gatewayProcess
+	same    *client.Client // has the key of the gateway
 	other   *client.Client
 	rng     *rand.Rand
-	usual   time.Duration // that a batch takes without a fault
-	batches []juno.Index  // the first command of each that was applied
+	usual   time.Duration // that a COMMIT takes without a fault
+	applied []span        // the batch of each transaction
 }
 
-// TestAtomicBatches kills a process at a random moment of each batch. A batch is there whole or not
-// at all, for every reader, AS OF and snapshot, and other writers only wait.
-func TestAtomicBatches(t *testing.T) {
+// span is the entries of an atomic batch.
+type span struct{ head, last juno.Index }
+
+// moment is when a process is killed.
+type moment string
+
+const (
+	never       moment = "never"
+	amidRows    moment = "between two statements"
+	amidCommit  moment = "at a random moment of COMMIT"
+	onceLogged  moment = "once a node has the batch in its log"
+	onceDecided moment = "once a node has committed the batch"
+)
+
+// TestLargeTransactions kills a process during each transaction. A transaction is there whole or
+// not at all, for every reader, AS OF and snapshot, and other writers only wait.
+func TestLargeTransactions(t *testing.T) {
 	testenv.Long(t)
-	ctx, cancel := context.WithTimeout(t.Context(), roundPatience)
-	defer cancel()
+	ctx := t.Context()
 	p := newPayroll(ctx, t)
 	stop := p.watch(ctx)
-	p.usual = p.pay(ctx, "nobody", nil)
-	for _, victim := range []struct {
-		name string
-		node func() *node
+	p.pay(ctx, "nobody", never)
+	for _, fault := range []struct {
+		victim string
+		at     moment
 	}{
-		{"a follower", func() *node { return p.nodes[int(p.payer.Leader())%len(p.nodes)] }},
-		{"the leader", func() *node { return p.nodes[p.payer.Leader()-1] }},
+		{"a follower", onceDecided},
+		{"the leader", amidCommit},
+		{"the leader", onceLogged},
+		{"the gateway", amidRows},
+		{"the gateway", amidCommit},
+		{"the gateway", onceLogged},
 	} {
-		p.pay(ctx, victim.name, victim.node())
+		p.pay(ctx, fault.victim, fault.at)
 	}
 	p.payRefused(ctx)
 	stop()
 	p.checkPast(ctx)
-	if _, _, err := p.agree(ctx, p.payer); err != nil {
+	if _, _, err := p.agree(ctx, p.other); err != nil {
 		t.Errorf("the nodes do not agree: %v", err)
 	}
-	if err := p.stop(); err != nil {
+	if err := errors.Join(p.gateway.kill(), p.stop()); err != nil {
 		t.Error(err)
 	}
-	for i, o := range []files.Options{{}, {To: p.batches[0] + 1}} {
+	for i, o := range []files.Options{{}, {To: p.applied[0].head + 2}} {
 		if v, err := files.Directory(ctx, p.nodes[i].path, o); err != nil || !v.Verified() {
 			t.Errorf("verify %s up to %d: %+v, %v", p.nodes[i].id, o.To, v, err)
 		}
@@ -75,8 +97,8 @@ func TestAtomicBatches(t *testing.T) {
 
 func newPayroll(ctx context.Context, t *testing.T) *payroll {
 	plan := plan{nodes: 4}
-	home := filepath.Join(roundDirectory(t, *seed, plan), "books")
-	w, err := found(home, plan, binaries{honest: testenv.Juno(t)})
+	root := roundDirectory(t, *seed, plan)
+	w, err := found(filepath.Join(root, "books"), plan, binaries{honest: testenv.Juno(t)})
 	t.Cleanup(func() { _ = w.close() }) // what went wrong was reported
 	if err == nil {
 		err = w.start()
@@ -85,17 +107,32 @@ func newPayroll(ctx context.Context, t *testing.T) *payroll {
 		t.Fatal(err)
 	}
 	p := &payroll{town: w, t: t, rng: rand.New(rand.NewPCG(*seed, 1))}
-	for name, c := range map[string]**client.Client{writer: &p.payer, flooder: &p.other} {
-		if *c, err = client.Connect(ctx, home, client.Options{Name: name}); err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup((*c).Close)
-	}
+	p.same, p.other = p.connect(ctx, clientName(0)), p.connect(ctx, writer)
 	opened := []string{`Open "payer"`, `Open "payee"`, `Open "left"`, `Open "right"`}
-	if err := allApplied(p.payer.Submit(ctx, opened, juno.Atomic, nil)); err != nil {
+	if err := allApplied(p.other.Submit(ctx, opened, juno.Atomic, nil)); err != nil {
+		t.Fatal(err)
+	}
+	if p.gateway, err = newGateway(w, filepath.Join(root, "gateway")); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { p.gateway.process.Load().Kill() })
+	if err := p.gateway.start(); err != nil {
 		t.Fatal(err)
 	}
 	return p
+}
+
+func (p *payroll) connect(ctx context.Context, name string) *client.Client {
+	c, err := client.Connect(ctx, p.home, client.Options{Name: name})
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	p.t.Cleanup(c.Close)
+	return c
+}
+
+func (p *payroll) connectSQL(ctx context.Context) (*pgx.Conn, error) {
+	return pgx.Connect(ctx, "postgres://app@"+p.gateway.postgres+"/juno?sslmode=disable")
 }
 
 // allApplied returns an error unless all commands are.
@@ -108,54 +145,134 @@ func allApplied(outcomes []juno.Outcome, err error) error {
 	return err
 }
 
-func (p *payroll) texts() []string {
-	texts := make([]string, *atomicRows)
-	for i := range texts {
-		text := fmt.Sprintf(`Post ref "%d-%d" debit "payer" 1 XXX, credit "payee" 1 XXX`,
-			len(p.batches), i)
-		texts[i] = text + strings.Repeat(" ", atomicRowBytes-len(text))
-	}
-	return texts
-}
-
-// pay sends a batch, meanwhile kills the victim unless it is nil, and returns how long it took.
-func (p *payroll) pay(ctx context.Context, name string, victim *node) time.Duration {
-	texts, before, term := p.texts(), p.processorTime(), p.term(ctx)
+// pay runs a transaction, kills a process during it, and repeats it until its outcome is known.
+func (p *payroll) pay(ctx context.Context, name string, at moment) {
+	ctx, cancel := context.WithTimeout(ctx, roundPatience)
+	defer cancel()
+	victim, before, began := p.victim(ctx, name), p.reach(ctx), time.Now()
 	var killer sync.WaitGroup
-	if victim != nil {
-		after := time.Duration(p.rng.Float64() * 0.7 * float64(p.usual))
-		killer.Go(func() {
-			pause(ctx, after)
-			if err := victim.kill(); err != nil {
-				p.t.Error(err)
-			}
-		})
+	first := p.transact(ctx, func(committing bool) {
+		switch {
+		case at == amidRows && !committing:
+			p.kill(victim)
+		case at != amidRows && at != never && committing:
+			killer.Go(func() {
+				p.awaitMoment(ctx, at, before.Last)
+				p.kill(victim)
+			})
+		}
+	})
+	took, again := time.Since(began), first
+	mayEnd := func(err error) bool {
+		state := stateOf(err)
+		return slices.Contains(transientStates, state) || state == "" && victim == p.gateway.node
 	}
-	began := time.Now()
-	outcomes, err := p.payer.Submit(ctx, texts, juno.Atomic, nil)
-	took := time.Since(began)
-	killer.Wait()
-	if err := allApplied(outcomes, err); err != nil {
-		p.t.Fatalf("with %s killed: %v", name, err)
+	if first != nil && !mayEnd(first) {
+		cancel()
+		killer.Wait()
+		p.t.Fatalf("%s killed %s: %v", name, at, first)
 	}
-	p.batches = append(p.batches, outcomes[0].Index)
-	if victim == nil {
-		p.t.Logf("processor time of a node: %v", (p.processorTime()-before)/4)
-	} else if err := victim.start(); err != nil {
-		p.t.Fatal(err)
+	if killer.Wait(); victim != nil {
+		if err := victim.start(); err != nil {
+			p.t.Fatal(err)
+		}
 	}
-	if err := p.awaitExecuted(ctx, outcomes[len(outcomes)-1].Index); err != nil {
-		p.t.Fatalf("after %s was killed: %v", name, err)
+	if at == amidRows {
+		p.wantPaid(ctx, "", len(p.applied))
 	}
-	p.t.Logf("%s killed: %d rows in %v, term %s to %s", name, len(texts), took, term, p.term(ctx))
-	return took
+	for again != nil && stateOf(again) != stateDuplicate {
+		if again = p.transact(ctx, func(bool) {}); again != nil &&
+			!slices.Contains(transientStates, stateOf(again)) && stateOf(again) != stateDuplicate {
+			p.t.Fatalf("%s killed %s, then the same transaction: %v", name, at, again)
+		}
+	}
+	p.noteApplied(ctx, before.Last)
+	p.t.Logf("%s killed %s: %d rows in %.1f s, term %s to %s; error: %v; repeated: %v", name, at,
+		*atomicRows, took.Seconds(), before.Term, p.reach(ctx).Term, first, again)
 }
 
-// payRefused sends a batch whose last row is refused.
+// victim returns the process with a role, or nil.
+func (p *payroll) victim(ctx context.Context, name string) *node {
+	leader := int(p.reach(ctx).Leader)
+	return map[string]*node{
+		"the leader": p.nodes[leader-1], "a follower": p.nodes[leader%len(p.nodes)],
+		"the gateway": p.gateway.node,
+	}[name]
+}
+
+func (p *payroll) kill(victim *node) {
+	if err := victim.kill(); err != nil {
+		p.t.Error(err)
+	}
+}
+
+// awaitMoment waits for a moment of the COMMIT that begins now.
+func (p *payroll) awaitMoment(ctx context.Context, at moment, before juno.Index) {
+	if at == amidCommit {
+		pause(ctx, time.Duration(p.rng.Float64()*0.8*float64(p.usual)))
+		return
+	}
+	for ; ctx.Err() == nil; pause(ctx, statusEvery) {
+		r, end := p.reach(ctx), before+juno.Index(*atomicRows)
+		if r.Committed > end || at == onceLogged && r.Last > end {
+			return
+		}
+	}
+}
+
+// transact pays the rows of the next transaction, one half by COPY and the other by INSERTs. It
+// calls reached between the two, and before COMMIT.
+func (p *payroll) transact(ctx context.Context, reached func(committing bool)) error {
+	const columns = "transfers (source, target, amount, currency, reference)"
+	conn, err := p.connectSQL(ctx)
+	if err != nil {
+		return err
+	}
+	defer conn.Close(ctx)
+	var copied strings.Builder
+	var inserted []string
+	for i := range *atomicRows {
+		reference := fmt.Sprintf("payroll-%d-%d", len(p.applied), i)
+		if i < *atomicRows/2 {
+			fmt.Fprintf(&copied, "payer\tpayee\t1\tXXX\t%s\n", reference)
+		} else {
+			inserted = append(inserted, "('payer', 'payee', 1, 'XXX', '"+reference+"')")
+		}
+	}
+	if _, err := conn.Exec(ctx, "BEGIN"); err != nil {
+		return err
+	}
+	data := strings.NewReader(copied.String())
+	if _, err := conn.PgConn().CopyFrom(ctx, data, "COPY "+columns+" FROM STDIN"); err != nil {
+		return err
+	}
+	reached(false)
+	for rows := range slices.Chunk(inserted, insertRows) {
+		_, err := conn.Exec(ctx, "INSERT INTO "+columns+" VALUES "+strings.Join(rows, ", "))
+		if err != nil {
+			return err
+		}
+	}
+	reached(true)
+	began := time.Now()
+	tag, err := conn.Exec(ctx, "COMMIT")
+	if err == nil && tag.String() != "COMMIT" {
+		p.t.Errorf("COMMIT answers %s", tag)
+	}
+	if len(p.applied) == 0 {
+		p.usual = time.Since(began)
+		p.t.Logf("COMMIT takes %.1f s", p.usual.Seconds())
+	}
+	return err
+}
+
+// payRefused sends a batch whose last row is refused. A gateway would not send it.
 func (p *payroll) payRefused(ctx context.Context) {
-	texts := p.texts()
-	texts[len(texts)-1] = `Post debit "payer" 1 XXX, credit "nobody" 1 XXX`
-	outcomes, err := p.payer.Submit(ctx, texts, juno.Atomic, nil)
+	ctx, cancel := context.WithTimeout(ctx, roundPatience)
+	defer cancel()
+	texts := slices.Repeat([]string{`Post debit "payer" 1 XXX, credit "payee" 1 XXX`}, *atomicRows)
+	texts[len(texts)-1] = `Post debit "payer" 1 XXX, credit "payee" 2 XXX`
+	outcomes, err := p.other.Submit(ctx, texts, juno.Atomic, nil)
 	if err != nil {
 		p.t.Fatal(err)
 	}
@@ -167,126 +284,25 @@ func (p *payroll) payRefused(ctx context.Context) {
 	}
 }
 
-// watch has readers and writers work until the function that it returns is called.
-func (p *payroll) watch(ctx context.Context) (stop func()) {
-	running, cancel := context.WithCancel(ctx)
-	var all sync.WaitGroup
-	for _, how := range []client.Consistency{client.Quorum, client.Local} {
-		all.Go(func() {
-			for ; running.Err() == nil; pause(running, 20*time.Millisecond) {
-				// A node that is killed may fail a query.
-				if n, err := p.paid(running, "", how); err == nil && n%*atomicRows != 0 {
-					p.t.Errorf("a %s read saw %d payments", how, n)
-					return
-				}
-			}
-		})
-	}
-	for name, c := range map[string]*client.Client{"the same": p.payer, "another": p.other} {
-		all.Go(func() {
-			text := []string{`Post debit "left" 1 XXX, credit "right" 1 XXX`}
-			var longest time.Duration
-			for ; running.Err() == nil; pause(running, 20*time.Millisecond) {
-				began := time.Now()
-				if err := allApplied(c.Submit(ctx, text, juno.Single, nil)); err != nil {
-					p.t.Errorf("a payment of %s client: %v", name, err)
-					return
-				}
-				longest = max(longest, time.Since(began))
-			}
-			p.t.Logf("a payment of %s client waited %v at most", name, longest)
-		})
-	}
-	stop = func() {
-		cancel()
-		all.Wait()
-	}
-	p.t.Cleanup(stop)
-	return stop
-}
-
-// paid returns the balance of the payee.
-func (p *payroll) paid(ctx context.Context, asOf string, how client.Consistency) (int, error) {
-	text := "SELECT coalesce(sum(balance), 0) FROM accounts " + asOf + " WHERE name = 'payee'"
-	rows, err := p.other.Query(ctx, juno.Query{Text: text}, how)
-	if err != nil {
-		return 0, err
-	}
-	defer rows.Close()
-	row, ok := rows.Next()
-	if !ok {
-		return 0, fmt.Errorf("%s: no row: %w", text, rows.Err())
-	}
-	return strconv.Atoi(row[0].Plain())
-}
-
-// checkPast looks at each batch through AS OF, receipts and the list of snapshots.
-func (p *payroll) checkPast(ctx context.Context) {
-	rows := juno.Index(*atomicRows)
-	snapshots, err := p.other.Snapshots(ctx)
-	if err != nil || len(snapshots) == 0 {
-		p.t.Errorf("%d snapshots: %v", len(snapshots), err)
-	}
-	for i, first := range p.batches {
-		wanted := map[juno.Index]int{first - 1: i, first: i + 1, first + rows/2: i + 1}
-		for at, batches := range wanted {
-			got, err := p.paid(ctx, fmt.Sprint("AS OF ", at), client.Quorum)
-			if want := batches * *atomicRows; err != nil || got != want {
-				p.t.Errorf("as of %d: %d payments, want %d: %v", at, got, want, err)
+// reach returns the highest term with its leader, and the highest indexes, that nodes report.
+func (p *payroll) reach(ctx context.Context) (most juno.NodeReport) {
+	for {
+		for _, s := range p.status(ctx) {
+			r := &s.Report
+			most.Last, most.Committed = max(most.Last, r.Last), max(most.Committed, r.Committed)
+			if r.Leader != 0 && r.Term >= most.Term {
+				most.Term, most.Leader = r.Term, r.Leader
 			}
 		}
-		last := first + rows - 1
-		inside := func(s juno.SnapshotInfo) bool { return first <= s.Index && s.Index < last }
-		if slices.ContainsFunc(snapshots, inside) {
-			p.t.Errorf("one of the snapshots %+v is inside the batch from %d", snapshots, first)
+		if most.Leader != 0 || ctx.Err() != nil {
+			return most
 		}
-	}
-	if got, err := p.paid(ctx, "", client.Quorum); got != len(p.batches)**atomicRows {
-		p.t.Errorf("%d payments of %d batches: %v", got, len(p.batches), err)
-	}
-	first := p.batches[0]
-	if _, err := p.payer.Receipt(ctx, first); err != nil {
-		p.t.Errorf("receipt of the first row: %v", err)
-	}
-	r, err := p.payer.QueryReceipt(ctx, juno.Query{Text: "SELECT 1 AS one", At: first})
-	if err != nil || r.Index != first+rows-1 {
-		p.t.Errorf("query receipt at the first row: %v; want one at %d", err, first+rows-1)
+		pause(ctx, statusEvery)
 	}
 }
 
-// awaitExecuted waits until all nodes have executed an entry.
-func (p *payroll) awaitExecuted(ctx context.Context, at juno.Index) error {
-	return await(ctx, missedPatience, func() error {
-		within, cancel := context.WithTimeout(ctx, 5*time.Second)
-		defer cancel()
-		for _, s := range p.other.Status(within) {
-			if s.Report.Executed < at {
-				return fmt.Errorf("%s is at %d of %d: %v", s.Node.ID, s.Report.Executed, at, s.Err)
-			}
-		}
-		return nil
-	})
-}
-
-// term returns the highest term of the nodes.
-func (p *payroll) term(ctx context.Context) (term juno.Term) {
-	for _, s := range p.other.Status(ctx) {
-		term = max(term, s.Report.Term)
-	}
-	return term
-}
-
-// processorTime returns what the running nodes have used together.
-func (p *payroll) processorTime() (sum time.Duration) {
-	const user, system, tick = 13, 14, 10 * time.Millisecond // of proc_pid_stat(5)
-	for _, n := range p.nodes {
-		stat, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.pid())) // it is only reported
-		if fields := strings.Fields(string(stat)); len(fields) > system {
-			for _, field := range fields[user : system+1] {
-				ticks, _ := strconv.Atoi(field)
-				sum += time.Duration(ticks) * tick
-			}
-		}
-	}
-	return sum
+func (p *payroll) status(ctx context.Context) []client.NodeStatus {
+	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)
+	defer cancel()
+	return p.other.Status(ctx)
 }

@@ -33,10 +33,11 @@
 // are killed. Each payment has an amount of its own, and the answers bound how often it may be in
 // the ledger. docs/TESTING.md lists the workloads and the checks.
 //
-// # Atomic batches
+// # Large transactions
 //
-// TestAtomicBatches kills a follower and the leader during a batch of -rows payments, while others
-// read and write. Nobody may see a part of a batch, and every one must be applied once.
+// TestLargeTransactions kills a follower, the leader and the gateway during SQL transactions of
+// -rows payments, while others read and write. Nobody may see a part of a transaction, and each
+// must be applied once.
 //
 // # What it does not do
 //
