@@ -20,10 +20,10 @@ func TestTheLargestAtomicBatchFitsABlock(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	texts := make([]string, juno.AtomicTextBytesMax/juno.CommandTextBytesMax)
+	texts := make([]string, juno.AtomicCommandsMax)
 	for i := range texts {
 		text := fmt.Sprint("CreateAccount a", i)
-		texts[i] = text + strings.Repeat(" ", juno.CommandTextBytesMax-len(text))
+		texts[i] = text + strings.Repeat(" ", juno.AtomicTextBytesMax/len(texts)-len(text))
 	}
 	for _, want := range []juno.Status{juno.StatusOK, juno.StatusRefused} {
 		outcomes, err := bank.Submit(t.Context(), texts, juno.Atomic, nil)
