@@ -31,10 +31,12 @@ type submission struct {
 	// Request is the number under which that text is signed; 0: the next one.
 	Request juno.RequestID `json:"request"`
 
-	parsed command.Parsed // what the gateway is to sign
-	key    string         // the Idempotency-Key header, if any
+	parsed command.Parsed // what the gateway is to sign; of a batch, its first command
+	batch  *batch         // nil for one command
+	place  place
+	key    string // the Idempotency-Key header, if any
 	// digest identifies SQL and Args if there is a key and the command is computed from a query, so
-	// that a retry may have another one.
+	// that a retry may have another one. Otherwise it identifies the commands of a batch.
 	digest string
 	// rowsErr says why that query gave no command. parsed is then the empty command.
 	rowsErr error
@@ -63,6 +65,8 @@ type outcome struct {
 	Replayed bool `json:"replayed,omitempty"`
 	// Warning names a guarantee that this ledger cannot give.
 	Warning string `json:"warning,omitempty"`
+	// Entry is the place of the refused entry of a batch, from 0.
+	Entry *int `json:"entry,omitempty"`
 }
 
 // The words of SQL's table commands.
@@ -78,7 +82,8 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	s := submission{key: key}
+	s := submission{key: key, place: place{places: g.largeBatches}}
+	defer s.place.leave()
 	if err := readJSON(r, &s); err != nil {
 		return err
 	}

@@ -61,13 +61,14 @@ type Gateway struct {
 	handler http.Handler
 	metrics *metrics
 
-	queries     chan struct{} // one for each statement that may run
-	followers   chan struct{}
-	reports     chan struct{}
-	tail        *tail // of the log, for followers
-	journalTail *tail // for journal=all
-	repeats     repeats
-	rules       typed.Rules
+	queries      chan struct{} // one for each statement that may run
+	followers    chan struct{}
+	reports      chan struct{}
+	largeBatches chan struct{}
+	tail         *tail // of the log, for followers
+	journalTail  *tail // for journal=all
+	repeats      repeats
+	rules        typed.Rules
 }
 
 // New returns a gateway over a ledger.
@@ -85,7 +86,8 @@ func New(ledger Ledger, o Options) *Gateway {
 		ledger: ledger, options: o, id: ledger.Genesis().ID().String(),
 		queries: make(chan struct{}, o.QueriesMax), followers: make(chan struct{}, o.FollowersMax),
 		tail: newTail(ledger, lineForm{}), reports: make(chan struct{}, reportsMax),
-		journalTail: newTail(ledger, lineForm{allJournal: true}),
+		journalTail:  newTail(ledger, lineForm{allJournal: true}),
+		largeBatches: make(chan struct{}, largeBatchesMax),
 	}
 	g.metrics = newMetrics(g)
 	mux := http.NewServeMux()
@@ -110,6 +112,14 @@ type route struct {
 	linked bool
 }
 
+// bodyLimit returns how many bytes the body of a request may have.
+func (r *route) bodyLimit() int64 {
+	if r.pattern == batchRoute {
+		return batchBodyBytesMax
+	}
+	return bodyBytesMax
+}
+
 func (g *Gateway) routes() []route {
 	return []route{
 		{"GET /v1/head", RoleRead, g.head, nil, false},
@@ -128,6 +138,7 @@ func (g *Gateway) routes() []route {
 		{"GET /v1/journal", RoleRead, g.lookup, nil, false},
 		{"POST /v1/journal", RoleSubmit, g.post, nil, false},
 		{"POST /v1/journal/reversals", RoleSubmit, g.reverse, nil, false},
+		{batchRoute, RoleSubmit, g.postAll, nil, false},
 		{"GET /v1/entries", RoleRead, g.entries, nil, false},
 		{"GET /v1/entries/{index}", RoleRead, g.entry, nil, false},
 		{"GET /v1/entries/{index}/receipt", RoleRead, g.receipt, nil, false},
@@ -149,7 +160,7 @@ func (g *Gateway) route(r route) http.Handler {
 		defer func() { g.metrics.served(r.pattern, out.status, time.Since(started)) }()
 		out.Header().Set("Cache-Control", "no-store")
 		out.Header().Set("X-Content-Type-Options", "nosniff")
-		request.Body = http.MaxBytesReader(out, request.Body, bodyBytesMax)
+		request.Body = http.MaxBytesReader(out, request.Body, r.bodyLimit())
 		err := checkSite(request, &r)
 		if err == nil {
 			err = g.admit(request, r.role)

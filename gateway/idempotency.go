@@ -246,36 +246,47 @@ func (g *Gateway) signKeyed(
 			Hint: `Retry it by a number in "request" instead.`,
 		}
 	}
-	o, err := g.submitKeyed(r, text)
+	outcomes := make([]juno.Outcome, 1)
+	var err error
+	if s.batch != nil {
+		outcomes, err = g.submitKeyedBatch(r, key, s, text)
+	} else {
+		outcomes[0], err = g.submitKeyed(r, text)
+	}
 	if err != nil {
 		return err
 	}
+	o := &outcomes[0]
 	if o.Result.Code == journal.CodeKeyReused {
 		return g.refuseUsedKey(r, key)
 	}
 	if s.digest != "" && o.Result.Code == juno.CodeSyntax && (o.Replayed || s.rowsErr != nil) {
 		return withoutRows(s, o.Index)
 	}
-	g.completeReplay(r, &o)
-	return g.answerOutcome(w, g.options.Sign.Name(), &o)
+	return g.answerAll(w, r, s, outcomes)
 }
 
 // submitKeyed submits a group with a key. Without an error the ledger has read the key.
 func (g *Gateway) submitKeyed(r *http.Request, text string) (juno.Outcome, error) {
-	const again = "Send it again with the same Idempotency-Key: it is executed once."
 	o, err := submitText(r.Context(), g.options.Sign, 0, text)
+	return o, g.checkKeyWasRead(&o, err)
+}
+
+// checkKeyWasRead returns the problem of a submitted group with a key, if it has one.
+func (g *Gateway) checkKeyWasRead(o *juno.Outcome, err error) error {
+	const again = "Send it again with the same Idempotency-Key: it is executed once."
 	if err != nil {
-		return o, unanswered(err, g.options.Sign.Name(), o.Request, again)
+		return unanswered(err, g.options.Sign.Name(), o.Request, again)
 	}
 	switch o.Result.Code {
 	case juno.CodeBatch, juno.CodeExpired, codeUsed:
 		// The ledger did not read the key, under which another attempt may have paid.
-		return o, &problem{
+		return &problem{
 			Status: http.StatusServiceUnavailable, Title: o.Result.Message,
 			Code: string(o.Result.Code), Hint: again, after: time.Second,
 		}
 	}
-	return o, nil
+	return nil
 }
 
 // codeUsed refuses a request number that was used before.

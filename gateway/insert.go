@@ -1,9 +1,11 @@
 package gateway
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"net/http"
 	"strings"
@@ -11,11 +13,12 @@ import (
 	"juno"
 	"juno/internal/command"
 	"juno/internal/query"
+	"juno/internal/submit"
 	"juno/internal/transaction"
 )
 
-// translate makes one command of the SQL in a submission: a group, if it has several rows. An
-// argument is never more than a value in it.
+// translate makes commands of the SQL in a submission, which apply all or not at all. An argument
+// is never more than a value in them.
 func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	args, err := readArgs(s.Args)
 	if err != nil {
@@ -34,12 +37,11 @@ func (g *Gateway) translate(ctx context.Context, s *submission) error {
 	if err != nil {
 		return q.Locate(err)
 	}
-	s.parsed, err = g.commandOf(ctx, write)
-	err = q.Locate(err)
 	if write.Rows == nil || s.key == "" {
-		return err
+		return q.Locate(g.setCommands(ctx, s, write))
 	}
 	s.digest = digestOf(q.Text, args)
+	err = q.Locate(g.setCommands(ctx, s, write))
 	if err != nil && causedByRows(err) { // an earlier attempt may have had other rows
 		s.parsed, s.rowsErr, err = command.Parsed{}, err, nil
 	}
@@ -65,8 +67,8 @@ func withoutRows(s *submission, first juno.Index) error {
 	return &p
 }
 
-// causedByRows reports whether an error of commandOf may depend on the data, as opposed to one that
-// says that the ledger could not be read.
+// causedByRows reports whether an error of setCommands may depend on the data, as opposed to one
+// that says that the ledger could not be read.
 func causedByRows(err error) bool {
 	status := problemOf(err).Status
 	return status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge ||
@@ -84,32 +86,101 @@ func digestOf(sql string, args []juno.Arg) string {
 	return base64.RawURLEncoding.EncodeToString(sum[:16])
 }
 
-// commandOf returns the command for the rows of a write, which it computes if necessary.
-func (g *Gateway) commandOf(ctx context.Context, write *juno.Write) (c command.Parsed, err error) {
+// setCommands gives a submission the commands for the rows of a write, which it computes if
+// necessary. Several are one group if that fits a command, and otherwise an atomic batch.
+func (g *Gateway) setCommands(ctx context.Context, s *submission, write *juno.Write) error {
 	if write.Rows != nil {
-		if err := g.addRows(ctx, write); err != nil {
-			return c, err
+		if err := g.addRows(ctx, s, write); err != nil {
+			return err
 		}
 	}
-	c, n, err := transaction.Whole(write)
-	switch {
+	all, err := transaction.Split(write)
+	switch invalid, _ := errors.AsType[*transaction.Error](err); {
+	case invalid != nil && invalid.State == "54000":
+		return tooLarge(err)
 	case err != nil:
-		return c, bad(err.Error(), nothingWritten)
-	case n == 0:
-		return c, &problem{
+		return bad(err.Error(), nothingWritten)
+	case len(all.Texts) == 0:
+		return &problem{
 			Status: http.StatusUnprocessableEntity, Title: "The INSERT selects no rows",
 			Hint: nothingWritten,
 		}
-	case n > 1 && write.SkipConflicts:
-		return c, bad("ON CONFLICT takes one row or entry here",
-			"Several apply whole or not at all.")
+	case len(all.Texts) == 1:
+		s.parsed = all.First
+		return nil
+	case write.SkipConflicts:
+		return bad("ON CONFLICT takes one row or entry here", "Several apply whole or not at all.")
 	}
-	return c, nil
+	if sizeOf(all.Texts) <= juno.CommandTextBytesMax {
+		if s.parsed, _, err = transaction.Whole(write); err != nil {
+			return bad(err.Error(), nothingWritten)
+		}
+		if s.fitsCommand() {
+			return nil
+		}
+	}
+	return g.setBatch(ctx, s, all)
+}
+
+func sizeOf(texts []string) (size int) {
+	for _, text := range texts {
+		size += len(text)
+	}
+	return size
+}
+
+// fitsCommand reports whether a group leaves room for its Idempotency-Key, if it has one.
+func (s *submission) fitsCommand() bool {
+	text := s.parsed.Text
+	if s.key != "" {
+		text = s.parsed.Fields().WithKey(scopedKey{}.String(), s.digest).String()
+	}
+	return len(text) <= juno.CommandTextBytesMax
+}
+
+// setBatch makes a submission an atomic batch.
+func (g *Gateway) setBatch(ctx context.Context, s *submission, all transaction.Commands) error {
+	if err := g.admitBatch(ctx, s); err != nil {
+		return err
+	}
+	if err := submit.CheckMode(all.Texts, juno.Atomic); err != nil {
+		return tooLarge(err)
+	}
+	if err := s.place.grow(sizeOf(all.Texts)); err != nil {
+		return err
+	}
+	var digest batchDigest
+	for i, text := range all.Texts {
+		if _, err := submit.Commands([]string{text}); err != nil {
+			return bad(fmt.Sprintf("Row %d: %v", all.Rows[i]+1, err), nothingWritten)
+		}
+		digest.add(text)
+	}
+	s.parsed, s.batch = all.First, &batch{texts: all.Texts, rows: all.Rows}
+	s.digest = cmp.Or(s.digest, digest.String())
+	return nil
+}
+
+// admitBatch refuses rows that exceed one command if they cannot be an atomic batch.
+func (g *Gateway) admitBatch(ctx context.Context, s *submission) error {
+	why := `A number in "request" stands for one command: send an Idempotency-Key instead.`
+	if s.Request == 0 {
+		err := g.rules.RequireAtomic(ctx, g.ledger.Query)
+		refusal, refused := errors.AsType[*juno.RefusalError](err)
+		if !refused {
+			return err
+		}
+		why = "Insert fewer rows at a time; " + refusal.Message + "."
+	}
+	return &problem{
+		Status: http.StatusRequestEntityTooLarge, Hint: nothingWritten + " " + why,
+		Title: fmt.Sprintf("The rows exceed the %d bytes of one command", juno.CommandTextBytesMax),
+	}
 }
 
 // addRows computes the rows of an INSERT … SELECT. They will be signed, so a cluster is read by
 // quorum whatever the request asks for.
-func (g *Gateway) addRows(ctx context.Context, write *juno.Write) error {
+func (g *Gateway) addRows(ctx context.Context, s *submission, write *juno.Write) error {
 	rows, err := g.query(ctx, g.byQuorum(), *write.Rows)
 	if err != nil {
 		return err
@@ -120,13 +191,12 @@ func (g *Gateway) addRows(ctx context.Context, write *juno.Write) error {
 		if err := write.Add(row); err != nil {
 			return bad(fmt.Sprintf("Row %d: %v", len(write.Texts)+1, err), nothingWritten)
 		}
-		if size += len(write.Texts[len(write.Texts)-1]); size > juno.CommandTextBytesMax {
-			return &problem{
-				Status: http.StatusRequestEntityTooLarge,
-				Title: fmt.Sprintf("The first %d rows exceed the %d bytes of one command",
-					len(write.Texts), juno.CommandTextBytesMax),
-				Hint: nothingWritten + " Insert fewer rows at a time.",
-			}
+		size += len(write.Texts[len(write.Texts)-1])
+		if err := transaction.CheckGrowing(write, size); err != nil {
+			return tooLarge(bad("The rows exceed the limit: "+problemOf(err).Title, ""))
+		}
+		if err := s.place.grow(size); err != nil {
+			return err
 		}
 	}
 	return rows.Err()

@@ -46,27 +46,40 @@ func (p *postingJSON) posting() (juno.Posting, error) {
 	return juno.Posting{Account: p.Account, Side: side, Amount: amount, Currency: p.Currency}, err
 }
 
-// post is POST /v1/journal.
-func (g *Gateway) post(w http.ResponseWriter, r *http.Request) error {
-	var body struct {
-		headerJSON
-		Postings []postingJSON `json:"postings"`
-	}
-	if err := readStrict(r, &body); err != nil {
-		return err
-	}
-	entry, err := body.entry()
+// journalEntryJSON is an entry to be posted.
+type journalEntryJSON struct {
+	headerJSON
+	Postings []postingJSON `json:"postings"`
+}
+
+// write returns the command of a valid entry.
+func (e *journalEntryJSON) write() (typed.Write, error) {
+	entry, err := e.entry()
 	if err != nil {
-		return err
+		return typed.Write{}, err
 	}
-	for i := range body.Postings {
-		p, err := body.Postings[i].posting()
+	for i := range e.Postings {
+		p, err := e.Postings[i].posting()
 		if err != nil {
-			return bad(fmt.Sprintf("postings[%d]: %v", i, err), "")
+			return typed.Write{}, bad(fmt.Sprintf("postings[%d]: %v", i, err), "")
 		}
 		entry.Postings = append(entry.Postings, p)
 	}
-	return g.signTyped(w, r, typed.Post(entry))
+	write := typed.Post(entry)
+	return write, write.Err()
+}
+
+// post is POST /v1/journal.
+func (g *Gateway) post(w http.ResponseWriter, r *http.Request) error {
+	var body journalEntryJSON
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	write, err := body.write()
+	if err != nil {
+		return err
+	}
+	return g.signTyped(w, r, write)
 }
 
 // reverse is POST /v1/journal/reversals.
@@ -102,8 +115,7 @@ func (g *Gateway) signTyped(w http.ResponseWriter, r *http.Request, write typed.
 	}
 	err = g.sign(w, r, &submission{parsed: write.Unique()})
 	if p := (*problem)(nil); errors.As(err, &p) && p.Request != "" { // these routes take no number
-		p.Hint = "GET " + p.Request + " says what became of it. Only a request with a reference " +
-			"or an Idempotency-Key is safe to send again."
+		p.Hint = "GET " + p.Request + " says what became of it. " + againByReference
 	}
 	return err
 }

@@ -22,7 +22,7 @@ var forLimited = func() map[string]bool {
 			/v1/entries/{index}/receipt /v1/keys/{key} /v1/requests/{client}/{number} ` +
 			strings.Join(explorer.Patterns(), " "),
 		"POST": `/v1/query /v1/query/receipt /v1/accounts /v1/journal /v1/journal/reversals
-			/v1/commands`,
+			/v1/batches /v1/commands`,
 		"PATCH": "/v1/accounts/{name}",
 	} {
 		for path := range strings.FieldsSeq(paths) {

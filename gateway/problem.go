@@ -28,6 +28,8 @@ type problem struct {
 	Request string `json:"request,omitempty"`
 	// SQLState is the SQLSTATE of a refused statement.
 	SQLState string `json:"sqlstate,omitempty"`
+	// Entry is the place of the invalid entry of a batch, from 0.
+	Entry *int `json:"entry,omitempty"`
 
 	after time.Duration // when to try again; 0: nothing is known of that
 }

@@ -136,24 +136,36 @@ func indexOf(text string, none juno.Index) (juno.Index, error) {
 
 // readJSON reads the body of a request. What it does not know is a mistake.
 func readJSON(r *http.Request, v any) error {
+	if err := checkJSON(r); err != nil {
+		return err
+	}
+	d := json.NewDecoder(r.Body)
+	d.DisallowUnknownFields()
+	if err := d.Decode(v); err != nil {
+		return unreadable(err)
+	}
+	if _, err := d.Token(); err != io.EOF {
+		return bad("There is something after the JSON of the body", "")
+	}
+	return nil
+}
+
+func checkJSON(r *http.Request) error {
 	if kind, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); kind != typeJSON {
 		return &problem{
 			Status: http.StatusUnsupportedMediaType, Title: "The body is to be JSON",
 			Hint: "Content-Type: " + typeJSON,
 		}
 	}
-	d := json.NewDecoder(r.Body)
-	d.DisallowUnknownFields()
-	if err := d.Decode(v); err != nil {
-		if p := problemOf(err); p.Status == http.StatusRequestEntityTooLarge {
-			return p
-		}
-		return bad("The body cannot be read: "+err.Error(), "GET /openapi.json describes it.")
-	}
-	if _, err := d.Token(); err != io.EOF {
-		return bad("There is something after the JSON of the body", "")
-	}
 	return nil
+}
+
+// unreadable returns the problem of a body that could not be decoded.
+func unreadable(err error) error {
+	if p := problemOf(err); p.Status == http.StatusRequestEntityTooLarge {
+		return p
+	}
+	return bad("The body cannot be read: "+err.Error(), "GET /openapi.json describes it.")
 }
 
 // readArgs reads the arguments of a statement.

@@ -35,6 +35,9 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 		}
 		return g.signOnce(w, r, s)
 	}
+	if s.batch != nil {
+		return g.signBatch(w, r, s)
+	}
 	o, err := submitText(r.Context(), signer, s.Request, s.parsed.Text)
 	if err != nil {
 		return unanswered(err, signer.Name(), o.Request, againByNumber(o.Request))
@@ -94,6 +97,9 @@ func unanswered(err error, client string, number juno.RequestID, again string) e
 	p.Hint = fmt.Sprintf("GET %s says what became of it. %s", p.Request, again)
 	return &p
 }
+
+const againByReference = "Only a request with a reference or an Idempotency-Key is safe to send " +
+	"again."
 
 func againByNumber(number juno.RequestID) string {
 	return fmt.Sprintf(`To send the text again, add "request":%d: then it is executed once.`,

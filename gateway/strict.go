@@ -42,15 +42,27 @@ func notEmpty(fields map[string]optional) error {
 // readStrict is readJSON without what package json tolerates: repeated keys, keys in another case,
 // and text that is not Unicode.
 func readStrict(r *http.Request, v any) error {
-	if r.URL.RawQuery != "" {
-		return bad("This route takes no parameters in the URL", "They belong in the body.")
+	if err := checkNoParameters(r); err != nil {
+		return err
 	}
 	var text json.RawMessage
 	if err := readJSON(r, &text); err != nil {
 		return err
 	}
+	return decodeStrict(text, v, "The body")
+}
+
+func checkNoParameters(r *http.Request) error {
+	if r.URL.RawQuery != "" {
+		return bad("This route takes no parameters in the URL", "They belong in the body.")
+	}
+	return nil
+}
+
+// decodeStrict decodes valid JSON for readStrict. what names the text in errors.
+func decodeStrict(text json.RawMessage, v any, what string) error {
 	if !bytes.HasPrefix(text, []byte("{")) {
-		return bad("The body is to be a JSON object", describedHint)
+		return bad(what+" is to be a JSON object", describedHint)
 	}
 	walk := strictWalk{Decoder: json.NewDecoder(bytes.NewReader(text))}
 	walk.UseNumber()
@@ -60,7 +72,7 @@ func readStrict(r *http.Request, v any) error {
 	written := bytes.Count(text, []byte("\ufffd")) + bytes.Count(bytes.ToLower(
 		bytes.ToValidUTF8(text, nil)), []byte(`\ufffd`))
 	if walk.replaced > written {
-		return bad("The body has invalid UTF-8, or half of a surrogate pair", "")
+		return bad(what+" has invalid UTF-8, or half of a surrogate pair", "")
 	}
 	d := json.NewDecoder(bytes.NewReader(text))
 	d.DisallowUnknownFields()

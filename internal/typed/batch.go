@@ -34,6 +34,9 @@ func (b *Batch) Add(w Write) error {
 	return submit.CheckAtomic(len(b.Texts), b.size)
 }
 
+// Size returns the bytes of all texts.
+func (b *Batch) Size() int { return b.size }
+
 // AtEntry adds to a *juno.RefusalError which entry of a batch it is about, from 0.
 func AtEntry(i int, err error) error {
 	if refusal, ok := errors.AsType[*juno.RefusalError](err); ok {

@@ -1,0 +1,156 @@
+package gateway
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/base64"
+	"fmt"
+	"net/http"
+	"slices"
+
+	"juno"
+	"juno/internal/command"
+	"juno/internal/journal"
+	"juno/internal/submit"
+)
+
+// An Idempotency-Key is signed with the first command of an atomic batch, together with a digest of
+// all commands. The ledger refuses a batch that mixes a replay with new payments, and a key keeps
+// its first result in a refused batch too, so that one command decides for all of them.
+
+const (
+	// largeBatchesMax is how many batches with more than largeBatchBytes of text are in memory at
+	// once. The ledger executes them one after the other anyway.
+	largeBatchesMax = 2
+	largeBatchBytes = 1 << 20
+)
+
+// batch is commands that apply all or not at all.
+type batch struct {
+	texts []string
+	rows  []int // of an INSERT: the first row of each command
+}
+
+// place is the share of a request in the memory for large batches.
+type place struct {
+	places  chan struct{}
+	release func()
+}
+
+// grow takes one of the places when a batch has become large.
+func (p *place) grow(textBytes int) (err error) {
+	if p.release == nil && textBytes > largeBatchBytes {
+		p.release, err = take(p.places, "large batches")
+	}
+	return err
+}
+
+func (p *place) leave() {
+	if p.release != nil {
+		p.release()
+	}
+}
+
+// batchDigest identifies the commands of a batch. It must never change: ledgers keep it.
+type batchDigest [sha256.Size]byte
+
+func (d *batchDigest) add(text string) {
+	*d = sha256.Sum256(slices.Concat([]byte("juno1/http-batch"), d[:], []byte(text)))
+}
+
+// String returns the digest as a group has it.
+func (d *batchDigest) String() string { return base64.RawURLEncoding.EncodeToString(d[:16]) }
+
+// tooLarge returns the refusal of a batch that is past a limit as status 413.
+func tooLarge(err error) error {
+	p := *problemOf(err)
+	p.Status, p.Hint = http.StatusRequestEntityTooLarge, nothingWritten
+	return &p
+}
+
+// signBatch submits a batch that has no Idempotency-Key.
+func (g *Gateway) signBatch(w http.ResponseWriter, r *http.Request, s *submission) error {
+	outcomes, err := submitAtomic(r.Context(), g.options.Sign, s.batch.texts)
+	if err != nil {
+		return unanswered(err, g.options.Sign.Name(), outcomes[0].Request, againByReference)
+	}
+	return g.answerAll(w, r, s, outcomes)
+}
+
+// submitAtomic returns at least one outcome, which has the first request number if there is one.
+func submitAtomic(ctx context.Context, signer Signer, texts []string) ([]juno.Outcome, error) {
+	if err := submit.CheckMode(texts, juno.Atomic); err != nil {
+		return make([]juno.Outcome, 1), tooLarge(err)
+	}
+	outcomes, err := signer.Submit(ctx, texts, juno.Atomic, nil)
+	if err != nil {
+		return make([]juno.Outcome, 1), err
+	}
+	return outcomes, juno.Unanswered(outcomes)
+}
+
+// submitKeyedBatch submits a batch with first in the place of its first command. If the key is
+// known to be used, an empty command fetches its outcome, so that a retry does not fill the log.
+func (g *Gateway) submitKeyedBatch(
+	r *http.Request, key scopedKey, s *submission, first string,
+) ([]juno.Outcome, error) {
+	code, err := g.try(r.Context(), keyed(textOfUnusedKey, key))
+	if err == nil && code == journal.CodeKeyReused {
+		o, err := g.submitKeyed(r, command.Do("").WithKey(key.String(), s.digest).String())
+		return []juno.Outcome{o}, err
+	}
+	s.batch.texts[0] = first
+	outcomes, err := submitAtomic(r.Context(), g.options.Sign, s.batch.texts)
+	return outcomes, g.checkKeyWasRead(&outcomes[0], err)
+}
+
+// answerAll answers with the outcome that stands for all commands of a submission: that of the one
+// that was refused, or else of the first. If the first is a replay, the others do not count.
+func (g *Gateway) answerAll(
+	w http.ResponseWriter, r *http.Request, s *submission, outcomes []juno.Outcome,
+) error {
+	at := 0
+	if !outcomes[0].Replayed {
+		at = max(submit.Culprit(outcomes), 0)
+	}
+	o := outcomes[at]
+	if o.Replayed && o.Result.Code == juno.CodeAtomic {
+		at = g.findCulprit(r, &o)
+	}
+	g.completeReplay(r, &o)
+	a := outcomeOf(g.options.Sign.Name(), &o)
+	if s.batch != nil && a.Status == statusRefused && a.Code != juno.CodeAtomic {
+		s.batch.name(a, at)
+	}
+	return g.answerCommand(w, a)
+}
+
+// findCulprit replaces the outcome of the first command of an earlier batch by that of the command
+// that was refused, and returns its place. If the log cannot be read, the outcome is true as it is.
+func (g *Gateway) findCulprit(r *http.Request, o *juno.Outcome) int {
+	if g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
+		return 0
+	}
+	row, lacks, err := g.row(r, "SELECT log_index, error_code FROM commands WHERE log_index > ? "+
+		"AND log_index < ? AND error_code <> ? ORDER BY log_index LIMIT 1",
+		juno.IndexValue(o.Index), juno.IndexValue(o.Index+juno.AtomicCommandsMax),
+		juno.TextValue(string(juno.CodeAtomic)))
+	if err != nil || row == nil || lacks > 0 {
+		return 0
+	}
+	first := o.Index
+	o.Index, o.Result.Code = juno.Index(row[0].Integer), juno.Code(row[1].Text)
+	return int(o.Index - first)
+}
+
+// name adds to a refusal which entry or row it is about.
+func (b *batch) name(a *outcome, at int) {
+	if b.rows == nil {
+		a.Entry, a.Message = &at, fmt.Sprintf(entryFormat, at, a.Message)
+		return
+	}
+	if at < len(b.rows) { // a retry may have computed fewer rows
+		at = b.rows[at]
+	}
+	a.Message = fmt.Sprintf("row %d: %s", at+1, a.Message)
+}
