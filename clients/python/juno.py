@@ -40,6 +40,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
 from cryptography.hazmat.primitives.serialization import Encoding
 from cryptography.hazmat.primitives.serialization import PublicFormat
+from dataclasses import KW_ONLY
 from dataclasses import dataclass
 from decimal import Decimal
 from fractions import Fraction
@@ -1607,6 +1608,102 @@ def parse_amount(text: str) -> Decimal | Fraction:
     return value if "%" in text else Decimal(text)
 
 
+# --- journal --------------------------------------------------------------------------------------
+# Journal entries and balances, as the typed methods take and return them.
+
+
+Kind = Literal["asset", "liability", "equity", "income", "expense"]
+Status = Literal["open", "frozen", "closed"]
+Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
+Ceiling = Literal["none"] | Mapping[str, Amount]
+
+
+@dataclass(frozen=True)
+class Posting:
+    """One line of a journal entry. debit and credit make one."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+
+
+def debit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that lowers the stored balance of an account."""
+    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
+
+
+def credit(account: str, amount: Amount, currency: str) -> Posting:
+    """Returns a posting that raises the stored balance of an account."""
+    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
+
+
+@dataclass(frozen=True)
+class NewEntry:
+    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
+
+    postings: Sequence[Posting]
+    _: KW_ONLY
+    id: str | None = None
+    reference: str | None = None
+    date: datetime.date | str | None = None
+    memo: str | None = None
+    tags: Mapping[str, str] | None = None
+
+
+@dataclass(frozen=True)
+class JournalEntry:
+    """An entry that Ledger.lookup found."""
+
+    index: int
+    client: str | None  # None if it is hidden from a limited reader
+    reference: str | None  # None if only its group has one
+    date: datetime.date
+    memo: str | None
+    tags: dict[str, str]
+    reverses: str | None  # a reference
+    reversed_by: int | None  # a log index
+    committed_at: datetime.datetime
+    postings: list[Posting]
+    id: str | None = None  # None unless it was posted with one
+
+
+@dataclass(frozen=True)
+class Balance:
+    """What an account holds in one currency. book_balance has the sign of the account's kind."""
+
+    account: str
+    kind: Kind | None
+    currency: str
+    balance: Decimal | Fraction
+    book_balance: Decimal | Fraction
+
+
+def journal_entry_of(e: Any) -> JournalEntry:
+    postings = []
+    for p in e["postings"]:
+        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
+        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
+    return JournalEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        date=datetime.date.fromisoformat(e["date"]),
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        reverses=e["reverses"],
+        reversed_by=e["reversed_by"],
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        postings=postings,
+        id=e.get("id"),
+    )
+
+
+def balance_of(b: Any) -> Balance:
+    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
+    return Balance(b["account"], b["kind"], b["currency"], *amounts)
+
+
 # --- gateway --------------------------------------------------------------------------------------
 # HTTP requests to a gateway.
 
@@ -1758,6 +1855,7 @@ class Outcome(TypedDict):
     value: NotRequired[str]
     gas: NotRequired[int]
     replayed: NotRequired[bool]
+    entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
     command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
 
 
@@ -1842,6 +1940,332 @@ def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) ->
     raise unknown from lost
 
 
+# --- language -------------------------------------------------------------------------------------
+# The language that a command is signed with.
+
+
+MARK = "##CODE"
+ADMIN_VERB = re.compile(
+    r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
+    r"|EnableContracts)([ \t\r\n]|\Z)"
+)
+JOURNAL_VERB = re.compile(
+    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
+)
+REFERENCE_FIRST = re.compile(
+    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*")( +id +"([^"\\]|\\.)*")? +(ref|key) +"[^"]'
+)
+# A string, a comment, or the beginning of a Hoplite primitive, which is the group.
+PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
+# The beginning of a program, which is the group, or of a journal command.
+CODE_BEGINS = re.compile(
+    r"(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
+    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
+    r'[ \t\r\n"{(]))'
+)
+# A transfer, an AdjustAccount, or the beginning of a program, which is the group.
+AFTER_MEMO = re.compile(
+    r'[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*\Z'
+    r'|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*\Z'
+    r"|(?:;[^\n]*\n[ \t\r\n]*)*(\())",
+    re.DOTALL,
+)
+
+
+def language_of(text: str) -> int:
+    """Returns the number of the language to sign a command with (docs/RECEIPTS.md)."""
+    text = text.lstrip(" \t\r\n")
+    marked = MARK in text
+    if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
+        return 3
+    if marked and text[0] in "(;" and marks_are_text(text, program=True):
+        return 2
+    if ADMIN_VERB.match(text):
+        return 0
+    return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
+
+
+def only_language_of(text: str) -> int:
+    """Is language_of, but raises ValueError for a text with two readings (docs/RECEIPTS.md)."""
+    language = language_of(text)
+    memo, mark, rest = text.partition(MARK)
+    breaks_line = rest.startswith("\ntransfer(") or (
+        rest.startswith("transfer(") and rest.endswith("\n)")
+    )
+    in_code = language == 1 and not breaks_line and opens_code(memo)
+    unsplit = language != 1 or MARK in rest
+    if mark and (in_code or (unsplit and is_whole(text.rpartition(MARK)[2]))):
+        raise ValueError(
+            f"the text has two readings: {MARK} may end a memo, or be part of a comment or a "
+            "string; write such a memo with post()"
+        )
+    return language
+
+
+def opens_code(memo: str) -> bool:
+    """Says whether a memo reads as unbalanced code that ends in a comment or a string."""
+    begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
+    if not begins:
+        return False
+    _, quoted, comment, loose = open_at_end(memo, -math.inf if begins[1] else 1)
+    if begins[1] and loose:
+        return False
+    return quoted or (comment and any(open_at_end(memo, math.inf)[:2]))
+
+
+def is_whole(text: str) -> bool:
+    """Says whether a text has the form of a command that can follow a memo."""
+    found = AFTER_MEMO.match(text)
+    return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
+
+
+def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
+    """Returns the depth of parentheses, whether a string or a comment is open, and whether a word
+    or a string stands outside all parentheses. A semicolon begins a comment from the depth
+    comments on."""
+    depth, quoted, comment, escaped, loose = 0, False, False, False, False
+    for c in text:
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        else:
+            quoted, comment = c == '"', c == ";" and depth >= comments
+            loose = loose or (depth <= 0 and c not in "(); \t\r\n")
+            depth += (c == "(") - (c == ")")
+    return depth, quoted, comment, loose
+
+
+def is_idempotent(text: str) -> bool:
+    """Says whether a command's first clause, apart from an id, is a reference or an idempotency
+    key. The ledger applies such a text once, under however many request numbers it is signed."""
+    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
+
+
+def marks_are_text(text: str, program: bool) -> bool:
+    """Says whether every MARK is in a string or a comment, and all strings and parentheses are
+    closed. Outside parentheses only a program has comments."""
+    depth, quoted, comment, escaped = 0, False, False, False
+    for i, c in enumerate(text):
+        if comment:
+            comment = c != "\n"
+        elif quoted:
+            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
+        elif c == "\\" or text.startswith(MARK, i):
+            return False
+        else:
+            quoted, comment = c == '"', c == ";" and (program or depth > 0)
+            depth += (c == "(") - (c == ")")
+    return not quoted and depth == 0
+
+
+# --- writes ---------------------------------------------------------------------------------------
+# The typed writes, each as a request to a gateway and as the text of a journal command.
+#
+# Every value in a text is either quoted or checked against a pattern, so none is read as syntax.
+
+
+CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
+NAME_BYTES_MAX = 256
+TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
+
+
+@dataclass(frozen=True)
+class Write:
+    text: str  # if the client signs
+    method: str  # if the gateway signs
+    path: str
+    body: dict[str, Any]
+
+    def with_key(self, key: str) -> str:
+        """Returns the text as a group with an idempotency key."""
+        head = f"Group key {quote(key)}"
+        if not JOURNAL_VERB.match(self.text):
+            return f"{head} {{ Do {quote(self.text)} }}"
+        if self.text.startswith("Group"):
+            return head + self.text.removeprefix("Group")
+        return f"{head} {{ {self.text} }}"
+
+
+def quote(text: str) -> str:
+    """Returns a text as journal commands take it, byte for byte as the ledger quotes it."""
+    if not isinstance(text, str):
+        raise TypeError(f"want a str, not {text!r}")
+    text.encode()  # refuses an unpaired surrogate
+    if "\0" in text:
+        raise ValueError(f"{text[:80]!r} contains a zero byte")
+    short = {'"': '\\"', "\\": "\\\\", "\n": "\\n"}
+    return '"' + TO_ESCAPE.sub(lambda m: short.get(m[0], f"\\u{{{ord(m[0]):x}}}"), text) + '"'
+
+
+def quote_name(name: str, what: str) -> str:
+    """Quotes an account, a client, a reference or the key of a tag."""
+    quoted = quote(name)
+    if not name:
+        raise ValueError(f"{what} is empty")
+    if len(name.encode()) > NAME_BYTES_MAX:
+        raise ValueError(f"{what} has more than {NAME_BYTES_MAX} bytes")
+    if re.search(r"[\0-\x1f\x7f-\x9f]", name):
+        raise ValueError(f"{what} {name[:80]!r} has a control character")
+    return quoted
+
+
+def bare_word(word: str, pattern: str, what: str) -> str:
+    if not re.fullmatch(pattern, word):
+        raise ValueError(f"{word[:80]!r} is not {what}")
+    return word
+
+
+def date_text(date: datetime.date | str) -> str:
+    if isinstance(date, datetime.datetime):
+        raise TypeError("a date has no time: pass its date() in the time zone of the books")
+    text = date.isoformat() if isinstance(date, datetime.date) else date
+    bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
+    return datetime.date.fromisoformat(text).isoformat()  # refuses a day that does not exist
+
+
+class Clauses:
+    """Collects the clauses of a command, in the ledger's canonical order, and their JSON."""
+
+    def __init__(self, verb: str) -> None:
+        self.words = [verb]
+        self.body: dict[str, Any] = {}
+
+    def write(self, method: str, path: str) -> Write:
+        return Write(" ".join(self.words), method, path, self.body)
+
+    def name(self, keyword: str, field: str, name: str) -> None:
+        quoted = quote_name(name, field)
+        self.words += [keyword, quoted] if keyword else [quoted]
+        self.body[field] = name
+
+    def choice(self, field: str, word: str | None, choices: tuple[str, ...]) -> None:
+        if word is not None:
+            self.words += [field, bare_word(word, "|".join(choices), f"one of {choices}")]
+            self.body[field] = word
+
+    def money(self, amount: Amount, currency: str) -> str:
+        text = amount_text(amount)
+        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
+        return text
+
+    def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
+        if limit is None or isinstance(limit, str):
+            return self.choice(field, limit, choices)
+        if not isinstance(limit, Mapping):
+            raise TypeError(f"{field} is one of {choices}, or amounts by currency")
+        for currency, amount in sorted(limit.items()):
+            self.words.append(field)
+            self.body.setdefault(field, {})[currency] = self.money(amount, currency)
+
+    def tags(self, tags: Mapping[str, str] | None) -> None:
+        for key, value in sorted((tags or {}).items()):
+            self.words += ["tag", quote_name(key, "the key of a tag"), quote(value)]
+            self.body.setdefault("tags", {})[key] = value
+
+    def header(
+        self,
+        id: str | None,
+        reference: str | None,
+        date: datetime.date | str | None,
+        memo: str | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        if id is not None:
+            self.name("id", "id", id)
+        if reference is not None:
+            self.name("ref", "reference", reference)
+        if date is not None:
+            self.body["date"] = date_text(date)
+            self.words += ["date", self.body["date"]]
+        if memo not in (None, ""):
+            self.words += ["memo", quote(cast(str, memo))]
+            self.body["memo"] = memo
+        self.tags(tags)
+
+    def postings(self, postings: Iterable[Posting]) -> None:
+        lines: list[dict[str, str]] = []
+        for p in postings:
+            self.words[-1] += "," if lines else ""
+            self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
+            self.words.append(quote_name(p.account, "account"))
+            amount = self.money(p.amount, p.currency)
+            if amount.startswith("-"):
+                raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
+            lines.append({"account": p.account, p.side: amount, "currency": p.currency})
+        if not lines:
+            raise ValueError("an entry has no postings")
+        self.body["postings"] = lines
+
+    def settings(
+        self,
+        kind: Kind | None,
+        floor: Floor | None,
+        ceiling: Ceiling | None,
+        tags: Mapping[str, str] | None,
+    ) -> None:
+        self.choice("kind", kind, get_args(Kind))
+        self.limit("floor", floor, ("none", "0"))
+        self.limit("ceiling", ceiling, ("none",))
+        self.tags(tags)
+
+
+def entry_write(e: NewEntry) -> Write:
+    c = Clauses("Post")
+    c.header(e.id, e.reference, e.date, e.memo, e.tags)
+    c.postings(e.postings)
+    return c.write("POST", "/v1/journal")
+
+
+# --- batches --------------------------------------------------------------------------------------
+# Journal entries that apply all or not at all.
+
+
+BATCH_ENTRIES_MAX = 110_000
+BATCH_TEXT_BYTES_MAX = 15 << 20
+GROUP_TEXT_BYTES_MAX = 65_000  # the rest of a command is for an idempotency key
+
+
+def batch_write(entries: Iterable[NewEntry], signs: bool) -> Write:
+    """Returns entries as a batch for the gateway to sign, and as a group if the client signs."""
+    texts, bodies, size = [], [], 0
+    for i, entry in enumerate(entries):
+        try:
+            if not isinstance(entry, NewEntry):
+                raise TypeError(f"want a NewEntry, not a {type(entry).__name__}")
+            write = entry_write(entry)
+        except (TypeError, ValueError) as err:
+            kind = TypeError if isinstance(err, TypeError) else ValueError
+            raise kind(f"entries[{i}]: {err}") from None
+        size += len(write.text.encode())
+        if i == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
+            raise ValueError(f"a batch holds at most {BATCH_ENTRIES_MAX} entries, 15 MiB of text")
+        if signs and size + i * len("; ") > GROUP_TEXT_BYTES_MAX:
+            raise ValueError(
+                f"with a signing key the entries are one command, and only {i} of them fit; "
+                "for more, open the ledger without a key, so that the gateway signs"
+            )
+        if signs:
+            texts.append(write.text)
+        bodies.append(write.body)
+    if not bodies:
+        raise ValueError("a batch has no entries")
+    return Write(f"Group {{ {'; '.join(texts)} }}", "POST", "/v1/batches", {"entries": bodies})
+
+
+def name_refused_entry(outcome: Outcome, count: int) -> Outcome:
+    """Names the refused entry of a group as the gateway names that of a batch."""
+    if outcome["status"] != "refused":
+        return outcome
+    message = outcome.get("message", "")
+    found = re.match(r"statement ([0-9]+) of the group: ", message)
+    if found or count == 1:
+        outcome["entry"] = int(found[1]) - 1 if found else 0
+        own = message[found.end() :] if found else message
+        outcome["message"] = f"entries[{outcome['entry']}]: {own}"
+    return outcome
+
+
 # --- binding --------------------------------------------------------------------------------------
 # Checks that a receipt is for the entry that was asked for, and for the command that was sent.
 
@@ -1906,6 +2330,155 @@ def prove_taken(gateway: Gateway, ledger: bytes, payload: bytes) -> None:
         owners = {key_id(key): name for name, _, key in r.genesis.clients}
         other = answers[0].client if answers else owners.get(r.signed.key)
         want(other and other == owners.get(sent.key), f"{about} is not proven to be this client's")
+
+
+# --- calls ----------------------------------------------------------------------------------------
+# Commands with parameters, in the form that follows CALL in SQL.
+#
+# The library binds them itself, because it must not sign a text that a gateway has composed. A value
+# is quoted, or checked against the pattern of its place, so none is read as syntax.
+
+
+CALL_TOKEN = re.compile(
+    r""""(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S""", re.DOTALL | re.ASCII
+)
+# What can open or close a program in parentheses, and what hides that.
+PROGRAM_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|;[^\n]*|[()]', re.DOTALL)
+FUNCTION_PATTERN = r"[A-Za-z_][A-Za-z0-9_.!?>-]*"
+OMITTED_BY_NONE = ("id", "ref", "date", "memo", "kind", "owner", "status")
+PROGRAM_ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "\n": "\\n", "#": "\\u{23}"})
+
+
+class Template:
+    """The text of a command and its arguments, both of which are read from the front."""
+
+    def __init__(self, text: str, args: Sequence[object]) -> None:
+        self.text, self.at, self.args = text, 0, collections.deque(args)
+
+    def peek(self) -> str:
+        found = CALL_TOKEN.search(self.text, self.at)
+        return found[0] if found else ""
+
+    def take(self) -> str:
+        token = self.peek()
+        self.at = self.text.index(token, self.at) + len(token)
+        return token
+
+    def value(self, token: str) -> object:
+        """Returns the value of a parameter, or of a text in single quotes."""
+        if token != "?":
+            return token[1:-1].replace("''", "'")
+        if not self.args:
+            raise ValueError("there are more parameters than arguments")
+        return self.args.popleft()
+
+    def journal(self) -> str:
+        words: list[str] = []
+        shape: list[str] = []  # the words, with ? for each text and value
+        while token := self.take():
+            if is_value(token):
+                value = self.value(token)
+                if value is None and words[-1] in OMITTED_BY_NONE:
+                    del words[-1], shape[-1]
+                    continue
+                words.append(field_text(" ".join(shape[-3:]), value))
+            elif re.fullmatch(r'".*"|[{},;]|[A-Za-z0-9.%-]+', token, re.DOTALL):
+                words.append(f"run {self.program()}" if token == "run" else token)
+            else:
+                raise ValueError(f"syntax error near {token[:80]!r}; a parameter is ?")
+            shape.append("?" if is_value(token) or token[0] == '"' else token)
+        return "".join(word if word in ",;" else " " + word for word in words).lstrip()
+
+    def program(self) -> str:
+        if self.peek() != "(":
+            call = self.argument()
+            if not call.startswith("("):
+                raise ValueError("want a call such as module.function!(?, 12.50)")
+            return call
+        start, depth = self.text.index("(", self.at), 0
+        for found in PROGRAM_TOKEN.finditer(self.text, start):
+            depth += (found[0] == "(") - (found[0] == ")")
+            if depth == 0:
+                self.at = found.end()
+                return self.text[start : self.at]
+        raise ValueError("a parenthesis is not closed")
+
+    def argument(self) -> str:
+        """Reads a value, a word, or a call within a call."""
+        token = self.take()
+        if is_value(token):
+            return program_text(self.value(token))
+        if AMOUNT_PATTERN.fullmatch(token):
+            return amount_text(token)
+        bare_word(token, FUNCTION_PATTERN, "a function, a number, a 'text' or a parameter ?")
+        if self.peek() != "(":
+            constants = {"null": "none", "true": "true", "false": "false"}
+            return constants.get(token.lower(), token)
+        self.take()
+        parts = [token]
+        while self.peek() != ")":
+            if len(parts) > 1 and self.take() != ",":
+                raise ValueError(f"want a comma or ) after an argument of {token}")
+            parts.append(self.argument())
+        self.take()
+        return f"({' '.join(parts)})"
+
+
+def bind_command(text: str, args: Sequence[object]) -> str:
+    """Returns a command with an argument in the place of each ?."""
+    t = Template(text, args)
+    bound = t.journal() if JOURNAL_VERB.match(t.peek()) else t.program()
+    if t.peek():
+        raise ValueError(f"syntax error near {t.peek()[:80]!r}")
+    if t.args:
+        raise ValueError("there are more arguments than parameters; none is inside (…) or quotes")
+    return bound
+
+
+def is_value(token: str) -> bool:
+    return token == "?" or (len(token) > 1 and token[0] == "'")
+
+
+def field_text(before: str, value: Any) -> str:
+    """Writes a value as the field of a journal command that follows some words."""
+
+    def follows(pattern: str) -> bool:
+        return bool(re.search(rf"(^| )({pattern})\Z", before))
+
+    if follows("date|CloseBooks"):
+        return date_text(value)
+    if follows("kind|status"):
+        choices = get_args(Kind if follows("kind") else Status)
+        return bare_word(value, "|".join(choices), f"one of {choices}")
+    if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
+        return "none"
+    if follows(r"floor|ceiling|batch|version|since|(SetQuota|debit|credit) \?"):
+        return amount_text(value)
+    if follows(r"(floor|ceiling|(debit|credit) \?) [^a-z ]+|expect \?"):
+        return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
+    if follows(r"SetQuota \? [^ ]+"):
+        return bare_word(value, "[KMGT]iB", "KiB, MiB, GiB or TiB")
+    return quote(value)
+
+
+def program_text(value: object) -> str:
+    """Writes a value as a program has it."""
+    if value is None or isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, int | Decimal | Fraction):
+        return amount_text(value)
+    if isinstance(value, bytes):
+        return "0h" + value.hex()
+    if isinstance(value, datetime.datetime):
+        if value.utcoffset() is None:
+            raise ValueError(f"{value} has no time zone")
+        instant = value.astimezone(datetime.UTC).isoformat(timespec="milliseconds")
+        return "@" + instant.replace("+00:00", "Z")
+    text = value.isoformat() if isinstance(value, datetime.date) else value
+    if not isinstance(text, str):
+        raise TypeError(f"{value!r} cannot be an argument of a call; an amount is a Decimal")
+    quote(text)  # refuses what no command can hold
+    return f'"{text.translate(PROGRAM_ESCAPES)}"'
 
 
 # --- deprecated -----------------------------------------------------------------------------------
@@ -2088,206 +2661,6 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
         want(matches and told["status"] == "applied", altered)
 
 
-# --- journal --------------------------------------------------------------------------------------
-# Journal entries and balances, as the typed methods take and return them.
-
-
-Kind = Literal["asset", "liability", "equity", "income", "expense"]
-Status = Literal["open", "frozen", "closed"]
-Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
-Ceiling = Literal["none"] | Mapping[str, Amount]
-
-
-@dataclass(frozen=True)
-class Posting:
-    """One line of a journal entry. debit and credit make one."""
-
-    account: str
-    side: Literal["debit", "credit"]
-    amount: Decimal | Fraction
-    currency: str
-
-
-def debit(account: str, amount: Amount, currency: str) -> Posting:
-    """Returns a posting that lowers the stored balance of an account."""
-    return Posting(account, "debit", parse_amount(amount_text(amount)), currency)
-
-
-def credit(account: str, amount: Amount, currency: str) -> Posting:
-    """Returns a posting that raises the stored balance of an account."""
-    return Posting(account, "credit", parse_amount(amount_text(amount)), currency)
-
-
-@dataclass(frozen=True)
-class JournalEntry:
-    """An entry that Ledger.lookup found."""
-
-    index: int
-    client: str | None  # None if it is hidden from a limited reader
-    reference: str | None  # None if only its group has one
-    date: datetime.date
-    memo: str | None
-    tags: dict[str, str]
-    reverses: str | None  # a reference
-    reversed_by: int | None  # a log index
-    committed_at: datetime.datetime
-    postings: list[Posting]
-
-
-@dataclass(frozen=True)
-class Balance:
-    """What an account holds in one currency. book_balance has the sign of the account's kind."""
-
-    account: str
-    kind: Kind | None
-    currency: str
-    balance: Decimal | Fraction
-    book_balance: Decimal | Fraction
-
-
-def journal_entry_of(e: Any) -> JournalEntry:
-    postings = []
-    for p in e["postings"]:
-        side: Literal["debit", "credit"] = "credit" if p.get("debit") is None else "debit"
-        postings.append(Posting(p["account"], side, parse_amount(p[side]), p["currency"]))
-    return JournalEntry(
-        index=e["index"],
-        client=e["client"],
-        reference=e["reference"],
-        date=datetime.date.fromisoformat(e["date"]),
-        memo=e["memo"],
-        tags=e["tags"] or {},
-        reverses=e["reverses"],
-        reversed_by=e["reversed_by"],
-        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
-        postings=postings,
-    )
-
-
-def balance_of(b: Any) -> Balance:
-    amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
-    return Balance(b["account"], b["kind"], b["currency"], *amounts)
-
-
-# --- language -------------------------------------------------------------------------------------
-# The language that a command is signed with.
-
-
-MARK = "##CODE"
-ADMIN_VERB = re.compile(
-    r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
-    r"|EnableContracts)([ \t\r\n]|\Z)"
-)
-JOURNAL_VERB = re.compile(
-    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
-)
-REFERENCE_FIRST = re.compile(
-    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'
-)
-# A string, a comment, or the beginning of a Hoplite primitive, which is the group.
-PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
-# The beginning of a program, which is the group, or of a journal command.
-CODE_BEGINS = re.compile(
-    r"(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
-    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
-    r'[ \t\r\n"{(]))'
-)
-# A transfer, an AdjustAccount, or the beginning of a program, which is the group.
-AFTER_MEMO = re.compile(
-    r'[ \t\r\n]*(?:transfer\((?:"(?:[^"\\]|\\.)*"|[^"()])*\)[ \t\r\n]*\Z'
-    r'|AdjustAccount[ \t\r\n]+(?:"(?:[^"\\]|\\.)*"|[^" \t\r\n]+[ \t\r\n])[^"]*\Z'
-    r"|(?:;[^\n]*\n[ \t\r\n]*)*(\())",
-    re.DOTALL,
-)
-
-
-def language_of(text: str) -> int:
-    """Returns the number of the language to sign a command with (docs/RECEIPTS.md)."""
-    text = text.lstrip(" \t\r\n")
-    marked = MARK in text
-    if JOURNAL_VERB.match(text) and (not marked or marks_are_text(text, program=False)):
-        return 3
-    if marked and text[0] in "(;" and marks_are_text(text, program=True):
-        return 2
-    if ADMIN_VERB.match(text):
-        return 0
-    return 1 if text.startswith("transfer(") or marked or any(PRIMITIVE.findall(text)) else 2
-
-
-def only_language_of(text: str) -> int:
-    """Is language_of, but raises ValueError for a text with two readings (docs/RECEIPTS.md)."""
-    language = language_of(text)
-    memo, mark, rest = text.partition(MARK)
-    breaks_line = rest.startswith("\ntransfer(") or (
-        rest.startswith("transfer(") and rest.endswith("\n)")
-    )
-    in_code = language == 1 and not breaks_line and opens_code(memo)
-    unsplit = language != 1 or MARK in rest
-    if mark and (in_code or (unsplit and is_whole(text.rpartition(MARK)[2]))):
-        raise ValueError(
-            f"the text has two readings: {MARK} may end a memo, or be part of a comment or a "
-            "string; write such a memo with post()"
-        )
-    return language
-
-
-def opens_code(memo: str) -> bool:
-    """Says whether a memo reads as unbalanced code that ends in a comment or a string."""
-    begins = CODE_BEGINS.match(memo.lstrip(" \t\r\n"))
-    if not begins:
-        return False
-    _, quoted, comment, loose = open_at_end(memo, -math.inf if begins[1] else 1)
-    if begins[1] and loose:
-        return False
-    return quoted or (comment and any(open_at_end(memo, math.inf)[:2]))
-
-
-def is_whole(text: str) -> bool:
-    """Says whether a text has the form of a command that can follow a memo."""
-    found = AFTER_MEMO.match(text)
-    return found is not None and not (found[1] and any(open_at_end(text, -math.inf)[:2]))
-
-
-def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
-    """Returns the depth of parentheses, whether a string or a comment is open, and whether a word
-    or a string stands outside all parentheses. A semicolon begins a comment from the depth
-    comments on."""
-    depth, quoted, comment, escaped, loose = 0, False, False, False, False
-    for c in text:
-        if comment:
-            comment = c != "\n"
-        elif quoted:
-            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
-        else:
-            quoted, comment = c == '"', c == ";" and depth >= comments
-            loose = loose or (depth <= 0 and c not in "(); \t\r\n")
-            depth += (c == "(") - (c == ")")
-    return depth, quoted, comment, loose
-
-
-def is_idempotent(text: str) -> bool:
-    """Says whether a command's first clause is a reference or an idempotency key. The ledger
-    applies such a text once, under however many request numbers it is signed."""
-    return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
-
-
-def marks_are_text(text: str, program: bool) -> bool:
-    """Says whether every MARK is in a string or a comment, and all strings and parentheses are
-    closed. Outside parentheses only a program has comments."""
-    depth, quoted, comment, escaped = 0, False, False, False
-    for i, c in enumerate(text):
-        if comment:
-            comment = c != "\n"
-        elif quoted:
-            quoted, escaped = escaped or c != '"', not escaped and c == "\\"
-        elif c == "\\" or text.startswith(MARK, i):
-            return False
-        else:
-            quoted, comment = c == '"', c == ";" and (program or depth > 0)
-            depth += (c == "(") - (c == ")")
-    return not quoted and depth == 0
-
-
 # --- query_binding --------------------------------------------------------------------------------
 # Checks that a query receipt is for the statement that was sent.
 
@@ -2338,145 +2711,6 @@ def fetch_query_receipt(
         same = False
     want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
     return text
-
-
-# --- writes ---------------------------------------------------------------------------------------
-# The typed writes, each as a request to a gateway and as the text of a journal command.
-#
-# Every value in a text is either quoted or checked against a pattern, so none is read as syntax.
-
-
-CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
-NAME_BYTES_MAX = 256
-TO_ESCAPE = re.compile(r'["\\\0-\x1f]|#(?=#CODE)')
-
-
-@dataclass(frozen=True)
-class Write:
-    text: str  # if the client signs
-    method: str  # if the gateway signs
-    path: str
-    body: dict[str, Any]
-
-
-def quote(text: str) -> str:
-    """Returns a text as journal commands take it, byte for byte as the ledger quotes it."""
-    if not isinstance(text, str):
-        raise TypeError(f"want a str, not {text!r}")
-    text.encode()  # refuses an unpaired surrogate
-    if "\0" in text:
-        raise ValueError(f"{text[:80]!r} contains a zero byte")
-    short = {'"': '\\"', "\\": "\\\\", "\n": "\\n"}
-    return '"' + TO_ESCAPE.sub(lambda m: short.get(m[0], f"\\u{{{ord(m[0]):x}}}"), text) + '"'
-
-
-def quote_name(name: str, what: str) -> str:
-    """Quotes an account, a client, a reference or the key of a tag."""
-    quoted = quote(name)
-    if not name:
-        raise ValueError(f"{what} is empty")
-    if len(name.encode()) > NAME_BYTES_MAX:
-        raise ValueError(f"{what} has more than {NAME_BYTES_MAX} bytes")
-    if re.search(r"[\0-\x1f\x7f-\x9f]", name):
-        raise ValueError(f"{what} {name[:80]!r} has a control character")
-    return quoted
-
-
-def bare_word(word: str, pattern: str, what: str) -> str:
-    if not re.fullmatch(pattern, word):
-        raise ValueError(f"{word[:80]!r} is not {what}")
-    return word
-
-
-def date_text(date: datetime.date | str) -> str:
-    if isinstance(date, datetime.datetime):
-        raise TypeError("a date has no time: pass its date() in the time zone of the books")
-    text = date.isoformat() if isinstance(date, datetime.date) else date
-    bare_word(text, "[0-9]{4}-[0-9]{2}-[0-9]{2}", "a date such as 2026-01-31")
-    return datetime.date.fromisoformat(text).isoformat()  # refuses a day that does not exist
-
-
-class Clauses:
-    """Collects the clauses of a command, in the ledger's canonical order, and their JSON."""
-
-    def __init__(self, verb: str) -> None:
-        self.words = [verb]
-        self.body: dict[str, Any] = {}
-
-    def write(self, method: str, path: str) -> Write:
-        return Write(" ".join(self.words), method, path, self.body)
-
-    def name(self, keyword: str, field: str, name: str) -> None:
-        quoted = quote_name(name, field)
-        self.words += [keyword, quoted] if keyword else [quoted]
-        self.body[field] = name
-
-    def choice(self, field: str, word: str | None, choices: tuple[str, ...]) -> None:
-        if word is not None:
-            self.words += [field, bare_word(word, "|".join(choices), f"one of {choices}")]
-            self.body[field] = word
-
-    def money(self, amount: Amount, currency: str) -> str:
-        text = amount_text(amount)
-        self.words += [text, bare_word(currency, CURRENCY_PATTERN, "a currency such as USD")]
-        return text
-
-    def limit(self, field: str, limit: Floor | None, choices: tuple[str, ...]) -> None:
-        if limit is None or isinstance(limit, str):
-            return self.choice(field, limit, choices)
-        if not isinstance(limit, Mapping):
-            raise TypeError(f"{field} is one of {choices}, or amounts by currency")
-        for currency, amount in sorted(limit.items()):
-            self.words.append(field)
-            self.body.setdefault(field, {})[currency] = self.money(amount, currency)
-
-    def tags(self, tags: Mapping[str, str] | None) -> None:
-        for key, value in sorted((tags or {}).items()):
-            self.words += ["tag", quote_name(key, "the key of a tag"), quote(value)]
-            self.body.setdefault("tags", {})[key] = value
-
-    def header(
-        self,
-        reference: str | None,
-        date: datetime.date | str | None,
-        memo: str | None,
-        tags: Mapping[str, str] | None,
-    ) -> None:
-        if reference is not None:
-            self.name("ref", "reference", reference)
-        if date is not None:
-            self.body["date"] = date_text(date)
-            self.words += ["date", self.body["date"]]
-        if memo not in (None, ""):
-            self.words += ["memo", quote(cast(str, memo))]
-            self.body["memo"] = memo
-        self.tags(tags)
-
-    def postings(self, postings: Iterable[Posting]) -> None:
-        lines: list[dict[str, str]] = []
-        for p in postings:
-            self.words[-1] += "," if lines else ""
-            self.words.append(bare_word(p.side, "debit|credit", "debit or credit"))
-            self.words.append(quote_name(p.account, "account"))
-            amount = self.money(p.amount, p.currency)
-            if amount.startswith("-"):
-                raise ValueError(f"{amount}: a posting has no sign; swap debit and credit instead")
-            lines.append({"account": p.account, p.side: amount, "currency": p.currency})
-        if not lines:
-            raise ValueError("an entry has no postings")
-        self.body["postings"] = lines
-
-    def settings(
-        self,
-        kind: Kind | None,
-        floor: Floor | None,
-        ceiling: Ceiling | None,
-        tags: Mapping[str, str] | None,
-    ) -> None:
-        self.choice("kind", kind, get_args(Kind))
-        self.limit("floor", floor, ("none", "0"))
-        self.limit("ceiling", ceiling, ("none",))
-        self.tags(tags)
 
 
 # --- ledger ---------------------------------------------------------------------------------------
@@ -2582,7 +2816,7 @@ class Ledger(Gateway):
         if key is not None:
             bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
         if self.key and key:
-            return self.send(f"Group key {quote(key)} {{ {write.text} }}")
+            return self.send(write.with_key(key))
         if self.key:
             return self.send(write.text)
         key = key or secrets.token_hex(16)
@@ -2593,6 +2827,7 @@ class Ledger(Gateway):
         self,
         postings: Iterable[Posting],
         *,
+        id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
@@ -2600,15 +2835,31 @@ class Ledger(Gateway):
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
-        c = Clauses("Post")
-        c.header(reference, date, memo, tags)
-        c.postings(postings)
-        return self._write(c.write("POST", "/v1/journal"), idempotency_key)
+        e = NewEntry(list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags)
+        return self._write(entry_write(e), idempotency_key)
+
+    def post_all(
+        self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
+    ) -> Outcome:
+        """Posts journal entries, all or none. If one is refused, the outcome's entry is its place.
+        The gateway signs up to 110,000; with a signing key they have to fit one command."""
+        write = batch_write(entries, signs=bool(self.key))
+        outcome = self._write(write, idempotency_key)
+        return name_refused_entry(outcome, len(write.body["entries"])) if self.key else outcome
+
+    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
+        """Sends a journal command or calls a function, with an argument in the place of each ?.
+
+        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
+        """
+        bound = bind_command(text, args)
+        return self._write(Write(bound, "POST", "/v1/commands", {"text": bound}), idempotency_key)
 
     def reverse(
         self,
         reverses: str,
         *,
+        id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
@@ -2618,7 +2869,7 @@ class Ledger(Gateway):
         """Posts the entry whose reference is reverses, with debit and credit swapped."""
         c = Clauses("Reverse")
         c.name("", "reverses", reverses)
-        c.header(reference, date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
     def open_account(

@@ -33,6 +33,89 @@ declare class Reader {
 }
 /** Reads one thing, and wants nothing behind it. */
 export declare function whole<T>(data: Uint8Array, read: (r: Reader) => T): T;
+/** An exact amount: "12.50", the ratio "1%3", or 12n. Never a number, which would round. */
+export type Amount = string | bigint;
+export type Kind = "asset" | "liability" | "equity" | "income" | "expense";
+/** One line of a journal entry. debit and credit make one. */
+export interface Posting<A extends Amount = Amount> {
+	account: string;
+	side: "debit" | "credit";
+	amount: A;
+	currency: string;
+}
+/** Returns a posting that lowers the stored balance of an account. */
+export declare function debit(account: string, amount: Amount, currency: string): Posting;
+/** Returns a posting that raises the stored balance of an account. */
+export declare function credit(account: string, amount: Amount, currency: string): Posting;
+interface WriteOptions {
+	tags?: Record<string, string>;
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
+}
+export interface EntryOptions extends WriteOptions {
+	/** Names the entry's payments, and is unique in the ledger. */
+	id?: string;
+	/** A call that repeats this reference returns the first outcome. */
+	reference?: string;
+	/** YYYY-MM-DD; by default the day of the commit, in UTC. */
+	date?: string;
+	memo?: string;
+}
+/** An entry for Ledger.postAll. */
+export interface NewEntry extends Omit<EntryOptions, "idempotencyKey"> {
+	postings: readonly Posting[];
+}
+interface AccountSettings extends WriteOptions {
+	kind?: Kind;
+	/** The lowest balance, by currency. */
+	floor?: "none" | "0" | Record<string, Amount>;
+	/** The highest balance, by currency. */
+	ceiling?: "none" | Record<string, Amount>;
+}
+export interface NewAccount extends AccountSettings {
+	owner?: string;
+}
+export interface AccountChange extends AccountSettings {
+	status?: "open" | "frozen" | "closed";
+}
+/** An entry that Ledger.lookup found. */
+export interface PostedEntry {
+	index: number;
+	client: string | null;
+	/** null if only its group has one. */
+	reference: string | null;
+	date: string;
+	memo: string | null;
+	tags: Record<string, string>;
+	/** The reference of the entry that this one reverses. */
+	reverses: string | null;
+	/** The log index of the entry that reverses this one. */
+	reversed_by: number | null;
+	committed_at: string;
+	postings: Posting<string>[];
+	/** Absent unless it was posted with one. */
+	id?: string;
+}
+/** What an account holds in one currency. book_balance has the sign of the account's kind. */
+export interface Balance {
+	account: string;
+	kind: Kind | null;
+	currency: string;
+	balance: string;
+	book_balance: string;
+}
+/** The value of a parameter. A number is an integer. In the call of a function a string is a text,
+ * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
+export type Argument = string | bigint | number | boolean | null | Date | Uint8Array | {
+	type: "amount";
+	value: Amount;
+};
+/** A command with a ? for each argument. */
+export interface Call {
+	text: string;
+	/** A call that repeats this key returns the first outcome. */
+	idempotencyKey?: string;
+}
 /** Returns the sentences that an export proves, or throws Refused. ledger is the hash of the ledger
  * that it must be of. */
 export declare function verifyExport(file: Uint8Array, ledger?: Hex): string[];
@@ -502,6 +585,7 @@ export declare class Problem extends Error {
 		hint?: string;
 		code?: string;
 		reason?: string;
+		entry?: number;
 	};
 }
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */
@@ -570,69 +654,6 @@ export interface JournalEntry {
 		currency: string;
 	}[];
 }
-/** An exact amount: "12.50", the ratio "1%3", or 12n. Never a number, which would round. */
-export type Amount = string | bigint;
-export type Kind = "asset" | "liability" | "equity" | "income" | "expense";
-/** One line of a journal entry. debit and credit make one. */
-export interface Posting<A extends Amount = Amount> {
-	account: string;
-	side: "debit" | "credit";
-	amount: A;
-	currency: string;
-}
-/** Returns a posting that lowers the stored balance of an account. */
-export declare function debit(account: string, amount: Amount, currency: string): Posting;
-/** Returns a posting that raises the stored balance of an account. */
-export declare function credit(account: string, amount: Amount, currency: string): Posting;
-interface WriteOptions {
-	tags?: Record<string, string>;
-	/** A call that repeats this key returns the first outcome. */
-	idempotencyKey?: string;
-}
-export interface EntryOptions extends WriteOptions {
-	/** A call that repeats this reference returns the first outcome. */
-	reference?: string;
-	/** YYYY-MM-DD; by default the day of the commit, in UTC. */
-	date?: string;
-	memo?: string;
-}
-interface AccountSettings extends WriteOptions {
-	kind?: Kind;
-	/** The lowest balance, by currency. */
-	floor?: "none" | "0" | Record<string, Amount>;
-	/** The highest balance, by currency. */
-	ceiling?: "none" | Record<string, Amount>;
-}
-export interface NewAccount extends AccountSettings {
-	owner?: string;
-}
-export interface AccountChange extends AccountSettings {
-	status?: "open" | "frozen" | "closed";
-}
-/** An entry that Ledger.lookup found. */
-export interface PostedEntry {
-	index: number;
-	client: string | null;
-	/** null if only its group has one. */
-	reference: string | null;
-	date: string;
-	memo: string | null;
-	tags: Record<string, string>;
-	/** The reference of the entry that this one reverses. */
-	reverses: string | null;
-	/** The log index of the entry that reverses this one. */
-	reversed_by: number | null;
-	committed_at: string;
-	postings: Posting<string>[];
-}
-/** What an account holds in one currency. book_balance has the sign of the account's kind. */
-export interface Balance {
-	account: string;
-	kind: Kind | null;
-	currency: string;
-	balance: string;
-	book_balance: string;
-}
 export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
 /** A client's key: the secret seed, and the id of the public key. */
 export interface Key {
@@ -653,6 +674,8 @@ export interface Outcome {
 	value?: string;
 	gas?: number;
 	replayed?: boolean;
+	/** Of postAll: the place of the refused entry, from 0. */
+	entry?: number;
 	/** The signed bytes in base64, unless the gateway signed. */
 	command?: string;
 }
@@ -689,6 +712,14 @@ export declare class Ledger {
 	private write;
 	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
 	post(postings: readonly Posting[], options?: EntryOptions): Promise<Outcome>;
+	/** Posts journal entries, all or none. If one is refused, the outcome's entry is its place. The
+	 * gateway signs up to 110,000; with a signing key they have to fit one command. */
+	postAll(entries: readonly NewEntry[], options?: {
+		idempotencyKey?: string;
+	}): Promise<Outcome>;
+	/** Sends a journal command or calls a function, with an argument in the place of each ?:
+	 * `call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10n)`. */
+	call(command: string | Call, ...args: Argument[]): Promise<Outcome>;
 	/** Posts the entry whose reference is reverses, with debit and credit swapped. */
 	reverse(reverses: string, options?: EntryOptions): Promise<Outcome>;
 	/** Creates an account. */

@@ -7,6 +7,13 @@ import * as juno from "../../clients/typescript/juno.js";
 const camel = (name) => name.replace(/_(.)/g, (_, c) => c.toUpperCase());
 const ledgers = [];
 
+const postings = (lines) => lines.map(([side, ...rest]) => juno[side](...rest));
+
+function argument(arg) {
+  if (arg?.type === "time") return new Date(arg.value);
+  return arg?.type === "bytes" ? Buffer.from(arg.value, "hex") : arg;
+}
+
 async function call({ ledger: n, method, args, options }) {
   const ledger = ledgers[n];
   const all = [];
@@ -37,8 +44,16 @@ async function call({ ledger: n, method, args, options }) {
       const question = Object.keys(options).length ? { sql: args[0], ...options } : args[0];
       return ledger[camel(method)](question, ...args.slice(1));
     }
+    case "call": {
+      const { idempotency_key: idempotencyKey } = options;
+      const command = idempotencyKey ? { text: args[0], idempotencyKey } : args[0];
+      return ledger.call(command, ...args.slice(1).map(argument));
+    }
+    case "post_all":
+      args = [args[0].map((entry) => ({ ...entry, postings: postings(entry.postings) }))];
+      break;
     case "post":
-      args = [args[0].map(([side, ...rest]) => juno[side](...rest))];
+      args = [postings(args[0])];
   }
   const named = Object.entries(options).map(([name, value]) => [camel(name), value]);
   if (method === "balances") args = [args[0] ?? undefined];

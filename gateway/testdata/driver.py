@@ -16,7 +16,7 @@ import juno
 def plain(value: Any) -> Any:
     """Returns the JSON of a result, as the TypeScript client has it."""
     if isinstance(value, juno.Posting | juno.JournalEntry | juno.Balance):
-        return dataclasses.asdict(value)
+        return {k: v for k, v in dataclasses.asdict(value).items() if (k, v) != ("id", None)}
     if isinstance(value, Fraction):
         return f"{value.numerator}%{value.denominator}"
     if isinstance(value, Decimal):
@@ -24,6 +24,19 @@ def plain(value: Any) -> Any:
     if isinstance(value, datetime.datetime):
         return value.isoformat(timespec="milliseconds").replace("+00:00", "Z")
     return value.isoformat() if isinstance(value, datetime.date) else value.decode()
+
+
+def postings(lines: list[Any]) -> list[juno.Posting]:
+    make = {"debit": juno.debit, "credit": juno.credit}
+    return [make[side](*rest) for side, *rest in lines]
+
+
+def argument(arg: Any) -> Any:
+    if not isinstance(arg, dict):
+        return arg
+    if arg["type"] == "time":
+        return datetime.datetime.fromisoformat(arg["value"])
+    return Decimal(arg["value"]) if arg["type"] == "amount" else bytes.fromhex(arg["value"])
 
 
 def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, Any]) -> Any:
@@ -37,8 +50,11 @@ def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, A
     if method == "submit":
         return ledger.submit(bytes.fromhex(args[0]))
     if method == "post":
-        make = {"debit": juno.debit, "credit": juno.credit}
-        args = [[make[side](*rest) for side, *rest in args[0]]]
+        args = [postings(args[0])]
+    if method == "post_all":
+        args = [(juno.NewEntry(postings(e.pop("postings")), **e) for e in args[0])]
+    if method == "call":
+        args = [argument(arg) for arg in args]
     return getattr(ledger, method)(*args, **options)
 
 

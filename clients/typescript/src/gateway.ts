@@ -5,7 +5,7 @@ export class Problem extends Error {
   /** The HTTP status; 0 if there is none. */
   status = 0;
   /** The problem's JSON. */
-  details: { title?: string; hint?: string; code?: string; reason?: string } = {};
+  details: { title?: string; hint?: string; code?: string; reason?: string; entry?: number } = {};
 }
 
 /** There is no answer now. What was asked for may have happened: a proxy says this, too. */

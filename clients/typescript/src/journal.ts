@@ -30,11 +30,18 @@ export interface WriteOptions {
 }
 
 export interface EntryOptions extends WriteOptions {
+  /** Names the entry's payments, and is unique in the ledger. */
+  id?: string;
   /** A call that repeats this reference returns the first outcome. */
   reference?: string;
   /** YYYY-MM-DD; by default the day of the commit, in UTC. */
   date?: string;
   memo?: string;
+}
+
+/** An entry for Ledger.postAll. */
+export interface NewEntry extends Omit<EntryOptions, "idempotencyKey"> {
+  postings: readonly Posting[];
 }
 
 export interface AccountSettings extends WriteOptions {
@@ -68,6 +75,8 @@ export interface PostedEntry {
   reversed_by: number | null;
   committed_at: string;
   postings: Posting<string>[];
+  /** Absent unless it was posted with one. */
+  id?: string;
 }
 
 /** What an account holds in one currency. book_balance has the sign of the account's kind. */

@@ -5,6 +5,7 @@
 // formats.ts, proofs.ts, json.ts and receipt.ts in this order: each uses only those before it.
 
 export { Refused, visible, whole, type Hex } from "./bytes.ts";
+export type { Argument, Call } from "./calls.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
@@ -13,7 +14,7 @@ export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./gatew
 export type { Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";
 export type { AccountChange, Amount, Balance, EntryOptions, Kind } from "./journal.ts";
-export type { NewAccount, PostedEntry, Posting } from "./journal.ts";
+export type { NewAccount, NewEntry, PostedEntry, Posting } from "./journal.ts";
 export { Ledger, type Options } from "./ledger.ts";
 export { isQueryReceipt, verifyQuery, type ProvenQuery } from "./query_receipt.ts";
 export type { Cell, TypedValue } from "./query_values.ts";

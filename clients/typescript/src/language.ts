@@ -3,7 +3,7 @@
 const MARK = "##CODE";
 const ADMIN_VERB =
   /^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/;
-const JOURNAL_VERB = /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/;
+export const JOURNAL_VERB = /^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/;
 // A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 const PRIMITIVE = /"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 
@@ -91,8 +91,9 @@ function marksAreText(text: string, program: boolean): boolean {
   return !quoted && depth === 0;
 }
 
-const REFERENCE_FIRST = /^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]/;
+const REFERENCE_FIRST =
+  /^[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*")( +id +"([^"\\]|\\.)*")? +(ref|key) +"[^"]/;
 
-/** Says whether a command's first clause is a reference or an idempotency key. The ledger applies
- * such a text once, under however many request numbers it is signed. */
+/** Says whether a command's first clause, apart from an id, is a reference or an idempotency key.
+ * The ledger applies such a text once, under however many request numbers it is signed. */
 export const isIdempotent = (text: string) => REFERENCE_FIRST.test(text) && languageOf(text) === 3;

@@ -1,13 +1,15 @@
 // The client of a ledger behind a gateway (juno gateway DIR).
 
+import { batchWrite, nameRefusedEntry } from "./batches.ts";
 import { checkOutcome, fetchReceipt, proveTaken } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
+import { bindCommand, type Argument, type Call } from "./calls.ts";
 import { followLog, type Entry } from "./feed.ts";
 import { chainHash, readGenesis } from "./formats.ts";
 import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gateway.ts";
 import { questionBody, type Question } from "./gateway.ts";
 import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
-import type { EntryOptions, NewAccount, PostedEntry, Posting } from "./journal.ts";
+import type { EntryOptions, NewAccount, NewEntry, PostedEntry, Posting } from "./journal.ts";
 import { isIdempotent, onlyLanguageOf } from "./language.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
@@ -102,7 +104,7 @@ export class Ledger {
   private write({ text, method, path, body }: writes.Write, given?: string): Promise<Outcome> {
     const valid = "an idempotency key: 1 to 200 visible ASCII characters";
     if (given !== undefined) writes.bareWord(given, "[!-~]{1,200}", valid);
-    if (this.key) return this.send(given ? `Group key ${writes.quote(given)} { ${text} }` : text);
+    if (this.key) return this.send(given ? writes.withKey(text, given) : text);
     const key = given ?? `${random64().toString(16)}-${random64().toString(16)}`;
     const unknown = (cause: unknown) => new Unknown(new Uint8Array(), cause, key);
     return untilKnown(() => this.gateway.ask<Outcome>(path, body, method, key), TRIES, unknown);
@@ -111,6 +113,27 @@ export class Ledger {
   /** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
   async post(postings: readonly Posting[], options: EntryOptions = {}): Promise<Outcome> {
     return this.write(writes.post(postings, options), options.idempotencyKey);
+  }
+
+  /** Posts journal entries, all or none. If one is refused, the outcome's entry is its place. The
+   * gateway signs up to 110,000; with a signing key they have to fit one command. */
+  async postAll(
+    entries: readonly NewEntry[],
+    options: { idempotencyKey?: string } = {},
+  ): Promise<Outcome> {
+    writes.checkOptions(options, []);
+    const outcome = await this.write(batchWrite(entries, !!this.key), options.idempotencyKey);
+    return this.key ? nameRefusedEntry(outcome, entries.length) : outcome;
+  }
+
+  /** Sends a journal command or calls a function, with an argument in the place of each ?:
+   * `call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10n)`. */
+  async call(command: string | Call, ...args: Argument[]): Promise<Outcome> {
+    const given = typeof command === "string" ? { text: command } : command;
+    writes.checkOptions(given, ["text"]);
+    const text = bindCommand(given.text, args);
+    const write = { text, method: "POST", path: "/v1/commands", body: { text } };
+    return this.write(write, given.idempotencyKey);
   }
 
   /** Posts the entry whose reference is reverses, with debit and credit swapped. */

@@ -25,6 +25,8 @@ export interface Outcome {
   value?: string;
   gas?: number;
   replayed?: boolean;
+  /** Of postAll: the place of the refused entry, from 0. */
+  entry?: number;
   /** The signed bytes in base64, unless the gateway signed. */
   command?: string;
 }

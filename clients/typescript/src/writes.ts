@@ -5,6 +5,7 @@ import { amountText } from "./amounts.ts";
 import { hex, utf8 } from "./bytes.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
 import type { NewAccount, Posting } from "./journal.ts";
+import { JOURNAL_VERB } from "./language.ts";
 
 export interface Write {
   text: string; // if the client signs
@@ -12,6 +13,10 @@ export interface Write {
   path: string;
   body: object;
 }
+
+export const CURRENCY = "[A-Z][A-Z0-9]{0,31}";
+export const KINDS = "asset|liability|equity|income|expense";
+export const STATUSES = "open|frozen|closed";
 
 const SHORT_ESCAPES: Record<string, string> = { '"': '\\"', "\\": "\\\\", "\n": "\\n" };
 
@@ -22,6 +27,22 @@ export function quote(text: string): string {
   if (text.includes("\0")) throw new RangeError("a text contains a zero byte");
   const escape = (c: string) => SHORT_ESCAPES[c] ?? `\\u{${c.charCodeAt(0).toString(16)}}`;
   return `"${text.replace(/["\\]|[^ -\uffff]|#(?=#CODE)/g, escape)}"`;
+}
+
+/** Returns a command as a group with an idempotency key. */
+export function withKey(text: string, key: string): string {
+  const head = `Group key ${quote(key)}`;
+  if (!JOURNAL_VERB.test(text)) return `${head} { Do ${quote(text)} }`;
+  return text.startsWith("Group") ? head + text.slice("Group".length) : `${head} { ${text} }`;
+}
+
+/** Refuses unknown options: a misspelled reference would make a retry pay twice. */
+export function checkOptions(options: object, known: string[]) {
+  for (const name of Object.keys(options)) {
+    if (name !== "idempotencyKey" && !known.includes(name)) {
+      throw new TypeError(`there is no option ${name}`);
+    }
+  }
 }
 
 const NAME_BYTES_MAX = 256;
@@ -61,14 +82,9 @@ class Clauses {
   private readonly words: string[];
   readonly body: Record<string, unknown> = {};
 
-  /** Refuses unknown options: a misspelled reference would make a retry pay twice. */
   constructor(verb: string, options: object, known: string[]) {
     this.words = [verb];
-    for (const name of Object.keys(options)) {
-      if (![...known, "tags", "idempotencyKey"].includes(name)) {
-        throw new TypeError(`there is no option ${name}`);
-      }
-    }
+    checkOptions(options, [...known, "tags"]);
   }
 
   write(method: string, path: string): Write {
@@ -88,7 +104,7 @@ class Clauses {
 
   money(amount: Amount, currency: string): string {
     const text = amountText(amount);
-    this.words.push(text, bareWord(currency, "[A-Z][A-Z0-9]{0,31}", "a currency such as USD"));
+    this.words.push(text, bareWord(currency, CURRENCY, "a currency such as USD"));
     return text;
   }
 
@@ -109,7 +125,8 @@ class Clauses {
     }
   }
 
-  header({ reference, date, memo, tags }: EntryOptions) {
+  header({ id, reference, date, memo, tags }: EntryOptions) {
+    if (id !== undefined) this.name("id", "id", id);
     if (reference !== undefined) this.name("ref", "reference", reference);
     if (date !== undefined) this.words.push("date", (this.body.date = dateText(date)));
     if (memo !== undefined && memo !== "") this.words.push("memo", quote((this.body.memo = memo)));
@@ -129,14 +146,14 @@ class Clauses {
   }
 
   settings({ kind, floor, ceiling, tags }: AccountSettings) {
-    this.choice("kind", kind, "asset|liability|equity|income|expense");
+    this.choice("kind", kind, KINDS);
     this.limit("floor", floor, "none|0");
     this.limit("ceiling", ceiling, "none");
     this.tags(tags);
   }
 }
 
-const HEADER = ["reference", "date", "memo"];
+const HEADER = ["id", "reference", "date", "memo"];
 const SETTINGS = ["kind", "floor", "ceiling"];
 
 export function post(postings: readonly Posting[], options: EntryOptions): Write {
@@ -164,7 +181,7 @@ export function openAccount(name: string, options: NewAccount): Write {
 export function setAccount(name: string, options: AccountChange): Write {
   const verb = `SetAccount ${quoteName(name, "name")}`;
   const c = new Clauses(verb, options, [...SETTINGS, "status"]);
-  c.choice("status", options.status, "open|frozen|closed");
+  c.choice("status", options.status, STATUSES);
   c.settings(options);
   if (!Object.keys(c.body).length) throw new RangeError("no setting to change");
   const write = c.write("PATCH", `/v1/accounts/${encodeURIComponent(name)}`);

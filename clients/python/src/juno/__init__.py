@@ -47,7 +47,18 @@ from .formats import (
     time_text,
 )
 from .gateway import LOST
-from .journal import Balance, Ceiling, Floor, JournalEntry, Kind, Posting, Status, credit, debit
+from .journal import (
+    Balance,
+    Ceiling,
+    Floor,
+    JournalEntry,
+    Kind,
+    NewEntry,
+    Posting,
+    Status,
+    credit,
+    debit,
+)
 from .language import language_of
 from .ledger import Ledger
 from .proofs import (
@@ -98,7 +109,7 @@ from .witnesses import SPACES, check_seen, read_checkpoint, read_witness, unbase
 __all__ = [
     "ASSUMPTION", "Amount", "BASE", "BATCH", "Balance", "COMMAND", "CONFIG", "Ceiling", "D",
     "Floor", "JournalEntry", "KEY_CHANGE", "Kind", "L", "LOST", "Ledger", "MEMBERSHIP",
-    "NumberTooOld",
+    "NewEntry", "NumberTooOld",
     "NumberUsed", "Outcome", "P", "POSSESSION", "Posting", "Problem", "RESULT", "ROOT", "Reader",
     "Refused", "SPACES", "Status", "TIME_MAX", "TYPES", "Thing", "U64", "Unavailable", "Unknown",
     "UnprovenResult", "VOTE", "WITNESS_ASSUMPTION", "ZERO", "add", "chain_hash", "check_approvals",

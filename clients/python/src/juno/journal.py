@@ -1,8 +1,8 @@
 """Journal entries and balances, as the typed methods take and return them."""
 
 import datetime
-from collections.abc import Mapping
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import KW_ONLY, dataclass
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Literal
@@ -36,6 +36,19 @@ def credit(account: str, amount: Amount, currency: str) -> Posting:
 
 
 @dataclass(frozen=True)
+class NewEntry:
+    """An entry for Ledger.post_all, with the arguments of Ledger.post."""
+
+    postings: Sequence[Posting]
+    _: KW_ONLY
+    id: str | None = None
+    reference: str | None = None
+    date: datetime.date | str | None = None
+    memo: str | None = None
+    tags: Mapping[str, str] | None = None
+
+
+@dataclass(frozen=True)
 class JournalEntry:
     """An entry that Ledger.lookup found."""
 
@@ -49,6 +62,7 @@ class JournalEntry:
     reversed_by: int | None  # a log index
     committed_at: datetime.datetime
     postings: list[Posting]
+    id: str | None = None  # None unless it was posted with one
 
 
 @dataclass(frozen=True)
@@ -78,6 +92,7 @@ def journal_entry_of(e: Any) -> JournalEntry:
         reversed_by=e["reversed_by"],
         committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
         postings=postings,
+        id=e.get("id"),
     )
 
 

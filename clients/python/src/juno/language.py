@@ -12,7 +12,7 @@ JOURNAL_VERB = re.compile(
     r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
 )
 REFERENCE_FIRST = re.compile(
-    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*") +(ref|key) +"[^"]'
+    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*")( +id +"([^"\\]|\\.)*")? +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
@@ -96,8 +96,8 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
 
 
 def is_idempotent(text: str) -> bool:
-    """Says whether a command's first clause is a reference or an idempotency key. The ledger
-    applies such a text once, under however many request numbers it is signed."""
+    """Says whether a command's first clause, apart from an id, is a reference or an idempotency
+    key. The ledger applies such a text once, under however many request numbers it is signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 

@@ -12,7 +12,9 @@ import urllib.parse
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, get_args
 
+from .batches import batch_write, name_refused_entry
 from .binding import check_outcome, fetch_receipt, prove_taken
+from .calls import bind_command
 from .encoding import sized, uvarint, whole
 from .errors import NumberTooOld, NumberUsed, Problem, Unknown, UnprovenResult, want
 from .feed import follow_log
@@ -24,6 +26,7 @@ from .journal import (
     Floor,
     JournalEntry,
     Kind,
+    NewEntry,
     Posting,
     Status,
     balance_of,
@@ -34,7 +37,7 @@ from .query_binding import fetch_query_receipt
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
 from .submission import Outcome, new_call_tag, submit_once, until_known
-from .writes import Clauses, Write, bare_word, date_text, quote, quote_name
+from .writes import Clauses, Write, bare_word, date_text, entry_write, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
@@ -135,7 +138,7 @@ class Ledger(Gateway):
         if key is not None:
             bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
         if self.key and key:
-            return self.send(f"Group key {quote(key)} {{ {write.text} }}")
+            return self.send(write.with_key(key))
         if self.key:
             return self.send(write.text)
         key = key or secrets.token_hex(16)
@@ -146,6 +149,7 @@ class Ledger(Gateway):
         self,
         postings: Iterable[Posting],
         *,
+        id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
@@ -153,15 +157,31 @@ class Ledger(Gateway):
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Posts a journal entry. With a reference, a repeated call returns the first outcome."""
-        c = Clauses("Post")
-        c.header(reference, date, memo, tags)
-        c.postings(postings)
-        return self._write(c.write("POST", "/v1/journal"), idempotency_key)
+        e = NewEntry(list(postings), id=id, reference=reference, date=date, memo=memo, tags=tags)
+        return self._write(entry_write(e), idempotency_key)
+
+    def post_all(
+        self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
+    ) -> Outcome:
+        """Posts journal entries, all or none. If one is refused, the outcome's entry is its place.
+        The gateway signs up to 110,000; with a signing key they have to fit one command."""
+        write = batch_write(entries, signs=bool(self.key))
+        outcome = self._write(write, idempotency_key)
+        return name_refused_entry(outcome, len(write.body["entries"])) if self.key else outcome
+
+    def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
+        """Sends a journal command or calls a function, with an argument in the place of each ?.
+
+        ledger.call("Post ref ? run transfer!(?, ?, 'USD', ?)", "order-17", "alice", "bob", 10)
+        """
+        bound = bind_command(text, args)
+        return self._write(Write(bound, "POST", "/v1/commands", {"text": bound}), idempotency_key)
 
     def reverse(
         self,
         reverses: str,
         *,
+        id: str | None = None,
         reference: str | None = None,
         date: datetime.date | str | None = None,
         memo: str | None = None,
@@ -171,7 +191,7 @@ class Ledger(Gateway):
         """Posts the entry whose reference is reverses, with debit and credit swapped."""
         c = Clauses("Reverse")
         c.name("", "reverses", reverses)
-        c.header(reference, date, memo, tags)
+        c.header(id, reference, date, memo, tags)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
     def open_account(

@@ -35,6 +35,7 @@ class Outcome(TypedDict):
     value: NotRequired[str]
     gas: NotRequired[int]
     replayed: NotRequired[bool]
+    entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
     command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
 
 

@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from typing import Any, cast, get_args
 
 from .amounts import Amount, amount_text
-from .journal import Ceiling, Floor, Kind, Posting
+from .journal import Ceiling, Floor, Kind, NewEntry, Posting
+from .language import JOURNAL_VERB
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
 NAME_BYTES_MAX = 256
@@ -23,6 +24,15 @@ class Write:
     method: str  # if the gateway signs
     path: str
     body: dict[str, Any]
+
+    def with_key(self, key: str) -> str:
+        """Returns the text as a group with an idempotency key."""
+        head = f"Group key {quote(key)}"
+        if not JOURNAL_VERB.match(self.text):
+            return f"{head} {{ Do {quote(self.text)} }}"
+        if self.text.startswith("Group"):
+            return head + self.text.removeprefix("Group")
+        return f"{head} {{ {self.text} }}"
 
 
 def quote(text: str) -> str:
@@ -103,11 +113,14 @@ class Clauses:
 
     def header(
         self,
+        id: str | None,
         reference: str | None,
         date: datetime.date | str | None,
         memo: str | None,
         tags: Mapping[str, str] | None,
     ) -> None:
+        if id is not None:
+            self.name("id", "id", id)
         if reference is not None:
             self.name("ref", "reference", reference)
         if date is not None:
@@ -143,3 +156,10 @@ class Clauses:
         self.limit("floor", floor, ("none", "0"))
         self.limit("ceiling", ceiling, ("none",))
         self.tags(tags)
+
+
+def entry_write(e: NewEntry) -> Write:
+    c = Clauses("Post")
+    c.header(e.id, e.reference, e.date, e.memo, e.tags)
+    c.postings(e.postings)
+    return c.write("POST", "/v1/journal")
