@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"juno/internal/testenv"
 )
 
-// beforeRules3 are the releases whose ledgers need juno upgrade.
+// beforeRules3 are the releases whose ledgers need juno upgrade for journal commands.
 var beforeRules3 = releases[:2]
 
 var openAndPost = []string{
@@ -133,7 +134,7 @@ func payUntil(t *testing.T, client program, c *cluster) (stop func() int) {
 // client is lost or repeated, and that client goes on working.
 func TestUpgradeCluster(t *testing.T) {
 	testenv.Long(t)
-	eachOf(t, beforeRules3, func(t *testing.T, r release) {
+	eachRelease(t, func(t *testing.T, r release) {
 		old, now := r.program(t), current(t)
 		c := newCluster(t, old, "--clients", "bank,alice,bob,load", "--admins", "ann,ben",
 			"--threshold", "2")
@@ -165,6 +166,11 @@ func TestUpgradeCluster(t *testing.T) {
 		}
 		c.status(t, now)
 		c.stop(t, 1, 2, 3, 4)
-		refusesLedger(t, old, c.node(1))
+		if slices.Contains(beforeRules3, r) {
+			refusesLedger(t, old, c.node(1))
+		} else { // it reads the log, up to the upgrade
+			now.run(t, "verify", c.node(1))
+			old.refuses(t, "rules version 4, this program knows 3", "verify", c.node(1))
+		}
 	})
 }
