@@ -50,9 +50,9 @@ func TestQuorumReadsPendingWrites(t *testing.T) {
 	if got := w.balance(ctx, bank, "001"); got != "4" {
 		t.Errorf("outside the transaction the balance is %s", got)
 	}
-	_, err := bank.Query(ctx, query.Attach(q, "bank", strings.ReplaceAll(group, "000", "nobody")),
+	_, err := bank.Query(ctx, query.Attach(q, "bank", strings.Replace(group, "5 XXX", "6 XXX", 1)),
 		client.Quorum)
-	if code, _, _ := query.Refused(err); code != juno.CodeAccount {
+	if code, _, _ := query.Refused(err); code != juno.CodeBalance {
 		t.Errorf("refused writes: %v", err)
 	}
 }

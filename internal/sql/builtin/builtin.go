@@ -33,7 +33,19 @@ type list struct {
 	byName     map[string][]*types.Signature
 }
 
-var all = sync.OnceValue(func() *list {
+var (
+	listOnce sync.Once
+	listed   *list
+)
+
+// all is no sync.OnceValue, whose initializer would link every function of SQL into each program
+// that imports package client.
+func all() *list {
+	listOnce.Do(func() { listed = newList() })
+	return listed
+}
+
+func newList() *list {
 	l := &list{
 		codecs: map[types.Type]*types.Codec{}, casts: map[castKey]*types.Cast{},
 		byName: map[string][]*types.Signature{},
@@ -58,7 +70,7 @@ var all = sync.OnceValue(func() *list {
 	}
 	add(native.Family(l.signatures))
 	return l
-})
+}
 
 // Codec returns the codec of a type, or nil.
 func Codec(t types.Type) *types.Codec { return all().codecs[t] }
