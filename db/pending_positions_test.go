@@ -83,10 +83,12 @@ func TestPendingPositionsAreNull(t *testing.T) {
 	}
 	const newest = "SELECT reference, log_index, transfer_id, committed_at, as_of FROM transfers " +
 		"ORDER BY log_index DESC LIMIT 1"
-	if got := ask(juno.DialectPostgres, newest); got != "last|||||\n" {
-		t.Errorf("the newest transfer: %q", got)
-	}
-	if got := ask(juno.DialectPostgres, "EXPLAIN "+newest); !strings.Contains(got, "backward") {
-		t.Errorf("all transfers are sorted:\n%s", got)
+	for _, dialect := range []string{juno.DialectJuno, juno.DialectPostgres} {
+		if got := ask(dialect, newest); got != "last|||||\n" {
+			t.Errorf("%s: the newest transfer: %q", dialect, got)
+		}
+		if got := ask(dialect, "EXPLAIN "+newest); !strings.Contains(got, "backward") {
+			t.Errorf("%s: all transfers are sorted:\n%s", dialect, got)
+		}
 	}
 }

@@ -3,9 +3,11 @@ package sql
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"unsafe"
 
 	"juno"
+	"juno/internal/sql/tree"
 )
 
 // sorting is the order that SQLite has asked of a table of the log with uncommitted entries. Their
@@ -122,4 +124,54 @@ func (r *sortedRows) close() {
 		r.reader.close()
 	}
 	r.scan.run.drop(r.taken)
+}
+
+// sortPendingLast makes uncommitted entries the newest in every order by a position that does not
+// say where NULL goes. The dialect juno would take them for the oldest.
+func (p *treeParts) sortPendingLast() {
+	for _, o := range p.orders {
+		if !o.NullsGiven && isEntryPosition(o.Expr, o.of, lineageDepthMax) {
+			o.NullsFirst = o.Descending
+		}
+	}
+}
+
+// lineageDepthMax bounds the queries that a column is followed through. A WITH may be recursive.
+const lineageDepthMax = 16
+
+// isEntryPosition reports whether an expression of a query is the index or the time of an entry.
+// Other positions, such as reversed_by, are NULL in committed rows too.
+func isEntryPosition(e *tree.Expr, q *tree.Query, depth int) bool {
+	if e.Op == tree.OpOutput {
+		return returnsEntryPosition(q, e.Index, depth)
+	}
+	if e.Op != tree.OpColumn {
+		return false
+	}
+	switch s := e.Source; {
+	case s.CTE != nil:
+		return returnsEntryPosition(s.CTE.Query, e.Index, depth)
+	case s.Table == nil:
+		return returnsEntryPosition(s.Query, e.Index, depth)
+	}
+	t := findTable(e.Source.Table.Name)
+	if t == nil || e.Source.Table.Catalog {
+		return false
+	}
+	name := e.Source.Columns[e.Index].Name
+	i := t.column(name)
+	return i >= 0 && t.positionOf(i) >= 0 &&
+		(strings.HasSuffix(name, "_index") || strings.HasSuffix(name, "_at"))
+}
+
+// returnsEntryPosition is isEntryPosition for a result. The left side of a set operation decides.
+func returnsEntryPosition(q *tree.Query, i, depth int) bool {
+	switch {
+	case q == nil || depth == 0:
+		return false
+	case q.SetOp != nil:
+		return returnsEntryPosition(q.SetOp.Left, i, depth-1)
+	}
+	return q.Select != nil && i < len(q.Select.Results) &&
+		isEntryPosition(q.Select.Results[i], q, depth-1)
 }

@@ -18,6 +18,9 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending, limite
 			allowPending(source)
 		}
 	}
+	if pending {
+		p.sortPendingLast()
+	}
 	prefixes := prefixRewriter{contracts: contracts, done: map[*tree.Expr]*tree.Expr{}}
 	for _, selection := range p.selects {
 		for !pending && !limited && p.removeJoin(selection, &selection.From) {
@@ -30,6 +33,7 @@ func rewrite(s *tree.Statement, contracts map[string]*tableInfo, pending, limite
 // treeParts are the SELECTs of a statement, and the references to the columns of each source.
 type treeParts struct {
 	selects []*tree.Select
+	orders  []orderTerm
 	columns map[*tree.Source][]*tree.Expr
 	seen    map[any]bool // expressions and queries, which may be shared
 }
@@ -57,7 +61,7 @@ func (p *treeParts) query(q *tree.Query) {
 		p.query(q.SetOp.Left)
 		p.query(q.SetOp.Right)
 	}
-	p.order(q.Order)
+	p.order(q, q.Order)
 	p.exprs(q.Limit, q.Offset)
 }
 
@@ -75,9 +79,16 @@ func (p *treeParts) source(s *tree.Source) {
 	p.query(s.Query)
 }
 
-func (p *treeParts) order(terms []tree.Order) {
-	for _, o := range terms {
-		p.exprs(o.Expr)
+// orderTerm is a term of the ORDER BY of a query, or, without one, of an aggregate or a window.
+type orderTerm struct {
+	*tree.Order
+	of *tree.Query
+}
+
+func (p *treeParts) order(of *tree.Query, terms []tree.Order) {
+	for i := range terms {
+		p.orders = append(p.orders, orderTerm{&terms[i], of})
+		p.exprs(terms[i].Expr)
 	}
 }
 
@@ -92,11 +103,11 @@ func (p *treeParts) exprs(list ...*tree.Expr) {
 		p.exprs(e.Args...)
 		p.query(e.Query)
 		if a := e.Aggregate; a != nil {
-			p.order(a.Order)
+			p.order(nil, a.Order)
 			p.exprs(a.Filter, a.Currency)
 		}
 		if w := e.Window; w != nil {
-			p.order(w.Order)
+			p.order(nil, w.Order)
 			p.exprs(w.Partition...)
 			p.exprs(w.From.Offset, w.To.Offset)
 		}

@@ -137,6 +137,8 @@ type Order struct {
 	Expr       *Expr
 	Descending bool
 	NullsFirst bool
+	// NullsGiven says that NullsFirst is not the dialect's default, but written in the statement.
+	NullsGiven bool
 }
 
 // Op says what an expression is.
