@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/journal"
 	"juno/internal/scope"
 )
 
@@ -132,7 +133,14 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if err != nil {
 		return nil, err
 	}
+	unread, _, err := parsed(v.l.store, []byte(journal.UpgradeKey), v.at, journal.ParseUpgrade)
+	if err != nil {
+		return nil, err
+	}
 	rows, err := v.quotaSettings()
+	if unread != "" {
+		rows = append(rows, sql.SettingRow{Name: "upgrading", Value: "true"})
+	}
 	rows = append(rows, scopes...)
 	rows = append(rows, []sql.SettingRow{
 		{Name: "admin_threshold", Value: strconv.Itoa(c.AdminThreshold), SetIndex: since},

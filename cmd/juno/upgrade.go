@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/client"
+	"juno/embedded"
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/cosign"
@@ -22,9 +23,9 @@ var upgradeVerb = cli.Verb{
   juno upgrade --connect town --sign-only up --by ann        and on another machine:
   juno upgrade --connect town --with up --by ben
 
-Rules version 3 adds journal entries. First install this version on every node: the upgrade is
-refused unless every voter reports that it can run the new rules. Administrators approve it; in a
-ledger that has none, the key of its node does.
+Rules version 3 adds journal entries, and version 4 atomic batches and payment ids. First install
+this version on every node: the upgrade is refused unless every voter reports that it can run the
+new rules. Administrators approve it; in a ledger that has none, the key of its node does.
 
 An upgrade cannot be undone. Afterwards earlier releases refuse the ledger's log, backups and
 exports. Their clients keep working.
@@ -73,22 +74,55 @@ func upgradeDirectory(
 	}
 	if report.Rules >= int(change.Rules) {
 		fmt.Fprintf(c.Out, "the ledger has rules version %d already\n", report.Rules)
-		return nil
+		return finishUpgrade(ctx, ledger, *change)
 	}
-	key, err := ledger.Directory().NodeKey()
+	index, err := proposeUpgrade(ctx, ledger, *change)
+	if err == nil {
+		err = finishUpgrade(ctx, ledger, *change)
+	}
 	if err != nil {
 		return err
+	}
+	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, index)
+	return nil
+}
+
+// proposeUpgrade approves a change with the key of the node, and returns its entry.
+func proposeUpgrade(
+	ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange,
+) (juno.Index, error) {
+	key, err := ledger.Directory().NodeKey()
+	if err != nil {
+		return 0, err
 	}
 	change.Approve(key, ledger.Directory().Genesis.ID())
 	o, err := ledger.Propose(ctx, juno.EntryMode, change.Payload())
 	if err == nil {
 		err = ended(&o)
 	}
-	if err != nil {
-		return err
+	return o.Index, err
+}
+
+// finishUpgrade repeats a change until the upgrade has no step left: each takes one. A ledger that
+// is in use takes them with its writes.
+func finishUpgrade(ctx context.Context, ledger *embedded.Ledger, change juno.ModeChange) error {
+	for {
+		rows, err := ledger.Query(ctx,
+			juno.Query{Text: "SELECT 1 FROM settings WHERE name = 'upgrading'"})
+		if err != nil {
+			return err
+		}
+		_, upgrading := rows.Next()
+		err = rows.Err()
+		rows.Close()
+		if err != nil || !upgrading {
+			return err
+		}
+		change.Nonce++
+		if _, err := proposeUpgrade(ctx, ledger, change); err != nil {
+			return err
+		}
 	}
-	fmt.Fprintf(c.Out, "upgraded to rules version %d, entry %d\n", change.Rules, o.Index)
-	return nil
 }
 
 // upgradeStatusWithin is how long the nodes have to say which rules they can run.

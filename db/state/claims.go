@@ -16,6 +16,7 @@ const (
 	claimClient  = 'c' // by name: that name, or nameSettled; see claimUnenrolledClients
 	claimGuard   = 'g' // by name: that name; guards referred to it, undefined, before the upgrade
 	claimModule  = 'j' // by name: the client that deployed it last, or deployedByOperator
+	// The class 'u' is taken by journal.UpgradeKey.
 )
 
 // appendClaimKey appends the key of a claim. A skeleton may be longer than a name; then its hash

@@ -25,6 +25,8 @@ type Progress struct {
 	scopes bool
 	// atomic is whether the open batch is.
 	atomic bool
+	// claiming is whether an upgrade has steps to take.
+	claiming bool
 	// rules is the rules version from juno.RulesAtomic on, and 0 before.
 	rules uint8
 }
@@ -36,7 +38,7 @@ const progressJournalVersion = 2
 // progressRulesVersion is the version of a progress that names its rules.
 const progressRulesVersion = 3
 
-const flagQuotas, flagScopes, flagAtomic = 1, 2, 4
+const flagQuotas, flagScopes, flagAtomic, flagClaiming = 1, 2, 4, 8
 
 // setRules notes a rules version of at least juno.RulesJournal, which applies after an entry.
 func (p *Progress) setRules(version uint8, after juno.Index) {
@@ -64,7 +66,8 @@ func (p *Progress) Journal() bool { return p.quiet != 0 }
 // trace (32), batch head (uvarint), batch left (uvarint). Version 2 has, after the version, the
 // index since which no command changed an element (uvarint), the cost of the open batch (uvarint),
 // and flags (1): 1 if there are quotas, plus 2 if there are scopes. Version 3 is version 2 with the
-// rules version (1) after the version, and the flag 4 inside an atomic batch.
+// rules version (1) after the version, the flag 4 inside an atomic batch, and the flag 8 while an
+// upgrade has steps to take.
 func AppendProgress(b []byte, p *Progress) []byte {
 	if p.Journal() {
 		if p.rules != 0 {
@@ -76,6 +79,9 @@ func AppendProgress(b []byte, p *Progress) []byte {
 		flags := byte(0)
 		if p.atomic {
 			flags |= flagAtomic
+		}
+		if p.claiming {
+			flags |= flagClaiming
 		}
 		if p.quotas {
 			flags |= flagQuotas
@@ -101,7 +107,7 @@ func ParseProgress(value []byte) (p Progress, err error) {
 		if p.rules = d.U8(); p.rules < juno.RulesAtomic || p.rules > juno.RulesVersion() {
 			d.Fail("rules version %d, this program knows %d", p.rules, juno.RulesVersion())
 		}
-		p.readJournal(d, flagQuotas|flagScopes|flagAtomic)
+		p.readJournal(d, flagQuotas|flagScopes|flagAtomic|flagClaiming)
 	case len(value) > 0 && value[0] == progressJournalVersion:
 		d.Version(progressJournalVersion, "progress")
 		p.readJournal(d, flagQuotas|flagScopes)
@@ -132,5 +138,5 @@ func (p *Progress) readJournal(d *juno.Decoder, known byte) {
 		d.Fail("progress with the flags %d", flags)
 	}
 	p.quotas, p.scopes = flags&flagQuotas != 0, flags&flagScopes != 0
-	p.atomic = flags&flagAtomic != 0
+	p.atomic, p.claiming = flags&flagAtomic != 0, flags&flagClaiming != 0
 }

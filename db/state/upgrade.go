@@ -22,7 +22,7 @@ func checkRules(version uint8) error {
 
 // upgrade raises the rules version, unless the ledger has it already. From below
 // juno.RulesJournal it reads all accounts and rows once, to make the claims that a ledger that
-// began with these rules would have.
+// began with these rules would have: at once for that version, and in steps for a later one.
 func (r *run) upgrade(version uint8) error {
 	if err := checkRules(version); err != nil || r.progress.follows(version) {
 		return err
@@ -36,6 +36,10 @@ func (r *run) upgrade(version uint8) error {
 	claimed := r.progress.Journal()
 	r.progress.setRules(version, r.entry.Index)
 	if claimed {
+		return nil
+	}
+	if version >= juno.RulesAtomic {
+		r.progress.claiming = true
 		return nil
 	}
 	if err := r.claimAccounts(); err != nil {
@@ -80,14 +84,10 @@ func (r *run) claimUndefinedGuards() error {
 // storedGuardNames returns the names in all stored guards of one kind.
 func (r *run) storedGuardNames(of hopper.GuardKind) (map[string]bool, error) {
 	names := make(map[string]bool)
-	for _, kind := range []Kind{KindAccount, KindCurrency, KindGuard, KindModule, KindRow} {
+	for _, kind := range guardedKinds {
 		var failed error
 		err := r.view.Scan([]byte{byte(kind)}, nil, func(_, value []byte) bool {
-			var v hopper.Value
-			v, failed = parseItem((&ElementKey{Kind: kind}).item(), value)
-			if failed == nil {
-				collectGuardNames(hopper.Describe(v), of, names)
-			}
+			failed = collectStoredGuards(kind, value, of, names)
 			return failed == nil
 		})
 		if err = cmp.Or(err, failed); err != nil {
@@ -95,6 +95,17 @@ func (r *run) storedGuardNames(of hopper.GuardKind) (map[string]bool, error) {
 		}
 	}
 	return names, nil
+}
+
+// collectStoredGuards is collectGuardNames for the value of an element.
+func collectStoredGuards(
+	kind Kind, value []byte, of hopper.GuardKind, names map[string]bool,
+) error {
+	v, err := parseItem((&ElementKey{Kind: kind}).item(), value)
+	if err == nil {
+		collectGuardNames(hopper.Describe(v), of, names)
+	}
+	return err
 }
 
 // collectGuardNames adds the names in the guards of one kind that a value holds.

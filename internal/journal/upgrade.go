@@ -1,0 +1,25 @@
+package journal
+
+import "juno"
+
+// UpgradeKey is the key of the element that says how far an upgrade has read the state, among the
+// claims of package db/state. Only a state that takes several steps to read has it.
+const UpgradeKey = "su"
+
+const upgradeVersion = 1
+
+// AppendUpgrade appends the canonical bytes of that element: version (1), and the key that is read
+// next, which is empty at the end.
+func AppendUpgrade(b []byte, next string) []byte {
+	return append(append(b, upgradeVersion), next...)
+}
+
+// ParseUpgrade reads what AppendUpgrade wrote.
+func ParseUpgrade(value []byte) (next string, err error) {
+	d := juno.NewDecoder(value)
+	d.Version(upgradeVersion, "upgrade")
+	if err := d.Err(); err != nil {
+		return "", err
+	}
+	return string(value[1:]), nil
+}
