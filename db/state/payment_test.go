@@ -114,7 +114,11 @@ func (l *ledger) sendAll(signers string, texts []string) juno.Code {
 	var wantMoney map[string]string
 	for i, text := range texts {
 		l.view, l.last, l.requests = maps.Clone(view), last, maps.Clone(requests)
+		tried := l.tryAll(signers, text)
 		got := l.send(signers, text)
+		for _, trial := range tried {
+			trial.check(l, text, got)
+		}
 		if i == 0 {
 			want, wantMoney = got, l.money()
 		}
@@ -125,4 +129,86 @@ func (l *ledger) sendAll(signers string, texts []string) juno.Code {
 		}
 	}
 	return want.Code
+}
+
+// prediction is what a trial says of a command.
+type prediction struct {
+	by     string
+	result juno.Result
+	writes map[string]string // without session elements
+}
+
+func lastingWrites(all []Write) map[string]string {
+	writes := map[string]string{}
+	for _, w := range all {
+		if !KindOf(w.Key).Session() {
+			writes[string(w.Key)] = string(w.After)
+		}
+	}
+	return writes
+}
+
+// tryAll returns what Try and, without cosigners, a Rehearsal say of the next command.
+func (l *ledger) tryAll(signers, text string) []prediction {
+	must := func(err error) {
+		if err != nil {
+			l.t.Fatalf("%s: %v", text, err)
+		}
+	}
+	var records []*juno.KeyRecord
+	m := l.machine
+	for name := range strings.SplitSeq(signers, "+") {
+		record, err := m.signer(l.view, signersByName[name].Public().ID())
+		must(err)
+		records = append(records, record)
+	}
+	c := &juno.Command{Language: juno.CommandLanguage(text), Text: text}
+	e := &juno.Entry{Index: l.last + 1, Time: l.genesis.Created + juno.Millis(l.last+1)}
+	trial, err := m.Try(l.view, e, records, c)
+	must(err)
+	all := []prediction{{"Try", trial.Result, lastingWrites(trial.Writes)}}
+	if len(records) > 1 {
+		return all
+	}
+	h, err := m.Rehearse(l.view, records[0], 1)
+	must(err)
+	result, err := h.Execute(e, c)
+	must(err)
+	return append(all, prediction{"Rehearsal", result, lastingWrites(h.Writes())})
+}
+
+// check compares the prediction with the command that the ledger has just executed.
+func (p *prediction) check(l *ledger, text string, got juno.Result) {
+	if writes := lastingWrites(l.fx.Writes); p.result != got || !maps.Equal(p.writes, writes) {
+		l.t.Fatalf("%s: %s gives %+v and %q, the ledger %+v and %q", text, p.by, p.result,
+			p.writes, got, writes)
+	}
+}
+
+// A transaction sends the net changes of its earlier payments instead of their texts.
+func TestAddedChangesCreateTheAccountsOfAPayment(t *testing.T) {
+	for _, text := range spellings("x", "y", "5%2", DefaultCurrency, 0) {
+		l, _ := paymentLedger(t, true)
+		m := l.machine
+		alice, _ := m.signer(l.view, keyAlice.Public().ID())
+		h, err := m.Rehearse(l.view, alice, 2)
+		e := &juno.Entry{Index: l.last + 1, Time: l.genesis.Created + juno.Millis(l.last+1)}
+		amount, _ := juno.ParseAmount("2.5")
+		added := map[string]string{}
+		for _, c := range []Change{{"x", "XXX", amount.Neg()}, {"y", "XXX", amount}} {
+			if err == nil {
+				_, err = h.Add(e, c)
+				maps.Copy(added, lastingWrites(h.Writes()))
+			}
+		}
+		l.send("alice", text)
+		for key, value := range added { // order: only reports
+			if string(l.view[key]) != value {
+				t.Errorf("%s: %q is %q, and %q after Add", text, key, l.view[key], value)
+			}
+		}
+		if err != nil || len(added) < 4 {
+			t.Fatalf("%s: Add wrote %q, %v", text, added, err)
+		}
+	}
 }
