@@ -21,7 +21,8 @@ type slot struct {
 	guard   *hopper.Guard // instead of owner and public, of accounts that a program made
 	terms   *journal.Terms
 
-	before  []byte // value of the balance element before the command
+	before  []byte      // value of the balance element before the statement
+	initial juno.Amount // its amount
 	balance Balance
 
 	// Of pay: the balance before its postings, and the sides that they are on.
@@ -112,7 +113,9 @@ func (r *run) slot(name, currency string) (int, error) {
 	if i := r.findSlot(name, currency); i >= 0 {
 		return i, nil
 	}
-	s := slot{name: name, currency: currency}
+	r.m.slots = append(r.m.slots, slot{})
+	s := &r.m.slots[len(r.m.slots)-1] // filled in place, because a slot is large
+	s.name, s.currency = name, currency
 	value, err := r.view.Get(AppendAccountKey(r.m.key[:0], name))
 	if err != nil {
 		return 0, err
@@ -133,8 +136,7 @@ func (r *run) slot(name, currency string) (int, error) {
 			return 0, err
 		}
 	}
-	s.start = s.balance.Amount
-	r.m.slots = append(r.m.slots, s)
+	s.initial, s.start = s.balance.Amount, s.balance.Amount
 	return len(r.m.slots) - 1, nil
 }
 

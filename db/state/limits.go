@@ -113,11 +113,7 @@ func (r *run) checkSlot(s *slot) error {
 	if s.terms == nil {
 		return nil
 	}
-	before, err := balanceOf(s.before)
-	if err != nil {
-		return err
-	}
-	change := balanceChange{s.name, s.currency, before.Amount, s.balance.Amount, s.floor, s.terms}
+	change := balanceChange{s.name, s.currency, s.initial, s.balance.Amount, s.floor, s.terms}
 	return r.checkChange(&change)
 }
 

@@ -300,6 +300,10 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 	st, refusal := ParseInto(c.Language, c.Text, r.m.route)
 	switch {
 	case refusal == nil && st.Memo == "" && st.Verb != VerbAdjust: // the same under all rules
+	case r.unified(): // checkLanguage has compared the languages
+		if c.Language == juno.LanguageHopper && isProgram(c.Text) {
+			return st, true, nil
+		}
 	case r.progress.Journal():
 		if language := juno.CommandLanguage(c.Text); language != c.Language {
 			if strings.Trim(c.Text, juno.Blanks) != "" {

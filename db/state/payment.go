@@ -18,15 +18,15 @@ func (r *run) unified() bool { return r.progress.rules >= juno.RulesAtomic }
 // refusalOf converts a refusal that is not nil.
 func refusalOf(e *payment.Refusal) *Refusal { return refuse(e.Code, "%s", e.Message) }
 
-// dip is the lowest point that the payments of a command take a balance to, and where it stood
-// before that payment.
+// dip is the lowest point below zero that the payments of a command take a balance to, and where it
+// stood before that payment.
 type dip struct {
 	before, after juno.Amount
 	found         bool
 }
 
 func (d *dip) note(before, after juno.Amount) {
-	if after.Cmp(before) < 0 && (!d.found || after.Cmp(d.after) < 0) {
+	if after.Sign() < 0 && after.Cmp(before) < 0 && (!d.found || after.Cmp(d.after) < 0) {
 		*d = dip{before, after, true}
 	}
 }
@@ -41,7 +41,7 @@ func (r *run) pay(postings []journal.Posting) error {
 	for i := range postings {
 		p := &postings[i]
 		checked := i > 0 && p.Currency == postings[i-1].Currency &&
-			p.Amount.Cmp(postings[i-1].Amount) == 0
+			p.Amount == postings[i-1].Amount
 		s, err := r.admitPosting(p, checked)
 		if err != nil {
 			return err

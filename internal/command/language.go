@@ -37,9 +37,10 @@ func SignedLanguage(text string) (juno.Language, error) {
 	if first < 0 {
 		return language, nil
 	}
-	last := strings.LastIndex(text, juno.CodeMark)
-	if (language != juno.LanguageHoplite || last > first) &&
-		isWhole(text[last+len(juno.CodeMark):]) {
+	if language == juno.LanguageHoplite && !strings.Contains(text[first+1:], juno.CodeMark) {
+		return language, nil // its only mark ends the memo
+	}
+	if last := strings.LastIndex(text, juno.CodeMark); isWhole(text[last+len(juno.CodeMark):]) {
 		return language, errTwoReadings // the ledger would run what may be a memo
 	}
 	return language, nil
