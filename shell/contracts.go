@@ -106,11 +106,11 @@ func (s *session) gas(ctx context.Context, args []string) error {
 	return s.ask(ctx, "EXPLAIN CALL "+args[0]+" AS "+client, s.format)
 }
 
-// reads reports whether a command is a program that changes nothing: what changes something has a
-// name that ends in !, or deploys a module.
+// reads reports whether a command is a Hopper program that changes nothing: what changes something
+// has a name that ends in !, or deploys a module.
 func reads(text string) bool {
 	return strings.HasPrefix(text, "(") && !strings.Contains(text, "!") &&
-		!strings.Contains(text, "(module")
+		!strings.Contains(text, "(module") && juno.CommandLanguage(text) == juno.LanguageHopper
 }
 
 // evaluate answers a program that only reads, without a key and without an entry in the log.
