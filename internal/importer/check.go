@@ -12,6 +12,7 @@ import (
 	"juno/internal/iso4217"
 	"juno/internal/journal"
 	"juno/internal/lookalike"
+	payments "juno/internal/payment"
 )
 
 // chunkEntries is how many entries have their references looked up, or are submitted, together. The
@@ -206,7 +207,9 @@ func (c *checker) planAccounts() error {
 	skeletons := map[string]string{}
 	for _, name := range c.names {
 		a := c.accounts[name]
-		if a.exists = a.exists || !c.books.limit.Covers(name); a.exists { // or a trial refuses it
+		// A trial judges the names that no import can open.
+		a.exists = a.exists || !c.books.limit.Covers(name) || payments.IsReserved(name)
+		if a.exists {
 			continue
 		}
 		if !c.create {

@@ -35,6 +35,7 @@ type flow struct {
 	inEntry     bool
 	moved       [2]bool    // by a whole entry
 	far         [2]extreme // after such a move
+	own         extreme    // the lowest point within a payment to itself, if below zero
 	first       bookfile.Cell
 	firstDebit  *bookfile.Cell
 }
@@ -57,6 +58,7 @@ func plus(a, b juno.Amount) juno.Amount {
 // follow adds an entry to the flows. reached, if not nil, is told of each new extreme.
 func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(*flow, int)) {
 	c.touched = c.touched[:0]
+	repeats := false
 	for i := range st.Entry.Postings {
 		p := &st.Entry.Postings[i]
 		f := c.flows[flowKey{p.Account, p.Currency}]
@@ -68,10 +70,14 @@ func (c *checker) follow(e *bookfile.Entry, st *journal.Statement, reached func(
 		if p.Debit && f.firstDebit == nil {
 			f.firstDebit = new(e.Postings[i].AccountCell)
 		}
+		repeats = repeats || f.inEntry
 		if !f.inEntry {
 			f.inEntry, f.before = true, f.sum
 		}
 		f.sum, c.touched = plus(f.sum, p.Change()), append(c.touched, f)
+	}
+	if repeats {
+		c.noteSelfPayments(e, st.Entry.Postings)
 	}
 	for i, f := range c.touched {
 		change := f.sum.Cmp(f.before)
@@ -126,7 +132,7 @@ func (c *checker) tryFlows() error {
 			probes, size = probes[:0], 0
 		}
 	}
-	return nil
+	return c.trySelfPayments()
 }
 
 // tryProbes returns the fault of the first probe that the ledger refuses.

@@ -242,6 +242,17 @@ func TestLongCommentContinues(t *testing.T) {
 	}
 }
 
+func TestSelfPaymentsAreChecked(t *testing.T) {
+	b := newBench(t)
+	b.do("CreateCurrency USD 2", `Open "bank" floor none`, `Open "a" floor 1 USD`)
+	const funded = "date,source,target,amount\n2025-03-02,bank,a,5\n"
+	b.want(funded+"2025-03-03,a,a,6\n", "", "line 3…E-FUNDS a would hold -1 USD")
+	b.want(funded+"2025-03-03,a,a,5\n", "", "2 added")
+	const journal = "entry,date,account,amount\n1,2025-03-04,a,%d\n1,,a,-%d\n1,,bank,2\n"
+	b.want(fmt.Sprintf(journal, 8, 10), "", "line 2…E-FUNDS")
+	b.want(fmt.Sprintf(journal, 7, 9), "", "1 added")
+}
+
 func TestApplyRetries(t *testing.T) {
 	b := newBench(t)
 	b.singly = true
