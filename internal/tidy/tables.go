@@ -239,6 +239,7 @@ var arrows = map[string]string{
 	"internal/compat": everything,
 	// Tests only: one table of cases for all front ends.
 	"internal/conformance": everything,
+	"internal/spelling":    everything,
 	// Tests only: the clients of others.
 	"clients/postgres": everything,
 	// Tests only: the attacker of verify.
