@@ -17,7 +17,8 @@ func largeBooks(t *testing.T, rules uint8) *ledger {
 		l.must(keyAlice, fmt.Sprintf("CreateAccount n%05d", i))
 	}
 	if rules < juno.RulesJournal {
-		l.send("alice", `(create-account! "zoe" (any-of (client-guard "alice") (guard-ref "board")))`)
+		l.send("alice",
+			`(create-account! "zoe" (any-of (client-guard "alice") (guard-ref "board")))`)
 	}
 	return l
 }

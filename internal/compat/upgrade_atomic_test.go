@@ -17,8 +17,8 @@ func payAtomically(t *testing.T, at []string) {
 	const insert = "INSERT INTO transfers (payment_id, source, target, amount, currency) " +
 		"SELECT 'pay-' || value, 'alice', 'bob', %s, 'USD' FROM generate_series(1, 1000)"
 	now := current(t)
-	shell := append([]string{"shell", "-c", fmt.Sprintf(insert, "iif(value = 999, 9999, 0)")}, at...)
-	now.refuses(t, "row 999 was refused", shell...)
+	overdraft := fmt.Sprintf(insert, "iif(value = 999, 9999, 0)")
+	now.refuses(t, "row 999 was refused", append([]string{"shell", "-c", overdraft}, at...)...)
 	now.run(t, append([]string{"shell", "-c", fmt.Sprintf(insert, "0.01")}, at...)...)
 	got := now.shell(t, at, "SELECT count(*) AS n, max(log_index) - min(log_index) AS span "+
 		"FROM transfers WHERE payment_id LIKE 'pay-%'")[0]
@@ -91,7 +91,8 @@ func TestUpgradeClusterToAtomicRules(t *testing.T) {
 	useCluster(t, old, c, 0, old, now)
 	payAtomically(t, c.as("alice"))
 	paid := stop()
-	rows := old.shell(t, c.as("bank"), "SELECT count(*) AS n FROM transfers WHERE target = 'sink'")[0]
+	rows := old.shell(t, c.as("bank"),
+		"SELECT count(*) AS n FROM transfers WHERE target = 'sink'")[0]
 	if got, want := fmt.Sprint(rows[0]["n"]), fmt.Sprint(paid); got != want {
 		t.Errorf("%s payments in the ledger, %s were confirmed", got, want)
 	}
