@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"time"
 
 	"juno/internal/typed"
 )
@@ -14,12 +15,16 @@ const (
 	batchRoute = "POST /v1/batches"
 	// batchBodyBytesMax leaves room for the JSON of the largest batch, also if it is indented.
 	batchBodyBytesMax = 64 << 20
+	// batchReadWithin is how long such a body may take. It is checked while it arrives, so a busy
+	// gateway reads it slowly.
+	batchReadWithin = 5 * time.Minute
 	// entryFormat names an entry in a message, as typed.AtEntry does.
 	entryFormat = "entries[%d]: %s"
 )
 
 // postAll is POST /v1/batches.
 func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
+	_ = http.NewResponseController(w).SetReadDeadline(time.Now().Add(batchReadWithin)) // if it can
 	// Many clients read no response until they have sent their whole request.
 	defer func() { _, _ = io.Copy(io.Discard, r.Body) }()
 	key, err := keyHeader(r)
