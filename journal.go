@@ -13,7 +13,7 @@ type JournalEntry struct {
 	Tags      map[string]string
 	Postings  []Posting
 	// ID names the entry's payments. It is unique in the ledger, may be empty, and needs
-	// rules version 4. Lookup does not return it.
+	// rules version 4.
 	ID string
 }
 

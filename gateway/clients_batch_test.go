@@ -41,6 +41,7 @@ func TestClientsPostAll(t *testing.T) {
 				}
 			}
 			s.wantCell("16.5", bobBalance)
+			l.returns(`[{*"id":"p-b",*}]`, "lookup", "b")
 			l.returns(`{*"code":"E-ID",*}`, "post", one["postings"], named{"id": "p-b"})
 			l.returns(`{*"code":"E-ID",*}`, "reverse", "b", named{"id": "p-b"})
 			l.get(new([]any), "follow", 1, s.count(logLength), named{"journal": "all"})

@@ -143,6 +143,7 @@ type postedJSON struct {
 	ReversedBy  *juno.Index       `json:"reversed_by"`
 	CommittedAt string            `json:"committed_at"`
 	Postings    []postingJSON     `json:"postings"`
+	ID          string            `json:"id,omitempty"`
 }
 
 // lookup is GET /v1/journal?reference=R[&client=C].
@@ -172,7 +173,7 @@ func (g *Gateway) lookup(w http.ResponseWriter, r *http.Request) error {
 		}
 		entries[i] = postedJSON{
 			e.Index, orNull(e.Client), orNull(e.Reference), e.Date, orNull(e.Memo), e.Tags,
-			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(), postings,
+			orNull(e.Reverses), orNull(e.ReversedBy), e.CommittedAt.String(), postings, e.ID,
 		}
 	}
 	return answerJSON(w, http.StatusOK, struct {

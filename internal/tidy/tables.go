@@ -45,7 +45,7 @@ var arrows = map[string]string{
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +
 		"internal/command internal/signing vfs",
 	"internal/typed": ". contracts internal/command internal/journal internal/rules2 " +
-		"internal/scope internal/sql/writes internal/submit",
+		"internal/scope internal/sql/writes internal/submit internal/syntax",
 	"wal":      ". vfs",
 	"snapshot": ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +

@@ -6,11 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"juno"
 	"juno/internal/journal"
 	"juno/internal/scope"
+	"juno/internal/syntax"
 )
 
 // Query starts a SQL statement on a ledger.
@@ -171,13 +173,15 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 		}
 		postings[row[0].Integer] = append(postings[row[0].Integer], p)
 	}
+	ids, failed := idsAt(ctx, query, index, at)
+	err = errors.Join(err, failed)
 	entries := make([]juno.PostedEntry, len(heads))
 	for i, row := range heads {
 		committed, failed := time.Parse(time.RFC3339, row[8].Text)
 		entries[i] = juno.PostedEntry{
 			JournalEntry: juno.JournalEntry{
 				Reference: row[2].Text, Date: row[3].Text, Memo: row[4].Text,
-				Postings: postings[row[0].Integer],
+				Postings: postings[row[0].Integer], ID: ids[row[0].Integer],
 			},
 			Index: index, Client: row[1].Text, Reverses: row[6].Text,
 			ReversedBy: juno.Index(row[7].Integer), CommittedAt: juno.Millis(committed.UnixMilli()),
@@ -187,4 +191,19 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 		}
 	}
 	return entries, err
+}
+
+// idsAt returns the ids of the journal entries of one command, by the column entry.
+func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]string, error) {
+	rows, _, err := query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
+		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
+	if refused, ok := errors.AsType[*juno.QueryError](err); ok &&
+		strings.Contains(refused.Message, "payment_id") {
+		return nil, nil // nodes of earlier releases have neither the column nor ids
+	}
+	ids := make(map[int64]string)
+	for _, row := range rows {
+		ids[row[0].Integer] = syntax.StatementID(row[1].Text)
+	}
+	return ids, err
 }
