@@ -15,8 +15,8 @@ type implicit struct {
 	before    settings // as they were then
 	several   bool     // more than one statement may come
 	script    bool     // they are those of one simple query
-	pipelined bool // they come before one Sync
-	last bool // no statement follows the one that runs
+	pipelined bool     // they come before one Sync
+	last      bool     // no statement follows the one that runs
 	open      bool     // s.tx is a block that the client has not begun
 	committed []string
 }

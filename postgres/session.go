@@ -40,7 +40,7 @@ type session struct {
 	tx         *transaction.Session
 	block      block
 	implicit   implicit
-	deferred []deferredWrite
+	deferred   []deferredWrite
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
 	bytes      int  // of the texts in statements

@@ -95,17 +95,17 @@ const (
 
 // settings are those of one session.
 type settings struct {
-	changed map[string]string // never written to: a transaction may keep the old one
-	asOf    juno.Index        // juno.as_of; 0: the newest
-	timeout time.Duration     // statement_timeout; 0: none
-	lockTimeout time.Duration // lock_timeout; 0: none
-	request juno.RequestID    // juno.request: number of the next command; 0: the next free one
-	rows    int               // juno.rows: how many commands juno.request is for
-	exact   string            // juno.exact
-	dialect string            // juno.dialect
-	zone    *types.Env        // timezone; nil: UTC
-	loud    int               // client_min_messages, a place in severities
-	hidden  map[string]hidden // by SET LOCAL; never written to
+	changed     map[string]string // never written to: a transaction may keep the old one
+	asOf        juno.Index        // juno.as_of; 0: the newest
+	timeout     time.Duration     // statement_timeout; 0: none
+	lockTimeout time.Duration     // lock_timeout; 0: none
+	request     juno.RequestID    // juno.request: number of the next command; 0: the next free one
+	rows        int               // juno.rows: how many commands juno.request is for
+	exact       string            // juno.exact
+	dialect     string            // juno.dialect
+	zone        *types.Env        // timezone; nil: UTC
+	loud        int               // client_min_messages, a place in severities
+	hidden      map[string]hidden // by SET LOCAL; never written to
 }
 
 // hidden is the value that a setting returns to at COMMIT.

@@ -36,7 +36,7 @@ type mark struct {
 	generated  int            // how many references were
 	request    juno.RequestID // that the application chose for the commit
 	logged     string         // the command that the log has under that number
-	untried bool // an item has cosigners or a gas limit; see Statement.Untried
+	untried    bool           // an item has cosigners or a gas limit; see Statement.Untried
 	repeated   juno.Index     // the entry that the only write of the block repeats; 0: none
 }
 

@@ -14,7 +14,7 @@ const holdMax = 2 * time.Second
 // Coordinator is what the sessions of one server share. The zero value is ready to use.
 type Coordinator struct {
 	batches atomic.Bool // the ledger is known to execute atomic batches
-	locks lockTable
+	locks   lockTable
 
 	mu      sync.Mutex
 	writing *writers      // those that began since the last exclusive commit

@@ -29,12 +29,12 @@ type item struct {
 	// statement is the number of the statement that wrote it last, and rows are its rows there.
 	statement int
 	rows      []int
-	several bool // that statement has more than one row
+	several   bool // that statement has more than one row
 
 	// dropped is the number of the statement that skipped or replaced the item; 0: it is live.
-	dropped int
-	replaces *item // the entry that it continues
-	id string // of its first payment; see identify
+	dropped  int
+	replaces *item  // the entry that it continues
+	id       string // of its first payment; see identify
 	effect
 }
 

@@ -42,7 +42,7 @@ const savepointsMax = 1000
 type Session struct {
 	ledger      Ledger
 	coordinator *Coordinator
-	locker locker
+	locker      locker
 	lockTimeout time.Duration
 	access
 	clock
@@ -53,8 +53,8 @@ type Session struct {
 type block struct {
 	state      State
 	level      Isolation
-	rules uint8 // of the ledger, at most juno.RulesAtomic; 0: not asked yet
-	begun bool // a statement has read or written
+	rules      uint8      // of the ledger, at most juno.RulesAtomic; 0: not asked yet
+	begun      bool       // a statement has read or written
 	snapshot   juno.Index // 0: not taken yet
 	buffer     buffer
 	time       juno.Millis // of the newest write: the commit time that trials and reads assume
@@ -66,9 +66,9 @@ type block struct {
 
 type savepoint struct {
 	name    string
-	mark mark
+	mark    mark
 	applied int
-	locks int
+	locks   int
 	// readOnly returns when the savepoint is released or rolled back to.
 	readOnly bool
 }
@@ -140,8 +140,8 @@ func (s *Session) Savepoint(name string) error {
 		return fail("54000", "more than %d savepoints", savepointsMax)
 	}
 	s.savepoints = append(s.savepoints, savepoint{
-name, s.buffer.mark, len(s.applied), len(s.locker.held), s.readOnly,
-})
+		name, s.buffer.mark, len(s.applied), len(s.locker.held), s.readOnly,
+	})
 	return nil
 }
 
