@@ -26,7 +26,7 @@ func TestCopyIn(t *testing.T) {
 	const table = "COPY transfers (source, target, amount, currency, memo) FROM STDIN"
 	for _, c := range []struct{ text, data, want string }{
 		{table, "alice\tbob\t0.01\tUSD\tTab\\tulator\nalice\tbob\t0.02\tUSD\t\\N\n", "COPY 2"},
-		{table, "alice\tbob\t1\tUSD\tx\nalice\tnobody\t1\tUSD\tx\n\\.\n", "COPY 1"},
+		{table, "alice\tbob\t1\tUSD\tx\nalice\tnobody\t1\tUSD\tx\n\\.\n", "row 2 was refused"},
 		{
 			table + " WITH (FORMAT csv, HEADER)",
 			"a,b,c,d,e\r\nalice,bob,0.01,USD,\"He said \"\"no\"\",\nand went\"\r\n", "COPY 1",
@@ -51,8 +51,8 @@ func TestCopyIn(t *testing.T) {
 		t.Errorf("binary: %d rows, %v", n, err)
 	}
 	got := simple(t, conn, "SELECT amount, memo FROM transfers WHERE log_index > 9 ORDER BY 1, 2")
-	want := "0.01|He said \"no\",\nand went\n0.01|Tab\tulator\n0.02|\n0.03|binary\n1|x\n2|\n" +
-		"SELECT 6\n"
+	want := "0.01|He said \"no\",\nand went\n0.01|Tab\tulator\n0.02|\n0.03|binary\n2|\n" +
+		"SELECT 5\n"
 	if got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

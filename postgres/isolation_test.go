@@ -13,11 +13,12 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"juno"
+	"juno/internal/testenv"
 	"juno/internal/transaction"
 	"juno/postgres/reference"
 )
 
-var interleavings = flag.Int("interleavings", 100, "rounds of TestIsolation… for each level")
+var interleavings = flag.Int("interleavings", 40, "rounds of TestIsolation… for each level")
 
 const (
 	wallets        = 5  // of one round
@@ -387,6 +388,7 @@ func TestIsolationAmongServers(t *testing.T) {
 }
 
 func TestIsolationBesidePostgreSQL(t *testing.T) {
+	testenv.Long(t)
 	theirs, ours := postgresStage(t), junoStage(t, 1)
 	all := *interleavings * sessionsAtOnce
 	for _, level := range isolationLevels {

@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"juno"
-	"juno/datadir"
 )
 
 const payWithID = "INSERT INTO transfers (payment_id, source, target, amount, currency) VALUES "
@@ -38,9 +37,7 @@ func TestPaymentIDLength(t *testing.T) {
 }
 
 func TestPaymentIDsBeforeTheUpgrade(t *testing.T) {
-	ledger, alice := shop(t, func(d *datadir.Directory) error {
-		return setRules(d, juno.RulesJournal)
-	})
+	ledger, alice := shop(t, setRules(juno.RulesJournal))
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	const refused = "0A000 giving a payment_id needs rules version 4…"
 	before := ledger.Head()

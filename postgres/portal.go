@@ -235,6 +235,8 @@ func (s *session) asking(p *portal) func(context.Context) (rows, error) {
 				return nil, err
 			}
 			q, p.writes = read, s.tx.Writes()
+		} else if p.of.statement.Locking {
+			s.tx.Lock() // the past cannot change, but what is read after it can
 		}
 		rows, err := ledger.Query(ctx, q)
 		if err != nil {

@@ -4,11 +4,14 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
 )
 
 func wantHint(t *testing.T, conn *pgx.Conn, text, state, hint string) {
@@ -22,7 +25,7 @@ func wantHint(t *testing.T, conn *pgx.Conn, text, state, hint string) {
 
 // Each observation takes 1,000 of the 100,000 gas.
 func TestTransactionGas(t *testing.T) {
-	ledger, alice := shop(t)
+	ledger, alice := shop(t, setRules(juno.RulesJournal))
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	group := "CALL Group { " + strings.Repeat(`Do "ObserveAccount alice"; `, 98) + `Open "x" }`
 	const observe = "; CALL ObserveAccount alice"
@@ -34,7 +37,7 @@ func TestTransactionGas(t *testing.T) {
 
 // The manual's rule: 45 bytes, the texts, and twice the amount and the currency.
 func TestTransactionBytesPerTransfer(t *testing.T) {
-	ledger, alice := shop(t)
+	ledger, alice := shop(t, setRules(juno.RulesJournal))
 	source, target := strings.Repeat("s", 26), strings.Repeat("t", 26)
 	ledger.send(t, `Open "`+source+`" floor none`, `Open "`+target+`"`)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
@@ -45,7 +48,7 @@ func TestTransactionBytesPerTransfer(t *testing.T) {
 	const insert = "INSERT INTO transfers (source, target, amount, currency, reference, memo) " +
 		"VALUES "
 	wantAnswer(t, conn, "BEGIN; "+insert+strings.Join(rows[:365], ","), "BEGIN\nINSERT 0 365\n")
-	wantHint(t, conn, insert+rows[365], "54000", "gives up atomicity")
+	wantHint(t, conn, insert+rows[365], "54000", "juno upgrade")
 }
 
 func TestReadTokenHint(t *testing.T) {
@@ -80,9 +83,11 @@ func TestReplayedCallNotice(t *testing.T) {
 	}
 	defer conn.Close(t.Context())
 	const post = `CALL Post ref "w"` + onePayment
-	wantAnswer(t, conn, post+"; "+post+"; BEGIN; "+post+"; COMMIT", "…COMMIT\n")
-	const want = "replayed: nothing ran now, this is the result of entry 10"
-	if len(notices) != 2 || notices[0] != want || notices[1] != want {
+	wantAnswer(t, conn, post+"; "+post, "CALL\nCALL\n")
+	wantAnswer(t, conn, post, "CALL\n")
+	wantAnswer(t, conn, "BEGIN; "+post+"; COMMIT; BALANCE", "…COMMIT\n86.5\nSELECT 1\n")
+	const of = "replayed: nothing ran now, this is the result of "
+	if !slices.Equal(notices, []string{of + "an earlier statement", of + "entry 10", of + "entry 10"}) {
 		t.Errorf("got %q", notices)
 	}
 }

@@ -43,38 +43,50 @@ var shorthands = strings.NewReplacer(
 	"<", "('alice', 'bob', ", ">", ", 'USD')", "|", ", 'USD', ",
 )
 
-// TestTransactionScripts runs testdata/transactions. A line is "SESSION: STATEMENTS => ANSWER",
-// with shorthands. The lines of the answer are joined by " / ", and … stands for any text. Sessions
-// are on different servers.
+// TestTransactionScripts runs testdata/transactions under rules versions 3 and 4. A line is
+// "SESSION: STATEMENTS => ANSWER", with shorthands. The lines of the answer are joined by " / ", and
+// … stands for any text. Sessions are on different servers. A line that begins with a version, and
+// the lines after "only VERSION", are for that version alone.
 func TestTransactionScripts(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
 	if len(paths) == 0 {
 		t.Fatal("no scripts")
 	}
 	for _, path := range paths {
-		t.Run(filepath.Base(path), func(t *testing.T) {
-			script, err := os.ReadFile(path)
-			if err != nil {
-				t.Fatal(err)
-			}
-			ledger, alice := shop(t)
-			sessions := map[string]*pgx.Conn{}
-			for n, line := range strings.Split(string(script), "\n") {
-				if line == "" || line[0] == '#' {
-					continue
-				}
-				name, rest, _ := strings.Cut(line, ": ")
-				text, want, _ := strings.Cut(rest, " => ")
-				if sessions[name] == nil {
-					sessions[name] = connect(t, listen(t, ledger, Options{Sign: alice}))
-				}
-				got := simple(t, sessions[name], shorthands.Replace(text))
-				got = strings.ReplaceAll(strings.TrimSuffix(got, "\n"), "\n", " / ")
-				if !fits(got, want) {
-					t.Errorf("line %d: %s\n got %s\nwant %s", n+1, text, got, want)
-				}
-			}
-		})
+		for _, rules := range []uint8{juno.RulesJournal, juno.RulesAtomic} {
+			t.Run(fmt.Sprint(filepath.Base(path), "/", rules), func(t *testing.T) {
+				runScript(t, path, rules)
+			})
+		}
+	}
+}
+
+func runScript(t *testing.T, path string, rules uint8) {
+	script, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	ledger, alice := shop(t, setRules(rules))
+	sessions := map[string]*pgx.Conn{}
+	for n, line := range strings.Split(string(script), "\n") {
+		line = strings.TrimPrefix(line, fmt.Sprint(rules, " "))
+		only, limited := strings.CutPrefix(line, "only ")
+		if limited && only != fmt.Sprint(rules) {
+			return
+		}
+		if limited || line == "" || strings.ContainsAny(line[:1], "#34") {
+			continue
+		}
+		name, rest, _ := strings.Cut(line, ": ")
+		text, want, _ := strings.Cut(rest, " => ")
+		if sessions[name] == nil {
+			sessions[name] = connect(t, listen(t, ledger, Options{Sign: alice}))
+		}
+		got := simple(t, sessions[name], shorthands.Replace(text))
+		got = strings.ReplaceAll(strings.TrimSuffix(got, "\n"), "\n", " / ")
+		if !fits(got, want) {
+			t.Errorf("line %d: %s\n got %s\nwant %s", n+1, text, got, want)
+		}
 	}
 }
 
@@ -114,8 +126,9 @@ func TestBrokenConnectionDiscardsWrites(t *testing.T) {
 	}
 }
 
+// Below rules version 4 a transaction is one command.
 func TestTransactionSize(t *testing.T) {
-	ledger, alice := shop(t)
+	ledger, alice := shop(t, setRules(juno.RulesJournal))
 	ledger.send(t, `Open "wallets:000001" floor none`, `Open "wallets:000002"`)
 	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
 	const row = "('wallets:000001', 'wallets:000002', 1234.56, 'USD')"
@@ -181,12 +194,19 @@ func TestCopyInTransaction(t *testing.T) {
 
 // Several Executes before one Sync, as in a JDBC batch.
 func TestPipeline(t *testing.T) {
-	for _, c := range []struct{ mode, second, message, balance string }{
-		{"atomic", "99", "earlier statements stay committed: entry ", "86.5"},
-		{"strict", "99", "too little", "87.5"},
-		{"strict", "2", "", "84.5"},
+	for _, c := range []struct {
+		rules                          uint8
+		mode, second, message, balance string
+	}{
+		{3, "atomic", "99", "earlier statements stay committed: entry ", "86.5"},
+		{3, "strict", "99", "too little", "87.5"},
+		{3, "strict", "2", "", "84.5"},
+		{4, "atomic", "99", "too little", "87.5"},
+		{4, "atomic", "2", "", "84.5"},
+		{4, "strict", "99", "too little", "87.5"},
+		{4, "strict", "2", "", "84.5"},
 	} {
-		ledger, alice := shop(t)
+		ledger, alice := shop(t, setRules(c.rules))
 		conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: c.mode}))
 		var batch pgconn.Batch
 		for _, amount := range []string{"1", c.second} {
@@ -220,29 +240,30 @@ func TestTrialTime(t *testing.T) {
 
 // A ledger without groups writes at once, and refuses what it cannot make serializable.
 func TestBeforeUpgrade(t *testing.T) {
-	ledger, alice := shop(t, setRules2)
+	ledger, alice := shop(t, setRules(juno.RulesJournal-1))
 	conn := connect(t, listen(t, ledger, Options{Sign: alice, Transactions: "strict"}))
 	wantAnswer(t, conn, "SHOW juno.transactions; PAY <1>, <99>", "immediate\nSHOW\nINSERT 0 1\n")
 	wantAnswer(t, conn, "BEGIN; PAY <1>; ROLLBACK", "BEGIN\nINSERT 0 1\n25000 … entry 13\n")
 	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>", "…85.5…0A000 …")
 }
 
-// setRules2 gives a ledger without entries rules version 2, and with it another genesis.
-func setRules2(d *datadir.Directory) error { return setRules(d, juno.RulesJournal-1) }
-
-func setRules(d *datadir.Directory, version uint8) error {
-	d.Genesis.Contracts, d.Genesis.Nonce = version, juno.Hash{1}
-	id := d.Genesis.ID()
-	if err := os.RemoveAll(d.LogPath()); err != nil {
-		return err
+// setRules gives a ledger without entries a rules version, and with it another genesis.
+func setRules(version uint8) func(*datadir.Directory) error {
+	return func(d *datadir.Directory) error {
+		d.Genesis.Contracts, d.Genesis.Nonce = version, juno.Hash{1}
+		id := d.Genesis.ID()
+		if err := os.RemoveAll(d.LogPath()); err != nil {
+			return err
+		}
+		log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
+			juno.Pos{Hash: id})
+		if err != nil {
+			return err
+		}
+		genesis := juno.AppendGenesis(nil, d.Genesis)
+		return errors.Join(log.Close(),
+			os.WriteFile(filepath.Join(d.Path, "genesis"), genesis, 0o600))
 	}
-	log, err := wal.Create(wal.Options{FS: vfs.OS{}, Dir: d.LogPath(), Cluster: id},
-		juno.Pos{Hash: id})
-	if err != nil {
-		return err
-	}
-	return errors.Join(log.Close(),
-		os.WriteFile(filepath.Join(d.Path, "genesis"), juno.AppendGenesis(nil, d.Genesis), 0o600))
 }
 
 // deaf is a signer that hears no outcome, also of a resend.
@@ -296,9 +317,16 @@ func TestSerializableAttempts(t *testing.T) {
 	conn := connect(t, listen(t, ledger, Options{Sign: signer}))
 	for times, want := range map[int32]string{19: "…COMMIT\n", 20: "…40001 …"} {
 		signer.times.Store(times)
-		wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>; COMMIT", want)
+		wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT count(*) FROM transfers "+
+			"WHERE memo = 'x'; PAY <1>; COMMIT", want)
 	}
-	wantAnswer(t, conn, "BALANCE", "86.5\n…")
+	// A read of other accounts needs one attempt.
+	signer.times.Store(20)
+	wantAnswer(t, conn, "BEGIN ISOLATION LEVEL SERIALIZABLE; BALANCE; PAY <1>; COMMIT", "…COMMIT\n")
+	if left := signer.times.Swap(0); left != 19 {
+		t.Errorf("%d attempts", 20-left)
+	}
+	wantAnswer(t, conn, "BALANCE", "85.5\n…")
 }
 
 // Workers on two servers race to pay each invoice, among unrelated writes.
@@ -348,6 +376,7 @@ func TestSnapshotHasWritesOfOtherServers(t *testing.T) {
 	ledger, _ := shop(t)
 	conn := connect(t, listen(t, behind{ledger, ledger.Head()}, Options{}))
 	ledger.send(t, "transfer(alice->bob, 1 USD)")
-	wantAnswer(t, conn, "BEGIN; BALANCE; COMMIT", "BEGIN\n86.5\n…")
-	wantAnswer(t, conn, "SET juno.read = 'local'; BEGIN; BALANCE; COMMIT", "SET\nBEGIN\n87.5\n…")
+	const block = "BEGIN ISOLATION LEVEL REPEATABLE READ; BALANCE; COMMIT"
+	wantAnswer(t, conn, block, "BEGIN\n86.5\n…")
+	wantAnswer(t, conn, "SET juno.read = 'local'; "+block, "SET\nBEGIN\n87.5\n…")
 }

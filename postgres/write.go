@@ -157,8 +157,11 @@ func (s *session) submit(
 		return nil, unknownOutcome(err, "statement")
 	}
 	if w.Into == "" && len(r.Rows) == 1 && r.Rows[0].Replayed {
-		s.notice("NOTICE", "00000", fmt.Sprintf(
-			"replayed: nothing ran now, this is the result of entry %d", r.Rows[0].Index), "")
+		first := "an earlier statement"
+		if index := r.Rows[0].Index; index != 0 {
+			first = fmt.Sprint("entry ", index)
+		}
+		s.notice("NOTICE", "00000", "replayed: nothing ran now, this is the result of "+first, "")
 	}
 	if !s.inBlock() {
 		s.implicit.noteCommitted(r.Committed())

@@ -104,7 +104,7 @@ func (p *parting) Submit(
 // TestPartOfInsert: if a part of the rows is in the ledger, the client is told so, and not that the
 // statement went wrong: it would send all of them again.
 func TestPartOfInsert(t *testing.T) {
-	ledger := open(t)
+	ledger := open(t, setRules(juno.RulesJournal)) // where a statement is not atomic
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)
@@ -243,7 +243,7 @@ func TestExecutedTwice(t *testing.T) {
 		}
 	}
 	got := simple(t, connect(t, url), "SELECT count(*) FROM transfers WHERE memo = 'twice'")
-	if want := "1\nSELECT 1\n"; got != want || state != "55000" {
+	if want := "0\nSELECT 1\n"; got != want || state != "55000" {
 		t.Errorf("got %q, state %s", got, state)
 	}
 }

@@ -6,12 +6,14 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"juno"
 )
 
 // TestRefusalIsNoSuccess: a client that has not asked for the status of its rows gets an error
 // wherever the result would look as if a refused row had been applied.
 func TestRefusalIsNoSuccess(t *testing.T) {
-	ledger := open(t)
+	ledger := open(t, setRules(juno.RulesJournal)) // where a statement goes row by row
 	alice, err := ledger.Client("alice")
 	if err != nil {
 		t.Fatal(err)

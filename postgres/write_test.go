@@ -35,8 +35,8 @@ func TestWrite(t *testing.T) {
 				"RETURNING status, amount",
 			"applied|1\nrefused|1000\nINSERT 0 1\n",
 		},
-		{pay + "('alice', 'nobody', 1, 'USD')", "23503 no account nobody; make it with " +
-			"CreateAccount\n"},
+		{pay + "('alice', 'nobody', 1, 'USD')", "23503 no account nobody; create it with " +
+			"Open \"nobody\"\n"},
 		{
 			"BEGIN; SELECT count(*) FROM accounts; INSERT INTO accounts (name) VALUES ('carol'); " +
 				"SELECT count(*) FROM accounts WHERE name = 'carol'; ROLLBACK",

@@ -14,7 +14,7 @@ type summary struct {
 	upto int // how many items it is of
 	// exact is the place after the last item that is not plain. Those up to there are executed.
 	exact int
-	used  map[uniqueName]bool
+	used  map[uniqueName]*item
 	// Of the items from exact on:
 	changes map[string][]query.Change // by account
 	opened  map[string]*item          // by the skeleton of the name
@@ -24,7 +24,7 @@ type summary struct {
 func (b *buffer) summarize() *summary {
 	m := &b.summary
 	if m.used == nil {
-		m.used = make(map[uniqueName]bool)
+		m.used = make(map[uniqueName]*item)
 		m.changes, m.opened = make(map[string][]query.Change), make(map[string]*item)
 	}
 	for ; m.upto < b.tried; m.upto++ {
@@ -33,7 +33,7 @@ func (b *buffer) summarize() *summary {
 			continue
 		}
 		for _, name := range it.names() {
-			m.used[name] = true
+			m.used[name] = it
 		}
 		if !it.plain || !m.add(it) {
 			m.exact = m.upto + 1

@@ -127,13 +127,13 @@ func (s *Session) try(ctx context.Context, b *buffer, at juno.Index) (r report, 
 	if s.rules < juno.RulesAtomic {
 		return s.tryGroup(ctx, b, at)
 	}
-	used, copies := b.summarize().used, copies{}
+	copies := copies{}
 	var items []*item
 	size := 0
 	for r.upto = b.tried; r.upto < len(b.items) && len(items) < trialItemsMax &&
 		size < trialBytesMax; r.upto++ {
 		it := b.items[r.upto]
-		if o, twice := usedTwice(it, used); twice && it.dropped == 0 {
+		if o, twice := b.usedTwice(it); twice && it.dropped == 0 {
 			r.findings = append(r.findings, finding{Outcome: o, item: it})
 		} else if copies.add(it) {
 			r.findings = append(r.findings, finding{Outcome: idUsedTwice(it.id), item: it})
@@ -183,17 +183,22 @@ func (s *Session) trySteps(
 	return found, head, err
 }
 
-// usedTwice returns the refusal of an item that has a name of earlier ones.
-func usedTwice(it *item, used map[uniqueName]bool) (juno.Outcome, bool) {
-	names := it.names()
+// usedTwice returns the outcome of an item that has a name of an earlier one: a replay without an
+// entry if it may be one, and otherwise a refusal.
+func (b *buffer) usedTwice(it *item) (juno.Outcome, bool) {
+	used, names := b.summarize().used, it.names()
 	if it.conflict == idColumn { // its conflict counts, whatever else is used
 		slices.Reverse(names)
 	}
 	for _, n := range names {
-		if used[n] && n.id {
+		switch first := used[n]; {
+		case first == nil:
+		case n.id:
 			return idUsedTwice(n.name), true
-		}
-		if used[n] {
+		case b.independent && !it.unique && first.Text == it.Text:
+			result := juno.Result{Status: juno.StatusOK, Value: first.value}
+			return juno.Outcome{Result: result, Replayed: true}, true
+		default:
 			return refusal(juno.CodeReference, "reference %q is used twice in the transaction",
 				n.name), true
 		}
