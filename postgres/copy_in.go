@@ -62,7 +62,8 @@ func (s *session) copyIn(p *portal) error {
 		s.notice("WARNING", "01000", "COPY received no data, not even a header",
 			"psql sends nothing of some UTF-16 files: save the file as UTF-8.")
 	}
-	err = addAllCopied(w, rowsOf(&o, data), format, func() error { return s.tx.CheckRows(w, s.mode()) })
+	err = addAllCopied(w, rowsOf(&o, data), format,
+		func() error { return s.tx.CheckRows(w, s.mode()) })
 	if _, tooLarge := errors.AsType[*transaction.Error](err); tooLarge {
 		return err
 	} else if err != nil {

@@ -44,7 +44,9 @@ type play struct {
 	failure     string
 }
 
-func (p *play) committed() bool { return p.failure == "" && p.moves[len(p.moves)-1].verb == "COMMIT" }
+func (p *play) committed() bool {
+	return p.failure == "" && p.moves[len(p.moves)-1].verb == "COMMIT"
+}
 
 func drawPlays(r *rand.Rand, round string, level transaction.Isolation) (all []*play) {
 	for i := range sessionsAtOnce {
@@ -119,7 +121,8 @@ func (s *stage) step(t *testing.T, conn *pgx.Conn, round string, p *play) {
 // run interleaves plays at random. A statement begins when all others have ended or wait for locks.
 func (s *stage) run(t *testing.T, r *rand.Rand, round string, plays []*play) {
 	for i := range wallets {
-		wantAnswer(t, s.admin, fmt.Sprintf(s.fund, fmt.Sprint(round, ":", i), walletFunds), "…0 1\n")
+		wantAnswer(t, s.admin, fmt.Sprintf(s.fund, fmt.Sprint(round, ":", i), walletFunds),
+			"…0 1\n")
 	}
 	for i, p := range plays {
 		wantAnswer(t, s.sessions[i], "BEGIN ISOLATION LEVEL "+p.level, "BEGIN\n")
@@ -177,7 +180,8 @@ func junoStage(t *testing.T, servers int) *stage {
 			return n
 		},
 		fund: "INSERT INTO accounts (name) VALUES ('%[1]s'); PAY ('world', '%[1]s', %[2]d, 'USD')",
-		sweep: `CALL Post ref "%[3]s" run (transfer! "%[1]s" "%[2]s" "USD" (balance "%[1]s" "USD"));` +
+		sweep: `CALL Post ref "%[3]s" run (transfer! "%[1]s" "%[2]s" "USD" ` +
+			`(balance "%[1]s" "USD"));` +
 			"SELECT amount FROM transfers WHERE reference = '%[3]s'",
 	}
 	var urls []string
@@ -196,8 +200,8 @@ func postgresStage(t *testing.T) *stage {
 	s := &stage{
 		admin: connect(t, url), head: func() juno.Index { return 0 },
 		fund: "INSERT INTO accounts VALUES ('%[1]s', %[2]d)",
-		sweep: "INSERT INTO transfers SELECT name, '%[2]s', balance, 'USD', '%[3]s' FROM accounts " +
-			"WHERE name = '%[1]s' RETURNING amount",
+		sweep: "INSERT INTO transfers SELECT name, '%[2]s', balance, 'USD', '%[3]s' " +
+			"FROM accounts WHERE name = '%[1]s' RETURNING amount",
 	}
 	_, err := s.admin.PgConn().Exec(t.Context(), `
 		CREATE TABLE accounts (name text PRIMARY KEY, balance numeric CHECK (balance >= 0));
@@ -207,7 +211,8 @@ func postgresStage(t *testing.T) *stage {
 			UPDATE accounts SET balance = balance - NEW.amount WHERE name = NEW.source;
 			UPDATE accounts SET balance = balance + NEW.amount WHERE name = NEW.target;
 			RETURN NEW; END $$;
-		CREATE TRIGGER move BEFORE INSERT ON transfers FOR EACH ROW EXECUTE FUNCTION move()`).ReadAll()
+		CREATE TRIGGER move BEFORE INSERT ON transfers
+		FOR EACH ROW EXECUTE FUNCTION move()`).ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}

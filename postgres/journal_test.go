@@ -33,8 +33,8 @@ func TestCallJournalCommand(t *testing.T) {
 		"Post run (do ; it's $1\n (transfer! \"alice\" \"bob\" \"USD\" 1))",
 	} {
 		text := "CALL " + command + " /* it's */ -- ;'\n;"
-		got := simple(t, conn, text+"COMMIT;"+newest)
-		if want := "CALL\nCOMMIT\n" + command + "\n"; !strings.HasPrefix(got, want) {
+		got := simple(t, conn, text+"COMMIT;"+newest) // a transaction pins a program in a group
+		if want := "CALL\nCOMMIT\n…" + command + "…"; !fits(got, want) {
 			t.Errorf("simple: got %q, want %q", got, want)
 		}
 		if _, err := conn.PgConn().ExecParams(t.Context(), text, nil, nil, nil, nil).

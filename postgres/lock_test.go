@@ -85,7 +85,8 @@ func TestSkipLocked(t *testing.T) {
 	l.begin(next, "JOB:2\nSELECT 1\n")
 	l.begin(next, "JOB:1\nSELECT 1\n")
 	last := l.begin(next, "SELECT 0\n")
-	l.begin("SELECT DISTINCT name FROM accounts WHERE name = 'x' FOR UPDATE SKIP LOCKED", "SELECT 0\n")
+	l.begin("SELECT DISTINCT name FROM accounts WHERE name = 'x' FOR UPDATE SKIP LOCKED",
+		"SELECT 0\n")
 	wantAnswer(t, first, "PAY ('alice', 'job:it''s', 1, 'USD'); COMMIT", "…COMMIT\n")
 	wantAnswer(t, last, next, "JOB:IT'S\nSELECT 1\n")
 }

@@ -53,7 +53,8 @@ func TestLargeTransaction(t *testing.T) {
 			t.Fatalf("got %.300s, want %s", got, want)
 		}
 	}
-	wantCopy(payroll("a", n)+"payer,nobody,1,USD,x\n", fmt.Sprintf("23503 …row %d was refused…", n+1))
+	wantCopy(payroll("a", n)+"payer,nobody,1,USD,x\n",
+		fmt.Sprintf("23503 …row %d was refused…", n+1))
 	wantAnswer(t, conn, payerPaid, "0\n…")
 	wantCopy(payroll("a", n), fmt.Sprint("COPY ", n))
 	wantCopy(payroll("a", n), "23505 …row 1 was refused…")
@@ -121,7 +122,8 @@ func TestCostOfATransactionIsLinear(t *testing.T) {
 	simple(t, conn, "BEGIN; CALL transfer!('alice', 'bob', 'USD', 1)")
 	for i := range n {
 		wantAnswer(t, conn, fmt.Sprintf("INSERT INTO accounts (name) VALUES ('w%d'); "+
-			"PAYREF ('alice', 'w%[1]d', 0.01, 'USD', 'r%[1]d')", i), "INSERT 0 1\nINSERT 0 1\n")
+			"PAYREF ('alice', 'w%[1]d', 0.01, 'USD', 'r%[1]d'); SELECT balance FROM accounts "+
+			"WHERE name = 'w%[1]d'", i), "INSERT 0 1\nINSERT 0 1\n0.01\nSELECT 1\n")
 	}
 	wantAnswer(t, conn, "COMMIT; BALANCE", "COMMIT\n81.5\n…")
 	if got := m.bytes.Load() / m.queries.Load(); got > 400 {
@@ -163,7 +165,8 @@ func TestPipelineFailsAtItsStatement(t *testing.T) {
 			if i == c.refused {
 				amount = "99"
 			}
-			batch.ExecParams(shorthands.Replace("PAY <$1>"), [][]byte{[]byte(amount)}, nil, nil, nil)
+			batch.ExecParams(shorthands.Replace("PAY <$1>"), [][]byte{[]byte(amount)},
+				nil, nil, nil)
 		}
 		if c.last != "" {
 			batch.ExecParams(c.last, nil, nil, nil, nil)

@@ -87,7 +87,8 @@ func TestReplayedCallNotice(t *testing.T) {
 	wantAnswer(t, conn, post, "CALL\n")
 	wantAnswer(t, conn, "BEGIN; "+post+"; COMMIT; BALANCE", "…COMMIT\n86.5\nSELECT 1\n")
 	const of = "replayed: nothing ran now, this is the result of "
-	if !slices.Equal(notices, []string{of + "an earlier statement", of + "entry 10", of + "entry 10"}) {
+	want := []string{of + "an earlier statement", of + "entry 10", of + "entry 10"}
+	if !slices.Equal(notices, want) {
 		t.Errorf("got %q", notices)
 	}
 }

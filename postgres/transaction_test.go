@@ -44,9 +44,9 @@ var shorthands = strings.NewReplacer(
 )
 
 // TestTransactionScripts runs testdata/transactions under rules versions 3 and 4. A line is
-// "SESSION: STATEMENTS => ANSWER", with shorthands. The lines of the answer are joined by " / ", and
-// … stands for any text. Sessions are on different servers. A line that begins with a version, and
-// the lines after "only VERSION", are for that version alone.
+// "SESSION: STATEMENTS => ANSWER", with shorthands. The lines of the answer are joined by " / ",
+// and … stands for any text. Sessions are on different servers. A line that begins with a version,
+// and the lines after "only VERSION", are for that version alone.
 func TestTransactionScripts(t *testing.T) {
 	paths, _ := filepath.Glob("testdata/transactions/*.txt")
 	if len(paths) == 0 {

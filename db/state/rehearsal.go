@@ -124,8 +124,8 @@ func (h *Rehearsal) noteChanges() error {
 	return nil
 }
 
-// Add changes a balance in entry e as payments did that were tried before, without a check of
-// limits or authority. In an open ledger it makes a missing account as transfer(…) does.
+// Add changes a balance in entry e as payments did that were tried before. It checks only the funds
+// for their sum. In an open ledger it makes a missing account as transfer(…) does.
 //
 // Nothing proves that those payments had funds. With money that it does not have, a limited reader
 // could search for the balance of a hidden account below its ceiling. So from here on no such
@@ -159,9 +159,15 @@ func (r *run) add(c Change) error {
 	if err != nil {
 		return err
 	}
-	b := &r.m.slots[i].balance
-	if b.Amount, err = b.Amount.Add(c.Amount); err != nil {
+	s := &r.m.slots[i]
+	if s.balance.Amount, err = s.start.Add(c.Amount); err != nil {
 		return refuseRange(c.Account, &Op{Currency: c.Currency})
+	}
+	if c.Amount.Sign() < 0 {
+		change := balanceChange{s.name, s.currency, s.start, s.balance.Amount, s.floor, s.terms}
+		if err := r.checkFunds(&change); err != nil {
+			return err
+		}
 	}
 	return r.writeSlots()
 }

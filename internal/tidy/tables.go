@@ -183,7 +183,8 @@ var arrows = map[string]string{
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +
-		"internal/backend internal/launch internal/ports internal/serve vfs shell",
+		"internal/backend internal/launch internal/ports internal/serve internal/transaction " +
+		"vfs shell",
 	"internal/bench": ". client datadir db/state embedded internal/cli " +
 		"internal/launch internal/ports server verify/files vfs",
 	"cmd/juno":            everything,
@@ -276,7 +277,7 @@ var testArrows = map[string]string{
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",
 	"gateway":     "db/sql embedded",
-	"postgres":    "contracts datadir embedded wal",
+	"postgres":    "contracts embedded postgres/reference",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",

@@ -71,7 +71,8 @@ func changesOfRoute(st *state.Statement) (all []query.Change) {
 		return append(all, change(st.Accounts[0], st.Amount))
 	}
 	for i := range len(st.Accounts) - 1 {
-		all = append(all, change(st.Accounts[i], st.Amount.Neg()), change(st.Accounts[i+1], st.Amount))
+		all = append(all, change(st.Accounts[i], st.Amount.Neg()),
+			change(st.Accounts[i+1], st.Amount))
 	}
 	return all
 }

@@ -153,8 +153,8 @@ func WithCommitted(err error, entries string) error {
 type CommittedError struct {
 	Err     error
 	Entries string
-	// Rows, if not 0, says that the entries are of the statement itself: those that begin in so many
-	// of its first rows.
+	// Rows, if not 0, says that the entries are of the statement itself: those that begin in so
+	// many of its first rows.
 	Rows int
 }
 

@@ -127,8 +127,8 @@ func (s *Session) versions(
 ) (map[balance]uint64, error) {
 	all := make(map[balance]uint64)
 	for part := range slices.Chunk(accounts, versionsAtOnce) {
-		q := juno.Query{At: at, Text: "SELECT name, currency, version FROM accounts WHERE name IN (?" +
-			strings.Repeat(", ?", len(part)-1) + ")"}
+		q := juno.Query{At: at, Text: "SELECT name, currency, version FROM accounts " +
+			"WHERE name IN (?" + strings.Repeat(", ?", len(part)-1) + ")"}
 		for _, name := range part {
 			q.Args = append(q.Args, juno.Arg{Value: juno.TextValue(name)})
 		}

@@ -74,10 +74,9 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 	}
 	w := query.Writes{Client: s.ledger.Client(), Time: s.time}
 	if s.rules >= juno.RulesAtomic {
-		if showsPayments(q.Text) {
-			b.identify()
+		if w.Steps = b.stepsToRead(q); len(w.Steps) == 0 {
+			return q, nil
 		}
-		w.Steps = stepsOf(complete(b.items))
 		return w.Attach(q), checkBatch(b.count, b.bytes)
 	}
 	if items := complete(b.items); len(items) > 0 {
@@ -88,6 +87,17 @@ func (s *Session) inBlock(ctx context.Context, q juno.Query) (_ juno.Query, err 
 		w.Command = c.Text
 	}
 	return w.Attach(q), nil
+}
+
+// stepsToRead returns the steps that stand for the items in a query.
+func (b *buffer) stepsToRead(q juno.Query) []query.Step {
+	if accounts, ok := reach.Parse(q).Balances(juno.RulesAtomic); ok && !b.untried {
+		return b.stepsFor(accounts)
+	}
+	if showsPayments(q.Text) {
+		b.identify()
+	}
+	return stepsOf(complete(b.items))
 }
 
 // showsPayments reports whether a query may show the id of a payment.

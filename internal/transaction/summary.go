@@ -66,31 +66,37 @@ func (m *summary) add(it *item) bool {
 
 // stepsBefore returns the steps that stand for the tried items in the trial of some new ones.
 func (b *buffer) stepsBefore(items []*item) []query.Step {
-	m := b.summarize()
-	if slices.ContainsFunc(items, func(it *item) bool { return !it.plain }) {
-		return stepsOf(complete(b.items[:b.tried])) // a program may read anything
+	var accounts []string
+	for _, it := range items {
+		if !it.plain {
+			return stepsOf(complete(b.items[:b.tried])) // a program may read anything
+		}
+		if it.opens != "" {
+			accounts = append(accounts, it.opens)
+		}
+		for c := range it.eachChange {
+			accounts = append(accounts, c.Account)
+		}
 	}
+	return b.stepsFor(accounts)
+}
+
+// stepsFor returns steps that leave some accounts as the tried items do, except for their versions.
+func (b *buffer) stepsFor(accounts []string) []query.Step {
+	m := b.summarize()
 	steps := stepsOf(complete(b.items[:m.exact]))
 	var changes []query.Change
 	seen, opened := make(map[string]bool), make(map[*item]bool)
-	need := func(account string) {
+	for _, account := range accounts {
 		if seen[account] {
-			return
+			continue
 		}
 		seen[account], changes = true, append(changes, m.changes[account]...)
 		if len(m.opened) == 0 {
-			return
+			continue
 		}
 		if it := m.opened[lookalike.Skeleton(account)]; it != nil && !opened[it] {
 			opened[it], steps = true, append(steps, query.Step{Command: it.Text})
-		}
-	}
-	for _, it := range items {
-		if it.opens != "" {
-			need(it.opens)
-		}
-		for c := range it.eachChange {
-			need(c.Account)
 		}
 	}
 	if len(changes) > 0 {

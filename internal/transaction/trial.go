@@ -176,7 +176,8 @@ func (s *Session) trySteps(
 			f.item = items[t.Step-len(before)]
 		}
 		if f.Replayed && f.Index > head.Index { // of a step, and not of an entry
-			f.Outcome = refusal(juno.CodeReference, "the reference is used twice in the transaction")
+			f.Outcome = refusal(juno.CodeReference,
+				"the reference is used twice in the transaction")
 		}
 		found = append(found, f)
 	}

@@ -24,8 +24,8 @@ type Statement struct {
 	Untried bool
 	// Implicit says that the application has not opened the block that the statement is in.
 	Implicit bool
-	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because the
-	// application does not see the result before then.
+	// Deferred allows Write to leave the trial of a buffered INSERT to Settle or Commit, because
+	// the application does not see the result before then.
 	Deferred bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)

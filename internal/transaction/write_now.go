@@ -22,14 +22,14 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := s.checkIDs(ctx, b.items); err != nil {
 		return nil, err
 	}
-	byRows := b.count == 1 || st.Mode == Immediate ||
-		st.Mode == Atomic && (s.rules < juno.RulesAtomic || returns(st.Write, "status", "error_code"))
+	byRows := b.count == 1 || st.Mode == Immediate || st.Mode == Atomic &&
+		(s.rules < juno.RulesAtomic || returns(st.Write, "status", "error_code"))
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
 	// In the mode Atomic each row has a request number, as it has if it goes by itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
 	if separate && st.Request != 0 && st.Numbers != 0 && b.count > st.Numbers {
-		e := fail("22023", "%d rows under a number for %d", b.count, st.Numbers)
-		return nil, e.advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", b.count))
+		return nil, fail("22023", "%d rows under a number for %d", b.count, st.Numbers).
+			advise(fmt.Sprintf("SET juno.rows = %d, and then SHOW juno.request.", b.count))
 	}
 	if byRows && !checked {
 		return s.writeRows(ctx, st, b.items)

@@ -46,19 +46,41 @@ var accountColumns = map[string][]string{
 // Accounts returns the accounts of which one has to change for the result to change, and false if
 // there is no such list.
 func (q *Query) Accounts(rules uint8) ([]string, bool) {
-	if q == nil {
+	s := q.resolve(rules)
+	if s == nil || !s.Ledger {
+		return nil, s != nil
+	}
+	return q.accountsOf(s.Query)
+}
+
+// Balances is Accounts for a query that only the net changes of those accounts affect: it reads
+// the table accounts, and does not count their changes.
+func (q *Query) Balances(rules uint8) ([]string, bool) {
+	s := q.resolve(rules)
+	if s == nil || !s.Ledger {
 		return nil, false
+	}
+	accounts, ok := q.accountsOf(s.Query)
+	return accounts, ok && s.Query.Select.From.Table.Name == "accounts" &&
+		!contains(expressions(s.Query), readsVersion)
+}
+
+// resolve returns nil if the query is invalid.
+func (q *Query) resolve(rules uint8) *tree.Statement {
+	if q == nil {
+		return nil
 	}
 	s, err := resolve.Statement(q.parsed, resolve.Options{Describe: true, Rules: rules})
 	if err != nil {
-		return nil, false
+		return nil
 	}
-	if !s.Ledger {
-		return nil, true
-	}
-	body := s.Query.Select
-	if body == nil || len(s.Query.With) > 0 || body.From == nil || body.From.Table == nil ||
-		body.From.AsOf != nil || slices.ContainsFunc(expressions(s.Query), readsMore) {
+	return s
+}
+
+func (q *Query) accountsOf(resolved *tree.Query) ([]string, bool) {
+	body := resolved.Select
+	if body == nil || len(resolved.With) > 0 || body.From == nil || body.From.Table == nil ||
+		body.From.AsOf != nil || contains(expressions(resolved), readsMore) {
 		return nil, false
 	}
 	return confinement{body.From, q.query.Args}.of(body.Where)
@@ -78,19 +100,27 @@ func appendOrder(all []*tree.Expr, order []tree.Order) []*tree.Expr {
 	return all
 }
 
+// contains reports whether one of some expressions, or a part of one, passes a test.
+func contains(all []*tree.Expr, test func(*tree.Expr) bool) bool {
+	return slices.ContainsFunc(all, func(e *tree.Expr) bool {
+		if e == nil {
+			return false
+		}
+		parts := slices.Clip(e.Args)
+		if a := e.Aggregate; a != nil {
+			parts = append(appendOrder(parts, a.Order), a.Filter)
+		}
+		return test(e) || contains(parts, test)
+	})
+}
+
 // readsMore reports whether an expression may read more of the ledger than the rows of its SELECT.
 func readsMore(e *tree.Expr) bool {
-	if e == nil {
-		return false
-	}
-	if e.Query != nil || e.Window != nil || e.Func != nil && e.Func.Flags&types.ReadsLedger != 0 {
-		return true
-	}
-	parts := slices.Clip(e.Args)
-	if a := e.Aggregate; a != nil {
-		parts = append(appendOrder(parts, a.Order), a.Filter)
-	}
-	return slices.ContainsFunc(parts, readsMore)
+	return e.Query != nil || e.Window != nil || e.Func != nil && e.Func.Flags&types.ReadsLedger != 0
+}
+
+func readsVersion(e *tree.Expr) bool {
+	return e.Source != nil && (e.Op != tree.OpColumn || e.Source.Columns[e.Index].Name == "version")
 }
 
 // confinement finds the accounts that a condition confines the rows of a table to.
