@@ -380,8 +380,8 @@ bench-postgres: build setup-clients ## measure Juno beside PostgreSQL, write doc
 		-speed $(CURDIR)/docs/BENCHMARKS.postgres.md
 	$(BENCH_PAYMENTS)
 
-BENCH_PAYMENTS = go test -count=1 -timeout 0 -v -run 'TestSpeedPayments$$' ./clients/postgres \
-	-speed $(CURDIR)/docs/BENCHMARKS.postgres.md
+BENCH_PAYMENTS = go test -count=1 -timeout 0 -v -run 'TestSpeed(Payments|Transactions)$$' \
+	./clients/postgres -speed $(CURDIR)/docs/BENCHMARKS.postgres.md
 
 bench-writes: build setup-clients ## measure only the writes of bench-gateway and bench-postgres
 	go -C bench run ./report -gateway -writes -juno ../bin/juno -out ../docs/BENCHMARKS.gateway.md

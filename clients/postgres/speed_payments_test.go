@@ -25,7 +25,7 @@ const (
 	paymentAccounts    = 100_000         // so many that PostgreSQL seldom waits for a row lock
 	paymentTime        = 3 * time.Second // of one run
 
-	// paymentsHeading begins the last section of the page, which can be measured by itself.
+	// paymentsHeading begins a section of the page that can be measured by itself.
 	paymentsHeading = "\n## Concurrent payments\n"
 	paymentsText    = `
 %d connections each make one durable payment at a time between %d accounts, with prepared
@@ -78,18 +78,25 @@ func TestSpeedPayments(t *testing.T) {
 			}
 		}
 	}
+	replaceSection(t, paymentsHeading,
+		fmt.Sprintf(paymentsText, paymentConnections, paymentAccounts, machine())+
+			speedTable([]measure{
+				{name: "against a plain transaction", unit: "payments/s", least: 2},
+				{name: "against a single statement", unit: "payments/s", least: 2},
+			}, [][2][]sample{{samples[0], samples[2]}, {samples[1], samples[2]}}))
+}
+
+// replaceSection writes a section of the page, or adds it at the end.
+func replaceSection(t *testing.T, heading, text string) {
 	page, err := os.ReadFile(*speedFlag)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		t.Fatal(err)
 	}
-	rest, _, _ := strings.Cut(string(page), paymentsHeading)
-	text := rest + paymentsHeading +
-		fmt.Sprintf(paymentsText, paymentConnections, paymentAccounts, machine()) +
-		speedTable([]measure{
-			{name: "against a plain transaction", unit: "payments/s", least: 2},
-			{name: "against a single statement", unit: "payments/s", least: 2},
-		}, [][2][]sample{{samples[0], samples[2]}, {samples[1], samples[2]}})
-	if err := os.WriteFile(*speedFlag, []byte(text), 0o644); err != nil {
+	before, rest, _ := strings.Cut(string(page), heading)
+	if _, after, found := strings.Cut(rest, "\n## "); found {
+		text += "\n## " + after
+	}
+	if err := os.WriteFile(*speedFlag, []byte(before+heading+text), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
