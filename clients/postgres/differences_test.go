@@ -48,23 +48,6 @@ type deviation struct {
 }
 
 var deviations = []deviation{{
-	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "70 30 0",
-	reason: "the other rows apply, and only the row count shows the refusal",
-	printed: map[string]string{
-		"SQLAlchemy Core": "2", "pandas": "2", "pandas multi": "2", "knex": "2", "Drizzle": "2",
-	},
-}, {
-	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "70 30 0",
-	reason:  "the other rows apply, and the error says how many",
-	message: "2 of 3 rows were applied",
-	printed: map[string]string{"SQLAlchemy ORM": `"IntegrityError 23514"`},
-}, {
-	mode: "atomic", scenarios: []string{"bulk autocommit"}, balances: "90 10 0",
-	reason: "the rows before the refused one apply. The error names their entries, but the " +
-		"driver's update counts mark them as failed",
-	message: "earlier statements stay committed: entry ",
-	printed: map[string]string{"JDBC": `"BatchUpdateException 23514 [-3,-3,-3]"`},
-}, {
 	mode: "atomic", scenarios: []string{"log_index second", "log_index rollback"},
 	balances: "90 10 0",
 	reason:   "the first payment stays, and the rollback raises `25000`",
@@ -87,8 +70,7 @@ var deviations = []deviation{{
 }, {
 	mode: "strict", balances: "100 0 0",
 	scenarios: []string{
-		"returning all", "log_index key", "log_index refusal", "log_index second",
-		"log_index rollback",
+		"log_index key", "log_index refusal", "log_index second", "log_index rollback",
 	},
 	reason: "the `INSERT` is refused with `0A000`", message: "is not known before COMMIT",
 	printed: map[string]string{

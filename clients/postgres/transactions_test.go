@@ -40,7 +40,7 @@ var scenarios = []scenario{
 	{"duplicate", "duplicate reference", "90 10 0", "23505 23505"},
 	{"on conflict", "`ON CONFLICT DO NOTHING`", "70 10 20", ""},
 	{"get or create", "get or create", "90 10 0", ""},
-	{"generated key", "generated `reference` as key", "90 10 0", ""},
+	{"generated key", "generated key", "90 10 0", ""},
 	{"returning all", "`RETURNING *`", "90 10 0", ""},
 	{"log_index key", "`log_index` as key", "70 10 20", ""},
 	{"log_index refusal", "the same, refused", "100 0 0", "23514"},

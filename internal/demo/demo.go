@@ -15,6 +15,7 @@ import (
 	"juno/internal/backend"
 	"juno/internal/cli"
 	"juno/internal/serve"
+	"juno/internal/transaction"
 	"juno/shell"
 )
 
@@ -159,8 +160,8 @@ func (s *stage) backendOptions() backend.Options {
 // open hands the shell to the person at the terminal, and serves the ledger meanwhile.
 func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Backend) error {
 	ports, err := serve.Start(served, serve.Options{
-		Flags: serve.Flags{Postgres: serve.PostgresAddress}, HTTP: serve.HTTPAddress, AnyPort: true,
-		Version: s.tools.Version, Err: s.Err,
+		Flags: serve.Flags{Postgres: serve.PostgresAddress, Transactions: transaction.Strict},
+		HTTP:  serve.HTTPAddress, AnyPort: true, Version: s.tools.Version, Err: s.Err,
 	})
 	if err != nil {
 		return err
@@ -170,6 +171,7 @@ func (s *stage) open(ctx context.Context, ledger shell.Ledger, served backend.Ba
 	fmt.Fprintf(s.Out, "The shell is yours; \\? helps, \\q ends.\n")
 	code := shell.Run(ctx, shell.Options{
 		Ledger: ledger, HistoryFile: s.tools.HistoryFile, Stdin: s.In, Stdout: s.Out, Stderr: s.Err,
+		Transactions: string(transaction.Strict),
 	})
 	return errors.Join(cli.Exit(code), ports.Close())
 }

@@ -23,25 +23,13 @@ settings.configure(
 django.setup()
 
 
-class NewTransfer(models.Model):
-    reference = models.TextField(primary_key=True, default=uuid.uuid4)
-    source = models.TextField()
-    target = models.TextField()
-    amount = models.DecimalField(max_digits=20, decimal_places=2)
-    currency = models.TextField(default="USD")
-    memo = models.TextField(null=True)
-
-    class Meta:
-        app_label, db_table, managed = "shop", "transfers", False
-
-
 class Transfer(models.Model):
-    transfer_id = models.TextField(primary_key=True)
+    payment_id = models.TextField(primary_key=True, default=uuid.uuid4)
     reference = models.TextField(null=True)
     source = models.TextField()
     target = models.TextField()
     amount = models.DecimalField(max_digits=20, decimal_places=2)
-    currency = models.TextField()
+    currency = models.TextField(default="USD")
     memo = models.TextField(null=True)
 
     class Meta:
@@ -80,11 +68,11 @@ class Posting(models.Model):
 
 
 def pay(target: str, amount: int, using: str = "default", **more: str) -> None:
-    NewTransfer.objects.using(using).create(source="alice", target=target, amount=amount, **more)
+    Transfer.objects.using(using).create(source="alice", target=target, amount=amount, **more)
 
 
-def rows(*amounts: int | Decimal) -> list[NewTransfer]:
-    return [NewTransfer(source="alice", target="bob", amount=amount) for amount in amounts]
+def rows(*amounts: int | Decimal) -> list[Transfer]:
+    return [Transfer(source="alice", target="bob", amount=amount) for amount in amounts]
 
 
 @transaction.atomic
@@ -140,7 +128,7 @@ def own_writes() -> object:
 
 
 def bulk() -> None:
-    NewTransfer.objects.bulk_create(rows(*[Decimal("0.25")] * 200))
+    Transfer.objects.bulk_create(rows(*[Decimal("0.25")] * 200))
 
 
 @transaction.atomic
@@ -149,7 +137,7 @@ def bulk_refusal() -> None:
 
 
 def bulk_autocommit() -> None:
-    NewTransfer.objects.bulk_create(rows(10, 500, 20))
+    Transfer.objects.bulk_create(rows(10, 500, 20))
 
 
 def duplicate() -> object:
@@ -158,24 +146,23 @@ def duplicate() -> object:
 
 def on_conflict() -> None:
     pay("bob", 10, reference="old")
-    NewTransfer.objects.bulk_create([
-        NewTransfer(reference=reference, source="alice", target="carol", amount=20)
+    Transfer.objects.bulk_create([
+        Transfer(reference=reference, source="alice", target="carol", amount=20)
         for reference in ("old", "new", "new")
     ], ignore_conflicts=True)
 
 
 def get_or_create() -> object:
     payment = {"source": "alice", "target": "bob", "amount": 10}
-    new = NewTransfer.objects
-    return [new.get_or_create(reference="once", defaults=payment)[1] for _ in (1, 2)]
+    return [Transfer.objects.get_or_create(reference="once", defaults=payment)[1] for _ in (1, 2)]
 
 
 def generated_key() -> object:
     with transaction.atomic():
-        payment = NewTransfer(source="alice", target="bob", amount=10)
+        payment = Transfer(source="alice", target="bob", amount=10)
         payment.save()
     payment.refresh_from_db()
-    return int(NewTransfer.objects.get(pk=payment.pk).amount)
+    return int(Transfer.objects.get(pk=payment.pk).amount)
 
 
 def log_index_key() -> object:

@@ -7,7 +7,8 @@ import pg from "pg";
 import { Cancelled, attempts, loseConnection, run, sqlState } from "./scenarios.js";
 
 const transfers = pgTable("transfers", {
-  reference: text().primaryKey().default(sql`gen_random_uuid()`),
+  paymentId: text("payment_id").primaryKey().default(sql`gen_random_uuid()`),
+  reference: text(),
   source: text().notNull(),
   target: text().notNull(),
   amount: numeric().notNull(),
@@ -124,7 +125,7 @@ await run({
 
   async "generated key"() {
     const saved = await db.transaction((tx) => payReturning(tx, transfers, "bob", 10));
-    return amountOf(transfers, eq(transfers.reference, saved.reference));
+    return amountOf(transfers, eq(transfers.paymentId, saved.paymentId));
   },
 
   async "log_index key"() {

@@ -14,28 +14,17 @@ from scenarios import Cancelled, attempt, lose_connection, run
 engine = create_engine("postgresql://", future=True)
 Session = sessionmaker(engine, future=True)
 Base = declarative_base()
-ReadBase = declarative_base()
 OtherBase = declarative_base()
 
 
-class NewTransfer(Base):
+class Transfer(Base):
     __tablename__ = "transfers"
-    reference = Column(Text, primary_key=True, server_default=FetchedValue())
-    source = Column(Text)
-    target = Column(Text)
-    amount = Column(Numeric)
-    currency = Column(Text, default="USD")
-    memo = Column(Text)
-
-
-class Transfer(ReadBase):
-    __tablename__ = "transfers"
-    transfer_id = Column(Text, primary_key=True)
+    payment_id = Column(Text, primary_key=True, server_default=FetchedValue())
     reference = Column(Text)
     source = Column(Text)
     target = Column(Text)
     amount = Column(Numeric)
-    currency = Column(Text)
+    currency = Column(Text, default="USD")
     memo = Column(Text)
 
 
@@ -64,8 +53,8 @@ class Posting(Base):
     currency = Column(Text, default="USD")
 
 
-def payment(target: str, amount: int | Decimal, **more: str) -> NewTransfer:
-    return NewTransfer(source="alice", target=target, amount=amount, **more)
+def payment(target: str, amount: int | Decimal, **more: str) -> Transfer:
+    return Transfer(source="alice", target=target, amount=amount, **more)
 
 
 def save(*objects: object) -> None:
@@ -154,7 +143,7 @@ def duplicate() -> object:
 def on_conflict() -> None:
     save(payment("bob", 10, reference="old"))
     with Session.begin() as session:
-        session.execute(insert(NewTransfer).on_conflict_do_nothing(index_elements=["reference"]), [
+        session.execute(insert(Transfer).on_conflict_do_nothing(index_elements=["reference"]), [
             {"reference": reference, "source": "alice", "target": "carol", "amount": 20}
             for reference in ("old", "new", "new")
         ])
@@ -163,7 +152,7 @@ def on_conflict() -> None:
 def get_or_create() -> object:
     def created() -> bool:
         with Session.begin() as session:
-            return session.merge(payment("bob", 10, reference="once")) in session.new
+            return session.merge(payment("bob", 10, payment_id="once")) in session.new
 
     return [created(), created()]
 

@@ -16,7 +16,8 @@ CREATE TABLE transfers (
     currency text NOT NULL,
     memo text,
     date date DEFAULT current_date,
-    transfer_id text UNIQUE DEFAULT gen_random_uuid()
+    transfer_id text UNIQUE DEFAULT gen_random_uuid(),
+    payment_id text UNIQUE DEFAULT gen_random_uuid()
 );
 
 CREATE FUNCTION pay() RETURNS trigger LANGUAGE plpgsql AS $$
