@@ -13,11 +13,13 @@ import (
 	"juno/client"
 )
 
-const (
-	paidQuery = "SELECT CAST(coalesce(sum(balance), 0) AS bigint) FROM accounts %s " +
-		"WHERE name = 'payee'"
-	watchEvery = 100 * time.Millisecond
-)
+const paidQuery = "SELECT CAST(coalesce(sum(balance), 0) AS bigint) FROM accounts %s " +
+	"WHERE name = 'payee'"
+
+// watchEvery is the pause of a reader. It grows with a transaction, as the time to execute it does.
+func watchEvery() time.Duration {
+	return 100*time.Millisecond + time.Duration(*atomicRows)*5*time.Microsecond
+}
 
 // watch has readers and writers work until the function that it returns is called.
 func (p *payroll) watch(ctx context.Context) (stop func()) {
@@ -34,7 +36,7 @@ func (p *payroll) watch(ctx context.Context) (stop func()) {
 		all.Go(func() {
 			text := []string{`Post debit "left" 1 XXX, credit "right" 1 XXX`}
 			var longest time.Duration
-			for ; running.Err() == nil; pause(running, 2*watchEvery) {
+			for ; running.Err() == nil; pause(running, 4*watchEvery()) {
 				began := time.Now()
 				if err := allApplied(c.Submit(ctx, text, juno.Single, nil)); err != nil {
 					p.t.Errorf("a payment with %s key: %v", name, err)
@@ -56,7 +58,7 @@ func (p *payroll) watch(ctx context.Context) (stop func()) {
 // keepReading wants whole transactions in every answer. A process that is killed may give none.
 func (p *payroll) keepReading(ctx context.Context, name string, read func() (int, error)) {
 	seen := map[int]bool{}
-	for ; ctx.Err() == nil; pause(ctx, watchEvery) {
+	for ; ctx.Err() == nil; pause(ctx, watchEvery()) {
 		if n, err := read(); err == nil {
 			seen[n] = true
 		}

@@ -29,9 +29,6 @@ var atomicRows = flag.Int("rows", 5000, "payments of each transaction of TestLar
 // insertRows is how many rows an INSERT has.
 const insertRows = 1000
 
-// statusEvery is how often nodes are asked how far they are, to aim a kill.
-const statusEvery = 10 * time.Millisecond
-
 // payroll is a cluster with a gateway, through which transactions pay 1 in each row to one account.
 type payroll struct {
 	*town
@@ -212,7 +209,7 @@ func (p *payroll) awaitMoment(ctx context.Context, at moment, before juno.Index)
 		pause(ctx, time.Duration(p.rng.Float64()*0.8*float64(p.usual)))
 		return
 	}
-	for ; ctx.Err() == nil; pause(ctx, statusEvery) {
+	for ; ctx.Err() == nil; pause(ctx, watchEvery()/8) {
 		r, end := p.reach(ctx), before+juno.Index(*atomicRows)
 		if r.Committed > end || at == onceLogged && r.Last > end {
 			return
@@ -297,7 +294,7 @@ func (p *payroll) reach(ctx context.Context) (most juno.NodeReport) {
 		if most.Leader != 0 || ctx.Err() != nil {
 			return most
 		}
-		pause(ctx, statusEvery)
+		pause(ctx, watchEvery()/8)
 	}
 }
 
