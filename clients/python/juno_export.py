@@ -32,6 +32,7 @@ def verify(path, pinned=None):
             log = read_frames(unpacked.stdout, magic[13:14] != b"1", pinned)
     want(unpacked.returncode == 0, "this export is damaged")
     log.settle(True)
+    want(not (log.batch and log.batch.atomic), "an atomic batch that is not complete")
     want(log.proven == log.tip, f"nothing proves the entries behind {log.proven[0]}")
     index, hash = log.tip
     said = [

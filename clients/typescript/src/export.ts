@@ -197,6 +197,7 @@ class Log {
       if (c.at.index > this.proven.index) this.proven = c.at;
     }
     if (!all) return;
+    want(!this.batch?.head.atomic, "an atomic batch that is not complete");
     for (const { begin } of this.epochs) {
       const on = this.hashes[Number(begin.index)];
       want((on ?? begin.hash) === begin.hash, "an epoch that ended with another entry");

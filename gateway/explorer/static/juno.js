@@ -638,50 +638,51 @@ n.at.index);if(!(o<=this.tip.index&&Number(n.term>>32n)<this.epochs.length)&&!t)
 shift();let i=Number(n.at.index);h(this.hashes[i]===n.at.hash&&i,`a certificate of an entry ${i} tha\
 t is not there`);let c=n.before??this.hashes[i-1],f=n.first??this.headers[i],u=this.headers.slice(i,
 Number(o)+1),d=n.first?n.headers:u;mn(_t(this.genesis,n.term),this.epochs,{...n,before:c,first:f,headers:d}),
-n.at.index>this.proven.index&&(this.proven=n.at)}if(t)for(let{begin:n}of this.epochs){let r=this.hashes[Number(
-n.index)];h((r??n.hash)===n.hash,"an epoch that ended with another entry")}}append(t){h(t.index===this.
-tip.index+1n,`entry ${t.index} behind entry ${this.tip.index}`);let n=this.headers.at(-1);n&&$t([n,t]);
-let r=this.genesis.recoveries.find(i=>i.at.index===t.index);r?this.recover(t,r):this.judge(t);let{payload:o,
-...s}=t;this.headers.push(s),this.tip={index:t.index,hash:X(this.tip.hash,t.index,t)},this.hashes.push(
-this.tip.hash)}recover(t,n){h(!this.batch,"a batch that is not complete"),h(X(this.tip.hash,t.index,
-t)===n.at.hash,"another entry than the recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.
-mode.nonce===ae&&(this.mode={halted:!1,nonce:0n})}judge(t){let n=$e[t.type];if(n==="command")return this.
-command(t);if(h(!this.batch,"a batch that is not complete"),n==="batch"){let r=k(t.payload,ht);h(!this.
-mode.halted,"a batch while the ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before\
- rules version 4"),this.check(this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n==="key")
-this.changeKey(t);else if(n==="config"){let r=k(t.payload,kt);vr(this.signing,this.members,r),this.members=
-r.next}else if(n==="mode"){let r=k(t.payload,xr);if(r.protects!==void 0){h(this.upgraded,"client pro\
-tection before rules version 3"),h(r.nonce>this.protection.nonce,"a change of protection that was th\
-ere before"),Me(this.signing,this.members,Tt,r.body,r.approvals),this.protection={on:r.protects,nonce:r.
-nonce};return}h(r.nonce>this.mode.nonce,"a halt or resume that was there before");let o=this.members;
-if(r.upgrade&&!o.threshold){let s=new Map([...o.voters.values()].map(i=>[Y(i),i]));o={...o,admins:s,
-threshold:s.size}}Me(this.signing,o,Tt,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.
-rules=Math.max(this.rules,r.rules)}else h(t.payload.length===(n==="noop"?0:32),`${n} with another pa\
-yload`)}command(t){let n=k(t.payload,de);h(!this.mode.halted,"a command while the ledger is halted");
-let r=this.signer(n.key,t);if(h(!n.expires||n.expires>=t.index,"a command that came too late"),this.
-use(r.client,n.request),h(n.form===1==!!this.batch,"a command in no batch, or in that of others"),!this.
-batch)return this.check(r,n);let{head:o,leaves:s}=this.batch,i=n.key===o.key&&n.request===o.first+BigInt(
-s.length);h(i,"a command that is not the next one of its batch"),h(!o.atomic||t.time===this.headers.
-at(-1)?.time,"an atomic batch of two times"),s.push(L("\0",t.payload)),!(s.length<o.count)&&(h(sa(s)===
-o.root,"a batch of other commands than were signed"),this.batch=void 0)}signer(t,n){let r=this.keys.
-get(t);return h(r&&n.index<=(r.until??n.index),`entry ${n.index} by key ${t}`),r}check(t,n){he(t.key,
-n.kind,this.signing,n.body,n.signature,t.client)}use(t,n){let r=this.requests.get(t)??{highest:0n,used:[]},
-o=Number(n%Yo),s=r.highest-n<Yo&&r.used[o]!==n;h(n>r.highest||s,`request ${n} of ${t} is there twice`),
-r.used[o]=n,n>r.highest&&(r.highest=n),this.requests.set(t,r),this.signed++}changeKey(t){let n=k(t.payload,
-St),r=this.signer(n.key,t);this.check(r,n),h(n.version===1||this.upgraded,"a key change of version 2\
- before rules version 3");let o=this.lines.get(n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===
-void 0;if(n.action===1)h(!s||n.version===1&&!i,"a name that is taken");else{let d=n.version===2?o.includes(
-n.ends):o.at(-1)===n.ends;h(d&&(i||n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(
-n,r,s),this.use(r.client,n.request),i&&(s.until=t.index),n.action===3)return;let c=Y(n.fresh);ge(n.fresh),
-h(!this.keys.has(c),"a new key that is not new");let[f,u]=n.version===1?[this.signing,n.unsigned]:["\
-00".repeat(32),n.requested];he(n.fresh,un,f,u,n.possessed,"a new key"),this.keys.set(c,{client:n.client,
-role:n.role,key:n.fresh}),n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(t,n,r){
-let o=n.client===t.client;if(h(!(o&&t.action===4),"a key that its own client replaced"),t.approvals.
-length)Me(this.signing,this.members,t.kind,t.approved,t.approvals);else if(t.action===2)h(o&&n.role===
-t.role,"a key that somebody else rotated");else if(!(o&&t.action===3)){h(n.role===Ar,"a key that a c\
-lient changed for another");let s=t.action===3?r?.role===Ar:r||t.role===Ar;h(!(this.protection.on&&s),
-"a key change that administrators must approve")}}};function sa(e){for(;e.length>1;){let t=[];for(let n=0;n<
-e.length;n+=2){let[r,o]=[e[n],e[n+1]];t.push(o===void 0?r:L("",r,o))}e=t}return e[0]}a(sa,"rootOf");var Je="##CODE",ia=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
+n.at.index>this.proven.index&&(this.proven=n.at)}if(t){h(!this.batch?.head.atomic,"an atomic batch t\
+hat is not complete");for(let{begin:n}of this.epochs){let r=this.hashes[Number(n.index)];h((r??n.hash)===
+n.hash,"an epoch that ended with another entry")}}}append(t){h(t.index===this.tip.index+1n,`entry ${t.
+index} behind entry ${this.tip.index}`);let n=this.headers.at(-1);n&&$t([n,t]);let r=this.genesis.recoveries.
+find(i=>i.at.index===t.index);r?this.recover(t,r):this.judge(t);let{payload:o,...s}=t;this.headers.push(
+s),this.tip={index:t.index,hash:X(this.tip.hash,t.index,t)},this.hashes.push(this.tip.hash)}recover(t,n){
+h(!this.batch,"a batch that is not complete"),h(X(this.tip.hash,t.index,t)===n.at.hash,"another entr\
+y than the recovery"),[this.signing,this.members]=[n.at.hash,n.next],this.mode.nonce===ae&&(this.mode=
+{halted:!1,nonce:0n})}judge(t){let n=$e[t.type];if(n==="command")return this.command(t);if(h(!this.batch,
+"a batch that is not complete"),n==="batch"){let r=k(t.payload,ht);h(!this.mode.halted,"a batch whil\
+e the ledger is halted"),h(this.rules>=4||!r.atomic,"an atomic batch before rules version 4"),this.check(
+this.signer(r.key,t),r),this.batch={head:r,leaves:[]}}else if(n==="key")this.changeKey(t);else if(n===
+"config"){let r=k(t.payload,kt);vr(this.signing,this.members,r),this.members=r.next}else if(n==="mod\
+e"){let r=k(t.payload,xr);if(r.protects!==void 0){h(this.upgraded,"client protection before rules ve\
+rsion 3"),h(r.nonce>this.protection.nonce,"a change of protection that was there before"),Me(this.signing,
+this.members,Tt,r.body,r.approvals),this.protection={on:r.protects,nonce:r.nonce};return}h(r.nonce>this.
+mode.nonce,"a halt or resume that was there before");let o=this.members;if(r.upgrade&&!o.threshold){
+let s=new Map([...o.voters.values()].map(i=>[Y(i),i]));o={...o,admins:s,threshold:s.size}}Me(this.signing,
+o,Tt,r.body,r.approvals),this.mode=r,this.upgraded||=r.upgrade,this.rules=Math.max(this.rules,r.rules)}else
+h(t.payload.length===(n==="noop"?0:32),`${n} with another payload`)}command(t){let n=k(t.payload,de);
+h(!this.mode.halted,"a command while the ledger is halted");let r=this.signer(n.key,t);if(h(!n.expires||
+n.expires>=t.index,"a command that came too late"),this.use(r.client,n.request),h(n.form===1==!!this.
+batch,"a command in no batch, or in that of others"),!this.batch)return this.check(r,n);let{head:o,leaves:s}=this.
+batch,i=n.key===o.key&&n.request===o.first+BigInt(s.length);h(i,"a command that is not the next one \
+of its batch"),h(!o.atomic||t.time===this.headers.at(-1)?.time,"an atomic batch of two times"),s.push(
+L("\0",t.payload)),!(s.length<o.count)&&(h(sa(s)===o.root,"a batch of other commands than were signe\
+d"),this.batch=void 0)}signer(t,n){let r=this.keys.get(t);return h(r&&n.index<=(r.until??n.index),`e\
+ntry ${n.index} by key ${t}`),r}check(t,n){he(t.key,n.kind,this.signing,n.body,n.signature,t.client)}use(t,n){
+let r=this.requests.get(t)??{highest:0n,used:[]},o=Number(n%Yo),s=r.highest-n<Yo&&r.used[o]!==n;h(n>
+r.highest||s,`request ${n} of ${t} is there twice`),r.used[o]=n,n>r.highest&&(r.highest=n),this.requests.
+set(t,r),this.signed++}changeKey(t){let n=k(t.payload,St),r=this.signer(n.key,t);this.check(r,n),h(n.
+version===1||this.upgraded,"a key change of version 2 before rules version 3");let o=this.lines.get(
+n.client)??[],s=this.keys.get(o.at(-1)??""),i=s&&s.until===void 0;if(n.action===1)h(!s||n.version===
+1&&!i,"a name that is taken");else{let d=n.version===2?o.includes(n.ends):o.at(-1)===n.ends;h(d&&(i||
+n.action===4),"a key that has ended, or is another's")}if(this.checkAuthority(n,r,s),this.use(r.client,
+n.request),i&&(s.until=t.index),n.action===3)return;let c=Y(n.fresh);ge(n.fresh),h(!this.keys.has(c),
+"a new key that is not new");let[f,u]=n.version===1?[this.signing,n.unsigned]:["00".repeat(32),n.requested];
+he(n.fresh,un,f,u,n.possessed,"a new key"),this.keys.set(c,{client:n.client,role:n.role,key:n.fresh}),
+n.action===2?o.push(c):this.lines.set(n.client,[c])}checkAuthority(t,n,r){let o=n.client===t.client;
+if(h(!(o&&t.action===4),"a key that its own client replaced"),t.approvals.length)Me(this.signing,this.
+members,t.kind,t.approved,t.approvals);else if(t.action===2)h(o&&n.role===t.role,"a key that somebod\
+y else rotated");else if(!(o&&t.action===3)){h(n.role===Ar,"a key that a client changed for another");
+let s=t.action===3?r?.role===Ar:r||t.role===Ar;h(!(this.protection.on&&s),"a key change that adminis\
+trators must approve")}}};function sa(e){for(;e.length>1;){let t=[];for(let n=0;n<e.length;n+=2){let[
+r,o]=[e[n],e[n+1]];t.push(o===void 0?r:L("",r,o))}e=t}return e[0]}a(sa,"rootOf");var Je="##CODE",ia=/^(Create(Account|Currency)|AdjustAccount|ObserveAccounts?|CommandInputQuery|EnableContracts)([ \t\r\n]|$)/,
 Nt=/^(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|$)/,aa=/"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)/gs;
 function kr(e){let t=e.replace(/^[ \t\r\n]+/,""),n=t.includes(Je);if(Nt.test(t)&&(!n||Wo(t,!1)))return 3;
 if(n&&/^[(;]/.test(t)&&Wo(t,!0))return 2;if(ia.test(t))return 0;let r=[...t.matchAll(aa)].some(o=>o[1]);
