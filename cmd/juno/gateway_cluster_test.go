@@ -387,7 +387,8 @@ func (v *village) feed(from ...string) {
 			v.t.Fatalf("juno %s: code %d: %s", strings.Join(words, " "), code, says.String())
 		}
 	}
-	if _, want, _ := v.ask("/v1/entries", ""); entries.String() != want || want == "" {
+	_, want, _ := v.ask("/v1/entries?journal=all", "") // what a new cursor asks for
+	if entries.String() != want || want == "" {
 		v.t.Errorf("the webhook has\n%s\nwant\n%s", entries.String(), want)
 	}
 }
