@@ -22,7 +22,7 @@ type Statement struct {
 	// Params are all OpParam, in the order of the text.
 	Params  []*Expr
 	Locking bool // some query has FOR UPDATE or FOR SHARE
-	Lock Lock // what those clauses say
+	Lock    Lock // what those clauses say
 }
 
 // Lock is the locking clauses of a statement.
