@@ -47,7 +47,8 @@ func TestClientsBindAsGoDoes(t *testing.T) {
 				{
 					"Post memo ? run m.is-it?(?, g!(?, 'a#', -1.50, NULL, w), h(), ?, ?, ?, ?, ?)",
 					memo, memo, 7, true, nil, typedArgument("amount", "2.50"),
-					typedArgument("time", "2027-01-08T12:00:00.500Z"), typedArgument("bytes", "cafe"),
+					typedArgument("time", "2027-01-08T12:00:00.500Z"),
+					typedArgument("bytes", "cafe"),
 				},
 				{`Group { Post ref ? run (f "?)" (g)); Reverse ? }`, name, name},
 				{"transfer!(?, ?, 'USD', ?)", name, memo, 1},
