@@ -102,6 +102,11 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 			return result, err
 		}
 	}
+	if e.Type == juno.EntryMode {
+		if err := l.fence(); err != nil {
+			return result, err
+		}
+	}
 	if fx.Annotated(e.Time) {
 		l.annotated.Store(uint64(e.Index))
 		if all := l.batch.annotated; len(all) == 0 || all[len(all)-1] != blockOf(e.Index) {

@@ -26,6 +26,8 @@ type Base struct {
 const (
 	identityVersionFirst = 1
 	identityVersion      = 4
+	// identityVersionFenced has the layout of version 4. See Ledger.fence.
+	identityVersionFenced = 5
 )
 
 // identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
@@ -47,9 +49,9 @@ func (s *store) identity() (*identity, error) {
 	}
 	d := juno.NewDecoder(value)
 	id := &identity{version: d.U8()}
-	if id.version > identityVersion {
+	if id.version > identityVersionFenced {
 		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.version, identityVersionFirst, identityVersion)
+			s.dir, id.version, identityVersionFirst, identityVersionFenced)
 	}
 	id.cluster, id.base = d.Hash(), d.Pos()
 	if id.version < identityVersionFirst {
@@ -65,15 +67,31 @@ func (s *store) identity() (*identity, error) {
 // written in the newer form. A crash before leaves the older version, which is as good. Badger may
 // show the older record again, after it has merged tables: then this is done again, and only an
 // older program would be misled that is used on the store after that.
-func (s *store) upgrade(held *identity) error {
-	if held.version == identityVersion {
+func (s *store) upgrade(held *identity) error { return s.raise(held, identityVersion) }
+
+func (s *store) raise(held *identity, version byte) error {
+	if held.version >= version {
 		return nil
 	}
-	held.version = identityVersion
+	held.version = version
 	if err := s.write([]record{{keyIdentity, appendIdentity(nil, held), 1}}); err != nil {
 		return err
 	}
 	return s.sync()
+}
+
+// fence makes earlier releases refuse the store of a ledger under juno.RulesAtomic. They would take
+// it for damaged and delete it, with the history that a shortened log cannot give back.
+func (l *Ledger) fence() error {
+	rules, err := state.Rules((*liveView)(l))
+	if err != nil || rules < juno.RulesAtomic {
+		return err
+	}
+	held, err := l.store.identity()
+	if err != nil {
+		return err
+	}
+	return l.store.raise(held, identityVersionFenced)
 }
 
 // createRecords is how many elements are written at a time.

@@ -301,7 +301,7 @@ func TestNewerVersionIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	value[0] = identityVersion + 1
+	value[0] = identityVersionFenced + 1
 	if err := l.store.write([]record{{keyIdentity, value, 1}}); err != nil {
 		t.Fatal(err)
 	}
