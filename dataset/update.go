@@ -104,7 +104,8 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 		begin := u.manifest.fileOf(next)
 		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
 		last, err := wholeAt(ctx, o.Ledger, min(to-1, certified))
-		if to = last + 1; err == nil {
+		to = last + 1
+		if err == nil {
 			err = u.write(ctx, u.entries(from, to))
 		}
 		if err != nil {

@@ -38,7 +38,10 @@ func (p *payroll) watch(ctx context.Context) (stop func()) {
 			var longest time.Duration
 			for ; running.Err() == nil; pause(running, 4*watchEvery()) {
 				began := time.Now()
-				if err := allApplied(c.Submit(ctx, text, juno.Single, nil)); err != nil {
+				within, cancel := context.WithTimeout(ctx, roundPatience)
+				err := allApplied(c.Submit(within, text, juno.Single, nil))
+				cancel()
+				if err != nil {
 					p.t.Errorf("a payment with %s key: %v", name, err)
 					return
 				}

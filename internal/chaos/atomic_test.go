@@ -169,7 +169,8 @@ func (p *payroll) pay(ctx context.Context, name string, at moment) {
 		killer.Wait()
 		p.t.Fatalf("%s killed %s: %v", name, at, first)
 	}
-	if killer.Wait(); victim != nil {
+	killer.Wait()
+	if victim != nil {
 		if err := victim.start(); err != nil {
 			p.t.Fatal(err)
 		}
@@ -178,8 +179,9 @@ func (p *payroll) pay(ctx context.Context, name string, at moment) {
 		p.wantPaid(ctx, "", len(p.applied))
 	}
 	for again != nil && stateOf(again) != stateDuplicate {
-		if again = p.transact(ctx, func(bool) {}); again != nil &&
-			!slices.Contains(transientStates, stateOf(again)) && stateOf(again) != stateDuplicate {
+		again = p.transact(ctx, func(bool) {})
+		state := stateOf(again)
+		if again != nil && state != stateDuplicate && !slices.Contains(transientStates, state) {
 			p.t.Fatalf("%s killed %s, then the same transaction: %v", name, at, again)
 		}
 	}
