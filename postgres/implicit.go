@@ -59,19 +59,22 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 	if s.inBlock() {
 		return nil
 	}
-	if st.Mode == transaction.Strict || s.tx.Joins(st) {
-		return s.openImplicit(ctx)
+	joins := func() bool { return st.Mode == transaction.Strict || s.tx.Joins(st) }
+	if !joins() && s.implicit.open && s.tx.Writes() > 0 {
+		s.implicit.open = false
+		o, err := s.tx.Commit(ctx)
+		if err != nil {
+			return unknownOutcome(err, "transaction")
+		}
+		s.deferred = nil
+		if o.Index != 0 && !o.Replayed {
+			s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
+		}
 	}
-	if !s.implicit.open || s.tx.Buffered() == 0 {
+	if !joins() {
 		return nil
 	}
-	s.implicit.open = false
-	o, err := s.tx.Commit(ctx)
-	if err == nil {
-		s.deferred = nil
-		s.implicit.noteCommitted(fmt.Sprintf("the writes up to entry %d", o.Index))
-	}
-	return unknownOutcome(err, "transaction")
+	return s.openImplicit(ctx)
 }
 
 // endImplicit ends an implicit transaction.

@@ -115,6 +115,11 @@ func (s *session) rollback(cause string) error {
 
 func (s *session) commit() error {
 	err := s.cancelable(func(ctx context.Context) error {
+		if s.settings.committed().request == 0 && s.tx.Buffered() > 0 { // SET LOCAL came late
+			if err := s.tx.Number(ctx, s.settings.request); err != nil {
+				return errors.Join(err, s.tx.Rollback())
+			}
+		}
 		_, err := s.tx.Commit(ctx)
 		return unknownOutcome(err, "transaction")
 	})
@@ -153,7 +158,7 @@ func (s *session) savepoint(c *dialect.Statement) (err error) {
 	switch c.Verb {
 	case dialect.Savepoint:
 		s.block.savepoints = append(s.block.savepoints, s.settings)
-		err = s.tx.Savepoint(c.Name)
+		err = s.tx.Savepoint(c.Name, s.settings.request)
 	case dialect.Release:
 		err = s.tx.Release(c.Name)
 	default:

@@ -151,7 +151,7 @@ func (s *session) control(ctx context.Context, c *dialect.Statement) (err error)
 	case c.Verb == dialect.Begin:
 		err = s.begin(c)
 	case c.Verb == dialect.Savepoint:
-		if err = s.txn.Savepoint(c.Name); err == nil {
+		if err = s.txn.Savepoint(c.Name, s.nextRequest()); err == nil {
 			s.block.zones = append(s.block.zones[:s.txn.Savepoints()], s.sql.TimeZone)
 		}
 	case c.Verb == dialect.Release:

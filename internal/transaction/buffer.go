@@ -18,11 +18,14 @@ type buffer struct {
 	mark
 	count, bytes int // of the live items
 
+	request juno.RequestID // that the application chose for the commit
+	logged  string         // the command that the log has under that number
+
 	// entries are those that rows of postings can join, by reference; nil: to be found again.
 	entries map[string]*item
 	summary summary
 	// independent says that the application has not made one transaction of the items, so each of
-	// them may be a replay.
+	// them may be a replay; see reference.go.
 	independent bool
 }
 
@@ -32,12 +35,11 @@ type mark struct {
 	tried      int // how many of them were
 	identified int // how many of them have their ids
 
-	statements int            // how many were added
-	generated  int            // how many references were
-	request    juno.RequestID // that the application chose for the commit
-	logged     string         // the command that the log has under that number
-	untried    bool           // an item has cosigners or a gas limit; see Statement.Untried
-	repeated   juno.Index     // the entry that the only write of the block repeats; 0: none
+	statements int        // how many were added
+	generated  int        // how many references were
+	untried    bool       // an item has cosigners or a gas limit; see Statement.Untried
+	repeated   juno.Index // the entry that a skipped write repeats; 0: none
+	unnamed    bool       // a payment has no reference and no id
 }
 
 // restore discards what was added after a mark.
@@ -97,6 +99,7 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 			added = append(added, it)
 		}
 	}
+	added = slices.DeleteFunc(added, b.skipsAgain)
 	for _, it := range added {
 		it.finish(d)
 		b.account(it, 1)
@@ -111,6 +114,24 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	b.items = append(b.items, added...)
 	b.length = len(b.items)
 	return nil
+}
+
+// skipsAgain reports whether ON CONFLICT leaves out postings that only repeat a balanced entry of
+// the transaction. Joined to it, they would pay twice.
+func (b *buffer) skipsAgain(it *item) bool {
+	old := it.replaces
+	if old == nil || !it.optional || old.incomplete() {
+		return false
+	}
+	first := old.entry.Postings
+	same := func(p, q journal.Posting) bool {
+		return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
+	}
+	if !slices.EqualFunc(it.entry.Postings[len(first):], first, same) {
+		return false
+	}
+	b.entries = nil
+	return true
 }
 
 // join puts a row of postings into its entry. It returns the entry if that is a new item.
@@ -197,8 +218,11 @@ func (b *buffer) identify() {
 		}
 	}
 	next := func() string {
-		if len(logged) == 0 {
+		if b.logged == "" {
 			return randomName()
+		}
+		if len(logged) == 0 {
+			return ""
 		}
 		id := logged[0].Entry.ID
 		logged = logged[1:]

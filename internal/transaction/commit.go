@@ -69,7 +69,10 @@ func (v *verdict) isRace() bool {
 // commit sends the items of a buffer. separate says that each has a request number of its own.
 func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdict, err error) {
 	items := b.live()
-	if b.logged != "" && !separate && sameWrites(b.logged, items) {
+	if b.logged != "" && !separate {
+		if !sameWrites(b.logged, items) {
+			return v, s.errReused(b)
+		}
 		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
 		return v.located(items), err
 	}

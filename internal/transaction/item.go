@@ -78,7 +78,7 @@ func join(to, row *item) (*item, error) {
 		entry, copied := *to.entry, *to
 		entry.Postings = slices.Clone(entry.Postings)
 		copied.entry, copied.statement, copied.rows = &entry, row.statement, nil
-		copied.several, copied.replaces = row.several, to
+		copied.several, copied.optional, copied.replaces = row.several, row.optional, to
 		to = &copied
 	}
 	e, p := to.entry, row.entry

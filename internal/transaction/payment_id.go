@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"juno"
@@ -67,7 +68,8 @@ func (s *Session) nameReplays(ctx context.Context, r *Result) error {
 			Text: "SELECT payment_id FROM transfers WHERE log_index = ? AND reference = ? LIMIT 1",
 			Args: juno.Args(juno.IndexValue(row.Index), juno.TextValue(row.reference)),
 		})
-		if err != nil {
+		// The ledger may begin after the first payment, whose id is unknown then.
+		if _, lacks := errors.AsType[*juno.QueryError](err); err != nil && !lacks {
 			return WithCommitted(err, r.Committed())
 		}
 		var id juno.Value

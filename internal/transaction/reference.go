@@ -7,7 +7,13 @@ import (
 )
 
 // A command that repeats a reference is replayed only as the one write of its block. Otherwise a
-// block that is run twice would skip that command and apply the other writes again.
+// block that is run twice would skip that command and apply the other writes again. In a driver's
+// batch it is also replayed beside payments that have a reference or an id of their own.
+
+// paysUnnamed reports whether the item would pay again if it were sent again.
+func (it *item) paysUnnamed() bool {
+	return (it.entry != nil || len(it.changes) > 0) && len(it.names()) == 0
+}
 
 // hasSeveralWrites reports whether the block, with a buffer, has more than one write.
 func (s *Session) hasSeveralWrites(b *buffer) bool { return b.count+len(s.applied) > 1 }

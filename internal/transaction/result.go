@@ -17,6 +17,7 @@ type Result struct {
 	Buffered bool
 
 	write    *juno.Write
+	told     bool           // as in Statement
 	outcomes []juno.Outcome // of the commands that were sent
 }
 
@@ -70,8 +71,7 @@ func (r *Result) Err() error {
 		return err
 	}
 	applied := r.Applied()
-	if applied == len(r.Rows) || returns(r.write, "status", "error_code") ||
-		applied > 0 && len(r.write.Returning) == 0 {
+	if applied == len(r.Rows) || r.told || applied > 0 && len(r.write.Returning) == 0 {
 		return nil
 	}
 	first := r.Rows[slices.IndexFunc(r.Rows, func(row Row) bool { return row.Refused() })]

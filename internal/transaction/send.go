@@ -65,10 +65,11 @@ func (s *Session) submit(
 	return outcomes, err
 }
 
-// number makes a buffer commit under a number that the application chose. If the log has that
+// Number makes the block commit under a number that the application chose. If the log has that
 // number, the block is a resend. It is then tried just before that entry, where its writes have not
 // spent the money and used the references yet.
-func (s *Session) number(ctx context.Context, b *buffer, request juno.RequestID) error {
+func (s *Session) Number(ctx context.Context, request juno.RequestID) error {
+	b := &s.buffer
 	switch {
 	case request == 0 || request == b.request:
 		return nil
@@ -93,6 +94,13 @@ func (s *Session) logged(ctx context.Context, request juno.RequestID) (string, j
 		return "", 0, err
 	}
 	return rows[0][0].Text, juno.Index(rows[0][1].Integer), nil
+}
+
+// errReused refuses a block under the number of a logged command with other writes.
+func (s *Session) errReused(b *buffer) error {
+	return fail("23505", "request number %d was used by entry %d, for other writes", b.request,
+		s.snapshot+1).advise("If this is a retry, the table commands has the outcome of the " +
+		"first attempt. Take a new number only for a new payment.")
 }
 
 // sameWrites reports whether a logged command is the commit of these items, whatever its nonce and

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -69,6 +70,7 @@ type savepoint struct {
 	mark    mark
 	applied int
 	locks   int
+	request juno.RequestID // that the application had chosen by then
 	// readOnly returns when the savepoint is released or rolled back to.
 	readOnly bool
 }
@@ -131,8 +133,8 @@ func (s *Session) Rollback() error {
 	return notUndone(applied)
 }
 
-// Savepoint marks the present state of the block.
-func (s *Session) Savepoint(name string) error {
+// Savepoint marks the present state of the block. next is the number of the next write, if any.
+func (s *Session) Savepoint(name string, next juno.RequestID) error {
 	switch {
 	case s.state == Idle:
 		return outsideBlock("SAVEPOINT")
@@ -140,7 +142,8 @@ func (s *Session) Savepoint(name string) error {
 		return fail("54000", "more than %d savepoints", savepointsMax)
 	}
 	s.savepoints = append(s.savepoints, savepoint{
-		name, s.buffer.mark, len(s.applied), len(s.locker.held), s.readOnly,
+		name, s.buffer.mark, len(s.applied), len(s.locker.held), cmp.Or(s.buffer.request, next),
+		s.readOnly,
 	})
 	return nil
 }
@@ -171,6 +174,9 @@ func (s *Session) RollbackTo(name string) error {
 	}
 	s.savepoints, s.state, s.readOnly = s.savepoints[:i+1], Open, to.readOnly
 	s.buffer.restore(to.mark)
+	if s.buffer.request != to.request {
+		s.buffer.request, s.buffer.logged = 0, ""
+	}
 	s.unlock(to.locks)
 	return nil
 }

@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -119,7 +120,12 @@ func (s *Session) refuse(ctx context.Context, b *buffer, f finding, at juno.Inde
 			return serializationFailure("the write depends on a change after the snapshot")
 		}
 	}
-	return refusedItem(f.item, f.Outcome)
+	e := refusedItem(f.item, f.Outcome)
+	if b.logged != "" {
+		e.Message += fmt.Sprintf(" (as it was before entry %d, which has used request number %d)",
+			at+1, b.request)
+	}
+	return e
 }
 
 // try asks what the next items of a buffer would do after an entry, 0 for the newest.

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
 
 	"juno"
@@ -29,6 +30,8 @@ type Statement struct {
 	Deferred bool
 	// Query reads the rows of INSERT … SELECT, at quorum or better; nil: Ledger.Query.
 	Query func(context.Context, juno.Query) (juno.Rows, error)
+
+	told bool // the application asks for the status of each row, so a refusal is no error
 }
 
 const returnID = "Return payment_id or reference, which is generated if the row has none."
@@ -61,13 +64,14 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
-	case s.buffer.repeated != 0:
+	case s.buffer.repeated != 0 && !(st.Implicit && st.Mode == Atomic):
 		return nil, repeatedAmongWrites(s.buffer.repeated)
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
 	r, err := s.writeAtOnce(ctx, &st)
 	if err == nil {
+		r.told = st.told
 		err = s.nameReplays(ctx, r)
 	}
 	if err == nil && s.state == Open {
@@ -82,11 +86,14 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 // chooseMode puts the mode that is in force into a statement, and reports whether it is buffered.
 func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool, err error) {
 	// One row outside a block is the same in all modes, so it does not wait for a query.
-	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 {
+	if s.state == Open || st.Rows != nil || len(st.Texts) > 1 || returnsAll(st.Write) {
 		if st.Mode, err = s.Mode(ctx, st.Mode); err != nil {
 			return false, err
 		}
 	}
+	// Drivers add RETURNING * by themselves, and do not look at the status.
+	st.told = returns(st.Write, "status", "error_code") &&
+		(s.rules < juno.RulesAtomic || !returnsAll(st.Write))
 	column := needsCommit(st.Write)
 	if st.Mode == Strict && !st.Implicit && returnsAll(st.Write) {
 		column = "" // it names none, and gets NULL
@@ -111,14 +118,23 @@ func (s *Session) chooseMode(ctx context.Context, st *Statement) (buffered bool,
 }
 
 // Joins reports whether a statement of the mode Atomic can be part of a transaction that the
-// application has not opened. One that cannot commits by itself, after those before it.
+// application has not opened. One that cannot begins the next one, or else commits by itself.
 func (s *Session) Joins(st *Statement) bool {
-	bytes := s.buffer.bytes
+	b := &s.buffer
+	bytes := b.bytes
 	for _, text := range st.Texts {
 		bytes += len(text)
 	}
-	return st.Mode == Atomic && st.Request == 0 && needsCommit(st.Write) == "" &&
-		checkBatch(s.buffer.count+len(st.Texts), bytes) == nil
+	switch count := b.count + len(st.Texts); {
+	case st.Mode != Atomic || needsCommit(st.Write) != "":
+		return false
+	case st.Request != 0: // each of several rows has a number of its own
+		return b.statements == 0 && len(st.Texts) == 1 && st.Rows == nil
+	case b.request != 0: // a group quotes its members
+		return 2*bytes+16*count <= bytesMax
+	default:
+		return checkBatch(count, bytes) == nil
+	}
 }
 
 // rowsBetweenChecks is after how many rows of a growing statement CheckRows looks at its size.
@@ -201,6 +217,10 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	for _, it := range liveOf(b.items[before.length:]) {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
+		b.unnamed = b.unnamed || it.paysUnnamed()
+	}
+	if b.repeated != 0 && b.unnamed {
+		return nil, repeatedAmongWrites(b.repeated)
 	}
 	return r.sorted(), nil
 }
@@ -210,7 +230,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	b := &s.buffer
 	first := len(b.items)
 	s.time = wallClock()
-	if err := s.number(ctx, b, st.Request); err != nil {
+	if err := s.Number(ctx, st.Request); err != nil {
 		return err
 	}
 	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
@@ -247,9 +267,7 @@ func (s *Session) admitStatement(ctx context.Context, r *Result) error {
 	replays, err := s.admit(ctx, b)
 	if len(replays) > 0 {
 		r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
-		if !b.independent {
-			b.repeated = replays[0].Index
-		}
+		b.repeated = cmp.Or(b.repeated, replays[0].Index)
 	}
 	return err
 }

@@ -22,8 +22,8 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := s.checkIDs(ctx, b.items); err != nil {
 		return nil, err
 	}
-	byRows := b.count == 1 || st.Mode == Immediate || st.Mode == Atomic &&
-		(s.rules < juno.RulesAtomic || returns(st.Write, "status", "error_code"))
+	byRows := b.count == 1 || st.Mode == Immediate ||
+		st.Mode == Atomic && (s.rules < juno.RulesAtomic || st.told)
 	checked := s.reads.any() || s.depends() && st.Mode != Immediate
 	// In the mode Atomic each row has a request number, as it has if it goes by itself.
 	separate := !checked && (byRows || st.Mode == Atomic && !st.Untried)
@@ -93,7 +93,7 @@ func (s *Session) writeWhole(
 			continue
 		case v.isRace():
 			return nil, insertedRowConflict()
-		case isRefused(v.Outcome) && !returns(st.Write, "status", "error_code") && !v.isPartial():
+		case isRefused(v.Outcome) && !st.told && !v.isPartial():
 			return nil, refusedItem(v.culprit, v.Outcome)
 		}
 		r.addAll(&v, s.ledger.Client())
@@ -134,8 +134,7 @@ func (s *Session) sift(
 	for _, f := range replays {
 		r.add(f.item, f.Outcome, 0, s.ledger.Client())
 	}
-	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil &&
-		returns(st.Write, "status", "error_code") {
+	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.told {
 		return nil // the commit gives each row its status
 	}
 	return err
