@@ -52,6 +52,8 @@ TRANSPORT ?=
 LASTS ?= 10m
 # How many rounds `make chaos` and `make exactly-once` run.
 ROUNDS ?= 20
+# How many rows each SQL transaction of `make chaos` has.
+ROWS ?= 100000
 
 # How many voters `make bench-engines` gives a ledger, one size after the other, in at most 25 minutes.
 VOTERS ?= 4,8,16,20,32
@@ -345,6 +347,7 @@ worst-case: setup ## send worst-case queries and contracts to four nodes of 1 GB
 
 chaos: setup ## break clusters of processes for ROUNDS rounds (make chaos ROUNDS=100)
 	go test -count=1 -timeout 0 -v -run 'TestChaos$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"
+	go test -count=1 -timeout 0 -v -run 'TestLargeTransactions$$' ./internal/chaos -rows $(ROWS) -seed $(SEED) -transport "$(TRANSPORT)"
 
 exactly-once: setup ## pay through gateways and nodes that are killed, for ROUNDS rounds (make exactly-once ROUNDS=20)
 	go test -count=1 -timeout 0 -v -run 'TestExactlyOnce$$' ./internal/chaos -rounds $(ROUNDS) -seed $(SEED) -transport "$(TRANSPORT)"

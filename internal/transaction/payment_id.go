@@ -2,7 +2,6 @@ package transaction
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"juno"
@@ -69,7 +68,7 @@ func (s *Session) nameReplays(ctx context.Context, r *Result) error {
 			Args: juno.Args(juno.IndexValue(row.Index), juno.TextValue(row.reference)),
 		})
 		// The ledger may begin after the first payment, whose id is unknown then.
-		if _, lacks := errors.AsType[*juno.QueryError](err); err != nil && !lacks {
+		if err != nil && lacked(err) == 0 {
 			return WithCommitted(err, r.Committed())
 		}
 		var id juno.Value

@@ -86,14 +86,32 @@ func (s *Session) Number(ctx context.Context, request juno.RequestID) error {
 
 // logged returns the command that the log has under a number of the client, "" if there is none.
 func (s *Session) logged(ctx context.Context, request juno.RequestID) (string, juno.Index, error) {
-	rows, _, err := s.ask(ctx, juno.Query{
-		Text: "SELECT body, log_index FROM commands WHERE client = ? AND request_id = ?",
-		Args: juno.Args(juno.TextValue(s.ledger.Client()), juno.IntegerValue(int64(request))),
-	})
+	find := func(after juno.Index) ([][]juno.Value, error) {
+		rows, _, err := s.ask(ctx, juno.Query{
+			Text: "SELECT body, log_index FROM commands WHERE client = ? AND request_id = ? " +
+				"AND log_index > ?",
+			Args: juno.Args(juno.TextValue(s.ledger.Client()), juno.IntegerValue(int64(request)),
+				juno.IndexValue(after)),
+		})
+		return rows, err
+	}
+	rows, err := find(0)
+	if last := lacked(err); last != 0 { // the ledger itself refuses a number from before then
+		rows, err = find(last)
+	}
 	if err != nil || len(rows) == 0 {
 		return "", 0, err
 	}
 	return rows[0][0].Text, juno.Index(rows[0][1].Integer), nil
+}
+
+// lacked returns the last entry that a query has needed in vain, on a ledger that begins with a
+// snapshot, and 0 after any other error.
+func lacked(err error) (last juno.Index) {
+	if q, ok := errors.AsType[*juno.QueryError](err); ok {
+		_, _ = fmt.Sscanf(q.Message, "entries 1 to %d are not held here", &last)
+	}
+	return last
 }
 
 // errReused refuses a block under the number of a logged command with other writes.
