@@ -1,6 +1,7 @@
 package db
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"sync"
@@ -55,27 +56,32 @@ func (l *Ledger) find(
 	if err := l.projector.await(ctx, to-1); err != nil {
 		return 0, err
 	}
-	from, until, err := l.store.requestStretch(client, id, to)
+	from, until, err := l.store.requestStretch(client, id, l.base, to)
 	if err != nil || from == 0 {
 		return 0, err
 	}
-	return l.findRequest(ctx, client, id, max(from, l.base+1), until)
+	return l.findRequest(ctx, client, id, from, until)
 }
 
 // requestStretch returns the entries [from, until) that a request can be in; from is 0 if it is
-// in none. It begins at the first anchor at or above the request. It ends where the client's
-// window has moved on so far that the id could not be used any more.
+// in none. It begins at the first anchor at or above the request, or after the base if that may be
+// where the anchor is. It ends where the client's window has moved on so far that the id could not
+// be used any more.
 func (s *store) requestStretch(
-	client string, id juno.RequestID, to juno.Index,
+	client string, id juno.RequestID, base, to juno.Index,
 ) (from, until juno.Index, err error) {
 	w := s.newWalk(appendRequestPrefix(nil, client), to-1)
 	defer w.close()
-	stretch := uint64(id) / anchorRequests
-	ok, err := w.seek(appendRequestKey(nil, client, stretch))
-	if err != nil || !ok {
-		return 0, 0, err
+	key := appendRequestKey(nil, client, uint64(id)/anchorRequests)
+	ok, err := w.seek(appendRequestKey(nil, client, 0))
+	if base > 0 && (!ok || bytes.Compare(w.key, key) > 0) {
+		from = base + 1
+	} else if ok {
+		if ok, err = w.seek(key); ok {
+			from, err = s.anchorIndex(w)
+		}
 	}
-	if from, err = s.anchorIndex(w); err != nil {
+	if err != nil || from == 0 {
 		return 0, 0, err
 	}
 	closed := (uint64(id)+state.WindowRequests)/anchorRequests + 1
