@@ -77,8 +77,10 @@ func (b *builder) begin(r *row) error {
 	b.describe(r)
 	b.tag("code", r.text(b.at[roleCode]))
 	if b.Shape != Statement && b.has(roleID) {
-		b.tag("reference", r.text(b.at[roleReference]))
+		e.label = r.text(b.at[roleReference])
+		b.tag(ReferenceTag, e.label)
 	}
+	e.PaymentID, e.PaymentIDCell = r.text(b.paymentColumn), r.cell(b.paymentColumn)
 	return nil
 }
 

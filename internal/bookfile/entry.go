@@ -30,9 +30,13 @@ type Entry struct {
 	// Alias is the reference that the entry has in a download in which the id column is unique
 	// if here it is not, or the reverse. It is empty if the entry has no id.
 	Alias string
-	// Repeated says that an earlier entry has the same id, so that Reference ends in a number.
-	Repeated bool
-	Origin   Origin
+	// Occurrence numbers the entries with the same id, or with the same content if Derived, from 1.
+	Occurrence int
+	// Counted says that ID may be only the number of the row.
+	Counted bool
+	// PaymentID is the cell of a column that is named payment_id.
+	PaymentID string
+	Origin    Origin
 	// Rounded has the references that the entry has if its long numbers are rounded.
 	Rounded []Rounded
 	// Joinable is the number of rows, which give the first postings, of a journal's entry whose
@@ -44,9 +48,11 @@ type Entry struct {
 	Tags     []Tag
 	Postings []Posting
 
-	DateCell, ReferenceCell Cell
+	DateCell, ReferenceCell, PaymentIDCell Cell
 
-	described int // bytes of Memo before the notes
+	described int    // bytes of Memo before the notes
+	opening   string // the id of an opening balance
+	label     string // the reference column, if another one gives ID
 }
 
 // Clone returns a copy that shares no memory with the file.
@@ -54,6 +60,7 @@ func (e *Entry) Clone() Entry {
 	c := *e
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
 	c.ID, c.Memo = strings.Clone(e.ID), strings.Clone(e.Memo)
+	c.PaymentID, c.label = strings.Clone(e.PaymentID), strings.Clone(e.label)
 	c.Origin.Entry = strings.Clone(e.Origin.Entry)
 	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)
@@ -68,6 +75,12 @@ func (e *Entry) Clone() Entry {
 
 // IDTag names the tag that keeps an id which is not unique, or which looks rounded and is not.
 const IDTag = "id"
+
+// RowTag names the tag that keeps an id which may be only the number of a row.
+const RowTag = "row"
+
+// ReferenceTag names the tag that keeps the reference column of a file with an id column.
+const ReferenceTag = "reference"
 
 // Tag is a named text of an entry.
 type Tag struct{ Name, Value string }

@@ -45,9 +45,10 @@ type File struct {
 	stated   map[int]amount // those that are the opening balance
 	openings map[int]bool   // those that are posted as the opening balance
 
-	kindColumn   int
-	accountKinds map[string]string
-	repeatedIDs  map[string]bool
+	paymentColumn int
+	kindColumn    int
+	accountKinds  map[string]string
+	repeatedIDs   map[string]bool
 
 	header        []string
 	first         int // row after the header
@@ -113,10 +114,11 @@ func Read(ctx context.Context, r io.Reader, options Options) (*File, error) {
 func read(ctx context.Context, data *io.SectionReader, options Options) (*File, error) {
 	f := &File{options: options, rows: spool{ctx: ctx}, headWidths: map[int]int{}, key: noColumn}
 	f.labels, f.stated, f.openings = map[int]label{}, map[int]amount{}, map[int]bool{}
+	f.paymentColumn = noColumn
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
-		f.findLayout, f.findExport, f.classifyRows, f.orderRows, f.surveyIDs,
+		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.orderRows, f.surveyIDs,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)

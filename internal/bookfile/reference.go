@@ -112,11 +112,17 @@ func (f *File) IDHint() string {
 
 // idReference returns the reference that the entry's id gives. The ids of a statement are unique
 // only within its account.
-func (b *builder) idReference() string {
-	reference := b.id
+func (b *builder) idReference() string { return referenceOf(b.idPrefix() + b.id) }
+
+func (b *builder) idPrefix() string {
 	if b.Shape == Statement {
-		reference = b.entry.Postings[0].Account + "/" + b.id
+		return b.entry.Postings[0].Account + "/"
 	}
+	return ""
+}
+
+// referenceOf returns a text, or its hash if the text cannot be a reference.
+func referenceOf(reference string) string {
 	if len(reference) > referenceBytesMax || juno.CheckName(reference) != nil {
 		sum := sha256.Sum256([]byte(reference))
 		return derivedPrefix + "id:" + hex.EncodeToString(sum[:16])
@@ -192,6 +198,7 @@ func (f *File) Each(visit func(*Entry) error) error {
 		}
 		n := f.occurrences[counter.entries-1]
 		e.Reference, e.Derived = h.derivedReference(content, n), true
+		e.Occurrence = int(n)
 		rounded, err := b.roundedForms(&h)
 		if err != nil {
 			return err
@@ -202,17 +209,22 @@ func (f *File) Each(visit func(*Entry) error) error {
 			// An account opens once: the next statement's opening balance is not more money.
 			b.id = "opening " + e.Postings[0].Currency
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
-			e.ReferenceCell = e.Postings[0].AmountCell
-		case b.id == "" || f.rowNumbers:
+			e.ReferenceCell, e.opening, e.Occurrence = e.Postings[0].AmountCell, b.id, 1
+		case b.id == "":
+		case f.rowNumbers:
+			// The next file may show that the numbers are ids.
+			e.Counted = true
+			b.tag(RowTag, b.id)
 		case f.uniqueIDs:
 			e.Reference, e.Alias, e.Derived = b.idReference(), e.Reference, false
+			e.Occurrence = 1
 			if looksRounded(b.id) { // the tag tells it from the ids that earlier releases rounded
 				b.tag(IDTag, b.id)
 			}
 			if id := e.Reference; f.repeatedIDs[b.id] {
 				if repeats[id]++; repeats[id] > 1 {
 					b.id += OccurrenceMark + strconv.Itoa(repeats[id])
-					e.Reference, e.Repeated = b.idReference(), true
+					e.Reference, e.Occurrence = b.idReference(), repeats[id]
 				}
 			}
 		default:

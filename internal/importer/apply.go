@@ -124,6 +124,7 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 			return nil
 		}
 		p.statement(e, &st)
+		st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)
 		text = st.AppendContent(text[:0])
 		return add(string(text), n)
 	})

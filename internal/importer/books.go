@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"juno"
+	"juno/internal/bookfile"
 	"juno/internal/journal"
 	"juno/internal/scope"
 )
@@ -30,9 +31,11 @@ type books struct {
 	limit      scope.Scope // of the client; only trials can tell about accounts outside it
 	rules      int
 	closed     journal.Date
-	scales     map[string]int // by currency
-	standIn    string         // an account that does not exist, and that the client may open
-	references bool           // the ledger has some
+	scales     map[string]int         // by currency
+	standIn    string                 // a missing account that the client may open
+	references bool                   // the ledger has some
+	derived    bool                   // some of them may be derived from content
+	follows    map[bookfile.Date]bool // the answers of followsSnapshot
 }
 
 // each calls visit with every row of a query.
@@ -62,8 +65,11 @@ func (b *books) each(query string, visit func([]juno.Value) error, args ...strin
 // inList is the condition on a column that eachIn gives its values.
 const inList = " IN (SELECT value FROM json_each(?))"
 
-// eachIn runs a query that ends in inList for all values, a part at a time.
-func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) error) error {
+// eachIn runs a query that ends in inList for all values, a part at a time. before are the
+// arguments that precede the list.
+func eachIn[T any](
+	b *books, query string, values []T, visit func([]juno.Value) error, before ...string,
+) error {
 	for len(values) > 0 {
 		list := []byte{'['}
 		for ; len(values) > 0 && len(list) < listBytesMax; values = values[1:] {
@@ -74,7 +80,7 @@ func eachIn[T any](b *books, query string, values []T, visit func([]juno.Value) 
 			list = append(append(list, item...), ',')
 		}
 		list[len(list)-1] = ']'
-		if err := b.each(query, visit, string(list)); err != nil {
+		if err := b.each(query, visit, append(before, string(list))...); err != nil {
 			return err
 		}
 	}
@@ -106,9 +112,18 @@ func (b *books) load() error {
 	if err := b.nameStandIn(); err != nil {
 		return err
 	}
-	b.scales = map[string]int{}
+	b.scales, b.follows = map[string]int{}, map[bookfile.Date]bool{}
 	err = b.each("SELECT name, ifnull(scale, -1) FROM currencies", func(row []juno.Value) error {
 		b.scales[row[0].Text] = int(row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	const derived = "SELECT 1 FROM entry_references WHERE reference >= 'import:' AND " +
+		"reference < 'import;' LIMIT 1"
+	err = b.each(derived, func([]juno.Value) error {
+		b.derived = true
 		return nil
 	})
 	if err != nil {

@@ -26,6 +26,7 @@ const chunkBytes = 4 << 20
 type checker struct {
 	*Plan
 	books *books
+	matching
 
 	accounts   map[string]*account
 	names      []string // of the accounts, in the order of first use
@@ -47,50 +48,79 @@ type account struct {
 
 // readEntries finds the missing entries, and checks what can be said of each alone.
 func (c *checker) readEntries(progress juno.Progress) error {
-	var chunk []bookfile.Entry
 	var st journal.Statement
-	rows, size := 0, 0
-	flush := func() error {
-		known, err := c.findKnown(chunk)
+	if !c.books.references && !c.file.Exported && !c.hasPaymentIDs() {
+		return c.eachEntry(progress, func(e *bookfile.Entry) error {
+			c.known = append(c.known, false)
+			return c.add(e, false, &st)
+		})
+	}
+	// Both passes count half, so that the progress only grows.
+	first := func(done, all int) { progress(done/2, all) }
+	second := func(done, all int) { progress((all+done)/2, all) }
+	if err := c.inChunks(first, c.findIdentical); err != nil {
+		return err
+	}
+	if !slices.Contains(c.known, false) {
+		c.Entries, c.Known = len(c.known), len(c.known)
+		return c.noteWithdrawn()
+	}
+	err := c.inChunks(second, func(chunk []bookfile.Entry) error {
+		known := c.known[c.Entries:][:len(chunk)]
+		err := c.findSimilar(chunk, c.Entries)
 		if err == nil {
-			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known))
+			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known),
+				c.refuseUsedIDs(chunk, known))
 		}
 		for i := 0; err == nil && i < len(chunk); i++ {
 			err = c.add(&chunk[i], known[i], &st)
 		}
-		chunk, size = chunk[:0], 0
 		return err
-	}
-	err := c.file.Each(func(e *bookfile.Entry) error {
-		if rows++; c.file.Shape == bookfile.Journal {
-			rows += len(e.Postings) - 1
-		}
-		progress(min(rows, c.file.Rows()), c.file.Rows())
-		if !c.books.references && !c.file.Exported {
-			return c.add(e, false, &st)
-		}
-		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
-		for _, tag := range e.Tags {
-			size += len(tag.Value)
-		}
-		if len(chunk) == chunkEntries || size > chunkBytes {
-			return flush()
-		}
-		return nil
 	})
 	if err != nil {
 		return err
 	}
-	if err := flush(); err != nil {
+	c.noteUnnamed()
+	return cmp.Or(c.refuseOpposites(), c.refuseJoined(), c.noteWithdrawn())
+}
+
+// eachEntry is File.Each, and counts the rows.
+func (c *checker) eachEntry(progress juno.Progress, visit func(*bookfile.Entry) error) error {
+	rows := 0
+	return c.file.Each(func(e *bookfile.Entry) error {
+		if rows++; c.file.Shape == bookfile.Journal {
+			rows += len(e.Postings) - 1
+		}
+		progress(min(rows, c.file.Rows()), c.file.Rows())
+		return visit(e)
+	})
+}
+
+// inChunks is eachEntry for as many entries as are looked up together.
+func (c *checker) inChunks(progress juno.Progress, visit func([]bookfile.Entry) error) error {
+	var chunk []bookfile.Entry
+	size := 0
+	err := c.eachEntry(progress, func(e *bookfile.Entry) error {
+		chunk, size = append(chunk, e.Clone()), size+len(e.Memo)+256*len(e.Postings)
+		for _, tag := range e.Tags {
+			size += len(tag.Value)
+		}
+		if len(chunk) < chunkEntries && size <= chunkBytes {
+			return nil
+		}
+		full := chunk
+		chunk, size = chunk[:0], 0
+		return visit(full)
+	})
+	if err != nil {
 		return err
 	}
-	return cmp.Or(c.refuseOpposites(), c.refuseJoined(), c.noteWithdrawn())
+	return visit(chunk)
 }
 
 // add counts an entry, and checks it if it is missing.
 func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) error {
-	c.Entries++
-	if c.known = append(c.known, known); known {
+	if c.Entries++; known {
 		c.Known++
 		return nil
 	}

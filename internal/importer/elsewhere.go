@@ -12,9 +12,6 @@ import (
 	"juno/internal/journal"
 )
 
-// siblingsMax is how many entries of one id are compared with a row that differs from its own.
-const siblingsMax = 32
-
 // held is an entry of the ledger.
 type held struct {
 	date, reference string
@@ -76,16 +73,7 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 			}
 		}
 	}
-	slices.Sort(indexes)
-	entries := map[string]held{}
-	const query = "SELECT log_index || '.' || entry, reference, date, account, side, amount, " +
-		"currency FROM postings WHERE log_index"
-	err := eachIn(c.books, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
-		entries[row[0].Text] = held{
-			row[2].Plain(), row[1].Text, append(entries[row[0].Text].postings, postingOf(row[3:])),
-		}
-		return nil
-	})
+	entries, err := c.books.statementsAt(indexes)
 	if err != nil {
 		return c.file.Errorf(chunk[oldest].DateCell, "the export may be of this ledger: %v; give "+
 			"--columns log_index=- if it is of another", err)
@@ -100,6 +88,21 @@ func (c *checker) findExported(chunk []bookfile.Entry, known []bool) error {
 		}
 	}
 	return nil
+}
+
+// statementsAt returns the entries at some indexes by their index and place, such as "17.0".
+func (b *books) statementsAt(indexes []int64) (map[string]held, error) {
+	slices.Sort(indexes)
+	entries := map[string]held{}
+	const query = "SELECT log_index || '.' || entry, reference, date, account, side, amount, " +
+		"currency FROM postings WHERE log_index"
+	err := eachIn(b, query+inList, slices.Compact(indexes), func(row []juno.Value) error {
+		entries[row[0].Text] = held{
+			row[2].Plain(), row[1].Text, append(entries[row[0].Text].postings, postingOf(row[3:])),
+		}
+		return nil
+	})
+	return entries, err
 }
 
 // postingOf reads the cells account, side, amount and currency.
@@ -159,25 +162,6 @@ func (c *checker) refuseOpposites() error {
 		}
 	}
 	return err
-}
-
-// isSibling reports whether the ledger has an entry as another occurrence of its id.
-func (c *checker) isSibling(e *bookfile.Entry, st *journal.Statement) (found bool, err error) {
-	id := e.Reference
-	if at := strings.LastIndex(id, bookfile.OccurrenceMark); e.Repeated && at >= 0 {
-		id = id[:at]
-	}
-	references := []string{id}
-	for n := 2; n <= siblingsMax; n++ {
-		references = append(references, fmt.Sprint(id, bookfile.OccurrenceMark, n))
-	}
-	err = eachIn(c.books, "SELECT reference, digest FROM entry_references WHERE reference"+inList,
-		references, func(row []juno.Value) error {
-			st.Entry.Reference = row[0].Text
-			found = found || sameContent([]use{{digest: row[1].Text}}, *st)
-			return nil
-		})
-	return found, err
 }
 
 // noteWithdrawn reports the skipped rows that an earlier import posted.

@@ -74,6 +74,9 @@ type Plan struct {
 	create bool
 	atomic bool   // the ledger has atomic batches
 	known  []bool // by entry
+	// renamed has the references of those missing entries whose place among equal rows, or among
+	// those of an id, is another in the ledger than in the file.
+	renamed map[int]string
 }
 
 // firstEntries is the length of Plan.First.
@@ -87,12 +90,14 @@ func Check(
 ) (*Plan, error) {
 	c := &checker{
 		Plan:     &Plan{ledger: ledger, file: file, client: client, create: create},
+		matching: newMatching(),
 		books:    &books{ctx: ctx, ledger: ledger, client: client},
 		accounts: map[string]*account{}, flows: map[flowKey]*flow{},
 	}
 	if progress == nil {
 		progress = func(int, int) {}
 	}
+	c.renamed = map[int]string{}
 	if err := c.books.load(); err != nil {
 		return nil, err
 	}

@@ -1,7 +1,8 @@
 package importer
 
 import (
-	"encoding/hex"
+	"fmt"
+	"hash/maphash"
 	"slices"
 
 	"juno"
@@ -9,27 +10,96 @@ import (
 	"juno/internal/journal"
 )
 
-// use is a client's use of a reference.
-type use struct {
-	own    bool // by the importing client
-	index  int64
-	digest string
+// The reference that a row gets depends on the rest of its file, so the ledger may have the row
+// under any of its [bookfile.Identities]. An entry accounts for at most one row. Rows first claim
+// the entries that have their id and their content, and only then those that merely resemble them.
+
+// matching is the state of that search.
+type matching struct {
+	seed maphash.Seed
+	// claimed has the hashes of the entries that account for a row, and says whether the row is
+	// just one of the entry's payments.
+	claimed map[uint64]bool
+	// open says, by row, that the ledger has something under one of its identities.
+	open []bool
+	// repeats counts the rows of a series that has several, by its first reference.
+	repeats map[string]int
+	// assigned is the last number of a series that a missing row got.
+	assigned map[bookfile.Series]int
+	// unnamed counts the rows that are known although the ledger does not have their id.
+	unnamed      int
+	firstUnnamed bookfile.Cell
+	// found is the candidates of the current chunk.
+	found map[bookfile.Series][]*candidate
 }
 
-// doubt is an entry whose id the ledger has with another digest.
-type doubt struct {
-	entry *bookfile.Entry
-	index int64
+func newMatching() matching {
+	return matching{
+		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
+		assigned: map[bookfile.Series]int{},
+	}
 }
 
-// findKnown reports which entries the ledger has, and refuses an id that it has for another entry.
-func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
+func (m *matching) isClaimed(at usedAt) bool {
+	_, claimed := m.claimed[maphash.Comparable(m.seed, at)]
+	return claimed
+}
+
+// claim reports whether an entry was free.
+func (m *matching) claim(at usedAt) bool {
+	if m.isClaimed(at) {
+		return false
+	}
+	m.claimed[maphash.Comparable(m.seed, at)] = false
+	return true
+}
+
+// free returns the first entry of a series that fits and is not claimed, or nil.
+func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidate {
+	all := m.found[s]
+	for len(all) > 0 && m.isClaimed(all[0].at()) { // many equal rows would take quadratic time
+		all = all[1:]
+		m.found[s] = all
+	}
+	for _, k := range all {
+		if !m.isClaimed(k.at()) && fits(k) {
+			return k
+		}
+	}
+	return nil
+}
+
+// findIdentical is the first pass: it extends c.known by the rows of a chunk.
+func (c *checker) findIdentical(chunk []bookfile.Entry) error {
+	rows, err := c.findByReference(chunk)
+	if err == nil {
+		rows, err = c.findPayments(rows)
+	}
+	if err == nil {
+		c.found, err = c.candidatesOf(rows)
+	}
+	if err != nil {
+		return err
+	}
+	for _, r := range rows {
+		if k := c.identicalTo(r); k != nil {
+			c.known[r.n] = c.claim(k.at())
+		}
+	}
+	return nil
+}
+
+// findByReference finds the rows that the ledger has just as this file would post them, which takes
+// one look-up for each. It returns the others.
+func (c *checker) findByReference(chunk []bookfile.Entry) (others []*row, err error) {
 	var references []string
 	for i := range chunk {
-		if references = append(references, chunk[i].Reference); chunk[i].Alias != "" {
-			references = append(references, chunk[i].Alias)
+		e := &chunk[i]
+		references = append(references, e.Reference)
+		if len(e.Rounded) > 0 && e.Alias != "" {
+			references = append(references, e.Alias)
 		}
-		for _, rounded := range chunk[i].Rounded {
+		for _, rounded := range e.Rounded {
 			references = append(references, rounded.Reference)
 		}
 	}
@@ -40,139 +110,190 @@ func (c *checker) findKnown(chunk []bookfile.Entry) ([]bool, error) {
 	if err != nil {
 		return nil, err
 	}
-	known := make([]bool, len(chunk))
-	var doubts []doubt
 	var st journal.Statement
 	for i := range chunk {
 		e := &chunk[i]
-		found, alias := uses[e.Reference], uses[e.Alias]
-		if len(found)+len(alias) == 0 {
-			continue
-		}
 		c.statement(e, &st)
-		own := slices.IndexFunc(found, isOwn)
-		switch {
-		case e.Derived && sameDigest(found, &st), !e.Derived && sameContent(found, st):
-			// It is the same entry, whichever client imported it.
-			known[i] = true
-		case !e.Derived && slices.ContainsFunc(alias, isOwn):
-			known[i] = true
-		case own >= 0:
-			if known[i] = true; !e.Derived {
-				doubts = append(doubts, doubt{e, found[own].index})
-			}
-			c.Changed++
-		case e.Derived:
-			// The id is not unique here, so only the same content makes it the same entry.
-			st.Entry.Reference = e.Alias
-			known[i] = sameContent(alias, st)
+		known := slices.ContainsFunc(uses[e.Reference], func(u use) bool {
+			return sameDigest([]use{u}, &st) && c.claim(usedAt{u.index, e.Reference})
+		})
+		if !known {
+			others = append(others, c.rowOf(e, len(c.known)))
+		}
+		if e.Occurrence > 1 {
+			c.repeats[c.file.Identities(e).Own.Reference(1)] = e.Occurrence
+		}
+		c.known, c.open = append(c.known, known), append(c.open, false)
+	}
+	return others, nil
+}
+
+// identicalTo returns a free entry that has the id and the content of a row, whichever client
+// posted it.
+func (c *checker) identicalTo(r *row) *candidate {
+	c.open[r.n] = slices.ContainsFunc(r.series(), func(s bookfile.Series) bool {
+		_, used := c.found[s]
+		return used
+	})
+	if !r.Named {
+		return c.free(r.Plain, func(k *candidate) bool { return r.isTagged(k, "", "") })
+	}
+	name := r.Names[0]
+	if k := c.free(name.Given, r.isSame); k != nil {
+		return k
+	}
+	return c.free(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
+}
+
+// findSimilar is the second pass, for a chunk that begins with the nth row. Each row that is left
+// is known, or refused, or gets a reference that is free.
+func (c *checker) findSimilar(chunk []bookfile.Entry, n int) (err error) {
+	var rows []*row
+	for i := range chunk {
+		e := &chunk[i]
+		if !c.known[n+i] && (c.open[n+i] || e.Occurrence > 1 || c.repeats[e.Reference] > 0) {
+			rows = append(rows, c.rowOf(e, n+i))
 		}
 	}
-	return known, c.settle(doubts)
-}
-
-// usesOf returns the uses of those references that the ledger has.
-func (c *checker) usesOf(references []string) (map[string][]use, error) {
-	uses := map[string][]use{}
-	slices.Sort(references)
-	references = slices.Compact(references)
-	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
-	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
-		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
-		uses[row[0].Text] = append(uses[row[0].Text], u)
-		return nil
-	})
-	return uses, err
-}
-
-// sameContent is sameDigest for a reference that an id gives. The ledger may have the entry with or
-// without the tag that repeats the id.
-func sameContent(uses []use, st journal.Statement) bool {
-	if sameDigest(uses, &st) {
-		return true
-	}
-	at := slices.IndexFunc(st.Entry.Tags, func(t journal.Tag) bool {
-		return t.Key == bookfile.IDTag
-	})
-	if at < 0 {
-		return false
-	}
-	st.Entry.Tags = slices.Concat(st.Entry.Tags[:at], st.Entry.Tags[at+1:])
-	return sameDigest(uses, &st)
-}
-
-func isOwn(u use) bool { return u.own }
-
-func sameDigest(uses []use, st *journal.Statement) bool {
-	if len(uses) == 0 {
-		return false
-	}
-	digest := st.Digest()
-	text := hex.EncodeToString(digest[:])
-	return slices.ContainsFunc(uses, func(u use) bool { return u.digest == text })
-}
-
-// settle refuses the entries whose date or amounts differ from those in the ledger. Banks revise
-// memos, and people revise rules: neither makes another entry.
-func (c *checker) settle(doubts []doubt) error {
-	var indexes []int64
-	for _, d := range doubts {
-		indexes = append(indexes, d.index)
-	}
-	entries, err := c.books.heldAt(indexes)
-	if err != nil {
+	if c.found, err = c.candidatesOf(rows); err != nil {
 		return err
 	}
-	var st journal.Statement
-	for _, d := range doubts {
-		c.statement(d.entry, &st)
-		h, readable := entries[usedAt{d.index, d.entry.Reference}]
-		if c.sameMoney(h, d.entry, &st) {
+	// Other clients' references count as taken once a row has claimed them.
+	users := map[string][]*candidate{}
+	for _, all := range c.found {
+		for _, k := range all {
+			users[k.reference] = append(users[k.reference], k)
+		}
+	}
+	taken := func(reference string) bool {
+		return slices.ContainsFunc(users[reference], func(k *candidate) bool {
+			return k.own || c.isClaimed(k.at())
+		})
+	}
+	for _, r := range rows {
+		if k := c.similarTo(r); k != nil {
+			c.known[r.n] = c.claim(k.at())
+			if !r.isSame(k) {
+				c.Changed++
+			}
 			continue
 		}
-		if sibling, err := c.isSibling(d.entry, &st); err != nil {
+		if err := c.refuseUndecided(r, taken(r.Reference)); err != nil {
 			return err
-		} else if sibling {
-			c.Changed--
-			continue
 		}
-		cause := "for another date or other amounts"
-		if !readable {
-			cause = "for other content; it precedes the snapshot and cannot be compared"
-		}
-		return c.file.Errorf(d.entry.ReferenceCell, "%s reference %q was used by entry %d of "+
-			"the ledger %s%s", juno.CodeReference, d.entry.Reference, d.index, cause,
-			c.file.IDHint())
+		c.assign(r, taken)
 	}
 	return nil
 }
 
-// sameMoney reports whether an entry, whose command is st, has the date of one in the ledger and
-// moves money as that does. Of a statement only its own account counts.
-func (c *checker) sameMoney(h held, e *bookfile.Entry, st *journal.Statement) bool {
-	only := ""
-	if c.file.Shape == bookfile.Statement {
-		only = st.Entry.Postings[0].Account
-	}
-	return h.date == e.Date.String() && sameChanges(h.postings, st.Entry.Postings, only)
-}
-
-// sameChanges reports whether two lists of postings move every account alike, or only one.
-func sameChanges(a, b []journal.Posting, only string) bool {
-	rest := map[flowKey]juno.Amount{}
-	for i, p := range slices.Concat(a, b) {
-		if key, change := (flowKey{p.Account, p.Currency}), p.Change(); only == "" ||
-			p.Account == only {
-			if i >= len(a) {
-				change = change.Neg()
-			}
-			rest[key] = plus(rest[key], change)
+// similarTo returns the free entry that is a row under another name or in another version. Banks
+// revise memos, and people revise rules: neither makes another entry.
+func (c *checker) similarTo(r *row) *candidate {
+	for i, name := range r.Names {
+		k := c.free(name.Given, func(k *candidate) bool {
+			return r.isSame(k) || k.own && c.sameMoney(k.held, r.Entry, &r.st)
+		})
+		if k == nil {
+			k = c.free(name.Derived, func(k *candidate) bool {
+				// The hash covers an id that is no number.
+				named := name.Derived != r.Plain || k.id == name.ID
+				return named && k.own || r.hasID(k, name.ID)
+			})
+		}
+		if k != nil {
+			c.countUnnamed(r, i > 0)
+			return k
 		}
 	}
-	for _, amount := range rest {
-		if amount.Sign() != 0 {
+	k := c.free(r.Plain, func(k *candidate) bool {
+		switch {
+		case !r.hasRealID():
+		case !k.readable():
+			return r.isTagged(k, "", "")
+		case k.key == bookfile.IDTag, k.key == bookfile.RowTag && r.Names[0].Derived == r.Plain:
 			return false
 		}
+		return k.own || r.isSame(k)
+	})
+	c.countUnnamed(r, k != nil)
+	return k
+}
+
+// hasRealID reports whether a row's id tells it from equal rows.
+func (r *row) hasRealID() bool { return r.Named && !r.Counted }
+
+// refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
+// other money. taken says that the row cannot get its reference.
+func (c *checker) refuseUndecided(r *row, taken bool) error {
+	own := c.free(r.Own, func(k *candidate) bool { return taken && !r.Derived && k.own })
+	if own != nil {
+		cause := "for another date or other amounts"
+		if !own.readable() {
+			cause = "for other content; it precedes the snapshot and cannot be compared"
+		}
+		return c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
+			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
 	}
-	return true
+	const undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
+		"remove the row if the ledger has it, or else %s"
+	const together = "import it in one file with that entry's row"
+	numbered := c.free(r.Plain, func(k *candidate) bool {
+		return k.key == bookfile.RowTag && (k.own || r.isSame(k))
+	})
+	if numbered != nil {
+		return c.file.Errorf(r.ReferenceCell, undecided, juno.CodeReference, numbered.index,
+			numbered.reference, "is equal, and its id "+numbered.id+" may have been a row number",
+			together)
+	}
+	unread := c.free(r.Plain, func(k *candidate) bool { return !k.readable() })
+	change := "description"
+	for _, name := range r.Names {
+		if unread != nil {
+			break
+		}
+		change = "id or reference"
+		unread = c.free(name.Given, func(k *candidate) bool {
+			return k.own && !k.readable() && !c.books.followsSnapshot(r.Date)
+		})
+	}
+	if unread == nil {
+		return nil
+	}
+	return c.file.Errorf(r.ReferenceCell, undecided, juno.CodeReference, unread.index,
+		unread.reference, "precedes the snapshot and cannot be compared",
+		together+", or change its "+change)
+}
+
+// assign gives a missing row the first free reference of its series, so that later files find it.
+func (c *checker) assign(r *row, taken func(reference string) bool) {
+	n := c.assigned[r.Own] + 1
+	for taken(r.Own.Reference(n)) {
+		n++
+	}
+	c.assigned[r.Own] = n
+	if reference := r.Own.Reference(n); reference != r.Reference {
+		r.Reference, c.renamed[r.n] = reference, reference
+	}
+}
+
+func (c *checker) countUnnamed(r *row, unnamed bool) {
+	if !unnamed || !r.hasRealID() {
+		return
+	}
+	if c.unnamed++; c.unnamed == 1 {
+		c.firstUnnamed = r.DateCell
+	}
+}
+
+// noteUnnamed reports the rows whose id could not show that they are known.
+func (c *checker) noteUnnamed() {
+	if c.unnamed == 0 {
+		return
+	}
+	note := fmt.Sprintf("line %d is known by its content: the ledger has an equal entry without "+
+		"that id", c.lineOf(c.firstUnnamed))
+	if c.unnamed > 1 {
+		note += fmt.Sprintf("; so are %d later ones", c.unnamed-1)
+	}
+	c.Notes = append(c.Notes, note)
 }

@@ -90,10 +90,18 @@ func (p *Plan) lineOfMissing(after int) int {
 			continue
 		}
 		cell, err := p.cellOf(n, func(e *bookfile.Entry) bookfile.Cell { return e.DateCell })
-		if fault, ok := errors.AsType[*bookfile.Error](p.file.Errorf(cell, "")); ok && err == nil {
-			return fault.Line
+		if err == nil {
+			return p.lineOf(cell)
 		}
 		break
+	}
+	return 0
+}
+
+// lineOf returns the line of a cell; 0 if the file cannot be read.
+func (p *Plan) lineOf(cell bookfile.Cell) int {
+	if fault, ok := errors.AsType[*bookfile.Error](p.file.Errorf(cell, "")); ok {
+		return fault.Line
 	}
 	return 0
 }

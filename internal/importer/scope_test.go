@@ -41,3 +41,26 @@ func TestALimitedClientImportsItsBooks(t *testing.T) {
 		t.Errorf("%+v, %d known, %v", r, plan.Known, err)
 	}
 }
+
+func TestAHiddenPaymentIDIsRefused(t *testing.T) {
+	b := newWallets(t)
+	b.do(pay(`id "p"`, 5), `Open "ann" owner "ann"`, "AdjustAccount ann 9 USD",
+		`SetScope "ann" "ann"`)
+	ann, _ := b.Client("ann")
+	ctx, err := b.AsReader(t.Context(), ann.KeyID())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for id, refused := range map[string]bool{"p": true, "q": false} {
+		text := "date,source,target,amount,currency,payment_id\n2026-01-09,ann,b,5,USD," + id
+		file, err := bookfile.Read(ctx, strings.NewReader(text), bookfile.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer file.Close()
+		_, err = Check(ctx, signed{b, "ann"}, file, "ann", false, nil)
+		if (err != nil) != refused || refused && !strings.Contains(err.Error(), "E-ID") {
+			t.Errorf("%s: %v", id, err)
+		}
+	}
+}

@@ -170,7 +170,7 @@ var arrows = map[string]string{
 	"cluster/client": ". client cluster/rpc",
 	"cluster/raft":   ". cluster/consensus",
 	"internal/importer": ". internal/bookfile internal/iso4217 internal/journal " +
-		"internal/lookalike internal/payment internal/scope internal/submit",
+		"internal/lookalike internal/payment internal/scope internal/submit internal/syntax",
 	"internal/exporter": ". internal/query",
 	// The frame of the command line knows no ledger; demo and bench show and measure whole ones.
 	"internal/cli": "",

@@ -1,0 +1,132 @@
+package importer
+
+import (
+	"hash/maphash"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/internal/bookfile"
+	"juno/internal/journal"
+	"juno/internal/syntax"
+)
+
+// transfer is a payment of the ledger.
+type transfer struct {
+	held
+	index     int64
+	statement string // as statementsAt names it
+}
+
+func (c *checker) hasPaymentIDs() bool { return c.atomic && c.file.HasPaymentIDs() }
+
+// findPayments finds the rows whose payment id the ledger has with their date and amounts, as one
+// payment or as a whole entry. It returns the others.
+func (c *checker) findPayments(rows []*row) ([]*row, error) {
+	if !c.hasPaymentIDs() {
+		return rows, nil
+	}
+	var ids []string
+	for _, r := range rows {
+		if r.PaymentID != "" {
+			ids = append(ids, r.PaymentID)
+		}
+	}
+	transfers := map[string]transfer{}
+	var indexes []int64
+	const query = "SELECT payment_id, log_index, log_index || '.' || entry, reference, date, " +
+		"source, target, amount, currency FROM transfers WHERE payment_id"
+	err := eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
+		amount, _ := amountOf(row[7])
+		transfers[row[0].Text] = transfer{held{row[4].Plain(), row[3].Text, []journal.Posting{
+			{Account: row[5].Text, Debit: true, Amount: amount, Currency: row[8].Text},
+			{Account: row[6].Text, Amount: amount, Currency: row[8].Text},
+		}}, row[1].Integer, row[2].Text}
+		indexes = append(indexes, row[1].Integer)
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	statements, err := c.books.statementsAt(indexes)
+	return slices.DeleteFunc(rows, func(r *row) bool {
+		t, found := transfers[r.PaymentID]
+		if !found {
+			return false
+		}
+		// No reference begins with a NUL.
+		entry := usedAt{t.index, t.reference}
+		if t.reference == "" {
+			entry.reference = "\x00" + t.statement
+		}
+		key := maphash.Comparable(c.seed, entry)
+		inParts, claimed := c.claimed[key]
+		if c.sameMoney(statements[t.statement], r.Entry, &r.st) {
+			c.known[r.n] = c.claim(entry)
+		} else if (inParts || !claimed) && c.sameMoney(t.held, r.Entry, &r.st) {
+			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
+			c.claimed[key] = true
+		}
+		return c.known[r.n]
+	}), err
+}
+
+// refuseUsedIDs refuses a missing row whose payment id is in use. Only a trial tells that of a
+// payment before the snapshot, or outside the client's scope.
+func (c *checker) refuseUsedIDs(chunk []bookfile.Entry, known []bool) error {
+	if !c.hasPaymentIDs() {
+		return nil
+	}
+	if err := c.refuseUnreadPositions(chunk, known); err != nil {
+		return err
+	}
+	var commands []string
+	rows := map[string]int{}
+	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}
+	postings := []journal.Posting{nothing, nothing}
+	postings[0].Debit = true
+	for i := range slices.Backward(chunk) {
+		id := syntax.StatementID(chunk[i].PaymentID)
+		if !known[i] && id != "" && journal.CheckID(id) == nil {
+			st := journal.Statement{
+				Verb: journal.Post, Entry: journal.Entry{ID: id, Postings: postings},
+			}
+			commands, rows[st.String()] = append(commands, st.String()), i
+		}
+	}
+	first := len(chunk)
+	query := "SELECT command FROM trial WHERE what = 'code' AND item = '" + string(juno.CodeID) +
+		"' AND signers = ? AND command"
+	err := eachIn(c.books, query+inList, commands, func(row []juno.Value) error {
+		first = min(first, rows[row[0].Text])
+		return nil
+	}, c.client)
+	if err != nil || first == len(chunk) {
+		return err
+	}
+	return c.file.Errorf(chunk[first].PaymentIDCell, "%s the ledger has this payment id for "+
+		"another date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
+		"remove the row if the ledger has it, or else give it another id", juno.CodeID)
+}
+
+// refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot.
+func (c *checker) refuseUnreadPositions(chunk []bookfile.Entry, known []bool) error {
+	oldest, lowest := -1, int64(c.books.at)+1
+	for i := range chunk {
+		id := chunk[i].PaymentID
+		text, _, _ := strings.Cut(id, ".")
+		index, err := strconv.ParseInt(text, 10, 64)
+		if !known[i] && err == nil && syntax.CheckID(id) != nil && index > 0 && index < lowest {
+			oldest, lowest = i, index
+		}
+	}
+	if oldest < 0 {
+		return nil
+	}
+	if _, err := c.books.statementsAt([]int64{lowest}); err != nil {
+		return c.file.Errorf(chunk[oldest].PaymentIDCell, "%s the payment may be of this ledger: "+
+			"%v; remove the row if it is, or else give it another id", juno.CodeID, err)
+	}
+	return nil
+}
