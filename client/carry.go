@@ -9,13 +9,20 @@ import (
 	"juno"
 	"juno/cluster/rpc"
 	"juno/internal/replay"
+	"juno/internal/submit"
 )
 
 // Carry hands on a command that some client of the ledger has signed, whoever that is, and waits
 // until f+1 voters have signed in equal words what became of it. It can be called again with the
 // same payload: a command is executed once. Where nothing is known when ctx ends, the error is
 // juno.ErrUnknown.
+//
+// The payload may also be a signed atomic batch (docs/FORMATS.md). The outcome is then that of its
+// first command.
 func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
+	if submit.IsSignedBatch(payload) {
+		return c.carryBatch(ctx, payload)
+	}
 	ask, ok := juno.AskOf(&juno.Entry{Type: juno.EntryCommand, Payload: payload})
 	if !ok {
 		return juno.Outcome{}, fmt.Errorf("%w: the payload is no command", juno.ErrMalformed)
@@ -25,9 +32,16 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 	// A node answers the sessions of whoever signed a command, and those that hand it in again.
 	// The second of these two comes again as soon as the first is there.
 	item := rpc.Submission{Type: juno.EntryCommand, Payload: payload}
-	k := &carried{
-		client: c, ask: ask, request: &rpc.Submit{Items: []rpc.Submission{item, item}},
+	request := &rpc.Submit{Items: []rpc.Submission{item, item}}
+	fan := func(ctx context.Context, to []*link, take func(*link, rpc.Response) bool) {
+		_ = c.fan(ctx, to, request, take) // it ends after hedgeMax, and another round follows
 	}
+	return (&carried{client: c, ask: ask, fan: fan}).await(ctx)
+}
+
+// await goes through rounds until it is clear what becomes of the command, or ctx ends.
+func (k *carried) await(ctx context.Context) (juno.Outcome, error) {
+	c, ask := k.client, k.ask
 	for {
 		if done, err := k.round(ctx); done {
 			return k.outcome, err
@@ -43,8 +57,9 @@ func (c *Client) Carry(ctx context.Context, payload []byte) (juno.Outcome, error
 type carried struct {
 	client  *Client
 	ask     juno.Ask
-	request *rpc.Submit
 	outcome juno.Outcome
+	// fan sends the command to voters, and gives their answers to take until that returns true.
+	fan func(ctx context.Context, to []*link, take func(*link, rpc.Response) bool)
 }
 
 // round hands the command to all voters, so that the fastest f+1 decide, and reports whether it is
@@ -54,11 +69,9 @@ func (k *carried) round(ctx context.Context) (done bool, err error) {
 	c.mu.Lock()
 	m, to := c.members, c.voters()
 	c.mu.Unlock()
-	within, cancel := context.WithTimeout(ctx, hedgeMax)
-	defer cancel()
 	var said []juno.AnswerItem
 	refusals := make(map[rpc.Code]int)
-	_ = c.fan(within, to, k.request, func(l *link, r rpc.Response) bool {
+	k.fan(ctx, to, func(l *link, r rpc.Response) bool {
 		switch r := r.(type) {
 		case *rpc.Answers:
 			item, ok := k.open(l, m, r.Sheet)
@@ -88,7 +101,7 @@ func (k *carried) round(ctx context.Context) (done bool, err error) {
 	if !done { // they may have answered at once: busy, or in an election
 		select {
 		case <-time.After(noLeaderPause):
-		case <-within.Done():
+		case <-ctx.Done():
 		}
 	}
 	return done, err

@@ -52,8 +52,13 @@ func (c *Client) prepareLarge(u *unit) {
 
 // patience is how long the outcomes of a large unit may take. The caller holds mu.
 func (c *Client) patience(u *unit) time.Duration {
-	return c.hedge() + time.Duration(len(u.large.request))*largeTimePerMiB>>20 +
-		time.Duration(u.count)*largeTimePerCommand
+	return c.batchPatience(len(u.large.request), u.count)
+}
+
+// batchPatience is that time for a batch of a size. The caller holds mu.
+func (c *Client) batchPatience(bytes, commands int) time.Duration {
+	return c.hedge() + time.Duration(bytes)*largeTimePerMiB>>20 +
+		time.Duration(commands)*largeTimePerCommand
 }
 
 // sendLarge begins the transfers of a large unit that are due. The caller holds mu.

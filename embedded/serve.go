@@ -8,6 +8,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/internal/scope"
+	"juno/internal/submit"
 )
 
 // NodeID returns which member of the cluster this ledger is.
@@ -35,10 +36,12 @@ func (l *Ledger) SubmitProposal(p *cluster.Proposal) (*cluster.Ticket, error) {
 }
 
 // SubmitSigned submits the payload that any client has signed, and waits for what became of it.
+// In the place of a command it takes a signed atomic batch (docs/FORMATS.md), and returns the
+// outcome of its first command.
 func (l *Ledger) SubmitSigned(
 	ctx context.Context, kind juno.EntryType, payload []byte,
 ) (juno.Outcome, error) {
-	p, err := cluster.NewProposal(kind, payload)
+	p, err := proposalOf(kind, payload)
 	if err != nil {
 		return juno.Outcome{}, fmt.Errorf("%w: %w", juno.ErrRefused, err)
 	}
@@ -47,6 +50,17 @@ func (l *Ledger) SubmitSigned(
 		return juno.Outcome{}, err
 	}
 	return await(ctx, ticket)
+}
+
+func proposalOf(kind juno.EntryType, payload []byte) (*cluster.Proposal, error) {
+	if kind != juno.EntryCommand || !submit.IsSignedBatch(payload) {
+		return cluster.NewProposal(kind, payload)
+	}
+	u, err := submit.ParseSignedBatch(payload)
+	if err != nil {
+		return nil, err
+	}
+	return cluster.NewBatchProposal(u.Payload, u.Commands)
 }
 
 // ClientOf returns whose key that is, and a number above every request of that client in the log,

@@ -74,7 +74,20 @@ func (g *Gateway) signBatch(w http.ResponseWriter, r *http.Request, s *submissio
 	if err != nil {
 		return unanswered(err, g.options.Sign.Name(), outcomes[0].Request, againByReference)
 	}
-	return g.answerAll(w, r, s, outcomes)
+	return g.answerAll(w, r, g.options.Sign.Name(), s.batch, outcomes)
+}
+
+// relayBatch submits a batch that its client has signed.
+func (g *Gateway) relayBatch(w http.ResponseWriter, r *http.Request, payload []byte) error {
+	key, first, err := submit.SignerOf(payload)
+	if err != nil {
+		return err
+	}
+	client, o, err := g.relay(r, payload, key, first)
+	if err != nil {
+		return err
+	}
+	return g.answerAll(w, r, client, &batch{}, []juno.Outcome{o})
 }
 
 // submitAtomic returns at least one outcome, which has the first request number if there is one.
@@ -106,33 +119,36 @@ func (g *Gateway) submitKeyedBatch(
 
 // answerAll answers with the outcome that stands for all commands of a submission: that of the one
 // that was refused, or else of the first. If the first is a replay, the others do not count.
+// They may also be left out.
 func (g *Gateway) answerAll(
-	w http.ResponseWriter, r *http.Request, s *submission, outcomes []juno.Outcome,
+	w http.ResponseWriter, r *http.Request, client string, b *batch, outcomes []juno.Outcome,
 ) error {
 	at := 0
 	if !outcomes[0].Replayed {
 		at = max(submit.Culprit(outcomes), 0)
 	}
 	o := outcomes[at]
-	if o.Replayed && o.Result.Code == juno.CodeAtomic {
+	if o.Result.Code == juno.CodeAtomic {
 		at = g.findCulprit(r, &o)
 	}
 	g.completeReplay(r, &o)
-	a := outcomeOf(g.options.Sign.Name(), &o)
-	if s.batch != nil && a.Status == statusRefused && a.Code != juno.CodeAtomic {
-		s.batch.name(a, at)
+	a := outcomeOf(client, &o)
+	ofAll := a.Code == juno.CodeAtomic || a.Code == journal.CodeKeyReused
+	if b != nil && a.Status == statusRefused && !ofAll {
+		b.name(a, at)
 	}
 	return g.answerCommand(w, a)
 }
 
-// findCulprit replaces the outcome of the first command of an earlier batch by that of the command
-// that was refused, and returns its place. If the log cannot be read, the outcome is true as it is.
+// findCulprit replaces the outcome of the first command of a batch by that of the command that was
+// refused, and returns its place. If the log cannot be read, the outcome is true as it is.
 func (g *Gateway) findCulprit(r *http.Request, o *juno.Outcome) int {
 	if g.ledger.AwaitExecuted(r.Context(), o.Index) != nil {
 		return 0
 	}
-	row, lacks, err := g.row(r, "SELECT log_index, error_code FROM commands WHERE log_index > ? "+
-		"AND log_index < ? AND error_code <> ? ORDER BY log_index LIMIT 1",
+	row, lacks, err := g.row(r, "SELECT log_index, error_code, request_id, cost, result "+
+		"FROM commands WHERE log_index > ? AND log_index < ? AND error_code <> ? "+
+		"ORDER BY log_index LIMIT 1",
 		juno.IndexValue(o.Index), juno.IndexValue(o.Index+juno.AtomicCommandsMax),
 		juno.TextValue(string(juno.CodeAtomic)))
 	if err != nil || row == nil || lacks > 0 {
@@ -140,6 +156,8 @@ func (g *Gateway) findCulprit(r *http.Request, o *juno.Outcome) int {
 	}
 	first := o.Index
 	o.Index, o.Result.Code = juno.Index(row[0].Integer), juno.Code(row[1].Text)
+	o.Request, o.Result.Gas = juno.RequestID(row[2].Integer), uint64(row[3].Integer)
+	o.Result.Message = row[4].Text
 	return int(o.Index - first)
 }
 

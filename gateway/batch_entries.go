@@ -5,9 +5,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math"
 	"net/http"
 	"time"
 
+	"juno/internal/submit"
 	"juno/internal/typed"
 )
 
@@ -33,22 +35,77 @@ func (g *Gateway) postAll(w http.ResponseWriter, r *http.Request) error {
 	}
 	s := submission{key: key, place: place{places: g.largeBatches}}
 	defer s.place.leave()
-	if err := s.readEntries(r); err != nil {
+	if err := s.readBatch(r); err != nil {
 		return err
 	}
 	if err := g.rules.RequireAtomic(r.Context(), g.ledger.Query); err != nil {
 		return err
 	}
+	if s.signed != nil {
+		return g.relayBatch(w, r, s.signed)
+	}
 	return g.sign(w, r, &s)
 }
 
-// readEntries makes a batch of a body. It keeps the commands, and the JSON of one entry at a time.
-func (s *submission) readEntries(r *http.Request) error {
+// readBatch reads a body of either form.
+func (s *submission) readBatch(r *http.Request) error {
 	if err := cmp.Or(checkNoParameters(r), checkJSON(r)); err != nil {
 		return err
 	}
 	body := newEntryReader(r.Body)
-	if err := body.want(json.Delim('{'), "entries", json.Delim('[')); err != nil {
+	if err := body.want(json.Delim('{')); err != nil {
+		return err
+	}
+	switch field, err := body.Token(); {
+	case err != nil:
+		return body.unreadable(err)
+	case field == "entries":
+		return s.readEntries(body)
+	case field == "batch":
+		return s.readSigned(body)
+	}
+	return errBatchForm
+}
+
+var errBatchForm = bad(`The body is to be {"entries": […]} or {"batch": "…"}`, describedHint)
+
+// readSigned reads a batch that its client has signed.
+func (s *submission) readSigned(body entryReader) error {
+	in := &placedReader{Reader: body.limit.R, place: &s.place}
+	body.limit.R, body.limit.N = in, math.MaxInt64 // the limit of the route remains
+	err := body.Decode(&s.signed)
+	if err != nil {
+		err = unreadable(err)
+	} else {
+		err = body.want(json.Delim('}'), nil)
+	}
+	if err == nil && !submit.IsSignedBatch(s.signed) {
+		return bad("batch: want a signed atomic batch in base64", describedHint)
+	}
+	return cmp.Or(in.refusal, err)
+}
+
+// placedReader takes a place for a large batch as soon as it has read that much.
+type placedReader struct {
+	io.Reader
+	place   *place
+	bytes   int
+	refusal error
+}
+
+// Read implements io.Reader.
+func (p *placedReader) Read(b []byte) (int, error) {
+	if p.refusal = p.place.grow(p.bytes); p.refusal != nil {
+		return 0, p.refusal
+	}
+	n, err := p.Reader.Read(b)
+	p.bytes += n
+	return n, err
+}
+
+// readEntries makes a batch of entries. It keeps the commands, and the JSON of one entry at a time.
+func (s *submission) readEntries(body entryReader) error {
+	if err := body.want(json.Delim('[')); err != nil {
 		return err
 	}
 	var all typed.Batch
@@ -107,7 +164,7 @@ func (e entryReader) want(tokens ...json.Token) error {
 		case err != nil:
 			return e.unreadable(err)
 		case got != wanted || got == nil:
-			return bad(`The body is to be {"entries": […]}`, describedHint)
+			return errBatchForm
 		}
 	}
 	return nil

@@ -33,6 +33,7 @@ type submission struct {
 
 	parsed command.Parsed // what the gateway is to sign; of a batch, its first command
 	batch  *batch         // nil for one command
+	signed []byte         // a batch that its client has signed, in the place of both
 	place  place
 	key    string // the Idempotency-Key header, if any
 	// digest identifies SQL and Args if there is a key and the command is computed from a query, so
@@ -120,27 +121,41 @@ func (g *Gateway) commands(w http.ResponseWriter, r *http.Request) error {
 	if c.Batched {
 		return bad("The command is one of a batch, which has no signature of its own", "")
 	}
-	client, err := g.ledger.ClientOf(r.Context(), c.Key)
+	client, o, err := g.relay(r, payload, c.Key, c.Request)
 	if err != nil {
 		return err
 	}
+	if o.Result.Status != juno.StatusOK {
+		g.completeReplay(r, &o) // for the first message, which names the refused statement
+		o.Request = c.Request
+	}
+	return g.answerOutcome(w, client, &o)
+}
+
+// relay submits what a key has signed under a request number, and returns whose key that is.
+func (g *Gateway) relay(r *http.Request, payload []byte, key juno.KeyID, request juno.RequestID) (
+	client string, o juno.Outcome, err error,
+) {
+	if client, err = g.ledger.ClientOf(r.Context(), key); err != nil {
+		return "", o, err
+	}
 	if client == "" {
-		return &problem{
+		return "", o, &problem{
 			Status: http.StatusUnprocessableEntity,
-			Title:  fmt.Sprintf("Key %s belongs to no client", c.Key),
+			Title:  fmt.Sprintf("Key %s belongs to no client", key),
 		}
 	}
-	o, err := g.ledger.Submit(r.Context(), payload)
+	o, err = g.ledger.Submit(r.Context(), payload)
 	if err == nil {
 		err = o.Err
 	}
 	if err != nil {
 		p := *problemOf(err)
-		p.Request = requestPath(client, c.Request)
-		return &p
+		p.Request = requestPath(client, request)
+		return "", o, &p
 	}
-	o.Request = c.Request
-	return g.answerOutcome(w, client, &o)
+	o.Request = request
+	return client, o, nil
 }
 
 func (g *Gateway) answerOutcome(w http.ResponseWriter, client string, o *juno.Outcome) error {

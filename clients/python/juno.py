@@ -1856,7 +1856,7 @@ class Outcome(TypedDict):
     gas: NotRequired[int]
     replayed: NotRequired[bool]
     entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
-    command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
+    command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
 
 
 def new_call_tag() -> int:
@@ -2116,6 +2116,11 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
+def check_idempotency_key(key: str | None) -> None:
+    if key is not None:
+        bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+
+
 def date_text(date: datetime.date | str) -> str:
     if isinstance(date, datetime.datetime):
         raise TypeError("a date has no time: pass its date() in the time zone of the books")
@@ -2226,9 +2231,9 @@ BATCH_TEXT_BYTES_MAX = 15 << 20
 GROUP_TEXT_BYTES_MAX = 65_000  # the rest of a command is for an idempotency key
 
 
-def batch_write(entries: Iterable[NewEntry], signs: bool) -> Write:
-    """Returns entries as a batch for the gateway to sign, and as a group if the client signs."""
-    texts, bodies, size = [], [], 0
+def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
+    """Returns the write of each entry of a batch."""
+    writes, size = [], 0
     for i, entry in enumerate(entries):
         try:
             if not isinstance(entry, NewEntry):
@@ -2240,17 +2245,20 @@ def batch_write(entries: Iterable[NewEntry], signs: bool) -> Write:
         size += len(write.text.encode())
         if i == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
             raise ValueError(f"a batch holds at most {BATCH_ENTRIES_MAX} entries, 15 MiB of text")
-        if signs and size + i * len("; ") > GROUP_TEXT_BYTES_MAX:
-            raise ValueError(
-                f"with a signing key the entries are one command, and only {i} of them fit; "
-                "for more, open the ledger without a key, so that the gateway signs"
-            )
-        if signs:
-            texts.append(write.text)
-        bodies.append(write.body)
-    if not bodies:
+        writes.append(write)
+    if not writes:
         raise ValueError("a batch has no entries")
-    return Write(f"Group {{ {'; '.join(texts)} }}", "POST", "/v1/batches", {"entries": bodies})
+    return writes
+
+
+def fits_group(writes: Sequence[Write]) -> bool:
+    return len("; ".join(w.text for w in writes).encode()) <= GROUP_TEXT_BYTES_MAX
+
+
+def batch_write(writes: Sequence[Write]) -> Write:
+    """Returns writes as a batch for the gateway to sign, and as a group if the client signs."""
+    group = f"Group {{ {'; '.join(w.text for w in writes)} }}"
+    return Write(group, "POST", "/v1/batches", {"entries": [w.body for w in writes]})
 
 
 def name_refused_entry(outcome: Outcome, count: int) -> Outcome:
@@ -2289,8 +2297,17 @@ def is_of_payload(r: Thing, payload: bytes) -> bool:
     return all(getattr(r.signed, field) == getattr(sent, field) for field in fields)
 
 
-def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
-    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thing:
+    """Returns the receipt of the first command of the batch that has a receipt's at a place."""
+    there = r.head and r.signed.request - r.head.first == place
+    want(there, f"entry {r.entry.index} is not command {place} of a batch")
+    text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
+    verify(text, ledger)
+    return first
+
+
+def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command of an outcome, or of the entry that it replayed."""
     payload, index = base64.b64decode(outcome["command"]), r.entry.index
     other = f"entry {index} is not the command that was sent"
     if not is_of_payload(r, payload):
@@ -2303,6 +2320,15 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
         verify(text, ledger)
         want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
         want(own.result.value.startswith(f"replay of entry {index} at "), other)
+
+
+def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+    index, place = r.entry.index, outcome.get("entry")
+    if place and whole(base64.b64decode(outcome["command"]), read_command).form == 1:
+        check_sent(gateway, ledger, first_of_batch(gateway, ledger, r, place), outcome)
+    else:
+        check_sent(gateway, ledger, r, outcome)
     if r.result:
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")
@@ -2713,6 +2739,111 @@ def fetch_query_receipt(
     return text
 
 
+# --- signed_batches -------------------------------------------------------------------------------
+# Atomic batches that the client signs (docs/FORMATS.md).
+#
+# A conflict may be about any of a batch's request numbers, and is not proven. Instead the first
+# command has an idempotency key, so the batch is applied once however often it is signed.
+
+
+ATOMIC_HEAD = b"\2"  # the version of the head; a command begins with 1
+LONG_BATCH_MIN = 1025  # more commands than fit beside others in the ledger's window of numbers
+LONG_BATCH_GAP = 1 << 22  # more numbers than other workers use while such a batch is on its way
+
+
+def far_ahead(number: int) -> int:
+    """Returns the first request number of a long batch, given the next unused one."""
+    return number + LONG_BATCH_GAP + secrets.randbelow(LONG_BATCH_GAP)
+
+
+def keyed_texts(texts: Sequence[str], key: str) -> list[str]:
+    """Gives the first command a key, and a digest of all. Ledgers keep that: it must not change."""
+    digest = sha256(b"juno1/client-batch", "\n".join(texts).encode())[:16].hex()
+    return [f'Group key {quote(key)} digest "{digest}" {{ {texts[0]} }}', *texts[1:]]
+
+
+def root_of(payloads: Sequence[bytes]) -> bytes:
+    """Returns the root of the Merkle tree over payloads (RFC 6962)."""
+    level = [sha256(b"\0", payload) for payload in payloads]
+    while len(level) > 1:
+        odd = level[-1:] if len(level) % 2 else []
+        level = [sha256(b"\1", *pair) for pair in zip(level[::2], level[1::2])] + odd
+    return level[0]
+
+
+def sign_batch(
+    key: tuple[Any, bytes], ledger: bytes, first: int, tag: int, texts: Sequence[str]
+) -> bytes:
+    """Returns the bytes of an atomic batch of journal commands, numbered from first."""
+    secret, id = key
+    tag_and_language = uvarint(tag) + b"\3"
+    commands = [
+        b"\1\1" + id + uvarint(number) + tag_and_language + sized(text.encode())
+        for number, text in enumerate(texts, first)
+    ]
+    body = ATOMIC_HEAD + id + uvarint(first) + uvarint(len(commands)) + root_of(commands)
+    return b"".join([body, secret.sign(to_be_signed(BATCH, ledger, body)), *map(sized, commands)])
+
+
+def first_command(payload: bytes) -> bytes:
+    r = Reader(payload)
+    read_batch_head(r)
+    return r.sized(512 << 10)
+
+
+def submit_batch_once(gateway: Gateway, payload: bytes) -> Outcome:
+    """The command of the outcome is the first of the batch."""
+    try:
+        outcome: Outcome = gateway.ask("/v1/batches", {"batch": base64.b64encode(payload).decode()})
+    except Problem as err:
+        first = tagged_request(first_command(payload)) if err.status == 409 else None
+        if first is None:
+            raise
+        old = NumberTooOld(
+            f"409: the gateway says that the requests from {first} on are used or too old, "
+            "which cannot be verified: check that the batch is not in the log before you send it "
+            "again"
+        )
+        old.details = err.details
+        raise old from None
+    outcome["command"] = base64.b64encode(first_command(payload)).decode()
+    return outcome
+
+
+# --- turns ----------------------------------------------------------------------------------------
+# Orders the writes of one Ledger, so that a long batch does not outdate the numbers of others.
+
+
+class Turns:
+    """Lets calls run together, or one alone. A copy is independent of its original."""
+
+    def __init__(self) -> None:
+        self._changed = threading.Condition()
+        self._running: set[object] = set()
+        self._alone: object = None  # the call that runs alone, or waits to
+
+    def __reduce__(self) -> tuple[type["Turns"], tuple[()]]:
+        return Turns, ()
+
+    @contextlib.contextmanager
+    def take(self, alone: bool) -> Iterator[None]:
+        call = object()
+        try:
+            with self._changed:
+                self._changed.wait_for(lambda: self._alone is None)
+                if alone:
+                    self._alone = call
+                    self._changed.wait_for(lambda: not self._running)
+                self._running.add(call)
+            yield
+        finally:
+            with self._changed:
+                self._running.discard(call)
+                if self._alone is call:
+                    self._alone = None
+                self._changed.notify_all()
+
+
 # --- ledger ---------------------------------------------------------------------------------------
 # The client of a ledger behind a gateway.
 
@@ -2746,6 +2877,7 @@ class Ledger(Gateway):
         super().__init__(url, token)
         self.key = read_key(key) if key else None
         self._next, self._explicit = 0, False
+        self._turns = Turns()
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
         self.hash: bytes = whole(genesis, read_genesis).ledger
@@ -2789,16 +2921,24 @@ class Ledger(Gateway):
         return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
 
     def submit(self, payload: bytes, tries: int = 8) -> Outcome:
-        """Returns what became of a signed command: its status is applied or refused. Raises Problem
-        if it is not in the log, and Unknown if nobody answers within some seconds."""
+        """Returns what became of a signed command or batch: its status is applied or refused.
+        Raises Problem if it is not in the log, and Unknown if nobody answers for some seconds."""
         taken = functools.partial(prove_taken, self, self.hash, payload)
-        outcome = until_known(lambda: submit_once(self, payload, taken), tries, Unknown(payload))
+        attempt = functools.partial(submit_once, self, payload, taken)
+        if payload.startswith(ATOMIC_HEAD):
+            attempt = functools.partial(submit_batch_once, self, payload)
+        outcome = until_known(attempt, tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
     def send(self, text: str, tries: int = 8) -> Outcome:
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
+        with self._turns.take(alone=False):
+            return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
+
+    def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
+        """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
             if self.key and self._next and not self._explicit:
@@ -2806,15 +2946,38 @@ class Ledger(Gateway):
                     self._skip_used_numbers(self.key[1], lag)
             lag, signed = 0, signed + 1
             try:
-                return self.submit(self.sign(text), tries)
+                return attempt()
             except (NumberUsed, NumberTooOld) as err:
                 safe = isinstance(err, NumberUsed) or is_idempotent(text)
                 if not safe or signed == RENUMBERINGS_MAX:
                     raise
 
+    def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
+        """Is send for an atomic batch."""
+        check_idempotency_key(key)
+        explicit = self._explicit  # then the same numbers and texts are a retry
+        if key or not explicit:
+            texts = keyed_texts(texts, key or secrets.token_hex(16))
+        long = len(texts) >= LONG_BATCH_MIN and not explicit
+
+        def attempt() -> Outcome:
+            if not self._next:
+                self._skip_used_numbers(signer[1])
+            with self._numbering:
+                first = far_ahead(self._next) if long else self._next
+                if not long:
+                    self._next += len(texts)
+            tag = 0 if explicit else new_call_tag()
+            outcome = self.submit(sign_batch(signer, self.hash, first, tag, texts))
+            with self._numbering:  # only now: a later number in the log would outdate the batch
+                self._next = max(self._next, first + len(texts))
+            return outcome
+
+        with self._turns.take(alone=long):
+            return self._renumbering(texts[0], attempt)
+
     def _write(self, write: Write, key: str | None) -> Outcome:
-        if key is not None:
-            bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+        check_idempotency_key(key)
         if self.key and key:
             return self.send(write.with_key(key))
         if self.key:
@@ -2841,11 +3004,13 @@ class Ledger(Gateway):
     def post_all(
         self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
     ) -> Outcome:
-        """Posts journal entries, all or none. If one is refused, the outcome's entry is its place.
-        The gateway signs up to 110,000; with a signing key they have to fit one command."""
-        write = batch_write(entries, signs=bool(self.key))
-        outcome = self._write(write, idempotency_key)
-        return name_refused_entry(outcome, len(write.body["entries"])) if self.key else outcome
+        """Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry
+        is its place."""
+        writes = entry_writes(entries)
+        if self.key and not fits_group(writes):
+            return self._send_batch(self.key, [w.text for w in writes], idempotency_key)
+        outcome = self._write(batch_write(writes), idempotency_key)
+        return name_refused_entry(outcome, len(writes)) if self.key else outcome
 
     def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
         """Sends a journal command or calls a function, with an argument in the place of each ?.

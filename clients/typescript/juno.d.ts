@@ -676,7 +676,7 @@ export interface Outcome {
 	replayed?: boolean;
 	/** Of postAll: the place of the refused entry, from 0. */
 	entry?: number;
-	/** The signed bytes in base64, unless the gateway signed. */
+	/** The signed command in base64, of a batch the first, unless the gateway signed. */
 	command?: string;
 }
 export interface Options {
@@ -694,6 +694,7 @@ export declare class Ledger {
 	readonly hash: Hex;
 	private next;
 	private readonly outcomes;
+	private readonly turns;
 	private constructor();
 	/** Connects to a gateway, such as http://127.0.0.1:7180. */
 	static open(url: string, options?: Options): Promise<Ledger>;
@@ -703,17 +704,21 @@ export declare class Ledger {
 	private skipUsedNumbers;
 	/** Returns the bytes of a command. They can be submitted again and again, and run once. */
 	sign(text: string, language?: number, expires?: number): Uint8Array;
-	/** Returns what became of a signed command. Throws Problem if it is not in the log, and Unknown
-	 * if nobody answers within some seconds. */
+	/** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
+	 * Unknown if nobody answers within some seconds. */
 	submit(payload: Uint8Array, tries?: number): Promise<Outcome>;
 	/** Signs a command and submits it. It signs again only if that cannot execute the command twice:
 	 * another one provably has its number, or it has a reference. */
 	send(text: string, tries?: number): Promise<Outcome>;
+	/** Repeats an attempt, which signs and submits what begins with text, as send describes. */
+	private renumbering;
+	/** Is send for an atomic batch. */
+	private sendBatch;
 	private write;
 	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
 	post(postings: readonly Posting[], options?: EntryOptions): Promise<Outcome>;
-	/** Posts journal entries, all or none. If one is refused, the outcome's entry is its place. The
-	 * gateway signs up to 110,000; with a signing key they have to fit one command. */
+	/** Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry is
+	 * its place. */
 	postAll(entries: readonly NewEntry[], options?: {
 		idempotencyKey?: string;
 	}): Promise<Outcome>;

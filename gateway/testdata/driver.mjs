@@ -35,6 +35,16 @@ async function call({ ledger: n, method, args, options }) {
       await Promise.all(Array.from({ length: args[1] }, work));
       return all;
     }
+    case "post_all_among_sends": {
+      let done = false;
+      const work = async () => {
+        while (!done) all.push(await ledger.send(args[1]));
+      };
+      const workers = Array.from({ length: 4 }, work);
+      const batch = call({ ledger: n, method: "post_all", args, options });
+      await Promise.all([...workers, batch.finally(() => (done = true))]);
+      return all.length;
+    }
     case "sign":
       return Buffer.from(ledger.sign(...args)).toString("hex");
     case "submit":

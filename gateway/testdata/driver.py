@@ -45,6 +45,16 @@ def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, A
     if method == "send_concurrently":
         with concurrent.futures.ThreadPoolExecutor(args[1]) as threads:
             return list(threads.map(ledger.send, [args[0]] * args[2]))
+    if method == "post_all_among_sends":
+        with concurrent.futures.ThreadPoolExecutor(5) as threads:
+            batch = threads.submit(call, ledger, "post_all", args[:1], {})
+
+            def send(_: int) -> int:
+                return sum(1 for _ in iter(batch.done, True) if ledger.send(args[1]))
+
+            sent = sum(threads.map(send, range(4)))
+            batch.result()
+            return sent
     if method == "sign":
         return ledger.sign(*args).hex()
     if method == "submit":

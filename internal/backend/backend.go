@@ -31,7 +31,8 @@ type Backend interface {
 
 	// Signer returns what signs and submits commands as a client whose key is here.
 	Signer(name string) (Signer, error)
-	// Carry submits a command that its client has signed elsewhere, and waits for the outcome.
+	// Carry submits a command or an atomic batch that its client has signed elsewhere, and waits
+	// for the outcome of the first command.
 	Carry(ctx context.Context, payload []byte) (juno.Outcome, error)
 	// ClientOf returns the client that has a key; "" for an unknown key.
 	ClientOf(ctx context.Context, key juno.KeyID) (string, error)

@@ -8,6 +8,7 @@ import (
 	"juno/internal/caller"
 	"juno/internal/journal"
 	"juno/internal/scope"
+	"juno/internal/submit"
 )
 
 // guard is the backend of the HTTP and PostgreSQL ports, whose callers may have a scope. It does
@@ -139,11 +140,11 @@ func (g guard) NextRequest(ctx context.Context, key juno.KeyID) (juno.RequestID,
 // Carry implements Backend.
 func (g guard) Carry(ctx context.Context, payload []byte) (juno.Outcome, error) {
 	if scope.From(ctx).Limited() {
-		c, err := juno.ParseCommand(payload)
+		key, _, err := submit.SignerOf(payload)
 		if err != nil {
 			return juno.Outcome{}, err
 		}
-		client, err := g.ClientOf(ctx, c.Key)
+		client, err := g.ClientOf(ctx, key)
 		if err == nil {
 			err = g.mayWrite(ctx, client)
 		}

@@ -20,6 +20,7 @@ import (
 	"juno/feed"
 	"juno/gateway/explorer"
 	"juno/internal/backend"
+	"juno/internal/submit"
 	"juno/internal/testenv"
 )
 
@@ -331,6 +332,53 @@ func (w *world) signed(client, text string) string {
 	c := juno.Command{Request: next + 50, Language: juno.CommandLanguage(text), Text: text}
 	c.Sign(key, w.ledger.Directory().Genesis.ID())
 	return `POST /v1/commands {"command":"` + base64.StdEncoding.EncodeToString(c.Payload()) + `"}`
+}
+
+// signedBatch returns a request with an atomic batch that a client has signed.
+func (w *world) signedBatch(client string, texts ...string) string {
+	key, err := w.ledger.Directory().ClientKey(client)
+	w.must(err)
+	_, next := w.ledger.ClientOf(key.Public().ID())
+	commands, err := submit.Commands(texts)
+	w.must(err)
+	head, all := juno.SignAtomicBatch(key, w.ledger.Directory().Genesis.ID(), next+5000, commands)
+	payload := head.Payload()
+	for _, c := range all {
+		payload = juno.AppendBytes(payload, c)
+	}
+	return `POST /v1/batches {"batch":"` + base64.StdEncoding.EncodeToString(payload) + `"}`
+}
+
+func TestSignedBatches(t *testing.T) {
+	const cent = `Post debit "shop" 0.01 USD, credit "Café Nord" 0.01 USD`
+	const outside = `Post debit "zebraone" 1 USD, credit "shop" 1 USD`
+	const balance = "GET /v1/accounts/shop"
+	for _, voters := range []int{0, 4} {
+		w := newPrivate(t, voters, hiddenA).served("bank", voters > 0)
+		theirs := w.signedBatch("bank", cent, cent)
+		for _, token := range []string{"reader", "till", "boss"} {
+			w.want(w.fetch(token, theirs), "403\n")
+		}
+		refused := w.signedBatch("shop", cent, cent, outside)
+		for _, replayed := range []string{"", `"replayed":true`} {
+			answer := strings.ReplaceAll(w.fetch("till", refused), "zebraone", "")
+			w.want(answer, `"code":"E-AUTH"`, `"message":"entries[2]: `, `"entry":2`, replayed)
+		}
+		w.want(w.fetch("till", balance), `"105"`)
+
+		cents := slices.Repeat([]string{cent}, 5000)
+		many, other := w.signedBatch("shop", cents...), w.signedBatch("shop", cent, outside)
+		for _, replayed := range []string{"", `"replayed":true`} {
+			w.want(w.fetch("till", many), `"status":"applied"`, `"client":"shop"`, replayed)
+			w.want(w.fetch("till", balance), `"55"`)
+		}
+		w.want(w.fetch("till", other), "409\n")
+
+		// The gateway's own key, in a batch that another program has signed.
+		const adjust = "AdjustAccount shop 1 USD"
+		w.want(w.fetch("all", w.signedBatch("bank", adjust, adjust)), `"status":"applied"`)
+		w.want(w.fetch("till", balance), `"57"`)
+	}
 }
 
 // checkWrites takes servers of one ledger that sign as shop and as bank.

@@ -12,6 +12,7 @@ import (
 	"juno/internal/backend"
 	"juno/internal/caller"
 	"juno/internal/scope"
+	"juno/internal/submit"
 	"juno/internal/transaction"
 	"juno/postgres"
 )
@@ -61,11 +62,11 @@ func (loggedLedger) Guards(scope.Scope) {}
 
 // Submit implements gateway.Ledger.
 func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcome, err error) {
-	c, err := juno.ParseCommand(payload)
+	key, request, err := submit.SignerOf(payload)
 	if err != nil {
 		return o, err
 	}
-	client, err := l.ClientOf(ctx, c.Key)
+	client, err := l.ClientOf(ctx, key)
 	if err != nil {
 		return o, err
 	}
@@ -76,7 +77,7 @@ func (l loggedLedger) Submit(ctx context.Context, payload []byte) (o juno.Outcom
 	defer release()
 	_, err = write(ctx, l.log, client, func() (_ []juno.Outcome, err error) {
 		o, err = l.Ledger.Submit(ctx, payload)
-		o.Request = c.Request
+		o.Request = request
 		return []juno.Outcome{o}, err
 	})
 	return o, err

@@ -179,7 +179,7 @@ var arrows = map[string]string{
 		"internal/caller internal/command internal/query internal/scope " +
 		"internal/cost internal/reading internal/submit postgres shell verify verify/files " +
 		"internal/optional",
-	"internal/serve": ". internal/caller internal/rawconn internal/transaction " +
+	"internal/serve": ". internal/caller internal/rawconn internal/submit internal/transaction " +
 		"client dataset db/sql gateway internal/backend internal/cli postgres " +
 		"internal/scope server",
 	"internal/demo": ". client cluster/consensus cluster/rpc contracts embedded internal/cli " +

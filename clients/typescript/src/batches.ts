@@ -21,28 +21,30 @@ function entryWrite(entry: NewEntry, i: number): Write {
   }
 }
 
-/** Returns entries as a batch for the gateway to sign, and as a group if the client signs. */
-export function batchWrite(entries: readonly NewEntry[], signs: boolean): Write {
-  const [texts, bodies]: [string[], object[]] = [[], []];
+/** Returns the write of each entry of a batch. */
+export function entryWrites(entries: readonly NewEntry[]): Write[] {
+  const all: Write[] = [];
   let size = 0;
   for (const [i, entry] of entries.entries()) {
-    const { text, body } = entryWrite(entry, i);
-    size += utf8(text).length;
+    const write = entryWrite(entry, i);
+    size += utf8(write.text).length;
     if (i === ENTRIES_MAX || size > TEXT_BYTES_MAX) {
       throw new RangeError(`a batch holds at most ${ENTRIES_MAX} entries, 15 MiB of text`);
     }
-    if (signs && size + i * "; ".length > GROUP_TEXT_BYTES_MAX) {
-      throw new RangeError(
-        `with a signing key the entries are one command, and only ${i} of them fit; ` +
-          "for more, open the ledger without a key, so that the gateway signs",
-      );
-    }
-    if (signs) texts.push(text);
-    bodies.push(body);
+    all.push(write);
   }
-  if (!bodies.length) throw new RangeError("a batch has no entries");
-  const text = `Group { ${texts.join("; ")} }`;
-  return { text, method: "POST", path: "/v1/batches", body: { entries: bodies } };
+  if (!all.length) throw new RangeError("a batch has no entries");
+  return all;
+}
+
+const statements = (all: Write[]) => all.map((write) => write.text).join("; ");
+
+export const fitsGroup = (all: Write[]) => utf8(statements(all)).length <= GROUP_TEXT_BYTES_MAX;
+
+/** Returns writes as a batch for the gateway to sign, and as a group if the client signs. */
+export function batchWrite(all: Write[]): Write {
+  const body = { entries: all.map((write) => write.body) };
+  return { text: `Group { ${statements(all)} }`, method: "POST", path: "/v1/batches", body };
 }
 
 /** Names the refused entry of a group as the gateway names that of a batch. */

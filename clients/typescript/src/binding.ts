@@ -26,8 +26,18 @@ function isOfPayload({ entry, signed }: Receipt, payload: Uint8Array): boolean {
   return fields(signed) === fields(sent) && signed.text === sent.text;
 }
 
-/** Requires a receipt to be of the command that has an outcome, and to have the same result. */
-export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, outcome: Outcome) {
+/** Returns the receipt of the first command of the batch that has a receipt's at a place. */
+async function firstOfBatch(gateway: Gateway, ledger: Hex, r: Receipt, place: number) {
+  const { head, signed, entry } = r;
+  const there = head && signed?.kind === COMMAND && signed.request - head.first === BigInt(place);
+  want(there, `entry ${entry.index} is not command ${place} of a batch`);
+  const first = await fetchReceipt(gateway, ledger, Number(entry.index) - place);
+  verify(first.text, ledger);
+  return first.r;
+}
+
+/** Requires a receipt to be of the command of an outcome, or of the entry that it replayed. */
+async function checkSent(gateway: Gateway, ledger: Hex, r: Receipt, outcome: Outcome) {
   const [payload, index] = [fromBase64(outcome.command!), r.entry.index];
   const other = `entry ${index} is not the command that was sent`;
   if (!isOfPayload(r, payload)) {
@@ -39,6 +49,14 @@ export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, ou
     want(isOfPayload(own, payload) && own.result && !own.result.words.gas, other);
     want(own.result.value.startsWith(`replay of entry ${index} at `), other);
   }
+}
+
+/** Requires a receipt to be of the command that has an outcome, and to have the same result. */
+export async function checkOutcome(gateway: Gateway, ledger: Hex, r: Receipt, outcome: Outcome) {
+  const [index, place] = [r.entry.index, outcome.entry];
+  const later = place && whole(fromBase64(outcome.command!), readCommand).form === 1;
+  const sent = later ? await firstOfBatch(gateway, ledger, r, place) : r;
+  await checkSent(gateway, ledger, sent, outcome);
   if (!r.result) return;
   const { status, code, value } = r.result;
   const same = code === (outcome.code ?? "") && value === (outcome.value ?? "");

@@ -1,6 +1,6 @@
 // The client of a ledger behind a gateway (juno gateway DIR).
 
-import { batchWrite, nameRefusedEntry } from "./batches.ts";
+import { batchWrite, entryWrites, fitsGroup, nameRefusedEntry } from "./batches.ts";
 import { checkOutcome, fetchReceipt, proveTaken } from "./binding.ts";
 import { fixed, join, sized, unhex, utf8, uvarint, want, whole, type Hex } from "./bytes.ts";
 import { bindCommand, type Argument, type Call } from "./calls.ts";
@@ -14,7 +14,11 @@ import { isIdempotent, onlyLanguageOf } from "./language.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
-import { newCallTag, random64, submitOnce, untilKnown, type Outcome } from "./submission.ts";
+import { ATOMIC_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
+import { signBatch, submitBatchOnce } from "./signed_batches.ts";
+import { newCallTag, newIdempotencyKey, random64, submitOnce } from "./submission.ts";
+import { untilKnown, type Outcome } from "./submission.ts";
+import { Turns } from "./turns.ts";
 import * as writes from "./writes.ts";
 
 export interface Options {
@@ -35,6 +39,7 @@ const OUTCOMES_KEPT = 1024; // receipt(index) knows the commands of so many outc
 export class Ledger {
   private next = 1n; // number of the next request
   private readonly outcomes: Outcome[] = [];
+  private readonly turns = new Turns();
 
   private constructor(
     readonly url: string,
@@ -76,12 +81,13 @@ export class Ledger {
     return join(body, sign(key, COMMAND, this.hash, body));
   }
 
-  /** Returns what became of a signed command. Throws Problem if it is not in the log, and Unknown
-   * if nobody answers within some seconds. */
+  /** Returns what became of a signed command or batch. Throws Problem if it is not in the log, and
+   * Unknown if nobody answers within some seconds. */
   async submit(payload: Uint8Array, tries = TRIES): Promise<Outcome> {
     const unknown = (cause: unknown) => new Unknown(payload, cause);
     const taken = () => proveTaken(this.gateway, this.hash, payload);
-    const outcome = await untilKnown(() => submitOnce(this.gateway, payload, taken), tries, unknown);
+    const once = payload[0] === ATOMIC_HEAD ? submitBatchOnce : submitOnce;
+    const outcome = await untilKnown(() => once(this.gateway, payload, taken), tries, unknown);
     if (this.outcomes.push({ ...outcome }) > OUTCOMES_KEPT) this.outcomes.shift();
     return outcome;
   }
@@ -89,11 +95,17 @@ export class Ledger {
   /** Signs a command and submits it. It signs again only if that cannot execute the command twice:
    * another one provably has its number, or it has a reference. */
   async send(text: string, tries?: number): Promise<Outcome> {
+    const attempt = () => this.submit(this.sign(text), tries);
+    return this.turns.take(false, () => this.renumbering(text, attempt));
+  }
+
+  /** Repeats an attempt, which signs and submits what begins with text, as send describes. */
+  private async renumbering(text: string, attempt: () => Promise<Outcome>): Promise<Outcome> {
     for (let signed = 1; ; signed++) {
       const lag = signed === 1 ? NUMBERS_LAG_MAX : 0n;
       if (this.key) await this.skipUsedNumbers(lag).catch(() => {}); // submit reports failures
       try {
-        return await this.submit(this.sign(text), tries);
+        return await attempt();
       } catch (err) {
         const safe = err instanceof NumberUsed || (err instanceof NumberTooOld && isIdempotent(text));
         if (!safe || signed === RENUMBERINGS_MAX) throw err;
@@ -101,11 +113,26 @@ export class Ledger {
     }
   }
 
+  /** Is send for an atomic batch. */
+  private sendBatch(key: Key, plain: string[], given?: string): Promise<Outcome> {
+    writes.checkIdempotencyKey(given);
+    const texts = keyedTexts(plain, given ?? newIdempotencyKey());
+    const long = texts.length >= LONG_BATCH_MIN;
+    const attempt = async () => {
+      const first = long ? farAhead(this.next) : this.next;
+      const end = first + BigInt(texts.length);
+      if (!long) this.next = end;
+      const outcome = await this.submit(signBatch(key, this.hash, first, texts));
+      if (this.next < end) this.next = end; // only now: a later number would outdate the batch
+      return outcome;
+    };
+    return this.turns.take(long, () => this.renumbering(texts[0]!, attempt));
+  }
+
   private write({ text, method, path, body }: writes.Write, given?: string): Promise<Outcome> {
-    const valid = "an idempotency key: 1 to 200 visible ASCII characters";
-    if (given !== undefined) writes.bareWord(given, "[!-~]{1,200}", valid);
+    writes.checkIdempotencyKey(given);
     if (this.key) return this.send(given ? writes.withKey(text, given) : text);
-    const key = given ?? `${random64().toString(16)}-${random64().toString(16)}`;
+    const key = given ?? newIdempotencyKey();
     const unknown = (cause: unknown) => new Unknown(new Uint8Array(), cause, key);
     return untilKnown(() => this.gateway.ask<Outcome>(path, body, method, key), TRIES, unknown);
   }
@@ -115,14 +142,19 @@ export class Ledger {
     return this.write(writes.post(postings, options), options.idempotencyKey);
   }
 
-  /** Posts journal entries, all or none. If one is refused, the outcome's entry is its place. The
-   * gateway signs up to 110,000; with a signing key they have to fit one command. */
+  /** Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry is
+   * its place. */
   async postAll(
     entries: readonly NewEntry[],
     options: { idempotencyKey?: string } = {},
   ): Promise<Outcome> {
     writes.checkOptions(options, []);
-    const outcome = await this.write(batchWrite(entries, !!this.key), options.idempotencyKey);
+    const all = entryWrites(entries);
+    if (this.key && !fitsGroup(all)) {
+      const texts = all.map((write) => write.text);
+      return this.sendBatch(this.key, texts, options.idempotencyKey);
+    }
+    const outcome = await this.write(batchWrite(all), options.idempotencyKey);
     return this.key ? nameRefusedEntry(outcome, entries.length) : outcome;
   }
 

@@ -27,7 +27,7 @@ export interface Outcome {
   replayed?: boolean;
   /** Of postAll: the place of the refused entry, from 0. */
   entry?: number;
-  /** The signed bytes in base64, unless the gateway signed. */
+  /** The signed command in base64, of a batch the first, unless the gateway signed. */
   command?: string;
 }
 
@@ -37,6 +37,8 @@ const CALL_TAG_MIN = 2n ** 52n;
 export const random64 = () => BigInt("0x" + hex(randomBytes(8)));
 
 export const newCallTag = () => CALL_TAG_MIN + (random64() % CALL_TAG_MIN);
+
+export const newIdempotencyKey = () => hex(randomBytes(16));
 
 /** Returns the request number of a tagged command. */
 export function taggedRequest(payload: Uint8Array): bigint | undefined {

@@ -63,6 +63,11 @@ export function bareWord(word: string, pattern: string, what: string): string {
   throw new RangeError(`"${String(word).slice(0, 80)}" is not ${what}`);
 }
 
+export function checkIdempotencyKey(key: string | undefined) {
+  const valid = "an idempotency key: 1 to 200 visible ASCII characters";
+  if (key !== undefined) bareWord(key, "[!-~]{1,200}", valid);
+}
+
 export function dateText(date: string): string {
   bareWord(date, "(?!0000)\\d{4}-\\d\\d-\\d\\d", "a date such as 2026-01-31");
   if (new Date(date).toJSON()?.startsWith(date)) return date;

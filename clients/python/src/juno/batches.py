@@ -1,7 +1,7 @@
 """Journal entries that apply all or not at all."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from .journal import NewEntry
 from .submission import Outcome
@@ -12,9 +12,9 @@ BATCH_TEXT_BYTES_MAX = 15 << 20
 GROUP_TEXT_BYTES_MAX = 65_000  # the rest of a command is for an idempotency key
 
 
-def batch_write(entries: Iterable[NewEntry], signs: bool) -> Write:
-    """Returns entries as a batch for the gateway to sign, and as a group if the client signs."""
-    texts, bodies, size = [], [], 0
+def entry_writes(entries: Iterable[NewEntry]) -> list[Write]:
+    """Returns the write of each entry of a batch."""
+    writes, size = [], 0
     for i, entry in enumerate(entries):
         try:
             if not isinstance(entry, NewEntry):
@@ -26,17 +26,20 @@ def batch_write(entries: Iterable[NewEntry], signs: bool) -> Write:
         size += len(write.text.encode())
         if i == BATCH_ENTRIES_MAX or size > BATCH_TEXT_BYTES_MAX:
             raise ValueError(f"a batch holds at most {BATCH_ENTRIES_MAX} entries, 15 MiB of text")
-        if signs and size + i * len("; ") > GROUP_TEXT_BYTES_MAX:
-            raise ValueError(
-                f"with a signing key the entries are one command, and only {i} of them fit; "
-                "for more, open the ledger without a key, so that the gateway signs"
-            )
-        if signs:
-            texts.append(write.text)
-        bodies.append(write.body)
-    if not bodies:
+        writes.append(write)
+    if not writes:
         raise ValueError("a batch has no entries")
-    return Write(f"Group {{ {'; '.join(texts)} }}", "POST", "/v1/batches", {"entries": bodies})
+    return writes
+
+
+def fits_group(writes: Sequence[Write]) -> bool:
+    return len("; ".join(w.text for w in writes).encode()) <= GROUP_TEXT_BYTES_MAX
+
+
+def batch_write(writes: Sequence[Write]) -> Write:
+    """Returns writes as a batch for the gateway to sign, and as a group if the client signs."""
+    group = f"Group {{ {'; '.join(w.text for w in writes)} }}"
+    return Write(group, "POST", "/v1/batches", {"entries": [w.body for w in writes]})
 
 
 def name_refused_entry(outcome: Outcome, count: int) -> Outcome:

@@ -32,8 +32,17 @@ def is_of_payload(r: Thing, payload: bytes) -> bool:
     return all(getattr(r.signed, field) == getattr(sent, field) for field in fields)
 
 
-def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
-    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+def first_of_batch(gateway: Gateway, ledger: bytes, r: Thing, place: int) -> Thing:
+    """Returns the receipt of the first command of the batch that has a receipt's at a place."""
+    there = r.head and r.signed.request - r.head.first == place
+    want(there, f"entry {r.entry.index} is not command {place} of a batch")
+    text, first = fetch_receipt(gateway, ledger, r.entry.index - place)
+    verify(text, ledger)
+    return first
+
+
+def check_sent(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command of an outcome, or of the entry that it replayed."""
     payload, index = base64.b64decode(outcome["command"]), r.entry.index
     other = f"entry {index} is not the command that was sent"
     if not is_of_payload(r, payload):
@@ -46,6 +55,15 @@ def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -
         verify(text, ledger)
         want(is_of_payload(own, payload) and own.result and "gas" not in own.result.words, other)
         want(own.result.value.startswith(f"replay of entry {index} at "), other)
+
+
+def check_outcome(gateway: Gateway, ledger: bytes, r: Thing, outcome: Outcome) -> None:
+    """Requires a receipt to be of the command that has an outcome, and to have the same result."""
+    index, place = r.entry.index, outcome.get("entry")
+    if place and whole(base64.b64decode(outcome["command"]), read_command).form == 1:
+        check_sent(gateway, ledger, first_of_batch(gateway, ledger, r, place), outcome)
+    else:
+        check_sent(gateway, ledger, r, outcome)
     if r.result:
         status = "applied" if r.result.status == 1 else "refused"
         told = outcome["status"], outcome.get("code", ""), outcome.get("value", "")

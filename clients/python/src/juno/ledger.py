@@ -9,10 +9,10 @@ import os
 import secrets
 import threading
 import urllib.parse
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, get_args
 
-from .batches import batch_write, name_refused_entry
+from .batches import batch_write, entry_writes, fits_group, name_refused_entry
 from .binding import check_outcome, fetch_receipt, prove_taken
 from .calls import bind_command
 from .encoding import sized, uvarint, whole
@@ -36,8 +36,17 @@ from .language import is_idempotent, only_language_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
 from .signatures import COMMAND, read_key, to_be_signed
+from .signed_batches import (
+    ATOMIC_HEAD,
+    LONG_BATCH_MIN,
+    far_ahead,
+    keyed_texts,
+    sign_batch,
+    submit_batch_once,
+)
 from .submission import Outcome, new_call_tag, submit_once, until_known
-from .writes import Clauses, Write, bare_word, date_text, entry_write, quote_name
+from .turns import Turns
+from .writes import Clauses, Write, check_idempotency_key, date_text, entry_write, quote_name
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
@@ -68,6 +77,7 @@ class Ledger(Gateway):
         super().__init__(url, token)
         self.key = read_key(key) if key else None
         self._next, self._explicit = 0, False
+        self._turns = Turns()
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
         self.hash: bytes = whole(genesis, read_genesis).ledger
@@ -111,16 +121,24 @@ class Ledger(Gateway):
         return body + secret.sign(to_be_signed(COMMAND, self.hash, body))
 
     def submit(self, payload: bytes, tries: int = 8) -> Outcome:
-        """Returns what became of a signed command: its status is applied or refused. Raises Problem
-        if it is not in the log, and Unknown if nobody answers within some seconds."""
+        """Returns what became of a signed command or batch: its status is applied or refused.
+        Raises Problem if it is not in the log, and Unknown if nobody answers for some seconds."""
         taken = functools.partial(prove_taken, self, self.hash, payload)
-        outcome = until_known(lambda: submit_once(self, payload, taken), tries, Unknown(payload))
+        attempt = functools.partial(submit_once, self, payload, taken)
+        if payload.startswith(ATOMIC_HEAD):
+            attempt = functools.partial(submit_batch_once, self, payload)
+        outcome = until_known(attempt, tries, Unknown(payload))
         self._outcomes.append(outcome.copy())
         return outcome
 
     def send(self, text: str, tries: int = 8) -> Outcome:
         """Signs a command and submits it. It signs again only if that cannot execute the command
         twice: another one provably has its number, or it has a reference."""
+        with self._turns.take(alone=False):
+            return self._renumbering(text, lambda: self.submit(self.sign(text), tries))
+
+    def _renumbering(self, text: str, attempt: Callable[[], Outcome]) -> Outcome:
+        """Repeats an attempt, which signs and submits what begins with text, as send describes."""
         lag, signed = NUMBERS_LAG_MAX, 0
         while True:
             if self.key and self._next and not self._explicit:
@@ -128,15 +146,38 @@ class Ledger(Gateway):
                     self._skip_used_numbers(self.key[1], lag)
             lag, signed = 0, signed + 1
             try:
-                return self.submit(self.sign(text), tries)
+                return attempt()
             except (NumberUsed, NumberTooOld) as err:
                 safe = isinstance(err, NumberUsed) or is_idempotent(text)
                 if not safe or signed == RENUMBERINGS_MAX:
                     raise
 
+    def _send_batch(self, signer: tuple[Any, bytes], texts: list[str], key: str | None) -> Outcome:
+        """Is send for an atomic batch."""
+        check_idempotency_key(key)
+        explicit = self._explicit  # then the same numbers and texts are a retry
+        if key or not explicit:
+            texts = keyed_texts(texts, key or secrets.token_hex(16))
+        long = len(texts) >= LONG_BATCH_MIN and not explicit
+
+        def attempt() -> Outcome:
+            if not self._next:
+                self._skip_used_numbers(signer[1])
+            with self._numbering:
+                first = far_ahead(self._next) if long else self._next
+                if not long:
+                    self._next += len(texts)
+            tag = 0 if explicit else new_call_tag()
+            outcome = self.submit(sign_batch(signer, self.hash, first, tag, texts))
+            with self._numbering:  # only now: a later number in the log would outdate the batch
+                self._next = max(self._next, first + len(texts))
+            return outcome
+
+        with self._turns.take(alone=long):
+            return self._renumbering(texts[0], attempt)
+
     def _write(self, write: Write, key: str | None) -> Outcome:
-        if key is not None:
-            bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+        check_idempotency_key(key)
         if self.key and key:
             return self.send(write.with_key(key))
         if self.key:
@@ -163,11 +204,13 @@ class Ledger(Gateway):
     def post_all(
         self, entries: Iterable[NewEntry], *, idempotency_key: str | None = None
     ) -> Outcome:
-        """Posts journal entries, all or none. If one is refused, the outcome's entry is its place.
-        The gateway signs up to 110,000; with a signing key they have to fit one command."""
-        write = batch_write(entries, signs=bool(self.key))
-        outcome = self._write(write, idempotency_key)
-        return name_refused_entry(outcome, len(write.body["entries"])) if self.key else outcome
+        """Posts up to 110,000 journal entries, all or none. If one is refused, the outcome's entry
+        is its place."""
+        writes = entry_writes(entries)
+        if self.key and not fits_group(writes):
+            return self._send_batch(self.key, [w.text for w in writes], idempotency_key)
+        outcome = self._write(batch_write(writes), idempotency_key)
+        return name_refused_entry(outcome, len(writes)) if self.key else outcome
 
     def call(self, text: str, *args: object, idempotency_key: str | None = None) -> Outcome:
         """Sends a journal command or calls a function, with an argument in the place of each ?.

@@ -36,7 +36,7 @@ class Outcome(TypedDict):
     gas: NotRequired[int]
     replayed: NotRequired[bool]
     entry: NotRequired[int]  # of post_all: the place of the refused entry, from 0
-    command: NotRequired[str]  # the signed bytes in base64, unless the gateway signed
+    command: NotRequired[str]  # the signed (first) command in base64, unless the gateway signed
 
 
 def new_call_tag() -> int:

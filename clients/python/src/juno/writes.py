@@ -64,6 +64,11 @@ def bare_word(word: str, pattern: str, what: str) -> str:
     return word
 
 
+def check_idempotency_key(key: str | None) -> None:
+    if key is not None:
+        bare_word(key, "[!-~]{1,200}", "an idempotency key: 1 to 200 visible ASCII characters")
+
+
 def date_text(date: datetime.date | str) -> str:
     if isinstance(date, datetime.datetime):
         raise TypeError("a date has no time: pass its date() in the time zone of the books")

@@ -1,0 +1,87 @@
+// Atomic batches that the client signs (docs/FORMATS.md).
+//
+// A conflict may be about any of a batch's request numbers, and is not proven. Instead the first
+// command has an idempotency key, so the batch is applied once however often it is signed.
+
+import { fixed, hash, join, Reader, sized, unhex, utf8, uvarint, type Hex } from "./bytes.ts";
+import { readBatchHead } from "./formats.ts";
+import { NumberTooOld, Problem, toBase64, type Gateway } from "./gateway.ts";
+import { BATCH, sign, type Key } from "./signatures.ts";
+import { newCallTag, random64, taggedRequest, type Outcome } from "./submission.ts";
+import { quote } from "./writes.ts";
+
+/** The version of the head; a command begins with 1. */
+export const ATOMIC_HEAD = 2;
+/** More commands than fit beside others in the ledger's window of numbers. */
+export const LONG_BATCH_MIN = 1025;
+const LONG_BATCH_GAP = 1n << 22n; // more numbers than others use while such a batch is on its way
+
+/** Returns the first request number of a long batch, given the next unused one. */
+export const farAhead = (next: bigint) => next + LONG_BATCH_GAP + (random64() % LONG_BATCH_GAP);
+
+/** Gives the first command a key, and a digest of all. Ledgers keep that: it must not change. */
+export function keyedTexts(texts: string[], key: string): string[] {
+  const digest = hash("juno1/client-batch", utf8(texts.join("\n"))).slice(0, 32);
+  return [`Group key ${quote(key)} digest "${digest}" { ${texts[0]} }`, ...texts.slice(1)];
+}
+
+/** Returns the root of the Merkle tree over payloads (RFC 6962). */
+function rootOf(payloads: Uint8Array[]): Hex {
+  let level = payloads.map((payload) => hash("\0", payload));
+  while (level.length > 1) {
+    const above: Hex[] = [];
+    for (let i = 0; i < level.length; i += 2) {
+      above.push(i + 1 < level.length ? hash("\x01", level[i]!, level[i + 1]!) : level[i]!);
+    }
+    level = above;
+  }
+  return level[0]!;
+}
+
+/** Is join for more parts than a function takes arguments. */
+function joinAll(parts: Uint8Array[]): Uint8Array {
+  const all = new Uint8Array(parts.reduce((size, part) => size + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
+}
+
+/** Returns the bytes of an atomic batch of journal commands, numbered from first. */
+export function signBatch(key: Key, ledger: Hex, first: bigint, texts: string[]): Uint8Array {
+  const id = unhex(key.id);
+  const start = join(fixed(0x0101, 2), id);
+  const tagAndLanguage = join(uvarint(newCallTag()), fixed(3, 1));
+  const commands = texts.map((text, i) =>
+    join(start, uvarint(first + BigInt(i)), tagAndLanguage, sized(utf8(text))),
+  );
+  const numbers = join(uvarint(first), uvarint(commands.length));
+  const body = join(fixed(ATOMIC_HEAD, 1), id, numbers, unhex(rootOf(commands)));
+  return joinAll([body, sign(key, BATCH, ledger, body), ...commands.map(sized)]);
+}
+
+function firstCommand(payload: Uint8Array): Uint8Array {
+  const r = new Reader(payload);
+  readBatchHead(r);
+  return r.sized(512 << 10);
+}
+
+/** The command of the outcome is the first of the batch. */
+export async function submitBatchOnce(gateway: Gateway, payload: Uint8Array): Promise<Outcome> {
+  try {
+    const outcome = await gateway.ask<Outcome>("/v1/batches", { batch: toBase64(payload) });
+    return { ...outcome, command: toBase64(firstCommand(payload)) };
+  } catch (err) {
+    if (!(err instanceof Problem) || err.status !== 409) throw err;
+    const first = taggedRequest(firstCommand(payload));
+    if (!first) throw err;
+    const old = new NumberTooOld(
+      `409: the gateway says that the requests from ${first} on are used or too old, which ` +
+        "cannot be verified: check that the batch is not in the log before you send it again",
+    );
+    old.details = err.details;
+    throw old;
+  }
+}

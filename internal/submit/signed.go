@@ -1,0 +1,65 @@
+package submit
+
+import (
+	"fmt"
+
+	"juno"
+)
+
+// A signed atomic batch travels wherever the payload of a signed command does, and its first
+// command stands for it. Its bytes are those of its head, and then each command as a byte string.
+// The version of the head tells the two apart.
+
+const atomicHeadVersion = 2
+
+// IsSignedBatch reports whether a payload is to be read as a signed atomic batch.
+func IsSignedBatch(payload []byte) bool {
+	return len(payload) > 0 && payload[0] == atomicHeadVersion
+}
+
+// SignerOf returns the key and the first request number of a signed command or atomic batch.
+func SignerOf(payload []byte) (juno.KeyID, juno.RequestID, error) {
+	if IsSignedBatch(payload) {
+		h, _, err := readHead(juno.NewDecoder(payload), payload)
+		return h.Key, h.FirstRequest, err
+	}
+	c, err := juno.ParseCommandHead(payload)
+	return c.Key, c.Request, err
+}
+
+// ParseSignedBatch returns the head and the commands of a signed atomic batch, which share the
+// memory of the payload. It checks that they belong together, but not the signature.
+func ParseSignedBatch(payload []byte) (Unit, error) {
+	d := juno.NewDecoder(payload)
+	h, head, err := readHead(d, payload)
+	if err != nil {
+		return Unit{}, err
+	}
+	u := Unit{First: h.FirstRequest, Count: h.Count, Type: juno.EntryBatchHead, Payload: head}
+	for len(u.Commands) < h.Count && d.Err() == nil {
+		u.Commands = append(u.Commands, d.Bytes(juno.EntryPayloadBytesMax))
+	}
+	if err := d.Done(); err != nil {
+		return Unit{}, fmt.Errorf("the commands of the batch: %w", err)
+	}
+	if err := h.CheckBatch(u.Commands); err != nil {
+		return Unit{}, fmt.Errorf("%w: %w", juno.ErrMalformed, err)
+	}
+	return u, nil
+}
+
+// readHead reads the head that the payload of a new decoder begins with, and returns its bytes too.
+func readHead(d *juno.Decoder, payload []byte) (juno.BatchHead, []byte, error) {
+	d.Version(atomicHeadVersion, "batch head")
+	d.Fixed(juno.KeyIDBytes)
+	d.Uvarint()
+	d.Uvarint()
+	d.Hash()
+	d.Fixed(juno.SignatureBytes)
+	if err := d.Err(); err != nil {
+		return juno.BatchHead{}, nil, fmt.Errorf("batch head: %w", err)
+	}
+	head := payload[:d.Offset()]
+	h, err := juno.ParseBatchHead(head)
+	return h, head, err
+}
