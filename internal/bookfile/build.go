@@ -106,11 +106,14 @@ func (b *builder) describe(r *row) {
 	b.entry.described = len(memo)
 }
 
+// textSeparator stands between the texts of a memo.
+const textSeparator = " | "
+
 func joined(a, b string) string {
 	if a == "" || b == "" {
 		return a + b
 	}
-	return a + " | " + b
+	return a + textSeparator + b
 }
 
 func (b *builder) tag(name, value string) {

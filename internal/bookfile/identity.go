@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,7 +46,7 @@ type Identities struct {
 // Identities returns those of an entry of the file.
 func (f *File) Identities(e *Entry) Identities {
 	var h hasher
-	b := builder{File: f, entry: *e, description: e.Memo[:e.described]}
+	b := builder{File: f, entry: *e, description: e.Description()}
 	derived := func() Series {
 		return Series{strings.TrimSuffix(h.derivedReference(h.content(&b), 1), "1"), true}
 	}
@@ -53,7 +54,7 @@ func (f *File) Identities(e *Entry) Identities {
 	for _, id := range [...]string{e.opening, e.ID, e.label, e.PaymentID} {
 		if id != "" && !slices.ContainsFunc(all.Names, func(n Name) bool { return n.ID == id }) {
 			b.id = id
-			all.Names = append(all.Names, Name{id, Series{stem: b.idPrefix() + id}, derived()})
+			all.Names = append(all.Names, Name{id, Series{stem: f.IDPrefix(e) + id}, derived()})
 		}
 	}
 	switch {
@@ -65,6 +66,45 @@ func (f *File) Identities(e *Entry) Identities {
 		all.Own = all.Names[0].Given
 	}
 	return all
+}
+
+// Description returns the memo without the notes.
+func (e *Entry) Description() string { return e.Memo[:e.described] }
+
+// Descriptions yields what the Description of an entry with a memo can be, the longest first.
+func Descriptions(memo string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		end := len(memo)
+		for end >= 0 && yield(memo[:end]) {
+			end = strings.LastIndex(memo[:end], textSeparator)
+		}
+	}
+}
+
+// IsDerived reports whether a reference comes from the content of an entry, and not from an id.
+func IsDerived(reference string) bool {
+	return strings.HasPrefix(reference, derivedPrefix) &&
+		!strings.HasPrefix(reference, hashedIDPrefix)
+}
+
+// IDOf returns the id that gave a reference, with its IDPrefix; it is empty for a hash.
+func IDOf(reference string) string {
+	if strings.HasPrefix(reference, derivedPrefix) {
+		return ""
+	}
+	if i := strings.LastIndex(reference, OccurrenceMark); i > 0 && allDigits(reference[i+1:]) {
+		return reference[:i]
+	}
+	return reference
+}
+
+// EndsInNumber reports whether a file of this shape gives a reference to an id that is a number.
+func (f *File) EndsInNumber(reference string) bool {
+	id := strings.TrimSuffix(IDOf(reference), ".0")
+	if f.Shape == Statement {
+		id = id[strings.LastIndex(id, "/")+1:]
+	}
+	return id != "" && allDigits(id)
 }
 
 // findPaymentIDs looks for the column that transfers has too, unless --columns made it no id.

@@ -16,6 +16,7 @@ import (
 // next import of a known file add every entry again; TestReferencesAreStable pins them.
 const (
 	derivedPrefix     = "import:"
+	hashedIDPrefix    = derivedPrefix + "id:"
 	referenceBytesMax = 128
 )
 
@@ -112,11 +113,12 @@ func (f *File) IDHint() string {
 
 // idReference returns the reference that the entry's id gives. The ids of a statement are unique
 // only within its account.
-func (b *builder) idReference() string { return referenceOf(b.idPrefix() + b.id) }
+func (b *builder) idReference() string { return referenceOf(b.IDPrefix(&b.entry) + b.id) }
 
-func (b *builder) idPrefix() string {
-	if b.Shape == Statement {
-		return b.entry.Postings[0].Account + "/"
+// IDPrefix returns what precedes the id in the reference of an entry.
+func (f *File) IDPrefix(e *Entry) string {
+	if f.Shape == Statement {
+		return e.Postings[0].Account + "/"
 	}
 	return ""
 }
@@ -125,7 +127,7 @@ func (b *builder) idPrefix() string {
 func referenceOf(reference string) string {
 	if len(reference) > referenceBytesMax || juno.CheckName(reference) != nil {
 		sum := sha256.Sum256([]byte(reference))
-		return derivedPrefix + "id:" + hex.EncodeToString(sum[:16])
+		return hashedIDPrefix + hex.EncodeToString(sum[:16])
 	}
 	return reference
 }

@@ -123,8 +123,10 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		if n++; p.known[n] {
 			return nil
 		}
-		p.statement(e, &st)
-		st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)
+		p.command(e, n, &st)
+		if st.Entry.ID != "" { // the content leaves the id out
+			return add(st.String(), n)
+		}
 		text = st.AppendContent(text[:0])
 		return add(string(text), n)
 	})

@@ -13,6 +13,9 @@ import (
 // errTooLarge ends the reading of a file that does not fit one atomic batch.
 var errTooLarge = errors.New("the file does not fit one atomic batch")
 
+// conflicts are the refusals that another import of the same rows causes.
+var conflicts = []juno.Code{juno.CodeReference, juno.CodeID, juno.CodeExists}
+
 // applyAtomic applies the plan in atomic batches. The ledger refuses one of which it has a part, so
 // the file is planned again for as long as another importer makes progress.
 func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) error {
@@ -20,7 +23,7 @@ func (p *Plan) applyAtomic(ctx context.Context, r *Result, progress func()) erro
 		before := *r
 		err := p.applyBatches(ctx, r, progress)
 		refused, ok := errors.AsType[*refusedError](err)
-		if !ok || refused.code != juno.CodeReference && refused.code != juno.CodeExists {
+		if !ok || !slices.Contains(conflicts, refused.code) {
 			return p.explain(err)
 		}
 		next, failed := Check(ctx, p.ledger, p.file, p.client, p.create, nil)

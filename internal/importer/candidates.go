@@ -134,6 +134,38 @@ func (b *books) describe(all []*candidate) error {
 	return err
 }
 
+// countChanged counts the rows that differ from the entries which were found to account for them.
+func (c *checker) countChanged(rows map[usedAt]*row) error {
+	var references []string
+	for at := range rows {
+		references = append(references, at.reference)
+	}
+	uses, err := c.usesOf(references)
+	if err != nil {
+		return err
+	}
+	var all []*candidate
+	for reference, found := range uses {
+		for _, u := range found {
+			if k := (&candidate{use: u, reference: reference}); rows[k.at()] != nil {
+				all = append(all, k)
+			}
+		}
+	}
+	err = c.books.describe(all)
+	for _, k := range all {
+		if !rows[k.at()].isSame(k) {
+			c.Changed++
+		}
+	}
+	return err
+}
+
+// useOf reads a row of reference, actor, log_index and digest.
+func (c *checker) useOf(row []juno.Value) use {
+	return use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
+}
+
 // usesOf returns the uses of those references that the ledger has.
 func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	uses := map[string][]use{}
@@ -141,8 +173,7 @@ func (c *checker) usesOf(references []string) (map[string][]use, error) {
 	references = slices.Compact(references)
 	const query = "SELECT reference, actor, log_index, digest FROM entry_references WHERE reference"
 	err := eachIn(c.books, query+inList, references, func(row []juno.Value) error {
-		u := use{row[1].Text == c.books.client, row[2].Integer, row[3].Text}
-		uses[row[0].Text] = append(uses[row[0].Text], u)
+		uses[row[0].Text] = append(uses[row[0].Text], c.useOf(row))
 		return nil
 	})
 	return uses, err

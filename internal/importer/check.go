@@ -65,12 +65,18 @@ func (c *checker) readEntries(progress juno.Progress) error {
 		c.Entries, c.Known = len(c.known), len(c.known)
 		return c.noteWithdrawn()
 	}
+	if err := c.findEquals(); err != nil {
+		return err
+	}
+	if err := c.claimAllSimilar(); err != nil {
+		return err
+	}
 	err := c.inChunks(second, func(chunk []bookfile.Entry) error {
 		known := c.known[c.Entries:][:len(chunk)]
 		err := c.findSimilar(chunk, c.Entries)
 		if err == nil {
 			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known),
-				c.refuseUsedIDs(chunk, known))
+				c.giveIDs(chunk, known))
 		}
 		for i := 0; err == nil && i < len(chunk); i++ {
 			err = c.add(&chunk[i], known[i], &st)
@@ -80,7 +86,8 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	if err != nil {
 		return err
 	}
-	c.noteUnnamed()
+	c.noteByContent(c.unnamed, "without that id")
+	c.noteByContent(c.idless, "with an id")
 	return cmp.Or(c.refuseOpposites(), c.refuseJoined(), c.noteWithdrawn())
 }
 
@@ -128,7 +135,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return c.file.Errorf(e.DateCell, "%s", refusal(juno.CodePeriod,
 			fmt.Sprintf("the books are closed through %s", c.books.closed)))
 	}
-	c.statement(e, st)
+	c.command(e, c.Entries-1, st)
 	if c.books.references {
 		c.joinable.add(e, st)
 	}

@@ -53,11 +53,19 @@ func (r *row) isTagged(k *candidate, key, id string) bool {
 	if k.readable() {
 		return (key == "" && k.id == "" || key == k.key && id == k.id) && r.identical(k, k.tags...)
 	}
+	labels := r.labels()
+	return r.identical(k, tags...) || len(labels) > 0 && r.identical(k, append(tags, labels...)...)
+}
+
+// labels returns the tag that keeps the reference column of a row, if it has one.
+func (r *row) labels() []journal.Tag {
 	at := slices.IndexFunc(r.st.Entry.Tags, func(t journal.Tag) bool {
 		return t.Key == bookfile.ReferenceTag
 	})
-	return r.identical(k, tags...) ||
-		at >= 0 && r.identical(k, append(tags, r.st.Entry.Tags[at])...)
+	if at < 0 {
+		return nil
+	}
+	return r.st.Entry.Tags[at : at+1]
 }
 
 // hasID reports whether a candidate is identical to a row, and keeps an id in a tag.

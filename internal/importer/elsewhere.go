@@ -3,7 +3,6 @@ package importer
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -34,18 +33,24 @@ func (b *books) eachHeld(query string, indexes []int64, visit func([]juno.Value)
 	if len(indexes) == 0 {
 		return nil
 	}
-	first := int64(math.MaxInt64)
-	err := b.each("SELECT log_index FROM postings ORDER BY log_index LIMIT 1",
-		func(row []juno.Value) error {
-			first = row[0].Integer
-			return nil
-		})
+	first, err := b.firstHeld()
 	if err != nil {
 		return err
 	}
 	indexes = slices.Compact(slices.Sorted(slices.Values(indexes)))
 	from, _ := slices.BinarySearch(indexes, first)
 	return eachIn(b, query+inList, indexes[from:], visit)
+}
+
+// firstHeld returns the index of the first entry that can be read, or else the next index.
+func (b *books) firstHeld() (int64, error) {
+	first := int64(b.at) + 1
+	err := b.each("SELECT log_index FROM postings ORDER BY log_index LIMIT 1",
+		func(row []juno.Value) error {
+			first = row[0].Integer
+			return nil
+		})
+	return first, err
 }
 
 // heldAt returns the entries with a reference that can be read at some indexes.

@@ -77,6 +77,8 @@ type Plan struct {
 	// renamed has the references of those missing entries whose place among equal rows, or among
 	// those of an id, is another in the ledger than in the file.
 	renamed map[int]string
+	// withID says, by entry, that it is posted with its payment id. It is empty if none can be.
+	withID []bool
 }
 
 // firstEntries is the length of Plan.First.

@@ -121,8 +121,12 @@ func (b *books) followsSnapshot(date bookfile.Date) bool {
 }
 
 func dayBefore(date bookfile.Date) string {
+	return timeOf(date).AddDate(0, 0, -1).Format(time.DateOnly)
+}
+
+func timeOf(date bookfile.Date) time.Time {
 	day, _ := time.Parse(time.DateOnly, date.String()) // a file's dates are valid
-	return day.AddDate(0, 0, -1).Format(time.DateOnly)
+	return day
 }
 
 func (c *checker) joinedError(at bookfile.Cell, entry string) error {

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"hash/maphash"
 	"slices"
@@ -26,17 +27,25 @@ type matching struct {
 	repeats map[string]int
 	// assigned is the last number of a series that a missing row got.
 	assigned map[bookfile.Series]int
-	// unnamed counts the rows that are known although the ledger does not have their id.
-	unnamed      int
-	firstUnnamed bookfile.Cell
-	// found is the candidates of the current chunk.
+	// unnamed counts the rows that are known although the ledger does not have their id, and
+	// idless those that are known although they do not have that of the ledger.
+	unnamed, idless tally
+	equals          equals
+	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
+	paymentIDs map[uint64]bool
+	// found is the candidates of the current chunk; users has them by reference, claimed or not.
 	found map[bookfile.Series][]*candidate
+	users map[string][]*candidate
 }
 
 func newMatching() matching {
 	return matching{
 		seed: maphash.MakeSeed(), claimed: map[uint64]bool{}, repeats: map[string]int{},
-		assigned: map[bookfile.Series]int{},
+		assigned: map[bookfile.Series]int{}, paymentIDs: map[uint64]bool{},
+		equals: equals{
+			days: map[bookfile.Date]int{}, texts: map[uint64]bool{}, prefixes: map[string]bool{},
+			byContent: map[uint64][]equal{},
+		},
 	}
 }
 
@@ -84,8 +93,11 @@ func (c *checker) findIdentical(chunk []bookfile.Entry) error {
 	for _, r := range rows {
 		if k := c.identicalTo(r); k != nil {
 			c.known[r.n] = c.claim(k.at())
+		} else {
+			c.seekEqual(r)
 		}
 	}
+	c.notePaymentIDs(chunk, c.known[len(c.known)-len(chunk):])
 	return nil
 }
 
@@ -145,30 +157,24 @@ func (c *checker) identicalTo(r *row) *candidate {
 	return c.free(name.Derived, func(k *candidate) bool { return r.hasID(k, name.ID) })
 }
 
-// findSimilar is the second pass, for a chunk that begins with the nth row. Each row that is left
-// is known, or refused, or gets a reference that is free.
-func (c *checker) findSimilar(chunk []bookfile.Entry, n int) (err error) {
-	var rows []*row
+// claimSimilar finds the rows of a chunk, which begins with the nth row, that the ledger has under
+// one of their identities. It returns the others that need more than to be posted as they are.
+func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err error) {
 	for i := range chunk {
 		e := &chunk[i]
-		if !c.known[n+i] && (c.open[n+i] || e.Occurrence > 1 || c.repeats[e.Reference] > 0) {
+		if !c.known[n+i] && (c.open[n+i] || e.Occurrence > 1 || c.repeats[e.Reference] > 0 ||
+			c.equals.hasAny() && c.lacksID(e)) {
 			rows = append(rows, c.rowOf(e, n+i))
 		}
 	}
 	if c.found, err = c.candidatesOf(rows); err != nil {
-		return err
+		return nil, err
 	}
-	// Other clients' references count as taken once a row has claimed them.
-	users := map[string][]*candidate{}
+	c.users = map[string][]*candidate{}
 	for _, all := range c.found {
 		for _, k := range all {
-			users[k.reference] = append(users[k.reference], k)
+			c.users[k.reference] = append(c.users[k.reference], k)
 		}
-	}
-	taken := func(reference string) bool {
-		return slices.ContainsFunc(users[reference], func(k *candidate) bool {
-			return k.own || c.isClaimed(k.at())
-		})
 	}
 	for _, r := range rows {
 		if k := c.similarTo(r); k != nil {
@@ -176,14 +182,52 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) (err error) {
 			if !r.isSame(k) {
 				c.Changed++
 			}
+		}
+	}
+	return slices.DeleteFunc(rows, func(r *row) bool { return c.known[r.n] }), nil
+}
+
+// claimAllSimilar is claimSimilar for the whole file, so that a row without an id does not take the
+// entry that a row of a later chunk names.
+func (c *checker) claimAllSimilar() error {
+	if !c.equals.hasAny() || !slices.Contains(c.open, true) {
+		return nil
+	}
+	n := 0
+	return c.inChunks(func(int, int) {}, func(chunk []bookfile.Entry) error {
+		_, err := c.claimSimilar(chunk, n)
+		n += len(chunk)
+		return err
+	})
+}
+
+// findSimilar is the second pass, for a chunk that begins with the nth row. Each row that is left
+// is known, or refused, or gets a reference that is free.
+func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
+	rows, err := c.claimSimilar(chunk, n)
+	if err != nil {
+		return err
+	}
+	// Other clients' references count as taken once a row has claimed them.
+	taken := func(reference string) bool {
+		return slices.ContainsFunc(c.users[reference], func(k *candidate) bool {
+			return k.own || c.isClaimed(k.at())
+		})
+	}
+	equal := map[usedAt]*row{}
+	for _, r := range rows {
+		at, err := c.equalTo(r)
+		if at != nil {
+			c.known[r.n], equal[*at] = c.claim(*at), r
+			c.idless.add(r)
 			continue
 		}
-		if err := c.refuseUndecided(r, taken(r.Reference)); err != nil {
+		if err = cmp.Or(err, c.refuseUndecided(r, taken(r.Reference))); err != nil {
 			return err
 		}
 		c.assign(r, taken)
 	}
-	return nil
+	return c.countChanged(equal)
 }
 
 // similarTo returns the free entry that is a row under another name or in another version. Banks
@@ -222,6 +266,12 @@ func (c *checker) similarTo(r *row) *candidate {
 // hasRealID reports whether a row's id tells it from equal rows.
 func (r *row) hasRealID() bool { return r.Named && !r.Counted }
 
+const (
+	undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
+		"remove the row if the ledger has it, or else %s"
+	together = "import it in one file with that entry's row"
+)
+
 // refuseUndecided refuses a row that a free entry may or may not be, or whose id the ledger has for
 // other money. taken says that the row cannot get its reference.
 func (c *checker) refuseUndecided(r *row, taken bool) error {
@@ -234,9 +284,6 @@ func (c *checker) refuseUndecided(r *row, taken bool) error {
 		return c.file.Errorf(r.ReferenceCell, "%s reference %q was used by entry %d of the "+
 			"ledger %s%s", juno.CodeReference, own.reference, own.index, cause, c.file.IDHint())
 	}
-	const undecided = "%s entry %d of the ledger (%s) may be this row or another, as it %s: " +
-		"remove the row if the ledger has it, or else %s"
-	const together = "import it in one file with that entry's row"
 	numbered := c.free(r.Plain, func(k *candidate) bool {
 		return k.key == bookfile.RowTag && (k.own || r.isSame(k))
 	})
@@ -277,23 +324,33 @@ func (c *checker) assign(r *row, taken func(reference string) bool) {
 }
 
 func (c *checker) countUnnamed(r *row, unnamed bool) {
-	if !unnamed || !r.hasRealID() {
-		return
-	}
-	if c.unnamed++; c.unnamed == 1 {
-		c.firstUnnamed = r.DateCell
+	if unnamed && r.hasRealID() {
+		c.unnamed.add(r)
 	}
 }
 
-// noteUnnamed reports the rows whose id could not show that they are known.
-func (c *checker) noteUnnamed() {
-	if c.unnamed == 0 {
+// tally counts rows, and keeps a cell of the first.
+type tally struct {
+	count int
+	first bookfile.Cell
+}
+
+func (t *tally) add(r *row) {
+	if t.count == 0 {
+		t.first = r.DateCell
+	}
+	t.count++
+}
+
+// noteByContent reports the rows that no id could show to be known.
+func (c *checker) noteByContent(t tally, entry string) {
+	if t.count == 0 {
 		return
 	}
-	note := fmt.Sprintf("line %d is known by its content: the ledger has an equal entry without "+
-		"that id", c.lineOf(c.firstUnnamed))
-	if c.unnamed > 1 {
-		note += fmt.Sprintf("; so are %d later ones", c.unnamed-1)
+	note := fmt.Sprintf("line %d is known by its content: the ledger has an equal entry %s",
+		c.lineOf(t.first), entry)
+	if t.count > 1 {
+		note += fmt.Sprintf("; so are %d later ones", t.count-1)
 	}
 	c.Notes = append(c.Notes, note)
 }

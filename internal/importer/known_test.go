@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"juno"
 )
 
 func newWallets(t *testing.T) *bench {
@@ -109,6 +111,45 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 				`credit "c" 3 USD`},
 			{"payment_id", "1,p 2,q", "0 added, 2 known"},
 		},
+		"rows that share a payment id": {
+			{"payment_id", "1,p 2,p", "2 added"},
+			{"payment_id", "3,p 1,p 2,p", "1 added, 2 known"},
+			{"payment_id", "4,p#99", "1 added"},
+			{"payment_id", "5,p", "E-REFERENCE"},
+			{"payment_id,memo", "1,p,revised", "0 added, 1 known, 1 changed"},
+		},
+		"files that share a payment id": {
+			{"id,payment_id", "1,k,p", "1 added"},
+			{"id,payment_id", "2,l,p", "1 added"},
+			{"payment_id", "3,1 4,2", "2 added"},
+			{"payment_id", "5,1 6,2", "2 added"},
+		},
+		"a payment id that no import gave": {
+			{pay(`id "p" ref "r"`, 5)}, {"payment_id", "6,p", "E-ID"},
+		},
+		"the id column is removed": {
+			{"id,memo", "5,k,tram 5,l,tram 6,m,bus", "3 added"},
+			{"memo", "5,tram 5,tram 6,bus", "0 added, 3 known, 0 changed"},
+			{"memo,note", "6,bus,late", "0 added, 1 known, 1 changed"},
+			{"memo", "5,tram 5,tram 5,tram 6,taxi 7,bus", "3 added, 2 known"},
+			{"id,memo", "5,k,tram 5,l,tram 5,n,tram", "0 added, 3 known"},
+		},
+		"the notes are removed with the ids": {
+			{"id,memo,note", "5,k,tram,late", "1 added"}, {"memo", "5,tram", "0 added, 1 known"},
+		},
+		"references that repeat are removed": {
+			{"reference", "5,r 6,r", "2 added"}, {"memo", "5, 6, 6,", "1 added, 2 known"},
+		},
+		"another row has the id of the equal entry": {
+			{"id,note", "5,k,", "1 added"},
+			{"id,note", "5,, 5,k,revised", "1 added, 1 known, 1 changed"},
+			{"id", "5,k#2", "0 added, 1 known"},
+		},
+		"numbers replace the ids": {
+			{"id", "5,k 6,70", "2 added"},
+			{"id", "5,1 7,2", "1 added, 1 known"},
+			{"id", "6,1", "line 2…E-REFERENCE…remove the row"},
+		},
 		"the entries of an id have a gap": {
 			{pay(`ref "x"`, 1)}, {pay(`ref "x#9"`, 9)}, {"id", "9,x", "0 added, 1 known"},
 		},
@@ -127,6 +168,37 @@ func TestRowIsKnownUnderEveryIdentity(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestPaymentIDsAreStored(t *testing.T) {
+	b := newWallets(t)
+	b.want(list("payment_id", "1,p 2,p 3,7.0 4,q#2 5,q 6,"), "", "6 added")
+	b.wantCells("SELECT payment_id || '=' || reference FROM transfers "+
+		"WHERE payment_id <> transfer_id AND amount IN (1, 2, 3, 4, 6)", "p=p")
+	for _, id := range []string{"p", "q"} {
+		again := b.submit("bank", []string{pay(`id "`+id+`"`, 1)}, juno.Batch)
+		if again[0].Result.Code != juno.CodeID {
+			t.Errorf("%s: %+v", id, again[0])
+		}
+	}
+}
+
+func TestStatementsWithAndWithoutIDs(t *testing.T) {
+	const named, plain = "payment_id,date,amount\np,2025-03-03,5\n", "date,amount\n2025-03-03,5\n"
+	b := newBench(t)
+	b.want(named, "account bank; create", "1 added")
+	b.want(named, "account card; create", "1 added")
+	b.want(plain, "account cash; create", "1 added")
+	b.want(plain, "account bank; counter-account cash", "0 added, 1 known, 1 changed")
+	b.want(plain+"2025-03-04,5\n2025-03-03,-5\n", "account card", "2 added, 1 known")
+}
+
+// The row that names an entry gets it, also if a row without an id is looked up long before.
+func TestALaterChunkNamesTheEqualEntry(t *testing.T) {
+	b := newWallets(t)
+	b.want(list("id", "5,k"), "", "1 added")
+	rows := "5,, " + strings.Repeat("1,, ", chunkEntries) + "5,k,revised"
+	b.want(list("id,note", rows), "", "1 known, 1 changed")
 }
 
 func TestAnotherClientHasTheRows(t *testing.T) {

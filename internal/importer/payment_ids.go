@@ -2,6 +2,7 @@ package importer
 
 import (
 	"hash/maphash"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,7 +51,11 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 		return nil, err
 	}
 	statements, err := c.books.statementsAt(indexes)
-	return slices.DeleteFunc(rows, func(r *row) bool {
+	if err != nil {
+		return nil, err
+	}
+	whole := map[usedAt]*row{}
+	rows = slices.DeleteFunc(rows, func(r *row) bool {
 		t, found := transfers[r.PaymentID]
 		if !found {
 			return false
@@ -64,50 +69,106 @@ func (c *checker) findPayments(rows []*row) ([]*row, error) {
 		inParts, claimed := c.claimed[key]
 		if c.sameMoney(statements[t.statement], r.Entry, &r.st) {
 			c.known[r.n] = c.claim(entry)
+			if c.known[r.n] && t.reference != "" {
+				whole[entry] = r
+			}
 		} else if (inParts || !claimed) && c.sameMoney(t.held, r.Entry, &r.st) {
 			c.known[r.n] = c.claim(usedAt{0, r.PaymentID})
 			c.claimed[key] = true
 		}
 		return c.known[r.n]
-	}), err
+	})
+	return rows, c.countChanged(whole)
 }
 
-// refuseUsedIDs refuses a missing row whose payment id is in use. Only a trial tells that of a
-// payment before the snapshot, or outside the client's scope.
-func (c *checker) refuseUsedIDs(chunk []bookfile.Entry, known []bool) error {
+// notePaymentIDs keeps the payment ids of the known rows of a chunk from being given to others.
+func (c *checker) notePaymentIDs(chunk []bookfile.Entry, known []bool) {
+	for i := range chunk {
+		if id := chunk[i].PaymentID; known[i] && id != "" {
+			c.paymentIDs[maphash.String(c.seed, id)] = true
+		}
+	}
+}
+
+// giveIDs decides which missing rows of a chunk are posted with their payment ids: the first with
+// each id that is valid and free. Files may repeat an id, so a row whose id another row or another
+// import has is posted without it. One whose id any other payment has is refused.
+func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 	if !c.hasPaymentIDs() {
 		return nil
 	}
 	if err := c.refuseUnreadPositions(chunk, known); err != nil {
 		return err
 	}
-	var commands []string
-	rows := map[string]int{}
+	c.notePaymentIDs(chunk, known)
+	ids := make([]string, len(chunk))
+	for i := range chunk {
+		id := syntax.StatementID(chunk[i].PaymentID)
+		if !known[i] && id != "" && journal.CheckID(id) == nil &&
+			!c.paymentIDs[maphash.String(c.seed, id)] {
+			ids[i] = id
+		}
+	}
+	used, err := c.usedIDs(ids)
+	if err != nil {
+		return err
+	}
+	for i, id := range ids {
+		e, key := &chunk[i], maphash.String(c.seed, id)
+		reference, isUsed := used[id]
+		if isUsed && !mayBeImported(e, id, reference) {
+			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
+				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
+				"remove the row if the ledger has it, or else give it another id", juno.CodeID)
+		}
+		give := id != "" && id == e.PaymentID && !isUsed && !c.paymentIDs[key]
+		if give {
+			c.paymentIDs[key] = true
+		}
+		c.withID = append(c.withID, give)
+	}
+	return nil
+}
+
+// mayBeImported reports whether a file with the columns of an entry can have given a reference to a
+// payment with an id.
+func mayBeImported(e *bookfile.Entry, id, reference string) bool {
+	named := bookfile.IDOf(reference)
+	return reference != "" &&
+		(e.ID != e.PaymentID || named == "" || named == id || strings.HasSuffix(named, "/"+id))
+}
+
+// usedIDs returns those ids that are in use, each with its payment's reference if that can be read.
+// Only a trial finds a payment before the snapshot, or outside the client's scope.
+func (c *checker) usedIDs(ids []string) (map[string]string, error) {
 	nothing := journal.Posting{Account: c.books.standIn, Currency: standInCurrency}
 	postings := []journal.Posting{nothing, nothing}
 	postings[0].Debit = true
-	for i := range slices.Backward(chunk) {
-		id := syntax.StatementID(chunk[i].PaymentID)
-		if !known[i] && id != "" && journal.CheckID(id) == nil {
+	tried, used := map[string]string{}, map[string]string{}
+	for _, id := range ids {
+		if id != "" {
 			st := journal.Statement{
 				Verb: journal.Post, Entry: journal.Entry{ID: id, Postings: postings},
 			}
-			commands, rows[st.String()] = append(commands, st.String()), i
+			tried[st.String()] = id
 		}
 	}
-	first := len(chunk)
 	query := "SELECT command FROM trial WHERE what = 'code' AND item = '" + string(juno.CodeID) +
 		"' AND signers = ? AND command"
+	commands := slices.Sorted(maps.Keys(tried))
 	err := eachIn(c.books, query+inList, commands, func(row []juno.Value) error {
-		first = min(first, rows[row[0].Text])
+		used[tried[row[0].Text]] = ""
 		return nil
 	}, c.client)
-	if err != nil || first == len(chunk) {
-		return err
+	if err != nil {
+		return nil, err
 	}
-	return c.file.Errorf(chunk[first].PaymentIDCell, "%s the ledger has this payment id for "+
-		"another date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
-		"remove the row if the ledger has it, or else give it another id", juno.CodeID)
+	query = "SELECT payment_id, reference FROM transfers WHERE payment_id"
+	ids = slices.Sorted(maps.Keys(used))
+	return used, eachIn(c.books, query+inList, ids, func(row []juno.Value) error {
+		used[row[0].Text] = row[1].Text
+		return nil
+	})
 }
 
 // refuseUnreadPositions refuses a missing row whose payment id is a position before the snapshot.

@@ -56,6 +56,8 @@ func (e *refusedError) cell(entry *bookfile.Entry) bookfile.Cell {
 		return entry.DateCell
 	case juno.CodeReference:
 		return entry.ReferenceCell
+	case juno.CodeID:
+		return entry.PaymentIDCell
 	case juno.CodeAccount, juno.CodeStatus, juno.CodeAuth:
 		return named.AccountCell
 	}

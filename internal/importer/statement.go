@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -42,6 +43,15 @@ func (p *Plan) statement(e *bookfile.Entry, st *journal.Statement) {
 	st.Entry = journal.Entry{
 		Reference: e.Reference, Date: journal.Date(e.Date), Memo: e.Memo, Tags: tags,
 		Postings: postings,
+	}
+}
+
+// command is statement for the nth entry of the file, which is missing, as it is submitted.
+func (p *Plan) command(e *bookfile.Entry, n int, st *journal.Statement) {
+	p.statement(e, st)
+	st.Entry.Reference = cmp.Or(p.renamed[n], e.Reference)
+	if n < len(p.withID) && p.withID[n] {
+		st.Entry.ID = e.PaymentID
 	}
 }
 
