@@ -39,8 +39,8 @@ type Write struct {
 	// is left out.
 	SkipConflicts bool
 
-	given [][]Value // the rows, if the answer shows something of them
-	writtenRows
+	given       [][]Value // the rows, if the answer shows something of them
+	writtenRows           //lint:ignore U1000 Package written calls its methods.
 }
 
 // writtenRows has the fields of each of Texts, so that no front end has to parse them.
