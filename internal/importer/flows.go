@@ -99,9 +99,9 @@ func (c *checker) checkBeyondLimit(f *flow, balance juno.Amount, floor, ceiling 
 		limit, limited := amountOf(cell)
 		after, outward := plus(balance, f.far[way].sum), 2*way-1
 		if limited && f.moved[way] && balance.Cmp(limit) == outward && after.Cmp(limit) == outward {
-			return c.file.Errorf(f.far[way].cell, "%s %s would hold %s %s, beyond its limit of %s",
+			return c.file.Errorf(f.far[way].cell, "%s %s would hold %s %s, %s of %s",
 				[...]juno.Code{juno.CodeFunds, juno.CodeCeiling}[way], f.account, after,
-				f.currency, limit)
+				f.currency, [...]string{"below its floor", "above its ceiling"}[way], limit)
 		}
 	}
 	return nil
