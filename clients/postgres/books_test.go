@@ -176,11 +176,15 @@ func createTable(name string, table *juno.TableInfo) string {
 			text.WriteString(" NOT NULL")
 		}
 	}
-	if table.Key != nil {
-		fmt.Fprintf(&text, ", PRIMARY KEY (%s)", strings.Join(table.Key, ", "))
+	key, unique := table.Key, table.Unique
+	if table.Name == "transfers" { // the key of Go's schema is NULL before COMMIT
+		key, unique = []string{"payment_id"}, key
 	}
-	if table.Unique != nil {
-		fmt.Fprintf(&text, ", UNIQUE NULLS NOT DISTINCT (%s)", strings.Join(table.Unique, ", "))
+	if key != nil {
+		fmt.Fprintf(&text, ", PRIMARY KEY (%s)", strings.Join(key, ", "))
+	}
+	if unique != nil {
+		fmt.Fprintf(&text, ", UNIQUE NULLS NOT DISTINCT (%s)", strings.Join(unique, ", "))
 	}
 	text.WriteString(");")
 	if table.Doc != "" {
