@@ -335,14 +335,14 @@ func (h history) allows(p *play) error {
 	return fmt.Errorf("there is no snapshot without a lost update")
 }
 
-// isSnapshot reports whether a play read only the state after an entry, and nobody else changed its
-// balances from there to its commit.
+// isSnapshot reports whether a play read only the state after an entry. At REPEATABLE READ, nobody
+// else may have changed its balances from there to its commit.
 func (h history) isSnapshot(p *play, at, commit juno.Index) bool {
 	for i, m := range p.moves {
 		if !h.sees(p, i, at) {
 			return false
 		}
-		if m.verb != "pay" && m.verb != "sweep" {
+		if m.verb != "pay" && m.verb != "sweep" || p.level == string(transaction.Serializable) {
 			continue
 		}
 		for _, wallet := range []int{m.from, m.to} {

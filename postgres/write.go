@@ -51,11 +51,11 @@ func (s *session) describeWrite(p *prepared) error {
 	for i := range p.parameters {
 		p.parameters[i].take(juno.Text)
 	}
-	p.columns = returned(w)
+	p.columns = s.returned(w)
 	return nil
 }
 
-func returned(w *juno.Write) []column {
+func (s *session) returned(w *juno.Write) []column {
 	if len(w.Returning) == 0 {
 		return nil
 	}
@@ -63,7 +63,7 @@ func returned(w *juno.Write) []column {
 	for i, r := range w.Returning {
 		columns[i] = r.Column
 	}
-	return columnsOf(columns, nil, exactText)
+	return columnsOf(columns, nil, s.settings.exact)
 }
 
 // write is INSERT and CALL.
@@ -82,7 +82,7 @@ func (s *session) write(p *portal) error {
 	}
 	s.acceptSQLiteForms(w)
 	if p.columns == nil && len(w.Returning) > 0 {
-		p.columns = returned(w)
+		p.columns = s.returned(w)
 		s.out.send(describe(p.columns))
 	}
 	r, err := s.submit(w, c.Locking, true)

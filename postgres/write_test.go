@@ -11,6 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgtype"
 
 	"juno"
 )
@@ -177,5 +178,17 @@ func TestCallOfProgram(t *testing.T) {
 	_, err := conn.PgConn().ExecParams(t.Context(), call, nil, nil, nil, nil).Close()
 	if err != nil {
 		t.Error(err)
+	}
+}
+
+func TestReturnedAmountIsNumeric(t *testing.T) {
+	conn := connectAsAlice(t)
+	rows, err := conn.Query(t.Context(), shorthands.Replace("PAY <1> RETURNING amount"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer rows.Close()
+	if got := rows.FieldDescriptions()[0].DataTypeOID; got != pgtype.NumericOID {
+		t.Errorf("type %d", got)
 	}
 }

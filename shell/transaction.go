@@ -91,6 +91,9 @@ func (s *session) submit(ctx context.Context, w *juno.Write) (*transaction.Resul
 	if s.ledger.Identity().Client == "" {
 		st.Mode = transaction.Immediate // Submit says why nobody signs
 	}
+	if s.txn.State() == transaction.Idle {
+		s.txn.Start(false)
+	}
 	return s.txn.Write(ctx, st)
 }
 

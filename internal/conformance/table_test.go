@@ -233,7 +233,7 @@ var cases = []testCase{
 	{name: "several rows, one refused", long: true, steps: []step{
 		funded,
 		insert(row(80)+", ('@a', '@b', 80, 'USD')", "refused E-FUNDS"),
-		paid("0", exception{"shell", "80", "outside a transaction it shows each row's outcome"}),
+		paid("0"),
 	}},
 	{name: "NULL and empty text", steps: []step{
 		query("SELECT NULL AS a, '' AS b, 1 AS c", "NULL|''|1"),

@@ -31,6 +31,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		return o, nil
 	}
 	v, err := s.commit(ctx, b, false)
+	s.noteResent(v.Outcome)
 	switch o = v.Outcome; {
 	case err != nil:
 	case errors.Is(o.Err, juno.ErrUnknown) && v.each != nil:
@@ -90,7 +91,8 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		release()
 	}
 	if i := slices.IndexFunc(items, func(it *item) bool { return it.unique }); i >= 0 &&
-		v.Replayed && !isRefused(v.Outcome) && b.request == 0 {
+		v.Replayed && !isRefused(v.Outcome) &&
+		(b.request == 0 || !s.isRequest(ctx, v.outcomeOf(i))) {
 		v.Outcome, v.culprit = duplicate(items[i], v.outcomeOf(i)), items[i]
 	}
 	return v, err

@@ -28,10 +28,14 @@ type dependence struct {
 }
 
 // depends reports whether a write of the block has preconditions.
-func (s *Session) depends() bool { return s.reads.any() || s.level.fixed() && s.snapshot != 0 }
+func (s *Session) depends() bool { return s.reads.any() || s.guardsBalances() }
+
+// guardsBalances reports whether the balances that the block changes must be those of its snapshot.
+// SERIALIZABLE does without: it checks what it has read, and payments commute.
+func (s *Session) guardsBalances() bool { return s.level == RepeatableRead && s.snapshot != 0 }
 
 func (s *Session) dependence(items []*item) (d dependence) {
-	if s.level.fixed() && s.snapshot != 0 {
+	if s.guardsBalances() {
 		d.items = items
 	}
 	if s.reads.any() {

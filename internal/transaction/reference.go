@@ -1,7 +1,9 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"juno"
 )
@@ -12,7 +14,8 @@ import (
 
 // paysUnnamed reports whether the item would pay again if it were sent again.
 func (it *item) paysUnnamed() bool {
-	return (it.entry != nil || len(it.changes) > 0) && len(it.names()) == 0
+	untried := it.Language == juno.LanguageHopper && it.moves == ""
+	return (it.entry != nil || len(it.changes) > 0 || untried) && len(it.names()) == 0
 }
 
 // hasSeveralWrites reports whether the block, with a buffer, has more than one write.
@@ -57,4 +60,23 @@ func (s *Session) noteRepeated(ctx context.Context, st *Statement, r *Result, ot
 		}
 	}
 	return nil
+}
+
+// noteResent remembers that writes of the transaction were in the ledger already.
+func (s *Session) noteResent(outcomes ...juno.Outcome) {
+	for _, o := range outcomes {
+		if o.Err == nil && o.Replayed {
+			s.resent = cmp.Or(s.resent, o.Index)
+		}
+	}
+}
+
+// checkResent refuses new items that nothing keeps from paying twice, if the transaction is one
+// that is sent again. A request number covers only the command that it is given to.
+func (s *Session) checkResent(b *buffer, items []*item) error {
+	if s.resent == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
+		return nil
+	}
+	return fail("23505", "an earlier write repeated entry %d, so this one may be a repetition too",
+		s.resent).advise("Give it a reference, a payment_id or a request number of its own.")
 }

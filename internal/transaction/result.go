@@ -99,7 +99,8 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 	for _, row := range it.rows {
 		values := r.write.Row(row, &o)
 		for i, c := range r.write.Returning {
-			if c.Of == "request" && o.Request == 0 {
+			unknown := r.Buffered && (c.Of == "status" || c.Of == "replayed")
+			if unknown || c.Of == "request" && o.Request == 0 {
 				values[i] = juno.Value{}
 			} else if values[i].Kind == juno.Null {
 				if text := generated(c.Of, it, &o, op, client); text != "" {

@@ -72,6 +72,7 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	r, err := s.writeAtOnce(ctx, &st)
 	if err == nil {
 		r.told = st.told
+		s.noteResent(r.outcomes...)
 		err = s.nameReplays(ctx, r)
 	}
 	if err == nil && s.state == Open {
@@ -242,7 +243,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {
 		b.identify()
 	}
-	if err := checkEach(b.items[first:]); err != nil {
+	if err := cmp.Or(checkEach(b.items[first:]), s.checkResent(b, b.items[first:])); err != nil {
 		return err
 	}
 	if s.rules >= juno.RulesAtomic && !st.SkipConflicts { // before the trial of so many
@@ -250,7 +251,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 			return err
 		}
 	}
-	if !s.level.fixed() {
+	if s.level != RepeatableRead {
 		return nil
 	}
 	// Any other write of these accounts before COMMIT would fail the transaction.

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,7 +17,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := b.addStatement(st, 0); err != nil {
 		return nil, err
 	}
-	if err := checkEach(b.items); err != nil {
+	if err := cmp.Or(checkEach(b.items), s.checkResent(b, b.items)); err != nil {
 		return nil, err
 	}
 	if err := s.checkIDs(ctx, b.items); err != nil {
@@ -61,7 +62,7 @@ func (s *Session) writeRows(ctx context.Context, st *Statement, items []*item) (
 	r := &Result{write: st.Write, outcomes: outcomes}
 	for i, it := range items {
 		o := outcomes[i]
-		if it.unique && o.Replayed && st.Request == 0 {
+		if it.unique && o.Replayed && (st.Request == 0 || !s.isRequest(ctx, o)) {
 			o = duplicate(it, o)
 		}
 		if !it.skips(o, outcomes[i].Replayed) {
@@ -133,6 +134,9 @@ func (s *Session) sift(
 	replays, err := s.admit(ctx, b)
 	for _, f := range replays {
 		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+	}
+	if len(replays) > 0 && st.Request == 0 && slices.ContainsFunc(b.live(), (*item).paysUnnamed) {
+		return repeatedAmongWrites(replays[0].Index)
 	}
 	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.told {
 		return nil // the commit gives each row its status
