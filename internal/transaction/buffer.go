@@ -9,6 +9,7 @@ import (
 	"juno/internal/command"
 	"juno/internal/journal"
 	"juno/internal/submit"
+	"juno/internal/written"
 )
 
 // buffer is the commands of a block, in order. Items keep their places, so that adding a statement
@@ -181,7 +182,9 @@ func (b *buffer) addStatement(st *Statement, date journal.Date) error {
 			return fmt.Sprintf("request-%d-%d", b.request, b.generated)
 		}
 	}
-	return b.add(st.Write, d)
+	err := b.add(st.Write, d)
+	*written.Of(st.Write) = nil // the items have the fields now, and there may be 100,000
+	return err
 }
 
 // live returns the items that were not dropped.

@@ -118,8 +118,12 @@ func (r *Result) add(it *item, o juno.Outcome, op int, client string) {
 func (r *Result) addAll(v *verdict, client string) {
 	if v.each == nil {
 		r.outcomes = append(r.outcomes, v.Outcome)
+	} else if r.outcomes == nil {
+		r.outcomes = v.each
+	} else {
+		r.outcomes = append(r.outcomes, v.each...)
 	}
-	r.outcomes = append(r.outcomes, v.each...)
+	r.Rows = slices.Grow(r.Rows, len(v.items))
 	op := 0
 	for i, it := range v.items {
 		r.add(it, v.outcomeOf(i), op, client)

@@ -3,6 +3,7 @@ package transaction
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"juno"
 	"juno/internal/journal"
@@ -215,7 +216,9 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if err != nil {
 		return nil, err
 	}
-	for _, it := range liveOf(b.items[before.length:]) {
+	added := liveOf(b.items[before.length:])
+	r.Rows = slices.Grow(r.Rows, len(added))
+	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
 		b.unnamed = b.unnamed || it.paysUnnamed()
