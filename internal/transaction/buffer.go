@@ -100,7 +100,12 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 			added = append(added, it)
 		}
 	}
-	added = slices.DeleteFunc(added, b.skipsAgain)
+	if i := slices.IndexFunc(added, (*item).isAmbiguous); i >= 0 {
+		b.entries = nil
+		return fail("23505", "the postings of reference %q repeat themselves",
+			added[i].entry.Reference).advise("Send a duplicate in a transaction of its own. " +
+			"If they are equal lines of one entry, leave ON CONFLICT out.")
+	}
 	for _, it := range added {
 		it.finish(d)
 		b.account(it, 1)
@@ -115,24 +120,6 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	b.items = append(b.items, added...)
 	b.length = len(b.items)
 	return nil
-}
-
-// skipsAgain reports whether ON CONFLICT leaves out postings that only repeat a balanced entry of
-// the transaction. Joined to it, they would pay twice.
-func (b *buffer) skipsAgain(it *item) bool {
-	old := it.replaces
-	if old == nil || !it.optional || old.incomplete() {
-		return false
-	}
-	first := old.entry.Postings
-	same := func(p, q journal.Posting) bool {
-		return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
-	}
-	if !slices.EqualFunc(it.entry.Postings[len(first):], first, same) {
-		return false
-	}
-	b.entries = nil
-	return true
 }
 
 // join puts a row of postings into its entry. It returns the entry if that is a new item.

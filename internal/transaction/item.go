@@ -47,6 +47,24 @@ func (it *item) incomplete() bool {
 	return currency != ""
 }
 
+// isAmbiguous reports whether the item is postings under ON CONFLICT that repeat a balanced entry.
+// They may be a duplicate, which must not be paid, or equal lines, which must not be skipped.
+func (it *item) isAmbiguous() bool {
+	if !it.postings || !it.optional || it.unnamed || it.incomplete() {
+		return false
+	}
+	all := it.entry.Postings
+	same := func(p, q journal.Posting) bool {
+		return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
+	}
+	for n := 2; 2*n <= len(all); n++ {
+		if len(all)%n == 0 && slices.EqualFunc(all[n:], all[:len(all)-n], same) {
+			return true
+		}
+	}
+	return false
+}
+
 // continued reports whether the item has postings of an earlier statement.
 func (it *item) continued() bool { return it.postings && len(it.rows) < len(it.entry.Postings) }
 
