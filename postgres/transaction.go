@@ -78,6 +78,9 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	}
 	s.closePortals(false)
 	if s.tx.State() == transaction.Failed || c.Verb == dialect.Rollback {
+		if number := s.tx.Request(); number != 0 && number == s.block.before.request {
+			s.settings.request = number // nothing was sent under it, so its SET still holds
+		}
 		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
 		if !explicit && len(s.implicit.committed) > 0 {
 			err = fail("25000", "cannot roll back outside a transaction block").

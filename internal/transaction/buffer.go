@@ -102,9 +102,9 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 	}
 	if i := slices.IndexFunc(added, (*item).isAmbiguous); i >= 0 {
 		b.entries = nil
-		return fail("23505", "the postings of reference %q repeat themselves",
+		return fail("23505", "reference %q has a balanced entry already",
 			added[i].entry.Reference).advise("Send a duplicate in a transaction of its own. " +
-			"If they are equal lines of one entry, leave ON CONFLICT out.")
+			"If they are lines of one entry, leave ON CONFLICT out.")
 	}
 	for _, it := range added {
 		it.finish(d)

@@ -47,11 +47,15 @@ func (it *item) incomplete() bool {
 	return currency != ""
 }
 
-// isAmbiguous reports whether the item is postings under ON CONFLICT that repeat a balanced entry.
-// They may be a duplicate, which must not be paid, or equal lines, which must not be skipped.
+// isAmbiguous reports whether the item is postings under ON CONFLICT that add a balanced entry to
+// another one, or repeat it. They may be a duplicate, which must not be paid, or further lines,
+// which must not be skipped.
 func (it *item) isAmbiguous() bool {
 	if !it.postings || !it.optional || it.unnamed || it.incomplete() {
 		return false
+	}
+	if it.replaces != nil && !it.replaces.incomplete() {
+		return true
 	}
 	all := it.entry.Postings
 	same := func(p, q journal.Posting) bool {

@@ -87,6 +87,9 @@ func (s *Session) Isolation() Isolation { return s.level }
 // Buffered returns how many commands wait for COMMIT.
 func (s *Session) Buffered() int { return s.buffer.count }
 
+// Request returns the number that the buffered writes are to be committed under, 0 if none.
+func (s *Session) Request() juno.RequestID { return s.buffer.request }
+
 // Writes returns how many statements are buffered.
 func (s *Session) Writes() int { return s.buffer.statements }
 
