@@ -47,6 +47,7 @@ func (f *File) surveyIDs() error {
 	seen := map[uint64]first{}
 	var h hasher
 	unique, numbers, low, high := true, true, 2, 0
+	noted := false
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
 			return nil
@@ -64,6 +65,10 @@ func (f *File) surveyIDs() error {
 				"one, or ignore the column with --columns if both count", earlier.line)
 		} else if f.has(roleID) {
 			f.repeatedIDs[strings.Clone(b.id)] = true
+		} else if earlier.content == this.content && !noted {
+			noted = true
+			f.note("line %d has the same reference and content as line %d, and both are posted",
+				this.line, earlier.line)
 		}
 		return nil
 	})

@@ -119,7 +119,7 @@ func (c *checker) giveIDs(chunk []bookfile.Entry, known []bool) error {
 		if isUsed && !mayBeImported(e, id, reference) {
 			return c.file.Errorf(e.PaymentIDCell, "%s the ledger has this payment id for another "+
 				"date or other amounts, or for a payment that precedes its snapshot or is hidden: "+
-				"remove the row if the ledger has it, or else give it another id", juno.CodeID)
+				"remove the row if the ledger has it; a new payment needs another id", juno.CodeID)
 		}
 		give := id != "" && id == e.PaymentID && !isUsed && !c.paymentIDs[key]
 		if give {
@@ -187,7 +187,7 @@ func (c *checker) refuseUnreadPositions(chunk []bookfile.Entry, known []bool) er
 	}
 	if _, err := c.books.statementsAt([]int64{lowest}); err != nil {
 		return c.file.Errorf(chunk[oldest].PaymentIDCell, "%s the payment may be of this ledger: "+
-			"%v; remove the row if it is, or else give it another id", juno.CodeID, err)
+			"%v; remove the row if it is; a new payment needs another id", juno.CodeID, err)
 	}
 	return nil
 }
