@@ -12,8 +12,8 @@ import (
 
 // Admin hands what administrators have signed to all voters: a change of the membership or of the
 // mode, or a demand for another leader. It returns when f+1 of them have taken it; that it has
-// come into force, Members or Status tell. Only so many refusals that f+1 cannot take it are an
-// error, and ctx's.
+// come into force, Members or Status tell. The errors are ctx's, so many refusals that f+1 cannot
+// take it, and f+1 refusals if the other voters stay silent.
 func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) error {
 	c.mu.Lock()
 	m, voters := c.members, c.voters()
@@ -26,12 +26,18 @@ func (c *Client) Admin(ctx context.Context, kind juno.Kind, payload []byte) erro
 	for _, l := range voters {
 		c.spawn(func() { results <- c.handIn(ctx, wanted, l, request) })
 	}
-	took, last := 0, error(nil)
+	took, refused, last := 0, 0, error(nil)
 	for left := len(voters); took+left >= m.CorrectMin() && left > 0; left-- {
-		if err := <-results; err != nil {
-			last = err
-		} else if took++; took >= m.CorrectMin() {
-			return nil
+		switch err := <-results; {
+		case err == nil:
+			if took++; took >= m.CorrectMin() {
+				return nil
+			}
+		case wanted.Err() == nil || ctx.Err() != nil:
+			// Voters refuse a change that is in force already, and the others may be down for good.
+			if last, refused = err, refused+1; refused == m.CorrectMin() {
+				defer time.AfterFunc(heardWithin, enough).Stop()
+			}
 		}
 	}
 	var answer *rpc.Error

@@ -28,3 +28,17 @@ func TestAdminReachesVotersThatReturn(t *testing.T) {
 		}
 	})
 }
+
+// One voter takes a change, which is in force before the others get it, and the fourth is down.
+func TestAdminDoesNotWaitForADeadVoter(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, 4)
+		c := w.open()
+		w.change(4, func(n *fakeNode) { n.dead = true })
+		ctx, cancel := context.WithTimeout(t.Context(), 2*heardWithin)
+		defer cancel()
+		if err := c.Admin(ctx, juno.KindMode, []byte("once")); err == nil || ctx.Err() != nil {
+			t.Errorf("got %v, and the context says %v", err, ctx.Err())
+		}
+	})
+}

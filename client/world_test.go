@@ -806,7 +806,7 @@ func (n *fakeNode) Status(context.Context) ([]juno.Fact, error) {
 
 // Admin implements rpc.Ledger.
 func (n *fakeNode) Admin(_ context.Context, _ juno.Kind, payload []byte) error {
-	if string(payload) != "signed" {
+	if string(payload) != "signed" && (string(payload) != "once" || n.id != 1) {
 		return errors.New("who are you")
 	}
 	return nil
