@@ -251,10 +251,13 @@ func TestBrowserKeyboard(t *testing.T) {
 	b.open(site.URL + "/sql")
 	eval[any](b, `document.querySelector("textarea").focus()`)
 	b.press("SELECT 6 * 7 AS answer")
-	b.press(kb.Enter, chromedp.KeyModifiers(chromedp.ModifierCtrl))
-	answer, err := chromedp.Run(b.ctx, chromedp.Text(chromedp.CSS("td")))
-	if err != nil || answer != "42" {
-		t.Errorf("the answer is %q, %v", answer, err)
+	// The form loads a new page, and an element that is found before it has loaded may be gone.
+	submit := chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(chromedp.ModifierCtrl))
+	if _, err := chromedp.RunResponse(b.ctx, submit); err != nil {
+		t.Fatal(err)
+	}
+	if answer := eval[string](b, `document.querySelector("td").innerText`); answer != "42" {
+		t.Errorf("the answer is %q", answer)
 	}
 }
 
