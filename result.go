@@ -105,6 +105,10 @@ const (
 const (
 	CodeAtomic Code = "E-ATOMIC" // another command of the atomic batch was refused
 	CodeID     Code = "E-ID"     // the payment id is in use
+
+	CodeExcess   Code = "E-EXCESS"   // more than is pending, or than is left to reverse
+	CodeSettled  Code = "E-SETTLED"  // the pending entry was captured or voided already
+	CodeDeadline Code = "E-DEADLINE" // the deadline of the pending entry has passed
 )
 
 const (

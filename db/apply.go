@@ -159,6 +159,10 @@ func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 		}
 		all := append(slices.Clip(*l.epochs.Load()), epoch{index + 1, c})
 		l.epochs.Store(&all)
+	case journal.PendingKind:
+		if isQueued(w.Key) {
+			l.queued = index
+		}
 	case journal.BooksKind:
 		return cmp.Or(l.noticeQuota(w.Key, w.After), l.noticeScope(w.Key, w.After))
 	}
@@ -275,8 +279,10 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	if value != nil && cache == v.cache {
 		v.prefetcher.misses++
 	}
-	// Every dated entry asks for the closed period, which many ledgers never have.
-	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind) {
+	// Every dated entry asks for the closed period, which many ledgers never have, and every
+	// payment of an account with pending entries for its sums.
+	kind := state.KindOf(key)
+	if err == nil && (value != nil || kind == journal.BooksKind || kind == journal.PendingKind) {
 		cache.put(key, value, 0)
 	}
 	return value, err
@@ -290,6 +296,9 @@ func (v *liveView) Scan(prefix, from []byte, yield func(key, value []byte) bool)
 	}
 	l := (*Ledger)(v)
 	at := v.executed
+	if isQueued(prefix) && l.queued <= l.projector.projected() {
+		return l.store.scanFrom(prefix, from, at, yield) // a backlog of deadlines need not wait
+	}
 	if err := l.hand(); err != nil {
 		return err
 	}

@@ -115,6 +115,7 @@ type Ledger struct {
 	scratch    []byte     // what View.Get returned for this entry
 	batch      *batch     // what was applied and not handed to the projector yet
 	executed   juno.Index // the newest executed entry, published or not
+	queued     juno.Index // the newest entry that added a deadline
 	atomicEnd  juno.Index // the last entry of the newest atomic batch
 
 	applied   atomic.Pointer[standing]

@@ -40,8 +40,15 @@ type decoded struct {
 	created   string // the account of a CreateAccount
 	currency  string // the one that a verb names
 
-	statements []effects.Applied // of a journal command or a program that was applied
-	moves      []effects.Entry   // of a command in any language
+	// statements are those of a journal command or a program that was applied, or those by which
+	// an entry without a command ended pending entries.
+	statements []effects.Applied
+	moves      []effects.Entry // of a command in any language
+}
+
+// applied reports whether the entry may have changed accounts.
+func (e *decoded) applied() bool {
+	return e.isCommand && e.result.Status == juno.StatusOK || len(e.statements) > 0
 }
 
 // decoder turns entries into decoded ones.
@@ -86,6 +93,9 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 	}
 	for i := range all {
 		d.decode(&all[i], results, &m)
+		if err := d.decodeDue(&all[i], results); err != nil {
+			return nil, err
+		}
 		if err := d.book(&all[i]); err != nil {
 			return nil, damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", all[i].Index, err))
 		}
@@ -207,6 +217,27 @@ func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memo
 	}
 }
 
+// decodeDue decodes an entry that ended pending entries at their deadlines. The actor of a
+// scheduled payment is the client that placed it.
+func (d *decoder) decodeDue(e *decoded, results map[juno.Index]juno.Result) (err error) {
+	if d.depth == depthEntry || !effects.TakesDue(e.Type) {
+		return nil
+	}
+	if d.depth < depthResult {
+		if results, err = d.l.store.results(e.Index, e.Index+1); err != nil {
+			return err
+		}
+	}
+	e.result = results[e.Index]
+	if e.statements, err = effects.Due(&e.result); err != nil {
+		return damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", e.Index, err))
+	}
+	if len(e.statements) > 0 && e.statements[0].Pays() {
+		e.actor, e.moves = e.statements[0].Target.Client, effects.Clone(d.moves.Of(e.statements))
+	}
+	return nil
+}
+
 // decodeVerb decodes a command that is no journal command.
 func (d *decoder) decodeVerb(e *decoded, m *memory) {
 	if e.result.Gas != 0 {
@@ -267,7 +298,7 @@ func (d *decoder) describe(e *decoded) {
 
 // verbOf is a effects.VerbReader.
 func verbOf(text string) (memo string, ops []hopper.Op) {
-	st, _ := state.Parse(juno.CommandLanguage(text), text) // it was applied, so it parses
+	st, _ := state.Parse(effects.LanguageOfDo(text), text) // it was applied, so it parses
 	return st.Memo, st.Did()
 }
 

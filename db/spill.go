@@ -39,7 +39,8 @@ const (
 // spillable reports whether a key is of an element that commands can overwrite without end.
 func spillable(key []byte) bool {
 	switch state.KindOf(key) {
-	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind:
+	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
+		journal.ReferenceKind, journal.PendingKind:
 		return true
 	}
 	return false

@@ -40,10 +40,10 @@ func (e *decoded) effects() (*hopper.Effects, error) {
 
 // operations returns what a command did, whether it was a program or a verb.
 func (e *decoded) operations() []hopper.Op {
-	if !e.isCommand || e.result.Status != juno.StatusOK {
+	if !e.applied() {
 		return nil
 	}
-	if e.command.Language == juno.LanguageJournal {
+	if e.command.Language == juno.LanguageJournal || !e.isCommand {
 		var all []hopper.Op
 		for i := range e.statements {
 			all = append(all, e.statements[i].Operations()...)
@@ -113,7 +113,7 @@ func formatItem(v hopper.Value) string {
 // nativeDiff returns what a verb or a journal command changed, which its elements tell: they are
 // read right before and right after the entry. programs is what those within it did; it may be nil.
 func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change, error) {
-	if !e.isCommand || e.result.Status != juno.StatusOK {
+	if !e.applied() {
 		return nil, nil
 	}
 	var items []hopper.Item

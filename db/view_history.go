@@ -359,7 +359,7 @@ func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, erro
 
 // touched returns the balances that an entry may have changed, each once.
 func (e *decoded) touched() []balanceOf {
-	if !e.isCommand || e.result.Status != juno.StatusOK {
+	if !e.applied() {
 		return nil
 	}
 	postings := 0
@@ -407,6 +407,11 @@ func (e *decoded) opened() (names []string) {
 		st := &e.statements[i]
 		if st.Verb == journal.Open {
 			names = append(names, st.Account.Name)
+		}
+		if st.Entry.Hold != nil { // an open ledger creates its accounts
+			for _, p := range st.Entry.Postings {
+				names = append(names, p.Account)
+			}
 		}
 		for j := range st.Ops {
 			if o := &st.Ops[j]; o.Account != "" && !o.MovesMoney() {

@@ -65,7 +65,7 @@ func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.E
 		if err != nil {
 			return nil, err
 		}
-		row.Reverses = reversed.Index
+		row.Reverses = reversed.Entry()
 		if !q.NoReversedBy {
 			own, err := v.reference(entry.Reference, e.actor)
 			if err != nil {
@@ -122,7 +122,7 @@ func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error)
 		reference, client, _ := bytes.Cut(w.key[1:], []byte{0})
 		row = books.Reference{
 			Actor: string(client), Reference: string(reference),
-			LogIndex: ref.Index, ReversedBy: ref.ReversedBy, Digest: ref.Content,
+			LogIndex: ref.Entry(), ReversedBy: ref.ReversedBy, Digest: ref.Content,
 			Postings: ref.Postings,
 		}
 		return &row, nil

@@ -205,7 +205,7 @@ func (v *view) termsText(name string, at juno.Index) (string, error) {
 	}
 	st := journal.Statement{Verb: journal.SetAccount, Account: journal.Settings{
 		Status: t.Status, Kind: t.Kind, FloorNone: t.Unlimited != nil, Floors: t.Floors,
-		Ceilings: t.Ceilings, Tags: t.Tags,
+		Ceilings: t.Ceilings, Tags: t.Tags, Currencies: t.Currencies,
 	}}
 	return strings.TrimPrefix(st.String(), st.Verb.String()+` "" `), nil
 }

@@ -34,16 +34,17 @@ func newBooks(below state.View, o *Options) *books {
 	}
 }
 
-// entry posts the movements of a command.
+// entry posts the movements of an entry.
 func (b *books) entry(e *juno.Entry, r *juno.Result) error {
-	if e.Type != juno.EntryCommand {
-		return nil
+	var command *juno.Command
+	if e.Type == juno.EntryCommand {
+		c, err := juno.ParseCommand(e.Payload)
+		if err != nil {
+			return nil // it moved nothing; the check of signatures says what is wrong
+		}
+		command = &c
 	}
-	c, err := juno.ParseCommand(e.Payload)
-	if err != nil {
-		return nil // it moved nothing; the check of signatures says what is wrong
-	}
-	ops := state.Operations(&c, r)
+	ops := state.Operations(command, r)
 	for i := range ops {
 		op := &ops[i]
 		if err := b.post(op.Source, op.Currency, op.Amount.Neg(), e.Index); err != nil {

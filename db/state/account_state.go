@@ -20,7 +20,8 @@ const stateCost = 100
 type AccountState struct {
 	Exists bool
 	// Digest is the journal.Digest, in hex, of a tag, the name, the account's element (empty if
-	// there is none), and the currency and the element of each balance, each with its length.
+	// there is none), the currency and the element of each balance, and the key and the element of
+	// its pending sums, each with its length.
 	Digest   string
 	Versions map[string]uint64 // Balance.Changes, by currency
 }
@@ -76,6 +77,13 @@ func stateOf(view View, name string) (s AccountState, err error) {
 			return failed == nil
 		})
 		err = cmp.Or(err, failed)
+	}
+	if err == nil && hasHolds(account) {
+		prefix := journal.AppendPairKey(nil, journal.HeldPrefix, name, "")
+		err = view.Scan(prefix, nil, func(key, value []byte) bool {
+			b = juno.AppendBytes(juno.AppendBytes(b, key), value)
+			return true
+		})
 	}
 	digest := journal.DigestOf(b)
 	s.Digest = hex.EncodeToString(digest[:])

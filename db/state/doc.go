@@ -34,6 +34,10 @@
 //	m                            Mode: halted or not
 //	n | reference | 0 | client   what a client used a reference for
 //	n | 0xff | id                the entry and the statement that have an id
+//	o | e | ref | 0 | client     a pending entry, also after its end
+//	o | q | time | statement     the pending entry that has a deadline
+//	o | s | account | 0 | code   the sums of an account's pending debits and credits
+//	o | t | ref | 0 | client     the tags that an entry was given later
 //	p                            Progress: index, time, trace, place in a client batch; session
 //	s | class | name             who has a right to a name
 //	w | client                   Window: the request ids of a client; session
@@ -65,6 +69,7 @@
 //
 //   - All balances of a currency, including that of IssuanceAccount, add up to zero.
 //   - A refused command changed nothing but the progress, and its client's window and quota.
+//   - The pending sums of an account are those of the postings of all open pending entries.
 //   - Only accounts that exist have balances, in currencies that exist, in their scale.
 //   - Two ledgers that ever differed in a result or a write have different values of
 //     Progress.Trace.

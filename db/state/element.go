@@ -35,13 +35,15 @@ const (
 	kindBooks     Kind = journal.BooksKind
 	kindReference Kind = journal.ReferenceKind
 	kindClaim     Kind = 's' // s | class (1) | name: see claims.go
+
+	kindPending Kind = journal.PendingKind // since juno.RulesAtomic
 )
 
 // Kinds are those of rules version 2, in the order of their keys. AllKinds has those of today.
 const Kinds = "abceghjkmprwx"
 
 // AllKinds returns the kinds of elements, in the order of their keys.
-func AllKinds() []Kind { return []Kind("abceghjklmnprswx") }
+func AllKinds() []Kind { return []Kind("abceghjklmnoprswx") }
 
 // Admits reports whether what may be appended to the log depends on elements of the kind
 // (LoadPrefix). Of the others there can be far more than fit into memory.
@@ -198,6 +200,8 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		k.Name, k.Row = string(client), string(reference)
 		reference = bytes.TrimPrefix(reference, []byte(journal.KeyPrefix))
 		ok = found && validName(reference) && validName(client)
+	case kindPending:
+		ok = journal.ValidPendingKey(key)
 	case kindClaim:
 		ok = len(rest) > 0
 	case KindCurrency:

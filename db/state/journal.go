@@ -118,6 +118,9 @@ func (j *journalRun) statements() error {
 	if err := j.checkMoves(); err != nil {
 		return err
 	}
+	if err := j.keepGroup(); err != nil {
+		return err
+	}
 	return j.keepValue()
 }
 

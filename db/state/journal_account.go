@@ -104,6 +104,9 @@ func (j *journalRun) setAccount(s *journal.Settings) error {
 		if err := j.checkEmpty(s.Name); err != nil {
 			return err
 		}
+		if err := j.checkNothingHeld(a, s.Name); err != nil {
+			return err
+		}
 	}
 	return j.configure(a, s)
 }
@@ -125,6 +128,8 @@ func (j *journalRun) checkMaySet(a *Account, s *journal.Settings) error {
 			status)
 	case s.Status == journal.StatusFrozen:
 		return refuse(juno.CodeAuth, "only an operator may freeze an account")
+	case s.Status == journal.StatusBlocked:
+		return refuse(juno.CodeAuth, "only an operator may block an account")
 	case s.ChangesLimits() && a.terms.Managed:
 		return refuse(juno.CodeAuth, "an operator set the limits of account %s: only an operator "+
 			"may change them", s.Name)
@@ -187,6 +192,11 @@ func (j *journalRun) configure(a *Account, s *journal.Settings) error {
 func (j *journalRun) checkLimits(s *journal.Settings) error {
 	for _, l := range slices.Concat(s.Floors, s.Ceilings) {
 		if err := j.currency(l.Currency, l.Amount.Abs(), false); err != nil {
+			return err
+		}
+	}
+	for _, code := range s.Currencies {
+		if _, err := j.readCurrency(code); err != nil {
 			return err
 		}
 	}

@@ -9,7 +9,7 @@ import (
 
 // do executes a Do, the i-th statement of a group, as statement executes its text alone.
 func (j *journalRun) do(i int, st *effects.Applied) error {
-	c := juno.Command{Language: juno.CommandLanguage(st.Text), Text: st.Text}
+	c := juno.Command{Language: j.languageOf(st.Text), Text: st.Text}
 	if err := j.checkLanguage(&c); err != nil {
 		return err
 	}
@@ -48,6 +48,6 @@ func (j *journalRun) do(i int, st *effects.Applied) error {
 
 // verbOf returns the memo and the operations of a Do that is no program.
 func verbOf(text string) (memo string, ops []hopper.Op) {
-	st, _ := Parse(juno.CommandLanguage(text), text) // it was applied, so it parses
+	st, _ := Parse(effects.LanguageOfDo(text), text) // it was applied, so it parses
 	return st.Memo, st.Did()
 }

@@ -7,7 +7,7 @@ import (
 	"juno/internal/journal"
 )
 
-// book executes a Post or a Reverse, the i-th statement of the command, and completes its
+// book executes the i-th statement of the command, which may have a reference, and completes its
 // postings.
 func (j *journalRun) book(i int, st *effects.Applied) error {
 	e := &st.Entry
@@ -25,13 +25,22 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 		err = j.runProgram(i, st, juno.LanguageHopper, e.Program)
 	case e.Reverses != "":
 		err = j.reverse(i, st)
+	case e.Hold != nil:
+		err = j.place(i, e)
+	case st.Verb == journal.Annotate:
+		err = j.annotate(st.Target, e.Tags[0])
+	case st.Target != nil:
+		err = j.settle(i, st)
 	default:
 		err = j.post(e.Postings)
 	}
 	if err != nil || e.Reference == "" {
 		return err
 	}
-	ref := journal.Reference{Statement: i, Postings: e.Postings}
+	ref := journal.Reference{Statement: i}
+	if st.Pays() {
+		ref.Postings = e.Postings
+	}
 	ref.Content = j.digest(j.parsed.Statements[i].AppendContent)
 	return j.putReference(e.Reference, &ref)
 }
@@ -65,37 +74,28 @@ func (j *journalRun) runProgram(
 	return j.record(i, out.Ops)
 }
 
-func (j *journalRun) reverse(i int, st *effects.Applied) (err error) {
-	if st.Entry.Postings, err = j.reversed(st.Entry.Reverses); err != nil {
-		return err
-	}
-	for _, p := range st.Entry.Postings { // they come from the state, so the refusal names none
-		if !j.scope.Covers(p.Account) {
-			return refuse(juno.CodeAuth, "%q has postings outside the sender's scope",
-				st.Entry.Reverses)
-		}
-	}
-	j.chargeReversal(st.Entry.Postings)
-	if err := j.record(i, st.Operations()); err != nil {
-		return err
-	}
-	return j.post(st.Entry.Postings)
-}
-
-// post applies balanced postings. Limits are checked after all of them.
-func (j *journalRun) post(postings []journal.Posting) error {
+// checkBalanced refuses postings whose debits and credits differ.
+func checkBalanced(postings []journal.Posting) error {
 	currency, excess, err := journal.Imbalance(postings)
 	if err != nil {
 		return refuse(juno.CodeNumSize, "the sum in %s needs more than %d bits", currency,
 			juno.AmountBitsMax)
 	}
-	if currency != "" {
-		more, less := "debits", "credits"
-		if excess.Sign() < 0 {
-			more, less = less, more
-		}
-		return refuse(juno.CodeBalance, "the entry does not balance: %s exceed %s by %s %s", more,
-			less, excess.Abs(), currency)
+	if currency == "" {
+		return nil
+	}
+	more, less := "debits", "credits"
+	if excess.Sign() < 0 {
+		more, less = less, more
+	}
+	return refuse(juno.CodeBalance, "the entry does not balance: %s exceed %s by %s %s", more, less,
+		excess.Abs(), currency)
+}
+
+// post applies balanced postings. Limits are checked after all of them.
+func (j *journalRun) post(postings []journal.Posting) error {
+	if err := checkBalanced(postings); err != nil {
+		return err
 	}
 	if j.unified() {
 		return j.payEntry(postings)

@@ -6,7 +6,6 @@ import (
 
 	"juno"
 	"juno/internal/journal"
-	"juno/internal/payment"
 )
 
 // referenceBytesMax bounds the element of a reference. Only a program can reach it.
@@ -14,7 +13,12 @@ const referenceBytesMax = 128 << 10
 
 // reference returns what the sender used a reference for, nil if for nothing, and its element.
 func (j *journalRun) reference(name string) (*journal.Reference, []byte, error) {
-	value, err := j.view.Get(journal.AppendReferenceKey(j.m.key[:0], name, j.client))
+	return j.referenceOf(name, j.client)
+}
+
+// referenceOf is reference for any client.
+func (r *run) referenceOf(name, client string) (*journal.Reference, []byte, error) {
+	value, err := r.view.Get(journal.AppendReferenceKey(r.m.key[:0], name, client))
 	if value == nil || err != nil {
 		return nil, nil, err
 	}
@@ -67,9 +71,12 @@ func (j *journalRun) difference(first *journal.Reference) string {
 		return "a program is compared as written, so 80 is not 80.00, and so are the date, the " +
 			"memo and the tags"
 	case st.Verb == journal.Reverse:
-		return "it reverses another entry or none, or has another date, memo or tags"
-	case !slices.EqualFunc(sortedPostings(st.Entry.Postings), sortedPostings(first.Postings),
-		func(a, b journal.Posting) bool { return comparePostings(a, b) == 0 }):
+		return "it reverses another entry or none, or has another amount, date, memo or tags"
+	case st.Target != nil || st.Entry.Hold != nil:
+		return "it is of another command, or has another entry, amount, deadline, holder, memo " +
+			"or tags"
+	case !slices.EqualFunc(journal.Sorted(st.Entry.Postings), journal.Sorted(first.Postings),
+		func(a, b journal.Posting) bool { return journal.Compare(a, b) == 0 }):
 		return "it has other postings"
 	}
 	reordered := *st
@@ -79,16 +86,6 @@ func (j *journalRun) difference(first *journal.Reference) string {
 	}
 	return "it has the same postings, but another date, memo or tags, or they came from a " +
 		"program or a reversal"
-}
-
-// sortedPostings returns postings in an order that depends only on what they are.
-func sortedPostings(all []journal.Posting) []journal.Posting {
-	return slices.SortedFunc(slices.Values(all), comparePostings)
-}
-
-func comparePostings(a, b journal.Posting) int {
-	return cmp.Or(cmp.Compare(a.Account, b.Account), cmp.Compare(a.Currency, b.Currency),
-		a.Change().Cmp(b.Change()))
 }
 
 func (j *journalRun) digest(appendContent func([]byte) []byte) journal.Digest {
@@ -147,31 +144,8 @@ func (j *journalRun) writeReference(name string, ref *journal.Reference) error {
 	return nil
 }
 
-// reversed marks an entry as reversed, and returns its postings with debit and credit swapped.
-func (j *journalRun) reversed(name string) ([]journal.Posting, error) {
-	ref, before, err := j.reference(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case ref == nil:
-		return nil, refuse(juno.CodeReference, "%s has no entry with the reference %q", j.client,
-			name)
-	case ref.ReversedBy != 0:
-		return nil, refuse(juno.CodeReversed, "%q was reversed by entry %d", name, ref.ReversedBy)
-	case len(ref.Postings) == 0:
-		return nil, refuse(juno.CodeReference, "%q has no postings: it is a group, or a program "+
-			"that moved no money", name)
-	}
-	ref.ReversedBy = j.entry.Index
-	j.m.staged.put(journal.AppendReferenceKey(j.m.key[:0], name, j.client), before,
-		journal.AppendReference(j.m.value[:0], ref))
-	for i := range ref.Postings {
-		p := &ref.Postings[i]
-		p.Debit = !p.Debit
-		if reserved(p.Account) && (!j.unified() || payment.CheckAccount(p.Account, "") != nil) {
-			return nil, refuse(juno.CodeReserved, "%q cannot be reversed: it moved money of %s, "+
-				"which only a program can move back", name, p.Account)
-		}
-	}
-	return ref.Postings, nil
+// rewriteReference changes a reference whose element was before.
+func (r *run) rewriteReference(name, client string, before []byte, ref *journal.Reference) {
+	r.m.staged.put(journal.AppendReferenceKey(r.m.key[:0], name, client), before,
+		journal.AppendReference(r.m.value[:0], ref))
 }

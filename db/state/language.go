@@ -31,6 +31,14 @@ func (r *run) checkLanguage(c *juno.Command) error {
 	return nil
 }
 
+// languageOf returns the language of a text under the rules of the ledger.
+func (r *run) languageOf(text string) juno.Language {
+	if !r.unified() && syntax.HasLaterVerb(text) {
+		return juno.DetectLanguage(text)
+	}
+	return juno.CommandLanguage(text)
+}
+
 var verbsToSuggest = slices.Concat(syntax.Verbs(), []string{
 	juno.VerbCreateAccount, juno.VerbCreateCurrency, juno.VerbAdjust, juno.VerbObserve,
 	juno.VerbObserveAll, juno.VerbTransfer,

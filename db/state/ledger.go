@@ -24,11 +24,18 @@ type slot struct {
 	before  []byte      // value of the balance element before the statement
 	initial juno.Amount // its amount
 	balance Balance
+	held    *journal.Held // nil if nothing was ever pending
 
 	// Of pay: the balance before its postings, and the sides that they are on.
 	start             juno.Amount
 	debited, credited bool
+	pays              bool // in any call of pay
 	dip               dip
+}
+
+// change returns a change of the slot's balance.
+func (s *slot) change(before, after juno.Amount) *balanceChange {
+	return &balanceChange{s.name, s.currency, before, after, s.floor, s.pays, s.terms, s.held}
 }
 
 // perform carries a statement out and returns its value. After an error the caller discards the
@@ -128,6 +135,9 @@ func (r *run) slot(name, currency string) (int, error) {
 		s.exists, s.owner, s.floor, s.public = true, owner, account.Floor, account.Public
 		s.guard, s.terms = account.Guard, account.terms
 		if s.before, err = r.view.Get(AppendBalanceKey(r.m.key[:0], name, currency)); err != nil {
+			return 0, err
+		}
+		if s.held, err = r.heldOf(&account, name, currency); err != nil {
 			return 0, err
 		}
 	}
@@ -287,9 +297,8 @@ func (r *run) move(source, target int, op *Op) error {
 	if err != nil {
 		return refuseRange(op.Source, op)
 	}
-	if from.floor && left.Sign() < 0 {
-		change := balanceChange{op.Source, op.Currency, from.balance.Amount, left, true, from.terms}
-		if err := r.checkFloor(&change); err != nil {
+	if from.floor && available(left, from.held).Sign() < 0 {
+		if err := r.checkFloor(from.change(from.balance.Amount, left)); err != nil {
 			return err
 		}
 	}

@@ -2,6 +2,7 @@ package state
 
 import (
 	"errors"
+	"strings"
 
 	"juno"
 	"juno/db/hopper"
@@ -13,7 +14,9 @@ type balanceChange struct {
 	account, currency string
 	before, after     juno.Amount
 	floor             bool           // Account.Floor
+	pays              bool           // it has a debit, whatever the sum of its postings is
 	terms             *journal.Terms // may be nil
+	held              *journal.Held  // may be nil
 }
 
 // checkChange refuses a change that the status or the limits of the account forbid. Every way to
@@ -29,10 +32,13 @@ func (r *run) checkChange(c *balanceChange) error {
 }
 
 func (r *run) checkTerms(c *balanceChange) error {
-	if err := checkStatus(c); err != nil {
+	direction := c.after.Cmp(c.before)
+	if err := checkStatus(c.account, c.terms, c.pays || direction < 0); err != nil {
 		return err
 	}
-	direction := c.after.Cmp(c.before)
+	if err := checkTakes(c, direction); err != nil {
+		return err
+	}
 	if direction < 0 {
 		c.floor = c.floor && !r.unified() // the funds were checked at each debit
 		return r.checkFloor(c)
@@ -40,31 +46,46 @@ func (r *run) checkTerms(c *balanceChange) error {
 	if direction == 0 || c.terms == nil || !r.ceilings.Covers(c.account) {
 		return nil
 	}
-	if ceiling, ok := c.terms.Ceiling(c.currency); ok && c.after.Cmp(ceiling) > 0 {
-		return refuse(juno.CodeCeiling, "%s would hold %s %s, above its ceiling of %s", c.account,
-			c.after, c.currency, ceiling)
+	ceiling, ok := c.terms.Ceiling(c.currency)
+	if ok && expected(c.after, c.held).Cmp(ceiling) > 0 {
+		return refuse(juno.CodeCeiling, "%s would hold %s %s%s, above its ceiling of %s", c.account,
+			c.after, c.currency, heldText(c.held, false), ceiling)
 	}
 	return nil
 }
 
-func checkStatus(c *balanceChange) error {
-	if c.terms != nil && c.terms.Status != journal.StatusOpen {
-		return refuse(juno.CodeStatus, "account %s is %s", c.account, c.terms.Status)
+// checkStatus refuses an account whose status does not let it pay, or else receive.
+func checkStatus(account string, terms *journal.Terms, pays bool) error {
+	if terms != nil && !terms.Status.Allows(pays) {
+		return refuse(juno.CodeStatus, "account %s is %s", account, terms.Status)
 	}
 	return nil
 }
 
-// checkFloor refuses a balance that falls below the floor of its account.
+// checkTakes refuses a currency that an account does not take, unless the change only brings what
+// the account holds of it closer to zero.
+func checkTakes(c *balanceChange, direction int) error {
+	if c.terms == nil || c.terms.Takes(c.currency) ||
+		direction < 0 && available(c.after, c.held).Sign() >= 0 ||
+		direction > 0 && expected(c.after, c.held).Sign() <= 0 {
+		return nil
+	}
+	return refuse(juno.CodeCurrency, "account %s takes only %s, not %s", c.account,
+		strings.Join(c.terms.Currencies, ", "), c.currency)
+}
+
+// checkFloor refuses a balance that, less its pending debits, falls below the floor of its account.
 func (r *run) checkFloor(c *balanceChange) error {
+	left := available(c.after, c.held)
 	if c.terms != nil {
-		if floor, ok := c.terms.Floor(c.currency); ok && c.after.Cmp(floor) < 0 {
-			return refuse(juno.CodeFunds, "%s would hold %s %s, below its floor of %s", c.account,
-				c.after, c.currency, floor)
+		if floor, ok := c.terms.Floor(c.currency); ok && left.Cmp(floor) < 0 {
+			return refuse(juno.CodeFunds, "%s would hold %s %s%s, below its floor of %s", c.account,
+				c.after, c.currency, heldText(c.held, true), floor)
 		} else if ok {
 			return nil
 		}
 	}
-	if !c.floor || c.after.Sign() >= 0 {
+	if !c.floor || left.Sign() >= 0 {
 		return nil
 	}
 	why := ""
@@ -76,8 +97,8 @@ func (r *run) checkFloor(c *balanceChange) error {
 			c.currency
 	}
 	paid, _ := c.before.Sub(c.after)
-	return refuse(juno.CodeFunds, "%s holds %s %s, %s too little to pay %s%s", c.account, c.before,
-		c.currency, c.after.Neg(), paid, why)
+	return refuse(juno.CodeFunds, "%s holds %s %s%s, %s too little to pay %s%s", c.account,
+		c.before, c.currency, heldText(c.held, true), left.Neg(), paid, why)
 }
 
 // issues reports whether a signer alone may issue a currency now.
@@ -113,8 +134,7 @@ func (r *run) checkSlot(s *slot) error {
 	if s.terms == nil {
 		return nil
 	}
-	change := balanceChange{s.name, s.currency, s.initial, s.balance.Amount, s.floor, s.terms}
-	return r.checkChange(&change)
+	return r.checkChange(s.change(s.initial, s.balance.Amount))
 }
 
 // termsCache holds parsed terms by their bytes: most accounts of a ledger share a few. They are

@@ -173,7 +173,7 @@ func (r *run) dispatch() (juno.Result, error) {
 	case juno.EntryMode:
 		return r.mode()
 	case juno.EntryTermStart, juno.EntryNoop:
-		return accepted, nil
+		return r.takeDue()
 	}
 	return refuse(juno.CodeLanguage, "entry of unknown %s", r.entry.Type).Result(), nil
 }
@@ -305,7 +305,7 @@ func (r *run) read(c *juno.Command) (st Statement, program bool, err error) {
 			return st, true, nil
 		}
 	case r.progress.Journal():
-		if language := juno.CommandLanguage(c.Text); language != c.Language {
+		if language := r.languageOf(c.Text); language != c.Language {
 			if strings.Trim(c.Text, juno.Blanks) != "" {
 				return st, false, refuseLanguage(language, c.Language)
 			}

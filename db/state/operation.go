@@ -48,10 +48,15 @@ type Op struct {
 
 // Operations returns the movements of money that a command made, given its result: none if it was
 // refused. Those of a verb follow from its text alone, those of a program stand in its result, so
-// nothing has to be executed again. The strings are parts of the command's text or the result.
+// nothing has to be executed again. The strings are parts of the command's text or the result. The
+// command is nil for an entry that has none, which may have captured a scheduled payment.
 func Operations(c *juno.Command, r *juno.Result) []Op {
 	if r.Status != juno.StatusOK {
 		return nil
+	}
+	if c == nil {
+		statements, _ := effects.Due(r) // none after an error
+		return appendJournalOps(nil, new(effects.Movements), statements)
 	}
 	if c.Language == juno.LanguageJournal || r.Gas != 0 {
 		statements, err := effects.AppliedBy(c, r, verbOf)

@@ -18,16 +18,17 @@ func (r *run) unified() bool { return r.progress.rules >= juno.RulesAtomic }
 // refusalOf converts a refusal that is not nil.
 func refusalOf(e *payment.Refusal) *Refusal { return refuse(e.Code, "%s", e.Message) }
 
-// dip is the lowest point below zero that the payments of a command take a balance to, and where it
-// stood before that payment.
+// dip is the lowest point that the payments of a command take a balance to, if less than nothing is
+// available there, and where it stood before that payment.
 type dip struct {
 	before, after juno.Amount
 	found         bool
 }
 
-func (d *dip) note(before, after juno.Amount) {
-	if after.Sign() < 0 && after.Cmp(before) < 0 && (!d.found || after.Cmp(d.after) < 0) {
-		*d = dip{before, after, true}
+func (s *slot) noteDip(before, after juno.Amount) {
+	if available(after, s.held).Sign() < 0 && after.Cmp(before) < 0 &&
+		(!s.dip.found || after.Cmp(s.dip.after) < 0) {
+		s.dip = dip{before, after, true}
 	}
 }
 
@@ -54,7 +55,8 @@ func (r *run) pay(postings []journal.Posting) error {
 	}
 	for i := range r.m.slots {
 		if s := &r.m.slots[i]; s.debited {
-			s.dip.note(s.start, s.balance.Amount)
+			s.pays = true
+			s.noteDip(s.start, s.balance.Amount)
 		}
 	}
 	if circular {
@@ -135,33 +137,29 @@ func (r *run) noteSelfPayments(postings []journal.Posting) error {
 		others := sum.sub(totals[s.currency], funded[i])
 		if own := sum.sub(credits, others); own.Sign() > 0 {
 			highest := sum.add(s.start, others)
-			s.dip.note(highest, sum.sub(highest, own))
+			s.noteDip(highest, sum.sub(highest, own))
 		}
 	}
-	if sum.overflowed {
-		return refuse(juno.CodeNumSize, "a sum of the postings needs more than %d bits",
-			juno.AmountBitsMax)
-	}
-	return nil
+	return sum.err()
 }
 
 // funds returns how much of an amount the account could pay before the entry.
 func (s *slot) funds(amount juno.Amount, sum *sums) juno.Amount {
-	available, unlimited := s.start, !s.floor
+	funds, unlimited := available(s.start, s.held), !s.floor
 	if s.terms != nil {
 		floor, limited := s.terms.Floor(s.currency)
 		unlimited = unlimited || !limited && s.terms.Unlimited != nil
 		if floor.Sign() < 0 {
-			available = sum.sub(available, floor)
+			funds = sum.sub(funds, floor)
 		}
 	}
 	switch {
-	case unlimited || available.Cmp(amount) >= 0:
+	case unlimited || funds.Cmp(amount) >= 0:
 		return amount
-	case available.Sign() < 0:
+	case funds.Sign() < 0:
 		return juno.Amount{}
 	}
-	return available
+	return funds
 }
 
 // sums adds amounts, and remembers whether a result was too large.
@@ -175,14 +173,23 @@ func (s *sums) add(a, b juno.Amount) juno.Amount {
 
 func (s *sums) sub(a, b juno.Amount) juno.Amount { return s.add(a, b.Neg()) }
 
+var refuseSum = refuse(juno.CodeNumSize, "a sum of the postings needs more than %d bits",
+	juno.AmountBitsMax)
+
+func (s *sums) err() error {
+	if s.overflowed {
+		return refuseSum
+	}
+	return nil
+}
+
 // checkPayments refuses what pay did to the slots if the status, the funds or the limits of an
 // account forbid it.
 func (r *run) checkPayments() error {
 	for i := range r.m.slots {
 		s := &r.m.slots[i]
 		if s.dip.found {
-			c := balanceChange{s.name, s.currency, s.dip.before, s.dip.after, s.floor, s.terms}
-			if err := r.checkFunds(&c); err != nil {
+			if err := r.checkFunds(s.change(s.dip.before, s.dip.after)); err != nil {
 				return err
 			}
 		}
@@ -196,10 +203,10 @@ func (r *run) checkPayments() error {
 // checkFunds refuses a debit of an account that is not open, or that lacks the money at that
 // moment. A floor above zero and a ceiling apply only after the whole entry (checkChange).
 func (r *run) checkFunds(c *balanceChange) error {
-	if err := checkStatus(c); err != nil {
+	if err := checkStatus(c.account, c.terms, true); err != nil {
 		return err
 	}
-	if !c.floor || c.after.Sign() >= 0 || c.after.Cmp(c.before) >= 0 {
+	if !c.floor || available(c.after, c.held).Sign() >= 0 || c.after.Cmp(c.before) >= 0 {
 		return nil
 	}
 	return r.checkFloor(c)

@@ -86,7 +86,7 @@ func (r *run) source(c *juno.Command) (language juno.Language, memo, text string
 	switch {
 	case !found || c.Language != juno.LanguageHoplite:
 		return c.Language, "", c.Text
-	case r.progress.Journal() && juno.CommandLanguage(text) == juno.LanguageHopper:
+	case r.progress.Journal() && r.languageOf(text) == juno.LanguageHopper:
 		return juno.LanguageHopper, memo, text
 	}
 	return c.Language, memo, text

@@ -23,13 +23,16 @@ func (v *paymentView) RefuseDebit(account string, g *hopper.Guard) *juno.Refusal
 func (v *paymentView) CheckFunds(
 	account, currency string, floor bool, before, left juno.Amount,
 ) (*hopper.Error, error) {
-	c := balanceChange{account, currency, before, left, floor, nil}
+	c := balanceChange{
+		account: account, currency: currency, before: before, after: left, floor: floor,
+	}
 	a, err := v.run.account(account)
+	if a != nil && err == nil {
+		c.terms = a.terms
+		c.held, err = v.run.heldOf(a, account, currency)
+	}
 	if err != nil {
 		return nil, err
-	}
-	if a != nil {
-		c.terms = a.terms
 	}
 	return programError(v.run.checkFunds(&c))
 }

@@ -9,7 +9,6 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/iso4217"
-	"juno/internal/journal"
 )
 
 // bundledModules are the contracts that ship with Juno. Users trust these names, so only operators
@@ -86,7 +85,7 @@ func (v *policyView) MayOverdraw(account, currency string, left juno.Amount) (bo
 // IsOpen reports whether an account is neither frozen nor closed.
 func (v *policyView) IsOpen(account string) (bool, error) {
 	a, err := v.run.account(account)
-	return a == nil || a.terms == nil || a.terms.Status == journal.StatusOpen, err
+	return a == nil || a.terms == nil || a.terms.Status.Allows(false), err
 }
 
 // CheckBalance returns why the terms of an account forbid a change of its balance, or nil.
@@ -123,6 +122,9 @@ func (r *run) checkProgramBalance(c *hopper.Change) error {
 		account: c.Item.Name, currency: c.Item.Part, floor: a.Floor, terms: a.terms,
 	}
 	if change.before, change.after, err = amountsOf(c); err != nil {
+		return err
+	}
+	if change.held, err = r.heldOf(a, change.account, change.currency); err != nil {
 		return err
 	}
 	return r.checkChange(&change)

@@ -1,6 +1,9 @@
 package state
 
-import "juno"
+import (
+	"juno"
+	"juno/internal/journal"
+)
 
 // Progress says how far the log is folded into the state.
 type Progress struct {
@@ -29,7 +32,14 @@ type Progress struct {
 	claiming bool
 	// rules is the rules version from juno.RulesAtomic on, and 0 before.
 	rules uint8
+	// due is a place in the queue of deadlines before which no pending entry is open; none if no
+	// pending entry with a deadline is.
+	due journal.Place
 }
+
+// Due returns a time before which no pending entry ends by itself, and false if none ever does.
+// From that time on, entries of the types juno.EntryNoop and juno.EntryTermStart have work to do.
+func (p *Progress) Due() (juno.Millis, bool) { return p.due.Time, p.due.Time != 0 }
 
 // progressJournalVersion is the version of a progress under juno.RulesJournal. Programs that do not
 // know these rules cannot load a state that has it.
@@ -38,7 +48,7 @@ const progressJournalVersion = 2
 // progressRulesVersion is the version of a progress that names its rules.
 const progressRulesVersion = 3
 
-const flagQuotas, flagScopes, flagAtomic, flagClaiming = 1, 2, 4, 8
+const flagQuotas, flagScopes, flagAtomic, flagClaiming, flagDue = 1, 2, 4, 8, 16
 
 // setRules notes a rules version of at least juno.RulesJournal, which applies after an entry.
 func (p *Progress) setRules(version uint8, after juno.Index) {
@@ -67,7 +77,8 @@ func (p *Progress) Journal() bool { return p.quiet != 0 }
 // index since which no command changed an element (uvarint), the cost of the open batch (uvarint),
 // and flags (1): 1 if there are quotas, plus 2 if there are scopes. Version 3 is version 2 with the
 // rules version (1) after the version, the flag 4 inside an atomic batch, and the flag 8 while an
-// upgrade has steps to take.
+// upgrade has steps to take. With the flag 16, the place of the next deadline follows the flags
+// (journal.AppendPlace).
 func AppendProgress(b []byte, p *Progress) []byte {
 	if p.Journal() {
 		if p.rules != 0 {
@@ -90,6 +101,10 @@ func AppendProgress(b []byte, p *Progress) []byte {
 			flags |= flagScopes
 		}
 		b = append(juno.AppendUvarint(b, p.spent), flags)
+		if p.due.Time != 0 {
+			b[len(b)-1] |= flagDue
+			b = journal.AppendPlace(b, p.due)
+		}
 	} else {
 		b = append(b, valueVersion)
 	}
@@ -107,7 +122,7 @@ func ParseProgress(value []byte) (p Progress, err error) {
 		if p.rules = d.U8(); p.rules < juno.RulesAtomic || p.rules > juno.RulesVersion() {
 			d.Fail("rules version %d, this program knows %d", p.rules, juno.RulesVersion())
 		}
-		p.readJournal(d, flagQuotas|flagScopes|flagAtomic|flagClaiming)
+		p.readJournal(d, flagQuotas|flagScopes|flagAtomic|flagClaiming|flagDue)
 	case len(value) > 0 && value[0] == progressJournalVersion:
 		d.Version(progressJournalVersion, "progress")
 		p.readJournal(d, flagQuotas|flagScopes)
@@ -139,4 +154,7 @@ func (p *Progress) readJournal(d *juno.Decoder, known byte) {
 	}
 	p.quotas, p.scopes = flags&flagQuotas != 0, flags&flagScopes != 0
 	p.atomic, p.claiming = flags&flagAtomic != 0, flags&flagClaiming != 0
+	if flags&flagDue != 0 {
+		p.due = journal.ReadPlace(d)
+	}
 }

@@ -164,8 +164,7 @@ func (r *run) add(c Change) error {
 		return refuseRange(c.Account, &Op{Currency: c.Currency})
 	}
 	if c.Amount.Sign() < 0 {
-		change := balanceChange{s.name, s.currency, s.start, s.balance.Amount, s.floor, s.terms}
-		if err := r.checkFunds(&change); err != nil {
+		if err := r.checkFunds(s.change(s.start, s.balance.Amount)); err != nil {
 			return err
 		}
 	}

@@ -123,13 +123,17 @@ func (r *run) guardText(g *hopper.Guard) string {
 	return "; its guard is " + g.String()
 }
 
-// hidesBalance reports whether an element is a balance outside the scope.
+// hidesBalance reports whether an element is a balance or pending sums outside the scope.
 func (r *run) hidesBalance(key []byte) bool {
-	if !r.scope.Limited() || KindOf(key) != KindBalance {
+	if !r.scope.Limited() {
 		return false
 	}
-	account, _, _ := strings.Cut(string(key[1:]), string(rune(separator)))
-	return !r.scope.Covers(account)
+	rest, is := strings.CutPrefix(string(key), journal.HeldPrefix)
+	if !is {
+		rest, is = strings.CutPrefix(string(key), string(KindBalance))
+	}
+	account, _, _ := strings.Cut(rest, string(rune(separator)))
+	return is && !r.scope.Covers(account)
 }
 
 // hiddenBalanceBytes is what a balance outside the scope counts for in quotas and budgets. Its

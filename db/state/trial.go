@@ -59,10 +59,11 @@ func (m *Machine) Try(
 		if err != nil {
 			return nil, err
 		}
-		if key.Kind == kindBooks || key.Kind == kindReference || key.Kind == kindClaim {
+		switch key.Kind {
+		case kindBooks, kindReference, kindClaim, kindPending:
 			continue // no items of programs
 		}
-		if r.hidesBalance(w.Key) {
+		if r.hidesBalance(w.Key) || marksHolds(w) {
 			continue
 		}
 		change, err := ItemChange(key.item(), w.Before, w.After)

@@ -29,6 +29,9 @@ type Account struct {
 	Vault string
 
 	terms *journal.Terms // set by Open and SetAccount; nil if neither has touched the account
+	// holds is set from the account's first pending entry on. Payments of other accounts need not
+	// look for pending sums.
+	holds bool
 }
 
 // Terms returns the kind, status, limits and tags of the account, encoded as docs/FORMATS.md says;
@@ -45,11 +48,13 @@ const (
 	accountPublic  = 2
 	accountGuarded = 4
 	accountTerms   = 8
+	accountHolds   = 16
 )
 
 // AppendAccount appends the canonical bytes of a: version (1), flags (1: bit 0 floor, bit 1
-// public, bit 2 guarded, bit 3 terms), created (uvarint), opened (uvarint), owner (text); its terms
-// if it has any (length-prefixed); if it is guarded vault (text) and guard (hopper.AppendValue).
+// public, bit 2 guarded, bit 3 terms, bit 4 has had a pending entry), created (uvarint), opened
+// (uvarint), owner (text); its terms if it has any (length-prefixed); if it is guarded vault (text)
+// and guard (hopper.AppendValue).
 func AppendAccount(b []byte, a *Account) []byte {
 	flags := byte(0)
 	if a.Floor {
@@ -63,6 +68,9 @@ func AppendAccount(b []byte, a *Account) []byte {
 	}
 	if a.terms != nil {
 		flags |= accountTerms
+	}
+	if a.holds {
+		flags |= accountHolds
 	}
 	b = juno.AppendUvarint(append(b, valueVersion, flags), uint64(a.Created))
 	b = juno.AppendUvarint(b, uint64(a.Opened))
@@ -87,10 +95,11 @@ func decodeAccount(value []byte, known termsCache) (a Account, owner []byte, err
 	d := juno.NewDecoder(value)
 	d.Version(valueVersion, "account")
 	flags := d.U8()
-	if flags > accountFloor|accountPublic|accountGuarded|accountTerms {
+	if flags > accountFloor|accountPublic|accountGuarded|accountTerms|accountHolds {
 		d.Fail("account with flags %d", flags)
 	}
 	a.Floor, a.Public = flags&accountFloor != 0, flags&accountPublic != 0
+	a.holds = flags&accountHolds != 0
 	a.Created, a.Opened = juno.Index(d.Uvarint()), millis(d)
 	if owner = d.Bytes(juno.NameBytesMax); !utf8.Valid(owner) {
 		d.Fail("owner %q", owner)

@@ -6,11 +6,12 @@ import (
 	"juno"
 	"juno/db/hopper"
 	"juno/internal/journal"
+	"juno/internal/syntax"
 )
 
-// OpStatement precedes the operations of a Reverse or a program in the effects of a result. Its
-// Version is the place of the statement in the command. The postings of other statements follow
-// from the text, and a command that has only such statements has no effects.
+// OpStatement precedes the operations of a Reverse, a Capture or a program in the effects of a
+// result. Its Version is the place of the statement in the command. The postings of other
+// statements follow from the text, and a command that has only such statements has no effects.
 const OpStatement hopper.OpKind = "statement"
 
 // Operations that only Applied.Operations gives.
@@ -19,11 +20,14 @@ const (
 	opCloseBooks hopper.OpKind = "close"
 	opSetQuota   hopper.OpKind = "quota"
 	opSetScope   hopper.OpKind = "scope"
+	opPending    hopper.OpKind = "pending"
+	opAdjust     hopper.OpKind = "adjust"
+	opVoid       hopper.OpKind = "void"
 )
 
-// Applied is a statement that the ledger executed. If it is a Post or a Reverse, its Entry has the
-// postings, whichever way the text gave them. The date is as written: 0 stands for the commit day.
-// The Entry of a Do has only its memo.
+// Applied is a statement that the ledger executed. If it is a Post, a Reverse or a Capture, its
+// Entry has the postings, whichever way the text gave them. The date is as written: 0 stands for
+// the commit day. The Entry of a Do has only its memo.
 type Applied struct {
 	journal.Statement
 	Ops []hopper.Op // of Entry.Program, or of a Do
@@ -73,12 +77,19 @@ func distribute(all []Applied, effects string) error {
 		case o.Kind == OpStatement && o.Version < len(all):
 			if current = &all[o.Version]; current.Verb == journal.Do {
 				current.Ops = []hopper.Op{}
-				current.Entry.Memo = memoOf(juno.CommandLanguage(current.Text), current.Text)
+				current.Entry.Memo = memoOf(LanguageOfDo(current.Text), current.Text)
+			} else {
+				current.Entry.Postings = nil // the text may give a part, in another order
+			}
+			if current.Verb == journal.Capture {
+				current.Entry.Tags = nil
 			}
 		case o.Kind == OpStatement || current == nil:
 			return fmt.Errorf("%w: operation %s of no statement", juno.ErrMalformed, o)
 		case current.Verb == journal.Do:
 			current.Ops = append(current.Ops, o)
+		case current.Verb == journal.Capture:
+			current.takeCaptured(&o)
 		default:
 			if current.Entry.Program != "" {
 				current.Ops = append(current.Ops, o)
@@ -87,6 +98,15 @@ func distribute(all []Applied, effects string) error {
 		}
 	}
 	return nil
+}
+
+// LanguageOfDo returns the language of a Do that was applied. That is never juno.LanguageJournal,
+// but under earlier rules its text may begin with a word that is a verb since.
+func LanguageOfDo(text string) juno.Language {
+	if syntax.HasLaterVerb(text) {
+		return juno.DetectLanguage(text)
+	}
+	return juno.CommandLanguage(text)
 }
 
 // AppendPostings appends the postings of one operation of a program. Those of all its operations
@@ -123,6 +143,10 @@ func (a *Applied) Operations() []hopper.Op {
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
 	case a.Verb == journal.SetScope:
 		return []hopper.Op{{Kind: opSetScope, Name: a.Client}}
+	case a.Entry.Hold != nil:
+		return []hopper.Op{{Kind: opPending, Name: a.Entry.Reference}}
+	case a.Target != nil && a.Verb != journal.Capture:
+		return []hopper.Op{a.targetOp()}
 	case a.Verb == journal.Do || a.Entry.Program != "":
 		return a.Ops
 	}

@@ -9,9 +9,9 @@ import (
 	"juno/internal/journal"
 )
 
-// Entry is a journal entry with the money that it moved: a Post, a Reverse, or a command or a Do of
-// another language that moved money. Its payments and postings are numbered by the operations of
-// the command (Applied.Operations), and ascend by that number.
+// Entry is a journal entry with the money that it moved: a Post that is not pending, a Reverse, a
+// Capture, or a command or a Do of another language that moved money. Its payments and postings are
+// numbered by the operations of the command (Applied.Operations), and ascend by that number.
 type Entry struct {
 	Place           int          // of its statement in the command
 	Date            journal.Date // 0 stands for the commit day

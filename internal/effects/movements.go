@@ -62,7 +62,7 @@ func (m *Movements) Of(statements []Applied) []Entry {
 	for i := range statements {
 		a, lines, payments := &statements[i], len(m.lines), len(m.payments)
 		switch {
-		case a.Verb != journal.Post && a.Verb != journal.Reverse && a.Verb != journal.Do:
+		case !a.Pays():
 			op++
 			continue
 		case a.Ops != nil:

@@ -28,6 +28,7 @@ const (
 	AsAmount             // as juno.ParseAmount reads it
 	AsCount              // digits
 	AsProgram            // Hopper
+	AsTime               // as ParseTime reads it
 )
 
 // Arguments gives the values of a Template by the offsets of their placeholders.
@@ -132,7 +133,7 @@ func (s *scanner) omits() bool {
 	}
 	ahead := *s
 	switch ahead.word() {
-	case "id", "ref", "date", "memo", "kind", "owner", "status":
+	case "id", "ref", "date", "memo", "kind", "owner", "status", "of", "holder", "until":
 		if ahead.atValue() && s.binding.values.IsNull(ahead.at) {
 			s.at = ahead.at + 1
 			return true

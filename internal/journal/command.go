@@ -51,7 +51,8 @@ type Expectation struct {
 // Statement is one step of a command. Only the field of its verb is set.
 type Statement struct {
 	Verb    Verb
-	Entry   Entry       // Post, Reverse
+	Entry   Entry       // Post, Reverse, and the verbs with a Target
+	Target  *Target     // Capture, Adjust, Void, Annotate, Expire
 	Account Settings    // Open, SetAccount
 	Through Date        // CloseBooks
 	Client  string      // SetQuota, SetScope
@@ -73,17 +74,29 @@ const (
 	CloseBooks
 	SetQuota
 	SetScope
-	Do // only in a group
+	Capture
+	Adjust
+	Void
+	Annotate // written Tag
+	Do       // only in a group
+	Expire   // the ledger's own, in no command
 )
 
 var verbNames = []string{
-	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
+	"", "Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Capture",
+	"Adjust", "Void", "Tag", "Do", "Expire",
 }
 
 const groupWord = "Group"
 
 // String returns the verb as it is written.
 func (v Verb) String() string { return verbNames[v] }
+
+// Pays reports whether the statement can move money, and so is a journal entry.
+func (st *Statement) Pays() bool {
+	return st.Verb == Post && st.Entry.Hold == nil || st.Verb == Reverse || st.Verb == Capture ||
+		st.Verb == Do
+}
 
 // Verb returns the first word of the command.
 func (c *Command) Verb() string {
@@ -110,6 +123,11 @@ type Entry struct {
 	Postings []Posting
 	Program  string // Hopper
 	Reverses string // reference of an earlier entry of the same client
+
+	Hold *Hold // makes a Post pending
+	// Amount, or else Postings, is the part of another entry that a Reverse or a Capture posts, or
+	// what an Adjust leaves pending; optional.
+	Amount *Limit
 }
 
 // Posting is one line of an entry. A debit lowers the stored balance, a credit raises it.
@@ -142,14 +160,18 @@ type Settings struct {
 	FloorNone, FloorZero, CeilingNone bool
 	Floors, Ceilings                  []Limit // sorted by currency, each once
 	Tags                              []Tag   // as in Entry; an empty value removes the tag
+	// Currencies, sorted, replace those that the account takes. AnyCurrency removes the list.
+	Currencies  []string
+	AnyCurrency bool
 }
 
-// ChangesLimits reports whether the settings say anything about floors or ceilings.
+// ChangesLimits reports whether the settings say anything about floors, ceilings or currencies.
 func (s *Settings) ChangesLimits() bool {
-	return s.FloorNone || s.FloorZero || s.CeilingNone || len(s.Floors)+len(s.Ceilings) > 0
+	return s.FloorNone || s.FloorZero || s.CeilingNone || s.AnyCurrency ||
+		len(s.Floors)+len(s.Ceilings)+len(s.Currencies) > 0
 }
 
-// Limit is a floor or a ceiling of the stored balance in one currency.
+// Limit is an amount in a currency, such as a floor or a ceiling of the stored balance.
 type Limit struct {
 	Currency string
 	Amount   juno.Amount
@@ -188,9 +210,13 @@ const (
 	StatusOpen Status = iota + 1
 	StatusFrozen
 	StatusClosed
+	StatusBlocked // receives, and does not pay
 )
 
-var statusNames = []string{"", "open", "frozen", "closed"}
+var statusNames = []string{"", "open", "frozen", "closed", "blocked"}
+
+// Allows reports whether an account with the status may pay, or else receive.
+func (s Status) Allows(pays bool) bool { return s == StatusOpen || s == StatusBlocked && !pays }
 
 // String returns the status as it is written.
 func (s Status) String() string { return statusNames[s] }

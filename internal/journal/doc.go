@@ -11,17 +11,25 @@
 //	expect     = "expect" ( TEXT CURRENCY "version" N | TEXT "state" TEXT
 //	           | "unchanged" "since" N | "moves" TEXT )
 //	statement  = "Open" TEXT { setting | "owner" TEXT }
-//	           | "SetAccount" TEXT { setting | "status" ( "open" | "frozen" | "closed" ) }
-//	           | "Post" { header } ( posting { "," posting } | "run" PROGRAM )
-//	           | "Reverse" TEXT { header }
+//	           | "SetAccount" TEXT { setting | "status" STATUS }
+//	           | "Post" { header | hold } ( postings | "run" PROGRAM )
+//	           | "Reverse" TEXT { header | part }
+//	           | "Capture" TEXT { header | "of" TEXT | part | "keep" }
+//	           | "Adjust" TEXT { header | "of" TEXT | part | deadline }
+//	           | "Void" TEXT { header | "of" TEXT }
+//	           | "Tag" TEXT TEXT TEXT { header | "of" TEXT }
 //	           | "CloseBooks" DATE
 //	           | "SetQuota" TEXT ( "none" | DIGITS [ "KiB" | "MiB" | "GiB" | "TiB" ] )
 //	           | "SetQuota" TEXT "batch" ( "none" | DIGITS )
 //	           | "SetScope" TEXT ( "none" | TEXT { TEXT } )
 //	setting    = "kind" KIND | "floor" ( "none" | "0" | amount ) | "ceiling" ( "none" | amount )
-//	           | "tag" TEXT TEXT
+//	           | "tag" TEXT TEXT | "currencies" ( "any" | CURRENCY { "," CURRENCY } )
 //	header     = "id" TEXT | "ref" TEXT | "date" DATE | "memo" TEXT | "tag" TEXT TEXT
 //	           | "nonce" TEXT
+//	hold       = "pending" | deadline | "holder" TEXT | "then" "capture"
+//	deadline   = "until" TEXT | "for" DIGITS ( "seconds" | "minutes" | "hours" | "days" )
+//	part       = "amount" amount | postings
+//	postings   = posting { "," posting }
 //	posting    = ( "debit" | "credit" ) TEXT amount
 //	amount     = NUMBER CURRENCY
 //
@@ -31,5 +39,6 @@
 // one that may have a zero byte. A group without an expect has at least one member.
 //
 // What the parser accepts, and the code with which it refuses, is part of the rules. Version 4 adds
-// "id", "batch", "expect moves", "state" and groups without members.
+// "id", "batch", "expect moves", "state", groups without members, holds, parts, "currencies",
+// "blocked" and the verbs Capture, Adjust, Void and Tag.
 package journal

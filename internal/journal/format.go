@@ -2,6 +2,7 @@ package journal
 
 import (
 	"strconv"
+	"strings"
 
 	"juno"
 	"juno/internal/syntax"
@@ -74,6 +75,14 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	}
 	e := &st.Entry
 	b = appendClause(b, " ", e.Reverses)
+	tags := e.Tags
+	if t := st.Target; t != nil {
+		b = appendClause(b, " ", t.Reference)
+		if st.Verb == Annotate {
+			b, tags = appendTag(append(b, ' '), tags[0]), nil
+		}
+		b = appendClause(b, " of ", t.Client)
+	}
 	if nonces {
 		b = appendClause(b, " id ", e.ID)
 	}
@@ -81,14 +90,33 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 	if e.Date != 0 {
 		b = e.Date.appendText(append(b, " date "...))
 	}
-	if b = appendTags(appendClause(b, " memo ", e.Memo), e.Tags); nonces {
+	if b = appendTags(appendClause(b, " memo ", e.Memo), tags); nonces {
 		b = appendClause(b, " nonce ", e.Nonce)
 	}
 	if e.Program != "" {
 		return append(append(b, " run "...), e.Program...)
 	}
-	for i := range e.Postings {
-		p := &e.Postings[i]
+	if e.Hold != nil {
+		b = e.Hold.appendText(b)
+	}
+	if e.Amount != nil {
+		b = appendAmount(append(b, " amount"...), e.Amount.Amount, e.Amount.Currency)
+	}
+	// The content of a plain Post has the order of its text under all rules.
+	if postings := e.Postings; nonces || st.Verb == Post && e.Hold == nil {
+		b = appendPostingsText(b, postings)
+	} else {
+		b = appendPostingsText(b, Sorted(postings))
+	}
+	if st.Target != nil {
+		b = st.Target.appendText(b)
+	}
+	return b
+}
+
+func appendPostingsText(b []byte, postings []Posting) []byte {
+	for i := range postings {
+		p := &postings[i]
 		if i > 0 {
 			b = append(b, ',')
 		}
@@ -124,6 +152,11 @@ func (s *Settings) appendText(b []byte) []byte {
 	for _, l := range s.Ceilings {
 		b = appendAmount(append(b, " ceiling"...), l.Amount, l.Currency)
 	}
+	if s.AnyCurrency {
+		b = append(b, " currencies any"...)
+	} else if len(s.Currencies) > 0 {
+		b = append(b, " currencies "+strings.Join(s.Currencies, ", ")...)
+	}
 	return appendTags(b, s.Tags)
 }
 
@@ -137,10 +170,13 @@ func appendClause(b []byte, keyword, text string) []byte {
 
 func appendTags(b []byte, tags []Tag) []byte {
 	for _, t := range tags {
-		b = syntax.AppendQuoted(append(b, " tag "...), t.Key)
-		b = syntax.AppendQuoted(append(b, ' '), t.Value)
+		b = appendTag(append(b, " tag "...), t)
 	}
 	return b
+}
+
+func appendTag(b []byte, t Tag) []byte {
+	return syntax.AppendQuoted(append(syntax.AppendQuoted(b, t.Key), ' '), t.Value)
 }
 
 func appendAmount(b []byte, a juno.Amount, currency string) []byte {

@@ -120,10 +120,11 @@ func (s *scanner) expectation() (e Expectation) {
 }
 
 func (s *scanner) statement(st *Statement, inGroup bool) {
-	const alone = "Open, Post, Reverse, SetAccount, CloseBooks, SetQuota or SetScope"
+	const alone = "Open, Post, Reverse, Capture, Adjust, Void, Tag, SetAccount, CloseBooks, " +
+		"SetQuota or SetScope"
 	verbs, what := verbNames[:Do], alone
 	if inGroup {
-		verbs, what = verbNames, "Do, "+alone
+		verbs, what = verbNames[:Expire], "Do, "+alone
 	}
 	if s.atValue() {
 		s.want(what)
@@ -140,12 +141,13 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 		s.settings(st.Verb, &st.Account)
 	case Post:
 		s.header(&st.Entry)
+		s.hold(&st.Entry)
 		s.body(&st.Entry)
 	case Reverse:
 		st.Entry.Reverses = s.name("the reference of the entry to reverse")
-		if s.header(&st.Entry); !s.ended() {
-			s.want("ref, date, memo or tag")
-		}
+		s.clauses(st, "ref, date, memo, tag, amount, debit or credit")
+	case Capture, Adjust, Void, Annotate:
+		s.target(st)
 	case CloseBooks:
 		st.Through = s.date()
 	case SetQuota:
@@ -170,6 +172,14 @@ func (s *scanner) oneOf(names []string, what string) int {
 func (s *scanner) ended() bool {
 	c := s.peek()
 	return c == ';' || c == '}' || s.at == len(s.text)
+}
+
+// later refuses, under earlier rules, a word that juno.RulesAtomic adds.
+func (s *scanner) later(word string) {
+	if !s.atomic {
+		s.fail(juno.CodeSyntax, "%s needs rules version %d: an administrator raises the ledger to "+
+			"it with juno upgrade", word, juno.RulesAtomic)
+	}
 }
 
 // once refuses a clause that was given before.
@@ -210,31 +220,44 @@ func (s *scanner) header(e *Entry) {
 }
 
 func (s *scanner) body(e *Entry) {
-	if s.takeWord("run") {
+	if e.Hold == nil && s.takeWord("run") {
 		e.Program = s.program()
 		return
 	}
+	s.postings(e)
+	if !s.ended() {
+		s.want("a comma and the next posting; ref, date, memo and tag precede the postings")
+	}
+}
+
+func (s *scanner) postings(e *Entry) {
 	for more := true; more && s.err == nil; more = s.take(',') {
 		side := s.word()
 		switch {
 		case side == "debit" || side == "credit":
+		case len(e.Postings) == 0 && e.Hold != nil:
+			s.want("until, for, holder, then capture, debit or credit")
 		case len(e.Postings) == 0:
-			s.want("ref, date, memo, tag, debit, credit or run")
+			s.want("ref, date, memo, tag, pending, debit, credit or run")
 		default:
 			s.want("debit or credit")
 		}
 		p := Posting{Debit: side == "debit", Account: s.name("an account")}
-		s.peek()
-		number := s.token
-		if p.Amount, p.Currency = s.amount(); p.Amount.Sign() < 0 {
-			s.token = number
-			s.fail(juno.CodeAmount, "a posting has no sign: swap debit and credit instead")
-		}
+		p.Amount, p.Currency = s.unsigned("a posting has no sign: swap debit and credit instead")
 		e.Postings = append(e.Postings, p)
 	}
-	if !s.ended() {
-		s.want("a comma and the next posting; ref, date, memo and tag precede the postings")
+}
+
+// unsigned takes an amount, and refuses a negative one with a message.
+func (s *scanner) unsigned(message string) (juno.Amount, string) {
+	s.peek()
+	number := s.token
+	amount, currency := s.amount()
+	if amount.Sign() < 0 {
+		s.token = number
+		s.fail(juno.CodeAmount, "%s", message)
 	}
+	return amount, currency
 }
 
 // tag takes a key and a value, and inserts them in order.
@@ -260,9 +283,9 @@ func compareLimits(a, b Limit) int { return cmp.Compare(a.Currency, b.Currency) 
 
 func (s *scanner) settings(verb Verb, a *Settings) {
 	a.Name = s.name("an account")
-	clauses := "kind, owner, floor, ceiling or tag"
+	clauses := "kind, owner, floor, ceiling, currencies or tag"
 	if verb == SetAccount {
-		clauses = "status, kind, floor, ceiling or tag"
+		clauses = "status, kind, floor, ceiling, currencies or tag"
 		if s.ended() {
 			s.want(clauses)
 		}
@@ -280,7 +303,13 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 			a.Owner = s.name("a client")
 		case word == "status" && verb == SetAccount:
 			s.once(word, a.Status != 0)
-			a.Status = Status(s.oneOf(statusNames, "open, frozen or closed"))
+			a.Status = Status(s.oneOf(statusNames, "open, blocked, frozen or closed"))
+			if a.Status == StatusBlocked {
+				s.later("blocked")
+			}
+		case word == "currencies":
+			s.later(word)
+			s.currencies(a)
 		case word == "floor":
 			s.floor(a)
 		case word == "ceiling" && s.takeLimit("none", AsWord):
@@ -292,6 +321,20 @@ func (s *scanner) settings(verb Verb, a *Settings) {
 		default:
 			s.want(clauses)
 		}
+	}
+}
+
+func (s *scanner) currencies(a *Settings) {
+	s.once("currencies", a.AnyCurrency || a.Currencies != nil)
+	a.AnyCurrency = s.takeWord("any")
+	for more := !a.AnyCurrency; more && s.err == nil; more = s.take(',') {
+		code := s.currency()
+		at, given := slices.BinarySearch(a.Currencies, code)
+		s.once("currency "+code, given)
+		if len(a.Currencies) == LimitsMax {
+			s.fail(juno.CodeSize, "more than %d currencies", LimitsMax)
+		}
+		a.Currencies = slices.Insert(a.Currencies, at, code)
 	}
 }
 

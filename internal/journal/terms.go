@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"cmp"
 	"slices"
 
 	"juno"
@@ -21,6 +22,13 @@ type Terms struct {
 	Unlimited        *Signer
 	Floors, Ceilings []Limit // sorted by currency
 	Tags             []Tag   // sorted by key
+	// Currencies, sorted, are the only ones that the account takes; none: it takes all.
+	Currencies []string
+}
+
+// Takes reports whether the account may hold a currency.
+func (t *Terms) Takes(currency string) bool {
+	return len(t.Currencies) == 0 || slices.Contains(t.Currencies, currency)
 }
 
 // Signer is a client as it was when it signed a command.
@@ -61,12 +69,20 @@ func (t Terms) With(s *Settings, by Signer) *Terms {
 	if s.CeilingNone {
 		t.Ceilings = nil
 	}
+	if s.AnyCurrency || len(s.Currencies) > 0 {
+		t.Currencies = s.Currencies
+	}
 	t.Floors = merged(t.Floors, s.Floors, compareLimits)
 	t.Ceilings = merged(t.Ceilings, s.Ceilings, compareLimits)
-	t.Tags = slices.DeleteFunc(merged(t.Tags, s.Tags, compareTags), func(t Tag) bool {
+	t.Tags = MergeTags(t.Tags, s.Tags)
+	return &t
+}
+
+// MergeTags returns sorted tags after newer ones, of which an empty value removes its key.
+func MergeTags(older, newer []Tag) []Tag {
+	return slices.DeleteFunc(merged(older, newer, compareTags), func(t Tag) bool {
 		return t.Value == ""
 	})
-	return &t
 }
 
 // merged returns a new sorted list in which the items of newer replace equal ones of older.
@@ -78,7 +94,8 @@ func merged[T any](older, newer []T, compare func(a, b T) int) []T {
 
 // AppendTerms appends the canonical bytes of t: kind (1), status (1), namespace (1), managed (1),
 // unlimited (1; if set, client (text), key (32), operator (1)), floors and ceilings (each a count,
-// then currency (text) and amount), tags (count, then key and value (texts)).
+// then currency (text) and amount), tags (count, then key and value (texts)), and currencies
+// if there are any (count, then texts).
 func AppendTerms(b []byte, t *Terms) []byte {
 	b = juno.AppendBool(append(b, byte(t.Kind), byte(t.Status)), t.Namespace)
 	b = juno.AppendBool(juno.AppendBool(b, t.Managed), t.Unlimited != nil)
@@ -91,9 +108,31 @@ func AppendTerms(b []byte, t *Terms) []byte {
 			b = juno.AppendAmount(juno.AppendText(b, l.Currency), l.Amount)
 		}
 	}
-	b = juno.AppendUvarint(b, uint64(len(t.Tags)))
-	for _, tag := range t.Tags {
+	b = encodeTags(b, t.Tags)
+	if len(t.Currencies) > 0 {
+		b = encodeNames(b, t.Currencies)
+	}
+	return b
+}
+
+func encodeTags(b []byte, tags []Tag) []byte {
+	b = juno.AppendUvarint(b, uint64(len(tags)))
+	for _, tag := range tags {
 		b = juno.AppendText(juno.AppendText(b, tag.Key), tag.Value)
+	}
+	return b
+}
+
+func decodeTags(d *juno.Decoder) []Tag {
+	return sortedList(d, TagsMax, func() Tag {
+		return Tag{Key: d.Name(), Value: d.Text(TagValueBytesMax)}
+	}, compareTags)
+}
+
+func encodeNames(b []byte, names []string) []byte {
+	b = juno.AppendUvarint(b, uint64(len(names)))
+	for _, name := range names {
+		b = juno.AppendText(b, name)
 	}
 	return b
 }
@@ -102,7 +141,7 @@ func AppendTerms(b []byte, t *Terms) []byte {
 func ParseTerms(b []byte) (*Terms, error) {
 	d := juno.NewDecoder(b)
 	t := &Terms{Kind: Kind(d.U8()), Status: Status(d.U8()), Namespace: d.Bool(), Managed: d.Bool()}
-	if t.Kind > Expense || t.Status < StatusOpen || t.Status > StatusClosed {
+	if t.Kind > Expense || t.Status < StatusOpen || t.Status > StatusBlocked {
 		d.Fail("account of kind %d with status %d", t.Kind, t.Status)
 	}
 	if d.Bool() {
@@ -113,9 +152,13 @@ func ParseTerms(b []byte) (*Terms, error) {
 	limit := func() Limit { return Limit{Currency: currency(d), Amount: d.Amount()} }
 	t.Floors = sortedList(d, LimitsMax, limit, compareLimits)
 	t.Ceilings = sortedList(d, LimitsMax, limit, compareLimits)
-	t.Tags = sortedList(d, TagsMax, func() Tag {
-		return Tag{Key: d.Name(), Value: d.Text(TagValueBytesMax)}
-	}, compareTags)
+	t.Tags = decodeTags(d)
+	if d.Err() == nil && d.Rest() > 0 {
+		t.Currencies = sortedList(d, LimitsMax, func() string { return currency(d) }, cmp.Compare)
+		if len(t.Currencies) == 0 {
+			d.Fail("empty list of currencies")
+		}
+	}
 	return t, d.Done()
 }
 

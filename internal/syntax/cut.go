@@ -1,14 +1,21 @@
 package syntax
 
 import (
+	"slices"
 	"strings"
 )
 
 const blanks = " \t\r\n"
 
-var verbs = []string{
+var verbs = append([]string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Group",
-}
+}, laterVerbs...)
+
+var laterVerbs = []string{"Capture", "Adjust", "Void", "Tag"}
+
+// HasLaterVerb reports whether a text begins with a verb that rules version 4 adds. Earlier rules
+// read such a text in another language.
+func HasLaterVerb(text string) bool { return slices.Contains(laterVerbs, Verb(SkipBlanks(text))) }
 
 // Verbs returns the words that journal commands begin with. The caller must not change them.
 func Verbs() []string { return verbs }

@@ -48,7 +48,7 @@ func Scan(text string, comments int) (s Scanned) {
 }
 
 // clauses can follow the verb of a journal command, besides a quote and a brace.
-var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect")
+var clauses = strings.Fields("id ref date memo tag nonce debit credit run key expect pending")
 
 // BeginsProse reports whether what follows a verb begins with a word that no command has there.
 func BeginsProse(text string) bool {

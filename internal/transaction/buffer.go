@@ -237,8 +237,7 @@ func (it *item) identify(next func() string) {
 	c.Statements = slices.Clone(c.Statements)
 	for i := range c.Statements {
 		st, id := &c.Statements[i], next()
-		pays := st.Verb == journal.Post || st.Verb == journal.Reverse || st.Verb == journal.Do
-		if pays && it.opens == "" && st.Entry.ID == "" && id != "" && it.Invalid == nil {
+		if st.Pays() && it.opens == "" && st.Entry.ID == "" && id != "" && it.Invalid == nil {
 			st.Entry.ID, it.id = id, cmp.Or(it.id, id)
 		}
 	}

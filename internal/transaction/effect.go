@@ -50,7 +50,7 @@ func effectOfStatement(st *journal.Statement) (e effect) {
 	switch {
 	case st.Verb == journal.Open:
 		e.plain, e.opens = true, st.Account.Name
-	case st.Verb == journal.Post && st.Entry.Program == "":
+	case st.Verb == journal.Post && st.Entry.Program == "" && st.Entry.Hold == nil:
 		e.plain = true
 		for i := range st.Entry.Postings {
 			e.changes = append(e.changes, changeOf(&st.Entry.Postings[i]))

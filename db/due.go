@@ -1,0 +1,22 @@
+package db
+
+import (
+	"bytes"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// Due returns a time before which no pending entry ends by itself, as of the newest applied entry,
+// and false if none ever does. From that time on, a leader appends entries of the type
+// juno.EntryNoop until it has moved on. Any goroutine may call it.
+func (l *Ledger) Due() (juno.Millis, bool) {
+	p, err := state.ParseProgress(l.applied.Load().progress)
+	if err != nil {
+		return 0, false // a view of uncommitted writes has none
+	}
+	return p.Due()
+}
+
+func isQueued(key []byte) bool { return bytes.HasPrefix(key, []byte(journal.QueuePrefix)) }

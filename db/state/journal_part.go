@@ -1,0 +1,69 @@
+package state
+
+import (
+	"slices"
+
+	"juno"
+	"juno/internal/journal"
+)
+
+// partOf returns the postings of an entry, which has one for each side, with the amounts that a
+// Reverse, a Capture or an Adjust gives them. What it does not list has the amount zero. name is
+// the reference of that entry.
+func (r *run) partOf(
+	name string, whole []journal.Posting, e *journal.Entry,
+) ([]journal.Posting, error) {
+	given := e.Postings
+	if a := e.Amount; a != nil {
+		if len(whole) != 2 || whole[0].Debit == whole[1].Debit {
+			return nil, refuse(juno.CodeAmount, "%q is not one debit and one credit, so an amount "+
+				"does not say enough: list the postings", name)
+		}
+		if whole[0].Currency != a.Currency || whole[1].Currency != a.Currency {
+			return nil, refuse(juno.CodeCurrency, "%q is not in %s", name, a.Currency)
+		}
+		given = slices.Clone(whole)
+		given[0].Amount, given[1].Amount = a.Amount, a.Amount
+	}
+	if err := checkBalanced(given); err != nil {
+		return nil, err
+	}
+	part, places := slices.Clone(whole), make(map[journal.Side]int, len(whole))
+	for i := range part {
+		part[i].Amount, places[part[i].Side()] = juno.Amount{}, i
+	}
+	var sum sums
+	for _, p := range given {
+		if err := r.currency(p.Currency, p.Amount, false); err != nil {
+			return nil, err
+		}
+		at, known := places[p.Side()]
+		if !known {
+			return nil, refuse(juno.CodeExcess, "%q leaves no %s of %s in %s to post", name,
+				sideName(p.Debit), p.Account, p.Currency)
+		}
+		part[at].Amount = sum.add(part[at].Amount, p.Amount)
+	}
+	return part, sum.err()
+}
+
+// deduct takes a result of partOf off the postings that it is a part of. state says what those are.
+func deduct(name string, whole, part []journal.Posting, state string) error {
+	for i := range whole {
+		left, err := whole[i].Amount.Sub(part[i].Amount)
+		if err != nil || left.Sign() < 0 {
+			return refuse(juno.CodeExcess, "a %s of %s %s is more than the %s %s of %q",
+				sideName(part[i].Debit), part[i].Amount, part[i].Currency, whole[i].Amount, state,
+				name)
+		}
+		whole[i].Amount = left
+	}
+	return nil
+}
+
+func sideName(debit bool) string {
+	if debit {
+		return "debit"
+	}
+	return "credit"
+}

@@ -1,0 +1,327 @@
+package state
+
+import (
+	"cmp"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// pendingEntry is a pending entry with its name, and the element that it was read from.
+type pendingEntry struct {
+	journal.Pending
+	name   journal.Name
+	before []byte
+}
+
+func (r *run) pendingKey(q journal.Name) []byte {
+	return journal.AppendPairKey(r.m.key[:0], journal.PendingPrefix, q.Reference, q.Client)
+}
+
+// pendingEntry returns a pending entry, nil if there never was one.
+func (r *run) pendingEntry(q journal.Name) (*pendingEntry, error) {
+	value, err := r.view.Get(r.pendingKey(q))
+	if value == nil || err != nil {
+		return nil, err
+	}
+	p := &pendingEntry{name: q, before: value}
+	p.Pending, err = journal.ParsePending(value)
+	return p, err
+}
+
+func (r *run) putPending(p *pendingEntry) {
+	r.m.staged.put(r.pendingKey(p.name), p.before, journal.AppendPending(r.m.value[:0], &p.Pending))
+}
+
+// place executes a pending Post, the i-th statement.
+func (j *journalRun) place(i int, e *journal.Entry) error {
+	if err := checkBalanced(e.Postings); err != nil {
+		return err
+	}
+	for _, p := range e.Postings { // a sum may fit its currency although its terms do not
+		if err := j.currency(p.Currency, p.Amount, false); err != nil {
+			return err
+		}
+	}
+	postings, err := journal.Summed(e.Postings)
+	if err != nil {
+		return refuseSum
+	}
+	if len(postings) > journal.PendingPostingsMax {
+		return refuse(juno.CodeSize, "a pending entry has at most %d postings",
+			journal.PendingPostingsMax)
+	}
+	p := &pendingEntry{name: journal.Name{Reference: e.Reference, Client: j.client}}
+	p.Pending = journal.Pending{
+		State: journal.StatePending, Scheduled: e.Hold.Scheduled,
+		Holder: cmp.Or(e.Hold.Holder, j.client), Index: j.entry.Index, Time: j.entry.Time,
+		Memo: e.Memo, Tags: e.Tags, Postings: postings,
+		Captured: make([]juno.Amount, len(postings)),
+	}
+	if err := j.checkClient(p.Holder); err != nil {
+		return err
+	}
+	if err := j.reserve(postings); err != nil {
+		return err
+	}
+	if err := j.setDeadline(i, p, e.Hold.Deadline); err != nil {
+		return err
+	}
+	j.putPending(p)
+	return nil
+}
+
+// setDeadline gives a pending entry the deadline of the i-th statement, if that has one.
+func (j *journalRun) setDeadline(i int, p *pendingEntry, d journal.Deadline) error {
+	at := d.At(j.entry.Time)
+	switch {
+	case at == 0 || at == p.Expires:
+		return nil
+	case at <= j.entry.Time:
+		return refuse(juno.CodeDeadline, "the deadline %s has passed: the ledger's time is %s",
+			journal.FormatTime(at), journal.FormatTime(j.entry.Time))
+	}
+	p.Expires = at
+	j.enqueue(journal.Place{Time: at, Index: j.entry.Index, Statement: i}, p.name)
+	return nil
+}
+
+// settle executes a Capture, an Adjust or a Void, the i-th statement.
+func (j *journalRun) settle(i int, st *effects.Applied) error {
+	name := j.nameOf(st.Target)
+	p, err := j.pendingEntry(name)
+	if err != nil {
+		return err
+	}
+	if p == nil || !j.mayKnow(p) {
+		advice := ""
+		if st.Target.Client == "" {
+			advice = `; name that of another client with of "CLIENT"`
+		}
+		return refuse(juno.CodeReference, "%s has no pending entry with the reference %q%s",
+			name.Client, name.Reference, advice)
+	}
+	j.cost += int64(scannedCost * len(p.Postings))
+	switch st.Verb {
+	case journal.Capture:
+		err = j.capture(i, p, st)
+	case journal.Adjust:
+		err = j.adjustPending(i, p, &st.Statement)
+	default:
+		err = j.void(p)
+	}
+	if err == nil {
+		j.putPending(p)
+	}
+	return err
+}
+
+// nameOf returns the reference that a statement is about, with its client.
+func (j *journalRun) nameOf(t *journal.Target) journal.Name {
+	return journal.Name{Reference: t.Reference, Client: cmp.Or(t.Client, j.client)}
+}
+
+// mayKnow reports whether the signers may learn that a pending entry exists.
+func (j *journalRun) mayKnow(p *pendingEntry) bool {
+	holds := func(k *juno.KeyRecord) bool { return k.Subject == p.Holder }
+	covered := func(l journal.Posting) bool { return j.scope.Covers(l.Account) }
+	return j.client == p.name.Client || holds(j.signer) ||
+		slices.ContainsFunc(j.cosigners, holds) || slices.ContainsFunc(p.Postings, covered)
+}
+
+// checkHolder refuses signers of whom none is the holder, or satisfies another guard, which may be
+// nil.
+func (j *journalRun) checkHolder(p *pendingEntry, other *hopper.Guard, deed string) error {
+	if p.Holder == j.client {
+		return nil
+	}
+	g := hopper.ClientGuard(p.Holder)
+	if other != nil {
+		g = &hopper.Guard{Kind: hopper.GuardAny, Parts: []*hopper.Guard{g, other}}
+	}
+	if ok, err := j.authorized(g); ok || err != nil {
+		return err
+	}
+	if j.scope.Limited() && j.client != p.name.Client {
+		return refuse(juno.CodeAuth, "only its holder may %s %q", deed, p.name.Reference)
+	}
+	return refuse(juno.CodeAuth, "only its holder %s may %s %q", p.Holder, deed, p.name.Reference)
+}
+
+// checkOpen refuses an entry that has ended. Its deadline ends it at once, whether or not the
+// ledger has come to release or capture it.
+func (j *journalRun) checkOpen(p *pendingEntry) error {
+	name := p.name.Reference
+	switch over := p.Expires != 0 && p.Expires <= j.entry.Time; {
+	case p.State == journal.StateCaptured || p.State == journal.StateVoided:
+		return refuse(juno.CodeSettled, "%q was %s by entry %d", name, p.State, p.Ended)
+	case over && p.Scheduled && p.State == journal.StatePending:
+		return refuse(juno.CodeDeadline, "%q was due at %s, and the ledger is capturing it",
+			name, journal.FormatTime(p.Expires))
+	case over:
+		return refuse(juno.CodeDeadline, "%q expired at %s", name, journal.FormatTime(p.Expires))
+	}
+	return nil
+}
+
+func (j *journalRun) void(p *pendingEntry) error {
+	if err := j.checkHolder(p, hopper.OperatorGuard(), "void"); err != nil {
+		return err
+	}
+	if err := j.checkOpen(p); err != nil {
+		return err
+	}
+	return j.end(p, journal.StateVoided)
+}
+
+// end releases what is still pending of an entry, and makes its state final.
+func (r *run) end(p *pendingEntry, state journal.State) error {
+	p.State, p.Ended = state, r.entry.Index
+	return r.release(p.Postings)
+}
+
+// exchanges reports whether an entry has postings in several currencies. Its holder could otherwise
+// take one of them without giving the other.
+func (p *pendingEntry) exchanges() bool {
+	return slices.ContainsFunc(p.Postings, func(l journal.Posting) bool {
+		return l.Currency != p.Postings[0].Currency
+	})
+}
+
+func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) error {
+	if err := j.checkHolder(p, nil, "capture"); err != nil {
+		return err
+	}
+	if err := j.checkOpen(p); err != nil {
+		return err
+	}
+	part, err := slices.Clone(p.Postings), error(nil)
+	if st.Entry.HasPart() {
+		part, err = j.partOf(p.name.Reference, p.Postings, &st.Entry)
+	}
+	if err == nil {
+		err = j.payPending(p, part, &st.Entry)
+	}
+	if err != nil {
+		return err
+	}
+	whole := journal.AllZero(p.Postings)
+	if !whole && p.exchanges() {
+		return refuse(juno.CodeAmount, "%q is in several currencies, and is captured whole",
+			p.name.Reference)
+	}
+	if whole || !st.Target.Keep {
+		if err := j.end(p, journal.StateCaptured); err != nil {
+			return err
+		}
+	}
+	return j.record(i, st.Recorded())
+}
+
+// payPending moves a part of what is pending, and makes e its journal entry. The funds and the room
+// were reserved, so only the status of an account can forbid that. After a refusal nothing is
+// written.
+func (r *run) payPending(p *pendingEntry, part []journal.Posting, e *journal.Entry) error {
+	left := slices.Clone(p.Postings)
+	if err := deduct(p.name.Reference, left, part, "pending"); err != nil {
+		return err
+	}
+	e.Postings = journal.WithoutZeros(part)
+	e.Memo, e.Tags = cmp.Or(e.Memo, p.Memo), journal.MergeTags(p.Tags, e.Tags)
+	if len(e.Tags) > journal.TagsMax {
+		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags",
+			p.name.Reference, journal.TagsMax)
+	}
+	var sum sums
+	r.m.slots = r.m.slots[:0]
+	for _, l := range e.Postings {
+		at, err := r.slot(l.Account, l.Currency)
+		if err != nil {
+			return err
+		}
+		s := &r.m.slots[at]
+		if err := checkStatus(s.name, s.terms, l.Debit); err != nil && r.scope.Covers(s.name) {
+			return err
+		} else if err != nil {
+			return concealed(juno.CodeStatus)
+		}
+		s.balance.Amount = sum.add(s.balance.Amount, l.Change())
+	}
+	captured := make([]juno.Amount, len(part))
+	for i := range part {
+		captured[i] = sum.add(p.Captured[i], part[i].Amount)
+	}
+	if err := sum.err(); err != nil {
+		return err
+	}
+	p.Postings, p.Captured = left, captured
+	if err := r.release(part); err != nil {
+		return err
+	}
+	return r.writeSlots()
+}
+
+// adjustPending executes an Adjust, the i-th statement. What asks more of the payers needs their
+// authority, and what leaves the holder less needs the holder's.
+func (j *journalRun) adjustPending(i int, p *pendingEntry, st *journal.Statement) (err error) {
+	wanted := p.Postings
+	if st.Entry.HasPart() {
+		if wanted, err = j.partOf(p.name.Reference, p.Postings, &st.Entry); err != nil {
+			return err
+		}
+	}
+	raised, lowered := risesAndFalls(p.Postings, wanted)
+	at := st.Target.Deadline.At(j.entry.Time)
+	moved := at != 0 && at != p.Expires
+	later := moved && p.Expires != 0 && at > p.Expires
+	more := later || !journal.AllZero(raised) || !journal.AllZero(lowered) && p.exchanges()
+	if !more || !journal.AllZero(lowered) || moved && (!later || p.Scheduled) {
+		if err := j.checkHolder(p, nil, "lower, shorten or reschedule"); err != nil {
+			return err
+		}
+	}
+	if err := j.checkOpen(p); err != nil {
+		return err
+	}
+	if err := j.release(lowered); err != nil {
+		return err
+	}
+	if more {
+		if err := j.raise(p, raised); err != nil {
+			return err
+		}
+	}
+	p.Postings = wanted
+	return j.setDeadline(i, p, st.Target.Deadline)
+}
+
+// raise reserves more for a pending entry, which needs the authority of every payer in it.
+func (j *journalRun) raise(p *pendingEntry, raised []journal.Posting) error {
+	for _, l := range raised { // they come from the state, so the refusal names none
+		if l.Debit && !j.scope.Covers(l.Account) {
+			return refuse(juno.CodeAuth, "%q debits an account outside the sender's scope",
+				p.name.Reference)
+		}
+	}
+	j.chargeReversal(raised)
+	return j.reserve(slices.DeleteFunc(raised, func(l journal.Posting) bool {
+		return !l.Debit && l.Amount.Sign() == 0
+	}))
+}
+
+// risesAndFalls returns by how much each of some postings rises and falls.
+func risesAndFalls(from, to []journal.Posting) (raised, lowered []journal.Posting) {
+	raised, lowered = slices.Clone(from), slices.Clone(from)
+	for i := range from {
+		raised[i].Amount, lowered[i].Amount = juno.Amount{}, juno.Amount{}
+		if d := beyond(to[i].Amount, from[i].Amount.Neg()); d.Sign() > 0 {
+			raised[i].Amount = d
+		} else {
+			lowered[i].Amount = d.Neg()
+		}
+	}
+	return raised, lowered
+}

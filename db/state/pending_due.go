@@ -1,0 +1,152 @@
+package state
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// Pending entries end at their deadlines in steps, each of which is an entry without a command. A
+// step either expires some, or captures one scheduled payment: so an entry of the log has at most
+// one client's money, and its work is bounded however many are due.
+
+const (
+	// dueReadMax is how many deadlines a step reads, and dueBytesMax after how many bytes of their
+	// entries it stops. Both are part of juno.RulesAtomic.
+	dueReadMax, dueBytesMax = 256, 256 << 10
+	// dueReadFirst is how many it reads first. A capture needs only the next one.
+	dueReadFirst = 4
+)
+
+// enqueue adds a deadline to the queue.
+func (r *run) enqueue(at journal.Place, q journal.Name) {
+	r.m.staged.put(journal.AppendQueueKey(r.m.key[:0], at), nil,
+		journal.AppendName(r.m.value[:0], q))
+	if r.progress.due.Time == 0 || at.Compare(r.progress.due) < 0 {
+		r.progress.due = at
+	}
+}
+
+// takeDue takes a step if one is due and the ledger is not halted.
+func (r *run) takeDue() (juno.Result, error) {
+	if due, ok := r.progress.Due(); !ok || due > r.entry.Time {
+		return accepted, nil
+	}
+	value, err := r.view.Get(keyMode)
+	if err != nil {
+		return accepted, err
+	}
+	if mode, err := ParseMode(value); mode.Halted || err != nil {
+		return accepted, err
+	}
+	r.stage()
+	if err := r.walkQueue(); err != nil || len(r.fx.statements) == 0 {
+		return accepted, err
+	}
+	r.progress.quiet = r.entry.Index + 1
+	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, r.fx.statements)
+	return r.outcome(&hopper.Outcome{
+		Value: hopper.Unit{}, Ops: effects.RecordDue(r.fx.statements),
+	}), nil
+}
+
+// deadline is an element of the queue.
+type deadline struct {
+	journal.Place
+	journal.Name
+}
+
+// walkQueue ends what the step can, and leaves Progress.due at the first deadline that still has an
+// open entry, or where the step ran out of work.
+func (r *run) walkQueue() error {
+	var next []deadline
+	for read, bytes := 0, 0; ; read, next = read+1, next[1:] {
+		if len(next) == 0 {
+			var err error
+			next, err = r.readQueue(min(dueReadFirst+read*dueReadMax, dueReadMax+1-read))
+			if len(next) == 0 || err != nil {
+				r.progress.due = journal.Place{}
+				return err
+			}
+		}
+		d := next[0]
+		if r.progress.due = d.Place; read == dueReadMax || bytes > dueBytesMax {
+			return nil
+		}
+		p, err := r.pendingEntry(d.Name)
+		if p == nil || err != nil {
+			return cmp.Or(err, fmt.Errorf("%w: the deadline of %q has no entry", juno.ErrMalformed,
+				d.Reference))
+		}
+		if bytes += len(p.before); p.State == journal.StatePending && p.Expires == d.Time {
+			if d.Time > r.entry.Time || !r.stepTakes(p) {
+				return nil
+			}
+			if err := r.endDue(p); err != nil {
+				return err
+			}
+		}
+		r.progress.due.Statement++
+	}
+}
+
+// readQueue returns the next n deadlines, or all that there are.
+func (r *run) readQueue(n int) (all []deadline, _ error) {
+	var failed error
+	from := journal.AppendQueueKey(nil, r.progress.due)
+	err := r.view.Scan([]byte(journal.QueuePrefix), from, func(key, value []byte) bool {
+		at, errKey := journal.ParseQueueKey(key)
+		q, errValue := journal.ParseName(value)
+		all, failed = append(all, deadline{at, q}), cmp.Or(errKey, errValue)
+		return failed == nil && len(all) < n
+	})
+	return all, cmp.Or(err, failed)
+}
+
+// stepTakes reports whether the step can end one more entry.
+func (r *run) stepTakes(p *pendingEntry) bool {
+	ended := r.fx.statements
+	return len(ended) == 0 || !p.Scheduled && ended[0].Verb == journal.Expire
+}
+
+// endDue captures or releases an entry at its deadline. A scheduled payment that the status of an
+// account forbids expires.
+func (r *run) endDue(p *pendingEntry) error {
+	st, state := effects.Ended(journal.Expire, p.name), journal.StateExpired
+	if p.Scheduled {
+		capture := effects.Ended(journal.Capture, p.name)
+		err := r.payPending(p, slices.Clone(p.Postings), &capture.Entry)
+		if err == nil {
+			st, state, err = capture, journal.StateCaptured, r.notePosted(p.name, &capture.Entry)
+		}
+		if refusal, refused := errors.AsType[*Refusal](err); refused {
+			p.Code = refusal.Code
+		} else if err != nil {
+			return err
+		}
+	}
+	if err := r.end(p, state); err != nil {
+		return err
+	}
+	r.putPending(p)
+	r.fx.statements = append(r.fx.statements, st)
+	return nil
+}
+
+// notePosted makes the reference of a scheduled payment that of its journal entry.
+func (r *run) notePosted(q journal.Name, e *journal.Entry) error {
+	ref, before, err := r.referenceOf(q.Reference, q.Client)
+	if ref == nil || err != nil {
+		return cmp.Or(err, fmt.Errorf("%w: pending entry %q has no reference", juno.ErrMalformed,
+			q.Reference))
+	}
+	ref.Posted, ref.Postings = r.entry.Index, e.Postings
+	r.rewriteReference(q.Reference, q.Client, before, ref)
+	return nil
+}

@@ -1,0 +1,185 @@
+package state
+
+import (
+	"bytes"
+	"cmp"
+
+	"juno"
+	"juno/internal/cost"
+	"juno/internal/journal"
+)
+
+// The pending sums of an account count against its limits in every payment, so that the money and
+// the room of a pending entry are there when it is captured (ADR 0049).
+
+// heldOf returns the pending sums of an account in a currency, nil if it never had any.
+func (r *run) heldOf(a *Account, name, currency string) (*journal.Held, error) {
+	if !a.holds {
+		return nil, nil
+	}
+	value, err := r.view.Get(journal.AppendPairKey(r.m.key[:0], journal.HeldPrefix, name, currency))
+	if value == nil || err != nil {
+		return nil, err
+	}
+	held, err := journal.ParseHeld(value)
+	return &held, err
+}
+
+// available returns a balance less its pending debits. held may be nil.
+func available(balance juno.Amount, held *journal.Held) juno.Amount {
+	if held == nil {
+		return balance
+	}
+	return beyond(balance, held.Debits.Neg())
+}
+
+// expected returns a balance with its pending credits. held may be nil.
+func expected(balance juno.Amount, held *journal.Held) juno.Amount {
+	if held == nil {
+		return balance
+	}
+	return beyond(balance, held.Credits)
+}
+
+// beyond returns a sum. In place of one that no amount can hold it returns the larger term, which
+// is beyond every limit too.
+func beyond(a, b juno.Amount) juno.Amount {
+	sum, err := a.Add(b)
+	switch {
+	case err == nil:
+		return sum
+	case a.Abs().Cmp(b.Abs()) > 0:
+		return a
+	}
+	return b
+}
+
+// heldText follows a balance in a refusal, if pending debits or credits count against it.
+func heldText(held *journal.Held, debit bool) string {
+	switch {
+	case held == nil || held.Of(debit).Sign() == 0:
+		return ""
+	case debit:
+		return " less " + held.Debits.String() + " pending"
+	}
+	return " and " + held.Credits.String() + " pending"
+}
+
+// reserve adds postings to the pending sums, if the signers could make each of them now, whatever
+// becomes of the others and of all pending entries.
+func (r *run) reserve(postings []journal.Posting) error {
+	r.m.slots = r.m.slots[:0]
+	for i := range postings {
+		if _, err := r.admitPosting(&postings[i], false); err != nil {
+			return err
+		}
+	}
+	for _, p := range postings {
+		s := &r.m.slots[r.findSlot(p.Account, p.Currency)]
+		after, err := s.initial.Add(p.Change())
+		if err != nil {
+			return refuseRange(p.Account, &Op{Currency: p.Currency})
+		}
+		c := s.change(s.initial, after)
+		if c.pays = p.Debit; p.Debit {
+			err = r.checkFunds(c)
+		}
+		if err == nil && c.terms != nil {
+			err = r.checkChange(c)
+		}
+		if err == nil {
+			err = r.addHeld(&p, p.Amount)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// release takes postings off the pending sums.
+func (r *run) release(postings []journal.Posting) error {
+	for i := range postings {
+		if err := r.addHeld(&postings[i], postings[i].Amount.Neg()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// addHeld adds an amount to the pending sum on the side of a posting.
+func (r *run) addHeld(p *journal.Posting, amount juno.Amount) error {
+	if amount.Sign() == 0 {
+		return nil
+	}
+	key := journal.AppendPairKey(nil, journal.HeldPrefix, p.Account, p.Currency)
+	var before []byte
+	had, err := true, error(nil)
+	if amount.Sign() > 0 {
+		had, err = r.markHolds(p.Account)
+	}
+	if had && err == nil {
+		before, err = r.view.Get(key)
+	}
+	if err != nil {
+		return err
+	}
+	held, err := journal.ParseHeld(before)
+	if err != nil {
+		return err
+	}
+	sum := held.Of(p.Debit)
+	if *sum, err = sum.Add(amount); err != nil {
+		return refuseSum
+	}
+	r.m.staged.put(key, before, journal.AppendHeld(r.m.value[:0], held))
+	return nil
+}
+
+// markHolds sets Account.holds, and reports whether it was set.
+func (r *run) markHolds(name string) (bool, error) {
+	key := AppendAccountKey(r.m.key[:0], name)
+	before, err := r.view.Get(key)
+	if err != nil || hasHolds(before) {
+		return true, err
+	}
+	after := append(r.m.value[:0], before...)
+	after[accountFlagsAt] |= accountHolds
+	r.m.staged.put(key, before, after)
+	return false, nil
+}
+
+// accountFlagsAt is the offset of the flags in the element of an account.
+const accountFlagsAt = 1
+
+// hasHolds returns Account.holds of an element, which may be nil.
+func hasHolds(account []byte) bool {
+	return len(account) > accountFlagsAt && account[accountFlagsAt]&accountHolds != 0
+}
+
+// marksHolds reports whether a write does nothing but set Account.holds.
+func marksHolds(w *Write) bool {
+	return KindOf(w.Key) == KindAccount && w.Before != nil && hasHolds(w.After) &&
+		w.Before[accountFlagsAt]^w.After[accountFlagsAt] == accountHolds &&
+		bytes.Equal(w.Before[accountFlagsAt+1:], w.After[accountFlagsAt+1:])
+}
+
+// checkNothingHeld refuses to close an account that an open pending entry names with an amount.
+func (r *run) checkNothingHeld(a *Account, name string) error {
+	if !a.holds {
+		return nil
+	}
+	r.cost += cost.Scan
+	prefix := journal.AppendPairKey(nil, journal.HeldPrefix, name, "")
+	var failed error
+	err := r.view.Scan(prefix, nil, func(key, value []byte) bool {
+		var h journal.Held
+		h, failed = journal.ParseHeld(value)
+		if failed == nil && (h.Debits.Sign() != 0 || h.Credits.Sign() != 0) {
+			failed = refuse(juno.CodeStatus, "account %s has pending debits of %s and credits of "+
+				"%s %s, and cannot be closed", name, h.Debits, h.Credits, key[len(prefix):])
+		}
+		return failed == nil
+	})
+	return cmp.Or(err, failed)
+}

@@ -1,0 +1,150 @@
+package journal
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+
+	"juno"
+)
+
+// PendingKind is the first byte of the keys of pending entries and of what belongs to them, and of
+// the annotations of entries.
+const PendingKind = 'o'
+
+// The prefixes of those keys.
+const (
+	PendingPrefix     = string(PendingKind) + "e" // reference | 0 | client: Pending
+	QueuePrefix       = string(PendingKind) + "q" // Place: Name
+	HeldPrefix        = string(PendingKind) + "s" // account | 0 | currency: Held
+	AnnotationsPrefix = string(PendingKind) + "t" // reference | 0 | client: []Annotation
+)
+
+// AppendPairKey appends the key that a prefix and two names make. Without the second name it is the
+// prefix of all keys with the first.
+func AppendPairKey(b []byte, prefix, first, second string) []byte {
+	return append(append(append(append(b, prefix...), first...), 0), second...)
+}
+
+// ValidPendingKey reports whether a key is one of PendingKind.
+func ValidPendingKey(key []byte) bool {
+	prefix := string(key[:min(len(key), len(HeldPrefix))])
+	first, second, _ := bytes.Cut(key[len(prefix):], []byte{0})
+	switch prefix {
+	case QueuePrefix:
+		_, err := ParseQueueKey(key)
+		return err == nil
+	case HeldPrefix:
+		return juno.CheckName(string(first)) == nil && juno.ValidCurrency(second)
+	case PendingPrefix, AnnotationsPrefix:
+		return cmp.Or(juno.CheckName(string(first)), juno.CheckName(string(second))) == nil
+	}
+	return false
+}
+
+// PendingPostingsMax bounds the postings of a pending entry, and so the work of ending it.
+const PendingPostingsMax = 256
+
+// State is how far a pending entry has come. The numbers are part of the format.
+type State uint8
+
+// The states. All but the first are final.
+const (
+	StatePending State = iota + 1
+	StateCaptured
+	StateVoided
+	StateExpired
+)
+
+var stateNames = []string{"", "pending", "captured", "voided", "expired"}
+
+// String returns the state as the table pending_entries shows it.
+func (s State) String() string { return stateNames[s] }
+
+// Pending is what the state keeps of a pending entry, also after its end.
+type Pending struct {
+	State     State
+	Scheduled bool
+	Holder    string
+	Index     juno.Index // of the command that placed it
+	Time      juno.Millis
+	Expires   juno.Millis // 0: never
+	Ended     juno.Index  // the entry that made its state final
+	Code      juno.Code   // why a scheduled payment expired instead of being captured
+	Memo      string
+	Tags      []Tag
+	// Postings has one posting for each side. Their amounts are what is pending, or what was
+	// released at the end.
+	Postings []Posting
+	Captured []juno.Amount // of each posting
+}
+
+const pendingVersion = 1
+
+// AppendPending appends the canonical bytes of p: version (1), state (1), scheduled (1), holder
+// (text), index, time, expires, ended (uvarint each), code, memo (texts), tags (as in AppendTerms),
+// postings (as in AppendReference), and the captured amount of each.
+func AppendPending(b []byte, p *Pending) []byte {
+	b = juno.AppendBool(append(b, pendingVersion, byte(p.State)), p.Scheduled)
+	b = juno.AppendUvarint(juno.AppendText(b, p.Holder), uint64(p.Index))
+	b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(p.Time)), uint64(p.Expires))
+	b = juno.AppendText(juno.AppendUvarint(b, uint64(p.Ended)), string(p.Code))
+	b = encodePostings(encodeTags(juno.AppendText(b, p.Memo), p.Tags), p.Postings)
+	for _, amount := range p.Captured {
+		b = juno.AppendAmount(b, amount)
+	}
+	return b
+}
+
+// ParsePending reads what AppendPending wrote.
+func ParsePending(value []byte) (p Pending, err error) {
+	d := juno.NewDecoder(value)
+	d.Version(pendingVersion, "pending entry")
+	p.State, p.Scheduled, p.Holder = State(d.U8()), d.Bool(), d.Name()
+	if p.State < StatePending || p.State > StateExpired {
+		d.Fail("state %d", p.State)
+	}
+	p.Index, p.Time = juno.Index(d.Uvarint()), juno.Millis(d.Uvarint())
+	p.Expires, p.Ended = juno.Millis(d.Uvarint()), juno.Index(d.Uvarint())
+	p.Code, p.Memo = juno.Code(d.Text(codeBytesMax)), d.Text(juno.CommandTextBytesMax)
+	p.Tags, p.Postings = decodeTags(d), decodePostings(d)
+	p.Captured = make([]juno.Amount, len(p.Postings))
+	for i := range p.Captured {
+		p.Captured[i] = d.Amount()
+	}
+	return p, named(d.Done(), "pending entry")
+}
+
+func named(err error, what string) error {
+	if err != nil {
+		return fmt.Errorf("%s: %w", what, err)
+	}
+	return nil
+}
+
+// Held is the sums of the postings of all open pending entries to one account in one currency.
+type Held struct{ Debits, Credits juno.Amount }
+
+// Of returns the sum of one side.
+func (h *Held) Of(debit bool) *juno.Amount {
+	if debit {
+		return &h.Debits
+	}
+	return &h.Credits
+}
+
+// AppendHeld appends the canonical bytes of h: version (1), debits and credits (amounts).
+func AppendHeld(b []byte, h Held) []byte {
+	return juno.AppendAmount(juno.AppendAmount(append(b, pendingVersion), h.Debits), h.Credits)
+}
+
+// ParseHeld reads what AppendHeld wrote. An absent element, nil, holds nothing.
+func ParseHeld(value []byte) (h Held, err error) {
+	if value == nil {
+		return h, nil
+	}
+	d := juno.NewDecoder(value)
+	d.Version(pendingVersion, "pending sums")
+	h.Debits, h.Credits = d.Amount(), d.Amount()
+	return h, named(d.Done(), "pending sums")
+}
