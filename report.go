@@ -82,6 +82,9 @@ type NodeReport struct {
 
 	// InodesLow says that the disk will soon be unable to hold another file.
 	InodesLow bool
+	// ClockOffsetMillis is how far the time of the newest entry was ahead of the node's clock when
+	// it arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
+	ClockOffsetMillis int64
 }
 
 // InboundReport is what others use of a node's port, and what was refused there since it was
@@ -221,6 +224,7 @@ func (r *NodeReport) fields() []reportField {
 		{"archived index", &r.Archived},
 		{"archived age ms", &r.ArchivedAgeMillis},
 		{"inodes low", &r.InodesLow},
+		{"clock offset ms", &r.ClockOffsetMillis},
 	}
 }
 

@@ -80,6 +80,13 @@ groups:
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} waits {{ $value }} s for its disk."
+      # One measurement is reported for a minute, and may be of an entry that was delayed.
+      - alert: JunoClockOffset
+        expr: abs(juno_clock_offset_seconds) > 5
+        for: 2m
+        labels: { severity: page }
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off the ledger's time."
       - alert: JunoWitnessFailing
         expr: juno_witness_failing == 1
         for: 15m

@@ -33,7 +33,15 @@ tests:
       - { series: 'juno_applied_index{job="juno",instance="n2"}', values: '100x20' }
       - { series: 'juno_disk_free_bytes{job="juno",instance="n1"}', values: '1e9x20' }
       - { series: 'juno_disk_inodes_low{job="juno",instance="n1"}', values: '1x20' }
+      - { series: 'juno_clock_offset_seconds{job="juno",instance="n1"}', values: '-60x20' }
+      - { series: 'juno_clock_offset_seconds{job="juno",instance="n2"}', values: '0x8 -60 -60 0x9' }
     alert_rule_test:
+      - eval_time: 10m
+        alertname: JunoClockOffset
+        exp_alerts:
+          - exp_labels: { severity: page, job: juno, instance: n1 }
+            exp_annotations:
+              summary: The clock of n1 is 60 s off the ledger's time.
       - eval_time: 10m
         alertname: JunoInodesLow
         exp_alerts:

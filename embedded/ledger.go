@@ -292,6 +292,10 @@ func (l *Ledger) startNode(o *Options) error {
 	if err != nil {
 		return err
 	}
+	clock, err := l.watchClock(o.Clock)
+	if err != nil {
+		return err
+	}
 	known := stored.Genesis
 	if m, err := l.dir.Memberships(l.cluster); err == nil {
 		known = m.Newest().Config()
@@ -310,7 +314,7 @@ func (l *Ledger) startNode(o *Options) error {
 		},
 		Quarantine: l.quarantine, Entered: l.entered, FindKey: l.findNodeKey, Denied: l.deny,
 		Known: known,
-		Clock: o.Clock,
+		Clock: clock,
 		Rand:  rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
 	}
 	l.node, err = o.Engine.start(EngineOptions{

@@ -41,6 +41,7 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 		Rules: int(rules), RulesMax: int(juno.RulesVersion()),
 		Stalled: status.Stalled, Voters: len(status.Config.Voters), Quorum: status.Config.Quorum(),
 	}
+	r.ClockOffsetMillis = int64(status.ClockOffset)
 	_, r.Voter = status.Config.Voter(status.ID)
 	if err := l.Err(); err != nil {
 		r.Stalled = "the node has stopped: " + err.Error()

@@ -160,6 +160,10 @@ var nodeGauges = []gauge{
 		func(r *juno.NodeReport) float64 { return yes(r.InodesLow) }, false,
 	},
 	{
+		"juno_clock_offset_seconds", "How far the time of new entries is ahead of this clock.",
+		func(r *juno.NodeReport) float64 { return float64(r.ClockOffsetMillis) / 1000 }, false,
+	},
+	{
 		"juno_disk_wait_seconds", "How long the write or sync that is under way has taken.",
 		func(r *juno.NodeReport) float64 { return float64(r.DiskWaitMillis) / 1000 }, false,
 	},

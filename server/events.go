@@ -46,7 +46,7 @@ const (
 	EventDiskLow     Event = "disk_low"     // the node will stop if the disk fills up further
 	EventDiskEnough  Event = "disk_enough"
 
-	EventClock      Event = "clock" // the clock of this machine has leapt
+	EventClock      Event = "clock" // this clock has leapt, or is far from the leader's
 	EventEvidence   Event = "evidence"
 	EventAlarm      Event = "alarm"
 	EventQuarantine Event = "quarantine"

@@ -9,6 +9,7 @@ import (
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
+	"juno/internal/health"
 	"juno/internal/inodes"
 )
 
@@ -40,6 +41,7 @@ type watcher struct {
 	low          bool
 	inodesLow    bool
 	behind       bool
+	clockOff     bool
 	progressTold time.Time
 	fetchBegan   time.Time
 }
@@ -212,6 +214,18 @@ func (w *watcher) look(now time.Time, wallMillis int64, s *cluster.Status, free 
 		w.info(EventDiskEnough, "the disk has room again", "free_bytes", free)
 	}
 	w.lookAtLag(now, s)
+	w.lookAtOffset(s)
+}
+
+// lookAtOffset tells when the times of new entries and the clock of this machine part.
+func (w *watcher) lookAtOffset(s *cluster.Status) {
+	by := time.Duration(s.ClockOffset) * time.Millisecond
+	off := by.Abs() > health.ClockOffsetMax
+	if off && !w.clockOff {
+		w.warn(EventClock, "the time of new entries is far from the clock of this machine: "+
+			"check it and the leader's", "offset", by.String(), "leader", s.Leader.String())
+	}
+	w.clockOff = off
 }
 
 func (w *watcher) lookAtInodes(low bool) {

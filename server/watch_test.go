@@ -182,3 +182,18 @@ func TestEventsAreDocumented(t *testing.T) {
 		}
 	}
 }
+
+func TestOffsetIsLoggedOnce(t *testing.T) {
+	var out strings.Builder
+	w := &watcher{journal: journal{slog.New(slog.NewTextHandler(&out, nil))}}
+	for _, offset := range []juno.Millis{-40, -60_000, -61_000, 0, 5000} {
+		s := &cluster.Status{}
+		s.ClockOffset, s.Leader = offset, 2
+		w.lookAtOffset(s)
+	}
+	got := out.String()
+	if strings.Count(got, "\n") != 1 ||
+		!strings.Contains(got, "event=clock offset=-1m0s leader=node2") {
+		t.Errorf("got %q", got)
+	}
+}

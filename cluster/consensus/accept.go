@@ -24,9 +24,9 @@ func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	if c.beyondWindow(ae) {
 		return fmt.Errorf("append of term %s to %s: only %s is final", ae.Term, ae.Last, c.commit)
 	}
-	if c.tooEarly(ae) {
+	if c.waitsForTime(ae) {
 		c.buffer(ae, hashes)
-		return fmt.Errorf("append of term %s: its time has not come", ae.Term)
+		return fmt.Errorf("append of term %s: its time is too far from this clock", ae.Term)
 	}
 	if !c.hasAccepted() {
 		return c.acceptFirst(ae, hashes)
@@ -62,40 +62,6 @@ func (c *Core) beyondWindow(ae *Append) bool {
 	entriesMax := 2*c.limits.WindowEntriesMax + max(appendEntriesMax, ae.Count)
 	return ae.Count > 0 && (ae.Last.Index > c.commit.Index+juno.Index(entriesMax) ||
 		c.log.unfinal > 2*c.limits.WindowBytesMax)
-}
-
-// tooEarly reports entries whose time is far ahead of the node's clock (N12). They wait. They are
-// no evidence, because the node's own clock may be wrong. But entries that are not newer than the
-// one before them never wait: the leader cannot go back in time, even if all clocks did.
-func (c *Core) tooEarly(ae *Append) bool {
-	n := len(ae.Entries)
-	if n == 0 {
-		return false
-	}
-	ahead := ae.Entries[n-1].Time - c.now
-	if ahead <= c.limits.ClockAheadMax {
-		return false
-	}
-	if before, known := c.timeAt(ae.Prev); !known || ae.Entries[n-1].Time <= before {
-		return false // if it is not known, the entries wait for the one before them
-	}
-	if c.term.ahead == 0 && !c.stalled() {
-		c.timers.commit = c.ticks // from now on there is something to commit (P2)
-	}
-	c.term.ahead = ahead
-	return true
-}
-
-// timeAt returns the time of the entry at a position, if its chain is here.
-func (c *Core) timeAt(p juno.Pos) (t juno.Millis, known bool) {
-	if c.log.has(p) {
-		e, _ := c.log.entry(p.Index)
-		return e.Time, true
-	}
-	if f := c.fragmentTo(p); f != nil {
-		return f.entries[p.Index-f.start.Index-1].Time, true
-	}
-	return 0, false
 }
 
 // acceptFirst is the first accept of the term: the chain must begin at the base (N4, N6), or
@@ -224,7 +190,7 @@ func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 // afterAccept records an accepted append, keeps its header for other nodes, and evaluates the
 // votes.
 func (c *Core) afterAccept(ae *Append) {
-	c.term.ahead = 0
+	c.term.clock.waiting = 0
 	c.setAccepted(ae.Last)
 	c.keepHeader(ae.AppendHeader)
 	c.evaluate()

@@ -133,6 +133,7 @@ func (c *Core) stepAppend(ae *Append) error {
 		return nil // an own append, relayed back
 	}
 	c.timers.leaderHeard = c.ticks
+	c.measureOffset(ae)
 	return c.accept(ae, hashes)
 }
 
@@ -281,6 +282,7 @@ func (c *Core) drainBuffered() {
 			case c.waits(w):
 				c.term.buffered = append(c.term.buffered, w)
 			case w.append.Term == c.hard.Term:
+				c.overrule(w.append, all)
 				_ = c.accept(w.append, w.hashes) // otherwise it is buffered again, or of no use
 			}
 			if again = c.accepted != before; again {

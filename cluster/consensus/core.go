@@ -27,8 +27,9 @@ type Core struct {
 	pool      Pool
 	rand      Rand
 
-	now   juno.Millis // of the host's clock, which may leap in both directions
-	ticks uint64
+	now    juno.Millis // of the host's clock, which may leap in both directions
+	ticks  uint64
+	offset offset
 
 	epoch *epoch
 	past  []*juno.EpochRecord // all epoch records known, oldest first; the last one began epoch
@@ -79,11 +80,11 @@ type termState struct {
 	endsEpoch bool
 	newTerms  []*NewTerm     // received as designated leader, by node
 	headers   []AppendHeader // accepted from the leader and not committed, in order
-	buffered  []buffered     // appends whose predecessors are missing, or whose time has not come
+	buffered  []buffered     // appends whose predecessors are missing, or that wait for their time
 	commits   uint64         // entries committed in the term, for rotation
-	ahead     juno.Millis    // of this node's clock, of entries that wait for it; 0 if none does
 	exposed   bool           // evidence for which the term must end was sent to the peers
 	excuse    excuse
+	clock     termClock
 }
 
 // New starts a core on the contents of a log. now is the clock of the host.
@@ -193,10 +194,11 @@ func (c *Core) Status() Status {
 		HighRank: c.highQC.Rank, HighPos: c.highQC.Pos, Halted: c.hard.Halted,
 		ModeNonce: c.hard.ModeNonce,
 		Config:    c.epoch.config, TermKnown: c.term.known, Base: c.term.base,
-		ClockAhead: c.term.ahead, Recalling: c.recall.asking,
+		Recalling: c.recall.asking,
 		Forgotten: c.lostVote(c.epoch.config), Inherited: c.epoch.end != nil,
 		Superseded: c.superseded(),
 	}
+	s.ClockAhead, s.ClockOffset = c.clockStatus()
 	if c.epoch.votes() {
 		s.RequestedTerm = c.requestedTerms[c.epoch.me]
 	}

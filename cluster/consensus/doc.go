@@ -42,12 +42,12 @@
 // # Where to begin
 //
 // core.go lists all state and dispatches messages. append.go and accept.go are the follower's part
-// of normal operation, propose.go the leader's; vote.go sends and keeps votes, commit.go counts
-// them. termchange.go ends a term, election.go begins the next one. sync.go, fetch.go, source.go
-// and adopt.go catch up, and state_transfer.go where the log is too short; checkpoint.go, epoch.go,
-// halt.go and evidence.go are what their names say. inherit.go fetches the history of a recovered
-// ledger, and supersede.go stops its predecessor. record.go holds what is on disk, restore.go reads
-// it, ready.go is the interface to the host.
+// of normal operation, propose.go the leader's; clock.go checks times; vote.go sends and keeps
+// votes, commit.go counts them. termchange.go ends a term, election.go begins the next one.
+// sync.go, fetch.go, source.go and adopt.go catch up, and state_transfer.go where the log is too
+// short; checkpoint.go, epoch.go, halt.go and evidence.go are what their names say. inherit.go
+// fetches the history of a recovered ledger, and supersede.go stops its predecessor. record.go
+// holds what is on disk, restore.go reads it, ready.go is the interface to the host.
 //
 // # What it does not do
 //

@@ -54,6 +54,8 @@ const (
 	MutantTrustLog               // believe that the log is the newest one
 	MutantLeadBehind             // lead although others have to wait for that
 	MutantClockRunaway           // let entries be newer than the one before, whatever the clock
+	MutantClockLag               // accept entries whose time is far behind the clock
+	MutantClockStubborn          // trust the own clock against the votes of the others
 	MutantDropPrepared           // install a state below the highest certificate
 	MutantTrustOldKeys           // trust a certificate of an inherited epoch without its links
 	MutantAnyEnd                 // let an inherited epoch end wherever a certificate says
@@ -79,6 +81,7 @@ var mutantNames = [...]string{
 	MutantAskHolders: "ask-holders", MutantKeepStale: "keep-stale", MutantBaseOnly: "base-only",
 	MutantNewTermEarly: "new-term-early", MutantAccuseAgain: "accuse-again",
 	MutantClockAlone: "clock-alone", MutantClockRunaway: "clock-runaway",
+	MutantClockLag: "clock-lag", MutantClockStubborn: "clock-stubborn",
 	MutantTrustLog: "trust-log", MutantLeadBehind: "lead-behind",
 	MutantDropPrepared: "drop-prepared",
 	MutantTrustOldKeys: "trust-old-keys", MutantAnyEnd: "any-end",

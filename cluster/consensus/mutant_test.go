@@ -70,6 +70,8 @@ var killers = map[consensus.Mutant]struct{ scenario, fault string }{
 	consensus.MutantTrustLog:        {"h3_backup", "node 3 accepts"},
 	consensus.MutantLeadBehind:      {"e8_far_behind", "is in term 0.1, want 0.2"},
 	consensus.MutantClockRunaway:    {"n12_runaway", "is ahead of all clocks"},
+	consensus.MutantClockLag:        {"n14_slow_leader", "is in term 0.0, want 0.1"},
+	consensus.MutantClockStubborn:   {"n15_minority", "has committed 1, want 3"},
 	consensus.MutantDropPrepared:    {"y5_prepared", "FORK"},
 	consensus.MutantTrustOldKeys:    {"d1_abandoned", "FORK"},
 	consensus.MutantAnyEnd:          {"d1_state", "the genesis has another"},

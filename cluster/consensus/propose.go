@@ -105,6 +105,7 @@ func (c *Core) proposeEntry(kind juno.EntryType, payload []byte) error {
 func (c *Core) proposed(before juno.Pos) {
 	tip := c.log.tip()
 	c.leading.batches = append(c.leading.batches, tip.Index)
+	c.offset = offset{c.leading.lastTime - c.now, c.ticks}
 	c.setAccepted(tip)
 	c.broadcast(before)
 }

@@ -142,6 +142,9 @@ type Status struct {
 	// Superseded says that the ledger is halted permanently: the node votes and commits no more,
 	// and its host installs no state (D1).
 	Superseded bool
+	// ClockOffset is how far the time of the newest entry was ahead of this node's clock when it
+	// arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
+	ClockOffset juno.Millis
 }
 
 // outbox collects the contents of the next Ready, and knows what is on disk.

@@ -418,6 +418,8 @@ func describeStatus(s consensus.Status) string {
 	}
 	if s.ClockAhead > 0 {
 		out += fmt.Sprintf(", entries wait %d s for the clock", s.ClockAhead/1000)
+	} else if seconds := s.ClockOffset / 1000; seconds < -10 || seconds > 10 {
+		out += fmt.Sprintf(", offset %d s", seconds)
 	}
 	return out
 }

@@ -164,6 +164,7 @@ func (c *Core) leaveFor(t juno.Term) {
 		return // first commit what was accepted; the commit comes back here
 	}
 	c.enterTerm(t)
+	c.term.clock = termClock{following: true, shownAt: c.ticks}
 	c.wantNewTerm()
 }
 
@@ -247,7 +248,7 @@ func (c *Core) tickTimers() {
 	switch {
 	case !c.term.known && c.ticks-c.timers.entered > patience, // P4
 		c.term.known && c.role != Leader && c.ticks-c.timers.leaderHeard > patience, // P1
-		(c.stalled() || c.term.ahead > 0) && c.ticks-c.timers.commit > 2*patience,   // P2
+		c.ticks-c.timers.commit > 2*patience && (c.stalled() || c.timeDisputed()),   // P2
 		c.requestOverdue(): // P3
 		c.requestTerm(c.hard.Term+1, CauseTimeout)
 	}

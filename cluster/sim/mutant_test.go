@@ -47,6 +47,9 @@ var rare = map[consensus.Mutant]string{
 	consensus.MutantDropPrepared: "y5_prepared",
 	// A liar would have to lead one term for long, and be believed.
 	consensus.MutantClockRunaway: "n12_runaway",
+	// All clocks are set right in the end, and late entries break no invariant.
+	consensus.MutantClockLag:      "n14_slow_leader",
+	consensus.MutantClockStubborn: "n15_minority",
 }
 
 // TestMutants shows that the simulator notices broken rules, and that it is quiet about the same

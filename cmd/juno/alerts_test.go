@@ -175,6 +175,7 @@ func (w *watched) all(says string) {
 // machine are figures of the machine that the test runs on, and what they are for the rules.
 var machine = map[string]string{
 	"juno_disk_free_bytes": "9e9", "juno_disk_inodes_low": "0", "juno_disk_wait_seconds": "0",
+	"juno_clock_offset_seconds": "0",
 }
 
 var sample = regexp.MustCompile(`(?m)^(juno_\w+)(?:\{(.*)\})? (\S+)$`)

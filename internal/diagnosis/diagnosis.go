@@ -255,6 +255,11 @@ func (s *Cluster) judge(n *Node) {
 	if n.ClockWrong() {
 		s.add(ExitWarning, n, "its clock is %s off the others'", n.ClockOff.Round(time.Millisecond))
 	}
+	ahead := r.ExecutedTime.Time().Sub(r.Clock.Time())
+	if r.Clock != 0 && ahead > health.ClockOffsetMax && !n.ClockWrong() {
+		s.add(ExitWarning, n, "the ledger's time is %s ahead of its clock: deadlines wait for it",
+			ahead.Round(time.Second))
+	}
 	if r.DiskFreeBytes >= 0 && r.DiskFreeBytes < juno.DiskLowBytes {
 		s.add(ExitWarning, n, "its disk is nearly full: %s free", BytesText(r.DiskFreeBytes))
 	}

@@ -13,9 +13,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"juno"
 )
+
+// ClockOffsetMax is how far a clock may be from the time of new entries without a warning: half of
+// what makes voters refuse them.
+const ClockOffsetMax = 5 * time.Second
 
 // Votes reports whether a node that the membership lists as a voter signs votes.
 func Votes(r *juno.NodeReport) bool {

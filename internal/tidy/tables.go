@@ -160,7 +160,8 @@ var arrows = map[string]string{
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional",
-	"server": ". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
+	"server": "internal/health " +
+		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +
 		"datadir embedded verify vfs witness internal/scope internal/reading internal/query " +
 		"internal/optional",

@@ -1,0 +1,46 @@
+package embedded
+
+import (
+	"fmt"
+	"sync/atomic"
+
+	"juno"
+)
+
+const (
+	// clockBackMax is how far the clock may go back without a warning: a minute.
+	clockBackMax juno.Millis = 60_000
+	// clockForwardMax is how far it may go forward: 400 days, since some books are opened once a
+	// year.
+	clockForwardMax juno.Millis = 400 * 24 * 3600_000
+)
+
+// watchClock returns a clock that warns before it tells a time far from the one before, beginning
+// with that of the newest entry. A single voter has no other clock to compare its own with.
+func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error) {
+	var last atomic.Int64
+	last.Store(int64(l.Head().Time))
+	if log := l.log.wal(); log.LastIndex() >= log.FirstIndex() {
+		e, err := log.Entry(log.LastIndex())
+		if err != nil {
+			return nil, err
+		}
+		last.Store(int64(e.Time))
+	} else if l.Head().Index == 0 {
+		last.Store(int64(max(clock(), l.dir.Genesis.Created)))
+	}
+	return func() juno.Millis {
+		now := clock()
+		switch before := juno.Millis(last.Swap(int64(now))); {
+		case now < before-clockBackMax:
+			l.warn(fmt.Sprintf("the clock shows %s, and the ledger has reached %s: check the "+
+				"clock; entry times never decrease, so deadlines wait until it catches up", now,
+				before))
+		case now > before+clockForwardMax:
+			l.warn(fmt.Sprintf("the clock shows %s, long after the ledger's last time %s: check "+
+				"the clock; entry times never decrease, and deadlines up to then pass", now,
+				before))
+		}
+		return now
+	}, nil
+}
