@@ -21,7 +21,7 @@ const (
 	LanguageAdmin   Language = 0 // CreateAccount, AdjustAccount, ObserveAccount(s), …
 	LanguageHoplite Language = 1 // transfer(A->B, 1%1) and the prototype's programs
 	LanguageHopper  Language = 2 // contracts
-	LanguageJournal Language = 3 // Open, Post, Reverse, SetAccount, CloseBooks, SetQuota, Group
+	LanguageJournal Language = 3 // Open, Post, Group and the other verbs of the journal
 )
 
 // CommandTextBytesMax bounds the text of one command.

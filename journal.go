@@ -49,7 +49,7 @@ type PostedEntry struct {
 type AccountSettings struct {
 	Kind    string // asset, liability, equity, income or expense
 	Owner   string // a client, by default the signer; only for OpenAccount
-	Status  string // open, frozen or closed; only for SetAccount
+	Status  string // open, blocked, frozen or closed; only for SetAccount
 	Floor   AccountLimit
 	Ceiling AccountLimit
 	Tags    map[string]string // an empty value removes a tag

@@ -1,6 +1,7 @@
 package juno
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -69,6 +70,7 @@ var WrittenTables = map[string][]WrittenColumn{
 		{Name: "ceiling", Kind: Exact, Optional: true},
 		{Name: "currency", Kind: Text, Optional: true},
 		{Name: "tags", Kind: Text, Optional: true},
+		{Name: "currencies", Kind: Text, Optional: true},
 	},
 	"postings": {
 		{Name: "account", Kind: Text},
@@ -284,7 +286,8 @@ func (r *writtenRow) set(column string, v *Value) (err error) {
 		}
 	case column == "amount":
 		r.Amount, err = v.amount()
-	case v.Kind == Null && (column == "tags" || column == "payment_id"): // the command is the same
+	case v.Kind == Null && (column == "tags" || column == "payment_id" || column == "currencies"):
+		// The command is the same as without the column.
 	case slices.Contains(journalColumns, column):
 		err = r.clause(column, v)
 	case text == nil:
@@ -363,7 +366,7 @@ func (v *Value) amount() (Amount, error) {
 // internal/journal. The values that may be NULL are left out of the command then.
 
 var journalColumns = []string{
-	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags",
+	"payment_id", "reference", "date", "kind", "owner", "floor", "ceiling", "tags", "currencies",
 }
 
 var accountKinds = []string{"asset", "liability", "equity", "income", "expense"}
@@ -403,6 +406,8 @@ func clauseText(column string, v *Value) (string, error) {
 		return "", fmt.Errorf("want a text, not %s: CAST(x AS TEXT)", v.Kind)
 	case column == "tags":
 		return tagClauses(v.Text)
+	case column == "currencies":
+		return currencyList(v.Text)
 	case column == "payment_id":
 		if err := syntax.CheckID(v.Text); err != nil {
 			return "", fmt.Errorf("%.40q cannot be given: %w", v.Text, err)
@@ -427,6 +432,24 @@ func tagClauses(object string) (string, error) {
 		text.WriteString(" tag " + syntax.Quote(key) + " " + syntax.Quote(tags[key]))
 	}
 	return text.String(), err
+}
+
+// currencyList returns a JSON array of currencies, or currencies between commas, as a command has
+// them.
+func currencyList(text string) (string, error) {
+	var codes []string
+	if json.Unmarshal([]byte(text), &codes) != nil {
+		codes = strings.Split(text, ",")
+	}
+	for i := range codes {
+		codes[i] = strings.Trim(codes[i], Blanks)
+	}
+	invalid := func(code string) bool { return !ValidCurrency(code) }
+	if len(codes) == 0 || slices.ContainsFunc(codes, invalid) {
+		return "", fmt.Errorf("%.40q: want currencies such as 'EUR,USD', or NULL for all", text)
+	}
+	slices.Sort(codes)
+	return strings.Join(slices.Compact(codes), ", "), nil
 }
 
 // day returns a date as YYYY-MM-DD.
@@ -514,5 +537,5 @@ func (r *writtenRow) open() (string, error) {
 			return "", &CellError{limit, errors.New("an amount needs the column currency")}
 		}
 	}
-	return text + r.clauses["tags"], nil
+	return text + r.optional("currencies", "currencies") + r.clauses["tags"], nil
 }

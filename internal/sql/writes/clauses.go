@@ -13,10 +13,12 @@ import (
 // statement does not give.
 
 // checkGenerated refuses a column that the ledger generates, unless every row says DEFAULT or NULL.
-// Tags and ids that no row gives count as such a column, which RETURNING * leaves out.
+// Tags, ids and currencies that no row gives count as such a column, which RETURNING * leaves out.
 func (p *parser) checkGenerated() {
 	for i, kind := range p.kinds {
-		if name := p.write.Columns[i]; kind != juno.Null && name != "tags" && name != "payment_id" {
+		name := p.write.Columns[i]
+		optional := name == "tags" || name == "payment_id" || name == "currencies"
+		if kind != juno.Null && !optional {
 			continue
 		}
 		rows := p.values()
