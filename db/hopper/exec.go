@@ -27,7 +27,7 @@ type Interpreter struct {
 func New() *Interpreter {
 	l := &loader{
 		natives: declareNatives(builtIns()), payments: declareNatives(paymentFunctions),
-		compiled: make(map[string]*module),
+		pending: declareNatives(pendingFunctions), compiled: make(map[string]*module),
 	}
 	return &Interpreter{loader: l}
 }

@@ -73,6 +73,7 @@ func inOrder[T any](all map[string]T) []T {
 type loader struct {
 	natives  map[string]*function
 	payments map[string]*function // see paymentFunctions
+	pending  map[string]*function // see pendingFunctions
 	compiled map[string]*module   // by their names
 	bytes    int                  // of their sources
 }

@@ -36,7 +36,9 @@ type Function struct {
 
 // Functions returns the functions of the language by topic. Arithmetic, comparisons and functions
 // on tables are forms of their own, whose types follow from what they get.
-func Functions() []Function { return functionsOf(append(builtIns(), paymentFunctions...)) }
+func Functions() []Function {
+	return functionsOf(append(append(builtIns(), paymentFunctions...), pendingFunctions...))
+}
 
 func functionsOf(natives []builtIn) []Function {
 	var all []Function

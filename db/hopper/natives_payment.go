@@ -15,6 +15,22 @@ var paymentFunctions = []builtIn{
 	},
 }
 
+// pendingFunctions are as paymentFunctions, under juno.RulesAtomic.
+var pendingFunctions = []builtIn{{
+	"(available (account Text) (currency Text)) Rat ledger", 20, availableOf,
+	"what an account holds, less its pending debits; rules version 4",
+}}
+
+func availableOf(m *machine, pos Pos, _ context, args []Value) Value {
+	name, currency := text(args[0]), text(args[1])
+	m.account(pos, name)
+	m.currency(pos, currency)
+	balance := m.balance(pos, name, currency)
+	pending := RatOfAmount(must(m.payments.PendingDebits(name, currency)))
+	m.chargeRat(pos, balance, pending)
+	return subRat(balance, pending)
+}
+
 // origin is the code that withdrew or minted an asset. It travels with the asset, so a module
 // learns nothing about the signers unless they hand it money.
 type origin struct {
@@ -70,6 +86,9 @@ func (m *machine) payable(pos Pos, name string) bool {
 // native returns the built-in function of a name under the rules of the ledger, or nil.
 func (c *checker) native(name string) *function {
 	if fn := c.loader.natives[name]; fn != nil || c.machine == nil {
+		return fn
+	}
+	if fn := c.loader.pending[name]; fn != nil && c.machine.payments != nil {
 		return fn
 	}
 	if c.machine.terms != nil {

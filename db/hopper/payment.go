@@ -15,6 +15,8 @@ type paymentRules interface {
 	// CheckFunds returns why the status or the funds of an account forbid a debit, or nil. floor is
 	// Account.Floor, since the program may have created the account.
 	CheckFunds(account, currency string, floor bool, before, left juno.Amount) (*Error, error)
+	// PendingDebits returns the sum of the debits of an account in open pending entries.
+	PendingDebits(account, currency string) (juno.Amount, error)
 }
 
 // refuse ends the command with a refusal, unless that is nil.

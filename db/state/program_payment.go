@@ -37,6 +37,16 @@ func (v *paymentView) CheckFunds(
 	return programError(v.run.checkFunds(&c))
 }
 
+// PendingDebits returns the sum of the debits of an account in open pending entries.
+func (v *paymentView) PendingDebits(account, currency string) (juno.Amount, error) {
+	a, err := v.run.account(account)
+	if a == nil || err != nil {
+		return juno.Amount{}, err
+	}
+	held, err := v.run.heldOf(a, account, currency)
+	return available(juno.Amount{}, held).Neg(), err
+}
+
 // programError returns a *Refusal as the error of a program, and any other error as it is.
 func programError(err error) (*hopper.Error, error) {
 	if refusal, ok := errors.AsType[*Refusal](err); ok {
