@@ -36,6 +36,11 @@ func TestBooksSession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "BOOKS.md"))
 }
 
+// TestPendingSession does so with pending entries and their recipes.
+func TestPendingSession(t *testing.T) {
+	typeSession(t, filepath.Join("..", "..", "docs", "PENDING.md"))
+}
+
 // TestPrivacySession does so with the page on limited readers.
 func TestPrivacySession(t *testing.T) {
 	typeSession(t, filepath.Join("..", "..", "docs", "PRIVACY.md"))

@@ -61,6 +61,7 @@ func (l *ledger) send(signers, text string) juno.Result {
 	}
 	l.checkMovements(text)
 	l.checkBooks(text, true)
+	l.checkHeld(text)
 	return result
 }
 
@@ -108,6 +109,9 @@ func (l *ledger) upgrade() {
 //	                             of WANT between ellipses
 //	holds ACCOUNT CURRENCY N
 //	moved A>B N, …               the movements of the last command
+//	held ACCOUNT CURRENCY D C    its pending debits and credits
+//	wait SECONDS
+//	step OPERATION, …            what a noop entry does
 //	rules N                      begins a new ledger; the first has the newest rules
 //	upgrade
 //	protect on|off
@@ -148,6 +152,8 @@ func (l *ledger) scriptLine(line string) (got, want string) {
 		return fmt.Sprint(r.Status == juno.StatusOK, " ", r.Value), "true …" + want
 	case "holds":
 		return "[" + l.balance(args[0], args[1]) + "]", "[" + args[2] + "]"
+	case "held", "wait", "step":
+		return l.pendingLine(word, rest)
 	case "moved":
 		var all []string
 		for _, op := range l.fx.Ops {

@@ -96,6 +96,7 @@ type ledger struct {
 	view     memory
 	fx       Effects
 	last     juno.Index
+	waited   juno.Millis // is added to the time of entries
 	requests map[juno.KeyID]juno.RequestID
 }
 
@@ -125,7 +126,7 @@ func (l *ledger) apply(typ juno.EntryType, payload []byte) juno.Result {
 	l.t.Helper()
 	l.last++
 	e := &juno.Entry{
-		Index: l.last, Time: l.genesis.Created + juno.Millis(l.last), Type: typ,
+		Index: l.last, Time: l.genesis.Created + juno.Millis(l.last) + l.waited, Type: typ,
 		Payload: payload,
 	}
 	result, err := l.machine.Apply(l.view, e, &l.fx)

@@ -77,7 +77,7 @@ func TestErrors(t *testing.T) {
 		`Post debit "a" 1 usd`:          "want a currency code",
 		`Post run (f`:                   "not closed",
 		`Post run (f) ; x`:              "want the end of the command",
-		`Reverse "a" keep`:   "want ref, date, memo, tag, amount",
+		`Reverse "a" keep`:              "want ref, date, memo, tag, amount",
 		`Group { Open "a" `:             "want ; or }",
 		"Open \"a\"\x00":                "E-SYNTAX",
 	} {
@@ -112,7 +112,7 @@ func TestTextStaysText(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, text := range canonical {
+	for _, text := range append(pendingTexts, canonical...) {
 		f.Add(text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
@@ -164,6 +164,9 @@ func FuzzElements(f *testing.F) {
 	terms, reference := goldenElements()
 	f.Add(terms)
 	f.Add(reference)
+	for _, b := range pendingElements() {
+		f.Add(b)
+	}
 	f.Add(AppendReference(nil, &Reference{Index: 3, Code: juno.CodeFunds}))
 	f.Add(AppendBooks(nil, 2026_01_31))
 	f.Fuzz(func(t *testing.T, b []byte) {
