@@ -128,14 +128,15 @@ func TestLookupHasIDs(t *testing.T) {
 	s := signingSite(t)
 	s.send("text", `Group ref "g" { Open "c"; Post debit "alice" 1 USD, credit "c" 1 USD; `+
 		`Post id "x#y" ref "r" debit "alice" 2 USD, credit "bob" 1 USD, credit "c" 1 USD; `+
-		`Reverse "r" id "back"; Post id "zero" debit "alice" 0 USD, credit "bob" 0 USD }`)
+		`Reverse "r" id "back"; Post id "zero" debit "alice" 0 USD, credit "bob" 0 USD; `+
+		`Post id "idle" run (now) }`)
 	found, err := s.alice.Lookup(t.Context(), "g", "")
 	must(t, err)
 	var ids []string
 	for _, e := range found {
 		ids = append(ids, e.ID)
 	}
-	if got, want := strings.Join(ids, ","), ",x#y,back,zero"; got != want {
+	if got, want := strings.Join(ids, ","), ",x#y,back,zero,idle"; got != want {
 		t.Errorf("ids %q, want %q", got, want)
 	}
 	s.expect("GET /v1/journal?reference=r", "", 200, `],"id":"x#y"}]}`)

@@ -193,15 +193,29 @@ func entriesAt(ctx context.Context, query Query, index, at juno.Index) ([]juno.P
 	return entries, err
 }
 
-// idsAt returns the ids of the journal entries of one command, by the column entry.
+// idsAt returns the ids of the journal entries of one command, by the column entry. The command has
+// them all. A reader from whom it is hidden gets those of the payments that it sees.
 func idsAt(ctx context.Context, query Query, index, at juno.Index) (map[int64]string, error) {
-	rows, _, err := query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
+	ids := make(map[int64]string)
+	rows, _, err := query.all(ctx, at, "SELECT body FROM commands WHERE log_index = ?",
+		juno.IndexValue(index))
+	if err != nil && !errors.Is(err, scope.ErrForbidden) {
+		return nil, err
+	}
+	if len(rows) > 0 {
+		if c, invalid := journal.Parse(rows[0][0].Text); invalid == nil {
+			for i := range c.Statements {
+				ids[int64(i)] = c.Statements[i].Entry.ID
+			}
+			return ids, nil
+		}
+	}
+	rows, _, err = query.all(ctx, at, "SELECT entry, payment_id FROM transfers "+
 		"WHERE log_index = ? AND payment_id <> transfer_id", juno.IndexValue(index))
 	if refused, ok := errors.AsType[*juno.QueryError](err); ok &&
 		strings.Contains(refused.Message, "payment_id") {
 		return nil, nil // nodes of earlier releases have neither the column nor ids
 	}
-	ids := make(map[int64]string)
 	for _, row := range rows {
 		ids[row[0].Integer] = syntax.StatementID(row[1].Text)
 	}
