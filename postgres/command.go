@@ -92,6 +92,7 @@ func (s *session) discard(c *dialect.Statement) error {
 		return fail("25001", "DISCARD ALL cannot run inside a transaction block")
 	case c.Verb == dialect.Discard:
 		s.putBack(s.initial)
+		s.numbering = numbering{}
 		s.closePortals(true)
 	}
 	clear(s.statements)
@@ -125,6 +126,9 @@ func (s *session) restore(to settings) {
 // set is SET and RESET.
 func (s *session) set(c *dialect.Statement) error {
 	name := strings.ToLower(c.Name)
+	if name == settingRequest || name == "all" {
+		s.numbering = numbering{}
+	}
 	if c.Verb == dialect.Reset && name == "all" {
 		s.putBack(s.initial)
 		return nil

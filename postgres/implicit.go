@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"juno"
 	"juno/internal/transaction"
 )
 
@@ -19,6 +20,7 @@ type implicit struct {
 	last      bool     // no statement follows the one that runs
 	open      bool     // s.tx is a block that the client has not begun
 	committed []string
+	resent    juno.Index // the entry that a numbered transaction among them has repeated
 }
 
 // committedShown is how many statements such an error names.
@@ -80,7 +82,7 @@ func (s *session) joinImplicit(ctx context.Context, st *transaction.Statement) e
 // endImplicit ends an implicit transaction.
 func (s *session) endImplicit() {
 	if s.implicit.open {
-		s.implicit.open = false
+		s.implicit.open, s.numbering.writing = false, false
 		if err := s.commit(); err != nil {
 			s.fail(err)
 		}

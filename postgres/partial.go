@@ -15,7 +15,7 @@ import (
 // stateNotHeld is object_not_in_prerequisite_state.
 const stateNotHeld = "55000"
 
-// notHeld matches the engine's refusal of such a query.
+// notHeld matches the refusal of such a query by a node of ddd072e, which has no SQLSTATE.
 var notHeld = regexp.MustCompile(`^entries 1 to \d+ are not held here`)
 
 const partialHint = "; SET juno.partial = on accepts a result that lacks entries"

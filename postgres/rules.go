@@ -1,8 +1,6 @@
 package postgres
 
 import (
-	"strconv"
-
 	"juno"
 	"juno/db/sql"
 )
@@ -10,24 +8,11 @@ import (
 // rules returns the rules version at the entry that the session reads. A ledger that cannot say it
 // says why when it is queried.
 func (s *session) rules() uint8 {
-	if s.settings.asOf == 0 && s.server.upgraded.Load() {
-		return juno.RulesVersion()
-	}
-	rows, err := s.ledger().Query(s.context(), juno.Query{
-		Text: "SELECT value FROM settings WHERE name = 'rules_version'", At: s.settings.asOf,
-	})
+	version, err := s.server.rules.At(s.context(), s.ledger().Query, s.settings.asOf)
 	if err != nil {
 		return juno.RulesVersion()
 	}
-	defer rows.Close()
-	var version uint64 // earlier releases have no such setting
-	if row, ok := rows.Next(); ok {
-		version, _ = strconv.ParseUint(row[0].Text, 10, 8)
-	}
-	if version == uint64(juno.RulesVersion()) {
-		s.server.upgraded.Store(true)
-	}
-	return uint8(version)
+	return version
 }
 
 // describeByRules is Ledger.Describe, which knows no index, under the rules version that a query

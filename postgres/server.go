@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"juno/internal/transaction"
+	"juno/internal/typed"
 )
 
 // Server serves one ledger to any number of connections.
@@ -28,7 +29,7 @@ type Server struct {
 	logins         atomic.Pointer[map[string]Login]
 	identity       atomic.Pointer[identity]
 	decoy          [sha256.Size]byte // makes salts for users that there are none of
-	upgraded       atomic.Bool       // the ledger has the newest rules version
+	rules          typed.Rules
 
 	mu        sync.Mutex
 	listeners map[net.Listener]struct{}

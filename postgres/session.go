@@ -40,6 +40,7 @@ type session struct {
 	tx         *transaction.Session
 	block      block
 	implicit   implicit
+	numbering  numbering
 	deferred   []deferredWrite
 	statements map[string]*prepared // by their names; "" is the one without
 	portals    map[string]*portal
@@ -121,6 +122,7 @@ func (s *session) end() {
 // ready says that the next statement can come.
 func (s *session) ready() {
 	s.endImplicit()
+	s.endNumber()
 	s.out.send(&pgproto3.ReadyForQuery{TxStatus: s.status()})
 }
 
@@ -169,7 +171,9 @@ func (s *session) leave(err error) {
 // answer answers one message. An error ends the connection; what is wrong with a statement is told
 // the client.
 func (s *session) answer(kind byte, body []byte) error {
+	s.numbering.writing = false
 	s.settleBefore(kind, body)
+	s.numbering.writing = kind == 'Q' || kind == 'P'
 	switch kind {
 	case 'X':
 		return errTerminate
@@ -219,6 +223,9 @@ func (s *session) flush() error {
 // fail tells the client what went wrong, which ends its transaction.
 func (s *session) fail(err error) {
 	s.server.options.Traffic.errors.Add(1)
+	if s.numbering.writing {
+		s.noteWrite(true)
+	}
 	s.takeBack(err)
 	s.out.send(responseTo(s.abort(err)))
 }

@@ -74,6 +74,7 @@ func (s *session) read(text string, oids []uint32) (*prepared, error) {
 		p.parsed, err = s.texts.read(key, s.rules)
 	}
 	if err != nil {
+		s.numbering.writing = dialect.State(err) == dialect.StateSyntax
 		if s.tx.State() == transaction.Failed && dialect.State(err) != dialect.StateSyntax {
 			return nil, transaction.ErrAborted
 		}
@@ -177,6 +178,7 @@ func (s *session) current(name string) (*prepared, error) {
 // allowed puts a statement into a transaction, and refuses what a failed one no longer executes.
 func (s *session) allowed(statement *dialect.Statement) error {
 	s.startImplicit()
+	s.numbering.writing = s.isWrite(statement)
 	if s.tx.State() != transaction.Failed {
 		return nil
 	}

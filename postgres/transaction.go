@@ -80,6 +80,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	if s.tx.State() == transaction.Failed || c.Verb == dialect.Rollback {
 		if number := s.tx.Request(); number != 0 && number == s.block.before.request {
 			s.settings.request = number // nothing was sent under it, so its SET still holds
+			s.numbering.tried = 0
 		}
 		tag, err = "ROLLBACK", s.rollback("ROLLBACK")
 		if !explicit && len(s.implicit.committed) > 0 {
@@ -89,6 +90,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 	} else {
 		err = s.commit()
 		s.implicit.committed = nil // the client expects them to stay
+		s.implicit.resent = cmp.Or(s.implicit.resent, s.tx.Resent())
 	}
 	if after := s.block.before; explicit {
 		if tag != "ROLLBACK" && err == nil {
@@ -99,6 +101,7 @@ func (s *session) finish(c *dialect.Statement) (err error) {
 		s.putBack(s.implicit.before)
 	}
 	s.block, s.implicit.open, s.implicit.started = block{}, false, false
+	s.endNumber()
 	if err == nil {
 		s.complete(tag, 0)
 	}

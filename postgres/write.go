@@ -125,11 +125,16 @@ func (s *session) submit(
 		Write: w, Mode: s.mode(),
 		Request: s.settings.request, Numbers: s.settings.rows, Isolation: s.isolation(),
 		Locking: locking, Deferred: deferrable && s.implicit.pipelined,
+		Resent: s.implicit.resent,
 	}
+	s.noteWrite(false)
 	if s.settings.get(settingRead) == string(ReadOrdered) {
 		st.Query = s.ledger().Query
 	}
 	err = s.cancelable(func(ctx context.Context) (err error) {
+		if err := s.checkLost(ctx); err != nil {
+			return err
+		}
 		if err := s.joinImplicit(ctx, &st); err != nil {
 			return err
 		}
@@ -137,7 +142,7 @@ func (s *session) submit(
 		r, err = s.tx.Write(ctx, st)
 		return err
 	})
-	// The number stays set only if the statement was invalid, and so is sent again corrected.
+	// If the statement was invalid or had no rows, the number lasts until its transaction ends.
 	if e, ok := errors.AsType[*transaction.Error](err); st.Request != 0 && len(w.Texts) > 0 &&
 		(!ok || e.State != "22023") {
 		s.settings = s.settings.with(settingRequest, "")
@@ -149,6 +154,9 @@ func (s *session) submit(
 		s.deferred = append(s.deferred, deferredWrite{s.tx.Writes(), len(s.out.out)})
 	} else {
 		s.deferred = nil
+	}
+	for _, warning := range r.Warnings[:min(len(r.Warnings), warningsMax)] {
+		s.notice("WARNING", "01000", warning, "Write the equal lines of an entry in one statement.")
 	}
 	if len(w.Texts) > 1 || r.Err() == nil {
 		s.warnOfRefused(r)

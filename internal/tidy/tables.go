@@ -79,7 +79,7 @@ var arrows = map[string]string{
 	"internal/effects":     ". db/hopper internal/journal internal/syntax",
 	"internal/transaction": ". db/state internal/command internal/cost internal/journal " +
 		"internal/lookalike internal/query internal/replay internal/sql/parse internal/sql/reach " +
-		"internal/submit internal/written",
+		"internal/submit internal/typed internal/written",
 	"internal/sql/reach": ". internal/query internal/sql/parse internal/sql/resolve " +
 		"internal/sql/tree internal/sql/types",
 	"db/state": ". db/hopper internal/cost internal/effects internal/iso4217 internal/journal " +
@@ -144,7 +144,7 @@ var arrows = map[string]string{
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/schema internal/query internal/sql/times internal/sql/types " +
-		"internal/sql/parse internal/scope db/sql",
+		"internal/sql/parse internal/scope internal/typed db/sql",
 	"postgres/dialect": ". postgres/system internal/sql/parse internal/sql/pgcatalog " +
 		"internal/sql/jsons internal/sql/restate " +
 		"internal/sql/resolve internal/sql/schema internal/query internal/sql/tree " +
@@ -278,7 +278,7 @@ var testArrows = map[string]string{
 	"witness":     "internal/mutate/rules",
 	"objects":     "internal/awstest",
 	"gateway":     "db/sql embedded",
-	"postgres":    "contracts embedded postgres/reference",
+	"postgres":    "embedded postgres/reference",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",

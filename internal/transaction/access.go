@@ -1,20 +1,17 @@
 package transaction
 
-import "juno"
-
 // access is the access mode of the current transaction. Unlike a block, it also exists for
 // statements that are sent together without BEGIN, and a block that follows them takes it over.
 type access struct {
 	readOnly bool
 	queried  bool // a statement has read or written
-	// resent is the entry that a write has repeated which committed by itself; 0: none.
-	resent juno.Index
 }
 
 // Start begins a transaction, with the default access mode of the session. The session must be
 // Idle. Begin makes a block of the transaction.
 func (s *Session) Start(readOnly bool) {
 	s.access, s.clock = access{readOnly: readOnly}, clock{began: wallClock()}
+	s.repeated = repetition{}
 }
 
 // ReadOnly reports whether the current transaction refuses writes.

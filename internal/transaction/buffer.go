@@ -36,11 +36,12 @@ type mark struct {
 	tried      int // how many of them were
 	identified int // how many of them have their ids
 
-	statements int        // how many were added
-	generated  int        // how many references were
-	untried    bool       // an item has cosigners or a gas limit; see Statement.Untried
-	repeated   juno.Index // the entry that a skipped write repeats; 0: none
-	unnamed    bool       // a payment has no reference and no id
+	statements int  // how many were added
+	generated  int  // how many references were
+	untried    bool // an item has cosigners or a gas limit; see Statement.Untried
+
+	// seen is the entry at which the programs were tried last, below juno.RulesAtomic.
+	seen juno.Index
 }
 
 // restore discards what was added after a mark.
@@ -105,6 +106,11 @@ func (b *buffer) add(w *juno.Write, d defaults) error {
 		return fail("23505", "reference %q has a balanced entry already",
 			added[i].entry.Reference).advise("Send a duplicate in a transaction of its own. " +
 			"If they are lines of one entry, leave ON CONFLICT out.")
+	}
+	if i := slices.IndexFunc(added, (*item).repeatsEntry); i >= 0 && b.independent {
+		b.entries = nil
+		return fail("23505", "reference %q has these postings already",
+			added[i].entry.Reference).advise("Write the equal lines of an entry in one statement.")
 	}
 	for _, it := range added {
 		it.finish(d)

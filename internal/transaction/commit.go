@@ -31,7 +31,7 @@ func (s *Session) Commit(ctx context.Context) (o juno.Outcome, err error) {
 		return o, nil
 	}
 	v, err := s.commit(ctx, b, false)
-	s.noteResent(v.Outcome)
+	s.repeated.note(repetition{numbered: b.request != 0}, v.Outcome)
 	switch o = v.Outcome; {
 	case err != nil:
 	case errors.Is(o.Err, juno.ErrUnknown) && v.each != nil:
@@ -77,12 +77,13 @@ func (s *Session) commit(ctx context.Context, b *buffer, separate bool) (v verdi
 		v.Outcome, err = s.send(ctx, b.request, b.logged, false)
 		return v.located(items), err
 	}
-	d := s.dependence(items)
+	d, seen := s.dependence(items), s.hasSeen(b, items)
+	d.whole = d.whole || seen
 	defer s.unlock(len(s.locker.held))
 	if err := s.lockWritten(ctx, changedAccounts(items), d.accounts, lockWrite); err != nil {
 		return v, err
 	}
-	if s.depends() {
+	if s.depends() || seen {
 		v, err = s.sendChecked(ctx, b, items, &d)
 	} else if release, refused := s.coordinator.Admit(ctx); refused != nil {
 		err = refused
@@ -136,6 +137,9 @@ func (s *Session) sendChecked(
 	defer release()
 	for range attemptsMax {
 		expect, err := s.preconditions(ctx, d)
+		if err == nil && d.whole {
+			err = s.checkSeen(ctx, b, items, expect[0].Since)
+		}
 		if err == nil {
 			v, err = s.sendItems(ctx, b, items, expect, false)
 		}

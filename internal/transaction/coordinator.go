@@ -3,8 +3,9 @@ package transaction
 import (
 	"context"
 	"sync"
-	"sync/atomic"
 	"time"
+
+	"juno/internal/typed"
 )
 
 // holdMax bounds how long a commit waits for the other writes of its server, and how long it then
@@ -13,8 +14,8 @@ const holdMax = 2 * time.Second
 
 // Coordinator is what the sessions of one server share. The zero value is ready to use.
 type Coordinator struct {
-	batches atomic.Bool // the ledger is known to execute atomic batches
-	locks   lockTable
+	rules typed.Rules
+	locks lockTable
 
 	mu      sync.Mutex
 	writing *writers      // those that began since the last exclusive commit

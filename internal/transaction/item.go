@@ -54,19 +54,43 @@ func (it *item) isAmbiguous() bool {
 	if !it.postings || !it.optional || it.unnamed || it.incomplete() {
 		return false
 	}
-	if it.replaces != nil && !it.replaces.incomplete() {
-		return true
+	return it.replaces != nil && !it.replaces.incomplete() || it.isPeriodic()
+}
+
+// isPeriodic reports whether the postings of a reference are a balanced entry several times over.
+func (it *item) isPeriodic() bool {
+	if !it.postings || it.unnamed || it.incomplete() {
+		return false
 	}
 	all := it.entry.Postings
-	same := func(p, q journal.Posting) bool {
-		return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
-	}
 	for n := 2; 2*n <= len(all); n++ {
-		if len(all)%n == 0 && slices.EqualFunc(all[n:], all[:len(all)-n], same) {
+		if len(all)%n == 0 && slices.EqualFunc(all[n:], all[:len(all)-n], samePosting) {
 			return true
 		}
 	}
 	return false
+}
+
+// repeatsEntry reports whether the last statement has added just the postings that the balanced
+// entry had before, in any order.
+func (it *item) repeatsEntry() bool {
+	old := it.replaces
+	if old == nil || old.incomplete() || len(it.rows) != len(old.entry.Postings) {
+		return false
+	}
+	rest := slices.Clone(old.entry.Postings)
+	for _, p := range it.entry.Postings[len(rest):] {
+		i := slices.IndexFunc(rest, func(q journal.Posting) bool { return samePosting(p, q) })
+		if i < 0 {
+			return false
+		}
+		rest = slices.Delete(rest, i, i+1)
+	}
+	return true
+}
+
+func samePosting(p, q journal.Posting) bool {
+	return p.Account == q.Account && p.Currency == q.Currency && p.Change().Equal(q.Change())
 }
 
 // continued reports whether the item has postings of an earlier statement.

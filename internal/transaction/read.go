@@ -42,7 +42,7 @@ func (s *Session) Read(ctx context.Context, q juno.Query) (_ juno.Query, err err
 		return q, ErrAborted
 	}
 	s.NoteQuery()
-	s.begun = s.state == Open
+	s.begun, s.read = s.state == Open, s.state == Open
 	if err := s.Settle(ctx); err != nil {
 		return q, err
 	}

@@ -6,16 +6,61 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/journal"
 )
 
 // A command that repeats a reference is replayed only as the one write of its block. Otherwise a
 // block that is run twice would skip that command and apply the other writes again. In a driver's
 // batch it is also replayed beside payments that have a reference or an id of their own.
 
+// repetition is a write that the ledger had already, so the writes that were sent with it may be
+// repetitions too. Like the access mode, it outlasts a block that the application has not begun.
+type repetition struct {
+	entry juno.Index // 0: there was none
+	// inBlock says that a write of the open block has repeated a reference, and numbered that a
+	// write with a request number was repeated.
+	inBlock, numbered bool
+}
+
+// Resent returns the entry that the last transaction has repeated under a request number, or 0.
+func (s *Session) Resent() juno.Index {
+	if s.repeated.numbered {
+		return s.repeated.entry
+	}
+	return 0
+}
+
+// note adds the replays among outcomes, which are of some kind.
+func (r *repetition) note(kind repetition, outcomes ...juno.Outcome) {
+	for _, o := range outcomes {
+		if o.Err == nil && o.Replayed && o.Index != 0 {
+			r.entry = cmp.Or(r.entry, o.Index)
+			r.inBlock, r.numbered = r.inBlock || kind.inBlock, r.numbered || kind.numbered
+		}
+	}
+}
+
+// checkRepeated refuses items that nothing keeps from paying twice, after a repetition. A request
+// number covers only the command that it is given to.
+func (s *Session) checkRepeated(st *Statement, b *buffer, items []*item) error {
+	entry := cmp.Or(s.repeated.entry, st.Resent)
+	if entry == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
+		return nil
+	}
+	return fail("23505", "a write repeated entry %d, so the others may be repetitions too",
+		entry).advise("Give each payment a reference, a payment_id or a request number.")
+}
+
 // paysUnnamed reports whether the item would pay again if it were sent again.
 func (it *item) paysUnnamed() bool {
-	untried := it.Language == juno.LanguageHopper && it.moves == ""
-	return (it.entry != nil || len(it.changes) > 0 || untried) && len(it.names()) == 0
+	pays := it.entry != nil || len(it.changes) > 0
+	if !pays && it.moves == "" { // no trial has listed its changes
+		pays = it.runsProgram() || it.Journal != nil &&
+			slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
+				return st.Verb == journal.Post || st.Verb == journal.Do
+			})
+	}
+	return pays && it.dropped == 0 && len(it.names()) == 0
 }
 
 // hasSeveralWrites reports whether the block, with a buffer, has more than one write.
@@ -46,9 +91,9 @@ func repeatedAmongWrites(first juno.Index) error {
 		advise("To skip a used reference and go on, use INSERT with ON CONFLICT DO NOTHING.")
 }
 
-// noteRepeated applies the rule to a statement of a block that was sent at once. others says that
+// checkSent applies the rule to a statement of a block that was sent at once. others says that
 // earlier statements have written.
-func (s *Session) noteRepeated(ctx context.Context, st *Statement, r *Result, others bool) error {
+func (s *Session) checkSent(ctx context.Context, st *Statement, r *Result, others bool) error {
 	for i := range r.Rows {
 		o := r.Rows[i].Outcome
 		switch {
@@ -56,27 +101,8 @@ func (s *Session) noteRepeated(ctx context.Context, st *Statement, r *Result, ot
 		case others:
 			return repeatedAmongWrites(o.Index)
 		default:
-			s.buffer.repeated = o.Index
+			s.repeated.note(repetition{inBlock: true}, o)
 		}
 	}
 	return nil
-}
-
-// noteResent remembers that writes of the transaction were in the ledger already.
-func (s *Session) noteResent(outcomes ...juno.Outcome) {
-	for _, o := range outcomes {
-		if o.Err == nil && o.Replayed {
-			s.resent = cmp.Or(s.resent, o.Index)
-		}
-	}
-}
-
-// checkResent refuses new items that nothing keeps from paying twice, if the transaction is one
-// that is sent again. A request number covers only the command that it is given to.
-func (s *Session) checkResent(b *buffer, items []*item) error {
-	if s.resent == 0 || b.request != 0 || !slices.ContainsFunc(items, (*item).paysUnnamed) {
-		return nil
-	}
-	return fail("23505", "an earlier write repeated entry %d, so this one may be a repetition too",
-		s.resent).advise("Give it a reference, a payment_id or a request number of its own.")
 }

@@ -15,6 +15,8 @@ type Result struct {
 	Rows []Row
 	// Buffered says that the rows wait for COMMIT. Their outcomes are those of a trial.
 	Buffered bool
+	// Warnings are about rows that are applied, and may not be meant so.
+	Warnings []string
 
 	write    *juno.Write
 	told     bool           // as in Statement

@@ -2,35 +2,20 @@ package transaction
 
 import (
 	"context"
-	"strconv"
 
 	"juno"
 )
 
-// learnRules finds out the rules version of the ledger, once for each transaction until it is one
-// that no upgrade changes anything about.
+// learnRules finds out the rules version of the ledger, once for each transaction.
 func (s *Session) learnRules(ctx context.Context) error {
-	if s.coordinator.batches.Load() {
-		s.rules = juno.RulesAtomic
-	}
 	if s.rules != 0 {
 		return nil
 	}
-	rows, _, err := s.ask(ctx, juno.Query{
-		Text: "SELECT value FROM settings WHERE name = 'rules_version'",
-	})
-	if err != nil {
-		return err
+	version, err := s.coordinator.rules.At(ctx, s.ledger.Query, 0)
+	if err == nil {
+		s.rules = min(max(version, juno.ContractsVersion), juno.RulesAtomic)
 	}
-	version := 0
-	if len(rows) > 0 { // nodes of earlier releases have no such row
-		version, _ = strconv.Atoi(rows[0][0].Text)
-	}
-	s.rules = uint8(min(max(version, juno.ContractsVersion), juno.RulesAtomic))
-	if s.rules == juno.RulesAtomic {
-		s.coordinator.batches.Store(true)
-	}
-	return nil
+	return err
 }
 
 // Mode returns the mode that is in force if one is wanted: Immediate on a ledger without groups.

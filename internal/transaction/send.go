@@ -41,7 +41,7 @@ func (s *Session) send(
 // isRequest reports whether the entry of an outcome is the command that was sent, and not the first
 // use of a reference that it repeats. In doubt it is.
 func (s *Session) isRequest(ctx context.Context, o juno.Outcome) bool {
-	_, index, err := s.logged(ctx, o.Request)
+	_, index, err := s.Logged(ctx, o.Request)
 	return err != nil || index == 0 || index == o.Index
 }
 
@@ -77,15 +77,15 @@ func (s *Session) Number(ctx context.Context, request juno.RequestID) error {
 		return fail("0A000", "the transaction already has request number %d", b.request).
 			advise("A transaction is one command: number only its first write.")
 	}
-	text, index, err := s.logged(ctx, request)
+	text, index, err := s.Logged(ctx, request)
 	if b.request, b.logged = request, text; text != "" {
 		s.snapshot = index - 1
 	}
 	return err
 }
 
-// logged returns the command that the log has under a number of the client, "" if there is none.
-func (s *Session) logged(ctx context.Context, request juno.RequestID) (string, juno.Index, error) {
+// Logged returns the command that the log has under a number of the client, "" if there is none.
+func (s *Session) Logged(ctx context.Context, request juno.RequestID) (string, juno.Index, error) {
 	find := func(after juno.Index) ([][]juno.Value, error) {
 		rows, _, err := s.ask(ctx, juno.Query{
 			Text: "SELECT body, log_index FROM commands WHERE client = ? AND request_id = ? " +

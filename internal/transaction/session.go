@@ -45,6 +45,7 @@ type Session struct {
 	coordinator *Coordinator
 	locker      locker
 	lockTimeout time.Duration
+	repeated    repetition
 	access
 	clock
 	block
@@ -56,6 +57,7 @@ type block struct {
 	level      Isolation
 	rules      uint8      // of the ledger, at most juno.RulesAtomic; 0: not asked yet
 	begun      bool       // a statement has read or written
+	read       bool       // one has read
 	snapshot   juno.Index // 0: not taken yet
 	buffer     buffer
 	time       juno.Millis // of the newest write: the commit time that trials and reads assume
@@ -73,6 +75,7 @@ type savepoint struct {
 	request juno.RequestID // that the application had chosen by then
 	// readOnly returns when the savepoint is released or rolled back to.
 	readOnly bool
+	repeated repetition
 }
 
 // New returns a session. All sessions of a server share one coordinator.
@@ -98,7 +101,7 @@ func (s *Session) Begin(level Isolation) { s.block = block{state: Open, level: l
 
 // end forgets the block, and releases its locks.
 func (s *Session) end() {
-	s.block = block{}
+	s.block, s.repeated.inBlock = block{}, false
 	s.unlock(0)
 }
 
@@ -146,7 +149,7 @@ func (s *Session) Savepoint(name string, next juno.RequestID) error {
 	}
 	s.savepoints = append(s.savepoints, savepoint{
 		name, s.buffer.mark, len(s.applied), len(s.locker.held), cmp.Or(s.buffer.request, next),
-		s.readOnly,
+		s.readOnly, s.repeated,
 	})
 	return nil
 }
@@ -177,6 +180,7 @@ func (s *Session) RollbackTo(name string) error {
 	}
 	s.savepoints, s.state, s.readOnly = s.savepoints[:i+1], Open, to.readOnly
 	s.buffer.restore(to.mark)
+	s.repeated = to.repeated
 	if s.buffer.request != to.request {
 		s.buffer.request, s.buffer.logged = 0, ""
 	}

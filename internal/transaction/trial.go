@@ -30,6 +30,8 @@ type finding struct {
 	repeats bool  // it has the reference and the content of an entry or a step
 	moves   string
 	changes []query.Change
+
+	payments []string // of all items that were tried together
 }
 
 // admit tries the items that were not tried yet, and drops those that are to be skipped. It returns
@@ -43,6 +45,12 @@ func (s *Session) admit(ctx context.Context, b *buffer) (replays []finding, err 
 		r, err := s.try(ctx, b, at)
 		if err != nil {
 			return nil, err
+		}
+		if s.rules < juno.RulesAtomic {
+			if err := s.checkSeen(ctx, b, complete(b.items[:b.tried]), r.at.Index); err != nil {
+				return nil, err
+			}
+			b.seen = r.at.Index
 		}
 		earlier := slices.ContainsFunc(r.findings, func(f finding) bool {
 			return isRefused(f.Outcome) && (f.earlier || f.item == nil)

@@ -77,9 +77,13 @@ func (s *Session) tryTogether(
 		c.Reference = randomName() // never a replay, so that a used reference is located
 		text, owners = c.String(), all
 	}
+	wanted := "'status', 'code', 'message', 'value', 'gas'"
+	if slices.ContainsFunc(items, (*item).runsProgram) {
+		wanted += ", 'operation'"
+	}
 	q := juno.Query{
 		Text: "SELECT what, item FROM trial WHERE command = ? AND signers = ? " +
-			"AND what IN ('status', 'code', 'message', 'value', 'gas')",
+			"AND what IN (" + wanted + ")",
 		Args: juno.Args(juno.TextValue(text), juno.TextValue(s.ledger.Client())), At: at,
 	}
 	if slices.ContainsFunc(items, readsClock) {
@@ -90,7 +94,7 @@ func (s *Session) tryTogether(
 	if err != nil {
 		return f, err
 	}
-	*head, f.Result = read, resultOf(rows)
+	*head, f.Result, f.payments = read, resultOf(rows), paymentsOf(rows)
 	replay.Resolve(&f.Outcome)
 	if f.item = items[0]; len(items) > 1 {
 		f.item = locate(&f.Result, owners)

@@ -3,6 +3,7 @@ package transaction
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"juno"
@@ -17,6 +18,8 @@ type Statement struct {
 	// for how many commands it holds; 0: any.
 	Request juno.RequestID
 	Numbers int
+	// Resent is Session.Resent of an earlier transaction that was sent with the statement.
+	Resent juno.Index
 	// Isolation is the level of a statement outside a block.
 	Isolation Isolation
 	// Locking says that the query of the rows has FOR UPDATE.
@@ -65,21 +68,21 @@ func (s *Session) Write(ctx context.Context, st Statement) (*Result, error) {
 	switch {
 	case len(st.Texts) == 0:
 		return &Result{write: st.Write}, nil
-	case s.buffer.repeated != 0 && !(st.Implicit && st.Mode == Atomic):
-		return nil, repeatedAmongWrites(s.buffer.repeated)
+	case s.repeated.inBlock && !(st.Implicit && st.Mode == Atomic):
+		return nil, repeatedAmongWrites(s.repeated.entry)
 	case buffered:
 		return s.writeBuffered(ctx, &st)
 	}
 	r, err := s.writeAtOnce(ctx, &st)
 	if err == nil {
 		r.told = st.told
-		s.noteResent(r.outcomes...)
+		s.repeated.note(repetition{numbered: st.Request != 0}, r.outcomes...)
 		err = s.nameReplays(ctx, r)
 	}
 	if err == nil && s.state == Open {
 		others := len(s.applied) > 0
 		if s.noteApplied(r.outcomes); !st.Implicit {
-			err = s.noteRepeated(ctx, &st, r, others)
+			err = s.checkSent(ctx, &st, r, others)
 		}
 	}
 	return r, err
@@ -208,10 +211,10 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	if st.Untried {
 		b.untried, b.tried = true, len(b.items)
 	} else if !deferred {
-		err = s.admitStatement(ctx, r)
+		err = s.admitStatement(ctx, st, r)
 	}
 	if err == nil {
-		err = s.checkSize(b)
+		err = cmp.Or(s.checkRepeated(st, b, b.items[before.length:]), s.checkSize(b))
 	}
 	if err != nil {
 		return nil, err
@@ -221,10 +224,10 @@ func (s *Session) writeBuffered(ctx context.Context, st *Statement) (r *Result, 
 	for _, it := range added {
 		o := juno.Outcome{Result: juno.Result{Status: juno.StatusOK, Value: it.value}}
 		r.add(it, o, 0, s.ledger.Client())
-		b.unnamed = b.unnamed || it.paysUnnamed()
-	}
-	if b.repeated != 0 && b.unnamed {
-		return nil, repeatedAmongWrites(b.repeated)
+		if it.repeatsEntry() || it.replaces != nil && it.isPeriodic() {
+			r.Warnings = append(r.Warnings, fmt.Sprintf("the postings of reference %q repeat "+
+				"those of an earlier statement, and are added to its entry", it.entry.Reference))
+		}
 	}
 	return r.sorted(), nil
 }
@@ -246,7 +249,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {
 		b.identify()
 	}
-	if err := cmp.Or(checkEach(b.items[first:]), s.checkResent(b, b.items[first:])); err != nil {
+	if err := checkEach(b.items[first:]); err != nil {
 		return err
 	}
 	if s.rules >= juno.RulesAtomic && !st.SkipConflicts { // before the trial of so many
@@ -266,14 +269,18 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 }
 
 // admitStatement tries the statement that was added last. A replay becomes its result.
-func (s *Session) admitStatement(ctx context.Context, r *Result) error {
-	b := &s.buffer
+func (s *Session) admitStatement(ctx context.Context, st *Statement, r *Result) error {
+	b, checked := &s.buffer, s.repeated.entry != 0
 	replays, err := s.admit(ctx, b)
-	if len(replays) > 0 {
-		r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
-		b.repeated = cmp.Or(b.repeated, replays[0].Index)
+	if err != nil || len(replays) == 0 {
+		return err
 	}
-	return err
+	r.Rows, r.Buffered = []Row{{Number: 1, Outcome: replays[0].Outcome}}, false
+	s.repeated.note(repetition{inBlock: true}, replays[0].Outcome)
+	if checked { // the earlier items were at the first replay, or when they were added
+		return nil
+	}
+	return s.checkRepeated(st, b, b.items)
 }
 
 // Settle tries the writes that were deferred. An error that is about one of them has its number.

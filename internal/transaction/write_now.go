@@ -17,7 +17,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := b.addStatement(st, 0); err != nil {
 		return nil, err
 	}
-	if err := cmp.Or(checkEach(b.items), s.checkResent(b, b.items)); err != nil {
+	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
 		return nil, err
 	}
 	if err := s.checkIDs(ctx, b.items); err != nil {
@@ -120,7 +120,7 @@ func (s *Session) sift(
 	tries := st.SkipConflicts || mayReplay || separate && checkBatch(b.count, b.bytes) != nil
 	if st.Request != 0 && (tries || !separate) {
 		var index juno.Index
-		if b.logged, index, err = s.logged(ctx, st.Request); err != nil {
+		if b.logged, index, err = s.Logged(ctx, st.Request); err != nil {
 			return err
 		}
 		if index != 0 && s.state == Idle { // it is sent again, and has to be sifted alike
@@ -134,9 +134,10 @@ func (s *Session) sift(
 	replays, err := s.admit(ctx, b)
 	for _, f := range replays {
 		r.add(f.item, f.Outcome, 0, s.ledger.Client())
+		s.repeated.note(repetition{}, f.Outcome)
 	}
-	if len(replays) > 0 && st.Request == 0 && slices.ContainsFunc(b.live(), (*item).paysUnnamed) {
-		return repeatedAmongWrites(replays[0].Index)
+	if err := s.checkRepeated(st, b, b.items); err != nil {
+		return err
 	}
 	if e, ok := errors.AsType[*Error](err); ok && e.Refusal != nil && st.told {
 		return nil // the commit gives each row its status

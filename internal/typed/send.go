@@ -23,16 +23,25 @@ func (r *Rules) reach(ctx context.Context, query Query, least int64) (bool, erro
 	if r.version.Load() >= least {
 		return true, nil
 	}
-	rows, _, err := query.all(ctx, 0, "SELECT value FROM settings WHERE name = 'rules_version'")
-	if err != nil || len(rows) == 0 { // nodes of earlier releases have no such row
-		return false, err
+	version, err := r.At(ctx, query, 0)
+	return int64(version) >= least, err
+}
+
+// At returns the rules version at an entry, 0 for the newest. It is 0 if the nodes do not say it,
+// as those of earlier releases. Each call is a query until the ledger has the newest version.
+func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, error) {
+	if known := r.version.Load(); at == 0 && known >= int64(juno.RulesVersion()) {
+		return uint8(known), nil
 	}
-	version, err := strconv.ParseInt(rows[0][0].Plain(), 10, 64)
-	if err != nil || version < least {
-		return false, err
+	rows, _, err := query.all(ctx, at, "SELECT value FROM settings WHERE name = 'rules_version'")
+	if err != nil || len(rows) == 0 {
+		return 0, err
 	}
-	r.version.Store(version)
-	return true, nil
+	version, _ := strconv.ParseUint(rows[0][0].Plain(), 10, 8)
+	if at == 0 {
+		r.version.Store(int64(version))
+	}
+	return uint8(version), nil
 }
 
 // RequireAtomic returns a *juno.RefusalError unless the ledger has atomic batches. Nodes of earlier

@@ -1,0 +1,89 @@
+package postgres
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+// warned returns a connection to a shop, and what takes the warnings that it has got.
+func warned(t *testing.T) (*pgx.Conn, func() string) {
+	ledger, alice := shop(t)
+	config, err := pgx.ParseConfig(listen(t, ledger, Options{Sign: alice}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var all strings.Builder
+	config.OnNotice = func(_ *pgconn.PgConn, n *pgconn.Notice) {
+		if n.Severity == "WARNING" {
+			all.WriteString(n.Message + "\n")
+		}
+	}
+	conn, err := pgx.ConnectConfig(t.Context(), config)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = conn.PgConn().Conn().Close() })
+	return conn, func() string {
+		defer all.Reset()
+		return all.String()
+	}
+}
+
+func TestRepeatedPostingsWarn(t *testing.T) {
+	conn, warnings := warned(t)
+	const debit, credit = "('alice', 'D', 1, 'USD', 'e')", "('bob', 'C', 1, 'USD', 'e')"
+	const pair, warning = debit + ", " + credit, `the postings of reference "e" repeat…`
+	for _, mode := range []string{"atomic", "strict"} {
+		for statements, want := range map[string]string{
+			pair + "; POST " + pair:                                 warning,
+			pair + "; POST " + credit + ", " + debit:                warning,
+			pair + "; POST " + debit + "; POST " + credit:           warning,
+			pair + ", " + pair:                                      "",
+			pair + "; POST " + strings.ReplaceAll(pair, "1", "1.0"): warning,
+			pair + "; POST " + strings.ReplaceAll(pair, "bob", "alice") +
+				"; POST " + pair: "",
+		} {
+			wantAnswer(t, conn, "SET juno.transactions = "+mode+"; BEGIN; POST "+statements+
+				"; BALANCE; ROLLBACK", "…\n85.5\nSELECT 1\nROLLBACK\n")
+			if got := warnings(); !fits(got, want) {
+				t.Errorf("%s, %s: got %q, want %q", mode, statements, got, want)
+			}
+		}
+	}
+}
+
+func TestNumberEndsWithAFailedWrite(t *testing.T) {
+	conn, warnings := warned(t)
+	insert := shorthands.Replace("PAY <$1>")
+	for name, write := range map[string]func() error{
+		"Parse": func() error {
+			_, err := conn.Prepare(t.Context(), "", insert+" RETURNING nothing")
+			return err
+		},
+		"Bind": func() error {
+			return conn.PgConn().ExecParams(t.Context(), insert, nil, nil, nil, nil).Read().Err
+		},
+		"COPY": func() error {
+			_, err := conn.PgConn().CopyFrom(t.Context(), strings.NewReader("x\n"),
+				"COPY transfers (source, target, amount, currency) FROM STDIN")
+			return err
+		},
+		"encoding": func() error { return conn.PgConn().Exec(t.Context(), insert+"\xff").Close() },
+	} {
+		simple(t, conn, "SET juno.request = 900")
+		err := write()
+		if got := warnings(); err == nil || !fits(got, "juno.request = 900 has ended…") {
+			t.Errorf("%s: %v, warnings %q", name, err, got)
+		}
+		wantAnswer(t, conn, "PAY <1> RETURNING replayed", "f\nINSERT 0 1\n")
+	}
+	// A driver prepares a statement before it sends it.
+	simple(t, conn, "SET juno.request = 900")
+	if _, err := conn.Exec(t.Context(), insert, "1"); err != nil {
+		t.Fatal(err)
+	}
+	wantAnswer(t, conn, "SET juno.request = 900; PAY <1> RETURNING replayed", "SET\nt\n…")
+}

@@ -1,0 +1,76 @@
+package postgres
+
+import (
+	"context"
+	"fmt"
+
+	"juno"
+	"juno/postgres/dialect"
+)
+
+// juno.request is for one write. If it outlasted a write that sent nothing under it, a later equal
+// payment and that write would be taken for one.
+
+// numbering is what the session knows of juno.request besides its value.
+type numbering struct {
+	// writing says that the client's message is about a write, or about a text that may be one.
+	writing bool
+	// tried is the number that a write of this transaction has had, and failed that it has failed.
+	tried  juno.RequestID
+	failed bool
+	// lost is the number that has ended with a failed write, until the next write or SET.
+	lost juno.RequestID
+}
+
+// noteWrite remembers that a write was meant to have the number that is set.
+func (s *session) noteWrite(failed bool) {
+	if s.settings.request != 0 {
+		s.numbering.tried, s.numbering.failed = s.settings.request, failed
+	}
+}
+
+// endNumber resets juno.request at the end of a transaction in which a write did not use it up.
+func (s *session) endNumber() {
+	n := &s.numbering
+	if n.tried == 0 || s.inBlock() {
+		return
+	}
+	if n.tried == s.settings.request {
+		s.settings = s.settings.with(settingRequest, "")
+		if n.failed {
+			n.lost = n.tried
+			s.notice("WARNING", "01000", fmt.Sprintf("juno.request = %d has ended with the "+
+				"statement that failed", n.lost), "SET it again for the corrected statement.")
+		}
+	}
+	n.tried = 0
+}
+
+// checkLost refuses the write after a retry that has failed. Without the number, it would pay
+// again if it is that retry, corrected.
+func (s *session) checkLost(ctx context.Context) error {
+	lost := s.numbering.lost
+	if lost == 0 {
+		return nil
+	}
+	_, index, err := s.tx.Logged(ctx, lost)
+	if err != nil {
+		return err
+	}
+	s.numbering.lost = 0
+	if index == 0 {
+		return nil
+	}
+	return fail("23505", "request number %d of the statement that failed was used by entry %d, "+
+		"so this one may be a repetition", lost, index).advise(fmt.Sprintf("If it is, SET "+
+		"juno.request = %d first. Otherwise send it again.", lost))
+}
+
+// isWrite reports whether a statement is one that takes the number.
+func (s *session) isWrite(c *dialect.Statement) bool {
+	if named := s.statements[c.Name]; c.Verb == dialect.Execute && named != nil {
+		c = named.statement
+	}
+	return c.Verb == dialect.Insert || c.Verb == dialect.Call ||
+		c.Verb == dialect.Copy && c.Copy.From
+}
