@@ -260,7 +260,7 @@ func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transi
 	defer func() { rows.Close() }()
 	fields, schema := parquetSchema(rows.Columns(), v.report.Manifest.Decimals)
 	for _, earlier := range []func() (juno.Rows, error){
-		func() (juno.Rows, error) { return withoutIDs(ctx, v.Against, f, transit) },
+		func() (juno.Rows, error) { return fewerColumns(ctx, v.Against, f, transit) },
 		func() (juno.Rows, error) { return released(ctx, v.Against, f) },
 	} {
 		if columnsOf(schema) == in.schema {

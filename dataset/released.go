@@ -86,18 +86,26 @@ func released(ctx context.Context, ledger Ledger, f *File) (juno.Rows, error) {
 	return ledger.Query(ctx, query.Request{Query: q, FromLog: true}.Encode())
 }
 
+// beforeAtomic are the queries of the tables that have more columns than in release eb8a9c4.
+var beforeAtomic = map[string]string{
+	"transfers": transfersWithoutIDs,
+	"accounts": `SELECT name, currency, balance, balance_minor, owner_key, floor, guard, status,
+	opened_index, opened_at, updated_index, updated_at, version, kind, book_balance, ceiling, tags
+FROM accounts`,
+}
+
 const transfersWithoutIDs = `SELECT transfer_id, log_index, op, source, target, currency, amount,
 	amount_minor, kind, reference, memo, actor, committed_at, date, entry
 FROM transfers WHERE log_index >= ? AND log_index < ?`
 
-// withoutIDs returns the rows of a file of transfers with the columns of release eb8a9c4; nil for
-// another table, and if the entries have rules that this release could not run.
-func withoutIDs(ctx context.Context, ledger Ledger, f *File, transit bool) (juno.Rows, error) {
-	if f.Table != "transfers" {
+// fewerColumns returns the rows of a file with the columns of release eb8a9c4; nil if the table has
+// no others, and if the entries have rules that this release could not run.
+func fewerColumns(ctx context.Context, ledger Ledger, f *File, transit bool) (juno.Rows, error) {
+	q := f.query()
+	q.Text = beforeAtomic[f.Table]
+	if q.Text == "" {
 		return nil, nil
 	}
-	q := f.query()
-	q.Text = transfersWithoutIDs
 	old, err := rulesBelow(ctx, ledger, q.At, juno.RulesAtomic)
 	if err != nil || !old {
 		return nil, err

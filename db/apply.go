@@ -160,6 +160,7 @@ func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 		all := append(slices.Clip(*l.epochs.Load()), epoch{index + 1, c})
 		l.epochs.Store(&all)
 	case journal.PendingKind:
+		l.features.note(w.Key)
 		if isQueued(w.Key) {
 			l.queued = index
 		}

@@ -19,7 +19,8 @@ const (
 
 // balanceCache holds balances that views have read from the store, where one read takes several
 // look-ups and checksums. A key is that of one balance, or the prefix of all of an account. It is
-// safe for concurrent use, and a nil cache holds nothing.
+// safe for concurrent use, and a nil cache holds nothing. It holds the pending sums of an account
+// in the same way.
 //
 // Nothing is ever invalidated. An entry says for which indexes it is true, and it is true for later
 // ones too while its account has not changed.
@@ -160,7 +161,12 @@ type balanceWalk struct {
 
 // walkBalances returns a walk over the balances of an account. It must be closed.
 func (v *view) walkBalances(account string) balanceWalk {
-	w := balanceWalk{v: v, prefix: state.AppendBalancePrefix(nil, account)}
+	return v.walkCached(state.AppendBalancePrefix(nil, account))
+}
+
+// walkCached is walkBalances for the prefix of the balances or the pending sums of an account.
+func (v *view) walkCached(prefix []byte) balanceWalk {
+	w := balanceWalk{v: v, prefix: prefix}
 	var found bool
 	if w.bytes, found = v.l.balances.get(w.prefix, v.at); !found {
 		w.stored = v.l.store.newWalk(w.prefix, v.at)

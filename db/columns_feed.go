@@ -36,7 +36,7 @@ type feed struct {
 
 // executed notes what an entry moved.
 func (c *columnBlocks) executed(e *juno.Entry, r *juno.Result, ops []state.Op) {
-	if c == nil || e.Type != juno.EntryCommand && len(ops) == 0 || r.Status != juno.StatusOK {
+	if c == nil || e.Type != juno.EntryCommand && r.Gas == 0 || r.Status != juno.StatusOK {
 		return
 	}
 	command, err := juno.ParseCommandHead(e.Payload)

@@ -58,7 +58,7 @@
 //	D n(8)           for each of those entries its offset (1), its first date, and the last less
 //	                 the first (uvarints)
 //	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
-//	                 labels of transfers have the empty key
+//	                 labels of transfers have the empty key; that of a Tag follows the byte 1
 //	H key index      a change of an element that is overwritten often (spill.go)
 //	I                A, D and G are complete, at sync points
 //	L                lanes of the state hash, at sync points

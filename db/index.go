@@ -109,6 +109,11 @@ func (x *blockIndex) add(e *decoded) {
 	offset := byte(e.Index % timeBlock)
 	committed := journal.DateOf(e.Time)
 	var first, last journal.Date
+	for i := range e.statements {
+		if st := &e.statements[i]; st.Verb == journal.Annotate {
+			x.tag(laterMark+st.Entry.Tags[0].Key, st.Entry.Tags[0].Value, offset)
+		}
+	}
 	for i := range e.moves {
 		entry := &e.moves[i]
 		for _, tag := range e.written(entry).Tags {

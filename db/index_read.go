@@ -75,7 +75,7 @@ type lookup struct {
 
 // narrows reports whether an index helps.
 func (q *lookup) narrows() bool {
-	return q.Reference != "" || q.DateFrom != "" || q.DateTo != "" || q.Tagged
+	return q.Reference != "" || q.DateFrom != "" || q.DateTo != "" || q.Tagged || q.Captures != ""
 }
 
 // admits reports whether an entry has the place and the date that are asked for.
@@ -92,6 +92,7 @@ func (v *view) candidates(r sql.Range, q *lookup) (spans, error) {
 		find func(*lookup) (spans, error)
 	}{
 		{q.Reference != "", v.byReference},
+		{q.Captures != "", v.byCaptured},
 		{q.Tagged, v.byTag},
 		{q.DateFrom != "" || q.DateTo != "", v.byDate},
 	} {
@@ -125,16 +126,6 @@ func (v *view) byReference(q *lookup) (found spans, err error) {
 		}
 		found = found.add(ref.LogIndex)
 	}
-}
-
-func (v *view) byTag(q *lookup) (spans, error) {
-	switch {
-	case q.TagKey == "":
-		return v.tagged([]byte{spaceTag})
-	case q.TagValue == "":
-		return v.tagged(appendTagPrefix(nil, q.TagKey))
-	}
-	return v.tagged(appendTagValuePrefix(nil, q.TagKey, q.TagValue))
 }
 
 // tagged returns the entries of the records of tags under a prefix.

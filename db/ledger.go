@@ -129,6 +129,8 @@ type Ledger struct {
 	scopes    sync.Map      // scope.Scope by the name of each client that is limited
 	annotated atomic.Uint64 // no later entry has anything for the indexes
 	anyAtomic atomic.Bool   // the history may have an atomic batch
+	features  features
+	earlyTags atomic.Pointer[earlyTags] // nil until a lookup needs them
 
 	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
 	columns *columnBlocks

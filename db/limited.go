@@ -154,7 +154,8 @@ func ownAccount(r *sql.AccountRow) sql.AccountRow {
 		OwnerKey: r.OwnerKey, Floor: r.Floor, HasFloor: r.HasFloor, Guard: r.Guard,
 		Status: r.Status, OpenedIndex: r.OpenedIndex, OpenedAt: r.OpenedAt,
 		UpdatedIndex: r.UpdatedIndex, UpdatedAt: r.UpdatedAt, Version: r.Version, Kind: r.Kind,
-		Ceiling: r.Ceiling, HasCeiling: r.HasCeiling, Tags: r.Tags,
+		Ceiling: r.Ceiling, HasCeiling: r.HasCeiling, Tags: r.Tags, Currencies: r.Currencies,
+		PendingDebits: r.PendingDebits, PendingCredits: r.PendingCredits,
 	}
 }
 
@@ -228,27 +229,32 @@ func (l *limitedView) References(names books.Keys) (sql.Cursor[books.Reference],
 	if err != nil {
 		return nil, err
 	}
-	return &sortedReferences{Cursor: rows}, nil
+	return &sortedUses[books.Reference]{
+		Cursor: rows, reference: func(r *books.Reference) string { return r.Reference },
+		compare: func(a, b books.Reference) int {
+			return cmp.Or(cmp.Compare(a.Actor, b.Actor), cmp.Compare(a.LogIndex, b.LogIndex))
+		},
+	}, nil
 }
 
-// sortedReferences sorts the uses of each reference again, once the names of clients are hidden.
-type sortedReferences struct {
-	sql.Cursor[books.Reference]
-	ready, ahead []books.Reference // the uses of one reference, and of the next one
+// sortedUses sorts the uses of each reference again, once the names of clients are hidden.
+type sortedUses[Row any] struct {
+	sql.Cursor[Row]
+	reference    func(*Row) string
+	compare      func(a, b Row) int
+	ready, ahead []Row // the uses of one reference, and of the next one
 }
 
 // Next implements sql.Cursor.
-func (c *sortedReferences) Next() (*books.Reference, error) {
+func (c *sortedUses[Row]) Next() (*Row, error) {
 	for len(c.ready) == 0 {
 		row, err := c.Cursor.Next()
 		if err != nil || row == nil && c.ahead == nil {
 			return nil, err
 		}
-		if row == nil || c.ahead != nil && row.Reference != c.ahead[0].Reference {
+		if row == nil || c.ahead != nil && c.reference(row) != c.reference(&c.ahead[0]) {
 			c.ready, c.ahead = c.ahead, nil
-			slices.SortFunc(c.ready, func(a, b books.Reference) int {
-				return cmp.Or(cmp.Compare(a.Actor, b.Actor), cmp.Compare(a.LogIndex, b.LogIndex))
-			})
+			slices.SortFunc(c.ready, c.compare)
 		}
 		if row != nil {
 			c.ahead = append(c.ahead, *row)
@@ -349,7 +355,7 @@ func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.Opera
 	})
 }
 
-// Diffs returns the changes of the accounts in the scope, of their terms and their balances.
+// Diffs returns the changes of the accounts in the scope, of their terms, balances and sums.
 func (l *limitedView) Diffs(r sql.Range) (sql.Cursor[sql.DiffRow], error) {
 	rows, err := l.v.Diffs(r)
 	return filtered(l, rows, err, func(r *sql.DiffRow) (sql.DiffRow, bool) {
@@ -365,7 +371,7 @@ func accountOfItem(item string) string {
 	switch kind, name, _ := strings.Cut(item, "/"); kind + "/" {
 	case termsItem, hopper.Item{Kind: hopper.ItemAccount}.String():
 		return name
-	case "bal/":
+	case "bal/", heldItem:
 		return name[:max(0, strings.LastIndexByte(name, '/'))]
 	}
 	return ""

@@ -248,12 +248,21 @@ func (l *limitedView) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[boo
 			return l.v.journalRows(rows, e, q)
 		})
 	return filtered(l, rows, nil, func(r *books.Entry) (books.Entry, bool) {
-		return books.Entry{
+		shown := books.Entry{
 			LogIndex: r.LogIndex, Entry: r.Entry, Actor: l.client(r.Actor), Reference: r.Reference,
 			Date: r.Date, Memo: r.Memo, Tags: r.Tags, Reverses: r.Reverses,
 			ReversesReference: r.ReversesReference, ReversedBy: r.ReversedBy,
-			CommittedAt: r.CommittedAt,
-		}, true
+			CommittedAt: r.CommittedAt, Captures: r.Captures, Refunded: r.Refunded,
+			Original: r.Original,
+		}
+		if shown.Actor == "" { // its sender has named that client
+			shown.Captures.Client = l.client(r.Captures.Client)
+		}
+		for _, by := range r.Taggings {
+			by.Actor = l.client(by.Actor)
+			shown.Taggings = append(shown.Taggings, by)
+		}
+		return shown, true
 	})
 }
 

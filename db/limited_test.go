@@ -75,7 +75,7 @@ func (w *world) memo() string { return fmt.Sprint("hidden", w.amount()) }
 func (w *world) other() string { return w.outside[w.secret.IntN(len(w.outside))] }
 
 // asBob appends a command of bob.
-func (w *world) asBob(format string, args ...any) {
+func (w *writer) asBob(format string, args ...any) {
 	operator := w.client
 	w.client = testKey(3)
 	w.text(format, args...)
@@ -253,7 +253,7 @@ func TestLimitedReadersSeeAllThatIsInside(t *testing.T) {
 		"SELECT name, balance, delta, log_index FROM accounts_history":          "name" + own,
 		"SELECT log_index, op, side, balance_after, memo FROM postings":         "account" + own,
 		"SELECT log_index, entry, reference, date, memo, tags FROM journal":     posted,
-		"SELECT * FROM journal_tags":                                            posted,
+		"SELECT log_index, entry, key, value, tagged_index FROM journal_tags":   posted,
 		"SELECT * FROM commands":                                                "client = 'bob'",
 		"SELECT * FROM entry_references":                                        "actor = 'bob'",
 		"SELECT * FROM mine.notes":                                              "true",

@@ -145,6 +145,9 @@ func begin(
 	if err := l.load(point); err != nil {
 		return nil, err
 	}
+	if err := l.features.load(s, point.Pos.Index); err != nil {
+		return nil, err
+	}
 	if err := l.fence(); err != nil {
 		return nil, err
 	}

@@ -110,6 +110,12 @@ func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
 	p.next.applied.Store(&standing{index: last, time: p.log.time})
 	p.next.signers.Store(l.signers.Load())
 	p.next.epochs.Store(l.epochs.Load())
+	p.next.earlyTags.Store(l.earlyTags.Load())
+	p.next.features.held.Store(l.features.held.Load())
+	p.next.features.annotations.Store(l.features.annotations.Load())
+	for i := range p.overlay.records {
+		p.next.features.note(p.overlay.records[i].key)
+	}
 	elements := len(p.overlay.records)
 	for _, block := range slices.Compact(p.annotated) {
 		p.next.annotated.Store(uint64(blockStart(block)))

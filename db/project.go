@@ -32,6 +32,9 @@ func (p *projector) project(batches []*batch) error {
 				p.balances = append(p.balances, c)
 				continue
 			}
+			if isHeld(w.Key) {
+				p.l.balances.noteChange(w.Key, b.indexes[i])
+			}
 			r, err := p.spiller.record(p.l.store, w, b.indexes[i])
 			if err != nil {
 				return err

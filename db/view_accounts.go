@@ -15,6 +15,15 @@ import (
 // Accounts returns the accounts in byte order of name and currency. An account that never held
 // anything has one row, without a currency, with version 0.
 func (v *view) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
+	rows, err := v.storedAccounts(scan)
+	if err != nil || !scan.Pending || !v.l.features.held.Load() {
+		return rows, err
+	}
+	return v.withHeld(rows, &scan), nil
+}
+
+// storedAccounts is Accounts without pending sums.
+func (v *view) storedAccounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
 	if scan.Name != "" && scan.Currency != "" {
 		rows, err := v.account(&scan)
 		return rowsOf(v, rows, err)

@@ -18,6 +18,9 @@ func (v *view) Operations(scan sql.Range, kind string) (sql.Cursor[sql.Operation
 			if kind == "" || kind == string(all[i].Kind) {
 				row := operationRow(i, &all[i])
 				row.LogIndex, row.Actor, row.CommittedAt = e.Index, e.actor, e.Time
+				if !e.isCommand && len(e.moves) == 0 { // each expiry is one operation
+					row.Actor = e.statements[i].Target.Client
+				}
 				rows = append(rows, row)
 			}
 		}
@@ -98,7 +101,10 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 				After: formatItem(all[i].After), Actor: e.actor, CommittedAt: e.Time,
 			})
 		}
-		return v.appendBookDiffs(rows, e)
+		if rows, err = v.appendBookDiffs(rows, e); err != nil {
+			return nil, err
+		}
+		return v.appendHeldDiffs(rows, e)
 	}
 	return rowsOfRange(v, scan, depthOps, make), nil
 }
@@ -166,7 +172,10 @@ func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 		if err != nil {
 			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", key, err))
 		}
-		all = append(all, c)
+		// The first pending entry of an account changes its element, and nothing that is shown.
+		if item.Kind != hopper.ItemAccount || formatItem(c.Before) != formatItem(c.After) {
+			all = append(all, c)
+		}
 	}
 	return all, nil
 }

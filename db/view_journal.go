@@ -3,6 +3,7 @@ package db
 import (
 	"bytes"
 	"fmt"
+	"strings"
 
 	"juno"
 	"juno/db/internal/books"
@@ -51,31 +52,100 @@ func (v *view) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entr
 }
 
 func (v *view) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.Entry, error) {
-	row := books.Entry{LogIndex: e.Index, Actor: e.actor, CommittedAt: e.Time}
+	var group *journal.Reference
 	for i := range e.moves {
 		m := &e.moves[i]
 		if q.Entry != 0 && q.Entry != m.Place+1 || q.Reference != "" && q.Reference != m.Reference {
 			continue
 		}
 		entry := e.written(m)
-		row.Entry, row.Date = uint32(m.Place), v.dateOf(m.Date, e.Time)
-		row.Reference, row.Memo, row.Tags = m.Reference, m.Memo, entry.Tags
-		row.ReversesReference = entry.Reverses
+		row := books.Entry{
+			LogIndex: e.Index, Entry: uint32(m.Place), Actor: e.actor, CommittedAt: e.Time,
+			Date: v.dateOf(m.Date, e.Time), Reference: m.Reference, Memo: m.Memo,
+			ReversesReference: entry.Reverses, Original: entry.Tags,
+		}
+		if len(e.statements) > 0 && e.statements[m.Place].Verb == journal.Capture {
+			row.Captures = targetOf(&e.statements[m.Place].Statement, e.actor)
+		}
 		reversed, err := v.reference(entry.Reverses, e.actor)
 		if err != nil {
 			return nil, err
 		}
 		row.Reverses = reversed.Entry()
-		if !q.NoReversedBy {
-			own, err := v.reference(entry.Reference, e.actor)
-			if err != nil {
-				return nil, err
-			}
-			row.ReversedBy = own.ReversedBy
+		if !q.NoTags {
+			row.Tags, row.Taggings, err = v.tagsOf(m.Reference, e.actor, entry.Tags)
+		}
+		if !q.NoReversedBy && err == nil {
+			err = v.fillReversed(&row, m, &group, e)
+		}
+		if err != nil {
+			return nil, err
 		}
 		rows = append(rows, row)
 	}
 	return rows, nil
+}
+
+// fillReversed fills in what reversals have done to an entry. One without a reference is reversed
+// with its group, whose reference is read once into group.
+func (v *view) fillReversed(
+	row *books.Entry, m *effects.Entry, group **journal.Reference, e *decoded,
+) error {
+	if m.Reference != "" {
+		own, err := v.reference(m.Reference, e.actor)
+		row.ReversedBy = own.ReversedBy
+		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
+		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
+			row.Refunded = refunded(&own)
+		}
+		return err
+	}
+	if *group == nil {
+		ref, err := v.reference(e.groupReference(), e.actor)
+		if err != nil {
+			return err
+		}
+		*group = &ref
+	}
+	row.ReversedBy = (*group).ReversedBy
+	return nil
+}
+
+// groupReference returns the reference of the entry's group, "" if it has none.
+func (e *decoded) groupReference() string {
+	text := e.command.Text
+	if e.command.Language != juno.LanguageJournal || !strings.Contains(text, "{") ||
+		!strings.Contains(text, "ref") { // which saves parsing most commands again
+		return ""
+	}
+	c, failed := journal.Parse(text)
+	if failed != nil {
+		return ""
+	}
+	return c.Reference
+}
+
+// refunded returns the debits of an entry that reversals have taken back. It returns nil if the
+// entry is in several currencies, or no amount can hold the sum.
+func refunded(ref *journal.Reference) *juno.Amount {
+	var sum juno.Amount
+	for i, postings := range [][]journal.Posting{ref.Postings, ref.Reversible()} {
+		for _, p := range postings {
+			var err error
+			switch {
+			case p.Currency != ref.Postings[0].Currency:
+				return nil
+			case p.Debit && i == 0:
+				sum, err = sum.Add(p.Amount)
+			case p.Debit:
+				sum, err = sum.Sub(p.Amount)
+			}
+			if err != nil {
+				return nil
+			}
+		}
+	}
+	return &sum
 }
 
 // written returns the statement of a journal entry, for what its movements do not say. That of a

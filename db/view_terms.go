@@ -40,6 +40,9 @@ func (v *view) fillTerms(row *sql.AccountRow, a *state.Account, at juno.Index) e
 		return nil
 	}
 	row.Tags = string(journal.AppendTagsJSON(nil, terms.Tags))
+	if len(terms.Currencies) > 0 { // a code has nothing that JSON escapes
+		row.Currencies = `["` + strings.Join(terms.Currencies, `","`) + `"]`
+	}
 	row.Ceiling, row.HasCeiling = terms.Ceiling(row.Currency)
 	if floor, ok := terms.Floor(row.Currency); ok {
 		row.Floor, row.HasFloor = floor, true

@@ -296,8 +296,10 @@ func readEntries(
 			// A limited reader has no chain hashes, and of most entries no command to read.
 			line, posted = append(line, `,"limited":true`...), true
 		}
-		if posted {
-			line, err = journal.appendMember(ctx, line, e[0].Integer)
+		unsigned := e[3].Text == juno.EntryNoop.String() ||
+			e[3].Text == juno.EntryTermStart.String()
+		if posted || unsigned {
+			line, err = journal.appendMember(ctx, line, e[0].Integer, unsigned)
 		}
 		if err != nil {
 			return err

@@ -3,15 +3,21 @@ package gateway
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"juno"
 )
 
 // What is read here never changes once an entry is committed, so that a line of the feed has the
-// same bytes whenever it is sent. That leaves reversed_by out.
+// same bytes whenever it is sent. That leaves reversed_by and later tags out.
 const (
-	feedJournal = "SELECT log_index, entry, tags, date, reference, memo, reverses_reference " +
-		"FROM journal WHERE log_index >= ? AND log_index < ? ORDER BY log_index, entry"
+	feedJournal = "SELECT log_index, entry, original_tags, date, reference, memo, " +
+		"reverses_reference, captures_reference, captures_actor" + feedJournalRange
+	// releasedJournal is for the nodes of releases without pending entries and the verb Tag.
+	releasedJournal = "SELECT log_index, entry, tags, date, reference, memo, " +
+		"reverses_reference, NULL, NULL" + feedJournalRange
+	feedJournalRange = " FROM journal WHERE log_index >= ? AND log_index < ? " +
+		"ORDER BY log_index, entry"
 	feedPostings = "SELECT log_index, entry, account, iif(side = 'D', 'debit', 'credit'), " +
 		"amount, currency FROM postings WHERE log_index >= ? AND log_index < ? " +
 		"ORDER BY log_index, op"
@@ -23,6 +29,7 @@ type journalReader struct {
 	ledger            Ledger
 	to                juno.Index
 	entries, postings cursor
+	released          bool // the nodes have refused feedJournal
 }
 
 // cursor is a result whose first column is a log index, with its current row.
@@ -63,9 +70,22 @@ func (j *journalReader) close() {
 }
 
 // appendMember appends the member "journal" of the command at a log index, unless it posted
-// nothing.
-func (j *journalReader) appendMember(ctx context.Context, b []byte, index int64) ([]byte, error) {
-	if err := j.open(ctx, &j.entries, feedJournal, index); err != nil {
+// nothing. unsigned says that the entry has no command, and may have captured a scheduled payment.
+func (j *journalReader) appendMember(
+	ctx context.Context, b []byte, index int64, unsigned bool,
+) (_ []byte, err error) {
+	if !j.released {
+		err = j.open(ctx, &j.entries, feedJournal, index)
+		refusal, refused := errors.AsType[*juno.QueryError](err)
+		j.released = refused && strings.Contains(refusal.Message, "no such")
+	}
+	if j.released && unsigned {
+		return b, nil
+	}
+	if j.released {
+		err = j.open(ctx, &j.entries, releasedJournal, index)
+	}
+	if err != nil {
 		return b, err
 	}
 	if err := j.open(ctx, &j.postings, feedPostings, index); err != nil {
@@ -74,7 +94,8 @@ func (j *journalReader) appendMember(ctx context.Context, b []byte, index int64)
 	before, after := `,"journal":[{`, ""
 	for ; j.entries.at(index); j.entries.next() {
 		e := j.entries.row
-		b = appendFields(append(b, before...), e[3:], "date", "reference", "memo", "reverses")
+		b = appendFields(append(b, before...), e[3:], "date", "reference", "memo", "reverses",
+			"captures", "captures_actor")
 		if e[2].Kind != juno.Null {
 			b = append(append(b, `,"tags":`...), e[2].Text...)
 		}

@@ -16,6 +16,7 @@ type accountRead struct {
 	at                            juno.Index
 	name, currency                string
 	noOwner, noDetails, noUpdated bool
+	pending                       bool
 }
 
 const (
@@ -23,7 +24,7 @@ const (
 	readsBefore = 16
 	// readBytesMax bounds the rows remembered, of which each takes about accountRowBytes.
 	readBytesMax    = 12 << 20
-	accountRowBytes = 384
+	accountRowBytes = 448
 )
 
 // read returns the accounts of one name, and of one currency if the scan has it.
@@ -31,7 +32,9 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 	if c.reads++; c.reads <= readsBefore {
 		return v.Accounts(s)
 	}
-	key := accountRead{v.Index(), s.Name, s.Currency, s.NoOwner, s.NoDetails, s.NoUpdated}
+	key := accountRead{
+		v.Index(), s.Name, s.Currency, s.NoOwner, s.NoDetails, s.NoUpdated, s.Pending,
+	}
 	if rows, known := c.rows[key]; known {
 		return &inMemory[AccountRow]{rows}, nil
 	}
@@ -57,7 +60,7 @@ func (c *accountReads) read(r *run, v View, s AccountScan) (Cursor[AccountRow], 
 	}
 	n := int64((len(rows)+1)*accountRowBytes + len(s.Name) + len(s.Currency))
 	for i := range rows {
-		n += int64(len(rows[i].Tags))
+		n += int64(len(rows[i].Tags) + len(rows[i].Currencies))
 	}
 	if r.memory.Spare() && r.take(n) == nil {
 		c.rows[key] = rows

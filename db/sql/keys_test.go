@@ -16,7 +16,8 @@ func TestKeys(t *testing.T) {
 		if table.Function || table.Name == "trial" { // which wants a command
 			continue
 		}
-		if strings.HasPrefix(table.Name, "journal") || table.Name == "entry_references" {
+		if strings.HasPrefix(table.Name, "journal") || table.Name == "entry_references" ||
+			strings.HasPrefix(table.Name, "pending_") {
 			continue // only package db has them, and tests their keys
 		}
 		var filled []string

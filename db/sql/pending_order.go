@@ -160,7 +160,7 @@ func isEntryPosition(e *tree.Expr, q *tree.Query, depth int) bool {
 	}
 	name := e.Source.Columns[e.Index].Name
 	i := t.column(name)
-	return i >= 0 && t.positionOf(i) >= 0 &&
+	return i >= 0 && t.positionOf(i) >= 0 && name != endedColumn &&
 		(strings.HasSuffix(name, "_index") || strings.HasSuffix(name, "_at"))
 }
 

@@ -29,6 +29,7 @@ const (
 var positionColumns = map[string]string{
 	"committed_at": indexColumn, "transfer_id": indexColumn, paymentIDColumn: indexColumn,
 	"opened_at": "opened_index", "updated_at": "updated_index", "deployed_at": "deployed_index",
+	"tagged_at": "tagged_index",
 }
 
 // positionOf returns the column of the log index that says whether a column shows an uncommitted

@@ -291,7 +291,8 @@ func (p *planner) isUnique() bool {
 func (p *planner) hasLookup() bool {
 	for name := range p.equal {
 		switch p.bound.columns[p.bound.column(name)].push {
-		case pushName, pushSource, pushTarget, pushAccount, pushClient, pushTagKey, pushDate:
+		case pushName, pushSource, pushTarget, pushAccount, pushClient, pushTagKey, pushDate,
+			pushCaptures:
 			return true
 		}
 	}

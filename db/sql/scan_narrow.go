@@ -246,6 +246,8 @@ func (s *scan) narrowText(c condition, text string) {
 		place = &s.client
 	case pushReference:
 		place = &s.entries.Reference
+	case pushCaptures:
+		place = &s.entries.Captures
 	case pushTagKey:
 		place = &s.entries.TagKey
 	case pushTagValue:

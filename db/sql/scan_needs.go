@@ -9,6 +9,7 @@ const (
 	needUpdated                   // the time of an account's last change
 	needKind                      // of a command, or of the account of a dated balance
 	needBody                      // of a command
+	needTags                      // of an entry
 )
 
 // needing marks a column as one that a source may leave out.

@@ -155,9 +155,12 @@ type AccountScan struct {
 	NameFrom, NameTo string
 	RowsHint         int
 	NoOwner          bool // nobody reads OwnerKey
-	NoDetails        bool // nor Scale, Floor, Guard, Status, the opening, Kind, Ceiling and Tags
+	NoDetails        bool // nor Scale, Guard, the opening, and what SetAccount sets
 	NoUpdated        bool // nobody reads UpdatedIndex and UpdatedAt
 	NoEmpty          bool // nobody wants the rows of accounts that never held anything
+	// Pending asks for PendingDebits and PendingCredits, and for a row of each currency in which an
+	// account has only those.
+	Pending bool
 }
 
 // AccountChangeScan narrows the history of accounts. Empty fields do not narrow.

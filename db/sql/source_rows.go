@@ -23,7 +23,7 @@ type AccountRow struct {
 	Floor        juno.Amount // the balance must not go below it
 	HasFloor     bool        // false: the account may be overdrawn without limit
 	Guard        string      // who may spend from it instead of OwnerKey; empty: no guard
-	Status       string      // "open", "frozen", "closed"
+	Status       string      // "open", "blocked", "frozen", "closed"
 	OpenedIndex  juno.Index
 	OpenedAt     juno.Millis
 	UpdatedIndex juno.Index
@@ -33,6 +33,9 @@ type AccountRow struct {
 	Ceiling      juno.Amount // the balance must not go above it
 	HasCeiling   bool
 	Tags         string // a JSON object; empty: none
+	Currencies   string // those that it takes, as a JSON array; empty: all
+	// PendingDebits and PendingCredits are the sums of its open pending entries.
+	PendingDebits, PendingCredits juno.Amount
 }
 
 // AccountChangeRow is an account right after one change of it.

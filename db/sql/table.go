@@ -66,6 +66,7 @@ const (
 	pushClient
 	pushRequest
 	pushReference
+	pushCaptures
 	pushEntry
 	pushTagKey
 	pushTagValue
@@ -344,13 +345,15 @@ func (t *tableInfo) info() juno.TableInfo {
 
 // filled are columns that no row leaves empty, beside those of the key.
 var filled = map[string]string{
-	"accounts":         "name balance",
+	"accounts":         "name balance pending_debits pending_credits",
 	"accounts_history": "name balance delta log_index committed_at",
 	"transfers":        "currency amount committed_at date entry payment_id",
 	"postings":         "currency amount committed_at date entry",
 	"journal":          "date committed_at",
 	"journal_tags":     "value",
 	"entry_references": "log_index digest",
+	"pending_entries":  "state scheduled committed_at",
+	"pending_postings": "state amount captured released",
 	"commands":         "committed_at",
 	"log":              "committed_at",
 	"operations":       "committed_at",
@@ -394,6 +397,7 @@ func ledgerTables() []*tableInfo {
 		modulesTable(), programFunctionsTable(), guardsTable(), operationsTable(), eventsTable(),
 		diffsTable(),
 		trialTable(),
-		journalTable(), journalTagsTable(), referencesTable(),
+		journalTable(), journalTagsTable(), referencesTable(), pendingEntriesTable(),
+		pendingPostingsTable(),
 	}
 }

@@ -28,7 +28,7 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 		needing(needDetails, f("guard", kindText, pushNone,
 			"who may spend from it, where a contract has said so",
 			func(o *result, r *R) { o.text(of(r).Guard) })),
-		needing(needDetails, f("status", kindText, pushNone, "open, frozen or closed",
+		needing(needDetails, f("status", kindText, pushNone, "open, blocked, frozen or closed",
 			func(o *result, r *R) { o.text(of(r).Status) })),
 		needing(needDetails, f("opened_index", kindIndex, pushNone, "log index it was opened at",
 			func(o *result, r *R) { o.index(of(r).OpenedIndex) })),
@@ -60,18 +60,36 @@ func accountFields[R any](of func(*R) *AccountRow) []field[R] {
 const accountKeyColumn = "account_key"
 
 func accountsTable() *tableInfo {
+	type row = AccountRow
+	// History has a row only where a balance changes, so it would skip most values of these.
+	fields := accountFields(func(r *row) *row { return r })
+	place := slices.IndexFunc(fields, func(of field[row]) bool { return of.hidden })
+	fields = slices.Insert(fields, place,
+		f("pending_debits", kindExact, pushNone, "what open pending entries would take from it",
+			func(o *result, r *row) { o.amount(r.PendingDebits) }),
+		f("pending_credits", kindExact, pushNone, "what open pending entries would add to it",
+			func(o *result, r *row) { o.amount(r.PendingCredits) }),
+		f("available", kindExact, pushNone, "balance less pending_debits",
+			func(o *result, r *row) {
+				available, err := r.Balance.Sub(r.PendingDebits)
+				o.optional(available, err == nil)
+			}),
+		needing(needDetails, f("currencies", kindText, pushNone,
+			"the currencies that it takes, as a JSON array; NULL: all",
+			func(o *result, r *row) { o.text(r.Currencies) })),
+	)
 	return table(tableInfo{
 		name: "accounts", doc: "balances, one row per account and currency",
 		key:   accountKeyColumn + ", as_of",
 		order: []string{"name", "currency"}, unique: [][]string{{"name", "currency"}},
 		perEntry: 0.2, few: 2, costly: "owner_key", bare: "balance",
-	}, accountFields(func(r *AccountRow) *AccountRow { return r }),
+	}, fields,
 		func(v View, s *scan) (Cursor[AccountRow], error) {
 			scan := AccountScan{
 				Name: s.name, Currency: s.currency,
 				NameFrom: s.nameFrom, NameTo: s.nameTo, RowsHint: s.RowsHint,
 				NoOwner: s.omits(needCostly), NoDetails: s.omits(needDetails),
-				NoUpdated: s.omits(needUpdated),
+				NoUpdated: s.omits(needUpdated), Pending: true,
 			}
 			if s.name != "" {
 				return s.run.accounts.read(s.run, v, scan)

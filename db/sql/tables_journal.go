@@ -12,6 +12,8 @@ type bookView interface {
 	Journal(r Range, scan books.EntryScan) (Cursor[books.Entry], error)
 	// References returns a range of references in byte order of reference and client.
 	References(names books.Keys) (Cursor[books.Reference], error)
+	// PendingEntries returns the pending entries of a range in byte order of reference.
+	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
 	// HoldsAfter returns an error unless every entry with a later date is held.
@@ -51,6 +53,8 @@ func dateField[R any](get func(*R) (string, juno.Millis)) field[R] {
 		})
 }
 
+const tagsDoc = "its tags as a JSON object; NULL: it has none"
+
 func journalTable() *tableInfo {
 	type row = books.Entry
 	return table(tableInfo{
@@ -67,8 +71,8 @@ func journalTable() *tableInfo {
 		dateField(func(r *row) (string, juno.Millis) { return r.Date, r.CommittedAt }),
 		f("memo", kindText, pushNone, "the client's remark",
 			func(o *result, r *row) { o.text(r.Memo) }),
-		f("tags", kindText, pushNone, "its tags as a JSON object; NULL: it has none",
-			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) }),
+		needing(needTags, f("tags", kindText, pushNone, tagsDoc,
+			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) })),
 		f("reverses", kindIndex, pushNone, "log index of the entry that it reverses",
 			func(o *result, r *row) { o.index(r.Reverses) }),
 		f("reversed_by", kindIndex, pushNone, "log index of the entry that reverses it",
@@ -78,8 +82,24 @@ func journalTable() *tableInfo {
 		f("reverses_reference", kindText, pushNone, "reference of the entry that it reverses",
 			func(o *result, r *row) { o.text(r.ReversesReference) }),
 		entryField(func(r *row) uint32 { return r.Entry }),
+		f("captures_reference", kindText, pushCaptures,
+			"reference of the pending entry that it captures",
+			func(o *result, r *row) { o.text(r.Captures.Reference) }),
+		f("captures_actor", kindText, pushNone, "client that placed that pending entry",
+			func(o *result, r *row) { o.text(r.Captures.Client) }),
+		needing(needCostly, f("refunded", kindExact, pushNone,
+			"what reversals have taken back; NULL: it has no reference, or several currencies",
+			func(o *result, r *row) {
+				if r.Refunded == nil {
+					o.null()
+				} else {
+					o.amount(*r.Refunded)
+				}
+			})),
+		hidden(f("original_tags", kindText, pushNone, "the tags that it was posted with",
+			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Original))) })),
 	}, func(v View, s *scan) (Cursor[row], error) {
-		s.entries.NoReversedBy = s.omits(needCostly)
+		s.entries.NoReversedBy, s.entries.NoTags = s.omits(needCostly), s.omits(needTags)
 		return openJournal(v, s)
 	})
 }
@@ -88,6 +108,16 @@ func journalTable() *tableInfo {
 type tagRow struct {
 	*books.Entry
 	journal.Tag
+}
+
+// tagging returns who gave the tag its value, and when.
+func (r *tagRow) tagging() books.Tagging {
+	for _, by := range r.Taggings {
+		if by.Key == r.Key {
+			return by
+		}
+	}
+	return books.Tagging{Actor: r.Actor, LogIndex: r.LogIndex, Time: r.CommittedAt}
 }
 
 // tagRows makes a row of each tag of some entries.
@@ -124,6 +154,12 @@ func journalTagsTable() *tableInfo {
 			func(o *result, r *row) { o.string(r.Key) }),
 		f("value", kindText, pushTagValue, "its value",
 			func(o *result, r *row) { o.string(r.Value) }),
+		f("tagged_by", kindText, pushNone, "who signed the command that set the value",
+			func(o *result, r *row) { o.text(r.tagging().Actor) }),
+		f("tagged_index", kindIndex, pushNone, "log index of that command",
+			func(o *result, r *row) { o.index(r.tagging().LogIndex) }),
+		f("tagged_at", kindInstant, pushNone, "its commit time",
+			func(o *result, r *row) { o.time(r.tagging().Time) }),
 	}, func(v View, s *scan) (Cursor[row], error) {
 		s.entries.Tagged, s.entries.NoReversedBy = true, true
 		entries, err := openJournal(v, s)

@@ -131,7 +131,7 @@ func (k *Remote) lacksColumns(ctx context.Context) bool {
 		return false
 	}
 	v, err := k.value(ctx,
-		"SELECT count(*) FROM columns WHERE table_name = 'transfers' AND name = 'payment_id'")
+		"SELECT count(*) FROM columns WHERE table_name = 'accounts' AND name = 'available'")
 	k.schemas.complete.Store(err == nil && v.Integer > 0)
 	return err == nil && v.Integer == 0
 }

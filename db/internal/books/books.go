@@ -8,14 +8,17 @@ import (
 // EntryScan narrows journal entries. Zero fields do not narrow.
 type EntryScan struct {
 	Reference        string
+	Captures         string // the reference of the pending entry that it captures
 	DateFrom, DateTo string // YYYY-MM-DD, both inclusive
 	TagKey, TagValue string
 	// Tagged asks for entries with tags only.
 	Tagged bool
 	// Entry is 1 more than the place of the entry in its command.
 	Entry int
-	// NoReversedBy says that nobody reads Entry.ReversedBy.
+	// NoReversedBy says that nobody reads Entry.ReversedBy and Entry.Refunded.
 	NoReversedBy bool
+	// NoTags says that nobody reads Entry.Tags.
+	NoTags bool
 }
 
 // Entry is one journal entry.
@@ -31,6 +34,18 @@ type Entry struct {
 	ReversesReference string
 	ReversedBy        juno.Index
 	CommittedAt       juno.Millis
+
+	Original []journal.Tag // the tags that it was posted with
+	Taggings []Tagging     // of the keys that the verb Tag has set
+	Captures journal.Name  // the pending entry that it settles
+	Refunded *juno.Amount  // what reversals have taken back; nil: unknown
+}
+
+// Tagging says who gave a tag its value, and when.
+type Tagging struct {
+	Key, Actor string
+	LogIndex   juno.Index
+	Time       juno.Millis // 0: before the history that is held
 }
 
 // Reference is a reference that a client has used.

@@ -1,0 +1,165 @@
+package sql
+
+import (
+	"juno"
+	"juno/db/internal/books"
+	"juno/internal/journal"
+)
+
+// pendingKey tells pending entries apart also where their actors are hidden: an entry of the log
+// has one sender.
+const pendingKey = "reference, log_index"
+
+func openPending(v View, s *scan) (Cursor[books.Pending], error) {
+	b, err := booksOf(v)
+	if err != nil {
+		return nil, err
+	}
+	reference := func(r *books.Pending) string { return r.Reference }
+	return byPrefix(s, reference, func(from string) (Cursor[books.Pending], error) {
+		return b.PendingEntries(books.PendingScan{
+			Keys: s.keysFrom(from), NoTags: s.omits(needTags),
+		})
+	})
+}
+
+const (
+	pendingActorDoc = "client that placed it"
+	pendingStateDoc = "pending, captured, voided or expired"
+	pendingIndexDoc = "log entry that placed it"
+)
+
+func pendingEntriesTable() *tableInfo {
+	type row = books.Pending
+	fields := []field[row]{
+		f("actor", kindText, pushNone, pendingActorDoc,
+			func(o *result, r *row) { o.text(r.Actor) }),
+		f("reference", kindText, pushName, "that client's reference for it",
+			func(o *result, r *row) { o.string(r.Reference) }),
+		f("holder", kindText, pushNone, "client that may capture or void it",
+			func(o *result, r *row) { o.text(r.Holder) }),
+		f("state", kindText, pushNone, pendingStateDoc,
+			func(o *result, r *row) { o.string(r.State.String()) }),
+		f("expires_at", kindInstant, pushNone, "its deadline; NULL: it has none",
+			func(o *result, r *row) { o.time(r.Expires) }),
+		f("scheduled", kindBoolean, pushNone, "it is captured at its deadline",
+			func(o *result, r *row) { o.bool(r.Scheduled) }),
+		f("memo", kindText, pushNone, "the client's remark",
+			func(o *result, r *row) { o.text(r.Memo) }),
+		needing(needTags, f("tags", kindText, pushNone, tagsDoc,
+			func(o *result, r *row) { o.text(string(journal.AppendTagsJSON(nil, r.Tags))) })),
+		f("log_index", kindIndex, pushNone, pendingIndexDoc,
+			func(o *result, r *row) { o.index(r.Index) }),
+		f("committed_at", kindInstant, pushNone, "commit time of that entry",
+			func(o *result, r *row) { o.time(r.Time) }),
+		f(endedColumn, kindIndex, pushNone, "log entry that made its state final",
+			func(o *result, r *row) { o.index(r.Ended) }),
+		f("error_code", kindText, pushNone, "why a scheduled payment expired",
+			func(o *result, r *row) { o.text(string(r.Code)) }),
+		f("source", kindText, pushNone, "account to debit; NULL: it has more than two postings",
+			func(o *result, r *row) { debit, _ := r.Payment(); o.text(debit.Account) }),
+		f("target", kindText, pushNone, "account to credit; NULL: it has more than two postings",
+			func(o *result, r *row) { _, credit := r.Payment(); o.text(credit.Account) }),
+	}
+	return table(tableInfo{
+		name: "pending_entries", doc: "entries that reserve money, also after their end",
+		key: pendingKey + ", as_of", order: []string{"reference"},
+		unique: [][]string{{"reference", "actor"}}, perEntry: 0.5, few: 1,
+	}, append(fields, pendingAmountFields(func(r *row) books.PendingPosting {
+		debit, credit := r.Payment()
+		if debit.Account == "" {
+			return credit
+		}
+		return debit
+	})...), openPending)
+}
+
+// endedColumn is NULL in committed rows too.
+const endedColumn = "ended_index"
+
+// pendingAmountFields are the columns of a posting. They are NULL for one without an account.
+func pendingAmountFields[R any](of func(*R) books.PendingPosting) []field[R] {
+	type posting = books.PendingPosting
+	amount := func(name, doc string, get func(posting) juno.Amount) field[R] {
+		return f(name, kindExact, pushNone, doc, func(o *result, r *R) {
+			p := of(r)
+			o.optional(get(p), p.Account != "")
+		})
+	}
+	return []field[R]{
+		f("currency", kindText, pushNone, "what the amounts are in",
+			func(o *result, r *R) { o.text(of(r).Currency) }),
+		amount("amount", "what is still pending; 0 after the end",
+			func(p posting) juno.Amount { return p.Amount }),
+		amount("captured", "what its captures have posted",
+			func(p posting) juno.Amount { return p.Captured }),
+		amount("released", "what was pending when it ended",
+			func(p posting) juno.Amount { return p.Released }),
+	}
+}
+
+// pendingPostingRow is one posting of a pending entry.
+type pendingPostingRow struct {
+	entry *books.Pending
+	books.PendingPosting
+}
+
+// pendingPostingRows makes a row of each posting of some entries that the reader may see.
+type pendingPostingRows struct {
+	Cursor[books.Pending]
+	row  pendingPostingRow
+	next int
+}
+
+// Next implements Cursor.
+func (c *pendingPostingRows) Next() (*pendingPostingRow, error) {
+	for {
+		if c.row.entry == nil || c.next == len(c.row.entry.Postings) {
+			e, err := c.Cursor.Next()
+			if e == nil || err != nil {
+				return nil, err
+			}
+			c.row.entry, c.next = e, 0
+			continue
+		}
+		c.row.PendingPosting = c.row.entry.Posting(c.next)
+		c.next++
+		if c.row.Account != "" {
+			return &c.row, nil
+		}
+	}
+}
+
+func pendingPostingsTable() *tableInfo {
+	type row = pendingPostingRow
+	fields := []field[row]{
+		f("actor", kindText, pushNone, pendingActorDoc,
+			func(o *result, r *row) { o.text(r.entry.Actor) }),
+		f("reference", kindText, pushName, "that client's reference for the entry",
+			func(o *result, r *row) { o.string(r.entry.Reference) }),
+		f("state", kindText, pushNone, pendingStateDoc,
+			func(o *result, r *row) { o.string(r.entry.State.String()) }),
+		f("account", kindText, pushNone, "account it is for",
+			func(o *result, r *row) { o.string(r.Account) }),
+		f("side", kindText, pushNone, "D for debit (money leaves), C for credit",
+			func(o *result, r *row) {
+				if r.Debit {
+					o.side('D')
+				} else {
+					o.side('C')
+				}
+			}),
+	}
+	fields = append(fields,
+		pendingAmountFields(func(r *row) books.PendingPosting { return r.PendingPosting })...)
+	fields = append(fields, f("log_index", kindIndex, pushNone, pendingIndexDoc,
+		func(o *result, r *row) { o.index(r.entry.Index) }))
+	return table(tableInfo{
+		name: "pending_postings", doc: "the debits and credits of pending entries",
+		key: pendingKey + ", account, side, currency, as_of", order: []string{"reference"},
+		perEntry: 1, few: 2,
+	}, fields, func(v View, s *scan) (Cursor[row], error) {
+		entries, err := openPending(v, s)
+		return &pendingPostingRows{Cursor: entries}, err
+	})
+}

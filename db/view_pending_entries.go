@@ -1,0 +1,73 @@
+package db
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// PendingEntries returns the pending entries of a range of references, also those that have ended,
+// in byte order of reference and client.
+func (v *view) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
+	w := v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)
+	var row books.Pending
+	next := func() (*books.Pending, error) {
+		if more, err := w.advance(); !more {
+			return nil, err
+		}
+		p, err := journal.ParsePending(w.value)
+		if err != nil {
+			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
+		}
+		row = books.Pending{Pending: p}
+		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")
+		if !scan.NoTags {
+			row.Tags, _, err = v.tagsOf(row.Reference, row.Actor, p.Tags)
+		}
+		return &row, err
+	}
+	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: w.close}, nil
+}
+
+// pendingEntry returns a pending entry as it was right after the entry at an index.
+func (v *view) pendingEntry(q journal.Name, at juno.Index) (journal.Pending, bool, error) {
+	key := journal.AppendPairKey(nil, journal.PendingPrefix, q.Reference, q.Client)
+	return parsed(v.l.store, key, at, journal.ParsePending)
+}
+
+// targetOf returns the entry that a statement with a Target is about.
+func targetOf(st *journal.Statement, actor string) journal.Name {
+	return journal.Name{Reference: st.Target.Reference, Client: cmp.Or(st.Target.Client, actor)}
+}
+
+// pendingOf returns the pending entry that a statement places, adjusts or ends, if there is one.
+func pendingOf(st *journal.Statement, actor string) (journal.Name, bool) {
+	switch {
+	case st.Entry.Hold != nil:
+		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
+	case st.Target != nil && st.Verb != journal.Annotate:
+		return targetOf(st, actor), true
+	}
+	return journal.Name{}, false
+}
+
+// byCaptured returns the entries during which a pending entry with a reference was open.
+func (v *view) byCaptured(q *lookup) (found spans, err error) {
+	all, err := v.PendingEntries(books.PendingScan{Keys: books.Only(q.Captures), NoTags: true})
+	if err != nil {
+		return nil, err
+	}
+	defer all.Close()
+	for {
+		p, err := all.Next()
+		if p == nil || err != nil {
+			return found, err
+		}
+		found = append(found, span{p.Index, cmp.Or(p.Ended, v.at) + 1})
+	}
+}
