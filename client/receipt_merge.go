@@ -25,11 +25,26 @@ func (all *receipts) add(r *juno.Receipt) {
 	all.received = append(all.received, r)
 	for _, r := range all.received {
 		report, err := verify.Receipt(r, all.ledger)
-		if err == nil && (r.Entry.Type != juno.EntryCommand || report.ResultProven()) {
+		if err == nil && (report.ResultProven() || all.needNoResult(report)) {
 			all.complete = r
 			return
 		}
 	}
+}
+
+// needNoResult reports whether the entry has no result to prove. A noop or term-start has one only
+// if it ended pending entries, which one node could conceal.
+func (all *receipts) needNoResult(report *verify.Report) bool {
+	if report.Type != juno.EntryNoop && report.Type != juno.EntryTermStart {
+		return report.Type != juno.EntryCommand
+	}
+	without := 0
+	for _, r := range all.received {
+		if r.Result == nil {
+			without++
+		}
+	}
+	return without > report.AnswerFaulty
 }
 
 // merge adds the answers of another receipt that belong into this one.

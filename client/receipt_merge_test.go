@@ -46,3 +46,16 @@ func TestMergeReceipts(t *testing.T) {
 		}
 	}
 }
+
+// One node that leaves out the result of a noop does not end the search for it.
+func TestAStepWithoutAResultNeedsMoreThanFReceipts(t *testing.T) {
+	report := &verify.Report{Type: juno.EntryNoop, AnswerFaulty: 1}
+	all := receipts{received: []*juno.Receipt{{}, {Result: &juno.Result{}}}}
+	if all.needNoResult(report) {
+		t.Error("one node is believed")
+	}
+	all.received = append(all.received, &juno.Receipt{})
+	if !all.needNoResult(report) {
+		t.Error("two nodes are not believed")
+	}
+}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -30,6 +32,9 @@ type applier struct {
 	failed   bool              // the machine failed; nothing is executed any more
 	batchEnd juno.Index        // last entry of the newest client batch
 	due      bool              // a checkpoint is due, and waits for the end of a batch
+
+	// stepping sums up the nanoseconds that noops take.
+	stepping *atomic.Int64
 
 	// replays, if not nil, are answered by a goroutine of their own, which holds reading meanwhile.
 	replays *queue[job]
@@ -146,7 +151,11 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 	if len(entries) == 0 {
 		return nil, end, nil
 	}
-	results, err := applySome(a.machine, entries[:a.untilCheckpoint(entries)])
+	began := time.Now()
+	results, err := applySome(a.machine, entries[:a.untilCheckpoint(entries[:sameKind(entries)])])
+	if entries[0].Type == juno.EntryNoop {
+		a.stepping.Add(int64(time.Since(began)))
+	}
 	if err != nil {
 		return nil, end, err
 	}

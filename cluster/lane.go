@@ -100,7 +100,7 @@ func (p *pool) refund(q *Proposal, at juno.Index) {
 
 // wakeLanes tells the loop that more was executed, if it waits for that. Any goroutine may call it.
 func (n *Node) wakeLanes() {
-	if n.holding.Load() {
+	if n.holding.Load() || n.due.awaited.Load() {
 		select {
 		case n.executedMore <- struct{}{}:
 		default:

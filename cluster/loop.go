@@ -44,6 +44,10 @@ func (n *Node) loop() {
 			return
 		}
 		n.advance(news)
+		if stop != nil && n.serveDeadlines() {
+			n.core.Propose(n.cfg.Clock())
+			n.advance(false)
+		}
 		if stop == nil && n.settled() {
 			n.abandon()
 			return
@@ -375,6 +379,7 @@ func (n *Node) handle(rd *consensus.Ready) {
 		n.jobs.put(job{truncated: rd.Truncate})
 	}
 	n.pool.appended(rd.Append)
+	n.noteSteps(rd)
 	if len(rd.Append) > 0 {
 		n.lastWork, n.idle = n.ticks, false
 	}

@@ -102,6 +102,7 @@ type Node struct {
 	lifecycle
 	loopState
 
+	due      deadlines
 	waiting  backlog
 	holding  atomic.Bool // the loop wants to know when more is executed
 	status   atomic.Pointer[Status]
@@ -200,6 +201,9 @@ func Start(cfg Config) (*Node, error) {
 		return nil, err
 	}
 	if err := n.catchUp(); err != nil {
+		return nil, err
+	}
+	if err := n.beginDeadlines(); err != nil {
 		return nil, err
 	}
 	if err := n.publishKeys(); err != nil {
@@ -316,7 +320,7 @@ func (n *Node) run() {
 	a := &applier{
 		machine: n.cfg.Machine, states: n.cfg.States, log: n.cfg.Log, in: n.jobs,
 		config: n.config, fail: n.fail, executed: n.executed, stopped: n.failed,
-		index: n.applied.Load().Index, applied: n.setApplied,
+		index: n.applied.Load().Index, applied: n.setApplied, stepping: &n.due.took,
 	}
 	if n.cfg.Answer != nil {
 		a.answer = func(upto juno.Pos, entries []juno.Entry, results []juno.Result) {

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
@@ -51,6 +52,11 @@ type pool struct {
 	admitted []age
 	refused  func(p *Proposal, reason error)
 	lanes
+
+	// steps wait for the log since the tick stepsAdded. stepsMissed is the tick since which the
+	// leader owes one; 0 if it does not. See deadlines.
+	steps                   int
+	stepsAdded, stepsMissed uint64
 }
 
 // age holds when a proposal was admitted, for OldestTicks.
@@ -99,7 +105,7 @@ func (p *pool) move(q *Proposal, to stage) spot {
 func (s spot) in(at stage) bool { return s.proposal.stage == at && s.proposal.move == s.move }
 
 // Len implements consensus.Pool.
-func (p *pool) Len() int { return p.entries }
+func (p *pool) Len() int { return p.entries + p.steps }
 
 // Next implements consensus.Pool.
 func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
@@ -112,7 +118,7 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 		}
 		q := s.proposal
 		full := len(out)+len(q.entries) > entriesMax || size+q.bytes() > bytesMax
-		if full && len(out) > 0 {
+		if full && len(out) > 0 || p.steps > 0 && q.admitted > p.stepsAdded {
 			break
 		}
 		out = append(out, q.entries...)
@@ -122,7 +128,10 @@ func (p *pool) Next(entriesMax, bytesMax int) []juno.Entry {
 	}
 	clear(p.waiting[:n])
 	p.waiting = p.waiting[n:]
-	return out
+	if size > bytesMax {
+		return out // a large batch goes alone
+	}
+	return p.appendSteps(out, entriesMax)
 }
 
 // Requeue implements consensus.Pool. The core hands back all entries that lost their place, those
@@ -178,7 +187,7 @@ func (p *pool) drop(q *Proposal) {
 
 // OldestTicks implements consensus.Pool.
 func (p *pool) OldestTicks() (uint64, bool) {
-	oldest := p.now()
+	oldest := cmp.Or(p.stepsMissed, p.now())
 	for _, a := range p.admitted {
 		if a.tick >= oldest {
 			break
@@ -191,7 +200,7 @@ func (p *pool) OldestTicks() (uint64, bool) {
 			oldest = min(oldest, max(a.tick+a.proposal.delay(), l.excused))
 		}
 	}
-	return p.now() - oldest, len(p.admitted) > 0
+	return p.now() - oldest, len(p.admitted) > 0 || p.stepsMissed > 0
 }
 
 // forget removes a proposal, and the ages that are not needed any more: otherwise, if OldestTicks

@@ -13,9 +13,9 @@ const (
 	leadLook   = time.Millisecond
 )
 
-// awaitLead waits until the only voter leads its term and has executed the term's first entry.
-// From then on nothing moves by itself: a query right after Open, and one a second later, see the
-// same ledger. The error is why the node stopped instead.
+// awaitLead waits until the only voter leads its term and has executed the term's first entry,
+// and has worked off the deadlines up to then. From then on only new deadlines change the ledger by
+// themselves. The error is why the node stopped instead.
 func (l *Ledger) awaitLead() error {
 	if len(l.dir.Genesis.FirstConfig().Voters) > 1 || l.node.Status().Superseded {
 		return nil
@@ -23,7 +23,9 @@ func (l *Ledger) awaitLead() error {
 	ticker := time.NewTicker(leadLook)
 	defer ticker.Stop()
 	for end := time.Now().Add(leadWithin); time.Now().Before(end); {
-		if s := l.node.Status(); s.Role == consensus.Leader && s.Applied.Index == s.Last.Index {
+		s := l.node.Status()
+		if s.Role == consensus.Leader && s.Applied.Index == s.Last.Index &&
+			(s.Halted || !l.dueBy(l.Head().Time)) {
 			return nil
 		}
 		select {
@@ -31,6 +33,9 @@ func (l *Ledger) awaitLead() error {
 		case <-l.node.Failed():
 			return l.node.Stop()
 		}
+	}
+	if l.dueBy(l.Head().Time) {
+		l.warn("pending entries are still being expired; their holds are released meanwhile")
 	}
 	return nil
 }

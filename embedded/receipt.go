@@ -21,7 +21,8 @@ var ErrNotFinal = errors.New("it is not final yet, or its certificate is not wri
 // votes today and retains the state so far back: then the receipt goes on to today's membership,
 // whose voters' answers count, however old the entry is. With four or more voters one signature
 // does not prove a result; package client collects enough. What witnesses have seen of the entry is
-// in it if AskWitnesses has asked them since.
+// in it if AskWitnesses has asked them since. An entry that ended pending entries has a result
+// like a command.
 func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, error) {
 	if err := scope.CheckResolved(ctx, l.db().AsReader); err != nil {
 		return nil, err
@@ -61,7 +62,11 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err != nil {
 		return nil, err
 	}
-	if e.Type != juno.EntryCommand || !l.signs() {
+	answered, err := l.hasAnswer(ctx, &e)
+	if err != nil {
+		return nil, err
+	}
+	if !answered || !l.signs() {
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
 	r, err := juno.NewReceipt(l.dir.Genesis, epochs, l.log, e, c, signer.Public)
@@ -71,10 +76,30 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if r.Witnessed, err = l.witnessed.Proof(index); err != nil {
 		l.warn(fmt.Sprintf("receipt of entry %d, without what witnesses have seen: %v", index, err))
 	}
-	if e.Type != juno.EntryCommand {
+	switch {
+	case !answered:
 		return r, nil
+	case e.Type != juno.EntryCommand:
+		return r, l.addAnswer(r, stepClient, juno.RequestID(index))
 	}
 	return r, l.fillReceipt(ctx, r, signer.Subject)
+}
+
+// stepClient stands for the client in the answer about an entry that no client has sent. The
+// request number of such an answer is the entry's index.
+const stepClient = "~ledger"
+
+// hasAnswer reports whether the receipt of an entry states a result: that of a command, or of an
+// entry that ended pending entries. A limited reader gets those of its own commands only.
+func (l *Ledger) hasAnswer(ctx context.Context, e *juno.Entry) (bool, error) {
+	if e.Type != juno.EntryNoop && e.Type != juno.EntryTermStart {
+		return e.Type == juno.EntryCommand, nil
+	}
+	result, err := l.db().Result(e.Index)
+	if errors.Is(err, db.ErrRange) {
+		return false, nil
+	}
+	return result.Gas != 0 && !scope.From(ctx).Limited(), err
 }
 
 // signerOf returns the key that signed an entry; zero for one that no client signed.
@@ -126,6 +151,11 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 			r.Cosigners = append(r.Cosigners, record.Public)
 		}
 	}
+	return l.addAnswer(r, client, c.Request)
+}
+
+// addAnswer adds the result of the entry with this node's signature, if that counts.
+func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestID) error {
 	result, err := l.db().Result(r.Entry.Index)
 	if errors.Is(err, db.ErrRange) {
 		return nil // the state was computed from a later snapshot: the entry is proven all the same
@@ -145,7 +175,7 @@ func (l *Ledger) fillReceipt(ctx context.Context, r *juno.Receipt, client string
 		return err
 	}
 	answer := juno.Answer{
-		Node: l.id, Client: client, Request: c.Request,
+		Node: l.id, Client: client, Request: request,
 		Command: juno.CommandID(r.Entry.Payload), Pos: pos, Result: result,
 	}
 	answer.Sign(key, l.cluster)

@@ -125,6 +125,7 @@ type machine struct{ *Ledger }
 var (
 	_ cluster.Machine         = machine{}
 	_ optional.BoundedMachine = machine{}
+	_ optional.DueMachine     = machine{}
 	_ optional.ModeValidator  = (*state.Prefix)(nil)
 )
 
@@ -139,6 +140,9 @@ func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
 func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client) }
 
 func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
+
+// Due implements optional.DueMachine.
+func (m machine) Due() (juno.Millis, bool) { return m.db().Due() }
 
 // Result implements cluster.Machine.
 func (m machine) Result(index juno.Index) (juno.Result, error) { return m.db().Result(index) }

@@ -365,11 +365,16 @@ func (v *receiptVerifier) result() error {
 	if d.Result(); d.Done() != nil { // rule: receipt-result-form
 		return fmt.Errorf("result: %w", d.Err())
 	}
-	if report.Request == 0 {
+	request := report.Request
+	step := r.Entry.Type == juno.EntryNoop || r.Entry.Type == juno.EntryTermStart
+	if step && r.Result.Gas != 0 {
+		request = juno.RequestID(r.Entry.Index) // it has ended pending entries
+	}
+	if request == 0 {
 		return fmt.Errorf("a result is claimed of an entry of type %s", r.Entry.Type)
 	}
 	want := juno.Answer{
-		Client: report.Client, Request: report.Request,
+		Client: report.Client, Request: request,
 		Command: juno.CommandID(r.Entry.Payload), Pos: report.Pos, Result: *r.Result,
 	}
 	for i := range r.Answers {

@@ -40,16 +40,17 @@ func (c *Core) refusesCommands(ae *Append) bool {
 		return false
 	}
 	for i := range ae.Entries {
-		if isCommand(ae.Entries[i].Type) {
+		if movesMoney(ae.Entries[i].Type) {
 			return true
 		}
 	}
 	return false
 }
 
-// isCommand reports whether entries of a type are clients' commands, which a halt stops.
-func isCommand(t juno.EntryType) bool {
-	return t == juno.EntryCommand || t == juno.EntryBatchHead
+// movesMoney reports whether a halt stops entries of a type: clients' commands, and the noops that
+// capture and expire pending entries.
+func movesMoney(t juno.EntryType) bool {
+	return t == juno.EntryCommand || t == juno.EntryBatchHead || t == juno.EntryNoop
 }
 
 // beyondWindow reports entries that are further ahead of the commit index than a correct leader

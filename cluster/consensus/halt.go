@@ -127,7 +127,7 @@ func (c *Core) setMode(halted bool, nonce uint64) {
 // hasCommandsInFlight reports whether this leader proposed commands that are not final.
 func (c *Core) hasCommandsInFlight() bool {
 	for _, e := range c.log.slice(max(c.commit.Index+1, c.log.first), c.log.tip().Index+1) {
-		if isCommand(e.Type) {
+		if movesMoney(e.Type) {
 			return true
 		}
 	}

@@ -366,7 +366,8 @@ func (c *Core) cut(index juno.Index) {
 	}
 }
 
-// requeue returns the clients' entries that lose their place to the pool.
+// requeue returns the clients' entries that lose their place to the pool. Steps are not among
+// them: the next leader sees in the state what is still due.
 func (c *Core) requeue(entries []juno.Entry) {
 	var lost []juno.Entry
 	for _, e := range entries {

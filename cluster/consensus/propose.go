@@ -62,7 +62,7 @@ func (c *Core) proposeBatch(entries []juno.Entry) {
 // proposeGroup appends one group, all or nothing.
 func (c *Core) proposeGroup(group []juno.Entry) error {
 	kind := group[0].Type
-	if c.hard.Halted && isCommand(kind) {
+	if c.hard.Halted && movesMoney(kind) {
 		return juno.ErrHalted
 	}
 	if kind == juno.EntryTermStart || !kind.Valid() {

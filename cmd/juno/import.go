@@ -203,7 +203,7 @@ func (i *importCall) open(
 	}
 	open := openLedger
 	if o.DryRun {
-		open = openReader
+		open = openCurrent
 	}
 	ledger, err := open(c, path)
 	if err != nil {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"strings"
 
@@ -23,6 +24,18 @@ func openLedger(c cli.Console, path string) (*embedded.Ledger, error) {
 // openReader opens a directory without writing to it.
 func openReader(c cli.Console, path string) (*embedded.Ledger, error) {
 	return backend.OpenReader(backendOptions(c), path)
+}
+
+// openCurrent is openReader for a subcommand that needs the available balances of now.
+func openCurrent(c cli.Console, path string) (*embedded.Ledger, error) {
+	ledger, err := openReader(c, path)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := backend.SettleDue(backendOptions(c), ledger); err != nil {
+		return nil, errors.Join(err, ledger.Close())
+	}
+	return ledger, nil
 }
 
 // connect connects to the cluster of a client directory.

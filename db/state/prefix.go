@@ -96,6 +96,9 @@ func (p *Prefix) Keyring() *juno.Keyring { return p.ring }
 // Config returns the membership after the last entry. The caller must not change it.
 func (p *Prefix) Config() *juno.EpochConfig { return p.config }
 
+// Rules returns the rules version after the last entry. Below juno.RulesJournal it may be 0.
+func (p *Prefix) Rules() uint8 { return p.rules }
+
 // Mode returns the mode after the last entry.
 func (p *Prefix) Mode() Mode { return p.mode }
 

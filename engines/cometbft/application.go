@@ -1,10 +1,12 @@
 package cometbft
 
 import (
+	"bytes"
 	"context"
 	"log/slog"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	abci "github.com/cometbft/cometbft/abci/types"
 
@@ -38,6 +40,7 @@ type application struct {
 
 	mu sync.Mutex // guards the rest
 	judge
+	deadlines
 	waiting   waiting
 	finalized int64 // height of the newest block that was executed
 }
@@ -98,8 +101,14 @@ func (a *application) CheckTx(
 ) (*abci.ResponseCheckTx, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	if a.wake != nil && bytes.Equal(r.Tx, a.wake) {
+		return a.checkWake(), nil
+	}
 	all, errs := a.read([][]byte{r.Tx})
 	err := errs[0]
+	if err == nil && all[0].steps > 0 {
+		all[0], err = nil, errStepsPlace
+	}
 	if err == nil {
 		err = a.try(all[0])
 	}
@@ -118,7 +127,7 @@ func (a *application) PrepareProposal(
 ) (*abci.ResponsePrepareProposal, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return &abci.ResponsePrepareProposal{Txs: a.choose(r.Txs)}, nil
+	return &abci.ResponsePrepareProposal{Txs: a.propose(r, time.Now())}, nil
 }
 
 // ProcessProposal implements abci.Application.

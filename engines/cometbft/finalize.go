@@ -116,9 +116,7 @@ func (a *application) extend(b *block, r *abci.RequestFinalizeBlock) error {
 	a.tip, a.time = tip, now
 	a.prefix.Committed(tip.Index)
 	a.options.Log.Committed(tip.Index)
-	var err error
-	b.results, err = a.options.Machine.Apply(b.entries)
-	return err
+	return a.apply(b)
 }
 
 // write makes a group durable.
@@ -163,11 +161,11 @@ func (a *application) recall(b *block, txs [][]byte) error {
 	}
 	for _, tx := range txs {
 		t, err := parseTransaction(tx)
-		if err != nil || !startsWith(b.entries[next:], t.proposal.Entries()) {
+		if err != nil || !startsWith(b.entries[next:], t.entries()) {
 			b.taken = append(b.taken, taken{})
 			continue
 		}
-		count := len(t.proposal.Entries())
+		count := len(t.entries())
 		b.taken = append(b.taken, taken{t, next, count})
 		next += count
 	}

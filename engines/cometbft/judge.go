@@ -53,7 +53,10 @@ func (j *judge) read(txs [][]byte) ([]*transaction, []error) {
 	var envelopes []juno.Envelope
 	for i, tx := range txs {
 		t, err := j.parse(tx)
-		if all[i], errs[i] = t, err; err != nil || j.seen.has(t.key) {
+		if err == nil && t.steps > 0 && i > 0 {
+			t, err = nil, errStepsPlace
+		}
+		if all[i], errs[i] = t, err; err != nil || t.steps > 0 || j.seen.has(t.key) {
 			continue
 		}
 		if e, ok := t.proposal.Envelope(); ok { // the prefix verifies administrators
@@ -88,9 +91,14 @@ func (j *judge) parse(tx []byte) (*transaction, error) {
 // take appends the entries of a transaction to the prefix, all or none, and returns them.
 func (j *judge) take(t *transaction, height int64, now juno.Millis) ([]juno.Entry, error) {
 	before := j.prefix.Last()
-	payloads := t.proposal.Entries()
+	payloads := t.entries()
 	if j.prefix.Config().Epoch != j.epoch {
 		return nil, errEnded
+	}
+	if t.steps > 0 {
+		if err := j.checkSteps(); err != nil {
+			return nil, err
+		}
 	}
 	entries := make([]juno.Entry, 0, len(payloads))
 	for i := range payloads {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"path/filepath"
 	"testing"
+	"time"
 
 	abci "github.com/cometbft/cometbft/abci/types"
 
@@ -196,7 +197,8 @@ func TestNothingAfterAnEpoch(t *testing.T) {
 		a.change(func(next *juno.EpochConfig) error { next.CheckpointEvery++; return nil }),
 		a.command("CreateAccount b"),
 	}
-	p, err := d.node.PrepareProposal(t.Context(), &abci.RequestPrepareProposal{Txs: txs})
+	p, err := d.node.PrepareProposal(t.Context(),
+		&abci.RequestPrepareProposal{Txs: txs, Time: time.Now()})
 	if err != nil || len(p.Txs) != 2 {
 		t.Errorf("%d transactions are proposed, %v, want 2", len(p.Txs), err)
 	}

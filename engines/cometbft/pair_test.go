@@ -115,7 +115,8 @@ func (d *driven) decide(now juno.Millis, txs ...[]byte) *abci.ResponseFinalizeBl
 			d.t.Fatalf("CheckTx: %v %v", r, err)
 		}
 	}
-	p, err := d.node.PrepareProposal(ctx, &abci.RequestPrepareProposal{Txs: txs})
+	p, err := d.node.PrepareProposal(ctx,
+		&abci.RequestPrepareProposal{Txs: txs, Time: time.Now()})
 	if err != nil || len(p.Txs) != len(txs) {
 		d.t.Fatalf("PrepareProposal takes %d of %d transactions: %v", len(p.Txs), len(txs), err)
 	}

@@ -233,6 +233,7 @@ func (n *Node) start(home string) error {
 	}
 	n.running.Go(func() { n.admission.run(n.comet.Quit()) })
 	n.running.Go(func() { n.forwarder.run(n.comet.Quit()) })
+	n.running.Go(func() { n.wakeWhenDue(n.comet.Quit()) })
 	return nil
 }
 

@@ -3,6 +3,7 @@ package cometbft
 import (
 	"crypto/sha256"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/cluster"
@@ -23,10 +24,19 @@ const (
 type transactionKey [sha256.Size]byte
 
 // transaction is what one signature brings into the log: a command, a whole batch of a client, or a
-// change of keys, membership or mode.
+// change of keys, membership or mode. Or it is a proposer's steps, which nobody signs.
 type transaction struct {
 	key      transactionKey
-	proposal *cluster.Proposal
+	proposal *cluster.Proposal // nil for steps
+	steps    int
+}
+
+// entries returns the types and payloads of a transaction.
+func (t *transaction) entries() []juno.Entry {
+	if t.steps > 0 {
+		return slices.Repeat([]juno.Entry{{Type: juno.EntryNoop}}, t.steps)
+	}
+	return t.proposal.Entries()
 }
 
 // appendTransaction appends the canonical bytes of a transaction: version (1), number of entries
@@ -52,7 +62,8 @@ func parseTransaction(b []byte) (*transaction, error) {
 		t := juno.EntryType(d.U8())
 		if i == 0 {
 			kind = t
-		} else if d.Err() == nil && (kind != juno.EntryBatchHead || t != juno.EntryCommand) {
+		} else if d.Err() == nil && (kind != juno.EntryBatchHead || t != juno.EntryCommand) &&
+			(kind != juno.EntryNoop || t != juno.EntryNoop) {
 			d.Fail("a %s after a %s", t, kind)
 		}
 		payloads = append(payloads, d.Bytes(juno.EntryPayloadBytesMax))
@@ -68,9 +79,16 @@ func parseTransaction(b []byte) (*transaction, error) {
 	}
 	t := &transaction{key: sha256.Sum256(b)}
 	var err error
-	if kind == juno.EntryBatchHead {
+	switch kind {
+	case juno.EntryNoop:
+		t.steps = len(payloads)
+		if t.steps > cost.StepsMax || len(slices.Concat(payloads...)) > 0 {
+			err = fmt.Errorf("%w: want at most %d noop entries, all empty", juno.ErrMalformed,
+				cost.StepsMax)
+		}
+	case juno.EntryBatchHead:
 		t.proposal, err = cluster.NewBatchProposal(payloads[0], payloads[1:])
-	} else {
+	default:
 		t.proposal, err = cluster.NewProposal(kind, payloads[0])
 	}
 	if err != nil {

@@ -11,11 +11,13 @@ import (
 // directory is the ledger of a session that opens it on demand. It is only read until the first
 // command, so that queries add nothing to the ledger, block nobody, and need only read access. The
 // first command starts the node, which holds the directory's lock until the session is closed.
+// Only a deadline that has passed makes a query write: see SettleDue.
 type directory struct {
 	options Options
 	path    string
 	ledger  *embedded.Ledger // nil until it is needed
 	started bool
+	stale   bool // deadlines have passed, and the directory cannot be written
 }
 
 // OpenSession returns a session on a directory, which is opened when it is first used. An empty
@@ -60,15 +62,21 @@ func (s *Session) reading() (Backend, error) {
 	if d == nil {
 		return s.backend, nil
 	}
-	if d.ledger != nil {
-		return s.backend, d.ledger.Refresh()
+	if d.ledger == nil {
+		ledger, err := OpenReader(d.options, d.path)
+		if err != nil {
+			return nil, err
+		}
+		d.ledger, s.backend = ledger, NewLocal(ledger)
+	} else if err := d.ledger.Refresh(); err != nil {
+		return s.backend, err
 	}
-	ledger, err := OpenReader(d.options, d.path)
-	if err != nil {
-		return nil, err
+	if d.stale {
+		return s.backend, nil
 	}
-	d.ledger, s.backend = ledger, NewLocal(ledger)
-	return s.backend, nil
+	settled, err := SettleDue(d.options, d.ledger)
+	d.stale = !settled
+	return s.backend, err
 }
 
 // writing returns the backend with its node running.

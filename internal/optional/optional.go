@@ -31,6 +31,13 @@ type BoundedMachine interface {
 	Lag() (stored juno.Index, bytes int)
 }
 
+// DueMachine is a cluster.Machine with deadlines, which noop and term-start entries work off.
+type DueMachine interface {
+	// Due returns a time before which nothing is due after the newest executed entry; false if
+	// nothing has a deadline. It is cheap, and any goroutine may call it.
+	Due() (juno.Millis, bool)
+}
+
 // ScopedLedger is an rpc.Ledger whose clients may be limited to some accounts (docs/PRIVACY.md).
 // Its reads take the scope from their context.
 type ScopedLedger interface {

@@ -33,11 +33,12 @@ func (s *Source) Lost(ctx context.Context, r *juno.Recovery) (loss Loss, err err
 }
 
 // changes reports whether somebody would miss an entry. Nodes that return and are fenced add only
-// others.
+// others. A noop is written only to settle pending entries; what a term-start has settled, the
+// successor's own first entries settle again.
 func changes(e *juno.Entry) bool {
 	if e.Type == juno.EntryMode {
 		m, err := juno.ParseModeChange(e.Payload)
 		return err != nil || m.Nonce != juno.FinalNonce
 	}
-	return e.Type != juno.EntryTermStart && e.Type != juno.EntryNoop
+	return e.Type != juno.EntryTermStart
 }

@@ -281,12 +281,15 @@ function checkResult(
     const more = "; the receipt holds no result, and the command may have been refused";
     return { result: s ? ["not claimed: what came of it" + (s.kind === COMMAND ? more : "")] : [] };
   }
-  want(s && s.kind !== BATCH, "a result of an entry that has none");
+  // A noop or term-start has a result if it ended pending entries.
+  const step = ["noop", "term-start"].includes(TYPES[r.entry.type] ?? "") && result.words.gas;
+  want(step || (s && s.kind !== BATCH), "a result of an entry that has none");
+  const request = s && s.kind !== BATCH ? s.request : r.entry.index;
   const client = r.genesis.clients.find((c) => c.key === r.signer)?.name ?? answers[0]?.client;
   const answered = new Set<number>();
   for (const a of answers) {
     const [whose, key] = [`node${a.node}`, members.voters.get(a.node)];
-    const about = a.client === client && a.request === s.request && same(a.at, at);
+    const about = a.client === client && a.request === request && same(a.at, at);
     want(about && a.command === r.entry.payloadHash, "an answer about something else");
     want(a.result.hash === result.hash, "an answer with another result");
     want(key && !answered.has(a.node), `an answer of ${whose}, who is no voter or answered twice`);

@@ -142,12 +142,15 @@ def check_result(r: Thing, at: Position, members: Thing) -> tuple[list[str], str
         want(not answers, "answers without a result")
         more = "; the receipt holds no result, and the command may have been refused"
         return ["not claimed: what came of it" + more * (s.kind == COMMAND)] if s else [], None
-    want(hasattr(s, "request"), "a result of an entry that has none")
+    # A noop or term-start has a result if it ended pending entries.
+    step = TYPES[r.entry.type] in ("noop", "term-start") and "gas" in result.words
+    want(step or hasattr(s, "request"), "a result of an entry that has none")
+    request = r.entry.index if step else s.request
     client = next((name for name, _, key in r.genesis.clients if key == r.signer), None)
     answered = set()
     for a in answers:
         client = client or a.client
-        want(a.client == client and a.request == s.request and a.at == at, "an answer about others")
+        want(a.client == client and a.request == request and a.at == at, "an answer about others")
         want(a.command == r.entry.payload_hash, "an answer about another command")
         want(a.result.hash == result.hash, "an answer with another result")
         key = members.voters.get(a.node)

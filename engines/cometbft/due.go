@@ -1,0 +1,146 @@
+package cometbft
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	abci "github.com/cometbft/cometbft/abci/types"
+	"github.com/cometbft/cometbft/mempool"
+	"github.com/cometbft/cometbft/types"
+
+	"juno"
+	"juno/internal/cost"
+	"juno/internal/optional"
+)
+
+// A proposer begins its block with a transaction of noop entries, the steps, if pending entries are
+// due at the block's time. One that leaves them out delays them until the next one's turn.
+
+const (
+	// dueLook is how often a validator looks whether a deadline has passed.
+	dueLook = 50 * time.Millisecond
+	// blockLagMax is how far the time of a block may be behind the proposer's clock if the block is
+	// to hold transactions. An idle ledger has a block in half of that.
+	blockLagMax = 2 * emptyBlocksEvery
+	// deferralsMax is how many blocks in a row a proposer leaves empty for that reason: its own
+	// clock may be wrong, and a validator that holds the time back must not stop the ledger.
+	deferralsMax = 8
+)
+
+// deadlines is the application's state of time. It is guarded by application.mu.
+type deadlines struct {
+	round     int // steps of the next block
+	deferrals int
+	// wake is in the mempool while something is due, because only a transaction makes an idle
+	// CometBFT propose. It never gets into a block or to a peer. nil: there is none.
+	wake  []byte
+	wakes uint64 // makes each one differ, since the mempool remembers them
+}
+
+// dueBy reports whether a step at a time may find something to do.
+func (a *application) dueBy(t time.Time) bool {
+	m, ok := a.options.Machine.(optional.DueMachine)
+	if !ok || a.prefix.Mode().Halted {
+		return false
+	}
+	at, pending := m.Due()
+	return pending && at <= max(juno.Millis(t.UnixMilli()), a.time)
+}
+
+// propose returns the transactions of a block.
+func (a *application) propose(r *abci.RequestPrepareProposal, now time.Time) [][]byte {
+	if now.Sub(r.Time) <= blockLagMax {
+		a.deferrals = 0
+	} else if a.deferrals < deferralsMax {
+		a.deferrals++
+		return nil // the votes for this block give the next one its time
+	}
+	if !a.dueBy(r.Time) {
+		return a.choose(r.Txs)
+	}
+	steps := slices.Repeat([]juno.Entry{{Type: juno.EntryNoop}}, max(1, a.round))
+	txs := a.choose(append([][]byte{appendTransaction(nil, steps)}, r.Txs...))
+	for len(txs) > 0 && types.ComputeProtoSizeForTxs(types.ToTxs(txs)) > r.MaxTxBytes {
+		txs = txs[:len(txs)-1]
+	}
+	return txs
+}
+
+// checkSteps returns why steps cannot be the next entries, or nil.
+func (j *judge) checkSteps() error {
+	switch {
+	case j.prefix.Rules() < juno.RulesAtomic: // validators of earlier releases would refuse them
+		return fmt.Errorf("noop entries need rules version %d", juno.RulesAtomic)
+	case j.prefix.Mode().Halted:
+		return juno.ErrHalted
+	}
+	return nil
+}
+
+var errStepsPlace = errors.New("noop entries are the proposer's, and come first in a block")
+
+// apply executes the entries of a block, and sizes the next round by what its steps took.
+func (a *application) apply(b *block) error {
+	steps := 0
+	for steps < len(b.entries) && b.entries[steps].Type == juno.EntryNoop {
+		steps++
+	}
+	a.round = 1
+	for i, part := range [][]juno.Entry{b.entries[:steps], b.entries[steps:]} {
+		if len(part) == 0 {
+			continue
+		}
+		began := time.Now()
+		results, err := a.options.Machine.Apply(part)
+		if err != nil {
+			return err
+		}
+		b.results = append(b.results, results...)
+		if i == 0 && a.dueBy(b.time) {
+			a.round = cost.NextSteps(steps, time.Since(began))
+		}
+	}
+	return nil
+}
+
+// wakeWhenDue makes CometBFT propose blocks while a deadline has passed, until quit is closed.
+func (n *Node) wakeWhenDue(quit <-chan struct{}) {
+	tick := time.NewTicker(dueLook)
+	defer tick.Stop()
+	for {
+		select {
+		case <-tick.C:
+		case <-quit:
+			return
+		}
+		tx := n.nextWake()
+		if tx != nil && n.comet.Mempool().CheckTx(tx, nil, mempool.TxInfo{}) != nil {
+			n.mu.Lock()
+			n.wake = nil // the mempool is full or busy
+			n.mu.Unlock()
+		}
+	}
+}
+
+// nextWake returns a transaction for the mempool if one is needed, or nil.
+func (a *application) nextWake() []byte {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.wake != nil || !a.dueBy(time.Now()) {
+		return nil
+	}
+	a.wakes++
+	a.wake = juno.AppendU64([]byte{0}, a.wakes) // no transaction has version 0
+	return a.wake
+}
+
+// checkWake is CheckTx for the transaction wake, which CometBFT asks again after each block.
+func (a *application) checkWake() *abci.ResponseCheckTx {
+	if a.dueBy(time.Now()) {
+		return &abci.ResponseCheckTx{}
+	}
+	a.wake = nil
+	return &abci.ResponseCheckTx{Code: codeRefused, Log: "nothing is due"}
+}

@@ -1,0 +1,19 @@
+package cost
+
+import "time"
+
+// A step is a noop entry, which expires or captures pending entries that are due. Steps are
+// appended in rounds, and commands wait for at most one round.
+const (
+	// StepsMax bounds a round. Cheap steps can be followed by expensive ones at any time.
+	StepsMax = 64
+	// roundTime is how long the execution of a round should take.
+	roundTime = 20 * time.Millisecond
+)
+
+// NextSteps returns the size of the next round, after one that took so long to execute and left a
+// backlog.
+func NextSteps(steps int, took time.Duration) int {
+	fit := int64(steps) * int64(roundTime) / int64(max(took, 1))
+	return int(max(1, min(fit, 2*int64(steps), StepsMax)))
+}
