@@ -145,7 +145,7 @@ func numbered(block string) string {
 }
 
 // A text with a nonce is never signed twice, so its precondition may differ between rules versions.
-var nonce = regexp.MustCompile(`nonce "\w+"( expect moves "\w+")?`)
+var nonce = regexp.MustCompile(`nonce "\w+"( expect (moves "\w+"|unchanged since \d+))?`)
 
 // signedTexts returns the language and the text of each command in the log, without its nonce.
 func signedTexts(t *testing.T, dir string) (lines []string) {
