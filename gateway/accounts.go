@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"net/http"
@@ -17,6 +18,22 @@ type settingsJSON struct {
 	Floor   json.RawMessage   `json:"floor"`
 	Ceiling json.RawMessage   `json:"ceiling"`
 	Tags    map[string]string `json:"tags"`
+
+	Currencies currenciesJSON `json:"currencies"`
+}
+
+// currenciesJSON is "any" or a list of codes.
+type currenciesJSON []string
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (c *currenciesJSON) UnmarshalJSON(text []byte) error {
+	var word string
+	if json.Unmarshal(text, &word) == nil && word == typed.AnyCurrency {
+		*c = []string{word}
+	} else if json.Unmarshal(text, (*[]string)(c)) != nil || *c != nil && len(*c) == 0 {
+		return errors.New(`currencies: want "any", or a list such as ["USD"]`)
+	}
+	return nil
 }
 
 func (j *settingsJSON) settings(owner, status optional) (s juno.AccountSettings, err error) {
@@ -68,7 +85,7 @@ func (g *Gateway) openAccount(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return g.signTyped(w, r, typed.OpenAccount(body.Name, settings))
+	return g.signTyped(w, r, typed.OpenAccount(body.Name, settings, body.Currencies...))
 }
 
 // setAccount is PATCH /v1/accounts/{name}.
@@ -84,7 +101,7 @@ func (g *Gateway) setAccount(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	return g.signTyped(w, r, typed.SetAccount(r.PathValue("name"), settings))
+	return g.signTyped(w, r, typed.SetAccount(r.PathValue("name"), settings, body.Currencies...))
 }
 
 type balanceJSON struct {
@@ -93,6 +110,11 @@ type balanceJSON struct {
 	Currency    string  `json:"currency"`
 	Balance     string  `json:"balance"`
 	BookBalance string  `json:"book_balance"`
+
+	// A balance at a date has none of these.
+	PendingDebits  string `json:"pending_debits,omitempty"`
+	PendingCredits string `json:"pending_credits,omitempty"`
+	Available      string `json:"available,omitempty"`
 }
 
 // balances is GET /v1/balances[?account=NAME][&date=DATE][&after=NAME].
@@ -101,7 +123,7 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	page, err := typed.Balances(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
+	page, funds, err := g.rules.Funds(r.Context(), g.queryOf(w, r), juno.BalanceQuery{
 		Account: given.Get("account"), Date: given.Get("date"), After: given.Get("after"), At: at,
 	})
 	if err != nil {
@@ -110,8 +132,14 @@ func (g *Gateway) balances(w http.ResponseWriter, r *http.Request) error {
 	all := make([]balanceJSON, len(page.Balances))
 	for i, b := range page.Balances {
 		all[i] = balanceJSON{
-			b.Account, orNull(b.Kind), b.Currency, b.Balance.String(), b.BookBalance.String(),
+			Account: b.Account, Kind: orNull(b.Kind), Currency: b.Currency,
+			Balance: b.Balance.String(), BookBalance: b.BookBalance.String(),
 		}
+	}
+	for i, f := range funds {
+		b := &all[i]
+		b.PendingDebits, b.PendingCredits = f.PendingDebits.String(), f.PendingCredits.String()
+		b.Available = f.Available.String()
 	}
 	return answerJSON(w, http.StatusOK, struct {
 		Index    juno.Index    `json:"index"`

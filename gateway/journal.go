@@ -52,18 +52,28 @@ type journalEntryJSON struct {
 	Postings []postingJSON `json:"postings"`
 }
 
-// write returns the command of a valid entry.
-func (e *journalEntryJSON) write() (typed.Write, error) {
+// whole returns the entry with its postings, which are nil only if the field is absent.
+func (e *journalEntryJSON) whole() (juno.JournalEntry, error) {
 	entry, err := e.entry()
-	if err != nil {
-		return typed.Write{}, err
+	if err != nil || e.Postings == nil {
+		return entry, err
 	}
+	entry.Postings = make([]juno.Posting, 0, len(e.Postings))
 	for i := range e.Postings {
 		p, err := e.Postings[i].posting()
 		if err != nil {
-			return typed.Write{}, bad(fmt.Sprintf("postings[%d]: %v", i, err), "")
+			return entry, bad(fmt.Sprintf("postings[%d]: %v", i, err), "")
 		}
 		entry.Postings = append(entry.Postings, p)
+	}
+	return entry, nil
+}
+
+// write returns the command of a valid entry.
+func (e *journalEntryJSON) write() (typed.Write, error) {
+	entry, err := e.whole()
+	if err != nil {
+		return typed.Write{}, err
 	}
 	write := typed.Post(entry)
 	return write, write.Err()

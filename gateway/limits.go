@@ -19,10 +19,12 @@ var forLimited = func() map[string]bool {
 	for method, paths := range map[string]string{
 		"GET": `/v1/head /v1/genesis /v1/epochs /v1/query /sql.csv /v1/accounts /v1/accounts/{name}
 			/v1/accounts/{name}/history /v1/balances /v1/journal /v1/entries /v1/entries/{index}
-			/v1/entries/{index}/receipt /v1/keys/{key} /v1/requests/{client}/{number} ` +
+			/v1/pending /v1/entries/{index}/receipt /v1/keys/{key}
+			/v1/requests/{client}/{number} ` +
 			strings.Join(explorer.Patterns(), " "),
 		"POST": `/v1/query /v1/query/receipt /v1/accounts /v1/journal /v1/journal/reversals
-			/v1/batches /v1/commands`,
+			/v1/journal/refunds /v1/journal/tags /v1/pending /v1/pending/captures
+			/v1/pending/adjustments /v1/pending/voids /v1/batches /v1/commands`,
 		"PATCH": "/v1/accounts/{name}",
 	} {
 		for path := range strings.FieldsSeq(paths) {

@@ -87,6 +87,7 @@ var problems = []struct {
 		"Send the same bytes again: they are executed once.", time.Second,
 	},
 	{juno.ErrReused, http.StatusConflict, "GET /v1/keys/{key} says which number is free.", 0},
+	{juno.ErrPending, http.StatusConflict, "GET /v1/pending has its state.", 0},
 	{juno.ErrHalted, http.StatusServiceUnavailable, "", time.Minute},
 	{
 		juno.ErrReadOnly, http.StatusForbidden,

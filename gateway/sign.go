@@ -24,10 +24,8 @@ func (g *Gateway) sign(w http.ResponseWriter, r *http.Request, s *submission) er
 	if err := checkText(s); err != nil {
 		return err
 	}
-	if s.parsed.HasID() {
-		if err := g.rules.RequireIDs(r.Context(), g.ledger.Query); err != nil {
-			return err
-		}
+	if err := g.rules.RequireWords(r.Context(), g.ledger.Query, s.parsed); err != nil {
+		return err
 	}
 	if s.key != "" {
 		if s.Request != 0 {

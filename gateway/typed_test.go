@@ -61,10 +61,12 @@ func TestTypedRoutes(t *testing.T) {
 	s.expect("GET /v1/journal?reference=r&at=9", "", 200, `{"index":9,"entries":[]}`)
 
 	const cash = `"balances":[{"account":"cash","kind":"asset","currency":"USD",` +
-		`"balance":"-12.5","book_balance":"12.5"}],"next":null}`
-	s.expect("GET /v1/balances?account=cash&date=2024-01-31", "", 200, `{"index":13,`+cash)
+		`"balance":"-12.5","book_balance":"12.5"`
+	const funds = `,"pending_debits":"0","pending_credits":"0","available":"-12.5"`
+	const end = `}],"next":null}`
+	s.expect("GET /v1/balances?account=cash&date=2024-01-31", "", 200, `{"index":13,`+cash+end)
 	s.expect("GET /v1/balances?account=cas&date=2024-01-31", "", 200, `"balances":[]`)
-	s.expect("GET /v1/balances?account=cash&at=12", "", 200, `{"index":12,`+cash)
+	s.expect("GET /v1/balances?account=cash&at=12", "", 200, `{"index":12,`+cash+funds+end)
 	s.expect("GET /v1/balances?account=cash", "", 200, `"balance":"0"`)
 	s.expect("GET /v1/balances?after=alice", "", 200, `"balances":[{"account":"bob","kind":null`)
 

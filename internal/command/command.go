@@ -70,6 +70,31 @@ func (c Parsed) HasID() bool {
 		func(st journal.Statement) bool { return st.Entry.ID != "" })
 }
 
+// Needs names the first thing in the command's statements that needs juno.RulesAtomic, and is empty
+// if there is none.
+func (c Parsed) Needs() string {
+	if c.Journal == nil {
+		return ""
+	}
+	for i := range c.Journal.Statements {
+		switch st := &c.Journal.Statements[i]; {
+		case st.Entry.ID != "":
+			return "giving a payment_id"
+		case st.Entry.Hold != nil:
+			return "a pending entry"
+		case st.Target != nil:
+			return st.Verb.String()
+		case st.Verb == journal.Reverse && st.Entry.HasPart():
+			return "reversing a part of an entry"
+		case st.Account.Status == journal.StatusBlocked:
+			return "the status blocked"
+		case st.Account.AnyCurrency || len(st.Account.Currencies) > 0:
+			return "the setting currencies"
+		}
+	}
+	return ""
+}
+
 // Members returns the statements that stand for the command in a group: a journal statement as it
 // is, those of a group, or a Do for any other language. A group with a reference, a key or a
 // condition is an error, because its statements would not mean the same without them.

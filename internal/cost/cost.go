@@ -36,6 +36,9 @@ const (
 	densePerByte, shortBytes, likelyFirst = 8, 128, 150
 	// signature is the cost of verifying a cosigner.
 	signature = 1_000
+	// A Capture, an Adjust, a Void or a Tag rewrites an entry that its text only names. amendLikely
+	// is the cost for one of a few postings, and amendMax that for the largest.
+	amendLikely, amendMax = 600, 32_000
 )
 
 // AtomicBudget returns what an atomic batch of n commands may cost. It grows with n, so that a
@@ -117,9 +120,35 @@ func variableDo(text string) bool {
 	return c.Language == juno.LanguageJournal || strings.Contains(text, `\u{`) || Variable(&c)
 }
 
-// Likely returns what a command that is not Variable costs at most, unless it tests large guards
-// or creates an element with every few bytes.
-func Likely(c *juno.Command) int { return likelyFirst + densePerByte*len(c.Text) }
+// Amendments returns how many statements of a command are a Capture, an Adjust, a Void or a Tag.
+// They are not Variable: nearly all cost as little as a Post, and the largest is bounded.
+func Amendments(c *juno.Command) (n int) {
+	text := syntax.SkipBlanks(c.Text)
+	switch {
+	case c.Language != juno.LanguageJournal || strings.HasPrefix(text, "Post"):
+		return 0
+	case syntax.HasLaterVerb(text):
+		return 1
+	}
+	quoted := false
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case quoted && c == '\\':
+			i++
+		case c == '"':
+			quoted = !quoted
+		case !quoted && (c == '{' || c == ';') && syntax.HasLaterVerb(text[i+1:]):
+			n++
+		}
+	}
+	return n
+}
+
+// Likely returns what a command that is not Variable costs at most, unless it tests large guards,
+// creates an element with every few bytes, or amends a large entry.
+func Likely(c *juno.Command) int {
+	return likelyFirst + densePerByte*len(c.Text) + amendLikely*Amendments(c)
+}
 
 // Estimate sums up the most that the commands under one signature can cost. The zero value is
 // that of no command.
@@ -127,7 +156,7 @@ type Estimate struct{ variable, text, guards int64 }
 
 // Add adds a command.
 func (e *Estimate) Add(c *juno.Command) {
-	e.text += int64(len(c.Text) + signature*len(c.Cosigners))
+	e.text += int64(len(c.Text) + signature*len(c.Cosigners) + amendMax*Amendments(c))
 	e.guards += int64(GuardsFirst + GuardsPerByte*len(c.Text))
 	if c.Language == juno.LanguageJournal || strings.Count(c.Text, "->") > 1 {
 		e.text += int64((densePerByte - 1) * max(len(c.Text)-shortBytes, 0))

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -51,6 +52,20 @@ func (s *scanner) deadline(word string, d *Deadline) {
 		s.fail(juno.CodeRange, "want a duration from 1 second to %d days", DeadlineDaysMax)
 	}
 	d.For = n * unitMillis[unit]
+}
+
+// ParseDuration reads what follows the word for, such as 7 days.
+func ParseDuration(text string) (juno.Millis, error) {
+	var d Deadline
+	s := scanner{text: text}
+	s.deadline("for", &d)
+	if s.peek(); s.at < len(text) {
+		s.want("the end of the duration")
+	}
+	if s.err != nil {
+		return 0, errors.New(s.err.Cause)
+	}
+	return d.For, nil
 }
 
 func (s *scanner) time() juno.Millis {

@@ -19,8 +19,10 @@ const variableFirst = cost.Budget / 2 / cost.Program
 // begins the next, so the order is kept. Chosen request numbers cannot be used twice: for them Each
 // cuts small batches.
 func Paced(s *Submission, progress juno.Progress, run Run) []juno.Outcome {
+	amends := func(c juno.Command) bool { return cost.Amendments(&c) > 0 }
 	if s.Mode != juno.Batch || s.First != 0 ||
-		within(s.Commands, variableFirst) == len(s.Commands) {
+		within(s.Commands, variableFirst) == len(s.Commands) &&
+			!slices.ContainsFunc(s.Commands, amends) {
 		return run(s, progress)
 	}
 	outcomes := make([]juno.Outcome, 0, len(s.Commands))

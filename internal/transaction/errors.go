@@ -63,7 +63,8 @@ var refusedStates = map[juno.Code]string{
 	juno.CodeBalance: "23514", juno.CodeCeiling: "23514", juno.CodePeriod: "23514",
 	juno.CodeReference: "23505", juno.CodeReversed: "23505", juno.CodeStatus: "55000",
 	juno.CodeName: "42602", juno.CodeConflict: "40001", juno.CodeQuota: "53100",
-	juno.CodeBatch: "53400", juno.CodeID: "23505",
+	juno.CodeBatch: "53400", juno.CodeID: "23505", juno.CodeExcess: "23514",
+	juno.CodeSettled: "55000", juno.CodeDeadline: "55000",
 }
 
 // codeGas refuses a command that runs out of gas. gasUsedUp is its message if several writes have

@@ -24,14 +24,24 @@ type Write struct {
 // Post returns the command that posts an entry.
 func Post(e juno.JournalEntry) Write {
 	var b builder
-	st := journal.Statement{Verb: journal.Post, Entry: b.header(&e)}
-	if len(e.Postings) == 0 {
+	return b.write(b.post(&e))
+}
+
+func (b *builder) post(e *juno.JournalEntry) journal.Statement {
+	st := journal.Statement{Verb: journal.Post, Entry: b.header(e)}
+	st.Entry.Postings = b.postings(e.Postings)
+	return st
+}
+
+// postings converts postings that have to balance.
+func (b *builder) postings(given []juno.Posting) (all []journal.Posting) {
+	if len(given) == 0 {
 		b.fail(juno.CodeSyntax, "postings", "an entry has at least one")
 	}
-	for i, p := range e.Postings {
-		st.Entry.Postings = append(st.Entry.Postings, b.posting(fmt.Sprintf("postings[%d]", i), p))
+	for i, p := range given {
+		all = append(all, b.posting(fmt.Sprintf("postings[%d]", i), p))
 	}
-	switch currency, excess, err := journal.Imbalance(st.Entry.Postings); {
+	switch currency, excess, err := journal.Imbalance(all); {
 	case err != nil:
 		b.fail(juno.CodeNumSize, "postings", "the sum in %s: %v", currency, err)
 	case excess.Sign() > 0:
@@ -40,7 +50,7 @@ func Post(e juno.JournalEntry) Write {
 		b.fail(juno.CodeBalance, "postings", "credits exceed debits by %s %s", excess.Neg(),
 			currency)
 	}
-	return b.write(st)
+	return all
 }
 
 // Reverse returns the command that reverses the entry with a reference. e describes the reversal.
@@ -54,24 +64,29 @@ func Reverse(reference string, e juno.JournalEntry) Write {
 	return b.write(st)
 }
 
-// OpenAccount returns the command that opens an account.
-func OpenAccount(name string, s juno.AccountSettings) Write {
+// OpenAccount returns the command that opens an account. Its currencies, if any are given, are
+// codes or the single word AnyCurrency.
+func OpenAccount(name string, s juno.AccountSettings, currencies ...string) Write {
 	var b builder
 	if s.Status != "" {
 		b.fail(juno.CodeSyntax, "status", "a new account is open")
 	}
-	return b.write(journal.Statement{Verb: journal.Open, Account: b.settings(name, &s)})
+	return b.write(journal.Statement{Verb: journal.Open, Account: b.settings(name, &s, currencies)})
 }
 
-// SetAccount returns the command that changes an account.
-func SetAccount(name string, s juno.AccountSettings) Write {
+// AnyCurrency stands for all currencies.
+const AnyCurrency = "any"
+
+// SetAccount returns the command that changes an account. Currencies are as for OpenAccount.
+func SetAccount(name string, s juno.AccountSettings, currencies ...string) Write {
 	var b builder
 	if s.Owner != "" {
 		b.fail(juno.CodeSyntax, "owner", "it is set when an account is opened")
 	}
-	a := b.settings(name, &s)
+	a := b.settings(name, &s, currencies)
 	if a.Status == 0 && a.Kind == 0 && !a.ChangesLimits() && len(a.Tags) == 0 {
-		b.fail(juno.CodeSyntax, "settings", "want a status, a kind, a floor, a ceiling or tags")
+		b.fail(juno.CodeSyntax, "settings", "want a status, a kind, a floor, a ceiling, "+
+			"currencies or tags")
 	}
 	return b.write(journal.Statement{Verb: journal.SetAccount, Account: a})
 }
@@ -114,8 +129,9 @@ func (b *builder) write(st journal.Statement) Write {
 		return Write{err: b.err}
 	}
 	c := command.Of(st)
-	// The parser of the ledger owns the limits of tags and currencies, and the words for them.
-	if len(st.Entry.Tags) > 0 || st.Verb == journal.Open || st.Verb == journal.SetAccount {
+	// The parser of the ledger owns the limits of tags and currencies, which clauses a verb takes,
+	// and the words for them.
+	if st.Verb != journal.Post || len(st.Entry.Tags) > 0 || st.Entry.Hold != nil {
 		if _, err := journal.Parse(c.Text); err != nil {
 			b.err = &juno.RefusalError{Code: err.Code, Message: err.Cause}
 		}
@@ -153,17 +169,25 @@ func (b *builder) posting(field string, p juno.Posting) journal.Posting {
 	}
 }
 
-func (b *builder) settings(name string, s *juno.AccountSettings) journal.Settings {
+func (b *builder) settings(
+	name string, s *juno.AccountSettings, currencies []string,
+) journal.Settings {
 	a := journal.Settings{
 		Name:      b.name("name", name),
 		Kind:      oneOf(b, "kind", s.Kind, journal.Expense),
-		Status:    oneOf(b, "status", s.Status, journal.StatusClosed),
+		Status:    oneOf(b, "status", s.Status, journal.StatusBlocked),
 		FloorNone: s.Floor.None, FloorZero: s.Floor.Zero, CeilingNone: s.Ceiling.None,
 		Floors: b.limits("floor", s.Floor), Ceilings: b.limits("ceiling", s.Ceiling),
 		Tags: b.tags(s.Tags),
 	}
 	if s.Owner != "" {
 		a.Owner = b.name("owner", s.Owner)
+	}
+	a.AnyCurrency = slices.Equal(currencies, []string{AnyCurrency})
+	if !a.AnyCurrency {
+		for _, code := range slices.Sorted(slices.Values(currencies)) {
+			a.Currencies = append(a.Currencies, b.currency("currencies", code))
+		}
 	}
 	if s.Floor.None && s.Floor.Zero {
 		b.fail(juno.CodeSyntax, "floor", "want none or zero, not both")

@@ -42,12 +42,20 @@ const PageBalances = 1000
 
 // Balances returns a page of balances.
 func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.BalancePage, error) {
-	text := "SELECT name AS account, kind, currency, balance, book_balance FROM accounts " +
-		"WHERE currency IS NOT NULL AND name > ?"
+	page, _, err := balances(ctx, query, q, "")
+	return page, err
+}
+
+// balances also returns the row of each balance. Without a date it ends with more columns.
+func balances(ctx context.Context, query Query, q juno.BalanceQuery, more string) (
+	page juno.BalancePage, rows [][]juno.Value, err error,
+) {
+	text := "SELECT name AS account, kind, currency, balance, book_balance" + more +
+		" FROM accounts WHERE currency IS NOT NULL AND name > ?"
 	if q.Date != "" {
 		date, err := journal.ParseDate(q.Date)
 		if err != nil {
-			return juno.BalancePage{}, invalid("date", err)
+			return page, nil, invalid("date", err)
 		}
 		text = "SELECT account, kind, currency, -net_debit, book_balance FROM balances('" +
 			date.String() + "') WHERE account > ?"
@@ -57,9 +65,6 @@ func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.Balan
 	one := func(at juno.Index, account string) ([][]juno.Value, juno.Index, error) {
 		return query.all(ctx, at, text+" AND account = ?"+order, after, juno.TextValue(account))
 	}
-	var page juno.BalancePage
-	var rows [][]juno.Value
-	var err error
 	if q.Account != "" {
 		rows, page.Index, err = one(q.At, q.Account)
 	} else {
@@ -85,9 +90,9 @@ func Balances(ctx context.Context, query Query, q juno.BalanceQuery) (juno.Balan
 		})
 	}
 	if err != nil {
-		return juno.BalancePage{}, err
+		return juno.BalancePage{}, nil, err
 	}
-	return page, nil
+	return page, rows, nil
 }
 
 // amountOf reads a cell, and adds a failure to err.
@@ -101,7 +106,7 @@ func amountOf(v juno.Value, err *error) juno.Amount {
 
 // Lookup returns the entries with a reference in the order of the log, and the index at which they
 // were read. Without a client it returns those of all clients. The reference of a group stands for
-// all its entries.
+// all its entries. The error is juno.ErrPending if only a pending entry has the reference.
 func Lookup(ctx context.Context, query Query, reference, client string, at juno.Index) (
 	found []juno.PostedEntry, read juno.Index, err error,
 ) {
@@ -112,8 +117,10 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 	if err != nil {
 		return nil, 0, err
 	}
+	pending := false
 	for _, use := range uses {
-		entries, err := entriesAt(ctx, query, juno.Index(use[0].Integer), read)
+		index := juno.Index(use[0].Integer)
+		entries, err := entriesAt(ctx, query, index, read)
 		if refused := (*juno.QueryError)(nil); errors.As(err, &refused) {
 			err = invalid(fmt.Sprintf("entry %d has the reference", use[0].Integer),
 				errors.New(refused.Message))
@@ -121,14 +128,23 @@ func Lookup(ctx context.Context, query Query, reference, client string, at juno.
 		if err != nil {
 			return nil, 0, err
 		}
-		named := func(e juno.PostedEntry) bool { return e.Reference == reference }
-		if i := slices.IndexFunc(entries, named); i >= 0 {
-			entries = entries[i : i+1]
+		entries, holds, err := namedBy(ctx, query, reference, index, read, entries)
+		if err != nil {
+			return nil, 0, err
 		}
-		found = append(found, entries...)
+		found, pending = append(found, entries...), pending || holds
 	}
-	return found, read, nil
+	if len(found) == 0 && !pending {
+		pending, err = seesPending(ctx, query, reference, client, read)
+	}
+	if len(found) == 0 && pending {
+		err = fmt.Errorf("%q: %w", reference, juno.ErrPending)
+	}
+	return found, read, err
 }
+
+// byReference selects a reference of one client, or of all if that is empty.
+const byReference = " WHERE reference = ?1 AND ?2 IN ('', actor)"
 
 // usesOf returns the log indexes at which a reference was used. A limited reader has the references
 // of its own client, if it has one, and those of the entries that post to its accounts.
@@ -136,10 +152,9 @@ func usesOf(ctx context.Context, query Query, at juno.Index, args ...juno.Value)
 	[][]juno.Value, juno.Index, error,
 ) {
 	const (
-		match = " WHERE reference = ?1 AND ?2 IN ('', actor)"
 		// This table is complete even where the log is not, so a used reference is never missed.
-		used   = "SELECT log_index FROM entry_references" + match
-		posted = "SELECT DISTINCT log_index FROM journal" + match
+		used   = "SELECT log_index FROM entry_references" + byReference
+		posted = "SELECT DISTINCT log_index FROM journal" + byReference
 		order  = " ORDER BY log_index"
 	)
 	if !scope.From(ctx).Limited() {

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"juno"
+	"juno/internal/command"
 )
 
 // Rules remembers the rules version of a ledger, which never falls. The zero value knows nothing
@@ -47,23 +48,25 @@ func (r *Rules) At(ctx context.Context, query Query, at juno.Index) (uint8, erro
 // RequireAtomic returns a *juno.RefusalError unless the ledger has atomic batches. Nodes of earlier
 // releases cannot read the head of one, so they would not even refuse it by its numbers.
 func (r *Rules) RequireAtomic(ctx context.Context, query Query) error {
-	has, err := r.reach(ctx, query, juno.RulesAtomic)
-	if err != nil || has {
-		return err
-	}
-	return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
-		"an atomic batch needs rules version %d: run juno upgrade", juno.RulesAtomic)}
+	return r.requireAtomic(ctx, query, "an atomic batch")
 }
 
-// RequireIDs returns a *juno.RefusalError unless the ledger has payment ids. Under earlier rules an
-// id would be logged as a syntax error.
-func (r *Rules) RequireIDs(ctx context.Context, query Query) error {
+func (r *Rules) requireAtomic(ctx context.Context, query Query, what string) error {
 	has, err := r.reach(ctx, query, juno.RulesAtomic)
 	if err != nil || has {
 		return err
 	}
 	return &juno.RefusalError{Code: juno.CodeLanguage, Message: fmt.Sprintf(
-		"giving a payment_id needs rules version %d: run juno upgrade", juno.RulesAtomic)}
+		"%s needs rules version %d: run juno upgrade", what, juno.RulesAtomic)}
+}
+
+// RequireWords returns a *juno.RefusalError if a command has words of rules version 4 and the
+// ledger has earlier rules, under which it would be logged as a syntax error.
+func (r *Rules) RequireWords(ctx context.Context, query Query, c command.Parsed) error {
+	if what := c.Needs(); what != "" {
+		return r.requireAtomic(ctx, query, what)
+	}
+	return nil
 }
 
 // Require returns a *juno.RefusalError unless the ledger has rules version 3. Under earlier rules a
@@ -98,8 +101,8 @@ func (w Write) Send(ctx context.Context, to Submitter, query Query, rules *Rules
 	if w.command.Language == juno.LanguageJournal {
 		err = rules.Require(ctx, query)
 	}
-	if err == nil && w.command.HasID() {
-		err = rules.RequireIDs(ctx, query)
+	if err == nil {
+		err = rules.RequireWords(ctx, query, w.command)
 	}
 	if err == nil {
 		err = checkSize(text)

@@ -87,16 +87,22 @@ func (c *constants) value(e *parse.Expr) (v juno.Value, ok bool) {
 // param returns an argument. In a CALL no column says that a text is a time, but its declared type
 // may.
 func (c *constants) param(e *parse.Expr) (juno.Value, bool) {
-	i := c.argOf[e]
-	v := c.args[i].Value
+	v := c.args[c.argOf[e]].Value
 	if c.inProgram && v.Kind == juno.Text {
-		if declared := strings.Split(c.Settings.Parameters, ","); i < len(declared) {
-			if t := types.Named(declared[i]); t == types.Timestamptz || t == types.Timestamp {
-				return c.instant(v.Text, t, types.Modifier{}, e.Start)
-			}
+		if t := c.declared(e); t == types.Timestamptz || t == types.Timestamp {
+			return c.instant(v.Text, t, types.Modifier{}, e.Start)
 		}
 	}
 	return v, true
+}
+
+// declared returns the type that the statement declares for a parameter, and 0 for anything else.
+func (c *constants) declared(e *parse.Expr) types.Type {
+	names := strings.Split(c.Settings.Parameters, ",")
+	if i, isParameter := c.argOf[e]; isParameter && i < len(names) {
+		return types.Named(names[i])
+	}
+	return 0
 }
 
 // amount reads a number, which may have an exponent.

@@ -47,7 +47,8 @@ func (p *parser) commandValue() *callNode {
 	case t.Kind == parse.TokenPiece:
 		return nil
 	case t.Kind != parse.TokenWord, p.IsWord(0, "null"), p.IsWord(0, "cast") && p.IsSymbol(1, "("),
-		p.Source(t) == "DATE" && p.PeekAt(1).Kind == parse.TokenString:
+		p.Source(t) == "DATE" && p.PeekAt(1).Kind == parse.TokenString,
+		p.IsWord(-1, "until") && (p.IsWord(0, "timestamp") || p.IsWord(0, "timestamptz")):
 		return &callNode{expr: p.ReadOperand()}
 	case p.IsWord(-1, "run"):
 		return p.callArgument()
@@ -86,7 +87,7 @@ func failInvalid(e *journal.Error) {
 // useKinds are the kinds that drivers are told. A date is a text, as in an INSERT.
 var useKinds = map[journal.Use]juno.ValueKind{
 	journal.AsText: juno.Text, journal.AsWord: juno.Text, journal.AsDate: juno.Text,
-	journal.AsAmount: juno.Exact, journal.AsCount: juno.Integer,
+	journal.AsAmount: juno.Exact, journal.AsCount: juno.Integer, journal.AsTime: juno.Instant,
 }
 
 // noteKinds adds what the values are used as.
@@ -114,6 +115,9 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 	if as == journal.AsProgram {
 		return b.program(offset)
 	}
+	if as == journal.AsTime {
+		return b.time(offset)
+	}
 	v := b.value(offset)
 	switch {
 	case v.Kind == juno.Null:
@@ -133,6 +137,32 @@ func (b boundValues) Text(offset int, as journal.Use) string {
 		return plain
 	}
 	return v.Text
+}
+
+// time returns a deadline. It reads the text under a cast itself, because the cast would give a
+// time without a zone that of the session, and a date its midnight.
+func (b boundValues) time(offset int) string {
+	e := b.values[offset].expr
+	other := false // a cast to a type that is neither a time nor a text
+	for ; e != nil && e.Op == parse.OpCast && !e.Type.Array; e = e.Args[0] {
+		t := types.Named(e.Type.Name)
+		kind := castKinds[t]
+		other = other || t == types.Date || kind != juno.Instant && kind != juno.Text
+	}
+	b.value(offset) // refuses what is no constant
+	v, _ := b.constants.value(e)
+	switch {
+	case other || b.constants.declared(e) == types.Date:
+	case v.Kind == juno.Instant:
+		return juno.Millis(v.Integer).String()
+	case v.Kind == juno.Text:
+		if _, err := journal.ParseTime(v.Text); err != nil {
+			parse.Fail("22007", offset, "", "%v", err)
+		}
+		return v.Text
+	}
+	parse.Fail("22007", offset, "", "want a time with its zone, such as '2027-01-08T12:00:00Z'")
+	return ""
 }
 
 func (b boundValues) program(offset int) string {

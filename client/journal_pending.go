@@ -1,0 +1,76 @@
+package client
+
+import (
+	"context"
+
+	"juno"
+	"juno/internal/typed"
+)
+
+// PostPending reserves the money of an entry, which needs a Reference and has no ID or Date. It
+// changes no balance.
+//
+// Like Capture, Adjust, Void, Refund, Tag and SetCurrencies it needs juno.RulesAtomic, and returns
+// what Post returns.
+func (c *Client) PostPending(
+	ctx context.Context, entry juno.JournalEntry, hold juno.Hold,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.PostPending(entry, hold))
+}
+
+// Capture posts the pending entry with a reference: all of it, or the part that a gives.
+func (c *Client) Capture(
+	ctx context.Context, reference string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Capture(reference, a))
+}
+
+// Adjust changes the amount or the deadline of the pending entry with a reference.
+func (c *Client) Adjust(
+	ctx context.Context, reference string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Adjust(reference, a))
+}
+
+// Void releases all that is left of the pending entry with a reference.
+func (c *Client) Void(
+	ctx context.Context, reference string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Void(reference, a))
+}
+
+// Refund reverses a part of this client's entry with a reference. a has an amount, or postings
+// with the sides of the refund. Refunds never exceed their entry.
+func (c *Client) Refund(
+	ctx context.Context, reference string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Refund(reference, a))
+}
+
+// Tag sets a tag of the journal entry or pending entry with a reference. An empty value removes it.
+func (c *Client) Tag(
+	ctx context.Context, reference, key, value string, a juno.Amendment,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.Tag(reference, key, value, a))
+}
+
+// SetCurrencies limits an account to some currencies. The single word "any" lifts the limit.
+func (c *Client) SetCurrencies(
+	ctx context.Context, name string, currencies ...string,
+) (juno.Outcome, error) {
+	return c.sendTyped(ctx, typed.SetAccount(name, juno.AccountSettings{}, currencies...))
+}
+
+// LookupPending returns the pending entry that a client placed under a reference, in any state;
+// none if there never was one. The empty client stands for all clients.
+func (c *Client) LookupPending(
+	ctx context.Context, reference, client string,
+) ([]juno.PendingEntry, error) {
+	entries, _, err := c.rules.LookupPending(ctx, c.queryTyped, reference, client, 0)
+	return entries, err
+}
+
+// Funds returns the balances of an account with what is pending and what is available.
+func (c *Client) Funds(ctx context.Context, account string) ([]juno.Funds, error) {
+	return c.rules.FundsOf(ctx, c.queryTyped, account)
+}

@@ -1,0 +1,179 @@
+package gateway
+
+import (
+	"cmp"
+	"net/http"
+	"time"
+
+	"juno"
+	"juno/internal/typed"
+)
+
+// Pending entries and refunds have routes of their own. As fields of the routes for entries and
+// reversals, one that got lost would move money at once, or all of it.
+
+type deadlineJSON struct {
+	Until optional `json:"until"`
+	For   optional `json:"for"`
+}
+
+func (d *deadlineJSON) deadline() (time.Time, time.Duration, error) {
+	until, after, err := typed.ParseDeadline(d.Until.text, d.For.text)
+	return until, after, cmp.Or(notEmpty(map[string]optional{"until": d.Until, "for": d.For}), err)
+}
+
+// postPending is POST /v1/pending.
+func (g *Gateway) postPending(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		journalEntryJSON
+		deadlineJSON
+		Holder    optional `json:"holder"`
+		Scheduled bool     `json:"scheduled"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	entry, errEntry := body.whole()
+	until, after, err := body.deadline()
+	err = cmp.Or(errEntry, err, notEmpty(map[string]optional{"holder": body.Holder}))
+	if err != nil {
+		return err
+	}
+	return g.signTyped(w, r, typed.PostPending(entry, juno.Hold{
+		Holder: body.Holder.text, Until: until, For: after, Scheduled: body.Scheduled,
+	}))
+}
+
+// amendmentJSON is a request about an earlier entry.
+type amendmentJSON struct {
+	journalEntryJSON
+	deadlineJSON
+	Entry    string   `json:"entry"`
+	Of       optional `json:"of"`
+	Amount   optional `json:"amount"`
+	Currency optional `json:"currency"`
+	Keep     bool     `json:"keep"`
+}
+
+func (j *amendmentJSON) amendment() (juno.Amendment, error) {
+	e, errEntry := j.whole()
+	until, after, errDeadline := j.deadline()
+	a := juno.Amendment{
+		Of: j.Of.text, Reference: e.Reference, Memo: e.Memo, ID: e.ID, Date: e.Date, Tags: e.Tags,
+		Currency: j.Currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
+	}
+	empty := notEmpty(map[string]optional{"of": j.Of, "amount": j.Amount, "currency": j.Currency})
+	if err := cmp.Or(errEntry, errDeadline, empty); err != nil {
+		return a, err
+	}
+	if j.Amount.given != j.Currency.given {
+		return a, bad("Want both amount and currency, or neither", "")
+	}
+	var err error
+	if a.Amount, err = juno.ParseAmount(cmp.Or(j.Amount.text, "0")); err != nil {
+		return a, bad("amount: "+err.Error(), "")
+	}
+	return a, nil
+}
+
+// amending returns the route that submits the command of an amendment.
+func (g *Gateway) amending(
+	write func(reference string, a juno.Amendment) typed.Write,
+) func(http.ResponseWriter, *http.Request) error {
+	return func(w http.ResponseWriter, r *http.Request) error {
+		var body amendmentJSON
+		if err := readStrict(r, &body); err != nil {
+			return err
+		}
+		a, err := body.amendment()
+		if err != nil {
+			return err
+		}
+		return g.signTyped(w, r, write(body.Entry, a))
+	}
+}
+
+// tag is POST /v1/journal/tags.
+func (g *Gateway) tag(w http.ResponseWriter, r *http.Request) error {
+	var body struct {
+		amendmentJSON
+		Key   string   `json:"key"`
+		Value optional `json:"value"`
+	}
+	if err := readStrict(r, &body); err != nil {
+		return err
+	}
+	a, err := body.amendment()
+	if err != nil {
+		return err
+	}
+	if !body.Value.given {
+		return bad("value: want a string", "An empty value removes a tag.")
+	}
+	return g.signTyped(w, r, typed.Tag(body.Entry, body.Key, body.Value.text, a))
+}
+
+// pendingJSON is an entry in the answer of GET /v1/pending.
+type pendingJSON struct {
+	Index       juno.Index           `json:"index"`
+	Client      *string              `json:"client"`
+	Reference   string               `json:"reference"`
+	Holder      *string              `json:"holder"`
+	State       string               `json:"state"`
+	Scheduled   bool                 `json:"scheduled"`
+	ExpiresAt   *string              `json:"expires_at"`
+	Memo        *string              `json:"memo"`
+	Tags        map[string]string    `json:"tags"`
+	CommittedAt string               `json:"committed_at"`
+	EndedIndex  *juno.Index          `json:"ended_index"`
+	Code        *juno.Code           `json:"code"`
+	Postings    []pendingPostingJSON `json:"postings"`
+}
+
+type pendingPostingJSON struct {
+	Account  string    `json:"account"`
+	Side     juno.Side `json:"side"`
+	Currency string    `json:"currency"`
+	Amount   string    `json:"amount"`
+	Captured string    `json:"captured"`
+	Released string    `json:"released"`
+}
+
+// lookupPending is GET /v1/pending?reference=R[&client=C].
+func (g *Gateway) lookupPending(w http.ResponseWriter, r *http.Request) error {
+	given, at, err := readParameters(r, "reference", "client")
+	if err != nil {
+		return err
+	}
+	if !given.Has("reference") {
+		return bad("Want the parameter reference",
+			"POST /v1/query reads the table pending_entries.")
+	}
+	found, index, err := g.rules.LookupPending(r.Context(), g.queryOf(w, r),
+		given.Get("reference"), given.Get("client"), at)
+	if err != nil {
+		return err
+	}
+	entries := make([]pendingJSON, len(found))
+	for i, e := range found {
+		postings := make([]pendingPostingJSON, len(e.Postings))
+		for j, p := range e.Postings {
+			postings[j] = pendingPostingJSON{
+				p.Account, p.Side, p.Currency, p.Amount.String(), p.Captured.String(),
+				p.Released.String(),
+			}
+		}
+		entries[i] = pendingJSON{
+			e.Index, orNull(e.Client), e.Reference, orNull(e.Holder), e.State, e.Scheduled, nil,
+			orNull(e.Memo), e.Tags, e.CommittedAt.String(), orNull(e.EndedIndex), orNull(e.Code),
+			postings,
+		}
+		if e.ExpiresAt != 0 {
+			entries[i].ExpiresAt = new(e.ExpiresAt.String())
+		}
+	}
+	return answerJSON(w, http.StatusOK, struct {
+		Index   juno.Index    `json:"index"`
+		Entries []pendingJSON `json:"entries"`
+	}{index, entries})
+}
