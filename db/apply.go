@@ -282,8 +282,8 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 	}
 	// Every dated entry asks for the closed period, which many ledgers never have, and every
 	// payment of an account with pending entries for its sums.
-	kind := state.KindOf(key)
-	if err == nil && (value != nil || kind == journal.BooksKind || kind == journal.PendingKind) {
+	if err == nil && (value != nil || state.KindOf(key) == journal.BooksKind ||
+		bytes.HasPrefix(key, []byte(journal.HeldPrefix))) {
 		cache.put(key, value, 0)
 	}
 	return value, err

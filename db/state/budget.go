@@ -93,6 +93,16 @@ func (r *run) passes(g *hopper.Guard, signers []hopper.Signer) (bool, error) {
 	return out.Value == hopper.Bool(true), nil
 }
 
+// chargeElement accounts for an element that a statement reads and writes again. A short group
+// could otherwise do so with a large one thousands of times.
+func (r *run) chargeElement(value []byte) error {
+	if r.cost += int64(len(value) / writtenBytesPerUnit); r.cost > cost.Budget {
+		return refuse(hopper.CodeGas, "the earlier entries that the command changes need more "+
+			"than %d gas: change fewer in one group", cost.Budget)
+	}
+	return nil
+}
+
 // chargeReversal accounts for postings that come from the state and not from the text.
 func (r *run) chargeReversal(postings []journal.Posting) {
 	n := int64(postingCost * len(postings))

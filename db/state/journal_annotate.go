@@ -19,12 +19,7 @@ func (j *journalRun) annotate(t *journal.Target, tag journal.Tag) error {
 	if err := j.checkTaggable(name); err != nil {
 		return err
 	}
-	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, name.Reference, name.Client)
-	before, err := j.view.Get(key)
-	if err != nil {
-		return err
-	}
-	all, err := journal.ParseAnnotations(before)
+	all, before, err := j.annotations(name)
 	if err != nil {
 		return err
 	}
@@ -34,13 +29,33 @@ func (j *journalRun) annotate(t *journal.Target, tag journal.Tag) error {
 		return refuse(juno.CodeSize, "Tag sets or removes at most %d keys of one entry",
 			journal.TagsMax)
 	}
-	j.m.staged.put(key, before, journal.AppendAnnotations(j.m.value[:0], all))
+	j.m.staged.put(j.annotationsKey(name), before, journal.AppendAnnotations(j.m.value[:0], all))
 	return nil
+}
+
+func (r *run) annotationsKey(n journal.Name) []byte {
+	return journal.AppendPairKey(r.m.key[:0], journal.AnnotationsPrefix, n.Reference, n.Client)
+}
+
+// annotations returns what Tag has set on an entry, and its element.
+func (r *run) annotations(n journal.Name) ([]journal.Annotation, []byte, error) {
+	value, err := r.view.Get(r.annotationsKey(n))
+	if err == nil {
+		err = r.chargeElement(value)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	all, err := journal.ParseAnnotations(value)
+	return all, value, err
 }
 
 // checkTaggable refuses a reference of which no table would show the tags.
 func (j *journalRun) checkTaggable(q journal.Name) error {
-	ref, _, err := j.referenceOf(q.Reference, q.Client)
+	ref, value, err := j.referenceOf(q.Reference, q.Client)
+	if err == nil {
+		err = j.chargeElement(value)
+	}
 	switch {
 	case err != nil:
 		return err
@@ -50,7 +65,7 @@ func (j *journalRun) checkTaggable(q journal.Name) error {
 	case len(ref.Postings) > 0:
 		return nil
 	}
-	if p, err := j.pendingEntry(q); p != nil || err != nil {
+	if p, err := j.view.Get(j.pendingKey(q)); p != nil || err != nil {
 		return err
 	}
 	return refuse(juno.CodeReference, "%q is neither a journal entry with postings nor a pending "+

@@ -49,10 +49,10 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 		return nil, j.refuseIrreversible(name)
 	}
 	var postings []journal.Posting
-	if e.HasPart() {
-		postings, err = j.reversePart(name, ref, e)
-	} else {
+	if !e.HasPart() {
 		postings, err = j.reverseRest(name, ref)
+	} else if err = j.chargeElement(before); err == nil {
+		postings, err = j.reversePart(name, ref, e)
 	}
 	if err == nil {
 		j.rewriteReference(name, j.client, before, ref)
@@ -80,10 +80,12 @@ func (j *journalRun) reverseRest(name string, ref *journal.Reference) ([]journal
 	all := j.takeBack(ref)
 	for _, name := range ref.Members {
 		member, before, err := j.reference(name)
+		if err == nil {
+			err = j.chargeElement(before)
+		}
 		if err != nil {
 			return nil, err
 		}
-		j.cost += scannedCost
 		if member.ReversedBy == 0 {
 			all = append(all, j.takeBack(member)...)
 			j.rewriteReference(name, j.client, before, member)

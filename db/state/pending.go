@@ -105,6 +105,9 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 			name.Client, name.Reference, advice)
 	}
 	j.cost += int64(scannedCost * len(p.Postings))
+	if err := j.chargeElement(p.before); err != nil {
+		return err
+	}
 	switch st.Verb {
 	case journal.Capture:
 		err = j.capture(i, p, st)
@@ -203,6 +206,9 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) error 
 		part, err = j.partOf(p.name.Reference, p.Postings, &st.Entry)
 	}
 	if err == nil {
+		err = j.inheritTags(p, &st.Entry)
+	}
+	if err == nil {
 		err = j.payPending(p, part, &st.Entry)
 	}
 	if err != nil {
@@ -221,6 +227,23 @@ func (j *journalRun) capture(i int, p *pendingEntry, st *effects.Applied) error 
 	return j.record(i, st.Recorded())
 }
 
+// inheritTags gives a capture the tags that its pending entry has now, besides its own.
+func (j *journalRun) inheritTags(p *pendingEntry, e *journal.Entry) error {
+	later, _, err := j.annotations(p.name)
+	if err != nil {
+		return err
+	}
+	tags := p.Tags
+	for _, a := range later {
+		tags = journal.MergeTags(tags, []journal.Tag{a.Tag})
+	}
+	if e.Tags = journal.MergeTags(tags, e.Tags); len(e.Tags) > journal.TagsMax {
+		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags; "+
+			"tag KEY \"\" leaves one out", p.name.Reference, journal.TagsMax)
+	}
+	return nil
+}
+
 // payPending moves a part of what is pending, and makes e its journal entry. The funds and the room
 // were reserved, so only the status of an account can forbid that. After a refusal nothing is
 // written.
@@ -229,12 +252,7 @@ func (r *run) payPending(p *pendingEntry, part []journal.Posting, e *journal.Ent
 	if err := deduct(p.name.Reference, left, part, "pending"); err != nil {
 		return err
 	}
-	e.Postings = journal.WithoutZeros(part)
-	e.Memo, e.Tags = cmp.Or(e.Memo, p.Memo), journal.MergeTags(p.Tags, e.Tags)
-	if len(e.Tags) > journal.TagsMax {
-		return refuse(juno.CodeSize, "with those of %q the entry has more than %d tags",
-			p.name.Reference, journal.TagsMax)
-	}
+	e.Postings, e.Memo = journal.WithoutZeros(part), cmp.Or(e.Memo, p.Memo)
 	var sum sums
 	r.m.slots = r.m.slots[:0]
 	for _, l := range e.Postings {

@@ -121,6 +121,7 @@ func (r *run) endDue(p *pendingEntry) error {
 	st, state := effects.Ended(journal.Expire, p.name), journal.StateExpired
 	if p.Scheduled {
 		capture := effects.Ended(journal.Capture, p.name)
+		capture.Entry.Tags = p.Tags // later ones are under its reference already
 		err := r.payPending(p, slices.Clone(p.Postings), &capture.Entry)
 		if err == nil {
 			st, state, err = capture, journal.StateCaptured, r.notePosted(p.name, &capture.Entry)

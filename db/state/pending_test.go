@@ -167,3 +167,27 @@ func TestPendingLimits(t *testing.T) {
 	try(`Tag "r" "more" "v"`, juno.CodeSize)
 	try(`Tag "r" "k0" "other"`, "")
 }
+
+func TestCaptureInheritsTheTagsOfNow(t *testing.T) {
+	l := books(t, juno.RulesAtomic)
+	l.send("ops", `Group { Open "a" floor none; Open "b";
+		Post ref "r" tag "a" "1" tag "b" "1" tag "c" "1" pending debit "a" 1 USD, credit "b" 1 USD;
+		Tag "r" "a" "2"; Tag "r" "b" "" }`)
+	const capture = `Capture "r" tag "d" "3"`
+	result := l.send("ops", capture)
+	did, err := effects.Executed(capture, &result, verbOf)
+	if err != nil || fmt.Sprint(did[0].Entry.Tags) != "[{a 2} {c 1} {d 3}]" {
+		t.Errorf("%+v, %v", did, err)
+	}
+}
+
+func TestAGroupRewritesALargeEntryOnlySoOften(t *testing.T) {
+	l := books(t, juno.RulesAtomic)
+	l.send("ops", `Group { Open "a" floor none; Open "b" }`)
+	l.send("ops", `Post ref "r" memo "`+strings.Repeat("m", 60_000)+
+		`" pending debit "a" 9 USD, credit "b" 9 USD`)
+	r := l.send("ops", "Group { "+strings.Repeat(`Adjust "r" amount 1 USD; `, 2000)+"}")
+	if r.Code != "E-GAS" {
+		t.Errorf("%s %s", r.Code, r.Message)
+	}
+}
