@@ -37,8 +37,8 @@ type builder struct {
 // build calls visit with each entry, which has no reference yet.
 func (f *File) build(visit func(*builder) error) error { return f.buildRows(f.order, nil, visit) }
 
-// buildRows is build for some rows, in which the cells with some values are rounded.
-func (f *File) buildRows(indexes []int32, rounded []string, visit func(*builder) error) error {
+// buildRows is build for some rows, which edit changes first unless it is nil.
+func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) error) error {
 	b := &builder{File: f, visit: visit}
 	add := map[Shape]func(*row) error{
 		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
@@ -48,7 +48,9 @@ func (f *File) buildRows(indexes []int32, rounded []string, visit func(*builder)
 		if err := f.rows.read(int(i), &r); err != nil {
 			return err
 		}
-		f.round(&r, rounded)
+		if edit != nil {
+			edit(&r)
+		}
 		if err := add(&r); err != nil {
 			return err
 		}

@@ -71,6 +71,11 @@ func (f *File) Identities(e *Entry) Identities {
 // Description returns the memo without the notes.
 func (e *Entry) Description() string { return e.Memo[:e.described] }
 
+// HasNotes reports whether the file has a column of notes, which people change between downloads.
+func (f *File) HasNotes() bool {
+	return slices.ContainsFunc(f.texts, func(i int) bool { return f.columns[i].role == roleNote })
+}
+
 // Descriptions yields what the Description of an entry with a memo can be, the longest first.
 func Descriptions(memo string) iter.Seq[string] {
 	return func(yield func(string) bool) {

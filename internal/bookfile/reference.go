@@ -47,6 +47,7 @@ func (f *File) surveyIDs() error {
 	seen := map[uint64]first{}
 	var h hasher
 	unique, numbers, low, high := true, true, 2, 0
+	further := map[[2]uint64]uint32{} // the lines of the other contents of an id
 	noted := false
 	err := f.build(func(b *builder) error {
 		if b.id == "" {
@@ -60,15 +61,25 @@ func (f *File) surveyIDs() error {
 		earlier, repeated := seen[key]
 		if !repeated {
 			seen[key] = this
-		} else if unique = false; earlier.content == this.content && f.has(roleID) {
+			return nil
+		}
+		unique = false
+		both := [...]uint64{key, binary.BigEndian.Uint64(content[:])}
+		equal := further[both]
+		if earlier.content == this.content {
+			equal = earlier.line
+		}
+		further[both] = this.line
+		switch {
+		case equal != 0 && f.has(roleID):
 			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
-				"one, or ignore the column with --columns if both count", earlier.line)
-		} else if f.has(roleID) {
+				"one, or ignore the column with --columns if both count", equal)
+		case f.has(roleID):
 			f.repeatedIDs[strings.Clone(b.id)] = true
-		} else if earlier.content == this.content && !noted {
+		case equal != 0 && !noted:
 			noted = true
 			f.note("line %d has the same reference and content as line %d, and both are posted",
-				this.line, earlier.line)
+				this.line, equal)
 		}
 		return nil
 	})

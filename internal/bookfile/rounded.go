@@ -119,7 +119,8 @@ func (b *builder) roundedForms(h *hasher) (forms []Rounded, err error) {
 				cells = append(cells, cell)
 			}
 		}
-		err := b.buildRows(b.indexes, cells, func(other *builder) error {
+		round := func(r *row) { b.round(r, cells) }
+		err := b.buildRows(b.indexes, round, func(other *builder) error {
 			if content := h.content(other); content != h.content(b) || other.id != b.id {
 				reference := h.derivedReference(content, 1)
 				forms = append(forms, Rounded{Reference: reference, Derived: true})

@@ -42,7 +42,7 @@ type shown struct {
 }
 
 // adviceMisread follows the refusal of a cell that release eb8a9c4 reads as another value. The
-// corrected row has other content, so no import can tell that the ledger has it.
+// corrected row has other content, so an import cannot always tell that the ledger has it.
 const adviceMisread = "; if release eb8a9c4 imported the file, first reverse what it posted for " +
 	"such rows"
 

@@ -32,6 +32,7 @@ type Result struct {
 type chunk struct {
 	texts   []string
 	entries []int
+	dates   []bookfile.Date // of the entries; 0 for a creation
 	size    int
 }
 
@@ -102,15 +103,16 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		}
 		return send(full)
 	}
-	add := func(text string, entry int) error {
+	add := func(text string, entry int, date bookfile.Date) error {
 		c.texts, c.entries = append(c.texts, text), append(c.entries, entry)
+		c.dates = append(c.dates, date)
 		if c.size += len(text); len(c.texts) == chunkEntries || c.size > chunkBytes {
 			return flush()
 		}
 		return nil
 	}
 	for _, text := range p.creations() {
-		if err := add(text, creation); err != nil {
+		if err := add(text, creation, 0); err != nil {
 			return err
 		}
 	}
@@ -125,10 +127,10 @@ func (p *Plan) readChunks(ctx context.Context, send func(*chunk) error) error {
 		}
 		p.command(e, n, &st)
 		if st.Entry.ID != "" { // the content leaves the id out
-			return add(st.String(), n)
+			return add(st.String(), n, e.Date)
 		}
 		text = st.AppendContent(text[:0])
-		return add(string(text), n)
+		return add(string(text), n, e.Date)
 	})
 	if err != nil {
 		return err

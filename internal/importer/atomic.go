@@ -2,11 +2,14 @@ package importer
 
 import (
 	"context"
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"juno"
+	"juno/internal/bookfile"
 	"juno/internal/submit"
 )
 
@@ -59,11 +62,15 @@ func (p *Plan) applyBatches(ctx context.Context, r *Result, progress func()) err
 
 // whole returns all commands of the plan, or errTooLarge.
 func (p *Plan) whole(ctx context.Context) (*chunk, error) {
-	all := &chunk{}
+	all, days := &chunk{}, map[bookfile.Date]bool{}
 	count := len(p.Currencies) + len(p.Accounts) + p.Entries - p.Known
 	err := p.readChunks(ctx, func(c *chunk) error {
 		all.texts, all.entries = append(all.texts, c.texts...), append(all.entries, c.entries...)
-		if all.size += c.size; submit.CheckAtomic(count, all.size) != nil {
+		all.dates, all.size = append(all.dates, c.dates...), all.size+c.size
+		for _, date := range c.dates {
+			days[date] = true
+		}
+		if submit.CheckAtomic(count, all.size+len(days)*idBytes) != nil {
 			return errTooLarge
 		}
 		return nil
@@ -100,18 +107,39 @@ func (p *Plan) submitAtomic(ctx context.Context, c *chunk, r *Result, progress f
 	// Only the ledger knows the gas and the memory that a batch takes.
 	r.InParts = true
 	half := len(c.texts) / 2
-	first := &chunk{texts: c.texts[:half], entries: c.entries[:half]}
+	first := &chunk{texts: c.texts[:half], entries: c.entries[:half], dates: c.dates[:half]}
 	if err := p.submitAtomic(ctx, first, r, progress); err != nil {
 		return err
 	}
-	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:]}
+	rest := &chunk{texts: c.texts[half:], entries: c.entries[half:], dates: c.dates[half:]}
 	return p.submitAtomic(ctx, rest, r, progress)
+}
+
+// idBytes is what guarded adds to a command.
+const idBytes = len(`id "import:" `) + 24
+
+// guarded returns the commands with a payment id for the first entry of each day, unless it has
+// one. References are those of one client, and ids of the whole ledger. So if another client
+// imports the same rows meanwhile, the batch is refused, and planned again.
+func (c *chunk) guarded() []string {
+	texts, seen := slices.Clone(c.texts), map[bookfile.Date]bool{0: true}
+	for i, date := range c.dates {
+		rest, _ := strings.CutPrefix(texts[i], "Post ")
+		if !seen[date] && !strings.HasPrefix(rest, "id ") &&
+			len(texts[i])+idBytes <= juno.CommandTextBytesMax {
+			sum := sha256.Sum256([]byte(rest))
+			texts[i] = fmt.Sprintf(`Post id "import:%x" %s`, sum[:12], rest)
+		}
+		seen[date] = true
+	}
+	return texts
 }
 
 // decide returns the outcomes of a chunk as an atomic batch, none of which has an error.
 func (p *Plan) decide(ctx context.Context, c *chunk, r *Result) ([]juno.Outcome, error) {
+	texts := c.guarded()
 	for round := 1; ; round++ {
-		outcomes, err := p.ledger.Submit(ctx, c.texts, juno.Atomic, nil)
+		outcomes, err := p.ledger.Submit(ctx, texts, juno.Atomic, nil)
 		i := slices.IndexFunc(outcomes, func(o juno.Outcome) bool { return o.Err != nil })
 		if i >= 0 {
 			err = outcomes[i].Err

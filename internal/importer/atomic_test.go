@@ -115,3 +115,29 @@ func TestRefusalNamesTheAccountsCell(t *testing.T) {
 		t.Errorf("%v, want %s", err, want)
 	}
 }
+
+// References are those of one client, so they do not keep another from posting the same rows.
+func TestTwoClientsImportAtOnce(t *testing.T) {
+	const day = "2026-01-10,a,b,3,\n"
+	for first, want := range map[string]string{
+		list("memo", "1, 2,") + day: "0 added, 3 known",
+		list("memo", "1,"):          "2 added, 1 known",
+		list("memo", "") + day:      "2 added, 1 known",
+	} {
+		b := newBench(t)
+		b.do("CreateCurrency USD 2", "CreateAccount b")
+		b.do(`(create-account! "a" (keys-any (list `+b.keyOf("ann")+" "+b.keyOf("bank")+")))",
+			"AdjustAccount a 100 USD")
+		b.send = func(texts []string, submit func([]string) []juno.Outcome) []juno.Outcome {
+			b.send = nil
+			b.want(first, "as ann", "added, 0 known")
+			return submit(texts)
+		}
+		b.want(list("memo", "1, 2,")+day, "", want)
+		b.wantCells(received, "6")
+	}
+}
+
+func (b *bench) keyOf(client string) string {
+	return "k:" + b.cells("SELECT public_key FROM keys WHERE subject = '"+client+"'")
+}

@@ -34,9 +34,9 @@ type checker struct {
 	flowList   []*flow
 	currencies []string // that are created
 
-	touched   []*flow
-	opposites []opposite
-	joinable  joinable
+	touched       []*flow
+	otherReadings []otherReading
+	joinable      joinable
 }
 
 // account is an account that a missing entry uses.
@@ -61,6 +61,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	if err := c.inChunks(first, c.findIdentical); err != nil {
 		return err
 	}
+	c.noteByContent(c.roundable, "whose id an earlier release may have rounded from another")
 	if !slices.Contains(c.known, false) {
 		c.Entries, c.Known = len(c.known), len(c.known)
 		return c.noteWithdrawn()
@@ -75,7 +76,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 		known := c.known[c.Entries:][:len(chunk)]
 		err := c.findSimilar(chunk, c.Entries)
 		if err == nil {
-			err = cmp.Or(c.findExported(chunk, known), c.findOpposites(chunk, known),
+			err = cmp.Or(c.findExported(chunk, known), c.findOtherReadings(chunk, known),
 				c.giveIDs(chunk, known))
 		}
 		for i := 0; err == nil && i < len(chunk); i++ {
@@ -88,7 +89,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	}
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
-	return cmp.Or(c.refuseOpposites(), c.refuseJoined(), c.noteWithdrawn())
+	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted(), c.refuseJoined(), c.noteWithdrawn())
 }
 
 // eachEntry is File.Each, and counts the rows.

@@ -3,6 +3,7 @@ package importer
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -118,52 +119,70 @@ func postingOf(row []juno.Value) journal.Posting {
 	}
 }
 
-// findOpposites notes the missing entries that the ledger has with the opposite sign.
-func (c *checker) findOpposites(chunk []bookfile.Entry, known []bool) error {
-	if c.file.SignFlags() == "" {
-		return nil
-	}
-	var references []string
-	cells := map[string]bookfile.Cell{}
-	for i := range chunk {
-		if e := &chunk[i]; !known[i] && e.Derived && e.Postings[0].Amount.Sign() != 0 {
-			reference := c.file.Opposite(e)
-			references, cells[reference] = append(references, reference), e.Postings[0].AmountCell
-		}
-	}
-	const query = "SELECT reference, log_index FROM entry_references WHERE reference"
-	return eachIn(c.books, query+inList,
-		references, func(row []juno.Value) error {
-			c.opposites = append(c.opposites,
-				opposite{row[0].Text, row[1].Integer, cells[row[0].Text]})
-			return nil
-		})
-}
-
-// opposite is an entry of the ledger that is a row of the file but for its sign.
-type opposite struct {
+// otherReading is an entry of the ledger that is a row of the file, read in another way.
+type otherReading struct {
 	reference string
 	index     int64
 	cell      bookfile.Cell
+	opposite  bool // it has the opposite sign; otherwise a release has misread a cell
 }
 
-// refuseOpposites refuses such a row, unless the file has both: a purchase and its refund.
-func (c *checker) refuseOpposites() error {
-	if len(c.opposites) == 0 {
+// findOtherReadings notes the missing entries that the ledger has in such a form.
+func (c *checker) findOtherReadings(chunk []bookfile.Entry, known []bool) error {
+	forms, signs := map[string]otherReading{}, c.file.SignFlags() != ""
+	for i := range chunk {
+		e := &chunk[i]
+		if known[i] || !e.Derived || !c.books.derived {
+			continue
+		}
+		misread, err := c.file.Misread(e)
+		if err != nil {
+			return err
+		}
+		for _, reference := range misread {
+			forms[reference] = otherReading{cell: e.DateCell}
+		}
+		if signs && e.Postings[0].Amount.Sign() != 0 {
+			forms[c.file.Opposite(e)] = otherReading{cell: e.Postings[0].AmountCell, opposite: true}
+		}
+	}
+	const query = "SELECT reference, log_index, reversed_by FROM entry_references WHERE reference"
+	references := slices.Sorted(maps.Keys(forms))
+	return eachIn(c.books, query+inList, references, func(row []juno.Value) error {
+		if o := forms[row[0].Text]; o.opposite || row[2].Kind == juno.Null {
+			o.reference, o.index = row[0].Text, row[1].Integer
+			c.otherReadings = append(c.otherReadings, o)
+		}
+		return nil
+	})
+}
+
+// refuseOtherReadings refuses such a row, unless the file has both, as a purchase and its refund.
+func (c *checker) refuseOtherReadings() error {
+	if len(c.otherReadings) == 0 {
 		return nil
 	}
 	alone := map[string]bool{}
-	for _, o := range c.opposites {
-		alone[o.reference] = true
+	for _, o := range c.otherReadings {
+		alone[o.reference] = !c.isClaimed(usedAt{o.index, o.reference}) || o.opposite
 	}
 	err := c.file.Each(func(e *bookfile.Entry) error {
 		delete(alone, e.Reference)
 		return nil
 	})
-	for _, o := range c.opposites {
-		if err == nil && alone[o.reference] {
+	slices.SortStableFunc(c.otherReadings, func(a, b otherReading) int {
+		return cmp.Compare(a.index, b.index)
+	})
+	for _, o := range c.otherReadings {
+		switch {
+		case err != nil || !alone[o.reference]:
+		case o.opposite:
 			return c.file.Errorf(o.cell, "entry %d of the ledger is this row with the opposite "+
 				"sign: say how the file's signs are meant with %s", o.index, c.file.SignFlags())
+		default:
+			return c.file.Errorf(o.cell, undecided, juno.CodeReference, o.index, o.reference,
+				"differs only in cells that an earlier release may have misread",
+				"reverse the entry if it is wrong, or "+together)
 		}
 	}
 	return err

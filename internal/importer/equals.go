@@ -35,6 +35,8 @@ type equals struct {
 	// unread has the free entries before the snapshot, unless they are too many.
 	unread  []*candidate
 	tooMany bool
+	// renoted has the rows that none of them is, unless their notes have changed.
+	renoted []renoted
 }
 
 // equal is an entry of the ledger that has an id.
@@ -219,10 +221,15 @@ func (c *checker) freeEqual(r *row) (*equal, error) {
 			"the ledger's snapshot may be this row: import the file with its ids, or in smaller "+
 			"parts", juno.CodeReference)
 	}
-	for _, k := range q.unread {
-		if !c.isClaimed(k.at()) && r.identical(k, r.labels()...) {
-			return &equal{k.at(), c.file.EndsInNumber(k.reference)}, nil
+	for _, form := range c.notedForms(r) {
+		for _, k := range q.unread {
+			if !c.isClaimed(k.at()) && form.identical(k, r.labels()...) {
+				return &equal{k.at(), c.file.EndsInNumber(k.reference)}, nil
+			}
 		}
+	}
+	if c.file.HasNotes() {
+		q.renoted = append(q.renoted, renoted{r.DateCell, r.st.Entry.Postings})
 	}
 	return nil, nil
 }

@@ -109,8 +109,8 @@ func (b *bench) run(text, options string) string {
 	if err != nil {
 		return err.Error()
 	}
-	return fmt.Sprintf("%d added, %d known, %d changed", r.Added, plan.Known+r.Replayed,
-		plan.Changed)
+	return fmt.Sprintf("%d added, %d known, %d changed; %s", r.Added, plan.Known+r.Replayed,
+		plan.Changed, strings.Join(plan.Notes, "; "))
 }
 
 func (b *bench) want(text, options, want string) {

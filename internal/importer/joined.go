@@ -19,6 +19,8 @@ type joinable struct {
 	seed    maphash.Seed
 	dates   map[bookfile.Date]bookfile.Cell // of an entry on each day
 	byFirst map[uint64][]part               // by the first posting
+	// named says that one has an id, so the entry that it is a part of may have any reference.
+	named bool
 }
 
 // part is an entry that may be a part of one in the ledger.
@@ -43,8 +45,10 @@ func (j *joinable) add(e *bookfile.Entry, st *journal.Statement) {
 		return
 	}
 	if j.dates == nil {
-		*j = joinable{maphash.MakeSeed(), map[bookfile.Date]bookfile.Cell{}, map[uint64][]part{}}
+		j.seed = maphash.MakeSeed()
+		j.dates, j.byFirst = map[bookfile.Date]bookfile.Cell{}, map[uint64][]part{}
 	}
+	j.named = j.named || e.ID != ""
 	j.dates[e.Date] = e.DateCell
 	postings := j.hashes(e.Date.String(), st.Entry.Postings[:e.Joinable])
 	j.byFirst[postings[0]] = append(j.byFirst[postings[0]], part{e.DateCell, postings})
@@ -92,14 +96,18 @@ func (c *checker) refuseJoined() error {
 // refuseBeforeSnapshot refuses a joinable entry if imported entries that cannot be read may have
 // its date. The ledger has no balances for the days before the last of those.
 func (c *checker) refuseBeforeSnapshot(date bookfile.Date) error {
-	const query = "SELECT 1 FROM entry_references WHERE reference LIKE 'import:%' AND " +
+	const query = "SELECT 1 FROM entry_references WHERE reference LIKE ? AND " +
 		"log_index < ifnull((SELECT log_index FROM postings ORDER BY log_index LIMIT 1), " +
 		"log_index + 1) LIMIT 1"
+	imported := "import:%"
+	if c.joinable.named {
+		imported = "%"
+	}
 	unread := false
 	err := c.books.each(query, func([]juno.Value) error {
 		unread = true
 		return nil
-	})
+	}, imported)
 	if err != nil || !unread {
 		return err
 	}

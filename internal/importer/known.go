@@ -30,7 +30,9 @@ type matching struct {
 	// unnamed counts the rows that are known although the ledger does not have their id, and
 	// idless those that are known although they do not have that of the ledger.
 	unnamed, idless tally
-	equals          equals
+	// roundable counts those whose id is probably exact in the ledger, but not certainly.
+	roundable tally
+	equals    equals
 	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
 	paymentIDs map[uint64]bool
 	// found is the candidates of the current chunk; users has them by reference, claimed or not.
@@ -219,7 +221,7 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 		at, err := c.equalTo(r)
 		if at != nil {
 			c.known[r.n], equal[*at] = c.claim(*at), r
-			c.idless.add(r)
+			c.idless.add(r.Entry)
 			continue
 		}
 		if err = cmp.Or(err, c.refuseUndecided(r, taken(r.Reference))); err != nil {
@@ -325,7 +327,7 @@ func (c *checker) assign(r *row, taken func(reference string) bool) {
 
 func (c *checker) countUnnamed(r *row, unnamed bool) {
 	if unnamed && r.hasRealID() {
-		c.unnamed.add(r)
+		c.unnamed.add(r.Entry)
 	}
 }
 
@@ -335,9 +337,9 @@ type tally struct {
 	first bookfile.Cell
 }
 
-func (t *tally) add(r *row) {
+func (t *tally) add(e *bookfile.Entry) {
 	if t.count == 0 {
-		t.first = r.DateCell
+		t.first = e.DateCell
 	}
 	t.count++
 }

@@ -26,8 +26,12 @@ type suspect struct {
 func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) error {
 	var suspects []suspect
 	var indexes []int64
+	inFile := map[string]bool{}
 	for i := range chunk {
 		e := &chunk[i]
+		if len(e.Rounded) > 0 {
+			inFile[e.Reference] = true
+		}
 		for _, form := range e.Rounded {
 			for _, u := range uses[form.Reference] {
 				if !c.hasExactly(e, form, uses) {
@@ -53,10 +57,16 @@ func (c *checker) refuseRounded(chunk []bookfile.Entry, uses map[string][]use) e
 		at := usedAt{s.index, s.Reference}
 		c.statement(s.entry, &st)
 		same := c.sameMoney(entries[at], s.entry, &st)
+		memo, probablyExact := fromTexts[at]
+		// A column can mix texts and numbers, so the entry may be a revision of a row like it.
+		alike := same || !inFile[s.Reference] && memo == s.entry.Memo && memo != "" &&
+			(entries[at].date == s.entry.Date.String() ||
+				sameChanges(entries[at].postings, st.Entry.Postings, ""))
 		switch {
 		case !s.Derived && tagged[at]:
-		case !s.Derived && fromTexts[at] && (s.Unchanged || !same):
-			// A column can mix texts and numbers, so the same money under a rounded id is refused.
+		case !s.Derived && probablyExact && s.Unchanged && same:
+			c.roundable.add(s.entry)
+		case !s.Derived && probablyExact && (s.Unchanged || !alike):
 		default:
 			return c.file.Errorf(s.entry.ReferenceCell, "%s entry %d of the ledger (%s) may be "+
 				"this row or another, as an earlier release rounded numbers to 15 digits: remove "+
@@ -91,8 +101,10 @@ func (c *checker) hasExactly(e *bookfile.Entry, form bookfile.Rounded, uses map[
 
 // findExactIDs looks at the entries at some indexes for signs that their ids were not rounded: the
 // tag [bookfile.IDTag], or an id with all its digits that was committed with them, so that the
-// file had texts. Entries before the snapshot cannot be read.
-func (b *books) findExactIDs(indexes []int64) (tagged, fromTexts map[usedAt]bool, err error) {
+// file had texts. fromTexts has their memos. Entries before the snapshot cannot be read.
+func (b *books) findExactIDs(indexes []int64) (
+	tagged map[usedAt]bool, fromTexts map[usedAt]string, err error,
+) {
 	type batch struct{ actor, time string }
 	var near []int64
 	for _, index := range indexes {
@@ -100,14 +112,15 @@ func (b *books) findExactIDs(indexes []int64) (tagged, fromTexts map[usedAt]bool
 			near = append(near, n)
 		}
 	}
-	tagged, fromTexts = map[usedAt]bool{}, map[usedAt]bool{}
+	tagged, fromTexts = map[usedAt]bool{}, map[usedAt]string{}
 	batches, exact := map[usedAt]batch{}, map[batch]bool{}
-	const query = "SELECT log_index, reference, tags, actor, committed_at FROM journal " +
+	const query = "SELECT log_index, reference, tags, actor, committed_at, memo FROM journal " +
 		"WHERE log_index"
 	err = b.eachHeld(query, near, func(row []juno.Value) error {
 		at, in := usedAt{row[0].Integer, row[1].Text}, batch{row[3].Text, row[4].Plain()}
 		id := at.reference[strings.LastIndexByte(at.reference, '/')+1:]
 		batches[at], exact[in] = in, exact[in] || bookfile.Round(id) != id
+		fromTexts[at] = row[5].Text
 		if row[2].Kind == juno.Null {
 			return nil
 		}
@@ -117,7 +130,9 @@ func (b *books) findExactIDs(indexes []int64) (tagged, fromTexts map[usedAt]bool
 		return err
 	})
 	for at, in := range batches {
-		fromTexts[at] = exact[in]
+		if !exact[in] {
+			delete(fromTexts, at)
+		}
 	}
 	return tagged, fromTexts, err
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -23,16 +24,23 @@ const longID = 1234567890123400
 // statementOf returns a workbook whose ids are texts.
 func statementOf(t *testing.T, all ...payment) string {
 	t.Helper()
-	cell := func(value any) string {
-		if text, ok := value.(string); ok {
-			return `<c t="inlineStr"><is><t>` + text + "</t></is></c>"
+	return workbookOf(t, csvOf(all...))
+}
+
+// workbookOf returns the cells of a CSV text as a workbook. Only short integers are numbers.
+func workbookOf(t *testing.T, text string) string {
+	t.Helper()
+	rows := ""
+	for line := range strings.Lines(text) {
+		rows += "<row>"
+		for cell := range strings.SplitSeq(strings.TrimSpace(line), ",") {
+			if _, err := strconv.ParseInt(cell, 10, 32); err == nil {
+				rows += "<c><v>" + cell + "</v></c>"
+			} else {
+				rows += `<c t="inlineStr"><is><t>` + cell + "</t></is></c>"
+			}
 		}
-		return fmt.Sprintf("<c><v>%d</v></c>", value)
-	}
-	rows := "<row>" + cell("id") + cell("date") + cell("amount") + cell("memo") + "</row>"
-	for _, p := range all {
-		rows += "<row>" + cell(fmt.Sprint(longID+int64(p.id))) +
-			cell(fmt.Sprintf("2025-03-%02d", p.day)) + cell(p.amount) + cell(p.memo) + "</row>"
+		rows += "</row>"
 	}
 	const office = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 	link := func(kind, target string) string {
@@ -133,6 +141,43 @@ func TestIDsThatWereTexts(t *testing.T) {
 	b.want(file, options, "0 added, 2 known, 0 changed")
 	b.want(csvOf(payment{50, 2, 5, "a"}, payment{51, 2, 6, "a"}), options, "1 added, 1 known")
 	b.want(csvOf(payment{52, 2, 5, "revised"}), options, "E-REFERENCE…remove the row")
+
+	// The column may have mixed texts and numbers, and the row may have been revised since.
+	b.want(csvOf(payment{53, 2, 7, "a"}), options, "E-REFERENCE…remove the row")
+	b.want(csvOf(payment{53, 3, 5, "a"}), options, "E-REFERENCE…remove the row")
+	b.want(csvOf(payment{53, 2, 7, "other"}), options, "1 added")
+	b.want(file, options, "2 known…line 3 is known by its content…may have rounded")
+}
+
+// The first file of each case is what release eb8a9c4 reads from a workbook with a formula that has
+// no result, a merged cell or a boolean. The second is the corrected one.
+func TestRowsThatWereMisread(t *testing.T) {
+	const (
+		options = "account bank; create true"
+		head    = "date,amount,fee,payee,memo\n2025-03-01,"
+		refused = "line 2…E-REFERENCE…misread"
+	)
+	for _, c := range [][3]string{
+		{"10,,,", "10,,ann,rent", refused},
+		{"10,,ann,", "10,,ann,rent", refused},
+		{"10,,ann,0", "10,,ann,rent", refused},
+		{"10,,ann,", "10,2,ann,rent", refused},
+		{"1,,ann,rent", "10,,ann,rent", refused},
+		{"10,,ann,", "10,,ann,rent\n2025-03-01,10,,ann,", "1 added, 1 known"},
+		{"10,,ann,gas", "10,,ann,rent", "1 added"},
+	} {
+		b := newBench(t)
+		b.want(head+c[0], options, "1 added")
+		b.want(workbookOf(t, head+c[1]), options, c[2])
+		if c[2] == refused {
+			b.do("Reverse " + journal.Quote(b.cells("SELECT reference FROM entry_references")))
+			b.want(workbookOf(t, head+c[1]), options, "1 added")
+		}
+	}
+	const entry = "date,account,amount,memo\n2025-03-01,rent,5,%s\n2025-03-01,bank,-5,\n"
+	b := newBench(t)
+	b.want(fmt.Sprintf(entry, ""), "create true", "1 added")
+	b.want(workbookOf(t, fmt.Sprintf(entry, "March")), "create true", refused)
 }
 
 func TestEntriesThatWereJoined(t *testing.T) {
