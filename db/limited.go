@@ -193,8 +193,13 @@ func (l *limitedView) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance
 	})
 }
 
-// HoldsAfter is that of the view: it is about positions in the log.
-func (l *limitedView) HoldsAfter(date journal.Date) error { return l.v.HoldsAfter(date) }
+// LostAfter returns the sums of the accounts in the scope.
+func (l *limitedView) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error) {
+	rows, err := l.v.LostAfter(scan)
+	return filtered(l, rows, err, func(s *books.Sums) (books.Sums, bool) {
+		return books.Sums{Future: s.Future, Held: s.Held}, l.scope.Covers(s.Account)
+	})
+}
 
 // Currencies returns all currencies. Their supply is the balance of the issuance account.
 func (l *limitedView) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
@@ -287,7 +292,8 @@ func (l *limitedView) Keys() (sql.Cursor[sql.KeyRow], error) {
 
 // publicSettings are those that every reader sees.
 var publicSettings = strings.Fields(`admin_threshold checkpoint_every closed_through cluster
-	created_at epoch first_leader halted open protect_clients quorum rules_version voters`)
+	created_at days_ahead epoch first_leader halted open protect_clients quorum rules_version
+	voters`)
 
 // Settings returns the public settings, and the quota and the scope of the reader's client.
 func (l *limitedView) Settings() (sql.Cursor[sql.SettingRow], error) {

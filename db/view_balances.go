@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"sort"
 
-	"juno"
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/db/state"
@@ -122,55 +121,6 @@ func (c *datedBalances) Close() {
 		c.kinds.accounts.close()
 	}
 	c.held.Release()
-}
-
-// checkDated refuses a date whose balances depend on entries that are neither held nor indexed.
-func (v *view) checkDated(date journal.Date) error {
-	lost := v.l.base
-	if first := v.l.FirstEntry(); blockStart(blockOf(v.at+1)) < first {
-		lost = min(first-1, v.at) // the log lacks entries after the last indexed block
-	}
-	if v.l.base == 0 && lost > 0 {
-		// The state at every index is held, so only entries that named a date are an obstacle.
-		if latest, err := v.latestDate(lost); latest == 0 {
-			return err
-		}
-	}
-	return v.checkLost(lost, date)
-}
-
-// HoldsAfter returns an error unless every entry with a later date is held. The date 0 is before
-// all others.
-func (v *view) HoldsAfter(date journal.Date) error {
-	return v.checkLost(min(v.l.FirstEntry()-1, v.at), date)
-}
-
-// checkLost refuses a date if one of the entries up to lost may have a later one: by its commit
-// day, or by the latest date that any of them named.
-func (v *view) checkLost(lost juno.Index, date journal.Date) error {
-	if lost == 0 {
-		return nil
-	}
-	latest, err := v.latestDate(lost)
-	if err != nil {
-		return err
-	}
-	t, err := v.l.times.at(lost)
-	if latest = max(latest, journal.DateOf(t)); err != nil || latest <= date {
-		return err
-	}
-	return &juno.QueryError{
-		Message: fmt.Sprintf("the report needs entries 1 to %d, which are not held here", lost),
-		Hint: fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
-			"that has the whole history, or restore an export made with --whole", latest),
-		Offset: -1,
-	}
-}
-
-// latestDate returns the latest date that an entry up to an index named, 0 if none did.
-func (v *view) latestDate(at juno.Index) (journal.Date, error) {
-	latest, _, err := parsed(v.l.store, []byte(journal.LatestKey), at, journal.ParseBooks)
-	return latest, err
 }
 
 // accountStepsMax is how many accounts a kindReader steps over before it seeks.

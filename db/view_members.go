@@ -137,7 +137,14 @@ func (v *view) Settings() (sql.Cursor[sql.SettingRow], error) {
 	if err != nil {
 		return nil, err
 	}
+	ahead, err := v.aheadAt(v.at)
+	if err != nil {
+		return nil, err
+	}
 	rows, err := v.quotaSettings()
+	if ahead.Value != "" {
+		rows = append(rows, ahead)
+	}
 	if unread != "" {
 		rows = append(rows, sql.SettingRow{Name: "upgrading", Value: "true"})
 	}

@@ -44,6 +44,10 @@ func (v *view) shifts(
 	x := indexedShifts{scan: scan, places: make(map[string]int)}
 	var summed []correction
 	var stop error
+	charge := func() error { return cmp.Or(x.tooLarge, hold(held, x.bytes)) }
+	if err := v.shiftLost(&x, charge); err != nil {
+		return nil, err
+	}
 	read, triedColumns := 0, false
 	err := v.scanIndex([]byte{spaceShift}, func(key, value []byte) error {
 		from, part := blockOfKey(key[:len(key)-8]), binary.BigEndian.Uint64(key[len(key)-8:])
@@ -60,7 +64,7 @@ func (v *view) shifts(
 		if err := x.add(value); err != nil {
 			return err
 		}
-		stop = cmp.Or(x.tooLarge, hold(held, x.bytes))
+		stop = charge()
 		return stop
 	})
 	if err = cmp.Or(stop, err); err != nil && !errors.Is(err, errEnough) {

@@ -162,6 +162,26 @@ func (v *view) closedAt(at juno.Index) (through string, since juno.Index, err er
 	return day.String(), since, nil
 }
 
+// aheadAt returns the setting days_ahead right after an entry. Its value is "" for none.
+func (v *view) aheadAt(at juno.Index) (row sql.SettingRow, err error) {
+	row.Name = "days_ahead"
+	value, since, err := v.l.store.element([]byte(journal.AheadKey), at)
+	if err != nil || value == nil {
+		return row, err
+	}
+	bound, err := journal.ParseQuota(value)
+	if err != nil {
+		return row, damaged(v.l.store.dir, err)
+	}
+	if bound.Limit != journal.NoQuota {
+		row.Value = journal.FormatLimit(bound.Limit)
+	}
+	if since > v.l.base {
+		row.SetIndex = since
+	}
+	return row, nil
+}
+
 // termsItem begins the item of the terms of an account in the table diffs.
 const termsItem = "terms/"
 
@@ -181,6 +201,13 @@ func (v *view) appendBookDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, e
 			row.Before, before = v.termsText(st.Account.Name, e.Index-1)
 			row.After, after = v.termsText(st.Account.Name, e.Index)
 		case journal.CloseBooks:
+			if st.Through == 0 {
+				var was, is sql.SettingRow
+				was, before = v.aheadAt(e.Index - 1)
+				is, after = v.aheadAt(e.Index)
+				row.Item, row.Before, row.After = is.Name, was.Value, is.Value
+				break
+			}
 			row.Item = "closed_through"
 			row.Before, _, before = v.closedAt(e.Index - 1)
 			row.After, _, after = v.closedAt(e.Index)

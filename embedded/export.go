@@ -28,9 +28,10 @@ type ExportInfo struct {
 // Export writes the ledger to one file, which must not exist: all history that is held if whole is
 // set, otherwise a snapshot whose state is proven, and the entries after it. The only voter of a
 // ledger takes that snapshot now, and its signature proves it. In a cluster it is the newest one
-// that a quorum has certified; while there is none, the file holds all history. Commands go on
-// meanwhile; the file holds what was final and proven when it began. It needs nothing but to read
-// the directory, so it works beside a node that runs, see OpenReader.
+// that a quorum has certified; while there is none, the file holds all history. An entry from
+// before rules version 4 that is still dated ahead is in the file too, with all after it. Commands
+// go on meanwhile; the file holds what was final and proven when it began. It needs nothing but to
+// read the directory, so it works beside a node that runs, see OpenReader.
 func (l *Ledger) Export(ctx context.Context, path string, whole bool) (ExportInfo, error) {
 	return l.export(ctx, whole, func(c snapshot.Cargo) (int64, error) {
 		return writeCarrier(ctx, l.fsys, path, c)
@@ -150,7 +151,8 @@ func (l *Ledger) proven() juno.Index {
 }
 
 // provenSnapshot opens a snapshot whose state others can prove; nil if there is none yet, and all
-// history is held.
+// history is held. It passes over one from which today's reports cannot be computed, if the log
+// allows that.
 func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error) {
 	alone := len(l.Membership().Voters) == 1
 	dir, proven := l.dir.SnapshotsPath(), juno.Index(math.MaxInt64)
@@ -175,12 +177,21 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 		return nil, err
 	}
 	start := l.log.Start().Index
-	for _, s := range slices.Backward(all) {
+	blocked := -1 // the newest that would hide reports
+	for i, s := range slices.Backward(all) {
 		if s.Err != nil || s.Index < start || s.Index > proven ||
 			!alone && len(s.Manifest.Checkpoint) == 0 || l.continues(s.Manifest.Pos) != nil {
 			continue
 		}
-		return snapshot.Open(ctx, s, nil)
+		if ok, err := l.reportsWithout(ctx, s.Index); err != nil {
+			return nil, err
+		} else if ok {
+			return snapshot.Open(ctx, s, nil)
+		}
+		blocked = max(blocked, i)
+	}
+	if start > 0 && blocked >= 0 {
+		return snapshot.Open(ctx, all[blocked], nil)
 	}
 	if start > 0 {
 		return nil, fmt.Errorf("export: entries before %d are not held here, and there is no "+
@@ -245,4 +256,26 @@ func writeCarrier(
 	}
 	info, err := fsys.Stat(path)
 	return info.Bytes, errors.Join(err, fsys.SyncDir(filepath.Dir(path)))
+}
+
+// reportsWithout reports whether today's reports need no entry up to an index. They need one that
+// is dated after today and was applied before rules version 4.
+func (l *Ledger) reportsWithout(ctx context.Context, last juno.Index) (bool, error) {
+	store := l.db()
+	lo, _ := store.Held()
+	head := store.Head()
+	if head.Index < lo {
+		return true, nil
+	}
+	v, err := store.View(ctx, min(max(last, lo), head.Index))
+	if err != nil {
+		return false, err
+	}
+	defer v.Close()
+	return v.(reporter).ReportsAt(head.Time)
+}
+
+// reporter is a view of package db for a reader without a scope.
+type reporter interface {
+	ReportsAt(t juno.Millis) (bool, error)
 }

@@ -14,8 +14,8 @@ var advices = map[juno.Code]string{
 		"SELECT * FROM journal WHERE reference = '…'",
 	juno.CodeReversed: "An entry is reversed once: " +
 		"SELECT reversed_by FROM journal WHERE reference = '…'",
-	juno.CodePeriod: "Entries need a date after the closed period, and only past days close: " +
-		"SELECT value FROM settings WHERE name = 'closed_through'",
+	juno.CodePeriod: "Entries need a date in the open period, and only past days close: " +
+		"SELECT name, value FROM settings WHERE name IN ('closed_through', 'days_ahead')",
 	juno.CodeStatus: "Frozen and closed accounts neither pay nor receive, and closing needs zero " +
 		"balances: SELECT name, status, balance FROM accounts",
 	juno.CodeCeiling: "SetAccount changes a ceiling: SELECT name, balance, ceiling FROM accounts",

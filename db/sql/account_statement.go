@@ -44,7 +44,8 @@ func (c *datedStatement) rows() (_ []datedRow, err error) {
 	if err := c.findAccounts(); err != nil {
 		return nil, err
 	}
-	if err := c.books.HoldsAfter(dayBefore(c.from)); err != nil {
+	lost, err := c.lost()
+	if err != nil {
 		return nil, err
 	}
 	sums, err := c.sums(dayBefore(c.from))
@@ -55,7 +56,7 @@ func (c *datedStatement) rows() (_ []datedRow, err error) {
 	if err != nil {
 		return nil, err
 	}
-	postings, err := c.postings()
+	postings, err := c.postings(lost)
 	if err != nil {
 		return nil, err
 	}
@@ -135,8 +136,46 @@ func (c *datedStatement) sums(date journal.Date) (map[string]*juno.Amount, error
 	return sums, err
 }
 
-// postings returns the postings of the period by date, and within a date in the order of the log.
-func (c *datedStatement) postings() (rows []datedRow, err error) {
+// lostMemo is the memo of a line that stands for postings whose entries are not held.
+const lostMemo = "sum of postings whose entries are not retained"
+
+// lost returns those lines of the period: the debits and the credits of each date and balance.
+func (c *datedStatement) lost() (rows []datedRow, err error) {
+	sums, err := c.books.LostAfter(books.BalanceScan{
+		Keys: books.Keys{From: c.root, To: c.root + ";"}, Date: dayBefore(c.from),
+	})
+	if err != nil {
+		return nil, err
+	}
+	defer sums.Close()
+	for {
+		s, err := sums.Next()
+		if s == nil || err != nil || s.Date > cmp.Or(c.to, lastDate) {
+			return rows, err
+		}
+		if !c.covers(s.Account) {
+			continue
+		}
+		if err := c.keep(2*reportRowBytes + len(s.Account)); err != nil {
+			return nil, err
+		}
+		debit := datedRow{line: statementPosting, PostingRow: PostingRow{
+			Account: s.Account, Currency: s.Currency, Date: s.Date.String(), Memo: lostMemo,
+		}}
+		credit := debit
+		debit.Side, debit.Amount, credit.Side, credit.Amount = 'D', s.Debits, 'C', s.Credits
+		if s.Debits.Sign() != 0 || s.Credits.Sign() == 0 {
+			rows = append(rows, debit)
+		}
+		if s.Credits.Sign() != 0 {
+			rows = append(rows, credit)
+		}
+	}
+}
+
+// postings adds the postings of the period to some lines. It sorts all by date, and within a date
+// in the order of the log.
+func (c *datedStatement) postings(rows []datedRow) (_ []datedRow, err error) {
 	scan := PostingScan{
 		Range: Range{From: 1, To: c.at + 1}, NoBalance: true,
 		DateFrom: dateText(c.from), DateTo: dateText(c.to),

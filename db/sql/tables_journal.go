@@ -16,8 +16,9 @@ type bookView interface {
 	PendingEntries(scan books.PendingScan) (Cursor[books.Pending], error)
 	// Balances returns the balances that are not zero, in byte order of account and currency.
 	Balances(scan books.BalanceScan) (Cursor[books.Balance], error)
-	// HoldsAfter returns an error unless every entry with a later date is held.
-	HoldsAfter(date journal.Date) error
+	// LostAfter returns the sums of the postings with a later date whose entries are not held, in
+	// order of date, or an error if they are unknown.
+	LostAfter(scan books.BalanceScan) (Cursor[books.Sums], error)
 }
 
 func booksOf(v View) (bookView, error) {

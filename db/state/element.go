@@ -209,11 +209,7 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 	case KindKey:
 		ok = copy(k.Key[:], rest) == juno.KeyIDBytes && len(rest) == juno.KeyIDBytes
 	case kindBooks:
-		ofClient := bytes.HasPrefix(key, []byte(journal.QuotaPrefix)) ||
-			bytes.HasPrefix(key, []byte(journal.BatchQuotaPrefix)) ||
-			bytes.HasPrefix(key, []byte(journal.ScopePrefix))
-		ok = ofClient && validName(rest[1:]) || string(key) == journal.ClosedKey ||
-			string(key) == journal.LatestKey
+		ok = validBooksKey(key)
 	case KindConfig, KindLedger, KindMode, KindProgress:
 		ok = len(rest) == 0
 	}
@@ -221,6 +217,17 @@ func ParseKey(key []byte) (k ElementKey, err error) {
 		return ElementKey{}, fmt.Errorf("%w: element key %.80q", juno.ErrMalformed, key)
 	}
 	return k, nil
+}
+
+func validBooksKey(key []byte) bool {
+	switch prefix := string(key[:min(len(key), len(journal.QuotaPrefix))]); prefix {
+	case journal.QuotaPrefix, journal.BatchQuotaPrefix, journal.ScopePrefix:
+		return validName(key[len(prefix):])
+	case journal.ClosedKey, journal.LatestKey, journal.AheadKey:
+		return len(key) == len(prefix)
+	}
+	_, err := journal.ParseFutureKey(key)
+	return err == nil
 }
 
 func validName(b []byte) bool { return juno.CheckName(string(b)) == nil }

@@ -136,7 +136,7 @@ func (j *journalRun) step(i int, st *effects.Applied) error {
 	case journal.SetAccount:
 		return j.setAccount(&st.Account)
 	case journal.CloseBooks:
-		return j.closeBooks(st.Through)
+		return j.closeBooks(&st.Statement)
 	case journal.SetQuota:
 		return j.setQuota(&st.Statement)
 	case journal.SetScope:
@@ -151,56 +151,6 @@ func (j *journalRun) record(i int, ops []hopper.Op) error {
 	if j.did.Ops = append(j.did.Ops, ops...); len(j.did.Ops) > journalOpsMax {
 		return refuse(juno.CodeSize, "programs and reversals with more than %d operations in one "+
 			"command", journalOpsMax)
-	}
-	return nil
-}
-
-var keyClosed, keyLatest = []byte(journal.ClosedKey), []byte(journal.LatestKey)
-
-// date returns a date of the ledger, 0 for none, and its element.
-func (j *journalRun) date(key []byte) (journal.Date, []byte, error) {
-	value, err := j.view.Get(key)
-	if err != nil {
-		return 0, nil, err
-	}
-	day, err := journal.ParseBooks(value)
-	return day, value, err
-}
-
-// admitDate refuses the date of an entry if it is in the closed period, and notes the latest one.
-func (j *journalRun) admitDate(day journal.Date) error {
-	closed, _, err := j.date(keyClosed)
-	if err != nil {
-		return err
-	}
-	if day <= closed {
-		return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed through %s",
-			day, closed)
-	}
-	latest, before, err := j.date(keyLatest)
-	if err == nil && day > latest {
-		j.m.staged.put(keyLatest, before, journal.AppendBooks(j.m.value[:0], day))
-	}
-	return err
-}
-
-func (j *journalRun) closeBooks(through journal.Date) error {
-	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
-		return err
-	} else if !ok {
-		return refuse(juno.CodeAuth, "only an operator may close the books")
-	}
-	closed, before, err := j.date(keyClosed)
-	switch today := journal.DateOf(j.entry.Time); {
-	case err != nil:
-		return err
-	case through >= today:
-		return refuse(juno.CodePeriod, "%s is not over: today is %s in UTC", through, today)
-	case through < closed:
-		return refuse(juno.CodePeriod, "the books are closed through %s, and cannot be reopened",
-			closed)
-	case through > closed:
-		j.m.staged.put(keyClosed, before, journal.AppendBooks(j.m.value[:0], through))
 	}
 	return nil
 }

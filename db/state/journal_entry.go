@@ -34,6 +34,9 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	default:
 		err = j.post(e.Postings)
 	}
+	if err == nil && st.Pays() && j.isFuture(e.Date) {
+		err = j.sumFuture(e.Date, e.Postings)
+	}
 	if err != nil || e.Reference == "" {
 		return err
 	}

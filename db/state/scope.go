@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"strings"
@@ -123,10 +124,14 @@ func (r *run) guardText(g *hopper.Guard) string {
 	return "; its guard is " + g.String()
 }
 
-// hidesBalance reports whether an element is a balance or pending sums outside the scope.
+// hidesBalance reports whether an element is a balance or sums of postings outside the scope.
 func (r *run) hidesBalance(key []byte) bool {
 	if !r.scope.Limited() {
 		return false
+	}
+	if bytes.HasPrefix(key, []byte(journal.FuturePrefix)) {
+		sums, _ := journal.ParseFutureKey(key) // the run wrote it
+		return !r.scope.Covers(sums.Account)
 	}
 	rest, is := strings.CutPrefix(string(key), journal.HeldPrefix)
 	if !is {

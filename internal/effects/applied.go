@@ -138,7 +138,7 @@ func (a *Applied) Operations() []hopper.Op {
 	case a.Verb == journal.SetAccount:
 		return []hopper.Op{{Kind: opSetAccount, Account: a.Account.Name}}
 	case a.Verb == journal.CloseBooks:
-		return []hopper.Op{{Kind: opCloseBooks, Name: a.Through.String()}}
+		return []hopper.Op{{Kind: opCloseBooks, Name: a.Period()}}
 	case a.Verb == journal.SetQuota:
 		return []hopper.Op{{Kind: opSetQuota, Name: a.Client}}
 	case a.Verb == journal.SetScope:

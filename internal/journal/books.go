@@ -14,7 +14,8 @@ const BooksKind = 'l'
 const (
 	// ClosedKey is that of the day through which the books are closed.
 	ClosedKey = string(BooksKind)
-	// LatestKey is that of the latest date that an entry named. A ledger that begins with a
+	// LatestKey is that of the latest date that an entry named. Since juno.RulesAtomic a date
+	// after the commit day counts as that day (see FuturePrefix). A ledger that begins with a
 	// snapshot knows by it from which day on its reports need no earlier entry.
 	LatestKey = string(BooksKind) + "d"
 )

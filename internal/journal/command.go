@@ -54,7 +54,7 @@ type Statement struct {
 	Entry   Entry       // Post, Reverse, and the verbs with a Target
 	Target  *Target     // Capture, Adjust, Void, Annotate, Expire
 	Account Settings    // Open, SetAccount
-	Through Date        // CloseBooks
+	Through Date        // CloseBooks; 0 if it is "ahead", with the days in Limit
 	Client  string      // SetQuota, SetScope
 	Scope   scope.Scope // SetScope
 	Limit   uint64      // SetQuota: bytes, or with Batch the commands of an atomic batch

@@ -63,7 +63,7 @@ func (st *Statement) appendText(b []byte, nonces bool) []byte {
 		}
 		return syntax.AppendQuoted(append(b, ' '), st.Text)
 	case CloseBooks:
-		return st.Through.appendText(append(b, ' '))
+		return append(append(b, ' '), st.Period()...)
 	case SetQuota:
 		b = append(appendClause(b, " ", st.Client), ' ')
 		if st.Batch {

@@ -149,7 +149,7 @@ func (s *scanner) statement(st *Statement, inGroup bool) {
 	case Capture, Adjust, Void, Annotate:
 		s.target(st)
 	case CloseBooks:
-		st.Through = s.date()
+		s.period(st)
 	case SetQuota:
 		st.Client = s.name("a client")
 		st.Batch = s.atomic && s.takeWord("batch")

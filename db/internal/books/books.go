@@ -89,6 +89,13 @@ func (k Keys) Prefix() string {
 	return k.From[:n]
 }
 
+// Sums are the debits and the credits of one balance with one date, of entries that were committed
+// before it.
+type Sums struct {
+	journal.Future
+	journal.Held
+}
+
 // BalanceScan asks for the balances of a range of accounts at the end of an accounting date.
 type BalanceScan struct {
 	Keys

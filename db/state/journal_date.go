@@ -1,0 +1,121 @@
+package state
+
+import (
+	"juno"
+	"juno/db/hopper"
+	"juno/internal/journal"
+)
+
+var (
+	keyClosed = []byte(journal.ClosedKey)
+	keyLatest = []byte(journal.LatestKey)
+	keyAhead  = []byte(journal.AheadKey)
+)
+
+// date returns a date of the ledger, 0 for none, and its element.
+func (j *journalRun) date(key []byte) (journal.Date, []byte, error) {
+	value, err := j.view.Get(key)
+	if err != nil {
+		return 0, nil, err
+	}
+	day, err := journal.ParseBooks(value)
+	return day, value, err
+}
+
+// isFuture reports whether the state keeps the sums of the postings with a date, which may be 0.
+func (j *journalRun) isFuture(day journal.Date) bool {
+	return day != 0 && j.unified() && day > journal.DateOf(j.entry.Time)
+}
+
+// admitDate refuses the date of an entry if it is in the closed period or too far ahead, and notes
+// the latest one.
+func (j *journalRun) admitDate(day journal.Date) error {
+	closed, _, err := j.date(keyClosed)
+	if err != nil {
+		return err
+	}
+	if day <= closed {
+		return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed through %s",
+			day, closed)
+	}
+	if j.isFuture(day) {
+		if err := j.checkAhead(day); err != nil {
+			return err
+		}
+		day = journal.DateOf(j.entry.Time) // reports from today on need only the sums
+	}
+	latest, before, err := j.date(keyLatest)
+	if err == nil && day > latest {
+		j.m.staged.put(keyLatest, before, journal.AppendBooks(j.m.value[:0], day))
+	}
+	return err
+}
+
+// checkAhead refuses a date after today that is further ahead than the operators allow.
+func (j *journalRun) checkAhead(day journal.Date) error {
+	bound, value, err := readQuota(j.view, keyAhead)
+	today := journal.DateOf(j.entry.Time)
+	if value == nil || err != nil || uint64(day.DaysAfter(today)) <= bound.Limit {
+		return err
+	}
+	last := journal.DateOfTime(today.Time().AddDate(0, 0, int(bound.Limit)))
+	return refuse(juno.CodePeriod, "the entry is dated %s, and the books are closed after %s; an "+
+		"operator changes that with CloseBooks ahead N days", day, last)
+}
+
+// sumFuture adds postings to the sums of their date. A posting of zero makes an element too, so
+// that a statement can show that there was one.
+func (j *journalRun) sumFuture(day journal.Date, postings []journal.Posting) error {
+	for _, p := range postings {
+		of := journal.Future{Date: day, Account: p.Account, Currency: p.Currency}
+		key := journal.AppendFutureKey(j.m.key[:0], of)
+		before, err := j.view.Get(key)
+		if err != nil {
+			return err
+		}
+		sums, err := journal.ParseHeld(before)
+		if err != nil {
+			return err
+		}
+		sum := sums.Of(p.Debit)
+		if *sum, err = sum.Add(p.Amount); err != nil {
+			return refuseSum
+		}
+		j.m.staged.put(key, before, journal.AppendHeld(j.m.value[:0], sums))
+	}
+	return nil
+}
+
+func (j *journalRun) closeBooks(st *journal.Statement) error {
+	if ok, err := j.authorized(hopper.OperatorGuard()); err != nil {
+		return err
+	} else if !ok {
+		return refuse(juno.CodeAuth, "only an operator may close the books")
+	}
+	if st.Through == 0 {
+		return j.closeAhead(st.Limit)
+	}
+	closed, before, err := j.date(keyClosed)
+	switch through, today := st.Through, journal.DateOf(j.entry.Time); {
+	case err != nil:
+		return err
+	case through >= today:
+		return refuse(juno.CodePeriod, "%s is not over: today is %s in UTC", through, today)
+	case through < closed:
+		return refuse(juno.CodePeriod, "the books are closed through %s, and cannot be reopened",
+			closed)
+	case through > closed:
+		j.m.staged.put(keyClosed, before, journal.AppendBooks(j.m.value[:0], through))
+	}
+	return nil
+}
+
+// closeAhead sets by how many days an entry may be dated after its commit day.
+func (j *journalRun) closeAhead(days uint64) error {
+	before, err := j.view.Get(keyAhead)
+	if err == nil {
+		j.m.staged.put(keyAhead, before,
+			journal.AppendQuota(j.m.value[:0], journal.Quota{Limit: days}))
+	}
+	return err
+}

@@ -1,0 +1,77 @@
+package journal
+
+import (
+	"bytes"
+	"fmt"
+	"time"
+
+	"juno"
+)
+
+// The keys of what the state keeps about entries that are dated after their commit day, since
+// juno.RulesAtomic.
+const (
+	// AheadKey is that of the most days by which an entry may be. The value is a Quota of which
+	// nothing is used.
+	AheadKey = string(BooksKind) + "a"
+	// FuturePrefix begins those of the sums of their postings: YYYY-MM-DD, account, 0 and currency
+	// follow. The value is a Held. A ledger that lacks the entries corrects its reports by them.
+	FuturePrefix = string(BooksKind) + "f"
+)
+
+// Future names the sums of the postings to one balance that were committed before their date.
+type Future struct {
+	Date              Date
+	Account, Currency string
+}
+
+// AppendFutureKey appends the key of those sums. Keys sort by date, account and currency.
+func AppendFutureKey(b []byte, f Future) []byte {
+	return AppendPairKey(f.Date.appendText(append(b, FuturePrefix...)), "", f.Account, f.Currency)
+}
+
+// ParseFutureKey reads what AppendFutureKey wrote.
+func ParseFutureKey(key []byte) (Future, error) {
+	rest, found := bytes.CutPrefix(key, []byte(FuturePrefix))
+	if found && len(rest) > len(time.DateOnly) {
+		date, err := ParseDate(string(rest[:len(time.DateOnly)]))
+		account, currency, _ := bytes.Cut(rest[len(time.DateOnly):], []byte{0})
+		if err == nil && juno.CheckName(string(account)) == nil && juno.ValidCurrency(currency) {
+			return Future{date, string(account), string(currency)}, nil
+		}
+	}
+	return Future{}, fmt.Errorf("%w: key %.80q of sums by date", juno.ErrMalformed, key)
+}
+
+// DaysAfter returns how many days a date is after another.
+func (d Date) DaysAfter(earlier Date) int64 {
+	const daySeconds = 86_400
+	return (d.Time().Unix() - earlier.Time().Unix()) / daySeconds
+}
+
+// period takes what follows CloseBooks.
+func (s *scanner) period(st *Statement) {
+	if !s.takeWord("ahead") {
+		st.Through = s.date()
+		return
+	}
+	s.later("CloseBooks ahead")
+	if st.Limit = NoQuota; s.takeLimit("none", AsCount) {
+		return
+	}
+	st.Limit = s.count("a whole number of days, such as 31 days, or none")
+	if !s.takeWord("days") && !s.takeWord("day") {
+		s.want("days")
+	}
+}
+
+// Period returns what follows CloseBooks in the text of the statement.
+func (st *Statement) Period() string {
+	switch {
+	case st.Through != 0:
+		return st.Through.String()
+	case st.Limit == NoQuota:
+		return "ahead none"
+	}
+	return "ahead " + FormatLimit(st.Limit) + " days"
+}
