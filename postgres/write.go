@@ -171,6 +171,11 @@ func (s *session) submit(
 		}
 		s.notice("NOTICE", "00000", "replayed: nothing ran now, this is the result of "+first, "")
 	}
+	for i := 0; i < len(r.Rows) && w.Into == ""; i++ { // CALL returns no row with the value
+		for _, notice := range r.Rows[i].Notices() {
+			s.notice("WARNING", "01000", notice, "")
+		}
+	}
 	if !s.inBlock() {
 		s.implicit.noteCommitted(r.Committed())
 	}

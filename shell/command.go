@@ -176,6 +176,8 @@ func (s *session) sentence(o *juno.Outcome, st style, elapsed time.Duration) str
 	line := word + st.dim(rest)
 	if o.Result.Status != juno.StatusOK {
 		line += ": " + refusal(&o.Result)
+	} else if o.Result.Message != "" {
+		line += ": " + cleanLines(o.Result.Message)
 	}
 	return line
 }

@@ -22,6 +22,7 @@ type journalRun struct {
 	gas    int64           // for all its programs together
 	did    hopper.Outcome  // of its programs and reversals
 	value  []byte          // of the result
+	notice string          // its message, if it is applied; see notify
 }
 
 // errProgram ends a command whose program failed; journalRun.did says why.
@@ -69,7 +70,7 @@ func (j *journalRun) result(err error) (result juno.Result, _ error) {
 		}
 	}
 	if result.Status == juno.StatusOK {
-		result.Value = string(j.value)
+		result.Value, result.Message = string(j.value), j.notice
 	} else if located && i >= 0 {
 		result.Message = refuse(result.Code, "%s", journal.Locate(i, result.Message)).Message
 	}

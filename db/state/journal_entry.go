@@ -71,7 +71,7 @@ func (j *journalRun) runProgram(
 	for n := 0; n < len(out.Ops) && st.Verb == journal.Post; n++ {
 		st.Entry.Postings = effects.AppendPostings(st.Entry.Postings, &out.Ops[n])
 	}
-	if err := j.answer(i, value); err != nil {
+	if err := j.answer(i, j.notify(j.unclaimedNotice(out), value)); err != nil {
 		return err
 	}
 	return j.record(i, out.Ops)

@@ -47,6 +47,9 @@ func (r *run) recordKey(result *juno.Result) {
 	if len(first.Result.Value) <= journal.ValueBytesMax { // else only its entry has it
 		ref.Value = first.Result.Value
 	}
+	if result.Status == juno.StatusOK {
+		ref.Notice = result.Message
+	}
 	r.fx.write(journal.AppendReferenceKey(r.m.key[:0], r.key.name, r.client), nil,
 		journal.AppendReference(r.m.value[:0], &ref))
 }

@@ -129,7 +129,7 @@ func (j *journalRun) keepValue() error {
 	if err != nil {
 		return err
 	}
-	ref.Value = string(j.value)
+	ref.Value, ref.Notice = string(j.value), j.notice
 	return j.writeReference(j.lead, ref)
 }
 

@@ -158,7 +158,7 @@ func (j *journalRun) keepGroup() error {
 		}
 	}
 	// A group that is too large for this applies all the same, and its value still has room.
-	if len(journal.AppendReference(nil, ref))+len(j.value)+8 <= referenceBytesMax {
+	if len(journal.AppendReference(nil, ref))+len(j.value)+len(j.notice)+8 <= referenceBytesMax {
 		j.rewriteReference(j.parsed.Reference, j.client, before, ref)
 	}
 	return nil

@@ -77,7 +77,15 @@ func (r *run) program(c *juno.Command) (juno.Result, error) {
 		return juno.Result{}, err
 	}
 	r.fx.Ops = appendJournalOps(r.fx.Ops, &r.fx.movements, effects.OfProgram(out.Ops, memo))
-	return r.outcome(out), nil
+	result := r.outcome(out)
+	switch notice := r.unclaimedNotice(out); {
+	case notice == "":
+	case result.Value == "":
+		result.Value = notice
+	default:
+		result.Message = notice
+	}
+	return result, nil
 }
 
 // source separates a program from its memo.

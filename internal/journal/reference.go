@@ -41,6 +41,8 @@ type Reference struct {
 	Left []Posting
 	// Members are the references of the statements of a group that moved money.
 	Members []string
+	// Notice is the message of the command's result, if it was applied.
+	Notice string
 }
 
 // Entry returns the entry of the log that has the postings.
@@ -57,7 +59,9 @@ func (r *Reference) Reversible() []Posting {
 	return r.Postings
 }
 
-func (r *Reference) extended() bool { return r.Posted != 0 || len(r.Left)+len(r.Members) > 0 }
+func (r *Reference) extended() bool {
+	return r.Posted != 0 || len(r.Left)+len(r.Members)+len(r.Notice) > 0
+}
 
 // ReferenceKind is the first byte of the key of a Reference in the state.
 const ReferenceKind = 'n'
@@ -77,11 +81,11 @@ const codeBytesMax = 32
 // by (uvarint each), content (20), in a group (1; if set, its digest (20)), value (text), postings
 // (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
 // (text). Version 2, of a reference that has any of these, has after the version: posted (uvarint),
-// left (as the postings) and members (count, then texts).
+// left (as the postings), members (count, then texts) and notice (text).
 func AppendReference(b []byte, r *Reference) []byte {
 	if r.extended() {
 		b = juno.AppendUvarint(append(b, referenceExtendedVersion), uint64(r.Posted))
-		b = encodeNames(encodePostings(b, r.Left), r.Members)
+		b = juno.AppendText(encodeNames(encodePostings(b, r.Left), r.Members), r.Notice)
 	} else {
 		b = append(b, referenceVersion)
 	}
@@ -126,6 +130,7 @@ func ParseReference(value []byte) (r Reference, err error) {
 		for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {
 			r.Members = append(r.Members, d.Name())
 		}
+		r.Notice = d.Text(juno.ResultTextBytesMax)
 		if !r.extended() {
 			d.Fail("version 2 without any of its fields")
 		}

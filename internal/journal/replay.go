@@ -13,7 +13,9 @@ func (r *Reference) Replay() juno.Result {
 	if r.Code != "" {
 		return replay.Refusal(r.Index, r.Time, r.Code)
 	}
-	return replay.Result(r.Index, r.Time, r.Value)
+	result := replay.Result(r.Index, r.Time, r.Value)
+	result.Message = r.Notice
+	return result
 }
 
 // Replayed returns the first outcome that a result of Replay stands for.

@@ -43,7 +43,7 @@ func First(r *juno.Result) (first juno.Outcome, ok bool) {
 	t, err2 := time.Parse(time.RFC3339, instant)
 	first = juno.Outcome{
 		Index: juno.Index(index), Time: juno.Millis(t.UnixMilli()), Replayed: true,
-		Result: juno.Result{Status: juno.StatusOK, Value: value},
+		Result: juno.Result{Status: juno.StatusOK, Value: value, Message: r.Message},
 	}
 	if r.Code != "" {
 		first.Result = juno.Result{

@@ -35,6 +35,9 @@ type Row struct {
 // Refused reports whether the ledger refused the row.
 func (r *Row) Refused() bool { return isRefused(r.Outcome) }
 
+// Notices returns what the ledger says of an applied row besides its value.
+func (r *Row) Notices() []string { return journal.Notices(&r.Result) }
+
 // Applied returns how many rows were applied, or will be at COMMIT.
 func (r *Result) Applied() (n int) {
 	for i := range r.Rows {
