@@ -23,6 +23,23 @@ func valueOf(t *testing.T, arg any) juno.Value {
 	return v
 }
 
+// pendingCalls returns commands about pending entries, each followed by its arguments.
+func pendingCalls(name, memo string) [][]any {
+	return [][]any{
+		{
+			"Post ref ? pending until ? holder ? then capture debit ? 1 USD, credit 'b' 1 USD",
+			name, typedArgument("time", "2027-01-08T12:00:00.500Z"), name, name,
+		},
+		{"Post ref ? pending until ? holder ? debit 'a' 0 USD", name, nil, nil},
+		{"Adjust ? of ? amount ? ? until ?", name, nil, "1.50", "USD", "2027-01-08 12:00:00+01"},
+		{
+			"Group { Adjust ? for ? days; Capture ? of ? amount 1 ? keep; Void ?; Tag ? ? ?; " +
+				"SetAccount ? status ? currencies ?, ? }",
+			name, 7, name, name, "USD", name, name, name, memo, name, "blocked", "USD", "EUR",
+		},
+	}
+}
+
 // The libraries sign what SQL makes of the same command and arguments.
 func TestClientsBindAsGoDoes(t *testing.T) {
 	eachLibrary(t, func(t *testing.T, d *driver) {
@@ -30,7 +47,7 @@ func TestClientsBindAsGoDoes(t *testing.T) {
 		l, r := d.open(s, s, true), rand.New(rand.NewPCG(3, 6))
 		for range 6 {
 			name, memo := hostileText(r, true), hostileText(r, false)
-			for _, c := range [][]any{
+			for _, c := range append(pendingCalls(name, memo), [][]any{
 				{
 					"Post id ? ref ? date ? memo ? tag ? ? debit ? ? ?, credit 'it''s?' 1.5 ?",
 					name, name, "2026-01-31", memo, name, memo, name, "1.50", "USD", "USD",
@@ -52,7 +69,7 @@ func TestClientsBindAsGoDoes(t *testing.T) {
 				},
 				{`Group { Post ref ? run (f "?)" (g)); Reverse ? }`, name, name},
 				{"transfer!(?, ?, 'USD', ?)", name, memo, 1},
-			} {
+			}...) {
 				var values []juno.Value
 				for _, arg := range c[1:] {
 					values = append(values, valueOf(t, arg))
@@ -93,6 +110,12 @@ func TestClientsCall(t *testing.T) {
 				{"Open 'a' kind ?", "asset floor none"},
 				{"Open 'a' floor ?", "none ceiling none"},
 				{"SetQuota 'a' 1 ?", "MiB; Reverse"},
+				{"Adjust 'a' until ?", "2027-01-08T12:00:00"},
+				{"Adjust 'a' until ?", 1800000000},
+				{"Adjust 'a' for ? days", "1 days; Void"},
+				{"Capture 'a' amount ? ?", nil, "USD"},
+				{"Capture 'a' amount 1 ?", "USD keep"},
+				{"Open 'a' currencies USD, ?", "EUR floor none"},
 				{"Post run ?", "(f)"},
 				{"Post run (f"},
 				{"(f ?)", 1},

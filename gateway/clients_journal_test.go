@@ -47,7 +47,7 @@ func TestClientsLanguage(t *testing.T) {
 	}
 	r := rand.New(rand.NewPCG(4, 14))
 	parts := strings.Split("Post|Group|Post |ObserveAccount|s|transfer(|(|(|)|)|()|\"|\"|\\|;|#|"+
-		"##CODE|##CODE| |\n|\r|\f|{|é|😀|\u2028", "|")
+		"##CODE|##CODE| |\n|\r|\f|{|é|😀|\u2028|Capture|Adjust|Account |Void |Tag", "|")
 	for range 50_000 {
 		var v vector
 		for range r.IntN(9) {
@@ -130,7 +130,7 @@ func TestClientsTwoReadings(t *testing.T) {
 	must(t, err)
 	must(t, json.Unmarshal(data, &vectors))
 	r := rand.New(rand.NewPCG(4, 15))
-	parts := strings.Split("Post |memo |run |(|(|)|()|\"|\\|;|; |\n|x|##CODE", "|")
+	parts := strings.Split("Post |Void |pending |memo |run |(|(|)|()|\"|\\|;|; |\n|x|##CODE", "|")
 	ends := []string{"transfer(a->b, 1 USD)", "transfer(a->b, 1 USD\n)", "(f)", "AdjustAccount a 1"}
 	for range 600 {
 		text := ""

@@ -175,7 +175,9 @@ func TestClientsTypedMethods(t *testing.T) {
 			balance := `[{"account":` + asJSON(name) + `,"balance":"-1.5","book_balance":"1.5",` +
 				`"currency":"USD","kind":"asset"}]`
 			l.returns(balance, "balances", name, named{"date": "2026-01-31"})
-			l.returns(balance, "balances", name, named{"at": first.Index})
+			funds := strings.NewReplacer(`"balance"`, `"available":"-1.5","balance"`,
+				`}]`, `,"pending_credits":"0","pending_debits":"0"}]`)
+			l.returns(funds.Replace(balance), "balances", name, named{"at": first.Index})
 			l.returns(fmt.Sprintf(`[{"client":"alice","committed_at":"*Z","date":"2026-01-31",`+
 				`"index":%d,"memo":%s,"postings":[{"account":%s,"amount":"1.5","currency":"USD",`+
 				`"side":"debit"},{*"side":"credit"}],"reference":%s,"reversed_by":%d,`+

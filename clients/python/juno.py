@@ -42,6 +42,7 @@ from cryptography.hazmat.primitives.serialization import Encoding
 from cryptography.hazmat.primitives.serialization import PublicFormat
 from dataclasses import KW_ONLY
 from dataclasses import dataclass
+from dataclasses import field
 from decimal import Decimal
 from fractions import Fraction
 from types import SimpleNamespace as Thing
@@ -98,6 +99,13 @@ class NumberUsed(Problem):
 class NumberTooOld(Problem):
     """The gateway says that the request number is too old to be used. No receipt can prove that, so
     a dishonest gateway may have executed the command."""
+
+    status = 409
+
+
+class PendingReference(Problem):
+    """The reference is that of a pending entry, which has moved no money under it.
+    Ledger.lookup_pending returns its state."""
 
     status = 409
 
@@ -1616,9 +1624,10 @@ def parse_amount(text: str) -> Decimal | Fraction:
 
 
 Kind = Literal["asset", "liability", "equity", "income", "expense"]
-Status = Literal["open", "frozen", "closed"]
+Status = Literal["open", "blocked", "frozen", "closed"]
 Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
 Ceiling = Literal["none"] | Mapping[str, Amount]
+Currencies = Literal["any"] | Sequence[str]
 
 
 @dataclass(frozen=True)
@@ -1680,6 +1689,11 @@ class Balance:
     currency: str
     balance: Decimal | Fraction
     book_balance: Decimal | Fraction
+    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
+    # equals one that a program makes of the fields above.
+    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
+    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
+    available: Decimal | Fraction | None = field(default=None, compare=False)
 
 
 def journal_entry_of(e: Any) -> JournalEntry:
@@ -1704,7 +1718,9 @@ def journal_entry_of(e: Any) -> JournalEntry:
 
 def balance_of(b: Any) -> Balance:
     amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
-    return Balance(b["account"], b["kind"], b["currency"], *amounts)
+    names = "pending_debits", "pending_credits", "available"
+    funds = {name: parse_amount(b[name]) for name in names if name in b}
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)
 
 
 # --- gateway --------------------------------------------------------------------------------------
@@ -1943,6 +1959,62 @@ def until_known(attempt: Callable[[], Outcome], tries: int, unknown: Unknown) ->
     raise unknown from lost
 
 
+# --- deadlines ------------------------------------------------------------------------------------
+# The deadlines of pending entries, as the ledger writes them.
+
+
+DEADLINE_TIME = re.compile(
+    r"(\d{4}-\d\d-\d\d)[T ]((?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d)(?:\.(\d{1,9}))?"
+    r"(Z|[+-](?:[01]\d|2[0-3])(?::?[0-5]\d)?)",
+    re.ASCII,
+)
+DEADLINE_MILLIS_MAX = 253_402_300_799_999  # the end of the year 9999
+DEADLINE_DAYS_MAX = 36_500
+UNIT_SECONDS = {"day": 86_400, "hour": 3600, "minute": 60, "second": 1}
+DEADLINE_EPOCH = datetime.datetime(1970, 1, 1, tzinfo=datetime.UTC)
+
+
+def until_text(until: datetime.datetime | str) -> str:
+    """Writes a time in UTC. It rounds up to a millisecond, so that no deadline comes early."""
+    if isinstance(until, str):
+        found = DEADLINE_TIME.fullmatch(until)
+        if not found:
+            raise ValueError(f"{until[:80]!r} is no time with its zone: want 2027-01-08T12:00:00Z")
+        instant = datetime.datetime.fromisoformat(f"{found[1]}T{found[2]}{found[4]}")
+        nanos = int((found[3] or "").ljust(9, "0"))
+    elif not isinstance(until, datetime.datetime):
+        raise TypeError(f"a deadline is a datetime with its time zone or a str, not {until!r}")
+    elif until.utcoffset() is None:
+        raise ValueError(f"{until} has no time zone")
+    else:
+        instant, nanos = until, 0
+    nanos += (instant - DEADLINE_EPOCH) // datetime.timedelta(microseconds=1) * 1000
+    millis = (nanos + 999_999) // 1_000_000
+    if not 0 < millis <= DEADLINE_MILLIS_MAX:
+        raise ValueError(f"{until} is not in the years 1970 to 9999")
+    utc = DEADLINE_EPOCH + datetime.timedelta(milliseconds=millis)
+    return f"{utc:%Y-%m-%dT%H:%M:%S.%f}".rstrip("0").rstrip(".") + "Z"
+
+
+def duration_text(duration: datetime.timedelta | str) -> str:
+    """Writes a duration in the largest unit that divides it."""
+    if isinstance(duration, str):
+        found = re.fullmatch(f"([0-9]{{1,18}}) +({'|'.join(UNIT_SECONDS)})s?", duration)
+        if not found:
+            raise ValueError(f"{duration[:80]!r} is not a duration such as '7 days'")
+        seconds = int(found[1]) * UNIT_SECONDS[found[2]]
+    elif not isinstance(duration, datetime.timedelta):
+        raise TypeError(f"a duration is a timedelta or a str such as '7 days', not {duration!r}")
+    elif duration.microseconds:
+        raise ValueError(f"the duration {duration} is not in whole seconds")
+    else:
+        seconds = duration // datetime.timedelta(seconds=1)
+    if not 0 < seconds <= DEADLINE_DAYS_MAX * UNIT_SECONDS["day"]:
+        raise ValueError(f"{duration}: want a duration from 1 second to {DEADLINE_DAYS_MAX} days")
+    unit = next(unit for unit, size in UNIT_SECONDS.items() if seconds % size == 0)
+    return f"{seconds // UNIT_SECONDS[unit]} {unit}s"
+
+
 # --- language -------------------------------------------------------------------------------------
 # The language that a command is signed with.
 
@@ -1952,18 +2024,21 @@ ADMIN_VERB = re.compile(
     r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
     r"|EnableContracts)([ \t\r\n]|\Z)"
 )
-JOURNAL_VERB = re.compile(
-    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
+JOURNAL_VERBS = (
+    "Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag"
 )
+JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
+NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*")( +id +"([^"\\]|\\.)*")? +(ref|key) +"[^"]'
+    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}})"
+    rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
 CODE_BEGINS = re.compile(
-    r"(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
-    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
+    rf"(;|\((?![A-Z0-9]))|(?:{JOURNAL_VERBS})"
+    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
     r'[ \t\r\n"{(]))'
 )
 # A transfer, an AdjustAccount, or the beginning of a program, which is the group.
@@ -2040,8 +2115,9 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
 
 
 def is_idempotent(text: str) -> bool:
-    """Says whether a command's first clause, apart from an id, is a reference or an idempotency
-    key. The ledger applies such a text once, under however many request numbers it is signed."""
+    """Says whether a command's first clause, apart from id and of, is a reference or an
+    idempotency key. The ledger applies such a text once, under however many request numbers it is
+    signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 
@@ -2079,6 +2155,7 @@ class Write:
     method: str  # if the gateway signs
     path: str
     body: dict[str, Any]
+    needs: str = ""  # names what needs rules version 4
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
@@ -2138,9 +2215,10 @@ class Clauses:
     def __init__(self, verb: str) -> None:
         self.words = [verb]
         self.body: dict[str, Any] = {}
+        self.needs = ""
 
     def write(self, method: str, path: str) -> Write:
-        return Write(" ".join(self.words), method, path, self.body)
+        return Write(" ".join(self.words), method, path, self.body, self.needs)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -2205,17 +2283,81 @@ class Clauses:
             raise ValueError("an entry has no postings")
         self.body["postings"] = lines
 
+    def flag(self, words: str, field: str, given: bool) -> None:
+        if not isinstance(given, bool):
+            raise TypeError(f"{field} is True or False, not {given!r}")
+        if given:
+            self.words.append(words)
+            self.body[field] = True
+
+    def deadline(
+        self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
+    ) -> bool:
+        """Says whether there is one."""
+        if until is not None and duration is not None:
+            raise ValueError("want until or duration, not both")
+        if until is not None:
+            self.name("until", "until", until_text(until))
+        if duration is not None:
+            self.body["for"] = duration_text(duration)
+            self.words += ["for", self.body["for"]]
+        return until is not None or duration is not None
+
+    def of(self, client: str | None) -> None:
+        if client is not None:
+            self.name("of", "of", client)
+
+    def part(
+        self, amount: Amount | None, currency: str | None, postings: Iterable[Posting] | None
+    ) -> bool:
+        """Says whether there is one. An empty list of postings is an error, not the whole entry."""
+        if amount is None and currency is None:
+            if postings is not None:
+                self.postings(postings)
+            return postings is not None
+        if amount is None or currency is None or postings is not None:
+            raise ValueError("want an amount with its currency, or else postings")
+        self.words.append("amount")
+        self.body.update(amount=self.money(amount, currency), currency=currency)
+        if self.body["amount"].startswith("-"):
+            raise ValueError(f"{self.body['amount']}: the amount has no sign")
+        return True
+
+    def currencies(self, currencies: Currencies | None) -> None:
+        if currencies is None:
+            return
+        self.needs = "the setting currencies"
+        if isinstance(currencies, str):
+            self.body["currencies"] = bare_word(currencies, "any", '"any" or a list of currencies')
+            self.words += ["currencies", "any"]
+            return
+        codes = sorted(bare_word(c, CURRENCY_PATTERN, "a currency such as USD") for c in currencies)
+        if not codes or len(set(codes)) < len(codes):
+            raise ValueError('currencies: want "any", or one or more different currencies')
+        self.words += ["currencies", ", ".join(codes)]
+        self.body["currencies"] = codes
+
     def settings(
         self,
         kind: Kind | None,
         floor: Floor | None,
         ceiling: Ceiling | None,
+        currencies: Currencies | None,
         tags: Mapping[str, str] | None,
     ) -> None:
         self.choice("kind", kind, get_args(Kind))
         self.limit("floor", floor, ("none", "0"))
         self.limit("ceiling", ceiling, ("none",))
+        self.currencies(currencies)
         self.tags(tags)
+
+
+def amendment(verb: str, entry: str, needs: str = "") -> Clauses:
+    """Begins a command about the earlier entry with a reference."""
+    c = Clauses(verb)
+    c.name("", "entry", entry)
+    c.needs = needs or verb
+    return c
 
 
 def entry_write(e: NewEntry) -> Write:
@@ -2374,7 +2516,7 @@ CALL_TOKEN = re.compile(
 # What can open or close a program in parentheses, and what hides that.
 PROGRAM_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|;[^\n]*|[()]', re.DOTALL)
 FUNCTION_PATTERN = r"[A-Za-z_][A-Za-z0-9_.!?>-]*"
-OMITTED_BY_NONE = ("id", "ref", "date", "memo", "kind", "owner", "status")
+OMITTED_BY_NONE = ("id", "ref", "date", "memo", "kind", "owner", "status", "of", "holder", "until")
 PROGRAM_ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "\n": "\\n", "#": "\\u{23}"})
 
 
@@ -2476,14 +2618,16 @@ def field_text(before: str, value: Any) -> str:
 
     if follows("date|CloseBooks"):
         return date_text(value)
+    if follows("until"):
+        return quote(until_text(value))
     if follows("kind|status"):
         choices = get_args(Kind if follows("kind") else Status)
         return bare_word(value, "|".join(choices), f"one of {choices}")
     if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
         return "none"
-    if follows(r"floor|ceiling|batch|version|since|(SetQuota|debit|credit) \?"):
+    if follows(r"floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?"):
         return amount_text(value)
-    if follows(r"(floor|ceiling|(debit|credit) \?) [^a-z ]+|expect \?"):
+    if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"SetQuota \? [^ ]+"):
         return bare_word(value, "[KMGT]iB", "KiB, MiB, GiB or TiB")
@@ -2690,6 +2834,64 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
         want(matches and told["status"] == "applied", altered)
 
 
+# --- pending --------------------------------------------------------------------------------------
+# Pending entries, as Ledger.lookup_pending returns them.
+
+
+@dataclass(frozen=True)
+class PendingPosting:
+    """One line of a pending entry. amount is what is still pending."""
+
+    account: str
+    side: Literal["debit", "credit"]
+    amount: Decimal | Fraction
+    currency: str
+    captured: Decimal | Fraction
+    released: Decimal | Fraction
+
+
+@dataclass(frozen=True)
+class PendingEntry:
+    """A pending entry in the ledger, also after it has ended."""
+
+    index: int  # of the command that placed it
+    client: str | None  # None, like holder, if it is hidden from a limited reader
+    reference: str
+    holder: str | None
+    state: Literal["pending", "captured", "voided", "expired"]
+    scheduled: bool
+    expires_at: datetime.datetime | None
+    memo: str | None
+    tags: dict[str, str]
+    committed_at: datetime.datetime
+    ended_index: int | None
+    code: str | None  # why a scheduled payment expired instead of being captured
+    postings: list[PendingPosting]
+
+
+def pending_posting_of(p: Any) -> PendingPosting:
+    amount, captured, released = (parse_amount(p[f]) for f in ("amount", "captured", "released"))
+    return PendingPosting(p["account"], p["side"], amount, p["currency"], captured, released)
+
+
+def pending_entry_of(e: Any) -> PendingEntry:
+    return PendingEntry(
+        index=e["index"],
+        client=e["client"],
+        reference=e["reference"],
+        holder=e["holder"],
+        state=e["state"],
+        scheduled=e["scheduled"],
+        expires_at=datetime.datetime.fromisoformat(e["expires_at"]) if e["expires_at"] else None,
+        memo=e["memo"],
+        tags=e["tags"] or {},
+        committed_at=datetime.datetime.fromisoformat(e["committed_at"]),
+        ended_index=e["ended_index"],
+        code=e["code"],
+        postings=[pending_posting_of(p) for p in e["postings"]],
+    )
+
+
 # --- query_binding --------------------------------------------------------------------------------
 # Checks that a query receipt is for the statement that was sent.
 
@@ -2740,6 +2942,30 @@ def fetch_query_receipt(
         same = False
     want(same and not any("name" in arg for arg in q.args), "the receipt has other arguments")
     return text
+
+
+# --- rules ----------------------------------------------------------------------------------------
+# Refuses what a ledger's rules are too old for, before the ledger logs it as a syntax error.
+
+
+RULES_ATOMIC = 4
+
+
+def require_atomic(gateway: Gateway, what: str) -> bool:
+    """Raises Problem if the ledger has rules before version 4. Returns False if the gateway does
+    not say: the write can go ahead, because such a ledger refuses it too."""
+    try:
+        rows = gateway.query("SELECT value FROM settings WHERE name = 'rules_version'")
+    except (Problem, *LOST) as err:
+        if not isinstance(err, Problem) or err.status != 400:
+            return False
+        rows = []  # an early release has no such table
+    if rows and int(rows[0][0]) >= RULES_ATOMIC:
+        return True
+    title = f"{what} needs rules version {RULES_ATOMIC}: run juno upgrade"
+    problem = Problem(f"422: {title}")
+    problem.status, problem.details = 422, {"title": title, "code": "E-LANG"}
+    raise problem
 
 
 # --- signed_batches -------------------------------------------------------------------------------
@@ -2880,6 +3106,7 @@ class Ledger(Gateway):
         super().__init__(url, token)
         self.key = read_key(key) if key else None
         self._next, self._explicit = 0, False
+        self._atomic = False  # whether the ledger is known to have rules version 4
         self._turns = Turns()
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
@@ -2979,8 +3206,13 @@ class Ledger(Gateway):
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
 
+    def _require_atomic(self, what: str) -> None:
+        self._atomic = self._atomic or require_atomic(self, what)
+
     def _write(self, write: Write, key: str | None) -> Outcome:
         check_idempotency_key(key)
+        if write.needs:
+            self._require_atomic(write.needs)
         if self.key and key:
             return self.send(write.with_key(key))
         if self.key:
@@ -3040,6 +3272,140 @@ class Ledger(Gateway):
         c.header(id, reference, date, memo, tags)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
+    def refund(
+        self,
+        entry: str,
+        *,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund."""
+        c = amendment("Reverse", entry, "reversing a part of an entry")
+        c.header(id, reference, date, memo, tags)
+        if not c.part(amount, currency, postings):
+            raise ValueError("a refund has an amount or postings; reverse takes back all")
+        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+
+    def tag(
+        self,
+        entry: str,
+        key: str,
+        value: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
+        c = amendment("Tag", entry)
+        c.name("", "key", key)
+        c.words.append(quote(value))
+        c.body["value"] = value
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
+
+    def post_pending(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        holder: str | None = None,
+        scheduled: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Reserves the money of an entry for its holder, by default this client. At a deadline,
+        until or a duration after the commit, it expires, or is captured if it is scheduled."""
+        if reference is None:
+            raise ValueError("a pending entry needs a reference")
+        c = Clauses("Post")
+        c.needs = "a pending entry"
+        c.header(None, reference, None, memo, tags)
+        c.words.append("pending")
+        if not c.deadline(until, duration) and scheduled:
+            raise ValueError("a scheduled payment needs until or duration")
+        if holder is not None:
+            c.name("holder", "holder", holder)
+        c.flag("then capture", "scheduled", scheduled)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+
+    def capture(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        keep: bool = False,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
+        entry is its reference, and of the client that placed it, by default this one."""
+        c = amendment("Capture", entry)
+        c.of(of)
+        c.header(id, reference, date, memo, tags)
+        if not c.part(amount, currency, postings) and keep:
+            raise ValueError("keep needs an amount or postings: without them nothing is left")
+        c.flag("keep", "keep", keep)
+        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+
+    def adjust(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Sets what is pending of an entry from now on, its deadline, or both."""
+        c = amendment("Adjust", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        has_part = c.part(amount, currency, postings)
+        if not c.deadline(until, duration) and not has_part:
+            raise ValueError("adjust needs an amount, postings or a deadline")
+        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+
+    def void(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Releases all that is left of a pending entry."""
+        c = amendment("Void", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+
     def open_account(
         self,
         name: str,
@@ -3048,6 +3414,7 @@ class Ledger(Gateway):
         owner: str | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
         idempotency_key: str | None = None,
     ) -> Outcome:
@@ -3056,7 +3423,7 @@ class Ledger(Gateway):
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, tags)
+        c.settings(kind, floor, ceiling, currencies, tags)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
     def set_account(
@@ -3067,13 +3434,16 @@ class Ledger(Gateway):
         kind: Kind | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Changes the given settings of an account. A tag with an empty value is removed."""
         c = Clauses("SetAccount " + quote_name(name, "name"))
         c.choice("status", status, get_args(Status))
-        c.settings(kind, floor, ceiling, tags)
+        if status == "blocked":
+            c.needs = "the status blocked"
+        c.settings(kind, floor, ceiling, currencies, tags)
         if not c.body:
             raise ValueError("no setting to change")
         path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
@@ -3104,9 +3474,25 @@ class Ledger(Gateway):
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[JournalEntry]:
-        """Returns the entries that have a reference, or whose group has it."""
-        found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        """Returns the entries that have a reference, or whose group has it. Raises
+        PendingReference if only a pending entry has it."""
+        try:
+            found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        except Problem as err:
+            if err.status != PendingReference.status:
+                raise
+            pending = PendingReference(f"409: {reference!r} is a pending entry: see lookup_pending")
+            pending.details = err.details
+            raise pending from None
         return [journal_entry_of(e) for e in found["entries"]]
+
+    def lookup_pending(
+        self, reference: str, *, client: str | None = None, at: int | None = None
+    ) -> list[PendingEntry]:
+        """Returns the pending entries that have a reference, in any state."""
+        self._require_atomic("a pending entry")
+        found = self._get("/v1/pending", reference=reference, client=client, at=at)
+        return [pending_entry_of(e) for e in found["entries"]]
 
     def receipt(self, index: int) -> bytes:
         """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused

@@ -71,12 +71,14 @@ interface AccountSettings extends WriteOptions {
 	floor?: "none" | "0" | Record<string, Amount>;
 	/** The highest balance, by currency. */
 	ceiling?: "none" | Record<string, Amount>;
+	/** The only currencies that the account takes. */
+	currencies?: "any" | readonly string[];
 }
 export interface NewAccount extends AccountSettings {
 	owner?: string;
 }
 export interface AccountChange extends AccountSettings {
-	status?: "open" | "frozen" | "closed";
+	status?: "open" | "blocked" | "frozen" | "closed";
 }
 /** An entry that Ledger.lookup found. */
 export interface PostedEntry {
@@ -103,6 +105,11 @@ export interface Balance {
 	currency: string;
 	balance: string;
 	book_balance: string;
+	/** These three are absent at a date, and from a gateway of an earlier release. */
+	pending_debits?: string;
+	pending_credits?: string;
+	/** balance less pending_debits. */
+	available?: string;
 }
 /** The value of a parameter. A number is an integer. In the call of a function a string is a text,
  * so an amount with decimals is `{ type: "amount", value: "2.50" }` there, as in a query. */
@@ -601,6 +608,11 @@ export declare class NumberUsed extends Problem {
 export declare class NumberTooOld extends Problem {
 	status: number;
 }
+/** The reference is that of a pending entry, which has moved no money under it.
+ * Ledger.lookupPending returns its state. */
+export declare class PendingReference extends Problem {
+	status: number;
+}
 /** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
  * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
  * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */
@@ -654,6 +666,61 @@ export interface JournalEntry {
 		currency: string;
 	}[];
 }
+interface Deadline {
+	/** A string has its zone: "2027-01-08T12:00:00Z". */
+	until?: Date | string;
+	/** From the commit, in seconds, minutes, hours or days: "7 days". */
+	duration?: string;
+}
+interface Part {
+	amount?: Amount;
+	currency?: string;
+	postings?: readonly Posting[];
+}
+export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
+	/** Names the entry when it is captured, adjusted or voided. */
+	reference: string;
+	/** The client that captures or voids it; by default this one. */
+	holder?: string;
+	/** Captures the entry at its deadline. Otherwise it expires then. */
+	scheduled?: boolean;
+}
+/** The options of a command about an earlier entry. The reference is the command's own. */
+export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
+	/** The client that posted the earlier entry; by default this one. */
+	of?: string;
+}
+export interface CaptureOptions extends Amendment, EntryOptions, Part {
+	/** The rest stays pending instead of being released. */
+	keep?: boolean;
+}
+export interface AdjustOptions extends Amendment, Part, Deadline {
+}
+export interface RefundOptions extends EntryOptions, Part {
+}
+/** One line of a pending entry. amount is what is still pending. */
+export interface PendingPosting extends Posting<string> {
+	captured: string;
+	released: string;
+}
+/** A pending entry in the ledger, also after it has ended. */
+export interface PendingEntry {
+	/** The log index of the command that placed it. */
+	index: number;
+	client: string | null;
+	reference: string;
+	holder: string | null;
+	state: "pending" | "captured" | "voided" | "expired";
+	scheduled: boolean;
+	expires_at: string | null;
+	memo: string | null;
+	tags: Record<string, string>;
+	committed_at: string;
+	ended_index: number | null;
+	/** Why a scheduled payment expired instead of being captured. */
+	code: string | null;
+	postings: PendingPosting[];
+}
 export declare function goodSignature(key: Hex, message: Uint8Array, signature: Uint8Array): boolean;
 /** A client's key: the secret seed, and the id of the public key. */
 export interface Key {
@@ -693,6 +760,7 @@ export declare class Ledger {
 	private readonly key;
 	readonly hash: Hex;
 	private next;
+	private atomic;
 	private readonly outcomes;
 	private readonly turns;
 	private constructor();
@@ -714,6 +782,7 @@ export declare class Ledger {
 	private renumbering;
 	/** Is send for an atomic batch. */
 	private sendBatch;
+	private requireAtomic;
 	private write;
 	/** Posts a journal entry. With a reference, a repeated call returns the first outcome. */
 	post(postings: readonly Posting[], options?: EntryOptions): Promise<Outcome>;
@@ -727,6 +796,18 @@ export declare class Ledger {
 	call(command: string | Call, ...args: Argument[]): Promise<Outcome>;
 	/** Posts the entry whose reference is reverses, with debit and credit swapped. */
 	reverse(reverses: string, options?: EntryOptions): Promise<Outcome>;
+	/** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
+	refund(entry: string, options: RefundOptions): Promise<Outcome>;
+	/** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
+	tag(entry: string, key: string, value: string, options?: Amendment): Promise<Outcome>;
+	/** Reserves the money of an entry. It changes no balance. */
+	postPending(postings: readonly Posting[], options: PendingOptions): Promise<Outcome>;
+	/** Posts the pending entry whose reference is entry, or a part of it. */
+	capture(entry: string, options?: CaptureOptions): Promise<Outcome>;
+	/** Sets what is pending of an entry from now on, its deadline, or both. */
+	adjust(entry: string, options: AdjustOptions): Promise<Outcome>;
+	/** Releases all that is left of a pending entry. */
+	void(entry: string, options?: Amendment): Promise<Outcome>;
 	/** Creates an account. */
 	openAccount(name: string, options?: NewAccount): Promise<Outcome>;
 	/** Changes the given settings of an account. A tag with an empty value is removed. */
@@ -737,11 +818,17 @@ export declare class Ledger {
 		date?: string;
 		at?: number;
 	}): Promise<Balance[]>;
-	/** Returns the entries that have a reference, or whose group has it. */
+	/** Returns the entries that have a reference, or whose group has it. Throws PendingReference if
+	 * only a pending entry has it. */
 	lookup(reference: string, { client, at }?: {
 		client?: string;
 		at?: number;
 	}): Promise<PostedEntry[]>;
+	/** Returns the pending entries that have a reference, in any state. */
+	lookupPending(reference: string, { client, at }?: {
+		client?: string;
+		at?: number;
+	}): Promise<PendingEntry[]>;
 	/** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */
 	query(sql: string | Question, ...args: unknown[]): Promise<unknown[][]>;
 	/** Runs a statement as query does, and returns the text of its receipt; verifyQuery returns the

@@ -63,8 +63,11 @@ async function call({ ledger: n, method, args, options }) {
       args = [args[0].map((entry) => ({ ...entry, postings: postings(entry.postings) }))];
       break;
     case "post":
+    case "post_pending":
       args = [postings(args[0])];
   }
+  if (options.postings) options.postings = postings(options.postings);
+  if (options.until) options.until = argument(options.until);
   const named = Object.entries(options).map(([name, value]) => [camel(name), value]);
   if (method === "balances") args = [args[0] ?? undefined];
   if (named.length || method === "set_account") args.push(Object.fromEntries(named));
@@ -74,6 +77,7 @@ async function call({ ledger: n, method, args, options }) {
 function kindOf(err) {
   if (err instanceof TypeError || err instanceof RangeError) return "Invalid";
   if (err instanceof juno.NumberTooOld) return "NumberTooOld";
+  if (err instanceof juno.PendingReference) return "PendingReference";
   const kinds = ["UnprovenResult", "Refused", "NumberUsed", "Unavailable", "Problem", "Unknown"];
   return kinds.find((kind) => err instanceof juno[kind]);
 }

@@ -15,8 +15,10 @@ import juno
 
 def plain(value: Any) -> Any:
     """Returns the JSON of a result, as the TypeScript client has it."""
-    if isinstance(value, juno.Posting | juno.JournalEntry | juno.Balance):
-        return {k: v for k, v in dataclasses.asdict(value).items() if (k, v) != ("id", None)}
+    if isinstance(value, juno.Posting | juno.JournalEntry | juno.Balance | juno.PendingEntry):
+        absent = "id", "pending_debits", "pending_credits", "available"
+        fields = dataclasses.asdict(value).items()
+        return {k: v for k, v in fields if v is not None or k not in absent}
     if isinstance(value, Fraction):
         return f"{value.numerator}%{value.denominator}"
     if isinstance(value, Decimal):
@@ -59,7 +61,11 @@ def call(ledger: juno.Ledger, method: str, args: list[Any], options: dict[str, A
         return ledger.sign(*args).hex()
     if method == "submit":
         return ledger.submit(bytes.fromhex(args[0]))
-    if method == "post":
+    if "postings" in options:
+        options["postings"] = postings(options["postings"])
+    if "until" in options:
+        options["until"] = argument(options["until"])
+    if method in ("post", "post_pending"):
         args = [postings(args[0])]
     if method == "post_all":
         args = [(juno.NewEntry(postings(e.pop("postings")), **e) for e in args[0])]

@@ -4,6 +4,7 @@
 
 import { amountText } from "./amounts.ts";
 import { hex } from "./bytes.ts";
+import { untilText } from "./deadlines.ts";
 import type { Amount } from "./journal.ts";
 import { JOURNAL_VERB } from "./language.ts";
 import { bareWord, CURRENCY, dateText, KINDS, quote, STATUSES } from "./writes.ts";
@@ -30,7 +31,7 @@ export interface Call {
 const TOKEN = /"(?:[^"\\]|\\.)*"|'(?:[^']|'')*'|[^\s"'(){},;?][^\s"'(){},;]*|\S/s;
 // What can open or close a program in parentheses, and what hides that.
 const PROGRAM_TOKEN = /"(?:[^"\\]|\\.)*"|;[^\n]*|[()]/gs;
-const OMITTED_BY_NULL = ["id", "ref", "date", "memo", "kind", "owner", "status"];
+const OMITTED_BY_NULL = ["id", "ref", "date", "memo", "kind", "owner", "status", "of", "holder", "until"];
 const PROGRAM_ESCAPES: Record<string, string> = { "\n": "\\n", "#": "\\u{23}" };
 
 const isValue = (token: string) => token === "?" || (token.length > 1 && token[0] === "'");
@@ -142,13 +143,14 @@ function fieldText(before: string, value: Argument): string {
   const follows = (pattern: RegExp) => new RegExp(`(^| )(${pattern.source})$`).test(before);
   const text = value as string; // each of the functions checks that
   if (follows(/date|CloseBooks/)) return dateText(text);
+  if (follows(/until/)) return quote(untilText(text));
   if (follows(/kind/)) return bareWord(text, KINDS, `one of ${KINDS}`);
   if (follows(/status/)) return bareWord(text, STATUSES, `one of ${STATUSES}`);
   if (follows(/floor|ceiling|batch|SetQuota \?/) && value === "none") return value;
-  if (follows(/floor|ceiling|batch|version|since|(SetQuota|debit|credit) \?/)) {
+  if (follows(/floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?/)) {
     return numberText(value);
   }
-  if (follows(/(floor|ceiling|(debit|credit) \?) [^a-z ]+|expect \?/)) {
+  if (follows(/(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,/)) {
     return bareWord(text, CURRENCY, "a currency such as USD");
   }
   if (follows(/SetQuota \? [^ ]+/)) return bareWord(text, "[KMGT]iB", "KiB, MiB, GiB or TiB");

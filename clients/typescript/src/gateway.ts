@@ -23,6 +23,12 @@ export class NumberTooOld extends Problem {
   override status = 409;
 }
 
+/** The reference is that of a pending entry, which has moved no money under it.
+ * Ledger.lookupPending returns its state. */
+export class PendingReference extends Problem {
+  override status = 409;
+}
+
 /** Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
  * other one: submit(err.payload) sends the same bytes again, which are executed once. If the
  * gateway signs, the payload is empty: repeat the call with err.idempotencyKey. */

@@ -50,6 +50,8 @@ export interface AccountSettings extends WriteOptions {
   floor?: "none" | "0" | Record<string, Amount>;
   /** The highest balance, by currency. */
   ceiling?: "none" | Record<string, Amount>;
+  /** The only currencies that the account takes. */
+  currencies?: "any" | readonly string[];
 }
 
 export interface NewAccount extends AccountSettings {
@@ -57,7 +59,7 @@ export interface NewAccount extends AccountSettings {
 }
 
 export interface AccountChange extends AccountSettings {
-  status?: "open" | "frozen" | "closed";
+  status?: "open" | "blocked" | "frozen" | "closed";
 }
 
 /** An entry that Ledger.lookup found. */
@@ -86,6 +88,11 @@ export interface Balance {
   currency: string;
   balance: string;
   book_balance: string;
+  /** These three are absent at a date, and from a gateway of an earlier release. */
+  pending_debits?: string;
+  pending_credits?: string;
+  /** balance less pending_debits. */
+  available?: string;
 }
 
 /** A PostedEntry as the gateway sends it. */

@@ -7,12 +7,15 @@ import { bindCommand, type Argument, type Call } from "./calls.ts";
 import { followLog, type Entry } from "./feed.ts";
 import { chainHash, readGenesis } from "./formats.ts";
 import { fromBase64, Gateway, NumberTooOld, NumberUsed, Unknown } from "./gateway.ts";
-import { questionBody, type Question } from "./gateway.ts";
+import { PendingReference, Problem, questionBody, type Question } from "./gateway.ts";
 import { postedEntry, type AccountChange, type Balance, type EntryJSON } from "./journal.ts";
 import type { EntryOptions, NewAccount, NewEntry, PostedEntry, Posting } from "./journal.ts";
 import { isIdempotent, onlyLanguageOf } from "./language.ts";
+import type { AdjustOptions, Amendment, CaptureOptions, PendingEntry } from "./pending.ts";
+import type { PendingOptions, RefundOptions } from "./pending.ts";
 import { fetchQueryReceipt } from "./query_binding.ts";
 import { UnprovenResult, verify } from "./receipt.ts";
+import { requireAtomic } from "./rules.ts";
 import { COMMAND, sign, type Key } from "./signatures.ts";
 import { ATOMIC_HEAD, farAhead, keyedTexts, LONG_BATCH_MIN } from "./signed_batches.ts";
 import { signBatch, submitBatchOnce } from "./signed_batches.ts";
@@ -38,6 +41,7 @@ const OUTCOMES_KEPT = 1024; // receipt(index) knows the commands of so many outc
 
 export class Ledger {
   private next = 1n; // number of the next request
+  private atomic = false; // whether the ledger is known to have rules version 4
   private readonly outcomes: Outcome[] = [];
   private readonly turns = new Turns();
 
@@ -129,8 +133,14 @@ export class Ledger {
     return this.turns.take(long, () => this.renumbering(texts[0]!, attempt));
   }
 
-  private write({ text, method, path, body }: writes.Write, given?: string): Promise<Outcome> {
+  private async requireAtomic(what: string) {
+    this.atomic ||= await requireAtomic(this.gateway, what);
+  }
+
+  private async write(write: writes.Write, given?: string): Promise<Outcome> {
+    const { text, method, path, body, needs } = write;
     writes.checkIdempotencyKey(given);
+    if (needs) await this.requireAtomic(needs);
     if (this.key) return this.send(given ? writes.withKey(text, given) : text);
     const key = given ?? newIdempotencyKey();
     const unknown = (cause: unknown) => new Unknown(new Uint8Array(), cause, key);
@@ -173,6 +183,36 @@ export class Ledger {
     return this.write(writes.reverse(reverses, options), options.idempotencyKey);
   }
 
+  /** Reverses a part of an entry: an amount, or postings with the sides of the refund. */
+  async refund(entry: string, options: RefundOptions): Promise<Outcome> {
+    return this.write(writes.refund(entry, options), options.idempotencyKey);
+  }
+
+  /** Sets a tag of a journal entry or a pending entry. An empty value removes it. */
+  async tag(entry: string, key: string, value: string, options: Amendment = {}): Promise<Outcome> {
+    return this.write(writes.tag(entry, key, value, options), options.idempotencyKey);
+  }
+
+  /** Reserves the money of an entry. It changes no balance. */
+  async postPending(postings: readonly Posting[], options: PendingOptions): Promise<Outcome> {
+    return this.write(writes.postPending(postings, options), options.idempotencyKey);
+  }
+
+  /** Posts the pending entry whose reference is entry, or a part of it. */
+  async capture(entry: string, options: CaptureOptions = {}): Promise<Outcome> {
+    return this.write(writes.capture(entry, options), options.idempotencyKey);
+  }
+
+  /** Sets what is pending of an entry from now on, its deadline, or both. */
+  async adjust(entry: string, options: AdjustOptions): Promise<Outcome> {
+    return this.write(writes.adjust(entry, options), options.idempotencyKey);
+  }
+
+  /** Releases all that is left of a pending entry. */
+  async void(entry: string, options: Amendment = {}): Promise<Outcome> {
+    return this.write(writes.voidEntry(entry, options), options.idempotencyKey);
+  }
+
   /** Creates an account. */
   async openAccount(name: string, options: NewAccount = {}): Promise<Outcome> {
     return this.write(writes.openAccount(name, options), options.idempotencyKey);
@@ -206,14 +246,32 @@ export class Ledger {
     }
   }
 
-  /** Returns the entries that have a reference, or whose group has it. */
+  /** Returns the entries that have a reference, or whose group has it. Throws PendingReference if
+   * only a pending entry has it. */
   async lookup(
     reference: string,
     { client, at }: { client?: string; at?: number } = {},
   ): Promise<PostedEntry[]> {
     type Found = { entries: EntryJSON[] };
-    const { entries } = await this.get<Found>("/v1/journal", { reference, client, at });
-    return entries.map(postedEntry);
+    try {
+      const { entries } = await this.get<Found>("/v1/journal", { reference, client, at });
+      return entries.map(postedEntry);
+    } catch (err) {
+      if (!(err instanceof Problem) || err.status !== 409) throw err;
+      const message = `409: ${JSON.stringify(reference)} is a pending entry: see lookupPending`;
+      throw Object.assign(new PendingReference(message), { details: err.details });
+    }
+  }
+
+  /** Returns the pending entries that have a reference, in any state. */
+  async lookupPending(
+    reference: string,
+    { client, at }: { client?: string; at?: number } = {},
+  ): Promise<PendingEntry[]> {
+    await this.requireAtomic("a pending entry");
+    type Found = { entries: (Omit<PendingEntry, "tags"> & Pick<EntryJSON, "tags">)[] };
+    const { entries } = await this.get<Found>("/v1/pending", { reference, client, at });
+    return entries.map((e) => ({ ...e, tags: e.tags ?? {} }));
   }
 
   /** Returns the rows. Amounts are texts, exactly as they are: "12.5", "1%3". */

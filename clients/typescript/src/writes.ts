@@ -3,20 +3,24 @@
 
 import { amountText } from "./amounts.ts";
 import { hex, utf8 } from "./bytes.ts";
+import { durationText, untilText } from "./deadlines.ts";
 import type { AccountChange, AccountSettings, Amount, EntryOptions } from "./journal.ts";
 import type { NewAccount, Posting } from "./journal.ts";
 import { JOURNAL_VERB } from "./language.ts";
+import type { AdjustOptions, Amendment, CaptureOptions, Deadline, Part } from "./pending.ts";
+import type { PendingOptions, RefundOptions } from "./pending.ts";
 
 export interface Write {
   text: string; // if the client signs
   method: string; // if the gateway signs
   path: string;
   body: object;
+  needs?: string; // names what needs rules version 4
 }
 
 export const CURRENCY = "[A-Z][A-Z0-9]{0,31}";
 export const KINDS = "asset|liability|equity|income|expense";
-export const STATUSES = "open|frozen|closed";
+export const STATUSES = "open|blocked|frozen|closed";
 
 const SHORT_ESCAPES: Record<string, string> = { '"': '\\"', "\\": "\\\\", "\n": "\\n" };
 
@@ -86,14 +90,15 @@ function sorted<T>(object: Record<string, T>): [string, T][] {
 class Clauses {
   private readonly words: string[];
   readonly body: Record<string, unknown> = {};
+  needs?: string;
 
   constructor(verb: string, options: object, known: string[]) {
     this.words = [verb];
-    checkOptions(options, [...known, "tags"]);
+    checkOptions(options, known);
   }
 
   write(method: string, path: string): Write {
-    return { text: this.words.join(" "), method, path, body: this.body };
+    return { text: this.words.join(" "), method, path, body: this.body, needs: this.needs };
   }
 
   name(keyword: string, field: string, name: string) {
@@ -150,16 +155,74 @@ class Clauses {
     });
   }
 
-  settings({ kind, floor, ceiling, tags }: AccountSettings) {
+  word(word: string) {
+    this.words.push(word);
+  }
+
+  flag(words: string, field: string, given = false) {
+    if (typeof given !== "boolean") throw new TypeError(`${field} is true or false, not ${given}`);
+    if (!given) return;
+    this.words.push(words);
+    this.body[field] = true;
+  }
+
+  /** Says whether there is one. */
+  deadline({ until, duration }: Deadline): boolean {
+    if (until !== undefined && duration !== undefined) {
+      throw new RangeError("want until or duration, not both");
+    }
+    if (until !== undefined) this.name("until", "until", untilText(until));
+    if (duration !== undefined) this.words.push("for", (this.body.for = durationText(duration)));
+    return until !== undefined || duration !== undefined;
+  }
+
+  amendment(options: Amendment) {
+    if (options.of !== undefined) this.name("of", "of", options.of);
+    this.header(options);
+  }
+
+  /** Says whether there is one. An empty list of postings is an error, not the whole entry. */
+  part({ amount, currency, postings }: Part): boolean {
+    if (amount === undefined && currency === undefined) {
+      if (postings !== undefined) this.postings(postings);
+      return postings !== undefined;
+    }
+    if (amount === undefined || currency === undefined || postings !== undefined) {
+      throw new RangeError("want an amount with its currency, or else postings");
+    }
+    this.words.push("amount");
+    const text = this.money(amount, currency);
+    if (text[0] === "-") throw new RangeError(`${text}: the amount has no sign`);
+    Object.assign(this.body, { amount: text, currency });
+    return true;
+  }
+
+  currencies(currencies: AccountSettings["currencies"]) {
+    if (currencies === undefined) return;
+    this.needs = "the setting currencies";
+    if (currencies === "any") return this.choice("currencies", currencies, "any");
+    if (!Array.isArray(currencies) || !currencies.length || new Set(currencies).size < currencies.length) {
+      throw new RangeError('currencies: want "any", or a list of one or more different currencies');
+    }
+    const codes = currencies.map((code) => bareWord(code, CURRENCY, "a currency such as USD")).sort();
+    this.words.push("currencies", codes.join(", "));
+    this.body.currencies = codes;
+  }
+
+  settings({ kind, floor, ceiling, currencies, tags }: AccountSettings) {
     this.choice("kind", kind, KINDS);
     this.limit("floor", floor, "none|0");
     this.limit("ceiling", ceiling, "none");
+    this.currencies(currencies);
     this.tags(tags);
   }
 }
 
-const HEADER = ["id", "reference", "date", "memo"];
-const SETTINGS = ["kind", "floor", "ceiling"];
+const HEADER = ["id", "reference", "date", "memo", "tags"];
+const SETTINGS = ["kind", "floor", "ceiling", "currencies", "tags"];
+const AMENDMENT = ["of", "reference", "memo"];
+const PART = ["amount", "currency", "postings"];
+const DEADLINE = ["until", "duration"];
 
 export function post(postings: readonly Posting[], options: EntryOptions): Write {
   const c = new Clauses("Post", options, HEADER);
@@ -175,6 +238,74 @@ export function reverse(reverses: string, options: EntryOptions): Write {
   return c.write("POST", "/v1/journal/reversals");
 }
 
+/** Begins a command about the earlier entry with a reference. */
+function about(verb: string, entry: string, options: object, known: string[]): Clauses {
+  // A number has no keys, so capture(entry, 30n) would take the whole entry.
+  if (typeof options !== "object") throw new TypeError(`want an object of options, not ${options}`);
+  const c = new Clauses(verb, options, known);
+  c.name("", "entry", entry);
+  c.needs = verb;
+  return c;
+}
+
+export function refund(entry: string, options: RefundOptions): Write {
+  const c = about("Reverse", entry, options, [...HEADER, ...PART]);
+  c.needs = "reversing a part of an entry";
+  c.header(options);
+  if (!c.part(options)) throw new RangeError("a refund has an amount or postings; reverse takes back all");
+  return c.write("POST", "/v1/journal/refunds");
+}
+
+export function tag(entry: string, key: string, value: string, options: Amendment): Write {
+  const c = about("Tag", entry, options, AMENDMENT);
+  c.name("", "key", key);
+  c.word(quote((c.body.value = value)));
+  c.amendment(options);
+  return c.write("POST", "/v1/journal/tags");
+}
+
+export function postPending(postings: readonly Posting[], options: PendingOptions): Write {
+  if (options?.reference === undefined) throw new RangeError("a pending entry needs a reference");
+  const known = ["reference", "memo", "tags", ...DEADLINE, "holder", "scheduled"];
+  const c = new Clauses("Post", options, known);
+  c.needs = "a pending entry";
+  c.header(options);
+  c.word("pending");
+  if (!c.deadline(options) && options.scheduled) {
+    throw new RangeError("a scheduled payment needs until or duration");
+  }
+  if (options.holder !== undefined) c.name("holder", "holder", options.holder);
+  c.flag("then capture", "scheduled", options.scheduled);
+  c.postings(postings);
+  return c.write("POST", "/v1/pending");
+}
+
+export function capture(entry: string, options: CaptureOptions): Write {
+  const c = about("Capture", entry, options, [...HEADER, ...PART, "of", "keep"]);
+  c.amendment(options);
+  if (!c.part(options) && options.keep) {
+    throw new RangeError("keep needs an amount or postings: without them nothing is left");
+  }
+  c.flag("keep", "keep", options.keep);
+  return c.write("POST", "/v1/pending/captures");
+}
+
+export function adjust(entry: string, options: AdjustOptions): Write {
+  const c = about("Adjust", entry, options, [...AMENDMENT, ...PART, ...DEADLINE]);
+  c.amendment(options);
+  const hasPart = c.part(options);
+  if (!c.deadline(options) && !hasPart) {
+    throw new RangeError("adjust needs an amount, postings or a deadline");
+  }
+  return c.write("POST", "/v1/pending/adjustments");
+}
+
+export function voidEntry(entry: string, options: Amendment): Write {
+  const c = about("Void", entry, options, AMENDMENT);
+  c.amendment(options);
+  return c.write("POST", "/v1/pending/voids");
+}
+
 export function openAccount(name: string, options: NewAccount): Write {
   const c = new Clauses("Open", options, [...SETTINGS, "owner"]);
   c.name("", "name", name);
@@ -187,6 +318,7 @@ export function setAccount(name: string, options: AccountChange): Write {
   const verb = `SetAccount ${quoteName(name, "name")}`;
   const c = new Clauses(verb, options, [...SETTINGS, "status"]);
   c.choice("status", options.status, STATUSES);
+  if (options.status === "blocked") c.needs = "the status blocked";
   c.settings(options);
   if (!Object.keys(c.body).length) throw new RangeError("no setting to change");
   const write = c.write("PATCH", `/v1/accounts/${encodeURIComponent(name)}`);

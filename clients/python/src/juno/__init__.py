@@ -17,6 +17,7 @@ from .encoding import U64, Reader, sha256, sized, unhex, uvarint, whole
 from .errors import (
     NumberTooOld,
     NumberUsed,
+    PendingReference,
     Problem,
     Refused,
     Unavailable,
@@ -50,6 +51,7 @@ from .gateway import LOST
 from .journal import (
     Balance,
     Ceiling,
+    Currencies,
     Floor,
     JournalEntry,
     Kind,
@@ -61,6 +63,7 @@ from .journal import (
 )
 from .language import language_of
 from .ledger import Ledger
+from .pending import PendingEntry, PendingPosting
 from .proofs import (
     CONFIG,
     check_approvals,
@@ -123,5 +126,6 @@ __all__ = [
     "read_witness", "sha256", "sized", "small_order", "sum_of", "term_text", "time_text",
     "to_be_signed", "to_json", "unbase64", "unhex", "uvarint", "verify", "verify_file", "want",
     "whole", "ProvenQuery", "verify_query", "MODE", "id_of", "prove_epochs", "recovery_sentences",
+    "Currencies", "PendingEntry", "PendingPosting", "PendingReference",
 ]
 # fmt: on

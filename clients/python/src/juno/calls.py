@@ -13,6 +13,7 @@ from fractions import Fraction
 from typing import Any, get_args
 
 from .amounts import AMOUNT_PATTERN, amount_text
+from .deadlines import until_text
 from .journal import Kind, Status
 from .language import JOURNAL_VERB
 from .writes import CURRENCY_PATTERN, bare_word, date_text, quote
@@ -23,7 +24,7 @@ CALL_TOKEN = re.compile(
 # What can open or close a program in parentheses, and what hides that.
 PROGRAM_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|;[^\n]*|[()]', re.DOTALL)
 FUNCTION_PATTERN = r"[A-Za-z_][A-Za-z0-9_.!?>-]*"
-OMITTED_BY_NONE = ("id", "ref", "date", "memo", "kind", "owner", "status")
+OMITTED_BY_NONE = ("id", "ref", "date", "memo", "kind", "owner", "status", "of", "holder", "until")
 PROGRAM_ESCAPES = str.maketrans({"\\": "\\\\", '"': '\\"', "\n": "\\n", "#": "\\u{23}"})
 
 
@@ -125,14 +126,16 @@ def field_text(before: str, value: Any) -> str:
 
     if follows("date|CloseBooks"):
         return date_text(value)
+    if follows("until"):
+        return quote(until_text(value))
     if follows("kind|status"):
         choices = get_args(Kind if follows("kind") else Status)
         return bare_word(value, "|".join(choices), f"one of {choices}")
     if follows(r"floor|ceiling|batch|SetQuota \?") and value == "none":
         return "none"
-    if follows(r"floor|ceiling|batch|version|since|(SetQuota|debit|credit) \?"):
+    if follows(r"floor|ceiling|batch|version|since|amount|for|(SetQuota|debit|credit) \?"):
         return amount_text(value)
-    if follows(r"(floor|ceiling|(debit|credit) \?) [^a-z ]+|expect \?"):
+    if follows(r"(floor|ceiling|amount|(debit|credit) \?) [^a-z ]+|expect \?|currencies|,"):
         return bare_word(value, CURRENCY_PATTERN, "a currency such as USD")
     if follows(r"SetQuota \? [^ ]+"):
         return bare_word(value, "[KMGT]iB", "KiB, MiB, GiB or TiB")

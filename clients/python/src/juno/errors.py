@@ -47,6 +47,13 @@ class NumberTooOld(Problem):
     status = 409
 
 
+class PendingReference(Problem):
+    """The reference is that of a pending entry, which has moved no money under it.
+    Ledger.lookup_pending returns its state."""
+
+    status = 409
+
+
 class Unknown(Exception):
     """Nobody said what became of a command: it may be in the ledger, or get there later. Sign no
     other one: submit(err.payload) sends the same bytes again, which are executed once. If the

@@ -2,7 +2,7 @@
 
 import datetime
 from collections.abc import Mapping, Sequence
-from dataclasses import KW_ONLY, dataclass
+from dataclasses import KW_ONLY, dataclass, field
 from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Literal
@@ -10,9 +10,10 @@ from typing import Any, Literal
 from .amounts import Amount, amount_text, parse_amount
 
 Kind = Literal["asset", "liability", "equity", "income", "expense"]
-Status = Literal["open", "frozen", "closed"]
+Status = Literal["open", "blocked", "frozen", "closed"]
 Floor = Literal["none", "0"] | Mapping[str, Amount]  # by currency
 Ceiling = Literal["none"] | Mapping[str, Amount]
+Currencies = Literal["any"] | Sequence[str]
 
 
 @dataclass(frozen=True)
@@ -74,6 +75,11 @@ class Balance:
     currency: str
     balance: Decimal | Fraction
     book_balance: Decimal | Fraction
+    # None at a date, and from a gateway of an earlier release. They are not compared, so a Balance
+    # equals one that a program makes of the fields above.
+    pending_debits: Decimal | Fraction | None = field(default=None, compare=False)
+    pending_credits: Decimal | Fraction | None = field(default=None, compare=False)
+    available: Decimal | Fraction | None = field(default=None, compare=False)
 
 
 def journal_entry_of(e: Any) -> JournalEntry:
@@ -98,4 +104,6 @@ def journal_entry_of(e: Any) -> JournalEntry:
 
 def balance_of(b: Any) -> Balance:
     amounts = parse_amount(b["balance"]), parse_amount(b["book_balance"])
-    return Balance(b["account"], b["kind"], b["currency"], *amounts)
+    names = "pending_debits", "pending_credits", "available"
+    funds = {name: parse_amount(b[name]) for name in names if name in b}
+    return Balance(b["account"], b["kind"], b["currency"], *amounts, **funds)

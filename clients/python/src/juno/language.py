@@ -8,18 +8,21 @@ ADMIN_VERB = re.compile(
     r"(CreateAccount|CreateCurrency|AdjustAccount|ObserveAccounts?|CommandInputQuery"
     r"|EnableContracts)([ \t\r\n]|\Z)"
 )
-JOURNAL_VERB = re.compile(
-    r'(Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)([ \t\r\n"{]|\Z)'
+JOURNAL_VERBS = (
+    "Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group|Capture|Adjust|Void|Tag"
 )
+JOURNAL_VERB = re.compile(rf'({JOURNAL_VERBS})([ \t\r\n"{{]|\Z)')
+NEXT_TEXT = r'(?: +"(?:[^"\\]|\\.)*")'
 REFERENCE_FIRST = re.compile(
-    r'[ \t\r\n]*(Post|Group|Reverse +"([^"\\]|\\.)*")( +id +"([^"\\]|\\.)*")? +(ref|key) +"[^"]'
+    rf"[ \t\r\n]*(Post|Group|(Reverse|Capture|Adjust|Void){NEXT_TEXT}|Tag{NEXT_TEXT}{{3}})"
+    rf'( +(of|id){NEXT_TEXT})* +(ref|key) +"[^"]'
 )
 # A string, a comment, or the beginning of a Hoplite primitive, which is the group.
 PRIMITIVE = re.compile(r'"(?:[^"\\]|\\.?)*"?|;[^\n]*|(\([ \t\r\n]*#)', re.DOTALL)
 # The beginning of a program, which is the group, or of a journal command.
 CODE_BEGINS = re.compile(
-    r"(;|\((?![A-Z0-9]))|(?:Open|Post|Reverse|SetAccount|CloseBooks|SetQuota|SetScope|Group)"
-    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect)'
+    rf"(;|\((?![A-Z0-9]))|(?:{JOURNAL_VERBS})"
+    r'(?:["{]|[ \t\r\n]+(?:["{]|(?:id|ref|date|memo|tag|nonce|debit|credit|run|key|expect|pending)'
     r'[ \t\r\n"{(]))'
 )
 # A transfer, an AdjustAccount, or the beginning of a program, which is the group.
@@ -96,8 +99,9 @@ def open_at_end(text: str, comments: float) -> tuple[int, bool, bool, bool]:
 
 
 def is_idempotent(text: str) -> bool:
-    """Says whether a command's first clause, apart from an id, is a reference or an idempotency
-    key. The ledger applies such a text once, under however many request numbers it is signed."""
+    """Says whether a command's first clause, apart from id and of, is a reference or an
+    idempotency key. The ledger applies such a text once, under however many request numbers it is
+    signed."""
     return bool(REFERENCE_FIRST.match(text)) and language_of(text) == 3
 
 

@@ -12,17 +12,27 @@ import urllib.parse
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, get_args
 
+from .amounts import Amount
 from .batches import batch_write, entry_writes, fits_group, name_refused_entry
 from .binding import check_outcome, fetch_receipt, prove_taken
 from .calls import bind_command
 from .encoding import sized, uvarint, whole
-from .errors import NumberTooOld, NumberUsed, Problem, Unknown, UnprovenResult, want
+from .errors import (
+    NumberTooOld,
+    NumberUsed,
+    PendingReference,
+    Problem,
+    Unknown,
+    UnprovenResult,
+    want,
+)
 from .feed import follow_log
 from .formats import chain_hash, read_genesis
 from .gateway import LOST, Gateway, question_body
 from .journal import (
     Balance,
     Ceiling,
+    Currencies,
     Floor,
     JournalEntry,
     Kind,
@@ -33,8 +43,10 @@ from .journal import (
     journal_entry_of,
 )
 from .language import is_idempotent, only_language_of
+from .pending import PendingEntry, pending_entry_of
 from .query_binding import fetch_query_receipt
 from .receipts import verify
+from .rules import require_atomic
 from .signatures import COMMAND, read_key, to_be_signed
 from .signed_batches import (
     ATOMIC_HEAD,
@@ -46,7 +58,16 @@ from .signed_batches import (
 )
 from .submission import Outcome, new_call_tag, submit_once, until_known
 from .turns import Turns
-from .writes import Clauses, Write, check_idempotency_key, date_text, entry_write, quote_name
+from .writes import (
+    Clauses,
+    Write,
+    amendment,
+    check_idempotency_key,
+    date_text,
+    entry_write,
+    quote,
+    quote_name,
+)
 
 RENUMBERINGS_MAX = 64  # how often one call is signed before it gives up
 NUMBERS_JITTER = 256  # workers that met under one number continue up to this far apart
@@ -77,6 +98,7 @@ class Ledger(Gateway):
         super().__init__(url, token)
         self.key = read_key(key) if key else None
         self._next, self._explicit = 0, False
+        self._atomic = False  # whether the ledger is known to have rules version 4
         self._turns = Turns()
         self._outcomes: collections.deque[Outcome] = collections.deque(maxlen=OUTCOMES_KEPT)
         genesis = base64.b64decode(self.ask("/v1/genesis")["genesis"])
@@ -176,8 +198,13 @@ class Ledger(Gateway):
         with self._turns.take(alone=long):
             return self._renumbering(texts[0], attempt)
 
+    def _require_atomic(self, what: str) -> None:
+        self._atomic = self._atomic or require_atomic(self, what)
+
     def _write(self, write: Write, key: str | None) -> Outcome:
         check_idempotency_key(key)
+        if write.needs:
+            self._require_atomic(write.needs)
         if self.key and key:
             return self.send(write.with_key(key))
         if self.key:
@@ -237,6 +264,140 @@ class Ledger(Gateway):
         c.header(id, reference, date, memo, tags)
         return self._write(c.write("POST", "/v1/journal/reversals"), idempotency_key)
 
+    def refund(
+        self,
+        entry: str,
+        *,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Reverses a part of an entry: an amount, or postings with the sides of the refund."""
+        c = amendment("Reverse", entry, "reversing a part of an entry")
+        c.header(id, reference, date, memo, tags)
+        if not c.part(amount, currency, postings):
+            raise ValueError("a refund has an amount or postings; reverse takes back all")
+        return self._write(c.write("POST", "/v1/journal/refunds"), idempotency_key)
+
+    def tag(
+        self,
+        entry: str,
+        key: str,
+        value: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Sets a tag of a journal entry or a pending entry. An empty value removes it."""
+        c = amendment("Tag", entry)
+        c.name("", "key", key)
+        c.words.append(quote(value))
+        c.body["value"] = value
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/journal/tags"), idempotency_key)
+
+    def post_pending(
+        self,
+        postings: Iterable[Posting],
+        *,
+        reference: str,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        holder: str | None = None,
+        scheduled: bool = False,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Reserves the money of an entry for its holder, by default this client. At a deadline,
+        until or a duration after the commit, it expires, or is captured if it is scheduled."""
+        if reference is None:
+            raise ValueError("a pending entry needs a reference")
+        c = Clauses("Post")
+        c.needs = "a pending entry"
+        c.header(None, reference, None, memo, tags)
+        c.words.append("pending")
+        if not c.deadline(until, duration) and scheduled:
+            raise ValueError("a scheduled payment needs until or duration")
+        if holder is not None:
+            c.name("holder", "holder", holder)
+        c.flag("then capture", "scheduled", scheduled)
+        c.postings(postings)
+        return self._write(c.write("POST", "/v1/pending"), idempotency_key)
+
+    def capture(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        keep: bool = False,
+        id: str | None = None,
+        reference: str | None = None,
+        date: datetime.date | str | None = None,
+        memo: str | None = None,
+        tags: Mapping[str, str] | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Posts a pending entry, or a part. The rest is released, or with keep stays pending.
+        entry is its reference, and of the client that placed it, by default this one."""
+        c = amendment("Capture", entry)
+        c.of(of)
+        c.header(id, reference, date, memo, tags)
+        if not c.part(amount, currency, postings) and keep:
+            raise ValueError("keep needs an amount or postings: without them nothing is left")
+        c.flag("keep", "keep", keep)
+        return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
+
+    def adjust(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        amount: Amount | None = None,
+        currency: str | None = None,
+        postings: Iterable[Posting] | None = None,
+        until: datetime.datetime | str | None = None,
+        duration: datetime.timedelta | str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Sets what is pending of an entry from now on, its deadline, or both."""
+        c = amendment("Adjust", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        has_part = c.part(amount, currency, postings)
+        if not c.deadline(until, duration) and not has_part:
+            raise ValueError("adjust needs an amount, postings or a deadline")
+        return self._write(c.write("POST", "/v1/pending/adjustments"), idempotency_key)
+
+    def void(
+        self,
+        entry: str,
+        *,
+        of: str | None = None,
+        reference: str | None = None,
+        memo: str | None = None,
+        idempotency_key: str | None = None,
+    ) -> Outcome:
+        """Releases all that is left of a pending entry."""
+        c = amendment("Void", entry)
+        c.of(of)
+        c.header(None, reference, None, memo, None)
+        return self._write(c.write("POST", "/v1/pending/voids"), idempotency_key)
+
     def open_account(
         self,
         name: str,
@@ -245,6 +406,7 @@ class Ledger(Gateway):
         owner: str | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
         idempotency_key: str | None = None,
     ) -> Outcome:
@@ -253,7 +415,7 @@ class Ledger(Gateway):
         c.name("", "name", name)
         if owner is not None:
             c.name("owner", "owner", owner)
-        c.settings(kind, floor, ceiling, tags)
+        c.settings(kind, floor, ceiling, currencies, tags)
         return self._write(c.write("POST", "/v1/accounts"), idempotency_key)
 
     def set_account(
@@ -264,13 +426,16 @@ class Ledger(Gateway):
         kind: Kind | None = None,
         floor: Floor | None = None,
         ceiling: Ceiling | None = None,
+        currencies: Currencies | None = None,
         tags: Mapping[str, str] | None = None,
         idempotency_key: str | None = None,
     ) -> Outcome:
         """Changes the given settings of an account. A tag with an empty value is removed."""
         c = Clauses("SetAccount " + quote_name(name, "name"))
         c.choice("status", status, get_args(Status))
-        c.settings(kind, floor, ceiling, tags)
+        if status == "blocked":
+            c.needs = "the status blocked"
+        c.settings(kind, floor, ceiling, currencies, tags)
         if not c.body:
             raise ValueError("no setting to change")
         path = "/v1/accounts/" + urllib.parse.quote(name, safe="").replace(".", "%2E")
@@ -301,9 +466,25 @@ class Ledger(Gateway):
     def lookup(
         self, reference: str, *, client: str | None = None, at: int | None = None
     ) -> list[JournalEntry]:
-        """Returns the entries that have a reference, or whose group has it."""
-        found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        """Returns the entries that have a reference, or whose group has it. Raises
+        PendingReference if only a pending entry has it."""
+        try:
+            found = self._get("/v1/journal", reference=reference, client=client, at=at)
+        except Problem as err:
+            if err.status != PendingReference.status:
+                raise
+            pending = PendingReference(f"409: {reference!r} is a pending entry: see lookup_pending")
+            pending.details = err.details
+            raise pending from None
         return [journal_entry_of(e) for e in found["entries"]]
+
+    def lookup_pending(
+        self, reference: str, *, client: str | None = None, at: int | None = None
+    ) -> list[PendingEntry]:
+        """Returns the pending entries that have a reference, in any state."""
+        self._require_atomic("a pending entry")
+        found = self._get("/v1/pending", reference=reference, client=client, at=at)
+        return [pending_entry_of(e) for e in found["entries"]]
 
     def receipt(self, index: int) -> bytes:
         """Returns the text of the receipt of an entry; verify says what it proves. Raises Refused

@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from typing import Any, cast, get_args
 
 from .amounts import Amount, amount_text
-from .journal import Ceiling, Floor, Kind, NewEntry, Posting
+from .deadlines import duration_text, until_text
+from .journal import Ceiling, Currencies, Floor, Kind, NewEntry, Posting
 from .language import JOURNAL_VERB
 
 CURRENCY_PATTERN = "[A-Z][A-Z0-9]{0,31}"
@@ -24,6 +25,7 @@ class Write:
     method: str  # if the gateway signs
     path: str
     body: dict[str, Any]
+    needs: str = ""  # names what needs rules version 4
 
     def with_key(self, key: str) -> str:
         """Returns the text as a group with an idempotency key."""
@@ -83,9 +85,10 @@ class Clauses:
     def __init__(self, verb: str) -> None:
         self.words = [verb]
         self.body: dict[str, Any] = {}
+        self.needs = ""
 
     def write(self, method: str, path: str) -> Write:
-        return Write(" ".join(self.words), method, path, self.body)
+        return Write(" ".join(self.words), method, path, self.body, self.needs)
 
     def name(self, keyword: str, field: str, name: str) -> None:
         quoted = quote_name(name, field)
@@ -150,17 +153,81 @@ class Clauses:
             raise ValueError("an entry has no postings")
         self.body["postings"] = lines
 
+    def flag(self, words: str, field: str, given: bool) -> None:
+        if not isinstance(given, bool):
+            raise TypeError(f"{field} is True or False, not {given!r}")
+        if given:
+            self.words.append(words)
+            self.body[field] = True
+
+    def deadline(
+        self, until: datetime.datetime | str | None, duration: datetime.timedelta | str | None
+    ) -> bool:
+        """Says whether there is one."""
+        if until is not None and duration is not None:
+            raise ValueError("want until or duration, not both")
+        if until is not None:
+            self.name("until", "until", until_text(until))
+        if duration is not None:
+            self.body["for"] = duration_text(duration)
+            self.words += ["for", self.body["for"]]
+        return until is not None or duration is not None
+
+    def of(self, client: str | None) -> None:
+        if client is not None:
+            self.name("of", "of", client)
+
+    def part(
+        self, amount: Amount | None, currency: str | None, postings: Iterable[Posting] | None
+    ) -> bool:
+        """Says whether there is one. An empty list of postings is an error, not the whole entry."""
+        if amount is None and currency is None:
+            if postings is not None:
+                self.postings(postings)
+            return postings is not None
+        if amount is None or currency is None or postings is not None:
+            raise ValueError("want an amount with its currency, or else postings")
+        self.words.append("amount")
+        self.body.update(amount=self.money(amount, currency), currency=currency)
+        if self.body["amount"].startswith("-"):
+            raise ValueError(f"{self.body['amount']}: the amount has no sign")
+        return True
+
+    def currencies(self, currencies: Currencies | None) -> None:
+        if currencies is None:
+            return
+        self.needs = "the setting currencies"
+        if isinstance(currencies, str):
+            self.body["currencies"] = bare_word(currencies, "any", '"any" or a list of currencies')
+            self.words += ["currencies", "any"]
+            return
+        codes = sorted(bare_word(c, CURRENCY_PATTERN, "a currency such as USD") for c in currencies)
+        if not codes or len(set(codes)) < len(codes):
+            raise ValueError('currencies: want "any", or one or more different currencies')
+        self.words += ["currencies", ", ".join(codes)]
+        self.body["currencies"] = codes
+
     def settings(
         self,
         kind: Kind | None,
         floor: Floor | None,
         ceiling: Ceiling | None,
+        currencies: Currencies | None,
         tags: Mapping[str, str] | None,
     ) -> None:
         self.choice("kind", kind, get_args(Kind))
         self.limit("floor", floor, ("none", "0"))
         self.limit("ceiling", ceiling, ("none",))
+        self.currencies(currencies)
         self.tags(tags)
+
+
+def amendment(verb: str, entry: str, needs: str = "") -> Clauses:
+    """Begins a command about the earlier entry with a reference."""
+    c = Clauses(verb)
+    c.name("", "entry", entry)
+    c.needs = needs or verb
+    return c
 
 
 def entry_write(e: NewEntry) -> Write:

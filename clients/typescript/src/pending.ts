@@ -1,0 +1,68 @@
+// Pending entries and what is said about earlier entries, as the typed methods take and return them.
+
+import type { Amount, EntryOptions, Posting } from "./journal.ts";
+
+/** When a pending entry ends: one of the two. */
+export interface Deadline {
+  /** A string has its zone: "2027-01-08T12:00:00Z". */
+  until?: Date | string;
+  /** From the commit, in seconds, minutes, hours or days: "7 days". */
+  duration?: string;
+}
+
+/** A part of an entry: an amount with its currency, for an entry of one debit and one credit, or
+ * else postings. */
+export interface Part {
+  amount?: Amount;
+  currency?: string;
+  postings?: readonly Posting[];
+}
+
+export interface PendingOptions extends Omit<EntryOptions, "id" | "date">, Deadline {
+  /** Names the entry when it is captured, adjusted or voided. */
+  reference: string;
+  /** The client that captures or voids it; by default this one. */
+  holder?: string;
+  /** Captures the entry at its deadline. Otherwise it expires then. */
+  scheduled?: boolean;
+}
+
+/** The options of a command about an earlier entry. The reference is the command's own. */
+export interface Amendment extends Omit<EntryOptions, "id" | "date" | "tags"> {
+  /** The client that posted the earlier entry; by default this one. */
+  of?: string;
+}
+
+export interface CaptureOptions extends Amendment, EntryOptions, Part {
+  /** The rest stays pending instead of being released. */
+  keep?: boolean;
+}
+
+export interface AdjustOptions extends Amendment, Part, Deadline {}
+
+export interface RefundOptions extends EntryOptions, Part {}
+
+/** One line of a pending entry. amount is what is still pending. */
+export interface PendingPosting extends Posting<string> {
+  captured: string;
+  released: string;
+}
+
+/** A pending entry in the ledger, also after it has ended. */
+export interface PendingEntry {
+  /** The log index of the command that placed it. */
+  index: number;
+  client: string | null;
+  reference: string;
+  holder: string | null;
+  state: "pending" | "captured" | "voided" | "expired";
+  scheduled: boolean;
+  expires_at: string | null;
+  memo: string | null;
+  tags: Record<string, string>;
+  committed_at: string;
+  ended_index: number | null;
+  /** Why a scheduled payment expired instead of being captured. */
+  code: string | null;
+  postings: PendingPosting[];
+}
