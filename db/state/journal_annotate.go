@@ -60,7 +60,7 @@ func (j *journalRun) checkTaggable(q journal.Name) error {
 	case err != nil:
 		return err
 	case ref == nil:
-		return refuse(juno.CodeReference, "%s has no entry with the reference %q", q.Client,
+		return refuse(juno.CodeNoEntry, "%s has no entry with the reference %q", q.Client,
 			q.Reference)
 	case len(ref.Postings) > 0:
 		return nil
@@ -68,6 +68,6 @@ func (j *journalRun) checkTaggable(q journal.Name) error {
 	if p, err := j.view.Get(j.pendingKey(q)); p != nil || err != nil {
 		return err
 	}
-	return refuse(juno.CodeReference, "%q is neither a journal entry with postings nor a pending "+
+	return refuse(juno.CodeNoEntry, "%q is neither a journal entry with postings nor a pending "+
 		"entry; of a group, tag its entries", q.Reference)
 }

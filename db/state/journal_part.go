@@ -49,14 +49,18 @@ func (r *run) partOf(
 
 // deduct takes a result of partOf off the postings that it is a part of. state says what those are.
 func deduct(name string, whole, part []journal.Posting, state string) error {
-	for i := range whole {
-		left, err := whole[i].Amount.Sub(part[i].Amount)
-		if err != nil || left.Sign() < 0 {
-			return refuse(juno.CodeExcess, "a %s of %s %s is more than the %s %s of %q",
-				sideName(part[i].Debit), part[i].Amount, part[i].Currency, whole[i].Amount, state,
-				name)
+	for _, debit := range []bool{true, false} { // an amount is refused as its debit
+		for i := range whole {
+			if whole[i].Debit != debit {
+				continue
+			}
+			left, err := whole[i].Amount.Sub(part[i].Amount)
+			if err != nil || left.Sign() < 0 {
+				return refuse(juno.CodeExcess, "a %s of %s %s is more than the %s %s of %q",
+					sideName(debit), part[i].Amount, part[i].Currency, whole[i].Amount, state, name)
+			}
+			whole[i].Amount = left
 		}
-		whole[i].Amount = left
 	}
 	return nil
 }

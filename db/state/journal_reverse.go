@@ -22,7 +22,7 @@ func (j *journalRun) reverse(i int, st *effects.Applied) (err error) {
 		}
 	}
 	for _, p := range st.Entry.Postings { // they come from the state, so the refusal names none
-		if !j.scope.Covers(p.Account) {
+		if !j.scope.Covers(p.Account) && (p.Debit || !j.unified()) {
 			return refuse(juno.CodeAuth, "%q has postings outside the sender's scope", name)
 		}
 	}
@@ -67,8 +67,8 @@ func (j *journalRun) refuseIrreversible(name string) error {
 			return err
 		}
 		if p != nil {
-			return refuse(juno.CodeReference, "%q is a pending entry, which moved no money "+
-				"itself: void it, or reverse the reference of its Capture", name)
+			return refuse(juno.CodeNoEntry, "%q is a pending entry, which moved no money itself; "+
+				"a Capture is reversed by its own ref, if it has one", name)
 		}
 	}
 	return refuse(juno.CodeReference, "%q has no postings to reverse: it moved no money, or it is "+
@@ -111,9 +111,9 @@ func (j *journalRun) takeBack(ref *journal.Reference) []journal.Posting {
 func (j *journalRun) reversePart(
 	name string, ref *journal.Reference, e *journal.Entry,
 ) ([]journal.Posting, error) {
-	if len(ref.Members) > 0 {
-		return nil, refuse(juno.CodeReference, "%q is a group whose entries have references: "+
-			"reverse it whole, or a part of one of those", name)
+	if len(ref.Postings) == 0 { // a part could pair accounts of different entries
+		return nil, refuse(juno.CodeAmount, "%q is a group: reverse it whole, or a part of one "+
+			"of its entries by the reference of that", name)
 	}
 	j.cost += int64(scannedCost * len(ref.Reversible()))
 	left, err := journal.Summed(swapped(ref.Reversible()))

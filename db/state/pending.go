@@ -101,7 +101,7 @@ func (j *journalRun) settle(i int, st *effects.Applied) error {
 		if st.Target.Client == "" {
 			advice = `; name that of another client with of "CLIENT"`
 		}
-		return refuse(juno.CodeReference, "%s has no pending entry with the reference %q%s",
+		return refuse(juno.CodeNoEntry, "%s has no pending entry with the reference %q%s",
 			name.Client, name.Reference, advice)
 	}
 	j.cost += int64(scannedCost * len(p.Postings))
