@@ -8,11 +8,24 @@ import (
 	"juno"
 )
 
-// accountsSQL lists accounts in order of their names, and goes on after one in a currency.
-const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, " +
+// accountsSQL lists accounts in order of their names, and goes on after one in a currency. It
+// takes further columns.
+const accountsSQL = "SELECT name, currency, fixed(book_balance, currency) AS balance, %s" +
 	"kind, status AS account_status, updated_index, updated_at FROM accounts " +
 	"WHERE name >= ?1 AND name >= ?3 AND name < ?4 AND (name > ?1 OR currency > ?2) " +
 	"ORDER BY name, currency LIMIT ?5"
+
+// The columns of accounts with pending entries, which are NULL for all others. The column
+// available is about the stored balance, so it is left out beside a negated book balance.
+const (
+	hasPending     = "(pending_debits <> 0 OR pending_credits <> 0)"
+	pendingColumns = "fixed(nullif(pending_debits, 0), currency) AS pending_debits, " +
+		"fixed(nullif(pending_credits, 0), currency) AS pending_credits, "
+	availableColumn = "iif(" + hasPending + " AND coalesce(kind, '') NOT IN " +
+		"('asset', 'expense'), fixed(available, currency), NULL) AS available, "
+	storedAvailableColumn = "iif(" + hasPending + ", fixed(available, currency), NULL) " +
+		"AS stored_available, "
+)
 
 // lastRune is after every character that a name can have.
 const lastRune = "\U0010ffff"
@@ -28,8 +41,18 @@ func buildAccounts(v *visit) (any, error) {
 	if prefix != "" {
 		l.Empty = "No account has a name that begins with " + juno.Clean(prefix) + "."
 	}
-	more, err := v.table(&l.Table, listRows, accountsSQL, juno.TextValue(after),
-		juno.TextValue(v.values.Get(paramIn)), juno.TextValue(prefix),
+	atomic, err := v.atomicRules()
+	if err != nil {
+		return nil, err
+	}
+	shown, saved := "", ""
+	if atomic {
+		shown = pendingColumns + availableColumn
+		saved = ", fixed(pending_debits, currency) AS pending_debits,\n" +
+			"  fixed(pending_credits, currency) AS pending_credits"
+	}
+	more, err := v.table(&l.Table, listRows, fmt.Sprintf(accountsSQL, shown),
+		juno.TextValue(after), juno.TextValue(v.values.Get(paramIn)), juno.TextValue(prefix),
 		juno.TextValue(prefix+lastRune), juno.IntegerValue(listRows+1))
 	if err != nil {
 		return nil, err
@@ -47,7 +70,8 @@ func buildAccounts(v *visit) (any, error) {
 	}
 	l.Export, err = v.export("accounts", juno.Query{
 		Text: "SELECT name, currency, fixed(book_balance, currency) AS balance, kind, status,\n" +
-			"  updated_index, updated_at\nFROM accounts" + c.where() + "\nORDER BY name, currency",
+			"  updated_index, updated_at" + saved + "\nFROM accounts" + c.where() +
+			"\nORDER BY name, currency",
 	})
 	return l, err
 }
@@ -73,9 +97,13 @@ const (
 		"fixed(floor, currency) AS floor, fixed(ceiling, currency) AS ceiling, " +
 		"version AS changes, updated_index, updated_at " +
 		"FROM accounts WHERE name = ? ORDER BY currency LIMIT ?"
-	storedColumn    = "fixed(accounts.balance, currency) AS stored_balance, "
-	accountFactsSQL = "SELECT status, kind, tags, guard AS may_spend, owner_key, opened_index, " +
+	storedColumn = "fixed(accounts.balance, currency) AS stored_balance, "
+	// accountFactsSQL takes further columns.
+	accountFactsSQL = "SELECT status, kind, %stags, guard AS may_spend, owner_key, opened_index, " +
 		"opened_at FROM accounts WHERE name = ? LIMIT 1"
+	// A currency's name has no character that JSON escapes.
+	currenciesColumn = `replace(replace(trim(currencies, '[]'), '"', ''), ',', ', ') ` +
+		"AS currencies, "
 	sameChange = "x.log_index = h.log_index AND x.currency = h.currency"
 	// chartSQL reads a balance at moments that are equally far from each other: the cost does not
 	// depend on how often it changed.
@@ -103,8 +131,15 @@ func buildAccount(v *visit) (any, error) {
 		Name: juno.Clean(name), Balances: Table{Caption: "Balances"},
 		History: Table{Caption: "Changes, the newest first", Stack: true},
 	}
-	var err error
-	if a.Facts, err = v.facts(accountFactsSQL, who); err != nil {
+	atomic, err := v.atomicRules()
+	if err != nil {
+		return nil, err
+	}
+	further := ""
+	if atomic {
+		further = currenciesColumn
+	}
+	if a.Facts, err = v.facts(fmt.Sprintf(accountFactsSQL, further), who); err != nil {
 		return nil, err
 	}
 	if a.Facts == nil {
@@ -120,12 +155,7 @@ func buildAccount(v *visit) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	text := fmt.Sprintf(accountSQL, "")
-	if sign < 0 {
-		text = fmt.Sprintf(accountSQL, storedColumn)
-	}
-	_, err = v.table(&a.Balances, partsMax, text, who, juno.IntegerValue(partsMax))
-	if err != nil {
+	if err := a.balances(v, name, sign, atomic); err != nil {
 		return nil, err
 	}
 	before := v.At + 1
@@ -144,6 +174,30 @@ func buildAccount(v *visit) (any, error) {
 		a.History.Older = v.here(paramBefore, plain(&a.History.last[1]))
 	}
 	return a, a.chart(v, name)
+}
+
+// balances reads the balances, and links to the pending entries if the account has any.
+func (a *accountPage) balances(v *visit, name string, sign int64, atomic bool) error {
+	stored, available := "", availableColumn
+	if sign < 0 {
+		stored, available = storedColumn, storedAvailableColumn
+	}
+	further := stored
+	if atomic {
+		further += pendingColumns + available
+	}
+	_, err := v.table(&a.Balances, partsMax, fmt.Sprintf(accountSQL, further),
+		juno.TextValue(name), juno.IntegerValue(partsMax))
+	if err != nil || !atomic {
+		return err
+	}
+	row, err := v.one("SELECT 1 FROM accounts WHERE name = ? AND "+hasPending+" LIMIT 1",
+		juno.TextValue(name))
+	if row != nil {
+		a.Tabs = append(a.Tabs,
+			NavLink{Title: "Pending entries", Href: v.Link("/pending", paramAccount, name)})
+	}
+	return err
 }
 
 // bookSign returns what turns the stored amounts of an account into book amounts: 1 or -1. With

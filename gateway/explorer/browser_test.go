@@ -142,6 +142,9 @@ func TestBrowserPages(t *testing.T) {
 		expected[site.URL+s.path] = s.status != http.StatusOK // the browser says that, too
 		b.inspect(s.name, site.URL+s.path)
 	}
+	pending := servePending(t, gateway.Options{}).site
+	b.inspect("pending", pending.URL+"/pending?state=all")
+	b.inspect("capture", pending.URL+"/entries/8")
 	b.silent(expected)
 }
 

@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"errors"
+	"fmt"
 	"strconv"
 
 	"juno"
@@ -12,11 +13,17 @@ import (
 const listRows = 50
 
 // The entries from the newest to the oldest, each with its command where it holds one, except for
-// those of one kind.
+// those of one kind that did nothing. It takes what an entry without a command did.
 const entriesSQL = "SELECT l.log_index, l.committed_at, c.client, " +
-	"coalesce(c.body, l.kind) AS body, coalesce(c.error_code, c.status) AS status FROM log l " +
-	"LEFT JOIN commands c ON c.log_index = l.log_index " +
-	"WHERE l.log_index < ? AND l.kind <> ? ORDER BY l.log_index DESC LIMIT ?"
+	"coalesce(c.body, l.kind || %[1]s) AS body, coalesce(c.error_code, c.status) AS status " +
+	"FROM log l LEFT JOIN commands c ON c.log_index = l.log_index " +
+	"WHERE l.log_index < ? AND (l.kind <> ? OR %[1]s <> '') ORDER BY l.log_index DESC LIMIT ?"
+
+// dueSQL says what the entry l did at a deadline.
+const dueSQL = "coalesce(CASE WHEN l.kind IN ('noop', 'term-start') THEN coalesce(" +
+	"(SELECT ': captured ' || j.reference FROM journal j WHERE j.log_index = l.log_index), " +
+	"(SELECT ': expired ' || iif(count(*) > 1, count(*) || ' pending entries', min(o.name)) " +
+	"FROM operations o WHERE o.log_index = l.log_index)) END, '')"
 
 // list is a page that is one table.
 type list struct {
@@ -32,8 +39,16 @@ type search struct{ Name, Label, Value string }
 
 func (v *visit) entries(t *Table, before juno.Index, count int, except string) error {
 	t.Stack = true
-	_, err := v.table(t, count, entriesSQL, juno.IndexValue(before), juno.TextValue(except),
-		juno.IntegerValue(int64(count)))
+	atomic, err := v.atomicRules()
+	if err != nil {
+		return err
+	}
+	due := "''"
+	if atomic {
+		due = dueSQL
+	}
+	_, err = v.table(t, count, fmt.Sprintf(entriesSQL, due), juno.IndexValue(before),
+		juno.TextValue(except), juno.IntegerValue(int64(count)))
 	return err
 }
 
@@ -81,6 +96,9 @@ type entryPage struct {
 	Log         []Fact
 	Posted      []posted // of a journal command
 	AllPostings string   // where they are, if some are not shown
+	Settled     []*settled
+	AllSettled  string // where they are, if some are not shown
+	Tags        Table  // that the verb Tag set
 	Transfers   Table
 	Changes     Table
 	Signatures  Table
@@ -134,6 +152,7 @@ func buildEntry(v *visit) (any, error) {
 	if e.Command, err = v.facts(entryCommandSQL, at); err != nil {
 		return nil, err
 	}
+	command := ""
 	if len(e.Command) > 0 { // the text and what became of it stand above the rest
 		e.Status, e.Command = e.Command[0].Cell, e.Command[1:]
 		body, err := v.one("SELECT body FROM commands WHERE log_index = ?", at)
@@ -141,16 +160,12 @@ func buildEntry(v *visit) (any, error) {
 			return nil, err
 		}
 		if body != nil {
-			e.Body = cleanLines(body[0].Text)
-		}
-		if body != nil && juno.CommandLanguage(body[0].Text) == juno.LanguageJournal {
-			if err := e.journal(v); err != nil {
-				return nil, err
-			}
+			command, e.Body = body[0].Text, cleanLines(body[0].Text)
 		}
 	}
-	if e.Command == nil { // a limited reader has the postings of other clients' commands
-		if err := e.journal(v); err != nil {
+	// A scheduled payment has no command, and a limited reader does not see those of other clients.
+	if e.Command == nil || juno.CommandLanguage(command) == juno.LanguageJournal {
+		if err := e.books(v, command); err != nil {
 			return nil, err
 		}
 	}
@@ -167,6 +182,18 @@ func buildEntry(v *visit) (any, error) {
 		}
 	}
 	return e, err
+}
+
+// books adds what an entry did to the journal and to pending entries.
+func (e *entryPage) books(v *visit, command string) error {
+	atomic, err := v.atomicRules()
+	if err == nil {
+		err = e.journal(v, atomic)
+	}
+	if err != nil || !atomic {
+		return err
+	}
+	return e.pending(v, command)
 }
 
 // facts returns the first row of an answer as lines, without what is NULL.

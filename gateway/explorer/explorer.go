@@ -77,6 +77,7 @@ func pages() []page {
 		{"/contract", "Contract", "contract", buildContract, ""},
 		{"/tree", "Account tree", "tree", accountTree.build, groupBooks},
 		{"/journal", "Journal", "journal", buildJournal, groupBooks},
+		{"/pending", "Pending entries", "pending", buildPending, groupBooks},
 		{"/statement", "Statement", "statement", buildStatement, groupBooks},
 		{"/trial-balance", "Trial balance", "tree", trialBalance.build, groupBooks},
 		{"/balance-sheet", "Balance sheet", "tree", balanceSheet.build, groupBooks},
@@ -93,7 +94,7 @@ func pages() []page {
 // only what queries return.
 var forLimited = strings.Fields(`/ /entries /entries/{index} /transfers /accounts /account
 	/currencies /contracts /contract /tree /journal /statement /trial-balance /balance-sheet
-	/income-statement /sql /verify /keys /find /chart`)
+	/income-statement /sql /verify /keys /find /chart /pending`)
 
 // admit refuses a path that the reader may not open.
 func (v *visit) admit(path string) error {

@@ -22,6 +22,9 @@ type journalEntry struct {
 	Date, Reference, Memo, Actor string
 	Tags                         []NavLink
 	Reverses, ReversedBy         Cell
+	Partial                      bool   // it reverses only a part
+	Refunded                     string // what was reversed of it, if that is not all
+	Captures                     Cell
 	Postings                     []posting
 	More                         string // what is left out
 }
@@ -32,11 +35,11 @@ const (
 	// What a list shows of one journal entry. The page of its log entry has more.
 	postingsShownMax, tagsShownMax = 12, 6
 
-	// Both take the places of the entries as VALUES.
+	// Both take the places of the entries as VALUES, and the first takes three more columns.
 	shownEntriesSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT j.log_index, j.entry, j.date, j.reference, j.memo, j.actor, j.tags, j.reverses, " +
-		"j.reversed_by FROM m JOIN journal j ON j.log_index = m.log_index AND j.entry = m.entry " +
-		"ORDER BY j.log_index DESC, j.entry DESC"
+		"j.reversed_by, %s FROM m JOIN journal j ON j.log_index = m.log_index AND " +
+		"j.entry = m.entry ORDER BY j.log_index DESC, j.entry DESC"
 	shownPostingsSQL = "WITH m(log_index, entry) AS (VALUES %s) " +
 		"SELECT * FROM (SELECT p.log_index, p.entry, p.account, p.side, " +
 		"fixed(p.amount, p.currency) AS amount, p.currency, " +
@@ -177,12 +180,22 @@ func (p *journalPage) read(v *visit, places []place) error {
 		values[i] = fmt.Sprintf("(%d, %d)", at.index, at.number)
 	}
 	list, byPlace := strings.Join(values, ", "), map[place]*journalEntry{}
-	err := v.each(fmt.Sprintf(shownEntriesSQL, list), func(row []juno.Value) {
+	atomic, err := v.atomicRules()
+	if err != nil {
+		return err
+	}
+	further := "NULL, NULL, NULL"
+	if atomic {
+		further = reversesPart + ", " + refundedSoFar + ", j.captures_reference"
+	}
+	err = v.each(fmt.Sprintf(shownEntriesSQL, list, further), func(row []juno.Value) {
 		e := &journalEntry{
 			Index: row[0].Integer, Href: toEntry(v, plain(&row[0])), Date: row[2].Text,
 			Reference: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
 			Actor: oneLine(row[5].Text), Tags: v.tags(row[6].Text),
 			Reverses: v.entryCell(&row[7]), ReversedBy: v.entryCell(&row[8]),
+			Partial: row[9].Integer != 0, Refunded: grouped(row[10].Text),
+			Captures: Cell{Text: oneLine(row[11].Text), Href: toPending(v, row[11].Text)},
 		}
 		byPlace[placeOf(row)], p.Entries = e, append(p.Entries, e)
 	})

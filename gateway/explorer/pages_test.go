@@ -34,6 +34,8 @@ var sights = []struct {
 	{"journal", "/journal", 200, "Rent for March"},
 	{"", "/journal?reference=r", 200, "No journal entry matches"},
 	{"", "/journal?before=x", 400, "x is not the place"},
+	{"", "/pending", 200, "There is no such entry."},
+	{"", "/pending?state=x", 400, "x is no state"},
 	{"currencies", "/currencies", 200, "1,250.00"},
 	{"tree", "/tree", 200, "Accounts without a kind"},
 	{"statement", "/statement?account=alice", 200, "Rent for March"},

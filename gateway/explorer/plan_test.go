@@ -12,7 +12,7 @@ import (
 )
 
 // short are tables that do not grow with the log.
-var short = strings.Fields("columns currencies functions keys modules tables")
+var short = strings.Fields("columns currencies functions keys modules settings tables")
 
 // derived matches the subqueries and the lists of values in a plan.
 var derived = regexp.MustCompile(`^([a-dmr]|.*CONSTANT ROWS?|.*VALUES CLAUSE)$`)
@@ -35,6 +35,26 @@ func TestPlans(t *testing.T) {
 		}
 		answer.Body.Close()
 	}
+	checkPlans(t, s, asked)
+}
+
+// TestPendingPlans is TestPlans under the newest rules.
+func TestPendingPlans(t *testing.T) {
+	s := servePending(t, gateway.Options{}).site
+	asked := map[string]juno.Query{}
+	ledger := s.ledger
+	ledger.asked = func(q juno.Query) { asked[q.Text] = q }
+	server := httptest.NewServer(gateway.New(ledger, gateway.Options{}))
+	defer server.Close()
+	r := &reader{t: t, site: &site{Server: server}}
+	for _, path := range strings.Fields(`/ /entries/7 /entries/21 /journal /accounts
+		/account?name=ann /pending?account=ann`) {
+		r.get(path)
+	}
+	checkPlans(t, s, asked)
+}
+
+func checkPlans(t *testing.T, s *site, asked map[string]juno.Query) {
 	if len(asked) < 20 {
 		t.Errorf("the pages ask %d statements only", len(asked))
 	}

@@ -15,14 +15,33 @@ const (
 	postedPlacesSQL = "SELECT entry FROM journal WHERE log_index = ? ORDER BY entry LIMIT ?"
 	postedFactsSQL  = "SELECT date, reference, memo, tags, reverses, reversed_by FROM journal " +
 		"WHERE log_index = ? AND entry = ?"
+	// atomicFactsSQL is postedFactsSQL under juno.RulesAtomic.
+	atomicFactsSQL = "SELECT date, reference, memo, tags, " +
+		"iif(tags IS original_tags, NULL, coalesce(original_tags, 'none')) AS original_tags, " +
+		"captures_reference AS captures, iif(" + reversesPart + ", NULL, reverses) AS reverses, " +
+		"iif(" + reversesPart + ", reverses, NULL) AS reverses_part, reversed_by, " +
+		refundedSoFar + " AS refunded FROM journal j WHERE log_index = ? AND entry = ?"
+	// reversesPart is whether the journal entry j is a reversal of less than the entry that it
+	// names, or else of less than the group.
+	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN " +
+		sumOf + "j.log_index AND x.entry = j.entry) < coalesce(" +
+		sumOf + "j.reverses AND x.reference = j.reverses_reference), " + sumOf + "j.reverses)) END"
+	sumOf = "(SELECT sum(x.amount) FROM postings x WHERE x.log_index = "
+	// refundedSoFar is what was taken back of the journal entry j, if something is left.
+	refundedSoFar = "CASE WHEN j.reversed_by IS NULL AND j.refunded > 0 THEN fixed(j.refunded, " +
+		"(SELECT min(x.currency) FROM postings x " +
+		"WHERE x.log_index = j.log_index AND x.entry = j.entry)) END"
 	postingsSQL = "SELECT account, iif(side = 'D', fixed(amount, currency), NULL) AS debit, " +
 		"iif(side = 'C', fixed(amount, currency), NULL) AS credit, currency FROM postings " +
 		"WHERE log_index = ? AND entry = ? ORDER BY op LIMIT ?"
 )
 
 // journal adds the journal entries of a journal command to its page.
-func (e *entryPage) journal(v *visit) error {
-	at := juno.IndexValue(e.Index)
+func (e *entryPage) journal(v *visit, atomic bool) error {
+	at, facts := juno.IndexValue(e.Index), postedFactsSQL
+	if atomic {
+		facts = atomicFactsSQL
+	}
 	var places []juno.Value
 	err := v.each(postedPlacesSQL, func(row []juno.Value) { places = append(places, row[0]) }, at,
 		juno.IntegerValue(postedMax+1))
@@ -32,7 +51,7 @@ func (e *entryPage) journal(v *visit) error {
 	cut := len(places) > postedMax
 	for _, place := range places[:min(len(places), postedMax)] {
 		p := posted{Postings: Table{Caption: "Postings", Empty: "It has no postings."}}
-		if p.Facts, err = v.facts(postedFactsSQL, at, place); err != nil {
+		if p.Facts, err = v.facts(facts, at, place); err != nil {
 			return err
 		}
 		more, err := v.table(&p.Postings, partsMax, postingsSQL, at, place,

@@ -14,6 +14,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/gateway"
+	"juno/internal/scope"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -30,6 +31,9 @@ func (b books) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
 	}
 	return b.Ledger.Query(ctx, q)
 }
+
+// Guards admits limited tokens: the ledger confines each query to the scope of its context.
+func (books) Guards(scope.Scope) {}
 
 func (b books) Genesis() *juno.Genesis { return b.Directory().Genesis }
 

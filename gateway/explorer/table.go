@@ -2,6 +2,7 @@ package explorer
 
 import (
 	"encoding/hex"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -66,6 +67,8 @@ type presentation struct {
 	class   string
 	href    func(v *visit, text string) string
 	badge   bool
+	// optional leaves the column out where it is NULL in every row that is shown.
+	optional bool
 	// rewrite, if not nil, changes a cell that is not NULL.
 	rewrite func(v *visit, c *Cell, value *juno.Value)
 }
@@ -86,6 +89,10 @@ func toEntry(v *visit, text string) string { return v.Link("/entries/" + text) }
 func toClient(v *visit, text string) string { return v.Link("/keys", "client", text) }
 
 func toContract(v *visit, text string) string { return v.Link("/contract", "name", text) }
+
+func toPending(v *visit, text string) string {
+	return v.Link("/pending", paramReference, text, paramState, anyState)
+}
 
 // toAccount links to an account. The transit account is none, and has no page.
 func toAccount(v *visit, text string) string {
@@ -172,6 +179,24 @@ var presentations = map[string]presentation{
 	"status":         {heading: "Status", badge: true},
 	"role":           {heading: "Role", badge: true},
 	"guard":          {heading: "Who may spend", class: classWide},
+
+	"pending_debits":    {heading: "Pending debits", class: moneyWide, optional: true},
+	"pending_credits":   {heading: "Pending credits", class: moneyWide, optional: true},
+	"available":         {heading: "Available", class: classMoney, optional: true},
+	"stored_available":  {heading: "Stored less pending", class: moneyWide, optional: true},
+	"pending_before":    {heading: "Pending before", class: classMoney, optional: true},
+	"captured":          {heading: "Captured", class: classMoney, optional: true},
+	"released":          {heading: "Released", class: classMoney, optional: true},
+	"pending_after":     {heading: "Pending after", class: classMoney},
+	"pending_reference": {heading: "Reference", href: toPending},
+	"placed_index":      {heading: "Placed in", class: classNumber, href: toEntry},
+	"state_after":       {heading: "State after", badge: true},
+	"expires_at":        {heading: "Deadline (UTC)", class: classTime},
+	"deadline_before":   {heading: "Deadline before (UTC)", class: classTime},
+	"captures":          {heading: "Captures", href: toPending},
+	"reverses_part":     {heading: "Reverses a part of", class: classNumber, href: toEntry},
+	"refunded":          {heading: "Reversed so far", class: classMoney},
+	"original_tags":     {heading: "Tags as posted"},
 }
 
 // asWritten shows a column of a page's own statement.
@@ -229,7 +254,22 @@ func (v *visit) read(
 	if !more {
 		t.Lacks = query.Wrap(rows).Lacks()
 	}
+	t.dropOptional(slices.DeleteFunc(shown, func(p presentation) bool { return p.heading == "" }))
 	return more, rows.Err()
+}
+
+// dropOptional removes the optional columns that are empty, given how each column is shown.
+func (t *Table) dropOptional(shown []presentation) {
+	for i, p := range slices.Backward(shown) {
+		filled := func(row []Cell) bool { return row[i].Text != "" }
+		if !p.optional || slices.ContainsFunc(t.Rows, filled) {
+			continue
+		}
+		t.Columns = slices.Delete(t.Columns, i, i+1)
+		for r := range t.Rows {
+			t.Rows[r] = slices.Delete(t.Rows[r], i, i+1)
+		}
+	}
 }
 
 // cell returns a value as a column shows it.

@@ -90,6 +90,7 @@ GET /contracts
 GET /contract?name=zebraone
 GET /tree
 GET /journal
+GET /pending?state=all
 GET /statement?account=Caf%C3%A9+Nord
 GET /statement?account=zebraone
 GET /trial-balance

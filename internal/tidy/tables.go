@@ -292,7 +292,7 @@ var testArrows = map[string]string{
 	"internal/successor": "server",
 	"internal/exporter":  "datadir embedded internal/journal",
 	// Its pages are asked for as a browser does.
-	"gateway/explorer": "contracts datadir embedded gateway verify wal",
+	"gateway/explorer": "cluster contracts datadir embedded gateway verify wal",
 }
 
 // quorums lists the rooms that may ask a membership for its quorum or its f, with the reason. All

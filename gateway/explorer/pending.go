@@ -1,0 +1,184 @@
+package explorer
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// atomicRules reports whether the ledger had juno.RulesAtomic at the moment that is shown. Only
+// then can it have pending entries, and only then do all its nodes have their tables and columns.
+func (v *visit) atomicRules() (bool, error) {
+	if v.site.ledger.Genesis().Contracts >= juno.RulesAtomic {
+		return true, nil
+	}
+	row, err := v.one("SELECT 1 FROM settings WHERE name = 'rules_version' AND "+
+		"CAST(value AS INTEGER) >= ?", juno.IntegerValue(int64(juno.RulesAtomic)))
+	return row != nil, err
+}
+
+// pendingPage lists pending entries with their postings, in the order of their references.
+type pendingPage struct {
+	report
+	Tabs    []NavLink
+	Entries []*pendingEntry
+	Pager   Table
+}
+
+type pendingEntry struct {
+	Reference, Actor, Holder, Memo string
+	State, Code                    string
+	Placed, Ended, Deadline        Cell
+	Scheduled                      bool
+	Postings                       []pendingPosting
+	More                           string // what is left out
+}
+
+type pendingPosting struct{ Account, Href, Side, Pending, Captured, Released, Currency string }
+
+const (
+	paramState = "state"
+	// A list without paramState has the open entries; anyState asks for all.
+	openState, anyState = "pending", "all"
+
+	// All three take a WHERE clause on the entries e.
+	pendingReachSQL   = "SELECT e.reference FROM pending_entries e%s ORDER BY e.reference LIMIT ?3"
+	pendingEntriesSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state, " +
+		"e.error_code, e.ended_index, e.expires_at, e.scheduled FROM pending_entries e%s " +
+		"ORDER BY e.reference, e.log_index LIMIT ?3"
+	pendingExportSQL = "SELECT e.reference, e.log_index, e.actor, e.holder, e.memo, e.state,\n" +
+		"  e.expires_at, e.scheduled, e.ended_index, p.account, p.side, p.currency,\n" +
+		"  fixed(p.amount, p.currency) AS amount, fixed(p.captured, p.currency) AS captured,\n" +
+		"  fixed(p.released, p.currency) AS released\nFROM pending_entries e\n" +
+		"LEFT JOIN pending_postings p ON " + samePending + "%s\n" +
+		"ORDER BY e.reference, e.log_index, p.side DESC, p.account, p.currency"
+	samePending = "p.reference = e.reference AND p.log_index = e.log_index"
+
+	// pendingPostingsSQL takes the references and the log indexes of entries as VALUES.
+	pendingPostingsSQL = "WITH m(reference, log_index) AS (VALUES %s) " +
+		"SELECT p.reference, p.log_index, p.account, p.side, fixed(p.amount, p.currency), " +
+		"fixed(nullif(p.captured, 0), p.currency), fixed(nullif(p.released, 0), p.currency), " +
+		"p.currency FROM m CROSS JOIN pending_postings p " +
+		"WHERE p.reference = m.reference AND p.log_index = m.log_index " +
+		"ORDER BY p.side DESC, p.account, p.currency"
+)
+
+var pendingStates = []string{openState, "captured", "voided", "expired", anyState}
+
+func buildPending(v *visit) (any, error) {
+	state := cmp.Or(v.values.Get(paramState), openState)
+	if !slices.Contains(pendingStates, state) {
+		return nil, wrong("%s is no state: write one of %s", juno.Clean(state),
+			strings.Join(pendingStates, ", "))
+	}
+	p := &pendingPage{}
+	for _, s := range pendingStates {
+		p.Tabs = append(p.Tabs, NavLink{capital(s), v.here(paramState, s), s == state})
+	}
+	return p, p.run(v, []string{paramAccount, paramReference}, func() (err error) {
+		p.Fields = append(p.Fields, filterField{Name: paramState, Type: "hidden", Value: state})
+		if has, err := v.atomicRules(); !has {
+			return err
+		}
+		var c conditions
+		if state != anyState {
+			c.compare("e.state =", state)
+		}
+		c.compare("e.reference =", p.filter[paramReference])
+		if account := p.filter[paramAccount]; account != "" {
+			c = append(c, "EXISTS (SELECT 1 FROM pending_postings p WHERE "+samePending+
+				"\n    AND "+within("p.account", account)+")")
+		}
+		p.Export, err = v.export("pending",
+			juno.Query{Text: fmt.Sprintf(pendingExportSQL, c.where())})
+		if err != nil {
+			return err
+		}
+		return p.read(v, c)
+	})
+}
+
+// read reads one page of the entries. The table is ordered by reference only, which several clients
+// may share, so it first finds how far the page can reach.
+func (p *pendingPage) read(v *visit, c conditions) (err error) {
+	after, in := v.values.Get(paramAfter), juno.Index(0)
+	if after != "" {
+		if in, err = entryNumber(v.values.Get(paramIn)); err != nil {
+			return err
+		}
+		p.Pager.Newer = v.here()
+	}
+	c = append(c, "e.reference >= ?1 AND (e.reference > ?1 OR e.log_index > ?2)")
+	args := []juno.Value{
+		juno.TextValue(after), juno.IntegerValue(int64(in)), juno.IntegerValue(listRows + 1),
+	}
+	var reach string
+	err = v.each(fmt.Sprintf(pendingReachSQL, c.where()),
+		func(row []juno.Value) { reach = row[0].Text }, args...)
+	if err != nil || reach == "" {
+		return err
+	}
+	c = append(c, "e.reference <= ?4")
+	var names []pendingName
+	err = v.each(fmt.Sprintf(pendingEntriesSQL, c.where()), func(row []juno.Value) {
+		if len(names) == listRows {
+			last := names[listRows-1]
+			p.Pager.Older = v.here(paramAfter, last.reference, paramIn, fmt.Sprint(last.index))
+			return
+		}
+		names = append(names, pendingName{row[0].Text, row[1].Integer})
+		p.Entries = append(p.Entries, &pendingEntry{
+			Reference: oneLine(row[0].Text), Placed: v.entryCell(&row[1]),
+			Actor: oneLine(row[2].Text), Holder: oneLine(row[3].Text), Memo: oneLine(row[4].Text),
+			State: row[5].Text, Code: row[6].Text, Ended: v.entryCell(&row[7]),
+			Deadline:  cellOf(&juno.Column{Kind: juno.Instant}, &row[8]),
+			Scheduled: row[9].Integer != 0,
+		})
+	}, append(args, juno.TextValue(reach))...)
+	if err != nil {
+		return err
+	}
+	return p.readPostings(v, names)
+}
+
+// pendingName tells pending entries apart also where their clients are hidden from the reader.
+type pendingName struct {
+	reference string
+	index     int64 // of the entry that placed it
+}
+
+// readPostings adds their postings to the entries, which have these names.
+func (p *pendingPage) readPostings(v *visit, names []pendingName) error {
+	values := make([]string, len(names))
+	for i, name := range names {
+		values[i] = fmt.Sprintf("(%s, %d)", quoted(name.reference), name.index)
+	}
+	counts := make([]int, len(names))
+	text := fmt.Sprintf(pendingPostingsSQL, strings.Join(values, ", "))
+	return v.each(text, func(row []juno.Value) {
+		i := slices.Index(names, pendingName{row[0].Text, row[1].Integer})
+		if i < 0 {
+			return
+		}
+		e := p.Entries[i]
+		if counts[i]++; counts[i] > postingsShownMax {
+			e.More = counted(counts[i]-postingsShownMax, "more posting")
+			return
+		}
+		line := pendingPosting{
+			Account: oneLine(row[2].Text), Href: toAccount(v, row[2].Text), Side: "credit",
+			Captured: grouped(row[5].Text), Released: grouped(row[6].Text),
+			Currency: oneLine(row[7].Text),
+		}
+		if row[3].Text == "D" {
+			line.Side = "debit"
+		}
+		if e.State == openState {
+			line.Pending = grouped(row[4].Text)
+		}
+		e.Postings = append(e.Postings, line)
+	})
+}
