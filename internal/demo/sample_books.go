@@ -19,7 +19,12 @@ var sampleBooks string
 
 // createSampleBooks creates the ledger of docs/AUDIT.md. Audit queries depend on commit times, so
 // the ledger runs on a clock that shows the time of each line.
-func createSampleBooks(ctx context.Context, path string) (err error) {
+func createSampleBooks(ctx context.Context, path string) error {
+	return createBooks(ctx, path, sampleBooks)
+}
+
+// createBooks creates a ledger from lines like those of sampleBooks.
+func createBooks(ctx context.Context, path, lines string) (err error) {
 	created := time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli()
 	_, err = embedded.Create(vfs.OS{}, path, embedded.CreateOptions{
 		Clients: []string{"cora", "ben", "sam"}, Created: juno.Millis(created),
@@ -36,7 +41,7 @@ func createSampleBooks(ctx context.Context, path string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, ledger.Close()) }()
-	for line := range strings.Lines(sampleBooks) {
+	for line := range strings.Lines(lines) {
 		if strings.HasPrefix(line, "#") {
 			continue
 		}
