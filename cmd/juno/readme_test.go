@@ -38,7 +38,7 @@ func TestBooksSession(t *testing.T) {
 
 // TestPendingSession does so with pending entries and their recipes.
 func TestPendingSession(t *testing.T) {
-	typeSession(t, filepath.Join("..", "..", "docs", "PENDING.md"))
+	typeHere(t, filepath.Join("..", "..", "docs", "PENDING.md"))
 }
 
 // TestPrivacySession does so with the page on limited readers.
