@@ -62,6 +62,7 @@ GET /v1/journal?reference=inv-1
 GET /v1/journal?reference=inv-1&client=bank
 GET /v1/journal?reference=own-1
 GET /v1/journal?reference=zebraone
+GET /v1/pending
 GET /v1/entries
 GET /v1/entries?payload=1
 GET /v1/entries?follow=1&limit=17
