@@ -252,7 +252,11 @@ func linkOf(row parquet.Row, at [len(linkColumns)]int) (l link, err error) {
 // compare wants the rows of a file to be those of the ledger that the dataset is held against; with
 // transit, as release eb8a9c4 showed them. It reads the log, as the file came from column blocks.
 func (v *verifier) compare(ctx context.Context, in *parquetFile, f *File, transit bool) error {
-	q := query.Request{Query: f.query(), FromLog: true, Transit: transit}
+	current, err := f.queryFor(ctx, v.Against)
+	if err != nil {
+		return err
+	}
+	q := query.Request{Query: current, FromLog: true, Transit: transit}
 	rows, err := v.Against.Query(ctx, q.Encode())
 	if err != nil {
 		return err

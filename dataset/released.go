@@ -92,6 +92,9 @@ var beforeAtomic = map[string]string{
 	"accounts": `SELECT name, currency, balance, balance_minor, owner_key, floor, guard, status,
 	opened_index, opened_at, updated_index, updated_at, version, kind, book_balance, ceiling, tags
 FROM accounts`,
+	journalTable: `SELECT log_index, actor, reference, date, memo, tags, reverses, committed_at,
+	reverses_reference, entry
+FROM journal WHERE log_index >= ? AND log_index < ?`,
 }
 
 const transfersWithoutIDs = `SELECT transfer_id, log_index, op, source, target, currency, amount,
@@ -147,6 +150,11 @@ func rulesBelow(ctx context.Context, ledger Ledger, at juno.Index, version int64
 		Text: "SELECT 1 FROM settings WHERE name = 'rules_version' AND CAST(value AS INTEGER) < ?",
 		Args: juno.Args(juno.IntegerValue(version)), At: at,
 	})
+}
+
+// hasTable reports whether the release of a ledger has a table.
+func hasTable(ctx context.Context, ledger Ledger, name string) (bool, error) {
+	return hasRow(ctx, ledger, juno.Query{Text: "SELECT 1 FROM tables WHERE name = '" + name + "'"})
 }
 
 // hasRow reports whether a query has a row.

@@ -40,6 +40,15 @@ func (v *verifier) vouched(ctx context.Context) (wrong, err error) {
 			return fmt.Errorf("%s, and lacks the table %s", problem, table), nil
 		}
 	}
+	state, err := stateTablesAt(ctx, v.Against, m.Head.Index)
+	if err != nil {
+		return nil, err
+	}
+	for _, table := range state {
+		if m.find(table+suffix) < 0 { // rule: dataset-pending
+			return fmt.Errorf("%s, and lacks the table %s", problem, table), nil
+		}
+	}
 	return nil, nil
 }
 

@@ -34,10 +34,10 @@ var Tables = []string{
 
 const (
 	journalTable = "journal"
-	// journalColumns lack reversed_by, which a later entry changes: a full file is never written
-	// again.
-	journalColumns = "log_index, actor, reference, date, memo, tags, reverses, committed_at, " +
-		"reverses_reference, entry"
+	// journalColumns lack reversed_by, refunded and later tags, which later entries change: a full
+	// file is never written again.
+	journalColumns = "log_index, actor, reference, date, memo, original_tags AS tags, reverses, " +
+		"committed_at, reverses_reference, entry, captures_reference, captures_actor"
 )
 
 // stateTables are written as they are after the newest entry.
@@ -105,8 +105,12 @@ func Update(ctx context.Context, o Options) (*Manifest, error) {
 		from, to := max(u.manifest.From, begin), begin+juno.Index(u.manifest.EntriesPerFile)
 		last, err := wholeAt(ctx, o.Ledger, min(to-1, certified))
 		to = last + 1
+		var state []string
 		if err == nil {
-			err = u.write(ctx, u.entries(from, to))
+			state, err = stateTablesAt(ctx, o.Ledger, last)
+		}
+		if err == nil {
+			err = u.write(ctx, u.entries(from, to, state))
 		}
 		if err != nil {
 			if lacks := lacksHistory(ctx, o.Ledger, from); lacks != nil && ctx.Err() == nil {
@@ -205,9 +209,7 @@ func (u *updater) create(ctx context.Context, certified juno.Index) error {
 	u.manifest.Head.Index = u.manifest.From - 1
 	if u.tables = u.Tables; u.tables == nil {
 		// Nodes of earlier releases have no journal.
-		has, err := hasRow(ctx, u.Ledger, juno.Query{
-			Text: "SELECT 1 FROM tables WHERE name = '" + journalTable + "'",
-		})
+		has, err := hasTable(ctx, u.Ledger, journalTable)
 		if err != nil {
 			return err
 		}
@@ -261,15 +263,15 @@ func (m *Manifest) pathOf(f *File) string {
 	switch {
 	case f.From > 0:
 		return fmt.Sprintf("%s/%012d%s", f.Table, m.fileOf(f.From), suffix)
-	case f.To == m.Head.Index+1 && slices.Contains(stateTables, f.Table) &&
-		f.Path == f.Table+suffix:
+	case f.To == m.Head.Index+1 && f.Path == f.Table+suffix &&
+		(slices.Contains(stateTables, f.Table) || slices.Contains(pendingTables, f.Table)):
 		return f.Path
 	}
 	return fmt.Sprintf("%s_as_of/as_of=%d/%[1]s%[3]s", f.Table, f.To-1, suffix)
 }
 
-// entries returns the files of entries [from, to), and those of the state after them.
-func (u *updater) entries(from, to juno.Index) (all []File) {
+// entries returns the files of entries [from, to), and those of some state tables after them.
+func (u *updater) entries(from, to juno.Index, state []string) (all []File) {
 	for from < to { // more than once if an atomic batch goes beyond the end of a file
 		end := min(to, u.manifest.fileOf(from)+juno.Index(u.manifest.EntriesPerFile))
 		for _, table := range u.tables {
@@ -279,7 +281,7 @@ func (u *updater) entries(from, to juno.Index) (all []File) {
 		}
 		from = end
 	}
-	for _, table := range stateTables {
+	for _, table := range state {
 		all = append(all, File{Path: table + suffix, Table: table, To: to})
 	}
 	return all

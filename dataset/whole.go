@@ -40,14 +40,18 @@ func (r cutRows) Head() juno.Head {
 // rowsOf returns the rows of a file, with its last entry as their head. cut says that an atomic
 // batch goes on in the next file.
 func rowsOf(ctx context.Context, l Ledger, f *File, cut bool) (juno.Rows, error) {
+	q, err := f.queryFor(ctx, l)
+	if err != nil {
+		return nil, err
+	}
 	if !cut {
-		return l.Query(ctx, f.query())
+		return l.Query(ctx, q)
 	}
 	hash, err := hashAt(ctx, l, f.To-1)
 	if err != nil {
 		return nil, err
 	}
-	rows, err := l.Query(ctx, f.query())
+	rows, err := l.Query(ctx, q)
 	if err != nil {
 		return nil, err
 	}

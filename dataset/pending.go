@@ -1,0 +1,40 @@
+package dataset
+
+import (
+	"context"
+	"slices"
+
+	"juno"
+)
+
+// pendingTables are state tables that a dataset has from the first pending entry on. Their rows
+// change until an entry ends, so they cannot be in files that are never written again.
+var pendingTables = []string{"pending_entries", "pending_postings"}
+
+// stateTablesAt returns the state tables of a dataset that ends with an entry.
+func stateTablesAt(ctx context.Context, l Ledger, at juno.Index) ([]string, error) {
+	has, err := hasTable(ctx, l, pendingTables[0])
+	if has && err == nil {
+		has, err = hasRow(ctx, l, juno.Query{
+			Text: "SELECT 1 FROM " + pendingTables[0] + " LIMIT 1", At: at,
+		})
+	}
+	if !has || err != nil {
+		return stateTables, err
+	}
+	return slices.Concat(stateTables, pendingTables), nil
+}
+
+// queryFor returns the query of a file that a ledger can run. The journal of a node without pending
+// entries has the columns of its release.
+func (f *File) queryFor(ctx context.Context, l Ledger) (juno.Query, error) {
+	q := f.query()
+	if f.Table != journalTable || f.From == 0 {
+		return q, nil
+	}
+	has, err := hasTable(ctx, l, pendingTables[0])
+	if !has {
+		q.Text = beforeAtomic[journalTable]
+	}
+	return q, err
+}
