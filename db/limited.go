@@ -346,19 +346,22 @@ func (l *limitedView) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], e
 	return l.v.Records(scan)
 }
 
-// Operations returns what commands did to accounts in the scope, and what else the reader's own
-// commands did that names no account.
+// Operations returns what commands did to accounts in the scope and to the pending entries that the
+// reader sees, and what else the reader's own commands did that names no account.
 func (l *limitedView) Operations(r sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
-	rows, err := l.v.Operations(r, kind)
-	return filtered(l, rows, err, func(r *sql.OperationRow) (sql.OperationRow, bool) {
+	return l.v.operations(r, kind, func(r *sql.OperationRow, o *hopper.Op) (bool, error) {
+		if name, is := pendingOfOperation(o, r.Actor); is && !l.scope.Owns(r.Actor) {
+			return l.maskPendingOperation(r, name)
+		}
 		shown := sql.OperationRow{
 			LogIndex: r.LogIndex, Op: r.Op, Kind: r.Kind, Account: l.account(r.Account),
 			Target: l.account(r.Target), Currency: r.Currency, Amount: r.Amount, Name: r.Name,
 			Value: r.Value, Actor: l.client(r.Actor), CommittedAt: r.CommittedAt,
 		}
-		return shown, shown.Account != "" || shown.Target != "" ||
-			r.Account == "" && shown.Actor != ""
-	})
+		visible := shown.Account != "" || shown.Target != "" || r.Account == "" && shown.Actor != ""
+		*r = shown
+		return visible, nil
+	}), nil
 }
 
 // Diffs returns the changes of the accounts in the scope, of their terms, balances and sums.

@@ -2,6 +2,7 @@ package db
 
 import (
 	"cmp"
+	"slices"
 
 	"juno/db/internal/books"
 	"juno/db/sql"
@@ -19,7 +20,7 @@ func (l *limitedView) PendingEntries(scan books.PendingScan) (sql.Cursor[books.P
 			Expires: r.Expires, Ended: r.Ended, Code: r.Code, Memo: r.Memo, Tags: r.Tags,
 			Postings: r.Postings, Captured: r.Captured,
 		}}
-		visible := l.scope.Owns(r.Actor) || l.scope.Owns(r.Holder)
+		visible := l.isParty(r.Actor, r.Holder)
 		if visible {
 			shown.Actor, shown.Holder = r.Actor, r.Holder
 		}
@@ -39,4 +40,28 @@ func (l *limitedView) PendingEntries(scan books.PendingScan) (sql.Cursor[books.P
 		Cursor: rows, reference: func(p *books.Pending) string { return p.Reference },
 		compare: func(a, b books.Pending) int { return cmp.Compare(a.Index, b.Index) },
 	}, nil
+}
+
+// isParty reports whether the reader's client placed or holds a pending entry.
+func (l *limitedView) isParty(actor, holder string) bool {
+	return l.scope.Owns(actor) || l.scope.Owns(holder)
+}
+
+// maskPendingOperation leaves of another client's operation on a pending entry what PendingEntries
+// shows of that entry, and reports whether it shows any.
+func (l *limitedView) maskPendingOperation(r *sql.OperationRow, q journal.Name) (bool, error) {
+	p, _, err := l.v.pendingEntry(q, l.v.at)
+	shown := sql.OperationRow{
+		LogIndex: r.LogIndex, Op: r.Op, Kind: r.Kind, Name: r.Name, CommittedAt: r.CommittedAt,
+	}
+	party := l.isParty(q.Client, p.Holder)
+	if party {
+		shown.Value = r.Value
+	}
+	if party && (r.Actor == q.Client || r.Actor == p.Holder) {
+		shown.Actor = r.Actor
+	}
+	*r = shown
+	covered := func(posting journal.Posting) bool { return l.scope.Covers(posting.Account) }
+	return party || slices.ContainsFunc(p.Postings, covered), err
 }

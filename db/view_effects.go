@@ -12,21 +12,37 @@ import (
 
 // Operations returns what commands did.
 func (v *view) Operations(scan sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
+	return v.operations(scan, kind, nil), nil
+}
+
+// operations is Operations with the rows that keep accepts, which may change them or be nil.
+func (v *view) operations(
+	scan sql.Range, kind string, keep func(*sql.OperationRow, *hopper.Op) (bool, error),
+) sql.Cursor[sql.OperationRow] {
 	make := func(rows []sql.OperationRow, e *decoded) ([]sql.OperationRow, error) {
 		all := e.operations()
 		for i := range all {
-			if kind == "" || kind == string(all[i].Kind) {
-				row := operationRow(i, &all[i])
-				row.LogIndex, row.Actor, row.CommittedAt = e.Index, e.actor, e.Time
-				if !e.isCommand && len(e.moves) == 0 { // each expiry is one operation
-					row.Actor = e.statements[i].Target.Client
-				}
-				rows = append(rows, row)
+			if kind != "" && kind != string(all[i].Kind) {
+				continue
+			}
+			row := operationRow(i, &all[i])
+			row.LogIndex, row.Actor, row.CommittedAt = e.Index, e.actor, e.Time
+			if !e.isCommand && len(e.moves) == 0 { // each expiry is one operation
+				row.Actor = e.statements[i].Target.Client
+			}
+			rows = append(rows, row)
+			if keep == nil {
+				continue
+			}
+			if kept, err := keep(&rows[len(rows)-1], &all[i]); err != nil {
+				return nil, err
+			} else if !kept {
+				rows = rows[:len(rows)-1]
 			}
 		}
 		return rows, nil
 	}
-	return rowsOfRange(v, scan, depthOps, make), nil
+	return rowsOfRange(v, scan, depthOps, make)
 }
 
 // effects returns what a program did, nil for every other entry.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"juno"
+	"juno/db/hopper"
 	"juno/db/internal/books"
 	"juno/db/sql"
 	"juno/internal/journal"
@@ -52,6 +53,17 @@ func pendingOf(st *journal.Statement, actor string) (journal.Name, bool) {
 		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
 	case st.Target != nil && st.Verb != journal.Annotate:
 		return targetOf(st, actor), true
+	}
+	return journal.Name{}, false
+}
+
+// pendingOfOperation returns the pending entry that an operation places, adjusts, voids or expires,
+// if it is one of those.
+func pendingOfOperation(o *hopper.Op, actor string) (journal.Name, bool) {
+	switch o.Kind {
+	case "pending", "adjust", "void", "expire":
+		client, _ := o.Value.(hopper.Text)
+		return journal.Name{Reference: o.Name, Client: cmp.Or(string(client), actor)}, true
 	}
 	return journal.Name{}, false
 }

@@ -106,7 +106,7 @@ type feed struct {
 // lineForm says what the lines of a feed have. Those of one form never change.
 type lineForm struct {
 	payloads   bool // the bytes of the entry, which the shared lines do not have
-	allJournal bool // the member journal for commands of every language
+	allJournal bool // the member journal for commands of every language, and the member pending
 }
 
 func (g *Gateway) newFeed(w http.ResponseWriter, r *http.Request) *feed {
@@ -275,33 +275,31 @@ func readEntries(
 	}
 	defer commands.Close()
 	command, _ := commands.Next()
-	journal := journalReader{ledger: l, to: to}
+	journal := journalReader{ledger: l, to: to, all: form.allJournal}
 	defer journal.close()
 	var line []byte
 	for e, more := entries.Next(); more; e, more = entries.Next() {
 		line = appendFields(append(line[:0], '{'), e, names...)
-		posted := false
+		about := subject{index: e[0].Integer, limited: e[4].Kind == juno.Null}
+		about.step = e[3].Text == juno.EntryNoop.String() ||
+			e[3].Text == juno.EntryTermStart.String()
 		if command != nil && command[0].Integer == e[0].Integer {
 			line = appendFields(append(line, `,"command":{`...), command[1:], "client", "key",
 				"request", "kind", "text", "status", "code", "result", "gas")
 			line = append(line, '}')
-			posted = command[6].Text == statusApplied &&
-				(form.allJournal || juno.CommandLanguage(command[5].Text) == juno.LanguageJournal)
+			if command[6].Text == statusApplied {
+				about.kind, about.text = command[4].Text, command[5].Text
+			}
 			command, _ = commands.Next()
 		}
-		if e[4].Kind == juno.Null {
+		if about.limited {
 			if form.payloads {
 				return scope.Forbid("a feed whose hash chain can be checked (payload=1)")
 			}
 			// A limited reader has no chain hashes, and of most entries no command to read.
-			line, posted = append(line, `,"limited":true`...), true
+			line = append(line, `,"limited":true`...)
 		}
-		unsigned := e[3].Text == juno.EntryNoop.String() ||
-			e[3].Text == juno.EntryTermStart.String()
-		if posted || unsigned {
-			line, err = journal.appendMember(ctx, line, e[0].Integer, unsigned)
-		}
-		if err != nil {
+		if line, err = journal.appendMembers(ctx, line, &about); err != nil {
 			return err
 		}
 		if err := use(append(line, '}', '\n')); err != nil {

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"juno"
+	"juno/internal/journal"
+	"juno/internal/syntax"
 )
 
 // What is read here never changes once an entry is committed, so that a line of the feed has the
@@ -26,10 +28,42 @@ const (
 // journalReader adds journal entries to the lines of a feed, in order of the log up to entry to. It
 // runs no query before the first line that may have them.
 type journalReader struct {
-	ledger            Ledger
-	to                juno.Index
-	entries, postings cursor
-	released          bool // the nodes have refused feedJournal
+	ledger                     Ledger
+	to                         juno.Index
+	all                        bool // the form journal=all
+	entries, postings, pending cursor
+	released                   bool // the nodes have refused feedJournal
+}
+
+// subject is what a line says of its entry, and decides which members it may have.
+type subject struct {
+	index      int64
+	kind, text string // of its command, if that was applied
+	step       bool   // it has no command, and may have ended pending entries
+	limited    bool   // the reader may not see its command
+}
+
+// isJournal reports whether the entry is an applied journal command that can move money. Under
+// earlier rules a memo may begin with a word that is a verb since.
+func (s *subject) isJournal() bool {
+	return s.kind != "" && juno.CommandLanguage(s.text) == juno.LanguageJournal &&
+		(!syntax.HasLaterVerb(s.text) || s.kind == journal.Capture.String())
+}
+
+// appendMembers appends the members "journal" and "pending" of an entry, where it has them.
+//
+// Both forms have the journal entries of captures, at which the libraries of release eb8a9c4 stop
+// with an error. Without them those libraries would go on, and miss a payment.
+func (j *journalReader) appendMembers(
+	ctx context.Context, b []byte, s *subject,
+) (_ []byte, err error) {
+	if s.step || s.limited || j.all && s.kind != "" || s.isJournal() {
+		b, err = j.appendJournal(ctx, b, s)
+	}
+	if err != nil || !j.all || !s.mayChangePending() {
+		return b, err
+	}
+	return j.appendPending(ctx, b, s.index)
 }
 
 // cursor is a result whose first column is a log index, with its current row.
@@ -62,24 +96,24 @@ func (j *journalReader) open(ctx context.Context, c *cursor, text string, from i
 }
 
 func (j *journalReader) close() {
-	for _, rows := range []juno.Rows{j.entries.rows, j.postings.rows} {
+	for _, rows := range []juno.Rows{j.entries.rows, j.postings.rows, j.pending.rows} {
 		if rows != nil {
 			rows.Close()
 		}
 	}
 }
 
-// appendMember appends the member "journal" of the command at a log index, unless it posted
-// nothing. unsigned says that the entry has no command, and may have captured a scheduled payment.
-func (j *journalReader) appendMember(
-	ctx context.Context, b []byte, index int64, unsigned bool,
+// appendJournal appends the member "journal" of an entry, unless it posted nothing.
+func (j *journalReader) appendJournal(
+	ctx context.Context, b []byte, s *subject,
 ) (_ []byte, err error) {
+	index := s.index
 	if !j.released {
 		err = j.open(ctx, &j.entries, feedJournal, index)
 		refusal, refused := errors.AsType[*juno.QueryError](err)
 		j.released = refused && strings.Contains(refusal.Message, "no such")
 	}
-	if j.released && unsigned {
+	if j.released && s.step {
 		return b, nil
 	}
 	if j.released {
@@ -92,6 +126,10 @@ func (j *journalReader) appendMember(
 		return b, err
 	}
 	before, after := `,"journal":[{`, ""
+	var written []journal.Statement
+	if !j.all && !s.limited {
+		written = s.reversals()
+	}
 	for ; j.entries.at(index); j.entries.next() {
 		e := j.entries.row
 		b = appendFields(append(b, before...), e[3:], "date", "reference", "memo", "reverses",
@@ -99,8 +137,13 @@ func (j *journalReader) appendMember(
 		if e[2].Kind != juno.Null {
 			b = append(append(b, `,"tags":`...), e[2].Text...)
 		}
-		b = append(j.appendPostings(append(b, `,"postings":[`...), index, e[1].Integer), "]}"...)
-		before, after = ",{", "]"
+		b = append(b, `,"postings":[`...)
+		if place := e[1].Integer; place < int64(len(written)) && listsRefund(&written[place]) {
+			b = appendWritten(b, written[place].Entry.Postings)
+		} else {
+			b = j.appendPostings(b, index, place)
+		}
+		b, before, after = append(b, "]}"...), ",{", "]"
 	}
 	return append(b, after...), errors.Join(j.entries.err(), j.postings.err())
 }
@@ -115,8 +158,46 @@ func (c *cursor) err() error {
 
 func (j *journalReader) appendPostings(b []byte, index, entry int64) []byte {
 	before := "{"
-	for p := &j.postings; p.at(index) && p.row[1].Integer == entry; p.next() {
-		b = appendFields(append(b, before...), p.row[2:], "account", "side", "amount", "currency")
+	for p := &j.postings; p.at(index) && p.row[1].Integer <= entry; p.next() {
+		if p.row[1].Integer == entry {
+			b = appendFields(append(b, before...), p.row[2:], postingFields...)
+			b, before = append(b, '}'), ",{"
+		}
+	}
+	return b
+}
+
+var postingFields = []string{"account", "side", "amount", "currency"}
+
+// reversals returns the statements of the command if one of them may list the postings of a refund.
+func (s *subject) reversals() []journal.Statement {
+	if !strings.Contains(s.text, journal.Reverse.String()) || !strings.Contains(s.text, "debit") {
+		return nil
+	}
+	c, failed := journal.Parse(s.text)
+	if failed != nil {
+		return nil
+	}
+	return c.Statements
+}
+
+func listsRefund(st *journal.Statement) bool {
+	return st.Verb == journal.Reverse && len(st.Entry.Postings) > 0
+}
+
+// appendWritten appends postings as a command lists them. The ledger sums those of a refund and
+// orders them as in the original, but the libraries of release eb8a9c4 compare them with the text.
+func appendWritten(b []byte, postings []journal.Posting) []byte {
+	before := "{"
+	for _, p := range postings {
+		side := "credit"
+		if p.Debit {
+			side = "debit"
+		}
+		b = appendFields(append(b, before...), []juno.Value{
+			juno.TextValue(p.Account), juno.TextValue(side), juno.TextValue(p.Amount.String()),
+			juno.TextValue(p.Currency),
+		}, postingFields...)
 		b, before = append(b, '}'), ",{"
 	}
 	return b

@@ -2672,7 +2672,8 @@ def to_json(value: object) -> str:
 # Derives what a feed line says of a journal command from the text that was signed.
 #
 # The ledger applied the text, so it is well formed. What only execution determines is not compared:
-# the postings of Reverse and of a program, and the entries after a program or a Do in a group.
+# the postings of a program, those of a Reverse or a Capture that it does not state, what a Capture
+# inherits, and the entries after a program or a Do in a group.
 
 
 JOURNAL_TOKEN = re.compile(r'"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+', re.DOTALL)
@@ -2682,6 +2683,7 @@ KEYED_GROUP = re.compile(
     re.DOTALL,
 )
 HEADER_FIELDS = {"ref": "reference", "memo": "memo"}
+PENDING_EVENTS = {"pending": "placed", "Adjust": "adjusted", "Void": "voided"}
 
 
 def unquote(token: str) -> str:
@@ -2705,26 +2707,33 @@ def without_idempotency_key(text: str) -> str:
     return unquote(found[1]) if found[1] else found[2]
 
 
-def journal_matches(text: str, entries: list[dict[str, Any]], day: str) -> bool:
-    """Says whether entries are what a command posts that is committed on a day."""
-    tokens, rest = iter(JOURNAL_TOKEN.findall(text)), iter(entries)
-    for verb in tokens:  # no other token equals a verb: names are quoted
-        if verb == "Do":
+def journal_matches(text: str, entries: list[dict[str, Any]], day: str, client: str | None) -> bool:
+    """Says whether entries are what a command of a client posts that is committed on a day."""
+    rest = iter(entries)
+    for statement in read_statements(text, client):
+        if statement.verb == "Do":
             return True
-        if verb not in ("Post", "Reverse"):
+        if statement.verb in PENDING_EVENTS:
             continue
-        expected, end = expected_entry(verb, tokens, day)
-        told = dict(next(rest, {}))
-        if "postings" in expected:
-            told["postings"] = [
-                p | {"amount": amount_text(p["amount"])} for p in told.get("postings", [])
-            ]
-        else:
-            told.pop("postings", None)
-        if told != expected:
+        told = next(rest, None)
+        if told is None or not entry_matches(statement, told, day):
             return False
-        if end == "run":
+        if statement.runs:
             return True
+    return next(rest, None) is None
+
+
+def pending_matches(text: str, events: list[dict[str, Any]], client: str | None) -> bool:
+    """Says whether events are what a command of a client does to pending entries."""
+    rest = iter(events)
+    for statement in read_statements(text, client):
+        if statement.runs:
+            return True
+        if event := PENDING_EVENTS.get(statement.verb):
+            reference = statement.target or statement.header["reference"]
+            expected = {"event": event, "reference": reference, "actor": statement.of}
+            if next(rest, None) != expected:
+                return False
     return next(rest, None) is None
 
 
@@ -2736,25 +2745,99 @@ def is_plain_entry(entries: list[dict[str, Any]], day: str) -> bool:
     ]
 
 
-def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
-    """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it."""
-    entry: dict[str, Any] = {"date": day}
-    if verb == "Reverse":
-        entry["reverses"] = unquote(next(tokens, ""))
-    while (word := next(tokens, ";")) not in (";", "}", "run"):
-        if word == "date":
-            entry["date"] = next(tokens, "")
-        elif word in HEADER_FIELDS:
-            if value := unquote(next(tokens, "")):
-                entry[HEADER_FIELDS[word]] = value
-        elif word == "tag":
-            key, value = map(unquote, itertools.islice(tokens, 2))
-            entry.setdefault("tags", {})[key] = value
-        elif word in ("debit", "credit"):
-            account, amount, currency = itertools.islice(tokens, 3)
-            posting = {"account": unquote(account), "side": word, "currency": currency}
-            entry.setdefault("postings", []).append(posting | {"amount": amount_text(amount)})
-    return entry, word
+def is_deadline_step(entry: dict[str, Any], day: str) -> bool:
+    """Says whether a line can be that of an entry without a command, which either expires pending
+    entries or captures one."""
+    if "journal" not in entry:
+        return all(event["event"] == "expired" for event in entry.get("pending", []))
+    [told] = entry["journal"]
+    capture = new_statement("Capture", told.get("captures"), told.get("captures_actor"))
+    capture.header["reference"] = capture.target
+    sums = totals(told["postings"], "side", "currency")
+    balanced = all(sums.get(("debit", c)) == sums.get(("credit", c)) for _, c in sums)
+    return "pending" not in entry and balanced and entry_matches(capture, told, day)
+
+
+def entry_matches(statement: Thing, told: dict[str, Any], day: str) -> bool:
+    """Says whether a journal entry is that of a Post, a Reverse or a Capture."""
+    expected, tags = {"date": day} | statement.header, statement.tags
+    if statement.verb == "Reverse":
+        expected["reverses"] = statement.target
+    if statement.verb == "Capture":
+        expected |= {"captures": statement.target, "captures_actor": statement.of}
+        if "memo" in told:
+            expected.setdefault("memo", told["memo"])
+        tags = {key: value for key, value in (told.get("tags", {}) | tags).items() if value}
+    if tags:
+        expected["tags"] = tags
+    postings = told["postings"]
+    return told == expected | {"postings": postings} and postings_match(statement, postings)
+
+
+def postings_match(statement: Thing, told: list[dict[str, Any]]) -> bool:
+    if statement.amount:
+        sides = (statement.amount | {"side": side} for side in ("debit", "credit"))
+        return totals(told, "side", "currency") == totals(sides, "side", "currency")
+    if not statement.postings:
+        return True
+    if statement.verb == "Post":
+        return bool([p | {"amount": amount_text(p["amount"])} for p in told] == statement.postings)
+    by = "account", "side", "currency"  # the ledger sums and orders the postings of a part
+    return totals(told, *by) == totals(statement.postings, *by)
+
+
+def totals(postings: Iterable[dict[str, Any]], *by: str) -> dict[tuple[str, ...], Fraction]:
+    """Sums the postings that agree in some fields, and leaves out the sums that are zero."""
+    sums: dict[tuple[str, ...], Fraction] = {}
+    for p in postings:
+        key = tuple(p[name] for name in by)
+        sums[key] = sums.get(key, 0) + amount_value(p["amount"])
+    return {key: amount for key, amount in sums.items() if amount}
+
+
+def new_statement(verb: str, target: str | None, of: str | None) -> Thing:
+    """target is the reference of the entry that it is about, and of the client of that entry."""
+    return Thing(
+        verb=verb, target=target, of=of, header={}, tags={}, postings=[], amount=None, runs=False
+    )
+
+
+def read_statements(text: str, client: str | None) -> Iterator[Thing]:
+    """Yields the statements that move or reserve money; a pending Post has the verb "pending". The
+    caller stops at one that runs a program, whose end the tokens do not show."""
+    tokens = iter(JOURNAL_TOKEN.findall(text))
+    for verb in tokens:  # no other token equals a verb: names are quoted
+        if verb in ("Do", "Post", "Reverse", "Capture", "Adjust", "Void"):
+            target = None if verb in ("Do", "Post") else unquote(next(tokens, ""))
+            statement = new_statement(verb, target, client)
+            while not statement.runs and (word := next(tokens, ";")) not in (";", "}"):
+                read_clause(statement, word, tokens)
+            yield statement
+
+
+def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
+    """Reads the clause that begins with a word, if a feed line shows it."""
+    if word == "run":
+        statement.runs = True
+    elif word == "pending":
+        statement.verb = word
+    elif word == "of":
+        statement.of = unquote(next(tokens, ""))
+    elif word == "date":
+        statement.header["date"] = next(tokens, "")
+    elif word in HEADER_FIELDS:
+        if value := unquote(next(tokens, "")):
+            statement.header[HEADER_FIELDS[word]] = value
+    elif word == "tag":
+        key, value = map(unquote, itertools.islice(tokens, 2))
+        statement.tags[key] = value
+    elif word == "amount":
+        amount, currency = itertools.islice(tokens, 2)
+        statement.amount = {"amount": amount, "currency": currency}
+    elif word in ("debit", "credit"):
+        account, amount, currency = itertools.islice(tokens, 3)
+        posting = {"account": unquote(account), "side": word, "currency": currency}
+        statement.postings.append(posting | {"amount": amount_text(amount)})
 
 
 # --- feed -----------------------------------------------------------------------------------------
@@ -2817,18 +2900,25 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
+    day = entry["time"][:10]
+    if entry["type"] in ("noop", "term-start"):
+        want("command" not in entry and is_deadline_step(entry, day), altered)
+        return
     if payload is None or entry["type"] != "command":
-        want("command" not in entry and "journal" not in entry, altered)
+        want(entry.keys().isdisjoint(("command", "journal", "pending")), altered)
         return
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     if told.get("text", "") != signed.text:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
+    client = told.get("client")
+    if "pending" in entry:
+        applied = signed.language == 3 and told["status"] == "applied"
+        want(applied and pending_matches(signed.text, entry["pending"], client), altered)
     if "journal" in entry:
-        day = entry["time"][:10]
         if signed.language == 3:
-            matches = journal_matches(signed.text, entry["journal"], day)
+            matches = journal_matches(signed.text, entry["journal"], day, client)
         else:
             matches = bool(journal) and is_plain_entry(entry["journal"], day)
         want(matches and told["status"] == "applied", altered)

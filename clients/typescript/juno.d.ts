@@ -650,8 +650,17 @@ interface Entry$1 {
 		code?: string;
 		result?: string;
 	};
-	/** What a journal command posted; with `journal: "all"`, what any command did. */
+	/** What a journal command or a scheduled payment posted; with `journal: "all"`, what any command
+	 * did. */
 	journal?: JournalEntry[];
+	/** With `journal: "all"`: what happened to pending entries. Captures are in journal. */
+	pending?: PendingEvent[];
+}
+export interface PendingEvent {
+	event: "placed" | "adjusted" | "voided" | "expired";
+	reference: string;
+	/** The client that placed the pending entry. */
+	actor: string;
 }
 export interface JournalEntry {
 	reference?: string;
@@ -659,6 +668,9 @@ export interface JournalEntry {
 	memo?: string;
 	tags?: Record<string, string>;
 	reverses?: string;
+	/** The reference of the pending entry that it captures, and the client that placed that. */
+	captures?: string;
+	captures_actor?: string;
 	postings: {
 		account: string;
 		side: "debit" | "credit";

@@ -132,7 +132,7 @@ var arrows = map[string]string{
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/query internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
-		"internal/command " +
+		"internal/command internal/syntax " +
 		"internal/journal internal/submit internal/textfile internal/transaction " +
 		"internal/caller internal/query internal/typed internal/scope gateway/explorer " +
 		"internal/optional",

@@ -4,8 +4,10 @@ import { fetchReceipt } from "./binding.ts";
 import { hash, Refused, unhex, want, whole, type Hex } from "./bytes.ts";
 import {
   hasIdempotencyKey,
+  isDeadlineStep,
   isPlainEntry,
   journalMatches,
+  pendingMatches,
   withoutIdempotencyKey,
 } from "./feed_journal.ts";
 import { chainHash, readCommand, TYPES } from "./formats.ts";
@@ -30,8 +32,18 @@ export interface Entry {
     code?: string;
     result?: string;
   };
-  /** What a journal command posted; with `journal: "all"`, what any command did. */
+  /** What a journal command or a scheduled payment posted; with `journal: "all"`, what any command
+   * did. */
   journal?: JournalEntry[];
+  /** With `journal: "all"`: what happened to pending entries. Captures are in journal. */
+  pending?: PendingEvent[];
+}
+
+export interface PendingEvent {
+  event: "placed" | "adjusted" | "voided" | "expired";
+  reference: string;
+  /** The client that placed the pending entry. */
+  actor: string;
 }
 
 export interface JournalEntry {
@@ -40,6 +52,9 @@ export interface JournalEntry {
   memo?: string;
   tags?: Record<string, string>;
   reverses?: string;
+  /** The reference of the pending entry that it captures, and the client that placed that. */
+  captures?: string;
+  captures_actor?: string;
   postings: { account: string; side: "debit" | "credit"; amount: string; currency: string }[];
 }
 
@@ -105,18 +120,27 @@ function checkContent(entry: Entry, all: boolean, ofReceipt?: Uint8Array): void 
   want(!payload || hash("", payload) === entry.payload_hash, altered);
   // The gateway describes a key change as a command, which nobody has signed.
   if (entry.type === "key") delete entry.command;
-  if (entry.type !== "command") return want(!entry.command && !entry.journal, altered);
+  const day = entry.time.slice(0, 10);
+  if (entry.type === "noop" || entry.type === "term-start") {
+    return want(!entry.command && isDeadlineStep(entry, day), altered);
+  }
+  if (entry.type !== "command") {
+    return want(!entry.command && !entry.journal && !entry.pending, altered);
+  }
   const [signed, told] = [whole(payload!, readCommand), entry.command!];
   want(told.key === signed.key && BigInt(told.request!) === signed.request, altered);
   if ((told.text ?? "") !== signed.text) {
     want(signed.language === 3 && hasIdempotencyKey(signed.text), altered);
     told.text = withoutIdempotencyKey(signed.text);
   }
+  if (entry.pending) {
+    const applied = signed.language === 3 && told.status === "applied";
+    want(applied && pendingMatches(signed.text, entry.pending, told.client), altered);
+  }
   if (!entry.journal) return;
-  const day = entry.time.slice(0, 10);
   const matches =
     signed.language === 3
-      ? journalMatches(signed.text, entry.journal, day)
+      ? journalMatches(signed.text, entry.journal, day, told.client)
       : all && isPlainEntry(entry.journal, day);
   want(matches && told.status === "applied", altered);
 }

@@ -1,17 +1,38 @@
 // Derives what a feed line says of a journal command from the text that was signed.
 //
 // The ledger applied the text, so it is well formed. What only execution determines is not
-// compared: the postings of Reverse and of a program, and the entries after a program or a Do in a
-// group.
+// compared: the postings of a program, those of a Reverse or a Capture that it does not state, what
+// a Capture inherits, and the entries after a program or a Do in a group.
 
 import { amountText } from "./amounts.ts";
-import type { JournalEntry } from "./feed.ts";
+import type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
 import { canonical, type Fields } from "./json.ts";
 
 const TOKEN = /"(?:[^"\\]|\\.)*"|[,;({}]|[^ \t\r\n",;({}]+/gs;
 const KEYED_GROUP =
   /^Group(?: (?:key|digest|nonce) "(?:[^"\\]|\\.)*")+ \{ (?:Do ("(?:[^"\\]|\\.)*")|(.*)) \}$/s;
 const SHORT_ESCAPES: Record<string, string> = { n: "\n", r: "\r", t: "\t" };
+const VERBS = ["Do", "Post", "Reverse", "Capture", "Adjust", "Void"];
+const PENDING_EVENTS: Record<string, string> = {
+  pending: "placed",
+  Adjust: "adjusted",
+  Void: "voided",
+};
+
+type Posting = JournalEntry["postings"][number];
+
+interface Statement {
+  /** That of a pending Post is "pending". */
+  verb: string;
+  /** The reference of the entry that it is about, and the client of that entry. */
+  target?: string;
+  of?: string;
+  header: { date?: string; reference?: string; memo?: string };
+  tags: [string, string][];
+  postings: Posting[];
+  amount?: Pick<Posting, "amount" | "currency">;
+  runs?: boolean;
+}
 
 const unquote = (token: string) =>
   token
@@ -32,23 +53,34 @@ export function withoutIdempotencyKey(text: string): string {
   return quoted ? unquote(quoted) : statement;
 }
 
-/** Says whether entries are what a command posts that is committed on a day. */
-export function journalMatches(text: string, entries: JournalEntry[], day: string): boolean {
-  const tokens = text.matchAll(TOKEN);
-  const next = () => tokens.next().value?.[0] ?? "";
+/** Says whether entries are what a command of a client posts that is committed on a day. */
+export function journalMatches(
+  text: string,
+  entries: JournalEntry[],
+  day: string,
+  client?: string,
+): boolean {
   let count = 0;
-  // No other token equals a verb: names are quoted.
-  for (let verb = next(); verb; verb = next()) {
-    if (verb === "Do") return true;
-    if (verb !== "Post" && verb !== "Reverse") continue;
-    const [{ expected, end }, told] = [expectedEntry(verb, next, day), entries[count++]];
-    if (!told) return false;
-    const postings =
-      expected.postings && told.postings.map((p) => ({ ...p, amount: amountText(p.amount) }));
-    if (canonical({ ...told, postings }) !== canonical(expected)) return false;
-    if (end === "run") return true;
+  for (const statement of readStatements(text, client)) {
+    if (statement.verb === "Do") return true;
+    if (PENDING_EVENTS[statement.verb]) continue;
+    const told = entries[count++];
+    if (!told || !entryMatches(statement, told, day)) return false;
+    if (statement.runs) return true;
   }
   return count === entries.length;
+}
+
+/** Says whether events are what a command of a client does to pending entries. */
+export function pendingMatches(text: string, events: PendingEvent[], client?: string): boolean {
+  let count = 0;
+  for (const { verb, target, of, header, runs } of readStatements(text, client)) {
+    if (runs) return true;
+    const event = PENDING_EVENTS[verb];
+    const expected = { event, reference: target ?? header.reference, actor: of };
+    if (event && canonical({ ...events[count++] }) !== canonical(expected)) return false;
+  }
+  return count === events.length;
 }
 
 /** Says whether entries can be those of a command of another language: one, of the commit day,
@@ -58,26 +90,92 @@ export function isPlainEntry(entries: JournalEntry[], day: string): boolean {
   return entries.length === 1 && canonical(rest) === canonical({ date: day });
 }
 
-/** Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it. */
-function expectedEntry(verb: string, next: () => string, day: string) {
-  const expected: Fields = { date: day };
-  const tags: Fields = Object.create(null);
-  const postings: Fields[] = [];
-  if (verb === "Reverse") expected.reverses = unquote(next());
-  let word = next();
-  for (; !["", ";", "}", "run"].includes(word); word = next()) {
-    if (word === "date") expected.date = next();
-    if (word === "ref") expected.reference = unquote(next());
-    if (word === "memo") expected.memo = unquote(next()) || undefined;
-    if (word === "tag") {
-      tags[unquote(next())] = unquote(next());
-      expected.tags = tags;
-    }
-    if (word === "debit" || word === "credit") {
-      const [account, amount, currency] = [unquote(next()), amountText(next()), next()];
-      postings.push({ account, side: word, amount, currency });
-      expected.postings = postings;
-    }
+/** Says whether a line can be that of an entry without a command, which either expires pending
+ * entries or captures one. */
+export function isDeadlineStep({ journal, pending }: Entry, day: string): boolean {
+  if (!journal) return (pending ?? []).every(({ event }) => event === "expired");
+  const [told] = journal;
+  if (pending || journal.length !== 1 || !told?.captures || !told.captures_actor) return false;
+  const capture = newStatement("Capture", told.captures, told.captures_actor);
+  capture.header.reference = told.captures;
+  const side = (name: string) => told.postings.filter((p) => p.side === name);
+  return sameTotals(side("debit"), side("credit"), "currency") && entryMatches(capture, told, day);
+}
+
+/** Says whether a journal entry is that of a Post, a Reverse or a Capture. */
+function entryMatches(statement: Statement, told: JournalEntry, day: string): boolean {
+  const expected: Fields = { date: day, ...statement.header };
+  let { tags } = statement;
+  if (statement.verb === "Reverse") expected.reverses = statement.target;
+  if (statement.verb === "Capture") {
+    [expected.captures, expected.captures_actor] = [statement.target, statement.of];
+    expected.memo ??= told.memo;
+    tags = [...new Map([...Object.entries(told.tags ?? {}), ...tags])].filter(([, value]) => value);
   }
-  return { expected, end: word };
+  if (tags.length) expected.tags = Object.fromEntries(tags);
+  const same = canonical({ ...told, postings: undefined }) === canonical(expected);
+  return same && postingsMatch(statement, told.postings);
+}
+
+function postingsMatch({ verb, amount, postings }: Statement, told: Posting[]): boolean {
+  if (amount) {
+    const sides = (["debit", "credit"] as const).map((side) => ({ ...amount, side, account: "" }));
+    return sameTotals(told, sides, "side", "currency");
+  }
+  if (!postings.length) return true;
+  // The ledger sums and orders the postings of a part.
+  if (verb !== "Post") return sameTotals(told, postings, "account", "side", "currency");
+  const shortest = told.map((p) => ({ ...p, amount: amountText(p.amount) }));
+  return canonical(shortest) === canonical(postings);
+}
+
+/** Says whether two lists have equal sums of the postings that agree in some fields. */
+function sameTotals(a: Posting[], b: Posting[], ...by: (keyof Posting)[]): boolean {
+  const differences = new Map<string, [bigint, bigint]>();
+  for (const [i, p] of [...a, ...b].entries()) {
+    const key = JSON.stringify(by.map((name) => p[name]));
+    const [above, below] = differences.get(key) ?? [0n, 1n];
+    const [number = "", divisor = "1"] = amountText(p.amount).split("%");
+    const [whole = "", places = ""] = number.split(".");
+    const [n, d] = [BigInt(whole + places), BigInt(divisor) * 10n ** BigInt(places.length)];
+    differences.set(key, [above * d + (i < a.length ? n : -n) * below, below * d]);
+  }
+  return [...differences.values()].every(([above]) => above === 0n);
+}
+
+function newStatement(verb: string, target?: string, of?: string): Statement {
+  return { verb, target, of, header: {}, tags: [], postings: [] };
+}
+
+/** Yields the statements that move or reserve money. The caller stops at one that runs a program,
+ * whose end the tokens do not show. */
+function* readStatements(text: string, client?: string): Generator<Statement> {
+  const tokens = text.matchAll(TOKEN);
+  const next = () => tokens.next().value?.[0] ?? "";
+  // No other token equals a verb: names are quoted.
+  for (let verb = next(); verb; verb = next()) {
+    if (!VERBS.includes(verb)) continue;
+    const target = verb === "Do" || verb === "Post" ? undefined : unquote(next());
+    const statement = newStatement(verb, target, client);
+    for (let word = next(); !statement.runs && !["", ";", "}"].includes(word); word = next()) {
+      readClause(statement, word, next);
+    }
+    yield statement;
+  }
+}
+
+/** Reads the clause that begins with a word, if a feed line shows it. */
+function readClause(statement: Statement, word: string, next: () => string): void {
+  if (word === "run") statement.runs = true;
+  if (word === "pending") statement.verb = word;
+  if (word === "of") statement.of = unquote(next());
+  if (word === "date") statement.header.date = next();
+  if (word === "ref") statement.header.reference = unquote(next());
+  if (word === "memo") statement.header.memo = unquote(next()) || undefined;
+  if (word === "tag") statement.tags.push([unquote(next()), unquote(next())]);
+  if (word === "amount") statement.amount = { amount: next(), currency: next() };
+  if (word === "debit" || word === "credit") {
+    const [account, amount, currency] = [unquote(next()), amountText(next()), next()];
+    statement.postings.push({ account, side: word, amount, currency });
+  }
 }

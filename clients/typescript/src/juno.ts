@@ -9,7 +9,7 @@ export type { Argument, Call } from "./calls.ts";
 export { verifyExport } from "./export.ts";
 export * as formats from "./formats.ts";
 export { languageOf } from "./language.ts";
-export type { Entry, JournalEntry } from "./feed.ts";
+export type { Entry, JournalEntry, PendingEvent } from "./feed.ts";
 export { NumberTooOld, NumberUsed, Problem, Unavailable, Unknown } from "./gateway.ts";
 export { PendingReference, type Question } from "./gateway.ts";
 export { credit, debit } from "./journal.ts";

@@ -13,8 +13,10 @@ from .encoding import sha256, unhex, whole
 from .errors import Refused, want
 from .feed_journal import (
     has_idempotency_key,
+    is_deadline_step,
     is_plain_entry,
     journal_matches,
+    pending_matches,
     without_idempotency_key,
 )
 from .formats import TYPES, chain_hash, read_command, term_text, time_text
@@ -76,18 +78,25 @@ def check_content(gateway: Gateway, ledger: bytes, entry: Any, journal: str | No
     want(payload is None or sha256(payload).hex() == entry["payload_hash"], altered)
     if entry["type"] == "key":  # the gateway describes it as a command, which nobody has signed
         entry.pop("command", None)
+    day = entry["time"][:10]
+    if entry["type"] in ("noop", "term-start"):
+        want("command" not in entry and is_deadline_step(entry, day), altered)
+        return
     if payload is None or entry["type"] != "command":
-        want("command" not in entry and "journal" not in entry, altered)
+        want(entry.keys().isdisjoint(("command", "journal", "pending")), altered)
         return
     signed, told = whole(payload, read_command), entry["command"]
     want((told["key"], int(told["request"])) == (signed.key.hex(), signed.request), altered)
     if told.get("text", "") != signed.text:
         want(signed.language == 3 and has_idempotency_key(signed.text), altered)
         told["text"] = without_idempotency_key(signed.text)
+    client = told.get("client")
+    if "pending" in entry:
+        applied = signed.language == 3 and told["status"] == "applied"
+        want(applied and pending_matches(signed.text, entry["pending"], client), altered)
     if "journal" in entry:
-        day = entry["time"][:10]
         if signed.language == 3:
-            matches = journal_matches(signed.text, entry["journal"], day)
+            matches = journal_matches(signed.text, entry["journal"], day, client)
         else:
             matches = bool(journal) and is_plain_entry(entry["journal"], day)
         want(matches and told["status"] == "applied", altered)

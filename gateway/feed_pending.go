@@ -1,0 +1,47 @@
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+// feedPending reads what happened to pending entries, but for captures, which are journal entries.
+// The value of an operation is the quoted name of the entry's client, if that is not the actor. The
+// filter is an expression, so that the log is read once and not for each kind.
+const feedPending = "SELECT log_index, CASE kind WHEN 'pending' THEN 'placed' " +
+	"WHEN 'adjust' THEN 'adjusted' WHEN 'void' THEN 'voided' ELSE 'expired' END, " +
+	"name, actor, value FROM operations WHERE log_index >= ? AND log_index < ? " +
+	"AND kind || '' IN ('pending', 'adjust', 'void', 'expire') ORDER BY log_index, op"
+
+// mayChangePending is false for most entries of a ledger without pending entries, whose feed then
+// reads no operations.
+func (s *subject) mayChangePending() bool {
+	return s.step || s.limited || strings.Contains(s.text, "pending") ||
+		strings.Contains(s.text, "Void") ||
+		strings.Count(s.text, "Adjust") > strings.Count(s.text, "AdjustAccount")
+}
+
+// appendPending appends the member "pending" of an entry, unless it changed no pending entry.
+func (j *journalReader) appendPending(ctx context.Context, b []byte, index int64) ([]byte, error) {
+	if err := j.open(ctx, &j.pending, feedPending, index); err != nil {
+		return b, err
+	}
+	before, after := `,"pending":[{`, ""
+	for p := &j.pending; p.at(index); p.next() {
+		event := []juno.Value{p.row[1], p.row[2], p.row[3]}
+		if of := p.row[4]; of.Kind != juno.Null {
+			client, err := strconv.Unquote(of.Text)
+			if err != nil {
+				return b, fmt.Errorf("entry %d names the client %s: %w", index, of.Text, err)
+			}
+			event[2] = juno.TextValue(client)
+		}
+		b = appendFields(append(b, before...), event, "event", "reference", "actor")
+		b, before, after = append(b, '}'), ",{", "]"
+	}
+	return append(b, after...), j.pending.err()
+}
