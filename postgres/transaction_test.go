@@ -39,6 +39,8 @@ var shorthands = strings.NewReplacer(
 	"PAYREF ", "INSERT INTO transfers (source, target, amount, currency, reference) VALUES ",
 	"POST ", "INSERT INTO postings (account, side, amount, currency, reference) VALUES ",
 	"BALANCE", "SELECT balance FROM accounts WHERE name = 'alice' AND currency = 'USD'",
+	"FUNDS", "SELECT balance, available FROM accounts WHERE name = 'alice' AND currency = 'USD'",
+	"STATES", "SELECT reference, state FROM pending_entries ORDER BY reference",
 	"NEWEST", "SELECT body FROM commands ORDER BY log_index DESC LIMIT 1",
 	"<", "('alice', 'bob', ", ">", ", 'USD')", "|", ", 'USD', ",
 )

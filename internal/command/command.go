@@ -9,7 +9,6 @@ package command
 
 import (
 	"errors"
-	"slices"
 
 	"juno"
 	"juno/internal/journal"
@@ -63,12 +62,6 @@ func Format(c journal.Command) Parsed {
 
 // HasKey reports whether the command is a group with an idempotency key.
 func (c Parsed) HasKey() bool { return c.Journal != nil && c.Journal.Key != "" }
-
-// HasID reports whether the command gives an id to a payment, which needs juno.RulesAtomic.
-func (c Parsed) HasID() bool {
-	return c.Journal != nil && slices.ContainsFunc(c.Journal.Statements,
-		func(st journal.Statement) bool { return st.Entry.ID != "" })
-}
 
 // Needs names the first thing in the command's statements that needs juno.RulesAtomic, and is empty
 // if there is none.

@@ -2,24 +2,11 @@ package transaction
 
 import (
 	"context"
-	"slices"
 
 	"juno"
 )
 
 const idColumn = "payment_id"
-
-// checkIDs refuses ids on a ledger whose rules would log them as a syntax error.
-func (s *Session) checkIDs(ctx context.Context, items []*item) error {
-	if !slices.ContainsFunc(items, func(it *item) bool { return it.id != "" || it.HasID() }) {
-		return nil
-	}
-	if err := s.learnRules(ctx); err != nil || s.rules >= juno.RulesAtomic {
-		return err
-	}
-	return fail("0A000", "giving a %s needs rules version %d", idColumn, juno.RulesAtomic).
-		advise("An administrator runs juno upgrade.")
-}
 
 // skips reports whether ON CONFLICT leaves out the item, which may be nil, after a refusal. repeats
 // says that the same payment was made under its reference. Another conflict than the one that the

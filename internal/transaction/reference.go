@@ -57,7 +57,8 @@ func (it *item) paysUnnamed() bool {
 	if !pays && it.moves == "" { // no trial has listed its changes
 		pays = it.runsProgram() || it.Journal != nil &&
 			slices.ContainsFunc(it.Journal.Statements, func(st journal.Statement) bool {
-				return st.Verb == journal.Post || st.Verb == journal.Do
+				return st.Verb == journal.Post || st.Verb == journal.Do ||
+					st.Verb == journal.Capture || st.Verb == journal.Reverse && st.Entry.HasPart()
 			})
 	}
 	return pays && it.dropped == 0 && len(it.names()) == 0

@@ -37,3 +37,22 @@ func (s *Session) Batches(ctx context.Context) (bool, error) {
 	_, err := s.Mode(ctx, Atomic)
 	return s.rules >= juno.RulesAtomic, err
 }
+
+// checkWords refuses items that the rules of the ledger would log as a syntax error.
+func (s *Session) checkWords(ctx context.Context, items []*item) error {
+	for _, it := range items {
+		what := it.Needs()
+		if it.id != "" {
+			what = "giving a " + idColumn
+		}
+		if what == "" {
+			continue
+		}
+		if err := s.learnRules(ctx); err != nil || s.rules >= juno.RulesAtomic {
+			return err
+		}
+		return fail("0A000", "%s needs rules version %d", what, juno.RulesAtomic).
+			advise("An administrator runs juno upgrade.")
+	}
+	return nil
+}

@@ -243,7 +243,7 @@ func (s *Session) addToBlock(ctx context.Context, st *Statement) error {
 	if err := b.addStatement(st, journal.DateOf(s.time)); err != nil {
 		return err
 	}
-	if err := s.checkIDs(ctx, b.items[first:]); err != nil {
+	if err := s.checkWords(ctx, b.items[first:]); err != nil {
 		return err
 	}
 	if s.rules >= juno.RulesAtomic && (returns(st.Write, "payment_id") || b.logged != "") {

@@ -20,7 +20,7 @@ func (s *Session) writeAtOnce(ctx context.Context, st *Statement) (*Result, erro
 	if err := cmp.Or(checkEach(b.items), s.checkRepeated(st, b, b.items)); err != nil {
 		return nil, err
 	}
-	if err := s.checkIDs(ctx, b.items); err != nil {
+	if err := s.checkWords(ctx, b.items); err != nil {
 		return nil, err
 	}
 	byRows := b.count == 1 || st.Mode == Immediate ||

@@ -1,0 +1,48 @@
+package postgres
+
+import (
+	"errors"
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+)
+
+func TestDeadlineParameters(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	noon := time.Date(2099, 1, 8, 12, 0, 0, 0, time.UTC)
+	for i, c := range []struct {
+		deadline string
+		args     []any
+		state    string // empty: the deadline is noon
+	}{
+		{"$1", []any{noon.In(time.FixedZone("", 7200))}, ""},
+		{"$1::timestamptz", []any{noon}, ""},
+		{"$1::text", []any{"2099-01-08T14:00:00+02:00"}, ""},
+		{"'2099-01-08T12:00:00Z'", nil, ""},
+		{"TIMESTAMPTZ '2099-01-08T12:00:00Z'", nil, ""},
+		{"$1::text", []any{"2099-01-08T12:00:00"}, "22007"},
+		{"'2099-01-08 12:00:00'::timestamptz", nil, "22007"},
+		{"$1::date", []any{noon}, "42601"},
+		{"$1", []any{noon.AddDate(-90, 0, 0)}, "55000"},
+	} {
+		reference := fmt.Sprint("h", i)
+		_, err := conn.Exec(t.Context(), "CALL Post ref '"+reference+"' pending until "+c.deadline+
+			onePayment, c.args...)
+		if e, refused := errors.AsType[*pgconn.PgError](err); refused && e.Code == c.state {
+			continue
+		}
+		if err != nil || c.state != "" {
+			t.Errorf("until %s with %v: %v, want SQLSTATE %q", c.deadline, c.args, err, c.state)
+			continue
+		}
+		var got time.Time
+		err = conn.QueryRow(t.Context(),
+			"SELECT expires_at FROM pending_entries WHERE reference = $1", reference).Scan(&got)
+		if err != nil || !got.Equal(noon) {
+			t.Errorf("until %s with %v: expires at %v, %v", c.deadline, c.args, got, err)
+		}
+	}
+}
