@@ -14,10 +14,14 @@ var advices = map[juno.Code]string{
 		"SELECT * FROM journal WHERE reference = '…'",
 	juno.CodeReversed: "An entry is reversed once: " +
 		"SELECT reversed_by FROM journal WHERE reference = '…'",
+	juno.CodeExcess: "Captures and reversals never exceed their entry. Without an amount they " +
+		"take what is left.",
+	juno.CodeSettled: "A pending entry ends once: " +
+		"SELECT state, ended_index FROM pending_entries WHERE reference = '…'",
 	juno.CodePeriod: "Entries need a date in the open period, and only past days close: " +
 		"SELECT name, value FROM settings WHERE name IN ('closed_through', 'days_ahead')",
-	juno.CodeStatus: "Frozen and closed accounts neither pay nor receive, and closing needs zero " +
-		"balances: SELECT name, status, balance FROM accounts",
+	juno.CodeStatus: "Frozen and closed accounts neither pay nor receive, blocked ones do not " +
+		"pay, and closing needs zero balances: SELECT name, status, balance FROM accounts",
 	juno.CodeCeiling: "SetAccount changes a ceiling: SELECT name, balance, ceiling FROM accounts",
 	juno.CodeName:    "Choose a name with visible characters that looks like no other account's.",
 	juno.CodeConflict: "The ledger changed after the group's expectation was read. Read again, " +

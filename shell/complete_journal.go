@@ -11,26 +11,35 @@ import (
 
 // journalClauses are the keywords of each verb.
 var journalClauses = map[string][]string{
-	"Open":       {"kind", "owner", "floor", "ceiling", "tag"},
-	"SetAccount": {"status", "kind", "floor", "ceiling", "tag"},
-	"Post":       {"ref", "date", "memo", "tag", "debit", "credit", "run"},
-	"Reverse":    {"ref", "date", "memo", "tag"},
+	"Open":       {"kind", "owner", "floor", "ceiling", "currencies", "tag"},
+	"SetAccount": {"status", "kind", "floor", "ceiling", "currencies", "tag"},
+	"Post":       {"ref", "date", "memo", "tag", "pending", "debit", "credit", "run"},
+	"Reverse":    {"ref", "date", "memo", "tag", "amount", "debit", "credit"},
+	"Capture":    {"of", "ref", "date", "memo", "tag", "amount", "debit", "credit", "keep"},
+	"Adjust":     {"of", "ref", "memo", "amount", "debit", "credit", "until", "for"},
+	"Void":       {"of", "ref", "memo"},
+	"Tag":        {"of", "ref", "memo"},
 	"Group":      {"ref", "expect", "{"},
 }
 
+// pendingClauses are the keywords of a Post after the word pending.
+var pendingClauses = []string{"until", "for", "then", "holder", "debit", "credit"}
+
 var journalStatements = []string{
 	"Open", "Post", "Reverse", "SetAccount", "CloseBooks", "SetQuota", "SetScope", "Do",
+	"Capture", "Adjust", "Void", "Tag",
 }
 
 // journalValues say what follows a token, where that is no keyword of the verb; nil for free text.
 var journalValues = map[string][]string{
 	"kind":   {"asset", "liability", "equity", "income", "expense"},
-	"status": {"open", "frozen", "closed"},
+	"status": {"open", "frozen", "blocked", "closed"},
 	"floor":  {"none"}, "ceiling": {"none"}, "expect": {"unchanged"}, "unchanged": {"since"},
 	",": {"debit", "credit"}, "{": journalStatements, ";": journalStatements,
 	"ref": nil, "date": nil, "memo": nil, "tag": nil, "owner": nil, "since": nil,
 	"Open": nil, "Reverse": nil, "CloseBooks": nil, "SetQuota": nil, "SetScope": nil,
-	"Do": nil, "}": nil,
+	"Do": nil, "}": nil, "Capture": nil, "Adjust": nil, "Void": nil, "Tag": nil,
+	"of": nil, "holder": nil, "until": nil, "for": nil, "amount": nil, "then": {"capture"},
 }
 
 // beforeAccount are the tokens that the name of an existing account follows.
@@ -65,16 +74,25 @@ func (c *completer) journal(text string, skip int) completion {
 		return completion{}
 	}
 	word, last := text[start:], tokens[len(tokens)-1]
+	statement := tokens[lastIndex(tokens, verb):]
 	candidates, isValue := journalValues[last]
 	switch {
 	case slices.Contains(beforeAccount, last) && (last != "expect" || strings.HasPrefix(word, `"`)):
 		return c.quotedAccounts(start-skip, word)
+	case last == "currencies":
+		return choose(start-skip, word, append(c.names("SELECT code FROM currencies"), "any"))
+	case last == "," && slices.Contains(statement, "currencies"):
+		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
 	case isValue:
-	case verb == "Post" && slices.Contains(tokens[lastIndex(tokens, verb):], "run"):
+	case verb == "Post" && slices.Contains(statement, "run"):
 		return c.program(text[skip:])
+	case len(tokens) > 1 && tokens[len(tokens)-2] == "for":
+		candidates = []string{"seconds", "minutes", "hours", "days"}
 	case last[0] >= '0' && last[0] <= '9' && tokens[len(tokens)-2] != "date" || last[0] == '-':
 		return choose(start-skip, word, c.names("SELECT code FROM currencies"))
 	case len(tokens) > 1 && slices.Contains([]string{"debit", "credit"}, tokens[len(tokens)-2]):
+	case verb == "Post" && slices.Contains(statement, "pending"):
+		candidates = pendingClauses
 	default:
 		candidates = journalClauses[verb]
 	}

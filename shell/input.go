@@ -41,12 +41,15 @@ type assembler struct {
 	// escapes lets a backslash at the beginning of a line through even where SQL is unfinished:
 	// a person who forgot the semicolon must get out. In a file it belongs to the SQL.
 	escapes bool
+	// ahead says that the line after the one that is added can be read without waiting.
+	ahead bool
 
 	line    int    // how many lines were added
 	pending string // what is not complete yet
 	begins  int    // line where pending begins
 	program bool   // pending is a ledger command
 	journal bool   // and that is a journal command
+	awaits  bool   // which is complete, unless the next line has more clauses
 
 	lineEnd string     // before the line that is added next; empty means LF
 	quotes  quoteState // of pending
@@ -58,10 +61,19 @@ func (a *assembler) open() bool { return a.pending != "" }
 // clear forgets what is not complete.
 func (a *assembler) clear() {
 	a.pending, a.program, a.journal, a.quotes = "", false, false, quoteState{}
+	a.awaits = false
 }
 
 // add takes one line, without its end, and returns what is complete now.
 func (a *assembler) add(line string) ([]unit, error) {
+	if a.awaits && !a.continuedBy(strings.TrimSuffix(line, "\r")) {
+		units, err := a.end()
+		if err != nil {
+			return units, err
+		}
+		next, err := a.add(line)
+		return append(units, next...), err
+	}
 	a.line++
 	line = strings.TrimSuffix(line, "\r")
 	if a.pending == "" {
@@ -210,6 +222,9 @@ func (a *assembler) journalCommand(text string, more bool) ([]unit, int, error) 
 	case !ok || juno.CommandLanguage(c.Text) != juno.LanguageJournal: // it would be a memo
 		return nil, 0, fmt.Errorf("the command from line %d is not complete before its %s",
 			a.begins, juno.CodeMark)
+	case more && c.End == len(text) && a.awaitsClauses(text):
+		a.pending, a.program, a.journal, a.awaits = text, true, true, true
+		return nil, 0, nil
 	}
 	rest := strings.TrimLeft(text[c.End:], "; \t")
 	return []unit{{kind: unitCommand, text: c.Text, line: a.begins}}, len(text) - len(rest), nil

@@ -37,11 +37,11 @@ func TestLineEndsInStringsStay(t *testing.T) {
 	}
 }
 
-// journalReader also recognizes Post, which the fake ledger does not know.
+// journalReader also recognizes journal commands, which the fake ledger does not know.
 type journalReader struct{ *fakeLedger }
 
 func (r journalReader) Detect(text string) Detection {
-	if strings.HasPrefix(text, "Post ") {
+	if juno.CommandLanguage(text) == juno.LanguageJournal {
 		return Detection{Command: true, Language: juno.LanguageJournal}
 	}
 	return r.fakeLedger.Detect(text)

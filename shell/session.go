@@ -132,14 +132,15 @@ func (s *session) include(ctx context.Context, name string) error {
 // run reads lines and runs what they say, until something fails.
 func (s *session) run(ctx context.Context, r io.Reader) error {
 	a := assembler{reader: s.ledger}
-	in := newLines(r)
+	source := newLookahead(r)
+	in := newLines(source)
 	for {
 		line, err := in.next()
 		var units []unit
 		var refused error
 		switch {
 		case err == nil:
-			a.lineEnd = in.Before()
+			a.lineEnd, a.ahead = in.Before(), source.more()
 			units, refused = a.add(line)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()
@@ -270,7 +271,9 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 		}
 	}()
 	s.assembler.line = 0
-	for _, line := range strings.Split(entry, "\n") {
+	pasted := strings.Split(entry, "\n")
+	for i, line := range pasted {
+		s.assembler.ahead = i < len(pasted)-1
 		if word := strings.TrimSpace(line); !s.assembler.open() && courtesy[word] != "" {
 			line = courtesy[word]
 		}

@@ -1,0 +1,63 @@
+package shell
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+	"slices"
+	"strings"
+
+	"juno/internal/syntax"
+)
+
+// A command such as Capture "r" is complete, and moves all the money. So before it is sent, the
+// next line is asked whether it has further clauses, such as an amount.
+
+// awaitsClauses reports whether a complete journal command waits for the next line. Programs that
+// write a line to a pipe wait for its answer, so only a Capture waits for a line that is not there.
+func (a *assembler) awaitsClauses(text string) bool {
+	verb := syntax.Verb(text)
+	if verb == "Post" || verb == "Group" || journalClauses[verb] == nil {
+		return false // a body ends the first two
+	}
+	return a.ahead || verb == "Capture" && !a.escapes
+}
+
+// continuedBy reports whether a line belongs to the command that awaits clauses.
+func (a *assembler) continuedBy(line string) bool {
+	line = strings.TrimLeft(line, " \t")
+	word := firstWord(line)
+	clause := word == "id" || word != "" &&
+		slices.Contains(journalClauses[syntax.Verb(a.pending)], word)
+	return line == "" || (clause || strings.HasPrefix(line, "--")) && !a.reader.Detect(line).Command
+}
+
+// lookahead hands out its input a line at a time, and so knows whether more has arrived.
+type lookahead struct {
+	in     *bufio.Reader
+	stored bool // the input is a file or a text, so reading it never waits
+}
+
+func newLookahead(r io.Reader) *lookahead {
+	l := &lookahead{in: bufio.NewReader(r)}
+	if s, ok := r.(io.Seeker); ok {
+		_, err := s.Seek(0, io.SeekCurrent)
+		l.stored = err == nil
+	}
+	return l
+}
+
+// Read implements io.Reader.
+func (l *lookahead) Read(p []byte) (int, error) {
+	if _, err := l.in.Peek(1); err != nil {
+		return 0, err
+	}
+	arrived, _ := l.in.Peek(l.in.Buffered()) // which cannot fail
+	if i := bytes.IndexByte(arrived, '\n'); i >= 0 && !l.stored {
+		arrived = arrived[:i+1]
+	}
+	return l.in.Discard(copy(p, arrived))
+}
+
+// more reports whether the next line, or the end, can be read without waiting.
+func (l *lookahead) more() bool { return l.stored || l.in.Buffered() > 0 }
