@@ -82,7 +82,9 @@ var (
 	noCSV       = exception{"go", unsupported, "Go returns values"}
 )
 
-var cases = []testCase{
+var cases = append(pendingCases, generalCases...)
+
+var generalCases = []testCase{
 	{name: "outcomes", steps: []step{
 		funded,
 		command(pay("", 1000), "refused E-FUNDS"),

@@ -37,6 +37,7 @@ func (c call) withPrefix(prefix string) *call {
 
 // typedClient is the typed methods of both Go clients.
 type typedClient interface {
+	pendingClient
 	Post(context.Context, juno.JournalEntry) (juno.Outcome, error)
 	Reverse(context.Context, string, juno.JournalEntry) (juno.Outcome, error)
 	OpenAccount(context.Context, string, juno.AccountSettings) (juno.Outcome, error)
@@ -55,13 +56,13 @@ func (c *call) inGo(ctx context.Context, client typedClient) answer {
 			Currency: "USD",
 		}
 	}
+	entry := juno.JournalEntry{Reference: c.Reference, Postings: []juno.Posting{
+		line("a", juno.Debit, c.Debit), line("b", juno.Credit, c.Credit),
+	}}
 	switch c.Method {
 	case "Post":
-		return typedOutcome(client.Post(ctx, juno.JournalEntry{
-			Reference: c.Reference, Date: postedOn, Postings: []juno.Posting{
-				line("a", juno.Debit, c.Debit), line("b", juno.Credit, c.Credit),
-			},
-		}))
+		entry.Date = postedOn
+		return typedOutcome(client.Post(ctx, entry))
 	case "Reverse":
 		return typedOutcome(client.Reverse(ctx, c.Name,
 			juno.JournalEntry{Reference: c.Reference, Date: reversedOn}))
@@ -69,6 +70,9 @@ func (c *call) inGo(ctx context.Context, client typedClient) answer {
 		return typedOutcome(client.OpenAccount(ctx, c.Name, settings))
 	case "SetAccount":
 		return typedOutcome(client.SetAccount(ctx, c.Name, settings))
+	case "Balances", "Lookup":
+	default:
+		return c.pendingInGo(ctx, client, entry)
 	}
 	var rows [][]any
 	var err error
@@ -119,13 +123,23 @@ func (c *call) route() (method, path string, body object) {
 	if c.NoFloor {
 		body["floor"] = "none"
 	}
+	if path, amends := amendmentPaths[c.Method]; amends {
+		return http.MethodPost, path, c.amendment(body)
+	}
+	postings := []object{
+		{"account": c.prefix + "a", "debit": fmt.Sprint(c.Debit), "currency": "USD"},
+		{"account": c.prefix + "b", "credit": fmt.Sprint(c.Credit), "currency": "USD"},
+	}
 	switch c.Method {
 	case "Post":
-		body["date"], body["postings"] = postedOn, []object{
-			{"account": c.prefix + "a", "debit": fmt.Sprint(c.Debit), "currency": "USD"},
-			{"account": c.prefix + "b", "credit": fmt.Sprint(c.Credit), "currency": "USD"},
-		}
+		body["date"], body["postings"] = postedOn, postings
 		return http.MethodPost, "/v1/journal", body
+	case "PostPending":
+		body["for"], body["postings"] = "1 hour", postings
+		return http.MethodPost, "/v1/pending", body
+	case "SetCurrencies":
+		body["currencies"] = []string{"USD"}
+		return http.MethodPatch, "/v1/accounts/" + url.PathEscape(c.Name), body
 	case "Reverse":
 		body["date"], body["reverses"] = reversedOn, c.Name
 		return http.MethodPost, "/v1/journal/reversals", body
@@ -142,6 +156,9 @@ func (c *call) route() (method, path string, body object) {
 }
 
 func (c *call) overHTTP(ctx context.Context, f httpFront, key string) answer {
+	if c.Method == "Funds" || c.Method == "LookupPending" {
+		return c.pendingOverHTTP(ctx, f)
+	}
 	method, path, body := c.route()
 	response, text, err := f.send(ctx, method, path, keyHeader(key), body)
 	if err != nil {
