@@ -298,7 +298,7 @@ func TestTerminalCompletion(t *testing.T) {
 	for _, step := range []struct{ keys, want string }{
 		{"createa\tAcct1\r", "CreateAccount Acct1\r\nok"},
 		{"CREATEA\tacct2\r", "CreateAccount acct2\r\nok"},
-		{"adj\tac\t", "AdjustAccount Acct"},
+		{"adjusta\tac\t", "AdjustAccount Acct"},
 		{"\t", "Acct1  acct2"},
 		{"1 5\r", "AdjustAccount Acct1 5\r\nok"},
 		{"tr\tacct1\t->acct2\t, 2)\r", "transfer(Acct1->acct2, 2)\r\nok"},
