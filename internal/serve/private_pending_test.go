@@ -25,7 +25,7 @@ func TestPendingEntriesOfLimitedTokens(t *testing.T) {
 	s.want(s.fetch("till", "GET /v1/journal?reference=c"), `"account":"shop","credit":"4"`)
 	s.want(s.fetch("till", `POST /v1/pending/adjustments {"entry":"auth","of":"bank",`+
 		`"amount":"50","currency":"USD"}`), "E-AUTH")
-	s.want(s.fetch("till", `POST /v1/pending/voids {"entry":"other","of":"bank"}`), "E-REFERENCE")
+	s.want(s.fetch("till", `POST /v1/pending/voids {"entry":"other","of":"bank"}`), "E-NOENTRY")
 	s.want(s.fetch("till", `POST /v1/pending/voids {"entry":"auth","of":"bank","reference":"v"}`),
 		applied)
 	s.want(s.fetch("till", "GET /v1/journal?reference=v"), `"entries":[]`)
