@@ -100,6 +100,9 @@ func (v *view) fillReversed(
 		}
 		return err
 	}
+	if len(e.statements) > 0 && effects.RefundsWithin(e.statements, m.Place) {
+		return nil
+	}
 	if *group == nil {
 		ref, err := v.reference(e.groupReference(), e.actor)
 		if err != nil {

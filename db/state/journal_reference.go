@@ -73,8 +73,8 @@ func (j *journalRun) difference(first *journal.Reference) string {
 	case st.Verb == journal.Reverse:
 		return "it reverses another entry or none, or has another amount, date, memo or tags"
 	case st.Target != nil || st.Entry.Hold != nil:
-		return "it is of another command, or has another entry, amount, deadline, holder, memo " +
-			"or tags"
+		return "it is of another command, or has another entry, amount, keep, deadline, holder, " +
+			"memo or tags"
 	case !slices.EqualFunc(journal.Sorted(st.Entry.Postings), journal.Sorted(first.Postings),
 		func(a, b journal.Posting) bool { return journal.Compare(a, b) == 0 }):
 		return "it has other postings"

@@ -44,7 +44,7 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 		return nil, refuse(juno.CodeReference, "%s has no entry with the reference %q", j.client,
 			name)
 	case ref.ReversedBy != 0:
-		return nil, refuse(juno.CodeReversed, "%q was reversed by entry %d", name, ref.ReversedBy)
+		return nil, j.refuseReversed(name, ref.ReversedBy)
 	case len(ref.Reversible())+len(ref.Members) == 0:
 		return nil, j.refuseIrreversible(name)
 	}
@@ -58,6 +58,13 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 		j.rewriteReference(name, j.client, before, ref)
 	}
 	return postings, err
+}
+
+func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {
+	if by == j.entry.Index {
+		return refuse(juno.CodeReversed, "%q was reversed earlier in the group", name)
+	}
+	return refuse(juno.CodeReversed, "%q was reversed by entry %d", name, by)
 }
 
 func (j *journalRun) refuseIrreversible(name string) error {
@@ -149,6 +156,9 @@ func (j *journalRun) keepGroup() error {
 		return err
 	}
 	for _, e := range j.fx.movements.Of(j.fx.statements) {
+		if effects.RefundsWithin(j.fx.statements, e.Place) {
+			continue
+		}
 		if e.Reference != "" && e.PostingCount() > 0 {
 			ref.Members = append(ref.Members, e.Reference)
 			continue

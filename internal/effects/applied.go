@@ -100,6 +100,19 @@ func distribute(all []Applied, effects string) error {
 	return nil
 }
 
+// RefundsWithin reports whether a statement takes back money of an earlier one of its group. It has
+// lowered what is left of that one, so a reversal of the group leaves it out. The reversal of such
+// a refund counts again.
+func RefundsWithin(all []Applied, place int) (refunds bool) {
+	name := all[place].Entry.Reverses
+	for i := place - 1; i >= 0 && name != ""; i-- {
+		if e := &all[i].Entry; e.Reference == name {
+			refunds, name = !refunds, e.Reverses
+		}
+	}
+	return refunds
+}
+
 // LanguageOfDo returns the language of a Do that was applied. That is never juno.LanguageJournal,
 // but under earlier rules its text may begin with a word that is a verb since.
 func LanguageOfDo(text string) juno.Language {
