@@ -119,6 +119,10 @@ for value in (timedelta(hours=36), timedelta(seconds=1.5), timedelta(days=-1), d
         print(juno.whole(base64.b64decode(o["command"]), juno.read_command).text)
     except (TypeError, ValueError) as err:
         print(type(err).__name__)
+try:
+    ledger.capture("r", amount=None)
+except TypeError as err:
+    print(err)
 [b] = ledger.balances("bob")
 print(b == juno.Balance(b.account, b.kind, b.currency, b.balance, b.book_balance))
 `
@@ -128,7 +132,8 @@ func TestClientsPythonDeadlines(t *testing.T) {
 	s := newSite(t, Options{})
 	got := runClient(t, "python", clients[0].run, serveBooks(s, s).Replace(pythonDeadlines))
 	const want = "Adjust \"r\" for 36 hours\nValueError\nValueError\nTypeError\nValueError\n" +
-		"Adjust \"r\" until \"2027-01-08T00:00:00.001Z\"\nTrue\n"
+		"Adjust \"r\" until \"2027-01-08T00:00:00.001Z\"\n" +
+		"amount and postings cannot be None: leave them out\nTrue\n"
 	if got != want {
 		t.Errorf("it prints\n%s\nwant\n%s", got, want)
 	}

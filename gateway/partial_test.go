@@ -14,9 +14,8 @@ import (
 	"juno/embedded"
 )
 
-// TestPartialHistory: a ledger that begins with a state says in every form of an answer what that
-// lacks, and nothing of an answer that is whole.
-func TestPartialHistory(t *testing.T) {
+// partialLedger returns a ledger that begins with a snapshot.
+func partialLedger(t *testing.T) *embedded.Ledger {
 	s := newSite(t, Options{})
 	carrier := filepath.Join(t.TempDir(), "part.juno")
 	if _, err := s.ledger.Export(t.Context(), carrier, false); err != nil {
@@ -30,7 +29,39 @@ func TestPartialHistory(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	defer part.Close()
+	t.Cleanup(func() { _ = part.Close() })
+	return part
+}
+
+func TestClientsWarnOfPartialHistory(t *testing.T) {
+	needClients(t)
+	server := httptest.NewServer(New(books{partialLedger(t)}, Options{}))
+	defer server.Close()
+	for i, program := range []string{`
+import juno, warnings
+warnings.showwarning = lambda message, *rest: print(message)
+for table in ("accounts", "transfers"):
+    print(table)
+    juno.Ledger("URL").query("SELECT count(*) FROM " + table)`, `
+import { Ledger } from "./juno.js";
+console.warn = console.log;
+for (const table of ["accounts", "transfers"]) {
+  console.log(table);
+  await (await Ledger.open("URL")).query("SELECT count(*) FROM " + table);
+}`} {
+		c := clients[i]
+		got := runClient(t, c.name, c.run, strings.ReplaceAll(program, "URL", server.URL))
+		if !strings.HasPrefix(got, "accounts\ntransfers\n") ||
+			!strings.Contains(got, "lacks entries 1 to") {
+			t.Errorf("%s prints %q", c.name, got)
+		}
+	}
+}
+
+// TestPartialHistory: a ledger that begins with a state says in every form of an answer what that
+// lacks, and nothing of an answer that is whole.
+func TestPartialHistory(t *testing.T) {
+	part := partialLedger(t)
 	// Like a Parquet writer, this begins its file before it has read a row.
 	file := func(_ context.Context, w io.Writer, rows juno.Rows) error {
 		_, err := w.Write(make([]byte, 2*flushBytes))

@@ -1,7 +1,10 @@
 package gateway
 
 import (
+	"bytes"
 	"cmp"
+	"encoding/json"
+	"errors"
 	"net/http"
 	"time"
 
@@ -48,29 +51,46 @@ func (g *Gateway) postPending(w http.ResponseWriter, r *http.Request) error {
 type amendmentJSON struct {
 	journalEntryJSON
 	deadlineJSON
-	Entry    string   `json:"entry"`
-	Of       optional `json:"of"`
-	Amount   optional `json:"amount"`
-	Currency optional `json:"currency"`
-	Keep     bool     `json:"keep"`
+	Entry string   `json:"entry"`
+	Of    optional `json:"of"`
+	Keep  bool     `json:"keep"`
+	// Without these a capture takes everything, so null does not stand for leaving one out.
+	Amount   notNull[optional]      `json:"amount"`
+	Currency notNull[optional]      `json:"currency"`
+	Part     notNull[[]postingJSON] `json:"postings"`
+}
+
+// notNull is a field that may be absent, and not null.
+type notNull[T any] struct{ value T }
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (n *notNull[T]) UnmarshalJSON(text []byte) error {
+	if string(text) == "null" {
+		return errors.New("amount, currency and postings cannot be null: leave them out")
+	}
+	d := json.NewDecoder(bytes.NewReader(text))
+	d.DisallowUnknownFields()
+	return d.Decode(&n.value)
 }
 
 func (j *amendmentJSON) amendment() (juno.Amendment, error) {
+	amount, currency := j.Amount.value, j.Currency.value
+	j.Postings = j.Part.value
 	e, errEntry := j.whole()
 	until, after, errDeadline := j.deadline()
 	a := juno.Amendment{
 		Of: j.Of.text, Reference: e.Reference, Memo: e.Memo, ID: e.ID, Date: e.Date, Tags: e.Tags,
-		Currency: j.Currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
+		Currency: currency.text, Postings: e.Postings, Keep: j.Keep, Until: until, For: after,
 	}
-	empty := notEmpty(map[string]optional{"of": j.Of, "amount": j.Amount, "currency": j.Currency})
+	empty := notEmpty(map[string]optional{"of": j.Of, "amount": amount, "currency": currency})
 	if err := cmp.Or(errEntry, errDeadline, empty); err != nil {
 		return a, err
 	}
-	if j.Amount.given != j.Currency.given {
+	if amount.given != currency.given {
 		return a, bad("Want both amount and currency, or neither", "")
 	}
 	var err error
-	if a.Amount, err = juno.ParseAmount(cmp.Or(j.Amount.text, "0")); err != nil {
+	if a.Amount, err = juno.ParseAmount(cmp.Or(amount.text, "0")); err != nil {
 		return a, bad("amount: "+err.Error(), "")
 	}
 	return a, nil

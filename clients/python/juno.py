@@ -45,6 +45,7 @@ from dataclasses import dataclass
 from dataclasses import field
 from decimal import Decimal
 from fractions import Fraction
+from types import EllipsisType
 from types import SimpleNamespace as Thing
 from typing import Any
 from typing import BinaryIO
@@ -1775,7 +1776,11 @@ class Gateway:
         """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
         are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return cast(list[list[Any]], self.ask_query(body, sql, args)["rows"])
+        answer = self.ask_query(body, sql, args)
+        if answer.get("lacks"):
+            lacks = f"the result lacks entries 1 to {answer['lacks']}, which are not held there"
+            warnings.warn(lacks, stacklevel=2)
+        return cast(list[list[Any]], answer["rows"])
 
     def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
         """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It
@@ -3437,9 +3442,9 @@ class Ledger(Gateway):
         entry: str,
         *,
         of: str | None = None,
-        amount: Amount | None = None,
+        amount: Amount | EllipsisType = ...,
         currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
+        postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
         id: str | None = None,
         reference: str | None = None,
@@ -3453,7 +3458,10 @@ class Ledger(Gateway):
         c = amendment("Capture", entry)
         c.of(of)
         c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings) and keep:
+        if amount is None or postings is None:  # most likely unset, and it would take everything
+            raise TypeError("amount and postings cannot be None: leave them out")
+        part = None if amount is ... else amount, currency, None if postings is ... else postings
+        if not c.part(*part) and keep:
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)

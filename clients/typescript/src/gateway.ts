@@ -83,7 +83,12 @@ export class Gateway {
   }
 
   async query(sql: string | Question, values: unknown[]): Promise<unknown[][]> {
-    return (await this.ask<{ rows: unknown[][] }>("/v1/query", questionBody(sql, values))).rows;
+    type Answer = { rows: unknown[][]; lacks?: number };
+    const { rows, lacks } = await this.ask<Answer>("/v1/query", questionBody(sql, values));
+    if (lacks) {
+      console.warn(`juno: the result lacks entries 1 to ${lacks}, which are not held there`);
+    }
+    return rows;
   }
 }
 

@@ -715,12 +715,13 @@ this.url=e;this.token=n}url;token;static{a(this,"Gateway")}async open(e,n={},r){
 application/json"};this.token&&(o.Authorization=`Bearer ${this.token}`),r&&(o["Idempotency-Key"]=r);
 let s=await fetch(this.url+e,{headers:o,...n});if(s.ok)return s;throw Qa(s.status,await s.text())}send(e,n,r="\
 POST",o){let s=n?{method:r,body:JSON.stringify(n)}:{};return this.open(e,{...s,signal:AbortSignal.timeout(
-Ya)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).json()}async query(e,n){return(await this.
-ask("/v1/query",qr(e,n))).rows}};function qr(t,e){let n=e.map(o=>typeof o=="bigint"?Xa(o):o),r={...typeof t==
-"string"?{sql:t}:t,args:n};return delete r.limited,r}a(qr,"questionBody");var Xa=a(t=>({type:BigInt.
-asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");function Qa(t,e){let n=[408,429].
-includes(t)||t>=500?Be:ne,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}return r}
-a(Qa,"problemOf");function Ja(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(Ja,"debit");function ec(t,e,n){
+Ya)},o)}async ask(e,n,r="POST",o){return(await this.send(e,n,r,o)).json()}async query(e,n){let{rows:r,
+lacks:o}=await this.ask("/v1/query",qr(e,n));return o&&console.warn(`juno: the result lacks entries \
+1 to ${o}, which are not held there`),r}};function qr(t,e){let n=e.map(o=>typeof o=="bigint"?Xa(o):o),
+r={...typeof t=="string"?{sql:t}:t,args:n};return delete r.limited,r}a(qr,"questionBody");var Xa=a(t=>({
+type:BigInt.asIntN(64,t)===t?"integer":"amount",value:String(t)}),"bigArgument");function Qa(t,e){let n=[
+408,429].includes(t)||t>=500?Be:ne,r=new n(`${t}: ${e}`);r.status=t;try{r.details={...JSON.parse(e)}}catch{}
+return r}a(Qa,"problemOf");function Ja(t,e,n){return{account:t,side:"debit",amount:e,currency:n}}a(Ja,"debit");function ec(t,e,n){
 return{account:t,side:"credit",amount:e,currency:n}}a(ec,"credit");function ps(t){let e=t.postings.map(
 n=>{let r=typeof n.debit=="string"?"debit":"credit";return{account:n.account,side:r,amount:n[r],currency:n.
 currency}});return{...t,tags:t.tags??{},postings:e}}a(ps,"postedEntry");var tc=/^(-?\d+)(?:\.(\d+)|%(0*[1-9]\d*))?$/;var ls=a((t,e)=>e?ls(e,t%e):t,"gcd");function Pe(t){if(typeof t!="string"&&typeof t!="bigint")throw new TypeError(

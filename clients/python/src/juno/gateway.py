@@ -63,7 +63,11 @@ class Gateway:
         """Returns the rows, at a log index or at the newest. Amounts are texts, exactly as they
         are: "12.5", "1%3". dialect is juno or postgres; timezone is a name such as Asia/Tokyo."""
         body = question_body(sql, args, at=at, dialect=dialect, timezone=timezone)
-        return cast(list[list[Any]], self.ask_query(body, sql, args)["rows"])
+        answer = self.ask_query(body, sql, args)
+        if answer.get("lacks"):
+            lacks = f"the result lacks entries 1 to {answer['lacks']}, which are not held there"
+            warnings.warn(lacks, stacklevel=2)
+        return cast(list[list[Any]], answer["rows"])
 
     def ask_query(self, body: dict[str, Any], sql: str, args: tuple[object, ...]) -> Any:
         """Sends a question. A gateway of release ddd072e refuses the prefix of declare_times. It

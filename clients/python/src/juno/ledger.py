@@ -10,6 +10,7 @@ import secrets
 import threading
 import urllib.parse
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from types import EllipsisType
 from typing import Any, get_args
 
 from .amounts import Amount
@@ -339,9 +340,9 @@ class Ledger(Gateway):
         entry: str,
         *,
         of: str | None = None,
-        amount: Amount | None = None,
+        amount: Amount | EllipsisType = ...,
         currency: str | None = None,
-        postings: Iterable[Posting] | None = None,
+        postings: Iterable[Posting] | EllipsisType = ...,
         keep: bool = False,
         id: str | None = None,
         reference: str | None = None,
@@ -355,7 +356,10 @@ class Ledger(Gateway):
         c = amendment("Capture", entry)
         c.of(of)
         c.header(id, reference, date, memo, tags)
-        if not c.part(amount, currency, postings) and keep:
+        if amount is None or postings is None:  # most likely unset, and it would take everything
+            raise TypeError("amount and postings cannot be None: leave them out")
+        part = None if amount is ... else amount, currency, None if postings is ... else postings
+        if not c.part(*part) and keep:
             raise ValueError("keep needs an amount or postings: without them nothing is left")
         c.flag("keep", "keep", keep)
         return self._write(c.write("POST", "/v1/pending/captures"), idempotency_key)
