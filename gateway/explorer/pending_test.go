@@ -247,3 +247,21 @@ func TestPagesUnderEarlierRules(t *testing.T) {
 		"/pending": {"There is no such entry."},
 	})
 }
+
+func TestReversalsInSeveralCurrencies(t *testing.T) {
+	r := servePending(t, gateway.Options{})
+	const exchange = ` debit "fx" 11 USD, credit "fy" 11 USD, debit "fy" 2 GBP, credit "fx" 2 GBP`
+	for _, text := range []string{
+		`Group { Do "CreateCurrency GBP 2"; Open "fx" floor none; Open "fy" floor none }`,
+		`Post ref "whole"` + exchange, `Reverse "whole"`,
+		`Post ref "leg"` + exchange, `Reverse "leg" debit "fy" 11 USD, credit "fx" 11 USD`,
+	} {
+		r.site.submit(t, "bank", text)
+	}
+	last := r.site.ledger.Head().Index
+	r.says(map[string][]string{
+		fmt.Sprint("/entries/", last-2): {fmt.Sprint("Reverses ", last-3), "!a part"},
+		fmt.Sprint("/entries/", last):   {fmt.Sprint("Reverses a part of ", last-1)},
+		"/journal":                      {fmt.Sprint("reverses a part of ", last-1)},
+	})
+}

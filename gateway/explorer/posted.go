@@ -22,11 +22,12 @@ const (
 		"iif(" + reversesPart + ", reverses, NULL) AS reverses_part, reversed_by, " +
 		refundedSoFar + " AS refunded FROM journal j WHERE log_index = ? AND entry = ?"
 	// reversesPart is whether the journal entry j is a reversal of less than the entry that it
-	// names, or else of less than the group.
-	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN " +
-		sumOf + "j.log_index AND x.entry = j.entry) < coalesce(" +
-		sumOf + "j.reverses AND x.reference = j.reverses_reference), " + sumOf + "j.reverses)) END"
-	sumOf = "(SELECT sum(x.amount) FROM postings x WHERE x.log_index = "
+	// names, in any currency. A group is only reversed whole.
+	reversesPart = "CASE WHEN j.reverses IS NOT NULL THEN EXISTS (SELECT 1 FROM postings o " +
+		"WHERE o.log_index = j.reverses AND o.reference = j.reverses_reference " +
+		"GROUP BY o.currency HAVING sum(o.amount) > coalesce((SELECT sum(x.amount) " +
+		"FROM postings x WHERE x.log_index = j.log_index AND x.entry = j.entry " +
+		"AND x.currency = o.currency), 0)) END"
 	// refundedSoFar is what was taken back of the journal entry j, if something is left.
 	refundedSoFar = "CASE WHEN j.reversed_by IS NULL AND j.refunded > 0 THEN fixed(j.refunded, " +
 		"(SELECT min(x.currency) FROM postings x " +
