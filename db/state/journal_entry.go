@@ -42,7 +42,7 @@ func (j *journalRun) book(i int, st *effects.Applied) error {
 	}
 	ref := journal.Reference{Statement: i}
 	if st.Pays() {
-		ref.Postings = e.Postings
+		ref.Postings, ref.Contracted = e.Postings, j.unified() && isContracted(st)
 	}
 	ref.Content = j.digest(j.parsed.Statements[i].AppendContent)
 	return j.putReference(e.Reference, &ref)

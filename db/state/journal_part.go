@@ -39,7 +39,7 @@ func (r *run) partOf(
 		}
 		at, known := places[p.Side()]
 		if !known {
-			return nil, refuse(juno.CodeExcess, "%q leaves no %s of %s in %s to post", name,
+			return nil, refuse(juno.CodeExcess, "%q has no %s of %s in %s left", name,
 				sideName(p.Debit), p.Account, p.Currency)
 		}
 		part[at].Amount = sum.add(part[at].Amount, p.Amount)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/hopper"
 	"juno/internal/effects"
 	"juno/internal/journal"
 	"juno/internal/payment"
@@ -45,6 +46,9 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 			name)
 	case ref.ReversedBy != 0:
 		return nil, j.refuseReversed(name, ref.ReversedBy)
+	case ref.Contracted:
+		return nil, refuse(juno.CodeReserved, "%q cannot be reversed: the contract %s counts its "+
+			"refunds, and %[2]s.reverse! makes them", name, refundingModule)
 	case len(ref.Reversible())+len(ref.Members) == 0:
 		return nil, j.refuseIrreversible(name)
 	}
@@ -58,6 +62,17 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 		j.rewriteReference(name, j.client, before, ref)
 	}
 	return postings, err
+}
+
+// refundingModule is the bundled contract that limits refunds by its own rows. Reverse would not
+// change those, so that each could refund the whole payment.
+const refundingModule = "reversal"
+
+// isContracted reports whether a statement paid through that contract.
+func isContracted(st *effects.Applied) bool {
+	return slices.ContainsFunc(st.Ops, func(o hopper.Op) bool {
+		return o.Kind == hopper.OpPut && o.Item.Name == refundingModule
+	})
 }
 
 func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {
@@ -156,6 +171,7 @@ func (j *journalRun) keepGroup() error {
 		return err
 	}
 	for _, e := range j.fx.movements.Of(j.fx.statements) {
+		ref.Contracted = ref.Contracted || isContracted(&j.fx.statements[e.Place])
 		if effects.RefundsWithin(j.fx.statements, e.Place) {
 			continue
 		}

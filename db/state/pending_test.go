@@ -3,6 +3,7 @@ package state
 import (
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -189,5 +190,28 @@ func TestAGroupRewritesALargeEntryOnlySoOften(t *testing.T) {
 	r := l.send("ops", "Group { "+strings.Repeat(`Adjust "r" amount 1 USD; `, 2000)+"}")
 	if r.Code != "E-GAS" {
 		t.Errorf("%s %s", r.Code, r.Message)
+	}
+}
+
+func TestOnlyTheContractRefundsItsPayments(t *testing.T) {
+	l := books(t, juno.RulesAtomic)
+	module, err := os.ReadFile("../../contracts/reversal.hop")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const pay = `(reversal.pay! "%s" "a" "b" "lamp" (withdraw! "a" "USD" 10))`
+	for _, c := range [][2]string{
+		{string(module), ""},
+		{`Group { Open "a" floor none; Open "b" floor none }`, ""},
+		{`Post ref "p" run ` + fmt.Sprintf(pay, "p"), ""},
+		{`Group ref "g" { Do ` + journal.Quote(fmt.Sprintf(pay, "g")) + ` }`, ""},
+		{`Reverse "p"`, "E-RESERVED"},
+		{`Reverse "p" amount 1 USD`, "E-RESERVED"},
+		{`Reverse "g"`, "E-RESERVED"},
+		{`(reversal.reverse! "p" "broken" (as-owner "b") (withdraw! "b" "USD" 10))`, ""},
+	} {
+		if r := l.send("ops", c[0]); string(r.Code) != c[1] {
+			t.Errorf("%.60s: %s %s, want %q", c[0], r.Code, r.Message, c[1])
+		}
 	}
 }

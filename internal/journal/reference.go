@@ -43,6 +43,8 @@ type Reference struct {
 	Members []string
 	// Notice is the message of the command's result, if it was applied.
 	Notice string
+	// Contracted says that a contract keeps count of the refunds, so Reverse makes none.
+	Contracted bool
 }
 
 // Entry returns the entry of the log that has the postings.
@@ -60,7 +62,7 @@ func (r *Reference) Reversible() []Posting {
 }
 
 func (r *Reference) extended() bool {
-	return r.Posted != 0 || len(r.Left)+len(r.Members)+len(r.Notice) > 0
+	return r.Posted != 0 || r.Contracted || len(r.Left)+len(r.Members)+len(r.Notice) > 0
 }
 
 // ReferenceKind is the first byte of the key of a Reference in the state.
@@ -81,11 +83,12 @@ const codeBytesMax = 32
 // by (uvarint each), content (20), in a group (1; if set, its digest (20)), value (text), postings
 // (count, then account (text), debit (1), amount, currency (text)), and for a refusal its code
 // (text). Version 2, of a reference that has any of these, has after the version: posted (uvarint),
-// left (as the postings), members (count, then texts) and notice (text).
+// left (as the postings), members (count, then texts), notice (text) and contracted (1).
 func AppendReference(b []byte, r *Reference) []byte {
 	if r.extended() {
 		b = juno.AppendUvarint(append(b, referenceExtendedVersion), uint64(r.Posted))
 		b = juno.AppendText(encodeNames(encodePostings(b, r.Left), r.Members), r.Notice)
+		b = juno.AppendBool(b, r.Contracted)
 	} else {
 		b = append(b, referenceVersion)
 	}
@@ -130,7 +133,7 @@ func ParseReference(value []byte) (r Reference, err error) {
 		for n := d.Count(d.Rest()); n > 0 && d.Err() == nil; n-- {
 			r.Members = append(r.Members, d.Name())
 		}
-		r.Notice = d.Text(juno.ResultTextBytesMax)
+		r.Notice, r.Contracted = d.Text(juno.ResultTextBytesMax), d.Bool()
 		if !r.extended() {
 			d.Fail("version 2 without any of its fields")
 		}
