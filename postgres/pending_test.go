@@ -1,12 +1,14 @@
 package postgres
 
 import (
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"testing"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgtype"
 )
 
 func TestDeadlineParameters(t *testing.T) {
@@ -44,5 +46,18 @@ func TestDeadlineParameters(t *testing.T) {
 		if err != nil || !got.Equal(noon) {
 			t.Errorf("until %s with %v: expires at %v, %v", c.deadline, c.args, got, err)
 		}
+	}
+}
+
+// psycopg sends a datetime without a zone so.
+func TestBinaryTimestampIsNoDeadline(t *testing.T) {
+	ledger, alice := shop(t)
+	conn := connect(t, listen(t, ledger, Options{Sign: alice}))
+	const micros = 3_000_000_000_000_000 // in the year 2095
+	_, err := conn.PgConn().ExecParams(t.Context(), "CALL Post ref 'h' pending until $1"+onePayment,
+		[][]byte{binary.BigEndian.AppendUint64(nil, micros)}, []uint32{pgtype.TimestampOID},
+		[]int16{pgtype.BinaryFormatCode}, nil).Close()
+	if e, refused := errors.AsType[*pgconn.PgError](err); !refused || e.Code != "22007" {
+		t.Errorf("got %v, want SQLSTATE 22007", err)
 	}
 }

@@ -147,12 +147,12 @@ func (b boundValues) time(offset int) string {
 	for ; e != nil && e.Op == parse.OpCast && !e.Type.Array; e = e.Args[0] {
 		t := types.Named(e.Type.Name)
 		kind := castKinds[t]
-		other = other || t == types.Date || kind != juno.Instant && kind != juno.Text
+		other = other || lacksZone(t) || kind != juno.Instant && kind != juno.Text
 	}
 	b.value(offset) // refuses what is no constant
 	v, _ := b.constants.value(e)
 	switch {
-	case other || b.constants.declared(e) == types.Date:
+	case other || lacksZone(b.constants.declared(e)):
 	case v.Kind == juno.Instant:
 		return juno.Millis(v.Integer).String()
 	case v.Kind == juno.Text:
@@ -164,6 +164,8 @@ func (b boundValues) time(offset int) string {
 	parse.Fail("22007", offset, "", "want a time with its zone, such as '2027-01-08T12:00:00Z'")
 	return ""
 }
+
+func lacksZone(t types.Type) bool { return t == types.Date || t == types.Timestamp }
 
 func (b boundValues) program(offset int) string {
 	n := b.values[offset]
