@@ -4,21 +4,21 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"slices"
 	"strings"
 
 	"juno/internal/syntax"
 )
 
 // A command such as Capture "r" is complete, and moves all the money. So before it is sent, the
-// next line is asked whether it has further clauses, such as an amount.
+// next line is asked whether it has further clauses, such as an amount. A line that begins nothing
+// else belongs to the command too: if it is a mistake, the command is refused and not sent.
 
 // awaitsClauses reports whether a complete journal command waits for the next line. Programs that
 // write a line to a pipe wait for its answer, so only a Capture waits for a line that is not there.
 func (a *assembler) awaitsClauses(text string) bool {
 	verb := syntax.Verb(text)
-	if verb == "Post" || verb == "Group" || journalClauses[verb] == nil {
-		return false // a body ends the first two
+	if verb == "Group" || journalClauses[verb] == nil {
+		return false // its brace ends a group
 	}
 	return a.ahead || verb == "Capture" && !a.escapes
 }
@@ -26,10 +26,13 @@ func (a *assembler) awaitsClauses(text string) bool {
 // continuedBy reports whether a line belongs to the command that awaits clauses.
 func (a *assembler) continuedBy(line string) bool {
 	line = strings.TrimLeft(line, " \t")
-	word := firstWord(line)
-	clause := word == "id" || word != "" &&
-		slices.Contains(journalClauses[syntax.Verb(a.pending)], word)
-	return line == "" || (clause || strings.HasPrefix(line, "--")) && !a.reader.Detect(line).Command
+	switch {
+	case line == "":
+		return true
+	case strings.IndexAny(line, "\\;#/\ufeff") == 0, isBulk(line), a.reader.Detect(line).Command:
+		return false
+	}
+	return strings.HasPrefix(line, "--") || !beginsSQL(line)
 }
 
 // lookahead hands out its input a line at a time, and so knows whether more has arrived.

@@ -25,6 +25,11 @@ func TestClausesOnFurtherLines(t *testing.T) {
 			`Adjust "r" for 1 day|for x##CODEtransfer(a->b, 1)`,
 			`command@1 Adjust "r" for 1 day|command@2 for x##CODEtransfer(a->b, 1)`, true,
 		},
+		{`Reverse "r"|1 USD|Void "v"`, `command@1 Reverse "r"⏎1 USD|command@3 Void "v"`, true},
+		{
+			`Post debit "a" 1 USD, credit "b" 1 USD|pending|SELECT 1`,
+			`command@1 Post debit "a" 1 USD, credit "b" 1 USD⏎pending|sql@3 SELECT 1`, true,
+		},
 		{`Capture "r";|Capture "s"`, `command@1 Capture "r"|command@2 Capture "s"`, true},
 	} {
 		a := &assembler{reader: journalReader{newFakeLedger()}, ahead: c.ahead}

@@ -144,8 +144,11 @@ func (s *session) run(ctx context.Context, r io.Reader) error {
 			units, refused = a.add(line)
 		case errors.Is(err, io.EOF):
 			units, refused = a.end()
-		default:
+		default: // a command that awaits clauses is not sent either
 			s.txn.Fail()
+			if a.awaits {
+				err = fmt.Errorf("%w; the command from line %d was not sent", err, a.begins)
+			}
 			s.problem(unit{line: a.line + 1}, err)
 			return errFailed
 		}
@@ -274,7 +277,8 @@ func (s *session) entered(ctx context.Context, entry string) (quit bool) {
 	pasted := strings.Split(entry, "\n")
 	for i, line := range pasted {
 		s.assembler.ahead = i < len(pasted)-1
-		if word := strings.TrimSpace(line); !s.assembler.open() && courtesy[word] != "" {
+		idle := !s.assembler.open() || s.assembler.awaits
+		if word := strings.TrimSpace(line); idle && courtesy[word] != "" {
 			line = courtesy[word]
 		}
 		units, refused := s.assembler.add(line)

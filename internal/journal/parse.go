@@ -226,7 +226,7 @@ func (s *scanner) body(e *Entry) {
 	}
 	s.postings(e)
 	if !s.ended() {
-		s.want("a comma and the next posting; ref, date, memo and tag precede the postings")
+		s.want("a comma and the next posting; all other clauses precede the postings")
 	}
 }
 
