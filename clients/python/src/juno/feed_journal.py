@@ -45,7 +45,9 @@ def without_idempotency_key(text: str) -> str:
     return unquote(found[1]) if found[1] else found[2]
 
 
-def journal_matches(text: str, entries: list[dict[str, Any]], day: str, client: str | None) -> bool:
+def journal_matches(
+    text: str, entries: list[dict[str, Any]], day: str, client: str | None = None
+) -> bool:
     """Says whether entries are what a command of a client posts that is committed on a day."""
     rest = iter(entries)
     for statement in read_statements(text, client):
@@ -176,3 +178,25 @@ def read_clause(statement: Thing, word: str, tokens: Iterator[str]) -> None:
         account, amount, currency = itertools.islice(tokens, 3)
         posting = {"account": unquote(account), "side": word, "currency": currency}
         statement.postings.append(posting | {"amount": amount_text(amount)})
+
+
+def expected_entry(verb: str, tokens: Iterator[str], day: str) -> tuple[dict[str, Any], str]:
+    """Reads the rest of a Post or a Reverse. Returns its entry, and the token that ends it.
+    Released programs may call it; follow does not."""
+    entry: dict[str, Any] = {"date": day}
+    if verb == "Reverse":
+        entry["reverses"] = unquote(next(tokens, ""))
+    while (word := next(tokens, ";")) not in (";", "}", "run"):
+        if word == "date":
+            entry["date"] = next(tokens, "")
+        elif word in HEADER_FIELDS:
+            if value := unquote(next(tokens, "")):
+                entry[HEADER_FIELDS[word]] = value
+        elif word == "tag":
+            key, value = map(unquote, itertools.islice(tokens, 2))
+            entry.setdefault("tags", {})[key] = value
+        elif word in ("debit", "credit"):
+            account, amount, currency = itertools.islice(tokens, 3)
+            posting = {"account": unquote(account), "side": word, "currency": currency}
+            entry.setdefault("postings", []).append(posting | {"amount": amount_text(amount)})
+    return entry, word
