@@ -85,6 +85,23 @@ type NodeReport struct {
 	// ClockOffsetMillis is how far the time of the newest entry was ahead of the node's clock when
 	// it arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
 	ClockOffsetMillis int64
+
+	Storage StorageReport
+}
+
+// StorageReport is what a node knows of damage to its files.
+type StorageReport struct {
+	// Damage says what is damaged and not repaired yet; empty: nothing is known to be.
+	Damage string
+	// Found and Repaired count since the node started. Repair describes the newest repair.
+	Found, Repaired uint64
+	Repair          string
+	// Scrubs counts the complete passes over the directory. ScrubAgeMillis is the age of the
+	// newest; -1: there was none.
+	Scrubs         uint64
+	ScrubAgeMillis int64
+	// ScrubbedBytes of about ScrubBytes have been read in the pass that is under way.
+	ScrubbedBytes, ScrubBytes int64
 }
 
 // InboundReport is what others use of a node's port, and what was refused there since it was
@@ -161,7 +178,7 @@ type reportField struct {
 
 // fields lists all but the lists, in the order to be shown.
 func (r *NodeReport) fields() []reportField {
-	return []reportField{
+	return append([]reportField{
 		{"node", &r.Node},
 		{"version", &r.Version},
 		{"address", &r.Address},
@@ -225,6 +242,19 @@ func (r *NodeReport) fields() []reportField {
 		{"archived age ms", &r.ArchivedAgeMillis},
 		{"inodes low", &r.InodesLow},
 		{"clock offset ms", &r.ClockOffsetMillis},
+	}, r.Storage.fields()...)
+}
+
+func (s *StorageReport) fields() []reportField {
+	return []reportField{
+		{"damage", &s.Damage},
+		{"damage found", &s.Found},
+		{"damage repaired", &s.Repaired},
+		{"last repair", &s.Repair},
+		{"scrubs", &s.Scrubs},
+		{"scrub age ms", &s.ScrubAgeMillis},
+		{"scrubbed bytes", &s.ScrubbedBytes},
+		{"scrub bytes", &s.ScrubBytes},
 	}
 }
 
@@ -343,6 +373,7 @@ func (r *NodeReport) Facts() []Fact {
 // Texts are made safe to show (Clean).
 func ReadNodeReport(facts []Fact) *NodeReport {
 	r := &NodeReport{DiskFreeBytes: -1, CosignedAgeMillis: -1, ArchivedAgeMillis: -1}
+	r.Storage.ScrubAgeMillis = -1
 	own := byName(r.fields())
 	var element map[string]reportField // the newest one of a list
 	var newest string
