@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"juno"
-	"juno/db/hopper"
 	"juno/internal/effects"
 	"juno/internal/journal"
 	"juno/internal/payment"
@@ -46,10 +45,11 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 			name)
 	case ref.ReversedBy != 0:
 		return nil, j.refuseReversed(name, ref.ReversedBy)
-	case ref.Contracted:
-		return nil, refuse(juno.CodeReserved, "%q cannot be reversed: the contract %s counts its "+
-			"refunds, and %[2]s.reverse! makes them", name, refundingModule)
-	case len(ref.Reversible())+len(ref.Members) == 0:
+	}
+	if err := j.checkUncontracted(name, ref); err != nil {
+		return nil, err
+	}
+	if len(ref.Reversible())+len(ref.Members) == 0 {
 		return nil, j.refuseIrreversible(name)
 	}
 	var postings []journal.Posting
@@ -62,17 +62,6 @@ func (j *journalRun) reversed(name string, e *journal.Entry) ([]journal.Posting,
 		j.rewriteReference(name, j.client, before, ref)
 	}
 	return postings, err
-}
-
-// refundingModule is the bundled contract that limits refunds by its own rows. Reverse would not
-// change those, so that each could refund the whole payment.
-const refundingModule = "reversal"
-
-// isContracted reports whether a statement paid through that contract.
-func isContracted(st *effects.Applied) bool {
-	return slices.ContainsFunc(st.Ops, func(o hopper.Op) bool {
-		return o.Kind == hopper.OpPut && o.Item.Name == refundingModule
-	})
 }
 
 func (j *journalRun) refuseReversed(name string, by juno.Index) *Refusal {

@@ -107,7 +107,7 @@ func (m *Machine) Apply(view View, e *juno.Entry, fx *Effects) (juno.Result, err
 	*r = run{m: m, view: view, entry: e, fx: fx, progress: progress}
 	result, err := r.dispatch()
 	if err == nil && r.stepDue(&progress) {
-		err = r.claimStep()
+		err = r.claimStep(&progress)
 	}
 	if err == nil && r.progress.atomic {
 		err = m.verdict.check(cmp.Or(progress.BatchHead, e.Index), &result)

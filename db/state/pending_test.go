@@ -215,3 +215,37 @@ func TestOnlyTheContractRefundsItsPayments(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheContractRefundsItsPaymentsFromBeforeTheUpgrade(t *testing.T) {
+	l := books(t, juno.RulesJournal)
+	module, err := os.ReadFile("../../contracts/reversal.hop")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range []string{
+		string(module),
+		`Group { Open "a" floor none; Open "b" floor none; Open "c" }`,
+		`Group { Post ref "beside" debit "a" 1 USD, credit "c" 1 USD; ` +
+			`Post ref "p" run (reversal.pay! "p" "a" "b" "lamp" (withdraw! "a" "USD" 10)) }`,
+		`Post ref "plain" debit "a" 10 USD, credit "b" 10 USD`,
+	} {
+		if r := l.send("ops", text); r.Status != juno.StatusOK {
+			t.Fatalf("%.60s: %s %s", text, r.Code, r.Message)
+		}
+	}
+	l.upgradeTo(juno.RulesAtomic)
+	for _, c := range [][2]string{
+		{`Reverse "p"`, "E-RESERVED"},
+		{`Reverse "p" amount 1 USD`, "E-RESERVED"},
+		{`Reverse "beside"`, ""},
+		{`Reverse "plain"`, ""},
+		{`(reversal.reverse! "p" "broken" (as-owner "b") (withdraw! "b" "USD" 10))`, ""},
+	} {
+		if r := l.send("ops", c[0]); string(r.Code) != c[1] {
+			t.Errorf("%.60s: %s %s, want %q", c[0], r.Code, r.Message, c[1])
+		}
+	}
+	if l.claiming() {
+		t.Error("the upgrade has not ended")
+	}
+}

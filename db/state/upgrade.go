@@ -36,7 +36,8 @@ func (r *run) upgrade(version uint8) error {
 	claimed := r.progress.Journal()
 	r.progress.setRules(version, r.entry.Index)
 	if claimed {
-		return nil
+		r.progress.claiming, err = r.hasContractedPayments()
+		return err
 	}
 	if version >= juno.RulesAtomic {
 		r.progress.claiming = true

@@ -43,12 +43,14 @@ func (r *run) stepDue(before *Progress) bool {
 	return r.entry.Time/stepMillis != before.Time/stepMillis
 }
 
-// claimStep makes the claims of the next elements.
-func (r *run) claimStep() error {
+// claimStep makes the claims of the next elements, in the entry after a progress.
+func (r *run) claimStep(before *Progress) error {
 	stored, err := r.view.Get(keyUpgrade)
 	from := string(guardedKinds[0])
 	if stored != nil {
 		from, err = journal.ParseUpgrade(stored)
+	} else if before.Journal() {
+		from = string(contractedPrefix) // the names have their claims
 	}
 	if err != nil {
 		return err
@@ -71,7 +73,8 @@ func (r *run) claimStep() error {
 type stepNames struct {
 	accounts []string        // in byte order
 	guards   map[string]bool // that stored guards refer to
-	next     string          // the first key that it has not read; empty at the end
+	payments []contractedPayment
+	next     string // the first key that it has not read; empty at the end
 }
 
 func (r *run) readStep(from []byte) (read stepNames, _ error) {
@@ -92,6 +95,9 @@ func (r *run) readStep(from []byte) (read stepNames, _ error) {
 			left -= 1 + len(value)/stepElementBytes
 			if name := string(key[1:]); kind == KindAccount && !reserved(name) {
 				read.accounts = append(read.accounts, name)
+			}
+			if p, ok := parseContractedPayment(key, value); ok {
+				read.payments = append(read.payments, p)
 			}
 			failed = collectStoredGuards(kind, value, hopper.GuardRef, read.guards)
 			return failed == nil
@@ -120,6 +126,11 @@ func (r *run) claimRead(read *stepNames) error {
 	}
 	for _, name := range read.accounts {
 		if err := claim(claimAccount, lookalike.Skeleton(name), name); err != nil {
+			return err
+		}
+	}
+	for _, p := range read.payments {
+		if err := claim(claimRefunds, p.name(), p.payee); err != nil {
 			return err
 		}
 	}
