@@ -108,7 +108,7 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 		}
 	}
 	if fx.Annotated(e.Time) {
-		l.annotated.Store(uint64(e.Index))
+		l.views.noteAnnotated(e.Index)
 		if all := l.batch.annotated; len(all) == 0 || all[len(all)-1] != blockOf(e.Index) {
 			l.batch.annotated = append(all, blockOf(e.Index))
 		}
@@ -144,26 +144,13 @@ func (l *Ledger) applySession(w *state.Write, index juno.Index) error {
 // notice keeps what readers hold decoded: keys and memberships.
 func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 	switch state.KindOf(w.Key) {
-	case state.KindKey:
-		r, err := state.ParseKeyRecord(w.After)
-		if err != nil {
-			return err
-		}
-		all := maps.Clone(*l.signers.Load())
-		all[r.ID] = r.Subject
-		l.signers.Store(&all)
-	case state.KindConfig:
-		c, err := state.ParseConfig(w.After)
-		if err != nil {
-			return err
-		}
-		all := append(slices.Clip(*l.epochs.Load()), epoch{index + 1, c})
-		l.epochs.Store(&all)
+	case state.KindKey, state.KindConfig:
+		return l.views.noteExecuted(w, index)
 	case journal.PendingKind:
-		l.features.note(w.Key)
 		if isQueued(w.Key) {
 			l.queued = index
 		}
+		return l.views.noteExecuted(w, index)
 	case journal.BooksKind:
 		return cmp.Or(l.noticeQuota(w.Key, w.After), l.noticeScope(w.Key, w.After))
 	}
@@ -184,7 +171,7 @@ func (l *Ledger) hand() error {
 	l.columns.publish(b)
 	if !b.partial {
 		progress := bytes.Clone(l.sessions[string(state.ProgressKey())].value)
-		l.applied.Store(&standing{b.last, b.time, progress})
+		l.views.publish(b.last, b.time, progress)
 	}
 	l.batch = l.projector.free()
 	if err := l.projector.hand(b); err != nil {

@@ -93,7 +93,7 @@ func (s *store) atomicBatch(from, upto juno.Index) (head, last juno.Index, err e
 	key, value := juno.NewDecoder(w.key[1:]), juno.NewDecoder(w.value)
 	head, last = juno.Index(value.U64()), juno.Index(key.U64())
 	if err := cmp.Or(key.Done(), value.Done()); err != nil {
-		return 0, 0, damaged(s.dir, fmt.Errorf("atomic batch %.80q: %w", w.key, err))
+		return 0, 0, s.damaged(fmt.Errorf("atomic batch %.80q: %w", w.key, err))
 	}
 	return head, last, nil
 }

@@ -35,7 +35,7 @@ func (l *Ledger) Balance(
 	}
 	b, err := state.ParseBalance(value)
 	if err != nil {
-		return juno.Amount{}, damaged(l.store.dir, fmt.Errorf("balance of %s: %w", account, err))
+		return juno.Amount{}, l.store.damaged(fmt.Errorf("balance of %s: %w", account, err))
 	}
 	return b.Amount, nil
 }

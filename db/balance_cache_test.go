@@ -37,8 +37,8 @@ func checkCached(t *testing.T, l *Ledger, at juno.Index, scan sql.AccountScan) [
 	if err := l.projector.await(t.Context(), at); err != nil {
 		t.Error(err)
 	}
-	uncached := &Ledger{store: l.store, times: l.times}
-	got := accountRows(t, l.newView(t.Context(), at), scan)
+	uncached := newReadable(l.store, l.times, &identity{}, viewOptions{}) // not loaded: no cache
+	got := accountRows(t, l.views.newView(t.Context(), at), scan)
 	if want := accountRows(t, uncached.newView(t.Context(), at), scan); !slices.Equal(got, want) {
 		t.Errorf("%s %s at %d: got %q, want %q", scan.Name, scan.Currency, at, got, want)
 	}
@@ -97,7 +97,7 @@ func TestBalanceCacheKeepsUnchangedAccounts(t *testing.T) {
 		t.Fatal(err)
 	}
 	for at, want := range map[juno.Index]bool{1: true, 4: true, 5: true, 0: false, 3: false} {
-		if _, got := l.balances.get(key, at); got != want {
+		if got := l.views.Caches(key, at); got != want {
 			t.Errorf("cached at %d: got %v, want %v", at, got, want)
 		}
 	}

@@ -162,10 +162,9 @@ func benchmarkApply(b *testing.B, accounts uint64) {
 	now, peak := residentBytes(b)
 	b.Logf("%d transfers, resident %s kB, peak %s kB", b.N, now, peak)
 	benchmarkAsOf(b, l, pairs)
-	if err := l.store.badger.Flatten(2); err != nil {
+	if err := l.store.Flatten(); err != nil {
 		b.Fatal(err)
 	}
-	l.store.compactionEnded(dropCompactor)
 	if err := l.Close(); err != nil {
 		b.Fatal(err)
 	}

@@ -98,7 +98,7 @@ func (s *store) value(item *badger.Item, b []byte) ([]byte, error) {
 		}
 	}
 	if len(b) != want || want == 0 {
-		return nil, damaged(s.dir, fmt.Errorf("chunks of %d bytes, want %d", len(b), want))
+		return nil, s.damaged(fmt.Errorf("chunks of %d bytes, want %d", len(b), want))
 	}
 	return b, nil
 }

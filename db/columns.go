@@ -50,6 +50,7 @@ func (l *Ledger) startColumns() {
 	c.due.Store(uint64(l.base + c.entries))
 	c.projected(l.Applied())
 	l.columns = c
+	l.views.useColumns(c, c.entries)
 	go c.run(ctx)
 }
 
@@ -108,3 +109,8 @@ func (c *columnBlocks) Bounds() (first, end juno.Index) {
 
 // Pos implements columns.Log.
 func (c *columnBlocks) Pos(index juno.Index) (juno.Pos, error) { return c.l.options.Log.Pos(index) }
+
+// Read implements columns.Log.
+func (c *columnBlocks) Read(ctx context.Context, b *columns.Builder, to juno.Index) error {
+	return c.l.views.addRows(ctx, b, to)
+}

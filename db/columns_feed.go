@@ -20,8 +20,8 @@ const feedBytesMax = 4 << 20
 // have moved money has a record: its index (8) and the number of its movements, which is 0 if they
 // are to be read from the log; then its time, actor and memo, and the movements.
 type moves struct {
-	span
-	records []byte
+	from, to juno.Index
+	records  []byte
 }
 
 // feed carries moves from execution to the blocks, which saves reading and parsing entries again.
@@ -48,7 +48,8 @@ func (c *columnBlocks) executed(e *juno.Entry, r *juno.Result, ops []state.Op) {
 	if isVerb && len(start) < feedBytesMax/2 { // a batch may have any number of long memos
 		b := binary.AppendUvarint(start, uint64(len(ops)))
 		b = binary.LittleEndian.AppendUint64(b, uint64(e.Time))
-		b = appendText(appendText(b, (*c.l.signers.Load())[command.Key]), ops[0].Memo)
+		actor, _ := c.l.views.Signer(command.Key)
+		b = appendText(appendText(b, actor), ops[0].Memo)
 		if b, ok := appendOps(b, ops); ok {
 			c.feed.staged = b
 			return

@@ -11,12 +11,12 @@ import (
 // readEntries is how many entries are read at a time for a block: so few that none are read ahead.
 const readEntries = stretchEntries / 2
 
-// Read implements columns.Log.
-func (c *columnBlocks) Read(ctx context.Context, b *columns.Builder, to juno.Index) error {
+// addRows adds the entries before to, as far as they fit, from the log to a column block.
+func (l *readable) addRows(ctx context.Context, b *columns.Builder, to juno.Index) error {
 	if to = min(to, b.Limit()); b.Next() >= to {
 		return nil
 	}
-	v := &view{l: c.l, ctx: ctx, at: to - 1} // its memory is that of no statement
+	v := &view{l: l, ctx: ctx, at: to - 1} // its memory is that of no statement
 	entries := v.newRangeScan(sql.Range{From: b.Next(), To: to, RowsHint: readEntries}, depthOps)
 	defer entries.close()
 	for b.Next() < min(to, b.Limit()) {

@@ -89,7 +89,6 @@ func TestScansReadBlocksAndVerificationTheLog(t *testing.T) {
 func TestPostingsReadOnlyTheBalancesAskedFor(t *testing.T) {
 	_, l, _ := paidLedger(t, func(*Options) {})
 	r := sql.Range{From: 1, To: l.Applied() + 1}
-	v := logView(t, l, l.Applied())
 	for _, c := range []struct {
 		scan sql.PostingScan
 		want int
@@ -99,21 +98,10 @@ func TestPostingsReadOnlyTheBalancesAskedFor(t *testing.T) {
 		{sql.PostingScan{Range: r, Account: "hot"}, 1},
 		{sql.PostingScan{Range: r}, 12},
 	} {
-		p := &postings{v: v, scan: &c.scan, q: &lookup{}, carried: newCarried(v, true)}
-		all(t, rowsOfEntries(v, v.newEntryScan(r, depthOps), false, p.ofEntry), nil)
-		plan, err := v.planOps(r, "", p.q, c.scan.Account)
-		if err != nil {
-			t.Fatal(err)
-		}
-		blocks, err := l.newView(t.Context(), v.at).blocksOf(columns.Postings, &plan)
-		if blocks == nil {
-			t.Fatal(err)
-		}
-		carried := newCarried(v, true)
-		all(t, v.blockPostings(blocks, &c.scan, p.q, carried), nil)
-		if len(p.carried.balances) != c.want || len(carried.balances) != c.want {
-			t.Errorf("%+v: %d balances for the log and %d for blocks, want %d", c.scan,
-				len(p.carried.balances), len(carried.balances), c.want)
+		log, blocks, err := l.views.BalancesLookedUp(t.Context(), &c.scan)
+		if err != nil || log != c.want || blocks != c.want {
+			t.Errorf("%+v: %d balances for the log and %d for blocks, %v; want %d", c.scan, log,
+				blocks, err, c.want)
 		}
 	}
 }

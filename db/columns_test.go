@@ -64,8 +64,8 @@ func logView(t *testing.T, l *Ledger, at juno.Index) *view {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	v := l.newView(t.Context(), at)
-	v.fromLog = true
+	v := l.views.newView(t.Context(), at)
+	v.UseLog()
 	return v
 }
 
@@ -119,7 +119,7 @@ func dateNumber(text string) uint32 {
 // checkColumns compares the scans by column of a range with the rows of the log.
 func checkColumns(t *testing.T, l *Ledger, at juno.Index, r sql.Range) {
 	t.Helper()
-	log, v := logView(t, l, at), l.newView(t.Context(), at)
+	log, v := logView(t, l, at), l.views.newView(t.Context(), at)
 	var want []string
 	transfers, err := log.Transfers(sql.TransferScan{Range: r})
 	for _, r := range all(t, transfers, err) {
@@ -146,7 +146,7 @@ func checkAllColumns(t *testing.T, l *Ledger) {
 // checkCursors compares a random scan of each table with the same of the log.
 func checkCursors(t *testing.T, l *Ledger, at juno.Index, r sql.Range, rng *rand.Rand) {
 	t.Helper()
-	log, v := logView(t, l, at), l.newView(t.Context(), at)
+	log, v := logView(t, l, at), l.views.newView(t.Context(), at)
 	sometimes := func(texts ...string) string {
 		if rng.Intn(4) > 0 {
 			return ""

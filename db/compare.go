@@ -7,63 +7,71 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/db/internal/columns"
 	"juno/db/state"
 	"juno/vfs"
 )
 
-// CheckTables is the name of the finding of CompareWithReplay.
-const CheckTables = "tables"
+// replayer is a ledger as a comparison drives it. One goroutine uses it.
+type replayer interface {
+	// Store returns its store.
+	Store() *store
+	// Base returns the oldest index whose state it holds.
+	Base() juno.Index
+	// Applied returns the newest applied entry.
+	Applied() juno.Index
+	// Replay applies the log up to an entry, or to the end of its atomic batch.
+	Replay(ctx context.Context, to juno.Index, progress func(done, total juno.Index)) error
+	// Flush waits until the store has everything that was applied.
+	Flush(ctx context.Context) error
+	// Standing returns what a sync point would say once an entry is in the store.
+	Standing(ctx context.Context, upto juno.Index) (syncPoint, error)
+	// State returns the state after the newest applied entry.
+	State() state.View
+	// Sessions returns the session elements of that state.
+	Sessions() map[string][]byte
+	// Rows returns the source of column blocks, for the whole log.
+	Rows() columns.Log
+	// Discard closes it and its store.
+	Discard() error
+}
 
-// compareCacheBytes is the cache of each ledger of a comparison.
-const compareCacheBytes = 32 << 20
+// compareOptions say what is compared.
+type compareOptions struct {
+	Dir    string   // of the store, whose column blocks are read in place
+	Copies []string // of the store; the last one has the most
+	Replay string   // a directory that does not exist yet
+	Head   juno.Index
+	// Shortened says that the log does not begin with the genesis, and LastIndex where it ends.
+	Shortened bool
+	LastIndex func() juno.Index
+	// Open opens the ledger in a directory, or creates one.
+	Open func(dir string) (replayer, error)
+}
 
-// CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
-// version of every element, the results, the times, the indexes, the sync points and the column
-// blocks. It works on copies in scratch, an empty directory, so the store may be open elsewhere.
-//
-// open is called after the store was copied, so that the log is not behind the copy. It returns
-// Genesis, Log, Base and FreeBytes. The replay goes to the entry head, or as far as the store does.
-//
-// The finding begins after entry 1 if the store has versions that the log cannot reproduce, because
-// it no longer has their entries. The Detail of one that is OK names what else could not be
-// confirmed. The error says that the comparison could not be carried out; with ErrBehind no query
-// would read the store, because opening the ledger rebuilds it.
-func CompareWithReplay(
-	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
-) (f juno.Finding, err error) {
-	f = juno.Finding{Check: CheckTables, OK: true}
-	copies, err := copyViews(dir, scratch)
-	if err != nil {
-		return f, err
-	}
-	o, err := open()
-	if err != nil {
-		return f, err
-	}
-	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
-	o.noColumns, o.compared = true, true
-	c := &comparison{ctx: ctx, to: head}
+// runComparison compares, and fills in a finding that is OK so far.
+func runComparison(ctx context.Context, o *compareOptions, f *juno.Finding) (err error) {
+	c := &comparison{ctx: ctx, to: o.Head}
 	defer func() { err = errors.Join(err, c.close()) }()
-	err = c.run(o, dir, copies, filepath.Join(scratch, "replay"))
+	err = c.run(o)
 	f.From, f.To, f.Items = c.from, c.to+1, c.items
 	f.Detail = c.unconfirmed()
 	if d := (*difference)(nil); errors.As(err, &d) && ctx.Err() == nil {
 		var loss string
-		if o.Log.Start().Index > 0 {
+		if o.Shortened {
 			loss = "; keep a copy, as a rebuild lacks the history from before the log begins"
 		}
 		f.Fail(d.index, d.want, d.got, d.what+"; queries would answer from it: stop the node "+
-			"and delete "+dir+", which is rebuilt from the log"+loss)
-		return f, nil
+			"and delete "+o.Dir+", which is rebuilt from the log"+loss)
+		return nil
 	}
-	return f, err
+	return err
 }
 
 // unconfirmed names what is no difference, and yet not what the replay gives.
@@ -163,35 +171,34 @@ func unusable(err error) error {
 // comparison compares stored ledgers with a replay.
 type comparison struct {
 	ctx      context.Context
-	replay   *Ledger
-	stored   []*Ledger
+	replay   replayer
+	stored   []replayer
 	from, to juno.Index // first and last entry that are compared in full
 	items    uint64
 	reworded int      // refusals whose messages differ
 	damaged  []string // files of column blocks with wrong checksums
 }
 
-func (c *comparison) run(o Options, dir string, copies []string, scratch string) (err error) {
-	for _, o.Dir = range copies {
-		l, err := Open(o)
-		if errors.Is(err, ErrBehind) && o.Dir != copies[len(copies)-1] {
+func (c *comparison) run(o *compareOptions) (err error) {
+	for _, dir := range o.Copies {
+		l, err := o.Open(dir)
+		if errors.Is(err, ErrBehind) && dir != o.Copies[len(o.Copies)-1] {
 			continue // readers rebuild it; the writer has more
 		}
 		if err != nil {
 			return unusable(err)
 		}
 		c.stored = append(c.stored, l)
-		c.to = max(c.to, l.Applied(), indexOf(max(l.store.badger.MaxVersion(), 1)))
+		c.to = max(c.to, l.Applied(), l.Store().lastWritten())
 	}
-	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], dir)
+	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], o.Dir)
 	if err != nil {
 		return err
 	}
-	o.Dir = scratch
-	if c.replay, err = Open(o); err != nil {
+	if c.replay, err = o.Open(o.Replay); err != nil {
 		return err
 	}
-	c.to, c.from = min(max(c.to, c.replay.base), o.Log.LastIndex()), 1
+	c.to, c.from = min(max(c.to, c.replay.Base()), o.LastIndex()), 1
 	// A wrong sync point is reported last: a wrong record says more.
 	wrongPoint := c.points()
 	if wrongPoint != nil && !errors.As(wrongPoint, new(*difference)) {
@@ -217,7 +224,7 @@ func (c *comparison) run(o Options, dir string, copies []string, scratch string)
 	return c.blocks(blocks)
 }
 
-func (c *comparison) advance(l *Ledger, to juno.Index) error {
+func (c *comparison) advance(l replayer, to juno.Index) error {
 	if err := l.Replay(c.ctx, to, nil); err != nil {
 		return err
 	}
@@ -226,9 +233,8 @@ func (c *comparison) advance(l *Ledger, to juno.Index) error {
 
 func (c *comparison) close() (err error) {
 	for _, l := range append(c.stored, c.replay) {
-		// A ledger that has failed leaves its store open.
-		if l != nil && l.Close() != nil && l.failure.Load() != nil {
-			err = errors.Join(err, l.store.close())
+		if l != nil {
+			err = errors.Join(err, l.Discard())
 		}
 	}
 	return err
@@ -243,7 +249,7 @@ func (c *comparison) points() error {
 	stops := map[juno.Index]bool{}
 	for _, l := range c.stored {
 		for _, space := range pointSpaces {
-			all := l.store.newChanges([]byte{space})
+			all := l.Store().newChanges([]byte{space})
 			for all.next() && all.index <= c.to {
 				stops[all.index] = true
 			}
@@ -257,18 +263,18 @@ func (c *comparison) points() error {
 		}
 	}
 	for _, at := range slices.Sorted(maps.Keys(stops)) {
-		if at < c.replay.base {
+		if at < c.replay.Base() {
 			continue
 		}
 		if err := c.replay.Replay(c.ctx, at, nil); err != nil {
 			return err
 		}
-		want, err := c.replay.projector.ask(c.ctx, request{upto: at})
+		want, err := c.replay.Standing(c.ctx, at)
 		if err != nil {
 			return err
 		}
 		for _, l := range c.stored {
-			if err := c.point(l.store, &want); err != nil {
+			if err := c.point(l.Store(), &want); err != nil {
 				return unusable(err)
 			}
 		}
@@ -277,7 +283,7 @@ func (c *comparison) points() error {
 }
 
 // point checks what a store has of a sync point. A crash may have left a part of its records.
-func (c *comparison) point(s *store, want *Point) error {
+func (c *comparison) point(s *store, want *syncPoint) error {
 	at := want.Pos.Index
 	got, complete, err := s.pointAt(at, true)
 	if err != nil {
@@ -292,7 +298,7 @@ func (c *comparison) point(s *store, want *Point) error {
 		}
 	}
 	var wrong error
-	left := len(c.replay.sessions)
+	left := len(c.replay.Sessions())
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
 		err := s.scan([]byte{byte(kind)}, at, func(key, value []byte, changed juno.Index) bool {
 			left--

@@ -15,9 +15,9 @@ const comparedEntries = 1 << 19
 // balances compares the history of balances of a stored ledger with that of the replay, from the
 // later of their bases on. Where segments end is no function of the log, so it compares changes,
 // and has the stored pages, indexes and images checked against those.
-func (c *comparison) balances(l *Ledger) error {
-	want, got := c.replay.store.balances, l.store.balances
-	cut := max(l.base, c.replay.base)
+func (c *comparison) balances(l replayer) error {
+	want, got := c.replay.Store().balances, l.Store().balances
+	cut := max(l.Base(), c.replay.Base())
 	if err := c.changes(want.State(nil, nil, cut), got.State(nil, nil, cut), cut); err != nil {
 		return err
 	}

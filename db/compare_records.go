@@ -79,14 +79,14 @@ func (c *changes) load(item *badger.Item) error {
 	value, err := c.s.value(item, []byte{})
 	if err != nil || item.Version() == 0 || item.IsDeletedOrExpired() || item.ExpiresAt() != 0 ||
 		item.DiscardEarlierVersions() {
-		return damaged(c.s.dir, fmt.Errorf("record %.80q is unreadable, deleted or expires",
+		return c.s.damaged(fmt.Errorf("record %.80q is unreadable, deleted or expires",
 			item.Key()))
 	}
 	if !bytes.Equal(item.Key(), c.key) {
 		c.key, c.newer = item.KeyCopy(nil), math.MaxUint64
 		// A point read goes through the tables' filters and indexes, which an iterator does not.
 		if _, at, err := c.s.get(c.key, item.Version()); err != nil || at != item.Version() {
-			return cmp.Or(err, damaged(c.s.dir, fmt.Errorf("record %.80q is hidden", c.key)))
+			return cmp.Or(err, c.s.damaged(fmt.Errorf("record %.80q is hidden", c.key)))
 		}
 	}
 	c.record = change{indexOf(item.Version()), value}
@@ -113,14 +113,14 @@ func followsLog(key []byte) bool {
 
 // records compares all changes of a stored ledger with those of the replay. If the two begin with
 // different states, it compares the elements at the later one, and the changes after it.
-func (c *comparison) records(l *Ledger) error {
-	cut, apart := max(l.base, c.replay.base), l.base != c.replay.base
+func (c *comparison) records(l replayer) error {
+	cut, apart := max(l.Base(), c.replay.Base()), l.Base() != c.replay.Base()
 	if apart {
 		c.from = max(c.from, min(blockStart(blockOf(cut)+1), c.to+1))
-		if err := c.elements(l.store, cut); err != nil {
+		if err := c.elements(l.Store(), cut); err != nil {
 			return err
 		}
-	} else if err := c.identity(l.store); err != nil {
+	} else if err := c.identity(l.Store()); err != nil {
 		return err
 	}
 	next := func(all *changes) {
@@ -128,7 +128,7 @@ func (c *comparison) records(l *Ledger) error {
 			continue
 		}
 	}
-	want, got := c.replay.store.newChanges(nil), l.store.newChanges(nil)
+	want, got := c.replay.Store().newChanges(nil), l.Store().newChanges(nil)
 	defer want.close()
 	defer got.close()
 	for ; ; c.items++ {
@@ -165,10 +165,10 @@ func reworded(want, got []byte) bool {
 }
 
 // sessions compares the session elements of a stored ledger, which are in memory.
-func (c *comparison) sessions(l *Ledger) error {
-	for key, s := range c.replay.sessions {
-		if got, _ := l.State().Get([]byte(key)); !bytes.Equal(got, s.value) {
-			return differs([]byte(key), c.to, s.value, got)
+func (c *comparison) sessions(l replayer) error {
+	for key, want := range c.replay.Sessions() {
+		if got, _ := l.State().Get([]byte(key)); !bytes.Equal(got, want) {
+			return differs([]byte(key), c.to, want, got)
 		}
 	}
 	return nil
@@ -176,7 +176,7 @@ func (c *comparison) sessions(l *Ledger) error {
 
 // identity compares the position that a store begins with, at the same index as the replay.
 func (c *comparison) identity(s *store) error {
-	want, errWant := c.replay.store.identity()
+	want, errWant := c.replay.Store().identity()
 	got, err := s.identity()
 	if err = cmp.Or(errWant, err); err != nil || got.base == want.base {
 		return err
@@ -208,7 +208,7 @@ func (c *comparison) precedes(all *changes, cut juno.Index) bool {
 
 // elements compares the elements right after an entry, except session elements and balances.
 func (c *comparison) elements(s *store, at juno.Index) error {
-	for _, pair := range [][2]*store{{c.replay.store, s}, {s, c.replay.store}} {
+	for _, pair := range [][2]*store{{c.replay.Store(), s}, {s, c.replay.Store()}} {
 		for _, kind := range state.AllKinds() {
 			if kind.Session() || kind == state.KindBalance {
 				continue

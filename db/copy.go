@@ -44,7 +44,7 @@ func CopyTables(from, to string) error {
 	return nil
 }
 
-// copyStore is CopyTables without the column blocks.
+// copyStore copies the tables of a store that may be open elsewhere to a new directory.
 func copyStore(from, to string) error {
 	var err error
 	for range copiesMax {

@@ -58,7 +58,7 @@ func (s *store) identity() (*identity, error) {
 		d.Fail("store of version %d", id.version)
 	}
 	if err := d.Done(); err != nil {
-		return nil, damaged(s.dir, err)
+		return nil, s.damaged(err)
 	}
 	return id, nil
 }
@@ -99,59 +99,59 @@ const createRecords = 16 << 10
 
 // create fills an empty store with the state that the log begins with. A crash in between leaves
 // no sync point, and Open begins again with an empty store.
-func (s *store) create(o *Options, cluster juno.ClusterID) (*identity, Point, error) {
+func create(s *store, o *Options, cluster juno.ClusterID) (*identity, syncPoint, error) {
 	base, err := beginning(o)
 	if err != nil {
-		return nil, Point{}, err
+		return nil, syncPoint{}, err
 	}
 	at := version(base.Pos.Index)
 	hash := &state.SetHash{}
-	balances := history.NewBuilder(&pages{s: s}, o.layout, base.Pos.Index, base.Pos.Index, 0, 0)
+	balances := s.firstBalances(o.layout, base.Pos.Index)
 	var progress *state.Progress
 	var records []record
 	var before []byte
 	size := 0
 	for e, err := range base.Elements {
 		if err != nil {
-			return nil, Point{}, fmt.Errorf("%w: %w", ErrBase, err)
+			return nil, syncPoint{}, fmt.Errorf("%w: %w", ErrBase, err)
 		}
 		if string(before) >= string(e.Key) {
-			return nil, Point{}, fmt.Errorf("%w: element %.80q after %.80q", ErrBase, e.Key, before)
+			return nil, syncPoint{}, fmt.Errorf("%w: element %.80q after %.80q", ErrBase, e.Key, before)
 		}
 		if progress, err = checkElement(&e, progress); err != nil {
-			return nil, Point{}, fmt.Errorf("%w: %w", ErrBase, err)
+			return nil, syncPoint{}, fmt.Errorf("%w: %w", ErrBase, err)
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
 		if isBalance(e.Key) {
 			c := history.Change{Key: e.Key, Index: base.Pos.Index, Value: e.Value}
 			if err := balances.Add(c); err != nil {
-				return nil, Point{}, err
+				return nil, syncPoint{}, err
 			}
 			continue
 		}
 		records = append(records, record{slices.Clone(e.Key), slices.Clone(e.Value), at})
 		if size += len(e.Value); len(records) == createRecords || size >= gatherBytes {
 			if err := s.write(records); err != nil {
-				return nil, Point{}, err
+				return nil, syncPoint{}, err
 			}
 			clear(records)
 			records, size = records[:0], 0
 		}
 	}
 	if err := checkBase(base, progress, hash); err != nil {
-		return nil, Point{}, err
+		return nil, syncPoint{}, err
 	}
 	records = append(records, record{keyLanes, hash.AppendBytes(nil), at})
 	if err := errors.Join(s.write(records), balances.Finish()); err != nil {
-		return nil, Point{}, err
+		return nil, syncPoint{}, err
 	}
 	id := &identity{identityVersion, cluster, base.Pos}
-	return s.settle(id, Point{base.Pos, progress.Time, hash.Hash()})
+	return s.settle(id, syncPoint{base.Pos, progress.Time, hash.Hash()})
 }
 
 // settle ends a creation: the identity and the first sync point appear when all else is durable.
-func (s *store) settle(id *identity, point Point) (*identity, Point, error) {
+func (s *store) settle(id *identity, point syncPoint) (*identity, syncPoint, error) {
 	err := s.sync()
 	if err == nil {
 		err = s.write([]record{{keyIdentity, appendIdentity(nil, id), 1}})

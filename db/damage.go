@@ -199,7 +199,7 @@ func (s *store) verify(prefix []byte, quit <-chan struct{}) error {
 			default:
 			}
 			if err := level[i].verify(prefix); err != nil {
-				err = damaged(s.dir, err)
+				err = s.damaged(err)
 				v.damage.CompareAndSwap(nil, &err)
 				s.log.fail(err)
 				return err
@@ -243,13 +243,9 @@ func (s *store) awaitVerified() {
 	}
 }
 
-// closeDamaged closes the store if damaged records have stopped the ledger. Badger itself is sound
-// then, and the directory must be free to be rebuilt.
-func (l *Ledger) closeDamaged() {
-	if errors.Is(l.store.log.err(), ErrDamaged) {
-		l.store.verifier.stop() // the projector may wait for a compaction that is held back
-		<-l.projector.done
-		l.projector.savers.Wait()
-		_ = l.store.close()
-	}
-}
+// verified reports whether no read will have to wait for the verification of a block.
+func (s *store) verified() bool { return s.verifier.done.Load() }
+
+// stopVerifying ends the background verification, and lets a compaction go on that damage has held
+// back. Nothing reads the store after it.
+func (s *store) stopVerifying() { s.verifier.stop() }

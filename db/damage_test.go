@@ -175,7 +175,7 @@ func TestNextStartVerifiesEverything(t *testing.T) {
 	damageValue(t, dir, 1500)
 	s := mustOpenStore(t, dir)
 	copyFiles(t, dir, killed)
-	if err := errors.Join(s.close(), CopyTables(dir, copied)); err != nil {
+	if err := errors.Join(s.close(), copyStore(dir, copied)); err != nil {
 		t.Fatal(err)
 	}
 	wantDamagedStore(t, killed)
@@ -205,27 +205,6 @@ func TestVerifiedStoreStartsLazilyAgain(t *testing.T) {
 	}
 }
 
-func TestLateDamageStopsLedger(t *testing.T) {
-	w := newWriter()
-	o := w.options(t.TempDir())
-	o.memTableBytes = smallTableBytes
-	l := mustOpen(t, o)
-	writeNumbered(t, l.store, 1)
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
-	damageValue(t, o.Dir, 1500)
-	l, err := Open(o)
-	if err != nil {
-		t.Fatal(err)
-	}
-	<-l.stopped
-	if err := l.Close(); !errors.Is(err, ErrDamaged) {
-		t.Errorf("closing: got %v, want ErrDamaged", err)
-	}
-	wantDamagedStore(t, o.Dir)
-}
-
 func TestEveryReadIsVerified(t *testing.T) {
 	names, _ := filepath.Glob("*.go")
 	var readers []string
@@ -237,5 +216,13 @@ func TestEveryReadIsVerified(t *testing.T) {
 	}
 	if !slices.Equal(readers, []string{"damage.go"}) {
 		t.Errorf("%v begin transactions, want store.read to", readers)
+	}
+}
+
+// Every start looks for old records, and may meet a damaged block there.
+func TestOldRecordsMayLieInADamagedBlock(t *testing.T) {
+	s, _ := damagedStore(t, numberedStore(t), 1500, false)
+	if held, err := s.holds(numberedKey(1500)[:1]), s.close(); !held || err != nil {
+		t.Errorf("got %t, %v", held, err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 // and false if none ever does. From that time on, a leader appends entries of the type
 // juno.EntryNoop until it has moved on. Any goroutine may call it.
 func (l *Ledger) Due() (juno.Millis, bool) {
-	p, err := state.ParseProgress(l.applied.Load().progress)
+	p, err := state.ParseProgress(l.views.Progress())
 	if err != nil {
 		return 0, false // a view of uncommitted writes has none
 	}

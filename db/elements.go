@@ -197,7 +197,7 @@ func parsed[T any](
 		return v, false, err
 	}
 	if v, err = parse(value); err != nil {
-		return v, false, damaged(s.dir, fmt.Errorf("element %.80q: %w", key, err))
+		return v, false, s.damaged(fmt.Errorf("element %.80q: %w", key, err))
 	}
 	return v, true, nil
 }
@@ -206,7 +206,7 @@ func parsed[T any](
 func (s *store) keyOfElement(key []byte) (state.ElementKey, error) {
 	k, err := state.ParseKey(key)
 	if err != nil {
-		return k, damaged(s.dir, err)
+		return k, s.damaged(err)
 	}
 	return k, nil
 }

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"juno"
 	"juno/db/sql"
@@ -31,7 +30,7 @@ func TestFullDiskStopsTheLedger(t *testing.T) {
 		t.Fatal(err)
 	}
 	free.Store(1 << 20)
-	l.store.plenty.Store(new(time.Time))       // the moment is over
+	l.store.ExpireRoom()                       // the moment is over
 	mustApply(t, l, w.log.entries[100:101]...) // acknowledged from memory and log
 	err = l.Flush(t.Context())
 	if !errors.Is(err, ErrFailed) || !errors.Is(err, ErrFull) ||
@@ -52,7 +51,7 @@ func TestFullDiskStopsTheLedger(t *testing.T) {
 	}
 	// The next process finds what a crash leaves. This one still holds the lock.
 	o.Dir = t.TempDir()
-	copyDir(t, l.store.dir, o.Dir)
+	copyDir(t, l.store.directory(), o.Dir)
 	free.Store(1 << 40)
 	again := mustOpen(t, o)
 	if err := again.Replay(t.Context(), 200, nil); err != nil {
@@ -77,10 +76,10 @@ func TestCloseWithoutRoom(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.RemoveAll(l.store.dir); err != nil {
+	if err := os.RemoveAll(l.store.directory()); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.Close(); err == nil || !strings.Contains(err.Error(), l.store.dir) {
+	if err := l.Close(); err == nil || !strings.Contains(err.Error(), l.store.directory()) {
 		t.Errorf("close without a directory: %v", err)
 	}
 }

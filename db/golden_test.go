@@ -10,7 +10,7 @@ import (
 
 // TestGoldenBytes holds the format of the store: these bytes are on disks.
 func TestGoldenBytes(t *testing.T) {
-	point := Point{
+	point := syncPoint{
 		Pos:  juno.Pos{Index: 0x0102, Hash: juno.Hash{0xaa}},
 		Time: 0x0304, StateHash: juno.Hash{0xbb},
 	}
@@ -53,7 +53,7 @@ func TestGoldenBytes(t *testing.T) {
 }
 
 func FuzzStoreValues(f *testing.F) {
-	f.Add(appendPoint(nil, &Point{Time: 7}))
+	f.Add(appendPoint(nil, &syncPoint{Time: 7}))
 	f.Add(appendTimes(nil, make([]juno.Millis, timeBlock)))
 	f.Add(state.AppendBalance(nil, state.Balance{Amount: juno.NewAmount(-5), Changes: 1 << 40}))
 	f.Add([]byte("\x80\x00\x04\x01\x00\x01\x05\x01\x04\x81\x00\x02\x06"))
@@ -69,6 +69,5 @@ func FuzzStoreValues(f *testing.F) {
 			t.Errorf("balance %x has %d changes, not %d", b, v.Changes, changesOf(b))
 		}
 		changesOf(b) // never panics
-		parseTransferID(string(b))
 	})
 }

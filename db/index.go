@@ -74,7 +74,7 @@ type blockIndex struct {
 }
 
 // indexBlock returns the index records of a block, of its entries before to.
-func (l *Ledger) indexBlock(ctx context.Context, block uint64, to juno.Index) ([]record, error) {
+func (l *readable) indexBlock(ctx context.Context, block uint64, to juno.Index) ([]record, error) {
 	from := max(blockStart(block), l.FirstEntry())
 	if to = min(to, blockStart(block+1)); from >= to {
 		return nil, nil
@@ -211,7 +211,7 @@ func (p *projector) index(batches []*batch) error {
 	end := batches[len(batches)-1].last + 1
 	var records []record
 	for ; len(p.unindexed) > 0 && p.unindexed[0] < blockOf(end); p.unindexed = p.unindexed[1:] {
-		more, err := p.l.indexBlock(context.Background(), p.unindexed[0], end)
+		more, err := p.l.views.indexBlock(context.Background(), p.unindexed[0], end)
 		if err != nil {
 			return err
 		}
@@ -227,7 +227,6 @@ func indexedRecord(at juno.Index) record { return record{keyIndexed, []byte{1}, 
 // loadIndexes brings the indexes up to a sync point. They are behind it only if a release without
 // them has written the store: then the log is read once from where they end.
 func (l *Ledger) loadIndexes(at juno.Index) error {
-	l.annotated.Store(uint64(at))
 	l.projector.unindexed = []uint64{blockOf(at + 1)}
 	value, indexed, err := l.store.get(keyIndexed, version(at))
 	if err != nil || at == l.base || indexed == version(at) {
@@ -238,7 +237,7 @@ func (l *Ledger) loadIndexes(at juno.Index) error {
 		from = max(from, indexOf(indexed)+1)
 	}
 	for block := blockOf(from); block < blockOf(at+1); block++ {
-		records, err := l.indexBlock(context.Background(), block, at+1)
+		records, err := l.views.indexBlock(context.Background(), block, at+1)
 		if err == nil {
 			err = l.store.write(records)
 		}

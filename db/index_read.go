@@ -187,7 +187,7 @@ func (v *view) scanIndex(prefix []byte, each func(key, value []byte) error) erro
 	var failed error
 	visit := func(key, value []byte, _ juno.Index) bool {
 		if err := each(key, value); err != nil {
-			failed = damaged(v.l.store.dir, fmt.Errorf("index record %.80q: %w", key, err))
+			failed = v.l.store.damaged(fmt.Errorf("index record %.80q: %w", key, err))
 		}
 		failed = cmp.Or(failed, v.ctx.Err())
 		return failed == nil

@@ -19,7 +19,7 @@ func (l *Ledger) Key(ctx context.Context, id juno.KeyID) (r juno.KeyRecord, know
 		return r, false, err
 	}
 	if r, err = state.ParseKeyRecord(value); err != nil {
-		return r, false, damaged(l.store.dir, err)
+		return r, false, l.store.damaged(err)
 	}
 	return r, true, nil
 }

@@ -3,6 +3,7 @@ package db
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"sync"
@@ -10,6 +11,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
 	"juno/internal/scope"
@@ -118,29 +120,13 @@ type Ledger struct {
 	queued     juno.Index // the newest entry that added a deadline
 	atomicEnd  juno.Index // the last entry of the newest atomic batch
 
-	applied   atomic.Pointer[standing]
 	projector *projector
 	times     *times
-	// balances is nil in a ledger that ends with an uncommitted entry.
-	balances  *balanceCache
-	signers   atomic.Pointer[map[juno.KeyID]string] // key to client
-	epochs    atomic.Pointer[[]epoch]
+	views     *readable
+	columns   *columnBlocks // nil in a ledger without column blocks
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
 	scopes    sync.Map      // scope.Scope by the name of each client that is limited
-	annotated atomic.Uint64 // no later entry has anything for the indexes
 	anyAtomic atomic.Bool   // the history may have an atomic batch
-	features  features
-	earlyTags atomic.Pointer[earlyTags] // nil until a lookup needs them
-
-	// columns is nil in a ledger without column blocks, as is one with an uncommitted entry.
-	columns *columnBlocks
-
-	clientKeys atomic.Pointer[clientKeys] // nil until a trial needs them
-
-	readings readings
-	modules  moduleTables
-	pins     [pinsKept]atomic.Uint64 // indexes that Head returned lately
-	pinned   atomic.Uint64
 
 	failure   atomic.Pointer[error]
 	stopped   chan struct{} // closed at the first failure
@@ -149,22 +135,10 @@ type Ledger struct {
 	closed    atomic.Bool
 }
 
-// standing is how far the ledger has applied.
-type standing struct {
-	index juno.Index
-	time  juno.Millis
-	// progress is that element, for trials; nil after an uncommitted entry.
-	progress []byte
-}
-
-// epoch is a membership and the first entry after the one that brought it.
-type epoch struct {
-	from   juno.Index
-	config *juno.EpochConfig
-}
+var _ sql.Source = (*Ledger)(nil)
 
 // Applied returns the newest applied entry. Everything up to it is acknowledged.
-func (l *Ledger) Applied() juno.Index { return l.applied.Load().index }
+func (l *Ledger) Applied() juno.Index { return l.views.Applied() }
 
 // Err returns what stopped the ledger, wrapping ErrFailed, or nil.
 func (l *Ledger) Err() error {
@@ -242,7 +216,8 @@ func (l *Ledger) Checkpoint(ctx context.Context) (Point, error) {
 	if err := scope.Refuse(ctx, "a checkpoint"); err != nil {
 		return Point{}, err
 	}
-	return l.projector.ask(ctx, request{point: true, upto: l.Applied()})
+	point, err := l.projector.ask(ctx, request{point: true, upto: l.Applied()})
+	return Point(point), err
 }
 
 // Flush waits until everything that was applied before the call can be queried.
@@ -267,7 +242,7 @@ func (l *Ledger) Check(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return l.store.checkHash(ctx, &point)
+	return l.store.checkHash(ctx, (*syncPoint)(&point))
 }
 
 // Close projects what was applied, makes a sync point and closes the store. No other method may
@@ -290,4 +265,15 @@ func (l *Ledger) Close() error {
 		}
 	})
 	return l.closeErr
+}
+
+// closeDamaged closes the store if damaged records have stopped the ledger. Badger itself is sound
+// then, and the directory must be free to be rebuilt.
+func (l *Ledger) closeDamaged() {
+	if errors.Is(l.store.err(), ErrDamaged) {
+		l.store.stopVerifying() // the projector may wait for a compaction that is held back
+		<-l.projector.done
+		l.projector.savers.Wait()
+		_ = l.store.close()
+	}
 }

@@ -43,9 +43,9 @@ func (l *limitedView) UseTransit() { l.v.UseTransit() }
 func (l *limitedView) Rules() (uint8, error) { return l.v.Rules() }
 
 // viewFor returns the view of the reader of ctx.
-func (l *Ledger) viewFor(ctx context.Context, at juno.Index) sql.View {
+func (l *readable) viewFor(ctx context.Context, at juno.Index) sql.View {
 	v := l.newView(ctx, at)
-	v.fromLog = true
+	v.UseLog()
 	if s := scope.From(ctx); s.Limited() {
 		return &limitedView{v: v, scope: s}
 	}

@@ -3,6 +3,7 @@ package db
 import (
 	"errors"
 	"fmt"
+	"os"
 	"sync"
 
 	"juno/vfs"
@@ -20,4 +21,20 @@ func lockStore(dir string) (unlock func() error, err error) {
 		return nil, fmt.Errorf("db: lock: %w", err)
 	}
 	return sync.OnceValue(lock.Close), nil // a damaged store is closed twice
+}
+
+// removeStore deletes the directory of a store, unless it is in use.
+func removeStore(dir string) error {
+	unlock, err := lockStore(dir)
+	if errors.Is(err, ErrLocked) {
+		return err
+	}
+	err = os.RemoveAll(dir)
+	if unlock != nil {
+		err = errors.Join(err, unlock())
+	}
+	if err != nil {
+		return fmt.Errorf("db: rebuild: %w", err)
+	}
+	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"os"
 	"slices"
 
+	"juno/internal/budget"
 	"juno/vfs"
 )
 
@@ -15,7 +16,7 @@ const (
 	smallMemTableBytes = 3 << 20
 	largeMemTableBytes = 16 << 20
 	// largeMemTablesFrom is the smallest Options.CacheBytes with large memtables.
-	largeMemTablesFrom = 2 * cacheBytesDefault
+	largeMemTablesFrom = 2 * budget.CacheBytesDefault
 )
 
 // tableBytes is the size of the tables of all levels, unless memory is scarce. Pages of balances
@@ -36,15 +37,17 @@ func memTableFor(cacheBytes int) int64 {
 // flushLargeMemTables opens and closes a store with large memtables if a crash may have left one
 // of them: badger ends the process if the file of a memtable does not fit. It creates such a file
 // with twice the size of the table.
-func flushLargeMemTables(o *Options) error {
-	paths, _ := filesOf(vfs.OS{}, o.Dir, memTableSuffix) // opening the store reports an error
-	if o.memTableBytes != smallMemTableBytes || !slices.ContainsFunc(paths, func(path string) bool {
+func flushLargeMemTables(
+	dir string, memTable int64, free func(string) (int64, error), warn func(string),
+) error {
+	paths, _ := filesOf(vfs.OS{}, dir, memTableSuffix) // opening the store reports an error
+	if memTable != smallMemTableBytes || !slices.ContainsFunc(paths, func(path string) bool {
 		info, err := os.Stat(path)
 		return err == nil && info.Size() != 2*smallMemTableBytes
 	}) {
 		return nil
 	}
-	s, err := openStore(o.Dir, largeMemTableBytes, o.FreeBytes, o.Warn)
+	s, err := openStore(dir, largeMemTableBytes, free, warn)
 	if err != nil {
 		return err
 	}

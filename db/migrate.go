@@ -33,24 +33,35 @@ func appendBucketKey(b, balanceKey []byte, bucket uint64) []byte {
 	return binary.BigEndian.AppendUint32(b, uint32(bucket))
 }
 
+// balanceOptions say how the history of balances is kept.
+type balanceOptions struct {
+	Layout history.Layout
+	// PointEvery returns the entries between two sync points of a store with that many balances.
+	PointEvery func(balances int) int
+	// Migrating, if not nil, is called often while balances are converted.
+	Migrating juno.Progress
+	// Stopped ends the waiting of a write for a compaction.
+	Stopped <-chan struct{}
+}
+
 // openBalances opens the history of balances at a sync point. Those of an older store are converted
 // first, without the log. The old records are removed after the new ones are durable and have the
 // state hash of the sync point, so a crash at any time loses nothing: the next call begins again,
 // or goes on removing.
-func (l *Ledger) openBalances(held *identity, point *Point) error {
-	s, at := l.store, point.Pos.Index
-	p := &pages{s: s, stopped: l.stopped}
-	converted, err := history.Exists(p, l.base)
+func (s *store) openBalances(o *balanceOptions, held *identity, point *syncPoint) error {
+	base, at := held.base.Index, point.Pos.Index
+	p := &pages{s: s, stopped: o.Stopped}
+	converted, err := history.Exists(p, base)
 	old := [][]byte{{byte(state.KindBalance)}, {spaceBucket}}
 	migrating := !converted || slices.ContainsFunc(old, s.holds)
 	if err == nil && migrating {
 		err = s.check() // badger would skip what is damaged
 	}
 	if err == nil && !converted {
-		err = s.convertBalances(&l.options, held, at)
+		err = s.convertBalances(o, held, at)
 	}
 	if err == nil {
-		s.balances, err = history.Open(p, l.options.layout, l.base, at)
+		s.balances, err = history.Open(p, o.Layout, base, at)
 	}
 	if err == nil {
 		err = s.upgrade(held)
@@ -75,13 +86,13 @@ func (s *store) holds(prefix []byte) bool {
 	return found || err != nil
 }
 
-func (s *store) convertBalances(o *Options, held *identity, at juno.Index) error {
+func (s *store) convertBalances(o *balanceOptions, held *identity, at juno.Index) error {
 	total := 0
 	err := s.eachOldBalance(at, func([]byte, []change) error { total++; return nil })
 	if err != nil {
 		return err
 	}
-	b := history.NewBuilder(&pages{s: s}, o.layout, held.base.Index, at, o.pointEvery(total), total)
+	b := history.NewBuilder(&pages{s: s}, o.Layout, held.base.Index, at, o.PointEvery(total), total)
 	done := 0
 	err = s.eachOldBalance(at, func(key []byte, own []change) error {
 		if o.Migrating != nil {
@@ -120,7 +131,7 @@ func (s *store) convertBalance(b *history.Builder, key []byte, own []change, at 
 		for _, c := range changes {
 			if last.value != nil &&
 				(c.index <= last.index || changesOf(c.value) != changesOf(last.value)+1) {
-				return damaged(s.dir, fmt.Errorf("balance %.80q lacks the change after entry %d",
+				return s.damaged(fmt.Errorf("balance %.80q lacks the change after entry %d",
 					key, last.index))
 			}
 			if err := b.Add(history.Change{Key: key, Index: c.index, Value: c.value}); err != nil {
@@ -173,7 +184,7 @@ func (s *store) appendOldRecord(
 	}
 	changes, err := parseRun(value, indexOf(item.Version()))
 	if err != nil {
-		return nil, damaged(s.dir, fmt.Errorf("changes of %.80q: %w", item.Key(), err))
+		return nil, s.damaged(fmt.Errorf("changes of %.80q: %w", item.Key(), err))
 	}
 	for _, c := range slices.Backward(changes) {
 		if c.index < end {

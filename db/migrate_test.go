@@ -190,14 +190,6 @@ func TestMigrationRefusesAnIncompleteStore(t *testing.T) {
 	}
 }
 
-// Every start looks for old records, and may meet a damaged block there.
-func TestOldRecordsMayLieInADamagedBlock(t *testing.T) {
-	s, _ := damagedStore(t, numberedStore(t), 1500, false)
-	if held, err := s.holds(numberedKey(1500)[:1]), s.close(); !held || err != nil {
-		t.Errorf("got %t, %v", held, err)
-	}
-}
-
 // TestMigratingProcess migrates a store, and prints a line before each write to it.
 func TestMigratingProcess(t *testing.T) {
 	dir := os.Getenv(killedDir)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"os"
 
 	"juno"
 	"juno/db/internal/columns"
@@ -24,7 +23,7 @@ func Open(o Options) (*Ledger, error) {
 	if err := o.Genesis.Check(); err != nil {
 		return nil, err
 	}
-	if err := flushLargeMemTables(&o); err != nil {
+	if err := flushLargeMemTables(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn); err != nil {
 		return nil, err
 	}
 	s, err := openStore(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn)
@@ -48,16 +47,8 @@ func Open(o Options) (*Ledger, error) {
 // Rebuild deletes the directory and opens a new ledger in it, which holds nothing but the state
 // that the log begins with: Replay does the rest. It refuses a directory that is in use.
 func Rebuild(o Options) (*Ledger, error) {
-	unlock, err := lockStore(o.Dir)
-	if errors.Is(err, ErrLocked) {
+	if err := removeStore(o.Dir); err != nil {
 		return nil, err
-	}
-	err = os.RemoveAll(o.Dir)
-	if unlock != nil {
-		err = errors.Join(err, unlock())
-	}
-	if err != nil {
-		return nil, fmt.Errorf("db: rebuild: %w", err)
 	}
 	return Open(o)
 }
@@ -78,19 +69,12 @@ func withDefaults(o Options) Options {
 	return o
 }
 
+// historyShare is how many times smaller than Options.CacheBytes the memory of the history of
+// balances is: its buffers and its indexes.
+const historyShare = 2
+
 // errEmpty says that a store holds no ledger, or one whose creation was interrupted.
 var errEmpty = errors.New("db: empty")
-
-// again empties the store.
-func (s *store) again() (*store, error) {
-	if err := s.close(); err != nil {
-		return nil, err
-	}
-	if err := os.RemoveAll(s.dir); err != nil {
-		return nil, fmt.Errorf("db: make anew: %w", err)
-	}
-	return openStore(s.dir, s.memTable, s.free, s.warning)
-}
 
 // openFrom makes a ledger of what the store holds.
 func openFrom(s *store, o Options) (*Ledger, error) {
@@ -99,7 +83,7 @@ func openFrom(s *store, o Options) (*Ledger, error) {
 		return nil, err
 	}
 	if cluster := o.Genesis.ID(); held != nil && held.cluster != cluster {
-		return nil, fmt.Errorf("%w: %s holds %s, the log is of %s", ErrCluster, s.dir,
+		return nil, fmt.Errorf("%w: %s holds %s, the log is of %s", ErrCluster, o.Dir,
 			held.cluster.Short(), cluster.Short())
 	}
 	point, found, err := s.pointAt(math.MaxInt64, false)
@@ -107,8 +91,8 @@ func openFrom(s *store, o Options) (*Ledger, error) {
 		return nil, err
 	}
 	if held == nil || !found {
-		if s.audit.doubt.unaudited {
-			return nil, damaged(s.dir, errors.New("it has tables, but no sync point or identity"))
+		if s.unaudited() {
+			return nil, s.damaged(errors.New("it has tables, but no sync point or identity"))
 		}
 		return nil, errEmpty
 	}
@@ -118,7 +102,7 @@ func openFrom(s *store, o Options) (*Ledger, error) {
 
 // createFrom makes a ledger in an empty store.
 func createFrom(s *store, o Options) (*Ledger, error) {
-	held, point, err := s.create(&o, o.Genesis.ID())
+	held, point, err := create(s, &o, o.Genesis.ID())
 	if err != nil {
 		return nil, err
 	}
@@ -128,13 +112,16 @@ func createFrom(s *store, o Options) (*Ledger, error) {
 // begin starts a ledger at a sync point. Up to the entry replayed, the store may have been
 // written before (see spill.go).
 func begin(
-	s *store, o Options, held *identity, point *Point, replayed juno.Index,
+	s *store, o Options, held *identity, point *syncPoint, replayed juno.Index,
 ) (*Ledger, error) {
-	if err := s.checkAgainst(o.Log, point); err != nil {
+	if err := checkAgainst(s, o.Log, point); err != nil {
 		return nil, err
 	}
 	l := newLedger(s, o, held)
-	if err := l.openBalances(held, point); err != nil {
+	balances := balanceOptions{
+		Layout: o.layout, PointEvery: o.pointEvery, Migrating: o.Migrating, Stopped: l.stopped,
+	}
+	if err := s.openBalances(&balances, held, point); err != nil {
 		return nil, err
 	}
 	if !o.compared {
@@ -145,9 +132,6 @@ func begin(
 	if err := l.load(point); err != nil {
 		return nil, err
 	}
-	if err := l.features.load(s, point.Pos.Index); err != nil {
-		return nil, err
-	}
 	if err := l.fence(); err != nil {
 		return nil, err
 	}
@@ -155,8 +139,7 @@ func begin(
 	if err := l.loadIndexes(point.Pos.Index); err != nil {
 		return nil, err
 	}
-	failed := func(err error) { _ = l.fail(err) }
-	s.log.failed.Store(&failed)
+	s.onFailure(func(err error) { _ = l.fail(err) })
 	l.startColumns()
 	go l.projector.run()
 	s.verifyInBackground()
@@ -176,12 +159,19 @@ func newLedger(s *store, o Options, held *identity) *Ledger {
 		stopped: make(chan struct{}), prefetcher: newPrefetcher(),
 	}
 	l.projector = newProjector(l)
+	l.views = newReadable(s, l.times, held, viewOptions{
+		Genesis: o.Genesis, Log: o.Log, Leaderless: o.Leaderless, Source: l,
+		Await: l.projector.await, Tables: viewTables{
+			Nodes: o.Tables.Nodes, Snapshots: o.Tables.Snapshots, Evidence: o.Tables.Evidence,
+			Denied: o.Tables.Denied,
+		},
+	})
 	return l
 }
 
 // checkAgainst compares the store with the log: the state at the sync point must be one that the
 // log led to and can lead on from, and so must everything that a crash left above it.
-func (s *store) checkAgainst(log Log, p *Point) error {
+func checkAgainst(s *store, log Log, p *syncPoint) error {
 	start, last := log.Start().Index, log.LastIndex()
 	if p.Pos.Index < start {
 		return fmt.Errorf("%w: state at %d, the first entry that is held is %d", ErrBehind,
@@ -196,12 +186,12 @@ func (s *store) checkAgainst(log Log, p *Point) error {
 		d := juno.NewDecoder(value)
 		reach = d.Pos()
 		if err := d.Done(); err != nil {
-			return damaged(s.dir, err)
+			return s.damaged(err)
 		}
 	}
 	for _, pos := range []juno.Pos{p.Pos, reach} {
 		if pos.Index > last {
-			return fmt.Errorf("%w: %s has seen entry %s, the log ends at %d", ErrDiverged, s.dir,
+			return fmt.Errorf("%w: %s has seen entry %s, the log ends at %d", ErrDiverged, s.directory(),
 				pos, last)
 		}
 		got, err := log.Pos(max(pos.Index, start))
@@ -209,7 +199,7 @@ func (s *store) checkAgainst(log Log, p *Point) error {
 			return fmt.Errorf("db: compare with the log: %w", err)
 		}
 		if pos.Index >= start && got != pos {
-			return fmt.Errorf("%w: %s has seen entry %s, the log has %s", ErrDiverged, s.dir,
+			return fmt.Errorf("%w: %s has seen entry %s, the log has %s", ErrDiverged, s.directory(),
 				pos, got)
 		}
 	}
@@ -217,7 +207,7 @@ func (s *store) checkAgainst(log Log, p *Point) error {
 }
 
 // load reads into memory what must be there, as of a sync point.
-func (l *Ledger) load(point *Point) error {
+func (l *Ledger) load(point *syncPoint) error {
 	at, p := point.Pos.Index, l.projector
 	hash, err := l.store.lanesAt(point)
 	if err != nil {
@@ -225,7 +215,6 @@ func (l *Ledger) load(point *Point) error {
 	}
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet, p.begun = true, at
-	l.balances = newBalanceCache(at)
 	_, atomicEnd, err := l.store.atomicBatch(0, at)
 	if err != nil {
 		return err
@@ -246,15 +235,15 @@ func (l *Ledger) load(point *Point) error {
 		}
 	}
 	stored := p.sessions[string(state.ProgressKey())]
-	l.applied.Store(&standing{at, point.Time, bytes.Clone(stored)})
+	l.views.publish(at, point.Time, bytes.Clone(stored))
 	progress, err := state.ParseProgress(stored)
 	if err == nil && progress.Index != at {
 		err = fmt.Errorf("progress is that of entry %d", progress.Index)
 	}
 	if err != nil {
-		return damaged(l.store.dir, fmt.Errorf("sync point %s: %w", point.Pos, err))
+		return l.store.damaged(fmt.Errorf("sync point %s: %w", point.Pos, err))
 	}
-	if err := l.loadSigners(at); err != nil {
+	if err := l.views.load(at); err != nil {
 		return err
 	}
 	if err := l.loadQuotas(at); err != nil {
@@ -263,61 +252,12 @@ func (l *Ledger) load(point *Point) error {
 	if err := l.loadScopes(at); err != nil {
 		return err
 	}
-	if err := l.loadEpochs(at); err != nil {
-		return err
-	}
 	return l.loadTimes(at, progress.Time)
 }
 
-// loadSigners reads whose key is whose. Keys never go away and never change hands.
-func (l *Ledger) loadSigners(at juno.Index) error {
-	keys, err := l.store.keyRecords(at)
-	if err != nil {
-		return err
-	}
-	signers := make(map[juno.KeyID]string, len(keys))
-	for _, k := range keys {
-		signers[k.ID] = k.Subject
-	}
-	l.signers.Store(&signers)
-	return nil
-}
-
-// loadEpochs reads all memberships that the history holds.
-func (l *Ledger) loadEpochs(at juno.Index) error {
-	versions, err := l.store.versions(nil, state.ConfigKey(), l.base, at+1, nil)
-	if err != nil {
-		return err
-	}
-	var epochs []epoch
-	for i := len(versions) - 1; i >= 0; i-- {
-		c, err := state.ParseConfig(versions[i].value)
-		if err != nil {
-			return damaged(l.store.dir, err)
-		}
-		epochs = append(epochs, epoch{versions[i].index + 1, c})
-	}
-	if len(epochs) > 0 && epochs[0].from == l.base+1 {
-		if epochs[0].from, err = l.beginOf(epochs[0]); err != nil {
-			return err
-		}
-	}
-	l.epochs.Store(&epochs)
-	return nil
-}
-
-// beginOf returns the first entry of an epoch. History that begins with a state holds the
-// membership there, and not since when it was in force.
-func (l *Ledger) beginOf(e epoch) (juno.Index, error) {
-	if e.config.Epoch == 0 {
-		return 1, nil
-	}
-	ends, err := l.options.Log.Epochs()
-	if err != nil || int(e.config.Epoch) > len(ends) {
-		return e.from, err
-	}
-	return ends[e.config.Epoch-1].Entry.Index + 1, nil
-}
+// LogBehind is how many entries before its last one a state may read from the log when it is
+// opened, besides those that it lacks: the times of a block that is not full.
+const LogBehind = timeBlock - 1
 
 // loadTimes reads the times of the entries whose block is not full yet from the log.
 func (l *Ledger) loadTimes(at juno.Index, atTime juno.Millis) error {
@@ -345,7 +285,7 @@ func (l *Ledger) loadTimes(at juno.Index, atTime juno.Millis) error {
 	}
 	got, err := l.times.at(at)
 	if err == nil && got != atTime {
-		err = damaged(l.store.dir, fmt.Errorf("entry %d was committed at %s, the state says %s", at,
+		err = l.store.damaged(fmt.Errorf("entry %d was committed at %s, the state says %s", at,
 			got, atTime))
 	}
 	return err
@@ -358,7 +298,7 @@ func (l *Ledger) baseTime() (juno.Index, juno.Millis, error) {
 		return 0, 0, err
 	}
 	if !found {
-		return 0, 0, damaged(l.store.dir, fmt.Errorf("no progress at the base %d", l.base))
+		return 0, 0, l.store.damaged(fmt.Errorf("no progress at the base %d", l.base))
 	}
 	return p.Index, p.Time, nil
 }

@@ -21,6 +21,14 @@ type overlay struct {
 	records []record
 }
 
+// newOverlay returns an empty overlay on the state right after an entry.
+func (s *store) newOverlay(head juno.Index) *overlay {
+	return &overlay{committed: s, head: head, results: make(map[juno.Index]juno.Result)}
+}
+
+// asStore returns a store that reads through the overlay.
+func (o *overlay) asStore() *store { return &store{dir: o.committed.dir, overlay: o} }
+
 // sort makes the records readable. Of several changes of a balance at one index the last stays.
 func (o *overlay) sort() {
 	slices.SortFunc(o.records, func(a, b record) int {

@@ -1,10 +1,9 @@
 package db
 
-import "juno"
-
-// historyShare is how many times smaller than Options.CacheBytes the memory of the history of
-// balances is: its buffers and its indexes.
-const historyShare = 2
+import (
+	"juno"
+	"juno/db/internal/history"
+)
 
 // pagesBytes is how many bytes of pages are handed to badger at a time.
 const pagesBytes = 1 << 20
@@ -15,6 +14,11 @@ type pages struct {
 	stopped <-chan struct{}
 	records []record
 	bytes   int
+}
+
+// firstBalances returns what writes the balances with which an empty store begins.
+func (s *store) firstBalances(layout history.Layout, base juno.Index) *history.Builder {
+	return history.NewBuilder(&pages{s: s}, layout, base, base, 0, 0)
 }
 
 // Get implements history.Store.
@@ -54,7 +58,7 @@ func (p *pages) Sync() error {
 
 // Damaged implements history.Store. The store fails, so that the next start rebuilds it.
 func (p *pages) Damaged(err error) error {
-	err = damaged(p.s.dir, err)
+	err = p.s.damaged(err)
 	p.s.log.fail(err)
 	return err
 }

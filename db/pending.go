@@ -23,11 +23,7 @@ const overlayRecordBytes = 72
 // WithPending returns the ledger as it would be if writes were committed right after the view. Its
 // head is the entry of their last step, without a hash. The source serves one statement.
 func (v *view) WithPending(w *sqlquery.Writes) (sql.Source, error) {
-	p := &pendingSource{
-		Source: v.l, overlay: &overlay{
-			committed: v.l.store, head: v.at, results: make(map[juno.Index]juno.Result),
-		},
-	}
+	p := &pendingSource{Source: v.l.options.Source, overlay: v.l.store.newOverlay(v.at)}
 	var err error
 	if p.log, err = v.pendingLog(w); err != nil {
 		return nil, err
@@ -65,7 +61,7 @@ func (v *view) WithPending(w *sqlquery.Writes) (sql.Source, error) {
 // ones.
 type pendingSource struct {
 	sql.Source
-	next      *Ledger
+	next      *readable
 	log       *pendingLog
 	overlay   *overlay
 	annotated []uint64 // the blocks that have anything for the indexes
@@ -98,15 +94,14 @@ func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool)
 }
 
 // extend makes the ledger that ends with the uncommitted entries. It has only what views read.
-func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
+func (p *pendingSource) extend(ctx context.Context, l *readable) error {
 	p.overlay.sort()
 	last := p.log.LastIndex()
-	p.next = &Ledger{
+	p.next = &readable{
 		options: l.options, cluster: l.cluster, base: l.base,
-		times: &times{store: l.store, committed: l.times, head: p.log.head, pending: p.log.time},
-		store: &store{dir: l.store.dir, overlay: p.overlay},
+		times: l.times.with(p.log.head, p.log.time), store: p.overlay.asStore(),
 	}
-	p.next.options.Log = p.log
+	p.next.options.Log, p.next.options.Source = p.log, p
 	p.next.applied.Store(&standing{index: last, time: p.log.time})
 	p.next.signers.Store(l.signers.Load())
 	p.next.epochs.Store(l.epochs.Load())

@@ -12,7 +12,7 @@ import (
 // pendingLog is a log that ends with an uncommitted entry for each of some steps. Those have no
 // place in the chain.
 type pendingLog struct {
-	Log
+	viewLog
 	head    juno.Index // the last committed entry
 	time    juno.Millis
 	signer  *juno.KeyRecord
@@ -28,7 +28,7 @@ func (v *view) pendingLog(w *sqlquery.Writes) (*pendingLog, error) {
 	}
 	t, err := v.l.times.at(v.at)
 	return &pendingLog{
-		Log: v.l.options.Log, head: v.at, time: max(t, w.Time), signer: signers[0], steps: w.All(),
+		viewLog: v.l.options.Log, head: v.at, time: max(t, w.Time), signer: signers[0], steps: w.All(),
 		batched: w.Command == "",
 	}, err
 }
@@ -70,7 +70,7 @@ func (p *pendingLog) LastIndex() juno.Index { return p.head + juno.Index(len(p.s
 // Entry implements Log.
 func (p *pendingLog) Entry(index juno.Index) (juno.Entry, error) {
 	if !p.isPending(index) {
-		return p.Log.Entry(index)
+		return p.viewLog.Entry(index)
 	}
 	e, _ := p.entry(int(index - p.head - 1))
 	return e, nil
@@ -80,7 +80,7 @@ func (p *pendingLog) Entry(index juno.Index) (juno.Entry, error) {
 func (p *pendingLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
 	return func(yield func(juno.Entry, error) bool) {
 		if end := min(to, p.head+1); from < end {
-			for e, err := range p.Log.Entries(from, end) {
+			for e, err := range p.viewLog.Entries(from, end) {
 				if !yield(e, err) || err != nil {
 					return
 				}
@@ -97,7 +97,7 @@ func (p *pendingLog) Entries(from, to juno.Index) iter.Seq2[juno.Entry, error] {
 // Chain implements Log for committed entries.
 func (p *pendingLog) Chain(from, to juno.Index) iter.Seq2[juno.Chained, error] {
 	if to <= p.head+1 {
-		return p.Log.Chain(from, to)
+		return p.viewLog.Chain(from, to)
 	}
 	return func(yield func(juno.Chained, error) bool) {
 		yield(juno.Chained{}, fmt.Errorf("%w: entry %d is not committed", ErrRange, p.head+1))

@@ -476,11 +476,11 @@ func TestPendingWritesAreBounded(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := l.newView(within(plainCommandBytes/2), l.Applied()).WithPending(w); err == nil {
+	if _, err := l.views.newView(within(plainCommandBytes/2), l.Applied()).WithPending(w); err == nil {
 		t.Error("executed without memory")
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	source, err := l.newView(ctx, l.Applied()).WithPending(w)
+	source, err := l.views.newView(ctx, l.Applied()).WithPending(w)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -488,7 +488,7 @@ func TestPendingWritesAreBounded(t *testing.T) {
 		t.Error("kept without memory")
 	}
 	cancel()
-	if _, err := l.newView(ctx, l.Applied()).WithPending(w); !errors.Is(err, context.Canceled) {
+	if _, err := l.views.newView(ctx, l.Applied()).WithPending(w); !errors.Is(err, context.Canceled) {
 		t.Errorf("after cancellation: %v", err)
 	}
 }

@@ -17,24 +17,31 @@ type Point struct {
 	StateHash juno.Hash
 }
 
+// syncPoint is an index whose whole state is on the disk, session elements included.
+type syncPoint struct {
+	Pos       juno.Pos
+	Time      juno.Millis // of the entry at Pos
+	StateHash juno.Hash
+}
+
 const pointVersion = 1
 
 // appendPoint appends the canonical bytes: version (1), position (40), time (8), state hash (32).
-func appendPoint(b []byte, p *Point) []byte {
+func appendPoint(b []byte, p *syncPoint) []byte {
 	b = juno.AppendPos(append(b, pointVersion), p.Pos)
 	return append(juno.AppendU64(b, uint64(p.Time)), p.StateHash[:]...)
 }
 
-func parsePoint(b []byte) (p Point, err error) {
+func parsePoint(b []byte) (p syncPoint, err error) {
 	d := juno.NewDecoder(b)
 	d.Version(pointVersion, "sync point")
-	p = Point{Pos: d.Pos(), Time: juno.Millis(d.U64()), StateHash: d.Hash()}
+	p = syncPoint{Pos: d.Pos(), Time: juno.Millis(d.U64()), StateHash: d.Hash()}
 	return p, d.Done()
 }
 
 // saved is the outcome of save: the sync point, if it made one.
 type saved struct {
-	point *Point
+	point *syncPoint
 	err   error
 }
 
@@ -51,7 +58,7 @@ func (p *projector) save() error {
 	if err := p.awaitSaved(); err != nil {
 		return err
 	}
-	var point *Point
+	var point *syncPoint
 	var named []record
 	if p.quiet {
 		at, err := p.beginPoint()
@@ -74,7 +81,7 @@ func (p *projector) save() error {
 }
 
 // beginPoint writes what only a sync point has.
-func (p *projector) beginPoint() (Point, error) {
+func (p *projector) beginPoint() (syncPoint, error) {
 	point, err := p.standing()
 	if err != nil {
 		return point, err
@@ -110,29 +117,29 @@ func (p *projector) noteSaved(s saved) error {
 }
 
 // pointAt returns the sync point at an index, or the newest one before it if exact is false.
-func (s *store) pointAt(index juno.Index, exact bool) (p Point, found bool, err error) {
+func (s *store) pointAt(index juno.Index, exact bool) (p syncPoint, found bool, err error) {
 	value, at, err := s.get(keyPoint, version(index))
 	if err != nil || value == nil || exact && indexOf(at) != index {
 		return p, false, err
 	}
 	if p, err = parsePoint(value); err != nil {
-		return p, false, damaged(s.dir, err)
+		return p, false, s.damaged(err)
 	}
 	return p, true, nil
 }
 
 // lanesAt returns the set hash at a sync point, checked against its state hash.
-func (s *store) lanesAt(p *Point) (*state.SetHash, error) {
+func (s *store) lanesAt(p *syncPoint) (*state.SetHash, error) {
 	value, _, err := s.get(keyLanes, version(p.Pos.Index))
 	if err != nil {
 		return nil, err
 	}
 	hash, err := state.ParseSetHash(value)
 	if err != nil {
-		return nil, damaged(s.dir, err)
+		return nil, s.damaged(err)
 	}
 	if got := hash.Hash(); got != p.StateHash {
-		return nil, damaged(s.dir, fmt.Errorf("sync point %s names state hash %s, its lanes give "+
+		return nil, s.damaged(fmt.Errorf("sync point %s names state hash %s, its lanes give "+
 			"%s", p.Pos, p.StateHash.Short(), got.Short()))
 	}
 	return hash, nil

@@ -19,21 +19,15 @@ func (p *projector) project(batches []*batch) error {
 	first := record{keyReach, juno.AppendPos(nil, reach), version(last.last)}
 	p.records = append(p.records[:0], first)
 	p.balances = p.balances[:0]
-	clear(p.spiller.tagged)
+	p.spiller.beginStretch()
 	for _, b := range batches {
 		for i := range b.writes {
 			w := &b.writes[i]
-			if w.Key[0] == byte(state.KindModule) {
-				p.l.modules.changed.Store(uint64(b.indexes[i]))
-			}
+			p.l.views.noteProjecting(w.Key, b.indexes[i])
 			if isBalance(w.Key) {
-				p.l.balances.noteChange(w.Key, b.indexes[i])
 				c := history.Change{Key: w.Key, Index: b.indexes[i], Value: w.After}
 				p.balances = append(p.balances, c)
 				continue
-			}
-			if isHeld(w.Key) {
-				p.l.balances.noteChange(w.Key, b.indexes[i])
 			}
 			r, err := p.spiller.record(p.l.store, w, b.indexes[i])
 			if err != nil {

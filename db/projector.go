@@ -40,7 +40,7 @@ type request struct {
 }
 
 type reply struct {
-	point Point
+	point syncPoint
 	err   error
 }
 
@@ -74,7 +74,7 @@ type projector struct {
 	gas      uint64            // used since the newest sync point
 	sessions map[string][]byte // session elements as they are in hash and changes
 	unsynced map[string]bool   // those that changed since the newest sync point
-	point    Point             // newest sync point
+	point    syncPoint         // newest sync point
 	begun    juno.Index        // of the newest sync point that is made or being made
 	saving   chan saved        // nil unless save has a goroutine running
 	quiet    bool              // the head is not inside a client's batch
@@ -180,28 +180,28 @@ func (p *projector) hurry() {
 }
 
 // ask sends a request and waits for the answer.
-func (p *projector) ask(ctx context.Context, r request) (Point, error) {
+func (p *projector) ask(ctx context.Context, r request) (syncPoint, error) {
 	if err := p.l.Err(); err != nil {
-		return Point{}, err
+		return syncPoint{}, err
 	}
 	r.reply = make(chan reply, 1)
 	p.hurry()
 	select {
 	case p.requests <- r:
 	case <-p.l.stopped:
-		return Point{}, p.l.Err()
+		return syncPoint{}, p.l.Err()
 	case <-p.done:
-		return Point{}, p.l.ended()
+		return syncPoint{}, p.l.ended()
 	case <-ctx.Done():
-		return Point{}, ctx.Err()
+		return syncPoint{}, ctx.Err()
 	}
 	select {
 	case a := <-r.reply:
 		return a.point, a.err
 	case <-p.l.stopped:
-		return Point{}, p.l.Err()
+		return syncPoint{}, p.l.Err()
 	case <-ctx.Done():
-		return Point{}, ctx.Err()
+		return syncPoint{}, ctx.Err()
 	}
 }
 
@@ -339,11 +339,11 @@ func (p *projector) serve() error {
 }
 
 // standing returns the position and the state hash now.
-func (p *projector) standing() (Point, error) {
+func (p *projector) standing() (syncPoint, error) {
 	pos, err := p.l.options.Log.Pos(p.head)
 	if err != nil {
-		return Point{}, err
+		return syncPoint{}, err
 	}
 	p.changes.Flush(&p.hash)
-	return Point{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
+	return syncPoint{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
 }

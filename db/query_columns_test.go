@@ -31,7 +31,11 @@ func (l *watchedLedger) View(ctx context.Context, at juno.Index) (sql.View, erro
 	return watchedView{v.(*view), l}, nil
 }
 
-func (v watchedView) UseBlocks() { v.fromLog = v.ledger.fromLog }
+func (v watchedView) UseBlocks() {
+	if !v.ledger.fromLog {
+		v.view.UseBlocks()
+	}
+}
 
 func (v watchedView) Columns(t columns.Table, from, to juno.Index) (columns.Scan, error) {
 	v.ledger.scans++

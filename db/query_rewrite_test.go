@@ -30,7 +30,7 @@ type meteredCursor[R any] struct {
 }
 
 func (s *meteredSource) View(ctx context.Context, at juno.Index) (sql.View, error) {
-	return meteredView{s.newView(ctx, at), &s.rows}, nil
+	return meteredView{s.views.newView(ctx, at), &s.rows}, nil
 }
 
 func (c meteredCursor[R]) Next() (*R, error) {

@@ -40,7 +40,7 @@ func (l *Ledger) loadQuotas(at juno.Index) error {
 		return failed == nil
 	})
 	if failed != nil {
-		return damaged(l.store.dir, failed)
+		return l.store.damaged(failed)
 	}
 	return err
 }
@@ -68,7 +68,7 @@ func (v *view) eachQuota(prefix string, yield func(client string, q journal.Quot
 	err := v.l.store.scan([]byte(prefix), v.at, func(key, value []byte, _ juno.Index) bool {
 		var q journal.Quota
 		if q, failed = journal.ParseQuota(value); failed != nil {
-			failed = damaged(v.l.store.dir, failed)
+			failed = v.l.store.damaged(failed)
 			return false
 		}
 		yield(string(key[len(prefix):]), q)

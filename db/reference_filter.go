@@ -129,7 +129,7 @@ func (f *referenceFilter) excludes(s *store, key []byte) (bool, error) {
 // readSlice adds the next stored references, if it is time to. While the store is being verified it
 // is not: a scan would wait for all blocks with references.
 func (f *referenceFilter) readSlice(s *store) error {
-	if f.lookups++; f.lookups%filterSliceEvery != 0 || !s.verifier.done.Load() {
+	if f.lookups++; f.lookups%filterSliceEvery != 0 || !s.verified() {
 		return nil
 	}
 	var next []byte

@@ -72,7 +72,7 @@ func TestReferencesAfterRestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	l = mustOpen(t, o)
-	l.store.verifier.background.Wait()
+	l.store.AwaitBackground()
 	for range 2 {
 		for i, r := range post() {
 			if first, ok := journal.Replayed(&r); !ok || first.Index != juno.Index(i+2) {

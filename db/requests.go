@@ -42,18 +42,18 @@ func (l *Ledger) anchor(w *state.Write, index juno.Index) error {
 // Find returns the applied entry that holds a client's request, and whether there is one. It reads
 // one stretch of the log, as long as the client needed for a few hundred requests.
 func (l *Ledger) Find(client string, request juno.RequestID) (juno.Index, bool, error) {
-	index, err := l.find(context.Background(), client, request, l.Applied()+1)
+	index, err := l.views.find(context.Background(), client, request, l.Applied()+1)
 	return index, index != 0 && err == nil, err
 }
 
 // find returns the entry in [base+1, to) that holds a client's request, or 0 if there is none.
-func (l *Ledger) find(
+func (l *readable) find(
 	ctx context.Context, client string, id juno.RequestID, to juno.Index,
 ) (juno.Index, error) {
 	if to <= l.base+1 || id == 0 {
 		return 0, nil
 	}
-	if err := l.projector.await(ctx, to-1); err != nil {
+	if err := l.options.Await(ctx, to-1); err != nil {
 		return 0, err
 	}
 	from, until, err := l.store.requestStretch(client, id, l.base, to)
@@ -97,7 +97,7 @@ func (s *store) anchorIndex(w *walk) (juno.Index, error) {
 	d := juno.NewDecoder(w.value)
 	index := juno.Index(d.Uvarint())
 	if err := d.Done(); err != nil {
-		return 0, damaged(s.dir, fmt.Errorf("request anchor %.80q: %w", w.key, err))
+		return 0, s.damaged(fmt.Errorf("request anchor %.80q: %w", w.key, err))
 	}
 	return index, nil
 }
@@ -135,7 +135,7 @@ func (r *readings) of(client string) *reading {
 }
 
 // findRequest reads the log for a request.
-func (l *Ledger) findRequest(
+func (l *readable) findRequest(
 	ctx context.Context, client string, id juno.RequestID, from, until juno.Index,
 ) (juno.Index, error) {
 	r := l.readings.of(client)

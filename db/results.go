@@ -34,7 +34,7 @@ func (s *store) result(index juno.Index) (juno.Result, error) {
 	d := juno.NewDecoder(value)
 	r := readResult(d)
 	if err := d.Done(); err != nil {
-		return r, damaged(s.dir, fmt.Errorf("result of %d: %w", index, err))
+		return r, s.damaged(fmt.Errorf("result of %d: %w", index, err))
 	}
 	return r, nil
 }
@@ -87,7 +87,7 @@ func (s *store) countedResults(
 			err = v.Done()
 		}
 		if err != nil {
-			return nil, damaged(s.dir, fmt.Errorf("result of %d: %w", index, err))
+			return nil, s.damaged(fmt.Errorf("result of %d: %w", index, err))
 		}
 	}
 	return all, s.confirm()

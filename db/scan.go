@@ -53,7 +53,7 @@ func (e *decoded) applied() bool {
 
 // decoder turns entries into decoded ones.
 type decoder struct {
-	l       *Ledger
+	l       *readable
 	signers map[juno.KeyID]string
 	depth   depth
 	command journal.Command
@@ -66,7 +66,7 @@ type decoder struct {
 	bytes, bytesMax int64
 }
 
-func (l *Ledger) newDecoder(d depth) *decoder {
+func (l *readable) newDecoder(d depth) *decoder {
 	return &decoder{l: l, signers: *l.signers.Load(), depth: d}
 }
 
@@ -97,7 +97,7 @@ func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, 
 			return nil, err
 		}
 		if err := d.book(&all[i]); err != nil {
-			return nil, damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", all[i].Index, err))
+			return nil, d.l.store.damaged(fmt.Errorf("entry %d: %w", all[i].Index, err))
 		}
 		if err := d.countDecoded(&all[i]); err != nil {
 			return nil, err
@@ -230,7 +230,7 @@ func (d *decoder) decodeDue(e *decoded, results map[juno.Index]juno.Result) (err
 	}
 	e.result = results[e.Index]
 	if e.statements, err = effects.Due(&e.result); err != nil {
-		return damaged(d.l.store.dir, fmt.Errorf("entry %d: %w", e.Index, err))
+		return d.l.store.damaged(fmt.Errorf("entry %d: %w", e.Index, err))
 	}
 	if len(e.statements) > 0 && e.statements[0].Pays() {
 		e.actor, e.moves = e.statements[0].Target.Client, effects.Clone(d.moves.Of(e.statements))

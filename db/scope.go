@@ -16,7 +16,7 @@ import (
 // the context then reads no account, unless no client of the ledger is limited. It does not wait,
 // and any goroutine may call it.
 func (l *Ledger) AsReader(ctx context.Context, key juno.KeyID) (_ context.Context, known bool) {
-	client, known := (*l.signers.Load())[key]
+	client, known := l.views.Signer(key)
 	if known {
 		s, _ := l.scopes.Load(client)
 		limit, _ := s.(scope.Scope)
@@ -50,7 +50,7 @@ func (l *Ledger) loadScopes(at juno.Index) error {
 		return failed == nil
 	})
 	if failed != nil {
-		return damaged(l.store.dir, failed)
+		return l.store.damaged(failed)
 	}
 	return err
 }
@@ -62,7 +62,7 @@ func (v *view) scopeSettings() (rows []sql.SettingRow, err error) {
 	err = v.l.store.scan(prefix, v.at, func(key, value []byte, set juno.Index) bool {
 		var s scope.Scope
 		if s, failed = journal.ParseScope(value); failed != nil {
-			failed = damaged(v.l.store.dir, failed)
+			failed = v.l.store.damaged(failed)
 			return false
 		}
 		row := sql.SettingRow{

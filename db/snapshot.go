@@ -34,7 +34,7 @@ func (s *store) elements(at juno.Index) iter.Seq2[state.Element, error] {
 			})
 		}
 		if err == nil && more && hash.Hash() != point.StateHash {
-			err = damaged(s.dir, fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+			err = s.damaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
 				point.Pos, point.StateHash, n, hash.Hash()))
 			s.log.fail(err)
 		}
@@ -45,7 +45,7 @@ func (s *store) elements(at juno.Index) iter.Seq2[state.Element, error] {
 }
 
 // checkHash computes the state hash of a sync point again from its elements.
-func (s *store) checkHash(ctx context.Context, point *Point) error {
+func (s *store) checkHash(ctx context.Context, point *syncPoint) error {
 	n := 0
 	for _, err := range s.elements(point.Pos.Index) {
 		if err != nil {
@@ -61,5 +61,5 @@ func (s *store) checkHash(ctx context.Context, point *Point) error {
 // LastPoint returns the newest sync point.
 func (l *Ledger) LastPoint() (Point, error) {
 	p, _, err := l.store.pointAt(l.Applied(), false)
-	return p, err
+	return Point(p), err
 }

@@ -14,19 +14,9 @@ import (
 	"juno/internal/scope"
 )
 
-var _ sql.Source = (*Ledger)(nil)
-
 // Head returns the newest applied entry; a view of it waits until it is projected. Its Hash is
 // zero if the log cannot be read.
-func (l *Ledger) Head() juno.Head {
-	s := l.applied.Load()
-	l.pins[l.pinned.Add(1)%pinsKept].Store(uint64(s.index))
-	pos, err := l.options.Log.Pos(s.index)
-	if err != nil {
-		pos = juno.Pos{Index: s.index}
-	}
-	return juno.Head{Pos: pos, Time: s.time}
-}
+func (l *Ledger) Head() juno.Head { return l.views.Head() }
 
 // HeadAt implements sql.Source.
 func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
@@ -49,27 +39,13 @@ func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
 	return juno.Head{Pos: pos, Time: e.Time}, nil
 }
 
-// pinsKept is how many answers of Head are remembered, so that a view can tell whether it is of
-// the present: as many as statements may be between Head and View at once.
-const pinsKept = 64
-
-// present reports whether an index was the head a moment ago.
-func (l *Ledger) present(at juno.Index) bool {
-	for i := range l.pins {
-		if l.pins[i].Load() == uint64(at) {
-			return true
-		}
-	}
-	return l.Applied() == at
-}
-
 // Held returns the indexes [lo, hi) whose state can be read.
 func (l *Ledger) Held() (lo, hi juno.Index) {
 	return max(l.base, 1), l.Applied() + 1
 }
 
 // FirstEntry returns the first entry that is in the log and whose result is known.
-func (l *Ledger) FirstEntry() juno.Index { return max(l.base, l.options.Log.Start().Index) + 1 }
+func (l *Ledger) FirstEntry() juno.Index { return l.views.FirstEntry() }
 
 // IndexAt returns the last entry that was committed at or before t, 0 if all that are held came
 // later.
@@ -100,10 +76,21 @@ func (l *Ledger) View(ctx context.Context, at juno.Index) (sql.View, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return nil, err
 	}
-	return l.viewFor(ctx, at), nil
+	return l.views.viewFor(ctx, at), nil
 }
 
-func (l *Ledger) newView(ctx context.Context, at juno.Index) *view {
+// Contracts implements sql.Source.
+func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
+	return l.views.Contracts(ctx)
+}
+
+// MembershipAt returns the membership in force right after an entry. It must not be changed.
+func (l *Ledger) MembershipAt(index juno.Index) *juno.EpochConfig {
+	return l.views.MembershipAt(index)
+}
+
+// newView returns a view with all rows, whoever the reader of ctx is.
+func (l *readable) newView(ctx context.Context, at juno.Index) *view {
 	v := &view{l: l, ctx: ctx, at: at, memory: budget.AccountOf(ctx)}
 	v.keysHeld, v.programsHeld, v.tailHeld = v.buffer(), v.buffer(), v.buffer()
 	return v
@@ -111,7 +98,7 @@ func (l *Ledger) newView(ctx context.Context, at juno.Index) *view {
 
 // view is the ledger at one index. What it reads never changes.
 type view struct {
-	l   *Ledger
+	l   *readable
 	ctx context.Context
 	at  juno.Index
 	// fromLog keeps the view from column blocks.
@@ -216,7 +203,7 @@ func (s *store) keyRecords(at juno.Index) ([]juno.KeyRecord, error) {
 	err := s.scan([]byte{byte(state.KindKey)}, at, func(key, value []byte, _ juno.Index) bool {
 		r, err := state.ParseKeyRecord(value)
 		if err != nil {
-			failed = damaged(s.dir, fmt.Errorf("key record %.80q: %w", key, err))
+			failed = s.damaged(fmt.Errorf("key record %.80q: %w", key, err))
 			return false
 		}
 		all = append(all, r)
@@ -234,6 +221,11 @@ type cursor[Row any] struct {
 	rows int
 	next func() (*Row, error) // nil at the end
 	end  func()               // may be nil
+}
+
+// cursorOf returns a cursor over the rows that next returns, up to the first nil.
+func cursorOf[Row any](ctx context.Context, next func() (*Row, error)) sql.Cursor[Row] {
+	return &cursor[Row]{ctx: ctx, next: next}
 }
 
 // Next returns the next row, and looks at the context now and then.
@@ -280,6 +272,9 @@ func rowsWithTexts[Row any](v *view, rows []Row, bytes int, err error) (sql.Curs
 		return &rows[i-1], nil
 	}}, nil
 }
+
+// UseLog keeps the view from column blocks.
+func (v *view) UseLog() { v.fromLog = true }
 
 // UseBlocks lets the view read column blocks.
 func (v *view) UseBlocks() { v.fromLog = false }

@@ -66,6 +66,9 @@ type spiller struct {
 	replayed juno.Index
 }
 
+// beginStretch is called before the changes that are written together. Those before are written.
+func (p *spiller) beginStretch() { clear(p.tagged) }
+
 // record returns the record of a change.
 func (p *spiller) record(s *store, w *state.Write, index juno.Index) (record, error) {
 	r := record{w.Key, w.After, version(index)}
@@ -137,7 +140,7 @@ func (p *spills) next() (c change, err error) {
 	item := p.it.Item()
 	if c.index = indexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],
 		juno.AppendU64(nil, ^uint64(c.index))) || item.ValueSize() == 0 {
-		return change{}, damaged(p.s.dir, fmt.Errorf("spilled change %.80q", item.Key()))
+		return change{}, p.s.damaged(fmt.Errorf("spilled change %.80q", item.Key()))
 	}
 	if c.index <= p.after {
 		return change{}, nil

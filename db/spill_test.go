@@ -3,13 +3,10 @@ package db
 import (
 	"bytes"
 	"fmt"
-	"math"
 	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
-
-	badger "github.com/dgraph-io/badger/v4"
 
 	"juno"
 	"juno/db/state"
@@ -21,18 +18,6 @@ func (w *writer) hopper(text string) {
 		Key: w.client.Public().ID(), Request: w.request, Language: juno.LanguageHopper, Text: text,
 	}
 	w.log.append(w.entry(juno.EntryCommand, c.Payload()))
-}
-
-// storedBytes returns the bytes of all versions under one key.
-func storedBytes(s *store, key []byte) (n int64) {
-	txn := s.badger.NewTransactionAt(math.MaxUint64, false)
-	defer txn.Discard()
-	it := txn.NewKeyIterator(key, badger.IteratorOptions{})
-	defer it.Close()
-	for it.Seek(key); it.Valid(); it.Next() {
-		n += it.Item().ValueSize()
-	}
-	return n
 }
 
 // TestOverwrittenRowsAreSpilled overwrites rows across crashes, and reads every version back.
@@ -98,8 +83,8 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 			t.Errorf("%d versions, %v; want %d", len(got), err, len(part))
 		}
 	}
-	if got := storedBytes(l.store, key); got > 3*spillBytes {
-		t.Errorf("%d bytes of history lie under the row's own key", got)
+	if got, err := l.store.VersionBytes(key); err != nil || got > 3*spillBytes {
+		t.Errorf("%d bytes of history lie under the row's own key, %v", got, err)
 	}
 	// The replay spills other changes than this store, which has crashed.
 	compare := func() juno.Finding {

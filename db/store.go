@@ -240,11 +240,11 @@ func (s *store) check() (err error) {
 	}
 	defer func() {
 		if recover() != nil {
-			err = damaged(s.dir, errors.New("a block of a table cannot be read"))
+			err = s.damaged(errors.New("a block of a table cannot be read"))
 		}
 	}()
 	if err := s.badger.VerifyChecksum(); err != nil {
-		return damaged(s.dir, err)
+		return s.damaged(err)
 	}
 	return s.log.err()
 }
@@ -284,4 +284,27 @@ func (s *store) closeBadger() error {
 		s.markFailed()
 	}
 	return errors.Join(err, s.unlock())
+}
+
+// damaged returns an error for a record that is not what was written.
+func (s *store) damaged(err error) error { return damaged(s.dir, err) }
+
+// directory returns where the store is.
+func (s *store) directory() string { return s.dir }
+
+// err returns the first failure of the store, or nil.
+func (s *store) err() error { return s.log.err() }
+
+// onFailure has failed called with every failure from now on, from any goroutine.
+func (s *store) onFailure(failed func(error)) { s.log.failed.Store(&failed) }
+
+// again empties the store.
+func (s *store) again() (*store, error) {
+	if err := s.close(); err != nil {
+		return nil, err
+	}
+	if err := os.RemoveAll(s.dir); err != nil {
+		return nil, fmt.Errorf("db: make anew: %w", err)
+	}
+	return openStore(s.dir, s.memTable, s.free, s.warning)
 }

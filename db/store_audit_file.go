@@ -59,6 +59,9 @@ type doubt struct {
 	skippedTable bool // see manifest.skipsTable
 }
 
+// unaudited reports whether the store has had compactions that were not audited.
+func (s *store) unaudited() bool { return s.audit.doubt.unaudited }
+
 // loadAudit audits the compactions since the last process did. Badger is not running yet.
 func (s *store) loadAudit() error {
 	now, err := readManifest(s.dir)
@@ -118,7 +121,7 @@ func (s *store) saveAudit(built int) {
 // settleDoubt checks a store with compactions that were not audited, before anything executes
 // against it. The state hash proves the newest version of every element. Nothing short of a replay
 // proves results and older versions, so a trace of a loss is enough if the log has all entries.
-func (s *store) settleDoubt(point *Point, wholeLog bool) error {
+func (s *store) settleDoubt(point *syncPoint, wholeLog bool) error {
 	a := &s.audit
 	if !a.doubt.unaudited {
 		return nil
@@ -129,7 +132,7 @@ func (s *store) settleDoubt(point *Point, wholeLog bool) error {
 	if a.doubt.skippedTable {
 		const trace = "a compaction of an earlier run was interrupted or has lost a table"
 		if wholeLog {
-			return damaged(s.dir, errors.New(trace))
+			return s.damaged(errors.New(trace))
 		}
 		s.warn(fmt.Sprintf("db: %s: %s; the current state is complete, but past results and "+
 			"states may not be, and the log is too short to rebuild them: compare them with "+

@@ -1,6 +1,7 @@
 package db
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -13,7 +14,6 @@ import (
 	"time"
 
 	"github.com/dgraph-io/badger/v4/pb"
-	"github.com/dgraph-io/badger/v4/table"
 	"google.golang.org/protobuf/proto"
 
 	"juno"
@@ -56,15 +56,9 @@ func (p *payments) options(dir string) Options {
 	return o
 }
 
-// holdCompactions keeps a ledger's compactions from creating tables until release is called.
-func holdCompactions(l *Ledger) (release func()) {
-	l.store.tableBuilt(dropCompactor)
-	return func() { l.store.compactionEnded(dropCompactor) }
-}
-
 // payUntil applies payments until level 0 has some tables, and no memtable waits for its flush.
 func (p *payments) payUntil(t *testing.T, l *Ledger, tables int) error {
-	for l.store.badger.Levels()[0].NumTables < tables {
+	for l.store.FlushedTables() < tables {
 		if err := l.Replay(t.Context(), l.Applied()+paymentsPerBatch, nil); err != nil {
 			return err
 		}
@@ -82,7 +76,7 @@ func (p *payments) payUntil(t *testing.T, l *Ledger, tables int) error {
 func memTableFiles(l *Ledger) (n int) {
 	for id := range 2 * levelZeroTables {
 		name := fmt.Sprintf("%05d%s", id, memTableSuffix)
-		if _, err := os.Stat(filepath.Join(l.store.dir, name)); err == nil {
+		if _, err := os.Stat(filepath.Join(l.store.directory(), name)); err == nil {
 			n++
 		}
 	}
@@ -104,21 +98,16 @@ func (p *payments) forgotten(l *Ledger, at juno.Index) (int, error) {
 
 // awaitCompacted waits until a compaction has passed the audit.
 func awaitCompacted(l *Ledger) error {
-	for a := &l.store.audit; l.Err() == nil; <-time.After(10 * time.Millisecond) {
-		a.mu.Lock()
-		done := a.running == nil && len(a.audited.changes(0).merged) > 0
-		a.mu.Unlock()
-		if done {
-			break
-		}
+	for l.Err() == nil && len(l.store.MergedTables()) == 0 {
+		<-time.After(10 * time.Millisecond)
 	}
 	return l.Err()
 }
 
-// compactedStore returns a closed store that has had one compaction.
-func compactedStore(t *testing.T, p *payments) string {
+// compactedStore returns a closed store that has had one compaction, and its outputs.
+func compactedStore(t *testing.T, p *payments) (dir string, outputs []uint64) {
 	l := mustOpen(t, p.options(t.TempDir()))
-	release := holdCompactions(l)
+	release := l.store.HoldCompactions()
 	err := p.payUntil(t, l, levelZeroTables)
 	release()
 	if err != nil {
@@ -127,7 +116,7 @@ func compactedStore(t *testing.T, p *payments) string {
 	if err := errors.Join(awaitCompacted(l), l.Close()); err != nil {
 		t.Fatal(err)
 	}
-	return l.store.dir
+	return l.store.directory(), l.store.MergedTables()
 }
 
 func appendChangeSet(t *testing.T, m manifest, changes ...*pb.ManifestChange) manifest {
@@ -141,43 +130,39 @@ func appendChangeSet(t *testing.T, m manifest, changes ...*pb.ManifestChange) ma
 
 // loseTable makes a store what it would be if its compaction had not created a table. It returns
 // the manifest from before that compaction.
-func loseTable(t *testing.T, dir string, id uint64) (before manifest) {
-	m, err := readManifest(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	edited := m[:manifestHeadBytes]
-	for rest := m[manifestHeadBytes:]; len(rest) > 0; {
-		end := changeSetHeadBytes + binary.BigEndian.Uint32(rest)
-		var set pb.ManifestChangeSet
-		if err := proto.Unmarshal(rest[changeSetHeadBytes:end], &set); err != nil {
-			t.Fatal(err)
+func loseTable(t *testing.T, dir string, id uint64) (before []byte) {
+	m := readFile(t, filepath.Join(dir, manifestName))
+	// A change set has a length and a checksum. Its changes are short, and begin with the number.
+	number := binary.AppendUvarint([]byte{1 << 3}, id)
+	edited := slices.Clone(m[:8])
+	for rest := m[8:]; len(rest) > 0; {
+		end := 8 + binary.BigEndian.Uint32(rest)
+		var kept []byte
+		for set := rest[8:end]; len(set) > 0; set = set[2+set[1]:] {
+			if change := set[:2+set[1]]; bytes.HasPrefix(change[2:], number) {
+				before = slices.Clone(edited)
+			} else {
+				kept = append(kept, change...)
+			}
 		}
-		kept := slices.DeleteFunc(slices.Clone(set.Changes), func(c *pb.ManifestChange) bool {
-			return c.Id == id
-		})
-		if len(kept) < len(set.Changes) {
-			before = edited
-		}
-		edited, rest = appendChangeSet(t, edited, kept...), rest[end:]
+		edited = juno.AppendU32(juno.AppendU32(edited, uint32(len(kept))), crc(kept))
+		edited, rest = append(edited, kept...), rest[end:]
 	}
-	err = errors.Join(os.WriteFile(filepath.Join(dir, manifestName), edited, 0o600),
-		os.Remove(table.NewFilename(id, dir)), os.Remove(filepath.Join(dir, auditName)))
-	if err != nil {
-		t.Fatal(err)
+	writeFile(t, filepath.Join(dir, manifestName), edited)
+	err := errors.Join(os.Remove(filepath.Join(dir, fmt.Sprintf("%06d.sst", id))),
+		os.Remove(filepath.Join(dir, auditName)))
+	if err != nil || before == nil {
+		t.Fatalf("table %d: %v, or the manifest does not name it", id, err)
 	}
 	return before
 }
 
+func crc(b []byte) uint32 { return crc32.Checksum(b, crc32.MakeTable(crc32.Castagnoli)) }
+
 func TestLostTableAtStart(t *testing.T) {
 	t.Parallel()
 	p := newPayments()
-	whole := compactedStore(t, p)
-	m, err := readManifest(whole)
-	if err != nil {
-		t.Fatal(err)
-	}
-	outputs := m.changes(0).merged
+	whole, outputs := compactedStore(t, p)
 	if len(outputs) < 4 {
 		t.Fatalf("the compaction created %d tables, want several", len(outputs))
 	}
@@ -206,10 +191,10 @@ func TestLostTableAtStart(t *testing.T) {
 
 		// This one was killed between the commit and the audit.
 		o = copied()
-		s := &store{dir: o.Dir}
-		s.audit.audited = loseTable(t, o.Dir, id)
-		s.opened, _ = os.Stat(o.Dir)
-		s.saveAudit(len(outputs))
+		audited := loseTable(t, o.Dir, id)
+		r := juno.AppendU64([]byte{1}, uint64(len(audited)))
+		r = juno.AppendU32(juno.AppendU32(r, crc(audited)), uint32(len(outputs)))
+		writeFile(t, filepath.Join(o.Dir, auditName), juno.AppendU32(r, crc(r)))
 		refuse(o, "could not create 1 of its tables")
 	}
 
@@ -239,8 +224,8 @@ func TestSkippedTableWithShortenedLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	l.store.audit.doubt = doubt{unaudited: true, skippedTable: true}
-	if err := l.store.settleDoubt(&point, false); err != nil {
+	l.store.SuspectLoss()
+	if err := l.store.settleDoubt((*syncPoint)(&point), false); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(warned, "has lost a table") {
@@ -277,7 +262,8 @@ func TestElementsOfIncompleteStore(t *testing.T) {
 func TestDropPrefixOfSeveralLevels(t *testing.T) {
 	t.Parallel()
 	p := newPayments()
-	l := mustOpen(t, p.options(compactedStore(t, p)))
+	dir, _ := compactedStore(t, p)
+	l := mustOpen(t, p.options(dir))
 	if err := l.store.dropPrefixes([]byte{spaceResult}); err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 		sysfault.Phase("close")
 		err = errors.Join(err, l.Close())
 	}()
-	release := holdCompactions(l)
+	release := l.store.HoldCompactions()
 	sysfault.Phase("flush")
 	if err = p.payUntil(t, l, levelZeroTables); err == nil {
 		_, err = l.Checkpoint(t.Context()) // so that no sync point is being made meanwhile
@@ -59,7 +59,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	go func() { compacted <- awaitCompacted(l) }()
 	for done := false; !done; {
 		done = len(compacted) > 0
-		if !done && !l.store.audit.committing.Load() {
+		if !done && !l.store.Committing() {
 			<-time.After(2 * time.Millisecond) // the cores are for the moments around the commit
 			continue
 		}
@@ -72,7 +72,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	if err := <-compacted; err != nil {
 		return err
 	}
-	if l.store.audit.restores.Load() == 0 {
+	if l.store.Restores() == 0 {
 		return nil
 	}
 	return CopyTables(dir, dir+copySuffix)
@@ -88,7 +88,7 @@ func faultScenario(t *testing.T) *sysfault.Scenario {
 		t.Fatal(err)
 	}
 	crashed := t.TempDir()
-	copyDir(t, l.store.dir, crashed)
+	copyDir(t, l.store.directory(), crashed)
 	want := p.finish(t, l)
 	check := func(t *testing.T, dir string, o *sysfault.Outcome) {
 		if strings.Contains(o.Output, wrongMark) {

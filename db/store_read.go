@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
 )
 
 // get returns the newest version of key that is not above version, and that version. It returns
@@ -76,3 +78,6 @@ func (s *store) iterateBy(
 	}
 	return it, nil
 }
+
+// lastWritten returns the newest entry of which the store has any record.
+func (s *store) lastWritten() juno.Index { return indexOf(max(s.badger.MaxVersion(), 1)) }

@@ -45,11 +45,11 @@ func (p *pinnedTables) close() {
 func (s *store) restore(c *compaction, missing int) error {
 	loss := lostTables(missing)
 	if c.inputs == nil {
-		return damaged(s.dir, loss)
+		return s.damaged(loss)
 	}
 	after := s.pinTables()
 	if after == nil {
-		return damaged(s.dir, loss)
+		return s.damaged(loss)
 	}
 	defer after.close()
 	r := &restorer{s: s, loader: s.badger.NewKVLoader(writesPending)}
@@ -67,7 +67,7 @@ func (s *store) restore(c *compaction, missing int) error {
 		err = s.finishLoad(r.loader)
 	}
 	if err := cmp.Or(err, s.confirm(), s.log.err()); err != nil {
-		return damaged(s.dir, fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
+		return s.damaged(fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
 	}
 	if restored > 0 {
 		s.warn(fmt.Sprintf("%s: %v, and its %d records were restored; check the disk, and the "+

@@ -56,7 +56,7 @@ func TestFailedStoreIsNotUsedAgain(t *testing.T) {
 		if _, err := openStore(dir, 1<<20, nil, nil); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: open: got %v, want %v", name, err, ErrDamaged)
 		}
-		if CopyTables(dir, filepath.Join(t.TempDir(), "copy")) == nil {
+		if copyStore(dir, filepath.Join(t.TempDir(), "copy")) == nil {
 			t.Errorf("%s: the store is copied for a reader", name)
 		}
 	}

@@ -12,9 +12,6 @@ const (
 	// timeBlock is how many times of entries are one record. Times of neighbours are nearly equal,
 	// so a block takes little more than one byte per entry, and a look-up decodes one block.
 	timeBlock = 256
-	// LogBehind is how many entries before its last one a state may read from the log when it is
-	// opened, besides those that it lacks: the times of a block that is not full.
-	LogBehind = timeBlock - 1
 	// timeBlocksKept bounds the decoded blocks in memory, to 8 MiB.
 	timeBlocksKept = 4096
 )
@@ -38,8 +35,14 @@ type times struct {
 	kept   map[uint64][]juno.Millis // decoded full blocks
 }
 
+// newTimes returns the times of the blocks that a store has. add brings the others.
 func newTimes(s *store) *times {
 	return &times{store: s, kept: make(map[uint64][]juno.Millis)}
+}
+
+// with returns the times up to the entry head, and one time for all later entries.
+func (t *times) with(head juno.Index, pending juno.Millis) *times {
+	return &times{store: t.store, committed: t, head: head, pending: pending}
 }
 
 // add appends the times of the entries from first on and returns the blocks that they fill.
@@ -92,7 +95,7 @@ func (t *times) at(index juno.Index) (juno.Millis, error) {
 	if i := int(uint64(index) % timeBlock); i < len(block) {
 		return block[i], nil
 	}
-	return 0, damaged(t.store.dir, fmt.Errorf("no time of entry %d", index))
+	return 0, t.store.damaged(fmt.Errorf("no time of entry %d", index))
 }
 
 // block returns the times of a block; the last one may be short. Nobody changes the result.
@@ -112,7 +115,7 @@ func (t *times) block(number uint64) ([]juno.Millis, error) {
 		return nil, err
 	}
 	if block, err = parseTimes(value); err != nil {
-		return nil, damaged(t.store.dir, fmt.Errorf("times of block %d: %w", number, err))
+		return nil, t.store.damaged(fmt.Errorf("times of block %d: %w", number, err))
 	}
 	t.mu.Lock()
 	t.keep(number, block)

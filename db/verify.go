@@ -31,7 +31,7 @@ func (l *Ledger) Verify(
 ) (sql.Cursor[juno.Finding], error) {
 	var rows []juno.Finding
 	begun := false
-	return &cursor[juno.Finding]{ctx: ctx, next: func() (*juno.Finding, error) {
+	return cursorOf(ctx, func() (*juno.Finding, error) {
 		if !begun {
 			begun = true
 			var err error
@@ -45,7 +45,7 @@ func (l *Ledger) Verify(
 		row := rows[0]
 		rows = rows[1:]
 		return &row, nil
-	}}, nil
+	}), nil
 }
 
 // Audit carries a check out. It calls progress, which may be nil, with how many entries are done
@@ -159,7 +159,7 @@ func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
 		return fmt.Errorf("db: audit: %w", err)
 	}
 	if start > 0 {
-		o.State = pointView{l.store, start}
+		o.State = l.store.stateAt(start)
 	}
 	return nil
 }
@@ -169,6 +169,9 @@ type pointView struct {
 	store *store
 	at    juno.Index
 }
+
+// stateAt returns the state right after an entry. Only a sync point has session elements.
+func (s *store) stateAt(at juno.Index) pointView { return pointView{s, at} }
 
 // Get returns the value of an element.
 func (v pointView) Get(key []byte) ([]byte, error) {
@@ -196,7 +199,7 @@ func (l *Ledger) balancesAt(
 					return yield(k.Name, k.Currency, b.Amount)
 				}
 			}
-			failed = damaged(l.store.dir, fmt.Errorf("balance %.80q: %w", key, err))
+			failed = l.store.damaged(fmt.Errorf("balance %.80q: %w", key, err))
 			return false
 		})
 		if failed != nil {
@@ -217,7 +220,7 @@ func (l *Ledger) recorded(ctx context.Context, to juno.Index) ([]audit.RecordedS
 	for _, c := range points {
 		p, err := parsePoint(c.value)
 		if err != nil {
-			return nil, damaged(l.store.dir, err)
+			return nil, l.store.damaged(err)
 		}
 		all = append(all, audit.RecordedState{
 			Index: p.Pos.Index, Hash: p.StateHash,
@@ -355,7 +358,7 @@ func (l *Ledger) auditChain(
 			mu.Unlock()
 		}
 	}
-	for range auditWorkers(ctx) {
+	for range workersOf(ctx) {
 		group.Add(1)
 		go work()
 	}

@@ -164,7 +164,7 @@ func (v *view) fill(
 func (v *view) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index) error {
 	b, err := state.ParseBalance(value)
 	if err != nil {
-		return damaged(v.l.store.dir, fmt.Errorf("balance of %s: %w", row.Name, err))
+		return v.l.store.damaged(fmt.Errorf("balance of %s: %w", row.Name, err))
 	}
 	row.Balance, row.Version = b.Amount, b.Changes
 	if changed <= v.l.base {
@@ -266,7 +266,7 @@ func (j *accountJoin) take(found bool) (err error) {
 		return nil
 	}
 	if j.account, err = state.ParseAccount(j.accounts.value); err != nil {
-		return damaged(j.v.l.store.dir, fmt.Errorf("account %.80q: %w", j.name, err))
+		return j.v.l.store.damaged(fmt.Errorf("account %.80q: %w", j.name, err))
 	}
 	if j.scan.NoOwner {
 		j.account.Owner = ""
@@ -336,7 +336,7 @@ func (v *view) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
 	err := v.l.store.scan(prefix, v.at, func(key, value []byte, _ juno.Index) bool {
 		c, err := state.ParseCurrency(value)
 		if err != nil {
-			failed = damaged(v.l.store.dir, fmt.Errorf("currency %.80q: %w", key, err))
+			failed = v.l.store.damaged(fmt.Errorf("currency %.80q: %w", key, err))
 			return false
 		}
 		rows = append(rows, sql.CurrencyRow{

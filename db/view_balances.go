@@ -94,7 +94,7 @@ func (c *datedBalances) advance() error {
 	}
 	b, err := state.ParseBalance(c.stored.value)
 	if err != nil {
-		return damaged(c.v.l.store.dir, fmt.Errorf("balance %.80q: %w", c.stored.key, err))
+		return c.v.l.store.damaged(fmt.Errorf("balance %.80q: %w", c.stored.key, err))
 	}
 	account, currency, _ := bytes.Cut(c.stored.rest(), []byte{0})
 	c.head.account, c.head.amount = string(account), b.Amount
@@ -153,7 +153,7 @@ func (r *kindReader) of(name string) (journal.Kind, error) {
 	}
 	a, err := state.ParseAccount(w.value)
 	if err != nil {
-		return 0, damaged(r.v.l.store.dir, fmt.Errorf("account %.80q: %w", name, err))
+		return 0, r.v.l.store.damaged(fmt.Errorf("account %.80q: %w", name, err))
 	}
 	if b := a.Terms(); !bytes.Equal(b, r.terms) {
 		terms, err := r.v.termsOf(&a)

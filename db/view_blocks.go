@@ -24,7 +24,7 @@ func (v *view) blocksOf(table columns.Table, p *opPlan) (*blockRows, error) {
 	if v.l.columns == nil || p.found.count() <= 1 {
 		return nil, nil
 	}
-	size, entries := uint64(v.l.columns.entries), uint64(p.r.To-p.r.From)
+	size, entries := uint64(v.l.blockEntries), uint64(p.r.To-p.r.From)
 	wanted := p.found.count()
 	if p.r.RowsHint > 0 {
 		wanted = min(wanted, uint64(p.r.RowsHint))

@@ -36,9 +36,9 @@ type moduleVersion struct {
 
 // Contracts implements sql.Source. Modules are read again only after one has changed, and only
 // that one is checked again.
-func (l *Ledger) Contracts(ctx context.Context) (*sql.Contracts, error) {
+func (l *readable) Contracts(ctx context.Context) (*sql.Contracts, error) {
 	at := l.Applied()
-	if err := l.projector.await(ctx, at); err != nil {
+	if err := l.options.Await(ctx, at); err != nil {
 		return nil, err
 	}
 	m := &l.modules
@@ -158,7 +158,7 @@ func (v *view) Modules() (sql.Cursor[sql.ModuleRow], error) {
 func (v *view) moduleRow(key []byte, c change) (row sql.ModuleRow, err error) {
 	m, err := hopper.ParseModule(c.value)
 	if err != nil {
-		return row, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", key, err))
+		return row, v.l.store.damaged(fmt.Errorf("element %.80q: %w", key, err))
 	}
 	uses := make([]string, len(m.Uses))
 	for i, u := range m.Uses {
@@ -188,7 +188,7 @@ func (v *view) Functions() (sql.Cursor[sql.FunctionRow], error) {
 	return elementRows(v, state.KindModule, rows, func(w *walk) ([]sql.FunctionRow, error) {
 		m, err := hopper.ParseModule(w.value)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
+			return nil, v.l.store.damaged(fmt.Errorf("element %.80q: %w", w.key, err))
 		}
 		var rows []sql.FunctionRow
 		for _, f := range m.Functions() {
@@ -205,7 +205,7 @@ func (v *view) Guards() (sql.Cursor[sql.GuardRow], error) {
 	return elementRows(v, state.KindGuard, nil, func(w *walk) ([]sql.GuardRow, error) {
 		g, err := state.ParseGuard(w.value)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
+			return nil, v.l.store.damaged(fmt.Errorf("element %.80q: %w", w.key, err))
 		}
 		row := sql.GuardRow{Name: string(w.key[1:]), Guard: g.String(), SetIndex: w.changed}
 		return []sql.GuardRow{row}, nil
@@ -233,7 +233,7 @@ func (v *view) Records(scan sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
 			}
 			record, err := state.ParseRecord(w.value)
 			if err != nil {
-				return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
+				return nil, v.l.store.damaged(fmt.Errorf("element %.80q: %w", w.key, err))
 			}
 			if record == nil {
 				continue

@@ -102,7 +102,7 @@ func (v *view) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
 	make := func(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
 		did, err := e.effects()
 		if err != nil {
-			return nil, damaged(v.l.store.dir, err)
+			return nil, v.l.store.damaged(err)
 		}
 		var all []hopper.Change
 		if did != nil && e.command.Language != juno.LanguageJournal &&
@@ -186,7 +186,7 @@ func (v *view) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change
 		}
 		c, err := state.ItemChange(item, before, after)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", key, err))
+			return nil, v.l.store.damaged(fmt.Errorf("element %.80q: %w", key, err))
 		}
 		// The first pending entry of an account changes its element, and nothing that is shown.
 		if item.Kind != hopper.ItemAccount || formatItem(c.Before) != formatItem(c.After) {

@@ -222,7 +222,7 @@ func (v *view) logRows(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
 }
 
 // recoveredAt returns the index of the newest recovery up to an entry, 0 if there is none.
-func (l *Ledger) recoveredAt(index juno.Index) (at juno.Index) {
+func (l *readable) recoveredAt(index juno.Index) (at juno.Index) {
 	for i := range l.options.Genesis.Recoveries {
 		if head := l.options.Genesis.Recoveries[i].Change.Head.Index; head < index {
 			at = head + 1
@@ -233,7 +233,7 @@ func (l *Ledger) recoveredAt(index juno.Index) (at juno.Index) {
 
 // leader returns who proposed an entry, 0 if nobody did, or its membership is older than the
 // history.
-func (l *Ledger) leader(entry *juno.Entry) juno.NodeID {
+func (l *readable) leader(entry *juno.Entry) juno.NodeID {
 	t := entry.Term
 	if l.options.Leaderless || l.recoveredAt(entry.Index) == entry.Index {
 		return 0

@@ -112,7 +112,7 @@ func (c *heldRows) nextHeld() error {
 			continue
 		}
 		if c.held, err = journal.ParseHeld(value); err != nil {
-			return damaged(c.v.l.store.dir, fmt.Errorf("account %.80q: %w", of.account, err))
+			return c.v.l.store.damaged(fmt.Errorf("account %.80q: %w", of.account, err))
 		}
 		if c.held.Debits.Sign() != 0 || c.held.Credits.Sign() != 0 {
 			c.of = of

@@ -349,7 +349,7 @@ func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, erro
 		}
 		a, err := state.ParseAccount(value)
 		if err != nil {
-			return nil, damaged(c.v.l.store.dir, fmt.Errorf("account %.80q: %w", name, err))
+			return nil, c.v.l.store.damaged(fmt.Errorf("account %.80q: %w", name, err))
 		}
 		known.Account, known.from = &a, changed
 		c.accounts[strings.Clone(name)] = known
@@ -449,7 +449,7 @@ func (c *changeRows) fill(
 		err = fmt.Errorf("change %d follows change %d", row.Version, b.Changes)
 	}
 	if err != nil {
-		return damaged(c.v.l.store.dir, fmt.Errorf("balance of %s in %s before entry %d: %w",
+		return c.v.l.store.damaged(fmt.Errorf("balance of %s in %s before entry %d: %w",
 			row.Name, row.Currency, at.index, err))
 	}
 	row.Delta, err = row.Balance.Sub(b.Amount)

@@ -190,7 +190,7 @@ func (v *view) References(names books.Keys) (sql.Cursor[books.Reference], error)
 		}
 		ref, err := journal.ParseReference(w.value)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, fmt.Errorf("reference %.80q: %w", w.key, err))
+			return nil, v.l.store.damaged(fmt.Errorf("reference %.80q: %w", w.key, err))
 		}
 		reference, client, _ := bytes.Cut(w.key[1:], []byte{0})
 		row = books.Reference{

@@ -137,7 +137,7 @@ func (v *view) futureSums(scan *books.BalanceScan, at juno.Index) sql.Cursor[boo
 			}
 			switch {
 			case err != nil:
-				return nil, damaged(v.l.store.dir, fmt.Errorf("sums %.80q: %w", w.key, err))
+				return nil, v.l.store.damaged(fmt.Errorf("sums %.80q: %w", w.key, err))
 			case row.Account < scan.From:
 				w.skipTo(row.Date.String() + scan.From)
 			case scan.EndsBefore(row.Account):

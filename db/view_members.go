@@ -24,7 +24,7 @@ func (v *view) epochsAt() []epoch {
 }
 
 // MembershipAt returns the membership in force right after an entry. It must not be changed.
-func (l *Ledger) MembershipAt(index juno.Index) *juno.EpochConfig {
+func (l *readable) MembershipAt(index juno.Index) *juno.EpochConfig {
 	all := (&view{l: l, at: index}).epochsAt()
 	return all[len(all)-1].config
 }
@@ -66,7 +66,7 @@ func (v *view) memberKeys() ([]sql.KeyRow, error) {
 	for _, e := range v.epochsAt() {
 		ring, err := e.config.Keyring(v.l.cluster)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, err)
+			return nil, v.l.store.damaged(err)
 		}
 		before := current
 		current = make(map[juno.KeyID]int)

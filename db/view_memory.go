@@ -83,8 +83,8 @@ func (v *view) buffer() budget.Buffer { return budget.Buffer{Account: v.memory} 
 // resultBytes returns the length of the texts of a result.
 func resultBytes(r *juno.Result) int { return len(r.Program) + len(r.Value) + len(r.Message) }
 
-// auditWorkers returns how many cores an audit may use: for a client of a node, its share.
-func auditWorkers(ctx context.Context) int {
+// workersOf returns how many cores a statement or an audit may use: for a client of a node, its share.
+func workersOf(ctx context.Context) int {
 	if c := budget.ClientOf(ctx); c != nil {
 		return cap(c.Running)
 	}
@@ -103,7 +103,7 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 		return func() {}, nil
 	}
 	if !budget.Scarce() {
-		o.Workers, o.StateBytesMax = auditWorkers(ctx), debug.SetMemoryLimit(-1)/4
+		o.Workers, o.StateBytesMax = workersOf(ctx), debug.SetMemoryLimit(-1)/4
 		select {
 		case auditing <- struct{}{}:
 			return func() { <-auditing }, nil
@@ -113,7 +113,7 @@ func limitAudit(ctx context.Context, o *audit.Options) (release func(), err erro
 	}
 	account := budget.AccountOf(ctx)
 	var taken atomic.Int64
-	o.Workers, o.Reserve = auditWorkers(ctx), func(bytes int64) error {
+	o.Workers, o.Reserve = workersOf(ctx), func(bytes int64) error {
 		err := account.Take(bytes)
 		if err == nil {
 			taken.Add(bytes)

@@ -23,7 +23,7 @@ func (v *view) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending]
 		}
 		p, err := journal.ParsePending(w.value)
 		if err != nil {
-			return nil, damaged(v.l.store.dir, fmt.Errorf("element %.80q: %w", w.key, err))
+			return nil, v.l.store.damaged(fmt.Errorf("element %.80q: %w", w.key, err))
 		}
 		row = books.Pending{Pending: p}
 		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")

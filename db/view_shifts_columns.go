@@ -34,7 +34,7 @@ func (v *view) shiftsByColumn(
 			q.wanted = append(q.wanted, i)
 		}
 	}
-	workers := make([]unitSums, max(1, min(auditWorkers(v.ctx), len(q.wanted))))
+	workers := make([]unitSums, max(1, min(workersOf(v.ctx), len(q.wanted))))
 	var group sync.WaitGroup
 	for i := range workers {
 		w := &workers[i]

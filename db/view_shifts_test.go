@@ -15,20 +15,9 @@ import (
 // correctionsOf returns the corrections that are not zero, with so much of the index.
 func correctionsOf(t *testing.T, v *view, scan books.BalanceScan, indexBytes int) (all []string) {
 	t.Helper()
-	cut, err := v.committedBy(endOf(scan.Date))
+	all, err := v.Corrections(&scan, indexBytes)
 	if err != nil {
 		t.Fatal(err)
-	}
-	held := v.buffer()
-	defer held.Release()
-	shifts, err := v.shifts(&scan, cut, indexBytes, &held)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range shifts {
-		if c.amount.Sign() != 0 {
-			all = append(all, fmt.Sprint(c.account, " ", c.currency, " ", c.amount))
-		}
 	}
 	return all
 }
@@ -60,7 +49,7 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 		t.Helper()
 		found := 0
 		for range 25 {
-			v := l.newView(t.Context(), l.Applied()-juno.Index(d.Intn(2)*d.Intn(400)))
+			v := l.views.newView(t.Context(), l.Applied()-juno.Index(d.Intn(2)*d.Intn(400)))
 			date, _ := journal.ParseDate(d.day())
 			scan := books.BalanceScan{Date: date}
 			if d.Intn(3) == 0 {
@@ -69,7 +58,7 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 			want := correctionsOf(t, v, scan, math.MaxInt)
 			for _, indexBytes := range []int{0, 10_000} {
 				if got := correctionsOf(t, v, scan, indexBytes); !slices.Equal(got, want) {
-					t.Fatalf("%+v at %d after %d bytes:\n got %q\nwant %q", scan, v.at, indexBytes,
+					t.Fatalf("%+v at %d after %d bytes:\n got %q\nwant %q", scan, v.Index(), indexBytes,
 						got, want)
 				}
 			}
@@ -93,19 +82,18 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 func TestShiftsLeaveALongIndex(t *testing.T) {
 	d := randomBooks(1, 3*timeBlock)
 	l, _, _ := countedLedger(t, d.writer)
-	v := l.newView(t.Context(), l.Applied())
+	v := l.views.newView(t.Context(), l.Applied())
 	defer v.Close()
 	scan := books.BalanceScan{Date: journal.DateOf(d.genesis.Created)}
 	want := correctionsOf(t, v, scan, math.MaxInt)
 	key := juno.AppendU64(juno.AppendU64([]byte{spaceShift}, 2), 0)
-	if err := l.store.write([]record{{key, []byte{0xff}, version(v.at)}}); err != nil {
+	if err := l.store.write([]record{{key, []byte{0xff}, version(v.Index())}}); err != nil {
 		t.Fatal(err)
 	}
 	if got := correctionsOf(t, v, scan, 100); !slices.Equal(got, want) || len(got) == 0 {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	held := v.buffer()
-	if _, err := v.shifts(&scan, v.at, math.MaxInt, &held); err == nil {
+	if _, err := v.Corrections(&scan, math.MaxInt); err == nil {
 		t.Error("the whole index was read without an error")
 	}
 }

@@ -23,7 +23,7 @@ func (v *view) termsOf(a *state.Account) (*journal.Terms, error) {
 	}
 	terms, err := journal.ParseTerms(b)
 	if err != nil {
-		return nil, damaged(v.l.store.dir, fmt.Errorf("terms of an account: %w", err))
+		return nil, v.l.store.damaged(fmt.Errorf("terms of an account: %w", err))
 	}
 	return terms, nil
 }
@@ -78,7 +78,7 @@ func (v *view) unlimited(
 		return false, err
 	}
 	next := &juno.Entry{Index: at + 1, Time: t}
-	ok, err := v.apply().Unlimited(pointView{v.l.store, at}, next, a, currency)
+	ok, err := v.apply().Unlimited(v.l.store.stateAt(at), next, a, currency)
 	v.issuers[issuance{*by, currency}] = ok
 	return ok, err
 }
@@ -127,7 +127,7 @@ func (v *view) rulesAt(at juno.Index) (rules int64, since juno.Index, err error)
 	parsed, err := hopper.ParseValue(value)
 	n, ok := parsed.(hopper.Int)
 	if rules, _ = n.Int64(); err != nil || !ok {
-		return 0, 0, damaged(v.l.store.dir, fmt.Errorf("rules version %.20q", value))
+		return 0, 0, v.l.store.damaged(fmt.Errorf("rules version %.20q", value))
 	}
 	return rules, since, nil
 }
@@ -157,7 +157,7 @@ func (v *view) closedAt(at juno.Index) (through string, since juno.Index, err er
 	}
 	day, err := journal.ParseBooks(value)
 	if err != nil {
-		return "", 0, damaged(v.l.store.dir, err)
+		return "", 0, v.l.store.damaged(err)
 	}
 	return day.String(), since, nil
 }
@@ -171,7 +171,7 @@ func (v *view) aheadAt(at juno.Index) (row sql.SettingRow, err error) {
 	}
 	bound, err := journal.ParseQuota(value)
 	if err != nil {
-		return row, damaged(v.l.store.dir, err)
+		return row, v.l.store.damaged(err)
 	}
 	if bound.Limit != journal.NoQuota {
 		row.Value = journal.FormatLimit(bound.Limit)

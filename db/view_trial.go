@@ -143,7 +143,7 @@ func (v *view) execute(bytes int64, run func(*state.Machine, state.View) error) 
 	if err := v.memory.Take(bytes); err != nil {
 		return err
 	}
-	err := run(v.apply(), trialView{pointView{v.l.store, v.at}, v})
+	err := run(v.apply(), trialView{v.l.store.stateAt(v.at), v})
 	v.memory.Drop(bytes)
 	kept := int64(0)
 	for _, n := range v.loaded { // order: a sum

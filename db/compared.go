@@ -1,0 +1,91 @@
+package db
+
+import (
+	"context"
+	"math"
+	"path/filepath"
+
+	"juno"
+	"juno/db/internal/columns"
+)
+
+// CheckTables is the name of the finding of CompareWithReplay.
+const CheckTables = "tables"
+
+// compareCacheBytes is the cache of each ledger of a comparison.
+const compareCacheBytes = 32 << 20
+
+// CompareWithReplay compares the store in a directory with one that it rebuilds from the log: every
+// version of every element, the results, the times, the indexes, the sync points and the column
+// blocks. It works on copies in scratch, an empty directory, so the store may be open elsewhere.
+//
+// open is called after the store was copied, so that the log is not behind the copy. It returns
+// Genesis, Log, Base and FreeBytes. The replay goes to the entry head, or as far as the store does.
+//
+// The finding begins after entry 1 if the store has versions that the log cannot reproduce, because
+// it no longer has their entries. The Detail of one that is OK names what else could not be
+// confirmed. The error says that the comparison could not be carried out; with ErrBehind no query
+// would read the store, because opening the ledger rebuilds it.
+func CompareWithReplay(
+	ctx context.Context, dir, scratch string, head juno.Index, open func() (Options, error),
+) (f juno.Finding, err error) {
+	f = juno.Finding{Check: CheckTables, OK: true}
+	copies, err := copyViews(dir, scratch)
+	if err != nil {
+		return f, err
+	}
+	o, err := open()
+	if err != nil {
+		return f, err
+	}
+	o.CacheBytes, o.PointEvery = compareCacheBytes, math.MaxInt
+	o.noColumns, o.compared = true, true
+	err = runComparison(ctx, &compareOptions{
+		Dir: dir, Copies: copies, Replay: filepath.Join(scratch, "replay"), Head: head,
+		Shortened: o.Log.Start().Index > 0, LastIndex: o.Log.LastIndex,
+		Open: func(dir string) (replayer, error) {
+			o.Dir = dir
+			l, err := Open(o)
+			if err != nil {
+				return nil, err
+			}
+			return comparedLedger{l}, nil
+		},
+	}, &f)
+	return f, err
+}
+
+// comparedLedger implements compare.Ledger.
+type comparedLedger struct{ *Ledger }
+
+func (l comparedLedger) Store() *store     { return l.store }
+func (l comparedLedger) Base() juno.Index  { return l.base }
+func (l comparedLedger) Rows() columns.Log { return wholeLog{&columnBlocks{l: l.Ledger}} }
+
+func (l comparedLedger) Standing(ctx context.Context, upto juno.Index) (syncPoint, error) {
+	return l.projector.ask(ctx, request{upto: upto})
+}
+
+func (l comparedLedger) Sessions() map[string][]byte {
+	all := make(map[string][]byte, len(l.sessions))
+	for key, s := range l.sessions {
+		all[key] = s.value
+	}
+	return all
+}
+
+// Discard also closes the store of a ledger that has failed, which Close leaves open.
+func (l comparedLedger) Discard() error {
+	if l.Close() != nil && l.failure.Load() != nil {
+		return l.store.close()
+	}
+	return nil
+}
+
+// wholeLog is the log of a ledger that is replayed as far as necessary before its entries are read.
+type wholeLog struct{ *columnBlocks }
+
+// Bounds implements columns.Log.
+func (w wholeLog) Bounds() (first, end juno.Index) {
+	return w.l.FirstEntry(), w.l.options.Log.LastIndex() + 1
+}
