@@ -67,7 +67,7 @@ RACE = cluster cluster/stream cluster/wire cluster/rpc internal/submit server db
 # The tests of these mostly compute, ten times slower under the race detector. The mode quick runs
 # only those that use them from several goroutines.
 RACE_strict = $(RACE_SOME) cluster/tls snapshot db/sql wal
-RACE_SOME = client gateway db db/internal/history
+RACE_SOME = client gateway db db/internal/history db/internal/store
 RACE_TESTS = Beside|UnderWrites|CheckpointWaits|Compaction|DropPrefix|SharedKey|NumbersOf|ReadEndsWith|AtOnce|ManyFollow
 # Not instrumented: SQLite's engine, whose memory is outside Go's heap, where the race detector
 # sees nothing, and field arithmetic on local variables.

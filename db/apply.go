@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/state"
 	"juno/internal/journal"
 )
@@ -108,9 +109,9 @@ func (l *Ledger) apply(e *juno.Entry) (juno.Result, error) {
 		}
 	}
 	if fx.Annotated(e.Time) {
-		l.views.noteAnnotated(e.Index)
-		if all := l.batch.annotated; len(all) == 0 || all[len(all)-1] != blockOf(e.Index) {
-			l.batch.annotated = append(all, blockOf(e.Index))
+		l.views.NoteAnnotated(e.Index)
+		if all := l.batch.annotated; len(all) == 0 || all[len(all)-1] != store.BlockOf(e.Index) {
+			l.batch.annotated = append(all, store.BlockOf(e.Index))
 		}
 	}
 	l.batch.entry(e, &result)
@@ -145,12 +146,12 @@ func (l *Ledger) applySession(w *state.Write, index juno.Index) error {
 func (l *Ledger) notice(w *state.Write, index juno.Index) error {
 	switch state.KindOf(w.Key) {
 	case state.KindKey, state.KindConfig:
-		return l.views.noteExecuted(w, index)
+		return l.views.NoteExecuted(w, index)
 	case journal.PendingKind:
 		if isQueued(w.Key) {
 			l.queued = index
 		}
-		return l.views.noteExecuted(w, index)
+		return l.views.NoteExecuted(w, index)
 	case journal.BooksKind:
 		return cmp.Or(l.noticeQuota(w.Key, w.After), l.noticeScope(w.Key, w.After))
 	}
@@ -171,7 +172,7 @@ func (l *Ledger) hand() error {
 	l.columns.publish(b)
 	if !b.partial {
 		progress := bytes.Clone(l.sessions[string(state.ProgressKey())].value)
-		l.views.publish(b.last, b.time, progress)
+		l.views.Publish(b.last, b.time, progress)
 	}
 	l.batch = l.projector.free()
 	if err := l.projector.hand(b); err != nil {
@@ -263,7 +264,7 @@ func (v *liveView) Get(key []byte) ([]byte, error) {
 		return b[start:len(b):len(b)], nil
 	}
 	// What is not in the cache is projected. The store may hold later versions, of before a crash.
-	value, _, err := v.store.element(key, v.executed)
+	value, _, err := v.store.Element(key, v.executed)
 	if value != nil && cache == v.cache {
 		v.prefetcher.misses++
 	}
@@ -285,7 +286,7 @@ func (v *liveView) Scan(prefix, from []byte, yield func(key, value []byte) bool)
 	l := (*Ledger)(v)
 	at := v.executed
 	if isQueued(prefix) && l.queued <= l.projector.projected() {
-		return l.store.scanFrom(prefix, from, at, yield) // a backlog of deadlines need not wait
+		return l.store.ScanFrom(prefix, from, at, yield) // a backlog of deadlines need not wait
 	}
 	if err := l.hand(); err != nil {
 		return err
@@ -293,7 +294,7 @@ func (v *liveView) Scan(prefix, from []byte, yield func(key, value []byte) bool)
 	if err := l.projector.await(context.Background(), at); err != nil {
 		return err
 	}
-	return l.store.scanFrom(prefix, from, at, yield)
+	return l.store.ScanFrom(prefix, from, at, yield)
 }
 
 // scanSessions serves state.LoadPrefix.

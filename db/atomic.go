@@ -6,15 +6,8 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/db/internal/store"
 )
-
-// The commands of an atomic batch are executed and stored one by one, as others are. No reader
-// sees a part of them, because the ledger publishes no position inside such a batch, and reads the
-// end of the batch for an index inside it.
-
-func appendAtomicKey(b []byte, last juno.Index) []byte {
-	return juno.AppendU64(append(b, spaceAtomic), uint64(last))
-}
 
 // inAtomic reports whether commands of an atomic batch are still to be executed.
 func (l *Ledger) inAtomic() bool { return l.executed < l.atomicEnd }
@@ -38,9 +31,8 @@ func (l *Ledger) decide(entries []juno.Entry) error {
 	}
 	l.atomicEnd = last
 	l.anyAtomic.Store(true)
-	l.batch.others = append(l.batch.others, record{
-		appendAtomicKey(nil, last), juno.AppendU64(nil, uint64(head.Index)), version(head.Index),
-	})
+	key, value := store.AppendAtomicKey(nil, last), juno.AppendU64(nil, uint64(head.Index))
+	l.batch.others = append(l.batch.others, store.RecordAt(key, value, head.Index))
 	return nil
 }
 
@@ -75,25 +67,9 @@ func (l *Ledger) whole(ctx context.Context, at juno.Index) (juno.Index, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return 0, err
 	}
-	head, last, err := l.store.atomicBatch(at, l.projector.projected())
+	head, last, err := l.store.AtomicBatch(at, l.projector.projected())
 	if head < at && at < last {
 		return last, nil
 	}
 	return at, err
-}
-
-// atomicBatch returns the first atomic batch that ends at or after an entry, among those whose head
-// is at or before upto; zeros if there is none.
-func (s *store) atomicBatch(from, upto juno.Index) (head, last juno.Index, err error) {
-	w := s.newWalk([]byte{spaceAtomic}, upto)
-	defer w.close()
-	if ok, err := w.seek(appendAtomicKey(nil, from)); err != nil || !ok {
-		return 0, 0, err
-	}
-	key, value := juno.NewDecoder(w.key[1:]), juno.NewDecoder(w.value)
-	head, last = juno.Index(value.U64()), juno.Index(key.U64())
-	if err := cmp.Or(key.Done(), value.Done()); err != nil {
-		return 0, 0, s.damaged(fmt.Errorf("atomic batch %.80q: %w", w.key, err))
-	}
-	return head, last, nil
 }

@@ -29,13 +29,13 @@ func (l *Ledger) Balance(
 	if err := l.projector.await(ctx, at); err != nil {
 		return juno.Amount{}, err
 	}
-	value, _, err := l.store.element(state.AppendBalanceKey(nil, account, currency), at)
+	value, _, err := l.store.Element(state.AppendBalanceKey(nil, account, currency), at)
 	if err != nil || value == nil {
 		return juno.Amount{}, err
 	}
 	b, err := state.ParseBalance(value)
 	if err != nil {
-		return juno.Amount{}, l.store.damaged(fmt.Errorf("balance of %s: %w", account, err))
+		return juno.Amount{}, l.store.Damaged(fmt.Errorf("balance of %s: %w", account, err))
 	}
 	return b.Amount, nil
 }

@@ -8,12 +8,14 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
 )
 
 // accountRows returns the rows of a scan as texts.
-func accountRows(t *testing.T, v *view, scan sql.AccountScan) (all []string) {
+func accountRows(t *testing.T, v *views.View, scan sql.AccountScan) (all []string) {
 	c, err := v.Accounts(scan)
 	if err != nil {
 		t.Error(err)
@@ -37,9 +39,10 @@ func checkCached(t *testing.T, l *Ledger, at juno.Index, scan sql.AccountScan) [
 	if err := l.projector.await(t.Context(), at); err != nil {
 		t.Error(err)
 	}
-	uncached := newReadable(l.store, l.times, &identity{}, viewOptions{}) // not loaded: no cache
-	got := accountRows(t, l.views.newView(t.Context(), at), scan)
-	if want := accountRows(t, uncached.newView(t.Context(), at), scan); !slices.Equal(got, want) {
+	// It is not loaded, so it has no cache.
+	uncached := views.New(l.store, l.times, &store.Identity{}, views.Options{})
+	got := accountRows(t, l.views.NewView(t.Context(), at), scan)
+	if want := accountRows(t, uncached.NewView(t.Context(), at), scan); !slices.Equal(got, want) {
 		t.Errorf("%s %s at %d: got %q, want %q", scan.Name, scan.Currency, at, got, want)
 	}
 	return got

@@ -2,6 +2,7 @@ package db
 
 import (
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -26,10 +27,10 @@ type batch struct {
 	bytes       int         // of the writes and results
 	gas         uint64      // of the results
 
-	writes  []state.Write // of elements that are no session elements, in order
-	indexes []juno.Index  // of the entry of each write
-	others  []record      // results, request anchors
-	times   []juno.Millis // one per entry
+	writes  []state.Write  // of elements that are no session elements, in order
+	indexes []juno.Index   // of the entry of each write
+	others  []store.Record // results, request anchors
+	times   []juno.Millis  // one per entry
 
 	annotated []uint64 // the blocks with entries for the indexes, ascending
 
@@ -78,9 +79,6 @@ func (b *batch) write(w *state.Write, index juno.Index) {
 	b.indexes = append(b.indexes, index)
 }
 
-// accepted is the result that is not stored.
-var accepted = juno.Result{Status: juno.StatusOK}
-
 // entry ends the effects of an entry.
 func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	if len(b.times) == 0 {
@@ -88,9 +86,9 @@ func (b *batch) entry(e *juno.Entry, r *juno.Result) {
 	}
 	b.last, b.time = e.Index, e.Time
 	b.times = append(b.times, e.Time)
-	if *r != accepted {
-		key, value := appendResultKey(nil, e.Index), appendResult(nil, r)
-		b.others = append(b.others, record{key, value, version(e.Index)})
+	if *r != store.Accepted {
+		key, value := store.AppendResultKey(nil, e.Index), store.AppendResult(nil, r)
+		b.others = append(b.others, store.RecordAt(key, value, e.Index))
 		b.bytes, b.gas = b.bytes+len(value), b.gas+r.Gas
 	}
 }

@@ -183,7 +183,7 @@ func benchmarkAsOf(b *testing.B, l *Ledger, pairs *randomPairs) {
 		at := juno.Index(pairs.next()%uint64(l.Applied())) + 1
 		begun := time.Now()
 		key := state.AppendBalanceKey(nil, fmt.Sprintf("a%d", account), state.DefaultCurrency)
-		if _, _, err := l.store.element(key, at); err != nil {
+		if _, _, err := l.store.Element(key, at); err != nil {
 			b.Fatal(err)
 		}
 		took[i] = time.Since(begun)

@@ -7,12 +7,13 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/store"
 	"juno/vfs"
 )
 
 // columnsRoomBytes must be free on the disk for a block to be written, so that the store keeps the
 // space that it needs.
-const columnsRoomBytes = roomBytes + 64<<20
+const columnsRoomBytes = store.RoomBytes + 64<<20
 
 // columnBlocks builds the column blocks of a ledger behind the projector, in a goroutine of its
 // own. Nothing that goes wrong here stops the ledger: queries read the log instead.
@@ -50,7 +51,7 @@ func (l *Ledger) startColumns() {
 	c.due.Store(uint64(l.base + c.entries))
 	c.projected(l.Applied())
 	l.columns = c
-	l.views.useColumns(c, c.entries)
+	l.views.UseColumns(c, c.entries)
 	go c.run(ctx)
 }
 
@@ -99,7 +100,7 @@ func (c *columnBlocks) writable() error {
 			return fmt.Errorf("%w: %d MiB free", ErrFull, free>>20)
 		}
 	}
-	return c.l.store.checkPath()
+	return c.l.store.CheckPath()
 }
 
 // Bounds implements columns.Log.
@@ -112,5 +113,5 @@ func (c *columnBlocks) Pos(index juno.Index) (juno.Pos, error) { return c.l.opti
 
 // Read implements columns.Log.
 func (c *columnBlocks) Read(ctx context.Context, b *columns.Builder, to juno.Index) error {
-	return c.l.views.addRows(ctx, b, to)
+	return c.l.views.AddRows(ctx, b, to)
 }

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/views"
 	"juno/db/state"
 	"juno/internal/effects"
 )
@@ -116,7 +117,7 @@ func (c *columnBlocks) Follow(ctx context.Context, b *columns.Builder, to juno.I
 			err = c.Read(ctx, b, min(to, m.from))
 		case !m.add(b, &s, min(to, m.to)):
 			// Where there is one journal entry or program there are mostly more.
-			err = c.Read(ctx, b, min(to, b.Next()+readEntries))
+			err = c.Read(ctx, b, min(to, b.Next()+views.ReadEntries))
 		}
 	}
 	return err

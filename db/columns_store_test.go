@@ -12,6 +12,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/effects"
 	sqlquery "juno/internal/query"
@@ -192,7 +193,7 @@ func TestFeedIsBounded(t *testing.T) {
 		w.command(juno.LanguageHoplite, text)
 	}
 	for entries := range slices.Chunk(w.log.entries[l.Applied():], perBatch) {
-		if r := mustApply(t, l, entries...); r[0] != accepted {
+		if r := mustApply(t, l, entries...); r[0] != store.Accepted {
 			t.Fatal(r[0])
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/journal"
@@ -59,18 +60,20 @@ func (w *writer) smallBlocks(dir string, entries int) Options {
 }
 
 // logView returns a view that reads no block.
-func logView(t *testing.T, l *Ledger, at juno.Index) *view {
+func logView(t *testing.T, l *Ledger, at juno.Index) *views.View {
 	t.Helper()
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	v := l.views.newView(t.Context(), at)
+	v := l.views.NewView(t.Context(), at)
 	v.UseLog()
 	return v
 }
 
 // scanned returns the rows of a scan by column as texts, and checks them against the summaries.
-func scanned(t *testing.T, v *view, table columns.Table, from, to juno.Index) (rows []string) {
+func scanned(
+	t *testing.T, v *views.View, table columns.Table, from, to juno.Index,
+) (rows []string) {
 	t.Helper()
 	scan, err := v.Columns(table, from, to)
 	if scan == nil {
@@ -119,7 +122,7 @@ func dateNumber(text string) uint32 {
 // checkColumns compares the scans by column of a range with the rows of the log.
 func checkColumns(t *testing.T, l *Ledger, at juno.Index, r sql.Range) {
 	t.Helper()
-	log, v := logView(t, l, at), l.views.newView(t.Context(), at)
+	log, v := logView(t, l, at), l.views.NewView(t.Context(), at)
 	var want []string
 	transfers, err := log.Transfers(sql.TransferScan{Range: r})
 	for _, r := range all(t, transfers, err) {
@@ -146,7 +149,7 @@ func checkAllColumns(t *testing.T, l *Ledger) {
 // checkCursors compares a random scan of each table with the same of the log.
 func checkCursors(t *testing.T, l *Ledger, at juno.Index, r sql.Range, rng *rand.Rand) {
 	t.Helper()
-	log, v := logView(t, l, at), l.views.newView(t.Context(), at)
+	log, v := logView(t, l, at), l.views.NewView(t.Context(), at)
 	sometimes := func(texts ...string) string {
 		if rng.Intn(4) > 0 {
 			return ""

@@ -11,6 +11,8 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/state"
 )
 
@@ -49,15 +51,15 @@ func compared(t *testing.T, o Options) juno.Finding {
 }
 
 // forgedCopy returns the options of a copy of a closed store, with one more record.
-func forgedCopy(t *testing.T, o Options, r record) (Options, *store) {
+func forgedCopy(t *testing.T, o Options, r store.Record) (Options, *store.Store) {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "state")
 	if err := CopyTables(o.Dir, to); err != nil {
 		t.Fatal(err)
 	}
-	s, err := openStore(to, o.memTableBytes, nil, nil)
+	s, err := store.Open(to, o.memTableBytes, nil, nil)
 	if err == nil {
-		err = s.write([]record{r})
+		err = s.Write([]store.Record{r})
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -79,53 +81,57 @@ func TestCompareWithReplay(t *testing.T) {
 	if f := compared(t, o); !f.OK || f.From != 1 || f.To != last+1 || f.Items < 2000 {
 		t.Fatalf("an open store: %+v", f)
 	}
-	forgeries := map[string]record{
-		"an added tag":   {juno.AppendU64(appendTagValuePrefix(nil, "k", "v"), 0), []byte{7}, 256},
-		"an added date":  {juno.AppendU64([]byte{spaceDate}, 0), []byte{7, 1, 0}, 256},
-		"a refusal":      {appendResultKey(nil, last), []byte{1}, version(last)},
-		"a later record": {appendResultKey(nil, last+1), []byte{1}, version(last + 1)},
+	forgeries := map[string]store.Record{
+		"an added tag": store.RecordAt(juno.AppendU64(views.AppendTagValuePrefix(nil, "k", "v"),
+			0), []byte{7}, 255),
+		"an added date": store.RecordAt(juno.AppendU64([]byte{store.SpaceDate}, 0),
+			[]byte{7, 1, 0}, 255),
+		"a refusal":      store.RecordAt(store.AppendResultKey(nil, last), []byte{1}, last),
+		"a later record": store.RecordAt(store.AppendResultKey(nil, last+1), []byte{1}, last+1),
 	}
-	var message record
-	all := l.store.newChanges(nil)
-	for all.next() { // the oldest change of each space remains
-		if space := all.key[0]; !slices.Contains([]byte{spaceIndexed, spaceReach}, space) {
-			value := slices.Clone(all.value)
+	var message store.Record
+	all := l.store.NewChanges(nil)
+	for all.Next() { // the oldest change of each space remains
+		if space := all.Key[0]; !slices.Contains([]byte{store.SpaceIndexed, store.SpaceReach},
+			space) {
+			value := slices.Clone(all.Value)
 			value[len(value)-1] ^= 1
-			if space == spaceResult {
-				value = appendResult(nil, &juno.Result{Status: juno.StatusOK, Value: "forged"})
-				if r := readResult(juno.NewDecoder(all.value)); r.Status != juno.StatusOK {
+			if space == store.SpaceResult {
+				value = store.AppendResult(nil,
+					&juno.Result{Status: juno.StatusOK, Value: "forged"})
+				if r := store.ReadResult(juno.NewDecoder(all.Value)); r.Status != juno.StatusOK {
 					r.Message = "as an earlier release said"
-					message = record{all.key, appendResult(nil, &r), version(all.index)}
+					message = store.RecordAt(all.Key, store.AppendResult(nil, &r), all.Index)
 				}
 			}
-			forgeries["space "+string(space)] = record{all.key, value, version(all.index)}
+			forgeries["space "+string(space)] = store.RecordAt(all.Key, value, all.Index)
 		}
 	}
-	all.close()
+	all.Close()
 	for _, space := range []byte{history.SpaceLinks, history.SpacePages, history.SpaceUnsealed} {
 		n := 0
-		err := l.store.scan([]byte{space}, last, func(key, value []byte, at juno.Index) bool {
+		err := l.store.Scan([]byte{space}, last, func(key, value []byte, at juno.Index) bool {
 			value = slices.Clone(value)
 			value[len(value)-1] ^= 1
 			name := "space " + string(space)
 			if n++; space == history.SpacePages { // a root, an index block and a page
 				name += fmt.Sprint(min(key[len(key)-2], 1), min(key[len(key)-1], 1))
 			}
-			forgeries[name] = record{slices.Clone(key), value, version(at)}
+			forgeries[name] = store.RecordAt(slices.Clone(key), value, at)
 			return true
 		})
 		if err != nil || n == 0 {
 			t.Fatalf("%d records under %c, %v", n, space, err)
 		}
 	}
-	if err := l.Close(); err != nil || all.err != nil || len(forgeries) < 15 {
-		t.Fatal(err, all.err, len(forgeries))
+	if err := l.Close(); err != nil || all.Err != nil || len(forgeries) < 15 {
+		t.Fatal(err, all.Err, len(forgeries))
 	}
 	if f := compared(t, o); !f.OK {
 		t.Fatalf("a closed store: %+v", f)
 	}
 	older, s := forgedCopy(t, o, message)
-	if err := s.close(); err != nil {
+	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
 	if f := compared(t, older); !f.OK || !strings.Contains(f.Detail, "messages of 1 refusals") {
@@ -136,7 +142,7 @@ func TestCompareWithReplay(t *testing.T) {
 		if name == "space a" && compared(t, forged).OK {
 			t.Errorf("%s, in a memtable file: not found", name)
 		}
-		if err := s.close(); err != nil {
+		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
 		if compared(t, forged).OK {
@@ -164,7 +170,7 @@ func TestCompareAfterDroppedEntries(t *testing.T) {
 			Key: slices.Clone(e.Key), Value: slices.Clone(e.Value),
 		})
 	}
-	for range 2 * timeBlock {
+	for range 2 * store.TimeBlock {
 		mustApply(t, l, w.transfer("payer", "payee", 2))
 	}
 	if err := l.Close(); err != nil {
@@ -179,15 +185,16 @@ func TestCompareAfterDroppedEntries(t *testing.T) {
 			}
 		}}, nil
 	}
-	if f := compared(t, o); !f.OK || f.From != blockStart(blockOf(cut)+1) {
+	if f := compared(t, o); !f.OK || f.From != store.BlockStart(store.BlockOf(cut)+1) {
 		t.Fatalf("%+v; the snapshot is of entry %d", f, cut)
 	}
-	for name, r := range map[string]record{
-		"an element of the snapshot": {elements[0].Key, []byte{1}, version(cut)},
-		"an old version of a result": {appendResultKey(nil, cut+5), []byte{1}, version(3)},
+	for name, r := range map[string]store.Record{
+		"an element of the snapshot": store.RecordAt(elements[0].Key, []byte{1}, cut),
+		"an old version of a result": store.RecordAt(store.AppendResultKey(nil, cut+5), []byte{1},
+			3),
 	} {
 		forged, s := forgedCopy(t, o, r)
-		if err := s.close(); err != nil || compared(t, forged).OK {
+		if err := s.Close(); err != nil || compared(t, forged).OK {
 			t.Errorf("%s: not found, %v", name, err)
 		}
 	}

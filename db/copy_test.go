@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 )
 
 // A store is copied while it is written, tables are merged and removed. Whatever moment the copy
@@ -112,7 +113,7 @@ func TestOnlyFilesAreTables(t *testing.T) {
 	writeFile(t, outside, []byte("of somebody else"))
 	sound := o.Dir
 	for _, name := range []string{
-		manifestName, startsName, "DISCARD", "KEYREGISTRY",
+		store.ManifestName, store.StartsName, "DISCARD", "KEYREGISTRY",
 		"000001.sst", "000001.vlog", "00001.mem",
 	} {
 		for what, put := range map[string]func(string) error{

@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -21,65 +22,6 @@ type Base struct {
 	Elements iter.Seq2[state.Element, error]
 }
 
-// Versions of a store. An older one is migrated when it is opened (migrate.go), and older programs
-// refuse it from then on.
-const (
-	identityVersionFirst = 1
-	identityVersion      = 4
-	// identityVersionFenced has the layout of version 4. See Ledger.fence.
-	identityVersionFenced = 5
-)
-
-// identity says what ledger a store is of. Bytes: version (1), cluster (32), base position (40).
-type identity struct {
-	version byte
-	cluster juno.ClusterID
-	base    juno.Pos
-}
-
-func appendIdentity(b []byte, id *identity) []byte {
-	return juno.AppendPos(append(append(b, id.version), id.cluster[:]...), id.base)
-}
-
-// identity returns what the store is of, nil if it is empty.
-func (s *store) identity() (*identity, error) {
-	value, _, err := s.get(keyIdentity, 1)
-	if err != nil || value == nil {
-		return nil, err
-	}
-	d := juno.NewDecoder(value)
-	id := &identity{version: d.U8()}
-	if id.version > identityVersionFenced {
-		return nil, fmt.Errorf("%w: %s has version %d, this program knows %d to %d", ErrVersion,
-			s.dir, id.version, identityVersionFirst, identityVersionFenced)
-	}
-	id.cluster, id.base = d.Hash(), d.Pos()
-	if id.version < identityVersionFirst {
-		d.Fail("store of version %d", id.version)
-	}
-	if err := d.Done(); err != nil {
-		return nil, s.damaged(err)
-	}
-	return id, nil
-}
-
-// upgrade makes a store of an older version one of the newest. It is durable before anything is
-// written in the newer form. A crash before leaves the older version, which is as good. Badger may
-// show the older record again, after it has merged tables: then this is done again, and only an
-// older program would be misled that is used on the store after that.
-func (s *store) upgrade(held *identity) error { return s.raise(held, identityVersion) }
-
-func (s *store) raise(held *identity, version byte) error {
-	if held.version >= version {
-		return nil
-	}
-	held.version = version
-	if err := s.write([]record{{keyIdentity, appendIdentity(nil, held), 1}}); err != nil {
-		return err
-	}
-	return s.sync()
-}
-
 // fence makes earlier releases refuse the store of a ledger under juno.RulesAtomic. They would take
 // it for damaged and delete it, with the history that a shortened log cannot give back.
 func (l *Ledger) fence() error {
@@ -87,11 +29,11 @@ func (l *Ledger) fence() error {
 	if err != nil || rules < juno.RulesAtomic {
 		return err
 	}
-	held, err := l.store.identity()
+	held, err := l.store.Identity()
 	if err != nil {
 		return err
 	}
-	return l.store.raise(held, identityVersionFenced)
+	return l.store.Raise(held, store.IdentityVersionFenced)
 }
 
 // createRecords is how many elements are written at a time.
@@ -99,70 +41,58 @@ const createRecords = 16 << 10
 
 // create fills an empty store with the state that the log begins with. A crash in between leaves
 // no sync point, and Open begins again with an empty store.
-func create(s *store, o *Options, cluster juno.ClusterID) (*identity, syncPoint, error) {
+func create(
+	s *store.Store, o *Options, cluster juno.ClusterID,
+) (*store.Identity, store.Point, error) {
 	base, err := beginning(o)
 	if err != nil {
-		return nil, syncPoint{}, err
+		return nil, store.Point{}, err
 	}
-	at := version(base.Pos.Index)
+	at := base.Pos.Index
 	hash := &state.SetHash{}
-	balances := s.firstBalances(o.layout, base.Pos.Index)
+	balances := s.FirstBalances(o.layout, base.Pos.Index)
 	var progress *state.Progress
-	var records []record
+	var records []store.Record
 	var before []byte
 	size := 0
 	for e, err := range base.Elements {
 		if err != nil {
-			return nil, syncPoint{}, fmt.Errorf("%w: %w", ErrBase, err)
+			return nil, store.Point{}, fmt.Errorf("%w: %w", ErrBase, err)
 		}
 		if string(before) >= string(e.Key) {
-			return nil, syncPoint{}, fmt.Errorf("%w: element %.80q after %.80q", ErrBase, e.Key, before)
+			return nil, store.Point{}, fmt.Errorf("%w: element %.80q after %.80q", ErrBase, e.Key,
+				before)
 		}
 		if progress, err = checkElement(&e, progress); err != nil {
-			return nil, syncPoint{}, fmt.Errorf("%w: %w", ErrBase, err)
+			return nil, store.Point{}, fmt.Errorf("%w: %w", ErrBase, err)
 		}
 		before = append(before[:0], e.Key...)
 		hash.Add(e.Key, e.Value)
-		if isBalance(e.Key) {
+		if store.IsBalance(e.Key) {
 			c := history.Change{Key: e.Key, Index: base.Pos.Index, Value: e.Value}
 			if err := balances.Add(c); err != nil {
-				return nil, syncPoint{}, err
+				return nil, store.Point{}, err
 			}
 			continue
 		}
-		records = append(records, record{slices.Clone(e.Key), slices.Clone(e.Value), at})
+		records = append(records, store.RecordAt(slices.Clone(e.Key), slices.Clone(e.Value), at))
 		if size += len(e.Value); len(records) == createRecords || size >= gatherBytes {
-			if err := s.write(records); err != nil {
-				return nil, syncPoint{}, err
+			if err := s.Write(records); err != nil {
+				return nil, store.Point{}, err
 			}
 			clear(records)
 			records, size = records[:0], 0
 		}
 	}
 	if err := checkBase(base, progress, hash); err != nil {
-		return nil, syncPoint{}, err
+		return nil, store.Point{}, err
 	}
-	records = append(records, record{keyLanes, hash.AppendBytes(nil), at})
-	if err := errors.Join(s.write(records), balances.Finish()); err != nil {
-		return nil, syncPoint{}, err
+	records = append(records, store.RecordAt(store.KeyLanes, hash.AppendBytes(nil), at))
+	if err := errors.Join(s.Write(records), balances.Finish()); err != nil {
+		return nil, store.Point{}, err
 	}
-	id := &identity{identityVersion, cluster, base.Pos}
-	return s.settle(id, syncPoint{base.Pos, progress.Time, hash.Hash()})
-}
-
-// settle ends a creation: the identity and the first sync point appear when all else is durable.
-func (s *store) settle(id *identity, point syncPoint) (*identity, syncPoint, error) {
-	err := s.sync()
-	if err == nil {
-		err = s.write([]record{{keyIdentity, appendIdentity(nil, id), 1}})
-	}
-	if err == nil {
-		err = s.write([]record{{keyPoint, appendPoint(nil, &point), version(point.Pos.Index)}})
-	}
-	if err == nil {
-		err = s.sync()
-	}
-	return id, point, err
+	id := &store.Identity{Version: store.IdentityVersion, Cluster: cluster, Base: base.Pos}
+	return s.Settle(id, store.Point{Pos: base.Pos, Time: progress.Time, StateHash: hash.Hash()})
 }
 
 // beginning returns the state that the log begins with.

@@ -51,7 +51,7 @@ func TestFullDiskStopsTheLedger(t *testing.T) {
 	}
 	// The next process finds what a crash leaves. This one still holds the lock.
 	o.Dir = t.TempDir()
-	copyDir(t, l.store.directory(), o.Dir)
+	copyDir(t, l.store.Dir(), o.Dir)
 	free.Store(1 << 40)
 	again := mustOpen(t, o)
 	if err := again.Replay(t.Context(), 200, nil); err != nil {
@@ -76,10 +76,10 @@ func TestCloseWithoutRoom(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := os.RemoveAll(l.store.directory()); err != nil {
+	if err := os.RemoveAll(l.store.Dir()); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.Close(); err == nil || !strings.Contains(err.Error(), l.store.directory()) {
+	if err := l.Close(); err == nil || !strings.Contains(err.Error(), l.store.Dir()) {
 		t.Errorf("close without a directory: %v", err)
 	}
 }

@@ -2,205 +2,12 @@ package db
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"maps"
 	"slices"
-	"strings"
 
 	"juno"
-	"juno/db/sql"
-	"juno/internal/budget"
-	"juno/internal/journal"
+	"juno/db/internal/store"
 )
-
-// The indexes of journal entries hold only what neither the state nor the commit times tell: dates
-// other than the commit day, tags, and the labels of the prototype's transfers. They are written
-// once for each block of timeBlock entries, when its last entry is projected. So their records are
-// a function of the log, whatever the batches were, and a restart writes the same ones again. A
-// reader computes the records of the incomplete block from the log. doc.go has the format.
-
-// shiftPartBytes is the size from which a record of shifts is continued in the next one.
-const shiftPartBytes = 32 << 10
-
-// labelKey is the key under which a label is indexed as a tag. No tag has it.
-const labelKey = ""
-
-// tagDigestBytes is how much of the hash of a tag's value is in the key. Readers compare the values
-// themselves, so a collision only costs time.
-const tagDigestBytes = 8
-
-func blockOf(index juno.Index) uint64 { return uint64(index) / timeBlock }
-
-func blockStart(block uint64) juno.Index { return juno.Index(block * timeBlock) }
-
-func appendTagPrefix(b []byte, key string) []byte {
-	return append(append(append(b, spaceTag), key...), 0)
-}
-
-func appendTagValuePrefix(b []byte, key, value string) []byte {
-	sum := sha256.Sum256([]byte(value))
-	return append(appendTagPrefix(b, key), sum[:tagDigestBytes]...)
-}
-
-// shiftDays is an accounting date with another commit day.
-type shiftDays struct{ date, committed journal.Date }
-
-// span returns the dates [from, to) at whose end an entry counts by one of the two days only.
-func (d shiftDays) span() (from, to journal.Date) {
-	return min(d.date, d.committed), max(d.date, d.committed)
-}
-
-// shift is what entries with the same days added to one balance.
-type shift struct {
-	shiftDays
-	balanceOf
-	amount juno.Amount
-}
-
-type shiftKey struct {
-	shiftDays
-	balanceOf
-}
-
-// blockIndex collects the indexes of one block.
-type blockIndex struct {
-	dates  []byte
-	shifts []shift
-	newest map[shiftKey]int  // place in shifts
-	tags   map[string][]byte // offsets of entries, by the key of the record without its block
-	key    []byte
-}
-
-// indexBlock returns the index records of a block, of its entries before to.
-func (l *readable) indexBlock(ctx context.Context, block uint64, to juno.Index) ([]record, error) {
-	from := max(blockStart(block), l.FirstEntry())
-	if to = min(to, blockStart(block+1)); from >= to {
-		return nil, nil
-	}
-	held := budget.Buffer{Account: budget.AccountOf(ctx)}
-	entries := &rangeScan{
-		Range: sql.Range{From: from, To: to}, ctx: ctx, decoder: l.newDecoder(depthOps),
-		size: timeBlock, held: held,
-	}
-	defer entries.close()
-	defer held.Release()
-	x := blockIndex{newest: make(map[shiftKey]int), tags: make(map[string][]byte)}
-	for {
-		e, err := entries.next()
-		if err != nil {
-			return nil, err
-		}
-		if e == nil {
-			return x.records(block), nil
-		}
-		x.add(e)
-		if err := hold(&held, indexItemBytes*int64(len(x.shifts)+len(x.tags))); err != nil {
-			return nil, err
-		}
-	}
-}
-
-// indexItemBytes is about what a shift or a tag takes while a block is indexed.
-const indexItemBytes = 320
-
-func (x *blockIndex) add(e *decoded) {
-	offset := byte(e.Index % timeBlock)
-	committed := journal.DateOf(e.Time)
-	var first, last journal.Date
-	for i := range e.statements {
-		if st := &e.statements[i]; st.Verb == journal.Annotate {
-			x.tag(laterMark+st.Entry.Tags[0].Key, st.Entry.Tags[0].Value, offset)
-		}
-	}
-	for i := range e.moves {
-		entry := &e.moves[i]
-		for _, tag := range e.written(entry).Tags {
-			x.tag(tag.Key, tag.Value, offset)
-		}
-		for j := range entry.Payments {
-			if label := entry.Payments[j].Label; label != "" {
-				x.tag(labelKey, label, offset)
-			}
-		}
-		if entry.Date == 0 || entry.Date == committed {
-			continue
-		}
-		first, last = min(cmp.Or(first, entry.Date), entry.Date), max(last, entry.Date)
-		for l := range entry.Postings() {
-			x.shift(shiftDays{entry.Date, committed}, &l.Posting)
-		}
-	}
-	if first != 0 {
-		x.dates = juno.AppendUvarint(append(x.dates, offset), uint64(first))
-		x.dates = juno.AppendUvarint(x.dates, uint64(last-first))
-	}
-}
-
-func (x *blockIndex) tag(key, value string, offset byte) {
-	x.key = appendTagValuePrefix(x.key[:0], key, value)
-	if all := x.tags[string(x.key)]; len(all) == 0 || all[len(all)-1] != offset {
-		x.tags[string(x.key)] = append(all, offset)
-	}
-}
-
-// shift adds a posting. A sum that no amount can hold goes on in a new shift.
-func (x *blockIndex) shift(days shiftDays, p *journal.Posting) {
-	key := shiftKey{days, balanceOf{p.Account, p.Currency}}
-	if i, ok := x.newest[key]; ok {
-		if sum, err := x.shifts[i].amount.Add(p.Change()); err == nil {
-			x.shifts[i].amount = sum
-			return
-		}
-	}
-	// Copies, which keep no entry in memory.
-	key.balanceOf = balanceOf{strings.Clone(p.Account), strings.Clone(p.Currency)}
-	x.newest[key] = len(x.shifts)
-	x.shifts = append(x.shifts, shift{days, key.balanceOf, p.Change()})
-}
-
-// records returns the records in order of their keys.
-func (x *blockIndex) records(block uint64) []record {
-	var all []record
-	put := func(key, value []byte) {
-		all = append(all, record{key, value, version(blockStart(block+1) - 1)})
-	}
-	slices.SortStableFunc(x.shifts, func(a, b shift) int {
-		return cmp.Or(cmp.Compare(a.date, b.date), cmp.Compare(a.committed, b.committed))
-	})
-	for rest, part := x.shifts, uint64(0); len(rest) > 0; part++ {
-		var value []byte
-		value, rest = appendShifts(nil, rest)
-		put(juno.AppendU64(juno.AppendU64([]byte{spaceShift}, block), part), value)
-	}
-	if len(x.dates) > 0 {
-		put(juno.AppendU64([]byte{spaceDate}, block), x.dates)
-	}
-	for _, key := range slices.Sorted(maps.Keys(x.tags)) {
-		put(juno.AppendU64([]byte(key), block), x.tags[key])
-	}
-	return all
-}
-
-// appendShifts appends as many shifts as make one record, and returns the others.
-func appendShifts(b []byte, all []shift) (_ []byte, rest []shift) {
-	var group []byte
-	for len(all) > 0 && len(b) < shiftPartBytes {
-		days := all[0].shiftDays
-		group = group[:0]
-		for len(all) > 0 && all[0].shiftDays == days && len(group) < shiftPartBytes {
-			s := &all[0]
-			all = all[1:]
-			group = juno.AppendUvarint(group, uint64(len(s.account)+1+len(s.currency)))
-			group = append(append(append(group, s.account...), 0), s.currency...)
-			group = juno.AppendAmount(group, s.amount)
-		}
-		b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(days.date)), uint64(days.committed))
-		b = juno.AppendBytes(b, group)
-	}
-	return b, all
-}
 
 // index writes the indexes of the blocks that end in some batches, whose results are in the store.
 func (p *projector) index(batches []*batch) error {
@@ -209,44 +16,42 @@ func (p *projector) index(batches []*batch) error {
 	}
 	p.unindexed = slices.Compact(p.unindexed)
 	end := batches[len(batches)-1].last + 1
-	var records []record
-	for ; len(p.unindexed) > 0 && p.unindexed[0] < blockOf(end); p.unindexed = p.unindexed[1:] {
-		more, err := p.l.views.indexBlock(context.Background(), p.unindexed[0], end)
+	var records []store.Record
+	open := store.BlockOf(end)
+	for ; len(p.unindexed) > 0 && p.unindexed[0] < open; p.unindexed = p.unindexed[1:] {
+		more, err := p.l.views.IndexBlock(context.Background(), p.unindexed[0], end)
 		if err != nil {
 			return err
 		}
 		records = append(records, more...)
 	}
-	slices.SortFunc(records, func(a, b record) int { return bytes.Compare(a.key, b.key) })
-	return p.l.store.write(records)
+	slices.SortFunc(records, func(a, b store.Record) int { return bytes.Compare(a.Key, b.Key) })
+	return p.l.store.Write(records)
 }
-
-// indexedRecord says that the indexes are complete up to a sync point.
-func indexedRecord(at juno.Index) record { return record{keyIndexed, []byte{1}, version(at)} }
 
 // loadIndexes brings the indexes up to a sync point. They are behind it only if a release without
 // them has written the store: then the log is read once from where they end.
 func (l *Ledger) loadIndexes(at juno.Index) error {
-	l.projector.unindexed = []uint64{blockOf(at + 1)}
-	value, indexed, err := l.store.get(keyIndexed, version(at))
-	if err != nil || at == l.base || indexed == version(at) {
+	l.projector.unindexed = []uint64{store.BlockOf(at + 1)}
+	value, indexed, err := l.store.Get(store.KeyIndexed, store.Version(at))
+	if err != nil || at == l.base || indexed == store.Version(at) {
 		return err
 	}
 	from := l.FirstEntry()
 	if value != nil {
-		from = max(from, indexOf(indexed)+1)
+		from = max(from, store.IndexOf(indexed)+1)
 	}
-	for block := blockOf(from); block < blockOf(at+1); block++ {
-		records, err := l.views.indexBlock(context.Background(), block, at+1)
+	for block := store.BlockOf(from); block < store.BlockOf(at+1); block++ {
+		records, err := l.views.IndexBlock(context.Background(), block, at+1)
 		if err == nil {
-			err = l.store.write(records)
+			err = l.store.Write(records)
 		}
 		if err != nil {
 			return err
 		}
 	}
-	if err := l.store.sync(); err != nil {
+	if err := l.store.Sync(); err != nil {
 		return err
 	}
-	return l.store.write([]record{indexedRecord(at)})
+	return l.store.Write([]store.Record{store.IndexedRecord(at)})
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/journal"
 	"juno/internal/testenv"
@@ -170,8 +171,8 @@ func indexRecords(t *testing.T, l *Ledger) map[string]string {
 		t.Fatal(err)
 	}
 	all := make(map[string]string)
-	for _, space := range []byte{spaceShift, spaceDate, spaceTag} {
-		err := l.store.scan([]byte{space}, l.Applied(), func(k, v []byte, _ juno.Index) bool {
+	for _, space := range []byte{store.SpaceShift, store.SpaceDate, store.SpaceTag} {
+		err := l.store.Scan([]byte{space}, l.Applied(), func(k, v []byte, _ juno.Index) bool {
 			all[string(k)] = string(v)
 			return true
 		})
@@ -227,7 +228,7 @@ func TestIndexesAgreeWithScans(t *testing.T) {
 			}
 		}
 		e := mustEngine(t, l)
-		for _, at := range []juno.Index{timeBlock - 1, timeBlock} {
+		for _, at := range []juno.Index{store.TimeBlock - 1, store.TimeBlock} {
 			d.checkLookups(t, e, at)
 			d.checkReports(t, e, at)
 		}
@@ -266,10 +267,10 @@ func TestIndexesOfAnEarlierStore(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := indexRecords(t, l)
-	if err := l.store.dropPrefixes([]byte{spaceTag}, keyIndexed); err != nil {
+	if err := l.store.DropPrefixes([]byte{store.SpaceTag}, store.KeyIndexed); err != nil {
 		t.Fatal(err)
 	}
-	if left := indexRecords(t, l); len(left) > 0 || len(want) != 2*timeBlock-3 {
+	if left := indexRecords(t, l); len(left) > 0 || len(want) != 2*store.TimeBlock-3 {
 		t.Fatalf("%d records, and %d after they were dropped", len(want), len(left))
 	}
 	l = restart(t, l, false)
@@ -297,7 +298,7 @@ func TestPlainTransfersAreNotIndexed(t *testing.T) {
 // Groups fill several records of one block.
 func TestIndexOfLargeEntries(t *testing.T) {
 	d := randomBooks(1, 0)
-	for i := range timeBlock {
+	for i := range store.TimeBlock {
 		var posts []string
 		for j := range 20 {
 			posts = append(posts, fmt.Sprintf(

@@ -14,12 +14,12 @@ func (l *Ledger) Key(ctx context.Context, id juno.KeyID) (r juno.KeyRecord, know
 	if err := l.projector.await(ctx, at); err != nil {
 		return r, false, err
 	}
-	value, _, err := l.store.element(state.AppendKeyKey(nil, id), at)
+	value, _, err := l.store.Element(state.AppendKeyKey(nil, id), at)
 	if err != nil || value == nil {
 		return r, false, err
 	}
 	if r, err = state.ParseKeyRecord(value); err != nil {
-		return r, false, l.store.damaged(err)
+		return r, false, l.store.Damaged(err)
 	}
 	return r, true, nil
 }

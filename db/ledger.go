@@ -11,6 +11,8 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
@@ -101,7 +103,7 @@ func (o *Options) pointEvery(balances int) int {
 // come from any number of others.
 type Ledger struct {
 	options Options
-	store   *store
+	store   *store.Store
 	cluster juno.ClusterID
 	base    juno.Index // oldest index whose state is held
 
@@ -121,8 +123,8 @@ type Ledger struct {
 	atomicEnd  juno.Index // the last entry of the newest atomic batch
 
 	projector *projector
-	times     *times
-	views     *readable
+	times     *store.Times
+	views     *views.Ledger
 	columns   *columnBlocks // nil in a ledger without column blocks
 	overQuota sync.Map      // its keys are the clients whose quota is exhausted
 	scopes    sync.Map      // scope.Scope by the name of each client that is limited
@@ -178,7 +180,7 @@ func (l *Ledger) Result(index juno.Index) (juno.Result, error) {
 	if err := l.projector.await(context.Background(), index); err != nil {
 		return juno.Result{}, err
 	}
-	return l.store.result(index)
+	return l.store.Result(index)
 }
 
 func (l *Ledger) outside(index juno.Index) error {
@@ -232,17 +234,17 @@ func (l *Ledger) Check(ctx context.Context) error {
 	if err := l.Err(); err != nil {
 		return err
 	}
-	if err := l.store.check(); err != nil {
+	if err := l.store.Check(); err != nil {
 		return err
 	}
-	if err := l.store.balances.Check(ctx); err != nil {
+	if err := l.store.Balances.Check(ctx); err != nil {
 		return err
 	}
 	point, err := l.LastPoint()
 	if err != nil {
 		return err
 	}
-	return l.store.checkHash(ctx, (*syncPoint)(&point))
+	return l.store.CheckHash(ctx, (*store.Point)(&point))
 }
 
 // Close projects what was applied, makes a sync point and closes the store. No other method may
@@ -260,7 +262,7 @@ func (l *Ledger) Close() error {
 			l.closeDamaged()
 			return
 		}
-		if err := l.store.close(); l.closeErr == nil {
+		if err := l.store.Close(); l.closeErr == nil {
 			l.closeErr = err
 		}
 	})
@@ -270,10 +272,10 @@ func (l *Ledger) Close() error {
 // closeDamaged closes the store if damaged records have stopped the ledger. Badger itself is sound
 // then, and the directory must be free to be rebuilt.
 func (l *Ledger) closeDamaged() {
-	if errors.Is(l.store.err(), ErrDamaged) {
-		l.store.stopVerifying() // the projector may wait for a compaction that is held back
+	if errors.Is(l.store.Err(), ErrDamaged) {
+		l.store.StopVerifying() // the projector may wait for a compaction that is held back
 		<-l.projector.done
 		l.projector.savers.Wait()
-		_ = l.store.close()
+		_ = l.store.Close()
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -45,7 +46,7 @@ func (m *model) note() {
 	balances := make(map[string]string)
 	for key, value := range m.elements {
 		h.Add([]byte(key), value)
-		if isBalance([]byte(key)) {
+		if store.IsBalance([]byte(key)) {
 			balances[key] = string(value)
 		}
 	}
@@ -310,7 +311,7 @@ func mustProject(t *testing.T, l *Ledger, w *writer) *model {
 // checkBalance compares a balance at an index with the model, and returns which entry gave it.
 func checkBalance(t *testing.T, l *Ledger, m *model, key []byte, at juno.Index) juno.Index {
 	t.Helper()
-	value, changed, err := l.store.element(key, at)
+	value, changed, err := l.store.Element(key, at)
 	if want := m.balances[at][string(key)]; err != nil || string(value) != want {
 		t.Fatalf("balance %q at %d is %x, %v, want %x", key, at, value, err, want)
 	}
@@ -319,7 +320,7 @@ func checkBalance(t *testing.T, l *Ledger, m *model, key []byte, at juno.Index) 
 
 func checkHistory(t *testing.T, l *Ledger, m *model, key []byte, from, to juno.Index, down bool) {
 	t.Helper()
-	h, err := l.store.newHistory(key, from, to, down)
+	h, err := l.store.NewHistory(key, from, to, down)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -328,15 +329,15 @@ func checkHistory(t *testing.T, l *Ledger, m *model, key []byte, from, to juno.I
 		want, step = to-1, ^juno.Index(0)
 	}
 	for n := from; n < to; n++ {
-		c, ok, err := h.next()
+		c, ok, err := h.Next()
 		value := m.balances[want][string(key)]
-		if err != nil || !ok || c.index != want || string(c.value) != value {
-			t.Fatalf("[%d,%d): got change at %d, %t, %v; want %d", from, to, c.index, ok, err, want)
+		if err != nil || !ok || c.Index != want || string(c.Value) != value {
+			t.Fatalf("[%d,%d): got change at %d, %t, %v; want %d", from, to, c.Index, ok, err, want)
 		}
 		want += step
 	}
-	if c, ok, err := h.next(); ok || err != nil {
-		t.Fatalf("[%d,%d): got change at %d, %v; want the end", from, to, c.index, err)
+	if c, ok, err := h.Next(); ok || err != nil {
+		t.Fatalf("[%d,%d): got change at %d, %v; want the end", from, to, c.Index, err)
 	}
 }
 

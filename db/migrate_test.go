@@ -13,13 +13,14 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
 // oldLog has a balance with several buckets, and others that change rarely.
 func oldLog() *writer {
 	w, rng := newWriter(), rand.New(rand.NewSource(3))
-	for i := range 2*bucketChanges + 300 {
+	for i := range 2*store.BucketChanges + 300 {
 		w.transfer("hub", fmt.Sprintf("a%d", rng.Intn(1+i/40)), i%9+1)
 	}
 	return w
@@ -27,22 +28,22 @@ func oldLog() *writer {
 
 // oldRecords returns the records that a store of version 2 has of a balance, with runs of random
 // lengths. Some runs are cut short and written again, as after a crash.
-func oldRecords(key []byte, changes []change, rng *rand.Rand) (all []record) {
+func oldRecords(key []byte, changes []store.Change, rng *rand.Rand) (all []store.Record) {
 	for i := 0; i < len(changes); {
-		number := changesOf(changes[i].value)
-		bucket, under, n := (number-1)/bucketChanges, key, 1
-		if bucket > 0 && (number-1)%bucketChanges > 0 && i > 0 {
-			under = appendBucketKey(nil, key, bucket)
+		number := store.ChangesOf(changes[i].Value)
+		bucket, under, n := (number-1)/store.BucketChanges, key, 1
+		if bucket > 0 && (number-1)%store.BucketChanges > 0 && i > 0 {
+			under = store.AppendBucketKey(nil, key, bucket)
 		}
 		if bucket == 0 || len(under) > len(key) {
-			n = min(1+rng.Intn(9), len(changes)-i, int((bucket+1)*bucketChanges-number+1))
+			n = min(1+rng.Intn(9), len(changes)-i, int((bucket+1)*store.BucketChanges-number+1))
 		}
-		r := record{under, changes[i].value, version(changes[i].index)}
+		r := store.RecordAt(under, changes[i].Value, changes[i].Index)
 		if n > 1 {
-			r.value = []byte{runTag}
+			r.Value = []byte{store.RunTag}
 			for j, c := range changes[i : i+n] {
-				gap := c.index - changes[i+max(j-1, 0)].index
-				r.value = juno.AppendBytes(juno.AppendUvarint(r.value, uint64(gap)), c.value)
+				gap := c.Index - changes[i+max(j-1, 0)].Index
+				r.Value = juno.AppendBytes(juno.AppendUvarint(r.Value, uint64(gap)), c.Value)
 			}
 		}
 		if all = append(all, r); rng.Intn(5) == 0 {
@@ -55,20 +56,20 @@ func oldRecords(key []byte, changes []change, rng *rand.Rand) (all []record) {
 
 // makeOld turns a ledger into a closed store of version 2, changing the records of the balances if
 // edit is not nil.
-func makeOld(t *testing.T, l *Ledger, edit func([]record) []record) {
+func makeOld(t *testing.T, l *Ledger, edit func([]store.Record) []store.Record) {
 	t.Helper()
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	var records []record
+	var records []store.Record
 	rng := rand.New(rand.NewSource(4))
-	err := l.store.scan([]byte{'b'}, l.Applied(), func(key, _ []byte, _ juno.Index) bool {
-		var changes []change
-		if value, at, _ := l.store.element(key, l.base); value != nil {
-			changes = append(changes, change{at, value})
+	err := l.store.Scan([]byte{'b'}, l.Applied(), func(key, _ []byte, _ juno.Index) bool {
+		var changes []store.Change
+		if value, at, _ := l.store.Element(key, l.base); value != nil {
+			changes = append(changes, store.Change{Index: at, Value: value})
 		}
-		h, _ := l.store.newHistory(key, l.base+1, l.Applied()+1, false)
-		for c, ok, _ := h.next(); ok; c, ok, _ = h.next() {
+		h, _ := l.store.NewHistory(key, l.base+1, l.Applied()+1, false)
+		for c, ok, _ := h.Next(); ok; c, ok, _ = h.Next() {
 			changes = append(changes, c)
 		}
 		records = append(records, oldRecords(slices.Clone(key), changes, rng)...)
@@ -77,19 +78,20 @@ func makeOld(t *testing.T, l *Ledger, edit func([]record) []record) {
 	if edit != nil {
 		records = edit(records)
 	}
-	id, errID := l.store.identity()
+	id, errID := l.store.Identity()
 	if err = errors.Join(err, errID, l.Close()); err != nil {
 		t.Fatal(err)
 	}
-	s, err := openStore(l.options.Dir, l.options.memTableBytes, nil, nil)
+	s, err := store.Open(l.options.Dir, l.options.memTableBytes, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	id.version = 2
+	id.Version = 2
 	err = errors.Join(
-		s.dropPrefixes(keyIdentity, []byte{history.SpaceLinks}, []byte{history.SpacePages},
+		s.DropPrefixes(store.KeyIdentity, []byte{history.SpaceLinks}, []byte{history.SpacePages},
 			[]byte{history.SpaceUnsealed}),
-		s.write(append(records, record{keyIdentity, appendIdentity(nil, id), 1})), s.close())
+		s.Write(append(records,
+			store.RecordAt(store.KeyIdentity, store.AppendIdentity(nil, id), 0))), s.Close())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,8 +101,8 @@ func makeOld(t *testing.T, l *Ledger, edit func([]record) []record) {
 func checkMigrated(t *testing.T, o Options, m *model, base juno.Index) {
 	t.Helper()
 	l := mustOpen(t, o)
-	if id, err := l.store.identity(); err != nil || id.version != identityVersion ||
-		l.store.holds([]byte{'b'}) || l.store.holds([]byte{spaceBucket}) {
+	if id, err := l.store.Identity(); err != nil || id.Version != store.IdentityVersion ||
+		l.store.Holds([]byte{'b'}) || l.store.Holds([]byte{store.SpaceBucket}) {
 		t.Fatalf("identity %+v, %v, or old records are left", id, err)
 	}
 	for at := base; at <= l.Applied(); at++ {
@@ -129,7 +131,7 @@ func TestMigrationKeepsHistory(t *testing.T) {
 	m := mustProject(t, l, w)
 	makeOld(t, l, nil)
 	var progress [][2]int
-	o.Log = w.log.suffix(w.log.LastIndex() - timeBlock)
+	o.Log = w.log.suffix(w.log.LastIndex() - store.TimeBlock)
 	o.Migrating = func(done, total int) { progress = append(progress, [2]int{done, total}) }
 	checkMigrated(t, o, m, 0)
 	n := len(m.balances[len(m.balances)-1])
@@ -144,7 +146,7 @@ func TestMigrationKeepsHistory(t *testing.T) {
 
 // A store that began with a snapshot has a busy balance from the middle of a bucket on.
 func TestMigrationFromASnapshot(t *testing.T) {
-	const base = bucketChanges + 200
+	const base = store.BucketChanges + 200
 	w := oldLog()
 	m := newModel(t, w.genesis, true)
 	m.apply(t, w.log.entries[:base]...)
@@ -173,9 +175,9 @@ func TestMigrationFromASnapshot(t *testing.T) {
 }
 
 func TestMigrationRefusesAnIncompleteStore(t *testing.T) {
-	for name, edit := range map[string]func([]record) []record{
-		"a gap":       func(all []record) []record { return slices.Delete(all, 3, 12) },
-		"no balances": func([]record) []record { return nil },
+	for name, edit := range map[string]func([]store.Record) []store.Record{
+		"a gap":       func(all []store.Record) []store.Record { return slices.Delete(all, 3, 12) },
+		"no balances": func([]store.Record) []store.Record { return nil },
 	} {
 		w := oldLog()
 		o := oldOptions(w, t.TempDir())
@@ -200,7 +202,7 @@ func TestMigratingProcess(t *testing.T) {
 	o.FreeBytes = func(string) (int64, error) {
 		fmt.Println("writing")
 		_, _ = lines.ReadString('\n')
-		return roomBytes, nil
+		return store.RoomBytes, nil
 	}
 	mustOpen(t, o)
 	fmt.Println("open")
@@ -216,7 +218,7 @@ func TestMigrationSurvivesKill(t *testing.T) {
 	makeOld(t, l, nil)
 	for writes, opened := 0, false; !opened; writes++ {
 		o := oldOptions(w, t.TempDir())
-		o.Log = w.log.suffix(w.log.LastIndex() - timeBlock)
+		o.Log = w.log.suffix(w.log.LastIndex() - store.TimeBlock)
 		copyFiles(t, old.Dir, o.Dir)
 		opened = killMigration(t, o.Dir, writes, false)
 		killMigration(t, o.Dir, max(1, writes-1), true)

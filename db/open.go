@@ -9,6 +9,8 @@ import (
 	"juno"
 	"juno/db/internal/columns"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/state"
 )
 
@@ -23,22 +25,22 @@ func Open(o Options) (*Ledger, error) {
 	if err := o.Genesis.Check(); err != nil {
 		return nil, err
 	}
-	if err := flushLargeMemTables(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn); err != nil {
+	if err := store.FlushLargeMemTables(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn); err != nil {
 		return nil, err
 	}
-	s, err := openStore(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn)
+	s, err := store.Open(o.Dir, o.memTableBytes, o.FreeBytes, o.Warn)
 	if err != nil {
 		return nil, err
 	}
 	l, err := openFrom(s, o)
 	if errors.Is(err, errEmpty) {
-		if s, err = s.again(); err != nil {
+		if s, err = s.Again(); err != nil {
 			return nil, err
 		}
 		l, err = createFrom(s, o)
 	}
 	if err != nil {
-		_ = s.close()
+		_ = s.Close()
 		return nil, err
 	}
 	return l, nil
@@ -47,7 +49,7 @@ func Open(o Options) (*Ledger, error) {
 // Rebuild deletes the directory and opens a new ledger in it, which holds nothing but the state
 // that the log begins with: Replay does the rest. It refuses a directory that is in use.
 func Rebuild(o Options) (*Ledger, error) {
-	if err := removeStore(o.Dir); err != nil {
+	if err := store.Remove(o.Dir); err != nil {
 		return nil, err
 	}
 	return Open(o)
@@ -64,7 +66,7 @@ func withDefaults(o Options) Options {
 		o.blockEntries = columns.BlockEntries()
 	}
 	if o.memTableBytes == 0 {
-		o.memTableBytes = memTableFor(o.CacheBytes)
+		o.memTableBytes = store.MemTableFor(o.CacheBytes)
 	}
 	return o
 }
@@ -77,22 +79,22 @@ const historyShare = 2
 var errEmpty = errors.New("db: empty")
 
 // openFrom makes a ledger of what the store holds.
-func openFrom(s *store, o Options) (*Ledger, error) {
-	held, err := s.identity()
+func openFrom(s *store.Store, o Options) (*Ledger, error) {
+	held, err := s.Identity()
 	if err != nil {
 		return nil, err
 	}
-	if cluster := o.Genesis.ID(); held != nil && held.cluster != cluster {
+	if cluster := o.Genesis.ID(); held != nil && held.Cluster != cluster {
 		return nil, fmt.Errorf("%w: %s holds %s, the log is of %s", ErrCluster, o.Dir,
-			held.cluster.Short(), cluster.Short())
+			held.Cluster.Short(), cluster.Short())
 	}
-	point, found, err := s.pointAt(math.MaxInt64, false)
+	point, found, err := s.PointAt(math.MaxInt64, false)
 	if err != nil {
 		return nil, err
 	}
 	if held == nil || !found {
-		if s.unaudited() {
-			return nil, s.damaged(errors.New("it has tables, but no sync point or identity"))
+		if s.Unaudited() {
+			return nil, s.Damaged(errors.New("it has tables, but no sync point or identity"))
 		}
 		return nil, errEmpty
 	}
@@ -101,7 +103,7 @@ func openFrom(s *store, o Options) (*Ledger, error) {
 }
 
 // createFrom makes a ledger in an empty store.
-func createFrom(s *store, o Options) (*Ledger, error) {
+func createFrom(s *store.Store, o Options) (*Ledger, error) {
 	held, point, err := create(s, &o, o.Genesis.ID())
 	if err != nil {
 		return nil, err
@@ -110,22 +112,22 @@ func createFrom(s *store, o Options) (*Ledger, error) {
 }
 
 // begin starts a ledger at a sync point. Up to the entry replayed, the store may have been
-// written before (see spill.go).
+// written before (see store.Spiller).
 func begin(
-	s *store, o Options, held *identity, point *syncPoint, replayed juno.Index,
+	s *store.Store, o Options, held *store.Identity, point *store.Point, replayed juno.Index,
 ) (*Ledger, error) {
 	if err := checkAgainst(s, o.Log, point); err != nil {
 		return nil, err
 	}
 	l := newLedger(s, o, held)
-	balances := balanceOptions{
+	balances := store.BalanceOptions{
 		Layout: o.layout, PointEvery: o.pointEvery, Migrating: o.Migrating, Stopped: l.stopped,
 	}
-	if err := s.openBalances(&balances, held, point); err != nil {
+	if err := s.OpenBalances(&balances, held, point); err != nil {
 		return nil, err
 	}
 	if !o.compared {
-		if err := s.settleDoubt(point, o.Log.Start().Index == 0); err != nil {
+		if err := s.SettleDoubt(point, o.Log.Start().Index == 0); err != nil {
 			return nil, err
 		}
 	}
@@ -135,14 +137,14 @@ func begin(
 	if err := l.fence(); err != nil {
 		return nil, err
 	}
-	l.projector.spiller.replayed = replayed
+	l.projector.spiller.Replayed = replayed
 	if err := l.loadIndexes(point.Pos.Index); err != nil {
 		return nil, err
 	}
-	s.onFailure(func(err error) { _ = l.fail(err) })
+	s.OnFailure(func(err error) { _ = l.fail(err) })
 	l.startColumns()
 	go l.projector.run()
-	s.verifyInBackground()
+	s.VerifyInBackground()
 	return l, nil
 }
 
@@ -150,18 +152,18 @@ func begin(
 // default it holds those of the entries that the projection may lag by.
 const referencesShare = 16
 
-func newLedger(s *store, o Options, held *identity) *Ledger {
+func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 	l := &Ledger{
-		options: o, store: s, cluster: held.cluster, base: held.base.Index,
+		options: o, store: s, cluster: held.Cluster, base: held.Base.Index,
 		machine: state.NewMachine(), cache: newCache(o.CacheBytes),
 		references: newCache(o.CacheBytes / referencesShare),
-		sessions:   make(map[string]*session), batch: &batch{}, times: newTimes(s),
+		sessions:   make(map[string]*session), batch: &batch{}, times: store.NewTimes(s),
 		stopped: make(chan struct{}), prefetcher: newPrefetcher(),
 	}
 	l.projector = newProjector(l)
-	l.views = newReadable(s, l.times, held, viewOptions{
+	l.views = views.New(s, l.times, held, views.Options{
 		Genesis: o.Genesis, Log: o.Log, Leaderless: o.Leaderless, Source: l,
-		Await: l.projector.await, Tables: viewTables{
+		Await: l.projector.await, Tables: views.Tables{
 			Nodes: o.Tables.Nodes, Snapshots: o.Tables.Snapshots, Evidence: o.Tables.Evidence,
 			Denied: o.Tables.Denied,
 		},
@@ -171,13 +173,13 @@ func newLedger(s *store, o Options, held *identity) *Ledger {
 
 // checkAgainst compares the store with the log: the state at the sync point must be one that the
 // log led to and can lead on from, and so must everything that a crash left above it.
-func checkAgainst(s *store, log Log, p *syncPoint) error {
+func checkAgainst(s *store.Store, log Log, p *store.Point) error {
 	start, last := log.Start().Index, log.LastIndex()
 	if p.Pos.Index < start {
 		return fmt.Errorf("%w: state at %d, the first entry that is held is %d", ErrBehind,
 			p.Pos.Index, start+1)
 	}
-	value, _, err := s.get(keyReach, math.MaxUint64)
+	value, _, err := s.Get(store.KeyReach, math.MaxUint64)
 	if err != nil {
 		return err
 	}
@@ -186,12 +188,12 @@ func checkAgainst(s *store, log Log, p *syncPoint) error {
 		d := juno.NewDecoder(value)
 		reach = d.Pos()
 		if err := d.Done(); err != nil {
-			return s.damaged(err)
+			return s.Damaged(err)
 		}
 	}
 	for _, pos := range []juno.Pos{p.Pos, reach} {
 		if pos.Index > last {
-			return fmt.Errorf("%w: %s has seen entry %s, the log ends at %d", ErrDiverged, s.directory(),
+			return fmt.Errorf("%w: %s has seen entry %s, the log ends at %d", ErrDiverged, s.Dir(),
 				pos, last)
 		}
 		got, err := log.Pos(max(pos.Index, start))
@@ -199,7 +201,7 @@ func checkAgainst(s *store, log Log, p *syncPoint) error {
 			return fmt.Errorf("db: compare with the log: %w", err)
 		}
 		if pos.Index >= start && got != pos {
-			return fmt.Errorf("%w: %s has seen entry %s, the log has %s", ErrDiverged, s.directory(),
+			return fmt.Errorf("%w: %s has seen entry %s, the log has %s", ErrDiverged, s.Dir(),
 				pos, got)
 		}
 	}
@@ -207,15 +209,15 @@ func checkAgainst(s *store, log Log, p *syncPoint) error {
 }
 
 // load reads into memory what must be there, as of a sync point.
-func (l *Ledger) load(point *syncPoint) error {
+func (l *Ledger) load(point *store.Point) error {
 	at, p := point.Pos.Index, l.projector
-	hash, err := l.store.lanesAt(point)
+	hash, err := l.store.LanesAt(point)
 	if err != nil {
 		return err
 	}
 	p.hash, p.point, p.head, p.handed, p.headTime = *hash, *point, at, at, point.Time
 	p.quiet, p.begun = true, at
-	_, atomicEnd, err := l.store.atomicBatch(0, at)
+	_, atomicEnd, err := l.store.AtomicBatch(0, at)
 	if err != nil {
 		return err
 	}
@@ -224,7 +226,7 @@ func (l *Ledger) load(point *syncPoint) error {
 	l.cache.projected, l.references.projected = at, at
 	l.filter = newReferenceFilter(at, l.options.CacheBytes/filterShare)
 	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
-		err := l.store.scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
+		err := l.store.Scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
 			s := &session{key: string(key), value: append([]byte(nil), value...)}
 			l.sessions[s.key] = s
 			p.sessions[s.key] = append([]byte(nil), value...)
@@ -235,15 +237,15 @@ func (l *Ledger) load(point *syncPoint) error {
 		}
 	}
 	stored := p.sessions[string(state.ProgressKey())]
-	l.views.publish(at, point.Time, bytes.Clone(stored))
+	l.views.Publish(at, point.Time, bytes.Clone(stored))
 	progress, err := state.ParseProgress(stored)
 	if err == nil && progress.Index != at {
 		err = fmt.Errorf("progress is that of entry %d", progress.Index)
 	}
 	if err != nil {
-		return l.store.damaged(fmt.Errorf("sync point %s: %w", point.Pos, err))
+		return l.store.Damaged(fmt.Errorf("sync point %s: %w", point.Pos, err))
 	}
-	if err := l.views.load(at); err != nil {
+	if err := l.views.Load(at); err != nil {
 		return err
 	}
 	if err := l.loadQuotas(at); err != nil {
@@ -257,14 +259,14 @@ func (l *Ledger) load(point *syncPoint) error {
 
 // LogBehind is how many entries before its last one a state may read from the log when it is
 // opened, besides those that it lacks: the times of a block that is not full.
-const LogBehind = timeBlock - 1
+const LogBehind = store.TimeBlock - 1
 
 // loadTimes reads the times of the entries whose block is not full yet from the log.
 func (l *Ledger) loadTimes(at juno.Index, atTime juno.Millis) error {
-	if at%timeBlock == timeBlock-1 && at != l.base {
+	if at%store.TimeBlock == store.TimeBlock-1 && at != l.base {
 		return nil
 	}
-	from := max(at-at%timeBlock, l.base)
+	from := max(at-at%store.TimeBlock, l.base)
 	var all []juno.Millis
 	if from == l.base {
 		// The base itself is no entry of this log, or its entry is not held.
@@ -280,12 +282,12 @@ func (l *Ledger) loadTimes(at juno.Index, atTime juno.Millis) error {
 		}
 		all = append(all, e.Time)
 	}
-	if err := l.store.write(l.times.add(from, all)); err != nil {
+	if err := l.store.Write(l.times.Add(from, all)); err != nil {
 		return err
 	}
-	got, err := l.times.at(at)
+	got, err := l.times.At(at)
 	if err == nil && got != atTime {
-		err = l.store.damaged(fmt.Errorf("entry %d was committed at %s, the state says %s", at,
+		err = l.store.Damaged(fmt.Errorf("entry %d was committed at %s, the state says %s", at,
 			got, atTime))
 	}
 	return err
@@ -293,12 +295,12 @@ func (l *Ledger) loadTimes(at juno.Index, atTime juno.Millis) error {
 
 // baseTime returns the time of the state that the history begins with.
 func (l *Ledger) baseTime() (juno.Index, juno.Millis, error) {
-	p, found, err := parsed(l.store, state.ProgressKey(), l.base, state.ParseProgress)
+	p, found, err := store.Parsed(l.store, state.ProgressKey(), l.base, state.ParseProgress)
 	if err != nil {
 		return 0, 0, err
 	}
 	if !found {
-		return 0, 0, l.store.damaged(fmt.Errorf("no progress at the base %d", l.base))
+		return 0, 0, l.store.Damaged(fmt.Errorf("no progress at the base %d", l.base))
 	}
 	return p.Index, p.Time, nil
 }

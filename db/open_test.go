@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 )
 
 // TestPowerLoss puts stores together as a power failure may leave them: what was synced is there;
@@ -67,11 +68,11 @@ func randomName(rng *rand.Rand) string { return "account" + string(rune('A'+rng.
 // they were at the sync point or as they came later; files that are gone may be there again.
 func losePages(t *testing.T, rng *rand.Rand, atPoint, later string) {
 	t.Helper()
-	old, err := filepath.Glob(filepath.Join(atPoint, "*"+memTableSuffix))
+	old, err := filepath.Glob(filepath.Join(atPoint, "*"+store.MemTableSuffix))
 	if err != nil {
 		t.Fatal(err)
 	}
-	now, err := filepath.Glob(filepath.Join(later, "*"+memTableSuffix))
+	now, err := filepath.Glob(filepath.Join(later, "*"+store.MemTableSuffix))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -131,22 +132,22 @@ func compareStores(t *testing.T, a, b *Ledger) {
 	if err := errors.Join(a.Flush(t.Context()), b.Flush(t.Context())); err != nil {
 		t.Fatal(err)
 	}
-	err := a.store.scan([]byte{'b'}, a.Applied(), func(key, _ []byte, _ juno.Index) bool {
-		x, err := a.store.newHistory(key, 1, to, false)
+	err := a.store.Scan([]byte{'b'}, a.Applied(), func(key, _ []byte, _ juno.Index) bool {
+		x, err := a.store.NewHistory(key, 1, to, false)
 		if err != nil {
 			t.Fatal(err)
 		}
-		y, err := b.store.newHistory(key, 1, to, false)
+		y, err := b.store.NewHistory(key, 1, to, false)
 		if err != nil {
 			t.Fatal(err)
 		}
 		for {
-			c, more, err := x.next()
-			d, others, errB := y.next()
-			if err != nil || errB != nil || more != others || c.index != d.index ||
-				string(c.value) != string(d.value) {
-				t.Fatalf("%q: %d %x and %d %x, %v, %v", key, c.index, c.value, d.index,
-					d.value, err, errB)
+			c, more, err := x.Next()
+			d, others, errB := y.Next()
+			if err != nil || errB != nil || more != others || c.Index != d.Index ||
+				string(c.Value) != string(d.Value) {
+				t.Fatalf("%q: %d %x and %d %x, %v, %v", key, c.Index, c.Value, d.Index,
+					d.Value, err, errB)
 			}
 			if !more {
 				return true
@@ -297,12 +298,13 @@ func TestNewerVersionIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	value, _, err := l.store.get(keyIdentity, 1)
+	value, _, err := l.store.Get(store.KeyIdentity, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	value[0] = identityVersionFenced + 1
-	if err := l.store.write([]record{{keyIdentity, value, 1}}); err != nil {
+	value[0] = store.IdentityVersionFenced + 1
+	forged := store.RecordAt(store.KeyIdentity, value, 0)
+	if err := l.store.Write([]store.Record{forged}); err != nil {
 		t.Fatal(err)
 	}
 	if err := l.Close(); err != nil {
@@ -384,7 +386,7 @@ func TestDamagedTablesEndNothing(t *testing.T) {
 		copyFiles(t, filepath.Dir(tables[0]), o.Dir)
 		writeFile(t, filepath.Join(o.Dir, filepath.Base(tables[0])), b)
 		if starts != "" {
-			writeFile(t, filepath.Join(o.Dir, startsName), []byte(starts))
+			writeFile(t, filepath.Join(o.Dir, store.StartsName), []byte(starts))
 		}
 		l, err := Open(o)
 		if err == nil {

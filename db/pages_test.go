@@ -16,10 +16,10 @@ func TestPagesSortFirst(t *testing.T) {
 	if _, err := l.Checkpoint(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	all := l.store.newRecordWalk(nil, l.Applied())
-	defer all.close()
-	if ok, err := all.next(); !ok || all.key[0] != history.SpacePages {
-		t.Errorf("the first key is %q, %v", all.key, err)
+	all := l.store.NewRecordWalk(nil, l.Applied())
+	defer all.Close()
+	if ok, err := all.Next(); !ok || all.Key[0] != history.SpacePages {
+		t.Errorf("the first key is %q, %v", all.Key, err)
 	}
 }
 
@@ -36,7 +36,7 @@ func TestLostPageStopsTheLedger(t *testing.T) {
 	if _, err := l.Checkpoint(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if err := l.store.dropPrefixes([]byte{history.SpacePages}); err != nil {
+	if err := l.store.DropPrefixes([]byte{history.SpacePages}); err != nil {
 		t.Fatal(err)
 	}
 	got, err := l.Balance(t.Context(), "hub", state.DefaultCurrency, 500)

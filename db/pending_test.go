@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/internal/budget"
 	sqlquery "juno/internal/query"
@@ -257,7 +259,7 @@ func TestPendingWritesReadAsCommitted(t *testing.T) {
 		const rounds = 14
 		d := randomBooks(seed, 40)
 		d.text("%s", tally("  "))
-		for d.log.LastIndex() < timeBlock-rounds/2 {
+		for d.log.LastIndex() < store.TimeBlock-rounds/2 {
 			d.log.append(d.entry(juno.EntryNoop, nil))
 		}
 		r, applied := newRehearsal(t, d), 0
@@ -268,7 +270,7 @@ func TestPendingWritesReadAsCommitted(t *testing.T) {
 			queries := r.queries()
 			r.ask(r.group(), queries[r.Intn(len(queries)):]) // rolled back
 			command := r.group()
-			if r.log.LastIndex() == timeBlock-1 {
+			if r.log.LastIndex() == store.TimeBlock-1 {
 				command = `Group { Post date 2023-11-01 tag "k1" "v1" ` +
 					`debit "plain" 1 USD, credit "income" 1 USD }`
 			}
@@ -301,13 +303,13 @@ func TestPendingStepsReadAsCommitted(t *testing.T) {
 	for seed := range int64(testenv.Size(t, 1, 3)) {
 		d := randomBooks(seed, 40)
 		d.text("%s", tally("  "))
-		for d.log.LastIndex() < timeBlock-20 {
+		for d.log.LastIndex() < store.TimeBlock-20 {
 			d.log.append(d.entry(juno.EntryNoop, nil))
 		}
 		r := newRehearsal(t, d)
 		for _, n := range []int{8, 50, 8} {
 			w := r.steps(n)
-			for i := 0; i < timeBlock && n == 50; i++ {
+			for i := 0; i < store.TimeBlock && n == 50; i++ {
 				text := payment(`tag "k1" "v" date `+r.day(), "plain", "income", i)
 				w.Steps = append(w.Steps, sqlquery.Step{Command: text})
 			}
@@ -476,11 +478,12 @@ func TestPendingWritesAreBounded(t *testing.T) {
 	if err := l.Flush(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := l.views.newView(within(plainCommandBytes/2), l.Applied()).WithPending(w); err == nil {
+	if _, err := l.views.NewView(within(views.PlainCommandBytes/2),
+		l.Applied()).WithPending(w); err == nil {
 		t.Error("executed without memory")
 	}
 	ctx, cancel := context.WithCancel(t.Context())
-	source, err := l.views.newView(ctx, l.Applied()).WithPending(w)
+	source, err := l.views.NewView(ctx, l.Applied()).WithPending(w)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -488,7 +491,8 @@ func TestPendingWritesAreBounded(t *testing.T) {
 		t.Error("kept without memory")
 	}
 	cancel()
-	if _, err := l.views.newView(ctx, l.Applied()).WithPending(w); !errors.Is(err, context.Canceled) {
+	if _, err := l.views.NewView(ctx, l.Applied()).WithPending(w); !errors.Is(err,
+		context.Canceled) {
 		t.Errorf("after cancellation: %v", err)
 	}
 }

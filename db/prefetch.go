@@ -153,7 +153,7 @@ func (r *prefetchReader) readElement(key []byte) bool {
 	if r.err != nil || r.bytes > prefetchBytesMax || r.l.cache.has(key) {
 		return true
 	}
-	value, _, err := r.l.store.element(key, r.at)
+	value, _, err := r.l.store.Element(key, r.at)
 	if r.err = err; err == nil {
 		r.found = append(r.found, state.Element{Key: key, Value: value})
 		r.bytes += len(key) + len(value)
@@ -170,7 +170,7 @@ func (l *Ledger) warm() error {
 	from, left := p.unread[0], min(p.cold, 4*prefetchEntries)*warmElements
 	p.cold, p.unread = 0, p.unread[1:]
 	at := l.executed
-	return l.store.scanFrom(from[:1], from, at, func(key, value []byte) bool {
+	return l.store.ScanFrom(from[:1], from, at, func(key, value []byte) bool {
 		if left--; left < 0 {
 			p.unread = append(p.unread, bytes.Clone(key))
 			return false

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/hopper"
+	"juno/db/internal/store"
 	"juno/internal/worstcase"
 )
 
@@ -53,7 +54,7 @@ func TestLargeEffects(t *testing.T) {
 func TestLargeWritesTakeBoundedMemory(t *testing.T) {
 	w := newWriter()
 	o := w.options(t.TempDir())
-	o.memTableBytes, o.CacheBytes = smallMemTableBytes, 1<<20
+	o.memTableBytes, o.CacheBytes = store.SmallMemTableBytes, 1<<20
 	l := mustOpen(t, o)
 	w.admin("EnableContracts")
 	texts := []string{worstcase.Setup()[0]}

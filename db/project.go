@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -16,37 +17,38 @@ func (p *projector) project(batches []*batch) error {
 	if err != nil {
 		return err
 	}
-	first := record{keyReach, juno.AppendPos(nil, reach), version(last.last)}
+	first := store.RecordAt(store.KeyReach, juno.AppendPos(nil, reach), last.last)
 	p.records = append(p.records[:0], first)
 	p.balances = p.balances[:0]
-	p.spiller.beginStretch()
+	p.spiller.BeginStretch()
 	for _, b := range batches {
 		for i := range b.writes {
 			w := &b.writes[i]
-			p.l.views.noteProjecting(w.Key, b.indexes[i])
-			if isBalance(w.Key) {
+			p.l.views.NoteProjecting(w.Key, b.indexes[i])
+			if store.IsBalance(w.Key) {
 				c := history.Change{Key: w.Key, Index: b.indexes[i], Value: w.After}
 				p.balances = append(p.balances, c)
 				continue
 			}
-			r, err := p.spiller.record(p.l.store, w, b.indexes[i])
+			r, err := p.spiller.Record(p.l.store, w, b.indexes[i])
 			if err != nil {
 				return err
 			}
 			p.records = append(p.records, r)
 		}
 		p.records = append(p.records, b.others...)
-		p.records = append(p.records, p.l.times.add(b.first, b.times)...)
+		p.records = append(p.records, p.l.times.Add(b.first, b.times)...)
 	}
 	// Badger looks a place up for each record: what lies side by side is found in the processor's
 	// cache. How far the store reaches stays first, for what a crash leaves of the rest.
-	slices.SortFunc(p.records[1:], func(a, b record) int { return bytes.Compare(a.key, b.key) })
+	slices.SortFunc(p.records[1:],
+		func(a, b store.Record) int { return bytes.Compare(a.Key, b.Key) })
 	// The state hash has its own core while badger writes; readers do not wait for it.
-	p.l.store.awaitCompaction(p.l.stopped)
+	p.l.store.AwaitCompaction(p.l.stopped)
 	written := make(chan error, 1)
 	go func() {
-		p.l.store.balances.Add(p.balances)
-		err := p.l.store.write(p.records)
+		p.l.store.Balances.Add(p.balances)
+		err := p.l.store.Write(p.records)
 		if err == nil {
 			err = p.index(batches)
 		}

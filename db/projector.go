@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/db/internal/history"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -40,7 +41,7 @@ type request struct {
 }
 
 type reply struct {
-	point syncPoint
+	point store.Point
 	err   error
 }
 
@@ -74,15 +75,15 @@ type projector struct {
 	gas      uint64            // used since the newest sync point
 	sessions map[string][]byte // session elements as they are in hash and changes
 	unsynced map[string]bool   // those that changed since the newest sync point
-	point    syncPoint         // newest sync point
+	point    store.Point       // newest sync point
 	begun    juno.Index        // of the newest sync point that is made or being made
 	saving   chan saved        // nil unless save has a goroutine running
 	quiet    bool              // the head is not inside a client's batch
 	partial  bool              // the head is inside an atomic batch
 	headTime juno.Millis
-	records  []record
+	records  []store.Record
 	balances []history.Change
-	spiller  spiller
+	spiller  store.Spiller
 	waiting  []request
 	// unindexed are the blocks whose indexes are still to be written, ascending.
 	unindexed []uint64
@@ -180,28 +181,28 @@ func (p *projector) hurry() {
 }
 
 // ask sends a request and waits for the answer.
-func (p *projector) ask(ctx context.Context, r request) (syncPoint, error) {
+func (p *projector) ask(ctx context.Context, r request) (store.Point, error) {
 	if err := p.l.Err(); err != nil {
-		return syncPoint{}, err
+		return store.Point{}, err
 	}
 	r.reply = make(chan reply, 1)
 	p.hurry()
 	select {
 	case p.requests <- r:
 	case <-p.l.stopped:
-		return syncPoint{}, p.l.Err()
+		return store.Point{}, p.l.Err()
 	case <-p.done:
-		return syncPoint{}, p.l.ended()
+		return store.Point{}, p.l.ended()
 	case <-ctx.Done():
-		return syncPoint{}, ctx.Err()
+		return store.Point{}, ctx.Err()
 	}
 	select {
 	case a := <-r.reply:
 		return a.point, a.err
 	case <-p.l.stopped:
-		return syncPoint{}, p.l.Err()
+		return store.Point{}, p.l.Err()
 	case <-ctx.Done():
-		return syncPoint{}, ctx.Err()
+		return store.Point{}, ctx.Err()
 	}
 }
 
@@ -306,7 +307,7 @@ func (p *projector) gather(b *batch) []*batch {
 }
 
 func (p *projector) pointDue() bool {
-	every := p.l.options.pointEvery(p.l.store.balances.Keys())
+	every := p.l.options.pointEvery(p.l.store.Balances.Keys())
 	return p.head-p.begun >= juno.Index(every) || p.gas >= pointGas
 }
 
@@ -315,7 +316,7 @@ func (p *projector) serve() error {
 	asked := slices.ContainsFunc(p.waiting, func(r request) bool {
 		return r.point && p.begun < r.upto && r.upto <= p.head
 	})
-	if p.quiet && (asked || p.pointDue()) || p.l.store.balances.Full() {
+	if p.quiet && (asked || p.pointDue()) || p.l.store.Balances.Full() {
 		if err := p.save(); err != nil {
 			return err
 		}
@@ -339,11 +340,11 @@ func (p *projector) serve() error {
 }
 
 // standing returns the position and the state hash now.
-func (p *projector) standing() (syncPoint, error) {
+func (p *projector) standing() (store.Point, error) {
 	pos, err := p.l.options.Log.Pos(p.head)
 	if err != nil {
-		return syncPoint{}, err
+		return store.Point{}, err
 	}
 	p.changes.Flush(&p.hash)
-	return syncPoint{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
+	return store.Point{Pos: pos, Time: p.headTime, StateHash: p.hash.Hash()}, nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"juno"
 	"juno/db/internal/columns"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	sqlquery "juno/internal/query"
 )
@@ -19,7 +20,7 @@ type watchedLedger struct {
 }
 
 type watchedView struct {
-	*view
+	*views.View
 	ledger *watchedLedger
 }
 
@@ -28,18 +29,18 @@ func (l *watchedLedger) View(ctx context.Context, at juno.Index) (sql.View, erro
 	if err != nil {
 		return nil, err
 	}
-	return watchedView{v.(*view), l}, nil
+	return watchedView{v.(*views.View), l}, nil
 }
 
 func (v watchedView) UseBlocks() {
 	if !v.ledger.fromLog {
-		v.view.UseBlocks()
+		v.View.UseBlocks()
 	}
 }
 
 func (v watchedView) Columns(t columns.Table, from, to juno.Index) (columns.Scan, error) {
 	v.ledger.scans++
-	return v.view.Columns(t, from, to)
+	return v.View.Columns(t, from, to)
 }
 
 // TestQueriesOverBlocks joins the evaluator, which package sql tests at random, to real blocks.

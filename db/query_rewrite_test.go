@@ -10,6 +10,7 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/views"
 	"juno/db/sql"
 )
 
@@ -20,7 +21,7 @@ type meteredSource struct {
 }
 
 type meteredView struct {
-	*view
+	*views.View
 	rows *int
 }
 
@@ -30,7 +31,7 @@ type meteredCursor[R any] struct {
 }
 
 func (s *meteredSource) View(ctx context.Context, at juno.Index) (sql.View, error) {
-	return meteredView{s.views.newView(ctx, at), &s.rows}, nil
+	return meteredView{s.views.NewView(ctx, at), &s.rows}, nil
 }
 
 func (c meteredCursor[R]) Next() (*R, error) {
@@ -39,22 +40,22 @@ func (c meteredCursor[R]) Next() (*R, error) {
 }
 
 func (v meteredView) Accounts(s sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
-	c, err := v.view.Accounts(s)
+	c, err := v.View.Accounts(s)
 	return meteredCursor[sql.AccountRow]{c, v.rows}, err
 }
 
 func (v meteredView) Records(s sql.RecordScan) (sql.Cursor[sql.RecordRow], error) {
-	c, err := v.view.Records(s)
+	c, err := v.View.Records(s)
 	return meteredCursor[sql.RecordRow]{c, v.rows}, err
 }
 
 func (v meteredView) References(k books.Keys) (sql.Cursor[books.Reference], error) {
-	c, err := v.view.References(k)
+	c, err := v.View.References(k)
 	return meteredCursor[books.Reference]{c, v.rows}, err
 }
 
 func (v meteredView) Balances(s books.BalanceScan) (sql.Cursor[books.Balance], error) {
-	c, err := v.view.Balances(s)
+	c, err := v.View.Balances(s)
 	return meteredCursor[books.Balance]{c, v.rows}, err
 }
 

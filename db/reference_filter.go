@@ -6,6 +6,7 @@ import (
 	"math/bits"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/state"
 	"juno/internal/journal"
 )
@@ -106,7 +107,7 @@ func (f *referenceFilter) add(key []byte) {
 }
 
 // excludes reports whether the state certainly has no reference with that key.
-func (f *referenceFilter) excludes(s *store, key []byte) (bool, error) {
+func (f *referenceFilter) excludes(s *store.Store, key []byte) (bool, error) {
 	if f.full {
 		return false, nil
 	}
@@ -128,13 +129,13 @@ func (f *referenceFilter) excludes(s *store, key []byte) (bool, error) {
 
 // readSlice adds the next stored references, if it is time to. While the store is being verified it
 // is not: a scan would wait for all blocks with references.
-func (f *referenceFilter) readSlice(s *store) error {
-	if f.lookups++; f.lookups%filterSliceEvery != 0 || !s.verified() {
+func (f *referenceFilter) readSlice(s *store.Store) error {
+	if f.lookups++; f.lookups%filterSliceEvery != 0 || !s.Verified() {
 		return nil
 	}
 	var next []byte
 	left := filterSliceKeys
-	err := s.scanFrom(referencePrefix, f.unread, f.opened, func(key, _ []byte) bool {
+	err := s.ScanFrom(referencePrefix, f.unread, f.opened, func(key, _ []byte) bool {
 		if left--; left < 0 {
 			next = bytes.Clone(key)
 			return false

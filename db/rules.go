@@ -12,7 +12,7 @@ func (l *Ledger) Rules(ctx context.Context) (uint8, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return 0, err
 	}
-	return state.Rules(l.store.stateAt(at))
+	return state.Rules(l.store.StateAt(at))
 }
 
 // ProtectNonce is state.ProtectNonce after the newest applied entry. It waits like Rules.
@@ -21,5 +21,5 @@ func (l *Ledger) ProtectNonce(ctx context.Context) (uint64, error) {
 	if err := l.projector.await(ctx, at); err != nil {
 		return 0, err
 	}
-	return state.ProtectNonce(l.store.stateAt(at))
+	return state.ProtectNonce(l.store.StateAt(at))
 }

@@ -2,11 +2,9 @@ package db
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 
 	"juno"
-	"juno/db/sql"
 	"juno/internal/journal"
 	"juno/internal/scope"
 )
@@ -45,34 +43,12 @@ func (l *Ledger) noticeScope(key, value []byte) error {
 
 func (l *Ledger) loadScopes(at juno.Index) error {
 	var failed error
-	err := l.store.scan([]byte(journal.ScopePrefix), at, func(k, value []byte, _ juno.Index) bool {
+	err := l.store.Scan([]byte(journal.ScopePrefix), at, func(k, value []byte, _ juno.Index) bool {
 		failed = l.noticeScope(k, value)
 		return failed == nil
 	})
 	if failed != nil {
-		return l.store.damaged(failed)
+		return l.store.Damaged(failed)
 	}
 	return err
-}
-
-// scopeSettings returns a row of the table settings for each client that has had a scope.
-func (v *view) scopeSettings() (rows []sql.SettingRow, err error) {
-	var failed error
-	prefix := []byte(journal.ScopePrefix)
-	err = v.l.store.scan(prefix, v.at, func(key, value []byte, set juno.Index) bool {
-		var s scope.Scope
-		if s, failed = journal.ParseScope(value); failed != nil {
-			failed = v.l.store.damaged(failed)
-			return false
-		}
-		row := sql.SettingRow{
-			Name: "scope/" + string(key[len(prefix):]), Value: cmp.Or(s.Encode(), "none"),
-		}
-		if set > v.l.base {
-			row.SetIndex = set
-		}
-		rows = append(rows, row)
-		return true
-	})
-	return rows, cmp.Or(err, failed)
 }

@@ -62,7 +62,7 @@ func compareBalances(t *testing.T, l *Ledger, m *model, from, to juno.Index) {
 	for i := from; i <= to; i++ {
 		n := 0
 		prefix := []byte{byte(state.KindBalance)}
-		err := l.store.scan(prefix, i, func(k, v []byte, _ juno.Index) bool {
+		err := l.store.Scan(prefix, i, func(k, v []byte, _ juno.Index) bool {
 			n++
 			if want := m.balances[i][string(k)]; string(v) != want {
 				t.Fatalf("balance %q at %d is %x, want %x", k, i, v, want)
@@ -73,7 +73,7 @@ func compareBalances(t *testing.T, l *Ledger, m *model, from, to juno.Index) {
 			t.Fatalf("%d balances at %d, %v, want %d", n, i, err, len(m.balances[i]))
 		}
 		for key, want := range m.balances[i] {
-			if got, _, err := l.store.element([]byte(key), i); err != nil || string(got) != want {
+			if got, _, err := l.store.Element([]byte(key), i); err != nil || string(got) != want {
 				t.Fatalf("balance %q at %d is %x, %v, want %x", key, i, got, err, want)
 			}
 		}

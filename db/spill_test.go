@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/state"
 )
 
@@ -53,19 +54,19 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 	m := newModel(t, w.genesis, false)
 	prefix := state.AppendRowPrefix(nil, "m", "t")
 	key := append(slices.Clone(prefix), 'a')
-	var want []change
+	var want []store.Change
 	for _, e := range w.log.entries {
 		before := m.elements[string(key)]
 		m.apply(t, e)
 		if now := m.elements[string(key)]; !bytes.Equal(now, before) {
-			want = slices.Insert(want, 0, change{e.Index, now})
+			want = slices.Insert(want, 0, store.Change{Index: e.Index, Value: now})
 		}
-		got, changed, err := l.store.element(key, e.Index)
-		if len(want) > 0 && (!bytes.Equal(got, want[0].value) || changed != want[0].index) {
+		got, changed, err := l.store.Element(key, e.Index)
+		if len(want) > 0 && (!bytes.Equal(got, want[0].Value) || changed != want[0].Index) {
 			t.Fatalf("at %d: %.20q of entry %d, %v; want %.20q", e.Index, got, changed, err,
-				want[0].value)
+				want[0].Value)
 		}
-		err = l.store.scan(prefix, e.Index, func(key, value []byte, _ juno.Index) bool {
+		err = l.store.Scan(prefix, e.Index, func(key, value []byte, _ juno.Index) bool {
 			if !bytes.Equal(value, m.elements[string(key)]) {
 				t.Fatalf("scan at %d: %q is %.20q", e.Index, key, value)
 			}
@@ -75,15 +76,15 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, part := range [][]change{want, want[7 : len(want)/2], want[:1]} {
-		got, err := l.store.versions(nil, key, part[len(part)-1].index, part[0].index+1, nil)
-		if err != nil || !slices.EqualFunc(got, part, func(a, b change) bool {
-			return a.index == b.index && bytes.Equal(a.value, b.value)
+	for _, part := range [][]store.Change{want, want[7 : len(want)/2], want[:1]} {
+		got, err := l.store.Versions(nil, key, part[len(part)-1].Index, part[0].Index+1, nil)
+		if err != nil || !slices.EqualFunc(got, part, func(a, b store.Change) bool {
+			return a.Index == b.Index && bytes.Equal(a.Value, b.Value)
 		}) {
 			t.Errorf("%d versions, %v; want %d", len(got), err, len(part))
 		}
 	}
-	if got, err := l.store.VersionBytes(key); err != nil || got > 3*spillBytes {
+	if got, err := l.store.VersionBytes(key); err != nil || got > 3*store.SpillBytes {
 		t.Errorf("%d bytes of history lie under the row's own key, %v", got, err)
 	}
 	// The replay spills other changes than this store, which has crashed.
@@ -101,9 +102,9 @@ func TestOverwrittenRowsAreSpilled(t *testing.T) {
 	if f := compare(); !f.OK {
 		t.Errorf("the store differs from the replay: %+v", f)
 	}
-	at := want[1].index
-	forged := record{appendSpillKey(nil, key, at), want[0].value, version(at)}
-	if err := l.store.write([]record{forged}); err != nil {
+	at := want[1].Index
+	forged := store.RecordAt(store.AppendSpillKey(nil, key, at), want[0].Value, at)
+	if err := l.store.Write([]store.Record{forged}); err != nil {
 		t.Fatal(err)
 	}
 	if f := compare(); f.OK {

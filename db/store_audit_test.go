@@ -13,10 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/dgraph-io/badger/v4/pb"
-	"google.golang.org/protobuf/proto"
-
 	"juno"
+	"juno/db/internal/store"
 	"juno/internal/journal"
 )
 
@@ -74,9 +72,9 @@ func (p *payments) payUntil(t *testing.T, l *Ledger, tables int) error {
 
 // memTableFiles counts without opening the directory, which would be one more call to fail.
 func memTableFiles(l *Ledger) (n int) {
-	for id := range 2 * levelZeroTables {
-		name := fmt.Sprintf("%05d%s", id, memTableSuffix)
-		if _, err := os.Stat(filepath.Join(l.store.directory(), name)); err == nil {
+	for id := range 2 * store.LevelZeroTables {
+		name := fmt.Sprintf("%05d%s", id, store.MemTableSuffix)
+		if _, err := os.Stat(filepath.Join(l.store.Dir(), name)); err == nil {
 			n++
 		}
 	}
@@ -87,7 +85,7 @@ func memTableFiles(l *Ledger) (n int) {
 func (p *payments) forgotten(l *Ledger, at juno.Index) (int, error) {
 	for i := 0; p.first+juno.Index(2*i) <= min(at, p.retried-1); i += 7 {
 		key := journal.AppendReferenceKey(nil, paymentReference(i), "alice")
-		if value, _, err := l.store.element(key, at); err != nil {
+		if value, _, err := l.store.Element(key, at); err != nil {
 			return -1, err
 		} else if value == nil {
 			return i, nil
@@ -108,7 +106,7 @@ func awaitCompacted(l *Ledger) error {
 func compactedStore(t *testing.T, p *payments) (dir string, outputs []uint64) {
 	l := mustOpen(t, p.options(t.TempDir()))
 	release := l.store.HoldCompactions()
-	err := p.payUntil(t, l, levelZeroTables)
+	err := p.payUntil(t, l, store.LevelZeroTables)
 	release()
 	if err != nil {
 		t.Fatal(err)
@@ -116,22 +114,13 @@ func compactedStore(t *testing.T, p *payments) (dir string, outputs []uint64) {
 	if err := errors.Join(awaitCompacted(l), l.Close()); err != nil {
 		t.Fatal(err)
 	}
-	return l.store.directory(), l.store.MergedTables()
-}
-
-func appendChangeSet(t *testing.T, m manifest, changes ...*pb.ManifestChange) manifest {
-	b, err := proto.Marshal(&pb.ManifestChangeSet{Changes: changes})
-	if err != nil {
-		t.Fatal(err)
-	}
-	m = binary.BigEndian.AppendUint32(slices.Clip(m), uint32(len(b)))
-	return append(binary.BigEndian.AppendUint32(m, crc32.Checksum(b, castagnoli)), b...)
+	return l.store.Dir(), l.store.MergedTables()
 }
 
 // loseTable makes a store what it would be if its compaction had not created a table. It returns
 // the manifest from before that compaction.
 func loseTable(t *testing.T, dir string, id uint64) (before []byte) {
-	m := readFile(t, filepath.Join(dir, manifestName))
+	m := readFile(t, filepath.Join(dir, store.ManifestName))
 	// A change set has a length and a checksum. Its changes are short, and begin with the number.
 	number := binary.AppendUvarint([]byte{1 << 3}, id)
 	edited := slices.Clone(m[:8])
@@ -148,9 +137,9 @@ func loseTable(t *testing.T, dir string, id uint64) (before []byte) {
 		edited = juno.AppendU32(juno.AppendU32(edited, uint32(len(kept))), crc(kept))
 		edited, rest = append(edited, kept...), rest[end:]
 	}
-	writeFile(t, filepath.Join(dir, manifestName), edited)
+	writeFile(t, filepath.Join(dir, store.ManifestName), edited)
 	err := errors.Join(os.Remove(filepath.Join(dir, fmt.Sprintf("%06d.sst", id))),
-		os.Remove(filepath.Join(dir, auditName)))
+		os.Remove(filepath.Join(dir, store.AuditName)))
 	if err != nil || before == nil {
 		t.Fatalf("table %d: %v, or the manifest does not name it", id, err)
 	}
@@ -194,12 +183,12 @@ func TestLostTableAtStart(t *testing.T) {
 		audited := loseTable(t, o.Dir, id)
 		r := juno.AppendU64([]byte{1}, uint64(len(audited)))
 		r = juno.AppendU32(juno.AppendU32(r, crc(audited)), uint32(len(outputs)))
-		writeFile(t, filepath.Join(o.Dir, auditName), juno.AppendU32(r, crc(r)))
+		writeFile(t, filepath.Join(o.Dir, store.AuditName), juno.AppendU32(r, crc(r)))
 		refuse(o, "could not create 1 of its tables")
 	}
 
 	o := copied()
-	if err := os.Remove(filepath.Join(o.Dir, auditName)); err != nil {
+	if err := os.Remove(filepath.Join(o.Dir, store.AuditName)); err != nil {
 		t.Fatal(err)
 	}
 	if err := mustOpen(t, o).Close(); err != nil {
@@ -208,7 +197,7 @@ func TestLostTableAtStart(t *testing.T) {
 	if l := mustOpen(t, o); l.Applied() == 0 {
 		t.Error("a whole store of an earlier release was emptied")
 	}
-	if _, err := os.Stat(filepath.Join(o.Dir, auditName)); err != nil {
+	if _, err := os.Stat(filepath.Join(o.Dir, store.AuditName)); err != nil {
 		t.Errorf("it will be checked at every start: %v", err)
 	}
 }
@@ -225,7 +214,7 @@ func TestSkippedTableWithShortenedLog(t *testing.T) {
 		t.Fatal(err)
 	}
 	l.store.SuspectLoss()
-	if err := l.store.settleDoubt((*syncPoint)(&point), false); err != nil {
+	if err := l.store.SettleDoubt((*store.Point)(&point), false); err != nil {
 		t.Fatal(err)
 	}
 	if !strings.Contains(warned, "has lost a table") {
@@ -245,7 +234,7 @@ func TestElementsOfIncompleteStore(t *testing.T) {
 	mustApply(t, l, p.log.entries[:100]...)
 	point, err := l.Checkpoint(t.Context())
 	if err == nil {
-		err = l.store.dropPrefixes(referencePrefix)
+		err = l.store.DropPrefixes(referencePrefix)
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -264,55 +253,11 @@ func TestDropPrefixOfSeveralLevels(t *testing.T) {
 	p := newPayments()
 	dir, _ := compactedStore(t, p)
 	l := mustOpen(t, p.options(dir))
-	if err := l.store.dropPrefixes([]byte{spaceResult}); err != nil {
+	if err := l.store.DropPrefixes([]byte{store.SpaceResult}); err != nil {
 		t.Fatal(err)
 	}
-	results, err := l.store.results(1, l.Applied())
+	results, err := l.store.Results(1, l.Applied())
 	if err := errors.Join(err, l.Check(t.Context())); err != nil || len(results) > 0 {
 		t.Errorf("%d results are left: %v", len(results), err)
 	}
-}
-
-func TestManifestChanges(t *testing.T) {
-	create := func(id uint64, level uint32) *pb.ManifestChange {
-		return &pb.ManifestChange{Id: id, Op: pb.ManifestChange_CREATE, Level: level}
-	}
-	remove := func(id uint64) *pb.ManifestChange {
-		return &pb.ManifestChange{Id: id, Op: pb.ManifestChange_DELETE}
-	}
-	head := make(manifest, manifestHeadBytes)
-	flushed := appendChangeSet(t, appendChangeSet(t, head), create(1, 0))
-	compacted := appendChangeSet(t, flushed, create(2, 6), create(4, 6), remove(1))
-	later := appendChangeSet(t, compacted, create(3, 0))
-	rewritten := appendChangeSet(t, head, create(4, 6), create(5, 0), create(7, 6))
-	skipping := appendChangeSet(t, rewritten, create(9, 0))
-	for name, c := range map[string]struct {
-		now, earlier         manifest
-		compactions, outputs int
-		skips                bool
-	}{
-		"a flush":                {flushed, nil, 0, 0, false},
-		"an incomplete set":      {compacted[:len(compacted)-1], flushed, 0, 0, false},
-		"a skipped number":       {compacted, flushed, 1, 2, true},
-		"a flush that overtakes": {later, flushed, 1, 2, false},
-		"a rewritten file":       {rewritten, later, 1, 1, false},
-		"a skip after a rewrite": {skipping, rewritten, 0, 0, true},
-	} {
-		got := c.now.since(c.earlier)
-		if got.compactions != c.compactions || got.outputs != c.outputs ||
-			c.now.skipsTable(0) != c.skips {
-			t.Errorf("%s: %+v, skips a table: %t", name, got, c.now.skipsTable(0))
-		}
-	}
-}
-
-func FuzzAuditRecord(f *testing.F) {
-	f.Add(appendAuditRecord(nil, auditRecord{length: 4711, sum: 7, built: 3}))
-	f.Fuzz(func(t *testing.T, b []byte) {
-		r, err := parseAuditRecord(b)
-		if again := appendAuditRecord(nil, r); err == nil && !slices.Equal(again, b) {
-			t.Errorf("%x is written as %x", b, again)
-		}
-		manifest(b).skipsTable(0)
-	})
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/internal/sysfault"
 	"juno/internal/testenv"
 )
@@ -47,7 +48,7 @@ func (p *payments) runFaulty(t *testing.T, dir string) (err error) {
 	}()
 	release := l.store.HoldCompactions()
 	sysfault.Phase("flush")
-	if err = p.payUntil(t, l, levelZeroTables); err == nil {
+	if err = p.payUntil(t, l, store.LevelZeroTables); err == nil {
 		_, err = l.Checkpoint(t.Context()) // so that no sync point is being made meanwhile
 	}
 	sysfault.Phase("compaction")
@@ -84,11 +85,11 @@ const copySuffix = "-copy"
 func faultScenario(t *testing.T) *sysfault.Scenario {
 	p := newPayments()
 	l := mustOpen(t, p.options(t.TempDir()))
-	if err := p.payUntil(t, l, levelZeroTables-3); err != nil {
+	if err := p.payUntil(t, l, store.LevelZeroTables-3); err != nil {
 		t.Fatal(err)
 	}
 	crashed := t.TempDir()
-	copyDir(t, l.store.directory(), crashed)
+	copyDir(t, l.store.Dir(), crashed)
 	want := p.finish(t, l)
 	check := func(t *testing.T, dir string, o *sysfault.Outcome) {
 		if strings.Contains(o.Output, wrongMark) {
@@ -137,7 +138,7 @@ func (p *payments) checkRestart(t *testing.T, dir string, want juno.Hash) {
 	if got := p.finish(t, l); got != want {
 		t.Errorf("the state hash is %s, want %s", got.Short(), want.Short())
 	}
-	results, err := l.store.results(p.first, p.retried)
+	results, err := l.store.Results(p.first, p.retried)
 	if err != nil || len(results) != paymentCount {
 		t.Errorf("%d refusals are stored, want %d: %v", len(results), paymentCount, err)
 	}
@@ -170,7 +171,7 @@ func TestFaultMatrix(t *testing.T) {
 		{Phase: "compaction", Call: "truncate", File: "#.sst"},
 		{Phase: "compaction", Call: "mmap", File: "#.sst"},
 		{Phase: "compaction", Call: "msync", File: "#.sst"},
-		{Phase: "compaction", Call: "write", File: manifestName},
+		{Phase: "compaction", Call: "write", File: store.ManifestName},
 		{Phase: "compaction", Call: "unlink", File: "#.sst"},
 	} {
 		if !reached[place] {

@@ -10,6 +10,8 @@ import (
 
 	"juno"
 	"juno/db/audit"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/scope"
@@ -31,7 +33,7 @@ func (l *Ledger) Verify(
 ) (sql.Cursor[juno.Finding], error) {
 	var rows []juno.Finding
 	begun := false
-	return cursorOf(ctx, func() (*juno.Finding, error) {
+	return views.NewCursor(ctx, func() (*juno.Finding, error) {
 		if !begun {
 			begun = true
 			var err error
@@ -110,7 +112,7 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 	switch r.Kind {
 	case sql.VerifySignatures, sql.VerifyProofs:
 		o.Signatures, o.Proofs = r.Kind == sql.VerifySignatures, r.Kind == sql.VerifyProofs
-		point, found, err := l.store.pointAt(r.From-1, false)
+		point, found, err := l.store.PointAt(r.From-1, false)
 		if err != nil {
 			return nil, err
 		}
@@ -118,7 +120,7 @@ func (l *Ledger) auditOptions(ctx context.Context, r sql.VerifyRequest) (*audit.
 			start = point.Pos.Index
 		}
 	case sql.VerifyBalances:
-		o.Balances, o.Results = l.balancesAt(r.To-1), l.store.results
+		o.Balances, o.Results = l.balancesAt(r.To-1), l.store.Results
 	case sql.VerifyAll:
 		o.Signatures, o.Proofs, o.Replay, o.Balances = true, true, true, l.balancesAt(r.To-1)
 		var err error
@@ -159,29 +161,9 @@ func (l *Ledger) auditFrom(o *audit.Options, start juno.Index) (err error) {
 		return fmt.Errorf("db: audit: %w", err)
 	}
 	if start > 0 {
-		o.State = l.store.stateAt(start)
+		o.State = l.store.StateAt(start)
 	}
 	return nil
-}
-
-// pointView is the state at a sync point.
-type pointView struct {
-	store *store
-	at    juno.Index
-}
-
-// stateAt returns the state right after an entry. Only a sync point has session elements.
-func (s *store) stateAt(at juno.Index) pointView { return pointView{s, at} }
-
-// Get returns the value of an element.
-func (v pointView) Get(key []byte) ([]byte, error) {
-	value, _, err := v.store.element(key, v.at)
-	return value, err
-}
-
-// Scan calls yield for the elements under a prefix.
-func (v pointView) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
-	return v.store.scanFrom(prefix, from, v.at, yield)
 }
 
 // balancesAt returns the balances right after an entry.
@@ -191,15 +173,15 @@ func (l *Ledger) balancesAt(
 	return func(yield func(account, currency string, amount juno.Amount) bool) error {
 		var failed error
 		prefix := []byte{byte(state.KindBalance)}
-		err := l.store.scan(prefix, at, func(key, value []byte, _ juno.Index) bool {
-			k, err := l.store.keyOfElement(key)
+		err := l.store.Scan(prefix, at, func(key, value []byte, _ juno.Index) bool {
+			k, err := l.store.KeyOfElement(key)
 			if err == nil {
 				var b state.Balance
 				if b, err = state.ParseBalance(value); err == nil {
 					return yield(k.Name, k.Currency, b.Amount)
 				}
 			}
-			failed = l.store.damaged(fmt.Errorf("balance %.80q: %w", key, err))
+			failed = l.store.Damaged(fmt.Errorf("balance %.80q: %w", key, err))
 			return false
 		})
 		if failed != nil {
@@ -212,15 +194,15 @@ func (l *Ledger) balancesAt(
 // recorded returns the state hashes that this node recorded of entries before to: those of its
 // sync points and its snapshots.
 func (l *Ledger) recorded(ctx context.Context, to juno.Index) ([]audit.RecordedState, error) {
-	points, err := l.store.versions(nil, keyPoint, l.base, to, nil)
+	points, err := l.store.Versions(nil, store.KeyPoint, l.base, to, nil)
 	if err != nil {
 		return nil, err
 	}
 	var all []audit.RecordedState
 	for _, c := range points {
-		p, err := parsePoint(c.value)
+		p, err := store.ParsePoint(c.Value)
 		if err != nil {
-			return nil, l.store.damaged(err)
+			return nil, l.store.Damaged(err)
 		}
 		all = append(all, audit.RecordedState{
 			Index: p.Pos.Index, Hash: p.StateHash,
@@ -270,7 +252,7 @@ func (l *Ledger) feed(
 	for from := o.Start.Index + 1; from < o.To; {
 		to := min(from+verifyStretch, o.To)
 		if o.Results != nil {
-			to = l.store.resultsEnd(from, to, stretchBytesMax)
+			to = l.store.ResultsEnd(from, to, views.StretchBytesMax)
 		}
 		stretch, bytes := make([]juno.Chained, 0, to-from), 0
 		for e, err := range log.Chain(from, to) {
@@ -280,7 +262,7 @@ func (l *Ledger) feed(
 				return nil
 			}
 			stretch = append(stretch, e)
-			if bytes += len(e.Payload); bytes > stretchBytesMax {
+			if bytes += len(e.Payload); bytes > views.StretchBytesMax {
 				to = e.Index + 1
 				break
 			}
@@ -346,7 +328,7 @@ func (l *Ledger) auditChain(
 					break
 				}
 				stretch = append(stretch, e)
-				if bytes += len(e.Payload); bytes > stretchBytesMax {
+				if bytes += len(e.Payload); bytes > views.StretchBytesMax {
 					chain.Stretch(stretch)
 					stretch, bytes, first = nil, 0, e.Index+1
 				}
@@ -358,7 +340,7 @@ func (l *Ledger) auditChain(
 			mu.Unlock()
 		}
 	}
-	for range workersOf(ctx) {
+	for range views.WorkersOf(ctx) {
 		group.Add(1)
 		go work()
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/command"
 	"juno/internal/journal"
@@ -109,7 +110,7 @@ func sameRows(t *testing.T, plain, wrapped *sql.Engine, queries ...string) {
 func ordinaryCommands(seed uint64) []string {
 	r := rand.New(rand.NewPCG(seed, 0))
 	texts := []string{"CreateCurrency USD 2", counterModule, `(counter.set! "k" 1)`}
-	for len(texts) < timeBlock+50 { // so that one block is indexed
+	for len(texts) < store.TimeBlock+50 { // so that one block is indexed
 		texts = append(texts, ordinaryCommand(r))
 	}
 	return texts

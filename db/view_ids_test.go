@@ -51,12 +51,13 @@ func TestPaymentIDsAreIndexed(t *testing.T) {
 	checkColumns(t, l, l.Applied(), whole)
 	cursor, err := v.Transfers(sql.TransferScan{Range: whole})
 	rows := all(t, cursor, err)
-	cursor, err = l.views.newView(t.Context(), l.Applied()).Transfers(sql.TransferScan{Range: whole})
+	cursor, err = l.views.NewView(t.Context(),
+		l.Applied()).Transfers(sql.TransferScan{Range: whole})
 	same(t, "rows of blocks", all(t, cursor, err), rows)
 	const find = "SELECT transfer_id FROM transfers AS OF %d WHERE payment_id = '%s'"
 	for i, id := range query(t, e, "SELECT payment_id FROM transfers") {
 		at := rows[i].LogIndex
-		r, err := v.rangeOfPayment(whole, id)
+		r, err := v.RangeOfPayment(whole, id)
 		if err != nil || r.From != at || r.To != at+1 {
 			t.Fatalf("%s of entry %d is looked for in %+v: %v", id, at, r, err)
 		}

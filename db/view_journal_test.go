@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/store"
 	"juno/db/sql"
 )
 
@@ -315,7 +316,7 @@ func TestReports(t *testing.T) {
 // A lookup reads the entries that it finds, and a report at most the last, incomplete block.
 func TestLookupsReadFewEntries(t *testing.T) {
 	d := randomBooks(1, 0)
-	for i := range 8 * timeBlock {
+	for i := range 8 * store.TimeBlock {
 		d.text(`Post ref "r%d" date %d-01-01 tag "n" "%[1]d" debit "plain" 1 USD, `+
 			`credit %[3]q 1 USD`, i, 1000+i/4, bookAccounts[i%4])
 	}

@@ -98,7 +98,7 @@ func TestIndexOfLargeResults(t *testing.T) {
 	for bytes, fits := range map[int64]bool{8 << 20: false, 16 << 20: true} {
 		var a budget.Account
 		a.Begin(nil, bytes, nil)
-		_, err := l.views.indexBlock(budget.WithAccount(t.Context(), &a), 0, l.Applied()+1)
+		_, err := l.views.IndexBlock(budget.WithAccount(t.Context(), &a), 0, l.Applied()+1)
 		if fits != (err == nil) || a.Bytes() != 0 {
 			t.Errorf("within %d MiB: %v, and %d bytes stay counted", bytes>>20, err, a.Bytes())
 		}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"juno"
+	"juno/db/internal/views"
 )
 
 // pendingBooks has one pending entry in each state. Entry 14 expires two, and 15 captures rent.
@@ -32,7 +33,7 @@ func pendingBooks() *writer {
 	w.log.append(w.entry(juno.EntryNoop, nil)) // 15
 	w.text(`Group ref "g" { Post` + pay + ` }`)
 	w.text(`Reverse "g"`)
-	for range pointCost { // so that lookups use the indexes
+	for range views.PointCost { // so that lookups use the indexes
 		w.text(`Post` + pay)
 	}
 	return w

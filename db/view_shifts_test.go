@@ -9,11 +9,15 @@ import (
 
 	"juno"
 	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/internal/views"
 	"juno/internal/journal"
 )
 
 // correctionsOf returns the corrections that are not zero, with so much of the index.
-func correctionsOf(t *testing.T, v *view, scan books.BalanceScan, indexBytes int) (all []string) {
+func correctionsOf(
+	t *testing.T, v *views.View, scan books.BalanceScan, indexBytes int,
+) (all []string) {
 	t.Helper()
 	all, err := v.Corrections(&scan, indexBytes)
 	if err != nil {
@@ -25,17 +29,17 @@ func correctionsOf(t *testing.T, v *view, scan books.BalanceScan, indexBytes int
 // awkwardBooks has sums that overflow an int64, fractions, and more currencies than dense lanes.
 func awkwardBooks(seed int64) *bookDraw {
 	d := randomBooks(seed, 0)
-	for i := range denseLanesMax {
+	for i := range views.DenseLanesMax {
 		d.text("CreateCurrency C%c 2", 'A'+i)
 	}
-	for range 4 * timeBlock {
+	for range 4 * store.TimeBlock {
 		if d.Intn(3) > 0 {
 			d.command()
 			continue
 		}
 		amount := []string{
 			"1%3 XXX", "0.125 XXX", "9000000000000000 USD", "90000000000000000000000 XXX",
-			fmt.Sprintf("1.25 C%c", 'A'+d.Intn(denseLanesMax)),
+			fmt.Sprintf("1.25 C%c", 'A'+d.Intn(views.DenseLanesMax)),
 		}[d.Intn(5)]
 		d.text(`Post date %s debit "plain" %s, credit %q %[2]s`, d.day(), amount, d.account())
 	}
@@ -49,7 +53,7 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 		t.Helper()
 		found := 0
 		for range 25 {
-			v := l.views.newView(t.Context(), l.Applied()-juno.Index(d.Intn(2)*d.Intn(400)))
+			v := l.views.NewView(t.Context(), l.Applied()-juno.Index(d.Intn(2)*d.Intn(400)))
 			date, _ := journal.ParseDate(d.day())
 			scan := books.BalanceScan{Date: date}
 			if d.Intn(3) == 0 {
@@ -58,8 +62,8 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 			want := correctionsOf(t, v, scan, math.MaxInt)
 			for _, indexBytes := range []int{0, 10_000} {
 				if got := correctionsOf(t, v, scan, indexBytes); !slices.Equal(got, want) {
-					t.Fatalf("%+v at %d after %d bytes:\n got %q\nwant %q", scan, v.Index(), indexBytes,
-						got, want)
+					t.Fatalf("%+v at %d after %d bytes:\n got %q\nwant %q", scan, v.Index(),
+						indexBytes, got, want)
 				}
 			}
 			found += len(want)
@@ -74,20 +78,21 @@ func TestShiftsByColumnAgreeWithTheIndex(t *testing.T) {
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
-	o.Log = d.log.suffix(timeBlock + 40)
+	o.Log = d.log.suffix(store.TimeBlock + 40)
 	check(mustOpen(t, o))
 }
 
 // The index is not read beyond its budget: a damaged record there goes unnoticed.
 func TestShiftsLeaveALongIndex(t *testing.T) {
-	d := randomBooks(1, 3*timeBlock)
+	d := randomBooks(1, 3*store.TimeBlock)
 	l, _, _ := countedLedger(t, d.writer)
-	v := l.views.newView(t.Context(), l.Applied())
+	v := l.views.NewView(t.Context(), l.Applied())
 	defer v.Close()
 	scan := books.BalanceScan{Date: journal.DateOf(d.genesis.Created)}
 	want := correctionsOf(t, v, scan, math.MaxInt)
-	key := juno.AppendU64(juno.AppendU64([]byte{spaceShift}, 2), 0)
-	if err := l.store.write([]record{{key, []byte{0xff}, version(v.Index())}}); err != nil {
+	key := juno.AppendU64(juno.AppendU64([]byte{store.SpaceShift}, 2), 0)
+	forged := store.RecordAt(key, []byte{0xff}, v.Index())
+	if err := l.store.Write([]store.Record{forged}); err != nil {
 		t.Fatal(err)
 	}
 	if got := correctionsOf(t, v, scan, 100); !slices.Equal(got, want) || len(got) == 0 {

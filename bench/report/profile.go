@@ -37,7 +37,9 @@ var profileClasses = []profileClass{
 	{"garbage collector", []string{
 		"runtime.gcBgMarkWorker", "runtime.gcAssist", "runtime.bgsweep", "runtime.bgscavenge",
 	}},
-	{"execution and its projection, without Badger", []string{"juno/db."}},
+	{"execution and its projection, without Badger", []string{
+		"juno/db.", "juno/db/internal/store.",
+	}},
 	{"consensus, and the checks of entries", []string{"juno/cluster/consensus."}},
 	{"responses to clients", []string{"juno/cluster/rpc."}},
 	{"the log", []string{"juno/wal."}},

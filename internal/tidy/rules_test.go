@@ -67,8 +67,11 @@ import "pgregory.net/rapid"
 import "juno/db" // want ` + "`wal may not import db`" + `
 import "github.com/stretchr/testify/require" // want ` + "`it has no tenancy`" + `
 `,
-		"db/db.go": `package db
+		"db/internal/store/store.go": `package store
 import "github.com/dgraph-io/badger/v4/options"
+`,
+		"db/db.go": `package db
+import "github.com/dgraph-io/badger/v4/options" // want ` + "`it has no tenancy`" + `
 import "go.etcd.io/bbolt" // want ` + "`db may not import go.etcd.io/bbolt`" + `
 import "pgregory.net/rapid" // want ` + "`it has no tenancy`" + `
 import "crypto/ed25519" // want ` + "`db may not import crypto/ed25519`" + `

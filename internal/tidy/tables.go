@@ -107,11 +107,16 @@ var arrows = map[string]string{
 	"verify":             ". internal/reading",
 	"witness":            ". internal/redact internal/textfile verify vfs",
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
-	"db": ". db/audit db/hopper db/internal/history internal/inodes " +
-		"db/internal/books db/internal/columns db/sql db/state internal/query " +
-		"internal/cost internal/replay internal/syntax " +
-		"internal/budget internal/effects internal/journal " +
-		"internal/owner verify vfs internal/scope",
+	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
+		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
+		"internal/journal internal/scope verify vfs",
+	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +
+		"internal/inodes internal/journal internal/owner vfs",
+	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
+		"db/sql db/state internal/budget internal/cost internal/effects internal/journal " +
+		"internal/query internal/replay internal/scope internal/syntax",
+	"db/internal/compare": ". db/internal/columns db/internal/history db/internal/store " +
+		"db/state vfs",
 	"cluster/consensus": ". internal/cost internal/optional",
 	"cluster": ". cluster/consensus internal/cost internal/sha internal/optional " +
 		"cluster/internal/traffic",
@@ -308,7 +313,7 @@ var quorums = map[string]string{
 	"internal/health":   "counts the voters that report progress, which proves nothing",
 	"internal/backend":  "reports how many voters are needed",
 	"cmd/juno":          "prints how many voters are needed",
-	"db":                "shows how many voters are needed, as a setting",
+	"db/internal/views": "shows how many voters are needed, as a setting",
 	"gateway/explorer":  "shows how many voters decide",
 	"shell":             "a setting of that name, which is no number",
 	"verify/forge":      "the attacker knows how many voters he has",
@@ -343,8 +348,8 @@ var tenancies = []tenancy{
 	{room: "internal/bookfile", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/exporter", module: "github.com/xuri/excelize/v2"},
 	{room: "internal/cpuid", module: "golang.org/x/sys/cpu"},
-	{room: "db", module: "github.com/dgraph-io/badger/v4"},
-	{room: "db", module: "google.golang.org/protobuf"},
+	{room: "db/internal/store", module: "github.com/dgraph-io/badger/v4"},
+	{room: "db/internal/store", module: "google.golang.org/protobuf"},
 	{room: "cmd/juno", module: "github.com/KimMachineGun/automemlimit", file: "cmd/juno/memory.go"},
 	{room: "snapshot", module: "go.etcd.io/bbolt"},
 	{room: "snapshot", module: "github.com/klauspost/compress"},

@@ -1,0 +1,59 @@
+package compare
+
+import (
+	"bytes"
+	"cmp"
+
+	"juno"
+	"juno/db/internal/history"
+)
+
+// comparedEntries is how many entries' changes of balances are compared at a time, which bounds the
+// segments that are open.
+const comparedEntries = 1 << 19
+
+// balances compares the history of balances of a stored ledger with that of the replay, from the
+// later of their bases on. Where segments end is no function of the log, so it compares changes,
+// and has the stored pages, indexes and images checked against those.
+func (c *comparison) balances(l Ledger) error {
+	want, got := c.replay.Store().Balances, l.Store().Balances
+	cut := max(l.Base(), c.replay.Base())
+	if err := c.changes(want.State(nil, nil, cut), got.State(nil, nil, cut), cut); err != nil {
+		return err
+	}
+	for from := cut + 1; from <= c.to; from += comparedEntries {
+		upto := min(from+comparedEntries-1, c.to)
+		if err := c.changes(want.Changes(from, upto), got.Changes(from, upto), cut); err != nil {
+			return err
+		}
+	}
+	return got.Check(c.ctx)
+}
+
+// changes compares two cursors. A base does not tell when its balances changed, so indexes up to
+// cut are equal.
+func (c *comparison) changes(replayed, stored *history.Cursor, cut juno.Index) error {
+	for ; ; c.items++ {
+		want, errWant := replayed.Next()
+		got, err := stored.Next()
+		if err = cmp.Or(errWant, err); err != nil || want == nil && got == nil {
+			return err
+		}
+		if c.items%entriesPerLook == 0 && c.ctx.Err() != nil {
+			return c.ctx.Err()
+		}
+		order := 0
+		if want != nil && got != nil {
+			order = cmp.Or(bytes.Compare(want.Key, got.Key),
+				cmp.Compare(max(want.Index, cut), max(got.Index, cut)))
+		}
+		switch {
+		case got == nil || order < 0:
+			return differs(want.Key, want.Index, want.Value, nil)
+		case want == nil || order > 0:
+			return differs(got.Key, got.Index, nil, got.Value)
+		case !bytes.Equal(want.Value, got.Value):
+			return differs(want.Key, want.Index, want.Value, got.Value)
+		}
+	}
+}

@@ -1,0 +1,282 @@
+package compare
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/columns"
+	"juno/db/internal/store"
+	"juno/db/state"
+)
+
+// Ledger is a ledger as a comparison drives it. One goroutine uses it.
+type Ledger interface {
+	// Store returns its store.
+	Store() *store.Store
+	// Base returns the oldest index whose state it holds.
+	Base() juno.Index
+	// Applied returns the newest applied entry.
+	Applied() juno.Index
+	// Replay applies the log up to an entry, or to the end of its atomic batch.
+	Replay(ctx context.Context, to juno.Index, progress func(done, total juno.Index)) error
+	// Flush waits until the store has everything that was applied.
+	Flush(ctx context.Context) error
+	// Standing returns what a sync point would say once an entry is in the store.
+	Standing(ctx context.Context, upto juno.Index) (store.Point, error)
+	// State returns the state after the newest applied entry.
+	State() state.View
+	// Sessions returns the session elements of that state.
+	Sessions() map[string][]byte
+	// Rows returns the source of column blocks, for the whole log.
+	Rows() columns.Log
+	// Discard closes it and its store.
+	Discard() error
+}
+
+// Options say what is compared.
+type Options struct {
+	Dir    string   // of the store, whose column blocks are read in place
+	Copies []string // of the store; the last one has the most
+	Replay string   // a directory that does not exist yet
+	Head   juno.Index
+	// Shortened says that the log does not begin with the genesis, and LastIndex where it ends.
+	Shortened bool
+	LastIndex func() juno.Index
+	// Open opens the ledger in a directory, or creates one.
+	Open func(dir string) (Ledger, error)
+}
+
+// Run compares, and fills in a finding that is OK so far.
+func Run(ctx context.Context, o *Options, f *juno.Finding) (err error) {
+	c := &comparison{ctx: ctx, to: o.Head}
+	defer func() { err = errors.Join(err, c.close()) }()
+	err = c.run(o)
+	f.From, f.To, f.Items = c.from, c.to+1, c.items
+	f.Detail = c.unconfirmed()
+	if d := (*difference)(nil); errors.As(err, &d) && ctx.Err() == nil {
+		var loss string
+		if o.Shortened {
+			loss = "; keep a copy, as a rebuild lacks the history from before the log begins"
+		}
+		f.Fail(d.index, d.want, d.got, d.what+"; queries would answer from it: stop the node "+
+			"and delete "+o.Dir+", which is rebuilt from the log"+loss)
+		return nil
+	}
+	return err
+}
+
+// unconfirmed names what is no difference, and yet not what the replay gives.
+func (c *comparison) unconfirmed() string {
+	var parts []string
+	if c.reworded > 0 {
+		parts = append(parts, fmt.Sprintf("the messages of %d refusals in state/, which this "+
+			"release words differently", c.reworded))
+	}
+	if len(c.damaged) > 0 {
+		parts = append(parts, fmt.Sprintf("damaged column blocks in state/ (%s), which are not "+
+			"used and will be rebuilt from the log", strings.Join(c.damaged, ", ")))
+	}
+	return strings.Join(parts, ", and ")
+}
+
+// difference is where a store is not what the replay gives.
+type difference struct {
+	index           juno.Index
+	what, want, got string
+}
+
+// Error implements error.
+func (d *difference) Error() string { return d.what }
+
+// differs returns the difference of a key's values at an entry; nil stands for none.
+func differs(key []byte, index juno.Index, want, got []byte) error {
+	show := func(value []byte) string {
+		if b, err := state.ParseBalance(value); err == nil && store.IsBalance(key) {
+			return fmt.Sprintf("the balance %s (change %d)", b.Amount, store.ChangesOf(value))
+		}
+		if value == nil {
+			return "no record"
+		}
+		return fmt.Sprintf("%.80x", value)
+	}
+	return &difference{
+		index, fmt.Sprintf("record %.80q differs from the replay", key), show(want), show(got),
+	}
+}
+
+// unusable makes a difference of an error that a stored ledger's own content causes.
+func unusable(err error) error {
+	for _, cause := range []error{
+		store.ErrDamaged, store.ErrDiverged, store.ErrCluster,
+		juno.ErrMalformed,
+	} {
+		if errors.Is(err, cause) {
+			return &difference{0, "the store cannot be used", "what the log gives", err.Error()}
+		}
+	}
+	return err
+}
+
+// comparison compares stored ledgers with a replay.
+type comparison struct {
+	ctx      context.Context
+	replay   Ledger
+	stored   []Ledger
+	from, to juno.Index // first and last entry that are compared in full
+	items    uint64
+	reworded int      // refusals whose messages differ
+	damaged  []string // files of column blocks with wrong checksums
+}
+
+func (c *comparison) run(o *Options) (err error) {
+	for _, dir := range o.Copies {
+		l, err := o.Open(dir)
+		if errors.Is(err, store.ErrBehind) && dir != o.Copies[len(o.Copies)-1] {
+			continue // readers rebuild it; the writer has more
+		}
+		if err != nil {
+			return unusable(err)
+		}
+		c.stored = append(c.stored, l)
+		c.to = max(c.to, l.Applied(), l.Store().LastWritten())
+	}
+	blocks, err := c.listBlocks(c.stored[len(c.stored)-1], o.Dir)
+	if err != nil {
+		return err
+	}
+	if c.replay, err = o.Open(o.Replay); err != nil {
+		return err
+	}
+	c.to, c.from = min(max(c.to, c.replay.Base()), o.LastIndex()), 1
+	// A wrong sync point is reported last: a wrong record says more.
+	wrongPoint := c.points()
+	if wrongPoint != nil && !errors.As(wrongPoint, new(*difference)) {
+		return wrongPoint
+	}
+	if err := c.advance(c.replay, c.to); err != nil {
+		return err
+	}
+	c.to = c.replay.Applied() // a crash may have left a part of an atomic batch
+	for _, l := range c.stored {
+		// As opening the ledger does. It overwrites what a crash left above the sync point.
+		if err := c.advance(l, c.to); err != nil {
+			return unusable(err)
+		}
+		c.items, c.reworded = 0, 0
+		if err := cmp.Or(c.balances(l), c.records(l), c.sessions(l)); err != nil {
+			return unusable(err)
+		}
+	}
+	if wrongPoint != nil {
+		return wrongPoint
+	}
+	return c.blocks(blocks)
+}
+
+func (c *comparison) advance(l Ledger, to juno.Index) error {
+	if err := l.Replay(c.ctx, to, nil); err != nil {
+		return err
+	}
+	return l.Flush(c.ctx)
+}
+
+func (c *comparison) close() (err error) {
+	for _, l := range append(c.stored, c.replay) {
+		if l != nil {
+			err = errors.Join(err, l.Discard())
+		}
+	}
+	return err
+}
+
+// pointSpaces are the first bytes of the keys that are written at sync points only.
+var pointSpaces = []byte{
+	store.SpaceLanes, store.SpacePoint, byte(state.KindProgress),
+	byte(state.KindWindow),
+}
+
+// points replays to each entry at which a stored ledger has records of a sync point, and checks
+// them. Where sync points lie is no function of the log, so the replay has none of its own.
+func (c *comparison) points() error {
+	stops := map[juno.Index]bool{}
+	for _, l := range c.stored {
+		for _, space := range pointSpaces {
+			all := l.Store().NewChanges([]byte{space})
+			for all.Next() && all.Index <= c.to {
+				stops[all.Index] = true
+			}
+			all.Close()
+			if all.Err != nil {
+				return unusable(all.Err)
+			}
+			if all.Key != nil {
+				return differs(all.Key, all.Index, nil, all.Value)
+			}
+		}
+	}
+	for _, at := range slices.Sorted(maps.Keys(stops)) {
+		if at < c.replay.Base() {
+			continue
+		}
+		if err := c.replay.Replay(c.ctx, at, nil); err != nil {
+			return err
+		}
+		want, err := c.replay.Standing(c.ctx, at)
+		if err != nil {
+			return err
+		}
+		for _, l := range c.stored {
+			if err := c.point(l.Store(), &want); err != nil {
+				return unusable(err)
+			}
+		}
+	}
+	return nil
+}
+
+// point checks what a store has of a sync point. A crash may have left a part of its records.
+func (c *comparison) point(s *store.Store, want *store.Point) error {
+	at := want.Pos.Index
+	got, complete, err := s.PointAt(at, true)
+	if err != nil {
+		return err
+	}
+	if complete {
+		if got != *want {
+			return differs(store.KeyPoint, at, store.AppendPoint(nil, want),
+				store.AppendPoint(nil, &got))
+		}
+		if _, err := s.LanesAt(want); err != nil {
+			return err
+		}
+	}
+	var wrong error
+	left := len(c.replay.Sessions())
+	for _, kind := range []state.Kind{state.KindProgress, state.KindWindow} {
+		err := s.Scan([]byte{byte(kind)}, at, func(key, value []byte, changed juno.Index) bool {
+			left--
+			replayed, _ := c.replay.State().Get(key) // a session element is in memory
+			if (complete || changed == at) && !bytes.Equal(value, replayed) {
+				wrong = differs(key, at, replayed, value)
+			}
+			return wrong == nil
+		})
+		if err != nil || wrong != nil {
+			return errors.Join(err, wrong)
+		}
+	}
+	if complete && left != 0 {
+		return &difference{at, "the sync point lacks request windows", "all", "fewer"}
+	}
+	return nil
+}
+
+// entriesPerLook is how many records are read between two looks at the context.
+const entriesPerLook = 256

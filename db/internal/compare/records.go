@@ -1,0 +1,144 @@
+package compare
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"math"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/state"
+)
+
+// followsLog reports whether the records of a key are a function of the log. Open checks the
+// identity and the reach, and completes the indexes; comparison.points checks the sync points.
+func followsLog(key []byte) bool {
+	if bytes.IndexByte(pointSpaces, key[0]) >= 0 {
+		return false
+	}
+	return len(key) > 1 || key[0] != store.SpaceIdentity && key[0] != store.SpaceReach &&
+		key[0] != store.SpaceIndexed
+}
+
+// records compares all changes of a stored ledger with those of the replay. If the two begin with
+// different states, it compares the elements at the later one, and the changes after it.
+func (c *comparison) records(l Ledger) error {
+	cut, apart := max(l.Base(), c.replay.Base()), l.Base() != c.replay.Base()
+	if apart {
+		c.from = max(c.from, min(store.BlockStart(store.BlockOf(cut)+1), c.to+1))
+		if err := c.elements(l.Store(), cut); err != nil {
+			return err
+		}
+	} else if err := c.identity(l.Store()); err != nil {
+		return err
+	}
+	next := func(all *store.Changes) {
+		for all.Next() && (!followsLog(all.Key) || apart && c.precedes(all, cut)) {
+			continue
+		}
+	}
+	want, got := c.replay.Store().NewChanges(nil), l.Store().NewChanges(nil)
+	defer want.Close()
+	defer got.Close()
+	for ; ; c.items++ {
+		next(want)
+		next(got)
+		if err := cmp.Or(want.Err, got.Err); err != nil || want.Key == nil && got.Key == nil {
+			return err
+		}
+		if c.items%entriesPerLook == 0 && c.ctx.Err() != nil {
+			return c.ctx.Err()
+		}
+		order := cmp.Or(bytes.Compare(want.Key, got.Key), cmp.Compare(got.Index, want.Index))
+		switch {
+		case got.Key == nil || want.Key != nil && order < 0:
+			return differs(want.Key, want.Index, want.Value, nil)
+		case want.Key == nil || order > 0:
+			return differs(got.Key, got.Index, nil, got.Value)
+		case bytes.Equal(want.Value, got.Value):
+		case want.Key[0] == store.SpaceResult && reworded(want.Value, got.Value):
+			c.reworded++
+		default:
+			return differs(want.Key, want.Index, want.Value, got.Value)
+		}
+	}
+}
+
+// reworded reports whether two stored results are the same refusal, except for its message. No hash
+// covers that, and releases word it differently.
+func reworded(want, got []byte) bool {
+	a, b := juno.NewDecoder(want), juno.NewDecoder(got)
+	replayed, stored := store.ReadResult(a), store.ReadResult(b)
+	stored.Message = replayed.Message
+	return b.Done() == nil && replayed.Status != juno.StatusOK && stored == replayed
+}
+
+// sessions compares the session elements of a stored ledger, which are in memory.
+func (c *comparison) sessions(l Ledger) error {
+	for key, want := range c.replay.Sessions() {
+		if got, _ := l.State().Get([]byte(key)); !bytes.Equal(got, want) {
+			return differs([]byte(key), c.to, want, got)
+		}
+	}
+	return nil
+}
+
+// identity compares the position that a store begins with, at the same index as the replay.
+func (c *comparison) identity(s *store.Store) error {
+	want, errWant := c.replay.Store().Identity()
+	got, err := s.Identity()
+	if err = cmp.Or(errWant, err); err != nil || got.Base == want.Base {
+		return err
+	}
+	return differs(store.KeyIdentity, 0, store.AppendIdentity(nil, want),
+		store.AppendIdentity(nil, got))
+}
+
+// precedes reports whether a change belongs to the history up to the entry cut, or to the times or
+// indexes of that entry's block. The key decides too: an old version under the key of a later
+// entry would be read for that entry.
+func (c *comparison) precedes(all *store.Changes, cut juno.Index) bool {
+	key := all.Key
+	number := func(at int) uint64 {
+		if at < 1 || at+8 > len(key) {
+			return math.MaxUint64
+		}
+		return binary.BigEndian.Uint64(key[at:])
+	}
+	switch key[0] {
+	case store.SpaceTime, store.SpaceDate, store.SpaceShift:
+		return number(1) <= store.BlockOf(cut)
+	case store.SpaceTag:
+		return number(len(key)-8) <= store.BlockOf(cut)
+	case store.SpaceResult:
+		return number(1) <= uint64(cut)
+	}
+	return all.Index <= cut
+}
+
+// elements compares the elements right after an entry, except session elements and balances.
+func (c *comparison) elements(s *store.Store, at juno.Index) error {
+	for _, pair := range [][2]*store.Store{{c.replay.Store(), s}, {s, c.replay.Store()}} {
+		for _, kind := range state.AllKinds() {
+			if kind.Session() || kind == state.KindBalance {
+				continue
+			}
+			var wrong error
+			err := pair[0].Scan([]byte{byte(kind)}, at, func(key, value []byte, _ juno.Index) bool {
+				other, _, err := pair[1].Element(key, at)
+				if wrong = cmp.Or(err, c.ctx.Err()); wrong == nil && !bytes.Equal(value, other) {
+					if pair[0] == s {
+						value, other = other, value
+					}
+					wrong = differs(key, at, value, other)
+				}
+				return wrong == nil
+			})
+			if err = cmp.Or(err, wrong); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,147 @@
+package store
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"juno"
+	"juno/vfs"
+)
+
+// AuditName is the file that carries the audit of compactions from one process to the next:
+//
+//	offset size field
+//	     0    1 version: 1
+//	     1    8 length of the audited part of the manifest
+//	     9    4 CRC-32C of that part
+//	    13    4 tables that the next compaction has built; 0 if none is about to commit
+//	    17    4 CRC-32C of the bytes before
+//
+// It is overwritten in place, which needs neither a free block nor a free inode. A file that is
+// missing, torn or out of date only makes the next start check more.
+const (
+	AuditName    = "AUDITED"
+	auditVersion = 1
+)
+
+// auditRecord is the content of that file.
+type auditRecord struct {
+	length     uint64
+	sum, built uint32
+}
+
+func appendAuditRecord(b []byte, r auditRecord) []byte {
+	start := len(b)
+	b = juno.AppendU64(append(b, auditVersion), r.length)
+	b = juno.AppendU32(juno.AppendU32(b, r.sum), r.built)
+	return juno.AppendU32(b, crc32.Checksum(b[start:], castagnoli))
+}
+
+func parseAuditRecord(b []byte) (auditRecord, error) {
+	d := juno.NewDecoder(b)
+	d.Version(auditVersion, "audit record")
+	r := auditRecord{length: d.U64(), sum: d.U32(), built: d.U32()}
+	if sum := d.U32(); d.Err() == nil && sum != crc32.Checksum(b[:len(b)-4], castagnoli) {
+		d.Fail("audit record with a wrong checksum")
+	}
+	return r, d.Done()
+}
+
+// doubt is what speaks against a store whose compactions were not all audited, as those of earlier
+// releases are not.
+type doubt struct {
+	unaudited    bool
+	skippedTable bool // see manifest.skipsTable
+}
+
+// Unaudited reports whether the store has had compactions that were not audited.
+func (s *Store) Unaudited() bool { return s.audit.doubt.unaudited }
+
+// loadAudit audits the compactions since the last process did. Badger is not running yet.
+func (s *Store) loadAudit() error {
+	now, err := readManifest(s.dir)
+	if err != nil {
+		return err
+	}
+	b, err := os.ReadFile(filepath.Join(s.dir, AuditName))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	r, err := parseAuditRecord(b)
+	if err != nil || r.length > uint64(len(now)) ||
+		crc32.Checksum(now[:r.length], castagnoli) != r.sum {
+		r = auditRecord{}
+	}
+	changes := now.changes(int(r.length))
+	interrupted := r.built > 0 && changes.compactions == 1
+	switch a := &s.audit; {
+	case interrupted && changes.outputs < int(r.built):
+		return lostTables(int(r.built) - changes.outputs)
+	case interrupted && changes.outputs == int(r.built):
+	case changes.compactions > 0 || r.length == 0 && len(changes.merged) > 0:
+		a.doubt = doubt{unaudited: true, skippedTable: now.skipsTable(int(r.length))}
+	}
+	s.audit.audited = now[:changes.end]
+	if r.built > 0 {
+		s.saveAudit(0)
+	}
+	return nil
+}
+
+func lostTables(missing int) error {
+	return fmt.Errorf("a compaction could not create %d of its tables", missing)
+}
+
+// saveAudit makes the audit durable, with the number of tables that are about to be committed.
+// s.audit.mu is held, or badger is not running.
+func (s *Store) saveAudit(built int) {
+	a := &s.audit
+	if a.doubt.unaudited || a.lost != nil || s.CheckPath() != nil {
+		return
+	}
+	r := auditRecord{uint64(len(a.audited)), crc32.Checksum(a.audited, castagnoli), uint32(built)}
+	err := vfs.Patiently(func() error {
+		f, err := os.OpenFile(filepath.Join(s.dir, AuditName), os.O_WRONLY|os.O_CREATE, 0o600)
+		if err != nil {
+			return err
+		}
+		_, err = f.Write(appendAuditRecord(nil, r))
+		return errors.Join(err, f.Sync(), f.Close())
+	})
+	if err != nil {
+		s.warn(fmt.Sprintf("db: %v; the next start will check the whole state", err))
+	}
+}
+
+// SettleDoubt checks a store with compactions that were not audited, before anything executes
+// against it. The state hash proves the newest version of every element. Nothing short of a replay
+// proves results and older versions, so a trace of a loss is enough if the log has all entries.
+func (s *Store) SettleDoubt(point *Point, wholeLog bool) error {
+	a := &s.audit
+	if !a.doubt.unaudited {
+		return nil
+	}
+	if err := s.CheckHash(context.Background(), point); err != nil {
+		return err
+	}
+	if a.doubt.skippedTable {
+		const trace = "a compaction of an earlier run was interrupted or has lost a table"
+		if wholeLog {
+			return s.Damaged(errors.New(trace))
+		}
+		s.warn(fmt.Sprintf("db: %s: %s; the current state is complete, but past results and "+
+			"states may not be, and the log is too short to rebuild them: compare them with "+
+			"another node or an archive", s.dir, trace))
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.awaitTurn(compactors)
+	a.doubt = doubt{}
+	s.saveAudit(0)
+	return a.lost
+}

@@ -1,0 +1,103 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"math"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/internal/history"
+)
+
+// indirectSpaces are the first bytes of keys that are read only through other records, or through
+// the history of balances.
+var indirectSpaces = []byte{
+	spaceSpill, spaceChunk, history.SpaceLinks, history.SpacePages, history.SpaceUnsealed,
+}
+
+// Changes iterates over all changes in a store but those of balances, by key and then newest first.
+// It reads spilled changes as readers do, so the result does not depend on where they lie.
+type Changes struct {
+	s  *Store
+	it *iterator
+
+	Key []byte // nil before the first change and after the last
+	Change
+	Err error
+
+	later  spills     // those after the current record, which come before its own
+	record Change     // the current one; its value is nil once it is returned
+	newer  juno.Index // version of the record before
+}
+
+// NewChanges returns the changes of the keys with a prefix. They must be closed.
+func (s *Store) NewChanges(prefix []byte) *Changes {
+	c := &Changes{s: s}
+	c.later.s = s
+	all := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
+	if c.it, c.Err = s.iterate(math.MaxUint64, all); c.Err == nil {
+		c.it.Rewind()
+	}
+	return c
+}
+
+// Close releases the iterator.
+func (c *Changes) Close() {
+	c.later.close()
+	if c.it != nil {
+		c.it.Close()
+	}
+}
+
+// Next goes to the next change, and reports whether there is one.
+func (c *Changes) Next() bool {
+	for c.record.Value == nil {
+		if c.Err != nil || !c.it.Valid() {
+			c.Key = nil
+			return false
+		}
+		if space := c.it.Item().Key()[0]; bytes.IndexByte(indirectSpaces, space) >= 0 {
+			c.it.Seek([]byte{space + 1})
+			continue
+		}
+		c.Err = c.load(c.it.Item())
+		c.it.Next()
+	}
+	spilled, err := c.later.next()
+	if c.Change, c.Err = spilled, cmp.Or(c.Err, err); spilled.Value != nil {
+		return true
+	}
+	c.later.close()
+	c.Change, c.record = c.record, Change{}
+	return true
+}
+
+func (c *Changes) load(item *badger.Item) error {
+	value, err := c.s.value(item, []byte{})
+	if err != nil || item.Version() == 0 || item.IsDeletedOrExpired() || item.ExpiresAt() != 0 ||
+		item.DiscardEarlierVersions() {
+		return c.s.Damaged(fmt.Errorf("record %.80q is unreadable, deleted or expires",
+			item.Key()))
+	}
+	if !bytes.Equal(item.Key(), c.Key) {
+		c.Key, c.newer = item.KeyCopy(nil), math.MaxUint64
+		// A point read goes through the tables' filters and indexes, which an iterator does not.
+		if _, at, err := c.s.Get(c.Key, item.Version()); err != nil || at != item.Version() {
+			return cmp.Or(err, c.s.Damaged(fmt.Errorf("record %.80q is hidden", c.Key)))
+		}
+	}
+	c.record = Change{IndexOf(item.Version()), value}
+	if c.record.Index >= c.newer { // written twice, around a crash
+		c.record.Value = nil
+		return nil
+	}
+	if tagsSpill(c.Key, value) {
+		c.record.Value = value[1:]
+		c.later.seek(c.Key, c.record.Index, c.newer-1)
+	}
+	c.newer = c.record.Index
+	return nil
+}

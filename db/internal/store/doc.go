@@ -1,0 +1,58 @@
+// Package store keeps every version of the state on the disk. It is the only package that imports
+// badger, and shows none of its types.
+//
+// # Concepts
+//
+// The store is badger in managed mode. An element that entry i changed has version i+1, and no
+// version is ever removed, so the state at index i is what the store shows at version i+1. Before
+// the first entry that is version 1, because badger cannot read version 0 back. Balances change
+// with every transfer, and are the exception: package history packs their changes into pages.
+//
+// A [Record] is one version of a key, as it is written, and a [Change] as it is read. An [Overlay]
+// puts the records of uncommitted entries on top of a store, in memory.
+//
+// # Format
+//
+// Keys of the store. Numbers are big-endian, indexes eight bytes; the values are canonical bytes
+// of the root package and of package state. Elements lie under their own keys, which begin with a
+// lower-case letter:
+//
+//	a… c… e g h… j… k… m r… x…   the element, version of the entry that changed it
+//	p w…             session elements, at sync points
+//	A n(8) part(8)   what the entries 256n to 256n+255 that are not dated by their commit day add
+//	                 to balances: groups of date, commit day (uvarints) and bytes, in which are
+//	                 account 0 currency (length, bytes) and amount, for each balance
+//	D n(8)           for each of those entries its offset (1), its first date, and the last less
+//	                 the first (uvarints)
+//	G key 0 h(8) n(8) offsets (1 each) of the entries with a tag whose value has the hash h; the
+//	                 labels of transfers have the empty key; that of a Tag follows the byte 1
+//	H key index      a change of an element that is overwritten often (spill.go)
+//	I                A, D and G are complete, at sync points
+//	L                lanes of the state hash, at sync points
+//	M                version (1: 4; migrate.go has the older ones), cluster (32), base position
+//	                 (40); written when all of it is
+//	N                position up to which a batch is about to be written
+//	@ O U            balances (package history)
+//	Q client 0 n(8)  index (uvarint) of the first request with an id from 256n on; not there where
+//	                 a client left out all 256
+//	R index          a result, if it is more than OK without a value; after that of a program
+//	                 what it did (its length and bytes, package db/hopper)
+//	S                version (1), position (40), time (8), state hash (32) of a sync point
+//	T n(8)           times of the entries 256n to 256n+255: the first (uvarint), and of each other
+//	                 one the milliseconds since the one before (uvarint)
+//	V version key n  a part of a long value (chunk.go)
+//
+// A, D and G are written with the last entry of their block, and only if it has such entries. The
+// elements of references are the index by reference, and commit times that of all other dates.
+//
+// # Guarantees
+//
+// A failed write, or any error that badger logs, fails the store for good, and the next [Open]
+// returns ErrDamaged. Every block that the store has when it is opened is verified before it is
+// used, and in the background (damage.go), and again at every read (mismatch.go). No read returns
+// what it saw while a compaction had lost a table (audit.go).
+//
+// # What it does not do
+//
+// The package knows no log and executes nothing. It never deletes history.
+package store

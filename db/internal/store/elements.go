@@ -1,0 +1,251 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/internal/history"
+	"juno/db/state"
+)
+
+// Element returns the value of an element right after the entry at index, and the index of the
+// entry that gave it that value; nil if it did not exist. The value must not be modified.
+func (s *Store) Element(key []byte, at juno.Index) (value []byte, changed juno.Index, err error) {
+	if s.overlay != nil {
+		return s.overlay.element(key, at)
+	}
+	if IsBalance(key) {
+		c, err := s.Balances.Latest(key, at)
+		return c.Value, c.Index, err
+	}
+	value, found, err := s.Get(key, Version(at))
+	if err != nil || value == nil {
+		return nil, 0, err
+	}
+	later := spills{s: s}
+	defer later.close()
+	c, err := later.latest(key, Change{IndexOf(found), value}, at)
+	return c.Value, c.Index, err
+}
+
+// manyVersions is from how many versions of a key on it is cheaper to seek to the next key than to
+// step over them: a seek costs about as much as two dozen steps.
+const manyVersions = 24
+
+// Walk iterates over the newest versions of keys at an index, in byte order.
+//
+// It asks badger for all versions and steps over the older ones itself: otherwise badger would,
+// one by one, even where an element has a thousand of them.
+type Walk struct {
+	s     *Store
+	at    juno.Index
+	it    *iterator
+	later spills
+	// At most one of these is set, in the place of it.
+	merge    *mergeWalk // where the store has an overlay
+	balances *balanceCursor
+	// refused is why there is no iterator.
+	refused error
+
+	Key     []byte
+	Value   []byte
+	Changed juno.Index
+	steps   int
+}
+
+// NewWalk returns a walk over the keys that begin with prefix, which is not empty. It must be
+// closed.
+func (s *Store) NewWalk(prefix []byte, at juno.Index) *Walk {
+	if s.overlay != nil {
+		return s.overlay.newWalk(prefix, at)
+	}
+	if IsBalance(prefix) {
+		return &Walk{s: s, at: at, balances: &balanceCursor{prefix: bytes.Clone(prefix)}}
+	}
+	return s.NewRecordWalk(prefix, at)
+}
+
+// balanceCursor is a walk over the history of balances.
+type balanceCursor struct {
+	prefix []byte
+	*history.Cursor
+}
+
+// NewRecordWalk returns a walk over what badger has under keys that begin with prefix.
+func (s *Store) NewRecordWalk(prefix []byte, at juno.Index) *Walk {
+	w := &Walk{s: s, at: at}
+	w.later.s = s
+	all := badger.IteratorOptions{AllVersions: true, Prefix: prefix}
+	w.it, w.refused = s.iterate(Version(at), all)
+	return w
+}
+
+// Close releases the walk.
+func (w *Walk) Close() {
+	if w.merge != nil {
+		w = w.merge.under
+	}
+	w.later.close()
+	if w.it != nil {
+		w.it.Close()
+	}
+}
+
+// Seek goes to the first key at or after key, and reports whether there is one.
+func (w *Walk) Seek(key []byte) (bool, error) {
+	if w.merge != nil {
+		return w.merge.seek(w, key)
+	}
+	if b := w.balances; b != nil {
+		b.Cursor = w.s.Balances.State(b.prefix, key, w.at)
+		return w.nextBalance()
+	}
+	if w.refused != nil {
+		return false, w.refused
+	}
+	w.it.Seek(key)
+	return w.take()
+}
+
+// Next goes to the next key, and reports whether there is one. It begins at the first.
+func (w *Walk) Next() (bool, error) {
+	if w.merge != nil {
+		return w.merge.next(w)
+	}
+	if w.balances != nil {
+		return w.nextBalance()
+	}
+	if w.Key == nil {
+		return w.Seek(nil)
+	}
+	for w.steps = 0; w.steps < manyVersions; w.steps++ {
+		w.it.Next()
+		if !w.it.Valid() || !bytes.Equal(w.it.Item().Key(), w.Key) {
+			return w.take()
+		}
+	}
+	return w.Seek(append(bytes.Clone(w.Key), 0))
+}
+
+func (w *Walk) nextBalance() (bool, error) {
+	if w.balances.Cursor == nil {
+		return w.Seek(nil)
+	}
+	c, err := w.balances.Next()
+	if c != nil {
+		w.Key, w.Value, w.Changed = c.Key, c.Value, c.Index
+	}
+	return c != nil, err
+}
+
+// take reads the item that the iterator stands on.
+func (w *Walk) take() (bool, error) {
+	if err := w.s.confirm(); err != nil || !w.it.Valid() {
+		return false, err
+	}
+	item := w.it.Item()
+	w.Key = append(w.Key[:0], item.Key()...)
+	var err error
+	if w.Value, err = w.s.value(item, w.Value[:0]); err != nil {
+		return false, fmt.Errorf("db: read %.40q of %s: %w", w.Key, w.s.dir, err)
+	}
+	c, err := w.later.latest(w.Key, Change{IndexOf(item.Version()), w.Value}, w.at)
+	if err != nil {
+		return false, err
+	}
+	w.Value, w.Changed = append(w.Value[:0], c.Value...), c.Index
+	return true, nil
+}
+
+// Scan calls yield for every element under prefix right after the entry at index, in byte order.
+func (s *Store) Scan(
+	prefix []byte, at juno.Index, yield func(key, value []byte, changed juno.Index) bool,
+) error {
+	w := s.NewWalk(prefix, at)
+	defer w.Close()
+	for {
+		ok, err := w.Next()
+		if err != nil || !ok || !yield(w.Key, w.Value, w.Changed) {
+			return err
+		}
+	}
+}
+
+// ScanFrom is scan from a key on, which may stand before the first one with the prefix.
+func (s *Store) ScanFrom(
+	prefix, from []byte, at juno.Index, yield func(key, value []byte) bool,
+) error {
+	w := s.NewWalk(prefix, at)
+	defer w.Close()
+	ok, err := w.Seek(slices.MaxFunc([][]byte{prefix, from}, bytes.Compare))
+	for ok && err == nil && yield(w.Key, w.Value) {
+		ok, err = w.Next()
+	}
+	return err
+}
+
+// Parsed reads an element and parses it; a zero T and false if it did not exist.
+func Parsed[T any](
+	s *Store, key []byte, at juno.Index, parse func([]byte) (T, error),
+) (v T, found bool, err error) {
+	value, _, err := s.Element(key, at)
+	if err != nil || value == nil {
+		return v, false, err
+	}
+	if v, err = parse(value); err != nil {
+		return v, false, s.Damaged(fmt.Errorf("element %.80q: %w", key, err))
+	}
+	return v, true, nil
+}
+
+// KeyOfElement takes the key of an element from the store apart.
+func (s *Store) KeyOfElement(key []byte) (state.ElementKey, error) {
+	k, err := state.ParseKey(key)
+	if err != nil {
+		return k, s.Damaged(err)
+	}
+	return k, nil
+}
+
+// KeyRecords returns the keys of clients, in order of their ids.
+func (s *Store) KeyRecords(at juno.Index) ([]juno.KeyRecord, error) {
+	var all []juno.KeyRecord
+	var failed error
+	err := s.Scan([]byte{byte(state.KindKey)}, at, func(key, value []byte, _ juno.Index) bool {
+		r, err := state.ParseKeyRecord(value)
+		if err != nil {
+			failed = s.Damaged(fmt.Errorf("key record %.80q: %w", key, err))
+			return false
+		}
+		all = append(all, r)
+		return true
+	})
+	if failed != nil {
+		return nil, failed
+	}
+	return all, err
+}
+
+// State is the state at a sync point.
+type State struct {
+	store *Store
+	at    juno.Index
+}
+
+// StateAt returns the state right after an entry. Only a sync point has session elements.
+func (s *Store) StateAt(at juno.Index) State { return State{s, at} }
+
+// Get returns the value of an element.
+func (v State) Get(key []byte) ([]byte, error) {
+	value, _, err := v.store.Element(key, v.at)
+	return value, err
+}
+
+// Scan calls yield for the elements under a prefix.
+func (v State) Scan(prefix, from []byte, yield func(key, value []byte) bool) error {
+	return v.store.ScanFrom(prefix, from, v.at, yield)
+}

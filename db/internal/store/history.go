@@ -1,0 +1,112 @@
+package store
+
+import (
+	"fmt"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/internal/history"
+)
+
+// Change is one version of an element.
+type Change struct {
+	Index juno.Index
+	Value []byte
+}
+
+// BalanceHistory iterates over the changes of one balance.
+type BalanceHistory struct {
+	Key        []byte
+	Count      uint64 // of changes
+	committed  *history.Timeline
+	pending    []Record // of an overlay, until they are returned
+	Descending bool
+}
+
+// NewHistory returns the history of a balance over the entries [from, to).
+func (s *Store) NewHistory(
+	key []byte, from, to juno.Index, descending bool,
+) (*BalanceHistory, error) {
+	h := &BalanceHistory{Key: key, Descending: descending}
+	if from < to {
+		newest, changed, err := s.Element(key, to-1)
+		if err != nil {
+			return nil, err
+		}
+		before, _, err := s.Element(key, max(from, 1)-1)
+		if err != nil {
+			return nil, err
+		}
+		h.Count, to = ChangesOf(newest)-ChangesOf(before), changed+1
+	}
+	if o := s.overlay; o != nil {
+		h.pending, to, s = o.between(key, from, to), min(to, o.head+1), o.committed
+	}
+	h.committed = s.Balances.Timeline(key, from, to, descending)
+	return h, nil
+}
+
+// Next returns the next change, or false at the end.
+func (h *BalanceHistory) Next() (c Change, ok bool, err error) {
+	if !h.Descending || len(h.pending) == 0 {
+		if c, err := h.committed.Next(); err != nil || c.Value != nil {
+			return Change{c.Index, c.Value}, err == nil, err
+		}
+	}
+	switch last := len(h.pending) - 1; {
+	case last < 0:
+		return c, false, nil
+	case h.Descending:
+		c, h.pending = h.pending[last].change(), h.pending[:last]
+	default:
+		c, h.pending = h.pending[0].change(), h.pending[1:]
+	}
+	return c, true, nil
+}
+
+// Versions appends the wanted versions in [from, to) of an element that is no balance, newest
+// first. wanted becomes true at most once: what comes after the wanted ones is not read.
+func (s *Store) Versions(
+	all []Change, key []byte, from, to juno.Index, wanted func(Change) bool,
+) ([]Change, error) {
+	if from >= to {
+		return all, nil
+	}
+	if s.overlay != nil {
+		return s.overlay.versions(all, key, from, to, wanted)
+	}
+	it, err := s.iterateBy(key, Version(to-1), func(txn *badger.Txn) *badger.Iterator {
+		return txn.NewKeyIterator(key, badger.IteratorOptions{})
+	})
+	if err != nil {
+		return nil, err
+	}
+	defer it.Close()
+	met := false
+	for it.Seek(key); it.Valid(); it.Next() {
+		item := it.Item()
+		value, err := s.value(item, nil)
+		if err != nil {
+			return nil, fmt.Errorf("db: read %.40q of %s: %w", key, s.dir, err)
+		}
+		c := Change{IndexOf(item.Version()), value}
+		if tagsSpill(key, value) {
+			c.Value = value[1:]
+			if all, err = s.appendSpilled(all, key, max(c.Index+1, from), to); err != nil {
+				return nil, err
+			}
+		}
+		switch {
+		case c.Index < from:
+			return all, s.confirm()
+		case c.Index >= to: // written twice, around a crash
+		case wanted == nil || wanted(c):
+			met, all = true, append(all, c)
+		case met:
+			return all, s.confirm()
+		}
+		to = min(to, c.Index)
+	}
+	return all, s.confirm()
+}

@@ -1,0 +1,97 @@
+package store
+
+import (
+	"encoding/binary"
+
+	"juno"
+	"juno/db/state"
+)
+
+// The key spaces of the store, by first byte. Those of elements are the lower-case letters of
+// state.Kind, so that elements lie in the order of their own keys, all in one stretch. Package
+// history has @, O and U, and older stores have B.
+const (
+	SpaceShift    = 'A' // A | block (8) | part (8): sums of entries not dated by their commit day
+	spaceAtomic   = 'C' // C | index (8): the head of the atomic batch that ends with this entry
+	SpaceDate     = 'D' // D | block (8): the dates of those entries
+	SpaceTag      = 'G' // G | key | 0 | hash of the value (8) | block (8): entries with a tag
+	spaceSpill    = 'H' // H | key | inverted index (8): a change of an element that changes often
+	SpaceIndexed  = 'I' // I: A, D and G are complete, at sync points
+	SpaceLanes    = 'L' // L: the set hash, at sync points
+	SpaceIdentity = 'M' // M: what ledger this is
+	SpaceReach    = 'N' // N: position up to which a batch is about to be written
+	spaceRequest  = 'Q' // Q | client | 0 | request / anchorRequests (8): entry of the first of them
+	SpaceResult   = 'R' // R | index (8): a result that is more than OK
+	SpacePoint    = 'S' // S: the newest sync point that is on the disk
+	SpaceTime     = 'T' // T | index / timeBlock (8): times of entries
+	spaceChunk    = 'V' // V | version (8) | key | number (4): a part of a long value
+
+	spaceElements    = 'a' // first byte of the first element
+	spaceElementsEnd = 'z' // after the first byte of the last one
+)
+
+// The keys of the spaces that have only one.
+var (
+	KeyIndexed  = []byte{SpaceIndexed}
+	KeyLanes    = []byte{SpaceLanes}
+	KeyIdentity = []byte{SpaceIdentity}
+	KeyReach    = []byte{SpaceReach}
+	KeyPoint    = []byte{SpacePoint}
+)
+
+// Badger cannot read version 0 back, and the state before the first entry needs a version too:
+// so what an entry changed has the version index+1.
+
+// Version returns the badger version of what the entry at index changed.
+func Version(index juno.Index) uint64 { return uint64(index) + 1 }
+
+// IndexOf undoes version.
+func IndexOf(version uint64) juno.Index { return juno.Index(version - 1) }
+
+// AppendResultKey appends the key of the result of an entry.
+func AppendResultKey(b []byte, index juno.Index) []byte {
+	return juno.AppendU64(append(b, SpaceResult), uint64(index))
+}
+
+func appendTimeKey(b []byte, block uint64) []byte {
+	return juno.AppendU64(append(b, SpaceTime), block)
+}
+
+func appendRequestPrefix(b []byte, client string) []byte {
+	return append(append(append(b, spaceRequest), client...), 0)
+}
+
+// AppendRequestKey appends the key of a client's n-th stretch of AnchorRequests ids.
+func AppendRequestKey(b []byte, client string, anchor uint64) []byte {
+	return juno.AppendU64(appendRequestPrefix(b, client), anchor)
+}
+
+// ChangesOf returns the change counter at the end of a balance without decoding the amount, and
+// 0 for bytes that are no balance.
+func ChangesOf(value []byte) uint64 {
+	if len(value) < 2 {
+		return 0
+	}
+	const negative = 0x80 // of juno.AppendAmount
+	head := 2 + int(value[0]&^negative) + int(value[1])
+	if head >= len(value) {
+		return 0
+	}
+	changes, n := binary.Uvarint(value[head:])
+	if n <= 0 {
+		return 0
+	}
+	return changes
+}
+
+// IsBalance reports whether key is that of a balance.
+func IsBalance(key []byte) bool { return state.KindOf(key) == state.KindBalance }
+
+// BlockOf returns the number of the block of times and indexes that an entry is in.
+func BlockOf(index juno.Index) uint64 { return uint64(index) / TimeBlock }
+
+// BlockStart returns the first entry of a block.
+func BlockStart(block uint64) juno.Index { return juno.Index(block * TimeBlock) }
+
+// IndexedRecord says that the indexes are complete up to a sync point.
+func IndexedRecord(at juno.Index) Record { return Record{KeyIndexed, []byte{1}, Version(at)} }

@@ -1,0 +1,40 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"sync"
+
+	"juno/vfs"
+)
+
+// lockStore locks the directory of a store. It takes the same flock that badger would, and so
+// excludes earlier releases. Badger's own guard is off, because it releases the lock only by
+// closing its descriptor, of which a forked child may still have a copy.
+func lockStore(dir string) (unlock func() error, err error) {
+	lock, err := vfs.OS{}.Lock(dir)
+	if errors.Is(err, vfs.ErrLocked) {
+		return nil, fmt.Errorf("%w: %s", ErrLocked, dir)
+	}
+	if err != nil {
+		return nil, fmt.Errorf("db: lock: %w", err)
+	}
+	return sync.OnceValue(lock.Close), nil // a damaged store is closed twice
+}
+
+// Remove deletes the directory of a store, unless it is in use.
+func Remove(dir string) error {
+	unlock, err := lockStore(dir)
+	if errors.Is(err, ErrLocked) {
+		return err
+	}
+	err = os.RemoveAll(dir)
+	if unlock != nil {
+		err = errors.Join(err, unlock())
+	}
+	if err != nil {
+		return fmt.Errorf("db: rebuild: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,114 @@
+package store
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/dgraph-io/badger/v4/pb"
+	"google.golang.org/protobuf/proto"
+
+	"juno/vfs"
+)
+
+// Badger's manifest is a header and a list of change sets, each with its length (4), its CRC-32C
+// (4) and a message. A flush appends a set that creates a table, and a compaction one that also
+// deletes its inputs. The first set lists the tables at the time when the file was written: none,
+// until badger rewrites the file when a process has deleted 10,000.
+const manifestHeadBytes, changeSetHeadBytes = 8, 8
+
+// manifest is the bytes of a manifest. Those of a new store are empty.
+type manifest []byte
+
+func readManifest(dir string) (m manifest, err error) {
+	err = vfs.Patiently(func() (err error) {
+		m, err = os.ReadFile(filepath.Join(dir, ManifestName))
+		return err
+	})
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return m, err
+}
+
+// tableChanges sums up consecutive change sets.
+type tableChanges struct {
+	end         int // offset after the last complete set
+	compactions int
+	outputs     int      // tables that the compactions created
+	created     []uint64 // numbers of all new tables
+	merged      []uint64 // those of them below level 0, which no flush creates
+}
+
+// changes returns the change sets from an offset on. An incomplete one is still being appended, or
+// was left by a crash, and has no effect.
+func (m manifest) changes(from int) tableChanges {
+	c := tableChanges{end: min(max(from, manifestHeadBytes), len(m))}
+	for len(m)-c.end >= changeSetHeadBytes {
+		head, body := m[c.end:], m[c.end+changeSetHeadBytes:]
+		length := binary.BigEndian.Uint32(head)
+		var set pb.ManifestChangeSet
+		if uint64(length) > uint64(len(body)) ||
+			crc32.Checksum(body[:length], castagnoli) != binary.BigEndian.Uint32(head[4:]) ||
+			proto.Unmarshal(body[:length], &set) != nil {
+			break
+		}
+		c.add(set.Changes)
+		c.end += changeSetHeadBytes + int(length)
+	}
+	return c
+}
+
+func (c *tableChanges) add(set []*pb.ManifestChange) {
+	before := len(c.created)
+	for _, change := range set {
+		if change.Op != pb.ManifestChange_CREATE {
+			continue
+		}
+		c.created = append(c.created, change.Id)
+		if change.Level > 0 {
+			c.merged = append(c.merged, change.Id)
+		}
+	}
+	if created := len(c.created) - before; created < len(set) {
+		c.compactions++
+		c.outputs += created
+	}
+}
+
+// since returns what happened after the manifest was the earlier one. Only a compaction rewrites
+// the file. Its outputs in level 0 are then not counted, as they look like flushes.
+func (m manifest) since(earlier manifest) tableChanges {
+	if bytes.HasPrefix(m, earlier) {
+		return m.changes(len(earlier))
+	}
+	c := m.changes(0)
+	known := slices.Sorted(slices.Values(earlier.changes(0).created))
+	c.compactions, c.outputs = 1, 0
+	for _, id := range c.merged {
+		if _, found := slices.BinarySearch(known, id); !found {
+			c.outputs++
+		}
+	}
+	return c
+}
+
+// skipsTable reports whether, after an offset, badger gave a number to a table that it never
+// listed. That is the trace of a lost table, but also of a crash during a compaction.
+func (m manifest) skipsTable(from int) bool {
+	if len(m) < manifestHeadBytes+changeSetHeadBytes {
+		return false
+	}
+	first := manifestHeadBytes + changeSetHeadBytes +
+		int(binary.BigEndian.Uint32(m[manifestHeadBytes:]))
+	known := slices.Max(append(m[:min(max(from, first), len(m))].changes(0).created, 0))
+	later := slices.DeleteFunc(m.changes(0).created, func(id uint64) bool { return id <= known })
+	slices.Sort(later)
+	later = slices.Compact(later)
+	return len(later) > 0 && later[len(later)-1] != known+uint64(len(later))
+}

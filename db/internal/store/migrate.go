@@ -1,0 +1,214 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/binary"
+	"fmt"
+	"slices"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/internal/history"
+	"juno/db/state"
+)
+
+// Up to version 3 a store has each change of a balance as a version of a key:
+//
+//	b…          the balance's own key: its changes 1 to 1024, and 1025, 2049, 3073, …
+//	B b… 0 n(4) a bucket: the changes 1024n+2 to 1024n+1024
+//
+// A record is one value, or a run at the version of its first change: runTag, and for each change
+// the entries since the one before (uvarint) and the value (length, bytes).
+const (
+	SpaceBucket   = 'B'
+	BucketChanges = 1024
+	RunTag        = 0x80 // begins no balance
+)
+
+// AppendBucketKey appends the key of a bucket of a balance.
+func AppendBucketKey(b, balanceKey []byte, bucket uint64) []byte {
+	b = append(append(append(b, SpaceBucket), balanceKey...), 0)
+	return binary.BigEndian.AppendUint32(b, uint32(bucket))
+}
+
+// BalanceOptions say how the history of balances is kept.
+type BalanceOptions struct {
+	Layout history.Layout
+	// PointEvery returns the entries between two sync points of a store with that many balances.
+	PointEvery func(balances int) int
+	// Migrating, if not nil, is called often while balances are converted.
+	Migrating juno.Progress
+	// Stopped ends the waiting of a write for a compaction.
+	Stopped <-chan struct{}
+}
+
+// OpenBalances opens the history of balances at a sync point. Those of an older store are converted
+// first, without the log. The old records are removed after the new ones are durable and have the
+// state hash of the sync point, so a crash at any time loses nothing: the next call begins again,
+// or goes on removing.
+func (s *Store) OpenBalances(o *BalanceOptions, held *Identity, point *Point) error {
+	base, at := held.Base.Index, point.Pos.Index
+	p := &pages{s: s, stopped: o.Stopped}
+	converted, err := history.Exists(p, base)
+	old := [][]byte{{byte(state.KindBalance)}, {SpaceBucket}}
+	migrating := !converted || slices.ContainsFunc(old, s.Holds)
+	if err == nil && migrating {
+		err = s.Check() // badger would skip what is damaged
+	}
+	if err == nil && !converted {
+		err = s.convertBalances(o, held, at)
+	}
+	if err == nil {
+		s.Balances, err = history.Open(p, o.Layout, base, at)
+	}
+	if err == nil {
+		err = s.upgrade(held)
+	}
+	if err != nil || !migrating {
+		return err
+	}
+	if err := cmp.Or(s.CheckHash(context.Background(), point), s.room()); err != nil {
+		return err
+	}
+	if err := s.DropPrefixes(old...); err != nil {
+		return fmt.Errorf("db: remove the converted balances of %s: %w", s.dir, err)
+	}
+	return s.Sync()
+}
+
+// Holds reports whether there may be a record with a prefix: also where a block is damaged.
+func (s *Store) Holds(prefix []byte) bool {
+	w := s.NewRecordWalk(prefix, ^juno.Index(0)-1)
+	defer w.Close()
+	found, err := w.Next()
+	return found || err != nil
+}
+
+func (s *Store) convertBalances(o *BalanceOptions, held *Identity, at juno.Index) error {
+	total := 0
+	err := s.eachOldBalance(at, func([]byte, []Change) error { total++; return nil })
+	if err != nil {
+		return err
+	}
+	b := history.NewBuilder(&pages{s: s}, o.Layout, held.Base.Index, at, o.PointEvery(total), total)
+	done := 0
+	err = s.eachOldBalance(at, func(key []byte, own []Change) error {
+		if o.Migrating != nil {
+			o.Migrating(done, total)
+		}
+		done++
+		return s.convertBalance(b, key, own, at)
+	})
+	if err == nil {
+		err = s.upgrade(held) // from here on no older program moves the sync point
+	}
+	if err == nil {
+		err = b.Finish()
+	}
+	if err == nil && o.Migrating != nil {
+		o.Migrating(total, total)
+	}
+	return err
+}
+
+// convertBalance adds all changes of a balance, given those under its own key.
+func (s *Store) convertBalance(b *history.Builder, key []byte, own []Change, at juno.Index) error {
+	var last Change
+	for i := range own {
+		changes := own[i : i+1 : i+1]
+		if bucket := (ChangesOf(own[i].Value) - 1) / BucketChanges; bucket > 0 {
+			bucketKey := AppendBucketKey(nil, key, bucket)
+			err := s.eachOldKey(bucketKey, at, func(_ []byte, later []Change) error {
+				changes = append(changes, later...)
+				return nil
+			})
+			if err != nil {
+				return err
+			}
+		}
+		for _, c := range changes {
+			if last.Value != nil &&
+				(c.Index <= last.Index || ChangesOf(c.Value) != ChangesOf(last.Value)+1) {
+				return s.Damaged(fmt.Errorf("balance %.80q lacks the change after entry %d",
+					key, last.Index))
+			}
+			if err := b.Add(history.Change{Key: key, Index: c.Index, Value: c.Value}); err != nil {
+				return err
+			}
+			last = c
+		}
+	}
+	return nil
+}
+
+func (s *Store) eachOldBalance(at juno.Index, visit func(key []byte, own []Change) error) error {
+	return s.eachOldKey([]byte{byte(state.KindBalance)}, at, visit)
+}
+
+// eachOldKey visits the keys with a prefix in order, each with its changes up to an entry,
+// ascending.
+func (s *Store) eachOldKey(
+	prefix []byte, at juno.Index, visit func(key []byte, changes []Change) error,
+) (err error) {
+	w := s.NewRecordWalk(prefix, at)
+	defer w.Close()
+	if w.refused != nil {
+		return w.refused
+	}
+	var key []byte
+	var changes []Change
+	for w.it.Rewind(); w.it.Valid() && err == nil; {
+		key, changes = w.it.Item().KeyCopy(key), changes[:0]
+		// A crash leaves runs that overlap newer records, which say the same.
+		for end := at + 1; w.it.Valid() && bytes.Equal(w.it.Item().Key(), key); w.it.Next() {
+			if changes, err = s.appendOldRecord(changes, w.it.Item(), end); err != nil {
+				return err
+			}
+			end = IndexOf(w.it.Item().Version())
+		}
+		slices.Reverse(changes)
+		err = visit(key, changes)
+	}
+	return err
+}
+
+// appendOldRecord appends the changes of a record before the entry end, newest first.
+func (s *Store) appendOldRecord(
+	all []Change, item *badger.Item, end juno.Index,
+) ([]Change, error) {
+	value, err := s.value(item, nil)
+	if err != nil {
+		return nil, fmt.Errorf("db: read %.40q of %s: %w", item.Key(), s.dir, err)
+	}
+	changes, err := parseRun(value, IndexOf(item.Version()))
+	if err != nil {
+		return nil, s.Damaged(fmt.Errorf("changes of %.80q: %w", item.Key(), err))
+	}
+	for _, c := range slices.Backward(changes) {
+		if c.Index < end {
+			all = append(all, c)
+		}
+	}
+	return all, nil
+}
+
+// parseRun returns the changes of a record that begins at an entry, ascending.
+func parseRun(value []byte, index juno.Index) (all []Change, err error) {
+	if len(value) == 0 || value[0] != RunTag {
+		all = []Change{{index, value}}
+	} else {
+		d := juno.NewDecoder(value[1:])
+		for len(all) == 0 || d.Rest() > 0 && d.Err() == nil {
+			index += juno.Index(d.Uvarint())
+			all = append(all, Change{index, d.Bytes(d.Rest())})
+		}
+		err = d.Done()
+	}
+	if slices.ContainsFunc(all, func(c Change) bool { return ChangesOf(c.Value) == 0 }) {
+		return nil, fmt.Errorf("%.80x is no balance", value)
+	}
+	return all, err
+}

@@ -1,0 +1,64 @@
+package store
+
+import (
+	"juno"
+	"juno/db/internal/history"
+)
+
+// pagesBytes is how many bytes of pages are handed to badger at a time.
+const pagesBytes = 1 << 20
+
+// pages is a store as the history of balances uses it.
+type pages struct {
+	s       *Store
+	stopped <-chan struct{}
+	records []Record
+	bytes   int
+}
+
+// FirstBalances returns what writes the balances with which an empty store begins.
+func (s *Store) FirstBalances(layout history.Layout, base juno.Index) *history.Builder {
+	return history.NewBuilder(&pages{s: s}, layout, base, base, 0, 0)
+}
+
+// Get implements history.Store.
+func (p *pages) Get(key []byte, at juno.Index) ([]byte, error) {
+	value, _, err := p.s.Get(key, Version(at))
+	return value, err
+}
+
+// Scan implements history.Store.
+func (p *pages) Scan(start []byte, at juno.Index, yield func(key, value []byte) bool) error {
+	return p.s.ScanFrom(start[:1], start, at, yield)
+}
+
+// Put implements history.Store.
+func (p *pages) Put(key, value []byte, at juno.Index) error {
+	p.records = append(p.records, Record{key, value, Version(at)})
+	if p.bytes += len(key) + len(value); p.bytes < pagesBytes {
+		return nil
+	}
+	return p.flush()
+}
+
+func (p *pages) flush() error {
+	p.s.AwaitCompaction(p.stopped)
+	err := p.s.Write(p.records)
+	p.records, p.bytes = nil, 0
+	return err
+}
+
+// Sync implements history.Store.
+func (p *pages) Sync() error {
+	if err := p.flush(); err != nil {
+		return err
+	}
+	return p.s.Sync()
+}
+
+// Damaged implements history.Store. The store fails, so that the next start rebuilds it.
+func (p *pages) Damaged(err error) error {
+	err = p.s.Damaged(err)
+	p.s.log.fail(err)
+	return err
+}

@@ -1,0 +1,108 @@
+package store
+
+import (
+	"context"
+	"fmt"
+	"iter"
+
+	"juno"
+	"juno/db/state"
+)
+
+// Point is an index whose whole state is on the disk, session elements included.
+type Point struct {
+	Pos       juno.Pos
+	Time      juno.Millis // of the entry at Pos
+	StateHash juno.Hash
+}
+
+const pointVersion = 1
+
+// AppendPoint appends the canonical bytes: version (1), position (40), time (8), state hash (32).
+func AppendPoint(b []byte, p *Point) []byte {
+	b = juno.AppendPos(append(b, pointVersion), p.Pos)
+	return append(juno.AppendU64(b, uint64(p.Time)), p.StateHash[:]...)
+}
+
+// ParsePoint undoes AppendPoint.
+func ParsePoint(b []byte) (p Point, err error) {
+	d := juno.NewDecoder(b)
+	d.Version(pointVersion, "sync point")
+	p = Point{Pos: d.Pos(), Time: juno.Millis(d.U64()), StateHash: d.Hash()}
+	return p, d.Done()
+}
+
+// PointAt returns the sync point at an index, or the newest one before it if exact is false.
+func (s *Store) PointAt(index juno.Index, exact bool) (p Point, found bool, err error) {
+	value, at, err := s.Get(KeyPoint, Version(index))
+	if err != nil || value == nil || exact && IndexOf(at) != index {
+		return p, false, err
+	}
+	if p, err = ParsePoint(value); err != nil {
+		return p, false, s.Damaged(err)
+	}
+	return p, true, nil
+}
+
+// LanesAt returns the set hash at a sync point, checked against its state hash.
+func (s *Store) LanesAt(p *Point) (*state.SetHash, error) {
+	value, _, err := s.Get(KeyLanes, Version(p.Pos.Index))
+	if err != nil {
+		return nil, err
+	}
+	hash, err := state.ParseSetHash(value)
+	if err != nil {
+		return nil, s.Damaged(err)
+	}
+	if got := hash.Hash(); got != p.StateHash {
+		return nil, s.Damaged(fmt.Errorf("sync point %s names state hash %s, its lanes give "+
+			"%s", p.Pos, p.StateHash.Short(), got.Short()))
+	}
+	return hash, nil
+}
+
+// Elements yields the elements at a sync point. If they do not give its state hash, the last thing
+// yielded is ErrDamaged, and the store fails.
+func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
+	return func(yield func(state.Element, error) bool) {
+		point, found, err := s.PointAt(at, true)
+		if err == nil && !found {
+			err = fmt.Errorf("%w: %d", ErrNoPoint, at)
+		}
+		var hash state.SetHash
+		n, more := 0, true
+		for kind := byte(spaceElements); kind < spaceElementsEnd && more && err == nil; kind++ {
+			err = s.Scan([]byte{kind}, at, func(key, value []byte, _ juno.Index) bool {
+				n++
+				hash.Add(key, value)
+				more = yield(state.Element{Key: key, Value: value}, nil)
+				return more
+			})
+		}
+		if err == nil && more && hash.Hash() != point.StateHash {
+			err = s.Damaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+				point.Pos, point.StateHash, n, hash.Hash()))
+			s.log.fail(err)
+		}
+		if err != nil {
+			yield(state.Element{}, err)
+		}
+	}
+}
+
+// CheckHash computes the state hash of a sync point again from its elements.
+func (s *Store) CheckHash(ctx context.Context, point *Point) error {
+	n := 0
+	for _, err := range s.Elements(point.Pos.Index) {
+		if err != nil {
+			return err
+		}
+		if n++; n%entriesPerLook == 0 && ctx.Err() != nil {
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// entriesPerLook is how many elements are read between two looks at the context.
+const entriesPerLook = 256

@@ -1,0 +1,69 @@
+package store
+
+import (
+	"math"
+	"time"
+
+	badger "github.com/dgraph-io/badger/v4"
+)
+
+// Tests that drive a whole ledger are in package db. This file lets them steer and watch badger.
+
+// HoldCompactions keeps compactions from creating tables until release is called.
+func (s *Store) HoldCompactions() (release func()) {
+	s.tableBuilt(dropCompactor)
+	return func() { s.compactionEnded(dropCompactor) }
+}
+
+// Flatten compacts all tables into one level.
+func (s *Store) Flatten() error {
+	defer s.compactionEnded(dropCompactor)
+	return s.badger.Flatten(compactors)
+}
+
+// SuspectLoss makes the store one whose unaudited compactions have skipped a table.
+func (s *Store) SuspectLoss() { s.audit.doubt = doubt{unaudited: true, skippedTable: true} }
+
+// ExpireRoom makes the next write ask the disk for its free space.
+func (s *Store) ExpireRoom() { s.plenty.Store(new(time.Time)) }
+
+// AwaitBackground waits for the end of the verification in the background.
+func (s *Store) AwaitBackground() { s.verifier.background.Wait() }
+
+// MemTableBytes returns the size of a table in memory.
+func (s *Store) MemTableBytes() int64 { return s.memTable }
+
+// FlushedTables counts the tables of level 0.
+func (s *Store) FlushedTables() int { return s.badger.Levels()[0].NumTables }
+
+// Committing reports whether a compaction is between its commit and its audit.
+func (s *Store) Committing() bool { return s.audit.committing.Load() }
+
+// Restores counts the compactions whose losses were repaired.
+func (s *Store) Restores() uint64 { return s.audit.restores.Load() }
+
+// MergedTables returns the numbers of the tables that audited compactions have created, and none
+// while a compaction is running.
+func (s *Store) MergedTables() []uint64 {
+	s.audit.mu.Lock()
+	defer s.audit.mu.Unlock()
+	if s.audit.running != nil {
+		return nil
+	}
+	return s.audit.audited.changes(0).merged
+}
+
+// VersionBytes returns the length of all values under one key, without those that are spilled.
+func (s *Store) VersionBytes(key []byte) (n int64, err error) {
+	it, err := s.iterateBy(key, math.MaxUint64, func(txn *badger.Txn) *badger.Iterator {
+		return txn.NewKeyIterator(key, badger.IteratorOptions{})
+	})
+	if err != nil {
+		return 0, err
+	}
+	defer it.Close()
+	for it.Seek(key); it.Valid(); it.Next() {
+		n += it.Item().ValueSize()
+	}
+	return n, nil
+}

@@ -1,0 +1,194 @@
+package store
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	badger "github.com/dgraph-io/badger/v4"
+	"github.com/dgraph-io/badger/v4/pb"
+	"github.com/dgraph-io/badger/v4/y"
+)
+
+// pinnedTables is the store as it was before a compaction committed. Badger deletes no table that
+// an iterator has, so what the compaction loses can be copied back.
+type pinnedTables struct {
+	tables []badger.TableInfo
+	it     iterator
+}
+
+// pinTables returns nil if the store cannot be read.
+func (s *Store) pinTables() *pinnedTables {
+	txn, err := s.read(nil, math.MaxUint64)
+	if err != nil {
+		return nil
+	}
+	var it *badger.Iterator
+	all := badger.IteratorOptions{AllVersions: true}
+	if s.withMemTable(func() { it = txn.NewIterator(all) }) != nil {
+		return nil
+	}
+	return &pinnedTables{s.badger.Tables(), iterator{it, txn}}
+}
+
+func (p *pinnedTables) close() {
+	if p != nil {
+		p.it.Close()
+	}
+}
+
+// restore writes the records that a compaction has lost again, and returns when they are in tables.
+// An error wraps ErrDamaged.
+func (s *Store) restore(c *compaction, missing int) error {
+	loss := lostTables(missing)
+	if c.inputs == nil {
+		return s.Damaged(loss)
+	}
+	after := s.pinTables()
+	if after == nil {
+		return s.Damaged(loss)
+	}
+	defer after.close()
+	r := &restorer{s: s, loader: s.badger.NewKVLoader(writesPending)}
+	var err error
+	for _, gap := range lostRanges(c.inputs.tables, after.tables) {
+		if err == nil {
+			err = r.copyMissing(&c.inputs.it, &after.it, gap)
+		}
+	}
+	restored := r.records
+	if err == nil {
+		err = r.flush()
+	}
+	if err == nil {
+		err = s.finishLoad(r.loader)
+	}
+	if err := cmp.Or(err, s.confirm(), s.log.err()); err != nil {
+		return s.Damaged(fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
+	}
+	if restored > 0 {
+		s.warn(fmt.Sprintf("%s: %v, and its %d records were restored; check the disk, and the "+
+			"limits of open files and memory", s.dir, loss, restored))
+	}
+	return nil
+}
+
+// keyRange is the keys from first to last, both included.
+type keyRange struct{ first, last []byte }
+
+// lostRanges returns the keys that a compaction's inputs span and its outputs do not. Outputs in
+// level 0 are left out, as they look like flushes.
+func lostRanges(before, after []badger.TableInfo) []keyRange {
+	inputs := tablesNotIn(before, after)
+	if len(inputs) == 0 {
+		return nil
+	}
+	whole := keyRange{y.ParseKey(inputs[0].Left), nil}
+	for _, t := range inputs {
+		if last := y.ParseKey(t.Right); bytes.Compare(last, whole.last) > 0 {
+			whole.last = last
+		}
+	}
+	var gaps []keyRange
+	for _, t := range tablesNotIn(after, before) {
+		if t.Level > 0 {
+			gaps = append(gaps, keyRange{whole.first, y.ParseKey(t.Left)})
+			whole.first = y.ParseKey(t.Right)
+		}
+	}
+	return append(gaps, whole)
+}
+
+// tablesNotIn returns the tables that are not among others, in the order of their first keys.
+func tablesNotIn(tables, others []badger.TableInfo) (rest []badger.TableInfo) {
+	known := make(map[uint64]bool, len(others))
+	for i := range others {
+		known[others[i].ID] = true
+	}
+	for _, t := range tables {
+		if !known[t.ID] {
+			rest = append(rest, t)
+		}
+	}
+	slices.SortFunc(rest, func(a, b badger.TableInfo) int { return y.CompareKeys(a.Left, b.Left) })
+	return rest
+}
+
+// restorer writes records as they were stored.
+type restorer struct {
+	s       *Store
+	loader  *badger.KVLoader
+	last    *pb.KV
+	records int
+	bytes   int64
+	checkAt int64 // of bytes, when there must be room again
+}
+
+// copyMissing writes the records in a range that before has and after lacks.
+func (r *restorer) copyMissing(before, after *iterator, gap keyRange) error {
+	after.Seek(gap.first)
+	for before.Seek(gap.first); before.Valid(); before.Next() {
+		item := before.Item()
+		if bytes.Compare(item.Key(), gap.last) > 0 {
+			break
+		}
+		for after.Valid() && compareItems(after.Item(), item) < 0 {
+			after.Next()
+		}
+		if after.Valid() && compareItems(after.Item(), item) == 0 {
+			continue
+		}
+		value, err := item.ValueCopy(nil)
+		if err != nil {
+			return err
+		}
+		r.last = &pb.KV{
+			Key: item.KeyCopy(nil), Value: value, Version: item.Version(),
+			UserMeta: []byte{item.UserMeta()},
+		}
+		if err := r.writeLast(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// compareItems orders records as iterators do: by key, and then the newest first.
+func compareItems(a, b *badger.Item) int {
+	return cmp.Or(bytes.Compare(a.Key(), b.Key()), cmp.Compare(b.Version(), a.Version()))
+}
+
+func (r *restorer) writeLast() error {
+	if r.bytes >= r.checkAt {
+		r.checkAt = r.bytes + r.s.memTable/8
+		// Badger would stall the write until a compaction, and none runs before this one ends.
+		if r.s.badger.Levels()[0].NumTables >= levelZeroStall-flushedAfter {
+			return errors.New("too many tables wait for a compaction")
+		}
+		if err := cmp.Or(r.s.room(), r.s.awaitDescriptor()); err != nil {
+			return err
+		}
+	}
+	r.records++
+	r.bytes += int64(len(r.last.Key) + len(r.last.Value))
+	return r.s.load(r.loader, r.last)
+}
+
+// flushedAfter is after how many memtables' worth of further writes a record is in a table: badger
+// blocks a write while memTables wait, one is being flushed and one is full, and a memtable can
+// exceed its size by 15 %.
+const flushedAfter = memTables + 3
+
+// flush brings the restored records into tables, where copies of the store see them too
+// (CopyTables). Badger flushes only full memtables, so it repeats the last record.
+func (r *restorer) flush() error {
+	for end := r.bytes + flushedAfter*r.s.memTable; r.last != nil && r.bytes < end; {
+		if err := r.writeLast(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,118 @@
+package store
+
+import (
+	"fmt"
+	"math"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+)
+
+// AppendResult appends a result as it is stored: with what a program did.
+func AppendResult(b []byte, r *juno.Result) []byte {
+	if b = juno.AppendResult(b, r); r.Gas != 0 {
+		b = juno.AppendBytes(b, []byte(r.Program))
+	}
+	return b
+}
+
+// ReadResult undoes AppendResult.
+func ReadResult(d *juno.Decoder) juno.Result {
+	r := d.Result()
+	if r.Gas != 0 {
+		r.Program = string(d.Bytes(d.Rest()))
+	}
+	return r
+}
+
+// Result reads a result: only those that are more than OK are stored.
+func (s *Store) Result(index juno.Index) (juno.Result, error) {
+	value, _, err := s.Get(AppendResultKey(nil, index), Version(index))
+	if err != nil || value == nil {
+		return juno.Result{Status: juno.StatusOK}, err
+	}
+	d := juno.NewDecoder(value)
+	r := ReadResult(d)
+	if err := d.Done(); err != nil {
+		return r, s.Damaged(fmt.Errorf("result of %d: %w", index, err))
+	}
+	return r, nil
+}
+
+// Results returns the stored results of [from, to): those that are more than OK.
+func (s *Store) Results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
+	return s.CountedResults(from, to, func(int) error { return nil })
+}
+
+// CountedResults is results that tells count the length of each, and ends with its error.
+func (s *Store) CountedResults(
+	from, to juno.Index, count func(bytes int) error,
+) (map[juno.Index]juno.Result, error) {
+	if from >= to {
+		return nil, nil
+	}
+	if s.overlay != nil {
+		return s.overlay.countedResults(from, to, count)
+	}
+	if to-from == 1 {
+		r, err := s.Result(from)
+		if err != nil || r == Accepted {
+			return nil, err
+		}
+		return map[juno.Index]juno.Result{from: r}, count(ResultBytes(&r))
+	}
+	// Not at the version of to-1: the results that follow would be skipped there, one by one to the
+	// end of the log, instead of ending the loop.
+	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{SpaceResult}})
+	if err != nil {
+		return nil, err
+	}
+	defer it.Close()
+	var value []byte
+	all := make(map[juno.Index]juno.Result)
+	for it.Seek(AppendResultKey(nil, from)); it.Valid(); it.Next() {
+		item := it.Item()
+		k := juno.NewDecoder(item.Key()[1:])
+		index := juno.Index(k.U64())
+		if index >= to {
+			break
+		}
+		if err := count(int(valueBytes(item))); err != nil {
+			return nil, err
+		}
+		var err error
+		if value, err = s.value(item, value); err == nil {
+			v := juno.NewDecoder(value)
+			all[index] = ReadResult(v)
+			err = v.Done()
+		}
+		if err != nil {
+			return nil, s.Damaged(fmt.Errorf("result of %d: %w", index, err))
+		}
+	}
+	return all, s.confirm()
+}
+
+// Accepted is the result that is not stored.
+var Accepted = juno.Result{Status: juno.StatusOK}
+
+// ResultBytes returns the length of the texts of a result.
+func ResultBytes(r *juno.Result) int { return len(r.Program) + len(r.Value) + len(r.Message) }
+
+// ResultsEnd returns how far from an index on the stored results fit into some bytes: at least one
+// entry, and at most to.
+func (s *Store) ResultsEnd(from, to juno.Index, bytes int64) juno.Index {
+	it, err := s.iterate(math.MaxUint64, badger.IteratorOptions{Prefix: []byte{SpaceResult}})
+	if err != nil {
+		return from + 1 // reading that result reports it
+	}
+	defer it.Close()
+	for it.Seek(AppendResultKey(nil, from)); it.Valid(); it.Next() {
+		index := juno.Index(juno.NewDecoder(it.Item().Key()[1:]).U64())
+		if bytes -= valueBytes(it.Item()); index >= to || bytes < 0 {
+			return min(index+1, to)
+		}
+	}
+	return to
+}

@@ -1,0 +1,80 @@
+package store
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"syscall"
+	"time"
+
+	"juno/internal/inodes"
+	"juno/vfs"
+)
+
+const (
+	// RoomBytes must be free on the disk before a batch is written. Badger writes through mapped
+	// sparse files: on a full disk the kernel answers with SIGBUS, which cannot be caught.
+	RoomBytes = 3*2*LargeMemTableBytes + 32<<20
+	// roomInodes must be free too: for the tables that a compaction creates at a time, the
+	// memtables and the log.
+	roomInodes = 64
+	// roomMoment is how long the disk is not asked again where roomPlenty more bytes are free: it
+	// would have to fill at 20 GB a second.
+	roomPlenty = 2 << 30
+	roomMoment = 100 * time.Millisecond
+)
+
+// room returns ErrFull before the disk is really full.
+func (s *Store) room() error {
+	if s.free == nil || time.Since(*s.plenty.Load()) < roomMoment {
+		return nil
+	}
+	free, err := s.free(s.dir)
+	if err != nil {
+		return fmt.Errorf("db: ask for free space: %w", err)
+	}
+	const remedy = "what was acknowledged is in the log: make room and start again"
+	if free < RoomBytes {
+		return fmt.Errorf("%w: %d MiB free in %s, want %d; %s", ErrFull, free>>20, s.dir,
+			int64(RoomBytes)>>20, remedy)
+	}
+	files, limited := inodes.Free(s.dir)
+	if limited && files < roomInodes {
+		return fmt.Errorf("%w: %d inodes free in %s, want %d; %s", ErrFull, files, s.dir,
+			roomInodes, remedy)
+	}
+	if free >= RoomBytes+roomPlenty && (!limited || files >= inodes.Few) {
+		s.plenty.Store(new(time.Now()))
+	}
+	return nil
+}
+
+// awaitRoom holds a compaction back, and stops the ledger, while it could not create a table. The
+// store stays whole.
+func (s *Store) awaitRoom() {
+	for err := s.room(); errors.Is(err, ErrFull); err = s.room() {
+		s.log.stopLedger(err)
+		time.Sleep(time.Second)
+	}
+	_ = s.awaitDescriptor() // the audit finds a table that could not be created
+}
+
+// awaitDescriptor waits until the process can open a file. Badger may have to, for its next table,
+// and if it cannot then, it ends the process at the write after that. Package os would make seven
+// system calls of these two.
+func (s *Store) awaitDescriptor() error {
+	err := vfs.Patiently(func() error {
+		f, err := syscall.Open(s.dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+		for err == syscall.EINTR {
+			f, err = syscall.Open(s.dir, syscall.O_RDONLY|syscall.O_CLOEXEC, 0)
+		}
+		if err != nil {
+			return &os.PathError{Op: "open", Path: s.dir, Err: err}
+		}
+		return syscall.Close(f)
+	})
+	if err != nil {
+		return fmt.Errorf("db: is there a free descriptor: %w", err)
+	}
+	return nil
+}

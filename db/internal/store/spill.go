@@ -1,0 +1,187 @@
+package store
+
+import (
+	"bytes"
+	"fmt"
+	"hash/maphash"
+	"math"
+
+	badger "github.com/dgraph-io/badger/v4"
+
+	"juno"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// Badger keeps all versions of a key in one table, and builds a table in memory. So the changes of
+// an element that is overwritten often are spilled: each gets a key of its own,
+//
+//	H | length of the element's key (uvarint) | that key | index, inverted (8)
+//
+// and under the element's key lies one record, of spillTag and the value, which says that changes
+// after it, up to the next record there, may be spilled.
+//
+// Which changes are spilled is no function of the log. That is safe after a crash: every record of
+// either kind is a true change, and one that the crash left under the element's key is written
+// again with the same tag, so it does not matter which of the two badger shows.
+const (
+	// spillTag begins the value of no element that can be spilled.
+	spillTag = 0xff
+	// SpillBytes is how much of an element's history a process writes under the element's key.
+	SpillBytes = 32 << 10
+	// spillUnitBytes is the unit in which that is counted, and about what a version takes besides
+	// its value.
+	spillUnitBytes = 32
+	// spillCounters is how many counters all elements share; a collision spills early.
+	spillCounters = 1 << 20
+)
+
+// spillable reports whether a key is of an element that commands can overwrite without end.
+func spillable(key []byte) bool {
+	switch state.KindOf(key) {
+	case state.KindAccount, state.KindGuard, state.KindModule, state.KindRow, journal.BooksKind,
+		journal.ReferenceKind, journal.PendingKind:
+		return true
+	}
+	return false
+}
+
+// tagsSpill reports whether changes after a record may be spilled.
+func tagsSpill(key, value []byte) bool {
+	return len(value) > 0 && value[0] == spillTag && spillable(key)
+}
+
+func appendSpillPrefix(b, key []byte) []byte { return juno.AppendBytes(append(b, spaceSpill), key) }
+
+// AppendSpillKey appends the key of a spilled change.
+func AppendSpillKey(b, key []byte, index juno.Index) []byte {
+	return juno.AppendU64(appendSpillPrefix(b, key), ^uint64(index))
+}
+
+// Spiller decides where the changes of elements other than balances are written.
+type Spiller struct {
+	seed    maphash.Seed
+	written []uint16        // by the hash of a key, in units; nil before the first overwrite
+	tagged  map[string]bool // of the newest record of each key that this stretch overwrites
+	// replayed is the newest entry that a process before this one may have written.
+	Replayed juno.Index
+}
+
+// BeginStretch is called before the changes that are written together. Those before are written.
+func (p *Spiller) BeginStretch() { clear(p.tagged) }
+
+// Record returns the record of a change.
+func (p *Spiller) Record(s *Store, w *state.Write, index juno.Index) (Record, error) {
+	r := Record{w.Key, w.After, Version(index)}
+	if w.Before == nil || !spillable(w.Key) {
+		return r, nil
+	}
+	tag := p.count(w)
+	tagged, known := p.tagged[string(w.Key)]
+	if index <= p.Replayed || tag && !known {
+		value, at, err := s.Get(w.Key, r.Version)
+		if err != nil {
+			return r, err
+		}
+		if at == r.Version { // left by a crash
+			tag, tagged = tagsSpill(w.Key, value), false
+		} else if !known {
+			tagged = tagsSpill(w.Key, value)
+		}
+	}
+	switch p.tagged[string(w.Key)] = tag; {
+	case tag && tagged:
+		r.Key = AppendSpillKey(nil, w.Key, index)
+	case tag:
+		r.Value = append([]byte{spillTag}, w.After...)
+	}
+	return r, nil
+}
+
+// count adds an overwrite, and reports whether the element has reached spillBytes. It stays there.
+func (p *Spiller) count(w *state.Write) bool {
+	if p.written == nil {
+		p.seed, p.written = maphash.MakeSeed(), make([]uint16, spillCounters)
+		p.tagged = make(map[string]bool)
+	}
+	n := &p.written[maphash.Bytes(p.seed, w.Key)%spillCounters]
+	*n = uint16(min(int(*n)+1+len(w.After)/spillUnitBytes, math.MaxUint16))
+	return *n >= SpillBytes/spillUnitBytes
+}
+
+// spills reads spilled changes, newest first. It must be closed.
+type spills struct {
+	s       *Store
+	it      *iterator
+	prefix  []byte
+	after   juno.Index
+	refused error // why there is no iterator
+}
+
+// seek begins with the changes of an element in (after, upto].
+func (p *spills) seek(key []byte, after, upto juno.Index) {
+	if p.it == nil {
+		all := badger.IteratorOptions{Prefix: []byte{spaceSpill}}
+		if p.it, p.refused = p.s.iterate(math.MaxUint64, all); p.refused != nil {
+			return
+		}
+	}
+	p.prefix, p.after = appendSpillPrefix(p.prefix[:0], key), after
+	p.it.Seek(AppendSpillKey(nil, key, upto))
+}
+
+// next returns the next change; its value is nil at the end.
+func (p *spills) next() (c Change, err error) {
+	if p.it == nil {
+		return c, p.refused
+	}
+	if err := p.s.confirm(); err != nil || !p.it.ValidForPrefix(p.prefix) {
+		return c, err
+	}
+	item := p.it.Item()
+	if c.Index = IndexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],
+		juno.AppendU64(nil, ^uint64(c.Index))) || item.ValueSize() == 0 {
+		return Change{}, p.s.Damaged(fmt.Errorf("spilled change %.80q", item.Key()))
+	}
+	if c.Index <= p.after {
+		return Change{}, nil
+	}
+	if c.Value, err = p.s.value(item, nil); err != nil {
+		return Change{}, fmt.Errorf("db: read %.40q of %s: %w", item.Key(), p.s.dir, err)
+	}
+	p.it.Next()
+	return c, nil
+}
+
+// latest returns the newest change up to the entry at, given the newest record.
+func (p *spills) latest(key []byte, record Change, at juno.Index) (Change, error) {
+	if !tagsSpill(key, record.Value) {
+		return record, nil
+	}
+	p.seek(key, record.Index, at)
+	c, err := p.next()
+	if c.Value == nil {
+		c = Change{record.Index, record.Value[1:]}
+	}
+	return c, err
+}
+
+func (p *spills) close() {
+	if p.it != nil {
+		p.it.Close()
+		p.it = nil
+	}
+}
+
+// appendSpilled appends the spilled changes of an element in [from, to), newest first.
+func (s *Store) appendSpilled(all []Change, key []byte, from, to juno.Index) ([]Change, error) {
+	later := spills{s: s}
+	defer later.close()
+	for later.seek(key, from-1, to-1); ; {
+		c, err := later.next()
+		if c.Value == nil {
+			return all, err
+		}
+		all = append(all, c)
+	}
+}

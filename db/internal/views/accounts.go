@@ -1,0 +1,363 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// Accounts returns the accounts in byte order of name and currency. An account that never held
+// anything has one row, without a currency, with version 0.
+func (v *View) Accounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
+	rows, err := v.storedAccounts(scan)
+	if err != nil || !scan.Pending || !v.l.features.held.Load() {
+		return rows, err
+	}
+	return v.withHeld(rows, &scan), nil
+}
+
+// storedAccounts is Accounts without pending sums.
+func (v *View) storedAccounts(scan sql.AccountScan) (sql.Cursor[sql.AccountRow], error) {
+	if scan.Name != "" && scan.Currency != "" {
+		rows, err := v.account(&scan)
+		return rowsOf(v, rows, err)
+	}
+	if scan.Name != "" && scan.NameFrom == "" && scan.NameTo == "" {
+		return v.balancesOf(scan)
+	}
+	if scan.NoDetails && scan.Name == "" && (scan.NoEmpty || scan.Currency != "") {
+		return v.onlyBalances(scan), nil
+	}
+	j := v.joinAccounts(scan)
+	return &cursor[sql.AccountRow]{ctx: v.ctx, next: j.next, end: j.close}, nil
+}
+
+// account returns one row or none. What has a balance is an account: where only that is asked for,
+// it is all that is read.
+func (v *View) account(scan *sql.AccountScan) ([]sql.AccountRow, error) {
+	var a state.Account
+	if !scan.NoDetails {
+		var found bool
+		var err error
+		if a, found, err = v.accountFor(scan); err != nil || !found {
+			return nil, err
+		}
+	}
+	c, err := v.balance(scan.Name, scan.Currency)
+	if err != nil || c.Value == nil {
+		return nil, err
+	}
+	row := sql.AccountRow{Name: scan.Name, Currency: scan.Currency}
+	if err := v.fillFor(scan, &row, &a, c.Value, c.Index); err != nil {
+		return nil, err
+	}
+	return []sql.AccountRow{row}, nil
+}
+
+// accountFor returns the account of one name, without its owner if nobody reads that.
+func (v *View) accountFor(scan *sql.AccountScan) (a state.Account, found bool, err error) {
+	key := state.AppendAccountKey(nil, scan.Name)
+	a, found, err = store.Parsed(v.l.store, key, v.at, state.ParseAccount)
+	if scan.NoOwner {
+		a.Owner = ""
+	}
+	return a, found, err
+}
+
+// accountBalances is the rows of one account. Its walk ends with the last balance, and does not
+// look at the account after it. Where nobody wants details, the account itself is read only if it
+// has no balance.
+type accountBalances struct {
+	scan        sql.AccountScan
+	balances    balanceWalk
+	account     state.Account
+	row         sql.AccountRow
+	begun, over bool
+}
+
+func (v *View) balancesOf(scan sql.AccountScan) (_ sql.Cursor[sql.AccountRow], err error) {
+	c := &accountBalances{scan: scan}
+	if !scan.NoDetails {
+		var found bool
+		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
+			return rowsOf[sql.AccountRow](v, nil, err)
+		}
+	}
+	c.balances = v.walkBalances(scan.Name)
+	return c, nil
+}
+
+// Next implements sql.Cursor.
+func (c *accountBalances) Next() (*sql.AccountRow, error) {
+	if c.over {
+		return nil, nil
+	}
+	v, b := c.balances.v, &c.balances
+	more, err := b.next()
+	c.over = !more
+	if err = cmp.Or(err, v.ctx.Err()); err != nil || !more && c.begun {
+		return nil, err
+	}
+	c.begun, c.row = true, sql.AccountRow{Name: c.scan.Name}
+	if more {
+		c.row.Currency = string(b.currency)
+		return &c.row, v.fillFor(&c.scan, &c.row, &c.account, b.Value, b.Index)
+	}
+	if c.scan.NoDetails {
+		var found bool
+		if c.account, found, err = v.accountFor(&c.scan); err != nil || !found {
+			return nil, err
+		}
+	}
+	return &c.row, v.fill(&c.row, &c.account, nil, 0, v.at) // it never held anything
+}
+
+// Close implements sql.Cursor.
+func (c *accountBalances) Close() { c.balances.close() }
+
+// fillFor fills in what a scan wants of an account with a balance.
+func (v *View) fillFor(
+	scan *sql.AccountScan, row *sql.AccountRow, a *state.Account, value []byte, changed juno.Index,
+) error {
+	if scan.NoUpdated {
+		changed = 0
+	}
+	if scan.NoDetails {
+		row.Status = journal.StatusOpen.String()
+		return v.fillBalance(row, value, changed)
+	}
+	return v.fill(row, a, value, changed, v.at)
+}
+
+// fill completes the row of an account in one currency, as it was right after the entry at an
+// index; value is nil if it held nothing yet.
+func (v *View) fill(
+	row *sql.AccountRow, a *state.Account, value []byte, changed, at juno.Index,
+) (err error) {
+	row.Scale = sql.ScaleNone
+	if err := v.fillTerms(row, a, at); err != nil {
+		return err
+	}
+	row.OpenedIndex, row.OpenedAt = a.Created, a.Opened
+	if a.Guard != nil {
+		row.Guard = a.Guard.String()
+	}
+	if row.OwnerKey, err = v.soleKey(a.DebitGuard(), at); err != nil {
+		return err
+	}
+	if value == nil {
+		return nil
+	}
+	if row.Scale, err = v.scale(row.Currency); err != nil {
+		return err
+	}
+	return v.fillBalance(row, value, changed)
+}
+
+// fillBalance fills in what changes with every movement.
+func (v *View) fillBalance(row *sql.AccountRow, value []byte, changed juno.Index) error {
+	b, err := state.ParseBalance(value)
+	if err != nil {
+		return v.l.store.Damaged(fmt.Errorf("balance of %s: %w", row.Name, err))
+	}
+	row.Balance, row.Version = b.Amount, b.Changes
+	if changed <= v.l.base {
+		return nil // changed at some time before the history that is held
+	}
+	row.UpdatedIndex = changed
+	row.UpdatedAt, err = v.l.times.At(changed)
+	return err
+}
+
+// FirstAccount returns the first name of a range, "" if it has none.
+func (v *View) FirstAccount(names books.Keys) (string, error) {
+	w := v.walkKeys([]byte{byte(state.KindAccount)}, names, v.at)
+	defer w.Close()
+	if found, err := w.advance(); !found {
+		return "", err
+	}
+	return string(w.rest()), nil
+}
+
+// onlyBalances returns the balances of a range of accounts, without reading the accounts.
+func (v *View) onlyBalances(scan sql.AccountScan) sql.Cursor[sql.AccountRow] {
+	names := books.Keys{From: scan.NameFrom, To: scan.NameTo}
+	w := v.walkKeys([]byte{byte(state.KindBalance)}, names, v.at)
+	var row sql.AccountRow
+	return &cursor[sql.AccountRow]{ctx: v.ctx, end: w.Close, next: func() (*sql.AccountRow, error) {
+		if more, err := w.advance(); !more {
+			return nil, err
+		}
+		name, currency, _ := bytes.Cut(w.rest(), []byte{0})
+		row = sql.AccountRow{Name: string(name), Currency: row.Currency}
+		if row.Currency != string(currency) {
+			row.Currency = string(currency)
+		}
+		return &row, v.fillFor(&scan, &row, nil, w.Value, w.Changed)
+	}}
+}
+
+// accountJoin walks accounts and their balances side by side: both are in order of the name.
+type accountJoin struct {
+	v        *View
+	accounts *store.Walk
+	balances *store.Walk
+	prefix   []byte // of the name
+	to       []byte // names below; nil: all
+	scan     sql.AccountScan
+
+	begun   bool
+	account state.Account
+	name    []byte // of account; nil at the end
+	used    bool   // the account has had a row
+	more    bool   // balances stands on one
+	row     sql.AccountRow
+}
+
+func (v *View) joinAccounts(scan sql.AccountScan) *accountJoin {
+	j := &accountJoin{v: v, prefix: []byte(scan.NameFrom), scan: scan}
+	if scan.NameTo != "" {
+		j.to = []byte(scan.NameTo)
+	}
+	if scan.Name != "" && scan.Name >= scan.NameFrom {
+		j.prefix = []byte(scan.Name)
+		if next := append([]byte(scan.Name), 0); j.to == nil || bytes.Compare(next, j.to) < 0 {
+			j.to = next
+		}
+	}
+	j.accounts = v.l.store.NewWalk([]byte{byte(state.KindAccount)}, v.at)
+	j.balances = v.l.store.NewWalk([]byte{byte(state.KindBalance)}, v.at)
+	return j
+}
+
+func (j *accountJoin) close() {
+	j.accounts.Close()
+	j.balances.Close()
+}
+
+// begin seeks to the first name.
+func (j *accountJoin) begin() error {
+	j.begun = true
+	found, err := j.accounts.Seek(append([]byte{byte(state.KindAccount)}, j.prefix...))
+	if err != nil {
+		return err
+	}
+	if err := j.take(found); err != nil {
+		return err
+	}
+	j.more, err = j.balances.Seek(append([]byte{byte(state.KindBalance)}, j.prefix...))
+	return err
+}
+
+// take parses the account that the walk stands on.
+func (j *accountJoin) take(found bool) (err error) {
+	j.name, j.used = nil, false
+	if !found || j.to != nil && bytes.Compare(j.accounts.Key[1:], j.to) >= 0 {
+		return nil
+	}
+	j.name = j.accounts.Key[1:]
+	if j.scan.NoDetails {
+		return nil
+	}
+	if j.account, err = state.ParseAccount(j.accounts.Value); err != nil {
+		return j.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", j.name, err))
+	}
+	if j.scan.NoOwner {
+		j.account.Owner = ""
+	}
+	return nil
+}
+
+// next returns the next row.
+func (j *accountJoin) next() (*sql.AccountRow, error) {
+	if !j.begun {
+		if err := j.begin(); err != nil {
+			return nil, err
+		}
+	}
+	for j.name != nil {
+		if j.more {
+			name, currency, _ := bytes.Cut(j.balances.Key[1:], []byte{0})
+			switch bytes.Compare(name, j.name) {
+			case -1:
+				return nil, j.v.l.store.Damaged(
+					fmt.Errorf("balance %.80q without an account", j.balances.Key))
+			case 0:
+				return j.balance(string(currency))
+			}
+		}
+		if !j.used {
+			return j.empty()
+		}
+		found, err := j.accounts.Next()
+		if err != nil {
+			return nil, err
+		}
+		if err := j.take(found); err != nil {
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// balance returns the row of the balance that the walk stands on, and moves on.
+func (j *accountJoin) balance(currency string) (_ *sql.AccountRow, err error) {
+	j.row = sql.AccountRow{Name: string(j.name), Currency: currency}
+	b := j.balances
+	if err := j.v.fillFor(&j.scan, &j.row, &j.account, b.Value, b.Changed); err != nil {
+		return nil, err
+	}
+	j.used = true
+	j.more, err = j.balances.Next()
+	return &j.row, err
+}
+
+// empty returns the row of an account that never held anything.
+func (j *accountJoin) empty() (*sql.AccountRow, error) {
+	j.used = true
+	j.row = sql.AccountRow{Name: string(j.name)}
+	if j.scan.NoDetails {
+		return &j.row, nil
+	}
+	return &j.row, j.v.fill(&j.row, &j.account, nil, 0, j.v.at)
+}
+
+// Currencies returns the currencies in byte order of name.
+func (v *View) Currencies() (sql.Cursor[sql.CurrencyRow], error) {
+	var rows []sql.CurrencyRow
+	prefix := []byte{byte(state.KindCurrency)}
+	var failed error
+	err := v.l.store.Scan(prefix, v.at, func(key, value []byte, _ juno.Index) bool {
+		c, err := state.ParseCurrency(value)
+		if err != nil {
+			failed = v.l.store.Damaged(fmt.Errorf("currency %.80q: %w", key, err))
+			return false
+		}
+		rows = append(rows, sql.CurrencyRow{
+			Name: string(key[1:]), Scale: c.Scale,
+			Issuer: state.IssuanceAccount, CreatedIndex: c.Created,
+			IssuerGuard: c.IssueGuard().String(),
+		})
+		return true
+	})
+	for i := range rows {
+		r := &rows[i]
+		key := state.AppendBalanceKey(nil, state.IssuanceAccount, r.Name)
+		b, _, errB := store.Parsed(v.l.store, key, v.at, state.ParseBalance)
+		if err == nil {
+			err = errB
+		}
+		r.Supply = b.Amount.Neg()
+	}
+	if failed != nil {
+		err = failed
+	}
+	return rowsOf(v, rows, err)
+}

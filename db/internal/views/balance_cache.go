@@ -1,0 +1,208 @@
+package views
+
+import (
+	"bytes"
+	"hash/maphash"
+	"sync/atomic"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/state"
+)
+
+const (
+	// balanceSlots is how many keys the balance cache holds, once for the present and once for the
+	// past. A full cache takes at most 10 MiB.
+	balanceSlots = 1 << 14
+	// cachedBytesMax bounds a key with its balances, which allows for about ten currencies.
+	cachedBytesMax = 256
+)
+
+// balanceCache holds balances that views have read from the store, where one read takes several
+// look-ups and checksums. A key is that of one balance, or the prefix of all of an account. It is
+// safe for concurrent use, and a nil cache holds nothing. It holds the pending sums of an account
+// in the same way.
+//
+// Nothing is ever invalidated. An entry says for which indexes it is true, and it is true for later
+// ones too while its account has not changed.
+type balanceCache struct {
+	seed maphash.Seed
+	// changed is, by the hash of a balance prefix, an index after which no projected entry has
+	// changed a balance of that account.
+	changed [balanceSlots]atomic.Uint64
+	// Reads of the past have their own slots, so that they do not evict the present.
+	present, past [balanceSlots / 2]balancePair
+}
+
+// balancePair has the two newest entries of the keys that hash to it, the newer one first.
+type balancePair [2]atomic.Pointer[cachedBalances]
+
+// cachedBalances is what the store has under a key at the indexes [from, upto]. It never changes.
+type cachedBalances struct {
+	from, upto juno.Index
+	// bytes has the key (length, bytes), then for each balance the rest of its key (length, bytes),
+	// the index of its change (uvarint) and its value (length, bytes).
+	bytes []byte
+}
+
+// under returns the encoded balances if they are those of a key. The entry may be nil.
+func (e *cachedBalances) under(key []byte) (balances []byte, found bool) {
+	if e == nil {
+		return nil, false
+	}
+	d := juno.NewDecoder(e.bytes)
+	found = bytes.Equal(d.Bytes(cachedBytesMax), key)
+	return e.bytes[len(e.bytes)-d.Rest():], found
+}
+
+// newBalanceCache returns an empty cache of a store that is projected up to an index.
+func newBalanceCache(projected juno.Index) *balanceCache {
+	c := &balanceCache{seed: maphash.MakeSeed()}
+	for i := range c.changed {
+		c.changed[i].Store(uint64(projected))
+	}
+	return c
+}
+
+func (c *balanceCache) slot(key []byte) uint64 { return maphash.Bytes(c.seed, key) % balanceSlots }
+
+// changeOf returns the element of changed for the account of a key.
+func (c *balanceCache) changeOf(key []byte) *atomic.Uint64 {
+	return &c.changed[c.slot(key[:bytes.IndexByte(key, 0)+1])]
+}
+
+// noteChange is called for each change of a balance, in order, before a view can show its entry.
+func (c *balanceCache) noteChange(key []byte, index juno.Index) {
+	c.changeOf(key).Store(uint64(index))
+}
+
+// get returns the encoded balances under a key at a projected index, if the cache has them.
+func (c *balanceCache) get(key []byte, at juno.Index) (balances []byte, found bool) {
+	if c == nil {
+		return nil, false
+	}
+	i := c.slot(key) / 2
+	for _, pair := range [...]*balancePair{&c.present[i], &c.past[i]} {
+		for way := range pair {
+			e := pair[way].Load()
+			balances, found = e.under(key)
+			if found && e.from <= at && (at <= e.upto || c.changeOf(key).Load() <= uint64(e.upto)) {
+				return balances, true
+			}
+		}
+	}
+	return nil, false
+}
+
+// put keeps the encoded balances that the store has under a key at an index. from is the newest of
+// their changes.
+func (c *balanceCache) put(key, balances []byte, from, at juno.Index) {
+	size := 2 + len(key) + len(balances)
+	if c == nil || size > cachedBytesMax {
+		return
+	}
+	pair := &c.present[c.slot(key)/2]
+	if c.changeOf(key).Load() > uint64(at) {
+		pair = &c.past[c.slot(key)/2]
+	}
+	old := pair[0].Load()
+	if _, same := old.under(key); !same {
+		pair[1].Store(old)
+	}
+	all := append(juno.AppendBytes(make([]byte, 0, size), key), balances...)
+	pair[0].Store(&cachedBalances{from, at, all})
+}
+
+func appendCachedBalance(b, currency []byte, c store.Change) []byte {
+	return juno.AppendBytes(juno.AppendUvarint(juno.AppendBytes(b, currency), uint64(c.Index)),
+		c.Value)
+}
+
+// cutCachedBalance undoes appendCachedBalance. The results share the bytes of b.
+func cutCachedBalance(b []byte) (currency []byte, c store.Change, rest []byte) {
+	d := juno.NewDecoder(b)
+	currency = d.Bytes(cachedBytesMax)
+	c = store.Change{Index: juno.Index(d.Uvarint()), Value: d.Bytes(cachedBytesMax)}
+	return currency, c, b[len(b)-d.Rest():]
+}
+
+// balance returns the newest change of one balance; its value is nil if there is none, and must not
+// be modified.
+func (v *View) balance(account, currency string) (c store.Change, err error) {
+	key := state.AppendBalanceKey(nil, account, currency)
+	if cached, found := v.l.balances.get(key, v.at); found {
+		if len(cached) > 0 {
+			_, c, _ = cutCachedBalance(cached)
+		}
+		return c, nil
+	}
+	if c.Value, c.Index, err = v.l.store.Element(key, v.at); err != nil {
+		return c, err
+	}
+	var encoded []byte
+	if c.Value != nil {
+		encoded = appendCachedBalance(make([]byte, 0, cachedBytesMax), nil, c)
+	}
+	v.l.balances.put(key, encoded, c.Index, v.at)
+	return c, nil
+}
+
+// balanceWalk iterates over the balances of one account, in byte order of the currency.
+type balanceWalk struct {
+	v      *View
+	prefix []byte
+	stored *store.Walk // nil: the cache has the account
+	bytes  []byte      // the cached balances that are still to come, or those read from the store
+	newest juno.Index  // of the changes read from the store
+
+	// The current balance, valid until the next one.
+	currency []byte
+	store.Change
+}
+
+// walkBalances returns a walk over the balances of an account. It must be closed.
+func (v *View) walkBalances(account string) balanceWalk {
+	return v.walkCached(state.AppendBalancePrefix(nil, account))
+}
+
+// walkCached is walkBalances for the prefix of the balances or the pending sums of an account.
+func (v *View) walkCached(prefix []byte) balanceWalk {
+	w := balanceWalk{v: v, prefix: prefix}
+	var found bool
+	if w.bytes, found = v.l.balances.get(w.prefix, v.at); !found {
+		w.stored = v.l.store.NewWalk(w.prefix, v.at)
+	}
+	return w
+}
+
+// next goes to the next balance, and reports whether there is one. It is not called after the end.
+func (w *balanceWalk) next() (bool, error) {
+	if w.stored == nil {
+		if len(w.bytes) == 0 {
+			return false, nil
+		}
+		w.currency, w.Change, w.bytes = cutCachedBalance(w.bytes)
+		return true, nil
+	}
+	more, err := w.stored.Next()
+	if err != nil {
+		return false, err
+	}
+	if !more {
+		w.v.l.balances.put(w.prefix, w.bytes, w.newest, w.v.at)
+		return false, nil
+	}
+	w.currency = w.stored.Key[len(w.prefix):]
+	w.Change = store.Change{Index: w.stored.Changed, Value: w.stored.Value}
+	if len(w.bytes) <= cachedBytesMax { // beyond that, put drops them
+		w.bytes = appendCachedBalance(w.bytes, w.currency, w.Change)
+		w.newest = max(w.newest, w.Index)
+	}
+	return true, nil
+}
+
+func (w *balanceWalk) close() {
+	if w.stored != nil {
+		w.stored.Close()
+	}
+}

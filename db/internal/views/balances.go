@@ -1,0 +1,167 @@
+package views
+
+import (
+	"bytes"
+	"fmt"
+	"sort"
+
+	"juno/db/internal/books"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/budget"
+	"juno/internal/journal"
+)
+
+// Balances returns the balances that are not zero at the end of an accounting date, in byte order
+// of account and currency. They are the stored balances after the last entry committed by that day,
+// corrected by the entries that have another date than their commit day.
+func (v *View) Balances(scan books.BalanceScan) (sql.Cursor[books.Balance], error) {
+	if err := v.checkDated(scan.Date); err != nil {
+		return nil, err
+	}
+	cut, err := v.committedBy(endOf(scan.Date))
+	if err != nil {
+		return nil, err
+	}
+	c := &datedBalances{v: v, held: v.buffer(), used: true}
+	if c.shifts, err = v.shifts(&scan, cut, shiftIndexBytesMax, &c.held); err != nil {
+		c.held.Release()
+		return nil, err
+	}
+	c.stored = v.walkKeys([]byte{byte(state.KindBalance)}, scan.Keys, cut)
+	if !scan.NoKind {
+		accounts := v.walkKeys([]byte{byte(state.KindAccount)}, scan.Keys, v.at)
+		c.kinds = &kindReader{v: v, accounts: accounts}
+	}
+	return c, nil
+}
+
+// datedBalances merges stored balances with their corrections.
+type datedBalances struct {
+	v      *View
+	stored *keyWalk
+	head   correction // the balance that stored stands on
+	used   bool       // head has been returned or skipped
+	shifts []correction
+	kinds  *kindReader // nil: nobody reads them
+	held   budget.Buffer
+	row    books.Balance
+	count  int
+}
+
+// Next implements sql.Cursor.
+func (c *datedBalances) Next() (_ *books.Balance, err error) {
+	for {
+		if c.count++; c.count%entriesPerLook == 0 && c.v.ctx.Err() != nil {
+			return nil, c.v.ctx.Err()
+		}
+		if c.used {
+			if err := c.advance(); err != nil {
+				return nil, err
+			}
+		}
+		var b correction
+		switch {
+		case len(c.shifts) == 0 && c.stored.over:
+			return nil, nil
+		case c.stored.over || len(c.shifts) > 0 && c.shifts[0].compare(c.head.balanceOf) < 0:
+			b, c.shifts = c.shifts[0], c.shifts[1:]
+		default:
+			if b, c.used = c.head, true; len(c.shifts) > 0 && c.shifts[0].balanceOf == b.balanceOf {
+				b.amount, err = b.amount.Add(c.shifts[0].amount)
+				c.shifts = c.shifts[1:]
+			}
+		}
+		if err != nil {
+			return nil, err
+		}
+		if b.amount.Sign() == 0 {
+			continue
+		}
+		c.row = books.Balance{Account: b.account, Currency: b.currency, Stored: b.amount}
+		if c.kinds != nil {
+			c.row.Kind, err = c.kinds.of(b.account)
+		}
+		return &c.row, err
+	}
+}
+
+// advance reads the next stored balance.
+func (c *datedBalances) advance() error {
+	c.used = false
+	if more, err := c.stored.advance(); !more {
+		return err
+	}
+	b, err := state.ParseBalance(c.stored.Value)
+	if err != nil {
+		return c.v.l.store.Damaged(fmt.Errorf("balance %.80q: %w", c.stored.Key, err))
+	}
+	account, currency, _ := bytes.Cut(c.stored.rest(), []byte{0})
+	c.head.account, c.head.amount = string(account), b.Amount
+	if c.head.currency != string(currency) {
+		c.head.currency = string(currency)
+	}
+	return nil
+}
+
+// SkipTo leaves out the accounts before a name.
+func (c *datedBalances) SkipTo(name string) {
+	c.shifts = c.shifts[sort.Search(len(c.shifts), func(i int) bool {
+		return c.shifts[i].account >= name
+	}):]
+	if c.head.account < name {
+		c.stored.skipTo(name)
+		c.used = true
+	}
+}
+
+// Close implements sql.Cursor.
+func (c *datedBalances) Close() {
+	if c.stored.Close(); c.kinds != nil {
+		c.kinds.accounts.Close()
+	}
+	c.held.Release()
+}
+
+// accountStepsMax is how many accounts a kindReader steps over before it seeks.
+const accountStepsMax = 8
+
+// kindReader reads the kinds of accounts that come in order, by walking along all accounts.
+type kindReader struct {
+	v        *View
+	accounts *keyWalk
+	name     string
+	kind     journal.Kind
+	terms    []byte // that kind is of: neighbours mostly have the same
+}
+
+func (r *kindReader) of(name string) (journal.Kind, error) {
+	if name == r.name {
+		return r.kind, nil
+	}
+	w := r.accounts
+	for steps := 1; !w.over && string(w.rest()) < name; steps++ {
+		if steps > accountStepsMax || r.name == "" {
+			w.skipTo(name)
+		}
+		if _, err := w.advance(); err != nil {
+			return 0, err
+		}
+	}
+	if w.over || string(w.rest()) != name {
+		return 0, nil // the transit account of a program is not stored
+	}
+	a, err := state.ParseAccount(w.Value)
+	if err != nil {
+		return 0, r.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", name, err))
+	}
+	if b := a.Terms(); !bytes.Equal(b, r.terms) {
+		terms, err := r.v.termsOf(&a)
+		if err != nil {
+			return 0, err
+		}
+		r.kind, r.terms = terms.Kind, append(r.terms[:0], b...)
+	}
+	r.name = name
+	return r.kind, nil
+}

@@ -1,0 +1,197 @@
+package views
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/db/sql"
+	"juno/db/state"
+)
+
+// Operations returns what commands did.
+func (v *View) Operations(scan sql.Range, kind string) (sql.Cursor[sql.OperationRow], error) {
+	return v.operations(scan, kind, nil), nil
+}
+
+// operations is Operations with the rows that keep accepts, which may change them or be nil.
+func (v *View) operations(
+	scan sql.Range, kind string, keep func(*sql.OperationRow, *hopper.Op) (bool, error),
+) sql.Cursor[sql.OperationRow] {
+	make := func(rows []sql.OperationRow, e *decoded) ([]sql.OperationRow, error) {
+		all := e.operations()
+		for i := range all {
+			if kind != "" && kind != string(all[i].Kind) {
+				continue
+			}
+			row := operationRow(i, &all[i])
+			row.LogIndex, row.Actor, row.CommittedAt = e.Index, e.actor, e.Time
+			if !e.isCommand && len(e.moves) == 0 { // each expiry is one operation
+				row.Actor = e.statements[i].Target.Client
+			}
+			rows = append(rows, row)
+			if keep == nil {
+				continue
+			}
+			if kept, err := keep(&rows[len(rows)-1], &all[i]); err != nil {
+				return nil, err
+			} else if !kept {
+				rows = rows[:len(rows)-1]
+			}
+		}
+		return rows, nil
+	}
+	return rowsOfRange(v, scan, depthOps, make)
+}
+
+// effects returns what a program did, nil for every other entry.
+func (e *decoded) effects() (*hopper.Effects, error) {
+	if !e.isCommand || e.result.Status != juno.StatusOK || e.result.Gas == 0 {
+		return nil, nil
+	}
+	did, err := hopper.ParseEffects([]byte(e.result.Program))
+	if err != nil {
+		return nil, fmt.Errorf("result of entry %d: %w", e.Index, err)
+	}
+	return did, nil
+}
+
+// operations returns what a command did, whether it was a program or a verb.
+func (e *decoded) operations() []hopper.Op {
+	if !e.applied() {
+		return nil
+	}
+	if e.command.Language == juno.LanguageJournal || !e.isCommand {
+		var all []hopper.Op
+		for i := range e.statements {
+			all = append(all, e.statements[i].Operations()...)
+		}
+		return all
+	}
+	if len(e.statements) > 0 {
+		return e.statements[0].Ops
+	}
+	st, refusal := state.Parse(e.command.Language, e.command.Text)
+	if refusal != nil {
+		return nil // a change of keys
+	}
+	return st.Did()
+}
+
+func operationRow(number int, o *hopper.Op) sql.OperationRow {
+	row := sql.OperationRow{
+		Op: uint32(number), Kind: string(o.Kind), Account: o.Account, Target: o.Target,
+		Currency: o.Currency, Name: o.Name,
+	}
+	switch o.Kind {
+	case hopper.OpPut, hopper.OpDelete:
+		row.Name = o.Item.String()
+	}
+	if o.MovesMoney() {
+		row.Amount = hopper.CellOf(o.Amount)
+	}
+	if o.Value != nil {
+		row.Value = hopper.Format(o.Value)
+	}
+	return row
+}
+
+// Diffs returns what commands changed.
+func (v *View) Diffs(scan sql.Range) (sql.Cursor[sql.DiffRow], error) {
+	make := func(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
+		did, err := e.effects()
+		if err != nil {
+			return nil, v.l.store.Damaged(err)
+		}
+		var all []hopper.Change
+		if did != nil && e.command.Language != juno.LanguageJournal &&
+			!slices.ContainsFunc(did.Diff, state.Concealed) {
+			all = did.Diff
+		} else if all, err = v.nativeDiff(e, did); err != nil {
+			return nil, err
+		}
+		for i := range all {
+			rows = append(rows, sql.DiffRow{
+				LogIndex: e.Index, Item: all[i].Item.String(), Before: formatItem(all[i].Before),
+				After: formatItem(all[i].After), Actor: e.actor, CommittedAt: e.Time,
+			})
+		}
+		if rows, err = v.appendBookDiffs(rows, e); err != nil {
+			return nil, err
+		}
+		return v.appendHeldDiffs(rows, e)
+	}
+	return rowsOfRange(v, scan, depthOps, make), nil
+}
+
+func formatItem(v hopper.Value) string {
+	if v == nil {
+		return ""
+	}
+	return hopper.Format(v)
+}
+
+// nativeDiff returns what a verb or a journal command changed, which its elements tell: they are
+// read right before and right after the entry. programs is what those within it did; it may be nil.
+func (v *View) nativeDiff(e *decoded, programs *hopper.Effects) ([]hopper.Change, error) {
+	if !e.applied() {
+		return nil, nil
+	}
+	var items []hopper.Item
+	switch e.verb {
+	case createVerb:
+		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: e.created})
+	case juno.VerbCreateCurrency:
+		items = append(items, hopper.Item{Kind: hopper.ItemCurrency, Name: e.currency})
+	case juno.VerbContracts:
+		items = append(items, hopper.Item{Kind: hopper.ItemParam, Name: state.ParamContracts})
+	}
+	for i := range e.statements {
+		for _, o := range e.statements[i].Ops {
+			if o.Kind == hopper.OpCurrency {
+				items = append(items, hopper.Item{Kind: hopper.ItemCurrency, Name: o.Currency})
+			}
+		}
+	}
+	for _, name := range e.opened() {
+		items = append(items, hopper.Item{Kind: hopper.ItemAccount, Name: name})
+	}
+	for _, of := range e.touched() {
+		items = append(items,
+			hopper.Item{Kind: hopper.ItemBalance, Name: of.account, Part: of.currency})
+	}
+	if programs != nil {
+		for _, c := range programs.Diff {
+			items = append(items, c.Item)
+		}
+	}
+	if len(e.statements) > 0 {
+		slices.SortFunc(items, hopper.Item.Compare)
+		items = slices.Compact(items)
+	}
+	var all []hopper.Change
+	for _, item := range items {
+		key := state.AppendItemKey(nil, item)
+		after, changed, err := v.l.store.Element(key, e.Index)
+		if err != nil {
+			return nil, err
+		}
+		if after == nil || changed != e.Index {
+			continue
+		}
+		before, _, err := v.l.store.Element(key, e.Index-1)
+		if err != nil {
+			return nil, err
+		}
+		c, err := state.ItemChange(item, before, after)
+		if err != nil {
+			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", key, err))
+		}
+		// The first pending entry of an account changes its element, and nothing that is shown.
+		if item.Kind != hopper.ItemAccount || formatItem(c.Before) != formatItem(c.After) {
+			all = append(all, c)
+		}
+	}
+	return all, nil
+}

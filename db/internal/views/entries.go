@@ -1,0 +1,291 @@
+package views
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/db/sql"
+	"juno/db/state"
+)
+
+// rowScan makes rows of entries: none, one or many per entry, in order, or in reverse order where
+// the scan descends.
+type rowScan[Row any] struct {
+	entries    entryScan
+	descending bool
+	// make appends the rows of an entry, in ascending order.
+	make func(rows []Row, e *decoded) ([]Row, error)
+	rows []Row
+	used int
+}
+
+func (s *rowScan[Row]) next() (*Row, error) {
+	for s.used == len(s.rows) {
+		e, err := s.entries.next()
+		if err != nil || e == nil {
+			return nil, err
+		}
+		if s.rows, err = s.make(s.rows[:0], e); err != nil {
+			return nil, err
+		}
+		if s.used = 0; s.descending {
+			slices.Reverse(s.rows)
+		}
+	}
+	s.used++
+	return &s.rows[s.used-1], nil
+}
+
+func rowsOfEntries[Row any](
+	v *View, entries entryScan, descending bool, make func([]Row, *decoded) ([]Row, error),
+) sql.Cursor[Row] {
+	s := &rowScan[Row]{entries: entries, descending: descending, make: make}
+	return &cursor[Row]{ctx: v.ctx, next: s.next, end: entries.close}
+}
+
+// parseTransferID returns the entry that a transfer id names, false if it is none.
+func parseTransferID(id string) (juno.Index, bool) {
+	text, op, found := strings.Cut(id, ".")
+	index, err := strconv.ParseUint(text, 10, 64)
+	place, errOp := strconv.ParseUint(op, 10, 31)
+	ok := found && err == nil && errOp == nil &&
+		string(sql.AppendTransferID(nil, juno.Index(index), uint32(place))) == id
+	return juno.Index(index), ok
+}
+
+// Transfers returns the movements of money.
+func (v *View) Transfers(scan sql.TransferScan) (_ sql.Cursor[sql.TransferRow], err error) {
+	if scan.Range, err = v.RangeOfPayment(scan.Range, scan.PaymentID); err != nil {
+		return nil, err
+	}
+	rows := func(rows []sql.TransferRow, e *decoded) ([]sql.TransferRow, error) {
+		return v.transferRows(rows, e, &scan)
+	}
+	if isSingle(scan.Range) && scan.TransferID == "" {
+		return rowsOfSingle(v, scan.Range, rows), nil
+	}
+	q := &lookup{labels: true, EntryScan: books.EntryScan{
+		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+	}}
+	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Source, scan.Target, scan.Account)
+	if err != nil {
+		return nil, err
+	}
+	if blocks, err := v.blocksOf(columns.Transfers, &plan); err != nil {
+		return nil, err
+	} else if blocks != nil {
+		return v.blockTransfers(blocks, &scan), nil
+	}
+	return rowsOfEntries(v, v.entriesOf(&plan), scan.Descending, rows), nil
+}
+
+// wantsTransfer reports whether a scan asks for a movement of the journal entry at a place.
+func wantsTransfer(scan *sql.TransferScan, source, target, reference string, place int) bool {
+	return (scan.Source == "" || source == scan.Source) &&
+		(scan.Target == "" || target == scan.Target) &&
+		(scan.Account == "" || source == scan.Account || target == scan.Account) &&
+		(scan.Reference == "" || reference == scan.Reference) &&
+		(scan.Entry == 0 || scan.Entry == place+1)
+}
+
+// transferRows appends the movements of an entry that the scan asks for. To drop the others here
+// costs a fraction of what it costs SQLite to look at them.
+func (v *View) transferRows(
+	rows []sql.TransferRow, e *decoded, scan *sql.TransferScan,
+) ([]sql.TransferRow, error) {
+	for i := range e.moves {
+		m := &e.moves[i]
+		for j := range m.Payments {
+			p := &m.Payments[j]
+			reference := cmp.Or(m.Reference, p.Label)
+			if !wantsTransfer(scan, p.Source, p.Target, reference, m.Place) ||
+				scan.PaymentID != "" && p.ID != "" && p.ID != scan.PaymentID {
+				continue
+			}
+			scale, err := v.scale(p.Currency)
+			if err != nil {
+				return nil, err
+			}
+			rows = append(rows, sql.TransferRow{
+				LogIndex: e.Index, Op: uint32(p.Op), Source: p.Source, Target: p.Target,
+				Currency: p.Currency, Amount: p.Amount, Scale: scale,
+				Kind: state.OpKind(p.Kind).String(), Reference: reference, Memo: m.Memo,
+				Actor: e.actor, CommittedAt: e.Time, Date: v.dateOf(m.Date, e.Time),
+				Entry: uint32(m.Place), ID: p.ID,
+			})
+		}
+	}
+	return rows, nil
+}
+
+// opPlan says which entries can hold the movements that a scan asks for.
+type opPlan struct {
+	r     sql.Range
+	found spans // the candidates in r
+	// account, if not nil, has the entries in r of the least active account that is asked for.
+	account *indexMerge
+}
+
+// opScan returns the entries that can hold the movements asked for.
+func (v *View) opScan(r sql.Range, id string, q *lookup, accounts ...string) (entryScan, error) {
+	p, err := v.planOps(r, id, q, accounts...)
+	if err != nil {
+		return nil, err
+	}
+	return v.entriesOf(&p), nil
+}
+
+func (v *View) planOps(
+	r sql.Range, id string, q *lookup, accounts ...string,
+) (p opPlan, err error) {
+	if p.r = r; id != "" {
+		index, ok := parseTransferID(id)
+		if !ok {
+			return p, nil
+		}
+		p.r.From, p.r.To = max(r.From, index), min(r.To, index+1)
+	}
+	if p.found, err = v.candidates(p.r, q); err != nil || p.found.count() <= 1 {
+		return p, err
+	}
+	p.r.From, p.r.To = p.found[0].from, p.found[len(p.found)-1].to
+	for _, account := range accounts {
+		if account == "" || account == state.TransitAccount { // which has no history
+			continue
+		}
+		m, err := v.accountIndexes(account, p.r)
+		if err != nil {
+			return p, err
+		}
+		if p.account == nil || m.count < p.account.count {
+			p.account = m
+		}
+	}
+	return p, nil
+}
+
+// entriesOf reads the entries of a plan from the log.
+func (v *View) entriesOf(p *opPlan) entryScan {
+	// Reading an entry by its index costs about as much as reading pointCost in a row. Of the
+	// account's entries only the candidates are read, but all of them are stepped over.
+	account, found := p.account, p.found
+	if account == nil || account.count*PointCost > uint64(p.r.To-p.r.From) ||
+		account.count > found.count()*PointCost {
+		return &spanScan{v: v, r: p.r, rest: found}
+	}
+	return v.entriesAt(depthOps, func() (juno.Index, bool, error) {
+		for {
+			if index, ok, err := account.next(); !ok || err != nil || found.has(index) {
+				return index, ok, err
+			}
+		}
+	})
+}
+
+// PointCost is how many entries in a row cost as much as one that is looked up.
+const PointCost = 8
+
+func (v *View) entriesAt(d depth, index func() (juno.Index, bool, error)) entryScan {
+	return &pointScan{v: v, depth: d, index: index, held: v.buffer()}
+}
+
+func noIndex() (juno.Index, bool, error) { return 0, false, nil }
+
+func onceIndex(index juno.Index) func() (juno.Index, bool, error) {
+	given := false
+	return func() (juno.Index, bool, error) {
+		if given {
+			return 0, false, nil
+		}
+		given = true
+		return index, true, nil
+	}
+}
+
+// Log returns the entries.
+func (v *View) Log(scan sql.Range) (sql.Cursor[sql.LogRow], error) {
+	return rowsOfRange(v, scan, depthEntry, v.logRows), nil
+}
+
+func (v *View) logRows(rows []sql.LogRow, e *decoded) ([]sql.LogRow, error) {
+	link := e.Header()
+	return append(rows, sql.LogRow{
+		LogIndex: e.Index, Term: e.Term, Leader: v.l.leader(&e.Entry), Kind: e.Type.String(),
+		PayloadHash: link.PayloadHash, Hash: e.Hash, PrevHash: e.prev, Bytes: len(e.Payload),
+		CommittedAt: e.Time, Payload: string(e.Payload),
+	}), nil
+}
+
+// recoveredAt returns the index of the newest recovery up to an entry, 0 if there is none.
+func (l *Ledger) recoveredAt(index juno.Index) (at juno.Index) {
+	for i := range l.options.Genesis.Recoveries {
+		if head := l.options.Genesis.Recoveries[i].Change.Head.Index; head < index {
+			at = head + 1
+		}
+	}
+	return at
+}
+
+// leader returns who proposed an entry, 0 if nobody did, or its membership is older than the
+// history.
+func (l *Ledger) leader(entry *juno.Entry) juno.NodeID {
+	t := entry.Term
+	if l.options.Leaderless || l.recoveredAt(entry.Index) == entry.Index {
+		return 0
+	}
+	for _, e := range *l.epochs.Load() {
+		if e.config.Epoch == t.Epoch() {
+			return e.config.Leader(t)
+		}
+	}
+	return 0
+}
+
+// Commands returns the commands of clients, changes of keys among them.
+func (v *View) Commands(scan sql.CommandScan) (sql.Cursor[sql.CommandRow], error) {
+	d := depthCommand
+	if scan.NoKind {
+		if d = depthText; scan.NoBody {
+			d = depthResult
+		}
+	}
+	if scan.Client == "" || scan.Request == 0 {
+		rows := func(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
+			if scan.Client != "" && e.actor != scan.Client {
+				return rows, nil
+			}
+			return commandRows(rows, e)
+		}
+		return rowsOfRange(v, scan.Range, d, rows), nil
+	}
+	index, err := v.l.Find(v.ctx, scan.Client, scan.Request, min(scan.To, v.at+1))
+	if err != nil {
+		return nil, err
+	}
+	entries := entryScan(&pointScan{index: noIndex})
+	if index >= scan.From && index > 0 {
+		entries = v.entriesAt(d, onceIndex(index))
+	}
+	return rowsOfEntries(v, entries, scan.Descending, commandRows), nil
+}
+
+func commandRows(rows []sql.CommandRow, e *decoded) ([]sql.CommandRow, error) {
+	if !e.isCommand {
+		return rows, nil
+	}
+	row := sql.CommandRow{
+		LogIndex: e.Index, Client: e.actor, KeyID: e.command.Key, RequestID: e.command.Request,
+		Kind: e.verb, Body: e.command.Text, Status: "applied", Result: e.result.Value,
+		Cost: e.result.Gas, CommittedAt: e.Time,
+	}
+	if e.result.Status != juno.StatusOK {
+		row.Status, row.ErrorCode = "refused", string(e.result.Code)
+		row.Result = e.result.Message
+	}
+	return append(rows, row), nil
+}

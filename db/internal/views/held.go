@@ -1,0 +1,212 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"strings"
+	"sync/atomic"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// features says which optional elements the state has, so that a ledger without them never looks
+// for one. Elements are never removed, so a flag holds for every earlier index if it is not set.
+type features struct{ held, annotations atomic.Bool }
+
+func isHeld(key []byte) bool { return bytes.HasPrefix(key, []byte(journal.HeldPrefix)) }
+
+// note is called for a written key before a view can show it.
+func (f *features) note(key []byte) {
+	if isHeld(key) {
+		f.held.Store(true)
+	} else if bytes.HasPrefix(key, []byte(journal.AnnotationsPrefix)) {
+		f.annotations.Store(true)
+	}
+}
+
+// load notes what a store has at an index.
+func (f *features) load(s *store.Store, at juno.Index) error {
+	first := func(key, _ []byte, _ juno.Index) bool {
+		f.note(key)
+		return false
+	}
+	return cmp.Or(s.Scan([]byte(journal.HeldPrefix), at, first),
+		s.Scan([]byte(journal.AnnotationsPrefix), at, first))
+}
+
+// heldRows merges the rows of accounts with their pending sums. Sums in a currency in which the
+// account has no balance make a row of their own.
+type heldRows struct {
+	v    *View
+	scan sql.AccountScan
+	rows sql.Cursor[sql.AccountRow]
+	// The sums come from many, or where that is nil from one.
+	many *keyWalk
+	one  balanceWalk
+
+	stored             *sql.AccountRow // the next of rows; nil at the end
+	of                 balanceOf       // of the next sums; empty at the end
+	held               journal.Held
+	hasStored, hasHeld bool // they have been read, and not returned
+	row                sql.AccountRow
+}
+
+// withHeld returns the rows of a scan with their pending sums.
+func (v *View) withHeld(rows sql.Cursor[sql.AccountRow], scan *sql.AccountScan) *heldRows {
+	c := &heldRows{v: v, scan: *scan, rows: rows}
+	if scan.Name != "" {
+		c.one = v.walkCached(journal.AppendPairKey(nil, journal.HeldPrefix, scan.Name, ""))
+	} else {
+		names := books.Keys{From: scan.NameFrom, To: scan.NameTo}
+		c.many = v.walkKeys([]byte(journal.HeldPrefix), names, v.at)
+	}
+	return c
+}
+
+// Next implements sql.Cursor.
+func (c *heldRows) Next() (_ *sql.AccountRow, err error) {
+	if !c.hasStored {
+		if c.stored, err = c.rows.Next(); err != nil {
+			return nil, err
+		}
+	}
+	if !c.hasHeld {
+		if err := c.nextHeld(); err != nil {
+			return nil, err
+		}
+	}
+	c.hasStored, c.hasHeld = true, true
+	row, order := c.stored, 1
+	if row != nil {
+		order = balanceOf{row.Name, row.Currency}.compare(c.of)
+	}
+	switch {
+	case c.of.account == "" && row == nil:
+		return nil, nil
+	case order == 0:
+		row.PendingDebits, row.PendingCredits = c.held.Debits, c.held.Credits
+		c.hasStored, c.hasHeld = false, false
+		return row, nil
+	case c.of.account == "" || order < 0 && (row.Name != c.of.account || row.Currency != ""):
+		c.hasStored = false
+		return row, nil
+	}
+	// The new row replaces that of an account that never held anything.
+	c.hasStored, c.hasHeld = order > 0, false
+	return &c.row, c.fillUnfunded()
+}
+
+// nextHeld reads the next sums that the scan asks for and that are not both zero.
+func (c *heldRows) nextHeld() error {
+	for c.of = (balanceOf{}); ; {
+		of, value, err := c.step()
+		if err = cmp.Or(err, c.v.ctx.Err()); value == nil || err != nil {
+			return err
+		}
+		if c.scan.Currency != "" && of.currency != c.scan.Currency {
+			continue
+		}
+		if c.held, err = journal.ParseHeld(value); err != nil {
+			return c.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", of.account, err))
+		}
+		if c.held.Debits.Sign() != 0 || c.held.Credits.Sign() != 0 {
+			c.of = of
+			return nil
+		}
+	}
+}
+
+// step returns the next element of sums, nil at the end.
+func (c *heldRows) step() (balanceOf, []byte, error) {
+	if c.many == nil {
+		if more, err := c.one.next(); !more {
+			return balanceOf{}, nil, err
+		}
+		return balanceOf{c.scan.Name, string(c.one.currency)}, c.one.Value, nil
+	}
+	if more, err := c.many.advance(); !more {
+		return balanceOf{}, nil, err
+	}
+	account, currency, _ := strings.Cut(string(c.many.rest()), "\x00")
+	return balanceOf{account, currency}, c.many.Value, nil
+}
+
+// fillUnfunded makes the row of sums without a balance.
+func (c *heldRows) fillUnfunded() (err error) {
+	c.row = sql.AccountRow{
+		Name: c.of.account, Currency: c.of.currency,
+		PendingDebits: c.held.Debits, PendingCredits: c.held.Credits,
+	}
+	if c.scan.NoDetails {
+		return nil
+	}
+	var a state.Account
+	scan := sql.AccountScan{Name: c.row.Name, NoOwner: c.scan.NoOwner}
+	if a, _, err = c.v.accountFor(&scan); err != nil {
+		return err
+	}
+	if err := c.v.fill(&c.row, &a, nil, 0, c.v.at); err != nil {
+		return err
+	}
+	c.row.Scale, err = c.v.scale(c.row.Currency)
+	return err
+}
+
+// Close implements sql.Cursor.
+func (c *heldRows) Close() {
+	c.rows.Close()
+	if c.many != nil {
+		c.many.Close()
+	}
+	c.one.close()
+}
+
+// heldItem begins the item of the pending sums of an account in the table diffs.
+const heldItem = "pending/"
+
+// appendHeldDiffs appends the pending sums that an entry changed.
+func (v *View) appendHeldDiffs(rows []sql.DiffRow, e *decoded) ([]sql.DiffRow, error) {
+	var seen map[balanceOf]bool
+	for i := range e.statements {
+		name, ok := pendingOf(&e.statements[i].Statement, e.actor)
+		if !ok {
+			continue
+		}
+		p, _, err := v.pendingEntry(name, e.Index)
+		if err != nil {
+			return nil, err
+		}
+		if seen == nil {
+			seen = make(map[balanceOf]bool)
+		}
+		for _, l := range p.Postings {
+			of := balanceOf{l.Account, l.Currency}
+			before, errBefore := v.heldText(of, e.Index-1)
+			after, errAfter := v.heldText(of, e.Index)
+			if err := cmp.Or(errBefore, errAfter); err != nil {
+				return nil, err
+			}
+			if before != after && !seen[of] {
+				rows = append(rows, sql.DiffRow{
+					LogIndex: e.Index, Item: heldItem + l.Account + "/" + l.Currency,
+					Before: before, After: after, Actor: e.actor, CommittedAt: e.Time,
+				})
+			}
+			seen[of] = true
+		}
+	}
+	return rows, nil
+}
+
+// heldText returns the pending sums of a balance right after an entry.
+func (v *View) heldText(of balanceOf, at juno.Index) (string, error) {
+	key := journal.AppendPairKey(nil, journal.HeldPrefix, of.account, of.currency)
+	held, _, err := store.Parsed(v.l.store, key, at, journal.ParseHeld)
+	return fmt.Sprintf("debits %s credits %s", held.Debits, held.Credits), err
+}

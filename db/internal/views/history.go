@@ -1,0 +1,467 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/journal"
+)
+
+// AccountChanges returns one row per change of a balance, and one for the opening of an account
+// that was made without money.
+func (v *View) AccountChanges(
+	scan sql.AccountChangeScan,
+) (sql.Cursor[sql.AccountChangeRow], error) {
+	if scan.Name == "" {
+		entries := v.newEntryScan(scan.Range, depthOps)
+		c := &changeRows{v: v, carried: newCarried(v, !scan.Descending)}
+		return rowsOfEntries(v, c.carried.along(entries), scan.Descending, c.ofEntry), nil
+	}
+	m, err := v.balanceChanges(scan.Name, scan.Currency, scan.Range)
+	if err != nil {
+		return nil, err
+	}
+	c := &changeRows{v: v}
+	if c.account, _, err = v.accountOf(scan.Name); err != nil {
+		return nil, err
+	}
+	// A row of one currency says nothing of an account without money.
+	made := c.account.Created
+	c.opening = scan.Currency == "" && made >= max(scan.From, v.firstEntry(1)) && made < scan.To
+	c.actors = v.actorsOf(scan.Range, m)
+	return &cursor[sql.AccountChangeRow]{ctx: v.ctx, next: func() (*sql.AccountChangeRow, error) {
+		return c.ofAccount(scan.Name, m)
+	}, end: c.actors.close}, nil
+}
+
+// actorsOf returns the entries of a merge: looked up one by one where they are few, picked from
+// the whole range where they are many.
+func (v *View) actorsOf(r sql.Range, m *indexMerge) *actors {
+	a := &actors{}
+	if m.count*PointCost > uint64(r.To-min(r.From, r.To)) {
+		a.entryScan = v.newEntryScan(r, depthActor)
+		return a
+	}
+	a.entryScan = v.entriesAt(depthActor, func() (juno.Index, bool, error) {
+		return a.wanted, true, nil
+	})
+	return a
+}
+
+// actors finds the entries of changes, in the order of the changes.
+type actors struct {
+	entryScan
+	wanted juno.Index
+	last   *decoded
+}
+
+// at returns the entry at index. One that changed several currencies is asked for again.
+func (a *actors) at(index juno.Index) (_ *decoded, err error) {
+	for a.wanted = index; a.last == nil || a.last.Index != index; {
+		if a.last, err = a.next(); a.last == nil {
+			return nil, cmp.Or(err, fmt.Errorf("db: the log ends before entry %d", index))
+		}
+	}
+	return a.last, nil
+}
+
+func (v *View) accountOf(name string) (state.Account, bool, error) {
+	return store.Parsed(v.l.store, state.AppendAccountKey(nil, name), v.at, state.ParseAccount)
+}
+
+// indexMerge merges the histories of an account's balances by log index.
+type indexMerge struct {
+	sources    []*changeSource
+	descending bool
+	count      uint64 // of changes, about
+}
+
+// changeSource is the history of one balance with its next change.
+type changeSource struct {
+	*store.BalanceHistory
+	currency string
+	last     store.Change // the one before head in the order of reading; zero at first
+	head     store.Change
+	ok       bool
+}
+
+func (s *changeSource) advance() (err error) {
+	s.last = s.head
+	s.head, s.ok, err = s.Next()
+	return err
+}
+
+// before returns the value before the change that was the head until advance was called, nil if
+// it was not read. earlier is what last was then.
+func (s *changeSource) before(earlier store.Change) []byte {
+	if !s.Descending {
+		return earlier.Value
+	}
+	if s.ok {
+		return s.head.Value
+	}
+	return nil
+}
+
+// accountIndexes returns the indexes of the entries that changed any balance of an account.
+func (v *View) accountIndexes(account string, r sql.Range) (*indexMerge, error) {
+	return v.balanceChanges(account, "", r)
+}
+
+// balanceChanges returns the changes of an account, in one currency or in all.
+func (v *View) balanceChanges(name, currency string, r sql.Range) (*indexMerge, error) {
+	r.From = v.firstEntry(r.From)
+	m := &indexMerge{descending: r.Descending}
+	if r.From >= r.To {
+		return m, nil
+	}
+	currencies := []string{currency}
+	if currency == "" {
+		var err error
+		if currencies, err = v.currenciesOf(name); err != nil {
+			return nil, err
+		}
+	}
+	for _, c := range currencies {
+		key := state.AppendBalanceKey(nil, name, c)
+		h, err := v.l.store.NewHistory(key, r.From, r.To, r.Descending)
+		if err != nil {
+			return nil, err
+		}
+		m.count += h.Count
+		s := &changeSource{BalanceHistory: h, currency: c}
+		if err := s.advance(); err != nil {
+			return nil, err
+		}
+		m.sources = append(m.sources, s)
+	}
+	return m, nil
+}
+
+// currenciesOf returns the currencies that an account ever held, in byte order.
+func (v *View) currenciesOf(name string) ([]string, error) {
+	prefix := state.AppendBalancePrefix(nil, name)
+	var all []string
+	err := v.l.store.Scan(prefix, v.at, func(key, _ []byte, _ juno.Index) bool {
+		all = append(all, string(key[len(prefix):]))
+		return true
+	})
+	return all, err
+}
+
+// first returns the source with the next change, nil at the end.
+func (m *indexMerge) first() *changeSource {
+	var best *changeSource
+	for _, s := range m.sources {
+		if s.ok && (best == nil || s.head.Index != best.head.Index &&
+			(s.head.Index < best.head.Index) != m.descending) {
+			best = s
+		}
+	}
+	return best
+}
+
+// next returns the next index; one that changed several balances comes once.
+func (m *indexMerge) next() (juno.Index, bool, error) {
+	best := m.first()
+	if best == nil {
+		return 0, false, nil
+	}
+	index := best.head.Index
+	for _, s := range m.sources {
+		if s.ok && s.head.Index == index {
+			if err := s.advance(); err != nil {
+				return 0, false, err
+			}
+		}
+	}
+	return index, true, nil
+}
+
+// changeRows makes the rows of accounts_history.
+type changeRows struct {
+	v        *View
+	account  state.Account // of all rows, if actors is set
+	opening  bool          // the account's opening is still to be shown
+	actors   *actors
+	row      sql.AccountChangeRow
+	accounts map[string]accountVersion
+
+	// What follows is for rows of all accounts.
+	carried *carried
+}
+
+// ofAccount returns the next row of an account, its opening where it was made.
+func (c *changeRows) ofAccount(name string, m *indexMerge) (*sql.AccountChangeRow, error) {
+	made, next := c.account.Created, m.first()
+	switch {
+	case !c.opening:
+	case next != nil && next.head.Index == made: // it was made with money
+		c.opening = false
+	case next == nil || !m.descending:
+		c.opening = false
+		e, err := c.actors.at(made)
+		if err != nil {
+			return nil, err
+		}
+		a, err := c.accountOf(name, made)
+		if err != nil {
+			return nil, err
+		}
+		c.row = c.newRow(e, name, "")
+		return &c.row, c.fill(&c.row, a, store.Change{Index: made}, nil)
+	}
+	return c.ofChange(m)
+}
+
+func (c *changeRows) newRow(e *decoded, name, currency string) sql.AccountChangeRow {
+	row := sql.AccountChangeRow{LogIndex: e.Index, Actor: e.actor, CommittedAt: e.Time}
+	row.Name, row.Currency = name, currency
+	return row
+}
+
+// ofChange returns the row of the next change of a history.
+func (c *changeRows) ofChange(m *indexMerge) (*sql.AccountChangeRow, error) {
+	s := m.first()
+	if s == nil {
+		return nil, nil
+	}
+	at, earlier := s.head, s.last
+	if err := s.advance(); err != nil {
+		return nil, err
+	}
+	e, err := c.actors.at(at.Index)
+	if err != nil {
+		return nil, err
+	}
+	k, err := c.v.l.store.KeyOfElement(s.Key)
+	if err != nil {
+		return nil, err
+	}
+	a, err := c.accountOf(k.Name, at.Index)
+	if err != nil {
+		return nil, err
+	}
+	c.row = c.newRow(e, k.Name, k.Currency)
+	return &c.row, c.fill(&c.row, a, at, s.before(earlier))
+}
+
+// ofEntry appends the rows of all balances that an entry changed, in the order in which its
+// statement names them.
+func (c *changeRows) ofEntry(
+	rows []sql.AccountChangeRow, e *decoded,
+) ([]sql.AccountChangeRow, error) {
+	c.carried.begin()
+	for _, of := range e.touched() {
+		if len(e.moves) > 0 && len(e.statements) == 0 {
+			row, err := c.ofVerb(e, of)
+			if err != nil {
+				return nil, err
+			}
+			rows = append(rows, row)
+			continue
+		}
+		key := state.AppendBalanceKey(nil, of.account, of.currency)
+		value, changed, err := c.v.l.store.Element(key, e.Index)
+		if err != nil {
+			return nil, err
+		}
+		c.carried.forget(of)
+		changes := value != nil && changed == e.Index
+		a, err := c.accountOf(of.account, e.Index)
+		if err != nil {
+			return nil, err
+		}
+		if !changes && (of.currency != "" && e.verb != createVerb || a.Created != e.Index) {
+			continue
+		}
+		if !changes {
+			value, of.currency = nil, ""
+		}
+		row := c.newRow(e, of.account, of.currency)
+		if err := c.fill(&row, a, store.Change{Index: e.Index, Value: value}, nil); err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// ofVerb returns the row of a balance that a verb changed. Its movements say all that has changed.
+func (c *changeRows) ofVerb(e *decoded, of balanceOf) (row sql.AccountChangeRow, err error) {
+	a, err := c.accountOf(of.account, e.Index)
+	if err != nil {
+		return row, err
+	}
+	b, err := c.carried.before(e.Index, of)
+	if err != nil {
+		return row, err
+	}
+	row = c.newRow(e, of.account, of.currency)
+	if err := c.v.fill(&row.AccountRow, a, nil, 0, e.Index); err != nil {
+		return row, err
+	}
+	for l := range e.moves[0].Postings() {
+		if l.Account == of.account && err == nil {
+			row.Delta, err = row.Delta.Add(l.Change())
+		}
+	}
+	if err == nil {
+		b.Amount, err = b.Amount.Add(row.Delta)
+	}
+	if err != nil {
+		return row, err
+	}
+	b.Changes++
+	row.Balance, row.Version, row.UpdatedIndex, row.UpdatedAt = b.Amount, b.Changes, e.Index, e.Time
+	if row.Change = changeChanged; a.Created == e.Index {
+		row.Change = changeCreated
+	}
+	row.Scale, err = c.v.scale(of.currency)
+	return row, err
+}
+
+// accountVersion is an account as it was right after each of the entries [from, to].
+type accountVersion struct {
+	*state.Account
+	from, to juno.Index
+}
+
+// accountOf returns an account as it was right after an entry. Most never change, and are read
+// once.
+func (c *changeRows) accountOf(name string, at juno.Index) (*state.Account, error) {
+	known := c.accounts[name]
+	if c.accounts == nil || len(c.accounts) >= carriedMax {
+		c.accounts = make(map[string]accountVersion)
+	}
+	for known.Account == nil || at < known.from || at > known.to {
+		if known.to = at; known.Account == nil {
+			known.to = c.v.at
+		}
+		value, changed, err := c.v.l.store.Element(state.AppendAccountKey(nil, name), known.to)
+		if err != nil || value == nil {
+			return &state.Account{}, err
+		}
+		a, err := state.ParseAccount(value)
+		if err != nil {
+			return nil, c.v.l.store.Damaged(fmt.Errorf("account %.80q: %w", name, err))
+		}
+		known.Account, known.from = &a, changed
+		c.accounts[strings.Clone(name)] = known
+	}
+	return known.Account, nil
+}
+
+// touched returns the balances that an entry may have changed, each once.
+func (e *decoded) touched() []balanceOf {
+	if !e.applied() {
+		return nil
+	}
+	postings := 0
+	for i := range e.moves {
+		postings += e.moves[i].PostingCount()
+	}
+	all := make([]balanceOf, 0, postings)
+	var seen map[balanceOf]bool // where there are many
+	if cap(all) > 16 {
+		seen = make(map[balanceOf]bool, cap(all))
+	}
+	add := func(of balanceOf) {
+		if seen[of] || seen == nil && slices.Contains(all, of) {
+			return
+		}
+		if all = append(all, of); seen != nil {
+			seen[of] = true
+		}
+	}
+	for i := range e.moves {
+		for l := range e.moves[i].Postings() {
+			add(balanceOf{l.Account, l.Currency})
+		}
+	}
+	if e.created != "" {
+		add(balanceOf{e.created, e.currency})
+	}
+	if opened := e.opened(); len(opened) > 0 {
+		named := make(map[string]bool, len(all))
+		for _, of := range all {
+			named[of.account] = true
+		}
+		for _, name := range opened {
+			if !named[name] {
+				add(balanceOf{account: name})
+			}
+		}
+	}
+	return all
+}
+
+// opened returns the accounts that a journal command or a program may have made.
+func (e *decoded) opened() (names []string) {
+	for i := range e.statements {
+		st := &e.statements[i]
+		if st.Verb == journal.Open {
+			names = append(names, st.Account.Name)
+		}
+		if st.Entry.Hold != nil { // an open ledger creates its accounts
+			for _, p := range st.Entry.Postings {
+				names = append(names, p.Account)
+			}
+		}
+		for j := range st.Ops {
+			if o := &st.Ops[j]; o.Account != "" && !o.MovesMoney() {
+				names = append(names, o.Account)
+			}
+		}
+	}
+	return names
+}
+
+// fill completes a row that has its name and currency. before is the value before the change, nil
+// if it must be read.
+func (c *changeRows) fill(
+	row *sql.AccountChangeRow, a *state.Account, at store.Change, before []byte,
+) error {
+	if err := c.v.fill(&row.AccountRow, a, at.Value, at.Index, at.Index); err != nil {
+		return err
+	}
+	row.Change, row.Delta = changeChanged, row.Balance
+	if at.Index == a.Created {
+		row.Change = changeCreated
+	}
+	if row.Version <= 1 {
+		return nil
+	}
+	if before == nil {
+		var err error
+		key := state.AppendBalanceKey(nil, row.Name, row.Currency)
+		if before, _, err = c.v.l.store.Element(key, at.Index-1); err != nil {
+			return err
+		}
+	}
+	b, err := state.ParseBalance(before)
+	if err == nil && b.Changes+1 != row.Version {
+		err = fmt.Errorf("change %d follows change %d", row.Version, b.Changes)
+	}
+	if err != nil {
+		return c.v.l.store.Damaged(fmt.Errorf("balance of %s in %s before entry %d: %w",
+			row.Name, row.Currency, at.Index, err))
+	}
+	row.Delta, err = row.Balance.Sub(b.Amount)
+	return err
+}
+
+// createVerb makes an account without money.
+var createVerb = state.VerbCreateAccount.String()
+
+// What a row of accounts_history says of itself.
+const (
+	changeCreated = "created"
+	changeChanged = "changed"
+)

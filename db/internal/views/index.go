@@ -1,0 +1,202 @@
+package views
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/internal/budget"
+	"juno/internal/journal"
+)
+
+// The indexes of journal entries hold only what neither the state nor the commit times tell: dates
+// other than the commit day, tags, and the labels of the prototype's transfers. They are written
+// once for each block of timeBlock entries, when its last entry is projected. So their records are
+// a function of the log, whatever the batches were, and a restart writes the same ones again. A
+// reader computes the records of the incomplete block from the log. Package store has the format.
+
+// shiftPartBytes is the size from which a record of shifts is continued in the next one.
+const shiftPartBytes = 32 << 10
+
+// labelKey is the key under which a label is indexed as a tag. No tag has it.
+const labelKey = ""
+
+// tagDigestBytes is how much of the hash of a tag's value is in the key. Readers compare the values
+// themselves, so a collision only costs time.
+const tagDigestBytes = 8
+
+func appendTagPrefix(b []byte, key string) []byte {
+	return append(append(append(b, store.SpaceTag), key...), 0)
+}
+
+// AppendTagValuePrefix appends the prefix of the index records of a tag's value.
+func AppendTagValuePrefix(b []byte, key, value string) []byte {
+	sum := sha256.Sum256([]byte(value))
+	return append(appendTagPrefix(b, key), sum[:tagDigestBytes]...)
+}
+
+// shiftDays is an accounting date with another commit day.
+type shiftDays struct{ date, committed journal.Date }
+
+// span returns the dates [from, to) at whose end an entry counts by one of the two days only.
+func (d shiftDays) span() (from, to journal.Date) {
+	return min(d.date, d.committed), max(d.date, d.committed)
+}
+
+// shift is what entries with the same days added to one balance.
+type shift struct {
+	shiftDays
+	balanceOf
+	amount juno.Amount
+}
+
+type shiftKey struct {
+	shiftDays
+	balanceOf
+}
+
+// blockIndex collects the indexes of one block.
+type blockIndex struct {
+	dates  []byte
+	shifts []shift
+	newest map[shiftKey]int  // place in shifts
+	tags   map[string][]byte // offsets of entries, by the key of the record without its block
+	key    []byte
+}
+
+// IndexBlock returns the index records of a block, of its entries before to.
+func (l *Ledger) IndexBlock(
+	ctx context.Context, block uint64, to juno.Index,
+) ([]store.Record, error) {
+	from := max(store.BlockStart(block), l.FirstEntry())
+	if to = min(to, store.BlockStart(block+1)); from >= to {
+		return nil, nil
+	}
+	held := budget.Buffer{Account: budget.AccountOf(ctx)}
+	entries := &rangeScan{
+		Range: sql.Range{From: from, To: to}, ctx: ctx, decoder: l.newDecoder(depthOps),
+		size: store.TimeBlock, held: held,
+	}
+	defer entries.close()
+	defer held.Release()
+	x := blockIndex{newest: make(map[shiftKey]int), tags: make(map[string][]byte)}
+	for {
+		e, err := entries.next()
+		if err != nil {
+			return nil, err
+		}
+		if e == nil {
+			return x.records(block), nil
+		}
+		x.add(e)
+		if err := hold(&held, indexItemBytes*int64(len(x.shifts)+len(x.tags))); err != nil {
+			return nil, err
+		}
+	}
+}
+
+// indexItemBytes is about what a shift or a tag takes while a block is indexed.
+const indexItemBytes = 320
+
+func (x *blockIndex) add(e *decoded) {
+	offset := byte(e.Index % store.TimeBlock)
+	committed := journal.DateOf(e.Time)
+	var first, last journal.Date
+	for i := range e.statements {
+		if st := &e.statements[i]; st.Verb == journal.Annotate {
+			x.tag(laterMark+st.Entry.Tags[0].Key, st.Entry.Tags[0].Value, offset)
+		}
+	}
+	for i := range e.moves {
+		entry := &e.moves[i]
+		for _, tag := range e.written(entry).Tags {
+			x.tag(tag.Key, tag.Value, offset)
+		}
+		for j := range entry.Payments {
+			if label := entry.Payments[j].Label; label != "" {
+				x.tag(labelKey, label, offset)
+			}
+		}
+		if entry.Date == 0 || entry.Date == committed {
+			continue
+		}
+		first, last = min(cmp.Or(first, entry.Date), entry.Date), max(last, entry.Date)
+		for l := range entry.Postings() {
+			x.shift(shiftDays{entry.Date, committed}, &l.Posting)
+		}
+	}
+	if first != 0 {
+		x.dates = juno.AppendUvarint(append(x.dates, offset), uint64(first))
+		x.dates = juno.AppendUvarint(x.dates, uint64(last-first))
+	}
+}
+
+func (x *blockIndex) tag(key, value string, offset byte) {
+	x.key = AppendTagValuePrefix(x.key[:0], key, value)
+	if all := x.tags[string(x.key)]; len(all) == 0 || all[len(all)-1] != offset {
+		x.tags[string(x.key)] = append(all, offset)
+	}
+}
+
+// shift adds a posting. A sum that no amount can hold goes on in a new shift.
+func (x *blockIndex) shift(days shiftDays, p *journal.Posting) {
+	key := shiftKey{days, balanceOf{p.Account, p.Currency}}
+	if i, ok := x.newest[key]; ok {
+		if sum, err := x.shifts[i].amount.Add(p.Change()); err == nil {
+			x.shifts[i].amount = sum
+			return
+		}
+	}
+	// Copies, which keep no entry in memory.
+	key.balanceOf = balanceOf{strings.Clone(p.Account), strings.Clone(p.Currency)}
+	x.newest[key] = len(x.shifts)
+	x.shifts = append(x.shifts, shift{days, key.balanceOf, p.Change()})
+}
+
+// records returns the records in order of their keys.
+func (x *blockIndex) records(block uint64) []store.Record {
+	var all []store.Record
+	put := func(key, value []byte) {
+		all = append(all, store.RecordAt(key, value, store.BlockStart(block+1)-1))
+	}
+	slices.SortStableFunc(x.shifts, func(a, b shift) int {
+		return cmp.Or(cmp.Compare(a.date, b.date), cmp.Compare(a.committed, b.committed))
+	})
+	for rest, part := x.shifts, uint64(0); len(rest) > 0; part++ {
+		var value []byte
+		value, rest = appendShifts(nil, rest)
+		put(juno.AppendU64(juno.AppendU64([]byte{store.SpaceShift}, block), part), value)
+	}
+	if len(x.dates) > 0 {
+		put(juno.AppendU64([]byte{store.SpaceDate}, block), x.dates)
+	}
+	for _, key := range slices.Sorted(maps.Keys(x.tags)) {
+		put(juno.AppendU64([]byte(key), block), x.tags[key])
+	}
+	return all
+}
+
+// appendShifts appends as many shifts as make one record, and returns the others.
+func appendShifts(b []byte, all []shift) (_ []byte, rest []shift) {
+	var group []byte
+	for len(all) > 0 && len(b) < shiftPartBytes {
+		days := all[0].shiftDays
+		group = group[:0]
+		for len(all) > 0 && all[0].shiftDays == days && len(group) < shiftPartBytes {
+			s := &all[0]
+			all = all[1:]
+			group = juno.AppendUvarint(group, uint64(len(s.account)+1+len(s.currency)))
+			group = append(append(append(group, s.account...), 0), s.currency...)
+			group = juno.AppendAmount(group, s.amount)
+		}
+		b = juno.AppendUvarint(juno.AppendUvarint(b, uint64(days.date)), uint64(days.committed))
+		b = juno.AppendBytes(b, group)
+	}
+	return b, all
+}

@@ -1,0 +1,264 @@
+package views
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"fmt"
+	"slices"
+	"sort"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// span is the entries [from, to).
+type span struct{ from, to juno.Index }
+
+// spans are sets of entries. Once they are normalized they ascend and do not touch.
+type spans []span
+
+func (s spans) add(index juno.Index) spans {
+	if n := len(s); n > 0 && s[n-1].to == index {
+		s[n-1].to++
+		return s
+	}
+	return append(s, span{index, index + 1})
+}
+
+func (s spans) normalize() spans {
+	slices.SortFunc(s, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+	all := s[:0]
+	for _, next := range s {
+		if n := len(all); n > 0 && next.from <= all[n-1].to {
+			all[n-1].to = max(all[n-1].to, next.to)
+		} else if next.from < next.to {
+			all = append(all, next)
+		}
+	}
+	return all
+}
+
+func (s spans) intersect(other spans) (both spans) {
+	for len(s) > 0 && len(other) > 0 {
+		if c := (span{max(s[0].from, other[0].from), min(s[0].to, other[0].to)}); c.from < c.to {
+			both = append(both, c)
+		}
+		if s[0].to < other[0].to {
+			s = s[1:]
+		} else {
+			other = other[1:]
+		}
+	}
+	return both
+}
+
+func (s spans) has(index juno.Index) bool {
+	i := sort.Search(len(s), func(i int) bool { return s[i].to > index })
+	return i < len(s) && s[i].from <= index
+}
+
+func (s spans) count() (n uint64) {
+	for _, one := range s {
+		n += uint64(one.to - one.from)
+	}
+	return n
+}
+
+// lookup says which entries a scan wants.
+type lookup struct {
+	books.EntryScan
+	labels bool // Reference may also be the label of a transfer
+}
+
+// narrows reports whether an index helps.
+func (q *lookup) narrows() bool {
+	return q.Reference != "" || q.DateFrom != "" || q.DateTo != "" || q.Tagged || q.Captures != ""
+}
+
+// admits reports whether an entry has the place and the date that are asked for.
+func (q *lookup) admits(place int, date string) bool {
+	return (q.Entry == 0 || q.Entry == place+1) && date >= q.DateFrom &&
+		(q.DateTo == "" || date <= q.DateTo)
+}
+
+// candidates returns the entries of a range that can match. Some of them may not.
+func (v *View) candidates(r sql.Range, q *lookup) (spans, error) {
+	all := spans{{v.firstEntry(r.From), r.To}}.normalize()
+	for _, index := range []struct {
+		used bool
+		find func(*lookup) (spans, error)
+	}{
+		{q.Reference != "", v.byReference},
+		{q.Captures != "", v.byCaptured},
+		{q.Tagged, v.byTag},
+		{q.DateFrom != "" || q.DateTo != "", v.byDate},
+	} {
+		if !index.used || all.count() <= PointCost { // so few are read faster than an index
+			continue
+		}
+		found, err := index.find(q)
+		if err != nil {
+			return nil, err
+		}
+		all = all.intersect(found.normalize())
+	}
+	return all, nil
+}
+
+func (v *View) byReference(q *lookup) (found spans, err error) {
+	if q.labels {
+		if found, err = v.tagged(AppendTagValuePrefix(nil, labelKey, q.Reference)); err != nil {
+			return nil, err
+		}
+	}
+	references, err := v.References(books.Only(q.Reference))
+	if err != nil {
+		return nil, err
+	}
+	defer references.Close()
+	for {
+		ref, err := references.Next()
+		if ref == nil || err != nil {
+			return found, err
+		}
+		found = found.add(ref.LogIndex)
+	}
+}
+
+// tagged returns the entries of the records of tags under a prefix.
+func (v *View) tagged(prefix []byte) (found spans, err error) {
+	err = v.scanIndex(prefix, func(key, offsets []byte) error {
+		for _, offset := range offsets {
+			found = found.add(blockOfKey(key) + juno.Index(offset))
+		}
+		return nil
+	})
+	return found, err
+}
+
+// blockOfKey returns the first entry of the block with which a key ends.
+func blockOfKey(key []byte) juno.Index {
+	return store.BlockStart(binary.BigEndian.Uint64(key[len(key)-8:]))
+}
+
+// byDate returns the entries that were committed on the dates, and those that are dated so.
+func (v *View) byDate(q *lookup) (spans, error) {
+	from, errFrom := journal.ParseDate(cmp.Or(q.DateFrom, "0001-01-01"))
+	to, errTo := journal.ParseDate(cmp.Or(q.DateTo, "9999-12-31"))
+	if err := cmp.Or(errFrom, errTo); err != nil {
+		return nil, err
+	}
+	before, errFrom := v.committedBy(juno.Millis(from.Time().UnixMilli()) - 1)
+	last, errTo := v.committedBy(endOf(to))
+	if err := cmp.Or(errFrom, errTo); err != nil {
+		return nil, err
+	}
+	var found spans
+	err := v.scanIndex([]byte{store.SpaceDate}, func(key, value []byte) error {
+		d := juno.NewDecoder(value)
+		for d.Rest() > 0 && d.Err() == nil {
+			offset, first := d.U8(), journal.Date(d.Uvarint())
+			if last := first + journal.Date(d.Uvarint()); first <= to && last >= from {
+				found = found.add(blockOfKey(key) + juno.Index(offset))
+			}
+		}
+		return d.Done()
+	})
+	return append(found, span{before + 1, last + 1}), err
+}
+
+// endOf returns the last millisecond of a day in UTC.
+func endOf(day journal.Date) juno.Millis {
+	return juno.Millis(day.Time().AddDate(0, 0, 1).UnixMilli()) - 1
+}
+
+// committedBy returns the last entry of the view that was committed at or before t; the base if
+// there is none after it.
+func (v *View) committedBy(t juno.Millis) (juno.Index, error) {
+	return v.l.times.Find(t, v.l.base+1, v.at+1)
+}
+
+// scanIndex calls each for the records of an index under a prefix: those of the complete blocks,
+// and then those of the entries after them. An error of each means that a record is damaged.
+func (v *View) scanIndex(prefix []byte, each func(key, value []byte) error) error {
+	var failed error
+	visit := func(key, value []byte, _ juno.Index) bool {
+		if err := each(key, value); err != nil {
+			failed = v.l.store.Damaged(fmt.Errorf("index record %.80q: %w", key, err))
+		}
+		failed = cmp.Or(failed, v.ctx.Err())
+		return failed == nil
+	}
+	if err := v.l.store.Scan(prefix, v.at, visit); err != nil || failed != nil {
+		return cmp.Or(err, failed)
+	}
+	block := store.BlockOf(v.at + 1)
+	if !v.hasTail && juno.Index(v.l.annotated.Load()) >= store.BlockStart(block) {
+		var err error
+		if v.tail, err = v.l.IndexBlock(v.ctx, block, v.at+1); err != nil {
+			return err
+		}
+		bytes := 0
+		for _, r := range v.tail {
+			bytes += 2 * (len(r.Key) + len(r.Value))
+		}
+		if err := hold(&v.tailHeld, int64(bytes)); err != nil {
+			return err
+		}
+	}
+	v.hasTail = true
+	i, _ := slices.BinarySearchFunc(v.tail, prefix, func(r store.Record, key []byte) int {
+		return bytes.Compare(r.Key, key)
+	})
+	for _, r := range v.tail[i:] {
+		if !bytes.HasPrefix(r.Key, prefix) || !visit(r.Key, r.Value, 0) {
+			break
+		}
+	}
+	return failed
+}
+
+// spanScan reads sets of entries in the direction of a range.
+type spanScan struct {
+	v       *View
+	r       sql.Range
+	rest    spans
+	current entryScan
+}
+
+func (s *spanScan) next() (*decoded, error) {
+	for {
+		if s.current != nil {
+			if e, err := s.current.next(); e != nil || err != nil {
+				return e, err
+			}
+			s.close()
+		}
+		if len(s.rest) == 0 {
+			return nil, nil
+		}
+		one := s.rest[0]
+		if n := len(s.rest) - 1; s.r.Descending {
+			one, s.rest = s.rest[n], s.rest[:n]
+		} else {
+			s.rest = s.rest[1:]
+		}
+		if one.to-one.from == 1 {
+			return s.v.entryAt(depthOps, one.from)
+		}
+		r := s.r
+		r.From, r.To = one.from, one.to
+		s.current = s.v.newEntryScan(r, depthOps)
+	}
+}
+
+func (s *spanScan) close() {
+	if s.current != nil {
+		s.current.close()
+		s.current = nil
+	}
+}

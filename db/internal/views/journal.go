@@ -1,0 +1,205 @@
+package views
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// dayText is the text of the last date that was asked for: most rows share it.
+type dayText struct {
+	day        journal.Date
+	begin, end juno.Millis // the day's first and last millisecond
+	text       string
+}
+
+// dateOf returns the accounting date of an entry that was committed at t; date may be 0.
+func (v *View) dateOf(date journal.Date, t juno.Millis) string {
+	d := &v.day
+	if date == 0 {
+		if d.day != 0 && d.begin <= t && t <= d.end {
+			return d.text
+		}
+		date = journal.DateOf(t)
+	}
+	if date != d.day {
+		*d = dayText{date, juno.Millis(date.Time().UnixMilli()), endOf(date), date.String()}
+	}
+	return d.text
+}
+
+// Journal returns the journal entries in order of log index and place. A command of the earlier
+// languages is one entry if it moved money.
+func (v *View) Journal(r sql.Range, scan books.EntryScan) (sql.Cursor[books.Entry], error) {
+	q := &lookup{EntryScan: scan}
+	rows := func(rows []books.Entry, e *decoded) ([]books.Entry, error) {
+		return v.journalRows(rows, e, q)
+	}
+	if isSingle(r) {
+		return rowsOfSingle(v, r, rows), nil
+	}
+	entries, err := v.opScan(r, "", q)
+	if err != nil {
+		return nil, err
+	}
+	return rowsOfEntries(v, entries, r.Descending, rows), nil
+}
+
+func (v *View) journalRows(rows []books.Entry, e *decoded, q *lookup) ([]books.Entry, error) {
+	var group *journal.Reference
+	for i := range e.moves {
+		m := &e.moves[i]
+		if q.Entry != 0 && q.Entry != m.Place+1 || q.Reference != "" && q.Reference != m.Reference {
+			continue
+		}
+		entry := e.written(m)
+		row := books.Entry{
+			LogIndex: e.Index, Entry: uint32(m.Place), Actor: e.actor, CommittedAt: e.Time,
+			Date: v.dateOf(m.Date, e.Time), Reference: m.Reference, Memo: m.Memo,
+			ReversesReference: entry.Reverses, Original: entry.Tags,
+		}
+		if len(e.statements) > 0 && e.statements[m.Place].Verb == journal.Capture {
+			row.Captures = targetOf(&e.statements[m.Place].Statement, e.actor)
+		}
+		reversed, err := v.reference(entry.Reverses, e.actor)
+		if err != nil {
+			return nil, err
+		}
+		row.Reverses = reversed.Entry()
+		if !q.NoTags {
+			row.Tags, row.Taggings, err = v.tagsOf(m.Reference, e.actor, entry.Tags)
+		}
+		if !q.NoReversedBy && err == nil {
+			err = v.fillReversed(&row, m, &group, e)
+		}
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, row)
+	}
+	return rows, nil
+}
+
+// fillReversed fills in what reversals have done to an entry. One without a reference is reversed
+// with its group, whose reference is read once into group.
+func (v *View) fillReversed(
+	row *books.Entry, m *effects.Entry, group **journal.Reference, e *decoded,
+) error {
+	if m.Reference != "" {
+		own, err := v.reference(m.Reference, e.actor)
+		row.ReversedBy = own.ReversedBy
+		// Of more than two postings, the sum would tell a limited reader of the hidden ones.
+		if len(own.Postings) == 2 || len(own.Postings) == m.PostingCount() {
+			row.Refunded = refunded(&own)
+		}
+		return err
+	}
+	if len(e.statements) > 0 && effects.RefundsWithin(e.statements, m.Place) {
+		return nil
+	}
+	if *group == nil {
+		ref, err := v.reference(e.groupReference(), e.actor)
+		if err != nil {
+			return err
+		}
+		*group = &ref
+	}
+	row.ReversedBy = (*group).ReversedBy
+	return nil
+}
+
+// groupReference returns the reference of the entry's group, "" if it has none.
+func (e *decoded) groupReference() string {
+	text := e.command.Text
+	if e.command.Language != juno.LanguageJournal || !strings.Contains(text, "{") ||
+		!strings.Contains(text, "ref") { // which saves parsing most commands again
+		return ""
+	}
+	c, failed := journal.Parse(text)
+	if failed != nil {
+		return ""
+	}
+	return c.Reference
+}
+
+// refunded returns the debits of an entry that reversals have taken back. It returns nil if the
+// entry is in several currencies, or no amount can hold the sum.
+func refunded(ref *journal.Reference) *juno.Amount {
+	var sum juno.Amount
+	for i, postings := range [][]journal.Posting{ref.Postings, ref.Reversible()} {
+		for _, p := range postings {
+			var err error
+			switch {
+			case p.Currency != ref.Postings[0].Currency:
+				return nil
+			case p.Debit && i == 0:
+				sum, err = sum.Add(p.Amount)
+			case p.Debit:
+				sum, err = sum.Sub(p.Amount)
+			}
+			if err != nil {
+				return nil
+			}
+		}
+	}
+	return &sum
+}
+
+// written returns the statement of a journal entry, for what its movements do not say. That of a
+// verb is empty.
+func (e *decoded) written(m *effects.Entry) *journal.Entry {
+	if len(e.statements) == 0 {
+		return &unwritten
+	}
+	return &e.statements[m.Place].Entry
+}
+
+var unwritten journal.Entry
+
+// reference returns what a client used a reference for; nothing if the reference is empty.
+func (v *View) reference(name, client string) (journal.Reference, error) {
+	if name == "" {
+		return journal.Reference{}, nil
+	}
+	key := journal.AppendReferenceKey(nil, name, client)
+	ref, _, err := store.Parsed(v.l.store, key, v.at, journal.ParseReference)
+	return ref, err
+}
+
+// References returns a range of references in byte order of reference and client. Idempotency keys
+// and ids are left out.
+func (v *View) References(names books.Keys) (sql.Cursor[books.Reference], error) {
+	w := v.walkKeys([]byte{journal.ReferenceKind}, names, v.at)
+	var row books.Reference
+	next := func() (*books.Reference, error) {
+		more, err := w.advance()
+		for more && bytes.HasPrefix(w.rest(), []byte(journal.KeyPrefix)) {
+			if err := v.ctx.Err(); err != nil {
+				return nil, err
+			}
+			more, err = w.advance()
+		}
+		if !more || bytes.HasPrefix(w.Key, []byte(journal.IDPrefix)) {
+			return nil, err
+		}
+		ref, err := journal.ParseReference(w.Value)
+		if err != nil {
+			return nil, v.l.store.Damaged(fmt.Errorf("reference %.80q: %w", w.Key, err))
+		}
+		reference, client, _ := bytes.Cut(w.Key[1:], []byte{0})
+		row = books.Reference{
+			Actor: string(client), Reference: string(reference),
+			LogIndex: ref.Entry(), ReversedBy: ref.ReversedBy, Digest: ref.Content,
+			Postings: ref.Postings,
+		}
+		return &row, nil
+	}
+	return &cursor[books.Reference]{ctx: v.ctx, next: next, end: w.Close}, nil
+}

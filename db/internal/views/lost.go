@@ -1,0 +1,153 @@
+package views
+
+import (
+	"fmt"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// A ledger that lacks entries reports from the commit day of the last of them on. Those that are
+// dated later still count at their dates, because the state has the sums of their postings
+// (ADR 0050).
+
+// unindexed returns the last of the entries that are neither held nor indexed, and the last indexed
+// one before it. The others that are neither are those up to the base.
+func (v *View) unindexed() (indexed, lost juno.Index) {
+	start, first := store.BlockStart(store.BlockOf(v.at+1)), v.l.FirstEntry()
+	if start >= first {
+		return v.l.base, v.l.base
+	}
+	// The log lacks entries after the last indexed block.
+	return max(v.l.base+1, start) - 1, min(first-1, v.at)
+}
+
+// checkDated refuses a date whose balances depend on entries that are neither held nor indexed.
+func (v *View) checkDated(date journal.Date) error {
+	_, lost := v.unindexed()
+	if v.l.base == 0 && lost > 0 {
+		// The state at every index is held, so only entries that named a date are an obstacle.
+		if latest, err := v.latestDate(lost); latest == 0 {
+			return err
+		}
+	}
+	return v.checkLost(lost, date)
+}
+
+// checkLost refuses a date if one of the entries up to lost may have a later one that the sums in
+// the state do not tell.
+func (v *View) checkLost(lost juno.Index, date journal.Date) error {
+	if lost == 0 {
+		return nil
+	}
+	first, err := v.reportsFrom(lost)
+	if err != nil || first <= date {
+		return err
+	}
+	return &juno.QueryError{
+		Message: fmt.Sprintf("the report needs entries 1 to %d, which are not held here", lost),
+		Hint: fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
+			"that has the whole history, or restore an export made with --whole", first),
+		Offset: -1,
+	}
+}
+
+// reportsFrom returns the first date whose balances need no entry up to an index.
+func (v *View) reportsFrom(lost juno.Index) (journal.Date, error) {
+	latest, err := v.latestDate(lost)
+	if err != nil {
+		return 0, err
+	}
+	t, err := v.l.times.At(lost)
+	return max(latest, journal.DateOf(t)), err
+}
+
+// ReportsAt says whether a ledger that begins with the view's state can report on the day of t.
+func (v *View) ReportsAt(t juno.Millis) (bool, error) {
+	first, err := v.reportsFrom(v.at)
+	return first <= journal.DateOf(t), err
+}
+
+// latestDate returns the date of journal.LatestKey after an entry, 0 if there is none.
+func (v *View) latestDate(at juno.Index) (journal.Date, error) {
+	latest, _, err := store.Parsed(v.l.store, []byte(journal.LatestKey), at, journal.ParseBooks)
+	return latest, err
+}
+
+// LostAfter returns the sums of the postings with a later date whose entries are not held, or an
+// error if they are unknown. The date 0 is before all others.
+func (v *View) LostAfter(scan books.BalanceScan) (sql.Cursor[books.Sums], error) {
+	lost := min(v.l.FirstEntry()-1, v.at)
+	if err := v.checkLost(lost, scan.Date); err != nil {
+		return nil, err
+	}
+	return v.futureSums(&scan, lost), nil
+}
+
+// shiftLost takes the postings with a later date than the scan's out of its balances, if their
+// entries are neither held nor indexed.
+func (v *View) shiftLost(x *indexedShifts, charge func() error) error {
+	indexed, lost := v.unindexed()
+	if err := v.shiftFuture(x, lost, false, charge); err != nil || indexed == v.l.base {
+		return err
+	}
+	// The index has the entries after the base up to indexed.
+	if err := v.shiftFuture(x, indexed, true, charge); err != nil {
+		return err
+	}
+	return v.shiftFuture(x, v.l.base, false, charge)
+}
+
+// shiftFuture takes the sums after an entry out of the balances, or else puts them back.
+func (v *View) shiftFuture(x *indexedShifts, at juno.Index, back bool, charge func() error) error {
+	sums := v.futureSums(x.scan, at)
+	defer sums.Close()
+	for {
+		s, err := sums.Next()
+		if s == nil || err != nil {
+			return err
+		}
+		key := journal.AppendPairKey(nil, "", s.Account, s.Currency)
+		x.shift(key, *s.Of(!back))
+		x.shift(key, s.Of(back).Neg())
+		if err := charge(); err != nil {
+			return err
+		}
+	}
+}
+
+// futureSums returns the sums that the state has after an entry, of the accounts of a scan and
+// after its date, in order of date, account and currency.
+func (v *View) futureSums(scan *books.BalanceScan, at juno.Index) sql.Cursor[books.Sums] {
+	const afterNames = "\xff" // no UTF-8 has this byte
+	w := v.walkKeys([]byte(journal.FuturePrefix), books.Keys{}, at)
+	w.skipTo(scan.Date.String() + afterNames)
+	w.over = at == 0
+	var row books.Sums
+	next := func() (*books.Sums, error) {
+		for v.ctx.Err() == nil {
+			more, err := w.advance()
+			if !more {
+				return nil, err
+			}
+			if row.Future, err = journal.ParseFutureKey(w.Key); err == nil {
+				row.Held, err = journal.ParseHeld(w.Value)
+			}
+			switch {
+			case err != nil:
+				return nil, v.l.store.Damaged(fmt.Errorf("sums %.80q: %w", w.Key, err))
+			case row.Account < scan.From:
+				w.skipTo(row.Date.String() + scan.From)
+			case scan.EndsBefore(row.Account):
+				w.skipTo(row.Date.String() + afterNames)
+			default:
+				return &row, nil
+			}
+		}
+		return nil, v.ctx.Err()
+	}
+	return &cursor[books.Sums]{ctx: v.ctx, next: next, end: w.Close}
+}

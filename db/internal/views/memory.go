@@ -1,0 +1,83 @@
+package views
+
+import (
+	"context"
+	"errors"
+	"runtime"
+
+	"juno/db/internal/store"
+	"juno/internal/budget"
+)
+
+// A client decides how large entries and their results are. So a scan reads as many at a time as
+// fit into a number of bytes, and counts them against the memory of its statement.
+
+const (
+	// StretchBytesMax bounds the decoded entries of one read while memory is plentiful, and
+	// stretchBytesScarce otherwise. A single entry is read whatever its size.
+	StretchBytesMax    = 2 << 20
+	stretchBytesScarce = 128 << 10
+	// entryBytes is about what a decoded entry takes without its text.
+	entryBytes = 640
+	// decodedFactor is how many times its length a text takes once it is parsed into statements or
+	// values and those are made into rows.
+	decodedFactor = 16
+	// uncountedBytes is what the budget of every open cursor covers.
+	uncountedBytes = 8 << 10
+)
+
+// errStretchTooLong says that entries do not fit into the bytes that a decoder may use.
+var errStretchTooLong = errors.New("db: too many bytes in one read of the log")
+
+// count adds the memory of something that is read to that of the stretch.
+func (d *decoder) count(bytes int) error {
+	if d.bytes += int64(bytes); d.bytesMax > 0 && d.bytes > d.bytesMax {
+		return errStretchTooLong
+	}
+	return nil
+}
+
+// countResult counts a stored result of some length.
+func (d *decoder) countResult(bytes int) error {
+	if d.depth == depthOps {
+		bytes *= decodedFactor
+	}
+	return d.count(bytes)
+}
+
+// countDecoded counts what an entry takes beyond its payload and its result.
+func (d *decoder) countDecoded(e *decoded) error {
+	if len(e.statements) == 0 && (len(e.moves) == 0 || len(e.moves[0].Payments) == 1) {
+		return nil
+	}
+	return d.count(decodedFactor * len(e.Payload))
+}
+
+// rowBytes returns about what the rows of an entry take. They outlive the window that it is in.
+func (e *decoded) rowBytes(d depth) int64 {
+	n := int64(len(e.Payload) + store.ResultBytes(&e.result))
+	if d == depthOps {
+		n *= decodedFactor
+	}
+	return n
+}
+
+// hold makes a buffer count as n bytes, unless they are too few to matter.
+func hold(b *budget.Buffer, n int64) error {
+	if n < uncountedBytes {
+		n = 0
+	}
+	return b.Resize(n)
+}
+
+// buffer returns an empty buffer of the view's statement.
+func (v *View) buffer() budget.Buffer { return budget.Buffer{Account: v.memory} }
+
+// WorkersOf returns how many cores a statement or an audit may use: for a client of a node, its
+// share.
+func WorkersOf(ctx context.Context) int {
+	if c := budget.ClientOf(ctx); c != nil {
+		return cap(c.Running)
+	}
+	return runtime.GOMAXPROCS(0)
+}

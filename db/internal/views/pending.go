@@ -1,0 +1,187 @@
+package views
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"unsafe"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/budget"
+	sqlquery "juno/internal/query"
+)
+
+// The writes of an open SQL transaction are read as the entries after its snapshot. The state
+// machine executes them, and an ordinary view reads a Ledger whose store, log and commit times end
+// with those entries. So no table knows of transactions.
+
+// overlayRecordBytes is the place of a record in a slice that grows.
+const overlayRecordBytes = 72
+
+// WithPending returns the ledger as it would be if writes were committed right after the view. Its
+// head is the entry of their last step, without a hash. The source serves one statement.
+func (v *View) WithPending(w *sqlquery.Writes) (sql.Source, error) {
+	p := &pendingSource{Source: v.l.options.Source, overlay: v.l.store.NewOverlay(v.at)}
+	var err error
+	if p.log, err = v.pendingLog(w); err != nil {
+		return nil, err
+	}
+	if juno.Index(v.l.annotated.Load()) >= store.BlockStart(store.BlockOf(v.at+1)) {
+		p.annotated = []uint64{store.BlockOf(v.at + 1)}
+	}
+	held := v.buffer()
+	defer held.Release()
+	err = v.rehearse(p.log, func(r *stepRun) error {
+		r.ForReading()
+		for i := range p.log.steps {
+			result, err := r.step(i, p.add)
+			if err != nil {
+				return err
+			}
+			if result.Status != juno.StatusOK {
+				return sqlquery.Refusal(result.Code, result.Message)
+			}
+			p.addResult(i, &result, r.Annotated())
+			bytes := overlayRecordBytes*len(p.overlay.Records) + p.shadowed
+			if err := reserve(&held, bytes); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	return p, p.extend(v.ctx, v.l)
+}
+
+// pendingSource is a source with uncommitted entries. What it does not override is of committed
+// ones.
+type pendingSource struct {
+	sql.Source
+	next      *Ledger
+	log       *pendingLog
+	overlay   *store.Overlay
+	annotated []uint64 // the blocks that have anything for the indexes
+	// bytes is the memory of the overlay, and shadowed that of the values that others replace.
+	bytes, shadowed int
+}
+
+// add notes the writes of an entry.
+func (p *pendingSource) add(index juno.Index, writes []state.Write) {
+	for _, w := range writes {
+		p.addRecord(store.RecordAt(w.Key, w.After, index))
+		p.shadowed += len(w.Before)
+	}
+}
+
+func (p *pendingSource) addRecord(r store.Record) {
+	p.overlay.Records = append(p.overlay.Records, r)
+	p.bytes += overlayRecordBytes + len(r.Key) + len(r.Value)
+}
+
+func (p *pendingSource) addResult(step int, result *juno.Result, annotated bool) {
+	index := p.log.indexOf(step)
+	if *result != store.Accepted {
+		p.overlay.Results[index] = *result
+		p.bytes += 2*int(unsafe.Sizeof(*result)) + store.ResultBytes(result)
+	}
+	if annotated {
+		p.annotated = append(p.annotated, store.BlockOf(index))
+	}
+}
+
+// extend makes the ledger that ends with the uncommitted entries. It has only what views read.
+func (p *pendingSource) extend(ctx context.Context, l *Ledger) error {
+	p.overlay.Sort()
+	last := p.log.LastIndex()
+	p.next = &Ledger{
+		options: l.options, cluster: l.cluster, base: l.base,
+		times: l.times.With(p.log.head, p.log.time), store: p.overlay.Store(),
+	}
+	p.next.options.Log, p.next.options.Source = p.log, p
+	p.next.applied.Store(&standing{index: last, time: p.log.time})
+	p.next.signers.Store(l.signers.Load())
+	p.next.epochs.Store(l.epochs.Load())
+	p.next.earlyTags.Store(l.earlyTags.Load())
+	p.next.features.held.Store(l.features.held.Load())
+	p.next.features.annotations.Store(l.features.annotations.Load())
+	for i := range p.overlay.Records {
+		p.next.features.note(p.overlay.Records[i].Key)
+	}
+	elements := len(p.overlay.Records)
+	for _, block := range slices.Compact(p.annotated) {
+		p.next.annotated.Store(uint64(store.BlockStart(block)))
+		if block == store.BlockOf(last+1) { // it is not complete, so a reader indexes it
+			break
+		}
+		records, err := p.next.IndexBlock(ctx, block, last+1)
+		if err != nil {
+			return err
+		}
+		for _, r := range records {
+			p.addRecord(r)
+		}
+	}
+	if len(p.overlay.Records) > elements {
+		p.overlay.Sort()
+	}
+	return nil
+}
+
+// Head returns the last uncommitted entry.
+func (p *pendingSource) Head() juno.Head {
+	return juno.Head{Pos: juno.Pos{Index: p.log.LastIndex()}, Time: p.log.time}
+}
+
+// HeadAt implements sql.Source.
+func (p *pendingSource) HeadAt(at juno.Index) (juno.Head, error) {
+	if p.log.isPending(at) {
+		return juno.Head{Pos: juno.Pos{Index: at}, Time: p.log.time}, nil
+	}
+	return p.Source.HeadAt(at)
+}
+
+// View implements sql.Source. A view of the last entry counts the memory of all writes until its
+// statement ends.
+func (p *pendingSource) View(ctx context.Context, at juno.Index) (sql.View, error) {
+	if !p.log.isPending(at) {
+		return p.Source.View(ctx, at)
+	}
+	if at == p.log.LastIndex() {
+		if err := budget.AccountOf(ctx).Take(int64(p.bytes + p.log.bytes())); err != nil {
+			return nil, err
+		}
+	}
+	return p.next.View(ctx, at), nil
+}
+
+// Contracts implements sql.Source, with the tables of the modules that the entries deploy.
+func (p *pendingSource) Contracts(ctx context.Context) (*sql.Contracts, error) {
+	all, err := p.Source.Contracts(ctx)
+	if err != nil {
+		return nil, err
+	}
+	shared := all
+	const kind = byte(state.KindModule)
+	o := p.overlay
+	modules := o.Records[o.Search([]byte{kind}, 0):o.Search([]byte{kind + 1}, 0)]
+	for i, r := range modules {
+		if i+1 < len(modules) && bytes.Equal(modules[i+1].Key, r.Key) {
+			continue // it is deployed again
+		}
+		if all == shared {
+			all = &sql.Contracts{Tables: slices.Clone(all.Tables), Failed: slices.Clone(all.Failed)}
+		}
+		name := string(r.Key[1:])
+		all.Tables = slices.DeleteFunc(all.Tables,
+			func(t sql.ContractTable) bool { return t.Module == name })
+		all.Failed = slices.DeleteFunc(all.Failed,
+			func(f sql.FailedModule) bool { return f.Module == name })
+		addTables(all, name, r.Value)
+	}
+	return all, ctx.Err()
+}

@@ -1,0 +1,86 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/internal/journal"
+)
+
+// PendingEntries returns the pending entries of a range of references, also those that have ended,
+// in byte order of reference and client.
+func (v *View) PendingEntries(scan books.PendingScan) (sql.Cursor[books.Pending], error) {
+	w := v.walkKeys([]byte(journal.PendingPrefix), scan.Keys, v.at)
+	var row books.Pending
+	next := func() (*books.Pending, error) {
+		if more, err := w.advance(); !more {
+			return nil, err
+		}
+		p, err := journal.ParsePending(w.Value)
+		if err != nil {
+			return nil, v.l.store.Damaged(fmt.Errorf("element %.80q: %w", w.Key, err))
+		}
+		row = books.Pending{Pending: p}
+		row.Reference, row.Actor, _ = strings.Cut(string(w.rest()), "\x00")
+		if !scan.NoTags {
+			row.Tags, _, err = v.tagsOf(row.Reference, row.Actor, p.Tags)
+		}
+		return &row, err
+	}
+	return &cursor[books.Pending]{ctx: v.ctx, next: next, end: w.Close}, nil
+}
+
+// pendingEntry returns a pending entry as it was right after the entry at an index.
+func (v *View) pendingEntry(q journal.Name, at juno.Index) (journal.Pending, bool, error) {
+	key := journal.AppendPairKey(nil, journal.PendingPrefix, q.Reference, q.Client)
+	return store.Parsed(v.l.store, key, at, journal.ParsePending)
+}
+
+// targetOf returns the entry that a statement with a Target is about.
+func targetOf(st *journal.Statement, actor string) journal.Name {
+	return journal.Name{Reference: st.Target.Reference, Client: cmp.Or(st.Target.Client, actor)}
+}
+
+// pendingOf returns the pending entry that a statement places, adjusts or ends, if there is one.
+func pendingOf(st *journal.Statement, actor string) (journal.Name, bool) {
+	switch {
+	case st.Entry.Hold != nil:
+		return journal.Name{Reference: st.Entry.Reference, Client: actor}, true
+	case st.Target != nil && st.Verb != journal.Annotate:
+		return targetOf(st, actor), true
+	}
+	return journal.Name{}, false
+}
+
+// pendingOfOperation returns the pending entry that an operation places, adjusts, voids or expires,
+// if it is one of those.
+func pendingOfOperation(o *hopper.Op, actor string) (journal.Name, bool) {
+	switch o.Kind {
+	case "pending", "adjust", "void", "expire":
+		client, _ := o.Value.(hopper.Text)
+		return journal.Name{Reference: o.Name, Client: cmp.Or(string(client), actor)}, true
+	}
+	return journal.Name{}, false
+}
+
+// byCaptured returns the entries during which a pending entry with a reference was open.
+func (v *View) byCaptured(q *lookup) (found spans, err error) {
+	all, err := v.PendingEntries(books.PendingScan{Keys: books.Only(q.Captures), NoTags: true})
+	if err != nil {
+		return nil, err
+	}
+	defer all.Close()
+	for {
+		p, err := all.Next()
+		if p == nil || err != nil {
+			return found, err
+		}
+		found = append(found, span{p.Index, cmp.Or(p.Ended, v.at) + 1})
+	}
+}

@@ -1,0 +1,92 @@
+package views
+
+import (
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/db/sql"
+	"juno/internal/effects"
+)
+
+// Postings returns the postings of journal entries as they were written, and the two sides of every
+// other movement, the debit first.
+func (v *View) Postings(scan sql.PostingScan) (sql.Cursor[sql.PostingRow], error) {
+	q := &lookup{EntryScan: books.EntryScan{
+		Reference: scan.Reference, DateFrom: scan.DateFrom, DateTo: scan.DateTo, Entry: scan.Entry,
+	}}
+	if isSingle(scan.Range) && scan.TransferID == "" {
+		p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, false)}
+		return rowsOfSingle(v, scan.Range, p.ofEntry), nil
+	}
+	plan, err := v.planOps(scan.Range, scan.TransferID, q, scan.Account)
+	if err != nil {
+		return nil, err
+	}
+	if blocks, err := v.blocksOf(columns.Postings, &plan); err != nil {
+		return nil, err
+	} else if blocks != nil {
+		return v.blockPostings(blocks, &scan, q, newCarried(v, true)), nil
+	}
+	entries := v.entriesOf(&plan)
+	ordered := !scan.Descending && scan.TransferID == "" && !q.narrows()
+	p := &postings{v: v, scan: &scan, q: q, carried: newCarried(v, ordered)}
+	return rowsOfEntries(v, p.carried.along(entries), scan.Descending, p.ofEntry), nil
+}
+
+// postings computes the balance after each posting.
+type postings struct {
+	v       *View
+	scan    *sql.PostingScan
+	q       *lookup
+	carried *carried
+}
+
+func (p *postings) ofEntry(rows []sql.PostingRow, e *decoded) (_ []sql.PostingRow, err error) {
+	p.carried.begin()
+	for i := range e.moves {
+		for l := range e.moves[i].Postings() {
+			if rows, err = p.add(rows, e, &e.moves[i], &l); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return rows, nil
+}
+
+// add appends the row of a posting, if the scan asks for it.
+func (p *postings) add(
+	rows []sql.PostingRow, e *decoded, entry *effects.Entry, l *effects.Line,
+) ([]sql.PostingRow, error) {
+	if p.scan.Account != "" && l.Account != p.scan.Account {
+		return rows, nil
+	}
+	var after juno.Amount
+	if !p.scan.NoBalance {
+		b, err := p.carried.before(e.Index, balanceOf{l.Account, l.Currency})
+		if err == nil {
+			b.Amount, err = b.Amount.Add(l.Change())
+		}
+		if err != nil {
+			return nil, err
+		}
+		after = b.Amount
+	}
+	if p.q.Entry != 0 && p.q.Entry != entry.Place+1 ||
+		p.q.Reference != "" && p.q.Reference != entry.Reference {
+		return rows, nil
+	}
+	row := sql.PostingRow{
+		LogIndex: e.Index, Op: uint32(l.Op), Account: l.Account, Currency: l.Currency, Side: 'C',
+		Amount: l.Amount, BalanceAfter: after, Actor: e.actor, CommittedAt: e.Time,
+		Date: p.v.dateOf(entry.Date, e.Time), Reference: entry.Reference, Memo: entry.Memo,
+		Entry: uint32(entry.Place), TransferShift: int32(l.Payment - l.Op),
+		NoTransfer: l.Payment == effects.NoPayment,
+	}
+	if l.Debit {
+		row.Side = 'D'
+	}
+	if !p.q.admits(entry.Place, row.Date) {
+		return rows, nil
+	}
+	return append(rows, row), nil
+}

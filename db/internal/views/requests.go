@@ -1,0 +1,109 @@
+package views
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"juno"
+)
+
+// Find returns the entry in [base+1, to) that holds a client's request, or 0 if there is none.
+func (l *Ledger) Find(
+	ctx context.Context, client string, id juno.RequestID, to juno.Index,
+) (juno.Index, error) {
+	if to <= l.base+1 || id == 0 {
+		return 0, nil
+	}
+	if err := l.options.Await(ctx, to-1); err != nil {
+		return 0, err
+	}
+	from, until, err := l.store.RequestStretch(client, id, l.base, to)
+	if err != nil || from == 0 {
+		return 0, err
+	}
+	return l.findRequest(ctx, client, id, from, until)
+}
+
+// readings remembers what was read of the log while it looked for requests, by client. Who asks for
+// one request asks for those beside it: a client that was cut off wants thousands, and to read the
+// stretch anew for each would keep the node busy for seconds.
+type readings struct {
+	mu  sync.Mutex
+	all map[string]*reading
+}
+
+// readingsMax is how many clients have one; beyond it, all are forgotten.
+const readingsMax = 64
+
+// reading is what the entries [from, to) hold of one client.
+type reading struct {
+	mu       sync.Mutex
+	from, to juno.Index
+	entries  map[juno.RequestID]juno.Index // the first one of each request
+}
+
+func (r *readings) of(client string) *reading {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	known := r.all[client]
+	if known == nil {
+		if r.all == nil || len(r.all) >= readingsMax {
+			r.all = make(map[string]*reading)
+		}
+		known = &reading{}
+		r.all[client] = known
+	}
+	return known
+}
+
+// findRequest reads the log for a request.
+func (l *Ledger) findRequest(
+	ctx context.Context, client string, id juno.RequestID, from, until juno.Index,
+) (juno.Index, error) {
+	r := l.readings.of(client)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.from != from {
+		r.from, r.to, r.entries = from, from, make(map[juno.RequestID]juno.Index)
+	}
+	if index, ok := r.entries[id]; ok || r.to >= until {
+		if index >= until { // as of an earlier moment it was not there yet
+			index = 0
+		}
+		return index, nil
+	}
+	signers := *l.signers.Load()
+	for e, err := range l.options.Log.Entries(r.to, until) {
+		if err != nil {
+			return 0, fmt.Errorf("db: find request %d of %s: %w", id, client, err)
+		}
+		r.to = e.Index + 1
+		key, request, ok := requestOf(&e)
+		if _, known := r.entries[request]; ok && !known && signers[key] == client {
+			if r.entries[request] = e.Index; request == id {
+				return e.Index, nil
+			}
+		}
+		if e.Index%entriesPerLook == 0 && ctx.Err() != nil {
+			return 0, ctx.Err()
+		}
+	}
+	return 0, nil
+}
+
+// entriesPerLook is how many entries are read between two looks at the context.
+const entriesPerLook = 256
+
+// requestOf returns who asked for an entry, and under which request id.
+func requestOf(e *juno.Entry) (key juno.KeyID, id juno.RequestID, ok bool) {
+	switch e.Type {
+	case juno.EntryCommand:
+		c, err := juno.ParseCommand(e.Payload)
+		return c.Key, c.Request, err == nil
+	case juno.EntryKeyOp:
+		o, err := juno.ParseKeyOp(e.Payload)
+		return o.Key, o.Request, err == nil
+	}
+	return key, 0, false
+}

@@ -1,0 +1,485 @@
+package views
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/db/hopper"
+	"juno/db/internal/store"
+	"juno/db/sql"
+	"juno/db/state"
+	"juno/internal/budget"
+	"juno/internal/effects"
+	"juno/internal/journal"
+)
+
+// depth says how far entries are decoded.
+type depth uint8
+
+const (
+	depthEntry   depth = iota // the entry and its place in the chain
+	depthActor                // the command without its text, and who signed it
+	depthResult               // its result
+	depthText                 // its text
+	depthCommand              // what it does
+	depthOps                  // its statements, and the money that they moved
+)
+
+// decoded is an entry with what a table needs of it. Strings are parts of the payload.
+type decoded struct {
+	juno.Chained
+	prev juno.Hash
+
+	isCommand bool
+	command   juno.Command
+	verb      string
+	actor     string
+	result    juno.Result
+	created   string // the account of a CreateAccount
+	currency  string // the one that a verb names
+
+	// statements are those of a journal command or a program that was applied, or those by which
+	// an entry without a command ended pending entries.
+	statements []effects.Applied
+	moves      []effects.Entry // of a command in any language
+}
+
+// applied reports whether the entry may have changed accounts.
+func (e *decoded) applied() bool {
+	return e.isCommand && e.result.Status == juno.StatusOK || len(e.statements) > 0
+}
+
+// decoder turns entries into decoded ones.
+type decoder struct {
+	l       *Ledger
+	signers map[juno.KeyID]string
+	depth   depth
+	command journal.Command
+	moves   effects.Movements
+	route   [2]string  // memory for the accounts of a verb
+	ops     []state.Op // and for its movements
+	spare   []decoded  // memory for the next stretch
+	// bytes is about what the last stretch takes. One that would exceed bytesMax, unless that is 0,
+	// fails with errStretchTooLong.
+	bytes, bytesMax int64
+}
+
+func (l *Ledger) newDecoder(d depth) *decoder {
+	return &decoder{l: l, signers: *l.signers.Load(), depth: d}
+}
+
+func (v *View) newDecoder(d depth) *decoder {
+	decoder := v.l.newDecoder(d)
+	decoder.moves.Transit = v.transit
+	return decoder
+}
+
+// stretch reads and decodes the entries [from, to).
+func (d *decoder) stretch(ctx context.Context, from, to juno.Index) ([]decoded, error) {
+	d.bytes = 0
+	all, err := d.read(ctx, from, to)
+	if err != nil {
+		return nil, err
+	}
+	results, err := d.results(from, to)
+	if err != nil {
+		return nil, err
+	}
+	var m memory
+	if d.depth == depthOps && len(all) > 1 { // most commands make one payment
+		m = memory{make([]effects.Entry, 0, len(all)), make([]effects.Payment, 0, len(all))}
+	}
+	for i := range all {
+		d.decode(&all[i], results, &m)
+		if err := d.decodeDue(&all[i], results); err != nil {
+			return nil, err
+		}
+		if err := d.book(&all[i]); err != nil {
+			return nil, d.l.store.Damaged(fmt.Errorf("entry %d: %w", all[i].Index, err))
+		}
+		if err := d.countDecoded(&all[i]); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// allocate returns an empty stretch with zeroed space for n entries.
+func (d *decoder) allocate(n juno.Index) []decoded {
+	all := d.spare
+	if d.spare = nil; cap(all) != int(n) {
+		return make([]decoded, 0, n)
+	}
+	clear(all)
+	return all[:0]
+}
+
+// read reads the entries [from, to); with their hashes only if the table shows the chain.
+func (d *decoder) read(ctx context.Context, from, to juno.Index) ([]decoded, error) {
+	log := d.l.options.Log
+	if d.depth == depthEntry {
+		return d.readChain(ctx, from, to)
+	}
+	if to-from == 1 {
+		e, err := log.Entry(from)
+		if err != nil {
+			return nil, fmt.Errorf("db: read the log: %w", err)
+		}
+		all := append(d.allocate(1), decoded{Chained: juno.Chained{Entry: e}})
+		return all, d.count(entryBytes + len(e.Payload))
+	}
+	all := d.allocate(to - from)
+	for e, err := range log.Entries(from, to) {
+		if err != nil {
+			return nil, fmt.Errorf("db: read the log: %w", err)
+		}
+		if err := d.count(entryBytes + len(e.Payload)); err != nil {
+			return nil, err
+		}
+		all = all[:len(all)+1]
+		all[len(all)-1].Entry = e
+		if e.Index%entriesPerLook == 0 && ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+	}
+	return all, nil
+}
+
+func (d *decoder) readChain(ctx context.Context, from, to juno.Index) ([]decoded, error) {
+	all := d.allocate(to - from)
+	before, err := d.l.options.Log.Pos(from - 1)
+	if err != nil {
+		return nil, fmt.Errorf("db: read the log: %w", err)
+	}
+	prev := before.Hash
+	for e, err := range d.l.options.Log.Chain(from, to) {
+		if err != nil {
+			return nil, fmt.Errorf("db: read the log: %w", err)
+		}
+		if err := d.count(entryBytes + len(e.Payload)); err != nil {
+			return nil, err
+		}
+		all = append(all, decoded{Chained: e, prev: prev})
+		prev = e.Hash
+		if e.Index%entriesPerLook == 0 && ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+	}
+	return all, nil
+}
+
+// memory is where the verbs of a stretch have their movements of money.
+type memory struct {
+	entries  []effects.Entry
+	payments []effects.Payment
+}
+
+// entryOf returns the movements of a verb as its one journal entry.
+func (m *memory) entryOf(ops []state.Op) []effects.Entry {
+	first := len(m.payments)
+	for i := range ops {
+		op := &ops[i]
+		m.payments = append(m.payments, effects.Payment{
+			Op: op.Number, Kind: uint8(op.Kind), Source: op.Source, Target: op.Target,
+			Amount: op.Amount, Currency: op.Currency, Label: op.Label,
+		})
+	}
+	m.entries = append(m.entries, effects.Entry{Memo: ops[0].Memo, Payments: m.payments[first:]})
+	return m.entries[len(m.entries)-1:]
+}
+
+// decode fills in what the depth asks for.
+func (d *decoder) decode(e *decoded, results map[juno.Index]juno.Result, m *memory) {
+	if d.depth == depthEntry || e.Type != juno.EntryCommand && e.Type != juno.EntryKeyOp {
+		return
+	}
+	e.result = store.Accepted // of what has no stored result
+	if r, ok := results[e.Index]; ok {
+		e.result = r
+	}
+	if e.Type == juno.EntryKeyOp {
+		d.keyOp(e)
+		return
+	}
+	parse := juno.ParseCommand
+	if d.depth < depthText {
+		parse = juno.ParseCommandHead
+	}
+	c, err := parse(e.Payload)
+	if err != nil {
+		return // refused; the log table shows it
+	}
+	e.isCommand, e.command, e.actor = true, c, d.signers[c.Key]
+	if d.depth >= depthCommand && c.Language != juno.LanguageJournal {
+		d.decodeVerb(e, m)
+	}
+}
+
+// decodeDue decodes an entry that ended pending entries at their deadlines. The actor of a
+// scheduled payment is the client that placed it.
+func (d *decoder) decodeDue(e *decoded, results map[juno.Index]juno.Result) (err error) {
+	if d.depth == depthEntry || !effects.TakesDue(e.Type) {
+		return nil
+	}
+	if d.depth < depthResult {
+		if results, err = d.l.store.Results(e.Index, e.Index+1); err != nil {
+			return err
+		}
+	}
+	e.result = results[e.Index]
+	if e.statements, err = effects.Due(&e.result); err != nil {
+		return d.l.store.Damaged(fmt.Errorf("entry %d: %w", e.Index, err))
+	}
+	if len(e.statements) > 0 && e.statements[0].Pays() {
+		e.actor, e.moves = e.statements[0].Target.Client, effects.Clone(d.moves.Of(e.statements))
+	}
+	return nil
+}
+
+// decodeVerb decodes a command that is no journal command.
+func (d *decoder) decodeVerb(e *decoded, m *memory) {
+	if e.result.Gas != 0 {
+		e.verb = "program"
+		return
+	}
+	st, refusal := state.ParseInto(e.command.Language, e.command.Text, d.route[:])
+	if refusal != nil {
+		return
+	}
+	e.verb = st.Verb.String()
+	if d.depth < depthOps || e.result.Status != juno.StatusOK {
+		return
+	}
+	e.currency, d.ops = st.Currency, st.AppendOps(d.ops[:0])
+	if len(d.ops) > 0 {
+		e.moves = m.entryOf(d.ops)
+	} else if st.Verb == state.VerbCreateAccount {
+		e.created = st.Accounts[0]
+	}
+}
+
+// book decodes a journal command or a program.
+func (d *decoder) book(e *decoded) (err error) {
+	isJournal := e.command.Language == juno.LanguageJournal
+	if !e.isCommand || d.depth < depthText || !isJournal && e.result.Gas == 0 {
+		return nil
+	}
+	if d.depth <= depthCommand {
+		if isJournal && d.command.Parse(e.command.Text) == nil {
+			d.describe(e)
+		}
+		return nil
+	}
+	if e.statements, err = effects.AppliedBy(&e.command, &e.result, verbOf); err != nil {
+		return err
+	}
+	e.moves = effects.Clone(d.moves.Of(e.statements))
+	return nil
+}
+
+// describe sets the verb of the journal command in d.command. A group that only adds an idempotency
+// key to a command is shown as that command, as its caller sent it. A later use of the key executed
+// nothing, and stays a Group so that nobody counts it as a second payment.
+func (d *decoder) describe(e *decoded) {
+	st := d.command.Sole()
+	_, replayed := journal.Replayed(&e.result)
+	switch {
+	case d.command.Key == "" || st == nil || replayed || e.result.Code == journal.CodeKeyReused:
+		e.verb = d.command.Verb()
+	case st.Verb == journal.Do:
+		e.command.Language, e.command.Text = juno.CommandLanguage(st.Text), st.Text
+		d.decodeVerb(e, &memory{})
+	default:
+		e.verb, e.command.Text = st.Verb.String(), st.String()
+	}
+}
+
+// verbOf is a effects.VerbReader.
+func verbOf(text string) (memo string, ops []hopper.Op) {
+	st, _ := state.Parse(effects.LanguageOfDo(text), text) // it was applied, so it parses
+	return st.Memo, st.Did()
+}
+
+// keyOp shows a change of keys as the request that it is.
+func (d *decoder) keyOp(e *decoded) {
+	o, err := juno.ParseKeyOp(e.Payload)
+	if err != nil {
+		return
+	}
+	e.isCommand, e.actor, e.verb = true, d.signers[o.Key], o.Action.String()+" key"
+	e.command = juno.Command{Key: o.Key, Request: o.Request, Text: o.Subject}
+}
+
+// results returns the stored results of [from, to) if the depth asks for them.
+func (d *decoder) results(from, to juno.Index) (map[juno.Index]juno.Result, error) {
+	if d.depth < depthResult {
+		return nil, nil
+	}
+	return d.l.store.CountedResults(from, to, d.countResult)
+}
+
+// entryScan yields decoded entries one by one. The result is the scan's until the next call.
+type entryScan interface {
+	next() (*decoded, error) // nil at the end
+	close()
+}
+
+const (
+	stretchEntries    = 1024 // entries that are read at a time
+	stretchEntriesMin = 16   // where a reader wants a few
+	// stretchesAhead is how many stretches are read ahead, on another core.
+	stretchesAhead = 2
+)
+
+// newRangeScan returns the entries of a range that is held. It reads ahead if there are many.
+func (v *View) newRangeScan(r sql.Range, d depth) entryScan {
+	s := &rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), Range: r, size: stretchEntries}
+	s.held = v.buffer()
+	if r.RowsHint > 0 && r.RowsHint < stretchEntries {
+		s.size = max(r.RowsHint, stretchEntriesMin)
+		return s
+	}
+	if r.To-r.From <= stretchEntries || !v.memory.Spare() {
+		return s
+	}
+	return s.ahead()
+}
+
+// firstEntry returns the first entry at or after from that the log holds and whose result is known.
+func (v *View) firstEntry(from juno.Index) juno.Index {
+	return max(from, v.l.FirstEntry())
+}
+
+// rangeScan reads a range stretch by stretch.
+type rangeScan struct {
+	sql.Range
+	ctx     context.Context
+	decoder *decoder
+	size    int
+	all     []decoded
+	held    budget.Buffer // the stretch that was loaded last
+}
+
+// load reads the next stretch in the direction of the scan; it is empty at the end.
+func (s *rangeScan) load() ([]decoded, error) {
+	s.held.Release()
+	bytesMax := int64(stretchBytesScarce)
+	if s.held.Account.Spare() {
+		bytesMax = StretchBytesMax
+	}
+	for s.From < s.To {
+		n := min(juno.Index(s.size), s.To-s.From)
+		from := s.From
+		if s.Descending {
+			from = s.To - n
+		}
+		if s.decoder.bytesMax = bytesMax; n == 1 {
+			s.decoder.bytesMax = 0
+		}
+		all, err := s.decoder.stretch(s.ctx, from, from+n)
+		if errors.Is(err, errStretchTooLong) {
+			s.size = max(1, int(n)/4)
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if s.decoder.bytes < bytesMax/2 {
+			s.size = min(2*s.size, stretchEntries)
+		}
+		if s.Descending {
+			s.To -= n
+			slices.Reverse(all)
+		} else {
+			s.From += n
+		}
+		return all, s.held.Resize(s.decoder.bytes)
+	}
+	return nil, nil
+}
+
+func (s *rangeScan) next() (*decoded, error) {
+	if len(s.all) == 0 {
+		var err error
+		if s.all, err = s.load(); err != nil || len(s.all) == 0 {
+			return nil, err
+		}
+	}
+	e := &s.all[0]
+	s.all = s.all[1:]
+	return e, nil
+}
+
+func (s *rangeScan) close() { s.held.Release() }
+
+// aheadScan reads a range in a goroutine of its own, so that reading and the statement that
+// consumes it have a core each.
+type aheadScan struct {
+	ctx       context.Context
+	stretches chan stretchRead
+	cancel    context.CancelFunc
+	all       []decoded
+	held      budget.Buffer
+}
+
+type stretchRead struct {
+	all  []decoded
+	held budget.Buffer
+	err  error
+}
+
+// ahead starts the goroutine.
+func (s *rangeScan) ahead() *aheadScan {
+	a := &aheadScan{ctx: s.ctx, stretches: make(chan stretchRead, stretchesAhead)}
+	s.ctx, a.cancel = context.WithCancel(s.ctx)
+	go func() {
+		defer close(a.stretches)
+		for {
+			all, err := s.load()
+			if len(all) == 0 && err == nil {
+				return
+			}
+			read := stretchRead{all, s.held, err}
+			s.held = budget.Buffer{Account: s.held.Account}
+			select {
+			case a.stretches <- read:
+			case <-s.ctx.Done():
+				read.held.Release()
+				return
+			}
+			if err != nil {
+				return
+			}
+		}
+	}()
+	return a
+}
+
+func (a *aheadScan) next() (*decoded, error) {
+	if len(a.all) == 0 {
+		a.held.Release()
+		read, ok := <-a.stretches
+		if !ok {
+			return nil, a.ctx.Err()
+		}
+		if read.err != nil {
+			return nil, read.err
+		}
+		a.all, a.held = read.all, read.held
+	}
+	e := &a.all[0]
+	a.all = a.all[1:]
+	return e, nil
+}
+
+// close ends the goroutine and waits for it: it must not read a store that is closed meanwhile.
+func (a *aheadScan) close() {
+	a.cancel()
+	a.held.Release()
+	for read := range a.stretches {
+		read.held.Release()
+	}
+}

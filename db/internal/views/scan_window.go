@@ -1,0 +1,235 @@
+package views
+
+import (
+	"slices"
+
+	"juno"
+	"juno/db/sql"
+	"juno/internal/budget"
+)
+
+// A join starts a scan of its inner table for each outer row, and mostly asks for an entry next to
+// the last one. So a view keeps a few decoded stretches, its windows, and every scan begins in
+// them. A window doubles while the entries in it are used, and is one entry for random access.
+
+// windowsMax is how many places in the log a statement can follow at once.
+const windowsMax = 4
+
+// window is a decoded stretch of the log. Its entries are in the direction of its last read.
+type window struct {
+	rangeScan
+	span
+	hits int        // how often another entry than the last was asked for
+	last juno.Index // that was asked for
+}
+
+// windows are those of a view, the most recently used first.
+type windows []*window
+
+func (w *window) entry(index juno.Index) *decoded {
+	if index != w.last {
+		w.hits, w.last = w.hits+1, index
+	}
+	if w.Descending {
+		return &w.all[w.to-1-index]
+	}
+	return &w.all[index-w.from]
+}
+
+// continues reports whether an entry is so close that reading on is cheaper than looking it up.
+func (w *window) continues(index juno.Index) bool {
+	gap := juno.Index(PointCost + len(w.all)/PointCost)
+	return index < w.to+gap && index+gap >= w.from && w.hits*PointCost >= len(w.all)
+}
+
+// use moves a window to the front.
+func (all windows) use(i int) *window {
+	w := all[i]
+	if i > 0 {
+		copy(all[1:], all[:i])
+		all[0] = w
+	}
+	return w
+}
+
+// keep releases all windows but the first n.
+func (all *windows) keep(n int) {
+	n = min(n, len(*all))
+	for _, w := range (*all)[n:] {
+		w.close()
+	}
+	*all = slices.Delete(*all, n, len(*all))
+}
+
+// entryAt returns one entry, which is valid until the view reads the next.
+func (v *View) entryAt(d depth, index juno.Index) (*decoded, error) {
+	return v.entryOf(d, index, 1, false)
+}
+
+// entryOf is entryAt for a reader that wants n entries from there on, in a direction.
+func (v *View) entryOf(d depth, index juno.Index, n int, descending bool) (*decoded, error) {
+	for i, w := range v.windows {
+		if w.decoder.depth == d && w.from <= index && index < w.to {
+			return v.windows.use(i).entry(index), nil
+		}
+	}
+	var w *window
+	if i := slices.IndexFunc(v.windows, func(w *window) bool {
+		return w.decoder.depth == d && w.continues(index)
+	}); i >= 0 {
+		w = v.windows.use(i)
+		if n == 1 {
+			descending = index < w.from
+		}
+		n = max(n, min(2*len(w.all), stretchEntries))
+	} else {
+		w = v.freeWindow(d)
+	}
+	if !v.memory.Spare() {
+		v.windows.keep(1)
+	}
+	w.Range = sql.Range{From: index, To: max(v.at, index) + 1, Descending: descending}
+	if descending {
+		w.From, w.To = min(v.l.FirstEntry(), index), index+1
+	}
+	w.size, w.span, w.hits, w.last, w.decoder.spare = n, span{}, 0, 0, w.all
+	var err error
+	if w.all, err = w.load(); err != nil {
+		return nil, err
+	}
+	if w.span = (span{index, w.From}); descending {
+		w.span = span{w.To, index + 1}
+	}
+	return w.entry(index), nil
+}
+
+// freeWindow puts a window in front: a new one, or the one that was used least recently.
+func (v *View) freeWindow(d depth) *window {
+	if len(v.windows) < windowsMax {
+		v.windows = append(v.windows, &window{
+			rangeScan: rangeScan{ctx: v.ctx, decoder: v.newDecoder(d), held: v.buffer()},
+		})
+	}
+	w := v.windows.use(len(v.windows) - 1)
+	w.decoder.depth, w.all = d, nil
+	return w
+}
+
+// windowScan reads the first entries of a range from the windows, and the others by itself.
+type windowScan struct {
+	v     *View
+	depth depth
+	r     sql.Range // what is left
+	taken int
+	rest  entryScan
+	held  budget.Buffer // by the rows of the last entry from a window
+}
+
+// newEntryScan returns the entries of a range in its direction.
+func (v *View) newEntryScan(r sql.Range, d depth) entryScan {
+	s := &windowScan{v: v, depth: d, held: v.buffer()}
+	s.start(r)
+	return s
+}
+
+func (s *windowScan) start(r sql.Range) {
+	s.close()
+	s.r, s.taken = r, 0
+	s.r.From = s.v.firstEntry(r.From)
+}
+
+func (s *windowScan) next() (*decoded, error) {
+	r := &s.r
+	if r.From >= r.To {
+		return nil, nil
+	}
+	if s.taken == stretchEntriesMin {
+		if s.rest == nil {
+			s.held.Release()
+			s.rest = s.v.newRangeScan(*r, s.depth)
+		}
+		return s.rest.next()
+	}
+	index, n := r.From, int(min(r.To-r.From, juno.Index(stretchEntriesMin-s.taken)))
+	if s.taken++; r.Descending {
+		r.To--
+		index = r.To
+	} else {
+		r.From++
+	}
+	e, err := s.v.entryOf(s.depth, index, n, r.Descending)
+	if err != nil {
+		return nil, err
+	}
+	return e, hold(&s.held, e.rowBytes(s.depth))
+}
+
+func (s *windowScan) close() {
+	s.held.Release()
+	if s.rest != nil {
+		s.rest.close()
+		s.rest = nil
+	}
+}
+
+// pointScan reads the entries that a function names.
+type pointScan struct {
+	v     *View
+	depth depth
+	index func() (index juno.Index, ok bool, err error)
+	held  budget.Buffer // by the rows of the last entry
+}
+
+func (s *pointScan) next() (*decoded, error) {
+	index, ok, err := s.index()
+	if err != nil || !ok {
+		return nil, err
+	}
+	e, err := s.v.entryAt(s.depth, index)
+	if err != nil {
+		return nil, err
+	}
+	return e, hold(&s.held, e.rowBytes(s.depth))
+}
+
+func (s *pointScan) close() { s.held.Release() }
+
+// rangeRows is a cursor over a range of the log that a join can restart without allocating.
+type rangeRows[Row any] struct {
+	cursor[Row]
+	scan   windowScan
+	made   rowScan[Row]
+	single bool // longer ranges than one entry have a better way
+}
+
+// rowsOfRange returns the rows of a range. Those of an entry must not depend on earlier entries.
+func rowsOfRange[Row any](
+	v *View, r sql.Range, d depth, make func([]Row, *decoded) ([]Row, error),
+) *rangeRows[Row] {
+	c := &rangeRows[Row]{scan: windowScan{v: v, depth: d, held: v.buffer()}}
+	c.made = rowScan[Row]{entries: &c.scan, make: make}
+	c.cursor = cursor[Row]{ctx: v.ctx, next: c.made.next, end: c.scan.close}
+	c.Restart(r)
+	return c
+}
+
+func isSingle(r sql.Range) bool { return r.To == r.From+1 }
+
+// rowsOfSingle is rowsOfRange for the movements of one entry, which need no index and no plan.
+func rowsOfSingle[Row any](
+	v *View, r sql.Range, make func([]Row, *decoded) ([]Row, error),
+) sql.Cursor[Row] {
+	c := rowsOfRange(v, r, depthOps, make)
+	c.single = true
+	return c
+}
+
+// Restart begins again with another range, unless that is better read by a new cursor.
+func (c *rangeRows[Row]) Restart(r sql.Range) bool {
+	if c.single && !isSingle(r) {
+		return false
+	}
+	c.scan.start(r)
+	c.made.descending, c.made.rows, c.made.used = r.Descending, c.made.rows[:0], 0
+	return true
+}

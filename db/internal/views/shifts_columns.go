@@ -1,0 +1,253 @@
+package views
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"sync"
+	"sync/atomic"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/columns"
+	"juno/internal/budget"
+)
+
+// shiftsByColumn returns the corrections that the entries from an index on make to the balances
+// after the entry cut, in no order and maybe several for a balance. ok is false without columns.
+//
+// A posting up to cut with a later date is taken out, and one after cut whose date is not later is
+// added. A block is read only if its bounds allow for such a posting.
+func (v *View) shiftsByColumn(
+	scan *books.BalanceScan, cut, from juno.Index,
+) (all []correction, ok bool, err error) {
+	blocks, err := v.Columns(columns.Postings, from, v.at+1)
+	if blocks == nil || err != nil {
+		return nil, false, err
+	}
+	defer blocks.Close()
+	q := shiftQuery{Scan: blocks, cut: int64(cut), date: int64(scan.Date)}
+	for i := range blocks.Blocks() {
+		s := blocks.Summary(i)
+		if s.Rows > 0 && (s.Min[columns.LogIndex] <= q.cut && s.Max[columns.Date] > q.date ||
+			s.Max[columns.LogIndex] > q.cut && s.Min[columns.Date] <= q.date) {
+			q.wanted = append(q.wanted, i)
+		}
+	}
+	workers := make([]unitSums, max(1, min(WorkersOf(v.ctx), len(q.wanted))))
+	var group sync.WaitGroup
+	for i := range workers {
+		w := &workers[i]
+		*w = unitSums{accounts: blocks.Dictionary(columns.Account).Len(), held: v.buffer()}
+		defer w.held.Release()
+		group.Go(func() { q.work(v, w) })
+	}
+	group.Wait()
+	sums := &workers[0]
+	for i := range workers[1:] {
+		sums.merge(&workers[i+1])
+	}
+	if sums.err != nil {
+		return nil, false, sums.err
+	}
+	return sums.corrections(scan, blocks), true, sums.err
+}
+
+// shiftQuery hands out the blocks to the workers.
+type shiftQuery struct {
+	columns.Scan
+	cut, date int64
+	wanted    []int
+	taken     atomic.Int64
+}
+
+func (q *shiftQuery) work(v *View, sums *unitSums) {
+	const read = 1<<columns.LogIndex | 1<<columns.Date | 1<<columns.Account | 1<<columns.Side |
+		1<<columns.Currency | 1<<columns.Amount
+	reader := q.NewReader()
+	defer reader.Close()
+	debit, hasDebits := q.Dictionary(columns.Side).Code("D")
+	if !hasDebits {
+		debit = math.MaxUint32
+	}
+	for sums.err == nil {
+		i := q.taken.Add(1) - 1
+		if i >= int64(len(q.wanted)) {
+			return
+		}
+		b, err := reader.Read(q.wanted[i], read)
+		if sums.err = cmp.Or(err, v.ctx.Err()); sums.err == nil {
+			q.add(sums, b, debit)
+			sums.count()
+		}
+	}
+	q.taken.Store(int64(len(q.wanted))) // the others need not go on
+}
+
+func (q *shiftQuery) add(sums *unitSums, b *columns.Batch, debit uint32) {
+	indexes, dates := b.Ints[columns.LogIndex], b.Ints[columns.Date]
+	accounts, currencies := b.Codes[columns.Account], b.Codes[columns.Currency]
+	sides := b.Codes[columns.Side]
+	var l *lane
+	for i, units := range b.Amounts.Units[:b.Rows] {
+		counted := indexes[i] <= q.cut
+		if counted != (dates[i] > q.date) {
+			continue
+		}
+		if l == nil || l.currency != currencies[i] {
+			l = sums.lane(laneKey{currencies[i], b.Amounts.Scale})
+		}
+		if counted != (sides[i] == debit) {
+			units = -units // amounts are not negative, so this is exact
+		}
+		sums.add(l, accounts[i], units)
+	}
+	for n, i := range b.Amounts.ExactRows {
+		if counted := indexes[i] <= q.cut; counted == (dates[i] > q.date) {
+			amount := b.Amounts.Exact[n]
+			if counted != (sides[i] == debit) {
+				amount = amount.Neg()
+			}
+			sums.addExact(codedBalance{accounts[i], currencies[i]}, amount)
+		}
+	}
+}
+
+// DenseLanesMax is how many lanes of a worker are arrays over all accounts.
+const DenseLanesMax = 4
+
+type laneKey struct {
+	currency uint32
+	scale    int
+}
+
+// lane holds the sums in one currency and unit, by account: in an array, or else in a map.
+type lane struct {
+	laneKey
+	dense  []int64
+	sparse map[uint32]int64
+}
+
+type codedBalance struct{ account, currency uint32 }
+
+// unitSums are the sums of one worker. What fits no int64 is in exact.
+type unitSums struct {
+	accounts int
+	lanes    map[laneKey]*lane
+	exact    map[codedBalance]juno.Amount
+	held     budget.Buffer
+	err      error
+}
+
+func (s *unitSums) lane(key laneKey) *lane {
+	l := s.lanes[key]
+	if l != nil {
+		return l
+	}
+	if l = (&lane{laneKey: key}); len(s.lanes) < DenseLanesMax && s.held.Account.Spare() {
+		l.dense = make([]int64, s.accounts)
+	} else {
+		l.sparse = make(map[uint32]int64)
+	}
+	if s.lanes == nil {
+		s.lanes = make(map[laneKey]*lane)
+	}
+	s.lanes[key] = l
+	return l
+}
+
+// count charges the sums to the statement.
+func (s *unitSums) count() {
+	const sparseBytes = 32
+	bytes := correctionBytes * len(s.exact)
+	for _, l := range s.lanes { // order: a sum
+		bytes += correctionBytes + 8*len(l.dense) + sparseBytes*len(l.sparse)
+	}
+	s.err = cmp.Or(s.err, hold(&s.held, int64(bytes)))
+}
+
+func (s *unitSums) add(l *lane, account uint32, units int64) {
+	var before int64
+	if l.dense != nil {
+		before = l.dense[account]
+	} else {
+		before = l.sparse[account]
+	}
+	switch sum := before + units; {
+	case (sum < before) != (units < 0):
+		s.addExact(codedBalance{account, l.currency}, l.amount(units))
+	case l.dense != nil:
+		l.dense[account] = sum
+	default:
+		l.sparse[account] = sum
+	}
+}
+
+func (s *unitSums) addExact(of codedBalance, amount juno.Amount) {
+	if s.exact == nil {
+		s.exact = make(map[codedBalance]juno.Amount)
+	}
+	sum, err := s.exact[of].Add(amount)
+	s.exact[of], s.err = sum, cmp.Or(s.err, err)
+}
+
+func (l *lane) amount(units int64) juno.Amount {
+	unit := int64(1)
+	for range l.scale {
+		unit *= 10
+	}
+	amount, _ := juno.NewRatio(units, unit) // unit is not zero
+	return amount
+}
+
+// all yields the sums that are not zero.
+func (l *lane) all(yield func(account uint32, units int64) bool) {
+	for account, units := range l.dense {
+		if units != 0 && !yield(uint32(account), units) {
+			return
+		}
+	}
+	for account, units := range l.sparse { // order: they are added up or sorted
+		if units != 0 && !yield(account, units) {
+			return
+		}
+	}
+}
+
+func (s *unitSums) merge(other *unitSums) {
+	if s.err = cmp.Or(s.err, other.err); s.err != nil {
+		return
+	}
+	for key, from := range other.lanes { // order: sums
+		to := s.lane(key)
+		for account, units := range from.all {
+			s.add(to, account, units)
+		}
+	}
+	for of, amount := range other.exact { // order: sums
+		s.addExact(of, amount)
+	}
+	s.count()
+}
+
+// corrections returns the sums of the accounts that a scan covers.
+func (s *unitSums) corrections(scan *books.BalanceScan, blocks columns.Scan) (all []correction) {
+	accounts, currencies := blocks.Dictionary(columns.Account), blocks.Dictionary(columns.Currency)
+	for _, l := range s.lanes { // order: they are sorted later
+		currency := currencies.Text(l.currency)
+		if scan.From == "" && scan.To == "" && len(all) == 0 {
+			all = slices.Grow(all, len(l.dense))
+		}
+		for code, units := range l.all {
+			if account := accounts.Text(code); scan.Covers(account) {
+				all = append(all, correction{balanceOf{account, currency}, l.amount(units)})
+			}
+		}
+	}
+	for of, amount := range s.exact { // order: as above
+		if account := accounts.Text(of.account); scan.Covers(account) {
+			all = append(all, correction{balanceOf{account, currencies.Text(of.currency)}, amount})
+		}
+	}
+	return all
+}

@@ -1,0 +1,143 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"juno"
+	"juno/db/internal/books"
+	"juno/db/internal/store"
+	"juno/internal/journal"
+)
+
+// The verb Tag changes the tags of an earlier entry. The state has the newest value of each key.
+// The index of tags has the Tag itself, under laterMark and the key, and a reader goes from there
+// to the entry that it is about.
+
+// laterMark precedes the key of a Tag in the index. No name has it.
+const laterMark = "\x01"
+
+// tagsOf returns the tags that an entry has at the view, given those that it was written with, and
+// who set the others.
+func (v *View) tagsOf(
+	reference, client string, written []journal.Tag,
+) ([]journal.Tag, []books.Tagging, error) {
+	if reference == "" || !v.l.features.annotations.Load() {
+		return written, nil, nil
+	}
+	key := journal.AppendPairKey(nil, journal.AnnotationsPrefix, reference, client)
+	all, found, err := store.Parsed(v.l.store, key, v.at, journal.ParseAnnotations)
+	if !found {
+		return written, nil, err
+	}
+	later, by := make([]journal.Tag, len(all)), make([]books.Tagging, len(all))
+	for i, a := range all {
+		later[i], by[i] = a.Tag, books.Tagging{Key: a.Key, Actor: a.Signer, LogIndex: a.Index}
+		if a.Index <= v.l.base {
+			continue // its time is not held
+		}
+		if by[i].Time, err = v.l.times.At(a.Index); err != nil {
+			return nil, nil, err
+		}
+	}
+	return journal.MergeTags(written, later), by, nil
+}
+
+// tagPrefix returns the prefix of the index records of the tags that a lookup asks for.
+func (q *lookup) tagPrefix(mark string) []byte {
+	switch {
+	case q.TagKey == "":
+		return append([]byte{store.SpaceTag}, mark...)
+	case q.TagValue == "":
+		return appendTagPrefix(nil, mark+q.TagKey)
+	}
+	return AppendTagValuePrefix(nil, mark+q.TagKey, q.TagValue)
+}
+
+// byTag returns the entries that have had a tag at some time.
+func (v *View) byTag(q *lookup) (spans, error) {
+	found, err := v.tagged(q.tagPrefix(""))
+	if err != nil || !v.l.features.annotations.Load() {
+		return found, err
+	}
+	names, err := v.taggedEarly()
+	if err != nil {
+		return nil, err
+	}
+	for _, name := range names {
+		if found, err = v.addReferenced(found, name); err != nil {
+			return nil, err
+		}
+	}
+	later, err := v.tagged(q.tagPrefix(laterMark))
+	if err != nil {
+		return nil, err
+	}
+	held := spans{{v.firstEntry(1), v.at + 1}}
+	return v.addTargets(found, later.normalize().intersect(held))
+}
+
+// addTargets adds the entries that the Tag statements of some others are about.
+func (v *View) addTargets(found, tags spans) (spans, error) {
+	entries := &spanScan{v: v, rest: tags}
+	defer entries.close()
+	for {
+		e, err := entries.next()
+		if err = cmp.Or(err, v.ctx.Err()); e == nil || err != nil {
+			return found, err
+		}
+		for i := range e.statements {
+			if st := &e.statements[i].Statement; st.Verb == journal.Annotate {
+				if found, err = v.addReferenced(found, targetOf(st, e.actor)); err != nil {
+					return nil, err
+				}
+			}
+		}
+	}
+}
+
+func (v *View) addReferenced(found spans, name journal.Name) (spans, error) {
+	ref, err := v.reference(name.Reference, name.Client)
+	return found.add(ref.Entry()), err
+}
+
+// earlyTags are the scheduled payments that were pending and tagged before the entry first. Only
+// they can be in a log that begins there while their Tag is not.
+type earlyTags struct {
+	first juno.Index
+	names []journal.Name
+}
+
+// taggedEarly returns the earlyTags of the ledger, which it finds once.
+func (v *View) taggedEarly() ([]journal.Name, error) {
+	first := v.l.FirstEntry()
+	if known := v.l.earlyTags.Load(); known != nil && known.first == first {
+		return known.names, nil
+	}
+	if first == 1 {
+		return nil, nil
+	}
+	early := &earlyTags{first: first}
+	w := v.walkKeys([]byte(journal.AnnotationsPrefix), books.Keys{}, first-1)
+	defer w.Close()
+	for {
+		more, err := w.advance()
+		if err = cmp.Or(err, v.ctx.Err()); err != nil {
+			return nil, fmt.Errorf("db: read the tags before entry %d: %w", first, err)
+		}
+		if !more {
+			v.l.earlyTags.Store(early)
+			return early.names, nil
+		}
+		var name journal.Name
+		name.Reference, name.Client, _ = strings.Cut(string(w.rest()), "\x00")
+		p, _, err := v.pendingEntry(name, first-1)
+		if err != nil {
+			return nil, err
+		}
+		if p.Scheduled && p.State == journal.StatePending {
+			early.names = append(early.names, name)
+		}
+	}
+}

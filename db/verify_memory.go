@@ -1,0 +1,45 @@
+package db
+
+import (
+	"cmp"
+	"context"
+	"runtime/debug"
+	"sync/atomic"
+
+	"juno/db/audit"
+	"juno/db/internal/views"
+	"juno/internal/budget"
+)
+
+// auditing has an element while an audit for a client runs outside the budget of its statement.
+var auditing = make(chan struct{}, 1)
+
+// limitAudit bounds an audit for a client of a node, until release. It holds the whole state, which
+// may be larger than any statement: so audits run one at a time, in a quarter of the heap's limit.
+// Where memory is scarce it counts against the budget of its statement instead.
+// Whoever opens a directory audits with all that the machine has.
+func limitAudit(ctx context.Context, o *audit.Options) (release func(), err error) {
+	if budget.ClientOf(ctx) == nil {
+		return func() {}, nil
+	}
+	if !budget.Scarce() {
+		o.Workers, o.StateBytesMax = views.WorkersOf(ctx), debug.SetMemoryLimit(-1)/4
+		select {
+		case auditing <- struct{}{}:
+			return func() { <-auditing }, nil
+		case <-ctx.Done():
+			return nil, context.Cause(ctx)
+		}
+	}
+	account := budget.AccountOf(ctx)
+	var taken atomic.Int64
+	o.Workers, o.Reserve = views.WorkersOf(ctx), func(bytes int64) error {
+		err := account.Take(bytes)
+		if err == nil {
+			taken.Add(bytes)
+		}
+		return cmp.Or(ctx.Err(), err)
+	}
+	release = func() { account.Drop(taken.Load()) }
+	return release, o.Reserve(views.ProgramBytes + 4*views.StretchBytesMax)
+}
