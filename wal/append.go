@@ -14,6 +14,12 @@ import (
 // ErrBatch and ErrFloor refuse it before anything is written, and the log goes on. Any other
 // error is ErrFailed, and final.
 func (l *Log) Append(b *Batch) error {
+	if l.options.Tolerant && b.Truncate {
+		// Before the lock: damage that is met here is isolated, and checkCut reports what is left.
+		_, _ = l.Pos(b.TruncateTo)
+	}
+	l.writing.Lock()
+	defer l.writing.Unlock()
 	if err := l.usable(); err != nil {
 		return err
 	}
@@ -47,7 +53,7 @@ func (l *Log) Append(b *Batch) error {
 		return l.fail(err)
 	}
 	l.newest = newest
-	l.publish(b.Records)
+	l.publish(b)
 	return nil
 }
 
@@ -99,9 +105,12 @@ func (l *Log) write(b []byte, offset int64) error {
 func (l *Log) allocateBytes() int64 { return min(allocateBytes, l.options.SegmentBytes) }
 
 // publish lets readers see what the encoder has written, and the newest state.
-func (l *Log) publish(records []juno.Record) {
+func (l *Log) publish(b *Batch) {
 	v := *l.view.Load()
-	v.noteStates(records)
+	if b.Truncate && l.options.Tolerant {
+		v.cuts = &cutList{b.TruncateTo, v.cuts}
+	}
+	v.noteStates(b.Records)
 	v.grow(&l.encoder)
 	l.view.Store(&v)
 }
@@ -130,6 +139,12 @@ const busySyncs = 32
 
 // Sync makes everything that was appended durable, with one fdatasync. Its error is ErrFailed.
 func (l *Log) Sync() error {
+	l.writing.Lock()
+	defer l.writing.Unlock()
+	return l.syncAppended()
+}
+
+func (l *Log) syncAppended() error {
 	if err := l.usable(); err != nil {
 		return err
 	}
@@ -162,6 +177,9 @@ func (l *Log) sync() error {
 	tip := l.encoder.tip
 	l.durable.Store(&tip)
 	// Not synced: it is evidence for the case that only the process dies.
+	if err := l.writeTip(false); err != nil {
+		return err
+	}
 	return l.marker.write(l.file.number, l.durableEnd)
 }
 
@@ -177,10 +195,16 @@ func (l *Log) AppendSync(b *Batch) error {
 // nothing to append for a second or so: from then on even a power failure leaves evidence that
 // damage to the last batch is damage. Its error is ErrFailed.
 func (l *Log) MarkDurable() error {
-	if err := l.Sync(); err != nil {
+	l.writing.Lock()
+	defer l.writing.Unlock()
+	return l.markDurable()
+}
+
+func (l *Log) markDurable() error {
+	if err := l.syncAppended(); err != nil {
 		return err
 	}
-	if err := l.marker.sync(); err != nil {
+	if err := errors.Join(l.marker.sync(), l.syncTip()); err != nil {
 		return l.fail(err)
 	}
 	return nil
@@ -198,6 +222,19 @@ func (l *Log) usable() error {
 		return ErrClosed
 	case l.unmended != nil:
 		return ErrReadOnly
+	}
+	return l.failed
+}
+
+// change calls f as the writer. Its error is final.
+func (l *Log) change(f func() error) error {
+	l.writing.Lock()
+	defer l.writing.Unlock()
+	if err := l.usable(); err != nil {
+		return err
+	}
+	if err := f(); err != nil && l.failed == nil {
+		return l.fail(err)
 	}
 	return l.failed
 }

@@ -6,14 +6,13 @@ package wal
 //
 // Only the goroutine that appends may call it. Its error is ErrFailed.
 func (l *Log) Fence() error {
-	if err := l.usable(); err != nil || l.Fenced() {
-		return err
-	}
-	l.options.Fenced = true
-	if err := l.roll(l.view.Load().last().header.oldest); err != nil {
-		return l.fail(err)
-	}
-	return nil
+	return l.change(func() error {
+		if l.Fenced() {
+			return nil
+		}
+		l.options.Fenced = true
+		return l.roll(l.view.Load().last().header.oldest)
+	})
 }
 
 // Fenced reports whether the log has format 2.

@@ -23,6 +23,8 @@ type files struct {
 	open   map[uint64]*handle
 	clock  uint64 // counts uses
 	closed bool
+	// editions has the segments that were replaced, and how often.
+	editions map[uint64]int
 }
 
 // handle is an open segment.
@@ -36,7 +38,9 @@ type handle struct {
 	index *segmentIndex // of a sealed segment; nil until it is needed
 }
 
-func newFiles(fsys vfs.FS) *files { return &files{fsys: fsys, open: map[uint64]*handle{}} }
+func newFiles(fsys vfs.FS) *files {
+	return &files{fsys: fsys, open: map[uint64]*handle{}, editions: map[uint64]int{}}
+}
 
 // acquire returns the open file of a segment. The caller gives it back with release.
 func (f *files) acquire(s *segment) (*handle, error) {
@@ -44,6 +48,9 @@ func (f *files) acquire(s *segment) (*handle, error) {
 	defer f.mu.Unlock()
 	if f.closed {
 		return nil, ErrClosed
+	}
+	if s.edition != f.editions[s.number()] {
+		return nil, errReplaced
 	}
 	h := f.open[s.number()]
 	if h == nil {
@@ -122,6 +129,18 @@ func (f *files) drop(number uint64) error {
 		return f.forget(h)
 	}
 	return nil
+}
+
+// replace refuses from now on to open a segment that is about to be replaced, and returns the
+// edition of the new one. Readers that have the old file keep it.
+func (f *files) replace(number uint64) int {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if h := f.open[number]; h != nil {
+		_ = f.forget(h) // nothing unsynced was written through it
+	}
+	f.editions[number]++
+	return f.editions[number]
 }
 
 // dropIndexes forgets the indexes of all segments but the newest sealed ones. Readers that have one

@@ -16,10 +16,14 @@ func appendFooter(b []byte, s seed, base int64, x *segmentIndex, tip juno.Pos) [
 	binary.BigEndian.PutUint32(b[from+1:], uint32(len(b)-from-indexFrameBytes))
 	b = s.appendSum(b, from, base)
 
-	summaryFrom := len(b)
-	b = appendSummaryBody(b, x.summarize(base+int64(from), tip))
-	b = juno.AppendU32(b, uint32(len(b)-summaryFrom))
-	return append(s.appendSum(b, summaryFrom, base), markSummaryEnd)
+	return appendSummary(b, s, base, x.summarize(base+int64(from), tip))
+}
+
+func appendSummary(b []byte, s seed, base int64, sum *summary) []byte {
+	from := len(b)
+	b = appendSummaryBody(b, sum)
+	b = juno.AppendU32(b, uint32(len(b)-from))
+	return append(s.appendSum(b, from, base), markSummaryEnd)
 }
 
 func appendIndexBody(b []byte, x *segmentIndex) []byte {
@@ -129,12 +133,21 @@ func parseSummary(b []byte, s seed, offset int64) (*summary, error) {
 		return nil, fmt.Errorf("summary: %w", err)
 	}
 	d := juno.NewDecoder(b[:n])
+	sum := parseSummaryBody(d, offset)
+	if err := d.Done(); err != nil {
+		return nil, fmt.Errorf("summary: %w", err)
+	}
+	return sum, nil
+}
+
+// parseSummaryBody reads the body of a summary that stands at offset.
+func parseSummaryBody(d *juno.Decoder, offset int64) *summary {
 	sum := &summary{indexOffset: int64(d.U32()), tip: d.Pos()}
 	if sum.indexOffset > offset {
 		d.Fail("index at %d, after the summary at %d", sum.indexOffset, offset)
 	}
 	at := int64(segmentHeaderBytes)
-	for range d.Count(n) {
+	for range d.Count(d.Rest()) {
 		r := run{first: juno.Index(d.Uvarint()), last: juno.Index(d.Uvarint())}
 		r.start, r.end = int64(d.Uvarint()), int64(d.Uvarint())
 		if r.first == 0 || r.first > r.last || r.start < at || r.end <= r.start ||
@@ -149,10 +162,7 @@ func parseSummary(b []byte, s seed, offset int64) (*summary, error) {
 	}
 	parseStates(d, sum)
 	parseHistoryRanges(d, sum)
-	if err := d.Done(); err != nil {
-		return nil, fmt.Errorf("summary: %w", err)
-	}
-	return sum, nil
+	return sum
 }
 
 func parseStates(d *juno.Decoder, sum *summary) {

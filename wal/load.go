@@ -21,6 +21,19 @@ type contents struct {
 	tornBytes int64      // at its end, to be cut
 	marker    *marker
 	unsynced  []byte // the end of the last one, up to parser.end, that is not known to be durable
+
+	batchesEnd int64         // of the last one, before its footer if it has one
+	states     []juno.Record // if the last one is damaged
+	sideDamage []Damage
+	tailLost   bool
+}
+
+// load reads the directory of a log.
+func (o *Options) load() (*contents, error) {
+	if o.Tolerant {
+		return loadTolerant(o)
+	}
+	return load(o.FS, o.Dir, o.Cluster)
 }
 
 // durableEnd returns up to where the last segment is known to be durable.
@@ -35,23 +48,20 @@ func (c *contents) durableEnd() int64 {
 // view returns the log as readers are to see it. The newest state is in the last segment.
 func (c *contents) view() *view {
 	base := c.segments[0].header.base
-	v := &view{start: base, spans: c.spans, segments: c.segments}
+	v := &view{start: base, spans: c.spans, segments: c.segments, sideDamage: c.sideDamage}
+	v.noteStates(c.states)
 	v.noteStates(c.parser.states())
 	v.grow(&c.parser.encoder)
 	return v
 }
 
 // newest returns the index of the newest record of a kind of history, 0 if there is none.
-func (c *contents) newest(k int) juno.Index {
-	if marks := c.parser.index.history[k]; len(marks) > 0 {
+func (v *view) newest(k int) juno.Index {
+	if marks := v.index.history[k]; len(marks) > 0 {
 		return marks[len(marks)-1].index
 	}
-	for i := len(c.segments) - 2; i >= 0; i-- {
-		if h := c.segments[i].summary.history[k]; h.present {
-			return h.last
-		}
-	}
-	return 0
+	index, _ := newestNote(v.segments, juno.RecordHistoryMin+juno.RecordKind(k))
+	return index
 }
 
 func (c *contents) last() *segment { return c.segments[len(c.segments)-1] }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
+	"sync"
 	"sync/atomic"
 
 	"juno"
@@ -23,7 +24,16 @@ type Log struct {
 	durable atomic.Pointer[juno.Pos]
 	floor   atomic.Uint64 // index up to which entries are committed
 
-	// The rest belongs to the writer.
+	tailLost   atomic.Bool
+	mendedOnce atomic.Bool
+	repairing  sync.Mutex // held by Offer, Repair and Close; taken before writing
+
+	// writing guards the rest, and the replacing of view. Beside the writer, whoever finds or
+	// repairs damage takes it.
+	writing       sync.Mutex
+	tipFile       vfs.File // nil unless the log is Tolerant
+	tipBuf        []byte   // what was written there last
+	tipSynced     bool
 	encoder       encoder
 	file          *handle // the last segment
 	marker        *marker
@@ -55,6 +65,9 @@ type view struct {
 	end        int64 // of the last segment: where its last batch ends
 	states     [stateKinds]juno.Record
 	hasState   [stateKinds]bool
+	sideDamage []Damage // in DURABLE and TIP
+	cuts       *cutList
+	edition    int // counts how often segments were found damaged or replaced
 }
 
 func (v *view) last() *segment { return v.segments[len(v.segments)-1] }
@@ -143,7 +156,7 @@ func OpenUnmended(o Options) (*Log, error) {
 
 // open loads what the directory holds, and verifies it. It takes over the lock.
 func open(o *Options, lock io.Closer) (*Log, error) {
-	c, err := load(o.FS, o.Dir, o.Cluster)
+	c, err := o.load()
 	if err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}
@@ -154,6 +167,7 @@ func open(o *Options, lock io.Closer) (*Log, error) {
 	if err := l.show(c); err != nil {
 		return nil, errors.Join(err, l.closeFiles(), lock.Close())
 	}
+	l.tell(l.Damage())
 	return l, nil
 }
 

@@ -49,6 +49,19 @@ type Options struct {
 	Held juno.Pos
 	// Fenced gives format 2 to every segment that is begun, see Log.Fence.
 	Fenced bool
+	// Tolerant opens a damaged log, and lets it be scrubbed and repaired: see Log.Damage. Only a
+	// read that needs what is damaged fails, with a *CorruptError for the first such entry. Records
+	// yields one for each HistoryGap in its range, and goes on if the caller does. Append refuses
+	// with one, and writes nothing, a truncation to an entry whose chain hash is not known.
+	// A Tolerant writer keeps a second copy of its tip and state records in the file TIP.
+	Tolerant bool
+	// OnDamage, unless nil, is told of damage when it is found, by the goroutine that found it:
+	// in Open, a read, Scrub or Repair. It must not wait for, or call, Offer or Repair.
+	OnDamage func(Damage)
+	// Boot tells one run of the operating system from another. A log that was written under the
+	// same one has seen no power failure, so its TIP is up to date. Empty stands for the boot id of
+	// Linux if FS is vfs.OS, and for "not known" otherwise. The simulator counts power failures.
+	Boot string
 }
 
 func (o *Options) complete() error {
@@ -61,6 +74,13 @@ func (o *Options) complete() error {
 	if o.SegmentBytes < segmentHeaderBytes || o.SegmentBytes > SegmentBytesMax {
 		return fmt.Errorf("%w: segments of %d bytes, at most %d",
 			ErrOptions, o.SegmentBytes, SegmentBytesMax)
+	}
+	if o.Tolerant && o.Boot == "" {
+		o.Boot = bootID(o.FS)
+	}
+	if len(o.Boot) > bootIDBytesMax {
+		return fmt.Errorf("%w: a boot id of %d bytes, at most %d",
+			ErrOptions, len(o.Boot), bootIDBytesMax)
 	}
 	if o.Entropy == nil {
 		o.Entropy = rand.Reader

@@ -31,6 +31,7 @@ type parser struct {
 	// where the first batch ends
 	firstBatchEnd int64
 	sealed        bool // the footer was read; end is after it
+	footerBytes   int64
 	// truncates to before the segment, whose hashes the segment alone cannot check
 	cuts []outerCut
 }
@@ -340,6 +341,6 @@ func (p *parser) footer(rest []byte) error {
 		return p.fail(p.end+int64(n), "footer of %d bytes ends after %d", len(want), n)
 	}
 	p.end += int64(n)
-	p.sealed = true
+	p.sealed, p.footerBytes = true, int64(n)
 	return nil
 }

@@ -50,9 +50,18 @@ func (l *Log) locate(v *view, i juno.Index) (location, error) {
 func (l *Log) acquire(s *segment) (*handle, error) {
 	h, err := l.files.acquire(s)
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: %s was dropped", ErrOutOfRange, s.path)
+		return nil, l.missing(s)
 	}
 	return h, err
+}
+
+// missing returns the error for a segment whose file is gone.
+func (l *Log) missing(s *segment) error {
+	if l.mendedOnce.Load() && l.options.Tolerant &&
+		s.number() >= l.view.Load().segments[0].number() {
+		return missingSegment(l.options.Dir, s.number())
+	}
+	return fmt.Errorf("%w: %s was dropped", ErrOutOfRange, s.path)
 }
 
 // read reads the blocks [from, to) of the run.
@@ -91,10 +100,21 @@ func (v *view) outOfRange(i juno.Index) error {
 
 // Entry returns the entry at an index between FirstIndex and LastIndex, or ErrOutOfRange. Its
 // payload is the caller's, but shares memory with its neighbours, some kilobytes.
-func (l *Log) Entry(i juno.Index) (juno.Entry, error) {
-	v := l.view.Load()
+func (l *Log) Entry(i juno.Index) (e juno.Entry, err error) {
+	err = l.tolerate(l.view.Load(), func(v *view) (err error) {
+		e, err = l.entryIn(v, i)
+		return err
+	})
+	return e, err
+}
+
+func (l *Log) entryIn(v *view, i juno.Index) (juno.Entry, error) {
 	if i <= v.start.Index || i > v.tip.Index {
 		return juno.Entry{}, v.outOfRange(i)
+	}
+	if r := v.regionOf(i); r != nil {
+		c, err := r.entry(l, i, false)
+		return c.Entry, err
 	}
 	at, err := l.locate(v, i)
 	if err != nil {
@@ -132,8 +152,12 @@ func (at *location) entry(
 
 // Pos returns the position of an entry, or of the start of the log. It rolls the chain from the
 // last checkpoint before it, at most 32 entries.
-func (l *Log) Pos(i juno.Index) (juno.Pos, error) {
-	return l.posIn(l.view.Load(), i)
+func (l *Log) Pos(i juno.Index) (p juno.Pos, err error) {
+	err = l.tolerate(l.view.Load(), func(v *view) (err error) {
+		p, err = l.posIn(v, i)
+		return err
+	})
+	return p, err
 }
 
 func (l *Log) posIn(v *view, i juno.Index) (juno.Pos, error) {
@@ -144,6 +168,9 @@ func (l *Log) posIn(v *view, i juno.Index) (juno.Pos, error) {
 		return v.tip, nil
 	case i < v.start.Index || i > v.tip.Index:
 		return juno.Pos{}, v.outOfRange(i)
+	}
+	if r := v.regionOf(i); r != nil {
+		return r.pos(i)
 	}
 	at, err := l.locate(v, i)
 	if err != nil {
@@ -164,7 +191,7 @@ func (l *Log) posIn(v *view, i juno.Index) (juno.Pos, error) {
 func (l *Log) Entries(lo, hi juno.Index) iter.Seq2[juno.Entry, error] {
 	v := l.view.Load()
 	return func(yield func(juno.Entry, error) bool) {
-		err := l.ascend(v, lo, hi, false, func(c juno.Chained) bool { return yield(c.Entry, nil) })
+		err := l.visit(v, lo, hi, false, func(c juno.Chained) bool { return yield(c.Entry, nil) })
 		if err != nil {
 			yield(juno.Entry{}, err)
 		}
@@ -176,7 +203,7 @@ func (l *Log) Entries(lo, hi juno.Index) iter.Seq2[juno.Entry, error] {
 func (l *Log) Chain(lo, hi juno.Index) iter.Seq2[juno.Chained, error] {
 	v := l.view.Load()
 	return func(yield func(juno.Chained, error) bool) {
-		err := l.ascend(v, lo, hi, true, func(c juno.Chained) bool { return yield(c, nil) })
+		err := l.visit(v, lo, hi, true, func(c juno.Chained) bool { return yield(c, nil) })
 		if err != nil {
 			yield(juno.Chained{}, err)
 		}
@@ -187,7 +214,16 @@ func (l *Log) Chain(lo, hi juno.Index) iter.Seq2[juno.Chained, error] {
 func (l *Log) EntriesBackward(lo, hi juno.Index) iter.Seq2[juno.Entry, error] {
 	v := l.view.Load()
 	return func(yield func(juno.Entry, error) bool) {
-		err := l.descend(v, lo, hi, func(e juno.Entry) bool { return yield(e, nil) })
+		end := hi
+		err := l.tolerate(v, func(now *view) error {
+			if err := v.sameUpTo(now, end-1); err != nil {
+				return err
+			}
+			return l.descend(now, lo, end, func(e juno.Entry) bool {
+				end = e.Index
+				return yield(e, nil)
+			})
+		})
 		if err != nil {
 			yield(juno.Entry{}, err)
 		}
@@ -208,6 +244,37 @@ func (v *view) checkRange(lo, hi juno.Index) error {
 	return nil
 }
 
+// visit is ascend under the rules of tolerate.
+func (l *Log) visit(v *view, lo, hi juno.Index, hash bool, visit func(juno.Chained) bool) error {
+	return l.tolerate(v, func(now *view) error {
+		if err := v.sameUpTo(now, hi-1); err != nil {
+			return err
+		}
+		return l.ascend(now, lo, hi, hash, func(c juno.Chained) bool {
+			lo = c.Index + 1
+			return visit(c)
+		})
+	})
+}
+
+// sameUpTo refuses to go on in a later view with an iteration up to an entry, if that entry was
+// truncated in between: the entries of the two would be no chain.
+func (v *view) sameUpTo(now *view, i juno.Index) error {
+	for c := now.cuts; c != nil && c != v.cuts; c = c.before {
+		if c.to < i {
+			return fmt.Errorf("%w: the log was truncated to entry %d while it was read",
+				ErrOutOfRange, c.to)
+		}
+	}
+	return nil
+}
+
+// cutList is the truncations of a Tolerant log since Open, the newest first.
+type cutList struct {
+	to     juno.Index
+	before *cutList
+}
+
 // ascend visits [lo, hi) until visit returns false.
 func (l *Log) ascend(v *view, lo, hi juno.Index, hash bool, visit func(juno.Chained) bool) error {
 	if err := v.checkRange(lo, hi); err != nil {
@@ -215,6 +282,14 @@ func (l *Log) ascend(v *view, lo, hi juno.Index, hash bool, visit func(juno.Chai
 	}
 	piece := int64(pieceBytesMin)
 	for lo < hi {
+		if r := v.regionOf(lo); r != nil {
+			c, err := r.entry(l, lo, hash)
+			if err != nil || !visit(c) {
+				return err
+			}
+			lo++
+			continue
+		}
 		at, err := l.locate(v, lo)
 		if err != nil {
 			return err
@@ -284,6 +359,14 @@ func (l *Log) descend(v *view, lo, hi juno.Index, visit func(juno.Entry) bool) e
 	}
 	piece := int64(pieceBytesMin)
 	for hi > lo {
+		if r := v.regionOf(hi - 1); r != nil {
+			hi--
+			c, err := r.entry(l, hi, false)
+			if err != nil || !visit(c.Entry) {
+				return err
+			}
+			continue
+		}
 		at, err := l.locate(v, hi-1)
 		if err != nil {
 			return err

@@ -22,12 +22,13 @@ func OpenReadOnly(o Options) (*Log, error) {
 	if err := beside(l.look); err != nil {
 		return nil, errors.Join(err, l.files.close())
 	}
+	l.tell(l.Damage())
 	return l, nil
 }
 
 // look reads the log as it is now.
 func (l *Log) look() error {
-	c, err := load(l.options.FS, l.options.Dir, l.options.Cluster)
+	c, err := l.options.load()
 	if err != nil {
 		return err
 	}

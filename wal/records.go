@@ -40,22 +40,54 @@ func (l *Log) Records(k juno.RecordKind, lo, hi juno.Index) iter.Seq2[juno.Recor
 			yield(juno.Record{}, fmt.Errorf("%w: %v is no kind of history", ErrNoRecord, k))
 			return
 		}
-		more := func(r juno.Record) bool { return (hi == 0 || r.Index < hi) && yield(r, nil) }
-		for _, s := range v.segments {
-			if s.summary != nil && s != v.last() {
-				if h := s.summary.history[k-juno.RecordHistoryMin]; !h.present || h.last < lo {
-					continue
+		// After new damage the records are visited again, from the index of the last one on.
+		from, seen := lo, 0
+		err := l.tolerate(v, func(v *view) error {
+			skip := seen
+			return l.records(v, k, from, hi, func(r juno.Record, err error) bool {
+				switch {
+				case err != nil:
+					return yield(r, err)
+				case r.Index == from && skip > 0:
+					skip--
+					return true
+				case r.Index != from:
+					from, seen = r.Index, 0
 				}
-			}
-			if done, err := l.segmentRecords(v, s, k, lo, more); err != nil {
-				yield(juno.Record{}, err)
-				return
-			} else if done {
-				return
-			}
+				seen++
+				return (hi == 0 || r.Index < hi) && yield(r, nil)
+			})
+		})
+		if err != nil {
+			yield(juno.Record{}, err)
 		}
 	}
 }
+
+// records visits the records of a kind that speak about lo or above, and the gaps among them below
+// hi, until visit returns false.
+func (l *Log) records(
+	v *view, k juno.RecordKind, lo, hi juno.Index, visit func(juno.Record, error) bool,
+) (err error) {
+	done := false
+	for _, s := range v.segments {
+		switch r := s.region; {
+		case r != nil && r.first() == s.number():
+			done, err = r.records(l, k, lo, hi, visit)
+		case r != nil:
+		case s == v.last() || s.summary.history[k-juno.RecordHistoryMin].reaches(lo):
+			done, err = l.segmentRecords(v, s, k, lo, func(r juno.Record) bool {
+				return visit(r, nil)
+			})
+		}
+		if done || err != nil {
+			break
+		}
+	}
+	return err
+}
+
+func (h historyRange) reaches(i juno.Index) bool { return h.present && h.last >= i }
 
 // segmentRecords visits the records of a segment that speak about lo or above, until visit
 // returns false.

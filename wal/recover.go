@@ -2,19 +2,24 @@ package wal
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
+	"sync"
 
 	"juno"
 )
 
 // show verifies what was loaded as far as Options.Held asks, and makes it what readers see.
 func (l *Log) show(c *contents) error {
-	v := c.view()
-	if err := l.verifyHeld(c, v); err != nil {
+	c.batchesEnd = c.parser.end - c.parser.footerBytes
+	v, err := l.verifyTolerating(c)
+	if err != nil {
 		return err
 	}
 	l.view.Store(v)
+	l.tailLost.Store(c.tailLost)
 	l.durable.Store(&v.tip)
 	if l.lock != nil {
 		// Kept, not read again: the kernel may evict pages that never reached the disk.
@@ -25,9 +30,36 @@ func (l *Log) show(c *contents) error {
 	return nil
 }
 
+// verifyTolerating returns the view of what was loaded, after verifyHeld. In a Tolerant log the
+// segments in which that finds damage become regions.
+func (l *Log) verifyTolerating(c *contents) (*view, error) {
+	v := c.view()
+	sound := &sync.Map{}
+	for {
+		err := l.verifyHeld(c, v, sound)
+		cause, damaged := damageIn(err)
+		n := slices.IndexFunc(v.segments, func(s *segment) bool { return s.path == cause.File })
+		if err == nil {
+			break
+		}
+		if !l.options.Tolerant || !damaged || n < 0 || v.segments[n].region != nil {
+			return nil, err
+		}
+		segments, _, err := isolate(&l.options, v.summarized(n, c.batchesEnd), n, cause)
+		if err != nil {
+			return nil, err
+		}
+		v = v.with(segments)
+	}
+	for _, r := range slices.Backward(v.regions()) {
+		l.settleFound(v, r)
+	}
+	return v, nil
+}
+
 // verifyHeld verifies the hash chain as far as Options.Held asks, and compares what the caller
-// holds. It changes nothing on the disk.
-func (l *Log) verifyHeld(c *contents, v *view) error {
+// holds. It changes nothing on the disk. sound has the numbers of the segments that were verified.
+func (l *Log) verifyHeld(c *contents, v *view, sound *sync.Map) error {
 	held := l.options.Held
 	if held.Index > v.tip.Index {
 		return fmt.Errorf("%w: the log in %s ends at entry %d, the caller holds entry %d",
@@ -36,21 +68,27 @@ func (l *Log) verifyHeld(c *contents, v *view) error {
 	// The last segment was verified when it was loaded.
 	var jobs []*segment
 	for _, s := range v.segments[:len(v.segments)-1] {
+		if _, done := sound.Load(s.number()); done || s.region != nil {
+			continue
+		}
 		if held.Index == 0 || s.summary.tip.Index > held.Index {
 			jobs = append(jobs, s)
 		}
 	}
-	w := verifier{files: l.files, view: v}
+	w := verifier{files: l.files, view: v, sound: sound}
 	if err := w.run(jobs); err != nil {
 		return err
 	}
-	if err := w.checkCuts(c.last(), c.parser); err != nil {
+	if err := w.checkCuts(v.last(), c.parser); err != nil && v.last().region == nil {
 		return located(c.last().path, err)
 	}
 	if held == (juno.Pos{}) || held.Index < v.start.Index {
 		return nil // nothing here to compare it with
 	}
 	got, err := l.posIn(v, held.Index)
+	if errors.As(err, new(knownError)) {
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -65,6 +103,8 @@ func (l *Log) verifyHeld(c *contents, v *view) error {
 // durable what it kept: batches that a killed process wrote and did not sync are about to be built
 // upon. After an error the log can only be closed.
 func (l *Log) Mend() error {
+	l.writing.Lock()
+	defer l.writing.Unlock()
 	c := l.unmended
 	switch {
 	case l.closed:
@@ -78,6 +118,7 @@ func (l *Log) Mend() error {
 		return err
 	}
 	l.unmended = nil
+	l.mendedOnce.Store(true)
 	return nil
 }
 
@@ -91,7 +132,34 @@ func (l *Log) mend(c *contents) error {
 			return err
 		}
 	}
-	p := c.parser
+	if err := l.noteDamage(c); err != nil {
+		return err
+	}
+	v := l.view.Load()
+	for k := range l.newest {
+		l.newest[k] = v.newest(k)
+	}
+	mendLast := l.mendLast
+	if v.last().region != nil {
+		mendLast = l.mendDamaged
+	}
+	if err := mendLast(c); err != nil {
+		return err
+	}
+	if err := l.openMarker(c); err != nil {
+		return err
+	}
+	if c.parser.sealed && v.last().region == nil {
+		if err := l.begin(v.last().header.oldest); err != nil {
+			return err
+		}
+	}
+	return l.openTip()
+}
+
+// mendLast makes the last segment the one that is written.
+func (l *Log) mendLast(c *contents) error {
+	o, p := &l.options, c.parser
 	if err := l.openForWriting(c.last(), p.encoder, c.bytes); err != nil {
 		return err
 	}
@@ -115,11 +183,8 @@ func (l *Log) mend(c *contents) error {
 	if err := o.FS.SyncDir(o.Dir); err != nil {
 		return err
 	}
-	for k := range l.newest {
-		l.newest[k] = c.newest(k)
-	}
 	l.durableEnd, l.firstBatchEnd = p.end, p.firstBatchEnd
-	return l.openMarker(c)
+	return nil
 }
 
 func (l *Log) openMarker(c *contents) error {
@@ -132,11 +197,5 @@ func (l *Log) openMarker(c *contents) error {
 	if err := l.marker.rewrite(l.file.number, l.durableEnd); err != nil {
 		return err
 	}
-	if err := l.marker.sync(); err != nil {
-		return err
-	}
-	if c.parser.sealed {
-		return l.begin(c.last().header.oldest)
-	}
-	return nil
+	return l.marker.sync()
 }

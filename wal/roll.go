@@ -86,8 +86,12 @@ func (l *Log) seal() error {
 
 // begin creates the segment after the last, which is sealed, and writes there from now on.
 func (l *Log) begin(oldest uint64) error {
-	v := *l.view.Load()
-	sealed, err := readSealed(l.options.FS, v.last().path)
+	last := l.view.Load().last()
+	sealed, err := readSealed(l.options.FS, last.path)
+	if l.options.Tolerant && l.unmended == nil && (err != nil || sealed.header != last.header) {
+		// The header was damaged while the segment was written. A scrub will find that.
+		sealed, err = last.sealedBy(&l.encoder), nil
+	}
 	if err != nil {
 		return err
 	}
@@ -95,6 +99,21 @@ func (l *Log) begin(oldest uint64) error {
 		panic(fmt.Sprintf("wal: sealed %s at %v, read back %v",
 			sealed.path, l.encoder.tip, sealed.summary.tip))
 	}
+	return l.beginAfter(sealed, oldest)
+}
+
+// sealedBy returns a segment as it is after the seal.
+func (s *segment) sealedBy(e *encoder) *segment {
+	sealed := *s
+	sealed.summary = e.index.summarize(e.end, e.tip)
+	sealed.bytes = e.end + int64(len(appendFooter(nil, e.seed, e.end, &e.index, e.tip)))
+	sealed.summaryOffset = sealed.bytes - int64(len(appendSummary(nil, e.seed, 0, sealed.summary)))
+	return &sealed
+}
+
+// beginAfter is begin after a last segment that is sealed, or damaged.
+func (l *Log) beginAfter(sealed *segment, oldest uint64) error {
+	v := *l.view.Load()
 	salt, err := l.options.salt()
 	if err != nil {
 		return err
@@ -107,10 +126,12 @@ func (l *Log) begin(oldest uint64) error {
 	if err != nil {
 		return err
 	}
-	index := l.encoder.index
-	l.file.setIndex(&index)
-	l.files.dropIndexes(sealed.number())
-	l.files.release(l.file)
+	if l.file != nil {
+		index := l.encoder.index
+		l.file.setIndex(&index)
+		l.files.dropIndexes(sealed.number())
+		l.files.release(l.file)
+	}
 	if err := l.openForWriting(g.segment, g.encoder, g.allocated); err != nil {
 		return err
 	}
@@ -126,7 +147,8 @@ func (l *Log) begin(oldest uint64) error {
 	v.index = segmentIndex{}
 	v.grow(&l.encoder)
 	l.view.Store(&v)
-	return nil
+	// Synced: without it, the loss of the new file would look like a crash before it had a name.
+	return l.storeTip(false)
 }
 
 // openForWriting makes s, whose state is e, the segment that is written.
@@ -144,6 +166,8 @@ func (l *Log) openForWriting(s *segment, e encoder, allocated int64) error {
 // them, and makes the start of the log the position before the oldest entry that is left, which
 // may be below before. Only committed entries are dropped: before is at most the floor plus one.
 func (l *Log) Drop(before juno.Index) error {
+	l.writing.Lock()
+	defer l.writing.Unlock()
 	if err := l.usable(); err != nil {
 		return err
 	}
@@ -168,12 +192,12 @@ func (l *Log) Drop(before juno.Index) error {
 	for len(v.spans) > 0 && v.spans[0].segment < oldest {
 		v.spans = v.spans[1:]
 	}
-	l.view.Store(&v)
+	l.replaceView(&v)
 	for _, s := range dropped {
 		if err := l.files.drop(s.number()); err != nil {
 			return l.fail(err)
 		}
-		if err := l.options.FS.Remove(s.path); err != nil {
+		if err := l.options.FS.Remove(s.path); err != nil && !l.tolerates(err) {
 			return l.fail(err)
 		}
 	}
@@ -183,6 +207,11 @@ func (l *Log) Drop(before juno.Index) error {
 	return nil
 }
 
+// tolerates reports whether an error is only that a file of a Tolerant log is missing.
+func (l *Log) tolerates(err error) bool {
+	return l.options.Tolerant && errors.Is(err, fs.ErrNotExist)
+}
+
 // oldestFor returns the last segment at which a log can begin that still has the entries from
 // before on: the entries that count are below its base in the segments before it, and above it
 // in the others. A later truncate to below the base would have moved the border.
@@ -190,16 +219,13 @@ func (v *view) oldestFor(before juno.Index) uint64 {
 	oldest := v.segments[0].number()
 	for _, s := range v.segments[1:] {
 		base := s.header.base.Index
+		if s.region != nil && s.region.first() != s.number() {
+			continue // a region goes as a whole
+		}
 		if base >= before {
 			continue // not the end: after a truncate a base can be lower than one before it
 		}
-		last := v.start.Index
-		for _, span := range v.spans {
-			if span.segment < s.number() {
-				last = span.last
-			}
-		}
-		if last == base {
+		if v.liveBefore(s.number()) == base {
 			oldest = s.number()
 		}
 	}
@@ -210,12 +236,22 @@ func (v *view) oldestFor(before juno.Index) uint64 {
 // directory. Readers get ErrClosed from then on. After a failure it only closes, and returns that
 // failure; a log that was only read it only closes, too.
 func (l *Log) Close() error {
+	l.repairing.Lock()
+	defer l.repairing.Unlock()
+	l.writing.Lock()
+	defer l.writing.Unlock()
 	if l.closed {
 		return ErrClosed
 	}
 	err := l.failed
 	if err == nil && l.unmended == nil {
 		err = l.closeClean()
+		if err == nil {
+			err = l.storeTip(true)
+		}
+	}
+	for _, r := range l.view.Load().regions() {
+		r.retire()
 	}
 	l.closed = true
 	err = errors.Join(err, l.closeFiles())
@@ -230,6 +266,9 @@ func (l *Log) closeFiles() error {
 		l.files.release(l.file)
 	}
 	err := l.files.close()
+	if l.tipFile != nil {
+		err = errors.Join(err, l.tipFile.Close())
+	}
 	if l.marker != nil {
 		err = errors.Join(err, l.marker.file.Close())
 	}
@@ -241,7 +280,7 @@ func (l *Log) closeFiles() error {
 const sealOnCloseBytes = 4 << 20
 
 func (l *Log) closeClean() error {
-	if err := l.MarkDurable(); err != nil {
+	if err := l.markDurable(); err != nil {
 		return err
 	}
 	if l.encoder.end-l.firstBatchEnd >= sealOnCloseBytes {
@@ -252,7 +291,7 @@ func (l *Log) closeClean() error {
 		if err != nil {
 			return l.fail(err)
 		}
-		if err := l.MarkDurable(); err != nil {
+		if err := l.markDurable(); err != nil {
 			return err
 		}
 	}

@@ -21,6 +21,13 @@ type segment struct {
 	summary *summary // nil for the last segment, which is still written
 	// offset of the summary and length of the file; of a sealed segment only
 	summaryOffset, bytes int64
+	edition              int // how often Repair has replaced the file since Open
+
+	// The rest is about damage.
+	region   *region // nil if none is known
+	headless bool    // the header is lost; its base is zero if nothing else tells it
+	seedless bool    // so is the seed: nothing of the file can be read
+	reach    int64   // where the batches of one that was the last end; 0 for any other
 }
 
 func (s *segment) number() uint64 { return s.header.number }

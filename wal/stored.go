@@ -55,6 +55,9 @@ func (c *contents) storedEnd(fsys vfs.FS, path string) (int64, error) {
 
 // keepStored leaves out the batches that a power failure would take back.
 func (c *contents) keepStored(fsys vfs.FS) error {
+	if c.last().region != nil {
+		return nil
+	}
 	end, err := c.storedEnd(fsys, c.last().path)
 	if err != nil || end == c.parser.end {
 		return err

@@ -74,6 +74,9 @@ func (r *Reader) Verify(o VerifyOptions) (Report, error) {
 // Check verifies all of an open log, as far as it was appended at the call, beside its writer.
 func (l *Log) Check(progress func(done, total int64)) error {
 	v := l.view.Load()
+	if all := v.damage(); len(all) > 0 {
+		return &CorruptError{all[0].File, all[0].Offset, all[0].First, all[0].Reason}
+	}
 	w := verifier{files: l.files, view: v, progress: progress}
 	return w.run(v.segments)
 }
@@ -86,6 +89,7 @@ type verifier struct {
 	visit    func([]juno.Chained) error
 	record   func(juno.Record) error
 	progress func(done, total int64)
+	sound    *sync.Map // unless nil, is given the numbers of the segments without an error
 
 	mu            sync.Mutex // guards the fields below
 	next          int        // segment to begin next
@@ -134,6 +138,9 @@ func (w *verifier) work(segments []*segment) {
 		}
 		v := segmentVerifier{verifier: w, segment: segments[n]}
 		err := v.verify()
+		if err == nil && w.sound != nil {
+			w.sound.Store(segments[n].number(), true)
+		}
 		w.mu.Lock()
 		w.entries += v.parser.entries - v.dead
 		w.dead += v.dead
@@ -167,6 +174,10 @@ func (v *segmentVerifier) verify() error {
 	if err != nil {
 		return err
 	}
+	return v.verifyBytes(b)
+}
+
+func (v *segmentVerifier) verifyBytes(b []byte) (err error) {
 	for _, s := range append(v.view.spans[:len(v.view.spans):len(v.view.spans)], v.view.growing) {
 		if s.first != 0 && s.segment == v.segment.number() {
 			v.live = append(v.live, s)
@@ -282,17 +293,15 @@ func (w *verifier) checkCuts(s *segment, p *parser) error {
 		return nil
 	}
 	at := view{start: w.view.start, tip: s.header.base}
-	for _, before := range w.view.segments {
-		at.segments = append(at.segments, before)
-		if before == s {
-			break // the last of a view, where nothing is looked for
-		}
-		runs, tip := before.summary.runs, before.summary.tip.Index
-		at.spans = addRuns(at.spans, before.number(), runs, tip)
-	}
+	n := s.number() - w.view.segments[0].number()
+	// s is the last of this view, where nothing is looked for.
+	at.segments, at.spans = w.view.segments[:n+1], layout(w.view.segments[:n])
 	l := Log{files: w.files}
 	for _, cut := range p.cuts {
 		got, err := l.posIn(&at, cut.to.Index)
+		if errors.As(err, new(knownError)) {
+			continue
+		}
 		if err != nil {
 			return err
 		}

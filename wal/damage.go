@@ -1,0 +1,205 @@
+package wal
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"juno"
+)
+
+// Damage is a part of a log that cannot be read. See "Damage and repair" in the package doc.
+type Damage struct {
+	File   string // path of the file
+	Offset int64  // of the first byte that could not be understood
+	Reason string
+	// First and Last are the entries that cannot be read, both included. They are 0 where no entry
+	// that counts is affected: the damage is in framing, in an index, in records, or in entries
+	// that were truncated. The range shrinks as Offer proves entries, and as the log is truncated.
+	First, Last juno.Index
+	// Proof is the nearest position at or after Last whose chain hash the log knows. The entries
+	// between the two can be read, but Pos and Chain fail from First up to before Proof.
+	Proof juno.Pos
+	// History says which history records may have been lost.
+	History []HistoryGap
+}
+
+// HistoryGap says that records of a kind about First to Last, both included, may be missing.
+type HistoryGap struct {
+	Kind        juno.RecordKind
+	First, Last juno.Index
+}
+
+// String names file, offset, entries and reason.
+func (d Damage) String() string {
+	lost := "no entry"
+	switch {
+	case d.First != d.Last:
+		lost = fmt.Sprintf("entries %d to %d", d.First, d.Last)
+	case d.First != 0:
+		lost = fmt.Sprintf("entry %d", d.First)
+	case len(d.History) > 0:
+		lost = "records, no entry"
+	}
+	return fmt.Sprintf("%s at byte %d (%s): %s", d.File, d.Offset, lost, d.Reason)
+}
+
+// Patch is what one source has of the things that a log lacks.
+type Patch struct {
+	// Source names who sent it: a peer, an archive. It need not be trusted.
+	Source string
+	// Entries are ascending; there may be gaps. Those that the log can read are ignored.
+	Entries []juno.Entry
+	// Before, unless zero, is what the source says the chain hash before Entries[0] is. With it the
+	// end of a damaged range can be proven without its beginning.
+	Before juno.Hash
+	// Records are history records that the caller has verified; the log cannot. Those outside
+	// every HistoryGap are ignored, and so are those with the kind and index of one that it has.
+	Records []juno.Record
+}
+
+// Damage returns the damage that Open, reads and Scrub have found and that is not repaired, by
+// file. It reads nothing and is cheap while there is none. Any goroutine may call it.
+func (l *Log) Damage() []Damage { return l.view.Load().damage() }
+
+// Offer gives a Tolerant log entries and records for its damaged ranges: in any order, in parts of
+// any size, from any number of sources. The log keeps them in a temporary file. As soon as some
+// choice among them leads to a chain hash that it knows, they are proven: they can be read, and
+// Damage leaves them out. They are durable only after Repair. Offer returns the sources that it now
+// knows to have sent other entries than the log had; that may be one of an earlier call.
+//
+// Any goroutine may call it, beside the writer. An error leaves the log as it was.
+func (l *Log) Offer(p Patch) (wrong []string, err error) {
+	err = l.repair(func(v *view) error {
+		// Backward: what is proven of a region gives the hash at the end of the one before.
+		for _, r := range slices.Backward(v.regions()) {
+			part := p
+			part.Records = v.fitting(r, p.Records)
+			if err := r.take(&l.options, &part, v.live(r)); err != nil {
+				return err
+			}
+			named, err := l.settle(v, r)
+			wrong = append(wrong, named...)
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	slices.Sort(wrong)
+	return slices.Compact(wrong), err
+}
+
+// repair calls f under the rules of tolerate, while no other repair runs and the log stays open.
+func (l *Log) repair(f func(*view) error) error {
+	l.repairing.Lock()
+	defer l.repairing.Unlock()
+	if !l.options.Tolerant {
+		return errNotTolerant
+	}
+	if !l.mendedOnce.Load() {
+		return ErrReadOnly
+	}
+	if l.closed {
+		return ErrClosed
+	}
+	return l.tolerate(l.view.Load(), f)
+}
+
+var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOptions)
+
+// Repair rewrites every damaged file whose entries can all be read, and returns the damage that is
+// gone, with the ranges as they were found. History records that were not offered by then are given
+// up. A file with no entry missing needs no Offer. A crash leaves each file as it was, or repaired.
+//
+// Any goroutine may call it. The writer waits only while files are renamed. After an error that is
+// not ErrFailed the log goes on, and Repair can be called again.
+func (l *Log) Repair() (repaired []Damage, err error) {
+	for more := true; more && err == nil; {
+		err = l.repair(func(v *view) error {
+			found, err := l.repairSideFiles()
+			if err == nil && found == nil {
+				found, err = l.repairOne(v)
+			}
+			if err == nil {
+				repaired, more = append(repaired, found...), found != nil
+			}
+			return err
+		})
+	}
+	return repaired, err
+}
+
+// Scrub rereads one segment of a Tolerant log, from the device where the file system allows it, and
+// verifies every checksum and the hash chain; with the last segment also DURABLE and TIP. What it
+// finds goes to Damage and Options.OnDamage, and is no error.
+//
+// The segment is the first whose number is from or above. next is what to pass to go on, also after
+// a restart; it is 0 after the last segment, and 0 begins a pass. pace, unless nil, is called with
+// the length of each piece that was read, at most 1 MiB; it may wait, and its error ends the call.
+// Any goroutine may call Scrub, beside the writer.
+func (l *Log) Scrub(from uint64, pace func(bytes int64) error) (next uint64, err error) {
+	if !l.options.Tolerant {
+		return from, errNotTolerant
+	}
+	if pace == nil {
+		pace = func(int64) error { return nil }
+	}
+	v := l.view.Load()
+	number := min(max(from, v.segments[0].number()), v.last().number())
+	last := number == v.last().number()
+	if last {
+		if v, err = l.syncedView(); err != nil {
+			return from, err
+		}
+	}
+	err = l.tolerate(v, func(v *view) error {
+		if number < v.segments[0].number() || v.segment(number).region != nil {
+			return nil // dropped, or known to be damaged
+		}
+		return l.scrub(v, v.segment(number), pace)
+	})
+	if err != nil && number >= l.view.Load().segments[0].number() {
+		return from, err
+	}
+	if !last {
+		return number + 1, nil
+	}
+	news, err := l.scrubSideFiles()
+	l.tell(news)
+	return 0, err
+}
+
+// ScrubBytes returns how many bytes there are to scrub in the segments numbered from or above.
+func (l *Log) ScrubBytes(from uint64) (bytes int64) {
+	w := verifier{view: l.view.Load()}
+	for _, s := range w.view.segments {
+		if s.number() >= from && s.region == nil {
+			bytes += w.bytesOf(s)
+		}
+	}
+	return bytes
+}
+
+// TailLost reports whether the log may lack entries and state records that were synced, without
+// knowing which. If it is false, Tip and Newest are what they were at the last sync, whatever is
+// damaged. If it is true they are the newest that could be found, and a voter must not act as if
+// it had promised no more. It stays true, across restarts and repairs, until AcceptTailLoss.
+func (l *Log) TailLost() bool { return l.tailLost.Load() }
+
+// AcceptTailLoss durably ends TailLost. The caller has made up for what may be lost, and has
+// synced that. Only the goroutine that appends may call it. Its error is ErrFailed.
+func (l *Log) AcceptTailLoss() error {
+	return l.change(func() error {
+		err := l.options.FS.Remove(filepath.Join(l.options.Dir, tailLostName))
+		if err == nil || errors.Is(err, fs.ErrNotExist) {
+			err = l.options.FS.SyncDir(l.options.Dir)
+		}
+		if err == nil {
+			l.tailLost.Store(false)
+		}
+		return err
+	})
+}

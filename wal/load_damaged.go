@@ -1,0 +1,309 @@
+package wal
+
+import (
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"path/filepath"
+	"slices"
+
+	"juno"
+)
+
+// segmentsMissingMax is how many files of a log may be missing. With more, a stray file with a high
+// number is the likelier explanation.
+const segmentsMissingMax = 1 << 16
+
+// loadTolerant is load for a Tolerant log: damaged segments become regions.
+func loadTolerant(o *Options) (*contents, error) {
+	tip, err := readTipCopy(o) // first: beside a writer it must not be newer than the segments
+	if err != nil {
+		return nil, err
+	}
+	c, err := loadBeside(o.FS, o.Dir, o.Cluster)
+	_, damaged := damageIn(err)
+	switch {
+	case err == nil && !c.contradicts(tip):
+	case err == nil, damaged, errors.Is(err, ErrVersion), errors.Is(err, ErrCluster),
+		errors.Is(err, ErrNoLog) && tip != nil:
+		if c, err = loadDamaged(o, tip, err); err != nil {
+			return nil, err
+		}
+	default:
+		return nil, err
+	}
+	if _, err = o.FS.Stat(filepath.Join(o.Dir, tailLostName)); errors.Is(err, fs.ErrNotExist) {
+		return c, nil
+	}
+	c.tailLost = true
+	return c, err
+}
+
+// contradicts reports whether TIP knows of more than was loaded, or of another last segment.
+func (c *contents) contradicts(t *tipCopy) bool {
+	h := &c.parser.header
+	if t == nil || t.header.cluster != h.cluster || t.header.number < h.number {
+		return false
+	}
+	return t.header != *h || t.summary.indexOffset > c.parser.end
+}
+
+// damagedLoad is the loading of a log that load has refused.
+type damagedLoad struct {
+	*contents
+	options *Options
+	tip     *tipCopy // nil if there is none
+	refusal error    // of load
+}
+
+func loadDamaged(o *Options, tip *tipCopy, refusal error) (*contents, error) {
+	numbers, temporary, err := listSegments(o.FS, o.Dir)
+	if err != nil {
+		return nil, err
+	}
+	d := damagedLoad{&contents{temporary: temporary}, o, tip, refusal}
+	path := filepath.Join(o.Dir, markerName)
+	d.marker, err = readMarker(o.FS, path)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = corruptAt(path, 0, errMarkerMissing)
+	}
+	if damage, ok := damageIn(err); ok {
+		d.marker, d.sideDamage = &marker{}, []Damage{damage}
+	} else if err != nil {
+		return nil, err
+	}
+	for _, step := range []func([]uint64) error{d.readHeaders, d.readSummaries, d.findStart} {
+		if err := step(numbers); err != nil {
+			return nil, err
+		}
+	}
+	for n := 0; n < len(d.segments)-1; n++ {
+		s, next := d.segments[n], d.segments[n+1]
+		if s.region != nil || !s.headless && s.summary != nil && s.summary.tip == next.header.base {
+			continue
+		}
+		// The last segment is surveyed with those before it whose end is not known.
+		if !slices.ContainsFunc(d.segments[n+1:], (*segment).hasBase) {
+			break
+		}
+		cause := Damage{File: s.path, Reason: "the segment does not end where the next one begins"}
+		if d.segments, _, err = isolate(o, d.segments, n, cause); err != nil {
+			return nil, err
+		}
+	}
+	return d.contents, d.readEnd()
+}
+
+func (s *segment) hasBase() bool { return s.header.base.Hash != noHash }
+
+// readHeaders makes the list of segments, with the headers that are intact.
+func (d *damagedLoad) readHeaders(numbers []uint64) error {
+	o, last := d.options, d.marker.segment
+	headers := map[uint64]segmentHeader{}
+	var newest segmentHeader
+	for _, number := range numbers {
+		h, ok, err := d.readHeader(number, number == numbers[len(numbers)-1])
+		if err != nil {
+			return err
+		}
+		if ok && (o.Cluster == noHash || h.cluster == o.Cluster) {
+			headers[number], newest = h, h
+		}
+		last = max(last, number)
+	}
+	cluster, fenced := cmp.Or(o.Cluster, newest.cluster), false
+	if t := d.tip; t != nil && cluster != noHash && cluster != t.header.cluster {
+		d.tip = nil
+	} else if t != nil && t.header.number >= last {
+		last, newest, headers[t.header.number] = t.header.number, t.header, t.header
+	}
+	oldest := newest.oldest
+	if newest.number != last && len(numbers) > 0 {
+		oldest = max(oldest, numbers[0]) // the last segment may be the one that dropped the others
+	}
+	if newest.number == 0 && (o.Cluster == noHash || !errors.Is(d.refusal, ErrCorrupt)) ||
+		oldest == 0 || last-oldest > uint64(len(numbers))+segmentsMissingMax {
+		return cmp.Or(d.refusal, missingSegment(o.Dir, last))
+	}
+	cluster = cmp.Or(cluster, newest.cluster)
+	for number := oldest; number <= last; number++ {
+		h, ok := headers[number]
+		if !ok || h.cluster != cluster {
+			h = segmentHeader{number: number, oldest: oldest, cluster: cluster, fenced: fenced}
+			ok = false
+		}
+		fenced = h.fenced
+		d.segments = append(d.segments, &segment{
+			path: segmentPath(o.Dir, number), header: h, seed: seedOf(h.salt), headless: !ok,
+		})
+	}
+	d.dropped = slices.DeleteFunc(slices.Clone(numbers), func(n uint64) bool { return n >= oldest })
+	return nil
+}
+
+// readHeader reads the header of a segment, and reports whether it is intact and that segment's.
+func (d *damagedLoad) readHeader(number uint64, last bool) (h segmentHeader, ok bool, err error) {
+	path := segmentPath(d.options.Dir, number)
+	f, err := d.options.FS.Open(path)
+	if err != nil {
+		return h, false, err
+	}
+	defer func() { _ = f.Close() }() // only read from
+	b, err := readRange(f, 0, segmentHeaderBytes)
+	if _, damaged := damageIn(err); damaged {
+		return h, false, nil
+	} else if err != nil {
+		return h, false, err
+	}
+	h, err = parseSegmentHeader(b)
+	if !errors.Is(err, ErrVersion) {
+		return h, err == nil && h.number == number, nil
+	}
+	// A newer format may have its checksum elsewhere. It is damage if the checksum is right for a
+	// format that is known, or if the log goes on in one.
+	sumAt := segmentHeaderBytes - checksumBytes
+	newer := crc32.Checksum(b[:sumAt], castagnoli) == binary.BigEndian.Uint32(b[sumAt:])
+	for b[7] = formatVersion; b[7] <= fencedVersion; b[7]++ {
+		if _, err := parseSegmentHeader(b); err == nil {
+			return segmentHeader{}, false, nil
+		}
+	}
+	if newer || last && (d.tip == nil || d.tip.header.number < number) {
+		return h, false, corruptAt(path, 0, err)
+	}
+	return h, false, nil
+}
+
+// readSummaries reads the summaries that are intact, and works out what lost headers have held.
+func (d *damagedLoad) readSummaries([]uint64) error {
+	for _, s := range d.segments {
+		if s.headless {
+			if err := d.findSeed(s); err != nil {
+				return err
+			}
+		}
+		if s == d.last() || s.seedless {
+			continue
+		}
+		if err := d.readSummary(s); err != nil {
+			return err
+		}
+	}
+	for n := 1; n < len(d.segments); n++ {
+		before, s := d.segments[n-1], d.segments[n]
+		if before.summary != nil && s.summary != nil && !s.headless && d.segments[n+1].hasBase() &&
+			before.summary.tip != s.header.base && s.summary.tip != d.segments[n+1].header.base {
+			// It fits at neither end: it is from another copy of the log.
+			s.headless, s.seedless, s.summary = true, true, nil
+		}
+		if s.headless {
+			s.header.base = juno.Pos{}
+		}
+		if s.headless && before.summary != nil {
+			s.header.base = before.summary.tip
+		}
+	}
+	return nil
+}
+
+// readSummary gives a segment its summary, if that is intact.
+func (d *damagedLoad) readSummary(s *segment) error {
+	f, err := d.options.FS.Open(s.path)
+	if err != nil {
+		return err
+	}
+	defer func() { _ = f.Close() }() // only read from
+	if s.bytes, err = f.Size(); err != nil || s.bytes <= segmentHeaderBytes {
+		return err
+	}
+	err = s.readSummary(f)
+	if _, damaged := damageIn(err); damaged {
+		s.summary, s.summaryOffset = nil, 0
+		return nil
+	}
+	return err
+}
+
+// findSeed looks for the seed of a segment whose header is lost: in what is left of the salt, and
+// in the checksums of the first batch header and of the summary. Two checksums must agree with it.
+func (d *damagedLoad) findSeed(s *segment) error {
+	b, err := readRemains(d.options.FS, s.path)
+	const first = segmentHeaderBytes
+	if s.seedless = true; err != nil || len(b) < first+batchHeaderBytes+trailerBytes {
+		return err
+	}
+	from := func(offset, end int) seed {
+		return seedFrom(b[offset:end], int64(offset), binary.BigEndian.Uint32(b[end:]))
+	}
+	seeds := []seed{
+		seedOf(binary.BigEndian.Uint64(b[first-checksumBytes-8:])),
+		from(first, first+batchHeaderBytes-checksumBytes),
+	}
+	body, err := parseSummaryFrame(b[len(b)-summaryFrameBytes:])
+	summaryAt := len(b) - summaryFrameBytes - body
+	if err == nil && summaryAt >= first {
+		seeds = append(seeds, from(summaryAt, len(b)-1-checksumBytes))
+	} else {
+		summaryAt = len(b)
+	}
+	foreign, errForeign := parseSegmentHeader(b)
+	for _, sum := range seeds {
+		taken := func(o *segment) bool { return !o.headless && o.seed == sum }
+		if errForeign == nil && sum == seedOf(foreign.salt) ||
+			slices.ContainsFunc(d.segments, taken) {
+			continue
+		}
+		if confirms(b, sum, int64(summaryAt)) {
+			s.seed, s.seedless = sum, false
+			break
+		}
+	}
+	return nil
+}
+
+// confirms reports whether two checksums at the beginning or the end of a segment fit a seed.
+func confirms(b []byte, sum seed, summaryAt int64) bool {
+	n := itemBytes(b, sum, segmentHeaderBytes)
+	if n > 0 && itemBytes(b, sum, segmentHeaderBytes+n) > 0 {
+		return true
+	}
+	s, err := parseSummary(b[summaryAt:], sum, summaryAt)
+	if err != nil {
+		return false
+	}
+	_, err = parseIndex(b[s.indexOffset:summaryAt], sum, s)
+	return err == nil || itemBytes(b, sum, max(0, s.indexOffset-trailerBytes)) > 0
+}
+
+// findStart works out where the log begins, if the header of its oldest segment is lost.
+func (d *damagedLoad) findStart([]uint64) error {
+	s, o := d.segments[0], d.options
+	if !s.headless {
+		return nil
+	}
+	if d.tip != nil && d.tip.header.oldest == s.number() {
+		s.header.base = d.tip.start
+		return nil
+	}
+	if s.summary != nil && len(s.summary.runs) > 0 {
+		b, err := readRemains(o.FS, s.path)
+		if err != nil {
+			return err
+		}
+		b = b[min(s.summary.indexOffset, int64(len(b))):min(s.summaryOffset, int64(len(b)))]
+		s.header.base.Index = s.summary.runs[0].first - 1
+		if x, err := parseIndex(b, s.seed, s.summary); err == nil {
+			s.header.base.Hash = x.at(0).checkpoints[0].before
+			return nil
+		}
+	}
+	if s.number() > 1 || s.header.base.Index > 0 {
+		return s.corrupt(0, fmt.Errorf("the header is damaged, and neither the index nor %s says "+
+			"where the log begins", tipName))
+	}
+	s.header.base.Hash = cmp.Or(o.Origin, s.header.cluster)
+	return nil
+}

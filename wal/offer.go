@@ -1,0 +1,167 @@
+package wal
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/vfs"
+)
+
+// offersMax is of how many sources a region keeps entries that are not proven. Every subset of them
+// may have to be tried.
+const offersMax = 8
+
+// offer is what one source has sent for a region, and is not proven yet.
+type offer struct {
+	source  string
+	entries map[juno.Index]candidate
+	before  map[juno.Index]juno.Hash // what it says the chain hash at an index is
+	named   bool                     // it was reported as wrong since it last sent something
+}
+
+// candidate is an entry that may be the one that a slot lacks.
+type candidate struct {
+	header juno.EntryHeader
+	extent
+}
+
+// spill is the temporary file that holds what was offered for a region, as records.
+type spill struct {
+	fsys  vfs.FS
+	file  vfs.File
+	end   int64
+	taken map[string]int64 // bytes, by source
+}
+
+const spillSeed seed = 0
+
+// spillPath names a spill file so that every Open removes it.
+func spillPath(s *segment) string {
+	return strings.TrimSuffix(s.path, segmentSuffix) + ".offered" + segmentSuffix + temporarySuffix
+}
+
+func createAnew(fsys vfs.FS, path string) (vfs.File, error) {
+	if err := fsys.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	return fsys.Create(path)
+}
+
+// remove is of no consequence if it fails: the next Open does it.
+func (s *spill) remove() {
+	_ = s.file.Close()
+	_ = s.fsys.Remove(s.file.Name())
+}
+
+// take keeps what a region lacks of a patch. Its entries count up to live.
+func (r *region) take(o *Options, p *Patch, live juno.Index) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.retired {
+		return errReplaced
+	}
+	from, base := r.offerOf(p.Source), int64(0)
+	if r.spill != nil {
+		base = r.spill.end
+	}
+	var b []byte
+	add := func(kind byte, head, tail []byte) extent {
+		at := len(b)
+		b = appendRecord(b, spillSeed, base, kind, head, tail)
+		return extent{offset: base + int64(at), bytes: int32(len(b) - at), spilled: true}
+	}
+	entries := map[juno.Index]candidate{}
+	for i := range p.Entries {
+		e := &p.Entries[i]
+		if e.Index <= r.lo || e.Index > live || r.slot(e.Index).state == slotReadable ||
+			checkEntry(e, e.Index) != nil {
+			continue
+		}
+		if header := e.Header(); from.entries[e.Index].header != header {
+			head := juno.AppendU64(juno.AppendU64(nil, uint64(e.Term)), uint64(e.Time))
+			entries[e.Index] = candidate{header, add(typeLong|byte(e.Type), head, e.Payload)}
+		}
+	}
+	notes := r.notes
+	for _, record := range p.Records {
+		if n, file, ok := r.lacks(&notes, record); ok {
+			head := juno.AppendUvarint(nil, uint64(record.Index))
+			at := add(byte(record.Kind), head, record.Bytes)
+			at.file = file
+			list := &notes[record.Kind-juno.RecordHistoryMin]
+			*list = slices.Insert(slices.Clip(*list), n, note{at, record.Index})
+		}
+	}
+	if err := r.write(o, p.Source, b); err != nil {
+		return err
+	}
+	r.notes = notes
+	for i, c := range entries {
+		from.entries[i], from.named = c, false
+	}
+	if len(p.Entries) > 0 && p.Before != noHash {
+		if i := p.Entries[0].Index - 1; r.lo <= i && i < live {
+			from.before[i] = p.Before
+		}
+	}
+	if len(from.entries)+len(from.before) > 0 && !slices.Contains(r.offers, from) {
+		r.offers = append(r.offers[max(0, len(r.offers)+1-offersMax):], from)
+	}
+	return nil
+}
+
+func (r *region) offerOf(source string) *offer {
+	for _, o := range r.offers {
+		if o.source == source {
+			return o
+		}
+	}
+	return &offer{
+		source: source, entries: map[juno.Index]candidate{}, before: map[juno.Index]juno.Hash{},
+	}
+}
+
+// lacks reports whether a record is in a gap and not among notes; and where it belongs, among them
+// and among the segments.
+func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, int32, bool) {
+	g := slices.IndexFunc(r.gaps, func(g gap) bool {
+		return g.Kind == record.Kind && g.First <= record.Index && record.Index <= g.Last
+	})
+	if g < 0 || len(record.Bytes) > RecordBytesMax {
+		return 0, 0, false
+	}
+	n, has := slices.BinarySearchFunc(notes[record.Kind-juno.RecordHistoryMin], record.Index,
+		func(n note, i juno.Index) int { return int(int64(n.index - i)) })
+	path := r.causes[r.gaps[g].cause].File
+	file := slices.IndexFunc(r.segments, func(s *segment) bool { return s.path == path })
+	return n, int32(file), !has
+}
+
+// write appends to the spill file. A source that keeps sending other entries cannot fill the disk.
+func (r *region) write(o *Options, source string, b []byte) error {
+	if len(b) == 0 {
+		return nil
+	}
+	if r.spill == nil {
+		f, err := createAnew(o.FS, spillPath(r.segments[0]))
+		if err != nil {
+			return err
+		}
+		r.spill = &spill{fsys: o.FS, file: f, taken: map[string]int64{}}
+	}
+	s := r.spill
+	if s.taken[source] > int64(len(r.segments))*(SegmentBytesMax+BatchBytesMax) {
+		return fmt.Errorf("%w: %s has offered more than %s can have held",
+			ErrBatch, source, r.segments[0].path)
+	}
+	if _, err := s.file.WriteAt(b, s.end); err != nil {
+		return err
+	}
+	s.end += int64(len(b))
+	s.taken[source] += int64(len(b))
+	return nil
+}

@@ -1,0 +1,215 @@
+package wal
+
+import (
+	"math/bits"
+	"slices"
+
+	"juno"
+)
+
+// settle proves what can be proven of a region with what it has and was offered, and returns the
+// sources that were wrong.
+func (l *Log) settle(v *view, r *region) (wrong []string, err error) {
+	live := v.live(r)
+	if live == r.lo {
+		return nil, nil
+	}
+	// The neighbours may know the hashes at its ends.
+	start, _ := l.posIn(v, r.lo)
+	end := l.hashBefore(v, live+1)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.listed = nil
+	if r.slot(r.lo).hash == noHash {
+		r.slot(r.lo).hash = start.Hash
+	}
+	if r.slot(live).hash == noHash {
+		r.slot(live).hash = end
+	}
+	p := proof{region: r, log: l}
+	for to := live; to > r.lo && p.err == nil; {
+		from := to - 1
+		for from > r.lo && r.slot(from).hash == noHash {
+			from--
+		}
+		last := r.slot(to)
+		if last.hash != noHash && (from < to-1 || last.state != slotReadable ||
+			r.slot(from).hash == noHash) {
+			p.stretch(from, to)
+		}
+		to = from
+	}
+	return p.wrong, p.err
+}
+
+// hashBefore returns the chain hash before the first entry of a span, or at the tip, as what comes
+// after it states it; zero if that is damaged too.
+func (l *Log) hashBefore(v *view, i juno.Index) juno.Hash {
+	if i > v.tip.Index {
+		return v.tip.Hash
+	}
+	if r := v.regionOf(i); r != nil {
+		p, _ := r.pos(i - 1)
+		return p.Hash
+	}
+	at, err := l.locate(v, i)
+	if err != nil {
+		return noHash
+	}
+	defer l.files.release(at.handle)
+	return at.run.checkpoints[0].before
+}
+
+// proof proves stretches of a region, whose lock is held.
+type proof struct {
+	*region
+	log   *Log
+	own   map[juno.Index]juno.EntryHeader // of the entries in the segments, once they were read
+	wrong []string
+	err   error
+}
+
+// stretch tries to prove the entries (from, to]. The hash at to is known, and none between the two.
+func (p *proof) stretch(from, to juno.Index) {
+	p.own = map[juno.Index]juno.EntryHeader{}
+	start := juno.Pos{Index: from, Hash: p.slot(from).hash}
+	if start.Hash != noHash && p.search(start, to) {
+		return
+	}
+	// A chain that leads to a known hash proves the hash at which it begins, too.
+	var claims []juno.Pos
+	for _, o := range p.offers {
+		for i, hash := range o.before {
+			if from <= i && i < to && p.slot(i).hash == noHash {
+				claims = append(claims, juno.Pos{Index: i, Hash: hash})
+			}
+		}
+	}
+	slices.SortStableFunc(claims, func(a, b juno.Pos) int { return int(int64(b.Index - a.Index)) })
+	for _, claim := range claims {
+		if claim.Index < to && p.search(claim, to) {
+			to = claim.Index
+		}
+	}
+}
+
+// search tries every set of sources, the largest first, since one that is wrong hides the others.
+func (p *proof) search(from juno.Pos, to juno.Index) bool {
+	all := uint(1)<<len(p.offers) - 1
+	for size := len(p.offers); size >= 0; size-- {
+		for set := range all + 1 {
+			if bits.OnesCount(set) != size || !p.covers(set, from.Index, to) {
+				continue
+			}
+			if p.chain(set, from, to, nil) == p.slot(to).hash {
+				p.accept(set, from, to)
+				return true
+			}
+			if size == 1 && p.err == nil && p.slot(from.Index).hash == from.Hash {
+				p.blame(p.offers[bits.TrailingZeros(set)], from.Index, to)
+			}
+		}
+	}
+	return false
+}
+
+// choose returns the entry that the first source of a set has for an index.
+func (p *proof) choose(set uint, i juno.Index) (candidate, bool) {
+	for n, o := range p.offers {
+		if c, ok := o.entries[i]; ok && set>>n&1 == 1 && p.slot(i).state != slotReadable {
+			return c, true
+		}
+	}
+	return candidate{}, false
+}
+
+// covers reports whether the sources of a set and the segments have all of (from, to].
+func (p *proof) covers(set uint, from, to juno.Index) bool {
+	for i := to; i > from; i-- {
+		state := p.slot(i).state
+		_, ok := p.choose(set, i)
+		if !ok && (state == slotLost || state == slotRelative && i == from+1) {
+			return false
+		}
+	}
+	return true
+}
+
+// chain returns the hash at to, with the entries of a set of sources and else those of the
+// segments. visit, unless nil, is given each of them and the position after it.
+func (p *proof) chain(
+	set uint, at juno.Pos, to juno.Index, visit func(candidate, juno.Pos),
+) juno.Hash {
+	var before juno.EntryHeader
+	for at.Index < to {
+		at.Index++
+		c, ok := p.choose(set, at.Index)
+		if !ok {
+			s := p.slot(at.Index)
+			c = candidate{p.header(at.Index), s.extent}
+			if s.state == slotRelative {
+				c.header.Term, c.header.Time = before.Term, before.Time+s.time
+			}
+		}
+		at.Hash, before = c.header.Chain(at.Hash, at.Index), c.header
+		if visit != nil {
+			visit(c, at)
+		}
+	}
+	return at.Hash
+}
+
+func (p *proof) header(i juno.Index) juno.EntryHeader {
+	header, ok := p.own[i]
+	if !ok && p.err == nil {
+		var e juno.Entry
+		e, p.err = p.read(p.log, i)
+		header = e.Header()
+		p.own[i] = header
+	}
+	return header
+}
+
+// accept makes a proven chain readable, and names the sources that have sent another.
+func (p *proof) accept(set uint, from juno.Pos, to juno.Index) {
+	p.slot(from.Index).hash = from.Hash
+	p.chain(set, from, to, func(c candidate, at juno.Pos) {
+		s := p.slot(at.Index)
+		if c.spilled {
+			c.file = s.file
+		}
+		*s = slot{
+			extent: c.extent, hash: at.Hash, term: c.header.Term, time: c.header.Time,
+			state: slotReadable,
+		}
+		for _, o := range p.offers {
+			if other, ok := o.entries[at.Index]; ok && other.header != c.header {
+				p.name(o)
+			}
+			delete(o.entries, at.Index)
+			delete(o.before, at.Index-1)
+		}
+	})
+}
+
+// blame names a source whose entries alone have failed to lead from one known hash to the next.
+func (p *proof) blame(o *offer, from, to juno.Index) {
+	sent := false
+	for i := from + 1; i <= to; i++ {
+		_, ok := o.entries[i]
+		if !ok && p.slot(i).state != slotReadable && p.slot(i).state != slotRelative {
+			return
+		}
+		sent = sent || ok
+	}
+	if sent {
+		p.name(o)
+	}
+}
+
+func (p *proof) name(o *offer) {
+	if !o.named {
+		o.named = true
+		p.wrong = append(p.wrong, o.source)
+	}
+}

@@ -1,0 +1,323 @@
+package wal
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/vfs"
+)
+
+// rewriteBatchBytes is the length of the batches of a rewritten segment. Each ends with a chain
+// hash, which bounds what later damage costs.
+const rewriteBatchBytes = 32 << 10
+
+// share is what goes into one rewritten segment.
+type share struct {
+	old   *segment
+	last  juno.Index // its entries end there
+	notes []note     // of its region
+}
+
+// repairable returns the first segments of a view that can be rewritten, with what each is to hold.
+// Entries that were truncated are left out. If the end of a region is among them, the segments up
+// to the truncate begin at a position that will be gone, and are rewritten too.
+func (v *view) repairable(segmentBytes int64) []share {
+	for _, r := range v.regions() {
+		var shares []share
+		whole, live := true, true
+		for n := r.first(); whole && (n == r.first() || !live) && n <= v.last().number(); {
+			s := v.segment(n)
+			if s.region == nil {
+				shares = append(shares, share{old: s, last: v.liveBefore(n + 1)})
+				n++
+			} else {
+				more := s.region.shares(v, segmentBytes)
+				shares, whole = append(shares, more...), more != nil
+				n += uint64(len(s.region.segments))
+			}
+			live = n <= v.last().number() && v.segment(n).header.base.Index == v.liveBefore(n)
+		}
+		if whole {
+			return shares
+		}
+	}
+	return nil
+}
+
+// shares divides a region among its segments; nil if it lacks an entry or a hash. What is intact in
+// a segment stays in it, so that a crash between two renames loses nothing.
+func (r *region) shares(v *view, segmentBytes int64) []share {
+	r.mu.RLock()
+	defer r.mu.RUnlock()
+	live, total := v.live(r), int64(0)
+	limit := make([]int32, live-r.lo+2) // the segment of the next entry that is intact in one
+	limit[live-r.lo+1] = int32(len(r.segments) - 1)
+	for i := live; i > r.lo; i-- {
+		s := r.slot(i)
+		if s.state != slotReadable || s.hash == noHash || r.slot(i-1).hash == noHash {
+			return nil
+		}
+		total += int64(s.bytes)
+		limit[i-r.lo] = s.file
+		if s.spilled {
+			limit[i-r.lo] = limit[i-r.lo+1]
+		}
+	}
+	shares := make([]share, len(r.segments))
+	segmentBytes = max(segmentBytes, total/int64(len(shares)))
+	file, filled := int32(0), int64(0)
+	for i := r.lo + 1; i <= live; i++ {
+		if s, next := r.slot(i), limit[i-r.lo]; !s.spilled && next > file {
+			file, filled = next, 0
+		} else if filled >= segmentBytes && next > file {
+			file, filled = file+1, 0
+		}
+		filled += int64(r.slot(i).bytes)
+		shares[file].last = i
+	}
+	last := v.liveBefore(r.first())
+	for n := range shares {
+		last = max(last, shares[n].last)
+		shares[n].old, shares[n].last = v.segment(r.first()+uint64(n)), last
+	}
+	for _, notes := range r.notes {
+		shareNotes(shares, notes)
+	}
+	return shares
+}
+
+// shareNotes gives the records of one kind to segments, in their order: one that was offered goes
+// to the segment with its entry, as far as its neighbours allow.
+func shareNotes(shares []share, notes []note) {
+	files, limit := make([]int32, len(notes)), int32(len(shares)-1)
+	for n, at := range slices.Backward(notes) {
+		if !at.spilled {
+			limit = at.file
+		}
+		for at.spilled && limit > 0 && shares[limit-1].last >= at.index {
+			limit--
+		}
+		files[n] = limit
+		if !at.spilled {
+			files[n] = at.file
+		}
+	}
+	file := int32(0)
+	for n, at := range notes {
+		file = max(file, files[n])
+		shares[file].notes = append(shares[file].notes, at)
+	}
+}
+
+// repairOne rewrites the first segments that can be, and returns their damage; nil if there are
+// none.
+func (l *Log) repairOne(v *view) (repaired []Damage, err error) {
+	for _, r := range slices.Backward(v.regions()) {
+		if _, err := l.settle(v, r); err != nil {
+			return nil, err
+		}
+	}
+	shares := v.repairable(l.options.SegmentBytes)
+	if shares == nil {
+		return nil, nil
+	}
+	if shares[len(shares)-1].old == v.last() {
+		roll := func() error { return l.roll(l.view.Load().last().header.oldest) }
+		if err := l.change(roll); err != nil {
+			return nil, err
+		}
+		return l.repairOne(l.view.Load())
+	}
+	var fresh []*segment
+	defer func() {
+		for _, s := range fresh {
+			if err != nil {
+				_ = l.options.FS.Remove(s.path + temporarySuffix) // or the next Open does
+			}
+		}
+	}()
+	base, after := shares[0].old.header.base, v.liveBefore(shares[0].old.number())
+	for _, sh := range shares {
+		fresh = append(fresh, sh.old)
+		s, err := l.rewrite(v, sh, base, after)
+		if err != nil {
+			return nil, err
+		}
+		fresh[len(fresh)-1], base, after = s, s.summary.tip, sh.last
+		if r := sh.old.region; r != nil && r.first() == sh.old.number() {
+			repaired = append(repaired, r.found...)
+		}
+	}
+	if next := v.segment(fresh[len(fresh)-1].number() + 1); base != next.header.base {
+		return nil, fmt.Errorf("%w: the repaired segment ends at %v, and %s begins at %v",
+			ErrDiverged, base, next.path, next.header.base)
+	}
+	return repaired, l.install(shares, fresh)
+}
+
+// install puts rewritten segments in the place of the old ones, from the last to the first: a
+// segment whose successor begins below its end counts as truncated there, and as damaged.
+func (l *Log) install(shares []share, fresh []*segment) error {
+	l.writing.Lock()
+	defer l.writing.Unlock()
+	if err := l.usable(); err != nil {
+		return err
+	}
+	v, fsys := l.view.Load(), l.options.FS
+	from := slices.Index(v.segments, shares[0].old)
+	for n, sh := range shares {
+		if from < 0 || v.segments[from+n] != sh.old {
+			return errReplaced
+		}
+	}
+	segments := slices.Clone(v.segments)
+	for n, s := range slices.Backward(fresh) {
+		s.edition = l.files.replace(s.number())
+		segments[from+n] = s
+		if err := fsys.Rename(s.path+temporarySuffix, s.path); err != nil {
+			return l.fail(err)
+		}
+		if err := fsys.SyncDir(l.options.Dir); err != nil {
+			return l.fail(err)
+		}
+	}
+	l.replaceView(v.with(segments))
+	return nil
+}
+
+// rewrite writes a sealed segment that begins at base and holds a share, under its temporary name.
+// The entries before it count up to after.
+func (l *Log) rewrite(v *view, sh share, base juno.Pos, after juno.Index) (*segment, error) {
+	records, err := l.recordsOf(v, sh)
+	if err != nil {
+		return nil, err
+	}
+	cut := base
+	if after < base.Index {
+		if cut, err = l.cutAt(v, after); err != nil {
+			return nil, err
+		}
+	}
+	h := sh.old.header
+	h.base = base
+	l.writing.Lock() // the writer draws from the same source
+	h.salt, err = l.options.salt()
+	l.writing.Unlock()
+	if err != nil {
+		return nil, err
+	}
+	f, err := createAnew(l.options.FS, sh.old.path+temporarySuffix)
+	if err != nil {
+		return nil, err
+	}
+	w := segmentWriter{file: f, records: records}
+	w.begin(&h, v.stateRecords(), cut)
+	if after < sh.last {
+		err = l.ascend(v, after+1, sh.last+1, false, w.add)
+	}
+	if err = errors.Join(err, w.seal(), f.Close()); err != nil {
+		return nil, err
+	}
+	s, err := readSealed(l.options.FS, f.Name())
+	if err != nil {
+		return nil, err
+	}
+	s.path = sh.old.path
+	return s, nil
+}
+
+// cutAt returns the position of an entry to which the log was truncated.
+func (l *Log) cutAt(v *view, i juno.Index) (juno.Pos, error) {
+	if hash := l.hashBefore(v, i+1); hash != noHash {
+		return juno.Pos{Index: i, Hash: hash}, nil
+	}
+	return l.posIn(v, i)
+}
+
+// recordsOf returns the history records of a share, by index.
+func (l *Log) recordsOf(v *view, sh share) (all []juno.Record, err error) {
+	for _, n := range sh.notes {
+		r, err := sh.old.region.readNote(l, n)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+	}
+	for k := juno.RecordHistoryMin; k <= juno.RecordKindMax && sh.old.region == nil; k++ {
+		_, err := l.segmentRecords(v, sh.old, k, 0, func(r juno.Record) bool {
+			r.Bytes = slices.Clone(r.Bytes) // it would keep kilobytes alive
+			all = append(all, r)
+			return true
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(all, func(a, b juno.Record) int { return cmp.Compare(a.Index, b.Index) })
+	return all, nil
+}
+
+// segmentWriter writes a whole segment from entries and history records.
+type segmentWriter struct {
+	file    vfs.File
+	records []juno.Record // that are still to be written
+	encoder encoder
+	entries []juno.Entry // of the next batch
+	bytes   int          // the same
+	buf     []byte
+	err     error
+}
+
+func (w *segmentWriter) begin(h *segmentHeader, states []juno.Record, cut juno.Pos) {
+	w.encoder = encoder{seed: seedOf(h.salt), end: segmentHeaderBytes, tip: h.base}
+	b := w.encoder.batch(appendSegmentHeader(nil, h), &Batch{Records: states}, h.base, 0)
+	if cut != h.base {
+		b = w.encoder.batch(b, &Batch{}, cut, w.encoder.end)
+	}
+	w.write(b)
+}
+
+func (w *segmentWriter) write(b []byte) {
+	if w.err == nil {
+		_, w.err = w.file.Write(b)
+	}
+	w.buf = b[:0]
+}
+
+func (w *segmentWriter) add(c juno.Chained) bool {
+	w.entries = append(w.entries, c.Entry)
+	w.bytes += recordBytesAtMost(len(c.Payload))
+	if w.bytes >= rewriteBatchBytes {
+		w.flush(c.Index)
+	}
+	return w.err == nil
+}
+
+// flush writes the entries, and the records about an index or below.
+func (w *segmentWriter) flush(upTo juno.Index) {
+	for {
+		n, size := 0, 0
+		for ; n < len(w.records) && w.records[n].Index <= upTo && size < rewriteBatchBytes; n++ {
+			size += recordBytesAtMost(len(w.records[n].Bytes))
+		}
+		if n+len(w.entries) == 0 {
+			return
+		}
+		b := Batch{Entries: w.entries, Records: w.records[:n]}
+		w.write(w.encoder.batch(w.buf, &b, w.encoder.tip, w.encoder.end))
+		w.entries, w.bytes, w.records = w.entries[:0], 0, w.records[n:]
+	}
+}
+
+func (w *segmentWriter) seal() error {
+	w.flush(^juno.Index(0))
+	e := &w.encoder
+	w.write(appendFooter(w.buf, e.seed, e.end, &e.index, e.tip))
+	if w.err != nil {
+		return w.err
+	}
+	return w.file.Sync()
+}

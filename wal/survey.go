@@ -1,0 +1,382 @@
+package wal
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+)
+
+// survey builds a region from what is left of its segments. Entries do not carry their index, so
+// those after a hole must be placed; and a hole may hide a truncate, so those before it may be
+// dead.
+type survey struct {
+	*region
+	options *Options
+	before  []*segment // of the log, before the region
+	end     juno.Pos   // where the region must end; zero if that is not known
+
+	// The segment that is read.
+	file    int32
+	b       []byte
+	seed    seed
+	summary *summary // nil if it is lost; it may cover only the beginning of the last segment
+	runs    []run    // of the summary, that have not begun yet
+	known   map[int64]checkpoint
+
+	placed bool // the last slot is the entry before the next item
+	timed  bool // its term and time are known
+	// blind says that a hole since the last placed item may hide a truncate, though not to below
+	// committed.
+	blind     bool
+	committed juno.Index
+	passed    int64 // bytes since the last placed item
+	counted   bool  // those are plain holes, with so many entries
+	entries   juno.Index
+
+	reach  juno.Index // entries after it are in doubt, also in the segments before
+	holes  []recordHole
+	states []stateAt
+	err    error
+}
+
+// stateAt is a state record and where it stands.
+type stateAt struct {
+	juno.Record
+	extent
+}
+
+// slotsPerSegmentMax bounds what a wrong index can make a survey allocate.
+const slotsPerSegmentMax = SegmentBytesMax / 32
+
+// surveyRegion surveys segments[from:to]. The first has a known base.
+func surveyRegion(o *Options, segments []*segment, from, to int) (*survey, error) {
+	base := segments[from].header.base
+	s := &survey{
+		region:  &region{lo: base.Index, hi: base.Index, slots: []slot{{hash: base.Hash}}},
+		options: o, before: segments[:from], placed: true, reach: base.Index,
+	}
+	if to < len(segments) {
+		s.end = segments[to].header.base
+	}
+	for _, member := range segments[from:to] {
+		plain := *member
+		plain.region = nil
+		s.segments = append(s.segments, &plain)
+	}
+	for n, member := range s.segments {
+		if n > 0 && member.header.base.Hash != noHash {
+			s.resume(member.header.base)
+		}
+		s.file = int32(n)
+		if err := s.segment(member); err != nil {
+			return nil, err
+		}
+	}
+	if s.end.Hash != noHash {
+		s.resume(s.end)
+	}
+	s.findGaps(segments[to:])
+	s.b = nil
+	return s, s.err
+}
+
+// segment takes in one segment.
+func (s *survey) segment(member *segment) (err error) {
+	if s.b, err = readRemains(s.options.FS, member.path); err != nil {
+		return err
+	}
+	s.seed, s.summary, s.runs, s.known = member.seed, member.summary, nil, nil
+	end := max(int64(len(s.b)), segmentHeaderBytes)
+	var index *segmentIndex
+	if s.summary != nil {
+		end, s.runs = s.summary.indexOffset, s.summary.runs
+		index = s.readFooter(member)
+	}
+	if member.reach > 0 {
+		end = member.reach
+	}
+	items := []item{{offset: segmentHeaderBytes, end: end}}
+	if !member.seedless && len(s.b) > 0 {
+		items = scan(s.b, s.seed, end)
+		if h, err := parseSegmentHeader(s.b); err != nil || h != member.header {
+			s.cause(0, "the header is damaged")
+		}
+	}
+	if s.summary == nil && member.reach == 0 && (len(items) == 0 || items[len(items)-1].mark != 0) {
+		items = append(items, item{offset: end, end: end}) // the file was cut between two items
+	}
+	for len(items) > 0 {
+		n := 1
+		if items[0].mark == 0 {
+			s.hole(items[0], index)
+		} else {
+			for n < len(items) && items[n].mark != 0 {
+				n++
+			}
+			s.section(items[:n])
+		}
+		items = items[n:]
+	}
+	s.follow(end)
+	return nil
+}
+
+// readFooter checks the footer of a segment whose summary is known, and returns its index if that
+// is intact.
+func (s *survey) readFooter(member *segment) *segmentIndex {
+	from, to := s.summary.indexOffset, member.summaryOffset
+	if to == 0 {
+		return nil // it was never sealed
+	}
+	size := int64(len(s.b))
+	if _, err := parseSummary(s.b[min(to, size):], s.seed, to); err != nil && size > from {
+		s.cause(min(to, size), "the summary is damaged")
+	}
+	x, err := parseIndex(s.b[min(from, size):min(to, size)], s.seed, s.summary)
+	if err != nil {
+		if size >= from {
+			s.cause(from, "the index is damaged")
+		}
+		return nil
+	}
+	s.known = map[int64]checkpoint{}
+	for _, r := range x.runs() {
+		for _, c := range r.checkpoints {
+			s.known[c.offset] = c
+		}
+	}
+	return x
+}
+
+// cause notes damage in the segment that is read. Entries that are found lost are put down to it.
+func (s *survey) cause(offset int64, reason string) int32 {
+	d := Damage{File: s.segments[s.file].path, Offset: offset, Reason: reason}
+	s.causes = append(s.causes, d)
+	return int32(len(s.causes) - 1)
+}
+
+// lastCause returns the newest cause.
+func (s *survey) lastCause() int32 {
+	if len(s.causes) == 0 {
+		s.cause(0, "the segment does not end where the next one begins")
+	}
+	return int32(len(s.causes) - 1)
+}
+
+// hole passes bytes that cannot be read.
+func (s *survey) hole(h item, index *segmentIndex) {
+	s.follow(h.offset)
+	size := int64(len(s.b))
+	footer := s.summary == nil && h.offset < size && s.b[h.offset] == markIndex && h.end == size &&
+		s.b[h.offset-1] == markBatchEnd
+	offset, reason := h.offset, fmt.Sprintf("%d bytes fail their checksums", h.end-h.offset)
+	switch {
+	case size == 0:
+		offset, reason = 0, "the file is missing or empty"
+	case s.segments[s.file].seedless:
+		offset, reason = 0, "the file is not recognized as this segment"
+	case footer:
+		reason = "index or summary is damaged"
+	case h.end > size || h.offset == size:
+		reason = fmt.Sprintf("the file ends early, at byte %d", size)
+	}
+	cause := s.cause(offset, reason)
+	if s.placed {
+		s.passed, s.counted, s.entries = 0, true, 0
+	}
+	s.placed, s.timed = false, false
+	s.passed += h.end - h.offset
+	s.counted = s.counted && h.plain
+	if h.oneEntry {
+		s.entries++
+	}
+	if h.plain {
+		return
+	}
+	covered := s.summary != nil && h.end <= s.summary.indexOffset
+	if !covered {
+		s.follow(h.end)
+		s.turnBlind()
+	}
+	if !footer {
+		s.noteHole(h, cause, covered, index)
+	}
+}
+
+// turnBlind notes that a truncate may be lost here. None goes below a proof, or below what the
+// caller holds.
+func (s *survey) turnBlind() {
+	s.placed = false
+	if s.blind {
+		return
+	}
+	s.blind = true
+	s.committed, _ = newestNote(s.before, juno.RecordProof)
+	if proofs := s.notes[juno.RecordProof-juno.RecordHistoryMin]; len(proofs) > 0 {
+		s.committed = proofs[len(proofs)-1].index
+	}
+	if held := s.options.Held; s.holds(held) {
+		s.committed = max(s.committed, held.Index)
+	}
+}
+
+func (s *survey) holds(p juno.Pos) bool {
+	return p.Hash != noHash && s.lo <= p.Index && p.Index <= s.hi && s.slot(p.Index).hash == p.Hash
+}
+
+// follow does what the summary says has happened up to an offset.
+func (s *survey) follow(offset int64) {
+	placed := s.placed
+	for ; len(s.runs) > 0 && s.runs[0].start <= offset; s.runs = s.runs[1:] {
+		r := &s.runs[0]
+		s.resume(juno.Pos{Index: r.first - 1, Hash: s.known[r.start].before})
+		s.placed, s.counted = placed || r.start == offset, false
+	}
+	if s.summary != nil && offset >= s.summary.indexOffset {
+		s.resume(s.summary.tip)
+		s.placed, s.counted = placed || offset == s.summary.indexOffset, false
+		s.summary = nil
+	}
+}
+
+// resume goes on at a position, whose hash may be unknown: entries after it are dead, and those
+// that are missing before it are lost.
+func (s *survey) resume(at juno.Pos) {
+	if s.blind && !s.holds(at) {
+		s.reach = min(s.reach, s.committed)
+		s.doubt(s.committed)
+	}
+	s.blind, s.placed = false, true
+	switch {
+	case at.Index < s.lo:
+		s.lo, s.slots = at.Index, []slot{{}}
+	case at.Index-s.lo > juno.Index(len(s.segments))*slotsPerSegmentMax:
+		s.err = errTooLong(s.segments[s.file].path, at.Index-s.lo)
+		return
+	case at.Index <= s.hi:
+		s.slots = s.slots[:at.Index-s.lo+1]
+	default:
+		lost := slot{cause: s.lastCause(), extent: extent{file: s.file}}
+		s.slots = append(s.slots, slices.Repeat([]slot{lost}, int(at.Index-s.hi))...)
+	}
+	s.hi = at.Index
+	s.anchor(at.Hash)
+}
+
+// anchor notes the chain hash that the segment states for the last slot.
+func (s *survey) anchor(hash juno.Hash) {
+	if hash == noHash {
+		return
+	}
+	if have := s.slot(s.hi).hash; have != noHash && have != hash {
+		s.cause(0, fmt.Sprintf("its entries do not lead to the chain hash at entry %d", s.hi))
+		s.doubt(s.lo)
+	}
+	s.slot(s.hi).hash = hash
+}
+
+// doubt takes back what is known of the entries after an index.
+func (s *survey) doubt(after juno.Index) {
+	for i := max(after, s.lo) + 1; i <= s.hi; i++ {
+		at := s.slot(i)
+		at.hash = noHash
+		if at.state == slotReadable {
+			at.state, at.cause = slotDoubted, s.lastCause()
+		}
+	}
+}
+
+// section takes in intact items without a hole between them.
+func (s *survey) section(items []item) {
+	s.follow(items[0].offset)
+	if !s.placed {
+		n := 0
+		for n < len(items) && items[n].mark != typeTruncate {
+			n++
+		}
+		if at, ok := s.place(items[:n]); ok {
+			s.resume(at)
+		}
+	}
+	for _, it := range items {
+		s.follow(it.offset)
+		if err := s.take(it); err != nil {
+			s.hole(item{offset: it.offset, end: it.end}, nil)
+		}
+	}
+}
+
+// take takes in an intact item. Its error is for one that the writer cannot have written.
+func (s *survey) take(it item) error {
+	at := extent{offset: it.offset, bytes: int32(it.end - it.offset), file: s.file}
+	if !s.placed {
+		s.passed += int64(at.bytes)
+	}
+	switch {
+	case it.mark == markTrailer && s.placed:
+		s.anchor(s.trailer(it))
+	case it.mark == typeTruncate:
+		d := juno.NewDecoder(s.body(it))
+		to := d.Pos()
+		if err := d.Done(); err != nil {
+			return err
+		}
+		s.resume(to)
+	case isNote(it.mark):
+		return s.takeNote(it, at)
+	case isEntry(it.mark) && s.placed:
+		return s.takeEntry(it, at)
+	case isEntry(it.mark):
+		s.entries++
+	}
+	return nil
+}
+
+func (s *survey) trailer(it item) juno.Hash { return juno.Hash(s.b[it.offset+1:]) }
+
+func (s *survey) body(it item) []byte {
+	_, head := uvarint(s.b[it.offset+1:])
+	return s.b[it.offset+1+int64(head) : it.end-checksumBytes]
+}
+
+func (s *survey) takeNote(it item, at extent) error {
+	r, err := parseNote(juno.RecordKind(it.mark), s.body(it))
+	if err != nil {
+		return err
+	}
+	if !r.Kind.History() {
+		s.states = slices.DeleteFunc(s.states, func(old stateAt) bool { return old.Kind == r.Kind })
+		r.Bytes = slices.Clone(r.Bytes)
+		s.states = append(s.states, stateAt{r, at})
+		return nil
+	}
+	notes := &s.notes[r.Kind-juno.RecordHistoryMin]
+	if n := len(*notes); n > 0 && (*notes)[n-1].index > r.Index {
+		return errors.New("record out of order")
+	}
+	*notes = append(*notes, note{at, r.Index})
+	return nil
+}
+
+func (s *survey) takeEntry(it item, at extent) error {
+	s.anchor(s.known[it.offset].before)
+	before := s.slot(s.hi)
+	e := juno.Entry{Index: s.hi + 1}
+	if s.timed {
+		e.Term, e.Time = before.term, before.time
+	}
+	if err := parseEntryRecord(&e, it.mark, s.body(it)); err != nil {
+		return err
+	}
+	s.timed = s.timed || it.mark&^typeEntryMask == typeLong
+	next := slot{extent: at, term: e.Term, time: e.Time, state: slotReadable}
+	if !s.timed {
+		next.state, next.cause = slotRelative, s.lastCause()
+	} else if before.hash != noHash {
+		next.hash = e.ChainHash(before.hash)
+	}
+	s.slots, s.hi = append(s.slots, next), e.Index
+	return nil
+}

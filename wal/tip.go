@@ -1,0 +1,164 @@
+package wal
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"io/fs"
+	"path/filepath"
+	"strings"
+
+	"juno"
+	"juno/vfs"
+)
+
+const (
+	tipName        = "TIP"
+	tipMagic       = "JUNOTIP\x01"
+	tipFrameBytes  = len(tipMagic) + 4
+	bootIDPath     = "/proc/sys/kernel/random/boot_id"
+	bootIDBytesMax = 256
+	tailLostName   = "TAIL_LOST"
+)
+
+// tipCopy is what the file TIP holds: a second copy of all that only the last segment knows. Synced
+// bytes never change, so a copy that is out of date is still true of the segment's beginning.
+type tipCopy struct {
+	closed  bool   // the log was closed, and not opened for writing since
+	boot    string // Options.Boot of the writer
+	start   juno.Pos
+	header  segmentHeader
+	states  []juno.Record
+	summary *summary // its indexOffset is where the synced batches end
+}
+
+func appendTipCopy(b []byte, t *tipCopy) []byte {
+	b = append(append(b, tipMagic...), 0, 0, 0, 0, 0)
+	if t.closed {
+		b[tipFrameBytes] = 1
+	}
+	b = appendSegmentHeader(b, &t.header)
+	b = juno.AppendPos(juno.AppendBytes(b, []byte(t.boot)), t.start)
+	b = juno.AppendUvarint(b, uint64(len(t.states)))
+	for _, r := range t.states {
+		b = juno.AppendBytes(juno.AppendUvarint(append(b, byte(r.Kind)), uint64(r.Index)), r.Bytes)
+	}
+	b = appendSummaryBody(b, t.summary)
+	binary.BigEndian.PutUint32(b[len(tipMagic):], uint32(len(b)))
+	return juno.AppendU32(b, crc32.Checksum(b, castagnoli))
+}
+
+// parseTipCopy returns nil for bytes that are torn or damaged. Those after the checksum are left
+// from a longer copy.
+func parseTipCopy(b []byte) *tipCopy {
+	const fixed = tipFrameBytes + 1 + segmentHeaderBytes
+	if len(b) < fixed || !bytes.HasPrefix(b, []byte(tipMagic)) {
+		return nil
+	}
+	n := int(binary.BigEndian.Uint32(b[len(tipMagic):]))
+	if n < fixed || n > len(b)-checksumBytes ||
+		crc32.Checksum(b[:n], castagnoli) != binary.BigEndian.Uint32(b[n:]) {
+		return nil
+	}
+	header, err := parseSegmentHeader(b[tipFrameBytes+1:])
+	t := &tipCopy{closed: b[tipFrameBytes] == 1, header: header}
+	d := juno.NewDecoder(b[fixed:n])
+	t.boot, t.start = string(d.Bytes(bootIDBytesMax)), d.Pos()
+	for range d.Count(stateKinds) {
+		r := juno.Record{Kind: juno.RecordKind(d.U8()), Index: juno.Index(d.Uvarint())}
+		r.Bytes = d.Bytes(RecordBytesMax)
+		if !r.Kind.Valid() || r.Kind.History() {
+			return nil
+		}
+		t.states = append(t.states, r)
+	}
+	t.summary = parseSummaryBody(d, segmentFileBytesMax)
+	if err != nil || d.Done() != nil {
+		return nil
+	}
+	return t
+}
+
+// readTipCopy returns nil if there is no intact copy.
+func readTipCopy(o *Options) (*tipCopy, error) {
+	b, err := readRemains(o.FS, filepath.Join(o.Dir, tipName))
+	return parseTipCopy(b), err
+}
+
+// fresh reports whether nothing can have been synced after the copy was written.
+func (t *tipCopy) fresh(o *Options, m *marker) bool {
+	behind := m.segment > t.header.number ||
+		m.segment == t.header.number && m.offset > t.summary.indexOffset
+	return !behind && (t.closed || t.boot != "" && t.boot == o.Boot)
+}
+
+// bootID returns what tells this run of the operating system from others, "" if nothing does.
+func bootID(fsys vfs.FS) string {
+	if _, machine := fsys.(vfs.OS); !machine {
+		return ""
+	}
+	f, err := fsys.Open(bootIDPath)
+	if err != nil {
+		return ""
+	}
+	defer func() { _ = f.Close() }() // only read from
+	b := make([]byte, bootIDBytesMax)
+	n, _ := f.ReadAt(b, 0) // the file is shorter
+	return strings.TrimSpace(string(b[:n]))
+}
+
+// writeTip copies the tip and the state into TIP, without waiting. All that was appended is synced.
+func (l *Log) writeTip(closed bool) error {
+	if l.tipFile == nil {
+		return nil
+	}
+	v := l.view.Load()
+	h := v.last().header
+	l.tipBuf = appendTipCopy(l.tipBuf[:0], &tipCopy{
+		closed: closed, boot: l.options.Boot, start: v.segment(h.oldest).header.base, header: h,
+		states: v.stateRecords(), summary: v.index.summarize(v.end, v.tip),
+	})
+	l.tipSynced = false
+	_, err := l.tipFile.WriteAt(l.tipBuf, 0)
+	return err
+}
+
+// syncTip makes TIP durable.
+func (l *Log) syncTip() error {
+	if l.tipFile == nil || l.tipSynced {
+		return nil
+	}
+	l.tipSynced = true // an error is final, see ErrFailed
+	return vfs.SyncParked(l.tipFile)
+}
+
+// storeTip is writeTip and syncTip.
+func (l *Log) storeTip(closed bool) error {
+	if err := l.writeTip(closed); err != nil {
+		return err
+	}
+	return l.syncTip()
+}
+
+// openTip opens TIP, or creates it, and brings it up to date durably: a copy that says "closed"
+// must not outlive the next append.
+func (l *Log) openTip() error {
+	o := &l.options
+	if !o.Tolerant {
+		return nil
+	}
+	path := filepath.Join(o.Dir, tipName)
+	f, err := o.FS.OpenReadWrite(path)
+	if errors.Is(err, fs.ErrNotExist) {
+		f, err = o.FS.Create(path)
+	}
+	if err != nil {
+		return err
+	}
+	l.tipFile = f
+	if err := l.storeTip(false); err != nil {
+		return err
+	}
+	return o.FS.SyncDir(o.Dir)
+}
