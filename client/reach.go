@@ -55,7 +55,8 @@ func (e *ReachError) Error() string {
 	case e.MembersChanged:
 		lines = append(lines, fmt.Sprintf("the nodes seem to have other keys than in epoch %d, "+
 			"the newest that is known here: copy the file epochs of any node's directory into "+
-			"the client's", e.Members.Epoch))
+			"the client's, or if the ledger was recovered, run juno recover adopt with its new "+
+			"genesis", e.Members.Epoch))
 	case e.KeyRefused && e.KeyPending:
 		lines = append(lines, fmt.Sprintf("key %s is %v, and was being changed", e.Key,
 			ErrNotAdmitted))

@@ -146,8 +146,9 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		}
 	}
 	if f.at.Ledger != "" && f.reading.ledger != f.at.Ledger {
-		return nil, "", permanentError{fmt.Errorf("%w: %s is of ledger %s, want %s", ErrOther,
-			redact.URL(f.Source.URL), juno.Clean(f.reading.ledger), f.at.Ledger)}
+		if err := f.carryOver(); err != nil {
+			return nil, "", err
+		}
 	}
 	if err := f.checkJournal(); err != nil {
 		return nil, "", err
@@ -174,6 +175,30 @@ func (f *feed) gather(ctx context.Context) (m *Message, hash string, err error) 
 		m.Lines, m.Last, hash = append(m.Lines, e.line...), e.Index, e.Hash
 	}
 	return m, hash, nil
+}
+
+// carryOver moves the cursor to the source's ledger, if that continues the cursor's entry. A
+// recovered ledger has another identity, and the same chain up to the head of its recovery.
+func (f *feed) carryOver() (err error) {
+	ledger := juno.Clean(f.reading.ledger)
+	if f.at.Hash != "" && f.reading.head >= f.at.Next {
+		if f.ahead, err = f.reading.next(); err != nil {
+			return err
+		}
+	}
+	if e := f.ahead; e == nil || e.Index != f.at.Next || e.PrevHash != f.at.Hash {
+		return permanentError{fmt.Errorf("%w: %s is of ledger %s, want %s or a ledger that "+
+			"continues its entry %d", ErrOther, redact.URL(f.Source.URL), ledger, f.at.Ledger,
+			f.at.Next-1)}
+	}
+	f.Warn(fmt.Sprintf("ledger %s continues ledger %s: the feed goes on with entry %d", ledger,
+		f.at.Ledger, f.at.Next))
+	if f.at.Until > 0 {
+		f.Warn(fmt.Sprintf("entries %d to %d of ledger %s were sent and not confirmed: the "+
+			"recovery may have replaced them", f.at.Next, f.at.Until-1, f.at.Ledger))
+	}
+	f.at.Ledger, f.at.Until = f.reading.ledger, 0
+	return nil
 }
 
 // checkJournal handles a gateway of an earlier release, which ignores the parameter journal. A new

@@ -24,6 +24,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"juno"
+	"juno/vfs"
 )
 
 // patience bounds what these tests wait for.
@@ -42,6 +43,7 @@ type books struct {
 	mu     sync.Mutex
 	hashes []string // hashes[i] is that of entry i
 	grown  chan struct{}
+	ledger string
 	old    atomic.Bool // the gateway ignores the parameter journal
 }
 
@@ -49,7 +51,7 @@ func newBooks(t *testing.T) *books {
 	t.Helper()
 	b := &books{
 		t: t, cursor: filepath.Join(t.TempDir(), "cursor"), hashes: []string{"genesis"},
-		grown: make(chan struct{}),
+		grown: make(chan struct{}), ledger: "aaaa",
 	}
 	b.gateway = httptest.NewServer(b)
 	t.Cleanup(func() { b.gateway.CloseClientConnections(); b.gateway.Close() })
@@ -72,8 +74,8 @@ func (b *books) grow(n int) {
 func (b *books) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	b.mu.Lock()
 	head := len(b.hashes) - 1
+	w.Header().Set("Juno-Ledger", b.ledger)
 	b.mu.Unlock()
-	w.Header().Set("Juno-Ledger", "aaaa")
 	w.Header().Set("Juno-Head", fmt.Sprintf("%d/abcd", head))
 	from, err := strconv.Atoi(r.URL.Query().Get("from"))
 	if err != nil || r.URL.Path != "/v1/entries" {
@@ -430,6 +432,37 @@ func TestOtherLog(t *testing.T) {
 		}
 		if err := Run(t.Context(), b.options(to)); err == nil {
 			t.Errorf("cursor %q was taken", text)
+		}
+	}
+}
+
+// A cursor goes on in a recovered ledger only if that has kept the cursor's entry.
+func TestRecoveredLedger(t *testing.T) {
+	for _, c := range []struct {
+		head, after int // of the recovery, and the entries after it
+		want        error
+	}{{5, 1, nil}, {7, 3, nil}, {4, 1, ErrOther}, {4, 9, ErrOther}, {1, 1, ErrOther}} {
+		b := newBooks(t)
+		b.grow(5)
+		h := &hook{t: t}
+		to, _ := h.open()
+		b.run(to)
+		b.grow(2)
+		b.mu.Lock()
+		b.ledger, b.hashes = "bbbb", append(b.hashes[:c.head+1:c.head+1], "recovery")
+		b.mu.Unlock()
+		b.grow(c.after - 1)
+		got := &received{}
+		if err := Run(t.Context(), b.options(got)); !errors.Is(err, c.want) {
+			t.Errorf("recovery after entry %d: %v, want %v", c.head, err, c.want)
+		}
+		want := cursor{Ledger: "aaaa", Next: 6}
+		if c.want == nil {
+			want = cursor{Ledger: "bbbb", Next: juno.Index(c.head + c.after + 1)}
+		}
+		at, err := readCursor(vfs.OS{}, b.cursor, 0)
+		if err != nil || at.Ledger != want.Ledger || at.Next != want.Next {
+			t.Errorf("recovery after entry %d: cursor %+v, %v, want %+v", c.head, at, err, want)
 		}
 	}
 }

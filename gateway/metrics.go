@@ -247,7 +247,7 @@ func (c *nodeCollector) Collect(to chan<- prometheus.Metric) {
 	if r.Witnesses > 0 {
 		figures = append(figures, witnessGauges...)
 	}
-	if r.Archived > 0 {
+	if r.Archived > 0 || r.ArchivedAgeMillis > 0 {
 		figures = append(figures, archiveGauges...)
 	}
 	for _, g := range figures {

@@ -43,7 +43,8 @@ var witnessGauges = []gauge{
 	},
 }
 
-// archiveGauges exist for a node whose directory has been archived.
+// archiveGauges exist for a node whose directory has been archived, or whose
+// predecessor has.
 var archiveGauges = []gauge{
 	{
 		"juno_archive_age_seconds", "Age of the newest successful round of juno archive.",

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -16,6 +17,7 @@ import (
 	"juno/datadir"
 	"juno/embedded"
 	"juno/internal/cli"
+	"juno/internal/recovery"
 	"juno/objects"
 	"juno/shell"
 	"juno/snapshot"
@@ -72,13 +74,16 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 		}
 		defer func() { err = errors.Join(err, ledger.Close()) }()
 		dir := ledger.Directory()
+		if err := refuseRetired(dir); err != nil {
+			return err
+		}
 		o.Ledger, o.ID = ledger, dir.Genesis.ID()
 		settings, err := dir.Settings(os.LookupEnv)
 		if err != nil {
 			return err
 		}
 		shown, record := juno.Index(0), archiveRounds(c, dir.Path)
-		refresh := func() error { return refreshReader(c, ledger) }
+		refresh := func() error { return cmp.Or(refuseRetired(dir), refreshReader(c, ledger)) }
 		return repeat(ctx, c, *follow, *every, refresh, func(ctx context.Context) error {
 			bar := shell.NewProgressBar(c.Err, "archiving")
 			o.Progress = bar.Report
@@ -99,6 +104,16 @@ func setupArchive(set *flag.FlagSet) cli.Action {
 			return errors.Join(err, noted)
 		})
 	}
+}
+
+// refuseRetired fails for a node whose ledger was recovered. Its rounds would succeed for ever,
+// while the entries of the successor are in no archive.
+func refuseRetired(dir *datadir.Directory) error {
+	if _, err := os.Stat(filepath.Join(dir.Path, recovery.SupersededName)); err != nil {
+		return nil
+	}
+	return fmt.Errorf("%s is retired, because its ledger was recovered: archive a node of the "+
+		"recovered ledger", dir.Path)
 }
 
 // noteArchived reads back what was archived, and notes in the directory of a node how much of it

@@ -2,9 +2,11 @@ package main
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"juno"
+	"juno/datadir"
 	"juno/internal/cli"
 	"juno/internal/health"
 	"juno/vfs"
@@ -23,5 +25,14 @@ func archiveRounds(c cli.Console, dir string) func(last juno.Index, err error) {
 			warned = true
 			fmt.Fprintf(c.Err, "warning: monitoring will not see this archive's age: %v\n", err)
 		}
+	}
+}
+
+// inheritArchiveRound gives a node of a recovered ledger the archive metrics if its source shows
+// that the predecessor was archived, so that an archiver that nobody restarts raises the alert.
+func inheritArchiveRound(c cli.Console, dir *datadir.Directory, source string) {
+	if strings.Contains(source, "://") || isArchive(source) ||
+		health.Archive.Last(vfs.OS{}, source).Time != 0 {
+		archiveRounds(c, dir.Path)(0, nil)
 	}
 }

@@ -27,6 +27,11 @@ func TestHelm(t *testing.T) {
 	helm("lint", "--strict")
 	nodes := 0
 	for object := range strings.SplitSeq(helm("template", "--is-upgrade", "town"), "\n---\n") {
+		const readiness = "readinessProbe:\n            httpGet: { path: "
+		if strings.Contains(object, "\nkind: Deployment\n") &&
+			!strings.Contains(object, readiness+"/livez,") {
+			t.Errorf("a halt takes the gateway out of its Service:\n%s", object)
+		}
 		if !strings.Contains(object, "\nkind: StatefulSet\n") {
 			continue
 		}
@@ -34,6 +39,7 @@ func TestHelm(t *testing.T) {
 		for _, want := range []string{
 			"\n  updateStrategy: { type: OnDelete }\n",
 			"\n        fsGroupChangePolicy: OnRootMismatch\n",
+			readiness + "/readyz,",
 		} {
 			if !strings.Contains(object, want) {
 				t.Errorf("no %q in\n%s", want, object)

@@ -258,6 +258,7 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err := successor.Seed(ctx, dir, from); err != nil {
 		return err
 	}
+	inheritArchiveRound(c, dir, words[1])
 	r := successor.Ends(dir.Genesis, dir.Genesis.Predecessor().ID())
 	if from.Held > r.Change.Head.Index {
 		if err := printLost(ctx, c, r, from); err != nil {

@@ -25,6 +25,7 @@ automountServiceAccountToken: false
 terminationGracePeriodSeconds: 90
 {{- end }}
 
+{{/* The argument is the path of the readiness probe. */}}
 {{- define "juno.probes" -}}
 # A node that was away for long executes what it missed before it answers.
 startupProbe:
@@ -36,6 +37,6 @@ livenessProbe:
   timeoutSeconds: 5
   failureThreshold: 6
 readinessProbe:
-  httpGet: { path: /readyz, port: http }
+  httpGet: { path: {{ . }}, port: http }
   timeoutSeconds: 5
 {{- end }}

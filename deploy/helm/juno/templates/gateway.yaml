@@ -40,7 +40,8 @@ spec:
           args: [gateway, --connect=., "--listen=0.0.0.0:7180", --tokens=/tokens/tokens]
           ports:
             - { name: http, containerPort: 7180 }
-          {{- include "juno.probes" . | nindent 10 }}
+          # /readyz fails while writes cannot commit, and the only gateway still answers reads.
+          {{- include "juno.probes" "/livez" | nindent 10 }}
           volumeMounts:
             - { name: clients, mountPath: /var/lib/juno }
             - { name: tokens, mountPath: /tokens, readOnly: true }

@@ -63,7 +63,7 @@ spec:
           ports:
             - { name: juno, containerPort: 7101 }
             - { name: http, containerPort: 7180 }
-          {{- include "juno.probes" $root | nindent 10 }}
+          {{- include "juno.probes" "/readyz" | nindent 10 }}
           resources: {{- toYaml $root.Values.resources | nindent 12 }}
           volumeMounts:
             - { name: data, mountPath: /var/lib/juno }
