@@ -3,11 +3,11 @@ package archive
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"juno"
+	"juno/internal/partname"
 	"juno/objects"
 )
 
@@ -19,31 +19,14 @@ type Part struct {
 	State    bool
 }
 
-// stateSuffix ends the name of a part with a state.
-const stateSuffix = ".state"
-
 func newPart(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
-	suffix := ""
-	if state {
-		suffix = stateSuffix
-	}
-	name := fmt.Sprintf("%s/%012d-%012d%s.juno", ledger, from, to-1, suffix)
-	return Part{Name: name, From: from, To: to, State: state}
+	return Part(partname.New(ledger, from, to, state))
 }
 
 // parsePart reads the name of a part; false: it is another file.
-func parsePart(name string) (ledger juno.ClusterID, p Part, ok bool) {
-	directory, file, _ := strings.Cut(name, "/")
-	ledger, err := juno.ParseHash(directory)
-	if err != nil {
-		return ledger, p, false
-	}
-	var last juno.Index
-	if _, err := fmt.Sscanf(file, "%d-%d.", &p.From, &last); err != nil {
-		return ledger, p, false
-	}
-	p = newPart(ledger, p.From, last+1, strings.HasSuffix(file, stateSuffix+".juno"))
-	return ledger, p, p.Name == name && p.From > 0 && p.From < p.To && (p.From == 1 || !p.State)
+func parsePart(name string) (juno.ClusterID, Part, bool) {
+	ledger, p, ok := partname.Parse(name)
+	return ledger, Part(p), ok
 }
 
 // Ledgers returns the ledgers that a place has parts of.

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 
 	"juno"
+	"juno/internal/partname"
 	"juno/snapshot"
 )
 
@@ -18,7 +19,7 @@ const (
 	partBytesCut = 1 << 30
 	// partBytesMax is the longest part that is written or read. Only a part that cannot be cut,
 	// such as a state alone, exceeds partBytesCut; a multipart upload carries it.
-	partBytesMax = 128 << 30
+	partBytesMax = partname.BytesMax
 )
 
 // errLong is a part with more bytes than it may have.

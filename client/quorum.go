@@ -11,6 +11,7 @@ import (
 
 	"juno"
 	"juno/cluster/rpc"
+	"juno/internal/query"
 	"juno/internal/sql/restate"
 )
 
@@ -354,13 +355,19 @@ func readingsOf(nodes []juno.NodeID, all []said) (readings []juno.Reading) {
 // node has an answer of its own (juno.ErrLocal), or that an entry is missing (juno.ErrMissing).
 // Then nobody else is waited for: a node that is down would never answer.
 func refusedBy(m *members, all []said) error {
-	var refused, local, missing int
+	var refused, local, missing, unavailable int
 	var older error // a refusal of the settings goes first: the statement is then worded anew
 	for i := range all {
 		count, err := &refused, all[i].err
 		switch {
 		case restate.Refuser(err) != restate.Current:
 			older = err
+		case query.Unavailable(err): // others may have that history, while enough are left
+			unavailable++
+			if unavailable > len(m.config.Voters)-m.CorrectMin() {
+				return err
+			}
+			continue
 		case isQueryError(err):
 		case errors.Is(err, juno.ErrLocal):
 			count = &local

@@ -87,7 +87,9 @@ func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]by
 	for place := 0; ; place++ {
 		select {
 		case r := <-k.in:
-			if e, failed := r.(*rpc.Error); failed {
+			if e, failed := r.(*rpc.Error); failed && e.Code == rpc.CodeQuery {
+				return nil, fmt.Errorf("%s: %w", l.node.ID, refusedReceipt{e})
+			} else if failed {
 				return nil, fmt.Errorf("%s: %w", l.node.ID, e)
 			}
 			chunk, ok := r.(*rpc.Chunk)
@@ -128,3 +130,12 @@ func (c *Client) checkReceipt(l *link, index juno.Index, text []byte) error {
 	}
 	return nil
 }
+
+// refusedReceipt is a node's error that is also a *juno.QueryError, as that of an embedded ledger.
+type refusedReceipt struct{ from *rpc.Error }
+
+// Error implements error.
+func (e refusedReceipt) Error() string { return e.from.Error() }
+
+// Unwrap serves errors.As.
+func (e refusedReceipt) Unwrap() []error { return []error{e.from, e.from.AsQuery()} }

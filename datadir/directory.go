@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"juno"
+	"juno/internal/interim"
 	"juno/vfs"
 )
 
@@ -17,7 +18,6 @@ const (
 	settingsName  = "juno.conf"
 	keysName      = "keys"
 	logName       = "log"
-	stateName     = "state"
 	snapshotsName = "snapshots"
 	nodeFileName  = "node"
 	epochsName    = "epochs"
@@ -136,8 +136,9 @@ func (d *Directory) Lock() (io.Closer, error) { return d.fsys.Lock(d.Path) }
 // LogPath returns the folder of the write-ahead log.
 func (d *Directory) LogPath() string { return filepath.Join(d.Path, logName) }
 
-// StatePath returns the folder of the computed state.
-func (d *Directory) StatePath() string { return filepath.Join(d.Path, stateName) }
+// StatePath returns the folder of the computed state. It is another one while a node rebuilds its
+// history from an archive.
+func (d *Directory) StatePath() string { return interim.StatePath(d.fsys, d.Path) }
 
 // SnapshotsPath returns the folder of the snapshots.
 func (d *Directory) SnapshotsPath() string { return filepath.Join(d.Path, snapshotsName) }

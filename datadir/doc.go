@@ -17,6 +17,8 @@
 //	log/          the write-ahead log: the truth (package wal)
 //	state/        what is computed from the log; rebuilt if deleted (package db)
 //	state.old/    the last state/ that was replaced while the log was shortened
+//	rebuilding    exists while state/ is rebuilt from an archive; state.interim/ serves meanwhile
+//	anchors       hashes of archived entries; cache/ has some of those entries
 //	snapshots/    signed copies of the state at some index (package snapshot)
 //	node          which member of its cluster the node is, if it is one of several
 //	epochs        proofs of all changes of the membership, if there were any

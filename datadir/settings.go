@@ -30,7 +30,7 @@ type Settings struct {
 	// CacheBytes is the memory for accounts that were read lately. Unless it is set, it is a
 	// share of MemoryBytes.
 	CacheBytes int64
-	// LogKept says which entries the node keeps. Others it cannot prove, nor show to a query.
+	// LogKept says which entries the node keeps. Others it can only read from Archive.
 	LogKept LogKept
 	// Addresses go before those that the membership gives the nodes: the way back where so many
 	// have changed that the nodes cannot agree on the new ones.
@@ -43,6 +43,11 @@ type Settings struct {
 	Witnesses []Witness
 	// MemoryBytes bounds the memory of the node; 0 stands for the limit of the process.
 	MemoryBytes int64
+	// Archive is the directory or s3://BUCKET/PREFIX from which the node reads the entries that its
+	// log does not have; empty for none. A relative directory is below the node's.
+	Archive string
+	// ArchiveCacheBytes is the disk space for entries that were read from Archive.
+	ArchiveCacheBytes int64
 }
 
 // Witness is somebody who watches that the ledger has one history, and where he is asked.
@@ -74,6 +79,9 @@ const (
 	queryRowsMax     = 1_000_000_000
 )
 
+// The cache of the archive holds at least a few of its chunks.
+const archiveCacheBytesMin, archiveCacheBytesMax = 16 << 20, 1 << 40
+
 // DefaultSettings is what a file without a line means.
 func DefaultSettings() Settings {
 	return Settings{
@@ -84,6 +92,8 @@ func DefaultSettings() Settings {
 		LogKept:       KeepAll,
 		Transport:     juno.TransportZeroMQ,
 		Engine:        OwnEngine,
+
+		ArchiveCacheBytes: 1 << 30,
 	}
 }
 
@@ -109,9 +119,14 @@ const settingsText = `# Settings of this Juno node: lines "name = value".
 # cache_bytes = 201326592
 
 # all: keep the whole log. certified: drop what lies before the last but one snapshot that a quorum
-# has signed. What is dropped cannot be audited here any more. archived: drop of that only what juno
-# archive has found in an archive.
+# has signed. archived: drop of that only what juno archive has found in an archive.
 # log_kept = all
+
+# Where the node reads the entries that its log does not have: a directory or s3://BUCKET/PREFIX.
+# archive =
+
+# Disk space for entries that were read from there, in bytes.
+# archive_cache_bytes = 1073741824
 
 # Where nodes are reached, if not where the membership says: node1=HOST:PORT, node2=HOST:PORT
 # addresses =
@@ -170,6 +185,9 @@ func (d *Directory) Settings(lookup func(string) (string, bool)) (Settings, erro
 			}
 		}
 	}
+	if s.Archive != "" && !strings.Contains(s.Archive, "://") && !filepath.IsAbs(s.Archive) {
+		s.Archive = filepath.Join(d.Path, s.Archive)
+	}
 	shares, err := budget.Divide(s.MemoryBytes, s.CacheBytes)
 	s.CacheBytes = shares.Cache
 	return s, err
@@ -186,6 +204,8 @@ var settingNames = []string{
 	"engine",
 	"witnesses",
 	"memory_bytes",
+	"archive",
+	"archive_cache_bytes",
 }
 
 func (s *Settings) set(name, value string) (err error) {
@@ -210,6 +230,16 @@ func (s *Settings) set(name, value string) (err error) {
 		if !slices.Contains([]LogKept{KeepAll, KeepUncertified, KeepUnarchived}, s.LogKept) {
 			err = errors.New("want all, certified or archived")
 		}
+	case "archive":
+		s.Archive = value
+		scheme, rest, found := strings.Cut(value, "://")
+		bucket, _, _ := strings.Cut(rest, "/")
+		if found && (scheme != "s3" || bucket == "" || strings.ContainsAny(bucket, "@:")) {
+			// The value may have a password.
+			return errors.New("archive: want a directory or s3://BUCKET/PREFIX")
+		}
+	case "archive_cache_bytes":
+		s.ArchiveCacheBytes, err = byteCount(value, archiveCacheBytesMin, archiveCacheBytesMax)
 	case "addresses":
 		s.Addresses, err = parseAddresses(value)
 	case "transport":

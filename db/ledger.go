@@ -16,6 +16,7 @@ import (
 	"juno/db/sql"
 	"juno/db/state"
 	"juno/internal/budget"
+	sqlquery "juno/internal/query"
 	"juno/internal/scope"
 )
 
@@ -269,10 +270,11 @@ func (l *Ledger) Close() error {
 	return l.closeErr
 }
 
-// closeDamaged closes the store if damaged records have stopped the ledger. Badger itself is sound
-// then, and the directory must be free to be rebuilt.
+// closeDamaged closes the store if damaged records have stopped the ledger, or a read of the log's
+// archive. Badger itself is sound then, and the directory must be free to be opened or rebuilt.
 func (l *Ledger) closeDamaged() {
-	if errors.Is(l.store.Err(), ErrDamaged) {
+	unread := sqlquery.Unavailable(l.Err()) || errors.Is(l.Err(), context.Canceled)
+	if err := l.store.Err(); errors.Is(err, ErrDamaged) || err == nil && unread {
 		l.store.StopVerifying() // the projector may wait for a compaction that is held back
 		<-l.projector.done
 		l.projector.savers.Wait()

@@ -12,6 +12,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/internal/views"
 	"juno/db/state"
+	"juno/internal/optional"
 )
 
 // Open opens the ledger in a directory, at its newest sync point; the caller brings it forward
@@ -116,7 +117,7 @@ func createFrom(s *store.Store, o Options) (*Ledger, error) {
 func begin(
 	s *store.Store, o Options, held *store.Identity, point *store.Point, replayed juno.Index,
 ) (*Ledger, error) {
-	if err := checkAgainst(s, o.Log, point); err != nil {
+	if err := checkAgainst(s, o.Log, point, held.Base.Index); err != nil {
 		return nil, err
 	}
 	l := newLedger(s, o, held)
@@ -161,9 +162,11 @@ func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 		stopped: make(chan struct{}), prefetcher: newPrefetcher(),
 	}
 	l.projector = newProjector(l)
+	archived, ok := o.Log.(optional.ArchivedLog)
 	l.views = views.New(s, l.times, held, views.Options{
 		Genesis: o.Genesis, Log: o.Log, Leaderless: o.Leaderless, Source: l,
-		Await: l.projector.await, Tables: views.Tables{
+		Archived: ok && archived.Archived(),
+		Await:    l.projector.await, Tables: views.Tables{
 			Nodes: o.Tables.Nodes, Snapshots: o.Tables.Snapshots, Evidence: o.Tables.Evidence,
 			Denied: o.Tables.Denied,
 		},
@@ -173,9 +176,11 @@ func newLedger(s *store.Store, o Options, held *store.Identity) *Ledger {
 
 // checkAgainst compares the store with the log: the state at the sync point must be one that the
 // log led to and can lead on from, and so must everything that a crash left above it.
-func checkAgainst(s *store.Store, log Log, p *store.Point) error {
+func checkAgainst(s *store.Store, log Log, p *store.Point, base juno.Index) error {
 	start, last := log.Start().Index, log.LastIndex()
-	if p.Pos.Index < start {
+	// The entries of a block that is not full are read again (LogBehind).
+	next := p.Pos.Index + 1
+	if max(next-next%store.TimeBlock, base+1) <= start {
 		return fmt.Errorf("%w: state at %d, the first entry that is held is %d", ErrBehind,
 			p.Pos.Index, start+1)
 	}

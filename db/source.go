@@ -6,6 +6,7 @@ import (
 
 	"juno"
 	"juno/db/sql"
+	"juno/internal/optional"
 	"juno/internal/scope"
 )
 
@@ -32,6 +33,14 @@ func (l *Ledger) HeadAt(at juno.Index) (juno.Head, error) {
 		return juno.Head{}, fmt.Errorf("db: head at %d: %w", at, err)
 	}
 	return juno.Head{Pos: pos, Time: e.Time}, nil
+}
+
+var _ optional.BatchSource = (*Ledger)(nil)
+
+// BatchEnd returns the last entry of the atomic batch that an applied entry is inside of, or else
+// that entry. Unlike HeadAt it does not read the log.
+func (l *Ledger) BatchEnd(at juno.Index) (juno.Index, error) {
+	return l.whole(context.Background(), at)
 }
 
 // Held returns the indexes [lo, hi) whose state can be read.

@@ -40,12 +40,21 @@ func (w *town) change(
 	possess func(*juno.ConfigChange) error,
 ) {
 	w.t.Helper()
+	w.changeAs(w.admins(), through, draft, possess)
+}
+
+// changeAs is change with the keys of the administrators.
+func (w *town) changeAs(
+	admins []juno.PrivateKey, through juno.NodeID, draft func(*juno.EpochConfig) error,
+	possess func(*juno.ConfigChange) error,
+) {
+	w.t.Helper()
 	l := w.nodes[through-1]
 	c, err := l.Draft(draft)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	for _, key := range w.admins() {
+	for _, key := range admins {
 		c.Approve(key, l.cluster)
 	}
 	if possess != nil {

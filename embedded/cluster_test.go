@@ -30,6 +30,7 @@ type town struct {
 	drops   bool        // logs drop what is certified
 	spoiled juno.NodeID // who claims wrong states
 	client  []*Client
+	tune    func(*Options) // may be nil
 }
 
 // newTown makes and opens a cluster of n voters. Every node has a client of its own.
@@ -89,6 +90,9 @@ func (w *town) openWithout(id juno.NodeID) {
 	if w.drops {
 		o.SegmentBytes = 16 << 10
 		o.Lookup = func(name string) (string, bool) { return "certified", name == "JUNO_LOG_KEPT" }
+	}
+	if w.tune != nil {
+		w.tune(&o)
 	}
 	l, err := Open(w.places[id-1].Path, o)
 	if err != nil {

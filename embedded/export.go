@@ -61,11 +61,10 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 	c := snapshot.Cargo{
 		Genesis: l.dir.Genesis, Epochs: epochs, After: after, Fenced: l.log.wal().Fenced(),
 	}
-	records := after + 1
-	if start := l.log.wal().Start().Index; after < start {
-		if after > 0 {
-			return fmt.Errorf("export: entries %d to %d are not held here any more", after+1, start)
-		}
+	h, records := l.history(ctx), after+1
+	if start := h.Start().Index; after > 0 && after+1 < h.first() {
+		return fmt.Errorf("export: entries %d to %d are not held here any more", after+1, start)
+	} else if after == 0 && start > 0 {
 		if c.Snapshot, err = l.provenSnapshot(ctx); err != nil {
 			return err
 		}
@@ -74,9 +73,9 @@ func (l *Ledger) ExportPart(ctx context.Context, w io.Writer, after, to juno.Ind
 			return fmt.Errorf("export: the state at %d is newer than entry %d: try again", after,
 				to)
 		}
-		records = after // they prove that entry
+		h, records = h.local(), after // they prove that entry
 	}
-	c.Entries, c.Records = l.log.wal().Entries(after+1, to+1), l.proofs(records, to+1)
+	c.Entries, c.Records = h.Entries(after+1, to+1), h.proofs(records, to+1)
 	return snapshot.Export(ctx, w, c)
 }
 
@@ -107,9 +106,9 @@ func (l *Ledger) export(
 	if err := scope.Refuse(ctx, "an export"); err != nil {
 		return ExportInfo{}, err
 	}
-	if whole && l.log.wal().Start().Index > 0 {
-		return info, fmt.Errorf("export: entries before %d are not held here",
-			l.log.wal().Start().Index+1)
+	h := l.history(ctx)
+	if whole && h.first() > 1 {
+		return info, fmt.Errorf("export: entries before %d are not held here", h.first())
 	}
 	var s *snapshot.Snapshot
 	if !whole {
@@ -119,7 +118,7 @@ func (l *Ledger) export(
 	}
 	if s != nil {
 		defer func() { err = errors.Join(err, s.Close()) }()
-		info.State = s.Manifest.Pos.Index
+		h, info.State = h.local(), s.Manifest.Pos.Index
 	}
 	certified, err := l.Certified(ctx)
 	if err != nil {
@@ -135,7 +134,7 @@ func (l *Ledger) export(
 	}
 	cargo := snapshot.Cargo{
 		Genesis: l.dir.Genesis, Epochs: epochs, Snapshot: s, Fenced: l.log.wal().Fenced(),
-		Entries: l.log.wal().Entries(info.From, info.To), Records: l.proofs(info.State, info.To),
+		Entries: h.Entries(info.From, info.To), Records: h.proofs(info.State, info.To),
 	}
 	info.Bytes, err = write(cargo)
 	return info, err
@@ -201,11 +200,17 @@ func (l *Ledger) provenSnapshot(ctx context.Context) (*snapshot.Snapshot, error)
 }
 
 // proofs yields the records of [from, to) that prove entries, in the order of their indexes.
-func (l *Ledger) proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {
+func (h history) proofs(from, to juno.Index) iter.Seq2[juno.Record, error] {
+	return mergeRecords(h.Records(juno.RecordProof, from, to),
+		h.Records(juno.RecordEpoch, from, to))
+}
+
+// mergeRecords yields certificates and ends of epochs in the order of their indexes.
+func mergeRecords(proofs, epochs iter.Seq2[juno.Record, error]) iter.Seq2[juno.Record, error] {
 	return func(yield func(juno.Record, error) bool) {
-		proof, stop := iter.Pull2(l.log.wal().Records(juno.RecordProof, from, to))
+		proof, stop := iter.Pull2(proofs)
 		defer stop()
-		epoch, stop := iter.Pull2(l.log.wal().Records(juno.RecordEpoch, from, to))
+		epoch, stop := iter.Pull2(epochs)
 		defer stop()
 		p, errP, moreP := proof()
 		e, errE, moreE := epoch()

@@ -20,6 +20,7 @@ import (
 	"juno/db/state"
 	"juno/internal/budget"
 	"juno/internal/logswap"
+	"juno/internal/tier"
 	"juno/verify"
 	"juno/vfs"
 	"juno/wal"
@@ -76,6 +77,7 @@ type Ledger struct {
 	fsys         vfs.FS
 	lock         io.Closer
 	log          *clusterLog
+	archive      *tier.Tier // nil without the setting
 	witnessed    *witness.Ledger
 	// view is the computed state and what asks it. One that was fetched from others replaces it.
 	view atomic.Pointer[view]
@@ -109,6 +111,8 @@ type Ledger struct {
 	quitting  sync.WaitGroup   // what is written down in a quarantine
 	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
+	backfill  backfill
+	retired   retired
 	denials   denials
 	closeOnce sync.Once
 	closeErr  error
@@ -156,6 +160,9 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if l.readOnly {
 		err := l.readFinal(o.Progress)
 		l.ready = err == nil
+		if l.ready {
+			l.beginBackfill(o.Progress)
+		}
 		return l, err
 	}
 	if err := l.log.wal().Mend(); err != nil {
@@ -177,6 +184,7 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	l.snapshots.start()
 	l.stopWatch = l.watchLog()
 	l.entered()
+	l.beginBackfill(o.Progress)
 	return l, nil
 }
 
@@ -276,7 +284,9 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 		log: log, options: o, dir: l.dir, kept: l.settings.LogKept,
 		fatal: l.fatal, warn: l.warn,
 	}
-	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster, l.log)
+	l.witnessed = witness.NewLedger(l.fsys, l.dir.WitnessesPath(), l.cluster,
+		witnessedHistory{l})
+	l.openArchive()
 }
 
 // startNode replays the log through the validator and starts the consensus on it.
@@ -416,8 +426,8 @@ func (l *Ledger) Directory() *datadir.Directory { return l.dir }
 // Head returns the newest executed entry.
 func (l *Ledger) Head() juno.Head { return l.db().Head() }
 
-// FirstEntry returns the first entry whose history is held: 1, or the one after the snapshot that
-// the directory began with.
+// FirstEntry returns the first entry whose history can be queried: 1, or the one after the snapshot
+// that the directory began with, unless the archive of the settings has provided the earlier ones.
 func (l *Ledger) FirstEntry() juno.Index { return l.db().FirstEntry() }
 
 // Close ends the ledger: what is in the log is executed and everything is made durable.
@@ -432,6 +442,9 @@ func (l *Ledger) Close() error {
 			failure = l.node.Stop()
 		}
 		l.quitting.Wait()
+		l.backfill.control.Lock()
+		l.backfill.stop()
+		l.backfill.control.Unlock()
 		l.closeErr = errors.Join(failure, l.release())
 	})
 	return l.closeErr
@@ -440,6 +453,10 @@ func (l *Ledger) Close() error {
 // release closes what is open, in the reverse order.
 func (l *Ledger) release() error {
 	var errs []error
+	if l.archive != nil {
+		l.archive.Close() // first, so that no reader waits for it
+	}
+	l.retired.finish()
 	if v := l.view.Load(); v != nil {
 		errs = append(errs, v.engine.Close(), v.state.Close())
 	}
@@ -461,4 +478,6 @@ func (l *Ledger) release() error {
 }
 
 // Position returns the place of an entry in this ledger's history: its index and chain hash.
-func (l *Ledger) Position(index juno.Index) (juno.Pos, error) { return l.log.wal().Pos(index) }
+func (l *Ledger) Position(index juno.Index) (juno.Pos, error) {
+	return l.history(context.Background()).Pos(index)
+}

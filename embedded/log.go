@@ -9,6 +9,7 @@ import (
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/tier"
 	"juno/wal"
 )
 
@@ -21,6 +22,7 @@ type clusterLog struct {
 	options wal.Options
 	dir     *datadir.Directory
 	kept    datadir.LogKept
+	archive *tier.Tier // nil without the setting
 	// certified is the newest checkpoint that makes the entries before it needless. The goroutine
 	// that writes has it.
 	certified juno.Index

@@ -64,6 +64,7 @@ func (l *clusterLog) drop() error {
 			return err
 		}
 	}
+	l.anchor(index)
 	if err := l.wal().Drop(index + 1 - db.LogBehind); err != nil {
 		return err
 	}

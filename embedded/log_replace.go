@@ -15,6 +15,9 @@ func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	if err := l.mayReplace(); err != nil {
 		return err
 	}
+	if proof, found := l.newestHistory(juno.RecordProof); found {
+		l.anchor(proof.Index)
+	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	carried, err := carriedRecords(l.log)

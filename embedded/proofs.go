@@ -2,39 +2,31 @@ package embedded
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"juno"
 	"juno/cluster/consensus"
 	"juno/datadir"
-	"juno/wal"
 )
 
 // Proof returns a detached commit certificate of an entry at index or after it, the nearest that
 // the node holds, or nil. One that was not worth writing yet is written now.
 func (l *Ledger) Proof(ctx context.Context, index juno.Index) (*juno.QuorumCertificate, error) {
-	c, err := l.proofFrom(index)
+	h := l.history(ctx)
+	c, err := h.proofFrom(index)
 	if c != nil || err != nil || l.node == nil {
 		return c, err
 	}
 	if err := l.node.Flush(ctx); err != nil {
 		return nil, err
 	}
-	return l.proofFrom(index)
+	return h.proofFrom(index)
 }
 
 // proofFrom returns the first certificate in the log for an entry or a later one; nil if there is
 // none.
 func (l *Ledger) proofFrom(index juno.Index) (*juno.QuorumCertificate, error) {
-	r, err := l.log.wal().Find(juno.RecordProof, index)
-	if errors.Is(err, wal.ErrNoRecord) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	return juno.ParseProof(r.Bytes)
+	return l.history(context.Background()).local().proofFrom(index)
 }
 
 // Certified returns the newest entry that a certificate in the log covers, so that Receipt proves

@@ -64,13 +64,17 @@ func (l *Ledger) soleSigner() (key juno.PrivateKey, epoch uint32, err error) {
 
 // addPosition adds the header that proves the time and the epoch of the receipt's entry.
 func (l *Ledger) addPosition(r *juno.QueryReceipt) error {
-	var hasPrev, held bool
-	r.Prev, hasPrev = l.log.HashAt(r.Index - 1)
-	if r.Header, held = l.log.HeaderAt(r.Index); !held || !hasPrev {
+	log := &headers{history: l.queryHistory()}
+	r.Prev, _ = log.HashAt(r.Index - 1)
+	r.Header, _ = log.HeaderAt(r.Index)
+	if r.Index < log.first() {
 		return notHeld{&juno.QueryError{
 			Message: fmt.Sprintf("a receipt needs entry %d, which is not held here", r.Index),
 			Hint:    fmt.Sprintf("ask at an entry after %d", l.Dropped()), Offset: -1,
 		}}
+	}
+	if log.err != nil {
+		return log.err
 	}
 	var err error
 	if r.Witnessed, err = l.witnessed.Proof(r.Index); err != nil {

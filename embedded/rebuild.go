@@ -19,7 +19,7 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	shortened := l.Dropped() > 0
 	if l.reader != nil {
 		cause = fmt.Errorf("%s cannot be used", l.dir.StatePath())
-	} else if shortened {
+	} else if shortened && (l.archive == nil || o.Dir != l.interimPath()) {
 		if errors.Is(cause, fs.ErrPermission) {
 			return nil, fmt.Errorf("%w; give this user access to that file: the log begins at "+
 				"entry %d, so a rebuild would lose the history before it", cause, l.Dropped()+1)
@@ -32,7 +32,7 @@ func (l *Ledger) rebuildState(o db.Options, cause error) (*db.Ledger, error) {
 	}
 	l.warn(fmt.Sprintf("%v; computing the state again from the log", cause))
 	opened, err := db.Rebuild(o)
-	if err == nil && shortened {
+	if err == nil && shortened && l.archive == nil {
 		l.warn(fmt.Sprintf("the log was shortened, so history now begins at index %d: earlier "+
 			"states, and the entries up to it, can no longer be queried", opened.FirstEntry()-1))
 	}

@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -30,11 +31,15 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if err := reading.CheckEntry(ctx, l.Query, index); err != nil {
 		return nil, err
 	}
-	e, err := l.log.wal().Entry(index)
-	if first := l.log.wal().FirstIndex(); err != nil && 0 < index && index < first {
-		return nil, notHeld{&juno.QueryError{Offset: -1, Message: fmt.Sprintf(
-			"receipt of entry %d: entries 1 to %d are not held here", index, first-1)}}
+	h := l.history(ctx)
+	h.patience = archivePatience
+	if 0 < index && index < h.first() {
+		return nil, lacking(fmt.Sprintf("receipt of entry %d: ", index), h.first()-1)
 	}
+	if err := l.rebuilding(index); err != nil && index > 0 {
+		return nil, err
+	}
+	e, err := h.Entry(index)
 	if err != nil {
 		return nil, fmt.Errorf("receipt of entry %d: %w", index, err)
 	}
@@ -43,16 +48,12 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 			return nil, err
 		}
 	}
-	proof, err := l.log.wal().Find(juno.RecordProof, index)
-	if errors.Is(err, wal.ErrNoRecord) {
+	c, err := h.proofFrom(index)
+	if err != nil {
+		return nil, err
+	}
+	if c == nil {
 		return nil, fmt.Errorf("receipt of entry %d: %w", index, ErrNotFinal)
-	}
-	if err != nil {
-		return nil, err
-	}
-	c, err := juno.ParseProof(proof.Bytes)
-	if err != nil {
-		return nil, err
 	}
 	signer, err := l.signerOf(ctx, &e)
 	if err != nil {
@@ -69,9 +70,10 @@ func (l *Ledger) Receipt(ctx context.Context, index juno.Index) (*juno.Receipt, 
 	if !answered || !l.signs() {
 		epochs = epochs[:min(len(epochs), int(c.Term.Epoch()))]
 	}
-	r, err := juno.NewReceipt(l.dir.Genesis, epochs, l.log, e, c, signer.Public)
+	log := &headers{history: h}
+	r, err := juno.NewReceipt(l.dir.Genesis, epochs, log, e, c, signer.Public)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(log.err, err)
 	}
 	if r.Witnessed, err = l.witnessed.Proof(index); err != nil {
 		l.warn(fmt.Sprintf("receipt of entry %d, without what witnesses have seen: %v", index, err))
@@ -170,7 +172,7 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 	if int(l.Membership().Epoch) != len(r.Epochs) || !votes {
 		return nil // the last epoch that the receipt proves knows no key of this node
 	}
-	pos, err := l.log.wal().Pos(r.Entry.Index)
+	pos, err := l.queryHistory().Pos(r.Entry.Index)
 	if err != nil {
 		return err
 	}
@@ -186,12 +188,9 @@ func (l *Ledger) addAnswer(r *juno.Receipt, client string, request juno.RequestI
 // addBatch looks for the head of the batch that a command stands in: it is as far before it as the
 // command's request number is beyond the first one.
 func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
-	from := juno.Index(1)
-	if r.Entry.Index > juno.AtomicCommandsMax {
-		from = r.Entry.Index - juno.AtomicCommandsMax
-	}
-	log := l.log.wal()
-	for e, err := range log.EntriesBackward(max(from, log.FirstIndex()), r.Entry.Index) {
+	h := l.queryHistory()
+	from := max(h.first(), r.Entry.Index-min(r.Entry.Index, juno.AtomicCommandsMax))
+	for e, err := range h.backward(from, r.Entry.Index) {
 		if err != nil {
 			return err
 		}
@@ -204,7 +203,7 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		}
 		var payloads [][]byte
 		first := e.Index + 1
-		for command, err := range l.log.wal().Entries(first, first+juno.Index(head.Count)) {
+		for command, err := range h.Entries(first, first+juno.Index(head.Count)) {
 			if err != nil {
 				return err
 			}
@@ -212,9 +211,8 @@ func (l *Ledger) addBatch(r *juno.Receipt, c *juno.Command) error {
 		}
 		return r.AddBatch(head, payloads)
 	}
-	return notHeld{&juno.QueryError{Offset: -1, Message: fmt.Sprintf(
-		"receipt of entry %d: the head of its batch, request %d of %s, is not held",
-		r.Entry.Index, c.Request, c.Key)}}
+	return lacking(fmt.Sprintf("receipt of entry %d: the head of its batch, request %d of %s, is "+
+		"not held: ", r.Entry.Index, c.Request, c.Key), h.first()-1)
 }
 
 // notHeld is the error for entries before the snapshot that the log begins with. As for a query

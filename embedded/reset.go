@@ -8,6 +8,7 @@ import (
 
 	"juno"
 	"juno/datadir"
+	"juno/internal/interim"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -36,6 +37,7 @@ func Reset(path string) error {
 	defer lock.Close()
 	for _, name := range []string{
 		filepath.Join(path, heldName), dir.SnapshotsPath(), dir.StatePath(), dir.LogPath(),
+		filepath.Join(path, interim.WholeName), filepath.Join(path, interim.MarkerName),
 	} {
 		if err := os.RemoveAll(name); err != nil {
 			return fmt.Errorf("reset %s: %w", path, err)

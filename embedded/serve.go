@@ -99,7 +99,7 @@ func (l *Ledger) Request(ctx context.Context, key juno.KeyID, request juno.Reque
 	if err != nil || !found {
 		return e, r, false, err
 	}
-	if e, err = l.log.Entry(index); err != nil {
+	if e, err = l.history(ctx).Entry(index); err != nil {
 		return e, r, false, err
 	}
 	r, err = l.db().Result(index)

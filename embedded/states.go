@@ -29,11 +29,9 @@ var _ cluster.States = (*states)(nil)
 // a snapshot while the ledger goes on.
 func (s *states) Checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
 	l := (*Ledger)(s)
-	value, err := l.db().State().Get(state.ProgressKey())
-	if err != nil {
-		return juno.Hash{}, false, err
-	}
-	progress, err := state.ParseProgress(value)
+	l.backfill.executing.Lock()
+	defer l.backfill.executing.Unlock()
+	progress, err := progressOf(l.db())
 	if err != nil || progress.BatchLeft > 0 {
 		return juno.Hash{}, false, err
 	}
@@ -45,6 +43,7 @@ func (s *states) Checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
 		return juno.Hash{}, false, fmt.Errorf("checkpoint at %s: the state is at %s", pos,
 			point.Pos)
 	}
+	l.backfill.noteCheckpoint(pos.Index)
 	l.snapshots.due(point)
 	if l.spoil != nil {
 		l.spoil(&point.StateHash)
@@ -63,7 +62,9 @@ func (s *states) Elements(index juno.Index) (iter.Seq2[cluster.Element, error], 
 		return nil, fmt.Errorf("no state at index %d: those at %d to %d are held", index, lo, hi-1)
 	}
 	return func(yield func(cluster.Element, error) bool) {
-		for e, err := range l.db().Elements(index) {
+		store, release := l.borrow()
+		defer release()
+		for e, err := range store.Elements(index) {
 			if !yield(cluster.Element(e), err) {
 				return
 			}
@@ -224,13 +225,26 @@ func (s *states) Install(juno.Pos) error {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+	l.backfill.control.Lock()
+	defer l.backfill.control.Unlock()
+	l.backfill.stop()
+	l.retired.finish()
 	old := l.view.Load()
 	if err := errors.Join(old.engine.Close(), old.state.Close()); err != nil {
 		return err
+	}
+	if l.archive != nil { // the history that the node has stays, and the backfill continues it
+		if err := l.markInterim(); err != nil {
+			return err
+		}
 	}
 	opened, err := db.Rebuild(l.dbOptions())
 	if err != nil {
 		return err
 	}
-	return l.show(opened)
+	if err := l.show(opened); err != nil {
+		return err
+	}
+	l.startBackfill()
+	return nil
 }

@@ -5,8 +5,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"iter"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"juno"
@@ -16,46 +16,30 @@ import (
 	"juno/db"
 	"juno/db/sql"
 	"juno/db/state"
+	"juno/internal/budget"
 	"juno/internal/optional"
-	"juno/wal"
 )
-
-// stateLog is the write-ahead log as the computed state sees it.
-type stateLog struct {
-	*wal.Log
-	epochs func() ([]juno.EpochChange, error)
-}
-
-var _ db.Log = stateLog{}
-
-// Epochs implements db.Log.
-func (l stateLog) Epochs() ([]juno.EpochChange, error) { return l.epochs() }
-
-// Certificates implements db.Log.
-func (l stateLog) Certificates(from, to juno.Index) iter.Seq2[*juno.QuorumCertificate, error] {
-	return func(yield func(*juno.QuorumCertificate, error) bool) {
-		for r, err := range l.Records(juno.RecordProof, from, to) {
-			if err != nil {
-				yield(nil, err)
-				return
-			}
-			c, err := juno.ParseProof(r.Bytes)
-			if !yield(c, err) || err != nil {
-				return
-			}
-		}
-	}
-}
 
 // view is the computed state, and the engine that asks it.
 type view struct {
 	state  *db.Ledger
 	engine *sql.Engine
+	// readers counts those who have borrowed the state.
+	readers atomic.Int32
 }
 
 func (l *Ledger) dbOptions() db.Options {
+	o := l.optionsOfWhole()
+	o.Dir = l.statePath()
+	if l.archive != nil && o.Dir == l.interimPath() {
+		o.CacheBytes = max(o.CacheBytes/2, budget.CacheBytesMin) // the backfill has a state, too
+	}
+	return o
+}
+
+func (l *Ledger) optionsOfWhole() db.Options {
 	return db.Options{
-		Dir: l.statePath(), Genesis: l.dir.Genesis, Log: stateLog{l.log.wal(), l.log.epochs},
+		Dir: l.wholePath(), Genesis: l.dir.Genesis, Log: l.queryHistory(),
 		Base: l.oldestBase, CacheBytes: int(l.settings.CacheBytes), FreeBytes: l.fsys.FreeBytes,
 		Migrating: l.migrationProgress(), Warn: l.warn,
 		Leaderless: l.settings.Engine != datadir.OwnEngine,
@@ -91,10 +75,23 @@ func (l *Ledger) migrationProgress() juno.Progress {
 // and an operator must know.
 func (l *Ledger) openState() error {
 	l.temporary = newTemporaryFiles(l.fsys, l.temporaryPath())
-	o := l.dbOptions()
-	opened, err := db.Open(o)
+	tiered := l.archive != nil && l.dir.StatePath() == l.wholePath()
+	if tiered && l.reader != nil && l.Dropped() > 0 {
+		opened, err := l.openCopy()
+		if err == nil {
+			return l.show(opened)
+		}
+		l.noteBackfill(err)
+	}
+	opened, err := db.Open(l.dbOptions())
+	if tiered && l.reader == nil && errors.Is(err, db.ErrBehind) {
+		opened, err = l.openBehind()
+	}
 	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) {
-		opened, err = l.rebuildState(o, err)
+		opened, err = l.rebuildState(l.dbOptions(), err)
+	}
+	if err == nil {
+		opened, err = l.setAside(opened)
 	}
 	if err != nil {
 		return l.explainState(err)
@@ -104,19 +101,35 @@ func (l *Ledger) openState() error {
 
 // show makes a computed state the one that is asked.
 func (l *Ledger) show(opened *db.Ledger) error {
-	engine, err := sql.New(opened, sql.Options{
-		RowsMax: l.settings.QueryRowsMax,
-		Timeout: l.settings.QueryTime,
-		Settle:  l.awaitTimePassed,
-		Disk:    l.temporary,
-
-		MemoryBytesMax: l.shares.Queries,
-	})
+	v, err := l.newView(opened)
 	if err != nil {
 		return errors.Join(err, opened.Close())
 	}
-	l.view.Store(&view{opened, engine})
+	l.view.Store(v)
 	return nil
+}
+
+func (l *Ledger) newView(opened *db.Ledger) (v *view, err error) {
+	v = &view{state: opened}
+	var source sql.Source = opened
+	if l.isInterim(opened) {
+		source = interimSource{opened, &l.backfill}
+	}
+	v.engine, err = sql.New(source, sql.Options{
+		RowsMax: l.settings.QueryRowsMax,
+		Timeout: l.settings.QueryTime,
+		Disk:    l.temporary,
+		Settle: func(ctx context.Context, t juno.Millis) error {
+			err := l.awaitTimePassed(ctx, t)
+			if err == nil && l.view.Load() != v { // it lacks the entries that were waited for
+				return fmt.Errorf("%w: the state was replaced during the statement", juno.ErrBusy)
+			}
+			return err
+		},
+
+		MemoryBytesMax: l.shares.Queries,
+	})
+	return v, err
 }
 
 // machine is the ledger as its node sees it where execution is concerned.
@@ -130,10 +143,16 @@ var (
 )
 
 // Apply implements cluster.Machine.
-func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) { return m.db().Apply(entries) }
+func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
+	m.backfill.executing.Lock()
+	defer m.backfill.executing.Unlock()
+	return m.db().Apply(entries)
+}
 
 // ApplySome, OverQuota and Lag let the node bound what one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
+	m.backfill.executing.Lock()
+	defer m.backfill.executing.Unlock()
 	return m.db().ApplySome(entries)
 }
 

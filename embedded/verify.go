@@ -30,5 +30,7 @@ func (l *Ledger) Verify(
 	if progress != nil {
 		report = func(done, total juno.Index) { progress(int(done), int(total)) }
 	}
-	return l.db().Audit(ctx, sql.VerifyRequest{Kind: sql.VerifyAll, From: from, To: to}, report)
+	store, release := l.borrow()
+	defer release()
+	return store.Audit(ctx, sql.VerifyRequest{Kind: sql.VerifyAll, From: from, To: to}, report)
 }

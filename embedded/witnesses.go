@@ -13,10 +13,13 @@ import (
 	"juno/witness"
 )
 
+// witnessedHistory is the ledger as the tree of its witnesses sees it.
+type witnessedHistory struct{ ledger *Ledger }
+
 // Hashes implements witness.History.
-func (l *clusterLog) Hashes(lo, hi juno.Index) iter.Seq2[juno.Hash, error] {
+func (l witnessedHistory) Hashes(lo, hi juno.Index) iter.Seq2[juno.Hash, error] {
 	return func(yield func(juno.Hash, error) bool) {
-		for c, err := range l.wal().Chain(lo, hi) {
+		for c, err := range l.ledger.queryHistory().Chain(lo, hi) {
 			if !yield(c.Hash, err) {
 				return
 			}

@@ -54,7 +54,7 @@ func (g *Gateway) entries(w http.ResponseWriter, r *http.Request) error {
 		}
 	}
 	w.Header().Set("Content-Type", form)
-	return f.run()
+	return orGone(f.run())
 }
 
 // entry is GET /v1/entries/{index}.
@@ -70,7 +70,7 @@ func (g *Gateway) entry(w http.ResponseWriter, r *http.Request) error {
 	f.next = index
 	allowCache(w, r)
 	w.Header().Set("Content-Type", typeJSON)
-	return f.stretch(index + 1)
+	return orGone(f.stretch(index + 1))
 }
 
 // present returns the entry that a path names, if there is one already.

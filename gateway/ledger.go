@@ -70,7 +70,7 @@ func (g *Gateway) receipt(w http.ResponseWriter, r *http.Request) error {
 	}
 	document, err := g.ledger.Receipt(r.Context(), index)
 	if err != nil {
-		return err
+		return orGone(err)
 	}
 	w.Header().Set("Content-Type", typeJSON)
 	_, _ = w.Write(document)

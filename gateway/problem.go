@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"regexp"
 	"strconv"
 	"time"
 
 	"juno"
 	"juno/internal/caller"
+	"juno/internal/query"
 	"juno/internal/scope"
 )
 
@@ -122,6 +124,9 @@ func problemOf(err error) *problem {
 		if errors.Is(err, scope.ErrForbidden) {
 			p.Status = http.StatusForbidden
 		}
+		if query.Unavailable(q) {
+			p.Status, p.after = http.StatusServiceUnavailable, 5*time.Second
+		}
 		return p
 	case errors.As(err, &invalid):
 		p = bad(invalid.Message, "")
@@ -145,6 +150,22 @@ func problemOf(err error) *problem {
 		}
 	}
 	return &problem{Status: http.StatusInternalServerError, Title: err.Error()}
+}
+
+// dropped matches the errors about entries that a node does not hold. Nodes of earlier releases
+// send no SQLSTATE.
+var dropped = regexp.MustCompile(`entries 1 to \d+ are not held here|^there is no state at index`)
+
+// orGone makes the error of a request for entries 410 if no retry can bring them.
+func orGone(err error) error {
+	q, ok := errors.AsType[*juno.QueryError](err)
+	if !ok || query.Unavailable(q) || !dropped.MatchString(q.Message) {
+		return err
+	}
+	return &problem{
+		Status: http.StatusGone, Title: q.Message, Hint: query.ArchiveHint,
+		SQLState: query.StateNotHeld,
+	}
 }
 
 // clip shortens what a caller sent, to be quoted.

@@ -153,6 +153,32 @@ func TestRetryGeneratesNothingNew(t *testing.T) {
 	}
 }
 
+// While a node waits for its archive, reads of the history can be retried, and writes go on.
+func TestEntriesThatAreBeingRebuilt(t *testing.T) {
+	s := newSite(t, Options{Sign: forgetful{}})
+	s.keyed("old", payOne)
+	export, path := filepath.Join(t.TempDir(), "part.juno"), filepath.Join(t.TempDir(), "part")
+	_, err := s.ledger.Export(t.Context(), export, false)
+	must(t, err)
+	_, err = embedded.Import(t.Context(), export, path,
+		embedded.ImportOptions{Keys: s.ledger.Directory().Path})
+	must(t, err)
+	t.Setenv("JUNO_ARCHIVE", t.TempDir())
+	s.open(path)
+	s.newGateway()
+	for _, route := range []string{"/v1/entries?from=1", "/v1/entries/5", "/v1/entries/5/receipt"} {
+		s.expect("GET "+route, "", 503, "being rebuilt")
+	}
+	s.expect("POST /v1/query", `{"sql":"SELECT count(*) FROM journal"}`, 503, "being rebuilt")
+	for _, replayed := range []bool{false, true} {
+		a, swept := s.keyed("new", payOne), s.keyedSQL(200, "sweep", sweep, "alice")
+		if a.Index == 0 || a.Replayed != replayed || swept.Replayed != replayed {
+			t.Errorf("%+v, %+v, want replayed %t", a, swept, replayed)
+		}
+		s.newGateway()
+	}
+}
+
 func TestEntriesBeforeTheSnapshot(t *testing.T) {
 	s := newSite(t, Options{Sign: forgetful{}})
 	const tooMuch = "transfer(alice->bob, 500 USD)"
@@ -167,8 +193,9 @@ func TestEntriesBeforeTheSnapshot(t *testing.T) {
 	must(t, err)
 	s.open(path)
 	s.newGateway()
-	s.expect("GET /v1/entries/5", "", 400, "")
-	s.expect("GET /v1/entries/5/receipt", "", 400, "entries 1 to 8 are not held here")
+	s.expect("GET /v1/entries/5", "", 410, "the setting archive")
+	s.expect("GET /v1/entries?from=1", "", 410, "the setting archive")
+	s.expect("GET /v1/entries/5/receipt", "", 410, "entries 1 to 8 are not held here")
 	if a := s.keyed("k", tooMuch); !strings.HasSuffix(a.Message, "that holds that entry") {
 		t.Errorf("%+v", a)
 	}

@@ -3,13 +3,11 @@ package objects
 import (
 	"flag"
 	"fmt"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
 	"net/url"
 	"os"
-	"os/exec"
 	"testing"
 	"time"
 
@@ -29,48 +27,15 @@ func TestMain(m *testing.M) {
 	flag.Parse()
 	awstest.Isolate()
 	if *services {
-		stop, err := startMinIO()
+		address, stop, err := awstest.StartMinIO()
 		if err != nil {
 			fmt.Fprintln(os.Stderr, "MinIO (see .ci/setup services):", err)
 			os.Exit(1)
 		}
 		defer stop()
+		realServer = address
 	}
 	m.Run()
-}
-
-// startMinIO runs a server on loopback that contacts no other host.
-func startMinIO() (stop func(), err error) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return nil, err
-	}
-	realServer = &url.URL{Scheme: "http", Host: free.Addr().String()}
-	_ = free.Close()
-	dir, err := os.MkdirTemp("", "juno-minio-*")
-	if err != nil {
-		return nil, err
-	}
-	server := exec.Command("minio", "server", "--quiet", "--address", realServer.Host, dir+"/data")
-	server.Stderr = os.Stderr
-	server.Env = append(awstest.Environment(), "HOME="+dir, "PATH="+os.Getenv("PATH"),
-		"MINIO_ROOT_USER="+awstest.AccessKey, "MINIO_ROOT_PASSWORD="+awstest.SecretKey,
-		"MINIO_UPDATE=off", "MINIO_BROWSER=off", "MINIO_CALLHOME_ENABLE=off", "MINIO_CI_CD=on")
-	if err := server.Start(); err != nil {
-		_ = os.Remove(dir)
-		return nil, err
-	}
-	stop = func() { _, _, _ = server.Process.Kill(), server.Wait(), os.RemoveAll(dir) }
-	poll := time.Tick(20 * time.Millisecond)
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); <-poll {
-		if answer, err := http.Get(realServer.String() + "/minio/health/cluster"); err == nil {
-			if answer.Body.Close(); answer.StatusCode == http.StatusOK {
-				return stop, nil
-			}
-		}
-	}
-	stop()
-	return nil, fmt.Errorf("%s does not become ready", realServer)
 }
 
 // serve runs a handler on loopback until the test ends, and returns its URL.

@@ -13,6 +13,7 @@ import (
 	"juno"
 	"juno/internal/budget"
 	"juno/internal/heap"
+	"juno/internal/optional"
 	"juno/internal/query"
 	"juno/internal/scope"
 	"juno/internal/sql/resolve"
@@ -319,6 +320,7 @@ func (e *Engine) begin(
 		transit: b.transit,
 	}
 	r.low, _ = e.source.Held()
+	r.rebuilding, _ = e.source.(optional.RebuildingSource)
 	if err := r.settleAll(ctx, p.latestMoment(q.Args)); err != nil {
 		return nil, err
 	}
@@ -353,6 +355,7 @@ func (e *Engine) headOf(q *juno.Query) (juno.Head, error) {
 	}
 	r := run{source: e.source, head: head}
 	r.low, _ = e.source.Held()
+	r.rebuilding, _ = e.source.(optional.RebuildingSource)
 	if _, err := r.heldIndex(int64(q.At)); err != nil {
 		return head, err
 	}

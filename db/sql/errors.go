@@ -17,7 +17,6 @@ const (
 	stateResources  = "53000"
 	stateLimit      = "54000"
 	stateTooComplex = "54001"
-	stateNotHeld    = "55000"
 	stateTimeout    = "57014"
 	stateInternal   = "XX000"
 	stateCorrupt    = "XX001"

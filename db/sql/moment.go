@@ -67,6 +67,8 @@ func (r *run) indexAt(t juno.Millis) (juno.Index, error) {
 	switch {
 	case err != nil:
 		return 0, err
+	case at < r.low && r.rebuilding != nil:
+		return 0, r.lacks()
 	case at < r.low || at == 0:
 		return 0, refuse("", "there is no state at %s: %s, from %s on", t, r.held(), r.begins())
 	case at > r.head.Index:

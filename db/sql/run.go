@@ -2,9 +2,12 @@ package sql
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"strings"
 
 	"juno"
+	"juno/internal/optional"
 	"juno/internal/query"
 	"juno/internal/sql/pgcatalog"
 	"juno/internal/sql/types"
@@ -35,8 +38,10 @@ type run struct {
 	first   juno.Index  // first entry whose history is held
 	whole   bool        // an answer must not lack entries
 	lacking bool        // the answer lacks those before first
-	views   []*openView
-	shown   needs // by the columns that are read directly
+	// rebuilding is set if those entries are yet to come. Then no answer may lack them.
+	rebuilding optional.RebuildingSource
+	views      []*openView
+	shown      needs // by the columns that are read directly
 	allowance
 	columnUse
 	err    error
@@ -69,6 +74,10 @@ const viewsMax = 16
 
 // fail keeps the first error: SQLite only passes texts on, and callers want the value.
 func (r *run) fail(err error) {
+	q, refused := errors.AsType[*juno.QueryError](err)
+	if refused && r.rebuilding != nil && strings.HasPrefix(q.Message, query.ReportNeeds) {
+		err = r.lacks()
+	}
 	if r.err == nil {
 		r.err = err
 	}
@@ -84,14 +93,18 @@ func (r *run) held() string {
 
 // lacks is the error of a statement that needs entries that are not held.
 func (r *run) lacks() error {
-	return refuseAs(stateNotHeld,
-		fmt.Sprintf("log_index >= %d asks for those that are held", r.first),
+	if r.rebuilding != nil {
+		return r.rebuilding.Rebuilding()
+	}
+	return refuseAs(query.StateNotHeld,
+		fmt.Sprintf("log_index >= %d asks for those that are held; %s", r.first, query.ArchiveHint),
 		"entries 1 to %d are not held here", r.first-1)
 }
 
 // lack notes that the answer is without the entries that are not held, if it may be.
 func (r *run) lack() error {
-	if r.lacking = true; r.whole {
+	r.lacking = true
+	if r.whole || r.rebuilding != nil {
 		return r.lacks()
 	}
 	return nil
@@ -105,11 +118,16 @@ func (r *run) heldIndex(n int64) (juno.Index, error) {
 			"index %d is not committed yet: %s", n, r.held())
 	case n > int64(r.head.Index):
 		return 0, refuse("", "index %d does not exist yet: %s", n, r.held())
+	case n > 0 && n < int64(r.low) && r.rebuilding != nil:
+		return 0, r.lacks()
 	case n < int64(r.low):
 		return 0, refuse("", "there is no state at index %d: %s", n, r.held())
 	}
 	if n == int64(r.head.Index) {
 		return r.head.Index, nil
+	}
+	if s, ok := r.source.(optional.BatchSource); ok {
+		return s.BatchEnd(juno.Index(n))
 	}
 	head, err := r.source.HeadAt(juno.Index(n))
 	return head.Index, err

@@ -4,6 +4,7 @@ import (
 	"juno"
 	"juno/db/internal/books"
 	"juno/internal/journal"
+	"juno/internal/query"
 )
 
 // bookView is what a View of package db has for the accounting tables.
@@ -25,7 +26,7 @@ func booksOf(v View) (bookView, error) {
 	if b, ok := v.(bookView); ok {
 		return b, nil
 	}
-	return nil, refuseAs(stateNotHeld, "", "this source has no journal")
+	return nil, refuseAs(query.StateNotHeld, "", "this source has no journal")
 }
 
 func openJournal(v View, s *scan) (Cursor[books.Entry], error) {

@@ -335,7 +335,7 @@ func (r *run) stretch(from, to argument) (first, end juno.Index, err error) {
 		}
 	}
 	switch {
-	case first < r.first:
+	case first < r.first || !from.given && r.rebuilding != nil:
 		return 0, 0, r.lacks()
 	case end > limit || first > limit:
 		return 0, 0, refuse("the end is the index after the last entry",

@@ -57,3 +57,22 @@ type HeadCache interface {
 	// KnownHead returns the newest entry that is known without waiting.
 	KnownHead() juno.Head
 }
+
+// ArchivedLog is a db.Log that may also read the entries up to its Start.
+type ArchivedLog interface {
+	// Archived reports whether it does. Such a read can fail, and succeed later.
+	Archived() bool
+}
+
+// RebuildingSource is a sql.Source that is yet to get the history before its first entry.
+type RebuildingSource interface {
+	// Rebuilding returns the error of a statement that needs that history.
+	Rebuilding() error
+}
+
+// BatchSource is a sql.Source that knows its atomic batches without the entries, which its log may
+// have dropped.
+type BatchSource interface {
+	// BatchEnd returns the index of HeadAt.
+	BatchEnd(at juno.Index) (juno.Index, error)
+}

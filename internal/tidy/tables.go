@@ -49,7 +49,7 @@ var arrows = map[string]string{
 	"wal":      ". vfs",
 	"snapshot": ". internal/owner vfs",
 	"datadir": ". internal/budget internal/owner internal/redact internal/textfile " +
-		"internal/keyfile verify wal vfs",
+		"internal/keyfile internal/interim verify wal vfs",
 	"db/hopper":            ". db/hopper/hoplite internal/payment",
 	"db/hopper/hoplite":    ".",
 	"db/hopper/script":     ". db/hopper internal/iso4217",
@@ -95,7 +95,7 @@ var arrows = map[string]string{
 	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +
-		"internal/budget internal/heap internal/journal " +
+		"internal/budget internal/heap internal/journal internal/optional " +
 		"internal/query internal/sql/builtin internal/sql/emit internal/sql/parse " +
 		"internal/sql/pgcatalog internal/sql/resolve internal/sql/schema " +
 		"internal/sql/times internal/sql/tree internal/sql/types internal/sql/writes " +
@@ -109,7 +109,7 @@ var arrows = map[string]string{
 	"verify/files":       ". datadir db db/audit db/state vfs snapshot verify wal",
 	"db": ". db/audit db/internal/columns db/internal/compare db/internal/history " +
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
-		"internal/journal internal/scope verify vfs",
+		"internal/journal internal/optional internal/query internal/scope verify vfs",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +
 		"internal/inodes internal/journal internal/owner vfs",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
@@ -141,11 +141,14 @@ var arrows = map[string]string{
 		"internal/journal internal/submit internal/textfile internal/transaction " +
 		"internal/caller internal/query internal/typed internal/scope gateway/explorer " +
 		"internal/optional",
-	"gateway/explorer": ". internal/query internal/journal internal/scope internal/sql/times",
-	"feed":             ". internal/redact vfs",
-	"objects":          "internal/redact vfs",
-	"dataset":          ". internal/query objects verify internal/signing",
-	"archive":          ". objects snapshot",
+	"gateway/explorer":  ". internal/query internal/journal internal/scope internal/sql/times",
+	"feed":              ". internal/redact vfs",
+	"objects":           "internal/redact vfs",
+	"dataset":           ". internal/query objects verify internal/signing",
+	"archive":           ". internal/partname objects snapshot",
+	"internal/partname": ".",
+	"internal/interim":  "vfs",
+	"internal/tier":     ". internal/partname internal/query objects snapshot vfs",
 	"postgres": ". postgres/catalog postgres/dialect internal/syntax internal/textfile " +
 		"internal/caller internal/transaction internal/sql/builtin internal/sql/numbers " +
 		"internal/sql/schema internal/query internal/sql/times internal/sql/types " +
@@ -161,7 +164,7 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/pgserver internal/testenv", // for tests
 	"internal/pgserver":  "",
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
-		"internal/inodes " +
+		"internal/inodes internal/interim internal/query internal/tier " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional",
@@ -271,19 +274,20 @@ var testArrows = map[string]string{
 	// The nodes of a successor are tested with the real validator and the real choice of a head.
 	"cluster": "db/state internal/recovery",
 	// Every transport runs the same tests.
-	"cluster/tls": "cluster/wire/wiretest",
-	"cluster/zmq": "cluster/wire/wiretest",
-	"contracts":   "db/hopper db/hopper/script",
-	"db/state":    "contracts internal/worstcase",
-	"db":          "internal/worstcase internal/sysfault",
-	"embedded":    "internal/worstcase internal/sysfault",
-	"db/sql":      "internal/sql/oracle internal/worstcase",
-	"dataset":     "datadir embedded internal/mutate/rules wal",
-	"archive":     "datadir embedded internal/mutate/rules verify verify/files",
-	"witness":     "internal/mutate/rules",
-	"objects":     "internal/awstest",
-	"gateway":     "db/sql embedded",
-	"postgres":    "embedded postgres/reference",
+	"cluster/tls":   "cluster/wire/wiretest",
+	"cluster/zmq":   "cluster/wire/wiretest",
+	"contracts":     "db/hopper db/hopper/script",
+	"db/state":      "contracts internal/worstcase",
+	"db":            "internal/worstcase internal/sysfault",
+	"embedded":      "internal/worstcase internal/sysfault archive internal/awstest",
+	"internal/tier": "datadir",
+	"db/sql":        "internal/sql/oracle internal/worstcase",
+	"dataset":       "datadir embedded internal/mutate/rules wal",
+	"archive":       "datadir embedded internal/mutate/rules verify verify/files",
+	"witness":       "internal/mutate/rules",
+	"objects":       "internal/awstest",
+	"gateway":       "db/sql embedded",
+	"postgres":      "embedded postgres/reference",
 	// Its queries are those of clients, about the tables that there are.
 	"postgres/catalog": "postgres/dialect postgres/reference",
 	"postgres/dialect": "datadir db/sql embedded internal/worstcase postgres/reference",

@@ -53,6 +53,7 @@ type Blocks interface {
 type Options struct {
 	Genesis    *juno.Genesis
 	Log        Log
+	Archived   bool // Log also reads the entries up to its Start
 	Leaderless bool // terms have no leaders
 	Tables     Tables
 	// Source answers what a statement with uncommitted writes asks about committed entries.
@@ -168,8 +169,13 @@ func (l *Ledger) Signer(key juno.KeyID) (client string, known bool) {
 	return client, known
 }
 
-// FirstEntry returns the first entry that is in the log and whose result is known.
-func (l *Ledger) FirstEntry() juno.Index { return max(l.base, l.options.Log.Start().Index) + 1 }
+// FirstEntry returns the first entry that the log can read and whose result is known.
+func (l *Ledger) FirstEntry() juno.Index {
+	if l.options.Archived {
+		return l.base + 1
+	}
+	return max(l.base, l.options.Log.Start().Index) + 1
+}
 
 // Head returns the newest applied entry; a view of it waits until it is projected. Its Hash is
 // zero if the log cannot be read.

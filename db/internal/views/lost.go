@@ -8,6 +8,7 @@ import (
 	"juno/db/internal/store"
 	"juno/db/sql"
 	"juno/internal/journal"
+	"juno/internal/query"
 )
 
 // A ledger that lacks entries reports from the commit day of the last of them on. Those that are
@@ -48,7 +49,7 @@ func (v *View) checkLost(lost juno.Index, date journal.Date) error {
 		return err
 	}
 	return &juno.QueryError{
-		Message: fmt.Sprintf("the report needs entries 1 to %d, which are not held here", lost),
+		Message: fmt.Sprintf("%s 1 to %d, which are not held here", query.ReportNeeds, lost),
 		Hint: fmt.Sprintf("reports from %s on need none of them; for earlier ones, ask a node "+
 			"that has the whole history, or restore an export made with --whole", first),
 		Offset: -1,

@@ -1,0 +1,303 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"juno"
+	"juno/db"
+	"juno/db/state"
+	"juno/internal/optional"
+	sqlquery "juno/internal/query"
+	"juno/wal"
+)
+
+// A state that begins with a snapshot has no history before it. With the setting archive it is an
+// interim state: it serves while the backfill executes the whole history into state/, and is
+// replaced when both are at the same entry with the same hash (interim.go).
+
+const (
+	// backfillStep is how many entries are executed between two looks at the interim state, and so
+	// bounds those for which writes wait at the end.
+	backfillStep = 4096
+	// The pause after a failure doubles from backfillPauseMin to backfillPauseMax.
+	backfillPauseMin, backfillPauseMax = 250 * time.Millisecond, 30 * time.Second
+	// backfillRest is how many times as long as a failed attempt the pause is at least, if the
+	// attempt got no further: it may have downloaded the whole archive.
+	backfillRest = 4
+	// checkpointsKept is how many checkpoints of this run the backfill repeats. Only the newest
+	// ones can still become snapshots, or be asked for by peers.
+	checkpointsKept = 2 * snapshotsWaiting
+)
+
+// backfill rebuilds the history of a ledger from its archive.
+type backfill struct {
+	// executing is held while the node executes entries, and while the states change places.
+	executing sync.Mutex
+
+	// control is held while it is started or stopped, and guards cancel and done.
+	control sync.Mutex
+	cancel  context.CancelFunc // nil while it is stopped
+	done    chan struct{}
+
+	reached atomic.Uint64 // the newest entry that it has executed
+	problem atomic.Pointer[error]
+
+	mu          sync.Mutex
+	checkpoints []juno.Index
+}
+
+// errOtherState is a history that does not lead to the node's state. Trying again does not help.
+var errOtherState = errors.New("the history leads to another state than this node has")
+
+// interimSource is an interim state as SQL sees it.
+type interimSource struct {
+	*db.Ledger
+	backfill *backfill
+}
+
+var _ optional.RebuildingSource = interimSource{}
+
+// Rebuilding implements optional.RebuildingSource.
+func (s interimSource) Rebuilding() error {
+	b := s.backfill
+	text := fmt.Sprintf("entries 1 to %d are not held here yet: the history is being rebuilt from "+
+		"the archive, and has reached entry %d", s.FirstEntry()-1, b.reached.Load())
+	if problem := b.problem.Load(); problem != nil {
+		text += "; " + (*problem).Error()
+	}
+	return &juno.QueryError{
+		Message: text, Hint: "try again later, or ask another node", Offset: -1,
+		Code: sqlquery.StateUnavailable,
+	}
+}
+
+// rebuilding returns the error of a read that needs the result of an entry that the backfill has
+// yet to provide, and otherwise nil.
+func (l *Ledger) rebuilding(index juno.Index) error {
+	if s := l.db(); l.isInterim(s) && index < s.FirstEntry() {
+		return interimSource{s, &l.backfill}.Rebuilding()
+	}
+	return nil
+}
+
+// isInterim reports whether a state lacks history that the archive has.
+func (l *Ledger) isInterim(s *db.Ledger) bool { return l.archive != nil && s.FirstEntry() > 1 }
+
+// noteCheckpoint remembers where the node has made a sync point for a snapshot.
+func (b *backfill) noteCheckpoint(index juno.Index) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	b.checkpoints = append(b.checkpoints[max(0, len(b.checkpoints)+1-checkpointsKept):], index)
+}
+
+// beginBackfill is the last step of Open. A ledger that is not on the network tries to rebuild its
+// history at once, because its process may be too short-lived for the background.
+func (l *Ledger) beginBackfill(progress juno.Progress) {
+	l.backfill.control.Lock()
+	defer l.backfill.control.Unlock()
+	if l.isInterim(l.db()) && (!l.networked || l.readOnly) {
+		l.noteBackfill(l.attemptBackfill(context.Background(), progress))
+	}
+	if !l.readOnly {
+		l.startBackfill()
+	}
+}
+
+// startBackfill rebuilds the history in the background, if the state is an interim one. The caller
+// holds control.
+func (l *Ledger) startBackfill() {
+	b := &l.backfill
+	if b.cancel != nil || !l.isInterim(l.db()) {
+		return
+	}
+	l.warn(fmt.Sprintf("rebuilding the history of entries 1 to %d from the archive %s",
+		l.db().FirstEntry()-1, l.settings.Archive))
+	var ctx context.Context
+	ctx, b.cancel = context.WithCancel(context.Background())
+	b.done = make(chan struct{})
+	go func() {
+		defer close(b.done)
+		for pause := backfillPauseMin; ; pause = min(2*pause, backfillPauseMax) {
+			began, before := time.Now(), b.reached.Load()
+			err := l.attemptBackfill(ctx, nil)
+			if ctx.Err() != nil {
+				return
+			}
+			l.noteBackfill(err)
+			if err == nil || errors.Is(err, errOtherState) {
+				return
+			}
+			rest := backfillRest * time.Since(began)
+			if b.reached.Load() > before {
+				pause, rest = backfillPauseMin, 0
+			}
+			select {
+			case <-time.After(max(pause, rest)):
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+}
+
+// stop ends the backfill; the next one continues at its last sync point. The caller holds control.
+func (b *backfill) stop() {
+	if b.cancel != nil {
+		b.cancel()
+		<-b.done
+		b.cancel = nil
+	}
+}
+
+// noteBackfill reports the outcome of an attempt, unless it is that of the one before.
+func (l *Ledger) noteBackfill(err error) {
+	if err == nil {
+		l.backfill.problem.Store(nil)
+		l.warn("the history is rebuilt from the archive, and can be queried from entry 1 on")
+		return
+	}
+	if q, ok := errors.AsType[*juno.QueryError](err); ok {
+		err = errors.New(q.Message)
+	}
+	if before := l.backfill.problem.Swap(&err); before == nil || (*before).Error() != err.Error() {
+		l.warn(fmt.Sprintf("rebuilding the history: %v", err))
+	}
+}
+
+// attemptBackfill executes the history into state/, and makes that the state that serves.
+func (l *Ledger) attemptBackfill(ctx context.Context, progress juno.Progress) (err error) {
+	log := l.newBackfillLog(ctx)
+	// A state reads its last entries again when it indexes them, and stops the node if it cannot.
+	start := log.Load().Start().Index
+	l.archive.Pin(start-min(start, db.LogBehind), start)
+	whole, err := l.openWhole(l.wholePath(), log)
+	if err != nil {
+		return err
+	}
+	defer func() {
+		if !log.serving.Load() {
+			err = cmp.Or(err, whole.Close())
+		}
+	}()
+	l.backfill.reached.Store(uint64(whole.Applied()))
+	for next := juno.Index(0); ; {
+		to := l.db().Applied()
+		last := to <= whole.Applied()+backfillStep
+		if next, err = l.replayWhole(ctx, whole, next, to, progress); err != nil {
+			return err
+		}
+		if !last {
+			continue
+		}
+		if done, err := l.tryPromote(ctx, whole, log, next); done || err != nil {
+			return err
+		}
+		if l.readOnly { // nothing moves its state on
+			return fmt.Errorf("it cannot take over at entry %d", to)
+		}
+		select {
+		case <-time.After(backfillPauseMin / 10):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// replayWhole executes entries up to one, and makes a sync point at each of the node's checkpoints
+// from next on. It returns the next of the following call.
+func (l *Ledger) replayWhole(
+	ctx context.Context, whole *db.Ledger, next, to juno.Index, progress juno.Progress,
+) (juno.Index, error) {
+	points, err := l.checkpointsIn(max(next, whole.Applied()), to)
+	if err != nil {
+		return next, err
+	}
+	replay := func(end juno.Index) error {
+		if end <= whole.Applied() {
+			return nil
+		}
+		return whole.Replay(ctx, end, func(_, _ juno.Index) {
+			l.backfill.problem.Store(nil)
+			l.backfill.reached.Store(uint64(whole.Applied()))
+			if progress != nil {
+				progress(int(whole.Applied()), int(to))
+			}
+		})
+	}
+	for _, at := range points {
+		if err := replay(at); err != nil {
+			return next, err
+		}
+		if _, err := whole.Checkpoint(ctx); err != nil {
+			return next, err
+		}
+		next = at + 1
+	}
+	return next, replay(to)
+}
+
+// checkpointsIn returns the entries from one to another whose states peers or snapshots may need.
+func (l *Ledger) checkpointsIn(from, to juno.Index) ([]juno.Index, error) {
+	l.backfill.mu.Lock()
+	all := append([]juno.Index{l.db().FirstEntry() - 1}, l.backfill.checkpoints...)
+	l.backfill.mu.Unlock()
+	for r, err := range l.log.wal().Records(juno.RecordCheckpoint, from, to+1) {
+		if err != nil && !errors.Is(err, wal.ErrOutOfRange) {
+			return nil, err
+		}
+		all = append(all, r.Index)
+	}
+	all = slices.DeleteFunc(all, func(at juno.Index) bool { return at < max(from, 1) || at > to })
+	slices.Sort(all)
+	return slices.Compact(all), nil
+}
+
+// tryPromote stops the execution of entries, executes the last ones, and lets the rebuilt state
+// serve. It reports false if this is not the moment.
+func (l *Ledger) tryPromote(
+	ctx context.Context, whole *db.Ledger, log *backfillLog, next juno.Index,
+) (bool, error) {
+	l.backfill.executing.Lock()
+	defer l.backfill.executing.Unlock()
+	interim := l.db()
+	progress, err := progressOf(interim)
+	at, rebuilt := interim.Applied(), whole.Applied()
+	if err != nil || progress.BatchLeft > 0 || at < rebuilt || at > rebuilt+backfillStep {
+		return false, err
+	}
+	if !l.snapshots.mu.TryLock() { // a snapshot is written from the interim state
+		return false, nil
+	}
+	defer l.snapshots.mu.Unlock()
+	if _, err := l.replayWhole(ctx, whole, next, at, nil); err != nil {
+		return false, err
+	}
+	pos, want, err := interim.StateHash(ctx)
+	if err != nil {
+		return false, err
+	}
+	got, err := whole.Checkpoint(ctx)
+	if err != nil {
+		return false, err
+	}
+	if got.Pos != pos || got.StateHash != want {
+		return false, fmt.Errorf("%w: %s at %s, not %s at %s; run juno verify on the archive and "+
+			"on this directory", errOtherState, got.StateHash.Short(), got.Pos, want.Short(), pos)
+	}
+	return true, l.promote(whole, log)
+}
+
+func progressOf(s *db.Ledger) (state.Progress, error) {
+	value, err := s.State().Get(state.ProgressKey())
+	if err != nil {
+		return state.Progress{}, err
+	}
+	return state.ParseProgress(value)
+}

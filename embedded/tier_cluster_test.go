@@ -1,0 +1,174 @@
+package embedded
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"juno"
+	"juno/cluster"
+	"juno/cluster/consensus"
+	"juno/datadir"
+	sqlquery "juno/internal/query"
+	"juno/verify/files"
+)
+
+// All four nodes of a cluster that drops what is archived are replaced, one by one. Then each gives
+// the same answers to the recipes of docs/AUDIT.md as before, and a receipt for entry 2.
+func TestTierOutlivesAllNodes(t *testing.T) {
+	vault := newVault(t)
+	var clock atomic.Int64
+	clock.Store(time.Date(2024, time.September, 1, 0, 0, 0, 0, time.UTC).UnixMilli())
+	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w.limits.CacheEntriesMax = 16
+	w.tune = func(o *Options) {
+		with := tiered(t, vault)
+		o.SegmentBytes, o.Lookup = with.SegmentBytes, with.Lookup
+		o.Clock = func() juno.Millis { return juno.Millis(clock.Load()) }
+	}
+	w.build(4, datadir.Options{
+		Admins: []string{"ann"}, Clients: []string{"cora", "ben", "sam"}, CheckpointEvery: 50,
+		Created: juno.Millis(clock.Load()),
+	})
+	w.keepSampleBooks(&clock)
+	for range 5 {
+		w.submit(1, 100, juno.Single)
+	}
+	w.settle()
+	qs := auditQuestions(t, w.nodes[0])
+	for _, l := range w.nodes {
+		archiveTo(t, l, vault)
+	}
+	w.dropped(120)
+	admins := w.admins()
+
+	// The archive ends before the log of the first new node begins, until another node adds to it.
+	w.submit(2, 200, juno.Single)
+	w.settle()
+	w.replace(1, 2, admins)
+	lacks := func() bool {
+		_, err := ask(t, w.nodes[0], juno.Query{Text: "SELECT count(*) FROM journal"})
+		if err == nil && w.nodes[0].Dropped() > 0 {
+			t.Fatal("a new node has its history before the archive has")
+		}
+		return sqlquery.Unavailable(err) && strings.Contains(err.Error(), "it lacks entries")
+	}
+	eventually(t, "the gap to be named", lacks)
+	w.close(1)
+	w.openWithout(1)
+	eventually(t, "the gap to be named after a restart", lacks)
+	rebuilt := func(id, by juno.NodeID) {
+		w.settle()
+		archiveTo(t, w.nodes[by-1], vault)
+		eventually(t, "the history", func() bool { return w.nodes[id-1].FirstEntry() == 1 })
+		if w.nodes[id-1].Dropped() < 120 {
+			t.Fatalf("%s has not come by a state transfer", id)
+		}
+	}
+	rebuilt(1, 2)
+	for id := juno.NodeID(2); id <= 4; id++ {
+		w.replace(id, id-1, admins)
+		rebuilt(id, id-1)
+	}
+	for _, l := range w.nodes {
+		qs.check(t, l)
+		checkReceipt(t, l, 2)
+	}
+	// So soon after a state transfer, opening the rebuilt state needs archived entries.
+	w.close(4)
+	v, err := files.Directory(t.Context(), w.places[3].Path, files.Options{CompareState: true})
+	if err != nil || !v.Verified() {
+		t.Errorf("verify node4: %v, %+v", err, v)
+	}
+	w.openWithout(4)
+	eventually(t, "the history", func() bool { return w.nodes[3].FirstEntry() == 1 })
+	qs.check(t, w.nodes[3])
+}
+
+// keepSampleBooks submits the commands of the books that docs/AUDIT.md examines, at their times.
+func (w *town) keepSampleBooks(clock *atomic.Int64) {
+	lines, err := os.ReadFile(filepath.Join("..", "internal", "demo", "sample_books.txt"))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	for line := range strings.Lines(string(lines)) {
+		if strings.HasPrefix(line, "#") {
+			continue
+		}
+		fields := strings.SplitN(strings.TrimSpace(line), " ", 3)
+		at, err := time.Parse("2006-01-02T15:04Z07:00", fields[0])
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		clock.Store(at.UnixMilli())
+		if fields[2] != "rotate" {
+			submitTexts(w.t, w.nodes[0], fields[1], juno.Single,
+				strings.TrimPrefix(fields[2], "refused "))
+			continue
+		}
+		client, err := w.nodes[0].Client(fields[1])
+		if err == nil {
+			_, err = client.Rotate(w.context())
+		}
+		if err != nil {
+			w.t.Fatal(err)
+		}
+	}
+	for id := range 2 { // the accounts of town.submit
+		must(w.t, w.nodes[0], "cora", fmt.Sprintf("CreateAccount a%d", id+1),
+			fmt.Sprintf("CreateAccount b%d", id+1), fmt.Sprintf("AdjustAccount a%d 9999%%1", id+1))
+	}
+}
+
+// auditQuestions asks a node the recipes of docs/AUDIT.md, and historyQueries.
+func auditQuestions(t *testing.T, l *Ledger) *questions {
+	page, err := os.ReadFile(filepath.Join("..", "docs", "AUDIT.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	qs := &questions{}
+	recipes := regexp.MustCompile(`(?s)<<'END'\n(.*?);\nEND`)
+	for _, recipe := range recipes.FindAllSubmatch(page, -1) {
+		qs.add(t, l, juno.Query{
+			Text: string(recipe[1]), Dialect: "postgres", TimeZone: "Europe/Berlin",
+		})
+	}
+	if len(qs.all) < 24 {
+		t.Fatalf("%d recipes, want 24 at least", len(qs.all))
+	}
+	for _, text := range historyQueries {
+		qs.add(t, l, juno.Query{Text: text})
+	}
+	return qs
+}
+
+// replace gives a node a new directory and key, through another node, and waits until it votes.
+func (w *town) replace(id, through juno.NodeID, admins []juno.PrivateKey) {
+	w.t.Helper()
+	w.close(id)
+	l, path := w.nodes[through-1], filepath.Join(w.t.TempDir(), "new")
+	dir, err := datadir.PrepareNode(path, l.dir.Genesis, id)
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	m, _, _ := l.Membership().Member(id)
+	if m.Public, err = dir.NodePublic(); err != nil {
+		w.t.Fatal(err)
+	}
+	ends, err := l.Epochs(0)
+	if err == nil && len(ends) > 0 {
+		err = dir.NoteEpochs(ends)
+	}
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	w.places[id-1].Path, w.client[id-1] = path, nil
+	w.openWithout(id)
+	w.changeAs(admins, through, juno.ReplaceMember(m), dir.Possess)
+	w.await(id, "its vote", votes)
+}

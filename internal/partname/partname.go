@@ -1,0 +1,52 @@
+// Package partname writes and reads the names of the files of an archive (package archive).
+//
+// A name is LEDGER/FIRST-LAST.juno, with the ledger's hash and the indexes of the first and the
+// last entry in at least twelve digits. That of a file that begins with a snapshot ends in
+// .state.juno. A name is only a claim about the contents.
+package partname
+
+import (
+	"fmt"
+	"strings"
+
+	"juno"
+)
+
+// Part is one file, with the entries [From, To). With State it has a snapshot in place of the first
+// of them.
+type Part struct {
+	Name     string
+	From, To juno.Index
+	State    bool
+}
+
+// stateSuffix ends the name of a part with a state.
+const stateSuffix = ".state"
+
+// New returns a part with its name.
+func New(ledger juno.ClusterID, from, to juno.Index, state bool) Part {
+	suffix := ""
+	if state {
+		suffix = stateSuffix
+	}
+	name := fmt.Sprintf("%s/%012d-%012d%s.juno", ledger, from, to-1, suffix)
+	return Part{Name: name, From: from, To: to, State: state}
+}
+
+// Parse reads the name of a part; false: it is another file.
+func Parse(name string) (ledger juno.ClusterID, p Part, ok bool) {
+	directory, file, _ := strings.Cut(name, "/")
+	ledger, err := juno.ParseHash(directory)
+	if err != nil {
+		return ledger, p, false
+	}
+	var last juno.Index
+	if _, err := fmt.Sscanf(file, "%d-%d.", &p.From, &last); err != nil {
+		return ledger, p, false
+	}
+	p = New(ledger, p.From, last+1, strings.HasSuffix(file, stateSuffix+".juno"))
+	return ledger, p, p.Name == name && p.From > 0 && p.From < p.To && (p.From == 1 || !p.State)
+}
+
+// BytesMax is the longest part that is written or read.
+const BytesMax = 128 << 30

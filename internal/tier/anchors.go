@@ -1,0 +1,129 @@
+package tier
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"sync"
+
+	"juno"
+	"juno/vfs"
+)
+
+// The file of anchors has version (1), ledger (32), the positions in ascending order (40 each), and
+// juno.AppendSum (32).
+const (
+	anchorsVersion = 1
+	anchorsTag     = "juno1/anchors"
+	// anchorsBytesMax is enough for 100 billion entries.
+	anchorsBytesMax = 256 << 20
+)
+
+// anchors are positions of the node's own chain.
+type anchors struct {
+	o *Options
+
+	mu  sync.RWMutex
+	all []juno.Pos // ascending, from the genesis on
+
+	saving sync.Mutex
+	saved  int // how many the file has
+}
+
+// loadAnchors reads the file. A lost one only costs a pass over the archive. Anchors after the
+// start of the log are left out, because that log may have been put back from a backup.
+func loadAnchors(o *Options, start juno.Pos) *anchors {
+	a := &anchors{o: o, all: []juno.Pos{{Hash: o.Genesis.Origin()}}}
+	if o.AnchorsPath != "" {
+		stored, err := a.read()
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			o.Warn(fmt.Sprintf("%s: %v; the archive is proven again", o.AnchorsPath, err))
+		}
+		a.add(slices.DeleteFunc(stored, func(p juno.Pos) bool { return p.Index > start.Index })...)
+	}
+	a.saved = len(a.all)
+	a.add(start)
+	return a
+}
+
+func (a *anchors) read() (all []juno.Pos, err error) {
+	b, err := vfs.ReadFile(a.o.FS, a.o.AnchorsPath, anchorsBytesMax)
+	if err != nil {
+		return nil, err
+	}
+	body, ok := juno.CutSum(b, anchorsTag)
+	d := juno.NewDecoder(body)
+	d.Version(anchorsVersion, "anchors")
+	ledger := d.Hash()
+	for d.Rest() > 0 && d.Err() == nil {
+		all = append(all, d.Pos())
+	}
+	if !ok || d.Done() != nil || ledger != a.o.Genesis.ID() {
+		return nil, errors.New("damaged, or of another ledger")
+	}
+	return all, nil
+}
+
+// save writes the file if there are new anchors.
+func (a *anchors) save() error {
+	if a.o.AnchorsPath == "" || a.o.ReadOnly {
+		return nil
+	}
+	a.saving.Lock()
+	defer a.saving.Unlock()
+	a.mu.RLock()
+	all := slices.Clone(a.all)
+	a.mu.RUnlock()
+	if len(all) == a.saved {
+		return nil
+	}
+	ledger := a.o.Genesis.ID()
+	b := append([]byte{anchorsVersion}, ledger[:]...)
+	for _, p := range all {
+		b = juno.AppendPos(b, p)
+	}
+	if err := vfs.WriteFile(a.o.FS, a.o.AnchorsPath, juno.AppendSum(b, anchorsTag)); err != nil {
+		return fmt.Errorf("note the hashes of archived entries: %w", err)
+	}
+	a.saved = len(all)
+	return nil
+}
+
+func (a *anchors) search(index juno.Index) (int, bool) {
+	return slices.BinarySearchFunc(a.all, index, func(p juno.Pos, index juno.Index) int {
+		return cmp.Compare(p.Index, index)
+	})
+}
+
+func (a *anchors) add(all ...juno.Pos) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for _, p := range all {
+		if i, known := a.search(p.Index); !known {
+			a.all = slices.Insert(a.all, i, p)
+		}
+	}
+}
+
+// at returns the anchor at an index, if there is one.
+func (a *anchors) at(index juno.Index) (juno.Pos, bool) {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	if i, known := a.search(index); known {
+		return a.all[i], true
+	}
+	return juno.Pos{}, false
+}
+
+// span is the entries after one anchor up to the next.
+type span struct{ after, last juno.Pos }
+
+// spanOf returns the span that has an entry, which is not after the last anchor.
+func (a *anchors) spanOf(index juno.Index) span {
+	a.mu.RLock()
+	defer a.mu.RUnlock()
+	i, _ := a.search(index)
+	return span{a.all[i-1], a.all[i]}
+}

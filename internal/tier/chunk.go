@@ -1,0 +1,148 @@
+package tier
+
+import (
+	"cmp"
+	"fmt"
+	"hash/crc32"
+	"sort"
+	"sync/atomic"
+
+	"juno"
+	"juno/vfs"
+)
+
+const (
+	// pageBytes is about what is read, and hashed, to return one entry or its position.
+	pageBytes = 8 << 10
+	// chunkBytesMax is where a chunk ends before its span does. A chunk is put together in memory.
+	chunkBytesMax = 4 << 20
+)
+
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+// chunk is a range of entries with their certificates. Its file has pages of entries
+// (juno.AppendEntry), and then pages of records: index (8) and length-prefixed bytes. What locates
+// and checks the pages is only in memory.
+type chunk struct {
+	span
+	entries []entryPage
+	proofs  []*proofPage
+	path    string
+
+	// The cache's mutex guards these.
+	bytes int64
+	used  uint64
+}
+
+type page struct {
+	offset, end int
+	sum         uint32
+}
+
+type entryPage struct {
+	page
+	after juno.Pos
+}
+
+type proofPage struct {
+	page
+	last     juno.Index
+	file     string // of the archive
+	verified atomic.Bool
+}
+
+// pageOf returns the number of the page that has an entry.
+func (k *chunk) pageOf(index juno.Index) int {
+	return sort.Search(len(k.entries), func(i int) bool {
+		return k.entries[i].after.Index >= index
+	}) - 1
+}
+
+// cacheError is a file of the cache that is gone or damaged.
+type cacheError struct{ error }
+
+// read returns the bytes from the start of one page to the end of another.
+func (k *chunk) read(fsys vfs.FS, first, last *page) ([]byte, error) {
+	f, err := fsys.Open(k.path)
+	if err != nil {
+		return nil, cacheError{err}
+	}
+	defer f.Close()
+	b := make([]byte, last.end-first.offset)
+	if n, err := f.ReadAt(b, int64(first.offset)); n < len(b) {
+		return nil, cacheError{fmt.Errorf("read %s: %w", k.path, err)}
+	}
+	return b, nil
+}
+
+// cut returns a page from bytes that begin with it, and the rest.
+func (k *chunk) cut(b []byte, p *page) (_ *juno.Decoder, rest []byte, err error) {
+	b, rest = b[:p.end-p.offset], b[p.end-p.offset:]
+	if crc32.Checksum(b, castagnoli) != p.sum {
+		return nil, nil, cacheError{fmt.Errorf("%s is damaged at byte %d", k.path, p.offset)}
+	}
+	return juno.NewDecoder(b), rest, nil
+}
+
+// builder puts a chunk together, and computes the chain over its entries.
+type builder struct {
+	*chunk
+	data, records []byte
+}
+
+func (b *builder) begin(after juno.Pos) {
+	b.chunk, b.data, b.records = &chunk{span: span{after, after}}, b.data[:0], b.records[:0]
+}
+
+func (b *builder) size() int { return len(b.data) + len(b.records) }
+
+func (b *builder) addEntry(e *juno.Entry) {
+	if n := len(b.entries); n == 0 || len(b.data)-b.entries[n-1].offset >= pageBytes {
+		b.entries = append(b.entries, entryPage{page{offset: len(b.data)}, b.last})
+	}
+	b.data = juno.AppendEntry(b.data, e)
+	b.entries[len(b.entries)-1].end = len(b.data)
+	b.last = juno.Pos{Index: e.Index, Hash: e.ChainHash(b.last.Hash)}
+}
+
+func (b *builder) addProof(r *juno.Record, file string) {
+	n := len(b.proofs)
+	if n == 0 || len(b.records)-b.proofs[n-1].offset >= pageBytes || b.proofs[n-1].file != file {
+		b.proofs = append(b.proofs, &proofPage{page: page{offset: len(b.records)}, file: file})
+	}
+	b.records = juno.AppendBytes(juno.AppendU64(b.records, uint64(r.Index)), r.Bytes)
+	p := b.proofs[len(b.proofs)-1]
+	p.end, p.last = len(b.records), r.Index
+}
+
+// finish returns the bytes of the file, which are valid until the next begin.
+func (b *builder) finish() []byte {
+	shift := len(b.data)
+	b.data = append(b.data, b.records...)
+	for i := range b.entries {
+		p := &b.entries[i]
+		p.sum = crc32.Checksum(b.data[p.offset:p.end], castagnoli)
+	}
+	for _, p := range b.proofs {
+		p.offset, p.end = p.offset+shift, p.end+shift
+		p.sum = crc32.Checksum(b.data[p.offset:p.end], castagnoli)
+	}
+	return b.data
+}
+
+// checkProof requires a record to be a valid certificate of a position.
+func checkProof(o *Options, r *juno.Record, at juno.Pos, signatures bool) error {
+	c, err := juno.ParseProof(r.Bytes)
+	if err == nil && c.Pos != at {
+		err = fmt.Errorf("it is for %s, and the entries lead to %s", c.Pos, at)
+	}
+	if err == nil && signatures {
+		err = o.Verify(c)
+	}
+	if err != nil {
+		return fmt.Errorf("certificate of entry %d: %w", r.Index, err)
+	}
+	return nil
+}
+
+func compareRecords(a, b juno.Record) int { return cmp.Compare(a.Index, b.Index) }

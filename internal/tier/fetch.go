@@ -1,0 +1,271 @@
+package tier
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/objects"
+)
+
+const (
+	// cursorsMax is how many scans can continue in their files. Each cursor takes some megabytes.
+	cursorsMax = 3
+	// passedSpansMax is how many spans are cached that a cursor passes on its way to an entry, so
+	// that a backward scan does not decode a file once for each of them. A file has 16 by default.
+	passedSpansMax = 16
+)
+
+// fetcher makes chunks of the files of an archive.
+type fetcher struct {
+	*Tier
+	store   objects.Store
+	listing listing
+	cursors []*cursor // the one that was used last is last
+	builder builder
+
+	// Of one fetch: whether the listing is new, and the files that were wrong.
+	listed   bool
+	excluded map[string]error
+}
+
+// fetch caches the chunk that has an entry.
+func (f *fetcher) fetch(index juno.Index) error {
+	f.listed, f.excluded = false, map[string]error{}
+	for f.cache.find(index) == nil {
+		err := f.attempt(index)
+		wrong, isFile := errors.AsType[*fileError](err)
+		switch {
+		case f.ctx.Err() != nil:
+			return errClosed
+		case errors.As(err, new(unreachableError)):
+			f.warn("", err.Error())
+			return err
+		case err == nil:
+			f.warn("", "")
+			return nil
+		case !isFile || f.excluded[wrong.name] != nil:
+			return err
+		}
+		f.blame(wrong)
+		f.excluded[wrong.name] = wrong
+		f.closeCursors()
+	}
+	return nil
+}
+
+// attempt loads the span of an entry, and before it those that are on the way there.
+func (f *fetcher) attempt(index juno.Index) error {
+	spans := []span{f.anchors.spanOf(index)}
+	if err := f.covered(spans[0]); err != nil {
+		return err
+	}
+	c, err := f.cursorFor(spans[0].after.Index+1, spans[0].last.Index)
+	if err != nil {
+		return err
+	}
+	for room := f.cache.bytesMax / chunkBytesMax; len(spans) <= int(min(passedSpansMax, room)); {
+		before := spans[len(spans)-1].after.Index
+		if before < c.next || f.cache.find(before) != nil {
+			break
+		}
+		s := f.anchors.spanOf(before)
+		if s.after.Index+1 < c.next {
+			break
+		}
+		spans = append(spans, s)
+	}
+	for _, s := range slices.Backward(spans) {
+		if err := f.load(s, min(index, s.last.Index)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// covered requires files for all of a span, so that none is read in vain.
+func (f *fetcher) covered(s span) error {
+	for next := s.after.Index + 1; next <= s.last.Index; {
+		p, err := f.choose(next, s.last.Index)
+		if err != nil {
+			return err
+		}
+		next = p.To
+	}
+	return nil
+}
+
+// load proves a span, and caches the chunk that has the entry wanted and some that follow. The ends
+// of all its chunks become anchors.
+func (f *fetcher) load(s span, wanted juno.Index) (err error) {
+	var kept []*chunk
+	var ends []juno.Pos
+	defer func() {
+		for _, k := range slices.Backward(kept) { // so that the wanted one is evicted last
+			if err == nil {
+				f.cache.publish(k)
+			} else {
+				f.cache.discard(k)
+			}
+		}
+	}()
+	b, room := &f.builder, f.cache.bytesMax/2
+	var source *file
+	for at := s.after; at.Index < s.last.Index; at = b.last {
+		b.begin(at)
+		if source, err = f.fill(s.last.Index); err != nil {
+			return err
+		}
+		ends = append(ends, b.last)
+		if b.last.Index < wanted || room <= 0 {
+			continue
+		}
+		room -= int64(b.size())
+		if err := f.cache.write(b.chunk, b.finish()); err != nil {
+			return err
+		}
+		kept = append(kept, b.chunk)
+	}
+	if b.last != s.last {
+		return &fileError{source.Name, fmt.Errorf("it has another history: its entries lead to "+
+			"%s, and this node has %s", b.last, s.last)}
+	}
+	if len(ends) > 1 {
+		f.anchors.add(ends...)
+		if err := f.anchors.save(); err != nil {
+			f.o.Warn(err.Error())
+		}
+	}
+	return nil
+}
+
+// fill adds entries to the builder until its chunk is full or has the entry last. It returns the
+// file that the newest came from.
+func (f *fetcher) fill(last juno.Index) (*file, error) {
+	b, step := &f.builder, f.o.spanEntries
+	end := min(last, b.last.Index-b.last.Index%step+step)
+	bytesMax := int(min(chunkBytesMax, f.cache.bytesMax/4))
+	for {
+		c, err := f.seek(b.last.Index+1, last)
+		if err != nil {
+			return nil, err
+		}
+		for len(c.entries) > 0 && c.next < c.To {
+			b.addEntry(&c.entries[0])
+			c.entries, c.next = c.entries[1:], c.next+1
+			if err := f.takeProofs(c); err != nil {
+				return nil, &fileError{c.Name, err}
+			}
+			if b.last.Index == end || b.size() >= bytesMax {
+				return c.file, nil
+			}
+		}
+	}
+}
+
+// takeProofs adds the certificates of the builder's newest entry. The last of a frame and of a file
+// are compared with the chain at once. That proves nothing, but tells which file is wrong when a
+// span has several.
+func (f *fetcher) takeProofs(c *cursor) error {
+	b, proven := &f.builder, false
+	ends := c.next == c.To && !c.cut
+	for ; len(c.proofs) > 0 && c.proofs[0].Index == b.last.Index; c.proofs = c.proofs[1:] {
+		if proven {
+			continue // one is enough, and more would let a file fill the memory
+		}
+		if len(c.proofs) == 1 || ends {
+			if err := checkProof(&f.o, &c.proofs[0], b.last, ends); err != nil {
+				return err
+			}
+		}
+		b.addProof(&c.proofs[0], c.Name)
+		proven = true
+	}
+	if ends && !proven {
+		return fmt.Errorf("it has no certificate of its last entry, %d", b.last.Index)
+	}
+	return nil
+}
+
+// seek returns a cursor at an entry. last bounds the gap that an error describes.
+func (f *fetcher) seek(index, last juno.Index) (*cursor, error) {
+	for {
+		c, err := f.cursorFor(index, last)
+		if err != nil {
+			return nil, err
+		}
+		if found, err := c.advance(index); found {
+			return c, nil
+		} else if err != nil {
+			return nil, err
+		}
+		c.next = c.To // cursorFor closes it
+	}
+}
+
+// cursorFor returns a cursor at or before an entry, in a file that has it.
+func (f *fetcher) cursorFor(index, last juno.Index) (*cursor, error) {
+	f.cursors = slices.DeleteFunc(f.cursors, func(c *cursor) bool {
+		spent := c.next >= c.To
+		if spent {
+			c.close()
+		}
+		return spent
+	})
+	for i, c := range slices.Backward(f.cursors) {
+		if c.next <= index && index < c.To {
+			f.cursors = append(slices.Delete(f.cursors, i, i+1), c)
+			return c, nil
+		}
+	}
+	p, err := f.choose(index, last)
+	if err != nil {
+		return nil, err
+	}
+	if len(f.cursors) == cursorsMax {
+		f.cursors[0].close()
+		f.cursors = slices.Delete(f.cursors, 0, 1)
+	}
+	c, err := openCursor(f.ctx, f.store, p)
+	if err == nil {
+		f.cursors = append(f.cursors, c)
+	}
+	return c, err
+}
+
+// choose returns a file that has an entry. One that was wrong before comes last, since it may have
+// been replaced. The archive is listed again if there is no other.
+func (f *fetcher) choose(index, last juno.Index) (*file, error) {
+	var doubtful *file
+	var wrong error
+	for _, p := range f.listing.having(index) {
+		switch {
+		case f.excluded[p.Name] != nil:
+			wrong = f.excluded[p.Name]
+		case f.isWrong(p.Name):
+			doubtful = p
+		default:
+			return p, nil
+		}
+	}
+	switch {
+	case !f.listed:
+		if err := f.list(); err != nil {
+			return nil, err
+		}
+		return f.choose(index, last)
+	case doubtful != nil:
+		return doubtful, nil
+	case wrong != nil:
+		return nil, wrong
+	}
+	return nil, f.listing.gap(index, last)
+}
+
+func (f *fetcher) closeCursors() {
+	for _, c := range f.cursors {
+		c.close()
+	}
+	f.cursors, f.builder = nil, builder{}
+}

@@ -1,0 +1,265 @@
+// Package tier reads the entries that a log has dropped from an archive that is not trusted
+// (docs/adr/0055-the-archive-as-a-tier.md).
+//
+// # Concepts
+//
+// An anchor is a position that the node knows to be in its own chain: the genesis, the start of its
+// log, and some of the entries that it dropped or has proven since. The entries between two
+// neighbouring anchors are proven when the chain hash over them leads from one to the other.
+//
+// A chunk is a range of proven entries with their certificates, in a file of the cache. One
+// goroutine fetches chunks, and any number read those that are cached.
+//
+// # Guarantees
+//
+// No entry is returned before it is proven, and no certificate before its signatures and its
+// position are verified. A file that is damaged or has another history is named, and another file
+// with the same entries is used in its place. A failure is a *juno.QueryError with the code
+// query.StateUnavailable, and a later read tries again.
+//
+// # What it does not do
+//
+// The chain does not cover certificates, so an archive can leave some out. The cache does not
+// outlive the process.
+package tier
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/internal/query"
+	"juno/objects"
+	"juno/vfs"
+)
+
+const (
+	// spanEntries is the distance of anchors. It bounds what is fetched to read one entry.
+	spanEntries = 16 << 10
+	// retryAfter is how long a failed fetch answers for further ones, so that queries do not queue
+	// up behind an archive that is down.
+	retryAfter = 2 * time.Second
+	// idleAfter is how long files stay open for a scan that may continue.
+	idleAfter = time.Minute
+)
+
+// Options say where the archive is, and of which ledger.
+type Options struct {
+	// Address is a directory or s3://BUCKET/PREFIX. It is not opened until an entry is read.
+	Address string
+	Genesis *juno.Genesis
+	// Verify checks the signatures of a commit certificate. Any goroutine may call it.
+	Verify func(*juno.QuorumCertificate) error
+	// Warn is told of damaged files, and when the archive becomes unreachable.
+	Warn func(text string)
+
+	// FS has the cache and the anchors. CacheDir is emptied by New and by Close.
+	FS         vfs.FS
+	CacheDir   string
+	CacheBytes int64
+	// AnchorsPath keeps the anchors between runs, unless it is empty. With ReadOnly it is not
+	// written.
+	AnchorsPath string
+	ReadOnly    bool
+
+	// Tests make spans short and stores fail.
+	spanEntries juno.Index
+	store       objects.Store
+}
+
+// Tier is the archived past of one log. All methods are safe for concurrent use.
+type Tier struct {
+	o       Options
+	anchors *anchors
+	cache   *cache
+	fetcher fetcher // owned by the goroutine of run
+
+	ctx    context.Context
+	cancel context.CancelFunc
+	jobs   chan *job
+	done   chan struct{}
+
+	mu      sync.Mutex
+	running *job
+	failed  *job              // the last one, if it failed
+	wrong   map[string]bool   // files that were found to be wrong; others are preferred
+	warned  map[string]string // the last warning about each subject
+}
+
+// job is the fetch of the chunk that has an entry.
+type job struct {
+	index        juno.Index
+	began, ended time.Time
+	done         chan struct{}
+	err          error
+}
+
+// New returns the tier below a log that begins after start. It must be closed.
+func New(o Options, start juno.Pos) *Tier {
+	o.spanEntries = cmp.Or(o.spanEntries, spanEntries)
+	t := &Tier{
+		o: o, cache: newCache(o.FS, o.CacheDir, o.CacheBytes), jobs: make(chan *job, 1),
+		done: make(chan struct{}), wrong: map[string]bool{}, warned: map[string]string{},
+	}
+	t.anchors = loadAnchors(&t.o, start)
+	t.fetcher = fetcher{Tier: t, store: o.store}
+	t.ctx, t.cancel = context.WithCancel(context.Background())
+	go t.run()
+	return t
+}
+
+// Close ends the fetch that runs, and empties the cache.
+func (t *Tier) Close() {
+	t.cancel()
+	<-t.done
+	t.cache.clear()
+}
+
+// Anchor notes positions of the entries after one up to another, before a log drops them. Without
+// them, the first read has to hash the archive from the anchor before them to the one after.
+func (t *Tier) Anchor(after juno.Pos, to juno.Index, at func(juno.Index) (juno.Pos, error)) error {
+	all, step := []juno.Pos{after}, t.o.spanEntries
+	for index := after.Index - after.Index%step + step; index <= to; index += step {
+		pos, err := at(index)
+		if err != nil {
+			return err
+		}
+		all = append(all, pos)
+	}
+	t.anchors.add(all...)
+	return t.anchors.save()
+}
+
+// Pin keeps the entries from one to another in the cache once they are there, in place of those
+// that were pinned before.
+func (t *Tier) Pin(first, last juno.Index) {
+	t.cache.mu.Lock()
+	defer t.cache.mu.Unlock()
+	t.cache.pinned = [2]juno.Index{first, last}
+}
+
+func (t *Tier) run() {
+	defer close(t.done)
+	defer t.fetcher.closeCursors()
+	for {
+		select {
+		case <-t.ctx.Done():
+			return
+		case <-time.After(idleAfter):
+			t.fetcher.closeCursors()
+		case j := <-t.jobs:
+			j.err = t.fetcher.fetch(j.index)
+			t.mu.Lock()
+			j.ended, t.running, t.failed = time.Now(), nil, nil
+			if j.err != nil {
+				t.failed = j
+			}
+			t.mu.Unlock()
+			close(j.done)
+		}
+	}
+}
+
+var errClosed = errors.New("the ledger is closed")
+
+// chunk returns the chunk that has an entry. With patience above zero, it does not wait for a fetch
+// that has been running for longer than that.
+func (t *Tier) chunk(
+	ctx context.Context, index juno.Index, patience time.Duration,
+) (*chunk, error) {
+	for {
+		if c := t.cache.find(index); c != nil {
+			return c, nil
+		}
+		j := t.jobFor(index)
+		var late <-chan time.Time
+		if patience > 0 && !j.began.IsZero() {
+			late = time.After(time.Until(j.began.Add(patience)))
+		}
+		select {
+		case <-j.done:
+		case <-late:
+			return nil, t.unavailable(index, fmt.Errorf("a fetch has been running for %s",
+				time.Since(j.began).Round(time.Second)))
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-t.done:
+			return nil, errClosed
+		}
+		if j.err != nil && t.failsToo(j, index) {
+			return nil, t.unavailable(index, j.err)
+		}
+	}
+}
+
+// jobFor returns the job to wait for: one that has just failed, the one that runs, or a new one.
+func (t *Tier) jobFor(index juno.Index) *job {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if j := t.failed; j != nil && time.Since(j.ended) < retryAfter &&
+		errors.As(j.err, new(unreachableError)) && j.ended.Sub(j.began) > retryAfter {
+		return &job{done: j.done, err: j.err}
+	}
+	if t.running == nil {
+		t.running = &job{index: index, began: time.Now(), done: make(chan struct{})}
+		t.jobs <- t.running
+	}
+	return t.running
+}
+
+// failsToo reports whether the failure of a job is also that of another entry.
+func (t *Tier) failsToo(j *job, index juno.Index) bool {
+	return j.index == index || errors.As(j.err, new(unreachableError))
+}
+
+// unreachableError is a failure of the storage, which says nothing about any file.
+type unreachableError struct{ error }
+
+// Error implements error.
+func (e unreachableError) Error() string { return "it is unreachable: " + e.error.Error() }
+
+func (t *Tier) unavailable(index juno.Index, cause error) error {
+	return &juno.QueryError{
+		Message: fmt.Sprintf("entry %d cannot be read from the archive %s: %v", index, t.o.Address,
+			cause),
+		Hint: "every read tries the archive again", Offset: -1, Code: query.StateUnavailable,
+	}
+}
+
+// warn reports something about a subject, unless that was the last thing said about it.
+func (t *Tier) warn(subject, text string) {
+	t.mu.Lock()
+	known := t.warned[subject] == text
+	t.warned[subject] = text
+	t.mu.Unlock()
+	if !known && text != "" {
+		t.o.Warn(fmt.Sprintf("archive %s: %s", t.o.Address, text))
+	}
+}
+
+// fileError is a file that is damaged, or not of the node's history.
+type fileError struct {
+	name string
+	err  error
+}
+
+// Error implements error.
+func (e *fileError) Error() string { return fmt.Sprintf("file %s: %v", e.name, e.err) }
+
+// blame reports a wrong file, and makes later fetches prefer others.
+func (t *Tier) blame(e *fileError) {
+	t.warn(e.name, e.Error())
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.wrong[e.name] = true
+}
+
+func (t *Tier) isWrong(name string) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.wrong[name]
+}
