@@ -19,14 +19,15 @@ import (
 
 var importVerb = cli.Verb{
 	Name:    "import",
-	Summary: "post the entries of a CSV, TSV or xlsx file",
+	Summary: "post the entries of a table, a bank statement or a journal",
 	Help: `  juno import books statement.csv --account assets:bank --create --dry-run
   juno import books statement.csv --rules bank.rules
   juno import --connect cluster journal.xlsx --create --currency USD
 
-FILE is a journal (one row per posting), a payment list (source and target), or a statement of one
---account; - is standard input. Encoding, separator, columns and the forms of dates and numbers are
-detected. If the file is ambiguous, the error names the flag to set.
+FILE is a table (CSV, TSV, xlsx), a bank's statement (OFX, QFX, camt.052, camt.053, MT940, QIF), or
+a journal of Ledger or hledger; - is standard input. A table is a journal (one row per posting), a
+payment list (source and target), or a statement of one --account. Format, encoding, columns and the
+forms of dates and numbers are detected. If the file is ambiguous, the error names the flag to set.
 
 The whole file is checked against the ledger first; if any entry fails, nothing is written. It is
 then applied as one atomic batch, or in atomic parts if it is past the limit of one. Each entry has
@@ -54,6 +55,7 @@ var importOptions = [][2]string{
 	{"payments", "the `rule` of a payment list: books or wallets"},
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
+	{"bank-account", "the bank's `name` for the account to read, if the file has several"},
 }
 
 var importSwitches = [][2]string{

@@ -43,6 +43,9 @@ func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) 
 	add := map[Shape]func(*row) error{
 		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
 	}[f.Shape]
+	if f.source != nil {
+		add = b.withRecord(add)
+	}
 	var r row
 	for n, i := range indexes {
 		if err := f.rows.read(int(i), &r); err != nil {
@@ -343,7 +346,8 @@ func (b *builder) balance(name string) error {
 	}
 	at := b.entry.Postings[0].AmountCell
 	exchange := len(open) == 2 && open[0].amount.Sign() != open[1].amount.Sign()
-	if exchange && b.options.conversionAccount != "" {
+	// The reader of a Ledger journal has checked that its entries balance at their costs.
+	if (exchange || b.source != nil) && b.options.conversionAccount != "" {
 		for _, s := range open {
 			b.post(b.options.conversionAccount, s.amount.Neg(), s.currency, at)
 		}

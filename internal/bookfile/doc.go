@@ -1,5 +1,5 @@
-// Package bookfile reads CSV, TSV and xlsx files into dated, balanced entries with references.
-// docs/IMPORT.md describes the files and the options.
+// Package bookfile reads CSV, TSV and xlsx files, banks' statements and Ledger journals into dated,
+// balanced entries with references. docs/IMPORT.md describes the files and the options.
 //
 // A file has one of three shapes: a journal (one row per posting), a payment list (source and
 // target) or a statement of one account. [Open] decodes the file once into a private spool, finds

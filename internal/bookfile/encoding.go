@@ -195,9 +195,7 @@ var otherFormats = []struct{ start, name string }{
 	{"\xd0\xcf\x11\xe0", "an xls or password-protected workbook"},
 	{"%PDF", "a PDF document"},
 	{"\x1f\x8b", "compressed with gzip"},
-	{"OFXHEADER", "in OFX format"},
-	{"!Type:", "in QIF format"},
-	{"<", "HTML or XML"},
+	{"<", "HTML, or XML other than OFX and camt"},
 }
 
 func refuseOtherFormats(head []byte) error {

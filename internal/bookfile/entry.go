@@ -107,12 +107,16 @@ type Error struct {
 	Name   string // of the column, if the file has a header
 	Value  string // of the cell
 	Cause  string
+	Within string // follows the line, in a file that is no table
 }
 
 // Error returns the position, the value and the cause.
 func (e *Error) Error() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "line %d", e.Line)
+	fmt.Fprintf(&b, "line %d%s", e.Line, e.Within)
+	if e.Column == 0 && e.Name != "" {
+		fmt.Fprintf(&b, ", %s %.60q", e.Name, e.Value)
+	}
 	if e.Column > 0 {
 		fmt.Fprintf(&b, ", column %d", e.Column)
 		if e.Name != "" {
@@ -138,6 +142,9 @@ func (f *File) fault(r *row, column int, format string, args ...any) error {
 	e.Value = strings.Clone(r.text(column))
 	if column >= 0 && column < len(f.columns) {
 		e.Name = f.columns[column].name
+	}
+	if f.source != nil {
+		f.source.locate(e, f.source.records[r.index])
 	}
 	return e
 }

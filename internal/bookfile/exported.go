@@ -20,7 +20,7 @@ func (f *File) findExport() error {
 		return slices.IndexFunc(f.columns, is)
 	}
 	f.Exported = named("log_index") >= 0 && named("actor") >= 0 && f.has(roleEntry) &&
-		f.has(roleAccount)
+		f.has(roleAccount) || f.source != nil && f.source.exported
 	f.kindColumn, f.dates.anyYear = named("account_kind"), f.Exported
 	return nil
 }

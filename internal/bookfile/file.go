@@ -27,8 +27,12 @@ type File struct {
 	SkippedIDs []SkippedID
 	// Exported says that the file has the postings of a ledger, as juno export writes them.
 	Exported bool
+	// Balances are those that a bank's own format states, by statement. They are checked against
+	// the rows, which have the running balance that follows from them.
+	Balances []StatedBalance
 
 	options Options
+	source  *source
 	rows    spool
 
 	format     string
@@ -92,6 +96,7 @@ func Open(ctx context.Context, path string, options Options) (*File, error) {
 	case info.IsDir():
 		return nil, errors.New("it is a directory, not a file")
 	case info.Mode().IsRegular():
+		options.path = path
 		return read(ctx, io.NewSectionReader(file, 0, info.Size()), options)
 	}
 	return Read(ctx, file, options)
@@ -146,9 +151,12 @@ func (f *File) decode(data *io.SectionReader) error {
 	if _, err := data.ReadAt(head, 0); err != nil && err != io.EOF {
 		return err
 	}
-	err := refuseOtherFormats(head)
+	isSource, err := f.readSource(data)
+	if !isSource {
+		err = cmp.Or(err, refuseOtherFormats(head))
+	}
 	switch f.workbook = bytes.HasPrefix(head, []byte("PK\x03\x04")); {
-	case err != nil:
+	case err != nil || isSource:
 	case f.workbook:
 		err = f.readWorkbook(data)
 	default:

@@ -12,6 +12,9 @@ var errEmpty = errors.New("the file is empty")
 
 // findLayout finds the header, the first row of the table and the role of each column.
 func (f *File) findLayout() error {
+	if f.source != nil {
+		return f.placeSource()
+	}
 	head := make([]row, min(f.rows.count(), 2*headRowsMax))
 	for i := 0; i < len(head); i++ {
 		if err := f.rows.read(i, &head[i]); err != nil {

@@ -22,16 +22,18 @@ type Options struct {
 	minus, unmarked, balanceRows, payments string
 	postOpening                            bool
 
-	currency  string
-	dateOrder string
-	decimal   string
-	encoding  string
-	sheet     string
-	negate    bool
-	columns   []columnOption
-	symbols   map[string]string // currency codes by symbol
-	statuses  map[string]bool   // whether rows are posted, by folded status
-	patterns  []pattern
+	currency    string
+	dateOrder   string
+	decimal     string
+	encoding    string
+	sheet       string
+	bankAccount string
+	path        string // of the file, unless it is a stream
+	negate      bool
+	columns     []columnOption
+	symbols     map[string]string // currency codes by symbol
+	statuses    map[string]bool   // whether rows are posted, by folded status
+	patterns    []pattern
 }
 
 // pattern chooses the other account of the rows of a statement whose text it matches.
@@ -66,6 +68,8 @@ func (o *Options) Set(name, value string) (err error) {
 		_, err = namedEncoding(value)
 	case "sheet":
 		o.sheet = value
+	case "bank-account":
+		o.bankAccount = value
 	case "negate":
 		o.negate, err = Switch(value)
 	case "minus":

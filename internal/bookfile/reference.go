@@ -72,8 +72,12 @@ func (f *File) surveyIDs() error {
 		further[both] = this.line
 		switch {
 		case equal != 0 && f.has(roleID):
+			flag := "--columns"
+			if f.source != nil {
+				flag += " id=-"
+			}
 			return f.Errorf(b.entry.ReferenceCell, "line %d has the same id and content: remove "+
-				"one, or ignore the column with --columns if both count", equal)
+				"one, or ignore the column with %s if both count", equal, flag)
 		case f.has(roleID):
 			f.repeatedIDs[strings.Clone(b.id)] = true
 		case equal != 0 && !noted:
@@ -119,6 +123,9 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 func (f *File) IDHint() string {
 	if f.Exported || f.idColumn() == noColumn || f.columns[f.idColumn()].name == "" {
 		return ""
+	}
+	if f.HasBankIDs() {
+		return "; if the bank uses its ids again, give --columns id=-"
 	}
 	flag := f.columns[f.idColumn()].name + "=memo"
 	if strings.ContainsAny(flag, " #()") {

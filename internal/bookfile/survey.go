@@ -172,7 +172,7 @@ func labelKind(cells []string) rowKind {
 }
 
 func (f *File) surveyData(r *row) error {
-	if f.options.account != "" {
+	if f.options.account != "" && !f.source.isProven() {
 		if l, ok := f.balanceLabel(r); ok {
 			return f.surveyLabelled(r, l)
 		}

@@ -81,7 +81,7 @@ func (f *File) checkTotals() error {
 }
 
 func (f *File) endsWithDatedTotal() (bool, error) {
-	if len(f.order) < 3 || f.Shape != Statement {
+	if len(f.order) < 3 || f.Shape != Statement || f.source != nil {
 		return false, nil
 	}
 	var r row

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -89,6 +90,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	}
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
+	c.noteTwins()
 	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted(), c.refuseJoined(), c.noteWithdrawn())
 }
 
@@ -198,7 +200,7 @@ func (c *checker) checkPosting(p *bookfile.Posting) error {
 }
 
 // planCurrency plans the creation of a posting's currency, and returns its scale.
-func (c *checker) planCurrency(p *bookfile.Posting) (int, error) {
+func (c *checker) planCurrency(p *bookfile.Posting) (_ int, err error) {
 	code := strings.Clone(p.Currency)
 	if !c.create {
 		return 0, c.file.Errorf(p.AmountCell, "%s", refusal(juno.CodeCurrency,
@@ -207,6 +209,12 @@ func (c *checker) planCurrency(p *bookfile.Posting) (int, error) {
 	scale, command := anyScale, juno.VerbCreateCurrency+" "+code+" any"
 	if places, ok := iso4217.Places(code); ok && places != iso4217.NoMinorUnit {
 		scale, command = places, fmt.Sprintf("%s %s %d", juno.VerbCreateCurrency, code, places)
+	}
+	if stated := c.file.Scale(code); stated != "" {
+		command = juno.VerbCreateCurrency + " " + code + " " + stated
+		if scale, err = strconv.Atoi(stated); err != nil {
+			scale = anyScale
+		}
 	}
 	refused, message, err := c.books.try(command)
 	if err != nil {

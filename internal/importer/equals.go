@@ -55,7 +55,7 @@ func (c *checker) lacksID(e *bookfile.Entry) bool {
 
 // seekEqual notes a row that the first pass did not find.
 func (c *checker) seekEqual(r *row) {
-	if !c.books.references || !c.lacksID(r.Entry) {
+	if !c.books.references || !c.mayHaveEqual(r.Entry) {
 		return
 	}
 	q := &c.equals

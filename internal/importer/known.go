@@ -32,7 +32,10 @@ type matching struct {
 	unnamed, idless tally
 	// roundable counts those whose id is probably exact in the ledger, but not certainly.
 	roundable tally
-	equals    equals
+	// twins counts the rows that are posted although an equal entry has another id.
+	twins    tally
+	firstDay bookfile.Date // of a bank's file, which is in the order of its dates
+	equals   equals
 	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
 	paymentIDs map[uint64]bool
 	// found is the candidates of the current chunk; users has them by reference, claimed or not.
@@ -82,6 +85,9 @@ func (m *matching) free(s bookfile.Series, fits func(*candidate) bool) *candidat
 
 // findIdentical is the first pass: it extends c.known by the rows of a chunk.
 func (c *checker) findIdentical(chunk []bookfile.Entry) error {
+	if len(c.known) == 0 && len(chunk) > 0 {
+		c.firstDay = chunk[0].Date
+	}
 	rows, err := c.findByReference(chunk)
 	if err == nil {
 		rows, err = c.findPayments(rows)
@@ -165,7 +171,7 @@ func (c *checker) claimSimilar(chunk []bookfile.Entry, n int) (rows []*row, err 
 	for i := range chunk {
 		e := &chunk[i]
 		if !c.known[n+i] && (c.open[n+i] || e.Occurrence > 1 || c.repeats[e.Reference] > 0 ||
-			c.equals.hasAny() && c.lacksID(e)) {
+			c.equals.hasAny() && c.mayHaveEqual(e)) {
 			rows = append(rows, c.rowOf(e, n+i))
 		}
 	}
@@ -225,6 +231,9 @@ func (c *checker) findSimilar(chunk []bookfile.Entry, n int) error {
 			continue
 		}
 		if err = cmp.Or(err, c.refuseUndecided(r, taken(r.Reference))); err != nil {
+			return err
+		}
+		if err := c.checkTwin(r); err != nil {
 			return err
 		}
 		c.assign(r, taken)

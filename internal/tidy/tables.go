@@ -173,7 +173,10 @@ var arrows = map[string]string{
 		"internal/inodes " +
 		"datadir embedded verify vfs witness internal/scope internal/reading internal/query " +
 		"internal/optional",
-	"internal/bookfile": ". internal/iso4217 internal/textfile",
+	"internal/bookfile": ". internal/iso4217 internal/textfile internal/bookfile/bankfile " +
+		"internal/bookfile/plaintext",
+	"internal/bookfile/bankfile":  ".",
+	"internal/bookfile/plaintext": ".",
 	// Import paths of release 5d3b088.
 	"remote":         ". client cluster/client datadir",
 	"cluster/client": ". client cluster/rpc",
@@ -299,7 +302,7 @@ var testArrows = map[string]string{
 	// They read and write real ledgers.
 	"internal/importer":  "embedded",
 	"internal/successor": "server",
-	"internal/exporter":  "datadir embedded internal/journal",
+	"internal/exporter":  "datadir embedded internal/journal internal/bookfile internal/importer",
 	// Its pages are asked for as a browser does.
 	"gateway/explorer": "cluster contracts datadir embedded gateway verify wal",
 }

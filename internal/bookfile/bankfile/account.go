@@ -1,0 +1,207 @@
+package bankfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// Account is what a file says of one account.
+type Account struct {
+	// Name is the bank's name for it, such as an IBAN. It can be empty.
+	Name string
+	// Rows are in the order of their dates, unless the file is Loose.
+	Rows []Row
+	// Balances are those that the file states, in the order of the statements.
+	Balances []Balance
+	// Proven says that opening and closing balances confirm that every row moved its money.
+	Proven bool
+}
+
+const hintBalances = "; if the balances are wrong and the rows complete, give --columns balance=-"
+
+// Select joins the statements of an account. The name can be empty if the file has only one.
+func (f *File) Select(name string) (*Account, error) {
+	chosen, err := f.choose(name)
+	if err != nil {
+		return nil, err
+	}
+	a := &Account{Name: chosen[0].account, Proven: !f.options.IgnoreBalances}
+	for _, s := range chosen {
+		if s.refusal != nil {
+			return nil, s.refusal
+		}
+		if f.options.IgnoreBalances {
+			s.opening, s.closing = nil, nil
+		}
+		a.Proven = a.Proven && s.opening != nil && s.closing != nil
+		if err := s.check(); err != nil {
+			return nil, err
+		}
+	}
+	if f.Loose {
+		for _, s := range chosen {
+			a.Rows = append(a.Rows, s.rows...)
+		}
+		return a, nil
+	}
+	if chosen[0].end() > chosen[len(chosen)-1].end() {
+		slices.Reverse(chosen)
+	}
+	slices.SortStableFunc(chosen, func(s, t *statement) int {
+		return cmp.Compare(s.end(), t.end())
+	})
+	if err := checkSequence(chosen); err != nil {
+		return nil, err
+	}
+	a.gather(chosen)
+	a.addBalances(chosen)
+	return a, nil
+}
+
+func (f *File) choose(name string) (chosen []*statement, err error) {
+	key := func(s string) string { return strings.ToUpper(strings.ReplaceAll(s, " ", "")) }
+	var names []string
+	seen := map[string]bool{}
+	for _, s := range f.statements {
+		if !seen[key(s.account)] {
+			seen[key(s.account)], names = true, append(names, s.account)
+		}
+		if name == "" || key(s.account) == key(name) {
+			chosen = append(chosen, s)
+		}
+	}
+	list := fmt.Sprintf("%.60q", names[:min(len(names), unreadMax)])
+	list = list[1 : len(list)-1]
+	readable := func(s *statement) bool { return s.refusal == nil }
+	switch {
+	case len(names) == 0:
+		return nil, errors.New("the file has no statement of a bank account or a card")
+	case !slices.ContainsFunc(f.statements, readable):
+		return nil, f.statements[0].refusal
+	case len(chosen) == 0:
+		return nil, fmt.Errorf("--bank-account names %q, and the file has %s", name, list)
+	case len(names) == 1:
+	case name == "":
+		return nil, fmt.Errorf("the file has the accounts %s: choose one with --bank-account", list)
+	default:
+		f.note("only %.60q is read, of the file's accounts %s", chosen[0].account, list)
+	}
+	return chosen, nil
+}
+
+// end returns the last day of a statement.
+func (s *statement) end() string {
+	if s.closing != nil {
+		return s.closing.Date
+	}
+	if len(s.rows) == 0 {
+		return ""
+	}
+	return max(s.rows[0].Date, s.rows[len(s.rows)-1].Date)
+}
+
+// check compares the booked rows with the balances around them.
+func (s *statement) check() error {
+	if s.opening == nil || s.closing == nil {
+		return nil
+	}
+	sum, currency := s.opening.Amount, s.opening.Currency
+	for _, r := range s.rows {
+		if r.Pending {
+			continue
+		}
+		if sum = plus(sum, r.Amount); r.Currency != currency {
+			return fault(r.Line, "the row is in %.10q and the opening balance in %.10q%s",
+				r.Currency, currency, hintBalances)
+		}
+	}
+	switch c := s.closing; {
+	case c.Currency != currency:
+		return fault(c.Line, "the closing balance is in %.10q and the opening balance in %.10q%s",
+			c.Currency, currency, hintBalances)
+	case !c.Amount.Equal(sum):
+		return fault(c.Line, "wrong closing balance %s %s: the opening balance and the rows give "+
+			"%s, a difference of %s%s", c.Amount, currency, sum, plus(sum, c.Amount.Neg()).Abs(),
+			hintBalances)
+	}
+	return nil
+}
+
+// checkSequence wants each statement to begin where the one before it ended.
+func checkSequence(all []*statement) error {
+	last := map[string]*Balance{}
+	for _, s := range all {
+		if o := s.opening; o != nil && last[o.Currency] != nil {
+			if c := last[o.Currency]; !c.Amount.Equal(o.Amount) {
+				return fault(o.Line, "a statement is missing or repeated: this one opens with "+
+					"%s %s, and the one before it closes with %s on line %d%s", o.Amount,
+					o.Currency, c.Amount, c.Line, hintBalances)
+			}
+		}
+		if s.closing != nil {
+			last[s.closing.Currency] = s.closing
+		} else {
+			clear(last)
+		}
+	}
+	return nil
+}
+
+// gather lists the rows and the balances of the statements.
+func (a *Account) gather(all []*statement) {
+	for _, s := range all {
+		if n := len(s.rows); n > 0 && s.rows[0].Date > s.rows[n-1].Date {
+			slices.Reverse(s.rows)
+		}
+		a.Rows = append(a.Rows, s.rows...)
+		for _, b := range [...]*Balance{s.opening, s.closing} {
+			if b != nil {
+				a.Balances = append(a.Balances, *b)
+			}
+		}
+	}
+	slices.SortStableFunc(a.Rows, func(r, q Row) int { return cmp.Compare(r.Date, q.Date) })
+	// A row that repeats another, id and all, is a second payment if the balances count both. Its
+	// content identifies it then.
+	seen := map[[3]string]bool{}
+	for i := 0; a.Proven && i < len(a.Rows); i++ {
+		r := &a.Rows[i]
+		if key := [...]string{r.ID, r.Date, r.Amount.String()}; seen[key] && !r.Pending {
+			r.ID = ""
+		} else if r.ID != "" && !r.Pending {
+			seen[key] = true
+		}
+	}
+}
+
+// addBalances gives each booked row the balance after it if the balances are proven, and otherwise
+// gives the last row the closing balance.
+func (a *Account) addBalances(all []*statement) {
+	if !a.Proven {
+		s := all[len(all)-1]
+		for i := len(a.Rows) - 1; i >= 0 && s.closing != nil && !s.late; i-- {
+			if r := &a.Rows[i]; !r.Pending && r.Currency == s.closing.Currency {
+				if r.Date <= s.closing.Date {
+					r.Balance = &s.closing.Amount
+				}
+				break
+			}
+		}
+		return
+	}
+	running := map[string]juno.Amount{}
+	for _, s := range slices.Backward(all) {
+		running[s.opening.Currency] = s.opening.Amount
+	}
+	for i := range a.Rows {
+		if r := &a.Rows[i]; !r.Pending {
+			running[r.Currency] = plus(running[r.Currency], r.Amount)
+			r.Balance = new(running[r.Currency])
+		}
+	}
+}

@@ -1,0 +1,211 @@
+package bankfile
+
+import (
+	"cmp"
+	"strconv"
+	"strings"
+	"time"
+
+	"juno"
+)
+
+// camtReader is the state between two elements.
+type camtReader struct {
+	*File
+	statement *statement
+	// The entries of the statement so far, and those of them that are booked.
+	entries, booked int
+}
+
+func readCamt(f *File, text string) error {
+	c := &camtReader{File: f}
+	return eachElement(text, func(e, parent *element) (drop bool, err error) {
+		switch {
+		case e.name == "Ntfctn" || parent.name == "Ntfctn":
+			return false, fault(e.line, "the file is a camt.054 notification, whose entries the "+
+				"statement has too: import the camt.053 or camt.052 file")
+		case e.name == "LastPgInd" && e.text() == "false":
+			c.note("line %d says that the statement continues on another page", e.line)
+		case e.name == "Ntry" && parent.name != "Stmt" && parent.name != "Rpt":
+			return false, fault(e.line, "<Ntry> is outside of a statement")
+		case e.name == "Ntry":
+			return true, cmp.Or(c.open(parent), c.readEntry(e, parent))
+		case e.name == "Stmt" || e.name == "Rpt":
+			return true, cmp.Or(c.open(e), c.endStatement(e))
+		}
+		return false, nil
+	})
+}
+
+func (c *camtReader) open(e *element) (err error) {
+	if c.statement == nil {
+		c.statement, err = c.begin(e.line)
+	}
+	return err
+}
+
+func (c *camtReader) endStatement(e *element) error {
+	s, entries, booked := c.statement, c.entries, c.booked
+	c.statement, c.entries, c.booked = nil, 0, 0
+	s.account = e.get("Acct/Id/IBAN", "Acct/Id/Othr/Id")
+	if text := e.get("AddtlStmtInf", "AddtlRptInf"); text != "" {
+		c.note("the statement on line %d says %.400q", e.line, squeeze(text))
+	}
+	if c.options.IgnoreBalances {
+		return nil
+	}
+	stated := e.first("TxsSummry/TtlNtries/NbOfNtries")
+	if n, err := strconv.Atoi(stated.text()); err == nil && n != entries && n != booked &&
+		e.first("StmtPgntn", "RptPgntn") == nil && len(e.all("Bal/Tp/SubTp")) == 0 {
+		s.refusal = fault(stated.line, "the summary counts %d entries, and the statement has %d%s",
+			n, entries, hintBalances)
+	}
+	return s.readBalances(e)
+}
+
+// readBalances takes the booked balances, and not the available ones. A page of a statement, and a
+// report during the day, have interim balances in the place of the others.
+func (s *statement) readBalances(e *element) error {
+	var booked []*Balance
+	var closed *Balance
+	for _, bal := range e.all("Bal") {
+		code := bal.get("Tp/CdOrPrtry/Cd", "Tp/Cd")
+		if code != "OPBD" && code != "PRCD" && code != "CLBD" && code != "ITBD" {
+			continue
+		}
+		amount, currency, err := signed(bal, bal.first("Amt"), "")
+		date, dated := day(time.DateOnly, bal.get("Dt/Dt", "Dt/DtTm"))
+		if err == nil && !dated {
+			err = fault(bal.line, "the balance has no date such as 2026-03-14")
+		}
+		if err != nil {
+			return err
+		}
+		b := &Balance{Line: bal.line, Date: date, Amount: amount, Currency: currency}
+		switch code {
+		case "OPBD":
+			s.opening = b
+		case "PRCD":
+			s.opening = cmp.Or(s.opening, b)
+		case "CLBD":
+			closed, booked = b, append(booked, b)
+		default:
+			booked = append(booked, b)
+		}
+	}
+	if s.opening == nil && len(booked) > 1 {
+		s.opening, closed = booked[0], nil
+	}
+	if len(booked) > 0 {
+		s.closing = cmp.Or(closed, booked[len(booked)-1])
+	}
+	if s.opening != nil {
+		s.opening.Opening = true
+	}
+	return nil
+}
+
+// signed reads an amount with the direction that its owner has, or else inherits. The direction of
+// a reversal is the one in which the money now moves.
+func signed(owner, amount *element, inherited string) (juno.Amount, string, error) {
+	a, ok := decimal(strings.TrimPrefix(amount.text(), "+"), ".")
+	if !ok {
+		return a, "", fault(cmp.Or(amount, owner).line, "the amount of <%s> is %.40q: want a "+
+			"number without a sign, such as 12.50", owner.name, amount.text())
+	}
+	switch side := cmp.Or(owner.get("CdtDbtInd"), inherited); side {
+	case "DBIT":
+		a = a.Neg()
+	case "CRDT":
+	default:
+		return a, "", fault(owner.line, "<CdtDbtInd> of <%s> is %.20q: want CRDT or DBIT",
+			owner.name, side)
+	}
+	return a, amount.currency, nil
+}
+
+func (c *camtReader) readEntry(e, parent *element) (err error) {
+	r := Row{Line: e.line, ID: identifier(e.get("AcctSvcrRef"))}
+	if len(e.all("Amt")) > 1 {
+		return fault(e.line, "<Ntry> has <Amt> twice")
+	}
+	if r.Amount, r.Currency, err = signed(e, e.first("Amt"), ""); err != nil {
+		return err
+	}
+	switch status := e.get("Sts/Cd", "Sts/Prtry", "Sts"); status {
+	case "BOOK":
+		c.booked++
+	case "PDNG", "INFO", "FUTR":
+		r.Pending = true
+	default:
+		return fault(e.line, "<Sts> of <Ntry> is %.20q: want BOOK, PDNG, FUTR or INFO", status)
+	}
+	c.entries++
+	value := e.get("ValDt/Dt", "ValDt/DtTm")
+	written := cmp.Or(e.get("BookgDt/Dt", "BookgDt/DtTm"), value)
+	if r.Pending && written == "" {
+		written = parent.get("CreDtTm")
+	}
+	var dated bool
+	if r.Date, dated = day(time.DateOnly, written); !dated {
+		return fault(e.line, "<BookgDt> is %.40q: want a date such as 2026-03-14", written)
+	}
+	if !strings.HasPrefix(value, r.Date) {
+		r.tag("value-date", value[:min(len(value), len(time.DateOnly))])
+	}
+	for _, row := range c.rowsOf(e, r) {
+		if err := c.add(c.statement, row); err != nil {
+			return err
+		}
+	}
+	names, _ := e.unread()
+	for _, name := range names {
+		c.ignore(name)
+	}
+	return nil
+}
+
+// rowsOf returns a row for each payment of a batch if they add up to the entry, and else one row.
+func (c *camtReader) rowsOf(e *element, whole Row) []Row {
+	details := e.all("NtryDtls/TxDtls")
+	if len(details) == 1 {
+		whole.ID = cmp.Or(whole.ID, identifier(details[0].get("Refs/AcctSvcrRef")))
+	}
+	var rows []Row
+	var sum juno.Amount
+	for i, d := range details {
+		r, side := whole, e.get("CdtDbtInd")
+		amount := d.first("Amt", "AmtDtls/TxAmt/Amt")
+		var err error
+		if r.Amount, r.Currency, err = signed(d, amount, side); err != nil ||
+			r.Currency != whole.Currency {
+			break
+		}
+		// The first payment has the id of the entry, so that a download which lacks the details is
+		// not taken for more money.
+		if i > 0 && r.ID != "" {
+			r.ID += "/" + strconv.Itoa(i+1)
+		}
+		rows, sum = append(rows, r), plus(sum, r.Amount)
+	}
+	if len(details) > 1 && len(rows) == len(details) && sum.Equal(whole.Amount) {
+		for i := range rows {
+			rows[i].Tags = append([][2]string(nil), whole.Tags...)
+			describe(&rows[i], e, details[i:i+1])
+			readCharges(&rows[i], details[i])
+		}
+		return rows
+	}
+	if len(details) > 1 {
+		c.note("line %d is one entry: the amounts of its %d payments do not add up to it", e.line,
+			len(details))
+	}
+	// The texts of a large batch would not fit an entry.
+	const describedMax = 20
+	describe(&whole, e, details[:min(len(details), describedMax)])
+	if len(details) == 1 && e.first("Chrgs") == nil {
+		e = details[0]
+	}
+	readCharges(&whole, e)
+	return []Row{whole}
+}

@@ -1,0 +1,88 @@
+package bankfile
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// describe gives a row the texts of its entry and of some of the entry's payments.
+func describe(r *Row, entry *element, details []*element) {
+	reversal := slices.Contains([]string{"true", "1"}, entry.get("RvslInd"))
+	if reversal {
+		r.tag("reversal", "true")
+	}
+	// The parties of a reversal keep the roles that they had in the payment.
+	party := "Cdtr"
+	if (r.Amount.Sign() > 0) != reversal {
+		party = "Dbtr"
+	}
+	var names, texts, references, notes, mandates, originals []string
+	for _, d := range details {
+		parties := d.first("RltdPties")
+		names = append(names, parties.get(party+"/Nm", party+"/Pty/Nm"),
+			parties.get("Ultmt"+party+"/Nm", "Ultmt"+party+"/Pty/Nm"))
+		texts = append(texts, strings.Join(d.texts("RmtInf/Ustrd"), " "))
+		texts = append(texts, d.texts("RmtInf/Strd/CdtrRefInf/Ref", "RmtInf/Strd/RfrdDocInf/Nb",
+			"RmtInf/Strd/AddtlRmtInf", "AddtlTxInf", "RtrInf/Rsn/Cd", "RtrInf/AddtlInf")...)
+		references = append(references, identifier(d.get("Refs/EndToEndId")))
+		notes = append(notes, parties.get(party+"Acct/Id/IBAN", party+"Acct/Id/Othr/Id"))
+		mandates = append(mandates, identifier(d.get("Refs/MndtId")))
+		originals = append(originals, foreignAmount(d, r.Currency))
+		r.Type, r.Code = cmp.Or(r.Type, transactionCode(d)), cmp.Or(r.Code, d.get("Refs/ChqNb"))
+	}
+	r.Payee, r.Memo = join(", ", names...), join(" ", texts...)
+	r.Reference, r.Type = join(" ", references...), cmp.Or(transactionCode(entry), r.Type)
+	if info := squeeze(entry.get("AddtlNtryInf")); r.Memo == "" {
+		r.Memo = info
+	} else if info != r.Memo {
+		notes = append(notes, info)
+	}
+	r.Note = join(" ", notes...)
+	r.tag("mandate", join(" ", mandates...))
+	r.tag("batch", join(" ", entry.texts("NtryDtls/Btch/PmtInfId")...))
+	r.tag("original", cmp.Or(join(", ", originals...), foreignAmount(entry, r.Currency)))
+}
+
+// transactionCode returns a code such as PMNT/RCDT/ESCT, or else the bank's own.
+func transactionCode(e *element) string {
+	code := e.first("BkTxCd")
+	if code.first("Domn") == nil {
+		return code.get("Prtry/Cd")
+	}
+	return strings.Join(code.texts("Domn/Cd", "Domn/Fmly/Cd", "Domn/Fmly/SubFmlyCd"), "/")
+}
+
+// foreignAmount returns the amount that was instructed in another currency than the account's.
+func foreignAmount(e *element, currency string) string {
+	for _, path := range [...]string{"AmtDtls/InstdAmt/Amt", "AmtDtls/TxAmt/Amt", "Amt"} {
+		if a := e.first(path); a != nil && a.currency != currency {
+			return a.text() + " " + a.currency
+		}
+	}
+	return ""
+}
+
+// readCharges makes a fee of the charges that the file says are part of the amount. Others may be
+// booked by an entry of their own, and are kept in a tag.
+func readCharges(r *Row, e *element) {
+	records := e.all("Chrgs/Rcrd")
+	if len(records) == 0 {
+		records = e.all("Chrgs")
+	}
+	var others []string
+	for _, record := range records {
+		amount := record.first("Amt", "TtlChrgsAndTaxAmt")
+		if amount == nil {
+			continue
+		}
+		included := slices.Contains([]string{"true", "1"}, record.get("ChrgInclInd"))
+		a, currency, err := signed(record, amount, "DBIT")
+		if err == nil && included && currency == r.Currency && a.Sign() <= 0 {
+			r.Fee = plus(r.Fee, a.Neg())
+		} else {
+			others = append(others, amount.text()+" "+amount.currency)
+		}
+	}
+	r.tag("charges", strings.Join(others, ", "))
+}

@@ -1,0 +1,252 @@
+package bankfile
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+	"unicode/utf8"
+)
+
+// field is a tag of an MT940 message, such as :61:, with its lines.
+type field struct {
+	line  int
+	tag   string
+	lines []string
+}
+
+// mt940Reader is the state between two fields.
+type mt940Reader struct {
+	*File
+	statement *statement // until its closing balance
+	details   []string   // the lines that describe its last row
+}
+
+var (
+	fieldStart = regexp.MustCompile(
+		`^:(20|21|25P?|28C?|60[FM]|61|86|62[FM]|64|65|NS|13D?|34F|90[CD]):`)
+	balanceField = regexp.MustCompile(`^([CD])(\d{6})([A-Z]{3})? *(\d+(?:,\d*)?)$`)
+	// The value date, the booking day, the direction, the amount, the type and the references.
+	lineField = regexp.MustCompile(
+		`^(\d{6})(\d{4}| {4})?(R?[CD])[A-Z]?(\d+(?:,\d*)?) ?([A-Z][A-Z0-9 ]{0,3})(.*)$`)
+)
+
+const (
+	swiftDate = "060102"
+	lineWidth = 65
+)
+
+func readMT940(f *File, text string) error {
+	m := &mt940Reader{File: f}
+	var open field
+	n := 0
+	for line := range strings.Lines(text) {
+		n++
+		line = strings.Trim(line, "\n\x01\x03")
+		if _, rest, found := strings.Cut(line, "{4:"); found && line[0] != ':' {
+			line = cmp.Or(rest, "-}")
+		}
+		start := fieldStart.FindStringSubmatch(line)
+		// A wrapped text can begin like the fields that only the head of a statement has.
+		inText := m.statement != nil && open.tag == "86"
+		ends := !inText && (strings.TrimSpace(line) == "-" || strings.HasPrefix(line, "-}"))
+		if !ends && (start == nil || inText && start[1] < "30") {
+			if strings.TrimSpace(line) != "" && open.tag != "" {
+				open.lines = append(open.lines, line)
+			}
+			if len(open.lines) > fieldLinesMax {
+				return tooManyLines(open.line)
+			}
+			continue
+		}
+		if err := m.read(open); err != nil {
+			return err
+		}
+		if open = (field{}); !ends {
+			open = field{n, start[1], []string{line[len(start[0]):]}}
+		}
+	}
+	if err := m.read(open); err != nil || m.statement == nil {
+		return err
+	}
+	return m.unclosed(n)
+}
+
+func tooManyLines(line int) error {
+	return fault(line, "a field has at most %d lines", fieldLinesMax)
+}
+
+func (m *mt940Reader) unclosed(line int) error {
+	return fault(line, "the statement of line %d is cut off: it has no closing balance :62F:",
+		m.statement.line)
+}
+
+func (m *mt940Reader) read(f field) (err error) {
+	s := m.statement
+	switch tag := f.tag[:min(len(f.tag), 2)]; {
+	case tag == "":
+	case tag == "34" || tag == "90":
+		return fault(f.line, "the file is an MT942 interim report, whose rows need not be "+
+			"booked: import the MT940 statement")
+	case s != nil && (tag == "20" || tag == "60" && s.opening != nil):
+		return m.unclosed(f.line)
+	case tag == "20":
+		m.statement, err = m.begin(f.line)
+	case tag == "86" && (s == nil || len(s.rows) == 0):
+		m.note("the statement says on line %d %.400q", f.line, unwrap(f.lines))
+	case tag == "NS" && (s == nil || len(s.rows) == 0):
+		m.ignore(":NS:")
+	case tag == "86" || tag == "NS":
+		if m.details = append(m.details, f.lines...); len(m.details) > fieldLinesMax {
+			return tooManyLines(f.line)
+		}
+	case !slices.Contains([]string{"25", "60", "61", "62"}, tag):
+	case s == nil:
+		return fault(f.line, ":%s: is outside of a statement, which begins with :20:", f.tag)
+	case tag == "25":
+		s.account = strings.TrimSpace(f.lines[0])
+	case tag == "60":
+		s.opening, err = readBalance(f, "")
+	case s.opening == nil:
+		return fault(f.line, "the statement has no opening balance :60F: before :%s:", f.tag)
+	case tag == "61":
+		m.describeLast()
+		return m.readLine(f)
+	default:
+		m.describeLast()
+		s.closing, err = readBalance(f, s.opening.Currency)
+		m.statement = nil
+	}
+	return err
+}
+
+func readBalance(f field, currency string) (*Balance, error) {
+	text := strings.TrimSpace(f.lines[0])
+	parts := balanceField.FindStringSubmatch(text)
+	if parts == nil {
+		parts = make([]string, 5)
+	}
+	date, dated := day(swiftDate, parts[2])
+	amount, ok := decimal(parts[4], ",")
+	if currency = cmp.Or(parts[3], currency); !dated || !ok || currency == "" {
+		return nil, fault(f.line, ":%s: is %.60q: want a balance such as C260314EUR12,50", f.tag,
+			text)
+	}
+	if parts[1] == "D" {
+		amount = amount.Neg()
+	}
+	return &Balance{f.line, date, amount, currency, f.tag < "61"}, nil
+}
+
+func (m *mt940Reader) readLine(f field) error {
+	parts := lineField.FindStringSubmatch(f.lines[0])
+	if parts == nil {
+		parts = make([]string, 7)
+	}
+	amount, ok := decimal(parts[4], ",")
+	if !ok {
+		return fault(f.line, ":61: is %.60q: want a row such as 2603140314D12,50NTRFNONREF",
+			f.lines[0])
+	}
+	r := Row{Line: f.line, Amount: amount, Currency: m.statement.opening.Currency}
+	// RC reverses a credit, and RD a debit.
+	if parts[3] == "D" || parts[3] == "RC" {
+		r.Amount = amount.Neg()
+	}
+	if parts[3][0] == 'R' {
+		r.tag("reversal", "true")
+	}
+	if r.Date, ok = bookingDay(parts[1], strings.TrimSpace(parts[2])); !ok {
+		return fault(f.line, ":61: begins with %q: there is no such day", parts[1]+parts[2])
+	}
+	if value, ok := day(swiftDate, parts[1]); ok && value != r.Date {
+		r.tag("value-date", value)
+	}
+	own, banks, _ := strings.Cut(parts[6], "//")
+	// The bank's reference has 16 characters, and many banks begin again each day.
+	if id := identifier(banks); id != "" {
+		r.ID = r.Date + "/" + squeeze(id)
+	}
+	r.Type, r.Note = strings.TrimSpace(parts[5]), join(" ", f.lines[1:]...)
+	// These say only that the reference is in the description.
+	if own = squeeze(strings.TrimPrefix(own, "NONREF")); own != "KREF+" && own != "EREF" {
+		r.Reference = identifier(own)
+	}
+	return m.add(m.statement, r)
+}
+
+// bookingDay gives a month and a day the year that brings them nearest to the value date, which can
+// be 30 February.
+func bookingDay(value, booked string) (string, bool) {
+	if booked == "" {
+		return day(swiftDate, value)
+	}
+	month, err := time.Parse("0601", value[:4])
+	if err != nil {
+		return "", false
+	}
+	for _, years := range [...]int{0, 1, -1} {
+		t, err := time.Parse("20060102", month.AddDate(years, 0, 0).Format("2006")+booked)
+		if err == nil && t.Sub(month.AddDate(0, 0, 14)).Abs() <= 183*24*time.Hour {
+			return t.Format(time.DateOnly), true
+		}
+	}
+	return "", false
+}
+
+// unwrap joins lines. One of full width was cut wherever it ended.
+func unwrap(lines []string) string { return rejoin(lines, lineWidth) }
+
+func rejoin(pieces []string, width int) string {
+	var b strings.Builder
+	for _, piece := range pieces {
+		if b.WriteString(piece); utf8.RuneCountInString(piece) != width {
+			b.WriteByte(' ')
+		}
+	}
+	return squeeze(b.String())
+}
+
+// structured matches the description of German and other banks: a code, then numbered subfields.
+var structured = regexp.MustCompile(`^\d{3}([?>~<^])\d\d`)
+
+// describeLast gives the last row the description that followed it.
+func (m *mt940Reader) describeLast() {
+	lines := m.details
+	if m.details = nil; len(lines) == 0 {
+		return
+	}
+	r, text := &m.statement.rows[len(m.statement.rows)-1], strings.Join(lines, "")
+	start := structured.FindStringSubmatch(text)
+	if start == nil || len(text) > fieldLinesMax*lineWidth {
+		r.Memo = unwrap(lines)
+		return
+	}
+	var subfields, purpose, name, account, others []string
+	for _, piece := range strings.Split(text, start[1])[1:] {
+		if len(piece) >= 2 && isDigits(piece[:2]) {
+			subfields = append(subfields, piece)
+		} else {
+			subfields[len(subfields)-1] += start[1] + piece
+		}
+	}
+	for _, subfield := range subfields {
+		switch key, value := subfield[:2], subfield[2:]; {
+		case key == "00":
+			r.Type = join(" ", r.Type, value)
+		case key[0] == '2' || key[0] == '6':
+			purpose = append(purpose, value)
+		case key == "32" || key == "33":
+			name = append(name, value)
+		case key == "31" || key == "38":
+			account = append(account, value)
+		default:
+			others = append(others, start[1]+subfield)
+		}
+	}
+	const subfieldWidth = 27
+	r.Payee, r.Memo = rejoin(name, subfieldWidth), rejoin(purpose, subfieldWidth)
+	r.Note = join(" ", append(account, r.Note)...)
+	r.tag("details", text[:3]+strings.Join(others, ""))
+}

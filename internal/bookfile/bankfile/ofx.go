@@ -1,0 +1,259 @@
+package bankfile
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// ofxReader is the state between two tags.
+type ofxReader struct {
+	*File
+	open      bool // the element OFX
+	statement *statement
+	currency  string
+	listEnd   string
+	// record is the open element whose values are collected, and group an element inside it.
+	record ofxTag
+	group  string
+	values map[string]string
+}
+
+// ofxStatements are the elements that hold a statement, with the kind of those that are not read.
+var ofxStatements = map[string]string{
+	"STMTRS": "", "CCSTMTRS": "", "INVSTMTRS": "an investment", "LOANSTMTRS": "a loan",
+}
+
+var (
+	ofxRecords = []string{
+		"STMTTRN", "STMTTRNP", "LEDGERBAL", "STATUS", "BANKACCTFROM", "CCACCTFROM", "INVACCTFROM",
+		"LOANACCTFROM",
+	}
+	ofxGroups = []string{"CURRENCY", "ORIGCURRENCY", "BANKACCTTO", "CCACCTTO"}
+	// The types of transaction that say which way the money goes.
+	ofxDebits  = []string{"DEBIT", "FEE", "SRVCHG", "CHECK", "CASH", "DIRECTDEBIT", "REPEATPMT"}
+	ofxCredits = []string{"CREDIT", "DEP", "DIRECTDEP", "DIV"}
+)
+
+func readOFX(f *File, text string) error {
+	o := &ofxReader{File: f}
+	if err := eachOFXTag(text, o.step); err != nil {
+		return err
+	}
+	if o.open || o.statement != nil || o.record.name != "" {
+		return fault(strings.Count(strings.TrimSpace(text), "\n")+1, causeCut, "</OFX> is missing")
+	}
+	return nil
+}
+
+func (o *ofxReader) step(t ofxTag) (err error) {
+	kind, isStatement := ofxStatements[t.name]
+	isRecord := slices.Contains(ofxRecords, t.name)
+	switch {
+	case o.statement != nil && o.statement.refusal != nil && !isStatement:
+		if t.name == "ACCTID" && !t.end && o.statement.account == "" {
+			o.statement.account = t.text
+		}
+	case o.record.name == t.name && t.end:
+		err = o.endRecord()
+		o.record = ofxTag{}
+	case o.record.name != "" && (isRecord || isStatement || t.name == "OFX"):
+		return fault(t.line, "<%s> of line %d is not closed", o.record.name, o.record.line)
+	case o.record.name != "":
+		return o.collect(t)
+	case isRecord && t.end:
+		return fault(t.line, "</%s> closes nothing", t.name)
+	case isRecord:
+		o.record, o.group, o.values = t, "", map[string]string{}
+	case isStatement && t.end == (o.statement == nil):
+		return fault(t.line, "the tags <%s> and </%[1]s> do not match", t.name)
+	case isStatement && t.end:
+		o.endStatement()
+	case isStatement:
+		o.currency, o.listEnd = "", ""
+		if o.statement, err = o.begin(t.line); kind != "" {
+			o.statement.refusal = fault(t.line, "<%s> is %s statement: only those of bank "+
+				"accounts and cards are read", t.name, kind)
+		}
+	case t.name == "OFX":
+		o.open = !t.end
+	case t.end:
+	case t.name == "CURDEF":
+		o.currency = t.text
+	case t.name == "DTEND":
+		if end, ok := day(ofxDate, t.text); ok {
+			o.listEnd = max(o.listEnd, end)
+		}
+	case t.name == "TRNAMT" && o.statement != nil:
+		return fault(t.line, "<TRNAMT> is outside of <STMTTRN>")
+	}
+	return err
+}
+
+const ofxDate = "20060102"
+
+func (o *ofxReader) collect(t ofxTag) error {
+	switch name := o.group + t.name; {
+	case slices.Contains(ofxGroups, t.name) && t.text == "" && !t.end:
+		o.group = t.name + "."
+	case t.end && o.group == t.name+".":
+		o.group = ""
+	case t.end || t.text == "":
+	case len(o.values) == valuesMax:
+		return fault(t.line, "<%s> has more than %d values", o.record.name, valuesMax)
+	case o.values[name] != "":
+		return fault(t.line, "<%s> of line %d has <%.40s> twice", o.record.name, o.record.line,
+			t.name)
+	default:
+		o.values[name] = t.text
+	}
+	return nil
+}
+
+// take returns a value of the record, which is then no longer ignored.
+func (o *ofxReader) take(name string) string {
+	value := o.values[name]
+	delete(o.values, name)
+	return value
+}
+
+func (o *ofxReader) endRecord() error {
+	line, s := o.record.line, o.statement
+	switch name := o.record.name; {
+	case name == "STATUS":
+		if strings.EqualFold(o.values["SEVERITY"], "ERROR") {
+			return fault(line, "the bank reports the error %.20q instead of a statement: %.200q",
+				o.values["CODE"], o.values["MESSAGE"])
+		}
+	case strings.HasPrefix(name, "STMTTRN") && s == nil:
+		return fault(line, "<%s> is outside of a statement", name)
+	case strings.HasPrefix(name, "STMTTRN"):
+		return o.endTransaction()
+	case s == nil:
+	case name == "LEDGERBAL":
+		date, dated := day(ofxDate, o.values["DTASOF"])
+		if !dated || o.values["BALAMT"] == "" || o.options.IgnoreBalances {
+			o.ignore(name)
+			return nil
+		}
+		amount, err := o.amount("BALAMT")
+		s.closing = &Balance{Line: line, Date: date, Amount: amount, Currency: o.currency}
+		return err
+	default:
+		s.account = o.values["ACCTID"]
+	}
+	return nil
+}
+
+func (o *ofxReader) endTransaction() (err error) {
+	r := Row{Line: o.record.line, Currency: o.currency, Type: o.take("TRNTYPE")}
+	dateName := "DTPOSTED"
+	if r.Pending = o.record.name == "STMTTRNP"; r.Pending {
+		dateName = "DTTRAN"
+	}
+	r.Pending = r.Pending || r.Type == "HOLD"
+	var dated bool
+	written := o.take(dateName)
+	if r.Date, dated = day(ofxDate, written); !dated {
+		return fault(r.Line, "<%s> is %.40q: want a date such as 20260314", dateName, written)
+	}
+	if r.Amount, err = o.amount("TRNAMT"); err != nil {
+		return err
+	}
+	if id := o.take("CORRECTFITID"); identifier(id) != "" {
+		return fault(r.Line, "<CORRECTFITID> replaces or deletes the transaction %.60q: reverse "+
+			"that entry, and remove the correction from the file", id)
+	}
+	// ORIGCURRENCY says that the amount was converted, and CURRENCY that it was not.
+	own, rate := o.take("CURRENCY.CURSYM"), o.take("CURRENCY.CURRATE")
+	if r.Currency = cmp.Or(r.Currency, own); own != "" && own != r.Currency {
+		if !o.options.IgnoreCurrency {
+			return fault(r.Line, "<CURRENCY> says that the amount is in %.10q, and the account is "+
+				"in %.10q: if the bank has converted it, give --columns currency=- and --currency",
+				own, r.Currency)
+		}
+		r.tag("original", own+" at "+rate)
+	} else {
+		r.tag("original",
+			join(" at ", o.take("ORIGCURRENCY.CURSYM"), o.take("ORIGCURRENCY.CURRATE")))
+	}
+	r.ID, r.Code = identifier(o.take("FITID")), identifier(o.take("CHECKNUM"))
+	r.Payee = join(" ", o.take("NAME"), o.take("PAYEE"), o.take("EXTDNAME"))
+	r.Memo = squeeze(o.take("MEMO"))
+	r.Note = cmp.Or(o.take("BANKACCTTO.ACCTID"), o.take("CCACCTTO.ACCTID"))
+	if number := identifier(o.take("REFNUM")); number != r.ID {
+		r.tag("refnum", number)
+	}
+	for name := range o.values {
+		o.ignore(name)
+	}
+	return o.add(o.statement, r)
+}
+
+// ofxNumber matches an amount. OFX has either decimal mark and no groups of digits; some banks
+// write groups all the same.
+var ofxNumber = regexp.MustCompile(`^([+-]?) *(?:(\d*\.?\d*)|(\d*,\d*)|` +
+	`(\d{1,3}(?:,\d{3})+\.\d+)|(\d{1,3}(?:\.\d{3})+,\d+))$`)
+
+var thousands = regexp.MustCompile(`^[1-9]\d{0,2},\d{3}$`)
+
+func (o *ofxReader) amount(name string) (juno.Amount, error) {
+	text := o.take(name)
+	m := ofxNumber.FindStringSubmatch(text)
+	if m == nil {
+		m = make([]string, 6)
+	}
+	digits := m[2] + strings.ReplaceAll(m[4], ",", "") +
+		strings.Replace(m[3]+strings.ReplaceAll(m[5], ".", ""), ",", ".", 1)
+	if thousands.MatchString(m[3]) {
+		switch whole := strings.Replace(m[3], ",", "", 1); o.options.Decimal {
+		case "":
+			return juno.Amount{}, fault(o.record.line, "<%s> is ambiguous: it is %s with "+
+				"--decimal . and %s with --decimal ,", name, whole, digits)
+		case ".":
+			digits = whole
+		}
+	}
+	a, ok := decimal(digits, ".")
+	if !ok {
+		return a, fault(o.record.line, "<%s> is %.40q: want a number", name, text)
+	}
+	if m[1] == "-" {
+		a = a.Neg()
+	}
+	return a, nil
+}
+
+// endStatement settles the signs. They count, and not the types, but some banks write no minus.
+func (o *ofxReader) endStatement() {
+	s := o.statement
+	o.statement = nil
+	s.late = s.closing != nil && s.closing.Date > o.listEnd
+	isDebit := func(r Row) bool { return slices.Contains(ofxDebits, strings.ToUpper(r.Type)) }
+	isCredit := func(r Row) bool { return strings.EqualFold(r.Type, "CREDIT") }
+	first := slices.IndexFunc(s.rows, func(r Row) bool { return isDebit(r) && r.Amount.Sign() > 0 })
+	signed := func(r Row) bool { return r.Amount.Sign() < 0 && !isCredit(r) }
+	if first < 0 || o.options.Unmarked == "in" || slices.ContainsFunc(s.rows, signed) {
+		return
+	}
+	if o.options.Unmarked == "" {
+		s.refusal = fault(s.rows[first].Line, "the type is %s, but no debit has a minus: give "+
+			"--unmarked out if debits go out and credits come in, --negate if every sign is "+
+			"reversed, or --unmarked in if the signs are right", s.rows[first].Type)
+		return
+	}
+	for i, r := range s.rows {
+		switch {
+		case isDebit(r):
+			s.rows[i].Amount = r.Amount.Neg()
+		case slices.Contains(ofxCredits, strings.ToUpper(r.Type)):
+			s.rows[i].Amount = r.Amount.Abs()
+		case r.Amount.Sign() != 0:
+			s.refusal = cmp.Or(s.refusal, fault(r.Line, "the amounts have no signs, and the type "+
+				"%.20q does not say which way the money goes", r.Type))
+		}
+	}
+}

@@ -1,0 +1,176 @@
+package bankfile
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// qifReader is the state between two records.
+type qifReader struct {
+	*File
+	section   string // in lower case
+	account   string
+	statement *statement // nil in a list that has no transactions
+}
+
+var (
+	qifAccounts = []string{"bank", "cash", "ccard", "oth a", "oth l"}
+	qifLists    = []string{"cat", "class", "tag", "memorized", "security", "prices", "invitem"}
+)
+
+func readQIF(f *File, text string) error {
+	q := &qifReader{File: f}
+	f.Loose = true
+	var record []field
+	n := 0
+	for line := range strings.Lines(text) {
+		var err error
+		n++
+		switch line = strings.TrimSpace(line); {
+		case line == "" || q.section == "" && line[0] == '#':
+		case line[0] == '!' && len(record) > 0:
+			return fault(n, "the record of line %d does not end with ^", record[0].line)
+		case line[0] == '!':
+			err = q.readHeader(n, line)
+		case line[0] == '^':
+			err, record = q.readRecord(record), record[:0]
+		case len(record) == fieldLinesMax:
+			return fault(record[0].line, "a record has at most %d lines", fieldLinesMax)
+		default:
+			record = append(record, field{n, line[:1], []string{strings.TrimSpace(line[1:])}})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if len(record) > 0 {
+		return fault(record[0].line, causeCut, "this record does not end with ^")
+	}
+	return nil
+}
+
+func (q *qifReader) readHeader(line int, text string) (err error) {
+	lower := strings.ToLower(text)
+	if strings.HasPrefix(lower, "!option:") || strings.HasPrefix(lower, "!clear:") {
+		return nil
+	}
+	kind, typed := strings.CutPrefix(lower, "!type:")
+	switch q.section, q.statement = strings.TrimSpace(kind), nil; {
+	case kind == "!account":
+		return nil
+	case !typed || q.section == "":
+		return fault(line, "%.40q is no header of QIF", text)
+	case slices.Contains(qifLists, q.section):
+		q.ignore(text)
+		return nil
+	}
+	q.statement, err = q.begin(line)
+	if q.statement.account = q.account; !slices.Contains(qifAccounts, q.section) {
+		what := "an unknown kind of account"
+		if q.section == "invst" {
+			what = "an investment account"
+		}
+		q.statement.refusal = fault(line, "%.40q is %s: only Bank, Cash, CCard, Oth A and Oth L "+
+			"are read", text, what)
+	}
+	return err
+}
+
+func (q *qifReader) readRecord(record []field) error {
+	switch {
+	case len(record) == 0:
+	case q.section == "":
+		return fault(record[0].line, "the record precedes a header such as !Type:Bank")
+	case q.section == "!account":
+		q.account = ""
+		for _, f := range record {
+			if f.tag == "N" {
+				q.account = f.lines[0]
+			}
+		}
+	case q.statement != nil && q.statement.refusal == nil:
+		return q.readTransaction(record)
+	}
+	return nil
+}
+
+func (q *qifReader) readTransaction(record []field) error {
+	r, values := Row{Line: record[0].line}, map[string]string{}
+	var address []string
+	for _, f := range record {
+		value, last := f.lines[0], len(r.Parts)-1
+		switch f.tag {
+		case "D", "T", "U", "P", "M", "N", "L":
+			if _, twice := values[f.tag]; twice {
+				return fault(f.line, "the record of line %d has %s twice: is a ^ missing?", r.Line,
+					f.tag)
+			}
+			values[f.tag] = value
+		case "A":
+			address = append(address, value)
+		case "S", "E", "$":
+			// A part need not have a category.
+			if last < 0 || f.tag == "S" || f.tag == "$" && r.Parts[last].Written != "" ||
+				f.tag == "E" && r.Parts[last].Memo != "" {
+				r.Parts, last = append(r.Parts, Row{Line: f.line}), last+1
+			}
+			r.Parts[last].setPart(f.tag, value)
+		case "C":
+			r.tag("cleared", value)
+		default:
+			q.ignore(f.tag)
+		}
+	}
+	r.Date, r.Written = qifDate(values["D"]), cmp.Or(values["T"], values["U"])
+	if !strings.ContainsAny(r.Date, "0123456789") || !strings.ContainsAny(r.Written, "0123456789") {
+		return fault(r.Line, "the record needs a date D and an amount T, and has %.40q and %.40q",
+			values["D"], r.Written)
+	}
+	r.Payee, r.Memo, r.Code = values["P"], values["M"], values["N"]
+	if len(r.Parts) == 0 {
+		r.setPart("S", values["L"])
+	}
+	r.tag("address", join(", ", address...))
+	for range r.Parts {
+		if err := q.count(r.Line); err != nil {
+			return err
+		}
+	}
+	return q.add(q.statement, r)
+}
+
+func (r *Row) setPart(tag, value string) {
+	switch {
+	case tag == "$":
+		r.Written = value
+	case tag == "E":
+		r.Memo = value
+	case strings.HasPrefix(value, "["):
+		// The file of that account has the transfer too, so it is no category to post to.
+		r.Type = value
+	default:
+		r.Type, r.Category = value, value
+	}
+}
+
+// quickenDate matches the dates of Quicken, which pads with blanks, and puts an apostrophe before
+// the years from 2000.
+var quickenDate = regexp.MustCompile(`^(\d\d?) *([/.-]) *(\d\d?) *([/.'-]) *(\d{1,4})$`)
+
+// qifDate leaves the order of day and month open.
+func qifDate(text string) string {
+	m := quickenDate.FindStringSubmatch(text)
+	if m == nil {
+		return text
+	}
+	year := m[5]
+	if m[4] == "'" && len(year) == 1 {
+		year = "0" + year
+	}
+	if m[4] == "'" && len(year) == 2 && year < "69" {
+		year = "20" + year
+	}
+	return m[1] + m[2] + m[3] + m[2] + year
+}

@@ -1,0 +1,106 @@
+package plaintext
+
+import (
+	"cmp"
+	"math/big"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"juno"
+)
+
+const symbol = `("[^"]+"|[^-+\d\s.,@*;"{}=]+)?`
+
+// amountText matches a sign, a commodity, a sign, digits, an exponent and a commodity.
+var amountText = regexp.MustCompile(`^([-+]?)[ \t]*` + symbol + `[ \t]*([-+]?)[ \t]*` +
+	`([.,]\d+|\d+(?:[., ]\d+)*[.,]?)(?:[eE]([-+]?\d\d?))?[ \t]*` + symbol + `$`)
+
+// written is an amount whose decimal mark is not decided.
+type written struct {
+	negative                    bool
+	commodity, digits, exponent string
+}
+
+func lexAmount(at Place, text string) (written, error) {
+	text = strings.TrimSpace(text)
+	var m []string
+	if len(text) <= 200 {
+		m = amountText.FindStringSubmatch(text)
+	}
+	if m == nil || m[1] != "" && m[3] != "" || m[2] != "" && m[6] != "" {
+		return written{}, at.fault("%.60q is no amount such as -12.50 EUR", text)
+	}
+	return written{m[1]+m[3] == "-", strings.Trim(m[2]+m[6], `"`), m[4], m[5]}, nil
+}
+
+// ownMark returns the decimal mark that the digits suggest, and whether it may as well separate
+// thousands.
+func (w written) ownMark() (mark string, doubtful bool) {
+	at := strings.LastIndexAny(w.digits, ".,")
+	if at < 0 {
+		return "", false
+	}
+	mark = w.digits[at : at+1]
+	if strings.Count(w.digits, mark) > 1 {
+		return otherMark(mark), false
+	}
+	return mark, len(w.digits)-at == 4 && at > 0 && w.digits[0] != '0' &&
+		!strings.ContainsAny(w.digits[:at], "., ")
+}
+
+func otherMark(mark string) string {
+	if mark == "." {
+		return ","
+	}
+	return "."
+}
+
+func (p *parser) amount(at Place, text string, s *scope) (Amount, error) {
+	w, err := lexAmount(at, text)
+	if err != nil {
+		return Amount{}, err
+	}
+	commodity := cmp.Or(w.commodity, s.commodity)
+	mark := cmp.Or(s.mark, p.marks[commodity], p.options.Decimal)
+	if own, doubtful := w.ownMark(); mark == "" {
+		// hledger takes a single mark for the decimal one. Ledger takes a comma for that of
+		// thousands, and a point too once the commodity has had a decimal comma.
+		if doubtful && (own == ",") != p.commas[commodity] {
+			return Amount{}, at.fault("%s is ambiguous: give --decimal . or --decimal , or add a "+
+				"directive decimal-mark", w.digits)
+		}
+		if mark = cmp.Or(own, "."); mark == "," {
+			p.commas[commodity] = true
+		}
+	}
+	whole, fraction, _ := strings.Cut(w.digits, mark)
+	groups := strings.FieldsFunc(whole, func(r rune) bool { return r < '0' || r > '9' })
+	if strings.ContainsAny(fraction, "., ") || len(groups) > 1 && len(groups[len(groups)-1]) < 3 ||
+		whole != "" && (whole[0] < '0' || whole[len(whole)-1] < '0') {
+		return Amount{}, at.fault("%s is no number with the decimal mark %q", w.digits, mark)
+	}
+	exponent, _ := strconv.Atoi(cmp.Or(w.exponent, "0"))
+	a := Amount{Commodity: commodity, places: max(len(fraction)-exponent, 0)}
+	r, _ := new(big.Rat).SetString(strings.Join(groups, "") + fraction + "e" +
+		strconv.Itoa(exponent-len(fraction)))
+	a.Quantity, err = juno.AmountFromRat(r)
+	if code, _ := a.Quantity.Movable(); err != nil || code != "" {
+		return a, at.fault("%s is too large, or has too many decimal places", w.digits)
+	}
+	if w.negative {
+		a.Quantity = a.Quantity.Neg()
+	}
+	return a, nil
+}
+
+// declare notes the decimal mark of the sample amount in a directive, and returns its commodity.
+func (p *parser) declare(at Place, text string) (string, error) {
+	w, err := lexAmount(at, text)
+	mark, doubtful := w.ownMark()
+	// Ledger reads "1,000 JPY" as a format with thousands, and hledger as one with three places.
+	if mark != "" && (!doubtful || mark == ".") {
+		p.marks[w.commodity] = mark
+	}
+	return w.commodity, err
+}

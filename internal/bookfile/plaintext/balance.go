@@ -1,0 +1,280 @@
+package plaintext
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// assertion is the balance that an account has after a posting. It assigns the amount of a posting
+// that has none.
+type assertion struct {
+	Amount
+	total     bool // the account has no other commodity
+	inclusive bool // with the accounts below it
+}
+
+// sums has a quantity for each commodity.
+type sums map[string]juno.Amount
+
+// add cannot overflow: the amounts of a journal are movable, so that their sums are in range.
+func (s sums) add(commodity string, quantity juno.Amount) {
+	sum, err := s[commodity].Add(quantity)
+	if err != nil {
+		panic(fmt.Sprintf("plaintext: %s + %s: %v", s[commodity], quantity, err))
+	}
+	if s[commodity] = sum; sum.Sign() == 0 {
+		delete(s, commodity)
+	}
+}
+
+// list returns the amounts that are not zero.
+func (s sums) list() (all []Amount) {
+	for _, commodity := range slices.Sorted(maps.Keys(s)) {
+		all = append(all, Amount{Quantity: s[commodity], Commodity: commodity})
+	}
+	return all
+}
+
+func isAssignment(p Posting) bool { return p.elided && p.assertion != nil }
+
+// settle finds the amounts that are left out, and checks transactions and assertions. hledger takes
+// the transactions by date and Ledger as they are written. Either order can confirm assertions, but
+// assignments need one, and get hledger's.
+func (p *parser) settle() error {
+	var order []*Transaction
+	asserted, assigned := false, false
+	for i := range p.Transactions {
+		t := &p.Transactions[i]
+		order = append(order, t)
+		for _, posting := range t.Postings {
+			asserted = asserted || posting.assertion != nil
+		}
+		if slices.ContainsFunc(t.Postings, isAssignment) {
+			assigned = true
+		} else if err := p.balance(t); err != nil {
+			return err
+		}
+	}
+	if !asserted {
+		return nil
+	}
+	byDate := slices.Clone(order)
+	slices.SortStableFunc(byDate, func(t, u *Transaction) int {
+		return cmp.Compare(t.Date, u.Date)
+	})
+	err := p.follow(byDate)
+	if err != nil && !assigned && p.follow(order) == nil {
+		return nil
+	}
+	return err
+}
+
+// books has the balance of each account, alone and with those below it.
+type books map[holder]sums
+
+type holder struct {
+	account   string
+	inclusive bool
+}
+
+func (b books) post(p *Posting) {
+	add := func(h holder) {
+		if b[h] == nil {
+			b[h] = sums{}
+		}
+		b[h].add(p.Commodity, p.Quantity)
+	}
+	add(holder{p.Account, false})
+	for end := len(p.Account); end > 0; end = strings.LastIndex(p.Account[:end], ":") {
+		add(holder{p.Account[:end], true})
+	}
+}
+
+func (b books) of(p *Posting) sums { return b[holder{p.Account, p.assertion.inclusive}] }
+
+func (p *parser) follow(order []*Transaction) error {
+	b := books{}
+	p.Assertions = 0
+	for _, t := range order {
+		if slices.ContainsFunc(t.Postings, isAssignment) {
+			if err := p.assign(t, b); err != nil {
+				return err
+			}
+			continue
+		}
+		for i := range t.Postings {
+			if err := p.check(t, &t.Postings[i], b); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// check posts a posting and tests its assertion.
+func (p *parser) check(t *Transaction, posting *Posting, b books) error {
+	b.post(posting)
+	a := posting.assertion
+	if a == nil {
+		return nil
+	}
+	p.Assertions++
+	held := b.of(posting)
+	_, has := held[a.Commodity]
+	others := len(held) > 1 || len(held) == 1 && !has
+	if !held[a.Commodity].Equal(a.Quantity) || a.total && others {
+		return Place{t.File, posting.Line}.fault("the balance assertion fails: %.60q holds "+
+			"%.200s, not %s", posting.Account, describe(held), a.Amount)
+	}
+	return nil
+}
+
+func describe(s sums) string {
+	var texts []string
+	for _, a := range s.list() {
+		texts = append(texts, a.String())
+	}
+	return cmp.Or(strings.Join(texts, " and "), "0")
+}
+
+// assign completes and posts a transaction with balance assignments.
+func (p *parser) assign(t *Transaction, b books) error {
+	var all []Posting
+	for _, posting := range t.Postings {
+		a, at := posting.assertion, Place{t.File, posting.Line}
+		if !isAssignment(posting) {
+			if all = append(all, posting); posting.elided {
+				continue
+			}
+			if err := p.check(t, &posting, b); err != nil {
+				return err
+			}
+			continue
+		}
+		held, change := b.of(&posting), sums{}
+		if _, has := held[""]; a.Commodity == "" && !a.total && len(held) > 0 && !has {
+			return at.fault("the assignment has no commodity, and the account holds %.200s",
+				describe(held))
+		}
+		change.add(a.Commodity, a.Quantity)
+		for commodity, quantity := range held {
+			if a.total || commodity == a.Commodity {
+				change.add(commodity, quantity.Neg())
+			}
+		}
+		parts, err := p.fill(at, posting, change, a.Commodity)
+		if err != nil {
+			return err
+		}
+		for i := range parts {
+			parts[i].elided, parts[i].assertion, parts[i].places = false, nil, a.places
+			b.post(&parts[i])
+		}
+		all = append(all, parts...)
+	}
+	t.Postings = all
+	err := p.balance(t)
+	for i := range t.Postings {
+		if t.Postings[i].elided {
+			b.post(&t.Postings[i])
+		}
+	}
+	return err
+}
+
+// fill returns a posting for each of some amounts, or else one of zero.
+func (p *parser) fill(at Place, posting Posting, s sums, commodity string) ([]Posting, error) {
+	amounts := s.list()
+	if len(amounts) == 0 {
+		amounts = []Amount{{Commodity: commodity}}
+	}
+	if p.postings += len(amounts) - 1; p.postings > postingsMax {
+		return nil, at.fault("a journal has at most %d postings: split it", postingsMax)
+	}
+	var all []Posting
+	for _, posting.Amount = range amounts {
+		if code, _ := posting.Quantity.Movable(); code != "" {
+			return nil, at.fault("the amount that is left out is too large")
+		}
+		all = append(all, posting)
+	}
+	return all, nil
+}
+
+// balance completes the real postings of a transaction and the virtual ones, which balance apart.
+func (p *parser) balance(t *Transaction) error {
+	if err := cmp.Or(p.balanceGroup(t, false), p.balanceGroup(t, true)); err != nil {
+		return err
+	}
+	total, commodity := sums{}, ""
+	for _, posting := range t.Postings {
+		total.add(posting.Commodity, posting.Quantity)
+		commodity = cmp.Or(commodity, posting.Commodity)
+	}
+	for i := range t.Postings {
+		if posting := &t.Postings[i]; posting.Commodity == "" && posting.Quantity.Sign() == 0 {
+			posting.Commodity = commodity
+		}
+	}
+	t.Exchange = len(total) > 0
+	return nil
+}
+
+func (p *parser) balanceGroup(t *Transaction, virtual bool) error {
+	missing, plain, places, elided, costs := sums{}, sums{}, map[string]int{}, -1, false
+	for i, posting := range t.Postings {
+		if posting.virtual == virtual {
+			plain.add(posting.Commodity, posting.Quantity)
+		}
+		switch {
+		case posting.virtual != virtual:
+		case posting.elided && elided >= 0:
+			return Place{t.File, posting.Line}.fault("a second posting has no amount: two blanks " +
+				"must stand between an account and its amount")
+		case posting.elided:
+			elided = i
+		case posting.cost != nil:
+			missing.add(posting.cost.Commodity, posting.cost.Quantity.Neg())
+			costs = true
+		default:
+			missing.add(posting.Commodity, posting.Quantity.Neg())
+			places[posting.Commodity] = max(places[posting.Commodity], posting.places)
+		}
+	}
+	if elided >= 0 {
+		parts, err := p.fill(t.Place, t.Postings[elided], missing, "")
+		t.Postings = slices.Replace(t.Postings, elided, elided+1, parts...)
+		return err
+	}
+	// A cost can have more places than the amount that pays it.
+	for commodity, rest := range missing {
+		if n, paid := places[commodity]; costs && paid && roundsToZero(rest, n) &&
+			hasCostIn(t, commodity) {
+			delete(missing, commodity)
+		}
+	}
+	open := missing.list()
+	exchange := len(open) == 2 && open[0].Quantity.Sign() != open[1].Quantity.Sign()
+	// Postings to a conversion account can repeat what a cost says.
+	if len(open) == 0 || len(plain) == 0 || exchange && !costs {
+		return nil
+	}
+	return t.fault("the transaction does not balance: %.200s is missing", describe(missing))
+}
+
+func hasCostIn(t *Transaction, commodity string) bool {
+	return slices.ContainsFunc(t.Postings, func(p Posting) bool {
+		return p.cost != nil && p.cost.Commodity == commodity
+	})
+}
+
+func roundsToZero(a juno.Amount, places int) bool {
+	half, _ := new(big.Rat).SetString(fmt.Sprintf("5e-%d", places+1))
+	return a.Abs().Rat().Cmp(half) <= 0
+}

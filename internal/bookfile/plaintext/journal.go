@@ -1,0 +1,186 @@
+// Package plaintext reads the journals of Ledger and hledger into transactions whose amounts are
+// all known. docs/IMPORT.md lists the syntax.
+//
+// It reads what both programs agree on, and otherwise follows hledger. Syntax that would post
+// other money in one of them, or that it does not know, is refused by name.
+package plaintext
+
+import (
+	"fmt"
+	"io/fs"
+	"regexp"
+	"strings"
+
+	"juno"
+)
+
+// Limits of the input, beside the size of the text, which the caller bounds.
+const (
+	postingsMax  = 2_000_000
+	filesMax     = 1000
+	depthMax     = 16 // of included files
+	aliasesMax   = 1000
+	nameBytesMax = 1024
+	linesMax     = 20_000 // of a transaction
+)
+
+// Options say what a journal does not.
+type Options struct {
+	// Decimal is the decimal mark of numbers whose journal declares none.
+	Decimal string
+	// Folder has the files that the journal can include, and Name is the journal's in it. Folder
+	// is nil for a stream.
+	Folder fs.FS
+	Name   string
+	// Load returns the text of a file of Folder, with LF for every line end.
+	Load func(name string) (string, error)
+}
+
+// Journal is what a journal says.
+type Journal struct {
+	Transactions []Transaction
+	// Types has the values of the tag "type" of the declared accounts, and Scales those of the tag
+	// "scale" of the declared commodities.
+	Types, Scales map[string]string
+	// Assertions counts the balance assertions, all of which hold.
+	Assertions int
+	// Notes say what the journal has and its transactions have not.
+	Notes []string
+}
+
+// Place is a line of the journal, or of a file that it includes.
+type Place struct {
+	File string // empty for the journal itself
+	Line int
+}
+
+// String returns the line, with the name of an included file.
+func (p Place) String() string {
+	if p.File == "" {
+		return fmt.Sprintf("line %d", p.Line)
+	}
+	return fmt.Sprintf("line %d of %s", p.Line, p.File)
+}
+
+// Transaction balances, at the costs of its postings.
+type Transaction struct {
+	Place
+	Date              string // YYYY-MM-DD
+	Code, Description string
+	Comments          []string // one for each line
+	Postings          []Posting
+	// Exchange says that the amounts balance only at their costs.
+	Exchange bool
+}
+
+// Posting moves an amount of one account. A positive amount is a debit.
+type Posting struct {
+	Line    int
+	Account string
+	Amount
+	Comment string
+
+	elided, virtual bool
+	cost            *Amount // of the whole amount
+	assertion       *assertion
+}
+
+// Amount is a quantity of a commodity, which can be empty.
+type Amount struct {
+	Quantity  juno.Amount
+	Commodity string
+
+	places int // as written
+}
+
+// String returns the quantity and the commodity.
+func (a Amount) String() string {
+	return strings.TrimSpace(a.Quantity.String() + " " + a.Commodity)
+}
+
+// Error is a fault of a journal.
+type Error struct {
+	Place
+	Cause string
+}
+
+// Error returns the place and the cause.
+func (e *Error) Error() string { return e.Place.String() + ": " + e.Cause }
+
+func (p Place) fault(format string, args ...any) error {
+	return &Error{p, fmt.Sprintf(format, args...)}
+}
+
+// unsupported refuses some syntax. flags are those that make hledger post it.
+func (p Place) unsupported(what, flags string) error {
+	return p.fault("%s is not supported: import the output of hledger -f FILE print %s-O csv",
+		what, flags)
+}
+
+var (
+	directiveLine = regexp.MustCompile(`^(?:[!@]?(?:account|alias|apply|commodity|decimal-mark|` +
+		`include|payee|tag|year|define|bucket|end|[PDNCA]) +[^\s,;|]|Y *\d{4}|[~=] *\S)`)
+	// A time or a separator after the date is that of a table.
+	dateLine = regexp.MustCompile(
+		`^\d{1,4}[-/.]\d\d?(?:[-/.]\d\d?)?(?:=\S+)?(?: *$| +(?:[^\s\d,|]|\d+(?:[^\d:]|$)))`)
+	beancountLine = regexp.MustCompile(`^(?:(?:option|plugin|include) +"|\d{4}-\d\d-\d\d +` +
+		`(?:(?:open|close|balance|pad) +\p{Lu}\S*:\S+(?:$| +[-\dA-Z;"])|txn +"|[*!] +"[^"]*" +"))`)
+)
+
+func isComment(line string) bool { return strings.ContainsRune(";#*%|", rune(line[0])) }
+
+func isIndented(line string) bool { return line[0] == ' ' || line[0] == '\t' }
+
+// Detect reports whether a text that begins with head is a journal: directives up to a date with a
+// posting below it, or directives alone, of which none can be a row of a table.
+func Detect(head string) bool {
+	dated, declared, tabular := false, false, false
+	for line := range strings.Lines(head) {
+		text := strings.TrimSpace(line)
+		switch line = strings.TrimRight(line, "\n"); {
+		case text == "" || isComment(line) || text[0] == ';':
+		case isIndented(line):
+			if dated {
+				return true
+			}
+		case text == "comment" || beancountLine.MatchString(line):
+			return true
+		case dateLine.MatchString(line):
+			dated = true
+		case directiveLine.MatchString(line):
+			dated, declared, tabular = false, true, tabular || tableRow.MatchString(line)
+		default:
+			return false
+		}
+	}
+	return declared && !dated && !tabular
+}
+
+var tableRow = regexp.MustCompile(`^[a-z]+ (?:(?:[^\s,;|=]+ ?)+[,;|\t] ?){2}`)
+
+// Read reads a text whose lines end with LF. A fault of the text is an [*Error].
+func Read(text string, options Options) (*Journal, error) {
+	p := &parser{
+		Journal: &Journal{Types: map[string]string{}, Scales: map[string]string{}},
+		options: options, marks: map[string]string{}, commas: map[string]bool{},
+		skipped: map[string]int{},
+	}
+	if err := p.readFile(text, scope{path: []string{options.Name}}); err != nil {
+		return nil, err
+	}
+	if err := p.settle(); err != nil {
+		return nil, err
+	}
+	for _, what := range [...]string{skippedPrices, skippedPeriodic, skippedEmpty} {
+		if n := p.skipped[what]; n > 0 {
+			p.Notes = append(p.Notes, fmt.Sprintf("%s are not imported: %d", what, n))
+		}
+	}
+	return p.Journal, nil
+}
+
+const (
+	skippedPrices   = "market prices (P)"
+	skippedPeriodic = "periodic transactions (~)"
+	skippedEmpty    = "transactions without postings"
+)

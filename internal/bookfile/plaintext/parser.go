@@ -1,0 +1,260 @@
+package plaintext
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// parser is the state that all files of a journal share.
+type parser struct {
+	*Journal
+	options Options
+
+	marks  map[string]string // the declared decimal mark of a commodity
+	commas map[string]bool   // the commodities that were written with a decimal comma
+	// disputed has the aliases that Ledger applies and hledger does not.
+	disputed []alias
+	skipped  map[string]int
+
+	files, postings, aliases int
+}
+
+// scope is what directives say until the end of their file. An included file begins with a copy.
+type scope struct {
+	path          []string // of the files that are being read
+	year          string
+	mark          string
+	commodity     string // of amounts that have none
+	aliases       []alias
+	parents, tags []string
+	applied       []string          // the kinds of the open "apply" directives
+	names         map[string]string // the results of account, until a directive changes them
+}
+
+// block is a line with the indented ones below it.
+type block struct {
+	Place
+	head  string
+	lines []string
+}
+
+func (b *block) at(i int) Place { return Place{b.File, b.Line + 1 + i} }
+
+func (p *parser) readFile(text string, s scope) error {
+	var b block
+	if len(s.path) > 1 {
+		b.File = s.path[len(s.path)-1]
+	}
+	inherited, n, commented := len(s.aliases), 0, false
+	for line := range strings.Lines(text + "\n\n") {
+		n++
+		line = strings.TrimRight(line, " \t\n")
+		if commented {
+			commented = line != "end comment" && line != "end test"
+			continue
+		}
+		if line != "" && isIndented(line) {
+			switch line = strings.TrimLeft(line, " \t"); {
+			case len(b.lines) == linesMax:
+				return b.fault("a transaction has at most %d lines", linesMax)
+			case b.head != "":
+				b.lines = append(b.lines, line)
+			case !isComment(line) || line[0] == '*':
+				return Place{b.File, n}.fault("%.60q is indented, and follows no transaction", line)
+			}
+			continue
+		}
+		if err := p.readBlock(&b, &s); err != nil {
+			return err
+		}
+		commented = line == "comment" || line == "test" || strings.HasPrefix(line, "test ")
+		b.Line, b.head, b.lines = n, line, b.lines[:0]
+		if line == "" || commented || isComment(line) {
+			b.head = ""
+		}
+	}
+	p.disputed = append(p.disputed, s.aliases[min(inherited, len(s.aliases)):]...)
+	return nil
+}
+
+func (p *parser) readBlock(b *block, s *scope) error {
+	switch {
+	case b.head == "":
+		return nil
+	case beancountLine.MatchString(b.head):
+		return b.fault("the file is in Beancount's format, which is not read: import the output " +
+			`of bean-query -f csv FILE "SELECT id, date, payee, narration, account, number AS ` +
+			`amount, currency"`)
+	case b.head[0] >= '0' && b.head[0] <= '9':
+		return p.readTransaction(b, s)
+	}
+	s.names = nil
+	return p.readDirective(b, s)
+}
+
+// transactionHead matches the date, a second date, a status, a code, the description and a comment.
+var transactionHead = regexp.MustCompile(`^(?:(\d{4})[-/.])?(\d\d?)[-/.](\d\d?)(?:=([-/.\d]+))?` +
+	`(?:[ \t]+(?:[*!][ \t]*)?(?:\(([^)]*)\))?([^;]*))?(;.*)?$`)
+
+func (p *parser) readTransaction(b *block, s *scope) error {
+	m := transactionHead.FindStringSubmatch(b.head)
+	if m == nil {
+		return b.fault("%.60q does not begin with a date such as 2026-03-14", b.head)
+	}
+	year, err := strconv.Atoi(cmp.Or(m[1], s.year))
+	if err != nil {
+		return b.fault("the date has no year: add it, or a directive such as Y 2026")
+	}
+	month, _ := strconv.Atoi(m[2])
+	day, _ := strconv.Atoi(m[3])
+	date := time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC)
+	if date.Day() != day || int(date.Month()) != month {
+		return b.fault("there is no such day as %04d-%02d-%02d", year, month, day)
+	}
+	t := Transaction{
+		Place: b.Place, Date: date.Format(time.DateOnly), Code: m[5],
+		Description: strings.TrimSpace(m[6]),
+	}
+	if m[7] != "" {
+		t.Comments = append(t.Comments, strings.TrimSpace(m[7][1:]))
+	}
+	if err := p.readPostings(&t, b, s); err != nil {
+		return err
+	}
+	if t.Comments = append(t.Comments, s.tags...); m[4] != "" {
+		t.Comments = append(t.Comments, "date2: "+m[4])
+	}
+	if len(t.Postings) == 0 {
+		p.skipped[skippedEmpty]++
+	} else {
+		p.Transactions = append(p.Transactions, t)
+	}
+	return nil
+}
+
+// postingDate matches the comments that give a posting a date of its own.
+var postingDate = regexp.MustCompile(`(?:^|[\s,])date:|\[\d+[-/.]\d[-/.\d]*[]=]`)
+
+func (p *parser) readPostings(t *Transaction, b *block, s *scope) error {
+	var comments []string // of the last posting
+	finish := func() error {
+		if len(t.Postings) == 0 {
+			t.Comments, comments = append(t.Comments, comments...), nil
+			return nil
+		}
+		last := &t.Postings[len(t.Postings)-1]
+		last.Comment, comments = strings.TrimSpace(strings.Join(comments, "\n")), nil
+		if last.Comment != "" && postingDate.MatchString(last.Comment) {
+			return Place{b.File, last.Line}.unsupported("a posting with its own date", "")
+		}
+		return nil
+	}
+	for i, line := range b.lines {
+		if line[0] == ';' {
+			comments = append(comments, strings.TrimSpace(line[1:]))
+			continue
+		}
+		if p.postings++; p.postings > postingsMax {
+			return b.at(i).fault("a journal has at most %d postings: split it", postingsMax)
+		}
+		posting, err := p.readPosting(b.at(i), line, s)
+		if err = cmp.Or(finish(), err); err != nil {
+			return err
+		}
+		t.Postings, comments = append(t.Postings, posting), []string{posting.Comment}
+	}
+	t.Postings = slices.Clip(t.Postings)
+	return finish()
+}
+
+// cutName splits a line where an account's name ends.
+func cutName(line string) (name, rest string) {
+	end := len(line)
+	for _, separator := range [...]string{"  ", "\t"} {
+		if at := strings.Index(line[:end], separator); at >= 0 {
+			end = at
+		}
+	}
+	return strings.TrimSpace(line[:end]), strings.TrimSpace(line[end:])
+}
+
+func (p *parser) readPosting(at Place, line string, s *scope) (posting Posting, err error) {
+	if line[0] == '*' || line[0] == '!' {
+		line = strings.TrimSpace(line[1:])
+	}
+	name, rest := cutName(line)
+	word, _, _ := strings.Cut(name, " ")
+	switch n := len(name); {
+	case n == 0 || name[0] == '#' || strings.Contains(name, ";"):
+		return posting, at.fault("%.60q is no account: a comment begins with ; and two blanks "+
+			"end a name", name)
+	case word == "assert" || word == "check" || word == "expr":
+		return posting, at.unsupported("an expression", "")
+	case name[0] == '(' && name[n-1] == ')':
+		return posting, at.unsupported("an unbalanced virtual posting", "--real ")
+	case name[0] == '<' && name[n-1] == '>':
+		return posting, at.unsupported("a deferred posting", "")
+	case name[0] == '[' && name[n-1] == ']':
+		name, posting.virtual = name[1:n-1], true
+	}
+	if posting.Account, err = p.account(at, name, s); err != nil {
+		return posting, err
+	}
+	rest, comment, _ := strings.Cut(rest, ";")
+	posting.Line, posting.Comment = at.Line, strings.TrimSpace(comment)
+	return posting, p.readAmounts(at, rest, &posting, s)
+}
+
+// readAmounts reads "AMOUNT @ COST = BALANCE", of which each part can be absent.
+func (p *parser) readAmounts(at Place, text string, posting *Posting, s *scope) (err error) {
+	if strings.ContainsAny(text, "{[") {
+		return at.unsupported("a lot's price or date", "")
+	}
+	if strings.Contains(text, "(") {
+		return at.unsupported("an expression or a lot's note", "")
+	}
+	text, balance, asserted := strings.Cut(text, "=")
+	if asserted {
+		a := &assertion{}
+		balance, a.total = strings.CutPrefix(balance, "=")
+		balance, a.inclusive = strings.CutPrefix(balance, "*")
+		// A cost does not take part in an assertion.
+		balance, _, priced := strings.Cut(balance, "@")
+		if priced && strings.TrimSpace(text) == "" {
+			return at.unsupported("a balance assignment with a cost", "")
+		}
+		if a.Amount, err = p.amount(at, balance, s); err != nil {
+			return err
+		}
+		posting.assertion = a
+	}
+	posting.elided = strings.TrimSpace(text) == ""
+	if posting.elided {
+		return nil
+	}
+	text, price, priced := strings.Cut(text, "@")
+	if posting.Amount, err = p.amount(at, text, s); err != nil || !priced {
+		return err
+	}
+	price, total := strings.CutPrefix(price, "@")
+	cost, err := p.amount(at, price, s)
+	switch {
+	case err != nil:
+		return err
+	case cost.Quantity.Sign() < 0 || cost.Commodity == posting.Commodity:
+		return at.unsupported("a cost that is negative or in the amount's own commodity", "")
+	case !total:
+		cost.Quantity, err = cost.Quantity.Mul(posting.Quantity)
+	case posting.Quantity.Sign() < 0:
+		cost.Quantity = cost.Quantity.Neg()
+	}
+	if code, _ := cost.Quantity.Movable(); err != nil || code != "" {
+		return at.fault("the cost is too large, or has too many decimal places")
+	}
+	posting.cost = &cost
+	return nil
+}
