@@ -61,18 +61,7 @@ func WriteLedger(
 	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index, postings juno.Rows,
 	warn func(string),
 ) error {
-	const accounts = "SELECT DISTINCT name, kind FROM accounts ORDER BY name"
-	err := each(ctx, ledger, at, accounts, func(row []juno.Value) error {
-		return writeAccount(w, row[0].Text, row[1].Text)
-	})
-	if err != nil {
-		return err
-	}
-	scales := map[string]int{}
-	err = each(ctx, ledger, at, "SELECT name, scale FROM currencies", func(row []juno.Value) error {
-		scales[row[0].Text] = int(row[1].Integer)
-		return nil
-	})
+	scales, err := writeDeclarations(ctx, w, ledger, at)
 	if err != nil {
 		return err
 	}
@@ -117,6 +106,46 @@ func WriteLedger(
 	})
 	return cmp.Or(err, details.Err(), open())
 }
+
+// writeDeclarations declares the accounts, currencies and tags, which the strict modes of both
+// programs demand. It returns the decimal places of the currencies.
+func writeDeclarations(
+	ctx context.Context, w io.Writer, ledger Ledger, at juno.Index,
+) (map[string]int, error) {
+	const accounts = "SELECT DISTINCT name, kind FROM accounts ORDER BY name"
+	err := each(ctx, ledger, at, accounts, func(row []juno.Value) error {
+		return writeAccount(w, row[0].Text, row[1].Text)
+	})
+	if err != nil {
+		return nil, err
+	}
+	scales := map[string]int{}
+	const currencies = "SELECT name, scale FROM currencies ORDER BY name"
+	err = each(ctx, ledger, at, currencies, func(row []juno.Value) error {
+		scales[row[0].Text] = int(row[1].Integer)
+		scale := "any"
+		if row[1].Kind != juno.Null {
+			scale = row[1].Plain()
+		}
+		// A sample amount would make both programs round what they show.
+		_, err := fmt.Fprintf(w, "commodity %s\n    ; scale: %s\n", commodity(row[0].Text), scale)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	if _, err := io.WriteString(w, ownTags); err != nil {
+		return nil, err
+	}
+	const keys = "SELECT DISTINCT key FROM journal, json_each(journal.tags) " +
+		"WHERE tags IS NOT NULL ORDER BY key"
+	return scales, each(ctx, ledger, at, keys, func(row []juno.Value) error {
+		_, err := fmt.Fprintf(w, "tag %s\n", escapeKey(row[0].Text))
+		return err
+	})
+}
+
+const ownTags = "tag actor\ntag exact\ntag log_index\ntag memo\ntag ref\ntag reverses\n"
 
 // ledgerFirstDay is the earliest date that Ledger reads.
 const ledgerFirstDay = "1400-01-01"

@@ -60,11 +60,8 @@ func writeTransaction(w io.Writer, e *entry, scales map[string]int) error {
 	}
 	for i, amount := range decimals(e.postings, scales) {
 		p := &e.postings[i]
-		commodity := p.currency
-		if strings.ContainsAny(commodity, "0123456789") {
-			commodity = `"` + commodity + `"`
-		}
-		fmt.Fprintf(&b, "    %-36s  %12s %s", escapeAccount(p.account), amount, commodity)
+		fmt.Fprintf(&b, "    %-36s  %12s %s", escapeAccount(p.account), amount,
+			commodity(p.currency))
 		if exact := p.amount.String(); strings.Contains(exact, "%") {
 			b.WriteString("  ; exact: " + strings.Replace(exact, "%", "/", 1))
 		}
@@ -72,6 +69,14 @@ func writeTransaction(w io.Writer, e *entry, scales map[string]int) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// commodity quotes a code with a digit, which would be taken for a part of the number.
+func commodity(currency string) string {
+	if strings.ContainsAny(currency, "0123456789") {
+		return `"` + currency + `"`
+	}
+	return currency
 }
 
 func cutMemo(memo string) (line, rest string) {

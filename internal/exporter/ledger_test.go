@@ -20,6 +20,8 @@ import (
 	"juno"
 	"juno/datadir"
 	"juno/embedded"
+	"juno/internal/bookfile"
+	"juno/internal/importer"
 	"juno/internal/journal"
 )
 
@@ -96,6 +98,20 @@ func TestLedgerFormat(t *testing.T) {
 account assets:a
  ; type: A
 account sys:issuance
+commodity "G1"
+ ; scale: any
+commodity USD
+ ; scale: 2
+commodity XXX
+ ; scale: any
+tag actor
+tag exact
+tag log_index
+tag memo
+tag ref
+tag reverses
+tag %64ate
+tag n
 
 2025-01-31 %2A5% off%3B x
  ; actor: bank
@@ -289,11 +305,54 @@ func TestRandomBooks(t *testing.T) {
 			for _, day := range []journal.Date{m.date(), m.date(), 20251231} {
 				m.compare(b, path, day)
 			}
+			m.compareCopy(b, path)
 			if *clients {
 				m.compareMemos(t, path)
+				output(t, "hledger", "-f", path, "check", "--strict")
+				output(t, "ledger", "--args-only", "--pedantic", "-f", path, "balance")
 			}
 		})
 	}
+}
+
+// compareCopy imports an export into another ledger, which gets the same books, and then into both
+// ledgers, which have it all.
+func (m *model) compareCopy(b books, path string) {
+	other := newBooks(b.t)
+	if added := other.importFile(path); added != len(m.entries) {
+		b.t.Errorf("%d entries are added, want %d", added, len(m.entries))
+	}
+	m.compare(other, path, 20251231)
+	if added := other.importFile(path) + b.importFile(path); added != 0 {
+		b.t.Errorf("%d entries are added again", added)
+	}
+}
+
+func (b books) importFile(path string) (added int) {
+	b.t.Helper()
+	ctx, quiet := b.t.Context(), func(int, int) {}
+	file, err := bookfile.Open(ctx, path, bookfile.Options{})
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	defer file.Close()
+	client, err := b.Client("bank")
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	ledger := struct {
+		Ledger
+		*embedded.Client
+	}{b, client}
+	plan, err := importer.Check(ctx, ledger, file, "bank", true, quiet)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	result, err := plan.Apply(ctx, quiet)
+	if err != nil {
+		b.t.Fatal(err)
+	}
+	return result.Added
 }
 
 func (m *model) compare(b books, path string, day journal.Date) {

@@ -31,6 +31,8 @@ func TestPendingEntries(t *testing.T) {
 	}
 	defer ledger.Close()
 	const want = "account a account b account sys:issuance " +
+		"commodity USD ; scale: 2 commodity XXX ; scale: any " +
+		"tag actor tag exact tag log_index tag memo tag ref tag reverses tag k " +
 		"Hotel ; actor: bank ; ref: c ; k: new a 30.00 USD b -30.00 USD " +
 		"; actor: bank ; reverses: c a -10.00 USD b 10.00 USD " +
 		"Rent ; actor: bank ; ref: rent a 50.00 USD b -50.00 USD "
