@@ -118,6 +118,7 @@ func agreeing(said []juno.AnswerItem, item *juno.AnswerItem) (n int) {
 
 // open returns what a voter says of the command, if it has signed that.
 func (k *carried) open(l *link, m *members, s *juno.AnswerSheet) (juno.AnswerItem, bool) {
+	k.client.askProof(l, s.Term.Epoch())
 	if s.Node != l.node.ID || s.Client != k.ask.Key || s.Term.Epoch() != m.config.Epoch {
 		return juno.AnswerItem{}, false
 	}

@@ -67,7 +67,9 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 	if u.attempts == 0 && leader != nil && u.leader != leader.node.ID {
 		u.leader, b.toAll = leader.node.ID, now.Add(largeSendingMax*c.patience(u))
 	}
-	if now.After(b.toAll) {
+	// A leader that is down has been replaced after hedgeMax, and the next one takes the only copy.
+	if now.After(b.toAll) ||
+		leader != nil && leader.unreachable(now) && now.Sub(leader.down) > hedgeMax {
 		u.attempts = max(1, u.attempts)
 	}
 	for _, l := range c.voters() {
@@ -77,9 +79,6 @@ func (c *Client) sendLarge(u *unit, now time.Time, leader *link) {
 		switch k := b.copies[l]; {
 		case l.problem != nil:
 			k.next = now // the node may have lost it
-			if l == leader && b.toAll.After(now.Add(hedgeMax)) {
-				b.toAll = now.Add(hedgeMax) // if it is down, there is another one by then
-			}
 		case !k.sending && !now.Before(k.next) && (l == leader || u.attempts > 0) && !c.closed:
 			k.sending = true
 			request := b.request

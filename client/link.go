@@ -33,11 +33,13 @@ type link struct {
 	// problem is why there is no connection; nil while it is up, and before a first try has ended.
 	problem error
 	up      bool // the transport has reported a connection, and no problem since
+	// down is when the link was opened, or when its connection last broke.
+	down time.Time
 }
 
 // open dials a node. The caller holds mu.
 func (c *Client) open(n Node) error {
-	l := &link{client: c, node: n, verify: juno.NewBatchVerifier(1)}
+	l := &link{client: c, node: n, verify: juno.NewBatchVerifier(1), down: time.Now()}
 	conn, err := c.cfg.Dial(n, l.receive, l.onChange)
 	if err != nil {
 		return err
@@ -142,9 +144,18 @@ func (l *link) receive(frame []byte) {
 func (l *link) onChange(problem error) {
 	l.client.mu.Lock()
 	defer l.client.mu.Unlock()
+	if l.up && problem != nil {
+		l.down = time.Now()
+	}
 	l.problem = problem
 	l.client.breakCalls(l, problem)
 	l.client.announce()
+}
+
+// unreachable reports whether the link is known to be down, or has brought nothing in the time that
+// others need. A nil link is. The caller holds mu.
+func (l *link) unreachable(now time.Time) bool {
+	return l == nil || l.problem != nil || l.heard.IsZero() && now.Sub(l.down) > hedgeMin
 }
 
 func (c *Client) onInfo(l *link, i *rpc.Info, frame []byte) {

@@ -86,19 +86,8 @@ func (c *Client) onAnswers(l *link, s *juno.AnswerSheet, frame []byte) {
 	c.mu.Lock()
 	m := c.members
 	useful := m != nil && c.wants(m, m.place(s.Node), s)
-	behind := m != nil && s.Term.Epoch() > m.config.Epoch
-	ask := behind && time.Since(l.asked) > noLeaderPause
-	if ask {
-		l.asked = time.Now()
-	}
 	c.mu.Unlock()
-	if behind {
-		// It will be asked again once the new membership is proven.
-		if ask {
-			c.hello(l)
-		}
-		return
-	}
+	c.askProof(l, s.Term.Epoch()) // the commands are sent again once a new membership is proven
 	if !useful || s.Term.Epoch() != m.config.Epoch {
 		return
 	}

@@ -22,15 +22,8 @@ import (
 //
 // The receipt of a limited client has the setting scope, and is read like Ordered.
 func (c *Client) QueryReceipt(ctx context.Context, q juno.Query) (*juno.QueryReceipt, error) {
-	for try := 0; ; try++ {
-		r, err := c.limitedReceipt(ctx, q)
-		if !errors.Is(err, errEpochChanged) || try == receiptRetries {
-			return r, err
-		}
-	}
+	return c.limitedReceipt(ctx, q)
 }
-
-var errEpochChanged = fmt.Errorf("%w: the membership changed during the query", ErrNoQuorum)
 
 func (c *Client) queryReceipt(
 	ctx context.Context, q juno.Query, limit scope.Scope, how Consistency,
@@ -59,10 +52,6 @@ func (c *Client) queryReceipt(
 		return nil, errWithheld
 	}
 	epoch := readings[0].Term.Epoch()
-	other := func(by juno.Reading) bool { return by.Term.Epoch() != epoch }
-	if slices.ContainsFunc(readings, other) {
-		return nil, errEpochChanged
-	}
 	entry, err := c.entryAt(ctx, rows.Head().Pos)
 	if err != nil {
 		return nil, fmt.Errorf("prove the time of entry %d: %w", r.Index, err)

@@ -115,10 +115,16 @@ func (c *Client) askPositions(ctx context.Context) (juno.Index, int, error) {
 	m, voters := c.members, c.voters()
 	c.mu.Unlock()
 	var told []position
+	elsewhere := 0 // voters in another epoch
 	err := c.fan(ctx, voters,
 		&rpc.Position{Nonce: nonce},
 		func(l *link, r rpc.Response) bool {
 			p, ok := r.(*rpc.Positioned)
+			if ok && p.Reading.Term.Epoch() != m.config.Epoch {
+				c.askProof(l, p.Reading.Term.Epoch())
+				elsewhere++
+				return !m.Quorum(len(voters) - elsewhere)
+			}
 			if !ok || c.checkReading(l.node.ID, &p.Reading, nonce) != nil {
 				return false
 			}
@@ -129,6 +135,9 @@ func (c *Client) askPositions(ctx context.Context) (juno.Index, int, error) {
 			told = append(told, position{node: l.node.ID, certificate: p.Certificate})
 			return m.Quorum(len(told))
 		})
+	if err == nil && (!m.Quorum(len(told)) || c.proven() != m) {
+		err = errEpochChanged
+	}
 	if err != nil {
 		return 0, len(told), err
 	}
@@ -165,20 +174,19 @@ type said struct {
 	link    *link
 }
 
-// queryAgreed asks as many voters as it takes for f+1 of them to sign the same rows at the same
+// queryVoters asks as many voters as it takes for f+1 of them to sign the same rows at the same
 // index: the first one for the rows, the others for their hash. A probe goes to all at once.
-func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
+func (c *Client) queryVoters(
+	ctx context.Context, m *members, voters []*link, q rpc.Query,
+) (*Rows, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	c.mu.Lock()
-	m, voters := c.members, c.voters()
-	c.mu.Unlock()
 	c.sortForReads(voters)
 	answers := make(chan said, len(voters))
 	ask := func(l *link, endOnly bool) {
 		question := q
 		question.EndOnly = endOnly
-		c.spawn(func() { answers <- c.gather(ctx, l, question) })
+		c.spawn(func() { answers <- c.gatherIn(ctx, m, l, question) })
 	}
 	asked := min(m.CorrectMin(), len(voters))
 	probe := q.Text == probeText
@@ -195,6 +203,9 @@ func (c *Client) queryAgreed(ctx context.Context, q rpc.Query) (*Rows, error) {
 	for len(all) < asked {
 		select {
 		case a := <-answers:
+			if c.proven() != m {
+				return nil, errEpochChanged
+			}
 			all = append(all, a)
 			if best := c.agreed(m, all); best != nil {
 				for _, l := range voters[:asked] {

@@ -372,6 +372,7 @@ func (s *stream) finish(e *rpc.End) error {
 		return fmt.Errorf("%s: %d frames of rows came, it sent %d: ask again", node, s.frames,
 			e.Frames)
 	}
+	s.client.awaitProof(s.ctx, s.call.link, e.Reading.Term.Epoch())
 	if err := s.client.checkReading(node, &e.Reading, s.query.Hash()); err != nil {
 		return err
 	}
@@ -392,16 +393,18 @@ func (s *stream) finish(e *rpc.End) error {
 	return nil
 }
 
-// checkReading checks whose reading it is, and of what.
+// checkReading checks whose reading it is, and of what. It may be of any proven epoch.
 func (c *Client) checkReading(node juno.NodeID, r *juno.Reading, asked juno.Hash) error {
-	c.mu.Lock()
-	m := c.members
-	c.mu.Unlock()
-	if r.Term.Epoch() != m.config.Epoch {
+	m := c.proven()
+	of := m.all.Of(r.Term.Epoch())
+	if of == nil {
 		return fmt.Errorf("%s: answers in epoch %d, proven is epoch %d", node, r.Term.Epoch(),
 			m.config.Epoch)
 	}
-	err := m.Opens(juno.NewBatchVerifier(1), r.Node, r.Envelope())
+	if _, _, member := of.Config().Member(node); !member {
+		return fmt.Errorf("%s: %w", node, errEpochChanged)
+	}
+	err := of.Opens(juno.NewBatchVerifier(1), r.Node, r.Envelope())
 	if err == nil && (r.Node != node || r.Asked != asked) {
 		err = errors.New("of another node, or of another question")
 	}

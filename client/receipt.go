@@ -102,6 +102,11 @@ func (c *Client) receiptOf(ctx context.Context, l *link, index juno.Index) ([]by
 				return text, c.checkReceipt(l, index, text)
 			}
 			l.conn.Send(c.frame(&rpc.Credit{Of: number, Frames: 1}, 0))
+		case <-k.lost:
+			if len(k.in) == 0 {
+				return nil, fmt.Errorf("%s: the connection broke: %w", l.node.ID, ErrNoQuorum)
+			}
+			place-- // what came before the break is taken first
 		case <-ctx.Done():
 			c.cancel(l, number)
 			return nil, ctx.Err()

@@ -147,6 +147,11 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			c.sendLarge(u, now, leader)
 		case u.large != nil:
 			c.askRest(u, now)
+		case u.attempts == 0 && u.leader != 0 && leader.unreachable(now) &&
+			asked < u.askedMost(now):
+			asked += u.left
+			c.noteAskedAll(u, now)
+			all = append(all, u)
 		case u.next.After(now):
 		case u.attempts == 0 && u.busy > 0 && now.Sub(u.sent) < c.hedge():
 			one = append(one, u) // it was only busy
@@ -161,14 +166,19 @@ func (c *Client) due(now time.Time, leader *link) (one, all []*unit) {
 			if u.rounds == 0 {
 				asked += u.left
 			}
-			if u.rounds == 0 || now.Sub(u.asked) >= c.hedge() {
-				u.rounds++ // a node that is busy, or says so, does not bring the next one forward
-				u.asked = now
-			}
-			u.attempts++
-			u.next = now.Add(c.again(u.attempts))
+			c.noteAskedAll(u, now)
 			all = append(all, u)
 		}
 	}
 	return one, all
+}
+
+// noteAskedAll notes that a unit is sent to all voters. The caller holds mu.
+func (c *Client) noteAskedAll(u *unit, now time.Time) {
+	if u.rounds == 0 || now.Sub(u.asked) >= c.hedge() {
+		u.rounds++ // a node that is busy, or says so, does not bring the next one forward
+		u.asked = now
+	}
+	u.attempts++
+	u.next = now.Add(c.again(u.attempts))
 }

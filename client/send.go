@@ -70,8 +70,12 @@ func (c *Client) sendQueued() {
 		c.mu.Lock()
 		units := c.queue
 		c.queue = nil
-		leader, to := c.leaderLink(), c.voters()
-		if leader != nil {
+		leader, to, now := c.leaderLink(), c.voters(), time.Now()
+		if leader.unreachable(now) { // its followers forward
+			for _, u := range units {
+				c.noteAskedAll(u, now)
+			}
+		} else {
 			for _, u := range units {
 				u.leader = leader.node.ID
 			}
