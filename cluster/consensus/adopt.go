@@ -49,10 +49,7 @@ func (c *Core) stepEntries(m *SyncReply, a *peerRequest) error {
 	}
 	c.pruneFragments()
 	c.sync.noteAnswer(a, before, c.reach())
-	if _, commits := c.othersReach(); commits > c.commit.Index {
-		c.sync.restAfter(c.ticks-a.first, c.ticks, c.limits.ElectionTicks,
-			commits-c.commit.Index)
-	}
+	c.restAfter(a)
 	c.tryLead()
 	if c.sync.lagging == m.Node && m.Commit.Index <= c.commit.Index && len(m.Entries) == 0 {
 		c.sync.lagging = 0 // the peer has no more for this node
@@ -71,6 +68,7 @@ func (c *Core) answeredBy(m *SyncReply) (*peerRequest, error) {
 		a.first = a.tick // the first request was lost, which says nothing of the peer's latency
 	}
 	a.answered(c.ticks)
+	c.resize(a, m)
 	return a, nil
 }
 
@@ -147,7 +145,7 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 		return nil // the fragment is not complete yet
 	case !f.has(proof.Pos):
 		c.dropFragment(f.peer)
-		return fmt.Errorf("sync reply of %s: its entries do not lead to %s", f.peer, proof.Pos)
+		return f.misleads(proof.Pos)
 	case !c.isWhole(proof.Pos, f):
 		return refuseCut("commit certificate of", proof.Pos)
 	}

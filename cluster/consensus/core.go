@@ -16,8 +16,8 @@ type Ports struct {
 }
 
 // Core is the consensus of one node: a deterministic function of the inputs New, Step, Tick,
-// Propose, Persisted, Behind, Executed, Installed and Resign, and of what the ports answer. It is
-// not safe for concurrent use.
+// Propose, Persisted, Behind, Arriving, Executed, Installed and Resign, and of what the ports
+// answer. It is not safe for concurrent use.
 type Core struct {
 	id        juno.NodeID
 	cluster   juno.ClusterID

@@ -23,6 +23,16 @@ type syncing struct {
 	tip      juno.Index
 	commit   juno.Index // both at the heartbeat before
 	offered  *SnapshotOffer
+	// offeredAt is the tick since which the host has been fetching a state.
+	offeredAt uint64
+	// replyBytes is the size of the next request; 0 before the first answer.
+	replyBytes int
+	// appendDue is the tick up to which a message of the leader is taken to be arriving.
+	appendDue    uint64
+	othersCommit juno.Index // at the answer before
+	lending      lending
+	// served holds the nonce of the newest large reply to a node. It is never iterated.
+	served map[juno.NodeID]uint64
 	// incomplete says that the log, installed from a snapshot, does not yet reach the highest known
 	// certificate.
 	incomplete bool
@@ -64,21 +74,19 @@ type peerRequest struct {
 	tick  uint64 // tick at which it was last sent
 	ever  bool
 	short bool  // it was repeated, for one entry
-	late  int   // how often a request had to be repeated, less how often the answer came soon
 	at    reach // position of this node when it asked
+	// began and heard are the first and the newest tick at which the answer was arriving; 0: none.
+	began, heard uint64
+	// quiet is the tick up to which the peer is not asked, because it has only an offer.
+	quiet uint64
 	// took is how many ticks the peer's answers take, smoothed; 0 before there was one.
 	took uint64
 	// claim waits for the peer's links, in an inherited epoch.
 	claim *claim
 }
 
-const (
-	// syncTimeoutTicks is the least age at which a request is repeated, or another peer is asked.
-	syncTimeoutTicks = 25
-	// lateMax bounds how often the size of an answer is halved: on a busy machine a smaller one
-	// comes sooner.
-	lateMax = 4
-)
+// syncTimeoutTicks is the least age at which a request is repeated, or another peer is asked.
+const syncTimeoutTicks = 25
 
 // lost reports whether a request that was sent at a tick counts as lost: not before twice the time
 // that the peer's answers take, or every one would be asked for again on a busy machine. There is a
@@ -87,11 +95,8 @@ func (a *peerRequest) lost(sent, now, most uint64) bool {
 	return now-sent >= min(max(2*a.took, syncTimeoutTicks), max(most, syncTimeoutTicks))
 }
 
-// answered notes an answer. One that came soon allows a bigger one.
+// answered notes an answer.
 func (a *peerRequest) answered(now uint64) {
-	if a.late > 0 && now-a.tick < syncTimeoutTicks/2 {
-		a.late--
-	}
 	if took := now - a.first; a.took == 0 {
 		a.took = took
 	} else {
@@ -110,6 +115,8 @@ type fragment struct {
 	bytes   int
 	// ahead is a valid commit certificate that the entries had not reached when it came.
 	ahead *juno.QuorumCertificate
+	// lender is the peer whose fragment this one began as; 0 if all of it came from peer.
+	lender juno.NodeID
 }
 
 // fragmentWindows bounds the size of unproven entries, in windows (W of N1). A peer can have one
@@ -202,19 +209,20 @@ func (c *Core) Behind(peer juno.NodeID) { c.requestFrom(peer) }
 // want is nil, or the position whose chain is needed.
 func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 	i := c.peer(peer)
-	if i < 0 || (c.recall.asking && !c.recall.over) {
+	if i < 0 || (c.recall.asking && !c.recall.over) || c.ticks < c.sync.peers[i].quiet {
 		return
 	}
 	a := &c.sync.peers[i]
-	waits := a.nonce != 0 && !a.lost(a.tick, c.ticks, c.limits.ElectionTicks)
+	waits := a.nonce != 0 && !a.lost(a.tick, c.ticks, c.limits.ElectionTicks) || c.arriving(a)
 	if a.ever && (c.ticks-a.tick < c.limits.SyncTicks || waits) {
 		return
 	}
 	repeated := a.nonce != 0
-	if repeated {
-		a.late = min(a.late+1, lateMax)
-	} else {
-		a.nonce, a.first = c.rand.Uint64()|1, c.ticks
+	if !repeated {
+		a.nonce, a.first, a.began, a.heard = c.rand.Uint64()|1, c.ticks, 0, 0
+	}
+	if want == nil && a.claim == nil {
+		c.lendFragment(peer)
 	}
 	from := c.commit.Index + 1
 	if f := c.fragmentOf(peer); f != nil && f.mayLeadTo(want) && c.log.has(f.start) &&
@@ -224,14 +232,10 @@ func (c *Core) ask(peer juno.NodeID, want *juno.Pos) {
 		c.dropFragment(peer)
 	}
 	a.tick, a.ever, a.at = c.ticks, true, c.reach()
+	a.short = repeated && peer == c.sync.source.peer
 	m := &SyncRequest{
 		Node: c.id, Nonce: a.nonce, Term: c.hard.Term, Commit: c.commit, From: from, Want: want,
-		BytesMax: max(c.limits.SyncBytesMax>>a.late, 1),
-	}
-	a.short = repeated && peer == c.sync.source.peer
-	if a.short {
-		// The answer is probably on its way. If not, one entry is enough to go on.
-		m.BytesMax = 1
+		BytesMax: c.requestBytes(a, repeated),
 	}
 	c.askLinks(a, m)
 	c.send([]juno.NodeID{peer}, m)
@@ -251,6 +255,9 @@ func (c *Core) fragmentOf(peer juno.NodeID) *fragment {
 }
 
 func (c *Core) dropFragment(peer juno.NodeID) {
+	if f := c.fragmentOf(peer); f != nil && f.lender != 0 {
+		c.sync.lending.resumes = c.commit.Index + 1
+	}
 	c.sync.fragments = slices.DeleteFunc(c.sync.fragments, func(f *fragment) bool {
 		return f.peer == peer
 	})
@@ -307,7 +314,7 @@ func (c *Core) Pause(paused bool) { c.sync.paused = paused }
 // tickSync sends the next sync request, if one is needed.
 func (c *Core) tickSync() {
 	switch {
-	case len(c.epoch.peers) == 0 || c.sync.paused || c.ticks < c.sync.rest:
+	case len(c.epoch.peers) == 0 || c.sync.paused || c.ticks < c.sync.rest || c.receivesAnswer():
 	case c.sync.source.peer != 0:
 		c.ask(c.sync.source.peer, nil)
 	case c.missesBase() && (c.sync.lagging == 0 || c.rand.Uint64()%2 == 0):
@@ -349,9 +356,13 @@ const (
 
 // lagLimit returns how many heartbeats to wait for entries that others have already. It grows with
 // every answer whose entries had arrived by themselves: entries are larger than votes, so in a busy
-// cluster every node seems to be behind all the time, and answers would make it busier.
-func (s *syncing) lagLimit() int {
-	return min(lagHeartbeats<<s.needless, lagHeartbeatsMax)
+// cluster every node seems to be behind all the time, and answers would make it busier. It is
+// longest while an append may be arriving.
+func (c *Core) lagLimit() int {
+	if c.ticks < c.sync.appendDue {
+		return lagHeartbeatsMax
+	}
+	return min(lagHeartbeats<<c.sync.needless, lagHeartbeatsMax)
 }
 
 // noteAnswer records whether an answer was of use, given the positions before and after it.
@@ -362,16 +373,6 @@ func (s *syncing) noteAnswer(a *peerRequest, before, after reach) {
 	case a.at != before && lagHeartbeats<<s.needless < lagHeartbeatsMax:
 		s.needless++
 	}
-}
-
-// restAfter makes the node rest for as long as it took to get an answer, and so leave half of the
-// time to live traffic, where both share a machine or a line. A node that gets no closer to the
-// others does not rest, and none rests for longer than most.
-func (s *syncing) restAfter(took, now, most uint64, gap juno.Index) {
-	if gap < s.gap {
-		s.rest = now + min(took, max(most, syncTimeoutTicks))
-	}
-	s.gap = gap
 }
 
 // reach is how far a node has come.
@@ -412,7 +413,7 @@ func (c *Core) checkLag() {
 		s.stuck = 0
 		return
 	}
-	if s.stuck++; s.stuck < s.lagLimit() || c.awaitsAnswer(s.lagging) {
+	if s.stuck++; s.stuck < c.lagLimit() || c.awaitsAnswer(s.lagging) {
 		return
 	}
 	if ahead := c.votersAhead(); len(ahead) > c.epoch.faulty {

@@ -171,6 +171,9 @@ type progress struct {
 	// A large batch that ends with the entry largeLast is not lost before the tick largeDue.
 	largeLast juno.Index
 	largeDue  uint64
+	// fetches says that the peer is sent no committed entries, because it asks for them (N10).
+	fetches  bool
+	advanced uint64 // tick of the newest vote that showed more entries
 }
 
 // startProgress assumes that every peer has the base.
@@ -271,6 +274,9 @@ func (c *Core) fetchesItself(p *progress) bool {
 	if p.next > c.commit.Index {
 		return false
 	}
+	if p.fetches {
+		return true
+	}
 	batches := 2 * c.limits.InFlightMax
 	if c.commit.Index-p.next >= juno.Index(batches*c.limits.BatchEntriesMax) {
 		return true
@@ -314,6 +320,7 @@ func (c *Core) acknowledged(v *Vote) {
 	}
 	p := &c.leading.peers[i]
 	p.knowsTerm = true
+	c.noteFetched(p, v)
 	if v.Committed.Index > p.commit && c.log.has(v.Committed) {
 		p.commit, p.resent = v.Committed.Index, 0
 	}
@@ -356,6 +363,9 @@ func (c *Core) retransmit() {
 		p.resent++
 		if p.accepted == 0 {
 			p.next = max(p.commit, c.term.base.Index) + 1
+		}
+		if p.fetches = c.lacksMuch(p); p.fetches {
+			p.sent = c.ticks // or the log would be read at every heartbeat
 		}
 		c.feed(i)
 	}

@@ -121,6 +121,11 @@ func (c *Core) offer(m *SyncRequest) *SnapshotOffer {
 	return o
 }
 
+// offerTimeouts is the time, in units of Te, in which the offer of a newer state replaces the one
+// that the host fetches. Later ones wait, or a transfer that takes longer than the interval of
+// checkpoints would never end.
+const offerTimeouts = 2
+
 // stepOffer checks an offer and asks the host for the state (Y5).
 func (c *Core) stepOffer(m *SyncReply) error {
 	o := m.Snapshot
@@ -128,7 +133,13 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	if err != nil {
 		return fmt.Errorf("snapshot offer of %s: %w", m.Node, err)
 	}
-	if old := c.sync.offered; old != nil && old.Checkpoint.Index >= o.Checkpoint.Index {
+	switch old, timeout := c.sync.offered, c.limits.ElectionTicks; {
+	case old == nil:
+		c.sync.offeredAt = c.ticks
+	case c.ticks-c.sync.offeredAt >= offerTimeouts*timeout:
+		c.sync.peers[c.peer(m.Node)].quiet = c.ticks + timeout // offers take from the link
+		return nil
+	case old.Checkpoint.Index >= o.Checkpoint.Index:
 		return nil // the host fetches that state already
 	}
 	c.sync.offered = o

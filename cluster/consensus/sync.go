@@ -205,6 +205,9 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 		c.send([]juno.NodeID{m.Node}, r)
 		return nil
 	}
+	if c.answerRepetition(m, r) {
+		return nil
+	}
 	// What is final comes first, with its proof, also on the way to a wanted position: so every
 	// answer brings the node further, and it never holds much that nothing proves.
 	r.Entries, r.Proof = c.provenRun(m.From, c.lastFor(m.Term.Epoch()), budget)
@@ -214,6 +217,7 @@ func (c *Core) stepSyncRequest(m *SyncRequest) error {
 	case m.Want != nil && r.Proof == nil && c.log.has(*m.Want):
 		r.Entries = c.log.read(m.From, m.Want.Index+1, budget)
 	}
+	c.noteServed(m.Node, r)
 	c.send([]juno.NodeID{m.Node}, r)
 	return nil
 }
@@ -300,10 +304,7 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 	if next <= c.commit.Index {
 		return // final entries come first
 	}
-	size := 0
-	for i := range r.Entries {
-		size += juno.EntryBytes(&r.Entries[i])
-	}
+	size := entriesBytes(r.Entries)
 	for i := range c.term.headers {
 		h := &c.term.headers[i]
 		if h.Last.Index >= next {
@@ -311,9 +312,7 @@ func (c *Core) addTermState(r *SyncReply, m *SyncRequest, budget int) {
 			if juno.Index(len(more)) != h.Last.Index+1-next {
 				return
 			}
-			for j := range more {
-				size += juno.EntryBytes(&more[j])
-			}
+			size += entriesBytes(more)
 			if size > budget && len(r.Entries) > 0 {
 				return
 			}

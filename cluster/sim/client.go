@@ -162,6 +162,9 @@ func (c *client) entries(op *Operation) []juno.Entry {
 	}
 	w, text := c.w, op.text()
 	command := juno.Command{Language: juno.DetectLanguage(text), Text: text}
+	if op.Verb == Observe || op.Verb == Adjust {
+		command.Text = w.pad(text)
+	}
 	if op.Verb == Exhaust {
 		command.Gas = exhaustGas
 	}

@@ -11,6 +11,7 @@ type packet struct {
 	from  juno.NodeID
 	bytes []byte
 	hash  uint64
+	kind  consensus.MessageKind
 	// message is the decoded form of the bytes. It is decoded once for all receivers, which must
 	// not change it; a share of the runs decodes for every receiver, to notice one that does.
 	message consensus.Message
@@ -20,7 +21,7 @@ type packet struct {
 
 func newPacket(from juno.NodeID, m consensus.Message) *packet {
 	b := consensus.Encode(m)
-	return &packet{from: from, bytes: b, hash: mixBytes(0, b)}
+	return &packet{from: from, bytes: b, hash: mixBytes(0, b), kind: m.Kind()}
 }
 
 // decode returns the message of the packet.
@@ -37,10 +38,12 @@ type links struct {
 	// cut holds until when a link is cut, by sender and receiver.
 	cut  [][]Micros
 	calm bool // healed: no loss, no delay to speak of
+	// bottlenecks are by receiver. Only a plan with a bandwidth uses them.
+	bottlenecks []bottleneck
 }
 
 func newLinks(n int) links {
-	l := links{cut: make([][]Micros, n+1)}
+	l := links{cut: make([][]Micros, n+1), bottlenecks: make([]bottleneck, n+1)}
 	for i := range l.cut {
 		l.cut[i] = make([]Micros, n+1)
 	}
@@ -71,7 +74,8 @@ func (w *World) delay(from, to juno.NodeID) (after Micros, ok bool) {
 	if w.chance(net.LossPermille) {
 		return 0, false
 	}
-	if w.chance(net.SlowPermille) {
+	// In a queue one slow message would hold up all others.
+	if net.bytesPerSecond == 0 && w.chance(net.SlowPermille) {
 		return between(w.rng, net.DelayMax, max(net.DelayMax, net.SlowMax)), true
 	}
 	return between(w.rng, net.DelayMin, net.DelayMax), true
@@ -112,6 +116,10 @@ func (w *World) carry(p *packet, to juno.NodeID) {
 	for range copies {
 		after, ok := w.delay(p.from, to)
 		if !ok {
+			continue
+		}
+		if w.plan.Net.bytesPerSecond > 0 {
+			w.enqueue(p, to, after)
 			continue
 		}
 		w.inFlight++

@@ -40,6 +40,8 @@ type Plan struct {
 	Disaster *Disaster
 
 	atomic bool // clients also send atomic batches; it needs the rules that come with Contracts
+
+	textBytesMax int // to which clients pad their commands; 0 for not at all
 }
 
 // Net configures the network.
@@ -52,6 +54,8 @@ type Net struct {
 	// CrowdPermille of the messages find more of them waiting behind: the host asks the core for a
 	// Ready only after the last.
 	CrowdPermille int
+
+	bytesPerSecond int // that a party can receive from the others; 0 for no limit
 }
 
 // Disk configures the disks.
@@ -90,6 +94,7 @@ func PlanOf(seed uint64) Plan {
 func PlanFor(seed uint64, n int) Plan {
 	rng := rand.New(rand.NewPCG(seed, 0x706c616e))
 	p := Plan{Seed: seed, Limit: 60 * second}.fill(rng, n)
+	p.fillBandwidth()
 	if seed%disasterEvery == 0 {
 		p.fillDisaster(true)
 	}

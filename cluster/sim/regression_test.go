@@ -42,6 +42,7 @@ func TestRegressions(t *testing.T) {
 			p.Contracts = false // clients had none then
 		}
 		p.Disaster, p.atomic = nil, false // nor were there any
+		p.Net.bytesPerSecond, p.textBytesMax = 0, 0
 		result := Run(p, false)
 		if err := result.check(); err != nil {
 			t.Errorf("seed %d, once %s: %v", r.seed, r.bug, err)

@@ -1,0 +1,129 @@
+package sim
+
+import (
+	"math/rand/v2"
+	"strings"
+
+	"juno"
+	"juno/cluster/consensus"
+)
+
+// With a bandwidth, everything that other nodes send to a party passes one bottleneck. As over TCP,
+// each sender has a connection for entries and one for the rest, a connection is a FIFO queue, and
+// the connections share the bottleneck equally.
+
+const (
+	// segmentTime is how long a connection has the bottleneck before the next one does.
+	segmentTime = 2 * millisecond
+	// queueBytesMax bounds the queue of a connection, as in package wire.
+	queueBytesMax = 64 << 20
+	// bandwidthEvery is how many seeds there are for one with a bandwidth and long commands.
+	bandwidthEvery = 6
+)
+
+// bottleneck is the slow link of one receiver.
+type bottleneck struct {
+	connections map[route]*connection // never iterated
+	busy        []*connection         // those with packets, in the order of their turns
+	bytes       int                   // that have passed
+}
+
+// route names a connection to a receiver.
+type route struct {
+	from    juno.NodeID
+	entries bool
+}
+
+// connection is a queue before a bottleneck.
+type connection struct {
+	route
+	due     Micros // when the newest packet reaches the queue
+	packets []*packet
+	bytes   int // of the packets
+	passed  int // bytes of the first one that are through
+}
+
+// fillBandwidth gives a share of the plans a bandwidth and long commands. It has its own random
+// numbers, so that the rest of a plan does not depend on it.
+func (p *Plan) fillBandwidth() {
+	rng := rand.New(rand.NewPCG(p.Seed, 0x6c696e6b))
+	if rng.IntN(bandwidthEvery) != 0 {
+		return
+	}
+	p.Net.bytesPerSecond = 128 << 10 << rng.IntN(7)
+	p.textBytesMax = juno.CommandTextBytesMax >> (2 * rng.IntN(4))
+}
+
+// pad lengthens the text of a command until the cluster heals. Each power of two is equally likely.
+func (w *World) pad(text string) string {
+	if w.plan.textBytesMax == 0 || w.healed {
+		return text
+	}
+	return text + strings.Repeat(" ", max(w.plan.textBytesMax>>w.rng.IntN(12)-len(text), 0))
+}
+
+// enqueue sends a packet through the bottleneck of a party, which it reaches after a delay.
+func (w *World) enqueue(p *packet, to juno.NodeID, after Micros) {
+	b := &w.links.bottlenecks[to]
+	r := route{p.from, p.kind == consensus.KindAppend || p.kind == consensus.KindSyncReply}
+	if b.connections == nil {
+		b.connections = make(map[route]*connection)
+	}
+	if b.connections[r] == nil {
+		b.connections[r] = &connection{route: r}
+	}
+	c := b.connections[r]
+	if c.bytes > 0 && c.bytes+len(p.bytes) > queueBytesMax {
+		return
+	}
+	w.inFlight++
+	c.due, c.bytes = max(c.due, w.now+after), c.bytes+len(p.bytes)
+	w.queue.plan(c.due, func() {
+		if c.packets = append(c.packets, p); len(c.packets) > 1 {
+			return
+		}
+		if b.busy = append(b.busy, c); len(b.busy) == 1 {
+			w.transmit(b, to)
+		}
+	})
+}
+
+// transmit passes one segment of the connection whose turn it is, and goes on while any is busy.
+// After healing, packets take no time.
+func (w *World) transmit(b *bottleneck, to juno.NodeID) {
+	c, rate := b.busy[0], Micros(w.plan.Net.bytesPerSecond)
+	p := c.packets[0]
+	size, takes := len(p.bytes)-c.passed, Micros(0)
+	if !w.links.calm {
+		size = min(size, int(max(rate*segmentTime/second, 1)))
+		takes = Micros(size) * second / rate
+	}
+	w.queue.plan(w.now+takes, func() {
+		b.busy, b.bytes, c.passed = b.busy[1:], b.bytes+size, c.passed+size
+		whole := c.passed == len(p.bytes)
+		if whole {
+			w.inFlight--
+			c.packets, c.bytes, c.passed = c.packets[1:], c.bytes-len(p.bytes), 0
+		}
+		if len(c.packets) > 0 {
+			b.busy = append(b.busy, c)
+		}
+		if len(b.busy) > 0 {
+			w.transmit(b, to)
+		}
+		if whole {
+			w.deliver(p, to)
+		} else if c.entries {
+			w.arriving(p.from, to)
+		}
+	})
+}
+
+// arriving tells the processes of a party that a part of a message has reached them.
+func (w *World) arriving(from, to juno.NodeID) {
+	for _, n := range w.parties[to-1].hosts {
+		if n.up && !n.frozen {
+			n.core.Arriving(from)
+		}
+	}
+}
