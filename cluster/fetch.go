@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"math/rand/v2"
 	"slices"
 	"time"
 
@@ -14,175 +13,234 @@ import (
 )
 
 const (
-	// pieceTimeout is the time for a piece before another peer is asked.
-	pieceTimeout = 2 * time.Second
-	// pieceRetry is the pause after a request that could not be sent.
+	// pieceRetry is the pause after a peer that could not send a piece.
 	pieceRetry = 100 * time.Millisecond
-	// fetchRounds is how often all members are asked before the fetch fails. The core asks for it
-	// again.
+	// fetchRounds is how often all members are asked in vain before a fetch may fail. The core asks
+	// for it again.
 	fetchRounds = 3
-	// doubtBytes is how much a node sends before others are asked whether they have the same.
-	doubtBytes = 64 << 20
-	// doubtTimeout is the time for their answers: they have to find the place in the state.
-	doubtTimeout = 10 * time.Second
 )
 
-// fetcher fetches one state, in a goroutine of its own.
+// fetcher fetches one state. It keeps what it has received from one run to the next, until close.
+// One goroutine at a time uses it.
 type fetcher struct {
-	node   *Node
-	wanted *consensus.SnapshotRequest
-	pieces <-chan *piece
-	peers  []juno.NodeID
-	// fetched counts the bytes of an attempt. At doubtAt others are asked whether they agree.
+	node    *Node
+	wanted  *consensus.SnapshotRequest
+	asker   *asker
+	sources *ranking
+	// accuse is called with the peers that sent a wrong state, or of which one did.
+	accuse func(peers []juno.NodeID, err error)
+
+	attempt
+	// alone says that all of the state must come from one peer, because one that several sent was
+	// wrong. refuted is what they sent.
+	alone   bool
+	refuted []contribution
+	failure error // why the last attempt was dropped
+}
+
+// attempt is the part of the state that has been received.
+type attempt struct {
+	in    Incoming // nil before the first piece
+	after []byte   // the last key
+	sent  []contribution
+	audit audit // of refuted
+	// fetched counts the bytes. At doubtAt others are asked whether they agree.
 	fetched, doubtAt int
 }
 
 var errNoSource = errors.New("no member could send it")
 
-// run returns the Validator of the state. First all members together serve it; if the state is
-// wrong, each by itself.
+func newFetcher(n *Node, r *consensus.SnapshotRequest, peers []juno.NodeID) *fetcher {
+	return &fetcher{
+		node: n, wanted: r, sources: newRanking(peers),
+		asker: newAsker(n.transport, r.Checkpoint.Index, peers),
+	}
+}
+
+// run returns the Validator of the state. After errNoSource another run goes on where this one was.
 func (f *fetcher) run(ctx context.Context) (Validator, error) {
-	validator, err := f.attempt(ctx, f.peers, fetchRounds)
-	for _, peer := range f.peers {
-		if err == nil || ctx.Err() != nil {
-			break
+	f.sources.begin()
+	answered, lacking := time.Now(), make(map[juno.NodeID]bool)
+	for rounds := 0; len(f.sources.peers) > 0; {
+		peer := f.sources.current
+		after := f.after
+		if f.alone && peer != f.sender() {
+			after = nil
 		}
-		validator, err = f.attempt(ctx, []juno.NodeID{peer}, 1)
-	}
-	return validator, err
-}
-
-// attempt fetches the state from some members, from each until it stops answering.
-func (f *fetcher) attempt(
-	ctx context.Context, peers []juno.NodeID, rounds int,
-) (_ Validator, err error) {
-	in, err := f.node.cfg.States.Receive(f.wanted)
-	if err != nil {
-		return nil, err
-	}
-	defer func() {
-		if err != nil {
-			in.Abort()
-		}
-	}()
-	f.fetched, f.doubtAt = 0, doubtBytes
-	var after []byte
-	for silent, i := 0, 0; silent < rounds*len(peers); {
-		p := f.ask(ctx, peers[i], after, pieceTimeout)
-		if ctx.Err() != nil {
-			return nil, ctx.Err()
-		}
-		if p == nil || p.what == pieceNone || p.what == pieceMore && !p.full() {
-			silent, i = silent+1, (i+1)%len(peers)
-			continue
-		}
-		if f.doubted(p) && f.contradicted(ctx, p) {
-			return nil, fmt.Errorf("%s sent elements that others do not have", p.from)
-		}
-		for _, e := range p.elements {
-			if len(after) > 0 && bytes.Compare(after, e.Key) >= 0 {
-				return nil, fmt.Errorf("%s sent elements that are not in order", p.from)
+		p, late := f.asker.ask(ctx, peer, after, f.patience(peer, rounds))
+		for _, q := range append(late, p) {
+			if validator, done, err := f.take(ctx, q); done || err != nil {
+				return validator, err
 			}
-			f.node.arrived.Add(1)
-			if err := in.Put(e); err != nil {
-				return nil, err
-			}
-			after = e.Key
-		}
-		if p.what == pieceLast {
-			return in.Finish()
-		}
-		silent = 0
-	}
-	return nil, errNoSource
-}
-
-// ask asks a member for the next piece, and returns nil if it does not answer.
-func (f *fetcher) ask(
-	ctx context.Context, peer juno.NodeID, after []byte, within time.Duration,
-) *piece {
-	index := f.wanted.Checkpoint.Index
-	if !f.node.transport.Send(peer, LaneCommands, askFrame(index, after)) {
-		select { // not reachable: there is no hurry
-		case <-time.After(pieceRetry):
-		case <-ctx.Done():
-		}
-		return nil
-	}
-	end := time.NewTimer(within)
-	defer end.Stop()
-	for {
-		select {
-		case p := <-f.pieces:
-			if p.from == peer && p.index == index && bytes.Equal(p.after, after) {
-				return p
-			}
-		case <-end.C:
-			return nil
-		case <-ctx.Done():
-			return nil
-		}
-	}
-}
-
-// full reports whether a piece has as much as one that others follow must have. So nobody can keep
-// a node busy with next to nothing.
-func (p *piece) full() bool {
-	return len(p.elements) >= pieceElementsMax || p.bytes() >= pieceBytes
-}
-
-func (p *piece) bytes() (n int) {
-	for _, e := range p.elements {
-		n += len(e.Key) + len(e.Value)
-	}
-	return n
-}
-
-// doubted counts a piece, and reports whether others should confirm it. Nothing that is signed says
-// how long a state is, and a liar could send one without end: so that is asked again whenever about
-// twice as much has come, at a piece that the sender cannot guess.
-func (f *fetcher) doubted(p *piece) bool {
-	f.fetched += p.bytes()
-	if f.fetched < f.doubtAt {
-		return false
-	}
-	f.doubtAt = f.fetched + f.fetched/2 + rand.IntN(f.fetched)
-	return true
-}
-
-// contradicted reports whether so many voters have something else in the place of a piece that one
-// of them is correct.
-func (f *fetcher) contradicted(ctx context.Context, p *piece) bool {
-	faulty := f.wanted.Config.Faulty()
-	agree, others := 0, 0
-	for _, peer := range f.peers {
-		if _, votes := f.wanted.Config.Voter(peer); !votes {
-			continue
-		}
-		q := p
-		if peer != p.from {
-			q = f.ask(ctx, peer, p.after, doubtTimeout)
 		}
 		switch {
-		case q == nil || q.what == pieceNone:
-		case q.agrees(p):
-			agree++
+		case peer != f.sources.current: // it has been excluded
+		case p.usable():
+			rounds, answered = 0, time.Now()
+			clear(lacking)
+			f.sources.received(p.bytes(), f.seekTime(), f.alone)
 		default:
-			others++
-		}
-		if agree > faulty || others > faulty {
-			break
+			if p != nil {
+				lacking[peer] = true
+			}
+			if f.sources.failed() {
+				rounds++
+			}
+			if rounds >= fetchRounds && f.hopeless(len(lacking), time.Since(answered)) {
+				return nil, errNoSource
+			}
+			pause(ctx, pieceRetry)
 		}
 	}
-	return others > faulty
+	return nil, f.failure
 }
 
-// agrees reports whether two pieces that begin in the same place can be of the same state.
-func (p *piece) agrees(q *piece) bool {
-	n := min(len(p.elements), len(q.elements))
-	return (p.what == pieceMore || len(q.elements) <= n) &&
-		(q.what == pieceMore || len(p.elements) <= n) &&
-		slices.EqualFunc(p.elements[:n], q.elements[:n], func(a, b Element) bool {
-			return bytes.Equal(a.Key, b.Key) && bytes.Equal(a.Value, b.Value)
-		})
+// hopeless reports whether to give up, given how many peers do not hold the state and for how long
+// none has sent a piece. What has arrived is worth waiting for: the next offer may be of another
+// state.
+func (f *fetcher) hopeless(lacking int, silence time.Duration) bool {
+	if lacking > f.wanted.Config.Faulty() {
+		f.close() // or the last key is a wrong one, beyond the end of the state
+	}
+	return f.in == nil || silence > holdTime
+}
+
+// seekBytesPerSecond is how fast a peer is expected to pass over the part of a state that others
+// have sent.
+const seekBytesPerSecond = 16 << 20
+
+func (f *fetcher) seekTime() time.Duration {
+	return time.Duration(f.fetched/(seekBytesPerSecond/1000)) * time.Millisecond
+}
+
+// patience returns how long a peer is waited for. It doubles with each round without a piece.
+func (f *fetcher) patience(peer juno.NodeID, rounds int) patience {
+	p := patience{silence: pieceSilence, whole: max(pieceOverdue, 2*f.asker.took)}
+	if peer != f.sender() {
+		p.silence, p.whole = p.silence+f.seekTime(), p.whole+f.seekTime()
+	} else if f.alone {
+		rounds += 2 // another peer would have to begin anew
+	}
+	shift := min(rounds, fetchRounds)
+	return patience{p.silence << shift, p.whole << shift}
+}
+
+// sender returns the peer that sent the last element, or 0.
+func (f *fetcher) sender() juno.NodeID {
+	if len(f.sent) == 0 {
+		return 0
+	}
+	return f.sent[len(f.sent)-1].peer
+}
+
+// take adds what a piece has beyond the last key, however late it comes, and reports whether the
+// state is complete. A wrong state is no error: the fetch goes on with other peers.
+func (f *fetcher) take(ctx context.Context, p *piece) (_ Validator, done bool, err error) {
+	if ctx.Err() != nil || !p.usable() || !slices.Contains(f.sources.peers, p.from) {
+		return nil, false, ctx.Err()
+	}
+	if f.alone && p.from != f.sender() {
+		if p.from != f.sources.current || len(p.after) > 0 {
+			return nil, false, nil
+		}
+		f.close()
+	}
+	fresh := p.beyond(f.after)
+	if bytes.Compare(p.after, f.after) > 0 || len(fresh) == 0 && p.what == pieceMore {
+		return nil, false, nil
+	}
+	if f.in == nil {
+		if f.in, err = f.node.cfg.States.Receive(f.wanted); err != nil {
+			f.in = nil
+			return nil, false, err
+		}
+		f.doubtAt, f.audit = doubtBytes, newAudit(f.refuted)
+	}
+	if err := f.check(ctx, p); err != nil {
+		f.reject([]juno.NodeID{p.from}, err)
+		return nil, false, nil
+	}
+	if err := f.put(p.from, fresh); err != nil {
+		f.reject(f.senders(), err)
+		return nil, false, nil
+	}
+	if p.what == pieceMore {
+		return nil, false, nil
+	}
+	validator, done := f.finish()
+	return validator, done, nil
+}
+
+func (f *fetcher) put(from juno.NodeID, elements []Element) error {
+	if from != f.sender() {
+		f.sent = append(f.sent, newContribution(from, f.after))
+	}
+	for _, e := range elements {
+		f.node.arrived.Add(1)
+		if err := f.in.Put(e); err != nil {
+			return err
+		}
+		f.sent[len(f.sent)-1].add(e)
+		f.audit.add(e)
+		f.after = e.Key
+	}
+	f.after = bytes.Clone(f.after) // which would keep its piece in memory
+	return nil
+}
+
+// finish checks the whole state. A right one shows who sent the wrong part of an earlier one.
+func (f *fetcher) finish() (_ Validator, done bool) {
+	validator, err := f.in.Finish()
+	if err != nil {
+		if len(f.senders()) > 1 {
+			f.refuted = f.sent
+		}
+		f.reject(f.senders(), err)
+		return nil, false
+	}
+	for _, peer := range f.audit.wrong() {
+		f.accuse([]juno.NodeID{peer}, errOtherElements)
+	}
+	f.attempt = attempt{}
+	return validator, true
+}
+
+// senders returns the peers that the attempt came from.
+func (f *fetcher) senders() (all []juno.NodeID) {
+	for _, c := range f.sent {
+		if !slices.Contains(all, c.peer) {
+			all = append(all, c.peer)
+		}
+	}
+	return all
+}
+
+// reject drops an attempt that one of some peers has spoiled. A single one is not asked again.
+func (f *fetcher) reject(peers []juno.NodeID, err error) {
+	f.accuse(peers, err)
+	f.failure = fmt.Errorf("no member sent one that is accepted: %w", err)
+	if len(peers) > 1 || slices.Contains(f.senders(), peers[0]) {
+		f.close()
+	}
+	if len(peers) > 1 {
+		f.alone = true
+		f.sources.keep()
+		return
+	}
+	f.sources.exclude(peers[0])
+}
+
+// close drops what has been received.
+func (f *fetcher) close() {
+	if f.in != nil {
+		f.in.Abort()
+	}
+	f.attempt = attempt{}
+}
+
+func pause(ctx context.Context, d time.Duration) {
+	select {
+	case <-time.After(d):
+	case <-ctx.Done():
+	}
 }

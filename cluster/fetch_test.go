@@ -1,124 +1,202 @@
 package cluster
 
 import (
-	"bytes"
-	"context"
 	"encoding/binary"
 	"errors"
+	"slices"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"juno"
-	"juno/cluster/consensus"
 )
 
-// sources are members that serve states, each in its own way.
-type sources struct {
-	pieces chan *piece
-	serve  map[juno.NodeID]func(after []byte) *piece
-	asked  map[juno.NodeID]int
-}
-
-func (s *sources) Send(to juno.NodeID, _ Lane, frame []byte) bool {
-	index, after, err := parseAsk(frame)
-	if err != nil {
-		panic(err)
-	}
-	s.asked[to]++
-	p := s.serve[to](after)
-	p.from, p.index, p.after = to, index, after
-	s.pieces <- p
-	return true
-}
-
-func (*sources) SetMembers(*juno.EpochConfig) {}
-func (*sources) Close() error                 { return nil }
-
-// wantedState is a States that takes one state, and no other.
-type wantedState struct {
-	States
-	want []Element
-	got  []Element
-	most int // elements that ever came in one attempt
-}
-
-var errOtherState = errors.New("another state")
-
-func (s *wantedState) Receive(*consensus.SnapshotRequest) (Incoming, error) {
-	s.got = nil
-	return s, nil
-}
-
-func (s *wantedState) Put(e Element) error {
-	s.got = append(s.got, e)
-	s.most = max(s.most, len(s.got))
-	return nil
-}
-
-func (s *wantedState) Finish() (Validator, error) {
-	if len(s.got) != len(s.want) {
-		return nil, errOtherState
-	}
-	for i, e := range s.got {
-		if !bytes.Equal(e.Key, s.want[i].Key) || !bytes.Equal(e.Value, s.want[i].Value) {
-			return nil, errOtherState
+// TestFetchOverASlowLink fetches 4 MB. Times and bytes are in percent of what the state needs.
+func TestFetchOverASlowLink(t *testing.T) {
+	const size = 4_000_000
+	released := func(l *fetchLink) {
+		for _, s := range l.peers {
+			s.released = true
 		}
 	}
-	return nil, nil
-}
-
-func (*wantedState) Abort() {}
-
-// TestFetchFromALiar fetches a state of which one member sends more and more without end: in pieces
-// that are as long as they must be, or with next to nothing in each. The state comes from the
-// others, and soon.
-func TestFetchFromALiar(t *testing.T) {
-	config := &juno.EpochConfig{}
-	for id := range juno.NodeID(4) {
-		config.Voters = append(config.Voters, juno.Member{ID: id + 1})
+	during := func(from, to time.Duration) func() bool {
+		began := time.Now()
+		return func() bool { return time.Since(began) > from && time.Since(began) < to }
 	}
-	long := make([]byte, pieceBytes)
-	var state []Element
-	for i := range uint32(200) {
-		state = append(state, Element{binary.BigEndian.AppendUint32([]byte("s"), i), long})
-	}
-	honest := func(after []byte) *piece {
-		for i, e := range state {
-			if bytes.Compare(e.Key, after) > 0 {
-				return &piece{what: pieceMore, elements: state[i : i+1]}
+	for _, c := range []struct {
+		name                        string
+		kilobits, timeMax, bytesMax int
+		prepare                     func(*fetchLink)
+	}{
+		{"3 Mbit/s", 3000, 120, 101, func(*fetchLink) {}},
+		{"64 kbit/s", 64, 120, 105, func(*fetchLink) {}},
+		{"losses", 3000, 250, 110, func(l *fetchLink) { l.loss = 2 }},
+		{"released peers", 3000, 120, 101, released},
+		{"released peers at 256 kbit/s", 256, 200, 200, released},
+		{"a peer fails", 3000, 150, 110, func(l *fetchLink) {
+			l.peers[0].down = during(2*time.Second, time.Hour)
+		}},
+		{"the link fails for a minute", 3000, 800, 110, func(l *fetchLink) {
+			for _, s := range l.peers {
+				s.down = during(6*time.Second, 66*time.Second)
 			}
-		}
-		return &piece{what: pieceLast}
-	}
-	endless := func(value []byte) func([]byte) *piece {
-		next := uint32(0)
-		return func([]byte) *piece {
-			next++
-			key := binary.BigEndian.AppendUint32([]byte("a"), next)
-			return &piece{what: pieceMore, elements: []Element{{key, value}}}
-		}
-	}
-	for name, liar := range map[string]func([]byte) *piece{
-		"full pieces": endless(long), "short pieces": endless([]byte("x")),
+		}},
+		{"a peer lacks the state", 3000, 130, 101, func(l *fetchLink) {
+			l.peers[0].states.elements = nil
+		}},
+		{"a peer trickles", 3000, 200, 105, func(l *fetchLink) { l.peers[0].rate = 50 }},
+		{"a peer is slow", 3000, 170, 105, func(l *fetchLink) { l.peers[0].rate = 20_000 }},
+		{"a slow peer is alone at first", 3000, 550, 105, func(l *fetchLink) {
+			l.peers[0].rate = 20_000
+			l.peers[1].down = during(-1, 20*time.Second)
+			l.peers[2].down = l.peers[1].down
+		}},
 	} {
-		t.Run(name, func(t *testing.T) {
-			s := &sources{
-				pieces: make(chan *piece, 1), asked: make(map[juno.NodeID]int),
-				serve: map[juno.NodeID]func([]byte) *piece{1: liar, 2: honest, 3: honest},
-			}
-			states := &wantedState{want: state}
-			f := &fetcher{
-				node: &Node{transport: s, cfg: Config{States: states}},
-				wanted: &consensus.SnapshotRequest{
-					Checkpoint: &juno.CheckpointCertificate{Index: 7}, Config: config,
-				},
-				pieces: s.pieces, peers: []juno.NodeID{1, 2, 3},
-			}
-			ctx, cancel := context.WithTimeout(t.Context(), pieceTimeout*5)
-			defer cancel()
-			if _, err := f.run(ctx); err != nil {
-				t.Errorf("after %d elements: %v", states.most, err)
-			}
-			t.Logf("asked %v, at most %d elements", s.asked, states.most)
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				l := newFetchLink(t, c.kilobits, testState(size/1000))
+				c.prepare(l)
+				took, err := l.fetch(t)
+				if err != nil {
+					t.Fatalf("after %v: %v", took, err)
+				}
+				times := int(100 * took / (size * time.Second / time.Duration(l.rate)))
+				bytes := 100 * l.received / size
+				t.Logf("%v: time %d%%, bytes %d%%", took, times, bytes)
+				if times > c.timeMax || bytes > c.bytesMax || len(l.accused) > 0 {
+					t.Errorf("want at most %d%% and %d%%, and nobody accused; accused %v",
+						c.timeMax, c.bytesMax, l.accused)
+				}
+			})
 		})
 	}
+}
+
+// A fetch that has given up keeps what it has, for when the core asks again.
+func TestFetchResumes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := newFetchLink(t, 3000, testState(4000))
+		mended := false
+		for _, s := range l.peers {
+			s.down = func() bool { return !mended && l.received > 2_000_000 }
+		}
+		if _, err := l.fetch(t); !errors.Is(err, errNoSource) {
+			t.Fatalf("without peers: %v, want %v", err, errNoSource)
+		}
+		mended = true
+		if _, err := l.fetch(t); err != nil || l.received > 4_500_000 {
+			t.Errorf("received %d bytes of a state of 4 MB: %v", l.received, err)
+		}
+	})
+}
+
+// A state that nobody holds is given up at once, so that the core takes a newer offer.
+func TestFetchOfAStateThatIsGone(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := newFetchLink(t, 3000, nil)
+		if took, err := l.fetch(t); !errors.Is(err, errNoSource) || took > pieceOverdue {
+			t.Errorf("after %v: %v, want %v", took, err, errNoSource)
+		}
+	})
+}
+
+// TestFetchFromALiar fetches a state of which one member sends a wrong one, or more and more
+// without end. The state comes from the others, and soon, and only that member is named.
+func TestFetchFromALiar(t *testing.T) {
+	endless := func(value []byte) func(*piece) {
+		next := uint32(0)
+		return func(p *piece) {
+			next++
+			key := binary.BigEndian.AppendUint32([]byte("a"), next)
+			p.what, p.elements = pieceMore, []Element{{key, value}}
+		}
+	}
+	alter := func(p *piece) { p.elements[0].Value = []byte("wrong") }
+	for _, c := range []struct {
+		name     string
+		kilobits int
+		liar     juno.NodeID
+		change   func(*piece)
+		named    bool
+	}{
+		{"full pieces", 1_000_000, 1, endless(make([]byte, pieceBytes)), true},
+		{"full pieces on a slow link", 3000, 1, endless(make([]byte, pieceBytesMin)), true},
+		{"short pieces", 3000, 1, endless([]byte("x")), false},
+		{"a wrong value", 100_000, 1, alter, true},
+		{"a wrong value in the middle", 3000, 2, alter, true},
+		{"an element is missing", 3000, 1, func(p *piece) { p.elements = p.elements[1:] }, true},
+		{"an early end", 3000, 2, func(p *piece) { p.what = pieceLast }, true},
+		{"out of order", 3000, 2, func(p *piece) { slices.Reverse(p.elements) }, true},
+		{"a key beyond the end", 3000, 1, func(p *piece) {
+			p.elements = []Element{{[]byte("z"), make([]byte, pieceBytesMin)}}
+		}, true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				l := newFetchLink(t, c.kilobits, testState(4000))
+				l.peers[c.liar-1].change = c.change
+				took, err := l.fetch(t)
+				t.Logf("%v, at most %d elements", took, l.states.most)
+				if err != nil || took > time.Minute {
+					t.Errorf("after %v: %v", took, err)
+				}
+				var want []juno.NodeID
+				if c.named {
+					want = []juno.NodeID{c.liar}
+				}
+				if got := slices.Compact(l.accused); !slices.Equal(got, want) {
+					t.Errorf("named %v, want %v", got, want)
+				}
+			})
+		})
+	}
+}
+
+// Released nodes name no size, and take only pieces of 1 MiB.
+func TestPieceSizes(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := newFetchLink(t, 3000, testState(4000)).peers[0]
+		for _, frame := range [][]byte{
+			sizeFrame(7, pieceBytesMin), askFrame(7, nil), askFrame(7, nil),
+			sizeFrame(7, pieceBytesMin-1), sizeFrame(7, pieceBytes+1), askFrame(7, nil),
+		} {
+			s.server.answer(arrival{4, frame})
+		}
+		var got []int
+		for _, frame := range s.queue {
+			p, _ := parsePiece(frame)
+			got = append(got, p.bytes())
+		}
+		if want := []int{17_000, 1_049_000, 1_049_000}; !slices.Equal(got, want) {
+			t.Errorf("pieces of %v bytes, want %v", got, want)
+		}
+	})
+}
+
+// Peers retain the entries after a state while it is fetched, and while those entries are.
+func TestLogIsHeldForAFetch(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := newFetchLink(t, 64, testState(2000))
+		l.peers[1].states.elements = nil
+		if took, err := l.fetch(t); err != nil || took < 2*holdTime {
+			t.Fatalf("after %v: %v", took, err)
+		}
+		want := func(h *logHolds, index juno.Index) {
+			t.Helper()
+			if got := h.droppable(1000); got != index {
+				t.Errorf("entries up to %d may be dropped, want %d", got, index)
+			}
+		}
+		for _, s := range l.peers {
+			want(&s.server.node.holds, 7)
+		}
+		busy, left := &l.peers[0].server.node.holds, &l.peers[1].server.node.holds
+		for range holdTimeMax / time.Minute {
+			busy.advance(4, 500)
+			want(busy, 500)
+			pause(t.Context(), time.Minute+time.Millisecond)
+		}
+		want(busy, 1000)
+		want(left, 1000)
+	})
 }

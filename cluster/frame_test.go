@@ -113,11 +113,13 @@ func FuzzFrames(f *testing.F) {
 			}
 			return
 		case frameAsk:
-			index, after, err := parseAsk(frame)
+			index, after, size, err := parseAsk(frame)
 			if err != nil {
 				return
 			}
-			again = askFrame(index, after)
+			if again = askFrame(index, after); size > 0 {
+				again = sizeFrame(index, size)
+			}
 		case framePiece:
 			p, err := parsePiece(frame)
 			if err != nil {

@@ -131,6 +131,8 @@ func (n *Node) step(in *incoming) {
 		if m.Term.Epoch() >= n.members.founders.Epoch { // otherwise it is of another node
 			n.peers.voted(m, n.ticks)
 		}
+	case *consensus.SyncRequest:
+		n.holds.advance(in.from, m.Commit.Index)
 	case *consensus.Checkpoint:
 		if m.Epoch >= n.members.founders.Epoch {
 			n.peers.signed(&m.Checkpoint)
@@ -197,6 +199,8 @@ func (n *Node) tick() {
 	n.ticks++
 	n.core.Pause(n.delivered > n.applied.Load().Index+unexecutedMax)
 	n.releaseAll()
+	n.noteArrivals()
+	n.endNeedlessFetch()
 	n.core.Tick(n.cfg.Clock())
 	if !n.idle && n.ticks-n.lastWork > idleTicks {
 		n.idle = true
@@ -444,7 +448,7 @@ func (n *Node) handleRest(rd *consensus.Ready) {
 // certify hands a new checkpoint certificate on.
 func (n *Node) certify(rd *consensus.Ready) {
 	// The checkpoint before it stays within reach: other nodes may be fetching it.
-	if before := n.certified; before > 0 && before <= n.applied.Load().Index {
+	if before := n.holds.droppable(n.certified); before > 0 && before <= n.applied.Load().Index {
 		n.writes.put(writeJob{certified: before})
 	}
 	n.certified = rd.Certified.Index

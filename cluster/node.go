@@ -95,6 +95,7 @@ type Node struct {
 	forwarded   quotas
 	admission   admission
 	stateServer stateServer
+	holds       logHolds
 	// voteSampling belongs to the goroutine that verifies votes.
 	voteSampling voteSampling
 
@@ -122,8 +123,8 @@ type queues struct {
 	executedMore chan struct{}
 	written      *queue[persisted]
 	writes       *queue[writeJob]
-	jobs         *queue[job]                 // loop to applier
-	pieces       atomic.Pointer[chan *piece] // of the fetch under way, or nil
+	jobs         *queue[job]           // loop to applier
+	asker        atomic.Pointer[asker] // of the fetch under way, or nil
 }
 
 func newQueues() queues {
@@ -180,6 +181,7 @@ type loopState struct {
 	certified  juno.Index
 	quarantine string
 	transfer   transfer
+	arrivals   arrivals
 	installing *juno.EpochConfig // in force after the state that is being installed
 }
 
@@ -303,9 +305,7 @@ func (n *Node) connect() (err error) {
 	c := &checker{node: n, seen: n.seen, out: n.incoming, stop: n.quit}
 	n.done.Go(c.runUrgent)
 	n.done.Go(c.runBulk)
-	n.stateServer = stateServer{
-		node: n, asks: make(chan arrival, asksWaiting), open: make(map[juno.NodeID]*serving),
-	}
+	n.stateServer = newStateServer(n)
 	if n.cfg.States != nil {
 		n.done.Go(func() { n.stateServer.run(n.quit) })
 	}

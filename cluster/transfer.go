@@ -2,10 +2,13 @@ package cluster
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"iter"
+	"strings"
+	"time"
 
 	"juno"
 	"juno/cluster/consensus"
@@ -18,6 +21,8 @@ import (
 // found in the end.
 //
 //	ask    index (8), key after which to go on (length-prefixed, empty: from the beginning)
+//	size   an ask with an empty key, then the bytes of the next piece (uvarint). It has no answer,
+//	       and releases up to eb8a9c4 ignore it: they send pieces of 1 MiB
 //	piece  index (8), key it goes on after (length-prefixed), what comes (1: pieceMore, pieceLast
 //	       or pieceNone), elements (count, then key and value, each length-prefixed)
 
@@ -31,14 +36,13 @@ const (
 const (
 	// pieceBytes bounds the elements of a piece; one element may be bigger.
 	pieceBytes = 1 << 20
+	// pieceBytesFirst and pieceBytesMin are the first and the least size that is asked for.
+	pieceBytesFirst, pieceBytesMin = 64 << 10, 16 << 10
 	// pieceElementsMax bounds the elements of a piece.
 	pieceElementsMax = 1 << 16
 	// elementKeyMax and elementValueMax bound what a peer can make this node allocate.
 	elementKeyMax   = 16 << 10
 	elementValueMax = 16 << 20
-	// piecesMax bounds the pieces that wait for the fetcher. It requests one at a time; the others
-	// are late answers.
-	piecesMax = 4
 	// asksWaiting bounds the requests for pieces that wait to be answered.
 	asksWaiting = 64
 )
@@ -50,6 +54,7 @@ type piece struct {
 	after    []byte
 	what     byte
 	elements []Element
+	took     time.Duration // since it was asked for
 }
 
 func askFrame(index juno.Index, after []byte) []byte {
@@ -57,10 +62,20 @@ func askFrame(index juno.Index, after []byte) []byte {
 	return juno.AppendBytes(b, after)
 }
 
-func parseAsk(frame []byte) (index juno.Index, after []byte, err error) {
+func sizeFrame(index juno.Index, size int) []byte {
+	return juno.AppendUvarint(askFrame(index, nil), uint64(size))
+}
+
+// parseAsk reads an ask, for which size is 0, or a size.
+func parseAsk(frame []byte) (index juno.Index, after []byte, size int, err error) {
 	d := juno.NewDecoder(frame[1:])
 	index, after = juno.Index(d.U64()), d.Bytes(elementKeyMax)
-	return index, after, d.Done()
+	if d.Err() == nil && len(after) == 0 && d.Rest() > 0 {
+		if size = d.Count(pieceBytes); size < pieceBytesMin {
+			d.Fail("pieces of %d bytes, at least %d", size, pieceBytesMin)
+		}
+	}
+	return index, after, size, d.Done()
 }
 
 func pieceFrame(p *piece) []byte {
@@ -91,9 +106,11 @@ func parsePiece(frame []byte) (*piece, error) {
 
 // transfer is the state of a fetch. It belongs to the loop.
 type transfer struct {
-	wanted *consensus.SnapshotRequest
-	cancel context.CancelFunc
-	pieces chan *piece
+	fetcher *fetcher                   // it stays after a run that found no source; nil: none
+	wanted  *consensus.SnapshotRequest // nil unless the fetcher runs
+	core    int                        // number of the core that wants it
+	cancel  context.CancelFunc
+	ended   chan struct{} // closed when the run has ended
 }
 
 // installation is a fetched state on its way to the machine.
@@ -112,35 +129,74 @@ func (t *transfer) index() juno.Index {
 	return t.wanted.Checkpoint.Index
 }
 
-// fetch begins to fetch a state, and ends the fetch of an older one.
+// fetch fetches a state: it goes on with what has come of it, or else ends the fetch of another.
 func (n *Node) fetch(r *consensus.SnapshotRequest) {
 	if n.cfg.States == nil || n.transport == nil {
 		n.requestLater(n.core.NotInstalled)
 		return
 	}
-	n.endFetch()
+	t := &n.transfer
+	if t.fetcher == nil || t.fetcher.wanted.Checkpoint.Pos() != r.Checkpoint.Pos() {
+		n.endFetch()
+		t.fetcher = newFetcher(n, r, n.sources(r.From))
+		t.fetcher.accuse = func(peers []juno.NodeID, err error) {
+			n.requestLater(func() { n.accuseSenders(r.Checkpoint.Index, peers, err) })
+		}
+		n.asker.Store(t.fetcher.asker)
+	}
+	running := t.wanted != nil
+	if t.wanted, t.core = r, n.coreNumber; running {
+		return
+	}
 	ctx, cancel := context.WithCancel(context.Background())
-	pieces := make(chan *piece, piecesMax)
-	n.transfer = transfer{wanted: r, cancel: cancel, pieces: pieces}
-	n.pieces.Store(&pieces)
-	f := &fetcher{node: n, wanted: r, pieces: pieces, peers: n.sources(r.From)}
+	f, ended := t.fetcher, make(chan struct{})
+	t.cancel, t.ended = cancel, ended
 	n.done.Go(func() {
 		validator, err := f.run(ctx)
+		cancel()
+		close(ended)
 		n.request(func() {
-			if n.transfer.wanted == r {
-				n.endFetch()
-				n.fetched(r, validator, err)
+			if n.transfer.fetcher == f {
+				n.fetched(validator, err)
 			}
 		})
 	})
 }
 
+// endFetch ends the fetch, if there is one, and drops what has come.
 func (n *Node) endFetch() {
-	if n.transfer.cancel != nil {
-		n.transfer.cancel()
+	if t := n.transfer; t.fetcher != nil {
+		t.cancel()
+		n.done.Go(func() {
+			<-t.ended
+			t.fetcher.close()
+		})
 	}
 	n.transfer = transfer{}
-	n.pieces.Store(nil)
+	n.asker.Store(nil)
+}
+
+// endNeedlessFetch ends the fetch of a state that the log has reached.
+func (n *Node) endNeedlessFetch() {
+	if t := n.transfer; t.fetcher != nil && n.delivered >= t.fetcher.wanted.Checkpoint.Index {
+		if n.endFetch(); t.wanted != nil && t.core == n.coreNumber {
+			n.core.NotInstalled()
+		}
+	}
+}
+
+// accuseSenders reports the peers whose state was refused.
+func (n *Node) accuseSenders(index juno.Index, peers []juno.NodeID, err error) {
+	var names []string
+	for _, peer := range peers {
+		names = append(names, peer.String())
+	}
+	err = fmt.Errorf("the state at %d as %s sent it is refused: %w", index,
+		strings.Join(names, " and "), err)
+	n.alarms.add(n.cfg.Clock(), "Y5: "+err.Error())
+	if len(peers) == 1 {
+		n.peers.refused(peers[0], err)
+	}
 }
 
 // sources returns the nodes to fetch a state from: first the one that offered it.
@@ -155,10 +211,14 @@ func (n *Node) sources(first juno.NodeID) []juno.NodeID {
 }
 
 // fetched installs a fetched state, if it is still needed.
-func (n *Node) fetched(r *consensus.SnapshotRequest, validator Validator, err error) {
+func (n *Node) fetched(validator Validator, err error) {
+	r, stale := n.transfer.wanted, n.transfer.core != n.coreNumber
+	if n.transfer.wanted = nil; !errors.Is(err, errNoSource) {
+		n.endFetch()
+	}
 	k := r.Checkpoint
-	if s := n.core.Status(); err != nil || s.Committed.Index >= k.Index || s.Superseded {
-		if err != nil && !errors.Is(err, context.Canceled) {
+	if s := n.core.Status(); err != nil || stale || s.Committed.Index >= k.Index || s.Superseded {
+		if err != nil {
 			n.alarms.add(n.cfg.Clock(), fmt.Sprintf("Y5: the state at %d: %v", k.Index, err))
 		}
 		n.core.NotInstalled()
@@ -185,15 +245,12 @@ func (n *Node) reset(rd *consensus.Ready) (durable chan struct{}) {
 // takePiece passes a piece to the fetcher, if there is one.
 func (n *Node) takePiece(a arrival) {
 	p, err := parsePiece(a.frame)
-	to := n.pieces.Load()
+	to := n.asker.Load()
 	if err != nil || to == nil {
 		return
 	}
 	p.from = a.from
-	select {
-	case *to <- p:
-	default:
-	}
+	to.deliver(p)
 }
 
 // stateServer answers requests for pieces of a state, in a goroutine of its own.
@@ -201,6 +258,15 @@ type stateServer struct {
 	node *Node
 	asks chan arrival
 	open map[juno.NodeID]*serving
+	// sizes are those of the next pieces, for the peers that have named one.
+	sizes map[juno.NodeID]int
+}
+
+func newStateServer(n *Node) stateServer {
+	return stateServer{
+		node: n, asks: make(chan arrival, asksWaiting), open: make(map[juno.NodeID]*serving),
+		sizes: make(map[juno.NodeID]int),
+	}
 }
 
 // serving is the position of a peer in a state that it fetches.
@@ -229,13 +295,20 @@ func (s *stateServer) run(quit <-chan struct{}) {
 }
 
 func (s *stateServer) answer(a arrival) {
-	index, after, err := parseAsk(a.frame)
+	index, after, size, err := parseAsk(a.frame)
 	if err != nil {
 		return
 	}
+	s.node.holds.hold(a.from, index)
+	if size > 0 {
+		s.sizes[a.from] = size
+		return
+	}
+	size = cmp.Or(s.sizes[a.from], pieceBytes)
+	delete(s.sizes, a.from)
 	p := &piece{index: index, after: after, what: pieceNone}
 	if v := s.at(a.from, index, after); v != nil {
-		if !v.fill(p) {
+		if !v.fill(p, size) {
 			s.close(a.from)
 		}
 		if p.what == pieceLast {
@@ -259,9 +332,12 @@ func (s *stateServer) at(peer juno.NodeID, index juno.Index, after []byte) *serv
 	v.next, v.stop = iter.Pull2(all)
 	for len(after) > 0 {
 		e, err, ok := v.next()
-		if err != nil || !ok {
+		if err != nil {
 			v.stop()
 			return nil
+		}
+		if !ok {
+			break // another peer has sent the last element
 		}
 		if bytes.Compare(e.Key, after) > 0 {
 			v.pending = &Element{bytes.Clone(e.Key), bytes.Clone(e.Value)}
@@ -280,9 +356,9 @@ func (s *stateServer) close(peer juno.NodeID) {
 }
 
 // fill puts the next elements into a piece, and reports whether the serving can go on.
-func (v *serving) fill(p *piece) bool {
+func (v *serving) fill(p *piece, most int) bool {
 	size := 0
-	for len(p.elements) < pieceElementsMax && size < pieceBytes {
+	for len(p.elements) < pieceElementsMax && size < most {
 		e := v.pending
 		v.pending = nil
 		if e == nil {

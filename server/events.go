@@ -40,6 +40,7 @@ const (
 	EventTransferBegun    Event = "transfer_begun" // the state is fetched from other members
 	EventTransferProgress Event = "transfer_progress"
 	EventTransferDone     Event = "transfer_done"
+	eventTransferFailed   Event = "transfer_failed"
 
 	EventDiskSlow    Event = "disk_slow"    // a write or sync hangs, told while it does
 	EventDiskAnswers Event = "disk_answers" // it has ended

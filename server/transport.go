@@ -14,6 +14,7 @@ import (
 	"juno/cluster/tls"
 	"juno/cluster/wire"
 	"juno/cluster/zmq"
+	"juno/internal/optional"
 )
 
 // transport connects a node to the other members, and to clients: it makes the transport that
@@ -316,6 +317,16 @@ type outgoing struct{ w *transport }
 func (t outgoing) Send(to juno.NodeID, lane cluster.Lane, frame []byte) bool {
 	endpoint := t.w.Endpoint()
 	return endpoint != nil && endpoint.Send(to, wire.Lane(lane), frame)
+}
+
+var _ optional.ProgressTransport = outgoing{}
+
+// Incomplete implements optional.ProgressTransport.
+func (t outgoing) Incomplete(from juno.NodeID) uint64 {
+	if endpoint := t.w.Endpoint(); endpoint != nil {
+		return endpoint.Incomplete(from)
+	}
+	return 0
 }
 
 // SetMembers implements cluster.Transport. Where the node's own key is another one the endpoint

@@ -139,7 +139,7 @@ func (w *watcher) changed(at time.Time, s *cluster.Status) {
 			"directory", "reason", now.quarantine)
 	}
 	if now.fetching != before.fetching {
-		w.tellTransfer(at, now.fetching, before.fetching)
+		w.tellTransfer(at, now.fetching, before.fetching, s.Committed.Index)
 	}
 }
 
@@ -169,10 +169,14 @@ func (w *watcher) tellAlarms(s *cluster.Status, last cluster.AlarmStatus) {
 	}
 }
 
-func (w *watcher) tellTransfer(at time.Time, now, before juno.Index) {
-	if before != 0 {
-		w.info(EventTransferDone, "the transfer of the state has ended", "index", before, "seconds",
-			int(at.Sub(w.fetchBegan).Seconds()))
+func (w *watcher) tellTransfer(at time.Time, now, before, committed juno.Index) {
+	fields := []any{"index", before, "seconds", int(at.Sub(w.fetchBegan).Seconds())}
+	switch {
+	case before == 0:
+	case committed >= before:
+		w.info(EventTransferDone, "the transfer of the state has ended", fields...)
+	case now == 0:
+		w.warn(eventTransferFailed, "the state could not be fetched; it is tried again", fields...)
 	}
 	if now != 0 {
 		w.fetchBegan, w.progressTold = at, at

@@ -14,6 +14,7 @@ const answersMax = 8
 // line is how a listener speaks to a connection. It implements wire.Line.
 type line struct {
 	wake    Wake
+	socket  *socket
 	session *wire.Session // nil until the hello is accepted; belongs to the executor
 	legacy  bool          // what the channel says of the other end, if it has a method Legacy
 
@@ -36,6 +37,11 @@ var _ optional.LegacyChannel = (*line)(nil)
 
 // Legacy tells the listener whose connection this is; see wire.Config.ServeLegacy.
 func (l *line) Legacy() bool { return l.legacy }
+
+var _ optional.ProgressLine = (*line)(nil)
+
+// Incomplete implements optional.ProgressLine.
+func (l *line) Incomplete() uint64 { return l.socket.incomplete.Load() }
 
 // Schedule implements wire.Line.
 func (l *line) Schedule() { l.wake.Signal() }

@@ -109,7 +109,8 @@ func (l *listener) serve(conn net.Conn) {
 	due := l.Gate.Enter(c, time.Now())
 	defer l.Gate.Leave(c)
 	l.t.Post(func() { l.LookAt(due) })
-	socket, line := newSocket(conn), &line{wake: NewWake()}
+	socket := newSocket(conn)
+	line := &line{wake: NewWake(), socket: socket}
 	channel, proof, err := l.t.own.Accept(l.t.ctx, socket, line.wake, l.admit)
 	if err != nil {
 		l.Gate.Refused()
@@ -120,7 +121,7 @@ func (l *listener) serve(conn net.Conn) {
 	if old, tells := channel.(optional.LegacyChannel); tells {
 		line.legacy = old.Legacy()
 	}
-	channel = &frames{Channel: channel}
+	channel = &frames{Channel: measured{channel, socket}}
 	socket.setLive()
 	done := make(chan struct{})
 	defer close(done)

@@ -14,6 +14,8 @@ import (
 type socket struct {
 	net.Conn
 	live atomic.Bool
+	// incomplete counts the bytes that were read since a frame or a heartbeat last ended.
+	incomplete atomic.Uint64
 }
 
 // newSocket returns a socket that reads and writes as cheaply as the system allows.
@@ -35,7 +37,22 @@ func (s *socket) Read(b []byte) (int, error) {
 			return 0, err
 		}
 	}
-	return s.Conn.Read(b)
+	n, err := s.Conn.Read(b)
+	s.incomplete.Add(uint64(max(n, 0)))
+	return n, err
+}
+
+// measured is a channel that tells its socket where frames end.
+type measured struct {
+	Channel
+	socket *socket
+}
+
+// Read implements Channel.
+func (m measured) Read(most int) ([]byte, error) {
+	frame, err := m.Channel.Read(most)
+	m.socket.incomplete.Store(0)
+	return frame, err
 }
 
 // pulse is when the connections of a transport send their heartbeats: all at the same moments, so

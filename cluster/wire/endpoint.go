@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // Transport is what an endpoint, or a client's connection, needs of a transport.
@@ -59,6 +60,21 @@ func (n *Endpoint) Send(to juno.NodeID, lane Lane, frame []byte) bool {
 		return false
 	}
 	return p.link(lane).send(lane, frame)
+}
+
+// Incomplete returns how many bytes have come of a peer's next frame on the lanes of entries and
+// commands, as they are on the wire; 0 if the transport cannot tell. It is cheap.
+func (n *Endpoint) Incomplete(from juno.NodeID) uint64 {
+	p := (*n.peers.Load())[from]
+	if p == nil {
+		return 0
+	}
+	if s := p.bulk.Load(); s != nil {
+		if line, tells := s.line.(optional.ProgressLine); tells {
+			return line.Incomplete()
+		}
+	}
+	return 0
 }
 
 // SetPeers replaces the peers. It connects to new peers, closes the connections to removed ones,

@@ -251,6 +251,9 @@ func (l *Listener) Remove(s *Session) {
 		return
 	}
 	delete(l.sessions, s)
+	if s.peer != nil {
+		s.peer.bulk.CompareAndSwap(s, nil)
+	}
 	if s.use != nil {
 		s.use.conns--
 	}
@@ -275,6 +278,9 @@ func (l *Listener) reauthorize(s *Session) {
 	}
 	s.peer = l.peers[s.node]
 	s.authorized = s.peer != nil && p.node == s.node
+	if s.authorized && s.purpose == PurposeBulk {
+		s.peer.bulk.Store(s)
+	}
 	if before && !s.authorized {
 		s.line.Answer(AppendAnswer(nil, &Answer{
 			Cluster: l.cfg.Cluster, From: l.cfg.ID, Software: l.cfg.Software, Code: CodeIdentity,

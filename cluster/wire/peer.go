@@ -16,7 +16,8 @@ type peer struct {
 	onChange func(PeerStatus)
 	framesIn atomic.Uint64
 	bytesIn  atomic.Uint64
-	rivals   rivals // belongs to the executor
+	bulk     atomic.Pointer[Session] // its connection for entries and commands; nil: none
+	rivals   rivals                  // belongs to the executor
 
 	mu        sync.Mutex // guards the fields that the executor writes and Status reads
 	connected bool

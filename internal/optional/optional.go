@@ -52,6 +52,19 @@ type LegacyChannel interface {
 	Legacy() bool
 }
 
+// ProgressTransport is a cluster.Transport that tells whether a long frame is arriving.
+type ProgressTransport interface {
+	// Incomplete returns the bytes that have come of a peer's next frame on the lanes of entries
+	// and commands. It is cheap, and any goroutine may call it.
+	Incomplete(from juno.NodeID) uint64
+}
+
+// ProgressLine is a wire.Line that tells the same of its connection.
+type ProgressLine interface {
+	// Incomplete returns the bytes that have come of the next frame. Any goroutine may call it.
+	Incomplete() uint64
+}
+
 // HeadCache is a gateway.Cluster that remembers its head.
 type HeadCache interface {
 	// KnownHead returns the newest entry that is known without waiting.
