@@ -51,7 +51,8 @@ var importOptions = [][2]string{
 	{"columns", "the `roles` of the columns: date,amount,-,-,memo or NAME=ROLE,…"},
 	{"minus", "the `meaning` of a minus in a debit or credit column: reverses, ignored or out"},
 	{"unmarked", "the `direction` of a statement's amounts without a sign or CR: in or out"},
-	{"balance-rows", "the `action` for unconfirmed rows named like a balance: post or skip"},
+	{"directions", "the `meanings` of the values of a direction column: VALUE=in,VALUE=out,…"},
+	{"balance-rows", "the `action` for unconfirmed rows like a balance or a total: post or skip"},
 	{"payments", "the `rule` of a payment list: books or wallets"},
 	{"encoding", "the text's `encoding`, if it is not Unicode or Windows-1252"},
 	{"sheet", "the `name` of the workbook's sheet"},
@@ -61,7 +62,7 @@ var importOptions = [][2]string{
 var importSwitches = [][2]string{
 	{"create", "create missing currencies and accounts"},
 	{"dry-run", "check the file, print how it is parsed, and write nothing"},
-	{"post-opening", "post a statement's dated opening balance"},
+	{"post-opening", "post a statement's opening balance"},
 	{"negate", "reverse the sign of every amount"},
 }
 
@@ -222,6 +223,9 @@ func (i *importCall) open(
 }
 
 func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun bool) {
+	if ignored := file.Ignored(); ignored != "" && !dryRun {
+		fmt.Fprintf(w, "note: ignored columns: %s\n", ignored)
+	}
 	for _, note := range slices.Concat(file.Notes, plan.Notes) {
 		fmt.Fprintf(w, "note: %s\n", note)
 	}
@@ -234,6 +238,9 @@ func printPlan(w io.Writer, file *bookfile.File, plan *importer.Plan, dryRun boo
 			true:  "the accounts are wallets: a payment debits its source, as a transfer does",
 			false: "a payment credits its source and debits its target",
 		}[plan.Wallets])
+	}
+	for _, c := range plan.Categories {
+		fmt.Fprintf(w, "%s: %s\n", counted(c.Rows, "row", "rows"), c.Rule)
 	}
 	if !dryRun {
 		return

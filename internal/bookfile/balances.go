@@ -7,13 +7,15 @@ import (
 	"juno"
 )
 
-// chain is the running balance of one currency.
+// chain is the running balance of one account in one currency.
 type chain struct {
-	currency string
-	moved    juno.Amount // by all rows so far
-	opening  juno.Amount // implied by the first balance
-	known    bool        // a row had a balance
-	line     int         // of the last one
+	account, currency string
+	first             int // row
+
+	moved   juno.Amount // by all rows so far
+	opening juno.Amount // implied by the first balance
+	known   bool        // a row had a balance
+	line    int         // of the last one
 }
 
 // reading is one way in which rows and balances can belong together.
@@ -76,7 +78,34 @@ func (f *File) orderRows() error {
 	if fault, ok := errors.AsType[*Error](first); ok && f.Skipped > 0 {
 		fault.Cause += "; if skipped rows moved money, add their \"post-status\" to --rules"
 	}
-	return first
+	return f.suggestSubaccounts(first, orders)
+}
+
+// suggestSubaccounts adds to the error of a wrong balance the column whose values each have a right
+// one, if there is such a column.
+func (f *File) suggestSubaccounts(wrong error, orders [][]int32) error {
+	fault, ok := errors.AsType[*Error](wrong)
+	if !ok || f.has(roleSubaccount) {
+		return wrong
+	}
+	defer func() { f.at[roleSubaccount] = noColumn }()
+	for i, c := range f.columns {
+		if n := len(c.profile.values); c.role != roleNone || n < 2 || n == len(f.order) ||
+			c.profile.filled < len(f.order) {
+			continue
+		}
+		f.at[roleSubaccount] = i
+		for _, order := range orders {
+			for _, f.feeIncluded = range []bool{false, true} {
+				if _, err := f.followBalances(reading{order: order}); err == nil {
+					fault.Cause += "; if the rows are of several accounts, give " +
+						f.roleFlag(i, roleSubaccount)
+					return wrong
+				}
+			}
+		}
+	}
+	return wrong
 }
 
 // isByDate reports whether no row is older than one before it. Rows without a date do not count.
@@ -122,8 +151,9 @@ func (f *File) tryReading(how reading) error {
 			"under liabilities if the balance is owed")
 	}
 	f.order, f.checked = how.order, append(f.checked, "balances")
+	f.chains, f.owed = chains, how.owed
 	for _, c := range chains {
-		if c.known && c.opening.Sign() != 0 {
+		if c.known && c.opening.Sign() != 0 && !f.options.postOpening {
 			f.note("the balance before the first row is %s; it is not posted",
 				Money(c.opening, c.currency))
 		}
@@ -133,7 +163,7 @@ func (f *File) tryReading(how reading) error {
 
 func (f *File) followBalances(how reading) (chains []chain, err error) {
 	var r row
-	at := map[string]int{}
+	at := map[[2]string]int{}
 	for _, i := range how.order {
 		if err := f.rows.read(int(i), &r); err != nil {
 			return nil, err
@@ -146,10 +176,12 @@ func (f *File) followBalances(how reading) (chains []chain, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if _, ok := at[m.currency]; !ok {
-			at[m.currency], chains = len(chains), append(chains, chain{currency: m.currency})
+		key := [...]string{f.ownAccount(&r), m.currency}
+		if _, ok := at[key]; !ok {
+			at[key] = len(chains)
+			chains = append(chains, chain{account: key[0], currency: key[1], first: r.index})
 		}
-		c, net := &chains[at[m.currency]], m.net()
+		c, net := &chains[at[key]], m.net()
 		if how.owed {
 			net = net.Neg()
 		}

@@ -19,10 +19,14 @@ const (
 type builder struct {
 	*File
 	visit func(*builder) error
+	// released leaves out what release eb8a9c4 does not read; revised says that the entry has some.
+	released, revised bool
 
 	entry       Entry
 	id          string
 	description string   // the memo without notes, which people add later
+	found       string   // the texts of the first row that are no part of it
+	cells       []string // the texts that rules test
 	label       string   // of a journal's entry
 	longLabel   bool     // a workbook stores it as a number of more than 15 digits
 	first, last int      // lines of the entry
@@ -39,7 +43,11 @@ func (f *File) build(visit func(*builder) error) error { return f.buildRows(f.or
 
 // buildRows is build for some rows, which edit changes first unless it is nil.
 func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) error) error {
-	b := &builder{File: f, visit: visit}
+	return (&builder{File: f, visit: visit}).run(indexes, edit)
+}
+
+func (b *builder) run(indexes []int32, edit func(*row)) error {
+	f := b.File
 	add := map[Shape]func(*row) error{
 		Journal: b.addPosting, Payments: b.addPayment, Statement: b.addMovement,
 	}[f.Shape]
@@ -68,7 +76,7 @@ func (f *File) buildRows(indexes []int32, edit func(*row), visit func(*builder) 
 }
 
 // begin starts an entry with what its first row says.
-func (b *builder) begin(r *row) error {
+func (b *builder) begin(r *row) (err error) {
 	e := &b.entry
 	*e = Entry{Date: b.date(r), Tags: e.Tags[:0], Postings: e.Postings[:0]}
 	e.DateCell, e.ReferenceCell = r.cell(b.at[roleDate]), r.cell(b.idColumn())
@@ -79,7 +87,15 @@ func (b *builder) begin(r *row) error {
 	if e.Date == 0 {
 		return b.fault(r, b.at[roleDate], "the date is missing")
 	}
-	b.describe(r)
+	description, notes, kind := b.wording.describe(r, b.Shape)
+	b.description, b.revised, e.described = description, false, len(description)
+	if b.found, err = b.findText(r); err != nil {
+		return err
+	}
+	if e.Memo = joined(description, notes); b.Shape != Journal || description == "" {
+		e.Memo = joined(joined(description, b.found), notes)
+	}
+	b.tag("type", kind)
 	b.tag("code", r.text(b.at[roleCode]))
 	if b.Shape != Statement && b.has(roleID) {
 		e.label = r.text(b.at[roleReference])
@@ -87,28 +103,6 @@ func (b *builder) begin(r *row) error {
 	}
 	e.PaymentID, e.PaymentIDCell = r.text(b.paymentColumn), r.cell(b.paymentColumn)
 	return nil
-}
-
-// describe joins the texts of a row to a memo. A journal's further texts are comments.
-func (b *builder) describe(r *row) {
-	memo, notes, described := "", "", false
-	for _, i := range b.texts {
-		switch text, of := r.text(i), b.columns[i].role; {
-		case text == "" || text == memo:
-		case b.Shape == Journal && (described || of == roleNote):
-		case of == roleNote:
-			notes = joined(notes, text)
-		default:
-			memo, described = joined(memo, text), of == roleMemo
-		}
-	}
-	if kind := r.text(b.at[roleType]); memo == "" {
-		memo = kind
-	} else {
-		b.tag("type", kind)
-	}
-	b.description, b.entry.Memo = memo, joined(memo, notes)
-	b.entry.described = len(memo)
 }
 
 // textSeparator stands between the texts of a memo.
@@ -166,43 +160,19 @@ func (b *builder) addMovement(r *row) (err error) {
 		return err
 	}
 	m := &b.moved
+	if b.feesElsewhere[r.index] && !b.released {
+		m.gross.Amount, m.fee, b.revised = m.net(), juno.Amount{}, true
+	}
 	if b.options.account != "" {
-		b.post(b.options.account, m.net(), m.currency, r.cell(m.gross.column))
+		b.post(b.ownAccount(r), m.net(), m.currency, r.cell(m.gross.column))
 	} else if err := b.postTo(r, roleAccount, m.net(), m.currency, m.gross.column); err != nil {
 		return err
 	}
 	b.postFee(r, m)
-	other, from := m.gross.Neg(), m.gross.column
-	if r.raw(b.at[roleCounterAccount]) == "" {
-		b.post(b.otherAccount(r), other, m.currency, r.cell(from))
-	} else if err = b.postTo(r, roleCounterAccount, other, m.currency, from); err != nil {
+	if err := b.postOtherSide(r, b.found); err != nil {
 		return err
 	}
 	return b.visit(b)
-}
-
-// otherAccount chooses the other side of a statement's row.
-func (b *builder) otherAccount(r *row) string {
-	kind := r.text(b.at[roleType])
-	for _, p := range b.options.patterns {
-		matches := func(i int) bool { return r.raw(i) != "" && p.text.MatchString(r.text(i)) }
-		if slices.ContainsFunc(b.texts, matches) || matches(b.at[roleType]) {
-			return p.account
-		}
-	}
-	if !b.has(roleType) { // PayPal's monthly statement has the type in its description
-		if kind = r.text(b.at[roleMemo]); !strings.Contains(strings.ToLower(kind), "currency") {
-			kind = ""
-		}
-	}
-	if b.options.conversionAccount != "" && b.conversions.get(kind, isConversion) {
-		return b.options.conversionAccount
-	}
-	return cmp.Or(b.options.counterAccount, DefaultCounterAccount)
-}
-
-func isConversion(kind string) bool {
-	return slices.ContainsFunc(words(kind), func(w string) bool { return conversionWords[fold(w)] })
 }
 
 // addPayment makes an entry of a row of a payment list: the target is debited.
@@ -277,13 +247,20 @@ func (b *builder) addPosting(r *row) error {
 	}
 	b.first, b.last = min(b.first, r.line), max(b.last, r.line)
 	for _, i := range b.texts {
-		text := r.text(i)
-		if text != "" && !strings.Contains(b.entry.Memo, text) &&
-			!slices.Contains(b.comments, text) {
-			b.comments = append(b.comments, text)
-		}
+		b.comment(r.text(i))
 	}
+	found, err := b.findText(r)
+	if err != nil {
+		return err
+	}
+	b.comment(found)
 	return b.postTo(r, roleAccount, m.gross.Amount, m.currency, m.gross.column)
+}
+
+func (b *builder) comment(text string) {
+	if text != "" && !strings.Contains(b.entry.Memo, text) && !slices.Contains(b.comments, text) {
+		b.comments = append(b.comments, text)
+	}
 }
 
 // startsEntry reports whether a row of a journal begins another entry. Without a key, a date does
@@ -334,6 +311,7 @@ func (b *builder) finishJournalEntry() error {
 		b.entry.Joinable = len(b.indexes)
 	}
 	b.tag("comment", strings.Join(b.comments, "\n"))
+	b.tagComments()
 	return b.visit(b)
 }
 

@@ -1,7 +1,6 @@
 package bookfile
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,10 +10,13 @@ import (
 // column is what is known about one column of a file.
 type column struct {
 	meaning
-	name    string // in the header
-	unit    string // the currency that the header names
-	given   bool   // the role is from --columns
+	named   meaning // what its name says, whatever role it gets
+	name    string  // in the header
+	unit    string  // the currency that the header names
+	given   bool    // the role is from --columns
+	tested  bool    // a rule names it
 	numbers numberColumn
+	profile profile
 	values  valueSurvey
 }
 
@@ -85,6 +87,7 @@ func (f *File) nameColumn(name string) column {
 			break
 		}
 	}
+	c.named = c.meaning
 	for _, o := range f.options.columns {
 		if o.name != "" && sameName(o.name, c.name) {
 			c.meaning, c.given = meaning{o.role, -1}, true
@@ -122,6 +125,7 @@ func (f *File) assignRoles(header *row) error {
 	for r := range f.at {
 		f.at[r] = noColumn
 	}
+	f.readQualifiers()
 	for i := range f.columns {
 		c := &f.columns[i]
 		if best := f.at[c.role]; best == noColumn || c.rank < f.columns[best].rank {
@@ -147,6 +151,31 @@ func (f *File) assignRoles(header *row) error {
 		}
 	}
 	return f.requireRoles(header)
+}
+
+// readQualifiers tells apart the columns that have an equal claim to be the amount, by what they
+// say in parentheses: "Amount (fee)", "Betrag (Fremdwährung)".
+func (f *File) readQualifiers() {
+	var best []*column
+	for i := range f.columns {
+		switch c := &f.columns[i]; {
+		case c.role != roleAmount:
+		case len(best) == 0 || c.rank < best[0].rank:
+			best = []*column{c}
+		case c.rank == best[0].rank:
+			best = append(best, c)
+		}
+	}
+	for _, c := range best {
+		switch _, qualifier, _ := strings.Cut(c.name, "("); {
+		case len(best) == 1 || c.given || totalStems.in(qualifier):
+		case feeStems.in(qualifier):
+			c.meaning = meaning{roleFee, looseRank}
+		case foreignStems.in(qualifier) && !strings.Contains(fold(qualifier), "local"),
+			taxStems[fold(qualifier)], partStems.in(qualifier):
+			c.role = roleNone
+		}
+	}
 }
 
 func (f *File) has(r role) bool { return f.at[r] != noColumn }
@@ -187,7 +216,9 @@ func (f *File) dropNeedlessRoles() {
 		f.drop(roleTargetAmount, roleTargetCurrency)
 	}
 	if f.has(roleAmount) && !f.has(roleGross) && f.has(roleFee) {
-		f.feeIncluded = fold(f.columns[f.at[roleFee]].name) == fold("total fees")
+		f.feeIncluded = fold(f.columns[f.at[roleFee]].name) == fold("total fees") ||
+			f.columns[f.at[roleFee]].named.role == roleAmount && !f.columns[f.at[roleFee]].given &&
+				totalStems.in(f.columns[f.at[roleAmount]].name)
 	}
 }
 
@@ -208,25 +239,4 @@ func (f *File) requireRoles(header *row) error {
 		return f.fault(header, noColumn, "no column is the %s: name it with --columns", missing)
 	}
 	return nil
-}
-
-// listTexts orders the text columns by role and name, so that a memo does not depend on the order
-// of the columns.
-func (f *File) listTexts() {
-	for i, c := range f.columns {
-		if c.role >= rolePayee || c.role == roleReference && f.Shape == Statement {
-			f.texts = append(f.texts, i)
-		}
-	}
-	place := func(c column) role {
-		if c.role == roleReference {
-			return roles
-		}
-		return c.role
-	}
-	slices.SortStableFunc(f.texts, func(i, j int) int {
-		a, b := f.columns[i], f.columns[j]
-		return cmp.Or(cmp.Compare(place(a), place(b)), cmp.Compare(a.rank, b.rank),
-			cmp.Compare(fold(a.name), fold(b.name)))
-	})
 }

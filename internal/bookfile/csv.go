@@ -34,6 +34,7 @@ func (f *File) readText(data *io.SectionReader) error {
 	if err := f.rows.reset(); err != nil {
 		return err
 	}
+	f.strayQuotes = true
 	if err = f.readRecords(text, separator, true); !errors.Is(err, errSpansLines) {
 		return err
 	}

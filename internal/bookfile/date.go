@@ -71,7 +71,7 @@ func lexDate(cell string) (d dateText, ok bool) {
 	if allDigits(whole) && (fraction == "" || allDigits(fraction)) {
 		return lexDigits(whole)
 	}
-	if len(s) > 8 && allDigits(s[:8]) && isTime(s[8:]) {
+	if len(s) > 8 && allDigits(s[:8]) && (isTime(s[8:]) || zonedStamp.MatchString(s[8:])) {
 		return lexDigits(s[:8])
 	}
 	var numbers [3]string
@@ -113,6 +113,9 @@ func tokenEnd(s string) int {
 
 var timeOfDay = regexp.MustCompile(`^(?:\.?|Z|[+-]\d\d:\d\d|` +
 	`(?:T|,? +|,? +(?:at|um|à|om|-) +|:)\d\d?[:.h]?\d\d[^;|\t,]*(?:,\d+)?)$`)
+
+// zonedStamp matches what follows the day in a time of OFX, such as 20091224120000[0:GMT].
+var zonedStamp = regexp.MustCompile(`^(?:\d{4}|\d{6}(?:\.\d+)?)?\[[+-]?[\d.]+(?::\w+)?\]$`)
 
 func isTime(s string) bool {
 	if len(s) == len(" 00:00:00") && (s[0] == ' ' || s[0] == 'T') && s[3] == ':' && s[6] == ':' {

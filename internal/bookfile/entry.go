@@ -43,6 +43,14 @@ type Entry struct {
 	// number may be that of another when it is rounded. Otherwise it is 0.
 	Joinable int
 
+	// Released is the entry as release eb8a9c4 posts it, if that has the same reference but other
+	// texts or another other side.
+	Released *Entry
+	// Category is the place among [File.Categories] of what chose the other side, or 0.
+	Category int
+	// InsideWord is a word in whose middle alone the pattern of that rule matches.
+	InsideWord string
+
 	Date     Date
 	Memo     string
 	Tags     []Tag
@@ -61,6 +69,7 @@ func (e *Entry) Clone() Entry {
 	c.Reference, c.Alias = strings.Clone(e.Reference), strings.Clone(e.Alias)
 	c.ID, c.Memo = strings.Clone(e.ID), strings.Clone(e.Memo)
 	c.PaymentID, c.label = strings.Clone(e.PaymentID), strings.Clone(e.label)
+	c.InsideWord = strings.Clone(e.InsideWord)
 	c.Origin.Entry = strings.Clone(e.Origin.Entry)
 	c.Origin.Reference = strings.Clone(e.Origin.Reference)
 	c.Tags, c.Postings = slices.Clone(e.Tags), slices.Clone(e.Postings)

@@ -16,7 +16,7 @@ type Origin struct {
 // findExport recognizes the postings that juno export writes.
 func (f *File) findExport() error {
 	named := func(name string) int {
-		is := func(c column) bool { return c.name == name && !c.given }
+		is := func(c column) bool { return c.name == name && !c.given && !f.options.positional() }
 		return slices.IndexFunc(f.columns, is)
 	}
 	f.Exported = named("log_index") >= 0 && named("actor") >= 0 && f.has(roleEntry) &&
@@ -41,7 +41,11 @@ func (f *File) KindOf(account string) string {
 	if kind := f.accountKinds[account]; kind != "" {
 		return kind
 	}
-	return KindOf(account)
+	if kind := KindOf(account); kind != "" || f.Transfers || f.Exported {
+		return kind
+	}
+	first, _, _ := strings.Cut(account, ":")
+	return customaryKinds[fold(first)]
 }
 
 // lexExportedDate reads every date that a ledger can hold, as a text or a serial number.

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 )
 
@@ -42,8 +43,9 @@ type File struct {
 	lastRowCut bool        // the last row is short and has no line end
 	headWidths map[int]int // cells of the first lines, with the empty ones at their end
 
-	separator rune
-	widths    []uint16 // fields of each row of a text file, with the empty ones at its end
+	separator   rune
+	strayQuotes bool     // some quotation marks were taken as text
+	widths      []uint16 // fields of each row of a text file, with the empty ones at its end
 
 	labels   map[int]label  // rows of data that are named like a balance
 	stated   map[int]amount // those that are the opening balance
@@ -64,6 +66,19 @@ type File struct {
 	titleCurrency string
 	entryCurrency string // of the first row of a journal's current entry
 
+	wording       wording
+	otherWordings []wording
+	foundTexts    []int          // columns of text that have no role
+	continued     map[int]int    // how many rows below a row continue its text
+	ruleColumns   map[string]int // by the names that rules give them
+
+	// feesElsewhere has the rows whose fee is one of feeRows.
+	feeRows, feesElsewhere map[int]bool
+
+	chains    []chain // the balances that were checked
+	owed      bool    // they rise with money that goes out
+	prepended []Entry
+
 	kinds       []rowKind // of each row
 	order       []int32   // the rows of data, as they are posted
 	dates       dateColumn
@@ -79,7 +94,9 @@ type File struct {
 	namedSymbol string // the symbol that --currency was taken for
 	units       memoized[resolved]
 	sides       memoized[side]
+	directions  memoized[side]
 	statuses    memoized[status]
+	ownAccounts memoized[string]
 }
 
 // Open reads a file and settles its interpretation. The context also bounds later calls.
@@ -123,7 +140,8 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 	f.accountKinds, f.repeatedIDs = map[string]string{}, map[string]bool{}
 	for _, step := range []func() error{
 		func() error { return f.decode(data) },
-		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.orderRows, f.surveyIDs,
+		f.findLayout, f.findExport, f.findPaymentIDs, f.classifyRows, f.vetReading, f.surveyIDs,
+		f.listOtherWordings,
 	} {
 		if err := step(); err != nil {
 			return nil, cmp.Or(f.Close(), err)
@@ -135,7 +153,9 @@ func read(ctx context.Context, data *io.SectionReader, options Options) (*File, 
 // classifyRows decides which rows are posted. A cell that does not hold what it shows is reported
 // first, because it is the likely cause of any other fault.
 func (f *File) classifyRows() (err error) {
-	for _, step := range []func() error{f.survey, f.checkSigns, f.settleLabels, f.checkTotals} {
+	for _, step := range []func() error{
+		f.survey, f.checkSigns, f.adoptColumns, f.settleDatedTotals, f.settleLabels, f.checkTotals,
+	} {
 		if err = step(); err != nil {
 			break
 		}
@@ -188,20 +208,21 @@ func (f *File) Interpretation() [][2]string {
 	if f.Shape == Statement && f.options.account != "" {
 		shape += " of " + f.options.account
 	}
-	var used, ignored []string
+	var used []string
 	for i, c := range f.columns {
-		name := fmt.Sprintf("%.40q", c.name)
-		if c.name == "" {
-			name = fmt.Sprintf("column %d", i+1)
-		}
-		switch {
+		switch name := f.columnName(i); {
+		case !f.isUsed(i):
+		case i == f.at[roleDirection]:
+			used = append(used, roleNames[roleDirection]+" = "+name)
+		case slices.Contains(f.foundTexts, i):
+			used = append(used, roleNames[roleNote]+" = "+name)
 		case c.role >= roleAmount && c.role <= roleBalance:
 			used = append(used, fmt.Sprintf("%s = %s (decimal %q)", roleNames[c.role], name,
 				markBytes[c.numbers.mark]))
 		case c.role != roleNone:
 			used = append(used, roleNames[c.role]+" = "+name)
-		case c.name != "":
-			ignored = append(ignored, name)
+		default:
+			used = append(used, name)
 		}
 	}
 	if f.guessed {
@@ -219,7 +240,7 @@ func (f *File) Interpretation() [][2]string {
 		{"format", f.format},
 		{"shape", shape},
 		{"columns", strings.Join(used, ", ")},
-		{"ignored", cmp.Or(strings.Join(ignored, ", "), "none")},
+		{"ignored", cmp.Or(f.Ignored(), "none")},
 		{"dates", dates},
 		{"references", references},
 		{"checked", strings.Join(append([]string{"entries"}, f.checked...), ", ")},

@@ -24,6 +24,10 @@ func (s Series) Reference(n int) string {
 	return referenceOf(s.stem)
 }
 
+func (h *hasher) series(b *builder) Series {
+	return Series{strings.TrimSuffix(h.derivedReference(h.content(b), 1), "1"), true}
+}
+
 // Name is a cell that can identify an entry.
 type Name struct {
 	ID string
@@ -47,9 +51,7 @@ type Identities struct {
 func (f *File) Identities(e *Entry) Identities {
 	var h hasher
 	b := builder{File: f, entry: *e, description: e.Description()}
-	derived := func() Series {
-		return Series{strings.TrimSuffix(h.derivedReference(h.content(&b), 1), "1"), true}
-	}
+	derived := func() Series { return h.series(&b) }
 	all := Identities{Plain: derived(), Named: e.opening != "" || e.ID != ""}
 	for _, id := range [...]string{e.opening, e.ID, e.label, e.PaymentID} {
 		if id != "" && !slices.ContainsFunc(all.Names, func(n Name) bool { return n.ID == id }) {
@@ -115,7 +117,9 @@ func (f *File) EndsInNumber(reference string) bool {
 // findPaymentIDs looks for the column that transfers has too, unless --columns made it no id.
 func (f *File) findPaymentIDs() error {
 	f.paymentColumn = slices.IndexFunc(f.columns, func(c column) bool {
-		return c.name == "payment_id" && (!c.given || c.role == roleID || c.role == roleReference)
+		listed := c.role != roleNone || !f.options.positional()
+		return c.name == "payment_id" && listed &&
+			(!c.given || c.role == roleID || c.role == roleReference)
 	})
 	return nil
 }

@@ -188,8 +188,7 @@ func (f *File) settleLabel(
 		if b.known && !fits && (last || l.kind == openingRow) {
 			cause = "wrong balance: the rows give " + Money(want, m.currency)
 		}
-		return false, f.fault(r, stated.column, "%s; give --balance-rows post if it is a "+
-			"transaction, or --balance-rows skip", cause)
+		return false, f.fault(r, stated.column, "%s; %s", cause, postOrSkip)
 	}
 	*b = running{base: stated.Amount, known: true}
 	return true, nil

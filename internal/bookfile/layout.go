@@ -28,12 +28,20 @@ func (f *File) findLayout() error {
 		return errEmpty
 	}
 	header := f.findHeader(head)
+	if header == nil && !f.options.positional() {
+		header = f.findBeancountHeader(head)
+	}
 	var err error
 	switch {
 	case f.options.positional():
 		f.placeColumns(head, header)
 	case header != nil:
 		err = f.readHeader(head, header)
+	case f.isLedgerCSV(head):
+		for i, of := range ledgerColumns {
+			f.columns = append(f.columns, column{meaning: meaning{of, i}})
+		}
+		f.guessed = true
 	default:
 		err = f.guessColumns(head)
 	}
@@ -122,7 +130,7 @@ func (f *File) placeColumns(head []row, header *row) {
 		c := column{meaning: meaning{o.role, -1}, given: true}
 		if header != nil {
 			named := f.nameColumn(header.raw(i))
-			c.name, c.unit = named.name, named.unit
+			c.name, c.unit, c.named = named.name, named.unit, named.named
 		}
 		if f.columns = append(f.columns, c); o.role == roleDate {
 			date = i
@@ -137,7 +145,8 @@ func (f *File) placeColumns(head []row, header *row) {
 		r := &head[f.first]
 		_, isDate := lexDate(r.raw(date))
 		_, isNumber := lexNumber(r.raw(money))
-		if cell := r.text(date); isDate || isNumber && (cell == "" || isDigit(cell[0])) {
+		if cell := r.text(date); isDate ||
+			isNumber && (cell == "" || isDigit(cell[0]) || isPending(cell)) {
 			break
 		}
 	}
@@ -147,7 +156,12 @@ func (f *File) placeColumns(head []row, header *row) {
 		width = max(len(header.cells), min(f.headWidths[header.line], columnsMax))
 	}
 	for len(f.columns) < width {
-		f.columns = append(f.columns, column{})
+		var c column
+		if header != nil {
+			named := f.nameColumn(header.raw(len(f.columns)))
+			c.name, c.named = named.name, named.named
+		}
+		f.columns = append(f.columns, c)
 	}
 }
 
@@ -166,7 +180,8 @@ func (f *File) guessColumns(head []row) error {
 		return refuse(&head[0])
 	}
 	for i := range head[:f.first] {
-		if len(head[i].cells) >= max(len(head[f.first].cells), 3) { // a header of unknown names
+		if len(head[i].cells) >= max(len(head[f.first].cells), 3) && // a header of unknown names
+			!slices.ContainsFunc(head[i].cells, isPending) {
 			return refuse(&head[i])
 		}
 	}

@@ -1,6 +1,7 @@
 package bookfile
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -36,12 +37,17 @@ func describe(t testing.TB, data []byte, options string) string {
 
 // TestLayouts reads the files of testdata/*.txt. The first line of each has the options, or "-".
 func TestLayouts(t *testing.T) {
-	for _, path := range []string{"testdata/layouts.txt", "testdata/refusals.txt"} {
+	for _, name := range []string{"layouts", "refusals", "ignored", "rules"} {
+		path := "testdata/" + name + ".txt"
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
 			options, text, _ := strings.Cut(d.Input+"\n", "\n")
 			got := describe(t, []byte(text), strings.TrimPrefix(options, "-"))
 			if refused := strings.HasPrefix(got, "refused"); refused != (d.Cmd == "refuse") {
 				t.Errorf("%s: %s", d.Pos, got)
+			}
+			if name == "ignored" && d.Cmd == "read" {
+				_, f, _ := entriesOf([]byte(text), optionsOf(t, strings.TrimPrefix(options, "-")))
+				got += "ignored: " + cmp.Or(f.Ignored(), "none") + "\n"
 			}
 			return got
 		})

@@ -3,13 +3,80 @@ package bookfile
 import (
 	"errors"
 	"slices"
+
+	"juno"
 )
 
-// Misread returns the references under which release eb8a9c4 may have imported an entry of a
-// workbook before its cells were corrected. That release reads a formula without a result as empty
-// or as 0, a cell under a merge as empty, and TRUE as 1.
-func (f *File) Misread(e *Entry) (references []string, err error) {
-	if !f.workbook || f.Exported || !e.Derived {
+// Misread returns the references under which release eb8a9c4 may have imported an entry wrongly.
+func (f *File) Misread(e *Entry) ([]string, error) {
+	if f.Exported || !e.Derived {
+		return nil, nil
+	}
+	columns, err := f.misreadColumns(e)
+	if err != nil {
+		return nil, err
+	}
+	cells, err := f.misreadCells(e)
+	return append(columns, cells...), err
+}
+
+// misreadColumns returns those that a row of a statement has without the direction, the amount, the
+// fee, the currency or the subaccount that a flag chose or that its cells showed.
+func (f *File) misreadColumns(e *Entry) (references []string, err error) {
+	chosen := func(of role) bool {
+		return f.has(of) && f.columns[f.at[of]].named.role != of && !f.guessed &&
+			!f.options.positional()
+	}
+	rival := f.has(roleAmount) && f.columns[f.at[roleAmount]].given && !f.options.positional()
+	directed := chosen(roleDirection) || f.isUnsigned() && f.options.unmarked == "out"
+	if f.Shape != Statement || !rival && !directed && !slices.ContainsFunc(
+		[]role{roleFee, roleCurrency, roleSubaccount}, chosen) {
+		return nil, nil
+	}
+	var r row
+	if err := f.rows.read(e.DateCell.row, &r); err != nil {
+		return nil, err
+	}
+	var h hasher
+	own := e.Postings[0]
+	add := func(account string, a juno.Amount, currency string) {
+		if account != own.Account || !a.Equal(own.Amount) || currency != own.Currency {
+			b := builder{File: f, id: e.ID, description: e.Description()}
+			b.entry = Entry{Date: e.Date, Postings: []Posting{
+				{Account: account, Amount: a, Currency: currency},
+			}}
+			references = append(references, h.series(&b).Reference(1))
+		}
+	}
+	if directed && own.Amount.Sign() < 0 {
+		add(own.Account, own.Amount.Neg(), own.Currency)
+	}
+	if m, err := f.movement(&r); err == nil && chosen(roleFee) {
+		add(own.Account, m.gross.Amount, own.Currency)
+	}
+	if chosen(roleCurrency) && f.options.currency != "" {
+		add(own.Account, own.Amount, f.options.currency)
+	}
+	if chosen(roleSubaccount) {
+		add(f.options.account, own.Amount, own.Currency)
+	}
+	for i := 0; rival && i < len(r.cells); i++ {
+		if c := &f.columns[i]; c.role == roleNone && isMoney(c.named.role) {
+			a := f.ignoredAmount(&r, i).Abs()
+			if own.Amount.Sign() < 0 {
+				a = a.Neg()
+			}
+			add(own.Account, a, own.Currency)
+		}
+	}
+	return references, nil
+}
+
+// misreadCells returns those that an entry of a workbook had before its cells were corrected. That
+// release reads a formula without a result as empty or as 0, a cell under a merge as empty, and
+// TRUE as 1.
+func (f *File) misreadCells(e *Entry) (references []string, err error) {
+	if !f.workbook {
 		return nil, nil
 	}
 	var h hasher

@@ -70,11 +70,12 @@ func (f *File) agree(a, sided amount) bool {
 func (f *File) directedAmount(r *row, of role) (amount, error) {
 	a, err := f.amount(r, of)
 	if err == nil && a.Sign() != 0 && f.has(roleDirection) {
-		s := f.sides.get(r.text(f.at[roleDirection]), sideOf)
+		s := f.direction(r.text(f.at[roleDirection]))
 		signed := f.columns[a.column].numbers.signed()
 		switch {
 		case s == noSide && !signed:
-			err = f.fault(r, f.at[roleDirection], "not a direction, such as debit or credit")
+			err = f.fault(r, f.at[roleDirection], "not a direction, such as debit or credit: "+
+				"give its meaning with --directions")
 		case s != noSide && signed && f.lowers(s) != (a.Sign() < 0):
 			err = f.fault(r, a.column, "the sign contradicts the direction %.20q: ignore one of "+
 				"them with --columns", r.text(f.at[roleDirection]))

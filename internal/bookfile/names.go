@@ -29,6 +29,7 @@ const (
 	roleCode
 	roleAccount
 	roleCounterAccount
+	roleSubaccount
 	roleSource
 	roleTarget
 	roleDebitAccount
@@ -44,8 +45,8 @@ const (
 var roleNames = [roles]string{
 	"-", "date", "amount", "debit", "credit", "gross", "fee", "net", "target-amount", "balance",
 	"currency", "target-currency", "direction", "status", "type", "id", "reference", "entry",
-	"code", "account", "counter-account", "source", "target", "debit-account", "credit-account",
-	"payee", "memo", "note",
+	"code", "account", "counter-account", "subaccount", "source", "target", "debit-account",
+	"credit-account", "payee", "memo", "note",
 }
 
 // headerNames lists the column names of each role. Of two columns, the one whose name comes first
@@ -201,11 +202,12 @@ var (
 	openingWords = keywords(`opening balance, beginning balance, starting balance, start balance,
 		previous balance, balance brought forward, brought forward, balance forward, anfangssaldo,
 		anfangsbestand, alter kontostand, alter saldo, startsaldo, solde initial, ancien solde,
-		solde précédent, saldo inicial, saldo anterior, beginsaldo, vorig saldo`)
+		solde précédent, saldo inicial, saldo anterior, beginsaldo, vorig saldo,
+		saldo iniziale, saldo początkowe, ingående saldo, likutis pradžiai, algsaldo`)
 	closingWords = keywords(`closing balance, ending balance, end balance, final balance,
 		new balance, balance carried forward, carried forward, endsaldo, endbestand, schlusssaldo,
 		neuer kontostand, neuer saldo, solde final, nouveau solde, saldo final, eindsaldo,
-		nieuw saldo`)
+		nieuw saldo, saldo finale, saldo końcowe, utgående saldo, likutis pabaigai`)
 	// A balance of which the file does not say when it was.
 	balanceWords = keywords(`balance, current balance, available balance, saldo, kontostand, solde`)
 	asOfWords    = keywords(`as, at, on, vom, am, zum, per, au, le, al, a, en, op`)

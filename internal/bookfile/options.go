@@ -33,20 +33,18 @@ type Options struct {
 	columns     []columnOption
 	symbols     map[string]string // currency codes by symbol
 	statuses    map[string]bool   // whether rows are posted, by folded status
-	patterns    []pattern
-}
+	rules       []rule
 
-// pattern chooses the other account of the rows of a statement whose text it matches.
-type pattern struct {
-	text    *regexp.Regexp
-	account string
+	directions  map[string]side   // by directionKey
+	subaccounts map[string]string // accounts by the value of a cell, in lower case
 }
 
 // Account returns the account that a statement is of.
 func (o *Options) Account() string { return o.account }
 
-// Set sets the option that a flag or a line of a rules file names. The options match, symbol,
-// post-status and skip-status add to their earlier values; the others replace them.
+// Set sets the option that a flag or a line of a rules file names. The options match, when,
+// subaccount, symbol, post-status and skip-status add to their earlier values; the others replace
+// them.
 func (o *Options) Set(name, value string) (err error) {
 	switch name {
 	case "account":
@@ -92,7 +90,13 @@ func (o *Options) Set(name, value string) (err error) {
 		}
 		o.statuses[fold(value)] = name == "post-status"
 	case "match":
-		err = o.addPattern(value)
+		err = o.addMatch(value)
+	case "when":
+		err = o.addWhen(value)
+	case "subaccount":
+		err = o.addSubaccount(value)
+	case "directions":
+		o.directions, err = parseDirections(value)
 	default:
 		err = errors.New("no such option")
 	}
@@ -140,20 +144,6 @@ func (o *Options) addSymbol(value string) (err error) {
 		o.symbols = map[string]string{}
 	}
 	o.symbols[unitKey(words[0])], err = currencyOption(words[1])
-	return err
-}
-
-func (o *Options) addPattern(value string) error {
-	at := strings.LastIndex(value, "->")
-	if at < 0 || strings.TrimSpace(value[:at]) == "" {
-		return errors.New("want PATTERN -> ACCOUNT")
-	}
-	text, err := regexp.Compile("(?im)" + norm.NFC.String(strings.TrimSpace(value[:at])))
-	if err != nil {
-		return err
-	}
-	account, err := accountOption(unquote(strings.TrimSpace(value[at+2:])))
-	o.patterns = append(o.patterns, pattern{text, account})
 	return err
 }
 
@@ -208,7 +198,7 @@ var lateComment = regexp.MustCompile(`^(?:(?:[^"]|"[^"]*")*\s)?#`)
 // refuseComment keeps a comment after a value from becoming part of a name. Patterns and the names
 // of columns can have a #.
 func refuseComment(name, value string) error {
-	if name == "match" {
+	if name == "match" || name == "when" || name == "subaccount" {
 		_, value, _ = strings.Cut(value, "->")
 	}
 	if name == "columns" || !lateComment.MatchString(value) {

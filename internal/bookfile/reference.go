@@ -110,7 +110,7 @@ func (f *File) listSkippedIDs(posted func(reference string) bool) error {
 			return err
 		}
 		b := builder{File: f, id: r.text(f.idColumn())}
-		account := cmp.Or(f.options.account, accountName(r.text(f.at[roleAccount])))
+		account := cmp.Or(f.ownAccount(&r), accountName(r.text(f.at[roleAccount])))
 		b.entry.Postings = []Posting{{Account: account}}
 		if reference := b.idReference(); b.id != "" && !posted(reference) {
 			f.SkippedIDs = append(f.SkippedIDs, SkippedID{r.line, strings.Clone(reference)})
@@ -216,6 +216,11 @@ func (f *File) Each(visit func(*Entry) error) error {
 	var h hasher
 	counter := occurrenceCounter{byDate: f.byDate, seen: map[uint64]uint32{}}
 	repeats := map[string]int{}
+	for i := range f.prepended {
+		if err := visit(new(f.prepended[i].Clone())); err != nil {
+			return err
+		}
+	}
 	err := f.build(func(b *builder) error {
 		e, content := &b.entry, h.content(b)
 		if counter.entries++; !f.counted {
@@ -226,6 +231,9 @@ func (f *File) Each(visit func(*Entry) error) error {
 		e.Occurrence = int(n)
 		rounded, err := b.roundedForms(&h)
 		if err != nil {
+			return err
+		}
+		if e.Released, err = b.releasedForm(); err != nil {
 			return err
 		}
 		e.ID, e.Rounded = b.id, rounded

@@ -196,7 +196,7 @@ func (b *builder) addSplit(r *row, parts [][]string) (err error) {
 	if b.visit = visit; err != nil {
 		return err
 	}
-	own := b.entry.Postings[0]
+	own, category := b.entry.Postings[0], b.entry.Category
 	if err = b.begin(r); err == nil {
 		b.moved, err = b.movement(r)
 	}
@@ -207,6 +207,7 @@ func (b *builder) addSplit(r *row, parts [][]string) (err error) {
 		return b.fault(r, b.moved.gross.column, "the parts of the split add up to %s",
 			Money(total, own.Currency))
 	}
+	b.entry.Category = category
 	b.entry.Postings = append(append(b.entry.Postings, own), others...)
 	return visit(b)
 }

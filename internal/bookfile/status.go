@@ -28,6 +28,9 @@ func (f *File) statusOf(cell string) status {
 	return unknownStatus
 }
 
+// isPending reports a cell that stands for the date of a row that is not booked yet.
+func isPending(cell string) bool { return len(cell) < 32 && pendingWords[fold(cell)] }
+
 // statusKind says whether a row of data is posted or skipped.
 func (f *File) statusKind(r *row) (rowKind, error) {
 	cell := r.text(f.at[roleStatus])

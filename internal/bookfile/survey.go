@@ -27,7 +27,7 @@ type valueSurvey struct {
 
 // survey classifies every row and collects what decides the forms of the columns.
 func (f *File) survey() error {
-	if err := f.vetStatusColumn(); err != nil {
+	if err := cmp.Or(f.checkStrayQuotes(), f.vetStatusColumn()); err != nil {
 		return err
 	}
 	var r row
@@ -50,7 +50,11 @@ func (f *File) survey() error {
 		}
 		if kind == skippedRow {
 			if f.Skipped++; f.Skipped <= notesMax {
-				f.note("line %d is skipped: its status is %.40q", r.line, r.text(f.at[roleStatus]))
+				status := r.text(f.at[roleStatus])
+				if isPending(r.text(f.at[roleDate])) {
+					status = r.text(f.at[roleDate])
+				}
+				f.note("line %d is skipped: its status is %.40q", r.line, status)
 			}
 		}
 	}
@@ -107,6 +111,8 @@ func (f *File) classify(r *row) (rowKind, error) {
 	account := r.raw(f.at[roleAccount])
 	switch {
 	case dated && money:
+	case money && isPending(date):
+		return skippedRow, nil
 	case dated:
 		if kind := labelKind(r.cells); kind != dataRow && kind != totalRow {
 			return kind, nil
@@ -234,10 +240,12 @@ func (f *File) findDirection() {
 		c := &f.columns[i]
 		n := c.values.sides
 		if n[debitSide] > 0 && (n[creditSide] > 0 || c.values.long) && !c.given &&
+			!(fundingStems.in(c.name) && cardStems.in(c.name)) &&
 			(c.role == roleType && f.Shape == Statement ||
 				n[debitSide]+n[creditSide] == len(f.order)-len(f.labels)) {
 			f.drop(c.role)
 			c.role, f.at[roleDirection] = roleDirection, i
+			f.wording.kind = f.at[roleType]
 			return
 		}
 	}
@@ -329,6 +337,9 @@ func (f *File) decideShape(keys *keySurvey) error {
 	grouped := keys.repeats && (f.has(roleEntry) || f.has(roleID)) || f.undated
 	at := Cell{max(f.first-1, 0), noColumn}
 	switch {
+	case f.has(roleSubaccount) && !given:
+		return f.Errorf(at, "name the parent of the subaccounts with --account, such as "+
+			"--account assets")
 	case f.has(roleDebitAccount) && f.has(roleCreditAccount):
 		f.Shape = Payments
 		f.drop(roleSource, roleTarget)
@@ -348,8 +359,9 @@ func (f *File) decideShape(keys *keySurvey) error {
 	case keys.accounts && !f.has(roleBalance) && !f.columns[f.at[roleAccount]].given:
 		at.column = f.at[roleAccount]
 		return f.Errorf(at, "the column names several accounts: leave out --account to read a "+
-			"journal, or give --columns %q or %[2]q", f.columns[at.column].name+"=counter-account",
-			f.columns[at.column].name+"=-")
+			"journal, or give --columns %q or %q, or %q if they are your own",
+			f.columns[at.column].name+"=counter-account", f.columns[at.column].name+"=-",
+			f.columns[at.column].name+"=subaccount")
 	default:
 		f.Shape = Statement
 		f.drop(roleAccount, roleEntry, roleSource, roleTarget, roleTargetAmount, roleTargetCurrency)

@@ -30,9 +30,8 @@ func (t tallies) add(key tallyKey, x tally) {
 // checkTotals compares each total row with the rows since the last one, or with all rows above it.
 // A total above the first row is that of the whole file.
 func (f *File) checkTotals() error {
-	datedTotal, err := f.endsWithDatedTotal()
-	if err != nil || !datedTotal && !slices.Contains(f.kinds, totalRow) {
-		return err
+	if !slices.Contains(f.kinds, totalRow) {
+		return nil
 	}
 	section, whole := tallies{}, tallies{}
 	var r row
@@ -40,11 +39,6 @@ func (f *File) checkTotals() error {
 	for i := f.first; i < f.rows.count(); i++ {
 		if err := f.rows.read(i, &r); err != nil {
 			return err
-		}
-		// A dated row named Total can as well be a purchase of fuel: its amount decides.
-		if datedTotal && i == int(f.order[len(f.order)-1]) && f.checkTotal(&r, section) == nil {
-			f.kinds[i], f.order, datedTotal = totalRow, f.order[:len(f.order)-1], false
-			f.note("line %d is not posted: it is the total of the rows", r.line)
 		}
 		switch kind := f.kinds[i]; {
 		case kind == dataRow || kind == skippedRow:
@@ -74,20 +68,8 @@ func (f *File) checkTotals() error {
 			return err
 		}
 	}
-	if slices.Contains(f.kinds, totalRow) {
-		f.checked = append(f.checked, "totals")
-	}
+	f.noteChecked("totals")
 	return nil
-}
-
-func (f *File) endsWithDatedTotal() (bool, error) {
-	if len(f.order) < 3 || f.Shape != Statement || f.source != nil {
-		return false, nil
-	}
-	var r row
-	err := f.rows.read(int(f.order[len(f.order)-1]), &r)
-	isTotal := func(i int) bool { return totalWords[fold(r.text(i))] }
-	return slices.ContainsFunc(f.texts, isTotal), err
 }
 
 func (f *File) tallyRow(r *row, into tallies, skipped bool) {
@@ -100,7 +82,7 @@ func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 		if a.Sign() < 0 {
 			x = tally{out: a.Amount}
 		} else if f.has(roleDirection) && column != f.at[roleFee] &&
-			f.lowers(f.sides.get(r.text(f.at[roleDirection]), sideOf)) {
+			f.lowers(f.direction(r.text(f.at[roleDirection]))) {
 			x = tally{out: a.Neg()}
 		}
 		into.add(tallyKey{column, r.text(f.at[roleCurrency]), skipped}, x)
@@ -108,14 +90,18 @@ func (f *File) tallyRow(r *row, into tallies, skipped bool) {
 }
 
 func (f *File) checkTotal(r *row, of tallies) error {
-	currency := r.text(f.at[roleCurrency])
-	if !isUnit(currency) {
-		currency = ""
-	}
 	// "Total debits" is the sum of one side, and "Total" is not.
 	oneSide := slices.ContainsFunc(r.cells, func(cell string) bool {
 		return len(words(cell)) > 1 && labelKind([]string{cell}) == totalRow
 	})
+	return f.compareTotal(r, of, oneSide)
+}
+
+func (f *File) compareTotal(r *row, of tallies, oneSide bool) error {
+	currency := r.text(f.at[roleCurrency])
+	if !isUnit(currency) {
+		currency = ""
+	}
 	for _, column := range f.money {
 		if column == f.at[roleBalance] || !strings.ContainsAny(r.text(column), "0123456789") {
 			continue

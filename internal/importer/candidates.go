@@ -37,11 +37,17 @@ type row struct {
 	bookfile.Identities
 	n  int // its place in the file
 	st journal.Statement
+	// released is the row as release eb8a9c4 posts it, if that differs.
+	released *row
 }
 
 func (c *checker) rowOf(e *bookfile.Entry, n int) *row {
 	r := &row{Entry: e, Identities: c.file.Identities(e), n: n}
 	c.statement(e, &r.st)
+	if e.Released != nil {
+		r.released = &row{Entry: e.Released}
+		c.statement(e.Released, &r.released.st)
+	}
 	return r
 }
 
@@ -60,13 +66,19 @@ const siblingsMin = 32
 // candidatesOf returns what the ledger has under the identities of some rows. A series is read past
 // the rows of the file, and until its second half is empty.
 func (c *checker) candidatesOf(rows []*row) (map[bookfile.Series][]*candidate, error) {
+	var series []bookfile.Series
+	for _, r := range rows {
+		series = append(series, r.series()...)
+	}
+	return c.candidatesIn(series)
+}
+
+func (c *checker) candidatesIn(series []bookfile.Series) (map[bookfile.Series][]*candidate, error) {
 	type span struct{ from, to int }
 	spans := map[bookfile.Series]span{}
-	for _, r := range rows {
-		for _, s := range r.series() {
-			if !s.Derived || c.books.derived {
-				spans[s] = span{1, max(2, c.repeats[s.Reference(1)]+1)}
-			}
+	for _, s := range series {
+		if !s.Derived || c.books.derived {
+			spans[s] = span{1, max(2, c.repeats[s.Reference(1)]+1)}
 		}
 	}
 	found := map[bookfile.Series][]*candidate{}

@@ -38,6 +38,8 @@ type checker struct {
 	touched       []*flow
 	otherReadings []otherReading
 	joinable      joinable
+	categories    categories
+	kindless      []string // the new accounts that get no kind
 }
 
 // account is an account that a missing entry uses.
@@ -77,8 +79,8 @@ func (c *checker) readEntries(progress juno.Progress) error {
 		known := c.known[c.Entries:][:len(chunk)]
 		err := c.findSimilar(chunk, c.Entries)
 		if err == nil {
-			err = cmp.Or(c.findExported(chunk, known), c.findOtherReadings(chunk, known),
-				c.giveIDs(chunk, known))
+			err = cmp.Or(c.findExported(chunk, known), c.findOtherWordings(chunk, known),
+				c.findOtherReadings(chunk, known), c.giveIDs(chunk, known))
 		}
 		for i := 0; err == nil && i < len(chunk); i++ {
 			err = c.add(&chunk[i], known[i], &st)
@@ -90,6 +92,7 @@ func (c *checker) readEntries(progress juno.Progress) error {
 	}
 	c.noteByContent(c.unnamed, "without that id")
 	c.noteByContent(c.idless, "with an id")
+	c.noteByContent(c.reworded, "with a description from other columns")
 	c.noteTwins()
 	return cmp.Or(c.refuseOtherReadings(), c.refuseRenoted(), c.refuseJoined(), c.noteWithdrawn())
 }
@@ -138,6 +141,7 @@ func (c *checker) add(e *bookfile.Entry, known bool, st *journal.Statement) erro
 		return c.file.Errorf(e.DateCell, "%s", refusal(juno.CodePeriod,
 			fmt.Sprintf("the books are closed through %s", c.books.closed)))
 	}
+	c.countCategory(e)
 	c.command(e, c.Entries-1, st)
 	if c.books.references {
 		c.joinable.add(e, st)
@@ -275,6 +279,24 @@ func (c *checker) planAccounts() error {
 		}
 		st := c.openStatement(name)
 		c.Accounts = append(c.Accounts, st.String())
+		if st.Account.Kind == 0 && !c.Wallets && name != bookfile.DefaultCounterAccount {
+			c.kindless = append(c.kindless, name)
+		}
 	}
 	return nil
+}
+
+// noteKindless reports the new accounts that the balance sheet and the income statement cannot
+// place.
+func (c *checker) noteKindless() {
+	if len(c.kindless) == 0 || c.file.Exported {
+		return
+	}
+	others := ""
+	if len(c.kindless) > 1 {
+		others = fmt.Sprintf(", nor do those of %d more", len(c.kindless)-1)
+	}
+	c.Notes = append(c.Notes, fmt.Sprintf("the name of the new account %q implies no kind%s: give "+
+		"it one, such as SetAccount %s kind asset", c.kindless[0], others,
+		journal.Quote(c.kindless[0])))
 }

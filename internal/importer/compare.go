@@ -13,6 +13,9 @@ import (
 // identical reports whether a candidate has the content of a row, apart from the tags that identify
 // it, of which it has those given.
 func (r *row) identical(k *candidate, tags ...journal.Tag) bool {
+	if r.released != nil && r.released.identical(k, tags...) {
+		return true
+	}
 	st := r.st
 	st.Entry.Reference = k.reference
 	st.Entry.Tags = slices.DeleteFunc(slices.Clone(st.Entry.Tags), isIdentifying)

@@ -65,8 +65,10 @@ type Plan struct {
 	Currencies, Accounts []string
 	// First holds the commands of the first missing entries.
 	First []string
-	// Notes say which skipped rows the ledger holds.
+	// Notes say what the counts do not, such as which skipped rows the ledger holds.
 	Notes []string
+	// Categories count the missing rows of a statement by rule.
+	Categories []Category
 
 	ledger Ledger
 	file   *bookfile.File
@@ -100,11 +102,15 @@ func Check(
 		progress = func(int, int) {}
 	}
 	c.renamed = map[int]string{}
+	c.categories = categories{map[int]int{}, map[int]string{}}
 	if err := c.books.load(); err != nil {
 		return nil, err
 	}
 	c.atomic = c.books.rules >= juno.RulesAtomic
 	if err := c.chooseDirection(); err != nil {
+		return nil, err
+	}
+	if err := c.planOpenings(); err != nil {
 		return nil, err
 	}
 	if err := c.readEntries(progress); err != nil {
@@ -113,6 +119,8 @@ func Check(
 	if err := c.planAccounts(); err != nil {
 		return nil, err
 	}
+	c.reportCategories()
+	c.noteKindless()
 	return c.Plan, c.tryFlows()
 }
 

@@ -35,6 +35,8 @@ type matching struct {
 	// twins counts the rows that are posted although an equal entry has another id.
 	twins    tally
 	firstDay bookfile.Date // of a bank's file, which is in the order of its dates
+	// reworded counts those that the ledger has with a description from other columns.
+	reworded tally
 	equals   equals
 	// paymentIDs has the hashes of the payment ids of known rows, and of those given to others.
 	paymentIDs map[uint64]bool

@@ -1,0 +1,266 @@
+package bookfile
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// totalName says how surely a text names a total. Total also sells fuel.
+type totalName uint8
+
+const (
+	noTotal totalName = iota
+	maybeTotal
+	turnover // a total after the last row, and a day's takings before it
+	surelyTotal
+)
+
+func isTotalQualifier(word string) bool {
+	return totalQualifiers[word] || months[word] > 0 || outWords[word] || inWords[word]
+}
+
+// totalNameOf reads texts such as "Total", "Sum of debits" and "Credit turnover".
+func totalNameOf(cell string) (name totalName) {
+	if cell == "" || len(cell) > 60 {
+		return noTotal
+	}
+	// The first word spares most texts the cost of being folded.
+	end := strings.IndexFunc(cell, func(r rune) bool { return r|' ' < 'a' || r|' ' > 'z' })
+	if end < 0 {
+		end = len(cell)
+	}
+	first := umlauts.Replace(strings.ToLower(cell[:end]))
+	if end > 0 && isASCII(cell) && !totalWords[first] && !moreTotalWords[first] &&
+		!turnoverWords[first] && !isTotalQualifier(first) {
+		return noTotal
+	}
+	qualified := false
+	for _, word := range words(cell) {
+		switch word = fold(word); {
+		case sureTotalWords[word]:
+			name = surelyTotal
+		case turnoverWords[word]:
+			name = max(name, turnover)
+		case totalWords[word] || moreTotalWords[word]:
+			name = max(name, maybeTotal)
+		case isTotalQualifier(word):
+			qualified = qualified || len(word) > 2 && months[word] == 0
+		case !allDigits(word):
+			return noTotal
+		}
+	}
+	if name == maybeTotal && qualified {
+		return surelyTotal
+	}
+	return name
+}
+
+// datedTotals is the state of the search for them.
+type datedTotals struct {
+	*File
+	names          map[int]totalName // by row
+	lastPlain      map[string]int    // the last row of each currency that has no such name
+	section, whole tallies
+	inSection, all int  // rows
+	closed         bool // a total ended the section
+}
+
+// settleDatedTotals takes the rows of totals that have a date out of a statement.
+func (f *File) settleDatedTotals() error {
+	if f.Shape != Statement || len(f.order) < 2 || f.source != nil {
+		return nil
+	}
+	t := datedTotals{
+		File: f, names: map[int]totalName{}, lastPlain: map[string]int{},
+		section: tallies{}, whole: tallies{},
+	}
+	columns := slices.Concat(f.texts, f.foundTexts, []int{f.at[roleType]})
+	err := f.eachRow(func(r *row) error {
+		name := noTotal
+		for _, i := range columns {
+			name = max(name, totalNameOf(r.text(i)))
+		}
+		if _, labelled := f.labels[r.index]; name != noTotal && !labelled {
+			t.names[r.index] = name
+		} else if !labelled {
+			t.lastPlain[r.text(f.at[roleCurrency])] = r.index
+		}
+		return nil
+	})
+	if err != nil || len(t.names) == 0 {
+		return err
+	}
+	err = t.settle()
+	f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
+	return err
+}
+
+func (t *datedTotals) settle() error {
+	var r row
+	var above []int // the totals that precede all rows
+	balance := ""
+	for i := t.first; i < len(t.kinds); i++ {
+		if err := t.rows.read(i, &r); err != nil {
+			return err
+		}
+		// A running balance that moves shows a transaction, and is checked.
+		moves := !isBlank(r.raw(t.at[roleBalance])) && r.raw(t.at[roleBalance]) != balance
+		balance = r.raw(t.at[roleBalance])
+		_, labelled := t.labels[i]
+		switch kind := t.kinds[i]; {
+		case kind == totalRow:
+			t.closed = true
+		case labelled || kind != dataRow && kind != skippedRow:
+		case t.names[i] >= turnover && t.all == 0 && !moves:
+			above = append(above, i)
+		default:
+			if err := t.settleRow(&r, moves); err != nil {
+				return err
+			}
+		}
+	}
+	whole, all := t.whole, t.all
+	for _, i := range above {
+		t.whole, t.all = maps.Clone(whole), all
+		if err := t.rows.read(i, &r); err != nil {
+			return err
+		}
+		if err := t.settleRow(&r, false); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (t *datedTotals) settleRow(r *row, moves bool) error {
+	name := t.names[r.index]
+	last := r.index > t.lastPlain[r.text(t.at[roleCurrency])]
+	sure := name == surelyTotal || name == turnover && last && len(t.lastPlain) > 0
+	fits := func(of tallies, rows int) bool {
+		return (rows > 1 || rows == 1 && (sure || last && t.all > 1)) &&
+			t.compareTotal(r, of, name >= turnover || last && len(t.names) > 1) == nil
+	}
+	switch {
+	case name == noTotal, !last && t.options.balanceRows == "post":
+	case (last || !moves) && (fits(t.section, t.inSection) || fits(t.whole, t.all)):
+		t.kinds[r.index], t.closed = textRow, true
+		t.note("line %d is not posted: it is the total of the rows", r.line)
+		t.noteChecked("totals")
+		return nil
+	case !sure || moves || t.options.balanceRows == "post":
+	case t.options.balanceRows == "skip":
+		t.kinds[r.index] = textRow
+		t.note("line %d is not posted: --balance-rows skips it", r.line)
+		return nil
+	default:
+		return t.fault(r, noColumn, "the row is named like a total, but the rows do not add up to "+
+			"it; %s", postOrSkip)
+	}
+	if t.closed {
+		t.section, t.inSection, t.closed = tallies{}, 0, false
+	}
+	skipped := t.kinds[r.index] == skippedRow
+	t.tallyRow(r, t.section, skipped)
+	t.tallyRow(r, t.whole, skipped)
+	t.inSection, t.all = t.inSection+1, t.all+1
+	return nil
+}
+
+const postOrSkip = "give --balance-rows post if it is a transaction, or --balance-rows skip"
+
+func (f *File) noteChecked(what string) {
+	if !slices.Contains(f.checked, what) {
+		f.checked = append(f.checked, what)
+	}
+}
+
+// lastRowsMax is how many rows can follow a table: its debits, its credits and its balance.
+const lastRowsMax = 3
+
+// sideSum adds up amounts.
+type sideSum struct {
+	juno.Amount
+	rows int
+}
+
+// vetLastRows finds totals that have an unknown name by their amounts.
+func (f *File) vetLastRows() error {
+	if f.Shape != Statement || f.isBalanced() || f.options.balanceRows == "post" {
+		return nil
+	}
+	totals, sure, err := f.findSums()
+	switch {
+	case err != nil || len(totals) == 0:
+	case f.options.balanceRows == "skip" && sure:
+		for _, r := range totals {
+			f.kinds[r.index] = textRow
+			f.note("line %d is not posted: --balance-rows skips it", r.line)
+		}
+		f.order = slices.DeleteFunc(f.order, func(i int32) bool { return f.kinds[i] != dataRow })
+	case sure:
+		return f.fault(totals[0], noColumn, "the amount is the sum of the rows above, so the row "+
+			"may be their total; %s", postOrSkip)
+	default:
+		f.note("line %d is posted, although its amount is the sum of the rows above",
+			totals[0].line)
+	}
+	return err
+}
+
+// findSums returns the last rows whose amounts are sums of the rows above: of those that come in,
+// of those that go out, or of all. sure says that chance hardly explains it.
+func (f *File) findSums() (totals []*row, sure bool, err error) {
+	order := slices.Sorted(slices.Values(f.order))
+	var in, out, all sideSum
+	amounts := make([]juno.Amount, 0, min(len(order), sampleCells))
+	for n, i := range order {
+		var r row
+		if err := f.rows.read(int(i), &r); err != nil {
+			return nil, false, err
+		}
+		a, err := f.signedAmount(&r)
+		if err != nil {
+			return nil, false, err
+		}
+		side := &in
+		if a.Sign() < 0 {
+			side = &out
+		}
+		rows := 0
+		if a.Equal(side.Amount) {
+			rows = side.rows
+		} else if a.Equal(all.Amount) {
+			rows = all.rows
+		}
+		paired := len(totals) == 1 && f.textOf(&r) != "" && f.textOf(&r) == f.textOf(totals[0])
+		if n >= len(order)-lastRowsMax && a.Sign() != 0 && rows > 0 &&
+			(paired || rows > 1 && !slices.ContainsFunc(amounts, a.Equal)) {
+			twoSided := !isBlank(r.raw(f.at[roleDebit])) && !isBlank(r.raw(f.at[roleCredit])) &&
+				in.rows > 0 && out.rows > 0 && f.hasBothSides(&r)
+			totals = append(totals, &r)
+			sure = sure || paired || twoSided || rows > 2 && !a.HasScale(0)
+			continue
+		}
+		if !sure {
+			totals = nil
+		}
+		*side, all = sideSum{plus(side.Amount, a.Amount), side.rows + 1},
+			sideSum{plus(all.Amount, a.Amount), all.rows + 1}
+		if len(amounts) < cap(amounts) {
+			amounts = append(amounts, a.Amount)
+		}
+	}
+	if !sure && all.rows < lastRowsMax {
+		totals = nil
+	}
+	return totals, sure, nil
+}
+
+func (f *File) hasBothSides(r *row) bool {
+	debit, _ := f.amount(r, roleDebit)
+	credit, _ := f.amount(r, roleCredit)
+	return debit.Sign() != 0 && credit.Sign() != 0
+}

@@ -1,0 +1,157 @@
+package bookfile
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Every column is used, or named as ignored. One that may say something else than the used ones
+// about an amount, a currency or a direction stops the import, unless --columns gave its role.
+
+// isUsed reports whether a column has any effect on the entries, or is checked against them.
+func (f *File) isUsed(i int) bool {
+	c := &f.columns[i]
+	switch {
+	case c.tested, i == f.paymentColumn, slices.Contains(f.foundTexts, i):
+		return true
+	case f.Exported && (i == f.kindColumn || c.name == "log_index"):
+		return true
+	}
+	switch c.role {
+	case roleNone:
+		return i == f.at[roleDirection]
+	case roleBalance:
+		return f.Shape == Statement && f.options.account != ""
+	case roleFee:
+		return f.Shape != Journal
+	case roleDirection:
+		return f.has(f.mainAmount())
+	case roleAccount:
+		return f.Shape == Journal || f.Shape == Statement && f.options.account == ""
+	case roleEntry:
+		return f.Shape == Journal
+	case roleCounterAccount, roleSubaccount:
+		return f.Shape == Statement
+	case roleSource, roleTarget, roleDebitAccount, roleCreditAccount, roleTargetAmount,
+		roleTargetCurrency:
+		return f.Shape == Payments
+	}
+	return true
+}
+
+// isUndecided reports a column that is ignored, although nobody said so.
+func (f *File) isUndecided(i int) bool {
+	c := &f.columns[i]
+	return c.role == roleNone && !c.given && c.profile.filled > 0 && !f.isUsed(i)
+}
+
+// Ignored names the columns that are not used, and says which of them hold text.
+func (f *File) Ignored() string {
+	var all []string
+	for i, c := range f.columns {
+		if f.isUsed(i) || c.name == "" && c.profile.filled == 0 && c.role == roleNone {
+			continue
+		}
+		name := f.columnName(i)
+		if c.profile.holdsText() {
+			name += " (text)"
+		}
+		all = append(all, name)
+	}
+	return strings.Join(all, ", ")
+}
+
+func (f *File) columnName(i int) string {
+	if name := f.columns[i].name; name != "" {
+		return fmt.Sprintf("%.40q", name)
+	}
+	return "column " + strconv.Itoa(i+1)
+}
+
+// roleFlag spells the flag that gives a column a role.
+func (f *File) roleFlag(i int, to role) string {
+	name := strings.NewReplacer(",", "", "=", "").Replace(f.columns[i].name)
+	twin := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+	if name == "" || f.options.positional() || twin != i {
+		return fmt.Sprintf("--columns as a list with %q in place %d", roleNames[to], i+1)
+	}
+	return fmt.Sprintf("--columns %q", name+"="+roleNames[to])
+}
+
+// refuseIgnored refuses a file for a cell of an ignored column. remedy uses the column.
+func (f *File) refuseIgnored(at Cell, doubt, remedy string) error {
+	return f.Errorf(at, "%s: give %s, or %s to ignore it", doubt, remedy,
+		f.roleFlag(at.column, roleNone))
+}
+
+// adoptColumns gives roles to the columns whose cells show them.
+func (f *File) adoptColumns() error {
+	if err := f.profileColumns(); err != nil || f.Exported || len(f.order) == 0 {
+		return err
+	}
+	for _, step := range []func() error{f.findRuleColumns, f.adoptDirection, f.adoptCurrency} {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	f.adoptTexts()
+	return nil
+}
+
+// vetReading orders the rows, and refuses a reading that the file casts doubt on.
+func (f *File) vetReading() error {
+	err := f.orderRows()
+	if f.Exported || f.source != nil || len(f.order) == 0 { // their formats leave no doubt
+		return err
+	}
+	// An ignored direction is the likely cause of a wrong balance.
+	if doubt := f.vetDirection(); doubt != nil {
+		return doubt
+	}
+	for _, step := range []func() error{
+		f.vetStatuses, f.vetAmounts, f.vetCurrencies, f.vetLastRows, f.findFeeRows, f.vetCard,
+		f.findContinuations,
+	} {
+		if err == nil {
+			err = step()
+		}
+	}
+	return err
+}
+
+// isBalanced reports whether the file's balances confirm its amounts.
+func (f *File) isBalanced() bool {
+	return slices.ContainsFunc(f.chains, func(c chain) bool { return c.known }) &&
+		(f.has(roleBalance) || slices.Contains(f.kinds, closingRow))
+}
+
+// vetStatuses refuses rows that an ignored column says have failed.
+func (f *File) vetStatuses() error {
+	if f.Shape == Journal || f.has(roleStatus) || f.isBalanced() {
+		return nil
+	}
+	for i, c := range f.columns {
+		statuses := 0
+		for _, v := range c.profile.values {
+			if f.statusOf(v.text) != unknownStatus {
+				statuses++
+			}
+		}
+		if !f.isUndecided(i) || 2*statuses < len(c.profile.values) {
+			continue
+		}
+		for _, v := range c.profile.values {
+			switch status := f.statusOf(v.text); {
+			case status == failedStatus && fold(v.text) != "memo":
+				return f.refuseIgnored(Cell{v.row, i}, "the column is not used, but may say that "+
+					"the row moved no money", f.roleFlag(i, roleStatus))
+			case status == pendingStatus:
+				f.note("rows with %.40q in %s are posted; %s skips them", v.text,
+					f.columnName(i), f.roleFlag(i, roleStatus))
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,88 @@
+package bookfile
+
+import "slices"
+
+// ignoredCurrencies returns the columns of currency codes that are not used.
+func (f *File) ignoredCurrencies() (all []int) {
+	for i, c := range f.columns {
+		if c.role == roleNone && c.profile.holdsCurrencies() {
+			all = append(all, i)
+		}
+	}
+	return all
+}
+
+// adoptCurrency takes the only column of currency codes, if nothing else names a currency.
+func (f *File) adoptCurrency() error {
+	found := slices.DeleteFunc(f.ignoredCurrencies(), func(i int) bool {
+		c := &f.columns[i]
+		return c.given || foreignStems.in(c.name) || feeStems.in(c.name) ||
+			adjustmentStems.in(c.name) || c.profile.filled < len(f.order)-len(f.labels)
+	})
+	if len(found) != 1 || f.has(roleCurrency) {
+		return nil
+	}
+	var r row
+	if err := f.rows.read(int(f.order[0]), &r); err != nil {
+		return err
+	}
+	if a, err := f.signedAmount(&r); err == nil {
+		if _, err := f.currency(&r, a, roleCurrency); err != nil {
+			f.columns[found[0]].role, f.at[roleCurrency] = roleCurrency, found[0]
+		}
+	}
+	return nil
+}
+
+// vetCurrencies refuses a file with an ignored column that may give an amount another currency.
+func (f *File) vetCurrencies() error {
+	for _, i := range f.ignoredCurrencies() {
+		c := &f.columns[i]
+		// One balance cannot follow the amounts of several currencies.
+		varies := len(c.profile.values) != 1 || c.profile.filled < len(f.order)
+		if !f.isUndecided(i) || foreignStems.in(c.name) || measureStems.in(c.name) ||
+			varies && f.isBalanced() && len(f.chains) == 1 && len(f.order) > 1 {
+			continue
+		}
+		if err := f.vetCurrency(i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f *File) vetCurrency(column int) error {
+	name := f.columns[column].name
+	ofFee, settles := feeStems.in(name), adjustmentStems.in(name)
+	var amounts []int // that the column may belong to
+	for i := range f.columns {
+		if c := &f.columns[i]; c.role == roleNone && c.profile.holdsNumbers() &&
+			(c.profile.cents || amountStems.in(c.name)) && !identifierStems.in(c.name) {
+			amounts = append(amounts, i)
+		}
+	}
+	return f.eachRow(func(r *row) error {
+		unit := r.text(column)
+		m, err := f.movement(r)
+		// A faulty row is refused when its entry is built.
+		if err != nil || isBlank(unit) || means(unit, m.currency) {
+			return nil
+		}
+		stated := r.raw(f.at[roleCurrency]) != "" || m.gross.unit != "" ||
+			f.columns[m.gross.column].unit != ""
+		paired := slices.ContainsFunc(amounts, func(i int) bool {
+			a := f.ignoredAmount(r, i)
+			return a.Sign() != 0 && (f.Shape == Journal || means(unit, f.options.currency) ||
+				!a.Abs().Equal(m.gross.Abs()) && bearingOf(&f.columns[i]) != taxed)
+		})
+		switch {
+		case ofFee && m.fee.Sign() != 0:
+			return f.refuseIgnored(r.cell(column), "the fee would be posted in "+m.currency,
+				f.roleFlag(f.at[roleFee], roleNone)+" and post the fees apart")
+		case ofFee, paired && !settles, stated && (!settles || f.isBalanced()):
+			return nil
+		}
+		return f.refuseIgnored(r.cell(column), "the column is not used, and the row would be "+
+			"posted in "+m.currency, f.roleFlag(column, roleCurrency))
+	})
+}

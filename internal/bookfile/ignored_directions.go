@@ -1,0 +1,251 @@
+package bookfile
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// parseDirections reads the list of --directions, such as "O=out,I=in".
+func parseDirections(list string) (map[string]side, error) {
+	all := map[string]side{}
+	for item := range strings.SplitSeq(list, ",") {
+		at := strings.LastIndexByte(item, '=')
+		s := map[string]side{"in": creditSide, "out": debitSide}[directionKey(item[at+1:])]
+		if at < 0 || s == noSide {
+			return nil, errors.New("want VALUE=in or VALUE=out, separated by commas")
+		}
+		all[directionKey(item[:at])] = s
+	}
+	return all, nil
+}
+
+func directionKey(cell string) string { return strings.ToLower(cleanCell(cell)) }
+
+// direction returns the side that a cell of the direction column names.
+func (f *File) direction(cell string) side {
+	return f.directions.get(cell, func(cell string) side {
+		if s := f.options.directions[directionKey(cell)]; s != noSide {
+			return s
+		}
+		if kreditWords[fold(cell)] {
+			return creditSide
+		}
+		return sideOf(cell)
+	})
+}
+
+// isUnsigned reports a statement of which nothing that is used says which way the money goes.
+func (f *File) isUnsigned() bool {
+	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) {
+		return false
+	}
+	c := &f.columns[f.at[f.mainAmount()]].numbers
+	return !c.signed() && c.positive > 0
+}
+
+// unsignedSide returns the side of every row of such a statement.
+func (f *File) unsignedSide() side {
+	if f.options.negate != (f.options.unmarked == "out") {
+		return debitSide
+	}
+	return creditSide
+}
+
+// mayHoldMarks reports a column whose few values can be directions.
+func (f *File) mayHoldMarks(i int) bool {
+	c := &f.columns[i]
+	switch {
+	case len(c.profile.values) == 0, c.given && c.role != roleType, fundingStems.in(c.name):
+		return false
+	case c.role == roleNone:
+		return !c.profile.holdsCurrencies() && !c.profile.cents
+	}
+	return c.role == roleType || c.role == roleStatus || c.role == roleCode || c.role >= rolePayee
+}
+
+// adoptDirection finds the column of the values that --directions names, or else one of debits and
+// credits. The column keeps its other role, on which references depend.
+func (f *File) adoptDirection() error {
+	if !f.isUnsigned() {
+		return nil
+	}
+	for i, c := range f.columns {
+		var sides [creditSide + 1]int
+		named := false
+		for _, v := range c.profile.values {
+			sides[f.direction(v.text)]++
+			named = named || f.options.directions[directionKey(v.text)] != noSide
+		}
+		evident := f.options.directions == nil && c.role == roleNone && sides[noSide] == 0 &&
+			c.profile.filled == len(f.order)-len(f.labels) && sides[debitSide] > 0 &&
+			(sides[creditSide] > 0 || isDirectionName(c.name) && f.unsignedSide() == creditSide)
+		if f.mayHoldMarks(i) && (named || evident) {
+			f.at[roleDirection] = i
+			return nil
+		}
+	}
+	if f.options.directions != nil && f.options.directions[""] == noSide {
+		return f.Errorf(Cell{int(f.order[0]), noColumn}, "no column has the values of "+
+			"--directions: name it with --columns NAME=direction")
+	}
+	return nil
+}
+
+// letterPair matches a name such as D/K.
+var letterPair = regexp.MustCompile(`^\pL{1,2} ?[/|-] ?\pL{1,2}$|^\+ ?/ ?-$`)
+
+func isDirectionName(name string) bool {
+	return letterPair.MatchString(name) || directionStems.in(name) && !identifierStems.in(name)
+}
+
+// vetDirection refuses unsigned amounts beside a column that may say which way they go.
+func (f *File) vetDirection() error {
+	if !f.isUnsigned() {
+		return nil
+	}
+	all := map[side]string{debitSide: "go out", creditSide: "come in"}[f.unsignedSide()]
+	var twoValued []string
+	for i := range f.columns {
+		c := &f.columns[i]
+		values := c.profile.values
+		if !f.mayHoldMarks(i) {
+			continue
+		}
+		if at := max(f.contraryValue(c), f.unknownMark(c)); at >= 0 {
+			var example []string
+			for _, v := range values {
+				example = append(example, fmt.Sprintf("%.20s=…", v.text))
+			}
+			if c.profile.filled < len(f.order)-len(f.labels) {
+				example = append(example, "=…")
+			}
+			return f.refuseIgnored(Cell{values[at].row, i}, "no amount has a sign, so all would "+
+				all+", but this column may give their directions", fmt.Sprintf(
+				"--directions %q with in or out for each value", strings.Join(example, ",")))
+		}
+		if c.role < rolePayee && !identifierStems.in(c.name) && !placeStems.in(c.name) &&
+			(len(values) == 2 && len(f.order) > 2 && len(values[0].text+values[1].text) <= 24 ||
+				spendingWords[fold(values[0].text)] && f.unsignedSide() == creditSide) {
+			twoValued = append(twoValued, f.columnName(i))
+		}
+	}
+	if len(twoValued) > 0 && f.options.unmarked == "" && !f.isBalanced() {
+		f.note("no amount has a sign, so all %s; if the values of %s are directions, give "+
+			"--directions", all, strings.Join(twoValued, " or "))
+	}
+	return nil
+}
+
+// contraryValue returns the value of a column whose words contradict the side of all rows, or -1.
+func (f *File) contraryValue(c *column) int {
+	values := c.profile.values
+	contrary, letters := moreOutWords, len(values) <= 2 && c.role < rolePayee
+	if f.unsignedSide() == debitSide {
+		contrary = moreInWords
+	}
+	at := slices.IndexFunc(values, func(v value) bool {
+		word, s := fold(v.text), f.direction(v.text)
+		// A lone letter or a dash means little in a column that is not about directions.
+		weak := len(word) < 2 && !(letters && (len(values) == 2 && word != "" ||
+			word == "d" || isDirectionName(c.name)))
+		spends := spendingWords[word] && len(values) == 2 && f.unsignedSide() == creditSide
+		return contrary[word] || spends || s != noSide && s != f.unsignedSide() && !weak
+	})
+	if at >= 0 || c.role >= rolePayee || f.isBalanced() {
+		return at
+	}
+	for _, pair := range opposedWords {
+		for i, v := range values {
+			other := func(o value) bool { return o.text != v.text && hasKeyword(o.text, pair[1]) }
+			if hasKeyword(v.text, pair[0]) && slices.ContainsFunc(values, other) {
+				return i
+			}
+		}
+	}
+	return -1
+}
+
+// hasKeyword reports a short text with one of some words. Debit card is no direction.
+func hasKeyword(text string, keywords map[string]bool) bool {
+	all := words(text)
+	return len(all) <= 3 && slices.ContainsFunc(all, func(w string) bool {
+		return keywords[fold(w)] && (sideOf(w) == noSide || !slices.Contains(all, "card"))
+	})
+}
+
+// mark matches a value that is too short to be a word.
+var mark = regexp.MustCompile(`^(\p{Lu}{1,2}|-1|[+<>])$`)
+
+// unknownMark returns a value of a column that has two marks, or two values and the name of a
+// direction, or else -1.
+func (f *File) unknownMark(c *column) int {
+	values := c.profile.values
+	blanks := c.profile.filled < len(f.order)-len(f.labels)
+	// A running balance confirms the direction of every row but the first.
+	confirmed := f.isBalanced() && !slices.ContainsFunc(values, func(v value) bool {
+		return v.count == 1 && v.row == int(f.order[0])
+	})
+	if f.options.unmarked != "" || confirmed || c.role == roleStatus ||
+		c.role >= rolePayee && !f.guessed || len(values) > 2 || len(values) == 1 && !blanks {
+		return -1
+	}
+	if !slices.ContainsFunc(values, func(v value) bool {
+		return f.direction(v.text) != f.unsignedSide()
+	}) {
+		return -1
+	}
+	if isDirectionName(c.name) {
+		return 0
+	}
+	if len(values) < 2 || placeStems.in(c.name) || answerWords[fold(values[0].text)] &&
+		answerWords[fold(values[1].text)] {
+		return -1
+	}
+	marks := mark.MatchString(values[0].text) && mark.MatchString(values[1].text)
+	return slices.IndexFunc(values, func(v value) bool { return marks || v.text == "-1" })
+}
+
+// vetCard keeps the charges of a card from being posted as repayments.
+func (f *File) vetCard() error {
+	account, kind := f.options.account, KindOf(f.options.account)
+	card := cardStems.in(account) && (kind == "" || kind == "liability")
+	inDebt := func(c chain) bool { return c.opening.Sign() < 0 }
+	if f.Shape != Statement || !card && kind != "liability" || f.has(roleDirection) ||
+		f.has(roleDebit) || f.has(roleCredit) || f.options.negate || f.options.unmarked != "" ||
+		f.owed || slices.ContainsFunc(f.chains, inDebt) {
+		return nil
+	}
+	column := f.at[f.mainAmount()]
+	if c := &f.columns[column].numbers; c.signed() || c.positive == 0 {
+		if card && c.positive > c.negative && c.sides == [len(c.sides)]int{} {
+			f.note("most amounts are positive, and are posted as repayments of %s; give --negate "+
+				"if they are charges", account)
+		}
+		return nil
+	}
+	f.note("no amount has a sign, so all are posted as repayments of %s; give --unmarked out if "+
+		"they are charges", account)
+	if !card {
+		return nil
+	}
+	// Repayments say what they are, or all have one text. Charges name shop after shop.
+	var first []string
+	return f.eachRow(func(r *row) error {
+		text := joined(f.textOf(r), r.text(f.at[roleType]))
+		name := slices.DeleteFunc(words(text), func(word string) bool {
+			return strings.ContainsAny(word, "0123456789")
+		})
+		if repaymentStems.in(text) || len(name) == 0 || slices.Equal(name, first) {
+			return nil
+		}
+		if first == nil {
+			first = name
+			return nil
+		}
+		return f.fault(r, column, "every amount is positive, and would repay the card; a charge "+
+			"has the opposite sign: give --unmarked out if they are charges, or --unmarked in")
+	})
+}

@@ -1,0 +1,77 @@
+package bookfile
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"juno"
+)
+
+// The tools of plain-text accounting write CSV of their own.
+
+// ledgerColumns are those of `ledger csv`, which writes no header.
+var ledgerColumns = []role{
+	roleDate, roleCode, rolePayee, roleAccount, roleCurrency, roleAmount, roleStatus, roleNote,
+}
+
+// isLedgerCSV reports whether a file begins with the postings of an entry in that form.
+func (f *File) isLedgerCSV(head []row) bool {
+	if f.separator != ',' || len(head) < 2 || head[0].raw(3) == head[1].raw(3) ||
+		head[0].raw(0) != head[1].raw(0) || head[0].raw(2) != head[1].raw(2) {
+		return false
+	}
+	return !slices.ContainsFunc(head, func(r row) bool {
+		_, isNumber := lexNumber(r.raw(5))
+		return int(f.widths[r.index]) < len(ledgerColumns) || !isWrittenDate(r.raw(0)) ||
+			!isNumber || r.raw(3) == "" || strings.Trim(r.raw(6), "*!") != "" ||
+			r.raw(4) != "" && !isUnit(r.raw(4)) && len(r.raw(4)) > 3
+	})
+}
+
+// beancountAmounts are the names that bean-query gives the amount of a posting. Elsewhere they are
+// the number of a cheque or of a row, so they count only in a file that has no other amount.
+var beancountAmounts = keywords("number, position, units position, weight")
+
+// findBeancountHeader is findHeader for the output of bean-query.
+func (f *File) findBeancountHeader(head []row) *row {
+	first := &head[0]
+	at := slices.IndexFunc(first.cells, func(s string) bool { return beancountAmounts[fold(s)] })
+	if at < 0 || !slices.Contains(first.cells, "date") || !slices.Contains(first.cells, "account") {
+		return nil
+	}
+	f.options.columns = append(slices.Clip(f.options.columns),
+		columnOption{first.cells[at], roleAmount})
+	return first
+}
+
+// commentTag matches a tag in a comment of hledger.
+var commentTag = regexp.MustCompile(`([^\s,:]+):[ \t]*([^,\n]*)`)
+
+// commentTagsMax leaves some of an entry's 32 tags for its other texts.
+const commentTagsMax = 20
+
+// ownTags are the names that the import gives a meaning.
+var ownTags = []string{IDTag, RowTag, ReferenceTag, "type", "code", "entry", "comment"}
+
+// tagComments gives an entry of hledger the tags that its comments have.
+func (b *builder) tagComments() {
+	hledger := b.source != nil || b.has(roleEntry) && b.columns[b.at[roleEntry]].name == "txnidx"
+	if !hledger || b.released || b.Exported {
+		return
+	}
+	const valueBytesMax = 256
+	first := len(b.entry.Tags)
+	for _, comment := range b.comments {
+		for _, match := range commentTag.FindAllStringSubmatch(comment, -1) {
+			name, value := match[1], strings.TrimSpace(match[2])
+			taken := slices.ContainsFunc(b.entry.Tags, func(t Tag) bool { return t.Name == name })
+			if !taken && value != "" && len(value) <= valueBytesMax &&
+				!strings.HasPrefix(value, "//") && len(b.entry.Tags) < first+commentTagsMax &&
+				!slices.Contains(ownTags, name) && juno.CheckNewName(name) == nil {
+				b.tag(strings.Clone(name), value)
+				b.revised = true
+			}
+		}
+	}
+}

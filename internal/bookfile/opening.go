@@ -1,0 +1,50 @@
+package bookfile
+
+// ImpliedOpenings returns the entries that --post-opening asks for, if no row is the opening
+// balance and the file's balances imply one. [File.Each] leaves them out, because every later
+// statement implies one too: only the ledger knows whether an account is new.
+func (f *File) ImpliedOpenings() (all []Entry, err error) {
+	if !f.options.postOpening {
+		return nil, nil
+	}
+	for _, c := range f.chains {
+		if !c.known || c.opening.Sign() == 0 {
+			continue
+		}
+		var r row
+		if err := f.rows.read(c.first, &r); err != nil {
+			return nil, err
+		}
+		const memo = "Opening balance"
+		b := builder{File: f, id: "opening " + c.currency, cells: []string{memo}}
+		at := r.cell(f.at[roleBalance])
+		b.entry = Entry{
+			Date: f.date(&r), Memo: memo, described: len(memo), opening: b.id, Occurrence: 1,
+			DateCell: r.cell(f.at[roleDate]), ReferenceCell: at,
+		}
+		if b.moved.gross.Amount = c.opening; f.owed {
+			b.moved.gross.Amount = c.opening.Neg()
+		}
+		b.post(c.account, b.moved.gross.Amount, c.currency, at)
+		b.post(b.openingAccount(), b.moved.gross.Neg(), c.currency, at)
+		b.entry.Reference = b.idReference()
+		all = append(all, b.entry)
+	}
+	return all, nil
+}
+
+// openingAccount returns that of the first rule that names an opening balance by its text alone.
+func (b *builder) openingAccount() string {
+	for i, r := range b.options.rules {
+		if c := &r.conditions[0]; len(r.conditions) == 1 && c.pattern != nil && c.column == "" &&
+			b.meets(nil, c) {
+			b.entry.Category = i + 1
+			return r.account
+		}
+	}
+	b.entry.Category = len(b.options.rules) + 1
+	return b.defaultAccount()
+}
+
+// Prepend makes [File.Each] begin with one of the [File.ImpliedOpenings].
+func (f *File) Prepend(e Entry) { f.prepended = append(f.prepended, e) }

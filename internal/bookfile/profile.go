@@ -1,0 +1,150 @@
+package bookfile
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+const (
+	// valuesMax is how many distinct values a column of categories has.
+	valuesMax = 16
+	// sampleCells is how many cells of a column decide what it holds.
+	sampleCells = 1000
+)
+
+// profile is what the cells of a column suggest, whatever its name.
+type profile struct {
+	filled int
+	values []value // in the order of first use; nil if many
+	many   bool
+
+	// The first sampleCells cells that are not zero, by what they look like.
+	sampled, prose, codes, numbers int
+	cents                          bool // a number has two decimal places, or a currency
+	fine                           bool // one has more places than money has
+}
+
+// value is one of the few values of a column.
+type value struct {
+	text       string
+	row, count int
+}
+
+// profileColumns looks at the columns that hold no date and no money, as far as their names say.
+func (f *File) profileColumns() error {
+	var open []int
+	for i, c := range f.columns {
+		if c.role != roleDate && !isMoney(c.role) {
+			open = append(open, i)
+		}
+	}
+	return f.eachRow(func(r *row) error {
+		if _, labelled := f.labels[r.index]; labelled {
+			return nil
+		}
+		for _, i := range open {
+			if i >= len(r.cells) {
+				break
+			}
+			if r.cells[i] != "" {
+				f.columns[i].profile.add(r, i)
+			}
+		}
+		return nil
+	})
+}
+
+// eachRow visits the rows of data.
+func (f *File) eachRow(visit func(*row) error) error {
+	var r row
+	for _, i := range f.order {
+		if err := f.rows.read(int(i), &r); err != nil {
+			return err
+		}
+		if err := visit(&r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *profile) add(r *row, column int) {
+	text := r.text(column)
+	p.filled++
+	switch at := slices.IndexFunc(p.values, func(v value) bool { return v.text == text }); {
+	case at >= 0:
+		p.values[at].count++
+	case p.many || len(p.values) == valuesMax:
+		p.values, p.many = nil, true
+	default:
+		p.values = append(p.values, value{strings.Clone(text), r.index, 1})
+	}
+	if p.sampled < sampleCells && !isBlank(text) {
+		p.sample(r.raw(column))
+	}
+}
+
+func (p *profile) sample(cell string) {
+	n, isNumber := lexMoney(cell)
+	switch {
+	case isNumber && n.isZero():
+		return
+	case isNumber:
+		places := 0
+		if at := strings.LastIndexAny(n.digits, markBytes); at >= 0 {
+			places = len(strings.TrimRight(n.digits[at+1:], "0"))
+			p.cents = p.cents || len(n.digits)-at-1 == 2 || n.typed && places == 1
+		}
+		p.numbers++
+		p.cents, p.fine = p.cents || n.unit != "", p.fine || places > 3
+	case len(cell) == 3 && isKnownUnit(cell), symbols[unitKey(cell)] != nil && !isASCII(cell):
+		p.codes++
+	case isProse(cell):
+		p.prose++
+	}
+	p.sampled++
+}
+
+// lexMoney is lexNumber for a cell that may as well be a text, such as INV-17.
+func lexMoney(cell string) (numberText, bool) {
+	n, ok := lexNumber(cell)
+	return n, ok && (n.unit == "" || isKnownUnit(n.unit)) && (n.fits(point) || n.fits(comma))
+}
+
+// isProse reports a cell with words, which an id, an account number or a date is not.
+func isProse(cell string) bool {
+	letters, digits := 0, 0
+	for _, r := range cell {
+		if unicode.IsLetter(r) {
+			letters++
+		} else if unicode.IsDigit(r) {
+			digits++
+		}
+	}
+	spaced := strings.Contains(cell, " ")
+	return (letters > 2 || letters == 2 && !isASCII(cell)) && (digits == 0 || spaced) &&
+		!isWrittenDate(cell)
+}
+
+func (p *profile) holdsText() bool       { return p.prose > 0 && 3*p.prose >= p.sampled }
+func (p *profile) holdsNumbers() bool    { return p.numbers > 0 && 2*p.numbers >= p.sampled }
+func (p *profile) holdsCurrencies() bool { return p.codes > 0 && p.codes == p.sampled }
+
+// stems are what the names of some kind of column have in common. A short one must be a whole
+// word; a long one can be part of a compound, as in Transaktionsbeschreibung.
+type stems map[string]bool
+
+func (s stems) in(name string) bool {
+	const compoundMin = 5
+	if slices.ContainsFunc(words(name), func(w string) bool { return s[fold(w)] }) {
+		return true
+	}
+	whole := fold(name)
+	for stem := range s {
+		if len(stem) >= compoundMin && strings.Contains(whole, stem) {
+			return true
+		}
+	}
+	return false
+}

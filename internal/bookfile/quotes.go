@@ -1,0 +1,60 @@
+package bookfile
+
+import (
+	"slices"
+	"strings"
+)
+
+// checkStrayQuotes refuses a row in which a stray quotation mark may have joined or split cells.
+// Only the number of its cells can show that the marks were taken as they were meant.
+func (f *File) checkStrayQuotes() error {
+	if !f.strayQuotes {
+		return nil
+	}
+	var r row
+	var suspects []int
+	narrowest, widest := uint16(columnsMax), uint16(0)
+	for i := f.first; i < f.rows.count(); i++ {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		if joined, split := f.strayCells(&r); max(joined, split) >= 0 && len(r.cells) > 1 {
+			suspects = append(suspects, i)
+		} else if slices.ContainsFunc(r.cells, isWrittenDate) && len(r.cells) > 2 {
+			narrowest, widest = min(narrowest, f.widths[i]), max(widest, f.widths[i])
+		}
+	}
+	if widest == 0 && f.header != nil {
+		narrowest, widest = uint16(len(f.header)), uint16(len(f.header))
+	}
+	for _, i := range suspects {
+		if err := f.rows.read(i, &r); err != nil {
+			return err
+		}
+		at := noColumn
+		if joined, split := f.strayCells(&r); f.widths[i] < widest {
+			at = joined
+		} else if f.widths[i] > narrowest {
+			at = split
+		}
+		if at != noColumn {
+			return f.fault(&r, at, "a quotation mark inside a cell is not doubled, and the row "+
+				`has other cells than the rest: write it as ""`)
+		}
+	}
+	return nil
+}
+
+// strayCells returns a cell that may be several, and one that may be the beginning of a cell.
+func (f *File) strayCells(r *row) (joined, split int) {
+	joined = slices.IndexFunc(r.cells, func(cell string) bool {
+		return strings.Contains(cell, `"`) && strings.ContainsRune(cell, f.separator)
+	})
+	split = slices.IndexFunc(r.cells, func(cell string) bool { return strings.Contains(cell, `"`) })
+	if split < 0 || !slices.ContainsFunc(r.cells[split+1:], func(cell string) bool {
+		return strings.HasSuffix(cell, `"`) && strings.Count(cell, `"`)%2 == 1
+	}) {
+		split = noColumn
+	}
+	return joined, split
+}

@@ -1,0 +1,218 @@
+package bookfile
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math/big"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"juno"
+)
+
+// rule chooses the other side of the rows of a statement that meet all its conditions.
+type rule struct {
+	line       string // as it was written
+	conditions []condition
+	shares     []share
+	account    string // gets what the shares leave
+}
+
+// condition is a pattern for a column or for every text, or else a bound of the amount.
+type condition struct {
+	pattern *regexp.Regexp
+	column  string
+
+	signs []int // the results of comparing the amount with limit that meet it
+	limit juno.Amount
+}
+
+// share is a part of a row's amount: a fraction of it, a fixed amount, or the cell of a column.
+type share struct {
+	account         string
+	fraction, fixed *big.Rat
+	column          string
+}
+
+// everyText stands for all texts of a row in a condition.
+const everyText = "text"
+
+func compilePattern(text string) (*regexp.Regexp, error) {
+	return regexp.Compile("(?im)" + norm.NFC.String(strings.TrimSpace(text)))
+}
+
+// cutArrow splits a value at its last arrow.
+func cutArrow(value, form string) (left, right string, err error) {
+	at := strings.LastIndex(value, "->")
+	if at < 0 || strings.TrimSpace(value[:at]) == "" {
+		return "", "", fmt.Errorf("want %s -> ACCOUNT", form)
+	}
+	return strings.TrimSpace(value[:at]), strings.TrimSpace(value[at+2:]), nil
+}
+
+func (o *Options) addMatch(value string) error {
+	left, right, err := cutArrow(value, "PATTERN")
+	if err != nil {
+		return err
+	}
+	pattern, err := compilePattern(left)
+	if err != nil {
+		return err
+	}
+	account, err := accountOption(unquote(right))
+	o.rules = append(o.rules, rule{
+		line: "match " + left + " -> " + right, conditions: []condition{{pattern: pattern}},
+		account: account,
+	})
+	return err
+}
+
+func (o *Options) addWhen(value string) error {
+	left, right, err := cutArrow(value, "CONDITION")
+	if err != nil {
+		return err
+	}
+	r := rule{line: "when " + left + " -> " + right}
+	for text := range strings.SplitSeq(left, " and ") {
+		c, err := parseCondition(strings.TrimSpace(text))
+		if err != nil {
+			return err
+		}
+		r.conditions = append(r.conditions, c)
+	}
+	parts := splitUnquoted(right, ',')
+	for _, text := range parts[:len(parts)-1] {
+		s, err := parseShare(text)
+		if err != nil {
+			return err
+		}
+		r.shares = append(r.shares, s)
+	}
+	rest := parts[len(parts)-1]
+	if len(splitUnquoted(rest, '=')) > 1 {
+		return errors.New("the last account gets the rest, so it has no share")
+	}
+	r.account, err = accountOption(unquote(rest))
+	o.rules = append(o.rules, r)
+	return err
+}
+
+// splitUnquoted splits a text at each mark outside quotation marks, and trims the parts.
+func splitUnquoted(text string, mark byte) (parts []string) {
+	start, quoted := 0, false
+	for i := range len(text) {
+		if quoted = quoted != (text[i] == '"'); text[i] == mark && !quoted {
+			parts, start = append(parts, strings.TrimSpace(text[start:i])), i+1
+		}
+	}
+	return append(parts, strings.TrimSpace(text[start:]))
+}
+
+var (
+	comparison  = regexp.MustCompile(`^(?i:amount) *(<=|>=|<|>|=) *(-?\d+(?:\.\d+)?)$`)
+	comparisons = map[string][]int{"<": {-1}, "<=": {-1, 0}, "=": {0}, ">=": {0, 1}, ">": {1}}
+	shareNumber = regexp.MustCompile(`^(\d{1,18}(?:\.\d{1,18})?)(%|/(\d{1,18}(?:\.\d{1,18})?))?$`)
+)
+
+func parseCondition(text string) (c condition, err error) {
+	if column, pattern, ok := strings.Cut(text, "~"); ok && column != "" && pattern != "" {
+		if c.column = strings.TrimSpace(column); c.column == everyText {
+			c.column = ""
+		}
+		c.column = unquote(c.column)
+		c.pattern, err = compilePattern(pattern)
+		return c, err
+	}
+	text = cmp.Or(map[string]string{"in": "amount > 0", "out": "amount < 0"}[text], text)
+	match := comparison.FindStringSubmatch(text)
+	if match == nil {
+		return c, fmt.Errorf("%q is no condition: want COLUMN ~ PATTERN, in, out, or one such as "+
+			`amount < -9.99; in a pattern, write \sand\s`, text)
+	}
+	c.signs = comparisons[match[1]]
+	c.limit, err = juno.ParseAmount(match[2])
+	return c, err
+}
+
+func parseShare(text string) (s share, err error) {
+	sides := splitUnquoted(text, '=')
+	if len(sides) != 2 || sides[1] == "" {
+		return s, fmt.Errorf("%q has no share: want one such as assets:vat = 19/119", text)
+	}
+	if s.account, err = accountOption(unquote(sides[0])); err != nil {
+		return s, err
+	}
+	match := shareNumber.FindStringSubmatch(sides[1])
+	if match == nil {
+		s.column = unquote(sides[1])
+		return s, nil
+	}
+	number, _ := new(big.Rat).SetString(match[1])
+	if match[2] == "" {
+		s.fixed = number
+		return s, nil
+	}
+	whole, _ := new(big.Rat).SetString(cmp.Or(match[3], "100"))
+	if whole.Sign() == 0 || number.Cmp(whole) > 0 {
+		return s, fmt.Errorf("the share %s is more than the whole", sides[1])
+	}
+	s.fraction = number.Quo(number, whole)
+	return s, nil
+}
+
+func (o *Options) addSubaccount(value string) error {
+	left, right, err := cutArrow(value, "VALUE")
+	if err != nil {
+		return err
+	}
+	if o.subaccounts == nil {
+		o.subaccounts = map[string]string{}
+	}
+	o.subaccounts[strings.ToLower(cleanCell(unquote(left)))], err = accountOption(unquote(right))
+	return err
+}
+
+// findRuleColumns finds the columns that rules name, by their names or else by their roles.
+func (f *File) findRuleColumns() error {
+	if f.Shape != Statement {
+		return nil
+	}
+	f.ruleColumns = map[string]int{}
+	for _, r := range f.options.rules {
+		var names []string
+		for _, c := range r.conditions {
+			names = append(names, c.column)
+		}
+		for _, s := range r.shares {
+			names = append(names, s.column)
+		}
+		for _, name := range slices.DeleteFunc(names, func(n string) bool { return n == "" }) {
+			at := slices.IndexFunc(f.columns, func(c column) bool { return sameName(c.name, name) })
+			if of := slices.Index(roleNames[:], name); at < 0 && of > 0 {
+				at = f.at[of]
+			}
+			if at < 0 {
+				return f.Errorf(Cell{max(f.first-1, 0), noColumn}, "the file has no column %q, "+
+					"which the rule %q names", name, r.line)
+			}
+			f.ruleColumns[name], f.columns[at].tested = at, true
+		}
+	}
+	return nil
+}
+
+// Categories describes what [Entry.Category] counts from 1: the rules, and then their default.
+func (f *File) Categories() (all []string) {
+	for _, r := range f.options.rules {
+		all = append(all, r.line)
+	}
+	return append(all, "no rule -> "+f.defaultAccount())
+}
+
+func (f *File) defaultAccount() string {
+	return cmp.Or(f.options.counterAccount, DefaultCounterAccount)
+}

@@ -1,0 +1,258 @@
+package bookfile
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// The description of an entry is part of its reference, so only the names of names.go and
+// --columns decide it. Any other text that is found follows it in the memo, as notes do.
+
+// wording says which columns give the description of an entry.
+type wording struct {
+	texts []textColumn
+	kind  int // the type column
+}
+
+type textColumn struct {
+	at   int
+	role role
+}
+
+// wordingOf orders the text columns by role and name, so that a memo does not depend on the order
+// of the columns.
+func (f *File) wordingOf(roles []meaning) wording {
+	w := wording{kind: noColumn}
+	for i, m := range roles {
+		if m.role >= rolePayee || m.role == roleReference && f.Shape == Statement {
+			w.texts = append(w.texts, textColumn{i, m.role})
+		} else if m.role == roleType && (w.kind == noColumn || m.rank < roles[w.kind].rank) {
+			w.kind = i
+		}
+	}
+	slices.SortStableFunc(w.texts, func(a, b textColumn) int {
+		return cmp.Or(cmp.Compare(a.place(), b.place()),
+			cmp.Compare(roles[a.at].rank, roles[b.at].rank),
+			cmp.Compare(fold(f.columns[a.at].name), fold(f.columns[b.at].name)))
+	})
+	return w
+}
+
+func (t textColumn) place() role {
+	if t.role == roleReference {
+		return roles
+	}
+	return t.role
+}
+
+func (f *File) meanings() (all []meaning) {
+	for _, c := range f.columns {
+		all = append(all, c.meaning)
+	}
+	return all
+}
+
+func (f *File) listTexts() {
+	f.wording = f.wordingOf(f.meanings())
+	for _, t := range f.wording.texts {
+		f.texts = append(f.texts, t.at)
+	}
+}
+
+// describe joins the texts of a row. The type is the description if there is no other, and is
+// otherwise returned. A journal's further texts are left for its comments.
+func (w *wording) describe(r *row, shape Shape) (description, notes, kind string) {
+	described := false
+	for _, t := range w.texts {
+		switch text := r.text(t.at); {
+		case text == "" || text == description:
+		case shape == Journal && (described || t.role == roleNote):
+		case t.role == roleNote:
+			notes = joined(notes, text)
+		default:
+			description, described = joined(description, text), t.role == roleMemo
+		}
+	}
+	if description == "" {
+		return r.text(w.kind), notes, ""
+	}
+	return description, notes, r.text(w.kind)
+}
+
+// adoptTexts finds the columns of unknown names that describe the rows: those of a numbered series,
+// and in a file without a description those whose names, or else whose cells, are like one.
+func (f *File) adoptTexts() {
+	if f.options.positional() {
+		return
+	}
+	described := slices.ContainsFunc(f.wording.texts, func(t textColumn) bool {
+		c := &f.columns[t.at]
+		return t.role == roleMemo && (c.profile.filled > 0 || c.given)
+	})
+	series := map[string]int{}
+	for _, c := range f.columns {
+		series[strings.TrimRight(fold(c.name), "0123456789")]++
+	}
+	var named, prose []int
+	for i, c := range f.columns {
+		if !f.isUndecided(i) || c.named.role != roleNone || identifierStems.in(c.name) {
+			continue
+		}
+		stem := strings.TrimRight(fold(c.name), "0123456789")
+		numbered := stem != fold(c.name) && series[stem] > 1
+		switch {
+		case numbered && (textStems.in(stem) || meanings[stem].role >= roleMemo):
+			named = append(named, i)
+		case described || c.profile.prose == 0:
+		case textStems.in(c.name):
+			named = append(named, i)
+		case c.profile.holdsText():
+			prose = append(prose, i)
+		}
+	}
+	if f.foundTexts = named; len(named)+len(f.texts) == 0 && f.Shape == Statement {
+		f.foundTexts = prose
+	}
+}
+
+// findContinuations gives a row the texts of the rows below it that have no date and no amount.
+func (f *File) findContinuations() error {
+	f.continued = map[int]int{}
+	last := int(slices.Max(f.order))
+	var r, above row
+	for i, owner := int(slices.Min(f.order)), noColumn; i < len(f.kinds); i++ {
+		if f.kinds[i] != textRow {
+			owner = i
+			continue
+		}
+		if err := cmp.Or(f.rows.read(i-1, &above), f.rows.read(i, &r)); err != nil {
+			return err
+		}
+		// After the last row, a blank line sets off a footer.
+		below := r.line <= above.line+1+strings.Count(strings.Join(above.cells, ""), "\n")
+		switch {
+		case r.raw(f.at[roleDate]) != "" || f.textOf(&r) == "" || i > last && !below,
+			slices.ContainsFunc(f.money, func(i int) bool { return !isBlank(r.raw(i)) }):
+			owner = noColumn
+		case owner != noColumn:
+			f.continued[owner]++
+		case len(f.Notes) < notesMax:
+			f.note("line %d is not posted: it has a text, but no date and no amount", r.line)
+		}
+	}
+	return nil
+}
+
+// textOf joins all texts of a row.
+func (f *File) textOf(r *row) (text string) {
+	for _, i := range slices.Concat(f.texts, f.foundTexts) {
+		text = joined(text, r.text(i))
+	}
+	return text
+}
+
+// findText returns the texts of a row that are no part of its description.
+func (b *builder) findText(r *row) (text string, err error) {
+	if b.released {
+		return "", nil
+	}
+	for _, i := range b.foundTexts {
+		if cell := r.text(i); cell != text && cell != b.description {
+			text = joined(text, cell)
+		}
+	}
+	for n := range b.continued[r.index] {
+		var below row
+		if err := b.rows.read(r.index+1+n, &below); err != nil {
+			return "", err
+		}
+		if text = joined(text, b.textOf(&below)); len(text) > rowBytesMax {
+			return "", b.fault(&below, noColumn, "the text of a row has at most %d MiB",
+				rowBytesMax>>20)
+		}
+	}
+	b.revised = b.revised || text != ""
+	return text, nil
+}
+
+// wordingsMax bounds the look-ups for a row that the ledger lacks.
+const wordingsMax = 24
+
+// listOtherWordings finds the descriptions that another --columns gives: none at all, one that
+// differs in one column, and one that makes a memo of every text.
+func (f *File) listOtherWordings() error {
+	current := f.meanings()
+	byName, everyText := slices.Clone(current), slices.Clone(current)
+	var optional []int
+	for i, c := range f.columns {
+		isText := c.role >= rolePayee || c.role == roleType
+		if c.given && (isText || c.named.role >= rolePayee || c.named.role == roleType ||
+			c.named.role == roleReference && c.role == roleNone) {
+			byName[i] = c.named
+		}
+		if c.given && isText || c.role == roleNone && c.profile.prose > 0 {
+			optional, everyText[i] = append(optional, i), meaning{roleMemo, -1}
+		}
+	}
+	add := func(roles []meaning) {
+		w := f.wordingOf(roles)
+		same := func(o wording) bool { return o.kind == w.kind && slices.Equal(o.texts, w.texts) }
+		if !f.Exported && len(f.otherWordings) < wordingsMax && !same(f.wording) &&
+			!slices.ContainsFunc(f.otherWordings, same) {
+			f.otherWordings = append(f.otherWordings, w)
+		}
+	}
+	found := slices.Clone(byName)
+	for _, i := range f.foundTexts {
+		found[i] = meaning{roleMemo, -1}
+	}
+	add(byName)
+	add(found)
+	add(everyText)
+	for _, to := range []role{roleMemo, roleNone, rolePayee} {
+		for _, i := range optional {
+			for _, base := range [][]meaning{current, byName} {
+				changed := slices.Clone(base)
+				changed[i] = meaning{to, -1}
+				add(changed)
+			}
+		}
+	}
+	return nil
+}
+
+// OtherWordings returns the references that an entry has if other columns describe it.
+func (f *File) OtherWordings(e *Entry) (all []Series, err error) {
+	if !e.Derived || len(f.otherWordings) == 0 {
+		return nil, nil
+	}
+	var r row
+	if err := f.rows.read(e.DateCell.row, &r); err != nil {
+		return nil, err
+	}
+	var h hasher
+	seen := []string{e.Description()}
+	for _, w := range f.otherWordings {
+		if description, _, _ := w.describe(&r, f.Shape); !slices.Contains(seen, description) {
+			seen = append(seen, description)
+			all = append(all, h.series(&builder{
+				File: f, entry: *e, id: e.ID, description: description,
+			}))
+		}
+	}
+	return all, nil
+}
+
+// releasedForm builds the entry again as release eb8a9c4 does, or returns nil if that is the same.
+func (b *builder) releasedForm() (form *Entry, err error) {
+	if !b.revised {
+		return nil, nil
+	}
+	other := &builder{File: b.File, released: true, visit: func(other *builder) error {
+		form = new(other.entry.Clone())
+		return nil
+	}}
+	err = other.run(b.indexes, nil)
+	return form, err
+}
