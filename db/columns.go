@@ -35,7 +35,7 @@ func newColumnBlocks(l *Ledger) *columnBlocks {
 	}
 	c.Store = columns.NewStore(columns.Options{
 		FS: vfs.OS{}, Dir: l.options.Dir, Log: c, BlockEntries: l.options.blockEntries,
-		Writable: c.writable,
+		Writable: c.writable, Damaged: l.options.Rebuilding,
 	})
 	return c
 }

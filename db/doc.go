@@ -53,7 +53,6 @@
 // # What it does not do
 //
 // The package does not know what is committed, and verifies no signature unless it is asked to
-// ([Ledger.Audit]). While a store is open, only [Ledger.Check] finds damage to the index of a
-// table, or to the few bytes that locate the checksum of a block. The package never deletes
-// history. A history that begins later is made by importing a snapshot ([Base]).
+// ([Ledger.Audit]). The package never deletes history.
+// A history that begins later is made by importing a snapshot ([Base]).
 package db

@@ -70,6 +70,10 @@ type Options struct {
 	// Warn, if not nil, is told of faults of the store that did not stop it. Any goroutine may call
 	// it.
 	Warn func(text string)
+	// Rebuilding, if not nil, is told of a file of column blocks in which a query or Scrub has
+	// found damage. No query answers from that part, and it is made again from the log. Any
+	// goroutine may call it, and it must not call the ledger.
+	Rebuilding func(file string)
 
 	// compared is set by CompareWithReplay, which says more of a store than Open's checks do.
 	compared bool

@@ -27,6 +27,7 @@ var arrows = map[string]string{
 	// Only source that internal/mutate has edited imports them, and a test.
 	"internal/mutate/rules":    "",
 	"internal/mutate/remember": "",
+	"internal/stored":          "vfs",
 	"internal/inodes":          "",
 	"internal/sysfault":        "",
 	"internal/health":          ". vfs",
@@ -91,7 +92,8 @@ var arrows = map[string]string{
 
 	"db/internal/books":   ". internal/journal",
 	"db/internal/history": ".",
-	"db/internal/columns": ". internal/budget internal/effects internal/journal vfs",
+	"db/internal/columns": ". internal/budget internal/effects internal/journal internal/stored " +
+		"vfs",
 	"db/internal/vector": ". db/internal/columns internal/budget internal/journal " +
 		"internal/sql/emit internal/sql/numbers internal/sql/tree internal/sql/types",
 	"db/sql": ". db/internal/books db/internal/columns db/internal/vector " +
@@ -111,7 +113,7 @@ var arrows = map[string]string{
 		"db/internal/store db/internal/views db/sql db/state internal/budget internal/effects " +
 		"internal/journal internal/optional internal/query internal/scope verify vfs",
 	"db/internal/store": ". db/hopper db/internal/history db/state internal/budget " +
-		"internal/inodes internal/journal internal/owner vfs",
+		"internal/inodes internal/journal internal/owner internal/stored vfs",
 	"db/internal/views": ". db/hopper db/internal/books db/internal/columns db/internal/store " +
 		"db/sql db/state internal/budget internal/cost internal/effects internal/journal " +
 		"internal/query internal/replay internal/scope internal/syntax",

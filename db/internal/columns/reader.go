@@ -116,14 +116,15 @@ func (r *reader) decode(b *block, columns Set) (err error) {
 	}
 	if b != r.damaged {
 		r.damaged, r.rebuilt = nil, nil
-		if r.decoder.decode(b, columns) == nil {
+		cause := r.decoder.decode(b, columns)
+		if cause == nil {
 			return r.held.Grow(int64(r.decoder.memory()))
 		}
 		r.decoder.close()
 		if err := r.held.Grow(int64(r.decoder.memory()) + rebuildBytes); err != nil {
 			return err
 		}
-		if r.rebuilt, err = s.store.repair(s.ctx, b, s.names); err != nil {
+		if r.rebuilt, err = s.store.repair(s.ctx, b, s.names, cause); err != nil {
 			return err
 		}
 		r.damaged = b

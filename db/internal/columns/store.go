@@ -34,6 +34,9 @@ type Options struct {
 	BlockEntries int
 	// Writable returns why no file may be changed now, or nil.
 	Writable func() error
+	// Damaged, if not nil, is told of a file with wrong bytes. They are not used, and are made
+	// again from the log. It must not call the store.
+	Damaged func(file string)
 }
 
 // Store keeps the blocks of a log in files, and the rows after the last of them in memory. It reads
@@ -220,7 +223,7 @@ func (s *Store) chainOf(from, to juno.Index) (*chain, error) {
 }
 
 // repair returns a block that could not be read as the log has it, and writes that in its place.
-func (s *Store) repair(ctx context.Context, b *block, n *names) (*block, error) {
+func (s *Store) repair(ctx context.Context, b *block, n *names, cause error) (*block, error) {
 	good, err := s.rederive(ctx, b, n)
 	if err != nil {
 		return nil, fmt.Errorf("rebuild the column block of entry %d: %w", b.from, err)
@@ -231,9 +234,14 @@ func (s *Store) repair(ctx context.Context, b *block, n *names) (*block, error) 
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if slices.Contains(s.blocks, b) && s.o.Writable() == nil &&
-		s.write(b.file, b.offset, good.data, false) != nil {
+	if !slices.Contains(s.blocks, b) {
+		return good, nil
+	}
+	if s.o.Writable() == nil && s.write(b.file, b.offset, good.data, false) != nil {
 		s.forget()
+	}
+	if !vfs.IsShortage(cause) {
+		s.noteDamage(b.file)
 	}
 	return good, nil
 }

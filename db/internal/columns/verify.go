@@ -43,6 +43,9 @@ func (s *Store) noteDamage(file string) {
 	if name := filepath.Base(file); !slices.Contains(s.damaged, name) {
 		s.damaged = append(s.damaged, name)
 	}
+	if s.o.Damaged != nil {
+		s.o.Damaged(s.path(filepath.Base(file)))
+	}
 }
 
 // Verify makes each block that scans would read again from the log, and returns a *Mismatch for the
@@ -50,10 +53,7 @@ func (s *Store) noteDamage(file string) {
 func (s *Store) Verify(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	first, err := s.list(ctx)
-	if err == nil && s.open == nil {
-		err = s.readNames(ctx, first)
-	}
+	first, err := s.ready(ctx)
 	if err != nil {
 		return err
 	}

@@ -19,6 +19,10 @@ import (
 // by a manifest without a loss has met none (Store.readWhole). After a loss readers wait until the
 // records are restored (restore.go), and read again.
 
+// A compaction also loses records where an input is damaged. So it must have written as many as its
+// inputs had. It writes fewer without a loss if a crash left some twice: then the inputs are
+// verified.
+
 // compactors is how many compactors badger runs. It numbers them from 0. All compactions of a
 // DropPrefix count as one, of dropCompactor.
 const compactors, dropCompactor = 2, -1
@@ -43,6 +47,8 @@ type compactionAudit struct {
 type compaction struct {
 	compactor int
 	built     int           // tables that it has tried to create
+	records   uint64        // in those
+	counted   bool          // they were compared with those of its inputs
 	inputs    *pinnedTables // nil if they could not be pinned
 	ended     chan struct{}
 }
@@ -58,18 +64,20 @@ func (a *compactionAudit) awaitTurn(compactor int) {
 }
 
 // allowPins says whether badger can make iterators: not while it opens, closes or drops a prefix.
-// Refusing them waits for the running compaction, which may have one.
-func (a *compactionAudit) allowPins(allowed bool) {
+// Refusing them waits for the running compaction, which may have one. It reports whether they
+// were allowed.
+func (a *compactionAudit) allowPins(allowed bool) (before bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if !allowed {
 		a.awaitTurn(compactors)
 	}
-	a.mayPin = allowed
+	before, a.mayPin = a.mayPin, allowed
+	return before
 }
 
 // tableBuilt is called by a compaction before it creates the file of a table.
-func (s *Store) tableBuilt(compactor int) {
+func (s *Store) tableBuilt(compactor int, records uint64) {
 	a := &s.audit
 	a.mu.Lock()
 	a.awaitTurn(compactor)
@@ -77,6 +85,7 @@ func (s *Store) tableBuilt(compactor int) {
 		a.running = &compaction{compactor: compactor, ended: make(chan struct{})}
 	}
 	a.running.built++
+	a.running.records += records
 	a.mu.Unlock()
 	if compactor != dropCompactor {
 		s.awaitRoom()
@@ -85,8 +94,14 @@ func (s *Store) tableBuilt(compactor int) {
 
 // beforeCommit is called by each part of a compaction when it has announced all its tables.
 func (s *Store) beforeCommit() {
-	s.awaitVerified()
 	a := &s.audit
+	if err := s.followTables(); err != nil { // its inputs are among them
+		s.log.fail(err)
+	}
+	if a.builtNothing() {
+		_ = s.Check() // damage has failed the store
+	}
+	s.awaitVerified()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	c := a.running
@@ -100,6 +115,30 @@ func (s *Store) beforeCommit() {
 	a.committing.Store(true)
 }
 
+// builtNothing reports whether a compaction that has read its inputs has met no record in them.
+func (a *compactionAudit) builtNothing() bool {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.running == nil && a.mayPin
+}
+
+// countRecords returns an error if a compaction that has committed had a damaged input.
+// s.audit.mu is held.
+func (s *Store) countRecords(c *compaction) error {
+	if c.counted || c.compactor == dropCompactor {
+		return s.verifier.err()
+	}
+	c.counted = true
+	inputs, records := s.tables.replaced(), uint64(0)
+	for _, t := range inputs {
+		records += t.records
+	}
+	if records == c.records {
+		return nil
+	}
+	return s.verifyTables(inputs, nil)
+}
+
 // compactionEnded audits the compaction of a compactor, and repairs what it lost. One that has
 // failed may have committed nevertheless.
 func (s *Store) compactionEnded(compactor int) {
@@ -108,25 +147,31 @@ func (s *Store) compactionEnded(compactor int) {
 	c := a.running
 	if c == nil || c.compactor != compactor {
 		a.mu.Unlock()
+		if compactor != dropCompactor && s.log.err() == nil {
+			_ = s.failDamaged(errors.New("a compaction has found no record in its inputs"))
+		}
 		return
 	}
 	now, missing, err := s.missingTables()
 	a.mu.Unlock()
-	if missing != 0 {
+	if missing != 0 && err == nil {
 		err = s.restore(c, missing)
 		a.restores.Add(1)
 	}
 	if err != nil {
 		s.log.fail(err)
 	}
-	c.inputs.close()
 
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.lost = errors.Join(a.lost, err); a.lost == nil {
 		a.audited = now
 		s.saveAudit(0)
+		s.tables.forgetReplaced()
 		a.committing.Store(false)
+	}
+	if s.verifier.err() == nil { // a damaged input stays, for the next start to find
+		c.inputs.close()
 	}
 	a.harmless.Store(0)
 	a.running = nil
@@ -146,22 +191,11 @@ func (s *Store) missingTables() (now manifest, missing int, err error) {
 	changes := now.since(s.audit.audited)
 	if changes.compactions > 0 {
 		missing = s.audit.running.built - changes.outputs
-	}
-	return now[:changes.end], missing, nil
-}
-
-// readWhole calls read, which looks at badger's tables, until it has seen them with nothing
-// missing.
-func (s *Store) readWhole(read func()) error {
-	for {
-		restores := s.audit.restores.Load()
-		if err := s.withMemTable(read); err != nil {
-			return err
-		}
-		if err := s.awaitWhole(); err != nil || s.audit.restores.Load() == restores {
-			return err
+		if err = s.followTables(); err == nil {
+			err = s.countRecords(s.audit.running)
 		}
 	}
+	return now[:changes.end], missing, err
 }
 
 // awaitWhole waits while the store lacks a table.
@@ -197,7 +231,9 @@ func (s *Store) losingCompaction() (*compaction, error) {
 	if missing != 0 {
 		return a.running, nil
 	}
-	a.harmless.Store(int64(len(now)))
+	if err == nil {
+		a.harmless.Store(int64(len(now)))
+	}
 	return nil, err
 }
 
@@ -209,5 +245,7 @@ func (s *Store) DropPrefixes(prefixes ...[]byte) error {
 	err := s.badger.DropPrefix(prefixes...)
 	s.log.dropping.Store(false) // a failure is not traced
 	s.compactionEnded(dropCompactor)
-	return errors.Join(err, s.log.err())
+	errFollow := s.followTables()
+	s.tables.forgetReplaced()
+	return errors.Join(err, errFollow, s.log.err())
 }

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"juno"
 	"juno/vfs"
@@ -83,12 +84,31 @@ func (s *Store) loadAudit() error {
 	case interrupted && changes.outputs < int(r.built):
 		return lostTables(int(r.built) - changes.outputs)
 	case interrupted && changes.outputs == int(r.built):
+		if err := verifyInputs(s.dir, now, changes.deleted); err != nil {
+			return err
+		}
 	case changes.compactions > 0 || r.length == 0 && len(changes.merged) > 0:
 		a.doubt = doubt{unaudited: true, skippedTable: now.skipsTable(int(r.length))}
 	}
 	s.audit.audited = now[:changes.end]
 	if r.built > 0 {
 		s.saveAudit(0)
+	}
+	return nil
+}
+
+// verifyInputs verifies the inputs of a compaction whose audit a crash has prevented. They were
+// pinned, so one that cannot be opened was deleted after the audit.
+func verifyInputs(dir string, now manifest, ids []uint64) error {
+	for _, listed := range now.changes(0).listed {
+		if !slices.Contains(ids, listed.id) {
+			continue
+		}
+		if t, err := openTableCheck(dir, listed); err == nil {
+			if err := errors.Join(t.verifyMapped(), t.unmap()); err != nil {
+				return err
+			}
+		}
 	}
 	return nil
 }

@@ -55,6 +55,9 @@ func (c *Changes) Close() {
 // Next goes to the next change, and reports whether there is one.
 func (c *Changes) Next() bool {
 	for c.record.Value == nil {
+		if c.Err == nil {
+			c.Err = c.it.err
+		}
 		if c.Err != nil || !c.it.Valid() {
 			c.Key = nil
 			return false

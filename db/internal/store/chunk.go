@@ -97,6 +97,9 @@ func (s *Store) value(item *badger.Item, b []byte) ([]byte, error) {
 			return nil, err
 		}
 	}
+	if it.err != nil {
+		return nil, it.err
+	}
 	if len(b) != want || want == 0 {
 		return nil, s.Damaged(fmt.Errorf("chunks of %d bytes, want %d", len(b), want))
 	}

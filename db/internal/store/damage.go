@@ -1,30 +1,26 @@
 package store
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
-	"sort"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	badger "github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/table"
 
 	"juno/vfs"
 )
 
 // Badger does not report damage: a read that meets a damaged block says that there is no such key,
-// an iterator that it is at its end, and a compaction leaves out the rest. So the tables that a
-// store has when it is opened are verified: a block before the first read that needs it
-// (Store.read), and all of them in the background and before the first compaction takes effect
-// (Store.awaitVerified). mismatch.go is about damage after that.
+// an iterator skips the rest of the table, and so does a compaction. So the store verifies what
+// badger has read. A read ends with the blocks that decide its result (read.go), and a compaction
+// must have written as many records as its inputs had (audit.go). The tables that a store has when
+// it is opened are also verified in the background, and before the first compaction takes effect.
 
 // StartsName is a file that makes the next start verify all tables before badger runs. It exists
 // while some are unverified, because a compaction that meets a damaged block can end the process.
@@ -56,13 +52,10 @@ func checkFiles(dir string) error {
 	return nil
 }
 
-// verifier knows which blocks of a store's tables are still unverified. It is safe for concurrent
-// use.
+// verifier is the first verification of all tables, and the damage that anything has found.
 type verifier struct {
-	// levels have tables that do not overlap, in the order of their keys. Each table of badger's
-	// level 0 is a level here.
-	levels [][]*tableCheck
-	done   atomic.Bool // all blocks are sound
+	first  sync.Mutex  // held during that verification
+	done   atomic.Bool // it has found nothing
 	damage atomic.Pointer[error]
 
 	closing    chan struct{}
@@ -70,30 +63,49 @@ type verifier struct {
 	background sync.WaitGroup
 }
 
-// openVerifier returns an error if a table cannot be opened. It verifies all of them if they are
-// small, or if the file startsName asks for it.
-func openVerifier(o *badger.Options) (_ *verifier, err error) {
-	v := &verifier{closing: make(chan struct{})}
-	defer func() {
-		if err != nil {
-			v.release()
-		}
-	}()
-	size, err := v.load(o)
+// openTables returns an error if a table cannot be opened. It verifies all of them if they are
+// small, or if the file StartsName asks for it.
+func (s *Store) openTables() error {
+	if err := s.checkManifest(); err != nil {
+		return err
+	}
+	now, err := readManifest(s.dir)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	starts := filepath.Join(o.Dir, StartsName)
-	if _, err := os.Lstat(starts); err != nil && size > verifiedAtOnce*o.MemTableSize {
-		return v, demandVerification(o.Dir)
+	if err := s.tables.follow(s.dir, now); err != nil {
+		return err
 	}
-	for _, t := range slices.Concat(v.levels...) {
-		if err := t.verify(nil); err != nil {
-			return nil, err
+	size := s.TableBytes()
+	if _, err := os.Lstat(filepath.Join(s.dir, StartsName)); err != nil &&
+		size > verifiedAtOnce*s.memTable {
+		return demandVerification(s.dir)
+	}
+	for _, t := range s.tables.current.Load().all {
+		if err := t.verifyMapped(); err != nil {
+			return err
 		}
 	}
-	v.done.Store(true)
-	return v, forgetStarts(o.Dir)
+	s.verifier.done.Store(true)
+	return forgetStarts(s.dir)
+}
+
+// checkManifest returns an error if badger would refuse the manifest, or delete tables without one.
+func (s *Store) checkManifest() error {
+	list, err := os.Open(filepath.Join(s.dir, ManifestName))
+	if errors.Is(err, fs.ErrNotExist) {
+		tables, errList := filesOf(vfs.OS{}, s.dir, tableSuffix)
+		if len(tables) > 0 {
+			return err
+		}
+		return errList
+	}
+	if err != nil {
+		return err
+	}
+	defer list.Close()
+	_, _, err = badger.ReplayManifestFile(list, 0, s.options())
+	return err
 }
 
 // demandVerification makes the next start of the store in dir verify all tables first.
@@ -106,46 +118,6 @@ func forgetStarts(dir string) error {
 		return err
 	}
 	return nil
-}
-
-// load opens the tables that badger lists, and returns their size.
-func (v *verifier) load(o *badger.Options) (size int64, err error) {
-	list, err := os.Open(filepath.Join(o.Dir, ManifestName))
-	if errors.Is(err, fs.ErrNotExist) {
-		// A new store, unless it has tables, which badger would delete.
-		tables, errList := filesOf(vfs.OS{}, o.Dir, tableSuffix)
-		if len(tables) > 0 {
-			return 0, err
-		}
-		return 0, errList
-	}
-	if err != nil {
-		return 0, err
-	}
-	defer list.Close()
-	m, _, err := badger.ReplayManifestFile(list, 0, *o)
-	if err != nil {
-		return 0, err
-	}
-	v.levels = make([][]*tableCheck, len(m.Levels))
-	for id, listed := range m.Tables {
-		file := table.NewFilename(id, o.Dir)
-		t, err := openTableCheck(file, id, listed.Compression)
-		if err != nil {
-			return 0, fmt.Errorf("%s: %w", file, err)
-		}
-		if size += t.size; listed.Level == 0 {
-			v.levels = append(v.levels, []*tableCheck{t})
-		} else {
-			v.levels[listed.Level] = append(v.levels[listed.Level], t)
-		}
-	}
-	for _, level := range v.levels {
-		slices.SortFunc(level, func(a, b *tableCheck) int {
-			return cmp.Or(bytes.Compare(a.first, b.first), bytes.Compare(a.last, b.last))
-		})
-	}
-	return size, nil
 }
 
 // err returns the damage that was found.
@@ -162,69 +134,101 @@ func (v *verifier) stop() {
 	v.background.Wait()
 }
 
-// release gives up the mappings, when badger does not run.
-func (v *verifier) release() {
-	for _, t := range slices.Concat(v.levels...) {
-		t.mu.Lock()
-		_ = t.release() // only read from
-		t.mu.Unlock()
-	}
+// failDamaged fails the store. No read returns anything from then on.
+func (s *Store) failDamaged(cause error) error {
+	s.verifier.damage.CompareAndSwap(nil, new(s.Damaged(cause)))
+	err := s.verifier.err()
+	s.log.fail(err)
+	return err
 }
 
-// read begins a transaction that reads keys with a prefix, and no others, as of a version. Every
-// read of the store begins here, through get or iterate, and calls confirm before it returns
-// anything.
-func (s *Store) read(prefix []byte, version uint64) (*badger.Txn, error) {
-	if err := s.verify(prefix, nil); err != nil {
-		return nil, err
-	}
-	return s.badger.NewTransactionAt(version, false), nil
-}
-
-// verify verifies the blocks that are needed for the keys with a prefix, unless quit is closed
-// before. Damage fails the store.
-func (s *Store) verify(prefix []byte, quit <-chan struct{}) error {
-	v := s.verifier
-	if v.done.Load() {
+// judge returns nil for what a tableCheck has found in a table that badger has deleted, which no
+// read uses any more. Anything else fails the store.
+func (s *Store) judge(found error) error {
+	if found == nil {
 		return nil
 	}
-	for _, level := range v.levels {
-		i := sort.Search(len(level), func(i int) bool {
-			return compareToPrefix(level[i].last, prefix) >= 0
-		})
-		for ; i < len(level) && compareToPrefix(level[i].first, prefix) <= 0; i++ {
-			select {
-			case <-quit:
-				return ErrClosed
-			default:
-			}
-			if err := level[i].verify(prefix); err != nil {
-				err = s.Damaged(err)
-				v.damage.CompareAndSwap(nil, &err)
-				s.log.fail(err)
-				return err
-			}
+	if s.released.Load() {
+		return cmp.Or(s.verifier.err(), ErrClosed)
+	}
+	if d := (*tableDamage)(nil); errors.As(found, &d) {
+		if err := s.followTables(); err != nil {
+			return err
+		}
+		info, err := os.Stat(d.table.file)
+		if d.table.unlisted.Load() && (err != nil || info.Size() == 0) {
+			return nil
 		}
 	}
-	if err := v.err(); err != nil {
+	return s.failDamaged(found)
+}
+
+// judgePanic fails the store for a panic of badger's, which may be nil, and names the table if it
+// can.
+func (s *Store) judgePanic(panicked error) error {
+	if panicked == nil {
+		return nil
+	}
+	if err := s.verifyTables(s.tables.current.Load().all, nil); err != nil {
 		return err
 	}
-	if len(prefix) == 0 && v.done.CompareAndSwap(false, true) && s.CheckPath() == nil {
+	return s.judge(panicked)
+}
+
+// verifyTables verifies whole tables, unless quit is closed before.
+func (s *Store) verifyTables(tables []*tableCheck, quit <-chan struct{}) error {
+	for _, t := range tables {
+		select {
+		case <-quit:
+			return ErrClosed
+		default:
+		}
+		if err := s.judge(t.verifyMapped()); err != nil {
+			return err
+		}
+	}
+	return s.verifier.err()
+}
+
+// verifyOnce verifies all tables, unless that was done since the store was opened.
+func (s *Store) verifyOnce(quit <-chan struct{}) error {
+	v := &s.verifier
+	v.first.Lock()
+	defer v.first.Unlock()
+	if v.done.Load() {
+		return v.err()
+	}
+	if err := s.verifyTables(s.tables.current.Load().all, quit); err != nil {
+		return err
+	}
+	v.done.Store(true)
+	if s.CheckPath() == nil {
 		_ = forgetStarts(s.dir) // if it stays, the next start is slower
 	}
 	return nil
 }
 
+// Check verifies every table again. Damage fails the store.
+func (s *Store) Check() error {
+	if err := s.followTables(); err != nil {
+		return err
+	}
+	if !s.Verified() {
+		return cmp.Or(s.verifyOnce(nil), s.log.err())
+	}
+	return cmp.Or(s.verifyTables(s.tables.current.Load().all, nil), s.log.err())
+}
+
 // verifyDelay leaves the cores to the start, and to a process that only asks one question.
 const verifyDelay = 500 * time.Millisecond
 
-// VerifyInBackground verifies what no read has needed yet.
+// VerifyInBackground verifies all tables once.
 func (s *Store) VerifyInBackground() {
-	v := s.verifier
+	v := &s.verifier
 	v.background.Go(func() {
 		select {
 		case <-time.After(verifyDelay):
-			_ = s.verify(nil, v.closing) // damage has failed the store
+			_ = s.verifyOnce(v.closing) // damage has failed the store
 		case <-v.closing:
 		}
 	})
@@ -233,7 +237,7 @@ func (s *Store) VerifyInBackground() {
 // awaitVerified is called by a compaction before its tables replace those that it has read. If one
 // is damaged it does not return until nobody reads the store and nobody will open it again.
 func (s *Store) awaitVerified() {
-	if s.verify(nil, nil) == nil && s.confirm() == nil {
+	if s.verifyOnce(nil) == nil {
 		return
 	}
 	<-s.verifier.closing
@@ -243,7 +247,7 @@ func (s *Store) awaitVerified() {
 	}
 }
 
-// Verified reports whether no read will have to wait for the verification of a block.
+// Verified reports whether all tables were verified since the store was opened.
 func (s *Store) Verified() bool { return s.verifier.done.Load() }
 
 // StopVerifying ends the background verification, and lets a compaction go on that damage has held

@@ -48,9 +48,9 @@
 // # Guarantees
 //
 // A failed write, or any error that badger logs, fails the store for good, and the next [Open]
-// returns ErrDamaged. Every block that the store has when it is opened is verified before it is
-// used, and in the background (damage.go), and again at every read (mismatch.go). No read returns
-// what it saw while a compaction had lost a table (audit.go).
+// returns ErrDamaged. Every read verifies the parts of tables that decide its result (damage.go),
+// and none returns what it saw while a compaction had lost records (audit.go). The package changes
+// no variable of badger's, which the application may use too.
 //
 // # What it does not do
 //

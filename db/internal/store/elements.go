@@ -144,8 +144,8 @@ func (w *Walk) nextBalance() (bool, error) {
 
 // take reads the item that the iterator stands on.
 func (w *Walk) take() (bool, error) {
-	if err := w.s.confirm(); err != nil || !w.it.Valid() {
-		return false, err
+	if !w.it.Valid() {
+		return false, w.it.err
 	}
 	item := w.it.Item()
 	w.Key = append(w.Key[:0], item.Key()...)

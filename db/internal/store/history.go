@@ -3,8 +3,6 @@ package store
 import (
 	"fmt"
 
-	badger "github.com/dgraph-io/badger/v4"
-
 	"juno"
 	"juno/db/internal/history"
 )
@@ -76,9 +74,7 @@ func (s *Store) Versions(
 	if s.overlay != nil {
 		return s.overlay.versions(all, key, from, to, wanted)
 	}
-	it, err := s.iterateBy(key, Version(to-1), func(txn *badger.Txn) *badger.Iterator {
-		return txn.NewKeyIterator(key, badger.IteratorOptions{})
-	})
+	it, err := s.iterateKey(key, Version(to-1))
 	if err != nil {
 		return nil, err
 	}
@@ -99,14 +95,14 @@ func (s *Store) Versions(
 		}
 		switch {
 		case c.Index < from:
-			return all, s.confirm()
+			return all, it.err
 		case c.Index >= to: // written twice, around a crash
 		case wanted == nil || wanted(c):
 			met, all = true, append(all, c)
 		case met:
-			return all, s.confirm()
+			return all, it.err
 		}
 		to = min(to, c.Index)
 	}
-	return all, s.confirm()
+	return all, it.err
 }

@@ -92,11 +92,16 @@ func (l *storeLog) Infof(format string, _ ...any) {
 	}
 }
 
+// memTableFull begins the message that precedes each flush.
+const memTableFull = "Flushing memtable"
+
 // Debugf drops the other traces.
 func (l *storeLog) Debugf(format string, args ...any) {
 	switch {
 	case strings.HasPrefix(format, compactionBuilt) && args[1].(uint64) > 0:
-		l.s.tableBuilt(l.compactorOf(args[0].(int)))
+		l.s.tableBuilt(l.compactorOf(args[0].(int)), args[1].(uint64))
+	case strings.HasPrefix(format, memTableFull):
+		l.s.tables.flushes.Add(1)
 	case strings.HasPrefix(format, compactionRead):
 		l.s.beforeCommit()
 	case strings.HasPrefix(format, compactionDone):

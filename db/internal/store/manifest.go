@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/dgraph-io/badger/v4/options"
 	"github.com/dgraph-io/badger/v4/pb"
 	"google.golang.org/protobuf/proto"
 
@@ -43,6 +44,27 @@ type tableChanges struct {
 	outputs     int      // tables that the compactions created
 	created     []uint64 // numbers of all new tables
 	merged      []uint64 // those of them below level 0, which no flush creates
+	listed      []listedTable
+	deleted     []uint64
+}
+
+// listedTable is what the manifest says of a table.
+type listedTable struct {
+	id          uint64
+	level       uint32
+	compression options.CompressionType
+}
+
+// remaining returns the new tables that were not deleted again.
+func (c *tableChanges) remaining() map[uint64]listedTable {
+	all := make(map[uint64]listedTable, len(c.listed))
+	for _, t := range c.listed {
+		all[t.id] = t
+	}
+	for _, id := range c.deleted {
+		delete(all, id)
+	}
+	return all
 }
 
 // changes returns the change sets from an offset on. An incomplete one is still being appended, or
@@ -68,8 +90,11 @@ func (c *tableChanges) add(set []*pb.ManifestChange) {
 	before := len(c.created)
 	for _, change := range set {
 		if change.Op != pb.ManifestChange_CREATE {
+			c.deleted = append(c.deleted, change.Id)
 			continue
 		}
+		c.listed = append(c.listed,
+			listedTable{change.Id, change.Level, options.CompressionType(change.Compression)})
 		c.created = append(c.created, change.Id)
 		if change.Level > 0 {
 			c.merged = append(c.merged, change.Id)

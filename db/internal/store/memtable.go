@@ -63,7 +63,7 @@ func (s *Store) memTableError() error {
 	return nil
 }
 
-// withMemTable calls read, and returns that error in the place of the panic.
+// withMemTable calls what uses the memtable, and returns that error in the place of the panic.
 func (s *Store) withMemTable(read func()) (err error) {
 	defer func() {
 		if err = s.memTableError(); err != nil {

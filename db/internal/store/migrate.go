@@ -169,10 +169,12 @@ func (s *Store) eachOldKey(
 			}
 			end = IndexOf(w.it.Item().Version())
 		}
-		slices.Reverse(changes)
-		err = visit(key, changes)
+		if w.it.err == nil {
+			slices.Reverse(changes)
+			err = visit(key, changes)
+		}
 	}
-	return err
+	return cmp.Or(err, w.it.err)
 }
 
 // appendOldRecord appends the changes of a record before the entry end, newest first.

@@ -57,8 +57,4 @@ func (p *pages) Sync() error {
 }
 
 // Damaged implements history.Store. The store fails, so that the next start rebuilds it.
-func (p *pages) Damaged(err error) error {
-	err = p.s.Damaged(err)
-	p.s.log.fail(err)
-	return err
-}
+func (p *pages) Damaged(err error) error { return p.s.failDamaged(err) }

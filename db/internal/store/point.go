@@ -80,9 +80,8 @@ func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 			})
 		}
 		if err == nil && more && hash.Hash() != point.StateHash {
-			err = s.Damaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+			err = s.failDamaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
 				point.Pos, point.StateHash, n, hash.Hash()))
-			s.log.fail(err)
 		}
 		if err != nil {
 			yield(state.Element{}, err)

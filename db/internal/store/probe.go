@@ -3,15 +3,13 @@ package store
 import (
 	"math"
 	"time"
-
-	badger "github.com/dgraph-io/badger/v4"
 )
 
 // Tests that drive a whole ledger are in package db. This file lets them steer and watch badger.
 
 // HoldCompactions keeps compactions from creating tables until release is called.
 func (s *Store) HoldCompactions() (release func()) {
-	s.tableBuilt(dropCompactor)
+	s.tableBuilt(dropCompactor, 0)
 	return func() { s.compactionEnded(dropCompactor) }
 }
 
@@ -55,9 +53,7 @@ func (s *Store) MergedTables() []uint64 {
 
 // VersionBytes returns the length of all values under one key, without those that are spilled.
 func (s *Store) VersionBytes(key []byte) (n int64, err error) {
-	it, err := s.iterateBy(key, math.MaxUint64, func(txn *badger.Txn) *badger.Iterator {
-		return txn.NewKeyIterator(key, badger.IteratorOptions{})
-	})
+	it, err := s.iterateKey(key, math.MaxUint64)
 	if err != nil {
 		return 0, err
 	}
@@ -65,5 +61,5 @@ func (s *Store) VersionBytes(key []byte) (n int64, err error) {
 	for it.Seek(key); it.Valid(); it.Next() {
 		n += it.Item().ValueSize()
 	}
-	return n, nil
+	return n, it.err
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"runtime"
+	"runtime/debug"
 
 	badger "github.com/dgraph-io/badger/v4"
 
@@ -13,15 +15,25 @@ import (
 // Get returns the newest version of key that is not above version, and that version. It returns
 // nil if there is none. The value is the caller's.
 func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err error) {
-	txn, err := s.read(key, version)
-	if err != nil {
-		return nil, 0, err
-	}
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	txn := s.begin(version)
 	defer txn.Discard()
 	var item *badger.Item
-	errWhole := s.readWhole(func() { item, err = txn.Get(key) })
-	if err := cmp.Or(errWhole, s.confirm()); err != nil {
-		return nil, 0, err
+	for verified := false; !verified; {
+		set, panicked, errWhole := s.readWhole(func() { item, err = txn.Get(key) })
+		if errWhole != nil {
+			return nil, 0, errWhole
+		}
+		found := set.verifyKey(key, version)
+		if err := s.judge(found); err != nil {
+			return nil, 0, err
+		}
+		if err := s.judgePanic(panicked); err != nil {
+			return nil, 0, err
+		}
+		if verified = found == nil; !verified {
+			runtime.Gosched() // until the compaction that has deleted the table ends
+		}
 	}
 	if errors.Is(err, badger.ErrKeyNotFound) {
 		return nil, 0, nil
@@ -35,48 +47,47 @@ func (s *Store) Get(key []byte, version uint64) (value []byte, at uint64, err er
 	return value, item.Version(), nil
 }
 
-// iterator is an iterator of badger's with its transaction.
-type iterator struct {
-	*badger.Iterator
-	txn *badger.Txn
+// begin begins every read. Get and iterator verify what it has read before they return anything.
+func (s *Store) begin(version uint64) *badger.Txn {
+	return s.badger.NewTransactionAt(version, false)
 }
 
-// Close releases both.
-func (it *iterator) Close() {
-	it.Iterator.Close()
-	it.txn.Discard()
-}
-
-// iterate returns an iterator over the records with o.Prefix, as of a version. It must be closed.
-func (s *Store) iterate(version uint64, o badger.IteratorOptions) (*iterator, error) {
-	return s.iterateBy(o.Prefix, version, func(txn *badger.Txn) *badger.Iterator {
-		return txn.NewIterator(o)
-	})
-}
-
-// iterateBy is iterate for an iterator that open makes. An iterator keeps the tables that it began
-// with, so they need to be whole only then.
-func (s *Store) iterateBy(
-	prefix []byte, version uint64, open func(*badger.Txn) *badger.Iterator,
-) (*iterator, error) {
-	txn, err := s.read(prefix, version)
-	if err != nil {
-		return nil, err
-	}
-	it := &iterator{txn: txn}
-	err = s.readWhole(func() {
-		if it.Iterator != nil {
-			it.Iterator.Close()
+// readWhole calls read, which looks at badger's tables, until it has seen them with nothing
+// missing. It returns a set with all of them, and the panic of read if there was one.
+func (s *Store) readWhole(read func()) (set *tableSet, panicked, err error) {
+	for {
+		if err := s.verifier.err(); err != nil {
+			return nil, nil, err
 		}
-		it.Iterator = open(txn)
-	})
-	if err != nil {
-		if it.Iterator != nil {
-			it.Iterator.Close() // not the transaction: it may count one that was never made
+		set, restores := s.tables.current.Load(), s.audit.restores.Load()
+		panicked := catch(read)
+		if err := s.memTableError(); err != nil {
+			return nil, nil, err
 		}
-		return nil, err
+		if panicked != nil && s.badger.IsClosed() {
+			return nil, nil, cmp.Or(s.verifier.err(), ErrClosed)
+		}
+		if err := s.awaitWhole(); err != nil {
+			return nil, nil, err
+		}
+		if err := s.noticeTables(); err != nil {
+			return nil, nil, err
+		}
+		if set == s.tables.current.Load() && restores == s.audit.restores.Load() {
+			return set, panicked, s.verifier.err()
+		}
 	}
-	return it, nil
+}
+
+// catch returns the panic with which badger meets some damage, or a file that was cut short.
+func catch(read func()) (panicked error) {
+	defer func() {
+		if r := recover(); r != nil {
+			panicked = fmt.Errorf("a table cannot be read: %.200v", r)
+		}
+	}()
+	read()
+	return nil
 }
 
 // LastWritten returns the newest entry of which the store has any record.

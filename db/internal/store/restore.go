@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"runtime/debug"
 	"slices"
 
 	badger "github.com/dgraph-io/badger/v4"
@@ -17,21 +18,25 @@ import (
 // an iterator has, so what the compaction loses can be copied back.
 type pinnedTables struct {
 	tables []badger.TableInfo
-	it     iterator
+	it     rawIterator
 }
 
-// pinTables returns nil if the store cannot be read.
+// pinTables returns nil if the store cannot be read. It verifies nothing.
 func (s *Store) pinTables() *pinnedTables {
-	txn, err := s.read(nil, math.MaxUint64)
-	if err != nil {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	p := &pinnedTables{it: rawIterator{txn: s.begin(math.MaxUint64)}}
+	panicked := catch(func() {
+		p.it.Iterator = p.it.txn.NewIterator(badger.IteratorOptions{AllVersions: true})
+		p.tables = s.badger.Tables()
+	})
+	if p.it.Iterator == nil {
 		return nil
 	}
-	var it *badger.Iterator
-	all := badger.IteratorOptions{AllVersions: true}
-	if s.withMemTable(func() { it = txn.NewIterator(all) }) != nil {
+	if panicked != nil || s.memTableError() != nil {
+		p.close()
 		return nil
 	}
-	return &pinnedTables{s.badger.Tables(), iterator{it, txn}}
+	return p
 }
 
 func (p *pinnedTables) close() {
@@ -66,7 +71,7 @@ func (s *Store) restore(c *compaction, missing int) error {
 	if err == nil {
 		err = s.finishLoad(r.loader)
 	}
-	if err := cmp.Or(err, s.confirm(), s.log.err()); err != nil {
+	if err := cmp.Or(err, s.verifyTables(s.tables.replaced(), nil), s.log.err()); err != nil {
 		return s.Damaged(fmt.Errorf("%w, and restoring their records failed: %w", loss, err))
 	}
 	if restored > 0 {
@@ -128,7 +133,7 @@ type restorer struct {
 }
 
 // copyMissing writes the records in a range that before has and after lacks.
-func (r *restorer) copyMissing(before, after *iterator, gap keyRange) error {
+func (r *restorer) copyMissing(before, after *rawIterator, gap keyRange) error {
 	after.Seek(gap.first)
 	for before.Seek(gap.first); before.Valid(); before.Next() {
 		item := before.Item()

@@ -91,7 +91,7 @@ func (s *Store) CountedResults(
 			return nil, s.Damaged(fmt.Errorf("result of %d: %w", index, err))
 		}
 	}
-	return all, s.confirm()
+	return all, it.err
 }
 
 // Accepted is the result that is not stored.

@@ -135,8 +135,8 @@ func (p *spills) next() (c Change, err error) {
 	if p.it == nil {
 		return c, p.refused
 	}
-	if err := p.s.confirm(); err != nil || !p.it.ValidForPrefix(p.prefix) {
-		return c, err
+	if !p.it.Valid() || !bytes.HasPrefix(p.it.Item().Key(), p.prefix) {
+		return c, p.it.err
 	}
 	item := p.it.Item()
 	if c.Index = IndexOf(item.Version()); !bytes.Equal(item.Key()[len(p.prefix):],

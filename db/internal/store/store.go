@@ -39,15 +39,16 @@ const _ = uint(valueBytesMax - hopper.EffectsBytesMax - 3*juno.ResultTextBytesMa
 
 // Store is badger with the few operations that a ledger needs. It is safe for concurrent use.
 type Store struct {
-	dir        string
-	opened     os.FileInfo  // of dir
-	unlock     func() error // of dir, once badger is closed
-	memTable   int64        // bytes of a table in memory
-	badger     *badger.DB
-	log        *storeLog
-	verifier   *verifier
-	mismatches mismatchWatch
-	audit      compactionAudit
+	dir      string
+	opened   os.FileInfo  // of dir
+	unlock   func() error // of dir, once badger is closed
+	memTable int64        // bytes of a table in memory
+	badger   *badger.DB
+	log      *storeLog
+	tables   tableList
+	verifier verifier
+	released atomic.Bool // badger is closed, and the mappings are gone
+	audit    compactionAudit
 	// free returns how many bytes can still be written below a directory; nil does not ask.
 	free func(dir string) (int64, error)
 	// plenty is when there was last roomPlenty.
@@ -70,6 +71,9 @@ func Open(
 ) (*Store, error) {
 	s := &Store{dir: dir, memTable: memTable, free: free, warning: warn}
 	s.log = newStoreLog(s)
+	s.verifier.closing, s.tables.tables = make(chan struct{}), make(map[uint64]*tableCheck)
+	s.tables.publish()
+	s.tables.flushes.Store(1) // of the memtables that a crash has left
 	s.plenty.Store(new(time.Time))
 	err := vfs.OS{}.MkdirAll(dir)
 	if err == nil {
@@ -85,16 +89,12 @@ func Open(
 		return nil, err
 	}
 	if err := s.prepare(); err != nil {
-		if s.verifier != nil {
-			s.verifier.release()
-		}
+		s.tables.release()
 		return nil, errors.Join(err, s.unlock())
 	}
-	s.mismatches.foreign.Store(mismatches.Load())
 	if err := s.start(); err != nil {
 		return nil, err
 	}
-	s.mismatches.ready.Store(true)
 	s.audit.allowPins(true)
 	// Damaged tables that badger finds while opening it leaves out, and only logs that it did.
 	if err := errors.Join(s.log.err(), s.keepOwner()); err != nil {
@@ -126,15 +126,14 @@ func (s *Store) options() badger.Options {
 }
 
 // prepare looks at the files before badger does, and removes what it cannot open.
-func (s *Store) prepare() (err error) {
+func (s *Store) prepare() error {
 	if err := checkFiles(s.dir); err != nil {
 		return openError(s.dir, err)
 	}
 	if err := removeEmpty(s.dir); err != nil {
 		return err
 	}
-	o := s.options()
-	if s.verifier, err = openVerifier(&o); err != nil {
+	if err := s.openTables(); err != nil {
 		return openError(s.dir, err)
 	}
 	if err := rewriteLogs(vfs.OS{}, s.dir); err != nil {
@@ -157,7 +156,7 @@ func (s *Store) start() error {
 	}
 	return s.unlessStuck(gaveUp, func() (err error) {
 		if s.badger, err = openBadger(s.options()); err != nil {
-			s.verifier.release()
+			s.tables.release()
 			return errors.Join(openError(s.dir, err), s.unlock())
 		}
 		return nil
@@ -233,23 +232,6 @@ const (
 	valueLogSuffix = ".vlog"
 )
 
-// Check reads every block and verifies its checksum, also of those that were sound before. Badger
-// panics at some damaged ones.
-func (s *Store) Check() (err error) {
-	if err := s.verify(nil, nil); err != nil {
-		return err
-	}
-	defer func() {
-		if recover() != nil {
-			err = s.Damaged(errors.New("a block of a table cannot be read"))
-		}
-	}()
-	if err := s.badger.VerifyChecksum(); err != nil {
-		return s.Damaged(err)
-	}
-	return s.log.err()
-}
-
 // Close flushes and closes badger. Where badger cannot write it would try for ever: then it is left
 // alone, and its files are as a crash leaves them.
 func (s *Store) Close() error {
@@ -270,9 +252,16 @@ func (s *Store) Close() error {
 }
 
 func (s *Store) closeBadger() error {
-	s.audit.allowPins(false)
+	var inputs *pinnedTables // of a compaction that begins while badger closes
+	if s.audit.allowPins(false) && s.verifier.err() == nil {
+		inputs = s.pinTables()
+	}
 	err := s.badger.Close()
-	s.verifier.release()
+	s.released.Store(true)
+	if s.verifier.err() == nil {
+		inputs.close()
+	}
+	s.tables.release()
 	if err == nil && s.verifier.err() == nil {
 		err = forgetStarts(s.dir)
 	}

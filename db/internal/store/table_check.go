@@ -6,9 +6,13 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"math/bits"
 	"os"
-	"sort"
+	"runtime"
+	"runtime/debug"
+	"slices"
 	"sync"
+	"sync/atomic"
 
 	badger "github.com/dgraph-io/badger/v4"
 	"github.com/dgraph-io/badger/v4/fb"
@@ -17,27 +21,49 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 )
 
-// tableCheck verifies the blocks of one of badger's tables, each once. It is safe for concurrent
-// use.
+// tableCheck verifies parts of one of badger's tables, in a mapping of its own: it sees the bytes
+// that badger sees. It is safe for concurrent use.
 //
 // A table is its blocks, the index, the index's length, its checksum, and the checksum's length. A
-// block ends with its checksum and that one's length.
+// block ends with its checksum and that one's length. The index has the place and the first key of
+// each block, and a Bloom filter. It is too long to be verified at each read, so its parts get
+// checksums in memory when the table is opened.
 type tableCheck struct {
 	file        string
+	id          uint64
+	level       uint32
 	size        int64
-	first, last []byte // keys, without versions
+	records     uint64
+	first, last []byte      // keys, with versions
+	unlisted    atomic.Bool // a compaction has replaced it
 
-	mu    sync.Mutex
-	data  []byte // nil when every block is verified, or after release
+	data  []byte // nil where files are not mapped: all of it was verified when it was opened
 	unmap func() error
-	index *fb.TableIndex
-	sound []bool // by block
+
+	index       *fb.TableIndex
+	indexAt     int64
+	indexSum    uint32   // of the file from indexAt on
+	entrySums   []uint16 // by block, of its entry in the index
+	packedSums  []uint32 // by block, if blocks are compressed together with their checksums
+	filter      []byte
+	filterSums  []uint16 // by filterPartBytes
+	filterTests byte
 }
+
+// filterPartBytes is how much of a Bloom filter has one checksum.
+const filterPartBytes = 128
+
+var (
+	errTableEnd   = errors.New("its end is damaged")
+	errTableIndex = errors.New("its index is damaged")
+	errTableRead  = errors.New("it is damaged, cut short or unreadable")
+)
 
 // openTableCheck does to a table what badger does when it opens it. Badger does that in goroutines
 // of its own, where a damaged end of a table ends the process, at every start again.
-func openTableCheck(file string, id uint64, c options.CompressionType) (_ *tableCheck, err error) {
-	f, err := os.Open(file)
+func openTableCheck(dir string, listed listedTable) (_ *tableCheck, err error) {
+	t := &tableCheck{file: table.NewFilename(listed.id, dir), id: listed.id, level: listed.level}
+	f, err := os.Open(t.file)
 	if err != nil {
 		return nil, err
 	}
@@ -46,107 +72,209 @@ func openTableCheck(file string, id uint64, c options.CompressionType) (_ *table
 	if err != nil {
 		return nil, err
 	}
-	if st.Size() == 0 {
-		return nil, errTableEnd
+	if t.size = st.Size(); t.size == 0 {
+		return nil, &tableDamage{t, errTableEnd}
 	}
-	t := &tableCheck{file: file, size: st.Size()}
-	if t.data, t.unmap, err = mapFile(f, int(t.size)); err != nil {
-		return nil, &os.PathError{Op: "map", Path: file, Err: err}
+	data, unmap, err := mapFile(f, int(t.size))
+	if err != nil {
+		return nil, &os.PathError{Op: "map", Path: t.file, Err: err}
 	}
-	defer func() {
-		if recover() != nil {
-			err = errors.New("a block of it is damaged")
-		}
-		if err != nil {
-			err = errors.Join(err, t.release())
-		}
-	}()
-	return t, t.load(id, c)
+	t.data, t.unmap = data, sync.OnceValue(unmap)
+	if err := t.load(listed.compression); err != nil {
+		return nil, errors.Join(err, t.unmap())
+	}
+	if !mapsLazily {
+		err = t.verifyMapped()
+		t.data, t.index, t.filter, t.unmap = nil, nil, nil, func() error { return nil }
+		return t, err
+	}
+	// Reads may still use a table that was replaced, and badger has emptied its file by then.
+	runtime.AddCleanup(t, func(unmap func() error) { _ = unmap() }, t.unmap)
+	return t, nil
 }
 
-var errTableEnd = errors.New("its end is damaged")
+// tableDamage is what is wrong with a table.
+type tableDamage struct {
+	table *tableCheck
+	error
+}
 
-// load reads the index and verifies the blocks at both ends, which badger also reads for keys
-// outside of the table.
-func (t *tableCheck) load(id uint64, c options.CompressionType) error {
+// Error implements error.
+func (d *tableDamage) Error() string { return d.table.file + ": " + d.error.Error() }
+
+// blame is deferred by what reads the mapping. It makes a *tableDamage of an error or a panic.
+func (t *tableCheck) blame(err *error) {
+	if recover() != nil {
+		*err = errTableRead
+	}
+	if *err != nil {
+		*err = &tableDamage{t, *err}
+	}
+}
+
+// load reads the index and verifies the blocks at both ends, which badger reads while opening.
+func (t *tableCheck) load(c options.CompressionType) (err error) {
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer t.blame(&err)
 	rest, checksum := cutLast(t.data)
 	rest, index := cutLast(rest)
 	if rest == nil || !hasChecksum(index, checksum) {
 		return errTableEnd
 	}
-	opened, err := table.OpenInMemoryTable(t.data, id, &table.Options{
+	opened, err := table.OpenInMemoryTable(t.data, t.id, &table.Options{
 		Compression: c, BlockSize: badger.DefaultOptions("").BlockSize,
 		ChkMode: options.OnBlockRead,
 	})
 	if err != nil {
 		return err
 	}
-	t.first, t.last = y.ParseKey(opened.Smallest()), y.ParseKey(opened.Biggest())
-	// In the compressed tables of an earlier release the checksums are compressed, too.
-	if c != options.None || !mapsLazily {
-		return errors.Join(opened.VerifyChecksum(), t.release())
-	}
+	t.first, t.last = bytes.Clone(opened.Smallest()), bytes.Clone(opened.Biggest())
+	t.indexAt, t.indexSum = int64(len(rest)), crc32.Checksum(t.data[len(rest):], castagnoli)
 	t.index = fb.GetRootAsTableIndex(index, 0)
-	t.sound = make([]bool, t.index.OffsetsLength())
-	return errors.Join(t.verifyBlock(0), t.verifyBlock(len(t.sound)-1))
+	t.records = uint64(t.index.KeyCount())
+	t.sumIndex(c != options.None)
+	if c != options.None {
+		return opened.VerifyChecksum()
+	}
+	return errors.Join(t.verifyBlock(0), t.verifyBlock(len(t.entrySums)-1))
 }
 
-// verify verifies the blocks that badger reads for the keys with a prefix: those that can have such
-// keys, and the next one, where an iterator learns that they have ended. nil stands for all.
-func (t *tableCheck) verify(prefix []byte) (err error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.data == nil {
-		return nil
-	}
-	defer func() {
-		if recover() != nil {
-			err = errors.New("its index is damaged")
-		}
-		if err != nil {
-			err = fmt.Errorf("%s: %w", t.file, err)
-		}
-	}()
-	var block fb.BlockOffset
-	begins := func(i int) int {
-		t.index.Offsets(&block, i)
-		return compareToPrefix(y.ParseKey(block.KeyBytes()), prefix)
-	}
-	n := len(t.sound)
-	from := max(sort.Search(n, func(i int) bool { return begins(i) >= 0 })-1, 0)
-	upto := min(sort.Search(n, func(i int) bool { return begins(i) > 0 }), n-1)
-	for i := from; i <= upto; i++ {
-		if err := t.verifyBlock(i); err != nil {
-			return err
+func (t *tableCheck) sumIndex(packed bool) {
+	t.entrySums = make([]uint16, t.index.OffsetsLength())
+	for i := range t.entrySums {
+		e := t.uncheckedEntry(i)
+		t.entrySums[i] = e.sum()
+		if packed {
+			t.packedSums = append(t.packedSums, crc32.Checksum(e.of(t.data), castagnoli))
 		}
 	}
-	if from == 0 && upto == n-1 {
-		return t.release()
+	if t.filter = t.index.BloomFilterBytes(); len(t.filter) > 0 {
+		t.filterTests = t.filter[len(t.filter)-1]
 	}
-	return nil
+	for part := range slices.Chunk(t.filter, filterPartBytes) {
+		t.filterSums = append(t.filterSums, uint16(crc32.Checksum(part, castagnoli)))
+	}
+}
+
+// indexEntry is the place and the first key of a block.
+type indexEntry struct {
+	key            []byte
+	offset, length uint32
+}
+
+func (e indexEntry) of(data []byte) []byte { return data[e.offset:][:e.length] }
+
+func (e indexEntry) sum() uint16 {
+	sum := crc32.Update(e.offset, castagnoli, e.key) ^ e.length*0x9e3779b1
+	return uint16(sum ^ sum>>16)
+}
+
+func (t *tableCheck) uncheckedEntry(i int) indexEntry {
+	var b fb.BlockOffset
+	t.index.Offsets(&b, i)
+	return indexEntry{b.KeyBytes(), b.Offset(), b.Len()}
+}
+
+func (t *tableCheck) entry(i int) (indexEntry, error) {
+	e := t.uncheckedEntry(i)
+	if e.sum() != t.entrySums[i] {
+		return e, errTableIndex
+	}
+	return e, nil
 }
 
 func (t *tableCheck) verifyBlock(i int) error {
-	if t.sound[i] {
-		return nil
+	e, err := t.entry(i)
+	if err != nil {
+		return err
 	}
-	var block fb.BlockOffset
-	t.index.Offsets(&block, i)
-	rest, checksum := cutLast(t.data[block.Offset():][:block.Len()])
-	if rest == nil || !hasChecksum(rest, checksum) {
+	return t.verifyBytes(i, e.of(t.data))
+}
+
+func (t *tableCheck) verifyBytes(i int, block []byte) error {
+	sound := false
+	if t.packedSums != nil {
+		sound = crc32.Checksum(block, castagnoli) == t.packedSums[i]
+	} else if rest, checksum := cutLast(block); rest != nil {
+		sound = hasChecksum(rest, checksum)
+	}
+	if !sound {
 		return fmt.Errorf("block %d is damaged", i)
 	}
-	t.sound[i] = true
 	return nil
 }
 
-// release gives up the mapping. The caller holds mu, or is alone.
-func (t *tableCheck) release() error {
+// excludes reports whether the Bloom filter says, with sound bytes, that no key has a hash.
+func (t *tableCheck) excludes(hash uint32) (excluded bool, err error) {
+	defer t.blame(&err)
+	if len(t.filter) < 2 {
+		return false, nil
+	}
+	f := t.index.BloomFilterBytes()
+	if len(f) != len(t.filter) || &f[0] != &t.filter[0] || f[len(f)-1] != t.filterTests {
+		return false, errTableIndex
+	}
+	if y.Filter(f).MayContain(hash) {
+		return false, nil
+	}
+	// The answer rests on one bit that is not set. The tested bits are a rotated hash apart.
+	for test := range uint32(t.filterTests) {
+		bit := (hash + test*bits.RotateLeft32(hash, 15)) % uint32(8*(len(f)-1))
+		if f[bit/8]>>(bit%8)&1 != 0 {
+			continue
+		}
+		n := int(bit / 8 / filterPartBytes)
+		part := f[n*filterPartBytes : min((n+1)*filterPartBytes, len(f))]
+		if uint16(crc32.Checksum(part, castagnoli)) == t.filterSums[n] {
+			return true, nil
+		}
+		break
+	}
+	return false, errTableIndex
+}
+
+// tailPartBytes is how much of an index is read at a time.
+const tailPartBytes = 256 << 10
+
+// verifyAll verifies the whole table, whose bytes come from read in ascending order.
+func (t *tableCheck) verifyAll(read func(offset, length int64) ([]byte, error)) (err error) {
 	if t.data == nil {
 		return nil
 	}
-	t.data, t.index, t.sound = nil, nil, nil
-	return t.unmap()
+	defer debug.SetPanicOnFault(debug.SetPanicOnFault(true))
+	defer t.blame(&err)
+	for i := range t.entrySums {
+		e, err := t.entry(i)
+		if err != nil {
+			return err
+		}
+		block, err := read(int64(e.offset), int64(e.length))
+		if err != nil {
+			return err
+		}
+		if err := t.verifyBytes(i, block); err != nil {
+			return err
+		}
+	}
+	sum := uint32(0)
+	for at := t.indexAt; at < t.size; at += tailPartBytes {
+		part, err := read(at, min(tailPartBytes, t.size-at))
+		if err != nil {
+			return err
+		}
+		sum = crc32.Update(sum, castagnoli, part)
+	}
+	if sum != t.indexSum {
+		return errTableIndex
+	}
+	return nil
+}
+
+// verifyMapped verifies the whole table as badger sees it.
+func (t *tableCheck) verifyMapped() error {
+	return t.verifyAll(func(offset, length int64) ([]byte, error) {
+		return t.data[offset:][:length], nil
+	})
 }
 
 // compareToPrefix orders a key relative to all keys with a prefix; 0 says that it is one of them.
@@ -163,7 +291,8 @@ func hasChecksum(b, message []byte) bool {
 	if sum == 0 {
 		return len(message) == 0 && len(b) > 0
 	}
-	return bytes.Equal(message, binary.AppendUvarint([]byte{2 << 3}, uint64(sum)))
+	want := [1 + binary.MaxVarintLen32]byte{2 << 3}
+	return bytes.Equal(message, binary.AppendUvarint(want[:1], uint64(sum)))
 }
 
 // cutLast cuts off bytes that stand before their length. rest is nil where there are fewer.

@@ -1,0 +1,178 @@
+package store
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"syscall"
+
+	"juno/db/state"
+	"juno/internal/stored"
+	"juno/vfs"
+)
+
+// scrubBytes is how much a scrub reads at a time, and hashes in one step.
+const scrubBytes = 1 << 20
+
+// TableBytes returns the size of all tables.
+func (s *Store) TableBytes() (sum int64) {
+	for _, t := range s.tables.current.Load().all {
+		sum += t.size
+	}
+	return sum
+}
+
+// ElementBytes estimates what ScrubElements reports for a whole state.
+func (s *Store) ElementBytes() (sum int64) {
+	const balanceBytes = 32
+	for _, t := range s.tables.current.Load().all {
+		if t.first[0] >= spaceElements {
+			sum += t.size
+		}
+	}
+	return sum + balanceBytes*int64(s.Balances.Keys())
+}
+
+// ScrubManifest rereads the manifest from the disk, and returns the number of the newest table.
+// Damage fails the store.
+func (s *Store) ScrubManifest() (newest uint64, err error) {
+	if err := s.followTables(); err != nil {
+		return 0, err
+	}
+	known := s.tables.manifest()
+	f, err := vfs.OS{}.Open(filepath.Join(s.dir, ManifestName))
+	if err != nil {
+		return 0, err
+	}
+	defer f.Close()
+	found := make([]byte, len(known))
+	if _, err := stored.ReadAt(f, found, 0); err != nil && !showsDamage(err) {
+		return 0, err
+	}
+	if err := s.followTables(); err != nil {
+		return 0, err
+	}
+	if rewritten := !bytes.HasPrefix(s.tables.manifest(), known); !rewritten &&
+		!bytes.Equal(found, known) {
+		return 0, s.failDamaged(manifestDamage(s.dir))
+	}
+	if all := s.tables.current.Load().all; len(all) > 0 {
+		newest = all[len(all)-1].id
+	}
+	return newest, nil
+}
+
+func (l *tableList) manifest() manifest {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.known
+}
+
+// showsDamage reports whether the error of a read is about the file, and not about the process.
+func showsDamage(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, fs.ErrNotExist) ||
+		errors.Is(err, syscall.EIO) || errors.Is(err, syscall.EBADMSG)
+}
+
+// ScrubTable rereads from the disk the first table whose number is in (after, upto], and returns
+// that number; 0 if there is none. It does not keep a compaction from deleting the table. Damage
+// fails the store.
+func (s *Store) ScrubTable(after, upto uint64, pace func(bytes int64) error) (uint64, error) {
+	all := s.tables.current.Load().all
+	i := slices.IndexFunc(all, func(t *tableCheck) bool { return t.id > after })
+	if i < 0 || all[i].id > upto {
+		return 0, nil
+	}
+	r := tableReader{table: all[i], pace: pace}
+	found := r.table.verifyAll(r.read)
+	if r.stopped != nil {
+		return 0, r.stopped
+	}
+	if err := s.CheckPath(); err != nil {
+		return 0, err
+	}
+	return r.table.id, s.judge(found)
+}
+
+// tableReader reads a table from the disk, in ascending order. It opens the file for each part, so
+// that it holds none while it waits.
+type tableReader struct {
+	table   *tableCheck
+	pace    func(bytes int64) error
+	at      int64
+	part    []byte
+	stopped error // says nothing about the table
+}
+
+func (r *tableReader) read(offset, length int64) ([]byte, error) {
+	if offset < r.at || offset+length > r.at+int64(len(r.part)) {
+		n := int(min(max(length, scrubBytes), r.table.size-offset))
+		r.at, r.part = offset, slices.Grow(r.part[:0], n)[:n]
+		if r.stopped = r.pace(int64(n)); r.stopped != nil {
+			return nil, r.stopped
+		}
+		if err := r.fill(); err != nil {
+			if !showsDamage(err) {
+				r.stopped = err
+			}
+			return nil, fmt.Errorf("%w: %w", errTableRead, err)
+		}
+	}
+	return r.part[offset-r.at:][:length], nil
+}
+
+func (r *tableReader) fill() error {
+	f, err := vfs.OS{}.Open(r.table.file)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if n, err := stored.ReadAt(f, r.part, r.at); n < len(r.part) {
+		return err
+	}
+	return nil
+}
+
+// ElementScrub is the state hash of a sync point, while it is computed again in steps. No version
+// is ever removed, so it stays valid across writes, compactions and restarts.
+type ElementScrub struct {
+	Point Point
+	Next  []byte // the first key that is not in Hash; empty at the beginning
+	Hash  *state.SetHash
+}
+
+// ScrubElements adds the next elements to the hash, and returns their bytes. After the last one it
+// compares the hash with that of the sync point; a difference fails the store.
+func (s *Store) ScrubElements(e *ElementScrub) (read int64, done bool, err error) {
+	if len(e.Next) == 0 {
+		e.Next = []byte{spaceElements}
+	}
+	for read < scrubBytes && e.Next[0] < spaceElementsEnd {
+		from := e.Next
+		e.Next = []byte{from[0] + 1}
+		err := s.ScanFrom(from[:1], from, e.Point.Pos.Index, func(key, value []byte) bool {
+			if read >= scrubBytes {
+				e.Next = bytes.Clone(key)
+				return false
+			}
+			read += int64(len(key) + len(value))
+			e.Hash.Add(key, value)
+			return true
+		})
+		if err != nil {
+			return read, false, err
+		}
+	}
+	if e.Next[0] < spaceElementsEnd {
+		return read, false, nil
+	}
+	if got := e.Hash.Hash(); got != e.Point.StateHash {
+		return read, true, s.failDamaged(fmt.Errorf("state hash at %s is %s, its elements give %s",
+			e.Point.Pos, e.Point.StateHash, got))
+	}
+	return read, true, nil
+}

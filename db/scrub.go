@@ -1,0 +1,128 @@
+package db
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"juno"
+	"juno/db/internal/store"
+	"juno/db/state"
+)
+
+// The parts of a scrub, in order. A cursor is the part (1), what that part keeps, and a checksum: a
+// damaged cursor must not make a sound store look damaged.
+const (
+	scrubTables   = 1 + iota // numbers of the last table read and the last to read (8 each)
+	scrubElements            // sync point, next key and hash so far (length, bytes each)
+	scrubColumns             // the next entry (8)
+
+	scrubTag = "juno1/scrub"
+)
+
+// ScrubBytes estimates how many bytes a whole scrub reports to its pace function.
+func (l *Ledger) ScrubBytes() int64 {
+	bytes := l.store.TableBytes() + l.store.ElementBytes()
+	if l.columns != nil {
+		bytes += l.columns.Bytes()
+	}
+	return bytes
+}
+
+// Scrub takes one step of a pass that rereads every table of the store and every column block from
+// the disk, and computes the state hash of a sync point again from its elements. A pass begins with
+// a nil cursor, and has ended when next is nil. A cursor stays valid across restarts; one that
+// cannot be used begins the pass, or its part, again.
+//
+// A step reads a few megabytes, beside everything else, and holds no table. It calls pace with what
+// it reads, and ends with its error. A damaged column block is rebuilt (Options.Rebuilding). Damage
+// to the store stops the ledger, and the error is ErrDamaged with the name of the file.
+func (l *Ledger) Scrub(
+	ctx context.Context, cursor []byte, pace func(bytes int64) error,
+) (next []byte, err error) {
+	if err := cmp.Or(l.Err(), ctx.Err()); err != nil {
+		return nil, err
+	}
+	body, ok := juno.CutSum(cursor, scrubTag)
+	if !ok {
+		body = nil
+	}
+	d := juno.NewDecoder(body)
+	switch d.U8() {
+	case scrubTables:
+		next, err = l.scrubTable(d.U64(), d.U64(), pace)
+	case scrubElements:
+		next, err = l.scrubElements(d, pace)
+	case scrubColumns:
+		next, err = l.scrubColumns(ctx, juno.Index(d.U64()), pace)
+	default:
+		var newest uint64
+		newest, err = l.store.ScrubManifest()
+		next = tablesCursor(0, newest)
+	}
+	if err != nil || next == nil {
+		return nil, err
+	}
+	return juno.AppendSum(next, scrubTag), nil
+}
+
+func tablesCursor(after, upto uint64) []byte {
+	return juno.AppendU64(juno.AppendU64([]byte{scrubTables}, after), upto)
+}
+
+func columnsCursor(from juno.Index) []byte {
+	return juno.AppendU64([]byte{scrubColumns}, uint64(from))
+}
+
+// scrubTable leaves out the tables that were written during the pass, so that it ends.
+func (l *Ledger) scrubTable(after, upto uint64, pace func(int64) error) ([]byte, error) {
+	read, err := l.store.ScrubTable(after, upto, pace)
+	if read == 0 {
+		return []byte{scrubElements}, err
+	}
+	return tablesCursor(read, upto), err
+}
+
+func (l *Ledger) scrubElements(d *juno.Decoder, pace func(int64) error) ([]byte, error) {
+	e, err := l.resumeElements(d)
+	if err != nil {
+		return nil, err
+	}
+	read, done, err := l.store.ScrubElements(e)
+	if err == nil {
+		err = pace(read)
+	}
+	if err != nil || done {
+		return columnsCursor(0), err
+	}
+	next := juno.AppendBytes([]byte{scrubElements}, store.AppendPoint(nil, &e.Point))
+	return juno.AppendBytes(juno.AppendBytes(next, e.Next), e.Hash.AppendBytes(nil)), nil
+}
+
+// resumeElements begins at the newest sync point unless the store has that of the cursor.
+func (l *Ledger) resumeElements(d *juno.Decoder) (*store.ElementScrub, error) {
+	point, errPoint := store.ParsePoint(d.Bytes(d.Rest()))
+	next := slices.Clone(d.Bytes(d.Rest()))
+	hash, errHash := state.ParseSetHash(d.Bytes(d.Rest()))
+	if cmp.Or(errPoint, errHash, d.Done()) == nil && point.Pos.Index <= l.Applied() {
+		held, _, err := l.store.PointAt(point.Pos.Index, true)
+		if err != nil || held == point {
+			return &store.ElementScrub{Point: point, Next: next, Hash: hash}, err
+		}
+	}
+	point, _, err := l.store.PointAt(l.Applied(), false)
+	return &store.ElementScrub{Point: point, Hash: &state.SetHash{}}, err
+}
+
+func (l *Ledger) scrubColumns(
+	ctx context.Context, from juno.Index, pace func(int64) error,
+) ([]byte, error) {
+	if l.columns == nil {
+		return nil, nil
+	}
+	next, err := l.columns.Scrub(ctx, from, pace)
+	if next == 0 {
+		return nil, err
+	}
+	return columnsCursor(next), err
+}

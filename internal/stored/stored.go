@@ -1,0 +1,24 @@
+// Package stored reads files as the device has them.
+//
+// The page cache can hold a sound copy of a page that is damaged on the disk, until the page is
+// evicted or the machine restarts. A scrub that read the cache would find nothing. Where the
+// file system has no direct I/O, reads are ordinary ones.
+package stored
+
+import (
+	"errors"
+
+	"juno/vfs"
+)
+
+// ReadAt is f.ReadAt past the page cache. A call is expensive, so it should read much.
+func ReadAt(f vfs.File, p []byte, offset int64) (int, error) {
+	if direct, ok := f.(interface {
+		ReadStoredAt(p []byte, offset int64) (int, error)
+	}); ok {
+		if n, err := direct.ReadStoredAt(p, offset); !errors.Is(err, errors.ErrUnsupported) {
+			return n, err
+		}
+	}
+	return f.ReadAt(p, offset)
+}
