@@ -277,6 +277,9 @@ func (l *Ledger) Close() error {
 // closeDamaged closes the store if damaged records have stopped the ledger, or a read of the log's
 // archive. Badger itself is sound then, and the directory must be free to be opened or rebuilt.
 func (l *Ledger) closeDamaged() {
+	if failure := l.Err(); l.store.Err() == nil && errors.Is(failure, ErrDamaged) {
+		_ = l.store.FailDamaged(failure) // a record had sound checksums, and no meaning
+	}
 	unread := sqlquery.Unavailable(l.Err()) || errors.Is(l.Err(), context.Canceled)
 	if err := l.store.Err(); errors.Is(err, ErrDamaged) || err == nil && unread {
 		l.store.StopVerifying() // the projector may wait for a compaction that is held back

@@ -111,6 +111,7 @@ type Ledger struct {
 	quitting  sync.WaitGroup   // what is written down in a quarantine
 	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
+	derived   derivedRepairs
 	backfill  backfill
 	retired   retired
 	denials   denials
@@ -217,6 +218,8 @@ func readDirectory(path string, o *Options) (*Ledger, error) {
 		started: make(chan struct{}),
 		clients: make(map[string]*Client), undecided: make(map[string]*cluster.Ticket),
 	}
+	l.derived.damage = make(map[string]string)
+	l.derived.ctx, l.derived.cancel = context.WithCancel(context.Background())
 	if l.settings, err = dir.Settings(o.Lookup); err != nil {
 		return nil, err
 	}
@@ -411,7 +414,12 @@ func (l *Ledger) fatal(err error) {
 
 // Query starts one SQL statement. What was acknowledged before is seen by it.
 func (l *Ledger) Query(ctx context.Context, q juno.Query) (juno.Rows, error) {
-	return l.Engine().Query(ctx, q)
+	v := l.view.Load()
+	if v.damaged() && !l.readOnly && l.Err() == nil {
+		return nil, fmt.Errorf("%w: the state is being computed again: %w", juno.ErrBusy,
+			damageOf(v.state.Err()))
+	}
+	return v.engine.Query(ctx, q)
 }
 
 // Engine returns the SQL engine, which knows its tables.
@@ -433,6 +441,7 @@ func (l *Ledger) FirstEntry() juno.Index { return l.db().FirstEntry() }
 // Close ends the ledger: what is in the log is executed and everything is made durable.
 func (l *Ledger) Close() error {
 	l.closeOnce.Do(func() {
+		l.derived.cancel()
 		if l.stopWatch != nil {
 			l.stopWatch()
 		}

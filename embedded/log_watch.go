@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"juno/db"
 	"juno/wal"
 )
 
@@ -13,7 +12,7 @@ import (
 // one notices at the next sync.
 const pathCheckEvery = time.Second
 
-// watchLog stops the node when its log is no longer at its path or its state is found damaged, and
+// watchLog stops the node when its log is no longer at its path, repairs a damaged state, and
 // remembers how far the log goes, until stop is called.
 func (l *Ledger) watchLog() (stop func()) {
 	held := heldNote{l.heldPosition().Index, time.Now()}
@@ -36,8 +35,7 @@ func (l *Ledger) watchLog() (stop func()) {
 				l.fatal(fmt.Errorf("%w: %w", wal.ErrFailed, err))
 				return
 			}
-			if err := l.db().Err(); errors.Is(err, db.ErrDamaged) {
-				l.fatal(fmt.Errorf("%w; the next start computes the state again", err))
+			if v := l.view.Load(); v.damaged() && l.repairState(v) != nil {
 				return
 			}
 		}

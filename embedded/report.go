@@ -1,10 +1,13 @@
 package embedded
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	"juno"
+	"juno/db"
 	"juno/internal/health"
 	"juno/internal/inodes"
 	"juno/internal/scope"
@@ -15,11 +18,8 @@ import (
 func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	status := l.Status()
 	at, hash, err := l.ProjectedHash(scope.Lift(ctx))
-	if err != nil {
-		return nil, err
-	}
-	rules, err := l.db().Rules(ctx)
-	if err != nil {
+	rules, errRules := l.db().Rules(ctx)
+	if err = cmp.Or(err, errRules); err != nil && (l.readOnly || !errors.Is(err, db.ErrDamaged)) {
 		return nil, err
 	}
 	log, state, snapshots := l.DiskBytes()
@@ -43,10 +43,14 @@ func (l *Ledger) Report(ctx context.Context) (*juno.NodeReport, error) {
 	}
 	r.ClockOffsetMillis = int64(status.ClockOffset)
 	_, r.Voter = status.Config.Voter(status.ID)
+	if err != nil {
+		r.Stalled = "the state is damaged, and is being computed again"
+	}
 	if err := l.Err(); err != nil {
 		r.Stalled = "the node has stopped: " + err.Error()
 	}
 	l.reportRounds(r)
+	l.derived.addTo(&r.Storage)
 	for _, p := range status.Peers {
 		r.Peers = append(r.Peers, juno.PeerReport{
 			Node: p.Node, HeardMillis: p.Heard, Committed: p.Committed, Refused: p.Refused,

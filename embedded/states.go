@@ -27,10 +27,21 @@ var _ cluster.States = (*states)(nil)
 
 // Checkpoint implements cluster.States. A sync point is made, so that the state can be written to
 // a snapshot while the ledger goes on.
-func (s *states) Checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
+func (s *states) Checkpoint(pos juno.Pos) (hash juno.Hash, made bool, err error) {
 	l := (*Ledger)(s)
+	err = l.withSoundState(func() error {
+		hash, made, err = l.checkpoint(pos)
+		return err
+	})
+	return hash, made, err
+}
+
+func (l *Ledger) checkpoint(pos juno.Pos) (juno.Hash, bool, error) {
 	l.backfill.executing.Lock()
 	defer l.backfill.executing.Unlock()
+	if l.derived.resuming && l.db().Applied() != pos.Index { // pos is inside an atomic batch
+		return juno.Hash{}, false, nil
+	}
 	progress, err := progressOf(l.db())
 	if err != nil || progress.BatchLeft > 0 {
 		return juno.Hash{}, false, err
@@ -230,7 +241,7 @@ func (s *states) Install(juno.Pos) error {
 	l.backfill.stop()
 	l.retired.finish()
 	old := l.view.Load()
-	if err := errors.Join(old.engine.Close(), old.state.Close()); err != nil {
+	if err := errors.Join(old.engine.Close(), old.state.Close()); err != nil && !old.damaged() {
 		return err
 	}
 	if l.archive != nil { // the history that the node has stays, and the backfill continues it

@@ -26,6 +26,8 @@ type view struct {
 	engine *sql.Engine
 	// readers counts those who have borrowed the state.
 	readers atomic.Int32
+	// repairFailed is why the state, which is damaged, stays. backfill.control guards it.
+	repairFailed error
 }
 
 func (l *Ledger) dbOptions() db.Options {
@@ -41,7 +43,7 @@ func (l *Ledger) optionsOfWhole() db.Options {
 	return db.Options{
 		Dir: l.wholePath(), Genesis: l.dir.Genesis, Log: l.queryHistory(),
 		Base: l.oldestBase, CacheBytes: int(l.settings.CacheBytes), FreeBytes: l.fsys.FreeBytes,
-		Migrating: l.migrationProgress(), Warn: l.warn,
+		Migrating: l.migrationProgress(), Warn: l.warn, Rebuilding: l.noteColumnDamage,
 		Leaderless: l.settings.Engine != datadir.OwnEngine,
 		Tables: db.Tables{
 			Nodes: l.nodeRows, Snapshots: l.snapshotRows, Evidence: l.evidenceRows,
@@ -144,16 +146,12 @@ var (
 
 // Apply implements cluster.Machine.
 func (m machine) Apply(entries []juno.Entry) ([]juno.Result, error) {
-	m.backfill.executing.Lock()
-	defer m.backfill.executing.Unlock()
-	return m.db().Apply(entries)
+	return m.execute(entries, (*db.Ledger).Apply)
 }
 
 // ApplySome, OverQuota and Lag let the node bound what one client can use.
 func (m machine) ApplySome(entries []juno.Entry) ([]juno.Result, error) {
-	m.backfill.executing.Lock()
-	defer m.backfill.executing.Unlock()
-	return m.db().ApplySome(entries)
+	return m.execute(entries, (*db.Ledger).ApplySome)
 }
 
 func (m machine) OverQuota(client string) bool { return m.db().OverQuota(client) }
@@ -164,11 +162,23 @@ func (m machine) Lag() (juno.Index, int) { return m.db().Lag() }
 func (m machine) Due() (juno.Millis, bool) { return m.db().Due() }
 
 // Result implements cluster.Machine.
-func (m machine) Result(index juno.Index) (juno.Result, error) { return m.db().Result(index) }
+func (m machine) Result(index juno.Index) (r juno.Result, err error) {
+	err = m.withSoundState(func() error {
+		r, err = m.db().Result(index)
+		return err
+	})
+	return r, err
+}
 
 // Find implements cluster.Machine.
-func (m machine) Find(client string, request juno.RequestID) (juno.Index, bool, error) {
-	return m.db().Find(client, request)
+func (m machine) Find(
+	client string, request juno.RequestID,
+) (index juno.Index, found bool, err error) {
+	err = m.withSoundState(func() error {
+		index, found, err = m.db().Find(client, request)
+		return err
+	})
+	return index, found, err
 }
 
 // nodeRows shows the members to SQL, as this node sees them.

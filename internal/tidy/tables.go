@@ -166,7 +166,7 @@ var arrows = map[string]string{
 	"postgres/reference": "internal/pgserver internal/testenv", // for tests
 	"internal/pgserver":  "",
 	"embedded": ". cluster cluster/consensus datadir db db/audit db/hopper db/sql db/state " +
-		"internal/inodes internal/interim internal/query internal/tier " +
+		"internal/inodes internal/interim internal/query internal/stored internal/tier " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
 		"internal/signing internal/scope internal/logswap internal/recovery internal/optional",

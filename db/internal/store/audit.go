@@ -148,7 +148,7 @@ func (s *Store) compactionEnded(compactor int) {
 	if c == nil || c.compactor != compactor {
 		a.mu.Unlock()
 		if compactor != dropCompactor && s.log.err() == nil {
-			_ = s.failDamaged(errors.New("a compaction has found no record in its inputs"))
+			_ = s.FailDamaged(errors.New("a compaction has found no record in its inputs"))
 		}
 		return
 	}

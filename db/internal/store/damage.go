@@ -134,8 +134,8 @@ func (v *verifier) stop() {
 	v.background.Wait()
 }
 
-// failDamaged fails the store. No read returns anything from then on.
-func (s *Store) failDamaged(cause error) error {
+// FailDamaged fails the store. No read returns anything from then on.
+func (s *Store) FailDamaged(cause error) error {
 	s.verifier.damage.CompareAndSwap(nil, new(s.Damaged(cause)))
 	err := s.verifier.err()
 	s.log.fail(err)
@@ -160,7 +160,7 @@ func (s *Store) judge(found error) error {
 			return nil
 		}
 	}
-	return s.failDamaged(found)
+	return s.FailDamaged(found)
 }
 
 // judgePanic fails the store for a panic of badger's, which may be nil, and names the table if it

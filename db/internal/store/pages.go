@@ -57,4 +57,4 @@ func (p *pages) Sync() error {
 }
 
 // Damaged implements history.Store. The store fails, so that the next start rebuilds it.
-func (p *pages) Damaged(err error) error { return p.s.failDamaged(err) }
+func (p *pages) Damaged(err error) error { return p.s.FailDamaged(err) }

@@ -80,7 +80,7 @@ func (s *Store) Elements(at juno.Index) iter.Seq2[state.Element, error] {
 			})
 		}
 		if err == nil && more && hash.Hash() != point.StateHash {
-			err = s.failDamaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
+			err = s.FailDamaged(fmt.Errorf("state hash at %s is %s, its %d elements give %s",
 				point.Pos, point.StateHash, n, hash.Hash()))
 		}
 		if err != nil {

@@ -58,7 +58,7 @@ func (s *Store) ScrubManifest() (newest uint64, err error) {
 	}
 	if rewritten := !bytes.HasPrefix(s.tables.manifest(), known); !rewritten &&
 		!bytes.Equal(found, known) {
-		return 0, s.failDamaged(manifestDamage(s.dir))
+		return 0, s.FailDamaged(manifestDamage(s.dir))
 	}
 	if all := s.tables.current.Load().all; len(all) > 0 {
 		newest = all[len(all)-1].id
@@ -171,7 +171,7 @@ func (s *Store) ScrubElements(e *ElementScrub) (read int64, done bool, err error
 		return read, false, nil
 	}
 	if got := e.Hash.Hash(); got != e.Point.StateHash {
-		return read, true, s.failDamaged(fmt.Errorf("state hash at %s is %s, its elements give %s",
+		return read, true, s.FailDamaged(fmt.Errorf("state hash at %s is %s, its elements give %s",
 			e.Point.Pos, e.Point.StateHash, got))
 	}
 	return read, true, nil

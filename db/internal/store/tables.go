@@ -131,7 +131,7 @@ func (s *Store) followTables() error {
 	}
 	if errors.As(err, new(*tableDamage)) || errors.Is(err, errManifest) ||
 		errors.Is(err, os.ErrNotExist) {
-		return s.failDamaged(err)
+		return s.FailDamaged(err)
 	}
 	if err != nil {
 		return fmt.Errorf("db: follow the tables of %s: %w", s.dir, err)

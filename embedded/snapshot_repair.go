@@ -1,0 +1,195 @@
+package embedded
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"juno"
+	"juno/db"
+	"juno/db/state"
+	"juno/internal/stored"
+	"juno/snapshot"
+	"juno/vfs"
+)
+
+const (
+	// damagedSuffix ends the names of the files of a snapshot that is set aside. Nothing reads
+	// them.
+	damagedSuffix = ".damaged"
+	// snapshotPartBytes is how much of a snapshot a scrub reads at a time.
+	snapshotPartBytes = 1 << 20
+)
+
+// snapshotScrubBytes estimates what a pass of scrubSnapshot reads.
+func (l *Ledger) snapshotScrubBytes() int64 { return filesBytes(vfs.OS{}, l.dir.SnapshotsPath()) }
+
+// scrubSnapshot rereads from the disk the snapshot at a cursor or after it, and replaces it if it
+// is damaged. The cursor is nil at the beginning of a pass, and the next one is nil at its end.
+func (l *Ledger) scrubSnapshot(
+	ctx context.Context, cursor []byte, pace func(bytes int64) error,
+) ([]byte, error) {
+	s, err := l.snapshotFrom(juno.Index(juno.NewDecoder(cursor).U64()))
+	if s == nil {
+		return nil, err
+	}
+	next := juno.AppendU64(nil, uint64(s.Index)+1)
+	file, _ := os.Stat(s.Path) // nil if it is missing
+	damage, err := verifySnapshot(s, pace)
+	if damage == nil {
+		return next, err
+	}
+	l.snapshots.mu.Lock()
+	defer l.snapshots.mu.Unlock()
+	now, err := l.snapshotFrom(s.Index)
+	if err != nil || now == nil || now.Index != s.Index {
+		return next, err // it was pruned meanwhile
+	}
+	fileNow, _ := os.Stat(s.Path)
+	if s.Err != nil || now.Err != nil || !os.SameFile(file, fileNow) ||
+		!bytes.Equal(s.Manifest.Bytes(), now.Manifest.Bytes()) { // it may have been written since
+		damage, err = verifySnapshot(now, func(int64) error { return ctx.Err() })
+		if damage == nil {
+			return next, err
+		}
+	}
+	return next, l.repairSnapshot(ctx, now, damage)
+}
+
+// snapshotFrom returns the first snapshot at or after an index, or nil.
+func (l *Ledger) snapshotFrom(index juno.Index) (*snapshot.Listed, error) {
+	all, err := l.listSnapshots()
+	i := slices.IndexFunc(all, func(s snapshot.Listed) bool { return s.Index >= index })
+	if i >= 0 {
+		return &all[i], nil
+	}
+	return nil, err
+}
+
+func manifestPathOf(s *snapshot.Listed) string {
+	return strings.TrimSuffix(s.Path, ".state") + ".manifest"
+}
+
+// verifySnapshot returns what is wrong with a snapshot, or an error that says nothing about it.
+func verifySnapshot(s *snapshot.Listed, pace func(int64) error) (damage, err error) {
+	paced := func(bytes int64) error {
+		err = pace(bytes)
+		return err
+	}
+	if damage = s.Err; damage == nil {
+		damage = verifyStoredFile(manifestPathOf(s), sha256.Sum256(s.Manifest.Bytes()), paced)
+	}
+	if damage == nil {
+		damage = verifyStoredFile(s.Path, s.Manifest.FileHash, paced)
+	}
+	if err != nil || vfs.IsShortage(damage) || errors.Is(damage, fs.ErrPermission) {
+		return nil, damage
+	}
+	return damage, nil
+}
+
+// verifyStoredFile compares the SHA-256 of a file, as the disk has it, with a hash.
+func verifyStoredFile(path string, want juno.Hash, pace func(int64) error) error {
+	f, err := vfs.OS{}.Open(path)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	sum, part := sha256.New(), make([]byte, snapshotPartBytes)
+	for at := int64(0); err != io.EOF; {
+		var n int
+		if n, err = stored.ReadAt(f, part, at); err != nil && err != io.EOF {
+			return err
+		}
+		sum.Write(part[:n])
+		at += int64(n)
+		if err := pace(int64(n)); err != nil {
+			return err
+		}
+	}
+	if juno.Hash(sum.Sum(nil)) != want {
+		return fmt.Errorf("%w: %s has another hash than was signed", snapshot.ErrCorrupt, path)
+	}
+	return nil
+}
+
+// repairSnapshot writes a damaged snapshot again if the state has its index: a shortened log may
+// need that very one to give its history. Otherwise it sets it aside and takes a new one. The
+// caller holds l.snapshots.mu.
+func (l *Ledger) repairSnapshot(ctx context.Context, s *snapshot.Listed, damage error) error {
+	text := fmt.Sprintf("snapshot %d is damaged: %v", s.Index, damage)
+	l.noteDerivedDamage(s.Path, text)
+	l.warn(text)
+	if l.readOnly {
+		return nil
+	}
+	m, err := l.manifestAgain(s)
+	if err != nil {
+		return err
+	}
+	if m != nil {
+		_, err := snapshot.Create(ctx, l.dir.SnapshotsPath(), *m, l.elementsAt(s.Index, nil),
+			l.signSnapshot)
+		if err == nil {
+			l.noteDerivedRepair(s.Path, fmt.Sprintf("snapshot %d was written again", s.Index))
+		}
+		return err
+	}
+	point, err := l.db().Checkpoint(ctx)
+	if err != nil {
+		return err
+	}
+	for _, path := range []string{manifestPathOf(s), s.Path} { // without its manifest it is none
+		if err := os.Rename(path, path+damagedSuffix); err != nil &&
+			!errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+	}
+	if _, err := l.writeSnapshot(ctx, point, nil); err != nil {
+		return err
+	}
+	l.noteDerivedRepair(s.Path, fmt.Sprintf("snapshot %d is set aside as %s, and replaced by "+
+		"snapshot %d", s.Index, s.Path+damagedSuffix, point.Pos.Index))
+	return nil
+}
+
+// manifestAgain describes the state at the index of a snapshot, with the certificates that are
+// still known. It returns nil if the log or the state does not have that index.
+func (l *Ledger) manifestAgain(s *snapshot.Listed) (*snapshot.Manifest, error) {
+	from := l.db()
+	if s.Index < l.log.Start().Index || s.Index > from.Applied() {
+		return nil, nil
+	}
+	var hash state.SetHash
+	for e, err := range from.Elements(s.Index) {
+		if errors.Is(err, db.ErrNoPoint) {
+			return nil, nil
+		} else if err != nil {
+			return nil, err
+		}
+		hash.Add(e.Key, e.Value)
+	}
+	head, err := from.HeadAt(s.Index)
+	if err != nil {
+		return nil, err
+	}
+	if old := s.Manifest; old != nil && old.Pos == head.Pos && old.StateHash == hash.Hash() {
+		m := *old
+		m.Node = l.id
+		return &m, nil
+	}
+	m, err := l.manifestAt(db.Point{Pos: head.Pos, Time: head.Time, StateHash: hash.Hash()})
+	for r, errRecord := range l.log.wal().Records(juno.RecordCheckpoint, s.Index, s.Index+1) {
+		if errRecord == nil {
+			m.Checkpoint = r.Bytes
+		}
+	}
+	return &m, err
+}

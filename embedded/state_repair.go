@@ -1,0 +1,247 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"juno"
+	"juno/db"
+	"juno/wal"
+)
+
+// A running node replaces a damaged state as a start does, and executes the log up to where that
+// state was. Execution waits meanwhile and queries fail. Consensus goes on: it needs only the log.
+
+const (
+	// repairsMax bounds the rebuilds within one call. A disk that damages each of them stops the
+	// node.
+	repairsMax = 3
+	// logRepairPause is how often a rebuild tries again to read entries that peers have to repair.
+	logRepairPause = time.Second
+)
+
+// derivedRepairs is the repair of what is computed from the log: state, column blocks, snapshots.
+type derivedRepairs struct {
+	ctx    context.Context // ends when the ledger is closed
+	cancel context.CancelFunc
+	// resuming says that the state may stand elsewhere than execution. backfill.executing guards
+	// it.
+	resuming bool
+
+	mu              sync.Mutex
+	damage          map[string]string // what is not repaired yet, by its path
+	found, repaired uint64
+	newest          string
+}
+
+// noteDerivedDamage counts damage at a path, unless it is known.
+func (l *Ledger) noteDerivedDamage(path, text string) {
+	r := &l.derived
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if _, known := r.damage[path]; !known {
+		r.found++
+	}
+	r.damage[path] = text
+}
+
+// noteDerivedRepair reports that the damage at a path is gone.
+func (l *Ledger) noteDerivedRepair(path, text string) {
+	r := &l.derived
+	r.mu.Lock()
+	delete(r.damage, path)
+	r.repaired, r.newest = r.repaired+1, text
+	r.mu.Unlock()
+	l.warn(text)
+}
+
+// noteColumnDamage is db.Options.Rebuilding.
+func (l *Ledger) noteColumnDamage(file string) {
+	if l.reader == nil { // a reader's copy of a file that is being written is often cut short
+		text := file + " was damaged; its column blocks are rebuilt from the log"
+		l.noteDerivedDamage(file, text)
+		l.noteDerivedRepair(file, text)
+	}
+}
+
+// addTo adds the damage and the repairs to a report.
+func (r *derivedRepairs) addTo(s *juno.StorageReport) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	s.Found, s.Repaired = s.Found+r.found, s.Repaired+r.repaired
+	s.Repair = cmp.Or(s.Repair, r.newest)
+	for _, path := range slices.Sorted(maps.Keys(r.damage)) {
+		s.Damage = strings.TrimPrefix(s.Damage+"; "+r.damage[path], "; ")
+	}
+}
+
+// damaged reports whether the state of a view has to be replaced.
+func (v *view) damaged() bool { return errors.Is(v.state.Err(), db.ErrDamaged) }
+
+// damageOf returns the damage in the failure of a state, without the advice to stop the process.
+func damageOf(failure error) error {
+	if joined, ok := failure.(interface{ Unwrap() []error }); ok {
+		if parts := joined.Unwrap(); parts[0] == db.ErrFailed {
+			return parts[1]
+		}
+	}
+	return failure
+}
+
+// withSoundState repeats a call that has failed because the state is damaged, after its repair.
+func (l *Ledger) withSoundState(call func() error) error {
+	for repairs := 0; ; repairs++ {
+		v := l.view.Load()
+		err := call()
+		if err == nil || !v.damaged() || l.readOnly || repairs == repairsMax {
+			return err
+		}
+		if err := l.repairState(v); err != nil {
+			return err
+		}
+	}
+}
+
+// repairState replaces a damaged state, unless another goroutine has. A failure stops the node.
+func (l *Ledger) repairState(v *view) error {
+	b := &l.backfill
+	b.control.Lock()
+	defer b.control.Unlock()
+	if l.view.Load() != v {
+		return nil
+	}
+	if v.repairFailed != nil {
+		return v.repairFailed
+	}
+	b.stop()
+	b.executing.Lock()
+	defer b.executing.Unlock()
+	if l.view.Load() != v { // the backfill has ended with a state of its own
+		return nil
+	}
+	cause := damageOf(v.state.Err())
+	l.noteDerivedDamage(l.wholePath(), cause.Error())
+	if err := l.replaceState(v, cause); err != nil {
+		v.repairFailed = fmt.Errorf("%w; computing the state again: %w", cause, err)
+		if l.derived.ctx.Err() == nil {
+			l.fatal(v.repairFailed)
+		}
+		return v.repairFailed
+	}
+	l.derived.resuming = true
+	l.noteDerivedRepair(l.wholePath(), fmt.Sprintf("%s was damaged, and is rebuilt up to entry %d",
+		l.statePath(), l.db().Applied()))
+	select {
+	case <-l.started:
+		l.startBackfill()
+	default: // Open will
+	}
+	return nil
+}
+
+// replaceState shows a new state when it has every entry that readers have seen in the old one.
+func (l *Ledger) replaceState(old *view, cause error) error {
+	if err := l.derived.ctx.Err(); err != nil {
+		return err
+	}
+	l.retired.finish()
+	_ = old.state.Close() // it returns the damage
+	opened, err := l.rebuildState(l.dbOptions(), cause)
+	if err == nil {
+		opened, err = l.setAside(opened)
+	}
+	if err != nil {
+		return err
+	}
+	if err := l.replayRebuilt(opened, old.state.Applied()); err != nil {
+		return errors.Join(err, opened.Close())
+	}
+	if err := l.show(opened); err != nil {
+		return err
+	}
+	return old.engine.Close()
+}
+
+// replayRebuilt executes the log up to an entry. In a cluster it waits for damaged entries.
+func (l *Ledger) replayRebuilt(s *db.Ledger, to juno.Index) error {
+	for ctx, next := l.derived.ctx, juno.Index(0); ; {
+		var err error
+		next, err = l.replayWhole(ctx, s, next, to, nil)
+		if !errors.Is(err, wal.ErrCorrupt) || s.Err() != nil || l.alone() {
+			return err
+		}
+		select {
+		case <-time.After(logRepairPause):
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+}
+
+// execute executes entries with db.Ledger's Apply or ApplySome.
+func (l *Ledger) execute(
+	entries []juno.Entry, apply func(*db.Ledger, []juno.Entry) ([]juno.Result, error),
+) (results []juno.Result, err error) {
+	err = l.withSoundState(func() error {
+		l.backfill.executing.Lock()
+		defer l.backfill.executing.Unlock()
+		if !l.derived.resuming || len(entries) == 0 {
+			results, err = apply(l.db(), entries)
+			return err
+		}
+		if results, err = l.resume(entries); err != nil {
+			return err
+		}
+		rest, err := apply(l.db(), entries[len(results):])
+		results = append(results, rest...)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	return results, nil
+}
+
+// resume returns the results of those entries that a rebuilt state has already: the damaged one
+// executed them before it failed, or they end an atomic batch, which a replay does not divide.
+func (l *Ledger) resume(entries []juno.Entry) (results []juno.Result, err error) {
+	s := l.db()
+	if before := entries[0].Index - 1; before > s.Applied() {
+		if err := s.Replay(l.derived.ctx, before, nil); err != nil {
+			return nil, err
+		}
+	}
+	for i := 0; i < len(entries) && entries[i].Index <= s.Applied(); i++ {
+		r, err := s.Result(entries[i].Index)
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, r)
+	}
+	l.derived.resuming = len(results) == len(entries)
+	return results, nil
+}
+
+// stateScrubBytes estimates what a pass of scrubState reads.
+func (l *Ledger) stateScrubBytes() int64 { return l.db().ScrubBytes() }
+
+// scrubState is a step of db.Ledger.Scrub. It repairs a damaged state, which ends the pass.
+func (l *Ledger) scrubState(
+	ctx context.Context, cursor []byte, pace func(bytes int64) error,
+) ([]byte, error) {
+	v := l.view.Load()
+	v.readers.Add(1)
+	defer v.readers.Add(-1)
+	next, err := v.state.Scrub(ctx, cursor, pace)
+	if err != nil && v.damaged() && !l.readOnly {
+		return nil, l.repairState(v)
+	}
+	return next, err
+}
