@@ -86,6 +86,8 @@ var (
 	}
 )
 
+var pageStems = stems(keywords(`page, seite, página, pagina, blad`))
+
 // The texts of a dated row of totals.
 var (
 	moreTotalWords = keywords(`totale, totali, totalt, razem, celkem, spolu, összesen, yhteensä,

@@ -104,8 +104,9 @@ func isDirectionName(name string) bool {
 // vetDirection refuses unsigned amounts beside a column that may say which way they go.
 func (f *File) vetDirection() error {
 	if !f.isUnsigned() {
-		return nil
+		return f.vetSigns()
 	}
+	f.noteRefunds()
 	all := map[side]string{debitSide: "go out", creditSide: "come in"}[f.unsignedSide()]
 	var twoValued []string
 	for i := range f.columns {
@@ -135,6 +136,50 @@ func (f *File) vetDirection() error {
 	if len(twoValued) > 0 && f.options.unmarked == "" && !f.isBalanced() {
 		f.note("no amount has a sign, so all %s; if the values of %s are directions, give "+
 			"--directions", all, strings.Join(twoValued, " or "))
+	}
+	return nil
+}
+
+// noteRefunds reports a status that speaks of money which no row pays back.
+func (f *File) noteRefunds() {
+	if !f.has(roleStatus) || f.isBalanced() || f.unsignedSide() == debitSide {
+		return
+	}
+	for _, v := range f.columns[f.at[roleStatus]].profile.values {
+		if refundStems.in(v.text) && f.statusOf(v.text) == postedStatus {
+			f.note("rows with the status %.40q are posted in full, and no row pays them back",
+				v.text)
+		}
+	}
+}
+
+// vetSigns refuses a statement with positive amounts on both sides of an ignored column of debits
+// and credits. Its few negative amounts are then corrections, and no payments.
+func (f *File) vetSigns() error {
+	if f.Shape != Statement || f.has(roleDirection) || f.has(roleDebit) || f.has(roleCredit) ||
+		f.isBalanced() {
+		return nil
+	}
+	for i, c := range f.columns {
+		values := c.profile.values
+		if !f.isUndecided(i) || !f.mayHoldMarks(i) || len(values) != 2 ||
+			f.direction(values[0].text)+f.direction(values[1].text) != debitSide+creditSide {
+			continue
+		}
+		var positive [creditSide + 1]bool
+		err := f.eachRow(func(r *row) error {
+			a, err := f.amount(r, f.mainAmount())
+			s := f.direction(r.text(i))
+			positive[s] = positive[s] || a.Sign() > 0
+			if err != nil || !positive[debitSide] || !positive[creditSide] {
+				return err
+			}
+			return f.refuseIgnored(r.cell(i), "the column is not used, and both its debits and "+
+				"its credits have positive amounts", "a file whose signs agree with it")
+		})
+		if err != nil {
+			return err
+		}
 	}
 	return nil
 }

@@ -137,11 +137,20 @@ func (f *File) findContinuations() error {
 			owner = noColumn
 		case owner != noColumn:
 			f.continued[owner]++
-		case len(f.Notes) < notesMax:
+		}
+		if owner == noColumn && i < last && len(f.Notes) < notesMax && f.isStrayText(&r) {
 			f.note("line %d is not posted: it has a text, but no date and no amount", r.line)
 		}
 	}
 	return nil
+}
+
+// isStrayText reports a row within a table that is no header, no balance and no page number. A
+// journal can have a heading for each account.
+func (f *File) isStrayText(r *row) bool {
+	return (f.Shape != Journal || f.textOf(r) != "") && !slices.Equal(r.cells, f.header) &&
+		!isWrittenDate(r.raw(f.at[roleDate])) && labelKind(r.cells) == dataRow &&
+		slices.ContainsFunc(r.cells, isProse) && !pageStems.in(strings.Join(r.cells, " "))
 }
 
 // textOf joins all texts of a row.
