@@ -33,6 +33,11 @@ func (s sums) add(commodity string, quantity juno.Amount) {
 	}
 }
 
+func (s sums) hasOther(commodity string) bool {
+	_, has := s[commodity]
+	return len(s) > 1 || len(s) == 1 && !has
+}
+
 // list returns the amounts that are not zero.
 func (s sums) list() (all []Amount) {
 	for _, commodity := range slices.Sorted(maps.Keys(s)) {
@@ -126,9 +131,7 @@ func (p *parser) check(t *Transaction, posting *Posting, b books) error {
 	}
 	p.Assertions++
 	held := b.of(posting)
-	_, has := held[a.Commodity]
-	others := len(held) > 1 || len(held) == 1 && !has
-	if !held[a.Commodity].Equal(a.Quantity) || a.total && others {
+	if !held[a.Commodity].Equal(a.Quantity) || a.total && held.hasOther(a.Commodity) {
 		return Place{t.File, posting.Line}.fault("the balance assertion fails: %.60q holds "+
 			"%.200s, not %s", posting.Account, describe(held), a.Amount)
 	}
@@ -148,8 +151,12 @@ func (p *parser) assign(t *Transaction, b books) error {
 	var all []Posting
 	for _, posting := range t.Postings {
 		a, at := posting.assertion, Place{t.File, posting.Line}
+		if posting.cost != nil { // versions of hledger balance such a transaction differently
+			return at.unsupported("a cost beside a balance assignment", "")
+		}
 		if !isAssignment(posting) {
-			if all = append(all, posting); posting.elided {
+			all = append(all, posting)
+			if posting.elided {
 				continue
 			}
 			if err := p.check(t, &posting, b); err != nil {
@@ -158,9 +165,10 @@ func (p *parser) assign(t *Transaction, b books) error {
 			continue
 		}
 		held, change := b.of(&posting), sums{}
-		if _, has := held[""]; a.Commodity == "" && !a.total && len(held) > 0 && !has {
-			return at.fault("the assignment has no commodity, and the account holds %.200s",
-				describe(held))
+		// The programs and their versions differ in what such assignments do to other commodities.
+		if !a.total && (a.Commodity == "" || a.inclusive) && held.hasOther(a.Commodity) {
+			return at.fault("the assignment is ambiguous, as the account holds %.200s: write the "+
+				"amount", describe(held))
 		}
 		change.add(a.Commodity, a.Quantity)
 		for commodity, quantity := range held {
