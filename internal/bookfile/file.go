@@ -236,6 +236,9 @@ func (f *File) Interpretation() [][2]string {
 	if f.uniqueIDs {
 		references = fmt.Sprintf("from column %d", f.idColumn()+1)
 	}
+	if f.HasBankIDs() {
+		references = "from the bank's ids, or else from content"
+	}
 	return [][2]string{
 		{"format", f.format},
 		{"shape", shape},

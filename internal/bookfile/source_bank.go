@@ -91,7 +91,7 @@ func (f *File) readBank(format bankfile.Format, text string) error {
 	}
 	f.Notes, f.source.bank, f.source.proven = file.Notes, true, account.Proven
 	f.noteBalances(account)
-	return f.addBankRows(account, file.Loose)
+	return f.addBankRows(account.Rows, file.Loose)
 }
 
 // noteBalances keeps the stated balances. With --negate, a balance that no rows confirm can have
@@ -114,34 +114,7 @@ func (f *File) noteBalances(account *bankfile.Account) {
 	}
 }
 
-// openingRows returns a row for the first opening balance of each currency.
-func openingRows(account *bankfile.Account) (rows []bankfile.Row) {
-	seen := map[string]bool{}
-	for _, b := range account.Balances {
-		if b.Opening && !seen[b.Currency] && b.Amount.Sign() != 0 {
-			r := bankfile.Row{
-				Line: b.Line, Date: b.Date, Amount: b.Amount, Currency: b.Currency,
-				Memo: "Opening balance",
-			}
-			if len(account.Rows) > 0 {
-				r.Date = min(r.Date, account.Rows[0].Date)
-			}
-			rows = append(rows, r)
-		}
-		seen[b.Currency] = true
-	}
-	return rows
-}
-
-func (f *File) addBankRows(account *bankfile.Account, loose bool) error {
-	rows := account.Rows
-	if f.options.postOpening {
-		openings := openingRows(account)
-		for i := range openings {
-			f.openings[1+i] = true
-		}
-		rows = append(openings, rows...)
-	}
+func (f *File) addBankRows(rows []bankfile.Row, loose bool) error {
 	fields, filled := slices.Clone(bankFields), make([]bool, len(bankFields))
 	filled[0], filled[1] = true, true
 	for _, r := range rows {
