@@ -28,6 +28,7 @@ type applier struct {
 	stopped  <-chan struct{}   // closed when the node has failed
 	config   *juno.EpochConfig // in force at index
 	index    juno.Index        // everything up to here is executed
+	hash     juno.Hash         // of the chain at index
 	later    []job             // replays of entries that are not executed yet
 	failed   bool              // the machine failed; nothing is executed any more
 	batchEnd juno.Index        // last entry of the newest client batch
@@ -130,7 +131,10 @@ func (a *applier) do(j job) error {
 			return err
 		}
 		executed := entries[:len(results)]
-		entries, a.index = entries[len(results):], max(a.index, upto.Index)
+		entries = entries[len(results):]
+		if upto.Index > a.index {
+			a.index, a.hash = upto.Index, upto.Hash
+		}
 		j.proposals = a.complete(j.proposals, executed, results)
 		a.applied(upto)
 		if a.answer != nil {
@@ -160,13 +164,23 @@ func (a *applier) execute(entries []juno.Entry, end juno.Pos) ([]juno.Result, ju
 		return nil, end, err
 	}
 	if len(results) < len(entries) {
-		var held bool
-		end.Index = entries[len(results)-1].Index
-		if end.Hash, held = a.log.HashAt(end.Index); !held {
-			return nil, end, fmt.Errorf("the log does not hold entry %d", end.Index)
-		}
+		end = a.posAfter(entries[:len(results)])
 	}
 	return results, end, a.checkpoint(entries[:len(results)], end)
+}
+
+// posAfter returns the position of the last of the entries that follow the executed ones. It hashes
+// them only if the log is damaged there.
+func (a *applier) posAfter(entries []juno.Entry) juno.Pos {
+	index := entries[len(entries)-1].Index
+	hash, held := a.log.HashAt(index)
+	if !held {
+		hash = a.hash
+		for i := range entries {
+			hash = entries[i].ChainHash(hash)
+		}
+	}
+	return juno.Pos{Index: index, Hash: hash}
 }
 
 // untilCheckpoint returns how many entries can be executed together: up to a checkpoint, or to a

@@ -32,14 +32,17 @@
 // others (transfer.go). A node with no key of the membership observes, and begins to vote when a
 // membership names one of its keys.
 //
+// What a damaged log has lost is fetched from the others as well (repair.go), while the node works
+// or, if its start needs it, before.
+//
 // # Guarantees
 //
 // A ticket ends with an outcome only after its entries are final, on this node's disk, and
 // executed. No message that promises durability leaves before its sync; the table of
 // docs/SPECIFICATION.md §3.4 is asserted on every message.
 //
-// A node whose log or machine fails stops at once and ends every ticket with juno.ErrUnknown. It
-// never tries again, because after a failed sync the contents of the disk are unknown.
+// A node whose machine or a write fails stops at once and ends every ticket with juno.ErrUnknown.
+// It never tries again, because after a failed sync the contents of the disk are unknown.
 //
 // A request that is in the log already is answered with its first result; nothing is executed
 // twice. The same request number with another command is juno.ErrReused. A command that is on its

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/optional"
 )
 
 const (
@@ -48,7 +49,7 @@ type Config struct {
 	Stored    *consensus.Stored // what Log holds
 	Log       Log
 	Machine   Machine
-	Validator Validator // has folded in exactly the entries of Log
+	Validator Validator // has folded in the entries of Log, or those before Stored.Unread
 	States    States    // nil: no checkpoints
 	// Connect connects the node to the other members; nil: the node is alone.
 	Connect Connector
@@ -96,6 +97,8 @@ type Node struct {
 	admission   admission
 	stateServer stateServer
 	holds       logHolds
+	repairer    *repairer // nil if the log survives no damage
+	repairOnly  bool      // see Repair
 	// voteSampling belongs to the goroutine that verifies votes.
 	voteSampling voteSampling
 
@@ -185,8 +188,8 @@ type loopState struct {
 	installing *juno.EpochConfig // in force after the state that is being installed
 }
 
-// Start starts a node. The caller must call Stop.
-func Start(cfg Config) (*Node, error) {
+// newNode returns a node without a core, of which nothing runs.
+func newNode(cfg Config) *Node {
 	n := &Node{cfg: cfg, queues: newQueues(), seen: newSeen(), inbox: newInbox()}
 	n.stop, n.quit = make(chan struct{}), make(chan struct{})
 	n.failed, n.ended = make(chan struct{}), make(chan struct{})
@@ -199,6 +202,13 @@ func Start(cfg Config) (*Node, error) {
 	n.admission.batch = juno.NewBatchVerifier(verifyBatchMax)
 	n.validator = &signatureValidator{Validator: cfg.Validator, node: n}
 	n.keys.add(append([]juno.PrivateKey{cfg.Key}, cfg.Keys...)...)
+	return n
+}
+
+// Start starts a node. The caller must call Stop.
+func Start(cfg Config) (*Node, error) {
+	n := newNode(cfg)
+	n.repairer = newRepairer(cfg.Log, n.raise)
 	if err := n.begin(cfg.Stored); err != nil {
 		return nil, err
 	}
@@ -253,12 +263,16 @@ func (n *Node) makeCore(st *consensus.Stored) (err error) {
 	if n.cfg.Connect == nil {
 		validator = n.validator.Validator // everything comes in through admission
 	}
+	var log consensus.Log = n.cfg.Log
+	if n.repairer != nil {
+		log = n.repairer
+	}
 	n.observing = n.mustObserve(n.config)
 	n.core, err = consensus.New(consensus.Config{
 		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Limits: n.cfg.Limits, Observe: n.observing,
-		Recall: n.cfg.Connect != nil, Known: n.cfg.Known,
+		Recall: n.cfg.Connect != nil, Known: n.cfg.Known, RepairOnly: n.repairOnly,
 	}, st, consensus.Ports{
-		Validator: validator, Pool: n.pool, Log: n.cfg.Log, Rand: n.cfg.Rand,
+		Validator: validator, Pool: n.pool, Log: log, Rand: n.cfg.Rand,
 	}, n.cfg.Clock())
 	return err
 }
@@ -288,12 +302,8 @@ func (n *Node) newestConfig() *juno.EpochConfig {
 	return config
 }
 
-// connect connects the node to the other members, and begins to verify their messages.
-func (n *Node) connect() (err error) {
-	if n.cfg.Connect == nil {
-		return nil
-	}
-	n.admission.seen = n.seen
+// openTransport connects the node to the other members.
+func (n *Node) openTransport() (err error) {
 	n.transport, err = n.cfg.Connect(TransportConfig{
 		ID: n.cfg.ID, Cluster: n.cfg.Cluster, Config: n.newestConfig(), Secret: n.keys.secret,
 		Keys: n.keys.newestFirst, Deliver: n.Receive,
@@ -302,6 +312,18 @@ func (n *Node) connect() (err error) {
 		return fmt.Errorf("connect %s: %w", n.cfg.ID, err)
 	}
 	n.transport.SetMembers(n.members.acting(n.config))
+	return nil
+}
+
+// connect connects the node to the other members, and begins to verify their messages.
+func (n *Node) connect() error {
+	if n.cfg.Connect == nil {
+		return nil
+	}
+	n.admission.seen = n.seen
+	if err := n.openTransport(); err != nil {
+		return err
+	}
 	c := &checker{node: n, seen: n.seen, out: n.incoming, stop: n.quit}
 	n.done.Go(c.runUrgent)
 	n.done.Go(c.runBulk)
@@ -320,7 +342,8 @@ func (n *Node) run() {
 	a := &applier{
 		machine: n.cfg.Machine, states: n.cfg.States, log: n.cfg.Log, in: n.jobs,
 		config: n.config, fail: n.fail, executed: n.executed, stopped: n.failed,
-		index: n.applied.Load().Index, applied: n.setApplied, stepping: &n.due.took,
+		index: n.applied.Load().Index, hash: n.applied.Load().Hash,
+		applied: n.setApplied, stepping: &n.due.took,
 	}
 	if n.cfg.Answer != nil {
 		a.answer = func(upto juno.Pos, entries []juno.Entry, results []juno.Result) {
@@ -331,6 +354,9 @@ func (n *Node) run() {
 	n.workers.Go(a.run)
 	n.done.Go(func() { n.admission.run(n.stop, n.stopReason) })
 	n.done.Go(n.loop)
+	if n.repairer != nil {
+		n.done.Go(func() { n.repairer.run(n.quit) })
+	}
 	go n.end()
 }
 
@@ -357,7 +383,7 @@ func (n *Node) catchUp() error {
 		hi := min(at+1+catchUpEntries, final+1)
 		entries := n.cfg.Log.Entries(at+1, hi, catchUpBytes)
 		if len(entries) == 0 {
-			return fmt.Errorf("execute entry %d again: the log does not hold it", at+1)
+			return fmt.Errorf("execute entry %d again: %w", at+1, optional.ErrDamaged)
 		}
 		results, err := applySome(n.cfg.Machine, entries)
 		if err != nil {
@@ -370,7 +396,8 @@ func (n *Node) catchUp() error {
 	}
 	hash, ok := n.cfg.Log.HashAt(at)
 	if !ok {
-		return fmt.Errorf("the state is at entry %d, which the log does not hold", at)
+		return fmt.Errorf("the state is at entry %d, which the log does not hold: %w", at,
+			optional.ErrDamaged)
 	}
 	n.applied.Store(&juno.Pos{Index: at, Hash: hash})
 	n.delivered = at

@@ -102,6 +102,7 @@ func (n *Node) restartCore() {
 	n.unsynced = nil
 	st, err := n.cfg.Log.Stored()
 	if err == nil {
+		st.Unread = n.core.Status().Unread
 		err = n.makeCore(st)
 	}
 	if err == nil {

@@ -40,6 +40,8 @@ type Group struct {
 	Entries  []juno.Entry
 	Tip      juno.Pos // end of the chain after them
 	Records  []juno.Record
+	// TruncateHash is the chain hash at Truncate, which a damaged log may not know.
+	TruncateHash juno.Hash
 }
 
 // Machine executes final entries. The node calls it from one goroutine.

@@ -394,7 +394,7 @@ func (a *applier) install(i *installation) error {
 	if err != nil {
 		return fmt.Errorf("install the state at %s: %w", i.at, err)
 	}
-	a.index, a.config, a.batchEnd, a.due = i.at.Index, i.config, 0, false
+	a.index, a.hash, a.config, a.batchEnd, a.due = i.at.Index, i.at.Hash, i.config, 0, false
 	a.applied(i.at)
 	waiting := a.later
 	a.later = nil

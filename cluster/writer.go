@@ -106,7 +106,7 @@ func (w *writer) write(all []writeJob) (synced bool, err error) {
 		}
 		g := Group{
 			Reset: rd.Reset, Truncate: rd.Truncate, Entries: rd.Append, Tip: rd.Tip,
-			Records: w.deferProofs(rd.Records),
+			Records: w.deferProofs(rd.Records), TruncateHash: rd.TruncateHash,
 		}
 		if g.Reset == nil && g.Truncate == nil && len(g.Entries) == 0 && len(g.Records) == 0 {
 			continue

@@ -1,10 +1,12 @@
 package embedded
 
 import (
+	"errors"
 	"fmt"
 	"sync/atomic"
 
 	"juno"
+	"juno/wal"
 )
 
 const (
@@ -22,10 +24,10 @@ func (l *Ledger) watchClock(clock func() juno.Millis) (func() juno.Millis, error
 	last.Store(int64(l.Head().Time))
 	if log := l.log.wal(); log.LastIndex() >= log.FirstIndex() {
 		e, err := log.Entry(log.LastIndex())
-		if err != nil {
+		if err != nil && !errors.Is(err, wal.ErrCorrupt) {
 			return nil, err
 		}
-		last.Store(int64(e.Time))
+		last.Store(int64(max(e.Time, l.Head().Time)))
 	} else if l.Head().Index == 0 {
 		last.Store(int64(max(clock(), l.dir.Genesis.Created)))
 	}

@@ -57,7 +57,7 @@ func TestDamage(t *testing.T) {
 		place := flipSomewhere(t, path, random)
 		outcome := afterDamage(t, path, want)
 		file, _, _ := strings.Cut(place, ":")
-		if strings.HasSuffix(file, ".wal") && outcome != "refused to open" {
+		if strings.HasSuffix(file, ".wal") && strings.HasPrefix(outcome, "harmless") {
 			t.Errorf("damage in what was acknowledged: %s", outcome)
 		}
 		tally[strings.SplitN(file, "/", 2)[0]+": "+outcome]++

@@ -4,9 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"juno"
 	"juno/cluster"
+	"juno/cluster/consensus"
+	"juno/internal/optional"
+	"juno/internal/walport"
 )
 
 // Epochs returns the proofs of the ends of all epochs from one on, in order.
@@ -25,12 +29,39 @@ func (l *Ledger) Epochs(from uint32) ([]juno.EpochChange, error) {
 	return all, nil
 }
 
-// epochs returns the ends of all epochs: those in the log, and before them those that it has
-// dropped, from the file. That may be another node's, and know of changes that the log has not come
-// to.
+// epochs returns the ends of all epochs. If damage has taken one that the file does not have, it
+// returns those before it, and optional.ErrDamaged.
 func (l *clusterLog) epochs() ([]juno.EpochChange, error) {
+	entered := uint32(0)
+	if r, ok := l.wal().Newest(juno.RecordHardState); ok {
+		hard, _ := consensus.ParseHardState(r.Bytes) // the core reports a bad one
+		entered = hard.Term.Epoch()
+	}
+	all, err := l.readEpochs()
+	if err != nil || !slices.ContainsFunc(l.Gaps(), hidesEpochs) {
+		return all, err
+	}
+	if err := l.offerEpochs(); err != nil {
+		return nil, err
+	}
+	if all, err = l.readEpochs(); err != nil {
+		return nil, err
+	}
+	n := uint32(0)
+	for int(n) < len(all) && all[n].Certificate.Term.Epoch() == n {
+		n++
+	}
+	if int(n) < len(all) || n < entered {
+		return all[:n], fmt.Errorf("the end of epoch %d: %w", n, optional.ErrDamaged)
+	}
+	return all, nil
+}
+
+// readEpochs returns the ends of epochs in the log, and before them those that it has dropped, from
+// the file. That may be another node's, and know of changes that the log has not come to.
+func (l *clusterLog) readEpochs() ([]juno.EpochChange, error) {
 	var all []juno.EpochChange
-	for r, err := range l.wal().Records(juno.RecordEpoch, 0, 0) {
+	for r, err := range walport.Records(l.wal(), juno.RecordEpoch, 0) {
 		if err != nil {
 			return nil, err
 		}

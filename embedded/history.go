@@ -99,6 +99,9 @@ func (h history) Entry(index juno.Index) (juno.Entry, error) {
 // Pos implements db.Log.
 func (h history) Pos(index juno.Index) (juno.Pos, error) {
 	pos, err := h.Log.Pos(index)
+	if h.ledger.repairedFresh(err, index) {
+		pos, err = h.Log.Pos(index)
+	}
 	start := h.Start()
 	if err == nil || index > start.Index {
 		return pos, err
@@ -177,6 +180,9 @@ func (h history) scan(from, to juno.Index, hashes bool, visit func(*juno.Chained
 			}
 		} else if from != to {
 			err = h.scanLog(from, to, hashes, next)
+			if h.ledger.repairedFresh(err, from) {
+				err = h.scanLog(from, to, hashes, next)
+			}
 		}
 		dropped := errors.Is(err, wal.ErrOutOfRange) && 0 < from && from < to &&
 			from <= h.Start().Index

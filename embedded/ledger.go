@@ -38,6 +38,8 @@ type Options struct {
 	// Transport connects the node to the other members; nil: it is alone, and where others vote
 	// it waits for them without end.
 	Transport cluster.Connector
+	// Context, if not nil, ends the wait of Open for other nodes to repair the log.
+	Context context.Context
 	// Engine is what the nodes agree by on the order of commands.
 	Engine Engine
 	// ClientKeys, if not nil, is told at the start, and whenever it has changed, which keys of
@@ -112,6 +114,7 @@ type Ledger struct {
 	stopWatch func()           // ends watchLog; nil without a node
 	snapshots snapshotter
 	derived   derivedRepairs
+	fresh     fresh
 	backfill  backfill
 	retired   retired
 	denials   denials
@@ -122,7 +125,8 @@ type Ledger struct {
 // Open opens the ledger in a directory, executes again what the computed state lacks, and starts
 // its node. The directory is locked until Close; a second Open, here or in another process, gives
 // datadir.ErrLocked. OpenReader needs no lock. An Open that fails changes nothing but what can be
-// computed again.
+// computed again or was damaged. If the start needs entries that are damaged, Open waits until the
+// other nodes have supplied them; without a Transport it fails with wal.ErrCorrupt.
 func Open(path string, o Options) (_ *Ledger, err error) {
 	l, err := readDirectory(path, &o)
 	if err != nil {
@@ -152,33 +156,15 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	if err := l.openLog(); err != nil {
 		return nil, err
 	}
-	if err := l.checkPromises(); err != nil {
+	if err := l.startRepaired(&o); err != nil {
 		return nil, err
 	}
-	if err := l.openState(); err != nil {
-		return nil, err
-	}
+	l.ready = true
 	if l.readOnly {
-		err := l.readFinal(o.Progress)
-		l.ready = err == nil
-		if l.ready {
-			l.beginBackfill(o.Progress)
-		}
-		return l, err
-	}
-	if err := l.log.wal().Mend(); err != nil {
-		return nil, err
-	}
-	if err := l.fenceForState(); err != nil {
-		return nil, err
-	}
-	l.snapshots.prepare(l)
-	l.loadDenied()
-	if err := l.startNode(&o); err != nil {
-		return nil, err
+		l.beginBackfill(o.Progress)
+		return l, nil
 	}
 	close(l.started)
-	l.ready = true
 	if err := l.log.noteEpochs(); err != nil {
 		l.warn(fmt.Sprintf("note the membership: %v", err))
 	}
@@ -187,6 +173,28 @@ func Open(path string, o Options) (_ *Ledger, err error) {
 	l.entered()
 	l.beginBackfill(o.Progress)
 	return l, nil
+}
+
+// start opens the computed state on the open log, and starts the node if there is one.
+func (l *Ledger) start(o *Options) error {
+	if err := l.checkPromises(); err != nil {
+		return err
+	}
+	if err := l.openState(); err != nil {
+		return err
+	}
+	if l.readOnly {
+		return l.readFinal(o.Progress)
+	}
+	if err := l.log.wal().Mend(); err != nil {
+		return err
+	}
+	if err := l.fenceForState(); err != nil {
+		return err
+	}
+	l.snapshots.prepare(l)
+	l.loadDenied()
+	return l.startNode(o)
 }
 
 // readDirectory reads what the directory says of itself, and touches nothing.
@@ -265,6 +273,7 @@ func (l *Ledger) openLog() error {
 		Origin: l.dir.Genesis.Origin(), SegmentBytes: l.segmentBytes,
 		Fenced: fencedFromStart(l.dir.Genesis),
 	}
+	l.tolerateDamage(&o)
 	log, err := wal.OpenUnmended(o)
 	if errors.Is(err, wal.ErrNoLog) && o.Held == (juno.Pos{}) {
 		if err := l.mayBeginLog(); err != nil {
@@ -294,7 +303,7 @@ func (l *Ledger) useLog(log *wal.Log, o wal.Options) {
 
 // startNode replays the log through the validator and starts the consensus on it.
 func (l *Ledger) startNode(o *Options) error {
-	prefix, err := l.replayValidator()
+	prefix, unread, err := l.replayValidator(l.hasPeers(o))
 	if err != nil {
 		return err
 	}
@@ -305,14 +314,14 @@ func (l *Ledger) startNode(o *Options) error {
 	if err != nil {
 		return err
 	}
+	stored.Unread = unread
+	l.fresh = fresh{l.db().Applied(), juno.Index(limits(o).CacheEntriesMax)}
 	clock, err := l.watchClock(o.Clock)
 	if err != nil {
 		return err
 	}
-	known := stored.Genesis
-	if m, err := l.dir.Memberships(l.cluster); err == nil {
-		known = m.Newest().Config()
-	} else {
+	known, err := l.knownMembers()
+	if err != nil {
 		l.warn(err.Error())
 	}
 	config := cluster.Config{
@@ -359,26 +368,29 @@ func clientKeys(tell func([]juno.PublicKey)) func(*juno.Keyring) {
 }
 
 // replayValidator brings the validator to the end of the log, from the state as it was last made
-// durable.
-func (l *Ledger) replayValidator() (*state.Prefix, error) {
+// durable. If peers may supply a damaged entry, it stops there and returns its index.
+func (l *Ledger) replayValidator(peers bool) (_ *state.Prefix, unread juno.Index, _ error) {
 	prefix, err := state.LoadPrefix(l.db().State())
 	if err != nil {
-		return nil, fmt.Errorf("read the state: %w", err)
+		return nil, 0, fmt.Errorf("read the state: %w", err)
 	}
 	prefix.Inherit(l.dir.Genesis)
 	if err := l.recallBatch(prefix); err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	for e, err := range l.log.wal().Entries(prefix.Last()+1, l.log.wal().LastIndex()+1) {
+		if peers && errors.Is(err, wal.ErrCorrupt) {
+			return prefix, prefix.Last() + 1, nil
+		}
 		if err != nil {
-			return nil, err
+			return nil, 0, err
 		}
 		if err := prefix.Append(&e); err != nil {
-			return nil, fmt.Errorf("entry %d of the log does not follow from those before it: %w",
-				e.Index, err)
+			return nil, 0, fmt.Errorf(
+				"entry %d of the log does not follow from those before it: %w", e.Index, err)
 		}
 	}
-	return prefix, nil
+	return prefix, 0, nil
 }
 
 // recallBatch shows a validator the beginning of the client batch that its state ends in.

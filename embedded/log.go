@@ -4,12 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"juno"
 	"juno/cluster"
 	"juno/cluster/consensus"
 	"juno/datadir"
+	"juno/internal/optional"
 	"juno/internal/tier"
+	"juno/internal/walport"
 	"juno/wal"
 )
 
@@ -27,10 +30,10 @@ type clusterLog struct {
 	// that writes has it.
 	certified juno.Index
 	dropped   juno.Index // up to which it has dropped whole segments; the same goroutine has it
-	// fatal is told of a read that failed. The core cannot go on without its own log, and has no
-	// way to say so.
-	fatal func(error)
-	warn  func(string)
+	// fatal is told of a read that failed, if the engine cannot go on without the answer.
+	fatal       func(error)
+	warn        func(string)
+	lastFailure atomic.Value // the text of the newest failed read that was reported
 
 	noting sync.Mutex // held while the file of epochs is written
 	noted  int        // epochs in the file, at least
@@ -49,7 +52,7 @@ func (l *clusterLog) wal() *wal.Log {
 func (l *clusterLog) Write(g cluster.Group) error {
 	b := wal.Batch{Entries: g.Entries, Records: g.Records, Tip: g.Tip}
 	if g.Truncate != nil {
-		b.Truncate, b.TruncateTo = true, *g.Truncate
+		b.Truncate, b.TruncateTo, b.TruncateHash = true, *g.Truncate, g.TruncateHash
 	}
 	if g.Reset != nil {
 		return l.replace(*g.Reset, &b)
@@ -92,7 +95,7 @@ func (l *clusterLog) HashAt(index juno.Index) (juno.Hash, bool) {
 		return juno.Hash{}, false
 	}
 	if err != nil {
-		l.fatal(err)
+		l.readFailed(err)
 		return juno.Hash{}, false
 	}
 	return p.Hash, true
@@ -111,17 +114,9 @@ func (l *clusterLog) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
 func (l *clusterLog) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	var all []juno.Entry
-	size := 0
-	for e, err := range l.log.Entries(lo, hi) {
-		if err != nil {
-			l.fatal(err)
-			return nil
-		}
-		if size += len(e.Payload); size > bytesMax && len(all) > 0 {
-			break
-		}
-		all = append(all, e)
+	all, err := walport.Entries(l.log, lo, hi, bytesMax)
+	if err != nil {
+		l.readFailed(err)
 	}
 	return all
 }
@@ -130,23 +125,24 @@ func (l *clusterLog) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 func (l *clusterLog) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	r, err := l.log.Find(juno.RecordProof, index)
-	if err != nil {
-		return nil, false
+	for r, err := range walport.Records(l.log, juno.RecordProof, index) {
+		if err != nil {
+			break
+		}
+		c, err := juno.ParseProof(r.Bytes)
+		if err == nil {
+			return c, true
+		}
+		l.readFailed(fmt.Errorf("proof at %d: %w", r.Index, err))
 	}
-	c, err := juno.ParseProof(r.Bytes)
-	if err != nil {
-		l.fatal(fmt.Errorf("proof at %d: %w", r.Index, err))
-		return nil, false
-	}
-	return c, true
+	return nil, false
 }
 
 // Stored implements cluster.Log.
 func (l *clusterLog) Stored() (*consensus.Stored, error) {
 	st := &consensus.Stored{
 		Genesis: &l.dir.Genesis.Config, Ledger: l.dir.Genesis, Start: l.wal().Start(),
-		Last: l.wal().Tip(),
+		Last: l.wal().Tip(), TailLost: l.wal().TailLost(),
 	}
 	for _, k := range []juno.RecordKind{
 		juno.RecordHardState, juno.RecordAccepted,
@@ -161,14 +157,14 @@ func (l *clusterLog) Stored() (*consensus.Stored, error) {
 			st.Records = append(st.Records, r)
 		}
 	}
-	for r, err := range l.wal().Records(juno.RecordEvidence, 0, 0) {
+	for r, err := range walport.Records(l.wal(), juno.RecordEvidence, 0) {
 		if err != nil {
 			return nil, err
 		}
 		st.Records = append(st.Records, r)
 	}
 	epochs, err := l.epochs()
-	if err != nil {
+	if err != nil && !errors.Is(err, optional.ErrDamaged) { // the core sees which are missing
 		return nil, err
 	}
 	for i := range epochs {
@@ -190,9 +186,9 @@ func (l *clusterLog) newestHistory(k juno.RecordKind) (newest juno.Record, found
 		if reach < last {
 			from = last - reach
 		}
-		for r, err := range l.wal().Records(k, from, 0) {
+		for r, err := range walport.Records(l.wal(), k, from) {
 			if err != nil {
-				l.fatal(err)
+				l.readFailed(err)
 				return juno.Record{}, false
 			}
 			newest, found = r, true

@@ -89,7 +89,7 @@ func (l *clusterLog) archived() juno.Index {
 	case errors.Is(err, wal.ErrOutOfRange):
 		return 0 // dropped before, or not here yet
 	case err != nil:
-		l.fatal(err)
+		l.readFailed(err)
 		return 0
 	case here != found.To:
 		l.warn(fmt.Sprintf("the archive has another history than this ledger: entry %d is %s "+

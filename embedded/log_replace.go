@@ -5,6 +5,7 @@ import (
 
 	"juno"
 	"juno/internal/logswap"
+	"juno/internal/walport"
 	"juno/wal"
 )
 
@@ -13,6 +14,9 @@ import (
 // records the old ones would speak of positions that the new log does not hold.
 func (l *clusterLog) replace(start juno.Pos, first *wal.Batch) error {
 	if err := l.mayReplace(); err != nil {
+		return err
+	}
+	if _, err := l.epochs(); err != nil { // the new log must lack none
 		return err
 	}
 	if proof, found := l.newestHistory(juno.RecordProof); found {
@@ -66,7 +70,7 @@ func carriedRecords(log *wal.Log) ([]juno.Record, error) {
 		juno.RecordEpoch, juno.RecordCheckpoint,
 		juno.RecordEvidence,
 	} {
-		for r, err := range log.Records(k, 0, 0) {
+		for r, err := range walport.Records(log, k, 0) {
 			if err != nil {
 				return nil, err
 			}

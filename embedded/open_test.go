@@ -82,7 +82,8 @@ func TestAFailedOpenChangesNothing(t *testing.T) {
 			return vfs.FlipBit(vfs.OS{}, filepath.Join(dir, logName, "00000001.wal"), 8*900)
 		}, wal.ErrCorrupt},
 		"no note": {func(dir string) error {
-			return os.Remove(filepath.Join(dir, logName, "DURABLE"))
+			return errors.Join(os.Remove(filepath.Join(dir, logName, "DURABLE")),
+				os.Remove(filepath.Join(dir, logName, "TIP")))
 		}, wal.ErrCorrupt},
 		"settings": {write(settingsName, "snapshots_kept = none"), nil},
 		"another's key": {func(dir string) error {

@@ -221,7 +221,9 @@ func TestAVoterHasOneRemedy(t *testing.T) {
 		what  string
 		spoil func() error
 	}{
-		{"without DURABLE", func() error { return os.Remove(marker) }},
+		{"without DURABLE and TIP", func() error {
+			return errors.Join(os.Remove(marker), os.Remove(filepath.Join(log, "TIP")))
+		}},
 		{"damaged", func() error { return os.WriteFile(marker, nil, 0o600) }},
 		{"older", func() error { return errors.Join(os.RemoveAll(log), os.Rename(older, log)) }},
 		{"gone", func() error { return os.RemoveAll(log) }},

@@ -23,10 +23,7 @@ func (l *Ledger) promised() bool { return !l.readOnly && l.votes() }
 
 // votes reports whether the directory is that of a voter among several.
 func (l *Ledger) votes() bool {
-	config := &l.dir.Genesis.Config
-	if m, err := l.dir.Memberships(l.cluster); err == nil {
-		config = m.Newest().Config()
-	}
+	config, _ := l.knownMembers()
 	_, votes := config.Voter(l.id)
 	return votes && len(config.Voters) > 1
 }
@@ -61,7 +58,12 @@ func (l *Ledger) explainLog(err error, held juno.Pos) error {
 		if errors.As(err, &c) && c.Remedy() != "" {
 			alone = c.Remedy()
 		}
-		return l.advise(fmt.Errorf("%w; nothing was changed", err), alone)
+		err = fmt.Errorf("%w; nothing was changed", err)
+		if l.reader != nil {
+			err = fmt.Errorf("%w; a node that runs repairs its log, and so does juno scrub %s "+
+				"--from SOURCE; if neither can", err, l.dir.Path)
+		}
+		return l.advise(err, alone)
 	}
 	return err
 }
@@ -78,7 +80,7 @@ func (l *Ledger) explainState(err error) error {
 // checkPromises looks for a log that is older than the directory, where nothing else remembers: a
 // voter signs its own snapshots, and one that its log does not lead to is of a log that it had.
 func (l *Ledger) checkPromises() error {
-	if !l.promised() {
+	if !l.promised() || l.log.wal().TailLost() { // then the node does not vote
 		return nil
 	}
 	ring, err := l.nodeKeys()
@@ -95,7 +97,7 @@ func (l *Ledger) checkPromises() error {
 		if m == nil || m.Node != l.id || m.Term == 0 || s.Index < l.log.Start().Index {
 			continue
 		}
-		if err := l.continues(m.Pos); err != nil {
+		if err := l.continues(m.Pos); err != nil && !errors.Is(err, wal.ErrCorrupt) {
 			return l.advise(fmt.Errorf("%w: snapshot %d was taken here, and the log does not lead "+
 				"to it: %w", wal.ErrDiverged, s.Index, err), "")
 		}

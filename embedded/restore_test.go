@@ -81,7 +81,7 @@ func TestAnOlderLogIsPutBack(t *testing.T) {
 	}
 }
 
-// A log without its DURABLE says what the file is for, and what opens the log without it.
+// A log without its DURABLE opens by TIP. Without both it says what opens it.
 func TestTheNoteOfWhatIsDurableIsLost(t *testing.T) {
 	path := newLedger(t, true)
 	l := open(t, path)
@@ -91,6 +91,13 @@ func TestTheNoteOfWhatIsDurableIsLost(t *testing.T) {
 	}
 	note := filepath.Join(path, logName, "DURABLE")
 	if err := os.Remove(note); err != nil {
+		t.Fatal(err)
+	}
+	if err := open(t, path).Close(); err != nil {
+		t.Fatal(err)
+	}
+	err := errors.Join(os.Remove(note), os.Remove(filepath.Join(path, logName, "TIP")))
+	if err != nil {
 		t.Fatal(err)
 	}
 	wantRefused(t, path, wal.ErrCorrupt, note, "put 548 zero bytes in its place")

@@ -260,6 +260,9 @@ func (l *Ledger) oldestBase() (*db.Base, error) {
 				err = errors.Join(err, s.Close())
 			}
 		}
+		if errors.Is(err, wal.ErrCorrupt) {
+			return nil, err // the log is at fault, and a later snapshot would lose history
+		}
 		if err != nil {
 			l.warn(fmt.Sprintf("snapshot %d passed over: %v", listed.Index, err))
 			continue

@@ -89,7 +89,8 @@ func (l *Ledger) openState() error {
 	if tiered && l.reader == nil && errors.Is(err, db.ErrBehind) {
 		opened, err = l.openBehind()
 	}
-	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) {
+	if errors.Is(err, db.ErrDamaged) || errors.Is(err, db.ErrBehind) ||
+		errors.Is(err, db.ErrDiverged) && l.log.wal().TailLost() {
 		opened, err = l.rebuildState(l.dbOptions(), err)
 	}
 	if err == nil {

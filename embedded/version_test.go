@@ -3,6 +3,8 @@ package embedded
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"strings"
@@ -83,6 +85,10 @@ func TestFilesOfANewerVersion(t *testing.T) {
 		newer := bytes.Replace(whole, []byte(row.old), []byte(row.new), 1)
 		if bytes.Equal(whole, newer) {
 			t.Fatalf("%s holds no %q", row.file, row.old)
+		}
+		if filepath.Ext(row.file) == ".wal" { // with the old checksum it would be a flipped bit
+			sum := crc32.Checksum(newer[:104], crc32.MakeTable(crc32.Castagnoli))
+			binary.BigEndian.PutUint32(newer[104:], sum)
 		}
 		if err := os.WriteFile(row.file, newer, 0o600); err != nil {
 			t.Fatal(err)

@@ -45,6 +45,8 @@ type Options struct {
 	Warn func(text string)
 	// Progress, if not nil, is told while entries are executed again.
 	Progress juno.Progress
+	// Context, if not nil, ends the wait of Open for other nodes to repair the log.
+	Context context.Context
 	// Engine is what the nodes agree by on the order of commands.
 	Engine embedded.Engine
 	// Transport, if not nil, puts another transport in the place of the node's, or between the node
@@ -105,7 +107,7 @@ func Open(path string, o Options) (*Server, error) {
 	ledger, err := embedded.Open(path, embedded.Options{
 		Warn: warn, Progress: o.Progress, Transport: connect, FS: o.FS, Clock: o.Clock,
 		ClientKeys: s.net.SetClients, Answer: s.executed, SegmentBytes: o.SegmentBytes,
-		Engine: o.Engine,
+		Engine: o.Engine, Context: o.Context,
 	})
 	if err != nil {
 		return nil, err

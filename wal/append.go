@@ -78,7 +78,11 @@ func (l *Log) checkCut(v *view, b *Batch) (juno.Pos, error) {
 		return juno.Pos{}, fmt.Errorf("%w: cut to entry %d of a log of entries %d to %d",
 			ErrBatch, to, v.start.Index+1, v.tip.Index)
 	default:
-		return l.posIn(v, to)
+		p, err := l.posIn(v, to)
+		if l.options.Tolerant && errors.Is(err, ErrCorrupt) && b.TruncateHash != noHash {
+			return juno.Pos{Index: to, Hash: b.TruncateHash}, nil
+		}
+		return p, err
 	}
 }
 

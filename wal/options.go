@@ -52,7 +52,8 @@ type Options struct {
 	// Tolerant opens a damaged log, and lets it be scrubbed and repaired: see Log.Damage. Only a
 	// read that needs what is damaged fails, with a *CorruptError for the first such entry. Records
 	// yields one for each HistoryGap in its range, and goes on if the caller does. Append refuses
-	// with one, and writes nothing, a truncation to an entry whose chain hash is not known.
+	// with one, and writes nothing, a truncation to an entry whose chain hash is not known, unless
+	// the batch has TruncateHash.
 	// A Tolerant writer keeps a second copy of its tip and state records in the file TIP.
 	Tolerant bool
 	// OnDamage, unless nil, is told of damage when it is found, by the goroutine that found it:

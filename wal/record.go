@@ -22,4 +22,7 @@ type Batch struct {
 	// Tip, unless zero, is where the caller knows the chain to be after the batch. The batch is
 	// refused with ErrBatch if the log comes to another result.
 	Tip juno.Pos
+	// TruncateHash, unless zero, is the chain hash at TruncateTo. It counts only where damage hides
+	// that hash in a Tolerant log.
+	TruncateHash juno.Hash
 }

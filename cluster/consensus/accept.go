@@ -13,7 +13,7 @@ func (c *Core) accept(ae *Append, hashes []juno.Hash) error {
 	if c.mayNotAccept() {
 		return fmt.Errorf("append of term %s: this node is muted in it", ae.Term)
 	}
-	if c.mayNotSign() {
+	if c.mayNotSign() || c.abstains() {
 		c.buffer(ae, hashes)
 		return fmt.Errorf("append of term %s: this node may not accept yet", ae.Term)
 	}
@@ -162,14 +162,15 @@ func (c *Core) acceptMore(ae *Append, hashes []juno.Hash) error {
 			ae.Term, ae.Prev, c.log.tip())
 	case ae.Prev.Index+1 < c.log.lowest():
 		return nil // too old to be compared
-	case !c.log.has(ae.Prev):
+	case c.log.differs(ae.Prev):
 		return c.refuseConflict(ae)
+	case !c.log.has(ae.Prev):
+		return nil // damaged here, so it cannot be compared either
 	}
 	for i := range hashes {
-		if e := &ae.Entries[i]; e.Index <= accepted.Index {
-			if h, _ := c.log.HashAt(e.Index); h != hashes[i] {
-				return c.refuseConflict(ae)
-			}
+		p := juno.Pos{Index: ae.Entries[i].Index, Hash: hashes[i]}
+		if p.Index <= accepted.Index && c.log.differs(p) {
+			return c.refuseConflict(ae)
 		}
 	}
 	if ae.Last.Index <= accepted.Index {

@@ -130,7 +130,7 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 	}
 	switch {
 	case proof.Pos.Index <= c.commit.Index:
-		if !c.log.has(proof.Pos) && proof.Pos.Index >= c.log.lowest() {
+		if c.log.differs(proof.Pos) && proof.Pos.Index >= c.log.lowest() {
 			c.leaveContradicted(proof.Pos, nil, proof)
 		}
 		return nil
@@ -148,6 +148,8 @@ func (c *Core) adoptProof(proof *juno.QuorumCertificate, f *fragment) error {
 		return f.misleads(proof.Pos)
 	case !c.isWhole(proof.Pos, f):
 		return refuseCut("commit certificate of", proof.Pos)
+	case c.awaitsTail(proof, f):
+		return nil
 	}
 	return c.adoptChain(proof, f)
 }

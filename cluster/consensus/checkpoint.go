@@ -58,7 +58,10 @@ func (c *Core) Executed(index juno.Index, stateRoot juno.Hash) {
 		c.role == Quarantined {
 		return // the epoch is over: the next checkpoint will do
 	}
-	pos, _ := c.posAt(index)
+	pos, ok := c.posAt(index)
+	if !ok {
+		return // damaged
+	}
 	p := &Checkpoint{Checkpoint: juno.Checkpoint{
 		Epoch: c.epoch.config.Epoch, Index: index, Hash: pos.Hash, StateRoot: stateRoot, Node: c.id,
 	}}
@@ -163,7 +166,7 @@ func (p *Checkpoint) agrees(o *Checkpoint) bool {
 // another history (H2).
 func (c *Core) compareCertified(k *juno.CheckpointCertificate) {
 	theirs := k.Pos()
-	if theirs.Index <= c.commit.Index && theirs.Index >= c.log.lowest() && !c.log.has(theirs) {
+	if theirs.Index <= c.commit.Index && theirs.Index >= c.log.lowest() && c.log.differs(theirs) {
 		c.leaveContradicted(theirs, nil, nil)
 		return
 	}

@@ -265,7 +265,7 @@ func (c *Core) deliver() {
 		pos, _ := c.posAt(limit)
 		c.deliverTo(pos, nil)
 	}
-	if keep := juno.Index(c.limits.CacheEntriesMax); c.delivered > keep {
+	if keep := c.cached(); c.delivered > keep {
 		c.log.forget(c.delivered - keep)
 	}
 }

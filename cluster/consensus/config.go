@@ -22,6 +22,10 @@ type Config struct {
 	// Known, if not nil, is a membership that is proven to have come into force. A node that is not
 	// a member of an earlier epoch also fetches from the members of this one.
 	Known *juno.EpochConfig
+	// RepairOnly is for a node that cannot start because its log is damaged (X3). The core writes
+	// and promises nothing: it repairs the log, and answers sync requests. It needs no Validator
+	// and no Pool.
+	RepairOnly bool
 }
 
 // Limits are the constants of the protocol. The zero value is invalid; start from DefaultLimits.
@@ -166,15 +170,14 @@ type Pool interface {
 
 // Log reads entries that earlier Readies made durable and that the core no longer keeps in memory.
 // The core asks only for indices at or below the last one reported by Persisted. Answers must be
-// what was appended: they are inputs like any other, and a Log that cannot read must stop the
-// process.
+// what was appended: they are inputs like any other. What is damaged is left out (X1).
 type Log interface {
 	// First returns the lowest index that can be read; 1 unless the log begins at a snapshot.
 	First() juno.Index
 	// HashAt returns the chain hash at index, for any index from First()-1 on.
 	HashAt(index juno.Index) (juno.Hash, bool)
 	// Entries returns the entries [lo, hi), cut short once they take more than bytesMax of
-	// payload, but never to none.
+	// payload, but never to none; and before a damaged entry.
 	Entries(lo, hi juno.Index, bytesMax int) []juno.Entry
 	// Certificate returns the stored commit certificate with the lowest position at or above
 	// index, or false. Those of records of kind juno.RecordProof are stored, but a host may leave

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // Ports are what the core needs from its host.
@@ -43,6 +44,8 @@ type Core struct {
 	everAccepted bool     // something was accepted from some leader
 	highQC       HighQC
 	log          *chain
+	tail         damagedTail
+	tailLost     bool // see Stored.TailLost
 
 	role     Role
 	prepared *juno.Pos // in this term; proven by highQC
@@ -63,6 +66,7 @@ type Core struct {
 	lastHalt       *Halt               // the halt obeyed last, unless that was before a restart
 	accused        map[accusation]bool // in the present epoch; never iterated
 	recall         recall
+	repair         repairing
 	voteSchedule   voteSchedule
 	out            outbox
 
@@ -89,18 +93,27 @@ type termState struct {
 
 // New starts a core on the contents of a log. now is the clock of the host.
 //
-// The Validator must have folded in exactly the entries of the log.
+// The Validator must have folded in exactly the entries of the log, or those before Stored.Unread.
 func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 	if err := cfg.Limits.Check(); err != nil {
 		return nil, err
 	}
 	c := &Core{
-		id: cfg.ID, cluster: cfg.Cluster, limits: cfg.Limits, observe: cfg.Observe,
+		id: cfg.ID, cluster: cfg.Cluster, limits: cfg.Limits,
+		observe: cfg.Observe || st.TailLost || cfg.RepairOnly, tailLost: st.TailLost,
 		validator: ports.Validator, pool: ports.Pool, rand: ports.Rand, now: now,
 		heritage: newHeritage(st.Ledger), known: cfg.Known,
+		repair: repairing{only: cfg.RepairOnly, genesis: st.Genesis, answered: make(throttle)},
 	}
+	c.repair.port, _ = ports.Log.(optional.RepairPort)
 	if err := c.restore(st, ports.Log); err != nil {
 		return nil, fmt.Errorf("start %s: %w", cfg.ID, err)
+	}
+	if cfg.RepairOnly {
+		c.resetPeers()
+		c.role = Observer
+		c.noteGaps()
+		return c, nil
 	}
 	c.begin(cfg.Recall)
 	return c, nil
@@ -109,9 +122,13 @@ func New(cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 // Step processes a message from a peer, or a message of the core itself that the host has signed.
 // The error says why a message was rejected; it is for traces and counters, and needs no action.
 func (c *Core) Step(in Checked) error {
-	switch {
-	case c.role == Quarantined:
+	if c.role == Quarantined {
 		return errQuarantined
+	}
+	if done, err := c.stepRepair(in.message); done {
+		return err
+	}
+	switch {
 	case c.superseded():
 		return c.stepSuperseded(in.message)
 	case c.epoch.end != nil:
@@ -163,6 +180,10 @@ func (c *Core) Tick(now juno.Millis) {
 	if c.role == Quarantined {
 		return
 	}
+	c.tickRepair()
+	if c.repair.only {
+		return
+	}
 	if c.superseded() {
 		if c.ticks%c.limits.ElectionTicks == 0 {
 			c.spreadHalt(c.epoch.peers)
@@ -196,7 +217,7 @@ func (c *Core) Status() Status {
 		Config:    c.epoch.config, TermKnown: c.term.known, Base: c.term.base,
 		Recalling: c.recall.asking,
 		Forgotten: c.lostVote(c.epoch.config), Inherited: c.epoch.end != nil,
-		Superseded: c.superseded(),
+		Superseded: c.superseded(), Unread: c.unread(), Repaired: c.repaired(),
 	}
 	s.ClockAhead, s.ClockOffset = c.clockStatus()
 	if c.epoch.votes() {

@@ -2,6 +2,7 @@ package consensus_test
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"juno"
@@ -14,6 +15,7 @@ type disk struct {
 	content
 	synced content
 	oracle *oracle
+	rot    rot
 }
 
 type content struct {
@@ -51,14 +53,16 @@ func (d *disk) crash() { d.content = d.synced.clone() }
 func (d *disk) write(r *consensus.Ready) {
 	if r.Reset != nil {
 		d.start, d.entries, d.hashes = *r.Reset, nil, nil
+		clear(d.rot.entries)
 	}
 	if r.Truncate != nil {
 		n := *r.Truncate - d.start.Index
 		d.entries, d.hashes = d.entries[:n:n], d.hashes[:n:n]
+		maps.DeleteFunc(d.rot.entries, func(i juno.Index, _ bool) bool { return i > *r.Truncate })
 	}
 	for _, e := range r.Append {
-		prev, ok := d.HashAt(e.Index - 1)
-		if !ok || e.Index != d.tip().Index+1 {
+		prev := d.tip().Hash
+		if e.Index != d.tip().Index+1 {
 			panic(fmt.Sprintf("entry %d after %s", e.Index, d.tip()))
 		}
 		e.Payload = slices.Clone(e.Payload)
@@ -94,6 +98,7 @@ func (d *disk) tip() juno.Pos {
 
 func (d *disk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 	st := &consensus.Stored{Genesis: genesis, Start: d.start, Last: d.tip()}
+	st.TailLost = d.rot.tailLost
 	for k := juno.RecordHardState; k <= juno.RecordHeaders; k++ {
 		if r, ok := d.state[k]; ok {
 			st.Records = append(st.Records, r)
@@ -118,7 +123,7 @@ func (d *disk) HashAt(i juno.Index) (juno.Hash, bool) {
 	switch {
 	case i == d.start.Index:
 		return d.start.Hash, true
-	case i < d.start.Index || i > d.tip().Index:
+	case i < d.start.Index || i > d.tip().Index || d.rot.entries[i]:
 		return juno.Hash{}, false
 	}
 	return d.hashes[i-d.start.Index-1], true
@@ -128,7 +133,8 @@ func (d *disk) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
 	all := d.entries[lo-d.start.Index-1 : hi-d.start.Index-1]
 	size := 0
 	for i := range all {
-		if size += len(all[i].Payload); size > bytesMax && i > 0 {
+		if size += len(all[i].Payload); size > bytesMax && i > 0 ||
+			d.rot.entries[all[i].Index] {
 			return all[:i]
 		}
 	}

@@ -47,7 +47,8 @@
 // sync.go, fetch.go, source.go and adopt.go catch up, and state_transfer.go where the log is too
 // short; checkpoint.go, epoch.go, halt.go and evidence.go are what their names say. inherit.go
 // fetches the history of a recovered ledger, and supersede.go stops its predecessor. record.go
-// holds what is on disk, restore.go reads it, ready.go is the interface to the host.
+// holds what is on disk, restore.go reads it, ready.go is the interface to the host. repair.go
+// and repair_serve.go mend a damaged log, and tail.go is about damage above the commit index.
 //
 // # What it does not do
 //

@@ -355,9 +355,12 @@ func (c *Core) isFarBehind(index juno.Index) bool {
 	return index > c.log.tip().Index+juno.Index(inFlight)
 }
 
-// archived reports a position before the log, of which only the index can be compared. Everything
-// there is final: as the base of a term it does not fit, and otherwise its chain is not needed.
-func (c *Core) archived(p juno.Pos) bool { return p.Index+1 < c.log.lowest() }
+// archived reports a position before the log or in its damage, of which only the index can be
+// compared. Everything there is final: as the base of a term it does not fit, and otherwise its
+// chain is not needed.
+func (c *Core) archived(p juno.Pos) bool {
+	return p.Index+1 < c.log.lowest() || c.log.unreadable(p.Index)
+}
 
 // openTerm adopts the base of an election, and leads from there.
 func (c *Core) openTerm(e *ElectionCertificate) {

@@ -99,6 +99,7 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 		c.validator.TruncateTo(pos.Index)
 		c.cut(pos.Index)
 	}
+	c.dropTail()
 	r := &juno.EpochRecord{Payload: head.Payload, Next: &change.Next, Certificate: proof}
 	before := c.epoch
 	c.past = append(c.past, r)
@@ -119,6 +120,7 @@ func (c *Core) enterEpoch(pos juno.Pos, head *juno.Entry, proof *juno.QuorumCert
 // startEpoch drops all state of the epoch before.
 func (c *Core) startEpoch(e *epoch) {
 	c.epoch = e
+	c.forgetKey()
 	c.hard.Term = e.firstTerm()
 	c.out.dirtyHard, c.out.dirtyVote = true, true
 	c.highQC = e.baseQC()
@@ -151,6 +153,7 @@ func (c *Core) openRound0() {
 func (c *Core) resetPeers() {
 	c.requestedTerms = make([]juno.Term, len(c.epoch.voters))
 	c.votes = make([]voterVotes, len(c.epoch.voters))
+	c.repair.passes = nil
 	c.sync.peers = make([]peerRequest, len(c.epoch.peers))
 	c.sync.fragments, c.sync.lagging, c.sync.source = nil, 0, source{}
 	if c.sync.answered == nil {

@@ -197,6 +197,9 @@ func (s *script) forgeAppend(leader juno.NodeID, t juno.Term, d *datadriven.Test
 func (s *script) forgeReply(node juno.NodeID, d *datadriven.TestData) (consensus.Message, error) {
 	to := number(d, "to", 0)
 	asked := s.world.asked[[2]int{to, int(node)}]
+	if d.HasArg("repair") {
+		asked = s.world.askedRepair[[2]int{to, int(node)}]
+	}
 	if asked == nil {
 		return nil, fmt.Errorf("node %d asked node %d for nothing", to, node)
 	}

@@ -332,7 +332,7 @@ func decodeLeave(d *juno.Decoder) Message {
 // what is final here. Either this node is wrong, or more nodes are Byzantine than can be tolerated.
 func (c *Core) checkContradiction(v *Vote) {
 	p := v.Committed
-	if p.Index > c.commit.Index || p.Index < c.log.lowest() || c.log.has(p) {
+	if p.Index > c.commit.Index || p.Index < c.log.lowest() || !c.log.differs(p) {
 		return
 	}
 	var against []juno.SignedVote
@@ -340,7 +340,7 @@ func (c *Core) checkContradiction(v *Vote) {
 		votes := c.votes[i].inTerm(v.Term).votes
 		for j := range votes {
 			q := votes[j].Committed
-			if q.Index <= c.commit.Index && q.Index >= c.log.lowest() && !c.log.has(q) {
+			if q.Index <= c.commit.Index && q.Index >= c.log.lowest() && c.log.differs(q) {
 				against = append(against, votes[j])
 				break
 			}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // chain is the node's log: a window in memory that reaches from somewhere at or below the commit
@@ -53,23 +54,20 @@ func (l *chain) anchored(cert *juno.QuorumCertificate) {
 	}
 }
 
-// newChain reads the entries (from, last] back into memory.
-func newChain(store Log, from, last juno.Pos) (*chain, error) {
+// readChain reads the entries (from, last] back into memory.
+func readChain(store Log, from juno.Pos, last juno.Index) (*chain, error) {
 	l := &chain{first: from.Index + 1, prev: from.Hash, store: store}
 	const readBytesMax = 4 << 20
-	for next := l.first; next <= last.Index; next = l.tip().Index + 1 {
-		for _, e := range store.Entries(next, last.Index+1, readBytesMax) {
+	for next := l.first; next <= last; next = l.tip().Index + 1 {
+		for _, e := range store.Entries(next, last+1, readBytesMax) {
 			if e.Index != l.tip().Index+1 {
 				return nil, fmt.Errorf("log: read entry %d, want %d", e.Index, l.tip().Index+1)
 			}
 			l.append(e)
 		}
 		if l.tip().Index < next {
-			return nil, fmt.Errorf("log: entry %d cannot be read, the log ends at %s", next, last)
+			return nil, fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, next)
 		}
-	}
-	if l.tip() != last {
-		return nil, fmt.Errorf("log: its entries lead to %s, it says %s", l.tip(), last)
 	}
 	return l, nil
 }
@@ -176,6 +174,22 @@ func (l *chain) HashAt(index juno.Index) (juno.Hash, bool) {
 func (l *chain) has(p juno.Pos) bool {
 	h, ok := l.HashAt(p.Index)
 	return ok && h == p.Hash
+}
+
+// differs reports whether the log is known to have another hash at the index of a position. One
+// that cannot be read contradicts nothing (X1).
+func (l *chain) differs(p juno.Pos) bool {
+	h, ok := l.HashAt(p.Index)
+	return ok && h != p.Hash
+}
+
+// unreadable reports a committed index of the log whose hash is hidden by damage.
+func (l *chain) unreadable(index juno.Index) bool {
+	if index+1 >= l.first || index+1 < l.lowest() {
+		return false
+	}
+	_, ok := l.store.HashAt(index)
+	return !ok
 }
 
 // entry returns the entry at index, if it can still be read.
@@ -287,11 +301,14 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 	n := 0
 	for n < len(entries) {
 		h, ok := c.log.HashAt(entries[n].Index)
-		// Below the log there is no hash to compare; the first one that exists decides.
-		if dropped := !ok && entries[n].Index < c.log.lowest(); !dropped && h != hashes[n] {
+		// Below the log and in damage there is no hash to compare; the next one decides.
+		if unknown := !ok && entries[n].Index < c.log.first; !unknown && h != hashes[n] {
 			break
 		}
 		n++
+	}
+	if n > 0 && n == len(entries) && c.log.unreadable(entries[n-1].Index) {
+		return fmt.Errorf("chain to entry %d: %w there", entries[n-1].Index, optional.ErrDamaged)
 	}
 	fork, tip := from+juno.Index(n), c.log.tip().Index
 	if n == len(entries) {
@@ -306,6 +323,7 @@ func (c *Core) replace(from juno.Index, entries []juno.Entry, hashes []juno.Hash
 	if fork < tip {
 		c.cut(fork)
 	}
+	c.dropTail()
 	c.log.appendAll(entries[n:], hashes[n:])
 	return nil
 }
@@ -353,16 +371,21 @@ func (c *Core) cut(index juno.Index) {
 	tip := c.log.tip().Index
 	c.requeue(c.log.slice(index+1, tip+1))
 	c.log.truncate(index)
-	o := &c.out
-	if index >= o.handed {
-		return
+	if index < c.out.handed {
+		c.truncateDisk(index)
 	}
+}
+
+// truncateDisk truncates the log to index in the next Ready.
+func (c *Core) truncateDisk(index juno.Index) {
+	o := &c.out
 	o.handed, o.durable = index, min(o.durable, index)
 	for i := range o.written {
 		o.written[i].last = min(o.written[i].last, index)
 	}
 	if o.truncate == nil || index < *o.truncate {
 		o.truncate = &index
+		o.truncateHash, _ = c.log.HashAt(index)
 	}
 }
 

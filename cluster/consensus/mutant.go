@@ -62,6 +62,14 @@ const (
 	MutantVoteInherited          // vote in an inherited epoch, by the node's number
 	MutantForgetMode             // ignore the mode of a log or a state that the node was given
 	MutantGoOn                   // obey the permanent halt like any other
+	MutantDamageDiffers          // take a hash that cannot be read for another one
+	MutantOnePeer                // ask only one peer for a repair
+	MutantServeNothing           // serve nothing while the own start waits for a repair
+	MutantTrustProof             // store a fetched certificate without checking it
+	MutantForgetTail             // accept again in a term whose accepted entries are damaged
+	MutantDropTail               // give up a damaged tail for any commit certificate
+	MutantInstallOverTail        // give up a damaged tail for a state below its end
+	MutantTrustTail              // vote although the end of the log is lost
 	mutants
 )
 
@@ -86,6 +94,10 @@ var mutantNames = [...]string{
 	MutantDropPrepared: "drop-prepared",
 	MutantTrustOldKeys: "trust-old-keys", MutantAnyEnd: "any-end",
 	MutantVoteInherited: "vote-inherited", MutantForgetMode: "forget-mode", MutantGoOn: "go-on",
+	MutantDamageDiffers: "damage-differs", MutantOnePeer: "one-peer",
+	MutantServeNothing: "serve-nothing", MutantTrustProof: "trust-proof",
+	MutantForgetTail: "forget-tail", MutantDropTail: "drop-tail",
+	MutantInstallOverTail: "install-over-tail", MutantTrustTail: "trust-tail",
 }
 
 // String returns the name of the mutant.
@@ -118,7 +130,15 @@ func Mutants() []Mutant {
 // NewMutant is New with one rule broken.
 func NewMutant(m Mutant, cfg Config, st *Stored, ports Ports, now juno.Millis) (*Core, error) {
 	ports.Rand = mutantRand{ports.Rand, m}
+	if m == MutantTrustTail {
+		st.TailLost = false
+	}
 	return New(cfg, st, ports, now)
+}
+
+// differs reports whether the log contradicts a committed position (X1).
+func (c *Core) differs(p juno.Pos) bool {
+	return c.log.differs(p) || c.broken(MutantDamageDiffers) && !c.log.has(p)
 }
 
 // mutantRand carries the mutant into a core, which has no field for it.

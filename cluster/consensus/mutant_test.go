@@ -78,6 +78,14 @@ var killers = map[consensus.Mutant]struct{ scenario, fault string }{
 	consensus.MutantVoteInherited:   {"d1_join", "in an inherited epoch"},
 	consensus.MutantForgetMode:      {"d1_halted", "is halted: false"},
 	consensus.MutantGoOn:            {"d1_superseded", "want observer"},
+	consensus.MutantDamageDiffers:   {"x1_unknown", "is quarantined, want follower"},
+	consensus.MutantOnePeer:         {"x2_parts", "is still damaged"},
+	consensus.MutantServeNothing:    {"x3_all_wait", "is still damaged"},
+	consensus.MutantTrustProof:      {"x2_liar", "stores a forged certificate"},
+	consensus.MutantForgetTail:      {"x4_abstain", "node 2 accepts"},
+	consensus.MutantDropTail:        {"x4_only_copy", "node 1 is still damaged at 4"},
+	consensus.MutantInstallOverTail: {"x4_state", "FORK"},
+	consensus.MutantTrustTail:       {"x5_lost", "node 2 accepts"},
 }
 
 // TestMutants shows that a broken rule is noticed, and for its own reason. Its log is the table of

@@ -220,7 +220,7 @@ func (c *Core) sendEntries(
 	if len(to) == 0 {
 		return
 	}
-	end, _ := c.posAt(last)
+	end, ok := c.posAt(last)
 	ae := &Append{
 		AppendHeader: AppendHeader{
 			Term: c.hard.Term, Leader: c.id, Prev: prev, Last: end,
@@ -230,6 +230,9 @@ func (c *Core) sendEntries(
 	}
 	if last > prev.Index {
 		ae.Entries = c.log.read(prev.Index+1, last+1, math.MaxInt)
+	}
+	if !ok || len(ae.Entries) != ae.Count {
+		return // damaged: the peers fetch the entries from others
 	}
 	if ticks := c.largeTicks(ae.Entries); ticks > 0 {
 		for _, id := range to {

@@ -17,6 +17,8 @@ type Ready struct {
 	Seq uint64
 	// Truncate, if not nil, is the last index of the log on disk to keep.
 	Truncate *juno.Index
+	// TruncateHash is the chain hash there, which a damaged log may not know.
+	TruncateHash juno.Hash
 	// Append are the entries that follow.
 	Append []juno.Entry
 	// Tip is the end of the chain after Truncate and Append.
@@ -145,6 +147,12 @@ type Status struct {
 	// ClockOffset is how far the time of the newest entry was ahead of this node's clock when it
 	// arrived; negative if it was behind. It is 0 if no new entry has arrived for a minute.
 	ClockOffset juno.Millis
+	// Unread, if not 0, is a damaged entry above the commit index. Last is the entry before it, and
+	// the node does not vote in the term in which it accepted it (X4).
+	Unread juno.Index
+	// Repaired says that a core with Config.RepairOnly has regained something: the start is worth
+	// another attempt.
+	Repaired bool
 }
 
 // outbox collects the contents of the next Ready, and knows what is on disk.
@@ -161,7 +169,8 @@ type outbox struct {
 	durable juno.Index // entries up to here are on disk
 	written []written  // Readies that are not on disk yet
 
-	truncate *juno.Index
+	truncate     *juno.Index
+	truncateHash juno.Hash
 	// What changed since the last Ready.
 	dirtyHard, dirtyAccepted, dirtyHighQC bool
 	dirtyVote, dirtyNewTerm               bool
@@ -225,6 +234,9 @@ func (c *Core) Ready() (Ready, bool) {
 	r := o.ready
 	tip := c.log.tip()
 	r.Truncate, r.Tip = o.truncate, tip
+	if o.truncate != nil {
+		r.TruncateHash = o.truncateHash
+	}
 	if tip.Index > o.handed {
 		r.Append = c.log.slice(o.handed+1, tip.Index+1)
 	}

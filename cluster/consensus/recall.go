@@ -171,7 +171,7 @@ func (c *Core) forgot(v *juno.SignedVote) bool {
 		return true
 	case c.mayNotAccept():
 		return false // the chain that it accepted is gone (F10)
-	case !c.archived(*v.Accepted) && !c.log.has(*v.Accepted):
+	case c.log.differs(*v.Accepted):
 		return true
 	}
 	return v.Prepared != nil &&

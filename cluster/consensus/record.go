@@ -19,6 +19,10 @@ type Stored struct {
 	// Records are, in any order between kinds, the newest HardState, Accepted, HighQC and Headers,
 	// the newest Proof and Checkpoint, and all Epoch and Evidence records as they were written.
 	Records []juno.Record
+	// Unread, if not 0, is the damaged entry before which the Validator has stopped (X4).
+	Unread juno.Index
+	// TailLost says that entries and records that were synced may be missing at the end (X5).
+	TailLost bool
 }
 
 // Format versions of the records' bodies.

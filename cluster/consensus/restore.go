@@ -1,9 +1,11 @@
 package consensus
 
 import (
+	"errors"
 	"fmt"
 
 	"juno"
+	"juno/internal/optional"
 )
 
 // restore rebuilds the durable state from the log. A node that restarts is merely slow: everything
@@ -39,9 +41,19 @@ func (c *Core) restore(st *Stored, store Log) error {
 		c.commit = c.hard.Committed
 	}
 	c.hard.Committed = c.commit
-	if err := c.restoreLog(store, start, last); err != nil {
+	if c.repair.only {
+		c.log = &chain{first: last.Index + 1, prev: last.Hash, store: store}
+		c.delivered, c.out.handed, c.out.durable = last.Index, last.Index, last.Index
+		return nil
+	}
+	if c.lacksEpoch() {
+		return fmt.Errorf("%w: term %s in epoch %d", optional.ErrDamaged, c.hard.Term,
+			c.epoch.config.Epoch)
+	}
+	if err := c.restoreLog(store, start, last, st.Unread); err != nil {
 		return err
 	}
+	c.forgetKey()
 	if c.lostVote(c.epoch.config) || c.superseded() {
 		c.epoch.me = -1
 	}
@@ -96,20 +108,44 @@ func (c *Core) restoreRecord(r *juno.Record) (err error) {
 	return err
 }
 
-// restoreLog opens the log and keeps the end of it in memory.
-func (c *Core) restoreLog(store Log, start, last juno.Pos) error {
-	from := start
-	if keep := juno.Index(c.limits.CacheEntriesMax); c.commit.Index > start.Index+keep {
+// restoreLog opens the log and keeps the end of it in memory. Of the committed entries it needs
+// only the newest (X3).
+func (c *Core) restoreLog(store Log, start, last juno.Pos, unread juno.Index) (err error) {
+	end := last.Index
+	if unread != 0 {
+		if unread <= c.commit.Index || c.epoch.alone() {
+			return fmt.Errorf("%w: entry %d cannot be read", optional.ErrDamaged, unread)
+		}
+		end, c.tail = unread-1, damagedTail{end: last, term: c.hard.Term}
+		if c.everAccepted {
+			c.tail.term = c.accepted.Term
+		}
+	}
+	c.log, err = c.readWindow(store, start, end, c.cached())
+	if errors.Is(err, optional.ErrDamaged) {
+		c.log, err = c.readWindow(store, start, end, 1)
+	}
+	if err == nil && unread == 0 && c.log.tip() != last {
+		return fmt.Errorf("log: its entries lead to %s, it says %s", c.log.tip(), last)
+	}
+	return err
+}
+
+// readWindow reads the entries up to end, of which at most keep are committed.
+func (c *Core) readWindow(store Log, from juno.Pos, end, keep juno.Index) (*chain, error) {
+	if c.commit.Index > from.Index+keep {
 		h, ok := store.HashAt(c.commit.Index - keep)
 		if !ok {
-			return fmt.Errorf("log: no hash at %d", c.commit.Index-keep)
+			return nil, fmt.Errorf("%w: no hash at %d", optional.ErrDamaged, c.commit.Index-keep)
 		}
 		from = juno.Pos{Index: c.commit.Index - keep, Hash: h}
 	}
-	var err error
-	c.log, err = newChain(store, from, last)
-	return err
+	return readChain(store, from, end)
 }
+
+// cached returns how many committed entries stay in memory. The newest always does, so that no
+// decision depends on a read that may fail (X1).
+func (c *Core) cached() juno.Index { return juno.Index(max(c.limits.CacheEntriesMax, 1)) }
 
 // checkRestored checks that the state fits the log, and derives what is not stored.
 func (c *Core) checkRestored() error {
@@ -122,13 +158,13 @@ func (c *Core) checkRestored() error {
 		!c.archived(c.highQC.Pos):
 		return fmt.Errorf("log: the highest certificate is at %s, the log ends at %s",
 			c.highQC.Pos, c.log.tip())
-	case c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted():
+	case c.hasAccepted() && !c.mayNotAccept() && !c.keepsAccepted() && !c.tail.exists():
 		return fmt.Errorf("log: accepted %s, the log ends at %s", c.accepted.Pos, c.log.tip())
 	}
 	if c.highQC.Pos.Index+1 == c.log.lowest() {
 		c.log.anchored(c.highQC.Certificate)
 	}
-	c.sync.incomplete = c.highQC.Pos.Index > c.log.tip().Index
+	c.sync.incomplete = c.highQC.Pos.Index > max(c.log.tip().Index, c.tail.end.Index)
 	if p := c.newestProof; p != nil && c.highQC.Certificate == nil && p.Pos == c.highQC.Pos {
 		c.highQC.Certificate = p
 	}

@@ -115,6 +115,10 @@ var commandTable = map[string]func(*script, *datadriven.TestData) error{
 	"backup":  (*script).backup,
 	"putback": (*script).putBack,
 	"recover": (*script).recover,
+
+	"damage":    (*script).damage,
+	"lose-tail": (*script).loseTail,
+	"whole":     (*script).whole,
 }
 
 // arg reads an optional argument.
@@ -413,6 +417,9 @@ func describeStatus(s consensus.Status) string {
 	if s.RequestedTerm > s.Term {
 		out += fmt.Sprintf(", asks for %s", s.RequestedTerm)
 	}
+	if s.Unread != 0 {
+		out += fmt.Sprintf(", cannot read %d", s.Unread)
+	}
 	if s.Halted {
 		out += ", halted"
 	}
@@ -603,9 +610,12 @@ func (s *script) prune(d *datadriven.TestData) error {
 	return nil
 }
 
-// install 5 [fails]: the host has fetched the state that the core asked for, or could not.
+// install 5 [fails] [if-asked]: the host has fetched the state that the core wants, or could not.
 func (s *script) install(d *datadriven.TestData) error {
 	n := s.world.node(ids(d)[0])
+	if n.installs == nil && d.HasArg("if-asked") {
+		return nil
+	}
 	if n.installs == nil {
 		return fmt.Errorf("node %d asked for no snapshot", n.id)
 	}

@@ -142,6 +142,9 @@ func (c *Core) stepOffer(m *SyncReply) error {
 	case old.Checkpoint.Index >= o.Checkpoint.Index:
 		return nil // the host fetches that state already
 	}
+	if o.Checkpoint.Index < c.tail.end.Index {
+		return nil // the damaged tail may hold the highest certificate beyond it (X4)
+	}
 	c.sync.offered = o
 	c.out.ready.Snapshot = &SnapshotRequest{
 		From: m.Node, Checkpoint: o.Checkpoint, Epochs: o.Epochs, Config: config,
@@ -273,7 +276,7 @@ func (c *Core) restartLog(pos juno.Pos) {
 	store := c.log.store
 	c.log = &chain{first: pos.Index + 1, prev: pos.Hash, store: store}
 	c.commit, c.delivered, c.proofs = pos, pos.Index, nil
-	c.newestProof = nil
+	c.newestProof, c.tail = nil, damagedTail{}
 	o := &c.out
 	o.truncate, o.written = nil, nil
 	o.handed, o.durable = pos.Index, pos.Index

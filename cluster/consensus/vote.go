@@ -51,7 +51,7 @@ func (c *Core) vote() {
 		return
 	}
 	c.out.dirtyVote = false
-	if !c.mayVote() || c.mayNotSign() {
+	if !c.mayVote() || c.mayNotSign() || c.abstains() {
 		return
 	}
 	v := &Vote{}

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/optional"
 )
 
 // world runs several cores in memory, step by step: it delivers, loses, holds back and forges
@@ -34,6 +35,8 @@ type world struct {
 	votes    []juno.SignedVote // all that were ever sent
 	sent     []packet          // since limit last looked
 	asked    map[[2]int]*consensus.SyncRequest
+	// askedRepair holds the requests of repairs instead.
+	askedRepair map[[2]int]*consensus.SyncRequest
 	// together lets cores take in one message after the other before they are asked what they
 	// want, as a host does whose inbox is full.
 	together bool
@@ -229,7 +232,11 @@ func (n *node) start() error {
 	stored.Ledger = n.world.ledger
 	n.rules = newRules(n.world, n.disk.start.Index)
 	copy(n.rules.told, n.snapshot)
+	stored.Unread = n.disk.unread(max(n.applied, n.disk.start.Index))
 	for i := range n.disk.entries {
+		if n.disk.entries[i].Index == stored.Unread {
+			break
+		}
 		if err := n.rules.Append(&n.disk.entries[i]); err != nil {
 			return err
 		}
@@ -244,10 +251,17 @@ func (n *node) start() error {
 	if n.durable, err = consensus.NewDurable(juno.NodeID(n.id), stored); err != nil {
 		return err
 	}
-	n.core, err = newCore(n.world.mutant, consensus.Config{
+	cfg := consensus.Config{
 		ID: juno.NodeID(n.id), Cluster: n.world.cluster, Limits: n.world.limits,
 		Recall: n.recalls,
-	}, stored, consensus.Ports{Validator: n.rules, Pool: n.pool, Log: n.disk, Rand: n}, n.now)
+	}
+	ports := consensus.Ports{Validator: n.rules, Pool: n.pool, Log: n.disk, Rand: n}
+	n.core, err = newCore(n.world.mutant, cfg, stored, ports, n.now)
+	if errors.Is(err, optional.ErrDamaged) {
+		n.world.log("node %d waits: %v", n.id, err)
+		cfg.RepairOnly = true
+		n.core, err = newCore(n.world.mutant, cfg, stored, ports, n.now)
+	}
 	if err != nil {
 		return err
 	}
@@ -332,8 +346,13 @@ func (w *world) post(from, to int, m consensus.Message) {
 	case *consensus.SyncRequest:
 		if w.asked == nil {
 			w.asked = make(map[[2]int]*consensus.SyncRequest)
+			w.askedRepair = make(map[[2]int]*consensus.SyncRequest)
 		}
-		w.asked[[2]int{from, to}] = m
+		if m.Commit == (juno.Pos{}) {
+			w.askedRepair[[2]int{from, to}] = m
+		} else {
+			w.asked[[2]int{from, to}] = m
+		}
 	}
 	switch m := m.(type) {
 	case *consensus.NewTerm:
@@ -602,6 +621,12 @@ func (n *node) tick() {
 	n.core.Tick(n.now)
 	n.advance()
 	n.check()
+	if n.core.Status().Repaired {
+		n.world.log("node %d starts", n.id)
+		if err := n.start(); err != nil {
+			n.world.fault("node %d: %v", n.id, err)
+		}
+	}
 }
 
 // settle delivers everything that is on its way, and what follows from it.

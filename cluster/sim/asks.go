@@ -11,7 +11,9 @@ func (a *adversary) overhears(to []juno.NodeID, m consensus.Message) {
 	if !ok || len(to) != 1 || !a.w.isByzantine(to[0]) {
 		return
 	}
-	if int(r.Term.Epoch()) < a.w.founded {
+	if r.Commit == (juno.Pos{}) {
+		a.poison(to[0], r)
+	} else if int(r.Term.Epoch()) < a.w.founded {
 		a.mislead(to[0], r)
 	}
 	a.asks = remember(a.asks, &ask{to[0], r}, thingsSeen)

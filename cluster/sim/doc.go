@@ -16,6 +16,10 @@
 // voted, signed a new-term message or committed. Then all faults end, except for the adversary, and
 // the cluster must make progress.
 //
+// In about a fifth of the runs the logs of all correct nodes are damaged too, running or stopped:
+// bits flip, sectors are zeroed or misdirected, files are truncated. One intact copy of each entry
+// is left, the nodes scrub, the adversary lies in repairs, and in the end every log must verify.
+//
 // In every seventh run the quorum is lost before that (Disaster). The ledger is recovered from
 // survivors and backups by package recovery, and the run goes on in a second World, the successor,
 // with the same clients. The old nodes return, and run until the permanent halt has reached them.
@@ -34,7 +38,7 @@
 //
 // # Invariants
 //
-// An oracle checks the invariants I1 to I19 of docs/SPECIFICATION.md §4.1 on what correct nodes
+// An oracle checks the invariants I1 to I21 of docs/SPECIFICATION.md §4.1 on what correct nodes
 // sign, commit and execute, after each of their steps, and also:
 //
 //	alarm no correct node finds anything that only an operator could mend

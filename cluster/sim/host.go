@@ -66,12 +66,13 @@ type life int
 
 // before returns the position that the entries of a Ready follow.
 func (n *node) before(rd *consensus.Ready) juno.Pos {
-	first := rd.Append[0].Index
-	if rd.Reset != nil && rd.Reset.Index == first-1 {
+	switch {
+	case rd.Truncate != nil:
+		return juno.Pos{Index: *rd.Truncate, Hash: rd.TruncateHash}
+	case rd.Reset != nil:
 		return *rd.Reset
 	}
-	hash, _ := n.disk.HashAt(first - 1)
-	return juno.Pos{Index: first - 1, Hash: hash}
+	return n.disk.tip()
 }
 
 // enter switches to a membership that came into force.
@@ -297,7 +298,7 @@ func (n *node) forward(leader juno.NodeID) {
 
 // admit accepts a request, or answers it if it was executed.
 func (n *node) admit(r *request) {
-	if n.w.replay(n, r) {
+	if n.repairing || n.w.replay(n, r) {
 		return
 	}
 	if t := r.entries[0].Type; n.seen.Inherited && t != juno.EntryMode && t != juno.EntryConfig {

@@ -28,6 +28,8 @@ var killers = map[consensus.Mutant]uint64{
 	consensus.MutantClockAlone: 13, consensus.MutantTrustLog: 994,
 	consensus.MutantTrustOldKeys: 1, consensus.MutantAnyEnd: 79, consensus.MutantVoteInherited: 1,
 	consensus.MutantForgetMode: 11, consensus.MutantGoOn: 1,
+	consensus.MutantDamageDiffers: 1, consensus.MutantOnePeer: 1, consensus.MutantServeNothing: 1,
+	consensus.MutantTrustProof: 1, consensus.MutantForgetTail: 1, consensus.MutantTrustTail: 1,
 }
 
 // killersMax is how many seeds from there on may be needed: a change of the core or of the plans
@@ -50,6 +52,9 @@ var rare = map[consensus.Mutant]string{
 	// All clocks are set right in the end, and late entries break no invariant.
 	consensus.MutantClockLag:      "n14_slow_leader",
 	consensus.MutantClockStubborn: "n15_minority",
+	// The tail would have to hold the only intact copy of an entry, or the only certificate.
+	consensus.MutantDropTail:        "x4_only_copy",
+	consensus.MutantInstallOverTail: "x4_state",
 }
 
 // TestMutants shows that the simulator notices broken rules, and that it is quiet about the same
@@ -66,12 +71,12 @@ func TestMutants(t *testing.T) {
 		t.Run(m.String(), func(t *testing.T) {
 			from, rule := seed, ""
 			for ; rule == "" && seed < from+killersMax; seed++ {
-				rule = mutate(seed, m, ofRecovery(m))
+				rule = mutate(seed, m, m)
 			}
 			if rule == "" {
 				t.Fatalf("it survives the seeds %d to %d", from, seed-1)
 			}
-			if rule := mutate(seed-1, consensus.NoMutant, ofRecovery(m)); rule != "" {
+			if rule := mutate(seed-1, consensus.NoMutant, m); rule != "" {
 				t.Errorf("seed %d breaks %s, and so it does without the mutant", seed-1, rule)
 			}
 			t.Logf("killed by seed %d: %s", seed-1, rule)
@@ -99,7 +104,7 @@ func TestHunt(t *testing.T) {
 		kills, first := 0, uint64(0)
 		rules := make(map[string]int)
 		for seed := *fromFlag; seed < *fromFlag+uint64(*huntFlag); seed++ {
-			rule := mutate(seed, m, ofRecovery(m))
+			rule := mutate(seed, m, m)
 			if rule == "" {
 				continue
 			}
@@ -115,13 +120,25 @@ func TestHunt(t *testing.T) {
 
 // ofRecovery reports whether a mutant breaks rule D1: every seed has a disaster for it, and none
 // for the others.
-func ofRecovery(m consensus.Mutant) bool { return m >= consensus.MutantTrustOldKeys }
+func ofRecovery(m consensus.Mutant) bool {
+	return m >= consensus.MutantTrustOldKeys && m <= consensus.MutantGoOn
+}
+
+// ofDamage reports whether a mutant breaks one of the rules X1 to X5, for which logs are damaged.
+func ofDamage(m consensus.Mutant) bool {
+	return m >= consensus.MutantDamageDiffers && m <= consensus.MutantTrustTail
+}
 
 // mutate runs a seed with a broken rule, and returns the invariant that was broken, if one was.
-func mutate(seed uint64, m consensus.Mutant, disaster bool) string {
+// The faults are those that the mutant hunted needs.
+func mutate(seed uint64, m, hunted consensus.Mutant) string {
 	p := PlanOf(seed)
-	if p.Mutant, p.Disaster = (Mutant{m}), nil; disaster {
+	p.Mutant, p.Disaster, p.rotEvery = Mutant{m}, nil, 0
+	if ofRecovery(hunted) {
 		p.fillDisaster(true)
+	}
+	if ofDamage(hunted) {
+		p.rotAlways()
 	}
 	r := Run(p, false)
 	switch {

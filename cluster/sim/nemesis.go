@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 
@@ -46,8 +47,11 @@ func (w *World) unleash() {
 		n.crash(false)
 		w.startLater(n, f.Late)
 	}
+	w.unleashRot()
 	if f.LoseDisk {
-		w.queue.plan(w.now+between(w.rng, 0, w.plan.Chaos), func() { w.loseDisk(w.randomNode()) })
+		w.queue.plan(w.now+between(w.rng, 0, w.plan.Chaos), func() {
+			w.loseDisk(cmp.Or(w.doomed, w.randomNode()))
+		})
 	}
 	if f.Corrupt {
 		w.queue.plan(w.now+between(w.rng, 0, w.plan.Chaos), func() { w.corrupt(w.randomNode()) })
@@ -103,6 +107,11 @@ func (w *World) loseDisk(n *node) {
 		return
 	}
 	n.crash(true)
+	if n == w.doomed {
+		w.loseTail(n)
+		n.start()
+		return
+	}
 	n.disk.damage(w)
 	w.count(DisksLost)
 	w.note(n, "lost", "its disk")
@@ -115,7 +124,8 @@ func (w *World) loseDisk(n *node) {
 // began later: it promised nothing there yet. Its operator restarts it for that.
 func (n *node) regainVote() {
 	m, votes := n.config.Voter(n.id)
-	if !n.observe || !votes || m.Public == n.lostKey || n.config.Epoch <= n.lostIn {
+	if !n.observe || !votes || m.Public == n.lostKey || n.config.Epoch <= n.lostIn ||
+		n == n.w.doomed {
 		return
 	}
 	n.observe = false
@@ -238,7 +248,7 @@ func (w *World) deafen(id juno.NodeID, friends uint64, during Micros) {
 
 // observeStatus compares a node before and after an input: for the oracle, and for the scheduler.
 func (n *node) observeStatus() {
-	if !n.up {
+	if !n.up || n.repairing {
 		return
 	}
 	before, now := n.seen, n.core.Status()

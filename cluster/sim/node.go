@@ -1,12 +1,14 @@
 package sim
 
 import (
+	"errors"
 	"fmt"
 	"math/rand/v2"
 
 	"juno"
 	"juno/cluster/consensus"
 	"juno/db/state"
+	"juno/internal/optional"
 	"juno/internal/recovery"
 )
 
@@ -65,6 +67,7 @@ type node struct {
 	written   int               // groups of pending that went to the disk, not synced yet
 	syncing   bool
 	advancing bool
+	repairing bool      // its start waits for a repair
 	frozen    bool      // it gets no processor
 	inbox     []*packet // messages that arrived meanwhile
 	postponed []func()  // other work of the meantime
@@ -139,27 +142,49 @@ func (n *node) start() {
 		}
 	}
 	n.config = n.verifier.configs[len(n.verifier.configs)-1]
-	base := n.base()
+	base := n.startBase(st)
 	n.loadPrefix(base.view)
-	for _, e := range n.read(base.pos.Index+1, n.disk.tip().Index+1) {
-		n.check(n.prefix.Append(&e))
+	entries := n.read(base.pos.Index+1, n.disk.tip().Index+1)
+	for i := range entries {
+		n.check(n.prefix.Append(&entries[i]))
 	}
-	var err error
-	n.durable, err = consensus.NewDurable(n.id, st)
-	n.check(err)
-	n.core, err = newCore(n.mutant, consensus.Config{
-		ID: n.id, Cluster: n.w.book.cluster, Limits: n.w.plan.Limits, Observe: n.observe,
-		Recall: n.w.plan.Recall,
-	}, st, consensus.Ports{Validator: n, Pool: n.pool, Log: n.disk, Rand: n.rng}, n.clock())
-	n.check(err)
-	n.seen = n.core.Status()
+	if next := base.pos.Index + 1 + juno.Index(len(entries)); next <= n.disk.tip().Index {
+		st.Unread = next
+	}
+	n.makeCore(st)
 	n.app, n.executed = newApp(base, n.results), base.pos.Index
-	final := n.seen.Committed.Index
-	n.execute(n.read(base.pos.Index+1, final+1), false)
-	n.prefix.Committed(final)
+	if final := n.seen.Committed.Index; !n.repairing {
+		n.execute(entries[:final-base.pos.Index], false)
+		n.prefix.Committed(final)
+	}
 	n.w.note(n, "start", "log to %s, committed %s", n.seen.Last, n.seen.Committed)
 	n.tickLater(between(n.w.rng, 1, tickEvery))
 	n.advance()
+}
+
+// makeCore makes the core, or one that only repairs if the log is too damaged for that (X3).
+func (n *node) makeCore(st *consensus.Stored) {
+	var err error
+	n.durable, err = consensus.NewDurable(n.id, st)
+	n.check(err)
+	cfg := consensus.Config{
+		ID: n.id, Cluster: n.w.book.cluster, Limits: n.w.plan.Limits,
+		Observe: n.observe && !st.TailLost, Recall: n.w.plan.Recall,
+	}
+	ports := consensus.Ports{Validator: n, Pool: n.pool, Log: n.disk, Rand: n.rng}
+	n.core, err = newCore(n.mutant, cfg, st, ports, n.clock())
+	n.repairing = errors.Is(err, optional.ErrDamaged) && n.w.plan.rots()
+	if n.repairing {
+		n.w.count(waits)
+		n.w.note(n, "wait", "%v", err)
+		cfg.RepairOnly = true
+		n.core, err = newCore(n.mutant, cfg, st, ports, n.clock())
+	}
+	n.check(err)
+	n.seen = n.core.Status()
+	if n.seen.Unread != 0 {
+		n.w.count(tailsDamaged)
+	}
 }
 
 // check stops the run: a correct process met an impossible error.
@@ -176,11 +201,14 @@ func (n *node) loadPrefix(view *elements) {
 	n.prefix.Inherit(n.w.genesis)
 }
 
-// read returns the entries [lo, hi) of the disk.
+// read returns the entries [lo, hi) of the disk, or those before damage.
 func (n *node) read(lo, hi juno.Index) []juno.Entry {
 	var all []juno.Entry
 	for lo < hi {
 		more := n.disk.Entries(lo, hi, 1<<20)
+		if len(more) == 0 {
+			break
+		}
 		all = append(all, more...)
 		lo += juno.Index(len(more))
 	}
@@ -246,7 +274,7 @@ func (n *node) tickLater(after Micros) {
 		n.ticks++
 		n.core.Tick(n.clock())
 		n.advance()
-		if n.up {
+		if n.up && !n.retryStart() {
 			n.tickLater(tickEvery + n.drift)
 		}
 	})

@@ -212,7 +212,7 @@ func (o *oracle) status(n *node, before, now *consensus.Status) {
 		o.fail("I2", "%s has %s and committed %s", n.id, now.Last, now.Committed)
 	}
 	high := o.must(n.id, now.HighPos, "is sure of")
-	fetching := n.installed && now.HighPos.Index > now.Last.Index
+	fetching := (n.installed || now.Unread != 0) && now.HighPos.Index > now.Last.Index
 	if !tip.holds(high) && !fetching {
 		o.fail("I4", "%s has %s, its highest certificate is at %s", n.id, now.Last, now.HighPos)
 	}
@@ -287,6 +287,10 @@ func (o *oracle) accused(n *node, e *consensus.Evidence) {
 // adversary's nodes left, or one with a damaged state.
 func (o *oracle) alarmed(id juno.NodeID, a consensus.Alarm) {
 	if o.w.adversary.left(a.Text) || o.w.fenced && strings.HasPrefix(a.Text, "D1: ") {
+		return
+	}
+	if o.w.plan.rots() && strings.HasPrefix(a.Text, "X2: entries") || // a partition hides the copy
+		o.w.doomed != nil && o.w.doomed.id == id && strings.HasPrefix(a.Text, "X5: ") {
 		return
 	}
 	for _, n := range o.w.honest {

@@ -42,6 +42,8 @@ type Plan struct {
 	atomic bool // clients also send atomic batches; it needs the rules that come with Contracts
 
 	textBytesMax int // to which clients pad their commands; 0 for not at all
+	// rotEvery is the mean distance of damage to the logs, which then are those of package wal.
+	rotEvery Micros
 }
 
 // Net configures the network.
@@ -98,6 +100,7 @@ func PlanFor(seed uint64, n int) Plan {
 	if seed%disasterEvery == 0 {
 		p.fillDisaster(true)
 	}
+	p.fillRot(false)
 	return p
 }
 
@@ -252,6 +255,9 @@ func (p *Plan) String() string {
 		p.WAL, p.Real, p.Faults)
 	fmt.Fprintf(&b, "limits %+v, checkpoints every %d, recall %v, contracts %v\n", p.Limits,
 		p.CheckpointEvery, p.Recall, p.Contracts)
+	if p.rots() {
+		fmt.Fprintf(&b, "logs damaged every %s\n", p.rotEvery)
+	}
 	fmt.Fprintf(&b, "adversary %v: %s", p.Styles, strings.Join(p.Moves, " "))
 	if d := p.Disaster; d != nil {
 		fmt.Fprintf(&b, "\ndisaster at %s, all lost %v, halted before %v, unnoticed %s; then\n%s",

@@ -41,7 +41,7 @@ func TestRegressions(t *testing.T) {
 		if r.seed < 13_000_000 {
 			p.Contracts = false // clients had none then
 		}
-		p.Disaster, p.atomic = nil, false // nor were there any
+		p.Disaster, p.atomic, p.rotEvery = nil, false, 0 // nor were there any
 		p.Net.bytesPerSecond, p.textBytesMax = 0, 0
 		result := Run(p, false)
 		if err := result.check(); err != nil {

@@ -61,11 +61,15 @@ func (w *World) run() {
 	if !w.runUntil(w.plan.Chaos+w.plan.Limit, func() bool {
 		return w.struck || w.healed && w.isWell()
 	}) {
+		if w.beyondRepair() {
+			return
+		}
 		w.oracle.fail("live", "%s after healing: %s", w.plan.Limit, w.stragglers())
 	}
 	for _, n := range w.honest {
 		w.oracle.damaged(n)
 	}
+	w.verifyLogs()
 	if w.before != nil {
 		w.pinned()
 	}
@@ -126,7 +130,7 @@ func (w *World) isWell() bool {
 			return false
 		}
 	}
-	return true
+	return w.whole()
 }
 
 // stragglers describes what is still missing.
@@ -137,6 +141,9 @@ func (w *World) stragglers() string {
 		text += fmt.Sprintf(" %d is %s in %s, asks for %s, log to %d, high %s/%d, executed %d;",
 			n.id, st.Role, st.Term, st.RequestedTerm, st.Last.Index, st.HighRank.Term,
 			st.HighRank.Index, n.executed)
+		if d, ok := n.disk.(*walDisk); ok && d.hurt {
+			text += fmt.Sprintf(" its log has the gaps %v;", d.Gaps())
+		}
 	}
 	for _, c := range w.clients {
 		if c.op != nil && c.op.Call < w.plan.Chaos {

@@ -13,6 +13,7 @@ var (
 	walFlag      = flag.Bool("wal", false, "run every seed on package wal")
 	realFlag     = flag.Bool("real", false, "run every seed with ed25519")
 	disasterFlag = flag.Bool("disaster", false, "run every seed with a disaster")
+	rotFlag      = flag.Bool("rot", false, "run every seed with damaged logs")
 	mutantFlag   = flag.String("mutant", "", "run with this rule of the core broken")
 )
 
@@ -40,6 +41,9 @@ func planOf(t *testing.T, seed uint64) Plan {
 	if *disasterFlag {
 		p.fillDisaster(true)
 	}
+	if *rotFlag {
+		p.rotAlways()
+	}
 	p.WAL, p.Real = p.WAL || *walFlag, p.Real || *realFlag
 	if *mutantFlag != "" {
 		m, err := parseMutant(*mutantFlag)
@@ -49,6 +53,15 @@ func planOf(t *testing.T, seed uint64) Plan {
 		p.Mutant = m
 	}
 	return p
+}
+
+// rotAlways damages the logs, in place of the faults that exclude it.
+func (p *Plan) rotAlways() {
+	if !*disasterFlag {
+		p.Disaster = nil
+	}
+	p.Faults.PutBack, p.Faults.Twin, p.Faults.Corrupt = false, false, false
+	p.fillRot(true)
 }
 
 // replay returns the command that runs a seed again, with the flags of this run.
@@ -65,6 +78,9 @@ func replay(seed uint64) string {
 	}
 	if *disasterFlag {
 		b += " -disaster"
+	}
+	if *rotFlag {
+		b += " -rot"
 	}
 	if *mutantFlag != "" {
 		b += " -mutant " + *mutantFlag

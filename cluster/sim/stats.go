@@ -58,17 +58,29 @@ const (
 	counts
 )
 
-// What is counted of disasters and atomic batches. The length of Stats.Counts is part of the API,
-// so these are kept beside it.
+// What is counted of disasters, atomic batches and damage. The length of Stats.Counts is part of
+// the API, so these are kept beside it.
 const (
-	recoveries    = counts + iota // after the loss of a quorum
-	entriesLost                   // that were committed, in recoveries with too few survivors
-	seededStates                  // nodes of a successor that began with an inherited state
-	joiners                       // nodes of a successor that began with an empty log
-	misleads                      // answers of the adversary to nodes in an inherited epoch
-	retries                       // requests that were sent to a ledger and to its successor
-	atomicApplied                 // atomic batches, once for each node
-	atomicRefused                 // likewise
+	recoveries     = counts + iota // after the loss of a quorum
+	entriesLost                    // that were committed, in recoveries with too few survivors
+	seededStates                   // nodes of a successor that began with an inherited state
+	joiners                        // nodes of a successor that began with an empty log
+	misleads                       // answers of the adversary to nodes in an inherited epoch
+	retries                        // requests that were sent to a ledger and to its successor
+	atomicApplied                  // atomic batches, once for each node
+	atomicRefused                  // likewise
+	rotRuns                        // runs in which logs are damaged
+	rotFlipped                     // bits
+	rotZeroed                      // runs of sectors
+	rotCut                         // files
+	rotMisdirected                 // runs of sectors
+	stoppedDamaged                 // of those, to a node that was not running
+	tailsLost                      // logs that lost their end and the promises
+	waits                          // starts that waited for a repair
+	tailsDamaged                   // starts with damage above the commit index
+	patches                        // that peers sent
+	liarsNamed                     // by a repair
+	repairs                        // places in files
 	allCounts
 )
 
@@ -95,6 +107,12 @@ var countNames = [allCounts]string{
 	seededStates: "nodes seeded with a state", joiners: "empty nodes of a successor",
 	misleads: "lies about an inherited history", retries: "requests retried after a recovery",
 	atomicApplied: "atomic batches applied", atomicRefused: "atomic batches refused",
+	rotRuns: "runs with damaged logs", rotFlipped: "damage: bits flipped",
+	rotZeroed: "damage: sectors zeroed", rotCut: "damage: files truncated",
+	rotMisdirected: "damage: sectors misdirected", stoppedDamaged: "damage to stopped nodes",
+	tailsLost: "ends of logs lost", waits: "starts that waited for a repair",
+	tailsDamaged: "starts with a damaged tail", patches: "patches from peers",
+	liarsNamed: "liars named by a repair", repairs: "places repaired",
 }
 
 // Counts returns everything that Stats.Counts holds.
@@ -159,7 +177,7 @@ func (w *World) sum() {
 			s.Counts[TwinRuns] = 1
 		}
 	}
-	if w.plan.WAL {
+	if w.plan.WAL || w.plan.rots() {
 		s.Counts[WALRuns] = 1
 	}
 	if w.plan.Real {

@@ -9,6 +9,7 @@ import (
 
 	"juno"
 	"juno/cluster/consensus"
+	"juno/internal/walport"
 	"juno/vfs"
 	"juno/wal"
 )
@@ -17,12 +18,20 @@ import (
 // synced data, and of the rest a random part: some writes, some sectors of a write.
 type walDisk struct {
 	w   *World
+	id  juno.NodeID
 	fs  *vfs.Mem
 	log *wal.Log
 	rng *rand.Rand // of the salts
 	// number counts the logs of the node: one that begins after a snapshot is another one, in a
 	// directory of its own.
 	number int
+	boots  int    // power failures so far
+	epoch  uint32 // that the log had entered at the last sync
+
+	hurt      bool // it may be damaged
+	scrubbed  bool // since the last damage
+	scrubNext uint64
+	doomed    bool // it has lost its end on purpose
 }
 
 // walSegmentBytes makes segments so small that a run has several.
@@ -31,7 +40,7 @@ const walSegmentBytes = 16 << 10
 func (d *walDisk) options(number int) wal.Options {
 	return wal.Options{
 		FS: d.fs, Dir: walDir(number), Cluster: d.w.book.cluster, SegmentBytes: walSegmentBytes,
-		Origin: d.w.initial.pos.Hash, Entropy: d,
+		Origin: d.w.initial.pos.Hash, Entropy: d, Tolerant: true, Boot: fmt.Sprint(d.boots),
 	}
 }
 
@@ -45,8 +54,8 @@ func (d *walDisk) Read(b []byte) (int, error) {
 	return len(b), nil
 }
 
-func newWALDisk(w *World, salt uint64) *walDisk {
-	d := &walDisk{w: w, fs: vfs.NewMem(), rng: w.fresh(salt)}
+func newWALDisk(w *World, id juno.NodeID, salt uint64) *walDisk {
+	d := &walDisk{w: w, id: id, fs: vfs.NewMem(), rng: w.fresh(salt)}
 	d.create(w.initial.pos)
 	return d
 }
@@ -72,7 +81,7 @@ func must(err error) {
 func (d *walDisk) write(rd *consensus.Ready) {
 	b := wal.Batch{Entries: rd.Append}
 	if rd.Truncate != nil {
-		b.Truncate, b.TruncateTo = true, *rd.Truncate
+		b.Truncate, b.TruncateTo, b.TruncateHash = true, *rd.Truncate, rd.TruncateHash
 	}
 	if b.Truncate || len(b.Entries) > 0 {
 		b.Tip = rd.Tip
@@ -106,7 +115,7 @@ func (d *walDisk) restart(start juno.Pos, first *wal.Batch) {
 	for _, k := range []juno.RecordKind{
 		juno.RecordProof, juno.RecordEpoch, juno.RecordCheckpoint, juno.RecordEvidence,
 	} {
-		for r, err := range d.log.Records(k, 0, 0) {
+		for r, err := range walport.Records(d.log, k, 0) {
 			must(err)
 			carried = append(carried, r)
 		}
@@ -118,19 +127,46 @@ func (d *walDisk) restart(start juno.Pos, first *wal.Batch) {
 	must(d.log.AppendSync(first))
 }
 
-func (d *walDisk) sync(int) { must(d.log.Sync()) }
+func (d *walDisk) sync(int) {
+	must(d.log.Sync())
+	d.epoch = d.entered()
+}
+
+// entered returns the epoch of the newest hard state.
+func (d *walDisk) entered() uint32 {
+	r, ok := d.log.Newest(juno.RecordHardState)
+	if !ok {
+		return 0
+	}
+	hard, err := consensus.ParseHardState(r.Bytes)
+	must(err)
+	return hard.Term.Epoch()
+}
 
 // drop leaves the log as it is: it is a few segments long, and a core may always get more than it
 // needs.
 func (d *walDisk) drop(juno.Index) {}
 
+// crash only kills the process where a power failure would, with damage, cost the log its end or
+// more entries: the plan has not allowed for that.
 func (d *walDisk) crash(rng *rand.Rand, power bool) disk {
-	after := &walDisk{w: d.w, rng: d.rng, number: d.number, fs: d.fs.Clone()}
+	after := *d
+	after.fs, after.scrubNext = d.fs.Clone(), 0
 	if power {
-		after.fs = d.fs.CrashClone(rng.Uint64() | 1)
+		after.fs, after.boots = d.fs.CrashClone(rng.Uint64()|1), d.boots+1
+	}
+	if power && d.hurt {
+		before, _ := d.survey(d.fs.Clone())
+		gaps, tailLost := after.survey(after.fs.Clone())
+		if tailLost != d.log.TailLost() || !slices.Equal(gaps, before) {
+			return d.crash(rng, false)
+		}
 	}
 	after.open()
-	return after
+	if after.log.TailLost() && !d.doomed {
+		d.w.oracle.fail("disk", "%s has lost the end of its log", d.id)
+	}
+	return &after
 }
 
 // open opens the newest complete log, removing nothing: an older one is there if a crash came in
@@ -149,22 +185,34 @@ func (d *walDisk) open() {
 	}
 }
 
+// segments returns the paths of the segments, oldest first.
+func (d *walDisk) segments() (all []string) {
+	names, err := d.fs.List(walDir(d.number))
+	must(err)
+	for _, name := range names {
+		if path.Ext(name) == ".wal" {
+			all = append(all, path.Join(walDir(d.number), name))
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
 // damage flips a bit in the oldest segment if that is full: there every byte is covered.
 func (d *walDisk) damage(w *World) {
-	dir := walDir(d.number)
-	names, err := d.fs.List(dir)
-	must(err)
-	segments := slices.DeleteFunc(names, func(name string) bool { return path.Ext(name) != ".wal" })
+	segments := d.segments()
 	if len(segments) < 2 {
 		return
 	}
-	name := path.Join(dir, slices.Min(segments))
+	name := segments[0]
 	info, err := d.fs.Stat(name)
 	must(err)
 	must(d.log.Close())
 	bit := w.rng.Int64N(8 * info.Bytes)
 	must(vfs.FlipBit(d.fs, name, bit))
-	if _, err = wal.Open(d.options(d.number)); !errors.Is(err, wal.ErrCorrupt) {
+	strict := d.options(d.number)
+	strict.Tolerant = false
+	if _, err = wal.Open(strict); !errors.Is(err, wal.ErrCorrupt) {
 		w.oracle.fail("disk", "bit %d of %s is flipped, and open says: %v", bit, name, err)
 	}
 	w.count(BitsFlipped)
@@ -180,7 +228,7 @@ func (d *walDisk) First() juno.Index { return d.log.FirstIndex() }
 // HashAt implements consensus.Log.
 func (d *walDisk) HashAt(i juno.Index) (juno.Hash, bool) {
 	p, err := d.log.Pos(i)
-	if errors.Is(err, wal.ErrOutOfRange) {
+	if errors.Is(err, wal.ErrOutOfRange) || d.excuses(err) {
 		return juno.Hash{}, false
 	}
 	must(err)
@@ -189,37 +237,46 @@ func (d *walDisk) HashAt(i juno.Index) (juno.Hash, bool) {
 
 // Entries implements consensus.Log.
 func (d *walDisk) Entries(lo, hi juno.Index, bytesMax int) []juno.Entry {
-	var all []juno.Entry
-	size := 0
-	for e, err := range d.log.Entries(lo, hi) {
+	all, err := walport.Entries(d.log, lo, hi, bytesMax)
+	if !d.excuses(err) {
 		must(err)
-		if size += len(e.Payload); size > bytesMax && len(all) > 0 {
-			break
-		}
-		all = append(all, e)
 	}
 	return all
 }
 
+// excuses reports whether an error is that of damage which was done.
+func (d *walDisk) excuses(err error) bool { return d.hurt && errors.Is(err, wal.ErrCorrupt) }
+
 // Certificate implements consensus.Log.
 func (d *walDisk) Certificate(index juno.Index) (*juno.QuorumCertificate, bool) {
-	for {
-		r, err := d.log.Find(juno.RecordProof, index)
-		if errors.Is(err, wal.ErrNoRecord) {
-			return nil, false
-		}
+	for r, err := range walport.Records(d.log, juno.RecordProof, index) {
 		must(err)
 		c, err := juno.ParseProof(r.Bytes)
 		must(err)
 		if !leavesOut(c) {
 			return c, true
 		}
-		index = r.Index + 1
 	}
+	return nil, false
+}
+
+// epochEnds returns the records of the epochs, up to the first that is lost.
+func (d *walDisk) epochEnds() (all []juno.Record) {
+	for r, err := range walport.Records(d.log, juno.RecordEpoch, 0) {
+		must(err)
+		e, err := juno.ParseEpochRecord(r.Bytes)
+		must(err)
+		if int(e.Next.Epoch) != len(all)+1 {
+			break
+		}
+		all = append(all, r)
+	}
+	return all
 }
 
 func (d *walDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 	st := &consensus.Stored{Genesis: genesis, Start: d.log.Start(), Last: d.log.Tip()}
+	st.TailLost = d.log.TailLost()
 	add := func(r juno.Record) {
 		st.Records = append(st.Records, r)
 	}
@@ -233,7 +290,7 @@ func (d *walDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 	}
 	for _, k := range []juno.RecordKind{juno.RecordProof, juno.RecordCheckpoint} {
 		newest, found := juno.Record{}, false
-		for r, err := range d.log.Records(k, 0, 0) {
+		for r, err := range walport.Records(d.log, k, 0) {
 			must(err)
 			newest, found = r, true
 		}
@@ -241,11 +298,10 @@ func (d *walDisk) stored(genesis *juno.EpochConfig) *consensus.Stored {
 			add(newest)
 		}
 	}
-	for _, k := range []juno.RecordKind{juno.RecordEpoch, juno.RecordEvidence} {
-		for r, err := range d.log.Records(k, 0, 0) {
-			must(err)
-			add(r)
-		}
+	st.Records = append(st.Records, d.epochEnds()...)
+	for r, err := range walport.Records(d.log, juno.RecordEvidence, 0) {
+		must(err)
+		add(r)
 	}
 	return st
 }

@@ -27,6 +27,7 @@ type World struct {
 	archive  *archive // nil in a run without a disaster
 	archived int      // proofs in the archive when this ledger had stopped
 	struck   bool     // the disaster has come
+	doomed   *node    // it will lose the end of its log; nil unless logs are damaged
 	fenced   bool     // administrators have sent a permanent halt
 
 	parties   []*party // by id-1

@@ -34,7 +34,7 @@ func setupServer(set *flag.FlagSet) cli.Action {
 	return func(ctx context.Context, c cli.Console, words []string) (err error) {
 		o.Err, o.Log, o.Reload = c.Err, eventLog(c), serve.Hangups()
 		s, err := server.Open(words[0], server.Options{
-			Listen: *listen, Software: "juno " + version, Log: o.Log,
+			Listen: *listen, Software: "juno " + version, Log: o.Log, Context: ctx,
 		})
 		if err != nil {
 			return err

@@ -38,6 +38,7 @@ var arrows = map[string]string{
 		"verify vfs",
 	"internal/recovery": ". verify",
 	"internal/logswap":  "vfs",
+	"internal/walport":  ". internal/optional wal",
 	"internal/successor": ". archive client cluster/consensus datadir embedded internal/cosign " +
 		"internal/enrol internal/logswap internal/recovery internal/redact objects snapshot " +
 		"verify verify/files vfs wal",
@@ -135,7 +136,7 @@ var arrows = map[string]string{
 		"internal/scope",
 	"cluster/internal/traffic": ". cluster/consensus",
 	"cluster/sim": ". cluster/consensus contracts db/hopper db/state internal/recovery verify " +
-		"wal vfs cluster/internal/traffic",
+		"wal vfs cluster/internal/traffic internal/optional internal/walport",
 	"shell": ". internal/csvrow internal/syntax internal/textfile internal/transaction " +
 		"internal/journal internal/query internal/sql/times postgres/dialect",
 	"gateway": ". internal/csvrow internal/health internal/replay internal/spreadsheet " +
@@ -169,7 +170,8 @@ var arrows = map[string]string{
 		"internal/inodes internal/interim internal/query internal/stored internal/tier " +
 		"snapshot verify verify/files wal witness internal/budget internal/health " +
 		"internal/replay internal/calltag internal/submit vfs internal/typed internal/reading " +
-		"internal/signing internal/scope internal/logswap internal/recovery internal/optional",
+		"internal/signing internal/scope internal/logswap internal/recovery internal/optional " +
+		"internal/walport",
 	"server": "internal/health " +
 		". cluster cluster/consensus cluster/rpc cluster/tls cluster/wire cluster/zmq " +
 		"internal/inodes " +

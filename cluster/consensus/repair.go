@@ -1,0 +1,356 @@
+package consensus
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/internal/optional"
+)
+
+// A node fetches what its log has lost from the other members (X2). The log proves the entries by
+// its own chain hashes, so the core only collects them. Each peer is led through the gaps by
+// itself: none can hold up another.
+
+// repairing is the state of a repair. All of it is volatile.
+type repairing struct {
+	port    optional.RepairPort // nil if the log survives no damage
+	only    bool                // see Config.RepairOnly
+	genesis *juno.EpochConfig
+
+	gaps    []optional.Gap // by kind and index
+	changed uint64         // tick at which they became what they are
+	passes  []repairPass   // parallel to epoch.peers
+	// renew is the tick from which on the node offers its memory again, rewrite that from which on
+	// it has files rewritten again.
+	renew, rewrite uint64
+	reported       bool // that no peer has the entries
+	gained         bool // the log has regained something
+	answered       throttle
+}
+
+// repairPass is the way of one peer through the gaps.
+type repairPass struct {
+	// kind and next are the first thing that the peer was not asked for yet.
+	kind juno.RecordKind
+	next juno.Index
+	// nonce is that of the request for asked, 0 once it was answered. Repetitions keep it, so that
+	// an answer counts however late it is.
+	nonce uint64
+	asked optional.Gap
+	due   uint64 // tick before which nothing is sent
+	late  int    // how often the timeout has doubled, and the size of an answer halved
+	ended int    // passes since the gaps changed
+	stale bool   // the gaps changed during this pass
+}
+
+const (
+	// repairBackoffMax is how often the pause between two passes, Te at first, doubles.
+	repairBackoffMax = 3
+	// repairCertificatesMax bounds the certificates that are fetched for a gap. Each takes a
+	// request, and any later one proves the same entries.
+	repairCertificatesMax = 64
+)
+
+// errRepairing refuses everything but sync requests in a core that only repairs.
+var errRepairing = errors.New("this node waits for the repair of its log")
+
+// stepRepair processes the requests and answers of repairs; done is false for other messages.
+func (c *Core) stepRepair(in Message) (done bool, err error) {
+	switch m := in.(type) {
+	case *SyncRequest:
+		if isRepairRequest(m) {
+			return true, c.serveRepair(m)
+		}
+		if c.repair.only && c.epoch.end == nil {
+			return true, c.stepSyncRequest(m)
+		}
+	case *SyncReply:
+		if i := c.peer(m.Node); m.Nonce != 0 && i >= 0 && i < len(c.repair.passes) &&
+			c.repair.passes[i].nonce == m.Nonce {
+			return true, c.stepRepairReply(m, &c.repair.passes[i])
+		}
+	}
+	if c.repair.only {
+		return true, errRepairing
+	}
+	return false, nil
+}
+
+// tickRepair sends the requests that are due.
+func (c *Core) tickRepair() {
+	r := &c.repair
+	if r.port == nil {
+		return
+	}
+	if c.ticks%c.limits.HeartbeatTicks == 0 {
+		c.noteGaps()
+		c.readTail()
+	}
+	if len(r.gaps) == 0 {
+		return
+	}
+	if len(r.passes) != len(c.epoch.peers) {
+		c.beginPasses()
+	}
+	if c.ticks >= r.renew {
+		r.renew = c.ticks + c.limits.ElectionTicks<<repairBackoffMax
+		c.offerMemory()
+	}
+	for i := range r.passes {
+		if c.ticks >= r.passes[i].due && c.out.persisted >= c.out.gate {
+			c.askRepair(c.epoch.peers[i], &r.passes[i])
+		}
+	}
+	if c.ticks >= r.rewrite && c.recordsTried() {
+		r.rewrite = c.ticks + c.limits.ElectionTicks<<repairBackoffMax
+		r.port.RequestRepair()
+	}
+	c.reportLoss()
+}
+
+// noteGaps looks at the log. If its gaps have changed, every peer is worth asking again.
+func (c *Core) noteGaps() {
+	r := &c.repair
+	gaps := slices.SortedFunc(slices.Values(r.port.Gaps()), func(a, b optional.Gap) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.First, b.First))
+	})
+	if slices.Equal(gaps, r.gaps) {
+		return
+	}
+	r.gained = r.gained || slices.ContainsFunc(r.gaps, func(g optional.Gap) bool {
+		return !slices.Contains(gaps, g)
+	})
+	if len(r.gaps) == 0 {
+		r.passes = nil
+	}
+	r.gaps, r.changed, r.renew, r.rewrite, r.reported = gaps, c.ticks, 0, 0, false
+	for i := range r.passes {
+		p := &r.passes[i]
+		if p.ended > 0 && p.nonce == 0 {
+			p.due = min(p.due, c.ticks+c.limits.SyncTicks)
+		}
+		p.ended, p.stale = 0, p.next > 0 || p.nonce != 0
+	}
+}
+
+// beginPasses lets the peers begin one after the other: one answer is usually enough.
+func (c *Core) beginPasses() {
+	n := uint64(len(c.epoch.peers))
+	c.repair.passes = make([]repairPass, n)
+	first := c.rand.Uint64()
+	for i := range n {
+		c.repair.passes[(first%n+i)%n].due = c.ticks + i*c.limits.ElectionTicks/2
+	}
+}
+
+// offerMemory offers the log what the core still has in memory.
+func (c *Core) offerMemory() {
+	own := optional.Patch{From: c.id}
+	for _, g := range c.repair.gaps {
+		lo, hi := max(g.First, c.log.first), min(g.Last, c.out.durable)+1
+		switch {
+		case g.HasEntries() && lo < hi:
+			own.Entries = append(own.Entries, c.log.slice(lo, hi)...)
+		case g.Kind == juno.RecordProof && c.newestProof != nil:
+			own.Records = append(own.Records, c.newestProof.Record())
+		case g.Kind == juno.RecordCheckpoint && c.checkpoints.newest != nil:
+			own.Records = append(own.Records, c.checkpoints.newest.Record())
+		case g.Kind == juno.RecordEpoch:
+			for _, r := range c.past {
+				own.Records = append(own.Records, r.Record())
+			}
+		}
+	}
+	if len(own.Entries)+len(own.Records) > 0 {
+		c.repair.port.RequestOffer(own)
+	}
+}
+
+// lacksEpoch reports whether the record that ended the present epoch is lost.
+func (c *Core) lacksEpoch() bool { return c.hard.Term.Epoch() > c.epoch.config.Epoch }
+
+// fetches reports whether peers are asked for a gap. The next checkpoint replaces a lost one, and
+// evidence is not needed to go on.
+func (c *Core) fetches(g optional.Gap) bool {
+	return g.HasEntries() || g.Kind == juno.RecordProof ||
+		g.Kind == juno.RecordEpoch && c.lacksEpoch()
+}
+
+// askRepair asks a peer for the next part of the gaps, or ends its pass.
+func (c *Core) askRepair(peer juno.NodeID, p *repairPass) {
+	at := slices.IndexFunc(c.repair.gaps, func(g optional.Gap) bool {
+		return c.fetches(g) && (g.Kind > p.kind || g.Kind == p.kind && g.Last >= p.next)
+	})
+	if at < 0 {
+		c.endPass(p)
+		return
+	}
+	g := c.repair.gaps[at]
+	if g.Kind != p.kind || p.next < g.First {
+		p.kind, p.next = g.Kind, g.First
+	}
+	if p.nonce != 0 {
+		p.late = min(p.late+1, repairBackoffMax)
+	}
+	if p.nonce == 0 || p.asked != g {
+		p.nonce, p.asked = c.rand.Uint64()|1, g
+	}
+	p.due = c.ticks + c.limits.ElectionTicks<<p.late
+	m := &SyncRequest{
+		Node: c.id, Nonce: p.nonce, Term: c.epoch.firstTerm(), From: max(p.next, 1), BytesMax: 1,
+	}
+	if g.HasEntries() {
+		m.BytesMax = max(c.limits.SyncBytesMax>>p.late, 1)
+		m.Want = &g.Proof
+	} else if g.Kind == juno.RecordEpoch {
+		m.From = endOfEpoch
+	}
+	c.send([]juno.NodeID{peer}, m)
+}
+
+// endPass lets a peer rest, longer each time, and the next one begin.
+func (c *Core) endPass(p *repairPass) {
+	if p.stale {
+		*p = repairPass{due: c.ticks + 1}
+	} else {
+		pause := c.limits.ElectionTicks << min(p.ended, repairBackoffMax)
+		*p = repairPass{due: c.ticks + pause, ended: p.ended + 1}
+	}
+	for i := range c.repair.passes {
+		if o := &c.repair.passes[i]; o != p && o.ended == 0 && o.nonce == 0 && o.next == 0 {
+			o.due = min(o.due, c.ticks+c.limits.HeartbeatTicks)
+			return
+		}
+	}
+}
+
+// stepRepairReply passes an answer on to the log, and moves the pass behind it.
+func (c *Core) stepRepairReply(m *SyncReply, p *repairPass) error {
+	g, from := p.asked, p.next
+	if p.late > 0 && c.ticks+c.limits.ElectionTicks<<(p.late-1) < p.due {
+		p.late-- // it came so soon that a larger one will come in time
+	}
+	p.nonce, p.due = 0, c.ticks+c.limits.SyncTicks
+	p.next = g.Last + 1 // unless the answer shows that the peer has more
+	switch {
+	case g.HasEntries():
+		if last := c.offerEntries(m, from, g.Last); last != 0 {
+			p.next = last + 1
+		}
+		return nil
+	case m.Proof == nil:
+		return nil
+	case g.Kind == juno.RecordEpoch:
+		return c.offerEpoch(m)
+	case m.Proof.Pos.Index < from || m.Proof.Pos.Index > g.Last:
+		return nil
+	}
+	p.next = m.Proof.Pos.Index + 1 + (g.Last-g.First)/repairCertificatesMax
+	if err := c.checkOwnProof(m.Proof); err != nil {
+		return fmt.Errorf("repair by %s: %w", m.Node, err)
+	}
+	c.repair.port.RequestOffer(optional.Patch{
+		From: m.Node, Records: []juno.Record{m.Proof.Record()},
+	})
+	return nil
+}
+
+// offerEntries offers the first run of an answer's entries in [lo, hi], and returns its last index;
+// 0 if there is none.
+func (c *Core) offerEntries(m *SyncReply, lo, hi juno.Index) juno.Index {
+	n := 0
+	for n < len(m.Entries) && m.Entries[n].Index >= lo && m.Entries[n].Index <= hi &&
+		m.Entries[n].Index == m.Entries[0].Index+juno.Index(n) {
+		n++
+	}
+	if n == 0 {
+		return 0
+	}
+	final := 0
+	for final < n && m.Entries[final].Index <= min(c.commit.Index, m.Commit.Index) {
+		final++
+	}
+	for _, p := range []optional.Patch{
+		{From: m.Node, Entries: m.Entries[:final], Committed: true},
+		{From: m.Node, Entries: m.Entries[final:n]},
+	} {
+		if len(p.Entries) > 0 {
+			c.repair.port.RequestOffer(p)
+		}
+	}
+	return m.Entries[n-1].Index
+}
+
+// checkOwnProof checks that a certificate commits a position of this log.
+func (c *Core) checkOwnProof(proof *juno.QuorumCertificate) error {
+	if proof.Kind != juno.Commit || !proof.Detached || proof.Pos.Index > c.commit.Index ||
+		!c.log.has(proof.Pos) {
+		return fmt.Errorf("certificate at %s: it commits nothing that is final here", proof.Pos)
+	}
+	config := c.repair.genesis
+	if r := c.recordEnding(proof.Term.Epoch() - 1); r != nil {
+		config = r.Next
+	}
+	return c.checkOffered(proof, config)
+}
+
+// offerEpoch offers the record that ended the present epoch, which its certificate proves.
+func (c *Core) offerEpoch(m *SyncReply) error {
+	if len(m.Entries) != 1 {
+		return fmt.Errorf("repair by %s: %d entries end the epoch", m.Node, len(m.Entries))
+	}
+	made := juno.EpochRecord{Payload: m.Entries[0].Payload, Certificate: m.Proof}
+	record := made.Record()
+	_, err := juno.ParseEpochRecord(record.Bytes)
+	if err := cmp.Or(err, c.checkCommit(m.Proof)); err != nil {
+		return fmt.Errorf("repair by %s: %w", m.Node, err)
+	}
+	c.repair.port.RequestOffer(optional.Patch{From: m.Node, Records: []juno.Record{record}})
+	c.repair.gained = true
+	return nil
+}
+
+// peersTried returns how many peers have ended some passes, or do not answer.
+func (c *Core) peersTried(passes int) (n int) {
+	for _, p := range c.repair.passes {
+		if p.ended >= passes || p.late == repairBackoffMax && p.nonce != 0 {
+			n++
+		}
+	}
+	return n
+}
+
+// recordsTried reports whether lost records may be given up: certificates once a correct peer was
+// asked, the end of an epoch never.
+func (c *Core) recordsTried() bool {
+	proofs := slices.ContainsFunc(c.repair.gaps, func(g optional.Gap) bool {
+		return g.Kind == juno.RecordProof
+	})
+	return !c.lacksEpoch() &&
+		(!proofs || c.peersTried(1) >= min(c.epoch.faulty+1, len(c.epoch.peers)))
+}
+
+// reportLoss tells the operator, once, of entries that no peer has supplied.
+func (c *Core) reportLoss() {
+	r := &c.repair
+	if r.reported || c.ticks-r.changed < c.limits.ElectionTicks || c.peersTried(2) < len(r.passes) {
+		return
+	}
+	r.reported = true
+	for _, g := range r.gaps {
+		if g.HasEntries() {
+			c.alarm("X2: entries %d to %d of the log are damaged, and no node that answers has "+
+				"an intact copy; supply one with: juno scrub DIR --from SOURCE", g.First, g.Last)
+		}
+	}
+}
+
+// repaired is Status.Repaired. While more entries may follow soon, a start would only fail again.
+func (c *Core) repaired() bool {
+	r := &c.repair
+	return r.only && r.gained && (c.ticks-r.changed >= c.limits.ElectionTicks ||
+		!slices.ContainsFunc(r.gaps, optional.Gap.HasEntries))
+}

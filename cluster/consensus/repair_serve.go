@@ -1,0 +1,76 @@
+package consensus
+
+import (
+	"fmt"
+	"math"
+
+	"juno"
+)
+
+// A repair request is a sync request without a commit position (X2). Nodes of earlier releases
+// answer it like any other (Y1), which serves for all but the record of an epoch.
+
+// endOfEpoch, as the first index of a repair request, asks for the entry that ended the epoch of
+// the request, with its certificate.
+const endOfEpoch juno.Index = math.MaxInt64
+
+func isRepairRequest(m *SyncRequest) bool { return m.Commit == juno.Pos{} && m.BytesMax > 0 }
+
+// serveRepair answers with what is intact here: entries up to a wanted position, or else the next
+// certificate.
+func (c *Core) serveRepair(m *SyncRequest) error {
+	if m.Node == c.id || !c.repair.answered.due(m.Node, c.ticks, 1) {
+		return fmt.Errorf("repair request of %s: one was answered in this tick", m.Node)
+	}
+	r := &SyncReply{Node: c.id, Nonce: m.Nonce, Commit: c.commit}
+	switch ended := c.recordEnding(m.Term.Epoch()); {
+	case m.Want != nil:
+		r.Entries = c.intactRun(m.From, *m.Want, min(m.BytesMax, c.limits.SyncBytesMax))
+	case m.From != endOfEpoch:
+		r.Proof = c.proofFrom(m.From, c.lastFor(m.Term.Epoch()))
+	case ended != nil:
+		r.Entries, r.Proof = []juno.Entry{ended.Change().Entry}, ended.Certificate
+	}
+	c.send([]juno.NodeID{m.Node}, r)
+	return nil
+}
+
+// intactRun returns the first readable entries from an index on that may lead to a position. Those
+// that are not committed count too: they may be the only intact copy.
+func (c *Core) intactRun(from juno.Index, to juno.Pos, budget int) []juno.Entry {
+	if to.Hash != (juno.Hash{}) && c.log.differs(to) {
+		return nil
+	}
+	from = max(from, c.log.lowest())
+	end := min(to.Index, max(c.log.tip().Index, c.tail.end.Index)) + 1
+	for from < end {
+		hi := min(end, from+syncEntriesMax/2)
+		var entries []juno.Entry
+		if from <= c.log.tip().Index {
+			entries = c.log.read(from, hi, budget)
+		} else {
+			entries = c.log.store.Entries(from, hi, budget)
+		}
+		if len(entries) > 0 {
+			return entries[:cutAt(entries, budget)] // Log counts only the payloads
+		}
+		from = c.afterGap(from)
+	}
+	return nil
+}
+
+// afterGap returns the next index that may be readable after one that is not.
+func (c *Core) afterGap(index juno.Index) juno.Index {
+	next := juno.Index(math.MaxUint64)
+	if c.repair.port != nil {
+		for _, g := range c.repair.port.Gaps() {
+			if g.HasEntries() && g.First <= index && index <= g.Last {
+				next = g.Last + 1
+			}
+		}
+	}
+	if index < c.log.first {
+		next = min(next, c.log.first)
+	}
+	return next
+}

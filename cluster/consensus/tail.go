@@ -1,0 +1,81 @@
+package consensus
+
+import "juno"
+
+// A node that starts with a damaged entry above its commit index keeps its promises, and holds in
+// memory only the entries before that one (X4). The rest stays on disk, because its intact entries
+// may be the only copies of what others have committed.
+
+// damagedTail is the end of the log on disk that is not in memory; zero if there is none.
+type damagedTail struct {
+	end  juno.Pos
+	term juno.Term // in which the node last accepted
+}
+
+func (t *damagedTail) exists() bool { return t.end.Index != 0 }
+
+// unread is Status.Unread.
+func (c *Core) unread() juno.Index {
+	if !c.tail.exists() {
+		return 0
+	}
+	return c.log.tip().Index + 1
+}
+
+// abstains reports whether the node may neither accept nor vote in the present term: it cannot tell
+// whether a chain extends the one that it has accepted (R1).
+func (c *Core) abstains() bool { return c.tail.exists() && c.hasAccepted() }
+
+// awaitsTail reports whether a commit certificate must wait, because the tail may continue its
+// chain: adopting it would drop entries that are prepared or committed.
+func (c *Core) awaitsTail(proof *juno.QuorumCertificate, f *fragment) bool {
+	tip := c.log.tip()
+	return proof.Pos.Index < c.tail.end.Index && proof.Term <= c.tail.term &&
+		proof.Pos.Index > tip.Index && f.has(tip)
+}
+
+// dropTail truncates the log on disk to the one in memory.
+func (c *Core) dropTail() {
+	if c.tail.exists() {
+		c.tail = damagedTail{}
+		c.truncateDisk(c.log.tip().Index)
+	}
+}
+
+// readTail takes the tail into memory once all of it can be read. It is written again, in one group
+// with its truncation, so that the host sees it like any other entries.
+func (c *Core) readTail() {
+	if !c.tail.exists() || c.superseded() {
+		return
+	}
+	tip := c.log.tip()
+	for _, g := range c.repair.gaps {
+		if g.HasEntries() && g.Last > tip.Index {
+			return
+		}
+	}
+	rest, err := readChain(c.log.store, tip, c.tail.end.Index)
+	if err != nil || rest.tip() != c.tail.end {
+		return
+	}
+	if err := c.replace(tip.Index, rest.entries, rest.hashes); err != nil {
+		c.alarm("X4: the repaired entries up to %s are not valid: %v", rest.tip(), err)
+		return
+	}
+	c.out.dirtyVote = true
+	if c.epoch.end == nil {
+		c.evaluate()
+	}
+}
+
+// forgetKey is X5: a node that may have lost promises does not vote with the key that the
+// membership in force gives it. The record outlasts a log that a state transfer replaces.
+func (c *Core) forgetKey() {
+	me, voting, _ := c.epoch.config.Member(c.id)
+	if c.tailLost && voting && !c.lostVote(c.epoch.config) {
+		c.hard.Forgotten, c.hard.EverForgotten = me.Public.ID(), true
+		c.out.dirtyHard = true
+		c.alarm("X5: the end of the log is lost, and with it what this node has promised; it " +
+			"follows as an observer until it has a new directory and key: juno node recover")
+	}
+}

@@ -1,0 +1,117 @@
+package sim
+
+import (
+	"slices"
+
+	"juno"
+	"juno/cluster/consensus"
+	"juno/internal/optional"
+	"juno/internal/walport"
+)
+
+// This file is the host's part of a repair, as in package cluster, and the adversary's.
+
+var _ optional.RepairPort = (*walDisk)(nil)
+
+// Gaps implements optional.RepairPort.
+func (d *walDisk) Gaps() []optional.Gap { return walport.Gaps(d.log) }
+
+// RequestOffer implements optional.RepairPort. It checks I20: a repair stores only certificates of
+// the one history, and names only nodes of the adversary.
+func (d *walDisk) RequestOffer(p optional.Patch) {
+	w := d.w
+	for _, r := range p.Records {
+		if r.Kind != juno.RecordProof || w.isByzantine(d.id) {
+			continue
+		}
+		c, err := juno.ParseProof(r.Bytes)
+		must(err)
+		w.oracle.proven(d.id, &consensus.Committed{Pos: c.Pos, Certificate: c})
+		if p.From != d.id && !w.oracle.onChain(c.Pos) {
+			w.oracle.fail("I20", "%s stores a certificate of %s from %s", d.id, c.Pos, p.From)
+		}
+	}
+	wrong, err := walport.Offer(d.log, p)
+	must(err)
+	if p.From != d.id {
+		w.count(patches)
+	}
+	for _, id := range wrong {
+		w.count(liarsNamed)
+		if !w.isByzantine(id) {
+			w.oracle.fail("I20", "%s says that %s sent wrong entries", d.id, id)
+		}
+	}
+}
+
+// RequestRepair implements optional.RepairPort.
+func (d *walDisk) RequestRepair() {
+	repaired, err := d.log.Repair()
+	must(err)
+	for _, damage := range repaired {
+		d.w.count(repairs)
+		d.w.note(nil, "repair", "of %d: %s", d.id, damage)
+	}
+}
+
+// startBase returns the state from which a start executes. Where logs are damaged it is often the
+// newest one, so that the node starts without its old entries.
+func (n *node) startBase(st *consensus.Stored) *snapshot {
+	base := n.base()
+	if !n.w.plan.rots() || n.rng.IntN(3) == 0 {
+		return base
+	}
+	at := slices.IndexFunc(st.Records, func(r juno.Record) bool {
+		return r.Kind == juno.RecordProof
+	})
+	for _, s := range n.snapshots {
+		if at >= 0 && s.pos.Index > base.pos.Index && s.pos.Index <= st.Records[at].Index {
+			base = s
+		}
+	}
+	return base
+}
+
+// retryStart starts a process anew whose start has waited for a repair, once that may succeed.
+func (n *node) retryStart() (started bool) {
+	if !n.repairing || !n.core.Status().Repaired {
+		return false
+	}
+	n.start()
+	return true
+}
+
+// poison answers a request for a repair at once: with other entries, with one right entry at a
+// time, or with a certificate of its own making.
+func (a *adversary) poison(id juno.NodeID, q *consensus.SyncRequest) {
+	golden := a.w.oracle.golden
+	if q.From >= juno.Index(len(golden)) || a.rng.IntN(4) == 0 {
+		return
+	}
+	at := golden[q.From]
+	reply := &consensus.SyncReply{Node: id, Nonce: q.Nonce, Commit: golden[len(golden)-1].pos}
+	switch {
+	case q.Want == nil:
+		v, ok := a.vote(id, at.entry.Term, at, at)
+		if !ok {
+			return
+		}
+		reply.Proof = &juno.QuorumCertificate{
+			Term: at.entry.Term, Pos: at.pos, Kind: juno.Commit, Detached: true,
+			PrevHash: at.parent.pos.Hash, Head: at.entry.Header(),
+			Votes: []juno.SignedVote{v.SignedVote},
+		}
+	case a.rng.IntN(4) == 0:
+		reply.Entries = []juno.Entry{at.entry}
+	default:
+		last := golden[max(q.From, min(q.Want.Index, juno.Index(len(golden)-1)))]
+		reply.Entries = slices.Clone(last.entriesAfter(at.parent))
+		e := &reply.Entries[a.rng.IntN(len(reply.Entries))]
+		if a.rng.IntN(2) == 0 {
+			e.Time++
+		} else {
+			e.Type, e.Payload = juno.EntryCommand, []byte("transfer(evil->worse, 1%1)")
+		}
+	}
+	a.launch(newPacket(id, reply), []juno.NodeID{q.Node})
+}

@@ -1,0 +1,227 @@
+package embedded
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"time"
+
+	"juno"
+	"juno/cluster"
+	"juno/datadir"
+	"juno/internal/optional"
+	"juno/internal/walport"
+	"juno/wal"
+)
+
+// The node's core repairs whatever the log lists as damaged, whoever has found it: see X1 to X5 in
+// docs/SPECIFICATION.md.
+
+var _ optional.RepairableLog = (*clusterLog)(nil)
+
+// Gaps implements optional.RepairableLog.
+func (l *clusterLog) Gaps() []optional.Gap { return walport.Gaps(l.wal()) }
+
+// Offer implements optional.RepairableLog.
+func (l *clusterLog) Offer(p optional.Patch) ([]juno.NodeID, error) {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	return walport.Offer(l.log, p)
+}
+
+// Repair implements optional.RepairableLog. Unlike that of the wal, it gives up no epoch record.
+func (l *clusterLog) Repair() error {
+	if _, err := l.epochs(); err != nil {
+		return err
+	}
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	repaired, err := l.log.Repair()
+	for _, d := range repaired {
+		l.warn(fmt.Sprintf("repaired the log: %s", d))
+	}
+	return err
+}
+
+func hidesEpochs(g optional.Gap) bool { return g.Kind == juno.RecordEpoch }
+
+// offerEpochs offers the log the records in the file of epochs.
+func (l *clusterLog) offerEpochs() error {
+	noted, err := l.dir.Epochs()
+	if err != nil || len(noted) == 0 {
+		return err
+	}
+	var p optional.Patch
+	for _, e := range noted {
+		r := juno.EpochRecord{Payload: e.Entry.Payload, Certificate: e.Certificate}
+		p.Records = append(p.Records, r.Record())
+	}
+	_, err = walport.Offer(l.wal(), p)
+	return err
+}
+
+// readFailed is told why a read of the node has failed. The core goes on without the answer; other
+// engines cannot.
+func (l *clusterLog) readFailed(err error) {
+	switch text := err.Error(); {
+	case !l.options.Tolerant:
+		l.fatal(err)
+	case errors.Is(err, wal.ErrCorrupt): // the log has reported it
+	case l.lastFailure.Swap(text) != text:
+		l.warn("read the log: " + text)
+	}
+}
+
+// freshRepairWithin bounds the wait for entries that the node repairs from its memory.
+const freshRepairWithin = 10 * time.Second
+
+// repairedFresh waits for the repair of an entry that was committed a moment ago, if err says that
+// it is damaged, and reports whether it can be read now. Execution reads such entries back from the
+// log, and a failure there would stop the node.
+func (l *Ledger) repairedFresh(err error, index juno.Index) bool {
+	if !errors.Is(err, wal.ErrCorrupt) || !l.log.options.Tolerant {
+		return false
+	}
+	select {
+	case <-l.started:
+	default:
+		return false
+	}
+	if index < l.fresh.first || index+l.fresh.count < l.node.Status().Committed.Index {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), freshRepairWithin)
+	defer cancel()
+	return l.node.Watch(ctx, func(*cluster.Status) bool {
+		log := l.log.wal()
+		_, errPos := log.Pos(index)
+		_, errEntry := log.Entry(index)
+		return errPos == nil && errEntry == nil
+	}) == nil
+}
+
+// fresh describes the committed entries that the node has in memory: at most count, and of those
+// from before its start perhaps none.
+type fresh struct{ first, count juno.Index }
+
+// tolerateDamage makes the options those of a log that Juno's own engine can repair.
+func (l *Ledger) tolerateDamage(o *wal.Options) {
+	o.Tolerant = l.settings.Engine == datadir.OwnEngine
+	o.OnDamage = func(d wal.Damage) { l.warn(fmt.Sprintf("the log is damaged: %s", d)) }
+}
+
+// startRepaired starts the ledger. While that needs what the log has lost, it waits for a repair by
+// the other members (X3).
+func (l *Ledger) startRepaired(o *Options) error {
+	if err := l.checkTail(o); err != nil {
+		return err
+	}
+	for {
+		err := l.start(o)
+		damage := l.log.wal().Damage()
+		if len(damage) == 0 ||
+			!errors.Is(err, wal.ErrCorrupt) && !errors.Is(err, optional.ErrDamaged) {
+			return err
+		}
+		err = l.explainDamage(err, damage)
+		if !l.hasPeers(o) {
+			return err
+		}
+		l.warn(fmt.Sprintf("the start waits for a repair by the other nodes: %v", err))
+		if failure := l.awaitRepair(o); failure != nil {
+			return errors.Join(err, failure)
+		}
+	}
+}
+
+// explainDamage adds the damage, and the remedy, to the error of a start.
+func (l *Ledger) explainDamage(err error, damage []wal.Damage) error {
+	const shownMax = 8
+	var places []string
+	for _, d := range damage[:min(len(damage), shownMax)] {
+		places = append(places, d.String())
+	}
+	if more := len(damage) - shownMax; more > 0 {
+		places = append(places, fmt.Sprintf("%d more", more))
+	}
+	return &damageError{err, fmt.Sprintf("%v; damaged: %s; an archive, export or backup repairs "+
+		"it: juno scrub %s --from SOURCE", err, strings.Join(places, "; "), l.dir.Path)}
+}
+
+// damageError is a wal.ErrCorrupt, whichever part of the start has met the damage.
+type damageError struct {
+	cause error
+	text  string
+}
+
+// Error implements error.
+func (e *damageError) Error() string { return e.text }
+
+// Unwrap returns the cause, and wal.ErrCorrupt.
+func (e *damageError) Unwrap() []error { return []error{e.cause, wal.ErrCorrupt} }
+
+// knownMembers returns the newest membership that the directory knows without its log; that of the
+// genesis if there is an error.
+func (l *Ledger) knownMembers() (*juno.EpochConfig, error) {
+	m, err := l.dir.Memberships(l.cluster)
+	if err != nil {
+		return &l.dir.Genesis.Config, err
+	}
+	return m.Newest().Config(), nil
+}
+
+// hasPeers reports whether the node can ask others for entries.
+func (l *Ledger) hasPeers(o *Options) bool {
+	if o.Transport == nil || l.readOnly {
+		return false
+	}
+	config, _ := l.knownMembers() // startNode reports it
+	return slices.ContainsFunc(slices.Concat(config.Voters, config.Observers),
+		func(m juno.Member) bool { return m.ID != l.id })
+}
+
+// checkTail refuses a log whose end is lost, unless other voters can supply it (X5).
+func (l *Ledger) checkTail(o *Options) error {
+	if !l.log.wal().TailLost() {
+		return nil
+	}
+	config, _ := l.knownMembers()
+	others := slices.ContainsFunc(config.Voters, func(m juno.Member) bool { return m.ID != l.id })
+	if others && l.hasPeers(o) {
+		return nil
+	}
+	err := fmt.Errorf("%w: %s may have lost entries after %d", wal.ErrCorrupt, l.dir.LogPath(),
+		l.log.wal().LastIndex())
+	alone := "put the log back from a copy"
+	if damage := l.log.wal().Damage(); len(damage) > 0 {
+		err = l.explainDamage(err, damage)
+		alone = "or " + cmp.Or((&wal.CorruptError{Reason: damage[0].Reason}).Remedy(), alone)
+	}
+	return l.advise(err, alone)
+}
+
+// awaitRepair closes what a start has opened, and returns when another one is worth trying.
+func (l *Ledger) awaitRepair(o *Options) error {
+	if v := l.view.Swap(nil); v != nil {
+		if err := errors.Join(v.engine.Close(), v.state.Close()); err != nil {
+			return err
+		}
+	}
+	if err := l.log.wal().Mend(); err != nil {
+		return err
+	}
+	stored, err := l.log.Stored()
+	if err != nil {
+		return err
+	}
+	known, _ := l.knownMembers()
+	return cluster.Repair(cmp.Or(o.Context, context.Background()), cluster.Config{
+		ID: l.id, Key: l.key, Keys: l.spareKeys, Cluster: l.cluster, Limits: limits(o),
+		Stored: stored, Log: l.log, Connect: o.Transport, Known: known, Clock: o.Clock,
+		Rand: rand.New(rand.NewPCG(rand.Uint64(), rand.Uint64())),
+	}, l.warn)
+}

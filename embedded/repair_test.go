@@ -1,0 +1,281 @@
+package embedded
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"juno"
+	"juno/cluster"
+	"juno/cluster/consensus"
+	"juno/datadir"
+	"juno/db"
+	"juno/vfs"
+	"juno/wal"
+)
+
+func markName(n int) string { return fmt.Sprintf("mark%dx", n) }
+
+// mark writes four entries that flipMark finds again, some blocks of the log apart, and all
+// within db.LogBehind.
+func (w *town) mark() {
+	w.t.Helper()
+	for n := 1; n <= 4; n++ {
+		must(w.t, w.nodes[0], "client1", "CreateAccount "+markName(n))
+		w.submit(1, 40, juno.Batch)
+	}
+}
+
+// flipMark flips a bit in the entry of a mark, and returns the name of the file.
+func flipMark(t testing.TB, dir string, n int) string {
+	t.Helper()
+	for _, name := range segmentsOf(t, dir) {
+		b, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		// An earlier copy may have been truncated.
+		if at := bytes.LastIndex(b, []byte(markName(n))); at >= 0 {
+			if err := vfs.FlipBit(vfs.OS{}, name, 8*int64(at)); err != nil {
+				t.Fatal(err)
+			}
+			return filepath.Base(name)
+		}
+	}
+	t.Fatalf("%s has no mark %d", dir, n)
+	return ""
+}
+
+// segmentsOf returns the files of a directory's log, newest first.
+func segmentsOf(t testing.TB, dir string) []string {
+	t.Helper()
+	names, err := filepath.Glob(filepath.Join(dir, "log", "*.wal"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	slices.Reverse(names)
+	return names
+}
+
+func (w *town) closeAll() {
+	for i := range w.nodes {
+		w.close(juno.NodeID(i + 1))
+	}
+}
+
+// openAll opens all nodes side by side, since each may wait for the others.
+func (w *town) openAll() {
+	var wg sync.WaitGroup
+	for i := range w.nodes {
+		wg.Go(func() { w.open(juno.NodeID(i + 1)) })
+	}
+	wg.Wait()
+}
+
+// scrubLog finds all damage in a node's log.
+func (w *town) scrubLog(id juno.NodeID) {
+	w.t.Helper()
+	for next, more := uint64(0), true; more; more = next != 0 {
+		var err error
+		if next, err = w.nodes[id-1].log.wal().Scrub(next, nil); err != nil {
+			w.t.Fatal(err)
+		}
+	}
+}
+
+// healed waits until every log is repaired, and verifies it.
+func (w *town) healed() {
+	w.t.Helper()
+	for i := range w.nodes {
+		w.scrubLog(juno.NodeID(i + 1))
+	}
+	for i, l := range w.nodes {
+		w.await(juno.NodeID(i+1), "the repair", func(*cluster.Status) bool {
+			return len(l.log.Gaps()) == 0
+		})
+		if err := errors.Join(l.Err(), l.log.wal().Check(nil)); err != nil {
+			w.t.Errorf("node%d: %v", i+1, err)
+		}
+	}
+}
+
+func hasAlarm(text string) func(*cluster.Status) bool {
+	return func(s *cluster.Status) bool {
+		return slices.ContainsFunc(s.Alarms, func(a cluster.AlarmStatus) bool {
+			return strings.Contains(a.Text, text)
+		})
+	}
+}
+
+// One bit in each stopped node: in old entries, in those that the state reads when it opens, and
+// where the state is computed again.
+func TestAllNodesStartDamaged(t *testing.T) {
+	for _, what := range []string{"old", "recent", "rebuilt"} {
+		t.Run(what, func(t *testing.T) {
+			t.Parallel()
+			w := newTown(t, 4, datadir.Options{})
+			w.mark()
+			if what != "recent" {
+				w.submit(1, db.LogBehind, juno.Batch)
+			}
+			w.settle()
+			w.closeAll()
+			for i, p := range w.places {
+				flipMark(t, p.Path, i+1)
+				if what != "rebuilt" {
+					continue
+				}
+				if err := os.RemoveAll(filepath.Join(p.Path, "state")); err != nil {
+					t.Fatal(err)
+				}
+			}
+			w.openAll()
+			w.submit(2, 10, juno.Single)
+			w.settle()
+			w.healed()
+		})
+	}
+}
+
+// Three running voters are damaged, and the fourth needs all the entries.
+func TestDamagedVotersServeALaggard(t *testing.T) {
+	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w.limits.CacheEntriesMax = 16
+	w.build(4, datadir.Options{})
+	w.close(4)
+	w.mark()
+	w.settle()
+	for n := 1; n <= 3; n++ {
+		flipMark(t, w.places[n-1].Path, n)
+	}
+	w.open(4)
+	w.submit(4, 10, juno.Single)
+	w.settle()
+	w.healed()
+}
+
+// No node has an intact copy. They say so, and go on.
+func TestNoIntactCopy(t *testing.T) {
+	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w.limits.CacheEntriesMax = 16
+	w.build(4, datadir.Options{})
+	w.mark()
+	w.settle()
+	for _, p := range w.places {
+		flipMark(t, p.Path, 2)
+	}
+	w.scrubLog(1)
+	w.await(1, "the alarm", hasAlarm("no node that answers has an intact copy"))
+	w.submit(1, 10, juno.Single)
+	w.settle()
+	if rows, err := tryQuery(w.nodes[0], "SELECT max(body) FROM commands"); err == nil {
+		t.Errorf("a query over the damaged entry gives %s", rows)
+	}
+}
+
+// The state reads back what it has just executed. Damage there is repaired from memory meanwhile.
+func TestFreshDamageFailsNoRead(t *testing.T) {
+	path := newLedger(t, true, "alice")
+	l := open(t, path)
+	index := must(t, l, "alice", "CreateAccount "+markName(1))[0].Index
+	must(t, l, "alice", pay(3)...)
+	want, err := l.Position(index)
+	if err != nil {
+		t.Fatal(err)
+	}
+	flipMark(t, path, 1)
+	if got, err := l.Position(index); got != want || err != nil {
+		t.Errorf("got %s, %v; want %s", got, err, want)
+	}
+}
+
+// A start that waits for peers which never come can be ended, and says what it lacked.
+func TestWaitForRepairEnds(t *testing.T) {
+	w := newTown(t, 4, datadir.Options{})
+	w.mark()
+	w.settle()
+	w.closeAll()
+	file := flipMark(t, w.places[0].Path, 2)
+	ctx, cancel := context.WithCancel(w.context())
+	defer cancel()
+	_, err := Open(w.places[0].Path, Options{
+		Transport: w.lines.Connect, Context: ctx, Warn: func(text string) {
+			if strings.Contains(text, "waits for a repair") {
+				cancel()
+			}
+		},
+	})
+	if !errors.Is(err, context.Canceled) || !errors.Is(err, wal.ErrCorrupt) ||
+		!strings.Contains(err.Error(), file) {
+		t.Errorf("got %v, want the damage in %s and the end of the wait", err, file)
+	}
+}
+
+// A voter whose promises are lost catches up, and does not vote.
+func TestLostTailObserves(t *testing.T) {
+	w := newTown(t, 4, datadir.Options{})
+	w.mark()
+	w.settle()
+	w.close(4)
+	path := w.places[3].Path
+	last := segmentsOf(t, path)[0]
+	b, err := os.ReadFile(last)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(os.Truncate(last, int64(bytes.Index(b, []byte(markName(3))))),
+		os.Remove(filepath.Join(path, "log", "TIP")))
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.open(4)
+	w.await(4, "the alarm", hasAlarm("juno node recover"))
+	for range 2 {
+		w.submit(1, 10, juno.Single)
+		w.settle()
+		if s := w.nodes[3].Status(); s.Role != consensus.Observer || !s.Observing {
+			t.Errorf("node4 is %s, want it to observe", s.Role)
+		}
+		w.close(4)
+		w.open(4)
+	}
+	w.healed()
+}
+
+// A ledger without peers opens unless its start needs the damaged entry.
+func TestDamagedAlone(t *testing.T) {
+	path := newLedger(t, true, "alice")
+	l := open(t, path)
+	must(t, l, "alice", "CreateAccount "+markName(1))
+	submitTexts(t, l, "alice", juno.Batch, pay(db.LogBehind+100)...)
+	recent := must(t, l, "alice", "CreateAccount "+markName(2))[0].Index
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	flipMark(t, path, 1)
+	l = open(t, path)
+	must(t, l, "alice", pay(3)...)
+	if got := query(t, l, "SELECT balance FROM accounts WHERE name = 'b'"); got == "" {
+		t.Error("no balance")
+	}
+	if _, err := tryQuery(l, "SELECT max(body) FROM commands"); !errors.Is(err, wal.ErrCorrupt) {
+		t.Errorf("a query over the damaged entry: %v, want %v", err, wal.ErrCorrupt)
+	}
+	if err := l.Close(); err != nil {
+		t.Fatal(err)
+	}
+	file := flipMark(t, path, 2)
+	_, err := Open(path, Options{})
+	for _, want := range []string{file, fmt.Sprint(recent), "juno scrub " + path + " --from"} {
+		if !errors.Is(err, wal.ErrCorrupt) || !strings.Contains(err.Error(), want) {
+			t.Errorf("got %v, want damage and %q", err, want)
+		}
+	}
+}
