@@ -39,6 +39,11 @@
 // -rows payments, while others read and write. Nobody may see a part of a transaction, and each
 // must be applied once.
 //
+// # Slow links
+//
+// TestTransferOverRealLinks and BenchmarkCatchUp put one node behind a link with a rate, a delay
+// and losses, in network namespaces of their own. They need root, ip and tc.
+//
 // # What it does not do
 //
 // A seed draws the faults, not the scheduling of processes: a failure may not come again with its

@@ -377,6 +377,7 @@ var tenancies = []tenancy{
 	{room: "internal/libzmq", module: "github.com/pebbe/zmq4"},
 	{room: "internal/libzmq", module: "golang.org/x/sys/unix"},
 	{room: "internal/sysfault", module: "golang.org/x/sys/unix"},
+	{room: "internal/chaos", module: "golang.org/x/sys/unix"},
 	{room: "cluster/zmq", module: "golang.org/x/crypto"},
 	{room: "dataset", module: "github.com/parquet-go/parquet-go"},
 	{room: "objects", module: "github.com/minio/minio-go/v7"},
