@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+	"time"
 
 	"juno"
 	"juno/vfs"
@@ -94,6 +95,31 @@ func BenchmarkAppendSync(b *testing.B) {
 			must(b, l.Close())
 		})
 	}
+}
+
+// BenchmarkTip measures what the copy in TIP adds to a durable batch, in turns with a log without.
+func BenchmarkTip(b *testing.B) {
+	var logs [2]*Log
+	var spent [2]time.Duration
+	for n := range logs {
+		o := Options{FS: vfs.OS{}, Dir: b.TempDir(), Cluster: testCluster, Tolerant: n == 1}
+		logs[n] = mustCreate(b, o)
+		defer logs[n].Close()
+	}
+	records := []juno.Record{
+		{Kind: juno.RecordAccepted, Bytes: make([]byte, 48)},
+		{Kind: juno.RecordHighQC, Bytes: make([]byte, 400)},
+	}
+	for b.Loop() {
+		for n, l := range logs {
+			batch := &Batch{Entries: benchEntries(l.LastIndex(), 1), Records: records}
+			began := time.Now()
+			must(b, l.AppendSync(batch))
+			spent[n] += time.Since(began)
+		}
+	}
+	b.ReportMetric(float64(spent[0].Microseconds())/float64(b.N), "µs/plain")
+	b.ReportMetric(float64(spent[1].Microseconds())/float64(b.N), "µs/tolerant")
 }
 
 // big is what bigLog has made; TestMain removes it.

@@ -65,10 +65,11 @@ type Patch struct {
 func (l *Log) Damage() []Damage { return l.view.Load().damage() }
 
 // Offer gives a Tolerant log entries and records for its damaged ranges: in any order, in parts of
-// any size, from any number of sources. The log keeps them in a temporary file. As soon as some
-// choice among them leads to a chain hash that it knows, they are proven: they can be read, and
-// Damage leaves them out. They are durable only after Repair. Offer returns the sources that it now
-// knows to have sent other entries than the log had; that may be one of an earlier call.
+// any size, from any number of sources. The log keeps them in a temporary file, or in memory if it
+// is from OpenReadOnly. As soon as some choice among them leads to a chain hash that it knows, they
+// are proven: they can be read, and Damage leaves them out. They are durable only after Repair.
+// Offer returns the sources that it now knows to have sent other entries than the log had; that may
+// be one of an earlier call.
 //
 // Any goroutine may call it, beside the writer. An error leaves the log as it was.
 func (l *Log) Offer(p Patch) (wrong []string, err error) {
@@ -77,7 +78,7 @@ func (l *Log) Offer(p Patch) (wrong []string, err error) {
 		for _, r := range slices.Backward(v.regions()) {
 			part := p
 			part.Records = v.fitting(r, p.Records)
-			if err := r.take(&l.options, &part, v.live(r)); err != nil {
+			if err := r.take(l.spillFS(), &part, v.live(r)); err != nil {
 				return err
 			}
 			named, err := l.settle(v, r)
@@ -99,7 +100,7 @@ func (l *Log) repair(f func(*view) error) error {
 	if !l.options.Tolerant {
 		return errNotTolerant
 	}
-	if !l.mendedOnce.Load() {
+	if l.lock != nil && !l.mendedOnce.Load() {
 		return ErrReadOnly
 	}
 	if l.closed {
@@ -117,6 +118,9 @@ var errNotTolerant = fmt.Errorf("%w: the log was not opened as Tolerant", ErrOpt
 // Any goroutine may call it. The writer waits only while files are renamed. After an error that is
 // not ErrFailed the log goes on, and Repair can be called again.
 func (l *Log) Repair() (repaired []Damage, err error) {
+	if l.lock == nil {
+		return nil, ErrReadOnly
+	}
 	for more := true; more && err == nil; {
 		err = l.repair(func(v *view) error {
 			found, err := l.repairSideFiles()

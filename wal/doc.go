@@ -4,7 +4,8 @@
 // # Concepts
 //
 // A [Log] is a directory of append-only segment files. They hold the entries of one cluster's log
-// and the records that consensus must not lose. Nothing that was written is ever changed.
+// and the records that consensus must not lose. A segment is never changed, only replaced as a whole
+// by a repair.
 //
 // A [Batch] holds what one step of the consensus core writes: a truncation, entries, and records,
 // each of them optional. A batch takes effect as a whole or not at all, and costs one write and one
@@ -46,10 +47,10 @@
 // # Recovery
 //
 // A torn tail is what a crash leaves of batches that were not synced. Open removes a torn tail and
-// nothing else. Damage to anything that was synced is reported as a [CorruptError] with file and
-// offset. It is never repaired, because what cannot be read may have been acknowledged. If a batch
-// cannot be read, each of the following proves that it was synced, so that it is damaged and not
-// torn:
+// nothing else. Damage to anything that was synced is never removed, because what cannot be read
+// may have been acknowledged: it is a [CorruptError] with file and offset, or the [Damage] of a
+// Tolerant log. If a batch cannot be read, each of the following proves that it was synced, so that
+// it is damaged and not torn:
 //
 //   - The batch is in a segment that is not the last, or is the first batch of its segment. Both
 //     are synced before the next file, or the file itself, gets its name.
@@ -71,10 +72,35 @@
 // disk that leaves garbage instead of zeros where a write did not arrive makes Open report damage
 // where there is only a torn tail. Open then refuses a log that it could have opened.
 //
+// # Damage and repair
+//
+// With [Options.Tolerant] a log opens whatever is damaged in it, and lists that in [Log.Damage],
+// with what reads and [Log.Scrub] find later. [Log.Offer] takes entries from anywhere, and accepts
+// those that lead to a chain hash that the log holds. [Log.Repair] then rewrites the segment.
+// Framing, indexes, DURABLE and entries that were truncated need no source. Nothing is appended to
+// a damaged segment: the next one is begun.
+//
+// A record that fails its checksum costs that record. An entry takes with it those in the short
+// form after it, at most 31, which cannot be read until it is offered. Entries carry no index, so
+// those after a hole are placed by the segment's index, its summary, or the one index at which a
+// batch gives its chain hash. Where the summary is lost, a hole may hide a truncate. Then the
+// entries between the last proof record and the hole count as damaged too: the writer must never
+// truncate below a proof record, or below [Options.Held].
+//
+// After each sync the file TIP gets a copy of the last segment's header and summary and of the
+// state records, without waiting. So a log whose last segment is destroyed knows its tip and its
+// state, and its lost entries are a range like any other. The copy is certainly the newest if the
+// log was closed, or the operating system has run since ([Options.Boot]). After a power failure it
+// is true only of a beginning of the segment. If damage then reaches the last batch known, or may
+// hide a state record after the copy, [Log.TailLost] is true. The first of the two cases above
+// remains: batches that neither file has noted, and that vanish without a trace, look unwritten.
+//
 // # Files
 //
 //	LOCK           held while a Log is open
 //	DURABLE        how far the log was durable; two slots
+//	TIP            a copy of the tip and the state; written by a Tolerant log
+//	TAIL_LOST      empty; there while [Log.TailLost] is true
 //	00000001.wal   segments, numbered without gaps; a new one is written under the name
 //	               00000002.wal.tmp, synced, and renamed
 //
@@ -164,6 +190,19 @@
 //	    24    8 offset in the segment up to which everything is durable
 //	    32    4 checksum of the 32 bytes before, seed 0
 //
+// TIP is overwritten in place; bytes after the checksum mean nothing:
+//
+//	offset size field
+//	     0    7 "JUNOTIP"
+//	     7    1 version, 1
+//	     8    4 offset of the checksum
+//	    12    1 1 if the log was closed, else 0
+//	    13  108 header of the last segment
+//	   121      boot id (length-prefixed); start of the log (8, 32); number of state records
+//	            (uvarint) and for each: kind (1), index (uvarint), bytes (length-prefixed); the
+//	            body of a summary, whose offset of the index is where the synced batches end
+//	          4 checksum of all before, seed 0
+//
 // # Guarantees
 //
 // What was synced is there after any crash, or Open reports that it is not. Of what was not synced,
@@ -171,7 +210,7 @@
 //
 // # What it does not do
 //
-// The package does not know what is committed, who signed what, or what a record means. It does not
+// The package does not know who signed what, or what the bytes of a record mean. It does not
 // protect against an attacker who can write to the disk and recomputes every checksum and hash;
 // commit certificates and signatures do, see [Verify]. It reads no clock and starts goroutines only
 // to verify.

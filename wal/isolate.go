@@ -26,6 +26,10 @@ func isolate(o *Options, segments []*segment, n int, cause Damage) ([]*segment, 
 		if err != nil {
 			return nil, nil, err
 		}
+		if s.slots[0].hash == noHash {
+			// A truncate is lost, and only the entries before it lead to the hash at which it cut.
+			s.reach = min(s.reach, s.lo)
+		}
 		if from > 0 && s.reach < segments[from].header.base.Index {
 			for from--; from > 0 && s.reach < segments[from].header.base.Index; {
 				from--

@@ -44,6 +44,16 @@ func spillPath(s *segment) string {
 	return strings.TrimSuffix(s.path, segmentSuffix) + ".offered" + segmentSuffix + temporarySuffix
 }
 
+// spillFS returns where spill files go. A log that is only read writes nothing to its disk.
+func (l *Log) spillFS() vfs.FS {
+	if l.lock != nil {
+		return l.options.FS
+	}
+	mem := vfs.NewMem()
+	_ = mem.MkdirAll(l.options.Dir) // if it fails, so does the creation of the file
+	return mem
+}
+
 func createAnew(fsys vfs.FS, path string) (vfs.File, error) {
 	if err := fsys.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -58,7 +68,7 @@ func (s *spill) remove() {
 }
 
 // take keeps what a region lacks of a patch. Its entries count up to live.
-func (r *region) take(o *Options, p *Patch, live juno.Index) error {
+func (r *region) take(fsys vfs.FS, p *Patch, live juno.Index) error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.retired {
@@ -96,7 +106,7 @@ func (r *region) take(o *Options, p *Patch, live juno.Index) error {
 			*list = slices.Insert(slices.Clip(*list), n, note{at, record.Index})
 		}
 	}
-	if err := r.write(o, p.Source, b); err != nil {
+	if err := r.write(fsys, p.Source, b); err != nil {
 		return err
 	}
 	r.notes = notes
@@ -142,16 +152,16 @@ func (r *region) lacks(notes *[historyKinds][]note, record juno.Record) (int, in
 }
 
 // write appends to the spill file. A source that keeps sending other entries cannot fill the disk.
-func (r *region) write(o *Options, source string, b []byte) error {
+func (r *region) write(fsys vfs.FS, source string, b []byte) error {
 	if len(b) == 0 {
 		return nil
 	}
 	if r.spill == nil {
-		f, err := createAnew(o.FS, spillPath(r.segments[0]))
+		f, err := createAnew(fsys, spillPath(r.segments[0]))
 		if err != nil {
 			return err
 		}
-		r.spill = &spill{fsys: o.FS, file: f, taken: map[string]int64{}}
+		r.spill = &spill{fsys: fsys, file: f, taken: map[string]int64{}}
 	}
 	s := r.spill
 	if s.taken[source] > int64(len(r.segments))*(SegmentBytesMax+BatchBytesMax) {

@@ -267,7 +267,7 @@ func TestDamageAndHeal(t *testing.T) {
 }
 
 func FuzzDamageAndHeal(f *testing.F) {
-	f.Add(uint64(1 << 20))
+	f.Add(uint64(2653)) // a lost truncate to an entry that is lost too
 	f.Fuzz(func(t *testing.T, seed uint64) { damageAndHeal(t, seed) })
 }
 

@@ -181,6 +181,8 @@ func (s *survey) hole(h item, index *segmentIndex) {
 		reason = "index or summary is damaged"
 	case h.end > size || h.offset == size:
 		reason = fmt.Sprintf("the file ends early, at byte %d", size)
+	case h.end == size && s.summary == nil:
+		reason = "the rest of the file is damaged or missing"
 	}
 	cause := s.cause(offset, reason)
 	if s.placed {

@@ -18,6 +18,7 @@ import (
 	"juno/embedded"
 	"juno/internal/cli"
 	"juno/internal/recovery"
+	"juno/internal/salvage"
 	"juno/objects"
 	"juno/shell"
 	"juno/snapshot"
@@ -148,8 +149,9 @@ var restoreVerb = cli.Verb{
   juno restore s3://bucket/ledgers elsewhere --keys saved   writable
 
 The archive is verified as it is restored, as in juno snapshot import. An archive with a gap, a
-damaged file or conflicting histories is refused with exit code 3. --partial restores the entries
-before a gap, and skips damaged files whose entries other files have.
+damaged file or conflicting histories is refused with exit code 3. --from takes what is missing or
+damaged from another archive, an export, a backup or a node's directory. --partial restores the
+entries before a gap, and skips damaged files whose entries other files have.
 `,
 	Args:  "PLACE DIR",
 	Setup: setupRestore,
@@ -158,6 +160,8 @@ before a gap, and skips damaged files whose entries other files have.
 func setupRestore(set *flag.FlagSet) cli.Action {
 	partial := set.Bool("partial", false,
 		"restore the entries before a gap, and skip damaged files that are not needed")
+	var others texts
+	set.Var(&others, "from", "a `source` of what is damaged in the archive; may be repeated")
 	return importFlags(set, func(
 		ctx context.Context, c cli.Console, words []string, o embedded.ImportOptions,
 	) error {
@@ -165,30 +169,81 @@ func setupRestore(set *flag.FlagSet) cli.Action {
 		if err != nil {
 			return err
 		}
+		r := restoration{c, from, ledger, append(words[:1:1], others...), *partial}
 		err = takeIn(c, words[0], words[1], o, func(o embedded.ImportOptions) (
 			embedded.ImportInfo, error,
 		) {
-			return embedded.ImportFrom(ctx, words[1], o, func(to snapshot.Receiver) error {
-				err := archive.Read(ctx, from, ledger, to, o.Progress)
-				offer, done := "restores from the other files", "restoring from the other files"
-				if errors.Is(err, archive.ErrGap) {
-					offer = "restores the entries before the gap"
-					done = "only the entries before it are restored"
-				} else if !errors.Is(err, archive.ErrDamaged) {
-					return err
-				}
-				if !*partial {
-					return fmt.Errorf("%w; --partial %s", err, offer)
-				}
-				fmt.Fprintf(c.Err, "warning: %v; %s\n", err, done)
-				return archive.ReadPartial(ctx, from, ledger, to, o.Progress)
-			})
+			return r.run(ctx, words[1], o)
 		})
 		if errors.Is(err, snapshot.ErrCorrupt) { // a gap, a conflict, or any damaged file
 			return refuse(c, words[0], err, "text")
 		}
 		return err
 	})
+}
+
+// restoration is one run of juno restore.
+type restoration struct {
+	console cli.Console
+	from    objects.Store
+	ledger  juno.ClusterID
+	sources []string // the archive, and those of --from
+	partial bool
+}
+
+func (r *restoration) run(
+	ctx context.Context, path string, o embedded.ImportOptions,
+) (embedded.ImportInfo, error) {
+	var damage error
+	info, err := embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+		damage = r.read(ctx, to, o.Progress)
+		return damage
+	})
+	if !errors.Is(damage, snapshot.ErrCorrupt) || errors.Is(damage, archive.ErrConflict) ||
+		len(r.sources) == 1 && !r.partial {
+		return info, err
+	}
+	var all []*salvage.Source
+	for _, place := range r.sources {
+		s, err := salvage.Open(ctx, place, r.ledger, warnTo(r.console))
+		if err != nil {
+			return info, err
+		}
+		defer s.Close()
+		all = append(all, s)
+	}
+	return embedded.ImportFrom(ctx, path, o, func(to snapshot.Receiver) error {
+		gap, err := salvage.Splice(ctx, all, to)
+		if err != nil || gap == nil {
+			return err
+		}
+		if !r.partial {
+			return fmt.Errorf("%w; --partial restores the entries before the gap", gap)
+		}
+		warnTo(r.console)(gap.Error() + "; only the entries before the gap are restored")
+		return nil
+	})
+}
+
+// read shows a receiver the archive alone.
+func (r *restoration) read(ctx context.Context, to snapshot.Receiver, progress func(uint64)) error {
+	err := archive.Read(ctx, r.from, r.ledger, to, progress)
+	offer, done := "restores from the other files", "restoring from the other files"
+	if errors.Is(err, archive.ErrGap) {
+		offer = "restores the entries before the gap"
+		done = "only the entries before it are restored"
+	} else if !errors.Is(err, archive.ErrDamaged) {
+		return err
+	}
+	switch {
+	case len(r.sources) > 1:
+		fmt.Fprintf(r.console.Err, "warning: %s: %v\n", salvage.NameOf(r.sources[0]), err)
+		return err
+	case !r.partial:
+		return fmt.Errorf("%w; --partial %s", err, offer)
+	}
+	fmt.Fprintf(r.console.Err, "warning: %v; %s\n", err, done)
+	return archive.ReadPartial(ctx, r.from, r.ledger, to, progress)
 }
 
 // openArchive returns a place, and which of the ledgers there is meant.

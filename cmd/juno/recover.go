@@ -31,9 +31,9 @@ var recoverVerb = cli.Verb{
   juno recover fence books
 
 books is a clients' directory. A source is the directory of a stopped node, a backup, an export or
-an archive. The ledger continues after the highest certified entry of all sources, with new nodes
-and a new hash; the threshold of administrators must approve. While a quorum is left, use juno node
-recover instead. docs/RECOVERY.md has the procedure.
+an archive; what is damaged in one is taken from the others. The ledger continues after the highest
+certified entry of all sources, with new nodes and a new hash; the threshold of administrators must
+approve. While a quorum is left, use juno node recover instead. docs/RECOVERY.md has the procedure.
 `,
 	Verbs: []cli.Verb{
 		{
@@ -62,10 +62,12 @@ any administrator halt the old ledger permanently.
 			Help:    "  juno recover adopt books genesis2 --ledger HASH\n", Setup: setupAdopt,
 		},
 		{
-			Name: "seed", Args: "NODEDIR SOURCE", Summary: "give a new node the recovered history",
+			Name: "seed", Args: "NODEDIR SOURCE...",
+			Summary: "give a new node the recovered history",
 			Help: `  juno recover seed node2 node
 
 At least one node must be seeded before its first start. The others fetch the history from it.
+Further sources supply what is damaged in the first.
 `,
 			Setup: cli.NoFlags(seedNode),
 		},
@@ -85,7 +87,7 @@ func openSources(ctx context.Context, c cli.Console, g *juno.Genesis, paths []st
 	all []*successor.Source, best *successor.Source, err error,
 ) {
 	for _, path := range paths {
-		s, err := successor.OpenSource(ctx, g, path, warnTo(c))
+		s, err := successor.OpenSource(ctx, g, path, warnTo(c), paths...)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -109,7 +111,7 @@ func inspectSources(ctx context.Context, c cli.Console, words []string) error {
 		found := false
 		// An archive can have the ledger and its predecessors.
 		for g := dir.Genesis; g != nil; g = g.Predecessor() {
-			s, err := successor.OpenSource(ctx, g, path, warnTo(c))
+			s, err := successor.OpenSource(ctx, g, path, warnTo(c), words[1:]...)
 			switch {
 			case errors.Is(err, verify.ErrPin):
 				foreign = cmp.Or(foreign, err)
@@ -251,7 +253,8 @@ func seedNode(ctx context.Context, c cli.Console, words []string) error {
 	if err != nil {
 		return err
 	}
-	from, err := successor.OpenSource(ctx, dir.Genesis.Predecessor(), words[1], warnTo(c))
+	from, err := successor.OpenSource(ctx, dir.Genesis.Predecessor(), words[1], warnTo(c),
+		words[2:]...)
 	if err != nil {
 		return err
 	}

@@ -78,6 +78,9 @@ func checkUnused(dir *datadir.Directory) error {
 		return fmt.Errorf("%s: %w", dir.Path, err)
 	}
 	defer log.Close()
+	if damage := log.Damage(); len(damage) > 0 {
+		return fmt.Errorf("%s: %w: %s", dir.Path, wal.ErrCorrupt, damage[0])
+	}
 	if n := log.LastIndex(); n > 0 {
 		return fmt.Errorf("%s holds entries up to %d already: only a node with an empty log can "+
 			"be seeded", dir.Path, n)

@@ -7,16 +7,15 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"strings"
+	"slices"
 
 	"juno"
 	"juno/archive"
 	"juno/datadir"
 	"juno/internal/recovery"
-	"juno/internal/redact"
+	"juno/internal/salvage"
 	"juno/objects"
 	"juno/snapshot"
-	"juno/verify"
 	"juno/verify/files"
 	"juno/vfs"
 )
@@ -32,37 +31,32 @@ type Source struct {
 }
 
 // OpenSource verifies the chain and the certificates of a source of the ledger with that genesis.
-// One of another ledger gives verify.ErrPin. warn is told of parts that cannot be used.
+// One of another ledger gives verify.ErrPin. What is damaged in it is taken from the others, which
+// may include it. warn is told of damage, and of parts that cannot be used.
 func OpenSource(
-	ctx context.Context, g *juno.Genesis, path string, warn func(string),
+	ctx context.Context, g *juno.Genesis, path string, warn func(string), others ...string,
 ) (s *Source, err error) {
-	name := nameOf(path)
+	others = slices.DeleteFunc(slices.Clone(others), func(p string) bool { return p == path })
+	o := &opening{g, path, others, warn}
+	defer func() { o.warn = func(string) {} }() // the source is read again, and has said it all
 	info, statErr := os.Stat(path)
 	switch dir, errDir := datadir.Open(path); {
 	case statErr == nil && !info.IsDir():
-		s, err = openStream(ctx, g, name, readExport(path))
+		s, err = o.stream(ctx, readExport(path))
 	case errDir == nil:
-		s, err = openDirectory(ctx, g, dir, warn)
+		s, err = o.directory(ctx, dir)
 	case statErr == nil && !errors.Is(errDir, datadir.ErrNoLedger):
 		err = errDir
 	default:
-		s, err = openArchive(ctx, g, path, warn)
+		s, err = o.archive(ctx)
 	}
 	if err == nil && (s.Pos.Index < s.Start || s.Pos.Index > s.Held) {
 		err = errors.New("it has no certificate for any of its entries")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("source %s: %w", name, err)
+		return nil, fmt.Errorf("source %s: %w", salvage.NameOf(path), err)
 	}
 	return s, nil
-}
-
-// nameOf returns a place without the secrets that a URL may hold.
-func nameOf(path string) string {
-	if strings.Contains(path, "://") {
-		return redact.URL(path)
-	}
-	return path
 }
 
 func readExport(path string) func(context.Context, snapshot.Receiver) error {
@@ -76,39 +70,76 @@ func readExport(path string) func(context.Context, snapshot.Receiver) error {
 	}
 }
 
-// openArchive uses as much of an archive as is intact: after a disaster there may be nothing else.
-func openArchive(
-	ctx context.Context, g *juno.Genesis, path string, warn func(string),
-) (*Source, error) {
-	store, err := objects.Open(path, vfs.OS{})
+// opening is the opening of one source.
+type opening struct {
+	g      *juno.Genesis
+	path   string
+	others []string // that may have what is damaged in it
+	warn   func(string)
+}
+
+// withSources calls f with those of some places that are sources of the ledger. Why the others are
+// not is said where each of them is opened in its own right.
+func (o *opening) withSources(
+	ctx context.Context, paths []string, f func([]*salvage.Source) error,
+) error {
+	var all []*salvage.Source
+	for _, path := range paths {
+		warn := o.warn
+		if path != o.path {
+			warn = func(string) {}
+		}
+		if s, err := salvage.Open(ctx, path, o.g.ID(), warn); err == nil {
+			defer s.Close()
+			all = append(all, s)
+		} else if path == o.path {
+			return err
+		}
+	}
+	return f(all)
+}
+
+// archive uses as much of an archive as is intact: after a disaster there may be nothing else.
+func (o *opening) archive(ctx context.Context) (*Source, error) {
+	store, err := objects.Open(o.path, vfs.OS{})
 	if err != nil {
 		return nil, err
 	}
-	name, read := nameOf(path), archive.Read
-	stream := func(ctx context.Context, to snapshot.Receiver) error {
-		return read(ctx, store, g.ID(), to, nil)
-	}
-	s, err := openStream(ctx, g, name, stream)
-	switch {
-	case errors.Is(err, archive.ErrNone):
-		return nil, noSource{g.ID()}
-	case errors.Is(err, archive.ErrGap), errors.Is(err, archive.ErrDamaged):
-		warn(fmt.Sprintf("%s: %v; using what is intact", name, err))
-		read = archive.ReadPartial
-		return openStream(ctx, g, name, stream)
+	s, err := o.stream(ctx, func(ctx context.Context, to snapshot.Receiver) error {
+		return archive.Read(ctx, store, o.g.ID(), to, nil)
+	})
+	if errors.Is(err, archive.ErrNone) {
+		return nil, salvage.NoSource{Ledger: o.g.ID()}
 	}
 	return s, err
 }
 
-// noSource is the error for a place that has nothing of a ledger.
-type noSource struct{ ledger juno.ClusterID }
-
-func (e noSource) Error() string {
-	return "not a node's directory, a backup, an export or an archive of ledger " + e.ledger.Short()
+// stream reads an export or an archive. If it is damaged, the others fill in.
+func (o *opening) stream(
+	ctx context.Context, read func(context.Context, snapshot.Receiver) error,
+) (*Source, error) {
+	name := salvage.NameOf(o.path)
+	s, damage := openStream(ctx, o.g, name, read)
+	if !errors.Is(damage, snapshot.ErrCorrupt) || errors.Is(damage, archive.ErrConflict) {
+		return s, damage
+	}
+	var gap *salvage.Gap
+	s, err := openStream(ctx, o.g, name, func(ctx context.Context, to snapshot.Receiver) error {
+		paths := append([]string{o.path}, o.others...)
+		return o.withSources(ctx, paths, func(all []*salvage.Source) (err error) {
+			gap, err = salvage.Splice(ctx, all, to)
+			return err
+		})
+	})
+	if err != nil {
+		return nil, fmt.Errorf("%w; %w", damage, err)
+	}
+	o.warn(fmt.Sprintf("%s: %v; using what is intact", name, damage))
+	if gap != nil {
+		o.warn(fmt.Sprintf("%s: %v; what follows is not used", name, gap))
+	}
+	return s, nil
 }
-
-// Unwrap serves errors.Is.
-func (noSource) Unwrap() error { return verify.ErrPin }
 
 // openStream reads an export or an archive to its end.
 func openStream(

@@ -1,6 +1,7 @@
 package successor
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -11,52 +12,92 @@ import (
 	"juno/cluster/consensus"
 	"juno/datadir"
 	"juno/internal/recovery"
+	"juno/internal/salvage"
 	"juno/snapshot"
 	"juno/verify"
-	"juno/vfs"
 	"juno/wal"
 )
 
-// history is a log as certificates see it.
-type history struct{ *wal.Log }
+// history is the entries (after, last] of a log, all of which can be read.
+type history struct {
+	salvage.History
+	after, last juno.Index
+}
 
 // HashAt implements juno.History.
 func (h history) HashAt(index juno.Index) (juno.Hash, bool) {
-	p, err := h.Pos(index)
-	return p.Hash, err == nil
-}
-
-// HeaderAt implements juno.History.
-func (h history) HeaderAt(index juno.Index) (juno.EntryHeader, bool) {
-	e, err := h.Entry(index)
-	return e.Header(), err == nil
+	hash, held := h.History.HashAt(index)
+	return hash, held && h.after <= index && index <= h.last
 }
 
 // openLog opens the log of a directory for reading, and verifies its chain.
 func openLog(dir *datadir.Directory) (history, error) {
-	log, err := wal.OpenReadOnly(wal.Options{
-		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(),
-	})
-	if errors.Is(err, wal.ErrNoLog) {
-		err = errors.New("it has no log: name a node's directory, a backup of one, an export or " +
-			"an archive")
+	log, err := salvage.OpenLog(dir)
+	if err != nil {
+		return history{}, err
 	}
-	return history{log}, err
+	return history{salvage.History{Log: log}, log.Start().Index, log.LastIndex()}, nil
 }
 
-// openDirectory reads the directory of a node, or a backup of one.
-func openDirectory(
-	ctx context.Context, g *juno.Genesis, dir *datadir.Directory, warn func(string),
-) (*Source, error) {
-	if dir.Genesis.ID() != g.ID() {
-		return nil, fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin,
-			dir.Genesis.ID(), g.ID())
-	}
+// openFilled is openLog with what the other sources have of its damaged parts.
+func (o *opening) openFilled(ctx context.Context, dir *datadir.Directory) (history, error) {
 	log, err := openLog(dir)
+	if err != nil || len(log.Damage()) == 0 {
+		return log, err
+	}
+	for _, d := range log.Damage() {
+		o.warn(fmt.Sprintf("%s is damaged: %s", dir.Path, d))
+	}
+	err = o.withSources(ctx, o.others, func(all []*salvage.Source) error {
+		return salvage.Fill(ctx, dir, log.Log, all)
+	})
+	if err != nil {
+		return log, errors.Join(err, log.Close())
+	}
+	return log, nil
+}
+
+// directory reads the directory of a node, or a backup of one. If entries are in no source, it uses
+// the newest stretch between them that has a certificate, and begins with entry 1 or a snapshot.
+func (o *opening) directory(ctx context.Context, dir *datadir.Directory) (*Source, error) {
+	if dir.Genesis.ID() != o.g.ID() {
+		return nil, fmt.Errorf("%w: it is of ledger %s, expected %s", verify.ErrPin,
+			dir.Genesis.ID(), o.g.ID())
+	}
+	log, err := o.openFilled(ctx, dir)
 	if err != nil {
 		return nil, err
 	}
 	defer log.Close()
+	if log.TailLost() {
+		o.warn(fmt.Sprintf("%s has lost the end of its log: count it as a backup, not as a "+
+			"voter's directory", dir.Path))
+	}
+	lost := slices.DeleteFunc(log.Damage(), func(d wal.Damage) bool { return d.First == 0 })
+	slices.SortFunc(lost, func(a, b wal.Damage) int { return cmp.Compare(a.First, b.First) })
+	for _, d := range lost {
+		o.warn(fmt.Sprintf("%s: no source has %s", dir.Path, salvage.Entries(d.First, d.Last)))
+	}
+	for _, d := range slices.Backward(lost) {
+		later := log
+		later.after = d.Last
+		if s, err := o.stretch(ctx, dir, later, func(string) {}); err == nil {
+			return s, nil
+		}
+		log.last = d.First - 1
+	}
+	s, err := o.stretch(ctx, dir, log, o.warn)
+	if err == nil && len(lost) > 0 {
+		o.warn(fmt.Sprintf("%s: its entries %d to %d are not used, and may have been "+
+			"acknowledged: look for another source", dir.Path, s.Pos.Index+1, log.LastIndex()))
+	}
+	return s, err
+}
+
+// stretch returns a stretch of a directory's log as a source.
+func (o *opening) stretch(
+	ctx context.Context, dir *datadir.Directory, log history, warn func(string),
+) (_ *Source, err error) {
 	claim := &recovery.Source{Name: dir.Path}
 	if claim.Epochs, err = epochsOf(dir, log); err != nil {
 		return nil, err
@@ -64,8 +105,8 @@ func openDirectory(
 	if claim.Certificates, err = certificatesOf(dir.Path, log, warn); err != nil {
 		return nil, err
 	}
-	s := &Source{Start: log.Start().Index, Held: log.LastIndex()}
-	if s.Head, err = recovery.Prove(g, claim); err != nil {
+	s := &Source{Start: log.after, Held: log.last}
+	if s.Head, err = recovery.Prove(o.g, claim); err != nil {
 		return nil, err
 	}
 	if hash, held := log.HashAt(s.Pos.Index); !held || hash != s.Pos.Hash {
@@ -76,25 +117,30 @@ func openDirectory(
 		s.Start, err = base.Manifest.Pos.Index, base.Close()
 	}
 	s.read = func(ctx context.Context, to snapshot.Receiver) error {
-		return readDirectory(ctx, dir, s.Head, to)
+		again, err := o.openFilled(ctx, dir)
+		if err != nil {
+			return err
+		}
+		defer again.Close()
+		again.after, again.last = log.after, log.last
+		return readDirectory(ctx, dir, again, s.Head, to)
 	}
 	return s, err
 }
 
 // epochsOf returns the ends of the epochs that a log has come to. The file of epochs may be
 // another node's, and know more.
-func epochsOf(dir *datadir.Directory, log history) ([]juno.EpochChange, error) {
-	var all []juno.EpochChange
-	if start := log.Start().Index; start > 0 {
-		known, err := dir.Epochs()
-		if err != nil {
+func epochsOf(dir *datadir.Directory, log history) (all []juno.EpochChange, err error) {
+	if start := log.Start().Index; start > 0 || len(log.Damage()) > 0 {
+		if all, err = dir.Epochs(); err != nil && start > 0 {
 			return nil, err
 		}
-		all = slices.DeleteFunc(known, func(e juno.EpochChange) bool {
-			return e.Entry.Index > start
+		all = slices.DeleteFunc(all, func(e juno.EpochChange) bool {
+			hash, held := log.HashAt(e.Entry.Index)
+			return e.Entry.Index > log.after && (!held || hash != e.Certificate.Pos.Hash)
 		})
 	}
-	for r, err := range log.Records(juno.RecordEpoch, 0, 0) {
+	for r, err := range salvage.Records(log.Log, juno.RecordEpoch, 0, log.last+1) {
 		if err != nil {
 			return nil, err
 		}
@@ -125,9 +171,12 @@ func certificatesOf(
 		}
 	}
 	var newest []byte
-	for r, err := range log.Records(juno.RecordProof, 0, 0) {
+	for r, err := range salvage.Records(log.Log, juno.RecordProof, 0, 0) {
 		if err != nil {
 			return nil, err
+		}
+		if r.Index > log.last && log.last < log.LastIndex() {
+			break
 		}
 		newest = append(newest[:0], r.Bytes...)
 	}
@@ -155,7 +204,7 @@ func certificatesOf(
 func baseOf(
 	ctx context.Context, dir *datadir.Directory, log history, head juno.Index,
 ) (*snapshot.Snapshot, error) {
-	start := log.Start().Index
+	start := log.after
 	if start == 0 {
 		return nil, nil
 	}
@@ -180,13 +229,9 @@ func baseOf(
 
 // readDirectory shows a receiver the history of a directory up to a head, as an export would.
 func readDirectory(
-	ctx context.Context, dir *datadir.Directory, head *recovery.Head, to snapshot.Receiver,
-) error {
-	log, err := openLog(dir)
-	if err != nil {
-		return err
-	}
-	defer log.Close()
+	ctx context.Context, dir *datadir.Directory, log history, head *recovery.Head,
+	to snapshot.Receiver,
+) (err error) {
 	c := snapshot.Cargo{Genesis: dir.Genesis, Epochs: head.Epochs}
 	if c.Snapshot, err = baseOf(ctx, dir, log, head.Pos.Index); err != nil {
 		return err
@@ -196,7 +241,8 @@ func readDirectory(
 		defer c.Snapshot.Close()
 		after = c.Snapshot.Manifest.Pos.Index
 	}
-	c.Entries, c.Records = log.Entries(after+1, end), log.Records(juno.RecordProof, after, end)
+	c.Entries = log.Entries(after+1, end)
+	c.Records = salvage.Records(log.Log, juno.RecordProof, after, end)
 	r, w := io.Pipe()
 	done := make(chan struct{})
 	go func() {

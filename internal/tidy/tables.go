@@ -40,8 +40,10 @@ var arrows = map[string]string{
 	"internal/logswap":  "vfs",
 	"internal/walport":  ". internal/optional wal",
 	"internal/successor": ". archive client cluster/consensus datadir embedded internal/cosign " +
-		"internal/enrol internal/logswap internal/recovery internal/redact objects snapshot " +
+		"internal/enrol internal/logswap internal/recovery internal/salvage objects snapshot " +
 		"verify verify/files vfs wal",
+	"internal/salvage": ". datadir internal/partname internal/redact objects snapshot verify " +
+		"verify/files vfs wal",
 	"internal/caller":   ". internal/scope",
 	"internal/logqueue": "",
 	"internal/submit": ". datadir internal/cost internal/syntax internal/keyfile " +

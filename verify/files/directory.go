@@ -28,6 +28,9 @@ func Directory(ctx context.Context, path string, o Options) (*verify.Verdict, er
 		missing := errors.Is(err, fs.ErrNotExist) || errors.Is(err, wal.ErrOutOfRange) ||
 			err == nil && v.Problem() != ""
 		moved := errors.Is(err, errMoved) || missing && anyGone(before, filesOf(path))
+		if !moved && err == nil {
+			listDamage(path, v)
+		}
 		if !moved || n == looksMax {
 			return v, err
 		}

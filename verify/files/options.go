@@ -142,7 +142,7 @@ func damage(f *juno.Finding, err error) bool {
 	}
 	f.OK, f.FirstBad = false, max(f.FirstBad, corrupt.Index)
 	f.Detail = fmt.Sprintf("%s at byte %d", corrupt.File, corrupt.Offset)
-	f.Expected, f.Actual = "bytes that their checksums confirm", corrupt.Reason
+	f.Expected, f.Actual = intactBytes, corrupt.Reason
 	return true
 }
 

@@ -1,0 +1,255 @@
+package salvage
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"juno"
+	"juno/snapshot"
+)
+
+// Gap is a range of entries that no source has intact and certified, although there are later ones.
+type Gap struct{ First, Last juno.Index }
+
+// Error names the entries.
+func (g *Gap) Error() string {
+	return fmt.Sprintf("no source has an intact, certified copy of %s", Entries(g.First, g.Last))
+}
+
+// Unwrap serves errors.Is.
+func (*Gap) Unwrap() error { return snapshot.ErrCorrupt }
+
+// Entries names a range of entries for people.
+func Entries(first, last juno.Index) string {
+	if first == last {
+		return fmt.Sprintf("entry %d", first)
+	}
+	return fmt.Sprintf("entries %d to %d", first, last)
+}
+
+// Splice shows a receiver the history of the first source as an export would, and takes what is
+// damaged in it from the others. The history ends with a proof, and the receiver must verify it. At
+// a gap it ends early: the receiver has then been shown End, and the gap is returned.
+func Splice(ctx context.Context, sources []*Source, to snapshot.Receiver) (*Gap, error) {
+	s := &splicer{to: to, epochs: map[juno.Index]juno.Record{}, barred: map[*Source]bool{}}
+	claims := sources[0].claims
+	for progress := true; progress && (claims == 0 || s.shown.Index < claims); {
+		progress, s.resumes = false, 0
+		for _, source := range sources {
+			if s.barred[source] || progress {
+				continue
+			}
+			next, shown, barred := s.next(), s.shown.Index, len(s.barred)
+			s.source, s.until = source, claims
+			err := source.Read(ctx, s.wants, s)
+			if err != nil && !errors.Is(err, errEnough) {
+				return nil, err
+			}
+			if s.inState {
+				return nil, fmt.Errorf("%w: the state that %s begins with is damaged",
+					snapshot.ErrCorrupt, source.Name)
+			}
+			progress = s.next() != next || s.shown.Index != shown || len(s.barred) != barred
+		}
+	}
+	gap := &Gap{s.shown.Index + 1, claims}
+	if s.resumes > 0 {
+		gap = &Gap{s.next(), s.resumes - 1}
+	}
+	if !s.begun {
+		gap.Last = max(gap.Last, 1)
+		return nil, gap
+	}
+	if gap.First > gap.Last {
+		gap = nil
+	}
+	return gap, to.End()
+}
+
+// errEnough ends the reading of a source where it does not continue the history.
+var errEnough = errors.New("the source does not continue the history")
+
+// splicer hands on entries once a proof names their chain hash. Those before it may come from
+// several sources.
+type splicer struct {
+	snapshot.Receiver // End does not come
+	to                snapshot.Receiver
+	source            *Source    // that is read
+	until             juno.Index // unless 0, nothing after its proof is needed
+
+	genesis *juno.Genesis
+	begun   bool // the genesis was handed on
+	inState bool
+	proven  bool // a proof was handed on
+	shown   juno.Pos
+	pending []juno.Chained
+	senders []*Source // of pending
+	// barred are the sources whose entries after shown have not led to a proof.
+	barred  map[*Source]bool
+	epochs  map[juno.Index]juno.Record // the ends of epochs
+	resumes juno.Index                 // the lowest entry that came after a gap; 0 if none did
+}
+
+func (s *splicer) next() juno.Index { return s.shown.Index + 1 + juno.Index(len(s.pending)) }
+
+func (s *splicer) wants(_, last juno.Index) bool { return last > s.shown.Index }
+
+// Genesis implements snapshot.Receiver.
+func (s *splicer) Genesis(g *juno.Genesis) error {
+	if s.inState {
+		return errEnough
+	}
+	if s.genesis == nil {
+		s.genesis, s.shown.Hash = g, g.Origin()
+	}
+	return nil
+}
+
+// Epoch implements snapshot.Receiver.
+func (s *splicer) Epoch(e *juno.EpochChange) error { return s.Record(recordOf(e)) }
+
+// Manifest implements snapshot.Receiver. A state is used only if no entry was.
+func (s *splicer) Manifest(m *snapshot.Manifest) error {
+	if s.begun {
+		return nil
+	}
+	s.begun, s.inState, s.shown, s.pending, s.senders = true, true, m.Pos, nil, nil
+	if err := s.to.Genesis(s.genesis); err != nil {
+		return err
+	}
+	for _, r := range s.epochsIn(0, m.Pos.Index) {
+		e, err := juno.ParseEpochRecord(r.Bytes)
+		if err != nil {
+			return err
+		}
+		change := e.Change()
+		if err := s.to.Epoch(&change); err != nil {
+			return err
+		}
+	}
+	return s.to.Manifest(m)
+}
+
+// Element implements snapshot.Receiver.
+func (s *splicer) Element(e snapshot.Element) error {
+	if !s.inState {
+		return nil
+	}
+	return s.to.Element(e)
+}
+
+// ManifestEnd implements snapshot.Receiver.
+func (s *splicer) ManifestEnd() error {
+	if !s.inState {
+		return nil
+	}
+	s.inState = false
+	return s.to.ManifestEnd()
+}
+
+// epochsIn returns the ends of epochs after one entry and up to another.
+func (s *splicer) epochsIn(after, last juno.Index) (all []juno.Record) {
+	for _, i := range slices.Sorted(maps.Keys(s.epochs)) {
+		if after < i && i <= last {
+			all = append(all, s.epochs[i])
+		}
+	}
+	return all
+}
+
+// Entries implements snapshot.Receiver.
+func (s *splicer) Entries(all []juno.Entry) error {
+	for _, e := range all {
+		if e.Index < s.next() {
+			continue
+		}
+		if e.Index > s.next() {
+			if s.resumes == 0 || e.Index < s.resumes {
+				s.resumes = e.Index
+			}
+			return errEnough
+		}
+		before := s.shown.Hash
+		if n := len(s.pending); n > 0 {
+			before = s.pending[n-1].Hash
+		}
+		s.pending = append(s.pending, juno.Chained{Entry: e, Hash: e.ChainHash(before)})
+		if !slices.Contains(s.senders, s.source) {
+			s.senders = append(s.senders, s.source)
+		}
+	}
+	return nil
+}
+
+// Record implements snapshot.Receiver.
+func (s *splicer) Record(r juno.Record) error {
+	if _, known := s.epochs[r.Index]; r.Kind == juno.RecordEpoch && !known {
+		s.epochs[r.Index] = r
+		if s.begun && r.Index == s.shown.Index && s.proven {
+			return s.to.Record(r) // it follows the proof of its entry, which was handed on
+		}
+	}
+	if r.Kind != juno.RecordProof || r.Index <= s.shown.Index || r.Index >= s.next() {
+		return nil
+	}
+	n := r.Index - s.shown.Index
+	c, err := juno.ParseProof(r.Bytes)
+	if err != nil || c.Pos != s.pending[n-1].Pos() {
+		s.bar()
+		return errEnough
+	}
+	if !s.begun {
+		s.begun = true
+		if err := s.to.Genesis(s.genesis); err != nil {
+			return err
+		}
+	}
+	if err := s.show(s.pending[:n], r); err != nil {
+		return err
+	}
+	s.shown, s.pending, s.proven = c.Pos, s.pending[n:], true
+	if len(s.pending) == 0 {
+		s.senders = nil
+	}
+	clear(s.barred)
+	if s.until > 0 && s.shown.Index >= s.until {
+		return errEnough
+	}
+	return nil
+}
+
+// bar gives up the pending entries, which a proof contradicts. Those of another source are the
+// first suspects: a directory may end with entries that were never committed.
+func (s *splicer) bar() {
+	others := slices.DeleteFunc(s.senders, func(other *Source) bool { return other == s.source })
+	if len(others) == 0 {
+		others = []*Source{s.source}
+	}
+	for _, source := range others {
+		s.barred[source] = true
+		source.warnf("its entries after %d are not those of the next proof; they are not used",
+			s.shown.Index)
+	}
+	s.pending, s.senders = nil, nil
+}
+
+// show hands on entries, the ends of epochs among them, and their proof, in the order of indexes.
+func (s *splicer) show(proven []juno.Chained, proof juno.Record) error {
+	entries := make([]juno.Entry, len(proven))
+	for i := range proven {
+		entries[i] = proven[i].Entry
+	}
+	if err := s.to.Entries(entries); err != nil {
+		return err
+	}
+	records := append(s.epochsIn(s.shown.Index, proof.Index-1), proof)
+	for _, r := range append(records, s.epochsIn(proof.Index-1, proof.Index)...) {
+		if err := s.to.Record(r); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,50 @@
+package files
+
+import (
+	"fmt"
+	"slices"
+
+	"juno"
+	"juno/datadir"
+	"juno/db/audit"
+	"juno/verify"
+	"juno/vfs"
+	"juno/wal"
+)
+
+// intactBytes is what a finding about damage in the log expects.
+const intactBytes = "bytes that their checksums confirm"
+
+// listDamage follows the finding about the first damage in a log, at which the verification has
+// stopped, with one for every damaged range.
+func listDamage(path string, v *verify.Verdict) {
+	damaged := func(f juno.Finding) bool { return f.Expected == intactBytes }
+	n := slices.IndexFunc(v.Findings, damaged)
+	dir, err := datadir.Open(path)
+	if n < 0 || err != nil {
+		return
+	}
+	log, err := wal.OpenReadOnly(wal.Options{
+		FS: vfs.OS{}, Dir: dir.LogPath(), Cluster: dir.Genesis.ID(), Origin: dir.Genesis.Origin(),
+		Tolerant: true,
+	})
+	if err != nil {
+		return // the first finding says what there is to say
+	}
+	defer log.Close()
+	var all []juno.Finding
+	for _, d := range log.Damage() {
+		f := juno.Finding{
+			Check: audit.CheckChain, FirstBad: d.First, Expected: intactBytes, Actual: d.Reason,
+			Detail: fmt.Sprintf("%s at byte %d: no entry is lost; juno scrub repairs it",
+				d.File, d.Offset),
+		}
+		if d.First != 0 {
+			f.From, f.To = d.First, d.Last+1
+			f.Detail = fmt.Sprintf("%s at byte %d: entries %d to %d cannot be read; juno scrub "+
+				"repairs them from another copy", d.File, d.Offset, d.First, d.Last)
+		}
+		all = append(all, f)
+	}
+	v.Findings = slices.Insert(v.Findings, n+1, all...)
+}
