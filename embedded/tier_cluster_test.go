@@ -1,6 +1,7 @@
 package embedded
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -88,6 +89,55 @@ func TestTierOutlivesAllNodes(t *testing.T) {
 	w.openWithout(4)
 	eventually(t, "the history", func() bool { return w.nodes[3].FirstEntry() == 1 })
 	qs.check(t, w.nodes[3])
+}
+
+// A node that falls so far behind that it needs a state transfer continues the history that it has.
+func TestTierAfterFallingBehind(t *testing.T) {
+	vault := newVault(t)
+	w := &town{t: t, lines: cluster.NewSwitch(), limits: consensus.DefaultLimits()}
+	w.limits.CacheEntriesMax = 16
+	w.tune = func(o *Options) {
+		with := tiered(t, vault)
+		o.SegmentBytes, o.Lookup = with.SegmentBytes, with.Lookup
+	}
+	w.build(4, datadir.Options{CheckpointEvery: 50})
+	w.submit(1, 40, juno.Single)
+	w.settle()
+	const sleeper = 4
+	slept, path := w.nodes[sleeper-1].Head().Index, w.places[sleeper-1].Path
+	w.close(sleeper)
+	for range 6 {
+		w.submit(2, 100, juno.Single)
+	}
+	qs := &questions{}
+	for _, text := range historyQueries {
+		qs.add(t, w.nodes[1], juno.Query{Text: text})
+	}
+	for _, l := range w.nodes[:3] {
+		archiveTo(t, l, vault)
+	}
+	w.dropped(slept + 50)
+	reader, err := OpenReader(path, tiered(t, vault))
+	if err != nil {
+		t.Fatal(err)
+	}
+	archiveTo(t, reader, vault)
+	// This file would be gone if the state were made anew.
+	kept := filepath.Join(path, "state", "kept")
+	if err := errors.Join(reader.Close(), os.WriteFile(kept, nil, 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	w.open(sleeper)
+	w.settle()
+	archiveTo(t, w.nodes[1], vault)
+	l := w.nodes[sleeper-1]
+	eventually(t, "the history", func() bool { return l.FirstEntry() == 1 })
+	if _, err := os.Stat(kept); err != nil || l.Dropped() <= slept {
+		t.Errorf("the log begins after entry %d, and the old state: %v", l.Dropped(), err)
+	}
+	qs.check(t, l)
+	w.submit(sleeper, 60, juno.Single)
+	w.settle()
 }
 
 // keepSampleBooks submits the commands of the books that docs/AUDIT.md examines, at their times.

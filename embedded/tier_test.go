@@ -2,6 +2,7 @@ package embedded
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -126,7 +127,7 @@ func (qs *questions) check(t testing.TB, l *Ledger) {
 var historyQueries = []string{
 	"SELECT * FROM journal", "SELECT * FROM postings", "SELECT * FROM transfers",
 	"SELECT * FROM commands", "SELECT * FROM log", "SELECT * FROM accounts_history",
-	"SELECT * FROM accounts", "SELECT * FROM accounts AS OF 30", "SELECT * FROM entry_references",
+	"SELECT * FROM accounts", "SELECT * FROM accounts AS OF 30",
 	"SELECT * FROM journal ORDER BY log_index DESC", "SELECT count(*), max(amount) FROM postings",
 }
 
@@ -164,6 +165,7 @@ func shortened(t *testing.T, vault string) (l *Ledger, qs *questions, batched ju
 	}
 	qs = &questions{}
 	for _, text := range append(historyQueries, "SELECT * FROM pending_entries",
+		"SELECT * FROM entry_references",
 		"SELECT * FROM proofs WHERE log_index < 800", "SELECT * FROM balances('2020-01-01')",
 		"SELECT * FROM journal WHERE tags->>'k' = 'v'",
 		"SELECT * FROM journal WHERE reference = 'old'") {
@@ -306,6 +308,48 @@ func TestTierWithoutItsArchive(t *testing.T) {
 	}
 	if err := rows.Err(); err != nil {
 		t.Errorf("the statement that was running: %v", err)
+	}
+	qs.check(t, l)
+}
+
+func TestTierThatBeginsWithASnapshot(t *testing.T) {
+	l, _, _ := shortened(t, filepath.Join(t.TempDir(), "vault"))
+	late := filepath.Join(t.TempDir(), "late")
+	l = reopen(t, l, tiered(t, late))
+	archiveTo(t, l, late)
+	_, err := l.Receipt(t.Context(), 2)
+	if !sqlquery.Unavailable(err) || !strings.Contains(err.Error(), "begins with a snapshot") {
+		t.Errorf("receipt of entry 2: %v", err)
+	}
+}
+
+func TestTierResumesAfterARestart(t *testing.T) {
+	vault := filepath.Join(t.TempDir(), "vault")
+	l, qs, _ := shortened(t, vault)
+	err := errors.Join(l.Close(), os.RemoveAll(l.dir.StatePath()), os.Rename(vault, vault+".away"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	l = openWith(t, l.dir.Path, tiered(t, vault))
+	l.backfill.control.Lock()
+	l.backfill.stop()
+	l.backfill.control.Unlock()
+	if err := os.Rename(vault+".away", vault); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(t.Context())
+	if err := l.attemptBackfill(ctx, func(int, int) { cancel() }); !errors.Is(err, ctx.Err()) {
+		t.Fatalf("the first attempt: %v", err)
+	}
+	reached, o := int(l.backfill.reached.Load()), tiered(t, vault)
+	o.Progress = func(done, total int) {
+		if total > reached && done <= reached {
+			t.Errorf("entry %d is executed again, after %d", done, reached)
+		}
+	}
+	l = reopen(t, l, o)
+	if reached < int(l.Dropped()) {
+		t.Errorf("the first attempt has ended at entry %d", reached)
 	}
 	qs.check(t, l)
 }

@@ -94,14 +94,18 @@ func (l *listing) gap(index, last juno.Index) error {
 		return errors.New("it has no file of this ledger: check the setting archive, and that " +
 			"the storage is mounted")
 	}
+	var next *file
 	for _, f := range l.files {
-		if f.From > index && f.From-1 <= last {
-			last = f.From - 1
-			if f.State {
-				return fmt.Errorf("it begins with a snapshot, and lacks entries %d to %d", index,
-					last)
-			}
+		if f.From > index && (next == nil || f.From < next.From) {
+			next = f
 		}
+	}
+	if next != nil && next.State {
+		return fmt.Errorf("it begins with a snapshot, and lacks entries %d to %d", index,
+			next.From-1)
+	}
+	if next != nil {
+		last = next.From - 1
 	}
 	return fmt.Errorf("it lacks entries %d to %d: run juno archive on a node that has them", index,
 		last)

@@ -351,6 +351,31 @@ func TestForgedCertificate(t *testing.T) {
 	}
 }
 
+// A recovered ledger reads its predecessor's files, but not the entries that the recovery has lost.
+func TestFilesOfAPredecessor(t *testing.T) {
+	p := newPast(t, 300)
+	lost := slices.Clone(p.entries)
+	lost[151].Payload = []byte("a lost payment")
+	p.writeOther(1, 200, lost, chainOf(p.o.Genesis, lost), 0)
+	successor := *p.o.Genesis
+	successor.Recoveries = []juno.Recovery{{
+		Change: juno.ConfigChange{Predecessor: successor.ID(), Head: p.pos[150]},
+	}}
+	b, err := objects.ReadFile(t.Context(), p.store, p.write(151, 300), 1<<30)
+	if err == nil {
+		name := partname.New(successor.ID(), 151, 301, false).Name
+		err = objects.WriteFile(t.Context(), p.store, name, b)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	p.o.Genesis = &successor
+	p.mustRead(p.open(false), 1, 301)
+	if len(p.warnings) > 0 {
+		t.Errorf("warnings: %q", p.warnings)
+	}
+}
+
 func TestGapCloses(t *testing.T) {
 	bothWays(t, func(t *testing.T, anchored bool) {
 		p := newPast(t, 300)
